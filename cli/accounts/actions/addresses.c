@@ -183,7 +183,6 @@ static struct tl_json *consent_row(const struct tl_consent_query *q, enum tl_use
 {
     const struct tl_address_consent found = tl_address_consent(q, use);
     struct tl_json *row = NULL;
-    char day[11];
 
     if (found.basis == TL_BASIS_NONE)
         return NULL;
@@ -195,8 +194,7 @@ static struct tl_json *consent_row(const struct tl_consent_query *q, enum tl_use
         tl_json_set_str(row, "how", found.basis == TL_BASIS_USED ? "used" : "handed_over");
     if (found.basis == TL_BASIS_LEDGER)
         return row;
-    tl_date_text(day, found.on);
-    tl_json_set_str(row, "date", day);
+    tl_json_set_str(row, "date", TL_DATE(found.on));
     tl_json_set_int(row, "leaf", (int64_t)found.leaf);
     return row;
 }
@@ -240,11 +238,11 @@ static void complete_row(struct tl_json *row, const struct debtor *d,
     if (status == TL_STATUS_GOOD && q.main && !email && facts->d.wrong_number)
         status = TL_STATUS_WRONG_PERSON;
     tl_json_set_int(row, "debtor", d->number);
-    tl_json_set(row, "main", tl_json_bool(q.main));
+    tl_json_set_bool(row, "main", q.main);
     tl_json_set_str(row, "status", tl_name_of(&tl_address_status_names, status));
-    tl_json_set(row, "opted_out",
-                tl_json_bool(stop == TL_STOP_OPTED_OUT ||
-                             (q.main && (facts->d.closed >> channel & 1u) != 0)));
+    tl_json_set_bool(row, "opted_out",
+                     stop == TL_STOP_OPTED_OUT ||
+                         (q.main && (facts->d.closed >> channel & 1u) != 0));
     add_consents(row, d, facts, &q);
 }
 
@@ -394,7 +392,7 @@ static void keep_main(const struct debtor *d, bool email)
         if (found.basis == TL_BASIS_NONE || found.basis == TL_BASIS_LEDGER || found.pinned)
             continue;
         pin = tl_address_pin_of(q.records, &q.key, use, NULL);
-        (void)snprintf(pin.entry, sizeof pin.entry, "#%" PRIu64, found.leaf);
+        TL_FORMAT(pin.entry, "#%" PRIu64, found.leaf);
         tl_address_pin_set(q.records, &q.key, use, &pin, NULL);
     }
 }
@@ -440,8 +438,7 @@ static void add_address_entry(struct changing *c, size_t debt, uint8_t channel, 
 {
     struct tl_act_step step = {.debt = debt, .type = TL_ENTRY_ADDRESS};
 
-    (void)snprintf(step.ref, sizeof step.ref, "%s-%.56s", tl_name_of(&tl_channel_names, channel),
-                   c->a.ref);
+    TL_FORMAT(step.ref, "%s-%.56s", tl_name_of(&tl_channel_names, channel), c->a.ref);
     tl_act_add(&c->a, step, &(struct tl_body_address){c->debtor[debt].number, channel, basis});
 }
 
@@ -519,7 +516,6 @@ enum tl_status tl_address_record(struct tl_workspace *ws, const struct tl_addres
     struct changing c;
     struct tl_json *changed = tl_json_array(); /* the cases that get it as their main address */
     struct tl_json *row = tl_json_object();
-    char hex[TL_ACT_HEX];
     bool main = true;
     int64_t cases = 0;
     enum tl_status status;
@@ -533,7 +529,7 @@ enum tl_status tl_address_record(struct tl_workspace *ws, const struct tl_addres
             continue;
         plan_address(&c, i, request);
         if (becomes_main(&c.debtor[i], request))
-            tl_json_add(changed, tl_json_str(tl_act_hex(hex, &c.a.debt[i])));
+            tl_json_add(changed, tl_json_str(TL_ID_TEXT(&c.a.debt[i].c.id)));
         else
             main = main && query_of(&c.debtor[i], request->address).main;
         cases++;
@@ -552,7 +548,7 @@ enum tl_status tl_address_record(struct tl_workspace *ws, const struct tl_addres
         status = make_main(ws, changed, request, why);
     tl_json_free(changed);
     tl_json_set_int(row, "cases", cases);
-    tl_json_set(row, "main", tl_json_bool(main));
+    tl_json_set_bool(row, "main", main);
     if (status == TL_OK)
         return tl_emit(sink, &tl_address_record_shape, &row, why);
     tl_json_free(row);
@@ -609,8 +605,7 @@ static void plan_consent(struct changing *c, size_t debt, const struct tl_consen
         body.record = (struct tl_body_record){.act = tl_bytes_str("consent_withdrawn"),
                                               .note = tl_bytes_str(uses[request->use])};
     }
-    (void)snprintf(step.ref, sizeof step.ref, "%s%.58s", q.main ? "" : TL_CONSENT_ELSEWHERE,
-                   c->a.ref);
+    TL_FORMAT(step.ref, "%s%.58s", q.main ? "" : TL_CONSENT_ELSEWHERE, c->a.ref);
     tl_act_add(&c->a, step, &body);
 }
 

@@ -99,11 +99,8 @@ struct tl_act_debt *tl_act_memo_find(const struct tl_action_session *a, const st
 
 void tl_act_memo_text(char text[TL_ACT_DOUBTS], const struct tl_act_debt *memo)
 {
-    char money[TL_MONEY_TEXT];
-
     (void)snprintf(text, TL_ACT_DOUBTS, "the customer has '%.60s', a credit memo of %s",
-                   memo->number,
-                   tl_money_text(money, -tl_case_net(&memo->c), memo->c.currency, TL_MONEY_FULL));
+                   memo->number, TL_MONEY(-tl_case_net(&memo->c), memo->c.currency, TL_MONEY_FULL));
 }
 
 bool tl_act_has_memo(struct tl_action_session *a, const struct tl_case *c, int64_t amount,
@@ -140,14 +137,10 @@ bool tl_act_is_upheld_in_books(struct tl_action_session *a, size_t debt, int64_t
     const int64_t listed = tl_listing_sums(c).listed_minor;
     const int32_t on = amount > 0 ? fallen_on(c, amount, since_on) : TL_DATE_NONE;
     char text[TL_ACT_DOUBTS];
-    char money[TL_MONEY_TEXT];
-    char day[11];
 
     if (on != TL_DATE_NONE) {
-        tl_date_text(day, on);
-        (void)snprintf(text, sizeof text, "the list of %s has already lowered '%.60s' by %s", day,
-                       a->debt[debt].number,
-                       tl_money_text(money, amount, c->currency, TL_MONEY_FULL));
+        TL_FORMAT(text, "the list of %s has already lowered '%.60s' by %s", TL_DATE(on),
+                  a->debt[debt].number, TL_MONEY(amount, c->currency, TL_MONEY_FULL));
     } else if (!tl_act_has_memo(a, c, amount > 0 ? amount : listed, text)) {
         return false;
     }

@@ -112,8 +112,7 @@ static const char *busy(const struct tl_case *c, struct tl_outlook_case law)
 /* A campaign that was stopped before its first offer has bothered nobody. */
 static bool had_recent_campaign(struct picking *p, const struct tl_act_debt *debt)
 {
-    char hex[TL_ACT_HEX];
-    const struct tl_cell cells[] = {tl_cell_text(tl_act_hex(hex, debt)),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&debt->c.id)),
                                     tl_cell_int(p->today - TL_CAMPAIGN_APART_DAYS)};
 
     return tl_db_number(p->a.book->db,
@@ -161,8 +160,8 @@ static void plan(struct picking *p, size_t debt)
     const struct tl_case *c = &p->a.debt[debt].c;
     char note[48];
 
-    (void)snprintf(note, sizeof note, TL_CAMPAIGN_NOTE, (int)p->request->percent,
-                   p->request->offers != 0 ? (int)p->request->offers : TL_CAMPAIGN_OFFERS);
+    TL_FORMAT(note, TL_CAMPAIGN_NOTE, (int)p->request->percent,
+              p->request->offers != 0 ? (int)p->request->offers : TL_CAMPAIGN_OFFERS);
     if (c->stage == TL_STAGE_CHARGED_OFF)
         tl_act_add(&p->a, (struct tl_act_step){.debt = debt, .type = TL_ENTRY_REACTIVATE},
                    &(struct tl_body_answer){tl_bytes_str("campaign")});

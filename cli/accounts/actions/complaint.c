@@ -15,7 +15,7 @@
 #include <string.h>
 
 static const char *const sources[] = {"consumer", "cfpb", "state", "creditor", "other"};
-const struct tl_names tl_complainant_names = {sources, sizeof sources / sizeof sources[0]};
+const struct tl_names tl_complainant_names = {sources, TL_COUNT(sources)};
 
 static const struct tl_column columns[] = {
     TL_COLUMN("case", "case", CASE, .rank = 1),
@@ -69,14 +69,12 @@ static enum tl_status make_new(struct complaining *c)
     struct tl_complaint *one = &c->one;
     bool known = false;
     bool alike = false;
-    char day[11];
 
-    tl_date_text(day, c->on);
-    (void)snprintf(one->source, sizeof one->source, "%s", sources[request->from]);
+    TL_COPY(one->source, sources[request->from]);
     if (request->target.ref != NULL)
-        (void)snprintf(one->ref, sizeof one->ref, "%s", request->target.ref);
+        TL_COPY(one->ref, request->target.ref);
     else
-        (void)snprintf(one->ref, sizeof one->ref, "%s-%s", sources[request->from], day);
+        TL_FORMAT(one->ref, "%s-%s", sources[request->from], TL_DATE(c->on));
     one->received_on = c->on;
     one->deadline_on =
         request->answer_by.given ? request->answer_by.days : c->on + TL_COMPLAINT_DAYS;
@@ -129,12 +127,10 @@ static enum tl_status post(const struct complaining *c)
     struct tl_sink *unseen = tl_sink_tree();
     char ref[TL_EXT_REF_MAX + 1];
     char note[48];
-    char day[11];
     enum tl_status status;
 
-    tl_date_text(day, c->one.deadline_on);
-    (void)snprintf(note, sizeof note, "%s-by-%s", c->one.source, day);
-    (void)snprintf(ref, sizeof ref, "%.56s%s", c->one.ref, answer ? "-answer" : "");
+    TL_FORMAT(note, "%s-by-%s", c->one.source, TL_DATE(c->one.deadline_on));
+    TL_FORMAT(ref, "%.56s%s", c->one.ref, answer ? "-answer" : "");
     status = tl_post_typed(
         c->ws,
         &(struct tl_typed_entry){
@@ -152,15 +148,6 @@ static enum tl_status post(const struct complaining *c)
     return status;
 }
 
-static void set_day(struct tl_json *row, const char *key, int32_t day)
-{
-    char text[11];
-
-    tl_date_text(text, day);
-    if (day != TL_DATE_NONE)
-        tl_json_set_str(row, key, text);
-}
-
 static enum tl_status report(const struct complaining *c, struct tl_sink *sink)
 {
     struct tl_complaints all = tl_complaints_read(c->records, &c->one.case_id);
@@ -173,9 +160,9 @@ static enum tl_status report(const struct complaining *c, struct tl_sink *sink)
         tl_workspace_add_numbers(c->ws, &c->one.case_id, row);
         tl_json_set_str(row, "ref", all.item[i].ref);
         tl_json_set_str(row, "from", all.item[i].source);
-        set_day(row, "received_on", all.item[i].received_on);
-        set_day(row, "deadline_on", all.item[i].deadline_on);
-        set_day(row, "answered_on", all.item[i].answered_on);
+        tl_json_set_day(row, "received_on", all.item[i].received_on);
+        tl_json_set_day(row, "deadline_on", all.item[i].deadline_on);
+        tl_json_set_day(row, "answered_on", all.item[i].answered_on);
         tl_json_add(rows, row);
     }
     tl_mem_free(all.item);

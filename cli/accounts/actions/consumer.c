@@ -259,7 +259,7 @@ static void undo_recorded_calls(struct recording *r, struct tl_act_step step, un
     if ((closed & tl_channels_refused(TL_CHANNEL_CALL)) != 1u << TL_CHANNEL_VOICE)
         return;
     step.what = "undo stop of recorded calls";
-    (void)snprintf(step.ref, sizeof step.ref, "calls-%.*s", (int)TL_EXT_REF_MAX - 6, r->a.ref);
+    TL_FORMAT(step.ref, "calls-%.*s", (int)TL_EXT_REF_MAX - 6, r->a.ref);
     body.protection_end.channel = TL_CHANNEL_VOICE;
     tl_act_add(&r->a, step, &body);
 }
@@ -272,7 +272,7 @@ static void keep_recorded_calls_closed(struct recording *r, struct tl_act_step s
         return;
     step.type = TL_ENTRY_OPT_OUT;
     step.what = "recorded calls stay stopped";
-    (void)snprintf(step.ref, sizeof step.ref, "calls-%.*s", (int)TL_EXT_REF_MAX - 6, r->a.ref);
+    TL_FORMAT(step.ref, "calls-%.*s", (int)TL_EXT_REF_MAX - 6, r->a.ref);
     tl_act_add(&r->a, step, &(union tl_body){.opt_out = {debtor, TL_CHANNEL_VOICE}});
 }
 
@@ -322,8 +322,7 @@ enum tl_status tl_consumer_undo(struct tl_workspace *ws,
     step.type = undo_entry(request, &body);
     if (step.type == 0)
         return tl_why_field(why, TL_ERR_USAGE, "reason", "a death is an error or is disproved");
-    (void)snprintf(what, sizeof what, "undo %s",
-                   tl_name_of(&tl_consumer_fact_names, request->fact));
+    TL_FORMAT(what, "undo %s", tl_name_of(&tl_consumer_fact_names, request->fact));
     step.what = what;
     begin(&r, ws, &request->who, TL_TARGET_EITHER, why);
     tl_act_name(&r.a, "undo", request->fact);
@@ -501,7 +500,7 @@ static bool is_label(const char *party)
 {
     static const char *const roles[] = {"neighbor-", "relative-", "employer-", "friend-", "other-"};
 
-    for (size_t i = 0; party != NULL && i < sizeof roles / sizeof roles[0]; i++) {
+    for (size_t i = 0; party != NULL && i < TL_COUNT(roles); i++) {
         const size_t len = strlen(roles[i]);
 
         if (strncmp(party, roles[i], len) == 0)

@@ -30,17 +30,15 @@ static void add_row(void *rows, const struct tl_waiting_report *one)
     static const char *const keys[] = {"number", "customer", "case"};
     struct tl_json *row = tl_json_object();
     char text[TL_WAITING_TEXT];
-    char since[TL_DATE_TEXT];
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (one->cell[i].kind == TL_CELL_TEXT)
             tl_json_set(row, keys[i], tl_json_text(one->cell[i].bytes));
     tl_json_set_int(row, "debtor", one->debtor);
     tl_json_set_int(row, "report", one->report->number);
     tl_json_set_str(row, "fact", tl_waiting_fact(one->report));
     tl_json_set_str(row, "says", tl_waiting_text(text, one->report));
-    tl_date_text(since, one->report->since_on);
-    tl_json_set_str(row, "since", since);
+    tl_json_set_str(row, "since", TL_DATE(one->report->since_on));
     tl_json_add(rows, row);
 }
 

@@ -78,7 +78,6 @@ static void see_person(void *host, const struct tl_id *debt, const struct tl_wor
     const struct matching *m = host;
     const struct tl_identity *who = &person->identity;
     uint8_t both[TL_HASH_BYTES + 4u];
-    char hex[TL_ACT_HEX];
     struct tl_hash key;
 
     if (tl_hash_eq(&who->number, &(struct tl_hash){{0}}) || who->born_on == TL_DATE_NONE)
@@ -87,16 +86,15 @@ static void see_person(void *host, const struct tl_id *debt, const struct tl_wor
     tl_put_u32be(both + TL_HASH_BYTES, (uint32_t)who->born_on);
     tl_records_derive(&key, tl_bytes(m->key.b, sizeof m->key.b), "person of the consortium",
                       tl_bytes(both, sizeof both));
-    tl_hex(hex, tl_bytes(debt->b, TL_ID_BYTES));
-    tl_json_set(m->keys, hex, tl_json_hex(tl_bytes(key.b, m->shared ? sizeof key.b : 0)));
+    tl_json_set(m->keys, TL_ID_TEXT(debt),
+                tl_json_hex(tl_bytes(key.b, m->shared ? sizeof key.b : 0)));
     tl_wipe(both, sizeof both);
 }
 
 static void tie_shared(struct matching *m, size_t debt, struct tl_facets *facets)
 {
     const struct tl_case *c = &m->a.debt[debt].c;
-    char hex[TL_ACT_HEX];
-    const char *key = tl_json_get_chars(m->keys, tl_act_hex(hex, &m->a.debt[debt]));
+    const char *key = tl_json_get_chars(m->keys, TL_ID_TEXT(&m->a.debt[debt].c.id));
     struct tl_act_step step = {.debt = debt, .type = TL_ENTRY_PERSON_MATCH};
     struct tl_body_person_match body = {.debtor = 0};
     struct tl_question doubt;
@@ -112,8 +110,7 @@ static void tie_shared(struct matching *m, size_t debt, struct tl_facets *facets
         tl_question_find(m->a.records, (struct tl_debtor_id){c->id, 0}, TL_ASKS_WHOSE, &doubt))
         return;
     /* It follows from the case's state, so two runs at once write it once. */
-    (void)snprintf(step.ref, sizeof step.ref, "match-%u-%u", (unsigned)c->leaves,
-                   (unsigned)ties.count + 1u);
+    TL_FORMAT(step.ref, "match-%u-%u", (unsigned)c->leaves, (unsigned)ties.count + 1u);
     tl_act_add(&m->a, step, &body);
 }
 

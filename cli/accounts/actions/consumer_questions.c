@@ -87,7 +87,6 @@ static void describe(char out[TEXT_MAX], const struct tl_personal *data, uint8_t
 static const char *record_text(char out[TEXT_MAX], struct tl_action_session *a,
                                struct tl_debtor_id who, const char *purpose)
 {
-    char hex[TL_ACT_HEX];
     struct tl_why cause = {0};
     struct tl_personal data;
     enum tl_status status;
@@ -96,7 +95,7 @@ static const char *record_text(char out[TEXT_MAX], struct tl_action_session *a,
     if (tl_db_number(a->book->db,
                      "SELECT 1 FROM case_now c CROSS JOIN progress p WHERE c.case_id = ? AND"
                      " c.party <> 0 AND p.member IN (c.owner, c.holder)",
-                     (const struct tl_cell[]){tl_cell_case(hex, &who.debt)}, 1, 0) == 0) {
+                     (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&who.debt))}, 1, 0) == 0) {
         if (tl_people_closed_file(a->records, &who.debt, &data)) {
             describe(out, &data, who.number);
             tl_people_closed_file_free(&data);
@@ -176,7 +175,7 @@ static void add_line(struct tl_json *row)
     char line[4u * TEXT_MAX] = "";
     size_t len = 0;
 
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0] && len < sizeof line; i++)
+    for (size_t i = 0; i < TL_COUNT(parts) && len < sizeof line; i++)
         if (i < 3 || tl_json_get_str(row, parts[i][1])[0] != '\0')
             len += (size_t)snprintf(line + len, sizeof line - len, "%s%s", parts[i][0],
                                     tl_json_get_str(row, parts[i][1]));

@@ -65,8 +65,7 @@ static struct tl_act_debt credit_debt(struct tl_action_session *a, const char *n
     tl_records_derive(&hash, tl_bytes(a->debt[0].c.history.b, TL_HASH_BYTES), "credit case",
                       tl_bytes_str(a->ref));
     (void)memcpy(debt.c.id.b, hash.b, TL_ID_BYTES);
-    (void)snprintf(text, sizeof text, "credit-%02x%02x%02x%02x", hash.b[16], hash.b[17], hash.b[18],
-                   hash.b[19]);
+    TL_FORMAT(text, "credit-%02x%02x%02x%02x", hash.b[16], hash.b[17], hash.b[18], hash.b[19]);
     if (number == NULL ||
         tl_db_number(a->book->db, "SELECT 1 FROM name WHERE number = ?", &wanted, 1, 0) != 0)
         number = text;
@@ -177,8 +176,6 @@ static int64_t credit_left(const struct tl_act_debt *debt)
  * dated no later. */
 static bool refund_taken_credit(struct tl_action_session *a, struct tl_act_step step)
 {
-    char day[11];
-
     for (step.debt = 0; step.debt < a->debts && step.amount_minor > 0; step.debt++) {
         const struct tl_case *c = &a->debt[step.debt].c;
         const struct tl_taken_credit taken = tl_taken_credit_of(c);
@@ -186,9 +183,9 @@ static bool refund_taken_credit(struct tl_action_session *a, struct tl_act_step 
         if (c->owner != a->self || tl_taken_credit_for(taken, a->on) != step.amount_minor)
             continue;
         a->on = taken.on < a->on ? taken.on : a->on;
-        tl_date_text(day, a->on);
         tl_inform(tl_workspace_listener(a->ws), NULL,
-                  "a list has shown this refund, so the balance stays; it is dated %s", day);
+                  "a list has shown this refund, so the balance stays; it is dated %s",
+                  TL_DATE(a->on));
         tl_act_add(a, step, &(struct tl_body_refund){step.amount_minor});
         return true;
     }

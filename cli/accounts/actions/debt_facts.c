@@ -37,7 +37,6 @@ static int64_t state(struct tl_action_session *a, const struct tl_itemization_re
     for (size_t i = 0; i < TL_ITEMIZATION_AMOUNTS; i++) {
         const struct tl_amount *amount = &request->amount[i];
         int64_t minor = amount->minor;
-        char text[TL_MONEY_TEXT];
 
         if ((amount->text != NULL && !tl_stated_amount(amount->text, a->currency, &minor)) ||
             minor < 0 || minor > INT64_MAX / 8) {
@@ -45,7 +44,7 @@ static int64_t state(struct tl_action_session *a, const struct tl_itemization_re
             return 0;
         }
         (void)snprintf(out->part[TL_STATED_BALANCE + i], TL_STATED_TEXT, "%.27s",
-                       tl_money_text(text, minor, a->currency, TL_MONEY_PLAIN));
+                       TL_MONEY(minor, a->currency, TL_MONEY_PLAIN));
         total += TL_STATED_BALANCE + i < TL_STATED_PAYMENTS ? minor : -minor;
     }
     return total;
@@ -55,15 +54,13 @@ static void judge(struct tl_action_session *a, const struct tl_itemization_reque
                   const struct tl_itemization *found, int64_t total)
 {
     char money[2][TL_MONEY_TEXT];
-    char day[TL_DATE_TEXT];
 
     if (request->on.days > a->book->closed_on + 1) {
         tl_act_fail(a, TL_ERR_USAGE, "itemized_on", "the itemization date is in the future");
     } else if (found->on != request->on.days || found->by != request->type) {
-        tl_date_text(day, found->on);
         tl_act_fail(a, TL_ERR_REFUSED, "itemized_on",
                     "the validation notice used the %s date %s, which must stay in use",
-                    tl_name_of(&tl_itemised_names, found->by), day);
+                    tl_name_of(&tl_itemised_names, found->by), TL_DATE(found->on));
     } else if (found->state == TL_ITEMIZATION_UNBALANCED) {
         tl_act_fail(a, TL_ERR_USAGE, "balance_minor",
                     "these amounts come to %s, but %s is owed; add the interest, fees, payments "
@@ -78,12 +75,10 @@ static void judge(struct tl_action_session *a, const struct tl_itemization_reque
 static struct tl_json *row_of(const struct tl_case *c, const struct tl_itemization *found)
 {
     struct tl_json *row = tl_json_object();
-    char day[TL_DATE_TEXT];
 
-    tl_date_text(day, found->on);
     tl_json_set(row, "case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES)));
     tl_json_set_str(row, "type", tl_name_of(&tl_itemised_names, found->by));
-    tl_json_set_str(row, "itemized_on", day);
+    tl_json_set_str(row, "itemized_on", TL_DATE(found->on));
     tl_json_set_int(row, "currency", c->currency);
     tl_json_set_int(row, "itemized_minor", found->sums.itemised_minor);
     tl_json_set_int(row, "interest_minor", found->sums.interest_minor);
@@ -147,7 +142,6 @@ enum tl_status tl_time_limit_set(struct tl_workspace *ws,
                                  struct tl_why *why)
 {
     struct tl_action_session a;
-    char day[TL_DATE_TEXT];
     bool past;
 
     if (!request->until.given)
@@ -157,11 +151,10 @@ enum tl_status tl_time_limit_set(struct tl_workspace *ws,
         return tl_act_free(&a);
     past = request->until.days <= a.book->closed_on;
     check_limit(&a, past);
-    tl_date_text(day, request->until.days);
     tl_act_name(&a, "limit", request->until.days);
     tl_act_add(&a, (struct tl_act_step){.type = TL_ENTRY_RECORD, .what = "time limit"},
                &(struct tl_body_record){.act = tl_bytes_str(TL_TIME_LIMIT_ACT),
-                                        .note = tl_bytes_str(day)});
+                                        .note = tl_bytes_str(TL_DATE(request->until.days))});
     if (past && (a.debt[0].c.holds >> TL_HOLD_TIMEBARRED & 1u) == 0)
         tl_act_add(&a, (struct tl_act_step){.type = TL_ENTRY_HOLD_SET, .what = "hold"},
                    &(struct tl_body_hold){.hold = TL_HOLD_TIMEBARRED});

@@ -29,9 +29,9 @@ void tl_device_describe(struct tl_json *row, struct tl_records *records,
     (void)tl_address_pin_of(records, key, TL_USE_PUSH, &words);
     tl_device_find(records, key, used, sizeof used);
     tl_json_set_int(row, "debtor", key->debtor);
-    tl_json_set(row, "main", tl_json_bool(tl_json_has_str(row, "address", used)));
+    tl_json_set_bool(row, "main", tl_json_has_str(row, "address", used));
     tl_json_set_str(row, "status", stop == TL_STOP_DEAD ? "bounced" : "good");
-    tl_json_set(row, "opted_out", tl_json_bool(stop == TL_STOP_OPTED_OUT));
+    tl_json_set_bool(row, "opted_out", stop == TL_STOP_OPTED_OUT);
     tl_json_set_str(row, "consent", tl_json_get_str(words, "use"));
     if (words != NULL)
         tl_json_add(consents, words);
@@ -108,7 +108,7 @@ static void plan(struct tl_action_session *a, size_t debt, const struct tl_conse
         (facets->debtor[key.debtor].d.closed >> TL_CHANNEL_PUSH & 1u) != 0) {
         struct tl_act_step step = {.debt = debt, .type = TL_ENTRY_PROTECTION_ENDED};
 
-        (void)snprintf(step.ref, sizeof step.ref, "push-%.56s", a->ref);
+        TL_FORMAT(step.ref, "push-%.56s", a->ref);
         tl_act_add(a, step,
                    &(struct tl_body_protection_end){.debtor = key.debtor,
                                                     .protection = TL_PROTECTION_OPT_OUT,
@@ -123,7 +123,6 @@ static void store(struct tl_action_session *a, const struct tl_act_step *step,
     const struct tl_address_key key = key_of(a, step->debt, request);
     struct tl_address_pin pin = tl_address_pin_of(a->records, &key, TL_USE_PUSH, NULL);
     struct tl_json *words;
-    char day[11];
 
     /* A late repeat must not undo a withdrawal. */
     if (step->outcome == TL_STEP_REPEAT && pin.ended_leaf != 0)
@@ -136,11 +135,10 @@ static void store(struct tl_action_session *a, const struct tl_act_step *step,
     if (pin.entry[0] != '\0')
         return;
     pin.ended_leaf = 0;
-    tl_date_text(day, a->on);
     words = tl_json_object();
     tl_json_set_str(words, "use", "push");
     tl_json_set_str(words, "how", request->how);
-    tl_json_set_str(words, "date", day);
+    tl_json_set_str(words, "date", TL_DATE(a->on));
     if (request->by != NULL)
         tl_json_set_str(words, "by", request->by);
     (void)memcpy(pin.entry, step->ref, sizeof pin.entry);

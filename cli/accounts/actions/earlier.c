@@ -49,12 +49,10 @@ static bool take(void *host, const struct tl_db_row *row)
     const char *payment = tl_json_chars(tl_json_get(body, "payment"));
     const char *giver = tl_json_chars(tl_json_get(body, "from_case"));
     struct tl_act_entry entry = {.debt = r->debt};
-    char hex[TL_ACT_HEX];
     bool counts = tl_date_parse(row->cell[2].bytes, &entry.on);
 
     text_of(entry.ref, &row->cell[3]);
-    (void)snprintf(entry.name, sizeof entry.name, "%s",
-                   payment != NULL && payment[0] != '\0' ? payment : entry.ref);
+    TL_COPY(entry.name, payment != NULL && payment[0] != '\0' ? payment : entry.ref);
     entry.mine = tl_bytes_eq(row->cell[4].bytes, tl_bytes_str(tl_workspace_self(r->a->ws)));
     entry.entered_today = row->cell[5].kind == TL_CELL_TEXT && row->cell[5].bytes.len >= 10 &&
                           memcmp(row->cell[5].bytes.ptr, r->today, 10) >= 0;
@@ -64,7 +62,7 @@ static bool take(void *host, const struct tl_db_row *row)
     if (r->type == TL_ENTRY_ADJUSTMENT)
         entry.amount_minor = -entry.amount_minor;
     if (giver != NULL) { /* each move is on two cases, under the reference and its own number */
-        entry.gives = strcmp(giver, tl_act_hex(hex, &r->a->debt[r->debt])) == 0;
+        entry.gives = strcmp(giver, TL_ID_TEXT(&r->a->debt[r->debt].c.id)) == 0;
         if (strrchr(entry.name, '#') != NULL)
             *strrchr(entry.name, '#') = '\0';
     }
@@ -82,8 +80,7 @@ static bool take(void *host, const struct tl_db_row *row)
 static void read_type(struct reading *r, uint16_t type)
 {
     const struct tl_act_debt *debt = &r->a->debt[r->debt];
-    char hex[TL_ACT_HEX];
-    const struct tl_cell cells[] = {tl_cell_text(tl_act_hex(hex, debt)),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&debt->c.id)),
                                     tl_cell_int((int64_t)debt->c.opened_leaf),
                                     tl_cell_text(tl_type_find(type)->name)};
 
@@ -132,7 +129,7 @@ int64_t tl_act_put_in(struct tl_action_session *a)
                                      TL_ENTRY_REFUND_PAID};
     int64_t sum = 0;
 
-    for (size_t t = 0; t < sizeof types / sizeof types[0]; t++) {
+    for (size_t t = 0; t < TL_COUNT(types); t++) {
         const struct tl_act_entries entries = tl_act_entries(a, types[t]);
 
         for (size_t i = 0; i < entries.count; i++) {
@@ -152,13 +149,11 @@ static void check_repeat(struct tl_action_session *a, const struct tl_act_entrie
 {
     const int64_t sum = tl_act_entries_sum(entries, one);
     char money[TL_MONEY_TEXT];
-    char day[11];
 
-    tl_date_text(day, one->on);
     if ((amount != 0 && amount != sum) || (a->target->on.given && a->on != one->on) ||
         one->reversed)
         tl_act_fail(a, TL_ERR_CONFLICT, "ref", "reference '%s' is already recorded, for %s on %s%s",
-                    one->name, tl_act_money(money, a, sum), day,
+                    one->name, tl_act_money(money, a, sum), TL_DATE(one->on),
                     one->reversed ? ", and was reversed" : "");
     a->on = one->on;
 }

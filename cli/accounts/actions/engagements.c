@@ -107,7 +107,7 @@ static int64_t entries_of(const struct listing *l, struct tl_bytes self, struct 
                         "SELECT count(*) FROM leaf l JOIN case_now c ON c.case_id = l.case_id WHERE"
                         " l.kind = 'entry' AND l.void = 0 AND l.author = ? AND (c.owner = ? OR"
                         " c.holder = ?) AND l.author NOT IN (c.owner, c.holder)",
-                        cells, sizeof cells / sizeof cells[0], 0);
+                        cells, TL_COUNT(cells), 0);
 }
 
 /* NULL: there is nothing to say of that pair. */
@@ -125,14 +125,13 @@ static struct tl_json *row_of(const struct listing *l, uint32_t client, uint32_t
     row = tl_json_object();
     tl_json_set(row, "client", tl_json_text(giver.id));
     tl_json_set(row, "service", tl_json_text(taker.id));
-    tl_json_set(row, "engaged", tl_json_bool(since[0] != '\0'));
-    if (since[0] != '\0')
-        tl_json_set_str(row, "since_on", since);
+    tl_json_set_bool(row, "engaged", since[0] != '\0');
+    tl_json_set_filled(row, "since_on", since);
     if (client == l->self) {
         const int64_t entries = entries_of(l, giver.id, taker.id);
 
         tl_json_set_int(row, "entries", entries);
-        tl_json_set(row, "needed", tl_json_bool(entries > 0 && since[0] == '\0'));
+        tl_json_set_bool(row, "needed", entries > 0 && since[0] == '\0');
     }
     return row;
 }

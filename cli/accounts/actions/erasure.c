@@ -48,13 +48,12 @@ static const char *ask(struct tl_action_session *a, const struct tl_act_debt *de
     const bool erased = status == TL_OK || (status == TL_ERR_REFUSED &&
                                             tl_contract_says(cause.text, TL_SAYS_ERASED_ALREADY));
     struct tl_json *row = tl_json_object();
-    char hex[TL_ACT_HEX];
 
     if (status != TL_OK && status != TL_ERR_REFUSED)
         tl_act_fail(a, status, NULL, "the erasure stopped after %zu of %zu cases: %s",
                     tl_json_count(rows), a->debts, cause.text);
-    tl_json_set_str(row, "case", tl_act_hex(hex, debt));
-    tl_json_set(row, "erased", tl_json_bool(erased));
+    tl_json_set_str(row, "case", TL_ID_TEXT(&debt->c.id));
+    tl_json_set_bool(row, "erased", erased);
     if (!erased)
         tl_json_set_str(row, "reason", plainly(cause.text));
     tl_json_add(rows, row);

@@ -66,13 +66,12 @@ static struct tl_json *vault_json(const struct tl_genesis *genesis, const struct
 {
     struct tl_json *row = tl_json_object();
     char words[1200];
-    char date[11];
 
-    tl_date_text(date, vault->ordered_on);
     tl_json_set(row, "case", tl_json_hex(tl_bytes(vault->case_id.b, TL_ID_BYTES)));
     tl_json_set_str(row, "stage", tl_name_of(&tl_vault_stage_names, vault->stage));
     tl_json_set_int(row, "version", vault->version);
-    tl_json_set_str(row, "ordered_on", vault->stage == TL_VAULT_OPEN ? "" : date);
+    tl_json_set_str(row, "ordered_on",
+                    vault->stage == TL_VAULT_OPEN ? "" : TL_DATE(vault->ordered_on));
     tl_json_set(row, "holders", members_json(genesis, vault->reached, words, sizeof words));
     tl_json_set(row, "missing",
                 members_json(genesis, tl_vault_missing(vault), words, sizeof words));
@@ -136,7 +135,6 @@ static void set_kept_until(const struct listing *l, const struct tl_id *id, stru
 {
     const struct tl_json *missing = tl_json_get(row, "missing");
     int32_t until = 0;
-    char text[11];
 
     for (size_t i = 0; l->book != NULL && i < tl_json_count(missing); i++) {
         const char *member = tl_json_chars(tl_json_at(missing, i));
@@ -147,9 +145,8 @@ static void set_kept_until(const struct listing *l, const struct tl_id *id, stru
         if (tl_retention_holds(&retention) && retention.until > until)
             until = retention.until;
     }
-    tl_date_text(text, until);
     if (until != 0)
-        tl_json_set_str(row, "kept_until", text);
+        tl_json_set_str(row, "kept_until", TL_DATE(until));
 }
 
 static bool has_agency(const struct tl_genesis *genesis)
@@ -216,10 +213,7 @@ static enum tl_status add_waiting(void *context, const struct tl_vault *vault)
 static enum tl_status not_attested(enum tl_status status, const struct tl_id *id,
                                    struct tl_why *why)
 {
-    char hex[2 * TL_ID_BYTES + 1];
-
-    tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
-    return tl_why_wrap(why, status, "cannot attest the erasure of case '%s'", hex);
+    return tl_why_wrap(why, status, "cannot attest the erasure of case '%s'", TL_ID_TEXT(id));
 }
 
 /* The node fails this unless the erasure is ordered and its vault has carried it out. */
@@ -285,8 +279,6 @@ static enum tl_status spare_kept(struct tl_workspace *ws, struct attesting *a, s
     for (size_t i = 0; i < a->count; i++) {
         const struct tl_retention retention =
             tl_retention_of(book, records, &a->id[i], tl_client_member(a->client));
-        char hex[2 * TL_ID_BYTES + 1];
-        char day[11];
 
         if (!tl_retention_holds(&retention) || tl_label_is_erased(records, &a->id[i])) {
             a->id[left++] = a->id[i];
@@ -296,12 +288,10 @@ static enum tl_status spare_kept(struct tl_workspace *ws, struct attesting *a, s
                                                              .due_on = retention.until + 1,
                                                              .erasure = TL_KEPT_ORDERED,
                                                              .confirmed = true});
-        tl_hex(hex, tl_bytes(a->id[i].b, TL_ID_BYTES));
-        tl_date_text(day, retention.until);
         tl_warn(tl_workspace_listener(ws), NULL,
                 "you must keep the file of case %.12s until %s (12 CFR 1006.100); the routine then "
                 "erases it and attests",
-                hex, day);
+                TL_ID_TEXT(&a->id[i]), TL_DATE(retention.until));
     }
     a->count = left;
     status = tl_records_commit(records->db, why);

@@ -134,10 +134,10 @@ static struct tl_id_list debts_with(struct answering *w, const char *fact, unsig
     struct tl_id_list list = {.count = 0};
     char sql[160];
 
-    (void)snprintf(sql, sizeof sql,
-                   "SELECT DISTINCT case_id FROM debt_gap WHERE client = ? AND fact LIKE '%s' AND "
-                   "(stops & %u) = %u ORDER BY 1",
-                   fact, stops, stops);
+    TL_FORMAT(sql,
+              "SELECT DISTINCT case_id FROM debt_gap WHERE client = ? AND fact LIKE '%s' AND "
+              "(stops & %u) = %u ORDER BY 1",
+              fact, stops, stops);
     if (w->one) {
         list.id = tl_mem_new(1, sizeof *list.id);
         list.id[list.count++] = w->debt;
@@ -149,7 +149,7 @@ static struct tl_id_list debts_with(struct answering *w, const char *fact, unsig
 
         tl_hex(hex, tl_bytes(list.id[i].b, TL_ID_BYTES));
         w->count += tl_json_get(w->answered, hex) == NULL;
-        tl_json_set(w->answered, hex, tl_json_bool(true));
+        tl_json_set_bool(w->answered, hex, true);
     }
     return list;
 }
@@ -174,12 +174,9 @@ static void add_field(struct answering *w, enum tl_blocker fact, const char *nam
 
 static void add_day(struct answering *w, enum tl_intake_field field, struct tl_day day)
 {
-    char text[TL_DATE_TEXT];
-
     if (!day.given)
         return;
-    tl_date_text(text, day.days);
-    add_field(w, TL_BLOCKER_DELINQUENCY, tl_intake_field_name(field), text);
+    add_field(w, TL_BLOCKER_DELINQUENCY, tl_intake_field_name(field), TL_DATE(day.days));
 }
 
 /* The check is of the status that the debt has now, so another one holds it again. */
@@ -190,8 +187,8 @@ static void add_status_checks(struct answering *w)
     for (size_t i = 0; i < debts.count; i++) {
         char digest[12];
 
-        (void)snprintf(digest, sizeof digest, "%08" PRIx32,
-                       tl_copied_facts_of(&w->ws->records, &debts.id[i]).stated.doubt);
+        TL_FORMAT(digest, "%08" PRIx32,
+                  tl_copied_facts_of(&w->ws->records, &debts.id[i]).stated.doubt);
         tl_facts_add_text(&w->texts, &debts.id[i], TL_FIELD_STATUS_CHECKED, digest);
     }
     tl_mem_free(debts.id);

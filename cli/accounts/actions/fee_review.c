@@ -27,7 +27,7 @@
 
 static const char *const steps[] = {
     "CREATE TABLE fee_review (leaf INTEGER NOT NULL); INSERT INTO fee_review (leaf) VALUES (0);"};
-static const struct tl_records_part part = {"fee review", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"fee review", steps, TL_COUNT(steps)};
 
 struct finding {
     char hex[HEX_TEXT];
@@ -96,12 +96,12 @@ static void find(struct review *r)
     const struct tl_cell since[] = {tl_cell_int(r->since_leaf), tl_cell_int(r->since_leaf)};
     const struct tl_db_visitor visitor = {take_debt, r};
     struct tl_db *db = r->positions.book->db;
-    char hex[HEX_TEXT];
 
     r->listed = true;
     for (size_t i = 0; i < holds.count; i++)
-        tl_db_few(db, DEBTS "(?)", (const struct tl_cell[]){tl_cell_case(hex, &holds.item[i].debt)},
-                  1, &visitor);
+        tl_db_few(db, DEBTS "(?)",
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&holds.item[i].debt))}, 1,
+                  &visitor);
     tl_mem_free(holds.item);
     r->listed = false;
     if (r->since_leaf == 0)
@@ -150,13 +150,13 @@ static enum tl_status take_back(struct tl_workspace *ws, struct finding *f, stru
     struct tl_sink *rows = tl_sink_tree();
     enum tl_status status = TL_OK;
 
-    (void)snprintf(ref, sizeof ref, TL_WRONG_FEE_REF "%" PRIu32, f->entries);
+    TL_FORMAT(ref, TL_WRONG_FEE_REF "%" PRIu32, f->entries);
     if (f->fee.owed_minor > 0)
         status = tl_fee_waive(ws, &(struct tl_fee_waiver){target, {.minor = f->fee.owed_minor}},
                               rows, why);
     tl_sink_free(rows);
     rows = tl_sink_tree();
-    (void)snprintf(ref, sizeof ref, TL_WRONG_FEE_REF "paid-%" PRIu32, f->entries);
+    TL_FORMAT(ref, TL_WRONG_FEE_REF "paid-%" PRIu32, f->entries);
     if (status == TL_OK && f->fee.paid_minor > 0)
         status = tl_give_credit(
             ws,
@@ -176,15 +176,13 @@ static enum tl_status keep(struct review *r, struct tl_why *why)
     enum tl_status status;
 
     for (const struct finding *f = r->item; f != NULL && f < r->item + r->count; f++) {
-        char money[TL_MONEY_TEXT];
         char text[TL_HOLD_TEXT];
 
         if (f->fee.reason == NULL)
             continue;
-        (void)snprintf(
-            text, sizeof text, "late fees of %s were not owed: %s",
-            tl_money_text(money, f->fee.owed_minor + f->fee.paid_minor, f->currency, TL_MONEY_FULL),
-            f->fee.reason);
+        TL_FORMAT(text, "late fees of %s were not owed: %s",
+                  TL_MONEY(f->fee.owed_minor + f->fee.paid_minor, f->currency, TL_MONEY_FULL),
+                  f->fee.reason);
         tl_json_set_str(texts, f->hex, text);
     }
     status = tl_own_holds_set(r->gate.records, TL_CAUSE_WRONG_FEE, texts, why);
@@ -216,7 +214,6 @@ static void waive_if_plain(struct review *r, struct finding *f)
 {
     const char *reason = f->fee.reason;
     struct tl_gate_verdict verdict;
-    char money[TL_MONEY_TEXT];
     struct tl_why why = {0}; /* it then waits for approval, which names the cause */
 
     if (r->since_leaf == 0 || f->listed || f->fee.paid_minor > 0 || f->fee.paid_since ||
@@ -225,7 +222,7 @@ static void waive_if_plain(struct review *r, struct finding *f)
         take_back(r->ws, f, &why) != TL_OK)
         return;
     tl_inform(tl_workspace_listener(r->ws), NULL, "late fees of %s on %s are waived: %s",
-              tl_money_text(money, f->fee.owed_minor, f->currency, TL_MONEY_FULL),
+              TL_MONEY(f->fee.owed_minor, f->currency, TL_MONEY_FULL),
               f->number[0] != '\0' ? f->number : f->hex, reason);
 }
 

@@ -329,7 +329,6 @@ static void divide_listed(struct tl_action_session *a, const struct tl_act_step 
 {
     const int32_t given = a->on;
     char money[TL_MONEY_TEXT];
-    char day[11];
     int64_t left;
 
     if (suspect->fit != FIT_NONE && suspect->fall.on < a->on)
@@ -345,10 +344,10 @@ static void divide_listed(struct tl_action_session *a, const struct tl_act_step 
                     "not show this %s",
                     tl_act_money(money, a, step->amount_minor - left), tl_act_target_name(a),
                     step->what);
-    tl_date_text(day, a->on);
     if (a->status == TL_OK && a->target->on.given && a->on != given)
         tl_warn(tl_workspace_listener(a->ws), NULL,
-                "the %s is dated %s, the day of the list that showed it", step->what, day);
+                "the %s is dated %s, the day of the list that showed it", step->what,
+                TL_DATE(a->on));
 }
 
 /* ---- a payment that needs no question ---- */
@@ -401,7 +400,6 @@ static bool is_shown(struct tl_action_session *a, const struct tl_act_step *step
     struct tl_known_payment *known = tl_mem_new(TL_KNOWN_MAX, sizeof *known);
     const size_t count = decreases_of(a, known);
     struct tl_payment_verdict verdict;
-    char day[11];
 
     tl_same_payment(&verdict, &report, known, count);
     for (size_t i = 0; i < count && verdict.kind == TL_PAYMENT_SAME; i++)
@@ -412,9 +410,8 @@ static bool is_shown(struct tl_action_session *a, const struct tl_act_step *step
     tl_mem_free(known);
     if (verdict.kind != TL_PAYMENT_SAME)
         return false;
-    tl_date_text(day, a->on);
     tl_warn(tl_workspace_listener(a->ws), NULL,
-            "a list has shown this payment, so the balance stays; it is dated %s", day);
+            "a list has shown this payment, so the balance stays; it is dated %s", TL_DATE(a->on));
     return true;
 }
 

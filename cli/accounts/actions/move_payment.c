@@ -38,11 +38,10 @@ static bool load(struct moving *m, const struct tl_id *case_id)
 {
     struct tl_action_session *a = &m->a;
     struct tl_paid_parts parts = {.count = 0};
-    char hex[TL_ACT_HEX];
     size_t at;
 
-    tl_hex(hex, tl_bytes(case_id->b, TL_ID_BYTES));
-    tl_act_load(a, "n.customer = (SELECT customer FROM name WHERE case_id = ?)", hex);
+    tl_act_load(a, "n.customer = (SELECT customer FROM name WHERE case_id = ?)",
+                TL_ID_TEXT(case_id));
     if (a->status == TL_OK && a->customer != NULL)
         tl_act_load_related(a, a->customer, case_id);
     if (a->status != TL_OK || place_of(a, case_id) == a->debts || m->name[0] == '\0')
@@ -173,13 +172,12 @@ static void put_rows(const struct moving *m, struct tl_sighting row)
 static void copy_sightings(struct moving *m)
 {
     struct tl_action_session *a = &m->a;
-    char hex[TL_ACT_HEX];
 
     tl_db_begin(a->records->db);
     for (size_t i = 0; i < a->debts; i++)
         if (m->had[i] > 0)
             tl_sightings_where(a->records->db, "case_id = ? AND payment = ? AND kind = 'payment'",
-                               (const struct tl_cell[]){tl_cell_text(tl_act_hex(hex, &a->debt[i])),
+                               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&a->debt[i].c.id)),
                                                         tl_cell_text(m->name)},
                                2, &(struct tl_sighting_visitor){take_row, m});
     for (size_t i = 0; i < m->rows; i++)
@@ -215,12 +213,12 @@ static void add_steps(struct moving *m)
     struct tl_action_session *a = &m->a;
 
     a->on = m->whole.on;
-    (void)snprintf(a->ref, sizeof a->ref, "%.*s" TL_MOVED_SUFFIX,
-                   (int)(sizeof a->ref - sizeof TL_MOVED_SUFFIX), m->name);
+    TL_FORMAT(a->ref, "%.*s" TL_MOVED_SUFFIX, (int)(sizeof a->ref - sizeof TL_MOVED_SUFFIX),
+              m->name);
     for (size_t i = 0; i < a->debts; i++) {
         struct tl_act_step step = {.debt = i, .type = TL_ENTRY_PAYMENT_REVERSAL};
 
-        (void)snprintf(step.ref, sizeof step.ref, "%s", m->name);
+        TL_COPY(step.ref, m->name);
         if (m->had[i] > 0)
             tl_act_add(a, step,
                        &(struct tl_body_reversal){.payment = tl_bytes_str(m->name),
@@ -332,8 +330,7 @@ void tl_move_payment_aside(struct tl_workspace *ws, const struct tl_id *case_id)
 {
     static const struct tl_target target = {.name = ""};
     char name[TL_ACT_REF] = "";
-    char hex[TL_ACT_HEX];
-    const struct tl_cell cell = tl_cell_case(hex, case_id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(case_id));
     struct moving m = {.name = name, .aside = true};
     struct tl_why why = {0};
 

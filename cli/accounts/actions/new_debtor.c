@@ -32,8 +32,7 @@ static void add(struct moving *m, uint16_t type, union tl_body body)
 {
     struct tl_act_step step = {.type = type};
 
-    (void)snprintf(step.ref, sizeof step.ref, TL_MOVE_REF "%u/%zu", (unsigned)m->c->entries,
-                   m->a.steps);
+    TL_FORMAT(step.ref, TL_MOVE_REF "%u/%zu", (unsigned)m->c->entries, m->a.steps);
     if (tl_rules_have_type(tl_names(m->a.ws->client)->rules, type))
         tl_act_add(&m->a, step, &body);
 }
@@ -167,8 +166,8 @@ static void warn_of_rest(const struct moving *m)
 
         if (step->outcome != TL_STEP_DENIED)
             continue;
-        (void)snprintf(text, sizeof text, "the contract denied its %s: %s",
-                       tl_type_find(step->type)->name, step->reason);
+        TL_FORMAT(text, "the contract denied its %s: %s", tl_type_find(step->type)->name,
+                  step->reason);
         warn_if(m, true, text);
     }
 }

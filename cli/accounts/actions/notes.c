@@ -46,7 +46,7 @@ struct tl_json *tl_notes_field(struct tl_list fields, unsigned number)
     char name[TL_VAULT_NAME_MAX];
     char fault[80];
 
-    (void)snprintf(name, sizeof name, "notes_%u", number);
+    TL_FORMAT(name, "notes_%u", number);
     while (tl_list_next(&fields, &tl_personal_field_record, &field)) {
         struct tl_json *notes;
 
@@ -62,8 +62,7 @@ static enum tl_status read_notes(struct tl_action_session *a, const struct tl_ac
                                  struct notes *notes, struct tl_json *rows)
 {
     const struct tl_vault_query query = {debt->c.id, tl_bytes_str("notes")};
-    char hex[TL_ACT_HEX];
-    const struct tl_cell id = tl_cell_text(tl_act_hex(hex, debt));
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debt->c.id));
     struct tl_personal data;
     struct tl_json *field;
     enum tl_status status;
@@ -148,14 +147,13 @@ static void store(struct tl_action_session *a, const struct tl_act_debt *debt, s
 {
     char *text = appended(notes, note);
     char name[TL_VAULT_NAME_MAX];
-    char hex[TL_ACT_HEX];
-    const struct tl_personal_put_request put = {.case_name = {.name = tl_act_hex(hex, debt)},
+    const struct tl_personal_put_request put = {.case_name = {.name = TL_ID_TEXT(&debt->c.id)},
                                                 .fields = &(struct tl_named_value){name, text},
                                                 .field_count = 1,
                                                 .add = notes->stored};
     struct tl_sink *unused = tl_sink_tree();
 
-    (void)snprintf(name, sizeof name, "notes_%u", notes->fields);
+    TL_FORMAT(name, "notes_%u", notes->fields);
     a->status = tl_personal_put(a->ws, &put, unused, a->why);
     tl_sink_free(unused);
     tl_wipe(text, strlen(text));

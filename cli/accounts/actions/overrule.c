@@ -126,8 +126,7 @@ static void discharges_plan(struct tl_action_session *a, size_t debt, uint8_t de
                             const char *reason)
 {
     struct discharges all = {.book = a->book, .debtor = debtor};
-    char hex[TL_ACT_HEX];
-    const struct tl_cell id = tl_cell_text(tl_act_hex(hex, &a->debt[debt]));
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&a->debt[debt].c.id));
 
     tl_db_few(a->book->db,
               "SELECT l.leaf, l.body FROM leaf l WHERE l.case_id = ? AND l.type ="
@@ -143,9 +142,8 @@ static void read_again(struct tl_action_session *a, struct tl_act_debt *debt)
 {
     struct tl_action_session now = {.book = a->book, .why = a->why, .self = a->self};
     const struct tl_act_debt old = *debt;
-    char hex[TL_ACT_HEX];
 
-    tl_act_load(&now, "c.case_id = ?", tl_act_hex(hex, debt));
+    tl_act_load(&now, "c.case_id = ?", TL_ID_TEXT(&debt->c.id));
     if (now.debts == 1) {
         *debt = now.debt[0];
         now.debt[0] = old;

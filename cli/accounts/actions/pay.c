@@ -188,7 +188,6 @@ static const struct tl_act_entry *choose(struct tl_action_session *a,
         const struct tl_act_entry *one = &entries->item[i];
         const size_t len = strlen(choices);
         char money[TL_MONEY_TEXT];
-        char day[11];
 
         if (!is_meant(a, request, entries, one, amount))
             continue;
@@ -196,10 +195,10 @@ static const struct tl_act_entry *choose(struct tl_action_session *a,
         found = one;
         if (is_listed(entries, i))
             continue;
-        tl_date_text(day, one->on);
         (void)snprintf(choices + len, sizeof choices - len, "%s%s (%s on %s%s)",
                        len > 0 ? ", " : "", one->name,
-                       tl_act_money(money, a, whole_of(entries, one)), day, state_of(entries, one));
+                       tl_act_money(money, a, whole_of(entries, one)), TL_DATE(one->on),
+                       state_of(entries, one));
     }
     if (found == NULL)
         refuse_unknown_payment(a);
@@ -240,14 +239,12 @@ static void warn_of_other_days(const struct tl_action_session *a,
 {
     for (size_t i = 0; i < entries->count; i++) {
         const struct tl_act_entry *one = &entries->item[i];
-        char day[11];
 
         if (one->reversed || one->on == meant->on || strcmp(one->name, meant->name) != 0)
             continue;
-        tl_date_text(day, one->on);
         tl_warn(tl_workspace_listener(a->ws), NULL,
-                "a payment '%s' of another day, %s, still stands on %s", one->name, day,
-                a->debt[one->debt].number);
+                "a payment '%s' of another day, %s, still stands on %s", one->name,
+                TL_DATE(one->on), a->debt[one->debt].number);
     }
 }
 

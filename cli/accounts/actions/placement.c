@@ -150,8 +150,7 @@ static void check_terms(struct tl_action_session *a, const struct tl_placement_r
 /* Some rules deny permission although the contract takes the offer. */
 static void doubt_offer(struct tl_action_session *a, const struct tl_act_debt *debt)
 {
-    char hex[TL_ACT_HEX];
-    const struct tl_permit_request request = {.case_name.name = tl_act_hex(hex, debt),
+    const struct tl_permit_request request = {.case_name.name = TL_ID_TEXT(&debt->c.id),
                                               .act = "placement"};
     struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
@@ -168,11 +167,8 @@ static void doubt_offer(struct tl_action_session *a, const struct tl_act_debt *d
 /* A second notice would begin the period again. */
 static void keep_notice(struct tl_action_session *a, struct tl_act_step step)
 {
-    char day[11];
-
-    tl_date_text(day, a->debt[step.debt].c.recall_notice_on);
     tl_inform(tl_workspace_listener(a->ws), NULL, "the recall of '%s' was announced on %s",
-              a->debt[step.debt].number, day);
+              a->debt[step.debt].number, TL_DATE(a->debt[step.debt].c.recall_notice_on));
     tl_act_add(a, step, NULL);
 }
 

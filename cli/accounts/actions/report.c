@@ -38,14 +38,6 @@ const struct tl_shape tl_action_shape = {
      {.key = "installments", .list = true, .columns = installment_columns},
      {.key = "customer", .list = true, .columns = customer_columns}}};
 
-static void set_day(struct tl_json *row, const char *key, int32_t day)
-{
-    char text[11];
-
-    tl_date_text(text, day);
-    tl_json_set_str(row, key, text);
-}
-
 /* With the interest that is not booked yet, as the case's page and the reports show it. */
 static int64_t net_of(const struct tl_action_session *now, const struct tl_case *c)
 {
@@ -77,21 +69,18 @@ static struct tl_json *entry_row(const struct tl_action_session *a,
     if (strcmp(hex, debt->number) != 0)
         tl_json_set_str(row, "number", debt->number);
     tl_json_set_str(row, "what", step->what != NULL ? step->what : tl_type_find(step->type)->name);
-    set_day(row, "date", a->on);
+    tl_json_set_str(row, "date", TL_DATE(a->on));
     if (step->amount_minor != 0)
         tl_json_set_int(row, "amount_minor", step->amount_minor);
     if (step->due.given)
-        set_day(row, "due_on", step->due.days);
+        tl_json_set_str(row, "due_on", TL_DATE(step->due.days));
     if (!debt->former) /* else the balance is no longer this member's to read */
         tl_json_set_int(row, "balance_minor", net_now(now, debt, step->type));
     tl_json_set_int(row, "currency", debt->c.currency);
     tl_json_set_str(row, "outcome", outcomes[step->outcome]);
-    if (step->ref[0] != '\0')
-        tl_json_set_str(row, "ref", step->ref);
-    if (step->same_as[0] != '\0')
-        tl_json_set_str(row, "same_as", step->same_as);
-    if (step->rule[0] != '\0')
-        tl_json_set_str(row, "rule", step->rule);
+    tl_json_set_filled(row, "ref", step->ref);
+    tl_json_set_filled(row, "same_as", step->same_as);
+    tl_json_set_filled(row, "rule", step->rule);
     if (step->reason != NULL) {
         tl_json_set_str(row, "reason", step->reason);
         if (step->outcome == TL_STEP_RECORDED) /* it may be one of many, as in a scrub */

@@ -30,8 +30,7 @@ struct mistakes {
 static bool is_replaced(const struct mistakes *m, const struct tl_sighting *s)
 {
     const struct tl_action_session *a = m->a;
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &s->case_id), tl_cell_text(s->payment),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&s->case_id)), tl_cell_text(s->payment),
                                     tl_cell_int(a->on),
                                     tl_cell_text(a->customer != NULL ? a->customer : "")};
     struct tl_db *db = a->book->db;

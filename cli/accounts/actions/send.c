@@ -37,16 +37,15 @@ void tl_act_name(struct tl_action_session *a, const char *prefix, int64_t salt)
     for (size_t i = 0; i < CODE_LETTERS; i++)
         code[i] = letters[hash.b[i] % (sizeof letters - 1u)];
     if (a->target->ref != NULL)
-        (void)snprintf(a->ref, sizeof a->ref, "%s", a->target->ref);
+        TL_COPY(a->ref, a->target->ref);
     else
-        (void)snprintf(a->ref, sizeof a->ref, "%s-%s", prefix, code);
+        TL_FORMAT(a->ref, "%s-%s", prefix, code);
 }
 
 /* Without the case's own list of references.  An undone reversal leaves its payment standing. */
 static bool was_sent(const struct tl_action_session *a, size_t debt, uint16_t type, const char *ref)
 {
-    char hex[TL_ACT_HEX];
-    const struct tl_cell cells[] = {tl_cell_text(tl_act_hex(hex, &a->debt[debt])),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&a->debt[debt].c.id)),
                                     tl_cell_text(ref), tl_cell_text(tl_type_find(type)->name),
                                     tl_cell_text(tl_workspace_self(a->ws))};
 
@@ -192,8 +191,7 @@ static void judge(struct tl_action_session *a, struct tl_act_step *step, const u
 {
     static const char unknown[] = "the ledger does not show it on this case";
     struct judging j = {a, step, false};
-    char hex[TL_ACT_HEX];
-    const struct tl_cell cells[] = {tl_cell_text(tl_act_hex(hex, &a->debt[step->debt])),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&a->debt[step->debt].c.id)),
                                     tl_cell_int((int64_t)span[0]), tl_cell_int((int64_t)span[1])};
 
     tl_db_few(a->book->db,

@@ -16,14 +16,12 @@ static bool is_denied(const struct tl_action_session *a)
 /* The contract's reason has no date. */
 static void name_first_day(struct tl_act_step *step, const struct tl_case *c)
 {
-    char day[11];
     char text[TL_WHY_MAX];
 
     if (!tl_contract_says(step->reason, TL_SAYS_OFFER_TOO_SHORT))
         return;
-    tl_date_text(day, c->validation_until_on);
-    (void)snprintf(text, sizeof text, "%s; choose %s or later, and the customer may pay sooner",
-                   step->reason, day);
+    TL_FORMAT(text, "%s; choose %s or later, and the customer may pay sooner", step->reason,
+              TL_DATE(c->validation_until_on));
     tl_mem_free(step->reason);
     step->reason = tl_mem_copy(text, strlen(text));
 }

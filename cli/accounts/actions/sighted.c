@@ -202,8 +202,8 @@ static struct tl_json *candidate_of(const struct tl_act_sighted *s, const struct
         if ((all.routes >> route & 1u) != 0)
             tl_json_add(routes, tl_json_str(tl_route_names[route]));
     tl_date_text(day, all.on);
-    (void)snprintf(text, sizeof text, "%s on %s%s", tl_act_money(money, s->a, all.minor), day,
-                   source_of(names, &all));
+    TL_FORMAT(text, "%s on %s%s", tl_act_money(money, s->a, all.minor), day,
+              source_of(names, &all));
     tl_json_set_str(one, "same_as", names[0] != '\0' ? names : TL_UNNAMED);
     tl_json_set_str(one, "date", day);
     tl_json_set_int(one, "amount_minor", all.minor);
@@ -317,11 +317,10 @@ static void id_of(char out[TL_ACT_HEX], const struct tl_act_sighted *s, const ch
 {
     const struct tl_action_session *a = s->a;
     char text[TL_WHY_MAX];
-    char hex[TL_ACT_HEX];
     struct tl_hash hash;
 
-    (void)snprintf(text, sizeof text, "%s\n%u\n%s", ref, (unsigned)a->debt[0].c.owner,
-                   a->whole ? a->customer : tl_act_hex(hex, &a->debt[0]));
+    TL_FORMAT(text, "%s\n%u\n%s", ref, (unsigned)a->debt[0].c.owner,
+              a->whole ? a->customer : TL_ID_TEXT(&a->debt[0].c.id));
     tl_records_derive(&hash, tl_bytes(a->records->key.b, sizeof a->records->key.b), "sighting",
                       tl_bytes_str(text));
     tl_hex(out, tl_bytes(hash.b, TL_ID_BYTES));
@@ -390,19 +389,16 @@ static void add_steps(struct tl_act_sighted *s)
                                    .debt = debt_of(a, part),
                                    .amount_minor = part->known.minor};
         char money[TL_MONEY_TEXT];
-        char day[11];
 
         if (!s->linked[i])
             continue;
-        tl_date_text(day, part->known.on);
         tl_warn(tl_workspace_listener(a->ws), "linked",
                 "this is taken for the payment '%s' (%s on %s%s%s), so that it counts once",
-                part->name, tl_act_money(money, a, part->known.minor), day,
+                part->name, tl_act_money(money, a, part->known.minor), TL_DATE(part->known.on),
                 source_of(part->name, &part->known),
                 step.debt == a->debts ? ", on another invoice" : "");
         step.debt = step.debt < a->debts ? step.debt : 0;
-        (void)snprintf(step.same_as, sizeof step.same_as, "%s",
-                       part->name[0] != '\0' ? part->name : TL_UNNAMED);
+        TL_COPY(step.same_as, part->name[0] != '\0' ? part->name : TL_UNNAMED);
         tl_act_add(a, step, NULL);
     }
 }
@@ -507,8 +503,7 @@ void tl_act_sighted_keep(struct tl_act_sighted *s)
     /* A link leaves the debts as they are, and so also the name that follows from them. */
     for (size_t i = 0; i < s->count && a->target->ref == NULL; i++)
         if (s->linked[i])
-            (void)snprintf(ref, sizeof ref, "%.12s-%lld", a->ref,
-                           (long long)s->order[i]->known.order);
+            TL_FORMAT(ref, "%.12s-%lld", a->ref, (long long)s->order[i]->known.order);
     id_of(id, s, ref);
     tl_db_begin(a->records->db);
     if (s->wrong != NULL)

@@ -260,10 +260,10 @@ static void suggest_near(struct tl_json *rows, const struct search *s)
         for (size_t k = i + 1u; k < count && all[k].hash == all[i].hash; k++) {
             struct someone *a = &s->one[all[i].one];
 
-            (void)snprintf(pair, sizeof pair, "%zu %zu", all[i].one, all[k].one);
+            TL_FORMAT(pair, "%zu %zu", all[i].one, all[k].one);
             if (!names_are_near(a, &s->one[all[k].one]) || tl_json_get(seen, pair) != NULL)
                 continue;
-            tl_json_set(seen, pair, tl_json_bool(true));
+            tl_json_set_bool(seen, pair, true);
             a->trait_at = TRAITS;
             suggest(rows, a, &s->one[all[k].one]);
         }

@@ -148,8 +148,7 @@ static bool compare_end(void *host, const struct tl_db_row *row)
 /* The dispute is gone, so the entry cannot be made again and compared. */
 static void repeat_end(struct ending e, struct tl_act_step step)
 {
-    char hex[TL_ACT_HEX];
-    const struct tl_cell cells[] = {tl_cell_text(tl_act_hex(hex, &e.a->debt[step.debt])),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&e.a->debt[step.debt].c.id)),
                                     tl_cell_text(e.a->ref),
                                     tl_cell_text(tl_workspace_self(e.a->ws))};
 

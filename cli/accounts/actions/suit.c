@@ -43,13 +43,11 @@ static void add(struct recording *r, uint16_t type, const char *what, int64_t am
 
 static void add_day(struct recording *r, const char *act, const char *what)
 {
-    char day[TL_DATE_TEXT];
-
     if (r->request->day.days < r->a.on)
         tl_act_fail(&r->a, TL_ERR_USAGE, "day", "give a day that is not past");
-    tl_date_text(day, r->request->day.days);
     add(r, TL_ENTRY_RECORD, what, 0,
-        &(struct tl_body_record){.act = tl_bytes_str(act), .note = tl_bytes_str(day)});
+        &(struct tl_body_record){.act = tl_bytes_str(act),
+                                 .note = tl_bytes_str(TL_DATE(r->request->day.days))});
 }
 
 /* Zero is an amount too: a court may award none. */
@@ -220,8 +218,7 @@ static uint32_t rate_of(struct recording *r)
 
     if (r->request->rate == NULL)
         return 0;
-    (void)snprintf(text, sizeof text, "%.*s", (int)strcspn(r->request->rate, "%"),
-                   r->request->rate);
+    TL_FORMAT(text, "%.*s", (int)strcspn(r->request->rate, "%"), r->request->rate);
     if (tl_stated_amount(text, USD, &bp) && bp >= 0 && bp <= RATE_BP_MAX)
         return (uint32_t)bp;
     tl_act_fail(&r->a, TL_ERR_USAGE, "rate", "give the percent a year, such as 5.25");
@@ -348,7 +345,7 @@ static enum tl_status check_fields(const struct tl_suit_request *q, struct tl_wh
     if ((unsigned)q->step >= TL_SUIT_STEPS)
         return tl_why_field(why, TL_ERR_USAGE, "step", "the step is not known");
     step = &steps[q->step];
-    for (unsigned i = 0; i < sizeof given / sizeof given[0]; i++) {
+    for (unsigned i = 0; i < TL_COUNT(given); i++) {
         if (!given[i] && (step->needs & F(i)) != 0)
             return tl_why_field(why, TL_ERR_USAGE, field_names[i], "this step needs it");
         if (given[i] && ((step->needs | step->takes) & F(i)) == 0)

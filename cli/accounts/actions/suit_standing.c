@@ -134,12 +134,10 @@ static bool take_approval(void *host, const struct tl_db_row *row)
 
 static void read_approval(struct tl_action_session *a, struct tl_suit_standing *s)
 {
-    char hex[TL_ACT_HEX];
-
     tl_db_few(a->book->db,
               "SELECT body FROM leaf WHERE case_id = ? AND void = 0 AND type = 'LEGAL_RELEASE'"
               " ORDER BY leaf DESC LIMIT 1",
-              (const struct tl_cell[]){tl_cell_text(tl_act_hex(hex, &a->debt[0]))}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&a->debt[0].c.id))}, 1,
               &(struct tl_db_visitor){take_approval, s->approved_in});
 }
 
@@ -193,16 +191,6 @@ static const struct tl_column columns[] = {
     TL_COLUMN_END};
 const struct tl_shape tl_suit_shape = {"suit", "A suit", {{.columns = columns}}};
 
-static void set_day(struct tl_json *row, const char *key, int32_t day)
-{
-    char text[TL_DATE_TEXT];
-
-    if (day == TL_DATE_NONE)
-        return;
-    tl_date_text(text, day);
-    tl_json_set_str(row, key, text);
-}
-
 static const char *next_of(const struct tl_suit_standing *s, const struct tl_case *c, int32_t today)
 {
     const int32_t notice_until_on = s->facts.legal_notice_until_on;
@@ -228,21 +216,20 @@ static struct tl_json *row_of(const struct tl_suit_standing *s, const struct tl_
     tl_json_set_str(row, "suit", tl_name_of(&tl_legal_names, c->legal));
     tl_json_set_int(row, "currency", c->currency);
     tl_json_set_int(row, "owed_minor", tl_case_owed(c, today - 1));
-    tl_json_set(row, "consumer", tl_json_bool(c->debt_class == TL_DEBT_CONSUMER));
+    tl_json_set_bool(row, "consumer", c->debt_class == TL_DEBT_CONSUMER);
     tl_json_set_str(row, "venue", s->venue);
     tl_json_set(row, "state", tl_json_text(c->jurisdiction));
     if (c->legal != TL_LEGAL_FILED && c->legal != TL_LEGAL_JUDGED && s->last_on != TL_DATE_NONE) {
-        set_day(row, "last_day_on", s->last_on);
+        tl_json_set_day(row, "last_day_on", s->last_on);
         tl_json_set_int(row, "days_left", s->last_on > today ? s->last_on - today : 0);
     }
-    set_day(row, "military_checked_on", c->scra_checked_on);
-    if (s->residence[0] != '\0')
-        tl_json_set_str(row, "residence", s->residence);
-    set_day(row, "notice_until_on", s->facts.legal_notice_until_on);
-    set_day(row, "filed_on", c->filed_on);
-    set_day(row, "hearing_on", s->dates.hearing_on);
-    set_day(row, "judged_on", c->judged_on);
-    set_day(row, "expires_on", s->dates.expires_on);
+    tl_json_set_day(row, "military_checked_on", c->scra_checked_on);
+    tl_json_set_filled(row, "residence", s->residence);
+    tl_json_set_day(row, "notice_until_on", s->facts.legal_notice_until_on);
+    tl_json_set_day(row, "filed_on", c->filed_on);
+    tl_json_set_day(row, "hearing_on", s->dates.hearing_on);
+    tl_json_set_day(row, "judged_on", c->judged_on);
+    tl_json_set_day(row, "expires_on", s->dates.expires_on);
     if (s->dates.costs_minor != 0)
         tl_json_set_int(row, "costs_minor", s->dates.costs_minor);
     if (s->facts.garnished_minor != 0)

@@ -161,12 +161,11 @@ void tl_act_load(struct tl_action_session *a, const char *condition, const char 
         return;
     if (a->former)
         was_placed(former, sizeof former, a->self);
-    (void)snprintf(
-        sql, sizeof sql,
-        "SELECT c.record, coalesce(n.number, c.case_id), n.customer, %s,"
-        " c.case_id, c.currency, CASE WHEN %s THEN 1 ELSE 0 END, c.owner FROM case_now c LEFT"
-        " JOIN name n ON n.case_id = c.case_id WHERE (%s <> 0 OR %s) AND %s",
-        readable, former, readable, former, condition);
+    TL_FORMAT(sql,
+              "SELECT c.record, coalesce(n.number, c.case_id), n.customer, %s,"
+              " c.case_id, c.currency, CASE WHEN %s THEN 1 ELSE 0 END, c.owner FROM case_now c LEFT"
+              " JOIN name n ON n.case_id = c.case_id WHERE (%s <> 0 OR %s) AND %s",
+              readable, former, readable, former, condition);
     tl_db_each(a->book->db, sql, &cell, value != NULL, &(struct tl_db_visitor){take_debt, a});
     if (a->status == TL_OK)
         a->status = tl_casebook_status(a->book, a->why);
@@ -284,7 +283,6 @@ static void load_invoice(struct tl_action_session *a)
 {
     const char *name = a->target->name;
     struct tl_why cause = {0};
-    char hex[TL_ACT_HEX];
     struct tl_id id;
     const enum tl_status status =
         tl_workspace_case(a->ws, &(struct tl_case_name){.name = name}, &id, &cause);
@@ -296,8 +294,7 @@ static void load_invoice(struct tl_action_session *a)
         tl_act_fail(a, status, NULL, "%s", cause.text);
         return;
     }
-    tl_hex(hex, tl_bytes(id.b, TL_ID_BYTES));
-    tl_act_load(a, "c.case_id = ?", hex);
+    tl_act_load(a, "c.case_id = ?", TL_ID_TEXT(&id));
     if (a->debts == 0)
         tl_act_fail(a, TL_ERR_NOT_FOUND, "name", "your member owns or holds no debt '%s'", name);
 }

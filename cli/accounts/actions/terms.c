@@ -30,9 +30,8 @@ static int64_t void_credit(struct tl_action_session *a)
 /* An upheld dispute cancels only the rest, so "unchanged" would hide that what was paid stays. */
 static void check_canceled(struct tl_action_session *a)
 {
-    char hex[TL_ACT_HEX];
     char money[TL_MONEY_TEXT];
-    const struct tl_cell id = tl_cell_text(tl_act_hex(hex, &a->debt[0]));
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&a->debt[0].c.id));
     int64_t kept;
 
     if (tl_db_number(a->book->db,
@@ -305,13 +304,11 @@ static void list_installments(struct tl_action_session *a, const struct planning
     for (uint32_t i = 0; a->status == TL_OK && i < p->body.parts; i++) {
         struct tl_json *row = tl_json_object();
         int32_t due_on = TL_DATE_NONE;
-        char day[11];
 
         if (tl_plan_due_on(&due_on, p->body.first_on, p->periods, i) != TL_OK)
             tl_act_fail(a, TL_ERR_USAGE, "first_on", "the plan would end too late");
-        tl_date_text(day, due_on);
         tl_json_set_int(row, "installment", i + 1);
-        tl_json_set_str(row, "due_on", day);
+        tl_json_set_str(row, "due_on", TL_DATE(due_on));
         tl_json_set_int(row, "amount_minor", p->sum[i]);
         tl_json_set_int(row, "currency", a->currency);
         tl_json_add(a->installments, row);

@@ -47,8 +47,8 @@ static bool match_name(void *host, const struct tl_db_row *row)
     const struct search *search = host;
     const struct tl_bytes name = row->cell[0].bytes;
 
-    (void)snprintf(search->opening->name, sizeof search->opening->name, "%.*s", (int)name.len,
-                   name.len > 0 ? (const char *)name.ptr : "");
+    TL_FORMAT(search->opening->name, "%.*s", (int)name.len,
+              name.len > 0 ? (const char *)name.ptr : "");
     return hash_of(search->opening->name) != search->hash;
 }
 
@@ -56,8 +56,7 @@ static bool match_name(void *host, const struct tl_db_row *row)
 static struct opening opening_of(struct tl_action_session *a, size_t debt, uint64_t hash)
 {
     struct opening opening = {.request = hash == hash_of("original creditor")};
-    char hex[TL_ACT_HEX];
-    const struct tl_cell id = tl_cell_text(tl_act_hex(hex, &a->debt[debt]));
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&a->debt[debt].c.id));
 
     if (!opening.request)
         tl_db_each(a->book->db, "SELECT name FROM dispute WHERE case_id = ?", &id, 1,
@@ -75,7 +74,7 @@ static void answer(struct tl_action_session *a, size_t debt, uint64_t hash, uint
         .what = opening.request ? "original creditor named" : "verification"};
 
     if (earlier > 0)
-        (void)snprintf(step.ref, sizeof step.ref, "%.50s-%u", a->ref, (unsigned)earlier + 1u);
+        TL_FORMAT(step.ref, "%.50s-%u", a->ref, (unsigned)earlier + 1u);
     if (opening.request)
         tl_act_add(a, step, &(struct tl_body_answer){TL_BYTES_NONE});
     else

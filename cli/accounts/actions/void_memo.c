@@ -15,13 +15,11 @@ static void memo_use(struct tl_action_session *a, struct tl_act_debt *memo)
     const struct tl_listing_plan plan = tl_listing_plan(&memo->c, a->on, gone);
     const int32_t listed_on = tl_listing_sums(&memo->c).listed_on;
     char text[TL_ACT_DOUBTS];
-    char day[11];
 
     tl_act_memo_text(text, memo);
     if (listed_on != TL_DATE_NONE && listed_on > a->on) {
-        tl_date_text(day, listed_on);
         tl_act_fail(a, TL_ERR_USAGE, "on", "%s; so that it counts once, date the void %s or later",
-                    text, day);
+                    text, TL_DATE(listed_on));
         return;
     }
     if (plan.what != TL_LISTING_SEND || plan.change_minor != amount) {
@@ -48,7 +46,7 @@ void tl_act_void_memo(struct tl_action_session *a, int64_t paid_minor)
     const int64_t amounts[] = {c->principal_minor, listed, listed + paid_minor};
     bool found = false;
 
-    for (size_t i = 0; i < sizeof amounts / sizeof amounts[0] && !found; i++) {
+    for (size_t i = 0; i < TL_COUNT(amounts) && !found; i++) {
         struct tl_action_session all = {
             .ws = a->ws, .book = a->book, .why = a->why, .self = a->self};
         struct tl_act_debt *memo;

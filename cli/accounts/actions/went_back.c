@@ -70,8 +70,7 @@ static struct seeing seen(const struct tl_action_session *a, const struct tl_act
                           const char *kind)
 {
     struct seeing seeing = {.ref = a->target->ref, .own = own_route(a)};
-    char hex[TL_ACT_HEX];
-    const struct tl_cell cells[] = {tl_cell_text(tl_act_hex(hex, &a->debt[one->debt])),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&a->debt[one->debt].c.id)),
                                     tl_cell_text(one->name), tl_cell_text(kind)};
 
     tl_sightings_where(a->records->db, "case_id = ? AND payment = ? AND kind = ?", cells, 3,
@@ -84,8 +83,8 @@ bool tl_act_goes_by_ref(const struct tl_action_session *a, const struct tl_act_e
 {
     char moved[TL_ACT_REF];
 
-    (void)snprintf(moved, sizeof moved, "%.*s" TL_MOVED_SUFFIX,
-                   (int)(sizeof moved - sizeof TL_MOVED_SUFFIX), a->target->ref);
+    TL_FORMAT(moved, "%.*s" TL_MOVED_SUFFIX, (int)(sizeof moved - sizeof TL_MOVED_SUFFIX),
+              a->target->ref);
     for (size_t i = 0; i < payments->count; i++)
         if (strcmp(payments->item[i].name, moved) == 0)
             return strcmp(one->name, moved) == 0;
@@ -111,8 +110,8 @@ static struct tl_returnable returned_of(const struct tl_action_session *a,
                                         const struct tl_paid_part *part, int64_t amount)
 {
     struct tl_returnable known = {TL_SIGN_NONE, part->known.on, .back_on = part->known.returned_on};
-    char hex[TL_ACT_HEX];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &part->case_id), tl_cell_text(part->name)};
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&part->case_id)),
+                                    tl_cell_text(part->name)};
 
     if (part->known.returned_on == 0 || part->currency != a->currency)
         return known;
@@ -131,7 +130,6 @@ void tl_act_check_returned(struct tl_action_session *a, const struct tl_act_entr
     struct tl_return_verdict verdict;
     struct tl_returnable *known;
     char money[TL_MONEY_TEXT];
-    char day[11];
 
     tl_paid_parts_load(&parts, a->ws,
                        &(struct tl_paid_query){.route = own_route(a),
@@ -144,11 +142,11 @@ void tl_act_check_returned(struct tl_action_session *a, const struct tl_act_entr
     known[parts.count] = (struct tl_returnable){TL_SIGN_ID, meant->on, .back_on = TL_DATE_NONE};
     tl_same_return(&verdict, &(struct tl_return_report){.on = a->on}, known, parts.count + 1u);
     if (verdict.kind == TL_RETURN_ASK) {
-        tl_date_text(day, known[verdict.best[1]].back_on);
         tl_act_fail(a, TL_ERR_CONFLICT, "returned",
                     "nothing was recorded, because the bank's return of %s on %s has reversed "
                     "this customer's payment '%s' already",
-                    tl_act_money(money, a, amount), day, parts.part[verdict.best[1]].name);
+                    tl_act_money(money, a, amount), TL_DATE(known[verdict.best[1]].back_on),
+                    parts.part[verdict.best[1]].name);
     }
     tl_mem_free(known);
     tl_paid_parts_free(&parts);

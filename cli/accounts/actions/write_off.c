@@ -40,7 +40,6 @@ static bool take_written(void *host, const struct tl_db_row *row)
 static struct written written_find(struct tl_action_session *a, const char *ref, int64_t minor)
 {
     struct written w = {.a = a, .wanted_ref = ref, .wanted_minor = minor};
-    char hex[TL_ACT_HEX];
 
     if (a->status != TL_OK)
         return w;
@@ -48,7 +47,7 @@ static struct written written_find(struct tl_action_session *a, const char *ref,
               "SELECT l.ref, p.day, p.amount_minor FROM posting p JOIN leaf l ON l.leaf = p.leaf"
               " WHERE p.case_id = ? AND p.kind = 'write_off' AND l.type = 'ADJUSTMENT' AND l.ref IS"
               " NOT NULL ORDER BY p.leaf DESC",
-              (const struct tl_cell[]){tl_cell_text(tl_act_hex(hex, &a->debt[0]))}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&a->debt[0].c.id))}, 1,
               &(struct tl_db_visitor){take_written, &w});
     a->status = tl_casebook_status(a->book, a->why);
     return w;
@@ -102,18 +101,16 @@ static bool is_in_list(struct tl_action_session *a, enum tl_pay_listed listed, i
                        struct tl_movement fall)
 {
     char money[TL_MONEY_TEXT];
-    char day[11];
 
     if (listed != TL_PAY_LISTED_UNKNOWN || fall.amount_minor == 0)
         return listed == TL_PAY_LISTED_YES;
     if (owed_on(a) == 0)
         return true;
-    tl_date_text(day, fall.on);
     if (amount != 0 && amount <= fall.amount_minor && amount != owed_on(a))
         tl_act_fail(a, TL_ERR_CONFLICT, "listed",
                     "the list of %s lowered '%s' by %s without explanation; was that this "
                     "write-off?",
-                    day, a->debt[0].number, tl_act_money(money, a, fall.amount_minor));
+                    TL_DATE(fall.on), a->debt[0].number, tl_act_money(money, a, fall.amount_minor));
     return false;
 }
 
@@ -177,8 +174,8 @@ static bool is_first(struct tl_action_session *a, struct tl_act_step step, bool 
     if (step.amount_minor == 0 || c->written_off_minor == 0 ||
         strncmp(earlier.ref, "list/", 5) != 0)
         return true;
-    (void)snprintf(text, sizeof text, "the list of %s has already written off %s of '%s'", day,
-                   tl_act_money(money, a, earlier.minor), a->debt[0].number);
+    TL_FORMAT(text, "the list of %s has already written off %s of '%s'", day,
+              tl_act_money(money, a, earlier.minor), a->debt[0].number);
     if (a->target->doubts == TL_DOUBTS_ASK || (a->target->ref != NULL && !a->target->automatic_ref))
         tl_act_doubt(a, "%s, and this adds to it", text);
     else
@@ -188,8 +185,7 @@ static bool is_first(struct tl_action_session *a, struct tl_act_step step, bool 
 
 void tl_act_remind_to_book(struct tl_action_session *a, size_t debt)
 {
-    char hex[TL_ACT_HEX];
-    const struct tl_cell id = tl_cell_text(tl_act_hex(hex, &a->debt[debt]));
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&a->debt[debt].c.id));
 
     if (a->status != TL_OK || a->steps == 0 || a->step[a->steps - 1u].outcome != TL_STEP_RECORDED ||
         !tl_runs_have_listed(a->records, &id))

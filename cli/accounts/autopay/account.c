@@ -30,7 +30,7 @@ static const struct {
     FIELD("debit_account_kind", kind, NUMBER),  FIELD("debit_type", type, NUMBER),
     FIELD("debit_holder", holder, TEXT),        FIELD("debit_mandate", mandate, AS_IS),
     FIELD("debit_signed_on", signed_on, AS_IS), FIELD("debit_recording", recording, AS_IS)};
-#define FIELDS (sizeof fields / sizeof fields[0])
+#define FIELDS TL_COUNT(fields)
 
 /* A value that is too long becomes one that no check accepts. */
 static void take(struct tl_debit_account *account, size_t i, struct tl_bytes value)
@@ -50,12 +50,9 @@ static void fill_defaults(struct tl_debit_account *out, const struct tl_case *c)
     const bool ach = c->currency == tl_scheme_currency(TL_SCHEME_ACH);
 
     if (out->kind[0] == '\0' && ach)
-        (void)snprintf(out->kind, sizeof out->kind, "CHECKING");
+        TL_FORMAT(out->kind, "CHECKING");
     if (out->type[0] == '\0')
-        (void)snprintf(out->type, sizeof out->type, "%s",
-                       !ach                                  ? "CORE"
-                       : c->debt_class == TL_DEBT_COMMERCIAL ? "CCD"
-                                                             : "PPD");
+        TL_COPY(out->type, !ach ? "CORE" : c->debt_class == TL_DEBT_COMMERCIAL ? "CCD" : "PPD");
 }
 
 enum tl_status tl_debit_account_read(struct tl_debit_account *out, struct tl_client *client,

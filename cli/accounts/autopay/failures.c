@@ -35,7 +35,7 @@ const char *tl_failure_flag(enum tl_failure failure)
                                         [TL_FAILURE_ACCOUNT] = "our_fault",
                                         [TL_FAILURE_NETWORK] = "our_fault"};
 
-    return (size_t)failure < sizeof flags / sizeof flags[0] ? flags[failure] : NULL;
+    return (size_t)failure < TL_COUNT(flags) ? flags[failure] : NULL;
 }
 
 static struct tl_cell since_s(void)
@@ -117,8 +117,7 @@ static int64_t paid_since(struct tl_db *db, struct tl_casebook *book, struct tl_
 struct tl_failed_payment tl_failed_payment_of(struct tl_db *records, struct tl_casebook *book,
                                               const struct tl_id *case_id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell debt = tl_cell_case(hex, case_id);
+    const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(case_id));
     const bool cards = tl_db_has(records, "card_failure");
     struct finding f = {.at_s = 0};
 
@@ -149,10 +148,10 @@ struct tl_failed_payment tl_failed_payment_of(struct tl_db *records, struct tl_c
 
 static bool take_case(void *cases, const struct tl_db_row *row)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 
     tl_cell_copy(hex, sizeof hex, &row->cell[0]);
-    tl_json_set(cases, hex, tl_json_bool(true));
+    tl_json_set_bool(cases, hex, true);
     return true;
 }
 

@@ -54,11 +54,6 @@ static int32_t later(int64_t a, int64_t b)
     return (int32_t)(a > b ? a : b);
 }
 
-static int64_t lesser(int64_t a, int64_t b)
-{
-    return a < b ? a : b;
-}
-
 /* ---- notices ---- */
 
 /* How long before a debit its notice goes out. */
@@ -216,7 +211,7 @@ static const char *doubt_of(const struct forecasting *f, const struct tl_debit *
     int64_t owed = tl_case_net(&f->debt.c) - f->pending_minor;
 
     if (f->debt.c.deal == TL_DEAL_SETTLEMENT)
-        owed = lesser(owed, missing_of(f, TL_DATE_MAX));
+        owed = tl_lesser(owed, missing_of(f, TL_DATE_MAX));
     if (f->waiting_minor > 0 && debit->amount_minor > owed - f->waiting_minor)
         return "a receipt that may pay this debt off waits in the bank inbox";
     if (f->waiting_minor > 0 && debit->retry > 0 &&
@@ -293,8 +288,6 @@ static int32_t first_try_on(const struct forecasting *f, const struct tl_debit *
 /* After its plan has ended, any other payment since may have been meant for the installment. */
 static bool is_still_missing(const struct forecasting *f, const struct tl_debit *debit)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    char day[11];
     int64_t missing = 0;
     int64_t others = 0; /* later returns, whose own codes decide whether they are tried again */
 
@@ -311,13 +304,13 @@ static bool is_still_missing(const struct forecasting *f, const struct tl_debit 
     }
     if (f->parts.count > 0)
         return missing - others - f->pending_minor >= debit->amount_minor;
-    tl_date_text(day, first_try_on(f, debit));
     return tl_db_number(
                f->d->book->db,
                "SELECT count(*) FROM leaf WHERE case_id = ? AND date >= ? AND void = 0 AND type IN"
                " ('PAYMENT', 'PAYMENT_SHARE') AND coalesce(ref, '') NOT LIKE 'TD___________'",
-               (const struct tl_cell[]){tl_cell_case(hex, &f->debt.c.id), tl_cell_text(day)}, 2,
-               0) == 0;
+               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&f->debt.c.id)),
+                                        tl_cell_text(TL_DATE(first_try_on(f, debit)))},
+               2, 0) == 0;
 }
 
 /* It is an installment of the running plan, and no later one is to be tried again. */
@@ -336,7 +329,7 @@ static bool is_last_returned(const struct forecasting *f, int64_t due_on)
 static void tell_rest(const struct forecasting *f, struct tl_debit debit)
 {
     const int64_t rest =
-        lesser(missing_of(f, debit.due_on), tl_case_net(&f->debt.c) - f->pending_minor);
+        tl_lesser(missing_of(f, debit.due_on), tl_case_net(&f->debt.c) - f->pending_minor);
 
     if (rest <= 0 || rest >= debit.amount_minor || !is_last_returned(f, debit.due_on))
         return;
@@ -385,7 +378,7 @@ static void first_try(struct forecasting *f, int64_t due_on, int64_t amount)
     const struct tl_facet *terms = &f->facets.f;
     const struct tl_debit debit = {
         .due_on = due_on,
-        .amount_minor = terms->autopay_varies ? amount : lesser(amount, terms->autopay_minor)};
+        .amount_minor = terms->autopay_varies ? amount : tl_lesser(amount, terms->autopay_minor)};
 
     if (debit.amount_minor <= 0)
         return;
@@ -409,8 +402,8 @@ static void installments(struct forecasting *f)
         if (!is_open(f, part->due_on))
             continue;
         first_try(f, part->due_on,
-                  lesser(part->amount_minor,
-                         lesser(missing_of(f, part->due_on), owed - f->pending_minor)));
+                  tl_lesser(part->amount_minor,
+                            tl_lesser(missing_of(f, part->due_on), owed - f->pending_minor)));
     }
 }
 
@@ -485,7 +478,7 @@ static void take_rows(struct forecasting *f)
 static void forecast_case(struct forecasting *f)
 {
     const struct tl_case *c = &f->debt.c;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     const struct tl_cell id = tl_cell_case(hex, &c->id);
     struct tl_positions positions = {.records = f->d->records, .book = f->d->book};
     enum tl_scheme scheme;
@@ -568,8 +561,7 @@ struct tl_authorization tl_authorization_of(struct tl_casebook *book, const stru
 {
     struct authorities all = {.count = 0};
     struct tl_authorization found = {.leaf = 0};
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell id = tl_cell_case(hex, case_id);
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(case_id));
 
     tl_db_few(book->db, AUTHORITIES("c.case_id = ?"), &id, 1,
               &(struct tl_db_visitor){take_authority, &all});
@@ -592,7 +584,6 @@ void tl_debits_forecast_of(struct tl_debiting *d, const struct tl_id *only,
                            struct tl_json **in_doubt, const struct tl_next_debit_visitor *visitor)
 {
     struct authorities all = {.count = 0};
-    char hex[2u * TL_ID_BYTES + 1u];
     struct forecasting *f;
 
     if (!tl_debiting_ok(d) || !tl_debits_in_use(d->db))
@@ -604,7 +595,7 @@ void tl_debits_forecast_of(struct tl_debiting *d, const struct tl_id *only,
         tl_originator_load(&f->originator[scheme], d->db, (enum tl_scheme)scheme);
     if (only != NULL)
         tl_db_few(d->book->db, AUTHORITIES("c.ended = 0 AND c.party <> 0 AND c.case_id = ?"),
-                  (const struct tl_cell[]){tl_cell_case(hex, only)}, 1,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(only))}, 1,
                   &(struct tl_db_visitor){take_authority, &all});
     else
         tl_db_each(d->book->db, AUTHORITIES("c.ended = 0 AND c.party <> 0"), NULL, 0,

@@ -34,8 +34,7 @@ static bool take_body(void *host, const struct tl_db_row *row)
 static struct tl_json *body_of(struct tl_casebook *book, const struct tl_case *c, const char *type,
                                uint64_t leaf)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &c->id), tl_cell_text(type),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_text(type),
                                     tl_cell_int((int64_t)leaf)};
     struct reading r = {book, NULL};
 

@@ -15,10 +15,8 @@ void tl_late_payments_add(struct tl_late_payments *all, struct tl_late_payment o
 
 void tl_late_name(char out[TL_LATE_NAME], enum tl_late_kind kind, int32_t due_on)
 {
-    char day[11];
-
-    tl_date_text(day, due_on);
-    (void)snprintf(out, TL_LATE_NAME, "%s-%s", kind == TL_LATE_DEBIT ? "debit" : "charge", day);
+    (void)snprintf(out, TL_LATE_NAME, "%s-%s", kind == TL_LATE_DEBIT ? "debit" : "charge",
+                   TL_DATE(due_on));
 }
 
 bool tl_late_is_awaited(const struct tl_case *c, int32_t due_on)

@@ -50,7 +50,7 @@ static const struct setting {
     {AT(lead_days), ACH | SEPA, "1", "a number from 1 to 5", .least = 1, .most = 5},
     {AT(notice_days), SEPA, "14", "a number from 1 to 60", .least = 1, .most = 60},
     {AT(retries), ACH | SEPA, "2", "0, 1 or 2", .least = 0, .most = 2}};
-#define SETTINGS (sizeof settings / sizeof settings[0])
+#define SETTINGS TL_COUNT(settings)
 
 static bool applies(const struct setting *s, enum tl_scheme scheme)
 {

@@ -91,9 +91,8 @@ static bool take_charge(void *all, const struct tl_db_row *row)
 
 static struct takings takings_of(struct tl_debiting *d, const struct tl_id *case_id)
 {
-    char hex[HEX_TEXT];
     const struct tl_cell cells[] = {tl_cell_int(d->today - RECENT_DAYS),
-                                    tl_cell_case(hex, case_id)};
+                                    tl_cell_text(TL_ID_TEXT(case_id))};
     struct takings all = {.item = NULL};
 
     if (tl_debits_in_use(d->db))
@@ -134,14 +133,13 @@ static bool take_day(void *day, const struct tl_db_row *row)
 /* Of the entries that were recorded after it left; or TL_DATE_MAX. */
 static int32_t first_day(const struct judging *j, const char *sql)
 {
-    char hex[HEX_TEXT];
     char since[TL_MOMENT_TEXT];
     int32_t day = TL_DATE_MAX;
 
     tl_moment_text(since, j->taking->left_s - SKEW_S, 0);
     tl_db_few(j->d->book->db, sql,
-              (const struct tl_cell[]){tl_cell_case(hex, j->case_id), tl_cell_text(since)}, 2,
-              &(struct tl_db_visitor){take_day, &day});
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(j->case_id)), tl_cell_text(since)},
+              2, &(struct tl_db_visitor){take_day, &day});
     return day;
 }
 
@@ -287,7 +285,7 @@ static void judge(const struct judging *j, const char *number,
 {
     char text[TL_WHY_MAX];
 
-    for (size_t i = 0; i < sizeof causes / sizeof causes[0] && tl_debiting_ok(j->d); i++) {
+    for (size_t i = 0; i < TL_COUNT(causes) && tl_debiting_ok(j->d); i++) {
         if (!causes[i].applies(j))
             continue;
         describe(text, j, number, causes[i].words);
@@ -378,11 +376,9 @@ struct tl_json *tl_overtaken_candidates(struct tl_debiting *d, uint64_t from_lea
 
 bool tl_debt_has_news(struct tl_casebook *book, const struct tl_id *case_id, uint64_t from_leaf)
 {
-    char hex[HEX_TEXT];
-
     return book->next > from_leaf &&
            tl_db_number(book->db, "SELECT 1 FROM leaf WHERE case_id = ? AND leaf >= ? LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_case(hex, case_id),
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id)),
                                                  tl_cell_int((int64_t)from_leaf)},
                         2, 0) != 0;
 }

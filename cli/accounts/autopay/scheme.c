@@ -6,6 +6,7 @@
 #include "base/latin.h"
 #include "base/words.h"
 
+#include "tl/basics.h"
 #include "tl/reg_f.h"
 
 #include <string.h>
@@ -63,7 +64,7 @@ static bool is_target_holiday(int32_t day)
     const int32_t easter = easter_of(tl_date_to_civil(day).year);
 
     return day == easter - 2 || day == easter + 1 ||
-           tl_holiday_on(days, sizeof days / sizeof days[0], day, false);
+           tl_holiday_on(days, TL_COUNT(days), day, false);
 }
 
 int32_t tl_scheme_day_from(enum tl_scheme scheme, int32_t day)

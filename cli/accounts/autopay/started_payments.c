@@ -25,7 +25,7 @@
 static const char *const steps[] = {
     "CREATE TABLE started_payment (kind INTEGER NOT NULL, case_id TEXT NOT NULL, name TEXT NOT"
     " NULL, amount_minor INTEGER NOT NULL, PRIMARY KEY (kind, case_id, name));"};
-static const struct tl_records_part part = {"started", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"started", steps, TL_COUNT(steps)};
 
 struct change {
     struct tl_id case_id;
@@ -54,10 +54,8 @@ struct telling {
 static struct change *change_of(struct telling *t, const struct tl_id *case_id, const char *name)
 {
     char key[HEX + TL_EXT_REF_MAX];
-    char hex[HEX];
 
-    (void)tl_cell_case(hex, case_id);
-    (void)snprintf(key, sizeof key, "%s%s", hex, name);
+    TL_FORMAT(key, "%s%s", TL_ID_TEXT(case_id), name);
     if (tl_json_get(t->place, key) != NULL)
         return &t->change[tl_json_get_int(t->place, key) - 1];
     t->change = tl_mem_grow(t->change, &t->cap, t->count + 1u, sizeof *t->change);
@@ -74,12 +72,12 @@ static void take_item(void *host, const struct tl_on_way_item *item)
     char name[TL_EXT_REF_MAX + 1u];
     struct change *change;
 
-    (void)snprintf(name, sizeof name, "%s%.24s",
-                   item->kind == TL_ON_WAY_PENDING   ? TL_CARD_PREFIX
-                   : item->kind == TL_ON_WAY_RECEIPT ? "inbox-"
-                   : item->kind == TL_ON_WAY_BOOKS   ? "vendor-"
-                                                     : "",
-                   item->id);
+    TL_FORMAT(name, "%s%.24s",
+              item->kind == TL_ON_WAY_PENDING   ? TL_CARD_PREFIX
+              : item->kind == TL_ON_WAY_RECEIPT ? "inbox-"
+              : item->kind == TL_ON_WAY_BOOKS   ? "vendor-"
+                                                : "",
+              item->id);
     change = change_of(t, &item->case_id, name);
     change->minor = item->minor;
     change->on = item->started_on < t->d.today ? item->started_on : t->d.today;
@@ -115,9 +113,9 @@ static void take_late(struct telling *t)
 
 static void find_changes(struct telling *t)
 {
-    char hex[HEX];
-    const struct tl_cell cells[] = {
-        tl_cell_int(t->kind), t->only != NULL ? tl_cell_case(hex, t->only) : tl_cell_text(NULL)};
+    const struct tl_cell cells[] = {tl_cell_int(t->kind), t->only != NULL
+                                                              ? tl_cell_text(TL_ID_TEXT(t->only))
+                                                              : tl_cell_text(NULL)};
     size_t kept = 0;
 
     if (t->late != NULL)
@@ -222,10 +220,9 @@ static void keep_rows(struct telling *t, bool sent)
         return;
     tl_db_begin(t->d.db);
     for (const struct change *change = t->change; change < t->change + t->count; change++) {
-        char hex[HEX];
-        const struct tl_cell cells[] = {tl_cell_int(t->kind), tl_cell_case(hex, &change->case_id),
-                                        tl_cell_text(change->name),
-                                        tl_cell_int(sent ? change->minor : 0)};
+        const struct tl_cell cells[] = {
+            tl_cell_int(t->kind), tl_cell_text(TL_ID_TEXT(&change->case_id)),
+            tl_cell_text(change->name), tl_cell_int(sent ? change->minor : 0)};
 
         if (change->later || (sent && change->minor == 0))
             tl_db_put(t->d.db,

@@ -33,7 +33,7 @@ static const char *const steps[] = {
     "CREATE INDEX debit_of_day ON debit (settle_on);"
     "CREATE INDEX debit_of_amount ON debit (amount_minor, settle_on);"
     "CREATE INDEX debit_serial ON debit (serial);"};
-static const struct tl_records_part part = {"debits", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"debits", steps, TL_COUNT(steps)};
 
 /* ---- an operation ---- */
 
@@ -134,7 +134,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
 
 bool tl_debit_case_load(struct tl_debit_case *out, struct tl_debiting *d, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     const struct tl_cell cell = tl_cell_case(hex, id);
     struct finding f = {.out = out, .book = d->book};
 
@@ -218,10 +218,10 @@ struct tl_debits tl_debits_where(struct tl_debiting *d, const char *condition,
     struct reading r = {.db = d->db};
     char sql[1024];
 
-    (void)snprintf(sql, sizeof sql,
-                   "SELECT %s, written FROM debit JOIN debit_file ON name = file WHERE %s"
-                   " ORDER BY serial",
-                   columns, condition);
+    TL_FORMAT(sql,
+              "SELECT %s, written FROM debit JOIN debit_file ON name = file WHERE %s"
+              " ORDER BY serial",
+              columns, condition);
     if (d->status == TL_OK)
         tl_db_few(d->db, sql, cells, count, &(struct tl_db_visitor){take_debit, &r});
     if (!tl_debiting_ok(d))
@@ -231,12 +231,11 @@ struct tl_debits tl_debits_where(struct tl_debiting *d, const char *condition,
 
 void tl_debit_insert(struct tl_debiting *d, const struct tl_debit *debit)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &debit->case_id) TEXTS(TEXT_CELL)
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&debit->case_id)) TEXTS(TEXT_CELL)
                                         NUMBERS(NUMBER_CELL)};
 
     tl_db_put(d->db, "INSERT INTO debit VALUES (?" TEXTS(MARK) NUMBERS(MARK) ")", cells,
-              sizeof cells / sizeof cells[0]);
+              TL_COUNT(cells));
 }
 
 /* Without digits, so that no id looks like a person's number or an invoice's. */
@@ -253,10 +252,7 @@ void tl_debit_new_id(char out[TL_DEBIT_ID], const char *prefix)
 
 void tl_debit_set_day(struct tl_json *row, const char *key, int64_t day)
 {
-    char text[11];
-
     if (day == TL_DATE_NONE)
         return;
-    tl_date_text(text, (int32_t)day);
-    tl_json_set_str(row, key, text);
+    tl_json_set_str(row, key, TL_DATE((int32_t)day));
 }

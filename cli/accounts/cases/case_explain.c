@@ -183,8 +183,8 @@ static void rule_lines(const struct asking *asking, const struct tl_policy *poli
     uint32_t decimals = currency != NULL ? currency->decimals : 0;
 
     tl_plain_stages(text, rule->from_stages);
-    (void)snprintf(line, sizeof line, "the case is in stage %s, one of: %s",
-                   tl_name_of(&tl_stage_names, c->stage), text);
+    TL_FORMAT(line, "the case is in stage %s, one of: %s", tl_name_of(&tl_stage_names, c->stage),
+              text);
     add_line(found, line);
     tl_plain_rule(line, rule, c);
     add_line(found, line);
@@ -198,7 +198,7 @@ static void rule_lines(const struct asking *asking, const struct tl_policy *poli
         add_line(otherwise, "if the case had been in another stage");
     tl_plain_stays(text, policy, rule);
     if (text[0] != '\0') {
-        (void)snprintf(line, sizeof line, "as long as it had been held by one of: %s", text);
+        TL_FORMAT(line, "as long as it had been held by one of: %s", text);
         add_line(otherwise, line);
     }
 }
@@ -299,7 +299,7 @@ static void write_details(FILE *to, const char *before, const struct tl_json *ro
     static const char *const keys[] = {"body", "rule", "at"};
     struct tl_json *copy = tl_json_object();
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (tl_json_get(row, keys[i]) != NULL)
             tl_json_set(copy, keys[i], tl_json_keep(tl_json_get(row, keys[i])));
     tl_show_words(copy, currency);

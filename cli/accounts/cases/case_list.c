@@ -125,7 +125,7 @@ static void filter_placed(struct listing *l, const char *month, const char *agen
 
     if (month == NULL && agency == NULL)
         return;
-    (void)snprintf(first, sizeof first, "%.8s-01", month != NULL ? month : "");
+    TL_FORMAT(first, "%.8s-01", month != NULL ? month : "");
     if (month != NULL && !tl_date_parse(tl_bytes_str(first), &day))
         refuse(l, "placed_month", month, "a month like 2026-03");
     /* A month has few placements, and an agency may have most of the cases. */
@@ -262,9 +262,8 @@ static bool emit_row(void *host, const struct tl_db_row *row)
     l->more = l->request->limit != 0 && l->rows++ == l->request->limit;
     if (l->more)
         return false;
-    (void)snprintf(l->last, sizeof l->last, "%" PRId64 ".%.*s",
-                   row->cell[l->by_days ? 2 : 1].number, (int)row->cell[0].bytes.len,
-                   (const char *)row->cell[0].bytes.ptr);
+    TL_FORMAT(l->last, "%" PRId64 ".%.*s", row->cell[l->by_days ? 2 : 1].number,
+              (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
     l->status = tl_emit_row(l->sink, 0, row_of_today(l, row), l->why);
     return l->status == TL_OK;
 }

@@ -148,18 +148,9 @@ static enum tl_status current_read(struct current *now, struct tl_workspace *ws,
     return tl_why_wrap(why, current_ask(now, why), "cannot read case '%.100s'", name->name);
 }
 
-static void set_word(struct tl_json *row, const char *key, const char *word)
-{
-    if (word != NULL && word[0] != '\0')
-        tl_json_set_str(row, key, word);
-}
-
 static void set_day(struct tl_json *row, const char *key, int32_t day)
 {
-    char text[11];
-
-    tl_date_text(text, day);
-    set_word(row, key, day != TL_DATE_NONE ? text : NULL);
+    tl_json_set_filled(row, key, day != TL_DATE_NONE ? TL_DATE(day) : NULL);
 }
 
 static enum tl_status add_next_step(struct tl_json *row, struct tl_workspace *ws,
@@ -179,11 +170,11 @@ static enum tl_status add_next_step(struct tl_json *row, struct tl_workspace *ws
         struct tl_next_words words;
 
         tl_next_words(&words, &next, policy, &now->c);
-        set_word(row, "next_step", words.step);
+        tl_json_set_filled(row, "next_step", words.step);
         set_day(row, "next_step_on", next.on);
-        set_word(row, "next_step_owner", words.step != NULL ? words.owner : NULL);
-        set_word(row, "waits_for", words.wait);
-        set_word(row, "waits_detail", words.detail);
+        tl_json_set_filled(row, "next_step_owner", words.step != NULL ? words.owner : NULL);
+        tl_json_set_filled(row, "waits_for", words.wait);
+        tl_json_set_filled(row, "waits_detail", words.detail);
         set_day(row, "waits_until", next.until_on);
     }
     status = tl_outlook_status(outlook, why);

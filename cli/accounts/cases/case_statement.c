@@ -155,7 +155,7 @@ static void head_case(struct tl_case_statement *statement, const struct tl_case 
         "accrued_on", "paid_minor",     "adjusted_minor", "credit_minor",     "unexplained_minor"};
 
     tl_json_set(head, "case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES)));
-    for (size_t i = 0; i < sizeof copied / sizeof copied[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(copied); i++) {
         const struct tl_json *value = tl_json_get(shown, copied[i]);
 
         if (value != NULL)
@@ -187,12 +187,10 @@ static void head_agreement(struct tl_case_statement *statement)
 static void head_point(struct tl_case_statement *statement, const struct tl_past_point *point)
 {
     struct tl_json *head = statement->head;
-    char date[11];
 
-    tl_date_text(date, point->closed_on);
     tl_json_set(head, "ledger", tl_json_text(point->genesis->name));
     tl_json_set(head, "chain_id", tl_json_hex(tl_bytes(point->chain_id.b, TL_HASH_BYTES)));
-    tl_json_set_str(head, "as_of", date);
+    tl_json_set_str(head, "as_of", TL_DATE(point->closed_on));
     tl_json_set_int(head, "height", (int64_t)point->height);
     tl_json_set(head, "block", tl_json_hex(tl_bytes(point->block_hash.b, TL_HASH_BYTES)));
     tl_json_set_int(head, "log_size", (int64_t)point->log_size);
@@ -303,10 +301,8 @@ static void copy(struct tl_json *row, const char *key, const struct tl_json *fro
 static struct tl_json *row_of(const struct tl_case_statement_line *line)
 {
     struct tl_json *row = tl_json_object();
-    char date[11];
 
-    tl_date_text(date, line->date);
-    tl_json_set_str(row, "date", date);
+    tl_json_set_str(row, "date", TL_DATE(line->date));
     tl_json_set_int(row, "leaf", (int64_t)line->leaf);
     copy(row, "type", line->row, "type");
     copy(row, "by", line->row, line->decided ? "rule" : "author");
@@ -320,10 +316,8 @@ static struct tl_json *row_of(const struct tl_case_statement_line *line)
 static void forward(const int64_t sum[TL_STATEMENT_SUMS], int32_t since, struct tl_json *rows)
 {
     struct tl_json *row = tl_json_object();
-    char date[11];
 
-    tl_date_text(date, since);
-    tl_json_set_str(row, "date", date);
+    tl_json_set_str(row, "date", TL_DATE(since));
     tl_json_set_str(row, "type", "BALANCE BROUGHT FORWARD");
     for (uint32_t s = 0; s < TL_STATEMENT_SUMS; s++)
         tl_json_set_int(row, sum_keys[s], sum[s]);
@@ -336,10 +330,8 @@ static void interest_run(const struct tl_case_statement *statement,
                          const int64_t sum[TL_STATEMENT_SUMS], struct tl_json *rows)
 {
     struct tl_json *row = tl_json_object();
-    char date[11];
 
-    tl_date_text(date, statement->as_of);
-    tl_json_set_str(row, "date", date);
+    tl_json_set_str(row, "date", TL_DATE(statement->as_of));
     tl_json_set_str(row, "type", "INTEREST NOT BOOKED YET");
     for (uint32_t s = 0; s < TL_STATEMENT_SUMS; s++)
         tl_json_set_int(row, sum_keys[s], s == TL_BUCKET_INTEREST ? statement->run_minor : 0);

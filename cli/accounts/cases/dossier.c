@@ -28,7 +28,7 @@ static void add_author(struct tl_json *row, struct tl_list list, const struct tl
         return;
     tl_hex(key, tl_bytes(authorship.author.b, TL_PUBKEY_BYTES));
     tl_json_set_str(row, "author_key", key);
-    (void)snprintf(text, sizeof text, "key %s", key);
+    TL_FORMAT(text, "key %s", key);
     if (tl_genesis_author(genesis, &authorship.author, &author) ||
         tl_genesis_author(names, &authorship.author, &author))
         tl_json_set(row, "author", tl_show_member(names, author.member));
@@ -56,7 +56,7 @@ static void add_guest(struct tl_json *row, struct tl_bytes leaf)
     if (guest == 0)
         return;
     tl_guest_name(guest, &name);
-    (void)snprintf(text, sizeof text, "%s for %s", tl_json_get_str(row, "author"), name.id);
+    TL_FORMAT(text, "%s for %s", tl_json_get_str(row, "author"), name.id);
     tl_json_set_str(row, "author", text);
 }
 

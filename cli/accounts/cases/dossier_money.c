@@ -70,7 +70,7 @@ static const struct finding {
                 {"VIOLATION", "a judgment without a suit before it"},
                 {"VIOLATION", "there is no judgment to vacate"},
                 {"VIOLATION", "this member never had the debtor's money"}};
-#define FINDINGS       (sizeof findings / sizeof findings[0])
+#define FINDINGS       TL_COUNT(findings)
 #define FINDINGS_FIRST 6u
 
 static bool voids(const struct tl_json *row, size_t known)
@@ -271,7 +271,7 @@ static void post_stage(struct statement *s, const struct tl_json *row)
     static const char *const ends[][2] = {
         {"cancelled", "Cancelled"}, {"discharged", "Discharged in bankruptcy"}, {"sold", "Sold"}};
 
-    for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(ends); i++)
         if (tl_json_has_str(tl_json_get(row, "body"), "to", ends[i][0]))
             post(s, row, ends[i][1], -s->balance_minor);
 }

@@ -257,15 +257,13 @@ static void put_word(const struct page *p, const char *word)
 static void put_verdict(const struct page *p)
 {
     const struct tl_json *proof = tl_json_get(p->model, "proof");
-    char date[11];
 
-    tl_date_text(date, (int32_t)(tl_json_get_int(proof, "time_ms") / 86400000));
     (void)fprintf(
         p->to,
         "<section class=\"verdict\"><strong>Proven: all %zu records of this case, and that "
         "there are no others</strong><p>As of block %" PRId64 " of the ledger, ",
         tl_json_count(tl_json_get(p->model, "leaves")), tl_json_get_int(proof, "height"));
-    put(p, date);
+    put(p, TL_DATE((int32_t)(tl_json_get_int(proof, "time_ms") / 86400000)));
     put(p, ". Signed by ");
     put_names(p, tl_json_get(proof, "signers"));
     if (tl_json_get(proof, "quorum") != NULL)
@@ -427,7 +425,7 @@ static bool is_for_programs(const struct page *p, const char *key)
     static const char *const hidden[] = {
         "about",          "currency", "removed", /* in every edition */
         "account_status", "cycle",    "marks",   "part", "template", "tier", "version", "zones"};
-    size_t count = since_third(p) ? sizeof hidden / sizeof hidden[0] : 3u;
+    size_t count = since_third(p) ? TL_COUNT(hidden) : 3u;
 
     for (size_t i = 0; i < count; i++)
         if (strcmp(key, hidden[i]) == 0)
@@ -453,8 +451,7 @@ static void put_key(const struct page *p, const char *key)
     char text[128];
     size_t unit = ends(key, "_bp") ? 3 : ends(key, "_min") ? 4 : 0;
 
-    (void)snprintf(text, sizeof text, "%.*s", (int)(strlen(key) - (since_third(p) ? unit : 0)),
-                   key);
+    TL_FORMAT(text, "%.*s", (int)(strlen(key) - (since_third(p) ? unit : 0)), key);
     put_word(p, text);
 }
 
@@ -578,7 +575,7 @@ static void put_roots(const struct page *p)
 
     put(p, since_third(p) ? "<table class=\"proof\"><tbody>" : "<table><tbody>");
     put_row(p, "Ledger (chain id)", tl_json_get_str(proof, "chain_id"));
-    (void)snprintf(text, sizeof text, "%" PRId64, tl_json_get_int(proof, "height"));
+    TL_FORMAT(text, "%" PRId64, tl_json_get_int(proof, "height"));
     put_row(p, "Block height", text);
     put_row(p, "Block", tl_json_get_str(proof, "block"));
     if (since_third(p)) {
@@ -586,7 +583,7 @@ static void put_roots(const struct page *p)
         return;
     }
     put_row(p, "Log root", tl_json_get_str(proof, "log_root"));
-    (void)snprintf(text, sizeof text, "%" PRId64, tl_json_get_int(proof, "log_size"));
+    TL_FORMAT(text, "%" PRId64, tl_json_get_int(proof, "log_size"));
     put_row(p, "Log size", text);
     put_row(p, "State root", tl_json_get_str(proof, "state_root"));
     put_row(p, "History of this case", tl_json_get_str(proof, "history"));

@@ -202,7 +202,7 @@ static const struct {
 
 const char *tl_dossier_title(const char *type)
 {
-    for (size_t i = 0; i < sizeof titles / sizeof titles[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(titles); i++)
         if (strcmp(titles[i].type, type) == 0)
             return titles[i].title;
     return type;
@@ -239,8 +239,8 @@ void tl_dossier_amount(char *out, size_t room, int64_t minor, uint32_t decimals)
     size_t len = 0;
     size_t n;
 
-    (void)snprintf(digits, sizeof digits, "%0*" PRIu64, decimals < 4 ? (int)decimals + 1 : 5,
-                   size); /* no currency has more than four */
+    TL_FORMAT(digits, "%0*" PRIu64, decimals < 4 ? (int)decimals + 1 : 5,
+              size); /* no currency has more than four */
     n = strlen(digits);
     if (minor < 0)
         text[len++] = '-';

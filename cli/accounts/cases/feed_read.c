@@ -216,7 +216,7 @@ static enum tl_status add_cases(struct following *f)
         if (row == NULL)
             return unreadable(f, "case");
         tl_json_set(row, "case", tl_json_hex(tl_bytes(item.case_id.b, sizeof item.case_id.b)));
-        tl_json_set(row, "party", tl_json_bool(party));
+        tl_json_set_bool(row, "party", party);
         tl_json_add(f->cases, row);
     }
     return TL_OK;

@@ -158,7 +158,7 @@ static enum tl_status put_one(struct tl_workspace *ws, const struct tl_named_pdf
                               struct tl_json *taken, struct tl_json *row, struct tl_why *why)
 {
     struct matching m = {.records = &ws->records, .row = row};
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     bool changed = false;
     enum tl_status status = tl_invoice_pdf_check(file->bytes, why);
 
@@ -170,7 +170,7 @@ static enum tl_status put_one(struct tl_workspace *ws, const struct tl_named_pdf
     tl_json_set_str(row, "case", hex);
     if (tl_json_get(taken, hex) != NULL)
         return tl_why_set(why, TL_ERR_USAGE, "another of these files has the same number");
-    tl_json_set(taken, hex, tl_json_bool(true));
+    tl_json_set_bool(taken, hex, true);
     status = tl_invoice_pdf_put(ws, &m.id, file->bytes, &changed, why);
     tl_json_set_str(row, "outcome", changed ? "stored" : "unchanged");
     return status;

@@ -66,7 +66,7 @@ struct posting {
 struct account {
     struct tl_casebook *book;
     const struct tl_case *c;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct posting *posting; /* by day */
     size_t count;
     size_t cap;
@@ -95,8 +95,7 @@ static bool take_posting(void *host, const struct tl_db_row *row)
     struct account *a = host;
     char kind[40];
 
-    (void)snprintf(kind, sizeof kind, " %.*s ", (int)row->cell[0].bytes.len,
-                   (const char *)row->cell[0].bytes.ptr);
+    TL_FORMAT(kind, " %.*s ", (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
     a->posting = tl_mem_grow(a->posting, &a->cap, a->count + 1u, sizeof *a->posting);
     a->posting[a->count++] =
         (struct posting){row->cell[2].number, (int32_t)row->cell[1].number, line_of(kind)};

@@ -21,8 +21,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define COUNT(array) (sizeof(array) / sizeof(array)[0])
-
 static const struct tl_column columns[] = {
     TL_COLUMN("case", "case", CASE, .rank = 1),
     TL_COLUMN("stage", "stage", WORD, .rank = 3),
@@ -65,7 +63,7 @@ const char *tl_query_sort_word(size_t sort)
 enum tl_status tl_query_sort_by(struct tl_query_request *request, const char *name,
                                 struct tl_why *why)
 {
-    for (size_t i = 0; i < COUNT(sorts); i++) {
+    for (size_t i = 0; i < TL_COUNT(sorts); i++) {
         if (strcmp(sorts[i].name, name) == 0) {
             request->sort = (enum tl_query_sort)i;
             return TL_OK;
@@ -112,7 +110,7 @@ static enum tl_status check(const struct tl_query_request *request, struct tl_wh
 {
     const struct tl_query_range *opened = &request->opened;
 
-    if ((size_t)request->sort >= COUNT(sorts))
+    if ((size_t)request->sort >= TL_COUNT(sorts))
         return tl_why_field(why, TL_ERR_USAGE, "sort", "unknown sort order");
     if ((request->stages & ~TL_STAGES_ALL) != 0)
         return tl_why_field(why, TL_ERR_USAGE, "stages", "unknown stage");
@@ -183,10 +181,9 @@ static void where_make(struct listing *l)
 
     stage_list(stages, request->stages, "'");
     if (request->stages == 0)
-        (void)snprintf(l->where, sizeof l->where, "FROM case_now WHERE party <> 0");
+        TL_FORMAT(l->where, "FROM case_now WHERE party <> 0");
     else
-        (void)snprintf(l->where, sizeof l->where,
-                       "FROM case_now WHERE party <> 0 AND stage IN (%s)", stages);
+        TL_FORMAT(l->where, "FROM case_now WHERE party <> 0 AND stage IN (%s)", stages);
     if (request->holder != NULL)
         require(l, "holder", "=", tl_cell_text(l->holder.id));
     require_range(l, "owed_minor", &request->owed);
@@ -203,15 +200,12 @@ static void where_make(struct listing *l)
 static struct tl_json *short_row(const struct tl_casebook *book, const struct tl_case *c)
 {
     struct tl_json *row = tl_json_object();
-    char opened[11];
     int64_t days;
 
     tl_json_set(row, "case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES)));
     tl_json_set_str(row, "stage", tl_name_of(&tl_stage_names, c->stage));
     tl_json_set(row, "holder", tl_show_member(book->names, c->holder));
-    tl_date_text(opened, c->opened_on);
-    if (c->opened_on != TL_DATE_NONE)
-        tl_json_set_str(row, "opened_on", opened);
+    tl_json_set_day(row, "opened_on", c->opened_on);
     if (tl_case_feature(c, TL_FEATURE_DAYS_PAST_DUE, book->closed_on, &days))
         tl_json_set_int(row, "days_past_due", days);
     tl_json_set_int(row, "currency", c->currency);
@@ -255,11 +249,10 @@ static void send_cases(struct listing *l)
     char sql[sizeof l->where + 512];
 
     if (request->offset == 0 && !request->has_limit && request->sort == TL_QUERY_BY_CASE) {
-        (void)snprintf(sql, sizeof sql, "SELECT record, case_id %s ORDER BY case_id%s", l->where,
-                       way);
+        TL_FORMAT(sql, "SELECT record, case_id %s ORDER BY case_id%s", l->where, way);
     } else {
-        (void)snprintf(
-            sql, sizeof sql,
+        TL_FORMAT(
+            sql,
             "SELECT c.record, c.case_id FROM (SELECT case_id, %s AS place %s ORDER BY place%s,"
             " case_id%s LIMIT ? OFFSET ?) s JOIN case_now c ON c.case_id = s.case_id"
             " ORDER BY s.place%s, s.case_id%s",
@@ -278,7 +271,7 @@ static enum tl_status list(struct listing *l)
 
     tl_db_reset(l->book->db);
     where_make(l);
-    (void)snprintf(count, sizeof count, "SELECT count(*) %s", l->where);
+    TL_FORMAT(count, "SELECT count(*) %s", l->where);
     found = tl_db_number(l->book->db, count, l->cell, l->cells, 0);
     status = tl_casebook_status(l->book, l->why);
     if (status == TL_OK)

@@ -97,11 +97,6 @@ const struct tl_shape tl_case_statement_shape = {
      [EVENTS] = {.key = "events", .title = "OTHER EVENTS", .list = true, .columns = events},
      [CLOSING] = {.in = TL_IN_TABLE, .columns = closing}}};
 
-static void copy_member(void *to, const char *key, const struct tl_json *value)
-{
-    tl_json_set(to, key, tl_json_keep(value));
-}
-
 static struct tl_json *interest_rows(const struct tl_json *statement_head)
 {
     const struct tl_json *segments = tl_json_get(statement_head, "interest");
@@ -111,7 +106,7 @@ static struct tl_json *interest_rows(const struct tl_json *statement_head)
     for (size_t i = 0; i < tl_json_count(segments); i++) {
         struct tl_json *row = tl_json_object();
 
-        tl_json_each(tl_json_at(segments, i), copy_member, row);
+        tl_json_merge(row, tl_json_at(segments, i));
         if (daycount != NULL)
             tl_json_set(row, "daycount", tl_json_keep(daycount));
         tl_json_add(rows, row);

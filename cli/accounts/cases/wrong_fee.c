@@ -30,11 +30,6 @@ struct review {
     const char *reason;
 };
 
-static int64_t lesser(int64_t a, int64_t b)
-{
-    return a < b ? a : b;
-}
-
 static int64_t sum(const struct review *r, const char *sql)
 {
     return tl_db_number(r->all->book->db, sql, &r->id, 1, 0);
@@ -54,7 +49,7 @@ static void take_notes(struct review *r, int64_t notes_minor, int64_t open_minor
     const int64_t beyond =
         notes_minor > open_minor && notes_minor != invoiced ? notes_minor - open_minor : 0;
 
-    r->noted_minor = lesser(notes_minor, sum(r, SUM FEES) - beyond);
+    r->noted_minor = tl_lesser(notes_minor, sum(r, SUM FEES) - beyond);
 }
 
 /* A credit for goodwill, or a memo that names no invoice, corrects nothing, unless nothing is left
@@ -101,10 +96,10 @@ static int64_t listed_off(const struct review *r, int32_t day, int64_t fee_leaf)
         (const struct tl_cell[]){r->id, tl_cell_int(day)}, 2, day);
     return list_on == day
                ? 0
-               : -lesser(0,
-                         sum_from(
-                             r, SUM " WHERE p.case_id = ? AND p.day = ? AND p.kind = 'unexplained'",
-                             list_on));
+               : -tl_lesser(
+                     0, sum_from(
+                            r, SUM " WHERE p.case_id = ? AND p.day = ? AND p.kind = 'unexplained'",
+                            list_on));
 }
 
 static int64_t fee_on(const struct review *r, const struct tl_rule *rule, int64_t principal_minor,
@@ -139,14 +134,14 @@ static bool take_fee(void *host, const struct tl_db_row *row)
         return true;
     }
     if (r->c->instalments == 0 && rule->every_days == 0 && r->c->due_on != TL_DATE_NONE)
-        day = (int32_t)lesser(day, r->c->due_on + rule->days); /* it may have waited */
+        day = (int32_t)tl_lesser(day, r->c->due_on + rule->days); /* it may have waited */
     open = sum_from(r, TL_POSTING_PRINCIPAL_ON, day);
     corrected = corrected_after(r, day, open);
     if (r->first_on == TL_DATE_NONE)
         r->first_on = (int32_t)row->cell[DAY].number;
     listed = listed_off(r, day, row->cell[LEAF].number);
     covered = tl_position_covered_on(r->all, &r->c->id, day);
-    right = lesser(charged, fee_on(r, rule, open - corrected - listed - covered, day));
+    right = tl_lesser(charged, fee_on(r, rule, open - corrected - listed - covered, day));
     if (right < charged && open > 0 && corrected + listed + covered > 0)
         r->reason = corrected > 0 ? "the invoice was corrected, credited or rightly disputed"
                     : covered > 0 ? "the customer's credit covered the invoice on the fee's day"
@@ -157,11 +152,10 @@ static bool take_fee(void *host, const struct tl_db_row *row)
 
 struct tl_wrong_fee tl_wrong_fee_of(const struct tl_positions *all, const struct tl_case *c)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct review r = {.all = all,
                        .c = c,
                        .policy = tl_book_policy_fetch(all->book, &c->policy),
-                       .id = tl_cell_case(hex, &c->id),
+                       .id = tl_cell_text(TL_ID_TEXT(&c->id)),
                        .first_on = TL_DATE_NONE};
     int64_t credited, wrong, owed, paid;
 
@@ -178,9 +172,9 @@ struct tl_wrong_fee tl_wrong_fee_of(const struct tl_positions *all, const struct
         -sum(&r, SUM OF_LEAF " WHERE p.case_id = ? AND p.kind = 'credit_note' AND " IS_REFUND);
     wrong = sum(&r, SUM FEES) - r.right_minor - credited +
             sum(&r, SUM " WHERE p.case_id = ? AND p.kind = 'adjustment' AND " FORGIVEN);
-    owed = lesser(wrong, c->fee_minor);
+    owed = tl_lesser(wrong, c->fee_minor);
     paid = c->fee_paid_minor > r.noted_minor ? c->fee_paid_minor : r.noted_minor;
-    wrong = lesser(wrong, owed + paid - credited);
+    wrong = tl_lesser(wrong, owed + paid - credited);
     if (wrong <= 0)
         return (struct tl_wrong_fee){.reason = NULL};
     return (struct tl_wrong_fee){

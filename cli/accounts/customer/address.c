@@ -27,12 +27,6 @@ static int by_preference(const void *left, const void *right)
     return a->opened_leaf > b->opened_leaf ? -1 : a->opened_leaf < b->opened_leaf;
 }
 
-static void set_text(struct tl_json *row, const char *key, const char *text)
-{
-    if (text[0] != '\0')
-        tl_json_set_str(row, key, text);
-}
-
 static const char *between(const char *before, const char *mark, const char *after)
 {
     return before[0] != '\0' && after[0] != '\0' ? mark : "";
@@ -43,15 +37,14 @@ static void set_person(struct tl_json *row, const struct tl_work_person *p)
     char region[sizeof p->state + sizeof p->postcode];
     char city[sizeof p->city + sizeof region + 2u];
 
-    (void)snprintf(region, sizeof region, "%s%s%s", p->state, between(p->state, " ", p->postcode),
-                   p->postcode);
-    (void)snprintf(city, sizeof city, "%s%s%s", p->city, between(p->city, ", ", region), region);
-    set_text(row, "name", p->name);
-    set_text(row, "street", p->street);
-    set_text(row, "locality", city);
-    set_text(row, "country", p->country);
-    set_text(row, "phone", p->phone);
-    set_text(row, "email", p->email);
+    TL_FORMAT(region, "%s%s%s", p->state, between(p->state, " ", p->postcode), p->postcode);
+    TL_FORMAT(city, "%s%s%s", p->city, between(p->city, ", ", region), region);
+    tl_json_set_filled(row, "name", p->name);
+    tl_json_set_filled(row, "street", p->street);
+    tl_json_set_filled(row, "locality", city);
+    tl_json_set_filled(row, "country", p->country);
+    tl_json_set_filled(row, "phone", p->phone);
+    tl_json_set_filled(row, "email", p->email);
     tl_wipe(region, sizeof region);
     tl_wipe(city, sizeof city);
 }

@@ -40,9 +40,8 @@ static bool take_standing(void *host, const struct tl_db_row *row)
 struct tl_debt_standing tl_debt_standing_of(const struct tl_customer_work *w,
                                             const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell me = tl_cell_text(w->ws->key.member);
-    const struct tl_cell cells[] = {me, tl_cell_case(hex, id), me};
+    const struct tl_cell cells[] = {me, tl_cell_text(TL_ID_TEXT(id)), me};
     struct tl_debt_standing standing = {.exists = false};
 
     tl_db_few(w->book->db,
@@ -97,7 +96,7 @@ static bool take_label(void *host, const struct tl_label *label)
 static bool take_case(void *host, const struct tl_db_row *row)
 {
     struct finding *f = host;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_id id;
 
     tl_cell_copy(hex, sizeof hex, &row->cell[0]);
@@ -235,7 +234,7 @@ static void add_behind(struct spreading *s, const char *customer)
     struct tl_records *records = s->copying.work->records;
     struct tl_customer_id id;
 
-    (void)snprintf(id.text, sizeof id.text, "%s", customer);
+    TL_COPY(id.text, customer);
     tl_draft_open(&s->draft, records, &id);
     if (s->draft.record.stored)
         tl_db_each(records->db, TL_COPY_SELECT "WHERE d.behind = 1 AND d.customer = ?",

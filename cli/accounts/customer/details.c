@@ -85,7 +85,7 @@ struct tl_json *tl_details_of_vault(const struct tl_personal *data,
     struct tl_list fields = data->fields;
     struct tl_personal_field field;
 
-    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(known); i++)
         set_text(details, known[i][0], known[i][1]);
     while (tl_list_next(&fields, &tl_personal_field_record, &field))
         for (const struct tl_detail_field *f = tl_detail_fields; f->name != NULL; f++)
@@ -126,10 +126,9 @@ void tl_details_contacts(const struct tl_json *details, struct tl_contact_list *
     struct tl_contact_person *main = &out->at[0];
 
     *out = (struct tl_contact_list){.count = 1};
-    (void)snprintf(main->name, sizeof main->name, "%s",
-                   tl_json_get_str(details, TL_FIELD_CONTACT_NAME));
-    (void)snprintf(main->email, sizeof main->email, "%s", tl_json_get_str(details, "email"));
-    (void)snprintf(main->phone, sizeof main->phone, "%s", tl_json_get_str(details, "phone"));
+    TL_COPY(main->name, tl_json_get_str(details, TL_FIELD_CONTACT_NAME));
+    TL_COPY(main->email, tl_json_get_str(details, "email"));
+    TL_COPY(main->phone, tl_json_get_str(details, "phone"));
     tl_contacts_add_field(out, tl_bytes_str(tl_json_get_str(details, TL_FIELD_CONTACTS)));
 }
 
@@ -329,7 +328,7 @@ void tl_draft_erase_removed(struct tl_customer_draft *d, const struct tl_json *f
     const int64_t known = tl_json_get_int(d->record.about, "blank");
     uint32_t blank = 0;
 
-    for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(ways); i++) {
         const uint32_t part = ways[i].part;
 
         if (tl_json_get_str(from, ways[i].field)[0] != '\0')
@@ -403,7 +402,7 @@ void tl_draft_set_parent(struct tl_customer_draft *d, const struct tl_customer_d
     uint32_t lacking = 0;
 
     d->dirty = true;
-    tl_json_set(d->record.about, "parent_known", tl_json_bool(true));
+    tl_json_set_bool(d->record.about, "parent_known", true);
     care->parent = parent != NULL ? parent->record.id : (struct tl_customer_id){""};
     name_parent(d, parent != NULL ? tl_draft_text(parent, "name") : "");
     if (parent == NULL)
@@ -430,7 +429,7 @@ static void store(struct tl_customer_draft *d)
     tl_json_set(d->record.about, "changed", numbers_new(d->changed));
     tl_json_set(d->record.about, "given", numbers_new(d->given));
     tl_json_set_int(d->record.about, "by_hand", d->by_hand);
-    tl_json_set(d->record.about, "listed", tl_json_bool(d->listed));
+    tl_json_set_bool(d->record.about, "listed", d->listed);
     tl_customer_record_put(d->records, &d->record);
 }
 
@@ -513,7 +512,7 @@ void tl_draft_save(struct tl_customer_draft *d)
         struct tl_customer_draft job;
         struct tl_customer_id id;
 
-        (void)snprintf(id.text, sizeof id.text, "%s", tl_json_chars(tl_json_at(jobs, i)));
+        TL_COPY(id.text, tl_json_chars(tl_json_at(jobs, i)));
         tl_draft_open(&job, d->records, &id);
         follow_parent(&job, d);
         tl_draft_fini(&job);

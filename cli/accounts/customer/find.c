@@ -15,11 +15,6 @@
 #include <stdio.h>
 #include <string.h>
 
-static char *copy(const char *text)
-{
-    return text != NULL ? tl_mem_copy(text, strlen(text)) : NULL;
-}
-
 static const char *text_of(const struct tl_cell *cell)
 {
     return cell->kind == TL_CELL_TEXT ? (const char *)cell->bytes.ptr : NULL;
@@ -46,8 +41,8 @@ static bool keep(void *host, const struct tl_receivable *item)
     kept = &customer->item[customer->count++];
     *kept = *item;
     kept->customer = customer->number;
-    kept->case_id = copy(item->case_id);
-    kept->number = copy(item->number);
+    kept->case_id = tl_text_copy(item->case_id);
+    kept->number = tl_text_copy(item->number);
     kept->record = tl_book_keep(item->record);
     return tl_case_decode(&kept->c, kept->record) == TL_OK; /* it decoded a moment ago */
 }
@@ -69,8 +64,8 @@ static void read_cases(struct tl_casebook *book, struct tl_customer *customer,
 void tl_customer_on(struct tl_casebook *book, const struct tl_customer *customer, int32_t day,
                     struct tl_customer *out)
 {
-    *out =
-        (struct tl_customer){.number = copy(customer->number), .case_id = copy(customer->case_id)};
+    *out = (struct tl_customer){.number = tl_text_copy(customer->number),
+                                .case_id = tl_text_copy(customer->case_id)};
     (void)memcpy(out->creditor, customer->creditor, sizeof out->creditor);
     (void)memcpy(out->keeper, customer->keeper, sizeof out->keeper);
     read_cases(book, out, (struct tl_receivables_query){.has_day = true, .day = day});
@@ -146,9 +141,9 @@ static bool match(void *host, const struct tl_db_row *row)
         search->ours = true;
     }
     if (search->matches++ == 0) {
-        found->number = copy(text_of(&row->cell[NAME]));
+        found->number = tl_text_copy(text_of(&row->cell[NAME]));
         if (row->cell[CUSTOMER].kind != TL_CELL_TEXT)
-            found->case_id = copy(text_of(&row->cell[CASE_ID]));
+            found->case_id = tl_text_copy(text_of(&row->cell[CASE_ID]));
         tl_cell_copy(found->creditor, sizeof found->creditor, &row->cell[CREDITOR]);
         tl_cell_copy(found->keeper, sizeof found->keeper, &row->cell[ours ? MEMBER : CREDITOR]);
     }
@@ -223,7 +218,7 @@ static void search_numbers(struct search *search)
 
     if (search_creditors(search))
         return;
-    for (size_t i = 0; i < sizeof exact / sizeof exact[0] && search->matches == 0; i++)
+    for (size_t i = 0; i < TL_COUNT(exact) && search->matches == 0; i++)
         tl_db_few(db, exact[i], &text, 1, &(struct tl_db_visitor){match, search});
     if (search->matches == 0)
         tl_db_each(db, CUSTOMERS(NAMED, ""), NULL, 0, &(struct tl_db_visitor){match_same, search});

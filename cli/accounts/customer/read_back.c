@@ -68,8 +68,7 @@ static bool take_label(void *host, const struct tl_label *label)
     struct reading *r = host;
     const struct tl_customer_id customer = tl_customer_id_of_label(r->w->records, label);
     struct debt d = {.copy = tl_customer_copy_of(r->w->records, &label->case_id)};
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell id = tl_cell_case(hex, &label->case_id);
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&label->case_id));
 
     d.seen = d.copy.seen;
     d.claimed = tl_label_is_claimed(label);
@@ -191,7 +190,7 @@ static bool is_renamed(const struct tl_customer_draft *draft, const struct debt 
 {
     static const uint32_t places[] = {TL_DETAIL_POSTAL, TL_DETAIL_EMAIL};
 
-    for (size_t i = 0; i < sizeof places / sizeof places[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(places); i++)
         if (d->copy.held[places[i]] != 0 &&
             d->copy.held[places[i]] == tl_details_hash(draft->records, d->details, places[i]))
             return true;

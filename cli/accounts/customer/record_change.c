@@ -261,7 +261,7 @@ static void check_language(struct changing *c, const char *language)
 {
     struct tl_work_person person = {.name = ""};
 
-    (void)snprintf(person.language, sizeof person.language, "%s", language);
+    TL_COPY(person.language, language);
     if (language[0] != '\0' && tl_work_person_language(&person) == NULL)
         refuse(c, "language", "messages are written in English (en) or Spanish (es)");
 }
@@ -273,7 +273,7 @@ static void take_details(struct changing *c, const struct tl_json *given)
     char text[TL_VAULT_VALUE_MAX + 1u];
 
     for (const struct tl_detail_field *f = tl_detail_fields; f->name != NULL; f++) {
-        (void)snprintf(text, sizeof text, "%s", tl_draft_text(&c->draft, f->name));
+        TL_COPY(text, tl_draft_text(&c->draft, f->name));
         if (f->max > 0 && f->part != TL_DETAIL_EMAIL)
             clean(c, text, f->max + 1u, tl_json_get_chars(given, f->name), f->name);
         tl_json_set_str(details, f->name, text);
@@ -422,8 +422,7 @@ static void take_number(struct changing *c, const char *number, const char *sour
         c->status =
             tl_why_field(c->why, TL_ERR_CONFLICT, "customer", "this customer exists already");
     tl_json_set_str(c->draft.record.about, "number", number);
-    if (source != NULL && source[0] != '\0')
-        tl_json_set_str(c->draft.record.about, "source", source);
+    tl_json_set_filled(c->draft.record.about, "source", source);
 }
 
 enum tl_status tl_customer_change(struct tl_workspace *ws, const struct tl_customer_change *change,

@@ -169,7 +169,7 @@ static struct tl_customer_id id_at(const struct tl_json *ids, size_t index)
 {
     struct tl_customer_id id;
 
-    (void)snprintf(id.text, sizeof id.text, "%s", tl_json_chars(tl_json_at(ids, index)));
+    TL_COPY(id.text, tl_json_chars(tl_json_at(ids, index)));
     return id;
 }
 
@@ -251,12 +251,6 @@ const struct tl_shape tl_customer_record_shape = {
      [CONTACTS] = {"contacts", "CONTACTS", .list = true, .columns = contacts},
      [JOBS] = {"jobs", "JOBS", .list = true, .columns = jobs}}};
 
-static void set_text(struct tl_json *row, const char *key, const char *text)
-{
-    if (text[0] != '\0')
-        tl_json_set_str(row, key, text);
-}
-
 static bool take_staff(void *row, const struct tl_db_row *found)
 {
     tl_json_set(row, "staff", tl_json_text(found->cell[0].bytes));
@@ -271,7 +265,7 @@ static void set_schedule(struct tl_json *row, struct tl_records *records,
     const struct tl_assigned followed = tl_schedule_of_customer(records, id);
 
     tl_json_set_str(row, "schedule", followed.schedule);
-    set_text(row, "schedule_of", whose[followed.as]);
+    tl_json_set_filled(row, "schedule_of", whose[followed.as]);
 }
 
 static void set_care(struct tl_json *row, struct tl_records *records,
@@ -279,7 +273,7 @@ static void set_care(struct tl_json *row, struct tl_records *records,
 {
     struct tl_customer_record parent;
 
-    set_text(row, "group", care->group);
+    tl_json_set_filled(row, "group", care->group);
     if (care->staff != 0 && tl_db_has(records->db, "staff"))
         tl_db_few(records->db,
                   "SELECT CASE WHEN login = '' THEN seat ELSE login END AS who, CASE WHEN name = ''"
@@ -287,8 +281,8 @@ static void set_care(struct tl_json *row, struct tl_records *records,
                   (const struct tl_cell[]){tl_cell_int(care->staff)}, 1,
                   &(struct tl_db_visitor){take_staff, row});
     tl_customer_record_get(records, &care->parent, &parent);
-    set_text(row, "parent_id", care->parent.text);
-    set_text(row, "parent", tl_json_get_str(parent.about, "number"));
+    tl_json_set_filled(row, "parent_id", care->parent.text);
+    tl_json_set_filled(row, "parent", tl_json_get_str(parent.about, "number"));
     tl_customer_record_free(&parent);
 }
 
@@ -298,12 +292,12 @@ static struct tl_json *head_of(const struct tl_customer_draft *d, bool details)
                                         "state", "zip",    "country", "language"};
     struct tl_json *row = tl_json_object();
 
-    set_text(row, "id", d->record.id.text);
-    set_text(row, "customer", tl_json_get_str(d->record.about, "number"));
-    set_text(row, "source", tl_json_get_str(d->record.about, "source"));
-    set_text(row, "creditor", tl_json_get_str(d->record.about, "creditor"));
-    for (size_t i = 0; details && i < sizeof shown / sizeof shown[0]; i++)
-        set_text(row, shown[i], tl_draft_text(d, shown[i]));
+    tl_json_set_filled(row, "id", d->record.id.text);
+    tl_json_set_filled(row, "customer", tl_json_get_str(d->record.about, "number"));
+    tl_json_set_filled(row, "source", tl_json_get_str(d->record.about, "source"));
+    tl_json_set_filled(row, "creditor", tl_json_get_str(d->record.about, "creditor"));
+    for (size_t i = 0; details && i < TL_COUNT(shown); i++)
+        tl_json_set_filled(row, shown[i], tl_draft_text(d, shown[i]));
     set_care(row, d->records, &d->record.care);
     set_schedule(row, d->records, &d->record.id);
     return row;
@@ -333,11 +327,11 @@ static void add_contacts(struct tl_json *rows, const struct tl_customer_draft *d
             continue;
         row = tl_json_object();
         tl_json_set_int(row, "contact", (int64_t)i + 1);
-        set_text(row, "name", c->name);
-        set_text(row, "email", c->email);
-        set_text(row, "phone", c->phone);
-        set_text(row, "role", tl_contact_role_word(c->role));
-        set_text(row, "stopped", stop_of(d->records, c->email));
+        tl_json_set_filled(row, "name", c->name);
+        tl_json_set_filled(row, "email", c->email);
+        tl_json_set_filled(row, "phone", c->phone);
+        tl_json_set_filled(row, "role", tl_contact_role_word(c->role));
+        tl_json_set_filled(row, "stopped", stop_of(d->records, c->email));
         tl_json_add(rows, row);
     }
     tl_wipe(&list, sizeof list);
@@ -389,10 +383,10 @@ static bool take_job(void *host, const struct tl_customer_record *job)
     const struct job_listing *l = host;
     struct tl_json *row = tl_json_object();
 
-    set_text(row, "id", job->id.text);
-    set_text(row, "customer", tl_json_get_str(job->about, "number"));
+    tl_json_set_filled(row, "id", job->id.text);
+    tl_json_set_filled(row, "customer", tl_json_get_str(job->about, "number"));
     if (l->details)
-        set_text(row, "name", tl_json_get_str(job->details, "name"));
+        tl_json_set_filled(row, "name", tl_json_get_str(job->details, "name"));
     set_balance(row, l->w, job);
     tl_json_add(l->rows, row);
     return true;
@@ -401,8 +395,7 @@ static bool take_job(void *host, const struct tl_customer_record *job)
 static void set_case(struct tl_json *row, const struct tl_customer_work *w, const struct tl_id *id)
 {
     tl_json_set(row, "case", tl_json_hex(tl_bytes(id->b, TL_ID_BYTES)));
-    if (tl_customer_copy_of(w->records, id).state == TL_COPY_APART)
-        tl_json_set(row, "apart", tl_json_bool(true));
+    tl_json_set_flag(row, "apart", tl_customer_copy_of(w->records, id).state == TL_COPY_APART);
 }
 
 static enum tl_status emit(const struct tl_customer_work *w, const struct tl_found_record *found,

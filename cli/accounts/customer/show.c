@@ -97,7 +97,7 @@ static void set_position(struct tl_json *row, struct tl_positions *positions,
     lag = tl_position_lag_of(positions, id);
     if (lag.on_way_minor > 0)
         tl_json_set_int(row, "on_way_minor", lag.on_way_minor);
-    tl_report_set_date(row, "known_on", lag.known_on);
+    tl_json_set_day(row, "known_on", lag.known_on);
 }
 
 static struct tl_json *invoice_row(struct tl_positions *positions, const struct tl_receivable *item)
@@ -124,7 +124,7 @@ static struct tl_json *credit_row(const struct tl_receivable *item)
 {
     struct tl_json *row = row_about(item);
 
-    tl_report_set_date(row, "opened_on", item->c.opened_on);
+    tl_json_set_day(row, "opened_on", item->c.opened_on);
     tl_json_set_int(row, "overpaid_minor", -item->c.unapplied_minor);
     tl_json_set_int(row, "net_minor", item->net_minor);
     return row;
@@ -146,7 +146,7 @@ static struct tl_json *add(struct tl_json *rows, const struct tl_receivable *ite
     tl_json_set_str(row, "what", a.what);
     if (a.amount_minor != 0)
         tl_json_set_int(row, "amount_minor", a.amount_minor);
-    tl_report_set_date(row, "date", a.on);
+    tl_json_set_day(row, "date", a.on);
     tl_json_add(rows, row);
     return row;
 }
@@ -156,8 +156,7 @@ static void set_whole(struct tl_json *row, struct tl_casebook *book, const struc
 {
     const struct tl_shared_agreement all = tl_shared_agreement_of(book, c);
 
-    if (all.count > 1)
-        tl_json_set(row, "share", tl_json_bool(true));
+    tl_json_set_flag(row, "share", all.count > 1);
     if (all.count > 1 && tl_shared_is_first(&all, &c->id)) {
         tl_json_set_int(row, "whole_minor", tl_shared_due(&all, 1));
         tl_json_set(row, "whole_numbers", tl_shared_numbers(book, &all));
@@ -173,10 +172,10 @@ static struct tl_json *add_deal(struct tl_json *rows, const struct tl_receivable
     char what[64];
 
     if (plan)
-        (void)snprintf(what, sizeof what, "%s%u installments from", offered ? "offered: " : "",
-                       (unsigned)c->deal_parts);
+        TL_FORMAT(what, "%s%u installments from", offered ? "offered: " : "",
+                  (unsigned)c->deal_parts);
     else
-        (void)snprintf(what, sizeof what, "%sto pay by", offered ? "offered: " : "");
+        TL_FORMAT(what, "%sto pay by", offered ? "offered: " : "");
     return add(
         rows, item,
         (struct arrangement){plan ? "plan" : "settlement", what, c->deal_minor, c->deal_due_on});
@@ -262,7 +261,7 @@ static void fill(struct tl_positions *positions, const struct tl_customer *custo
 
     take[HEAD] = tl_json_object();
     tl_json_set_str(take[HEAD], "customer", customer->number);
-    tl_report_set_date(take[HEAD], "closed_on", book->closed_on);
+    tl_json_set_day(take[HEAD], "closed_on", book->closed_on);
     for (size_t s = BALANCES; s < CONTACTS; s++)
         take[s] = tl_json_array();
     for (size_t i = 0; i < customer->count;) {

@@ -81,7 +81,7 @@ const char *tl_posting_words(const char *kind, int64_t amount)
         {"opening", "Opening balance", "Opening balance"},
         {"closing", "Closing balance", "Closing balance"}};
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         if (strcmp(words[i][0], kind) == 0)
             return words[i][amount < 0 ? 2 : 1];
     return "Adjustment";
@@ -109,7 +109,7 @@ static struct tl_json *add_line(struct statement *s, const char *kind, int32_t o
     struct tl_json *row = tl_json_object();
 
     s->balance += amount;
-    tl_report_set_date(row, "date", on);
+    tl_json_set_day(row, "date", on);
     tl_json_set_str(row, "kind", kind);
     tl_json_set_str(row, "description", tl_posting_words(kind, amount));
     tl_report_set_currency(row, s->currency);
@@ -129,10 +129,8 @@ static struct tl_json *known_as(struct tl_bytes number)
 static void call_balance(struct tl_json *row, int32_t on)
 {
     char words[32];
-    char day[11];
 
-    tl_date_text(day, on);
-    (void)snprintf(words, sizeof words, "Balance as of %s", day);
+    TL_FORMAT(words, "Balance as of %s", TL_DATE(on));
     tl_json_set_str(row, "description", words);
 }
 
@@ -328,12 +326,9 @@ static void warn_of_holds(const struct statement *s)
 
 static void tell_moved(const struct statement *s, const char *verb, int32_t to)
 {
-    char day[11];
-
-    tl_date_text(day, to);
     tl_warn(tl_client_listener(s->book->client), NULL,
             "the statement %s on %s, because an invoice's balance before that day is not known",
-            verb, day);
+            verb, TL_DATE(to));
 }
 
 static void keep_to_known_days(struct statement *s,
@@ -402,8 +397,8 @@ static enum tl_status send(struct statement *s, const struct tl_customer_stateme
     keep_to_known_days(s, request);
     tl_json_set(top, "sender", sender_of(s->ws, request->sender));
     tl_json_set_str(top, "customer", s->customer->number);
-    tl_report_set_date(top, "since", s->since);
-    tl_report_set_date(top, "until", s->until);
+    tl_json_set_day(top, "since", s->since);
+    tl_json_set_day(top, "until", s->until);
     set_reference(top, s->customer);
     add_all(s);
     status = tl_casebook_status(s->book, why);

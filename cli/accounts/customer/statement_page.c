@@ -90,7 +90,7 @@ static void put_head(FILE *to, const struct tl_json *row)
     put_field(to, "Customer ", row, "customer", "");
     put_field(to, "\nPayment reference ", row, "payment_reference", "");
     (void)fputs("</p></div></header>\n<address>", to);
-    for (size_t i = 0; i < sizeof address / sizeof address[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(address); i++)
         put_field(to, "", row, address[i], "\n");
     (void)fputs("</address>\n", to);
 }

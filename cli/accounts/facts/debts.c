@@ -45,9 +45,8 @@ static bool take_source(void *client, const struct tl_db_row *row)
 struct tl_facts_debt tl_facts_debt_read(struct tl_workspace *ws, const struct tl_id *id)
 {
     struct tl_facts_debt debt = {.record = NULL};
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell member = tl_cell_text(ws->key.member);
-    const struct tl_cell cells[] = {tl_cell_case(hex, id), member, member};
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(id)), member, member};
 
     tl_db_few(ws->book.db,
               "SELECT c.record, c.owner FROM case_now c WHERE c.case_id = ? AND c.party <> 0 AND"
@@ -64,10 +63,8 @@ struct tl_facts_debt tl_facts_debt_read(struct tl_workspace *ws, const struct tl
 
 void tl_facts_unread(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     tl_db_put(records->db,
               "INSERT INTO debt_fact VALUES (?, NULL, 0, 1, 0) ON CONFLICT (case_id) DO UPDATE SET"
               " unread = 1, stamp = debt_fact.stamp + 1",
-              (const struct tl_cell[]){tl_cell_case(hex, id)}, 1);
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1);
 }

@@ -77,7 +77,6 @@ static void judge(struct judging *j, const struct tl_facts_debt *debt, struct ga
         c, &copy.stated, book->closed_on < tl_today() ? tl_today() : book->closed_on + 1);
     const uint32_t messages = tl_facts_block(&facts, TL_FACTS_MESSAGE, false);
     const bool reported = c->furnished_on != TL_DATE_NONE || (j->reports && is_to_be_reported(c));
-    char hex[2u * TL_ID_BYTES + 1u];
 
     tl_facts_record(j->f, j->outlook, c, &copy, j->read_until);
     gaps->owed_minor = tl_case_owed(c, book->closed_on);
@@ -100,7 +99,7 @@ static void judge(struct judging *j, const struct tl_facts_debt *debt, struct ga
         tl_db_few(book->db,
                   "SELECT deadline_on FROM work_today WHERE case_id = ? AND kind = 'notice' AND"
                   " deadline_on IS NOT NULL ORDER BY 1 LIMIT 1",
-                  (const struct tl_cell[]){tl_cell_case(hex, &c->id)}, 1,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1,
                   &(struct tl_db_visitor){take_deadline, gaps->deadline_on});
 }
 
@@ -148,8 +147,7 @@ static void hold(struct tl_records *records, const struct tl_id *id, enum tl_cau
 static void store(struct tl_records *records, const struct tl_id *id, const struct gaps *gaps)
 {
     struct comparing k = {.gaps = gaps};
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell debt = tl_cell_case(hex, id);
+    const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(id));
 
     tl_db_few(records->db,
               "SELECT fact, client, stops, owed_minor, deadline_on FROM debt_gap WHERE case_id = ?",

@@ -54,7 +54,7 @@ void tl_facts_add_answer(struct tl_people *people, const struct tl_id *id,
 {
     char name[64];
 
-    (void)snprintf(name, sizeof name, ANSWERED, tl_intake_field_name(field));
+    TL_FORMAT(name, ANSWERED, tl_intake_field_name(field));
     tl_facts_add_text(people, id, tl_intake_field_name(field), value);
     tl_facts_add_text(people, id, name, value);
 }
@@ -80,7 +80,7 @@ static uint32_t answered_in(struct tl_list fields)
     for (enum tl_intake_field field = TL_INTAKE_KIND; field <= TL_INTAKE_INCURRED; field++) {
         const struct tl_bytes value = value_of(fields, tl_intake_field_name(field));
 
-        (void)snprintf(name, sizeof name, ANSWERED, tl_intake_field_name(field));
+        TL_FORMAT(name, ANSWERED, tl_intake_field_name(field));
         if (value.len > 0 && tl_bytes_eq(value, value_of(fields, name)))
             answered |= 1u << field;
     }
@@ -89,12 +89,10 @@ static uint32_t answered_in(struct tl_list fields)
 
 static int64_t versions_of(const struct page *page, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return tl_db_number(
         page->f->reader.book->db,
         "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'VAULT_PUT' AND void = 0",
-        (const struct tl_cell[]){tl_cell_case(hex, id)}, 1, 0);
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1, 0);
 }
 
 /* A client need not have told its agency that it buys debts. */
@@ -211,7 +209,6 @@ static void itemize(struct page *page, const struct read_debt *debt,
     const struct tl_case *c = &debt->of.c;
     const int32_t on = balance_day(&debt->copy.stated, facts, by);
     struct tl_stated_itemization stated = {{""}};
-    char money[TL_MONEY_TEXT];
 
     if (on == TL_DATE_NONE || debt->copy.stated.paid_on > on || c->unexplained_minor != 0 ||
         (c->taken_over && c->paid_on != TL_DATE_NONE && c->paid_on < c->came_on) ||
@@ -221,7 +218,7 @@ static void itemize(struct page *page, const struct read_debt *debt,
                    tl_name_of(&tl_itemised_names, by));
     tl_date_text(stated.part[TL_STATED_DATE], on);
     (void)snprintf(stated.part[TL_STATED_BALANCE], TL_STATED_TEXT, "%.27s",
-                   tl_money_text(money, c->principal_charged_minor, c->currency, TL_MONEY_PLAIN));
+                   TL_MONEY(c->principal_charged_minor, c->currency, TL_MONEY_PLAIN));
     if (tl_itemize(page->f->reader.book, c, &stated).state != TL_ITEMIZATION_KNOWN)
         return;
     for (size_t part = TL_STATED_TYPE; part <= TL_STATED_BALANCE; part++)
@@ -290,13 +287,13 @@ static void take_facts(struct page *page, struct read_debt *debt)
 static void store(const struct page *page, const struct read_debt *debt)
 {
     struct tl_records *records = page->f->records;
-    char hex[2u * TL_ID_BYTES + 1u];
 
     if (debt->of.record != NULL && (debt->found || !debt->waits))
         tl_copied_facts_keep(records, &debt->id, &debt->copy);
     tl_db_put(records->db,
               "UPDATE debt_fact SET unread = (unread + 1) * ? WHERE case_id = ? AND stamp = ?",
-              (const struct tl_cell[]){tl_cell_int(debt->waits), tl_cell_case(hex, &debt->id),
+              (const struct tl_cell[]){tl_cell_int(debt->waits),
+                                       tl_cell_text(TL_ID_TEXT(&debt->id)),
                                        tl_cell_int(debt->stamp)},
               3);
 }
@@ -331,12 +328,10 @@ static void read_page(struct page *page)
 
 static void add_debt(struct page *page, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     page->debt[page->count++] = (struct read_debt){
         .id = *id,
         .stamp = tl_db_number(page->f->records->db, "SELECT stamp FROM debt_fact WHERE case_id = ?",
-                              (const struct tl_cell[]){tl_cell_case(hex, id)}, 1, 0),
+                              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1, 0),
         .copy.stated = tl_stated_facts_none()};
 }
 

@@ -18,13 +18,12 @@ static bool take_limit(void *host, const struct tl_db_row *row)
 
 int32_t tl_entered_time_limit(struct tl_casebook *book, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     int32_t day = TL_DATE_NONE;
 
     tl_db_few(book->db,
               "SELECT body FROM leaf WHERE case_id = ? AND type = 'RECORD' AND void = 0"
               " ORDER BY leaf DESC",
-              (const struct tl_cell[]){tl_cell_case(hex, id)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1,
               &(struct tl_db_visitor){take_limit, &day});
     return day;
 }

@@ -79,8 +79,7 @@ static void try_terms(struct tl_offering *o, const struct tl_agreement *agreemen
     union tl_body body = {0};
 
     if (is_denied(o, entry_of(o, agreement, &body), &body, denial)) {
-        (void)snprintf(text, sizeof text, "the ledger would deny the terms that a debtor chose: %s",
-                       denial);
+        TL_FORMAT(text, "the ledger would deny the terms that a debtor chose: %s", denial);
         found.text = text;
     }
     if (o->a.status == TL_OK)
@@ -139,12 +138,11 @@ static enum tl_status record(struct tl_workspace *ws, const struct tl_clearance 
 
 static bool is_recorded(struct tl_casebook *book, const struct tl_id *debt, const char *ref)
 {
-    char hex[TL_ACT_HEX];
-
     return ref != NULL &&
-           tl_db_number(
-               book->db, "SELECT 1 FROM leaf WHERE case_id = ? AND ref = ? AND void = 0 LIMIT 1",
-               (const struct tl_cell[]){tl_cell_case(hex, debt), tl_cell_text(ref)}, 2, 0) != 0;
+           tl_db_number(book->db,
+                        "SELECT 1 FROM leaf WHERE case_id = ? AND ref = ? AND void = 0 LIMIT 1",
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(debt)), tl_cell_text(ref)},
+                        2, 0) != 0;
 }
 
 /* A node that is down fails before the gate, so that the caller may simply come again. */

@@ -71,14 +71,12 @@ static bool take_pause(void *host, const struct tl_db_row *row)
 
 static void find_pauses(struct tl_arranged *out, struct tl_casebook *book, const struct tl_case *c)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     out->excused = c->deal == TL_DEAL_PLAN && c->deal_total_minor != 0 &&
                    (c->holds & 1u << TL_HOLD_HARDSHIP) != 0;
     tl_db_each(book->db,
                "SELECT body, leaf, date FROM leaf WHERE case_id = ? AND type = 'HARDSHIP' AND"
                " void = 0",
-               (const struct tl_cell[]){tl_cell_case(hex, &c->id)}, 1,
+               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1,
                &(struct tl_db_visitor){take_pause, &(struct pausing){book, out}});
 }
 

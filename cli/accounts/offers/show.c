@@ -40,14 +40,6 @@ const struct tl_shape tl_plan_show_shape = {
      {.key = "plan", .list = true, .in = NOT_CSV, .columns = payment_columns},
      {"invoices", "THE PLAN COVERS", .list = true, .in = NOT_CSV, .columns = share_columns}}};
 
-static void set_day(struct tl_json *row, const char *key, int32_t day)
-{
-    char text[11];
-
-    tl_date_text(text, day);
-    tl_json_set_str(row, key, text);
-}
-
 static struct tl_json *payment_rows(const struct tl_arranged *arranged)
 {
     static const char *const states[] = {"paid", "coming", "late", "deferred"};
@@ -58,7 +50,7 @@ static struct tl_json *payment_rows(const struct tl_arranged *arranged)
         struct tl_json *row = tl_json_object();
 
         tl_json_set_int(row, "installment", i + 1);
-        set_day(row, "due_on", payment->due_on);
+        tl_json_set_str(row, "due_on", TL_DATE(payment->due_on));
         tl_json_set_int(row, "amount_minor", payment->amount_minor);
         tl_json_set_int(row, "open_minor", payment->open_minor);
         tl_json_set_int(row, "currency", arranged->currency);
@@ -82,7 +74,7 @@ static void add_offer(struct tl_json *rows, const char *kind, const struct tl_of
     tl_json_set_int(row, "last_minor", offer->last_minor);
     tl_json_set_int(row, "total_minor", offer->total_minor);
     tl_json_set_int(row, "currency", currency);
-    set_day(row, "first_by", offer->first_on);
+    tl_json_set_str(row, "first_by", TL_DATE(offer->first_on));
     tl_json_add(rows, row);
 }
 

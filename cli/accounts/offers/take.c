@@ -55,9 +55,8 @@ static bool compare(void *host, const struct tl_db_row *row)
 
 static void check_repeat(struct tl_action_session *a, uint16_t type, const struct terms *terms)
 {
-    char hex[TL_ACT_HEX];
     const struct tl_cell cells[] = {
-        tl_cell_text(tl_act_hex(hex, &a->debt[0])), tl_cell_text(a->target->ref),
+        tl_cell_text(TL_ID_TEXT(&a->debt[0].c.id)), tl_cell_text(a->target->ref),
         tl_cell_text(tl_type_find(type)->name), tl_cell_text(tl_workspace_self(a->ws))};
     struct comparing c = {.book = a->book, .terms = terms};
 
@@ -92,11 +91,9 @@ static void list_installments(struct tl_action_session *a, const struct tl_offer
     for (uint32_t i = 0; i < offer->parts; i++) {
         const struct tl_plan_part part = tl_offer_part(offer, i);
         struct tl_json *row = tl_json_object();
-        char day[11];
 
-        tl_date_text(day, part.due_on);
         tl_json_set_int(row, "installment", i + 1);
-        tl_json_set_str(row, "due_on", day);
+        tl_json_set_str(row, "due_on", TL_DATE(part.due_on));
         tl_json_set_int(row, "amount_minor", part.amount_minor);
         tl_json_set_int(row, "currency", a->currency);
         tl_json_add(a->installments, row);
@@ -222,12 +219,10 @@ static void move_shares(struct tl_action_session *a, struct tl_act_step step,
         if (!tl_json_has_str(tl_json_at(shares, i), "case", asked))
             tl_act_load(a, "c.case_id = ?", tl_json_get_str(tl_json_at(shares, i), "case"));
     for (; step.debt < a->debts && a->status == TL_OK; step.debt++) {
-        char hex[TL_ACT_HEX];
-
         step.amount_minor = plan->payment[plan->next].open_minor;
         for (size_t i = 0; i < tl_json_count(shares); i++)
             if (tl_json_has_str(tl_json_at(shares, i), "case",
-                                tl_act_hex(hex, &a->debt[step.debt])))
+                                TL_ID_TEXT(&a->debt[step.debt].c.id)))
                 step.amount_minor = tl_json_get_int(tl_json_at(shares, i), "next_minor");
         tl_act_add(a, step, &body);
     }

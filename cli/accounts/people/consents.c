@@ -119,13 +119,12 @@ static bool take_event(void *host, const struct tl_db_row *row)
 static struct history history_of(const struct tl_consent_query *q, enum tl_use use)
 {
     struct history h = {q, use, .pin = tl_address_pin_of(q->records, &q->key, use, NULL)};
-    char hex[2u * TL_ID_BYTES + 1u];
 
     tl_db_few(q->book->db,
               "SELECT leaf, type, body, date, recorded, author, ref FROM leaf WHERE case_id = ? AND"
               " void = 0 AND type IN ('VAULT_PUT', 'CONSENT', 'CONSENT_REVOKE', 'OPT_OUT',"
               " 'ADDRESS', 'CONTACT_INBOUND') ORDER BY leaf",
-              (const struct tl_cell[]){tl_cell_case(hex, &q->key.case_id)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&q->key.case_id))}, 1,
               &(struct tl_db_visitor){take_event, &h});
     return h;
 }
@@ -165,7 +164,6 @@ static bool was_written_to(const struct history *h, size_t at, size_t end)
 {
     const struct tl_address_key *key = &h->q->key;
     int64_t from_s = h->event[at].time_s;
-    char hex[2u * TL_ID_BYTES + 1u];
 
     if (from_s == 0 || !tl_message_tables_exist(h->q->records))
         return false;
@@ -173,14 +171,14 @@ static bool was_written_to(const struct history *h, size_t at, size_t end)
         if (h->event[i].kind == STORED && h->event[i].time_s + SKEW_S > from_s &&
             (i < at || h->event[i].time_s - h->event[at].time_s < SKEW_S))
             from_s = h->event[i].time_s + SKEW_S;
-    return tl_db_number(
-               h->q->records->db,
-               "SELECT 1 FROM message WHERE address = ? AND time_s > ? AND time_s < ? AND"
-               " case_id = ? AND debtor = ? LIMIT 1",
-               (const struct tl_cell[]){tl_cell_text(key->address.text), tl_cell_int(from_s),
-                                        tl_cell_int(h->event[end].time_s - SKEW_S),
-                                        tl_cell_case(hex, &key->case_id), tl_cell_int(key->debtor)},
-               5, 0) != 0;
+    return tl_db_number(h->q->records->db,
+                        "SELECT 1 FROM message WHERE address = ? AND time_s > ? AND time_s < ? AND"
+                        " case_id = ? AND debtor = ? LIMIT 1",
+                        (const struct tl_cell[]){
+                            tl_cell_text(key->address.text), tl_cell_int(from_s),
+                            tl_cell_int(h->event[end].time_s - SKEW_S),
+                            tl_cell_text(TL_ID_TEXT(&key->case_id)), tl_cell_int(key->debtor)},
+                        5, 0) != 0;
 }
 
 /* A reply can come from an old address after the debt has a new one. */
@@ -198,7 +196,7 @@ static bool is_pinned(const struct history *h, const struct event *e)
 {
     char leaf[24];
 
-    (void)snprintf(leaf, sizeof leaf, "#%" PRIu64, e->leaf);
+    TL_FORMAT(leaf, "#%" PRIu64, e->leaf);
     return strcmp(h->pin.entry, leaf) == 0 ||
            (e->kind == GIVEN && e->ref[0] != '\0' && strcmp(h->pin.entry, e->ref) == 0);
 }

@@ -20,7 +20,7 @@ const char *tl_contact_role_word(enum tl_contact_role role)
 
 bool tl_contact_role_find(const char *word, enum tl_contact_role *role)
 {
-    for (size_t i = 0; i < sizeof roles / sizeof roles[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(roles); i++) {
         if (strcmp(word, roles[i]) == 0) {
             *role = (enum tl_contact_role)i;
             return true;
@@ -112,12 +112,6 @@ void tl_contacts_add_field(struct tl_contact_list *list, struct tl_bytes field)
     tl_json_free(rows);
 }
 
-static void set_text(struct tl_json *row, const char *key, const char *text)
-{
-    if (text[0] != '\0')
-        tl_json_set_str(row, key, text);
-}
-
 char *tl_contacts_field(const struct tl_contact_list *list, size_t first)
 {
     struct tl_json *rows;
@@ -129,12 +123,11 @@ char *tl_contacts_field(const struct tl_contact_list *list, size_t first)
     for (size_t i = first; i < list->count; i++) {
         struct tl_json *row = tl_json_object();
 
-        set_text(row, "name", list->at[i].name);
-        set_text(row, "email", list->at[i].email);
-        set_text(row, "phone", list->at[i].phone);
-        set_text(row, "role", roles[list->at[i].role]);
-        if (list->at[i].listed)
-            tl_json_set(row, "listed", tl_json_bool(true));
+        tl_json_set_filled(row, "name", list->at[i].name);
+        tl_json_set_filled(row, "email", list->at[i].email);
+        tl_json_set_filled(row, "phone", list->at[i].phone);
+        tl_json_set_filled(row, "role", roles[list->at[i].role]);
+        tl_json_set_flag(row, "listed", list->at[i].listed);
         tl_json_add(rows, row);
     }
     text = tl_json_dump(rows);

@@ -4,6 +4,7 @@
 
 #include "base/words.h"
 
+#include "tl/basics.h"
 #include "tl/file.h"
 #include "tl/hash.h"
 
@@ -103,7 +104,7 @@ static bool is_among(const struct word *word, const char *list)
 {
     char wanted[sizeof word->plain + 2u];
 
-    (void)snprintf(wanted, sizeof wanted, " %s ", word->plain);
+    TL_FORMAT(wanted, " %s ", word->plain);
     return strstr(list, wanted) != NULL;
 }
 

@@ -38,8 +38,7 @@ static bool see_case(void *host, const struct tl_db_row *row)
 bool tl_first_party(struct tl_records *records, struct tl_casebook *book, const char *customer,
                     const struct tl_id *linked, struct tl_id *out)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_text(customer), tl_cell_case(hex, linked)};
+    const struct tl_cell cells[] = {tl_cell_text(customer), tl_cell_text(TL_ID_TEXT(linked))};
     struct asking a = {.records = records, .customer = customer, .id = out};
 
     tl_db_each(book->db,

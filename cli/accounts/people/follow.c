@@ -68,7 +68,7 @@ static void find_persons(struct settling *s)
         debtors.count = 0;
         tl_people_of_debt(s->f->records, &s->item[i].debt, &debtors);
         for (size_t k = 0; k < debtors.count; k++)
-            tl_json_set(s->persons, debtors.item[k].person.hex, tl_json_bool(true));
+            tl_json_set_bool(s->persons, debtors.item[k].person.hex, true);
     }
     tl_mem_free(debtors.item);
 }
@@ -90,7 +90,7 @@ static void guard_person(void *host, const char *person, const struct tl_json *u
     (void)unused;
     for (size_t i = 0; i < debts.count; i++)
         facts |= debts.item[i].has;
-    tl_json_set(s->asked, person, tl_json_bool(true));
+    tl_json_set_bool(s->asked, person, true);
     if (tl_following_is_ok(s->f) &&
         tl_people_guard(s->f->records, person, (facts & TL_FACTS_OF_PERSON) != 0))
         tl_people_alike(s->f->records, person, false, s->asked);
@@ -109,14 +109,13 @@ static void ask_person(void *host, const char *person, const struct tl_json *unu
 static void dequeue(const struct settling *s)
 {
     struct tl_db *db = s->f->records->db;
-    char hex[2u * TL_ID_BYTES + 1u];
 
     if (!tl_following_is_ok(s->f))
         return;
     tl_db_begin(db);
     for (size_t i = 0; i < s->count; i++)
         tl_db_put(db, "DELETE FROM person_unsettled WHERE case_id = ? AND stamp = ?",
-                  (const struct tl_cell[]){tl_cell_case(hex, &s->item[i].debt),
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&s->item[i].debt)),
                                            tl_cell_int(s->item[i].stamp)},
                   2);
     s->f->status = tl_records_commit(db, s->f->why);

@@ -41,13 +41,11 @@ static void name_entry(char out[TL_EXT_REF_MAX + 1u], struct tl_entry_name name)
 /* An entry that a full block deferred has had no effect yet. */
 static bool has_had(const struct tl_following *f, const struct tl_id *debt, const char *ref)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return tl_db_number(f->reader.book->db,
                         "SELECT 1 FROM leaf l WHERE l.case_id = ? AND l.ref = ? AND NOT EXISTS"
                         " (SELECT 1 FROM leaf d WHERE d.leaf = l.leaf + 1 AND d.type = 'DEFERRED')",
-                        (const struct tl_cell[]){tl_cell_case(hex, debt), tl_cell_text(ref)}, 2,
-                        0) != 0;
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(debt)), tl_cell_text(ref)},
+                        2, 0) != 0;
 }
 
 bool tl_following_plan(struct tl_following *f, struct tl_entry entry, const void *body,
@@ -66,7 +64,7 @@ bool tl_following_plan(struct tl_following *f, struct tl_entry entry, const void
     if (tl_json_get(f->planned, key) != NULL)
         return true;
     f->planned = f->planned != NULL ? f->planned : tl_json_object();
-    tl_json_set(f->planned, key, tl_json_bool(true));
+    tl_json_set_bool(f->planned, key, true);
     entry.ext_ref = tl_bytes_str(ref);
     if (entry.value_date == TL_DATE_NONE)
         entry.value_date =

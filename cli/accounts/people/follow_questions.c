@@ -79,7 +79,7 @@ static void weigh_facts(const struct asking *a, struct tl_protected *debt,
                         const struct tl_protected *from, struct tl_question *same)
 {
     const uint32_t lacks = tl_protected_lacks(debt, from);
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     uint32_t sure = 0;
 
     if (tl_ties_meet(&debt->ties, &from->ties) ||

@@ -48,20 +48,17 @@ static bool queue_unsettled(void *records, const struct tl_db_row *row)
 
 void tl_following_unsettle(struct tl_records *records, const struct tl_id *debt)
 {
-    char hex[HEX];
-    const struct tl_cell cell = tl_cell_case(hex, debt);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(debt));
 
     (void)queue_unsettled(records, &(struct tl_db_row){.count = 1, .cell = &cell});
 }
 
 static bool has_news(struct tl_following *f, const struct tl_id *debt, uint64_t from)
 {
-    char hex[HEX];
-
     return tl_db_number(
                f->reader.book->db, "SELECT 1 FROM leaf WHERE case_id = ? AND leaf >= ? LIMIT 1",
-               (const struct tl_cell[]){tl_cell_case(hex, debt), tl_cell_int((int64_t)from)}, 2,
-               0) != 0;
+               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(debt)), tl_cell_int((int64_t)from)},
+               2, 0) != 0;
 }
 
 /* Whatever happens to one of its two debts may end a question. */
@@ -263,9 +260,8 @@ static bool take_leaf(void *host, const struct tl_db_row *row)
 static void describe(struct page *page, struct debt *debt)
 {
     struct tl_db *db = page->f->reader.book->db;
-    char hex[HEX];
     const struct tl_cell member = tl_cell_text(page->f->reader.member);
-    const struct tl_cell cells[] = {member, member, tl_cell_case(hex, &debt->id)};
+    const struct tl_cell cells[] = {member, member, tl_cell_text(TL_ID_TEXT(&debt->id))};
 
     page->at = debt;
     tl_db_few(db,
@@ -374,10 +370,9 @@ static void index_debtor(struct tl_records *records, const struct debt *debt, ui
 static void store(struct tl_records *records, const struct debt *debt)
 {
     const bool moving = is_moving(records, debt);
-    char hex[HEX];
     const struct tl_cell cells[] = {
         tl_cell_int(debt->tries < EAGER_TRIES ? 0 : tl_now_s() + RETRY_S),
-        tl_cell_case(hex, &debt->id), tl_cell_int(debt->stamp)};
+        tl_cell_text(TL_ID_TEXT(&debt->id)), tl_cell_int(debt->stamp)};
     /* Without its row, another program has read newer data or carried out an erasure. */
     const int64_t rows =
         debt->waits || moving

@@ -63,11 +63,10 @@ static bool plan_match(struct tl_following *f, const struct tl_protected *debt,
                        struct tl_body_person_match body)
 {
     uint8_t salt[TL_HASH_BYTES + 9u];
-    char hex[HEX];
     const int64_t before = tl_db_number(
         f->reader.book->db,
         "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'PERSON_MATCH' AND void = 0",
-        (const struct tl_cell[]){tl_cell_case(hex, &debt->is.who.debt)}, 1, 0);
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->is.who.debt))}, 1, 0);
 
     body.debtor = debt->is.who.number;
     (void)memcpy(salt, body.key.b, TL_HASH_BYTES);
@@ -155,8 +154,7 @@ static void review(struct tl_following *f, const struct tl_protected *debt,
 /* True: this is news.  One that is tied again after a separation stays so. */
 static bool part(struct tl_following *f, const struct tl_protected *debt)
 {
-    char hex[HEX];
-    const struct tl_cell id = tl_cell_case(hex, &debt->is.who.debt);
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debt->is.who.debt));
 
     if (debt->is.state == TL_INDEXED_PARTED)
         return false;
@@ -263,10 +261,10 @@ static bool take_key(void *host, const struct tl_db_row *row)
     struct group g = {.f = all->f};
     char mark[24];
 
-    (void)snprintf(mark, sizeof mark, "%" PRId64, row->cell[0].number);
+    TL_FORMAT(mark, "%" PRId64, row->cell[0].number);
     if (tl_json_get(all->seen, mark) != NULL)
         return true;
-    tl_json_set(all->seen, mark, tl_json_bool(true));
+    tl_json_set_bool(all->seen, mark, true);
     tl_db_few(g.f->reader.book->db, "SELECT case_id FROM tie WHERE mark = ?", row->cell, 1,
               &(struct tl_db_visitor){take_member, &g});
     if (g.conflicts) {
@@ -303,14 +301,12 @@ static void leave_person(struct tl_following *f, const struct tl_indexed *debtor
 void tl_following_separate(struct tl_following *f, const struct tl_indexed *debtor,
                            struct tl_json *seen)
 {
-    char hex[HEX];
-
     if (debtor->state == TL_INDEXED_CORRECTED || debtor->state == TL_INDEXED_REPLACED)
         leave_person(f, debtor);
     if (debtor->who.number == 0)
         tl_db_few(f->reader.book->db,
                   "SELECT t.mark FROM tie t WHERE t.case_id = ? AND EXISTS (SELECT 1 FROM tie u"
                   " WHERE u.mark = t.mark AND u.case_id <> t.case_id)",
-                  (const struct tl_cell[]){tl_cell_case(hex, &debtor->who.debt)}, 1,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debtor->who.debt))}, 1,
                   &(struct tl_db_visitor){take_key, &(struct group){.f = f, .seen = seen}});
 }

@@ -61,22 +61,19 @@ static bool add_one(void *host, const struct tl_db_row *row)
 
 bool tl_people_find(struct tl_records *records, struct tl_debtor_id who, struct tl_indexed *out)
 {
-    char hex[HEX];
-
     *out = (struct tl_indexed){.who = who};
-    tl_db_few(records->db, INDEXED "d.case_id = ? AND d.debtor = ?",
-              (const struct tl_cell[]){tl_cell_case(hex, &who.debt), tl_cell_int(who.number)}, 2,
-              &(struct tl_db_visitor){take_one, out});
+    tl_db_few(
+        records->db, INDEXED "d.case_id = ? AND d.debtor = ?",
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&who.debt)), tl_cell_int(who.number)}, 2,
+        &(struct tl_db_visitor){take_one, out});
     return out->person.hex[0] != '\0';
 }
 
 void tl_people_of_debt(struct tl_records *records, const struct tl_id *debt,
                        struct tl_indexed_list *out)
 {
-    char hex[HEX];
-
     tl_db_few(records->db, INDEXED "d.case_id = ?",
-              (const struct tl_cell[]){tl_cell_case(hex, debt)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(debt))}, 1,
               &(struct tl_db_visitor){add_one, out});
 }
 
@@ -306,24 +303,20 @@ static int64_t record_of(struct tl_records *records, const struct tl_person_key 
 
 static void debtor_put(struct tl_records *records, const struct tl_indexed *one)
 {
-    char hex[HEX];
-
-    tl_db_put(
-        records->db, "INSERT INTO person_debtor VALUES (?, ?, ?, ?, ?)",
-        (const struct tl_cell[]){tl_cell_case(hex, &one->who.debt), tl_cell_int(one->who.number),
-                                 tl_cell_int(record_of(records, &one->person, &one->evidence)),
-                                 tl_cell_int(one->state), tl_cell_int(one->apart_leaf)},
-        5);
+    tl_db_put(records->db, "INSERT INTO person_debtor VALUES (?, ?, ?, ?, ?)",
+              (const struct tl_cell[]){
+                  tl_cell_text(TL_ID_TEXT(&one->who.debt)), tl_cell_int(one->who.number),
+                  tl_cell_int(record_of(records, &one->person, &one->evidence)),
+                  tl_cell_int(one->state), tl_cell_int(one->apart_leaf)},
+              5);
 }
 
 static void debtor_drop(struct tl_records *records, const struct tl_indexed *one)
 {
-    char hex[HEX];
-
-    tl_db_put(
-        records->db, "DELETE FROM person_debtor WHERE case_id = ? AND debtor = ?",
-        (const struct tl_cell[]){tl_cell_case(hex, &one->who.debt), tl_cell_int(one->who.number)},
-        2);
+    tl_db_put(records->db, "DELETE FROM person_debtor WHERE case_id = ? AND debtor = ?",
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&one->who.debt)),
+                                       tl_cell_int(one->who.number)},
+              2);
     tl_people_record_prune(records, one->record);
 }
 
@@ -379,7 +372,6 @@ void tl_people_restart(struct tl_records *records, struct tl_debtor_id who,
                        const struct tl_evidence *evidence, int64_t leaf)
 {
     struct tl_indexed one;
-    char hex[HEX];
 
     if (tl_people_find(records, who, &one))
         debtor_drop(records, &one);
@@ -388,7 +380,7 @@ void tl_people_restart(struct tl_records *records, struct tl_debtor_id who,
     (void)tl_people_put(records, who, evidence);
     tl_db_put(records->db,
               "UPDATE person_debtor SET apart_leaf = ? WHERE case_id = ? AND debtor = ?",
-              (const struct tl_cell[]){tl_cell_int(leaf), tl_cell_case(hex, &who.debt),
+              (const struct tl_cell[]){tl_cell_int(leaf), tl_cell_text(TL_ID_TEXT(&who.debt)),
                                        tl_cell_int(who.number)},
               3);
 }
@@ -407,10 +399,8 @@ void tl_people_part(struct tl_records *records, const struct tl_indexed *one, in
 void tl_people_set_state(struct tl_records *records, struct tl_debtor_id who,
                          enum tl_indexed_state state)
 {
-    char hex[HEX];
-
     tl_db_put(records->db, "UPDATE person_debtor SET state = ? WHERE case_id = ? AND debtor = ?",
-              (const struct tl_cell[]){tl_cell_int(state), tl_cell_case(hex, &who.debt),
+              (const struct tl_cell[]){tl_cell_int(state), tl_cell_text(TL_ID_TEXT(&who.debt)),
                                        tl_cell_int(who.number)},
               3);
 }
@@ -469,11 +459,11 @@ static bool take_alike(void *host, const struct tl_db_row *row)
     struct tl_person_key other;
 
     tl_cell_copy(other.hex, sizeof other.hex, &row->cell[0]);
-    if (tl_json_get(k->persons, other.hex) == NULL &&
-        tl_person_grade(&ours, &theirs) != TL_PERSON_DIFFERENT &&
-        tl_people_answer_of(k->records, k->person, other.hex) != TL_ANSWER_NO &&
-        !are_told_apart(k->records, k->person, other.hex))
-        tl_json_set(k->persons, other.hex, tl_json_bool(true));
+    tl_json_set_flag(k->persons, other.hex,
+                     tl_json_get(k->persons, other.hex) == NULL &&
+                         tl_person_grade(&ours, &theirs) != TL_PERSON_DIFFERENT &&
+                         tl_people_answer_of(k->records, k->person, other.hex) != TL_ANSWER_NO &&
+                         !are_told_apart(k->records, k->person, other.hex));
     return true;
 }
 

@@ -45,7 +45,7 @@ static const struct {
 
 const char *tl_work_person_field_alias(const char *field, size_t index)
 {
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0] && index < 5; i++)
+    for (size_t i = 0; i < TL_COUNT(fields) && index < 5; i++)
         if (strcmp(field, fields[i].names[0]) == 0)
             return fields[i].names[index];
     return NULL;
@@ -53,7 +53,7 @@ const char *tl_work_person_field_alias(const char *field, size_t index)
 
 const char *tl_work_person_field(const char *field)
 {
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(fields); i++)
         for (size_t k = 0; k < 5 && fields[i].names[k] != NULL; k++)
             if (tl_word_same(tl_bytes_str(field), tl_bytes_str(fields[i].names[k])))
                 return fields[i].names[0];
@@ -62,7 +62,7 @@ const char *tl_work_person_field(const char *field)
 
 bool tl_work_person_has(const char *field)
 {
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(fields); i++)
         for (size_t k = 0; k < 5 && fields[i].names[k] != NULL; k++)
             if (tl_word_same(tl_bytes_str(field), tl_bytes_str(fields[i].names[k])))
                 return true;
@@ -192,7 +192,7 @@ static int32_t born_on(const struct values *data)
     static const char *const names[] = {"born", "date_of_birth", "birth_date", "birthdate", "dob"};
     int32_t day;
 
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(names); i++)
         if (tl_birth_read(value_of(data, names[i]), &day))
             return day;
     return TL_DATE_NONE;
@@ -230,7 +230,7 @@ static void take_identity(struct tl_work_person *person, const struct values *da
     static const char *const numbers[] = {"ssn", "social_security_number", "tax_id"};
     char number[64] = "";
 
-    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0] && number[0] == '\0'; i++)
+    for (size_t i = 0; i < TL_COUNT(numbers) && number[0] == '\0'; i++)
         (void)take(number, sizeof number, value_of(data, numbers[i]));
     hash_name(person);
     person->identity = (struct tl_identity){.born_on = born_on(data)};
@@ -249,7 +249,7 @@ void tl_work_person_address(struct tl_hash *out, const struct tl_work_person *pe
     tl_hasher_domain(&hasher, "address");
     if (mail) /* where a dot counts */
         tl_hasher_put(&hasher, tl_bytes_str(person->email));
-    for (size_t i = 0; !mail && i < sizeof parts / sizeof parts[0]; i++)
+    for (size_t i = 0; !mail && i < TL_COUNT(parts); i++)
         tl_hasher_put(&hasher, tl_bytes(plain, plain_of(plain, parts[i])));
     tl_hasher_done(&hasher, out);
     tl_wipe(plain, sizeof plain);
@@ -305,8 +305,7 @@ static void take_name_parts(struct tl_work_person *person, const struct values *
     person->cut = !take(last, sizeof last, value_of(data, "surname")) || person->cut;
     if (last[0] == '\0')
         person->cut = !take(last, sizeof last, value_of(data, "last_name")) || person->cut;
-    (void)snprintf(person->name, sizeof person->name, "%s%s%s", first,
-                   first[0] != '\0' && last[0] != '\0' ? " " : "", last);
+    TL_FORMAT(person->name, "%s%s%s", first, first[0] != '\0' && last[0] != '\0' ? " " : "", last);
     tl_wipe(first, sizeof first);
     tl_wipe(last, sizeof last);
 }
@@ -314,7 +313,7 @@ static void take_name_parts(struct tl_work_person *person, const struct values *
 static void take_values(struct tl_work_person *person, const struct values *data)
 {
     *person = (struct tl_work_person){.name = ""};
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(fields); i++) {
         char *out = (char *)person + fields[i].at;
 
         for (size_t n = 0; n < 5 && fields[i].names[n] != NULL && out[0] == '\0'; n++) {
@@ -401,7 +400,7 @@ const char *tl_work_person_language(const struct tl_work_person *person)
                                            {"en", "en"},      {"eng", "en"},     {"english", "en"}};
     const struct tl_bytes first = tl_bytes(person->language, strcspn(person->language, "-_("));
 
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(names); i++)
         if (tl_word_same(first, tl_bytes_str(names[i][0])))
             return names[i][1];
     return NULL;

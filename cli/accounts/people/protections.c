@@ -127,7 +127,7 @@ static uint32_t fact_of(const char *type, const struct tl_json *body, bool *ends
         return tl_json_has_str(body, "basis", tl_name_of(&tl_address_basis_names, TL_ADDRESS_WRONG))
                    ? TL_FACT_BIT(WRONG_NUMBER)
                    : 0;
-    for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(entries); i++) {
         *ends = entries[i].ends;
         if (strcmp(type, entries[i].type) == 0)
             return 1u << entries[i].fact;
@@ -190,8 +190,7 @@ struct tl_protected tl_protected_read(const struct tl_protected_reader *reader,
     struct tl_protected p = {
         .is = *debtor, .consumer = true, .died_on = TL_DATE_NONE, .service_until_on = TL_DATE_NONE};
     struct reading r = {reader, &p, false};
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell id = tl_cell_case(hex, &debtor->who.debt);
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debtor->who.debt));
 
     tl_db_few(reader->book->db,
               "SELECT record, party, unplaced, owner, holder FROM case_now WHERE case_id = ?", &id,

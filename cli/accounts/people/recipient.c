@@ -18,8 +18,8 @@ struct tl_alias tl_debt_recipient(struct tl_records *records, const struct tl_id
     tl_customer_record_of_case(records, case_id, &record);
     first = tl_json_get_str(record.about, TL_CUSTOMER_FIRST_ID);
     tl_hex(billed, tl_bytes(person->billed.b, TL_HASH_BYTES));
-    (void)snprintf(key, sizeof key, "%u %.32s %s", (unsigned)owner,
-                   first[0] != '\0' ? first : record.id.text, billed);
+    TL_FORMAT(key, "%u %.32s %s", (unsigned)owner, first[0] != '\0' ? first : record.id.text,
+              billed);
     tl_customer_record_free(&record);
     return tl_alias_of(records, "recipient", key);
 }

@@ -121,7 +121,7 @@ size_t tl_evidence_marks(uint64_t out[TL_EVIDENCE_MARKS], const struct tl_eviden
     }
     if (of[TL_TRAIT_NUMBER] != 0)
         out[count++] = of[TL_TRAIT_NUMBER];
-    for (size_t i = 0; i < sizeof with_name / sizeof with_name[0] && name != 0; i++)
+    for (size_t i = 0; i < TL_COUNT(with_name) && name != 0; i++)
         if (of[with_name[i]] != 0)
             out[count++] = of[with_name[i]] + name;
     return count;

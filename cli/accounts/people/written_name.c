@@ -3,6 +3,8 @@
 
 #include "base/ascii.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -144,11 +146,11 @@ struct tl_written_name tl_name_ordered(const char *name, bool of_person)
     struct tl_written_name out;
 
     if (p.given.len == 0)
-        (void)snprintf(out.text, sizeof out.text, "%.*s", (int)whole.len, name);
+        TL_FORMAT(out.text, "%.*s", (int)whole.len, name);
     else
-        (void)snprintf(out.text, sizeof out.text, "%.*s %.*s%s%.*s", (int)p.given.len,
-                       (const char *)p.given.ptr, (int)p.surname.len, (const char *)p.surname.ptr,
-                       p.title.len > 0 ? " " : "", (int)p.title.len, (const char *)p.title.ptr);
+        TL_FORMAT(out.text, "%.*s %.*s%s%.*s", (int)p.given.len, (const char *)p.given.ptr,
+                  (int)p.surname.len, (const char *)p.surname.ptr, p.title.len > 0 ? " " : "",
+                  (int)p.title.len, (const char *)p.title.ptr);
     return out;
 }
 

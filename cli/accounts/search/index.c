@@ -24,8 +24,7 @@
 /* After a restore a version can come again with other content, but hardly in the same record. */
 static void note_vault(struct tl_records *records, const struct tl_vault *vault, uint32_t self)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &vault->case_id),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&vault->case_id)),
                                     tl_cell_int((int64_t)vault->put_leaf),
                                     tl_cell_int(vault->version)};
 
@@ -136,13 +135,12 @@ static void take_answer(void *host, size_t index, const struct tl_answer *answer
 /* An erasure or a newer version since the read has changed the row, and then nothing is stored. */
 static void store(struct tl_db *db, const struct tl_id *id, const struct person *person)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     const bool read = person->status == TL_OK;
     const struct tl_cell row[] = {
         tl_cell_int(!read),
         tl_cell_int((int64_t)tl_clock_wall_ms() +
                     (RETRY_MS << (person->tries < LAST_DOUBLING ? person->tries : LAST_DOUBLING))),
-        tl_cell_case(hex, id), tl_cell_int(person->put_leaf)};
+        tl_cell_text(TL_ID_TEXT(id)), tl_cell_int(person->put_leaf)};
 
     if (tl_db_run(db,
                   "UPDATE search_case SET tries = tries + 1, waiting = ?, due_ms = ? WHERE case_id "

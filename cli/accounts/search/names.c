@@ -17,8 +17,7 @@ static void take_name(void *host, size_t index, const struct tl_answer *answer)
         tl_record_decode(&tl_personal_record, &data, answer->body) != TL_OK)
         return;
     tl_work_person_take(&person, &data);
-    if (person.name[0] != '\0')
-        tl_json_set_str(row[index], "name", person.name);
+    tl_json_set_filled(row[index], "name", person.name);
     tl_wipe(&person, sizeof person);
 }
 

@@ -157,12 +157,12 @@ static void find_filed(struct search *s, const char *number)
 {
     static const char *const kinds[] = {"credit", "payment", "invoice"};
 
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(kinds); i++) {
         struct filed f = {.s = s};
         char to[sizeof f.from + 1u];
 
-        (void)snprintf(f.from, sizeof f.from, "%s-%s-", kinds[i], number);
-        (void)snprintf(to, sizeof to, "%sg", f.from);
+        TL_FORMAT(f.from, "%s-%s-", kinds[i], number);
+        TL_FORMAT(to, "%sg", f.from);
         tl_db_few(s->book, BY_LABEL "n.number > ? AND n.number < ? LIMIT " CANDIDATES,
                   (const struct tl_cell[]){tl_cell_text(f.from), tl_cell_text(to)}, 2,
                   &(struct tl_db_visitor){take_filed, &f});
@@ -253,7 +253,7 @@ static size_t ranges_of(struct search *s, struct range range[QUERY_TERMS])
         if (s->query.term[i].count < 2u && !initials)
             continue;
         tl_term_hash(one.from, &s->ws->records, &s->query.term[i]);
-        (void)snprintf(one.to, sizeof one.to, "%sg", one.from);
+        TL_FORMAT(one.to, "%sg", one.from);
         found = tl_db_number(
             s->ws->records.db,
             "SELECT count(*) FROM (SELECT 1 AS one FROM search_term WHERE term >= ? AND term < ?"
@@ -306,10 +306,8 @@ static void take_person(void *host, size_t index, const struct tl_answer *answer
     tl_terms_of_person(&s->person, &data);
     s->confirmed[index] = s->confirmed[index] || tl_terms_match(&s->query, &s->person);
     tl_work_person_take(&person, &data);
-    if (person.name[0] != '\0')
-        tl_json_set_str(s->row[index], "name", person.name);
-    if (person.city[0] != '\0')
-        tl_json_set_str(s->row[index], "city", person.city);
+    tl_json_set_filled(s->row[index], "name", person.name);
+    tl_json_set_filled(s->row[index], "city", person.city);
     tl_wipe(&person, sizeof person);
 }
 
@@ -391,10 +389,10 @@ static enum tl_status find(struct search *s, const char *text, struct tl_json *h
             why);
     if (status == TL_OK && s->purpose != NULL)
         status = find_records(s, why);
-    tl_json_set(head, "complete", tl_json_bool(!lag.unknown && lag.waiting == 0));
+    tl_json_set_bool(head, "complete", !lag.unknown && lag.waiting == 0);
     if (!lag.unknown)
         tl_json_set_int(head, "waiting", lag.waiting);
-    tl_json_set(head, "more", tl_json_bool(s->more));
+    tl_json_set_bool(head, "more", s->more);
     return status == TL_OK ? tl_db_status(s->book, why) : status;
 }
 

@@ -523,7 +523,7 @@ const struct tl_cmd *const tl_everyday_commands[] = {
     &tl_cmd_report,        &tl_cmd_backup_make, NULL,
 };
 /* clang-format on */
-const size_t tl_subject_count = sizeof tl_subjects / sizeof tl_subjects[0];
+const size_t tl_subject_count = TL_COUNT(tl_subjects);
 
 const struct tl_cmd *tl_subject_command(size_t subject, size_t index)
 {

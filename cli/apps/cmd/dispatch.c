@@ -34,7 +34,7 @@ static const struct tl_cmd *find(int argc, char *const *argv, int *used)
 
     *used = 2;
     if (argc > 1) {
-        (void)snprintf(two, sizeof two, "%.30s %.30s", argv[0], argv[1]);
+        TL_FORMAT(two, "%.30s %.30s", argv[0], argv[1]);
         if (named(two) != NULL)
             return named(two);
     }

@@ -2,6 +2,8 @@
  * test holds the two and docs/reference/command-line.md together. */
 #include "exit_codes.h"
 
+#include "tl/basics.h"
+
 const struct tl_exit_code tl_exit_codes[] = {
     {0, "success"},
     {2, "invalid arguments, or a documented limit would be exceeded"},
@@ -22,7 +24,7 @@ const struct tl_exit_code tl_exit_codes[] = {
     {22, "alarm: a recorded decision differs from what the rules give"},
     {23, "alarm: an inclusion commitment was broken"},
 };
-const size_t tl_exit_code_count = sizeof tl_exit_codes / sizeof tl_exit_codes[0];
+const size_t tl_exit_code_count = TL_COUNT(tl_exit_codes);
 
 void tl_exit_codes_print(FILE *to)
 {

@@ -181,7 +181,7 @@ static enum tl_status renew(struct portal *p, struct tl_why *why)
         tl_mem_free(fresh);
         return TL_OK;
     }
-    (void)snprintf(p->listen, sizeof p->listen, "%s", p->bound.address);
+    TL_COPY(p->listen, p->bound.address);
     fresh->server.http.listen = p->listen;
     close_site(p);
     p->settings = fresh;

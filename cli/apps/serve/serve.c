@@ -34,7 +34,7 @@ static bool is_for_api(const struct tl_http_ask *ask)
     const char *token = ask->header(ask, "Authorization");
     bool found = token != NULL && strncasecmp(token, "Bearer", 6) == 0;
 
-    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(starts); i++)
         found = found || strncmp(ask->target, starts[i], strlen(starts[i])) == 0;
     return found;
 }

@@ -4,6 +4,8 @@
 #include "ascii.h"
 #include "words.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 #define EAST     "America/New_York"
@@ -136,8 +138,6 @@ static const struct tl_region countries[] = {
     {"DO", {"DOMINICAN REPUBLIC"}, ""},
 };
 
-#define COUNT(table) (sizeof(table) / sizeof(table)[0])
-
 /* The first three digits of ZIP codes, up to which a state has them since the row before; an
  * empty state has none, or several. */
 static const struct {
@@ -243,9 +243,9 @@ struct table {
     size_t count;
     bool codes; /* count as names */
 };
-static const struct table us = {states, COUNT(states), true};
-static const struct table canada = {provinces, COUNT(provinces), true};
-static const struct table abroad = {countries, COUNT(countries), false};
+static const struct table us = {states, TL_COUNT(states), true};
+static const struct table canada = {provinces, TL_COUNT(provinces), true};
+static const struct table abroad = {countries, TL_COUNT(countries), false};
 
 static const struct tl_region *find(const struct table *table, const char *phrase)
 {
@@ -482,7 +482,7 @@ const struct tl_region *tl_address_region(struct tl_bytes text)
 const char *tl_address_country(struct tl_bytes text)
 {
     const struct tl_region *country =
-        whole(&(struct table){countries, COUNT(countries), true}, text);
+        whole(&(struct table){countries, TL_COUNT(countries), true}, text);
 
     return country == NULL ? NULL : country->code;
 }

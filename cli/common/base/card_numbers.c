@@ -1,6 +1,8 @@
 /* Finds card numbers in a text, and masks them. */
 #include "card_numbers.h"
 
+#include "tl/basics.h"
+
 #include <stdbool.h>
 #include <string.h>
 #include <strings.h>
@@ -53,7 +55,7 @@ static void mask_code(char *at)
 {
     static const char *const names[] = {"cvv2", "cvv", "cvc", "security code", "de seguridad"};
 
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(names); i++) {
         char *code = at;
         size_t len;
 
@@ -73,7 +75,7 @@ static bool is_named_ssn(const char *text, const char *at)
     static const char *const names[] = {"ssn", "ss#", "social", "itin"};
 
     for (const char *from = at - text > NAME_REACH ? at - NAME_REACH : text; from < at; from++)
-        for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        for (size_t i = 0; i < TL_COUNT(names); i++)
             if (strncasecmp(from, names[i], strlen(names[i])) == 0)
                 return true;
     return false;

@@ -4,6 +4,8 @@
 #include "ascii.h"
 #include "words.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 /* ISO 4217 with its minor units.  Metals and accounting units have none and are left out. */
@@ -231,7 +233,7 @@ const struct tl_currency *tl_currency_coded(struct tl_bytes code)
 {
     if (code.len != 3 || code.ptr[0] < 'A') /* every amount is tried for a code */
         return NULL;
-    for (size_t i = 0; i < sizeof currencies / sizeof currencies[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(currencies); i++)
         if (memcmp(code.ptr, currencies[i].code, 3) == 0)
             return &currencies[i];
     return NULL;
@@ -264,7 +266,7 @@ const struct tl_currency *tl_currency_find(struct tl_bytes text)
     } signs[] = {{"€", "EUR"}, {"£", "GBP"}, {"₹", "INR"},
                  {"₺", "TRY"}, {"₴", "UAH"}, {"₪", "ILS"}};
 
-    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(signs); i++)
         if (tl_bytes_eq(text, tl_bytes_str(signs[i].sign)))
             return by_code(tl_bytes_str(signs[i].code));
     return by_code(text);
@@ -272,7 +274,7 @@ const struct tl_currency *tl_currency_find(struct tl_bytes text)
 
 const struct tl_currency *tl_currency_numbered(int64_t number)
 {
-    for (size_t i = 0; i < sizeof currencies / sizeof currencies[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(currencies); i++)
         if (currencies[i].number == number)
             return &currencies[i];
     return NULL;

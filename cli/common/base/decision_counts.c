@@ -82,8 +82,7 @@ void tl_decision_counts_rows(const struct tl_decision_counts *counts, struct tl_
         tl_json_set_str(row, "rule", kind->rule);
         if (kind->about != 0)
             tl_json_set_str(row, "about", type_name(kind->about));
-        if (kind->why[0] != '\0')
-            tl_json_set_str(row, "why", kind->why);
+        tl_json_set_filled(row, "why", kind->why);
         tl_json_set_int(row, "count", (int64_t)kind->count);
         tl_json_add(rows, row);
     }

@@ -1,5 +1,7 @@
 #include "email_address.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 #include <strings.h>
 
@@ -43,7 +45,7 @@ bool tl_email_same_organization(const char *address, const char *other)
 
     if (domain == NULL || theirs == NULL || strcasecmp(domain, theirs) != 0)
         return false;
-    for (size_t i = 0; i < sizeof providers / sizeof providers[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(providers); i++)
         if (strncasecmp(domain, providers[i], strlen(providers[i])) == 0)
             return false;
     return true;

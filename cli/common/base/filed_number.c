@@ -1,6 +1,8 @@
 /* Finds the document's own number in that of a list's credit or payment. */
 #include "filed_number.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 #define DIGEST 9u /* a dash and eight hex digits */
@@ -17,7 +19,7 @@ struct tl_filed_number tl_filed_number(struct tl_bytes filed)
 {
     static const char *const kinds[][2] = {{"credit-", "Credit"}, {"payment-", "Payment"}};
 
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(kinds); i++) {
         const size_t len = strlen(kinds[i][0]);
 
         if (filed.len > len + DIGEST && memcmp(filed.ptr, kinds[i][0], len) == 0 &&

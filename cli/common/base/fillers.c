@@ -5,6 +5,7 @@
 #include "date_read.h"
 #include "near.h"
 
+#include "tl/basics.h"
 #include "tl/file.h"
 
 #include <stdio.h>
@@ -125,7 +126,7 @@ static bool mailbox_read(struct mailbox *out, struct tl_bytes text)
 
 static bool is_provider(const char *domain)
 {
-    for (size_t i = 0; i < sizeof providers / sizeof providers[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(providers); i++)
         if (strcmp(domain, providers[i]) == 0)
             return true;
     return has(neighbors, domain);
@@ -188,7 +189,7 @@ static bool is_doubtful_mailbox(const struct mailbox *m)
 {
     if (is_provider(m->domain))
         return has(nothing, m->local.text) || (is_vague(&m->local) && m->local.text[0] != '\0');
-    for (size_t i = 0; i < sizeof providers / sizeof providers[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(providers); i++)
         if (is_typo_of(m->domain, providers[i]))
             return true;
     return false;
@@ -289,7 +290,7 @@ static bool birth_date_read(struct tl_bytes text, int32_t *day)
                                           "%m%d%Y",     "%Y/%m/%d", "%-d.%-m.%Y",   "%-d-%b-%Y"};
 
     text = tl_trimmed(text, " ", " ");
-    for (size_t i = 0; i < sizeof formats / sizeof formats[0] && text.len > 0; i++)
+    for (size_t i = 0; i < TL_COUNT(formats) && text.len > 0; i++)
         if (tl_date_read(text, formats[i], day) == TL_OK)
             return true;
     return false;

@@ -4,6 +4,7 @@
 #include "json_raw.h"
 #include "mem.h"
 
+#include "tl/entry.h"
 #include "tl/input_limits.h"
 
 #include <jansson.h>
@@ -105,6 +106,53 @@ void tl_json_set_str(struct tl_json *object, const char *key, const char *text)
 void tl_json_set_int(struct tl_json *object, const char *key, int64_t value)
 {
     tl_json_set(object, key, tl_json_int(value));
+}
+
+void tl_json_set_bool(struct tl_json *object, const char *key, bool value)
+{
+    tl_json_set(object, key, tl_json_bool(value));
+}
+
+struct tl_json *tl_json_filled(const char *text)
+{
+    return text != NULL && text[0] != '\0' ? tl_json_str(text) : NULL;
+}
+
+void tl_json_set_filled(struct tl_json *object, const char *key, const char *text)
+{
+    tl_json_set(object, key, tl_json_filled(text));
+}
+
+void tl_json_set_flag(struct tl_json *object, const char *key, bool value)
+{
+    tl_json_set(object, key, value ? tl_json_bool(true) : NULL);
+}
+
+struct tl_json *tl_json_day(int32_t day)
+{
+    return day != TL_DATE_NONE ? tl_json_str(TL_DATE(day)) : NULL;
+}
+
+void tl_json_set_day(struct tl_json *object, const char *key, int32_t day)
+{
+    tl_json_set(object, key, tl_json_day(day));
+}
+
+struct tl_json *tl_json_fill(struct tl_json *object, const struct tl_json_member *members)
+{
+    for (; members->key != NULL; members++)
+        tl_json_set(object, members->key, members->take);
+    return object;
+}
+
+static void share_member(void *to, const char *key, const struct tl_json *value)
+{
+    tl_json_set(to, key, tl_json_keep(value));
+}
+
+void tl_json_merge(struct tl_json *to, const struct tl_json *from)
+{
+    tl_json_each(from, share_member, to);
 }
 
 void tl_json_add(struct tl_json *array, struct tl_json *take)

@@ -1,6 +1,8 @@
 /* The tables that fold Latin letters to ASCII. */
 #include "latin.h"
 
+#include "tl/basics.h"
+
 #include <stddef.h>
 
 #define FIRST 0xc0u
@@ -28,7 +30,7 @@ const char *tl_latin_spelling(uint32_t character)
                    {0xfe, "th"}, {0x110, "D"}, {0x111, "d"},  {0x131, "i"},
                    {0x141, "L"}, {0x142, "l"}, {0x152, "OE"}, {0x153, "oe"}};
 
-    for (size_t i = 0; character >= FIRST && i < sizeof letters / sizeof letters[0]; i++)
+    for (size_t i = 0; character >= FIRST && i < TL_COUNT(letters); i++)
         if (letters[i].character == character)
             return letters[i].spelling;
     return NULL;

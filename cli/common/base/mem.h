@@ -3,9 +3,7 @@
 #define TL_MEM_H
 
 #include "tl/attributes.h"
-
-#include <stdbool.h>
-#include <stddef.h>
+#include "tl/basics.h"
 
 /* tl_mem_new gives `count` zeroed objects of `size` bytes; tl_mem_free it. */
 void *tl_mem_new(size_t count, size_t size);

@@ -1,6 +1,7 @@
 /* Reads the time of day of an act, with the offset of its place. */
 #include "moment.h"
 
+#include "tl/basics.h"
 #include "tl/zones.h"
 
 #include "date_read.h"
@@ -49,7 +50,7 @@ enum tl_status tl_moment_read(struct tl_bytes text, struct tl_moment *out)
         return status;
     text = without_fraction(&room, tl_bytes(text.ptr + DATE_CHARS + 1, text.len - DATE_CHARS - 1u));
     status = TL_ERR_ENCODING;
-    for (size_t i = 0; i < sizeof formats / sizeof formats[0] && status == TL_ERR_ENCODING; i++)
+    for (size_t i = 0; i < TL_COUNT(formats) && status == TL_ERR_ENCODING; i++)
         status = tl_time_read(text, formats[i], &time);
     if (status == TL_OK)
         moment_at(out, date, &time, time.offset_min);
@@ -60,15 +61,13 @@ void tl_moment_text(char out[TL_MOMENT_TEXT], int64_t time_s, int32_t offset_min
 {
     int64_t minutes = time_s / 60 + offset_min;
     unsigned off = (unsigned)(offset_min < 0 ? -offset_min : offset_min);
-    char day[TL_DATE_TEXT];
 
     out[0] = '\0';
     if (time_s < 0 || minutes < 0 || minutes / DAY_MIN > TL_DATE_MAX)
         return;
-    tl_date_text(day, (int32_t)(minutes / DAY_MIN));
-    (void)snprintf(out, TL_MOMENT_TEXT, "%sT%02u:%02u%c%02u:%02u", day,
-                   (unsigned)(minutes % DAY_MIN / 60), (unsigned)(minutes % 60),
-                   offset_min < 0 ? '-' : '+', off / 60 % 100, off % 60);
+    (void)snprintf(out, TL_MOMENT_TEXT, "%sT%02u:%02u%c%02u:%02u",
+                   TL_DATE((int32_t)(minutes / DAY_MIN)), (unsigned)(minutes % DAY_MIN / 60),
+                   (unsigned)(minutes % 60), offset_min < 0 ? '-' : '+', off / 60 % 100, off % 60);
 }
 
 bool tl_moment_local(struct tl_moment *out, int32_t date, const struct tl_clock_time *time,
@@ -120,8 +119,6 @@ static bool same_day(const struct tl_moment *moment, int32_t date)
 enum tl_status tl_moment_set(struct tl_entry *entry, const struct tl_moment *moment,
                              struct tl_why *why)
 {
-    char day[TL_DATE_TEXT];
-
     if (entry->value_date == TL_DATE_NONE)
         entry->value_date = moment->date;
     entry->event_time_s = moment->time_s;
@@ -129,6 +126,6 @@ enum tl_status tl_moment_set(struct tl_entry *entry, const struct tl_moment *mom
     if (moment->time_s == 0 || entry->value_date == TL_DATE_NONE ||
         same_day(moment, entry->value_date))
         return TL_OK;
-    tl_date_text(day, entry->value_date);
-    return tl_why_set(why, TL_ERR_USAGE, "the time does not fall on the entry's date, %s", day);
+    return tl_why_set(why, TL_ERR_USAGE, "the time does not fall on the entry's date, %s",
+                      TL_DATE(entry->value_date));
 }

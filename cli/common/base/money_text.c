@@ -1,6 +1,7 @@
 /* Writes minor units as an amount of their currency. */
 #include "money_text.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 
 #include <inttypes.h>
@@ -42,7 +43,7 @@ const char *tl_money_text(char out[TL_MONEY_TEXT], int64_t minor, int64_t curren
 {
     char digits[24];
 
-    (void)snprintf(digits, sizeof digits, "%" PRId64, minor);
+    TL_FORMAT(digits, "%" PRId64, minor);
     tl_money_digits(out, digits, tl_currency_numbered(currency), style);
     return out;
 }

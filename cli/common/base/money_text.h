@@ -17,6 +17,8 @@ enum tl_money_style {
 /* `currency` is the ISO 4217 number.  Returns `out`. */
 const char *tl_money_text(char out[TL_MONEY_TEXT], int64_t minor, int64_t currency,
                           enum tl_money_style style);
+/* The same text, which lives until the end of the block. */
+#define TL_MONEY(...) tl_money_text((char[TL_MONEY_TEXT]){0}, __VA_ARGS__)
 /* The same for minor units as text: a minus sign or none, then at most 48 digits. */
 void tl_money_digits(char out[TL_MONEY_TEXT], const char *minor, const struct tl_currency *currency,
                      enum tl_money_style style);

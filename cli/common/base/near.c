@@ -4,6 +4,7 @@
 #include "ascii.h"
 #include "words.h"
 
+#include "tl/basics.h"
 #include "tl/file.h"
 
 #include <stdlib.h>
@@ -71,8 +72,7 @@ void tl_street_key(struct tl_buf *out, struct tl_bytes line)
         const char *text;
 
         take_word(word, &line);
-        known = bsearch(word, spellings, sizeof spellings / sizeof spellings[0],
-                        sizeof spellings[0], by_word);
+        known = bsearch(word, spellings, TL_COUNT(spellings), sizeof spellings[0], by_word);
         text = known != NULL ? known->standard : word;
         if (out->len > 0 && tl_is_digit(out->ptr[out->len - 1u]) && tl_is_digit((uint8_t)text[0]))
             tl_buf_byte(out, ' ');

@@ -4,6 +4,8 @@
 #include "currency.h"
 #include "words.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -15,7 +17,7 @@ static const char *const marks[] = {
 
 static bool mark_word(struct tl_bytes word, int64_t *bits)
 {
-    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(marks); i++) {
         if (!tl_word_same(word, tl_bytes_str(marks[i])))
             continue;
         *bits |= (int64_t)1 << i;
@@ -78,7 +80,7 @@ void tl_marks_text(char out[TL_MARKS_TEXT], int64_t bits)
     size_t at = 0;
 
     out[0] = '\0';
-    for (size_t i = 0; i < sizeof marks / sizeof marks[0] && at < TL_MARKS_TEXT; i++)
+    for (size_t i = 0; i < TL_COUNT(marks) && at < TL_MARKS_TEXT; i++)
         if ((bits >> i & 1) != 0)
             at +=
                 (size_t)snprintf(out + at, TL_MARKS_TEXT - at, "%s%s", at > 0 ? "," : "", marks[i]);

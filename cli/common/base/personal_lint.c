@@ -4,6 +4,8 @@
 #include "ascii.h"
 #include "words.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 /* Words of column names, in the languages our sources speak.  A word stands
@@ -141,7 +143,7 @@ static struct tl_bytes next_word(struct tl_bytes *rest)
 
 static const char *word_find(struct tl_bytes piece)
 {
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(words); i++) {
         if (word_is(piece, words[i].word))
             return words[i].what;
     }
@@ -286,7 +288,7 @@ bool tl_lint_free(const struct tl_field *field)
 
     if (field->kind != TL_FIELD_STR)
         return false;
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(names); i++) {
         if (strcmp(field->name, names[i]) == 0)
             return true;
     }

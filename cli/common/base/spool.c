@@ -4,6 +4,7 @@
 #include "expansion.h"
 #include "write_all.h"
 
+#include "tl/basics.h"
 #include "tl/file_stream.h"
 
 #include <errno.h>
@@ -69,7 +70,7 @@ enum tl_status tl_spool_open(struct tl_spool *spool, const char *path, const cha
     spool->fd = nameless_file(temp_dir);
     status = copy(from, temp_dir, spool, why);
     (void)close(from);
-    (void)snprintf(spool->kept, sizeof spool->kept, "/dev/fd/%d", spool->fd);
+    TL_FORMAT(spool->kept, "/dev/fd/%d", spool->fd);
     spool->path = spool->kept;
     if (status != TL_OK)
         tl_spool_close(spool);

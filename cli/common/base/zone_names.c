@@ -87,7 +87,7 @@ bool tl_zone_read(struct tl_bytes text, int16_t *code)
 {
     if (named(text, code) || is_offset(text, code))
         return true;
-    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(others); i++)
         if (tl_word_same(tl_bytes_str(others[i].name), text))
             return named(tl_bytes_str(others[i].as), code);
     return false;

@@ -41,6 +41,11 @@ void tl_cell_copy(char *out, size_t cap, const struct tl_cell *cell)
     out[len] = '\0';
 }
 
+bool tl_cell_is(const struct tl_cell *cell, const char *text)
+{
+    return cell->kind == TL_CELL_TEXT && tl_bytes_eq(cell->bytes, tl_bytes_str(text));
+}
+
 void tl_db_close(struct tl_db *db)
 {
     for (struct tl_db *next; db != NULL; db = next) {
@@ -157,34 +162,83 @@ int64_t tl_db_run(struct tl_db *db, const char *sql, const struct tl_cell *cells
                : 0;
 }
 
+/* ---- rows ---- */
+
+const struct tl_db_row *tl_db_rows_open(enum tl_db_extent extent, struct tl_db *db, const char *sql,
+                                        const struct tl_cell *cells, size_t count)
+{
+    const struct tl_db_question question = {sql, cells, count, extent != TL_ROWS_ALL};
+    struct tl_db_cursor *cursor = db->status == TL_OK ? db->library->open(db, &question) : NULL;
+
+    if (cursor == NULL)
+        return NULL;
+    cursor->row = (struct tl_db_row){0, cursor->name, cursor->cell};
+    cursor->db = db;
+    cursor->only_first = extent == TL_ROWS_FIRST;
+    return &cursor->row;
+}
+
+bool tl_db_rows_next(const struct tl_db_row *row)
+{
+    struct tl_db_cursor *cursor = (struct tl_db_cursor *)row;
+    bool found;
+
+    if (cursor == NULL || cursor->db->status != TL_OK || (cursor->begun && cursor->only_first))
+        return false;
+    found = cursor->db->library->next(cursor);
+    cursor->begun = true;
+    return found;
+}
+
+void tl_db_rows_close(const struct tl_db_row *const *row)
+{
+    struct tl_db_cursor *cursor = (struct tl_db_cursor *)*row;
+
+    if (cursor != NULL)
+        cursor->db->library->finish(cursor);
+}
+
+const struct tl_cell *tl_row_cell(const struct tl_db_row *row, const char *column)
+{
+    for (size_t i = 0; i < row->count; i++)
+        if (row->name[i][0] == column[0] && strcmp(row->name[i], column) == 0)
+            return &row->cell[i];
+    tl_panic(__FILE__, __LINE__, column);
+}
+
+int64_t tl_row_int(const struct tl_db_row *row, const char *column)
+{
+    return tl_row_cell(row, column)->number;
+}
+
+struct tl_bytes tl_row_bytes(const struct tl_db_row *row, const char *column)
+{
+    return tl_row_cell(row, column)->bytes;
+}
+
 void tl_db_each(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
                 const struct tl_db_visitor *visitor)
 {
-    if (db->status == TL_OK)
-        db->library->each(db, &(struct tl_db_question){sql, cells, count, false}, visitor);
+    TL_EACH_ROW (row, db, sql, cells, count)
+        if (!visitor->visit(visitor->host, row))
+            break;
 }
 
 void tl_db_few(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
                const struct tl_db_visitor *visitor)
 {
-    if (db->status == TL_OK)
-        db->library->each(db, &(struct tl_db_question){sql, cells, count, true}, visitor);
-}
-
-static bool take_number(void *host, const struct tl_db_row *row)
-{
-    if (row->count != 0 && row->cell[0].kind == TL_CELL_INT)
-        *(int64_t *)host = row->cell[0].number;
-    return false;
+    TL_FEW_ROWS (row, db, sql, cells, count)
+        if (!visitor->visit(visitor->host, row))
+            break;
 }
 
 int64_t tl_db_number(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
                      int64_t unless)
 {
-    int64_t number = unless;
-
-    tl_db_few(db, sql, cells, count, &(struct tl_db_visitor){take_number, &number});
-    return number;
+    TL_FIRST_ROW (row, db, sql, cells, count)
+        if (row->count != 0 && row->cell[0].kind == TL_CELL_INT)
+            return row->cell[0].number;
+    return unless;
 }
 
 /* ---- what is there ---- */
@@ -233,7 +287,7 @@ void tl_db_clear(struct tl_db *db, const char *table)
 
     if (db->library->cascades != NULL)
         tl_db_few(db, db->library->cascades, &name, 1, &(struct tl_db_visitor){refuse_cascade, db});
-    (void)snprintf(sql, sizeof sql, "DELETE FROM \"%s\"", table);
+    TL_FORMAT(sql, "DELETE FROM \"%s\"", table);
     tl_db_script(db, sql);
 }
 
@@ -256,6 +310,6 @@ void tl_db_keyless(struct tl_db *db, const char *table)
 
     if (db->library->keyless == NULL)
         return;
-    (void)snprintf(sql, sizeof sql, "ALTER TABLE \"%s\" %s", table, db->library->keyless);
+    TL_FORMAT(sql, "ALTER TABLE \"%s\" %s", table, db->library->keyless);
     tl_db_script(db, sql);
 }

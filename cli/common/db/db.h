@@ -12,7 +12,7 @@
 #ifndef TL_BOOK_DB_H
 #define TL_BOOK_DB_H
 
-#include "tl/bytes.h"
+#include "tl/basics.h"
 #include "tl/status.h"
 #include "tl/why.h"
 
@@ -32,13 +32,57 @@ struct tl_cell tl_cell_blob(struct tl_bytes bytes);
 /* tl_cell_copy writes a text with its terminator, cut to `cap`; "" if the cell has none. */
 void tl_cell_copy(char *out, size_t cap, const struct tl_cell *cell);
 
-/* One row of an answer; it lives until the visitor returns.  False ends the walk. */
+static inline struct tl_cell tl_cell_same(struct tl_cell cell)
+{
+    return cell;
+}
+/* Whether the cell has that text. */
+bool tl_cell_is(const struct tl_cell *cell, const char *text);
+
+/* TL_VALUES(a, b) stands for the two arguments `cells, count`.  A value is a number, a text, or a
+ * struct tl_cell.  There are at most 16. */
+/* clang-format off */
+#define TL_CELL(v) _Generic((v), struct tl_cell: tl_cell_same, char *: tl_cell_text, \
+                            const char *: tl_cell_text, default: tl_cell_int)(v)
+#define TL_CELLS_1(v) TL_CELL(v)
+#define TL_CELLS_2(v, ...) TL_CELL(v), TL_CELLS_1(__VA_ARGS__)
+#define TL_CELLS_3(v, ...) TL_CELL(v), TL_CELLS_2(__VA_ARGS__)
+#define TL_CELLS_4(v, ...) TL_CELL(v), TL_CELLS_3(__VA_ARGS__)
+#define TL_CELLS_5(v, ...) TL_CELL(v), TL_CELLS_4(__VA_ARGS__)
+#define TL_CELLS_6(v, ...) TL_CELL(v), TL_CELLS_5(__VA_ARGS__)
+#define TL_CELLS_7(v, ...) TL_CELL(v), TL_CELLS_6(__VA_ARGS__)
+#define TL_CELLS_8(v, ...) TL_CELL(v), TL_CELLS_7(__VA_ARGS__)
+#define TL_CELLS_9(v, ...) TL_CELL(v), TL_CELLS_8(__VA_ARGS__)
+#define TL_CELLS_10(v, ...) TL_CELL(v), TL_CELLS_9(__VA_ARGS__)
+#define TL_CELLS_11(v, ...) TL_CELL(v), TL_CELLS_10(__VA_ARGS__)
+#define TL_CELLS_12(v, ...) TL_CELL(v), TL_CELLS_11(__VA_ARGS__)
+#define TL_CELLS_13(v, ...) TL_CELL(v), TL_CELLS_12(__VA_ARGS__)
+#define TL_CELLS_14(v, ...) TL_CELL(v), TL_CELLS_13(__VA_ARGS__)
+#define TL_CELLS_15(v, ...) TL_CELL(v), TL_CELLS_14(__VA_ARGS__)
+#define TL_CELLS_16(v, ...) TL_CELL(v), TL_CELLS_15(__VA_ARGS__)
+#define TL_CELLS_OF(n, ...) (const struct tl_cell[]){TL_CELLS_##n(__VA_ARGS__)}, n
+#define TL_CELLS_COUNTED(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, n, ...) n
+#define TL_CELLS_EXPANDED(n, ...) TL_CELLS_OF(n, __VA_ARGS__)
+#define TL_VALUES(...) TL_CELLS_EXPANDED( \
+    TL_CELLS_COUNTED(__VA_ARGS__, 16, 15, 14, 13, 12, 11, 10, 9, 8, 7, 6, 5, 4, 3, 2, 1, 0), __VA_ARGS__)
+/* clang-format on */
+
+/* One row of an answer; it lives until the next one. */
 struct tl_db_row {
     size_t count;
     const char *const *name;
     const struct tl_cell *cell;
 };
 #define TL_DB_COLUMNS_MAX 64u
+/* A column by its name.  One that the query lacks stops the program. */
+const struct tl_cell *tl_row_cell(const struct tl_db_row *row, const char *column);
+int64_t tl_row_int(const struct tl_db_row *row, const char *column); /* 0 without a number */
+struct tl_bytes tl_row_bytes(const struct tl_db_row *row, const char *column);
+/* tl_cell_copy into an array. */
+#define TL_ROW_COPY(array, row, column)                                                            \
+    tl_cell_copy(array, TL_ARRAY_BYTES(array), tl_row_cell(row, column))
+
+/* False ends the walk. */
 typedef bool tl_db_visit(void *host, const struct tl_db_row *row);
 
 /* tl_db_open opens a file, or a PostgreSQL database: postgresql://user@host/name or libpq's
@@ -79,15 +123,36 @@ void tl_db_snapshot(struct tl_db *db);
 void tl_db_put(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count);
 /* tl_db_run runs one statement; gives how many rows it changed. */
 int64_t tl_db_run(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count);
-/* tl_db_each shows every row, however many.  The visitor may run other statements, but begin or end
- * no transaction.  Outside tl_db_begin a server has no transaction open while the visitor runs. */
+/* These loop over the rows of a query:
+ *
+ *     TL_EACH_ROW (row, db, "SELECT tried_s FROM refund WHERE id = ?", TL_VALUES(id))
+ *         tried_s = tl_row_int(row, "tried_s");
+ *
+ * TL_EACH_ROW is for any number of rows.  TL_FEW_ROWS is for an answer that is known to be short,
+ * and takes one round trip; so does TL_FIRST_ROW, whose body runs at most once.  A failure of the
+ * database ends the loop.  The body may break or return, and run other statements, but it may not
+ * begin or end a transaction.  Outside tl_db_begin a server has no transaction open while it runs.
+ */
+#define TL_EACH_ROW(row, ...)  TL_ROWS(row, TL_ROWS_ALL, __VA_ARGS__)
+#define TL_FEW_ROWS(row, ...)  TL_ROWS(row, TL_ROWS_FEW, __VA_ARGS__)
+#define TL_FIRST_ROW(row, ...) TL_ROWS(row, TL_ROWS_FIRST, __VA_ARGS__)
+#define TL_ROWS(row, extent, ...)                                                                  \
+    for (const struct tl_db_row *const row                                                         \
+         __attribute__((cleanup(tl_db_rows_close))) = tl_db_rows_open(extent, __VA_ARGS__);        \
+         tl_db_rows_next(row);)
+enum tl_db_extent { TL_ROWS_ALL, TL_ROWS_FEW, TL_ROWS_FIRST };
+const struct tl_db_row *tl_db_rows_open(enum tl_db_extent extent, struct tl_db *db, const char *sql,
+                                        const struct tl_cell *cells, size_t count);
+bool tl_db_rows_next(const struct tl_db_row *row);
+void tl_db_rows_close(const struct tl_db_row *const *row);
+
+/* The same loops, for code that is given what to do with each row. */
 struct tl_db_visitor {
     tl_db_visit *visit;
     void *host;
 };
 void tl_db_each(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
                 const struct tl_db_visitor *visitor);
-/* tl_db_few is tl_db_each for an answer that is known to be short: one round trip. */
 void tl_db_few(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
                const struct tl_db_visitor *visitor);
 /* tl_db_number gives the first value of the first row, or `unless` where there is none. */

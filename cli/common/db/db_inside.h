@@ -18,17 +18,29 @@ struct tl_db_question {
     bool few; /* rows in the answer */
 };
 
+/* A loop over rows.  Each library's own struct begins with it. */
+struct tl_db_cursor {
+    struct tl_db_row row; /* first, so that callers need only this */
+    struct tl_db *db;
+    bool only_first;
+    bool begun;
+    const char *name[TL_DB_COLUMNS_MAX];
+    struct tl_cell cell[TL_DB_COLUMNS_MAX];
+};
+
 enum tl_db_room { TL_DB_LITTLE, TL_DB_SORTING, TL_DB_ROOMY, TL_DB_MUCH };
 
-/* After a failure only close, rollback and room are called. */
+/* After a failure only close, finish, rollback and room are called. */
 struct tl_db_library {
     void (*script)(struct tl_db *db, const char *sql);
     void (*put)(struct tl_db *db, const struct tl_db_question *question);
     int64_t (*run)(struct tl_db *db, const struct tl_db_question *question);
-    void (*each)(struct tl_db *db, const struct tl_db_question *question,
-                 const struct tl_db_visitor *visitor);
-    void (*close)(struct tl_db *db); /* frees it too */
-    void (*begin)(struct tl_db *db); /* a transaction that no other one writes beside */
+    struct tl_db_cursor *(*open)(struct tl_db *db,
+                                 const struct tl_db_question *question); /* or NULL */
+    bool (*next)(struct tl_db_cursor *cursor);   /* sets row.count, the names and the cells */
+    void (*finish)(struct tl_db_cursor *cursor); /* frees it too */
+    void (*close)(struct tl_db *db);             /* frees it too */
+    void (*begin)(struct tl_db *db);             /* a transaction that no other one writes beside */
     void (*rollback)(struct tl_db *db);
     void (*reconnect)(struct tl_db *db); /* if the connection is lost; may be NULL */
     void (*make)(struct tl_db *db);      /* before the first table is there */

@@ -32,7 +32,7 @@ static bool pays(struct tl_db *db, const char *table, uint64_t rows)
 
     if (rows < TL_DB_LOAD_ROWS_MIN || tl_db_is_far(db))
         return false;
-    (void)snprintf(sql, sizeof sql, "SELECT max(rowid) FROM \"%s\"", table);
+    TL_FORMAT(sql, "SELECT max(rowid) FROM \"%s\"", table);
     return rows > (uint64_t)tl_db_number(db, sql, NULL, 0, 0);
 }
 
@@ -58,8 +58,8 @@ void tl_db_load_end(struct tl_db_load *load)
 
     if (load->count == 0)
         return;
-    (void)snprintf(restore, sizeof restore, "PRAGMA cache_size = %" PRId64,
-                   tl_db_number(load->db, "PRAGMA cache_size", NULL, 0, 0));
+    TL_FORMAT(restore, "PRAGMA cache_size = %" PRId64,
+              tl_db_number(load->db, "PRAGMA cache_size", NULL, 0, 0));
     tl_db_script(load->db, "PRAGMA cache_size = -4000");
     for (size_t i = 0; i < load->count; i++) {
         tl_db_script(load->db, load->index[i].create);

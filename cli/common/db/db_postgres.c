@@ -54,7 +54,7 @@ static enum tl_status status_of(const char *state)
                  {"42501", TL_ERR_DENIED},   {"42", TL_ERR_USAGE},        {"22", TL_ERR_USAGE},
                  {"40", TL_ERR_FULL},        {"55P03", TL_ERR_FULL},      {"XX", TL_ERR_CORRUPT}};
 
-    for (size_t i = 0; state != NULL && i < sizeof known / sizeof known[0]; i++)
+    for (size_t i = 0; state != NULL && i < TL_COUNT(known); i++)
         if (strncmp(state, known[i].begins, strlen(known[i].begins)) == 0)
             return known[i].status;
     return TL_ERR_STORE;
@@ -183,7 +183,7 @@ static void set_values(struct values *values, const struct tl_db_question *quest
             values->value[i] = NULL;
         if (cell->kind != TL_CELL_INT)
             continue;
-        (void)snprintf(values->number[i], sizeof values->number[i], "%" PRId64, cell->number);
+        TL_FORMAT(values->number[i], "%" PRId64, cell->number);
         values->value[i] = values->number[i];
     }
 }
@@ -378,47 +378,43 @@ static struct tl_cell cell_of(const PGresult *rows, int row, int column, uint8_t
     }
 }
 
-static bool show_row(const PGresult *rows, int row, const struct tl_db_visitor *visitor)
+struct cursor {
+    struct tl_db_cursor base;
+    PGresult *rows; /* one part of the answer */
+    int next;
+    uint8_t *blobs; /* of the current row */
+    bool declared;  /* the server has further parts, in the cursor of this number */
+    unsigned number;
+    struct tl_db_spool spool; /* or all parts are here */
+    const struct tl_db_row *spooled;
+};
+
+static void read_row(struct cursor *cursor)
 {
-    const char *name[TL_DB_COLUMNS_MAX];
-    struct tl_cell cell[TL_DB_COLUMNS_MAX] = {{.kind = TL_CELL_NONE}};
+    const PGresult *rows = cursor->rows;
+    const int row = cursor->next++;
+    struct tl_db_cursor *base = &cursor->base;
     size_t count = (size_t)PQnfields(rows);
     size_t bytes = 1;
-    uint8_t *room;
-    bool more;
 
-    if (count > TL_DB_COLUMNS_MAX)
-        count = TL_DB_COLUMNS_MAX;
+    base->row.count = count = count < TL_DB_COLUMNS_MAX ? count : TL_DB_COLUMNS_MAX;
     for (size_t i = 0; i < count; i++)
         bytes += PQftype(rows, (int)i) == BYTEA ? (size_t)PQgetlength(rows, row, (int)i) / 2 : 0;
-    room = tl_mem_new(bytes, 1);
+    tl_mem_free(cursor->blobs);
+    cursor->blobs = tl_mem_new(bytes, 1);
     bytes = 0;
     for (size_t i = 0; i < count; i++) {
-        name[i] = PQfname(rows, (int)i);
-        cell[i] = cell_of(rows, row, (int)i, room + bytes);
-        bytes += cell[i].kind == TL_CELL_BLOB ? cell[i].bytes.len : 0;
+        base->name[i] = PQfname(rows, (int)i);
+        base->cell[i] = cell_of(rows, row, (int)i, cursor->blobs + bytes);
+        bytes += base->cell[i].kind == TL_CELL_BLOB ? base->cell[i].bytes.len : 0;
     }
-    more = visitor->visit(visitor->host, &(struct tl_db_row){count, name, cell});
-    tl_mem_free(room);
-    return more;
-}
-
-/* Frees the rows. */
-static bool show(struct postgres *pg, PGresult *rows, const struct tl_db_visitor *visitor)
-{
-    bool more = rows != NULL;
-
-    for (int i = 0; more && i < PQntuples(rows); i++)
-        more = show_row(rows, i, visitor) && pg->db.status == TL_OK;
-    PQclear(rows);
-    return more;
 }
 
 static PGresult *fetch(struct postgres *pg, unsigned cursor)
 {
     char text[64];
 
-    (void)snprintf(text, sizeof text, "FETCH " FETCH " FROM tally%u", cursor);
+    TL_FORMAT(text, "FETCH " FETCH " FROM tally%u", cursor);
     send_text(pg, text);
     return answers(pg);
 }
@@ -429,68 +425,91 @@ static PGresult *declare(struct postgres *pg, const struct tl_db_question *quest
 {
     char before[64];
 
-    (void)snprintf(before, sizeof before, "DECLARE tally%u NO SCROLL CURSOR FOR ", cursor);
+    TL_FORMAT(before, "DECLARE tally%u NO SCROLL CURSOR FOR ", cursor);
     send_question(pg, before, question);
     return fetch(pg, cursor);
 }
 
-/* Shows `rows`, which it frees, and the parts after them. */
-static void show_parts(struct postgres *pg, PGresult *rows, unsigned cursor,
-                       const struct tl_db_visitor *visitor)
+static bool next_from_server(struct postgres *pg, struct cursor *cursor)
 {
-    while (rows != NULL) {
-        bool full = PQntuples(rows) == FETCH_ROWS;
-
-        rows = show(pg, rows, visitor) && full ? fetch(pg, cursor) : NULL;
+    if (cursor->rows != NULL && cursor->declared && cursor->next == FETCH_ROWS) {
+        PQclear(cursor->rows);
+        cursor->rows = fetch(pg, cursor->number);
+        cursor->next = 0;
     }
+    if (cursor->rows == NULL || cursor->next == PQntuples(cursor->rows))
+        return false;
+    read_row(cursor);
+    return true;
 }
 
-static void walk(struct postgres *pg, const struct tl_db_question *question,
-                 const struct tl_db_visitor *visitor)
+/* A loop's body may wait for a node or a pipe.  So the transaction ends before the first row is
+ * shown, and a long answer waits in a temporary file. */
+static void read_ahead(struct postgres *pg, struct cursor *cursor,
+                       const struct tl_db_question *question)
 {
-    unsigned cursor = pg->cursors++;
-    char text[64];
-
-    show_parts(pg, declare(pg, question, cursor), cursor, visitor);
-    pg->cursors--;
-    (void)snprintf(text, sizeof text, "CLOSE tally%u", cursor);
-    send_text(pg, text);
-}
-
-/* A visitor may wait for a node or a pipe.  So the transaction ends before the first row is shown,
- * and a long answer waits in a temporary file. */
-static void walk_afterwards(struct postgres *pg, const struct tl_db_question *question,
-                            const struct tl_db_visitor *visitor)
-{
-    struct tl_db_spool spool = {.owner = &pg->db};
-    PGresult *rows;
+    struct tl_db_cursor *base = &cursor->base;
 
     enter(pg);
-    rows = declare(pg, question, 0);
-    if (rows != NULL && PQntuples(rows) == FETCH_ROWS) {
-        show_parts(pg, rows, 0, &(struct tl_db_visitor){tl_db_spool_add, &spool});
-        rows = NULL;
-    }
+    cursor->rows = declare(pg, question, 0);
+    cursor->declared = cursor->rows != NULL && PQntuples(cursor->rows) == FETCH_ROWS;
+    while (cursor->declared && pg->db.status == TL_OK && next_from_server(pg, cursor))
+        (void)tl_db_spool_add(&cursor->spool,
+                              &(struct tl_db_row){base->row.count, base->name, base->cell});
+    cursor->declared = false;
     send_text(pg, "COMMIT");
     rollback(&pg->db); /* reads the answer; undoes only what failed */
-    if (pg->db.status == TL_OK)
-        (void)show(pg, rows, visitor);
-    else
-        PQclear(rows);
-    tl_db_spool_show(&spool, visitor);
+    if (cursor->spool.file != NULL)
+        cursor->spooled = tl_db_spool_open(&cursor->spool);
 }
 
-static void each(struct tl_db *db, const struct tl_db_question *question,
-                 const struct tl_db_visitor *visitor)
+static struct tl_db_cursor *open_rows(struct tl_db *db, const struct tl_db_question *question)
 {
     struct postgres *pg = (struct postgres *)db;
+    struct cursor *cursor = tl_mem_new(1, sizeof *cursor);
 
-    if (question->few)
-        (void)show(pg, ask(pg, question), visitor);
-    else if (pg->in_transaction)
-        walk(pg, question, visitor);
-    else
-        walk_afterwards(pg, question, visitor);
+    cursor->spool.owner = db;
+    if (question->few) {
+        cursor->rows = ask(pg, question);
+    } else if (pg->in_transaction) {
+        cursor->declared = true;
+        cursor->number = pg->cursors++;
+        cursor->rows = declare(pg, question, cursor->number);
+    } else {
+        read_ahead(pg, cursor, question);
+    }
+    return &cursor->base;
+}
+
+static bool next_row(struct tl_db_cursor *base)
+{
+    struct cursor *cursor = (struct cursor *)base;
+
+    if (cursor->spool.file == NULL)
+        return next_from_server((struct postgres *)base->db, cursor);
+    if (!tl_db_rows_next(cursor->spooled))
+        return false;
+    base->row = (struct tl_db_row){cursor->spooled->count, (const char *const *)cursor->spool.name,
+                                   cursor->spooled->cell};
+    return true;
+}
+
+static void finish_rows(struct tl_db_cursor *base)
+{
+    struct cursor *cursor = (struct cursor *)base;
+    struct postgres *pg = (struct postgres *)base->db;
+    char text[64];
+
+    if (cursor->declared) {
+        pg->cursors--;
+        TL_FORMAT(text, "CLOSE tally%u", cursor->number);
+        send_text(pg, text);
+    }
+    tl_db_rows_close(&cursor->spooled);
+    tl_db_spool_free(&cursor->spool);
+    PQclear(cursor->rows);
+    tl_mem_free(cursor->blobs);
+    tl_mem_free(cursor);
 }
 
 /* ---- whole tables ---- */
@@ -530,10 +549,10 @@ static void copy(struct postgres *pg, struct tl_db *from, const char *table)
     char text[128];
     PGresult *result;
 
-    (void)snprintf(text, sizeof text, "COPY \"%s\" FROM STDIN", table);
+    TL_FORMAT(text, "COPY \"%s\" FROM STDIN", table);
     result = PQexec(pg->server, text);
     if (PQresultStatus(result) == PGRES_COPY_IN) {
-        (void)snprintf(text, sizeof text, "SELECT * FROM \"%s\"", table);
+        TL_FORMAT(text, "SELECT * FROM \"%s\"", table);
         tl_db_each(from, text, NULL, 0, &(struct tl_db_visitor){copy_row, &copying});
         end_copy(pg, tl_db_status(from, NULL) == TL_OK);
         tl_mem_free(copying.line.text);
@@ -573,7 +592,7 @@ static void fill(struct tl_db *db, struct tl_db *from, const char *table)
     if (PQenterPipelineMode(pg->server) != 1)
         fail(pg, NULL);
     tl_db_each(from, "SELECT sql" INDEXES, &name, 1, &each_run);
-    (void)snprintf(text, sizeof text, "ANALYZE \"%s\"", table); /* for good plans */
+    TL_FORMAT(text, "ANALYZE \"%s\"", table); /* for good plans */
     tl_db_script(db, text);
 }
 
@@ -624,7 +643,9 @@ static const struct tl_db_library library = {
     .script = script,
     .put = put,
     .run = run,
-    .each = each,
+    .open = open_rows,
+    .next = next_row,
+    .finish = finish_rows,
     .close = close_connection,
     .begin = begin_writing,
     .rollback = rollback,
@@ -675,7 +696,7 @@ static const char *const defaults[][2] = {
     {"connect_timeout", "30"},      {"keepalives_idle", "15"},
     {"keepalives_interval", "5"},   {"keepalives_count", "3"},
     {"tcp_user_timeout", "120000"}, {"fallback_application_name", "tally"}};
-#define DEFAULTS (sizeof defaults / sizeof defaults[0])
+#define DEFAULTS TL_COUNT(defaults)
 
 /* Connects with what the connection string gives, less its search_path.  Of two values for a key
  * the later counts. */

@@ -45,35 +45,32 @@ bool tl_db_spool_add(void *host, const struct tl_db_row *row)
     return is_good(spool);
 }
 
-struct showing {
-    struct tl_db_spool *spool;
-    const struct tl_db_visitor *visitor;
-};
-
-static bool show(void *host, const struct tl_db_row *row)
+const struct tl_db_row *tl_db_spool_open(struct tl_db_spool *spool)
 {
-    const struct showing *showing = host;
-    const struct tl_db_row named = {row->count, (const char *const *)showing->spool->name,
-                                    row->cell};
-
-    return showing->visitor->visit(showing->visitor->host, &named) && is_good(showing->spool);
+    return spool->file != NULL && is_good(spool)
+               ? tl_db_rows_open(TL_ROWS_ALL, spool->file, "SELECT * FROM spool ORDER BY rowid",
+                                 NULL, 0)
+               : NULL;
 }
 
 void tl_db_spool_show(struct tl_db_spool *spool, const struct tl_db_visitor *visitor)
 {
-    struct showing showing = {spool, visitor};
+    const struct tl_db_row *row = tl_db_spool_open(spool);
 
-    if (spool->file == NULL)
-        return;
-    if (is_good(spool))
-        tl_db_each(spool->file, "SELECT * FROM spool ORDER BY rowid", NULL, 0,
-                   &(struct tl_db_visitor){show, &showing});
-    (void)is_good(spool);
+    while (tl_db_rows_next(row) &&
+           visitor->visit(
+               visitor->host,
+               &(struct tl_db_row){row->count, (const char *const *)spool->name, row->cell}) &&
+           is_good(spool))
+        continue;
+    tl_db_rows_close(&row);
     tl_db_spool_free(spool);
 }
 
 void tl_db_spool_free(struct tl_db_spool *spool)
 {
+    if (spool->file != NULL)
+        (void)is_good(spool);
     tl_db_close(spool->file);
     for (size_t i = 0; i < TL_DB_COLUMNS_MAX; i++)
         tl_mem_free(spool->name[i]);

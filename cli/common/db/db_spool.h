@@ -15,6 +15,8 @@ struct tl_db_spool {
 
 /* tl_db_spool_add is a visitor whose host is the spool. */
 bool tl_db_spool_add(void *host, const struct tl_db_row *row);
+/* For tl_db_rows_next and tl_db_rows_close.  The rows have no names but those in `name`. */
+const struct tl_db_row *tl_db_spool_open(struct tl_db_spool *spool);
 /* tl_db_spool_show shows the rows in their order, unless the owner has failed, and frees them. */
 void tl_db_spool_show(struct tl_db_spool *spool, const struct tl_db_visitor *visitor);
 /* tl_db_spool_free frees rows that were not shown, if any. */

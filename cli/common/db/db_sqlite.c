@@ -249,43 +249,54 @@ static struct tl_cell cell_of(sqlite3_stmt *statement, int at)
         tl_bytes(sqlite3_column_text(statement, at), (size_t)sqlite3_column_bytes(statement, at)));
 }
 
-/* The statement stands on its first row.  Returns the code of the last step. */
-static int show_rows(struct tl_db *db, sqlite3_stmt *statement, const struct tl_db_visitor *visitor)
-{
-    const char *name[TL_DB_COLUMNS_MAX];
-    struct tl_cell cell[TL_DB_COLUMNS_MAX] = {{.kind = TL_CELL_NONE}};
-    size_t count = (size_t)sqlite3_column_count(statement);
-    int code = SQLITE_ROW;
+struct cursor {
+    struct tl_db_cursor base;
+    sqlite3_stmt *statement;
+    int code; /* of the last step */
+};
 
-    if (count > TL_DB_COLUMNS_MAX)
-        count = TL_DB_COLUMNS_MAX;
-    for (size_t i = 0; i < count; i++)
-        name[i] = sqlite3_column_name(statement, (int)i);
-    for (; code == SQLITE_ROW; code = sqlite3_step(statement)) {
-        for (size_t i = 0; i < count; i++)
-            cell[i] = cell_of(statement, (int)i);
-        if (!visitor->visit(visitor->host, &(struct tl_db_row){count, name, cell}) ||
-            db->status != TL_OK)
-            break;
-    }
-    return code;
-}
-
-static void each(struct tl_db *db, const struct tl_db_question *question,
-                 const struct tl_db_visitor *visitor)
+/* The first step keeps the statement from being evicted. */
+static struct tl_db_cursor *open_rows(struct tl_db *db, const struct tl_db_question *question)
 {
     struct sqlite *lite = (struct sqlite *)db;
     sqlite3_stmt *statement = catch_up(lite) ? begin(lite, question) : NULL;
-    int code;
+    struct cursor *cursor;
 
     if (statement == NULL)
-        return;
+        return NULL;
     lite->walks++;
-    code = sqlite3_step(statement);
-    if (code == SQLITE_ROW)
-        code = show_rows(db, statement, visitor);
+    cursor = tl_mem_new(1, sizeof *cursor);
+    cursor->statement = statement;
+    cursor->code = sqlite3_step(statement);
+    return &cursor->base;
+}
+
+static bool next_row(struct tl_db_cursor *base)
+{
+    struct cursor *cursor = (struct cursor *)base;
+    size_t count = (size_t)sqlite3_column_count(cursor->statement);
+
+    if (base->begun && cursor->code == SQLITE_ROW)
+        cursor->code = sqlite3_step(cursor->statement);
+    if (cursor->code != SQLITE_ROW)
+        return false;
+    base->row.count = count = count < TL_DB_COLUMNS_MAX ? count : TL_DB_COLUMNS_MAX;
+    for (size_t i = 0; i < count; i++) {
+        if (!base->begun)
+            base->name[i] = sqlite3_column_name(cursor->statement, (int)i);
+        base->cell[i] = cell_of(cursor->statement, (int)i);
+    }
+    return true;
+}
+
+static void finish_rows(struct tl_db_cursor *base)
+{
+    struct cursor *cursor = (struct cursor *)base;
+    struct sqlite *lite = (struct sqlite *)base->db;
+
     lite->walks--;
-    end(lite, statement, code);
+    end(lite, cursor->statement, cursor->code);
+    tl_mem_free(cursor);
 }
 
 /* ---- transactions ---- */
@@ -407,7 +418,9 @@ static const struct tl_db_library library = {
     .script = script,
     .put = put,
     .run = run,
-    .each = each,
+    .open = open_rows,
+    .next = next_row,
+    .finish = finish_rows,
     .close = close_file,
     .begin = begin_writing,
     .rollback = rollback,

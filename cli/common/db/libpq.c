@@ -26,7 +26,7 @@ static void load_once(void)
 #undef FUNCTION
     };
     const struct tl_shared_library library = {"PostgreSQL client", TL_LIBPQ_FILE, functions,
-                                              sizeof functions / sizeof functions[0]};
+                                              TL_COUNT(functions)};
 
     load_status = tl_shared_library_load(&library, &load_why);
 }

@@ -46,7 +46,7 @@ enum tl_status tl_fields_parse(struct tl_fields *fields, struct tl_bytes text, c
                                struct tl_why *why)
 {
     *fields = (struct tl_fields){.status = TL_OK};
-    (void)snprintf(fields->folder, sizeof fields->folder, "%s", folder);
+    TL_COPY(fields->folder, folder);
     return begin(fields, tl_yaml_parse(&fields->doc, "send.yaml", text, why), why);
 }
 

@@ -1,6 +1,7 @@
 /* Loads libcurl on first use. */
 #include "curl_library.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/shared_library.h"
 
@@ -16,7 +17,7 @@ static void load_once(void)
 #define ROW(name) {"curl_" #name, &tl_curl.name},
     static const struct tl_shared_function functions[] = {TL_CURL_FUNCTIONS(ROW)};
     const struct tl_shared_library library = {"curl", TL_LIBCURL_FILE, functions,
-                                              sizeof functions / sizeof functions[0]};
+                                              TL_COUNT(functions)};
 
     load_status = tl_shared_library_load(&library, &load_why);
     if (load_status == TL_OK && tl_curl.global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK)

@@ -108,7 +108,7 @@ static void time_hear(struct hearing *hearing, struct tl_bytes name, struct tl_b
     if (name.len != 4 || strncasecmp((const char *)name.ptr, "date", 4) != 0 ||
         value.len >= sizeof text)
         return;
-    (void)snprintf(text, sizeof text, "%.*s", (int)value.len, (const char *)value.ptr);
+    TL_FORMAT(text, "%.*s", (int)value.len, (const char *)value.ptr);
     hearing->date_s = tl_curl.getdate(text, NULL);
 }
 
@@ -191,7 +191,7 @@ static enum tl_status status_of(CURLcode result)
                  {CURLE_PARTIAL_FILE, TL_ERR_ENCODING},
                  {CURLE_NOT_BUILT_IN, TL_ERR_IO}};
 
-    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(known); i++)
         if (known[i].result == result)
             return known[i].status;
     return TL_ERR_UNREACHABLE;

@@ -69,7 +69,7 @@ static char *url_of(const struct tl_mail_client *client, const char *folder, con
 {
     char server[600];
 
-    (void)snprintf(server, sizeof server, "%s%s", client->url, folder != NULL ? "/" : "");
+    TL_FORMAT(server, "%s%s", client->url, folder != NULL ? "/" : "");
     return encoded(server, folder != NULL ? folder : "", part);
 }
 
@@ -92,7 +92,7 @@ enum tl_status tl_imap_fetch(struct tl_mail_client *client, const char *folder, 
     char *url;
     enum tl_status status;
 
-    (void)snprintf(part, sizeof part, "/;UID=%u/;PARTIAL=0.%zu", uid, out->cap - out->len);
+    TL_FORMAT(part, "/;UID=%u/;PARTIAL=0.%zu", uid, out->cap - out->len);
     url = url_of(client, folder, part);
     status = perform(client, url, NULL, out, why);
     tl_mem_free(url);

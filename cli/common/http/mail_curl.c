@@ -8,11 +8,6 @@
 #include <string.h>
 #include <sys/socket.h>
 
-static char *copy(const char *text)
-{
-    return text != NULL ? tl_mem_copy(text, strlen(text)) : NULL;
-}
-
 enum tl_status tl_mail_client_new(struct tl_mail_client **out, const struct tl_mail_server *server,
                                   struct tl_why *why)
 {
@@ -21,11 +16,11 @@ enum tl_status tl_mail_client_new(struct tl_mail_client **out, const struct tl_m
     if (status != TL_OK)
         return status;
     *out = tl_mem_new(1, sizeof **out);
-    **out = (struct tl_mail_client){.url = copy(server->url),
-                                    .user = copy(server->user),
-                                    .password = copy(server->password),
+    **out = (struct tl_mail_client){.url = tl_text_copy(server->url),
+                                    .user = tl_text_copy(server->user),
+                                    .password = tl_text_copy(server->password),
                                     .bearer = server->bearer,
-                                    .ca_file = copy(server->ca_file),
+                                    .ca_file = tl_text_copy(server->ca_file),
                                     .plain = server->plain && server->user == NULL,
                                     .timeout_s = (long)server->timeout_s};
     return TL_OK;

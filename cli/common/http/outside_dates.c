@@ -4,6 +4,8 @@
 
 #include "base/today.h"
 
+#include "tl/basics.h"
+
 #include <arpa/inet.h>
 #include <ifaddrs.h>
 #include <netinet/in.h>
@@ -23,7 +25,7 @@ void tl_outside_date_heard(const char *server, int64_t their_s)
     struct tl_outside_date date = {.their_s = their_s, .our_s = tl_now_s()};
     size_t at = 0;
 
-    (void)snprintf(date.server, sizeof date.server, "%s", server);
+    TL_COPY(date.server, server);
     (void)pthread_mutex_lock(&lock);
     while (at < count && at < SERVERS_MAX - 1u && strcmp(heard[at].server, date.server) != 0)
         at++;

@@ -32,7 +32,7 @@ static int on_host_key(void *host, int type, const char *key, size_t len)
     (void)type;
     tl_hash_plain(&hash, tl_bytes(key, len));
     tl_base64_write(&text, tl_bytes(hash.b, TL_HASH_BYTES));
-    (void)snprintf(sftp->seen, sizeof sftp->seen, "SHA256:%.43s", digits);
+    TL_FORMAT(sftp->seen, "SHA256:%.43s", digits);
     return strstr(sftp->fingerprints, sftp->seen) != NULL ? CURLKHMATCH_OK : CURLKHMATCH_MISMATCH;
 }
 
@@ -46,7 +46,7 @@ static bool set_credential(CURL *handle, struct tl_sftp *sftp)
         return TL_CURL_SET(SSH_AUTH_TYPES, (long)(CURLSSH_AUTH_PASSWORD | CURLSSH_AUTH_KEYBOARD)) &&
                TL_CURL_SET(PASSWORD, sftp->password);
     sftp->key_fd = memfd_create("key", MFD_CLOEXEC);
-    (void)snprintf(path, sizeof path, "/proc/self/fd/%d", sftp->key_fd);
+    TL_FORMAT(path, "/proc/self/fd/%d", sftp->key_fd);
     return sftp->key_fd >= 0 && write(sftp->key_fd, sftp->private_key, len) == (ssize_t)len &&
            TL_CURL_SET(SSH_AUTH_TYPES, (long)CURLSSH_AUTH_PUBLICKEY) &&
            TL_CURL_SET(SSH_PRIVATE_KEYFILE, path);
@@ -92,7 +92,7 @@ static void put_encoded(struct tl_buf *url, const char *text, bool is_folder)
     for (const char *at = text; *at != '\0'; at++) {
         char code[4];
 
-        (void)snprintf(code, sizeof code, "%%%02X", (unsigned char)*at);
+        TL_FORMAT(code, "%%%02X", (unsigned char)*at);
         if (is_folder && (*at == '/' || *at == '~'))
             tl_buf_put(url, at, 1);
         else

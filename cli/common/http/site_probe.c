@@ -79,7 +79,7 @@ static enum tl_probe_end end_of(CURLcode result)
                  {CURLE_SSL_CONNECT_ERROR, TL_PROBE_NO_TLS},
                  {CURLE_PEER_FAILED_VERIFICATION, TL_PROBE_NOT_TRUSTED}};
 
-    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(known); i++)
         if (known[i].result == result)
             return known[i].end;
     return TL_PROBE_NO_CONNECTION;
@@ -94,7 +94,7 @@ void tl_site_probe(const struct tl_site_question *question, struct tl_site_answe
 
     *answer = (struct tl_site_answer){.end = TL_PROBE_NOT_TRIED};
     if (tl_curl_load(&why) != TL_OK) {
-        (void)snprintf(answer->cause, sizeof answer->cause, "%s", why.text);
+        TL_COPY(answer->cause, why.text);
         return;
     }
     handle = tl_curl.easy_init();
@@ -109,7 +109,7 @@ void tl_site_probe(const struct tl_site_question *question, struct tl_site_answe
     answer->end = end_of(result);
     answer->has_mark = strstr((const char *)page.ptr, question->mark) != NULL;
     if (result != CURLE_OK)
-        (void)snprintf(answer->cause, sizeof answer->cause, "%s", tl_curl.easy_strerror(result));
+        TL_COPY(answer->cause, tl_curl.easy_strerror(result));
     tl_curl.easy_cleanup(handle);
     tl_mem_free(page.ptr);
 }

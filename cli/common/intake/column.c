@@ -3,6 +3,8 @@
 
 #include "base/words.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 #define NAME_MAX_BYTES 200u
@@ -50,7 +52,7 @@ const char *tl_cell_error(struct tl_bytes cell)
         return NULL;
     if (tl_bytes_eq(cell, tl_bytes_str(TL_CELL_UNCOMPUTED)))
         return "a formula was never computed: open the workbook, save it and try again";
-    for (size_t i = 0; i < sizeof errors / sizeof errors[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(errors); i++)
         if (tl_bytes_eq(cell, tl_bytes_str(errors[i])))
             return "the cell holds a spreadsheet's error: correct its formula";
     return NULL;

@@ -3,6 +3,8 @@
 
 #include "base/ascii.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 #define UNPACK "; unpack it first"
@@ -56,7 +58,7 @@ const char *tl_format_binary(struct tl_bytes head)
         MARK("{\\rtf", "a word processor document; ask for the list as CSV or a workbook"),
     };
 
-    return find(head, marks, sizeof marks / sizeof marks[0]);
+    return find(head, marks, TL_COUNT(marks));
 }
 
 static bool holds(struct tl_bytes text, const char *word)
@@ -126,5 +128,5 @@ const char *tl_format_text(struct tl_bytes head)
         return TL_FORMAT_OF_BANK "in NACHA format, not a table";
     if (is_json(text))
         return "JSON; ask for the list as CSV";
-    return find(text, marks, sizeof marks / sizeof marks[0]);
+    return find(text, marks, TL_COUNT(marks));
 }

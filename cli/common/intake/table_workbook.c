@@ -1,6 +1,8 @@
 /* A table in a workbook: which sheet has it. */
 #include "table_parts.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -76,8 +78,7 @@ enum tl_status tl_table_book(uint8_t *data, size_t len, struct tl_table_rows *ro
         status = choose(book, rows->wants, &choice, why);
     if (status == TL_OK) {
         rows->found->header_line = rows->wants->headless ? 1 : choice.line;
-        (void)snprintf(rows->found->sheet, sizeof rows->found->sheet, "%s",
-                       tl_book_name(book, choice.sheet));
+        TL_COPY(rows->found->sheet, tl_book_name(book, choice.sheet));
         status = tl_book_rows(book, choice.sheet, &rows->wants->style, &sink, why);
     }
     tl_book_close(book);

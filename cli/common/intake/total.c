@@ -6,6 +6,8 @@
 #include "base/words.h"
 #include "column.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 /* Below this many columns a total may fill them all. */
@@ -68,7 +70,7 @@ static bool is_total(struct tl_bytes text, bool alone)
         "somme",   "sous-total",    "totaux",   "solde",       "suma",        "totale",
         "totales", "balance",       "*",        "**",          "***",         "\xce\xa3"};
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         if (opens_with(text, words[i]) && (!alone || text.len == strlen(words[i])))
             return true;
     return false;
@@ -93,7 +95,7 @@ static bool has_balance(const struct tl_csv_row *row)
     for (size_t i = 0; i < row->count; i++) {
         struct tl_bytes text = tl_trimmed(row->field[i], " \t", " \t:");
 
-        for (size_t w = 0; text.len > 0 && w < sizeof words / sizeof words[0]; w++)
+        for (size_t w = 0; text.len > 0 && w < TL_COUNT(words); w++)
             if (opens_with(text, words[w]))
                 return true;
     }

@@ -3,6 +3,8 @@
 
 #include "base/date_read.h"
 
+#include "tl/basics.h"
+
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -104,10 +106,9 @@ static void serial_write(char out[TL_BOOK_NUMBER_MAX], double value, bool since_
     int32_t days = since_1904 ? serial - DAYS_TO_1970_FROM_1904
                               : serial - DAYS_TO_1970_FROM_1900 + (serial < 60);
     const char *plain = second % DAY_S == 0 ? "%Y-%m-%d" : "%Y-%m-%d %H:%M:%S";
-    char day[TL_DATE_TEXT];
 
-    tl_date_text(day, days);
-    date_write(out, style->date_format != NULL ? style->date_format : plain, day, second % DAY_S);
+    date_write(out, style->date_format != NULL ? style->date_format : plain, TL_DATE(days),
+               second % DAY_S);
 }
 
 void tl_workbook_number(char out[TL_BOOK_NUMBER_MAX], const char *value, bool date, bool since_1904,

@@ -26,11 +26,6 @@ static bool has_space(struct parts *p, size_t count, unsigned limit, const char 
     return false;
 }
 
-static char *copy(const char *text)
-{
-    return text != NULL ? tl_mem_copy(text, strlen(text)) : NULL;
-}
-
 static bool says_yes(const char *text)
 {
     return text != NULL && (strcmp(text, "1") == 0 || strcmp(text, "true") == 0);
@@ -61,8 +56,8 @@ static void on_workbook(void *context, const char *name, const char *const *attr
     book->sheet =
         tl_mem_grow(book->sheet, &book->sheets_cap, book->sheets + 1u, sizeof *book->sheet);
     book->sheet[book->sheets++] =
-        (struct tl_book_sheet){.name = copy(tl_xml_get(attributes, "name")),
-                               .id = copy(tl_xml_get(attributes, "id")),
+        (struct tl_book_sheet){.name = tl_text_copy(tl_xml_get(attributes, "name")),
+                               .id = tl_text_copy(tl_xml_get(attributes, "id")),
                                .hidden = state != NULL && strcmp(state, "visible") != 0};
 }
 
@@ -76,7 +71,7 @@ static char *part_path(const char *target)
     char *path;
 
     if (target[0] == '/')
-        return copy(target + 1);
+        return tl_text_copy(target + 1);
     path = tl_mem_new(len + sizeof folder, 1);
     (void)memcpy(path, folder, sizeof folder - 1u);
     (void)memcpy(path + sizeof folder - 1u, target, len + 1u);
@@ -221,7 +216,7 @@ static enum tl_status name_other(const struct tl_book *book, struct tl_why *why)
         {"content.xml", "an OpenDocument spreadsheet (.ods); save it as .xlsx or CSV"},
     };
 
-    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(others); i++)
         if (tl_zip_has(book->zip, others[i].part))
             return tl_why_set(why, TL_ERR_ENCODING, "it is %s", others[i].what);
     return tl_why_set(why, TL_ERR_ENCODING, "it is a zip archive, not a workbook; unpack it first");

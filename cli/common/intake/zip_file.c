@@ -35,7 +35,7 @@ static void load_once(void)
 #define ROW(name) {"zip_" #name, &libzip.name},
     static const struct tl_shared_function functions[] = {FUNCTIONS(ROW)};
     const struct tl_shared_library library = {"zip", TL_LIBZIP_FILE, functions,
-                                              sizeof functions / sizeof functions[0]};
+                                              TL_COUNT(functions)};
 
     load_status = tl_shared_library_load(&library, &load_why);
 }

@@ -30,7 +30,7 @@ const char *tl_oauth_error_name(const char *error)
         "login_required",      "server_error",           "temporarily_unavailable",
         "unauthorized_client", "unsupported_grant_type", "unsupported_response_type"};
 
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(names); i++)
         if (strcmp(names[i], error) == 0)
             return names[i];
     return "unknown error";
@@ -74,9 +74,9 @@ static enum tl_status refusal(uint16_t code, const struct tl_json *answer, struc
 
     /* Microsoft's number is what its help pages are found by. */
     if (tl_json_number(tl_json_at(tl_json_get(answer, "error_codes"), 0), &number))
-        (void)snprintf(cause, sizeof cause, "%s, AADSTS%" PRId64, error, number);
+        TL_FORMAT(cause, "%s, AADSTS%" PRId64, error, number);
     else
-        (void)snprintf(cause, sizeof cause, "%s", error);
+        TL_COPY(cause, error);
     if (tl_json_get(answer, "error") == NULL)
         return tl_why_set(why, TL_ERR_UNREACHABLE,
                           "the sign-in server answered %u without a usable token", code);

@@ -78,7 +78,7 @@ static char *link_of(const struct tl_oauth_app *app, const struct tl_json *pendi
 
     (void)snprintf(start, cap, "%s%c%s", app->authorize_url,
                    strchr(app->authorize_url, '?') != NULL ? '&' : '?', more);
-    link = tl_query_write(start, pairs, sizeof pairs / sizeof pairs[0]);
+    link = tl_query_write(start, pairs, TL_COUNT(pairs));
     tl_mem_free(start);
     return link;
 }
@@ -132,7 +132,7 @@ static enum tl_status redeem(const struct tl_oauth_app *app, const struct tl_jso
         {"redirect_uri", tl_json_get_str(pending, "redirect_uri")},
         {"code_verifier", tl_json_get_str(pending, "verifier")}};
     struct tl_json *tokens = tl_json_object();
-    enum tl_status status = tl_oauth_grant(app, pairs, sizeof pairs / sizeof pairs[0], tokens, why);
+    enum tl_status status = tl_oauth_grant(app, pairs, TL_COUNT(pairs), tokens, why);
 
     if (status == TL_ERR_REFUSED)
         status = tl_why_wrap(why, status, "the code was refused or is too old, so start again");

@@ -49,7 +49,7 @@ static enum tl_status renew(const struct tl_oauth_app *app, struct tl_json *toke
 
     if (status != TL_OK && (status != TL_ERR_REFUSED || tl_json_get_bool(tokens, "ended")))
         return status;
-    tl_json_set(tokens, "ended", tl_json_bool(status != TL_OK));
+    tl_json_set_bool(tokens, "ended", status != TL_OK);
     saved = tl_oauth_save(app, TL_OAUTH_TOKENS, tokens, status == TL_OK ? why : NULL);
     return status == TL_OK ? saved : status;
 }

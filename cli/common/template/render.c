@@ -60,7 +60,7 @@ static bool is_safe_url(const char *url)
 {
     static const char *const starts[] = {"https://", "http://", "mailto:", "tel:", "#"};
 
-    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(starts); i++)
         if (strncasecmp(url, starts[i], strlen(starts[i])) == 0)
             return true;
     return url[0] == '/' && !tl_is_one_of((uint8_t)url[1], "/\\\t\r\n");
@@ -90,7 +90,7 @@ static enum tl_status put_value(struct run *r, const struct tl_template_op *op)
     int64_t number;
 
     if (tl_json_number(value, &number)) {
-        (void)snprintf(digits, sizeof digits, "%" PRId64, number);
+        TL_FORMAT(digits, "%" PRId64, number);
         text = digits;
     }
     if (text == NULL)

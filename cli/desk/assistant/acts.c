@@ -90,7 +90,7 @@ static struct tl_json *add(struct planning *p, const char *act, const char *case
     if (p->debtor != 0)
         tl_json_set_int(one, "debtor", p->debtor);
     tl_json_set_str(one, "state", state);
-    tl_json_set(one, TL_ACT_PLAIN, tl_json_bool(true));
+    tl_json_set_bool(one, TL_ACT_PLAIN, true);
     tl_json_add(p->did, one);
     return one;
 }
@@ -127,7 +127,7 @@ static void add_hold(struct planning *p, const char *hex)
 static bool take_case(void *host, const struct tl_db_row *row)
 {
     struct planning p = *(struct planning *)host;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 
     tl_cell_copy(hex, sizeof hex, &row->cell[0]);
     p.debtor = (uint8_t)row->cell[1].number;
@@ -362,7 +362,7 @@ static enum tl_status give_receipt(const struct doing *d, uint64_t leaf, struct 
     char id[TL_DEED_ID_TEXT];
     enum tl_status status;
 
-    (void)snprintf(ref, sizeof ref, "%s %.32s", d->ref, tl_json_get_str(d->act, "case"));
+    TL_FORMAT(ref, "%s %.32s", d->ref, tl_json_get_str(d->act, "case"));
     tl_json_set_int(result, "leaf", (int64_t)leaf);
     status =
         tl_debtor_did(d->h->ws,
@@ -446,7 +446,7 @@ static enum tl_status says_paid(const struct doing *d, struct tl_why *why)
     char ref[TL_EXT_REF_MAX + 1u];
     enum tl_status status;
 
-    (void)snprintf(ref, sizeof ref, "in-%.24s-paid", d->h->reply.id);
+    TL_FORMAT(ref, "in-%.24s-paid", d->h->reply.id);
     status = tl_post(
         d->h->ws,
         &(struct tl_post_request){.type = "RECORD",
@@ -472,7 +472,7 @@ static enum tl_status promise(const struct doing *d, struct tl_why *why)
                    .not_personal = true},
         .amount.minor = tl_json_get_int(d->act, "amount_minor")};
 
-    (void)snprintf(ref, sizeof ref, "in-%.24s-promise", d->h->reply.id);
+    TL_FORMAT(ref, "in-%.24s-promise", d->h->reply.id);
     request.pay_by.given =
         tl_date_parse(tl_bytes_str(tl_json_get_str(d->act, "day")), &request.pay_by.days);
     return tl_agreement_record(
@@ -486,7 +486,7 @@ static enum tl_status do_one(struct doing *d, struct tl_why *why)
 {
     const char *act = tl_json_get_str(d->act, "act");
 
-    (void)snprintf(d->ref, sizeof d->ref, "%.20s %.32s", act, d->h->reply.id);
+    TL_FORMAT(d->ref, "%.20s %.32s", act, d->h->reply.id);
     if (tl_act_is_talks(d->act))
         return tl_talk_act(d->h, d->act, why);
     if (strcmp(act, TL_DID_HOLD) == 0)

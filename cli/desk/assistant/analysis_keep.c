@@ -5,7 +5,7 @@ static void raise_alarm(struct tl_reply_analysis *h)
 {
     if (!TL_SAID(h, SELF_HARM) || tl_json_get_bool(h->reply.ask.notes, "alarm"))
         return;
-    tl_json_set(h->reply.ask.notes, "alarm", tl_json_bool(true));
+    tl_json_set_bool(h->reply.ask.notes, "alarm", true);
     tl_sender_set(h->records, TL_SAFETY_ALARMS, tl_sender_number(h->records, TL_SAFETY_ALARMS) + 1,
                   "");
 }

@@ -175,7 +175,7 @@ static void read_words(struct tl_business_email *b, const struct tl_reply_reader
     tl_business_tables_free(tables);
     tl_json_set_str(h->reply.ask.notes, TL_NOTE_TOPICS,
                     tl_business_topics_words(words, b->said.topics));
-    tl_json_set(h->reply.ask.notes, TL_NOTE_ROUTINE, tl_json_bool(b->said.plain));
+    tl_json_set_bool(h->reply.ask.notes, TL_NOTE_ROUTINE, b->said.plain);
 }
 
 /* Each "we are checking" would otherwise buy another week. */
@@ -185,15 +185,14 @@ static void pause_reminders(struct tl_business_email *b, const struct history *p
     const bool checks = others == TL_ABOUT(CHECKING) || tl_json_get(b->view, "asks_day") != NULL;
     const bool away = b->said.away_until_on != TL_DATE_NONE && b->said.address[0] == '\0';
     int32_t until = checks ? b->today + CHECKING_DAYS : b->today;
-    char day[11];
 
     if (checks && past->paused)
         TL_BUSINESS_STUCK(b, "The customer has put you off before, so reminders were not paused.");
     if (b->stuck || (!checks && !away))
         return;
     until = away && b->said.away_until_on > until ? b->said.away_until_on : until;
-    tl_date_text(day, tl_ask_pause(b->h->reply.ask.notes, b->today, until, !checks));
-    tl_business_tell(b->h, "The assistant paused reminders through %s.", day);
+    tl_business_tell(b->h, "The assistant paused reminders through %s.",
+                     TL_DATE(tl_ask_pause(b->h->reply.ask.notes, b->today, until, !checks)));
 }
 
 static enum tl_status act(struct tl_business_email *b, const struct history *past,

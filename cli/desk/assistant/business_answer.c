@@ -93,9 +93,9 @@ static enum tl_status put_in_outbox(struct tl_business_email *b, struct tl_store
     tl_outbox_set_thread(draft->body, b->h->reply.words);
     tl_json_set_str(draft->body, "to", b->to);
     tl_json_set(draft->body, "files", tl_json_keep(b->file_names));
-    tl_json_set(draft->body, "statement", tl_json_bool(tl_json_get_bool(b->view, "statement")));
-    tl_json_set(draft->body, "approved", tl_json_bool(true));
-    tl_json_set(draft->body, "automated", tl_json_bool(true));
+    tl_json_set_bool(draft->body, "statement", tl_json_get_bool(b->view, "statement"));
+    tl_json_set_bool(draft->body, "approved", true);
+    tl_json_set_bool(draft->body, "automated", true);
     if (status == TL_OK)
         status = tl_outbox_own(b->h->ws, &rehearsal, draft, &item, why);
     if (status == TL_OK && !tl_json_has_str(item.row, "state", "blocked"))
@@ -123,7 +123,7 @@ enum tl_status tl_business_answer(struct tl_business_email *b, struct tl_why *wh
         b->h->closes = !b->stuck;
         return TL_OK;
     }
-    (void)snprintf(ref, sizeof ref, "assistant %.32s", b->h->reply.id);
+    TL_FORMAT(ref, "assistant %.32s", b->h->reply.id);
     (void)memcpy(draft.reply, b->h->reply.id, sizeof draft.reply);
     tl_outbox_new_id(&draft, b->h->records, ref);
     draft.body = tl_json_object();

@@ -122,7 +122,7 @@ static void suggest(struct tl_business_email *b, const char *cause)
     struct tl_json *asked = tl_json_object();
 
     tl_json_set_str(asked, "address", b->said.address);
-    tl_json_set(asked, "replaces", tl_json_bool(b->said.address_replaces));
+    tl_json_set_bool(asked, "replaces", b->said.address_replaces);
     tl_json_set(b->h->reply.ask.notes, TL_NOTE_CONTACT, asked);
     b->stuck = true;
     if (cause != NULL)
@@ -161,7 +161,7 @@ enum tl_status tl_business_contact(struct tl_business_email *b, bool trusted, st
     }
     status = add(b->h, address, b->said.address_replaces, &b->contacts, why);
     tl_json_set_str(b->view, "new_address", address);
-    tl_json_set(b->view, "replaces", tl_json_bool(b->said.address_replaces));
+    tl_json_set_bool(b->view, "replaces", b->said.address_replaces);
     if (!tl_business_is_refused(status))
         return status;
     *why = (struct tl_why){0};

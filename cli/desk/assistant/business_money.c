@@ -53,7 +53,7 @@ static struct tl_json *plan_in(struct tl_business_email *b, const char *list, co
     tl_json_set_str(one, "case", tl_json_get_str(debt_at(b, i), "case"));
     tl_json_set_str(one, "number", b->debt[i].number);
     tl_json_set_str(one, "state", TL_ACT_PLANNED);
-    tl_json_set(one, TL_ACT_PLAIN, tl_json_bool(true));
+    tl_json_set_bool(one, TL_ACT_PLAIN, true);
     tl_json_add(did, one);
     tl_json_set(notes, list, did);
     return one;
@@ -134,14 +134,12 @@ static void list_promises(struct tl_business_email *b, const char *list,
 {
     for (size_t i = 0; i < tl_json_count(b->debts); i++) {
         struct tl_json *act = set->has[i] ? plan_in(b, list, TL_DID_PROMISE, i) : NULL;
-        char day[11];
 
         if (act == NULL)
             continue;
-        tl_date_text(day, b->said.promised_on[i]);
-        tl_json_set_str(act, "day", day);
+        tl_json_set_str(act, "day", TL_DATE(b->said.promised_on[i]));
         tl_json_set_int(act, "amount_minor", tl_json_get_int(debt_at(b, i), "owed_minor"));
-        tl_json_set(act, TL_ACT_BY_BUSINESS, tl_json_bool(true));
+        tl_json_set_bool(act, TL_ACT_BY_BUSINESS, true);
     }
 }
 

@@ -24,8 +24,7 @@ static void attach(struct tl_business_email *b, const char *name, struct tl_byte
         tl_mem_free((void *)take.ptr);
         return;
     }
-    (void)snprintf(file, sizeof file, "%s.pdf",
-                   name[0] != '\0' && strlen(name) < 80 ? name : "invoice");
+    TL_FORMAT(file, "%s.pdf", name[0] != '\0' && strlen(name) < 80 ? name : "invoice");
     for (char *at = file; (at = strpbrk(at, "/\\:*?\"<>|")) != NULL;)
         *at = '-';
     b->file[tl_json_count(b->file_names)] = take;
@@ -146,7 +145,7 @@ enum tl_status tl_business_papers(struct tl_business_email *b, struct tl_why *wh
     else if ((topics & TL_ABOUT(W9)) != 0)
         TL_BUSINESS_STUCK(b, "Your sending settings have no W-9 that the assistant can read.");
     tl_json_set(b->view, "copies", tl_business_numbers(b, &b->said.copies));
-    tl_json_set(b->view, "w9", tl_json_bool((topics & TL_ABOUT(W9)) != 0));
-    tl_json_set(b->view, "statement", tl_json_bool((topics & TL_ABOUT(STATEMENT)) != 0));
+    tl_json_set_bool(b->view, "w9", (topics & TL_ABOUT(W9)) != 0);
+    tl_json_set_bool(b->view, "statement", (topics & TL_ABOUT(STATEMENT)) != 0);
     return status;
 }

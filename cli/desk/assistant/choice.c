@@ -20,21 +20,6 @@
 #define UNANSWERED (BIT(CEASE) | BIT(REFUSE) | BIT(WRONG_PERSON))
 #define DEBTS_MAX  10u /* in one answer */
 
-static void set_flag(struct tl_json *object, const char *key, bool value)
-{
-    if (value)
-        tl_json_set(object, key, tl_json_bool(true));
-}
-
-static void set_day(struct tl_json *object, const char *key, int32_t day)
-{
-    char text[TL_DATE_TEXT];
-
-    tl_date_text(text, day);
-    if (day != TL_DATE_NONE)
-        tl_json_set_str(object, key, text);
-}
-
 static bool any_debt(const struct tl_json *debts, const char *key)
 {
     for (size_t i = 0; i < tl_json_count(debts); i++)
@@ -137,7 +122,7 @@ static void add_links(const struct tl_reply_analysis *h, struct tl_json *answer,
                  {BIT(PAY), "pay"},
                  {BIT(BALANCE), "balance"}};
 
-    for (size_t i = 0; i < sizeof links / sizeof links[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(links); i++)
         if ((found & links[i].intents) != 0)
             (void)add_link(h, answer, links[i].to);
 }
@@ -154,7 +139,7 @@ static void read_back(const struct tl_reply_analysis *h, struct tl_json *answer)
             tl_json_set_int(both[i], "amount_minor", cents);
             tl_json_set_int(both[i], "currency", TL_DOLLARS);
         }
-        set_day(both[i], "day", tl_promised_on(h));
+        tl_json_set_day(both[i], "day", tl_promised_on(h));
     }
 }
 
@@ -164,13 +149,13 @@ static struct tl_json *offer_of(const struct tl_offer *offer)
         [TL_STEP_WEEK] = "weekly", [TL_STEP_FORTNIGHT] = "biweekly", [TL_STEP_MONTH] = "monthly"};
     struct tl_json *row = tl_json_object();
 
-    set_flag(row, offer->settles ? "settles" : periods[offer->step], true);
+    tl_json_set_flag(row, offer->settles ? "settles" : periods[offer->step], true);
     tl_json_set_int(row, "parts", offer->parts);
     tl_json_set_int(row, "part_minor", offer->part_minor);
     if (!offer->settles && offer->last_minor != offer->part_minor)
         tl_json_set_int(row, "last_minor", offer->last_minor);
     tl_json_set_int(row, "total_minor", offer->total_minor);
-    set_day(row, "first_on", offer->first_on);
+    tl_json_set_day(row, "first_on", offer->first_on);
     return row;
 }
 
@@ -204,7 +189,7 @@ static bool set_debts(const struct tl_reply_analysis *h, struct tl_json *answer)
         const struct tl_json *from = tl_json_at(h->about, i);
         struct tl_json *debt = tl_json_object();
 
-        for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++)
+        for (size_t k = 0; k < TL_COUNT(keys); k++)
             tl_json_set(debt, keys[k], tl_json_keep(tl_json_get(from, keys[k])));
         tl_json_set(debt, "offers", wants_offers ? offers_of(h, from) : NULL);
         offered |= tl_json_count(tl_json_get(debt, "offers")) > 0;
@@ -280,7 +265,7 @@ static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *an
     bool arranged;
 
     if (!h->for_person && tl_acts_hold(h->reply.ask.notes, TL_DID_PROMISE)) {
-        set_day(answer, "promised_on", tl_promised_on(h));
+        tl_json_set_day(answer, "promised_on", tl_promised_on(h));
         return true;
     }
     if (!tl_answer_is_routine(h) || (makes_offer(h) && !any_debt(h->debts, "consumer")) ||
@@ -288,20 +273,20 @@ static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *an
         (TL_HAS(intents, PROMISE) && !tl_promise_is_taken(h)) ||
         (TL_HAS(intents, PAY) && !set_ways_to_pay(h, answer)) || !set_debts(h, answer))
         return false;
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
-        set_flag(answer, parts[i].part, (intents->found & parts[i].intents) != 0);
+    for (size_t i = 0; i < TL_COUNT(parts); i++)
+        tl_json_set_flag(answer, parts[i].part, (intents->found & parts[i].intents) != 0);
     if (TL_HAS(intents, PROMISE))
         read_back(h, answer);
     /* "When is my next payment?" is a question about the balance too. */
     arranged = TL_HAS(intents, BALANCE) && any_debt(h->debts, "deal");
-    set_flag(answer, "arranged", arranged);
+    tl_json_set_flag(answer, "arranged", arranged);
     if (arranged)
         (void)add_link(h, answer, "arranged");
     add_links(h, answer, intents->found);
     if (asks_about_one_way(h))
-        set_day(answer, "answer_by", h->reply.ask.due_on);
+        tl_json_set_day(answer, "answer_by", h->reply.ask.due_on);
     else
-        set_flag(answer, "closes", !stays_with_staff(h));
+        tl_json_set_flag(answer, "closes", !stays_with_staff(h));
     return true;
 }
 
@@ -315,10 +300,10 @@ static void tell_autopay(const struct tl_reply_analysis *h, struct tl_json *answ
          i++) {
         const struct tl_json *act = tl_json_at(did, i);
 
-        set_flag(answer, "autopay_stopped",
-                 tl_json_has_str(act, "act", TL_DID_AUTOPAY) &&
-                     tl_json_has_str(act, "state", TL_ACT_DONE));
-        set_flag(answer, "autopay_in_flight", tl_json_get_bool(act, "in_flight"));
+        tl_json_set_flag(answer, "autopay_stopped",
+                         tl_json_has_str(act, "act", TL_DID_AUTOPAY) &&
+                             tl_json_has_str(act, "state", TL_ACT_DONE));
+        tl_json_set_flag(answer, "autopay_in_flight", tl_json_get_bool(act, "in_flight"));
     }
 }
 
@@ -331,7 +316,7 @@ static void offer_pause(const struct tl_reply_analysis *h, struct tl_json *answe
         tl_request_standing(h->ws, &h->who, &h->reply.ask.case_id, &standing, &ignored) != TL_OK ||
         standing.pause_days == 0 || standing.paused)
         return;
-    set_flag(answer, "hardship", true);
+    tl_json_set_flag(answer, "hardship", true);
     tl_json_set_int(answer, "pause_days", standing.pause_days);
 }
 
@@ -342,19 +327,19 @@ static void hand_over(const struct tl_reply_analysis *h, struct tl_json *answer)
     const struct tl_intents *intents = &h->reply.intents;
     const bool opted_out = tl_acts_hold(notes, TL_DID_OPT_OUT);
 
-    set_flag(answer, "disputed", tl_acts_hold(notes, TL_DID_DISPUTE));
-    set_flag(answer, "creditor_asked", tl_acts_hold(notes, TL_DID_CREDITOR));
-    set_flag(answer, "held", tl_acts_hold(notes, TL_DID_HOLD));
-    set_flag(answer, "stopped", opted_out || tl_acts_hold(notes, TL_DID_CLOSE));
-    set_flag(answer, "contact_limit", TL_SAID(h, CONTACT_LIMIT));
+    tl_json_set_flag(answer, "disputed", tl_acts_hold(notes, TL_DID_DISPUTE));
+    tl_json_set_flag(answer, "creditor_asked", tl_acts_hold(notes, TL_DID_CREDITOR));
+    tl_json_set_flag(answer, "held", tl_acts_hold(notes, TL_DID_HOLD));
+    tl_json_set_flag(answer, "stopped", opted_out || tl_acts_hold(notes, TL_DID_CLOSE));
+    tl_json_set_flag(answer, "contact_limit", TL_SAID(h, CONTACT_LIMIT));
     tell_autopay(h, answer);
     offer_pause(h, answer);
     add_links(h, answer,
               h->ruling.said & (TL_INTENTS_PROTECTED | BIT(UPDATE_CONTACT) | BIT(RESUME)));
     if (opted_out && intents->understood && intents->found == BIT(STOP))
-        set_flag(answer, "closes", true);
+        tl_json_set_flag(answer, "closes", true);
     else
-        set_day(answer, "answer_by", h->reply.ask.due_on);
+        tl_json_set_day(answer, "answer_by", h->reply.ask.due_on);
 }
 
 static const char *language_of(const struct tl_reply_analysis *h)
@@ -413,10 +398,10 @@ struct tl_json *tl_answer_choose(struct tl_reply_analysis *h)
                                            : "answer");
     if (language != NULL)
         tl_json_set_str(answer, "in", language);
-    set_flag(answer, "consumer", first == NULL || tl_json_get_bool(first, "consumer"));
-    set_flag(answer, "collector", any_debt(h->debts, "collector"));
-    set_flag(answer, "third_party", any_debt(h->debts, "collector"));
-    set_day(answer, "received_on", tl_received_on(h));
+    tl_json_set_flag(answer, "consumer", first == NULL || tl_json_get_bool(first, "consumer"));
+    tl_json_set_flag(answer, "collector", any_debt(h->debts, "collector"));
+    tl_json_set_flag(answer, "third_party", any_debt(h->debts, "collector"));
+    tl_json_set_day(answer, "received_on", tl_received_on(h));
     tl_json_set(answer, "links", tl_json_array());
     if (rank == TL_RANK_ROUTINE && tl_talk_answers(h))
         tl_talk_answer(h, answer);

@@ -158,8 +158,6 @@ static bool is_paid(const struct tl_json *debt)
 
 static enum tl_status find_paid_since(struct tl_reply_analysis *h, struct tl_why *why)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    char day[11];
     struct tl_casebook *book;
     enum tl_status status;
 
@@ -169,15 +167,14 @@ static enum tl_status find_paid_since(struct tl_reply_analysis *h, struct tl_why
     status = tl_workspace_book(h->ws, &book, why);
     if (status != TL_OK)
         return status;
-    tl_date_text(day, tl_received_on(h));
     h->paid_since =
         tl_json_count(h->debts) > 0 &&
-        tl_db_number(
-            book->db,
-            "SELECT count(*) FROM leaf WHERE case_id = ? AND void = 0 AND type ="
-            " 'PAYMENT' AND date >= ?",
-            (const struct tl_cell[]){tl_cell_case(hex, &h->reply.ask.case_id), tl_cell_text(day)},
-            2, 0) > 0;
+        tl_db_number(book->db,
+                     "SELECT count(*) FROM leaf WHERE case_id = ? AND void = 0 AND type ="
+                     " 'PAYMENT' AND date >= ?",
+                     (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&h->reply.ask.case_id)),
+                                              tl_cell_text(TL_DATE(tl_received_on(h)))},
+                     2, 0) > 0;
     return tl_db_status(book->db, why);
 }
 

@@ -52,8 +52,8 @@ static void drop(struct delivery *d, const char *cause)
 {
     char text[TL_REASON_TEXT];
 
-    (void)snprintf(text, sizeof text, "%s: %.300s.",
-                   d->by_staff ? "No email told the customer of it" : "It was not sent", cause);
+    TL_FORMAT(text, "%s: %.300s.",
+              d->by_staff ? "No email told the customer of it" : "It was not sent", cause);
     tl_json_set_str(d->facts, "delivery", text);
     d->course = DROPPED;
 }
@@ -147,7 +147,7 @@ static enum tl_status check_leave(struct delivery *d, struct tl_why *why)
     status = tl_permission_ask_at(&permission, d->o->client, d->due, way, tl_now_s(), why);
     /* A dispute or a report forbids answers, but not one that only says what was recorded. */
     if (status == TL_OK && !permission.allowed && d->rank == TL_RANK_PROTECTED && !d->by_staff) {
-        (void)snprintf(d->message.step, sizeof d->message.step, TL_STEP_ACKNOWLEDGMENT);
+        TL_FORMAT(d->message.step, TL_STEP_ACKNOWLEDGMENT);
         d->due->marks = tl_answer_marks(d->message.step);
         status = tl_permission_ask_at(&permission, d->o->client, d->due, way, tl_now_s(), why);
     }
@@ -219,17 +219,12 @@ static void set_subject(struct delivery *d, struct tl_json *facts)
     tl_json_free(ours);
 }
 
-static void copy_fact(void *host, const char *key, const struct tl_json *value)
-{
-    tl_json_set(host, key, tl_json_keep(value));
-}
-
 static struct tl_json *facts_of(struct delivery *d)
 {
     struct tl_json *facts = tl_json_object();
     const char *language = tl_work_person_language(&d->person);
 
-    tl_json_each(d->facts, copy_fact, facts);
+    tl_json_merge(facts, d->facts);
     if (d->by_staff)
         tl_json_set_str(facts, "form", d->renews ? "answer_link" : "answer_waits");
     if (language != NULL && tl_json_get(facts, "in") == NULL)
@@ -239,7 +234,7 @@ static struct tl_json *facts_of(struct delivery *d)
     tl_json_set_str(facts, "name", tl_name_written(d->person.name, !d->due->business).text);
     if (d->due->business && d->person.contact[0] != '\0')
         tl_json_set_str(facts, "contact", tl_name_written(d->person.contact, true).text);
-    tl_json_set(facts, "collector", tl_json_bool(d->due->collector && d->due->consumer));
+    tl_json_set_bool(facts, "collector", d->due->collector && d->due->consumer);
     tl_json_set(facts, "thread", tl_json_keep(tl_json_get(d->reply.words, "thread")));
     set_subject(d, facts);
     tl_outgoing_state_facts(d->o, facts, &(struct tl_state_message){d->due, &d->person, NULL});
@@ -273,8 +268,7 @@ static void write_words(struct delivery *d, const struct tl_json *facts)
 
 static void add_cases(const struct delivery *d)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &d->message.case_id),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&d->message.case_id)),
                                     tl_cell_text(d->message.id), tl_cell_text(d->reply.message)};
 
     tl_db_put(d->p->records->db, "INSERT INTO message_case VALUES (?, ?)", cells, 2);
@@ -298,12 +292,12 @@ static void keep_message(struct delivery *d)
     m->offset_min = tl_due_moment(d->due, m->time_s).offset_min;
     /* The ledger would see from its marks what the crisis line was sent for. */
     if (d->rank != TL_RANK_SAFETY)
-        (void)snprintf(m->reference, sizeof m->reference, TL_ANSWER_REF "%s", m->id);
+        TL_FORMAT(m->reference, TL_ANSWER_REF "%s", m->id);
     tl_mem_free(tl_words_document(words, &m->commitment));
     tl_journal_add(d->p->records, m, words);
     add_cases(d);
     (void)memcpy(link.message, m->id, sizeof link.message);
-    (void)snprintf(link.language, sizeof link.language, "%s", language != NULL ? language : "");
+    TL_COPY(link.language, language != NULL ? language : "");
     tl_link_address(&link, d->p->records, &d->person, &m->address);
     if (d->renews)
         tl_debtor_link_replace(d->p->records, &link);
@@ -382,8 +376,8 @@ static enum tl_status hand_over(struct delivery *d, struct tl_why *why)
     carrier->hand(carrier->host, &d->outbound, &result);
     taken = result.kind == TL_HANDOFF_TAKEN;
     note_result(d, &result);
-    (void)snprintf(m->detail, sizeof m->detail, "%s", result.detail);
-    (void)snprintf(m->tracking, sizeof m->tracking, "%s", result.tracking);
+    TL_COPY(m->detail, result.detail);
+    TL_COPY(m->tracking, result.tracking);
     tl_given_begin(&d->p->given);
     tl_journal_move(&d->p->given, m,
                     taken                               ? TL_SENT
@@ -436,11 +430,10 @@ static void describe(struct delivery *d)
                                  .ended_on = tl_today(),
                                  .state = TL_SENDING};
     tl_message_id_new(m, d->p);
-    (void)snprintf(m->step, sizeof m->step, "%s",
-                   d->renews                 ? TL_STEP_NEW_LINK
-                   : d->by_staff             ? TL_STEP_ANSWER_WAITS
-                   : d->rank == TL_RANK_STOP ? TL_STEP_CONFIRMATION
-                                             : TL_STEP_ANSWER);
+    TL_COPY(m->step, d->renews                 ? TL_STEP_NEW_LINK
+                     : d->by_staff             ? TL_STEP_ANSWER_WAITS
+                     : d->rank == TL_RANK_STOP ? TL_STEP_CONFIRMATION
+                                               : TL_STEP_ANSWER);
 }
 
 static void check_unknown_number(struct delivery *d, int64_t made_s)
@@ -472,7 +465,7 @@ static enum tl_status deliver_to_unknown_number(struct delivery *d, int64_t made
     const struct tl_cell id = tl_cell_text(d->id);
     enum tl_status status;
 
-    (void)snprintf(d->to, sizeof d->to, "%s", tl_json_get_str(d->reply.words, "address"));
+    TL_COPY(d->to, tl_json_get_str(d->reply.words, "address"));
     tl_json_set_str(d->facts, "channel", tl_ways[TL_WAY_TEXTS].word);
     tl_json_set_str(d->facts, "step", d->message.step);
     tl_json_set_str(d->facts, "delivery", "It is unclear whether the message left.");

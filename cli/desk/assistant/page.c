@@ -22,9 +22,9 @@ static enum tl_status check(const struct tl_question *q, struct tl_why *why)
 
 static bool has_asked_enough(struct tl_records *records, const struct tl_debtor_visitor *who)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &who->case_id), tl_cell_int(who->debtor),
-                                    tl_cell_int(TL_WAY_PORTAL), tl_cell_int(tl_now_s() - 86400)};
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&who->case_id)),
+                                    tl_cell_int(who->debtor), tl_cell_int(TL_WAY_PORTAL),
+                                    tl_cell_int(tl_now_s() - 86400)};
 
     return tl_db_number(records->db,
                         "SELECT count(*) FROM ask a JOIN inbound i ON i.id = a.id WHERE a.case_id ="
@@ -138,7 +138,6 @@ static bool take_request(void *host, const struct tl_db_row *row)
     struct request one = {.turn = NULL};
     struct tl_json *words;
     struct tl_ask_row ask;
-    char day[TL_DATE_TEXT];
 
     tl_cell_copy(one.id, sizeof one.id, &row->cell[0]);
     if (tl_ask_row_read(g->records, one.id, &ask) &&
@@ -152,11 +151,9 @@ static bool take_request(void *host, const struct tl_db_row *row)
     tl_json_set_str(one.turn, "by", "debtor");
     tl_json_set_str(one.turn, "turn", one.id);
     tl_json_set_int(one.turn, "time_s", row->cell[1].number);
-    if (tl_json_get_str(words, "text")[0] != '\0')
-        tl_json_set_str(one.turn, "text", tl_json_get_str(words, "text"));
-    tl_date_text(day, ask.due_on);
+    tl_json_set_filled(one.turn, "text", tl_json_get_str(words, "text"));
     if (row->cell[2].kind != TL_CELL_INT)
-        tl_json_set_str(one.turn, "answer_by", day);
+        tl_json_set_str(one.turn, "answer_by", TL_DATE(ask.due_on));
     one.asks = row->cell[2].kind != TL_CELL_INT ? tl_intent_to_ask(ask.notes) : TL_INTENT_COUNT;
     g->item = tl_mem_grow(g->item, &g->cap, g->count + 1u, sizeof *g->item);
     g->item[g->count++] = one;
@@ -190,10 +187,11 @@ static void add_turns(struct tl_json *turns, struct tl_records *records, const s
         tl_json_set_str(turn, "text", tl_json_get_str(answer, "words"));
         tl_json_set(turn, "language", tl_json_keep(tl_json_get(answer, "in")));
         tl_json_set(turn, "links", tl_json_keep(tl_json_get(answer, "links")));
-        if (tl_json_get_bool(answer, "read_back") || tl_json_get_bool(answer, "offer"))
-            tl_json_set(turn, "confirms", tl_json_bool(true));
+        tl_json_set_flag(turn, "confirms",
+                         tl_json_get_bool(answer, "read_back") ||
+                             tl_json_get_bool(answer, "offer"));
         if (tl_json_get_int(answer, "rank") == TL_RANK_SAFETY)
-            tl_json_set(turn, "safety", tl_json_bool(true));
+            tl_json_set_bool(turn, "safety", true);
         else if (i + 1u == tl_json_count(answers) && r->asks != TL_INTENT_COUNT) {
             tl_json_set_str(turn, "id", r->id);
             tl_json_set_str(turn, "asks", tl_intent_names[r->asks].word);
@@ -207,7 +205,6 @@ enum tl_status tl_conversation(struct tl_workspace *ws, const struct tl_debtor_v
                                uint32_t most, struct tl_json **out, struct tl_why *why)
 {
     struct gathering g = {.item = NULL};
-    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_given given;
     struct tl_json *turns;
     enum tl_status status = tl_messages_open(ws, &given, &g.records, why);
@@ -219,7 +216,7 @@ enum tl_status tl_conversation(struct tl_workspace *ws, const struct tl_debtor_v
                    "SELECT i.id, i.time_s, i.handled_s, i.sealed FROM ask a JOIN inbound i ON i.id"
                    " = a.id WHERE a.case_id = ? AND a.debtor = ? AND i.way = ? AND i.sealed IS NOT"
                    " NULL ORDER BY i.time_s DESC LIMIT ?",
-                   (const struct tl_cell[]){tl_cell_case(hex, &who->debt[i]),
+                   (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&who->debt[i])),
                                             tl_cell_int(who->debtor), tl_cell_int(TL_WAY_PORTAL),
                                             tl_cell_int((int64_t)most + TL_QUESTIONS_A_DAY)},
                    4, &(struct tl_db_visitor){take_request, &g});
@@ -267,7 +264,6 @@ static bool take_step(void *host, const struct tl_db_row *row)
 
 struct tl_json *tl_assistant_step_of(struct tl_workspace *ws, const struct tl_debtor_link *link)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct leading l = {.step = NULL};
     struct tl_given given;
 
@@ -278,7 +274,8 @@ struct tl_json *tl_assistant_step_of(struct tl_workspace *ws, const struct tl_de
         l.records->db,
         "SELECT w.id, w.sealed FROM ask a JOIN ask_answer w ON w.ask = a.id WHERE a.case_id = ?"
         " AND w.message = ? AND w.time_ms > ?",
-        (const struct tl_cell[]){tl_cell_case(hex, &link->case_id), tl_cell_text(link->message),
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&link->case_id)),
+                                 tl_cell_text(link->message),
                                  tl_cell_int((tl_now_s() - TL_TALK_MEMORY_S) * 1000)},
         3, &(struct tl_db_visitor){take_step, &l});
     tl_db_reset(l.records->db);

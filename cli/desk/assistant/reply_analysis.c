@@ -108,7 +108,7 @@ static struct tl_json *choices_of(const struct tl_reply_analysis *h)
 
         tl_json_set_str(choice, "case", tl_json_get_str(debt, "case"));
         tl_json_set_str(choice, "number", tl_json_get_str(debt, "number"));
-        tl_json_set(choice, "likely", tl_json_bool(h->ruling.disputed[i]));
+        tl_json_set_bool(choice, "likely", h->ruling.disputed[i]);
         tl_json_add(list, choice);
     }
     return list;
@@ -137,7 +137,7 @@ static void note_copy(struct tl_reply_analysis *h)
 
     if (!h->ruling.wants_copy || tl_json_get(ask->notes, "topic") != NULL)
         return;
-    tl_json_set(ask->notes, TL_NOTE_COPY, tl_json_bool(true));
+    tl_json_set_bool(ask->notes, TL_NOTE_COPY, true);
     if (h->diverted)
         return;
     tl_json_set_str(ask->notes, "urgency", tl_urgency_words[TL_URGENCY_NEXT_DAY]);
@@ -159,8 +159,7 @@ static enum tl_status protect(struct tl_reply_analysis *h, const struct tl_reply
         return status;
     note_suggestions(h);
     note_copy(h);
-    if (h->known && tl_reply_asks_for_time(h))
-        tl_json_set(h->reply.ask.notes, TL_NOTE_TIME, tl_json_bool(true));
+    tl_json_set_flag(h->reply.ask.notes, TL_NOTE_TIME, h->known && tl_reply_asks_for_time(h));
     if (!h->known || h->off)
         return TL_OK;
     status = tl_talk_hear(h, why);
@@ -192,7 +191,7 @@ static enum tl_status word_for_page(const struct tl_reply_analysis *h, struct tl
 
     texts = status == TL_OK ? tl_settings_copy(h->records, TL_COPY_TEMPLATES) : NULL;
     tl_json_set_str(answer, "channel", "page");
-    tl_json_set(answer, "disclosed", tl_json_bool(tl_json_has_str(answer, "in", q->language)));
+    tl_json_set_bool(answer, "disclosed", tl_json_has_str(answer, "in", q->language));
     status = tl_answer_compose_alone(texts, &sender, answer, &composed, why);
     if (status != TL_OK && texts != NULL) {
         *why = (struct tl_why){0};
@@ -243,8 +242,7 @@ static enum tl_status answer_now(struct tl_reply_analysis *h, struct tl_why *why
         tl_json_free(answer);
         answer = NULL;
     }
-    if (!h->settled && tl_reply_is_courtesy(h))
-        tl_json_set(h->reply.ask.notes, TL_NOTE_COURTESY, tl_json_bool(true));
+    tl_json_set_flag(h->reply.ask.notes, TL_NOTE_COURTESY, !h->settled && tl_reply_is_courtesy(h));
     tl_db_reset(h->records->db);
     status = tl_analysis_keep(h, answer, why);
     tl_json_free(answer);

@@ -70,9 +70,9 @@ static enum tl_status judge(struct tl_reply_analysis *h, const struct tl_reply_r
         if (tl_json_get(act, TL_ACT_PLAIN) == NULL) {
             status = asked ? TL_OK : tl_analysis_debts(h, reader, why);
             asked = true;
-            tl_json_set(act, TL_ACT_PLAIN,
-                        tl_json_bool(h->debts == NULL || !is_protective(act) ||
-                                     tl_act_follows(h, act, h->ruling.acts)));
+            tl_json_set_bool(act, TL_ACT_PLAIN,
+                             h->debts == NULL || !is_protective(act) ||
+                                 tl_act_follows(h, act, h->ruling.acts));
         }
         tl_json_free(act);
     }
@@ -267,7 +267,7 @@ static enum tl_status keep(struct tl_records *records, const char *id, struct tl
 
     tl_db_begin(records->db);
     if (tl_ask_row_read(records, id, &ask) && ask.notes != NULL) {
-        tl_json_set(ask.notes, "kept", tl_json_bool(true));
+        tl_json_set_bool(ask.notes, "kept", true);
         tl_ask_row_keep(records, &ask);
     }
     tl_json_free(ask.notes);

@@ -78,12 +78,11 @@ static bool take_warning(void *host, const struct tl_db_row *row)
         TL_INTENTS_OF(DEATH) | TL_INTENTS_OF(BANKRUPTCY) | TL_INTENTS_OF(STOP_AUTOPAY);
     struct warnings *w = host;
     struct tl_stored_reply reply;
-    char hex[2u * TL_ID_BYTES + 1u];
 
     tl_stored_reply_read(&reply, &w->reader, row);
     if (reply.ask.has_case && (reply.intents.found & grave) != 0) {
-        tl_hex(hex, tl_bytes(reply.ask.case_id.b, TL_ID_BYTES));
-        tl_json_set_str(w->debts, hex, tl_causes[TL_CAUSE_REPLY_WARNS].sentence);
+        tl_json_set_str(w->debts, TL_ID_TEXT(&reply.ask.case_id),
+                        tl_causes[TL_CAUSE_REPLY_WARNS].sentence);
     }
     tl_stored_reply_fini(&reply);
     return true;

@@ -31,7 +31,7 @@ static void begin(struct recording *r, struct tl_reply_analysis *h, const struct
                                        .not_personal = true},
                             .case_id = tl_heard_case(terms),
                             .unseen = tl_sink_tree()};
-    (void)snprintf(r->ref, sizeof r->ref, "in-%.24s-%.10s", reply, what);
+    TL_FORMAT(r->ref, "in-%.24s-%.10s", reply, what);
 }
 
 static struct tl_promise_to_pay_request promise_of(const struct tl_target *target,
@@ -236,7 +236,7 @@ enum tl_status tl_proposal_accept(struct tl_reply_analysis *h, struct tl_why *wh
     tl_sink_free(r.unseen);
     if (status != TL_OK)
         return status;
-    tl_json_set(notes, TL_NOTE_GRANTED, tl_json_bool(true));
+    tl_json_set_bool(notes, TL_NOTE_GRANTED, true);
     tl_db_begin(h->records->db);
     tl_ask_row_keep(h->records, &h->reply.ask);
     if (tl_suggested_intents(notes) == 0 && (h->reply.intents.found & TL_INTENTS_PROTECTED) == 0)

@@ -20,19 +20,10 @@ struct answering {
     struct tl_offers menu; /* zeros if the node does not say */
 };
 
-static void set_flag(struct tl_json *object, const char *key, bool value)
-{
-    if (value)
-        tl_json_set(object, key, tl_json_bool(true));
-}
-
 static void set_day(struct tl_json *object, const char *key, int32_t day)
 {
-    char text[TL_DATE_TEXT];
-
-    tl_date_text(text, day);
     if (day != TL_DATE_NONE && day != 0)
-        tl_json_set_str(object, key, text);
+        tl_json_set_str(object, key, TL_DATE(day));
 }
 
 static void set_amount(struct tl_json *object, const char *key, int64_t minor)
@@ -62,7 +53,7 @@ static void set_own_terms(const struct answering *a)
 
     set_amount(a->facts, "amount_minor", wish->typed ? wish->amount_minor : 0);
     set_day(a->facts, "day", wish->on);
-    set_flag(a->facts, "down_payment", wish->down_minor != 0);
+    tl_json_set_flag(a->facts, "down_payment", wish->down_minor != 0);
 }
 
 static void set_month_days(const struct answering *a, const struct tl_terms *terms)
@@ -81,9 +72,9 @@ static void set_terms(const struct answering *a)
         [TL_STEP_WEEK] = "weekly", [TL_STEP_FORTNIGHT] = "biweekly", [TL_STEP_MONTH] = "monthly"};
     const struct tl_terms *terms = &a->talk->reply.terms;
 
-    set_flag(a->facts, kinds[terms->kind], true);
-    set_flag(a->facts, terms->extras.second_day != 0 ? "semimonthly" : periods[terms->step],
-             terms->kind == TL_TERMS_PLAN);
+    tl_json_set_flag(a->facts, kinds[terms->kind], true);
+    tl_json_set_flag(a->facts, terms->extras.second_day != 0 ? "semimonthly" : periods[terms->step],
+                     terms->kind == TL_TERMS_PLAN);
     if (terms->extras.second_day != 0)
         set_month_days(a, terms);
     if (a->talk->discreet) {
@@ -93,7 +84,7 @@ static void set_terms(const struct answering *a)
     set_amount(a->facts, "amount_minor", terms->amount_minor);
     set_day(a->facts, "day", terms->on);
     set_amount(a->facts, "owed_minor", terms->owed_minor);
-    set_flag(a->facts, "down_payment", terms->extras.down_minor != 0);
+    tl_json_set_flag(a->facts, "down_payment", terms->extras.down_minor != 0);
     set_amount(a->facts, "down_minor", terms->extras.down_minor);
     set_day(a->facts, "then", terms->extras.then_on);
     if (terms->kind == TL_TERMS_PLAN) {
@@ -126,11 +117,11 @@ static void lead_to_review(const struct answering *a)
         tl_json_set_str(link, "down",
                         tl_money_text(text, terms->extras.down_minor, TL_DOLLARS, TL_MONEY_PLAIN));
     if (terms->extras.second_day != 0) {
-        (void)snprintf(text, sizeof text, "%u", terms->extras.second_day);
+        TL_FORMAT(text, "%u", terms->extras.second_day);
         tl_json_set_str(link, "second", text);
         tl_json_set_str(link, "every", "half_month");
     }
-    set_flag(link, "leads", true);
+    tl_json_set_flag(link, "leads", true);
 }
 
 static void set_ways_to_pay(const struct answering *a)
@@ -138,7 +129,7 @@ static void set_ways_to_pay(const struct answering *a)
     struct tl_json *sender = tl_wording_as_sent(a->h->records);
     const char *url = tl_json_get_str(sender, "pay_url");
 
-    set_flag(a->facts, "pay", true);
+    tl_json_set_flag(a->facts, "pay", true);
     if (url[0] != '\0' && strstr(url, "{reference}") == NULL)
         tl_json_set_str(a->facts, "pay_url", url);
     tl_json_free(sender);
@@ -152,9 +143,9 @@ static void set_agreed(const struct answering *a)
     const bool autopay = kind == TL_TERMS_PLAN && a->talk->state.wish.autopay;
 
     set_ways_to_pay(a);
-    set_flag(a->facts, "autopay", autopay);
+    tl_json_set_flag(a->facts, "autopay", autopay);
     if (kind == TL_TERMS_PLAN)
-        set_flag(add_link(a, "autopay"), "leads", autopay);
+        tl_json_set_flag(add_link(a, "autopay"), "leads", autopay);
     if (kind != TL_TERMS_PROMISE)
         (void)add_link(a, "arranged");
 }
@@ -198,7 +189,7 @@ static struct tl_json *payments_of(const struct answering *a, const struct tl_js
         payment = tl_json_object();
         tl_json_set_str(payment, "day", tl_json_get_str(line, "date"));
         tl_json_set_int(payment, "amount_minor", amount < 0 ? -amount : amount);
-        set_flag(payment, "returned", amount > 0);
+        tl_json_set_flag(payment, "returned", amount > 0);
         tl_json_add(payments, payment);
     }
     tl_json_free(lines);
@@ -221,7 +212,7 @@ static void set_debts(const struct answering *a, unsigned questions)
         if ((a->debt != NULL && from != a->debt) || tl_json_has_str(from, "state", "moved"))
             continue;
         debt = tl_json_object();
-        for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++)
+        for (size_t k = 0; k < TL_COUNT(keys); k++)
             tl_json_set(debt, keys[k], tl_json_keep(tl_json_get(from, keys[k])));
         if (a->h->page && (questions & TL_ASKS_HISTORY) != 0)
             tl_json_set(debt, "payments", payments_of(a, from, &failed));
@@ -233,7 +224,7 @@ static void set_debts(const struct answering *a, unsigned questions)
             tl_invoice_fields_read(a->h->ws->client, debts, "portal", &(struct tl_why){0}) != TL_OK;
     tl_json_set(a->facts, "debts", debts);
     if (failed) {
-        tl_json_set(a->facts, "history", tl_json_bool(false));
+        tl_json_set_bool(a->facts, "history", false);
         set_day(a->facts, "answer_by", a->h->reply.ask.due_on);
     }
 }
@@ -242,12 +233,12 @@ static void set_answers(const struct answering *a)
 {
     const unsigned questions = a->talk->reply.questions;
 
-    set_flag(a->facts, "purpose", (questions & TL_ASKS_PURPOSE) != 0);
-    set_flag(a->facts, "history", (questions & TL_ASKS_HISTORY) != 0);
-    set_flag(a->facts, "balance", (questions & TL_ASKS_BALANCE) != 0);
-    set_flag(a->facts, "cost", (questions & TL_ASKS_COST) != 0);
-    set_flag(a->facts, "writing", (questions & TL_ASKS_WRITING) != 0);
-    set_flag(a->facts, "miss", (questions & TL_ASKS_MISS) != 0);
+    tl_json_set_flag(a->facts, "purpose", (questions & TL_ASKS_PURPOSE) != 0);
+    tl_json_set_flag(a->facts, "history", (questions & TL_ASKS_HISTORY) != 0);
+    tl_json_set_flag(a->facts, "balance", (questions & TL_ASKS_BALANCE) != 0);
+    tl_json_set_flag(a->facts, "cost", (questions & TL_ASKS_COST) != 0);
+    tl_json_set_flag(a->facts, "writing", (questions & TL_ASKS_WRITING) != 0);
+    tl_json_set_flag(a->facts, "miss", (questions & TL_ASKS_MISS) != 0);
     if ((questions & TL_ASKS_BALANCE) != 0 && !a->talk->discreet)
         set_amount(a->facts, "owed_minor", a->menu.owed_minor);
     if ((questions & TL_ASKS_HOW) != 0 && !tl_json_get_bool(a->facts, "pay"))
@@ -277,9 +268,10 @@ static void set_course(const struct answering *a)
 
     if (reply->needs_person)
         set_day(a->facts, "answer_by", a->h->reply.ask.due_on);
-    set_flag(a->facts, "closes", tl_json_get(a->facts, "answer_by") == NULL && !unconfirmed);
-    set_flag(a->facts, "passing",
-             reply->move >= TL_MOVE_ASK_ACCOUNT && reply->move <= TL_MOVE_READ_BACK);
+    tl_json_set_flag(a->facts, "closes",
+                     tl_json_get(a->facts, "answer_by") == NULL && !unconfirmed);
+    tl_json_set_flag(a->facts, "passing",
+                     reply->move >= TL_MOVE_ASK_ACCOUNT && reply->move <= TL_MOVE_READ_BACK);
 }
 
 void tl_talk_answer(const struct tl_reply_analysis *h, struct tl_json *answer)
@@ -292,11 +284,12 @@ void tl_talk_answer(const struct tl_reply_analysis *h, struct tl_json *answer)
         a.menu = (struct tl_offers){.count = 0};
     tl_json_set_str(answer, "form", "answer_talk");
     tl_json_set_int(answer, "currency", TL_DOLLARS);
-    set_flag(answer, tl_move_words[reply->move], true);
-    set_flag(answer, "changed", reply->changed);
-    set_flag(answer, "ended", tl_acts_hold(h->reply.ask.notes, TL_DID_PLAN_END));
-    set_flag(answer, "replaces",
-             a.menu.change && (reply->move == TL_MOVE_READ_BACK || reply->move == TL_MOVE_OFFER));
+    tl_json_set_flag(answer, tl_move_words[reply->move], true);
+    tl_json_set_flag(answer, "changed", reply->changed);
+    tl_json_set_flag(answer, "ended", tl_acts_hold(h->reply.ask.notes, TL_DID_PLAN_END));
+    tl_json_set_flag(answer, "replaces",
+                     a.menu.change &&
+                         (reply->move == TL_MOVE_READ_BACK || reply->move == TL_MOVE_OFFER));
     if (reply->move >= TL_MOVE_OFFER && reply->move != TL_MOVE_DROP &&
         reply->terms.kind != TL_TERMS_NONE)
         set_terms(&a);
@@ -305,7 +298,7 @@ void tl_talk_answer(const struct tl_reply_analysis *h, struct tl_json *answer)
     if (reply->move == TL_MOVE_SIGN_IN)
         lead_to_review(&a);
     if (TL_SAID(h, HARDSHIP)) {
-        set_flag(answer, "hardship", true);
+        tl_json_set_flag(answer, "hardship", true);
         (void)add_link(&a, "pause");
     }
     set_limits(&a);

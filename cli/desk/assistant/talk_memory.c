@@ -64,7 +64,7 @@ bool tl_talk_memory_read(struct tl_talk_memory *out, const struct tl_json *notes
     const struct tl_json *object = tl_json_get(notes, TL_NOTE_TALK);
 
     MEMORY_FIELDS(GET)
-    (void)snprintf(out->debt, sizeof out->debt, "%s", tl_json_get_str(object, "case"));
+    TL_COPY(out->debt, tl_json_get_str(object, "case"));
     out->state.terms = tl_terms_of_json(tl_json_get(object, "terms"));
     out->state.agreed = tl_terms_of_json(tl_json_get(object, "agreed"));
     out->reply.terms = tl_terms_of_json(tl_json_get(object, "said"));

@@ -48,7 +48,7 @@ static void choose_debt(struct turn *t)
     t->debt = t->choice.debt != NULL || t->choice.described ? t->choice.debt : current;
     if (now->debt[0] != '\0' && !tl_json_has_str(t->debt, "case", now->debt))
         now->state = (struct tl_talk){.with_person = now->state.with_person};
-    (void)snprintf(now->debt, sizeof now->debt, "%s", tl_json_get_str(t->debt, "case"));
+    TL_COPY(now->debt, tl_json_get_str(t->debt, "case"));
 }
 
 /* After a day or a payment, an agreement is no longer the conversation's to change. */
@@ -94,8 +94,8 @@ static void plan_act(const struct turn *t, const char *name, const struct tl_ter
     tl_json_set_str(act, "case", t->now->debt);
     tl_json_set_str(act, "number", tl_json_get_str(t->debt, "number"));
     tl_json_set_str(act, "state", TL_ACT_PLANNED);
-    tl_json_set(act, TL_ACT_PLAIN, tl_json_bool(true));
-    tl_json_set(act, "replaces", tl_json_bool(replaces));
+    tl_json_set_bool(act, TL_ACT_PLAIN, true);
+    tl_json_set_bool(act, "replaces", replaces);
     /* Two yeses to one read-back then make one entry. */
     tl_json_set_str(act, "answers", t->past.id);
     if (tl_json_get(notes, "did") == NULL)

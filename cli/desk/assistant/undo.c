@@ -59,7 +59,7 @@ static void add_form(struct undoing *u, const struct tl_ask_row *form)
     const char *act = tl_json_has_str(form->notes, "topic", "dispute")             ? TL_DID_DISPUTE
                       : tl_json_has_str(form->notes, "topic", "original creditor") ? TL_DID_CREDITOR
                                                                                    : NULL;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     char need[NEED_TEXT];
 
     tl_hex(hex, tl_bytes(form->case_id.b, TL_ID_BYTES));
@@ -132,7 +132,7 @@ static enum tl_status undo_opt_out(struct undoing *u, const struct tl_journal_ro
                                    struct tl_why *why)
 {
     static const enum tl_consumer_fact facts[] = {TL_FACT_STOP_EMAIL, TL_FACT_STOP_TEXTS};
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_id id = origin->case_id;
     enum tl_status status = tl_messages_record(u->ws, why);
     const bool recorded = tl_move_stand_in(&u->ws->records, origin->id, &id);

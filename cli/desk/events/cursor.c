@@ -46,7 +46,7 @@ static bool place_read(const char *text, struct tl_feed_position *position)
     hash = number_read(number_read(text + strlen(PLACE), &position->next), &height);
     if (!is_hex(hash, TL_HASH_BYTES))
         return false;
-    (void)snprintf(position->block, sizeof position->block, "%" PRIu64 ":%.64s", height, hash);
+    TL_FORMAT(position->block, "%" PRIu64 ":%.64s", height, hash);
     return true;
 }
 
@@ -62,7 +62,7 @@ enum tl_status tl_event_cursor_read(struct tl_event_cursor *cursor, const char *
         return tl_why_field(why, TL_ERR_USAGE, "event",
                             "that is not the id of an event; give the whole id, such as "
                             "412-9f2c41d07be3a658, or 'beginning', or 'now'");
-    (void)snprintf(cursor->text, sizeof cursor->text, "%s", text);
+    TL_COPY(cursor->text, text);
     return TL_OK;
 }
 
@@ -71,8 +71,7 @@ struct tl_event_cursor tl_cursor_at(const struct tl_feed_position *position)
     struct tl_event_cursor cursor;
     char *colon;
 
-    (void)snprintf(cursor.text, sizeof cursor.text, PLACE "%" PRIu64 "-%s", position->next,
-                   position->block);
+    TL_FORMAT(cursor.text, PLACE "%" PRIu64 "-%s", position->next, position->block);
     colon = strchr(cursor.text, ':');
     if (colon != NULL)
         *colon = '-';

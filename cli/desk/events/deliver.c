@@ -58,7 +58,7 @@ static void note_problem(struct step *s, const char *text)
     if (strcmp(s->row.problem, text) != 0)
         tl_warn(tl_workspace_listener(s->ws), NULL, "webhook '%s' %s: %s", s->hook->name,
                 s->row.stopped ? "is stopped" : "fails, and will try again", text);
-    (void)snprintf(s->row.problem, sizeof s->row.problem, "%s", text);
+    TL_COPY(s->row.problem, text);
     if (s->row.failing_s == 0)
         s->row.failing_s = now_ms() / 1000;
 }
@@ -108,18 +108,13 @@ static bool keep_turn(void *host)
     return s->status == TL_OK && s->hook->go_on(s->hook->host);
 }
 
-static void member_copy(void *to, const char *key, const struct tl_json *value)
-{
-    tl_json_set(to, key, tl_json_keep(value));
-}
-
 /* Standard Webhooks calls the time `timestamp`. */
 static char *body_new(const struct tl_json *event)
 {
     struct tl_json *payload = tl_json_object();
     char *body;
 
-    tl_json_each(event, member_copy, payload);
+    tl_json_merge(payload, event);
     tl_json_set_str(payload, "timestamp", tl_json_get_chars(event, "time"));
     body = tl_json_dump(payload);
     tl_json_free(payload);
@@ -175,7 +170,7 @@ static int64_t recorded_s(const struct tl_json *event)
     struct tl_moment moment = {0};
     char text[TL_MOMENT_TEXT];
 
-    (void)snprintf(text, sizeof text, "%.19sZ", tl_json_get_chars(event, "time"));
+    TL_FORMAT(text, "%.19sZ", tl_json_get_chars(event, "time"));
     return tl_moment_read(tl_bytes_str(text), &moment) == TL_OK ? moment.time_s : 0;
 }
 
@@ -192,8 +187,7 @@ static bool post_all(struct step *s, const struct tl_json *events)
         s->row.waiting_s = recorded_s(event);
         if (!s->hook->go_on(s->hook->host) || !store(s) || !post(s, event))
             return false;
-        (void)snprintf(s->row.position.text, sizeof s->row.position.text, "%s",
-                       tl_json_get_chars(event, "id"));
+        TL_COPY(s->row.position.text, tl_json_get_chars(event, "id"));
         s->row.anchor = s->row.position;
         s->row.delivered++;
         s->row.delivered_s = now_ms() / 1000;

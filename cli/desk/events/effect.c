@@ -80,7 +80,7 @@ static const char *word_for(const struct tl_json *decision)
     if ((strcmp(type, "VIOLATION") == 0 || strcmp(type, "ALERT") == 0) &&
         tl_finding_voids(tl_bytes_str(tl_json_get_str(tl_json_get(decision, "body"), "why"))))
         type = "DENIED";
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         if (strcmp(type, words[i][0]) == 0)
             return words[i][1];
     return NULL;

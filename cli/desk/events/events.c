@@ -100,7 +100,7 @@ static struct tl_json *data_of(struct tl_workspace *ws, const struct tl_json *le
     struct tl_json *data = tl_json_object();
     struct tl_id id;
 
-    for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(kept); i++)
         tl_json_set(data, kept[i], tl_json_keep(tl_json_get(leaf, kept[i])));
     if (case_id != NULL && tl_unhex(id.b, sizeof id.b, case_id)) {
         tl_label_of(&ws->records, &id, &(struct tl_label_visitor){number_set, data});

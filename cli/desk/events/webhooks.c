@@ -60,8 +60,7 @@ static struct tl_json *show(const struct tl_webhook_row *row)
     time_set(shown, "waiting_since", row->waiting_s);
     time_set(shown, "failing_since", row->failing_s);
     time_set(shown, "next_attempt", row->stopped ? 0 : row->due_ms / 1000);
-    if (row->problem[0] != '\0')
-        tl_json_set_str(shown, "problem", row->problem);
+    tl_json_set_filled(shown, "problem", row->problem);
     return shown;
 }
 

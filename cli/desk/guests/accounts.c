@@ -17,7 +17,7 @@
 
 static const char *const state_words[] = {"open",     "waiting",  "paid",  "settled",
                                           "recalled", "returned", "closed"};
-static const struct tl_names states = {state_words, sizeof state_words / sizeof state_words[0]};
+static const struct tl_names states = {state_words, TL_COUNT(state_words)};
 
 #define FILTER_PARAMS                                                                              \
     TL_PARAM("search", "a part of an account number; or a name, phone number or email address",    \
@@ -70,7 +70,7 @@ static bool is_person(const struct filter *f, const struct tl_json *row)
         char to[TL_TERM_TEXT + 1u];
 
         tl_term_hash(from, records, &f->terms->term[i]);
-        (void)snprintf(to, sizeof to, "%sg", from);
+        TL_FORMAT(to, "%sg", from);
         if (tl_db_number(records->db,
                          "SELECT count(*) FROM search_term WHERE case_id = ? AND term >= ? AND"
                          " term < ?",
@@ -158,7 +158,7 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
     head = tl_json_object();
     tl_json_set_int(head, "total", p.total);
     tl_json_set_int(head, "offset", p.offset);
-    tl_json_set(head, "more", tl_json_bool(p.total > p.offset + p.limit));
+    tl_json_set_bool(head, "more", p.total > p.offset + p.limit);
     return tl_emit(sink, &list_shape, (struct tl_json *const[]){head, p.rows}, why);
 }
 

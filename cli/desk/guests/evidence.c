@@ -64,7 +64,7 @@ static enum tl_status add_remittances(const struct tl_guest_view *v, struct tl_g
     struct tl_json *rows;
     enum tl_status status;
 
-    (void)snprintf(party, sizeof party, "%%\"%s\"%%", v->name.id);
+    TL_FORMAT(party, "%%\"%s\"%%", v->name.id);
     rows =
         tl_db_json_rows(v->book->db,
                         "SELECT leaf, body FROM leaf WHERE case_id IS NULL AND void = 0 AND type"
@@ -79,7 +79,7 @@ static enum tl_status add_remittances(const struct tl_guest_view *v, struct tl_g
             tl_bytes_str(tl_json_get_str(tl_json_at(rows, i), "body")), fault, sizeof fault);
         const unsigned number = (unsigned)tl_json_get_int(body, "period");
 
-        (void)snprintf(period, sizeof period, "%04u-%02u", number / 100, number % 100);
+        TL_FORMAT(period, "%04u-%02u", number / 100, number % 100);
         if (strcmp(period, month) == 0)
             status = tl_guest_file_record(
                 file, (uint64_t)tl_json_get_int(tl_json_at(rows, i), "leaf"), v->why);
@@ -109,11 +109,11 @@ static enum tl_status add_month(const struct tl_guest_view *v, struct tl_guest_f
         const int64_t entry = tl_json_get_int(line, "leaf");
         char key[64];
 
-        (void)snprintf(key, sizeof key, "%s %lld", tl_json_get_str(line, "case"), (long long)entry);
+        TL_FORMAT(key, "%s %lld", tl_json_get_str(line, "case"), (long long)entry);
         tl_guest_file_row(file, "line", line);
         if (proves && tl_json_get(proven, key) == NULL)
             status = add_records(v, file, tl_json_get_str(line, "case"), (uint64_t)entry);
-        tl_json_set(proven, key, tl_json_bool(true));
+        tl_json_set_bool(proven, key, true);
     }
     tl_json_free(proven);
     tl_json_free(found);
@@ -159,7 +159,7 @@ static enum tl_status add_grant(const struct tl_guest_view *v, struct tl_guest_f
     int64_t leaf;
 
     tl_hex(key, tl_bytes(v->ws->key.pub.b, sizeof v->ws->key.pub.b));
-    (void)snprintf(pattern, sizeof pattern, "%%%s%%", key);
+    TL_FORMAT(pattern, "%%%s%%", key);
     leaf = tl_db_number(
         v->book->db, "SELECT leaf FROM leaf WHERE type = 'KEY_GRANT' AND body LIKE ? ORDER BY leaf",
         (const struct tl_cell[]){tl_cell_text(pattern)}, 1, -1);

@@ -27,14 +27,13 @@ static void add_problem(const struct offering *o, const struct tl_act_debt *debt
     char text[TL_WHY_MAX];
 
     if (strcmp(step->rule, LICENSE_RULE) == 0 || strstr(reason, LICENSE_RULE) != NULL)
-        (void)snprintf(text, sizeof text,
-                       "the account is recorded, but your agency has not entered its license or "
-                       "the rules for %.*s; tell it, and then send the file again",
-                       (int)debt->c.jurisdiction.len,
-                       debt->c.jurisdiction.len > 0 ? (const char *)debt->c.jurisdiction.ptr : "");
+        TL_FORMAT(text,
+                  "the account is recorded, but your agency has not entered its license or "
+                  "the rules for %.*s; tell it, and then send the file again",
+                  (int)debt->c.jurisdiction.len,
+                  debt->c.jurisdiction.len > 0 ? (const char *)debt->c.jurisdiction.ptr : "");
     else
-        (void)snprintf(text, sizeof text, "the account is recorded, but cannot be placed now: %s",
-                       reason);
+        TL_FORMAT(text, "the account is recorded, but cannot be placed now: %s", reason);
     tl_json_set_str(row, "number", debt->number);
     tl_json_set_str(row, "text", text);
     tl_json_add(o->problems, row);
@@ -46,15 +45,15 @@ static void load(struct tl_action_session *a, struct offering *o, bool accepts)
     char condition[400];
     char hex[TL_ACT_HEX];
 
-    (void)snprintf(condition, sizeof condition,
-                   "c.case_id IN (SELECT d.case_id FROM case_now d WHERE d.owner = '%s' AND"
-                   " substr(d.owner, 1, 6) = 'guest_' AND d.placement = '%s' AND d.ended = 0 AND"
-                   " d.undone = 0 AND %s ORDER BY d.case_id LIMIT " ACCOUNTS_AT_ONCE ")",
-                   o->v->name.id, accepts ? "offered" : "none",
-                   o->account != NULL ? "d.case_id = ?"
-                   : accepts          ? "d.case_id > ?"
-                                      : "d.case_id > ? AND NOT EXISTS (SELECT 1 FROM placement p "
-                                        "WHERE p.case_id = d.case_id)");
+    TL_FORMAT(condition,
+              "c.case_id IN (SELECT d.case_id FROM case_now d WHERE d.owner = '%s' AND"
+              " substr(d.owner, 1, 6) = 'guest_' AND d.placement = '%s' AND d.ended = 0 AND"
+              " d.undone = 0 AND %s ORDER BY d.case_id LIMIT " ACCOUNTS_AT_ONCE ")",
+              o->v->name.id, accepts ? "offered" : "none",
+              o->account != NULL ? "d.case_id = ?"
+              : accepts          ? "d.case_id > ?"
+                                 : "d.case_id > ? AND NOT EXISTS (SELECT 1 FROM placement p "
+                                   "WHERE p.case_id = d.case_id)");
     tl_act_load(a, condition, o->account != NULL ? o->account : o->after);
     o->more = o->account == NULL && a->debts > 0;
     for (size_t i = 0; i < a->debts; i++)

@@ -192,7 +192,7 @@ static enum tl_pay_method method_of(const char *text)
     static const char *const words[] = {
         "", "cash", "transfer|wire", "ach|echeck", "card|visa|mastercard|amex", "check|chk|order"};
 
-    for (size_t i = 1; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 1; i < TL_COUNT(words); i++)
         if (tl_name_has_word(tl_bytes_str(text), words[i]))
             return (enum tl_pay_method)i;
     return (enum tl_pay_method)0;
@@ -241,8 +241,8 @@ static enum tl_status money_read(struct reading *r, const struct row *row,
     m->on = when.date;
     m->method = method_of(row->cell[METHOD]);
     m->ref = row->cell[REFERENCE][0] != '\0' ? row->cell[REFERENCE] : NULL;
-    (void)snprintf(key, sizeof key, "%s %" PRId64 " %d %d %.100s", account->id, m->minor,
-                   (int)m->on, m->reversal, row->cell[REFERENCE]);
+    TL_FORMAT(key, "%s %" PRId64 " %d %d %.100s", account->id, m->minor, (int)m->on, m->reversal,
+              row->cell[REFERENCE]);
     m->nth = tl_json_get_int(r->seen, key) + 1;
     tl_json_set_int(r->seen, key, m->nth);
     return TL_OK;
@@ -341,7 +341,7 @@ static bool reverses_own_row(struct reading *r, const struct tl_guest_account *a
     char key[80];
     int64_t waiting;
 
-    (void)snprintf(key, sizeof key, "%s %" PRId64, account->id, m->minor);
+    TL_FORMAT(key, "%s %" PRId64, account->id, m->minor);
     waiting = tl_json_get_int(r->seen, key);
     if (!r->u.preview || known || (m->reversal && waiting == 0))
         return false;
@@ -357,7 +357,7 @@ static void warn_of_excess(struct reading *r, const struct row *row,
 
     if (m->reversal || !tl_guest_payment_exceeds(&r->u.v, account, m->minor, excess))
         return;
-    (void)snprintf(text, sizeof text, "line %zu: %s", row->line, excess);
+    TL_FORMAT(text, "line %zu: %s", row->line, excess);
     tl_guest_warn(r->u.warnings, text);
 }
 

@@ -53,7 +53,7 @@ static bool add_problem(struct placing *p, size_t line, const char *column, cons
 
     if (tl_json_get(p->faulty, key_of(key, line)) != NULL)
         return false;
-    tl_json_set(p->faulty, key, tl_json_bool(true));
+    tl_json_set_bool(p->faulty, key, true);
     tl_guest_upload_problem(&p->u, line, tl_json_get_chars(p->numbers, key), "%s%s%s", column,
                             column[0] != '\0' ? ": " : "", text);
     return true;
@@ -113,8 +113,7 @@ static enum tl_status take_number(void *host, const struct tl_csv_row *row)
         if (tl_json_get(p->owed, number) == NULL || owed > tl_json_get_int(p->owed, number))
             tl_json_set_int(p->owed, number, owed);
         cell_copy(status, row, p->status_column);
-        if (status[0] != '\0')
-            tl_json_set_str(p->said, number, status);
+        tl_json_set_filled(p->said, number, status);
         if (tl_json_get(p->lines, number) == NULL)
             tl_json_set_int(p->lines, number, (int64_t)row->line);
     }
@@ -139,9 +138,9 @@ static void hold(struct placing *p, const struct tl_id *id, const char *number, 
     char text[160];
 
     if (owed > 0)
-        (void)snprintf(figure, sizeof figure, "lower balance %lld.%02lld",
-                       (long long)(owed / 10000), (long long)(owed / 100 % 100));
-    (void)snprintf(text, sizeof text, "%s%s%s", figure, said[0] != '\0' ? "; " : "", said);
+        TL_FORMAT(figure, "lower balance %lld.%02lld", (long long)(owed / 10000),
+                  (long long)(owed / 100 % 100));
+    TL_FORMAT(text, "%s%s%s", figure, said[0] != '\0' ? "; " : "", said);
     tl_people_add(&p->paid, id,
                   &(struct tl_vault_text){tl_bytes_str(tl_intake_field_name(TL_INTAKE_STATUS)),
                                           tl_bytes_str(text)});
@@ -296,8 +295,8 @@ static void set_totals(struct placing *p, const struct tl_json *result)
         const struct tl_json *kind = tl_json_at(skipped, i);
         char text[TL_WHY_MAX];
 
-        (void)snprintf(text, sizeof text, "%s; rows like this one: %lld",
-                       tl_json_get_str(kind, "reason"), (long long)tl_json_get_int(kind, "count"));
+        TL_FORMAT(text, "%s; rows like this one: %lld", tl_json_get_str(kind, "reason"),
+                  (long long)tl_json_get_int(kind, "count"));
         add_problem(p, (size_t)tl_json_get_int(kind, "first_line"), "", text);
     }
 }
@@ -468,12 +467,11 @@ static enum tl_status folder_make(struct placing *p)
 {
     const char *temp_dir = p->u.v.ws->config.temp_dir;
 
-    (void)snprintf(p->folder, sizeof p->folder, "%s/tally-upload-XXXXXX",
-                   temp_dir != NULL ? temp_dir : "/tmp");
+    TL_FORMAT(p->folder, "%s/tally-upload-XXXXXX", temp_dir != NULL ? temp_dir : "/tmp");
     if (mkdtemp(p->folder) == NULL)
         return tl_why_errno(p->u.v.why, TL_ERR_IO, "cannot make '%s'", p->folder);
-    (void)snprintf(p->map, sizeof p->map, "%s/mapping.yaml", p->folder);
-    (void)snprintf(p->quarantine, sizeof p->quarantine, "%s/rejected.csv", p->folder);
+    TL_FORMAT(p->map, "%s/mapping.yaml", p->folder);
+    TL_FORMAT(p->quarantine, "%s/rejected.csv", p->folder);
     return TL_OK;
 }
 
@@ -485,7 +483,7 @@ static enum tl_status place(struct tl_workspace *ws, const struct tl_arguments *
                                      &p->owed,    &p->said,  &p->lower};
     enum tl_status status = tl_guest_upload_begin(&p->u, ws, in, why);
 
-    for (size_t i = 0; i < sizeof maps / sizeof maps[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(maps); i++)
         *maps[i] = tl_json_object();
     if (status == TL_OK)
         status = folder_make(p);
@@ -494,7 +492,7 @@ static enum tl_status place(struct tl_workspace *ws, const struct tl_arguments *
         tl_tree_remove(p->folder);
     }
     status = tl_guest_upload_end(&p->u, status, &shape, sink);
-    for (size_t i = 0; i < sizeof maps / sizeof maps[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(maps); i++)
         tl_json_free(*maps[i]);
     tl_people_free(&p->paid);
     tl_suggest_free(&p->suggest);

@@ -14,7 +14,7 @@
 #include <string.h>
 
 static const char *const kinds[] = {"settlement", "suit", "verification"};
-const struct tl_names tl_asking_kind_words = {kinds, sizeof kinds / sizeof kinds[0]};
+const struct tl_names tl_asking_kind_words = {kinds, TL_COUNT(kinds)};
 
 /* ---- reading ---- */
 
@@ -80,7 +80,7 @@ enum tl_status tl_asking_account(const struct tl_guest_view *v, const char *name
         (const struct tl_cell[]){tl_cell_text(name)}, 1);
     row = tl_json_object();
     tl_guest_copy(row, tl_json_at(rows, 0), "case number currency");
-    tl_json_set(row, "held", tl_json_bool(tl_json_get_int(tl_json_at(rows, 0), "placed") != 0));
+    tl_json_set_bool(row, "held", tl_json_get_int(tl_json_at(rows, 0), "placed") != 0);
     *out = (struct tl_guest_account){.row = NULL};
     status = tl_guest_account_load(v, row, out);
     tl_json_free(row);
@@ -286,7 +286,7 @@ enum tl_status tl_asking_make(const struct tl_guest_view *v, const struct tl_gue
     if (tl_in(in, "venue") != NULL)
         request.venue = tl_in_text(in, "venue");
     else if (kind == TL_ASKS_SUIT && place.len > 0)
-        (void)snprintf(venue, sizeof venue, "%.*s", (int)place.len, (const char *)place.ptr);
+        TL_FORMAT(venue, "%.*s", (int)place.len, (const char *)place.ptr);
     if (status == TL_OK && kind == TL_ASKS_SUIT && request.venue[0] == '\0')
         return tl_why_field(v->why, TL_ERR_USAGE, "venue", "a suit needs its venue, such as US-NY");
     return status == TL_OK ? store(v, request, out) : status;
@@ -331,7 +331,7 @@ static enum tl_status record(const struct tl_guest_view *v, const struct tl_json
     const char *account = tl_json_get_str(row, "case");
     char ref[32];
 
-    (void)snprintf(ref, sizeof ref, "request-%s", tl_json_get_str(row, "request"));
+    TL_FORMAT(ref, "request-%s", tl_json_get_str(row, "request"));
     if (tl_json_has_str(row, "kind", "suit"))
         return tl_post(v->ws,
                        &(struct tl_post_request){.type = forwards ? "FORWARDED" : "LEGAL_RELEASE",
@@ -400,7 +400,6 @@ enum tl_status tl_asking_answer(const struct tl_guest_view *v, const struct tl_j
                                 bool approve)
 {
     const char *state = tl_json_get_str(row, "state");
-    char today[TL_DATE_TEXT];
     enum tl_status status = TL_OK;
 
     if (tl_json_has_str(row, "kind", TL_ASKS_REVIEW))
@@ -416,8 +415,7 @@ enum tl_status tl_asking_answer(const struct tl_guest_view *v, const struct tl_j
         status = take_effect(v, row);
     if (status == TL_OK && v->guest == 0)
         return tl_peer_answer_post(v, row, approve);
-    tl_date_text(today, tl_today());
     return status == TL_OK ? tl_guest_answer_keep(&v->ws->records, tl_json_get_str(row, "request"),
-                                                  approve, today, v->why)
+                                                  approve, TL_DATE(tl_today()), v->why)
                            : status;
 }

@@ -32,7 +32,7 @@ static void add_other_side(const struct tl_guest_view *v, const struct tl_json *
     tl_json_set_str(row, "guest", id);
     tl_json_set_str(row, "guest_name",
                     tl_guest_row_of(&v->ws->records, v->guest, &guest) ? guest.name : id);
-    tl_json_set(row, "asked_by_you", tl_json_bool(own));
+    tl_json_set_bool(row, "asked_by_you", own);
 }
 
 /* The caller's array: the guests' requests, and then those between members. */
@@ -114,8 +114,7 @@ const struct tl_operation tl_op_client_requests = {
 /* ---- asking a client ---- */
 
 static enum tl_status client_of(struct tl_workspace *ws, const struct tl_arguments *in,
-                                char hex[2u * TL_ID_BYTES + 1u], uint32_t *client,
-                                struct tl_why *why)
+                                char hex[TL_ID_TEXT_BYTES], uint32_t *client, struct tl_why *why)
 {
     const struct tl_case_name name = tl_in_case(in);
     struct tl_json *rows;
@@ -145,7 +144,7 @@ static enum tl_status ask(struct tl_workspace *ws, const struct tl_arguments *in
     struct tl_guest_account account = {.row = NULL};
     struct tl_json *row = NULL;
     struct tl_guest_view v;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     uint32_t client = 0;
     enum tl_status status = open_host(ws, why);
 

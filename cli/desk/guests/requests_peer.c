@@ -37,9 +37,8 @@ enum tl_status tl_peer_request_post(const struct tl_guest_view *v,
     char act[32];
     char note[128];
 
-    (void)snprintf(act, sizeof act, ASKS "%s", request->kind);
-    (void)snprintf(note, sizeof note, "%s|%s|%s|%s", request->id, request->until_on, request->venue,
-                   request->firm);
+    TL_FORMAT(act, ASKS "%s", request->kind);
+    TL_FORMAT(note, "%s|%s|%s|%s", request->id, request->until_on, request->venue, request->firm);
     return post(
         v, request->case_id,
         &(struct tl_body_record){tl_bytes_str(act), request->amount_minor, tl_bytes_str(note)});
@@ -62,7 +61,7 @@ static struct tl_json *request_of(const struct tl_json *entry, const struct tl_j
     const char *note = tl_json_get_str(body, "note");
     struct tl_json *row = tl_json_object();
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(keys); i++) {
         const size_t len = i == 3 ? strlen(note) : strcspn(note, "|");
 
         if (len > 0)
@@ -86,8 +85,7 @@ static void take(const struct tl_guest_view *v, struct tl_json *rows, struct tl_
     const char *author = tl_json_get_str(entry, "asker");
     char key[200];
 
-    (void)snprintf(key, sizeof key, "%s %.10s", tl_json_get_str(entry, "case"),
-                   tl_json_get_str(body, "note"));
+    TL_FORMAT(key, "%s %.10s", tl_json_get_str(entry, "case"), tl_json_get_str(body, "note"));
     if (strncmp(act, ANSWERS, strlen(ANSWERS)) == 0 && tl_json_has_str(entry, "owner", author)) {
         struct tl_json *answer = tl_json_object();
 
@@ -99,8 +97,8 @@ static void take(const struct tl_guest_view *v, struct tl_json *rows, struct tl_
         struct tl_json *row = request_of(entry, body);
 
         tl_guest_copy(row, tl_json_get(answers, key), "approved answered_on");
-        if (tl_guest_answer_is_seen(&v->ws->records, tl_json_get_str(row, "request")))
-            tl_json_set(row, "seen", tl_json_bool(true));
+        tl_json_set_flag(row, "seen",
+                         tl_guest_answer_is_seen(&v->ws->records, tl_json_get_str(row, "request")));
         tl_json_add(rows, row);
     }
     tl_json_free(body);

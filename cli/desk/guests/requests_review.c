@@ -17,7 +17,7 @@ static struct tl_json *request_of(const struct tl_json *review)
     struct tl_line line = {.currency = 0};
     char id[24];
 
-    (void)snprintf(id, sizeof id, PREFIX "%lld", (long long)tl_json_get_int(review, "record"));
+    TL_FORMAT(id, PREFIX "%lld", (long long)tl_json_get_int(review, "record"));
     tl_json_set_str(row, "request", id);
     tl_guest_copy(row, review, "case number");
     tl_json_set_str(row, "kind", TL_ASKS_REVIEW);

@@ -31,7 +31,7 @@ static const struct {
     {&tl_op_guest_protection, AGENCY},    {&tl_op_guest_settle, AGENCY},
     {&tl_op_guest_ask, AGENCY},           {&tl_op_guest_payments, AGENCY},
     {&tl_op_guest_return, AGENCY},        {&tl_op_guest_suit_record, LAW_FIRM | CLIENT}};
-#define OPERATIONS (sizeof operations / sizeof operations[0])
+#define OPERATIONS TL_COUNT(operations)
 
 const struct tl_operation *tl_guest_operation(size_t index)
 {

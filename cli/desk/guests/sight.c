@@ -175,8 +175,7 @@ static void take_person(void *host, size_t index, const struct tl_answer *answer
     while (tl_list_next(&person.fields, &tl_personal_field_record, &field)) {
         char key[TL_VAULT_NAME_MAX + 16u];
 
-        (void)snprintf(key, sizeof key, "%s%.*s", d->prefix, (int)field.name.len,
-                       (const char *)field.name.ptr);
+        TL_FORMAT(key, "%s%.*s", d->prefix, (int)field.name.len, (const char *)field.name.ptr);
         if (field.value.len > 0 && !tl_bytes_eq(field.value, tl_bytes_str(d->owner)) &&
             tl_guest_is_among(key + strlen(d->prefix), d->fields))
             tl_json_set(d->row[index], key, tl_json_text(field.value));
@@ -223,8 +222,7 @@ static void add_wishes(struct tl_line *line, const struct tl_debtor *d, const ch
     char text[80];
 
     for (uint8_t channel = 0; channel < TL_CHANNELS; channel++) {
-        (void)snprintf(text, sizeof text, "no contact by %s",
-                       tl_name_of(&tl_channel_names, channel));
+        TL_FORMAT(text, "no contact by %s", tl_name_of(&tl_channel_names, channel));
         if ((d->closed >> channel & 1u) != 0)
             add_words(line, whose, text);
     }
@@ -232,13 +230,12 @@ static void add_wishes(struct tl_line *line, const struct tl_debtor *d, const ch
         add_words(line, whose, "wrong phone number");
     if (d->no_work)
         add_words(line, whose, "no contact at work");
-    (void)snprintf(text, sizeof text, "no contact from %02u:%02u to %02u:%02u",
-                   d->quiet_from_min / 60u, d->quiet_from_min % 60u, d->quiet_to_min / 60u,
-                   d->quiet_to_min % 60u);
+    TL_FORMAT(text, "no contact from %02u:%02u to %02u:%02u", d->quiet_from_min / 60u,
+              d->quiet_from_min % 60u, d->quiet_to_min / 60u, d->quiet_to_min % 60u);
     if (d->quiet_from_min != d->quiet_to_min)
         add_words(line, whose, text);
     for (unsigned day = 0; day < 7; day++) {
-        (void)snprintf(text, sizeof text, "no contact on %.3s", &"MonTueWedThuFriSatSun"[3 * day]);
+        TL_FORMAT(text, "no contact on %.3s", &"MonTueWedThuFriSatSun"[3 * day]);
         if ((d->quiet_days >> day & 1u) != 0)
             add_words(line, whose, text);
     }
@@ -279,8 +276,7 @@ static void keep_own_wishes(const struct tl_guest_view *v, const struct tl_case 
                             struct tl_facets *facets)
 {
     struct wishes w = {.book = v->book};
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell id = tl_cell_case(hex, &c->id);
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&c->id));
 
     tl_db_few(v->book->db,
               "SELECT l.type, l.body, l.leaf, CASE WHEN " REPEATS_OPT_OUT
@@ -382,7 +378,7 @@ void tl_guest_standing_add(const struct tl_guest_view *v, const struct tl_guest_
 
     if (!account->has_case)
         return;
-    tl_guest_set_day(account->row, "due_on", c->due_on);
+    tl_json_set_day(account->row, "due_on", c->due_on);
     tl_json_set_int(account->row, "principal_minor", c->principal_minor);
     tl_json_set(account->row, "jurisdiction", tl_json_text(c->jurisdiction));
     add_restrictions(v, account->row, c);
@@ -391,7 +387,7 @@ void tl_guest_standing_add(const struct tl_guest_view *v, const struct tl_guest_
         tl_json_set_str(account->row, "suit", tl_name_of(&tl_legal_names, c->legal));
     if (duty.rule != NULL)
         tl_json_set_str(account->row, "suit_next", tl_court_duty_text(duty.rule));
-    tl_guest_set_day(account->row, "suit_deadline_on", duty.deadline_on);
+    tl_json_set_day(account->row, "suit_deadline_on", duty.deadline_on);
     if (account->held && c->settle_percent != 0)
         tl_json_set_int(account->row, "settle_from_minor",
                         (tl_case_balance(c) * c->settle_percent + 99) / 100);

@@ -76,7 +76,7 @@ static struct tl_json *statement_row(const struct tl_guest_view *v, const struct
 
     tl_json_set_str(row, "month", month);
     tl_guest_copy(row, from, STATEMENT_KEYS);
-    tl_json_set(row, "to_agree", tl_json_bool(waits));
+    tl_json_set_bool(row, "to_agree", waits);
     return row;
 }
 
@@ -107,7 +107,7 @@ enum tl_status tl_guest_statements_of(const struct tl_guest_view *v, struct tl_j
 
         if (b.statement[i].owner != v->guest && b.statement[i].receiver != v->guest)
             continue; /* the node filters too */
-        (void)snprintf(month, sizeof month, "%04u-%02u", period / 100, period % 100);
+        TL_FORMAT(month, "%04u-%02u", period / 100, period % 100);
         status = tl_month_row(&b, &b.statement[i], &row, v->why);
         if (status == TL_OK)
             tl_json_add(*out, statement_row(v, row, month));

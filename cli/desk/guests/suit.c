@@ -7,7 +7,7 @@
 static const char *const step_words[] = {"filed",     "served",   "answered",    "hearing",
                                          "costs",     "judgment", "garnishment", "renewed",
                                          "satisfied", "dismissed"};
-static const struct tl_names steps = {step_words, sizeof step_words / sizeof step_words[0]};
+static const struct tl_names steps = {step_words, TL_COUNT(step_words)};
 
 #define AWARD(NAME, ABOUT) TL_PARAM(NAME, ABOUT, AMOUNT, .max = TL_AMOUNT_MINOR_MAX)
 
@@ -42,9 +42,9 @@ static enum tl_status garnishment_check(const struct tl_guest_view *v,
         status = tl_guest_ref_mark(v, &request.target, ref);
     if (status == TL_OK && request.target.ref != NULL) {
         tl_json_set_str(args, "ref", request.target.ref);
-        tl_json_set(args, "not_personal", tl_json_bool(true));
+        tl_json_set_bool(args, "not_personal", true);
     }
-    tl_json_set(args, "again", tl_json_bool(true));
+    tl_json_set_bool(args, "again", true);
     return status;
 }
 

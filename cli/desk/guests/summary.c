@@ -181,14 +181,13 @@ static enum tl_status add_gaps(const struct tl_guest_view *v, struct tl_json *ne
     for (size_t i = 0; i < tl_json_count(gaps); i++) {
         const struct tl_json *gap = tl_json_at(gaps, i);
         const long long debts = tl_json_get_int(gap, "debts");
-        char money[TL_MONEY_TEXT];
         char text[TL_WHY_MAX];
 
-        (void)snprintf(text, sizeof text, "%lld %s for an answer (%s): %s.", debts,
-                       debts == 1 ? "account waits" : "accounts wait",
-                       tl_money_text(money, tl_json_get_int(gap, "owed_minor"),
-                                     tl_json_get_int(gap, "currency"), TL_MONEY_FULL),
-                       tl_json_get_str(gap, "text"));
+        TL_FORMAT(text, "%lld %s for an answer (%s): %s.", debts,
+                  debts == 1 ? "account waits" : "accounts wait",
+                  TL_MONEY(tl_json_get_int(gap, "owed_minor"), tl_json_get_int(gap, "currency"),
+                           TL_MONEY_FULL),
+                  tl_json_get_str(gap, "text"));
         add_need(needs, "facts", text, gap);
     }
     tl_json_free(gaps);

@@ -52,7 +52,7 @@ static enum tl_status keep_file(struct tl_guest_upload *u, struct tl_bytes conte
     if (u->file == NULL || fwrite(content.ptr, 1, content.len, u->file) != content.len ||
         fflush(u->file) != 0)
         return tl_why_errno(u->v.why, TL_ERR_IO, "cannot keep an upload in a temporary file");
-    (void)snprintf(u->path, sizeof u->path, "/dev/fd/%d", fileno(u->file));
+    TL_FORMAT(u->path, "/dev/fd/%d", fileno(u->file));
     return TL_OK;
 }
 
@@ -72,7 +72,7 @@ enum tl_status tl_guest_upload_begin(struct tl_guest_upload *u, struct tl_worksp
                                   .warnings = tl_json_array()};
     if (tl_in(in, "date_order") != NULL)
         u->order = tl_in_word(in, "date_order") == 0 ? TL_RESULTS_ORDER_MDY : TL_RESULTS_ORDER_DMY;
-    tl_json_set(u->head, "preview", tl_json_bool(u->preview));
+    tl_json_set_bool(u->head, "preview", u->preview);
     status = tl_guest_view_open(&u->v, ws, why);
     if (status == TL_OK)
         status = tl_in_file(in, "file", &content, why);
@@ -112,8 +112,7 @@ void tl_guest_upload_problem(struct tl_guest_upload *u, size_t line, const char 
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
     tl_json_set_int(row, "line", (int64_t)line);
-    if (number != NULL && number[0] != '\0')
-        tl_json_set_str(row, "number", number);
+    tl_json_set_filled(row, "number", number);
     tl_json_set_str(row, "text", text);
     tl_json_add(u->problems, row);
 }

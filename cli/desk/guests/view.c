@@ -88,7 +88,7 @@ static bool take_row(void *host, const struct tl_db_row *found)
     struct tl_json *row = tl_db_json(found);
     bool more;
 
-    tl_json_set(row, "held", tl_json_bool(tl_json_has_str(row, "state", "open")));
+    tl_json_set_bool(row, "held", tl_json_has_str(row, "state", "open"));
     more = visitor->visit(visitor->host, row);
     tl_json_free(row);
     return more;
@@ -136,7 +136,7 @@ static void add_own(struct finding *f, const char *id)
 
 static bool take_label(void *host, const struct tl_label *label)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 
     if (!label->erased) {
         tl_hex(hex, tl_bytes(label->case_id.b, TL_ID_BYTES));
@@ -242,18 +242,8 @@ void tl_guest_copy(struct tl_json *to, const struct tl_json *from, const char *k
         const size_t len = strcspn(at, " ");
         char key[40];
 
-        (void)snprintf(key, sizeof key, "%.*s", (int)len, at);
+        TL_FORMAT(key, "%.*s", (int)len, at);
         tl_json_set(to, key, tl_json_keep(tl_json_get(from, key)));
         at += len;
     }
-}
-
-void tl_guest_set_day(struct tl_json *row, const char *key, int32_t day)
-{
-    char text[TL_DATE_TEXT];
-
-    if (day == TL_DATE_NONE)
-        return;
-    tl_date_text(text, day);
-    tl_json_set_str(row, key, text);
 }

@@ -86,7 +86,5 @@ void tl_guest_account_free(struct tl_guest_account *account);
 /* Shares the members of `from` that `keys` names, with blanks between them. */
 void tl_guest_copy(struct tl_json *to, const struct tl_json *from, const char *keys);
 bool tl_guest_is_among(const char *word, const char *words);
-/* Sets nothing for TL_DATE_NONE. */
-void tl_guest_set_day(struct tl_json *row, const char *key, int32_t day);
 
 #endif

@@ -69,7 +69,7 @@ static void write_counters(const struct tl_node_health *node, FILE *to)
         {"requests_refused", "tally_node_requests_refused_total", "Requests that it refused."},
         {"evidence", "tally_evidence_total", "Proofs that a member signed conflicting messages."}};
 
-    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(known); i++)
         tl_metric(to, known[i].name, known[i].help, (double)counter_of(node, known[i].counter));
 }
 

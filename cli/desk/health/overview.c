@@ -59,7 +59,6 @@ static void describe(struct tl_json *row, const struct tl_node_health *node)
     const struct tl_node_status *status = &node->status;
     struct tl_health health = {.passed = {false}};
     struct tl_counter counter;
-    char day[TL_DATE_TEXT];
 
     tl_node_checks(node, &health);
     tl_json_set_str(row, "state",
@@ -72,8 +71,7 @@ static void describe(struct tl_json *row, const struct tl_node_health *node)
     tl_json_set(row, "version", tl_json_text(status->version));
     tl_json_set_int(row, "height", (int64_t)status->height);
     tl_json_set_int(row, "records", (int64_t)status->log_size);
-    tl_date_text(day, status->business_date);
-    tl_json_set_str(row, "closed_on", day);
+    tl_json_set_str(row, "closed_on", TL_DATE(status->business_date));
     tl_json_set_int(row, "final_age_s", (int64_t)(status->final_age_ms / 1000u));
     tl_json_set_int(row, "backup_s", 0);
     for (struct tl_list all = status->counters; tl_list_next(&all, &tl_counter_record, &counter);) {

@@ -81,7 +81,7 @@ static void write_sender(struct tl_records *records, FILE *to)
     tl_json_free(holds);
     tl_metric(to, "tally_sender_stopped", "1 if a person has stopped sending.",
               tl_sender_number(records, "stopped") != 0);
-    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(counts); i++)
         tl_metric(to, counts[i].name, counts[i].help,
                   (double)tl_db_number(records->db, counts[i].sql, NULL, 0, 0));
 }
@@ -115,7 +115,7 @@ static void write_webhooks(struct tl_records *records, FILE *to)
         {"tally_webhook_lag_seconds", "Age of the oldest event that it has not delivered."}};
     const struct tl_webhook_rows rows = tl_webhook_rows(records);
 
-    for (size_t f = 0; rows.count > 0 && f < sizeof family / sizeof family[0]; f++) {
+    for (size_t f = 0; rows.count > 0 && f < TL_COUNT(family); f++) {
         tl_metric_begin(to, family[f][0], family[f][1]);
         for (size_t i = 0; i < rows.count; i++) {
             const struct tl_webhook_row *row = &rows.item[i];

@@ -53,10 +53,10 @@ static enum tl_status recall_some(struct tl_workspace *ws, struct recall *r, str
     char hex[TL_ACT_HEX];
 
     tl_guest_name(r->guest, &name);
-    (void)snprintf(condition, sizeof condition,
-                   "c.case_id > ? AND (c.placement = 'offered' OR (c.placement = 'placed' AND '%s'"
-                   " IN (c.owner, c.holder))) ORDER BY c.case_id LIMIT %u",
-                   name.id, PER_TURN);
+    TL_FORMAT(condition,
+              "c.case_id > ? AND (c.placement = 'offered' OR (c.placement = 'placed' AND '%s'"
+              " IN (c.owner, c.holder))) ORDER BY c.case_id LIMIT %u",
+              name.id, PER_TURN);
     tl_act_open(&a, ws, &target, why);
     a.offers = true;
     tl_act_load(&a, condition, r->after);

@@ -66,7 +66,7 @@ static enum tl_status read_names(struct tl_workspace *ws, const struct tl_argume
     enum tl_status status;
 
     if (tl_in(in, "policy") != NULL)
-        (void)snprintf(row->policy, sizeof row->policy, "%s", tl_json_get_str(in->args, "policy"));
+        TL_COPY(row->policy, tl_json_get_str(in->args, "policy"));
     if (contact != NULL && contact[0] == '\0')
         row->contact[0] = '\0';
     else if (contact != NULL && tl_staff_name_read(row->contact, contact, why) != TL_OK)

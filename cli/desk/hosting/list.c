@@ -52,16 +52,14 @@ struct tl_json *tl_hosted_json(const struct tl_guest_row *row)
     tl_json_set_str(json, "kind", tl_guest_kind_names.at[tl_guest_kind_of(row->number)]);
     tl_json_set_str(json, "state", state_of(row));
     tl_hosted_terms_json(json, row->number, &row->terms);
-    if (row->contact[0] != '\0')
-        tl_json_set_str(json, "contact", row->contact);
-    if (row->policy[0] != '\0')
-        tl_json_set_str(json, "policy", row->policy);
+    tl_json_set_filled(json, "contact", row->contact);
+    tl_json_set_filled(json, "policy", row->policy);
     if (row->state == TL_GUEST_ACTIVE && row->offer != 0) {
         struct tl_json *offered = tl_json_object();
 
         tl_hosted_terms_json(offered, row->number, &row->offered);
         tl_json_set(json, "offered", offered);
-        tl_json_set(json, "offer_waits", tl_json_bool(true));
+        tl_json_set_bool(json, "offer_waits", true);
     }
     tl_token_set_time(json, "invited_at", row->invited_s);
     tl_token_set_time(json, "joined_at", row->accepted_s);

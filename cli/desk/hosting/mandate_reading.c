@@ -18,7 +18,7 @@ struct mandate *tl_mandate_with(struct mandates *all, const char *other, bool co
     all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof *one);
     one = &all->item[all->count++];
     *one = (struct mandate){.collects = collects};
-    (void)snprintf(one->other, sizeof one->other, "%s", other);
+    TL_COPY(one->other, other);
     (void)tl_guest_with_id(all->ws, tl_workspace_guest(all->ws) != 0 ? all->self.id : other,
                            &one->guest);
     return one;

@@ -55,7 +55,7 @@ static void add_powers(struct tl_line *line, const struct tl_mandate_terms *t, b
                   {t->sues, "forward a suit"}};
     bool any = false;
 
-    for (size_t i = 0; i < sizeof powers / sizeof powers[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(powers); i++) {
         if (powers[i].given != given)
             continue;
         tl_line_add(line, any ? "; " : given ? " It may: " : " It has no mandate to: ");
@@ -70,19 +70,16 @@ static void set_words(struct tl_json *row, const struct tl_mandate_terms *t)
     struct tl_line line = {.currency = USD};
     char text[200];
 
-    (void)snprintf(text, sizeof text, "The collector may settle for %u%% or more.",
-                   (unsigned)t->settle_percent);
+    TL_FORMAT(text, "The collector may settle for %u%% or more.", (unsigned)t->settle_percent);
     tl_line_add(&line, t->settle_percent < 100 ? text : "The collector asks before it settles.");
     add_powers(&line, t, true);
     add_powers(&line, t, false);
-    (void)snprintf(text, sizeof text, " Checks clear in %u days.", (unsigned)t->clearing_days);
+    TL_FORMAT(text, " Checks clear in %u days.", (unsigned)t->clearing_days);
     tl_line_add(&line, t->clearing_days != 0 ? text : "");
     if (t->sues) {
-        (void)snprintf(text, sizeof text, " In an approved suit, the attorney gets %g%%",
-                       t->attorney_fee_bp / 100.0);
+        TL_FORMAT(text, " In an approved suit, the attorney gets %g%%", t->attorney_fee_bp / 100.0);
         tl_line_add(&line, text);
-        (void)snprintf(text, sizeof text, " and the collector %g%%",
-                       t->legal_commission_bp / 100.0);
+        TL_FORMAT(text, " and the collector %g%%", t->legal_commission_bp / 100.0);
         tl_line_add(&line,
                     t->legal_commission_bp != 0 ? text : " and the collector its usual rate");
         tl_line_fill(&line, ", and costs may reach {cost_limit_minor}.", row);
@@ -110,7 +107,7 @@ static void row_add(struct tl_json *rows, const struct mandates *all, const stru
         tl_json_set(row, "name", tl_hosting_host_name(all->ws));
     else
         tl_json_set_str(row, "name", one->guest.number != 0 ? one->guest.name : one->other);
-    tl_json_set(row, "collects", tl_json_bool(one->collects));
+    tl_json_set_bool(row, "collects", one->collects);
     tl_json_set_str(row, "state",
                     version.proposal == 0 ? "agreed"
                     : version.by_self     ? "proposed"

@@ -53,7 +53,7 @@ enum tl_status tl_hosted_entries(struct tl_workspace *ws, uint32_t only,
     if (status != TL_OK)
         return status;
     if (only != 0)
-        (void)snprintf(pattern, sizeof pattern, "%%%" PRIu32 "%%", only);
+        TL_FORMAT(pattern, "%%%" PRIu32 "%%", only);
     tl_db_each(r.book->db,
                "SELECT l.body, l.leaf FROM leaf l WHERE l.type = 'GUEST' AND l.author = ? AND"
                " l.body LIKE ? AND " TL_HOSTED_COUNTS " ORDER BY l.leaf",

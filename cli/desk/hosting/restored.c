@@ -54,7 +54,7 @@ static enum tl_status follow_all(struct tl_workspace *ws, struct tl_why *why)
         struct tl_party_name name;
 
         tl_guest_name(row.number, &name);
-        (void)snprintf(row.name, sizeof row.name, "%s", name.id);
+        TL_COPY(row.name, name.id);
         status = tl_hosted_store(ws, &row, follow, &all.item[i], why);
     }
     tl_mem_free(all.item);
@@ -73,7 +73,7 @@ enum tl_status tl_hosted_recover(struct tl_workspace *ws, struct tl_why *why)
         status = tl_restores_last(records, &restored_s, why);
     if (status != TL_OK || restored_s == 0 || records->apart)
         return status;
-    (void)snprintf(name, sizeof name, "%" PRId64, restored_s);
+    TL_FORMAT(name, "%" PRId64, restored_s);
     marks = tl_state_items(records, MARK, name);
     if (tl_json_get(marks, name) == NULL) {
         status = follow_all(ws, why);

@@ -128,7 +128,7 @@ static enum tl_status permit(struct tl_workspace *ws, const struct tl_arguments 
         const struct tl_param *param = &permit_params[PERMIT_HEAD + i];
         const char *text = tl_in_text(in, param->name);
 
-        (void)snprintf(numbers[i], sizeof numbers[i], "%" PRId64, tl_in_number(in, param->name));
+        TL_FORMAT(numbers[i], "%" PRId64, tl_in_number(in, param->name));
         if (tl_in(in, param->name) != NULL)
             fields[request.field_count++] =
                 (struct tl_named_value){param->field, text != NULL ? text : numbers[i]};

@@ -52,8 +52,8 @@ static enum tl_status check_text(const struct checking *c, const struct tl_param
         return tl_why_field(c->why, TL_ERR_USAGE, c->top,
                             "\"%s\" is larger than its limit; split the file or make it smaller",
                             c->top);
-    (void)snprintf(what, sizeof what, "text%s of %d to %" PRId64 " characters",
-                   c->typed ? "" : " in quotes,", !param->may_be_empty, max);
+    TL_FORMAT(what, "text%s of %d to %" PRId64 " characters", c->typed ? "" : " in quotes,",
+              !param->may_be_empty, max);
     return must_be(c, param, what);
 }
 
@@ -65,10 +65,8 @@ static enum tl_status check_number(const struct checking *c, const struct tl_par
 
     if (tl_json_number(value, &number) && number >= param->min && number <= param->max)
         return TL_OK;
-    (void)snprintf(what, sizeof what, "a whole number from %" PRId64 " to %" PRId64 "%s",
-                   param->min, param->max,
-                   strstr(param->name, "_minor") != NULL ? ", in minor units: 12.50 USD is 1250"
-                                                         : "");
+    TL_FORMAT(what, "a whole number from %" PRId64 " to %" PRId64 "%s", param->min, param->max,
+              strstr(param->name, "_minor") != NULL ? ", in minor units: 12.50 USD is 1250" : "");
     return must_be(c, param, what);
 }
 
@@ -97,7 +95,7 @@ static enum tl_status check_list(const struct checking *c, const struct tl_param
     enum tl_status status = TL_OK;
     char what[80];
 
-    (void)snprintf(what, sizeof what, "a list of 1 to %" PRId64 " elements", param->max);
+    TL_FORMAT(what, "a list of 1 to %" PRId64 " elements", param->max);
     if (tl_json_count(list) == 0 || tl_json_count(list) > (size_t)param->max)
         return must_be(c, param, what);
     for (size_t i = 0; status == TL_OK && i < tl_json_count(list); i++)
@@ -241,7 +239,7 @@ void tl_operation_relabel(struct tl_why *why, const char *label)
     char quoted[80];
     const char *at;
 
-    (void)snprintf(quoted, sizeof quoted, "\"%s\"", old.field != NULL ? old.field : "");
+    TL_FORMAT(quoted, "\"%s\"", old.field != NULL ? old.field : "");
     at = strstr(old.text, quoted);
     if (at != NULL)
         (void)tl_why_field(why, TL_ERR_USAGE, old.field, "%.*s%s%s", (int)(at - old.text), old.text,

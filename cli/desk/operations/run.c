@@ -86,8 +86,7 @@ static void add_rule(struct tl_json *rules, const char *id, const char *found)
         tl_json_set_str(row, "citation", tl_law_rule((enum tl_law)rule)->citation);
         tl_json_set_str(row, "says", tl_law_rule((enum tl_law)rule)->says);
     }
-    if (found != NULL && found[0] != '\0')
-        tl_json_set_str(row, "found", found);
+    tl_json_set_filled(row, "found", found);
     tl_json_add(rules, row);
 }
 

@@ -162,7 +162,7 @@ static struct tl_json *described(const struct tl_column *column)
                                                             : "";
     char text[160];
 
-    (void)snprintf(text, sizeof text, "%s%s", title + strspn(title, " "), unit);
+    TL_FORMAT(text, "%s%s", title + strspn(title, " "), unit);
     return with(column_schema(column), "description", tl_json_str(text));
 }
 

@@ -19,7 +19,7 @@ enum tl_status tl_op_done(enum tl_status status, struct tl_sink *sink, struct tl
     if (status != TL_OK)
         return status;
     row = tl_json_object();
-    tl_json_set(row, "done", tl_json_bool(true));
+    tl_json_set_bool(row, "done", true);
     return tl_emit(sink, &tl_done_shape, &row, why);
 }
 

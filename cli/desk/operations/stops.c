@@ -251,7 +251,7 @@ static const char *const step_words[] = {
     [TL_PLACE_RECALL] = "recall", [TL_PLACE_ACCEPT] = "accept",
     [TL_PLACE_REJECT] = "reject", [TL_PLACE_KEEP] = "keep",
     [TL_PLACE_RETURN] = "return"};
-static const struct tl_names steps = {step_words, sizeof step_words / sizeof step_words[0]};
+static const struct tl_names steps = {step_words, TL_COUNT(step_words)};
 
 static const struct tl_param placement_params[] = {
     TL_TARGET_PARAMS,

@@ -10,15 +10,13 @@ static enum tl_status read_day(const char *text, struct tl_json **out, struct tl
 {
     struct tl_result_when when = {.date = TL_DATE_NONE};
     struct tl_why cause = {0};
-    char day[TL_DATE_TEXT];
 
     if (tl_result_when_add(&when, tl_bytes_str(text), TL_RESULTS_ORDER_UNKNOWN, &cause) != TL_OK ||
         when.timed || when.date == TL_DATE_NONE)
         return tl_why_set(why, TL_ERR_USAGE, "'%.40s' %s; write it like 2026-03-31", text,
                           tl_result_has_two_dates(&cause) ? "can be read as two different dates"
                                                           : "is not a date");
-    tl_date_text(day, when.date);
-    *out = tl_json_str(day);
+    *out = tl_json_str(TL_DATE(when.date));
     return TL_OK;
 }
 

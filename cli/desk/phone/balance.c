@@ -64,7 +64,7 @@ static void record_call(struct tl_incoming_call *c)
     for (size_t i = 0; i < tl_json_count(c->debts); i++)
         if (tl_phone_may_name(c, tl_json_at(c->debts, i)))
             tl_act_load(&a, "c.case_id = ?", tl_json_get_str(tl_json_at(c->debts, i), "case"));
-    (void)snprintf(a.ref, sizeof a.ref, "%s", ref);
+    TL_COPY(a.ref, ref);
     a.time_s = tl_now_s();
     a.offset_min = tl_local_offset_min(a.time_s);
     a.on = tl_moment_of(a.time_s, a.offset_min).date;
@@ -118,7 +118,7 @@ static void say_debts(struct tl_incoming_call *c)
         currency = currency == 0 || currency == its ? its : -1;
         total += tl_json_get_int(debt, "owed_minor");
     }
-    (void)snprintf(number, sizeof number, "%zu", count);
+    TL_FORMAT(number, "%zu", count);
     if (count > NAMED_MAX || c->who.has_more)
         tl_phone_say(c, TL_SAY_MORE);
     if (count > 1 && currency > 0 && !c->who.has_more)

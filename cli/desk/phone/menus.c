@@ -168,8 +168,7 @@ static bool confirm(struct tl_incoming_call *c)
     char key[160];
     enum tl_status status;
 
-    (void)snprintf(key, sizeof key, "%s %u %.100s", c->session.text, (unsigned)turn->place.turn,
-                   turn->keys);
+    TL_FORMAT(key, "%s %u %.100s", c->session.text, (unsigned)turn->place.turn, turn->keys);
     status = tl_debtor_sign_in_by_phone(
         c->ws,
         &(struct tl_keyed_answer){c->number, key, questions[turn->place.step].question, turn->keys},
@@ -267,7 +266,7 @@ static void begin(struct tl_incoming_call *c)
     c->status = tl_workspace_records(c->ws, &c->records, c->why);
     if (c->status != TL_OK)
         return;
-    (void)snprintf(call, sizeof call, "%.100s %s", c->turn->call, c->number);
+    TL_FORMAT(call, "%.100s %s", c->turn->call, c->number);
     c->session = tl_alias_of(c->records, "call session", call);
     if (c->turn->place.step >= TL_PHONE_TRANSFER)
         find_session(c);

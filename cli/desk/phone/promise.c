@@ -93,7 +93,7 @@ static int32_t day_of(const char *keys)
     int32_t day;
 
     for (int later = 0; later < 2 && strlen(keys) == 4; later++) {
-        (void)snprintf(date, sizeof date, "%04d-%.2s-%.2s", year + later, keys, keys + 2);
+        TL_FORMAT(date, "%04d-%.2s-%.2s", year + later, keys, keys + 2);
         if (tl_date_parse(tl_bytes_str(date), &day) && day >= tl_today())
             return day;
     }
@@ -158,14 +158,12 @@ bool tl_phone_read_back(struct tl_incoming_call *c)
 
 static void leave_to_staff(struct tl_incoming_call *c, const struct promisable *p, int32_t day)
 {
-    char money[TL_MONEY_TEXT];
     char date[TL_DATE_TEXT];
     char words[160];
 
     tl_date_text(date, day);
-    (void)snprintf(words, sizeof words,
-                   "Called, and offered to pay %s by %s. The promise is not recorded.",
-                   tl_money_text(money, p->amount_minor, p->currency, TL_MONEY_FULL), date);
+    TL_FORMAT(words, "Called, and offered to pay %s by %s. The promise is not recorded.",
+              TL_MONEY(p->amount_minor, p->currency, TL_MONEY_FULL), date);
     go_on(c, TL_SAY_PROMISE_WAITS);
     tl_phone_pass_on(c, date, words);
 }

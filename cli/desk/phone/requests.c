@@ -38,8 +38,8 @@ static void receive(struct tl_incoming_call *c, enum tl_inbound_kind kind, const
     char key[TL_PHONE_REF + TL_PHONE_TEXT + 1u];
     char ref[TL_PHONE_REF];
 
-    (void)snprintf(key, sizeof key, "%s %s",
-                   tl_phone_ref(ref, c, kind == TL_INBOUND_OPT_OUT ? "stop" : "person"), number);
+    TL_FORMAT(key, "%s %s", tl_phone_ref(ref, c, kind == TL_INBOUND_OPT_OUT ? "stop" : "person"),
+              number);
     c->status = tl_message_receive(
         c->ws,
         &(struct tl_inbound){

@@ -55,10 +55,8 @@ const char *tl_phone_amount(struct tl_incoming_call *c, int64_t minor, int64_t c
 const char *tl_phone_day(struct tl_incoming_call *c, int32_t day)
 {
     char words[TL_DATE_WORDS] = "";
-    char date[11];
 
-    tl_date_text(date, day);
-    (void)tl_date_words(words, date, c->out->next.spanish ? TL_SPANISH : TL_ENGLISH, false);
+    (void)tl_date_words(words, TL_DATE(day), c->out->next.spanish ? TL_SPANISH : TL_ENGLISH, false);
     return tl_phone_lend(c, tl_json_str(words));
 }
 
@@ -99,7 +97,7 @@ void tl_phone_prompt_text(struct tl_incoming_call *c, const char *text, bool spa
     struct tl_json *part = tl_json_object();
 
     tl_json_set_str(part, "text", text);
-    tl_json_set(part, "spanish", tl_json_bool(spanish));
+    tl_json_set_bool(part, "spanish", spanish);
     tl_json_add(c->out->prompt, part);
 }
 

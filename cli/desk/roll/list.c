@@ -92,7 +92,7 @@ static bool mentions(const struct tl_customer_record *record, struct tl_bytes wo
     struct tl_contact_list others = {.count = 0};
     bool found = has_word(tl_json_get_str(record->about, "number"), word);
 
-    for (size_t i = 0; !found && i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; !found && i < TL_COUNT(keys); i++)
         found = has_word(tl_json_get_str(record->details, keys[i]), word);
     if (!found && !tl_json_has_str(record->details, TL_FIELD_CONTACTS, ""))
         tl_contacts_add_field(&others,
@@ -114,7 +114,7 @@ static bool take_record(void *host, const struct tl_customer_record *record)
             return true;
         at += len;
     }
-    tl_json_set(l->found, record->id.text, tl_json_bool(true));
+    tl_json_set_bool(l->found, record->id.text, true);
     return true;
 }
 
@@ -123,7 +123,7 @@ static void find_ids(struct listing *l, const struct tl_roll_request *r)
     if (r->only != NULL)
         l->only = tl_json_object();
     for (size_t i = 0; i < tl_json_count(r->only); i++)
-        tl_json_set(l->only, tl_json_chars(tl_json_at(r->only, i)), tl_json_bool(true));
+        tl_json_set_bool(l->only, tl_json_chars(tl_json_at(r->only, i)), true);
     if (r->group == NULL && r->staff == 0 && r->text == NULL)
         return;
     l->found = tl_json_object();
@@ -134,12 +134,9 @@ static void find_ids(struct listing *l, const struct tl_roll_request *r)
 
 static bool is_among(const struct tl_json *ids, const struct tl_roll_line *line)
 {
-    char id[ID_TEXT];
-
     if (ids == NULL)
         return true;
-    tl_hex(id, tl_bytes(line->id.b, TL_ID_BYTES));
-    return tl_json_get(ids, id) != NULL;
+    return tl_json_get(ids, TL_ID_TEXT(&line->id)) != NULL;
 }
 
 static int64_t key_of(enum tl_roll_order order, const struct tl_roll_line *line)
@@ -222,12 +219,6 @@ static struct tl_json *staff_of(struct tl_records *records)
     return staff;
 }
 
-static void set_text(struct tl_json *row, const char *key, const char *text)
-{
-    if (text[0] != '\0')
-        tl_json_set_str(row, key, text);
-}
-
 /* The reporting database has the number that a linked customer is filed under. */
 static void add_debt(const struct listing *l, struct tl_json *row, const struct tl_roll_line *line)
 {
@@ -238,9 +229,9 @@ static void add_debt(const struct listing *l, struct tl_json *row, const struct 
               (const struct tl_cell[]){tl_cell_case(hex, &line->case_id)}, 1,
               &(struct tl_db_visitor){take_row, names});
     tl_json_set_str(row, "case", hex);
-    set_text(row, "number", tl_json_get_str(tl_json_at(names, 0), "number"));
+    tl_json_set_filled(row, "number", tl_json_get_str(tl_json_at(names, 0), "number"));
     if (!l->r->anonymous)
-        set_text(row, "customer", tl_json_get_str(tl_json_at(names, 0), "customer"));
+        tl_json_set_filled(row, "customer", tl_json_get_str(tl_json_at(names, 0), "customer"));
     tl_json_set_int(row, "currency", line->currency);
     tl_json_set_int(row, "past_due_minor", line->past_due_minor);
     tl_json_set_int(row, "days_past_due", line->days_past_due);
@@ -255,15 +246,15 @@ static void add_record(const struct listing *l, struct tl_json *row,
     struct tl_customer_record record;
 
     tl_customer_record_get(l->records, id, &record);
-    set_text(row, "group", record.care.group);
-    set_text(row, "creditor", tl_json_get_str(record.about, "creditor"));
+    tl_json_set_filled(row, "group", record.care.group);
+    tl_json_set_filled(row, "creditor", tl_json_get_str(record.about, "creditor"));
     for (size_t i = 0; i < tl_json_count(l->staff); i++)
         if (tl_json_get_int(tl_json_at(l->staff, i), "id") == record.care.staff)
-            set_text(row, "staff_name", tl_json_get_str(tl_json_at(l->staff, i), "name"));
-    for (size_t i = 0; !l->r->anonymous && i < sizeof details / sizeof details[0]; i++)
-        set_text(row, details[i], tl_json_get_str(record.details, details[i]));
+            tl_json_set_filled(row, "staff_name", tl_json_get_str(tl_json_at(l->staff, i), "name"));
+    for (size_t i = 0; !l->r->anonymous && i < TL_COUNT(details); i++)
+        tl_json_set_filled(row, details[i], tl_json_get_str(record.details, details[i]));
     if (!l->r->anonymous)
-        set_text(row, "customer", tl_json_get_str(record.about, "number"));
+        tl_json_set_filled(row, "customer", tl_json_get_str(record.about, "number"));
     tl_customer_record_free(&record);
 }
 
@@ -281,9 +272,9 @@ static struct tl_json *row_of(const struct listing *l, size_t at)
     add_record(l, row, &id);
     if (line.currency != 0)
         add_debt(l, row, &line);
-    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(flags); i++)
         if ((shown >> i & 1u) != 0)
-            tl_json_set(row, flags[i], tl_json_bool(true));
+            tl_json_set_bool(row, flags[i], true);
     return row;
 }
 

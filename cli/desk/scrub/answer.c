@@ -56,19 +56,17 @@ static void tell(struct scrubbing *s, const struct tl_act_debt *debt,
 {
     struct tl_json *line = tl_json_object();
     char detail[sizeof f->says + TL_WHY_MAX + 8u];
-    char hex[TL_ACT_HEX];
 
     tl_json_set_int(line, "line", tl_json_get_int(s->row, "line"));
     if (debt != NULL) {
         tl_json_set_str(line, "number", debt->number);
-        tl_json_set_str(line, "case", tl_act_hex(hex, debt));
+        tl_json_set_str(line, "case", TL_ID_TEXT(&debt->c.id));
     }
     if (f != NULL)
         tl_json_set_str(line, "finding", tl_scrub_kind_words[f->kind]);
     tl_json_set_str(line, "outcome", outcome);
-    (void)snprintf(detail, sizeof detail, "%s%s%s%s", f != NULL ? f->says : "",
-                   f != NULL ? "." : "", f != NULL && more != NULL ? " " : "",
-                   more != NULL ? more : "");
+    TL_FORMAT(detail, "%s%s%s%s", f != NULL ? f->says : "", f != NULL ? "." : "",
+              f != NULL && more != NULL ? " " : "", more != NULL ? more : "");
     tl_json_set_str(line, "detail", detail);
     tl_json_add(s->lines, line);
 }
@@ -129,8 +127,7 @@ static void take_debtor(struct scrubbing *s, struct tl_action_session *a, uint8_
     } else if (a->status == TL_OK) {
         mismatch = tl_scrub_mismatch(&ours, s->row);
         if (mismatch != NULL) {
-            (void)snprintf(reason, sizeof reason, "The row has another %s than the account.",
-                           mismatch);
+            TL_FORMAT(reason, "The row has another %s than the account.", mismatch);
             count(s, "faults");
             tell(s, m.debt, NULL, "mismatch", reason);
         }
@@ -152,10 +149,10 @@ static enum tl_status take_account(struct scrubbing *s, const char *reference, c
     tl_scrub_find(&a, reference, account, &debtor);
     if (a.status != TL_OK)
         return tl_act_free(&a);
-    (void)snprintf(reason, sizeof reason,
-                   a.debts == 0 ? "You have no account '%.64s'."
-                                : "Several accounts are called '%.64s'. Use the list's reference.",
-                   reference[0] != '\0' ? reference : account);
+    TL_FORMAT(reason,
+              a.debts == 0 ? "You have no account '%.64s'."
+                           : "Several accounts are called '%.64s'. Use the list's reference.",
+              reference[0] != '\0' ? reference : account);
     if (a.debts != 1)
         pass_over(s, NULL, "unknown", reason);
     else if (!tl_scrub_is_held(&a, &a.debt[0]))
@@ -176,8 +173,7 @@ static enum tl_status take_phone(struct scrubbing *s, const char *phone)
         status = tl_scrub_phones(s->ws, s->request->purpose, &s->phones, s->why);
     references = tl_json_get(tl_json_get(s->phones, phone), "references");
     if (references == NULL) {
-        (void)snprintf(reason, sizeof reason, "No account that you hold has the number %.10s.",
-                       phone);
+        TL_FORMAT(reason, "No account that you hold has the number %.10s.", phone);
         pass_over(s, NULL, "unknown", reason);
     }
     for (size_t i = 0; s->findings > 0 && i < tl_json_count(references) && status == TL_OK; i++)
@@ -250,7 +246,7 @@ enum tl_status tl_scrub_answer(struct tl_workspace *ws, const struct tl_scrub_re
     struct tl_json *rows;
     enum tl_status status = tl_scrub_file_read(ws, request, &rows, why);
 
-    tl_json_set(s.counts, "preview", tl_json_bool(!request->record));
+    tl_json_set_bool(s.counts, "preview", !request->record);
     for (const struct tl_column *c = count_columns + 1; c->key != NULL; c++)
         tl_json_set_int(s.counts, c->key, 0);
     tl_progress_start(&progress, tl_workspace_listener(ws), "checking rows", tl_json_count(rows));

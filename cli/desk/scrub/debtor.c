@@ -17,9 +17,7 @@
 const char *tl_scrub_reference(char out[TL_SCRUB_REFERENCE], const struct tl_act_debt *debt,
                                uint8_t debtor)
 {
-    char hex[TL_ACT_HEX];
-
-    (void)snprintf(out, TL_SCRUB_REFERENCE, "S%.*s-%u", TL_SCRUB_ID_DIGITS, tl_act_hex(hex, debt),
+    (void)snprintf(out, TL_SCRUB_REFERENCE, "S%.*s-%u", TL_SCRUB_ID_DIGITS, TL_ID_TEXT(&debt->c.id),
                    (unsigned)debtor);
     return out;
 }
@@ -54,8 +52,7 @@ void tl_scrub_find(struct tl_action_session *a, const char *reference, const cha
         (unsigned)(word[len - 1u] - '0') < TL_DEBTORS_MAX) {
         *debtor = (uint8_t)(word[len - 1u] - '0');
         word[len - 1u] = '\0';
-        (void)snprintf(condition, sizeof condition, "c.case_id >= ? AND c.case_id < '%sg'",
-                       word + 1);
+        TL_FORMAT(condition, "c.case_id >= ? AND c.case_id < '%sg'", word + 1);
         tl_act_load(a, condition, word + 1);
     } else {
         load_numbered(a, account[0] != '\0' ? account : reference);
@@ -116,7 +113,7 @@ enum tl_status tl_scrub_debtor_read(struct tl_scrub_debtor *out, struct tl_works
     copy_field(out->first_name, sizeof out->first_name, &data, debtor, "firstname givenname");
     copy_field(out->last_name, sizeof out->last_name, &data, debtor, "surname lastname");
     copy_field(out->ssn, sizeof out->ssn, &data, debtor, "ssn socialsecuritynumber taxid");
-    (void)snprintf(out->ssn, sizeof out->ssn, "%.15s", tl_scrub_word(ssn, tl_bytes_str(out->ssn)));
+    TL_FORMAT(out->ssn, "%.15s", tl_scrub_word(ssn, tl_bytes_str(out->ssn)));
     tl_wipe(ssn, sizeof ssn);
     /* The last four digits alone can still tell two people apart. */
     if (strlen(out->ssn) == 9 && strncmp(out->ssn, "00000", 5) != 0 &&

@@ -100,8 +100,8 @@ static void store(const struct tl_scrub_match *m, const struct tl_scrub_finding 
     struct tl_ask ask = ask_of(m, f, key, sizeof key - 20u);
 
     (void)snprintf(key + strlen(key), 20, "%s", part);
-    (void)snprintf(note, sizeof note, "%s%s. %s", m->debtor != 0 ? "Joint debtor: " : "", f->says,
-                   question != NULL ? question : "Recorded.");
+    TL_FORMAT(note, "%s%s. %s", m->debtor != 0 ? "Joint debtor: " : "", f->says,
+              question != NULL ? question : "Recorded.");
     ask.note = note;
     if (m->a->status == TL_OK)
         m->a->status = tl_ask_store_finding(m->a->ws, &ask, question != NULL, m->a->why);
@@ -117,12 +117,11 @@ static enum tl_status put_address(const struct tl_scrub_match *m, const struct t
                                       {"city", f->city},
                                       {"state", f->state},
                                       {"zip", f->zip}};
-    enum { FIELDS = sizeof fields / sizeof fields[0] };
+    enum { FIELDS = TL_COUNT(fields) };
     char names[FIELDS][24];
 
     for (size_t i = 0; i < FIELDS; i++) {
-        (void)snprintf(names[i], sizeof names[i], "%s%s", tl_work_debtor_prefix(m->debtor),
-                       fields[i].name);
+        TL_FORMAT(names[i], "%s%s", tl_work_debtor_prefix(m->debtor), fields[i].name);
         fields[i].name = names[i];
     }
     return tl_customer_person_put(m->a->ws,
@@ -183,8 +182,7 @@ bool tl_scrub_record(const struct tl_scrub_match *m, const struct tl_scrub_findi
     if (status == TL_OK) {
         store(m, f, "", NULL);
     } else if (is_refusal(status)) {
-        (void)snprintf(question, sizeof question, "Record it on the case. It was refused: %s.",
-                       refusal->text);
+        TL_FORMAT(question, "Record it on the case. It was refused: %s.", refusal->text);
         store(m, f, " refused", question);
     } else {
         tl_act_fail(m->a, status, NULL, "%s", refusal->text);

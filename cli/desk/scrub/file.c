@@ -59,7 +59,7 @@ static const struct column {
     {"zip", OTHER, "zipcode zip5 postalcode oldzip"},
     {"date", OTHER, "consentdate dateofconsent querydate dateprovided"},
     {"reassigned", FINDING, "disconnected isreassigned reassignedflag rndresult rndresponse"}};
-#define COLUMNS (sizeof columns / sizeof columns[0])
+#define COLUMNS TL_COUNT(columns)
 
 struct reading {
     const struct tl_listener *listener;
@@ -234,8 +234,7 @@ static void drop_path(struct tl_why *why, const char *path)
     const char *at = strstr(before.text, path);
 
     if (at != NULL)
-        (void)snprintf(why->text, sizeof why->text, "%.*sfile%s", (int)(at - before.text),
-                       before.text, at + strlen(path));
+        TL_FORMAT(why->text, "%.*sfile%s", (int)(at - before.text), before.text, at + strlen(path));
 }
 
 enum tl_status tl_scrub_file_read(struct tl_workspace *ws, const struct tl_scrub_request *request,
@@ -257,7 +256,7 @@ enum tl_status tl_scrub_file_read(struct tl_workspace *ws, const struct tl_scrub
          fflush(file) != 0))
         status = tl_why_errno(why, TL_ERR_IO, "cannot keep the file while it is read");
     if (status == TL_OK) {
-        (void)snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
+        TL_FORMAT(path, "/dev/fd/%d", fileno(file));
         status =
             tl_table_read(path, &wants, &(struct tl_csv_sink){take_row, take_bad, &r}, NULL, why);
         drop_path(why, path);

@@ -95,7 +95,7 @@ static struct tl_day day_of(const struct tl_json *row, const char *column, int32
     const int32_t year_1900 = -25567;
     int32_t days;
 
-    for (size_t i = 0; i < sizeof formats / sizeof formats[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(formats); i++)
         if ((tl_date_read(date, formats[i], &days) == TL_OK ||
              tl_date_read(tl_bytes_str(text), formats[i], &days) == TL_OK) &&
             days > year_1900 && days <= today)

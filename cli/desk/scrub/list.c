@@ -68,7 +68,6 @@ static struct tl_json *row_of(const struct listing *l, const struct tl_scrub_deb
                               const char *reference)
 {
     struct tl_json *row = tl_json_object();
-    char born[TL_DATE_TEXT];
 
     tl_json_set_str(row, "reference", reference);
     tl_json_set_str(row, "name", d->person.name);
@@ -83,8 +82,7 @@ static struct tl_json *row_of(const struct listing *l, const struct tl_scrub_deb
         return row;
     tl_json_set_str(row, "ssn", d->ssn);
     if (d->person.identity.born_on != TL_DATE_NONE) {
-        tl_date_text(born, d->person.identity.born_on);
-        tl_json_set_str(row, "dob", born);
+        tl_json_set_str(row, "dob", TL_DATE(d->person.identity.born_on));
     }
     return row;
 }
@@ -124,9 +122,10 @@ static void add_phone(struct tl_json *phones, const char *phone, const char *sin
     references = tl_json_keep(tl_json_get(known, "references"));
     if (strcmp(since, tl_json_get_str(known, "date")) < 0)
         tl_json_set_str(known, "date", since);
-    if (strcmp(status, tl_name_of(&tl_address_status_names, TL_STATUS_REASSIGNED)) != 0 &&
-        strcmp(status, tl_name_of(&tl_address_status_names, TL_STATUS_WRONG_PERSON)) != 0)
-        tl_json_set(known, "in_use", tl_json_bool(true));
+    tl_json_set_flag(
+        known, "in_use",
+        strcmp(status, tl_name_of(&tl_address_status_names, TL_STATUS_REASSIGNED)) != 0 &&
+            strcmp(status, tl_name_of(&tl_address_status_names, TL_STATUS_WRONG_PERSON)) != 0);
     tl_json_add(references, tl_json_str(reference));
     tl_json_free(references);
     tl_json_free(known);
@@ -150,13 +149,12 @@ static const char *since_of(const struct tl_json *address, const char *opened)
 static void gather_phones(struct listing *l, const struct tl_act_debt *debt)
 {
     struct tl_sink *sink = tl_sink_tree();
-    char hex[TL_ACT_HEX];
     char opened[TL_DATE_TEXT];
     char phone[TL_SCRUB_WORD];
     char reference[TL_SCRUB_REFERENCE];
 
     tl_date_text(opened, debt->c.opened_on);
-    l->a.status = tl_addresses(l->a.ws, &(struct tl_case_name){.name = tl_act_hex(hex, debt)},
+    l->a.status = tl_addresses(l->a.ws, &(struct tl_case_name){.name = TL_ID_TEXT(&debt->c.id)},
                                l->purpose, sink, l->a.why);
     for (size_t i = 0; i < tl_json_count(tl_sink_tree_value(sink)); i++) {
         const struct tl_json *row = tl_json_at(tl_sink_tree_value(sink), i);

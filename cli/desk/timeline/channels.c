@@ -75,8 +75,7 @@ static void add_rule(const struct asking *a, struct tl_json *reasons,
     else if (tl_law_find(rule->rule, &law))
         add_cause(a, &line, law);
     else
-        (void)snprintf(line.text, sizeof line.text, "%.*s", (int)rule->says.len,
-                       (const char *)rule->says.ptr);
+        TL_FORMAT(line.text, "%.*s", (int)rule->says.len, (const char *)rule->says.ptr);
     if (a->law != NULL && rule->why == TL_BROKEN)
         tl_case_law_words(found, a->law, rule->rule, TL_BROKEN, entry, body);
     if (found[0] != '\0' && strchr(found, '=') == NULL) { /* else it is a hint for a command */
@@ -161,12 +160,12 @@ static enum tl_status add_channel(const struct asking *a, enum tl_way way, struc
         (void)add_reason(
             reasons, &(struct tl_line){.text = "The customer has a hold or protection that "
                                                "this debt lacks. The next import or list sets it"});
-    tl_json_set(row, "forbidden", tl_json_bool(tl_json_count(reasons) > 0));
+    tl_json_set_bool(row, "forbidden", tl_json_count(reasons) > 0);
     tl_line_add(&line, own_reason(a, way));
     if (line.text[0] != '\0')
         (void)add_reason(reasons, &line);
     tl_json_set_str(row, "channel", tl_ways[way].word);
-    tl_json_set(row, "allowed", tl_json_bool(tl_json_count(reasons) == 0));
+    tl_json_set_bool(row, "allowed", tl_json_count(reasons) == 0);
     if (tl_json_count(reasons) == 0 && a->due->disputed && a->due->consumer)
         (void)add_reason(reasons,
                          &(struct tl_line){.text = "Do not ask for the amount that is disputed"});
@@ -226,7 +225,7 @@ enum tl_status tl_standing_channels(struct tl_timeline *t, const struct tl_work_
         if (a.law != NULL)
             count_calls(&a, row);
     }
-    for (size_t i = 0; a.due != NULL && status == TL_OK && i < sizeof ways / sizeof ways[0]; i++)
+    for (size_t i = 0; a.due != NULL && status == TL_OK && i < TL_COUNT(ways); i++)
         status = add_channel(&a, ways[i], channels, why);
     tl_case_law_free(a.law);
     tl_due_free(&list);

@@ -86,21 +86,11 @@ static void set_name(struct tl_json *row, const struct tl_timeline *t)
 
     tl_json_each(tl_json_at(versions, 0), encode_field, &e);
     tl_work_person_take(&person, &e.data);
-    if (person.name[0] != '\0')
-        tl_json_set_str(row, "name", person.name);
+    tl_json_set_filled(row, "name", person.name);
     tl_wipe(&person, sizeof person);
     tl_wipe(e.buf.ptr, e.buf.len);
     tl_mem_free(e.buf.ptr);
     tl_json_free(versions);
-}
-
-static void set_day(struct tl_json *row, const char *key, int32_t day)
-{
-    char text[11];
-
-    tl_date_text(text, day);
-    if (day != TL_DATE_NONE)
-        tl_json_set_str(row, key, text);
 }
 
 static bool take_label(void *host, const struct tl_label *label)
@@ -126,13 +116,13 @@ static struct tl_json *head_of(const struct tl_timeline *t, const char *purpose)
         set_name(row, t);
     tl_closed_day(t, closed);
     tl_json_set_str(row, "closed_on", closed);
-    set_day(row, "acted_on", retention.acted_on);
-    set_day(row, "kept_until", retention.held ? TL_DATE_NONE : retention.until);
-    tl_json_set(row, "held", tl_json_bool(retention.held));
-    tl_json_set(row, "erasure_waits",
-                tl_json_bool(tl_kept_exist(t->records) &&
-                             tl_kept_review_of(t->records, &t->c.id, &review) &&
-                             review.erasure == TL_KEPT_ORDERED));
+    tl_json_set_day(row, "acted_on", retention.acted_on);
+    tl_json_set_day(row, "kept_until", retention.held ? TL_DATE_NONE : retention.until);
+    tl_json_set_bool(row, "held", retention.held);
+    tl_json_set_bool(row, "erasure_waits",
+                     tl_kept_exist(t->records) &&
+                         tl_kept_review_of(t->records, &t->c.id, &review) &&
+                         review.erasure == TL_KEPT_ORDERED);
     return row;
 }
 
@@ -154,7 +144,7 @@ static void add_field(void *host, const char *name, const struct tl_json *value)
         row = tl_json_object();
         tl_json_set_str(row, "field", name);
         tl_json_set(row, "value", tl_json_keep(value));
-        tl_json_set(row, "earlier", tl_json_bool(l->earlier));
+        tl_json_set_bool(row, "earlier", l->earlier);
         tl_json_add(l->rows, row);
         tl_json_set_int(values, tl_json_chars(value), 1);
     }
@@ -224,9 +214,9 @@ static struct tl_json *complaints_of(const struct tl_timeline *t)
 
         tl_json_set_str(row, "ref", all.item[i].ref);
         tl_json_set_str(row, "from", all.item[i].source);
-        set_day(row, "received_on", all.item[i].received_on);
-        set_day(row, "deadline_on", all.item[i].deadline_on);
-        set_day(row, "answered_on", all.item[i].answered_on);
+        tl_json_set_day(row, "received_on", all.item[i].received_on);
+        tl_json_set_day(row, "deadline_on", all.item[i].deadline_on);
+        tl_json_set_day(row, "answered_on", all.item[i].answered_on);
         tl_json_add(rows, row);
     }
     tl_mem_free(all.item);
@@ -259,7 +249,7 @@ enum tl_status tl_closed_file(struct tl_workspace *ws, const struct tl_closed_fi
     status = tl_timeline_close(&t, status, why);
     if (status == TL_OK)
         return tl_emit(sink, &tl_closed_file_shape, take, why);
-    for (size_t i = 0; i < sizeof take / sizeof take[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(take); i++)
         tl_json_free(take[i]);
     return status;
 }
@@ -347,6 +337,6 @@ enum tl_status tl_closed_files(struct tl_workspace *ws,
         return status;
     }
     end = tl_json_object();
-    tl_json_set(end, "more", tl_json_bool(l.more));
+    tl_json_set_bool(end, "more", l.more);
     return tl_emit(sink, &tl_closed_files_shape, (struct tl_json *[]){l.rows, end}, why);
 }

@@ -31,7 +31,7 @@ static void write_row(FILE *to, const struct tl_section *section, const struct t
         bool shown = text[0] != '\0' && column->kind != TL_COLUMN_CURRENCY &&
                      (column->kind != TL_COLUMN_FLAG || tl_json_get_bool(row, column->key));
 
-        for (size_t i = 0; event && i < sizeof inner / sizeof inner[0]; i++)
+        for (size_t i = 0; event && i < TL_COUNT(inner); i++)
             shown = shown && strcmp(inner[i], column->key) != 0;
         if (shown)
             write_value(to, column->title,
@@ -46,8 +46,8 @@ static void write_person(FILE *to, const struct tl_json *rows)
         const struct tl_json *row = tl_json_at(rows, i);
         char title[120];
 
-        (void)snprintf(title, sizeof title, "%s%s", tl_json_get_str(row, "field"),
-                       tl_json_get_bool(row, "earlier") ? " (replaced)" : "");
+        TL_FORMAT(title, "%s%s", tl_json_get_str(row, "field"),
+                  tl_json_get_bool(row, "earlier") ? " (replaced)" : "");
         write_value(to, title, tl_json_get_str(row, "value"));
     }
     (void)fputc('\n', to);

@@ -31,10 +31,10 @@ struct tl_json *tl_closed_records(const struct tl_timeline *t, const char *type,
     struct tl_json *rows;
     char sql[900];
 
-    (void)snprintf(sql, sizeof sql,
-                   "SELECT l.leaf, l.date, l.body FROM leaf l WHERE l.case_id = ? AND l.type = ?"
-                   " AND l.void = 0 AND %s ORDER BY l.leaf",
-                   which);
+    TL_FORMAT(sql,
+              "SELECT l.leaf, l.date, l.body FROM leaf l WHERE l.case_id = ? AND l.type = ?"
+              " AND l.void = 0 AND %s ORDER BY l.leaf",
+              which);
     rows = tl_db_json_rows(t->book->db, sql,
                            (const struct tl_cell[]){tl_cell_text(t->hex), tl_cell_text(type)}, 2);
     for (size_t i = 0; i < tl_json_count(rows); i++) {

@@ -37,7 +37,7 @@ static void add_note(const struct noting *n, const char *case_id, const struct t
     int64_t leaf;
 
     (void)tl_json_number(tl_json_at(note, 2), &version);
-    (void)snprintf(pattern, sizeof pattern, "{\"version\":%lld,%%", (long long)version);
+    TL_FORMAT(pattern, "{\"version\":%lld,%%", (long long)version);
     leaf =
         tl_db_number(n->t->book->db,
                      "SELECT leaf FROM leaf WHERE case_id = ? AND type = 'VAULT_PUT' AND void ="
@@ -54,7 +54,7 @@ static void add_note(const struct noting *n, const char *case_id, const struct t
 static void take_notes(void *host, size_t index, const struct tl_answer *answer)
 {
     const struct noting *n = host;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_personal data;
     struct tl_json *notes;
 
@@ -139,7 +139,7 @@ static const char *state_words(const struct tl_journal_row *m)
         {TL_PRINTED, " waits to be mailed"}, {TL_SENT, " sent"},
         {TL_BOUNCED, " came back"},          {TL_UNDELIVERED, " was not delivered"}};
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         if (tl_journal_is(m, words[i][0]))
             return words[i][1];
     return NULL;
@@ -154,7 +154,7 @@ static bool take_reply(void *host, const struct tl_db_row *row)
     char id[33];
 
     tl_cell_copy(id, sizeof id, &row->cell[0]);
-    (void)snprintf(ref, sizeof ref, "in-%.24s", id);
+    TL_FORMAT(ref, "in-%.24s", id);
     tl_json_set_str(l->by_ref, ref, id);
     tl_line_add(&title, "The customer wrote by ");
     tl_line_word(&title, tl_ways[(uint64_t)row->cell[1].number % TL_ALL_WAYS].word);
@@ -197,7 +197,7 @@ void tl_story_messages(struct tl_timeline *t, const struct tl_json *cases, struc
 
     if (!tl_message_tables_exist(t->records))
         return;
-    (void)snprintf(sql, sizeof sql, TL_JOURNAL_SELECT "%s", tl_messages_ever_naming(t->records));
+    TL_FORMAT(sql, TL_JOURNAL_SELECT "%s", tl_messages_ever_naming(t->records));
     for (size_t i = 0; i < tl_json_count(cases); i++) {
         l.case_id = tl_json_get_str(tl_json_at(cases, i), "case");
         tl_db_each(t->records->db, sql, (const struct tl_cell[]){tl_cell_text(l.case_id)}, 1,
@@ -216,11 +216,9 @@ static bool take_words(void *host, const struct tl_db_row *row)
     struct tl_json *words =
         tl_sealed_open(o->t->records, tl_json_get_str(o->event, "message"), &row->cell[0]);
 
-    if (tl_json_get_str(words, "subject")[0] != '\0')
-        tl_json_set_str(o->event, "subject", tl_json_get_str(words, "subject"));
-    if (tl_json_get_str(words, "text")[0] != '\0')
-        tl_json_set_str(o->event, "words", tl_json_get_str(words, "text"));
-    tl_json_set(o->event, "ours", tl_json_bool(row->cell[1].number != 0));
+    tl_json_set_filled(o->event, "subject", tl_json_get_str(words, "subject"));
+    tl_json_set_filled(o->event, "words", tl_json_get_str(words, "text"));
+    tl_json_set_bool(o->event, "ours", row->cell[1].number != 0);
     tl_json_free(words);
     return false;
 }

@@ -91,7 +91,7 @@ void tl_line_number(struct tl_line *line, int64_t number)
 {
     char text[24];
 
-    (void)snprintf(text, sizeof text, "%" PRId64, number);
+    TL_FORMAT(text, "%" PRId64, number);
     tl_line_add(line, text);
 }
 
@@ -111,9 +111,8 @@ void tl_line_day(struct tl_line *line, int32_t day)
     const struct tl_civil date = tl_date_to_civil(day);
     char text[40];
 
-    (void)snprintf(text, sizeof text, "%.3s %d, %d",
-                   &"JanFebMarAprMayJunJulAugSepOctNovDec"[3 * (date.month - 1)], (int)date.day,
-                   (int)date.year);
+    TL_FORMAT(text, "%.3s %d, %d", &"JanFebMarAprMayJunJulAugSepOctNovDec"[3 * (date.month - 1)],
+              (int)date.day, (int)date.year);
     tl_line_add(line, text);
 }
 
@@ -197,7 +196,7 @@ void tl_line_fill(struct tl_line *line, const char *pattern, const struct tl_jso
         } else if (*at == ']' && !whole) {
             line->text[part] = '\0';
         } else if (*at == '{') {
-            (void)snprintf(key, sizeof key, "%.*s", (int)strcspn(at + 1, "}"), at + 1);
+            TL_FORMAT(key, "%.*s", (int)strcspn(at + 1, "}"), at + 1);
             whole = add_value(line, key, tl_json_get(values, key)) && whole;
             at += strlen(key) + 1u;
         } else if (*at != ']') {
@@ -211,7 +210,6 @@ void tl_line_set(struct tl_line *line, struct tl_json *row, const char *key)
     char *text = line->text + strspn(line->text, " ");
 
     text[0] = (char)toupper((unsigned char)text[0]);
-    if (text[0] != '\0')
-        tl_json_set_str(row, key, text);
+    tl_json_set_filled(row, key, text);
     line->text[0] = '\0';
 }

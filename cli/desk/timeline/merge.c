@@ -9,7 +9,7 @@
 #include <string.h>
 
 static const char *const parts[] = {"main", "messages", "money", "decisions", "everything"};
-const struct tl_names tl_story_part_words = {parts, sizeof parts / sizeof parts[0]};
+const struct tl_names tl_story_part_words = {parts, TL_COUNT(parts)};
 
 const struct tl_column tl_story_columns[] = {
     TL_COLUMN("date", "date", DATE, .rank = 2),
@@ -88,8 +88,7 @@ static const char *message_of(const struct story *s, const struct tl_json *event
 
     if (whole != NULL)
         return whole;
-    (void)snprintf(start, sizeof start, "%.*s",
-                   (int)(result != NULL ? (size_t)(result - ref) : strlen(ref)), ref);
+    TL_FORMAT(start, "%.*s", (int)(result != NULL ? (size_t)(result - ref) : strlen(ref)), ref);
     return tl_json_chars(tl_json_get(s->by_ref, start));
 }
 
@@ -153,15 +152,15 @@ static enum tl_status gather(struct story *s, struct tl_why *why)
     char from[2][200];
     char sql[1200];
 
-    (void)snprintf(from[0], sizeof from[0], whole ? OF_CUSTOMER : OF_CASE, "");
-    (void)snprintf(from[1], sizeof from[1], whole ? OF_CUSTOMER : OF_CASE, " CROSS JOIN leaf l");
+    TL_FORMAT(from[0], whole ? OF_CUSTOMER : OF_CASE, "");
+    TL_FORMAT(from[1], whole ? OF_CUSTOMER : OF_CASE, " CROSS JOIN leaf l");
     if (is_wanted(s->request->part, TL_TOPIC_MESSAGE, false)) {
         struct tl_json *cases;
 
-        (void)snprintf(sql, sizeof sql,
-                       "SELECT c.case_id AS \"case\", (SELECT count(*) FROM leaf l WHERE l.case_id"
-                       " = c.case_id AND l.type = 'VAULT_PUT') AS stored FROM %s",
-                       from[0]);
+        TL_FORMAT(sql,
+                  "SELECT c.case_id AS \"case\", (SELECT count(*) FROM leaf l WHERE l.case_id"
+                  " = c.case_id AND l.type = 'VAULT_PUT') AS stored FROM %s",
+                  from[0]);
         cases = tl_db_json_rows(s->t->book->db, sql, &key, 1);
         tl_story_messages(s->t, cases, extras, s->by_ref);
         tl_story_deeds(s->t, cases, extras);
@@ -171,9 +170,8 @@ static enum tl_status gather(struct story *s, struct tl_why *why)
             status = tl_story_notes(s->t, cases, s->request->purpose, extras, why);
         tl_json_free(cases);
     }
-    (void)snprintf(sql, sizeof sql,
-                   TL_EVENT_SELECT "%s AND l.case_id = c.case_id%s ORDER BY l.leaf", from[1],
-                   s->t->closed ? " AND " TL_IN_CLOSED_FILE : "");
+    TL_FORMAT(sql, TL_EVENT_SELECT "%s AND l.case_id = c.case_id%s ORDER BY l.leaf", from[1],
+              s->t->closed ? " AND " TL_IN_CLOSED_FILE : "");
     tl_db_each(s->t->book->db, sql, &key, 1, &(struct tl_db_visitor){take_record, s});
     keep_extras(s, extras);
     tl_json_free(extras);
@@ -194,7 +192,7 @@ static int newest_first(const void *left, const void *right)
             leaf[i] = INT64_MAX;
     if (order == 0)
         order = (leaf[1] > leaf[0]) - (leaf[1] < leaf[0]);
-    for (size_t i = 0; order == 0 && i < sizeof ties / sizeof ties[0]; i++)
+    for (size_t i = 0; order == 0 && i < TL_COUNT(ties); i++)
         order = strcmp(tl_json_get_str(pair[1], ties[i]), tl_json_get_str(pair[0], ties[i]));
     return order;
 }
@@ -260,7 +258,7 @@ enum tl_status tl_case_story(struct tl_workspace *ws, const struct tl_story_requ
 
     if (status == TL_OK)
         status = tl_story_events(&t, request, take[0], &more, why);
-    tl_json_set(take[1], "more", tl_json_bool(more));
+    tl_json_set_bool(take[1], "more", more);
     status = tl_timeline_close(&t, status, why);
     if (status == TL_OK)
         return tl_emit(sink, &tl_story_shape, take, why);

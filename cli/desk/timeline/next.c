@@ -157,7 +157,7 @@ static void say_on_way(struct tl_timeline *t, struct tl_line *line)
         {TL_ON_WAY(RECEIPT), " In the bank inbox, perhaps for this debt: {amount_minor}."}};
     struct tl_json *sum = tl_json_object();
 
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(parts); i++) {
         const int64_t minor = tl_on_way_minor(&t->ws->records, &t->c.id, parts[i].kinds);
 
         tl_json_set_int(sum, "amount_minor", minor);
@@ -181,7 +181,7 @@ void tl_standing_next(struct tl_timeline *t, struct tl_json *row)
 
     if (step[0] != '\0') {
         tl_json_set_str(row, "next_step", step);
-        tl_json_set(row, "next_is_due", tl_json_bool(now != NULL));
+        tl_json_set_bool(row, "next_is_due", now != NULL);
         tl_line_add(&line, "Next: ");
         tl_line_word(&line, pattern_of(steps, step, step));
     } else {
@@ -364,8 +364,8 @@ static void flag_callback(struct flagging *f, const struct tl_timeline *t)
         return;
     moment = tl_moment_of(callback.at_s, callback.offset_min);
     minute = tl_moment_minute(&moment);
-    (void)snprintf(clock, sizeof clock, ", %d:%02d %s their time", (int)(minute / 60 + 11) % 12 + 1,
-                   (int)minute % 60, minute < 720 ? "am" : "pm");
+    TL_FORMAT(clock, ", %d:%02d %s their time", (int)(minute / 60 + 11) % 12 + 1, (int)minute % 60,
+              minute < 720 ? "am" : "pm");
     tl_line_add(&f->line, "Callback ");
     tl_line_day(&f->line, moment.date);
     tl_line_add(&f->line, clock);

@@ -93,7 +93,7 @@ static bool take(void *host, const struct tl_db_row *row)
                                ? tl_json_object()
                                : tl_book_body(l->book, &row->cell[BODY], row->cell[RECORD].number);
 
-    tl_json_set(to, "undoable", tl_json_bool(row->cell[UNDOABLE].number != 0));
+    tl_json_set_bool(to, "undoable", row->cell[UNDOABLE].number != 0);
     describe(to, body, row->cell[CURRENCY].number);
     tl_json_free(body);
     l->status = tl_emit_row(l->sink, 0, to, l->why);
@@ -119,8 +119,8 @@ enum tl_status tl_reviews(struct tl_workspace *ws, const struct tl_reviews_reque
         s.cell[s.cells++] = tl_cell_text(request->debt);
     s.cell[s.cells++] = tl_cell_int(request->count != 0 ? (int64_t)request->count : INT32_MAX);
     s.cell[s.cells++] = tl_cell_int((int64_t)request->from);
-    (void)snprintf(
-        sql, sizeof sql,
+    TL_FORMAT(
+        sql,
         "SELECT v.leaf AS record, v.case_id AS \"case\", n.number, v.member, v.type, l.date,"
         " l.recorded, v.owner, v.answered_on AS undone_on, v.reason, v.undoable, l.body, c.currency"
         " FROM review v LEFT JOIN leaf l ON l.leaf = v.leaf LEFT JOIN name n ON n.case_id ="
@@ -144,7 +144,7 @@ enum tl_status tl_reviews_count(struct tl_workspace *ws, bool undone, int64_t *o
     if (status != TL_OK)
         return status;
     select_by(&s, ws, undone);
-    (void)snprintf(sql, sizeof sql, "SELECT count(*) FROM review v WHERE %s", s.condition);
+    TL_FORMAT(sql, "SELECT count(*) FROM review v WHERE %s", s.condition);
     *out = tl_db_number(book->db, sql, s.cell, s.cells, 0);
     return tl_casebook_status(book, why);
 }

@@ -37,7 +37,7 @@ static const struct {
 
 static const char *phrase_of(uint8_t feature)
 {
-    for (size_t i = 0; i < sizeof phrases / sizeof phrases[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(phrases); i++)
         if (strcmp(phrases[i].feature, tl_name_of(&tl_feature_names, feature)) == 0)
             return phrases[i].phrase;
     return NULL;
@@ -61,8 +61,8 @@ static void add_side(struct tl_line *line, const uint8_t *term, const uint16_t *
     for (uint32_t i = 0; i < count; i++) {
         char share[24];
 
-        (void)snprintf(share, sizeof share, share_bp[i] % 100u != 0 ? "%u.%02u" : "%u",
-                       share_bp[i] / 100u, share_bp[i] % 100u);
+        TL_FORMAT(share, share_bp[i] % 100u != 0 ? "%u.%02u" : "%u", share_bp[i] / 100u,
+                  share_bp[i] % 100u);
         tl_line_add(line, i > 0 ? " plus " : "");
         if (share_bp[i] != 0) {
             tl_line_add(line, share);

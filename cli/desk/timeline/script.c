@@ -28,7 +28,7 @@ static void set_voicemail(struct tl_json *script, struct tl_records *records,
                      or_else(tl_fact_text(wording, "phone"), "[your number]"));
 
     if (tl_name_reveals_collector(name))
-        tl_json_set(script, "no_voicemail", tl_json_bool(true));
+        tl_json_set_bool(script, "no_voicemail", true);
     else
         tl_json_set_str(script, "voicemail", words);
     tl_mem_free(words);
@@ -102,8 +102,8 @@ struct tl_json *tl_call_script(struct tl_records *records, const struct tl_call 
         set_voicemail(script, records, wording);
     }
     set_state_words(script, wording, o, call);
-    if (due->barred || due->undecided != NULL)
-        tl_json_set(script, due->barred ? "time_barred" : "limit_unknown", tl_json_bool(true));
+    tl_json_set_flag(script, due->barred ? "time_barred" : "limit_unknown",
+                     due->barred || due->undecided != NULL);
     if (due->barred)
         tl_json_set(script, "disclosure",
                     tl_disclosure_whole(wording, due,

@@ -332,7 +332,7 @@ static bool fits(const char *when, const struct tl_json *body)
         int64_t number = 0;
         bool truth;
 
-        (void)snprintf(key, sizeof key, "%.*s", (int)name, when);
+        TL_FORMAT(key, "%.*s", (int)name, when);
         value = tl_json_chars(tl_json_get(body, key));
         if (tl_json_truth(tl_json_get(body, key), &truth))
             value = truth ? "true" : "false";
@@ -351,7 +351,7 @@ static bool fits(const char *when, const struct tl_json *body)
 
 const struct tl_sentence *tl_sentence_of(const char *type, const struct tl_json *body)
 {
-    for (size_t i = 0; i < sizeof sentences / sizeof sentences[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(sentences); i++)
         if (strcmp(sentences[i].type, type) == 0 && fits(sentences[i].when, body))
             return &sentences[i];
     return NULL;

@@ -90,12 +90,6 @@ const struct tl_shape tl_standing_shape = {
      [SUMS] = {.key = "sums", .list = true, .columns = sum_columns},
      [CHANNELS] = {.key = "channels", .list = true, .columns = channel_columns}}};
 
-static void set_text(struct tl_json *row, const char *key, const char *text)
-{
-    if (text != NULL && text[0] != '\0')
-        tl_json_set_str(row, key, text);
-}
-
 static struct tl_json *rows_of(const struct tl_timeline *t, const char *sql)
 {
     return tl_db_json_rows(t->book->db, sql, (const struct tl_cell[]){tl_cell_text(t->hex)}, 1);
@@ -126,15 +120,15 @@ static void set_parties(const struct tl_timeline *t, struct tl_json *row)
     tl_json_set_str(row, "placement", tl_name_of(&tl_placement_names, t->c.placement));
     if (t->c.placement != TL_PLACEMENT_NONE)
         tl_json_set(row, "agency", tl_show_member(names, t->c.agency));
-    tl_json_set(row, "owned", tl_json_bool(t->c.owner == t->self));
-    tl_json_set(row, "held", tl_json_bool(t->c.holder == t->self));
+    tl_json_set_bool(row, "owned", t->c.owner == t->self);
+    tl_json_set_bool(row, "held", t->c.holder == t->self);
     for (uint32_t i = 0; i < TL_MEMBERS_MAX; i++)
         if (i != t->self && tl_genesis_member(names, i, &member) &&
             (member.roles & (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM)) != 0)
             tl_json_add(agencies, tl_json_text(member.id));
     tl_json_set(row, "agencies", agencies);
-    if (t->c.owner == t->self && !tl_is_guest(t->self) && tl_has_guest_agency(t->ws))
-        tl_json_set(row, "guest_agencies", tl_json_bool(true));
+    tl_json_set_flag(row, "guest_agencies",
+                     t->c.owner == t->self && !tl_is_guest(t->self) && tl_has_guest_agency(t->ws));
     tl_label_of(t->records, &t->c.id, &(struct tl_label_visitor){take_creditor, row});
 }
 
@@ -162,8 +156,8 @@ static void set_money(const struct tl_timeline *t, struct tl_json *row)
         tl_json_set_int(row, "written_off_minor", t->c.written_off_minor);
     if (t->c.fee_minor > 0 && !tl_case_ended(&t->c))
         tl_json_set_int(row, "fee_minor", t->c.fee_minor);
-    tl_report_set_date(row, "closed_on", t->book->closed_on);
-    tl_report_set_date(row, "due_on", t->c.due_on);
+    tl_json_set_day(row, "closed_on", t->book->closed_on);
+    tl_json_set_day(row, "due_on", t->c.due_on);
     if (!tl_case_ended(&t->c) &&
         tl_case_feature(&t->c, TL_FEATURE_DAYS_PAST_DUE, tl_today(), &days))
         tl_json_set_int(row, "days_past_due", days);
@@ -243,16 +237,16 @@ static struct tl_json *case_row(struct tl_timeline *t, bool personal)
     const struct tl_facets *facets = tl_outlook_of(t->outlook, &t->c).facets;
 
     tl_json_set_str(row, "case", t->hex);
-    set_text(row, "number", t->number);
-    set_text(row, "customer", personal ? t->customer : NULL);
+    tl_json_set_filled(row, "number", t->number);
+    tl_json_set_filled(row, "customer", personal ? t->customer : NULL);
     tl_json_set_int(row, "cases", cases_of_customer(t));
-    tl_json_set(row, "shared_number", tl_json_bool(t->shared));
+    tl_json_set_bool(row, "shared_number", t->shared);
     tl_json_set_str(row, "stage", tl_name_of(&tl_stage_names, t->c.stage));
-    tl_json_set(row, "ended", tl_json_bool(tl_case_ended(&t->c)));
-    tl_json_set(row, "consumer", tl_json_bool(t->c.debt_class == TL_DEBT_CONSUMER));
+    tl_json_set_bool(row, "ended", tl_case_ended(&t->c));
+    tl_json_set_bool(row, "consumer", t->c.debt_class == TL_DEBT_CONSUMER);
     if (facets != NULL)
         tl_json_set_int(row, "debtors", tl_facets_debtors(facets));
-    set_text(row, "contacted_on", tl_json_get_str(tl_json_at(contact, 0), "date"));
+    tl_json_set_filled(row, "contacted_on", tl_json_get_str(tl_json_at(contact, 0), "date"));
     tl_json_set(row, "disputes",
                 rows_of(t, "SELECT name AS dispute, opened_on, reason, regime FROM dispute WHERE"
                            " case_id = ? AND open <> 0 ORDER BY leaf"));
@@ -318,9 +312,9 @@ static void set_billed(struct tl_json *row, const struct tl_work_person *p)
     char text[sizeof p->email + sizeof p->street + sizeof p->city + 8u] = "";
 
     if (p->billed_postal)
-        (void)snprintf(text, sizeof text, "%s%s%s, %s", p->billed_email ? p->email : "",
-                       p->billed_email ? "; " : "", p->street, p->city);
-    set_text(row, "billed_to", p->billed_email && !p->billed_postal ? p->email : text);
+        TL_FORMAT(text, "%s%s%s, %s", p->billed_email ? p->email : "", p->billed_email ? "; " : "",
+                  p->street, p->city);
+    tl_json_set_filled(row, "billed_to", p->billed_email && !p->billed_postal ? p->email : text);
     tl_wipe(text, sizeof text);
 }
 
@@ -341,16 +335,16 @@ static enum tl_status add_person(struct tl_timeline *t, const struct tl_standing
         status = TL_OK;
     }
     take[PERSON] = tl_json_object();
-    set_text(take[PERSON], "name", p.name);
-    set_text(take[PERSON], "phone", p.phone);
-    set_text(take[PERSON], "email", p.email);
-    set_text(take[PERSON], "street", p.street);
-    set_text(take[PERSON], "street2", p.street2);
-    set_text(take[PERSON], "city", p.city);
-    set_text(take[PERSON], "state", p.state);
-    set_text(take[PERSON], "zip", p.postcode);
-    set_text(take[PERSON], "po_number", p.po_number);
-    set_text(take[PERSON], "description", p.description);
+    tl_json_set_filled(take[PERSON], "name", p.name);
+    tl_json_set_filled(take[PERSON], "phone", p.phone);
+    tl_json_set_filled(take[PERSON], "email", p.email);
+    tl_json_set_filled(take[PERSON], "street", p.street);
+    tl_json_set_filled(take[PERSON], "street2", p.street2);
+    tl_json_set_filled(take[PERSON], "city", p.city);
+    tl_json_set_filled(take[PERSON], "state", p.state);
+    tl_json_set_filled(take[PERSON], "zip", p.postcode);
+    tl_json_set_filled(take[PERSON], "po_number", p.po_number);
+    tl_json_set_filled(take[PERSON], "description", p.description);
     if (found)
         tl_work_debtor_take(&p, &data, 0);
     set_billed(take[PERSON], &p);

@@ -138,7 +138,7 @@ static void name_members(const struct tl_timeline *t, struct tl_json *body)
 {
     static const char *const keys[] = {"agency", "buyer", "member"};
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (tl_json_get_str(body, keys[i])[0] != '\0')
             tl_json_set_str(body, keys[i], tl_timeline_member(t, tl_json_get_str(body, keys[i])));
 }
@@ -234,7 +234,7 @@ struct tl_json *tl_event_of(const struct tl_timeline *t, const struct tl_db_row 
     hide_author(t, event);
     *topic = sentence != NULL ? sentence->topic : TL_TOPIC_OTHER;
     tl_json_set_str(event, "topic", topics[*topic]);
-    tl_json_set(event, "void", tl_json_bool(row->cell[VOID].number != 0));
+    tl_json_set_bool(event, "void", row->cell[VOID].number != 0);
     if (sentence != NULL) {
         tl_line_fill(&line, sentence->title, body);
         name_joint_debtor(&line, tl_json_get_int(body, "debtor"));
@@ -300,13 +300,10 @@ static void set_citation(struct tl_json *event, const char *citation)
     struct tl_line line = {.currency = 0};
 
     if (source != NULL && strncmp(citation, caveat, strlen(caveat)) == 0)
-        (void)snprintf(line.text, sizeof line.text,
-                       "%s (nobody has reviewed the state's limits for %.*s)", source + 2,
-                       (int)(source - citation - (ptrdiff_t)strlen(caveat)),
-                       citation + strlen(caveat));
+        TL_FORMAT(line.text, "%s (nobody has reviewed the state's limits for %.*s)", source + 2,
+                  (int)(source - citation - (ptrdiff_t)strlen(caveat)), citation + strlen(caveat));
     else if (strncmp(citation, own, strlen(own)) == 0)
-        (void)snprintf(line.text, sizeof line.text, "Collection policy: %s",
-                       citation + strlen(own));
+        TL_FORMAT(line.text, "Collection policy: %s", citation + strlen(own));
     else
         tl_line_add(&line, citation);
     tl_line_set(&line, event, "citation");

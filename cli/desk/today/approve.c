@@ -109,7 +109,7 @@ static const struct answer {
 
 static struct answer answer_to(const char *what)
 {
-    for (size_t i = 0; what != NULL && i < sizeof answers / sizeof answers[0]; i++)
+    for (size_t i = 0; what != NULL && i < TL_COUNT(answers); i++)
         if (strcmp(answers[i].what, what) == 0)
             return answers[i];
     return (struct answer){.what = NULL};
@@ -170,7 +170,7 @@ enum tl_status tl_approval_answer(struct tl_workspace *ws,
     const struct answer answer = answer_to(request->what);
     enum tl_status (*const give)(const struct answering *) =
         request->approve ? answer.approve : answer.refuse;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct answering a = {.ws = ws,
                           .request = request,
                           .target = {.name = hex, .kind = TL_TARGET_INVOICE, .ref = request->ref},

@@ -27,7 +27,7 @@ static void add_rows(struct tl_json *rows, const struct tl_json *cause)
     const char *setting = tl_json_get_chars(cause, "page");
     char list[48];
 
-    (void)snprintf(list, sizeof list, "/sending/blocked/%s", tl_json_get_str(cause, "key"));
+    TL_FORMAT(list, "/sending/blocked/%s", tl_json_get_str(cause, "key"));
     for (size_t i = 0; i < tl_json_count(sums); i++) {
         const struct tl_json *sum = tl_json_at(sums, i);
         struct tl_json *row = tl_json_object();
@@ -38,8 +38,8 @@ static void add_rows(struct tl_json *rows, const struct tl_json *cause)
         tl_json_set(row, "rule", tl_json_keep(tl_json_get(cause, "rule")));
         tl_json_set_str(row, "cause", tl_json_get_str(cause, "text"));
         tl_json_set_str(row, "remedy", tl_json_get_str(cause, "remedy"));
-        tl_json_set(row, "by_policy", tl_json_bool(tl_json_get_bool(cause, "by_policy")));
-        tl_json_set(row, "setting", tl_json_bool(setting != NULL));
+        tl_json_set_bool(row, "by_policy", tl_json_get_bool(cause, "by_policy"));
+        tl_json_set_bool(row, "setting", setting != NULL);
         tl_json_set_str(row, "page", setting != NULL ? setting : list);
         tl_json_add(rows, row);
     }

@@ -77,7 +77,7 @@ static void see_stop(struct search *s, const struct tl_json *stop)
         return;
     tl_customer_record_of_case(s->records, &id, &record);
     contact = contact_with(s, &record, tl_json_get_str(stop, "address"));
-    (void)snprintf(key, sizeof key, "%s %zu", record.id.text, contact);
+    TL_FORMAT(key, "%s %zu", record.id.text, contact);
     if (contact != 0 && tl_json_get(s->seen, key) == NULL && s->count++ < SHOWN_MAX) {
         row = tl_json_object();
         tl_json_set_str(row, "case", case_id);
@@ -86,7 +86,7 @@ static void see_stop(struct search *s, const struct tl_json *stop)
         tl_json_set_int(row, "since_s", tl_json_get_int(stop, "since_s"));
         tl_json_add(s->rows, row);
     }
-    tl_json_set(s->seen, key, tl_json_bool(true));
+    tl_json_set_bool(s->seen, key, true);
     tl_customer_record_free(&record);
 }
 

@@ -137,12 +137,11 @@ enum tl_status tl_today_blocked(struct tl_workspace *ws, const struct tl_today_p
     for (uint64_t at = part->from;
          at < part->from + part->count && at < tl_items_count(cause) && status == TL_OK; at++) {
         const struct tl_item item = tl_items_at(cause, at);
-        char hex[2u * TL_ID_BYTES + 1u];
 
         tl_db_few(book->db,
                   "SELECT c.case_id, n.number, n.customer, c.currency, c.owed_minor FROM case_now c"
                   " LEFT JOIN name n ON n.case_id = c.case_id WHERE c.case_id = ? AND c.party <> 0",
-                  (const struct tl_cell[]){tl_cell_case(hex, &item.case_id)}, 1,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&item.case_id))}, 1,
                   &(struct tl_db_visitor){take_case, rows});
         status = tl_db_status(book->db, why);
     }

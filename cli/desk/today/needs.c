@@ -128,7 +128,7 @@ static void add(struct ranking *r, const struct tl_json *row, enum rank rank)
 
     if (is_near(row)) {
         need.rank = DEADLINE_NEAR;
-        tl_json_set(need.row, "urgent", tl_json_bool(true));
+        tl_json_set_bool(need.row, "urgent", true);
     }
     r->need = tl_mem_grow(r->need, &r->cap, r->count + 1u, sizeof *r->need);
     r->need[r->count++] = need;
@@ -159,7 +159,7 @@ static void add_kind(struct ranking *r, const struct tl_json *kind, enum rank ra
     for (uint64_t at = 0; at < tl_items_count(kind) && at < ITEMS_MAX; at++) {
         const bool enough = r->count - first >= wanted || checked >= r->wanted * LOOK_AHEAD;
         const struct tl_item item = tl_items_at(kind, at);
-        char hex[2u * TL_ID_BYTES + 1u];
+        char hex[TL_ID_TEXT_BYTES];
 
         if (enough && at >= ITEMS_MIN)
             break;
@@ -198,7 +198,7 @@ static enum tl_status add_work(struct tl_workspace *ws, struct ranking *r,
         return status;
     r->reading.outlook = tl_outlook_with_facts(ws);
     add_notices(r, tl_survey_find(all, "kind", "notice"));
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(kinds); i++)
         add_kind(r, tl_survey_find(all, "kind", kinds[i].kind), kinds[i].rank);
     status = tl_db_status(r->reading.book->db, why);
     if (status == TL_OK)
@@ -250,16 +250,14 @@ static enum tl_status add_records(struct tl_workspace *ws, struct tl_json *needs
     struct tl_records *records;
     struct tl_register_waiting waiting;
     struct tl_routine_job pulse;
-    char day[TL_DATE_TEXT];
     const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;
     waiting = tl_register_waiting(records);
     tl_json_set_int(needs, "receipts", waiting.entries);
-    tl_date_text(day, waiting.oldest_on);
     if (waiting.entries > 0)
-        tl_json_set_str(needs, "receipts_since", day);
+        tl_json_set_str(needs, "receipts_since", TL_DATE(waiting.oldest_on));
     tl_json_set(needs, "problems", tl_routine_problems(records));
     tl_json_set_int(needs, "clock_jump_days", tl_clock_jump_days(records));
     tl_routine_job_read(records, TL_ROUTINE_PULSE, &pulse);

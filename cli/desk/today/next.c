@@ -102,8 +102,7 @@ static bool load_other(void *host, const struct tl_db_row *row)
  * next. */
 static enum verdict load(struct tl_outgoing *o, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
     const struct tl_cell cells[] = {cell, cell, tl_cell_int(o->day)};
 
     tl_due_load_case(&o->due, o->book, TL_WAY_CALLS, UINT32_MAX, id);
@@ -174,7 +173,7 @@ static enum verdict denied(struct search *s)
         return OUTSIDE_HOURS;
     }
     if (s->out->reason[0] == '\0' && step->reason != NULL)
-        (void)snprintf(s->out->reason, sizeof s->out->reason, "%s", step->reason);
+        TL_COPY(s->out->reason, step->reason);
     return BLOCKED;
 }
 
@@ -234,7 +233,7 @@ static bool is_night(struct search *s, const struct tl_item *item)
 
 static enum verdict verdict_of(struct search *s, const struct tl_item *item)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     int64_t known;
     enum verdict verdict;
 
@@ -281,11 +280,9 @@ static void look_through(struct search *s, const struct tl_json *kind, bool own)
 
     for (uint64_t at = 0; at < tl_items_count(kind) && !out->found && s->status == TL_OK; at++) {
         const struct tl_item item = tl_items_at(kind, at);
-        char hex[2u * TL_ID_BYTES + 1u];
         int64_t in_charge;
 
-        tl_hex(hex, tl_bytes(item.case_id.b, TL_ID_BYTES));
-        if ((tl_json_get(s->own, hex) != NULL) != own)
+        if ((tl_json_get(s->own, TL_ID_TEXT(&item.case_id)) != NULL) != own)
             continue;
         out->more = s->checks >= CHECKS_MAX;
         if (out->more)
@@ -300,7 +297,7 @@ static void look_through(struct search *s, const struct tl_json *kind, bool own)
 
 static bool take_passed(void *known, const struct tl_db_row *row)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 
     tl_cell_copy(hex, sizeof hex, &row->cell[0]);
     tl_json_set_int(known, hex, row->cell[1].number % SERVED);
@@ -327,7 +324,7 @@ static enum tl_status search(struct search *s, const struct tl_json *kinds)
                &(struct tl_db_visitor){take_passed, s->known});
     look_at_callbacks(s);
     for (int own = 1; own >= 0; own--)
-        for (size_t i = 0; i < sizeof calls / sizeof calls[0]; i++)
+        for (size_t i = 0; i < TL_COUNT(calls); i++)
             look_through(s, tl_survey_find(kinds, "kind", calls[i]), own != 0);
     if (s->status != TL_OK || s->checks < LONG_SEARCH)
         return s->status == TL_OK ? tl_db_status(db, s->why) : s->status;

@@ -42,7 +42,6 @@ void tl_cause_add_remedy(struct tl_json *cause, const struct tl_reason *code)
                     remedy != NULL ? remedy : "open each case to see what it needs");
     if (row->page == NULL)
         return;
-    (void)snprintf(page, sizeof page, "%s%s", row->page,
-                   code->is == TL_DELAY_STATE_LACKS ? code->about : "");
+    TL_FORMAT(page, "%s%s", row->page, code->is == TL_DELAY_STATE_LACKS ? code->about : "");
     tl_json_set_str(cause, "page", page);
 }

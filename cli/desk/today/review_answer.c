@@ -65,9 +65,8 @@ static void answer_one(struct tl_action_session *a, const struct tl_review_answe
 
 static void accept_on(struct tl_action_session *a, size_t debt, const char *member)
 {
-    char hex[TL_ACT_HEX];
     const struct tl_cell cells[] = {tl_cell_text(member),
-                                    tl_cell_text(tl_act_hex(hex, &a->debt[debt]))};
+                                    tl_cell_text(TL_ID_TEXT(&a->debt[debt].c.id))};
     struct tl_json *rows = tl_db_json_rows(
         a->book->db, "SELECT v.leaf FROM review v WHERE " PAYMENT_WAITS " AND v.case_id = ?", cells,
         2);
@@ -82,10 +81,10 @@ static void accept_payments(struct tl_action_session *a, const char *member)
 {
     char condition[256];
 
-    (void)snprintf(condition, sizeof condition,
-                   "c.case_id IN (SELECT v.case_id FROM review v WHERE " PAYMENT_WAITS
-                   " AND v.owner = (SELECT member FROM progress) LIMIT %u)",
-                   TL_REVIEW_ACCEPT_MAX);
+    TL_FORMAT(condition,
+              "c.case_id IN (SELECT v.case_id FROM review v WHERE " PAYMENT_WAITS
+              " AND v.owner = (SELECT member FROM progress) LIMIT %u)",
+              TL_REVIEW_ACCEPT_MAX);
     tl_act_load(a, condition, member);
     for (size_t i = 0; i < a->debts; i++)
         accept_on(a, i, member);

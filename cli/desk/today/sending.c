@@ -79,7 +79,7 @@ static struct cause *cause_of(struct counting *c, const struct tl_reason *code, 
         cause->code = last ? (struct tl_reason){.is = TL_DELAY_OTHER} : *code;
         cause->cases = tl_json_object();
         cause->sums = tl_json_array();
-        (void)snprintf(cause->text, sizeof cause->text, "%s", last ? "other causes" : text);
+        TL_COPY(cause->text, last ? "other causes" : text);
     }
     return cause;
 }
@@ -105,7 +105,7 @@ static bool take_owed(void *sums, const struct tl_db_row *row)
 
 static void add_debt(struct counting *c, struct cause *cause, const struct tl_cell *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_item item = {.leaf = 0};
 
     tl_cell_copy(hex, sizeof hex, id);
@@ -115,8 +115,8 @@ static void add_debt(struct counting *c, struct cause *cause, const struct tl_ce
     tl_db_few(c->book, "SELECT currency, owed_minor FROM case_now WHERE case_id = ?",
               (const struct tl_cell[]){tl_cell_text(hex)}, 1,
               &(struct tl_db_visitor){take_owed, cause->sums});
-    tl_json_set(cause->cases, hex, tl_json_bool(true));
-    tl_json_set(c->blocked, hex, tl_json_bool(true));
+    tl_json_set_bool(cause->cases, hex, true);
+    tl_json_set_bool(c->blocked, hex, true);
 }
 
 /* These have rows of their own, or are on the work list. */
@@ -225,8 +225,8 @@ static bool take_held(void *host, const struct tl_db_row *row)
     if ((code.is == TL_DELAY_LAW || code.is == TL_DELAY_NO_LICENSE) &&
         tl_law_find(row->cell[1].bytes, &law))
         plain = tl_permission_cause(law);
-    (void)snprintf(text, sizeof text, "%s%.300s", placement ? "placement waits, because " : "",
-                   plain != NULL ? plain : reason);
+    TL_FORMAT(text, "%s%.300s", placement ? "placement waits, because " : "",
+              plain != NULL ? plain : reason);
     cause = cause_of(host, &code, text);
     cause->by_policy = true;
     add_debt(host, cause, &row->cell[0]);
@@ -263,15 +263,15 @@ static struct tl_json *blocked_of(struct counting *c)
         struct tl_json *row = tl_json_object();
         char key[17];
 
-        (void)snprintf(key, sizeof key, "%016" PRIx64,
-                       tl_fnv(tl_fnv(TL_FNV_START, tl_bytes_str(rule)), tl_bytes_str(cause->text)));
+        TL_FORMAT(key, "%016" PRIx64,
+                  tl_fnv(tl_fnv(TL_FNV_START, tl_bytes_str(rule)), tl_bytes_str(cause->text)));
         tl_json_set_str(row, "key", key);
         tl_json_set_str(row, "text", cause->text);
         if (law != NULL) {
             tl_json_set_str(row, "rule", rule);
             tl_json_set_str(row, "citation", law->citation);
         }
-        tl_json_set(row, "by_policy", tl_json_bool(cause->by_policy));
+        tl_json_set_bool(row, "by_policy", cause->by_policy);
         tl_json_set(row, "sums", cause->sums);
         tl_cause_add_remedy(row, &cause->code);
         tl_items_put(&cause->items, row);

@@ -43,6 +43,6 @@ enum tl_status tl_today_slower(struct tl_workspace *ws, struct tl_json *needs, s
     s.rows = tl_json_array();
     tl_pay_habits_worse(records, &(struct tl_pay_habit_visitor){see_habit, &s});
     tl_json_set(needs, "slower", s.rows);
-    tl_json_set(needs, "more_slower", tl_json_bool(s.count > SHOWN_MAX));
+    tl_json_set_bool(needs, "more_slower", s.count > SHOWN_MAX);
     return tl_db_status(records->db, why);
 }

@@ -73,12 +73,10 @@ static void count_month(struct tl_db *db, int32_t today, struct tl_json *survey)
          " t.party = p.member AND t.kind <> '" TL_RULE_OF_MISFITS "'"},
         {"misfits", "SELECT count(*) FROM violation t CROSS JOIN progress p WHERE t.date >= ? AND"
                     " t.party = p.member AND t.kind = '" TL_RULE_OF_MISFITS "'"}};
-    char first[TL_DATE_TEXT];
     struct tl_cell cell;
 
-    tl_date_text(first, today - (int32_t)tl_date_to_civil(today).day + 1);
-    cell = tl_cell_text(first);
-    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++)
+    cell = tl_cell_text(TL_DATE(today - (int32_t)tl_date_to_civil(today).day + 1));
+    for (size_t i = 0; i < TL_COUNT(counts); i++)
         tl_json_set_int(survey, counts[i][0], tl_db_number(db, counts[i][1], &cell, 1, 0));
 }
 
@@ -100,7 +98,7 @@ static enum tl_status add_figures(struct tl_workspace *ws, struct tl_casebook *b
     status = tl_db_status(book->db, why);
     /* The reports' standing caveats belong to their own pages: nobody can act on them here. */
     ws->config.listener.message = NULL;
-    for (size_t i = 0; i < sizeof figures / sizeof figures[0] && status == TL_OK; i++) {
+    for (size_t i = 0; i < TL_COUNT(figures) && status == TL_OK; i++) {
         const struct tl_report_request request = {.report = figures[i].report,
                                                   .has_since = true,
                                                   .since = today,
@@ -122,7 +120,7 @@ static const char *const urgent[] = {
     "dispute_answer",  "bureau_dispute",   "notice",       "negative_notice", "court",
     TL_BROKEN_PROMISE, "review",           "legal_review", "bureau_update",   "call",
     "demand",          "settlement_offer", "reminder"};
-#define URGENT    (sizeof urgent / sizeof urgent[0])
+#define URGENT    TL_COUNT(urgent)
 #define KINDS_MAX 32u
 
 struct kind {
@@ -158,10 +156,10 @@ static const struct tl_due *call_of(const struct sorting *s, uint64_t leaf)
 
 static bool take_written(void *host, const struct tl_db_row *row)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 
     tl_cell_copy(hex, sizeof hex, &row->cell[0]);
-    tl_json_set(host, hex, tl_json_bool(true));
+    tl_json_set_bool(host, hex, true);
     return true;
 }
 
@@ -173,7 +171,7 @@ static bool take_work(void *host, const struct tl_db_row *row)
     const struct tl_due *call;
     struct kind *kind = s->kind;
     char day[TL_DATE_TEXT];
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     int32_t deadline;
 
     if (!tl_cell_to_case(&item.case_id, &row->cell[2]))
@@ -262,7 +260,7 @@ static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl
     struct tl_json *kinds = tl_json_array();
 
     for (size_t i = 0; i < URGENT; i++)
-        (void)snprintf(s->kind[i].word, sizeof s->kind[i].word, "%s", urgent[i]);
+        TL_COPY(s->kind[i].word, urgent[i]);
     s->near_on = tl_today() + TL_DEADLINE_NEAR_DAYS;
     s->written = tl_json_object();
     tl_db_each(records->db,
@@ -289,8 +287,7 @@ static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl
             continue;
         kind = tl_json_object();
         tl_json_set_str(kind, "kind", s->kind[i].word);
-        if (s->kind[i].oldest[0] != '\0')
-            tl_json_set_str(kind, "oldest_on", s->kind[i].oldest);
+        tl_json_set_filled(kind, "oldest_on", s->kind[i].oldest);
         tl_json_set_int(kind, "near", s->kind[i].near);
         tl_items_put(&s->kind[i].items, kind);
         if (is_call(s->kind[i].word))
@@ -323,7 +320,7 @@ static enum tl_status note_approval(struct tl_sink *sink, size_t section, const 
     (void)why;
     if (tl_json_get(n->seen, id) == NULL && tl_cell_to_case(&item.case_id, &cell))
         tl_items_add(&n->items, &item);
-    tl_json_set(n->seen, id, tl_json_bool(true));
+    tl_json_set_bool(n->seen, id, true);
     return TL_OK;
 }
 
@@ -362,18 +359,14 @@ static enum tl_status fill(struct tl_workspace *ws, struct tl_json *survey, stru
     struct tl_casebook *book;
     struct tl_records *records;
     struct tl_given given;
-    char day[TL_DATE_TEXT];
     enum tl_status status = tl_workspace_book(ws, &book, why);
 
     if (status == TL_OK)
         status = tl_messages_open(ws, &given, &records, why);
     if (status != TL_OK)
         return status;
-    tl_date_text(day, tl_today());
-    tl_json_set_str(survey, "day", day);
-    tl_date_text(day, book->closed_on);
-    if (book->closed_on != TL_DATE_NONE)
-        tl_json_set_str(survey, "closed_on", day);
+    tl_json_set_str(survey, "day", TL_DATE(tl_today()));
+    tl_json_set_day(survey, "closed_on", book->closed_on);
     add_obstacles(survey, book);
     add_work(survey, book, records);
     tl_survey_sending(survey, book, records);

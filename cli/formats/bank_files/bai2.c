@@ -2,6 +2,8 @@
  * and a line may hold several records. */
 #include "reading.h"
 
+#include "tl/basics.h"
+
 #include <inttypes.h>
 
 #define USD 840u
@@ -356,7 +358,7 @@ static void record_read(struct bai2 *b, int code)
 
     b->r->at = b->lines;
     record_take(b);
-    for (size_t i = 0; i < sizeof records / sizeof records[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(records); i++)
         if (records[i].code == code && records[i].level == b->level) {
             records[i].read(b);
             return;

@@ -2,6 +2,8 @@
  * details add up to it. */
 #include "camt.h"
 
+#include "tl/basics.h"
+
 /* ---- amounts ---- */
 
 static int64_t unsigned_amount(struct tl_bank_reading *r, const char *text, uint32_t currency)
@@ -52,7 +54,7 @@ static int64_t detail_amount(struct tl_bank_reading *r, const struct tl_element 
                                         "AmtDtls/InstdAmt/Amt"};
     int64_t amount = -1;
 
-    for (size_t i = 0; i < sizeof paths / sizeof paths[0] && amount < 0; i++)
+    for (size_t i = 0; i < TL_COUNT(paths) && amount < 0; i++)
         amount = amount_at(r, detail, paths[i], currency);
     return amount;
 }

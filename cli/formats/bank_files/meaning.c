@@ -158,7 +158,7 @@ static bool is_label(const char *word)
         "Ref #",       "ON 0",  "ON 1",     "on 0",       "on 1"};
     const size_t len = strcspn(word, " :=#");
 
-    for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(labels); i++)
         if (strncmp(word, labels[i], strlen(labels[i])) == 0)
             return true;
     return (word[len] != ' ' && word[len] != '\0') || strspn(word, "0123456789") >= 6;
@@ -207,7 +207,7 @@ static struct tl_bytes payer_in(const char *text, bool is_sender)
                  {"DE:", false}};
     const char *description = strstr(text, " DES:");
 
-    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(forms); i++) {
         const char *name = is_sender || !forms[i].sender ? behind(text, forms[i].label) : NULL;
 
         if (name != NULL)
@@ -243,7 +243,7 @@ static enum tl_pay_method method_in(const char *words)
         at += *at == ' ';
         if (tl_bank_opens(at, "check card") > 0)
             return TL_PAY_CARD;
-        for (size_t i = 0; i < sizeof methods / sizeof methods[0] && *at > '9'; i++)
+        for (size_t i = 0; i < TL_COUNT(methods) && *at > '9'; i++)
             if (tl_bank_opens(at, methods[i].words) > 0)
                 return methods[i].method;
     }

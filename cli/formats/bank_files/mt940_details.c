@@ -3,6 +3,8 @@
 
 #include "base/decimal.h"
 
+#include "tl/basics.h"
+
 #define LINE_CHARACTERS     65u
 #define SUBFIELD_CHARACTERS 27u
 
@@ -169,8 +171,7 @@ static void german_codes(struct tl_bank_line *line, const char *business, const 
         line->kind = TL_LINE_RETURN;
     if (tl_bank_among(business, "104|105|108|109|171|174|192|196"))
         line->method = TL_PAY_DIRECT_DEBIT;
-    if (line->kind == TL_LINE_RETURN && index >= 0 &&
-        index < (int64_t)(sizeof reasons / sizeof reasons[0]))
+    if (line->kind == TL_LINE_RETURN && index >= 0 && index < (int64_t)(TL_COUNT(reasons)))
         line->code = reasons[index];
 }
 

@@ -4,6 +4,8 @@
 
 #include "intake/utf8.h"
 
+#include "tl/basics.h"
+
 #include <stdlib.h>
 
 #define STATEMENTS "STMTRS|CCSTMTRS|INVSTMTRS"
@@ -92,7 +94,7 @@ static size_t entity_glue(struct tl_bank_reading *r, struct tl_bytes text)
     const struct tl_bytes head = tl_bank_part(text, 0, 10);
     const size_t end = tl_bank_find(head, ";");
 
-    for (size_t i = 0; i < sizeof entities / sizeof entities[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(entities); i++)
         if (tl_bank_begins(text, entities[i][0])) {
             tl_bank_glue(r, tl_bytes_str(entities[i][1]));
             return end + 1u;

@@ -28,7 +28,7 @@ static enum tl_bank_format format_of(struct tl_bytes head)
                     {"OrgnlGrpInfAndSts", TL_BANK_PAIN002}};
     const bool is_markup = tl_bank_begins(tl_bank_trim(head), "<");
 
-    for (size_t i = 0; is_markup && i < sizeof messages / sizeof messages[0]; i++)
+    for (size_t i = 0; is_markup && i < TL_COUNT(messages); i++)
         if (tl_bank_find(head, messages[i].element) < head.len)
             return messages[i].format;
     if (tl_ofx_is(head))

@@ -5,6 +5,8 @@
 #include "mapping/column_values.h"
 #include "mapping/notation.h"
 
+#include "tl/basics.h"
+
 #include <strings.h>
 
 /* ---- by name ---- */
@@ -204,7 +206,7 @@ static struct meaning meaning_of(struct tl_bank_buffer *scratch, struct tl_bytes
         if (last_names[role] != NULL && tl_bank_among(words, last_names[role]))
             return (struct meaning){role, BY_HINT + 1u + rank_in(last_names[role], words)};
     }
-    for (size_t i = 0; i < sizeof hints / sizeof hints[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(hints); i++)
         if (tl_bank_says(words, hints[i].words) != NULL)
             return (struct meaning){hints[i].role, BY_HINT};
     return (struct meaning){TL_BANK_UNKNOWN, SIZE_MAX};

@@ -245,7 +245,7 @@ void tl_bank_table_read(struct tl_bank_reading *r, const char *path)
     struct tl_bank_table t = {.r = r, .account = ""};
 
     tl_bank_cells_load(&t, path);
-    for (size_t i = 0; i < sizeof steps / sizeof steps[0] && r->status == TL_OK; i++)
+    for (size_t i = 0; i < TL_COUNT(steps) && r->status == TL_OK; i++)
         steps[i](&t);
     tl_mem_free(t.entry);
     tl_mem_free(t.row);

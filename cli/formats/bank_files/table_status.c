@@ -3,6 +3,8 @@
 
 #include "base/tell.h"
 
+#include "tl/basics.h"
+
 #define BOOKED_WORDS                                                                               \
     "posted|booked|book|cleared|c|reconciled|unreconciled|complete|completed|paid|paid out|"       \
     "succeeded|success|successful|settled|settled successfully|captured|sent|issued|received|"     \
@@ -45,7 +47,7 @@ static enum tl_bank_standing status_of(const struct tl_bank_table *t, const stru
 
     if (words[0] == '\0')
         return TL_ROW_BOOKED;
-    for (size_t i = 0; i < sizeof statuses / sizeof statuses[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(statuses); i++)
         if (tl_bank_among(words, statuses[i].words))
             return statuses[i].standing;
     if (tl_bank_says(words, WARNING_WORDS) != NULL)

@@ -281,7 +281,7 @@ bool tl_books_address_is_safe(const char *url)
 
     if (memchr(url, '@', origin) != NULL)
         return false;
-    for (size_t i = 0; i < sizeof local / sizeof local[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(local); i++) {
         const size_t len = strlen(local[i]);
 
         if (strncasecmp(url, local[i], len) == 0 && (len == origin || url[len] == ':'))

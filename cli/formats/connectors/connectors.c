@@ -8,7 +8,7 @@ static const struct tl_connector *const connectors[] = {
 
 const struct tl_connector *tl_connector_at(size_t index)
 {
-    return index < sizeof connectors / sizeof connectors[0] ? connectors[index] : NULL;
+    return index < TL_COUNT(connectors) ? connectors[index] : NULL;
 }
 
 const struct tl_connector *tl_connector_named(const char *name)

@@ -89,7 +89,7 @@ static void key_unquote(char *text, const char *key, size_t len)
 {
     char quoted[64];
 
-    (void)snprintf(quoted, sizeof quoted, "\"%.*s\":", (int)len, key);
+    TL_FORMAT(quoted, "\"%.*s\":", (int)len, key);
     for (char *at = text; (at = strstr(at, quoted)) != NULL;) {
         size_t digits;
         bool is_integer;
@@ -125,7 +125,7 @@ bool tl_exact_amount(const struct tl_json *value, uint32_t currency, int64_t *mi
     int64_t number;
 
     if (text == NULL && tl_json_number(value, &number)) {
-        (void)snprintf(whole, sizeof whole, "%" PRId64, number);
+        TL_FORMAT(whole, "%" PRId64, number);
         text = whole;
     }
     /* tl_decimal_parse alone would also take what banks print, such as "5.00-". */

@@ -31,7 +31,7 @@ static enum tl_status name_read(struct tl_books_session *session, struct tl_json
 
     if (!tl_quickbooks_is_id(session->company_id))
         return tl_why_set(why, TL_ERR_REFUSED, "the sign-in names no company; sign in again");
-    (void)snprintf(path, sizeof path, "companyinfo/%s", session->company_id);
+    TL_FORMAT(path, "companyinfo/%s", session->company_id);
     status = tl_quickbooks_call(
         session, &(struct tl_quickbooks_call){.path = path, .member = "CompanyInfo"}, &info, why);
     tl_json_set_str(out, "name", tl_json_get_str(info, "CompanyName"));
@@ -123,15 +123,13 @@ static enum tl_status changes_give(const struct tl_quickbooks_reader *r, int64_t
 {
     const int second = (int)(since_s % DAY_S);
     struct changes changes = {0};
-    char day[11];
     char since[TEXT];
     struct tl_json *answer;
     const struct tl_json *responses;
     enum tl_status status;
 
-    tl_date_text(day, (int32_t)(since_s / DAY_S));
-    (void)snprintf(since, sizeof since, "%sT%02d:%02d:%02d+00:00", day, second / 3600,
-                   second / 60 % 60, second % 60);
+    TL_FORMAT(since, "%sT%02d:%02d:%02d+00:00", TL_DATE((int32_t)(since_s / DAY_S)), second / 3600,
+              second / 60 % 60, second % 60);
     status = tl_quickbooks_call(
         r->session,
         &(struct tl_quickbooks_call){
@@ -150,8 +148,8 @@ static enum tl_status changes_give(const struct tl_quickbooks_reader *r, int64_t
     for (size_t i = 0; status == TL_OK && i < tl_json_count(responses); i++)
         status = response_give(r, tl_json_at(responses, i), &changes);
     /* Nothing else shows that the list was cut. */
-    tl_json_set(tl_books_notes(r->session), "incomplete",
-                tl_json_bool(changes.retired || changes.count >= TL_QUICKBOOKS_MOST));
+    tl_json_set_bool(tl_books_notes(r->session), "incomplete",
+                     changes.retired || changes.count >= TL_QUICKBOOKS_MOST);
     tl_json_free(answer);
     return status;
 }
@@ -214,7 +212,7 @@ static enum tl_status find(struct tl_books_session *session, const struct tl_boo
     enum tl_status status;
 
     tl_quickbooks_forget(session);
-    (void)snprintf(where, sizeof where, "PaymentRefNum = '%s'", payment->mark);
+    TL_FORMAT(where, "PaymentRefNum = '%s'", payment->mark);
     status = tl_quickbooks_all(session, (struct tl_quickbooks_query){"Payment", where}, &rows, why);
     for (size_t i = 0; status == TL_OK && i < tl_json_count(rows); i++)
         if (has_cash(tl_json_at(rows, i)))
@@ -233,7 +231,7 @@ static enum tl_status document(struct tl_books_session *session, const char *inv
 
     if (!tl_quickbooks_is_id(invoice_id))
         return TL_OK; /* an entry has neither */
-    (void)snprintf(path, sizeof path, "invoice/%s", invoice_id);
+    TL_FORMAT(path, "invoice/%s", invoice_id);
     status = tl_quickbooks_call(session,
                                 &(struct tl_quickbooks_call){.path = path,
                                                              .query = {{"include", "invoiceLink"}},
@@ -243,8 +241,7 @@ static enum tl_status document(struct tl_books_session *session, const char *inv
     if (strncmp(link, "https://", 8) == 0 && strlen(link) < sizeof out->link)
         memcpy(out->link, link, strlen(link) + 1u);
     tl_json_free(invoice);
-    (void)snprintf(path, sizeof path, "/v3/company/%s/invoice/%s/pdf", session->company_id,
-                   invoice_id);
+    TL_FORMAT(path, "/v3/company/%s/invoice/%s/pdf", session->company_id, invoice_id);
     if (status == TL_OK)
         status = tl_books_call(session,
                                &(struct tl_books_call){.path = path, .accept = "application/pdf"},
@@ -386,7 +383,7 @@ static enum tl_status payment_send(struct tl_books_session *session, const struc
     char key[TEXT];
 
     if (status == TL_OK && *refusal != TL_BOOKS_ACCEPTED) {
-        (void)snprintf(key, sizeof key, "%s-%lld", mark, (long long)(tl_now_s() / HOUR_S));
+        TL_FORMAT(key, "%s-%lld", mark, (long long)(tl_now_s() / HOUR_S));
         call.query[0].value = key;
         *refusal = TL_BOOKS_ACCEPTED;
         status = tl_quickbooks_call(session, &call, &written, why);
@@ -429,7 +426,7 @@ static enum tl_status reverse(struct tl_books_session *session, const char *id, 
         status = tl_quickbooks_one(session, "Payment", id, &payment, why);
     tl_json_set_str(body, "Id", id);
     tl_json_set_str(body, "SyncToken", tl_json_get_str(payment, "SyncToken"));
-    tl_json_set(body, "sparse", tl_json_bool(true));
+    tl_json_set_bool(body, "sparse", true);
     if (status == TL_OK && payment != NULL && has_cash(payment))
         status = tl_quickbooks_call(
             session,

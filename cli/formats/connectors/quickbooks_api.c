@@ -136,7 +136,7 @@ enum tl_status tl_quickbooks_call(struct tl_books_session *session,
     enum tl_status status;
 
     *out = NULL;
-    (void)snprintf(path, sizeof path, "/v3/company/%s/%s", session->company_id, call->path);
+    TL_FORMAT(path, "/v3/company/%s/%s", session->company_id, call->path);
     status = tl_books_call(session,
                            &(struct tl_books_call){.path = path,
                                                    .query = query,
@@ -159,7 +159,7 @@ static enum tl_status rows_select(struct tl_books_session *session, const char *
     struct tl_json *response;
     enum tl_status status;
 
-    (void)snprintf(text, sizeof text, "SELECT * FROM %s%s", entity, clauses);
+    TL_FORMAT(text, "SELECT * FROM %s%s", entity, clauses);
     status = tl_quickbooks_call(session,
                                 &(struct tl_quickbooks_call){.path = "query",
                                                              .query = {{"query", text}},
@@ -189,7 +189,7 @@ static bool ties_repeat(struct tl_books_session *session, struct tl_quickbooks_q
     char key[TL_QUICKBOOKS_TEXT];
     bool repeats = false;
 
-    (void)snprintf(key, sizeof key, "%s %s", query.entity, query.where);
+    TL_FORMAT(key, "%s %s", query.entity, query.where);
     if (skip == 0 && tl_json_get(ties, key) != NULL)
         tl_json_set(ties, key, tl_json_object());
     for (size_t i = 0; skip + count >= TL_QUICKBOOKS_MOST && i < count; i++) {
@@ -220,11 +220,9 @@ enum tl_status tl_quickbooks_page(struct tl_books_session *session,
     size_t count;
 
     if (from[0] != '\0')
-        (void)snprintf(after, sizeof after, " %s MetaData.CreateTime >= '%s'",
-                       filters ? "AND" : "WHERE", from);
-    (void)snprintf(clauses, sizeof clauses,
-                   "%s%s%s ORDERBY MetaData.CreateTime STARTPOSITION %zu MAXRESULTS %u",
-                   filters ? " WHERE " : "", query.where, after, skip + 1u, TL_QUICKBOOKS_MOST);
+        TL_FORMAT(after, " %s MetaData.CreateTime >= '%s'", filters ? "AND" : "WHERE", from);
+    TL_FORMAT(clauses, "%s%s%s ORDERBY MetaData.CreateTime STARTPOSITION %zu MAXRESULTS %u",
+              filters ? " WHERE " : "", query.where, after, skip + 1u, TL_QUICKBOOKS_MOST);
     status = rows_select(session, query.entity, clauses, rows, why);
     count = tl_json_count(*rows);
     page->next[0] = '\0';
@@ -239,8 +237,7 @@ enum tl_status tl_quickbooks_page(struct tl_books_session *session,
                           session->connector->title);
     if (strcmp(created_at(*rows, 0), last) != 0)
         count = 0;
-    (void)snprintf(page->next, sizeof page->next, "%zu %s",
-                   count + (strcmp(from, last) == 0 ? skip : 0), last);
+    TL_FORMAT(page->next, "%zu %s", count + (strcmp(from, last) == 0 ? skip : 0), last);
     return TL_OK;
 }
 
@@ -290,8 +287,8 @@ enum tl_status tl_quickbooks_one(struct tl_books_session *session, const char *e
     if (!tl_quickbooks_is_id(id))
         return tl_why_set(why, TL_ERR_ENCODING, "an id in %s must be a number",
                           session->connector->title);
-    (void)snprintf(clauses, sizeof clauses, " WHERE Id = '%s'%s", id,
-                   is_name ? " AND " TL_QUICKBOOKS_ALSO_INACTIVE : "");
+    TL_FORMAT(clauses, " WHERE Id = '%s'%s", id,
+              is_name ? " AND " TL_QUICKBOOKS_ALSO_INACTIVE : "");
     status = rows_select(session, entity, clauses, &rows, why);
     *row = tl_json_keep(tl_json_at(rows, 0));
     if (status == TL_OK && *row != NULL && !tl_json_has_str(*row, "Id", id))

@@ -30,11 +30,6 @@ static bool is(const char *text, const char *other)
     return strcmp(text, other) == 0;
 }
 
-static int64_t least(int64_t a, int64_t b)
-{
-    return a < b ? a : b;
-}
-
 /* One that cannot be read is 0, and gives the record a fault. */
 static int64_t amount_of(const struct tl_json *row, const char *key, uint32_t currency,
                          const char **fault)
@@ -161,12 +156,12 @@ static void part_add(struct tl_json *parts, const char *billed, struct posting p
     struct tl_json *part;
     char key[TEXT];
 
-    (void)snprintf(key, sizeof key, "%d %s", credits, billed);
+    TL_FORMAT(key, "%d %s", credits, billed);
     part = tl_quickbooks_branch(tl_quickbooks_branch(parts, "by key"), key);
     if (tl_json_get(part, "customer") == NULL) {
         tl_json_set_str(part, "customer", posting.customer);
         tl_json_set_str(part, "billed", billed);
-        tl_json_set(part, "credits", tl_json_bool(credits));
+        tl_json_set_bool(part, "credits", credits);
         tl_json_set(part, "members", tl_json_array());
         tl_json_add(all, tl_json_keep(part));
     } else if (!tl_json_has_str(part, "customer", posting.customer)) {
@@ -250,10 +245,10 @@ static struct link link_of(const struct tl_json *line)
     const struct tl_json *linked = tl_json_at(tl_json_get(line, "LinkedTxn"), 0);
     struct link link = {.entity = "", .txn_id = tl_json_get_str(linked, "TxnId")};
 
-    for (size_t i = 0; i < sizeof entities / sizeof entities[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(entities); i++)
         if (tl_json_has_str(linked, "TxnType", entities[i][0]))
             link.entity = entities[i][1];
-    for (size_t i = 0; i < sizeof charges / sizeof charges[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(charges); i++)
         link.is_charge = link.is_charge || tl_json_has_str(linked, "TxnType", charges[i]);
     return link;
 }
@@ -324,8 +319,7 @@ struct links {
 
 static struct link link_to(struct link link, const struct tl_json *part)
 {
-    (void)snprintf(link.id, sizeof link.id, "%s-%s-%s", link.entity, link.txn_id,
-                   tl_json_get_str(part, "customer"));
+    TL_FORMAT(link.id, "%s-%s-%s", link.entity, link.txn_id, tl_json_get_str(part, "customer"));
     link.most = tl_json_get_int(part, "minor");
     link.is_charge = !tl_json_get_bool(part, "credits");
     link.is_money_out = link.is_charge && !is(link.entity, "JournalEntry");
@@ -379,8 +373,9 @@ static void mixed_divide(struct links *links, int64_t applied)
             struct link *charge = &links->at[i];
             struct link *credit = charge + 1;
             const int64_t moved =
-                certain ? credit->minor - credit->most
-                        : least(gap / 2, least(credit->minor, charge->most - charge->minor));
+                certain
+                    ? credit->minor - credit->most
+                    : tl_lesser(gap / 2, tl_lesser(credit->minor, charge->most - charge->minor));
 
             if (!charge->is_mixed || moved <= 0)
                 continue;
@@ -403,7 +398,7 @@ static enum tl_status links_read(const struct tl_quickbooks_reader *r,
         struct link link = link_of(tl_json_at(lines, i));
 
         if (is(link.entity, "Invoice"))
-            (void)snprintf(link.id, sizeof link.id, "%s", link.txn_id);
+            TL_COPY(link.id, link.txn_id);
         link.minor = amount_of(tl_json_at(lines, i), "Amount", head.currency, &out->fault);
         if (is_entry(link.entity))
             status = entry_link(r, head.customer_id, link, out);
@@ -429,8 +424,8 @@ static void spend(const struct links *links, int64_t skip, int64_t minor, struct
     for (size_t i = 0; i < links->count; i++) {
         const struct link *link = &links->at[i];
         const int64_t size = link->is_charge && link->minor > 0 ? link->minor : 0;
-        const int64_t skipped = least(skip, size);
-        const int64_t share = least(minor, size - skipped);
+        const int64_t skipped = tl_lesser(skip, size);
+        const int64_t share = tl_lesser(minor, size - skipped);
 
         skip -= skipped;
         minor -= share;
@@ -527,7 +522,7 @@ static enum tl_status kept_list(const struct tl_quickbooks_reader *r, const stru
 
     for (size_t i = 0; i < tl_json_count(lines); i++)
         may_keep = may_keep || !link_of(tl_json_at(lines, i)).is_charge;
-    (void)snprintf(id, sizeof id, "Payment-%s", tl_json_get_str(row, "Id"));
+    TL_FORMAT(id, "Payment-%s", tl_json_get_str(row, "Id"));
     return may_keep ? kept_give(r, row, id, !r->full) : TL_OK;
 }
 
@@ -536,7 +531,7 @@ static enum tl_status payment_give(const struct tl_quickbooks_reader *r, const s
     struct tl_books_record record =
         tl_books_record_of(TL_BOOKS_PAYMENT, tl_json_get_str(row, "Id"));
     enum tl_status status = head_read(r, row, "UnappliedAmt", &record);
-    const int64_t applied = record.total_minor - least(record.open_minor, record.total_minor);
+    const int64_t applied = record.total_minor - tl_lesser(record.open_minor, record.total_minor);
     struct spending spent = {0};
     struct links links;
 
@@ -554,7 +549,7 @@ static enum tl_status payment_give(const struct tl_quickbooks_reader *r, const s
     spent.shares = tl_json_object();
     status = links_read(r, row, &links);
     record.fault = links.fault;
-    spend(&links, links.charged - least(applied, links.charged), applied, &spent);
+    spend(&links, links.charged - tl_lesser(applied, links.charged), applied, &spent);
     if (status == TL_OK)
         status = method_find(r, row, &record.method);
     if (status == TL_OK)
@@ -577,7 +572,7 @@ static enum tl_status payments_recall(const struct tl_quickbooks_reader *r, cons
         struct tl_json *rows;
 
         tl_json_set_int(tl_quickbooks_memory(r->session, "recalled"), customer, 1);
-        (void)snprintf(where, sizeof where, "CustomerRef = '%s'", customer);
+        TL_FORMAT(where, "CustomerRef = '%s'", customer);
         status = tl_quickbooks_all(r->session, (struct tl_quickbooks_query){"Payment", where},
                                    &rows, r->why);
         for (size_t i = 0; i < tl_json_count(rows); i++)
@@ -611,7 +606,7 @@ static void payment_apply(void *host, const char *id, const struct tl_json *paym
         const struct link *link = &links.at[i];
         const int64_t used =
             is(link->id, s->record.id) && link->is_charge == (s->record.kind == TL_BOOKS_INVOICE)
-                ? least(link->minor, s->record.open_minor)
+                ? tl_lesser(link->minor, s->record.open_minor)
                 : 0;
 
         s->record.open_minor -= used;
@@ -636,7 +631,7 @@ static enum tl_status part_give(const struct tl_quickbooks_reader *r, const char
 
     for (size_t i = 0; s.status == TL_OK && i < tl_json_count(members); i++)
         s.status = payments_recall(r, tl_json_chars(tl_json_at(members, i)));
-    (void)snprintf(id, sizeof id, "%s-%s-%s", entity, txn_id, customer);
+    TL_FORMAT(id, "%s-%s-%s", entity, txn_id, customer);
     tl_json_set(tl_quickbooks_branch(tl_quickbooks_memory(r->session, "parts"), entity), txn_id,
                 tl_json_keep(parts));
     s.record.number = tl_json_get_str(row, "DocNumber");

@@ -13,7 +13,7 @@ static struct tl_json *amounts_in(struct tl_books_session *session, uint32_t cur
 {
     char key[TL_QUICKBOOKS_TEXT];
 
-    (void)snprintf(key, sizeof key, "open %u", (unsigned)currency);
+    TL_FORMAT(key, "open %u", (unsigned)currency);
     return tl_quickbooks_memory(session, key);
 }
 
@@ -27,7 +27,7 @@ void tl_quickbooks_total_note(struct tl_books_session *session)
             tl_json_set_int(tl_quickbooks_memory(session, "total"), "lacks", 1);
         if (record.open_minor == 0)
             continue;
-        (void)snprintf(key, sizeof key, "%d %s", (int)record.kind, record.id);
+        TL_FORMAT(key, "%d %s", (int)record.kind, record.id);
         tl_json_set_int(amounts_in(session, record.currency), key,
                         record.kind == TL_BOOKS_INVOICE ? record.open_minor : -record.open_minor);
     }
@@ -78,7 +78,7 @@ enum tl_status tl_quickbooks_total_check(struct tl_books_session *session, struc
         int64_t minor;
 
         status = tl_quickbooks_currency(session, account, &currency, why);
-        (void)snprintf(code, sizeof code, "%u", (unsigned)currency);
+        TL_FORMAT(code, "%u", (unsigned)currency);
         if (tl_exact_amount(tl_json_get(account, "CurrentBalance"), currency, &minor))
             tl_json_set_int(tl_quickbooks_branch(balances, code), tl_json_get_str(account, "Id"),
                             minor);

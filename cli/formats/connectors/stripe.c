@@ -65,11 +65,10 @@ static enum tl_status company(struct tl_books_session *session, struct tl_json *
 
     if (name[0] == '\0')
         name = tl_json_get_str(tl_json_get(account, "business_profile"), "name");
-    (void)snprintf(text, sizeof text, "%s%s", tl_json_get_str(account, "id"), test ? "-test" : "");
+    TL_FORMAT(text, "%s%s", tl_json_get_str(account, "id"), test ? "-test" : "");
     tl_json_set_str(out, "id", text);
-    (void)snprintf(text, sizeof text, "%s%s",
-                   name[0] != '\0' ? name : tl_json_get_str(account, "id"),
-                   test ? " (test mode)" : "");
+    TL_FORMAT(text, "%s%s", name[0] != '\0' ? name : tl_json_get_str(account, "id"),
+              test ? " (test mode)" : "");
     tl_json_set_str(out, "name", text);
     tl_json_set_int(out, "currency",
                     tl_exact_currency(tl_json_get_str(account, "default_currency")));
@@ -294,7 +293,7 @@ static enum tl_status page(struct tl_books_session *session, struct tl_books_pag
         tl_json_free(session->notes);
         session->notes = NULL;
     }
-    (void)snprintf(page->next, sizeof page->next, "%s", page->position);
+    TL_COPY(page->next, page->position);
     if (page->since_s != 0)
         changes_read(&job, page);
     else
@@ -484,15 +483,15 @@ static void part_write(struct tl_stripe_job *job, struct part part)
 
     if (part.units == 0)
         return;
-    (void)snprintf(part.key, sizeof part.key, "%s-%" PRId32 "-%" PRId64 "%s", payment->mark,
-                   payment->paid_on, part.units, part.attaches ? "" : "-again");
+    TL_FORMAT(part.key, "%s-%" PRId32 "-%" PRId64 "%s", payment->mark, payment->paid_on, part.units,
+              part.attaches ? "" : "-again");
     record = record_find(job, &part);
     if (record == NULL)
         record = record_report(job, &part);
-    (void)snprintf(path, sizeof path, "/v1/invoices/%s%s", payment->invoice_id,
-                   part.attaches ? "/attach_payment" : "");
-    (void)snprintf(link, sizeof link, "metadata[" TL_STRIPE_LINK "%s]", payment->mark);
-    (void)snprintf(key, sizeof key, "%s-apply", part.key);
+    TL_FORMAT(path, "/v1/invoices/%s%s", payment->invoice_id,
+              part.attaches ? "/attach_payment" : "");
+    TL_FORMAT(link, "metadata[" TL_STRIPE_LINK "%s]", payment->mark);
+    TL_FORMAT(key, "%s-apply", part.key);
     tl_json_free(tl_stripe_post(
         job, path,
         (const struct tl_query_pair[]){
@@ -556,11 +555,11 @@ static void record_refund(struct tl_stripe_job *job, const char *id, const char 
         {"processor_details[custom][refund_reference]", key},
         {NULL, NULL}};
 
-    (void)snprintf(path, sizeof path, "/v1/invoices/%s", invoice_id);
-    (void)snprintf(key, sizeof key, "%s-mark", id);
+    TL_FORMAT(path, "/v1/invoices/%s", invoice_id);
+    TL_FORMAT(key, "%s-mark", id);
     tl_json_free(tl_stripe_post(job, path, marking, key));
-    (void)snprintf(path, sizeof path, "/v1/payment_records/%s/report_refund", id);
-    (void)snprintf(key, sizeof key, "%s-%" PRId32 "-refund", id, day);
+    TL_FORMAT(path, "/v1/payment_records/%s/report_refund", id);
+    TL_FORMAT(key, "%s-%" PRId32 "-refund", id, day);
     tl_json_free(tl_stripe_post(job, path, form, key));
 }
 

@@ -60,7 +60,7 @@ struct tl_json *tl_stripe_object(struct tl_stripe_job *job, const char *collecti
 
     if (id[strspn(id, allowed)] != '\0' || strlen(id) > TL_STRIPE_TEXT / 2u)
         lack(job, "id");
-    (void)snprintf(path, sizeof path, "/v1/%s%s%s", collection, id[0] != '\0' ? "/" : "", id);
+    TL_FORMAT(path, "/v1/%s%s%s", collection, id[0] != '\0' ? "/" : "", id);
     object = ask(job, &(struct tl_books_call){.path = path, .headers = reading_headers});
     if (object != NULL && tl_json_get_chars(object, "id") == NULL)
         lack(job, "id");
@@ -85,7 +85,7 @@ struct tl_json *tl_stripe_page(struct tl_stripe_job *job, const char *collection
     }
     if (position[0] != '\0')
         query[count] = (struct tl_query_pair){"starting_after", position};
-    (void)snprintf(path, sizeof path, "/v1/%s", collection);
+    TL_FORMAT(path, "/v1/%s", collection);
     list =
         ask(job, &(struct tl_books_call){.path = path, .query = query, .headers = reading_headers});
     rows = tl_json_keep(tl_json_get(list, "data"));
@@ -122,17 +122,12 @@ struct tl_json *tl_stripe_post(struct tl_stripe_job *job, const char *path,
     char header[2u * TL_STRIPE_TEXT];
     const char *const headers[] = {VERSION, header, NULL};
 
-    (void)snprintf(header, sizeof header, "Idempotency-Key: %s", key);
+    TL_FORMAT(header, "Idempotency-Key: %s", key);
     return ask(job, &(struct tl_books_call){
                         .path = path, .form = form, .headers = headers, .writes = true});
 }
 
 /* ---- amounts and days ---- */
-
-static int64_t least(int64_t a, int64_t b)
-{
-    return a < b ? a : b;
-}
 
 static int64_t excess(int64_t amount, int64_t over)
 {
@@ -158,7 +153,7 @@ static int64_t minor_of(int64_t units, uint32_t currency)
 {
     if (currency == ISK || currency == UGX)
         return (units + 50) / 100;
-    return currency == MGA ? least(units, AMOUNT_MAX) * 100 : units;
+    return currency == MGA ? tl_lesser(units, AMOUNT_MAX) * 100 : units;
 }
 
 bool tl_stripe_units(int64_t minor, uint32_t currency, int64_t *units)
@@ -215,8 +210,8 @@ void tl_stripe_customer(struct tl_stripe_job *job, const struct tl_json *custome
 
     if (customer == NULL)
         return;
-    (void)snprintf(street, sizeof street, "%s%s%s", tl_json_get_str(address, "line1"),
-                   second[0] != '\0' ? ", " : "", second);
+    TL_FORMAT(street, "%s%s%s", tl_json_get_str(address, "line1"), second[0] != '\0' ? ", " : "",
+              second);
     record.state = tl_json_get_bool(customer, "deleted") ? TL_BOOKS_DELETED : TL_BOOKS_POSTED;
     record.name = tl_json_get_str(customer, "name");
     record.email = tl_json_get_str(customer, "email");
@@ -242,7 +237,7 @@ void tl_stripe_balance(struct tl_stripe_job *job, const struct tl_json *customer
     if (customer == NULL)
         return;
     job->fault = NULL;
-    (void)snprintf(id, sizeof id, TL_STRIPE_BALANCE_ID "%s", record.id);
+    TL_FORMAT(id, TL_STRIPE_BALANCE_ID "%s", record.id);
     record.customer_id = record.id;
     record.id = id;
     record.number = "Credit balance";
@@ -374,16 +369,16 @@ static void attached_read(struct paying *p, const struct tl_json *row)
     const struct tl_json *source = source_of(row);
     struct tl_books_record record = payment_of(p, tl_json_get_str(row, "id"), source);
     const int64_t paid = tl_stripe_amount(p->job, row, "amount_paid");
-    const int64_t refunded = least(paid, refunded_of(p->job, source));
-    const int64_t lost = least(paid - refunded, lost_of(p->job, source));
-    const int64_t over = least(paid, p->overpaid);
+    const int64_t refunded = tl_lesser(paid, refunded_of(p->job, source));
+    const int64_t lost = tl_lesser(paid - refunded, lost_of(p->job, source));
+    const int64_t over = tl_lesser(paid, p->overpaid);
     const int64_t kept = paid - refunded - lost;
 
     p->overpaid -= over;
     p->returned += lost + (tl_stripe_is_ours(source) ? refunded : 0);
     if (record.dated_on == TL_DATE_NONE)
         record.dated_on = day_of(tl_json_get(row, "status_transitions"), "paid_at", TL_DATE_NONE);
-    payment_found(p, record, kept, least(kept, paid - over));
+    payment_found(p, record, kept, tl_lesser(kept, paid - over));
 }
 
 static void processing_read(struct paying *p, const struct tl_json *row)
@@ -435,7 +430,7 @@ static void linked_read(void *host, const char *key, const struct tl_json *value
             excess(tl_stripe_amount(p->job, tl_json_get(source, "amount_requested"), "value"),
                    refunded_of(p->job, source));
 
-        (void)snprintf(id, sizeof id, TL_STRIPE_RECORD_ID "%s", tl_json_chars(value));
+        TL_FORMAT(id, TL_STRIPE_RECORD_ID "%s", tl_json_chars(value));
         p->linked += kept;
         payment_found(p, payment_of(p, id, source), kept, kept);
     }
@@ -448,7 +443,7 @@ static void outside_read(const struct paying *p, int64_t units)
     char id[TL_STRIPE_TEXT] = "";
     struct tl_books_record record = payment_of(p, id, NULL);
 
-    (void)snprintf(id, sizeof id, TL_STRIPE_OUTSIDE_ID "%s", tl_json_get_str(p->invoice, "id"));
+    TL_FORMAT(id, TL_STRIPE_OUTSIDE_ID "%s", tl_json_get_str(p->invoice, "id"));
     record.dated_on =
         day_of(tl_json_get(p->invoice, "status_transitions"), "paid_at", TL_DATE_NONE);
     payment_found(p, record, units, units);
@@ -511,11 +506,11 @@ static int64_t owed_read(struct paying *p, bool may_be_paying)
     if (paid > 0 || may_be_paying)
         attached_all_read(p);
     if (p->job->fault == NULL && tl_json_has_str(p->invoice, "status", "paid") &&
-        least(paid, due) > p->attached)
-        outside_read(p, least(paid, due) - p->attached);
+        tl_lesser(paid, due) > p->attached)
+        outside_read(p, tl_lesser(paid, due) - p->attached);
     tl_json_each(tl_json_get(p->invoice, "metadata"), linked_read, p);
     /* Should Stripe take a refund off the invoice itself, it must not be owed twice. */
-    again = excess(p->returned, forgiven_of(p) + excess(least(p->attached, due), paid));
+    again = excess(p->returned, forgiven_of(p) + excess(tl_lesser(p->attached, due), paid));
     return excess(tl_stripe_remaining(p->job, p->invoice) + again, p->linked);
 }
 
@@ -527,7 +522,7 @@ static const char *po_number_of(const struct tl_json *invoice)
     const struct tl_json *fields = tl_json_get(invoice, "custom_fields");
 
     for (size_t i = 0; i < tl_json_count(fields); i++)
-        for (size_t n = 0; n < sizeof names / sizeof names[0]; n++)
+        for (size_t n = 0; n < TL_COUNT(names); n++)
             if (strcasecmp(tl_json_get_str(tl_json_at(fields, i), "name"), names[n]) == 0)
                 return tl_json_get_str(tl_json_at(fields, i), "value");
     return "";
@@ -582,7 +577,7 @@ int64_t tl_stripe_invoice(struct tl_stripe_job *job, const struct tl_json *invoi
         record.total_minor = 0;
     } else {
         record.open_minor = minor_of(owed, record.currency);
-        record.on_way_minor = minor_of(least(p.on_way, owed), record.currency);
+        record.on_way_minor = minor_of(tl_lesser(p.on_way, owed), record.currency);
     }
     record.due_on = day_of(invoice, "due_date", record.dated_on);
     record.po_number = po_number_of(invoice);

@@ -22,7 +22,7 @@ static enum tl_status row_read(struct tl_books_session *session, struct tl_tryto
 {
     char domain[60];
 
-    (void)snprintf(domain, sizeof domain, "[[\"id\", \"=\", %" PRId64 "]]", id);
+    TL_FORMAT(domain, "[[\"id\", \"=\", %" PRId64 "]]", id);
     search.domain = domain;
     return tl_tryton_search(session, &search, out, why);
 }
@@ -33,8 +33,8 @@ static enum tl_status rows_read(struct tl_books_session *session, struct tl_tryt
 {
     char domain[TL_TRYTON_TEXT];
 
-    (void)snprintf(domain, sizeof domain, "[[\"company\", \"=\", %" PRId64 "]%s]",
-                   number_of(session->company_id), clauses);
+    TL_FORMAT(domain, "[[\"company\", \"=\", %" PRId64 "]%s]", number_of(session->company_id),
+              clauses);
     search.domain = domain;
     return tl_tryton_search(session, &search, out, why);
 }
@@ -137,7 +137,7 @@ static enum tl_status company(struct tl_books_session *session, struct tl_json *
     for (size_t i = 0; status == TL_OK && i < tl_json_count(rows); i++) {
         char id[24];
 
-        (void)snprintf(id, sizeof id, "%" PRId64, tl_tryton_number(tl_json_at(rows, i), "id"));
+        TL_FORMAT(id, "%" PRId64, tl_tryton_number(tl_json_at(rows, i), "id"));
         named_add(accounts, id, tl_json_at(rows, i));
     }
     tl_json_free(rows);
@@ -199,7 +199,7 @@ static enum tl_status page(struct tl_books_session *session, struct tl_books_pag
     if (status == TL_OK)
         status = tl_tryton_records(session, table, clauses, &last, why);
     if (last > 0)
-        (void)snprintf(page->next, sizeof page->next, "%" PRId64, last);
+        TL_FORMAT(page->next, "%" PRId64, last);
     return status;
 }
 
@@ -216,8 +216,8 @@ static enum tl_status get(struct tl_books_session *session, enum tl_books_kind k
     char clause[60];
     int64_t last;
 
-    (void)snprintf(clause, sizeof clause, "[\"id\", \"=\", %" PRId64 "]",
-                   number_of(is_line ? id + strlen(TL_TRYTON_LINE_ID) : id));
+    TL_FORMAT(clause, "[\"id\", \"=\", %" PRId64 "]",
+              number_of(is_line ? id + strlen(TL_TRYTON_LINE_ID) : id));
     if (status == TL_OK)
         status = tl_tryton_records(session, table, clause, &last, why);
     if (status != TL_OK || (tl_json_count(session->found) > 0 &&
@@ -237,7 +237,7 @@ static enum tl_status find(struct tl_books_session *session, const struct tl_boo
     char clause[100];
     int64_t last;
 
-    (void)snprintf(clause, sizeof clause, "[\"move.description\", \"=\", \"%s\"]", payment->mark);
+    TL_FORMAT(clause, "[\"move.description\", \"=\", \"%s\"]", payment->mark);
     if (status == TL_OK)
         status = tl_tryton_records(session, TL_TRYTON_LINES, clause, &last, why);
     all = session->found;
@@ -262,9 +262,9 @@ static enum tl_status document(struct tl_books_session *session, const char *inv
     struct tl_bytes text;
     enum tl_status status;
 
-    (void)snprintf(clauses, sizeof clauses,
-                   ", [\"id\", \"=\", %" PRId64 "], [\"invoice_report_format\", \"=\", \"pdf\"]",
-                   number_of(invoice_id));
+    TL_FORMAT(clauses,
+              ", [\"id\", \"=\", %" PRId64 "], [\"invoice_report_format\", \"=\", \"pdf\"]",
+              number_of(invoice_id));
     status =
         rows_read(session, ROWS_OF("account.invoice", "invoice_report_cache"), clauses, &rows, why);
     text = tl_bytes_str(
@@ -303,15 +303,14 @@ static enum tl_status wizard_run(struct tl_books_session *session, const struct 
     int64_t number = 0;
     enum tl_status status;
 
-    (void)snprintf(method, sizeof method, "wizard.%s.create", wizard->name);
+    TL_FORMAT(method, "wizard.%s.create", wizard->name);
     status = tl_tryton_call(session, &call, out, why);
     if (status != TL_OK)
         return status;
     (void)tl_json_number(tl_json_at(*out, 0), &number);
     tl_json_free(*out);
-    (void)snprintf(method, sizeof method, "wizard.%s.execute", wizard->name);
-    (void)snprintf(arguments, sizeof arguments, "%" PRId64 ", %s, \"%s\"", number, wizard->data,
-                   wizard->state);
+    TL_FORMAT(method, "wizard.%s.execute", wizard->name);
+    TL_FORMAT(arguments, "%" PRId64 ", %s, \"%s\"", number, wizard->data, wizard->state);
     call.writes = true;
     return tl_tryton_call(session, &call, out, why);
 }
@@ -324,7 +323,7 @@ static enum tl_status form_has(struct tl_books_session *session, const char *for
     char method[100];
     enum tl_status status;
 
-    (void)snprintf(method, sizeof method, "model.%s.fields_get", form);
+    TL_FORMAT(method, "model.%s.fields_get", form);
     status = tl_tryton_call(session, &(struct tl_tryton_call){.method = method, .arguments = ""},
                             &fields, why);
     *has = tl_json_get(fields, field) != NULL;
@@ -353,10 +352,10 @@ static enum tl_status payment_judge(struct tl_books_session *session,
     int64_t open_minor = 0;
     enum tl_status status;
 
-    (void)snprintf(clauses, sizeof clauses,
-                   ", [\"state\", \"=\", \"open\"], [\"start_date\", \"<=\", %s], "
-                   "[\"end_date\", \">=\", %s]",
-                   tl_tryton_day_text(day, payment->paid_on), day);
+    TL_FORMAT(clauses,
+              ", [\"state\", \"=\", \"open\"], [\"start_date\", \"<=\", %s], "
+              "[\"end_date\", \">=\", %s]",
+              tl_tryton_day_text(day, payment->paid_on), day);
     status = rows_read(session, ROWS_OF("account.period", "state"), clauses, &periods, why);
     if (status == TL_OK)
         status = row_read(session, ROWS_OF("account.invoice.payment.method", "active"),
@@ -401,10 +400,8 @@ static enum tl_status canceled_unlink(struct tl_books_session *session,
 
         if (!is_canceled(tl_json_at(lines, i), invoice))
             continue;
-        (void)snprintf(arguments, sizeof arguments,
-                       "[%" PRId64 "], {\"payment_lines\": [[\"remove\", [%" PRId64 "]]]}",
-                       tl_tryton_number(invoice, "id"),
-                       tl_tryton_number(tl_json_at(lines, i), "id"));
+        TL_FORMAT(arguments, "[%" PRId64 "], {\"payment_lines\": [[\"remove\", [%" PRId64 "]]]}",
+                  tl_tryton_number(invoice, "id"), tl_tryton_number(tl_json_at(lines, i), "id"));
         status = tl_tryton_call(session,
                                 &(struct tl_tryton_call){.method = "model.account.invoice.write",
                                                          .arguments = arguments},
@@ -420,7 +417,6 @@ static enum tl_status payment_post(struct tl_books_session *session,
                                    const struct tl_json *invoice, struct tl_why *why)
 {
     struct tl_json *result = NULL;
-    char amount[TL_MONEY_TEXT];
     char day[TL_TRYTON_VALUE];
     char data[TL_TRYTON_TEXT / 2];
     char payee[40] = "";
@@ -431,16 +427,14 @@ static enum tl_status payment_post(struct tl_books_session *session,
     if (status != TL_OK)
         return status;
     if (has_payee)
-        (void)snprintf(payee, sizeof payee, "\"payee\": %" PRId64 ", ",
-                       tl_tryton_number(invoice, "party"));
-    (void)snprintf(data, sizeof data,
-                   "{\"start\": {%s\"amount\": {\"__class__\": \"Decimal\", \"decimal\": \"%s\"}, "
-                   "\"currency\": %" PRId64 ", \"payment_method\": %" PRId64
-                   ", \"date\": %s, \"description\": \"%s\"}, \"ask\": {\"type\": \"partial\"}}",
-                   payee,
-                   tl_money_text(amount, payment->amount_minor, payment->currency, TL_MONEY_PLAIN),
-                   tl_tryton_number(invoice, "currency.id"), number_of(payment->account_id),
-                   tl_tryton_day_text(day, payment->paid_on), payment->mark);
+        TL_FORMAT(payee, "\"payee\": %" PRId64 ", ", tl_tryton_number(invoice, "party"));
+    TL_FORMAT(data,
+              "{\"start\": {%s\"amount\": {\"__class__\": \"Decimal\", \"decimal\": \"%s\"}, "
+              "\"currency\": %" PRId64 ", \"payment_method\": %" PRId64
+              ", \"date\": %s, \"description\": \"%s\"}, \"ask\": {\"type\": \"partial\"}}",
+              payee, TL_MONEY(payment->amount_minor, payment->currency, TL_MONEY_PLAIN),
+              tl_tryton_number(invoice, "currency.id"), number_of(payment->account_id),
+              tl_tryton_day_text(day, payment->paid_on), payment->mark);
     status = wizard_run(session,
                         &(struct wizard){"account.invoice.pay", "account.invoice",
                                          number_of(payment->invoice_id), data, "pay"},
@@ -482,11 +476,11 @@ static enum tl_status question_answer(struct tl_books_session *session, const st
     char arguments[200];
     enum tl_status status;
 
-    (void)snprintf(name, sizeof name, "account.move,%" PRId64 ".cancel", move);
+    TL_FORMAT(name, "account.move,%" PRId64 ".cancel", move);
     if (asked == NULL || strcmp(asked, name) != 0)
         return TL_ERR_CONFLICT;
-    (void)snprintf(arguments, sizeof arguments, "[{\"user\": %" PRId64 ", \"name\": \"%s\"}]",
-                   tl_json_get_int(session->notes, "user"), name);
+    TL_FORMAT(arguments, "[{\"user\": %" PRId64 ", \"name\": \"%s\"}]",
+              tl_json_get_int(session->notes, "user"), name);
     status = tl_tryton_call(
         session,
         &(struct tl_tryton_call){.method = "model.res.user.warning.create", .arguments = arguments},

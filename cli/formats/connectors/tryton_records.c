@@ -550,9 +550,9 @@ enum tl_status tl_tryton_records(struct tl_books_session *session, enum tl_tryto
     enum tl_status status;
 
     if (tables[table].company != NULL)
-        (void)snprintf(company, sizeof company, "[\"%s\", \"=\", %lld], ", tables[table].company,
-                       strtoll(session->company_id, NULL, 10));
-    (void)snprintf(domain, sizeof domain, "[%s%s%s]", company, tables[table].clauses, clauses);
+        TL_FORMAT(company, "[\"%s\", \"=\", %lld], ", tables[table].company,
+                  strtoll(session->company_id, NULL, 10));
+    TL_FORMAT(domain, "[%s%s%s]", company, tables[table].clauses, clauses);
     status = tl_tryton_search(
         session,
         &(struct tl_tryton_search){tables[table].model, tables[table].fields, domain, PAGE}, &rows,

@@ -56,8 +56,7 @@ static void session_keep(struct tl_books_session *session, const struct tl_json 
     int64_t user = 0;
 
     (void)tl_json_number(tl_json_at(result, 0), &user);
-    (void)snprintf(plain, sizeof plain, "%s:%" PRId64 ":%s", session->user, user,
-                   key != NULL ? key : "");
+    TL_FORMAT(plain, "%s:%" PRId64 ":%s", session->user, user, key != NULL ? key : "");
     tl_base64_write(&text, tl_bytes_str(plain));
     tl_json_set_str(tl_books_notes(session), "authorization", header);
     tl_json_set_int(tl_books_notes(session), "user", user);
@@ -98,7 +97,7 @@ static struct tl_json *params_of(const struct tl_books_session *session,
     (void)snprintf(text, cap, "[%s]", call->arguments);
     params = tl_exact_json_parse(tl_bytes_str(text));
     TL_CHECK(params != NULL);
-    tl_json_set(context, "active_test", tl_json_bool(false));
+    tl_json_set_bool(context, "active_test", false);
     if (company > 0)
         tl_json_set_int(context, "company", company);
     if (call->model != NULL) {
@@ -165,8 +164,8 @@ enum tl_status tl_tryton_search(struct tl_books_session *session,
     enum tl_status status;
 
     if (search->limit > 0)
-        (void)snprintf(limit, sizeof limit, "%u", search->limit);
-    (void)snprintf(method, sizeof method, "model.%s.search_read", search->model);
+        TL_FORMAT(limit, "%u", search->limit);
+    TL_FORMAT(method, "model.%s.search_read", search->model);
     (void)snprintf(arguments, cap, "%s, 0, %s, [[\"id\", \"ASC\"]], %s", search->domain, limit,
                    fields);
     status = tl_tryton_call(
@@ -184,7 +183,7 @@ const struct tl_json *tl_tryton_at(const struct tl_json *row, const char *path)
     for (const char *point; (point = strchr(path, '.')) != NULL; path = point + 1) {
         char key[64];
 
-        (void)snprintf(key, sizeof key, "%.*s", (int)(point + 1 - path), path);
+        TL_FORMAT(key, "%.*s", (int)(point + 1 - path), path);
         row = tl_json_get(row, key);
     }
     return tl_json_get(row, path);
@@ -216,9 +215,8 @@ int32_t tl_tryton_day(const struct tl_json *row, const char *path)
     char text[80];
     int32_t day;
 
-    (void)snprintf(text, sizeof text, "%04" PRId64 "-%02" PRId64 "-%02" PRId64,
-                   tl_json_get_int(value, "year"), tl_json_get_int(value, "month"),
-                   tl_json_get_int(value, "day"));
+    TL_FORMAT(text, "%04" PRId64 "-%02" PRId64 "-%02" PRId64, tl_json_get_int(value, "year"),
+              tl_json_get_int(value, "month"), tl_json_get_int(value, "day"));
     return tl_date_parse(tl_bytes_str(text), &day) ? day : TL_DATE_NONE;
 }
 

@@ -35,8 +35,8 @@ static enum tl_status ask(struct tl_books_session *session, struct tl_books_call
     *answer = (struct tl_books_answer){.code = 0};
     if (!is_guid(session->company_id))
         return tl_why_set(why, TL_ERR_REFUSED, "the sign-in to Xero has no company");
-    (void)snprintf(path, sizeof path, "/api.xro/2.0/%s", call.path);
-    (void)snprintf(tenant, sizeof tenant, "xero-tenant-id: %s", session->company_id);
+    TL_FORMAT(path, "/api.xro/2.0/%s", call.path);
+    TL_FORMAT(tenant, "xero-tenant-id: %s", session->company_id);
     call.path = path;
     call.headers = (const char *const[]){tenant, header, NULL};
     return tl_books_call(session, &call, answer, why);
@@ -231,13 +231,11 @@ static const char *where_text(char out[TEXT], const struct listing *listing, int
 
 static const char *since_header(char out[TEXT], int64_t since_s)
 {
-    char day[11];
-
     if (since_s <= 0)
         return NULL;
-    tl_date_text(day, (int32_t)(since_s / DAY_S));
-    (void)snprintf(out, TEXT, "If-Modified-Since: %sT%02d:%02d:%02dZ", day,
-                   (int)(since_s % DAY_S / 3600), (int)(since_s % 3600 / 60), (int)(since_s % 60));
+    (void)snprintf(out, TEXT, "If-Modified-Since: %sT%02d:%02d:%02dZ",
+                   TL_DATE((int32_t)(since_s / DAY_S)), (int)(since_s % DAY_S / 3600),
+                   (int)(since_s % 3600 / 60), (int)(since_s % 60));
     return out;
 }
 
@@ -254,7 +252,7 @@ static enum tl_status next_choose(struct tl_books_page *page, const struct tl_bo
     if (begins && count < 1 && (rows == USUAL_ROWS || rows >= (size_t)strtol(PAGE_SIZE, NULL, 10)))
         return tl_why_set(why, TL_ERR_ENCODING, "Xero did not say how many pages it has");
     if (next > (begins ? 1 : 0))
-        (void)snprintf(page->next, sizeof page->next, "%" PRId64, next);
+        TL_FORMAT(page->next, "%" PRId64, next);
     return TL_OK;
 }
 
@@ -316,7 +314,7 @@ static enum tl_status row_read(struct tl_books_session *session, enum tl_xero_ta
     *row = NULL;
     if (!is_guid(guid))
         return tl_why_set(why, TL_ERR_ENCODING, "an id of Xero's %s has the wrong form", name);
-    (void)snprintf(path, sizeof path, "%s/%s", name, guid);
+    TL_FORMAT(path, "%s/%s", name, guid);
     status = ask(session, (struct tl_books_call){.path = path}, NULL, &answer, why);
     if (status == TL_OK && answer.code == 404)
         status = company_need(session, why);
@@ -360,7 +358,7 @@ static enum tl_status find(struct tl_books_session *session, const struct tl_boo
     const struct tl_json *rows;
     enum tl_status status;
 
-    (void)snprintf(where, sizeof where, "Reference==\"%s\"", payment->mark);
+    TL_FORMAT(where, "Reference==\"%s\"", payment->mark);
     status = ask(session, (struct tl_books_call){.path = "Payments", .query = query}, NULL, &answer,
                  why);
     rows = rows_of(&answer, "Payments");
@@ -383,14 +381,14 @@ static enum tl_status link_read(struct tl_books_session *session, const char *in
     const char *link;
     enum tl_status status;
 
-    (void)snprintf(path, sizeof path, "Invoices/%s/OnlineInvoice", invoice_id);
+    TL_FORMAT(path, "Invoices/%s/OnlineInvoice", invoice_id);
     status = ask(session, (struct tl_books_call){.path = path}, NULL, &answer, why);
     link = tl_json_get_str(tl_json_at(rows_of(&answer, "OnlineInvoices"), 0), "OnlineInvoiceUrl");
     if (status == TL_OK && answer.code != 400 &&
         (rows_of(&answer, "OnlineInvoices") == NULL || strlen(link) >= sizeof out->link))
         status = unexpected(session, &answer, why);
     if (status == TL_OK)
-        (void)snprintf(out->link, sizeof out->link, "%s", link);
+        TL_COPY(out->link, link);
     tl_books_answer_free(&answer);
     return status;
 }
@@ -403,7 +401,7 @@ static enum tl_status document(struct tl_books_session *session, const char *inv
 
     if (!is_guid(invoice_id))
         return tl_why_set(why, TL_ERR_ENCODING, "an id of Xero's Invoices has the wrong form");
-    (void)snprintf(path, sizeof path, "Invoices/%s/pdf", invoice_id);
+    TL_FORMAT(path, "Invoices/%s/pdf", invoice_id);
     status = ask(session, (struct tl_books_call){.path = path, .accept = "application/pdf"}, NULL,
                  &out->pdf, why);
     if (status == TL_OK && out->pdf.code != 200)
@@ -425,7 +423,7 @@ static enum tl_books_refusal refusal_of(const struct tl_json *element)
     const struct tl_json *errors = tl_json_get(element, "ValidationErrors");
 
     for (size_t i = 0; i < tl_json_count(errors); i++)
-        for (size_t k = 0; k < sizeof known / sizeof known[0]; k++)
+        for (size_t k = 0; k < TL_COUNT(known); k++)
             if (strstr(tl_json_get_str(tl_json_at(errors, i), "Message"), known[k].words) != NULL)
                 return known[k].refusal;
     return TL_BOOKS_OTHER_REFUSAL;
@@ -441,7 +439,7 @@ static enum tl_status payment_write(struct tl_books_session *session, struct tl_
     const struct tl_json *row;
     enum tl_status status;
 
-    (void)snprintf(header, sizeof header, "Idempotency-Key: %s", key);
+    TL_FORMAT(header, "Idempotency-Key: %s", key);
     call.writes = true;
     status = ask(session, call, header, &answer, why);
     row = tl_json_at(rows_of(&answer, "Payments"), 0);
@@ -494,16 +492,12 @@ static struct tl_json *payment_body(const struct tl_books_payment *payment)
 {
     struct tl_json *row = tl_json_object();
     struct tl_json *rows = tl_json_array();
-    char amount[TL_MONEY_TEXT];
-    char day[11];
 
-    tl_date_text(day, payment->paid_on);
     tl_json_set(row, "Invoice", object_with("InvoiceID", tl_json_str(payment->invoice_id)));
     tl_json_set(row, "Account", object_with("AccountID", tl_json_str(payment->account_id)));
-    tl_json_set_str(row, "Date", day);
-    tl_json_set_str(
-        row, "Amount",
-        tl_money_text(amount, payment->amount_minor, payment->currency, TL_MONEY_PLAIN));
+    tl_json_set_str(row, "Date", TL_DATE(payment->paid_on));
+    tl_json_set_str(row, "Amount",
+                    TL_MONEY(payment->amount_minor, payment->currency, TL_MONEY_PLAIN));
     tl_json_set_str(row, "Reference", payment->mark);
     tl_json_add(rows, row);
     return object_with("Payments", rows);
@@ -561,7 +555,7 @@ static enum tl_status reverse(struct tl_books_session *session, const char *id, 
     } else {
         struct tl_json *body = object_with("Status", tl_json_str("DELETED"));
 
-        (void)snprintf(path, sizeof path, "Payments/%s", id);
+        TL_FORMAT(path, "Payments/%s", id);
         status = payment_write(session, (struct tl_books_call){.path = path, .json = body}, id,
                                "DELETED", refusal, why);
         tl_json_free(body);
@@ -583,8 +577,8 @@ const struct tl_connector tl_connector_xero = {
     /* A free app has 1,000 requests a day.  48 polls take up to 7 each, the full read about 10 and
      * documents up to 400, which leaves 250 for payments and single records. */
     .poll_minutes = 30,
-    .full_listings = sizeof full / sizeof full[0],
-    .change_listings = sizeof changes / sizeof changes[0],
+    .full_listings = TL_COUNT(full),
+    .change_listings = TL_COUNT(changes),
     .forbids_training = true,
     .companies = companies,
     .company = company,

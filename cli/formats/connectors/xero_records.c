@@ -135,7 +135,7 @@ static bool address_read(struct taking *t, const char *type)
     struct tl_books_record *record = &t->record;
 
     record->street = "";
-    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(lines); i++)
         record->street = joined(t, record->street, "\n", tl_json_get_str(address, lines[i]));
     record->city = tl_json_get_str(address, "City");
     record->region = tl_json_get_str(address, "Region");

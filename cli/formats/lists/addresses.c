@@ -128,7 +128,7 @@ static bool person_columns(size_t out[PERSON_COLUMNS], const struct tl_cells *ce
     char heading[48];
 
     for (size_t i = 0; i < PERSON_COLUMNS; i++) {
-        (void)snprintf(heading, sizeof heading, "person%zu%s", person, parts[i]);
+        TL_FORMAT(heading, "person%zu%s", person, parts[i]);
         out[i] = column_headed(cells, (const char *const[]){heading, NULL});
         if (i <= PERSON_INCLUDED && out[i] == TL_NO_COLUMN)
             return false;
@@ -361,7 +361,7 @@ static const char *unused_of(const struct tl_cells *cells, bool business)
 
     for (size_t c = 0; c < cells->columns; c++)
         used[c] = tl_name_columns_have(&cells->name, c) || tl_identity_columns_have(&identity, c);
-    for (size_t i = 0; i < sizeof read / sizeof read[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(read); i++)
         if (read[i] != TL_NO_COLUMN)
             used[read[i]] = true;
     for (size_t n = 1; business && person_columns(person, cells, n); n++)

@@ -55,7 +55,7 @@ static size_t postal_column(const struct tl_cells *cells, enum tl_list_role role
 
 static const enum tl_list_role postal_roles[] = {TL_LIST_STREET, TL_LIST_STREET_2, TL_LIST_CITY,
                                                  TL_LIST_STATE,  TL_LIST_POSTCODE, TL_LIST_COUNTRY};
-#define POSTAL_ROLES (sizeof postal_roles / sizeof postal_roles[0])
+#define POSTAL_ROLES TL_COUNT(postal_roles)
 
 struct billing {
     struct tl_open_reader *r;

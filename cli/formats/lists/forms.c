@@ -3,6 +3,8 @@
 
 #include "base/decimal.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 #include <strings.h>
 
@@ -97,7 +99,7 @@ static const char *as_of_text(struct tl_open_reader *r)
 
     for (size_t i = 0; i < r->cells.titles; i++)
         for (const char *at = title_text(r, &r->cells.all[i]); *at != '\0'; at++)
-            for (size_t k = 0; k < sizeof leads / sizeof leads[0]; k++) {
+            for (size_t k = 0; k < TL_COUNT(leads); k++) {
                 size_t len = strlen(leads[k]);
                 const char *day = strncasecmp(at, leads[k], len) == 0 ? day_at(r, at + len) : NULL;
 
@@ -220,7 +222,7 @@ static size_t amount_column(const struct tl_open_reader *r)
     static const enum tl_list_role roles[] = {TL_LIST_OPEN_AMOUNT, TL_LIST_DEBIT, TL_LIST_AMOUNT,
                                               TL_LIST_LINE_AMOUNT};
 
-    for (size_t i = 0; i < sizeof roles / sizeof roles[0] && !r->by_bands; i++)
+    for (size_t i = 0; i < TL_COUNT(roles) && !r->by_bands; i++)
         if (tl_open_has(r, roles[i]))
             return r->cells.of[roles[i]];
     return TL_NO_COLUMN;

@@ -18,15 +18,17 @@ static const char *made_key(struct tl_open_reader *r, const struct tl_open_item 
     const struct tl_open_customer *customer = &r->list->customers[item->customer];
     uint64_t digest =
         tl_digest_of(customer->number, customer->number[0] != '\0' ? "" : customer->name).high;
-    char day[11];
 
-    tl_date_text(day, item->issued_on != TL_DATE_NONE ? item->issued_on : item->due_on);
     /* The original amount tells apart a customer's unnumbered rows of one day, and never changes,
      * unless the list has only one amount. */
     if (item->number[0] == '\0' && tl_open_states_open(r))
         digest += (uint64_t)item->original_minor << 32;
-    return tl_texts_print(&r->list->texts, "%s-%s-%08" PRIx64, kinds[item->kind],
-                          item->number[0] != '\0' ? item->number : day, digest >> 32);
+    return tl_texts_print(
+        &r->list->texts, "%s-%s-%08" PRIx64, kinds[item->kind],
+        item->number[0] != '\0'
+            ? item->number
+            : TL_DATE(item->issued_on != TL_DATE_NONE ? item->issued_on : item->due_on),
+        digest >> 32);
 }
 
 static const char *key_of(struct writing *w, const struct tl_entry_row *entry,

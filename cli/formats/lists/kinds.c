@@ -1,6 +1,8 @@
 /* Reads the type and status of each item: whether it is open, and which sign it has. */
 #include "reader.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 /* What a word of the file means, found once: lists repeat a few words a million times. */
@@ -44,7 +46,7 @@ static size_t meaning(struct meanings *m, const char *what, const char *text)
         const char *key = key_of(m->r, what, text);
 
         *at = 1u + (what[0] == 't' ? (size_t)tl_says_type(text) : (size_t)sure_status(text));
-        for (size_t i = 0; i < sizeof answers / sizeof answers[0]; i++)
+        for (size_t i = 0; i < TL_COUNT(answers); i++)
             if (tl_layout_is(m->r, key, answers[i].word))
                 *at = 1u + (answers[i].value | ANSWERED);
     }

@@ -136,7 +136,7 @@ static enum tl_status check(const struct tl_open_reader *r, struct tl_setting s,
         return tl_why_field(why, TL_ERR_ENCODING, "answers", "it has no column \"%s\" for \"%s\"",
                             s.value, s.key);
     }
-    for (size_t i = 0; i < sizeof choices / sizeof choices[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(choices); i++) {
         size_t len = strlen(choices[i].key);
 
         if (strncmp(s.key, choices[i].key, len + (choices[i].key[len - 1u] != ' ')) != 0)

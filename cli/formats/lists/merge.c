@@ -48,9 +48,8 @@ static void documents_find(struct merging *m)
         m->first[i] = i;
         if (e->class != TL_IS_ITEM || number_of(r, i)[0] == '\0')
             continue;
-        (void)snprintf(rest, sizeof rest, "%zu %d %u %d %d %d %d", e->customer, (int)e->type,
-                       e->currency->number, e->issued_on, e->due_on, e->skipped,
-                       !has_lines(r) && e->open_minor < 0);
+        TL_FORMAT(rest, "%zu %d %u %d %d %d %d", e->customer, (int)e->type, e->currency->number,
+                  e->issued_on, e->due_on, e->skipped, !has_lines(r) && e->open_minor < 0);
         at = tl_index_at(&seen, tl_digest_of(number_of(r, i), rest));
         *at = *at > 0 ? *at : i + 1u;
         m->first[i] = *at - 1u;

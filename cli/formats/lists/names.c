@@ -88,7 +88,7 @@ bool tl_names_may_be_creditor(const struct tl_open_reader *r)
         tl_says(cells->column[chosen].name, "customer|client|billing") ||
         tl_columns_vary(cells, chosen) || !is_always_filled(cells, chosen))
         return false;
-    for (size_t i = 0; i < sizeof of_customer / sizeof of_customer[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(of_customer); i++)
         if (tl_open_has(r, of_customer[i]) && tl_columns_vary(cells, cells->of[of_customer[i]]))
             return true;
     for (size_t c = 0; c < cells->columns; c++)

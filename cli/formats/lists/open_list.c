@@ -13,7 +13,7 @@ static enum tl_status steps_run(struct tl_open_reader *r)
     enum tl_status status = TL_OK;
 
     r->entries = tl_mem_new(r->cells.count, sizeof *r->entries);
-    for (size_t i = 0; i < sizeof steps / sizeof steps[0] && status == TL_OK; i++)
+    for (size_t i = 0; i < TL_COUNT(steps) && status == TL_OK; i++)
         status = steps[i](r);
     if (status != TL_OK)
         return status;

@@ -2,6 +2,8 @@
  * billed, and only the last of them gets the letters. */
 #include "reader.h"
 
+#include "tl/basics.h"
+
 #define PLACE_WORDS  "property|site|jobsite|premises|building|service|job|location|store|sell|sold"
 #define BILLED_WORDS "bill|billed|billing|mailing|guarantor|responsible"
 
@@ -14,7 +16,7 @@ enum party { PLACE, UNSTATED, BILLED };
 static const enum tl_list_role contact_roles[] = {TL_LIST_STREET, TL_LIST_STREET_2, TL_LIST_CITY,
                                                   TL_LIST_STATE,  TL_LIST_POSTCODE, TL_LIST_COUNTRY,
                                                   TL_LIST_EMAIL,  TL_LIST_PHONE};
-#define CONTACT_ROLES (sizeof contact_roles / sizeof contact_roles[0])
+#define CONTACT_ROLES TL_COUNT(contact_roles)
 
 static const char *heading(const struct tl_cells *cells, size_t c)
 {

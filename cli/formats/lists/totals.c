@@ -90,8 +90,6 @@ static void verify(struct check *c, size_t row, const struct mark *mark)
 {
     struct tl_open_totals *totals = &c->r->list->totals;
     struct tl_entry_row *entry = &c->r->entries[row];
-    char stated[TL_MONEY_TEXT];
-    char found[TL_MONEY_TEXT];
     const struct tl_currency *currency = entry->currency;
     struct sum sum;
     uint32_t number;
@@ -104,11 +102,10 @@ static void verify(struct check *c, size_t row, const struct mark *mark)
         return;
     number = entry->currency != NULL ? entry->currency->number : 0;
     totals->tie = TL_TIE_DIFFERS;
-    (void)snprintf(totals->text, sizeof totals->text,
-                   "the %s on line %u is %s, but its rows add up to %s",
-                   tl_open_skip_word(entry->reason), c->r->cells.rows[row].line,
-                   tl_money_text(stated, entry->written_minor, number, TL_MONEY_FULL),
-                   tl_money_text(found, sum.net, number, TL_MONEY_FULL));
+    TL_FORMAT(totals->text, "the %s on line %u is %s, but its rows add up to %s",
+              tl_open_skip_word(entry->reason), c->r->cells.rows[row].line,
+              TL_MONEY(entry->written_minor, number, TL_MONEY_FULL),
+              TL_MONEY(sum.net, number, TL_MONEY_FULL));
 }
 
 static void total_take(struct check *c, size_t row)
@@ -206,7 +203,7 @@ static void conclude(struct check *c)
 
     if (totals->tie != TL_TIE_DIFFERS && cut != NULL) {
         totals->tie = TL_TIE_CUT_OFF;
-        (void)snprintf(totals->text, sizeof totals->text, "the file may be cut off: %s", cut);
+        TL_FORMAT(totals->text, "the file may be cut off: %s", cut);
     } else if (totals->tie != TL_TIE_DIFFERS && totals->checked > 0) {
         totals->tie = TL_TIE_AGREES;
     }

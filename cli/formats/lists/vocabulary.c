@@ -1,6 +1,8 @@
 /* The words that accounting systems use for types, statuses, aging bands and totals. */
 #include "reader.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -43,7 +45,7 @@ enum tl_row_type tl_says_type(const char *text)
          TL_TYPE_INVOICE},
         {"bill|return", TL_TYPE_DOUBTFUL}};
 
-    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(types); i++)
         if (tl_says(text, types[i].words))
             return types[i].type;
     return TL_TYPE_UNKNOWN;
@@ -67,7 +69,7 @@ enum tl_row_status tl_says_status(const char *text)
          "impaye*|retard|pendiente|vencid*",
          TL_ROW_OPEN}};
 
-    for (size_t i = 0; i < sizeof statuses / sizeof statuses[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(statuses); i++)
         if (tl_says(text, statuses[i].words))
             return statuses[i].status;
     return tl_says_write_off(text) ? TL_ROW_WRITTEN_OFF : TL_ROW_UNKNOWN;
@@ -139,9 +141,9 @@ static bool take_subs(struct tl_bytes *text)
 
     if (text->len == 0 || (text->ptr[text->len - 1u] | 0x20) != 's')
         return false;
-    for (size_t i = 0; i < sizeof nouns / sizeof nouns[0]; i++)
-        for (size_t k = 0; k < sizeof joints / sizeof joints[0]; k++) {
-            (void)snprintf(words, sizeof words, "with sub%s%s", joints[k], nouns[i]);
+    for (size_t i = 0; i < TL_COUNT(nouns); i++)
+        for (size_t k = 0; k < TL_COUNT(joints); k++) {
+            TL_FORMAT(words, "with sub%s%s", joints[k], nouns[i]);
             if (take_back(text, words))
                 return true;
         }
@@ -164,7 +166,7 @@ bool tl_says_total(const char *text, struct tl_bytes *of)
 
     *of = without_gaps(tl_bytes_str(text));
     (void)take_subs(of);
-    for (size_t i = 0; i < sizeof words / sizeof words[0] && of->len > 0; i++)
+    for (size_t i = 0; i < TL_COUNT(words) && of->len > 0; i++)
         if (take_front(of, words[i]) || take_back(of, words[i]))
             return true;
     return false;

@@ -3,6 +3,8 @@
 
 #include "map.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -20,14 +22,14 @@ enum tl_status tl_case_cell(struct tl_id *id, const struct tl_csv_row *row, size
                             const struct tl_map *map, struct tl_why *why)
 {
     struct tl_bytes text = row->field[cell];
-    char hex[2u * TL_ID_BYTES + 1u] = "";
+    char hex[TL_ID_TEXT_BYTES] = "";
 
     if (map != NULL) {
         tl_map_case_id(id, map, text);
         return TL_OK;
     }
     if (text.len < sizeof hex)
-        (void)snprintf(hex, sizeof hex, "%.*s", (int)text.len, (const char *)text.ptr);
+        TL_FORMAT(hex, "%.*s", (int)text.len, (const char *)text.ptr);
     return tl_unhex(id->b, TL_ID_BYTES, hex)
                ? TL_OK
                : tl_why_field(why, TL_ERR_USAGE, "map",

@@ -4,6 +4,8 @@
 #include "base/latin.h"
 #include "base/words.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -34,7 +36,7 @@ static bool is_filler(const char *word)
                                           "la",  "le",  "les", "of",   "the",   "to", "eur",
                                           "usd", "gbp", "chf", "euro", "euros", "mxn"};
 
-    for (size_t i = 0; i < sizeof fillers / sizeof fillers[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(fillers); i++)
         if (strcmp(word, fillers[i]) == 0)
             return true;
     return false;
@@ -494,7 +496,7 @@ static struct tl_name_heading heading_read(struct tl_bytes name, enum tl_languag
     struct words w = {.all = true};
 
     words_of(&w, name);
-    for (size_t i = 0; i < sizeof name_parts / sizeof name_parts[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(name_parts); i++) {
         heading.part = name_parts[i].part;
         *language = name_parts[i].language;
         if (part_is_said(&heading, &w, name_parts[i].phrases))

@@ -4,12 +4,14 @@
 #include "base/date_formats.h"
 #include "base/date_read.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <string.h>
 
 /* A form is a date format and what follows it: nothing, or a time. */
 static const char *const tails[] = {"", " %*", "T%*"};
-#define TAILS (sizeof tails / sizeof tails[0])
+#define TAILS TL_COUNT(tails)
 #define FORMS (TL_DATE_FORMATS * TAILS)
 _Static_assert(FORMS < 63u, "a bit each");
 #define LOOSE (UINT64_C(1) << 63)
@@ -72,8 +74,7 @@ void tl_day_form_add(struct tl_day_form *form, const char *stated, struct tl_byt
         return; /* no day at all: the row is refused by itself */
     if (form->line == 0) {
         form->line = line;
-        (void)snprintf(form->first, sizeof form->first, "%.*s", (int)text.len,
-                       (const char *)text.ptr);
+        TL_FORMAT(form->first, "%.*s", (int)text.len, (const char *)text.ptr);
     }
     form->against |= bits;
 }

@@ -1,6 +1,8 @@
 /* Which fields each type of entry cannot do without, and which of them are missing. */
 #include "entry_needs.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 static const struct {
@@ -31,7 +33,7 @@ const char *tl_entry_lacks(const struct tl_type_info *type, uint64_t given)
     /* A dispute may lack a name, but not all that it is about. */
     if (type->code == TL_ENTRY_DISPUTE_OPENED && given == 0)
         return "dispute";
-    for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(needs); i++) {
         const struct tl_field *field =
             needs[i].type == type->code ? tl_record_field(type->body, tl_bytes_str(needs[i].field))
                                         : NULL;

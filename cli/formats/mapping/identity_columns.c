@@ -1,6 +1,8 @@
 /* Finds a consumer's first name, surname, date of birth and Social Security number by heading. */
 #include "identity_columns.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 #define NONE TL_NAME_NO_COLUMN
@@ -43,7 +45,7 @@ static bool is_of(struct tl_bytes heading, struct tl_bytes name)
 
     if (!tl_name_has_word(heading, KINDS))
         return true;
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(kinds); i++)
         if (tl_name_has_word(heading, kinds[i]) && tl_name_has_word(name, kinds[i]))
             return true;
     return false;

@@ -7,6 +7,7 @@
 #include "base/words.h"
 #include "column_role.h"
 
+#include "tl/basics.h"
 #include "tl/fcra.h"
 #include "tl/product.h"
 
@@ -196,7 +197,7 @@ static bool heads(struct tl_bytes heading, enum tl_intake_field field)
 
     if (!tl_name_has_word(heading, fields[field].needs) || !tl_name_has_word(heading, also))
         return false;
-    (void)snprintf(all, sizeof all, "%s|%s|%s", fields[field].needs, also, fields[field].may);
+    TL_FORMAT(all, "%s|%s|%s", fields[field].needs, also, fields[field].may);
     return tl_name_only_words(heading, all);
 }
 
@@ -275,7 +276,7 @@ struct tl_intake_columns tl_intake_columns_find(size_t count, bool day_first,
 /* ---- statuses ---- */
 
 static const char *const status_words[] = {DECEASED, BANKRUPT, DISPUTED, ATTORNEY, CEASE};
-#define STATUSES (sizeof status_words / sizeof status_words[0])
+#define STATUSES TL_COUNT(status_words)
 
 /* What a debt that may be collected is called. */
 #define PLAIN                                                                                      \
@@ -312,7 +313,7 @@ static const struct {
     {"insurance pending", "rebill*,insurance|ins|medicaid|medicare pending,pending "
                           "insurance|ins|medicaid|medicare,charity care,workers comp*"},
     {"returned mail", "undeliverable,return|returned mail,mail return|returned,bad address|addr"}};
-#define SUBJECTS (sizeof subjects / sizeof subjects[0])
+#define SUBJECTS TL_COUNT(subjects)
 
 /* Takes the next cell off a field's value.  False: there is none. */
 static bool next_cell(struct tl_bytes *rest, struct tl_bytes *cell)
@@ -389,7 +390,7 @@ static void take_chapter(struct tl_stated_facts *facts, struct tl_bytes value)
         uint8_t chapter;
     } chapters[] = {{"7", 7}, {"11", 11}, {"12", 12}, {"13", 13}};
 
-    for (size_t i = 0; i < sizeof chapters / sizeof chapters[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(chapters); i++)
         if (tl_name_has_word(value, chapters[i].word))
             facts->chapter = chapters[i].chapter;
 }
@@ -419,8 +420,7 @@ static void take_flag(struct tl_stated_facts *facts, enum tl_intake_field field,
     char yes[96];
     int32_t day;
 
-    (void)snprintf(yes, sizeof yes, "y|yes|t|true|x|ch|filed|%s",
-                   status_words[field - TL_INTAKE_DECEASED]);
+    TL_FORMAT(yes, "y|yes|t|true|x|ch|filed|%s", status_words[field - TL_INTAKE_DECEASED]);
     if (says_no(value) || (tl_stated_day(value, today, &day) && day <= 0))
         return;
     if (tl_stated_day(value, today, &day)) {
@@ -442,10 +442,10 @@ bool tl_stated_day(struct tl_bytes text, int32_t today, int32_t *day)
                                           "%Y%m%d",     "%m%d%Y",       "%-d-%b-%Y",  "%b %-d, %Y"};
     static const char *const short_formats[] = {"%-m/%-d/%y", "%-m-%-d-%y", "%-d-%b-%y"};
 
-    for (size_t i = 0; i < sizeof formats / sizeof formats[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(formats); i++)
         if (tl_date_read(text, formats[i], day) == TL_OK)
             return true;
-    for (size_t i = 0; i < sizeof short_formats / sizeof short_formats[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(short_formats); i++)
         if (tl_date_read(text, short_formats[i], day) == TL_OK)
             return *day <= today || tl_date_add_years(day, *day, -100) == TL_OK;
     return false;
@@ -460,7 +460,7 @@ bool tl_stated_itemized_by(struct tl_bytes text, uint8_t *by)
                                         [TL_ITEMISED_JUDGMENT] = "judgment|judgement"};
     size_t found = 0;
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         if (tl_name_has_word(text, words[i]) && ++found == 1)
             *by = (uint8_t)i;
     return found == 1;

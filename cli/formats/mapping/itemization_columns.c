@@ -3,6 +3,8 @@
 
 #include "column_role.h"
 
+#include "tl/basics.h"
+
 #define ITEMIZATION "itemization|itemisation|itemized|itemised"
 #define CHARGE_OFF  "charge|charged|off|chargeoff|co"
 #define AMOUNT      "balance|bal|amount|amt"
@@ -17,7 +19,7 @@ static const struct {
              {"judgment", "judgment|judgement", "judgment|judgement|" FILLER "|date|" AMOUNT},
              {"charge_off", "off|chargeoff", CHARGE_OFF "|" FILLER "|date|" AMOUNT},
              {"statement", "last", "last|statement|stmt|" FILLER "|date|" AMOUNT}};
-#define BASES (sizeof bases / sizeof bases[0])
+#define BASES TL_COUNT(bases)
 
 static const char *const parts[TL_STATED_PARTS] = {
     "type|basis",    "date", AMOUNT, "interest", "fee|fees", "payment|payments|paid",

@@ -3,6 +3,8 @@
 
 #include "base/date_read.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 /* 45694 is how a spreadsheet keeps 2025-02-06. */
@@ -30,7 +32,7 @@ static struct tl_bytes without_midnight(struct tl_bytes text)
                                         "00:00:00.000Z", "00:00",        "0:00",
                                         "0:00:00",       "12:00:00 AM",  "12:00 AM"};
 
-    for (size_t i = 0; i < sizeof times / sizeof times[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(times); i++) {
         size_t len = strlen(times[i]);
         size_t at = text.len > len ? text.len - len - 1u : 0;
 

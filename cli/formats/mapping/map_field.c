@@ -164,7 +164,7 @@ enum tl_status tl_map_lint(struct work *w, const struct tl_map_value *value, str
         what = tl_lint_typed(NULL, text, true);
     if (what == NULL)
         return TL_OK;
-    (void)snprintf(reason, sizeof reason, "looks like %s; the ledger takes no personal data", what);
+    TL_FORMAT(reason, "looks like %s; the ledger takes no personal data", what);
     return tl_map_refuse(w, value, TL_ERR_REFUSED, reason, TL_BYTES_NONE);
 }
 
@@ -181,7 +181,7 @@ static bool lost_its_zero(const struct work *w, const struct tl_map_value *value
     for (size_t i = 0; i < text.len; i++)
         if (text.ptr[i] < '0' || text.ptr[i] > '9')
             return false;
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(names); i++)
         zip = zip || tl_word_same(value->part[0].name, tl_bytes_str(names[i]));
     return zip;
 }

@@ -324,8 +324,7 @@ static enum tl_status field_lint(const struct tl_map *map, const struct tl_yaml_
     for (uint32_t i = 0; i < field->value.parts; i++) {
         if (field->value.part[i].name.ptr != NULL &&
             !tl_map_declared(map, field->value.part[i].name))
-            (void)snprintf(field->vault, sizeof field->vault, "%.20s.%s", entry->type->name,
-                           field->field->name);
+            TL_FORMAT(field->vault, "%.20s.%s", entry->type->name, field->field->name);
     }
     return TL_OK;
 }

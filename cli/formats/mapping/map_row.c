@@ -27,13 +27,9 @@ static void body_init(void *body, const struct tl_record *record)
 static enum tl_status too_late(struct work *w, const struct tl_map_value *value, int32_t date)
 {
     char reason[96];
-    char day[11];
-    char last[11];
 
-    tl_date_text(day, date);
-    tl_date_text(last, w->map->latest);
-    (void)snprintf(reason, sizeof reason, "after %s, the last date that this import accepts", last);
-    return tl_map_refuse(w, value, TL_ERR_RANGE, reason, tl_bytes_str(day));
+    TL_FORMAT(reason, "after %s, the last date that this import accepts", TL_DATE(w->map->latest));
+    return tl_map_refuse(w, value, TL_ERR_RANGE, reason, tl_bytes_str(TL_DATE(date)));
 }
 
 /* When it happened, to the minute; an empty text says nothing. */

@@ -3,6 +3,7 @@
 
 #include "base/decimal.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/entry.h"
 
@@ -66,7 +67,7 @@ void tl_notation_add(struct tl_notation *notation, enum tl_clue clue, struct tl_
     if (clue == TL_CLUE_UNREADABLE || clue == TL_CLUE_NEUTRAL || seen->count++ > 0)
         return;
     seen->line = line;
-    (void)snprintf(seen->text, sizeof seen->text, "%.*s", (int)text.len, (const char *)text.ptr);
+    TL_FORMAT(seen->text, "%.*s", (int)text.len, (const char *)text.ptr);
 }
 
 enum tl_clue tl_notation_verdict(const struct tl_notation *notation)

@@ -52,7 +52,7 @@ static void columns_begin(struct tl_suggest *s, const struct tl_csv_row *row)
         struct tl_list_column *column = &s->column[i];
         char number[32];
 
-        (void)snprintf(number, sizeof number, "column_%zu", i + 1u);
+        TL_FORMAT(number, "column_%zu", i + 1u);
         column->name = s->headless
                            ? tl_mem_copy(number, strlen(number))
                            : tl_mem_copy((const char *)row->field[i].ptr, row->field[i].len);
@@ -215,7 +215,7 @@ static bool could_be_bank(const struct tl_suggest *s)
     static const char invoice[] =
         "invoice|inv|rechnung|rechnungsnummer|rechnungsdatum|facture|factura";
 
-    for (size_t i = 0; i < sizeof of_debts / sizeof of_debts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(of_debts); i++)
         if (is_known(s, of_debts[i]))
             return false;
     return is_known(s, TL_LIST_TEXT) && !is_called(s, TL_LIST_REFERENCE, invoice) &&
@@ -396,7 +396,7 @@ static void order_find(struct tl_suggest *s)
     bool month_first = false;
     bool year_last = false;
 
-    for (size_t i = 0; i < sizeof roles / sizeof roles[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(roles); i++) {
         const struct tl_list_column *column = tl_suggest_column(s, roles[i]);
         const struct tl_day_shapes *day = column != NULL ? &column->values.day : NULL;
 
@@ -457,7 +457,7 @@ static void currency_find(struct tl_suggest *s)
         if (column == NULL)
             continue;
         s->currency = tl_currency_find(tl_bytes_str(column->values.sign));
-        for (size_t i = 0; i < sizeof named / sizeof named[0] && s->currency == NULL; i++)
+        for (size_t i = 0; i < TL_COUNT(named) && s->currency == NULL; i++)
             if (tl_name_has_word(tl_bytes_str(column->name), named[i].words))
                 s->currency = tl_currency_find(tl_bytes_str(named[i].code));
         if (s->currency == NULL && strstr(column->name, "€") != NULL)
@@ -599,7 +599,7 @@ bool tl_suggest_has_zip(const struct tl_suggest *suggest)
     static const char *const names[] = {"zip", "zip code", "zip_code", "zipcode"};
     const struct tl_list_column *c = tl_suggest_column(suggest, TL_LIST_POSTCODE);
 
-    for (size_t i = 0; c != NULL && i < sizeof names / sizeof names[0]; i++)
+    for (size_t i = 0; c != NULL && i < TL_COUNT(names); i++)
         if (tl_word_same(tl_bytes_str(c->name), tl_bytes_str(names[i])))
             return true;
     return false;

@@ -8,6 +8,8 @@
 #include "base/words.h"
 #include "map_open.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 struct writing {
@@ -383,7 +385,6 @@ static void hide_line(const struct writing *w)
 static void date_line(struct writing *w, const struct tl_list_column *day)
 {
     const struct tl_list_column *due = of(w, TL_LIST_DUE_ON);
-    char today[TL_DATE_TEXT];
 
     if (day != NULL) {
         (void)fputs("date: {column: ", w->to);
@@ -398,11 +399,10 @@ static void date_line(struct writing *w, const struct tl_list_column *day)
         ask(w, "the date of these rows, like 2026-11-30");
         return;
     }
-    tl_date_text(today, tl_today());
     (void)fprintf(w->to,
                   "# The file has no invoice date: this is when the mapping was written.\n"
                   "date: {text: \"%s\", format: ",
-                  today);
+                  TL_DATE(tl_today()));
     format(w, due);
     (void)fputs("}\n", w->to);
 }
@@ -698,7 +698,7 @@ static void debts(struct writing *w)
         strncmp(w->told->policy, "us-", 3) == 0)
         (void)fputs("cities: true\n", w->to);
     people(w);
-    not_personal(w, shown, sizeof shown / sizeof shown[0]);
+    not_personal(w, shown, TL_COUNT(shown));
     (void)fputs("\nevents:\n", w->to);
     if (opening(w) != NULL)
         agreement(w, amount);
@@ -723,7 +723,7 @@ static void payment_ref(const struct writing *w, const struct tl_list_column *am
         return;
     }
     (void)fputs("{text: \"", w->to);
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(parts); i++)
         if (of(w, parts[i]) != NULL) {
             (void)fputc('{', w->to);
             escaped(w, of(w, parts[i])->name);
@@ -761,7 +761,7 @@ static void payments(struct writing *w)
     money(w, amount);
     (void)fputs("calendar: none # business days are closed by 'tally day close'\n", w->to);
     people(w);
-    not_personal(w, shown, sizeof shown / sizeof shown[0]);
+    not_personal(w, shown, TL_COUNT(shown));
     (void)fputs("\n# Money that comes in; what goes out is skipped.\n"
                 "events:\n  movement:\n    - entry: PAYMENT\n",
                 w->to);

@@ -7,10 +7,7 @@
 #ifndef TL_JSON_H
 #define TL_JSON_H
 
-#include "tl/bytes.h"
-
-#include <stdint.h>
-#include <stdio.h>
+#include "tl/basics.h"
 
 struct tl_json;
 
@@ -22,6 +19,8 @@ struct tl_json *tl_json_int(int64_t value);
 struct tl_json *tl_json_bool(bool value);
 struct tl_json *tl_json_null(void);
 struct tl_json *tl_json_hex(struct tl_bytes bytes);
+struct tl_json *tl_json_filled(const char *text); /* NULL for NULL or "" */
+struct tl_json *tl_json_day(int32_t day);         /* YYYY-MM-DD; NULL for TL_DATE_NONE */
 void tl_json_free(struct tl_json *value);
 /* tl_json_keep shares a value: it ends when both holders have freed it.  NULL gives NULL. */
 struct tl_json *tl_json_keep(const struct tl_json *value);
@@ -30,7 +29,39 @@ struct tl_json *tl_json_keep(const struct tl_json *value);
 void tl_json_set(struct tl_json *object, const char *key, struct tl_json *take);
 void tl_json_set_str(struct tl_json *object, const char *key, const char *text);
 void tl_json_set_int(struct tl_json *object, const char *key, int64_t value);
+void tl_json_set_bool(struct tl_json *object, const char *key, bool value);
+/* These set nothing for NULL or "", for false, and for TL_DATE_NONE. */
+void tl_json_set_filled(struct tl_json *object, const char *key, const char *text);
+void tl_json_set_flag(struct tl_json *object, const char *key, bool value);
+void tl_json_set_day(struct tl_json *object, const char *key, int32_t day);
+/* Shares each member of `from` with `to`. */
+void tl_json_merge(struct tl_json *to, const struct tl_json *from);
 void tl_json_add(struct tl_json *array, struct tl_json *take);
+
+/* A new object, and several members of one that exists, which are set in the order given:
+ *
+ *     tl_json_add(rows, TL_OBJECT(TL_STR("number", number), TL_DAY("since", on)));
+ *
+ * C does not say in which order the values are computed, so none may depend on another. */
+#define TL_OBJECT(...)      tl_json_fill(tl_json_object(), TL_MEMBERS(__VA_ARGS__))
+#define TL_SET(object, ...) ((void)tl_json_fill(object, TL_MEMBERS(__VA_ARGS__)))
+/* clang-format off */
+#define TL_MEMBERS(...)      ((const struct tl_json_member[]){__VA_ARGS__, {NULL, NULL}})
+#define TL_TREE(key, ...)    {key, __VA_ARGS__} /* as tl_json_set */
+#define TL_STR(key, ...)     {key, tl_json_str(__VA_ARGS__)}
+#define TL_BYTES(key, ...)   {key, tl_json_text(__VA_ARGS__)}
+#define TL_INT(key, ...)     {key, tl_json_int(__VA_ARGS__)}
+#define TL_BOOL(key, ...)    {key, tl_json_bool(__VA_ARGS__)}
+#define TL_FILLED(key, ...)  {key, tl_json_filled(__VA_ARGS__)}
+#define TL_FLAG(key, ...)    {key, (__VA_ARGS__) ? tl_json_bool(true) : NULL}
+#define TL_DAY(key, ...)     {key, tl_json_day(__VA_ARGS__)}
+#define TL_SHARED(key, from) {key, tl_json_keep(tl_json_get(from, key))}
+/* clang-format on */
+struct tl_json_member {
+    const char *key; /* NULL ends a list */
+    struct tl_json *take;
+};
+struct tl_json *tl_json_fill(struct tl_json *object, const struct tl_json_member *members);
 
 /* Reading: every getter accepts NULL and values of another kind. */
 const struct tl_json *tl_json_get(const struct tl_json *object, const char *key);
@@ -42,6 +73,12 @@ bool tl_json_is_object(const struct tl_json *value);
 bool tl_json_is_array(const struct tl_json *value);
 size_t tl_json_count(const struct tl_json *array);
 const struct tl_json *tl_json_at(const struct tl_json *array, size_t index);
+/* Loops over an array's items.  The inner loop only declares the item, and passes a break on. */
+#define TL_EACH_ITEM(item, ...)                                                                    \
+    for (size_t item##_at = 0, item##_open = 0;                                                    \
+         !item##_open && item##_at < tl_json_count(__VA_ARGS__); item##_at++)                      \
+        for (const struct tl_json *const item = tl_json_at(__VA_ARGS__, item##_at);                \
+             (item##_open = !item##_open) != 0;)
 /* An object's member by its key.  One that is missing or of another kind gives what stands beside
  * the function.  Texts live as long as the object. */
 const char *tl_json_get_chars(const struct tl_json *object, const char *key); /* NULL */

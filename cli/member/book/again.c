@@ -76,12 +76,10 @@ enum tl_status tl_book_look_again(struct tl_casebook *book, uint64_t *needed, st
 {
     struct old old = {.book = book, .needed = *needed};
     struct tl_progress progress;
-    char closed[11];
     struct tl_cell day;
     enum tl_status status;
 
-    tl_date_text(closed, book->closed_on);
-    day = tl_cell_text(closed);
+    day = tl_cell_text(TL_DATE(book->closed_on));
     tl_db_each(book->db,
                "SELECT case_id FROM case_now WHERE party <> 0 AND next_on <= ? UNION ALL"
                " SELECT case_id FROM case_now WHERE unplaced <> 0 AND next_on <= ?",

@@ -42,7 +42,7 @@ static int64_t count_leaves(struct tl_casebook *book, const struct tl_cell *id, 
                         " l.case_id = ? AND l.leaf >= ? AND l.void = 1 AND d.leaf = l.leaf + 1 AND"
                         " d.cause = l.leaf AND (d.case_id IS NULL OR d.rule = '" TL_AUTHORITY_RULE
                         "'))",
-                        cells, sizeof cells / sizeof cells[0], 0);
+                        cells, TL_COUNT(cells), 0);
 }
 
 /* The history of a case that was undone and opened again begins with its first AGREEMENT. */
@@ -212,12 +212,9 @@ bool tl_book_batch_next(struct tl_book_batch *batch)
 
 void tl_book_batch_late(struct tl_book_batch *batch, const struct tl_id *id)
 {
-    char hex[2 * TL_ID_BYTES + 1];
-
-    tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
     tl_book_pend(batch->book, TL_BOOK_COUNT, id); /* another program may have counted it */
     batch->late = true;
-    run(batch, PENDING " p.case_id = ?", hex);
+    run(batch, PENDING " p.case_id = ?", TL_ID_TEXT(id));
 }
 
 void tl_book_batch_fini(struct tl_book_batch *batch)

@@ -27,13 +27,12 @@ static bool take(void *host, const struct tl_db_row *row)
 struct tl_commissions tl_commissions_of_case(struct tl_casebook *book, const struct tl_id *case_id)
 {
     struct reading r = {.book = book};
-    char hex[2u * TL_ID_BYTES + 1u];
 
-    tl_hex(hex, tl_bytes(case_id->b, TL_ID_BYTES));
     tl_db_few(book->db,
               "SELECT body, leaf FROM leaf WHERE case_id = ? AND type = 'COMMISSION_DUE' ORDER BY"
               " leaf DESC",
-              (const struct tl_cell[]){tl_cell_text(hex)}, 1, &(struct tl_db_visitor){take, &r});
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1,
+              &(struct tl_db_visitor){take, &r});
     return r.found;
 }
 

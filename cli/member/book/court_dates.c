@@ -40,14 +40,12 @@ static bool take_record(void *host, const struct tl_db_row *row)
 struct tl_court_dates tl_court_dates_of(struct tl_casebook *book, const struct tl_case *c)
 {
     struct tl_court_dates dates = {TL_DATE_NONE, TL_DATE_NONE, 0};
-    char hex[2u * TL_ID_BYTES + 1u];
 
-    tl_hex(hex, tl_bytes(c->id.b, TL_ID_BYTES));
     if (c->legal != TL_LEGAL_NONE)
         tl_db_few(book->db,
                   "SELECT type, body FROM leaf WHERE case_id = ? AND void = 0 AND type IN"
                   " ('RECORD', 'JUDGMENT', 'DISMISSED') ORDER BY leaf",
-                  (const struct tl_cell[]){tl_cell_text(hex)}, 1,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1,
                   &(struct tl_db_visitor){take_record, &dates});
     return dates;
 }
@@ -121,7 +119,7 @@ const char *tl_court_duty_text(const char *rule)
         {"court.renew", "Renew the judgment before it expires, and record the new day."},
         {"court.satisfy", "The judgment is paid. File its satisfaction, and record it."}};
 
-    for (size_t i = 0; rule != NULL && i < sizeof texts / sizeof texts[0]; i++)
+    for (size_t i = 0; rule != NULL && i < TL_COUNT(texts); i++)
         if (strcmp(texts[i][0], rule) == 0)
             return texts[i][1];
     return NULL;

@@ -37,13 +37,13 @@ static const struct index {
     {"ended_by_days", "case_now (days_past_due, case_id) WHERE party = 1 AND ended = 1"},
     {"case_by_stage", "case_now (stage, owed_minor, case_id) WHERE party = 1"},
 };
-#define INDEXES (sizeof indexes / sizeof indexes[0])
+#define INDEXES TL_COUNT(indexes)
 
 static void make(struct tl_db *db, const struct index *index)
 {
     char sql[256];
 
-    (void)snprintf(sql, sizeof sql, "CREATE INDEX IF NOT EXISTS %s ON %s", index->name, index->on);
+    TL_FORMAT(sql, "CREATE INDEX IF NOT EXISTS %s ON %s", index->name, index->on);
     tl_db_script(db, sql);
 }
 
@@ -59,7 +59,7 @@ void tl_book_indexes_drop(struct tl_db *db)
     char sql[64];
 
     for (size_t i = 0; i < INDEXES && !tl_db_is_far(db); i++) {
-        (void)snprintf(sql, sizeof sql, "DROP INDEX IF EXISTS %s", indexes[i].name);
+        TL_FORMAT(sql, "DROP INDEX IF EXISTS %s", indexes[i].name);
         tl_db_script(db, sql);
     }
 }

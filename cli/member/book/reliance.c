@@ -51,8 +51,7 @@ static bool publication_take(void *host, const struct tl_db_row *row)
         tl_book_unreadable(f->book, "a", "publication");
         return false;
     }
-    (void)snprintf(author, sizeof author, "%.*s", (int)row->cell[0].bytes.len,
-                   (const char *)row->cell[0].bytes.ptr);
+    TL_FORMAT(author, "%.*s", (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
     if (tl_json_get(f->versions, key) == NULL) {
         struct tl_json *version = tl_json_object();
 
@@ -62,7 +61,7 @@ static bool publication_take(void *host, const struct tl_db_row *row)
         tl_json_set(f->versions, key, version);
     }
     (void)snprintf(key + HEX_BYTES - 1u, sizeof author, "%s", author);
-    tl_json_set(f->own, key, tl_json_bool(true));
+    tl_json_set_bool(f->own, key, true);
     return true;
 }
 

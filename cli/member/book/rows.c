@@ -270,8 +270,7 @@ static bool put_again(void *host, const struct tl_db_row *row)
 
     if (body == NULL)
         return false;
-    (void)snprintf(type, sizeof type, "%.*s", (int)cell[1].bytes.len,
-                   (const char *)cell[1].bytes.ptr);
+    TL_FORMAT(type, "%.*s", (int)cell[1].bytes.len, (const char *)cell[1].bytes.ptr);
     for (const struct tl_table *const *table = again->tables; *table != NULL; table++)
         if ((*table)->forget != NULL)
             put_in_table(again->book, *table, &leaf);

@@ -55,7 +55,7 @@ void tl_book_declare_keyless(struct tl_db *db)
 {
     static const char *const keyless[] = {"progress", "answer", "timer", "held_back"};
 
-    for (size_t i = 0; i < sizeof keyless / sizeof keyless[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keyless); i++)
         tl_db_keyless(db, keyless[i]);
 }
 

@@ -12,8 +12,6 @@
 #include "client/requests.h"
 #include "show/show.h"
 
-#define COUNT(cells) (sizeof(cells) / sizeof(cells)[0])
-
 struct accounts {
     struct tl_account *at;
     size_t count;

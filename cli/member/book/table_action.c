@@ -181,7 +181,7 @@ static void put_entry(struct tl_casebook *book, const struct tl_book_leaf *leaf)
         put_returned(book, leaf);
     else if (tl_book_type_is(leaf, "DELIVERY_RESULT") && !tl_json_get_bool(leaf->body, "delivered"))
         put_returned(book, leaf);
-    for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(entries); i++)
         if (tl_book_type_is(leaf, entries[i].type) &&
             (entries[i].word == NULL || (word != NULL && strcmp(word, entries[i].word) == 0)))
             put_answers(book, leaf, &entries[i].answers);

@@ -26,7 +26,7 @@ static bool terms_read(const char *note, struct terms *out)
 
     out->percent = (int)(strtol(note, NULL, 10) % 1000);
     out->offers = offers != NULL ? (int)(strtol(offers + 3, NULL, 10) % 1000) : 0;
-    (void)snprintf(again, sizeof again, TL_CAMPAIGN_NOTE, out->percent, out->offers);
+    TL_FORMAT(again, TL_CAMPAIGN_NOTE, out->percent, out->offers);
     return strcmp(again, note) == 0 && out->percent > 0 && out->percent < 100 && out->offers > 0 &&
            out->offers <= TL_CAMPAIGN_OFFERS_MAX;
 }
@@ -75,7 +75,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
     if (leaf->is_void || leaf->date.kind != TL_CELL_TEXT)
         return;
     if (tl_book_type_is(leaf, "ACTION_DUE") && is_policys_start(leaf)) {
-        (void)snprintf(name, sizeof name, "schedule-%.7s", date);
+        TL_FORMAT(name, "schedule-%.7s", date);
         put_row(book, leaf, name, terms, "balance_minor");
     } else if (!tl_book_type_is(leaf, "RECORD") || leaf->author.kind != TL_CELL_TEXT) {
         return;
@@ -83,7 +83,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
         put_row(book, leaf, NULL, (struct terms){0, 0}, "amount_minor");
     } else if (tl_json_has_str(leaf->body, "act", TL_CAMPAIGN_START_ACT) &&
                terms_read(tl_json_get_str(leaf->body, "note"), &terms)) {
-        (void)snprintf(name, sizeof name, "%.10s-at-%d", date, terms.percent);
+        TL_FORMAT(name, "%.10s-at-%d", date, terms.percent);
         put_row(book, leaf, name, terms, "amount_minor");
     }
 }
@@ -227,12 +227,9 @@ static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const
 
 int64_t tl_campaign_share(struct tl_casebook *book, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
-    tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
     return tl_db_number(book->db,
                         "SELECT next_bp FROM campaign WHERE case_id = ? AND next_on IS NOT NULL",
-                        (const struct tl_cell[]){tl_cell_text(hex)}, 1, 0);
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1, 0);
 }
 
 const struct tl_table tl_table_campaign = {

@@ -69,9 +69,9 @@ static struct strategy strategy_of(struct tl_casebook *book, const struct tl_cas
         (void)snprintf(out.name + len, sizeof out.name - (size_t)len, " (%.*s)", (int)publisher.len,
                        (const char *)publisher.ptr);
     if (c->scored_on == TL_DATE_NONE)
-        (void)snprintf(out.segment, sizeof out.segment, "not scored");
+        TL_FORMAT(out.segment, "not scored");
     else
-        (void)snprintf(out.segment, sizeof out.segment, "band %u", c->band);
+        TL_FORMAT(out.segment, "band %u", c->band);
     return out;
 }
 
@@ -115,7 +115,7 @@ static void put_listed(struct tl_casebook *book, const struct tl_cell *row)
 {
     struct tl_cell cells[2u * LISTED_COUNT + 2u];
 
-    for (size_t i = 0; i < sizeof cells / sizeof cells[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(cells); i++)
         cells[i] = row[i % (LISTED_COUNT + 2u)];
     TL_BOOK_RUN(book,
                 "UPDATE case_now SET (" LISTED ") = (" LISTED_VALUES ") WHERE case_id = ? AND"

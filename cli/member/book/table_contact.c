@@ -52,7 +52,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
         return;
     if (tl_book_type_is(leaf, "DELIVERY_RESULT"))
         put_delivery(book, leaf);
-    for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(entries); i++)
         if (tl_book_type_is(leaf, entries[i].type))
             put_contact(book, leaf, i);
 }

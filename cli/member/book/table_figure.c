@@ -47,7 +47,7 @@ void tl_figure_store(struct tl_db *book, int64_t reserved, const struct tl_store
     tl_db_put(book,
               "UPDATE stored_figure SET reserved_s = ?, began_s = ?, height = ?, took_ms = ?, value"
               " = ? WHERE name = ? AND day = ? AND token = ? AND coalesce(began_s, 0) <= ?",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
     tl_db_script(book, "COMMIT");
     tl_db_rollback(book);
 }

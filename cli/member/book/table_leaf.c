@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#define COUNT(cells) (sizeof(cells) / sizeof(cells)[0])
-
 static const char insert[] =
     "INSERT INTO leaf (leaf, case_id, date, kind, type, ref, rule, cause, also, void, author,"
     " height, recorded, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (leaf)"
@@ -43,9 +41,9 @@ bool tl_table_leaf_put(struct tl_casebook *book, const struct tl_feed_leaf *leaf
     cells[13] = tl_cell_text(text);
     /* What the feed gives the book has not; a past that is read again may be there. */
     if (leaf->height != 0)
-        tl_db_put(book->db, insert, cells, COUNT(cells));
+        tl_db_put(book->db, insert, cells, TL_COUNT(cells));
     else
-        is_new = tl_db_run(book->db, insert, cells, COUNT(cells)) == 1;
+        is_new = tl_db_run(book->db, insert, cells, TL_COUNT(cells)) == 1;
     tl_mem_free(text);
     return is_new;
 }
@@ -68,7 +66,7 @@ bool tl_table_leaf_has(struct tl_casebook *book, const struct tl_feed_leaf *leaf
                        "SELECT 1 FROM leaf WHERE leaf = ? AND height = ? AND type = ? AND body = ?"
                        " AND case_id IS NOT DISTINCT FROM ? AND date IS NOT DISTINCT FROM ?"
                        " AND ref IS NOT DISTINCT FROM ? AND recorded = ?",
-                       cells, COUNT(cells), 0) == 1;
+                       cells, TL_COUNT(cells), 0) == 1;
     tl_mem_free(text);
     return has;
 }

@@ -139,7 +139,7 @@ static bool take_undone(void *host, const struct tl_db_row *row)
     static const char *const kinds[] = {"refund", "fee",        "interest",
                                         "cost",   "adjustment", "write_off"};
 
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(kinds); i++)
         if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(kinds[i])))
             posting->kind = kinds[i];
     if (tl_bytes_eq(row->cell[1].bytes, tl_bytes_str(TL_POSTING_FORGIVEN)))
@@ -325,7 +325,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
                   "UPDATE posting SET stated_minor = amount_minor WHERE leaf = ? AND stated_minor"
                   " IS NULL",
                   &leaf->cause, 1);
-    for (size_t i = 0; i < sizeof sources / sizeof sources[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(sources); i++)
         if (tl_book_type_is(leaf, sources[i].type))
             put_source(book, leaf, &sources[i]);
 }

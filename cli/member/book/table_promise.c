@@ -138,7 +138,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
         end_with_debt(book, leaf);
     if (tl_book_type_is(leaf, "SETTLEMENT_COMPLETED"))
         end_with_settlement(book, leaf);
-    for (size_t i = 0; i < sizeof events / sizeof events[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(events); i++) {
         struct event event;
 
         if (!tl_book_type_is(leaf, events[i].type))

@@ -101,14 +101,12 @@ static void put_held(const struct timers *t, const struct tl_held_back *held)
         rule != NULL && (rule->from_stages & tl_stage_bit((enum tl_stage)t->c->stage)) != 0;
     uint8_t text[256];
     struct tl_buf why = tl_buf(text, sizeof text);
-    char since[11];
     char tried[11];
     struct tl_cell cells[8] = {*t->case_id};
 
     tl_held_reason(&why, held->law, held->why, t->c->jurisdiction);
-    tl_date_text(since, held->since_on);
     tl_date_text(tried, held->tried_on);
-    cells[1] = tl_cell_text(held->since_on == TL_DATE_NONE ? NULL : since);
+    cells[1] = tl_cell_text(held->since_on == TL_DATE_NONE ? NULL : TL_DATE(held->since_on));
     cells[2] = tl_cell_bytes(t->c->jurisdiction);
     cells[3] = tl_cell_text(rule == NULL ? "?" : rule->id);
     cells[4] = tl_cell_text(

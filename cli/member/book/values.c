@@ -139,7 +139,7 @@ void tl_book_unreadable_leaf(struct tl_casebook *book, uint64_t index)
 {
     char number[24];
 
-    (void)snprintf(number, sizeof number, "%" PRIu64, index);
+    TL_FORMAT(number, "%" PRIu64, index);
     tl_book_unreadable(book, "record", number);
 }
 
@@ -157,7 +157,7 @@ struct tl_json *tl_book_body(struct tl_casebook *book, const struct tl_cell *bod
 
     if (parsed != NULL)
         return parsed;
-    (void)snprintf(number, sizeof number, "%" PRId64, leaf);
+    TL_FORMAT(number, "%" PRId64, leaf);
     tl_book_damaged(book, "record", tl_bytes_str(number));
     return NULL;
 }

@@ -48,10 +48,10 @@ void tl_waiting_reports_each(struct tl_casebook *book, const struct tl_id *id,
                              const struct tl_waiting_visitor *visitor)
 {
     struct walk w = {book, visitor, tl_mem_new(1, sizeof *w.facets)};
-    char hex[2u * TL_ID_BYTES + 1u];
 
     if (id != NULL)
-        tl_db_few(book->db, SELECT_DEBTS " = ?", (const struct tl_cell[]){tl_cell_case(hex, id)}, 1,
+        tl_db_few(book->db, SELECT_DEBTS " = ?",
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1,
                   &(struct tl_db_visitor){take_debt, &w});
     else
         tl_db_each(book->db,
@@ -84,12 +84,10 @@ const char *tl_waiting_fact(const struct tl_waiting *report)
 static void add_day(char out[TL_WAITING_TEXT], const char *before, int32_t day)
 {
     const size_t len = strlen(out);
-    char text[TL_DATE_TEXT];
 
     if (day == TL_DATE_NONE)
         return;
-    tl_date_text(text, day);
-    (void)snprintf(out + len, TL_WAITING_TEXT - len, "%s%s", before, text);
+    (void)snprintf(out + len, TL_WAITING_TEXT - len, "%s%s", before, TL_DATE(day));
 }
 
 const char *tl_waiting_text(char out[TL_WAITING_TEXT], const struct tl_waiting *report)

@@ -6,6 +6,7 @@
 #include "base/today.h"
 #include "requests.h"
 
+#include "tl/basics.h"
 #include "tl/days.h"
 #include "tl/entry.h"
 
@@ -69,12 +70,11 @@ const char *tl_day_limit_text(char out[TL_DAY_LIMIT_TEXT], const struct tl_day_l
                               int32_t day)
 {
     const int64_t end_s = tl_day_limit_end_s(limit, day);
-    char date[TL_DATE_TEXT];
     char end[TL_MOMENT_TEXT];
 
-    tl_date_text(date, day);
     tl_moment_text(end, end_s, tl_local_offset_min(end_s));
     (void)snprintf(out, TL_DAY_LIMIT_TEXT,
-                   "%s is not over on this shared ledger: it can be closed from %s", date, end);
+                   "%s is not over on this shared ledger: it can be closed from %s", TL_DATE(day),
+                   end);
     return out;
 }

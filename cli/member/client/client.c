@@ -407,10 +407,9 @@ static void note_member(struct tl_client *client, const struct tl_member *member
         client->config.member != NULL ? client->config.member : client->config.key->member;
 
     if (member != NULL)
-        (void)snprintf(client->member, sizeof client->member, "%.*s", (int)member->id.len,
-                       (const char *)member->id.ptr);
+        TL_FORMAT(client->member, "%.*s", (int)member->id.len, (const char *)member->id.ptr);
     else
-        (void)snprintf(client->member, sizeof client->member, "%s", other);
+        TL_COPY(client->member, other);
 }
 
 /* Asks whoever is there for the epochs, and finds the member's certificate in the

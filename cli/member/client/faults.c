@@ -293,11 +293,8 @@ void tl_faults_free(struct tl_faults *faults)
 static void say_duplicate(const struct tl_entry_fault *fault, const char *about,
                           const struct tl_listener *listener)
 {
-    char id[2u * TL_ID_BYTES + 1u];
-
-    tl_hex(id, tl_bytes(fault->case_id.b, TL_ID_BYTES));
     tl_warn(listener, NULL, "case %s: %s is not recorded, its reference or payment id is known: %s",
-            id, about, fault->why);
+            TL_ID_TEXT(&fault->case_id), about, fault->why);
 }
 
 static void say_each_reason(const struct tl_faults *faults, const struct tl_listener *listener)

@@ -4,6 +4,7 @@
  */
 #include "findings.h"
 
+#include "tl/basics.h"
 #include "tl/days.h"
 #include "tl/law.h"
 
@@ -45,7 +46,7 @@ bool tl_finding_voids(struct tl_bytes why)
         "this person owes the debt already",
     };
 
-    for (size_t i = 0; i < sizeof voiding / sizeof voiding[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(voiding); i++)
         if (tl_bytes_eq(why, tl_bytes_str(voiding[i])))
             return true;
     return false;
@@ -67,7 +68,7 @@ const char *tl_finding_breach(struct tl_bytes why)
         {"report.twice", "another member furnishes this balance and has not deleted it"},
     };
 
-    for (size_t i = 0; i < sizeof breaches / sizeof breaches[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(breaches); i++)
         if (tl_bytes_eq(why, tl_bytes_str(breaches[i][1])))
             return breaches[i][0];
     return NULL;

@@ -104,7 +104,7 @@ static void by_phone(struct tl_bytes text, struct tl_buf *out)
     if (count == 11 ? digits[0] != '1' : count != 10 || abroad)
         return;
     memcpy(code + 1, digits + (count - 10u), 3);
-    for (size_t i = 0; i < sizeof areas / sizeof areas[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(areas); i++)
         if (strstr(areas[i].codes, code) != NULL)
             add(out, areas[i].zones);
 }

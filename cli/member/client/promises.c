@@ -98,7 +98,7 @@ static enum tl_status read_one(struct tl_promise_file *file, const char *dir, co
         status = tl_file_read(path, sizeof file->bytes, &bytes, why);
     if (status != TL_OK)
         return status;
-    (void)snprintf(file->name, sizeof file->name, "%s", name);
+    TL_COPY(file->name, name);
     memcpy(file->bytes, bytes.text, bytes.len);
     file->len = bytes.len;
     tl_file_bytes_free(&bytes);
@@ -117,8 +117,7 @@ static enum tl_status check_one(struct tl_promise_file *file, const struct tl_ge
     file->member[0] = '\0';
     file->ahead = status == TL_ERR_NOT_FOUND;
     if (status == TL_OK && tl_genesis_member(&facts.epoch.genesis, facts.member, &member))
-        (void)snprintf(file->member, sizeof file->member, "%.*s", (int)member.id.len,
-                       (const char *)member.id.ptr);
+        TL_FORMAT(file->member, "%.*s", (int)member.id.len, (const char *)member.id.ptr);
     return status == TL_OK || file->ahead ? TL_OK
                                           : tl_why_set(why, status, "'%s': %s", file->name, reason);
 }

@@ -375,10 +375,10 @@ static void explain_missing(struct tl_repeat *repeat, bool pruned)
     if (repeat->verdict != TL_REPEAT_NOT_FOUND)
         return;
     repeat->verdict = pruned ? TL_REPEAT_PRUNED : TL_REPEAT_NOT_FOUND;
-    (void)snprintf(repeat->what, sizeof repeat->what, "%s",
-                   pruned ? "this node has pruned the earlier entry and cannot compare them; ask "
-                            "a member that keeps it"
-                          : "the earlier entry had no effect either; use a new reference");
+    TL_COPY(repeat->what,
+            pruned ? "this node has pruned the earlier entry and cannot compare them; ask "
+                     "a member that keeps it"
+                   : "the earlier entry had no effect either; use a new reference");
 }
 
 enum tl_status tl_repeats_judge(struct tl_client *client, struct tl_repeat *repeats, size_t count,

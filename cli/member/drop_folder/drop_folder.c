@@ -61,7 +61,7 @@ bool tl_inbox_is_temporary(const char *name)
     static const char *const ends[] = {".part",       ".partial",  ".filepart",  ".tmp",
                                        ".crdownload", "Thumbs.db", "desktop.ini"};
 
-    for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(ends); i++)
         if (ends_with(name, ends[i]))
             return true;
     return name[0] == '.' || strncmp(name, "~$", 2) == 0;
@@ -130,7 +130,7 @@ static enum tl_status list(const struct walk *walk, const struct tl_inbox_file *
         struct tl_inbox_file file = *place;
         struct stat about;
 
-        (void)snprintf(file.name, sizeof file.name, "%s", item->d_name);
+        TL_COPY(file.name, item->d_name);
         if (is_passed_over(walk, &file))
             continue;
         if (fstatat(dirfd(dir), file.name, &about, AT_SYMLINK_NOFOLLOW) != 0) {
@@ -213,7 +213,7 @@ bool tl_inbox_holds(const char *top, struct tl_why *why)
     struct tl_inbox_files files = {0};
     enum tl_status status = TL_OK;
 
-    for (size_t t = 0; t < sizeof trees / sizeof trees[0] && status == TL_OK; t++) {
+    for (size_t t = 0; t < TL_COUNT(trees) && status == TL_OK; t++) {
         const bool failed = strcmp(trees[t], TL_INBOX_FAILED) == 0;
 
         status = tl_inbox_list(&files, top, trees[t], why);

@@ -123,7 +123,6 @@ enum tl_status tl_day_close(struct tl_workspace *ws, const struct tl_day_close_r
 {
     struct tl_client *client;
     struct closing closing = {0};
-    char date[TL_DATE_TEXT];
     enum tl_status status;
 
     if (request->until.given
@@ -132,10 +131,9 @@ enum tl_status tl_day_close(struct tl_workspace *ws, const struct tl_day_close_r
         return tl_why_set(why, TL_ERR_USAGE, "the last day to close is not a valid date");
     if (request->catch_up && request->until.given)
         return tl_why_set(why, TL_ERR_USAGE, "either catch up or name the last day, not both");
-    tl_date_text(date, request->until.days);
     if (request->until.days > tl_today_anywhere())
         return tl_why_field(why, TL_ERR_USAGE, "until", "cannot close '%s': that day is not over",
-                            date);
+                            TL_DATE(request->until.days));
     status = tl_workspace_client(ws, &client, why);
     if (status == TL_OK) /* a closed day takes the steps of the schedule that a debt is on */
         status = tl_schedules_follow(ws, NULL, why);

@@ -182,7 +182,6 @@ static void ask(struct pass *p, const struct debt *d)
     const struct tl_case *c = &d->c;
     const bool placed = c->placement != TL_PLACEMENT_NONE && d->covered_minor > 0;
     struct tl_position position;
-    char money[TL_MONEY_TEXT];
     char text[TL_HOLD_TEXT];
 
     if (!placed && !tl_settlement_is_in_doubt(c) &&
@@ -194,10 +193,10 @@ static void ask(struct pass *p, const struct debt *d)
                         "a decrease or credit in the books makes up a settlement; was it the "
                         "payment, or the write-off of the rest?");
     } else if (may_have_kept(c, position.listed_minor)) {
-        (void)snprintf(text, sizeof text,
-                       "an agreement ended unpaid, but a list took %s off the debt; was this "
-                       "decrease a payment?",
-                       tl_money_text(money, position.listed_minor, c->currency, TL_MONEY_FULL));
+        TL_FORMAT(text,
+                  "an agreement ended unpaid, but a list took %s off the debt; was this "
+                  "decrease a payment?",
+                  TL_MONEY(position.listed_minor, c->currency, TL_MONEY_FULL));
         tl_json_set_str(p->questions, d->hex, text);
     } else if (placed && (position.only_fees || position.covered_minor >= position.owed_minor)) {
         tl_json_set_str(
@@ -231,7 +230,7 @@ static bool take_confirmed(void *host, const struct tl_db_row *row)
     if (c.confirmed_on <= known_on)
         return true;
     add(p, &c.id, (struct tl_body_confirmed){known_on, c.covered_minor, c.shared_minor});
-    (void)snprintf(subject, sizeof subject, "%d", (int)c.confirmed_on);
+    TL_FORMAT(subject, "%d", (int)c.confirmed_on);
     if (!was_judged_after(&c, known_on))
         return true;
     (void)snprintf(p->item[p->count - 1u].ref, sizeof p->item->ref, TL_RETRACTED_REF "%u",
@@ -282,7 +281,7 @@ enum { CASE, RECORD, JUDGED_ON, HELD };
 static bool take_debt(void *host, const struct tl_db_row *row)
 {
     struct pass *p = host;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct debt d = {.hex = hex};
     const struct tl_policy *policy;
 

@@ -98,21 +98,19 @@ static void hold_by(struct tl_gate_verdict *verdict, enum tl_cause cause, const 
 {
     if (verdict->causes == 0 || cause < verdict->first) {
         verdict->first = cause;
-        (void)snprintf(verdict->text, sizeof verdict->text, "%.*s", (int)sizeof verdict->text - 1,
-                       text[0] != '\0' ? text : tl_causes[cause].sentence);
+        TL_FORMAT(verdict->text, "%.*s", (int)sizeof verdict->text - 1,
+                  text[0] != '\0' ? text : tl_causes[cause].sentence);
     }
     verdict->causes |= 1u << cause;
 }
 
 static bool is_of_source(const struct asking *a, const char *source)
 {
-    char hex[HEX_TEXT];
-
     return a->debt != NULL &&
-           tl_db_number(a->gate->records->db,
-                        "SELECT 1 FROM label WHERE case_id = ? AND source = ?",
-                        (const struct tl_cell[]){tl_cell_case(hex, a->debt), tl_cell_text(source)},
-                        2, 0) != 0;
+           tl_db_number(
+               a->gate->records->db, "SELECT 1 FROM label WHERE case_id = ? AND source = ?",
+               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(a->debt)), tl_cell_text(source)}, 2,
+               0) != 0;
 }
 
 static void ask_member(const struct asking *a)
@@ -138,14 +136,12 @@ static void take_own(void *host, const struct tl_stored_hold *hold)
 static void take_related(void *host, const struct tl_stored_hold *hold)
 {
     const struct asking *a = host;
-    char one[HEX_TEXT];
-    char other[HEX_TEXT];
     struct tl_cell cells[4];
 
     if (hold->debt == NULL)
         return;
-    cells[0] = cells[2] = tl_cell_case(one, a->debt);
-    cells[1] = cells[3] = tl_cell_case(other, hold->debt);
+    cells[0] = cells[2] = tl_cell_text(TL_ID_TEXT(a->debt));
+    cells[1] = cells[3] = tl_cell_text(TL_ID_TEXT(hold->debt));
     if (a->gate->ws->book.db == NULL ||
         tl_db_number(a->gate->ws->book.db,
                      "SELECT 1 FROM name a JOIN name b ON b.customer = a.customer WHERE a.case_id ="
@@ -229,7 +225,7 @@ const struct tl_clearance *tl_gate_clear(struct tl_gate *gate, uint32_t acts,
     struct tl_db *book = gate->ws->book.db;
     struct tl_why failure = {0};
 
-    TL_CHECK(acts != 0 && acts < sizeof clearances / sizeof clearances[0]);
+    TL_CHECK(acts != 0 && acts < TL_COUNT(clearances));
     raise_switches(gate);
     tl_gate_raise_upload(gate);
     gate->has_debt_holds = gate->has_tables;

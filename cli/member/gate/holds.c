@@ -86,12 +86,11 @@ static const char *line_of(char out[LINE_TEXT], const struct tl_json *row, struc
     const int64_t debts = tl_json_get_int(row, "debts");
     const int64_t days = tl_json_get_int(row, "days");
     const char *until = tl_json_get_chars(row, "overridden_until");
-    char money[TL_MONEY_TEXT];
     char age[40] = "since today";
     char which[NAME_TEXT];
     char sum[NAME_TEXT + TL_MONEY_TEXT + 8u] = "";
 
-    (void)snprintf(which, sizeof which, "%" PRId64 " debt%s", debts, debts == 1 ? "" : "s");
+    TL_FORMAT(which, "%" PRId64 " debt%s", debts, debts == 1 ? "" : "s");
     if (names != NULL)
         tl_db_few(names, "SELECT coalesce(max(number), ?) FROM name WHERE case_id = ?",
                   (const struct tl_cell[]){tl_cell_text(tl_json_get_str(row, "case")),
@@ -99,13 +98,13 @@ static const char *line_of(char out[LINE_TEXT], const struct tl_json *row, struc
                   2, &(struct tl_db_visitor){take_number, which});
 
     if (until != NULL)
-        (void)snprintf(age, sizeof age, "after %s", until);
+        TL_FORMAT(age, "after %s", until);
     else if (days > 0)
-        (void)snprintf(age, sizeof age, "for %" PRId64 " day%s", days, days == 1 ? "" : "s");
+        TL_FORMAT(age, "for %" PRId64 " day%s", days, days == 1 ? "" : "s");
     if (tl_json_get(row, "currency") != NULL)
-        (void)snprintf(sum, sizeof sum, " (%s, %s)", which,
-                       tl_money_text(money, tl_json_get_int(row, "owed_minor"),
-                                     tl_json_get_int(row, "currency"), TL_MONEY_FULL));
+        TL_FORMAT(sum, " (%s, %s)", which,
+                  TL_MONEY(tl_json_get_int(row, "owed_minor"), tl_json_get_int(row, "currency"),
+                           TL_MONEY_FULL));
     (void)snprintf(out, LINE_TEXT, "On hold %s: %s%s. Cause: %s. Remedy: %s", age,
                    tl_json_get_str(row, "holds"), sum, tl_json_get_str(row, "text"),
                    tl_json_get_str(row, "remedy"));
@@ -132,18 +131,15 @@ struct found {
 static bool has_near_deadline(const struct found *f)
 {
     const struct tl_id *debt = f->hold.debt;
-    char hex[HEX_TEXT];
-    char day[11];
     struct tl_cell cells[2];
 
     if (f->l->book == NULL ||
         (tl_causes[f->hold.cause].acts & (TL_GATE_NOTIFY | TL_GATE_SEND)) == 0)
         return false;
-    tl_date_text(day, tl_today() + NEAR_DAYS);
-    cells[0] = tl_cell_text(day);
+    cells[0] = tl_cell_text(TL_DATE(tl_today() + NEAR_DAYS));
     if (debt == NULL)
         return tl_db_number(f->l->book, NEAR " LIMIT 1", cells, 1, 0) != 0;
-    cells[1] = tl_cell_case(hex, debt);
+    cells[1] = tl_cell_text(TL_ID_TEXT(debt));
     return tl_db_number(f->l->book, NEAR " AND case_id = ?", cells, 2, 0) != 0;
 }
 
@@ -160,7 +156,7 @@ static struct tl_json *row_new(const struct found *f, const char *text)
         tl_json_set(row, "case", tl_json_hex(tl_bytes(f->hold.debt->b, TL_ID_BYTES)));
     tl_json_set_int(row, "since_s", f->hold.since_s);
     tl_json_set_int(row, "days", days);
-    tl_json_set(row, "urgent", tl_json_bool(!cause->quiet && days >= cause->patience_days));
+    tl_json_set_bool(row, "urgent", !cause->quiet && days >= cause->patience_days);
     tl_json_set_str(row, "remedy", cause->remedy);
     tl_json_set_str(row, "page", f->page != NULL ? f->page : cause->page);
     return row;
@@ -189,7 +185,7 @@ static struct tl_json *row_of(const struct found *f, int64_t currency, const cha
         tl_json_set_int(row, "currency", currency);
     if (until[0] != '\0') {
         tl_json_set_str(row, "overridden_until", until);
-        tl_json_set(row, "urgent", tl_json_bool(false));
+        tl_json_set_bool(row, "urgent", false);
     }
     tl_json_add(l->rows, tl_json_keep(row));
     return row;
@@ -211,8 +207,9 @@ static void count(struct found *f, int64_t currency, int64_t debts, int64_t owed
     tl_json_set_int(row, "debts", tl_json_get_int(row, "debts") + debts);
     if (currency != 0)
         tl_json_set_int(row, "owed_minor", tl_json_get_int(row, "owed_minor") + owed_minor);
-    if (until[0] == '\0' && !tl_json_get_bool(row, "urgent") && !f->summed && has_near_deadline(f))
-        tl_json_set(row, "urgent", tl_json_bool(true));
+    tl_json_set_flag(row, "urgent",
+                     until[0] == '\0' && !tl_json_get_bool(row, "urgent") && !f->summed &&
+                         has_near_deadline(f));
     tl_json_free(row);
     f->summed = true;
 }
@@ -275,13 +272,12 @@ static void add_of_member(struct listing *l, const struct tl_gate_hold *hold)
 static void take_debt(void *listing, const struct tl_stored_hold *stored)
 {
     struct listing *l = listing;
-    char hex[HEX_TEXT];
 
     if (l->each && tl_json_count(l->rows) >= TL_HELD_DEBTS_MAX)
         return;
     add((struct found){.l = l, .hold = *stored},
         stored->debt != NULL ? SUMS " WHERE c.case_id = ?" BY_MONEY : NULL,
-        stored->debt != NULL ? tl_cell_case(hex, stored->debt) : tl_cell_text(NULL));
+        stored->debt != NULL ? tl_cell_text(TL_ID_TEXT(stored->debt)) : tl_cell_text(NULL));
 }
 
 static void add_channels(struct listing *l)

@@ -52,7 +52,7 @@ struct replacing {
 static void compare_text(void *host, const struct tl_stored_hold *stored)
 {
     struct replacing *r = host;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 
     if (strcmp(stored->subject, r->subject) != 0)
         return;
@@ -128,7 +128,7 @@ static void copy_hold(void *host, const struct tl_stored_hold *stored)
     copy = &all->item[all->count++];
     *copy = (struct tl_debt_hold){.debt = *stored->debt,
                                   .age_days = (tl_now_s() - stored->since_s) / 86400};
-    (void)snprintf(copy->subject, sizeof copy->subject, "%s", stored->subject);
+    TL_COPY(copy->subject, stored->subject);
 }
 
 struct tl_debt_holds tl_debt_holds_of(struct tl_records *records, enum tl_cause cause)

@@ -37,9 +37,8 @@ struct tl_gate_hold *tl_gate_raise(struct tl_gate *gate, enum tl_cause cause, co
     *end = (struct tl_gate_hold){.cause = cause,
                                  .page = tl_causes[cause].page,
                                  .overridden = tl_gate_is_overridden(gate, cause, NULL)};
-    (void)snprintf(end->subject, sizeof end->subject, "%s", subject);
-    (void)snprintf(end->text, sizeof end->text, "%s",
-                   text != NULL ? text : tl_causes[cause].sentence);
+    TL_COPY(end->subject, subject);
+    TL_COPY(end->text, text != NULL ? text : tl_causes[cause].sentence);
     gate->count++;
     return end;
 }

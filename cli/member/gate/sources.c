@@ -58,9 +58,8 @@ static void raise_files(struct tl_gate *gate)
     if (dropped_file_holds(gate->ws, &cause))
         (void)tl_gate_raise(gate, TL_CAUSE_PAYMENTS_MISSING, "dropped files", cause.text);
     tl_gate_raise_upload(gate);
-    (void)snprintf(text, sizeof text,
-                   "the list or import of run %" PRId64 " is only partly recorded; load it again",
-                   run);
+    TL_FORMAT(text, "the list or import of run %" PRId64 " is only partly recorded; load it again",
+              run);
     if (run != 0)
         (void)tl_gate_raise(gate, TL_CAUSE_PAYMENTS_MISSING, "run", text);
 }
@@ -82,14 +81,14 @@ static void raise_connection(void *host, const struct tl_stale_connection *stale
     char subject[TL_GATE_SUBJECT];
     struct tl_gate_hold *hold;
 
-    (void)snprintf(subject, sizeof subject, "connection %s", stale->name);
+    TL_FORMAT(subject, "connection %s", stale->name);
     hold = tl_gate_raise(gate, TL_CAUSE_PAYMENTS_MISSING, subject, stale->text);
     hold->page = "/settings/connections";
     if (strcmp(hold->subject, subject) != 0 || stale->source == NULL ||
         strlen(stale->source) >= sizeof hold->source)
         return;
     hold->of_source = has_other_source(gate->records, stale->source);
-    (void)snprintf(hold->source, sizeof hold->source, "%s", stale->source);
+    TL_COPY(hold->source, stale->source);
 }
 
 /* ---- old files ---- */
@@ -106,16 +105,15 @@ static bool raise_age(struct tl_gate *gate, enum tl_source source, struct tl_max
         return false;
     tl_date_text(date, day == TL_DATE_NONE ? 0 : (int32_t)day);
     if (day == TL_DATE_NONE)
-        (void)snprintf(text, sizeof text, "no %s has been loaded yet", names[source]);
+        TL_FORMAT(text, "no %s has been loaded yet", names[source]);
     else if (source == TL_SOURCE_BANK) /* a quiet account's download looks like an old one */
-        (void)snprintf(text, sizeof text,
-                       "the bank files end on %s, more than %u days ago, so payments may be"
-                       " missing; upload a newer bank file, or raise the limit for a quiet account",
-                       date, (unsigned)max.days);
+        TL_FORMAT(text,
+                  "the bank files end on %s, more than %u days ago, so payments may be"
+                  " missing; upload a newer bank file, or raise the limit for a quiet account",
+                  date, (unsigned)max.days);
     else
-        (void)snprintf(text, sizeof text,
-                       "the last %s is from %s, more than %u days ago, so payments may be missing",
-                       names[source], date, (unsigned)max.days);
+        TL_FORMAT(text, "the last %s is from %s, more than %u days ago, so payments may be missing",
+                  names[source], date, (unsigned)max.days);
     (void)tl_gate_raise(gate, TL_CAUSE_SOURCE_OLD, names[source], text);
     return true;
 }
@@ -154,22 +152,20 @@ static void raise_old_list(struct tl_gate *gate, const char *source, int32_t day
     const struct tl_cell cell = tl_cell_text(source);
     char subject[TL_GATE_SUBJECT];
     char text[TL_HOLD_TEXT];
-    char date[TL_DATE_TEXT];
     struct tl_gate_hold *hold;
 
     if (!has_open_debt(gate, &cell))
         return;
-    tl_date_text(date, day);
-    (void)snprintf(subject, sizeof subject, "list %s", source);
-    (void)snprintf(
-        text, sizeof text,
-        "the last list %s%s is from %s, more than %u days ago, so payments may be missing",
-        source[0] != '\0' ? "of the source " : "without a source", source, date, (unsigned)days);
+    TL_FORMAT(subject, "list %s", source);
+    TL_FORMAT(text,
+              "the last list %s%s is from %s, more than %u days ago, so payments may be missing",
+              source[0] != '\0' ? "of the source " : "without a source", source, TL_DATE(day),
+              (unsigned)days);
     hold = tl_gate_raise(gate, TL_CAUSE_SOURCE_OLD, subject, text);
     if (strcmp(hold->subject, subject) != 0 || strlen(source) >= sizeof hold->source)
         return;
     hold->of_source = true;
-    (void)snprintf(hold->source, sizeof hold->source, "%s", source);
+    TL_COPY(hold->source, source);
 }
 
 /* One source's fresh list says nothing of another's invoices. */

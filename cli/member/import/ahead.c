@@ -146,15 +146,13 @@ static int by_date(const void *a, const void *b)
 static struct tl_json *rows_of(struct counts *counts)
 {
     struct tl_json *rows = tl_json_array();
-    char date[11];
 
     if (counts->count > 1)
         qsort(counts->item, counts->count, sizeof *counts->item, by_date);
     for (size_t i = 0; i < counts->count; i++) {
         struct tl_json *row = tl_json_object();
 
-        tl_date_text(date, counts->item[i].date);
-        tl_json_set_str(row, "date", date);
+        tl_json_set_str(row, "date", TL_DATE(counts->item[i].date));
         tl_json_set_str(row, "what", counts->item[i].what);
         tl_json_set_str(row, "rule", counts->item[i].rule);
         tl_json_set_int(row, "cases", counts->item[i].cases);
@@ -184,8 +182,7 @@ static struct tl_json *counted(const struct tl_shadow_run *run, const struct tl_
             decision.date < from_on || !what_of(&decision, &body, one.what))
             continue;
         one.date = decision.date;
-        (void)snprintf(one.rule, sizeof one.rule, "%.*s", (int)decision.rule.len,
-                       (const char *)decision.rule.ptr);
+        TL_FORMAT(one.rule, "%.*s", (int)decision.rule.len, (const char *)decision.rule.ptr);
         count_add(&counts, &one);
     }
     rows = rows_of(&counts);

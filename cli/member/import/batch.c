@@ -86,7 +86,7 @@ static enum tl_status quarantine(struct reading *r, const struct tl_csv_row *row
             return status;
         (void)tl_file_writer_put(&r->quarantine, tl_bytes_str(QUARANTINE_HEAD));
     }
-    (void)snprintf(line, sizeof line, "%zu", row->line);
+    TL_FORMAT(line, "%zu", row->line);
     quarantine_field(&r->quarantine, tl_bytes_str(line), false);
     quarantine_field(&r->quarantine, tl_bytes_str(column), false);
     quarantine_field(&r->quarantine, tl_bytes_str(reason), false);
@@ -367,7 +367,7 @@ struct tl_batch_change *tl_batch_changed(struct tl_batch *batch, uint32_t line, 
         tl_mem_grow(batch->change, &batch->change_cap, batch->changes + 1u, sizeof *batch->change);
     change = &batch->change[batch->changes++];
     *change = (struct tl_batch_change){.line = line, .type = type, .known = (uint8_t)known};
-    (void)snprintf(change->what, sizeof change->what, "%s", what);
+    TL_COPY(change->what, what);
     return change;
 }
 

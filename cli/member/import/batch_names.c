@@ -285,8 +285,7 @@ enum tl_status tl_batch_names_release(struct tl_batch_names *names, struct tl_re
 
     tl_db_begin(records->db);
     for (size_t at = 0; in_vault && next(names, &at, &one);) {
-        char hex[2u * TL_ID_BYTES + 1u];
-        const struct tl_cell cells[] = {claim, tl_cell_case(hex, &one.label.case_id)};
+        const struct tl_cell cells[] = {claim, tl_cell_text(TL_ID_TEXT(&one.label.case_id))};
 
         if (one.personal) /* with the claim, so that the row is written once */
             tl_db_put(records->db,

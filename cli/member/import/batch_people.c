@@ -607,7 +607,6 @@ enum tl_status tl_people_send_part(struct tl_people_parts *parts, const uint32_t
 enum tl_status tl_people_verdict(const struct tl_people_parts *parts, struct tl_why *why)
 {
     const struct tl_people_misses *misses = &parts->misses;
-    char id[2 * TL_ID_BYTES + 1];
 
     if (misses->overruled > 0)
         tl_warn(tl_client_listener(parts->client), NULL,
@@ -622,12 +621,11 @@ enum tl_status tl_people_verdict(const struct tl_people_parts *parts, struct tl_
         return tl_why_set(why, TL_ERR_FULL, "the ledger deferred some of the personal data");
     if (misses->left_out == 0)
         return TL_OK;
-    tl_hex(id, tl_bytes(misses->first_left_out.b, TL_ID_BYTES));
     return tl_why_field(
         why, TL_ERR_NOT_FOUND, "vault",
         "personal data of %zu cases, such as %s, is missing here, and a member that "
         "may have it is down or behind; import again when it is back",
-        misses->left_out, id);
+        misses->left_out, TL_ID_TEXT(&misses->first_left_out));
 }
 
 enum tl_status tl_people_send(struct tl_people *people, struct tl_client *client, uint64_t *put,

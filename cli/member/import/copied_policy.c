@@ -34,8 +34,8 @@ void tl_copied_policies_warn(struct tl_client *client, const char *member,
 
         if (!opens_under(batch, i, &policy) || tl_bytes_eq(policy, last))
             continue;
-        (void)snprintf(name, sizeof name, "%.*s", (int)policy.len, (const char *)policy.ptr);
-        tl_json_set(named, name, tl_json_bool(true));
+        TL_FORMAT(name, "%.*s", (int)policy.len, (const char *)policy.ptr);
+        tl_json_set_bool(named, name, true);
         last = policy;
     }
     if (last.len > 0 && tl_rules_have_publishers(tl_names(client)->rules) &&

@@ -30,7 +30,7 @@ struct tl_counterpart_refs tl_counterpart_refs(const struct tl_entry *entry)
 
     tl_batch_ref(&hash, entry->type, &entry->case_id, entry->ext_ref);
     tl_hex(stem, tl_bytes(hash.b, STEM_BYTES));
-    (void)snprintf(refs.undo, sizeof refs.undo, TL_UNDO_REF "%s/", stem);
-    (void)snprintf(refs.again, sizeof refs.again, "again/%s", stem);
+    TL_FORMAT(refs.undo, TL_UNDO_REF "%s/", stem);
+    TL_FORMAT(refs.again, "again/%s", stem);
     return refs;
 }

@@ -5,6 +5,8 @@
 #include "base/tell.h"
 #include "client/person_zones.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -46,7 +48,7 @@ void tl_doubtful_places_add(struct tl_doubtful_places *places, const struct tl_m
     char where[32];
 
     if (result->texts > 0)
-        (void)snprintf(where, sizeof where, "on line %zu", line);
+        TL_FORMAT(where, "on line %zu", line);
     for (uint32_t i = 0; i < result->texts; i++)
         tl_filler_counts_add(&places->fillers, result->text_of[i].name, result->text_of[i].value,
                              where);

@@ -13,7 +13,7 @@
 static const char *const steps[] = {
     "CREATE TABLE entry_note (entry BLOB PRIMARY KEY, block_height INTEGER NOT NULL,"
     " block_hash BLOB NOT NULL);"};
-static const struct tl_records_part part = {"entry notes", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"entry notes", steps, TL_COUNT(steps)};
 
 struct tl_noted_block {
     struct tl_block_mark mark;

@@ -4,6 +4,8 @@
 #include "base/fillers.h"
 #include "base/tell.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -72,7 +74,7 @@ void tl_filler_counts_add(struct tl_filler_counts *counts, struct tl_bytes field
 {
     for (size_t i = 0; i < TL_FILLER_KINDS && value.len > 0; i++)
         if (ends_in(field, kinds[i].endings) && kinds[i].holds(value) && counts->count[i]++ == 0)
-            (void)snprintf(counts->first[i], sizeof counts->first[i], "%s", where);
+            TL_COPY(counts->first[i], where);
 }
 
 void tl_filler_counts_warn(const struct tl_filler_counts *counts,

@@ -3,6 +3,7 @@
 
 #include "interchange.def"
 
+#include "tl/basics.h"
 #include "tl/entry.h"
 
 #include <stdio.h>
@@ -14,7 +15,7 @@ static const struct tl_interchange_field fields[] = {
     TL_INTERCHANGE_TABLE(X)
 #undef X
 };
-#define FIELDS (sizeof fields / sizeof fields[0])
+#define FIELDS TL_COUNT(fields)
 
 const struct tl_interchange_field *tl_interchange_at(size_t index)
 {
@@ -102,8 +103,8 @@ static enum tl_status day_write(char out[TL_INTERCHANGE_TEXT_MAX], struct tl_byt
 
     if (text.len != 8 || !is_digits(text))
         return TL_ERR_ENCODING;
-    (void)snprintf(iso, sizeof iso, "%.4s-%.2s-%.2s", (const char *)text.ptr,
-                   (const char *)text.ptr + 4, (const char *)text.ptr + 6);
+    TL_FORMAT(iso, "%.4s-%.2s-%.2s", (const char *)text.ptr, (const char *)text.ptr + 4,
+              (const char *)text.ptr + 6);
     if (!tl_date_parse(tl_bytes_str(iso), &date))
         return TL_ERR_ENCODING;
     (void)snprintf(out, TL_INTERCHANGE_TEXT_MAX, "%s", strcmp(iso, "1900-01-01") == 0 ? "" : iso);

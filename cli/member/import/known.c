@@ -50,7 +50,7 @@ static bool is_undone(const struct seen *seen, uint16_t type, const struct tl_co
     for (unsigned attempt = 0; attempt < UNDO_ATTEMPTS; attempt++) {
         char ref[TL_EXT_REF_MAX + 16u];
 
-        (void)snprintf(ref, sizeof ref, "%s%u", of->undo, attempt);
+        TL_FORMAT(ref, "%s%u", of->undo, attempt);
         if (has_seen(seen, tl_counterpart_type(type), tl_bytes_str(ref)))
             return true;
     }

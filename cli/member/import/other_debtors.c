@@ -11,16 +11,11 @@ struct cases {
     size_t count;
 };
 
-static int by_id(const void *a, const void *b)
-{
-    return memcmp(a, b, TL_ID_BYTES);
-}
-
 static bool is_among(const void *host, const struct tl_id *id)
 {
     const struct cases *cases = host;
 
-    return bsearch(id, cases->id, cases->count, sizeof *id, by_id) != NULL;
+    return bsearch(id, cases->id, cases->count, sizeof *id, tl_id_order) != NULL;
 }
 
 void tl_other_debtors_drop(struct tl_batch *batch)
@@ -31,7 +26,7 @@ void tl_other_debtors_drop(struct tl_batch *batch)
         if (batch->change[i].other_debtor)
             cases.id[cases.count++] = batch->change[i].case_id;
     if (cases.count > 0) {
-        qsort(cases.id, cases.count, sizeof *cases.id, by_id);
+        qsort(cases.id, cases.count, sizeof *cases.id, tl_id_order);
         for (size_t i = 0; i < batch->names.count; i++)
             batch->names.item[i].doubtful = is_among(&cases, &batch->names.item[i].case_id);
         tl_people_drop(&batch->people, is_among, &cases);

@@ -3,6 +3,8 @@
 
 #include "base/words.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 static bool ends_with(struct tl_bytes text, const char *end)
@@ -24,7 +26,7 @@ static bool covers(struct tl_bytes marked, struct tl_bytes field)
     if (!ends_with(marked, "street") || field.len <= prefix ||
         memcmp(marked.ptr, field.ptr, prefix) != 0)
         return false;
-    for (size_t i = 0; i < sizeof postal / sizeof postal[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(postal); i++)
         if (tl_word_same(tl_bytes(field.ptr + prefix, field.len - prefix), tl_bytes_str(postal[i])))
             return true;
     return false;

@@ -69,11 +69,6 @@ void tl_row_paid_note(struct tl_row_paid *p, const struct tl_map *map, const str
     p->debt[p->count++] = (struct tl_paid_before){result->case_id, 0, whole - open};
 }
 
-static int by_case(const void *a, const void *b)
-{
-    return memcmp(a, b, TL_ID_BYTES);
-}
-
 enum tl_status tl_row_paid_keep(struct tl_row_paid *p, const struct tl_batch *batch,
                                 struct tl_records *records, struct tl_why *why)
 {
@@ -82,12 +77,12 @@ enum tl_status tl_row_paid_keep(struct tl_row_paid *p, const struct tl_batch *ba
 
     if (p->count == 0)
         return TL_OK;
-    qsort(p->debt, p->count, sizeof *p->debt, by_case);
+    qsort(p->debt, p->count, sizeof *p->debt, tl_id_order);
     for (const struct tl_batch_item *item = batch->item; item < batch->item + batch->count;
          item++) {
         struct tl_paid_before *debt =
             item->type == TL_ENTRY_AGREEMENT && item->known == TL_BATCH_NEW
-                ? bsearch(&item->case_id, p->debt, p->count, sizeof *p->debt, by_case)
+                ? bsearch(&item->case_id, p->debt, p->count, sizeof *p->debt, tl_id_order)
                 : NULL;
 
         if (debt != NULL)

@@ -6,6 +6,7 @@
 #include "client/requests.h"
 #include "mapping/column_role.h"
 
+#include "tl/basics.h"
 #include "tl/case.h"
 #include "tl/replay.h"
 
@@ -85,7 +86,6 @@ static enum tl_status day_check(struct tl_row_payment *check, int32_t paid_on,
                                 struct tl_map_result *result, struct tl_why *why)
 {
     size_t *known = day_at(check, &result->case_id);
-    char day[11];
 
     /* A file that tells a debt from its beginning has every payment once. */
     if (*known == 0 && tl_opened_find(check->opened, &result->case_id) != NULL)
@@ -100,12 +100,11 @@ static enum tl_status day_check(struct tl_row_payment *check, int32_t paid_on,
     }
     if (kept(paid_on) >= *known)
         return TL_OK;
-    tl_date_text(day, (int32_t)(*known - 1u) + NEVER);
     return tl_why_set(&result->why, TL_ERR_REFUSED,
                       "the debt was taken over as of %s, so its open amount should already allow "
                       "for this earlier payment; "
                       "if it does not, record the payment by hand",
-                      day);
+                      TL_DATE((int32_t)(*known - 1u) + NEVER));
 }
 
 static void return_note(struct tl_row_payment *check, const struct tl_csv_row *row)

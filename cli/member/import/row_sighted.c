@@ -92,7 +92,7 @@ static void take_payer(const struct tl_row_sighted *s, struct row *r, const stru
     const char *payer = tl_payer_of(payers, r->customer);
 
     if (payer != r->customer)
-        (void)snprintf(r->customer, sizeof r->customer, "%s", payer);
+        TL_COPY(r->customer, payer);
     tl_json_free(payers);
 }
 
@@ -128,8 +128,7 @@ static bool read_row(const struct tl_row_sighted *s, const struct tl_map_made *m
         tl_entry_decode(&entry, &body, NULL, made->bytes) != TL_OK)
         return false;
     own = body.payment.payment.len > 0 ? body.payment.payment : entry.ext_ref;
-    (void)snprintf(name, sizeof name, "%.*s", (int)own.len,
-                   own.len > 0 ? (const char *)own.ptr : "");
+    TL_FORMAT(name, "%.*s", (int)own.len, own.len > 0 ? (const char *)own.ptr : "");
     at = tl_paid_parts_find(&s->parts, &made->case_id, name);
     if (at < s->parts.count && strcmp(s->parts.part[at].name, name) == 0 &&
         memcmp(s->parts.part[at].case_id.b, made->case_id.b, TL_ID_BYTES) == 0)
@@ -148,7 +147,7 @@ static bool read_row(const struct tl_row_sighted *s, const struct tl_map_made *m
     tl_records_derive(&hash, tl_bytes(s->ws->records.key.b, sizeof s->ws->records.key.b),
                       "sighting", tl_bytes_str(name));
     tl_hex(r->id, tl_bytes(hash.b, TL_ID_BYTES));
-    (void)snprintf(r->customer, sizeof r->customer, "%s", hex);
+    TL_COPY(r->customer, hex);
     tl_db_few(s->ws->book.db,
               "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL", &cell, 1,
               &(struct tl_db_visitor){take_customer, r->customer});
@@ -195,15 +194,13 @@ static enum tl_status refuse(const struct tl_row_sighted *s, const struct row *r
                              const struct tl_payment_fit *fit, struct tl_why *why)
 {
     size_t at = 0;
-    char day[11];
 
     while (!tl_payment_fit_has(fit, at))
         at++;
-    tl_date_text(day, s->known[at].on);
     return tl_why_set(why, TL_ERR_REFUSED,
                       "it may be the payment '%s' of %s, which is recorded already; if it is "
                       "another one, record it by hand",
-                      s->order[r->from + at]->name, day);
+                      s->order[r->from + at]->name, TL_DATE(s->known[at].on));
 }
 
 static enum tl_status judge(struct tl_row_sighted *s, const struct row *r,

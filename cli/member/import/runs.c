@@ -17,7 +17,7 @@ static const char *const steps[] = {
     "CREATE TABLE run_entry (hash BLOB PRIMARY KEY, run INTEGER NOT NULL, case_id TEXT NOT NULL,"
     " type INTEGER NOT NULL);"
     "CREATE INDEX run_entry_of ON run_entry (run, case_id);"};
-static const struct tl_records_part part = {"runs", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"runs", steps, TL_COUNT(steps)};
 
 enum tl_status tl_runs_need(struct tl_records *records, struct tl_why *why)
 {
@@ -95,17 +95,16 @@ void tl_run_begin(struct tl_import_run *run)
     tl_db_put(run->records->db,
               "INSERT INTO run (kind, source, file_hash, list_on, file, began_s, number, state)"
               " VALUES (?, ?, ?, ?, ?, ?, ?, '" TL_RUN_UNFINISHED "')",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
 }
 
 static void note_entry(const struct tl_import_run *run, const struct tl_batch_item *item,
                        struct tl_bytes entry)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_hash hash;
-    const struct tl_cell cells[] = {tl_cell_blob(tl_bytes(hash.b, TL_HASH_BYTES)),
-                                    tl_cell_int(run->number), tl_cell_case(hex, &item->case_id),
-                                    tl_cell_int(item->type)};
+    const struct tl_cell cells[] = {
+        tl_cell_blob(tl_bytes(hash.b, TL_HASH_BYTES)), tl_cell_int(run->number),
+        tl_cell_text(TL_ID_TEXT(&item->case_id)), tl_cell_int(item->type)};
 
     tl_hash_plain(&hash, entry);
     tl_db_put(run->records->db,

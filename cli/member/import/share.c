@@ -22,7 +22,7 @@
 /* The member's name that each case's vault was last given. */
 static const char *const steps[] = {
     "CREATE TABLE shared_name (case_id TEXT PRIMARY KEY, name TEXT NOT NULL);"};
-static const struct tl_records_part part = {"shared_name", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"shared_name", steps, TL_COUNT(steps)};
 
 struct sharing {
     struct tl_workspace *ws;
@@ -45,15 +45,14 @@ static void add_text(struct sharing *s, const struct tl_id *id, const char *name
 
 static bool lacks_name(const struct sharing *s, const struct tl_label *label)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return s->name != NULL && !tl_case_ended(&s->c) &&
            (label->creditor.len == 0 ||
             tl_bytes_eq(label->creditor, tl_bytes_str(s->ws->key.member))) &&
-           tl_db_number(
-               s->ws->records.db, "SELECT 1 FROM shared_name WHERE case_id = ? AND name = ?",
-               (const struct tl_cell[]){tl_cell_case(hex, &label->case_id), tl_cell_text(s->name)},
-               2, 0) == 0;
+           tl_db_number(s->ws->records.db,
+                        "SELECT 1 FROM shared_name WHERE case_id = ? AND name = ?",
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&label->case_id)),
+                                                 tl_cell_text(s->name)},
+                        2, 0) == 0;
 }
 
 static bool take_label(void *host, const struct tl_label *label)
@@ -91,8 +90,7 @@ static enum tl_status send_page(struct sharing *s, struct tl_list cases, struct 
         return status;
     tl_db_begin(db);
     for (size_t i = 0; i < s->count; i++) {
-        char hex[2u * TL_ID_BYTES + 1u];
-        const struct tl_cell cell = tl_cell_case(hex, &s->id[i]);
+        const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(&s->id[i]));
 
         tl_db_put(db, "UPDATE label SET shared = 1 WHERE case_id = ?", &cell, 1);
         if (s->name != NULL)

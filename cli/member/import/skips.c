@@ -61,16 +61,15 @@ static void reason_write(struct tl_skip *skip, const struct tl_map *map,
     const struct tl_map_when *when = result->unmet;
 
     if (when == NULL)
-        (void)snprintf(skip->reason, sizeof skip->reason, "the mapping skips the event \"%.*s\"",
-                       (int)result->event.len, (const char *)result->event.ptr);
+        TL_FORMAT(skip->reason, "the mapping skips the event \"%.*s\"", (int)result->event.len,
+                  (const char *)result->event.ptr);
     else if (when->test == TL_MAP_ABOVE && when->above == 0)
-        (void)snprintf(skip->reason, sizeof skip->reason, "%s",
-                       skip->credit          ? "the amount is below zero, a credit or payment"
-                       : skip->sum_minor < 0 ? "the amount is below zero"
-                                             : "the amount is zero or empty");
+        TL_COPY(skip->reason, skip->credit ? "the amount is below zero, a credit or payment"
+                              : skip->sum_minor < 0 ? "the amount is below zero"
+                                                    : "the amount is zero or empty");
     else
-        (void)snprintf(skip->reason, sizeof skip->reason, "the condition at %s:%u does not hold",
-                       map->doc.name, when->words->line);
+        TL_FORMAT(skip->reason, "the condition at %s:%u does not hold", map->doc.name,
+                  when->words->line);
 }
 
 void tl_skips_add(struct tl_skips *skips, const struct tl_map *map, const struct tl_csv_row *row,
@@ -84,7 +83,7 @@ void tl_skips_add(struct tl_skips *skips, const struct tl_map *map, const struct
         amount_read(&one, map, entry_amount(entry), row);
     one.credit = one.sum_minor < 0 && entry != NULL && entry->type->code == TL_ENTRY_AGREEMENT;
     if (reason != NULL)
-        (void)snprintf(one.reason, sizeof one.reason, "%s", reason);
+        TL_COPY(one.reason, reason);
     else
         reason_write(&one, map, result);
     while (all < skips->skip + skips->count &&
@@ -111,10 +110,10 @@ static void tell(const struct tl_skip *skip, const struct tl_listener *listener)
 
     tl_decimal_print(sum, skip->sum_minor, skip->decimals);
     if (skip->has_sum)
-        (void)snprintf(total, sizeof total, " for %s%s%s", sum, skip->currency != NULL ? " " : "",
-                       skip->currency != NULL ? skip->currency->code : "");
-    (void)snprintf(text, sizeof text, "skipped %" PRIu64 " row%s%s, from line %zu: %s", skip->rows,
-                   skip->rows > 1 ? "s" : "", total, skip->first_line, skip->reason);
+        TL_FORMAT(total, " for %s%s%s", sum, skip->currency != NULL ? " " : "",
+                  skip->currency != NULL ? skip->currency->code : "");
+    TL_FORMAT(text, "skipped %" PRIu64 " row%s%s, from line %zu: %s", skip->rows,
+              skip->rows > 1 ? "s" : "", total, skip->first_line, skip->reason);
     if (skip->credit)
         tl_warn(listener, "open_items", "%s", text);
     else

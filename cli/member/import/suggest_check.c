@@ -4,6 +4,8 @@
 #include "base/tell.h"
 #include "lists/open_list.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -16,7 +18,7 @@ static bool is_harmless(const char *key)
     static const char *const keys[] = {"dates",  "decimals",      "number",        "currency",
                                        "due_on", "customer_name", "blank_customer"};
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (strcmp(key, keys[i]) == 0)
             return true;
     return false;

@@ -118,7 +118,7 @@ static void set_total(struct tl_json *row, const struct sum *sum,
     char digits[24];
     char text[TL_MONEY_TEXT];
 
-    (void)snprintf(digits, sizeof digits, "%" PRId64, sum->minor);
+    TL_FORMAT(digits, "%" PRId64, sum->minor);
     tl_json_set_int(row, "sum_minor", sum->minor);
     tl_money_digits(text, digits, known != NULL ? known : &assumed, TL_MONEY_PLAIN);
     tl_json_set_str(row, "sum", text);
@@ -205,12 +205,8 @@ struct tl_json *tl_understood_examples(const struct tl_batch *batch)
 
 void tl_understood_dates(struct tl_json *row, const struct tl_batch *batch)
 {
-    char date[11];
-
     if (batch->count > 0) { /* they are in order of their days */
-        tl_date_text(date, batch->item[0].date);
-        tl_json_set_str(row, "first_day", date);
-        tl_date_text(date, batch->item[batch->count - 1u].date);
-        tl_json_set_str(row, "last_day", date);
+        tl_json_set_str(row, "first_day", TL_DATE(batch->item[0].date));
+        tl_json_set_str(row, "last_day", TL_DATE(batch->item[batch->count - 1u].date));
     }
 }

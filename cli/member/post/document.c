@@ -60,7 +60,7 @@ static bool is_known(const char *key)
 {
     static const char *const keys[] = {"type", "case", "date", "at", "ref", "body", "not_personal"};
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (strcmp(key, keys[i]) == 0)
             return true;
     return false;

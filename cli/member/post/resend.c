@@ -57,12 +57,9 @@ static int64_t paid_minor(const struct fact *fact)
 
 static void refer(struct resending *r, const struct fact *fact, const char *reason)
 {
-    char day[11];
-
-    tl_date_text(day, fact->head.value_date);
     if (r->reason[0] == '\0')
-        (void)snprintf(r->reason, sizeof r->reason, "the stored %s of %s is not recorded: %.300s",
-                       fact->type->name, day, reason);
+        TL_FORMAT(r->reason, "the stored %s of %s is not recorded: %.300s", fact->type->name,
+                  TL_DATE(fact->head.value_date), reason);
 }
 
 /* ---- what the ledger has ---- */
@@ -131,8 +128,7 @@ static bool is_recorded(struct resending *r, const struct fact *fact, uint64_t f
 {
     const int64_t paid = paid_minor(fact);
     struct search s = {.r = r, .ours = fact, .ordered = from_leaf != 0};
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &fact->head.case_id),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&fact->head.case_id)),
                                     tl_cell_text(paid != 0 ? "PAYMENT" : fact->type->name),
                                     tl_cell_text(paid != 0 ? "PAYMENT_SHARE" : fact->type->name),
                                     tl_cell_int((int64_t)from_leaf),

@@ -308,7 +308,6 @@ static enum tl_status record(const struct split *s, struct tl_why *why)
 static enum tl_status emit(const struct split *s, struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_json *rows = tl_json_array();
-    char held[TL_MONEY_TEXT];
 
     for (uint32_t i = 0; i < s->debts; i++) {
         struct tl_json *row = tl_json_object();
@@ -326,7 +325,7 @@ static enum tl_status emit(const struct split *s, struct tl_sink *sink, struct t
         tl_warn(tl_workspace_listener(s->ws), NULL,
                 "%s is held and not recorded: no payment goes to a disputed debt (12 CFR "
                 "1006.30(c))",
-                tl_money_text(held, s->outcome.held_minor, s->currency, TL_MONEY_FULL));
+                TL_MONEY(s->outcome.held_minor, s->currency, TL_MONEY_FULL));
     return tl_emit(sink, &tl_split_shape, &rows, why);
 }
 

@@ -81,7 +81,7 @@ static enum tl_status judge_seen(const struct reading *r, const struct tl_type_i
         const struct tl_json *leaf = tl_json_at(r->decisions, i);
         const char *reason = tl_json_chars(tl_json_get(tl_json_get(leaf, "body"), "why"));
 
-        for (size_t k = 0; k < sizeof faults / sizeof faults[0]; k++) {
+        for (size_t k = 0; k < TL_COUNT(faults); k++) {
             if (strcmp(tl_json_chars(tl_json_get(leaf, "type")), faults[k].type) != 0)
                 continue;
             tl_inform(&r->listener, NULL, "%s: %s", faults[k].words, reason != NULL ? reason : "");
@@ -164,7 +164,7 @@ static void set_place(struct tl_json *row, const struct tl_write_found *found, u
     tl_json_set_int(row, "leaves", (int64_t)(1u + decisions + found->hidden));
     if (found->hidden > 0)
         tl_json_set_int(row, "hidden", (int64_t)found->hidden);
-    tl_json_set(row, "repeated", tl_json_bool(found->dropped));
+    tl_json_set_bool(row, "repeated", found->dropped);
     if (found->dropped)
         tl_json_set_int(row, "original", (int64_t)found->original);
 }

@@ -28,8 +28,7 @@ static const char *const steps[] = {
     "CREATE TABLE waiting_entry (id TEXT PRIMARY KEY, mark INTEGER NOT NULL, stored_ms INTEGER NOT"
     " NULL, place INTEGER NOT NULL, guest INTEGER NOT NULL, from_leaf INTEGER NOT NULL, busy_s"
     " INTEGER NOT NULL, for_person INTEGER NOT NULL, sealed BLOB NOT NULL);"};
-static const struct tl_records_part part = {"waiting_entries", steps,
-                                            sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"waiting_entries", steps, TL_COUNT(steps)};
 
 /* ---- what is stored ---- */
 
@@ -63,7 +62,7 @@ bool tl_type_protects(uint16_t type)
                                      TL_ENTRY_REGULATOR_HOLD,
                                      TL_ENTRY_MORATORIUM};
 
-    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(types); i++)
         if (types[i] == type)
             return true;
     return false;
@@ -196,7 +195,7 @@ static void store(const struct tl_waiting_batch *b, const struct operation *op, 
     tl_db_put(b->records->db,
               "INSERT INTO waiting_entry VALUES (?, ?, ?, ?, ?, ?, ?, 0, ?) ON CONFLICT (id) DO"
               " UPDATE SET busy_s = excluded.busy_s, for_person = 0",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
     for (size_t i = 0; i < op->count; i++) {
         hold(b->records, op->write[i], op->id, NULL);
         op->write[i]->stored = true;
@@ -359,7 +358,7 @@ static bool take_row(void *host, const struct tl_db_row *found)
 bool tl_waiting_row_load(struct tl_waiting_row *row, struct tl_records *records, const char *id)
 {
     *row = (struct tl_waiting_row){.write = NULL};
-    (void)snprintf(row->id, sizeof row->id, "%s", id);
+    TL_COPY(row->id, id);
     tl_db_few(records->db,
               "SELECT guest, from_leaf, busy_s, for_person, sealed FROM waiting_entry"
               " WHERE id = ?",

@@ -52,7 +52,7 @@ enum tl_status tl_guest_receipt_read(struct tl_bytes bytes, const struct tl_gene
     names = tl_names_proven(receipt.final, genesis);
     shown = tl_show_leaf(&names, facts.index, receipt.leaf);
     *row = tl_json_object();
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_json_set(*row, keys[i], tl_json_keep(tl_json_get(shown, keys[i])));
     tl_json_free(shown);
     *point = (struct tl_log_point){facts.header.log_size, facts.header.log_root};
@@ -143,7 +143,7 @@ static enum tl_status take_head(struct checking *c, const struct tl_json *line)
     if (c->genesis != NULL && !tl_hash_eq(&c->genesis->chain_id, &c->own.chain_id))
         return tl_why_set(c->why, TL_ERR_WRONG_CHAIN, "it is of another ledger");
     c->genesis = &c->own;
-    (void)snprintf(c->signer_text, sizeof c->signer_text, "%s", tl_json_get_str(line, "signer"));
+    TL_COPY(c->signer_text, tl_json_get_str(line, "signer"));
     tl_hasher_domain(&c->stated, TL_GUEST_FILE_DOMAIN);
     tl_guest_file_hash(&c->stated, line);
     tl_json_set_str(c->row, "guest", tl_json_get_str(line, "guest"));
@@ -162,7 +162,7 @@ static void take_line(struct checking *c, const struct tl_json *row)
     for (size_t i = 0; i < SUMS; i++)
         c->unlisted[i] -= (uint64_t)tl_json_get_int(row, sums[i]);
     c->unproven_commission += (uint64_t)tl_json_get_int(row, "commission_minor");
-    (void)snprintf(key, sizeof key, "%lld", (long long)tl_json_get_int(row, "leaf"));
+    TL_FORMAT(key, "%lld", (long long)tl_json_get_int(row, "leaf"));
     if (tl_json_has_str(row, "kind", "payment") && tl_json_get(c->amounts, key) == NULL)
         tl_json_set_int(
             c->amounts, key,
@@ -202,7 +202,7 @@ static enum tl_status hold_to_lines(struct checking *c, const struct tl_json *re
     const int64_t amount = tl_json_get_int(body, "amount_minor");
     char key[64];
 
-    (void)snprintf(key, sizeof key, "%lld", (long long)tl_json_get_int(record, "leaf"));
+    TL_FORMAT(key, "%lld", (long long)tl_json_get_int(record, "leaf"));
     if (tl_json_has_str(record, "type", "KEY_GRANT") &&
         tl_json_has_str(body, "key", c->signer_text))
         c->signer_granted = true;
@@ -281,7 +281,7 @@ static enum tl_status check_signature(struct checking *c, const struct tl_json *
     struct tl_sig sig;
     size_t len = 0;
 
-    tl_json_set(c->row, "signed", tl_json_bool(c->signer_text[0] != '\0'));
+    tl_json_set_bool(c->row, "signed", c->signer_text[0] != '\0');
     if (c->signer_text[0] == '\0' && tl_json_get(line, "signature") == NULL)
         return tl_rules_have_type(names->rules, TL_ENTRY_MANDATE)
                    ? invalid(c, "the host's signature was removed")

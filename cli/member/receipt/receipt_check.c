@@ -63,7 +63,7 @@ struct tl_json *tl_receipt_signers(uint32_t signers, const struct tl_genesis *ge
         struct tl_member member;
         char text[24];
 
-        (void)snprintf(text, sizeof text, "member %" PRIu32, i);
+        TL_FORMAT(text, "member %" PRIu32, i);
         if ((signers >> i & 1u) != 0)
             tl_json_add(names, tl_genesis_member(genesis, i, &member) ? tl_json_text(member.id)
                                                                       : tl_json_str(text));
@@ -120,7 +120,7 @@ static void set_sentence(struct tl_json *row, const struct tl_case_facts *facts,
 {
     const struct tl_type_info *type = tl_type_find(facts->absent);
     char text[320] = "";
-    char id[2u * TL_ID_BYTES + 1u];
+    char id[TL_ID_TEXT_BYTES];
     uint64_t height = facts->state.header.height;
     struct tl_party_name holder;
 
@@ -129,22 +129,20 @@ static void set_sentence(struct tl_json *row, const struct tl_case_facts *facts,
         holder.id[0] = '?';
     switch (facts->claim) {
     case TL_CLAIM_STATE:
-        (void)snprintf(text, sizeof text,
-                       facts->found ? "case %s stood so at height %" PRIu64
-                                    : "there was no case %s at height %" PRIu64,
-                       id, height);
+        TL_FORMAT(text,
+                  facts->found ? "case %s stood so at height %" PRIu64
+                               : "there was no case %s at height %" PRIu64,
+                  id, height);
         break;
     case TL_CLAIM_CUSTODY:
-        (void)snprintf(text, sizeof text, "exactly %s held case %s at height %" PRIu64, holder.id,
-                       id, height);
+        TL_FORMAT(text, "exactly %s held case %s at height %" PRIu64, holder.id, id, height);
         break;
     case TL_CLAIM_ABSENCE:
-        (void)snprintf(text, sizeof text, "no %s of case %s was recorded up to height %" PRIu64,
-                       type != NULL ? type->name : "?", id, height);
+        TL_FORMAT(text, "no %s of case %s was recorded up to height %" PRIu64,
+                  type != NULL ? type->name : "?", id, height);
         break;
     case TL_CLAIM_DOSSIER:
-        (void)snprintf(text, sizeof text, "these are all leaves of case %s up to height %" PRIu64,
-                       id, height);
+        TL_FORMAT(text, "these are all leaves of case %s up to height %" PRIu64, id, height);
         break;
     }
     tl_json_set_str(row, "says", text);
@@ -155,7 +153,6 @@ static enum tl_status check_case(struct tl_json **row, struct tl_bytes bytes,
 {
     struct tl_case_facts facts;
     struct tl_genesis names;
-    char date[11];
     enum tl_status status =
         tl_case_receipt_verify(&facts, bytes, &genesis->genesis, &genesis->chain_id, why);
 
@@ -165,8 +162,7 @@ static enum tl_status check_case(struct tl_json **row, struct tl_bytes bytes,
     if (facts.found)
         *row = tl_show_case_proven(&names, &facts.c);
     if (facts.found && facts.c.accrued_on != TL_DATE_NONE && facts.c.principal_minor > 0) {
-        tl_date_text(date, facts.c.accrued_on);
-        tl_json_set_str(*row, "interest_until", date);
+        tl_json_set_str(*row, "interest_until", TL_DATE(facts.c.accrued_on));
     }
     if (*row == NULL)
         *row = tl_json_object();

@@ -70,7 +70,7 @@ static uint64_t hash_of(struct tl_bytes value)
 
     if (value.len == 0)
         return 0;
-    (void)snprintf(text, sizeof text, "%.*s", (int)value.len, (const char *)value.ptr);
+    TL_FORMAT(text, "%.*s", (int)value.len, (const char *)value.ptr);
     alias = tl_address_alias(&keyless, text);
     tl_wipe(text, sizeof text);
     alias.text[16] = '\0';
@@ -223,7 +223,7 @@ bool tl_address_mark_make(struct tl_vault_mark *out, const struct tl_address_com
         changes[i] = change_of(c, versions, i / TL_USES, i % TL_USES);
     disowns = strchr(changes, TL_MARK_KEPT_NOT_FILES) != NULL;
     if (disowns || (c->version != 0 && !is_empty(&versions[1])))
-        (void)snprintf(out->text, sizeof out->text, PREFIX "%s-%" PRIx64, changes, c->file_leaf);
+        TL_FORMAT(out->text, PREFIX "%s-%" PRIx64, changes, c->file_leaf);
     return disowns;
 }
 

@@ -35,7 +35,7 @@ static uint64_t mix(const struct form *form, const struct tl_vault_data_key *key
     char text[40];
     struct tl_hash hash;
 
-    (void)snprintf(text, sizeof text, "%" PRIu32 " %" PRIu64, round, half);
+    TL_FORMAT(text, "%" PRIu32 " %" PRIu64, round, half);
     tl_records_derive(&hash, tl_bytes(key->b, sizeof key->b), form->purpose, tl_bytes_str(text));
     return tl_get_u64be(hash.b) % size_of(form);
 }
@@ -63,7 +63,7 @@ void tl_token_new(char *out, enum tl_token_kind kind, const struct tl_vault_data
     tl_random(halves, sizeof halves);
     if (to != NULL && to->address.text[0] != '\0' &&
         (to->way == TL_STORED_EMAIL || to->way == TL_STORED_TEXTS)) {
-        (void)snprintf(start, sizeof start, "%.*s", (int)TL_ALIAS_START, to->address.text);
+        TL_FORMAT(start, "%.*s", (int)TL_ALIAS_START, to->address.text);
         halves[0] = (uint64_t)strtoull(start, NULL, 16) << 1 | (to->way == TL_STORED_TEXTS);
         halves[1] >>= 64u - form->random_bits;
         for (uint32_t round = 0; round < ROUNDS; round++)
@@ -94,7 +94,6 @@ bool tl_token_read(struct tl_addressed *out, enum tl_token_kind kind,
     if (halves[0] >> (ALIAS_BITS + 1u) != 0 || halves[1] >> form->random_bits != 0)
         return false;
     out->way = (halves[0] & 1u) != 0 ? TL_STORED_TEXTS : TL_STORED_EMAIL;
-    (void)snprintf(out->address.text, sizeof out->address.text, "%0*" PRIx64, (int)TL_ALIAS_START,
-                   halves[0] >> 1);
+    TL_FORMAT(out->address.text, "%0*" PRIx64, (int)TL_ALIAS_START, halves[0] >> 1);
     return true;
 }

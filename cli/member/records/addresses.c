@@ -18,7 +18,7 @@ static const char *const steps[] = {
     " address TEXT NOT NULL, kind INTEGER NOT NULL, entry TEXT NOT NULL,"
     " ended_leaf INTEGER NOT NULL, sealed BLOB, PRIMARY KEY (case_id, debtor, address, kind));",
     "CREATE INDEX address_customer ON address (customer);"};
-static const struct tl_records_part part = {"addresses", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"addresses", steps, TL_COUNT(steps)};
 
 #define HEX    (2u * TL_ID_BYTES + 1u)
 #define OF_KEY " WHERE case_id = ? AND debtor = ? AND address = ?"
@@ -38,8 +38,7 @@ static bool exist(struct tl_records *records)
 
 void tl_address_tables_erase(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[HEX];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     if (!exist(records))
         return;
@@ -50,8 +49,7 @@ void tl_address_tables_erase(struct tl_records *records, const struct tl_id *id)
 /* A status also counts for the customer's other debts, so its row stays, under no debtor. */
 void tl_addresses_leave(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[HEX];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     if (!exist(records))
         return;
@@ -69,7 +67,7 @@ struct tl_alias tl_address_owner(const struct tl_records *records, uint32_t owne
 
     if (customer == NULL || debtor != 0)
         return (struct tl_alias){""};
-    (void)snprintf(key, sizeof key, "%u.%s", (unsigned)owner, customer);
+    TL_FORMAT(key, "%u.%s", (unsigned)owner, customer);
     return tl_alias_of(records, "address owner", key);
 }
 
@@ -116,13 +114,12 @@ struct tl_json *tl_addresses_kept(struct tl_records *records, const struct tl_id
                                   uint8_t debtor)
 {
     struct reading r = {.records = records, .words = tl_json_array()};
-    char hex[HEX];
 
     if (exist(records))
         tl_db_few(records->db,
                   "SELECT address, sealed FROM address WHERE case_id = ? AND debtor = ?"
                   " ORDER BY added_ms, address",
-                  (const struct tl_cell[]){tl_cell_case(hex, id), tl_cell_int(debtor)}, 2,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id)), tl_cell_int(debtor)}, 2,
                   &(struct tl_db_visitor){take_address, &r});
     return r.words;
 }

@@ -49,23 +49,22 @@ bool tl_ask_row_read(struct tl_records *records, const char *id, struct tl_ask_r
 
 void tl_ask_row_keep(struct tl_records *records, const struct tl_ask_row *row)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     char id[NOTES_ID];
     const struct tl_bytes sealed = row->notes != NULL
                                        ? tl_sealed_new(records, notes_id(id, row->id), row->notes)
                                        : TL_BYTES_NONE;
-    const struct tl_cell cells[] = {
-        tl_cell_text(row->id),
-        row->has_case ? tl_cell_case(hex, &row->case_id) : tl_cell_text(""),
-        tl_cell_int(row->debtor),
-        tl_cell_int(row->due_on),
-        tl_cell_int(row->unread),
-        row->notes != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)};
+    const struct tl_cell cells[] = {tl_cell_text(row->id),
+                                    row->has_case ? tl_cell_text(TL_ID_TEXT(&row->case_id))
+                                                  : tl_cell_text(""),
+                                    tl_cell_int(row->debtor),
+                                    tl_cell_int(row->due_on),
+                                    tl_cell_int(row->unread),
+                                    row->notes != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)};
 
     tl_db_put(records->db,
               "INSERT INTO ask VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET due_on ="
               " excluded.due_on, unread = excluded.unread, sealed = excluded.sealed",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
     tl_mem_free((void *)sealed.ptr);
 }
 
@@ -131,7 +130,7 @@ bool tl_answer_row_add(struct tl_records *records, const struct tl_alias *id, co
                                     tl_cell_blob(sealed)};
     const int64_t added = tl_db_run(
         records->db, "INSERT INTO ask_answer VALUES (?, ?, ?, ?, '', ?) ON CONFLICT DO NOTHING",
-        cells, sizeof cells / sizeof cells[0]);
+        cells, TL_COUNT(cells));
 
     tl_mem_free((void *)sealed.ptr);
     return added == 1;
@@ -147,7 +146,7 @@ void tl_answer_row_set(struct tl_records *records, const char *id, const struct 
     tl_db_put(records->db,
               "UPDATE ask_answer SET to_send = ?, message = ?, sealed = ? WHERE id = ? AND sealed"
               " IS NOT NULL",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
     tl_mem_free((void *)sealed.ptr);
 }
 

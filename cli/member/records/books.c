@@ -87,8 +87,7 @@ static void delete_strays(struct tl_records *records, struct tl_db *book)
                "WHERE case_now.case_id = name.case_id)",
                &source, 1, &(struct tl_db_visitor){take_unlabeled, &u});
     for (size_t i = 0; i < u.count && tl_db_status(records->db, NULL) == TL_OK; i++) {
-        char hex[2u * TL_ID_BYTES + 1u];
-        const struct tl_cell cell = tl_cell_case(hex, &u.id[i]);
+        const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(&u.id[i]));
 
         tl_db_put(book, "DELETE FROM name WHERE case_id = ?", &cell, 1);
     }
@@ -158,10 +157,10 @@ static bool take_listed(void *host, const struct tl_db_row *row)
 {
     struct listed *book = host;
 
-    (void)snprintf(book->location, sizeof book->location, "%.*s", (int)row->cell[0].bytes.len,
-                   (const char *)row->cell[0].bytes.ptr);
-    (void)snprintf(book->host, sizeof book->host, "%.*s", (int)row->cell[1].bytes.len,
-                   (const char *)row->cell[1].bytes.ptr);
+    TL_FORMAT(book->location, "%.*s", (int)row->cell[0].bytes.len,
+              (const char *)row->cell[0].bytes.ptr);
+    TL_FORMAT(book->host, "%.*s", (int)row->cell[1].bytes.len,
+              (const char *)row->cell[1].bytes.ptr);
     return false;
 }
 
@@ -223,10 +222,9 @@ struct copying {
 static bool take_label(void *host, const struct tl_label *label)
 {
     struct copying *c = host;
-    char hex[2u * TL_ID_BYTES + 1u];
     char *linked = c->links != NULL ? tl_link_of(c->links, label->customer, &label->case_id) : NULL;
     const struct tl_cell cells[] = {
-        tl_cell_case(hex, &label->case_id), tl_cell_bytes(label->number),
+        tl_cell_text(TL_ID_TEXT(&label->case_id)), tl_cell_bytes(label->number),
         linked == NULL && label->customer.len > 0 ? tl_cell_bytes(label->customer)
                                                   : tl_cell_text(linked),
         tl_cell_text(c->source), tl_cell_int(label->place)};

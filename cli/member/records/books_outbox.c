@@ -79,8 +79,7 @@ void tl_books_outbox_load(const struct tl_mirror *mirror, const char *condition,
 
     for (size_t i = 0; i < count && i < VALUES_MAX; i++)
         all[i + 1u] = cells[i];
-    (void)snprintf(sql, sizeof sql, "SELECT " COLUMNS " FROM books_outbox o WHERE name = ? AND %s",
-                   condition);
+    TL_FORMAT(sql, "SELECT " COLUMNS " FROM books_outbox o WHERE name = ? AND %s", condition);
     tl_db_few(mirror->records->db, sql, all, count + 1u, &(struct tl_db_visitor){row_take, rows});
 }
 
@@ -90,7 +89,7 @@ bool tl_books_outbox_get(const struct tl_mirror *mirror, const char *stem,
     struct tl_outbox_rows rows = {0};
     struct tl_outbox_row fresh = {.agreed = -1};
 
-    (void)snprintf(fresh.stem, sizeof fresh.stem, "%s", stem);
+    TL_COPY(fresh.stem, stem);
     tl_books_outbox_load(mirror, "stem = ?", (const struct tl_cell[]){tl_cell_text(stem)}, 1,
                          &rows);
     *out = rows.count > 0 ? rows.at[0] : fresh;
@@ -100,7 +99,7 @@ bool tl_books_outbox_get(const struct tl_mirror *mirror, const char *stem,
 
 void tl_books_outbox_put(const struct tl_mirror *mirror, const struct tl_outbox_row *row)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 #define CELL(name) tl_cell_int(row->name),
     const struct tl_cell cells[] = {tl_cell_text(mirror->name),       tl_cell_text(row->stem),
                                     tl_cell_case(hex, &row->case_id), tl_cell_text(row->payment),
@@ -111,7 +110,7 @@ void tl_books_outbox_put(const struct tl_mirror *mirror, const struct tl_outbox_
     tl_db_put(mirror->records->db,
               "INSERT INTO books_outbox (name, " COLUMNS
               ") VALUES (?, ?, ?, ?, ?" TL_OUTBOX_NUMBERS(PLACE) ")",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
 }
 
 static bool count_take(void *host, const struct tl_db_row *row)

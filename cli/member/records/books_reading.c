@@ -89,11 +89,11 @@ void tl_stale_connections(struct tl_records *records,
         char text[TL_WHY_MAX];
 
         if (title != NULL && tl_books_reading_is_stale(settings, reading)) {
-            (void)snprintf(text, sizeof text,
-                           "the connection '%s' has not read %s %s, so payments may be missing; %s",
-                           name, title,
-                           tl_json_get_bool(reading, "lacks") ? "up to today" : "for a day or more",
-                           tl_books_reading_advice(reading));
+            TL_FORMAT(text,
+                      "the connection '%s' has not read %s %s, so payments may be missing; %s",
+                      name, title,
+                      tl_json_get_bool(reading, "lacks") ? "up to today" : "for a day or more",
+                      tl_books_reading_advice(reading));
             visitor->visit(
                 visitor->host,
                 &(struct tl_stale_connection){

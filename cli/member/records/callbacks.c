@@ -13,7 +13,7 @@ static const char *const steps[] = {
     " NULL, at_s INTEGER NOT NULL, set_s INTEGER NOT NULL, offset_min INTEGER NOT NULL,"
     " asked INTEGER NOT NULL);"
     "CREATE INDEX callback_of ON callback (customer);"};
-static const struct tl_records_part part = {"callbacks", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"callbacks", steps, TL_COUNT(steps)};
 
 #define SELECT                                                                                     \
     "SELECT case_id, customer, staff, at_s, set_s, offset_min, asked FROM callback WHERE "
@@ -54,9 +54,8 @@ struct tl_stored_callbacks tl_callbacks_until(struct tl_records *records, int64_
 bool tl_callbacks_find(struct tl_records *records, const struct tl_id *case_id,
                        struct tl_stored_callback *out)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_stored_callbacks all =
-        read_all(records, SELECT "case_id = ?", tl_cell_case(hex, case_id));
+        read_all(records, SELECT "case_id = ?", tl_cell_text(TL_ID_TEXT(case_id)));
 
     if (all.count > 0)
         *out = all.item[0];
@@ -76,18 +75,15 @@ bool tl_callbacks_reserve(struct tl_records *records, const struct tl_alias *cus
 
 void tl_callbacks_drop(struct tl_records *records, const struct tl_id *case_id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     if (tl_db_has(records->db, "callback"))
         tl_db_put(records->db, "DELETE FROM callback WHERE case_id = ?",
-                  (const struct tl_cell[]){tl_cell_case(hex, case_id)}, 1);
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1);
 }
 
 enum tl_status tl_callbacks_put(struct tl_records *records,
                                 const struct tl_stored_callback *callback, struct tl_why *why)
 {
     const enum tl_status status = tl_records_need(records, &part, why);
-    char hex[2u * TL_ID_BYTES + 1u];
 
     if (status != TL_OK)
         return status;
@@ -97,10 +93,10 @@ enum tl_status tl_callbacks_put(struct tl_records *records,
               (const struct tl_cell[]){tl_cell_int(callback->set_s - KEPT_S)}, 1);
     tl_db_put(records->db, "INSERT INTO callback VALUES (?, ?, ?, ?, ?, ?, ?)",
               (const struct tl_cell[]){
-                  tl_cell_case(hex, &callback->case_id), tl_cell_text(callback->customer.text),
-                  tl_cell_int(callback->staff), tl_cell_int(callback->at_s),
-                  tl_cell_int(callback->set_s), tl_cell_int(callback->offset_min),
-                  tl_cell_int(callback->asked)},
+                  tl_cell_text(TL_ID_TEXT(&callback->case_id)),
+                  tl_cell_text(callback->customer.text), tl_cell_int(callback->staff),
+                  tl_cell_int(callback->at_s), tl_cell_int(callback->set_s),
+                  tl_cell_int(callback->offset_min), tl_cell_int(callback->asked)},
               7);
     return tl_records_commit(records->db, why);
 }

@@ -16,7 +16,7 @@ static const char *const steps[] = {
     " address TEXT NOT NULL, day INTEGER NOT NULL, ours INTEGER NOT NULL, late INTEGER NOT NULL,"
     " trial INTEGER NOT NULL, spent INTEGER NOT NULL, cause TEXT NOT NULL, remedy TEXT NOT NULL);"
     "CREATE INDEX message_failure_address ON message_failure (address, way);"};
-static const struct tl_records_part part = {"channel_holds", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"channel_holds", steps, TL_COUNT(steps)};
 
 enum tl_status tl_channel_holds_need(struct tl_records *records, struct tl_why *why)
 {
@@ -69,7 +69,7 @@ void tl_channel_hold_write(struct tl_records *records, uint32_t way,
               " excluded.trial_s, trials = excluded.trials, waiting = excluded.waiting, stamp ="
               " excluded.stamp, late = excluded.late, trial = excluded.trial, cause ="
               " excluded.cause, remedy = excluded.remedy",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
 }
 
 /* The records store these numbers of enum tl_way. */
@@ -83,12 +83,12 @@ static bool add_hold(void *holds, const struct tl_db_row *row)
     char text[500];
 
     (void)take_hold(&hold, row);
-    (void)snprintf(text, sizeof text, "%s are held for a fault on our side: %s; %s",
-                   way == EMAIL   ? "emails"
-                   : way == TEXTS ? "texts"
-                   : way == PUSH  ? "push notifications"
-                                  : "recorded calls",
-                   hold.cause, hold.remedy);
+    TL_FORMAT(text, "%s are held for a fault on our side: %s; %s",
+              way == EMAIL   ? "emails"
+              : way == TEXTS ? "texts"
+              : way == PUSH  ? "push notifications"
+                             : "recorded calls",
+              hold.cause, hold.remedy);
     tl_json_set_int(item, "way", way);
     tl_json_set_int(item, "since_s", hold.since_s);
     tl_json_set_str(item, "text", text);

@@ -20,7 +20,7 @@ static const char *const steps[] = {
     ("CREATE TABLE closed_terms (case_id TEXT NOT NULL, since_day INTEGER NOT NULL, until_day"
      " INTEGER NOT NULL, due_day INTEGER NOT NULL, sealed BLOB, PRIMARY KEY (case_id, since_day));"
      "CREATE INDEX closed_terms_by_day ON closed_terms (until_day);")};
-static const struct tl_records_part part = {"closed_months", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"closed_months", steps, TL_COUNT(steps)};
 
 enum tl_status tl_closed_months_need(struct tl_records *records, struct tl_why *why)
 {
@@ -34,8 +34,7 @@ bool tl_closed_months_exist(struct tl_db *db)
 
 void tl_closed_months_erase(struct tl_db *db, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     if (tl_closed_months_exist(db))
         tl_db_put(db, "UPDATE closed_line SET reference = '' WHERE case_id = ? AND reference <> ''",

@@ -11,7 +11,7 @@ static const char *const steps[] = {
     " received_day INTEGER NOT NULL, deadline_day INTEGER NOT NULL, PRIMARY KEY (case_id, ref));"
     "CREATE TABLE complaint_answer (case_id TEXT NOT NULL, ref TEXT NOT NULL, answered_day INTEGER"
     " NOT NULL, PRIMARY KEY (case_id, ref));"};
-static const struct tl_records_part part = {"complaints", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"complaints", steps, TL_COUNT(steps)};
 
 static bool take(void *host, const struct tl_db_row *row)
 {
@@ -24,10 +24,9 @@ static bool take(void *host, const struct tl_db_row *row)
 
     if (!tl_cell_to_case(&one.case_id, &row->cell[0]))
         return true;
-    (void)snprintf(one.ref, sizeof one.ref, "%.*s", (int)row->cell[1].bytes.len,
-                   (const char *)row->cell[1].bytes.ptr);
-    (void)snprintf(one.source, sizeof one.source, "%.*s", (int)row->cell[2].bytes.len,
-                   (const char *)row->cell[2].bytes.ptr);
+    TL_FORMAT(one.ref, "%.*s", (int)row->cell[1].bytes.len, (const char *)row->cell[1].bytes.ptr);
+    TL_FORMAT(one.source, "%.*s", (int)row->cell[2].bytes.len,
+              (const char *)row->cell[2].bytes.ptr);
     all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof *all->item);
     all->item[all->count++] = one;
     return true;
@@ -41,8 +40,7 @@ static bool take(void *host, const struct tl_db_row *row)
 struct tl_complaints tl_complaints_read(struct tl_records *records, const struct tl_id *id)
 {
     struct tl_complaints all = {NULL, 0, 0};
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = id != NULL ? tl_cell_case(hex, id) : tl_cell_text(NULL);
+    const struct tl_cell cell = id != NULL ? tl_cell_text(TL_ID_TEXT(id)) : tl_cell_text(NULL);
 
     if (tl_db_has(records->db, "complaint"))
         tl_db_each(records->db,
@@ -54,8 +52,7 @@ struct tl_complaints tl_complaints_read(struct tl_records *records, const struct
 enum tl_status tl_complaint_keep(struct tl_records *records, const struct tl_complaint *complaint,
                                  struct tl_why *why)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &complaint->case_id),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&complaint->case_id)),
                                     tl_cell_text(complaint->ref), tl_cell_text(complaint->source),
                                     tl_cell_int(complaint->received_on),
                                     tl_cell_int(complaint->deadline_on)};

@@ -12,7 +12,7 @@
 static const char *const steps[] = {
     "CREATE TABLE connection_slot (name TEXT NOT NULL, slot TEXT NOT NULL, sealed BLOB NOT NULL,"
     " PRIMARY KEY (name, slot));"};
-static const struct tl_records_part part = {"connections", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"connections", steps, TL_COUNT(steps)};
 
 enum tl_status tl_connection_slots_need(struct tl_records *records, struct tl_why *why)
 {

@@ -68,9 +68,8 @@ static bool take_table(void *host, const struct tl_db_row *row)
     char table[NAME_MAX_BYTES];
     char query[NAME_MAX_BYTES + 32u];
 
-    (void)snprintf(table, sizeof table, "%.*s", (int)row->cell[0].bytes.len,
-                   (const char *)row->cell[0].bytes.ptr);
-    (void)snprintf(query, sizeof query, "SELECT * FROM \"%s\"", table);
+    TL_FORMAT(table, "%.*s", (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
+    TL_FORMAT(query, "SELECT * FROM \"%s\"", table);
     if (strcmp(table, TL_ITEMS_TABLE) != 0 && tl_db_has(c->to, table) &&
         (!c->merging || is_merged(table)))
         tl_records_copy_rows(c->to, table, c->from, query);

@@ -36,8 +36,7 @@ int64_t tl_listed_address_hash(const struct tl_records *records,
 
 static int64_t listed_hash(struct tl_records *records, const char *sql, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     return tl_db_has(records->db, "list_case") ? tl_db_number(records->db, sql, &cell, 1, 0) : 0;
 }

@@ -34,8 +34,7 @@ static const char *const steps[] = {
      "CREATE TABLE customer_lone (id TEXT PRIMARY KEY);"
      "INSERT INTO customer_lone SELECT id FROM customer_record r WHERE NOT EXISTS (SELECT 1 FROM"
      " customer_debt d WHERE d.customer = r.id);")};
-static const struct tl_records_part part = {"customer_records", steps,
-                                            sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"customer_records", steps, TL_COUNT(steps)};
 
 enum tl_status tl_customer_tables_need(struct tl_records *records, struct tl_why *why)
 {
@@ -122,7 +121,7 @@ struct tl_customer_id tl_customer_id_named(struct tl_records *records, const cha
               (const struct tl_cell[]){tl_cell_text(mark.text)}, 1,
               &(struct tl_db_visitor){take_text, found});
     if (tl_json_count(found) == 1)
-        (void)snprintf(id.text, sizeof id.text, "%s", tl_json_chars(tl_json_at(found, 0)));
+        TL_COPY(id.text, tl_json_chars(tl_json_at(found, 0)));
     tl_json_free(found);
     return id;
 }
@@ -321,18 +320,18 @@ void tl_customer_records_each(struct tl_records *records, const struct tl_custom
         cells[count++] = tl_cell_int(filter->staff > 0 ? filter->staff : 0);
     if (filter->parent != NULL)
         cells[count++] = tl_cell_text(filter->parent->text);
-    (void)snprintf(sql, sizeof sql, SELECT "sealed IS NOT NULL%s%s%s%s%s%s%s ORDER BY id",
-                   filter->group != NULL && filter->group[0] != '\0' ? " AND group_name <> ''" : "",
-                   filter->staff > 0 ? " AND staff <> 0" : "",
-                   filter->without_debts && knows_lone(records)
-                       ? " AND id IN (SELECT id FROM customer_lone)"
-                       : "",
-                   filter->group != NULL ? " AND group_name = ?" : "",
-                   filter->staff != 0 ? " AND staff = ?" : "",
-                   filter->parent != NULL ? " AND parent <> '' AND parent = ?" : "",
-                   filter->without_debts
-                       ? " AND NOT EXISTS (SELECT 1 FROM customer_debt d WHERE d.customer = r.id)"
-                       : "");
+    TL_FORMAT(sql, SELECT "sealed IS NOT NULL%s%s%s%s%s%s%s ORDER BY id",
+              filter->group != NULL && filter->group[0] != '\0' ? " AND group_name <> ''" : "",
+              filter->staff > 0 ? " AND staff <> 0" : "",
+              filter->without_debts && knows_lone(records)
+                  ? " AND id IN (SELECT id FROM customer_lone)"
+                  : "",
+              filter->group != NULL ? " AND group_name = ?" : "",
+              filter->staff != 0 ? " AND staff = ?" : "",
+              filter->parent != NULL ? " AND parent <> '' AND parent = ?" : "",
+              filter->without_debts
+                  ? " AND NOT EXISTS (SELECT 1 FROM customer_debt d WHERE d.customer = r.id)"
+                  : "");
     tl_db_each(records->db, sql, cells, count,
                &(struct tl_db_visitor){take_record, &(struct reading){records, &record, visitor}});
 }
@@ -481,8 +480,7 @@ static bool take_copy(void *host, const struct tl_db_row *row)
 
 struct tl_customer_copy tl_customer_copy_of(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
     struct tl_customer_copy copy = {.case_id = *id, .state = TL_COPY_UNREAD, .revision = -1};
 
     tl_db_few(records->db, TL_COPY_SELECT "WHERE d.case_id = ?", &cell, 1,
@@ -501,13 +499,15 @@ static void note_leaving(struct tl_records *records, const struct tl_cell cells[
 
 void tl_customer_copy_put(struct tl_records *records, const struct tl_customer_copy *copy)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     uint8_t held[8u * TL_CUSTOMER_PARTS];
-    const struct tl_cell cells[] = {
-        tl_cell_case(hex, &copy->case_id), tl_cell_text(copy->customer.text),
-        tl_cell_int(copy->state),          tl_cell_int(copy->revision),
-        tl_cell_int(copy->seen),           tl_cell_blob(tl_bytes(held, sizeof held)),
-        tl_cell_text(copy->customer.text), tl_cell_int(copy->revision)};
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&copy->case_id)),
+                                    tl_cell_text(copy->customer.text),
+                                    tl_cell_int(copy->state),
+                                    tl_cell_int(copy->revision),
+                                    tl_cell_int(copy->seen),
+                                    tl_cell_blob(tl_bytes(held, sizeof held)),
+                                    tl_cell_text(copy->customer.text),
+                                    tl_cell_int(copy->revision)};
 
     for (size_t i = 0; i < sizeof held; i++)
         held[i] = (uint8_t)((uint64_t)copy->held[i / 8u] >> (56u - 8u * (i % 8u)));
@@ -518,13 +518,12 @@ void tl_customer_copy_put(struct tl_records *records, const struct tl_customer_c
               " customer_record WHERE id = ? AND revision > ?)) ON CONFLICT (case_id) DO UPDATE SET"
               " customer = excluded.customer, state = excluded.state, revision = excluded.revision,"
               " seen = excluded.seen, held = excluded.held, behind = excluded.behind",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
 }
 
 void tl_customer_copy_drop(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, id), tl_cell_text("")};
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(id)), tl_cell_text("")};
 
     if (knows_lone(records))
         note_leaving(records, cells);
@@ -533,10 +532,8 @@ void tl_customer_copy_drop(struct tl_records *records, const struct tl_id *id)
 
 void tl_customer_copy_outdate(struct tl_records *records, const struct tl_id *id, uint64_t leaf)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     tl_db_put(
         records->db,
         "UPDATE customer_debt SET state = 1 WHERE case_id = ? AND seen <= ? AND state IN (0, 3)",
-        (const struct tl_cell[]){tl_cell_case(hex, id), tl_cell_int((int64_t)leaf)}, 2);
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id)), tl_cell_int((int64_t)leaf)}, 2);
 }

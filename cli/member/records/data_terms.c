@@ -7,7 +7,7 @@
 #include "connectors/connector.h"
 
 static const char *const steps[] = {"CREATE TABLE no_training (case_id TEXT PRIMARY KEY);"};
-static const struct tl_records_part part = {"data_terms", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"data_terms", steps, TL_COUNT(steps)};
 
 enum tl_status tl_data_terms_need(struct tl_records *records, struct tl_why *why)
 {
@@ -16,8 +16,7 @@ enum tl_status tl_data_terms_need(struct tl_records *records, struct tl_why *why
 
 void tl_data_terms_forbid(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     tl_db_put(records->db, "INSERT INTO no_training VALUES (?) ON CONFLICT DO NOTHING", &cell, 1);
 }

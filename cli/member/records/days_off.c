@@ -2,7 +2,7 @@
 #include "days_off.h"
 
 static const char *const steps[] = {"CREATE TABLE day_off (day INTEGER PRIMARY KEY);"};
-static const struct tl_records_part part = {"days_off", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"days_off", steps, TL_COUNT(steps)};
 
 bool tl_is_day_off(struct tl_records *records, int32_t day)
 {

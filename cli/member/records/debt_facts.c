@@ -19,7 +19,7 @@ static const char *const steps[] = {
     " due_is_first INTEGER NOT NULL, balance_date INTEGER NOT NULL);"
     "CREATE TABLE fact_day (one INTEGER PRIMARY KEY, judged_on INTEGER NOT NULL);",
     "ALTER TABLE fact_day ADD COLUMN rules INTEGER NOT NULL DEFAULT 0;"};
-static const struct tl_records_part part = {"debt_facts", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"debt_facts", steps, TL_COUNT(steps)};
 
 enum tl_status tl_fact_tables_need(struct tl_records *records, struct tl_why *why)
 {
@@ -35,8 +35,7 @@ bool tl_fact_tables_exist(struct tl_records *records)
 
 void tl_fact_tables_erase(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     if (!tl_fact_tables_exist(records))
         return;
@@ -83,12 +82,11 @@ static bool take_copy(void *host, const struct tl_db_row *row)
 struct tl_copied_facts tl_copied_facts_of(struct tl_records *records, const struct tl_id *id)
 {
     struct tl_copied_facts copy = {.stated = tl_stated_facts_none()};
-    char hex[2u * TL_ID_BYTES + 1u];
 
     if (tl_fact_tables_exist(records))
         tl_db_few(records->db,
                   "SELECT stated FROM debt_fact WHERE case_id = ? AND stated IS NOT NULL",
-                  (const struct tl_cell[]){tl_cell_case(hex, id)}, 1,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1,
                   &(struct tl_db_visitor){take_copy, &copy});
     return copy;
 }
@@ -98,7 +96,7 @@ void tl_copied_facts_keep(struct tl_records *records, const struct tl_id *id,
 {
     uint8_t bytes[COPY_BYTES];
     uint8_t *at = bytes;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 
 #define PUT(type, member) tl_put_u32be(at, (uint32_t)copy->member), at += 4;
     NUMBERS(PUT)

@@ -27,7 +27,7 @@ static const char *const steps[] = {
     "CREATE INDEX debtor_deed_message ON debtor_deed (message);",
     ("ALTER TABLE debtor_link ADD COLUMN recipient TEXT NOT NULL DEFAULT '';"
      "ALTER TABLE debtor_link ADD COLUMN address TEXT NOT NULL DEFAULT '';")};
-static const struct tl_records_part part = {"debtors", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"debtors", steps, TL_COUNT(steps)};
 
 enum tl_status tl_debtor_tables_need(struct tl_records *records, struct tl_why *why)
 {
@@ -41,8 +41,7 @@ bool tl_debtor_tables_exist(struct tl_records *records)
 
 void tl_debtor_tables_erase(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     /* A request that waits for the ledger would bring the person's words and addresses back. */
     if (tl_db_has(records->db, "request"))

@@ -32,9 +32,9 @@ void tl_device_find(struct tl_records *records, const struct tl_address_key *key
                     size_t cap)
 {
     struct finding f = {.records = records};
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &key->case_id), tl_cell_int(key->debtor),
-                                    tl_cell_text(key->customer.text), tl_cell_int(TL_USE_PUSH)};
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&key->case_id)),
+                                    tl_cell_int(key->debtor), tl_cell_text(key->customer.text),
+                                    tl_cell_int(TL_USE_PUSH)};
 
     if (tl_db_has(records->db, "address_consent"))
         tl_db_few(records->db,
@@ -54,9 +54,8 @@ void tl_device_find(struct tl_records *records, const struct tl_address_key *key
 
 void tl_device_claim(struct tl_records *records, const struct tl_address_key *key)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_cell cells[] = {tl_cell_int(TL_USE_PUSH), tl_cell_text(key->address.text),
-                              tl_cell_case(hex, &key->case_id), tl_cell_int(key->debtor),
+                              tl_cell_text(TL_ID_TEXT(&key->case_id)), tl_cell_int(key->debtor),
                               tl_cell_text(key->customer.text)};
 
     tl_db_put(records->db, END_WHERE " AND NOT " OF_PERSON ")", cells, 5);

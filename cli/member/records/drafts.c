@@ -30,7 +30,7 @@ static const char *const steps[] = {
     " WHEN 'it waits for approval in the outbox' THEN 'unapproved'"
     " WHEN 'your words may be out of date, so it waits in the outbox' THEN 'words_old'"
     " ELSE '' END;"};
-static const struct tl_records_part part = {"drafts", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"drafts", steps, TL_COUNT(steps)};
 
 enum tl_status tl_drafts_need(struct tl_records *records, struct tl_why *why)
 {
@@ -113,9 +113,8 @@ bool tl_drafts_find(struct tl_records *records, const char *id, struct tl_stored
 bool tl_drafts_of_step(struct tl_records *records, const struct tl_step_name *step,
                        struct tl_stored_draft *out)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     char key[TL_STEP_KEY];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &step->case_id),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&step->case_id)),
                                     tl_cell_text(tl_step_key(key, step))};
 
     return take_first(tl_drafts_read(records,
@@ -215,7 +214,6 @@ static bool is_as_read(struct tl_records *records, const struct tl_stored_draft 
 bool tl_drafts_keep(struct tl_records *records, struct tl_stored_draft *draft,
                     const struct tl_pubkey *author)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_bytes sealed;
 
     if (!is_as_read(records, draft))
@@ -228,11 +226,12 @@ bool tl_drafts_keep(struct tl_records *records, struct tl_stored_draft *draft,
         " UPDATE SET kind = excluded.kind, version = excluded.version, changed_s ="
         " excluded.changed_s, now_on = excluded.now_on, message = '', waits = '', retry_s ="
         " 0, code = '', author = excluded.author, sealed = excluded.sealed",
-        (const struct tl_cell[]){
-            tl_cell_text(draft->id), tl_cell_int(draft->kind), tl_cell_case(hex, &draft->case_id),
-            tl_cell_text(draft->reply), tl_cell_int(++draft->version),
-            tl_cell_int(draft->changed_s), tl_cell_int(draft->now_on),
-            tl_cell_blob(tl_bytes(author->b, sizeof author->b)), tl_cell_blob(sealed)},
+        (const struct tl_cell[]){tl_cell_text(draft->id), tl_cell_int(draft->kind),
+                                 tl_cell_text(TL_ID_TEXT(&draft->case_id)),
+                                 tl_cell_text(draft->reply), tl_cell_int(++draft->version),
+                                 tl_cell_int(draft->changed_s), tl_cell_int(draft->now_on),
+                                 tl_cell_blob(tl_bytes(author->b, sizeof author->b)),
+                                 tl_cell_blob(sealed)},
         9);
     tl_mem_free((void *)sealed.ptr);
     tl_drafts_add_case(records, draft->id, &draft->case_id);
@@ -241,18 +240,15 @@ bool tl_drafts_keep(struct tl_records *records, struct tl_stored_draft *draft,
 
 void tl_drafts_add_case(struct tl_records *records, const char *id, const struct tl_id *case_id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     tl_db_put(records->db,
               "INSERT INTO draft_case VALUES (?, '', ?, 0, 0, 0) ON CONFLICT DO NOTHING",
-              (const struct tl_cell[]){tl_cell_case(hex, case_id), tl_cell_text(id)}, 2);
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id)), tl_cell_text(id)}, 2);
 }
 
 void tl_drafts_add_step(struct tl_records *records, const char *id, const struct tl_step_name *step)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     char key[TL_STEP_KEY];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &step->case_id),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&step->case_id)),
                                     tl_cell_text(tl_step_key(key, step)), tl_cell_text(id),
                                     tl_cell_int(step->kind), tl_cell_int(step->on)};
 
@@ -279,8 +275,7 @@ bool tl_drafts_drop(struct tl_records *records, const struct tl_stored_draft *dr
 
 void tl_drafts_erase(struct tl_records *records, const struct tl_id *case_id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, case_id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(case_id));
     struct tl_stored_drafts all;
 
     if (!tl_db_has(records->db, "draft_case"))

@@ -18,7 +18,7 @@ static const char *const steps[] = {
     " owed_minor INTEGER NOT NULL, PRIMARY KEY (experiment, case_id));"
     "CREATE INDEX experiment_debt_customer ON experiment_debt (experiment, customer);"
     "CREATE INDEX experiment_debt_subject ON experiment_debt (experiment, subject);"};
-static const struct tl_records_part part = {"experiments", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"experiments", steps, TL_COUNT(steps)};
 
 enum tl_status tl_experiment_tables_need(struct tl_records *records, struct tl_why *why)
 {
@@ -71,7 +71,7 @@ static const struct field fields[] = {{"varies", AT(varies), 0},
                                       {"outcome", AT(outcome), ROOM(outcome)},
                                       {"change", AT(change), ROOM(change)},
                                       {"text", AT(text), ROOM(text)}};
-#define FIELDS (sizeof fields / sizeof fields[0])
+#define FIELDS TL_COUNT(fields)
 
 static char *body_of(const struct tl_experiment_row *row)
 {
@@ -248,8 +248,7 @@ static bool take_enrolled(void *host, const struct tl_db_row *row)
 struct tl_enrolled tl_experiment_enrolled(struct tl_records *records, int64_t experiment,
                                           const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    struct tl_cell cells[] = {tl_cell_int(experiment), tl_cell_case(hex, id)};
+    struct tl_cell cells[] = {tl_cell_int(experiment), tl_cell_text(TL_ID_TEXT(id))};
     struct tl_enrolled enrolled = {.found = false};
     const struct tl_db_visitor visitor = {take_enrolled, &enrolled};
     struct tl_customer_id customer;

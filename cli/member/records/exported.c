@@ -22,7 +22,7 @@ static const char *const steps[] = {
     " step INTEGER NOT NULL, claimed INTEGER NOT NULL, changed INTEGER NOT NULL,"
     " held INTEGER NOT NULL, taker INTEGER NOT NULL, PRIMARY KEY (reference, leaf));"
     "CREATE INDEX given_claim_changed ON given_claim (changed);"};
-static const struct tl_records_part part = {"exports", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"exports", steps, TL_COUNT(steps)};
 
 enum tl_status tl_exported_need(struct tl_records *records, struct tl_why *why)
 {

@@ -19,9 +19,7 @@ static const char *const steps[] = {
     "CREATE TABLE forecast_inputs (id INTEGER PRIMARY KEY, day INTEGER NOT NULL, at_s INTEGER NOT"
     " NULL, labels INTEGER NOT NULL, past_revision INTEGER NOT NULL, debts INTEGER NOT NULL, past"
     " INTEGER NOT NULL, estimated INTEGER NOT NULL, excluded_debts INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"forecasts", steps, sizeof steps / sizeof steps[0]};
-
-#define COUNT(cells) (sizeof(cells) / sizeof(cells)[0])
+static const struct tl_records_part part = {"forecasts", steps, TL_COUNT(steps)};
 
 enum tl_status tl_forecasts_need(struct tl_records *records, struct tl_why *why)
 {
@@ -79,7 +77,7 @@ void tl_stored_model_put(struct tl_records *records, const struct tl_stored_mode
               "INSERT INTO learned_model VALUES (?, ?, ?, ?, ?) ON CONFLICT (hash) DO UPDATE SET"
               " place = excluded.place, trained_on = excluded.trained_on, past_revision ="
               " excluded.past_revision",
-              cells, COUNT(cells));
+              cells, TL_COUNT(cells));
     tl_db_put(db, "DELETE FROM learned_model WHERE trained_on < ?", &oldest, 1);
     tl_db_put(db, "DELETE FROM cash_forecast WHERE made_on < ?", &oldest, 1);
 }
@@ -154,7 +152,7 @@ void tl_forecast_put(struct tl_records *records, const struct tl_forecast *forec
                   "INSERT INTO cash_forecast VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT"
                   " (made_on, currency, week) DO UPDATE SET received_minor ="
                   " excluded.received_minor",
-                  cells, COUNT(cells));
+                  cells, TL_COUNT(cells));
     }
 }
 
@@ -190,5 +188,5 @@ void tl_forecast_inputs_put(struct tl_records *records, const struct tl_forecast
 
     tl_db_put(records->db, "DELETE FROM forecast_inputs", NULL, 0);
     tl_db_put(records->db, "INSERT INTO forecast_inputs VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)", cells,
-              COUNT(cells));
+              TL_COUNT(cells));
 }

@@ -37,7 +37,7 @@ static const char *const steps[] = {
     "CREATE INDEX gate_hold_case ON gate_hold (case_id);"
     "CREATE TABLE gate_override (number INTEGER PRIMARY KEY, cause TEXT NOT NULL, case_id TEXT NOT"
     " NULL, until_on INTEGER NOT NULL, author TEXT NOT NULL, at_s INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"gate", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"gate", steps, TL_COUNT(steps)};
 
 #define HEX_TEXT (2u * TL_ID_BYTES + 1u)
 

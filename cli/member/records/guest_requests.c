@@ -15,8 +15,7 @@ static const char *const steps[] = {
     "CREATE TABLE guest_checkpoint (guest INTEGER NOT NULL, size INTEGER NOT NULL,"
     " PRIMARY KEY (guest, size));",
     "ALTER TABLE guest_request ADD COLUMN firm TEXT NOT NULL DEFAULT '';"};
-static const struct tl_records_part part = {"guest_requests", steps,
-                                            sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"guest_requests", steps, TL_COUNT(steps)};
 
 static enum tl_status put(struct tl_records *records, const char *sql, const struct tl_cell *cells,
                           size_t count, struct tl_why *why)
@@ -44,7 +43,7 @@ enum tl_status tl_guest_request_keep(struct tl_records *records,
     return put(records,
                "INSERT INTO guest_request VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, (SELECT count(*) FROM"
                " guest_request WHERE guest = ?), ?) ON CONFLICT DO NOTHING",
-               cells, sizeof cells / sizeof cells[0], why);
+               cells, TL_COUNT(cells), why);
 }
 
 enum tl_status tl_guest_answer_keep(struct tl_records *records, const char *id, bool approved,

@@ -17,7 +17,7 @@ static const char *const steps[] = {
     "CREATE INDEX guest_folded ON guest (folded);"
     "CREATE INDEX guest_state ON guest (state, accepted_s);",
     "CREATE TABLE guest_policy (number INTEGER PRIMARY KEY, policy TEXT NOT NULL);"};
-static const struct tl_records_part part = {"guests", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"guests", steps, TL_COUNT(steps)};
 
 #define SELECT                                                                                     \
     "SELECT number, name, contact, state, commission_bp, mode, tail_days, share, settle_percent,"  \
@@ -87,8 +87,7 @@ static void each(struct tl_records *records, const char *rest, const struct tl_c
 
     if (!tl_db_has(records->db, "guest"))
         return;
-    (void)snprintf(sql, sizeof sql, SELECT,
-                   tl_db_has(records->db, "guest_policy") ? POLICY_OF : "''", rest);
+    TL_FORMAT(sql, SELECT, tl_db_has(records->db, "guest_policy") ? POLICY_OF : "''", rest);
     tl_db_each(records->db, sql, cell, cell != NULL, &(struct tl_db_visitor){take_row, &visitor});
 }
 

@@ -16,7 +16,7 @@ static const char *const steps[] = {
     "CREATE TABLE item (name TEXT NOT NULL, piece INTEGER NOT NULL, ends_s INTEGER NOT NULL,"
     " sealed BLOB NOT NULL, PRIMARY KEY (name, piece));"
     "CREATE INDEX item_ends ON item (ends_s);"};
-static const struct tl_records_part part = {"items", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"items", steps, TL_COUNT(steps)};
 
 struct cursor {
     struct tl_records *records;

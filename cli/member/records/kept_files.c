@@ -30,7 +30,7 @@ static const char *const steps[] = {
     " due_day INTEGER NOT NULL, erasure INTEGER NOT NULL, confirmed INTEGER NOT NULL);"
     "CREATE INDEX kept_review_due ON kept_review (erasure, due_day);"
     "DELETE FROM followed WHERE what = 'vaults';"};
-static const struct tl_records_part part = {"kept_files", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"kept_files", steps, TL_COUNT(steps)};
 
 enum tl_status tl_kept_need(struct tl_records *records, struct tl_why *why)
 {
@@ -200,7 +200,7 @@ void tl_kept_person_put(struct tl_records *records, const struct tl_id *id, uint
     char mark[16];
 
     tl_hex(k.hex, tl_bytes(id->b, TL_ID_BYTES));
-    (void)snprintf(mark, sizeof mark, "%u", (unsigned)version);
+    TL_FORMAT(mark, "%u", (unsigned)version);
     tl_json_each(fields, field_put, &k);
     item_put(&k, TL_KEPT_PERSON, mark, k.person, tl_cell_text(NULL));
     tl_json_free(k.person);
@@ -208,12 +208,10 @@ void tl_kept_person_put(struct tl_records *records, const struct tl_id *id, uint
 
 bool tl_kept_person_has(struct tl_records *records, const struct tl_id *id, uint32_t version)
 {
-    char hex[HEX];
-
     return tl_db_number(records->db,
                         "SELECT 1 FROM kept_item WHERE case_id = ? AND kind = ? AND version >= ?",
-                        (const struct tl_cell[]){tl_cell_case(hex, id), tl_cell_int(TL_KEPT_PERSON),
-                                                 tl_cell_int(version)},
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id)),
+                                                 tl_cell_int(TL_KEPT_PERSON), tl_cell_int(version)},
                         3, 0) == 1;
 }
 
@@ -258,8 +256,7 @@ struct tl_json *tl_kept_items(struct tl_records *records, const struct tl_id *id
 
 void tl_kept_drop(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[HEX];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     tl_db_put(records->db, "DELETE FROM kept_item WHERE case_id = ?", &cell, 1);
     tl_db_put(records->db, "DELETE FROM kept_term WHERE case_id = ?", &cell, 1);
@@ -322,10 +319,8 @@ bool tl_kept_document_get(struct tl_records *records, const struct tl_id *id,
 void tl_kept_document_drop(struct tl_records *records, const struct tl_id *id,
                            const char *commitment)
 {
-    char hex[HEX];
-
     tl_db_put(records->db, "DELETE FROM kept_item WHERE case_id = ? AND kind = ? AND mark = ?",
-              (const struct tl_cell[]){tl_cell_case(hex, id), tl_cell_int(TL_KEPT_DOCUMENT),
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id)), tl_cell_int(TL_KEPT_DOCUMENT),
                                        tl_cell_text(commitment)},
               3);
 }
@@ -356,8 +351,7 @@ static bool add_review(void *host, const struct tl_db_row *row)
 bool tl_kept_review_of(struct tl_records *records, const struct tl_id *id,
                        struct tl_kept_review *out)
 {
-    char hex[HEX];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     *out = (struct tl_kept_review){.case_id = *id, .after_leaf = UINT64_MAX};
     tl_db_few(records->db, REVIEWS "case_id = ?", &cell, 1,
@@ -367,13 +361,11 @@ bool tl_kept_review_of(struct tl_records *records, const struct tl_id *id,
 
 void tl_kept_review_put(struct tl_records *records, const struct tl_kept_review *review)
 {
-    char hex[HEX];
-
     tl_db_put(records->db,
               "INSERT INTO kept_review VALUES (?, ?, ?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET"
               " after_leaf = excluded.after_leaf, due_day = excluded.due_day,"
               " erasure = excluded.erasure, confirmed = excluded.confirmed",
-              (const struct tl_cell[]){tl_cell_case(hex, &review->case_id),
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&review->case_id)),
                                        tl_cell_int((int64_t)review->after_leaf),
                                        tl_cell_int(review->due_on), tl_cell_int(review->erasure),
                                        tl_cell_int(review->confirmed)},
@@ -382,8 +374,7 @@ void tl_kept_review_put(struct tl_records *records, const struct tl_kept_review 
 
 void tl_kept_review_drop(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[HEX];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     tl_db_put(records->db, "DELETE FROM kept_review WHERE case_id = ?", &cell, 1);
 }

@@ -122,18 +122,13 @@ static void load_ids(struct tl_labeled *labeled, struct tl_db *db)
                    &(struct tl_db_visitor){take_id, labeled});
 }
 
-static int by_id(const void *left, const void *right)
-{
-    return memcmp(left, right, TL_ID_BYTES);
-}
-
 /* The records are asked about any id that is not found, so a server's collation cannot mislead. */
 bool tl_labeled_has(struct tl_labeled *labeled, struct tl_records *records, const struct tl_id *id)
 {
     if (is_load_due(&labeled->lookups, records->db))
         load_ids(labeled, records->db);
     return (labeled->count > 0 &&
-            bsearch(id, labeled->id, labeled->count, sizeof *id, by_id) != NULL) ||
+            bsearch(id, labeled->id, labeled->count, sizeof *id, tl_id_order) != NULL) ||
            tl_label_is_there(records, id);
 }
 

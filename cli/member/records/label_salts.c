@@ -9,7 +9,7 @@
 
 static const char *const steps[] = {"CREATE TABLE label_salts (id INTEGER PRIMARY KEY, place"
                                     " INTEGER NOT NULL, sealed BLOB NOT NULL);"};
-static const struct tl_records_part part = {"label_salts", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"label_salts", steps, TL_COUNT(steps)};
 
 void tl_label_salts_put(struct tl_records *records, int64_t place, const struct tl_json *salts)
 {

@@ -17,7 +17,7 @@
 #define SELECT                                                                                     \
     "SELECT case_id, sealed, source, learned, shared, version, claim, place FROM label WHERE "
 
-struct tl_cell tl_cell_case(char hex[2u * TL_ID_BYTES + 1u], const struct tl_id *id)
+struct tl_cell tl_cell_case(char hex[TL_ID_TEXT_BYTES], const struct tl_id *id)
 {
     tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
     return tl_cell_text(hex);
@@ -25,7 +25,7 @@ struct tl_cell tl_cell_case(char hex[2u * TL_ID_BYTES + 1u], const struct tl_id 
 
 bool tl_cell_to_case(struct tl_id *id, const struct tl_cell *cell)
 {
-    char hex[2u * TL_ID_BYTES + 1u] = "";
+    char hex[TL_ID_TEXT_BYTES] = "";
 
     if (cell->kind != TL_CELL_TEXT || cell->bytes.len != sizeof hex - 1u)
         return false;
@@ -95,8 +95,7 @@ static bool take(void *host, const struct tl_db_row *row)
 void tl_label_of(struct tl_records *records, const struct tl_id *id,
                  const struct tl_label_visitor *visitor)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     tl_db_few(records->db, SELECT "case_id = ?", &cell, 1,
               &(struct tl_db_visitor){take, &(struct reading){records, visitor}});
@@ -142,8 +141,7 @@ int64_t tl_labels_last(struct tl_records *records)
 
 bool tl_label_is_there(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     return tl_db_number(records->db, "SELECT 1 FROM label WHERE case_id = ?", &cell, 1, 0) == 1;
 }
@@ -228,10 +226,9 @@ static void merge(struct draft *d, const struct tl_label *known)
 static void store(struct tl_labeling *labeling, const struct draft *d)
 {
     const struct tl_label *label = &d->label;
-    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_hash mark;
     const struct tl_cell cells[] = {
-        tl_cell_case(hex, &label->case_id),
+        tl_cell_text(TL_ID_TEXT(&label->case_id)),
         label->number.len > 0 ? tl_label_mark(&mark, d->records, label->number)
                               : tl_cell_text(NULL),
         tl_cell_blob(tl_buf_bytes(&d->sealed)),
@@ -248,7 +245,7 @@ static void store(struct tl_labeling *labeling, const struct draft *d)
               " source = CASE WHEN excluded.source = '' OR excluded.learned + label.learned > 0"
               " THEN label.source ELSE excluded.source END, shared = excluded.shared,"
               " version = excluded.version, place = excluded.place",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
 }
 
 void tl_label_keep_over(struct tl_labeling *labeling, const struct tl_label *label,
@@ -295,8 +292,7 @@ void tl_label_keep(struct tl_labeling *labeling, const struct tl_label *label)
 
 void tl_label_erase(struct tl_labeling *labeling, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, id), tl_cell_int(++labeling->place)};
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(id)), tl_cell_int(++labeling->place)};
 
     labeling->erased += (uint64_t)tl_db_run(
         labeling->records->db,

@@ -4,7 +4,7 @@
 static const char *const steps[] = {
     "CREATE TABLE lineage (id TEXT PRIMARY KEY, writes INTEGER NOT NULL, anchor INTEGER NOT NULL);"
     "CREATE TABLE lineage_anchor (id TEXT PRIMARY KEY, anchor INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"lineage", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"lineage", steps, TL_COUNT(steps)};
 
 static bool take_lineage(void *host, const struct tl_db_row *row)
 {

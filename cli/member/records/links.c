@@ -11,7 +11,7 @@ static const char *const steps[] = {
     "CREATE TABLE customer_link (mark BLOB NOT NULL, case_id TEXT NOT NULL, to_mark BLOB NOT NULL,"
     " PRIMARY KEY (mark, case_id));"
     "CREATE TABLE customer_hold (mark BLOB PRIMARY KEY, holds INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"customers", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"customers", steps, TL_COUNT(steps)};
 
 /* The cell borrows `mark`. */
 static struct tl_cell mark_of(struct tl_hash *mark, const struct tl_records *records,
@@ -85,7 +85,7 @@ enum tl_status tl_link_set(struct tl_records *records, const struct tl_link_chan
                            struct tl_why *why)
 {
     struct tl_hash marks[2];
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_cell cells[] = {
         mark_of(&marks[0], records, link->customer, link->id), tl_cell_text(NULL),
         mark_of(&marks[1], records, tl_bytes_str(link->to != NULL ? link->to : ""), NULL)};

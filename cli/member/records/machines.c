@@ -12,7 +12,7 @@ static const char *const steps[] = {
     "NULL);"
     "CREATE TABLE home_routine (id INTEGER PRIMARY KEY, at_s INTEGER NOT NULL,"
     " settings BLOB NOT NULL);"};
-static const struct tl_records_part part = {"machines", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"machines", steps, TL_COUNT(steps)};
 
 static void need(struct tl_records *records)
 {

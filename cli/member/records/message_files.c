@@ -10,7 +10,7 @@
 static const char *const steps[] = {
     "CREATE TABLE message_file (owner TEXT NOT NULL, place INTEGER NOT NULL, sealed BLOB NOT NULL,"
     " PRIMARY KEY (owner, place));"};
-static const struct tl_records_part part = {"message_files", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"message_files", steps, TL_COUNT(steps)};
 
 enum tl_status tl_message_files_need(struct tl_records *records, struct tl_why *why)
 {

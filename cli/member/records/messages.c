@@ -73,7 +73,7 @@ static const char *const steps[] = {
      " owner INTEGER NOT NULL, PRIMARY KEY (mark, message));"
      "CREATE INDEX message_mark_day ON message_mark (day);"
      "CREATE INDEX message_mark_case ON message_mark (case_id);")};
-static const struct tl_records_part part = {"messages", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"messages", steps, TL_COUNT(steps)};
 
 /* ask: `id` is that of the table inbound; `case_id` is '' if the writer is not known.
  * ask_answer: `to_send` is 1 until the sender has dealt with it; `message` is then the journal's
@@ -86,8 +86,7 @@ static const char *const ask_steps[] = {
     " to_send INTEGER NOT NULL, message TEXT NOT NULL, sealed BLOB);"
     "CREATE INDEX ask_answer_of ON ask_answer (ask, time_ms);"
     "CREATE INDEX ask_answer_to_send ON ask_answer (time_ms) WHERE to_send <> 0;"};
-static const struct tl_records_part ask_part = {"asks", ask_steps,
-                                                sizeof ask_steps / sizeof ask_steps[0]};
+static const struct tl_records_part ask_part = {"asks", ask_steps, TL_COUNT(ask_steps)};
 
 enum tl_status tl_message_tables_need(struct tl_records *records, struct tl_why *why)
 {
@@ -112,8 +111,7 @@ bool tl_message_tables_exist(struct tl_records *records)
 
 static void erase_asks(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
     const struct tl_cell cells[] = {cell, cell};
 
     if (!tl_db_has(records->db, "ask_answer"))
@@ -129,8 +127,7 @@ static void erase_asks(struct tl_records *records, const struct tl_id *id)
 
 void tl_message_tables_erase(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     if (!tl_message_tables_exist(records))
         return;

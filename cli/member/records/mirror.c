@@ -50,7 +50,7 @@ static const char *const steps[] = {
     /* on_way.h */
     ("CREATE TABLE books_on_way (name TEXT NOT NULL, kind INTEGER NOT NULL, id TEXT NOT NULL,"
      " minor INTEGER NOT NULL, PRIMARY KEY (name, kind, id));")};
-static const struct tl_records_part part = {"mirror", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"mirror", steps, TL_COUNT(steps)};
 
 enum tl_status tl_mirror_need(struct tl_records *records, struct tl_why *why)
 {
@@ -138,10 +138,10 @@ void tl_mirror_load(const struct tl_mirror *mirror, const char *condition,
 
     for (size_t i = 0; i < count && i < 3u; i++)
         all[i + 1u] = cells[i];
-    (void)snprintf(sql, sizeof sql,
-                   "SELECT kind, id, case_id, digest, dirty, erased, sealed FROM books_mirror WHERE"
-                   " name = ? AND %s",
-                   condition);
+    TL_FORMAT(sql,
+              "SELECT kind, id, case_id, digest, dirty, erased, sealed FROM books_mirror WHERE"
+              " name = ? AND %s",
+              condition);
     (count > 0 ? tl_db_few
                : tl_db_each)(mirror->records->db, sql, all, count + 1u,
                              &(struct tl_db_visitor){row_take, &(struct loading){mirror, rows}});
@@ -171,11 +171,10 @@ bool tl_mirror_get(const struct tl_mirror *mirror, enum tl_books_kind kind, cons
 bool tl_mirror_of_case(const struct tl_mirror *mirror, const struct tl_id *case_id,
                        struct tl_mirror_row *out)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_mirror_rows rows = {0};
 
-    tl_mirror_load(mirror, "case_id = ?", (const struct tl_cell[]){tl_cell_case(hex, case_id)}, 1,
-                   &rows);
+    tl_mirror_load(mirror, "case_id = ?",
+                   (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1, &rows);
     return first_take(&rows, out);
 }
 
@@ -260,7 +259,7 @@ static void row_store(const struct tl_mirror *mirror, const struct tl_mirror_row
               " listed_on = excluded.listed_on, digest = excluded.digest, seen = excluded.seen,"
               " dirty = excluded.dirty, erased = excluded.erased, document_s = excluded.document_s,"
               " sealed = excluded.sealed",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
     tl_mem_free(blob.ptr);
 }
 
@@ -312,9 +311,9 @@ bool tl_mirror_put(const struct tl_mirror *mirror, const struct tl_json *stored,
 
     if (!known)
         row.notes = tl_json_object();
-    if (!known && record.kind == TL_BOOKS_PAYMENT && record.state == TL_BOOKS_POSTED &&
-        record.dated_on < arrival.early_before)
-        tl_json_set(row.notes, "early", tl_json_bool(true));
+    tl_json_set_flag(row.notes, "early",
+                     !known && record.kind == TL_BOOKS_PAYMENT && record.state == TL_BOOKS_POSTED &&
+                         record.dated_on < arrival.early_before);
     if (record.customer_id[0] == '\0')
         record.customer_id = row.record.customer_id;
     /* It went with its customer, and is a new debt now. */
@@ -336,10 +335,9 @@ bool tl_mirror_put(const struct tl_mirror *mirror, const struct tl_json *stored,
 
 void tl_mirror_keep(const struct tl_mirror *mirror, const struct tl_mirror_row *row)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_buf blob = seal(mirror, row);
     const struct tl_cell cells[] = {
-        row->bound ? tl_cell_case(hex, &row->case_id) : tl_cell_text(""),
+        row->bound ? tl_cell_text(TL_ID_TEXT(&row->case_id)) : tl_cell_text(""),
         tl_cell_int(tl_mirror_key_mark(mirror->records, tl_json_get_str(row->notes, "key"))),
         tl_cell_blob(tl_buf_bytes(&blob)),
         tl_cell_text(mirror->name),
@@ -350,7 +348,7 @@ void tl_mirror_keep(const struct tl_mirror *mirror, const struct tl_mirror_row *
     tl_db_put(mirror->records->db,
               "UPDATE books_mirror SET case_id = ?, mark = ?, sealed = ? WHERE" KEY
               " AND digest = ?",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
     tl_mem_free(blob.ptr);
 }
 
@@ -382,12 +380,10 @@ static bool name_take(void *host, const struct tl_db_row *row)
 static bool case_find(struct tl_records *records, const struct tl_id *case_id, char name[NAME_TEXT],
                       struct tl_mirror_row *out)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     name[0] = '\0';
     if (tl_db_has(records->db, "books_mirror"))
         tl_db_few(records->db, "SELECT name FROM books_mirror WHERE case_id = ?",
-                  (const struct tl_cell[]){tl_cell_case(hex, case_id)}, 1,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1,
                   &(struct tl_db_visitor){name_take, name});
     return name[0] != '\0' && tl_mirror_of_case(&(struct tl_mirror){records, name}, case_id, out);
 }
@@ -396,7 +392,7 @@ static void row_erase(const struct tl_mirror *mirror, struct tl_mirror_row *row)
 {
     static const char *const texts[] = {"key", "link"};
 
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(texts); i++)
         tl_json_set_str(row->notes, texts[i], "");
     row->erased = true;
     record_set(mirror, row, row->record);

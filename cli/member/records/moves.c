@@ -18,7 +18,7 @@
 static const char *const steps[] = {
     "CREATE TABLE moved_item (case_id TEXT NOT NULL, item TEXT NOT NULL, customer TEXT NOT NULL,"
     " PRIMARY KEY (case_id, item));"};
-static const struct tl_records_part part = {"moves", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"moves", steps, TL_COUNT(steps)};
 
 enum tl_status tl_moves_need(struct tl_records *records, struct tl_why *why)
 {
@@ -68,13 +68,12 @@ static const struct statement dropped[] = {
 void tl_move_keep(struct tl_records *records, const struct tl_id *id)
 {
     const struct tl_customer_id former = tl_customer_copy_of(records, id).customer;
-    char hex[HEX];
-    const struct tl_cell cells[] = {tl_cell_text(former.text), tl_cell_case(hex, id)};
+    const struct tl_cell cells[] = {tl_cell_text(former.text), tl_cell_text(TL_ID_TEXT(id))};
 
-    for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(kept); i++)
         if (tl_db_has(records->db, kept[i].table))
             tl_db_put(records->db, kept[i].sql, cells, 2);
-    for (size_t i = 0; i < sizeof dropped / sizeof dropped[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(dropped); i++)
         if (tl_db_has(records->db, dropped[i].table))
             tl_db_put(records->db, dropped[i].sql, &cells[1], 1);
     tl_addresses_leave(records, id);
@@ -88,13 +87,11 @@ void tl_move_keep(struct tl_records *records, const struct tl_id *id)
 
 void tl_moves_erase(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[HEX];
-
     if (exist(records) && tl_message_tables_exist(records))
         tl_db_put(records->db,
                   "INSERT INTO message_case " FORMER_MESSAGES
                   " WHERE v.case_id = ? ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){tl_cell_case(hex, id)}, 1);
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1);
 }
 
 /* ---- reading ---- */
@@ -111,11 +108,9 @@ static bool take_customer(void *host, const struct tl_db_row *row)
 bool tl_moved_from(struct tl_records *records, const char *item, const struct tl_id *id,
                    struct tl_customer_id *former)
 {
-    char hex[HEX];
-
     if (item[0] != '\0' && exist(records))
         tl_db_few(records->db, "SELECT customer FROM moved_item WHERE case_id = ? AND item = ?",
-                  (const struct tl_cell[]){tl_cell_case(hex, id), tl_cell_text(item)}, 2,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id)), tl_cell_text(item)}, 2,
                   &(struct tl_db_visitor){take_customer, (void *)&former});
     return former == NULL;
 }
@@ -136,8 +131,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
 
 bool tl_move_stand_in(struct tl_records *records, const char *item, struct tl_id *id)
 {
-    char hex[HEX];
-    const struct tl_cell cells[] = {tl_cell_text(item), tl_cell_case(hex, id)};
+    const struct tl_cell cells[] = {tl_cell_text(item), tl_cell_text(TL_ID_TEXT(id))};
     struct tl_id *wanted = id;
     const struct tl_db_visitor visitor = {take_case, (void *)&wanted};
 
@@ -181,10 +175,8 @@ bool tl_move_is_awaited(struct tl_records *records, const struct tl_id *id)
 
 int64_t tl_move_leaf(struct tl_db *book, const struct tl_id *id)
 {
-    char hex[HEX];
-
     return tl_db_number(book,
                         "SELECT coalesce(max(leaf), 0) FROM leaf WHERE case_id = ? AND type ="
                         " 'PERSON_MATCH' AND ref LIKE '" TL_MOVE_REF "%'",
-                        (const struct tl_cell[]){tl_cell_case(hex, id)}, 1, 0);
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1, 0);
 }

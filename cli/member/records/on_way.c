@@ -111,7 +111,7 @@ void tl_on_way_each(struct tl_records *records, const struct tl_id *case_id, uin
 {
     for (enum tl_on_way_kind kind = 0; kind < TL_ON_WAY_KINDS; kind++) {
         const struct source *from = &sources[kind];
-        char hex[2u * TL_ID_BYTES + 1u];
+        char hex[TL_ID_TEXT_BYTES];
         struct tl_cell cells[2];
         size_t count = 0;
         char sql[1536];
@@ -155,7 +155,7 @@ struct sums {
 static void add_to_case(void *host, const struct tl_on_way_item *item)
 {
     struct sums *sums = host;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 
     (void)tl_cell_case(hex, &item->case_id);
     if (tl_json_get(sums->of_case, hex) == NULL)

@@ -26,7 +26,7 @@ static const char *const steps[] = {
     "CREATE TABLE outside_date (machine TEXT NOT NULL, server TEXT NOT NULL, their_s INTEGER NOT"
     " NULL, our_s INTEGER NOT NULL, used_s INTEGER NOT NULL, asked_s INTEGER NOT NULL,"
     " PRIMARY KEY (machine, server));"};
-static const struct tl_records_part part = {"outside clock", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"outside clock", steps, TL_COUNT(steps)};
 
 static struct tl_cell machine_cell(char name[MACHINE_TEXT])
 {
@@ -148,16 +148,14 @@ static struct votes votes_of(struct tl_records *records)
 bool tl_outside_clock_doubts(struct tl_records *records, char text[TL_WHY_MAX])
 {
     const struct votes v = votes_of(records);
-    char theirs[TL_DATE_TEXT];
 
     tl_json_free(v.due);
     if (v.agreed || v.against_s == 0)
         return false;
-    tl_date_text(theirs, (int32_t)(v.against_s / DAY_S));
     (void)snprintf(text, TL_WHY_MAX,
                    "this machine's clock is over a day from that of a connection or provider, "
                    "whose last date was %s",
-                   theirs);
+                   TL_DATE((int32_t)(v.against_s / DAY_S)));
     return true;
 }
 

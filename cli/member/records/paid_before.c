@@ -5,7 +5,7 @@
 
 static const char *const steps[] = {"CREATE TABLE paid_before (case_id TEXT PRIMARY KEY,"
                                     " day INTEGER NOT NULL, paid_minor INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"paid_before", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"paid_before", steps, TL_COUNT(steps)};
 
 enum tl_status tl_paid_before_keep(struct tl_records *records, const struct tl_paid_before *debts,
                                    size_t count, struct tl_why *why)
@@ -16,8 +16,7 @@ enum tl_status tl_paid_before_keep(struct tl_records *records, const struct tl_p
         return status;
     tl_db_begin(records->db);
     for (size_t i = 0; i < count; i++) {
-        char hex[2u * TL_ID_BYTES + 1u];
-        const struct tl_cell cells[] = {tl_cell_case(hex, &debts[i].case_id),
+        const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&debts[i].case_id)),
                                         tl_cell_int(debts[i].on), tl_cell_int(debts[i].minor)};
 
         tl_db_put(records->db,
@@ -35,8 +34,7 @@ bool tl_paid_before_exists(struct tl_db *db)
 
 bool tl_paid_before_holds(struct tl_db *db, const struct tl_id *case_id, int32_t on, int64_t minor)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, case_id), tl_cell_int(on),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(case_id)), tl_cell_int(on),
                                     tl_cell_int(minor)};
 
     return tl_db_number(

@@ -120,8 +120,8 @@ static void move(void *records, const char *from, const struct tl_json *to)
     struct tl_db *db = ((struct tl_records *)records)->db;
     struct tl_customer_id id[2];
 
-    (void)snprintf(id[0].text, sizeof id[0].text, "%s", from);
-    (void)snprintf(id[1].text, sizeof id[1].text, "%s", tl_json_chars(to));
+    TL_COPY(id[0].text, from);
+    TL_COPY(id[1].text, tl_json_chars(to));
     if (id[1].text[0] == '\0')
         return;
     tl_db_begin(db);

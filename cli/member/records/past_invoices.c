@@ -12,7 +12,7 @@ static const char *const steps[] = {
     "CREATE INDEX past_name_called ON past_name (called);"
     "CREATE TABLE past_erased (called TEXT PRIMARY KEY);"
     "CREATE TABLE past_load (id INTEGER PRIMARY KEY, revision INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"past_invoices", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"past_invoices", steps, TL_COUNT(steps)};
 
 #define FIELDS "issued_on, amount_minor, nth, due_on, closed_on, ended, currency"
 #define CALLED "(SELECT called FROM customer_record WHERE id = ?)"
@@ -107,7 +107,7 @@ void tl_past_invoice_put(struct tl_records *records, const struct tl_past_invoic
               " issued_on, amount_minor, nth) DO UPDATE SET due_on = excluded.due_on, closed_on ="
               " excluded.closed_on, ended = excluded.ended, currency = excluded.currency WHERE"
               " excluded.ended <> 0 OR excluded.closed_on > past_invoice.closed_on",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
 }
 
 int64_t tl_past_invoices_delete(struct tl_records *records, const struct tl_customer_id *customer)

@@ -5,7 +5,7 @@ static const char *const steps[] = {
     "CREATE TABLE payout (id TEXT PRIMARY KEY, processor TEXT NOT NULL, words TEXT NOT NULL,"
     " amount_minor INTEGER NOT NULL, currency INTEGER NOT NULL, arrives_on INTEGER NOT NULL);"
     "CREATE INDEX payout_amount ON payout (amount_minor);"};
-static const struct tl_records_part part = {"payouts", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"payouts", steps, TL_COUNT(steps)};
 
 enum tl_status tl_payout_keep(struct tl_records *records, const struct tl_payout *payout,
                               struct tl_why *why)

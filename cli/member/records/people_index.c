@@ -29,7 +29,7 @@ static const char *const steps[] = {
     "CREATE TABLE person_unread (case_id TEXT PRIMARY KEY, stamp INTEGER NOT NULL,"
     " tries INTEGER NOT NULL, due_s INTEGER NOT NULL);"
     "CREATE TABLE person_unsettled (case_id TEXT PRIMARY KEY, stamp INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"people", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"people", steps, TL_COUNT(steps)};
 
 enum tl_status tl_people_tables_need(struct tl_records *records, struct tl_why *why)
 {
@@ -72,8 +72,7 @@ static bool erase_debtor(void *host, const struct tl_db_row *row)
 
 void tl_people_tables_erase(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     if (!tl_people_tables_exist(records))
         return;

@@ -23,9 +23,8 @@ static const char *const steps[] = {
     "CREATE INDEX pay_habit_by_refresh ON pay_habit (refresh);"
     "CREATE TABLE prediction_refresh (id INTEGER PRIMARY KEY, refresh INTEGER NOT NULL, day"
     " INTEGER);"};
-static const struct tl_records_part part = {"predictions", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"predictions", steps, TL_COUNT(steps)};
 
-#define COUNT(cells) (sizeof(cells) / sizeof(cells)[0])
 #define PREDICTIONS                                                                                \
     "SELECT case_id, customer, made_on, model, currency, owed_minor, risk, unpaid, expected_on,"   \
     " earliest_on, latest_on, reason1, reason2, reason3 FROM prediction "
@@ -84,8 +83,7 @@ static bool take_prediction(void *out, const struct tl_prediction *prediction)
 
 bool tl_prediction_of(struct tl_records *records, const struct tl_id *id, struct tl_prediction *out)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell key = tl_cell_case(hex, id);
+    const struct tl_cell key = tl_cell_text(TL_ID_TEXT(id));
     struct tl_prediction_visitor visitor = {take_prediction, out};
 
     *out = (struct tl_prediction){.made_on = TL_DATE_NONE};
@@ -113,9 +111,8 @@ void tl_predictions_each(struct tl_records *records, const struct tl_customer_id
 void tl_prediction_put(struct tl_records *records, const struct tl_prediction *prediction,
                        int64_t refresh)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cells[] = {
-        tl_cell_case(hex, &prediction->case_id),
+        tl_cell_text(TL_ID_TEXT(&prediction->case_id)),
         tl_cell_text(prediction->customer.text),
         tl_cell_int(prediction->made_on),
         tl_cell_blob(tl_bytes(prediction->model.b, sizeof prediction->model.b)),
@@ -140,13 +137,12 @@ void tl_prediction_put(struct tl_records *records, const struct tl_prediction *p
               " excluded.latest_on, reason1 = excluded.reason1, reason2 = excluded.reason2, reason3"
               " = excluded.reason3, refresh = excluded.refresh WHERE prediction.refresh <="
               " excluded.refresh",
-              cells, COUNT(cells));
+              cells, TL_COUNT(cells));
 }
 
 void tl_prediction_erase(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell key = tl_cell_case(hex, id);
+    const struct tl_cell key = tl_cell_text(TL_ID_TEXT(id));
 
     if (exist(records))
         tl_db_put(records->db, "DELETE FROM prediction WHERE case_id = ?", &key, 1);
@@ -218,9 +214,8 @@ void tl_pay_habits_each(struct tl_records *records, const struct tl_pay_habit_vi
 
 void tl_pay_habit_put(struct tl_records *records, const struct tl_pay_habit *habit, int64_t refresh)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cells[] = {tl_cell_text(habit->customer.text),
-                                    tl_cell_case(hex, &habit->case_id),
+                                    tl_cell_text(TL_ID_TEXT(&habit->case_id)),
                                     tl_cell_int(habit->open),
                                     tl_cell_int(habit->paid),
                                     tl_cell_int(habit->paid_on_time),
@@ -248,7 +243,7 @@ void tl_pay_habit_put(struct tl_records *records, const struct tl_pay_habit *hab
         " coalesce(pay_habit.worse_on, excluded.worse_on) END, earlier = excluded.earlier,"
         " recent = excluded.recent, risk = excluded.risk, refresh = excluded.refresh WHERE"
         " pay_habit.refresh <= excluded.refresh",
-        cells, COUNT(cells));
+        cells, TL_COUNT(cells));
 }
 
 void tl_pay_habit_erase(struct tl_records *records, const struct tl_customer_id *customer)

@@ -28,7 +28,7 @@ static const char *const steps[] = {
     " block_height INTEGER NOT NULL, block_hash BLOB NOT NULL);"
     "CREATE TABLE book (location TEXT NOT NULL, host TEXT NOT NULL, erased INTEGER NOT NULL,"
     " PRIMARY KEY (location, host));"};
-static const struct tl_records_part core = {"core", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part core = {"core", steps, TL_COUNT(steps)};
 
 void tl_records_derive(struct tl_hash *out, struct tl_bytes key, const char *purpose,
                        struct tl_bytes value)
@@ -66,11 +66,10 @@ enum tl_status tl_records_connect(struct tl_db **db, const char *location, struc
     /* The default schema is the reporting database's. */
     if (tl_db_is_server(location) && strstr(location, "search_path") == NULL) {
         if (strstr(location, "://") == NULL)
-            (void)snprintf(named, sizeof named, "%s options=-csearch_path=tallystick_records",
-                           location);
+            TL_FORMAT(named, "%s options=-csearch_path=tallystick_records", location);
         else
-            (void)snprintf(named, sizeof named, "%s%coptions=-csearch_path%%3Dtallystick_records",
-                           location, strchr(location, '?') != NULL ? '&' : '?');
+            TL_FORMAT(named, "%s%coptions=-csearch_path%%3Dtallystick_records", location,
+                      strchr(location, '?') != NULL ? '&' : '?');
         location = named;
     }
     status = tl_db_open(db, location, why);
@@ -134,8 +133,8 @@ static bool take_about(void *host, const struct tl_db_row *row)
                    "backup and restart the node");
     tl_records_derive(&hash, key, "data", TL_BYTES_NONE);
     (void)memcpy(c->records->key.b, hash.b, sizeof c->records->key.b);
-    (void)snprintf(c->records->id, sizeof c->records->id, "%.*s", (int)row->cell[0].bytes.len,
-                   (const char *)row->cell[0].bytes.ptr);
+    TL_FORMAT(c->records->id, "%.*s", (int)row->cell[0].bytes.len,
+              (const char *)row->cell[0].bytes.ptr);
     return false;
 }
 
@@ -195,8 +194,8 @@ enum tl_status tl_records_remove(const char *path, struct tl_why *why)
     char name[TL_PATH_MAX + 16u];
     enum tl_status status = TL_OK;
 
-    for (size_t i = 0; i < sizeof ends / sizeof ends[0] && status == TL_OK; i++) {
-        (void)snprintf(name, sizeof name, "%s%s", path, ends[i]);
+    for (size_t i = 0; i < TL_COUNT(ends) && status == TL_OK; i++) {
+        TL_FORMAT(name, "%s%s", path, ends[i]);
         status = tl_file_remove(name, why);
     }
     return status;

@@ -44,7 +44,7 @@ static const char *const steps[] = {
     ("ALTER TABLE bank_entry ADD COLUMN fee_minor INTEGER NOT NULL DEFAULT 0;"
      "ALTER TABLE bank_share ADD COLUMN fee_minor INTEGER NOT NULL DEFAULT 0;"
      "ALTER TABLE bank_share ADD COLUMN share_currency INTEGER NOT NULL DEFAULT 0;")};
-static const struct tl_records_part part = {"bank", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"bank", steps, TL_COUNT(steps)};
 
 /* Money out that is no entry of the register, in case a receipt of its amount turns up. */
 static const char *const spent_steps[] = {
@@ -92,8 +92,7 @@ void tl_register_forget(struct tl_records *records, const struct tl_cell *id)
 /* Amounts, days and identities stay, or the entries would be posted again. */
 void tl_register_erase(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     tl_sightings_erase(records->db, id);
     tl_closed_months_erase(records->db, id);
@@ -164,7 +163,7 @@ static bool take_entry(void *host, const struct tl_db_row *row)
 void tl_register_add_fee(struct tl_records *records, const struct tl_id *case_id,
                          const char *payment, const struct tl_sighting *fee)
 {
-    char hex[2][2u * TL_ID_BYTES + 1u];
+    char hex[2][TL_ID_TEXT_BYTES];
     char entry[ENTRY_ID] = "";
     struct tl_sighting row = *fee;
     struct tl_cell cells[] = {tl_cell_case(hex[0], case_id), tl_cell_text(payment),
@@ -209,8 +208,7 @@ static void shift(struct tl_db *db, const char *entry, int64_t after, int64_t by
 void tl_register_add_link(struct tl_records *records, const char *entry,
                           const struct tl_id *case_id, const char *payment, int64_t minor)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, case_id), tl_cell_int(minor),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(case_id)), tl_cell_int(minor),
                                     tl_cell_text(payment), tl_cell_text(entry)};
 
     shift(records->db, entry, -1, 1);
@@ -225,8 +223,7 @@ void tl_register_add_link(struct tl_records *records, const char *entry,
 void tl_register_drop_link(struct tl_records *records, const char *entry,
                            const struct tl_id *case_id, const char *payment)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_text(entry), tl_cell_case(hex, case_id),
+    const struct tl_cell cells[] = {tl_cell_text(entry), tl_cell_text(TL_ID_TEXT(case_id)),
                                     tl_cell_text(payment)};
     const int64_t place = tl_db_number(
         records->db, "SELECT place FROM bank_share" CHOSEN " AND case_id = ? AND payment = ?",

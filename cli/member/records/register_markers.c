@@ -1,6 +1,8 @@
 /* The stored reasons, which never change, and their words. */
 #include "register_markers.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 const char tl_item_by_amount[] = "amount, and your list has taken it off";
@@ -46,7 +48,7 @@ const char *tl_item_reason_words(const char *reason)
         {tl_item_was_refunded, "a later file says that it was refunded"},
         {tl_item_was_returned, "it was returned"}};
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         if (strcmp(reason, words[i][0]) == 0)
             return words[i][1];
     return reason;

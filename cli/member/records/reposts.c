@@ -7,7 +7,7 @@
 /* `result` is 0 if only an opt-out about the message is newer than the backup. */
 static const char *const steps[] = {
     "CREATE TABLE repost (message TEXT PRIMARY KEY, result INTEGER NOT NULL)"};
-static const struct tl_records_part part = {"reposts", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"reposts", steps, TL_COUNT(steps)};
 
 struct comparing {
     struct tl_db *db;

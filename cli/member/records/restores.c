@@ -6,7 +6,7 @@
 #define UNKNOWN_DAYS 30
 
 static const char *const steps[] = {"CREATE TABLE given_restore (time_s INTEGER PRIMARY KEY)"};
-static const struct tl_records_part part = {"restores", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"restores", steps, TL_COUNT(steps)};
 
 enum tl_status tl_restores_add(struct tl_records *records, struct tl_why *why)
 {

@@ -10,7 +10,7 @@ static const char *const steps[] = {
     " period INTEGER NOT NULL, state INTEGER NOT NULL, words TEXT NOT NULL, command TEXT NOT NULL);"
     "CREATE TABLE routine_event (name TEXT PRIMARY KEY, number INTEGER NOT NULL, job TEXT NOT NULL,"
     " at_s INTEGER NOT NULL, topic INTEGER NOT NULL, words TEXT NOT NULL, command TEXT NOT NULL);"};
-static const struct tl_records_part part = {"routine", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"routine", steps, TL_COUNT(steps)};
 
 enum tl_status tl_routine_need(struct tl_records *records, struct tl_why *why)
 {
@@ -89,7 +89,7 @@ static bool row_take(void *rows, const struct tl_db_row *row)
 
     tl_json_set(item, "job", tl_json_text(row->cell[0].bytes));
     tl_json_set_int(item, "at_s", row->cell[1].number);
-    tl_json_set(item, "failed", tl_json_bool(row->cell[2].number == TL_ROUTINE_FAILED));
+    tl_json_set_bool(item, "failed", row->cell[2].number == TL_ROUTINE_FAILED);
     tl_json_set(item, "text", tl_json_text(row->cell[3].bytes));
     if (row->cell[4].bytes.len > 0)
         tl_json_set(item, "command", tl_json_text(row->cell[4].bytes));

@@ -7,7 +7,7 @@
 static const char *const steps[] = {
     "CREATE TABLE schedule_follower (kind INTEGER NOT NULL, who TEXT NOT NULL, schedule TEXT NOT"
     " NULL, PRIMARY KEY (kind, who));"};
-static const struct tl_records_part part = {"schedules", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"schedules", steps, TL_COUNT(steps)};
 
 struct tl_bytes tl_policy_family(struct tl_bytes policy)
 {

@@ -12,7 +12,7 @@ static const char *const steps[] = {
     "CREATE TABLE search_term (case_id TEXT NOT NULL, term TEXT NOT NULL,"
     " PRIMARY KEY (case_id, term));"
     "CREATE INDEX search_term_cases ON search_term (term, case_id);"};
-static const struct tl_records_part part = {"search", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"search", steps, TL_COUNT(steps)};
 
 enum tl_status tl_search_tables_need(struct tl_records *records, struct tl_why *why)
 {
@@ -21,8 +21,7 @@ enum tl_status tl_search_tables_need(struct tl_records *records, struct tl_why *
 
 void tl_search_tables_erase(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     if (!tl_db_has(records->db, "search_term"))
         return;

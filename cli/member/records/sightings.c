@@ -27,7 +27,7 @@ static const char *const steps[] = {
     " PRIMARY KEY (route, id, kind, case_id, payment));"
     "CREATE INDEX sighting_case ON sighting (case_id, payment);"
     "CREATE INDEX sighting_day ON sighting (day);"};
-static const struct tl_records_part part = {"sightings", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"sightings", steps, TL_COUNT(steps)};
 
 /* A copy runs the parts in the order of their names, so this one follows both that it reads. */
 static const char *const bank_steps[] = {
@@ -59,11 +59,10 @@ static struct tl_cell text_cell(const char *text)
 
 void tl_sighting_put(struct tl_db *db, const struct tl_sighting *s)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cells[] = {tl_cell_text(tl_route_names[s->route]),
                                     text_cell(s->id),
                                     tl_cell_text(kind_names[s->kind]),
-                                    tl_cell_case(hex, &s->case_id),
+                                    tl_cell_text(TL_ID_TEXT(&s->case_id)),
                                     text_cell(s->payment),
                                     tl_cell_int(s->day),
                                     tl_cell_int(s->currency),
@@ -84,7 +83,7 @@ void tl_sighting_put(struct tl_db *db, const struct tl_sighting *s)
               " excluded.deposit, named = sighting.named | excluded.named, linked = "
               "excluded.linked, received_minor"
               " = excluded.received_minor, received_currency = excluded.received_currency",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
 }
 
 void tl_sighting_drop(struct tl_db *db, enum tl_route route, const char *id)
@@ -95,21 +94,18 @@ void tl_sighting_drop(struct tl_db *db, enum tl_route route, const char *id)
 
 void tl_sightings_drop_payment(struct tl_db *db, const struct tl_id *case_id, const char *payment)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     tl_db_put(db, "DELETE FROM sighting WHERE case_id = ? AND payment = ? AND kind = 'payment'",
-              (const struct tl_cell[]){tl_cell_case(hex, case_id), text_cell(payment)}, 2);
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id)), text_cell(payment)}, 2);
 }
 
 void tl_sightings_rename(struct tl_db *db, const struct tl_id *case_id, const char *payment,
                          const char *name)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     tl_db_put(
         db,
         "UPDATE sighting SET payment = ? WHERE case_id = ? AND payment = ? AND kind = 'payment'",
-        (const struct tl_cell[]){text_cell(name), tl_cell_case(hex, case_id), text_cell(payment)},
+        (const struct tl_cell[]){text_cell(name), tl_cell_text(TL_ID_TEXT(case_id)),
+                                 text_cell(payment)},
         3);
 }
 
@@ -160,25 +156,20 @@ void tl_sightings_where(struct tl_db *db, const char *condition, const struct tl
     struct tl_sighting_visitor own = *visitor;
     char sql[768];
 
-    (void)snprintf(sql, sizeof sql, "SELECT " COLUMNS " FROM sighting WHERE %s", condition);
+    TL_FORMAT(sql, "SELECT " COLUMNS " FROM sighting WHERE %s", condition);
     if (tl_sightings_exist(db))
         tl_db_each(db, sql, cells, count, &(struct tl_db_visitor){take, &own});
 }
 
-static bool begins(const char *text, const char *prefix)
-{
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
 enum tl_route tl_route_of_name(const char *payment)
 {
-    if (begins(payment, "bank1-"))
+    if (tl_begins_with(payment, "bank1-"))
         return TL_ROUTE_BANK;
-    if (begins(payment, TL_BOOKS_PREFIX))
+    if (tl_begins_with(payment, TL_BOOKS_PREFIX))
         return TL_ROUTE_BOOKS;
-    if (begins(payment, TL_CARD_PREFIX))
+    if (tl_begins_with(payment, TL_CARD_PREFIX))
         return TL_ROUTE_CARD;
-    if (begins(payment, "TD") && strlen(payment) == DEBIT_ID &&
+    if (tl_begins_with(payment, "TD") && strlen(payment) == DEBIT_ID &&
         strspn(payment, "BCDFGHJKMNPQRSTVWXZ") == DEBIT_ID)
         return TL_ROUTE_DEBIT;
     return TL_ROUTES;
@@ -186,8 +177,7 @@ enum tl_route tl_route_of_name(const char *payment)
 
 void tl_sightings_erase(struct tl_db *db, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     if (tl_sightings_exist(db))
         tl_db_put(db, "UPDATE sighting SET reference = '' WHERE case_id = ?", &cell, 1);

@@ -5,7 +5,7 @@
 
 static const char *const steps[] = {"CREATE TABLE state_item (kind TEXT NOT NULL, name TEXT NOT"
                                     " NULL, body TEXT NOT NULL, PRIMARY KEY (kind, name));"};
-static const struct tl_records_part part = {"states", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"states", steps, TL_COUNT(steps)};
 
 struct reading {
     struct tl_db *db;
@@ -31,7 +31,7 @@ struct tl_json *tl_state_items(struct tl_records *records, const char *kind, con
     struct reading r = {records->db, tl_json_object()};
     char pattern[100];
 
-    (void)snprintf(pattern, sizeof pattern, "%s%%", prefix);
+    TL_FORMAT(pattern, "%s%%", prefix);
     if (tl_db_has(records->db, "state_item"))
         tl_db_each(records->db,
                    "SELECT name, body FROM state_item WHERE kind = ? AND name LIKE ? ORDER BY name",

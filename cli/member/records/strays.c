@@ -52,8 +52,7 @@ static enum tl_status delete_all(struct tl_records *records, const struct ids *i
 
     tl_db_begin(records->db);
     for (size_t i = 0; i < ids->count; i++) {
-        char hex[2u * TL_ID_BYTES + 1u];
-        const struct tl_cell cell = tl_cell_case(hex, &ids->id[i]);
+        const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(&ids->id[i]));
 
         tl_db_put(records->db, "DELETE FROM label WHERE case_id = ?", &cell, 1);
     }

@@ -43,7 +43,7 @@ static bool is_named(const char *file, const char *kind, const struct tl_hash *l
     const char *ending = strrchr(file, '.');
     char begin[48];
 
-    (void)snprintf(begin, sizeof begin, "%s-%s", kind, name.text);
+    TL_FORMAT(begin, "%s-%s", kind, name.text);
     return strncmp(file, begin, strlen(begin)) == 0 && ending != NULL && strcmp(ending, ".db") == 0;
 }
 
@@ -143,7 +143,7 @@ static enum tl_status move_book(const struct tl_takeover *plan, struct tl_db *bo
     struct tl_cell cell;
     enum tl_status status;
 
-    (void)snprintf(draft_name, sizeof draft_name, "moving-%.80s", name);
+    TL_FORMAT(draft_name, "moving-%.80s", name);
     if (!tl_path_join(draft, sizeof draft, plan->folder, draft_name) ||
         !tl_path_join(target, sizeof target, plan->folder, name))
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", plan->folder);

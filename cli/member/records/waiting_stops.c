@@ -31,7 +31,7 @@ bool tl_last_message_to(struct tl_records *records, const struct tl_addressed *t
     char end[sizeof to->address.text + 1u];
 
     id[0] = '\0';
-    (void)snprintf(end, sizeof end, "%sg", to->address.text);
+    TL_FORMAT(end, "%sg", to->address.text);
     tl_db_few(records->db,
               "SELECT id FROM message WHERE address >= ? AND address < ? AND way = ? AND state NOT"
               " IN ('test', 'unsent') ORDER BY time_s DESC LIMIT 1",

@@ -12,7 +12,7 @@ static const char *const steps[] = {
     " failures INTEGER NOT NULL, due_ms INTEGER NOT NULL, failing_s INTEGER NOT NULL,"
     " waiting_s INTEGER NOT NULL, delivered INTEGER NOT NULL, delivered_s INTEGER NOT NULL,"
     " problem TEXT NOT NULL, seen_s INTEGER NOT NULL, restores INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"webhooks", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"webhooks", steps, TL_COUNT(steps)};
 
 #define SELECT                                                                                     \
     "SELECT name, version, place, anchor, busy, stopped, failures, due_ms, failing_s, waiting_s,"  \
@@ -92,7 +92,7 @@ enum tl_status tl_webhook_row_write(struct tl_records *records, struct tl_webhoo
                         " stopped = ?, failures = ?, due_ms = ?, failing_s = ?, waiting_s = ?,"
                         " delivered = ?, delivered_s = ?, problem = ?, restores = ?"
                         " WHERE name = ? AND version = ?",
-                        cells, sizeof cells / sizeof cells[0]);
+                        cells, TL_COUNT(cells));
     status = tl_records_commit(records->db, why);
     if (status != TL_OK)
         return status;

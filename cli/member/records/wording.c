@@ -9,7 +9,7 @@
 
 static const char *const steps[] = {
     "CREATE TABLE wording (name TEXT PRIMARY KEY, words TEXT NOT NULL);"};
-static const struct tl_records_part part = {"wording", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"wording", steps, TL_COUNT(steps)};
 
 static bool take(void *host, const struct tl_db_row *row)
 {
@@ -77,7 +77,7 @@ static void note_change(void *host, const char *name, const struct tl_json *text
 
     if (strcmp(stored != NULL ? stored : "", tl_json_chars(text)) == 0)
         return;
-    (void)snprintf(key, sizeof key, SENDER "%s", name);
+    TL_FORMAT(key, SENDER "%s", name);
     n->changes = n->changes != NULL ? n->changes : tl_json_object();
     tl_json_set(n->changes, key, tl_json_keep(text));
 }

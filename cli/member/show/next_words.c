@@ -1,6 +1,7 @@
 /* Names a case's next step and its reason to wait. */
 #include "next_words.h"
 
+#include "tl/basics.h"
 #include "tl/entry.h"
 #include "tl/law.h"
 
@@ -15,13 +16,13 @@ static void aside_detail(struct tl_next_words *out, const struct tl_policy *poli
                          const struct tl_case *c)
 {
     if (c->aside == TL_ASIDE_POLICY && c->aside_rule != 0 && c->aside_rule <= policy->rule_count)
-        (void)snprintf(out->detail, sizeof out->detail,
-                       "its policy's rules kept falling due, last '%s'; correct the policy, then "
-                       "run 'tally policy move'",
-                       policy->rule[c->aside_rule - 1u].id);
+        TL_FORMAT(out->detail,
+                  "its policy's rules kept falling due, last '%s'; correct the policy, then "
+                  "run 'tally policy move'",
+                  policy->rule[c->aside_rule - 1u].id);
     else
-        (void)snprintf(
-            out->detail, sizeof out->detail,
+        TL_FORMAT(
+            out->detail,
             "its installments or deadlines kept falling due; run 'tally policy move' to try again");
 }
 
@@ -41,7 +42,7 @@ void tl_next_words(struct tl_next_words *out, const struct tl_next_step *next,
     if (next->wait != TL_REASON_NONE)
         out->wait = tl_name_of(&tl_wait_reason_names, next->wait);
     if (next->wait == TL_REASON_HOLD)
-        (void)snprintf(out->detail, sizeof out->detail, "%s", tl_hold_word(next->hold));
+        TL_COPY(out->detail, tl_hold_word(next->hold));
     else if (next->wait == TL_REASON_BLOCKED)
         tl_held_reason(&detail, next->law, next->why, c->jurisdiction);
     else if (next->wait == TL_REASON_SET_ASIDE)

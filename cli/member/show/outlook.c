@@ -351,6 +351,7 @@ void tl_outlook_mark(struct tl_outlook *o, struct tl_json *row, const struct tl_
 
     if (word != NULL)
         tl_json_set_str(row, "time_barred", word);
-    if (tl_json_has_str(row, "time_barred", "yes") && tl_outlook_extinguishes(o, c, on))
-        tl_json_set(row, "extinguished", tl_json_bool(true));
+    tl_json_set_flag(row, "extinguished",
+                     tl_json_has_str(row, "time_barred", "yes") &&
+                         tl_outlook_extinguishes(o, c, on));
 }

@@ -3,6 +3,8 @@
 
 #include "base/decimal.h"
 
+#include "tl/basics.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -171,7 +173,7 @@ void tl_plain_rule(char out[TL_PLAIN_MAX], const struct tl_rule *rule, const str
                                                    : "looked at when a member asks for permission");
         return;
     }
-    (void)snprintf(text, sizeof text, "%d days after ", (int)rule->days);
+    TL_FORMAT(text, "%d days after ", (int)rule->days);
     add(out, text);
     add_word(out, tl_name_of(&tl_feature_names, rule->anchor));
     if (tl_case_feature(c, (enum tl_feature)rule->anchor, 0, &anchor)) {

@@ -13,12 +13,9 @@
 
 static struct tl_json *show_date(int32_t date)
 {
-    char text[11];
-
     if (date == TL_DATE_NONE)
         return NULL;
-    tl_date_text(text, date);
-    return tl_json_str(text);
+    return tl_json_str(TL_DATE(date));
 }
 
 static bool is_date(const char *name)
@@ -196,7 +193,7 @@ static void show_members(const struct tl_genesis *genesis, struct tl_json *body)
     const size_t of_members = 3; /* a member as creditor is a number in released output */
     int64_t index;
 
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(names); i++)
         if (tl_json_number(tl_json_get(body, names[i]), &index) && index >= 0 &&
             index <= TL_PARTY_LAST &&
             (i < of_members ? tl_is_party((uint32_t)index) : tl_is_guest((uint32_t)index)))
@@ -316,15 +313,14 @@ static bool amount_add(struct summary *summary, const char *key, int64_t minor)
     static const char unit[] = "_minor";
     size_t len = strlen(key);
     char name[64];
-    char amount[TL_MONEY_TEXT];
 
     if (summary->currency == 0 || len < sizeof unit || strcmp(key + len - strlen(unit), unit) != 0)
         return false;
-    (void)snprintf(name, sizeof name, "%.*s", (int)(len - strlen(unit)), key);
+    TL_FORMAT(name, "%.*s", (int)(len - strlen(unit)), key);
     summary_add(summary->text, name,
                 minor == 0 && strcmp(name, "disputed") == 0
                     ? "in full"
-                    : tl_money_text(amount, minor, summary->currency, TL_MONEY_FULL));
+                    : TL_MONEY(minor, summary->currency, TL_MONEY_FULL));
     return true;
 }
 
@@ -339,7 +335,7 @@ static void summary_part(void *context, const char *key, const struct tl_json *v
     if (strlen(text) > 180 || (chars != NULL && chars[0] == '\0'))
         return;
     if (chars != NULL && is_many_bytes(chars)) {
-        (void)snprintf(words, sizeof words, "of %zu bytes", strlen(chars) / 2u);
+        TL_FORMAT(words, "of %zu bytes", strlen(chars) / 2u);
         summary_add(text, key, words);
     } else if (chars != NULL) {
         summary_add(text, key, chars);
@@ -361,9 +357,8 @@ static void summary_set(struct tl_json *row, const char *key, int64_t currency)
 
     if (body != NULL)
         tl_json_each(body, summary_part, &summary);
-    (void)snprintf(full, sizeof full, "%s%s%s%s%s%s", summary.text, at != NULL ? ", at " : "",
-                   at != NULL ? at : "", rule != NULL ? " (" : "", rule != NULL ? rule : "",
-                   rule != NULL ? ")" : "");
+    TL_FORMAT(full, "%s%s%s%s%s%s", summary.text, at != NULL ? ", at " : "", at != NULL ? at : "",
+              rule != NULL ? " (" : "", rule != NULL ? rule : "", rule != NULL ? ")" : "");
     tl_json_set_str(row, key, full);
 }
 

@@ -32,7 +32,7 @@ static const char *const steps[] = {
     "CREATE INDEX staff_read_time ON staff_read (time_ms) WHERE place = 0;"
     "CREATE INDEX staff_read_staff ON staff_read (staff, time_ms) WHERE place = 0;"
     "CREATE INDEX staff_read_case ON staff_read (case_id, time_ms);"};
-static const struct tl_records_part part = {"staff", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"staff", steps, TL_COUNT(steps)};
 
 static const char *const guest_steps[] = {
     "CREATE TABLE guest_staff (id INTEGER PRIMARY KEY, login TEXT NOT NULL, name TEXT NOT NULL,"
@@ -45,14 +45,14 @@ static const char *const guest_steps[] = {
     "CREATE TABLE guest_staff_session (hash BLOB PRIMARY KEY, staff INTEGER NOT NULL,"
     " made_s INTEGER NOT NULL, seen_s INTEGER NOT NULL, proof BLOB NOT NULL);"};
 static const struct tl_records_part guest_part = {"guest_staff", guest_steps,
-                                                  sizeof guest_steps / sizeof guest_steps[0]};
+                                                  TL_COUNT(guest_steps)};
 
 static enum tl_status open_for_guest(struct tl_roster *roster, struct tl_why *why)
 {
     struct tl_party_name name;
 
     tl_guest_name(roster->guest, &name);
-    (void)snprintf(roster->guest_id, sizeof roster->guest_id, "%s", name.id);
+    TL_COPY(roster->guest_id, name.id);
     return tl_records_need(roster->records, &guest_part, why);
 }
 
@@ -138,9 +138,9 @@ static void prove(struct tl_hash *proof, const struct tl_roster *roster,
     struct tl_hash content;
 
     tl_hasher_init(&hasher);
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(texts); i++)
         tl_hasher_put(&hasher, tl_bytes(texts[i], strlen(texts[i]) + 1u));
-    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(numbers); i++)
         tl_hasher_u64(&hasher, (uint64_t)numbers[i]);
     tl_hasher_put(&hasher, tl_bytes(a->totp, a->is.has_codes ? sizeof a->totp : 0));
     tl_hasher_put(&hasher, tl_bytes(a->link.b, TL_HASH_BYTES));
@@ -173,8 +173,7 @@ bool tl_staff_account_load_key(const struct tl_roster *roster, struct tl_staff_a
     const char *slash = strrchr(own, '/');
     char keys[TL_PATH_MAX];
 
-    (void)snprintf(keys, sizeof keys, "%.*s", slash != NULL ? (int)(slash - own) : 1,
-                   slash != NULL ? own : ".");
+    TL_FORMAT(keys, "%.*s", slash != NULL ? (int)(slash - own) : 1, slash != NULL ? own : ".");
     if (roster->guest != 0)
         return load_server_key(own, keys, account);
     account->has_key =

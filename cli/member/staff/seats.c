@@ -75,8 +75,7 @@ static bool next_free(const struct tl_roster *roster, struct tl_list *keys, bool
     while (tl_list_next(keys, &tl_member_key_record, &key)) {
         const struct tl_cell cell = tl_cell_blob(tl_bytes(key.key.b, sizeof key.key.b));
 
-        (void)snprintf(account->seat, sizeof account->seat, "%.*s", (int)key.name.len,
-                       (const char *)key.name.ptr);
+        TL_FORMAT(account->seat, "%.*s", (int)key.name.len, (const char *)key.name.ptr);
         account->is.key = key.key;
         if (tl_memberdir_seat_number(account->seat) != 0 &&
             (key.expires_ms == 0 || key.expires_ms / 1000u > (uint64_t)roster->now_s) &&
@@ -130,7 +129,7 @@ enum tl_status tl_seat_take(const struct tl_roster *roster, struct tl_staff_acco
     if (room_of_guest(roster) == 0)
         return tl_why_set(why, TL_ERR_LIMIT, "a guest can have %d staff accounts; remove one first",
                           TL_GUEST_STAFF_MAX);
-    (void)snprintf(account->seat, sizeof account->seat, "%s", roster->guest_id);
+    TL_COPY(account->seat, roster->guest_id);
     return tl_staff_account_load_key(roster, account)
                ? TL_OK
                : tl_why_set(why, TL_ERR_IO, "cannot read the key '%s'", account->is.key_path);

@@ -256,7 +256,7 @@ static enum tl_status apply(const struct tl_roster *roster, struct tl_staff_acco
         account->is.has_codes = false;
         return TL_OK;
     }
-    (void)snprintf(account->password, sizeof account->password, "%s", hash);
+    TL_COPY(account->password, hash);
     account->link_ends_s = 0;
     return TL_OK;
 }

@@ -49,16 +49,14 @@ static struct tl_json *row_of(const struct tl_roster *roster, const struct tl_st
     char id[24];
 
     tl_json_set_int(row, "id", a->is.id);
-    if (a->is.login[0] != '\0')
-        tl_json_set_str(row, "login", a->is.login);
-    if (a->is.name[0] != '\0')
-        tl_json_set_str(row, "name", a->is.name);
+    tl_json_set_filled(row, "login", a->is.login);
+    tl_json_set_filled(row, "name", a->is.name);
     tl_json_set_str(row, "role", tl_staff_role_words.at[a->is.role]);
-    (void)snprintf(id, sizeof id, "%" PRId64, a->is.id);
+    TL_FORMAT(id, "%" PRId64, a->is.id);
     tl_json_set_str(row, "seat", roster->guest != 0 ? id : a->seat);
     tl_json_set_str(row, "state", state_of(roster, a));
     tl_json_set(row, "key", tl_json_hex(tl_bytes(a->is.key.b, sizeof a->is.key.b)));
-    tl_json_set(row, "totp", tl_json_bool(a->is.has_codes));
+    tl_json_set_bool(row, "totp", a->is.has_codes);
     tl_token_set_time(row, "signed_in_at", a->signed_in_s);
     tl_token_set_time(row, "created_at", a->made_s);
     tl_token_set_time(row, "removed_at", a->removed_s);
@@ -145,8 +143,8 @@ enum tl_status tl_staff_url(struct tl_workspace *ws, char url[TL_STAFF_URL_TEXT]
     char path[TL_PATH_MAX];
     enum tl_status status = TL_OK;
 
-    (void)snprintf(path, sizeof path, "%.*s" TL_STAFF_SETTINGS,
-                   slash != NULL ? (int)(slash - genesis) + 1 : 0, genesis);
+    TL_FORMAT(path, "%.*s" TL_STAFF_SETTINGS, slash != NULL ? (int)(slash - genesis) + 1 : 0,
+              genesis);
     if (tl_file_exists(path))
         status = tl_fields_open(&fields, path, why);
     if (status == TL_OK)
@@ -200,8 +198,7 @@ static enum tl_status invite(const struct tl_roster *roster, struct tl_staff_acc
     status = tl_roster_end(roster, TL_OK, why);
     if (status != TL_OK)
         return status;
-    (void)snprintf(link, sizeof link, "%s%s/welcome/%s", url,
-                   roster->guest != 0 ? TL_GUEST_PAGES : "", secret);
+    TL_FORMAT(link, "%s%s/welcome/%s", url, roster->guest != 0 ? TL_GUEST_PAGES : "", secret);
     row = row_of(roster, account);
     tl_json_set_str(row, "link", link);
     tl_token_set_time(row, "link_expires_at", account->link_ends_s);

@@ -19,7 +19,7 @@ static const char *const steps[] = {
     "CREATE INDEX token_read_time ON token_read (time_ms);",
     "CREATE INDEX token_read_case ON token_read (case_id, time_ms);"
     "CREATE INDEX token_read_name ON token_read (name, time_ms);"};
-static const struct tl_records_part part = {"tokens", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"tokens", steps, TL_COUNT(steps)};
 
 enum tl_status tl_token_tables(struct tl_workspace *ws, struct tl_records **records,
                                struct tl_why *why)

@@ -82,15 +82,13 @@ static struct tl_json *row_of(const struct tl_token *token, const char *key_name
 {
     struct tl_json *row = tl_json_object();
     char words[WORDS_TEXT];
-    char day[11];
 
     tl_words_print(&tl_token_right_words, (uint16_t)token->rights, words, sizeof words);
     tl_json_set_str(row, "name", own_name(token));
     tl_json_set_str(row, "rights", words);
     tl_json_set_str(row, "key", key_name);
     if (token->ends_s != 0) {
-        tl_date_text(day, (int32_t)(token->ends_s / DAY_S));
-        tl_json_set_str(row, "expires_on", day);
+        tl_json_set_str(row, "expires_on", TL_DATE((int32_t)(token->ends_s / DAY_S)));
     }
     return row;
 }
@@ -317,7 +315,7 @@ static enum tl_status describe(struct tl_token *token, const struct tl_token_req
         return tl_why_set(why, TL_ERR_DENIED,
                           "a token cannot have a right that its key '%s' lacks: %s",
                           signer->key.name, words);
-    (void)snprintf(token->name, sizeof token->name, "%s", request->name);
+    TL_COPY(token->name, request->name);
     (void)memcpy(token->key_path, signer->path, TL_PATH_MAX);
     token->key = signer->key.pub;
     return TL_OK;

@@ -40,14 +40,12 @@ static struct tl_json *row_of(struct tl_client *client, uint32_t number,
                               const struct tl_document *document, struct tl_bytes name)
 {
     struct tl_json *row = tl_json_object();
-    char date[11];
 
-    tl_date_text(date, document->attached_on);
     tl_json_set_int(row, "document", number);
     tl_json_set_str(row, "kind", tl_name_of(&tl_document_kind_names, document->kind));
     tl_json_set(row, "name", tl_json_text(name));
     tl_json_set_int(row, "bytes", document->bytes);
-    tl_json_set_str(row, "attached_on", date);
+    tl_json_set_str(row, "attached_on", TL_DATE(document->attached_on));
     tl_json_set(row, "attached_by", tl_show_member(tl_names(client), document->attached_by));
     tl_json_set_int(row, "leaf", (int64_t)document->leaf);
     tl_json_set(row, "commitment", tl_json_hex(tl_bytes(document->commitment.b, TL_HASH_BYTES)));

@@ -81,12 +81,10 @@ enum tl_status tl_invoice_fields_check(const char *po_number, const char *descri
 
 bool tl_invoice_may_have_pdf(struct tl_casebook *book, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return tl_db_number(
                book->db,
                "SELECT 1 FROM leaf WHERE case_id = ? AND type = 'DOCUMENT_ATTACHED' LIMIT 1",
-               (const struct tl_cell[]){tl_cell_case(hex, id)}, 1, 0) != 0;
+               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1, 0) != 0;
 }
 
 bool tl_invoice_is_pdf(const struct tl_json *document)
@@ -97,7 +95,7 @@ bool tl_invoice_is_pdf(const struct tl_json *document)
 }
 
 struct case_name {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 };
 
 static struct case_name name_of(const struct tl_id *id)

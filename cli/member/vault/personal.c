@@ -210,7 +210,7 @@ static void copy_fields(const struct putting *p)
     char name[TL_VAULT_NAME_MAX + 1u];
 
     while (p->copy != NULL && tl_list_next(&fields, &tl_vault_text_record, &text)) {
-        (void)snprintf(name, sizeof name, "%.*s", (int)text.name.len, (const char *)text.name.ptr);
+        TL_FORMAT(name, "%.*s", (int)text.name.len, (const char *)text.name.ptr);
         tl_json_set(p->copy, name, tl_json_text(text.value));
     }
 }

@@ -46,7 +46,7 @@ static struct tl_json *read_json(const struct tl_genesis *genesis, const struct 
     tl_json_set(row, "case", tl_json_hex(tl_bytes(access->case_id.b, TL_ID_BYTES)));
     tl_json_set(row, "purpose", tl_json_text(access->purpose));
     tl_json_set_str(row, "outcome", tl_status_text((enum tl_status)access->status));
-    tl_json_set(row, "refused", tl_json_bool(access->status != TL_OK));
+    tl_json_set_bool(row, "refused", access->status != TL_OK);
     return row;
 }
 

@@ -193,7 +193,7 @@ static bool take_number(void *host, const struct tl_db_row *row)
 
 struct tl_json *tl_shared_number(struct tl_casebook *book, const struct tl_agreement_share *share)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_json *number = NULL;
 
     tl_db_few(book->db, "SELECT number FROM name WHERE case_id = ? AND number <> ''",

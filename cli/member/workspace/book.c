@@ -31,7 +31,7 @@ enum tl_status tl_workspace_book_path(struct tl_workspace *ws, struct tl_why *wh
                             "no data folder is set for the reporting database");
     tl_hex(ledger, tl_bytes(ws->genesis.chain_id.b, NAME_BYTES));
     tl_hex(key, tl_bytes(ws->book_key.b, NAME_BYTES));
-    (void)snprintf(name, sizeof name, "book-%s-%s.db", ledger, key);
+    TL_FORMAT(name, "book-%s-%s.db", ledger, key);
     if (!tl_path_join(ws->book_path, sizeof ws->book_path, folder, name))
         return tl_why_set(why, TL_ERR_LIMIT, "the path of its folder is too long");
     return beside ? tl_records_file_make(folder, name, why)
@@ -89,7 +89,7 @@ static enum tl_status open_book(struct tl_workspace *ws, struct tl_why *why)
         return TL_OK;
     if (ws->config.book == NULL)
         return open_default(ws, why);
-    (void)snprintf(ws->book_path, sizeof ws->book_path, "%s", ws->config.book);
+    TL_COPY(ws->book_path, ws->config.book);
     return tl_casebook_open(&ws->book, ws->book_path, ws->client, &ws->book_key, why);
 }
 

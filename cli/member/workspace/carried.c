@@ -139,11 +139,10 @@ static bool take_entry(void *host, const struct tl_db_row *row)
 static void load(struct planning *p)
 {
     struct tl_db *db = p->k->book->db;
-    char hex[2u * TL_ID_BYTES + 1u];
     char body[64] = "%";
 
     if (p->what->type == TL_ENTRY_HOLD_SET)
-        (void)snprintf(body, sizeof body, "%%\"%s\"%%", tl_name_of(&tl_hold_names, p->what->hold));
+        TL_FORMAT(body, "%%\"%s\"%%", tl_name_of(&tl_hold_names, p->what->hold));
     p->count = 0;
     tl_db_few(db,
               "SELECT c.record, CASE WHEN c.party <> 0 AND c.ended = 0 AND ? IN (c.owner, c.holder)"
@@ -157,7 +156,7 @@ static void load(struct planning *p)
         tl_db_few(db,
                   "SELECT leaf, coalesce(ref, date) AS ref" ENTRIES
                   "body LIKE ? ORDER BY leaf DESC LIMIT 1",
-                  (const struct tl_cell[]){tl_cell_case(hex, &p->debt[i].id),
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&p->debt[i].id)),
                                            tl_cell_text(p->what->types), tl_cell_text(body)},
                   3, &(struct tl_db_visitor){take_entry, &p->debt[i]});
 }
@@ -198,12 +197,11 @@ static const struct debt *source_of(const struct planning *p)
 /* A debt that has had this very protection lost it on purpose. */
 static void carry(const struct planning *p, const struct debt *from, const struct debt *to)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     char ref[TL_EXT_REF_MAX + 1u];
 
-    (void)snprintf(ref, sizeof ref, CARRIED "%.56s", from->ref);
+    TL_FORMAT(ref, CARRIED "%.56s", from->ref);
     if (tl_db_number(p->k->book->db, "SELECT count(*)" ENTRIES "coalesce(ref, date) IN (?, ?)",
-                     (const struct tl_cell[]){tl_cell_case(hex, &to->id),
+                     (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&to->id)),
                                               tl_cell_text(p->what->types), tl_cell_text(from->ref),
                                               tl_cell_text(ref)},
                      4, 0) == 0)
@@ -250,7 +248,7 @@ void tl_carried_plan(const struct tl_carrying *carrying)
     struct planning p = {.k = carrying};
 
     p.facets = tl_mem_new(1, sizeof *p.facets);
-    for (size_t i = 0; i < sizeof protections / sizeof protections[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(protections); i++) {
         p.what = &protections[i];
         if ((carrying->holds & p.what->carries) != 0)
             plan_one(&p);

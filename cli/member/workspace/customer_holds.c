@@ -207,12 +207,11 @@ static enum tl_status send_holds(struct extending *e, struct tl_why *why)
 static void customers_each(struct extending *e)
 {
     const struct tl_db_visitor visitor = {take_customer, e};
-    char hex[2u * TL_ID_BYTES + 1u];
 
     if (e->of != NULL)
         tl_db_each(e->book->db,
                    "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL",
-                   (struct tl_cell[]){tl_cell_case(hex, e->of)}, 1, &visitor);
+                   (struct tl_cell[]){tl_cell_text(TL_ID_TEXT(e->of))}, 1, &visitor);
     else
         tl_db_each(e->book->db,
                    "SELECT DISTINCT n.customer FROM name n JOIN case_now c ON c.case_id = n.case_id"
@@ -264,12 +263,9 @@ void tl_customer_holds_extend(struct tl_workspace *ws)
 
 static void note_gap(void *host, const struct tl_entry *entry, const void *body)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     (void)body;
-    tl_hex(hex, tl_bytes(entry->case_id.b, TL_ID_BYTES));
     if (entry->type != TL_ENTRY_HOLD_RELEASE)
-        tl_json_set(host, hex, tl_json_bool(true));
+        tl_json_set_bool(host, TL_ID_TEXT(&entry->case_id), true);
 }
 
 /* Returns the customer's cases that lack something, or NULL if the customer is not protected. */
@@ -308,12 +304,10 @@ bool tl_hold_gaps_has(struct tl_hold_gaps *gaps, const char *customer, const str
 {
     const struct tl_json *cases =
         gaps->by_customer != NULL && customer != NULL ? gaps_of(gaps, customer) : NULL;
-    char hex[2u * TL_ID_BYTES + 1u];
 
     if (cases == NULL)
         return false;
-    tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
-    return tl_json_get(cases, hex) != NULL;
+    return tl_json_get(cases, TL_ID_TEXT(id)) != NULL;
 }
 
 void tl_hold_gaps_close(struct tl_hold_gaps *gaps)
@@ -374,11 +368,10 @@ static bool count_debt(void *host, const struct tl_db_row *row)
 static enum tl_status look_at(struct one_debt *one, struct tl_why *why)
 {
     struct tl_hold_gaps *gaps = &one->gaps;
-    char hex[2u * TL_ID_BYTES + 1u];
     enum tl_status status;
 
     tl_db_few(gaps->book->db, "SELECT customer, number FROM name WHERE case_id = ?",
-              (struct tl_cell[]){tl_cell_case(hex, one->id)}, 1,
+              (struct tl_cell[]){tl_cell_text(TL_ID_TEXT(one->id))}, 1,
               &(struct tl_db_visitor){count_debt, one});
     status = tl_casebook_status(gaps->book, why);
     if (status == TL_OK)

@@ -80,8 +80,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
 
 struct tl_fee_twin tl_fee_twin_of(struct tl_casebook *book, const struct tl_id *case_id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    struct search s = {.book = book, .id = tl_cell_case(hex, case_id)};
+    struct search s = {.book = book, .id = tl_cell_text(TL_ID_TEXT(case_id))};
 
     tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0", &s.id, 1,
               &(struct tl_db_visitor){take_case, &s});

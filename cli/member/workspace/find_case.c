@@ -19,7 +19,7 @@
 
 /* Two are enough to say that there are several. */
 struct found {
-    char id[2][2u * TL_ID_BYTES + 1u];
+    char id[2][TL_ID_TEXT_BYTES];
     size_t count;
     struct tl_client *client; /* asked which of them are cases; NULL: all count */
     const char *creditor;     /* the id of the party whose numbers count; NULL: all do */
@@ -81,7 +81,7 @@ static enum tl_status search_short(struct found *found, struct tl_workspace *ws,
     struct tl_id id[2];
     enum tl_status status;
 
-    (void)snprintf(digits, sizeof digits, "%.*s", (int)TL_SHORT_ID_DIGITS, word);
+    TL_FORMAT(digits, "%.*s", (int)TL_SHORT_ID_DIGITS, word);
     word += strlen(digits);
     if ((*word != '\0' && strcmp(word, TL_SHORT_ID_MARK) != 0) ||
         !tl_unhex(begin, sizeof begin, digits))

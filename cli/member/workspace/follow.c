@@ -113,8 +113,7 @@ bool tl_workspace_may(struct tl_workspace *ws, uint16_t rights)
 /* Lists, single invoices and the sender keep keyed hashes of the name and address. */
 static void hashes_erase(struct tl_db *db, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     if (tl_db_has(db, "list_fields"))
         tl_db_put(db, "DELETE FROM list_fields WHERE case_id = ?", &cell, 1);
@@ -223,8 +222,7 @@ static bool is_known(struct following *f, const struct tl_vault *vault, const st
 static void want(struct following *f, const struct tl_vault *vault)
 {
     struct tl_db *db = f->ws->records.db;
-    char hex[2u * TL_ID_BYTES + 1u];
-    struct tl_cell cells[] = {tl_cell_case(hex, &vault->case_id), tl_cell_text("")};
+    struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&vault->case_id)), tl_cell_text("")};
     struct tl_party_name owner;
 
     if (is_known(f, vault, cells))
@@ -375,7 +373,7 @@ struct wanted_page {
     struct tl_labeling labeling;
     bool keeps;
     size_t count;
-    char after[2u * TL_ID_BYTES + 1u];
+    char after[TL_ID_TEXT_BYTES];
 };
 
 static bool take_wanted(void *host, const struct tl_db_row *row)
@@ -384,8 +382,8 @@ static bool take_wanted(void *host, const struct tl_db_row *row)
     struct wanted *one = &page->item[page->count];
 
     if (tl_cell_to_case(&one->id, &row->cell[0])) {
-        (void)snprintf(one->owner, sizeof one->owner, "%.*s", (int)row->cell[1].bytes.len,
-                       (const char *)row->cell[1].bytes.ptr);
+        TL_FORMAT(one->owner, "%.*s", (int)row->cell[1].bytes.len,
+                  (const char *)row->cell[1].bytes.ptr);
         one->tries = row->cell[2].number;
         page->id[page->count++] = one->id;
     }
@@ -428,8 +426,7 @@ static void copy_person(struct tl_records *records, const struct tl_id *id,
     char name[TL_VAULT_NAME_MAX + 1u];
 
     while (tl_list_next(&person.fields, &tl_personal_field_record, &field)) {
-        (void)snprintf(name, sizeof name, "%.*s", (int)field.name.len,
-                       (const char *)field.name.ptr);
+        TL_FORMAT(name, "%.*s", (int)field.name.len, (const char *)field.name.ptr);
         tl_json_set(fields, name, tl_json_text(field.value));
     }
     tl_kept_person_put(records, id, person.version, fields);
@@ -444,9 +441,8 @@ static void take_answer(void *host, size_t index, const struct tl_answer *answer
     const int64_t late = one->tries - EAGER_TRIES;
     const int64_t wait_ms =
         late < 0 ? 0 : (int64_t)1000 << (late < LAST_DOUBLING ? late : LAST_DOUBLING);
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cells[] = {tl_cell_int((int64_t)tl_clock_wall_ms() + wait_ms),
-                                    tl_cell_case(hex, &one->id)};
+                                    tl_cell_text(TL_ID_TEXT(&one->id))};
     struct tl_personal person;
     const bool read = answer->status == TL_OK &&
                       tl_record_decode(&tl_personal_record, &person, answer->body) == TL_OK;
@@ -580,8 +576,7 @@ static void judge_file(struct tl_workspace *ws, struct tl_casebook *book,
         tl_kept_review_put(&ws->records, review);
     } else {
         /* While an offer is open, the agency may read the person again. */
-        char hex[2u * TL_ID_BYTES + 1u];
-        const struct tl_cell id = tl_cell_case(hex, &review->case_id);
+        const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&review->case_id));
 
         if (tl_db_number(book->db, "SELECT party FROM case_now WHERE case_id = ?", &id, 1, 0) == 0)
             tl_kept_drop(&ws->records, &review->case_id);

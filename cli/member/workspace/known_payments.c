@@ -238,7 +238,7 @@ static void load_sightings(struct loading *l, const struct tl_paid_query *query)
 {
     const struct tl_sighting_visitor visitor = {take_sighting, l};
     const struct tl_paid_part *part = l->out->part;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_cell cell = tl_cell_int(collections_from(query));
 
     if (query->case_id == NULL && l->out->count > 0)
@@ -255,8 +255,7 @@ static void load_sightings(struct loading *l, const struct tl_paid_query *query)
 /* `alone`: the query's debt counts, whatever its customer. */
 static void load_customer(struct loading *l, const char *customer, bool alone)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell id = tl_cell_case(hex, l->query->case_id);
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(l->query->case_id));
     struct tl_cell cells[] = {tl_cell_int(collections_from(l->query)),
                               tl_cell_int(l->query->from_on), alone ? id : tl_cell_text(""),
                               tl_cell_text(customer), id};
@@ -325,7 +324,7 @@ static int by_payment(const struct tl_paid_part *a, const struct tl_paid_part *b
                                {a->known.kind, b->known.kind},
                                {a->known.returned_on, b->known.returned_on}};
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (keys[i][0] != keys[i][1])
             return keys[i][0] < keys[i][1] ? -1 : 1;
     return strcmp(a->name, b->name);

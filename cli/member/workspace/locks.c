@@ -127,7 +127,7 @@ static enum tl_status take_turn(struct tl_workspace *ws, bool *stale, struct tl_
 
     if (!tl_workspace_has_server(ws))
         return TL_OK;
-    (void)snprintf(which, sizeof which, "%u", (unsigned)ws->lock);
+    TL_FORMAT(which, "%u", (unsigned)ws->lock);
     *stale = true;
     status = tl_turn_take(&locks->slot[ws->lock].turn, locks->turns, ws,
                           (struct tl_turn_name){"customer", which}, ws->config.timeout_ms, why);

@@ -42,9 +42,9 @@ static void tell(struct tl_workspace *ws, const char *id, const struct tl_why *c
 
     (void)gethostname(host, sizeof host - 1u);
     if (is_shared(ws))
-        (void)snprintf(words, sizeof words, "on the machine '%s', %s", host, cause->text);
+        TL_FORMAT(words, "on the machine '%s', %s", host, cause->text);
     else
-        (void)snprintf(words, sizeof words, "%s", cause->text);
+        TL_COPY(words, cause->text);
     for (char *at = words; *at != '\0'; at++) /* a path may have any bytes, and the records not */
         *at = (unsigned char)*at < 0x80u ? *at : '?';
     tl_folder_hold_set(&ws->records, id, words);

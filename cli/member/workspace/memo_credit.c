@@ -19,10 +19,8 @@ struct search {
 
 static int64_t of_debt(const struct search *s, const struct tl_payer_debt *debt, const char *sql)
 {
-    char hex[HEX_TEXT];
-
-    return tl_db_number(s->db, sql, (const struct tl_cell[]){tl_cell_case(hex, &debt->case_id)}, 1,
-                        0);
+    return tl_db_number(s->db, sql,
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->case_id))}, 1, 0);
 }
 
 static int64_t invoiced(const struct search *s, const struct tl_payer_debt *debt)

@@ -34,7 +34,7 @@ static bool find_by_name(struct tl_workspace *ws, struct tl_bytes text, uint32_t
 
     if (ws->guest != 0 || text.len == 0 || text.len >= sizeof name || !has_records(ws))
         return false;
-    (void)snprintf(name, sizeof name, "%.*s", (int)text.len, (const char *)text.ptr);
+    TL_FORMAT(name, "%.*s", (int)text.len, (const char *)text.ptr);
     if (!tl_guest_row_named(&ws->records, name, &row))
         return false;
     *guest = row.number;

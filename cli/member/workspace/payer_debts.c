@@ -49,15 +49,14 @@ static bool take_day(void *day, const struct tl_db_row *row)
 static int64_t decrease_of(struct tl_casebook *book, const struct tl_case *c,
                            const struct tl_list_row *row)
 {
-    char hex[HEX_TEXT];
     const int64_t own = -row->unexplained_minor;
     int64_t net;
 
     if (own <= 0 || c->deal >= TL_DEAL_SETTLEMENT)
         return own;
-    net = tl_db_number(book->db, NET_DECREASE,
-                       (const struct tl_cell[]){tl_cell_case(hex, &c->id), tl_cell_int(row->on)}, 2,
-                       own);
+    net = tl_db_number(
+        book->db, NET_DECREASE,
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_int(row->on)}, 2, own);
     return net < 0 ? 0 : net < own ? net : own;
 }
 
@@ -103,12 +102,10 @@ static void set_owed(struct tl_payer_debt *debt, struct tl_casebook *book, const
 
 static bool is_paid_by_books(struct tl_casebook *book, const struct tl_case *c)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return tl_db_number(book->db,
                         "SELECT 1 FROM payment WHERE case_id = ? AND payment LIKE '" TL_BOOKS_PREFIX
                         "%' LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_case(hex, &c->id)}, 1, 0) != 0;
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1, 0) != 0;
 }
 
 static struct tl_payer_debt debt_of(struct tl_casebook *book, const struct tl_case *c)
@@ -263,13 +260,12 @@ static bool take_customer(void *host, const struct tl_db_row *row)
 
 static struct customer customer_of(struct tl_casebook *book, const struct tl_id *case_id)
 {
-    char hex[HEX_TEXT];
     struct customer found = {NULL, false};
 
     tl_db_few(book->db,
               "SELECT n.customer, CASE WHEN c.debt_class = 'consumer' THEN 0 ELSE 1 END FROM name n"
               " JOIN case_now c ON c.case_id = n.case_id WHERE n.case_id = ? AND n.customer <> ''",
-              (const struct tl_cell[]){tl_cell_case(hex, case_id)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1,
               &(struct tl_db_visitor){take_customer, &found});
     return found;
 }
@@ -315,12 +311,11 @@ struct tl_payer_debts *tl_payer_debts_read(const struct tl_positions *from,
     struct tl_payer_debts *payer = tl_mem_new(1, sizeof *payer);
     struct reading r = {.book = from->book, .payer = payer, .day = day};
     const struct tl_db_visitor visitor = {take_case, &r};
-    char hex[HEX_TEXT];
 
     payer->customers = customers_of(records, r.book, case_id);
     if (tl_json_count(payer->customers) == 0)
         tl_db_few(r.book->db, ALONE WITH_AMOUNTS,
-                  (const struct tl_cell[]){tl_cell_case(hex, case_id)}, 1, &visitor);
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1, &visitor);
     for (size_t i = 0; i < tl_json_count(payer->customers); i++)
         tl_db_few(
             r.book->db, day == TL_DATE_NONE ? OF_CUSTOMER WITH_AMOUNTS : OF_CUSTOMER,

@@ -290,7 +290,7 @@ static double chance_of_stranger(const struct search *s, const struct tl_payment
     static const int64_t units[] = {1, 100, TL_ROUND_MINOR};
     double most = 0;
 
-    for (size_t u = 0; u < sizeof units / sizeof units[0]; u++) {
+    for (size_t u = 0; u < TL_COUNT(units); u++) {
         double sums = 1;
         double range = 0;
         bool taken = false;

@@ -16,7 +16,7 @@ static const struct tariff {
 } tariffs[] = {{150, 25}, {169, 0}, {175, 0},  {229, 9},  {250, 0},  {260, 10}, {260, 15}, {270, 5},
                {290, 30}, {299, 0}, {299, 49}, {330, 30}, {340, 30}, {349, 49}, {350, 15}};
 /* Each is tried with its fee rounded down, and to the nearest. */
-#define TRIALS (2u * (sizeof tariffs / sizeof tariffs[0]))
+#define TRIALS (2u * (TL_COUNT(tariffs)))
 
 struct search {
     const struct tl_payment_report *report;

@@ -36,7 +36,7 @@ static bool look_in(struct tl_workspace *ws, const char *folder, const uint64_t 
 
     if (ours) {
         place_take(&ws->place, &found);
-        (void)snprintf(ws->place.folder, sizeof ws->place.folder, "%s", folder);
+        TL_COPY(ws->place.folder, folder);
     }
     tl_file_bytes_free(&file);
     return ours;

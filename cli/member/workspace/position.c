@@ -11,11 +11,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-static int64_t lesser(int64_t a, int64_t b)
-{
-    return a < b ? a : b;
-}
-
 /* ---- credit ---- */
 
 /* An agency does not know of the credit, and asks for its debt in full.  So that comes last. */
@@ -38,8 +33,9 @@ static void cover(struct tl_payer_debts *payer, const struct tl_payer_debt *cred
     for (enum tl_owed_part part = 0; part < TL_OWED_PARTS; part++)
         for (size_t i = 0; i < payer->count && left > 0; i++) {
             struct tl_payer_debt *debt = &payer->item[i];
-            const int64_t share =
-                tl_payer_debts_share(credit, debt) ? lesser(left, debt->uncovered_minor[part]) : 0;
+            const int64_t share = tl_payer_debts_share(credit, debt)
+                                      ? tl_lesser(left, debt->uncovered_minor[part])
+                                      : 0;
 
             debt->uncovered_minor[part] -= share;
             debt->position.covered_minor += share;
@@ -54,7 +50,7 @@ static void withhold_recoveries(struct tl_payer_debts *payer, struct tl_payer_de
         struct tl_payer_debt *debt = &payer->item[i];
         const int64_t share =
             tl_payer_debts_share(credit, debt) && debt->on <= credit->on
-                ? lesser(credit->position.refundable_minor, debt->written_off_minor)
+                ? tl_lesser(credit->position.refundable_minor, debt->written_off_minor)
                 : 0;
 
         debt->written_off_minor -= share;
@@ -67,20 +63,16 @@ static void withhold_recovered(struct tl_payer_debts *payer, struct tl_payer_deb
 {
     for (size_t i = 0; i < payer->count; i++) {
         struct tl_payer_debt *debt = &payer->item[i];
-        const int64_t share = debt->recovered_minor > 0 && tl_payer_debts_share(credit, debt) &&
-                                      debt->last_leaf > credit->last_leaf &&
-                                      abs(debt->paid_on - credit->on) <= TL_LAG_DAYS
-                                  ? lesser(credit->position.refundable_minor, debt->recovered_minor)
-                                  : 0;
+        const int64_t share =
+            debt->recovered_minor > 0 && tl_payer_debts_share(credit, debt) &&
+                    debt->last_leaf > credit->last_leaf &&
+                    abs(debt->paid_on - credit->on) <= TL_LAG_DAYS
+                ? tl_lesser(credit->position.refundable_minor, debt->recovered_minor)
+                : 0;
 
         debt->recovered_minor -= share;
         credit->position.refundable_minor -= share;
     }
-}
-
-static int by_id(const void *left, const void *right)
-{
-    return memcmp(left, right, TL_ID_BYTES);
 }
 
 /* It leaves the debts in the order of their ids. */
@@ -102,7 +94,7 @@ static void work_out(struct tl_payer_debts *payer)
 
         position->only_fees = left > 0 && left <= payer->item[i].fees_minor;
     }
-    qsort(payer->item, payer->count, sizeof *payer->item, by_id);
+    qsort(payer->item, payer->count, sizeof *payer->item, tl_id_order);
 }
 
 /* ---- answers ---- */
@@ -110,7 +102,7 @@ static void work_out(struct tl_payer_debts *payer)
 static const struct tl_payer_debt *find(const struct tl_payer_debts *payer, const struct tl_id *id)
 {
     return payer != NULL && payer->count > 0
-               ? bsearch(id, payer->item, payer->count, sizeof *payer->item, by_id)
+               ? bsearch(id, payer->item, payer->count, sizeof *payer->item, tl_id_order)
                : NULL;
 }
 
@@ -191,7 +183,7 @@ int32_t tl_position_known_through(struct tl_positions *all, const struct tl_id *
 
 static void take_on_way(void *sums, const struct tl_on_way_item *item)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 
     (void)tl_cell_case(hex, &item->case_id);
     tl_json_set_int(sums, hex, tl_json_get_int(sums, hex) + item->minor);
@@ -200,18 +192,15 @@ static void take_on_way(void *sums, const struct tl_on_way_item *item)
 /* A payer can have thousands of debts, while little money is on its way at any time. */
 struct tl_position_lag tl_position_lag_of(struct tl_positions *all, const struct tl_id *case_id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     (void)debt_of(all, case_id);
     if (all->payer->on_way == NULL) {
         all->payer->on_way = tl_json_object();
         tl_on_way_each(all->records, NULL, TL_ON_WAY_SURE,
                        &(struct tl_on_way_visitor){take_on_way, all->payer->on_way});
     }
-    (void)tl_cell_case(hex, case_id);
     return (struct tl_position_lag){
-        tl_json_get_int(all->payer->on_way, hex),
-        (int32_t)lesser(tl_position_known_through(all, case_id), all->book->closed_on)};
+        tl_json_get_int(all->payer->on_way, TL_ID_TEXT(case_id)),
+        (int32_t)tl_lesser(tl_position_known_through(all, case_id), all->book->closed_on)};
 }
 
 struct covering {
@@ -222,7 +211,6 @@ struct covering {
 static bool take_credit(void *host, const struct tl_db_row *row)
 {
     const struct covering *c = host;
-    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_id id;
 
     if (!tl_cell_to_case(&id, &row->cell[0]) || debt_of(c->all, &id) == NULL)
@@ -230,9 +218,8 @@ static bool take_credit(void *host, const struct tl_db_row *row)
     for (size_t i = 0; i < c->all->payer->count; i++) {
         const struct tl_payer_debt *debt = &c->all->payer->item[i];
 
-        (void)tl_cell_case(hex, &debt->case_id);
         if (debt->position.covered_minor > 0)
-            tl_json_set_int(c->covered, hex, debt->position.covered_minor);
+            tl_json_set_int(c->covered, TL_ID_TEXT(&debt->case_id), debt->position.covered_minor);
     }
     return true;
 }
@@ -260,12 +247,10 @@ void tl_positions_free(struct tl_positions *all)
 
 bool tl_debt_was_written_off(struct tl_casebook *book, const struct tl_id *case_id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return tl_db_number(book->db,
                         "SELECT CAST(coalesce(sum(amount_minor), 0) AS BIGINT) FROM posting WHERE"
                         " case_id = ? AND kind IN ('write_off', 'recovery')",
-                        (const struct tl_cell[]){tl_cell_case(hex, case_id)}, 1, 0) < 0;
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1, 0) < 0;
 }
 
 /* ---- automatic payments ---- */

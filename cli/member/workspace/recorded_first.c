@@ -39,8 +39,7 @@ bool tl_recorded_first(struct tl_workspace *ws, const struct tl_own_payment *pay
     struct tl_paid_parts parts = {.count = 0};
     struct tl_payment_verdict verdict;
     struct tl_known_payment *known;
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell id = tl_cell_case(hex, &payment->case_id);
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&payment->case_id));
     char *customer = NULL;
     size_t count = 0;
 

@@ -126,14 +126,13 @@ static enum tl_status set_aside(struct tl_recovery *r, const char *file, struct 
     char to[TL_PATH_MAX + NAME_ROOM];
     enum tl_status status = TL_OK;
 
-    for (size_t i = 0; i < sizeof ends / sizeof ends[0] && status == TL_OK; i++) {
-        (void)snprintf(from, sizeof from, "%s%s", file, ends[i]);
-        (void)snprintf(to, sizeof to, "%s/lost-%" PRId64 ".db%s", r->ws->place.folder, now_s,
-                       ends[i]);
+    for (size_t i = 0; i < TL_COUNT(ends) && status == TL_OK; i++) {
+        TL_FORMAT(from, "%s%s", file, ends[i]);
+        TL_FORMAT(to, "%s/lost-%" PRId64 ".db%s", r->ws->place.folder, now_s, ends[i]);
         if (!tl_file_exists(from))
             continue;
         status = tl_file_rename(from, to, why);
-        (void)snprintf(r->aside, sizeof r->aside, "%.*s", (int)TL_PATH_MAX - 1, to);
+        TL_FORMAT(r->aside, "%.*s", (int)TL_PATH_MAX - 1, to);
     }
     return status;
 }
@@ -177,8 +176,8 @@ enum tl_status tl_recovery_finish(struct tl_recovery *r, struct tl_why *why)
     if (status != TL_OK)
         return status;
     lineage = tl_lineage_read(ws->records.db, "");
-    (void)snprintf(path, sizeof path, "%.*s" TL_RECORDS_BACKED_UP,
-                   slash != NULL ? (int)(slash - ws->place.folder) + 1 : 0, ws->place.folder);
+    TL_FORMAT(path, "%.*s" TL_RECORDS_BACKED_UP,
+              slash != NULL ? (int)(slash - ws->place.folder) + 1 : 0, ws->place.folder);
     status = tl_db_status(ws->records.db, why);
     if (status == TL_OK && tl_file_exists(path))
         status = tl_file_remove(path, why);

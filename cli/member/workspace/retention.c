@@ -48,8 +48,7 @@ static int32_t last_activity(struct tl_db *book, struct tl_records *records,
 struct tl_retention tl_retention_of(struct tl_casebook *book, struct tl_records *records,
                                     const struct tl_id *id, const char *agency)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell key[] = {tl_cell_case(hex, id), tl_cell_text(agency)};
+    const struct tl_cell key[] = {tl_cell_text(TL_ID_TEXT(id)), tl_cell_text(agency)};
     struct tl_retention r = {.acted_on = TL_DATE_NONE, .until = TL_DATE_NONE};
     int32_t from = TL_DATE_NONE;
 

@@ -261,7 +261,7 @@ static int64_t rank_of(const struct tl_payment_report *r, const struct tl_known_
                           r->route == TL_ROUTE_BANK || !is_of(k, TL_ROUTE_BANK) || k->on >= r->on};
     int64_t rank = 0;
 
-    for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(tests); i++)
         rank = 2 * rank + tests[i];
     /* A reference finds a debit of any age. */
     return rank * 4 * TL_FAR_DAYS + (gap_of(r, k) <= TL_FAR_DAYS ? r->on - k->on : 0) + TL_FAR_DAYS;
@@ -396,7 +396,7 @@ uint64_t tl_check_number_of(const char *reference, enum tl_pay_method method)
     const char *rest;
     size_t len;
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         if (strncasecmp(reference, words[i], strlen(words[i])) == 0)
             digits = reference + strlen(words[i]);
     if (digits == NULL)

@@ -55,8 +55,7 @@ static void plan_case(const struct planning *p, const struct tl_case *c, const c
 
     if (fits && tl_bytes_eq(c->policy_name, tl_bytes_str(wanted)))
         return;
-    (void)snprintf(present, sizeof present, "%.*s", (int)c->policy_name.len,
-                   (const char *)c->policy_name.ptr);
+    TL_FORMAT(present, "%.*s", (int)c->policy_name.len, (const char *)c->policy_name.ptr);
     from = tl_catalog_current(p->catalog, present);
     to = fits ? tl_catalog_current(p->catalog, wanted) : NULL;
     if (to == NULL || to->source == TL_POLICY_TO_COPY || from == NULL || from->together) {

@@ -85,7 +85,7 @@ static enum tl_status connect_to(struct tl_turns *turns, const char *location, s
     enum tl_status status;
 
     disconnect(turns);
-    (void)snprintf(turns->location, sizeof turns->location, "%s", location);
+    TL_COPY(turns->location, location);
     status = tl_db_locks_open(&turns->locks, location, why);
     for (size_t i = 0; i < turns->count && status == TL_OK; i++) {
         bool got = false;

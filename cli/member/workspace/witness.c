@@ -200,7 +200,7 @@ static struct tl_witnessed *watch_new(struct tl_workspace *ws, const char *locat
     struct tl_witnessed *w = tl_mem_new(1, sizeof *w);
 
     *w = (struct tl_witnessed){.watch = {before_commit, after_commit}, .ws = ws};
-    (void)snprintf(w->location, sizeof w->location, "%s", location);
+    TL_COPY(w->location, location);
     tl_db_watch_take(ws->records.db, &w->watch);
     return w;
 }

@@ -29,7 +29,7 @@ static void each_text(struct tl_workspace_config *config, const char *(*change)(
         &config->node, &config->genesis,  &config->key,      &config->epochs,  &config->member,
         &config->book, &config->data_dir, &config->temp_dir, &config->records, &config->book_key};
 
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(texts); i++)
         *texts[i] = change(*texts[i]);
 }
 

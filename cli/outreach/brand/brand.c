@@ -13,7 +13,7 @@
 static const char *const steps[] = {
     "CREATE TABLE brand (name TEXT PRIMARY KEY, mark INTEGER NOT NULL, width INTEGER NOT NULL,"
     " height INTEGER NOT NULL, png BLOB);"};
-static const struct tl_records_part part = {"brand", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"brand", steps, TL_COUNT(steps)};
 
 static bool take(void *host, const struct tl_db_row *row)
 {

@@ -51,7 +51,7 @@ void tl_deed_put(struct tl_records *records, const struct tl_deed *deed, char id
     const struct tl_bytes sealed =
         deed->facts != NULL ? tl_sealed_new(records, alias.text, deed->facts) : TL_BYTES_NONE;
     struct tl_json *entries = tl_json_array();
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     const struct tl_cell of_case = tl_cell_case(hex, &deed->case_id);
     char *listed;
 
@@ -181,7 +181,6 @@ enum tl_status tl_debtor_deeds(struct tl_workspace *ws, const struct tl_debtor_v
                                const char *id, struct tl_json **out, struct tl_why *why)
 {
     struct listing l = {.at = NULL};
-    char hex[2u * TL_ID_BYTES + 1u];
     enum tl_status status = tl_debtor_records(ws, &l.records, why);
 
     *out = tl_json_array();
@@ -190,7 +189,7 @@ enum tl_status tl_debtor_deeds(struct tl_workspace *ws, const struct tl_debtor_v
                   "SELECT id, kind, case_id AS \"case\", time_s, amount_minor, currency, entries,"
                   " sealed FROM debtor_deed WHERE case_id = ? AND debtor = ? AND kind <>"
                   " '" TL_DEED_SIGN_IN "' AND id = coalesce(CAST(? AS TEXT), id)",
-                  (const struct tl_cell[]){tl_cell_case(hex, &who->debt[i]),
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&who->debt[i])),
                                            tl_cell_int(who->debtor), tl_cell_text(id)},
                   3, &(struct tl_db_visitor){take_deed, &l});
     if (status == TL_OK)

@@ -20,7 +20,7 @@ struct tl_alias tl_street_alias(const struct tl_records *records, const char *st
     char hex[2u * TL_HASH_BYTES + 1u];
     struct tl_hash hash;
 
-    (void)snprintf(place.street, sizeof place.street, "%s", street);
+    TL_COPY(place.street, street);
     tl_work_person_address(&hash, &place, false);
     tl_wipe(place.street, sizeof place.street);
     tl_hex(hex, tl_bytes(hash.b, TL_HASH_BYTES));

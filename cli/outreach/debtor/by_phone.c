@@ -118,7 +118,7 @@ static enum tl_status check_answer(const struct checking *c, struct candidate *o
     char date[11] = "";
 
     if (strlen(m.digits) == 8)
-        (void)snprintf(date, sizeof date, "%.4s-%.2s-%.2s", m.digits + 4, m.digits, m.digits + 2);
+        TL_FORMAT(date, "%.4s-%.2s-%.2s", m.digits + 4, m.digits, m.digits + 2);
     if (one->link.question == TL_QUESTION_NUMBER) {
         status = tl_known_numbers(c->ws, &one->link, numbers, why);
         tl_json_each(numbers, match_digits, &m);

@@ -42,12 +42,6 @@ struct telling {
     struct tl_json *rows;
 };
 
-static void set_flag(struct tl_json *row, const char *key, bool flag)
-{
-    if (flag)
-        tl_json_set(row, key, tl_json_bool(true));
-}
-
 static void set_amount(struct tl_json *row, const char *key, int64_t minor)
 {
     if (minor > 0)
@@ -58,10 +52,10 @@ static void set_creditor(const struct telling *t, struct tl_json *row, const str
 {
     struct tl_json *name = tl_creditor_name(t->ws, &c->id, c->owner, NULL);
 
-    set_flag(row, "own", name == NULL && c->owner == t->self);
+    tl_json_set_flag(row, "own", name == NULL && c->owner == t->self);
     if (name == NULL && c->owner == t->self)
         name = tl_own_name(t->ws);
-    set_flag(row, "unnamed", name == NULL);
+    tl_json_set_flag(row, "unnamed", name == NULL);
     tl_json_set(row, "creditor", name != NULL ? name : tl_json_str("the creditor"));
 }
 
@@ -69,12 +63,11 @@ static void set_creditor(const struct telling *t, struct tl_json *row, const str
  * last records that the agency saw tell how it ended. */
 static const char *last_state_of(const struct telling *t, const struct tl_case *c)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_json *last = tl_db_json_rows(
         t->book->db,
         "SELECT body FROM leaf WHERE case_id = ? AND void = 0 AND type IN ('STAGE_CHANGED',"
         " 'PAYMENT_REVERSAL') ORDER BY leaf DESC LIMIT 1",
-        (const struct tl_cell[]){tl_cell_case(hex, &c->id)}, 1);
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1);
     const char *text = tl_json_chars(tl_json_get(tl_json_at(last, 0), "body"));
     char cause[80];
     struct tl_json *body =
@@ -120,7 +113,7 @@ static const char *quiet_of(const struct tl_due *due, uint32_t holds, bool dispu
 
     if (due->extinguished)
         return "extinguished";
-    for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(causes); i++)
         if ((holds & causes[i].holds) != 0)
             return causes[i].word;
     return disputed                 ? "dispute"
@@ -152,9 +145,10 @@ static void set_itemization(const struct telling *t, struct tl_json *row, const 
         sums.credits_minor = rise < 0 ? -rise : 0;
         set_amount(row, "raised_minor", rise);
     }
-    set_flag(row, "opening_doubted", !tl_known_balance(t->book, c, t->opening_doubted).opening);
+    tl_json_set_flag(row, "opening_doubted",
+                     !tl_known_balance(t->book, c, t->opening_doubted).opening);
     if (known)
-        tl_report_set_date(row, "itemized_on", found.on);
+        tl_json_set_day(row, "itemized_on", found.on);
     tl_json_set_int(row, "itemized_minor", sums.itemised_minor);
     tl_json_set_int(row, "interest_minor", sums.interest_minor);
     tl_json_set_int(row, "fees_minor", sums.fees_minor);
@@ -173,13 +167,14 @@ static void set_sums(const struct telling *t, struct tl_json *row, const struct 
 
     tl_json_set_int(row, "owed_minor", due->sums.owed_minor);
     /* Interest is known only as far as the ledger's calendar has come. */
-    tl_report_set_date(row, "owed_on", accrues ? closed_on + 1 : tl_today());
-    tl_report_set_date(row, "due_on", c->due_on);
-    set_flag(row, "accrues", accrues);
+    tl_json_set_day(row, "owed_on", accrues ? closed_on + 1 : tl_today());
+    tl_json_set_day(row, "due_on", c->due_on);
+    tl_json_set_flag(row, "accrues", accrues);
     set_amount(row, "growth", due->growth);
-    set_flag(row, "fees_grow", (due->growth & TL_GROWS_BY_FEES) != 0);
-    set_flag(row, "interest_grows", !accrues && (due->growth & TL_GROWS_BY_INTEREST) != 0);
-    set_flag(row, "credit_only", c->principal_charged_minor == 0 && c->due_on == TL_DATE_NONE);
+    tl_json_set_flag(row, "fees_grow", (due->growth & TL_GROWS_BY_FEES) != 0);
+    tl_json_set_flag(row, "interest_grows", !accrues && (due->growth & TL_GROWS_BY_INTEREST) != 0);
+    tl_json_set_flag(row, "credit_only",
+                     c->principal_charged_minor == 0 && c->due_on == TL_DATE_NONE);
     set_amount(row, "covered_minor", position.covered_minor);
     set_amount(row, "credit_minor", position.credit_minor);
     set_amount(row, "refundable_minor", position.refundable_minor);
@@ -209,7 +204,7 @@ static void set_state_words(const struct telling *t, struct tl_json *row, const 
     struct tl_json *words;
 
     if (t->area[0] != '\0')
-        (void)snprintf(occasion.area, sizeof occasion.area, "%s", t->area);
+        TL_COPY(occasion.area, t->area);
     occasion.channel = "portal";
     occasion.day = tl_today();
     occasion.first = occasion.never_waits = true;
@@ -238,14 +233,14 @@ static void set_offer(struct tl_json *row, const struct tl_policy *policy, const
     if (c->standing_offer_minor > 0 && c->standing_offer_minor < tl_case_balance(c) &&
         c->standing_offer_until_on >= tl_today()) {
         set_amount(row, "offer_minor", c->standing_offer_minor);
-        tl_report_set_date(row, "offer_by", c->standing_offer_until_on);
+        tl_json_set_day(row, "offer_by", c->standing_offer_until_on);
     }
     if (policy == NULL || !policy->waiting || c->deal != TL_DEAL_SETTLEMENT_OFFERED ||
         c->deal_step == TL_STEP_LISTED || c->deal_minor >= tl_case_balance(c) ||
         c->deal_due_on < tl_today() || c->deal_expires_on < tl_today())
         return;
     set_amount(row, "offer_minor", c->deal_minor);
-    tl_report_set_date(row, "offer_by", c->deal_due_on);
+    tl_json_set_day(row, "offer_by", c->deal_due_on);
 }
 
 /* The pages of a plan are closed for a time-barred debt, so its own page has the terms. */
@@ -258,7 +253,7 @@ static void set_agreed(const struct telling *t, struct tl_json *row, const struc
         total += parts.item[i].amount_minor;
     set_amount(row, "agreed_minor", total);
     if (parts.count > 0)
-        tl_report_set_date(row, "agreed_by", parts.item[parts.count - 1u].due_on);
+        tl_json_set_day(row, "agreed_by", parts.item[parts.count - 1u].due_on);
     tl_mem_free(parts.item);
 }
 
@@ -272,7 +267,7 @@ static void set_course(const struct telling *t, struct tl_json *row, const struc
     const char *quiet = quiet_of(due, holds, due->disputed);
     const int64_t undisputed = tl_undisputed(c, due->sums.owed_minor);
 
-    set_flag(row, "may_prompt", quiet == NULL && due->sums.owed_minor > 0);
+    tl_json_set_flag(row, "may_prompt", quiet == NULL && due->sums.owed_minor > 0);
     if (quiet == NULL ||
         (due->disputed && quiet_of(due, holds & ~HOLD(DISPUTE_VALIDATION), false) == NULL))
         set_amount(row, "payable_minor", undisputed);
@@ -280,18 +275,19 @@ static void set_course(const struct telling *t, struct tl_json *row, const struc
         set_amount(row, "undisputed_minor", undisputed);
         set_amount(row, "disputed_minor", due->sums.owed_minor - undisputed);
     }
-    set_flag(row, "time_barred", due->barred || (holds & HOLD(TIMEBARRED)) != 0);
-    set_flag(row, "disputed", quiet != NULL && strcmp(quiet, "dispute") == 0);
+    tl_json_set_flag(row, "time_barred", due->barred || (holds & HOLD(TIMEBARRED)) != 0);
+    tl_json_set_flag(row, "disputed", quiet != NULL && strcmp(quiet, "dispute") == 0);
     if (quiet != NULL)
         tl_json_set_str(row, "quiet", quiet);
-    set_flag(row, "paused", (holds & (HOLD(HARDSHIP) | HOLD(MANUAL) | HOLD(DISASTER))) != 0);
+    tl_json_set_flag(row, "paused",
+                     (holds & (HOLD(HARDSHIP) | HOLD(MANUAL) | HOLD(DISASTER))) != 0);
     set_deal(row, c);
     if (quiet == NULL)
         set_offer(row, tl_outlook_of(t->list.outlook, c).policy, c);
     if (due->agreed && quiet != NULL && strcmp(quiet, "time_barred") == 0)
         set_agreed(t, row, c);
     if (c->validation_until_on != TL_DATE_NONE && c->validation_until_on >= tl_today())
-        tl_report_set_date(row, "dispute_by", c->validation_until_on);
+        tl_json_set_day(row, "dispute_by", c->validation_until_on);
     if (due->barred && due->consumer && !due->extinguished)
         set_disclosure(t, row, due);
 }
@@ -308,10 +304,11 @@ static struct tl_json *row_of(const struct telling *t, const struct tl_case *c,
     set_creditor(t, row, c);
     tl_json_set(row, "job", tl_job_name(t->records, due, t->name));
     tl_json_set_int(row, "currency", c->currency);
-    set_flag(row, "consumer", due->consumer);
-    set_flag(row, "collector",
-             due->consumer && tl_genesis_member(t->book->names, t->self, &self) &&
-                 (self.roles & (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM | TL_ROLE_DEBT_BUYER)) != 0);
+    tl_json_set_flag(row, "consumer", due->consumer);
+    tl_json_set_flag(row, "collector",
+                     due->consumer && tl_genesis_member(t->book->names, t->self, &self) &&
+                         (self.roles & (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM | TL_ROLE_DEBT_BUYER)) !=
+                             0);
     if (due->consumer)
         set_state_words(t, row, due);
     tl_json_set_str(row, "state", state);
@@ -321,11 +318,11 @@ static struct tl_json *row_of(const struct telling *t, const struct tl_case *c,
         tl_json_set_int(row, "owed_minor", 0);
         set_amount(row, "credit_minor", tl_left_credit(t->book, &c->id));
         set_amount(row, "refundable_minor", tl_json_get_int(row, "credit_minor"));
-        tl_report_set_date(row, "owed_on", tl_today());
+        tl_json_set_day(row, "owed_on", tl_today());
         return row;
     }
     set_sums(t, row, c, due);
-    set_flag(row, "disputed", due->disputed);
+    tl_json_set_flag(row, "disputed", due->disputed);
     if (strcmp(state, "open") == 0)
         set_course(t, row, c, due);
     return row;
@@ -357,7 +354,6 @@ enum tl_status tl_debtor_debts(struct tl_workspace *ws, const struct tl_debtor_v
                         .name = who->name,
                         .area = who->area,
                         .rows = tl_json_array()};
-    char hex[2u * TL_ID_BYTES + 1u];
     enum tl_status status = tl_workspace_book(ws, &t.book, why);
 
     *out = t.rows;
@@ -375,7 +371,7 @@ enum tl_status tl_debtor_debts(struct tl_workspace *ws, const struct tl_debtor_v
         t.opening_doubted = who->opening_doubted[i] != 0;
         tl_db_few(t.book->db,
                   "SELECT record, party FROM case_now WHERE case_id = ? AND record IS NOT NULL",
-                  (const struct tl_cell[]){tl_cell_case(hex, &who->debt[i])}, 1,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&who->debt[i]))}, 1,
                   &(struct tl_db_visitor){take_debt, &t});
     }
     status = tl_casebook_status(t.book, why);

@@ -54,7 +54,7 @@ static bool is_listed(const struct finding *f, const struct tl_id *id)
 static bool take_candidate(void *host, const struct tl_db_row *row)
 {
     struct finding *f = host;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_id id;
 
     tl_cell_copy(hex, sizeof hex, &row->cell[0]);
@@ -168,9 +168,8 @@ static void take_guide(struct finding *f, size_t place, const struct tl_work_per
     f->known = tl_known_of(f->records, person);
     tl_area_of_address(f->who->area, &(struct tl_postal_place){person->state, person->postcode,
                                                                person->country, due->area});
-    (void)snprintf(f->who->name, sizeof f->who->name, "%s", person->name);
-    (void)snprintf(f->who->language, sizeof f->who->language, "%s",
-                   language != NULL ? language : "");
+    TL_COPY(f->who->name, person->name);
+    TL_COPY(f->who->language, language != NULL ? language : "");
 }
 
 static bool has_guides_customer(const struct finding *f, size_t place)
@@ -298,7 +297,7 @@ static void show(struct finding *f, size_t place)
     f->who->opening_doubted[f->who->debts] = f->one[place].opening_doubted;
     f->who->debt[f->who->debts++] = f->list.item[place].case_id;
     if (f->one[place].other_name && f->parent != NULL)
-        (void)snprintf(f->who->name, sizeof f->who->name, "%s", tl_json_chars(f->parent));
+        TL_COPY(f->who->name, tl_json_chars(f->parent));
 }
 
 /* Another contact of the business may hold the link, and must not be called by the main one's name.
@@ -308,10 +307,9 @@ static void greet(const struct finding *f)
     const bool business = f->guide != SIZE_MAX && f->list.item[f->guide].business;
     const bool by_contact = business && f->person.contact[0] != '\0' && went_to(f, f->person.email);
 
-    (void)snprintf(
-        f->who->greeted, sizeof f->who->greeted, "%s",
-        tl_name_written(by_contact ? f->person.contact : f->who->name, by_contact || !business)
-            .text);
+    TL_COPY(f->who->greeted,
+            tl_name_written(by_contact ? f->person.contact : f->who->name, by_contact || !business)
+                .text);
 }
 
 enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_debtor_visitor *who,

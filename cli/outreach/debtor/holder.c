@@ -121,7 +121,6 @@ static bool is_marked_wrong(const struct holding *h, const struct tl_id *id)
 {
     const enum tl_address_kind kind = tl_ways[h->link.way].address;
     struct marking m = {.h = h, .key = {.case_id = *id, .debtor = h->link.debtor}};
-    char hex[HEX];
     uint8_t status;
 
     if (was_disowned(h))
@@ -132,7 +131,7 @@ static bool is_marked_wrong(const struct holding *h, const struct tl_id *id)
     tl_db_few(h->book->db,
               "SELECT c.record, n.customer FROM case_now c LEFT JOIN name n ON n.case_id ="
               " c.case_id WHERE c.case_id = ? AND c.record IS NOT NULL",
-              (const struct tl_cell[]){tl_cell_case(hex, id)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1,
               &(struct tl_db_visitor){take_debt, &m});
     if (kind == TL_AT_DEVICE)
         return tl_address_pin_of(h->records, &m.key, TL_USE_PUSH, NULL).ended_leaf != 0;
@@ -275,13 +274,11 @@ static enum tl_status try_debts(struct holding *h, struct tl_json *rows, enum ki
 
 static struct tl_json *others(const struct holding *h, const char *sql, const char *of)
 {
-    char hex[HEX];
-
     return of[0] == '\0'
                ? NULL
                : tl_db_json_rows(h->records->db, sql,
-                                 (const struct tl_cell[]){tl_cell_text(of),
-                                                          tl_cell_case(hex, &h->link.case_id)},
+                                 (const struct tl_cell[]){
+                                     tl_cell_text(of), tl_cell_text(TL_ID_TEXT(&h->link.case_id))},
                                  2);
 }
 
@@ -356,7 +353,6 @@ enum tl_status tl_link_stamp(struct tl_workspace *ws, const struct tl_debtor_lin
     struct tl_hasher hasher;
     struct tl_hash hash;
     struct holding h;
-    char hex[HEX];
     const enum tl_status status = begin(&h, ws, link, why);
 
     if (status != TL_OK)
@@ -367,7 +363,7 @@ enum tl_status tl_link_stamp(struct tl_workspace *ws, const struct tl_debtor_lin
     tl_hasher_u64(&hasher, (uint64_t)record.revision);
     tl_customer_record_free(&record);
     for (uint32_t i = 0; i < who->debts; i++) {
-        const struct tl_cell id = tl_cell_case(hex, &who->debt[i]);
+        const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&who->debt[i]));
 
         tl_db_few(h.book->db,
                   "SELECT coalesce((SELECT customer FROM name WHERE case_id = ?), '') AS customer,"

@@ -186,11 +186,9 @@ static bool take_known(void *host, const struct tl_db_row *row)
 bool tl_known_kept(struct tl_records *records, const struct tl_id *id, uint8_t debtor,
                    struct tl_known *out)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     tl_db_few(records->db,
               "SELECT name, born, postcode FROM debtor_known WHERE case_id = ? AND debtor = ?",
-              (const struct tl_cell[]){tl_cell_case(hex, id), tl_cell_int(debtor)}, 2,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id)), tl_cell_int(debtor)}, 2,
               &(struct tl_db_visitor){take_known, (void *)&out});
     return out == NULL;
 }
@@ -198,14 +196,12 @@ bool tl_known_kept(struct tl_records *records, const struct tl_id *id, uint8_t d
 void tl_known_keep(struct tl_records *records, const struct tl_debtor_visitor *who,
                    const struct tl_known *known)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     for (uint32_t i = 0; i < who->debts; i++)
         tl_db_put(records->db,
                   "INSERT INTO debtor_known VALUES (?, ?, ?, ?, ?) ON CONFLICT (case_id, debtor) DO"
                   " UPDATE SET name = excluded.name, born = excluded.born, postcode ="
                   " excluded.postcode",
-                  (const struct tl_cell[]){tl_cell_case(hex, &who->debt[i]),
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&who->debt[i])),
                                            tl_cell_int(who->debtor), tl_cell_text(known->name.text),
                                            tl_cell_text(known->born.text),
                                            tl_cell_text(known->postcode.text)},

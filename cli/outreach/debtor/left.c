@@ -22,7 +22,7 @@ static int64_t applied_by(const struct tl_json *allocation)
                                         "cost_minor", "tax_minor"};
     int64_t sum = 0;
 
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(parts); i++)
         sum += tl_json_get_int(allocation, parts[i]);
     return sum;
 }
@@ -50,13 +50,12 @@ static bool take_record(void *host, const struct tl_db_row *row)
 
 int64_t tl_left_credit(struct tl_casebook *book, const struct tl_id *case_id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct following f = {.book = book};
 
     tl_db_each(book->db,
                "SELECT body, leaf, type, rule, cause FROM leaf WHERE case_id = ? AND void = 0 AND"
                " type IN ('REFUND_DUE', 'REFUND_PAID', 'ALLOCATION') ORDER BY leaf",
-               (const struct tl_cell[]){tl_cell_case(hex, case_id)}, 1,
+               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1,
                &(struct tl_db_visitor){take_record, &f});
     return f.minor > 0 ? f.minor : 0;
 }
@@ -73,13 +72,12 @@ static bool take_allocation(void *host, const struct tl_db_row *row)
 
 int64_t tl_left_applied(struct tl_casebook *book, const struct tl_id *case_id, uint64_t entry)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct following f = {.book = book};
 
     tl_db_each(
         book->db,
         "SELECT body, leaf FROM leaf WHERE case_id = ? AND cause = ? AND type = 'ALLOCATION'",
-        (const struct tl_cell[]){tl_cell_case(hex, case_id), tl_cell_int((int64_t)entry)}, 2,
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id)), tl_cell_int((int64_t)entry)}, 2,
         &(struct tl_db_visitor){take_allocation, &f});
     return f.minor;
 }

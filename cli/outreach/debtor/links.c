@@ -92,12 +92,11 @@ void tl_debtor_link_put(struct tl_records *records, const struct tl_debtor_link 
                         const char *secret)
 {
     const struct tl_alias id = tl_alias_of(records, "debtor link", secret);
-    char hex[2u * TL_ID_BYTES + 1u];
 
     TL_CHECK(link->question != TL_QUESTION_UNKNOWN && link->recipient[0] != '\0');
     tl_db_put(
         records->db, "INSERT INTO debtor_link VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-        (const struct tl_cell[]){tl_cell_text(id.text), tl_cell_case(hex, &link->case_id),
+        (const struct tl_cell[]){tl_cell_text(id.text), tl_cell_text(TL_ID_TEXT(&link->case_id)),
                                  tl_cell_int(link->debtor), tl_cell_text(link->message),
                                  tl_cell_int(link->way), tl_cell_int(link->question),
                                  tl_cell_int(tl_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S),
@@ -108,9 +107,9 @@ void tl_debtor_link_put(struct tl_records *records, const struct tl_debtor_link 
 
 void tl_debtor_link_replace(struct tl_records *records, const struct tl_debtor_link *link)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &link->case_id), tl_cell_int(link->debtor),
-                                    tl_cell_int(link->way), tl_cell_int(tl_now_s())};
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&link->case_id)),
+                                    tl_cell_int(link->debtor), tl_cell_int(link->way),
+                                    tl_cell_int(tl_now_s())};
 
     if (tl_db_run(records->db,
                   "UPDATE debtor_try SET paused_until_s = 0 WHERE case_id = ? AND debtor = ? AND"
@@ -125,7 +124,7 @@ static bool take_link(void *host, const struct tl_db_row *row)
 {
     struct tl_debtor_link *link = host;
     const int64_t now_s = tl_now_s();
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 
     tl_cell_copy(hex, sizeof hex, &row->cell[0]);
     tl_cell_copy(link->message, sizeof link->message, &row->cell[2]);
@@ -259,8 +258,7 @@ const struct tl_shape tl_debtor_invite_shape = {
 
 static void revoke_debt(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     tl_db_put(records->db, "DELETE FROM debtor_session WHERE case_id = ?", &cell, 1);
     tl_db_put(records->db, "UPDATE debtor_link SET ends_s = 0 WHERE case_id = ?", &cell, 1);
@@ -283,8 +281,7 @@ static bool revoke_listed(void *host, const struct tl_db_row *row)
 static enum tl_status start_anew(struct tl_workspace *ws, const struct tl_id *id, bool revoke,
                                  struct tl_why *why)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
     struct tl_casebook *book = NULL;
     struct tl_records *records;
     enum tl_status status = revoke ? tl_workspace_book(ws, &book, why) : TL_OK;
@@ -316,11 +313,11 @@ static struct tl_json *invitation(const char *url, const struct tl_debtor_link *
     char text[TL_PATH_MAX];
 
     tl_debtor_code(code, secret);
-    (void)snprintf(text, sizeof text, "%s/l/%s", url != NULL ? url : "", secret);
+    TL_FORMAT(text, "%s/l/%s", url != NULL ? url : "", secret);
     tl_json_set_str(row, "link", text);
     tl_json_set_str(row, "code", code);
     tl_json_set_str(row, "question", questions[link->question]);
-    tl_report_set_date(row, "until_on", tl_today() + TL_DEBTOR_LINK_DAYS - 1);
+    tl_json_set_day(row, "until_on", tl_today() + TL_DEBTOR_LINK_DAYS - 1);
     return row;
 }
 

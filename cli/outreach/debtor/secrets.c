@@ -38,6 +38,6 @@ void tl_links_mask(char *text)
     static const char *const paths[] = {"/l/",     "/stop/",     "%2Fl%2F", "%2Fstop%2F",
                                         "%2fl%2f", "%2fstop%2f", "_l_",     "_stop_"};
 
-    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(paths); i++)
         mask_after(text, paths[i]);
 }

@@ -34,7 +34,7 @@ static bool is_a_letters_code(struct tl_records *records, const struct tl_debtor
 #define OF_LINK " WHERE case_id = ? AND debtor = ? AND way = ?"
 
 struct trying {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_cell cell[5];
 };
 
@@ -145,7 +145,7 @@ static struct tl_json *tree_of(const struct tl_admission *by, const struct tl_de
     tl_json_set_str(tree, "area", who->area);
     tl_json_set(tree, "debts", tl_json_hex(tl_bytes(who->debt, who->debts * sizeof *who->debt)));
     tl_json_set(tree, "doubted", tl_json_hex(tl_bytes(who->opening_doubted, who->debts)));
-    tl_json_set(tree, "more", tl_json_bool(who->has_more));
+    tl_json_set_bool(tree, "more", who->has_more);
     return tree;
 }
 
@@ -165,11 +165,11 @@ static bool read_tree(struct tl_debtor_visitor *who, const struct tl_json *tree)
     who->debts = (uint32_t)debts;
     who->case_id = who->debt[0];
     who->debtor = (uint8_t)debtor;
-    (void)snprintf(who->message, sizeof who->message, "%s", tl_json_get_str(tree, "message"));
-    (void)snprintf(who->name, sizeof who->name, "%s", tl_json_get_str(tree, "name"));
-    (void)snprintf(who->greeted, sizeof who->greeted, "%s", tl_json_get_str(tree, "greeted"));
-    (void)snprintf(who->language, sizeof who->language, "%s", tl_json_get_str(tree, "language"));
-    (void)snprintf(who->area, sizeof who->area, "%s", tl_json_get_str(tree, "area"));
+    TL_COPY(who->message, tl_json_get_str(tree, "message"));
+    TL_COPY(who->name, tl_json_get_str(tree, "name"));
+    TL_COPY(who->greeted, tl_json_get_str(tree, "greeted"));
+    TL_COPY(who->language, tl_json_get_str(tree, "language"));
+    TL_COPY(who->area, tl_json_get_str(tree, "area"));
     return tl_json_truth(tl_json_get(tree, "more"), &who->has_more);
 }
 
@@ -184,9 +184,8 @@ static struct tl_admission admission_of(const struct tl_debtor_visitor *who,
         .stamp = tl_json_get_int(tree, "stamp")};
 
     (void)memcpy(by.link.message, who->message, sizeof by.link.message);
-    (void)snprintf(by.link.recipient, sizeof by.link.recipient, "%s",
-                   tl_json_get_str(tree, "recipient"));
-    (void)snprintf(by.link.address, sizeof by.link.address, "%s", tl_json_get_str(tree, "address"));
+    TL_COPY(by.link.recipient, tl_json_get_str(tree, "recipient"));
+    TL_COPY(by.link.address, tl_json_get_str(tree, "address"));
     return by;
 }
 
@@ -213,13 +212,12 @@ void tl_debtor_session_put(struct tl_records *records, const struct tl_admission
     const struct tl_alias id = id_of(records, session);
     struct tl_json *tree = tree_of(by, who);
     const struct tl_bytes sealed = tl_sealed_new(records, id.text, tree);
-    char hex[2u * TL_ID_BYTES + 1u];
 
     tl_db_put(records->db, "DELETE FROM debtor_session WHERE made_s < ?",
               (const struct tl_cell[]){tl_cell_int(now_s - TL_DEBTOR_SESSION_S)}, 1);
     tl_db_put(
         records->db, "INSERT INTO debtor_session VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-        (const struct tl_cell[]){tl_cell_text(id.text), tl_cell_case(hex, &who->case_id),
+        (const struct tl_cell[]){tl_cell_text(id.text), tl_cell_text(TL_ID_TEXT(&who->case_id)),
                                  tl_cell_int(now_s), tl_cell_int(now_s), tl_cell_blob(sealed)},
         5);
     tl_mem_free((void *)sealed.ptr);
@@ -440,12 +438,11 @@ static enum tl_status store_again(const struct finding *f, struct tl_why *why)
 {
     struct tl_json *tree = tree_of(&f->by, f->who);
     const struct tl_bytes sealed = tl_sealed_new(f->records, f->id.text, tree);
-    char hex[2u * TL_ID_BYTES + 1u];
 
     tl_db_begin(f->records->db);
     tl_db_put(f->records->db, "UPDATE debtor_session SET case_id = ?, sealed = ? WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_case(hex, &f->who->case_id), tl_cell_blob(sealed),
-                                       tl_cell_text(f->id.text)},
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&f->who->case_id)),
+                                       tl_cell_blob(sealed), tl_cell_text(f->id.text)},
               3);
     tl_mem_free((void *)sealed.ptr);
     tl_json_free(tree);

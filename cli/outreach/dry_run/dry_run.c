@@ -29,7 +29,7 @@ static void times_set(struct tl_json *steps, const struct tl_send_rules *rules)
     const uint32_t weekday = (uint32_t)(tl_today() + 3) % 7u;
 
     tl_json_set_int(steps, "weekdays", rules->weekdays);
-    tl_json_set(steps, "sends_today", tl_json_bool((rules->weekdays >> weekday & 1u) != 0));
+    tl_json_set_bool(steps, "sends_today", (rules->weekdays >> weekday & 1u) != 0);
     tl_json_set_int(steps, "from_min", rules->from_min);
     tl_json_set_int(steps, "to_min", rules->to_min);
     tl_json_set_int(steps, "list_days", rules->max_age[TL_SOURCE_LIST].days);
@@ -56,13 +56,13 @@ enum tl_status tl_first_steps(struct tl_workspace *ws, struct tl_json **out, str
     copy = tl_settings_copy(&ws->records, TL_COPY_SENDING);
     if (tl_send_rules_take(&rules, tl_json_get(copy, "rules")))
         times_set(steps, &rules);
-    tl_json_set(steps, "has_sender", tl_json_bool(has(steps, "name") && has(steps, "address")));
-    tl_json_set(steps, "connected", tl_json_bool(tl_books_are_connected(&ws->records, false)));
-    tl_json_set(steps, "has_debts", tl_json_bool(debts));
-    tl_json_set(steps, "has_channel", tl_json_bool(rules.reminder_count > 0));
-    tl_json_set(steps, "paused",
-                tl_json_bool(tl_message_tables_exist(&ws->records) &&
-                             tl_sender_number(&ws->records, "stopped") != 0));
+    tl_json_set_bool(steps, "has_sender", has(steps, "name") && has(steps, "address"));
+    tl_json_set_bool(steps, "connected", tl_books_are_connected(&ws->records, false));
+    tl_json_set_bool(steps, "has_debts", debts);
+    tl_json_set_bool(steps, "has_channel", rules.reminder_count > 0);
+    tl_json_set_bool(steps, "paused",
+                     tl_message_tables_exist(&ws->records) &&
+                         tl_sender_number(&ws->records, "stopped") != 0);
     tl_json_free(copy);
     return tl_settings_result(&ws->records, steps, out, why);
 }
@@ -218,7 +218,7 @@ static struct tl_json *message_of(const struct rehearsal *r, const struct tl_jso
     tl_json_set_str(message, "text", r->words.composed.text);
     if (r->words.composed.subject != NULL)
         tl_json_set_str(message, "subject", r->words.composed.subject);
-    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(lines); i++)
         if (has(facts, lines[i]))
             tl_json_add(address, tl_json_str(tl_json_get_chars(facts, lines[i])));
     tl_json_set(message, to != NULL ? "to" : "address",

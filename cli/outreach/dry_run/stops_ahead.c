@@ -40,12 +40,12 @@ static void add(struct tl_json *rows, struct stop stop, const char *format, ...)
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
     tl_json_set_str(row, "text", text);
-    (void)snprintf(text, sizeof text, "%s %" PRId64, stop.kind, stop.which);
+    TL_FORMAT(text, "%s %" PRId64, stop.kind, stop.which);
     tl_json_set_str(row, "key", text);
     tl_json_set_str(row, "page", stop.page);
     tl_json_set_str(row, "action", stop.action);
-    tl_json_set(row, "near", tl_json_bool(stop.near && !stop.begun));
-    tl_json_set(row, "begun", tl_json_bool(stop.begun));
+    tl_json_set_bool(row, "near", stop.near && !stop.begun);
+    tl_json_set_bool(row, "begun", stop.begun);
     tl_json_add(rows, row);
 }
 

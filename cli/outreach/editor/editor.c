@@ -30,9 +30,9 @@ static const char *learn(struct tl_json *known, struct tl_bytes source, struct t
 
     for (unsigned number = 1; number <= MERGE_FIELDS_MAX; number++) {
         if (number == 1)
-            (void)snprintf(label, sizeof label, "%s", words);
+            TL_COPY(label, words);
         else
-            (void)snprintf(label, sizeof label, "%s %u", words, number);
+            TL_FORMAT(label, "%s %u", words, number);
         found = labeled(known, label);
         if (found == NULL || tl_bytes_eq(source, tl_bytes_str(tl_json_get_str(found, "source"))))
             break;
@@ -110,20 +110,18 @@ static struct tl_json *row_of(const struct tl_passage *passage, size_t index)
 
     if (passage->kind == TL_PASSAGE_PART)
         tl_json_set(row, "part", tl_json_text(passage->text));
-    if (passage->kind == TL_PASSAGE_LAW)
-        tl_json_set(row, "law", tl_json_bool(true));
+    tl_json_set_flag(row, "law", passage->kind == TL_PASSAGE_LAW);
     if (passage->kind >= TL_PASSAGE_PART)
         return row;
     known = tl_json_array();
     text = shown(passage, known);
-    (void)snprintf(field, sizeof field, "box%zu", index);
+    TL_FORMAT(field, "box%zu", index);
     tl_json_set_str(row, "field", field);
     tl_json_set_str(row, "label", labels[passage->kind]);
     tl_json_set_str(row, "text", text);
-    tl_json_set(
-        row, "line",
-        tl_json_bool((passage->kind == TL_PASSAGE_SUBJECT || passage->kind == TL_PASSAGE_HEADING) &&
-                     strchr(text, '\n') == NULL));
+    tl_json_set_bool(row, "line",
+                     (passage->kind == TL_PASSAGE_SUBJECT || passage->kind == TL_PASSAGE_HEADING) &&
+                         strchr(text, '\n') == NULL);
     tl_mem_free(text);
     tl_json_free(known);
     text = passage->within.name.len > 0 ? tl_label_of_condition(&passage->within) : NULL;

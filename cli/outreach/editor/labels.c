@@ -41,7 +41,7 @@ static const struct {
              {"agreed_on", "Day of the agreement", OWN_PLACE},
              {"automatic", "Automatic amount", OWN_PLACE},
              {"joint_debtors", "Others who owe", OWN_PLACE}};
-#define NAMES (sizeof names / sizeof names[0])
+#define NAMES TL_COUNT(names)
 
 struct tl_json *tl_standard_merge_fields(bool discreet)
 {
@@ -55,9 +55,9 @@ struct tl_json *tl_standard_merge_fields(bool discreet)
         if (names[i].use == OWN_PLACE || (discreet && strncmp(name, "sender.", 7) != 0))
             continue;
         if (names[i].use == OPTIONAL)
-            (void)snprintf(source, sizeof source, "{{#%s}}{{.}}{{/%s}}", name, name);
+            TL_FORMAT(source, "{{#%s}}{{.}}{{/%s}}", name, name);
         else
-            (void)snprintf(source, sizeof source, "{{%s}}", name);
+            TL_FORMAT(source, "{{%s}}", name);
         one = tl_json_object();
         tl_json_set_str(one, "label", names[i].label);
         tl_json_set_str(one, "source", source);
@@ -167,7 +167,7 @@ char *tl_label_of_condition(const struct tl_piece *section)
     struct tl_draft words = {0};
 
     tl_draft_add(&words, section->inverted ? "Unless " : "If ");
-    for (size_t i = 0; i < sizeof conditions / sizeof conditions[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(conditions); i++) {
         if (tl_piece_is(section, conditions[i][0])) {
             tl_draft_add(&words, conditions[i][1]);
             return tl_draft_take(&words);

@@ -85,7 +85,7 @@ static bool mentions(struct tl_bytes line, const char *names)
         if (piece.kind != TL_PIECE_VALUE && piece.kind != TL_PIECE_PART &&
             piece.kind != TL_PIECE_OPEN)
             continue;
-        (void)snprintf(name, sizeof name, " %.*s ", (int)piece.name.len, piece.name.ptr);
+        TL_FORMAT(name, " %.*s ", (int)piece.name.len, piece.name.ptr);
         if (strstr(names, name) != NULL)
             return true;
     }

@@ -147,9 +147,7 @@ void tl_arms_count_contacts(struct tl_records *records, struct tl_casebook *book
         records, row->id, book->db,
         CONTACTED "(kind = 'demand letter' OR (kind = 'notice' AND about = 'demand'))", during);
     struct counting opt_outs;
-    char last[11];
 
-    tl_date_text(last, ends_on + TL_VERDICT_WAIT_DAYS);
     if (tl_message_tables_exist(records))
         reminded = customers_of(
             records, row->id, records->db,
@@ -160,10 +158,12 @@ void tl_arms_count_contacts(struct tl_records *records, struct tl_casebook *book
         complaints = customers_of(
             records, row->id, records->db,
             "SELECT case_id FROM complaint WHERE received_day >= ? AND received_day <= ?", since);
-    opt_outs = customers_of(records, row->id, book->db,
-                            "SELECT case_id FROM leaf WHERE leaf >= ? AND date <= ? AND void = 0"
-                            " AND type IN ('OPT_OUT', 'CEASE_COMMUNICATION', 'CONSENT_REVOKE')",
-                            (const struct tl_cell[]){tl_cell_int(row->leaf), tl_cell_text(last)});
+    opt_outs = customers_of(
+        records, row->id, book->db,
+        "SELECT case_id FROM leaf WHERE leaf >= ? AND date <= ? AND void = 0"
+        " AND type IN ('OPT_OUT', 'CEASE_COMMUNICATION', 'CONSENT_REVOKE')",
+        (const struct tl_cell[]){tl_cell_int(row->leaf),
+                                 tl_cell_text(TL_DATE(ends_on + TL_VERDICT_WAIT_DAYS))});
     for (size_t arm = 0; arm < TL_ARMS; arm++) {
         row->arm[arm].reminded = reminded.count[arm];
         row->arm[arm].called = called.count[arm];

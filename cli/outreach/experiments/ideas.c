@@ -16,7 +16,7 @@ static const struct tl_experiment_request ideas[] = {
     {TL_VARIES_CHANNEL, .value = "email"},
     {TL_VARIES_CALLS, .value = "none"},
     {TL_VARIES_CALLS, .value = "20"}};
-#define IDEAS (sizeof ideas / sizeof ideas[0])
+#define IDEAS TL_COUNT(ideas)
 
 /* False: an experiment is open, or its result still waits for the routine. */
 static bool tried_find(struct tl_records *records, bool tried[IDEAS])

@@ -209,19 +209,18 @@ bool tl_population_may_do(struct tl_casebook *book, const struct tl_experiment_r
 void tl_population_store(struct tl_records *records, const struct tl_population *population,
                          int64_t experiment)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     char subject[TL_HASH_TEXT];
 
     for (size_t i = 0; i < population->debts; i++) {
         const struct tl_enrolled_debt *debt = &population->debt[i];
 
         tl_hex(subject, tl_bytes(debt->subject.b, TL_HASH_BYTES));
-        tl_db_put(
-            records->db, "INSERT INTO experiment_debt VALUES (?, ?, ?, ?, 0, ?, ?)",
-            (const struct tl_cell[]){tl_cell_int(experiment), tl_cell_case(hex, &debt->case_id),
-                                     tl_cell_text(debt->customer.text), tl_cell_text(subject),
-                                     tl_cell_int(debt->currency), tl_cell_int(debt->owed_minor)},
-            6);
+        tl_db_put(records->db, "INSERT INTO experiment_debt VALUES (?, ?, ?, ?, 0, ?, ?)",
+                  (const struct tl_cell[]){
+                      tl_cell_int(experiment), tl_cell_text(TL_ID_TEXT(&debt->case_id)),
+                      tl_cell_text(debt->customer.text), tl_cell_text(subject),
+                      tl_cell_int(debt->currency), tl_cell_int(debt->owed_minor)},
+                  6);
     }
 }
 

@@ -80,18 +80,15 @@ static struct tl_json *tree_of(const struct tl_experiment_row *row)
 {
     struct tl_json *to = tl_json_object();
     char what[TL_EXPERIMENT_WHAT_TEXT];
-    char day[11];
 
-    tl_date_text(day, (int32_t)row->started_on);
     tl_json_set_int(to, "experiment", row->id);
     tl_json_set_str(to, "what", tl_experiment_what(what, row));
     tl_json_set_str(to, "varies", tl_experiment_varies(row));
     tl_json_set_str(to, "state", state_of(row));
-    tl_json_set_str(to, "started_on", day);
+    tl_json_set_str(to, "started_on", TL_DATE((int32_t)row->started_on));
     tl_experiment_days_set(to, row);
     tl_json_set_int(to, "share", row->share);
-    if (row->outcome[0] != '\0')
-        tl_json_set_str(to, "outcome", row->outcome);
+    tl_json_set_filled(to, "outcome", row->outcome);
     if (row->state >= TL_EXPERIMENT_DECIDED)
         verdict_set(to, row);
     for (size_t arm = 0; arm < TL_ARMS; arm++) {
@@ -106,8 +103,7 @@ static struct tl_json *tree_of(const struct tl_experiment_row *row)
         tl_json_set_int(to, "leaf", row->leaf);
         tl_json_set_str(to, "block", row->block);
     }
-    if (row->text[0] != '\0')
-        tl_json_set_str(to, "text", row->text);
+    tl_json_set_filled(to, "text", row->text);
     return to;
 }
 
@@ -191,7 +187,7 @@ enum tl_status tl_experiments_list(struct tl_workspace *ws, struct tl_sink *sink
     status = tl_db_status(ws->records.db, why);
     if (status == TL_OK)
         return tl_emit(sink, &tl_experiments_shape, take, why);
-    for (size_t i = 0; i < sizeof take / sizeof take[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(take); i++)
         tl_json_free(take[i]);
     return status;
 }

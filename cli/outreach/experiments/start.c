@@ -126,8 +126,7 @@ enum tl_status tl_experiment_plan(struct tl_workspace *ws,
                         "Make and record each call when it is due. A demand waits for its call, so "
                         "a late call also delays the demand in that arm.");
     tl_experiment_days_set(shown, &plan->row);
-    if (plan->row.text[0] != '\0')
-        tl_json_set_str(shown, "text", plan->row.text);
+    tl_json_set_filled(shown, "text", plan->row.text);
     return plan_end(plan, tl_emit(sink, &tl_experiment_plan_shape, &shown, why));
 }
 

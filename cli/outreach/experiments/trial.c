@@ -20,7 +20,7 @@
 /* No notice is among them, and no part that a notice shares. */
 static const char *const templates[] = {"reminder_1",      "reminder_2",    "reminder_3",
                                         "predue_reminder", "text_reminder", "text_predue_reminder"};
-const struct tl_names tl_trial_template_names = {templates, sizeof templates / sizeof templates[0]};
+const struct tl_names tl_trial_template_names = {templates, TL_COUNT(templates)};
 
 struct drafting {
     struct tl_workspace *ws;

@@ -20,7 +20,7 @@ static const char *template_title(const char *file)
         {"/predue_reminder.", "the reminder before the due date"},
         {"/text_reminder.", "reminders by text"}};
 
-    for (size_t i = 0; i < sizeof titles / sizeof titles[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(titles); i++)
         if (strstr(file, titles[i][0]) != NULL)
             return titles[i][1];
     return "the text before the due date";
@@ -84,12 +84,11 @@ void tl_outlook_set(struct tl_json *to, int64_t customers, int64_t share)
 void tl_experiment_days_set(struct tl_json *to, const struct tl_experiment_row *row)
 {
     const int32_t ends_on = tl_experiment_ends_on(row);
-    char day[11];
 
-    tl_date_text(day, ends_on);
-    tl_json_set_str(to, "ends_on", day);
-    tl_date_text(day, row->state >= TL_EXPERIMENT_DECIDED ? (int32_t)row->counted_on
-                                                          : ends_on + TL_VERDICT_WAIT_DAYS + 1);
+    tl_json_set_str(to, "ends_on", TL_DATE(ends_on));
     if (row->state != TL_EXPERIMENT_STOPPED)
-        tl_json_set_str(to, "verdict_on", day);
+        tl_json_set_str(to, "verdict_on",
+                        TL_DATE(row->state >= TL_EXPERIMENT_DECIDED
+                                    ? (int32_t)row->counted_on
+                                    : ends_on + TL_VERDICT_WAIT_DAYS + 1));
 }

@@ -3,6 +3,7 @@
 
 #include "base/ascii.h"
 
+#include "tl/basics.h"
 #include "tl/entry.h"
 #include "tl/reg_f.h"
 
@@ -405,7 +406,7 @@ static bool read_near(struct tl_atom_cursor *c, struct tl_atom *out)
 
     if (tl_atom_is(c->all, c->at - 1u, "la"))
         return false;
-    for (size_t i = 0; i < sizeof near / sizeof near[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(near); i++) {
         struct tl_atom_cursor next;
         struct tl_atom same;
 
@@ -515,7 +516,7 @@ bool tl_day_read(struct tl_atom_cursor *c, struct tl_atom *out)
 
     if (c->all->item[c->at].kind == TL_ATOM_BREAK || tl_cursor_sees(c, "on"))
         return false;
-    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(forms); i++)
         if (attempt(forms[i], c, out))
             return true;
     return false;

@@ -1,11 +1,12 @@
 /* Reads numbers in words, money and shares. */
 #include "atom_passes.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
-#define COUNT(array) (sizeof(array) / sizeof(array)[0])
-#define DOLLARS      "$|dollar*|buck|bucks|usd|dolar*|dlls|dls|dllrs"
-#define FOREIGN      "euro|euros|eur|peso|pesos|pounds|gbp|cad|mxn"
+#define DOLLARS "$|dollar*|buck|bucks|usd|dolar*|dlls|dls|dllrs"
+#define FOREIGN "euro|euros|eur|peso|pesos|pounds|gbp|cad|mxn"
 
 static const char *const small[] = {"one|uno|un",           "two|dos",
                                     "three|tres",           "four|cuatro",
@@ -45,12 +46,12 @@ static int32_t take_listed(struct tl_atom_cursor *c, const char *const *words, s
 
 static int32_t take_below_100(struct tl_atom_cursor *c)
 {
-    const int32_t ten = take_listed(c, tens, COUNT(tens));
+    const int32_t ten = take_listed(c, tens, TL_COUNT(tens));
     struct tl_atom_cursor next = *c;
     int32_t one;
 
     if (ten == 0)
-        return take_listed(c, small, COUNT(small));
+        return take_listed(c, small, TL_COUNT(small));
     (void)tl_cursor_take(&next, "y");
     one = ten > 1 ? take_listed(&next, small, 9) : 0;
     if (one > 0)
@@ -73,7 +74,7 @@ static int32_t take_rest(struct tl_atom_cursor *c, int32_t (*take)(struct tl_ato
 
 static int32_t take_hundreds(struct tl_atom_cursor *c)
 {
-    int32_t number = take_listed(c, hundreds, COUNT(hundreds));
+    int32_t number = take_listed(c, hundreds, TL_COUNT(hundreds));
 
     if (number > 0 || tl_cursor_take(c, "a? hundred"))
         return (number > 0 ? number : 1) * 100 + take_rest(c, take_below_100);
@@ -167,7 +168,7 @@ static bool read_ordinal(struct tl_atom_cursor *c, struct tl_atom *out)
                                                           : 0;
     const int32_t one = ten == 0 && tl_cursor_take(&next, "thirtieth")
                             ? 30
-                            : take_listed(&next, ordinals, ten > 0 ? 9 : COUNT(ordinals));
+                            : take_listed(&next, ordinals, ten > 0 ? 9 : TL_COUNT(ordinals));
 
     *out = (struct tl_atom){.kind = TL_ATOM_CODE, .word = TL_ATOM_ORDINAL, .count = ten + one};
     if (one > 0)
@@ -184,7 +185,7 @@ static bool read_share(struct tl_atom_cursor *c, struct tl_atom *out)
                   {"tercera parte", 1, 3}, {"two thirds", 2, 3},    {"a|one quarter", 1, 4},
                   {"cuarta parte", 1, 4},  {"three quarters", 3, 4}};
 
-    for (size_t i = 0; i < COUNT(shares); i++) {
+    for (size_t i = 0; i < TL_COUNT(shares); i++) {
         *out =
             (struct tl_atom){.kind = TL_ATOM_SHARE, .count = shares[i].count, .of = shares[i].of};
         if (tl_cursor_take(c, shares[i].words))

@@ -1,6 +1,8 @@
 /* Reads how often, how long and how many times. */
 #include "atom_passes.h"
 
+#include "tl/basics.h"
+
 #define EVERY "every|each|cada"
 #define PER   "a|per|every|each|al|por|x|cada"
 
@@ -73,7 +75,7 @@ static bool read_period(struct tl_atom_cursor *c, struct tl_atom *out)
     if (tl_cursor_sees(c, "<amount>") && c->all->item[c->at].cents == 200 &&
         tl_cursor_take(c, "<amount> times|veces|x a|per|al|por month|mes"))
         return period(out, TL_UNIT_HALF_MONTH);
-    for (size_t i = 0; i < sizeof periods / sizeof periods[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(periods); i++)
         if (tl_cursor_take(c, periods[i].words))
             return period(out, periods[i].unit);
     if (tl_atom_is(c->all, c->at - 1u, "<amount>") &&

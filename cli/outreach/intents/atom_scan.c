@@ -22,7 +22,7 @@ struct scanner {
 static void push(struct scanner *s, struct tl_atom atom, const char *word, struct tl_bytes after)
 {
     atom.text = tl_bytes(s->rest.ptr, s->rest.len - after.len);
-    (void)snprintf(atom.word, sizeof atom.word, "%.23s", word);
+    TL_FORMAT(atom.word, "%.23s", word);
     s->out.item = tl_mem_grow(s->out.item, &s->cap, s->out.count + 1u, sizeof atom);
     s->out.item[s->out.count++] = atom;
     s->rest = after;
@@ -69,8 +69,8 @@ static const char *spelled(const char *word)
         {"que", "q|ke"}};
     struct tl_atom atom = {.kind = TL_ATOM_WORD};
 
-    (void)snprintf(atom.word, sizeof atom.word, "%.23s", word);
-    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++)
+    TL_FORMAT(atom.word, "%.23s", word);
+    for (size_t i = 0; i < TL_COUNT(forms); i++)
         if (tl_atom_is(&(struct tl_atoms){&atom, 1}, 0, forms[i][1]))
             return forms[i][0];
     return word;
@@ -255,7 +255,7 @@ static const char *sign_word(uint32_t c, struct tl_bytes after)
         {0xfe0f, NULL},      {0x1f44d, "<thumb>"}, {0x1f44c, "<thumb>"}, {0x2705, "<thumb>"},
         {0x1f64f, "thanks"}, {0x1f642, "thanks"},  {0x1f60a, "thanks"}};
 
-    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(signs); i++)
         if (signs[i].sign == c)
             return signs[i].word;
     if (c == '-')

@@ -28,7 +28,7 @@ static void run(struct tl_atoms *atoms, tl_atom_pass *pass, int32_t today)
         atom->text = tl_bytes(start, (size_t)(atoms->item[at - 1u].text.ptr - start) +
                                          atoms->item[at - 1u].text.len);
         if (kind_words[atom->kind] != NULL)
-            (void)snprintf(atom->word, sizeof atom->word, "%s", kind_words[atom->kind]);
+            TL_COPY(atom->word, kind_words[atom->kind]);
     }
     tl_mem_free(atoms->item);
     *atoms = out;
@@ -47,7 +47,7 @@ static void tidy(struct tl_atom *atom)
         return;
     }
     *atom = (struct tl_atom){.kind = atom->kind, .text = atom->text};
-    (void)snprintf(atom->word, sizeof atom->word, "%s", word);
+    TL_COPY(atom->word, word);
 }
 
 struct tl_atoms tl_atoms_read(struct tl_bytes text, int32_t today)

@@ -250,7 +250,7 @@ static void find_topics(struct judging *j, const char *own)
                  {M(AWAY), TL_ABOUT(ABSENCE)},         {M(PLAN), TL_ABOUT(PLAN)},
                  {M(CHECKING), TL_ABOUT(CHECKING)}};
 
-    for (size_t i = 0; i < sizeof plain / sizeof plain[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(plain); i++)
         j->out->topics |= has(j, plain[i].marks) ? plain[i].topic : 0;
     find_address(j);
     if (has(j, M(PO)))

@@ -569,7 +569,7 @@ static void rename_bills(struct cutting *c)
         if (is(c, at, "bill") && memcmp(atom->text.ptr, "Bi", 2) == 0 &&
             !is(c, at - 1u, "the|your|this|that|our|my|a") &&
             !is(c, at + 1u, "invref|#|no|number|pay|<code>|<amount>|to"))
-            (void)snprintf(atom->word, sizeof atom->word, "william");
+            TL_FORMAT(atom->word, "william");
     }
 }
 

@@ -107,7 +107,7 @@ struct tl_clause_seen tl_clause_features(const struct tl_reading *reading, size_
         end++;
     for (size_t i = first; i < end && !reading->note[end].covered; i++)
         strange += is_strange(sink, &lexeme[i], &reading->note[i]);
-    for (size_t i = 0; i < strange && i < sizeof counts / sizeof counts[0]; i++)
+    for (size_t i = 0; i < strange && i < TL_COUNT(counts); i++)
         sink->take(sink->context, tl_bytes_str(counts[i]));
     sink->take(sink->context, tl_bytes_str("=always"));
     give_words(sink, &lexeme[first], &reading->note[first]);

@@ -1,8 +1,6 @@
 /* Reads amounts and days.  Whatever could mean two things gives no value. */
 #include "slots.h"
 
-#define COUNT(array) (sizeof(array) / sizeof(array)[0])
-
 static const char *const near_days[] = {"yesterday", "today", "tomorrow", "ayer", "hoy", "manana"};
 static const char *const weekdays[] = {"monday",   "tuesday", "wednesday", "thursday", "friday",
                                        "saturday", "sunday",  "lunes",     "martes",   "miercoles",
@@ -24,9 +22,9 @@ static int place_of(const struct tl_lexeme *lexeme, const char *const *words, si
 
 static void read_day_word(struct tl_named_day *day, const struct tl_lexeme *lexeme)
 {
-    const int near = place_of(lexeme, near_days, COUNT(near_days));
-    const int weekday = place_of(lexeme, weekdays, COUNT(weekdays));
-    const int month = place_of(lexeme, months, COUNT(months));
+    const int near = place_of(lexeme, near_days, TL_COUNT(near_days));
+    const int weekday = place_of(lexeme, weekdays, TL_COUNT(weekdays));
+    const int month = place_of(lexeme, months, TL_COUNT(months));
 
     if (near > 0) {
         *day = (struct tl_named_day){.kind = TL_NAMED_IN_DAYS, .number = near - 2};

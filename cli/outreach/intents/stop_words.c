@@ -21,7 +21,7 @@ static const char *const courtesies[] = {"please", "pls", "plz", "thanks",  "tha
 
 static bool is_courtesy(struct tl_bytes word)
 {
-    for (size_t i = 0; i < sizeof courtesies / sizeof courtesies[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(courtesies); i++)
         if (tl_bytes_eq(word, tl_bytes_str(courtesies[i])))
             return true;
     return false;
@@ -78,10 +78,10 @@ bool tl_reply_is_stop(const char *text)
     if (letters.full)
         return false;
     typed[letters.len] = '\0';
-    for (size_t i = 0; i < sizeof stops / sizeof stops[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(stops); i++)
         if (is_repeated(typed, stops[i]) || is_mistyped(typed, stops[i]))
             return true;
-    for (size_t i = 0; i < sizeof slips / sizeof slips[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(slips); i++)
         if (strcmp(typed, slips[i]) == 0)
             return true;
     return false;

@@ -425,7 +425,7 @@ static unsigned questions_of(const struct step *s)
                                     TL_CUE(Q_MISS)};
     unsigned questions = 0;
 
-    for (unsigned i = 0; i < sizeof cues / sizeof cues[0]; i++)
+    for (unsigned i = 0; i < TL_COUNT(cues); i++)
         questions |= ((s->u.cues | s->u.negated) & cues[i]) != 0 ? 1u << i : 0;
     if (s->turn->intents->understood && questions == 0)
         questions = (s->turn->intents->found == BIT(BALANCE) ? TL_ASKS_BALANCE : 0) |

@@ -215,8 +215,8 @@ static void set_ruling(struct tl_json *row, struct setting *s, const struct tl_i
 
     tl_json_set_str(row, "acts", tl_intents_words(text, ruling.acts));
     tl_json_set(row, "invoices", invoices_of(s, disputes ? ruling.disputed : ruling.meant));
-    (void)snprintf(text, sizeof text, "%" PRId64 ".%02" PRId64, intents->amount_cents / 100,
-                   intents->amount_cents % 100);
+    TL_FORMAT(text, "%" PRId64 ".%02" PRId64, intents->amount_cents / 100,
+              intents->amount_cents % 100);
     if (intents->amount_cents > 0)
         tl_json_set_str(row, "amount", text);
     tl_date_text(text, day);
@@ -241,11 +241,10 @@ static struct tl_json *row_of(struct setting *s, const struct tl_json *text)
 
     tl_json_set(row, "text", tl_json_keep(text));
     tl_json_set_str(row, "intents", tl_intents_words(words, intents.found));
-    tl_json_set(row, "handed_over", tl_json_bool(!intents.understood));
+    tl_json_set_bool(row, "handed_over", !intents.understood);
     set_ruling(row, s, &intents);
-    tl_json_set(row, "protected", tl_json_bool(intents.is_protected));
-    if (intents.language[0] != '\0')
-        tl_json_set_str(row, "language", intents.language);
+    tl_json_set_bool(row, "protected", intents.is_protected);
+    tl_json_set_filled(row, "language", intents.language);
     if (intents.amount_cents > 0)
         tl_json_set_int(row, "amount_cents", intents.amount_cents);
     if (intents.day.kind != TL_NAMED_NONE)

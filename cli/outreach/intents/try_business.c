@@ -20,8 +20,7 @@ static void set_intents(struct tl_json *row, const struct tl_business_reply *rep
     found &= (reply->topics & TL_ABOUT(PLAN)) != 0 ? ~BIT(PLAN) : UINT32_MAX;
     (void)tl_intents_words(words[0], found);
     (void)tl_business_topics_words(words[1], reply->topics);
-    (void)snprintf(text, sizeof text, "%s%s%s", words[0],
-                   found != 0 && reply->topics != 0 ? ";" : "", words[1]);
+    TL_FORMAT(text, "%s%s%s", words[0], found != 0 && reply->topics != 0 ? ";" : "", words[1]);
     tl_json_set_str(row, "intents", text);
 }
 
@@ -47,7 +46,7 @@ static void set_values(struct tl_json *row, const struct tl_business_reply *repl
 
     for (size_t i = 0; i < debts.count && reply->names_amount; i++)
         cents += set->has[i] ? debts.item[i].owed_cents : 0;
-    (void)snprintf(text, sizeof text, "%" PRId64 ".%02" PRId64, cents / 100, cents % 100);
+    TL_FORMAT(text, "%" PRId64 ".%02" PRId64, cents / 100, cents % 100);
     if (cents > 0)
         tl_json_set_str(row, "amount", text);
     tl_date_text(text, day_of(reply));
@@ -75,15 +74,14 @@ bool tl_business_try(struct tl_json *row, const struct tl_business_request *requ
               ((reply.topics & TL_ABOUT(PO)) == 0 ||
                (reply.po_number[0] != '\0' && !reply.wants_reissue));
     set_intents(row, &reply, intents->found);
-    tl_json_set(row, "handed_over",
-                tl_json_bool(!handled && !reply.general &&
-                             !(intents->understood && intents->found == BIT(STOP))));
-    if (reply.address[0] != '\0')
-        tl_json_set_str(row, "email", reply.address);
+    tl_json_set_bool(row, "handed_over",
+                     !handled && !reply.general &&
+                         !(intents->understood && intents->found == BIT(STOP)));
+    tl_json_set_filled(row, "email", reply.address);
     if (!reply.plain)
         return false;
     set_values(row, &reply, request->debts);
-    for (size_t i = 0; i < sizeof sets / sizeof sets[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(sets); i++) {
         *invoices = *sets[i];
         if (tl_invoice_set_count(invoices) > 0)
             return true;

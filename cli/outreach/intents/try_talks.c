@@ -61,20 +61,17 @@ static struct tl_json *terms_text(const char *before, const struct tl_terms *ter
 {
     static const char *const kinds[] = {"", "plan", "promise", "settlement"};
     const bool plan = terms->kind == TL_TERMS_PLAN;
-    char day[11];
     char text[160];
 
-    tl_date_text(day, terms->on);
-    (void)snprintf(text, sizeof text, "%s%s%s %" PRId64 ".%02" PRId64 "%s%s%s%s", before,
-                   before[0] != '\0' ? " " : "", kinds[terms->kind], terms->amount_minor / 100,
-                   terms->amount_minor % 100, plan ? " " : "",
-                   plan ? tl_name_of(&tl_step_names, terms->step) : "", dated ? " " : "",
-                   dated ? day : "");
-    tl_date_text(day, terms->extras.then_on);
+    TL_FORMAT(text, "%s%s%s %" PRId64 ".%02" PRId64 "%s%s%s%s", before,
+              before[0] != '\0' ? " " : "", kinds[terms->kind], terms->amount_minor / 100,
+              terms->amount_minor % 100, plan ? " " : "",
+              plan ? tl_name_of(&tl_step_names, terms->step) : "", dated ? " " : "",
+              dated ? TL_DATE(terms->on) : "");
     if (terms->extras.down_minor != 0)
         (void)snprintf(text + strlen(text), sizeof text - strlen(text),
                        " down %" PRId64 ".%02" PRId64 " then %s", terms->extras.down_minor / 100,
-                       terms->extras.down_minor % 100, day);
+                       terms->extras.down_minor % 100, TL_DATE(terms->extras.then_on));
     if (terms->extras.second_day != 0)
         (void)snprintf(text + strlen(text), sizeof text - strlen(text), " and day %u",
                        terms->extras.second_day);
@@ -108,7 +105,7 @@ void tl_trial_talks_step(struct tl_trial_talks *talks, const char *name, struct 
     tl_json_set(row, "agreed",
                 terms_text("", &talk->agreed, talk->agreed.kind != TL_TERMS_SETTLEMENT));
     if (reply.move != TL_MOVE_NONE || (reply.needs_person && !turn.intents->is_protected))
-        tl_json_set(row, "handed_over", tl_json_bool(reply.needs_person));
+        tl_json_set_bool(row, "handed_over", reply.needs_person);
 }
 
 void tl_trial_talks_fini(struct tl_trial_talks *talks)

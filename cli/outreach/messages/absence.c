@@ -22,7 +22,7 @@ void tl_absence_note(struct tl_records *records, const char *id,
     if (end != TL_DATE_NONE && tl_sender_number(records, TL_ASSISTANT_OFF) == 0 &&
         tl_cue_found(folded, "out of|ooo |away|vacation|holiday|leave |return|back |closed|reopen|"
                              "fuera de|vacaciones|ausente|regres|cerrad")) {
-        (void)snprintf(ask.id, sizeof ask.id, "%s", id);
+        TL_COPY(ask.id, id);
         ask.notes = tl_json_object();
         tl_ask_pause(ask.notes, today, end, true);
         tl_ask_row_keep(records, &ask);

@@ -12,16 +12,6 @@
 
 #define SHOWN_DIGITS 4u
 
-static void set_day(struct tl_json *facts, const char *key, int32_t day)
-{
-    char text[11];
-
-    if (day == TL_DATE_NONE)
-        return;
-    tl_date_text(text, day);
-    tl_json_set_str(facts, key, text);
-}
-
 const char *tl_writing_step(enum tl_writing writing)
 {
     static const char *const steps[] = {
@@ -37,9 +27,9 @@ static struct tl_json *payment_of(const struct tl_installment *part)
 {
     struct tl_json *payment = tl_json_object();
 
-    set_day(payment, "due_on", part->due_on);
+    tl_json_set_day(payment, "due_on", part->due_on);
     tl_json_set_int(payment, "amount_minor", part->amount_minor);
-    tl_json_set(payment, "paid", tl_json_bool(part->missing_minor <= 0));
+    tl_json_set_bool(payment, "paid", part->missing_minor <= 0);
     return payment;
 }
 
@@ -82,8 +72,8 @@ static void set_debits(struct tl_json *facts, struct tl_outgoing *o, const struc
     struct tl_debit_account account;
 
     tl_facets_read(facets, c->facets);
-    tl_json_set(facts, "varies", tl_json_bool(facets->f.autopay_varies));
-    set_day(facts, "first_on", facets->f.autopay_from_on);
+    tl_json_set_bool(facts, "varies", facets->f.autopay_varies);
+    tl_json_set_day(facts, "first_on", facets->f.autopay_from_on);
     if (tl_debit_account_read(&account, o->client, c, &(struct tl_why){0}) == TL_OK) {
         if (strlen(account.number) > SHOWN_DIGITS)
             tl_json_set_str(facts, "bank_account",
@@ -103,11 +93,9 @@ static bool take_words(void *facts, const struct tl_db_row *row)
 
 static void set_card(struct tl_json *facts, struct tl_outgoing *o, const struct tl_id *case_id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     tl_db_few(o->records->db,
               "SELECT words FROM card_mandate WHERE case_id = ? AND state = 1 ORDER BY made_s DESC",
-              (const struct tl_cell[]){tl_cell_case(hex, case_id)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1,
               &(struct tl_db_visitor){take_words, facts});
 }
 
@@ -131,15 +119,15 @@ void tl_agreed_facts(struct tl_json *facts, struct tl_outgoing *o, const struct 
 
     if (writing == TL_WRITING_NONE)
         return;
-    tl_json_set(facts, "settles",
-                tl_json_bool(writing == TL_WRITING_SETTLEMENT || writing == TL_WRITING_SETTLED));
-    tl_json_set(facts, "changed", tl_json_bool(writing == TL_WRITING_CHANGE));
+    tl_json_set_bool(facts, "settles",
+                     writing == TL_WRITING_SETTLEMENT || writing == TL_WRITING_SETTLED);
+    tl_json_set_bool(facts, "changed", writing == TL_WRITING_CHANGE);
     if (writing == TL_WRITING_CHARGE) {
-        set_day(facts, "pay_by", due->debit_on);
+        tl_json_set_day(facts, "pay_by", due->debit_on);
     } else if (writing == TL_WRITING_PAID || writing == TL_WRITING_SETTLED) {
-        set_day(facts, "paid_on", due->due_on);
+        tl_json_set_day(facts, "paid_on", due->due_on);
     } else {
-        set_day(facts, "agreed_on", due->due_on);
+        tl_json_set_day(facts, "agreed_on", due->due_on);
         if (writing == TL_WRITING_CARD)
             set_card(facts, o, &due->case_id);
         else

@@ -25,7 +25,7 @@ static uint64_t count_since(struct tl_records *records, int64_t since_s)
         "SELECT (SELECT count(*) FROM message WHERE day IN (?, ?, ?, ?) AND time_s >= ? AND"
         " state <> '" TL_UNSENT "' AND (way = ? OR state = '" TL_TESTED "')) +"
         " (SELECT count(*) FROM sender WHERE name LIKE '" NOTED "%' AND number >= ?)",
-        cells, sizeof cells / sizeof cells[0], 0);
+        cells, TL_COUNT(cells), 0);
 }
 
 uint64_t tl_allowance_used(struct tl_records *records)

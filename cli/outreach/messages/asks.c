@@ -82,7 +82,7 @@ static void add_request(struct tl_records *records, const struct tl_ask *ask,
                                     tl_cell_blob(sealed)};
 
     tl_db_put(records->db, "INSERT INTO inbound VALUES (?, ?, ?, '', ?, ?, ?, NULL, 1, ?)", cells,
-              sizeof cells / sizeof cells[0]);
+              TL_COUNT(cells));
     row->due_on = tl_answer_deadline(records, now_s, ask->urgency);
     row->notes = tl_json_object();
     tl_json_set_int(row->notes, "time_ms", (int64_t)tl_clock_wall_ms());
@@ -92,8 +92,7 @@ static void add_request(struct tl_records *records, const struct tl_ask *ask,
     }
     if (ask->message != NULL)
         tl_json_set_str(row->notes, "message", ask->message);
-    if (ask->note != NULL && ask->note[0] != '\0')
-        tl_json_set_str(row->notes, "note", ask->note);
+    tl_json_set_filled(row->notes, "note", ask->note);
     tl_ask_row_keep(records, row);
     tl_mem_free((void *)sealed.ptr);
     tl_json_free(words);
@@ -102,10 +101,7 @@ static void add_request(struct tl_records *records, const struct tl_ask *ask,
 /* One debtor's key must not find another's request. */
 static struct tl_alias id_of(struct tl_records *records, const struct tl_ask *ask)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
-    tl_hex(hex, tl_bytes(ask->case_id.b, TL_ID_BYTES));
-    return tl_alias_of(records, hex, ask->key);
+    return tl_alias_of(records, TL_ID_TEXT(&ask->case_id), ask->key);
 }
 
 struct arrival {

@@ -23,7 +23,7 @@ static struct marks marks_of(const struct tl_told_debt *about)
     for (uint32_t i = 0; i < about->due.ties.count; i++)
         mark[m.count++] = tl_get_u64be(about->due.ties.key[i].b);
     for (size_t i = 0; i < m.count; i++)
-        (void)snprintf(m.text[i], sizeof m.text[i], "%016" PRIx64, mark[i]);
+        TL_FORMAT(m.text[i], "%016" PRIx64, mark[i]);
     return m;
 }
 
@@ -50,7 +50,6 @@ void tl_by_person_keep(struct tl_records *records, const struct tl_told_debt *ab
 {
     const struct marks m = marks_of(about);
     char evidence[EVIDENCE_TEXT];
-    char hex[2u * TL_ID_BYTES + 1u];
 
     if (m.count == 0)
         return;
@@ -60,11 +59,11 @@ void tl_by_person_keep(struct tl_records *records, const struct tl_told_debt *ab
     for (size_t i = 0; i < m.count; i++)
         tl_db_put(records->db,
                   "INSERT INTO message_mark VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){tl_cell_text(m.text[i]), tl_cell_text(message),
-                                           tl_cell_int(day), tl_cell_case(hex, &about->due.case_id),
-                                           tl_cell_text(i < m.graded ? evidence : ""),
-                                           tl_cell_int(about->billed),
-                                           tl_cell_int(about->due.owner)},
+                  (const struct tl_cell[]){
+                      tl_cell_text(m.text[i]), tl_cell_text(message), tl_cell_int(day),
+                      tl_cell_text(TL_ID_TEXT(&about->due.case_id)),
+                      tl_cell_text(i < m.graded ? evidence : ""), tl_cell_int(about->billed),
+                      tl_cell_int(about->due.owner)},
                   7);
 }
 

@@ -49,10 +49,9 @@ static bool take_schedule(void *host, const struct tl_db_row *row)
 static bool is_at_last_reminder(struct tl_outgoing *o, const struct tl_due *due, int64_t level)
 {
     struct schedule s = {.outlook = o->due.outlook};
-    char hex[2u * TL_ID_BYTES + 1u];
 
     tl_db_few(o->book->db, "SELECT record FROM case_now WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_case(hex, &due->case_id)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id))}, 1,
               &(struct tl_db_visitor){take_schedule, &s});
     if (s.reminders == 0)
         return level >= LAST_LEVEL;
@@ -142,7 +141,7 @@ static void describe(struct copy *c, const char *to)
     struct tl_journal_row *m = &c->message;
 
     m->reference[0] = m->tracking[0] = m->detail[0] = '\0';
-    (void)snprintf(m->step, sizeof m->step, TL_STEP_COPY);
+    TL_FORMAT(m->step, TL_STEP_COPY);
     m->address = tl_address_alias(c->p->records, to);
     m->person = tl_person_alias(c->p->records, c->person, to);
     tl_message_id_new(m, c->p);
@@ -172,8 +171,8 @@ static enum tl_status hand_over(struct copy *c, struct tl_why *why)
     struct tl_journal_row now;
 
     carrier->hand(carrier->host, &c->outbound, &result);
-    (void)snprintf(m->detail, sizeof m->detail, "%s", result.detail);
-    (void)snprintf(m->tracking, sizeof m->tracking, "%s", result.tracking);
+    TL_COPY(m->detail, result.detail);
+    TL_COPY(m->tracking, result.tracking);
     c->p->unclear += result.kind == TL_HANDOFF_UNCLEAR;
     tl_given_begin(&c->o->given);
     if (tl_journal_find(c->p->records, TL_JOURNAL_SELECT "id = ?", m->id, &now) &&
@@ -261,9 +260,8 @@ static bool take_address(void *addresses, const struct tl_db_row *row)
 static void each_of_same(struct tl_records *records, const struct tl_journal_row *m,
                          const char *sql, struct tl_json *found)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cells[] = {tl_cell_text(m->customer.text), tl_cell_int(m->day),
-                                    tl_cell_int(m->time_s), tl_cell_case(hex, &m->case_id),
+                                    tl_cell_int(m->time_s), tl_cell_text(TL_ID_TEXT(&m->case_id)),
                                     tl_cell_text(m->id)};
 
     if (m->way == TL_WAY_EMAIL && found != NULL)
@@ -304,7 +302,7 @@ bool tl_copies_reach_others(struct tl_records *records, const struct tl_journal_
     for (size_t i = 0; i < tl_json_count(found) && !any; i++) {
         struct tl_alias alias;
 
-        (void)snprintf(alias.text, sizeof alias.text, "%s", tl_json_chars(tl_json_at(found, i)));
+        TL_COPY(alias.text, tl_json_chars(tl_json_at(found, i)));
         any = strcmp(alias.text, except->text) != 0 &&
               tl_address_stopped(records, &alias, TL_WAY_EMAIL) == TL_STOP_NONE;
     }

@@ -12,7 +12,7 @@
 #include <string.h>
 
 static const char *const steps[] = {"CREATE TABLE message_crossed (message TEXT PRIMARY KEY);"};
-static const struct tl_records_part part = {"crossed", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"crossed", steps, TL_COUNT(steps)};
 
 struct owner {
     char id[TL_MEMBER_ID_MAX + 1u]; /* "": not known */
@@ -59,26 +59,23 @@ static bool take_named(void *host, const struct tl_db_row *row)
 /* The search index has only present addresses, so the debt's data must be what it was then. */
 static bool has_same_data(const struct search *s, const struct tl_cell *id, int32_t since_on)
 {
-    char day[11];
-
-    tl_date_text(day, since_on);
     return tl_db_number(s->records->db, "SELECT 1 FROM search_case WHERE case_id = ?", id, 1, 0) !=
                0 &&
            tl_db_number(s->book->db,
                         "SELECT CASE WHEN count(*) > 1 AND max(date) >= ? THEN 0 ELSE 1 END FROM"
                         " leaf WHERE case_id = ? AND type = 'VAULT_PUT' AND void = 0",
-                        (const struct tl_cell[]){tl_cell_text(day), *id}, 2, 0) != 0;
+                        (const struct tl_cell[]){tl_cell_text(TL_DATE(since_on)), *id}, 2, 0) != 0;
 }
 
 static bool is_only_others(const struct search *s, const char *address)
 {
     struct tl_writers_debts debts = {NULL, 0, 0};
-    char hex[2u * TL_ID_BYTES + 1u];
     bool others = true;
 
     tl_debts_of_address(s->records, address, &debts);
     for (size_t i = 0; i < debts.count && others; i++)
-        others = is_other(s, owner_of(s, (struct tl_cell[]){tl_cell_case(hex, &debts.item[i])}));
+        others =
+            is_other(s, owner_of(s, (struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debts.item[i]))}));
     tl_mem_free(debts.item);
     return others && debts.count > 0;
 }

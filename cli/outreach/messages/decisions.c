@@ -37,7 +37,7 @@ enum tl_status tl_message_resolve(struct tl_workspace *ws, const char *id, bool 
         return tl_why_field(why, TL_ERR_REFUSED, "id", "'%s' is not unclear: it is %s", id,
                             reply ? "a reply" : m.state);
     }
-    (void)snprintf(m.detail, sizeof m.detail, "settled by a person");
+    TL_FORMAT(m.detail, "settled by a person");
     m.outcome = TL_CONTACT_NO_ANSWER; /* of a call, no more is known */
     tl_journal_move(&given, &m, sent ? TL_SENT : TL_UNSENT);
     tl_journal_wake(records, true);

@@ -59,11 +59,10 @@ static void describe(struct tl_row_draft *out, struct tl_outgoing *o,
         mix(&debts, own ? &open.item[i] : &row->told[i].due);
     tl_due_free(&open);
     tl_hex(hex, tl_bytes(debts.b, TL_HASH_BYTES));
-    (void)snprintf(all, sizeof all, "%s %d %d %lld %s", hex, (int)o->request.way,
-                   tl_queue_is_reminder(first->kind) ? -1 : first->kind,
-                   (long long)row->credit_minor, to);
-    (void)snprintf(out->about, sizeof out->about, "%.16s",
-                   tl_alias_of(o->records, "about", all).text);
+    TL_FORMAT(all, "%s %d %d %lld %s", hex, (int)o->request.way,
+              tl_queue_is_reminder(first->kind) ? -1 : first->kind, (long long)row->credit_minor,
+              to);
+    TL_FORMAT(out->about, "%.16s", tl_alias_of(o->records, "about", all).text);
     out->total_minor =
         tl_draft_is_written(&out->draft) ? 0 : tl_json_get_int(row->json, "together_minor");
     tl_wipe(all, sizeof all);
@@ -182,7 +181,7 @@ void tl_drafts_dress(const struct tl_stored_draft *draft, struct tl_json *facts)
                                           {"files", "files"},     {"copy", "copy"},
                                           {"copy_on", "copy_on"}, {"automated", "automated"}};
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_json_set(facts, keys[i][1], tl_json_keep(tl_json_get(draft->body, keys[i][0])));
     if (tl_draft_step(draft) == NULL)
         return;

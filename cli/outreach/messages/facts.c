@@ -22,22 +22,6 @@
 /* After that, a payment that came back is old news. */
 #define RETURNED_DAYS 60
 
-static void set_text(struct tl_json *facts, const char *key, const char *text)
-{
-    if (text != NULL && text[0] != '\0')
-        tl_json_set_str(facts, key, text);
-}
-
-static void set_day(struct tl_json *facts, const char *key, int32_t day)
-{
-    char text[11];
-
-    if (day == TL_DATE_NONE)
-        return;
-    tl_date_text(text, day);
-    tl_json_set_str(facts, key, text);
-}
-
 /* A consumer's second address may be somebody else's, so the carrier gets both and refuses them. */
 bool tl_message_address(char out[TL_ADDRESS_TEXT], const struct tl_work_person *person,
                         const struct tl_due *due, enum tl_way way)
@@ -57,7 +41,7 @@ bool tl_message_address(char out[TL_ADDRESS_TEXT], const struct tl_work_person *
 
 void tl_message_sender(struct tl_outgoing *o, const char *name)
 {
-    set_text(o->wording, "name", name);
+    tl_json_set_filled(o->wording, "name", name);
 }
 
 /* Any of the person's debts can state it. */
@@ -102,18 +86,16 @@ static const char *step_of(const struct tl_told_debt *first)
 static int64_t earlier(struct tl_outgoing *o, const struct tl_due *due, const char *kind)
 {
     const int32_t since = due->placed_on > due->due_on ? due->placed_on : due->due_on;
-    char hex[2u * TL_ID_BYTES + 1u];
-    char day[11];
 
-    tl_date_text(day, since != TL_DATE_NONE ? since : due->opened_on);
     return tl_db_number(
         o->book->db,
         "SELECT count(DISTINCT t.date) FROM answer t WHERE t.case_id = ? AND t.kind = ?"
         " AND coalesce(t.ref, '') NOT LIKE '" TL_SKIP_REF
         "%' AND t.date > ? AND NOT EXISTS (SELECT 1 FROM returned b WHERE b.case_id = t.case_id"
         " AND b.way = t.way AND b.leaf > t.leaf AND (b.ref IS NULL OR b.ref = t.ref))",
-        (const struct tl_cell[]){tl_cell_case(hex, &due->case_id), tl_cell_text(kind),
-                                 tl_cell_text(day)},
+        (const struct tl_cell[]){
+            tl_cell_text(TL_ID_TEXT(&due->case_id)), tl_cell_text(kind),
+            tl_cell_text(TL_DATE(since != TL_DATE_NONE ? since : due->opened_on))},
         3, 0);
 }
 
@@ -131,27 +113,25 @@ static int64_t joint_level(struct tl_outgoing *o, const struct tl_due *due)
 
 static int64_t last_level(struct tl_outgoing *o, const struct tl_due *due)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return tl_db_number(
         o->records->db,
         "SELECT max(m.level) FROM message m JOIN message_case c ON c.message = m.id"
         " WHERE c.case_id = ? AND m.day > ? AND m.debtor = 0 AND" TL_COUNTS,
-        (const struct tl_cell[]){tl_cell_case(hex, &due->case_id), tl_cell_int(due->due_on)}, 2, 0);
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id)), tl_cell_int(due->due_on)},
+        2, 0);
 }
 
 /* How many reminders the debt's own steps have asked for.  It is also named in those of others. */
 static int64_t own_reminders(struct tl_outgoing *o, const struct tl_due *due)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    char day[11];
-
-    tl_date_text(day, due->due_on != TL_DATE_NONE ? due->due_on : due->opened_on);
     return tl_db_number(
         o->book->db,
         "SELECT count(DISTINCT date) FROM action WHERE case_id = ? AND kind ="
         " 'reminder' AND date > ?",
-        (const struct tl_cell[]){tl_cell_case(hex, &due->case_id), tl_cell_text(day)}, 2, 0);
+        (const struct tl_cell[]){
+            tl_cell_text(TL_ID_TEXT(&due->case_id)),
+            tl_cell_text(TL_DATE(due->due_on != TL_DATE_NONE ? due->due_on : due->opened_on))},
+        2, 0);
 }
 
 /* Toward `wanted`, as far as the debt's own steps have come. */
@@ -203,7 +183,6 @@ static void set_level(struct tl_json *facts, struct tl_outgoing *o,
                       const struct tl_outgoing_row *row)
 {
     const int64_t level = level_of(o, row);
-    char hex[2u * TL_ID_BYTES + 1u];
     bool repeated = false;
 
     for (size_t i = 0; i < row->tolds && !repeated; i++)
@@ -213,19 +192,17 @@ static void set_level(struct tl_json *facts, struct tl_outgoing *o,
                 "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
                 " m.id = c.message AND m.step = 'reminder' AND m.level = ? AND m.debtor = ?"
                 " AND" TL_COUNTS " LIMIT 1",
-                (const struct tl_cell[]){tl_cell_case(hex, &row->told[i].due.case_id),
+                (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id)),
                                          tl_cell_int(level), tl_cell_int(row->told[0].due.debtor)},
                 3, 0) != 0;
     tl_json_set_int(facts, "level", level);
-    if (repeated)
-        tl_json_set(facts, "repeated", tl_json_bool(true));
+    tl_json_set_flag(facts, "repeated", repeated);
 }
 
 /* A reminder of fees alone would thank for the same payment again. */
 static void set_thanked(struct tl_json *facts, struct tl_outgoing *o,
                         const struct tl_outgoing_row *row)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     bool thanked = false;
 
     for (size_t i = 0; i < row->tolds && !thanked; i++)
@@ -235,16 +212,15 @@ static void set_thanked(struct tl_json *facts, struct tl_outgoing *o,
                 o->records->db,
                 "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
                 " m.id = c.message AND m.step = '" TL_STEP_THANKS "' AND" TL_COUNTS " LIMIT 1",
-                (const struct tl_cell[]){tl_cell_case(hex, &row->told[i].due.case_id)}, 1, 0) != 0;
-    if (thanked)
-        tl_json_set(facts, "thanked", tl_json_bool(true));
+                (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id))}, 1,
+                0) != 0;
+    tl_json_set_flag(facts, "thanked", thanked);
 }
 
 /* Staff, or a returned payment, may have added a fee of another kind. */
 static bool has_other_charges(struct tl_outgoing *o, const struct tl_due *due)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, &due->case_id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(&due->case_id));
 
     return tl_db_number(o->book->db,
                         "SELECT 1 FROM leaf WHERE case_id = ? AND void = 0 AND type IN ('CHARGE',"
@@ -261,8 +237,8 @@ static void set_fees(struct tl_outgoing *o, struct tl_json *debt, const struct t
         due->agreed || tl_outgoing_is_alone(due))
         return;
     tl_json_set_int(debt, "fee_minor", due->fee_minor);
-    tl_json_set(debt, "late_fee", tl_json_bool(due->late_fee && !has_other_charges(o, due)));
-    tl_json_set(debt, "only_fees", tl_json_bool(told->only_fees && told->covered_minor == 0));
+    tl_json_set_bool(debt, "late_fee", due->late_fee && !has_other_charges(o, due));
+    tl_json_set_bool(debt, "only_fees", told->only_fees && told->covered_minor == 0);
 }
 
 /* The outbox also writes messages of later days, by which that fee may be past. */
@@ -274,7 +250,7 @@ static void set_next_fee(const struct tl_outgoing *o, struct tl_json *debt,
     if (due->next_fee_minor <= 0 || due->next_fee_on < o->day || tl_outgoing_is_alone(due))
         return;
     tl_json_set_int(debt, "next_fee_minor", due->next_fee_minor);
-    set_day(debt, "next_fee_on", due->next_fee_on);
+    tl_json_set_day(debt, "next_fee_on", due->next_fee_on);
 }
 
 static void set_creditor(struct tl_outgoing *o, struct tl_json *debt, const struct tl_due *due)
@@ -294,29 +270,28 @@ static struct tl_json *debt_of(struct tl_outgoing *o, const struct tl_told_debt 
     const struct tl_due *due = &told->due;
     struct tl_json *debt = tl_json_object();
 
-    set_text(debt, "number", due->number);
+    tl_json_set_filled(debt, "number", due->number);
     set_creditor(o, debt, due);
     tl_json_set(debt, "job", tl_job_name(o->records, due, greeted));
-    set_text(debt, "po_number", tl_json_get_chars(told->fields, "po_number"));
-    set_text(debt, "description", tl_json_get_chars(told->fields, "description"));
+    tl_json_set_filled(debt, "po_number", tl_json_get_chars(told->fields, "po_number"));
+    tl_json_set_filled(debt, "description", tl_json_get_chars(told->fields, "description"));
     if (due->business && o->request.way == TL_WAY_EMAIL &&
         tl_invoice_may_have_pdf(o->book, &due->case_id))
         tl_json_set(debt, "pdf_case", tl_json_hex(tl_bytes(due->case_id.b, TL_ID_BYTES)));
     tl_json_set_int(debt, "currency", due->currency);
-    set_day(debt, "due_on", due->due_on);
+    tl_json_set_day(debt, "due_on", due->due_on);
     /* The ledger counts through the last closed day, and the message is dated a day later. */
     tl_json_set_int(debt, "days_past_due", due->late ? due->days_past_due + 1 : 0);
     tl_json_set_int(debt, "asked_minor", due->asked_minor);
     tl_json_set_int(debt, "owed_minor", due->sums.owed_minor);
-    tl_json_set(debt, "coming", tl_json_bool(told->coming));
+    tl_json_set_bool(debt, "coming", told->coming);
     if (told->covered_minor > 0)
         tl_json_set_int(debt, "covered_minor", told->covered_minor);
     set_fees(o, debt, told);
     set_next_fee(o, debt, due);
     if (due->growth != 0)
         tl_json_set_int(debt, "growth", due->growth);
-    if (due->barred)
-        tl_json_set(debt, "time_barred", tl_json_bool(true));
+    tl_json_set_flag(debt, "time_barred", due->barred);
     return debt;
 }
 
@@ -347,25 +322,25 @@ static void set_letter(struct tl_json *facts, const struct tl_outgoing_row *row,
 {
     const struct tl_due *due = first_asked(row);
 
-    set_text(facts, "street", person->street);
-    set_text(facts, "street2", person->street2);
-    set_text(facts, "city", person->city);
-    set_text(facts, "state", person->state);
-    set_text(facts, "postcode", person->postcode);
-    set_text(facts, "country", person->country);
-    set_text(facts, "pay_by", tl_json_get_chars(row->json, "pay_by"));
-    set_text(facts, "dispute_by", tl_json_get_chars(row->json, "dispute_by"));
+    tl_json_set_filled(facts, "street", person->street);
+    tl_json_set_filled(facts, "street2", person->street2);
+    tl_json_set_filled(facts, "city", person->city);
+    tl_json_set_filled(facts, "state", person->state);
+    tl_json_set_filled(facts, "postcode", person->postcode);
+    tl_json_set_filled(facts, "country", person->country);
+    tl_json_set_filled(facts, "pay_by", tl_json_get_chars(row->json, "pay_by"));
+    tl_json_set_filled(facts, "dispute_by", tl_json_get_chars(row->json, "dispute_by"));
     if (due->validation && (person->original_creditor[0] != '\0' || !due->bought))
-        set_text(facts, "original_creditor",
-                 person->original_creditor[0] != '\0' ? person->original_creditor
-                                                      : tl_json_get_chars(facts, "creditor"));
+        tl_json_set_filled(facts, "original_creditor",
+                           person->original_creditor[0] != '\0'
+                               ? person->original_creditor
+                               : tl_json_get_chars(facts, "creditor"));
     if (due->kind == TL_DUE_SETTLEMENT_OFFER)
         tl_json_set_int(facts, "offer_minor", due->offer_minor);
-    if (due->campaign)
-        tl_json_set(facts, "campaign", tl_json_bool(true));
+    tl_json_set_flag(facts, "campaign", due->campaign);
     if (due->itemized.state != TL_ITEMIZATION_KNOWN)
         return;
-    set_day(facts, "itemized_on", due->itemized.on);
+    tl_json_set_day(facts, "itemized_on", due->itemized.on);
     tl_json_set_int(facts, "itemized_minor", due->itemized.sums.itemised_minor);
     tl_json_set_int(facts, "interest_minor", due->itemized.sums.interest_minor);
     tl_json_set_int(facts, "fees_minor", due->itemized.sums.fees_minor);
@@ -387,12 +362,12 @@ static void set_mandate(struct tl_json *facts, struct tl_outgoing *o, const stru
     tl_originator_load(&originator, o->records->db, TL_SCHEME_SEPA);
     if (!originator.set)
         return;
-    set_text(facts, "creditor_id", originator.creditor_id);
+    tl_json_set_filled(facts, "creditor_id", originator.creditor_id);
     debt = tl_mem_new(1, sizeof *debt);
     debt->id = due->case_id;
     debt->currency = tl_scheme_currency(TL_SCHEME_SEPA);
     if (tl_debit_account_read(&account, o->client, debt, &ignored) == TL_OK)
-        set_text(facts, "mandate", account.mandate);
+        tl_json_set_filled(facts, "mandate", account.mandate);
     tl_wipe(&account, sizeof account);
     tl_mem_free(debt);
 }
@@ -401,8 +376,8 @@ static void set_plan(struct tl_json *facts, const struct tl_due *due)
 {
     static const char *const words[] = {NULL, "coming", "missed", "declined", "ended", NULL};
 
-    set_text(facts, "plan", words[due->news]);
-    set_text(facts, "failure", tl_failure_flag((enum tl_failure)due->failure));
+    tl_json_set_filled(facts, "plan", words[due->news]);
+    tl_json_set_filled(facts, "failure", tl_failure_flag((enum tl_failure)due->failure));
     if (due->other_debts > 0)
         tl_json_set_int(facts, "other_debts", due->other_debts);
     if (due->automatic_minor > 0)
@@ -445,8 +420,8 @@ static void set_judgment(struct tl_json *facts, const struct tl_outgoing_row *ro
     }
     if (judged_on <= 0)
         return;
-    set_day(facts, "judged_on", judged_on);
-    tl_json_set(facts, "partly_judged", tl_json_bool(partly));
+    tl_json_set_day(facts, "judged_on", judged_on);
+    tl_json_set_bool(facts, "partly_judged", partly);
 }
 
 /* The customer may believe that the debt is paid, until a later payment shows otherwise. */
@@ -454,7 +429,6 @@ static void set_returned(struct tl_json *facts, struct tl_outgoing *o,
                          const struct tl_outgoing_row *row)
 {
     struct returned newest = {.paid_on = TL_DATE_NONE};
-    char hex[2u * TL_ID_BYTES + 1u];
 
     for (size_t i = 0; i < row->tolds && !tl_outgoing_is_alone(&row->told[0].due); i++)
         tl_db_few(o->book->db,
@@ -462,12 +436,11 @@ static void set_returned(struct tl_json *facts, struct tl_outgoing *o,
                   " ON b.leaf = r.leaf AND b.kind = 'returned_payment' WHERE r.case_id = ? AND"
                   " r.amount_minor < 0 AND b.day >= ? AND NOT EXISTS (SELECT 1 FROM payment l WHERE"
                   " l.case_id = r.case_id AND l.leaf > r.leaf AND l.amount_minor > 0)",
-                  (const struct tl_cell[]){tl_cell_case(hex, &row->told[i].due.case_id),
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id)),
                                            tl_cell_int(o->day - RETURNED_DAYS)},
                   2, &(struct tl_db_visitor){take_returned, &newest});
-    set_day(facts, "returned", newest.paid_on);
-    if (newest.check)
-        tl_json_set(facts, "returned_check", tl_json_bool(true));
+    tl_json_set_day(facts, "returned", newest.paid_on);
+    tl_json_set_flag(facts, "returned_check", newest.check);
 }
 
 /* A message about several jobs is to the business, and has no job's name or number. */
@@ -479,11 +452,12 @@ static void set_addressee(struct tl_json *facts, const struct tl_outgoing *o,
 
     if (name == NULL)
         name = tl_jobs_parent_name(o->records, &o->due.item[row->place[0].step].case_id, first);
-    set_text(facts, "name",
-             tl_name_written(tl_json_chars(name), !o->due.item[row->place[0].step].business).text);
+    tl_json_set_filled(
+        facts, "name",
+        tl_name_written(tl_json_chars(name), !o->due.item[row->place[0].step].business).text);
     tl_json_free(name);
     if (!row->of_jobs || tl_hash_eq(&first->called, &first->family))
-        set_text(facts, "customer", o->due.item[row->place[0].step].customer);
+        tl_json_set_filled(facts, "customer", o->due.item[row->place[0].step].customer);
 }
 
 /* The books' own page takes one invoice, and its address is too long for paper or a text. */
@@ -496,7 +470,7 @@ static void set_invoice_link(struct tl_json *facts, const struct tl_outgoing *o,
         tl_json_count(tl_json_get(facts, "debts")) == 1 &&
         tl_json_get_int(facts, "credit_minor") == 0)
         link = tl_mirror_link(o->records, &due->case_id);
-    set_text(facts, "invoice_link", link);
+    tl_json_set_filled(facts, "invoice_link", link);
     tl_mem_free(link);
 }
 
@@ -508,43 +482,43 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
     struct tl_json *facts = tl_json_object();
     struct tl_json *debts;
 
-    set_text(facts, "channel", tl_ways[o->request.way].word);
-    set_text(facts, "step", step);
+    tl_json_set_filled(facts, "channel", tl_ways[o->request.way].word);
+    tl_json_set_filled(facts, "step", step);
     if (strcmp(step, "reminder") == 0)
         set_level(facts, o, row);
-    set_text(facts, "language", language_in(o, row));
-    set_day(facts, "date", o->day);
-    tl_json_set(facts, "consumer", tl_json_bool(due->consumer));
-    tl_json_set(facts, "third_party", tl_json_bool(due->collector));
-    tl_json_set(facts, "collector", tl_json_bool(due->collector && due->consumer));
+    tl_json_set_filled(facts, "language", language_in(o, row));
+    tl_json_set_day(facts, "date", o->day);
+    tl_json_set_bool(facts, "consumer", due->consumer);
+    tl_json_set_bool(facts, "third_party", due->collector);
+    tl_json_set_bool(facts, "collector", due->collector && due->consumer);
     set_addressee(facts, o, row);
     if (due->business)
-        set_text(facts, "contact", tl_name_written(person->contact, true).text);
+        tl_json_set_filled(facts, "contact", tl_name_written(person->contact, true).text);
     debts =
         debts_of(o, row, tl_json_get_str(facts, person->contact[0] != '\0' ? "contact" : "name"));
     if (!row->told[0].coming) /* else they are not those of the debt that it asks for */
-        set_text(facts, "joint_debtors", person->joint);
-    set_text(facts, "creditor", tl_json_get_chars(tl_json_at(debts, 0), "creditor"));
+        tl_json_set_filled(facts, "joint_debtors", person->joint);
+    tl_json_set_filled(facts, "creditor", tl_json_get_chars(tl_json_at(debts, 0), "creditor"));
     tl_json_set_int(facts, "currency", due->currency);
-    set_text(facts, "payment_reference", tl_json_get_chars(row->json, "payment_reference"));
+    tl_json_set_filled(facts, "payment_reference",
+                       tl_json_get_chars(row->json, "payment_reference"));
     tl_json_set(facts, "debts", debts);
     tl_json_set_int(facts, "credit_minor", row->credit_minor);
     tl_json_set(facts, "total_minor", tl_json_keep(tl_json_get(row->json, "together_minor")));
-    set_text(facts, "time_barred_disclosure",
-             tl_json_get_chars(row->json, "time_barred_disclosure"));
+    tl_json_set_filled(facts, "time_barred_disclosure",
+                       tl_json_get_chars(row->json, "time_barred_disclosure"));
     if (o->request.way == TL_WAY_LETTERS)
         set_letter(facts, row, person);
     set_invoice_link(facts, o, due);
     set_mandate(facts, o, due);
-    if (due->reported)
-        tl_json_set(facts, "reported", tl_json_bool(true));
+    tl_json_set_flag(facts, "reported", due->reported);
     set_plan(facts, due);
     set_returned(facts, o, row);
     set_judgment(facts, row);
     set_thanked(facts, o, row);
-    set_text(facts, "paid_on", tl_json_get_chars(row->json, "paid_on"));
+    tl_json_set_filled(facts, "paid_on", tl_json_get_chars(row->json, "paid_on"));
     if (due->writing != TL_WRITING_NONE)
-        set_text(facts, "original_creditor", person->original_creditor);
+        tl_json_set_filled(facts, "original_creditor", person->original_creditor);
     tl_agreed_facts(facts, o, due);
     tl_outgoing_state_facts(o, facts, &(struct tl_state_message){due, person, row});
     return facts;

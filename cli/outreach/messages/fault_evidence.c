@@ -29,9 +29,8 @@ static void open_hold(struct tl_records *records, enum tl_way way, const struct 
     hold = (struct tl_channel_hold){
         .since_s = tl_now_s(), .mended_s = hold.mended_s, .late = failure->late};
     hold.trial_s = hold.since_s + tl_trial_pause_s(&hold);
-    (void)snprintf(hold.cause, sizeof hold.cause, "%s", failure->cause);
-    (void)snprintf(hold.remedy, sizeof hold.remedy, "%s",
-                   failure->blame.remedy != NULL ? failure->blame.remedy : ASK_PROVIDER);
+    TL_COPY(hold.cause, failure->cause);
+    TL_COPY(hold.remedy, failure->blame.remedy != NULL ? failure->blame.remedy : ASK_PROVIDER);
     tl_channel_hold_write(records, way, &hold);
 }
 
@@ -43,7 +42,7 @@ static void excuse(struct tl_given *given, const struct tl_journal_row *m, const
 {
     char detail[TL_MESSAGE_DETAIL];
 
-    (void)snprintf(detail, sizeof detail, TL_OUR_FAULT "%.175s", cause);
+    TL_FORMAT(detail, TL_OUR_FAULT "%.175s", cause);
     tl_db_put(given->db, "UPDATE message SET detail = ? WHERE id = ?",
               (const struct tl_cell[]){tl_cell_text(detail), tl_cell_text(m->id)}, 2);
     if (tl_journal_is(m, TL_UNDELIVERED))
@@ -87,7 +86,7 @@ void tl_failure_note(struct tl_records *records, struct tl_given *given,
     tl_db_put(records->db,
               "INSERT INTO message_failure VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO"
               " NOTHING",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
     if (ours)
         excuse(given, m, failure->cause);
     if (failure->blame.level == TL_BLAME_CERTAIN && !held && !spent)

@@ -12,7 +12,7 @@
 #define DOUBT_DAYS 3
 
 static const enum tl_way ways[] = {TL_WAY_EMAIL, TL_WAY_TEXTS, TL_WAY_VOICE, TL_WAY_PUSH};
-#define WAYS (sizeof ways / sizeof ways[0])
+#define WAYS TL_COUNT(ways)
 
 static void end_hold(struct tl_records *records, enum tl_way way)
 {
@@ -178,7 +178,7 @@ struct tl_delay tl_fault_doubt_wait(const struct tl_pass *p, const struct tl_jou
             " AND g.address <> f.address AND g.spent = 0) AND NOT EXISTS (SELECT 1 FROM message o"
             " WHERE o.day >= f.day AND o.way = f.way AND o.state = '" TL_SENT "' AND o.time_s >="
             " m.time_s))) LIMIT 1",
-            cells, sizeof cells / sizeof cells[0], 0) != 0;
+            cells, TL_COUNT(cells), 0) != 0;
 
     return (struct tl_delay){
         .reason =
@@ -209,7 +209,7 @@ static void note_trial(struct tl_pass *p, const struct tl_journal_row *m,
                                      result->blame.level != TL_BLAME_NONE)) {
         hold.trials++;
         hold.trial_s = tl_now_s() + tl_trial_pause_s(&hold);
-        (void)snprintf(hold.trial, sizeof hold.trial, "%s", m->id);
+        TL_COPY(hold.trial, m->id);
         tl_channel_hold_write(p->records, m->way, &hold);
         seen->trials++;
         seen->trials_left -= seen->trials_left > 0;
@@ -230,7 +230,7 @@ void tl_fault_handed(struct tl_pass *p, struct tl_given *given,
                     &(struct tl_failure){message, result->detail, result->blame, false});
     seen->failures++;
     if (result->blame.level >= TL_BLAME_LIKELY)
-        (void)snprintf(seen->refusal, sizeof seen->refusal, "%s", result->detail);
+        TL_COPY(seen->refusal, result->detail);
     /* Weighing reads the day's journal, so single failures wait for the end of the pass. */
     if (++seen->streak >= 2)
         tl_failures_weigh(p->records, given, message->way);

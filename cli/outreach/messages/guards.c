@@ -60,7 +60,7 @@ static void check_caller(struct tl_pass *p)
                  {TL_CAUSE_PAYMENTS_MISSING, p->request->unrecorded},
                  {TL_CAUSE_SETTINGS_DIFFER, p->request->other_settings}};
 
-    for (size_t i = 0; i < sizeof found / sizeof found[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(found); i++)
         if (found[i].text != NULL)
             hold(p, found[i].cause, "%s", found[i].text);
 }
@@ -117,9 +117,9 @@ void tl_guards_count_unclear(struct tl_pass *p, enum tl_way way)
                      "SELECT count(*) FROM message WHERE state <> recorded AND state = '" TL_UNCLEAR
                      "' AND way = ?",
                      &cell, 1, 0) >= UNCLEAR_MAX)
-        (void)snprintf(p->closed[way], sizeof p->closed[way],
-                       "%d messages are unclear, and the channel waits until a person settles them",
-                       UNCLEAR_MAX);
+        TL_FORMAT(p->closed[way],
+                  "%d messages are unclear, and the channel waits until a person settles them",
+                  UNCLEAR_MAX);
 }
 
 static void check_cap(struct tl_pass *p)

@@ -246,8 +246,7 @@ static void write_words(struct handing *h, const struct tl_json *facts)
     struct tl_why cause = {0};
     enum tl_status status;
 
-    (void)snprintf(h->message.step, sizeof h->message.step, "%s",
-                   tl_json_chars(tl_json_get(facts, "step")));
+    TL_COPY(h->message.step, tl_json_chars(tl_json_get(facts, "step")));
     (void)tl_json_number(tl_json_get(facts, "level"), &h->message.level);
     h->outbound = (struct tl_outbound){.id = h->message.id,
                                        .way = h->message.way,
@@ -276,11 +275,9 @@ static void keep_words(struct handing *h)
 
     h->words =
         tl_words_sent(h->to[0] != '\0' ? h->to : h->person->name, &h->written, h->outbound.secret);
-    (void)snprintf(h->message.tracking, sizeof h->message.tracking, "%s",
-                   h->written.batch != NULL ? h->written.batch : "");
+    TL_COPY(h->message.tracking, h->written.batch != NULL ? h->written.batch : "");
     if (h->written.note != NULL)
-        (void)snprintf(h->message.detail, sizeof h->message.detail, TL_ALTERED "%.180s",
-                       h->written.note);
+        TL_FORMAT(h->message.detail, TL_ALTERED "%.180s", h->written.note);
     if (carrier->courier != NULL && h->p->request->mode == TL_SEND_LIVE &&
         h->message.way == TL_WAY_EMAIL && h->p->own == NULL)
         h->parcel = carrier->courier->pack(carrier->host, &h->outbound);
@@ -311,7 +308,7 @@ enum tl_status tl_handing_prepare(struct handing *h, struct tl_why *why)
 static bool has_changed(const struct handing *h)
 {
     struct tl_db *db = h->o->book->db;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_cell cells[] = {tl_cell_text(h->due->customer),
                               tl_cell_int((int64_t)h->p->first_new_leaf)};
     bool changed;
@@ -404,11 +401,9 @@ static void claim(struct handing *h)
     if (h->out)
         return;
     if (h->p->own != NULL)
-        (void)snprintf(h->message.reference, sizeof h->message.reference, TL_ANSWER_REF "%s",
-                       h->message.id);
+        TL_FORMAT(h->message.reference, TL_ANSWER_REF "%s", h->message.id);
     else
-        (void)snprintf(h->message.reference, sizeof h->message.reference, "%s",
-                       tl_json_chars(tl_json_get(h->row->json, "reference")));
+        TL_COPY(h->message.reference, tl_json_chars(tl_json_get(h->row->json, "reference")));
     tl_drafts_note_sent(h->p->records, &h->judged.draft, h->message.id);
     keep_message(h, h->message.way == TL_WAY_LETTERS ? TL_BATCHED : TL_SENDING);
     if (h->outbound.secret != NULL)
@@ -514,11 +509,11 @@ void tl_handing_settle(struct handing *h)
     const struct tl_cell id = tl_cell_text(m->id);
 
     if (result->kind == TL_HANDOFF_LATER)
-        (void)snprintf(m->detail, sizeof m->detail, "%s: %.150s",
-                       gives_up(h, result) ? TL_GIVEN_UP : TL_PUT_OFF, result->detail);
+        TL_FORMAT(m->detail, "%s: %.150s", gives_up(h, result) ? TL_GIVEN_UP : TL_PUT_OFF,
+                  result->detail);
     else if (result->kind != TL_HANDOFF_TAKEN || result->detail[0] != '\0')
-        (void)snprintf(m->detail, sizeof m->detail, "%s", result->detail);
-    (void)snprintf(m->tracking, sizeof m->tracking, "%s", result->tracking);
+        TL_COPY(m->detail, result->detail);
+    TL_COPY(m->tracking, result->tracking);
     if (m->way != TL_WAY_EMAIL || !is_answered(h))
         tl_journal_move(&h->o->given, m, state_after(h, result->kind));
     tl_fault_handed(h->p, &h->o->given, m, result);

@@ -167,19 +167,15 @@ static struct tl_json *words_of(const struct receiving *r, bool from_debtor)
     struct tl_json *words =
         tl_words_received(in->address, in->subject, in->text != NULL ? in->text : in->detail);
 
-    if (from_debtor && !in->by_machine)
-        tl_json_set(words, "answerable", tl_json_bool(true));
-    if (in->by_machine)
-        tl_json_set(words, "by_machine", tl_json_bool(true));
+    tl_json_set_flag(words, "answerable", from_debtor && !in->by_machine);
+    tl_json_set_flag(words, "by_machine", in->by_machine);
     /* Where our server adds no header of its own, a forger also needs the id of our email. */
-    if (in->authenticated && is_answer(r))
-        tl_json_set(words, "verified", tl_json_bool(true));
-    if (r->new_topic)
-        tl_json_set(words, "new_topic", tl_json_bool(true));
+    tl_json_set_flag(words, "verified", in->authenticated && is_answer(r));
+    tl_json_set_flag(words, "new_topic", r->new_topic);
     /* A text that was written before our last one left cannot answer it. */
-    if (in->way == TL_WAY_TEXTS && in->time_s < r->message.time_s &&
-        r->message.time_s - in->time_s < GIVE_UP_S)
-        tl_json_set(words, "crossed", tl_json_bool(true));
+    tl_json_set_flag(words, "crossed",
+                     in->way == TL_WAY_TEXTS && in->time_s < r->message.time_s &&
+                         r->message.time_s - in->time_s < GIVE_UP_S);
     if (in->thread != NULL)
         tl_json_set_str(words, "thread", in->thread);
     if (in->references != NULL)
@@ -194,8 +190,7 @@ static struct tl_json *words_of(const struct receiving *r, bool from_debtor)
 static bool is_superseded(const struct receiving *r)
 {
     const struct tl_journal_row *m = &r->message;
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &m->case_id), tl_cell_int(m->debtor),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&m->case_id)), tl_cell_int(m->debtor),
                                     tl_cell_int(m->way), tl_cell_int(m->time_s),
                                     tl_cell_text(m->person.text)};
 
@@ -241,7 +236,7 @@ static bool keep(struct receiving *r)
     const int64_t added = tl_db_run(
         r->records->db,
         "INSERT INTO inbound VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING", cells,
-        sizeof cells / sizeof cells[0]);
+        TL_COUNT(cells));
 
     for (size_t i = 0; i < count_files(r) && added == 1; i++)
         tl_message_file_put(r->records, r->id.text, i, r->in->files[i].bytes);
@@ -257,9 +252,9 @@ static struct tl_alias customer_of(const struct tl_records *records, const struc
     if (label->customer.len == 0)
         tl_hex(key, tl_bytes(label->case_id.b, TL_ID_BYTES));
     else
-        (void)snprintf(key, sizeof key, "%.*s\n%.*s", (int)label->customer.len,
-                       (const char *)label->customer.ptr, (int)label->source.len,
-                       label->source.len > 0 ? (const char *)label->source.ptr : "");
+        TL_FORMAT(key, "%.*s\n%.*s", (int)label->customer.len, (const char *)label->customer.ptr,
+                  (int)label->source.len,
+                  label->source.len > 0 ? (const char *)label->source.ptr : "");
     return tl_alias_of(records, "named", key);
 }
 
@@ -343,7 +338,7 @@ static void come_back(struct receiving *r)
     if (!tl_journal_is(m, TL_SENT) || m->way == TL_WAY_VOICE)
         return;
     m->ended_on = tl_moment_of(r->time_s, m->offset_min).date;
-    (void)snprintf(m->detail, sizeof m->detail, "%s", r->in->detail != NULL ? r->in->detail : "");
+    TL_COPY(m->detail, r->in->detail != NULL ? r->in->detail : "");
     tl_journal_move(&r->given, m,
                     r->kind == TL_INBOUND_BOUNCE && is_from_recipient(r) ? TL_BOUNCED
                                                                          : TL_UNDELIVERED);
@@ -358,7 +353,7 @@ static void disown(struct receiving *r)
     if (m->way != TL_WAY_LETTERS || !tl_journal_is(m, TL_SENT))
         return;
     m->ended_on = tl_moment_of(r->time_s, m->offset_min).date;
-    (void)snprintf(m->detail, sizeof m->detail, "it reached the wrong person");
+    TL_FORMAT(m->detail, "it reached the wrong person");
     tl_journal_move(&r->given, m, TL_BOUNCED);
 }
 
@@ -652,7 +647,7 @@ static enum tl_status stop_awaiting(struct tl_records *records, struct tl_given 
     tl_db_put(records->db, "UPDATE message SET awaited = 0 WHERE id = ?", &cell, 1);
     if (tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", id, &m) &&
         tl_journal_is(&m, TL_CALLING)) {
-        (void)snprintf(m.detail, sizeof m.detail, "the provider gave no result for the call");
+        TL_FORMAT(m.detail, "the provider gave no result for the call");
         tl_journal_move(given, &m, TL_UNCLEAR);
     }
     return tl_given_end(given, why);

@@ -128,7 +128,7 @@ enum tl_status tl_journal_name(struct tl_records *records, const char *start, ch
     if (len < NAME_LEAST || len > 32 || start[len] != '\0')
         return tl_why_field(why, TL_ERR_USAGE, "id", "an id has %u to 32 small letters and digits",
                             NAME_LEAST);
-    (void)snprintf(end, sizeof end, "%s%s", start, "zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz");
+    TL_FORMAT(end, "%s%s", start, "zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz");
     tl_db_few(records->db,
               "SELECT id, 0 AS reply FROM message WHERE id >= ? AND id <= ? UNION ALL"
               " SELECT id, 1 FROM inbound WHERE id >= ? AND id <= ? LIMIT 2",
@@ -208,13 +208,12 @@ static const char *recorded_of(const char *state)
 void tl_journal_add(struct tl_records *records, const struct tl_journal_row *row,
                     const struct tl_json *words)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_bytes sealed = tl_sealed_new(records, row->id, words);
     const struct tl_cell cells[] = {tl_cell_text(row->id),
                                     tl_cell_text(row->reference),
                                     tl_cell_int(row->way),
                                     tl_cell_text(row->step),
-                                    tl_cell_case(hex, &row->case_id),
+                                    tl_cell_text(TL_ID_TEXT(&row->case_id)),
                                     tl_cell_int(row->debtor),
                                     tl_cell_text(row->address.text),
                                     tl_cell_text(row->customer.text),
@@ -234,7 +233,7 @@ void tl_journal_add(struct tl_records *records, const struct tl_journal_row *row
         records->db,
         "INSERT INTO message VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, 0, '',"
         " ?, ?, ?)",
-        cells, sizeof cells / sizeof cells[0]);
+        cells, TL_COUNT(cells));
     tl_mem_free((void *)sealed.ptr);
 }
 
@@ -255,7 +254,7 @@ void tl_journal_move(struct tl_given *given, struct tl_journal_row *row, const c
     } else if (tl_journal_is(row, TL_SENDING) || tl_journal_is(row, TL_BATCHED)) {
         tl_given_confirm(given, row->reference);
     }
-    (void)snprintf(row->state, sizeof row->state, "%s", state);
+    TL_COPY(row->state, state);
 }
 
 /* There can be a waiting step for every debt, so a person's form only leaves word. */

@@ -31,16 +31,14 @@ struct tl_alias tl_person_alias(const struct tl_records *records,
 void tl_message_keep(struct tl_records *records, struct tl_journal_row *m, const char *state,
                      const struct tl_json *words, const struct tl_outgoing_row *row)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
-    (void)snprintf(m->state, sizeof m->state, "%s", state);
+    TL_COPY(m->state, state);
     tl_mem_free(tl_words_document(words, &m->commitment));
     tl_journal_add(records, m, words);
     if (row->tolds > 0)
         tl_by_person_keep(records, &row->told[0], m->id, m->day);
     for (size_t i = 0; i < row->tolds; i++)
         tl_db_put(records->db, "INSERT INTO message_case VALUES (?, ?) ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){tl_cell_case(hex, &row->told[i].due.case_id),
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id)),
                                            tl_cell_text(m->id)},
                   2);
 }
@@ -55,7 +53,7 @@ void tl_message_keep_link(struct tl_records *records, const struct tl_journal_ro
                                   .question = tl_debtor_question_of(person)};
 
     (void)memcpy(link.message, m->id, sizeof link.message);
-    (void)snprintf(link.language, sizeof link.language, "%s", language != NULL ? language : "");
+    TL_COPY(link.language, language != NULL ? language : "");
     tl_link_address(&link, records, person, &m->address);
     tl_debtor_link_put(records, &link, secret);
 }

@@ -74,7 +74,7 @@ static enum tl_status mark_recorded(struct tl_db *db, const struct tl_journal_ro
     for (size_t i = 0; i < rows->count; i++) {
         const struct tl_journal_row *m = &rows->item[i];
         const struct tl_cell cells[] = {tl_cell_text(m->state), tl_cell_text(m->id)};
-        const bool faulty = tl_detail_has(m->detail, TL_FLAGGED);
+        const bool faulty = tl_begins_with(m->detail, TL_FLAGGED);
 
         tl_db_put(db, "UPDATE message SET recorded = ? WHERE id = ?", cells, 2);
         tl_db_put(
@@ -83,7 +83,7 @@ static enum tl_status mark_recorded(struct tl_db *db, const struct tl_journal_ro
             " case_id FROM message_case WHERE message = ?)",
             (const struct tl_cell[]){tl_cell_text(tl_reasons[TL_DELAY_GONE_OUT].code), cells[1]},
             2);
-        if (faulty || tl_detail_has(m->detail, TL_DEBT_LEFT))
+        if (faulty || tl_begins_with(m->detail, TL_DEBT_LEFT))
             tl_db_put(db, "UPDATE message SET detail = ? WHERE id = ?",
                       (const struct tl_cell[]){tl_cell_text(m->detail), cells[1]}, 2);
         *flagged += faulty;
@@ -226,8 +226,8 @@ static void add_entry(struct answering *a, struct tl_entry entry, const union tl
 {
     char ref[TL_EXT_REF_MAX + 1u];
 
-    (void)snprintf(ref, sizeof ref, "in-%.24s%s",
-                   tl_json_chars(tl_json_at(a->ids, tl_json_count(a->ids) - 1u)), suffix);
+    TL_FORMAT(ref, "in-%.24s%s", tl_json_chars(tl_json_at(a->ids, tl_json_count(a->ids) - 1u)),
+              suffix);
     entry.ext_ref = tl_bytes_str(ref);
     TL_CHECK(tl_batch_add_entry(&a->batch, &entry, body, tl_json_count(a->ids)));
 }

@@ -106,10 +106,9 @@ static int64_t credit_of(struct tl_records *records, struct tl_casebook *book,
 static uint64_t changes_of(struct tl_records *records, struct tl_casebook *book,
                            const struct tl_due *due)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     const bool linked = tl_is_linked(records, &due->case_id, due->customer);
     const struct tl_cell key =
-        linked ? tl_cell_text(due->customer) : tl_cell_case(hex, &due->case_id);
+        linked ? tl_cell_text(due->customer) : tl_cell_text(TL_ID_TEXT(&due->case_id));
 
     return CHANGES_MASK &
            (uint64_t)tl_db_number(
@@ -199,10 +198,8 @@ static struct standing standing_of(struct tl_records *records, struct tl_caseboo
 void tl_letter_note(const struct tl_outgoing *o, const struct tl_outgoing_row *row,
                     const struct tl_journal_row *letter, uint32_t place)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     for (size_t i = 0; i < row->tolds; i++) {
-        const struct tl_cell debt = tl_cell_case(hex, &row->told[i].due.case_id);
+        const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id));
         const struct standing s = standing_of(o->records, o->book, letter, &debt);
 
         tl_db_put(o->records->db,
@@ -288,9 +285,9 @@ static void mark(struct tl_records *records, const struct tl_journal_row *letter
     char detail[TL_MESSAGE_DETAIL] = "";
 
     if (news != NULL)
-        (void)snprintf(detail, sizeof detail, TL_OUTDATED "%s", news);
+        TL_FORMAT(detail, TL_OUTDATED "%s", news);
     if (strcmp(detail, letter->detail) != 0 &&
-        (detail[0] != '\0' || !tl_detail_has(letter->detail, TL_ALTERED)))
+        (detail[0] != '\0' || !tl_begins_with(letter->detail, TL_ALTERED)))
         tl_db_put(records->db, "UPDATE message SET detail = ? WHERE id = ? AND " WAITING,
                   (const struct tl_cell[]){tl_cell_text(detail), tl_cell_text(letter->id)}, 2);
 }
@@ -340,14 +337,14 @@ static enum tl_status no_batch(const char *name, struct tl_why *why)
 
 static bool is_outdated(const struct tl_journal_row *letter)
 {
-    return tl_detail_has(letter->detail, TL_OUTDATED);
+    return tl_begins_with(letter->detail, TL_OUTDATED);
 }
 
 /* Staff may record today that it left in time. */
 static bool was_outdated(const struct tl_journal_row *letter, int32_t mailed_on)
 {
-    return tl_detail_has(letter->detail, TL_OUTDATED TL_TOO_OLD) ? is_too_old(letter, mailed_on)
-                                                                 : is_outdated(letter);
+    return tl_begins_with(letter->detail, TL_OUTDATED TL_TOO_OLD) ? is_too_old(letter, mailed_on)
+                                                                  : is_outdated(letter);
 }
 
 static enum tl_status check_mailing(const struct tl_journal_rows *rows,
@@ -355,13 +352,11 @@ static enum tl_status check_mailing(const struct tl_journal_rows *rows,
                                     struct tl_why *why)
 {
     size_t outdated = 0;
-    char text[11];
 
-    tl_date_text(text, rows->item[0].day);
     if (day < rows->item[0].day || day > tl_today())
         return tl_why_field(why, TL_ERR_USAGE, "date",
                             "the day of mailing must be from %s, the date of the letters, to today",
-                            text);
+                            TL_DATE(rows->item[0].day));
     for (size_t i = 0; i < rows->count && request->only_current; i++)
         outdated += was_outdated(&rows->item[i], day);
     if (outdated == 0)
@@ -449,8 +444,7 @@ enum tl_status tl_letters_withdraw(struct tl_workspace *ws, const char *batch,
 
         if (!is_outdated(&letter))
             continue;
-        (void)snprintf(letter.detail, sizeof letter.detail, TL_PULLED "%.150s",
-                       rows.item[i].detail + strlen(TL_OUTDATED));
+        TL_FORMAT(letter.detail, TL_PULLED "%.150s", rows.item[i].detail + strlen(TL_OUTDATED));
         tl_journal_move(&given, &letter, TL_UNSENT);
     }
     tl_letter_files_drop(records);

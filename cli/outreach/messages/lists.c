@@ -200,8 +200,7 @@ static bool emit_message(void *host, const struct tl_db_row *found)
     if (tl_journal_is(&m, TL_SENT) && (m.way == TL_WAY_VOICE || m.outcome == TL_CONTACT_DELIVERED))
         tl_json_set_str(row, "result", tl_name_of(&tl_contact_outcome_names, m.outcome));
     tl_json_set_str(row, "reference", m.reference);
-    if (m.tracking[0] != '\0')
-        tl_json_set_str(row, "tracking", m.tracking);
+    tl_json_set_filled(row, "tracking", m.tracking);
     if (m.detail[0] != '\0')
         tl_json_set(row, "detail", tl_detail_words(m.detail));
     return emit(l, row);
@@ -213,7 +212,7 @@ static bool is_state(const char *word)
                                          TL_PRINTED, TL_SENT,    TL_UNDELIVERED, TL_BOUNCED,
                                          TL_UNSENT,  TL_TESTED};
 
-    for (size_t i = 0; i < sizeof states / sizeof states[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(states); i++)
         if (strcmp(word, states[i]) == 0)
             return true;
     return false;
@@ -250,7 +249,6 @@ enum tl_status tl_message_log(struct tl_workspace *ws, const struct tl_message_f
     struct tl_cell cells[6] = {
         tl_cell_int(of_case || filter->state != NULL ? TL_DATE_MIN : tl_today()),
         tl_cell_text(state), tl_cell_text(state)};
-    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_id id = {{0}};
 
     if (filter->state != NULL && !crossed && !is_state(state))
@@ -265,7 +263,7 @@ enum tl_status tl_message_log(struct tl_workspace *ws, const struct tl_message_f
         return l.status;
     if (filter->since.given)
         cells[0] = tl_cell_int(filter->since.days);
-    cells[3] = tl_cell_case(hex, &id);
+    cells[3] = tl_cell_text(TL_ID_TEXT(&id));
     if (filter->newest > 0) {
         cells[count++] = tl_cell_int(filter->newest);
         cells[count++] = tl_cell_int((int64_t)(filter->skip & INT32_MAX));
@@ -544,7 +542,7 @@ static bool emit_wait(void *host, const struct tl_db_row *found)
     tl_json_set_str(row, "kind", tl_queue_kind_name(kind));
     if (tl_cell_to_case(&id, &found->cell[0]))
         set_case(l, row, &id);
-    tl_json_set(row, "lasting", tl_json_bool(found->cell[2].number != 0));
+    tl_json_set_bool(row, "lasting", found->cell[2].number != 0);
     tl_moment_text(text, retry_s, tl_local_offset_min(retry_s));
     if (retry_s > tl_now_s())
         tl_json_set_str(row, "retry_at", text);
@@ -562,7 +560,7 @@ static bool emit_waiting_draft(void *host, const struct tl_db_row *found)
     tl_json_set_str(row, "kind", "outbox");
     if (tl_cell_to_case(&id, &found->cell[0]))
         set_case(l, row, &id);
-    tl_json_set(row, "lasting", tl_json_bool(false));
+    tl_json_set_bool(row, "lasting", false);
     tl_json_set(row, "reason", tl_json_text(found->cell[1].bytes));
     return emit(l, row);
 }

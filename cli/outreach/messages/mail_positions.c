@@ -13,7 +13,7 @@
 /* `place` is an alias, and `numbers` has NUMBER_BYTES for each, the highest first. */
 static const char *const steps[] = {
     "CREATE TABLE mail_position (place TEXT PRIMARY KEY, numbers BLOB NOT NULL);"};
-static const struct tl_records_part part = {"mailbox", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"mailbox", steps, TL_COUNT(steps)};
 
 static enum tl_status open_records(struct tl_workspace *ws, struct tl_records **out,
                                    struct tl_why *why)

@@ -20,17 +20,12 @@ static const char *const words[][2] = {
     {TL_TOO_OLD, "it has waited over 5 days, which shortens its deadline"},
     {TL_ALTERED, "altered: "}};
 
-bool tl_detail_has(const char *detail, const char *marker)
-{
-    return strncmp(detail, marker, strlen(marker)) == 0;
-}
-
 struct tl_json *tl_detail_words(const char *detail)
 {
     char text[4u * TL_MESSAGE_DETAIL] = "";
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0];) {
-        if (tl_detail_has(detail, words[i++][0])) {
+    for (size_t i = 0; i < TL_COUNT(words);) {
+        if (tl_begins_with(detail, words[i++][0])) {
             (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%s", words[i - 1u][1]);
             detail += strlen(words[i - 1u][0]);
             i = 0;

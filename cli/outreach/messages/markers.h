@@ -25,7 +25,6 @@
 /* A character was replaced, or an attachment replaced or left out. */
 #define TL_ALTERED "altered: "
 
-bool tl_detail_has(const char *detail, const char *marker);
 /* The caller gets the detail as people read it. */
 struct tl_json *tl_detail_words(const char *detail);
 

@@ -55,10 +55,9 @@ static bool count_disputes(void *host, const struct tl_db_row *row)
 static struct open_disputes disputes_of(struct tl_casebook *book, const struct tl_id *case_id)
 {
     struct open_disputes open = {.answered = 0};
-    char hex[TL_ACT_HEX];
 
     tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0",
-              (const struct tl_cell[]){tl_cell_case(hex, case_id)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1,
               &(struct tl_db_visitor){count_disputes, &open});
     return open;
 }
@@ -98,7 +97,6 @@ const char *tl_on_request_add(struct tl_outgoing *o, const struct tl_send_rules 
 enum tl_status tl_verification_record(struct tl_workspace *ws, const struct tl_journal_row *letter,
                                       struct tl_why *why)
 {
-    char hex[TL_ACT_HEX];
     char ref[TL_ACT_REF];
     struct tl_casebook *book;
     struct open_disputes open;
@@ -110,11 +108,10 @@ enum tl_status tl_verification_record(struct tl_workspace *ws, const struct tl_j
     open = disputes_of(book, &letter->case_id);
     if (open.answered == 0 || open.creditor_asked)
         return tl_db_status(book->db, why);
-    tl_hex(hex, tl_bytes(letter->case_id.b, TL_ID_BYTES));
-    (void)snprintf(ref, sizeof ref, "verify-%s", letter->id);
+    TL_FORMAT(ref, "verify-%s", letter->id);
     sink = tl_sink_tree();
     status = tl_dispute_verify(ws,
-                               &(struct tl_target){.name = hex,
+                               &(struct tl_target){.name = TL_ID_TEXT(&letter->case_id),
                                                    .kind = TL_TARGET_INVOICE,
                                                    .on = {.given = true, .days = letter->ended_on},
                                                    .ref = ref,

@@ -203,7 +203,7 @@ static void take_writing(struct page *g, const struct tl_outgoing *o, size_t i, 
     t->sent = t->sent || !step->out;
     if (!step->out || (step->taken && t->kept.reason != NULL))
         return;
-    (void)snprintf(t->kept_reason, sizeof t->kept_reason, "%s", step->reason);
+    TL_COPY(t->kept_reason, step->reason);
     t->kept = step->taken
                   ? tl_delay_for(TL_DELAY_GONE_OUT, 0, true)
                   : (struct tl_delay){t->kept_reason, step->code, today ? step->retry_s : 0, false};

@@ -89,7 +89,7 @@ static struct tl_json *message_of(struct choosing *c, const struct tl_journal_ro
         tl_json_set_str(row, "id", m->id);
         tl_json_set_str(row, "channel", tl_ways[m->way].word);
         tl_json_set_str(row, "step", m->step);
-        tl_report_set_date(row, "date", m->day);
+        tl_json_set_day(row, "date", m->day);
         tl_json_set_str(row, "subject", tl_json_get_str(c->words, "subject"));
         tl_json_set_str(row, "text", tl_json_get_str(c->words, "text"));
     }
@@ -112,7 +112,7 @@ static struct tl_journal_rows sent_to(struct tl_records *records,
                                       const struct tl_debtor_visitor *who)
 {
     struct tl_journal_rows all = {NULL, 0, 0};
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 
     for (uint32_t i = 0; i < who->debts; i++) {
         struct tl_journal_rows some;

@@ -25,8 +25,7 @@ static bool take_installments(void *host, const struct tl_db_row *row)
 
 static bool has_installments(struct tl_casebook *book, const struct tl_id *case_id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, case_id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(case_id));
     bool has = true;
 
     tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ?", &cell, 1,
@@ -74,7 +73,7 @@ static void add_open_item(struct tl_outgoing *o, const struct tl_id *case_id)
 static void refuse(struct tl_own_row *own, const char *reason)
 {
     if (own->reason[0] == '\0')
-        (void)snprintf(own->reason, sizeof own->reason, "%s", reason);
+        TL_COPY(own->reason, reason);
 }
 
 static enum tl_status open_way(struct tl_outgoing *o, const struct tl_pass *p, enum tl_way way,
@@ -158,7 +157,7 @@ static void address_answer(struct tl_own_row *own, const char *writer)
     const struct tl_alias theirs = tl_address_alias(own->o.records, writer);
 
     if (own->o.due.item[0].business)
-        (void)snprintf(person->email, sizeof person->email, "%s", writer);
+        TL_COPY(person->email, writer);
     else if (strcmp(theirs.text, tl_address_alias(own->o.records, person->email).text) != 0)
         refuse(own, "the reply did not come from the consumer's address on file");
 }
@@ -283,15 +282,14 @@ static void take_first_row(struct tl_own_row *own)
 
 static bool was_reminded_today(struct tl_outgoing *o, const struct tl_due *due)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return tl_db_number(
                o->records->db,
                "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
                " m.id = c.message AND m.day = ? AND m.step IN ('reminder', 'demand') AND" TL_COUNTS
                " LIMIT 1",
-               (const struct tl_cell[]){tl_cell_case(hex, &due->case_id), tl_cell_int(o->day)}, 2,
-               0) != 0;
+               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id)),
+                                        tl_cell_int(o->day)},
+               2, 0) != 0;
 }
 
 /* A reminder or a statement, as if a step were due for each of the debts that it lists. */

@@ -37,7 +37,7 @@ static enum tl_status find_step(const struct tl_preview_request *request, const 
 
     if ((unsigned)request->way >= TL_ALL_WAYS || tl_ways[request->way].section == NULL)
         return tl_why_field(why, TL_ERR_USAGE, "way", "unknown channel");
-    for (*out = steps; *out < steps + sizeof steps / sizeof steps[0]; ++*out) {
+    for (*out = steps; *out < steps + TL_COUNT(steps); ++*out) {
         if (strcmp((*out)->name, name) != 0)
             continue;
         if ((tl_ways[request->way].kinds & TL_WORK_KIND((*out)->kind)) == 0)
@@ -139,7 +139,7 @@ static void take(struct tl_outgoing *o, const struct tl_preview_request *request
         tl_warn(o->listener, NULL, "the vault has no usable address or number for this channel");
     *to = request->way != TL_WAY_LETTERS ? tl_mem_copy(address, strlen(address)) : NULL;
     *facts = tl_message_facts(o, &o->row[0]);
-    tl_json_set(*facts, "example", tl_json_bool(true));
+    tl_json_set_bool(*facts, "example", true);
     if (tl_json_get(*facts, "state_lacks") != NULL)
         tl_warn(o->listener, NULL, "this message would not go out today: %s",
                 tl_json_get_str(*facts, "state_lacks"));

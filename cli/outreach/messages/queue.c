@@ -448,8 +448,7 @@ enum tl_status tl_queue_load(struct tl_pass *p, struct tl_why *why)
 void tl_queue_note(struct tl_pass *p, const struct tl_queued *step, const struct tl_delay *wait,
                    const char *codes)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &step->case_id),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&step->case_id)),
                                     tl_cell_int(step->kind),
                                     tl_cell_int(p->day),
                                     tl_cell_int(wait->retry_s),

@@ -77,7 +77,7 @@ enum tl_status tl_recipient_stop(struct tl_workspace *ws, const char *message, s
     if (h.is.way == TL_WAY_LETTERS)
         return tl_why_set(why, TL_ERR_REFUSED, "a letter's link cannot stop letters");
     /* With the count, the link works again after staff have lifted a stop. */
-    (void)snprintf(key, sizeof key, "stop link %s %" PRId64, h.message.id, h.events);
+    TL_FORMAT(key, "stop link %s %" PRId64, h.message.id, h.events);
     return tl_message_receive(
         ws,
         &(struct tl_inbound){.kind = TL_INBOUND_OPT_OUT,
@@ -140,8 +140,8 @@ void tl_renewal_add(struct tl_records *records, const struct tl_journal_row *aft
     struct tl_alias id;
     char key[80];
 
-    (void)snprintf(key, sizeof key, "%s %u %d%s", m->customer.text, (unsigned)m->debtor,
-                   (int)tl_today(), m->id[0] == '\0' ? " by phone" : "");
+    TL_FORMAT(key, "%s %u %d%s", m->customer.text, (unsigned)m->debtor, (int)tl_today(),
+              m->id[0] == '\0' ? " by phone" : "");
     id = tl_alias_of(records, TL_STEP_NEW_LINK, key);
     tl_db_put(records->db,
               "INSERT INTO inbound VALUES (?, ?, ?, ?, ?, ?, ?, ?, 1, NULL) ON CONFLICT DO NOTHING",

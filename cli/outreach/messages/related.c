@@ -39,7 +39,7 @@ static bool is_new(struct tl_json *seen, const char *key)
 
 static void add_case(struct search *s, const struct tl_cell *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 
     tl_cell_copy(hex, sizeof hex, id);
     if (is_new(s->seen_cases, hex))
@@ -74,7 +74,7 @@ static bool take_mark(void *host, const struct tl_db_row *row)
     struct search *s = host;
     char mark[24];
 
-    (void)snprintf(mark, sizeof mark, "%lld", (long long)row->cell[0].number);
+    TL_FORMAT(mark, "%lld", (long long)row->cell[0].number);
     if (is_new(s->seen_marks, mark))
         tl_db_few(s->db, "SELECT case_id FROM tie WHERE mark = ?", row->cell, 1,
                   &(struct tl_db_visitor){take_case, s});
@@ -98,9 +98,8 @@ struct tl_json *tl_related_cases(struct tl_records *records, struct tl_casebook 
 {
     struct search s = {book->db, tl_json_array(), tl_json_object(), tl_json_object(),
                        tl_json_object()};
-    char hex[2u * TL_ID_BYTES + 1u];
     const bool has_jobs = tl_jobs_exist(records);
-    struct tl_cell id = tl_cell_case(hex, case_id);
+    struct tl_cell id = tl_cell_text(TL_ID_TEXT(case_id));
 
     add_case(&s, &id);
     for (size_t i = 0; i < tl_json_count(s.cases); i++) {
@@ -162,7 +161,7 @@ static int by_urgency(const void *left, const void *right)
     const struct step *a = left;
     const struct step *b = right;
 
-    for (size_t i = 0; i < sizeof a->order / sizeof a->order[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(a->order); i++)
         if (a->order[i] != b->order[i])
             return a->order[i] < b->order[i] ? -1 : 1;
     return 0;

@@ -32,11 +32,10 @@ static struct tl_json *words_row(const char *id, int64_t time_s, const struct tl
 
     tl_json_set_str(row, "id", id);
     set_time(row, "at", time_s);
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(keys); i++) {
         const char *text = tl_json_chars(tl_json_get(words, keys[i]));
 
-        if (text != NULL && text[0] != '\0')
-            tl_json_set_str(row, keys[i], text);
+        tl_json_set_filled(row, keys[i], text);
     }
     return row;
 }
@@ -100,7 +99,7 @@ static struct tl_json *answers_of(struct tl_records *records, const char *id)
         char stuck[TL_DRAFT_WAITS + 32u] = "It is in the outbox.";
 
         if (d->waits[0] != '\0')
-            (void)snprintf(stuck, sizeof stuck, "It has not gone out: %s.", d->waits);
+            TL_FORMAT(stuck, "It has not gone out: %s.", d->waits);
         set_time(answer, "at", d->changed_s);
         tl_json_set_str(answer, "by",
                         tl_json_get_bool(d->body, "automated") ? "assistant" : "staff");
@@ -140,10 +139,10 @@ static struct tl_json *reply_of(struct tl_records *records, const char *id)
     tl_json_set(row, "did", tl_acts_told(reply.ask.notes));
     tl_json_set(row, "suggestions", tl_suggestions(reply.ask.notes));
     tl_json_set(row, "draft_answer", tl_reply_draft(records, &reply));
-    tl_json_set(row, "can_undo", tl_json_bool(tl_acts_can_undo(reply.ask.notes)));
-    tl_json_set(row, "stopped",
-                tl_json_bool(tl_address_stopped(records, &reply.address, (uint32_t)reply.way) ==
-                             TL_STOP_OPTED_OUT));
+    tl_json_set_bool(row, "can_undo", tl_acts_can_undo(reply.ask.notes));
+    tl_json_set_bool(row, "stopped",
+                     tl_address_stopped(records, &reply.address, (uint32_t)reply.way) ==
+                         TL_STOP_OPTED_OUT);
     tl_stored_reply_fini(&reply);
     return row;
 }

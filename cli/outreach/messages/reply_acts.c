@@ -102,7 +102,7 @@ static const struct kind {
      ("noted that the customer took back an arrangement, which stays on the ledger until it "
       "lapses, on"),
      "note that the customer took back the arrangement on", false}};
-#define KINDS (sizeof kinds / sizeof kinds[0])
+#define KINDS TL_COUNT(kinds)
 
 static size_t count_of(const struct tl_json *notes, const struct kind *kind, const char *state)
 {
@@ -164,18 +164,18 @@ static void add_sentences(struct tl_json *list, const struct tl_json *notes,
     const bool address = kind == &kinds[3] || kind == &kinds[4];
     const char *day = day_of(notes, kind);
 
-    for (size_t i = 0; i < sizeof states / sizeof states[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(states); i++) {
         const size_t count = count_of(notes, kind, states[i].state);
         char numbers[NUMBERS_TEXT];
         char what[60u + NUMBERS_TEXT];
         char text[200u + NUMBERS_TEXT];
 
-        (void)snprintf(what, sizeof what, "%zu debt%s%s%s%.10s", count, count == 1 ? "" : "s",
-                       numbers_of(numbers, notes, kind, states[i].state),
-                       day[0] != '\0' ? " by " : "", day);
-        (void)snprintf(text, sizeof text, "The assistant %s%s %s%s.", states[i].before,
-                       states[i].past ? kind->did : kind->to_do, address ? "the address" : what,
-                       states[i].after);
+        TL_FORMAT(what, "%zu debt%s%s%s%.10s", count, count == 1 ? "" : "s",
+                  numbers_of(numbers, notes, kind, states[i].state), day[0] != '\0' ? " by " : "",
+                  day);
+        TL_FORMAT(text, "The assistant %s%s %s%s.", states[i].before,
+                  states[i].past ? kind->did : kind->to_do, address ? "the address" : what,
+                  states[i].after);
         if (count > 0)
             tl_json_add(list, tl_json_str(text));
     }
@@ -190,7 +190,7 @@ static void add_cause(struct tl_json *list, const struct tl_json *notes, const c
     for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++) {
         if ((intents & TL_INTENT_BIT(intent)) == 0)
             continue;
-        (void)snprintf(text, sizeof text, "%s: %s.", cause, tl_intent_names[intent].title);
+        TL_FORMAT(text, "%s: %s.", cause, tl_intent_names[intent].title);
         tl_json_add(list, tl_json_str(text));
     }
 }
@@ -294,10 +294,9 @@ static void add_note(struct tl_draft *draft, const struct tl_ask_row *ask)
 {
     char text[120];
 
-    (void)snprintf(
-        text, sizeof text,
-        "From joint debtor %u, not the customer. Record facts on the debt, for debtor %u.",
-        ask->debtor, ask->debtor);
+    TL_FORMAT(text,
+              "From joint debtor %u, not the customer. Record facts on the debt, for debtor %u.",
+              ask->debtor, ask->debtor);
     if (ask->debtor != 0)
         tl_draft_add(draft, text);
     add_after(draft, "\n", tl_json_get_str(ask->notes, "note"));

@@ -65,16 +65,16 @@ static struct tl_json *view_of(const struct tl_stored_reply *reply)
     char form[TL_ASK_TOPIC_MAX + 3u];
     size_t count = 0;
 
-    (void)snprintf(form, sizeof form, "|%.60s|", tl_json_get_str(reply->ask.notes, "topic"));
+    TL_FORMAT(form, "|%.60s|", tl_json_get_str(reply->ask.notes, "topic"));
     for (const struct part *p = parts; p < parts + sizeof parts / sizeof *p && count < PARTS_MAX;
          p++) {
         if ((intents & p->intents) == 0 && (topics & p->topics) == 0 &&
             strstr(p->forms, form) == NULL)
             continue;
-        tl_json_set(view, p->name, tl_json_bool(true));
+        tl_json_set_bool(view, p->name, true);
         count = p->final ? PARTS_MAX : count + 1u;
     }
-    tl_json_set(view, "other", tl_json_bool(count == 0));
+    tl_json_set_bool(view, "other", count == 0);
     return view;
 }
 

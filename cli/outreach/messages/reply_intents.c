@@ -148,7 +148,7 @@ void tl_stored_reply_describe(const struct tl_stored_reply *reply, struct tl_jso
     tl_json_set_str(row, "urgency", tl_urgency_words[reply->intents.urgency]);
     tl_date_text(text, reply->ask.due_on);
     tl_json_set_str(row, "due_on", text);
-    tl_json_set(row, "overdue", tl_json_bool(reply->done_s == 0 && reply->ask.due_on < tl_today()));
+    tl_json_set_bool(row, "overdue", reply->done_s == 0 && reply->ask.due_on < tl_today());
 }
 
 struct counting {

@@ -41,8 +41,7 @@ static bool take_email(void *host, const struct tl_db_row *row)
     char id[TL_MESSAGE_ID_TEXT];
     struct tl_json *words;
 
-    (void)snprintf(id, sizeof id, "%.*s", (int)row->cell[0].bytes.len,
-                   (const char *)row->cell[0].bytes.ptr);
+    TL_FORMAT(id, "%.*s", (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
     words = tl_sealed_open(search->records, id, &row->cell[1]);
     if (search->subject == NULL ||
         (words != NULL && is_same_subject(tl_json_get_str(words, "subject"), search->subject)))
@@ -70,7 +69,7 @@ bool tl_returned_find(struct tl_records *records, const struct tl_inbound *failu
                "SELECT id, sealed FROM message WHERE address = ? AND way = ? AND time_s >= ? AND"
                " (time_s <= ? OR time_s >= ?) AND state NOT IN ('" TL_TESTED "', '" TL_UNSENT
                "') ORDER BY time_s > ?, time_s DESC",
-               cells, sizeof cells / sizeof cells[0], &(struct tl_db_visitor){take_email, &search});
+               cells, TL_COUNT(cells), &(struct tl_db_visitor){take_email, &search});
     return search.id[0] != '\0' &&
            tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", search.id, out);
 }

@@ -85,8 +85,7 @@ static enum tl_status recover(struct tl_pass *p, struct tl_why *why)
         p->records, TL_JOURNAL_SELECT "state <> recorded AND state = '" TL_SENDING "'", NULL);
     p->unclear += rows.count;
     for (size_t i = 0; i < rows.count; i++) {
-        (void)snprintf(rows.item[i].detail, sizeof rows.item[i].detail,
-                       "the sender stopped while it handed the message over");
+        TL_FORMAT(rows.item[i].detail, "the sender stopped while it handed the message over");
         tl_journal_move(&p->given, &rows.item[i], TL_UNCLEAR);
     }
     tl_mem_free(rows.item);
@@ -269,8 +268,7 @@ static enum tl_status report(struct tl_pass *p, const char *held, struct tl_why 
     tl_json_set_int(row, "flagged", (int64_t)p->flagged);
     if (!p->request->dry_run)
         tl_json_set_int(row, "waiting", waiting);
-    if (held[0] != '\0')
-        tl_json_set_str(row, "held", held);
+    tl_json_set_filled(row, "held", held);
     status = tl_emit_row(p->sink, 1, row, why);
     if (status == TL_OK)
         status = tl_emit_end(p->sink, why);

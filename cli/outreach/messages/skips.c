@@ -36,8 +36,7 @@ enum tl_status tl_skip_post(struct tl_workspace *ws, const struct tl_step_name *
     char ref[TL_STEP_KEY + sizeof TL_EARLY_REF];
     enum tl_status status;
 
-    (void)snprintf(ref, sizeof ref, "%s%s", sent_early ? TL_EARLY_REF : TL_SKIP_REF,
-                   tl_step_key(key, step));
+    TL_FORMAT(ref, "%s%s", sent_early ? TL_EARLY_REF : TL_SKIP_REF, tl_step_key(key, step));
     status =
         tl_post_typed(ws,
                       &(struct tl_typed_entry){
@@ -61,7 +60,6 @@ static enum tl_status record_draft(struct tl_pass *p, const struct tl_stored_dra
     enum tl_status status = tl_workspace_book(p->ws, &book, why);
 
     for (size_t i = 0; i < steps && status == TL_OK; i++) {
-        char hex[2u * TL_ID_BYTES + 1u];
         char key[TL_STEP_KEY];
 
         if (!tl_step_is_due(book, &step[i]))
@@ -74,7 +72,7 @@ static enum tl_status record_draft(struct tl_pass *p, const struct tl_stored_dra
         } else if (status == TL_OK) {
             tl_db_put(p->records->db,
                       "UPDATE draft_case SET done = 1 WHERE case_id = ? AND step = ?",
-                      (const struct tl_cell[]){tl_cell_case(hex, &step[i].case_id),
+                      (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&step[i].case_id)),
                                                tl_cell_text(tl_step_key(key, &step[i]))},
                       2);
         }

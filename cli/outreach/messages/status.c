@@ -51,7 +51,7 @@ static void add(struct telling *t, const char *topic, int64_t count, const char 
     tl_json_set_str(t->last, "topic", topic);
     if (count >= 0)
         tl_json_set_int(t->last, "count", count);
-    tl_json_set(t->last, "needs_person", tl_json_bool(t->needs_person));
+    tl_json_set_bool(t->last, "needs_person", t->needs_person);
     tl_json_set_str(t->last, "text", text);
     tl_json_add(t->rows, t->last);
 }
@@ -269,7 +269,7 @@ static void add_needs(struct telling *t)
     add_urgent(t, replies.by_intent);
     add_holds(t);
     add_faults(t);
-    for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(needs); i++)
         add_count(t, &needs[i], tl_today() - RECENT_DAYS);
     add_deadlines(t, replies);
     add_guesses(t);
@@ -313,7 +313,7 @@ static void add_day(struct telling *t)
         " WHERE state <> recorded AND state IN ('sent', 'bounced', 'undelivered'))",
         "result is not on the ledger yet.", "results are not on the ledger yet."};
 
-    for (size_t i = 0; i < sizeof today / sizeof today[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(today); i++)
         add_count(t, &today[i], tl_today());
     add_count(t, &opt_outs, tl_now_s() - 86400);
     add_count(t, &unrecorded, 0);
@@ -364,12 +364,10 @@ enum tl_status tl_send_status(struct tl_workspace *ws, struct tl_sink *sink, str
 static bool take_batch(void *batches, const struct tl_db_row *row)
 {
     struct tl_json *batch = tl_json_object();
-    char day[11];
 
-    tl_date_text(day, (int32_t)row->cell[2].number);
     tl_json_set(batch, "batch", tl_json_text(row->cell[0].bytes));
     tl_json_set_int(batch, "letters", row->cell[1].number);
-    tl_json_set_str(batch, "day", day);
+    tl_json_set_str(batch, "day", TL_DATE((int32_t)row->cell[2].number));
     tl_json_set_int(batch, "outdated", row->cell[3].number);
     tl_json_add(batches, batch);
     return true;
@@ -380,9 +378,9 @@ static void note_file(struct tl_records *records, const struct tl_json *row)
     struct tl_json *batch = tl_json_keep(row);
     const struct tl_cell name = tl_cell_text(tl_json_chars(tl_json_get(row, "batch")));
 
-    tl_json_set(batch, "has_file",
-                tl_json_bool(tl_db_number(records->db, "SELECT 1 FROM letter_file WHERE batch = ?",
-                                          &name, 1, 0) != 0));
+    tl_json_set_bool(
+        batch, "has_file",
+        tl_db_number(records->db, "SELECT 1 FROM letter_file WHERE batch = ?", &name, 1, 0) != 0);
     tl_json_free(batch);
 }
 

@@ -53,7 +53,7 @@ static bool is_listed(struct tl_records *records, const struct tl_addressed *sto
 {
     char end[sizeof stop->address.text + 1u];
 
-    (void)snprintf(end, sizeof end, "%sg", stop->address.text);
+    TL_FORMAT(end, "%sg", stop->address.text);
     return tl_db_number(records->db,
                         "SELECT 1 FROM stopped WHERE address >= ? AND address < ? AND way = ? AND"
                         " cause = ? LIMIT 1",

@@ -64,10 +64,10 @@ static struct tl_json *contact_act_of(const struct tl_json *asked)
 {
     char text[260];
 
-    (void)snprintf(text, sizeof text,
-                   tl_json_get_bool(asked, "replaces") ? "Make %.200s the main contact"
-                                                       : "Add %.200s to the contacts",
-                   tl_json_get_str(asked, "address"));
+    TL_FORMAT(text,
+              tl_json_get_bool(asked, "replaces") ? "Make %.200s the main contact"
+                                                  : "Add %.200s to the contacts",
+              tl_json_get_str(asked, "address"));
     return tl_json_str(text);
 }
 
@@ -111,16 +111,16 @@ static struct tl_json *proposal_of(const struct tl_json *notes)
 
     tl_json_set_str(one, "intent", tl_intents_words(text, intent));
     tl_json_set_str(one, "about", "proposal");
-    tl_json_set(one, "declined", tl_json_bool(false));
+    tl_json_set_bool(one, "declined", false);
     (void)tl_money_text(money, amount, 840, TL_MONEY_GROUPED);
     tl_date_text(day, (int32_t)tl_json_get_int(terms, "on"));
     if (intent == TL_INTENTS_OF(PLAN))
-        (void)snprintf(text, sizeof text, "Accept %" PRId64 " payments of up to $%s %s from %s",
-                       (tl_json_get_int(terms, "owed_minor") - 1) / amount + 1, money,
-                       tl_plan_period_text((enum tl_step)step, (struct tl_plan_extras){0}), day);
+        TL_FORMAT(text, "Accept %" PRId64 " payments of up to $%s %s from %s",
+                  (tl_json_get_int(terms, "owed_minor") - 1) / amount + 1, money,
+                  tl_plan_period_text((enum tl_step)step, (struct tl_plan_extras){0}), day);
     else
-        (void)snprintf(text, sizeof text, "Accept a %s of $%s by %s",
-                       intent == TL_INTENTS_OF(SETTLE) ? "settlement" : "promise", money, day);
+        TL_FORMAT(text, "Accept a %s of $%s by %s",
+                  intent == TL_INTENTS_OF(SETTLE) ? "settlement" : "promise", money, day);
     tl_json_set_str(one, "act", text);
     return one;
 }
@@ -144,7 +144,7 @@ struct tl_json *tl_suggestions(const struct tl_json *notes)
             tl_json_set(one, "act", contact_act_of(tl_json_get(notes, TL_NOTE_CONTACT)));
         if (intent == TL_INTENT_PROMISE)
             tl_json_set(one, "act", promises_act_of(tl_json_get(notes, TL_NOTE_PROMISES)));
-        tl_json_set(one, "declined", tl_json_bool((declined & TL_INTENT_BIT(intent)) != 0));
+        tl_json_set_bool(one, "declined", (declined & TL_INTENT_BIT(intent)) != 0);
         if (intent == TL_INTENT_DISPUTE || intent == TL_INTENT_PROOF)
             tl_json_set(one, "invoices", tl_json_keep(tl_json_get(notes, TL_NOTE_INVOICES)));
         tl_json_add(list, one);

@@ -66,8 +66,8 @@ static struct tl_alias payer_of(struct tl_records *records, const struct tl_id *
     const struct tl_customer_care care = tl_customer_care(records, &own);
     char key[sizeof own.text + 24u];
 
-    (void)snprintf(key, sizeof key, "%s %lld",
-                   care.parent.text[0] != '\0' ? care.parent.text : own.text, (long long)currency);
+    TL_FORMAT(key, "%s %lld", care.parent.text[0] != '\0' ? care.parent.text : own.text,
+              (long long)currency);
     return own.text[0] != '\0' ? tl_alias_of(records, "payer", key) : (struct tl_alias){""};
 }
 
@@ -87,7 +87,7 @@ static bool take_payment(void *host, const struct tl_db_row *row)
     part = tl_json_object();
     tl_json_set(part, "case", tl_json_text(row->cell[0].bytes));
     tl_json_set_int(part, "day", row->cell[1].number);
-    tl_json_set(part, "news", tl_json_bool(row->cell[3].number != 0));
+    tl_json_set_bool(part, "news", row->cell[3].number != 0);
     parts = tl_json_keep(tl_json_get(c->payers, payer.text));
     if (parts == NULL)
         parts = tl_json_array();
@@ -157,7 +157,7 @@ static void keep_draft(struct tl_pass *p, struct tl_stored_draft *draft)
 {
     const struct tl_json *paid = tl_json_get(draft->body, "paid");
 
-    tl_json_set(draft->body, "approved", tl_json_bool(false));
+    tl_json_set_bool(draft->body, "approved", false);
     if (!tl_drafts_keep(p->records, draft, &p->ws->key.pub))
         return;
     for (size_t i = 0; i < tl_json_count(paid); i++) {
@@ -285,13 +285,12 @@ static void add_part(struct tl_thanked *all, struct tl_json *places, const struc
 /* The contract takes any email as the reminder that is due, and a paid debt has none. */
 static void put_paid_first(struct tl_thanked *all, struct tl_casebook *book)
 {
-    char hex[HEX_TEXT];
-
     for (size_t i = 0; i < all->count; i++) {
         const struct tl_thanked_part part = all->part[i];
 
         if (tl_db_number(book->db, "SELECT owed_minor FROM case_now WHERE case_id = ?",
-                         (const struct tl_cell[]){tl_cell_case(hex, &part.case_id)}, 1, 0) > 0)
+                         (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&part.case_id))}, 1,
+                         0) > 0)
             continue;
         all->part[i] = all->part[0];
         all->part[0] = part;
@@ -312,11 +311,10 @@ struct tl_thanked tl_thanks_read(struct tl_outgoing *o, const struct tl_stored_d
         char key[HEX_TEXT + 24u];
         int64_t minor;
 
-        (void)snprintf(key, sizeof key, "%.32s %lld", tl_json_get_str(part, "case"),
-                       (long long)cells[1].number);
+        TL_FORMAT(key, "%.32s %lld", tl_json_get_str(part, "case"), (long long)cells[1].number);
         if (bit_of(part) == 0 || tl_json_get(seen, key) != NULL)
             continue;
-        tl_json_set(seen, key, tl_json_bool(true));
+        tl_json_set_bool(seen, key, true);
         minor = tl_db_number(o->book->db,
                              "SELECT CAST(coalesce(sum(y.amount_minor), 0) AS BIGINT) FROM payment"
                              " y WHERE y.case_id = ? AND y.paid_day = ? AND" WITHOUT_RECEIPT,
@@ -380,7 +378,6 @@ enum tl_status tl_thanks_fill(struct tl_outgoing *o, struct tl_outgoing_row *row
     struct tl_due_list others = {.outlook = o->due.outlook};
     enum tl_status status = TL_OK;
     int64_t total = 0;
-    char day[11];
 
     *may = suits(&row->told[0].due, paid->count);
     for (size_t i = 1; i < paid->count && *may && status == TL_OK; i++) {
@@ -400,8 +397,7 @@ enum tl_status tl_thanks_fill(struct tl_outgoing *o, struct tl_outgoing_row *row
     }
     tl_json_set_int(row->json, "together_minor", total);
     if (paid->paid_on != TL_DATE_NONE) {
-        tl_date_text(day, paid->paid_on);
-        tl_json_set_str(row->json, "paid_on", day);
+        tl_json_set_str(row->json, "paid_on", TL_DATE(paid->paid_on));
     }
     return status;
 }

@@ -191,7 +191,6 @@ static void count_customers(const struct tl_pass *p, struct week *week,
     const struct tl_cell since = tl_cell_int(p->day - TL_RECENT_DAYS + 1);
     const size_t debts = row->of_jobs ? row->tolds : week->billed || tl_links_any(p->records);
     struct linked l = {p->records->db, {since, since, tl_cell_int(message->debtor)}, &visitor};
-    char hex[2u * TL_ID_BYTES + 1u];
 
     tl_db_few(p->records->db,
               OF_CUSTOMER " FROM message m WHERE m.customer = ? AND m.day >= ? AND" TL_COUNTS,
@@ -204,8 +203,8 @@ static void count_customers(const struct tl_pass *p, struct week *week,
                       " a.case_id = n.case_id JOIN case_now b ON b.case_id = o.case_id WHERE "
                       "n.case_id = ?"
                       " AND a.owner = b.owner",
-                      (const struct tl_cell[]){tl_cell_case(hex, &row->told[i].due.case_id)}, 1,
-                      &(struct tl_db_visitor){take_linked, &l});
+                      (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id))},
+                      1, &(struct tl_db_visitor){take_linked, &l});
 }
 
 /* A message is stored under one customer number, though it may name the debts of several.  So the
@@ -219,7 +218,6 @@ static struct week week_of(const struct tl_pass *p, const struct tl_outgoing_row
                         .last_day = INT64_MIN,
                         .billed = row->told[0].billed};
     const struct tl_db_visitor visitor = {take_message, &week};
-    char hex[2u * TL_ID_BYTES + 1u];
 
     /* A business needs no rest from another client's messages. */
     tl_db_few(
@@ -236,8 +234,8 @@ static struct week week_of(const struct tl_pass *p, const struct tl_outgoing_row
         tl_db_few(p->records->db,
                   "SELECT m.id, m.day, m.step" NAMING
                   " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
-                  (const struct tl_cell[]){tl_cell_case(hex, &row->told[i].due.case_id), since,
-                                           tl_cell_int(message->debtor)},
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id)),
+                                           since, tl_cell_int(message->debtor)},
                   3, &visitor);
     count_customers(p, &week, message, row);
     tl_by_person_each(p->records, &row->told[0], (int32_t)since.number,
@@ -256,7 +254,7 @@ static bool is_under_demand(const struct tl_pass *p, const struct tl_outgoing_ro
                             const struct tl_journal_row *message)
 {
     const uint32_t days = row->told[0].due.demand_days;
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_cell cells[] = {tl_cell_text(NULL),
                               tl_cell_int(p->day - (days != 0 ? (int32_t)days : DEMAND_DAYS)),
                               tl_cell_int(message->debtor)};
@@ -275,10 +273,8 @@ static bool is_under_demand(const struct tl_pass *p, const struct tl_outgoing_ro
 
 static bool has_reply(const struct tl_pass *p, const struct tl_outgoing_row *row)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     for (size_t i = 0; i < row->tolds; i++) {
-        const struct tl_cell debt = tl_cell_case(hex, &row->told[i].due.case_id);
+        const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id));
 
         if (tl_debt_has_reply(p->records, &debt))
             return true;
@@ -360,10 +356,8 @@ struct tl_delay tl_timing_caps_after(const struct tl_pass *p, const struct tl_ou
  * back.  No machine may ask again first, or make that call. */
 struct tl_delay tl_timing_follow_up(const struct tl_outgoing *o, const struct tl_outgoing_row *row)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     for (size_t i = 0; i < row->tolds && row->told[0].due.kind != TL_DUE_NOTICE; i++) {
-        const struct tl_cell debt = tl_cell_case(hex, &row->told[i].due.case_id);
+        const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id));
 
         if (tl_db_number(
                 o->book->db,

@@ -80,14 +80,11 @@ char *tl_our_words(struct tl_records *records, const struct tl_journal_row *mess
 bool tl_last_message_of(struct tl_records *records, const struct tl_id *case_id,
                         struct tl_journal_row *out)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
-    tl_hex(hex, tl_bytes(case_id->b, TL_ID_BYTES));
     return tl_journal_find(records,
                            TL_JOURNAL_SELECT "id IN (SELECT message FROM message_case WHERE case_id"
                                              " = ?) AND state <> '" TL_TESTED
                                              "' ORDER BY time_s DESC LIMIT 1",
-                           hex, out);
+                           TL_ID_TEXT(case_id), out);
 }
 
 /* ---- links ---- */

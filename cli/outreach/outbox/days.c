@@ -117,10 +117,7 @@ struct tl_outbox_timing tl_outbox_timing_of(struct tl_pass *p, struct tl_outgoin
 
 void tl_outbox_set_day(struct tl_json *row, int32_t day)
 {
-    char text[TL_DATE_TEXT];
-
-    tl_date_text(text, day);
-    tl_json_set_str(row, "on", text);
+    tl_json_set_str(row, "on", TL_DATE(day));
 }
 
 void tl_outbox_set_timing(struct tl_json *row, const struct tl_outbox_timing *timing)

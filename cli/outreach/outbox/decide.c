@@ -56,17 +56,14 @@ void tl_outbox_new_id(struct tl_stored_draft *draft, const struct tl_records *re
     tl_random(random, sizeof random);
     tl_hex(hex, tl_bytes(random, sizeof random));
     /* The letter keeps it apart from the first digits of a case's id. */
-    (void)snprintf(draft->id, sizeof draft->id, "m%.19s",
-                   tl_alias_of(records, "draft", ref != NULL ? ref : hex).text);
+    TL_FORMAT(draft->id, "m%.19s", tl_alias_of(records, "draft", ref != NULL ? ref : hex).text);
 }
 
 static void wake_steps(struct tl_records *records, const struct tl_outbox_item *item)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     for (size_t i = 0; i < item->steps; i++)
         tl_db_put(records->db, "UPDATE message_wait SET stamp = -1 WHERE case_id = ?",
-                  (const struct tl_cell[]){tl_cell_case(hex, &item->step[i].case_id)}, 1);
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&item->step[i].case_id))}, 1);
 }
 
 bool tl_outbox_keep(struct tl_workspace *ws, struct tl_outbox_item *item)
@@ -184,7 +181,7 @@ static enum tl_status edit(struct deciding *d, struct tl_why *why)
         strcmp(text, was->own_text) == 0)
         text = NULL;
     status = tl_outbox_set_words(d->draft->body, subject, text, why);
-    tl_json_set(d->draft->body, "approved", tl_json_bool(d->asked->approve));
+    tl_json_set_bool(d->draft->body, "approved", d->asked->approve);
     return status == TL_OK ? tl_outbox_compose(&d->r, &d->item, why) : status;
 }
 
@@ -215,9 +212,8 @@ static enum tl_status change(struct deciding *d, struct tl_why *why)
         return tl_why_set(why, TL_ERR_REFUSED, "it cannot go out: %s",
                           tl_json_get_str(d->item.row, "waits"));
     begin_draft(d);
-    tl_json_set(
-        d->draft->body, "approved",
-        tl_json_bool(act == TL_OUTBOX_APPROVE || d->asked->approve || d->item.judged.approved));
+    tl_json_set_bool(d->draft->body, "approved",
+                     act == TL_OUTBOX_APPROVE || d->asked->approve || d->item.judged.approved);
     if (act == TL_OUTBOX_EDIT)
         status = edit(d, why);
     if (act == TL_OUTBOX_NOW || (d->draft->kind == TL_DRAFT_OWN && !tl_draft_is_thanks(d->draft)))
@@ -302,13 +298,11 @@ static void add_skipped(struct tl_workspace *ws, struct tl_json *rows,
                         const struct tl_step_name *step, bool recorded)
 {
     struct tl_json *row = tl_json_object();
-    char day[11];
 
     warn_of_demand(ws, step);
-    tl_date_text(day, step->on);
     tl_json_set_str(row, "step", tl_name_of(&tl_action_kind_names, step->kind));
-    tl_json_set_str(row, "due_on", day);
-    tl_json_set(row, "recorded", tl_json_bool(recorded));
+    tl_json_set_str(row, "due_on", TL_DATE(step->on));
+    tl_json_set_bool(row, "recorded", recorded);
     tl_json_add(rows, row);
 }
 
@@ -326,7 +320,6 @@ static bool take_next(void *host, const struct tl_db_row *row)
 static enum tl_status skip_next(struct tl_workspace *ws, struct tl_casebook *book,
                                 const struct tl_id *id, struct tl_json *rows, struct tl_why *why)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_step_name step = {.case_id = *id, .on = TL_DATE_NONE};
     struct tl_outbox_item item = {
         .judged.draft = {.kind = TL_DRAFT_SKIP, .case_id = *id}, .step = &step, .steps = 1};
@@ -335,7 +328,7 @@ static enum tl_status skip_next(struct tl_workspace *ws, struct tl_casebook *boo
     tl_db_few(book->db,
               "SELECT x.step, x.due_on FROM next_step x JOIN case_now c ON c.case_id = x.case_id"
               " CROSS JOIN progress p WHERE x.case_id = ? AND c.holder = p.member",
-              (const struct tl_cell[]){tl_cell_case(hex, id)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1,
               &(struct tl_db_visitor){take_next, &step});
     if (step.on == TL_DATE_NONE)
         return tl_why_set(why, TL_ERR_REFUSED, "no reminder, demand, offer or call is next");

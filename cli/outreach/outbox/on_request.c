@@ -57,14 +57,13 @@ static bool take_notice(void *host, const struct tl_db_row *row)
 static enum tl_status copy_notice(struct tl_records *records, uint32_t debtor,
                                   struct tl_stored_draft *draft, struct tl_why *why)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
-    tl_db_few(records->db,
-              "SELECT m.id, m.sealed, m.day FROM message_case c CROSS JOIN message m WHERE"
-              " c.case_id = ? AND m.id = c.message AND m.debtor = ? AND m.step = 'validation' AND"
-              " m.state = '" TL_SENT "' ORDER BY m.time_s DESC LIMIT 1",
-              (const struct tl_cell[]){tl_cell_case(hex, &draft->case_id), tl_cell_int(debtor)}, 2,
-              &(struct tl_db_visitor){take_notice, &(struct copying){records, draft->body}});
+    tl_db_few(
+        records->db,
+        "SELECT m.id, m.sealed, m.day FROM message_case c CROSS JOIN message m WHERE"
+        " c.case_id = ? AND m.id = c.message AND m.debtor = ? AND m.step = 'validation' AND"
+        " m.state = '" TL_SENT "' ORDER BY m.time_s DESC LIMIT 1",
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&draft->case_id)), tl_cell_int(debtor)}, 2,
+        &(struct tl_db_visitor){take_notice, &(struct copying){records, draft->body}});
     if (tl_db_status(records->db, NULL) != TL_OK || tl_json_get(draft->body, "copy") != NULL)
         return tl_db_status(records->db, why);
     return tl_why_field(why, TL_ERR_REFUSED, "letter",

@@ -111,14 +111,12 @@ static struct tl_json *decisions_of(const struct tl_outbox_item *item, bool has_
     const bool goes = open && !tl_json_has_str(item->row, "state", "blocked");
     struct tl_json *can = tl_json_object();
 
-    tl_json_set(can, "edit", tl_json_bool(open && has_words));
-    tl_json_set(can, "approve", tl_json_bool(goes && judged->verdict != TL_VERDICT_GOES));
-    tl_json_set(
-        can, "now",
-        tl_json_bool(goes && (!item->coming || (item->reminds && item->way == TL_WAY_EMAIL))));
-    tl_json_set(can, "skip", tl_json_bool(open && judged->draft.kind != TL_DRAFT_EARLY));
-    tl_json_set(can, "reset",
-                tl_json_bool(judged->draft.version > 0 && judged->draft.kind != TL_DRAFT_OWN));
+    tl_json_set_bool(can, "edit", open && has_words);
+    tl_json_set_bool(can, "approve", goes && judged->verdict != TL_VERDICT_GOES);
+    tl_json_set_bool(can, "now",
+                     goes && (!item->coming || (item->reminds && item->way == TL_WAY_EMAIL)));
+    tl_json_set_bool(can, "skip", open && judged->draft.kind != TL_DRAFT_EARLY);
+    tl_json_set_bool(can, "reset", judged->draft.version > 0 && judged->draft.kind != TL_DRAFT_OWN);
     return can;
 }
 

@@ -56,15 +56,14 @@ static void set_judged(struct tl_json *row, const struct tl_row_draft *judged, i
     const struct tl_stored_draft *draft = &judged->draft;
     char version[TL_ABOUT_TEXT + 48u];
 
-    (void)snprintf(version, sizeof version, "%s.%lld.%lld", judged->about,
-                   (long long)judged->total_minor, (long long)draft->version);
+    TL_FORMAT(version, "%s.%lld.%lld", judged->about, (long long)judged->total_minor,
+              (long long)draft->version);
     tl_json_set_str(row, "version", version);
     tl_json_set_str(row, "state", state_of(judged, today));
-    tl_json_set(row, "approved", tl_json_bool(judged->approved));
-    tl_json_set(
-        row, "edited",
-        tl_json_bool(draft->kind != TL_DRAFT_OWN && (tl_json_get(draft->body, "text") != NULL ||
-                                                     tl_json_get(draft->body, "subject") != NULL)));
+    tl_json_set_bool(row, "approved", judged->approved);
+    tl_json_set_bool(row, "edited",
+                     draft->kind != TL_DRAFT_OWN && (tl_json_get(draft->body, "text") != NULL ||
+                                                     tl_json_get(draft->body, "subject") != NULL));
 }
 
 static void set_message(struct tl_outbox_item *item, const struct tl_due *first, const char *to)
@@ -80,7 +79,7 @@ static void set_message(struct tl_outbox_item *item, const struct tl_due *first,
     tl_json_set_str(item->row, "id", id);
     tl_json_set_str(item->row, "number", first->number);
     tl_json_set_int(item->row, "debts", (int64_t)item->names);
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_json_set(item->row, keys[i], tl_json_keep(tl_json_get(item->facts, keys[i])));
     tl_json_set_str(item->row, "to", to[0] != '\0' ? to : tl_json_get_str(item->facts, "street"));
     if (!tl_draft_is_written(&item->judged.draft))
@@ -166,8 +165,7 @@ static void set_own(struct tl_outbox_item *item, const struct tl_stored_draft *d
     tl_json_set_str(item->row, "id", draft->id);
     if (tl_draft_step(draft) != NULL)
         tl_json_set_str(item->row, "step", tl_draft_step(draft));
-    if (draft->reply[0] != '\0')
-        tl_json_set_str(item->row, "reply", draft->reply);
+    tl_json_set_filled(item->row, "reply", draft->reply);
     if (reason[0] != '\0')
         tl_json_set_str(item->row, "state", "blocked");
     if (reason[0] != '\0' || (draft->waits[0] != '\0' && item->judged.verdict == TL_VERDICT_GOES))
@@ -516,7 +514,7 @@ enum tl_status tl_outbox_find(struct tl_workspace *ws, struct tl_rehearsal *r, c
     enum tl_status status = tl_messages_open(ws, &given, &records, why);
 
     *out = (struct tl_outbox_item){.row = NULL};
-    (void)snprintf(hex, sizeof hex, "%.32s", id);
+    TL_FORMAT(hex, "%.32s", id);
     if (status == TL_OK)
         status = find_own(ws, r, id, out, why);
     if (status != TL_OK || out->row != NULL)

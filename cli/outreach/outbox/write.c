@@ -81,8 +81,7 @@ void tl_outbox_set_thread(struct tl_json *body, const struct tl_json *words)
     const char *theirs = tl_json_get_str(words, "subject");
     char subject[TL_INBOUND_TEXT_MAX / 16u];
 
-    (void)snprintf(subject, sizeof subject, "%s%s",
-                   strncasecmp(theirs, "re:", 3) != 0 ? "Re: " : "", theirs);
+    TL_FORMAT(subject, "%s%s", strncasecmp(theirs, "re:", 3) != 0 ? "Re: " : "", theirs);
     if (theirs[0] != '\0')
         tl_json_set_str(body, "subject", subject);
     tl_json_set_str(body, "to", tl_json_get_str(words, "address"));
@@ -289,10 +288,10 @@ static enum tl_status write_message(struct writing *w, struct tl_sink *sink, str
     const enum tl_way way = tl_draft_way(&w->draft);
     enum tl_status status = tl_rehearsal_open(&r, w->ws, why);
 
-    tl_json_set(w->draft.body, "statement",
-                tl_json_bool(w->asked->statement ||
-                             tl_json_has_str(w->draft.body, "standard", "statement")));
-    tl_json_set(w->draft.body, "approved", tl_json_bool(w->asked->approve));
+    tl_json_set_bool(w->draft.body, "statement",
+                     w->asked->statement ||
+                         tl_json_has_str(w->draft.body, "standard", "statement"));
+    tl_json_set_bool(w->draft.body, "approved", w->asked->approve);
     if (status == TL_OK && way == TL_WAY_EMAIL && tl_json_get_str(r.copy, "from")[0] == '\0')
         status = tl_why_set(why, TL_ERR_REFUSED, "email is not set up yet");
     if (status == TL_OK && tl_json_has_str(w->draft.body, "standard", TL_STEP_PAY_LINK) &&
@@ -452,7 +451,7 @@ static enum tl_status list_documents(struct tl_workspace *ws, const struct tl_du
         if (!tl_json_has_str(from, "state", "here"))
             continue;
         row = tl_json_object();
-        (void)snprintf(document, sizeof document, "%s:%zu", hex, i + 1u);
+        TL_FORMAT(document, "%s:%zu", hex, i + 1u);
         tl_json_set_str(row, "document", document);
         tl_json_set_str(row, "name", tl_json_get_str(from, "name"));
         tl_json_set_str(row, "number", due->number);
@@ -464,21 +463,17 @@ static enum tl_status list_documents(struct tl_workspace *ws, const struct tl_du
 
 static bool has_documents(struct tl_casebook *book, const struct tl_due *due)
 {
-    char hex[TL_ACT_HEX];
-
-    return tl_db_number(book->db,
-                        "SELECT 1 FROM leaf WHERE case_id = ? AND type LIKE 'DOCUMENT%' LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_case(hex, &due->case_id)}, 1, 0) != 0;
+    return tl_db_number(
+               book->db, "SELECT 1 FROM leaf WHERE case_id = ? AND type LIKE 'DOCUMENT%' LIMIT 1",
+               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id))}, 1, 0) != 0;
 }
 
 static bool is_ours(struct tl_casebook *book, const struct tl_id *id)
 {
-    char hex[TL_ACT_HEX];
-
     return tl_db_number(book->db,
                         "SELECT 1 FROM case_now c CROSS JOIN progress p WHERE c.case_id = ? AND"
                         " c.party <> 0 AND p.member IN (c.owner, c.holder)",
-                        (const struct tl_cell[]){tl_cell_case(hex, id)}, 1, 0) != 0;
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1, 0) != 0;
 }
 
 enum tl_status tl_outbox_documents(struct tl_workspace *ws, const char *case_id,

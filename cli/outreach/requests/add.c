@@ -7,8 +7,7 @@ void tl_request_add(struct tl_request_run *r, size_t debt, uint16_t type, const 
 {
     struct tl_act_step step = {.debt = debt, .type = type};
 
-    (void)snprintf(step.ref, sizeof step.ref, "%s%s%s", r->name, part != NULL ? "-" : "",
-                   part != NULL ? part : "");
+    TL_FORMAT(step.ref, "%s%s%s", r->name, part != NULL ? "-" : "", part != NULL ? part : "");
     tl_act_add(&r->a, step, tl_act_has_ref(&r->a, debt, type, step.ref) ? NULL : body);
 }
 

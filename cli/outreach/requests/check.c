@@ -68,7 +68,7 @@ static enum tl_status check_unused(const struct tl_debtor_request *q, struct tl_
         {"phone", has(q->phone), OF(PHONE)},
         {"files", q->file_count != 0, TAKES_FILES}};
 
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(fields); i++)
         if (fields[i].given && (fields[i].kinds >> q->kind & 1u) == 0)
             return tl_why_field(why, TL_ERR_USAGE, fields[i].field,
                                 "a request of the kind '%s' has no %s", kinds[q->kind],
@@ -175,7 +175,7 @@ static const char *fault_of(const struct tl_debtor_request *q)
          (kind & (OF(EMAIL) | OF(TEXTS) | OF(ESIGN))) != 0 && !q->withdraw && !has(q->wording)},
         {"words", kind == OF(EVIDENCE) && !has(q->words) && q->file_count == 0}};
 
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(fields); i++)
         if (fields[i].wrong)
             return fields[i].field;
     return kind == OF(ADDRESS) ? address_fault(q) : days_fault(q);

@@ -146,15 +146,13 @@ static void store(struct tl_request_run *r, const struct tl_named_value *given, 
     const char *prefix = tl_work_debtor_prefix(r->request->debtor);
     char names[FIELDS_MAX + 1u][TL_VAULT_NAME_MAX + 1u];
     struct tl_named_value fields[FIELDS_MAX + 1u];
-    char day[11];
 
     for (size_t i = 0; i < count; i++) {
-        (void)snprintf(names[i], sizeof names[i], "%s%s", prefix, given[i].name);
+        TL_FORMAT(names[i], "%s%s", prefix, given[i].name);
         fields[i] = (struct tl_named_value){names[i], given[i].value != NULL ? given[i].value : ""};
     }
-    tl_date_text(day, r->a.on);
-    (void)snprintf(names[count], sizeof names[count], "%s%s" TL_OWN_MARK, prefix, given[0].name);
-    fields[count] = (struct tl_named_value){names[count], day};
+    TL_FORMAT(names[count], "%s%s" TL_OWN_MARK, prefix, given[0].name);
+    fields[count] = (struct tl_named_value){names[count], TL_DATE(r->a.on)};
     for (size_t i = 0; i < r->a.debts && r->a.status == TL_OK; i++)
         if (tl_request_reaches(r, i))
             r->a.status =

@@ -69,7 +69,7 @@ static void set_name(struct tl_request_run *r, const struct tl_records *records)
                       tl_bytes_str(r->request->ref));
     for (size_t i = 0; i < NAME_LETTERS; i++)
         code[i] = letters[hash.b[i] % (sizeof letters - 1u)];
-    (void)snprintf(r->name, sizeof r->name, "%s-%s", r->request->oral ? "heard" : "asked", code);
+    TL_FORMAT(r->name, "%s-%s", r->request->oral ? "heard" : "asked", code);
 }
 
 /* ---- the ledger ---- */
@@ -94,14 +94,13 @@ static bool take_leaf(void *host, const struct tl_db_row *row)
 
 static void add_leaves(struct tl_request_run *r, size_t debt)
 {
-    char hex[TL_ACT_HEX];
     char like[TL_REQUEST_NAME + 1u];
 
-    (void)snprintf(like, sizeof like, "%s%%", r->name);
+    TL_FORMAT(like, "%s%%", r->name);
     tl_db_few(r->a.book->db,
               "SELECT leaf FROM leaf WHERE case_id = ? AND ref LIKE ? AND kind = 'entry' AND"
               " void = 0 ORDER BY leaf",
-              (const struct tl_cell[]){tl_cell_text(tl_act_hex(hex, &r->a.debt[debt])),
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&r->a.debt[debt].c.id)),
                                        tl_cell_text(like)},
               2, &(struct tl_db_visitor){take_leaf, r->out});
 }
@@ -163,7 +162,7 @@ static enum tl_status begin(struct tl_request_run *r, struct tl_workspace *ws, s
     struct tl_debtor_visitor who = {.case_id = q->case_id, .debtor = q->debtor};
     enum tl_status status;
 
-    (void)snprintf(who.message, sizeof who.message, "%s", q->message != NULL ? q->message : "");
+    TL_COPY(who.message, q->message != NULL ? q->message : "");
     status = tl_debtor_find(ws, &who, why);
     if (status == TL_OK)
         status = find_from_message(ws, &who, why);
@@ -197,14 +196,12 @@ static bool take_customer(void *host, const struct tl_db_row *row)
 /* The customer number is the first debtor's. */
 static void cover_later_debts(struct tl_request_run *r)
 {
-    char hex[TL_ACT_HEX];
-
     if (carries[r->request->kind] == 0 || r->request->debtor != 0)
         return;
     for (size_t i = 0; i < r->a.debts && r->a.status == TL_OK; i++)
         tl_db_few(r->a.book->db,
                   "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL",
-                  (const struct tl_cell[]){tl_cell_text(tl_act_hex(hex, &r->a.debt[i]))}, 1,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&r->a.debt[i].c.id))}, 1,
                   &(struct tl_db_visitor){take_customer, r});
 }
 
@@ -279,8 +276,7 @@ static enum tl_status carry_out(struct tl_request_run *r, struct tl_workspace *w
     if (status != TL_OK && passes(status))
         return status;
     if (status != TL_OK) {
-        (void)snprintf(cause, sizeof cause, "It is not recorded, so do that yourself: %s.",
-                       why->text);
+        TL_FORMAT(cause, "It is not recorded, so do that yourself: %s.", why->text);
         *why = (struct tl_why){0};
         r->referred = true;
         r->note = cause;

@@ -36,10 +36,7 @@ static void put_text(struct text *t, const char *label, const char *value)
 
 static void put_day(struct text *t, const char *label, struct tl_day day)
 {
-    char text[11];
-
-    tl_date_text(text, day.days);
-    put_text(t, label, day.given ? text : NULL);
+    put_text(t, label, day.given ? TL_DATE(day.days) : NULL);
 }
 
 static void put_channels(struct text *t, const char *label, uint32_t channels)
@@ -200,7 +197,7 @@ void tl_request_attach(struct tl_request_run *r)
     if (has_statement(q)) {
         char *statement = statement_of(r);
 
-        (void)snprintf(name, sizeof name, "debtor-%s-%s.txt", kind, day);
+        TL_FORMAT(name, "debtor-%s-%s.txt", kind, day);
         if (!room || !attach(r, name, tl_bytes_str(statement), true)) {
             r->for_person = true;
             r->note = "This text could not be attached to the case. Keep a copy.";
@@ -209,8 +206,8 @@ void tl_request_attach(struct tl_request_run *r)
         tl_mem_free(statement);
     }
     for (size_t i = 0; i < q->file_count && i < files_left && r->a.status == TL_OK; i++) {
-        (void)snprintf(name, sizeof name, "debtor-%s-%s-%zu.%s", kind, day, i + 1u,
-                       tl_request_file_type(q->files[i]));
+        TL_FORMAT(name, "debtor-%s-%s-%zu.%s", kind, day, i + 1u,
+                  tl_request_file_type(q->files[i]));
         r->out->files += attach(r, name, q->files[i], false);
     }
 }

@@ -71,14 +71,12 @@ bool tl_request_reaches(const struct tl_request_run *r, size_t debt)
 
 static bool had_pause(const struct tl_request_run *r, const char *hex)
 {
-    char day[11];
-
-    tl_date_text(day, r->a.on - PAUSE_AGAIN_DAYS);
     return tl_db_number(
                r->a.book->db,
                "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'HARDSHIP' AND void = 0 AND"
                " date > ? AND coalesce(ref, '-') <> ?",
-               (const struct tl_cell[]){tl_cell_text(hex), tl_cell_text(day),
+               (const struct tl_cell[]){tl_cell_text(hex),
+                                        tl_cell_text(TL_DATE(r->a.on - PAUSE_AGAIN_DAYS)),
                                         tl_cell_text(r->name)},
                3, 0) > 0;
 }

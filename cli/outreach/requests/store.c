@@ -25,7 +25,7 @@ static const char *const steps[] = {
     " claimed_until_s INTEGER NOT NULL);"
     "CREATE INDEX request_case ON request (case_id, time_s);"
     "CREATE INDEX request_waiting ON request (time_s) WHERE result = 0;"};
-static const struct tl_records_part part = {"requests", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"requests", steps, TL_COUNT(steps)};
 
 enum tl_status tl_request_tables(struct tl_workspace *ws, struct tl_records **records,
                                  struct tl_why *why)
@@ -52,7 +52,7 @@ static struct tl_json *tree_of(const struct tl_debtor_request *q)
 {
     struct tl_json *tree = tl_json_object();
 
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(texts); i++) {
         const char *text;
 
         (void)memcpy(&text, (const char *)q + texts[i].at, sizeof text);
@@ -115,7 +115,7 @@ static struct tl_debtor_request request_in(const struct tl_json *tree)
 
     if (!tl_cell_to_case(&q.case_id, &id))
         q.case_id = (struct tl_id){{0}};
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(texts); i++) {
         const char *text = tl_json_chars(tl_json_get(tree, texts[i].key));
 
         (void)memcpy((char *)&q + texts[i].at, &text, sizeof text);
@@ -186,7 +186,7 @@ static bool insert(struct tl_records *records, const struct tl_request_run *r,
     if (room)
         tl_db_put(records->db,
                   "INSERT INTO request VALUES (?, ?, ?, ?, ?, ?, 0, ?, ?, 0, 0, 0, NULL, 0)", cells,
-                  sizeof cells / sizeof cells[0]);
+                  TL_COUNT(cells));
     tl_mem_free((void *)sealed.ptr);
     return room;
 }
@@ -240,7 +240,7 @@ enum tl_status tl_request_store_outcome(struct tl_records *records, const struct
         records->db,
         "UPDATE request SET result = ?, answer_by = ?, until_on = ?, must_stop = ?, files = ?,"
         " documents = ?, leaves = ? WHERE name = ? AND result = 0",
-        cells, sizeof cells / sizeof cells[0]);
+        cells, TL_COUNT(cells));
     tl_db_put(records->db, "UPDATE request SET sealed = NULL WHERE name = ? AND result <> 0",
               &cells[7], 1);
     return tl_records_commit(records->db, why);

@@ -39,7 +39,7 @@ const char *tl_alerts_page_of(const char *job)
         {"card ", "/settings/cards"},      {"bureau disputes", "/compliance/deadlines"},
         {"metro2", "/compliance/bureaus"}, {"experiments", "/settings/experiments"}};
 
-    for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(pages); i++)
         if (strncmp(job, pages[i][0], strlen(pages[i][0])) == 0)
             return pages[i][1];
     return "/";

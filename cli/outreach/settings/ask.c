@@ -95,9 +95,8 @@ static enum tl_status store(struct tl_workspace *ws, struct tl_records *records,
     struct tl_json *typed = NULL;
     enum tl_status status = tl_typed_values(request->setting, request->values, &typed, why);
 
-    (void)snprintf(change.reference, sizeof change.reference, "%s", request->reference);
-    (void)snprintf(change.subject, sizeof change.subject, "%s",
-                   request->subject != NULL ? request->subject : "");
+    TL_COPY(change.reference, request->reference);
+    TL_COPY(change.subject, request->subject != NULL ? request->subject : "");
     change.values = tl_json_object();
     if (status == TL_OK)
         status = check(

@@ -133,7 +133,7 @@ static struct tl_json *customer_rows(struct tl_records *records)
         struct tl_customer_record record;
         struct tl_customer_id id;
 
-        (void)snprintf(id.text, sizeof id.text, "%s", tl_json_get_str(one, "who"));
+        TL_COPY(id.text, tl_json_get_str(one, "who"));
         tl_customer_record_get(records, &id, &record);
         tl_json_set_str(row, "id", id.text);
         tl_json_set(row, "customer", tl_json_keep(tl_json_get(record.about, "number")));
@@ -159,7 +159,7 @@ enum tl_status tl_schedules_show(struct tl_workspace *ws, struct tl_sink *sink, 
     status = tl_db_status(a.w.records->db, why);
     if (status == TL_OK)
         return end(&a, tl_emit(sink, &tl_schedules_shape, take, why));
-    for (size_t i = 0; i < sizeof take / sizeof take[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(take); i++)
         tl_json_free(take[i]);
     return end(&a, status);
 }
@@ -179,7 +179,7 @@ static enum tl_status schedule_find(struct assigning *a, struct tl_why *why)
     if (version == NULL)
         return tl_why_field(why, TL_ERR_NOT_FOUND, "schedule",
                             "you have no schedule '%.40s'; add it first", wanted);
-    (void)snprintf(a->schedule, sizeof a->schedule, "%s", tl_policy_schedule(version->name));
+    TL_COPY(a->schedule, tl_policy_schedule(version->name));
     return TL_OK;
 }
 
@@ -193,7 +193,7 @@ static enum tl_status group_find(struct assigning *a, struct tl_why *why)
         const char *name = tl_json_get_str(tl_json_at(groups, i), "group");
 
         if (tl_word_same(tl_bytes_str(name), tl_bytes_str(wanted)))
-            (void)snprintf(a->group, sizeof a->group, "%s", name);
+            TL_COPY(a->group, name);
     }
     tl_json_free(groups);
     return a->group[0] != '\0'
@@ -314,7 +314,6 @@ static void effect_set(struct tl_json *out, const struct assigning *a,
         moves->count > 0 ? moves->at[0].to : version_named(&a->catalog, change[1].schedule);
     const struct tl_catalog_version *from;
     char name[TL_POLICY_NAME_MAX + 1];
-    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_policy *policy;
     struct tl_json *only;
 
@@ -328,8 +327,7 @@ static void effect_set(struct tl_json *out, const struct assigning *a,
     tl_catalog_decode(from != NULL ? from : to, &policy[0]);
     tl_catalog_decode(to, &policy[1]);
     for (size_t i = 0; i < moves->count; i++) {
-        tl_hex(hex, tl_bytes(moves->at[i].case_id.b, TL_ID_BYTES));
-        tl_json_set(only, hex, tl_json_bool(true));
+        tl_json_set_bool(only, TL_ID_TEXT(&moves->at[i].case_id), true);
     }
     tl_course_set(out, &policy[1], tl_today() + TL_SAMPLE_DUE_DAYS);
     tl_effect_set(out, a->w.book, a->w.ws->key.member,

@@ -43,7 +43,7 @@ static bool line_read(const char *text, const char *start, uint8_t *out, size_t 
     if (at == NULL)
         return false;
     at += strlen(start);
-    (void)snprintf(hex, sizeof hex, "%.*s", (int)strcspn(at, "\n"), at);
+    TL_FORMAT(hex, "%.*s", (int)strcspn(at, "\n"), at);
     read = strlen(hex) == 2u * len && tl_unhex(out, len, hex);
     tl_wipe(hex, sizeof hex);
     return read;
@@ -108,7 +108,7 @@ enum tl_status tl_backups_show(struct tl_workspace *ws, struct tl_json **out, st
         return status;
     copy = tl_settings_copy(records, TL_COPY_FILES);
     shown = tl_json_object();
-    tl_json_set(shown, "on", tl_json_bool(tl_json_get_bool(copy, "backs_up")));
+    tl_json_set_bool(shown, "on", tl_json_get_bool(copy, "backs_up"));
     tl_json_free(copy);
     tl_routine_job_read(records, TL_ROUTINE_BACKUP, &job);
     if (job.state != TL_ROUTINE_OK)
@@ -116,8 +116,7 @@ enum tl_status tl_backups_show(struct tl_workspace *ws, struct tl_json **out, st
     else if (job.period != 0)
         tl_json_set_int(shown, "made_s", job.at_s);
     tl_routine_job_read(records, TL_ROUTINE_HANDOUT, &job);
-    if (job.text[0] != '\0')
-        tl_json_set_str(shown, "handout", job.text);
+    tl_json_set_filled(shown, "handout", job.text);
     return tl_settings_result(records, shown, out, why);
 }
 

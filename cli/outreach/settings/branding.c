@@ -31,7 +31,7 @@ enum tl_status tl_branding_show(struct tl_workspace *ws, struct tl_sink *sink, s
         return status;
     brand = tl_brand_read(records);
     row = tl_json_object();
-    (void)snprintf(color, sizeof color, "#%06x", brand.palette.fill & 0xffffffu);
+    TL_FORMAT(color, "#%06x", brand.palette.fill & 0xffffffu);
     if (brand.has_color)
         tl_json_set_str(row, "color", color);
     if (brand.logo.png.len > 0) {

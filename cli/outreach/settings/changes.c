@@ -23,7 +23,7 @@ static const char *const steps[] = {
     "CREATE TABLE setting_copy (name TEXT PRIMARY KEY, body TEXT NOT NULL);",
     "ALTER TABLE setting_change ADD COLUMN signer BLOB;"
     "ALTER TABLE setting_change ADD COLUMN signature BLOB;"};
-static const struct tl_records_part part = {"settings", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"settings", steps, TL_COUNT(steps)};
 
 enum tl_status tl_changes_need(struct tl_records *records, struct tl_why *why)
 {
@@ -209,11 +209,7 @@ static bool shown_take(void *rows, const struct tl_db_row *row)
     tl_json_set(item, "by", tl_json_text(row->cell[0].bytes));
     tl_json_set_int(item, "at_s", row->cell[1].number);
     tl_json_set(item, "what", tl_json_text(row->cell[2].bytes));
-    tl_json_set(item,
-                state == WAITING ? "waiting"
-                : state == DONE  ? "done"
-                                 : "failed",
-                tl_json_bool(true));
+    tl_json_set_bool(item, state == WAITING ? "waiting" : state == DONE ? "done" : "failed", true);
     if (row->cell[4].bytes.len > 0)
         tl_json_set(item, "outcome", tl_json_text(row->cell[4].bytes));
     tl_json_add(rows, item);

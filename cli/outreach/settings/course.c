@@ -24,7 +24,7 @@ static const char *task_words(const struct tl_rule *rule)
         {"campaign", "Campaign"}, {"settlement_offer", "Settlement offer"}};
     const char *name = tl_name_of(&tl_action_kind_names, rule->kind);
 
-    for (size_t i = 0; name != NULL && i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; name != NULL && i < TL_COUNT(words); i++)
         if (strcmp(words[i][0], name) == 0)
             return words[i][1];
     return "Review by staff";
@@ -45,7 +45,7 @@ static const char *step_words(const struct tl_rule *rule)
         return strcmp(strrchr(rule->id, '-'), "-1") == 0 ? "Late fee" : NULL;
     if (rule->action == TL_ACTION_ACTION_DUE)
         return task_words(rule);
-    return rule->action < sizeof words / sizeof words[0] ? words[rule->action] : NULL;
+    return rule->action < TL_COUNT(words) ? words[rule->action] : NULL;
 }
 
 static const char *anchor_words(const struct tl_rule *rule)
@@ -73,7 +73,7 @@ static const char *anchor_words(const struct tl_rule *rule)
                                            {"validation_until_on", "the validation period"}};
     const char *name = tl_name_of(&tl_feature_names, rule->anchor);
 
-    for (size_t i = 0; name != NULL && i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; name != NULL && i < TL_COUNT(words); i++)
         if (strcmp(words[i][0], name) == 0)
             return words[i][1];
     return "an earlier event";
@@ -87,14 +87,6 @@ static const char *when_words(char out[WHEN_TEXT], int32_t days, const char *anc
         (void)snprintf(out, WHEN_TEXT, "%d day%s %s %s", abs(days), abs(days) == 1 ? "" : "s",
                        days < 0 ? "before" : "after", anchor);
     return out;
-}
-
-static void date_set(struct tl_json *row, const char *key, int32_t day)
-{
-    char text[11];
-
-    tl_date_text(text, day);
-    tl_json_set_str(row, key, text);
 }
 
 /* The shipped policies' further charge-offs are for special debts, which the sample is not. */
@@ -168,14 +160,14 @@ static struct tl_json *step_row(const struct tl_rule *rule, int32_t days, int32_
     struct tl_json *row = tl_json_object();
     char when[WHEN_TEXT];
 
-    (void)snprintf(when, sizeof when, "%s%s", step_words(rule), whom_words(rule));
+    TL_FORMAT(when, "%s%s", step_words(rule), whom_words(rule));
     tl_json_set_str(row, "what",
                     strstr(rule->id, ".late-fee-") != NULL ? fee_words(when, rule) : when);
     tl_json_set_str(row, "when", when_words(when, days, anchor_words(rule)));
     tl_json_set_str(row, "source", source_of(rule));
-    tl_json_set(row, "agency", tl_json_bool(needs_agency(rule)));
+    tl_json_set_bool(row, "agency", needs_agency(rule));
     if (is_dated(rule))
-        date_set(row, "on", due_on + days);
+        tl_json_set_str(row, "on", TL_DATE(due_on + days));
     return row;
 }
 
@@ -210,7 +202,7 @@ void tl_course_set(struct tl_json *out, const struct tl_policy *policy, int32_t 
 
         tl_json_set_int(out, "gentle_every", again != NULL ? again->days : 0);
     }
-    date_set(out, "due_on", due_on);
+    tl_json_set_str(out, "due_on", TL_DATE(due_on));
 }
 
 /* ---- the effect ---- */
@@ -234,7 +226,7 @@ static const char *const steps[][2] = {{"predue", "Reminder before the due date"
                                        {"internal", NULL},
                                        {"place", "Offer to an agency"},
                                        {"charge-off", "Charge-off"}};
-#define STEPS (sizeof steps / sizeof steps[0])
+#define STEPS TL_COUNT(steps)
 
 struct counting {
     int32_t today;
@@ -377,7 +369,7 @@ static struct tl_json *effect_row(const struct counting *c, size_t step)
     if (now != NULL)
         tl_json_set_int(row, "now", now->days);
     if (was == NULL || now == NULL)
-        tl_json_set(row, was == NULL ? "added" : "dropped", tl_json_bool(true));
+        tl_json_set_bool(row, was == NULL ? "added" : "dropped", true);
     else if (was->days != now->days)
         tl_json_set_int(row, now->days < was->days ? "earlier" : "later",
                         abs(now->days - was->days));

@@ -26,10 +26,7 @@ const struct tl_shape tl_days_off_shape = {
 
 static void date_set(struct tl_json *row, const char *key, int64_t day)
 {
-    char text[11];
-
-    tl_date_text(text, (int32_t)day);
-    tl_json_set_str(row, key, text);
+    tl_json_set_str(row, key, TL_DATE((int32_t)day));
 }
 
 static int64_t day_at(const struct tl_json *days, size_t index)
@@ -72,7 +69,7 @@ static const char *name_of(const struct tl_holiday *holiday)
                  {11, 11, 0, "Veterans Day"},  {11, 0, 4, "Thanksgiving"},
                  {12, 25, 0, "Christmas Day"}};
 
-    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(known); i++)
         if (known[i].month == holiday->month && known[i].day == holiday->day &&
             (holiday->day != 0 || known[i].nth == holiday->nth))
             return known[i].name;
@@ -90,9 +87,8 @@ static void holidays_mark(const struct tl_policy *policy, struct tl_json *by_day
 
             if (!tl_holiday_on(holiday, 1, today + day, true))
                 continue;
-            (void)snprintf(name, sizeof name, "%s%s",
-                           name_of(holiday) != NULL ? name_of(holiday) : "Holiday",
-                           tl_holiday_on(holiday, 1, today + day, false) ? "" : ", observed");
+            TL_FORMAT(name, "%s%s", name_of(holiday) != NULL ? name_of(holiday) : "Holiday",
+                      tl_holiday_on(holiday, 1, today + day, false) ? "" : ", observed");
             by_day[day] = tl_json_object();
             date_set(by_day[day], "date", today + day);
             tl_json_set_str(by_day[day], "name", name);

@@ -11,11 +11,6 @@
 
 /* ---- what is in force ---- */
 
-static void value_keep(void *into, const char *key, const struct tl_json *value)
-{
-    tl_json_set(into, key, tl_json_keep(value));
-}
-
 static enum tl_status originator_take(struct tl_workspace *ws, const char *scheme,
                                       struct tl_json *values, struct tl_why *why)
 {
@@ -39,7 +34,7 @@ static void copy_take(struct tl_records *records, const struct tl_setting_form *
 {
     struct tl_json *copy = tl_settings_copy(records, TL_COPY_FORMS);
 
-    tl_json_each(tl_json_get(copy, form->name), value_keep, values);
+    tl_json_merge(values, tl_json_get(copy, form->name));
     tl_json_free(copy);
 }
 
@@ -97,7 +92,7 @@ enum tl_status tl_setting_form_values(struct tl_workspace *ws, const struct tl_s
     for (const struct tl_setting_field *field = form->fields; field->key != NULL; field++) {
         const char *name = tl_setting_field_name(field);
 
-        tl_json_set(values, name, tl_json_str(or_preset(field, tl_json_get_str(values, name))));
+        tl_json_set_str(values, name, or_preset(field, tl_json_get_str(values, name)));
     }
     return tl_settings_result(records, values, out, why);
 }
@@ -247,7 +242,7 @@ enum tl_status tl_task_check(const struct tl_checking *c, struct tl_why *why)
 
     if (task == NULL)
         return tl_why_set(why, TL_ERR_NOT_FOUND, "there is no such task");
-    tl_json_each(c->typed, value_keep, c->change->values);
+    tl_json_merge(c->change->values, c->typed);
     (void)snprintf(c->change->what, TL_CHANGE_TEXT, "%s", task->what);
     return TL_OK;
 }
@@ -261,8 +256,8 @@ enum tl_status tl_joining_check(const struct tl_checking *c, struct tl_why *why)
 
     if (member[0] == '\0' || strlen(member) > TL_MEMBER_ID_MAX)
         return tl_why_field(why, TL_ERR_USAGE, "member", "name the new member");
-    tl_json_each(c->typed, value_keep, c->change->values);
-    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++)
+    tl_json_merge(c->change->values, c->typed);
+    for (size_t i = 0; i < TL_COUNT(steps); i++)
         if (tl_json_has_str(c->typed, "step", steps[i][0]))
             (void)snprintf(c->change->what, TL_CHANGE_TEXT, "%s the member %s", steps[i][1],
                            member);

@@ -114,7 +114,7 @@ static bool is_reordered(const struct tl_setting_field *field, const char *list)
         const size_t len = strcspn(list, BETWEEN);
         char part[32];
 
-        (void)snprintf(part, sizeof part, "%.*s", (int)len, list);
+        TL_FORMAT(part, "%.*s", (int)len, list);
         fits = false;
         for (const char *const *at = field->choices; *at != NULL; at += 2)
             fits = fits || tl_setting_list_has(*at, part);
@@ -147,8 +147,8 @@ static enum tl_status number_check(const struct tl_setting_field *field, const c
     if (text[digits] == '\0' && digits < 10 && (text[0] != '0' || digits == 1) &&
         number >= field->least && number <= field->most)
         return TL_OK;
-    (void)snprintf(cause, sizeof cause, "enter a whole number from %u to %u",
-                   (unsigned)field->least, (unsigned)field->most);
+    TL_FORMAT(cause, "enter a whole number from %u to %u", (unsigned)field->least,
+              (unsigned)field->most);
     return tl_setting_field_refuse(field, cause, why);
 }
 

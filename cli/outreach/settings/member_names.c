@@ -13,7 +13,7 @@
 
 static const char *const steps[] = {
     "CREATE TABLE member_name (member TEXT PRIMARY KEY, name TEXT NOT NULL);"};
-static const struct tl_records_part part = {"member_name", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"member_name", steps, TL_COUNT(steps)};
 
 static const struct tl_column columns[] = {TL_COLUMN("member", "member", MEMBER, .rank = 1),
                                            TL_COLUMN("name", "name", TEXT, .rank = 1),
@@ -25,7 +25,7 @@ static void set_by_id(struct tl_json *object, struct tl_bytes id, struct tl_json
 {
     char key[TL_MEMBER_ID_MAX + 1u];
 
-    (void)snprintf(key, sizeof key, "%.*s", (int)id.len, (const char *)id.ptr);
+    TL_FORMAT(key, "%.*s", (int)id.len, (const char *)id.ptr);
     tl_json_set(object, key, take);
 }
 
@@ -119,7 +119,7 @@ void tl_member_describe_own(struct tl_workspace *ws, struct tl_json *to)
     if (tl_workspace_client(ws, &client, &ignored) == TL_OK &&
         tl_client_place(client, &place, &ignored) == TL_OK &&
         tl_genesis_member(tl_names(client), place, &member))
-        tl_json_set(to, "agency", tl_json_bool(is_agency(&member)));
+        tl_json_set_bool(to, "agency", is_agency(&member));
 }
 
 static struct tl_json *rows_of(struct tl_workspace *ws, const struct tl_genesis *genesis)

@@ -24,7 +24,7 @@ static void number_set(struct tl_json *values, const char *key, unsigned number)
 {
     char text[16];
 
-    (void)snprintf(text, sizeof text, "%u", number);
+    TL_FORMAT(text, "%u", number);
     tl_json_set_str(values, key, text);
 }
 

@@ -12,7 +12,7 @@
 #define ANSWER_WAIT_MS 10000u
 
 static const char *const words[] = {"standard", "gentle", "no-reminders"};
-const struct tl_names tl_ready_made_names = {words, sizeof words / sizeof words[0]};
+const struct tl_names tl_ready_made_names = {words, TL_COUNT(words)};
 
 /* A consumer's charge-off stays: the regulator dates it, and the consumer is told nothing. */
 void tl_schedule_ready_made(struct tl_json *values, enum tl_ready_made like)
@@ -25,7 +25,7 @@ void tl_schedule_ready_made(struct tl_json *values, enum tl_ready_made like)
 
     if (like == TL_READY_STANDARD)
         return;
-    for (size_t i = 0; i < sizeof dropped / sizeof dropped[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(dropped); i++)
         tl_json_set_str(values, dropped[i], "");
     if (!tl_json_get_bool(values, "consumer"))
         tl_json_set_str(values, "charge_off", "");

@@ -68,7 +68,7 @@ struct tl_json *tl_rules_open_to(const struct tl_rules_standing *standing)
 {
     struct tl_json *texts = tl_json_array();
 
-    for (size_t i = 0; standing->older && i < sizeof gaps / sizeof gaps[0]; i++)
+    for (size_t i = 0; standing->older && i < TL_COUNT(gaps); i++)
         if ((gaps[i].where & (standing->alone ? ALONE : SHARED)) != 0 &&
             !gaps[i].mended(standing->rules))
             tl_json_add(texts, tl_json_str(gaps[i].text));
@@ -80,7 +80,7 @@ bool tl_policy_uptake_read(const char *word, enum tl_policy_uptake *out)
     static const char *const words[] = {
         [TL_UPTAKE_NONE] = "none", [TL_UPTAKE_NEW_DEBTS] = "new", [TL_UPTAKE_ALL_DEBTS] = "all"};
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         if (strcmp(word, words[i]) == 0) {
             *out = (enum tl_policy_uptake)i;
             return true;

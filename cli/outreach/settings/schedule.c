@@ -163,7 +163,7 @@ static struct tl_json *agencies_of(struct tl_workspace *ws, const char *chosen)
             continue;
         row = tl_json_object();
         tl_json_set(row, "id", tl_json_text(member.id));
-        tl_json_set(row, "chosen", tl_json_bool(is_chosen));
+        tl_json_set_bool(row, "chosen", is_chosen);
         tl_json_add(rows, row);
     }
     return rows;
@@ -208,7 +208,7 @@ enum tl_status tl_schedule_show(struct tl_workspace *ws, const char *policy, str
         struct tl_json *values = fixed == NULL ? tl_schedule_values(&v->newest) : NULL;
 
         *out = head_of(&v->newest);
-        tl_json_set(*out, "guests", tl_json_bool(guests));
+        tl_json_set_bool(*out, "guests", guests);
         tl_course_set(*out, &v->newest, sample_due_on());
         if (values != NULL)
             tl_json_set(*out, "agencies", agencies_of(ws, tl_json_get_str(values, "agencies")));
@@ -314,7 +314,7 @@ static enum tl_status draft_new(struct tl_workspace *ws, const char *name, struc
     memset(d->next.name, 0, sizeof d->next.name);
     memset(d->next.title, 0, sizeof d->next.title);
     (void)tl_schedule_policy(d->next.name, sizeof d->next.name, tl_bytes_str(d->v.name), name);
-    (void)snprintf(d->next.title, sizeof d->next.title, "%s", name);
+    TL_COPY(d->next.title, name);
     d->next.version = 1;
     d->same = d->published = false;
     status = catalog_read(ws, &catalog, why);
@@ -406,7 +406,7 @@ enum tl_status tl_schedule_preview(struct tl_workspace *ws, const struct tl_json
         tl_course_set(shown, &d->next, sample_due_on());
         tl_effect_set(shown, book, ws->key.member,
                       (const struct tl_policy *const[]){&d->v.base, &d->next}, NULL);
-        tl_json_set(shown, "same", tl_json_bool(d->same));
+        tl_json_set_bool(shown, "same", d->same);
         status = tl_db_status(book->db, why);
     }
     if (status == TL_OK)
@@ -417,18 +417,13 @@ enum tl_status tl_schedule_preview(struct tl_workspace *ws, const struct tl_json
     return status;
 }
 
-static void value_keep(void *into, const char *key, const struct tl_json *value)
-{
-    tl_json_set(into, key, tl_json_keep(value));
-}
-
 enum tl_status tl_schedule_check(const struct tl_checking *c, struct tl_why *why)
 {
     struct drafting *d = tl_mem_new(1, sizeof *d);
     const enum tl_status status = draft(c->ws, c->typed, d, why);
 
     if (status == TL_OK && !d->same && !d->published) {
-        tl_json_each(c->typed, value_keep, c->change->values);
+        tl_json_merge(c->change->values, c->typed);
         (void)snprintf(c->change->subject, TL_CHANGE_TEXT, "%s", d->next.name);
         if (d->next.version == 1)
             (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Added the schedule %s", d->next.title);

@@ -392,7 +392,7 @@ static uint8_t terms_read(struct reading *r, struct tl_policy *out)
     terms += out->commission_count++;
     *terms = (struct tl_commission_terms){
         .kind = TL_COMMISSION_FLAT, .mode = TL_REMIT_NET, .steps = 1, .rate_bp = {rate_bp}};
-    (void)snprintf(terms->name, sizeof terms->name, "flat-%" PRIu32, rate_bp);
+    TL_FORMAT(terms->name, "flat-%" PRIu32, rate_bp);
     return out->commission_count;
 }
 
@@ -403,7 +403,7 @@ static struct tl_policy_agency agency_in(const struct tl_policy *policy, struct 
     for (uint32_t i = 0; i < policy->agency_count; i++)
         if (tl_bytes_eq(tl_bytes_str(policy->agency[i].id), id))
             return policy->agency[i];
-    (void)snprintf(agency.id, sizeof agency.id, "%.*s", (int)id.len, (const char *)id.ptr);
+    TL_FORMAT(agency.id, "%.*s", (int)id.len, (const char *)id.ptr);
     return agency;
 }
 
@@ -486,7 +486,7 @@ static void number_set(struct tl_json *values, const char *key, int64_t number)
     char text[24] = "";
 
     if (number != 0)
-        (void)snprintf(text, sizeof text, "%" PRId64, number);
+        TL_FORMAT(text, "%" PRId64, number);
     tl_json_set_str(values, key, text);
 }
 
@@ -502,8 +502,8 @@ static void rate_set(struct tl_json *values, const char *key, uint32_t rate_bp)
 {
     char text[TL_DECIMAL_TEXT];
 
-    (void)snprintf(text, sizeof text, "%" PRIu32 ".%02" PRIu32 "%s", rate_bp / 100u, rate_bp % 100u,
-                   needs_sign(rate_bp) ? "%" : "");
+    TL_FORMAT(text, "%" PRIu32 ".%02" PRIu32 "%s", rate_bp / 100u, rate_bp % 100u,
+              needs_sign(rate_bp) ? "%" : "");
     tl_json_set_str(values, key, text);
 }
 
@@ -540,7 +540,7 @@ static void fee_set(struct tl_json *values, const struct tl_policy *policy)
 
     if (fee == NULL)
         return;
-    (void)snprintf(grace, sizeof grace, "%d", (int)fee->days - 1);
+    TL_FORMAT(grace, "%d", (int)fee->days - 1);
     tl_json_set_str(values, "fee_kind", fee->fee == TL_FEE_FLAT ? "flat" : "monthly");
     hundredths_set(values, "fee", fee->fee == TL_FEE_FLAT ? fee->amount_minor : fee->rate_bp);
     tl_json_set_str(values, "fee_grace", grace);
@@ -587,13 +587,13 @@ static struct tl_json *values_of(const struct tl_policy *policy)
     char name[24];
 
     for (unsigned i = 1; i <= SCHEDULE_REMINDERS_MAX; i++) {
-        (void)snprintf(name, sizeof name, "reminder-%u", i);
+        TL_FORMAT(name, "reminder-%u", i);
         if (day_of(policy, name) != SCHEDULE_NONE)
             (void)snprintf(days + strlen(days), sizeof days - strlen(days), "%s%d",
                            i > 1 ? ", " : "", (int)day_of(policy, name));
     }
     tl_json_set_str(values, "policy", policy->name);
-    tl_json_set(values, "consumer", tl_json_bool(is_consumer(policy)));
+    tl_json_set_bool(values, "consumer", is_consumer(policy));
     number_set(values, "version", policy->version);
     number_set(values, "remind_before_due", -(int64_t)day_of(policy, "predue"));
     tl_json_set_str(values, "reminders", days);

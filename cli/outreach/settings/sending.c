@@ -137,9 +137,9 @@ enum tl_status tl_settings_show(struct tl_workspace *ws, struct tl_json **out, s
     copy = tl_settings_copy(records, TL_COPY_SENDING);
     shown = values_of(copy);
     tl_json_set(shown, "asked", asked_of(records, copy));
-    tl_json_set(shown, "known", tl_json_bool(copy != NULL));
-    tl_json_set(shown, "runs", tl_json_bool(tl_routine_runs(records)));
-    for (size_t i = 0; i < sizeof more / sizeof more[0]; i++)
+    tl_json_set_bool(shown, "known", copy != NULL);
+    tl_json_set_bool(shown, "runs", tl_routine_runs(records));
+    for (size_t i = 0; i < TL_COUNT(more); i++)
         tl_json_set(shown, more[i], tl_json_keep(tl_json_get(copy, more[i])));
     tl_json_free(copy);
     return tl_settings_result(records, shown, out, why);
@@ -165,7 +165,7 @@ static const char *noun_of(const char *key)
                                            {"mailbox_user", "mailbox user name"},
                                            {"mailbox_password", "mailbox password"}};
 
-    for (size_t i = 0; i < sizeof nouns / sizeof nouns[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(nouns); i++)
         if (strcmp(nouns[i][0], key) == 0)
             return nouns[i][1];
     return key;

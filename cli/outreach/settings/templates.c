@@ -60,7 +60,7 @@ static const struct listed {
     {"itemization", "Itemized amount", PARTS, TL_FORM_NOTICE, ANY},
     {"text_ending", "End of a text", PARTS, TL_FORM_TEXT_REMINDER, ANY},
     {"collector_subject", "Subject of a collector's email", PARTS, TL_FORM_REMINDER_1, COLLECTOR}};
-#define LISTED (sizeof listed / sizeof listed[0])
+#define LISTED TL_COUNT(listed)
 
 #define FILE_TEXT 80u
 static const char *file_of(char out[FILE_TEXT], const char *language, const struct listed *item)
@@ -140,7 +140,7 @@ static struct tl_json *row_of(const struct listed *item)
     tl_json_set_str(row, "template", item->name);
     tl_json_set_str(row, "title", item->title);
     tl_json_set_str(row, "channels", channels_of(item));
-    tl_json_set(row, "consumer_law", tl_json_bool(item->needs == COLLECTOR));
+    tl_json_set_bool(row, "consumer_law", item->needs == COLLECTOR);
     return row;
 }
 
@@ -157,8 +157,8 @@ static struct tl_json *group_of(const struct tl_json *texts, enum group group)
 
         if (row == NULL)
             continue;
-        tl_json_set(row, "own_en", tl_json_bool(is_own(texts, file_of(file, "en", item))));
-        tl_json_set(row, "own_es", tl_json_bool(is_own(texts, file_of(file, "es", item))));
+        tl_json_set_bool(row, "own_en", is_own(texts, file_of(file, "en", item)));
+        tl_json_set_bool(row, "own_es", is_own(texts, file_of(file, "es", item)));
         tl_json_add(rows, row);
     }
     tl_json_set_str(out, "title", titles[group]);
@@ -234,7 +234,7 @@ static enum tl_status sample_add(struct tl_json *previews, const struct tl_wordi
     if (status != TL_OK)
         return status;
     tl_json_set_str(row, "title", titles[sample->medium]);
-    tl_json_set(row, "first", tl_json_bool(tl_json_count(previews) == 0));
+    tl_json_set_bool(row, "first", tl_json_count(previews) == 0);
     if (composed.subject != NULL)
         tl_json_set_str(row, "subject", composed.subject);
     tl_json_set_str(row, "text", composed.text);
@@ -257,7 +257,7 @@ static enum tl_status samples_add(struct tl_json *previews, const struct trial *
                                .full = true};
     enum tl_status status = TL_OK;
 
-    for (size_t i = 0; i < sizeof media / sizeof media[0] && status == TL_OK; i++) {
+    for (size_t i = 0; i < TL_COUNT(media) && status == TL_OK; i++) {
         sample.medium = media[i];
         if ((media_of(t->item) >> media[i] & 1u) != 0)
             status = sample_add(previews, wording, &sample, why);
@@ -321,12 +321,10 @@ static void editing_set(struct tl_json *row, const struct listed *item)
     for (const struct listed *part = listed; part < listed + LISTED; part++)
         tl_json_set_str(titles, part->name, part->title);
     tl_json_set(row, "titles", titles);
-    tl_json_set(row, "discreet",
-                tl_json_bool(tl_forms[item->form].discreet ||
-                             strcmp(item->name, "collector_subject") == 0));
-    tl_json_set(
-        row, "prescribed",
-        tl_json_bool(item->form == TL_FORM_VALIDATION || item->form == TL_FORM_CALL_CONSUMER));
+    tl_json_set_bool(row, "discreet",
+                     tl_forms[item->form].discreet || strcmp(item->name, "collector_subject") == 0);
+    tl_json_set_bool(row, "prescribed",
+                     item->form == TL_FORM_VALIDATION || item->form == TL_FORM_CALL_CONSUMER);
 }
 
 enum tl_status tl_template_preview(struct tl_workspace *ws, const struct tl_template_draft *draft,
@@ -349,7 +347,7 @@ enum tl_status tl_template_preview(struct tl_workspace *ws, const struct tl_temp
     row = row_of(t.item);
     editing_set(row, t.item);
     tl_json_set_str(row, "file", t.file);
-    tl_json_set(row, "own", tl_json_bool(is_own(t.texts, t.file)));
+    tl_json_set_bool(row, "own", is_own(t.texts, t.file));
     tl_json_set_str(row, "text",
                     draft->text != NULL ? draft->text
                     : in_use != NULL    ? in_use

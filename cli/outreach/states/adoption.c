@@ -43,8 +43,8 @@ static struct tl_json *proposal_of(const struct tl_shelf *shelf,
     }
     tl_json_set_int(row, "tables", (int64_t)(body->tables.len / TL_HASH_BYTES));
     tl_json_set(row, "states", states);
-    tl_json_set(row, "shipped", tl_json_bool(shipped));
-    tl_json_set(row, "accepts_unreviewed", tl_json_bool(body->unreviewed));
+    tl_json_set_bool(row, "shipped", shipped);
+    tl_json_set_bool(row, "accepts_unreviewed", body->unreviewed);
     return row;
 }
 
@@ -71,7 +71,7 @@ enum tl_status tl_state_proposals(struct tl_workspace *ws, const struct tl_shelf
         tl_json_set(row, "change", tl_json_hex(tl_bytes(motion.hash.b, TL_HASH_BYTES)));
         tl_json_set_int(row, "approvals", tl_popcount32(motion.approvals));
         tl_json_set_int(row, "quorum", tl_names(ws->client)->quorum);
-        tl_json_set(row, "approved", tl_json_bool(self < 32u && (motion.approvals >> self & 1u)));
+        tl_json_set_bool(row, "approved", self < 32u && (motion.approvals >> self & 1u));
         tl_json_add(rows, row);
     }
     return status;
@@ -110,7 +110,7 @@ static enum tl_status outcome_emit(struct tl_workspace *ws, const struct tl_hash
         return status;
     row = tl_json_object();
     tl_json_set_int(row, "tables", tables);
-    tl_json_set(row, "in_force", tl_json_bool(waiting == NULL));
+    tl_json_set_bool(row, "in_force", waiting == NULL);
     tl_json_set(row, "change", tl_json_keep(tl_json_get(waiting, "change")));
     tl_json_free(waiting);
     return tl_emit(sink, &tl_state_adoption_shape, &row, why);

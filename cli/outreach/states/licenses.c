@@ -173,8 +173,8 @@ static void warn_of(void *host, const char *area, const struct tl_json *license)
     tl_json_set_str(row, "name", tl_area_name(name, area));
     if (ends)
         tl_json_set_str(row, "until_on", tl_json_get_str(license, "until_on"));
-    tl_json_set(row, "expired", tl_json_bool(ends && until_on < tl_today()));
-    tl_json_set(row, "unnumbered", tl_json_bool(!ends));
+    tl_json_set_bool(row, "expired", ends && until_on < tl_today());
+    tl_json_set_bool(row, "unnumbered", !ends);
     tl_json_add(w->rows, row);
 }
 

@@ -179,7 +179,7 @@ static struct tl_json *row_of(const struct tl_table_row *row)
     for (uint32_t i = 0; i < TL_LAW_NUMBERS_MAX && rule->number[i] != NULL; i++)
         tl_json_set_int(out, rule->number[i], row->law.number[i]);
     tl_json_set_str(out, "source", row->source);
-    tl_json_set(out, "opened", tl_json_bool(row->opened_on != TL_DATE_NONE));
+    tl_json_set_bool(out, "opened", row->opened_on != TL_DATE_NONE);
     tl_json_set_str(out, "reviewed", row->law.reviewed);
     return out;
 }
@@ -208,7 +208,7 @@ static struct tl_json *place_of(const struct looking *l, const struct tl_shelf_p
 
     tl_json_set_str(row, "state", place->area);
     tl_json_set_str(row, "name", tl_area_name(name, place->area));
-    tl_json_set(row, "adopted", tl_json_bool(place->in_force != NULL));
+    tl_json_set_bool(row, "adopted", place->in_force != NULL);
     set_standing(row, l, place->area);
     tl_json_set_int(row, "blocked", tl_json_get_int(l->blocked, place->area));
     if (offer != TL_OFFER_OF_NOTHING)

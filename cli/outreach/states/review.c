@@ -71,7 +71,7 @@ static struct tl_state_occasion occasion_of(const struct reviewing *r, const cha
                                   .name = r->sender.name,
                                   .debt = r->debt};
 
-    (void)snprintf(o.area, sizeof o.area, "%s", area);
+    TL_COPY(o.area, area);
     return o;
 }
 
@@ -87,7 +87,7 @@ static void set_time_bar(const struct reviewing *r, struct tl_json *facts,
                          .obsolete = o->obsolete};
     const char *text;
 
-    (void)snprintf(due.area, sizeof due.area, "%s", o->area);
+    TL_COPY(due.area, o->area);
     text = tl_disclosure_of(r->own, &due);
     if (text != NULL)
         tl_json_set(facts, "time_barred_disclosure",
@@ -112,7 +112,7 @@ static struct tl_json *facts_of(const struct reviewing *r, const char *area,
     if (o.barred)
         set_time_bar(r, facts, &o);
     tl_json_set(facts, "state_words", tl_state_words(r->states.tree, &o, &lacks));
-    tl_json_set(facts, "example", tl_json_bool(true));
+    tl_json_set_bool(facts, "example", true);
     return facts;
 }
 
@@ -245,7 +245,7 @@ static struct history history_of(const struct reviewing *r, const char *area)
     char prefix[TL_AREA_TEXT + 1u];
     struct tl_json *all;
 
-    (void)snprintf(prefix, sizeof prefix, "%s/", area);
+    TL_FORMAT(prefix, "%s/", area);
     all = tl_state_items(r->states.records, TL_STATE_APPROVALS, prefix);
     tl_json_each(all, see_approval, &h);
     tl_json_free(all);
@@ -265,8 +265,7 @@ static void mark_changes(const struct tl_json *messages, const struct tl_json *a
         struct tl_json *message = tl_json_keep(tl_json_at(messages, i));
         struct tl_json *digest = digest_of(message);
 
-        tl_json_set(message, "changed",
-                    tl_json_bool(tl_json_get(known, tl_json_chars(digest)) == NULL));
+        tl_json_set_bool(message, "changed", tl_json_get(known, tl_json_chars(digest)) == NULL);
         tl_json_free(digest);
         tl_json_free(message);
     }
@@ -279,8 +278,8 @@ static void set_approval(struct tl_json *place, const struct tl_json *last)
 
     tl_json_set_str(approval, "by", tl_json_get_str(last, "by"));
     tl_json_set_int(approval, "at_s", tl_json_get_int(last, "at_s"));
-    tl_json_set(approval, "current",
-                tl_json_bool(tl_json_has_str(last, "digest", tl_json_get_str(place, "digest"))));
+    tl_json_set_bool(approval, "current",
+                     tl_json_has_str(last, "digest", tl_json_get_str(place, "digest")));
     tl_json_set(place, "approval", approval);
     mark_changes(tl_json_get(place, "messages"),
                  tl_json_get(tl_json_get(last, "wording"), "messages"));
@@ -294,10 +293,10 @@ static void blame_routine(struct tl_state_lack *lacks, struct tl_records *record
     char name[TL_AREA_NAME_TEXT];
 
     if (copy == NULL && lacks->blank != NULL && lacks->blank->of_sender)
-        (void)snprintf(lacks->text, sizeof lacks->text,
-                       "%s (%s) requires %s, which the routine reads from your sending "
-                       "settings when it first runs",
-                       tl_area_name(name, area), area, lacks->blank->what);
+        TL_FORMAT(lacks->text,
+                  "%s (%s) requires %s, which the routine reads from your sending "
+                  "settings when it first runs",
+                  tl_area_name(name, area), area, lacks->blank->what);
     tl_json_free(copy);
 }
 
@@ -377,7 +376,7 @@ enum tl_status tl_state_approve(struct tl_workspace *ws, const struct tl_state_a
     if (status == TL_OK) {
         const struct history h = history_of(&r, area);
 
-        (void)snprintf(name, sizeof name, "%s/%06" PRId64, area, h.count);
+        TL_FORMAT(name, "%s/%06" PRId64, area, h.count);
         tl_json_free(h.last);
         tl_json_set_str(body, "by", approval->by);
         tl_json_set_int(body, "at_s", tl_now_s());
@@ -410,7 +409,7 @@ static void see_place(void *host, const char *key, const struct tl_json *value)
     char typed[TL_AREA_TEXT];
 
     (void)value;
-    (void)snprintf(typed, sizeof typed, "%.*s", (int)strcspn(key, "/"), key);
+    TL_FORMAT(typed, "%.*s", (int)strcspn(key, "/"), key);
     if (tl_area_typed(p->area[p->count], typed, &ignored) != TL_OK)
         return;
     for (size_t i = 0; i < p->count; i++)

@@ -88,7 +88,7 @@ static enum tl_status check_words(const struct tl_json *row, size_t i, struct tl
         const size_t len = vocabulary[i].several ? strcspn(text, " ") : strlen(text);
         char word[24];
 
-        (void)snprintf(word, sizeof word, "%.*s", (int)len, text);
+        TL_FORMAT(word, "%.*s", (int)len, text);
         if (strchr(word, ' ') != NULL || !tl_has_word(vocabulary[i].words, word))
             return tl_why_field(why, TL_ERR_USAGE, vocabulary[i].key, "%s takes %s of: %s",
                                 vocabulary[i].key, vocabulary[i].several ? "any" : "one",
@@ -126,9 +126,9 @@ static enum tl_status check_row(const struct tl_json *row, struct tl_why *why)
 
     if (status == TL_OK)
         status = check_blanks(row, "text_es", why);
-    for (size_t i = 0; i < sizeof vocabulary / sizeof vocabulary[0] && status == TL_OK; i++)
+    for (size_t i = 0; i < TL_COUNT(vocabulary) && status == TL_OK; i++)
         status = check_words(row, i, why);
-    for (size_t i = 0; i < sizeof needed / sizeof needed[0] && status == TL_OK; i++)
+    for (size_t i = 0; i < TL_COUNT(needed) && status == TL_OK; i++)
         if (tl_json_get_str(row, needed[i])[0] == '\0' && !tl_json_has_str(row, "off", "yes"))
             status = tl_why_field(why, TL_ERR_USAGE, needed[i], "a row needs its %s",
                                   i == 0 ? "occasion" : needed[i]);
@@ -154,7 +154,6 @@ static enum tl_status set_area(struct tl_json *row, const char *state, struct tl
 static enum tl_status fill_row(struct tl_json *row, const struct tl_json *old,
                                const struct tl_json *fields, struct tl_why *why)
 {
-    char today[11];
     enum tl_status status;
 
     tl_json_set_str(row, "id", tl_json_get_str(fields, "id"));
@@ -167,9 +166,8 @@ static enum tl_status fill_row(struct tl_json *row, const struct tl_json *old,
         return status == TL_OK ? check_row(row, why) : status;
     if (tl_json_has_str(row, "text_es", tl_json_get_str(old, "text_es")))
         tl_json_set_str(row, "text_es", "");
-    tl_date_text(today, tl_today());
     tl_json_set_str(row, "basis", "own");
-    tl_json_set_str(row, "read", today);
+    tl_json_set_str(row, "read", TL_DATE(tl_today()));
     tl_json_set_str(row, "url", "");
     return check_row(row, why);
 }

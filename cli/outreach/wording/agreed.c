@@ -35,7 +35,7 @@ static bool set_payments(struct tl_json *view, const struct tl_occasion *o)
         good = tl_date_words(day, tl_json_get_str(one, "due_on"), o->language, false);
         tl_json_set_str(payment, "due_on", day);
         tl_json_set(payment, "amount", money(o, tl_json_get_int(one, "amount_minor")));
-        tl_json_set(payment, "made", tl_json_bool(tl_json_get_bool(one, "paid")));
+        tl_json_set_bool(payment, "made", tl_json_get_bool(one, "paid"));
         tl_json_add(payments, payment);
     }
     tl_json_set(view, "payments", payments);
@@ -55,7 +55,7 @@ static void set_authorization(struct tl_json *view, const struct tl_occasion *o)
     }
     if (o->form == TL_FORM_AUTHORIZATION && debits > 0)
         tl_json_set_int(view, "debit_count", (int64_t)debits);
-    tl_json_set(view, "by_card", tl_json_bool(tl_json_count(paragraphs) > 0));
+    tl_json_set_bool(view, "by_card", tl_json_count(paragraphs) > 0);
     tl_json_set(view, "authorization", paragraphs);
     tl_json_set(view, "bank_account", tl_typed_line(tl_fact_text(o->facts, "bank_account")));
 }
@@ -64,8 +64,8 @@ enum tl_status tl_agreed_view(struct tl_json *view, const struct tl_occasion *o,
 {
     static const char *const flags[] = {"settles", "changed", "varies"};
 
-    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++)
-        tl_json_set(view, flags[i], tl_json_bool(tl_json_get_bool(o->facts, flags[i])));
+    for (size_t i = 0; i < TL_COUNT(flags); i++)
+        tl_json_set_bool(view, flags[i], tl_json_get_bool(o->facts, flags[i]));
     if (tl_json_get_int(o->facts, "grace_days") > 0)
         tl_json_set_int(view, "grace_days", tl_json_get_int(o->facts, "grace_days"));
     set_authorization(view, o);
@@ -89,7 +89,7 @@ void tl_agreed_sample(struct tl_json *facts, enum tl_form form, bool full)
     if (form == TL_FORM_AGREEMENT || form == TL_FORM_AUTHORIZATION)
         tl_json_set_str(facts, "agreed_on", "2026-02-27");
     if (form == TL_FORM_AGREEMENT || form == TL_FORM_PAID)
-        tl_json_set(facts, "settles", tl_json_bool(full));
+        tl_json_set_bool(facts, "settles", full);
     if (form == TL_FORM_PAID)
         tl_json_set_str(facts, "paid_on", "2026-02-16");
     if (form == TL_FORM_AGREEMENT) {

@@ -24,7 +24,7 @@ static const char *const form_names[FORMS] = {"answer",        "answer_safety", 
                                               "answer_waits",  "answer_link",   "answer_talk",
                                               "answer_unknown"};
 static const char *const channels[] = {"email", "text", "page"};
-#define CHANNELS (sizeof channels / sizeof channels[0])
+#define CHANNELS TL_COUNT(channels)
 /* Flags that the view takes from the facts as they are. */
 static const char *const parts[] = {"consumer",
                                     "collector",
@@ -47,7 +47,7 @@ static const char *const parts[] = {"consumer",
                                     "autopay_in_flight",
                                     "hardship",
                                     "contact_limit"};
-#define PARTS (sizeof parts / sizeof parts[0])
+#define PARTS TL_COUNT(parts)
 static const char *const periods[] = {"settles", "weekly", "biweekly", "monthly"};
 static const char *const automated[TL_LANGUAGES] = {"This is an automated answer.",
                                                     "Esta es una respuesta automática."};
@@ -117,8 +117,8 @@ static struct tl_json *offer_view(const struct filling *f, const struct tl_json 
 {
     struct tl_json *view = tl_json_object();
 
-    for (size_t i = 0; i < sizeof periods / sizeof periods[0]; i++)
-        tl_json_set(view, periods[i], tl_json_bool(tl_json_get_bool(offer, periods[i])));
+    for (size_t i = 0; i < TL_COUNT(periods); i++)
+        tl_json_set_bool(view, periods[i], tl_json_get_bool(offer, periods[i]));
     tl_json_set(view, "parts", tl_json_keep(tl_json_get(offer, "parts")));
     tl_json_set(view, "part", money_of(offer, "part_minor", debt));
     tl_json_set(view, "last", money_of(offer, "last_minor", debt));
@@ -141,7 +141,7 @@ static struct tl_json *debt_view(const struct filling *f, const struct tl_json *
     tl_json_set(view, "owed_on", day_of(f, debt, "owed_on"));
     for (size_t i = 0; i < tl_json_count(offers); i++)
         tl_json_add(list, offer_view(f, tl_json_at(offers, i), debt));
-    tl_json_set(view, "has_offers", tl_json_bool(tl_json_count(offers) > 0));
+    tl_json_set_bool(view, "has_offers", tl_json_count(offers) > 0);
     tl_json_set(view, "offers", list);
     return view;
 }
@@ -154,7 +154,7 @@ static void set_parts(const struct filling *f)
     struct tl_json *list = tl_json_array();
 
     for (size_t i = 0; i < PARTS; i++)
-        tl_json_set(f->view, parts[i], tl_json_bool(tl_json_get_bool(facts, parts[i])));
+        tl_json_set_bool(f->view, parts[i], tl_json_get_bool(facts, parts[i]));
     for (size_t i = 0; i < tl_json_count(debts); i++)
         tl_json_add(list, debt_view(f, tl_json_at(debts, i)));
     tl_json_set(f->view, "debts", list);
@@ -176,7 +176,7 @@ static const char *const talk_parts[] = {
     "ended",       "plan",        "promise",     "settles",    "weekly",      "biweekly",
     "monthly",     "autopay",     "hardship",    "pay",        "balance",     "purpose",
     "history",     "cost",        "writing",     "miss",       "semimonthly", "down_payment"};
-#define TALK_PARTS (sizeof talk_parts / sizeof talk_parts[0])
+#define TALK_PARTS TL_COUNT(talk_parts)
 
 static struct tl_json *talk_debt_view(const struct filling *f, const struct tl_json *debt)
 {
@@ -194,10 +194,10 @@ static struct tl_json *talk_debt_view(const struct filling *f, const struct tl_j
 
         tl_json_set(line, "day", day_of(f, payment, "day"));
         tl_json_set(line, "amount", money_of(payment, "amount_minor", debt));
-        tl_json_set(line, "returned", tl_json_bool(tl_json_get_bool(payment, "returned")));
+        tl_json_set_bool(line, "returned", tl_json_get_bool(payment, "returned"));
         tl_json_add(list, line);
     }
-    tl_json_set(view, "has_payments", tl_json_bool(tl_json_count(list) > 0));
+    tl_json_set_bool(view, "has_payments", tl_json_count(list) > 0);
     tl_json_set(view, "payments", list);
     return view;
 }
@@ -209,7 +209,7 @@ static void set_talk(const struct filling *f)
     struct tl_json *list = tl_json_array();
 
     for (size_t i = 0; i < TALK_PARTS; i++)
-        tl_json_set(f->view, talk_parts[i], tl_json_bool(tl_json_get_bool(facts, talk_parts[i])));
+        tl_json_set_bool(f->view, talk_parts[i], tl_json_get_bool(facts, talk_parts[i]));
     for (size_t i = 0; i < tl_json_count(debts); i++)
         tl_json_add(list, talk_debt_view(f, tl_json_at(debts, i)));
     tl_json_set(f->view, "debts", list);
@@ -242,8 +242,7 @@ static void set_statements(const struct filling *f)
     if (is_by(f, "page"))
         return;
     tl_json_set(f->view, "opt_out", tl_view_opt_out(&o));
-    if (f->portal.link[0] != '\0')
-        tl_json_set_str(f->view, "link", f->portal.link);
+    tl_json_set_filled(f->view, "link", f->portal.link);
 }
 
 static bool is_bare(enum form form)
@@ -258,7 +257,7 @@ static void fill(struct filling *f)
     /* The page says it above each answer. */
     tl_json_set_str(f->view, "automated", is_by(f, "page") ? "" : automated[f->language]);
     for (size_t i = 0; i < CHANNELS; i++)
-        tl_json_set(f->view, channels[i], tl_json_bool(is_by(f, channels[i])));
+        tl_json_set_bool(f->view, channels[i], is_by(f, channels[i]));
     if (!is_bare(f->form))
         set_statements(f);
     if (f->form == ANSWER)
@@ -276,7 +275,7 @@ static const char *lacking(const struct filling *f, const char *line)
         "promise_amount", "promise_day",         "amount",  "day"};
     char day[16];
 
-    for (size_t i = 0; i < sizeof needed / sizeof needed[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(needed); i++) {
         const char *value = tl_fact_text(f->view, needed[i]);
 
         if (value != NULL && strstr(line, value) == NULL)
@@ -286,7 +285,7 @@ static const char *lacking(const struct filling *f, const char *line)
     if (tl_json_get_bool(f->view, "down_payment") && tl_fact_text(f->view, "down") != NULL &&
         strstr(line, tl_fact_text(f->view, "down")) == NULL)
         return "down";
-    (void)snprintf(day, sizeof day, " %d", (int)tl_json_get_int(f->view, "late_day"));
+    TL_FORMAT(day, " %d", (int)tl_json_get_int(f->view, "late_day"));
     return tl_json_get_bool(f->view, "semimonthly") && strstr(line, day) == NULL ? "late_day"
                                                                                  : NULL;
 }
@@ -334,11 +333,6 @@ static enum tl_status check(const struct filling *f, const struct tl_composed *w
     return TL_OK;
 }
 
-static char *copy_of(const char *text)
-{
-    return text != NULL ? tl_mem_copy(text, strlen(text)) : NULL;
-}
-
 static void take_words(struct tl_composed *out, const struct filling *f,
                        const struct tl_markup *markup)
 {
@@ -350,8 +344,8 @@ static void take_words(struct tl_composed *out, const struct filling *f,
         (void)tl_one_line(out->text);
     if (!is_by(f, "email"))
         return;
-    out->subject = copy_of(subject != NULL ? subject : markup->subject);
-    out->stop_url = stop_url[0] != '\0' && !is_bare(f->form) ? copy_of(stop_url) : NULL;
+    out->subject = tl_text_copy(subject != NULL ? subject : markup->subject);
+    out->stop_url = stop_url[0] != '\0' && !is_bare(f->form) ? tl_text_copy(stop_url) : NULL;
 }
 
 enum tl_status tl_answer_compose(const struct tl_answer_forms *forms,
@@ -428,12 +422,11 @@ static struct tl_json *sample(enum form form, size_t language, const char *chann
     tl_json_set_str(facts, "in", tl_language_codes[language]);
     tl_json_set_str(facts, "channel", channel);
     for (size_t i = 0; i < PARTS; i++)
-        tl_json_set(facts, parts[i], tl_json_bool(full || strcmp(parts[i], "collector") == 0));
+        tl_json_set_bool(facts, parts[i], full || strcmp(parts[i], "collector") == 0);
     /* The read-back alone, so that the sample shows whether it has the terms. */
     for (size_t i = 0; form == TALK && i < TALK_PARTS; i++)
-        tl_json_set(
-            facts, talk_parts[i],
-            tl_json_bool(full && strstr(" read_back plan monthly ", talk_parts[i]) != NULL));
+        tl_json_set_bool(facts, talk_parts[i],
+                         full && strstr(" read_back plan monthly ", talk_parts[i]) != NULL);
     return facts;
 }
 
@@ -472,7 +465,7 @@ static bool find(void *host, const char *name, struct tl_template_source *out)
     const struct shelf *shelf = host;
     char file[160];
 
-    (void)snprintf(file, sizeof file, "%s/%s.txt", shelf->language, name);
+    TL_FORMAT(file, "%s/%s.txt", shelf->language, name);
     return tl_wording_files_find(shelf->files, file, out);
 }
 
@@ -485,7 +478,7 @@ static enum tl_status load(struct tl_loaded *out, struct shelf *shelf, enum form
     enum tl_status status;
 
     TL_CHECK(shipped);
-    out->file = copy_of(source.file);
+    out->file = tl_text_copy(source.file);
     status =
         tl_template_open(&out->template, &source,
                          &(struct tl_template_config){TL_TEMPLATE_TEXT, shape, find, shelf}, why);

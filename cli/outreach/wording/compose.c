@@ -47,8 +47,7 @@ static struct tl_json *add_choice(struct tl_json *choices, const char *text, con
     struct tl_json *choice = tl_json_object();
 
     tl_json_set_str(choice, "text", text);
-    if (flag != NULL)
-        tl_json_set(choice, flag, tl_json_bool(true));
+    tl_json_set_flag(choice, flag, flag != NULL);
     tl_json_add(choices, choice);
     return choice;
 }
@@ -203,7 +202,7 @@ static struct tl_json *page_of(const struct part *p)
     set_head(page, p);
     if (p->markup.subject != NULL)
         tl_json_set_str(page, "title", p->markup.subject);
-    tl_json_set(page, "window", tl_json_bool(window));
+    tl_json_set_bool(page, "window", window);
     /* No list of words can tell whether a name suggests collection: 12 CFR 1006.22(f)(2). */
     tl_json_set(page, "sender", tl_postal_sender(p->o.sender, !(window && p->o.collector)));
     tl_json_set(page, "recipient", tl_postal_recipient(p->o.facts));

@@ -55,7 +55,7 @@ static enum tl_status read_file(struct tl_wording_files *files, const char *path
     files->file = tl_mem_grow(files->file, &files->cap, files->count + 1u, sizeof *file);
     file = &files->file[files->count++];
     *file = (struct tl_wording_file){.name_at = name_at};
-    (void)snprintf(file->path, sizeof file->path, "%s", path);
+    TL_COPY(file->path, path);
     if (ending == NULL || (strcmp(ending, ".txt") != 0 && strcmp(ending, ".html") != 0))
         return TL_OK; /* it stays unused, and is refused as that */
     return tl_text_file(path, FILE_BYTES, &file->text, &file->len, why);
@@ -113,7 +113,7 @@ static void take_text(void *host, const char *name, const struct tl_json *value)
     files->file = tl_mem_grow(files->file, &files->cap, files->count + 1u, sizeof *file);
     file = &files->file[files->count++];
     *file = (struct tl_wording_file){.text = tl_mem_copy(text, strlen(text)), .len = strlen(text)};
-    (void)snprintf(file->path, sizeof file->path, "%s", name);
+    TL_COPY(file->path, name);
 }
 
 enum tl_status tl_wording_files_take(struct tl_wording_files *files, const struct tl_json *texts,

@@ -35,8 +35,7 @@ static void add_span(struct tl_json *spans, struct tl_bytes text, const char *st
     struct tl_json *span = tl_json_object();
 
     tl_json_set(span, "text", tl_json_text(text));
-    if (style != NULL)
-        tl_json_set(span, style, tl_json_bool(true));
+    tl_json_set_flag(span, style, style != NULL);
     tl_json_add(spans, span);
 }
 
@@ -91,10 +90,8 @@ static struct tl_json *row_view(const struct tl_json *row)
     for (size_t i = 0; i < tl_json_count(row); i++) {
         struct tl_json *cell = with_spans(tl_json_at(row, i), NULL);
 
-        if (i == 0)
-            tl_json_set(cell, "first", tl_json_bool(true));
-        if (i + 1u == tl_json_count(row))
-            tl_json_set(cell, "last", tl_json_bool(true));
+        tl_json_set_flag(cell, "first", i == 0);
+        tl_json_set_flag(cell, "last", i + 1u == tl_json_count(row));
         tl_json_add(cells, cell);
     }
     tl_json_set(view, "cells", cells);
@@ -107,11 +104,10 @@ static struct tl_json *block_view(const struct tl_json *block, const char *link)
     struct tl_json *view = with_spans(tl_json_get(block, "text"), link);
     struct tl_json *list;
 
-    tl_json_set(view, tl_json_chars(tl_json_get(block, "type")), tl_json_bool(true));
+    tl_json_set_bool(view, tl_json_chars(tl_json_get(block, "type")), true);
     if (tl_block_is(block, "button"))
         tl_json_set(view, "url", tl_json_keep(tl_json_get(block, "url")));
-    if (tl_json_get_int(block, "points") > BODY_POINTS)
-        tl_json_set(view, "large", tl_json_bool(true));
+    tl_json_set_flag(view, "large", tl_json_get_int(block, "points") > BODY_POINTS);
     if (parts == NULL)
         return view;
     list = tl_json_array();
@@ -168,14 +164,14 @@ static size_t paint(struct painting *p, struct tl_bytes rest)
                   {"", "#8ab4f8", p->palette->dark_ink}};
     char code[8];
 
-    for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(places); i++) {
         const size_t before = strlen(places[i].before);
         const size_t len = strlen(places[i].standard);
 
         if (rest.len < before + len || memcmp(rest.ptr, places[i].before, before) != 0 ||
             memcmp(rest.ptr + before, places[i].standard, len) != 0)
             continue;
-        (void)snprintf(code, sizeof code, "#%06x", places[i].color & 0xffffffu);
+        TL_FORMAT(code, "#%06x", places[i].color & 0xffffffu);
         tl_draft_add(&p->html, places[i].before);
         tl_draft_add(&p->html, code);
         return before + strlen(code);
@@ -237,7 +233,7 @@ static const char *pass_entity(struct tl_draft *words, const char *at)
 {
     static const char *const entities[] = {"&amp;", "&lt;", "&gt;", "&quot;", "&#39;"};
 
-    for (size_t i = 0; i < sizeof entities / sizeof entities[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(entities); i++)
         if (strncmp(at, entities[i], strlen(entities[i])) == 0) {
             tl_draft_put(words, &"&<>\"'"[i], 1);
             return at + strlen(entities[i]);

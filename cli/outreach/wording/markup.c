@@ -273,7 +273,7 @@ static void obey(struct reading *r)
     struct tl_bytes words = take_until(&r->rest, '\n');
     const struct tl_bytes name = take_until(&words, ' ');
 
-    for (size_t i = 0; i < sizeof directives / sizeof directives[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(directives); i++)
         if (tl_bytes_eq(name, tl_bytes_str(directives[i].name))) {
             directives[i].obey(r, words);
             return;

@@ -26,7 +26,7 @@ struct tl_json *tl_names_shape(unsigned groups)
 {
     struct tl_json *shape = tl_json_object();
 
-    for (const struct name *name = names; name < names + sizeof names / sizeof names[0]; name++) {
+    for (const struct name *name = names; name < names + TL_COUNT(names); name++) {
         const bool is_list = name->kind == TL_NAME_TEXTS || name->kind == TL_NAME_LIST;
         struct tl_json *value;
 

@@ -25,10 +25,10 @@ void tl_portal_ways_make(struct tl_portal_ways *out, const char *portal, const c
     if (portal == NULL)
         return;
     secret = secret != NULL ? secret : TL_SECRET_NONE;
-    (void)snprintf(out->link, sizeof out->link, "%s/l/%s", portal, secret);
-    (void)snprintf(out->stop, sizeof out->stop, "%s/stop/%s", portal, secret);
-    (void)snprintf(out->address, sizeof out->address, "%s",
-                   portal + (strncmp(portal, scheme, strlen(scheme)) == 0 ? strlen(scheme) : 0));
+    TL_FORMAT(out->link, "%s/l/%s", portal, secret);
+    TL_FORMAT(out->stop, "%s/stop/%s", portal, secret);
+    TL_COPY(out->address,
+            portal + (strncmp(portal, scheme, strlen(scheme)) == 0 ? strlen(scheme) : 0));
     tl_debtor_code(out->code, secret);
 }
 

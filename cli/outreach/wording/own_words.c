@@ -26,7 +26,7 @@ static bool is_fixed(const struct tl_json *block, const struct tl_json *view)
     bool fixed = false;
 
     tl_spans_plain(&words, tl_json_get(block, "text"));
-    for (size_t i = 0; i < sizeof names / sizeof names[0] && !fixed; i++)
+    for (size_t i = 0; i < TL_COUNT(names) && !fixed; i++)
         fixed = tl_fact_text(view, names[i]) != NULL &&
                 strstr(words.text, tl_fact_text(view, names[i])) != NULL;
     tl_mem_free(words.text);

@@ -126,7 +126,7 @@ char *tl_voicemail(enum tl_language language, const char *business, const char *
                                tl_phrase(p->again, phone, "")};
     struct tl_draft words = {0};
 
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(parts); i++) {
         tl_draft_add(&words, tl_json_chars(parts[i]));
         tl_json_free(parts[i]);
     }

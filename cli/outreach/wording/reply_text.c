@@ -41,11 +41,6 @@ static enum tl_status render(const struct tl_template_source *source, unsigned n
     return status;
 }
 
-static void copy_value(void *host, const char *key, const struct tl_json *value)
-{
-    tl_json_set(host, key, tl_json_keep(value));
-}
-
 enum tl_status tl_reply_text(struct tl_wording_files *files, enum tl_reply_form form,
                              enum tl_language language, const struct tl_json *view, char **out,
                              struct tl_why *why)
@@ -58,10 +53,10 @@ enum tl_status tl_reply_text(struct tl_wording_files *files, enum tl_reply_form 
     enum tl_status status;
     bool shipped;
 
-    (void)snprintf(file, sizeof file, "%s/%s.txt", tl_language_codes[language], forms[form].name);
+    TL_FORMAT(file, "%s/%s.txt", tl_language_codes[language], forms[form].name);
     shipped = tl_wording_files_find(files, file, &source);
     TL_CHECK(shipped);
-    tl_json_each(view, copy_value, whole);
+    tl_json_merge(whole, view);
     tl_json_set_str(whole, "automated", automated);
     status = render(&source, forms[form].names, whole, &text, why);
     if (status == TL_OK && strstr(text, automated) == NULL)

@@ -39,10 +39,10 @@ const char *tl_required_what(const char *tag)
         {"original_creditor", "the creditor on the itemization date"}};
     const struct tl_bytes name = tl_bytes(tag, strcspn(tag, "}"));
 
-    for (size_t i = 0; i < sizeof whats / sizeof whats[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(whats); i++)
         if (tl_bytes_eq(name, tl_bytes_str(whats[i][0])))
             return whats[i][1];
-    for (size_t i = 0; i < sizeof itemization / sizeof itemization[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(itemization); i++)
         if (tl_bytes_eq(name, tl_bytes_str(itemization[i])))
             return "a part of the itemization";
     return "the amount"; /* each form has its own name for it */
@@ -108,7 +108,7 @@ static void need_validation(struct checking *c)
 
     need(c, "number");
     need(c, "original_creditor");
-    for (size_t i = 0; i < sizeof itemization / sizeof itemization[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(itemization); i++)
         need(c, itemization[i]);
     for (size_t i = 0; i < tl_json_count(rights); i++)
         need_value(c, tl_json_chars(tl_json_at(rights, i)), "#rights}} {{.}} {{/rights");

@@ -99,7 +99,7 @@ static void set_debts(struct tl_json *facts, const struct tl_sample *s)
     if (several) {
         struct tl_json *coming = debt("10533", "2026-03-09", 0, 9900);
 
-        tl_json_set(coming, "coming", tl_json_bool(true));
+        tl_json_set_bool(coming, "coming", true);
         tl_json_add(debts, debt("10482", "2026-02-10", 20, 31275));
         tl_json_add(debts, coming);
         tl_json_set_int(facts, "credit_minor", 5000);
@@ -175,9 +175,9 @@ struct tl_json *tl_sample_facts(const struct tl_sample *s)
     tl_json_set_int(facts, "level", s->level);
     tl_json_set_str(facts, "language", tl_language_codes[s->language]);
     tl_json_set_str(facts, "date", "2026-03-02");
-    tl_json_set(facts, "consumer", tl_json_bool(s->consumer));
-    tl_json_set(facts, "third_party", tl_json_bool(s->third_party));
-    tl_json_set(facts, "collector", tl_json_bool(s->consumer && s->third_party));
+    tl_json_set_bool(facts, "consumer", s->consumer);
+    tl_json_set_bool(facts, "third_party", s->third_party);
+    tl_json_set_bool(facts, "collector", s->consumer && s->third_party);
     tl_json_set_str(facts, "name", s->consumer ? "Jordan Rivera" : "Birch Street Bakery");
     tl_json_set_str(facts, "creditor", CREDITOR);
     tl_json_set_int(facts, "currency", 840);
@@ -223,7 +223,7 @@ struct tl_json *tl_sample_state_debt(void)
         {"credits_since", "$30.00"}};
     struct tl_json *facts = tl_json_object();
 
-    for (size_t i = 0; i < sizeof values / sizeof values[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(values); i++)
         tl_json_set_str(facts, values[i][0], values[i][1]);
     return facts;
 }

@@ -3,6 +3,8 @@
 #include "base/address.h"
 #include "base/words.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -14,7 +16,7 @@ enum tl_status tl_area_typed(char out[TL_AREA_TEXT], const char *typed, struct t
     const char *text = typed != NULL ? typed : "";
     const char *code = tl_state_code(tl_bytes_str(text + (strncmp(text, "US-", 3) == 0 ? 3 : 0)));
 
-    for (size_t i = 0; i < sizeof city / sizeof city[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(city); i++)
         if (tl_word_same(tl_bytes_str(text), tl_bytes_str(city[i])))
             code = &CITY[3];
     (void)snprintf(out, TL_AREA_TEXT, "US-%s", code != NULL ? code : "");

@@ -121,10 +121,9 @@ void tl_state_lacks(struct tl_state_lack *out, const char *area, const char *wha
 
     if (out->text[0] != '\0')
         return;
-    (void)snprintf(out->text, sizeof out->text,
-                   "%s (%s) requires %s: enter it under Settings, States", tl_area_name(name, area),
-                   area, what);
-    (void)snprintf(out->area, sizeof out->area, "%s", area);
+    TL_FORMAT(out->text, "%s (%s) requires %s: enter it under Settings, States",
+              tl_area_name(name, area), area, what);
+    TL_COPY(out->area, area);
 }
 
 void tl_state_lacks_blank(struct tl_state_lack *out, const char *area, const struct tl_blank *blank)
@@ -137,6 +136,6 @@ void tl_state_lacks_blank(struct tl_state_lack *out, const char *area, const str
     if (blank->remedy == NULL)
         tl_state_lacks(out, area, blank->what);
     else
-        (void)snprintf(out->text, sizeof out->text, "%s requires %s: %s", tl_area_name(name, area),
-                       blank->what, blank->remedy);
+        TL_FORMAT(out->text, "%s requires %s: %s", tl_area_name(name, area), blank->what,
+                  blank->remedy);
 }

@@ -36,7 +36,7 @@ static struct tl_json *sender_values(const struct tl_sender *sender)
                                      {"email", sender->email}};
     struct tl_json *object = tl_json_object();
 
-    for (size_t i = 0; i < sizeof values / sizeof values[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(values); i++)
         if (values[i][1] != NULL)
             tl_json_set_str(object, values[i][0], values[i][1]);
     return object;
@@ -159,10 +159,8 @@ enum tl_status tl_state_blocks_add(struct tl_markup *markup, const struct tl_occ
     const struct tl_json *words = tl_json_get(o->facts, "state_words");
     struct placing p = {.o = o, .blocks = markup->blocks};
 
-    (void)snprintf(p.lacks.text, sizeof p.lacks.text, "%s",
-                   tl_json_get_str(o->facts, "state_lacks"));
-    (void)snprintf(p.lacks.area, sizeof p.lacks.area, "%s",
-                   tl_json_get_str(o->facts, "state_lacks_in"));
+    TL_COPY(p.lacks.text, tl_json_get_str(o->facts, "state_lacks"));
+    TL_COPY(p.lacks.area, tl_json_get_str(o->facts, "state_lacks_in"));
     if (words != NULL) {
         while (p.form < tl_json_count(p.blocks) &&
                !tl_block_is(tl_json_at(p.blocks, p.form), "tear_off"))

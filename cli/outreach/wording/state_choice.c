@@ -135,11 +135,11 @@ static struct tl_json *word_of(const struct tl_json *row, const struct tl_state_
     tl_json_set(word, "text", tl_blanks_fill(tl_json_get_str(row, "text"), filling));
     tl_json_set(word, "text_es", tl_blanks_fill(tl_json_get_str(row, "text_es"), filling));
     tl_json_set_int(word, "points", strtol(tl_json_get_str(row, "points"), NULL, 10));
-    tl_json_set(word, "bold", tl_json_bool(says_yes(row, "bold")));
-    tl_json_set(word, "bilingual", tl_json_bool(says_yes(row, "bilingual")));
-    tl_json_set(word, "front", tl_json_bool(tl_json_has_str(row, "place", "front")));
-    tl_json_set(word, "barred", tl_json_bool(is_for_time_bar(row, o)));
-    tl_json_set(word, "of_debt", tl_json_bool(tl_blanks_name_debt(tl_json_get_str(row, "text"))));
+    tl_json_set_bool(word, "bold", says_yes(row, "bold"));
+    tl_json_set_bool(word, "bilingual", says_yes(row, "bilingual"));
+    tl_json_set_bool(word, "front", tl_json_has_str(row, "place", "front"));
+    tl_json_set_bool(word, "barred", is_for_time_bar(row, o));
+    tl_json_set_bool(word, "of_debt", tl_blanks_name_debt(tl_json_get_str(row, "text")));
     return word;
 }
 
@@ -156,7 +156,7 @@ static void add_row(struct choosing *c, const struct tl_json *row, const struct 
     char what[100];
 
     if (tl_json_get_str(row, "text")[0] == '\0') {
-        (void)snprintf(what, sizeof what, "the wording of the row %s", tl_json_get_str(row, "id"));
+        TL_FORMAT(what, "the wording of the row %s", tl_json_get_str(row, "id"));
         if (!is_for_time_bar(row, c->o) || time_bar_in(c->states, area, c->o) == NULL)
             tl_state_lacks(c->lacks, area, what);
         return;
@@ -188,10 +188,10 @@ static void lack_kind(struct tl_state_lack *lacks, const char *area)
 {
     char name[TL_AREA_NAME_TEXT];
 
-    (void)snprintf(lacks->text, sizeof lacks->text,
-                   "%s requires words for medical debts, and the kind of debt is not known: "
-                   "enter that with Answer for missing facts",
-                   tl_area_name(name, area));
+    TL_FORMAT(lacks->text,
+              "%s requires words for medical debts, and the kind of debt is not known: "
+              "enter that with Answer for missing facts",
+              tl_area_name(name, area));
     lacks->of_kind = true;
 }
 

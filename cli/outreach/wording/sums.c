@@ -146,8 +146,8 @@ static void set_fee(struct summing *s, struct tl_json *to, const struct tl_json 
 {
     tl_json_set(to, "fee", money(s, debt, "fee_minor"));
     tl_json_set(to, "waiting_fee", money(s, debt, "waiting_fee_minor"));
-    tl_json_set(to, "late_fee", tl_json_bool(tl_json_get_bool(debt, "late_fee")));
-    tl_json_set(to, "paid_but_fees", tl_json_bool(tl_json_get_bool(debt, "only_fees")));
+    tl_json_set_bool(to, "late_fee", tl_json_get_bool(debt, "late_fee"));
+    tl_json_set_bool(to, "paid_but_fees", tl_json_get_bool(debt, "only_fees"));
 }
 
 static void set_next_fee(struct summing *s, struct tl_json *to, const struct tl_json *debt)
@@ -178,7 +178,7 @@ static void set_oldest(struct summing *s)
     while (i + 1u < tl_json_count(s->debts) && is_coming(s, tl_json_at(s->debts, order[i].place)))
         i++;
     set_debt(s, oldest, tl_json_at(s->debts, order[i].place), false);
-    for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++)
+    for (size_t k = 0; k < TL_COUNT(keys); k++)
         tl_json_set(s->view, keys[k][1], tl_json_keep(tl_json_get(oldest, keys[k][0])));
     tl_json_free(oldest);
     tl_mem_free(order);
@@ -263,9 +263,9 @@ static void add_up(struct summing *s)
         late += is_late(s, debt);
         fees += tl_json_get_bool(debt, "only_fees");
     }
-    tl_json_set(s->view, "only_fees", tl_json_bool(fees == asked));
-    tl_json_set(s->view, "past_due", tl_json_bool(late == asked));
-    tl_json_set(s->view, "partly_past_due", tl_json_bool(late > 0 && late < asked));
+    tl_json_set_bool(s->view, "only_fees", fees == asked);
+    tl_json_set_bool(s->view, "past_due", late == asked);
+    tl_json_set_bool(s->view, "partly_past_due", late > 0 && late < asked);
 }
 
 static void set_totals(struct summing *s, const char *key, const char *between)
@@ -348,7 +348,7 @@ static void set_creditors(struct summing *s)
         tl_draft_add(&all, seen[i]);
     }
     tl_json_set(s->view, "creditor", tl_typed_line(all.text));
-    tl_json_set(s->view, "several_creditors", tl_json_bool(count > 1));
+    tl_json_set_bool(s->view, "several_creditors", count > 1);
     if (tl_json_get(s->view, "creditor") == NULL)
         s->fault = "lack the creditor";
     tl_mem_free(all.text);
@@ -423,12 +423,12 @@ enum tl_status tl_sums_view(struct tl_json *view, const struct tl_occasion *o, s
     set_oldest(&s);
     count = set_list(&s, ASKED);
     tl_json_set_int(view, "count", (int64_t)count);
-    tl_json_set(view, "several", tl_json_bool(count > 1));
-    tl_json_set(view, "has_coming", tl_json_bool(set_list(&s, COMING) > 0));
-    tl_json_set(view, "has_others", tl_json_bool(set_list(&s, OTHERS) > 0));
-    tl_json_set(view, "first_is_coming", tl_json_bool(is_coming(&s, tl_json_at(s.debts, 0))));
-    tl_json_set(view, "nothing_due",
-                tl_json_bool(tl_json_get_int(tl_json_at(s.debts, 0), "asked_minor") <= 0));
+    tl_json_set_bool(view, "several", count > 1);
+    tl_json_set_bool(view, "has_coming", set_list(&s, COMING) > 0);
+    tl_json_set_bool(view, "has_others", set_list(&s, OTHERS) > 0);
+    tl_json_set_bool(view, "first_is_coming", is_coming(&s, tl_json_at(s.debts, 0)));
+    tl_json_set_bool(view, "nothing_due",
+                     tl_json_get_int(tl_json_at(s.debts, 0), "asked_minor") <= 0);
     tl_json_set(view, "offer", money(&s, o->facts, "offer_minor"));
     tl_json_set(view, "automatic", money(&s, o->facts, "automatic_minor"));
     set_total(&s);

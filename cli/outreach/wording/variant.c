@@ -18,7 +18,7 @@ static bool find(void *host, const char *name, struct tl_template_source *out)
     struct shelf *shelf = host;
     char file[FILE_TEXT];
 
-    (void)snprintf(file, sizeof file, "%s/%s.txt", shelf->language, name);
+    TL_FORMAT(file, "%s/%s.txt", shelf->language, name);
     return tl_wording_files_find(&shelf->files, file, out);
 }
 
@@ -32,7 +32,7 @@ enum tl_status tl_variant_open(struct tl_template **out, const struct tl_wording
     enum tl_status status;
 
     *out = NULL;
-    (void)snprintf(file, sizeof file, "%s/%s.txt", shelf.language, tl_forms[o->form].file);
+    TL_FORMAT(file, "%s/%s.txt", shelf.language, tl_forms[o->form].file);
     if (!tl_json_has_str(trial, "file", file))
         return TL_OK;
     shape = tl_view_shape(tl_forms[o->form].discreet);

@@ -145,15 +145,15 @@ static void set_statements(struct tl_json *view, const struct tl_occasion *o)
 
 static void set_flags(struct tl_json *view, const struct tl_occasion *o)
 {
-    tl_json_set(view, "email", tl_json_bool(o->medium == TL_BY_EMAIL));
-    tl_json_set(view, "letter", tl_json_bool(o->medium == TL_BY_LETTER));
-    tl_json_set(view, "consumer", tl_json_bool(o->consumer));
-    tl_json_set(view, "business", tl_json_bool(!o->consumer));
-    tl_json_set(view, "third_party", tl_json_bool(o->third_party));
-    tl_json_set(view, "collector", tl_json_bool(o->collector));
-    tl_json_set(view, "first", tl_json_bool(o->level == 1));
-    tl_json_set(view, "second", tl_json_bool(o->level == 2));
-    tl_json_set(view, "later", tl_json_bool(o->level == 3));
+    tl_json_set_bool(view, "email", o->medium == TL_BY_EMAIL);
+    tl_json_set_bool(view, "letter", o->medium == TL_BY_LETTER);
+    tl_json_set_bool(view, "consumer", o->consumer);
+    tl_json_set_bool(view, "business", !o->consumer);
+    tl_json_set_bool(view, "third_party", o->third_party);
+    tl_json_set_bool(view, "collector", o->collector);
+    tl_json_set_bool(view, "first", o->level == 1);
+    tl_json_set_bool(view, "second", o->level == 2);
+    tl_json_set_bool(view, "later", o->level == 3);
 }
 
 static bool tells(const struct tl_occasion *o, const char *news)
@@ -169,17 +169,17 @@ static void set_plan(struct tl_json *view, const struct tl_occasion *o)
     int64_t total = 0;
 
     for (enum tl_failure failure = TL_FAILURE_DECLINED; failure <= TL_FAILURE_NETWORK; failure++)
-        tl_json_set(view, tl_failure_flag(failure),
-                    tl_json_bool(tl_json_has_str(o->facts, "failure", tl_failure_flag(failure))));
+        tl_json_set_bool(view, tl_failure_flag(failure),
+                         tl_json_has_str(o->facts, "failure", tl_failure_flag(failure)));
     (void)tl_json_number(tl_json_get(o->facts, "automatic_minor"), &automatic);
     (void)tl_json_number(tl_json_get(o->facts, "total_minor"), &total);
-    tl_json_set(view, "plan_coming", tl_json_bool(tells(o, "coming")));
-    tl_json_set(view, "plan_missed", tl_json_bool(tells(o, "missed") || tells(o, "declined")));
-    tl_json_set(view, "declined", tl_json_bool(tells(o, "declined")));
-    tl_json_set(view, "plan_ended", tl_json_bool(tells(o, "ended")));
-    tl_json_set(view, "shared_plan", tl_json_bool(tl_json_get(o->facts, "other_debts") != NULL));
-    tl_json_set(view, "taken_apart", tl_json_bool(tl_json_get(o->facts, "takings") != NULL));
-    tl_json_set(view, "partly_automatic", tl_json_bool(automatic > 0 && automatic < total));
+    tl_json_set_bool(view, "plan_coming", tells(o, "coming"));
+    tl_json_set_bool(view, "plan_missed", tells(o, "missed") || tells(o, "declined"));
+    tl_json_set_bool(view, "declined", tells(o, "declined"));
+    tl_json_set_bool(view, "plan_ended", tells(o, "ended"));
+    tl_json_set_bool(view, "shared_plan", tl_json_get(o->facts, "other_debts") != NULL);
+    tl_json_set_bool(view, "taken_apart", tl_json_get(o->facts, "takings") != NULL);
+    tl_json_set_bool(view, "partly_automatic", automatic > 0 && automatic < total);
 }
 
 static void set_texts(struct tl_json *view, const struct tl_occasion *o)
@@ -188,7 +188,7 @@ static void set_texts(struct tl_json *view, const struct tl_occasion *o)
                                        "mandate"};
     struct tl_json *reference = tl_typed_line(tl_fact_text(o->facts, "payment_reference"));
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_json_set(view, keys[i], tl_typed_line(tl_fact_text(o->facts, keys[i])));
     tl_json_set(view, "customer",
                 tl_figures_number(tl_fact_text(o->facts, "customer"), o->consumer));
@@ -196,7 +196,7 @@ static void set_texts(struct tl_json *view, const struct tl_occasion *o)
         tl_json_set_str(view, "name", "");
     tl_json_set(view, "greeted", tl_json_keep(tl_json_get(view, "name")));
     tl_json_set(view, "greeted", tl_typed_line(tl_fact_text(o->facts, "contact")));
-    tl_json_set(view, "returned_check", tl_json_bool(tl_json_get_bool(o->facts, "returned_check")));
+    tl_json_set_bool(view, "returned_check", tl_json_get_bool(o->facts, "returned_check"));
     if (reference == NULL)
         reference = tl_json_keep(tl_json_get(view, "number"));
     if (o->sender->pay_url != NULL)
@@ -238,7 +238,7 @@ static enum tl_status set_dates(struct tl_json *view, const struct tl_occasion *
                                        "paid_on",  "copy_on",  "returned",   "agreed_on",
                                        "first_on", "judged_on"};
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(keys); i++) {
         const char *date = tl_fact_text(o->facts, keys[i]);
         char words[TL_DATE_WORDS];
 
@@ -263,7 +263,7 @@ static const char *lacking(const struct tl_json *view, const struct tl_occasion 
                                   validation ? "name" : NULL,
                                   tl_fact_text(view, "creditor_id") != NULL ? "mandate" : NULL};
 
-    for (size_t i = 0; i < sizeof needed / sizeof needed[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(needed); i++)
         if (needed[i] != NULL && tl_fact_text(view, needed[i]) == NULL)
             return needed[i];
     return validation && tl_fact_text(o->facts, "street") == NULL ? "street" : NULL;
@@ -278,12 +278,12 @@ static enum tl_status set_debts(struct tl_json *view, const struct tl_occasion *
         return status;
     set_texts(view, o);
     set_plan(view, o);
-    tl_json_set(view, "reported", tl_json_bool(tl_json_get_bool(o->facts, "reported")));
+    tl_json_set_bool(view, "reported", tl_json_get_bool(o->facts, "reported"));
     set_enclosed(view, o);
-    tl_json_set(view, "repeated", tl_json_bool(tl_json_get_bool(o->facts, "repeated")));
-    tl_json_set(view, "campaign", tl_json_bool(tl_json_get_bool(o->facts, "campaign")));
-    tl_json_set(view, "partly_judged", tl_json_bool(tl_json_get_bool(o->facts, "partly_judged")));
-    tl_json_set(view, "thanked", tl_json_bool(tl_json_get_bool(o->facts, "thanked")));
+    tl_json_set_bool(view, "repeated", tl_json_get_bool(o->facts, "repeated"));
+    tl_json_set_bool(view, "campaign", tl_json_get_bool(o->facts, "campaign"));
+    tl_json_set_bool(view, "partly_judged", tl_json_get_bool(o->facts, "partly_judged"));
+    tl_json_set_bool(view, "thanked", tl_json_get_bool(o->facts, "thanked"));
     if (lacking(view, o) != NULL)
         return tl_why_set(why, TL_ERR_USAGE, "the message's facts lack \"%s\"", lacking(view, o));
     set_statements(view, o);

@@ -25,9 +25,9 @@ static bool find(void *host, const char *name, struct tl_template_source *out)
     char file[160];
 
     if (shelf->language != NULL)
-        (void)snprintf(file, sizeof file, "%s/%s.txt", shelf->language, name);
+        TL_FORMAT(file, "%s/%s.txt", shelf->language, name);
     else
-        (void)snprintf(file, sizeof file, "%s.html", name);
+        TL_FORMAT(file, "%s.html", name);
     return tl_wording_files_find(shelf->files, file, out);
 }
 

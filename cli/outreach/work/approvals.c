@@ -51,7 +51,7 @@ static void add_row(struct waiting *w, struct tl_json *row, const char *what, co
 {
     char answer[160];
 
-    (void)snprintf(answer, sizeof answer, "tally %s", command);
+    TL_FORMAT(answer, "tally %s", command);
     tl_json_set_str(row, "what", what);
     tl_json_set_str(row, "about", about);
     tl_json_set_str(row, "answer", answer);
@@ -113,7 +113,7 @@ static void add_motion(struct waiting *w, const struct tl_motion *motion, struct
     tl_json_set_int(row, "approvals", tl_popcount32(motion->approvals));
     tl_json_set_int(row, "quorum", quorum);
     tl_hex(hex, tl_bytes(motion->hash.b, TL_HASH_BYTES));
-    (void)snprintf(text, sizeof text, "%s %s", command, hex);
+    TL_FORMAT(text, "%s %s", command, hex);
     add_row(w, row, what, about, text);
 }
 
@@ -178,7 +178,7 @@ static struct tl_json *add_case(struct waiting *w, const struct about_case *abou
     tl_json_set_int(row, "owed_minor", about->minor);
     tl_work_currency(text, about->currency);
     tl_json_set_str(row, "currency", text);
-    (void)snprintf(answer, sizeof answer, "%s %s", about->command, id);
+    TL_FORMAT(answer, "%s %s", about->command, id);
     add_row(w, row, about->what, number != NULL ? number : id, answer);
     tl_mem_free(since);
     tl_mem_free(number);
@@ -240,7 +240,6 @@ static void take_report(void *host, const struct tl_waiting_report *one)
 {
     struct waiting *w = host;
     char command[64];
-    char since[11];
     char text[TL_WAITING_TEXT];
     const struct about_case about = {.what = TL_WAITS_REPORT,
                                      .command = command,
@@ -248,12 +247,11 @@ static void take_report(void *host, const struct tl_waiting_report *one)
                                      .currency = one->c->currency};
     struct tl_json *row;
 
-    (void)snprintf(command, sizeof command, "person confirm --report %u --debtor %u",
-                   (unsigned)one->report->number, (unsigned)one->debtor);
-    tl_date_text(since, one->report->since_on);
-    row = add_case(
-        w, &about,
-        (const struct tl_cell[]){tl_cell_text(since), one->cell[0], one->cell[1], one->cell[2]});
+    TL_FORMAT(command, "person confirm --report %u --debtor %u", (unsigned)one->report->number,
+              (unsigned)one->debtor);
+    row = add_case(w, &about,
+                   (const struct tl_cell[]){tl_cell_text(TL_DATE(one->report->since_on)),
+                                            one->cell[0], one->cell[1], one->cell[2]});
     if (!w->more)
         return;
     tl_json_set_int(row, "report", one->report->number);
@@ -289,8 +287,7 @@ enum tl_status tl_work_approvals_of(struct tl_casebook *book, const struct tl_id
                                     struct tl_json *rows, struct tl_why *why)
 {
     struct waiting w = {.client = book->client, .book = book, .rows = rows, .more = true};
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
     const enum tl_status status = tl_client_place(w.client, &w.place, why);
     char sql[8192];
 

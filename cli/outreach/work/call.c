@@ -21,7 +21,7 @@
 static const char *const results[] = {"no_answer",    "busy",         "not_in_service", "voicemail",
                                       "wrong_person", "wrong_number", "talked",         "promise",
                                       "says_paid",    "dispute",      "stop_calling"};
-const struct tl_names tl_call_result_words = {results, sizeof results / sizeof results[0]};
+const struct tl_names tl_call_result_words = {results, TL_COUNT(results)};
 
 static struct tl_work_reply reply_of(const struct tl_call_request *request)
 {

@@ -15,7 +15,7 @@ static const char *const steps[] = {
     "CREATE INDEX call_claim_of ON call_claim (collector, until_s);"
     "CREATE TABLE call_passed (case_id TEXT PRIMARY KEY, cause INTEGER NOT NULL,"
     " until_s INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"calls", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"calls", steps, TL_COUNT(steps)};
 
 enum tl_status tl_call_claims_need(struct tl_records *records, struct tl_why *why)
 {
@@ -86,7 +86,6 @@ void tl_call_claim(const struct tl_outgoing *o, size_t step, const struct tl_id 
 {
     struct tl_alias alias[ALIASES_MAX];
     const size_t count = aliases_of(o, step, alias);
-    char hex[2u * TL_ID_BYTES + 1u];
 
     for (size_t i = 0; i < count; i++)
         tl_db_put(o->records->db,
@@ -95,7 +94,7 @@ void tl_call_claim(const struct tl_outgoing *o, size_t step, const struct tl_id 
                   " until_s = excluded.until_s",
                   (const struct tl_cell[]){tl_cell_text(alias[i].text),
                                            tl_cell_text(claim->collector),
-                                           tl_cell_case(hex, served), tl_cell_text(claim->ref),
-                                           tl_cell_int(claim->until_s)},
+                                           tl_cell_text(TL_ID_TEXT(served)),
+                                           tl_cell_text(claim->ref), tl_cell_int(claim->until_s)},
                   5);
 }

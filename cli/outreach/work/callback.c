@@ -172,14 +172,14 @@ static enum tl_status plan(struct setting *s, const struct tl_callback_request *
 {
     enum tl_status status = read_time(s, request, why);
     struct tl_casebook *book;
-    char hex[TL_ACT_HEX];
 
     if (status == TL_OK)
         status = tl_workspace_book(s->ws, &book, why);
     if (status != TL_OK)
         return status;
     if (tl_db_number(book->db, TL_CALLBACK_IS_LIVE,
-                     (const struct tl_cell[]){tl_cell_case(hex, &s->callback.case_id)}, 1, 0) == 0)
+                     (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&s->callback.case_id))}, 1,
+                     0) == 0)
         return tl_why_set(why, TL_ERR_REFUSED, "the debt has ended, or another member collects it");
     status = tl_caller_find(s->ws, request->staff, &s->callback.staff, why);
     if (s->callback.staff == 0)
@@ -232,7 +232,6 @@ enum tl_status tl_callback_follow(struct tl_workspace *ws, const struct tl_id *c
                                   int64_t time_s, bool talked, struct tl_why *why)
 {
     struct setting s = {.ws = ws};
-    char hex[TL_ACT_HEX];
     enum tl_status status;
 
     if (!tl_callbacks_find(&ws->records, case_id, &s.callback))
@@ -241,8 +240,7 @@ enum tl_status tl_callback_follow(struct tl_workspace *ws, const struct tl_id *c
         return drop(&ws->records, case_id, why);
     if (!talked || !s.callback.asked || time_s > s.callback.set_s + SAME_CALL_S)
         return TL_OK;
-    tl_hex(hex, tl_bytes(case_id->b, TL_ID_BYTES));
-    status = find_debt(&s, &(struct tl_case_name){.name = hex}, why);
+    status = find_debt(&s, &(struct tl_case_name){.name = TL_ID_TEXT(case_id)}, why);
     if (status == TL_OK)
         status = check_law(&s, why);
     tl_due_free(&s.list);

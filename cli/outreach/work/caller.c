@@ -51,7 +51,7 @@ int64_t tl_caller_in_charge(struct tl_records *records, const struct tl_id *case
 
 static bool take_case(void *cases, const struct tl_db_row *row)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 
     tl_cell_copy(hex, sizeof hex, &row->cell[0]);
     tl_json_set_int(cases, hex, 1);
@@ -80,8 +80,7 @@ struct tl_stored_callbacks tl_caller_callbacks(struct tl_records *records, struc
 
     for (size_t i = 0; i < all.count; i++) {
         const struct tl_stored_callback *one = &all.item[i];
-        char hex[2u * TL_ID_BYTES + 1u];
-        const struct tl_cell id = tl_cell_case(hex, &one->case_id);
+        const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&one->case_id));
 
         if ((one->staff == staff || one->at_s < missed_s || !is_on_staff(records, one->staff)) &&
             tl_db_number(book->db, TL_CALLBACK_IS_LIVE, &id, 1, 0) != 0)
@@ -120,7 +119,7 @@ static struct tl_json *row_of(const struct tl_due *due, const char *kind, bool i
     tl_json_set(row, "case", tl_json_hex(tl_bytes(due->case_id.b, TL_ID_BYTES)));
     tl_json_set_str(row, "number", due->number);
     tl_json_set_str(row, "kind", kind);
-    tl_json_set(row, "due", tl_json_bool(is_due));
+    tl_json_set_bool(row, "due", is_due);
     tl_json_set_int(row, "currency", due->currency);
     tl_json_set_int(row, "owed_minor", due->sums.owed_minor);
     return row;

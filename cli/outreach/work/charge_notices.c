@@ -192,8 +192,7 @@ static void each_debt(struct tl_debiting *d, const struct tl_id *only, charges_v
                       void *host)
 {
     struct tl_json *ids = tl_json_array();
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = only != NULL ? tl_cell_case(hex, only) : tl_cell_text(NULL);
+    const struct tl_cell cell = only != NULL ? tl_cell_text(TL_ID_TEXT(only)) : tl_cell_text(NULL);
 
     if (tl_debiting_ok(d) && tl_db_has(d->db, "card_mandate"))
         tl_db_each(d->db,

@@ -36,7 +36,7 @@ struct finding {
     int32_t restored_on; /* TL_DATE_NONE: never */
     const struct tl_case *c;
     struct tl_cell id; /* of that case */
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
 };
 
 /* The last leaf of some types. */
@@ -90,7 +90,7 @@ static bool may_be_lost(const struct finding *f, const struct tl_due *due)
 
     if (due->step_on > f->restored_on)
         return false;
-    (void)snprintf(prefix, sizeof prefix, "work-%llu-%%", (unsigned long long)due->leaf);
+    TL_FORMAT(prefix, "work-%llu-%%", (unsigned long long)due->leaf);
     return tl_due_is_off_ledger(due) ||
            tl_db_number(f->o->book->db,
                         "SELECT count(*) FROM leaf WHERE case_id = ? AND ref LIKE ?",
@@ -284,15 +284,13 @@ static bool was_paid_off(const struct finding *f, const struct event *end)
 /* A creditor confirms only the end of an arrangement, and not on top of its thanks. */
 static bool is_expected(const struct finding *f, const struct subject *s)
 {
-    char day[11];
-
     if ((f->d.roles & COLLECTORS) != 0 || s->writing == TL_WRITING_SETTLED)
         return true;
-    tl_date_text(day, s->event.on);
     return tl_db_number(f->o->book->db,
                         "SELECT count(*) FROM promise WHERE case_id = ? AND kind = 'plan' AND"
                         " outcome = 'kept' AND ended_on >= ?",
-                        (const struct tl_cell[]){f->id, tl_cell_text(day)}, 2, 0) > 0 &&
+                        (const struct tl_cell[]){f->id, tl_cell_text(TL_DATE(s->event.on))}, 2,
+                        0) > 0 &&
            tl_db_number(f->d.db,
                         "SELECT count(*) FROM message_case c CROSS JOIN message m WHERE c.case_id ="
                         " ? AND m.id = c.message AND m.step = 'thanks' AND m.day >= ? AND m.state ="
@@ -373,7 +371,6 @@ enum tl_status tl_outgoing_confirmations(struct tl_outgoing *o, const struct tl_
     const int32_t today = o->book->closed_on + 1;
     const int64_t since = tl_sender_number(o->records, SINCE);
     struct finding f = {.o = o, .since_on = since != 0 ? (int32_t)since : today};
-    char hex[2u * TL_ID_BYTES + 1u];
     int64_t restored_s = 0;
 
     tl_debiting_join(&f.d, o->ws, o->book, why);
@@ -386,7 +383,8 @@ enum tl_status tl_outgoing_confirmations(struct tl_outgoing *o, const struct tl_
         f.since_on = today - FRESH_DAYS;
     f.facets = tl_mem_new(1, sizeof *f.facets);
     if (only != NULL)
-        tl_db_each(o->book->db, CASES "(?)", (const struct tl_cell[]){tl_cell_case(hex, only)}, 1,
+        tl_db_each(o->book->db, CASES "(?)",
+                   (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(only))}, 1,
                    &(struct tl_db_visitor){take_case, &f});
     else
         find_all(&f);

@@ -22,8 +22,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
 void tl_customer_debts(struct tl_due_list *list, struct tl_casebook *book,
                        const struct tl_id *case_id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, case_id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(case_id));
     struct gathering g = {.count = 0};
 
     tl_db_few(book->db,

@@ -46,9 +46,8 @@ static bool take_consumer(void *host, const struct tl_db_row *row)
     struct sharer one = {.case_id = s->found};
     char key[TL_MEMBER_ID_MAX + TL_VAULT_VALUE_MAX + 2u];
 
-    (void)snprintf(key, sizeof key, "%.*s %.*s", (int)row->cell[0].bytes.len,
-                   (const char *)row->cell[0].bytes.ptr, (int)row->cell[1].bytes.len,
-                   (const char *)row->cell[1].bytes.ptr);
+    TL_FORMAT(key, "%.*s %.*s", (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr,
+              (int)row->cell[1].bytes.len, (const char *)row->cell[1].bytes.ptr);
     one.customer = tl_alias_of(s->doubter->records, "sharer", key);
     for (size_t i = 0; i < s->count; i++)
         if (strcmp(s->at[i].customer.text, one.customer.text) == 0)
@@ -121,7 +120,7 @@ static bool is_suffix(struct tl_bytes word)
 {
     static const char *const suffixes[] = {"jr", "sr", "ii", "iii", "iv"};
 
-    for (size_t i = 0; i < sizeof suffixes / sizeof suffixes[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(suffixes); i++)
         if (tl_word_same(tl_trimmed(word, "", "."), tl_bytes_str(suffixes[i])))
             return true;
     return false;
@@ -196,7 +195,7 @@ static bool is_shared(const struct tl_doubter *d, const char *email, const struc
         return false;
     shared = !read_sharers(&s, mailbox) || households_of(&s) >= STRANGERS;
     if (d->shared != NULL)
-        tl_json_set(d->shared, mailbox->text, tl_json_bool(shared));
+        tl_json_set_bool(d->shared, mailbox->text, shared);
     tl_wipe(&s, sizeof s);
     return shared;
 }

@@ -143,11 +143,6 @@ static bool has_role(struct loading *l, uint32_t party, uint16_t roles)
     return (l->named.roles & roles) != 0;
 }
 
-static bool rule_is(const struct tl_cell *cell, const char *rule)
-{
-    return cell->kind == TL_CELL_TEXT && tl_bytes_eq(cell->bytes, tl_bytes_str(rule));
-}
-
 /* Rounded up, so that an offer at the policy's limit is within it. */
 static int64_t offer_of(const struct loading *l, const struct tl_due *due,
                         const struct tl_policy *policy, const struct tl_cell *rule)
@@ -156,7 +151,7 @@ static int64_t offer_of(const struct loading *l, const struct tl_due *due,
     int64_t share_bp = due->campaign ? tl_campaign_share(l->book, &due->case_id) : 0;
 
     for (uint32_t i = 0; i < policy->rule_count && !due->campaign; i++)
-        if (rule_is(rule, policy->rule[i].id))
+        if (tl_cell_is(rule, policy->rule[i].id))
             share_bp = policy->rule[i].rate_bp;
     return owed / 10000 * share_bp + (owed % 10000 * share_bp + 9999) / 10000;
 }
@@ -201,7 +196,7 @@ static void take_parties(struct loading *l, struct tl_due *due, const struct tl_
                            memcmp(rule->bytes.ptr, "engine.", 7) == 0;
 
     due->holder = c->holder;
-    due->campaign = rule_is(rule, TL_CAMPAIGN_RULE);
+    due->campaign = tl_cell_is(rule, TL_CAMPAIGN_RULE);
     due->consumer = c->debt_class == TL_DEBT_CONSUMER;
     due->medical = due->consumer && tl_product_is_medical(tl_case_product(c));
     due->hospital = due->medical && names_hospital(tl_case_product(c));
@@ -210,9 +205,8 @@ static void take_parties(struct loading *l, struct tl_due *due, const struct tl_
         (due->collector || c->owner != c->holder) && has_role(l, c->owner, TL_ROLE_DEBT_BUYER);
     due->validation = due->leaf != 0 && due->kind == TL_DUE_NOTICE &&
                       (due->agency || (due->collector && due->consumer)) &&
-                      (!of_engine || rule_is(rule, "engine.task"));
-    (void)snprintf(due->area, sizeof due->area, "%.*s", (int)c->jurisdiction.len,
-                   (const char *)c->jurisdiction.ptr);
+                      (!of_engine || tl_cell_is(rule, "engine.task"));
+    TL_FORMAT(due->area, "%.*s", (int)c->jurisdiction.len, (const char *)c->jurisdiction.ptr);
 }
 
 /* Carriers require consent for texts, and 47 USC 227(b) for recordings, whatever the debt is. */
@@ -289,12 +283,10 @@ static bool take_covered(void *host, const struct tl_db_row *row)
 
 void tl_due_cover_fees(struct tl_due *due, struct tl_casebook *book, int64_t covered_minor)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     if (covered_minor > 0)
         tl_db_few(
             book->db, "SELECT record, case_id FROM case_now WHERE case_id = ?",
-            (const struct tl_cell[]){tl_cell_case(hex, &due->case_id)}, 1,
+            (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id))}, 1,
             &(struct tl_db_visitor){take_covered, &(struct covering){due, book, covered_minor}});
 }
 
@@ -367,7 +359,7 @@ static void hash_step(struct tl_hash *out, const struct tl_db_row *row)
     struct tl_hasher hasher;
 
     tl_hasher_domain(&hasher, "step");
-    for (size_t i = 0; i < sizeof cells / sizeof cells[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(cells); i++)
         if (row->cell[cells[i]].kind == TL_CELL_TEXT)
             tl_hasher_put(&hasher, row->cell[cells[i]].bytes);
     tl_hasher_done(&hasher, out);
@@ -431,8 +423,8 @@ static bool take_due(void *host, const struct tl_db_row *row)
         return true;
     due.demand_days = due.leaf != 0 ? (uint32_t)row->cell[10].number : 0;
     due.came_back = row->cell[7].number > 0;
-    due.correction = rule_is(&row->cell[2], "engine.correction");
-    due.suit = rule_is(&row->cell[2], "engine.release");
+    due.correction = tl_cell_is(&row->cell[2], "engine.correction");
+    due.suit = tl_cell_is(&row->cell[2], "engine.release");
     do {
         struct tl_due theirs = due;
 
@@ -487,8 +479,7 @@ void tl_due_load_case(struct tl_due_list *list, struct tl_casebook *book, enum t
 void tl_due_load_kinds(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
                        uint32_t kinds, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
     char sql[8192];
 
     TL_CHECK(snprintf(sql, sizeof sql, STEPS, tl_book_work_of_case) < (int)sizeof sql);
@@ -500,28 +491,23 @@ void tl_due_load_kinds(struct tl_due_list *list, struct tl_casebook *book, enum 
 void tl_due_as_if(struct tl_due_list *list, struct tl_casebook *book, const struct tl_id *id,
                   uint8_t kind)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
-    tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
     load(&(struct loading){.list = list, .book = book, .kinds = UINT32_MAX},
          "SELECT 1 AS leaf, CAST(? AS TEXT) AS kind, NULL AS rule, n.number, n.customer, c.case_id,"
          " c.record, 0 AS came_back, p.closed_on, c.owed_minor, coalesce(x.demand_days, 0) AS days"
          " FROM case_now c CROSS JOIN progress p LEFT JOIN name n ON n.case_id = c.case_id"
          " LEFT JOIN next_step x ON x.case_id = c.case_id WHERE c.case_id = ?",
-         tl_name_of(&tl_action_kind_names, kind), hex);
+         tl_name_of(&tl_action_kind_names, kind), TL_ID_TEXT(id));
 }
 
 void tl_due_add_notice(struct tl_due_list *list, struct tl_casebook *book, const struct tl_id *id,
                        uint8_t debtor, uint64_t leaf)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     load_all(&(struct loading){.list = list, .book = book, .kinds = UINT32_MAX, .debtor = debtor},
              "SELECT l.leaf, 'notice' AS kind, NULL AS rule, n.number, n.customer, c.case_id,"
              " c.record, 0 AS came_back, l.date, c.owed_minor, 0 AS days FROM leaf l CROSS JOIN"
              " case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE l.leaf = ? AND"
              " c.case_id = ?",
-             (const struct tl_cell[]){tl_cell_int((int64_t)leaf), tl_cell_case(hex, id)}, 2);
+             (const struct tl_cell[]){tl_cell_int((int64_t)leaf), tl_cell_text(TL_ID_TEXT(id))}, 2);
 }
 
 #define OF_CUSTOMER                                                                                \
@@ -533,9 +519,6 @@ void tl_due_add_notice(struct tl_due_list *list, struct tl_casebook *book, const
 void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer,
                    const struct tl_id *except)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
-    tl_hex(hex, tl_bytes(except->b, TL_ID_BYTES));
     load(&(struct loading){.list = list, .book = book, .beside = true},
          OF_CUSTOMER " AND n.case_id <> ?"
                      " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
@@ -544,20 +527,17 @@ void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const cha
                      " c.case_id AND (x.says_paid_until > p.closed_on OR x.waits_for ="
                      " 'payment_on_way' OR (x.waiting <> 0 AND x.waits_for = 'promise'))) AND "
                      "NOT " TL_BOOK_MONEY_ON_WAY("c.case_id") " ORDER BY n.number || ''",
-         customer, hex);
+         customer, TL_ID_TEXT(except));
 }
 
 void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book)
 {
-    char since[11];
-
-    tl_date_text(since, book->closed_on - (int32_t)TL_CAP_DAYS_MAX);
     load(&(struct loading){.list = list, .book = book, .capped = true},
          "SELECT 0 AS leaf, NULL AS kind, NULL AS rule, n.number, n.customer, c.case_id,"
          " c.record, 0 AS came_back FROM case_now c LEFT JOIN name n ON n.case_id ="
          " c.case_id WHERE c.party <> 0 AND c.case_id IN (SELECT case_id FROM answer"
          " WHERE date > ?)",
-         since, NULL);
+         TL_DATE(book->closed_on - (int32_t)TL_CAP_DAYS_MAX), NULL);
 }
 
 /* Adds the customer's cases that hold credit. */
@@ -617,14 +597,12 @@ struct tl_due *tl_due_add_debtor(struct tl_due_list *list, struct tl_casebook *b
                                  const struct tl_id *id, uint8_t debtor)
 {
     const size_t at = list->count;
-    char hex[2u * TL_ID_BYTES + 1u];
 
-    tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
     load(&(struct loading){.list = list, .book = book, .debtor = debtor},
          "SELECT 0 AS leaf, NULL AS kind, NULL AS rule, n.number, n.customer, c.case_id,"
          " c.record, 0 AS came_back FROM case_now c LEFT JOIN name n ON n.case_id ="
          " c.case_id WHERE c.case_id = ?",
-         hex, NULL);
+         TL_ID_TEXT(id), NULL);
     return list->count > at ? tl_due_edit(list, at) : NULL;
 }
 

@@ -293,14 +293,13 @@ static void keep_named(const struct tl_outgoing *o, struct tl_outgoing_row *row,
 static bool is_too_small(struct tl_outgoing *o, struct tl_positions *positions,
                          const struct tl_due *first, const struct tl_due *other)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     if (!o->automatic || !is_coming(first))
         return false;
     return is_only_fees(positions, other) ||
            tl_db_number(o->book->db,
                         "SELECT 1 FROM next_step WHERE case_id = ? AND waits_for = 'below_minimum'",
-                        (const struct tl_cell[]){tl_cell_case(hex, &other->case_id)}, 1, 0) != 0;
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&other->case_id))}, 1,
+                        0) != 0;
 }
 
 struct looking {
@@ -451,17 +450,12 @@ static enum tl_status name_others(struct tl_outgoing *o, struct beside *beside,
 
 static void set_money(struct tl_json *row, const char *key, int64_t minor, int64_t currency)
 {
-    char text[TL_MONEY_TEXT];
-
-    tl_json_set_str(row, key, tl_money_text(text, minor, currency, TL_MONEY_PLAIN));
+    tl_json_set_str(row, key, TL_MONEY(minor, currency, TL_MONEY_PLAIN));
 }
 
 static void set_day(struct tl_json *row, const char *key, int32_t day)
 {
-    char text[11];
-
-    tl_date_text(text, day);
-    tl_json_set_str(row, key, day == TL_DATE_NONE ? "" : text);
+    tl_json_set_str(row, key, day == TL_DATE_NONE ? "" : TL_DATE(day));
 }
 
 static bool take_creditor(void *host, const struct tl_label *label)
@@ -522,8 +516,7 @@ static void set_hour(struct tl_json *row, const char *key, int32_t minute,
 {
     char text[8];
 
-    (void)snprintf(text, sizeof text, "%02u:%02u", (uint32_t)minute / 60u % 24u,
-                   (uint32_t)minute % 60u);
+    TL_FORMAT(text, "%02u:%02u", (uint32_t)minute / 60u % 24u, (uint32_t)minute % 60u);
     tl_json_set_str(row, key, permission->zone[0] != '\0' ? text : "");
 }
 

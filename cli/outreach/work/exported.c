@@ -201,7 +201,7 @@ static bool match_export(void *host, const struct tl_db_row *row)
         return true;
     copy_text(reference, row->cell[0].bytes);
     tl_given_entry_ref(sent, (uint64_t)row->cell[1].number, reference, day);
-    (void)snprintf(back, sizeof back, "%s" TL_GIVEN_BACK, sent);
+    TL_FORMAT(back, "%s" TL_GIVEN_BACK, sent);
     m->known = tl_bytes_eq(m->ref, tl_bytes_str(back));
     return !m->known;
 }
@@ -225,15 +225,14 @@ static bool match_return(void *host, const struct tl_db_row *row)
 bool tl_given_knows_returns(struct tl_given *given, const struct tl_due *due, enum tl_way way)
 {
     struct matching m = {.given = given, .due = due};
-    char id[2u * TL_ID_BYTES + 1u];
 
-    tl_hex(id, tl_bytes(due->case_id.b, TL_ID_BYTES));
     tl_db_few(given->book,
               "SELECT coalesce(l.ref, '') FROM returned r JOIN leaf l ON l.leaf = r.leaf WHERE"
               " r.case_id = ? AND r.way = ? AND NOT EXISTS (SELECT 1 FROM leaf v WHERE v.case_id ="
               " r.case_id AND v.type = 'VAULT_PUT' AND v.void = 0 AND v.leaf > r.leaf)",
-              (const struct tl_cell[]){tl_cell_text(id), tl_cell_text(tl_ways[way].in_book)}, 2,
-              &(struct tl_db_visitor){match_return, &m});
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id)),
+                                       tl_cell_text(tl_ways[way].in_book)},
+              2, &(struct tl_db_visitor){match_return, &m});
     return m.known;
 }
 
@@ -263,15 +262,13 @@ bool tl_given_is_returned(struct tl_given *given, const char *reference)
 
 bool tl_given_named_since(struct tl_given *given, const struct tl_due *due, int32_t day)
 {
-    char since[11];
-
-    tl_date_text(since, day);
     return tl_db_number(given->db,
                         "SELECT count(*) FROM given_mark JOIN given USING (reference, leaf) JOIN"
                         " given_claim USING (reference, leaf) WHERE case_id = ? AND given_on >= ?"
                         " AND step = 0 AND way NOT IN ('calls', 'voice') AND written <> 0"
                         " AND coalesce(result, 'sent') = 'sent'",
-                        (const struct tl_cell[]){case_of(due), tl_cell_text(since)}, 2, 0) > 0;
+                        (const struct tl_cell[]){case_of(due), tl_cell_text(TL_DATE(day))}, 2,
+                        0) > 0;
 }
 
 enum { WAY, GIVEN_ON, RESULT, WRITTEN, CLAIMED, CHANGED, HELD, TAKER, REFERENCE, LEAF };
@@ -284,32 +281,27 @@ struct looking {
     bool settled; /* a newer row has a result */
 };
 
-static bool cell_is(const struct tl_cell *cell, const char *text)
-{
-    return cell->kind == TL_CELL_TEXT && tl_bytes_eq(cell->bytes, tl_bytes_str(text));
-}
-
 /* A restore can take the ledger back to before a result, and leave the records as they are. */
 static bool is_lost(const struct looking *l, const struct tl_cell *cell)
 {
-    char id[2u * TL_ID_BYTES + 1u];
     char reference[TL_GIVEN_REFERENCE];
     char ref[TL_GIVEN_ENTRY_REF];
     int32_t day;
 
-    if (!cell_is(&cell[RESULT], "sent") || !tl_date_parse(cell[GIVEN_ON].bytes, &day))
+    if (!tl_cell_is(&cell[RESULT], "sent") || !tl_date_parse(cell[GIVEN_ON].bytes, &day))
         return false;
     copy_text(reference, cell[REFERENCE].bytes);
     tl_given_entry_ref(ref, (uint64_t)cell[LEAF].number, reference, day);
-    tl_hex(id, tl_bytes(l->due->case_id.b, TL_ID_BYTES));
     return tl_db_number(l->given->book, "SELECT count(*) FROM leaf WHERE case_id = ? AND ref = ?",
-                        (const struct tl_cell[]){tl_cell_text(id), tl_cell_text(ref)}, 2, 0) == 0;
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&l->due->case_id)),
+                                                 tl_cell_text(ref)},
+                        2, 0) == 0;
 }
 
 static enum tl_given_state state_of(const struct looking *l, const struct tl_cell *cell)
 {
-    bool same_way = cell_is(&cell[WAY], tl_ways[l->way].stored);
-    bool today = cell_is(&cell[GIVEN_ON], l->given->today);
+    bool same_way = tl_cell_is(&cell[WAY], tl_ways[l->way].stored);
+    bool today = tl_cell_is(&cell[GIVEN_ON], l->given->today);
     bool answered = cell[RESULT].kind != TL_CELL_NONE;
     bool taken = answered || cell[HELD].number != 0 || cell[WRITTEN].number != 0;
 
@@ -340,7 +332,7 @@ static bool look(void *host, const struct tl_db_row *row)
         return true;
     l->status.state = state;
     for (uint32_t way = 0; way < TL_ALL_WAYS; way++)
-        if (cell_is(&row->cell[WAY], tl_ways[way].stored))
+        if (tl_cell_is(&row->cell[WAY], tl_ways[way].stored))
             l->status.way = (enum tl_way)way;
     return true;
 }

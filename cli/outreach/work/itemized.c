@@ -26,13 +26,12 @@ static struct tl_itemization itemization_of(struct tl_outgoing *o, size_t step)
     const struct tl_due *due = tl_outgoing_due(o, step);
     struct tl_itemization found = {.state = TL_ITEMIZATION_UNKNOWN};
     struct itemizing it = {.record = NULL};
-    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_case c;
 
     if (due->itemized_by_ledger && !tl_itemization_is_stated(stated))
         return due->itemized;
     tl_db_few(o->book->db, "SELECT record FROM case_now WHERE case_id = ? AND record IS NOT NULL",
-              (const struct tl_cell[]){tl_cell_case(hex, &due->case_id)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id))}, 1,
               &(struct tl_db_visitor){take_record, &it});
     if (it.record != NULL && tl_case_decode(&c, tl_bytes(it.record, it.len)) == TL_OK)
         found = tl_itemize(o->book, &c, stated);
@@ -55,8 +54,8 @@ bool tl_outgoing_itemize(struct tl_outgoing *o, const struct tl_outgoing_row *ro
         if (found.state == TL_ITEMIZATION_KNOWN || !due->validation || !due->consumer ||
             !due->collector || strncmp(due->area, "US", 2) != 0)
             continue;
-        (void)snprintf(reason, sizeof reason, "%s: give it with Enter the itemization",
-                       tl_itemization_lack(found.state));
+        TL_FORMAT(reason, "%s: give it with Enter the itemization",
+                  tl_itemization_lack(found.state));
         tl_outgoing_defer(o, step, reason, 0);
         deferred = true;
     }

@@ -77,7 +77,6 @@ static bool take_case(void *host, const struct tl_db_row *row)
     const uint32_t protects = TL_PERSONAL_HOLDS & ~(1u << TL_HOLD_SCRA);
     struct finding *f = host;
     struct notices n = {.joined = 1u, .done = 1u};
-    char hex[2u * TL_ID_BYTES + 1u];
     char since[11] = "";
     struct tl_case c;
 
@@ -90,7 +89,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
               "SELECT leaf, CASE WHEN type = 'JOINT_DEBTOR' THEN 0 ELSE 1 END AS notice, body FROM"
               " leaf WHERE case_id = ? AND void = 0 AND (type = 'JOINT_DEBTOR' OR (type ="
               " 'VALIDATION_NOTICE' AND date >= ?)) ORDER BY leaf",
-              (const struct tl_cell[]){tl_cell_case(hex, &c.id), tl_cell_text(since)}, 2,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c.id)), tl_cell_text(since)}, 2,
               &(struct tl_db_visitor){take_entry, &n});
     tl_facets_read(f->facets, c.facets);
     for (uint32_t i = 1; i < TL_DEBTORS_MAX; i++)
@@ -107,11 +106,10 @@ static bool take_case(void *host, const struct tl_db_row *row)
 void tl_outgoing_joint_notices(struct tl_outgoing *o, const struct tl_id *only)
 {
     struct finding f = {.o = o, .facets = tl_mem_new(1, sizeof *f.facets)};
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = only != NULL ? tl_cell_case(hex, only) : tl_cell_text(NULL);
+    const struct tl_cell cell = only != NULL ? tl_cell_text(TL_ID_TEXT(only)) : tl_cell_text(NULL);
     char sql[sizeof JOINT + 20u];
 
-    (void)snprintf(sql, sizeof sql, JOINT, only != NULL ? " AND case_id = ?" : "");
+    TL_FORMAT(sql, JOINT, only != NULL ? " AND case_id = ?" : "");
     tl_db_each(o->book->db, sql, &cell, only != NULL, &(struct tl_db_visitor){take_case, &f});
     for (const struct notices *n = f.item; n != NULL && n < f.item + f.count; n++)
         for (uint8_t i = 1; i < TL_DEBTORS_MAX; i++)

@@ -74,7 +74,7 @@ struct listing {
 
 static const char *const own_words[] = {"bureau_dispute",  "bureau_update", "complaint",
                                         "negative_notice", "reply",         "court"};
-static const struct tl_names own_kinds = {own_words, sizeof own_words / sizeof own_words[0]};
+static const struct tl_names own_kinds = {own_words, TL_COUNT(own_words)};
 _Static_assert((int)TL_DUE_LAST < (int)TL_WORK_BUREAU_DISPUTE, "each kind has a bit of its own");
 
 bool tl_work_kind_find(struct tl_bytes word, uint8_t *kind)
@@ -122,16 +122,13 @@ static void count_item(struct listing *l, const char *day)
         return;
     l->older += strcmp(day, l->closed_on) < 0;
     if (l->oldest[0] == '\0' || strcmp(day, l->oldest) < 0)
-        (void)snprintf(l->oldest, sizeof l->oldest, "%s", day);
+        TL_COPY(l->oldest, day);
 }
 
 /* For work that the member's records have, and the reporting database does not. */
 static void count_own(struct listing *l, int32_t on)
 {
-    char day[TL_DATE_TEXT];
-
-    tl_date_text(day, on);
-    count_item(l, day);
+    count_item(l, TL_DATE(on));
 }
 
 static void name_kind(struct listing *l, size_t count, const char *kind)
@@ -165,7 +162,7 @@ static bool collects(struct tl_bytes kind)
                                         "demand",   "campaign",        "settlement_offer"};
     uint8_t index;
 
-    return tl_name_find(&(struct tl_names){words, sizeof words / sizeof words[0]}, kind, &index);
+    return tl_name_find(&(struct tl_names){words, TL_COUNT(words)}, kind, &index);
 }
 
 /* The first hold that forbids the contact, "extinguished", or NULL.  The step stays due for when
@@ -193,9 +190,9 @@ static const char *blocker(struct tl_outlook *outlook, const struct tl_case *c,
 /* The last two columns take the record's place, which is ten times as large as all the rest. */
 static bool spool_row(struct listing *l, const struct tl_db_row *row)
 {
-    struct tl_cell cell[sizeof columns / sizeof columns[0] - 1u];
-    const char *name[sizeof cell / sizeof cell[0]];
-    const size_t last = sizeof cell / sizeof cell[0] - 2u;
+    struct tl_cell cell[TL_COUNT(columns) - 1u];
+    const char *name[TL_COUNT(cell)];
+    const size_t last = TL_COUNT(cell) - 2u;
     const char *blocked;
     struct tl_case c;
 
@@ -306,7 +303,7 @@ static bool take_covered(void *host, const struct tl_db_row *row)
 {
     struct covering *c = host;
     struct tl_json *customer = tl_json_text(row->cell[1].bytes);
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_id id;
 
     tl_cell_copy(hex, sizeof hex, &row->cell[0]);
@@ -314,7 +311,7 @@ static bool take_covered(void *host, const struct tl_db_row *row)
         tl_json_get(c->customers, tl_json_chars(customer)) == NULL) {
         const struct tl_payer_position payer = tl_position_of_payer(&c->positions, &id);
 
-        tl_json_set(c->customers, tl_json_chars(customer), tl_json_bool(true));
+        tl_json_set_bool(c->customers, tl_json_chars(customer), true);
         c->count += payer.due_minor > 0 && payer.credit_minor >= payer.due_minor;
     }
     tl_json_free(customer);
@@ -352,15 +349,13 @@ static void tell_inbox(const struct listing *l)
 {
     const struct tl_register_waiting waiting =
         l->records->db != NULL ? tl_register_waiting(l->records) : (struct tl_register_waiting){0};
-    char day[TL_DATE_TEXT];
 
     if (waiting.entries == 0)
         return;
-    tl_date_text(day, waiting.oldest_on);
     tl_inform(l->listener, "inbox",
               "entries in the bank inbox: %" PRId64 ", the oldest from %s; customers whose "
               "reminders wait for them: %" PRId64,
-              waiting.entries, day,
+              waiting.entries, TL_DATE(waiting.oldest_on),
               tl_db_number(l->book->db,
                            "SELECT count(DISTINCT coalesce(n.customer, m.case_id)) FROM"
                            " money_waits m LEFT JOIN name n ON n.case_id = m.case_id",
@@ -486,8 +481,7 @@ static bool take_item(void *host, const struct tl_db_row *row)
 struct tl_json *tl_work_item(struct tl_casebook *book, struct tl_outlook *outlook,
                              const struct tl_id *id, const char *kind, uint64_t leaf)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
     struct finding f = {.book = book, .outlook = outlook};
     char sql[8192];
 
@@ -527,7 +521,7 @@ struct tl_json *tl_work_complaint(struct tl_workspace *ws, const struct tl_compl
     tl_json_set_str(row, "due_on", text);
     tl_json_set(row, "case", tl_json_hex(tl_bytes(complaint->case_id.b, TL_ID_BYTES)));
     tl_workspace_add_numbers(ws, &complaint->case_id, row);
-    (void)snprintf(text, sizeof text, "complaint.%s", complaint->source);
+    TL_FORMAT(text, "complaint.%s", complaint->source);
     tl_json_set_str(row, "rule", text);
     tl_date_text(text, complaint->deadline_on);
     tl_json_set_str(row, "deadline_on", text);
@@ -539,11 +533,9 @@ static void emit_reply(struct listing *l, struct tl_workspace *ws,
                        const struct tl_open_reply *reply)
 {
     struct tl_json *row = tl_json_object();
-    char day[TL_DATE_TEXT];
 
     tl_json_set_str(row, "kind", "reply");
-    tl_date_text(day, reply->received_on);
-    tl_json_set_str(row, "due_on", day);
+    tl_json_set_str(row, "due_on", TL_DATE(reply->received_on));
     if (reply->has_case) {
         tl_json_set(row, "case", tl_json_hex(tl_bytes(reply->case_id.b, TL_ID_BYTES)));
         tl_workspace_add_numbers(ws, &reply->case_id, row);

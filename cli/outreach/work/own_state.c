@@ -64,17 +64,15 @@ static bool take_contact(void *host, const struct tl_db_row *row)
 static struct history history_since(const struct tl_state_question *q, int32_t day)
 {
     struct history h = {.debtor = q->due->debtor};
-    char hex[2u * TL_ID_BYTES + 1u];
-    char since[11];
 
-    tl_date_text(since, day);
     tl_db_few(
         q->book->db,
         "SELECT date, body FROM leaf WHERE case_id = ? AND void = 0 AND date >= ? AND (type IN"
         " ('CONTACT_ATTEMPT', 'DEMAND_LETTER', 'LEGAL_NOTICE', 'VALIDATION_NOTICE') OR (type ="
         " 'NOTICE' AND body NOT LIKE '%undeliverable%')) ORDER BY leaf",
-        (const struct tl_cell[]){tl_cell_case(hex, &q->due->case_id), tl_cell_text(since)}, 2,
-        &(struct tl_db_visitor){take_contact, &h});
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&q->due->case_id)),
+                                 tl_cell_text(TL_DATE(day))},
+        2, &(struct tl_db_visitor){take_contact, &h});
     return h;
 }
 
@@ -92,17 +90,14 @@ static bool is_writing(uint8_t channel)
 
 static int64_t awaited_since(const struct tl_state_question *q, int32_t day)
 {
-    char since[11];
-
     if (q->given == NULL)
         return 0;
-    tl_date_text(since, day);
     return tl_db_number(
         q->given->db,
         "SELECT count(*) FROM given_mark JOIN given USING (reference, leaf) WHERE case_id = ? AND"
         " given_on >= ? AND way IN ('texts', 'voice') AND written <> 0 AND result IS NULL",
         (const struct tl_cell[]){tl_cell_blob(tl_bytes(q->due->case_id.b, TL_ID_BYTES)),
-                                 tl_cell_text(since)},
+                                 tl_cell_text(TL_DATE(day))},
         2, 0);
 }
 
@@ -138,7 +133,7 @@ static bool deny(struct tl_permission *permission, enum tl_reason_code is)
 {
     permission->allowed = false;
     permission->code = (struct tl_reason){.is = is};
-    (void)snprintf(permission->reason, sizeof permission->reason, "%s", tl_reasons[is].sentence);
+    TL_COPY(permission->reason, tl_reasons[is].sentence);
     return false;
 }
 
@@ -176,7 +171,7 @@ static bool is_denied_at(struct judging *j, int64_t time_s, struct tl_permission
 
     j->act.time_s = time_s;
     tl_law_judge(&judgment, j->policy, &j->c, &j->facets, &j->act);
-    for (size_t k = 0; k < sizeof by_state / sizeof by_state[0]; k++)
+    for (size_t k = 0; k < TL_COUNT(by_state); k++)
         for (uint32_t i = 0; i < judgment.count; i++)
             if (judgment.broken[i].rule == by_state[k]) {
                 tl_permission_deny(denial, &j->due, by_state[k], judgment.broken[i].why);
@@ -243,7 +238,6 @@ static bool allows_joint_debtor(const struct tl_state_question *q, const char *a
 {
     const int32_t day = q->book->closed_on + 1;
     struct judging *j = tl_mem_new(1, sizeof *j);
-    char hex[2u * TL_ID_BYTES + 1u];
 
     j->q = q;
     j->due = *q->due;
@@ -254,9 +248,9 @@ static bool allows_joint_debtor(const struct tl_state_question *q, const char *a
                              .planned = true,
                              .licensed = tl_license_in_force(
                                  tl_json_get(tl_json_get(q->states, "licenses"), area), day)};
-    (void)snprintf(j->due.area, sizeof j->due.area, "%s", area);
+    TL_COPY(j->due.area, area);
     tl_db_few(q->book->db, "SELECT record FROM case_now WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_case(hex, &q->due->case_id)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&q->due->case_id))}, 1,
               &(struct tl_db_visitor){judge_there, j});
     if (j->policy == NULL)
         tl_permission_deny(permission, &j->due, TL_LAW_US_11, TL_BROKEN_MISSING);

@@ -5,12 +5,10 @@
 
 uint8_t tl_cardholder_of(struct tl_db *records, const struct tl_id *case_id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     if (!tl_db_has(records, "card_mandate"))
         return 0;
     return (uint8_t)tl_db_number(
         records,
         "SELECT debtor FROM card_mandate WHERE case_id = ? AND state = 1 ORDER BY made_s DESC",
-        (const struct tl_cell[]){tl_cell_case(hex, case_id)}, 1, 0);
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1, 0);
 }

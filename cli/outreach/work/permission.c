@@ -213,7 +213,7 @@ static void ask(struct asking *a, const struct tl_moment *moment)
     number = a->trail->number[a->taken++];
     /* An agency gets no word of a case once another has it, so its book can still list the case. */
     if (tl_asks_answer(a->asks, number).status == TL_ERR_DENIED) {
-        (void)snprintf(a->out->reason, sizeof a->out->reason, "your member no longer has the debt");
+        TL_FORMAT(a->out->reason, "your member no longer has the debt");
         return;
     }
     a->status = tl_asks_take(a->asks, number, &tl_permit_reply_record, &reply, a->why);
@@ -321,10 +321,9 @@ static void hours(struct asking *a)
         a->out->from_min = reach(a, middle, span.from);
         a->out->to_min = reach(a, middle, span.to);
     } else if (a->out->reason[0] == '\0') {
-        (void)snprintf(a->out->reason, sizeof a->out->reason, "%s",
-                       span.from > span.to && own.from <= own.to
-                           ? "the debtor's time zones have no hour for calls in common"
-                           : "the consumer refuses calls at all hours");
+        TL_COPY(a->out->reason, span.from > span.to && own.from <= own.to
+                                    ? "the debtor's time zones have no hour for calls in common"
+                                    : "the consumer refuses calls at all hours");
     }
     a->out->allowed = good;
 }
@@ -338,8 +337,7 @@ static void deny_at_night(struct asking *a, const struct tl_moment *moment)
     if (!a->out->allowed || (minute >= span.from && minute <= span.to))
         return;
     a->out->allowed = false;
-    (void)snprintf(a->out->reason, sizeof a->out->reason,
-                   "it is night in one of the debtor's time zones");
+    TL_FORMAT(a->out->reason, "it is night in one of the debtor's time zones");
 }
 
 static void search(struct asking *a)
@@ -351,8 +349,7 @@ static void search(struct asking *a)
     *a->out = (struct tl_permission){.allowed = false};
     if (tl_due_is_off_ledger(a->due)) {
         a->out->allowed = when->way == TL_WAY_LETTERS;
-        (void)snprintf(a->out->reason, sizeof a->out->reason, "%s",
-                       a->out->allowed ? "" : "a collector confirms a payoff by letter");
+        TL_COPY(a->out->reason, a->out->allowed ? "" : "a collector confirms a payoff by letter");
         return;
     }
     /* The node knows this only under rules 17, and with a table that says so. */
@@ -370,7 +367,7 @@ static void search(struct asking *a)
         return;
     }
     tl_zone_text(zone, a->due->place[0]);
-    (void)snprintf(a->out->zone, sizeof a->out->zone, "%s", zone);
+    TL_COPY(a->out->zone, zone);
     a->out->place = a->due->place[0];
     hours(a);
 }

@@ -97,8 +97,8 @@ static bool was_declined(const struct finding *f, int32_t due_on)
 /* A debtor who entered another card must hear that it was declined too. */
 static bool is_declined_again(const struct finding *f, const struct tl_case *c, int32_t due_on)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &c->id), tl_cell_int((int64_t)due_on * 86400),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&c->id)),
+                                    tl_cell_int((int64_t)due_on * 86400),
                                     tl_cell_int(TL_FAILURE_ACCOUNT)};
 
     return tl_db_number(f->o->records->db, DECLINES, cells, 3, 0) > 1;
@@ -415,7 +415,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
 {
     struct finding *f = host;
     const int32_t ended_on = tl_book_date(row->cell[2], TL_DATE_NONE);
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_case c;
 
     if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
@@ -428,7 +428,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
     tl_cell_copy(hex, sizeof hex, &row->cell[1]);
     if (tl_json_get_bool(f->unseen, hex)) {
         f->failed = tl_failed_payment_of(f->o->records->db, f->o->book, &c.id);
-        tl_json_set(f->unseen, hex, tl_json_bool(false));
+        tl_json_set_bool(f->unseen, hex, false);
     }
     if (c.holds != 0 || c.unconfirmed || c.disputes.count > 0 ||
         (f->facets->used && f->facets->debtor[f->debtor].d.holds != 0))
@@ -467,17 +467,14 @@ void tl_outgoing_plan_notices(struct tl_outgoing *o, const struct tl_id *only, b
                         .unseen = only != NULL ? tl_json_object()
                                                : tl_failed_payment_cases(o->records->db),
                         .failures_only = failures_only};
-    char hex[2u * TL_ID_BYTES + 1u];
-    char since[11];
 
     if (only != NULL) {
-        tl_hex(hex, tl_bytes(only->b, TL_ID_BYTES));
-        tl_json_set(f.unseen, hex, tl_json_bool(true));
+        tl_json_set_bool(f.unseen, TL_ID_TEXT(only), true);
     }
-    tl_date_text(since, f.today - NEWS_DAYS);
     tl_db_each(o->book->db, only != NULL ? AGREEMENTS(" AND case_id = ?") : AGREEMENTS(""),
-               (const struct tl_cell[]){tl_cell_text(since), only != NULL ? tl_cell_case(hex, only)
-                                                                          : tl_cell_text(NULL)},
+               (const struct tl_cell[]){tl_cell_text(TL_DATE(f.today - NEWS_DAYS)),
+                                        only != NULL ? tl_cell_text(TL_ID_TEXT(only))
+                                                     : tl_cell_text(NULL)},
                only != NULL ? 2 : 1, &(struct tl_db_visitor){take_case, &f});
     tl_json_each(f.unseen, take_unseen, &f);
     tl_json_free(f.unseen);

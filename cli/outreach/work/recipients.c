@@ -176,8 +176,8 @@ static void skip_unasked(struct tl_outgoing *o, const struct planned *plan)
         tl_outgoing_skip(o, plan->step, plan->needless);
         return;
     }
-    (void)snprintf(reason, sizeof reason, "time-barred, and %s requires a disclosure",
-                   tl_outgoing_due(o, plan->step)->area);
+    TL_FORMAT(reason, "time-barred, and %s requires a disclosure",
+              tl_outgoing_due(o, plan->step)->area);
     o->wordless++;
     tl_outgoing_skip(o, plan->step, reason);
 }
@@ -237,7 +237,7 @@ static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
     }
     status = tl_reached_person(&page->reached, o, plan->place, &one->person, why);
     if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
-        (void)snprintf(reason, sizeof reason, "the vault: %s", why->text);
+        TL_FORMAT(reason, "the vault: %s", why->text);
         *why = (struct tl_why){0};
         o->unreachable += status == TL_ERR_NOT_FOUND;
         tl_outgoing_skip(o, i, reason);

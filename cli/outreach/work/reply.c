@@ -157,11 +157,10 @@ enum tl_status tl_work_reply_read(struct tl_work_reply *out,
     struct tl_bytes rest = TL_BYTES_NONE;
 
     *out = (struct tl_work_reply){.kind = TL_WORK_REPLY_NONE};
-    for (size_t i = 0; i < sizeof phrases / sizeof phrases[0] && out->kind == TL_WORK_REPLY_NONE;
-         i++)
+    for (size_t i = 0; i < TL_COUNT(phrases) && out->kind == TL_WORK_REPLY_NONE; i++)
         if (begins(trimmed(cells->result), phrases[i].words, &rest))
             out->kind = phrases[i].kind;
-    for (size_t i = 0; i < sizeof facts / sizeof facts[0] && out->kind == TL_WORK_REPLY_NONE; i++)
+    for (size_t i = 0; i < TL_COUNT(facts) && out->kind == TL_WORK_REPLY_NONE; i++)
         if (begins(trimmed(cells->result), facts[i].words, &rest))
             *out = (struct tl_work_reply){.kind = TL_WORK_REPLY_FACT, .fact = facts[i].fact};
     if (out->kind == TL_WORK_REPLY_PROMISE)
@@ -274,8 +273,6 @@ bool tl_work_reply_entry(struct tl_work_reply *reply, const struct tl_case *c,
                          const struct tl_genesis *names, uint32_t says_paid_days,
                          struct tl_entry *entry, union tl_body *body)
 {
-    char until[TL_DATE_TEXT];
-
     (void)memset(body, 0, sizeof *body);
     if (reply->kind == TL_WORK_REPLY_PROMISE)
         return false;
@@ -288,8 +285,8 @@ bool tl_work_reply_entry(struct tl_work_reply *reply, const struct tl_case *c,
         body->dispute = (struct tl_body_dispute){.dispute = entry->ext_ref,
                                                  .regime = tl_dispute_regime(names, c, c->holder)};
     } else {
-        tl_date_text(until, entry->value_date + (int32_t)says_paid_days);
-        (void)snprintf(reply->note, sizeof reply->note, TL_SAYS_PAID_NOTE "%s", until);
+        TL_FORMAT(reply->note, TL_SAYS_PAID_NOTE "%s",
+                  TL_DATE(entry->value_date + (int32_t)says_paid_days));
         entry->type = TL_ENTRY_RECORD;
         body->record = (struct tl_body_record){.act = tl_bytes_str(TL_SAYS_PAID_ACT),
                                                .note = tl_bytes_str(reply->note)};

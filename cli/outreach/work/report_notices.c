@@ -62,7 +62,7 @@ static bool may_be_reported(const struct finding *f, const struct tl_case *on_le
                                   .planned = true,
                                   .licensed = true});
     for (size_t i = 0; i < judgment.count && i < TL_JUDGMENT_MAX; i++)
-        for (size_t k = 0; k < sizeof bars / sizeof bars[0]; k++)
+        for (size_t k = 0; k < TL_COUNT(bars); k++)
             if (judgment.broken[i].rule == bars[k] && judgment.broken[i].why == TL_BROKEN)
                 return false;
     return true;
@@ -103,7 +103,7 @@ enum tl_status tl_outgoing_report_notices(struct tl_outgoing *o, const struct tl
 {
     struct tl_outlook *own = o->due.outlook == NULL ? tl_outlook_with_facts(o->ws) : NULL;
     struct finding f = {.book = o->book, .outlook = own != NULL ? own : o->due.outlook};
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_routine_job first;
     struct tl_cell cells[2];
     enum tl_status status;

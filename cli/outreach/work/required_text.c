@@ -122,23 +122,20 @@ static void set_letter(struct tl_outgoing *o, struct tl_json *row, const struct 
                        const struct tl_work_person *person, const struct blanks *blanks)
 {
     const char *address = tl_json_chars(tl_json_get(o->wording, "address"));
-    char text[TL_MONEY_TEXT];
 
     tl_json_set_str(row, "street2", person->street2);
     tl_json_set_str(row, "joint_debtors", person->joint);
     tl_json_set_str(row, "collector", blanks->value[0]);
     tl_json_set_str(row, "collector_address", address != NULL ? address : "");
     if (due->kind == TL_DUE_SETTLEMENT_OFFER)
-        tl_json_set_str(row, "offer",
-                        tl_money_text(text, due->offer_minor, due->currency, TL_MONEY_PLAIN));
+        tl_json_set_str(row, "offer", TL_MONEY(due->offer_minor, due->currency, TL_MONEY_PLAIN));
     if (!due->validation || due->validation_until_on == TL_DATE_NONE)
         return;
     o->unsigned_notices += address == NULL;
     tl_json_set_str(row, "original_creditor",
                     person->original_creditor[0] != '\0' || due->bought ? person->original_creditor
                                                                         : blanks->value[1]);
-    tl_date_text(text, due->validation_until_on);
-    tl_json_set_str(row, "dispute_by", text);
+    tl_json_set_str(row, "dispute_by", TL_DATE(due->validation_until_on));
     set_filled(row, "rights", RIGHTS, blanks);
     tl_json_set_str(row, "prompts", PROMPTS);
 }

@@ -190,7 +190,7 @@ static enum tl_status promise_column(int *at, const struct tl_csv_row *row, cons
 {
     char known[64];
 
-    (void)snprintf(known, sizeof known, PROMISE " to pay payment %s", hints);
+    TL_FORMAT(known, PROMISE " to pay payment %s", hints);
     *at = -1;
     for (size_t c = 0; c < row->count; c++) {
         if (!has_any(row->field[c], PROMISE) || !has_any(row->field[c], hints) ||

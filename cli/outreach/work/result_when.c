@@ -54,7 +54,7 @@ static bool read_time(struct tl_bytes text, struct tl_clock_time *time)
     static const char *const formats[] = {"%-H:%M",       "%-H:%M:%S", "%-H:%M %p",
                                           "%-H:%M:%S %p", "%-H:%M%p",  "%-H:%M:%S%p"};
 
-    for (size_t i = 0; i < sizeof formats / sizeof formats[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(formats); i++)
         if (tl_time_read(text, formats[i], time) == TL_OK)
             return true;
     return false;

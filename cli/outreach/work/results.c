@@ -32,8 +32,7 @@ void tl_results_reject(struct tl_results *results, size_t line, const struct tl_
     tl_json_set_str(row, "reason", reason->text);
     if (reason->field != NULL)
         tl_json_set_str(row, "field", reason->field);
-    if (tl_result_has_two_dates(reason))
-        tl_json_set(row, "two_dates", tl_json_bool(true));
+    tl_json_set_flag(row, "two_dates", tl_result_has_two_dates(reason));
     tl_json_add(results->rejects, row);
 }
 
@@ -91,7 +90,7 @@ static void add_return(struct reading *r, const struct step *s, const char sent[
     if (overtaken && tl_given_is_returned(given, r->said.reference))
         return; /* it may be on the ledger without a name */
     (void)memset(&body, 0, sizeof body);
-    (void)snprintf(ref, sizeof ref, "%.47s" TL_GIVEN_BACK, sent);
+    TL_FORMAT(ref, "%.47s" TL_GIVEN_BACK, sent);
     if (!s->letter && !by_name) {
         entry.type = TL_ENTRY_CONTACT_ATTEMPT;
         body.contact = s->body.contact;
@@ -111,31 +110,26 @@ static void add_return(struct reading *r, const struct step *s, const char sent[
 static enum tl_status check_day(struct reading *r, int32_t day, int32_t earliest, const char *what)
 {
     char text[TL_DATE_TEXT];
-    char bound[TL_DATE_TEXT];
 
     tl_date_text(text, day);
-    tl_date_text(bound, earliest);
     if (day > tl_today_anywhere())
         return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is in the future", text);
     if (day < earliest)
-        return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is before %s, when it was %s", text, bound,
-                          what);
+        return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is before %s, when it was %s", text,
+                          TL_DATE(earliest), what);
     return TL_OK;
 }
 
 /* Where nobody says a day it is the list's, once that has begun. */
 static enum tl_status settle_day(struct reading *r, const struct step *s, int32_t *day)
 {
-    char text[TL_DATE_TEXT];
-
     if (*day != TL_DATE_NONE)
         return check_day(r, *day, s->earliest, "exported");
     *day = s->given_on;
-    tl_date_text(text, *day);
     if (*day > tl_today())
         return tl_why_field(&r->reason, TL_ERR_RANGE, "date",
                             "the row has no date, and its list is for %s, which is in the future",
-                            text);
+                            TL_DATE(*day));
     return TL_OK;
 }
 
@@ -154,33 +148,25 @@ static int32_t sent_day(const struct reading *r, int32_t unless)
 
 static void warn_day_stays(struct reading *r, int32_t stated)
 {
-    char stays[TL_DATE_TEXT];
-    char said[TL_DATE_TEXT];
-
     if (r->told_of_day || stated == TL_DATE_NONE || stated == r->said.sent_on)
         return;
     r->told_of_day = true;
-    tl_date_text(stays, r->said.sent_on);
-    tl_date_text(said, stated);
     tl_warn(r->results->listener, NULL,
             "line %zu is already recorded as sent on %s, not %s; every recorded mailing date stays",
-            (size_t)r->said.line, stays, said);
+            (size_t)r->said.line, TL_DATE(r->said.sent_on), TL_DATE(stated));
 }
 
 /* The letter states the end of a period that begins on the day it is mailed. */
 static void warn_late_notice(struct reading *r, const struct step *s)
 {
-    char day[TL_DATE_TEXT];
-
     if (s->entry.type != TL_ENTRY_VALIDATION_NOTICE || r->said.sent_on <= s->given_on ||
         r->told_of_notice)
         return;
     r->told_of_notice = true;
-    tl_date_text(day, s->given_on);
     tl_warn(r->results->listener, NULL,
             "line %zu: this validation notice was made for mailing on %s; one that is mailed later"
             " may state too early a date for disputes",
-            r->said.line, day);
+            r->said.line, TL_DATE(s->given_on));
 }
 
 static enum tl_status set_time(struct reading *r, struct step *s)
@@ -355,7 +341,7 @@ static void keep_share(struct reading *r, const struct tl_case *c, const char *r
     r->share = tl_mem_grow(r->share, &r->shares_cap, r->shares + 1u, sizeof *r->share);
     share = &r->share[r->shares++];
     *share = tl_promise_share_of(&r->said.reply, c, r->said.when.date);
-    (void)snprintf(share->ref, sizeof share->ref, "%s", ref);
+    TL_COPY(share->ref, ref);
 }
 
 /* Few files need the reporting database.  Its update may write to the records. */
@@ -378,9 +364,8 @@ static enum tl_status open_payments(struct reading *r)
 /* A payment that was dated ahead of the open day took effect on that day, before the promise. */
 static enum tl_status find_paid_since(struct reading *r, struct tl_promise_share *share)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell day = tl_cell_int(r->said.when.date);
-    const struct tl_cell cells[] = {tl_cell_case(hex, &share->case_id), day,
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&share->case_id)), day,
                                     tl_cell_int(share->recorded_leaf), day};
     const enum tl_status status = open_payments(r);
 
@@ -429,7 +414,7 @@ static void add_reply(struct reading *r, const struct step *s, const struct tl_c
 {
     struct tl_entry entry = {.case_id = s->entry.case_id, .value_date = r->said.when.date};
     union tl_body body;
-    char id[2u * TL_ID_BYTES + 1u];
+    char id[TL_ID_TEXT_BYTES];
     char day_ref[REF_MAX];
     char ref[MORE_MAX];
 
@@ -439,7 +424,7 @@ static void add_reply(struct reading *r, const struct step *s, const struct tl_c
     tl_json_set_int(r->replied, id, 1);
     r->replies++;
     tl_given_entry_ref(day_ref, s->leaf, r->said.reference, entry.value_date);
-    (void)snprintf(ref, sizeof ref, "%.47s-%s", day_ref, tl_work_reply_name(&r->said.reply));
+    TL_FORMAT(ref, "%.47s-%s", day_ref, tl_work_reply_name(&r->said.reply));
     entry.ext_ref = tl_bytes_str(ref);
     r->said.reply.debtor = s->entry.type == TL_ENTRY_CONTACT_ATTEMPT     ? s->body.contact.debtor
                            : s->entry.type == TL_ENTRY_VALIDATION_NOTICE ? s->body.validation.debtor
@@ -486,15 +471,12 @@ static void tell_reply(const struct reading *r)
 {
     const struct tl_work_reply *reply = &r->said.reply;
     const size_t debts = r->replies;
-    char money[TL_MONEY_TEXT];
-    char day[TL_DATE_TEXT];
 
     if (reply->kind == TL_WORK_REPLY_PROMISE && reply->left_minor > 0)
         tl_warn(r->results->listener, NULL,
                 "line %zu: %s of the promise exceeds the debts that the row was due for, and is not"
                 " recorded; record it on the customer's other debts",
-                r->said.line,
-                tl_money_text(money, reply->left_minor, reply->currency, TL_MONEY_FULL));
+                r->said.line, TL_MONEY(reply->left_minor, reply->currency, TL_MONEY_FULL));
     if (is_for_each_debt(reply))
         tl_warn(r->results->listener, NULL,
                 "line %zu: this reply covers %zu %s; to cover all of the consumer's debts, report"
@@ -502,10 +484,9 @@ static void tell_reply(const struct reading *r)
                 r->said.line, debts, debts == 1 ? "debt" : "debts");
     if (reply->kind != TL_WORK_REPLY_SAYS_PAID)
         return;
-    tl_date_text(day, r->said.when.date + (int32_t)r->results->says_paid_days);
     tl_inform(r->results->listener, NULL,
               "line %zu: reminders pause through %s; without a payment, a call is due then",
-              r->said.line, day);
+              r->said.line, TL_DATE(r->said.when.date + (int32_t)r->results->says_paid_days));
 }
 
 /* ---- rows ---- */
@@ -514,8 +495,7 @@ static void tell_reply(const struct reading *r)
  * permitted when it left; a letter may have been mailed too late. */
 static bool has_left(const struct reading *r, const struct step *s)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell id = tl_cell_case(hex, &s->entry.case_id);
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&s->entry.case_id));
 
     return r->book != NULL && r->said.moment.time_s != 0 &&
            tl_db_number(r->book, "SELECT party FROM case_now WHERE case_id = ?", &id, 1, 1) == 0;
@@ -641,7 +621,7 @@ enum tl_status tl_results_add(struct tl_results *results, struct tl_db *book,
                                 .commitment = tl_bytes(known[i].commitment.b, TL_HASH_BYTES)};
         if (known[i].outcome == RETURNED)
             r->said.sent_on = known[i].moment.date;
-        (void)snprintf(r->said.reference, sizeof r->said.reference, "%s", known[i].reference);
+        TL_COPY(r->said.reference, known[i].reference);
         results->rows++;
         status = tl_results_take(r);
         known[i].left = r->left;

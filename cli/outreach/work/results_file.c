@@ -47,7 +47,7 @@ static bool outcome_of(struct tl_bytes text, uint8_t *outcome)
         return false;
     for (size_t i = 0; i < text.len; i++)
         word[i] = (char)(text.ptr[i] == ' ' || text.ptr[i] == '-' ? '_' : text.ptr[i]);
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         if (tl_word_same(tl_bytes(word, text.len), tl_bytes_str(words[i].word))) {
             *outcome = words[i].outcome;
             return true;
@@ -125,8 +125,7 @@ static void read_reference(struct reading *r, const struct tl_csv_row *row)
 {
     struct tl_bytes text = cell(r, row, TL_AT_REFERENCE);
 
-    (void)snprintf(r->said.reference, sizeof r->said.reference, "%.*s", (int)text.len,
-                   text.len > 0 ? (const char *)text.ptr : "");
+    TL_FORMAT(r->said.reference, "%.*s", (int)text.len, text.len > 0 ? (const char *)text.ptr : "");
 }
 
 static size_t names(void *context, const struct tl_csv_row *row)
@@ -153,7 +152,7 @@ static void gather_dates(struct reading *r, const struct tl_csv_row *row)
     const int at[] = {r->columns.at[TL_AT_DATE], r->columns.at[TL_AT_TIME],
                       r->columns.promise_date};
 
-    for (size_t i = 0; i < sizeof at / sizeof at[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(at); i++)
         tl_result_dates_add(&r->dates, cell_at(row, at[i]), row->line, r->results->order);
 }
 

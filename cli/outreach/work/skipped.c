@@ -66,8 +66,7 @@ bool tl_outgoing_take(struct tl_outgoing *o, size_t step, const struct tl_given_
     if (tl_outgoing_is_free(o, status))
         return true;
     o->found[status->state]++;
-    (void)snprintf(reason, sizeof reason, "already exported for %s, no result yet",
-                   tl_ways[status->way].stored);
+    TL_FORMAT(reason, "already exported for %s, no result yet", tl_ways[status->way].stored);
     o->step[step].taken = true;
     tl_outgoing_skip(o, step,
                      status->state == TL_GIVEN_RACED     ? "another export took it just now"

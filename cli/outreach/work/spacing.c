@@ -67,8 +67,7 @@ static bool note_message(void *host, const struct tl_db_row *row)
     char reference[TL_GIVEN_REFERENCE];
     int32_t day;
 
-    (void)snprintf(reference, sizeof reference, "%.*s", (int)row->cell[0].bytes.len,
-                   (const char *)row->cell[0].bytes.ptr);
+    TL_FORMAT(reference, "%.*s", (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
     if (!tl_date_parse(row->cell[1].bytes, &day) || (uint32_t)(n->today - day) >= TL_CAP_DAYS_MAX ||
         tl_json_get(n->tally->references, reference) != NULL)
         return true;
@@ -166,9 +165,9 @@ bool tl_outgoing_within_limit(struct tl_outgoing *o, const struct tl_outgoing_ro
 
         if (!is_at_limit(o, due))
             continue;
-        (void)snprintf(reason, sizeof reason,
-                       "ST-01: the consumer has had %u contacts in %u days, for all debts together",
-                       (unsigned)due->cap.contacts, (unsigned)due->cap.days);
+        TL_FORMAT(reason,
+                  "ST-01: the consumer has had %u contacts in %u days, for all debts together",
+                  (unsigned)due->cap.contacts, (unsigned)due->cap.days);
         for (size_t k = 0; k < row->count; k++)
             tl_outgoing_skip(o, row->place[k].step, reason);
         return false;

@@ -15,12 +15,10 @@
 
 static void set_money(struct tl_json *debt, const char *key, int64_t minor, int64_t currency)
 {
-    char money[TL_MONEY_TEXT];
     char text[TL_MONEY_TEXT + 1u];
 
-    (void)snprintf(
-        text, sizeof text, "%s%s", currency == 840 ? "$" : "",
-        tl_money_text(money, minor, currency, currency == 840 ? TL_MONEY_GROUPED : TL_MONEY_FULL));
+    TL_FORMAT(text, "%s%s", currency == 840 ? "$" : "",
+              TL_MONEY(minor, currency, currency == 840 ? TL_MONEY_GROUPED : TL_MONEY_FULL));
     tl_json_set_str(debt, key, text);
 }
 
@@ -32,7 +30,7 @@ static void set_consumer(struct tl_json *debt, const struct tl_work_person *pers
 
     if (person->name[0] == '\0' || person->street[0] == '\0')
         return;
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(parts); i++) {
         if (parts[i][0] != '\0' && i > 0)
             tl_draft_add(&text, parts[i] == person->postcode ? " " : ", ");
         tl_draft_add(&text, parts[i]);
@@ -66,7 +64,7 @@ static void set_charge_off(struct tl_json *debt, const struct tl_itemization *si
     const struct tl_civil date = tl_date_to_civil(since->on);
     char text[40];
 
-    (void)snprintf(text, sizeof text, "%d/%d/%d", (int)date.month, (int)date.day, (int)date.year);
+    TL_FORMAT(text, "%d/%d/%d", (int)date.month, (int)date.day, (int)date.year);
     tl_json_set_str(debt, "charge_off_date", text);
     set_money(debt, "charge_off_balance", since->sums.itemised_minor, currency);
     set_money(debt, "interest_since", since->sums.interest_minor, currency);
@@ -119,10 +117,8 @@ void tl_state_debt_employee(struct tl_json *debt, const struct tl_outgoing *o,
 
 bool tl_state_debt_moved(struct tl_casebook *book, const struct tl_due *due)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return tl_db_number(
                book->db,
                "SELECT 1 FROM leaf WHERE case_id = ? AND void = 0 AND type = 'MOVED' LIMIT 1",
-               (const struct tl_cell[]){tl_cell_case(hex, &due->case_id)}, 1, 0) != 0;
+               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id))}, 1, 0) != 0;
 }

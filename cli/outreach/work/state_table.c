@@ -10,14 +10,9 @@
 
 #include <string.h>
 
-static void set_member(void *to, const char *key, const struct tl_json *value)
-{
-    tl_json_set(to, key, tl_json_keep(value));
-}
-
 void tl_state_merge(struct tl_json *to, const struct tl_json *from)
 {
-    tl_json_each(from, set_member, to);
+    tl_json_merge(to, from);
 }
 
 struct tl_json *tl_state_rows_shipped(void)
@@ -35,8 +30,7 @@ struct tl_json *tl_state_rows_shipped(void)
         char key[24];
 
         for (const struct tl_yaml_node *field = n->first; field != NULL; field = field->next) {
-            (void)snprintf(key, sizeof key, "%.*s", (int)field->key.len,
-                           (const char *)field->key.ptr);
+            TL_FORMAT(key, "%.*s", (int)field->key.len, (const char *)field->key.ptr);
             tl_json_set(row, key, tl_json_text(field->text));
         }
         tl_json_set(rows, tl_json_get_str(row, "id"), row);

@@ -19,7 +19,7 @@ struct tl_state_occasion tl_state_occasion_of(const struct tl_due *due)
                                   .any_kind = due->any_kind,
                                   .resold = due->resold};
 
-    (void)snprintf(o.area, sizeof o.area, "%s", due->area);
+    TL_COPY(o.area, due->area);
     return o;
 }
 
@@ -159,7 +159,7 @@ static void add_debt(struct tl_outgoing *o, struct wording *w, const struct tl_d
     if (tl_outgoing_read_if_any(o, &due->case_id, &person, &why) == TL_OK)
         words = words_of(o, occasion, &(struct tl_state_message){due, &person, NULL}, &lacks);
     else
-        (void)snprintf(lacks.text, sizeof lacks.text, "the vault: %.180s", why.text);
+        TL_FORMAT(lacks.text, "the vault: %.180s", why.text);
     for (size_t i = 0; i < tl_json_count(words); i++)
         if (tl_json_get_bool(tl_json_at(words, i), "of_debt"))
             tl_json_add(w->words, tl_json_keep(tl_json_at(words, i)));

@@ -80,14 +80,13 @@ static bool take_least(void *host, const struct tl_db_row *row)
 static bool is_below_minimum(const struct tl_outgoing *o, const struct tl_due *due,
                              int64_t asked_minor)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct limiting l = {o->due.outlook, 0};
 
     if (!is_scheduled(due) || !is_asking(due->kind) || due->news != TL_PLAN_NO_NEWS ||
         due->writing != TL_WRITING_NONE || l.outlook == NULL)
         return false;
     tl_db_few(o->book->db, "SELECT record FROM case_now WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_case(hex, &due->case_id)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id))}, 1,
               &(struct tl_db_visitor){take_least, &l});
     return asked_minor < l.least_minor;
 }
@@ -135,7 +134,7 @@ enum tl_status tl_outgoing_check_offer(struct tl_outgoing *o, const struct tl_ou
     status = tl_entry_try(o->client, entry, &body, denial, why);
     if (status != TL_OK)
         return status;
-    (void)snprintf(text, sizeof text, "the ledger would deny the offer: %s", denial);
+    TL_FORMAT(text, "the ledger would deny the offer: %s", denial);
     note(o, &(struct tl_stored_hold){TL_CAUSE_ENTRY_DENIED, &due->case_id, TL_DENIED_OFFER,
                                      denial[0] != '\0' ? text : NULL, 0});
     if (denial[0] == '\0')

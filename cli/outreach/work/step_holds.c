@@ -39,9 +39,8 @@ static void note_denied(const struct tl_results *results, const struct tl_result
     tl_db_few(results->given.db, "SELECT entry FROM given WHERE reference = ?",
               (const struct tl_cell[]){tl_cell_text(row->reference)}, 1,
               &(struct tl_db_visitor){take_offered, &amount_minor});
-    (void)snprintf(subject, sizeof subject, "%" PRId64, amount_minor);
-    (void)snprintf(text, sizeof text, "%s: %s", tl_causes[TL_CAUSE_OFFER_NOT_HONORED].sentence,
-                   fault->why);
+    TL_FORMAT(subject, "%" PRId64, amount_minor);
+    TL_FORMAT(text, "%s: %s", tl_causes[TL_CAUSE_OFFER_NOT_HONORED].sentence, fault->why);
     tl_own_hold_keep(
         &results->ws->records,
         &(struct tl_stored_hold){TL_CAUSE_OFFER_NOT_HONORED, &fault->case_id, subject, text, 0});
@@ -81,10 +80,9 @@ static bool take_deal(void *host, const struct tl_db_row *row)
 static bool is_not_honored(struct tl_casebook *book, const struct tl_debt_hold *hold)
 {
     struct honoring h = {strtoll(hold->subject, NULL, 10), false};
-    char hex[2u * TL_ID_BYTES + 1u];
 
     tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0",
-              (const struct tl_cell[]){tl_cell_case(hex, &hold->debt)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&hold->debt))}, 1,
               &(struct tl_db_visitor){take_deal, &h});
     return h.breached;
 }
@@ -106,11 +104,10 @@ static bool has_step(struct tl_casebook *book, const struct tl_id *debt, uint32_
 static bool is_answered(struct tl_casebook *book, const struct tl_debt_hold *hold)
 {
     const size_t len = strlen(TL_QUESTION_AGENCY);
-    char hex[2u * TL_ID_BYTES + 1u];
 
     return strncmp(hold->subject, TL_QUESTION_AGENCY, len) == 0 &&
            tl_db_number(book->db, TL_LAST_MONEY,
-                        (const struct tl_cell[]){tl_cell_case(hex, &hold->debt)}, 1,
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&hold->debt))}, 1,
                         0) != strtoll(hold->subject + len, NULL, 10);
 }
 
@@ -159,7 +156,7 @@ enum tl_status tl_step_holds_review(struct tl_workspace *ws, struct tl_why *why)
     struct tl_records *records;
     enum tl_status status = tl_workspace_records(ws, &records, why);
 
-    for (size_t i = 0; i < sizeof causes / sizeof causes[0] && status == TL_OK; i++)
+    for (size_t i = 0; i < TL_COUNT(causes) && status == TL_OK; i++)
         status = review(ws, records, causes[i], why);
     return status;
 }

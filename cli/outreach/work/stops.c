@@ -13,11 +13,9 @@
 struct tl_alias tl_customer_alias(const struct tl_records *records, const struct tl_due *due)
 {
     char key[TL_VAULT_VALUE_MAX + 16u];
-    char id[2u * TL_ID_BYTES + 1u];
 
-    tl_hex(id, tl_bytes(due->case_id.b, TL_ID_BYTES));
-    (void)snprintf(key, sizeof key, "%u.%u.%s", (unsigned)due->owner, (unsigned)due->debtor,
-                   due->customer != NULL ? due->customer : id);
+    TL_FORMAT(key, "%u.%u.%s", (unsigned)due->owner, (unsigned)due->debtor,
+              due->customer != NULL ? due->customer : TL_ID_TEXT(&due->case_id));
     return tl_alias_of(records, "customer", key);
 }
 
@@ -52,8 +50,7 @@ bool tl_debt_has_reply(struct tl_records *records, const struct tl_cell *case_id
 static bool reply_waits(const struct tl_outgoing *o, const struct tl_due *due,
                         const struct tl_alias alias[3])
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell debt = tl_cell_case(hex, &due->case_id);
+    const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(&due->case_id));
 
     for (size_t i = 0; i < 3; i++)
         if (tl_reply_waits(o->records, &alias[i]))

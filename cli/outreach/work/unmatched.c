@@ -312,8 +312,6 @@ static void skip_protected(struct tl_outgoing *o)
  * first, so its preview counts them. */
 static void defer_unread(struct tl_outgoing *o)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     if (o->preview || !tl_people_tables_exist(o->records) ||
         tl_db_number(o->records->db, "SELECT 1 FROM person_unread WHERE tries > 0 LIMIT 1", NULL, 0,
                      0) == 0)
@@ -324,8 +322,8 @@ static void defer_unread(struct tl_outgoing *o)
                 o->records->db,
                 "SELECT 1 FROM person_unread u WHERE u.case_id = ? AND u.tries > 0 AND NOT EXISTS"
                 " (SELECT 1 FROM person_debtor d WHERE d.case_id = u.case_id)",
-                (const struct tl_cell[]){tl_cell_case(hex, &tl_outgoing_due(o, i)->case_id)}, 1,
-                0) != 0)
+                (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&tl_outgoing_due(o, i)->case_id))},
+                1, 0) != 0)
             tl_outgoing_defer(o, i, "the debtor's data have just come, and are looked up next", 0);
         tl_outgoing_tidy(o);
     }

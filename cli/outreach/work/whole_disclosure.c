@@ -30,7 +30,7 @@ struct tl_json *tl_disclosure_whole(const struct tl_json *wording, const struct 
     add_line(&all, tl_json_chars(text));
     tl_json_free(text);
     if (names->area != NULL && names->area[0] != '\0')
-        (void)snprintf(o.area, sizeof o.area, "%s", names->area);
+        TL_COPY(o.area, names->area);
     o.channel = "letter";
     o.barred = !tl_has_own_time_bar(wording, o.area);
     o.name = names->collector;

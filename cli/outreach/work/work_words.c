@@ -3,6 +3,8 @@
 
 #include "base/currency.h"
 
+#include "tl/basics.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -33,7 +35,7 @@ void tl_work_count_text(char out[64], int64_t count, const char *kind)
         {"debit", "debit", "debits"}};
     const char *word = kind;
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         if (strcmp(words[i].kind, kind) == 0)
             word = count == 1 ? words[i].one : words[i].several;
     (void)snprintf(out, 64, "%" PRId64 " %s", count, word);

@@ -401,7 +401,6 @@ static void warn_of_other_falls(const struct assigning *a, const struct tl_choic
     const struct tl_bank_debt *first = choice->count > 0 ? &d->debt[choice->share[0].debt] : NULL;
     int64_t unshown = 0;
     int64_t fallen = 0;
-    char money[TL_MONEY_TEXT];
 
     if (first == NULL || choice->listed_on != 0 || a->request->listed != TL_PAY_LISTED_UNKNOWN)
         return;
@@ -424,7 +423,7 @@ static void warn_of_other_falls(const struct assigning *a, const struct tl_choic
         tl_warn(tl_workspace_listener(a->d.b.ws), NULL,
                 "a list has lowered other invoices of this payer by %s without explanation; if "
                 "that was this money, it now counts twice, so undo this and assign it to them",
-                tl_money_text(money, fallen, first->currency, TL_MONEY_FULL));
+                TL_MONEY(fallen, first->currency, TL_MONEY_FULL));
 }
 
 /* ---- assigning a credit ---- */

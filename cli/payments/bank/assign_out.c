@@ -88,11 +88,9 @@ static void ask_which(const struct meaning *m, const char *target,
 
     for (size_t i = 0; i < fits->count; i++) {
         const struct tl_inflow *r = &fits->best[i];
-        char day[11];
 
-        tl_date_text(day, r->on);
         (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%s'%s' (%s)",
-                       i > 0 ? ", " : "", r->paid.share->payment, day);
+                       i > 0 ? ", " : "", r->paid.share->payment, TL_DATE(r->on));
     }
     tl_deciding_fail(m->d, TL_ERR_USAGE, "return",
                      "'%s' has several payments that this return could take back, such as %s",

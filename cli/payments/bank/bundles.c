@@ -34,7 +34,7 @@ static struct tl_share part_of(struct tl_items *all, struct tl_share share, char
 {
     char name[TL_EXT_REF_MAX + 1u];
 
-    (void)snprintf(name, sizeof name, "%s-%c", share.payment, letter);
+    TL_FORMAT(name, "%s-%c", share.payment, letter);
     share.payment = tl_pool_text(&all->debts.pool, tl_bytes_str(name));
     share.minor = minor;
     return share;

@@ -279,8 +279,7 @@ static size_t reference_at(struct scan *s, size_t at)
         next++;
     if ((next < t->count ? t->token[next].at : t->len) < start + TL_PAY_REFERENCE_DIGITS)
         return 0;
-    (void)snprintf(key, sizeof key, TL_KEY_REFERENCE "%.*s", (int)TL_PAY_REFERENCE_DIGITS,
-                   t->folded + start);
+    TL_FORMAT(key, TL_KEY_REFERENCE "%.*s", (int)TL_PAY_REFERENCE_DIGITS, t->folded + start);
     span = tl_index_find(&s->d->index, key, false);
     if (span.from == span.to) /* another firm's, or mistyped: its digits mean nothing */
         return next;
@@ -454,7 +453,7 @@ static struct tl_places without_zeros(const struct scan *s, size_t at)
 
     for (; len > 0 && *digits == '0'; len--)
         digits++;
-    (void)snprintf(key, sizeof key, TL_KEY_SHORT "%.*s", (int)len, digits);
+    TL_FORMAT(key, TL_KEY_SHORT "%.*s", (int)len, digits);
     return tl_index_find(&s->d->index, key, false);
 }
 
@@ -535,8 +534,8 @@ static bool says_refund(const struct tl_tokens *t, size_t at)
     const struct tl_token *token = &t->token[at];
     char word[TL_TOKEN_KEY];
 
-    (void)snprintf(word, sizeof word, "%.*s", (int)token->len, t->folded + token->at);
-    for (size_t i = 0; i < sizeof stems / sizeof stems[0]; i++)
+    TL_FORMAT(word, "%.*s", (int)token->len, t->folded + token->at);
+    for (size_t i = 0; i < TL_COUNT(stems); i++)
         if (strstr(word, stems[i]) != NULL)
             return true;
     return at > 0 && tl_token_is_among(t, at - 1u, " VENDOR VEND SUPPLIER ") &&

@@ -26,21 +26,16 @@ struct tl_bank_debt *tl_bank_debt_add(struct tl_bank_debts *d, const struct tl_i
     return &d->debt[d->count++];
 }
 
-static int by_id(const void *a, const void *b)
-{
-    return memcmp(a, b, TL_ID_BYTES);
-}
-
 void tl_bank_debts_sort(struct tl_bank_debts *d)
 {
-    tl_sort(d->debt, d->count, sizeof *d->debt, by_id);
+    tl_sort(d->debt, d->count, sizeof *d->debt, tl_id_order);
 }
 
 uint32_t tl_bank_debt_find(const struct tl_bank_debts *d, const struct tl_id *id)
 {
-    const size_t at = tl_first_from(id, d->debt, d->count, sizeof *d->debt, by_id);
+    const size_t at = tl_first_from(id, d->debt, d->count, sizeof *d->debt, tl_id_order);
 
-    return at < d->count && by_id(&d->debt[at], id) == 0 ? (uint32_t)at : TL_NO_DEBT;
+    return at < d->count && tl_id_order(&d->debt[at], id) == 0 ? (uint32_t)at : TL_NO_DEBT;
 }
 
 void tl_bank_debts_free(struct tl_bank_debts *d)
@@ -228,7 +223,7 @@ static int by_payer(const struct tl_bank_debt *a, const struct tl_bank_debt *b)
     order = strcmp(a->called, b->called);
     if (order != 0)
         return order;
-    return is_anonymous(a) ? by_id(a, b) : strcmp(a->place, b->place);
+    return is_anonymous(a) ? tl_id_order(a, b) : strcmp(a->place, b->place);
 }
 
 static int in_party_order(const void *left, const void *right)
@@ -243,7 +238,7 @@ static int in_party_order(const void *left, const void *right)
         return tl_bank_debt_is_live(a) ? -1 : 1;
     if (a->due_on != b->due_on)
         return TL_ORDER(a->due_on, b->due_on);
-    return strcmp(a->number, b->number) != 0 ? strcmp(a->number, b->number) : by_id(a, b);
+    return strcmp(a->number, b->number) != 0 ? strcmp(a->number, b->number) : tl_id_order(a, b);
 }
 
 static void group(struct tl_bank_debts *d)
@@ -296,7 +291,7 @@ static void number_keys(struct tl_bank_debts *d, struct tl_tokens *t, uint32_t d
     tl_pay_reference_digits(key + 1, &d->debt[debt].id);
     (void)key_add(d, key, debt);
     if (tl_short_number(room, d->debt[debt].number) == room) {
-        (void)snprintf(key, sizeof key, TL_KEY_MASKED "%s", room + strlen(TL_SHORT_NUMBER_MASK));
+        TL_FORMAT(key, TL_KEY_MASKED "%s", room + strlen(TL_SHORT_NUMBER_MASK));
         (void)key_add(d, key, debt);
     }
     if (d->debt[debt].client != NULL) {
@@ -316,12 +311,11 @@ static void number_keys(struct tl_bank_debts *d, struct tl_tokens *t, uint32_t d
     if (!last->digits)
         return;
     if (t->count > 1 && last[-1].digits) { /* people leave out the separator */
-        (void)snprintf(key, sizeof key, TL_KEY_NUMBER "%.*s", (int)t->len, t->folded);
+        TL_FORMAT(key, TL_KEY_NUMBER "%.*s", (int)t->len, t->folded);
         (void)key_add(d, key, debt);
     }
     t->folded[t->len] = '\0';
-    (void)snprintf(key, sizeof key, TL_KEY_SHORT "%.100s",
-                   t->folded + last->at + strspn(t->folded + last->at, "0"));
+    TL_FORMAT(key, TL_KEY_SHORT "%.100s", t->folded + last->at + strspn(t->folded + last->at, "0"));
     (void)key_add(d, key, debt);
 }
 
@@ -336,11 +330,11 @@ static const char *name_keys(struct tl_bank_debts *d, struct tl_tokens *t, const
     if (t->len < TL_NAME_MIN || t->len + 2u > sizeof key || (t->count == 1 && t->token[0].digits))
         return "";
     if (t->count == 2 && !t->token[1].digits && !t->token[1].ends_name) {
-        (void)snprintf(key, sizeof key, "%s%.*s%.*s", kind, (int)t->token[1].len,
-                       t->folded + t->token[1].at, (int)t->token[0].len, t->folded);
+        TL_FORMAT(key, "%s%.*s%.*s", kind, (int)t->token[1].len, t->folded + t->token[1].at,
+                  (int)t->token[0].len, t->folded);
         (void)key_add(d, key, debt);
     }
-    (void)snprintf(key, sizeof key, "%s%.*s", kind, (int)t->len, t->folded);
+    TL_FORMAT(key, "%s%.*s", kind, (int)t->len, t->folded);
     return key_add(d, key, debt) + 1;
 }
 
@@ -356,7 +350,7 @@ void tl_bank_debt_alias(struct tl_bank_debts *d, uint32_t debt, const char *kind
     if (t.len > 0 && t.len < TL_TOKEN_KEY - 1u) {
         char key[TL_TOKEN_KEY];
 
-        (void)snprintf(key, sizeof key, "%s%.*s", kind, (int)t.len, t.folded);
+        TL_FORMAT(key, "%s%.*s", kind, (int)t.len, t.folded);
         (void)key_add(d, key, debt);
     }
 }

@@ -35,13 +35,10 @@ void tl_deciding_fail(struct tl_deciding *d, enum tl_status status, const char *
 
 void tl_deciding_ask_about_list(struct tl_deciding *d, int32_t list_on)
 {
-    char day[11];
-
-    tl_date_text(day, list_on);
     tl_deciding_fail(d, TL_ERR_CONFLICT, "listed",
                      "the list of %s lowered this customer's balance without explanation; was "
                      "that this payment?",
-                     day);
+                     TL_DATE(list_on));
 }
 
 struct finding {
@@ -53,7 +50,7 @@ static bool take_key(void *host, const struct tl_db_row *row)
 {
     struct finding *f = host;
 
-    (void)snprintf(f->key->id, sizeof f->key->id, "%s", (const char *)row->cell[0].bytes.ptr);
+    TL_COPY(f->key->id, (const char *)row->cell[0].bytes.ptr);
     f->key->booked_on = (int32_t)row->cell[1].number;
     f->key->currency = (uint32_t)row->cell[2].number;
     f->count++;
@@ -259,11 +256,9 @@ const struct tl_shape tl_bank_rules_shape = {
 static bool take_rule(void *host, const struct tl_db_row *row)
 {
     struct tl_json *one = tl_json_object();
-    char day[11];
 
-    tl_date_text(day, (int32_t)row->cell[1].number);
     tl_json_set(one, "words", tl_json_text(row->cell[0].bytes));
-    tl_json_set_str(one, "since", day);
+    tl_json_set_str(one, "since", TL_DATE((int32_t)row->cell[1].number));
     tl_json_add(host, one);
     return true;
 }

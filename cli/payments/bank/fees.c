@@ -122,7 +122,6 @@ static struct tl_choice in_full(struct tl_items *all, const struct tl_item *item
                                 const struct tl_choice *of)
 {
     struct tl_choice choice = tl_choice_new(all, of->count, "", true);
-    char money[TL_MONEY_TEXT];
     char text[64u + TL_MONEY_TEXT];
 
     for (size_t i = 0; i < of->count; i++) {
@@ -131,8 +130,8 @@ static struct tl_choice in_full(struct tl_items *all, const struct tl_item *item
         tl_choice_give(&choice, all, debt, worth_of(debt, item->line.booked_on));
     }
     choice.fee_minor = tl_choice_sum(&choice) - item->line.amount_minor;
-    (void)snprintf(text, sizeof text, "paid in full; the rest is a bank fee of %s",
-                   tl_money_text(money, choice.fee_minor, item->line.currency, TL_MONEY_FULL));
+    TL_FORMAT(text, "paid in full; the rest is a bank fee of %s",
+              TL_MONEY(choice.fee_minor, item->line.currency, TL_MONEY_FULL));
     choice.reason = tl_pool_text(&all->debts.pool, tl_bytes_str(text));
     return choice;
 }

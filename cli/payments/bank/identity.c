@@ -22,7 +22,7 @@ void tl_bank_line_hash(struct tl_hash *out, const char *account, const struct tl
     tl_hasher_u64(&hasher, (uint64_t)(int64_t)line->booked_on);
     tl_hasher_u64(&hasher, (uint64_t)line->entry_minor);
     tl_hasher_u64(&hasher, line->currency);
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(texts); i++)
         put_folded(&hasher, texts[i]);
     tl_hasher_done(&hasher, out);
 }

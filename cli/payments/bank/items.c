@@ -181,10 +181,9 @@ const char *tl_item_payment(struct tl_items *all, const struct tl_item *item)
     char name[TL_ITEM_PAYMENT];
 
     if (item->attempt == 0)
-        (void)snprintf(name, sizeof name, TL_ITEM_PREFIX "%s", item->id);
+        TL_FORMAT(name, TL_ITEM_PREFIX "%s", item->id);
     else
-        (void)snprintf(name, sizeof name, TL_ITEM_PREFIX "%s.%u", item->id,
-                       (unsigned)item->attempt);
+        TL_FORMAT(name, TL_ITEM_PREFIX "%s.%u", item->id, (unsigned)item->attempt);
     return tl_pool_text(&all->debts.pool, tl_bytes_str(name));
 }
 

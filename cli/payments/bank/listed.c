@@ -138,11 +138,9 @@ static void gather(struct search *s)
 static struct tl_choice choice_of_list(const struct search *s, size_t shares, int32_t list_on)
 {
     char text[80];
-    char day[11];
     struct tl_choice choice;
 
-    tl_date_text(day, list_on);
-    (void)snprintf(text, sizeof text, "the list of %s shows it; the balance stays", day);
+    TL_FORMAT(text, "the list of %s shows it; the balance stays", TL_DATE(list_on));
     choice = tl_choice_new(s->all, shares, tl_pool_text(&s->all->debts.pool, tl_bytes_str(text)),
                            s->choice->named);
     choice.listed_on = list_on;

@@ -90,7 +90,7 @@ static void take_answer(void *host, size_t index, const struct tl_answer *answer
 
 static void name_keep(struct tl_bank_session *b, const struct tl_bank_debt *debt)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     const struct tl_cell id = tl_cell_case(hex, &debt->id);
     const struct tl_bytes sealed =
         tl_bank_session_seal(b, hex, (const char *[]){debt->name, debt->place}, 2);
@@ -217,10 +217,9 @@ void tl_bank_session_load_payers(struct tl_bank_session *b)
 void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_item *item,
                                 const char *words)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_bytes sealed =
         tl_bank_session_seal(b, item->id, (const char *[]){words, item->line.payer_account}, 2);
-    const struct tl_cell cells[] = {tl_cell_case(hex, &item->chosen.share[0].id),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&item->chosen.share[0].id)),
                                     tl_cell_text(item->id), tl_cell_blob(sealed)};
 
     tl_db_put(b->records->db, "INSERT INTO bank_payer VALUES (?, ?, ?) ON CONFLICT DO NOTHING",

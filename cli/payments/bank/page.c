@@ -68,7 +68,7 @@ static bool take_name(void *host, const struct tl_db_row *row)
 static void debts_add(struct tl_bank_session *b, const struct tl_choice *choice)
 {
     for (size_t i = 0; i < choice->count; i++) {
-        char hex[2u * TL_ID_BYTES + 1u];
+        char hex[TL_ID_TEXT_BYTES];
         const struct tl_cell id = tl_cell_case(hex, &choice->share[i].id);
         struct naming n = {b, tl_bank_debt_add(&b->all.debts, &choice->share[i].id), hex};
 
@@ -145,14 +145,12 @@ static struct tl_json *page_of(struct tl_bank_session *b, const struct ids *ids,
 {
     const struct tl_register_waiting waiting = tl_register_waiting(b->records);
     struct tl_json *page = tl_json_object();
-    char day[11];
 
     tl_json_set(page, "entries", rows_read(b, ids, ids->count < limit ? ids->count : limit));
-    tl_json_set(page, "more", tl_json_bool(ids->count > limit));
+    tl_json_set_bool(page, "more", ids->count > limit);
     tl_json_set_int(page, "waiting", waiting.entries);
-    tl_date_text(day, waiting.oldest_on);
     if (waiting.entries > 0)
-        tl_json_set_str(page, "oldest_waiting", day);
+        tl_json_set_str(page, "oldest_waiting", TL_DATE(waiting.oldest_on));
     return page;
 }
 

@@ -149,7 +149,7 @@ void tl_bank_session_keep_periods(struct tl_bank_session *b, const struct tl_ban
         if (s->from_on != TL_DATE_NONE && s->to_on != TL_DATE_NONE)
             tl_db_put(b->records->db,
                       "INSERT INTO bank_period VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                      cells, sizeof cells / sizeof cells[0]);
+                      cells, TL_COUNT(cells));
     }
 }
 
@@ -160,13 +160,10 @@ static bool warn_of_gap(void *host, const struct tl_db_row *row)
     const struct tl_bank_session *b = host;
     const struct tl_bytes account = row->cell[0].bytes;
     char words[TL_ACCOUNT_WORDS];
-    char from[11];
-    char before[11];
 
-    tl_date_text(from, (int32_t)row->cell[1].number);
-    tl_date_text(before, (int32_t)row->cell[2].number);
     tl_warn(tl_workspace_listener(b->ws), "gap",
-            "entries are missing between %s and %s%s%s: the balances do not join", before, from,
+            "entries are missing between %s and %s%s%s: the balances do not join",
+            TL_DATE((int32_t)row->cell[2].number), TL_DATE((int32_t)row->cell[1].number),
             account.len > 0 ? " for the account " : "",
             account.len > 0 ? tl_bank_account_words(words, account) : "");
     return true;

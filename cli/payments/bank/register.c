@@ -87,7 +87,7 @@ static bool take_item(void *host, const struct tl_db_row *row)
     struct tl_item *item = tl_item_add(&r->b->all);
     const char **const texts[TL_SEALED_TEXTS] = TEXTS(&, item->line);
 
-    (void)snprintf(item->id, sizeof item->id, "%s", (const char *)cell[0].bytes.ptr);
+    TL_COPY(item->id, (const char *)cell[0].bytes.ptr);
     item->account = text_of(r, &cell[1]);
     item->format = text_of(r, &cell[2]);
     item->line.booked_on = (int32_t)cell[3].number;
@@ -161,11 +161,11 @@ void tl_bank_session_load_where(struct tl_bank_session *b, const char *where,
     struct reading r = {.b = b};
     char sql[1024];
 
-    (void)snprintf(sql, sizeof sql, "SELECT " ENTRY_COLUMNS " FROM bank_entry e%s", where);
+    TL_FORMAT(sql, "SELECT " ENTRY_COLUMNS " FROM bank_entry e%s", where);
     tl_db_each(b->records->db, sql, cells, count, &(struct tl_db_visitor){take_item, &r});
     tl_bank_session_order_ids(b);
-    (void)snprintf(
-        sql, sizeof sql,
+    TL_FORMAT(
+        sql,
         "SELECT s.entry, s.choice, s.place, s.case_id, s.amount_minor, s.payment, s.reason,"
         " s.named, s.other, s.listed_on, s.fee_minor, s.share_currency FROM bank_entry e JOIN "
         "bank_share s ON s.entry = e.id%s"
@@ -196,11 +196,10 @@ static void write_choice(struct tl_db *db, const struct tl_item *item, size_t nu
 
     for (size_t i = 0; i < choice->count || (i == 0 && number > 0); i++) {
         const struct tl_share *share = i < choice->count ? &choice->share[i] : NULL;
-        char hex[2u * TL_ID_BYTES + 1u];
         const struct tl_cell cells[] = {tl_cell_text(item->id),
                                         tl_cell_int((int64_t)number),
                                         tl_cell_int((int64_t)i),
-                                        share != NULL ? tl_cell_case(hex, &share->id)
+                                        share != NULL ? tl_cell_text(TL_ID_TEXT(&share->id))
                                                       : tl_cell_text(""),
                                         tl_cell_int(share != NULL ? share->minor : 0),
                                         tl_cell_text(share != NULL ? share->payment : ""),
@@ -251,7 +250,7 @@ void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_item 
         " ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET state = excluded.state,"
         " reason = excluded.reason, attempt = excluded.attempt, manual = excluded.manual,"
         " other = excluded.other, decided_by = excluded.decided_by, fee_minor = excluded.fee_minor",
-        cells, sizeof cells / sizeof cells[0]);
+        cells, TL_COUNT(cells));
     tl_mem_free((void *)sealed.ptr);
     tl_db_put(db, "DELETE FROM bank_share WHERE entry = ?", cells, 1);
     for (size_t number = 0; number <= item->candidates; number++)
@@ -276,11 +275,9 @@ void tl_bank_session_write_pauses(struct tl_bank_session *b)
     cells[1] = tl_cell_int((int64_t)(tl_get_u64be(hash.b) >> 1 | 1u));
     tl_db_put(b->records->db, "DELETE FROM bank_pause WHERE stamp <> ?", &cells[1], 1);
     for (size_t i = 0; i < d->count; i++) {
-        char hex[2u * TL_ID_BYTES + 1u];
-
         if (!paused[i])
             continue;
-        cells[0] = tl_cell_case(hex, &d->debt[i].id);
+        cells[0] = tl_cell_text(TL_ID_TEXT(&d->debt[i].id));
         tl_db_put(b->records->db, "INSERT INTO bank_pause VALUES (?, ?) ON CONFLICT DO NOTHING",
                   cells, 2);
     }

@@ -37,8 +37,7 @@ static bool take_name(void *host, const struct tl_db_row *row)
 static void collection_add(struct tl_bank_session *b, struct tl_remittance_month *month,
                            const struct tl_incoming_line *line)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &line->case_id),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&line->case_id)),
                                     tl_cell_int((int64_t)line->leaf)};
     struct naming naming = {&b->all.debts.pool, &month->collected};
 
@@ -110,7 +109,7 @@ static bool names(const struct tl_items *all, const struct tl_item *item,
 
     tl_tokens_read(&text, item->line.payer);
     tl_tokens_add(&text, item->line.text);
-    for (size_t i = 0; i < sizeof month->name / sizeof month->name[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(month->name); i++) {
         tl_tokens_read(&words, month->name[i]);
         tl_tokens_of_name(&words);
         if (tl_tokens_have(&text, &words) && !is_in_payers_name(all, clues, &words))

@@ -23,8 +23,7 @@ void tl_repeat_doubt(struct tl_items *all, struct tl_item *item, const struct tl
 {
     char doubt[96];
 
-    (void)snprintf(doubt, sizeof doubt, "it may be entry %.*s again, from another file",
-                   TL_ITEM_SHOWN, known->id);
+    TL_FORMAT(doubt, "it may be entry %.*s again, from another file", TL_ITEM_SHOWN, known->id);
     item->line.doubt = tl_pool_text(&all->debts.pool, tl_bytes_str(doubt));
 }
 

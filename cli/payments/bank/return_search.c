@@ -472,7 +472,7 @@ void tl_return_search(struct tl_items *all, const struct tl_item *item,
     tl_tokens_read(&s.words, item->line.payer);
     tl_tokens_add(&s.words, item->line.text);
     *out = (struct tl_return_fits){.check = check};
-    for (size_t i = 0; i < sizeof ways / sizeof ways[0] && out->sign < TL_SIGN_NAME; i++) {
+    for (size_t i = 0; i < TL_COUNT(ways) && out->sign < TL_SIGN_NAME; i++) {
         struct tl_return_fits fits = {.check = check};
 
         s.fits = &fits;

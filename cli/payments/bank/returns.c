@@ -199,16 +199,14 @@ static struct tl_choice choice_for(const struct judging *j, const struct tl_infl
     struct tl_choice choice = r->paid;
     char money[TL_MONEY_TEXT] = "";
     char text[160u + TL_MONEY_TEXT];
-    char day[11];
 
-    tl_date_text(day, r->on);
     if (j->fits.with_fee ||
         (j->item->line.original_minor == 0 && -tl_bank_line_gross(&j->item->line) > r->minor))
         (void)tl_money_text(money, -j->item->line.amount_minor - r->minor, r->currency,
                             TL_MONEY_GROUPED);
-    (void)snprintf(text, sizeof text, "%s%s of %s%s%s%s", reversed ? "" : "takes back ",
-                   what[r->extent], day, money[0] != '\0' ? ", with a fee of " : "", money,
-                   reversed ? ", which is reversed already" : more);
+    TL_FORMAT(text, "%s%s of %s%s%s%s", reversed ? "" : "takes back ", what[r->extent],
+              TL_DATE(r->on), money[0] != '\0' ? ", with a fee of " : "", money,
+              reversed ? ", which is reversed already" : more);
     choice.reason = tl_pool_text(&j->all->debts.pool, tl_bytes_str(text));
     choice.named = j->fits.sign > TL_SIGN_AMOUNT;
     choice.other = r->credit != NULL ? r->credit->id : "";
@@ -240,13 +238,10 @@ static void suggest_payment(const struct judging *j, const struct tl_inflow *r)
 static void suggest_bundle(const struct judging *j, const struct tl_inflow *r)
 {
     struct tl_choice choice = tl_choice_new(j->all, 1, "", j->fits.bundle_named);
-    char money[TL_MONEY_TEXT];
     char text[80u + TL_MONEY_TEXT];
-    char day[11];
 
-    tl_date_text(day, r->on);
-    (void)snprintf(text, sizeof text, "takes back one check out of the %s in the deposit of %s",
-                   tl_money_text(money, r->minor, r->currency, TL_MONEY_GROUPED), day);
+    TL_FORMAT(text, "takes back one check out of the %s in the deposit of %s",
+              TL_MONEY(r->minor, r->currency, TL_MONEY_GROUPED), TL_DATE(r->on));
     choice.reason = tl_pool_text(&j->all->debts.pool, tl_bytes_str(text));
     choice.other = r->credit->id;
     choice.share[choice.count++] = *r->paid.share;

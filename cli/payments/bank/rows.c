@@ -92,7 +92,7 @@ static const struct tl_bank_debt *debt_of(const struct tl_bank_session *b,
     return place != TL_NO_DEBT ? &b->all.debts.debt[place] : NULL;
 }
 
-static const char *number_of(char hex[2u * TL_ID_BYTES + 1u], const struct tl_bank_session *b,
+static const char *number_of(char hex[TL_ID_TEXT_BYTES], const struct tl_bank_session *b,
                              const struct tl_share *share)
 {
     const struct tl_bank_debt *debt = debt_of(b, share);
@@ -113,7 +113,7 @@ static void put_invoices(struct text *t, const struct tl_bank_session *b,
                          const struct tl_choice *choice, size_t most, uint32_t currency)
 {
     for (size_t i = 0; i < choice->count && i < most; i++) {
-        char hex[2u * TL_ID_BYTES + 1u];
+        char hex[TL_ID_TEXT_BYTES];
         char money[TL_MONEY_TEXT];
 
         put(t, "%s%s", i > 0 ? ", " : "", number_of(hex, b, &choice->share[i]));
@@ -134,7 +134,7 @@ static struct tl_json *shares_of(const struct tl_bank_session *b, const struct t
         const struct tl_share *share = &choice->share[i];
         const struct tl_bank_debt *debt = debt_of(b, share);
         struct tl_json *one = tl_json_object();
-        char hex[2u * TL_ID_BYTES + 1u];
+        char hex[TL_ID_TEXT_BYTES];
 
         tl_json_set(one, "case", tl_json_hex(tl_bytes(share->id.b, TL_ID_BYTES)));
         tl_json_set_str(one, "number", number_of(hex, b, share));
@@ -191,11 +191,9 @@ struct tl_json *tl_bank_session_row(const struct tl_bank_session *b, const struc
     const struct tl_bank_line *line = &item->line;
     const struct tl_currency *currency = tl_currency_numbered(line->currency);
     struct tl_json *row = tl_json_object();
-    char day[11];
 
-    tl_date_text(day, line->booked_on);
     set_id(row, "entry", item->id);
-    tl_json_set_str(row, "date", day);
+    tl_json_set_str(row, "date", TL_DATE(line->booked_on));
     tl_json_set_str(row, "currency", currency != NULL ? currency->code : "");
     tl_json_set_int(row, "amount_minor", line->amount_minor);
     tl_json_set_str(row, "state", tl_item_state_names[item->state]);
@@ -210,7 +208,7 @@ struct tl_json *tl_bank_session_row(const struct tl_bank_session *b, const struc
     tl_json_set_str(row, "format", item->format);
     set_id(row, "other_entry", item->chosen.other);
     tl_json_set_str(row, "decided_by", item->decided_by);
-    tl_json_set(row, "new", tl_json_bool(!item->stored));
+    tl_json_set_bool(row, "new", !item->stored);
     tl_json_set(row, "shares", shares_of(b, &item->chosen));
     tl_json_set_int(row, "fee_minor", fee_of(item));
     return row;
@@ -272,11 +270,10 @@ static void put_deposit(struct text *t, const struct tl_bank_session *b,
     for (size_t i = 0; i < shown; i++) {
         const struct tl_share *share = &choice->share[i];
         const struct tl_bank_debt *debt = debt_of(b, share);
-        char hex[2u * TL_ID_BYTES + 1u];
-        char money[TL_MONEY_TEXT];
+        char hex[TL_ID_TEXT_BYTES];
 
         put(t, "%s%s (%s)", i > 0 ? ", " : "", number_of(hex, b, share),
-            tl_money_text(money, share->minor, currency, TL_MONEY_GROUPED));
+            TL_MONEY(share->minor, currency, TL_MONEY_GROUPED));
         if (debt != NULL && debt->customer[0] != '\0' &&
             (i + 1u == shown || !is_of(b, share + 1, debt->customer)))
             put(t, " of %s", debt->customer);
@@ -288,7 +285,7 @@ static void put_deposit(struct text *t, const struct tl_bank_session *b,
 static void put_client(struct text *t, const struct tl_bank_session *b,
                        const struct tl_choice *choice)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_guest_row client;
 
     if (choice->count == 0)

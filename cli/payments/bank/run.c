@@ -174,7 +174,7 @@ static bool is_without_node(enum tl_status status, const struct tl_why *why)
     static const char *const fields[] = {"genesis", "key", "node", "records"};
     bool without = status == TL_ERR_UNREACHABLE || status == TL_ERR_TIMEOUT;
 
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0] && why->field != NULL; i++)
+    for (size_t i = 0; i < TL_COUNT(fields) && why->field != NULL; i++)
         without = without || strcmp(why->field, fields[i]) == 0;
     return without;
 }

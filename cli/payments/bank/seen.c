@@ -274,7 +274,6 @@ static const char *reason_of(struct tl_items *all, const struct tl_item *item, s
                              const struct tl_choice *choice)
 {
     const char *what = recorded > 1 ? "these payments" : "this payment";
-    char money[TL_MONEY_TEXT];
     char text[160];
 
     if (recorded == 0)
@@ -282,12 +281,12 @@ static const char *reason_of(struct tl_items *all, const struct tl_item *item, s
                    ? "what your list has taken off, less the processor's fee"
                    : "their sum, and your list has taken it off";
     if (choice->share[choice->count - 1u].payment[0] == '\0' && choice->share[0].payment[0] != '\0')
-        (void)snprintf(text, sizeof text, "%s on the ledger; only the rest posts", what);
+        TL_FORMAT(text, "%s on the ledger; only the rest posts", what);
     else if (choice->fee_minor > 0)
-        (void)snprintf(text, sizeof text, "%s on the ledger, less a fee of %s; posts nothing", what,
-                       tl_money_text(money, choice->fee_minor, item->line.currency, TL_MONEY_FULL));
+        TL_FORMAT(text, "%s on the ledger, less a fee of %s; posts nothing", what,
+                  TL_MONEY(choice->fee_minor, item->line.currency, TL_MONEY_FULL));
     else
-        (void)snprintf(text, sizeof text, "%s on the ledger; posts nothing", what);
+        TL_FORMAT(text, "%s on the ledger; posts nothing", what);
     return tl_pool_text(&all->debts.pool, tl_bytes_str(text));
 }
 

@@ -151,14 +151,10 @@ static void ask(struct tl_deciding *d, const struct tl_bank_line *worth,
 
 static void doubt(struct tl_deciding *d, const struct tl_seen_payment *p)
 {
-    char money[TL_MONEY_TEXT];
-    char day[11];
-
-    tl_date_text(day, p->known.on);
     tl_deciding_fail(d, TL_ERR_CONFLICT, "same_as",
                      "'%s' has the payment '%s' of %s on %s, %s; is it in this one?",
                      d->b.all.debts.debt[p->share[0].debt].number, p->share[0].payment,
-                     tl_money_text(money, p->known.minor, p->currency, TL_MONEY_FULL), day,
+                     TL_MONEY(p->known.minor, p->currency, TL_MONEY_FULL), TL_DATE(p->known.on),
                      p->known.loose ? "which another entry was taken for" : "without a bank entry");
 }
 

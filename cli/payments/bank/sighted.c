@@ -92,7 +92,7 @@ void tl_bank_session_write_sightings(struct tl_bank_session *b, const struct tl_
     /* A payment that only has the amount may be another check. */
     if (!deposit && strcmp(item->chosen.reason, tl_item_known_by_amount) != 0 &&
         tl_clues_check_number(&item->line) != 0)
-        (void)snprintf(check, sizeof check, "%" PRIu64, tl_clues_check_number(&item->line));
+        TL_FORMAT(check, "%" PRIu64, tl_clues_check_number(&item->line));
     put_shares(b, item,
                (struct tl_sighting){.route = TL_ROUTE_BANK,
                                     .id = item->id,

@@ -73,15 +73,13 @@ static bool hint(struct tl_items *all, struct tl_item *item, const struct tl_kno
             continue;
         tl_date_text(day, check[swapped ? i : 0].on);
         if (swapped)
-            (void)snprintf(text, sizeof text,
-                           "it would match if the payment of %s on %s were %s; was that mistyped?",
-                           tl_money_text(money[0], check[i].minor, currency, TL_MONEY_FULL), day,
-                           tl_money_text(money[1], check[i].minor + off, currency, TL_MONEY_FULL));
+            TL_FORMAT(text, "it would match if the payment of %s on %s were %s; was that mistyped?",
+                      tl_money_text(money[0], check[i].minor, currency, TL_MONEY_FULL), day,
+                      tl_money_text(money[1], check[i].minor + off, currency, TL_MONEY_FULL));
         else if (count > 1 && llabs(off) <= item->line.amount_minor / 10)
-            (void)snprintf(text, sizeof text,
-                           "it is %s %s than %zu payments from %s on; was one mistyped?",
-                           tl_money_text(money[0], llabs(off), currency, TL_MONEY_FULL),
-                           off > 0 ? "more" : "less", count, day);
+            TL_FORMAT(text, "it is %s %s than %zu payments from %s on; was one mistyped?",
+                      tl_money_text(money[0], llabs(off), currency, TL_MONEY_FULL),
+                      off > 0 ? "more" : "less", count, day);
     }
     if (text[0] != '\0')
         item->chosen.reason = tl_pool_text(&all->debts.pool, tl_bytes_str(text));

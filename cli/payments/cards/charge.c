@@ -53,18 +53,13 @@ struct charging {
     struct tl_position position;
 };
 
-static int64_t lesser(int64_t a, int64_t b)
-{
-    return a < b ? a : b;
-}
-
 static int64_t day_begun(int64_t at_s, uint16_t currency)
 {
     const int32_t hour = currency == USD || currency == CAD ? LATEST_AMERICAN_HOUR : LATEST_HOUR;
     const int32_t here = tl_moment_of(at_s, tl_local_offset_min(at_s) - hour * 60).date;
     const int32_t everywhere = tl_moment_of(at_s, LAST_ZONE_MIN).date;
 
-    return lesser(tl_today(), here > everywhere ? here : everywhere);
+    return tl_lesser(tl_today(), here > everywhere ? here : everywhere);
 }
 
 /* The latest.  A card is never charged for arrears, unless they waited for a notice. */
@@ -82,13 +77,11 @@ static const struct tl_arranged_payment *due_of(const struct tl_mandate *m,
 
 static int64_t charges_of(struct tl_card_session *k, const struct tl_mandate *m)
 {
-    char hex[TL_ACT_HEX];
-
     return tl_db_number(
         k->db,
         "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
         " WHERE s.case_id = ? AND c.automatic = 1",
-        TL_CELLS(tl_cell_case(hex, &m->case_id)), 0);
+        TL_CELLS(tl_cell_text(TL_ID_TEXT(&m->case_id))), 0);
 }
 
 /* It has its result, and was made under another authorization or other terms. */
@@ -126,10 +119,10 @@ static void find_try(struct tl_card_session *k, const struct charging *ch, int32
     const struct tl_bytes debt = tl_bytes(ch->m->case_id.b, TL_ID_BYTES);
     char key[40];
 
-    (void)snprintf(key, sizeof key, "charge %d", (int)due_on);
+    TL_FORMAT(key, "charge %d", (int)due_on);
     tl_card_session_id(k, id, key, debt);
     for (unsigned nth = 2; is_past(k, ch, id) || was_not_tried(k, id, nth - 1u); nth++) {
-        (void)snprintf(key, sizeof key, "charge %d %u", (int)due_on, nth);
+        TL_FORMAT(key, "charge %d %u", (int)due_on, nth);
         tl_card_session_id(k, id, key, debt);
     }
 }
@@ -258,10 +251,8 @@ static void tell_uncharged(struct tl_card_session *k, const struct tl_mandate *m
                            int32_t due_on, const char *cause)
 {
     char text[TL_CARD_NOTE + TL_HOLD_TEXT];
-    char day[11];
 
-    tl_date_text(day, due_on);
-    (void)snprintf(text, sizeof text, "The installment of %s %s.", day, cause);
+    TL_FORMAT(text, "The installment of %s %s.", TL_DATE(due_on), cause);
     if (tl_card_session_ok(k))
         tl_card_ask(k, (struct tl_card_payer){m->case_id, m->debtor, m->message}, id, text,
                     TL_URGENCY_TODAY);
@@ -274,7 +265,7 @@ static void tell_once(struct tl_card_session *k, const struct tl_mandate *m, con
     char key[40];
     char id[TL_CARD_ID];
 
-    (void)snprintf(key, sizeof key, "%s %d", kind, (int)due_on);
+    TL_FORMAT(key, "%s %d", kind, (int)due_on);
     tl_card_session_id(k, id, key, tl_bytes(m->case_id.b, TL_ID_BYTES));
     tell_uncharged(k, m, id, due_on, cause);
 }
@@ -292,11 +283,10 @@ static void tell_held(struct tl_card_session *k, const struct tl_mandate *m, int
 {
     char cause[TL_HOLD_TEXT + 200u];
 
-    (void)snprintf(
-        cause, sizeof cause,
-        "is not charged yet: %s. The charge follows if that ends within three days. Unless "
-        "it ends today, move the installment, so that our wait does not make it late",
-        hold);
+    TL_FORMAT(cause,
+              "is not charged yet: %s. The charge follows if that ends within three days. Unless "
+              "it ends today, move the installment, so that our wait does not make it late",
+              hold);
     if (day_begun(k->now_s - BRIEF_S, m->currency) >= due_on)
         tell_once(k, m, "held", due_on, cause);
 }
@@ -362,8 +352,8 @@ static void charge_part(struct tl_card_session *k, struct charging *ch,
     if (notice != NULL && notice->state != TL_CHARGE_LAPSED &&
         (notice->state != TL_CHARGE_ANNOUNCED || today < notice->from_on))
         return;
-    open = lesser(part->open_minor, ch->debt->plan.owed_minor);
-    amount = lesser(open - ch->unposted, m->most_minor);
+    open = tl_lesser(part->open_minor, ch->debt->plan.owed_minor);
+    amount = tl_lesser(open - ch->unposted, m->most_minor);
     in_time = notice != NULL ? notice->state == TL_CHARGE_ANNOUNCED
                              : part->due_on + TL_MANDATE_LATE_DAYS >= today;
     find_try(k, ch, part->due_on, id);
@@ -448,7 +438,6 @@ static void tell_broken(struct tl_card_session *k, const struct tl_mandate *m,
 static void end(struct tl_card_session *k, const struct tl_mandate *m,
                 const struct tl_autopay_debt *debt)
 {
-    char hex[TL_ACT_HEX];
     char stop[TL_CARD_ID];
 
     tell_broken(k, m, debt);
@@ -456,8 +445,9 @@ static void end(struct tl_card_session *k, const struct tl_mandate *m,
         return;
     tl_card_session_id(k, stop, "ended", tl_bytes_str(m->id));
     tl_db_begin(k->db);
-    tl_db_put(k->db, "INSERT INTO card_stop VALUES (?, ?, ?, 1, 0) ON CONFLICT DO NOTHING",
-              TL_CELLS(tl_cell_text(stop), tl_cell_case(hex, &m->case_id), tl_cell_int(k->now_s)));
+    tl_db_put(
+        k->db, "INSERT INTO card_stop VALUES (?, ?, ?, 1, 0) ON CONFLICT DO NOTHING",
+        TL_CELLS(tl_cell_text(stop), tl_cell_text(TL_ID_TEXT(&m->case_id)), tl_cell_int(k->now_s)));
     tl_db_put(k->db, "UPDATE card_mandate SET state = 2 WHERE id = ? AND state < 2",
               TL_CELLS(tl_cell_text(m->id)));
     tl_card_session_commit(k);

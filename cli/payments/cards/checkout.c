@@ -49,8 +49,7 @@ static void keep_new(struct tl_card_session *k, const struct tl_card_visit *visi
     int64_t left;
 
     (void)memcpy(checkout.id, id, TL_CARD_ID);
-    (void)snprintf(checkout.message, sizeof checkout.message, "%s",
-                   visit->message != NULL ? visit->message : "");
+    TL_COPY(checkout.message, visit->message != NULL ? visit->message : "");
     tl_card_debts_open(k, &a);
     for (size_t i = 0; i < shares->count && a.status == TL_OK; i++)
         check_share(&a, &checkout.course, &shares->item[i], shares->count == 1);
@@ -133,8 +132,7 @@ static struct tl_json *outcome_of(const char *state, const struct tl_id *case_id
     tl_json_set_str(out, "state", state);
     tl_json_set(out, "case", tl_json_hex(tl_bytes(case_id->b, TL_ID_BYTES)));
     tl_json_set_int(out, "debtor", debtor);
-    if (deed[0] != '\0')
-        tl_json_set_str(out, "deed", deed);
+    tl_json_set_filled(out, "deed", deed);
     return out;
 }
 
@@ -154,10 +152,9 @@ enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id, struct t
         tl_json_set_int(*out, "currency", c->currency);
         tl_json_set_int(*out, "made_s", checkout.made_s);
         tl_json_set_int(*out, "paid_s", c->at_s[TL_CAUSE_PAYMENT]);
-        tl_json_set(*out, "automatic", tl_json_bool(checkout.automatic));
-        tl_json_set(
-            *out, "usable",
-            tl_json_bool(c->state == TL_COURSE_OPEN && k.now_s < checkout.made_s + TL_CARD_PAGE_S));
+        tl_json_set_bool(*out, "automatic", checkout.automatic);
+        tl_json_set_bool(*out, "usable",
+                         c->state == TL_COURSE_OPEN && k.now_s < checkout.made_s + TL_CARD_PAGE_S);
     } else if (tl_mandate_load(&k, id, &m)) {
         *out = outcome_of(m.state == TL_MANDATE_ASKED    ? "open"
                           : m.state == TL_MANDATE_ACTIVE ? "saved"

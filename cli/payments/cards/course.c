@@ -9,11 +9,6 @@
 
 const char *const tl_course_states[] = {"open", "pending", "expired", "failed", "paid"};
 
-static int64_t lesser(int64_t a, int64_t b)
-{
-    return a < b ? a : b;
-}
-
 static int64_t greater(int64_t a, int64_t b)
 {
     return a > b ? a : b;
@@ -52,7 +47,7 @@ static void add_payment(struct tl_course *c, const struct tl_card_fact *fact)
     c->by_bank = c->by_bank || fact->kind == TL_FACT_PAID_BY_BANK;
     c->paid_minor += fact->amount_minor;
     c->unexpected = c->unexpected && fact->amount_minor != asked(c);
-    c->at_s[TL_CAUSE_PAYMENT] = first_s == 0 ? fact->at_s : lesser(first_s, fact->at_s);
+    c->at_s[TL_CAUSE_PAYMENT] = first_s == 0 ? fact->at_s : tl_lesser(first_s, fact->at_s);
     if (strcmp(fact->payment, c->payment) > 0)
         (void)memcpy(c->payment, fact->payment, sizeof c->payment);
 }
@@ -125,9 +120,9 @@ void tl_course_add_up(struct tl_course *c, const struct tl_card_fact *facts, siz
     add_failure(c, facts, count);
     c->unexpected = c->unexpected && c->state == TL_COURSE_PAID;
     /* A bank can charge back more than is left, but the debt does not grow by that. */
-    c->back_minor[TL_CAUSE_REFUND] = lesser(c->back_minor[TL_CAUSE_REFUND], c->paid_minor);
-    c->back_minor[TL_CAUSE_CHARGEBACK] =
-        lesser(c->back_minor[TL_CAUSE_CHARGEBACK], c->paid_minor - c->back_minor[TL_CAUSE_REFUND]);
+    c->back_minor[TL_CAUSE_REFUND] = tl_lesser(c->back_minor[TL_CAUSE_REFUND], c->paid_minor);
+    c->back_minor[TL_CAUSE_CHARGEBACK] = tl_lesser(c->back_minor[TL_CAUSE_CHARGEBACK],
+                                                   c->paid_minor - c->back_minor[TL_CAUSE_REFUND]);
 }
 
 int64_t tl_course_back(const struct tl_course *c)
@@ -186,7 +181,7 @@ static int64_t room_of(const struct tl_course *c, size_t share, enum tl_course_c
     const int64_t amount = c->share[share].amount_minor;
     const int64_t room = (cause == TL_CAUSE_PAYMENT ? amount : 0) - posted_for(c, share, cause);
 
-    return greater(0, lesser(room, amount - tl_course_posted(c, share)));
+    return greater(0, tl_lesser(room, amount - tl_course_posted(c, share)));
 }
 
 /* Divides what the entries lack: failed refunds, won chargebacks, and what was never posted. */
@@ -195,7 +190,7 @@ static void divide_lack(const struct tl_course *c, int64_t lacks[TL_COURSE_CAUSE
     int64_t rest = greater(0, tl_course_target(c) - tl_course_posted(c, TL_COURSE_ALL));
 
     for (enum tl_course_cause cause = TL_CAUSE_REFUND; cause <= TL_CAUSE_CHARGEBACK; cause++) {
-        lacks[cause] = lesser(rest, greater(0, -left_of(c, cause)));
+        lacks[cause] = tl_lesser(rest, greater(0, -left_of(c, cause)));
         rest -= lacks[cause];
     }
     lacks[TL_CAUSE_PAYMENT] = rest;
@@ -209,7 +204,7 @@ int64_t tl_course_waiting(const struct tl_course *c, int64_t parts[TL_CARD_DEBTS
     for (size_t i = 0; i < c->shares; i++) {
         parts[i] = 0;
         for (enum tl_course_cause cause = TL_CAUSE_PAYMENT; cause <= TL_CAUSE_CHARGEBACK; cause++) {
-            const int64_t part = lesser(lacks[cause], room_of(c, i, cause));
+            const int64_t part = tl_lesser(lacks[cause], room_of(c, i, cause));
 
             parts[i] += part;
             lacks[cause] -= part;
@@ -252,7 +247,7 @@ static void add(struct tl_course *c, struct tl_course_entry entry)
 static void give(struct tl_course *c, int64_t amount, enum tl_course_cause cause)
 {
     for (size_t i = 0; i < c->shares && amount > 0 && !c->unexpected; i++) {
-        const int64_t part = lesser(amount, room_of(c, i, cause));
+        const int64_t part = tl_lesser(amount, room_of(c, i, cause));
 
         if (c->share[i].held != NULL || tl_course_is_stuck(c, i))
             continue;
@@ -297,8 +292,8 @@ static int64_t reverse_some(struct tl_course *c, int64_t amount, enum tl_course_
                             bool covered)
 {
     for (size_t i = c->shares; i-- > 0;) {
-        const int64_t most = covered ? lesser(amount, c->share[i].spare_minor) : amount;
-        const int64_t part = tl_course_is_stuck(c, i) ? 0 : lesser(most, tl_course_posted(c, i));
+        const int64_t most = covered ? tl_lesser(amount, c->share[i].spare_minor) : amount;
+        const int64_t part = tl_course_is_stuck(c, i) ? 0 : tl_lesser(most, tl_course_posted(c, i));
 
         if (part > 0)
             reverse(c, i, part, cause);
@@ -318,9 +313,9 @@ static bool may_get_more(const struct tl_course *c, size_t share)
 static int64_t take_credit(struct tl_course *c, int64_t amount, bool full)
 {
     for (size_t i = c->shares; i-- > 0;) {
-        const int64_t room = lesser(c->share[i].credit_minor, tl_course_posted(c, i));
+        const int64_t room = tl_lesser(c->share[i].credit_minor, tl_course_posted(c, i));
         const bool left_out = tl_course_is_stuck(c, i) || (full && may_get_more(c, i));
-        const int64_t part = left_out ? 0 : greater(0, lesser(amount, room));
+        const int64_t part = left_out ? 0 : greater(0, tl_lesser(amount, room));
 
         add(c, (struct tl_course_entry){.share = i,
                                         .type = TL_ENTRY_REFUND_PAID,
@@ -346,7 +341,7 @@ static void take(struct tl_course *c, int64_t amount)
     const int64_t charged = c->at_s[TL_CAUSE_CHARGEBACK] >= c->at_s[TL_CAUSE_REFUND]
                                 ? greater(0, left_of(c, TL_CAUSE_CHARGEBACK))
                                 : 0;
-    const int64_t refunded = lesser(amount - charged, left_of(c, TL_CAUSE_REFUND));
+    const int64_t refunded = tl_lesser(amount - charged, left_of(c, TL_CAUSE_REFUND));
 
     if (refunded > 0)
         take_refund(c, refunded);
@@ -361,7 +356,7 @@ static bool spare_held(struct tl_course *c, int64_t lacks)
     const size_t before = c->entries;
     const int64_t fresh = c->back_minor[TL_CAUSE_REFUND] - c->seen_refunded_minor;
     const int64_t taken = greater(0, c->seen_posted_minor - tl_course_posted(c, TL_COURSE_ALL));
-    const int64_t left = lesser(fresh - taken, left_of(c, TL_CAUSE_REFUND));
+    const int64_t left = tl_lesser(fresh - taken, left_of(c, TL_CAUSE_REFUND));
     bool held = false;
 
     for (size_t i = 0; i < c->shares; i++)

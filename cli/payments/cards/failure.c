@@ -19,7 +19,7 @@ static void stop(struct tl_card_session *k, const struct tl_checkout *checkout,
                      TL_CELLS(tl_cell_case(hex, case_id), tl_cell_int(checkout->course.failed_s)),
                      0) > 0)
         return;
-    (void)snprintf(key, sizeof key, "disowned %s", checkout->id);
+    TL_FORMAT(key, "disowned %s", checkout->id);
     tl_card_session_id(k, id, key, tl_bytes(case_id->b, TL_ID_BYTES));
     tl_stop_keep(k, case_id, id);
 }

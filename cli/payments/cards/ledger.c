@@ -129,8 +129,6 @@ int32_t tl_card_payment_day(struct tl_action_session *a, const struct tl_act_ste
 {
     const struct tl_case *c = &a->debt[step->debt].c;
     struct tl_started told;
-    char hex[TL_ACT_HEX];
-    char day[11];
 
     if (started_on >= arrived_on || a->debt[step->debt].hidden)
         return arrived_on;
@@ -142,12 +140,12 @@ int32_t tl_card_payment_day(struct tl_action_session *a, const struct tl_act_ste
         (c->deal == TL_DEAL_SETTLEMENT_OFFERED &&
          is_between(c->deal_due_on, started_on, arrived_on)))
         return started_on;
-    tl_date_text(day, started_on);
-    return tl_db_number(a->book->db,
-                        "SELECT count(*) FROM leaf WHERE case_id = ? AND date >= ? AND type IN"
-                        " ('INSTALMENT_MISSED', 'SETTLEMENT_VOID', 'PROMISE_BROKEN',"
-                        " 'FEE_ASSESSED')",
-                        TL_CELLS(tl_cell_case(hex, &c->id), tl_cell_text(day)), 0) > 0
+    return tl_db_number(
+               a->book->db,
+               "SELECT count(*) FROM leaf WHERE case_id = ? AND date >= ? AND type IN"
+               " ('INSTALMENT_MISSED', 'SETTLEMENT_VOID', 'PROMISE_BROKEN',"
+               " 'FEE_ASSESSED')",
+               TL_CELLS(tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_text(TL_DATE(started_on))), 0) > 0
                ? started_on
                : arrived_on;
 }
@@ -161,13 +159,11 @@ int32_t tl_card_payment_day(struct tl_action_session *a, const struct tl_act_ste
 static int64_t about(struct tl_action_session *a, const struct tl_act_debt *debt, const char *sql,
                      uint64_t leaf)
 {
-    char hex[TL_ACT_HEX];
-
-    return leaf == 0
-               ? 0
-               : tl_db_number(a->book->db, sql,
-                              TL_CELLS(tl_cell_case(hex, &debt->c.id), tl_cell_int((int64_t)leaf)),
-                              0);
+    return leaf == 0 ? 0
+                     : tl_db_number(a->book->db, sql,
+                                    TL_CELLS(tl_cell_text(TL_ID_TEXT(&debt->c.id)),
+                                             tl_cell_int((int64_t)leaf)),
+                                    0);
 }
 
 static uint64_t first_leaf(const struct tl_course *c, size_t share, uint16_t type)

@@ -108,7 +108,7 @@ static struct tl_json *row_of(struct tl_card_session *k, const struct tl_action_
         tl_json_set_str(row, "date", day);
         set_debts(row, &a, &checkout);
         tl_json_set_str(row, "state", tl_course_states[c->state]);
-        tl_json_set(row, "automatic", tl_json_bool(checkout.automatic));
+        tl_json_set_bool(row, "automatic", checkout.automatic);
         tl_json_set_int(row, "refunded_minor", c->back_minor[TL_CAUSE_REFUND]);
         tl_json_set_int(row, "charged_back_minor", c->back_minor[TL_CAUSE_CHARGEBACK]);
         tl_json_set_int(row, "posted_minor", tl_course_posted(c, TL_COURSE_ALL));
@@ -185,7 +185,7 @@ static bool take_total(void *host, const struct tl_db_row *row)
     const int64_t posted = row->cell[5].number;
     const int64_t ledger = t->ledger[row->cell[0].number % 1000];
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_json_set_int(total, keys[i], row->cell[i].number);
     set_unless_zero(total, "closed_minor", row->cell[4].number);
     tl_json_set_int(total, "waiting_minor",
@@ -254,14 +254,12 @@ static void add_row(struct tl_json *take[2], struct tl_json *row)
 /* It is no stored note, so that it ends with the credit. */
 static struct tl_json *with_overpayment(struct tl_json *row, int64_t minor)
 {
-    char money[TL_MONEY_TEXT];
     char note[TL_CARD_NOTE];
 
     if (minor == 0 || tl_json_get(row, "note") != NULL)
         return row;
-    (void)snprintf(
-        note, sizeof note, "%s was more than was owed; refund it, or apply the credit",
-        tl_money_text(money, minor, (uint16_t)tl_json_get_int(row, "currency"), TL_MONEY_FULL));
+    TL_FORMAT(note, "%s was more than was owed; refund it, or apply the credit",
+              TL_MONEY(minor, (uint16_t)tl_json_get_int(row, "currency"), TL_MONEY_FULL));
     tl_json_set_str(row, "note", note);
     return row;
 }
@@ -320,7 +318,7 @@ enum tl_status tl_card_list(struct tl_workspace *ws, const struct tl_card_list_r
     tl_json_free(overpaid);
     tl_json_free(ids);
     if (!tl_card_session_ok(&k)) {
-        for (size_t i = 0; i < sizeof take / sizeof take[0]; i++)
+        for (size_t i = 0; i < TL_COUNT(take); i++)
             tl_json_free(take[i]);
         return k.status;
     }

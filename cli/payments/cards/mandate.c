@@ -59,7 +59,7 @@ static bool take_authority(void *host, const struct tl_db_row *row)
     tl_cell_copy(ref, sizeof ref, &row->cell[0]);
     debt->mandate_leaf = row->cell[1].number;
     if (strncmp(ref, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) == 0)
-        (void)snprintf(debt->mandate, sizeof debt->mandate, "%.20s", ref + strlen(TL_CARD_PREFIX));
+        TL_FORMAT(debt->mandate, "%.20s", ref + strlen(TL_CARD_PREFIX));
     return false;
 }
 
@@ -73,7 +73,6 @@ static void read_debt(struct tl_action_session *a, const struct tl_case *c,
 {
     struct tl_list facets = c->facets;
     struct tl_facet facet;
-    char hex[TL_ACT_HEX];
 
     debt->ours = c->holder == a->self;
     debt->held = c->holds != 0 || c->disputes.count > 0;
@@ -82,11 +81,12 @@ static void read_debt(struct tl_action_session *a, const struct tl_case *c,
     tl_db_few(a->book->db,
               "SELECT ref, leaf FROM leaf WHERE case_id = ? AND type = 'AUTOPAY_AUTHORISE' AND"
               " void = 0 ORDER BY leaf DESC LIMIT 1",
-              TL_CELLS(tl_cell_case(hex, &c->id)), &(struct tl_db_visitor){take_authority, debt});
+              TL_CELLS(tl_cell_text(TL_ID_TEXT(&c->id))),
+              &(struct tl_db_visitor){take_authority, debt});
     debt->deal_leaf =
-        tl_db_number(a->book->db, LAST_DEAL(""), TL_CELLS(tl_cell_case(hex, &c->id)), 0);
+        tl_db_number(a->book->db, LAST_DEAL(""), TL_CELLS(tl_cell_text(TL_ID_TEXT(&c->id))), 0);
     debt->terms_leaf = tl_db_number(a->book->db, LAST_DEAL("'PLAN_CHANGE', "),
-                                    TL_CELLS(tl_cell_case(hex, &c->id)), 0);
+                                    TL_CELLS(tl_cell_text(TL_ID_TEXT(&c->id))), 0);
 }
 
 struct tl_autopay_debt *tl_autopay_debt_new(struct tl_card_session *k, const struct tl_id *case_id)
@@ -189,7 +189,6 @@ static void keep_new(struct tl_card_session *k, const struct tl_card_visit *visi
     const int64_t terms_leaf = debt->terms_leaf;
     struct tl_autopay terms;
     char digest[TL_CARD_ID];
-    char hex[TL_ACT_HEX];
     bool live = false;
 
     show(k, request, true, debt, &terms);
@@ -211,7 +210,7 @@ static void keep_new(struct tl_card_session *k, const struct tl_card_visit *visi
         "INSERT INTO card_mandate (id, case_id, message, debtor, live, most_minor, currency,"
         " first_on, broken, words, made_s) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO"
         " NOTHING",
-        TL_CELLS(tl_cell_text(id), tl_cell_case(hex, &request->case_id),
+        TL_CELLS(tl_cell_text(id), tl_cell_text(TL_ID_TEXT(&request->case_id)),
                  tl_cell_text(visit->message != NULL ? visit->message : ""),
                  tl_cell_int(visit->debtor), tl_cell_int(live), tl_cell_int(terms.most_minor),
                  tl_cell_int(terms.currency), tl_cell_int(tl_today()), tl_cell_int(broken),
@@ -248,8 +247,7 @@ enum tl_status tl_autopay_start(struct tl_workspace *ws, const struct tl_process
 
 void tl_stop_keep(struct tl_card_session *k, const struct tl_id *case_id, const char *id)
 {
-    char hex[TL_ACT_HEX];
-    const struct tl_cell debt = tl_cell_case(hex, case_id);
+    const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(case_id));
 
     if (!tl_card_session_ok(k))
         return;
@@ -295,7 +293,7 @@ static bool authorize(struct tl_card_session *k, const struct tl_mandate *m, uin
     enum tl_course_outcome outcome = TL_OUTCOME_DENIED;
     struct tl_action_session a;
 
-    (void)snprintf(step.ref, sizeof step.ref, TL_CARD_PREFIX "%s", m->id);
+    TL_FORMAT(step.ref, TL_CARD_PREFIX "%s", m->id);
     tl_card_debts_open(k, &a);
     step.debt = tl_card_debt(&a, &m->case_id);
     a.on = tl_card_day(m->saved_s);

@@ -45,7 +45,7 @@ static void move(struct tl_action_session *a, const struct tl_body_credit_moved 
     if (tl_listing_sums(&a->debt[taker].c).listed_on >= a->on)
         tl_act_fail(a, TL_ERR_REFUSED, NULL,
                     "today's list moved this credit to a case of its own; refund it tomorrow");
-    (void)snprintf(step.ref, sizeof step.ref, "%.40s#%zu", a->ref, a->steps / 2u + 1u);
+    TL_FORMAT(step.ref, "%.40s#%zu", a->ref, a->steps / 2u + 1u);
     tl_act_add(a, step, body);
     step.debt = taker;
     tl_act_add(a, step, body);

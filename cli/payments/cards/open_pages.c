@@ -50,8 +50,8 @@ static bool expire(struct tl_card_session *k, const char *id)
     enum tl_status status = TL_ERR_REFUSED;
 
     if (tl_json_count(found) > 0) {
-        (void)snprintf(fact.ours, sizeof fact.ours, "%s", id);
-        (void)snprintf(fact.object, sizeof fact.object, "%s", tl_json_chars(tl_json_at(found, 0)));
+        TL_COPY(fact.ours, id);
+        TL_COPY(fact.object, tl_json_chars(tl_json_at(found, 0)));
         fact.live =
             tl_db_number(k->db, "SELECT live FROM card_checkout WHERE id = ?", &cell, 1, 0) != 0;
         status = k->processor->kind->expire(k->processor, fact.object, k->why);

@@ -82,18 +82,16 @@ static bool take_debt(void *host, const struct tl_db_row *row)
         within_trust(&row->cell[6], row->cell[4].number - withheld_of(f->positions, &row->cell[0]));
     const uint64_t at = f->total;
     struct tl_json *one;
-    char day[11];
 
     f->total += minor > 0;
     if (minor <= 0 || at < f->request->from ||
         (f->request->count != 0 && at - f->request->from >= f->request->count))
         return true;
     one = tl_json_object();
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(texts); i++)
         if (row->cell[i].bytes.len > 0)
             tl_json_set(one, texts[i], tl_json_text(row->cell[i].bytes));
-    tl_date_text(day, (int32_t)row->cell[5].number);
-    tl_json_set_str(one, "paid_on", day);
+    tl_json_set_str(one, "paid_on", TL_DATE((int32_t)row->cell[5].number));
     tl_json_set_int(one, "currency", row->cell[3].number);
     tl_json_set_int(one, "overpaid_minor", minor);
     tl_json_add(f->rows, one);
@@ -122,10 +120,9 @@ static int64_t left_on(struct tl_card_session *k, const char *name, const char *
     (void)snprintf(id, TL_CARD_ID, "%.20s", name + strlen(TL_CARD_PREFIX));
     if (tl_checkout_load(k, id, &checkout)) {
         for (size_t i = 0; i < checkout.course.shares; i++) {
-            char hex[TL_ACT_HEX];
-
-            tl_hex(hex, tl_bytes(checkout.course.share[i].case_id.b, TL_ID_BYTES));
-            left = strcmp(hex, debt) == 0 ? tl_course_posted(&checkout.course, i) : left;
+            left = strcmp(TL_ID_TEXT(&checkout.course.share[i].case_id), debt) == 0
+                       ? tl_course_posted(&checkout.course, i)
+                       : left;
         }
     }
     tl_checkout_free(&checkout);

@@ -11,7 +11,6 @@ static struct tl_json *row_to_refund(struct tl_card_session *k,
     struct tl_json *rows;
     struct tl_json *row;
     char hex[TL_ACT_HEX] = "";
-    char money[TL_MONEY_TEXT];
     int64_t seen;
     bool posting;
 
@@ -35,8 +34,8 @@ static struct tl_json *row_to_refund(struct tl_card_session *k,
     if (tl_card_session_ok(k) && seen != 0 && seen != tl_json_get_int(row, "amount_minor"))
         k->status =
             tl_why_field(k->why, TL_ERR_STALE, "amount", "the amount to refund is now %s",
-                         tl_money_text(money, tl_json_get_int(row, "amount_minor"),
-                                       (uint16_t)tl_json_get_int(row, "currency"), TL_MONEY_FULL));
+                         TL_MONEY(tl_json_get_int(row, "amount_minor"),
+                                  (uint16_t)tl_json_get_int(row, "currency"), TL_MONEY_FULL));
     if (k->status == TL_OK)
         return row;
     tl_json_free(row);

@@ -20,11 +20,6 @@ bool tl_card_takes(uint16_t currency)
     return known != NULL && strstr("USD CAD EUR GBP CHF AUD NZD", known->code) != NULL;
 }
 
-static char *copy(const char *text)
-{
-    return text != NULL ? tl_mem_copy(text, strlen(text)) : NULL;
-}
-
 static char *origin_read(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,
                          const char *url)
 {
@@ -41,7 +36,7 @@ static char *origin_read(struct tl_fields *fields, const struct tl_yaml_node *ma
                        "write '%s' without a path, like https://example.com; only 127.0.0.1 may "
                        "use http://",
                        key);
-        return copy("");
+        return tl_text_copy("");
     }
     return tl_mem_copy(url, (size_t)(host - url) + len);
 }
@@ -51,7 +46,7 @@ static char *path_read(struct tl_fields *fields, const struct tl_yaml_node *map,
     const char *path = NULL;
 
     tl_fields_path(fields, map, key, &path);
-    return copy(path);
+    return tl_text_copy(path);
 }
 
 enum tl_status tl_processor_is_live(const struct tl_processor *processor, bool *live,
@@ -115,7 +110,7 @@ struct tl_processor *tl_processor_parse(struct tl_fields *fields, const struct t
     p->secret_file[0] = path_read(fields, map, "secret_file");
     p->secret_file[1] = path_read(fields, map, "old_secret_file");
     p->ca_file = path_read(fields, map, "ca_file");
-    p->folder = copy(fields->folder);
+    p->folder = tl_text_copy(fields->folder);
     p->held = tl_json_object();
     if (fields->status == TL_OK)
         return p;

@@ -24,7 +24,7 @@ static void find(struct tl_card_session *k, const char *begin, char id[TL_CARD_I
         tl_card_session_fail(k, TL_ERR_USAGE, "id", "a card payment's id has 6 to 20 hex digits");
         return;
     }
-    (void)snprintf(pattern, sizeof pattern, "%.20s%%", typed);
+    TL_FORMAT(pattern, "%.20s%%", typed);
     ids = tl_card_session_texts(k, "SELECT id FROM card_checkout WHERE id LIKE ? LIMIT 2",
                                 TL_CELLS(tl_cell_text(pattern)));
     if (tl_json_count(ids) == 1)
@@ -107,9 +107,9 @@ static void keep_request(struct tl_card_session *k, const char *id, int64_t mino
 
     tl_db_begin(k->db);
     check_no_rival(k, id);
-    (void)snprintf(key, sizeof key, "refund %d",
-                   (int)tl_db_number(k->db, "SELECT count(*) FROM card_refund WHERE checkout = ?",
-                                     &checkout, 1, 0));
+    TL_FORMAT(key, "refund %d",
+              (int)tl_db_number(k->db, "SELECT count(*) FROM card_refund WHERE checkout = ?",
+                                &checkout, 1, 0));
     tl_card_session_id(k, refund, key, tl_bytes_str(id));
     tl_db_put(k->db, "INSERT INTO card_refund VALUES (?, ?, ?, ?, 0, 0)",
               TL_CELLS(tl_cell_text(refund), checkout, tl_cell_int(minor), tl_cell_int(k->now_s)));
@@ -121,7 +121,6 @@ enum tl_status tl_card_refund(struct tl_workspace *ws, const char *id,
                               struct tl_why *why)
 {
     struct tl_checkout checkout;
-    char money[TL_MONEY_TEXT];
     struct tl_card_session k;
     int64_t minor = 0;
     int64_t room;
@@ -134,9 +133,9 @@ enum tl_status tl_card_refund(struct tl_workspace *ws, const char *id,
     if (tl_card_session_ok(&k) && (minor == 0 || minor > room))
         room += tl_checkout_bring_back(&k, &checkout, minor != 0 ? minor - room : 0);
     if (tl_card_session_ok(&k) && (room == 0 || minor > room))
-        k.status = tl_why_field(
-            why, TL_ERR_REFUSED, "credit", "only %s of this payment is credit or waits",
-            tl_money_text(money, room, checkout.course.currency, TL_MONEY_FULL));
+        k.status = tl_why_field(why, TL_ERR_REFUSED, "credit",
+                                "only %s of this payment is credit or waits",
+                                TL_MONEY(room, checkout.course.currency, TL_MONEY_FULL));
     if (tl_card_session_ok(&k))
         keep_request(&k, checkout.id, minor != 0 ? minor : room);
     tl_checkout_free(&checkout);
@@ -181,7 +180,6 @@ static void keep_closed(struct tl_card_session *k, struct tl_checkout *checkout)
 {
     const struct tl_course *c = &checkout->course;
     const int64_t kept = set_aside(checkout);
-    char money[TL_MONEY_TEXT];
     char note[TL_CARD_NOTE];
 
     tl_checkout_note(note, checkout);
@@ -201,7 +199,7 @@ static void keep_closed(struct tl_card_session *k, struct tl_checkout *checkout)
     if (kept > 0 && tl_card_session_ok(k))
         tl_warn(tl_workspace_listener(k->ws), NULL,
                 "%s still waits, and is posted when no dispute is open",
-                tl_money_text(money, kept, c->currency, TL_MONEY_FULL));
+                TL_MONEY(kept, c->currency, TL_MONEY_FULL));
 }
 
 enum tl_status tl_card_close(struct tl_workspace *ws, const char *id, struct tl_sink *sink,

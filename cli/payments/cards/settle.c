@@ -311,13 +311,12 @@ void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkou
                  {owed_again(c), " was refunded, and is owed again", ""},
                  {-owed_again(c), " is credit again, because its refund failed", ""},
                  {credit_left_behind(c), " was overpaid on a debt that has left you", ""}};
-    char money[TL_MONEY_TEXT];
 
     note[0] = '\0';
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(parts); i++)
         if (parts[i].minor > 0)
-            say(note, tl_money_text(money, parts[i].minor, c->currency, TL_MONEY_FULL),
-                parts[i].words, parts[i].cause);
+            say(note, TL_MONEY(parts[i].minor, c->currency, TL_MONEY_FULL), parts[i].words,
+                parts[i].cause);
     if (was_absorbed(c))
         say(note, "", "it was taken for a decrease on a list, so the balance may be too high", "");
     if (lost_a_deal(c))
@@ -355,7 +354,7 @@ static void ask_person(struct tl_card_session *k, const struct tl_checkout *chec
     char text[TL_CARD_NOTE + 48u];
 
     tl_card_session_id(k, key, checkout->id, tl_bytes_str(note));
-    (void)snprintf(text, sizeof text, "Card payment %.8s: %s.", checkout->id, note);
+    TL_FORMAT(text, "Card payment %.8s: %s.", checkout->id, note);
     tl_card_ask(k,
                 (struct tl_card_payer){checkout->course.share[0].case_id, checkout->debtor,
                                        checkout->message},
@@ -378,10 +377,10 @@ static void keep_deed(struct tl_card_session *k, struct tl_checkout *checkout)
         tl_json_add(entries, row);
     }
     tl_json_set_str(facts, "payment", checkout->id);
-    tl_json_set(facts, "automatic", tl_json_bool(checkout->automatic));
-    tl_json_set(facts, "several", tl_json_bool(c->shares > 1));
-    tl_json_set(facts, "partly", tl_json_bool(tl_json_count(entries) < c->shares));
-    tl_json_set(facts, "absorbed", tl_json_bool(was_absorbed(c)));
+    tl_json_set_bool(facts, "automatic", checkout->automatic);
+    tl_json_set_bool(facts, "several", c->shares > 1);
+    tl_json_set_bool(facts, "partly", tl_json_count(entries) < c->shares);
+    tl_json_set_bool(facts, "absorbed", was_absorbed(c));
     if (tl_json_count(entries) > 0)
         k->status = tl_debtor_did(
             k->ws,

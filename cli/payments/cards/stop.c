@@ -57,7 +57,7 @@ static uint64_t record(struct tl_card_session *k, const char *id, const struct s
     struct tl_action_session a;
     uint64_t leaf = 0;
 
-    (void)snprintf(step.ref, sizeof step.ref, "stop-%s", id);
+    TL_FORMAT(step.ref, "stop-%s", id);
     tl_card_debts_open(k, &a);
     step.debt = tl_card_debt(&a, &s->case_id);
     a.on = tl_card_day(s->made_s);
@@ -85,7 +85,6 @@ enum tl_status tl_autopay_stop(struct tl_workspace *ws, const struct tl_id *case
     struct tl_why cause = {0};
     struct tl_card_session k;
     char id[TL_CARD_ID];
-    char hex[TL_ACT_HEX];
     struct stop s;
 
     *out = (struct tl_autopay_stopped){.was_on = false};
@@ -100,7 +99,7 @@ enum tl_status tl_autopay_stop(struct tl_workspace *ws, const struct tl_id *case
         tl_db_number(k.db,
                      "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
                      " WHERE s.case_id = ? AND c.automatic = 1 AND c.state = 0 AND c.answered < 2",
-                     TL_CELLS(tl_cell_case(hex, case_id)), 0) > 0;
+                     TL_CELLS(tl_cell_text(TL_ID_TEXT(case_id))), 0) > 0;
     if (!tl_card_session_ok(&k))
         return k.status;
     k.why = &cause;

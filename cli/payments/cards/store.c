@@ -61,7 +61,7 @@ static const char *const steps[] = {
     ("CREATE TABLE card_page (checkout TEXT PRIMARY KEY, session TEXT NOT NULL, left_minor INTEGER"
      " NOT NULL, ending INTEGER NOT NULL);"
      "CREATE INDEX card_checkout_unpaid ON card_checkout (state, made_s) WHERE state < 2;")};
-static const struct tl_records_part part = {"cards", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"cards", steps, TL_COUNT(steps)};
 
 /* ---- an operation ---- */
 
@@ -161,7 +161,6 @@ void tl_checkout_insert(struct tl_card_session *k, const struct tl_checkout *che
 {
     const struct tl_course *c = &checkout->course;
     const struct tl_cell id = tl_cell_text(checkout->id);
-    char hex[TL_ACT_HEX];
 
     if (tl_db_run(k->db,
                   "INSERT INTO card_checkout (id, message, debtor, automatic, live, currency,"
@@ -172,7 +171,8 @@ void tl_checkout_insert(struct tl_card_session *k, const struct tl_checkout *che
         return;
     for (size_t i = 0; i < c->shares; i++)
         tl_db_put(k->db, "INSERT INTO card_share VALUES (?, ?, ?, ?)",
-                  TL_CELLS(id, tl_cell_int((int64_t)i), tl_cell_case(hex, &c->share[i].case_id),
+                  TL_CELLS(id, tl_cell_int((int64_t)i),
+                           tl_cell_text(TL_ID_TEXT(&c->share[i].case_id)),
                            tl_cell_int(c->share[i].amount_minor)));
 }
 

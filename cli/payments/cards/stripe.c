@@ -62,7 +62,7 @@ static void number(struct call *c, const char *name, int64_t value)
 {
     char text[24];
 
-    (void)snprintf(text, sizeof text, "%" PRId64, value);
+    TL_FORMAT(text, "%" PRId64, value);
     field(c, name, text);
 }
 
@@ -115,9 +115,8 @@ static enum tl_status exchange(const struct tl_processor *p, struct call *c, con
     char fault[160];
     enum tl_status status;
 
-    (void)snprintf(once, sizeof once, "Idempotency-Key: %s", get ? "" : c->once);
-    (void)snprintf(url, sizeof url, "%s%s%s%.*s", p->url, c->path, get ? "?" : "",
-                   get ? (int)c->len : 0, c->form);
+    TL_FORMAT(once, "Idempotency-Key: %s", get ? "" : c->once);
+    TL_FORMAT(url, "%s%s%s%.*s", p->url, c->path, get ? "?" : "", get ? (int)c->len : 0, c->form);
     status = tl_http_send(&request, &response, why);
     if (status == TL_OK) {
         c->answer = tl_json_parse(tl_buf_bytes(&response.body), fault, sizeof fault);
@@ -140,7 +139,7 @@ static enum tl_status send_call(const struct tl_processor *p, struct call *c, st
     status = tl_processor_secret(p, p->key_file, &key, why);
     if (status != TL_OK)
         return status;
-    (void)snprintf(login, sizeof login, "Authorization: Bearer %s", key.text);
+    TL_FORMAT(login, "Authorization: Bearer %s", key.text);
     tl_file_bytes_free(&key);
     status = exchange(p, c, login, why);
     tl_wipe(login, sizeof login);
@@ -190,7 +189,7 @@ static enum tl_status ask_to_save(const struct tl_processor *p, const struct tl_
     struct call c = {.path = "/v1/customers", .once = once};
     enum tl_status status;
 
-    (void)snprintf(once, sizeof once, "%s-customer", order->id);
+    TL_FORMAT(once, "%s-customer", order->id);
     field(&c, "metadata[" TL_STRIPE_MARK "]", order->id);
     status = ask(p, &c, "id", customer, why);
     field(session, "mode", "setup");
@@ -245,8 +244,8 @@ static enum tl_status expire(const struct tl_processor *p, const char *session, 
     char id[TL_CARD_URL];
     struct call c = {.path = path, .once = once};
 
-    (void)snprintf(path, sizeof path, "/v1/checkout/sessions/%s/expire", session);
-    (void)snprintf(once, sizeof once, "%.64s-expire", session);
+    TL_FORMAT(path, "/v1/checkout/sessions/%s/expire", session);
+    TL_FORMAT(once, "%.64s-expire", session);
     return ask(p, &c, "id", id, why);
 }
 
@@ -297,8 +296,8 @@ static enum tl_status forget(const struct tl_processor *p, const char *card, str
     char id[TL_CARD_URL];
     struct call c = {.path = path, .once = once};
 
-    (void)snprintf(path, sizeof path, "/v1/payment_methods/%s/detach", card);
-    (void)snprintf(once, sizeof once, "%.64s-detach", card);
+    TL_FORMAT(path, "/v1/payment_methods/%s/detach", card);
+    TL_FORMAT(once, "%.64s-detach", card);
     return ask(p, &c, "id", id, why);
 }
 

@@ -247,7 +247,7 @@ static const struct {
 
 const char *tl_stripe_event_type(size_t index)
 {
-    return index < sizeof types / sizeof types[0] ? types[index].type : NULL;
+    return index < TL_COUNT(types) ? types[index].type : NULL;
 }
 
 /* In our version, an object without one of these is another seller's.  In another version the field
@@ -269,7 +269,7 @@ static bool has_our_fields(const struct tl_json *event, const struct tl_json *ob
 
     if (version == NULL || strcmp(version, TL_STRIPE_VERSION) == 0)
         return true;
-    for (size_t i = 0; i < sizeof needed / sizeof needed[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(needed); i++)
         if (strncmp(tl_json_get_str(event, "type"), needed[i][0], strlen(needed[i][0])) == 0 &&
             tl_json_get(object, needed[i][1]) == NULL)
             return false;

@@ -12,17 +12,11 @@ void tl_autopay_words(struct tl_autopay *terms, const struct tl_autopay_request 
     const bool spanish = strcmp(request->language, "es") == 0;
     const char *phone = request->phone != NULL ? request->phone : "";
     const char *by_phone = phone[0] == '\0' ? "" : spanish ? " o llamando al " : " or by calling ";
-    char most[TL_MONEY_TEXT];
-    char next[TL_MONEY_TEXT];
     char day[TL_DATE_WORDS] = "";
-    char date[11];
 
-    tl_date_text(date, terms->next_on);
-    (void)tl_date_words(day, date, spanish ? TL_SPANISH : TL_ENGLISH, false);
-    (void)tl_money_text(most, terms->most_minor, terms->currency, TL_MONEY_FULL);
-    (void)tl_money_text(next, terms->next_minor, terms->currency, TL_MONEY_FULL);
-    (void)snprintf(
-        terms->text, sizeof terms->text,
+    (void)tl_date_words(day, TL_DATE(terms->next_on), spanish ? TL_SPANISH : TL_ENGLISH, false);
+    TL_FORMAT(
+        terms->text,
         spanish
             ? "Autorizo a %.200s a cobrar cada pago de mi plan a la tarjeta que voy a ingresar, el "
               "día en que vence o hasta tres días después. El primer cobro es de %s, el %s. Si "
@@ -46,5 +40,6 @@ void tl_autopay_words(struct tl_autopay *terms, const struct tl_autopay_request 
               "can pay my plan in another way. I can stop the charges at any time on this "
               "website%s%.60s. I can also tell my bank to stop a charge, at least three business "
               "days before it.",
-        request->payee, next, day, most, by_phone, phone);
+        request->payee, TL_MONEY(terms->next_minor, terms->currency, TL_MONEY_FULL), day,
+        TL_MONEY(terms->most_minor, terms->currency, TL_MONEY_FULL), by_phone, phone);
 }

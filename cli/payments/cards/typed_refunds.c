@@ -42,14 +42,13 @@ static bool take_refund(void *host, const struct tl_db_row *row)
     struct finding *f = host;
     struct typed_refund *refund = &f->refund[f->count];
     const int32_t on = (int32_t)row->cell[2].number;
-    char hex[TL_ACT_HEX];
     bool seen;
 
     tl_cell_copy(refund->ref, sizeof refund->ref, &row->cell[1]);
     refund->leaf = row->cell[0].number;
     seen = tl_route_of_name(refund->ref) != TL_ROUTES;
     tl_sightings_where(f->k->db, "case_id = ? AND payment = ? AND kind = 'refund'",
-                       TL_CELLS(tl_cell_case(hex, f->case_id), tl_cell_text(refund->ref)),
+                       TL_CELLS(tl_cell_text(TL_ID_TEXT(f->case_id)), tl_cell_text(refund->ref)),
                        &(struct tl_sighting_visitor){see, &seen});
     f->known[f->count++] = (struct tl_returnable){TL_SIGN_NUMBER, on, on, .seen = seen};
     return f->count < REFUNDS_MOST;
@@ -111,13 +110,12 @@ void tl_checkout_adopt_refund(struct tl_card_session *k, struct tl_action_sessio
     for (size_t i = 0; i < c->shares && a->status == TL_OK; i++) {
         struct finding f = {.k = k, .case_id = &c->share[i].case_id};
         struct tl_return_verdict verdict;
-        char hex[TL_ACT_HEX];
 
         tl_db_few(a->book->db,
                   "SELECT l.leaf, l.ref, p.day FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
                   " p.case_id = ? AND p.kind = 'refund' AND p.amount_minor = ? AND l.author = ? AND"
                   " l.leaf > ? ORDER BY l.leaf DESC",
-                  TL_CELLS(tl_cell_case(hex, f.case_id), tl_cell_int(minor),
+                  TL_CELLS(tl_cell_text(TL_ID_TEXT(f.case_id)), tl_cell_int(minor),
                            tl_cell_text(a->ws->key.member), tl_cell_int((int64_t)c->entry[0].leaf)),
                   &(struct tl_db_visitor){take_refund, &f});
         tl_same_return(&verdict, &(struct tl_return_report){.on = on}, f.known, f.count);

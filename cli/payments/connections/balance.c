@@ -311,7 +311,7 @@ static void total_add(const struct showing *s, int64_t currency, int64_t more, i
     int64_t books = 0;
     struct tl_json *row;
 
-    (void)snprintf(key, sizeof key, "%d", (int)currency);
+    TL_FORMAT(key, "%d", (int)currency);
     if (tl_json_get(s->shown, key) != NULL)
         return;
     tl_json_set_int(s->shown, key, 1);
@@ -351,8 +351,7 @@ static bool difference_take(void *host, const struct tl_db_row *from)
     tl_json_set(row, "case", tl_json_text(cell[0].bytes));
     tl_cell_copy(stored, sizeof stored, &cell[4]);
     lacks = strncmp(stored, LACK, strlen(LACK)) == 0;
-    (void)snprintf(reason, sizeof reason, "%s%s", lacks ? LACK_WORDS : "",
-                   stored + (lacks ? strlen(LACK) : 0));
+    TL_FORMAT(reason, "%s%s", lacks ? LACK_WORDS : "", stored + (lacks ? strlen(LACK) : 0));
     tl_json_set_str(row, "reason", reason);
     if (tl_cell_to_case(&id, &cell[0])) {
         /* A page can compare a case before a poll has put its payment in the outbox. */

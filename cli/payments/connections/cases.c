@@ -122,13 +122,11 @@ static bool label_take(void *host, const struct tl_label *label)
 static void bind(struct binding *b, size_t place, const struct tl_id *id)
 {
     struct tl_mirror_row *row = &b->p->items.rows.at[place];
-    char hex[TL_POLL_HEX];
 
     row->bound = b->p->items.extra[place].noted = true;
     row->case_id = *id;
     tl_json_set_str(row->notes, "customer", row->record.customer_id);
-    (void)tl_cell_case(hex, id);
-    tl_json_set_int(b->taken, hex, 1);
+    tl_json_set_int(b->taken, TL_ID_TEXT(id), 1);
 }
 
 static void adopt(struct binding *b, size_t place, const struct search *s)
@@ -195,7 +193,7 @@ static void rows_bind(struct binding *b)
     struct tl_poll *p = b->p;
     static const int least[] = {SURE, LIKELY};
 
-    for (size_t round = 0; round < sizeof least / sizeof least[0]; round++)
+    for (size_t round = 0; round < TL_COUNT(least); round++)
         for (size_t i = 0; i < p->items.rows.count; i++)
             if (!p->items.rows.at[i].bound && p->items.rows.at[i].dirty)
                 adopt_at(b, i, least[round]);

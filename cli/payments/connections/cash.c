@@ -67,7 +67,7 @@ static enum tl_pay_method method_of(const char *text)
                  {"cash", TL_PAY_CASH}, {"transfer", TL_PAY_TRANSFER}, {"wire", TL_PAY_TRANSFER}};
 
     /* At the start of a word only: "ECheck" is none of these. */
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         for (const char *at = text; *at != '\0'; at++)
             if ((at == text || at[-1] == ' ' || at[-1] == '_') &&
                 strncasecmp(at, words[i].word, strlen(words[i].word)) == 0)
@@ -85,8 +85,6 @@ static const char *check_of(const struct payment *y)
 
 static void sight(const struct payment *y, struct tl_sighting sighting)
 {
-    char hex[TL_POLL_HEX];
-
     sighting.route = TL_ROUTE_BOOKS;
     sighting.id = y->stem;
     sighting.day = sighting.kind == TL_SIGHTED_REVERSAL && sighting.linked ? y->k->p->today : y->on;
@@ -97,7 +95,7 @@ static void sight(const struct payment *y, struct tl_sighting sighting)
         tl_db_put(y->k->db,
                   "DELETE FROM sighting WHERE case_id = ? AND payment = ? AND route || '' = 'books'"
                   " AND kind = 'reversal' AND linked = 1",
-                  (const struct tl_cell[]){tl_cell_case(hex, &sighting.case_id),
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&sighting.case_id)),
                                            tl_cell_text(sighting.payment)},
                   2);
     tl_sighting_put(y->k->db, &sighting);
@@ -196,7 +194,6 @@ static bool recorded_take(void *host, const struct tl_db_row *row)
 {
     struct payment *y = host;
     struct part *part = y->current;
-    char hex[TL_POLL_HEX];
     char name[NAME_TEXT];
     bool right;
 
@@ -215,12 +212,12 @@ static bool recorded_take(void *host, const struct tl_db_row *row)
                      .case_id = part->case_id, .payment = name, .gross_minor = part->minor});
     if (row->cell[2].number <= 0) /* the bank may have returned it, and the books not yet */
         right = part->minor > 0 &&
-                tl_db_number(
-                    y->k->p->book->db,
-                    "SELECT 1 FROM posting WHERE case_id = ? AND ref = ? AND kind ="
-                    " 'returned_payment'",
-                    (const struct tl_cell[]){tl_cell_case(hex, &part->case_id), tl_cell_text(name)},
-                    2, 0) != 0;
+                tl_db_number(y->k->p->book->db,
+                             "SELECT 1 FROM posting WHERE case_id = ? AND ref = ? AND kind ="
+                             " 'returned_payment'",
+                             (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&part->case_id)),
+                                                      tl_cell_text(name)},
+                             2, 0) != 0;
     part->stands = part->stands || right;
     return true;
 }
@@ -266,17 +263,17 @@ static void gone_note(const struct payment *y)
 
 static void wrong_parts_reverse(struct payment *y)
 {
-    char hex[TL_POLL_HEX];
     char pattern[TL_POLL_STEM_TEXT + 1u];
 
-    (void)snprintf(pattern, sizeof pattern, "%s%%", y->stem);
+    TL_FORMAT(pattern, "%s%%", y->stem);
     for (size_t i = 0; i < y->parts; i++) {
         y->current = &y->part[i];
         tl_db_few(
             y->k->p->book->db,
             "SELECT payment, max(amount_minor), CAST(sum(amount_minor) AS BIGINT) FROM payment"
             " WHERE case_id = ? AND payment LIKE ? GROUP BY payment ORDER BY payment",
-            (const struct tl_cell[]){tl_cell_case(hex, &y->part[i].case_id), tl_cell_text(pattern)},
+            (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&y->part[i].case_id)),
+                                     tl_cell_text(pattern)},
             2, &(struct tl_db_visitor){recorded_take, y});
     }
 }
@@ -330,7 +327,7 @@ static void missing_parts_record(struct payment *y)
         if (part->minor == 0 || !part->open || part->stands ||
             (early && part->names == 0 && !explains(y, part)))
             continue;
-        (void)snprintf(name, sizeof name, part->names > 0 ? "%s-%zu" : "%s", y->dated, part->names);
+        TL_FORMAT(name, part->names > 0 ? "%s-%zu" : "%s", y->dated, part->names);
         sight(y, (struct tl_sighting){
                      .case_id = part->case_id, .payment = name, .gross_minor = part->minor});
         entry_add(
@@ -404,12 +401,11 @@ static bool may_be(const struct payment *y, const struct tl_paid_part *paid)
 
 static void parts_load(const struct payment *y, const struct part *first, struct asking *q)
 {
-    char hex[TL_POLL_HEX];
     char customer[TL_WHY_MAX] = "";
     const uint32_t currency = y->row->record.currency;
 
     tl_db_few(y->k->p->book->db, "SELECT customer FROM name WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_case(hex, &first->case_id)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&first->case_id))}, 1,
               &(struct tl_db_visitor){customer_take, customer});
     tl_paid_parts_load(&q->parts, y->k->p->connection->ws,
                        &(struct tl_paid_query){.route = TL_ROUTE_BOOKS,
@@ -569,17 +565,15 @@ static void payment_follow(struct cashing *k, size_t place)
                         .row = row,
                         .on = day < k->p->today ? day : k->p->today,
                         .method = method_of(row->record.method)};
-    char date[11];
     bool doubt;
 
     tl_poll_payment_stem(k->p, &row->record, y.stem);
-    tl_date_text(date, day);
-    (void)snprintf(y.dated, sizeof y.dated, "%s-%s", y.stem, date);
+    TL_FORMAT(y.dated, "%s-%s", y.stem, TL_DATE(day));
     parts_find(&y, place);
     doubt = settle(&y) && !tl_json_get_bool(row->notes, "early");
     taken_back_note(&y);
     if (doubt != tl_json_get_bool(row->notes, "doubt")) {
-        tl_json_set(row->notes, "doubt", tl_json_bool(doubt));
+        tl_json_set_bool(row->notes, "doubt", doubt);
         tl_json_set_int(k->p->reading, "doubts",
                         tl_json_get_int(k->p->reading, "doubts") + (doubt ? 1 : -1));
         k->p->items.extra[place].noted = true;

@@ -150,7 +150,7 @@ enum tl_status tl_poll_terms_label(struct tl_poll *p, struct tl_why *why)
             continue;
         tl_people_add(&people, &row->case_id, &field);
         tl_data_terms_forbid(records, &row->case_id);
-        tl_json_set(row->notes, "labeled", tl_json_bool(true));
+        tl_json_set_bool(row->notes, "labeled", true);
         p->items.extra[i].noted = true;
     }
     status = tl_records_commit(records->db, why);

@@ -241,13 +241,12 @@ struct lacking {
 static void removed_take(void *host, const struct tl_sighting *sighting)
 {
     struct lacking *l = host;
-    char hex[TL_POLL_HEX];
 
     l->found = l->found ||
                tl_db_number(l->book,
                             "SELECT CAST(coalesce(sum(amount_minor), 0) AS BIGINT) FROM payment"
                             " WHERE case_id = ? AND payment = ?",
-                            (const struct tl_cell[]){tl_cell_case(hex, &sighting->case_id),
+                            (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&sighting->case_id)),
                                                      tl_cell_text(sighting->payment)},
                             2, 0) > 0;
 }
@@ -256,13 +255,13 @@ static bool lacks_payment(void *host, const struct tl_case *c, int32_t since_on)
 {
     const struct tl_poll *p = host;
     struct lacking l = {p->book->db, false};
-    char hex[TL_POLL_HEX];
 
-    tl_sightings_where(p->mirror.records->db,
-                       "case_id = ? AND route || '' = 'books' AND kind = 'reversal' AND linked = 1"
-                       " AND day + 0 > ?",
-                       (const struct tl_cell[]){tl_cell_case(hex, &c->id), tl_cell_int(since_on)},
-                       2, &(struct tl_sighting_visitor){removed_take, &l});
+    tl_sightings_where(
+        p->mirror.records->db,
+        "case_id = ? AND route || '' = 'books' AND kind = 'reversal' AND linked = 1"
+        " AND day + 0 > ?",
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_int(since_on)}, 2,
+        &(struct tl_sighting_visitor){removed_take, &l});
     return l.found;
 }
 
@@ -290,7 +289,6 @@ static int32_t complete_on(void *host, const struct tl_case *c, int32_t on,
     const struct tl_poll *p = host;
     struct tl_body_listed sure = row;
     struct seeing s = {.seen = {false}};
-    char hex[TL_POLL_HEX];
     int32_t waiting_on;
     uint32_t ours;
 
@@ -298,7 +296,7 @@ static int32_t complete_on(void *host, const struct tl_case *c, int32_t on,
         return row.complete_on;
     tl_listing_read(&s.listing, c);
     tl_sightings_where(p->mirror.records->db, "case_id = ? AND route || '' = 'books'",
-                       (const struct tl_cell[]){tl_cell_case(hex, &c->id)}, 1,
+                       (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1,
                        &(struct tl_sighting_visitor){sighting_take, &s});
     ours = tl_written_shown(p->connection, p->book, &c->id, &s.listing);
     for (uint32_t i = 0; i < s.listing.movements; i++)

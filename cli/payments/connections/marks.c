@@ -82,13 +82,12 @@ void tl_marked_put(const struct tl_mirror *mirror, const char *id, const char *s
 void tl_marked_touch(const struct tl_mirror *mirror, const struct tl_outbox_row *row)
 {
     const struct tl_cell name = tl_cell_text(mirror->name);
-    char hex[TL_OUTBOX_HEX];
 
     tl_db_put(mirror->records->db, "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND " OF_STEM,
               (const struct tl_cell[]){name, name, tl_cell_text(row->stem)}, 3);
     tl_db_put(mirror->records->db,
               "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND case_id = ?",
-              (const struct tl_cell[]){name, tl_cell_case(hex, &row->case_id)}, 2);
+              (const struct tl_cell[]){name, tl_cell_text(TL_ID_TEXT(&row->case_id))}, 2);
 }
 
 int64_t tl_marked_load(const struct tl_mirror *mirror, const struct tl_outbox_row *row,
@@ -124,16 +123,15 @@ int64_t tl_marked_sum(const struct tl_mirror *mirror, const struct tl_outbox_row
 bool tl_outbox_is_linked(const struct tl_mirror *mirror, const struct tl_outbox_row *row)
 {
     const bool card = tl_route_of_name(row->payment) == TL_ROUTE_CARD;
-    char hex[TL_OUTBOX_HEX];
     char later[sizeof row->payment + 2u];
 
-    (void)snprintf(later, sizeof later, "%s%s", card ? row->payment : "", card ? ".%" : "");
+    TL_FORMAT(later, "%s%s", card ? row->payment : "", card ? ".%" : "");
     return row->sure == 0 &&
            tl_db_number(
                mirror->records->db,
                "SELECT 1 FROM sighting WHERE case_id = ? AND route || '' = 'books' AND"
                " linked = 1 AND kind = 'payment' AND (payment = ? OR payment LIKE ?) LIMIT 1",
-               (const struct tl_cell[]){tl_cell_case(hex, &row->case_id),
+               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->case_id)),
                                         tl_cell_text(row->payment), tl_cell_text(later)},
                3, 0) != 0;
 }

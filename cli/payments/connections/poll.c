@@ -280,7 +280,7 @@ static enum tl_status outcome_keep(struct tl_poll *p, const char *problem, const
     tl_db_reset(records->db);
     stored = tl_connection_slot_read(records, p->mirror.name, TL_SLOT_READING);
     stored = stored != NULL ? stored : tl_json_object();
-    for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(kept); i++)
         tl_json_set_int(stored, kept[i], tl_json_get_int(p->reading, kept[i]));
     tl_json_set_int(stored, "tried_on", p->today);
     tl_json_set_int(stored, "signed_in_s", tl_json_get_int(p->connection->settings, "signed_in_s"));
@@ -333,7 +333,7 @@ static struct tl_json *row_of(const struct tl_poll *p)
     struct tl_json *row = tl_json_object();
 
     tl_json_set_str(row, "name", p->mirror.name);
-    tl_json_set(row, "full", tl_json_bool(p->was_full));
+    tl_json_set_bool(row, "full", p->was_full);
     tl_json_set_int(row, "requests", (int64_t)p->connection->session.requests);
     tl_json_set_int(row, "changed", p->count.changed);
     tl_json_set_int(row, "entries", p->count.entries);

@@ -160,8 +160,8 @@ void tl_poll_digest(const struct tl_poll *p, const struct tl_books_record *recor
     const struct tl_records *records = p->mirror.records;
     char text[TL_WHY_MAX];
 
-    (void)snprintf(text, sizeof text, "%s\n%d\n%s\n%s", session->connector->name, (int)record->kind,
-                   record->id, session->company_id);
+    TL_FORMAT(text, "%s\n%d\n%s\n%s", session->connector->name, (int)record->kind, record->id,
+              session->company_id);
     tl_records_derive(out, tl_bytes(records->key.b, sizeof records->key.b), purpose,
                       tl_bytes_str(text));
 }
@@ -201,11 +201,10 @@ static bool case_take(void *host, const struct tl_db_row *row)
 
 struct tl_poll_case tl_poll_case_of(struct tl_casebook *book, const struct tl_id *id)
 {
-    char hex[TL_POLL_HEX];
     struct tl_poll_case found = {.record = NULL};
 
     tl_db_few(book->db, "SELECT record FROM case_now WHERE party <> 0 AND case_id = ?",
-              (const struct tl_cell[]){tl_cell_case(hex, id)}, 1,
+              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1,
               &(struct tl_db_visitor){case_take, &found});
     if (found.c.undone) {
         tl_mem_free(found.record);

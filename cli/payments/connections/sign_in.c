@@ -241,7 +241,7 @@ static enum tl_status settings_check(const struct tl_connection *connection, str
 {
     const struct tl_connector *connector = connection->session.connector;
 
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(fields); i++) {
         const char *text = tl_json_get_chars(connection->settings, fields[i].key);
         const enum need need = fields[i].need[connector->sign_in];
 

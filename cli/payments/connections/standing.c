@@ -146,9 +146,8 @@ static void reading_set(struct tl_json *row, const struct tl_json *settings,
         tl_json_set_str(row, "remedy", tl_json_get_str(reading, "remedy"));
         tl_json_set_str(row, "advice", tl_books_reading_advice(reading));
     }
-    if (!tried)
-        tl_json_set(row, "asked", tl_json_bool(true));
-    tl_json_set(row, "holds", tl_json_bool(tl_books_reading_is_stale(settings, reading)));
+    tl_json_set_flag(row, "asked", !tried);
+    tl_json_set_bool(row, "holds", tl_books_reading_is_stale(settings, reading));
     tl_json_set_int(row, "blocked", tl_json_get_int(reading, "blocked"));
     tl_json_set_int(row, "doubts", tl_json_get_int(reading, "doubts"));
     tl_json_set_str(row, "state", state_of(row));
@@ -170,11 +169,11 @@ static struct tl_json *row_of(const struct tl_workspace *ws, struct tl_records *
     tl_json_set_str(row, "name", name);
     tl_json_set_str(row, "vendor", vendor);
     tl_json_set_str(row, "system", connector != NULL ? connector->title : feed);
-    tl_json_set(row, "bank", tl_json_bool(connector == NULL));
+    tl_json_set_bool(row, "bank", connector == NULL);
     tl_json_set(row, "company", tl_json_keep(tl_json_get(settings, "company_name")));
-    tl_json_set(row, "asked", tl_json_bool(tl_connection_has_slot(records, name, TL_SLOT_ASKED)));
-    tl_json_set(row, "busy", tl_json_bool(is_busy(ws, name)));
-    tl_json_set(row, "settings", texts_of(settings, shown, sizeof shown / sizeof shown[0]));
+    tl_json_set_bool(row, "asked", tl_connection_has_slot(records, name, TL_SLOT_ASKED));
+    tl_json_set_bool(row, "busy", is_busy(ws, name));
+    tl_json_set(row, "settings", texts_of(settings, shown, TL_COUNT(shown)));
     tl_json_set(row, "writes", texts_of(writing, tl_outbox_kinds, TL_OUT_KINDS));
     if (connector != NULL || tl_json_get_bool(settings, "ready"))
         reading_set(row, settings, reading);
@@ -282,7 +281,7 @@ enum tl_status tl_connect_remove(struct tl_workspace *ws, const char *name, stru
     int fd = -1;
 
     connection->ws = ws;
-    (void)snprintf(connection->name, sizeof connection->name, "%s", name);
+    TL_COPY(connection->name, name);
     if (status == TL_OK)
         status = tl_poll_lock(connection, &fd, why);
     if (status == TL_OK)
@@ -315,10 +314,10 @@ enum tl_status tl_connect_ask(struct tl_workspace *ws, const struct tl_poll_requ
     struct tl_json *asked = tl_json_object();
 
     tl_json_set_int(asked, "at_s", tl_now_s());
-    tl_json_set(asked, "full", tl_json_bool(request->full));
-    tl_json_set(asked, "allow-closing", tl_json_bool(request->allow_closing));
-    tl_json_set(asked, "allow-protected", tl_json_bool(request->allow_protected));
-    for (size_t i = 0; i < sizeof terms / sizeof terms[0]; i++)
+    tl_json_set_bool(asked, "full", request->full);
+    tl_json_set_bool(asked, "allow-closing", request->allow_closing);
+    tl_json_set_bool(asked, "allow-protected", request->allow_protected);
+    for (size_t i = 0; i < TL_COUNT(terms); i++)
         if (terms[i][1] != NULL)
             tl_json_set_str(asked, terms[i][0], terms[i][1]);
     if (status == TL_OK)

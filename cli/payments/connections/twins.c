@@ -269,7 +269,6 @@ static enum tl_status doubts_hold(const struct tl_mirror *mirror, struct tl_why 
     struct tl_json *texts = tl_json_object();
     struct tl_outbox_rows rows = {0};
     char subject[TL_CONNECTION_SUBJECT];
-    char hex[TL_POLL_HEX];
     enum tl_status status;
 
     tl_books_outbox_load(mirror,
@@ -277,8 +276,7 @@ static enum tl_status doubts_hold(const struct tl_mirror *mirror, struct tl_why 
                          " id NOT LIKE '" CHARGE "%')",
                          (const struct tl_cell[]){tl_cell_text(mirror->name)}, 1, &rows);
     for (size_t i = 0; i < rows.count; i++) {
-        (void)tl_cell_case(hex, &rows.at[i].case_id);
-        tl_json_set_str(texts, hex,
+        tl_json_set_str(texts, TL_ID_TEXT(&rows.at[i].case_id),
                         "a payment in the books equals a card payment or debit of ours, and counts "
                         "only once somebody says that it is another");
     }

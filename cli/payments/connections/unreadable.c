@@ -109,11 +109,11 @@ static void debt_add(const struct search *s, const struct tl_id *id)
 static bool label_take(void *host, const struct tl_label *label)
 {
     const struct search *s = host;
-    char hex[TL_POLL_HEX];
 
     if (!label->learned &&
         tl_db_number(s->p->mirror.records->db, "SELECT 1 FROM books_mirror WHERE case_id = ?",
-                     (const struct tl_cell[]){tl_cell_case(hex, &label->case_id)}, 1, 0) == 0)
+                     (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&label->case_id))}, 1,
+                     0) == 0)
         debt_add(s, &label->case_id);
     return true;
 }

@@ -88,7 +88,7 @@ static struct tl_json *waiting_row(const struct tl_mirror *mirror, const struct 
     tl_json_set_str(row, "waits_for", words->word);
     tl_json_set_str(row, "cause", words->cause);
     tl_json_set_str(row, "remedy", words->remedy);
-    (void)snprintf(text, sizeof text, "%s; %s", words->cause, words->remedy);
+    TL_FORMAT(text, "%s; %s", words->cause, words->remedy);
     tl_json_set_str(row, "advice", text);
     return row;
 }
@@ -303,7 +303,7 @@ static enum tl_status answer_take(const struct tl_mirror *mirror,
     char stem[TL_OUTBOX_STEM_TEXT];
     struct tl_outbox_row row;
 
-    (void)snprintf(stem, sizeof stem, "%s", answer->mark);
+    TL_COPY(stem, answer->mark);
     if (!tl_books_outbox_get(mirror, stem, &row) || row.pending == 0)
         return tl_db_status(mirror->records->db, why) != TL_OK
                    ? TL_ERR_IO

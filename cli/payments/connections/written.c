@@ -86,17 +86,15 @@ struct tl_written_claim tl_written_claim(struct tl_connection *connection,
 bool tl_written_is_apart(struct tl_connection *connection, const struct tl_id *case_id,
                          const char *name)
 {
-    char hex[TL_OUTBOX_HEX];
-
-    return tl_db_number(
-               connection->records->db,
-               "SELECT 1 FROM books_outbox WHERE case_id = ? AND name = ? AND (sure = 1 "
-               "OR (written > 0 AND (pending = 0 OR cause IN (?, ?)))) AND"
-               " (payment = ? OR CAST(? AS TEXT) LIKE payment || '.%') LIMIT 1",
-               (const struct tl_cell[]){tl_cell_case(hex, case_id), tl_cell_text(connection->name),
-                                        tl_cell_int(TL_WRITE_COPY), tl_cell_int(TL_WRITE_TWICE),
-                                        tl_cell_text(name), tl_cell_text(name)},
-               6, 0) != 0;
+    return tl_db_number(connection->records->db,
+                        "SELECT 1 FROM books_outbox WHERE case_id = ? AND name = ? AND (sure = 1 "
+                        "OR (written > 0 AND (pending = 0 OR cause IN (?, ?)))) AND"
+                        " (payment = ? OR CAST(? AS TEXT) LIKE payment || '.%') LIMIT 1",
+                        (const struct tl_cell[]){
+                            tl_cell_text(TL_ID_TEXT(case_id)), tl_cell_text(connection->name),
+                            tl_cell_int(TL_WRITE_COPY), tl_cell_int(TL_WRITE_TWICE),
+                            tl_cell_text(name), tl_cell_text(name)},
+                        6, 0) != 0;
 }
 
 bool tl_written_has_collections(struct tl_connection *connection)
@@ -112,10 +110,9 @@ bool tl_written_has_collections(struct tl_connection *connection)
 static struct tl_outbox_rows waiting_on(const struct tl_mirror *mirror, const struct tl_id *case_id)
 {
     struct tl_outbox_rows rows = {0};
-    char hex[TL_OUTBOX_HEX];
 
     tl_books_outbox_load(mirror, "case_id = ? AND pending + 0 = 1 AND account <> '' ORDER BY day",
-                         (const struct tl_cell[]){tl_cell_case(hex, case_id)}, 1, &rows);
+                         (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1, &rows);
     return rows;
 }
 
@@ -228,8 +225,7 @@ uint32_t tl_written_shown(struct tl_connection *connection, struct tl_casebook *
     const struct tl_mirror mirror = tl_outbox_mirror(connection);
     struct tl_outbox_rows rows = {0};
     struct showing s = {.listing = listing};
-    char hex[TL_OUTBOX_HEX];
-    const struct tl_cell id = tl_cell_case(hex, case_id);
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(case_id));
 
     tl_books_outbox_load(
         &mirror, "case_id = ? AND (pending + 0 = 0 OR cause IN (?, ?)) AND written = want",

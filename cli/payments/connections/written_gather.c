@@ -106,8 +106,8 @@ static void stem_of(const struct gathering *g, const char *hex, const struct pai
     const bool well = is_named_well(paid->route);
     char identity[TL_OUTBOX_HEX + 2u * NAME_TEXT + 50u];
 
-    (void)snprintf(identity, sizeof identity, "%s\n%" PRId64 "\n%" PRId64 "\n%s\n%s", hex,
-                   well ? 0 : paid->day, well ? 0 : paid->first, paid->receiver, paid->name);
+    TL_FORMAT(identity, "%s\n%" PRId64 "\n%" PRId64 "\n%s\n%s", hex, well ? 0 : paid->day,
+              well ? 0 : paid->first, paid->receiver, paid->name);
     tl_mark_stem(g->mirror.records, identity, out);
 }
 
@@ -134,8 +134,8 @@ static void row_update(const struct gathering *g, const struct tl_mirror_row *in
          tl_outbox_is_linked(&g->mirror, &row)))
         return;
     row.case_id = invoice->case_id;
-    (void)snprintf(row.payment, sizeof row.payment, "%s", paid->name);
-    (void)snprintf(row.account, sizeof row.account, "%s", account);
+    TL_COPY(row.payment, paid->name);
+    TL_COPY(row.account, account);
     row.day = paid->day;
     row.currency = invoice->record.currency;
     row.want = want;

@@ -356,12 +356,10 @@ static bool pay(struct step *s, int64_t minor)
 
 static int64_t charges_paid(const struct step *s)
 {
-    char hex[TL_OUTBOX_HEX];
-
     return tl_db_number(s->book->db,
                         "SELECT CAST(coalesce(sum(interest_minor + fee_minor + cost_minor), 0) AS"
                         " BIGINT) FROM payment WHERE case_id = ?",
-                        (const struct tl_cell[]){tl_cell_case(hex, &s->row.case_id)}, 1, 0);
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&s->row.case_id))}, 1, 0);
 }
 
 static int64_t charges_unlisted(const struct step *s)
@@ -405,15 +403,14 @@ static bool rest_write(struct step *s, int64_t have)
 /* Records from a backup do not know what was written after it. */
 static bool ledger_had(const struct step *s, int64_t minor)
 {
-    char hex[TL_OUTBOX_HEX];
     const struct tl_cell name = tl_cell_text(s->row.payment);
 
     return minor == s->row.most ||
            tl_db_number(s->book->db,
                         "SELECT 1 FROM (SELECT sum(amount_minor) OVER (ORDER BY leaf) AS stood FROM"
                         " payment WHERE " TL_OUTBOX_ENTRIES ") p WHERE stood = ? LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_case(hex, &s->row.case_id), name, name,
-                                                 tl_cell_int(minor)},
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&s->row.case_id)), name,
+                                                 name, tl_cell_int(minor)},
                         4, 0) != 0;
 }
 

@@ -31,17 +31,16 @@ static bool correct(struct tl_debit_account *account, const struct tl_bank_line 
 {
     char transaction[4] = "";
 
-    for (const struct layout *l = layouts; l < layouts + sizeof layouts / sizeof layouts[0]; l++) {
+    for (const struct layout *l = layouts; l < layouts + TL_COUNT(layouts); l++) {
         if (strcmp(l->code, line->code) != 0)
             continue;
         take_part(account->routing, sizeof account->routing, line->corrected, l->routing, 9);
         take_part(account->number, sizeof account->number, line->corrected, l->account, 17);
         take_part(transaction, sizeof transaction, line->corrected, l->transaction, 2);
         if (l->transaction != 0)
-            (void)snprintf(account->kind, sizeof account->kind, "%s",
-                           transaction[0] == '2'   ? "CHECKING"
-                           : transaction[0] == '3' ? "SAVINGS"
-                                                   : "?");
+            TL_COPY(account->kind, transaction[0] == '2'   ? "CHECKING"
+                                   : transaction[0] == '3' ? "SAVINGS"
+                                                           : "?");
         return tl_debit_account_fault(account, TL_SCHEME_ACH) == NULL;
     }
     return false;

@@ -109,7 +109,7 @@ static bool has_any(const struct tl_bank_line *line, const char *words, enum fit
     while (*words != '\0') {
         const size_t len = strcspn(words, "|");
 
-        (void)snprintf(word, sizeof word, "%.*s", (int)len, words);
+        TL_FORMAT(word, "%.*s", (int)len, words);
         fold(&folded, word);
         if (folded.text[0] != '\0' && has(line, folded.text, fit))
             return true;
@@ -144,7 +144,7 @@ static void read_holder(struct tl_answering *a, const struct tl_id *id, const ch
 bool tl_answer_names(struct tl_answering *a, const struct tl_bank_line *line,
                      const struct tl_debit *debit)
 {
-    char key[2u * TL_ID_BYTES + 1u];
+    char key[TL_ID_TEXT_BYTES];
     const char *holder;
     struct folded name;
 

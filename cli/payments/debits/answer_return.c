@@ -28,7 +28,7 @@ static bool is_among(const char *code, const char *codes)
 {
     char barred[16];
 
-    (void)snprintf(barred, sizeof barred, "|%.8s|", code);
+    TL_FORMAT(barred, "|%.8s|", code);
     return strstr(codes, barred) != NULL;
 }
 
@@ -297,14 +297,14 @@ static struct tl_debit_answer by_lump(struct tl_answering *a, const struct tl_ba
     int64_t day = TL_DATE_NONE;
     bool fits = sum_of(&list, day) == -line->amount_minor;
 
-    for (size_t i = 0; i < sizeof sums / sizeof sums[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(sums); i++) {
         const int32_t on = line->booked_on - CHARGE_DAYS + (int32_t)i;
         const bool equal = sum_of(&list, on) == -line->amount_minor;
 
         sums[i] = (struct tl_returnable){equal ? TL_SIGN_AMOUNT : TL_SIGN_NONE, on, .back_on = on};
     }
     tl_same_return(&verdict, &(struct tl_return_report){.on = line->booked_on}, sums,
-                   sizeof sums / sizeof sums[0]);
+                   TL_COUNT(sums));
     if (!fits && verdict.kind == TL_RETURN_KNOWN) {
         day = sums[verdict.best[0]].back_on;
         fits = true;

@@ -28,8 +28,8 @@ static bool take_lump(void *host, const struct tl_db_row *row)
     struct tl_lump lump = {.scheme = row->cell[1].number, .settle_on = row->cell[2].number};
 
     if (row->cell[0].bytes.len > 0)
-        (void)snprintf(lump.name, sizeof lump.name, "%.*s", (int)row->cell[0].bytes.len,
-                       (const char *)row->cell[0].bytes.ptr);
+        TL_FORMAT(lump.name, "%.*s", (int)row->cell[0].bytes.len,
+                  (const char *)row->cell[0].bytes.ptr);
     for (size_t i = 0; i < SUMS; i++)
         lump.sum_minor[i] = row->cell[3u + i].number;
     a->lump = tl_mem_grow(a->lump, &a->lump_cap, a->lumps + 1u, sizeof lump);
@@ -54,7 +54,7 @@ void tl_answering_begin(struct tl_answering *a, int32_t from_on)
     a->holders = tl_json_object();
     for (uint32_t i = 0; i < TL_SCHEMES; i++)
         tl_originator_load(&a->originator[i], a->d.db, (enum tl_scheme)i);
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(kinds); i++)
         tl_db_few(a->d.db, kinds[i], &from, 1, &(struct tl_db_visitor){take_lump, a});
 }
 

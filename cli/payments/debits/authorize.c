@@ -43,9 +43,8 @@ static int32_t warn_sent(struct tl_action_session *a, const struct tl_act_debt *
                          int32_t from_on)
 {
     struct tl_debiting d;
-    char hex[TL_ACT_HEX];
-    const struct tl_cell cells[] = {tl_cell_text(tl_act_hex(hex, debt)), tl_cell_int(TL_DEBIT_SENT),
-                                    tl_cell_int(from_on)};
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&debt->c.id)),
+                                    tl_cell_int(TL_DEBIT_SENT), tl_cell_int(from_on)};
     struct tl_debits list = {.item = NULL};
     int32_t first_on;
 
@@ -53,16 +52,12 @@ static int32_t warn_sent(struct tl_action_session *a, const struct tl_act_debt *
     if (tl_debits_in_use(d.db))
         list = tl_debits_where(&d, "case_id = ? AND state = ? AND settle_on >= ?", cells, 3);
     for (size_t i = 0; i < list.count; i++) {
-        char money[TL_MONEY_TEXT];
-        char day[11];
-
-        tl_date_text(day, (int32_t)list.item[i].settle_on);
         tl_warn(tl_workspace_listener(a->ws), "sent",
                 "debit %s of '%s' is already in a file, and takes %s on %s unless your bank "
                 "deletes it first",
                 list.item[i].id, debt->number,
-                tl_money_text(money, list.item[i].amount_minor, debt->c.currency, TL_MONEY_FULL),
-                day);
+                TL_MONEY(list.item[i].amount_minor, debt->c.currency, TL_MONEY_FULL),
+                TL_DATE((int32_t)list.item[i].settle_on));
     }
     first_on = list.count > 0 ? (int32_t)list.item[0].settle_on : TL_DATE_MAX;
     tl_mem_free(list.item);
@@ -89,12 +84,12 @@ static void take_typed(struct tl_debit_account *account, const struct authorizin
 
         take_number(account->routing, sizeof account->routing, text, len);
         text += len + strspn(text + len, SEPARATORS);
-        (void)snprintf(account->kind, sizeof account->kind, "CHECKING");
+        TL_FORMAT(account->kind, "CHECKING");
     }
     take_number(number, sizeof number, text, strlen(text));
     if (account->number[0] != '\0' && strcmp(number, account->number) != 0)
         memcpy(account->holder, account->debtor, sizeof account->holder);
-    (void)snprintf(account->number, sizeof account->number, "%s", number);
+    TL_COPY(account->number, number);
     tl_wipe(number, sizeof number);
 }
 
@@ -108,17 +103,17 @@ static void take_request(struct tl_debit_account *account, const struct authoriz
     if (request->account != NULL)
         take_typed(account, z);
     if (request->savings)
-        (void)snprintf(account->kind, sizeof account->kind, "SAVINGS");
+        TL_FORMAT(account->kind, "SAVINGS");
     if (request->holder != NULL)
         tl_scheme_text(account->holder, sizeof account->holder, tl_bytes_str(request->holder));
     if (request->type == NULL && strcmp(account->type, "TEL") == 0) /* this one is written */
-        (void)snprintf(account->type, sizeof account->type, "PPD");
+        TL_FORMAT(account->type, "PPD");
     if (request->recording != NULL)
-        (void)snprintf(account->recording, sizeof account->recording, "%s", request->recording);
+        TL_COPY(account->recording, request->recording);
     if (request->type != NULL)
         take_number(account->type, sizeof account->type, request->type, strlen(request->type));
     if (renamed)
-        (void)snprintf(account->mandate, sizeof account->mandate, "%s", request->mandate);
+        TL_COPY(account->mandate, request->mandate);
     if (renamed || (request->mandate != NULL && request->target.on.given))
         tl_date_text(account->signed_on, z->a.on);
 }
@@ -133,8 +128,7 @@ static bool is_same(const struct tl_debit_account *a, const struct tl_debit_acco
 
 static void note_former(struct authorizing *z, const struct tl_act_debt *debt)
 {
-    char hex[TL_ACT_HEX];
-    const struct tl_cell id = tl_cell_text(tl_act_hex(hex, debt));
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debt->c.id));
 
     tl_db_begin(z->d.db);
     tl_db_put(z->d.db, "UPDATE debit SET former = 1 WHERE case_id = ?", &id, 1);
@@ -177,7 +171,6 @@ static bool store_account(struct authorizing *z, const struct tl_act_debt *debt)
 static int64_t next_amount(const struct authorizing *z, const struct tl_case *c)
 {
     struct tl_installments list = tl_installments_of(z->a.book, c);
-    char hex[TL_ACT_HEX];
     int64_t amount = 0;
 
     for (size_t i = 0; i < list.count && amount == 0; i++)
@@ -190,7 +183,7 @@ static int64_t next_amount(const struct authorizing *z, const struct tl_case *c)
         z->d.db,
         "SELECT amount_minor FROM debit WHERE case_id = ? AND due_on >= ? AND state <> 0 ORDER BY "
         "serial DESC LIMIT 1",
-        (const struct tl_cell[]){tl_cell_case(hex, &c->id), tl_cell_int(z->first_on)}, 2, 0);
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_int(z->first_on)}, 2, 0);
 }
 
 static bool holds_already(struct authorizing *z, const struct tl_case *c,
@@ -233,15 +226,13 @@ static void warn_of_grace(const struct authorizing *z, const struct tl_act_debt 
 static void check_sent(struct authorizing *z, const struct tl_act_debt *debt)
 {
     const int32_t settle_on = warn_sent(&z->a, debt, z->d.today + 1);
-    char day[11];
 
     if (settle_on >= z->first_on || !facet_of(&debt->c).autopay)
         return;
-    tl_date_text(day, settle_on);
     tl_act_fail(&z->a, TL_ERR_CONFLICT, NULL,
                 "a debit of '%s' settles on %s, before the first day of this authorization; "
                 "record it on that day or later",
-                debt->number, day);
+                debt->number, TL_DATE(settle_on));
 }
 
 /* The contract takes the entry that comes last, whatever its date.  A return such as R07 revokes
@@ -249,7 +240,6 @@ static void check_sent(struct authorizing *z, const struct tl_act_debt *debt)
 static void check_revoked(struct authorizing *z, const struct tl_act_debt *debt)
 {
     const int32_t revoked_on = facet_of(&debt->c).autopay_revoked_on;
-    char hex[TL_ACT_HEX];
     char day[11];
 
     tl_date_text(day, z->a.on);
@@ -260,7 +250,7 @@ static void check_revoked(struct authorizing *z, const struct tl_act_debt *debt)
             z->a.book->db,
             "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'AUTOPAY_REVOKE' AND"
             " void = 0 AND date > ?",
-            (const struct tl_cell[]){tl_cell_text(tl_act_hex(hex, debt)), tl_cell_text(day)}, 2,
+            (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->c.id)), tl_cell_text(day)}, 2,
             0) > 0)
         tl_act_fail(&z->a, TL_ERR_REFUSED, NULL,
                     "the debtor of '%s' revoked the debits after %s; get a new authorization",

@@ -130,9 +130,8 @@ static bool is_permitted(struct collecting *c, const struct tl_debit *debit)
     if (c->d.status != TL_OK || reply.allowed)
         return c->d.status == TL_OK;
     if (tl_list_next(&reply.rules, &tl_broken_rule_record, &rule))
-        (void)snprintf(reason, sizeof reason, "denied by %.*s: %.*s", (int)rule.rule.len,
-                       (const char *)rule.rule.ptr, (int)rule.says.len,
-                       (const char *)rule.says.ptr);
+        TL_FORMAT(reason, "denied by %.*s: %.*s", (int)rule.rule.len, (const char *)rule.rule.ptr,
+                  (int)rule.says.len, (const char *)rule.says.ptr);
     wait(c, debit, reason);
     return false;
 }
@@ -314,8 +313,7 @@ static void drop_taken(struct collecting *c, struct gathering *g)
     size_t kept = 0;
 
     for (size_t i = 0; i < g->order.count; i++) {
-        char hex[2u * TL_ID_BYTES + 1u];
-        const struct tl_cell id = tl_cell_case(hex, &g->order.item[i].debit.case_id);
+        const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&g->order.item[i].debit.case_id));
 
         if (tl_db_number(c->d.db, "SELECT count(*) FROM debit WHERE case_id = ?", &id, 1, -1) ==
             (int64_t)g->earlier[i])
@@ -482,7 +480,7 @@ static void show_file(struct collecting *c, const struct tl_debit_file *file)
     tl_json_set_int(row, "debits", (int64_t)debits.count);
     tl_json_set_int(row, "amount_minor", sum);
     tl_json_set_int(row, "currency", tl_scheme_currency(file->order.originator.scheme));
-    tl_json_set(row, "new", tl_json_bool(tl_json_get(c->fresh, file->order.id) != NULL));
+    tl_json_set_bool(row, "new", tl_json_get(c->fresh, file->order.id) != NULL);
     tl_json_add(c->section[FILES], row);
     tl_mem_free(debits.item);
 }

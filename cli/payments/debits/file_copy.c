@@ -30,8 +30,8 @@ static struct tl_debit_files find(struct tl_debiting *d, struct tl_workspace *ws
     char id[NAME_BYTES] = "";
 
     if (tl_debit_file_is_named(name))
-        (void)snprintf(id, sizeof id, "%.*s", (int)strcspn(name + strlen(BEFORE_ID), "."),
-                       name + strlen(BEFORE_ID));
+        TL_FORMAT(id, "%.*s", (int)strcspn(name + strlen(BEFORE_ID), "."),
+                  name + strlen(BEFORE_ID));
     tl_debiting_open(d, ws, why);
     tl_debiting_shared(d);
     list = tl_debit_files_where(d, "written = 1 AND name = ?", tl_cell_text(id));

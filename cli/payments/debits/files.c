@@ -55,11 +55,9 @@ void tl_debit_file_path(char out[TL_PATH_MAX], struct tl_debiting *d, const char
                         const struct tl_order *order)
 {
     char name[64];
-    char day[11];
 
-    tl_date_text(day, order->made_on);
-    (void)snprintf(name, sizeof name, "debits-%s-%s.%s", day, order->id,
-                   order->originator.scheme == TL_SCHEME_ACH ? "ach" : "xml");
+    TL_FORMAT(name, "debits-%s-%s.%s", TL_DATE(order->made_on), order->id,
+              order->originator.scheme == TL_SCHEME_ACH ? "ach" : "xml");
     if (!tl_path_join(out, TL_PATH_MAX, folder, name) && d->status == TL_OK)
         d->status = tl_why_field(d->why, TL_ERR_LIMIT, "folder", "the folder's path is too long");
 }
@@ -78,13 +76,11 @@ static bool take_file(void *host, const struct tl_db_row *row)
                                              .minute = (uint32_t)cell[3].number % 1440u,
                                              .nth = (uint32_t)cell[4].number % TL_ORDERS_A_DAY},
                                    .written = cell[8].number != 0};
-    (void)snprintf(file->order.id, sizeof file->order.id, "%.*s", (int)cell[0].bytes.len,
-                   (const char *)cell[0].bytes.ptr);
+    TL_FORMAT(file->order.id, "%.*s", (int)cell[0].bytes.len, (const char *)cell[0].bytes.ptr);
     tl_originator_parse(&file->order.originator,
                         cell[1].number == TL_SCHEME_ACH ? TL_SCHEME_ACH : TL_SCHEME_SEPA,
                         cell[5].bytes);
-    (void)snprintf(file->path, sizeof file->path, "%.*s", (int)cell[6].bytes.len,
-                   (const char *)cell[6].bytes.ptr);
+    TL_FORMAT(file->path, "%.*s", (int)cell[6].bytes.len, (const char *)cell[6].bytes.ptr);
     if (cell[7].bytes.len == TL_HASH_BYTES)
         (void)memcpy(file->digest.b, cell[7].bytes.ptr, TL_HASH_BYTES);
     return true;
@@ -96,10 +92,10 @@ struct tl_debit_files tl_debit_files_where(struct tl_debiting *d, const char *co
     struct tl_debit_files list = {.item = NULL};
     char sql[400];
 
-    (void)snprintf(sql, sizeof sql,
-                   "SELECT name, kind, made_on, minute, nth, settings, path, digest, written FROM"
-                   " debit_file WHERE %s ORDER BY made_on, kind, nth",
-                   condition);
+    TL_FORMAT(sql,
+              "SELECT name, kind, made_on, minute, nth, settings, path, digest, written FROM"
+              " debit_file WHERE %s ORDER BY made_on, kind, nth",
+              condition);
     if (d->status == TL_OK)
         tl_db_few(d->db, sql, &value, 1, &(struct tl_db_visitor){take_file, &list});
     if (!tl_debiting_ok(d))
@@ -171,7 +167,7 @@ static void number_items(struct tl_debiting *d, struct tl_order *order)
         debit->returned_on = TL_DATE_NONE;
         tl_debit_new_id(debit->id, "TD");
         (void)memcpy(debit->file, order->id, sizeof debit->file);
-        (void)snprintf(debit->batch, sizeof debit->batch, "%.13s-%u", order->id, batches % 100u);
+        TL_FORMAT(debit->batch, "%.13s-%u", order->id, batches % 100u);
     }
 }
 

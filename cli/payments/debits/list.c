@@ -79,7 +79,7 @@ struct tl_json *tl_debit_row(struct tl_debiting *d, const struct tl_debit *debit
                                     {"code", debit->code},   {"type", debit->type},
                                     {"batch", debit->batch}, {"file", debit->file}};
 
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(texts); i++)
         if (texts[i][1][0] != '\0')
             tl_json_set_str(row, texts[i][0], texts[i][1]);
     tl_debit_set_day(row, "settle_on", debit->settle_on);
@@ -166,11 +166,9 @@ static void add_named(struct tl_json *rows, struct tl_debiting *d, const char *n
     tl_act_begin(&a, d->ws, &target, TL_TARGET_EITHER, d->why);
     d->status = a.status;
     for (size_t i = 0; i < a.debts && tl_debiting_ok(d) && tl_debits_in_use(d->db); i++) {
-        char hex[TL_ACT_HEX];
-
         add_rows(
             rows, d, "case_id = ? AND settle_on >= ?",
-            (const struct tl_cell[]){tl_cell_text(tl_act_hex(hex, &a.debt[i])), tl_cell_int(since)},
+            (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&a.debt[i].c.id)), tl_cell_int(since)},
             2);
     }
     (void)tl_act_free(&a);

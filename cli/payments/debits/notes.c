@@ -35,8 +35,8 @@ static void note_overtaken(void *host, const struct tl_overtaken *one)
     char key[64];
     char text[TL_WHY_MAX + 1u];
 
-    (void)snprintf(key, sizeof key, "overtaken %s %s", one->id, one->cause);
-    (void)snprintf(text, sizeof text, "%c%s.", toupper((unsigned char)one->text[0]), one->text + 1);
+    TL_FORMAT(key, "overtaken %s %s", one->id, one->cause);
+    TL_FORMAT(text, "%c%s.", toupper((unsigned char)one->text[0]), one->text + 1);
     if (tl_debiting_ok(d))
         d->status = note(d->ws,
                          (struct tl_ask){.case_id = one->case_id,
@@ -121,12 +121,11 @@ static void note_held(struct tl_workspace *ws, const struct tl_debit *debit, con
     char day[11];
 
     tl_date_text(day, (int32_t)debit->due_on);
-    (void)snprintf(key, sizeof key, "held debit %s %d", day, (int)debit->retry);
-    (void)snprintf(
-        text, sizeof text,
-        "The debit of the installment of %s waits: %s. It follows when that ends. Unless "
-        "that is today, move the installment, so that our wait does not make it late.",
-        day, cause);
+    TL_FORMAT(key, "held debit %s %d", day, (int)debit->retry);
+    TL_FORMAT(text,
+              "The debit of the installment of %s waits: %s. It follows when that ends. Unless "
+              "that is today, move the installment, so that our wait does not make it late.",
+              day, cause);
     if (note(ws,
              (struct tl_ask){.case_id = debit->case_id, .key = key, .topic = "debit", .note = text},
              &why) != TL_OK)

@@ -14,12 +14,10 @@ static const char *euros(char out[TL_MONEY_TEXT], int64_t minor)
 static void put_header(struct tl_buf *out, const struct tl_order *order)
 {
     char money[TL_MONEY_TEXT];
-    char day[11];
     int64_t sum = 0;
 
     for (size_t i = 0; i < order->count; i++)
         sum += order->item[i].debit.amount_minor;
-    tl_date_text(day, order->made_on);
     tl_order_print(out,
                    "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
                    "<Document xmlns=\"urn:iso:std:iso:20022:tech:xsd:pain.008.001.08\">\n"
@@ -31,8 +29,8 @@ static void put_header(struct tl_buf *out, const struct tl_order *order)
                    "  <CtrlSum>%s</CtrlSum>\n"
                    "  <InitgPty><Nm>%s</Nm></InitgPty>\n"
                    " </GrpHdr>\n",
-                   order->id, day, order->minute / 60u, order->minute % 60u, order->count,
-                   euros(money, sum), order->originator.name);
+                   order->id, TL_DATE(order->made_on), order->minute / 60u, order->minute % 60u,
+                   order->count, euros(money, sum), order->originator.name);
 }
 
 static void put_creditor(struct tl_buf *out, const struct tl_originator *o)
@@ -40,7 +38,7 @@ static void put_creditor(struct tl_buf *out, const struct tl_originator *o)
     char bank[2u * TL_ORIGINATOR_TEXT] = NO_BIC;
 
     if (o->bic[0] != '\0')
-        (void)snprintf(bank, sizeof bank, "<BICFI>%s</BICFI>", o->bic);
+        TL_FORMAT(bank, "<BICFI>%s</BICFI>", o->bic);
     tl_order_print(out,
                    "  <Cdtr><Nm>%s</Nm></Cdtr>\n"
                    "  <CdtrAcct><Id><IBAN>%s</IBAN></Id></CdtrAcct>\n"
@@ -55,9 +53,7 @@ static void put_debit(struct tl_buf *out, const struct tl_originator *o,
                       const struct tl_order_item *item)
 {
     char money[TL_MONEY_TEXT];
-    char due[11];
 
-    tl_date_text(due, (int32_t)item->debit.due_on);
     tl_order_print(out,
                    "  <DrctDbtTxInf>\n"
                    "   <PmtId><EndToEndId>%s</EndToEndId></PmtId>\n"
@@ -71,7 +67,7 @@ static void put_debit(struct tl_buf *out, const struct tl_originator *o,
                    "  </DrctDbtTxInf>\n",
                    item->debit.id, euros(money, item->debit.amount_minor), item->account.mandate,
                    item->account.signed_on, item->account.holder, item->account.number,
-                   o->description, due, item->debit.id);
+                   o->description, TL_DATE((int32_t)item->debit.due_on), item->debit.id);
 }
 
 /* Since November 2016 the first debit under a mandate may be RCUR like the others. */
@@ -79,11 +75,9 @@ static size_t put_batch(struct tl_buf *out, const struct tl_order *order, size_t
 {
     const struct tl_debit *first = &order->item[from].debit;
     char money[TL_MONEY_TEXT];
-    char day[11];
     int64_t sum;
     const size_t to = tl_order_batch(order, from, &sum);
 
-    tl_date_text(day, (int32_t)first->settle_on);
     tl_order_print(out,
                    " <PmtInf>\n"
                    "  <PmtInfId>%s</PmtInfId>\n"
@@ -93,7 +87,8 @@ static size_t put_batch(struct tl_buf *out, const struct tl_order *order, size_t
                    "  <PmtTpInf><SvcLvl><Cd>SEPA</Cd></SvcLvl><LclInstrm><Cd>%s</Cd></LclInstrm>"
                    "<SeqTp>RCUR</SeqTp></PmtTpInf>\n"
                    "  <ReqdColltnDt>%s</ReqdColltnDt>\n",
-                   first->batch, to - from, euros(money, sum), first->type, day);
+                   first->batch, to - from, euros(money, sum), first->type,
+                   TL_DATE((int32_t)first->settle_on));
     put_creditor(out, &order->originator);
     for (size_t i = from; i < to; i++)
         put_debit(out, &order->originator, &order->item[i]);

@@ -38,7 +38,7 @@ static void add_debits(struct tl_draft *text, const struct tl_installment *item,
 {
     char money[TL_MONEY_TEXT];
 
-    (void)snprintf(money, sizeof money, "%zu times: ", count);
+    TL_FORMAT(money, "%zu times: ", count);
     tl_draft_add(text, count == 1 ? "once: " : money);
     for (size_t i = 0; i < count; i++) {
         tl_draft_add(text, i > 0 ? "; " : "");
@@ -80,7 +80,7 @@ static struct tl_json *script_of(const struct tl_sender *sender, int32_t today,
         varies = varies || item[i].amount_minor > item[0].amount_minor;
     tl_json_set_str(row, "text", text.text);
     tl_json_set_int(row, "debits", (int64_t)count);
-    tl_json_set(row, "varies", tl_json_bool(varies));
+    tl_json_set_bool(row, "varies", varies);
     tl_mem_free(text.text);
     return row;
 }

@@ -137,8 +137,7 @@ static bool take_day(void *host, const struct tl_db_row *row)
 /* The bank's entry for the return is looked for around this day. */
 static int32_t reversed_on(const struct settling *s)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &s->debit->case_id),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&s->debit->case_id)),
                                     tl_cell_text(s->debit->id)};
     int32_t day = s->d->today;
 
@@ -199,7 +198,7 @@ static void flush(struct settling *s)
 /* The money has moved either way, so the entry stands and a person must look at it. */
 static bool warn_flagged(struct tl_debiting *d, const struct tl_debit *debit, uint64_t since)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     const struct tl_cell cells[] = {tl_cell_case(hex, &debit->case_id), tl_cell_int((int64_t)since),
                                     tl_cell_text(debit->id)};
 

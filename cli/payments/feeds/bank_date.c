@@ -24,11 +24,8 @@ int32_t tl_bank_days_missed(int32_t bank_on, int32_t today)
 
 enum tl_status tl_bank_feed_stalled(struct tl_bank_feed *feed, int32_t bank_on, struct tl_why *why)
 {
-    char day[TL_DATE_TEXT];
-
-    tl_date_text(day, bank_on);
     feed->lacks = true;
-    return tl_why_set(why, TL_ERR_STALE, "the bank's data ends on %s", day);
+    return tl_why_set(why, TL_ERR_STALE, "the bank's data ends on %s", TL_DATE(bank_on));
 }
 
 /* ---- files ---- */

@@ -95,7 +95,7 @@ enum tl_status tl_bank_feed_store(struct tl_bank_feed *feed, bool ready, struct 
 {
     const int64_t before_s = tl_json_get_int(feed->settings, "signed_in_s");
 
-    tl_json_set(feed->settings, "ready", tl_json_bool(ready));
+    tl_json_set_bool(feed->settings, "ready", ready);
     /* The routine sees a new sign-in by another time. */
     tl_json_set_int(feed->settings, "signed_in_s", tl_now_s() + (tl_now_s() == before_s));
     return tl_connection_slot_write(feed->records, feed->name, TL_SLOT_SETTINGS, feed->settings,
@@ -119,9 +119,9 @@ enum tl_status tl_bank_feed_deliver(struct tl_bank_feed *feed, const char *name,
     struct tl_inbox_file file = {.kind = TL_INBOX_BANK, .folder = "bank"};
     enum tl_status status;
 
-    (void)snprintf(file.group, sizeof file.group, "%s", tl_json_get_str(feed->settings, "account"));
-    (void)snprintf(file.name, sizeof file.name, "%s-%s", feed->name,
-                   name + (strlen(name) > NAME_KEPT ? strlen(name) - NAME_KEPT : 0));
+    TL_COPY(file.group, tl_json_get_str(feed->settings, "account"));
+    TL_FORMAT(file.name, "%s-%s", feed->name,
+              name + (strlen(name) > NAME_KEPT ? strlen(name) - NAME_KEPT : 0));
     for (char *at = file.name; *at != '\0'; at++)
         if (strchr(LOWERCASE ".ABCDEFGHIJKLMNOPQRSTUVWXYZ", *at) == NULL)
             *at = '_';

@@ -40,7 +40,7 @@ static enum tl_status top_find(struct tl_bank_feed *feed, struct tl_why *why)
     status = tl_fields_open(&fields, path, why);
     if (status != TL_OK)
         return status;
-    (void)snprintf(feed->top, sizeof feed->top, "%s", tl_inbox_top(&fields));
+    TL_COPY(feed->top, tl_inbox_top(&fields));
     status = fields.status;
     if (status != TL_OK)
         *why = fields.why;
@@ -70,7 +70,7 @@ static enum tl_status outcome_keep(const struct tl_bank_feed *feed, const char *
     if (failure == NULL)
         tl_json_set_int(reading, "read_s", now_s);
     if (failure == NULL || feed->lacks)
-        tl_json_set(reading, "lacks", tl_json_bool(feed->lacks));
+        tl_json_set_bool(reading, "lacks", feed->lacks);
     tl_json_set_int(reading, "tried_s", now_s);
     tl_json_set_int(reading, "tried_on", tl_today());
     tl_json_set_int(reading, "next_s", now_s + feed->pause_s);
@@ -97,9 +97,10 @@ static void taken_load(struct tl_bank_feed *feed, bool full)
     feed->taken = tl_connection_slot_read(feed->records, feed->name, TL_SLOT_TAKEN);
     if (feed->taken == NULL)
         feed->taken = tl_json_object();
-    if (full || tl_json_get_int(feed->taken, "restores") != restores ||
-        tl_json_get_int(feed->taken, "since_on") != tl_json_get_int(feed->settings, "since_on"))
-        tl_json_set(feed->taken, "again", tl_json_bool(true));
+    tl_json_set_flag(feed->taken, "again",
+                     full || tl_json_get_int(feed->taken, "restores") != restores ||
+                         tl_json_get_int(feed->taken, "since_on") !=
+                             tl_json_get_int(feed->settings, "since_on"));
     tl_json_set_int(feed->taken, "restores", restores);
     tl_json_set_int(feed->taken, "since_on", tl_json_get_int(feed->settings, "since_on"));
 }

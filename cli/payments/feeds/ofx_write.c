@@ -3,6 +3,7 @@
 
 #include "base/decimal.h"
 
+#include "tl/basics.h"
 #include "tl/entry.h"
 
 static void element(FILE *to, const char *tag, const char *text)
@@ -23,7 +24,7 @@ void tl_ofx_day_write(FILE *to, const struct tl_ofx_day *day)
     char date[9];
 
     tl_date_text(dashed, day->day);
-    (void)snprintf(date, sizeof date, "%.4s%.2s%.2s", dashed, dashed + 5, dashed + 8);
+    TL_FORMAT(date, "%.4s%.2s%.2s", dashed, dashed + 5, dashed + 8);
     (void)fprintf(to, "<STMTRS><CURDEF>%s</CURDEF><BANKACCTFROM>", day->currency->code);
     element(to, "ACCTID", day->account);
     (void)fprintf(to, "</BANKACCTFROM><BANKTRANLIST><DTSTART>%s</DTSTART><DTEND>%s</DTEND>\n", date,

@@ -113,22 +113,21 @@ static enum tl_status show(const struct tl_bank_feed *feed, const struct tl_sftp
     char next[TL_WHY_MAX];
 
     if (ready)
-        (void)snprintf(next, sizeof next, "'%s' is connected. The routine fetches its files.",
-                       feed->name);
+        TL_FORMAT(next, "'%s' is connected. The routine fetches its files.", feed->name);
     else if (sftp->fingerprints[0] == '\0')
-        (void)snprintf(next, sizeof next,
-                       "Ask the bank whether this is its host key. If so, connect again with "
-                       "that fingerprint.\n%s\n%s%s",
-                       sftp->seen, sftp->password == NULL ? "Give the bank your public key.\n" : "",
-                       sftp->password == NULL ? public_key : "");
+        TL_FORMAT(next,
+                  "Ask the bank whether this is its host key. If so, connect again with "
+                  "that fingerprint.\n%s\n%s%s",
+                  sftp->seen, sftp->password == NULL ? "Give the bank your public key.\n" : "",
+                  sftp->password == NULL ? public_key : "");
     else
-        (void)snprintf(next, sizeof next,
-                       "The bank does not accept this user with your public key yet. Give it the "
-                       "key, and connect again.\n%s",
-                       public_key);
+        TL_FORMAT(next,
+                  "The bank does not accept this user with your public key yet. Give it the "
+                  "key, and connect again.\n%s",
+                  public_key);
     tl_json_set_str(row, "next", next);
     tl_json_set_str(row, "name", feed->name);
-    tl_json_set(row, "ready", tl_json_bool(ready));
+    tl_json_set_bool(row, "ready", ready);
     tl_json_set_str(row, "fingerprint", sftp->seen);
     if (sftp->password == NULL)
         tl_json_set_str(row, "public_key", public_key);

@@ -111,7 +111,7 @@ static enum tl_status file_failed(struct fetch *f, enum tl_status status, const 
 
     if (status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED && status != TL_ERR_LIMIT)
         return status;
-    (void)snprintf(shown, sizeof shown, "%s", name);
+    TL_COPY(shown, name);
     for (char *at = shown; *at != '\0'; at++)
         if ((unsigned char)*at < ' ' || (unsigned char)*at > '~')
             *at = '?';
@@ -149,9 +149,10 @@ static enum tl_status look(struct fetch *f, size_t index, struct tl_why *why)
         tl_json_set(f->files, key, file);
     }
     tl_json_set_str(file, "line", line);
-    if (now.size == 0 || (now.changed_s >= 0 &&
-                          now.changed_s / DAY_S < tl_json_get_int(f->feed->settings, "since_on")))
-        tl_json_set(file, "done", tl_json_bool(true));
+    tl_json_set_flag(file, "done",
+                     now.size == 0 ||
+                         (now.changed_s >= 0 &&
+                          now.changed_s / DAY_S < tl_json_get_int(f->feed->settings, "since_on")));
     return TL_OK;
 }
 
@@ -176,8 +177,7 @@ static enum tl_status deliver(struct fetch *f, const char *name, struct tl_bytes
                                  why);
     if (status == TL_OK)
         tl_json_set_int(f->contents, key, tl_today());
-    if (end == TL_END_LINE)
-        tl_json_set(f->feed->taken, "ends_lines", tl_json_bool(true));
+    tl_json_set_flag(f->feed->taken, "ends_lines", end == TL_END_LINE);
     return status;
 }
 
@@ -198,7 +198,7 @@ static enum tl_status take(struct fetch *f, const char *name, struct tl_json *fi
             (tl_sftp_stat(&f->sftp, name, &now, why) != TL_OK || is_same(file, &now));
     if (whole) {
         status = deliver(f, name, tl_buf_bytes(&content), why);
-        tl_json_set(file, "done", tl_json_bool(status == TL_OK));
+        tl_json_set_bool(file, "done", status == TL_OK);
     } else {
         f->feed->waiting += status == TL_OK;
         status = file_failed(f, status, name, why);
@@ -305,7 +305,7 @@ enum tl_status tl_sftp_feed_read(struct tl_bank_feed *feed, struct tl_why *why)
         tl_json_set(feed->taken, "files", tl_json_object());
     else
         tl_json_each(tl_json_get(feed->taken, "contents"), content_keep, f.contents);
-    tl_json_set(feed->taken, "again", tl_json_bool(false));
+    tl_json_set_bool(feed->taken, "again", false);
     tl_json_set(feed->taken, "contents", f.contents);
     status = folder_read(&f, why);
     if (status == TL_ERR_CONFLICT)

@@ -28,8 +28,7 @@ static bool is_safe(const char *url)
         return false;
     host += 3;
     skip = strcspn(host, "@/");
-    (void)snprintf(bare, sizeof bare, "%.*s%s", (int)(host - url), url,
-                   host[skip] == '@' ? host + skip + 1u : host);
+    TL_FORMAT(bare, "%.*s%s", (int)(host - url), url, host[skip] == '@' ? host + skip + 1u : host);
     return tl_books_address_is_safe(bare);
 }
 
@@ -160,8 +159,7 @@ enum tl_status tl_simplefin_accounts(struct tl_bank_feed *feed, const char *quer
     char url[URL_MAX + 100u];
     enum tl_status status = request_count(feed, why);
 
-    (void)snprintf(url, sizeof url, "%s%saccounts?%s", access,
-                   len > 0 && access[len - 1u] == '/' ? "" : "/", query);
+    TL_FORMAT(url, "%s%saccounts?%s", access, len > 0 && access[len - 1u] == '/' ? "" : "/", query);
     if (status == TL_OK)
         status = tl_http_send(
             &(struct tl_http_request){

@@ -115,7 +115,7 @@ static enum tl_status show(const struct tl_bank_feed *feed, const struct tl_json
                               : "The access is stored. Connect again with the accounts to read, "
                                 "each as ID=NUMBER, with its number at the bank.");
     tl_json_set_str(section[0], "name", feed->name);
-    tl_json_set(section[0], "ready", tl_json_bool(found > 0));
+    tl_json_set_bool(section[0], "ready", found > 0);
     return tl_emit(sink, &tl_connect_simplefin_shape, section, why);
 }
 

@@ -54,10 +54,9 @@ bool tl_simplefin_odd_add(struct tl_bank_feed *feed, struct tl_json *odd,
     }
     if (day != TL_DATE_NONE)
         tl_date_text(date, day);
-    (void)snprintf(
-        text, sizeof text,
-        "the bank has %s%s%s without an id, a day or an exact amount, so it is set aside",
-        went_out ? "a withdrawal" : "a receipt", date[0] != '\0' ? " of " : "", date);
+    TL_FORMAT(text,
+              "the bank has %s%s%s without an id, a day or an exact amount, so it is set aside",
+              went_out ? "a withdrawal" : "a receipt", date[0] != '\0' ? " of " : "", date);
     tl_bank_feed_key(key, tl_bytes_str(id[0] != '\0' ? id : whole));
     tl_mem_free(whole);
     tl_json_set_str(record, "text", text);

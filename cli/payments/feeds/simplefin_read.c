@@ -87,8 +87,7 @@ static enum tl_status sets_read(struct reading *r, struct tl_why *why)
         struct tl_json *set;
         char query[80];
 
-        (void)snprintf(query, sizeof query, "start-date=%" PRId64 "&end-date=%" PRId64, day * DAY_S,
-                       end * DAY_S);
+        TL_FORMAT(query, "start-date=%" PRId64 "&end-date=%" PRId64, day * DAY_S, end * DAY_S);
         status = tl_simplefin_accounts(r->feed, query, &set, why);
         if (status == TL_OK)
             tl_json_add(r->sets, set);
@@ -126,16 +125,11 @@ static int32_t day_of(int64_t time_s)
 
 static void change_note(const struct account *a, const struct tl_json *known, const char *verb)
 {
-    char money[TL_MONEY_TEXT];
     char text[TL_WHY_MAX];
-    char day[11];
 
-    tl_date_text(day, (int32_t)tl_json_get_int(known, "day"));
-    (void)snprintf(
-        text, sizeof text, "the bank has %s the entry of %s on %s, which stays as it was read",
-        verb,
-        tl_money_text(money, tl_json_get_int(known, "amount"), a->currency->number, TL_MONEY_FULL),
-        day);
+    TL_FORMAT(text, "the bank has %s the entry of %s on %s, which stays as it was read", verb,
+              TL_MONEY(tl_json_get_int(known, "amount"), a->currency->number, TL_MONEY_FULL),
+              TL_DATE((int32_t)tl_json_get_int(known, "day")));
     tl_json_set_str(a->r->feed->taken, "changed", text);
     tl_json_set_int(a->r->feed->taken, "changed_on", a->r->today);
 }
@@ -160,7 +154,7 @@ static void entry_add(struct account *a, struct tl_ofx_entry entry)
     }
     if (tl_json_get_int(note, "amount") != entry.amount_minor && !tl_json_get_bool(note, "told")) {
         change_note(a, note, "changed");
-        tl_json_set(note, "told", tl_json_bool(true));
+        tl_json_set_bool(note, "told", true);
     }
     entry.day = (int32_t)tl_json_get_int(note, "day");
     entry.amount_minor = tl_json_get_int(note, "amount");
@@ -208,8 +202,7 @@ static void missing_keep(void *host, const char *key, const struct tl_json *valu
     tl_json_set(a->ids, key, note);
     gone = a->sound && day > a->r->from_on && tl_json_get_int(note, "amount") > 0 &&
            !tl_json_get_bool(note, "told");
-    if (gone)
-        tl_json_set(note, "told", tl_json_bool(true));
+    tl_json_set_flag(note, "told", gone);
     for (size_t i = 0; i < a->count && gone; i++)
         gone = !a->entry[i].is_new || a->entry[i].day != day ||
                a->entry[i].amount_minor != tl_json_get_int(note, "amount");
@@ -304,11 +297,11 @@ static int32_t bank_day(const struct account *a, const char *id, const struct tl
     tl_bank_feed_key(balance, tl_bytes_str(tl_json_get_str(account, "balance")));
     tl_json_set_str(after, "balance", balance);
     tl_json_set_int(after, "dated_on", dated_on);
-    tl_json_set(after, "redates",
-                tl_json_bool(tl_json_get_bool(before, "redates") ||
-                             tl_bank_days_missed(moved_on, dated_on) > 1 ||
-                             (!has_new && tl_json_has_str(before, "balance", balance) &&
-                              dated_on > tl_json_get_int(before, "dated_on"))));
+    tl_json_set_bool(after, "redates",
+                     tl_json_get_bool(before, "redates") ||
+                         tl_bank_days_missed(moved_on, dated_on) > 1 ||
+                         (!has_new && tl_json_has_str(before, "balance", balance) &&
+                          dated_on > tl_json_get_int(before, "dated_on")));
     for (size_t i = 0; i < tl_json_count(all) && !tl_json_get_bool(after, "redates"); i++)
         if (is_same_bank(account, tl_json_at(all, i)) &&
             balance_day(r, tl_json_at(all, i)) > bank_on)
@@ -375,7 +368,6 @@ static enum tl_status file_deliver(struct reading *r, struct tl_why *why)
     char *text = NULL;
     size_t len = 0;
     char name[60];
-    char day[11];
 
     r->ofx = open_memstream(&text, &len);
     if (r->ofx == NULL)
@@ -387,8 +379,7 @@ static enum tl_status file_deliver(struct reading *r, struct tl_why *why)
     if (fclose(r->ofx) != 0)
         tl_mem_out();
     /* A file of the same name would replace one that had failed. */
-    tl_date_text(day, r->today);
-    (void)snprintf(name, sizeof name, "%s-%" PRId64 ".ofx", day, tl_now_s());
+    TL_FORMAT(name, "%s-%" PRId64 ".ofx", TL_DATE(r->today), tl_now_s());
     if (r->has_news)
         status = tl_bank_feed_deliver(r->feed, name, tl_bytes(text, len), NULL, why);
     free(text);
@@ -422,10 +413,9 @@ static enum tl_status verdict(const struct reading *r, struct tl_why *why)
     }
     if (tl_json_get_int(feed->taken, "changed_on") > r->today - NOTICE_DAYS) {
         feed->advice = "compare it with your statement, and undo it under Money if it is wrong";
-        (void)snprintf(feed->notice, sizeof feed->notice, "%s",
-                       tl_json_get_str(feed->taken, "changed"));
+        TL_COPY(feed->notice, tl_json_get_str(feed->taken, "changed"));
     } else if (errors[0] != '\0') {
-        (void)snprintf(feed->notice, sizeof feed->notice, "SimpleFIN says: %s", errors);
+        TL_FORMAT(feed->notice, "SimpleFIN says: %s", errors);
     }
     return TL_OK;
 }
@@ -446,7 +436,7 @@ enum tl_status tl_simplefin_feed_read(struct tl_bank_feed *feed, struct tl_why *
         status = file_deliver(&r, why);
     if (status == TL_OK) {
         tl_json_set(feed->taken, "accounts", tl_json_keep(r.accounts));
-        tl_json_set(feed->taken, "again", tl_json_bool(false));
+        tl_json_set_bool(feed->taken, "again", false);
         tl_simplefin_odd_keep(feed, r.odd,
                               r.is_behind || r.stalled_on != 0 ? TL_DATE_MAX : r.from_on);
         status = verdict(&r, why);

@@ -22,7 +22,7 @@
 static const char *const steps[] = {
     "CREATE TABLE list_agency (case_id TEXT PRIMARY KEY, commission_minor INTEGER NOT NULL,"
     " held_minor INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"list_agencies", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"list_agencies", steps, TL_COUNT(steps)};
 
 /* ---- money that an agency still holds ---- */
 
@@ -32,10 +32,7 @@ enum { REMITTED, SENT, NOT_SENT };
 
 static const char *key_of(char out[KEY_TEXT], const struct tl_id *case_id, int32_t on)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
-    tl_hex(hex, tl_bytes(case_id->b, TL_ID_BYTES));
-    (void)snprintf(out, KEY_TEXT, "%s %d", hex, (int)on);
+    (void)snprintf(out, KEY_TEXT, "%s %d", TL_ID_TEXT(case_id), (int)on);
     return out;
 }
 
@@ -136,12 +133,11 @@ static bool take_stored(void *host, const struct tl_db_row *row)
 struct tl_agency_part tl_list_agency_part(struct tl_records *records, const struct tl_id *case_id)
 {
     struct tl_agency_part stored = {0, 0};
-    char hex[2u * TL_ID_BYTES + 1u];
 
     if (tl_db_has(records->db, "list_agency"))
         tl_db_few(records->db,
                   "SELECT commission_minor, held_minor FROM list_agency WHERE case_id = ?",
-                  (const struct tl_cell[]){tl_cell_case(hex, case_id)}, 1,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1,
                   &(struct tl_db_visitor){take_stored, &stored});
     return stored;
 }
@@ -224,13 +220,11 @@ static bool commission_find(const struct weighing *w, int64_t *commission)
 /* Connected books say whether they have a collection as a payment. */
 static bool is_booked(const struct weighing *w)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return w->r->live != NULL &&
            tl_db_number(w->r->records->db,
                         "SELECT 1 FROM sighting WHERE case_id = ? AND route || '' = 'books' AND"
                         " linked = 1 AND kind = 'payment'",
-                        (const struct tl_cell[]){tl_cell_case(hex, &w->c->id)}, 1, 0) != 0;
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&w->c->id))}, 1, 0) != 0;
 }
 
 /* The row less `minor`, or an earlier one, is taken to show money that the agency has not sent. */
@@ -297,12 +291,11 @@ void tl_list_agency_part_find(const struct tl_reconcile *r, struct tl_list_debt 
 
 static void question_follow(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     char subject[32];
 
-    (void)snprintf(subject, sizeof subject, TL_QUESTION_AGENCY "%" PRId64,
-                   tl_db_number(r->book->db, TL_LAST_MONEY,
-                                (const struct tl_cell[]){tl_cell_case(hex, &debt->id)}, 1, 0));
+    TL_FORMAT(subject, TL_QUESTION_AGENCY "%" PRId64,
+              tl_db_number(r->book->db, TL_LAST_MONEY,
+                           (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->id))}, 1, 0));
     tl_own_hold_keep(r->records,
                      &(struct tl_stored_hold){
                          TL_CAUSE_POSITION_QUESTION, &debt->id, subject,
@@ -343,14 +336,13 @@ void tl_list_agencies_keep(const struct tl_reconcile *r)
     for (size_t i = 0; i < r->debts; i++) {
         const struct tl_list_debt *debt = &r->debt[i];
         const struct tl_agency_part *now = &debt->difference.agency;
-        char hex[2u * TL_ID_BYTES + 1u];
 
         if (debt->difference.agency_is_new && !tl_list_debt_is_blocked(debt))
             tl_db_put(r->records->db,
                       "INSERT INTO list_agency VALUES (?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET"
                       " commission_minor = excluded.commission_minor, held_minor ="
                       " excluded.held_minor",
-                      (const struct tl_cell[]){tl_cell_case(hex, &debt->id),
+                      (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->id)),
                                                tl_cell_int(now->commission_minor),
                                                tl_cell_int(now->held_minor)},
                       3);
@@ -366,7 +358,6 @@ void tl_list_agencies_warn(const struct tl_reconcile *r)
         const struct tl_list_debt *debt = &r->debt[i];
         const int64_t minor = debt->difference.agency.commission_minor;
         const int64_t held = debt->difference.agency.held_minor;
-        char money[TL_MONEY_TEXT];
 
         if (debt->difference.shows_unsent && count++ < NAMED_MAX)
             tl_warn(listener, NULL,
@@ -377,12 +368,12 @@ void tl_list_agencies_warn(const struct tl_reconcile *r)
             tl_warn(listener, NULL,
                     "%s of '%s' counts as paid to an agency, and not yet booked; if it is booked, "
                     "confirm the agency's remittance",
-                    tl_money_text(money, held, debt->currency, TL_MONEY_FULL), debt->number);
+                    TL_MONEY(held, debt->currency, TL_MONEY_FULL), debt->number);
         if (minor > 0 && count++ < NAMED_MAX)
             tl_warn(listener, NULL,
                     "the list still has %s on '%s' that an agency collected and kept; it is not "
                     "asked for again, so book the commission in the accounting system",
-                    tl_money_text(money, minor, debt->currency, TL_MONEY_FULL), debt->number);
+                    TL_MONEY(minor, debt->currency, TL_MONEY_FULL), debt->number);
     }
     if (count > NAMED_MAX)
         tl_warn(listener, NULL, "more such notes about agencies' money: %zu", count - NAMED_MAX);

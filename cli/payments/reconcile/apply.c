@@ -49,19 +49,17 @@ static bool is_as_billed(const struct tl_reconcile *r, const struct tl_open_item
 static void add_on(struct making *m, int32_t on, uint16_t type, const void *body)
 {
     char ref[TL_EXT_REF_MAX];
-    char day[11];
     const struct tl_list_debt *debt = &m->r->debt[m->debt];
     struct tl_entry entry = {.type = type, .case_id = debt->id, .value_date = on};
 
-    tl_date_text(day, entry.value_date);
     /* Bank matching knows by "list/" that earlier payments may be in the amount already. */
     if (m->r->single)
-        (void)snprintf(ref, sizeof ref, "invoice/%" PRIu32, m->entries++);
+        TL_FORMAT(ref, "invoice/%" PRIu32, m->entries++);
     else
-        (void)snprintf(ref, sizeof ref, "list/%s/%" PRIu32 "%s", day, m->entries++,
-                       type == TL_ENTRY_AGREEMENT && !m->moved && is_as_billed(m->r, debt->item)
-                           ? TL_REF_AS_BILLED
-                           : "");
+        TL_FORMAT(ref, "list/%s/%" PRIu32 "%s", TL_DATE(entry.value_date), m->entries++,
+                  type == TL_ENTRY_AGREEMENT && !m->moved && is_as_billed(m->r, debt->item)
+                      ? TL_REF_AS_BILLED
+                      : "");
     entry.ext_ref = tl_bytes_str(ref);
     m->fits = m->fits && tl_batch_add_entry(&m->batch, &entry, body, m->debt + 1u);
 }
@@ -219,8 +217,7 @@ void tl_list_label_keep(struct tl_reconcile *r, struct tl_labeling *labeling,
                         const struct tl_list_debt *debt)
 {
     const char *customer = tl_list_customer_of(r, debt)->key;
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell id = tl_cell_case(hex, &debt->id);
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debt->id));
 
     if (debt->number[0] == '\0' || debt->source != NULL || strcmp(debt->customer, customer) != 0 ||
         (r->live != NULL && !debt->is_credit && strcmp(debt->number, debt->item->key) != 0))

@@ -17,7 +17,7 @@ static const char *const steps[] = {
     ("CREATE TABLE list_billed (case_id TEXT PRIMARY KEY, email_hash INTEGER NOT NULL,"
      " postal_hash INTEGER NOT NULL, own INTEGER NOT NULL, shared INTEGER NOT NULL,"
      " held INTEGER NOT NULL);")};
-static const struct tl_records_part part = {"list_billed", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"list_billed", steps, TL_COUNT(steps)};
 
 static const uint32_t details[PARTS] = {TL_DETAIL_EMAIL, TL_DETAIL_POSTAL};
 
@@ -39,14 +39,13 @@ static bool take_billing(void *host, const struct tl_db_row *row)
 
 static struct billing billing_stored(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct billing was = {.own = 0};
 
     if (debt->exists)
         tl_db_few(
             r->records->db,
             "SELECT email_hash, postal_hash, own, shared, held FROM list_billed WHERE case_id = ?",
-            (const struct tl_cell[]){tl_cell_case(hex, &debt->id)}, 1,
+            (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->id))}, 1,
             &(struct tl_db_visitor){take_billing, &was});
     return was;
 }
@@ -213,7 +212,6 @@ void tl_list_billed_add(const struct tl_reconcile *r, struct tl_people *people,
 
 void tl_list_billed_note(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct billing was;
     struct billing now;
 
@@ -228,7 +226,7 @@ void tl_list_billed_note(const struct tl_reconcile *r, const struct tl_list_debt
         "INSERT INTO list_billed VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET"
         " email_hash = excluded.email_hash, postal_hash = excluded.postal_hash,"
         " own = excluded.own, shared = excluded.shared, held = excluded.held",
-        (const struct tl_cell[]){tl_cell_case(hex, &debt->id), tl_cell_int(now.hash[0]),
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->id)), tl_cell_int(now.hash[0]),
                                  tl_cell_int(now.hash[1]), tl_cell_int(now.own),
                                  tl_cell_int(now.shared), tl_cell_int(now.held)},
         6);

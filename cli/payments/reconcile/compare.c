@@ -73,15 +73,13 @@ static bool is_other_invoice(const struct tl_reconcile *r, const struct tl_list_
 /* The owner switched them on, knowing that the lists lack them. */
 static bool has_only_late_fees(const struct tl_reconcile *r, const struct tl_case *c)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return c->fees > 0 && c->interest_charged_minor == 0 && c->segments.count == 0 &&
            tl_listing_sums(c).own_minor > 0 &&
            tl_listing_sums(c).own_minor <= c->fee_charged_minor &&
            tl_db_number(r->book->db,
                         "SELECT 1 FROM leaf WHERE case_id = ? AND rule LIKE 'commercial.late-fee-%'"
                         " LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_case(hex, &c->id)}, 1, 0) != 0;
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1, 0) != 0;
 }
 
 static const char *protection_of(const struct tl_reconcile *r, const struct tl_case *c)

@@ -250,9 +250,8 @@ static void note_stored(const struct tl_reconcile *r, const struct tl_list_debt 
 {
     const struct tl_list_customer *customer = find(r, debt);
     const bool moved = address_is_due(customer, debt);
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cells[] = {
-        tl_cell_case(hex, &debt->id), tl_cell_int(customer->name_wanted),
+        tl_cell_text(TL_ID_TEXT(&debt->id)), tl_cell_int(customer->name_wanted),
         tl_cell_int(moved ? address_wanted(customer) : debt->stored.address),
         tl_cell_int(moved ? address_turn(r, customer) : debt->stored.address_run)};
 

@@ -111,16 +111,16 @@ static bool take_case(void *host, const struct tl_db_row *row)
 static void rows_each(struct tl_reconcile *r, struct tl_db *db, const char *sql,
                       const struct tl_db_visitor *visitor)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     char of_one[200];
 
     if (!tl_list_is_partial(r)) {
         tl_db_each(db, sql, NULL, 0, visitor);
         return;
     }
-    (void)snprintf(of_one, sizeof of_one, "%s AND case_id = ?", sql);
+    TL_FORMAT(of_one, "%s AND case_id = ?", sql);
     for (size_t i = 0; i < r->debts; i++)
-        tl_db_few(db, of_one, (struct tl_cell[]){tl_cell_case(hex, &r->debt[i].id)}, 1, visitor);
+        tl_db_few(db, of_one, (struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&r->debt[i].id))}, 1,
+                  visitor);
 }
 
 enum tl_status tl_list_cases_each(struct tl_reconcile *r, tl_list_case_visit *visit,

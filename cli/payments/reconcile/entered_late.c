@@ -9,23 +9,20 @@
 static bool has_day_of_entry(const struct tl_reconcile *r, const struct tl_case *c,
                              struct tl_movement paid)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    char day[11];
-
-    tl_date_text(day, paid.on);
     return tl_sightings_exist(r->records->db) &&
            tl_db_number(
                r->records->db,
                "SELECT 1 FROM sighting WHERE case_id = ? AND day = ? AND gross_minor = ? AND"
                " route = 'staff' AND kind = 'payment' AND linked = 0",
-               (const struct tl_cell[]){tl_cell_case(hex, &c->id), tl_cell_int(paid.on),
+               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_int(paid.on),
                                         tl_cell_int(-paid.amount_minor)},
                3, 0) != 0 &&
            tl_db_number(r->book->db,
                         "SELECT 1 FROM leaf WHERE case_id = ? AND type = 'PAYMENT' AND date = ? AND"
                         " substr(recorded, 1, 10) <= date",
-                        (const struct tl_cell[]){tl_cell_case(hex, &c->id), tl_cell_text(day)}, 2,
-                        0) != 0;
+                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)),
+                                                 tl_cell_text(TL_DATE(paid.on))},
+                        2, 0) != 0;
 }
 
 int32_t tl_list_days_to_payment(const struct tl_reconcile *r, const struct tl_case *c,

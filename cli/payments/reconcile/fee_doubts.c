@@ -16,7 +16,6 @@ static void follow(const struct tl_reconcile *r, const struct tl_list_debt *debt
     const struct tl_fee_twin twin = tl_fee_twin_of(r->book, &debt->id);
     const struct tl_stored_hold hold = {TL_CAUSE_POSITION_DOUBT, &debt->id, TL_DOUBT_FEE,
                                         twin.minor > 0 ? owed_twice : NULL, 0};
-    char money[TL_MONEY_TEXT];
 
     if (tl_db_status(r->book->db, NULL) != TL_OK || !tl_own_hold_is_news(r->records, &hold))
         return;
@@ -25,8 +24,7 @@ static void follow(const struct tl_reconcile *r, const struct tl_list_debt *debt
         tl_warn(tl_workspace_listener(r->ws), NULL,
                 "'%s' bills %s, which equals the late fee on '%s', so the customer is on hold; if "
                 "it is that fee, waive ours",
-                twin.number, tl_money_text(money, twin.minor, debt->currency, TL_MONEY_FULL),
-                debt->number);
+                twin.number, TL_MONEY(twin.minor, debt->currency, TL_MONEY_FULL), debt->number);
 }
 
 static bool has_own_charges(const struct tl_list_debt *debt)

@@ -22,7 +22,7 @@ static const char *const steps[] = {
     "ALTER TABLE list_fields ADD COLUMN itemization_hash INTEGER NOT NULL DEFAULT 0;",
     "ALTER TABLE list_fields ADD COLUMN identity_hash INTEGER NOT NULL DEFAULT 0;",
     "ALTER TABLE list_fields ADD COLUMN facts_hash INTEGER NOT NULL DEFAULT 0;"};
-static const struct tl_records_part part = {"list_fields", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"list_fields", steps, TL_COUNT(steps)};
 
 /* Its own row's, or else that of the file of customers. */
 static const char *identity_of(const struct tl_reconcile *r, const struct tl_open_item *item,
@@ -90,14 +90,13 @@ static bool take_hashes(void *host, const struct tl_db_row *row)
 
 static void compare(const struct tl_reconcile *r, struct tl_list_debt *debt)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     int64_t stored[FIELDS] = {0};
 
     if (debt->exists)
         tl_db_few(r->records->db,
                   "SELECT po_hash, description_hash, itemization_hash, identity_hash, facts_hash"
                   " FROM list_fields WHERE case_id = ?",
-                  (const struct tl_cell[]){tl_cell_case(hex, &debt->id)}, 1,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->id))}, 1,
                   &(struct tl_db_visitor){take_hashes, stored});
     for (size_t field = 0; field < FIELDS; field++)
         if (text_of(r, debt, field)[0] != '\0' && hash_of(r, debt, field) != stored[field])
@@ -234,8 +233,6 @@ void tl_list_fields_add(const struct tl_reconcile *r, struct tl_people *people,
 
 static void note(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     tl_db_put(
         r->records->db,
         "INSERT INTO list_fields VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET"
@@ -247,7 +244,7 @@ static void note(const struct tl_reconcile *r, const struct tl_list_debt *debt)
         " identity_hash = coalesce(nullif(excluded.identity_hash, 0),"
         " list_fields.identity_hash)",
         (const struct tl_cell[]){
-            tl_cell_case(hex, &debt->id), tl_cell_int(hash_of(r, debt, PO_NUMBER)),
+            tl_cell_text(TL_ID_TEXT(&debt->id)), tl_cell_int(hash_of(r, debt, PO_NUMBER)),
             tl_cell_int(hash_of(r, debt, DESCRIPTION)), tl_cell_int(hash_of(r, debt, ITEMIZATION)),
             tl_cell_int(hash_of(r, debt, IDENTITY)), tl_cell_int(hash_of(r, debt, FACTS))},
         6);

@@ -48,11 +48,6 @@ struct payer {
     int64_t recovered_minor; /* of the case that is being read, and not taken yet */
 };
 
-static int64_t lesser(int64_t a, int64_t b)
-{
-    return a < b ? a : b;
-}
-
 /* ---- on the ledger ---- */
 
 static void add_income(struct payer *p, int64_t minor, int32_t on)
@@ -67,7 +62,7 @@ static void add_income(struct payer *p, int64_t minor, int32_t on)
 static bool take_recovery(void *host, const struct tl_db_row *row)
 {
     struct payer *p = host;
-    const int64_t minor = lesser(row->cell[0].number, p->recovered_minor);
+    const int64_t minor = tl_lesser(row->cell[0].number, p->recovered_minor);
 
     add_income(p, minor, (int32_t)row->cell[1].number);
     p->recovered_minor -= minor;
@@ -95,35 +90,32 @@ static int64_t listed_charges(const struct tl_case *c)
 /* A payment may go to the charges first, but the books see them paid only once the invoice is. */
 static int64_t paid_charges(const struct tl_case *c)
 {
-    return lesser(c->fee_paid_minor + c->interest_paid_minor + c->cost_paid_minor,
-                  charged_of(c) - tl_case_balance(c) - listed_charges(c));
+    return tl_lesser(c->fee_paid_minor + c->interest_paid_minor + c->cost_paid_minor,
+                     charged_of(c) - tl_case_balance(c) - listed_charges(c));
 }
 
 static int64_t paid_between(const struct payer *p, const struct tl_case *c, int32_t from,
                             int32_t to)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return -tl_db_number(
         p->r->book->db,
         "SELECT CAST(coalesce(sum(p.amount_minor), 0) AS BIGINT) FROM posting p WHERE p.case_id = ?"
         " AND p.kind = 'payment' AND p.day BETWEEN ? AND ?",
-        (const struct tl_cell[]){tl_cell_case(hex, &c->id), tl_cell_int(from), tl_cell_int(to)}, 3,
-        0);
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_int(from),
+                                 tl_cell_int(to)},
+        3, 0);
 }
 
 /* Once a list has shown the payment, its row has the charges, and a waiver is taken off there. */
 static int64_t waived_before_list(const struct payer *p, const struct tl_case *c, int32_t paid_on)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return -tl_db_number(
         p->r->book->db,
         "SELECT CAST(coalesce(sum(p.amount_minor), 0) AS BIGINT) FROM posting p WHERE p.case_id = ?"
         " AND p.kind = 'adjustment' AND p.ref = '" TL_POSTING_FORGIVEN "' AND NOT EXISTS (SELECT 1"
         " FROM leaf l WHERE l.case_id = p.case_id AND l.type = 'LISTED' AND l.leaf < p.leaf AND"
         " l.date >= ?)",
-        (const struct tl_cell[]){tl_cell_case(hex, &c->id),
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)),
                                  tl_book_date_cell((char[11]){0}, paid_on)},
         2, 0);
 }
@@ -133,7 +125,7 @@ static int64_t waived_before_list(const struct payer *p, const struct tl_case *c
 static int64_t kept_off_invoice(const struct payer *p, const struct tl_case *c, int32_t paid_on)
 {
     const int64_t charged = charged_of(c) - waived_before_list(p, c, paid_on);
-    const int64_t earlier = lesser(charged, charged - tl_listing_sums(c).own_minor);
+    const int64_t earlier = tl_lesser(charged, charged - tl_listing_sums(c).own_minor);
     int64_t now = charged - tl_case_balance(c);
 
     for (size_t i = 0; i < p->r->debts; i++)
@@ -256,7 +248,8 @@ static void spend(struct payer *p, struct tl_list_debt *row, bool equal)
         return;
     for (size_t i = 0; i < p->incomes; i++) {
         struct income *income = &p->income[i];
-        const int64_t part = lesser(income->left_minor, -row->item->open_minor - row->income_minor);
+        const int64_t part =
+            tl_lesser(income->left_minor, -row->item->open_minor - row->income_minor);
 
         if (!may_have(row->item, income, equal))
             continue;
@@ -289,9 +282,9 @@ static void spend_refunded(struct payer *p)
         unlisted += p->income[i].left_minor;
     for (size_t i = 0; i < p->rows; i++)
         kept += overpaid_part(p, p->row[i].debt);
-    kept = lesser(kept, lesser(unlisted, p->refunded_minor));
+    kept = tl_lesser(kept, tl_lesser(unlisted, p->refunded_minor));
     for (size_t i = 0; i < p->rows && kept > 0; i++) {
-        const int64_t part = lesser(kept, overpaid_part(p, p->row[i].debt));
+        const int64_t part = tl_lesser(kept, overpaid_part(p, p->row[i].debt));
 
         p->row[i].debt->income_minor += part;
         kept -= part;
@@ -396,7 +389,6 @@ void tl_list_income_find(struct tl_reconcile *r)
 void tl_list_income_warn(const struct tl_reconcile *r)
 {
     const struct tl_listener *listener = tl_workspace_listener(r->ws);
-    char money[TL_MONEY_TEXT];
     size_t count = 0;
 
     for (size_t i = 0; i < r->debts; i++) {
@@ -407,7 +399,7 @@ void tl_list_income_warn(const struct tl_reconcile *r)
                     "%s of the unapplied payment on line %zu paid for a debt that was written off, "
                     "or for fees or interest that only the ledger has; it is not the customer's "
                     "credit, so book it as income",
-                    tl_money_text(money, debt->income_minor, debt->item->currency, TL_MONEY_FULL),
+                    TL_MONEY(debt->income_minor, debt->item->currency, TL_MONEY_FULL),
                     debt->item->line);
     }
     if (count > NAMED_MAX)

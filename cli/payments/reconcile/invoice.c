@@ -262,11 +262,9 @@ static void report(struct invoicing *v, bool opened, struct tl_sink *sink)
     struct tl_action_session *a = &v->a;
     const struct tl_list_debt *debt = v->debt;
     const struct tl_id id = debt->id;
-    char hex[TL_ACT_HEX];
 
     tl_act_open(a, a->ws, &v->target, a->why);
-    tl_hex(hex, tl_bytes(id.b, TL_ID_BYTES));
-    tl_act_load(a, "c.case_id = ?", hex);
+    tl_act_load(a, "c.case_id = ?", TL_ID_TEXT(&id));
     if (a->debts == 0)
         tl_act_fail(a, TL_ERR_CONFLICT, "number",
                     "the debt with this number is no longer your member's");

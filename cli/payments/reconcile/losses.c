@@ -9,11 +9,6 @@
 
 #define NAMED_MAX 10u /* in warnings; one more counts the rest */
 
-static int64_t lesser(int64_t a, int64_t b)
-{
-    return a < b ? a : b;
-}
-
 static bool is_wholly_written_off(const struct tl_list_debt *debt)
 {
     return debt->item == NULL && debt->closed != NULL &&
@@ -34,7 +29,7 @@ static int64_t stated_of(const struct tl_list_debt *debt, const struct tl_case *
                                                   : 0;
 
     if (stated > 0)
-        return lesser(fall, stated - c->lost_minor);
+        return tl_lesser(fall, stated - c->lost_minor);
     return is_wholly_written_off(debt) || (stated == TL_WRITTEN_OFF_SOME && c->lost_minor == 0)
                ? fall
                : 0;
@@ -57,8 +52,9 @@ static struct tl_movement earlier_fall(const struct tl_case *c)
 static int64_t own_charges(const struct tl_reconcile *r, const struct tl_case *c,
                            const struct tl_listing_plan *plan)
 {
-    const int64_t own = plan->after.own_minor +
-                        tl_case_pending(c, (int32_t)lesser(r->run.list_on, r->book->closed_on + 1));
+    const int64_t own =
+        plan->after.own_minor +
+        tl_case_pending(c, (int32_t)tl_lesser(r->run.list_on, r->book->closed_on + 1));
 
     return own > 0 ? own : 0;
 }
@@ -92,7 +88,7 @@ void tl_list_write_off_find(const struct tl_reconcile *r, struct tl_list_debt *d
 static void warn_of_other_fall(const struct tl_reconcile *r, struct tl_list_debt *debt)
 {
     const struct tl_difference *d = &debt->difference;
-    const int64_t unshown = d->unbooked_minor - lesser(d->own_minor, 0);
+    const int64_t unshown = d->unbooked_minor - tl_lesser(d->own_minor, 0);
     const struct tl_list_mark *mark = NULL;
     char money[2][TL_MONEY_TEXT];
     size_t count = 0;
@@ -122,15 +118,13 @@ void tl_list_losses_warn(const struct tl_reconcile *r)
 
     for (size_t i = 0; i < r->debts; i++) {
         const struct tl_list_debt *debt = &r->debt[i];
-        char money[TL_MONEY_TEXT];
 
         warn_of_other_fall(r, &r->debt[i]);
         if (debt->difference.unbooked_minor > 0 && count++ < NAMED_MAX)
             tl_warn(listener, NULL,
                     "the list still has %s on '%s' that was forgiven or written off here; it is "
                     "not asked for again, so book it in the accounting system",
-                    tl_money_text(money, debt->difference.unbooked_minor, debt->currency,
-                                  TL_MONEY_FULL),
+                    TL_MONEY(debt->difference.unbooked_minor, debt->currency, TL_MONEY_FULL),
                     debt->number);
     }
     if (count > NAMED_MAX)

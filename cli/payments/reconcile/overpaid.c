@@ -61,8 +61,7 @@ static bool explains(const struct tl_reconcile *r, const struct tl_case *c, int6
 static void take_ended(struct tl_reconcile *r, struct tl_list_credit credit,
                        const struct tl_case *c)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &c->id),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&c->id)),
                                     tl_cell_int(r->as_of - (int32_t)r->terms.lag_days)};
     const int64_t net = tl_case_net(c);
     const int64_t refunded =
@@ -100,7 +99,6 @@ static void take_reductions(struct tl_reconcile *r, struct tl_list_credit credit
                             const struct tl_case *c)
 {
     const struct tl_listing_sums sums = tl_listing_sums(c);
-    char hex[2u * TL_ID_BYTES + 1u];
 
     credit.amounts = 1;
     credit.reduction = true;
@@ -110,7 +108,7 @@ static void take_reductions(struct tl_reconcile *r, struct tl_list_credit credit
                   "SELECT p.amount_minor FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
                   " p.case_id = ? AND p.amount_minor < 0 AND l.void = 0 AND l.type IN"
                   " ('ADJUSTMENT', 'DISPUTE_RESOLVED') ORDER BY p.leaf",
-                  (const struct tl_cell[]){tl_cell_case(hex, &c->id)}, 1,
+                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1,
                   &(struct tl_db_visitor){take_reduction, &(struct reducing){r, credit}});
 }
 
@@ -161,14 +159,12 @@ static void take_listed(struct tl_reconcile *r, struct tl_list_credit credit,
  * recorded, and an equal credit row is other money. */
 static bool is_paid_by_books(const struct tl_reconcile *r, const struct tl_case *c)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
     return r->live != NULL && c->payments > 0 &&
            tl_db_number(
                r->book->db,
                "SELECT 1 FROM leaf WHERE case_id = ? AND type = 'PAYMENT' AND coalesce(ref, '')"
                " NOT LIKE '" TL_BOOKS_PREFIX "%' LIMIT 1",
-               (const struct tl_cell[]){tl_cell_case(hex, &c->id)}, 1, 0) == 0;
+               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1, 0) == 0;
 }
 
 /* The list may have the debt's credit as it is now, or as it was before its last movements. */

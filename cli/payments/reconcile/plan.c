@@ -197,17 +197,15 @@ static bool day_choose(struct tl_reconcile *r)
 
 static enum tl_status day_find(struct tl_reconcile *r, struct tl_why *why)
 {
-    char day[11];
-
     if (!day_choose(r))
         return tl_why_field(why, TL_ERR_USAGE, "as_of", "the list does not say which day it shows");
     if (r->as_of < TL_DATE_MIN + (int32_t)r->terms.lag_days || r->as_of > tl_today_anywhere())
         return tl_why_field(why, TL_ERR_USAGE, "as_of",
                             "the list's day must be today or a past day, after 1900");
     if (r->list.as_of != TL_DATE_NONE && r->list.as_of != r->as_of) {
-        tl_date_text(day, r->list.as_of);
         tl_warn(tl_workspace_listener(r->ws), NULL,
-                "the list says it is as of %s; the day that was given counts instead", day);
+                "the list says it is as of %s; the day that was given counts instead",
+                TL_DATE(r->list.as_of));
     }
     r->last_on = run_day(r, "SELECT list_on" OF_SOURCE NEWEST, 1);
     r->before_on = run_day(r, "SELECT list_on" OF_SOURCE " AND file_hash <> ?" NEWEST, 2);

@@ -153,8 +153,7 @@ static void hold_if_paid_meanwhile(const struct tl_reconcile *r, const struct tl
 void tl_list_reassigned_keep(struct tl_reconcile *r, struct tl_labeling *labeling,
                              struct tl_list_debt *debt)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell id = tl_cell_case(hex, &debt->id);
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debt->id));
 
     if (has_other_source(debt)) {
         tl_db_put(

@@ -45,7 +45,7 @@ static struct tl_json *details_of(const struct tl_reconcile *r, const struct tl_
     const bool business = r->debt_class != TL_DEBT_CONSUMER;
     struct tl_json *details = tl_json_object();
 
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0] - !business; i++)
+    for (size_t i = 0; i < TL_COUNT(texts) - !business; i++)
         if (texts[i][1][0] != '\0')
             tl_json_set_str(details, texts[i][0], texts[i][1]);
     *whole = !business || tl_details_split_email(details);
@@ -112,7 +112,7 @@ static void offer_group(struct tl_customer_draft *d, const char *group)
         tl_json_has_str(d->record.about, "listed_group", group))
         return;
     tl_json_set_str(d->record.about, "listed_group", group);
-    (void)snprintf(d->record.care.group, sizeof d->record.care.group, "%s", group);
+    TL_COPY(d->record.care.group, group);
     d->dirty = true;
 }
 
@@ -143,8 +143,7 @@ static bool offer(const struct tl_reconcile *r, struct tl_list_customer *custome
         open_former(r, customer, d);
     if (!d->record.stored) {
         tl_json_set_str(d->record.about, "number", customer->key);
-        if (r->run.source[0] != '\0')
-            tl_json_set_str(d->record.about, "source", r->run.source);
+        tl_json_set_filled(d->record.about, "source", r->run.source);
     }
     details = details_of(r, customer->row, &whole);
     customer->contacts_cut = !whole;
@@ -282,7 +281,7 @@ static void count_identity(struct tl_filler_counts *counts, const char *const *i
 
     if (identity == NULL)
         return;
-    (void)snprintf(where, sizeof where, "for '%.80s'", key);
+    TL_FORMAT(where, "for '%.80s'", key);
     for (size_t i = TL_IDENTITY_BORN; i <= TL_IDENTITY_SSN; i++)
         tl_filler_counts_add(counts, tl_bytes_str(tl_identity_fields[i]), tl_bytes_str(identity[i]),
                              where);
@@ -298,8 +297,8 @@ static void warn_of_fillers(const struct tl_reconcile *r)
             {"street", row->street}, {"email", row->email}, {"phone", row->phone}};
         char where[sizeof counts.first[0]];
 
-        (void)snprintf(where, sizeof where, "for '%.80s'", r->customer[i].key);
-        for (size_t k = 0; k < sizeof texts / sizeof texts[0]; k++)
+        TL_FORMAT(where, "for '%.80s'", r->customer[i].key);
+        for (size_t k = 0; k < TL_COUNT(texts); k++)
             tl_filler_counts_add(&counts, tl_bytes_str(texts[k][0]), tl_bytes_str(texts[k][1]),
                                  where);
         count_identity(&counts, row->identity, r->customer[i].key);

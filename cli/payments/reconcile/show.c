@@ -116,15 +116,6 @@ static const char *const words[STEPS] = {[TL_CHANGE_NEW] = "new",
                                          [LEDGER] = "ledger",
                                          [LIST] = "list"};
 
-static void set_date(struct tl_json *row, const char *key, int32_t date)
-{
-    char text[11];
-
-    tl_date_text(text, date);
-    if (date != TL_DATE_NONE)
-        tl_json_set_str(row, key, text);
-}
-
 static void set_currency(struct tl_json *row, uint32_t number)
 {
     const struct tl_currency *currency = tl_currency_numbered(number);
@@ -141,13 +132,11 @@ static void set_terms(struct tl_json *row, const struct tl_reconcile *r)
 {
     const struct tl_list_terms *terms = &r->terms;
     char text[TL_WHY_MAX];
-    char day[11];
 
-    tl_date_text(day, r->as_of);
-    (void)snprintf(text, sizeof text, "%s (%s)", day, r->as_of_from);
+    TL_FORMAT(text, "%s (%s)", TL_DATE(r->as_of), r->as_of_from);
     tl_json_set_str(row, "day", text);
-    (void)snprintf(text, sizeof text, "policy %s, %s debts, %s%s", terms->policy, terms->debt_class,
-                   terms->jurisdiction[0] != '\0' ? "" : "no jurisdiction", terms->jurisdiction);
+    TL_FORMAT(text, "policy %s, %s debts, %s%s", terms->policy, terms->debt_class,
+              terms->jurisdiction[0] != '\0' ? "" : "no jurisdiction", terms->jurisdiction);
     tl_json_set_str(row, "terms", text);
     tl_json_set_str(row, "policy", terms->policy);
     tl_json_set_str(row, "debt_class", terms->debt_class);
@@ -167,7 +156,7 @@ static struct tl_json *summary_of(const struct tl_reconcile *r)
         outside += r->debt[i].open && r->debt[i].difference.kind == TL_CHANGE_OUTSIDE;
     tl_json_set_str(row, "file", r->request->file);
     tl_json_set_str(row, "source", r->run.source);
-    set_date(row, "as_of", r->as_of);
+    tl_json_set_day(row, "as_of", r->as_of);
     tl_json_set_str(row, "as_of_from", r->as_of_from);
     tl_json_set_int(row, "rows", (int64_t)r->list.rows);
     tl_json_set_int(row, "items", (int64_t)r->list.item_count);
@@ -175,16 +164,14 @@ static struct tl_json *summary_of(const struct tl_reconcile *r)
     tl_json_set_str(row, "totals", ties[r->list.totals.tie]);
     set_terms(row, r);
     tl_json_set_str(row, "layout", r->list.layout);
-    tl_json_set(row, "remembered", tl_json_bool(r->list.remembered));
-    if (r->list.unused[0] != '\0')
-        tl_json_set_str(row, "unused_columns", r->list.unused);
-    if (r->list.unused_of_customers[0] != '\0')
-        tl_json_set_str(row, "unused_customer_columns", r->list.unused_of_customers);
+    tl_json_set_bool(row, "remembered", r->list.remembered);
+    tl_json_set_filled(row, "unused_columns", r->list.unused);
+    tl_json_set_filled(row, "unused_customer_columns", r->list.unused_of_customers);
     if (outside > 0)
         tl_json_set_int(row, "outside", outside);
     tl_json_set_int(row, "people",
                     (int64_t)(r->applied ? r->people : tl_reconcile_counts(r).people));
-    tl_json_set(row, "recorded", tl_json_bool(r->applied));
+    tl_json_set_bool(row, "recorded", r->applied);
     if (r->applied) {
         tl_json_set_int(row, "run", r->run.number);
         tl_json_set_int(row, "entries", (int64_t)r->entries);
@@ -241,22 +228,21 @@ static void set_note(struct tl_json *row, const struct tl_list_debt *debt)
 
     tl_date_text(day, d->body.due_on);
     if (debt->fault != NULL)
-        (void)snprintf(text, sizeof text, "denied or flagged: %s", debt->fault);
+        TL_FORMAT(text, "denied or flagged: %s", debt->fault);
     else if (d->protection != NULL)
-        (void)snprintf(text, sizeof text, "%s%s", debt->released ? "" : "blocked: ", d->protection);
+        TL_FORMAT(text, "%s%s", debt->released ? "" : "blocked: ", d->protection);
     else if (d->booked_on != NULL)
-        (void)snprintf(text, sizeof text, "booked on %s", number_of(d->booked_on));
+        TL_FORMAT(text, "booked on %s", number_of(d->booked_on));
     else if (d->note != NULL)
-        (void)snprintf(text, sizeof text, "%s", d->note);
+        TL_COPY(text, d->note);
     else if (debt->income_minor != 0)
-        (void)snprintf(text, sizeof text, "less what is income");
+        TL_FORMAT(text, "less what is income");
     else if (tl_agency_part_sum(d->agency) != 0)
-        (void)snprintf(text, sizeof text, "less what an agency has");
+        TL_FORMAT(text, "less what an agency has");
     else if (debt->kept_minor > 0)
-        (void)snprintf(text, sizeof text, "used up by a void");
+        TL_FORMAT(text, "used up by a void");
     else if (debt->kept_minor != 0)
-        (void)snprintf(text, sizeof text, "%s",
-                       debt->item != NULL ? "less its credit memo" : "overpaid; listed as credit");
+        TL_COPY(text, debt->item != NULL ? "less its credit memo" : "overpaid; listed as credit");
     if (d->due_moves)
         (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%sdue %s",
                        text[0] != '\0' ? ", " : "", day);
@@ -283,14 +269,13 @@ static struct tl_json *change_of(const struct tl_reconcile *r, const struct tl_l
     if (item != NULL) {
         tl_json_set_str(row, "kind", tl_open_kind_word(item->kind));
         tl_json_set_int(row, "list_minor", item->open_minor + debt->kept_minor);
-        set_date(row, "due_on", item->due_on);
+        tl_json_set_day(row, "due_on", item->due_on);
         tl_json_set_int(row, "line", (int64_t)item->line);
     }
     tl_json_set_int(row, "change_minor", debt->difference.change_minor);
     set_currency(row, currency_of(debt));
-    tl_json_set(row, "blocked", tl_json_bool(tl_list_debt_is_blocked(debt)));
-    if (debt->fault != NULL)
-        tl_json_set(row, "flagged", tl_json_bool(true));
+    tl_json_set_bool(row, "blocked", tl_list_debt_is_blocked(debt));
+    tl_json_set_flag(row, "flagged", debt->fault != NULL);
     set_note(row, debt);
     return row;
 }
@@ -424,8 +409,7 @@ enum tl_status tl_reconcile_show(const struct tl_reconcile *plan, struct tl_sink
 
         tl_json_set_str(row, "check", plan->stop[i].field + strlen("allow_"));
         tl_json_set_str(row, "reason", plan->stop[i].text);
-        tl_json_set(row, "allowed",
-                    tl_json_bool((plan->request->allow & plan->stop[i].check) != 0));
+        tl_json_set_bool(row, "allowed", (plan->request->allow & plan->stop[i].check) != 0);
         status = tl_emit_row(sink, STOPS, row, why);
     }
     return status == TL_OK ? tl_emit_end(sink, why) : status;

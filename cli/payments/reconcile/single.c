@@ -21,8 +21,7 @@
 static void single_keep(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
     const struct tl_list_customer *customer = tl_list_customer_of(r, debt);
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &debt->id), tl_cell_int(r->as_of),
+    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&debt->id)), tl_cell_int(r->as_of),
                                     tl_cell_int(customer->name_hash),
                                     tl_cell_int(customer->address_hash)};
 

@@ -96,15 +96,11 @@ static void check_closing(struct tl_reconcile *r)
 
 static void check_older(struct tl_reconcile *r)
 {
-    char day[11];
-    char last[11];
-
     if (r->as_of >= r->last_on)
         return;
-    tl_date_text(day, r->as_of);
-    tl_date_text(last, r->last_on);
     stop(r, TL_RECONCILE_OLDER, "allow_older",
-         "the list is as of %s, which is before the last list, of %s", day, last);
+         "the list is as of %s, which is before the last list, of %s", TL_DATE(r->as_of),
+         TL_DATE(r->last_on));
 }
 
 static void check_duplicates(struct tl_reconcile *r)

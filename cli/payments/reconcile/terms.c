@@ -28,7 +28,7 @@ static const char *const steps[] = {
     " INTEGER NOT NULL, address_run INTEGER NOT NULL);",
     "CREATE TABLE list_single (case_id TEXT PRIMARY KEY, day INTEGER NOT NULL, name_hash INTEGER"
     " NOT NULL, address_hash INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"lists", steps, sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"lists", steps, TL_COUNT(steps)};
 
 static void text_take(char *out, size_t cap, const struct tl_cell *cell)
 {
@@ -130,7 +130,7 @@ static enum tl_status policy_find(struct tl_reconcile *r, struct tl_why *why)
     if (!found)
         wanted = question.choice[0].value;
     if (strcmp(wanted, r->terms.policy) != 0) { /* what the old one implied goes with it */
-        (void)snprintf(r->terms.policy, sizeof r->terms.policy, "%s", wanted);
+        TL_COPY(r->terms.policy, wanted);
         r->terms.debt_class[0] = '\0';
     }
     return TL_OK;
@@ -161,8 +161,7 @@ static enum tl_status class_find(struct tl_reconcile *r, struct tl_why *why)
     }
     if (!tl_name_find(&tl_debt_class_names, tl_bytes_str(name), &r->debt_class))
         return tl_why_field(why, TL_ERR_USAGE, "debt_class", "\"%s\" is not a class of debt", name);
-    (void)snprintf(r->terms.debt_class, sizeof r->terms.debt_class, "%s",
-                   tl_debt_class_names.at[r->debt_class]);
+    TL_COPY(r->terms.debt_class, tl_debt_class_names.at[r->debt_class]);
     return TL_OK;
 }
 
@@ -197,8 +196,8 @@ static enum tl_status rest_find(struct tl_reconcile *r, struct tl_why *why)
     if (currency != NULL || (r->terms.currency == 0 && american))
         r->terms.currency = currency != NULL ? currency->number : USD;
     if (request->jurisdiction != NULL || (r->terms.jurisdiction[0] == '\0' && american))
-        (void)snprintf(r->terms.jurisdiction, sizeof r->terms.jurisdiction, "%s",
-                       request->jurisdiction != NULL ? request->jurisdiction : "US");
+        TL_COPY(r->terms.jurisdiction,
+                request->jurisdiction != NULL ? request->jurisdiction : "US");
     if (request->lag_days != 0)
         r->terms.lag_days = request->lag_days;
     return TL_OK;

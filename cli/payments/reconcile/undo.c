@@ -150,7 +150,7 @@ enum tl_status tl_runs_page(struct tl_workspace *ws, uint64_t offset, uint32_t l
     }
     *out = tl_json_object();
     tl_json_set(*out, "runs", runs);
-    tl_json_set(*out, "more", tl_json_bool(more));
+    tl_json_set_bool(*out, "more", more);
     return TL_OK;
 }
 
@@ -399,15 +399,15 @@ static void set_effect(struct tl_json *row, const struct tl_undo_step *step)
     if (step->has_amount)
         (void)tl_money_text(money, step->amount_minor, step->currency, TL_MONEY_FULL);
     if (step->idle)
-        (void)snprintf(text, sizeof text, "leaves the balance as it is");
+        TL_FORMAT(text, "leaves the balance as it is");
     else if (step->type == TL_ENTRY_LISTED && step->amount_minor == 0)
-        (void)snprintf(text, sizeof text, "reopens what the list closed");
+        TL_FORMAT(text, "reopens what the list closed");
     else if (step->type == TL_ENTRY_LISTED)
-        (void)snprintf(text, sizeof text, "drops the list's balance of %s", money);
+        TL_FORMAT(text, "drops the list's balance of %s", money);
     else if (step->type == TL_ENTRY_AGREEMENT)
-        (void)snprintf(text, sizeof text, "withdraws the case of %s", money);
+        TL_FORMAT(text, "withdraws the case of %s", money);
     else
-        (void)snprintf(text, sizeof text, "reverses %s", money);
+        TL_FORMAT(text, "reverses %s", money);
     tl_json_set_str(row, "effect", step->reason == NULL ? text : "");
 }
 
@@ -415,7 +415,6 @@ static struct tl_json *row_of(const struct tl_undo *undo, const struct tl_undo_s
 {
     const struct tl_type_info *type = tl_type_find(step->type);
     struct tl_json *row = tl_json_object();
-    char day[11];
 
     if (!tl_id_is_zero(&step->case_id)) {
         tl_json_set(row, "case", tl_json_hex(tl_bytes(step->case_id.b, TL_ID_BYTES)));
@@ -423,8 +422,7 @@ static struct tl_json *row_of(const struct tl_undo *undo, const struct tl_undo_s
     }
     tl_json_set_str(row, "type", type != NULL ? type->name : "");
     if (step->on != TL_DATE_NONE) {
-        tl_date_text(day, step->on);
-        tl_json_set_str(row, "date", day);
+        tl_json_set_str(row, "date", TL_DATE(step->on));
         tl_json_set_int(row, "leaf", (int64_t)step->leaf);
     }
     if (step->has_amount) {
@@ -432,7 +430,7 @@ static struct tl_json *row_of(const struct tl_undo *undo, const struct tl_undo_s
         tl_json_set_int(row, "currency", step->currency);
     }
     set_effect(row, step);
-    tl_json_set(row, "stays", tl_json_bool(step->reason != NULL));
+    tl_json_set_bool(row, "stays", step->reason != NULL);
     tl_json_set_str(row, "reason", step->reason != NULL ? step->reason : "");
     return row;
 }
@@ -443,7 +441,7 @@ static struct tl_json *totals_of(const struct tl_undo *undo)
 
     tl_json_set_int(row, "reversed", (int64_t)tl_undo_count(undo));
     tl_json_set_int(row, "staying", (int64_t)(undo->steps - tl_undo_count(undo)));
-    tl_json_set(row, "recorded", tl_json_bool(undo->applied));
+    tl_json_set_bool(row, "recorded", undo->applied);
     return row;
 }
 

@@ -161,7 +161,7 @@ static bool reverses(const struct past *reversal, const struct past *past)
     char ref[TL_EXT_REF_MAX];
     union tl_body body;
 
-    (void)snprintf(ref, sizeof ref, TL_UNDO_REF "%" PRIu64 "/", past->leaf);
+    TL_FORMAT(ref, TL_UNDO_REF "%" PRIu64 "/", past->leaf);
     if (reversal->entry.type != TL_ENTRY_UNDO)
         return begins_with(reversal->entry.ext_ref, ref) ||
                begins_with(reversal->entry.ext_ref, tl_counterpart_refs(&past->entry).undo);
@@ -342,7 +342,7 @@ static bool amount_of(const struct past *past, const union tl_body *body, int64_
     const struct tl_record *record = tl_type_find(past->entry.type)->body;
 
     for (size_t i = 0; i < record->count; i++)
-        for (size_t k = 0; k < sizeof names / sizeof names[0]; k++)
+        for (size_t k = 0; k < TL_COUNT(names); k++)
             if (strcmp(record->fields[i].name, names[k]) == 0) {
                 (void)memcpy(out, (const uint8_t *)body + record->fields[i].offset, sizeof *out);
                 return true;
@@ -360,11 +360,9 @@ static void step_encode(struct tl_undo_step *step, const struct past *past,
         .type = reversal->type, .case_id = step->case_id, .value_date = tl_today()};
 
     if (reversal->type == TL_ENTRY_UNDO)
-        (void)snprintf(ref, sizeof ref, TL_UNDO_REF "%" PRIu64 "/%" PRIu32, past->leaf,
-                       past->tries);
+        TL_FORMAT(ref, TL_UNDO_REF "%" PRIu64 "/%" PRIu32, past->leaf, past->tries);
     else
-        (void)snprintf(ref, sizeof ref, "%s%" PRIu32, tl_counterpart_refs(&past->entry).undo,
-                       past->tries);
+        TL_FORMAT(ref, "%s%" PRIu32, tl_counterpart_refs(&past->entry).undo, past->tries);
     entry.ext_ref = tl_bytes_str(ref);
     TL_CHECK(tl_entry_encode(&buf, &entry, &reversal->body));
     step->entry = (uint8_t *)tl_mem_copy((const char *)memory, buf.len);

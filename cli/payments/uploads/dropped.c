@@ -21,7 +21,7 @@ static enum tl_status folder_find(struct tl_dropped_folder *folder, struct tl_wo
     status = tl_fields_open(&fields, settings, why);
     if (status != TL_OK)
         return status;
-    (void)snprintf(folder->top, sizeof folder->top, "%s", tl_inbox_top(&fields));
+    TL_COPY(folder->top, tl_inbox_top(&fields));
     status = fields.status;
     if (status != TL_OK)
         *why = fields.why;

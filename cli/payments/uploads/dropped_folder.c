@@ -53,9 +53,8 @@ static void add(struct folder *f, const struct tl_inbox_file *file, const char *
     d = &f->at[f->count++];
     *d = (struct dropped){.file = *file,
                           .notice = notice != NULL ? tl_mem_copy(notice, strlen(notice)) : NULL};
-    (void)snprintf(d->tree, sizeof d->tree, "%s", tree);
-    (void)snprintf(d->key, sizeof d->key, "%" PRIx64 "-%" PRIx64, file->inode,
-                   (uint64_t)file->saved_ns);
+    TL_COPY(d->tree, tree);
+    TL_FORMAT(d->key, "%" PRIx64 "-%" PRIx64, file->inode, (uint64_t)file->saved_ns);
 }
 
 /* `notices` has the texts of the events to review, by their keys. */
@@ -163,7 +162,7 @@ static enum tl_status plain_read(const char *path, size_t max, struct tl_file_by
 
     if (fd < 0)
         return tl_why_errno(why, TL_ERR_IO, "cannot read '%s'", path);
-    (void)snprintf(opened, sizeof opened, "/proc/self/fd/%d", fd);
+    TL_FORMAT(opened, "/proc/self/fd/%d", fd);
     if (fstat(fd, &about) != 0 || !S_ISREG(about.st_mode))
         status = tl_why_set(why, TL_ERR_USAGE, "it is not a plain file");
     else if ((uint64_t)about.st_size > max)
@@ -205,10 +204,10 @@ static struct tl_json *row_of(struct tl_bytes line)
                       : NULL;
     struct tl_json *row = tl_json_is_object(noted) ? tl_json_object() : NULL;
 
-    for (size_t i = 0; row != NULL && i < sizeof same / sizeof same[0]; i++)
+    for (size_t i = 0; row != NULL && i < TL_COUNT(same); i++)
         if (!tl_json_is_null(tl_json_get(noted, same[i])))
             tl_json_set(row, same[i], tl_json_keep(tl_json_get(noted, same[i])));
-    for (size_t i = sizeof reasons / sizeof reasons[0]; row != NULL && i-- > 0;)
+    for (size_t i = TL_COUNT(reasons); row != NULL && i-- > 0;)
         if (tl_json_get_str(noted, reasons[i])[0] != '\0')
             tl_json_set_str(row, "reason", tl_json_get_str(noted, reasons[i]));
     tl_json_free(noted);
@@ -224,7 +223,7 @@ static void note_add(struct tl_json *about, const struct folder *f, const struct
     char path[TL_PATH_MAX + sizeof TL_INBOX_NOTE];
 
     tl_inbox_path(file, f->top, d->tree, &d->file);
-    (void)snprintf(path, sizeof path, "%s" TL_INBOX_NOTE, file);
+    TL_FORMAT(path, "%s" TL_INBOX_NOTE, file);
     if (plain_read(path, NOTE_BYTES_MAX, &note, &(struct tl_why){0}) != TL_OK)
         note = (struct tl_file_bytes){NULL, 0};
     for (size_t at = 0; at < note.len;) {

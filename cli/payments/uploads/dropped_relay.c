@@ -101,7 +101,7 @@ static enum tl_status ask(struct tl_workspace *ws, const char *task, const char 
 
     tl_random(chance, sizeof chance);
     tl_hex(reference, tl_bytes(chance, sizeof chance));
-    (void)snprintf(value, sizeof value, "%s %.*s", key, (int)strcspn(line, "\n"), line);
+    TL_FORMAT(value, "%s %.*s", key, (int)strcspn(line, "\n"), line);
     tl_json_set_str(values, "value", value);
     status = tl_setting_ask(ws,
                             &(struct tl_setting_request){.setting = TL_SETTING_TASK,
@@ -184,7 +184,7 @@ static struct tl_dropped_folder folder_at(struct tl_workspace *ws, const char *t
 {
     struct tl_dropped_folder folder = {.ws = ws};
 
-    (void)snprintf(folder.top, sizeof folder.top, "%s", top);
+    TL_COPY(folder.top, top);
     return folder;
 }
 
@@ -268,12 +268,12 @@ enum tl_status tl_dropped_relay_task(struct tl_workspace *ws, const char *top,
 
     if (status != TL_OK)
         return status;
-    (void)snprintf(key, sizeof key, "%.*s", (int)len, value);
+    TL_FORMAT(key, "%.*s", (int)len, value);
     if (strcmp(task->subject, TL_DROPPED_COPY_TASK) == 0)
         return copy(&folder, key, why);
     if (strcmp(task->subject, TL_DROPPED_REPLACE_TASK) == 0)
         return replace(&folder, key, rest, why);
-    (void)snprintf(note, sizeof note, "%s\n", rest);
+    TL_FORMAT(note, "%s\n", rest);
     status = tl_dropped_folder_close(&folder, key, note, why);
     return status == TL_OK ? tl_dropped_relay_publish(ws, top, why) : status;
 }

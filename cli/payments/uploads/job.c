@@ -124,7 +124,7 @@ static void message_add(struct doing *d, const struct tl_message *message)
     struct tl_json *row = tl_json_object();
 
     tl_json_set(row, "text", named(d, message->text));
-    tl_json_set(row, "warning", tl_json_bool(message->warning));
+    tl_json_set_bool(row, "warning", message->warning);
     if (message->field != NULL)
         tl_json_set_str(row, "field", message->field);
     tl_json_add(d->messages, row);
@@ -193,8 +193,8 @@ static void ask_of_list(struct doing *d, const struct tl_reconcile_question *que
     char key[TL_WHY_MAX];
     struct tl_json *choices;
 
-    (void)snprintf(key, sizeof key, "%s%s", layout ? TL_UPLOAD_LAYOUT : "",
-                   layout ? question->key : question->field);
+    TL_FORMAT(key, "%s%s", layout ? TL_UPLOAD_LAYOUT : "",
+              layout ? question->key : question->field);
     choices = ask(d, key, question->text);
     for (size_t i = 0; i < question->count; i++)
         offer(choices, question->choice[i].value, question->choice[i].example);
@@ -207,7 +207,7 @@ static void ask_of_field(struct doing *d)
                                          "account", "jurisdiction", "lag_days", "source"};
     struct tl_json *choices = NULL;
 
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0] && d->why.field != NULL; i++)
+    for (size_t i = 0; i < TL_COUNT(fields) && d->why.field != NULL; i++)
         if (strcmp(d->why.field, fields[i]) == 0)
             choices = ask(d, fields[i], d->why.text);
     if (choices != NULL && strcmp(d->why.field, "sheet") == 0)
@@ -428,7 +428,7 @@ static enum tl_status record(struct doing *d)
         return status;
     begin(d);
     d->confirmed = NULL;
-    tl_json_set(d->outcome->view, "changed", tl_json_bool(true));
+    tl_json_set_bool(d->outcome->view, "changed", true);
     return kind_do(d);
 }
 
@@ -444,7 +444,7 @@ static void fail(struct doing *d, enum tl_status status)
     tl_json_set(error, "text", named(d, d->why.text));
     if (d->why.field != NULL)
         tl_json_set_str(error, "field", d->why.field);
-    tl_json_set(error, "recording", tl_json_bool(d->confirmed != NULL));
+    tl_json_set_bool(error, "recording", d->confirmed != NULL);
     tl_json_set(d->outcome->view, "error", error);
     if (tl_json_get(d->outcome->view, "question") == NULL)
         ask_of_field(d);
@@ -464,8 +464,7 @@ struct tl_upload_outcome *tl_upload_job_do(const struct tl_upload_job *job, bool
     tl_workspace_free(d.ws);
     if (status != TL_OK)
         fail(&d, status);
-    (void)snprintf(more, sizeof more, "more warnings of these kinds: %llu",
-                   (unsigned long long)d.unsaid);
+    TL_FORMAT(more, "more warnings of these kinds: %llu", (unsigned long long)d.unsaid);
     if (d.unsaid > 0)
         message_add(&d, &(struct tl_message){.warning = true, .text = more});
     *recorded = status == TL_OK && d.confirmed != NULL;

@@ -214,7 +214,7 @@ enum tl_status tl_upload_outcome_show(const struct tl_upload_outcome *outcome,
     tl_json_set(view, "groups", groups);
     tl_json_set(view, "result", tl_upload_copy(outcome->result));
     tl_json_set(view, "plan", tl_json_hex(tl_bytes(outcome->plan.b, TL_HASH_BYTES)));
-    tl_json_set(view, "stopped", tl_json_bool(outcome->stopped));
+    tl_json_set_bool(view, "stopped", outcome->stopped);
     return rows_show(outcome, request, view, why);
 }
 
@@ -235,8 +235,8 @@ struct tl_json *tl_upload_outcome_save(const struct tl_upload_outcome *outcome)
     tl_json_set(saved, "view", tl_upload_copy(outcome->view));
     tl_json_set(saved, "result", tl_upload_copy(outcome->result));
     tl_json_set(saved, "plan", tl_json_hex(tl_bytes(outcome->plan.b, TL_HASH_BYTES)));
-    tl_json_set(saved, "complete", tl_json_bool(outcome->complete));
-    tl_json_set(saved, "stopped", tl_json_bool(outcome->stopped));
+    tl_json_set_bool(saved, "complete", outcome->complete);
+    tl_json_set_bool(saved, "stopped", outcome->stopped);
     tl_json_set(saved, "groups", groups);
     tl_json_set(saved, "rows", rows);
     return saved;

@@ -175,10 +175,10 @@ static void kept_read(struct tl_records *records, struct upload *u, enum part pa
 {
     struct tl_kept_file *kept = part == PART_FILE ? &u->work.file : &u->work.customers;
 
-    (void)snprintf(kept->name, sizeof kept->name, "%s", name);
+    TL_COPY(kept->name, name);
     kept->file = name[0] != '\0' ? file_read(records, u, part) : NULL;
     if (kept->file != NULL)
-        (void)snprintf(kept->path, sizeof kept->path, "/dev/fd/%d", fileno(kept->file));
+        TL_FORMAT(kept->path, "/dev/fd/%d", fileno(kept->file));
 }
 
 static struct upload *upload_read(struct tl_records *records, struct tl_upload_name name,
@@ -186,7 +186,7 @@ static struct upload *upload_read(struct tl_records *records, struct tl_upload_n
 {
     struct upload *u = tl_mem_new(1, sizeof *u);
 
-    (void)snprintf(u->id, sizeof u->id, "%s", name.id);
+    TL_COPY(u->id, name.id);
     u->owner = tl_mem_copy(name.owner, strlen(name.owner));
     u->began_s = tl_json_get_int(entry, "began_s");
     u->work = (struct tl_upload_work){
@@ -215,7 +215,7 @@ static void state_read(struct tl_records *records, struct upload *u, const struc
     tl_json_free(u->options);
     u->options = tl_upload_copy(tl_json_get(entry, "options"));
     u->state = (enum state)((uint64_t)tl_json_get_int(entry, "state_number") % (RECORDED + 1u));
-    (void)snprintf(u->confirmed, sizeof u->confirmed, "%s", tl_json_get_str(entry, "confirmed"));
+    TL_COPY(u->confirmed, tl_json_get_str(entry, "confirmed"));
     u->version = tl_json_get_int(entry, "version");
     u->unsaved = false;
     u->elsewhere = tl_upload_is_busy(u);

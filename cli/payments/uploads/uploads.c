@@ -97,7 +97,7 @@ static enum tl_status file_keep(struct tl_kept_file *kept, const struct tl_uploa
         fwrite(file->bytes.ptr, 1, file->bytes.len, kept->file) != file->bytes.len ||
         fflush(kept->file) != 0)
         return tl_why_errno(why, TL_ERR_IO, "cannot keep '%s' in a temporary file", kept->name);
-    (void)snprintf(kept->path, sizeof kept->path, "/dev/fd/%d", fileno(kept->file));
+    TL_FORMAT(kept->path, "/dev/fd/%d", fileno(kept->file));
     return TL_OK;
 }
 
@@ -157,7 +157,7 @@ static void progress(void *host, const char *label, uint64_t done, uint64_t tota
     const struct worker *w = host;
 
     lock(w->uploads);
-    (void)snprintf(w->upload->label, sizeof w->upload->label, "%s", label != NULL ? label : "");
+    TL_COPY(w->upload->label, label != NULL ? label : "");
     w->upload->done = done;
     w->upload->total = total;
     unlock(w->uploads);
@@ -353,7 +353,7 @@ static void id_make(char id[TL_UPLOAD_ID_TEXT], const struct tl_upload_request *
     tl_hasher_init(&hasher);
     tl_hasher_u64(&hasher, r->kind);
     tl_hasher_u64(&hasher, (uint64_t)r->run);
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(parts); i++) {
         tl_hasher_u64(&hasher, parts[i].len);
         tl_hasher_put(&hasher, parts[i]);
     }

@@ -199,16 +199,13 @@ static enum tl_status read_complaints(struct tl_workspace *ws, struct tl_complai
 static struct tl_json *complaint_row(struct tl_workspace *ws, const struct tl_complaint *complaint)
 {
     struct tl_json *row = tl_json_object();
-    char day[TL_DATE_TEXT];
 
-    tl_date_text(day, complaint->deadline_on);
-    tl_json_set_str(row, "deadline_on", day);
+    tl_json_set_str(row, "deadline_on", TL_DATE(complaint->deadline_on));
     tl_json_set_int(row, "days_left", complaint->deadline_on - tl_today());
     tl_json_set(row, "case", tl_json_hex(tl_bytes(complaint->case_id.b, TL_ID_BYTES)));
     tl_workspace_add_numbers(ws, &complaint->case_id, row);
     tl_json_set_str(row, "from", complaint->source);
-    tl_date_text(day, complaint->received_on);
-    tl_json_set_str(row, "received_on", day);
+    tl_json_set_str(row, "received_on", TL_DATE(complaint->received_on));
     tl_json_set_str(row, "ref", complaint->ref);
     return row;
 }

@@ -42,7 +42,7 @@ struct query {
     int64_t from_ms;
     int64_t before_ms; /* with before_id, the first read that is too new */
     uint8_t before_id[ID_BYTES];
-    char case_id[2u * TL_ID_BYTES + 1u];
+    char case_id[TL_ID_TEXT_BYTES];
 };
 
 static void add(struct query *q, const char *sql)
@@ -153,25 +153,19 @@ static bool take_read(void *rows, const struct tl_db_row *from)
 
     if (cell[ID].bytes.len == ID_BYTES)
         tl_hex(id, cell[ID].bytes);
-    (void)snprintf(cursor, sizeof cursor, "%lld.%s", (long long)cell[TIME].number, id);
+    TL_FORMAT(cursor, "%lld.%s", (long long)cell[TIME].number, id);
     tl_token_set_time(row, "time", cell[TIME].number / 1000);
     set_text(row, "reader", &cell[READER]);
     set_text(row, "login", &cell[LOGIN]);
     set_text(row, "through", &cell[THROUGH]);
     set_text(row, "what", &cell[WHAT]);
     set_text(row, "purpose", &cell[PURPOSE]);
-    if (cell[CODE].number >= 400)
-        tl_json_set(row, "refused", tl_json_bool(true));
+    tl_json_set_flag(row, "refused", cell[CODE].number >= 400);
     set_text(row, "case", &cell[CASE]);
     tl_json_set_int(row, "cases", cell[CASES].number);
     tl_json_set_str(row, "cursor", cursor);
     tl_json_add(rows, row);
     return true;
-}
-
-static void copy_member(void *to, const char *key, const struct tl_json *value)
-{
-    tl_json_set(to, key, tl_json_keep(value));
 }
 
 /* Finding a number starts an operation on the records, so it cannot be done during the query. */
@@ -185,7 +179,7 @@ static enum tl_status emit_named(struct tl_workspace *ws, const struct tl_json *
         struct tl_json *row = tl_json_object();
         struct tl_id id;
 
-        tl_json_each(tl_json_at(rows, i), copy_member, row);
+        tl_json_merge(row, tl_json_at(rows, i));
         if (hex != NULL && tl_unhex(id.b, TL_ID_BYTES, hex))
             tl_workspace_add_numbers(ws, &id, row);
         status = tl_emit_row(sink, 0, row, why);

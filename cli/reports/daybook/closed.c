@@ -123,7 +123,7 @@ void tl_closed_put(struct tl_records *records, const struct tl_daybook_line *lin
 
     tl_db_put(records->db,
               "INSERT INTO closed_line VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-              cells, sizeof cells / sizeof cells[0]);
+              cells, TL_COUNT(cells));
 }
 
 /* ---- interest ---- */

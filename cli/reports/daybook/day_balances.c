@@ -123,7 +123,7 @@ static int order_of(const struct tl_receivable *a, const struct tl_receivable *b
         (a->c.opened_on > b->c.opened_on) - (a->c.opened_on < b->c.opened_on),
         strcmp(a->number != NULL ? a->number : "", b->number != NULL ? b->number : "")};
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (keys[i] != 0)
             return keys[i];
     return strcmp(a->case_id, b->case_id);

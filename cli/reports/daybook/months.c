@@ -21,12 +21,9 @@ const struct tl_shape tl_months_shape = {"months", "Closed months", {{.columns =
 
 static void set_date(struct tl_json *row, const char *key, int32_t day)
 {
-    char text[11];
-
     if (day < TL_DATE_MIN)
         return;
-    tl_date_text(text, day);
-    tl_json_set_str(row, key, text);
+    tl_json_set_str(row, key, TL_DATE(day));
 }
 
 static enum tl_status send(const struct tl_daybook *daybook, struct tl_sink *sink,
@@ -54,7 +51,7 @@ static enum tl_status month_read(const char *month, int32_t *first, struct tl_wh
 {
     char date[16];
 
-    (void)snprintf(date, sizeof date, "%.8s-01", month != NULL ? month : "");
+    TL_FORMAT(date, "%.8s-01", month != NULL ? month : "");
     if (!tl_date_parse(tl_bytes_str(date), first))
         return tl_why_field(why, TL_ERR_USAGE, "month", "write the month like 2026-03");
     return TL_OK;

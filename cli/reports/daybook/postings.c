@@ -76,7 +76,7 @@ static const struct meaning {
 
 static void classify(struct tl_daybook_line *line)
 {
-    for (size_t i = 0; i < sizeof meanings / sizeof meanings[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(meanings); i++) {
         if (strcmp(meanings[i].posting, line->posting) != 0)
             continue;
         line->kind = line->amount_minor > 0 ? meanings[i].rise : meanings[i].fall;

@@ -42,16 +42,15 @@ static char *copy_of(const char *text)
 static void take(void *host, const struct tl_sighting *s)
 {
     struct tl_daybook_routes *seen = host;
-    char id[2 * TL_ID_BYTES + 1];
 
-    tl_hex(id, tl_bytes(s->case_id.b, TL_ID_BYTES));
     seen->row = tl_mem_grow(seen->row, &seen->cap, seen->count + 1u, sizeof *seen->row);
-    seen->row[seen->count++] = (struct row){.key = key_of(s->kind, id, s->payment),
-                                            .route = s->route,
-                                            .day = s->day,
-                                            .fee_minor = s->fee_minor,
-                                            .reference = copy_of(s->reference),
-                                            .deposit = copy_of(s->deposit)};
+    seen->row[seen->count++] =
+        (struct row){.key = key_of(s->kind, TL_ID_TEXT(&s->case_id), s->payment),
+                     .route = s->route,
+                     .day = s->day,
+                     .fee_minor = s->fee_minor,
+                     .reference = copy_of(s->reference),
+                     .deposit = copy_of(s->deposit)};
 }
 
 /* The order within a key decides whose reference and deposit are shown. */

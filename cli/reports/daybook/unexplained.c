@@ -21,7 +21,7 @@ static bool take_row(void *host, const struct tl_db_row *row)
                                  .increase_minor = r->sign * cell[4].number};
     char day[11];
 
-    (void)snprintf(day, sizeof day, "%.7s-01", (const char *)cell[0].bytes.ptr);
+    TL_FORMAT(day, "%.7s-01", (const char *)cell[0].bytes.ptr);
     if (tl_date_parse(tl_bytes_str(day), &one.day))
         r->visit(r->host, &one);
     return true;

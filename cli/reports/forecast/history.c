@@ -66,24 +66,19 @@ uint32_t tl_source_hash(struct tl_bytes source)
 
 /* ---- by case ---- */
 
-static int by_id(const void *left, const void *right)
-{
-    return memcmp(left, right, TL_ID_BYTES);
-}
-
 void tl_member_history_index(struct tl_member_history *history)
 {
     history->ledger_count = history->count;
     history->by_id = tl_mem_new(history->count + 1u, sizeof *history->by_id);
     for (uint32_t i = 0; i < history->count; i++)
         history->by_id[i] = (struct tl_case_place){history->origin[i].case_id, i};
-    qsort(history->by_id, history->count, sizeof *history->by_id, by_id);
+    qsort(history->by_id, history->count, sizeof *history->by_id, tl_id_order);
 }
 
 uint32_t tl_member_history_find(const struct tl_member_history *history, const struct tl_id *id)
 {
     const struct tl_case_place *found =
-        bsearch(id, history->by_id, history->ledger_count, sizeof *found, by_id);
+        bsearch(id, history->by_id, history->ledger_count, sizeof *found, tl_id_order);
 
     return found != NULL ? found->debt : TL_NO_DEBT;
 }

@@ -249,7 +249,7 @@ static void read_facts(struct tl_member_history *history)
 
     for (size_t i = 0; i < history->count; i++)
         n.due[i] = history->debt[i].due;
-    for (n.source = sources; n.source < sources + sizeof sources / sizeof sources[0]; n.source++)
+    for (n.source = sources; n.source < sources + TL_COUNT(sources); n.source++)
         tl_db_each(history->book->db, n.source->sql, NULL, 0,
                    &(struct tl_db_visitor){take_fact, &n});
     tl_mem_free(n.due);

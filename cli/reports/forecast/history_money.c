@@ -261,8 +261,7 @@ static void end_unpaid(struct reading *r)
 {
     struct tl_learn_debt *debt = &r->history->debt[r->debt];
     struct tl_debt_origin *origin = &r->history->origin[r->debt];
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell id = tl_cell_case(hex, &origin->case_id);
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&origin->case_id));
 
     if (origin->ended && origin->left_on == TL_LEARN_NEVER) {
         origin->left_on = debt->recorded;

@@ -75,7 +75,7 @@ static const char *renamed(struct renaming *r, const char *text)
         from--;
         to++;
     }
-    (void)snprintf(r->text, sizeof r->text, "%.*sthe file%s", (int)(from - text), text, to);
+    TL_FORMAT(r->text, "%.*sthe file%s", (int)(from - text), text, to);
     return r->text;
 }
 
@@ -100,7 +100,7 @@ static enum tl_status file_read(struct tl_workspace *ws, struct tl_bytes content
 
     if (kept == NULL)
         return tl_why_errno(why, TL_ERR_IO, "cannot keep the file while it is read");
-    (void)snprintf(renaming.path, sizeof renaming.path, "/dev/fd/%d", fileno(kept));
+    TL_FORMAT(renaming.path, "/dev/fd/%d", fileno(kept));
     if ((content.len > 0 && fwrite(content.ptr, 1, content.len, kept) != content.len) ||
         fflush(kept) != 0)
         status = tl_why_errno(&fault, TL_ERR_IO, "cannot keep the file while it is read");

@@ -70,7 +70,7 @@ static uint16_t predict(struct predicting *p, uint32_t debt)
                                   .earliest_on = day_of(&outlook, outlook.earliest),
                                   .latest_on = day_of(&outlook, outlook.latest)};
     for (size_t i = 0; i < outlook.reason_count && i < TL_PREDICTION_REASONS; i++)
-        (void)snprintf(one->reason[i], sizeof one->reason[i], "%s", outlook.reasons[i]);
+        TL_COPY(one->reason[i], outlook.reasons[i]);
     return one->risk_permille;
 }
 

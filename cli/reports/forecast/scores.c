@@ -64,16 +64,6 @@ struct listing {
     struct tl_id case_id;
 };
 
-static void set_date(struct tl_json *row, const char *key, int32_t day)
-{
-    char text[11];
-
-    if (day == TL_DATE_NONE)
-        return;
-    tl_date_text(text, day);
-    tl_json_set_str(row, key, text);
-}
-
 static struct tl_json *row_of(const struct listing *l, const struct tl_id *id)
 {
     struct tl_json *row = tl_json_object();
@@ -95,14 +85,14 @@ static bool send_score(void *host, const struct tl_prediction *prediction)
                                 prediction->reason[i]);
     tl_json_set_int(row, "currency", prediction->currency);
     tl_json_set_int(row, "owed_minor", prediction->owed_minor);
-    set_date(row, "expected_on", prediction->expected_on);
-    set_date(row, "earliest_on", prediction->earliest_on);
-    set_date(row, "latest_on", prediction->latest_on);
-    tl_json_set(row, "unlikely", tl_json_bool(prediction->expected_on == TL_DATE_NONE));
+    tl_json_set_day(row, "expected_on", prediction->expected_on);
+    tl_json_set_day(row, "earliest_on", prediction->earliest_on);
+    tl_json_set_day(row, "latest_on", prediction->latest_on);
+    tl_json_set_bool(row, "unlikely", prediction->expected_on == TL_DATE_NONE);
     tl_json_set_int(row, "risk_bp", 10 * (int64_t)prediction->risk_permille);
     tl_json_set_int(row, "unpaid_bp", 10 * (int64_t)prediction->unpaid_permille);
     tl_json_set_str(row, "reasons", reasons);
-    set_date(row, "predicted_on", prediction->made_on);
+    tl_json_set_day(row, "predicted_on", prediction->made_on);
     tl_json_set(row, "model", tl_json_hex(tl_bytes(prediction->model.b, TL_HASH_BYTES)));
     l->status = tl_emit_row(l->sink, 0, row, l->why);
     return l->status == TL_OK;
@@ -130,8 +120,8 @@ static bool send_habit(void *host, const struct tl_pay_habit *habit)
         tl_json_set_int(row, "earliest_days", habit->earliest_days);
         tl_json_set_int(row, "latest_days", habit->latest_days);
     }
-    set_date(row, "last_paid_on", habit->last_paid_on);
-    set_date(row, "worse_on", habit->worse_on);
+    tl_json_set_day(row, "last_paid_on", habit->last_paid_on);
+    tl_json_set_day(row, "worse_on", habit->worse_on);
     if (habit->worse_on != TL_DATE_NONE) {
         tl_json_set_int(row, "earlier_days", habit->earlier_days);
         tl_json_set_int(row, "recent_days", habit->recent_days);

@@ -75,14 +75,6 @@ const struct tl_shape tl_forecast_shape = {
      {.key = "forecasts", .title = "Cash in 13 weeks", .list = true, .columns = total_columns},
      {.key = "past", .title = "Past forecasts", .list = true, .columns = past_columns}}};
 
-static void set_date(struct tl_json *row, const char *key, int32_t day)
-{
-    char text[11];
-
-    tl_date_text(text, day);
-    tl_json_set_str(row, key, text);
-}
-
 /* ---- methods ---- */
 
 static void set_result(struct tl_json *row, const char *key, enum tl_learn_output output,
@@ -92,11 +84,11 @@ static void set_result(struct tl_json *row, const char *key, enum tl_learn_outpu
     char text[48];
 
     if (output == TL_LEARN_DATE)
-        (void)snprintf(text, sizeof text, "%lld.%lld days", scaled / 10, scaled % 10);
+        TL_FORMAT(text, "%lld.%lld days", scaled / 10, scaled % 10);
     else if (output == TL_LEARN_CASH)
-        (void)snprintf(text, sizeof text, "%lld%%", scaled);
+        TL_FORMAT(text, "%lld%%", scaled);
     else
-        (void)snprintf(text, sizeof text, "%lld.%02lld", scaled / 100, scaled % 100);
+        TL_FORMAT(text, "%lld.%02lld", scaled / 100, scaled % 100);
     tl_json_set_str(row, key, text);
 }
 
@@ -146,10 +138,10 @@ static void add_reason(struct tl_json *reasons, const struct tl_json *method)
     struct tl_json *row = tl_json_object();
     char text[256];
 
-    (void)snprintf(text, sizeof text, "%s: %s, because %s", tl_json_get_str(method, "title"),
-                   tl_json_has_str(method, "method", "model") ? "the model"
-                                                              : tl_json_get_str(method, "baseline"),
-                   tl_json_get_str(method, "reason"));
+    TL_FORMAT(text, "%s: %s, because %s", tl_json_get_str(method, "title"),
+              tl_json_has_str(method, "method", "model") ? "the model"
+                                                         : tl_json_get_str(method, "baseline"),
+              tl_json_get_str(method, "reason"));
     tl_json_set_str(row, "text", text);
     tl_json_add(reasons, row);
 }
@@ -165,7 +157,7 @@ static void add_model(struct tl_records *records, struct tl_json *const section[
         return;
     backtest = tl_learn_backtest(model);
     tl_learn_model_hash(model, &hash);
-    set_date(section[SUMMARY], "trained_on", backtest->trained);
+    tl_json_set_str(section[SUMMARY], "trained_on", TL_DATE(backtest->trained));
     tl_json_set(section[SUMMARY], "model", tl_json_hex(tl_bytes(hash.b, sizeof hash.b)));
     tl_json_set_int(section[SUMMARY], "paid_debts", backtest->paid);
     for (unsigned output = 0; output < TL_LEARN_OUTPUTS; output++) {
@@ -197,7 +189,7 @@ static struct tl_json *total_of(const struct tl_forecast *forecast)
 
     tl_json_set_int(row, "debts", forecast->debts);
     tl_json_set_int(row, "open_minor", forecast->open_minor);
-    tl_json_set(row, "range_is_tested", tl_json_bool(forecast->scaled));
+    tl_json_set_bool(row, "range_is_tested", forecast->scaled);
     return row;
 }
 
@@ -212,11 +204,10 @@ static struct tl_json *past_of(const struct tl_forecast *forecast)
         sum[0] += forecast->week[w].expected_minor;
         sum[1] += forecast->received_minor[w];
     }
-    set_date(row, "made_on", forecast->made_on);
+    tl_json_set_str(row, "made_on", TL_DATE(forecast->made_on));
     tl_json_set_int(row, "received_minor", received);
-    tl_json_set(row, "held",
-                tl_json_bool(received >= first->low_minor && received <= first->high_minor));
-    tl_json_set(row, "range_is_tested", tl_json_bool(forecast->scaled));
+    tl_json_set_bool(row, "held", received >= first->low_minor && received <= first->high_minor);
+    tl_json_set_bool(row, "range_is_tested", forecast->scaled);
     tl_json_set_int(row, "weeks", forecast->ended_weeks);
     tl_json_set_int(row, "expected_so_far_minor", sum[0]);
     tl_json_set_int(row, "received_so_far_minor", sum[1]);
@@ -283,7 +274,7 @@ static enum tl_status show(struct tl_records *records, const struct tl_past_chan
         tl_json_set_int(section[SUMMARY], "past_invoices", inputs.past);
         set_if_any(section[SUMMARY], "estimated", inputs.estimated);
         set_if_any(section[SUMMARY], "excluded", inputs.excluded);
-        set_date(section[SUMMARY], "predicted_on", inputs.day);
+        tl_json_set_str(section[SUMMARY], "predicted_on", TL_DATE(inputs.day));
         add_forecasts(records, inputs.day, section);
     }
     status = tl_db_status(records->db, why);
@@ -347,7 +338,7 @@ static bool take_model(void *rows, const struct tl_stored_model *stored)
     struct tl_json *row = tl_json_object();
     struct tl_learn_model *model;
 
-    set_date(row, "trained_on", stored->trained_on);
+    tl_json_set_str(row, "trained_on", TL_DATE(stored->trained_on));
     tl_json_set(row, "model", tl_json_hex(tl_bytes(stored->hash.b, sizeof stored->hash.b)));
     if (tl_learn_model_read(stored->text, &model) == TL_OK) {
         set_backtest(row, tl_learn_backtest(model));

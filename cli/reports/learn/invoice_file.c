@@ -64,7 +64,7 @@ static bool date_by(struct tl_bytes text, const char *format, int64_t *out)
     int32_t day;
 
     (void)memcpy(whole, format, length + 1);
-    for (size_t i = 0; i < sizeof tails / sizeof tails[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(tails); i++) {
         (void)memcpy(whole + length, tails[i], strlen(tails[i]) + 1);
         if (tl_date_read(text, whole, &day) == TL_OK && day >= 0) {
             *out = day;

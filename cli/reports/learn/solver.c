@@ -29,7 +29,7 @@ static void load_once(void)
         {"free_and_destroy_model", &liblinear.free_model},
         {"set_print_string_function", &liblinear.set_print}};
     const struct tl_shared_library library = {"LIBLINEAR", TL_LIBLINEAR_FILE, functions,
-                                              sizeof functions / sizeof functions[0]};
+                                              TL_COUNT(functions)};
 
     load_status = tl_shared_library_load(&library, &load_why);
     if (load_status == TL_OK)

@@ -367,12 +367,10 @@ static struct tl_json *row_of(const struct tl_metro2_export *export,
     tl_json_set(row, "case", tl_json_hex(tl_bytes(line->case_id.b, TL_ID_BYTES)));
     if (line->unknown != 0)
         tl_json_set_str(row, "unknown", tl_blocker_code(tl_blocker_first(line->unknown)));
-    if (line->banned)
-        tl_json_set(row, "for_counsel", tl_json_bool(true));
+    tl_json_set_flag(row, "for_counsel", line->banned);
     if (line->left_out != NULL) {
         tl_json_set_str(row, "left_out", line->left_out);
-        if (line->sent_before)
-            tl_json_set(row, "finished", tl_json_bool(true));
+        tl_json_set_flag(row, "finished", line->sent_before);
         return row;
     }
     tl_json_set_int(row, "record", (int64_t)line->number);
@@ -387,12 +385,11 @@ static struct tl_json *row_of(const struct tl_metro2_export *export,
     }
     tl_json_set(row, "history", text_of(line, TL_METRO2_BASE_PAYMENT_HISTORY_PROFILE));
     tl_json_set_int(row, "leaves", (int64_t)leaves);
-    if (line->changed[0] != '\0')
-        tl_json_set_str(row, "changed", line->changed);
+    tl_json_set_filled(row, "changed", line->changed);
     if (line->deleted != NULL)
         tl_json_set_str(row, "deleted", line->deleted);
     if (line->doubtful != 0) {
-        (void)snprintf(date, sizeof date, "%" PRIu32, line->doubtful);
+        TL_FORMAT(date, "%" PRIu32, line->doubtful);
         tl_json_set_str(row, "check_history", date);
     }
     return row;

@@ -40,7 +40,6 @@ static void set_due(struct tl_json *row, const struct tl_case *c, const struct t
     struct tl_case alone = *c;
     uint8_t room[128];
     struct tl_buf out = tl_buf(room, sizeof room);
-    char date[11];
     int32_t due;
 
     alone.disputes = (struct tl_list){.count = 0};
@@ -54,8 +53,7 @@ static void set_due(struct tl_json *row, const struct tl_case *c, const struct t
     tl_mem_free(facets);
     if (due == TL_DATE_NONE)
         return;
-    tl_date_text(date, due);
-    tl_json_set_str(row, "due_on", date);
+    tl_json_set_str(row, "due_on", TL_DATE(due));
     tl_json_set_int(row, "days_left", (int64_t)due - point->closed_on);
 }
 
@@ -134,17 +132,15 @@ static enum tl_status see_leaf(void *host, const struct tl_past_leaf *leaf)
 {
     struct replaying *r = host;
     struct tl_json *row;
-    char date[11];
 
     if (leaf->leaf.kind == TL_LEAF_DECISION || leaf->entry.type != TL_ENTRY_ACDV_REQUEST)
         return TL_OK;
     row = tl_json_object();
-    tl_date_text(date, leaf->entry.value_date);
     tl_json_set(row, "control", tl_json_text(leaf->body.acdv.control));
     tl_json_set(row, "case", tl_json_hex(tl_bytes(leaf->entry.case_id.b, TL_ID_BYTES)));
     tl_json_set_str(row, "reason", tl_name_of(&tl_dispute_reason_names, leaf->body.acdv.reason));
     tl_json_set(row, "bureau", tl_show_member(r->genesis, leaf->member));
-    tl_json_set_str(row, "received_on", date);
+    tl_json_set_str(row, "received_on", TL_DATE(leaf->entry.value_date));
     tl_json_set_int(row, "leaf", (int64_t)leaf->index);
     r->item = tl_mem_grow(r->item, &r->cap, r->count + 1u, sizeof *r->item);
     r->item[r->count++] = (struct request){leaf->entry.case_id, leaf->index, row};

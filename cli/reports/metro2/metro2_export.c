@@ -143,8 +143,7 @@ static bool put_stamp(const struct tl_metro2_export *export, struct tl_metro2_li
     struct tl_civil day = tl_date_to_civil(line->as_of);
     char stamp[32];
 
-    (void)snprintf(stamp, sizeof stamp, "%02d%02d%04d235959", (int)day.month, (int)day.day,
-                   (int)day.year);
+    TL_FORMAT(stamp, "%02d%02d%04d235959", (int)day.month, (int)day.day, (int)day.year);
     return tl_metro2_set_text(line->base, TL_METRO2_BASE_TIME_STAMP, tl_bytes(stamp, 14)) &&
            tl_metro2_set_number(line->base, TL_METRO2_BASE_PROCESSING_INDICATOR, 1) &&
            tl_metro2_set_number(line->base, TL_METRO2_BASE_CORRECTION_INDICATOR,
@@ -342,7 +341,7 @@ static bool gives_creditor(const struct tl_metro2_export *export, const struct t
     const struct tl_metro2_side *const sides[] = {export->side, &export->people};
     bool given = false;
 
-    for (size_t i = 0; i < sizeof sides / sizeof sides[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(sides); i++)
         given =
             given || tl_metro2_side_gives(sides[i], tl_metro2_side_row(sides[i], id, TL_METRO2_K1),
                                           TL_METRO2_K1_ORIGINAL_CREDITOR_NAME);

@@ -131,16 +131,11 @@ static void add_leaves(struct reading *r, const struct tl_cell *id)
 
 /* ---- a case that has left the member ----------------------------------- */
 
-static bool is(const struct tl_cell *cell, const char *word)
-{
-    return cell->kind == TL_CELL_TEXT && tl_bytes_eq(cell->bytes, tl_bytes_str(word));
-}
-
 static void see_report(struct reading *r, const struct tl_cell *type, const struct tl_json *body)
 {
     r->one.recorded = true;
     r->one.owes_report =
-        !is(type, "FURNISH_DELETE") &&
+        !tl_cell_is(type, "FURNISH_DELETE") &&
         !tl_tradeline_status_paid((uint8_t)tl_json_get_int(body, "account_status"));
     r->one.placed_on = r->offered_on;
     r->one.placed_minor = r->offered_minor;
@@ -151,13 +146,14 @@ static void see_theft(struct reading *r, const struct tl_cell *type, const struc
 {
     const char *ended = tl_json_chars(tl_json_get(body, "protection"));
 
-    if (is(type, "IDTHEFT_REPORT"))
+    if (tl_cell_is(type, "IDTHEFT_REPORT"))
         r->one.fraud = true;
-    else if (is(type, "IDTHEFT_BLOCK"))
+    else if (tl_cell_is(type, "IDTHEFT_BLOCK"))
         r->one.fraud = r->blocked = true;
-    else if (is(type, "IDTHEFT_RESCIND"))
+    else if (tl_cell_is(type, "IDTHEFT_RESCIND"))
         r->one.fraud = r->blocked = false;
-    else if (is(type, "PROTECTION_ENDED") && ended != NULL && strcmp(ended, "identity_theft") == 0)
+    else if (tl_cell_is(type, "PROTECTION_ENDED") && ended != NULL &&
+             strcmp(ended, "identity_theft") == 0)
         r->one.fraud = r->blocked;
 }
 
@@ -169,11 +165,11 @@ static bool see_record(void *host, const struct tl_db_row *row)
 
     if (body == NULL)
         return false;
-    if (is(type, "PLACEMENT_ACCEPTED")) {
+    if (tl_cell_is(type, "PLACEMENT_ACCEPTED")) {
         r->offered_on = tl_book_date(row->cell[2], TL_DATE_NONE);
         r->offered_minor = tl_json_get_int(body, "balance_minor");
-    } else if (!is(type, "FURNISHED") && !is(type, "FURNISH_CORRECT") &&
-               !is(type, "FURNISH_DELETE")) {
+    } else if (!tl_cell_is(type, "FURNISHED") && !tl_cell_is(type, "FURNISH_CORRECT") &&
+               !tl_cell_is(type, "FURNISH_DELETE")) {
         see_theft(r, type, body);
     } else if (row->cell[3].kind == TL_CELL_TEXT &&
                tl_bytes_eq(row->cell[3].bytes, r->export->profile->reporter)) {
@@ -199,7 +195,7 @@ static void read_former(struct reading *r, const struct tl_cell *id)
 
 static bool id_read(struct tl_id *id, struct tl_bytes text)
 {
-    char hex[2u * TL_ID_BYTES + 1u] = "";
+    char hex[TL_ID_TEXT_BYTES] = "";
 
     if (text.len + 1u == sizeof hex)
         memcpy(hex, text.ptr, text.len);

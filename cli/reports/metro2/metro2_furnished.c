@@ -86,8 +86,7 @@ static void take_note(struct line *line, const struct tl_json *body)
     if (digits == 6 && (line->kind == REJECTION || tl_json_has_str(body, "act", ACCEPTED_ACT)))
         line->cycle = (uint32_t)strtoul(note, NULL, 10);
     if (line->kind == REJECTION)
-        (void)snprintf(line->code, sizeof line->code, "%s",
-                       note[digits] == ' ' ? note + digits + 1u : "?");
+        TL_COPY(line->code, note[digits] == ' ' ? note + digits + 1u : "?");
 }
 
 /* case_id, leaf, type, author, date, body, record */
@@ -107,9 +106,8 @@ static bool take(void *host, const struct tl_db_row *row)
     if (line.kind == DELETION && tl_date_parse(row->cell[4].bytes, &day))
         line.cycle = (uint32_t)(tl_date_to_civil(day).year * 100 + tl_date_to_civil(day).month);
     if (line.kind == REJECTION)
-        (void)snprintf(line.code, sizeof line.code, "%s",
-                       tl_json_get_str(body, "code")[0] != '\0' ? tl_json_get_str(body, "code")
-                                                                : "?");
+        TL_COPY(line.code,
+                tl_json_get_str(body, "code")[0] != '\0' ? tl_json_get_str(body, "code") : "?");
     if (tl_bytes_eq(row->cell[2].bytes, tl_bytes_str("RECORD")))
         take_note(&line, body);
     if (line.author < 0 && line.kind == REPORT)
@@ -182,21 +180,20 @@ static enum tl_status lines_read(struct lines *l, struct tl_workspace *ws, struc
 {
     enum tl_status status = tl_workspace_book(ws, &l->book, why);
     struct tl_member own;
-    char since[11];
 
     if (status != TL_OK)
         return status;
     l->bureau = tl_genesis_find(l->book->names, tl_bytes_str(ws->key.member), &own);
     if (l->bureau >= 0 && (own.roles & TL_ROLE_BUREAU) == 0)
         l->bureau = -1;
-    tl_date_text(since, l->book->closed_on - DAYS_BACK);
     tl_db_each(l->book->db,
                "SELECT l.case_id, l.leaf, l.type, coalesce(l.author, ''), l.date, l.body, CASE WHEN"
                " l.author IS NULL THEN c.record END FROM leaf l LEFT JOIN case_now c ON c.case_id ="
                " l.case_id WHERE l.void = 0 AND l.date >= ? AND (l.type IN ('FURNISHED',"
                " 'FURNISH_CORRECT', 'FURNISH_DELETE', 'BUREAU_ACK', 'BUREAU_REJECT') OR (l.type ="
                " 'RECORD' AND l.body LIKE '%bureau_%'))",
-               (const struct tl_cell[]){tl_cell_text(since)}, 1, &(struct tl_db_visitor){take, l});
+               (const struct tl_cell[]){tl_cell_text(TL_DATE(l->book->closed_on - DAYS_BACK))}, 1,
+               &(struct tl_db_visitor){take, l});
     if (l->count > 0) {
         qsort(l->at, l->count, sizeof *l->at, by_case);
         fold(l);
@@ -272,10 +269,9 @@ static struct tl_json *line_row(struct tl_casebook *book, const struct line *lin
     tl_casebook_own(book, row, false);
     tl_json_set_int(row, "status", line->status);
     tl_json_set_int(row, "balance_minor", line->balance_minor);
-    tl_json_set(row, "deleted", tl_json_bool(line->kind == DELETION));
-    tl_json_set(row, "accepted", tl_json_bool(line->accepted));
-    if (line->code[0] != '\0')
-        tl_json_set_str(row, "code", line->code);
+    tl_json_set_bool(row, "deleted", line->kind == DELETION);
+    tl_json_set_bool(row, "accepted", line->accepted);
+    tl_json_set_filled(row, "code", line->code);
     return row;
 }
 
@@ -298,12 +294,9 @@ enum tl_status tl_bureau_tradelines(struct tl_workspace *ws, const struct tl_bur
 
 static bool is_meant(const struct tl_bureau_answer_request *request, const struct line *line)
 {
-    char hex[HEX];
-
-    tl_hex(hex, tl_bytes(line->case_id.b, TL_ID_BYTES));
     if (line->kind == DELETION)
         return false;
-    return request->case_id != NULL ? strcmp(hex, request->case_id) == 0
+    return request->case_id != NULL ? strcmp(TL_ID_TEXT(&line->case_id), request->case_id) == 0
                                     : !line->accepted && line->code[0] == '\0';
 }
 
@@ -321,10 +314,10 @@ static enum tl_status answer_add(struct tl_submitter *submitter, const struct li
     struct tl_body_record told = {.act = tl_bytes_str(code != NULL ? REJECTED_ACT : ACCEPTED_ACT)};
 
     /* A changed answer is no repeat of the one before. */
-    (void)snprintf(ref, sizeof ref, "metro2 %06" PRIu32 " r%" PRIu64, line->cycle, l->book->next);
+    TL_FORMAT(ref, "metro2 %06" PRIu32 " r%" PRIu64, line->cycle, l->book->next);
     entry.ext_ref = tl_bytes_str(ref);
-    (void)snprintf(note, sizeof note, "%06" PRIu32 "%s%s", line->cycle, code != NULL ? " " : "",
-                   code != NULL ? code : "");
+    TL_FORMAT(note, "%06" PRIu32 "%s%s", line->cycle, code != NULL ? " " : "",
+              code != NULL ? code : "");
     told.note = tl_bytes_str(note);
     if (l->bureau < 0)
         entry.type = TL_ENTRY_RECORD;

@@ -439,7 +439,7 @@ static bool must_go(const struct making *m, const struct tl_metro2_verdict *verd
     static const enum tl_law lasting[] = {TL_LAW_RF_20, TL_LAW_FC_06, TL_LAW_FC_08, TL_LAW_FC_09,
                                           TL_LAW_FC_14, TL_LAW_FC_15, TL_LAW_FC_17, TL_LAW_DF_02};
 
-    for (size_t i = 0; i < sizeof lasting / sizeof lasting[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(lasting); i++) {
         if (verdict->broken[lasting[i]])
             return true;
     }
@@ -505,7 +505,7 @@ static void name_buyer(struct making *m)
 
     if (m->c->stage == TL_STAGE_SOLD &&
         tl_genesis_member(m->export->point.genesis, m->c->sale_to, &buyer))
-        (void)snprintf(m->line.buyer, sizeof m->line.buyer, "%.*s", SHOWN(buyer.id));
+        TL_FORMAT(m->line.buyer, "%.*s", SHOWN(buyer.id));
 }
 
 /* A sold debt keeps its last status.  Without one it would be current, because nothing is owed. */
@@ -544,7 +544,7 @@ static enum tl_status date_by_credit(struct making *m)
     closed = *m->c;
     closed.paid_on = closed.paid_up_on;
     status = tl_metro2_from_case(base, &closed, &m->account, m->before, m->line.as_of);
-    for (size_t i = 0; i < sizeof dated / sizeof dated[0] && status == TL_OK; i++) {
+    for (size_t i = 0; i < TL_COUNT(dated) && status == TL_OK; i++) {
         const struct tl_bytes text = tl_metro2_text(base, dated[i]);
 
         memcpy(m->line.base + (text.ptr - base), text.ptr, text.len);
@@ -718,10 +718,7 @@ static void forbid(struct making *m, const char *reason)
 
 static uint32_t approved_of(const struct making *m)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-
-    tl_hex(hex, tl_bytes(m->one->id.b, TL_ID_BYTES));
-    return (uint32_t)tl_json_get_int(m->export->approved, hex);
+    return (uint32_t)tl_json_get_int(m->export->approved, TL_ID_TEXT(&m->one->id));
 }
 
 /* A collector reports the day on which it got the debt.  A creditor's account was open by the time

@@ -175,7 +175,7 @@ static void take_standard(struct person *p)
     if (p->line->left_out != NULL)
         return;
     if (person.divided)
-        (void)snprintf(p->line->changed, sizeof p->line->changed, "name divided");
+        TL_FORMAT(p->line->changed, "name divided");
     tl_metro2_side_begin(&p->export->people, &p->line->case_id, TL_METRO2_BASE);
     for (uint32_t f = tl_metro2_first(TL_METRO2_BASE); f < (uint32_t)tl_metro2_end(TL_METRO2_BASE);
          f++)

@@ -35,18 +35,16 @@ static void source_line(FILE *file, const struct tl_metro2_line *line,
                         const struct tl_metro2_leaf *leaf)
 {
     const struct tl_type_info *info = tl_type_find(leaf->type);
-    char id[2u * TL_ID_BYTES + 1u];
+    char id[TL_ID_TEXT_BYTES];
     char hash[2u * TL_HASH_BYTES + 1u];
     char record[2u * TL_HASH_BYTES + 1u];
-    char date[11];
 
     hex_of(id, line->case_id.b, TL_ID_BYTES);
     hex_of(hash, leaf->hash.b, TL_HASH_BYTES);
     hex_of(record, line->record_hash.b, TL_HASH_BYTES);
-    tl_date_text(date, leaf->date);
     (void)fprintf(file, "%" PRIu64 ",%s,%s,%" PRIu64 ",%s,%s,%s,%s\n", line->number, id, record,
                   leaf->index, leaf->decided ? "decision" : "entry",
-                  info != NULL ? info->name : "?", date, hash);
+                  info != NULL ? info->name : "?", TL_DATE(leaf->date), hash);
 }
 
 /* The leaves each record rests on, and the point of the log they lie below. */
@@ -83,7 +81,7 @@ enum tl_status tl_metro2_save(struct tl_metro2_export *export, const char *path,
     char sources[TL_PATH_MAX];
     enum tl_status status = file_write(export, path, why);
 
-    (void)snprintf(sources, sizeof sources, "%s.sources.csv", path);
+    TL_FORMAT(sources, "%s.sources.csv", path);
     if (status == TL_OK && (status = sources_write(export, sources, why)) != TL_OK)
         (void)remove(path);
     return tl_why_wrap(why, status, "cannot export to '%s'", path);
@@ -129,7 +127,6 @@ static enum tl_status furnished_add(struct tl_submitter *submitter,
     struct tl_bytes status = tl_metro2_text(line->base, TL_METRO2_BASE_ACCOUNT_STATUS);
     bool deleted = status.ptr[0] == 'D';
     char ref[32];
-    char date[11];
     struct tl_body_furnished body = {.cycle = cycle_of(export),
                                      .balance_minor = line->balance_minor,
                                      .flagged_disputed = flagged(line, "BDFHJ"),
@@ -143,10 +140,8 @@ static enum tl_status furnished_add(struct tl_submitter *submitter,
     if (!deleted)
         body.account_status = (uint8_t)((status.ptr[0] - '0') * 10 + (status.ptr[1] - '0'));
     /* The same report is a repeat; a second file in one month is not. */
-    tl_date_text(date, line->as_of);
-    (void)snprintf(ref, sizeof ref, "%s %s %.2s%s",
-                   export->correction ? TL_METRO2_AUD_REF : "metro2", date,
-                   (const char *)status.ptr, body.flagged_disputed ? " X" : "");
+    TL_FORMAT(ref, "%s %s %.2s%s", export->correction ? TL_METRO2_AUD_REF : "metro2",
+              TL_DATE(line->as_of), (const char *)status.ptr, body.flagged_disputed ? " X" : "");
     entry.ext_ref = tl_bytes_str(ref);
     if (deleted ? !deletion_encode(&out, &entry, line, status)
                 : !tl_entry_encode(&out, &entry, &body))

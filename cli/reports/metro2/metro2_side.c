@@ -68,7 +68,7 @@ static bool derived(enum tl_metro2_field field)
         TL_METRO2_BASE_DATE_LAST_PAYMENT,
     };
 
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(fields); i++)
         if (fields[i] == field)
             return true;
     return false;
@@ -336,8 +336,7 @@ static void row_is_wrong(struct tl_metro2_side *side, size_t line, const char *c
 
     if (row->wrong != NULL)
         return;
-    (void)snprintf(said, sizeof said, "line %zu of the side file: its %.60s %s", line, column,
-                   misfit);
+    TL_FORMAT(said, "line %zu of the side file: its %.60s %s", line, column, misfit);
     row->wrong = keep_text(side, tl_bytes_str(said));
 }
 

@@ -8,6 +8,8 @@
 #include "base/words.h"
 #include "mapping/intake_facts.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 #define BASE(field) TL_METRO2_BASE_##field
@@ -172,7 +174,7 @@ struct tl_bytes tl_metro2_standard_creditor(const struct tl_personal *data)
 const char *tl_metro2_standard_read(struct tl_metro2_standard *out, const struct tl_personal *data)
 {
     *out = (struct tl_metro2_standard){.divided = false};
-    for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(usual); i++)
         out->value[usual[i].field] = value_of(data, usual[i].names);
     /* A filler could put the debt in a stranger's file, and the other of the two may be enough. */
     if (digits_in(out->value[BASE(SOCIAL_SECURITY_NUMBER)]) < SSN_LEAST ||

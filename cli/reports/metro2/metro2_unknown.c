@@ -24,8 +24,7 @@
 static const char *const steps[] = {
     "CREATE TABLE unknown_tradeline (case_id TEXT PRIMARY KEY, facts INTEGER NOT NULL, since_day"
     " INTEGER NOT NULL, approved INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"unknown tradelines", steps,
-                                            sizeof steps / sizeof steps[0]};
+static const struct tl_records_part part = {"unknown tradelines", steps, TL_COUNT(steps)};
 #define FORGET "DELETE FROM unknown_tradeline WHERE case_id = ?"
 
 /* ---- with each file ---- */
@@ -262,12 +261,10 @@ const struct tl_shape tl_bureau_unknown_shape = {
 static struct tl_json *row_of(const struct review *r, const struct waiting *one)
 {
     struct tl_json *row = tl_json_object();
-    char since[11];
 
-    tl_date_text(since, one->since_on);
     tl_json_set_str(row, "case", one->hex);
     tl_json_set_str(row, "fact", tl_blocker_code(tl_blocker_first(one->unknown)));
-    tl_json_set_str(row, "since", since);
+    tl_json_set_str(row, "since", TL_DATE(one->since_on));
     tl_json_set_str(row, "reason", tl_blocker_sentence(tl_blocker_first(one->unknown)));
     tl_casebook_own(r->book, row, false);
     return row;

@@ -1,6 +1,7 @@
 /* Turns text, dates and numbers into the characters a Metro 2 field may have. */
 #include "metro2_words.h"
 
+#include "tl/basics.h"
 #include "tl/codec.h"
 
 #include <string.h>
@@ -63,7 +64,7 @@ static const char *letter_of(uint32_t code, char one[2])
         one[0] = latin_more[code - 0x1e00];
     if (one[0] != '\0')
         return one;
-    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(others); i++)
         if (code >= others[i].from && code <= others[i].to)
             return others[i].text;
     return NULL;

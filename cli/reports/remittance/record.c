@@ -137,7 +137,6 @@ static enum tl_status invoice_find(const struct tl_month_end *m, struct invoice 
 
 static enum tl_status invoice_check(const struct tl_month_end *m, struct invoice *invoice)
 {
-    char total[TL_MONEY_TEXT];
     enum tl_status status = invoice_find(m, invoice);
     uint16_t currency;
 
@@ -154,7 +153,7 @@ static enum tl_status invoice_check(const struct tl_month_end *m, struct invoice
                              &invoice->paid_minor, m->why);
     if (status == TL_OK && invoice->paid_minor > invoice->total_minor)
         return tl_why_field(m->why, TL_ERR_REFUSED, "invoice_paid", "the invoice is for only %s",
-                            tl_money_text(total, invoice->total_minor, currency, TL_MONEY_FULL));
+                            TL_MONEY(invoice->total_minor, currency, TL_MONEY_FULL));
     return status;
 }
 

@@ -91,8 +91,7 @@ static void set_month(struct tl_json *row, uint32_t period)
 {
     char text[16];
 
-    (void)snprintf(text, sizeof text, "%04u-%02u", (unsigned)(period / 100),
-                   (unsigned)(period % 100));
+    TL_FORMAT(text, "%04u-%02u", (unsigned)(period / 100), (unsigned)(period % 100));
     tl_json_set_str(row, "month", text);
 }
 
@@ -146,7 +145,7 @@ static enum tl_status send_line(void *host, const struct tl_statement_line *line
         return tl_undecodable("STATEMENTS", l->m->why);
     l->listed++;
     row = payment_row(l, tl_name_of(&tl_line_kind_names, line->kind), a);
-    tl_report_set_date(row, "date", line->on);
+    tl_json_set_day(row, "date", line->on);
     tl_json_set(row, "case", tl_json_hex(tl_bytes(line->case_id.b, TL_ID_BYTES)));
     tl_json_set_int(row, "leaf", (int64_t)line->leaf);
     if (line->rate_bp != 0)
@@ -154,7 +153,7 @@ static enum tl_status send_line(void *host, const struct tl_statement_line *line
     if (line->trust_minor != 0)
         tl_json_set_int(row, "trust_minor", line->trust_minor);
     if (line->clears_on != 0)
-        tl_report_set_date(row, "clears_on", line->clears_on);
+        tl_json_set_day(row, "clears_on", line->clears_on);
     if (l->book != NULL)
         tl_casebook_own(l->book, row, false);
     return tl_emit_row(l->sink, PAYMENTS, row, l->m->why);

@@ -139,15 +139,15 @@ struct sums {
 
 static int64_t overpaid_by(const struct tl_trust *t, const struct tl_statement_line *line)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_json *rows;
     int64_t sum = 0;
 
-    tl_hex(hex, tl_bytes(line->case_id.b, TL_ID_BYTES));
     rows = tl_db_json_rows(
         t->book->db,
         "SELECT body FROM leaf WHERE case_id = ? AND type = 'REFUND_DUE' AND cause = ?",
-        (const struct tl_cell[]){tl_cell_text(hex), tl_cell_int((int64_t)line->leaf)}, 2);
+        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&line->case_id)),
+                                 tl_cell_int((int64_t)line->leaf)},
+        2);
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         char fault[80];
         struct tl_json *body = tl_json_parse(
@@ -262,9 +262,9 @@ static enum tl_status add_statement(struct sums *s, const struct tl_month *at,
                                   .after = tl_date_month_end(first_day(at->period)),
                                   .settled_on =
                                       at->sums.settled ? settled_on(at, days, client) : INT32_MAX};
-    (void)snprintf(p->about, sizeof p->about, "%s, %04u-%02u",
-                   tl_guest_with_id(t->ws, client, &guest) ? guest.name : client,
-                   (unsigned)(at->period / 100u % 10000u), (unsigned)(at->period % 100u));
+    TL_FORMAT(p->about, "%s, %04u-%02u",
+              tl_guest_with_id(t->ws, client, &guest) ? guest.name : client,
+              (unsigned)(at->period / 100u % 10000u), (unsigned)(at->period % 100u));
     s->month = at;
     s->listed = s->overpaid = s->uncleared = 0;
     s->in_trust += at->sums.trust_minor;
@@ -418,8 +418,8 @@ static void tie(struct tl_trust *t)
         tl_json_set_int(t->head, "unexplained_minor", rest);
         (void)tl_trust_row(t, t->differences, "Unexplained", NULL, rest);
     }
-    tl_json_set(t->head, "tied", tl_json_bool(known && rest == 0 && owed == kept));
-    tl_json_set(t->head, "has_files", tl_json_bool(t->files_from != TL_DATE_NONE));
+    tl_json_set_bool(t->head, "tied", known && rest == 0 && owed == kept);
+    tl_json_set_bool(t->head, "has_files", t->files_from != TL_DATE_NONE);
 }
 
 enum tl_status tl_trust(struct tl_workspace *ws, const struct tl_trust_request *request,
@@ -454,7 +454,7 @@ enum tl_status tl_trust(struct tl_workspace *ws, const struct tl_trust_request *
     tl_mem_free(t.payout);
     if (status == TL_OK)
         return tl_emit(sink, &tl_trust_shape, take, why);
-    for (size_t i = 0; i < sizeof take / sizeof take[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(take); i++)
         tl_json_free(take[i]);
     return status;
 }

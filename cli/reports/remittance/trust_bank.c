@@ -64,7 +64,7 @@ static enum tl_status choose_account(struct tl_trust *t)
             continue;
         found++;
         if (all > 1)
-            (void)snprintf(t->account, sizeof t->account, "%s", account);
+            TL_COPY(t->account, account);
     }
     tl_json_free(rows);
     if (found > 1)

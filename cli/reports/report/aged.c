@@ -27,14 +27,12 @@ static void name_band(struct tl_aged_shape *out, uint32_t i)
     unsigned after = i == 0 ? 0 : out->bands.last_day[i - 1u];
 
     if (i == out->bands.count) {
-        (void)snprintf(out->key[i], sizeof out->key[i], "over_%u_minor", after);
-        (void)snprintf(out->title[i], sizeof out->title[i], "over %u", after);
+        TL_FORMAT(out->key[i], "over_%u_minor", after);
+        TL_FORMAT(out->title[i], "over %u", after);
         return;
     }
-    (void)snprintf(out->key[i], sizeof out->key[i], "days_%u_%u_minor", after + 1u,
-                   (unsigned)out->bands.last_day[i]);
-    (void)snprintf(out->title[i], sizeof out->title[i], "%u-%u", after + 1u,
-                   (unsigned)out->bands.last_day[i]);
+    TL_FORMAT(out->key[i], "days_%u_%u_minor", after + 1u, (unsigned)out->bands.last_day[i]);
+    TL_FORMAT(out->title[i], "%u-%u", after + 1u, (unsigned)out->bands.last_day[i]);
 }
 
 enum tl_status tl_aged_shape(struct tl_aged_shape *out, const struct tl_shape *shape,
@@ -59,7 +57,7 @@ enum tl_status tl_aged_shape(struct tl_aged_shape *out, const struct tl_shape *s
     }
     for (from += DEFAULT_LATE_COLUMNS; from->key != NULL; from++)
         *to++ = *from;
-    TL_CHECK((size_t)(to - out->column) < sizeof out->column / sizeof out->column[0]);
+    TL_CHECK((size_t)(to - out->column) < TL_COUNT(out->column));
     return TL_OK;
 }
 
@@ -94,8 +92,8 @@ struct tl_json *tl_aged_item(const struct tl_receivable *item)
 
     tl_json_set_str(row, "number", item->number != NULL ? item->number : item->case_id);
     tl_json_set_str(row, "case", item->case_id);
-    tl_report_set_date(row, "opened_on", item->c.opened_on);
-    tl_report_set_date(row, "due_on", item->due_on);
+    tl_json_set_day(row, "opened_on", item->c.opened_on);
+    tl_json_set_day(row, "due_on", item->due_on);
     tl_json_set_int(row, "days_past_due", item->days_past_due);
     return row;
 }

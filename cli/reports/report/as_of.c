@@ -42,15 +42,13 @@ static bool is_only_credit(const struct tl_case *c)
 static bool put_case(void *host, const struct tl_case *c)
 {
     const struct replay *replay = host;
-    char id[2 * TL_ID_BYTES + 1];
     int64_t days = 0;
     struct tl_cell cells[COLUMNS];
 
     if (c->undone || is_only_credit(c))
         return true;
-    tl_hex(id, tl_bytes(c->id.b, TL_ID_BYTES));
     cells[0] = tl_cell_text(replay->date);
-    cells[1] = tl_cell_text(id);
+    cells[1] = tl_cell_text(TL_ID_TEXT(&c->id));
     cells[2] = tl_cell_int(c->currency);
     cells[3] = tl_cell_text(tl_name_of(&tl_stage_names, c->stage));
     cells[4] = tl_cell_int(tl_case_ended(c));
@@ -175,11 +173,9 @@ enum tl_status tl_stood_copy(struct tl_casebook *stood, struct tl_casebook *book
                              bool sees_all, int64_t *accruing, struct tl_why *why)
 {
     struct copying copying = {book, stood->db, 0};
-    char date[11];
     struct tl_cell cells[3];
 
-    tl_date_text(date, day);
-    cells[0] = tl_cell_text(date);
+    cells[0] = tl_cell_text(TL_DATE(day));
     cells[1] = tl_cell_int(day);
     cells[2] = tl_cell_int(sees_all);
     tl_db_reset(book->db);

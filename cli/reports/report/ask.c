@@ -53,17 +53,8 @@ void tl_report_set_currency(struct tl_json *row, int64_t currency)
 {
     char digits[24];
 
-    (void)snprintf(digits, sizeof digits, "%03d", (int)currency);
+    TL_FORMAT(digits, "%03d", (int)currency);
     tl_json_set_str(row, "currency", digits);
-}
-
-void tl_report_set_date(struct tl_json *row, const char *key, int32_t date)
-{
-    char text[11];
-
-    tl_date_text(text, date);
-    if (date != TL_DATE_NONE)
-        tl_json_set_str(row, key, text);
 }
 
 static void amend(void *host, struct tl_json *row)

@@ -48,11 +48,6 @@ const struct tl_shape tl_book_check_shape = {
     "Check of the reporting database",
     {{.columns = check_columns}, {.key = "payments", .list = true, .columns = payment_columns}}};
 
-static void copy_member(void *host, const char *key, const struct tl_json *value)
-{
-    tl_json_set(host, key, tl_json_keep(value));
-}
-
 static struct tl_json *checked_row(const struct tl_casebook_checked *checked,
                                    const struct tl_json *payments)
 {
@@ -63,7 +58,7 @@ static struct tl_json *checked_row(const struct tl_casebook_checked *checked,
     if (tl_json_count(payments) == 0)
         tl_json_set_int(row, "payments_minor", 0);
     if (tl_json_count(payments) == 1)
-        tl_json_each(tl_json_at(payments, 0), copy_member, row);
+        tl_json_merge(row, tl_json_at(payments, 0));
     tl_json_set_int(row, "payments_differ", checked->payments_differ);
     tl_json_set_int(row, "refunded", checked->refunded);
     if (checked->accounts_height >= 0)

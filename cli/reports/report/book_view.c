@@ -38,7 +38,7 @@ static const char *kept_of(const char *view)
         {"vintage", "month agency collected_minor recovery_bp placed_minor cases"},
         {"held", "case_id why what since"}};
 
-    for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(kept); i++)
         if (strcmp(kept[i][0], view) == 0)
             return kept[i][1];
     return NULL;
@@ -122,7 +122,7 @@ static bool begin(void *host, const struct tl_db_row *row)
     if (l->lacks_currency)
         l->column[row->count] =
             (struct tl_column)TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_TABLE);
-    (void)snprintf(l->empty, sizeof l->empty, "%s has no rows", l->view);
+    TL_FORMAT(l->empty, "%s has no rows", l->view);
     l->shape = (struct tl_shape){
         "book.view", l->view, {{.list = true, .empty = l->empty, .columns = l->column}}};
     l->begun = true;
@@ -161,12 +161,11 @@ static enum tl_status list(struct listing *l)
     char sql[NAME_BYTES + 128];
     enum tl_status status;
 
-    (void)snprintf(sql, sizeof sql, "SELECT * FROM \"%s\"", l->view);
+    TL_FORMAT(sql, "SELECT * FROM \"%s\"", l->view);
     tl_db_each(l->book->db, sql, NULL, 0, &(struct tl_db_visitor){send_row, l});
     if (!l->begun) { /* one row of nulls gives the names of the columns */
-        (void)snprintf(
-            sql, sizeof sql,
-            "SELECT v.* FROM (SELECT 1) o LEFT JOIN (SELECT * FROM \"%s\" LIMIT 0) v ON 1 = 1",
+        TL_FORMAT(
+            sql, "SELECT v.* FROM (SELECT 1) o LEFT JOIN (SELECT * FROM \"%s\" LIMIT 0) v ON 1 = 1",
             l->view);
         tl_db_few(l->book->db, sql, NULL, 0, &(struct tl_db_visitor){begin, l});
     }

@@ -15,7 +15,7 @@ static const char *const figures[] = {"payments",
                                       "refunded_minor",
                                       "unexplained_decrease_minor",
                                       "unexplained_increase_minor"};
-#define FIGURES (sizeof figures / sizeof figures[0])
+#define FIGURES TL_COUNT(figures)
 
 struct month_row {
     char key[160]; /* month, member and currency */
@@ -38,8 +38,8 @@ static struct tl_json *row_like(struct collecting *c, const struct tl_json *row)
     struct month_row one;
     size_t from = 0;
 
-    (void)snprintf(one.key, sizeof one.key, "%s %s %s", tl_json_get_str(row, "month"),
-                   tl_json_get_str(row, "received_by"), tl_json_get_str(row, "currency"));
+    TL_FORMAT(one.key, "%s %s %s", tl_json_get_str(row, "month"),
+              tl_json_get_str(row, "received_by"), tl_json_get_str(row, "currency"));
     for (size_t to = c->count; from < to;) {
         const size_t middle = from + (to - from) / 2u;
         const int order = strcmp(c->item[middle].key, one.key);

@@ -129,7 +129,7 @@ static void describe(char *out, size_t cap, const struct tl_json *row, bool fee,
                                     {" deposit ", tl_json_get_str(row, "deposit")}};
     size_t len = 0;
 
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0] && len < cap; i++)
+    for (size_t i = 0; i < TL_COUNT(parts) && len < cap; i++)
         if (parts[i][1][0] != '\0')
             len += (size_t)snprintf(out + len, cap - len, "%s%s", parts[i][0], parts[i][1]);
 }
@@ -141,15 +141,14 @@ static struct tl_json *line_of(const struct tl_payments_file_request *request,
     const char *day = tl_json_get_str(row, "day");
     struct tl_json *line = tl_json_object();
     char date[16];
-    char amount[TL_MONEY_TEXT];
     char words[4u * TEXT_MAX];
 
-    (void)snprintf(date, sizeof date, "%.2s/%.2s/%.4s", day + (request->day_first ? 8 : 5),
-                   day + (request->day_first ? 5 : 8), day);
+    TL_FORMAT(date, "%.2s/%.2s/%.4s", day + (request->day_first ? 8 : 5),
+              day + (request->day_first ? 5 : 8), day);
     describe(words, sizeof words, row, fee, !is_xero);
     tl_json_set_str(line, is_xero ? "*Date" : "Date", date);
     tl_json_set_str(line, is_xero ? "*Amount" : "Amount",
-                    tl_money_text(amount, minor, (int64_t)currency_of(row), TL_MONEY_PLAIN));
+                    TL_MONEY(minor, (int64_t)currency_of(row), TL_MONEY_PLAIN));
     (is_xero ? set_short : set_plain)(line, "Description", words);
     if (is_xero && !fee) {
         set_short(line, "Payee", payer_of(row));
@@ -189,7 +188,7 @@ static void add_line(struct filing *f, const struct tl_json *row, bool fee)
     line = tl_json_object();
     tl_json_set_str(line, "case", tl_json_get_str(row, "case"));
     tl_json_set(line, "row", tl_json_keep(row));
-    tl_json_set(line, "fee", tl_json_bool(fee));
+    tl_json_set_bool(line, "fee", fee);
     tl_json_set_int(line, "minor", minor);
     tl_json_add(f->kept, line);
 }

@@ -214,9 +214,9 @@ static void finish_row(struct table *t, struct tl_json *row, int32_t since, int3
             tl_json_set_int(row, rate->key, basis_points(tl_json_get_int(row, rate->part), whole));
     }
     tl_report_set_currency(row, t->currency);
-    tl_report_set_date(row, "since", since);
-    tl_report_set_date(row, "until", until);
-    tl_json_set(row, "total", tl_json_bool(row == t->total));
+    tl_json_set_day(row, "since", since);
+    tl_json_set_day(row, "until", until);
+    tl_json_set_bool(row, "total", row == t->total);
     tl_json_add(t->rows, row);
 }
 
@@ -262,7 +262,7 @@ static void add_periods(struct table *t)
         until = until < t->run.until ? until : t->run.until;
         tl_date_text(name, since);
         name[weeks ? 10 : 7] = '\0';
-        (void)snprintf(grp, sizeof grp, "%d", (int)(since - t->run.since) / 7);
+        TL_FORMAT(grp, "%d", (int)(since - t->run.since) / 7);
         next = next != NULL && strcmp(next, weeks ? grp : name) == 0 ? next : NULL;
         finish_row(t, row_of(t, name, next != NULL ? tl_json_at(t->sums, t->next++) : NULL), since,
                    until);
@@ -290,11 +290,11 @@ static enum tl_status name_collector(struct table *t, struct tl_json *row, const
 
     if (known && tl_genesis_author(t->run.book->names, &key, &author) &&
         (author.rights & TL_RIGHT_PORTAL) != 0)
-        (void)snprintf(name, sizeof name, "(customers, on the portal)");
+        TL_FORMAT(name, "(customers, on the portal)");
     else if (known)
         status = tl_staff_of_key(t->ws, &key, name, why);
     if (status == TL_ERR_NOT_FOUND)
-        (void)snprintf(name, sizeof name, "(key %.8s)", hex);
+        TL_FORMAT(name, "(key %.8s)", hex);
     tl_json_set_str(row, "collector", name);
     return status == TL_ERR_NOT_FOUND ? TL_OK : status;
 }

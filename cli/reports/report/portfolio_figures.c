@@ -353,7 +353,7 @@ const struct tl_figure *tl_figure_by(enum tl_report_by by)
                                                       &by_month,  &by_strategy, &by_placement,
                                                       &by_agency, &by_creditor, &by_collector};
 
-    for (size_t i = 0; i < sizeof figures / sizeof figures[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(figures); i++)
         if (figures[i]->by == (by == TL_REPORT_BY_DEFAULT ? TL_REPORT_BY_WEEK : by))
             return figures[i];
     return NULL;

@@ -129,7 +129,7 @@ static enum tl_status check_takes(const struct tl_report_request *request,
         {request->book, TL_REPORT_TAKES_BOOK, "book",
          "needs the whole ledger and does not use a reporting database"}};
 
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(fields); i++)
         if (fields[i].given && (info->takes & fields[i].flag) == 0)
             return tl_why_field(why, TL_ERR_USAGE, fields[i].field, "the %s report %s", info->name,
                                 fields[i].refusal);

@@ -96,8 +96,6 @@ void tl_report_warn_if_later(const struct tl_report_job *job, uint64_t named, ui
 TL_MUST_USE enum tl_status tl_report_ask(const struct tl_report_job *job, struct tl_casebook *book);
 /* Reports give a currency as its three digits. */
 void tl_report_set_currency(struct tl_json *row, int64_t currency);
-/* It sets nothing for TL_DATE_NONE. */
-void tl_report_set_date(struct tl_json *row, const char *key, int32_t date);
 
 /* report_month_end.c: aging by customer, by invoice, or in the request's bands. */
 extern const struct tl_question tl_report_aged[2];

@@ -67,20 +67,15 @@ struct calls {
     int64_t promised;
 };
 
-static int64_t at_most(int64_t value, int64_t most)
-{
-    return value < most ? value : most;
-}
-
 static int64_t score_of(const struct call *call, int32_t closed_on)
 {
     const struct conduct *conduct = &call->conduct;
     bool recent = conduct->contacted_on != TL_DATE_NONE &&
                   closed_on + 1 - conduct->contacted_on < RECENT_DAYS;
 
-    return at_most(tl_receivable_demand(&call->sums), AMOUNT_MAX) *
-           (30 + at_most(call->sums.days_past_due, DAYS_MAX)) *
-           (2 + at_most(conduct->broken, BROKEN_MAX)) / (recent ? 240 : 60);
+    return tl_lesser(tl_receivable_demand(&call->sums), AMOUNT_MAX) *
+           (30 + tl_lesser(call->sums.days_past_due, DAYS_MAX)) *
+           (2 + tl_lesser(conduct->broken, BROKEN_MAX)) / (recent ? 240 : 60);
 }
 
 static void end_customer(struct calls *calls)
@@ -164,7 +159,7 @@ static void weigh(struct tl_casebook *book, struct call *call)
     if (broken > call->conduct.broken)
         call->conduct.broken = broken;
     call->score = score_of(call, book->closed_on);
-    call->at_risk_minor = at_most(call->at_risk_minor, tl_receivable_demand(&call->sums));
+    call->at_risk_minor = tl_lesser(call->at_risk_minor, tl_receivable_demand(&call->sums));
 }
 
 static int by_rank(const void *left, const void *right)
@@ -184,17 +179,16 @@ static int by_rank(const void *left, const void *right)
 static void set_reason(struct tl_json *row, const struct call *call)
 {
     char broken[48] = "";
-    char date[11];
     char text[160];
 
     if (call->conduct.broken > 0)
-        (void)snprintf(broken, sizeof broken, ", %" PRId64 " broken promise%s",
-                       call->conduct.broken, call->conduct.broken == 1 ? "" : "s");
-    tl_date_text(date, call->conduct.contacted_on);
-    (void)snprintf(text, sizeof text, "%d day%s late%s, %s%s", (int)call->sums.days_past_due,
-                   call->sums.days_past_due == 1 ? "" : "s", broken,
-                   call->conduct.contacted_on == TL_DATE_NONE ? "no contact yet" : "last contact ",
-                   call->conduct.contacted_on == TL_DATE_NONE ? "" : date);
+        TL_FORMAT(broken, ", %" PRId64 " broken promise%s", call->conduct.broken,
+                  call->conduct.broken == 1 ? "" : "s");
+    TL_FORMAT(text, "%d day%s late%s, %s%s", (int)call->sums.days_past_due,
+              call->sums.days_past_due == 1 ? "" : "s", broken,
+              call->conduct.contacted_on == TL_DATE_NONE ? "no contact yet" : "last contact ",
+              call->conduct.contacted_on == TL_DATE_NONE ? ""
+                                                         : TL_DATE(call->conduct.contacted_on));
     tl_json_set_str(row, "reason", text);
 }
 
@@ -228,7 +222,7 @@ static enum tl_status send(const struct tl_report_job *job, const struct calls *
             tl_json_set_int(row, "expected_gain_minor", gain_of(call, &effect));
         tl_json_set_int(row, "days_past_due", call->sums.days_past_due);
         tl_json_set_int(row, "broken_promises", call->conduct.broken);
-        tl_report_set_date(row, "contacted_on", call->conduct.contacted_on);
+        tl_json_set_day(row, "contacted_on", call->conduct.contacted_on);
         tl_json_set_int(row, "score", call->score);
         set_reason(row, call);
         status = tl_emit_row(job->sink, 0, row, job->why);

@@ -22,7 +22,6 @@ static enum tl_status gather(const struct tl_report_job *job, struct tl_shadow_h
 static enum tl_status send_aging(const struct tl_report_job *job, struct tl_casebook *stood,
                                  int32_t day)
 {
-    char date[11];
     enum tl_status status;
 
     tl_db_script(stood->db,
@@ -32,9 +31,8 @@ static enum tl_status send_aging(const struct tl_report_job *job, struct tl_case
     status = tl_book_scratch_commit(stood, job->why);
     if (status == TL_OK)
         status = tl_report_ask(job, stood);
-    tl_date_text(date, day);
     if (status == TL_OK)
-        tl_inform(tl_workspace_listener(job->ws), NULL, "as of the end of %s", date);
+        tl_inform(tl_workspace_listener(job->ws), NULL, "as of the end of %s", TL_DATE(day));
     return status;
 }
 
@@ -205,13 +203,11 @@ static int32_t usual_start(const struct tl_shadow_history *history, int32_t unti
 static void warn_if_before_start(const struct tl_report_job *job,
                                  const struct tl_shadow_history *history)
 {
-    char date[11];
-
     if (job->request->since >= tl_shadow_first_day(history))
         return;
-    tl_date_text(date, tl_shadow_first_day(history));
     tl_warn(tl_workspace_listener(job->ws), NULL,
-            "the ledger had no cases on the start date; its first day is %s", date);
+            "the ledger had no cases on the start date; its first day is %s",
+            TL_DATE(tl_shadow_first_day(history)));
 }
 
 static enum tl_status run_moves(const struct tl_report_job *job)

@@ -185,12 +185,12 @@ static void set_side(struct tl_json *row, const char *side, const struct share *
     char key[16];
 
     tl_json_set_str(row, side, share->name);
-    (void)snprintf(key, sizeof key, "%s_route", side);
+    TL_FORMAT(key, "%s_route", side);
     tl_json_set_str(row, key,
                     route_of(share) == TL_ROUTES ? "typed" : tl_route_names[route_of(share)]);
-    (void)snprintf(key, sizeof key, "%s_on", side);
-    tl_report_set_date(row, key, share->on);
-    (void)snprintf(key, sizeof key, "%s_minor", side);
+    TL_FORMAT(key, "%s_on", side);
+    tl_json_set_day(row, key, share->on);
+    TL_FORMAT(key, "%s_minor", side);
     tl_json_set_int(row, key, minor);
 }
 
@@ -204,10 +204,9 @@ static void set_remedy(struct tl_json *row, const struct share *a, const struct 
 
     if (route_of(bank) == TL_ROUTE_BANK &&
         (way->unequal || !is_typed(typed) || typed->name[0] == '\0'))
-        (void)snprintf(text, sizeof text, "undo and match bank entry %.8s",
-                       strchr(bank->name, '-') + 1);
+        TL_FORMAT(text, "undo and match bank entry %.8s", strchr(bank->name, '-') + 1);
     else
-        (void)snprintf(text, sizeof text, "reverse %s as an error", typed->name);
+        TL_FORMAT(text, "reverse %s as an error", typed->name);
     tl_json_set_str(row, "remedy", text);
 }
 
@@ -253,7 +252,7 @@ static void end_payer(struct payer *p)
                                       {true, true, TL_FAR_DAYS},
                                       {false, false, TL_FAR_DAYS}};
 
-    for (size_t i = 0; i < sizeof ways / sizeof ways[0] && p->count > 1; i++)
+    for (size_t i = 0; i < TL_COUNT(ways) && p->count > 1; i++)
         pair_by(p, &ways[i]);
     for (size_t i = 0; i < p->count; i++)
         tl_mem_free(p->share[i].invoice);

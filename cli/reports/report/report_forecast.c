@@ -26,10 +26,10 @@ static struct tl_json *row_of(const struct tl_forecast *forecast, uint32_t week)
 {
     struct tl_json *row = tl_json_object();
 
-    tl_report_set_date(row, "made_on", forecast->made_on);
+    tl_json_set_day(row, "made_on", forecast->made_on);
     tl_report_set_currency(row, forecast->currency);
     tl_json_set_int(row, "week", week + 1);
-    tl_report_set_date(row, "from_on", forecast->made_on + 7 * (int32_t)week);
+    tl_json_set_day(row, "from_on", forecast->made_on + 7 * (int32_t)week);
     tl_json_set_int(row, "expected_minor", forecast->week[week].expected_minor);
     tl_json_set_int(row, "low_minor", forecast->week[week].low_minor);
     tl_json_set_int(row, "high_minor", forecast->week[week].high_minor);

@@ -26,10 +26,7 @@ enum tl_status tl_report_receivables(const struct tl_report_job *job, struct tl_
 
 static void say_day(const struct tl_report_job *job, const struct tl_casebook *book, int32_t day)
 {
-    char date[11];
-
-    tl_date_text(date, day);
-    tl_inform(tl_workspace_listener(job->ws), NULL, "as of the end of %s%s", date,
+    tl_inform(tl_workspace_listener(job->ws), NULL, "as of the end of %s%s", TL_DATE(day),
               day > book->closed_on ? ", which is not closed yet" : "");
 }
 
@@ -81,7 +78,7 @@ static void send(struct aging *a, struct tl_json *row, const struct tl_aged *age
     tl_aged_set(row, &a->shape, aged);
     if (a->job->request->by != TL_REPORT_BY_DEFAULT) {
         tl_json_set_str(row, "customer", total ? "Total" : a->customer);
-        tl_json_set(row, "total", tl_json_bool(total));
+        tl_json_set_bool(row, "total", total);
     }
     if (a->status == TL_OK)
         a->status = tl_emit_row(a->job->sink, 0, row, a->job->why);
@@ -324,8 +321,8 @@ static struct tl_json *dso_row(const struct outstanding *of, int32_t since, int3
     struct tl_json *row = tl_json_object();
     const int64_t days = (int64_t)until - since + 1;
 
-    tl_report_set_date(row, "since", since);
-    tl_report_set_date(row, "until", until);
+    tl_json_set_day(row, "since", since);
+    tl_json_set_day(row, "until", until);
     tl_json_set_int(row, "days", days);
     tl_json_set_int(row, "sales_minor", of->sales);
     tl_json_set_int(row, "receivables_minor", of->receivables);

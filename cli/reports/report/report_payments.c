@@ -45,11 +45,10 @@ static const char *const change_words[] = {
 void tl_report_set_amount(struct tl_json *row, const char *key, int64_t minor, uint16_t currency)
 {
     char name[48];
-    char text[TL_MONEY_TEXT];
 
-    (void)snprintf(name, sizeof name, "%s_minor", key);
+    TL_FORMAT(name, "%s_minor", key);
     tl_json_set_int(row, name, minor);
-    tl_json_set_str(row, key, tl_money_text(text, minor, currency, TL_MONEY_PLAIN));
+    tl_json_set_str(row, key, TL_MONEY(minor, currency, TL_MONEY_PLAIN));
 }
 
 void tl_report_set_code(struct tl_json *row, uint16_t currency)
@@ -83,7 +82,7 @@ static void keep(void *host, const struct tl_daybook_line *line)
     const char **texts[] = {&item.line.case_id,  &item.line.posting, &item.line.method,
                             &item.line.member,   &item.line.deposit, &item.line.routes,
                             &item.line.reference};
-    const size_t count = sizeof texts / sizeof texts[0];
+    const size_t count = TL_COUNT(texts);
     size_t size = 0;
 
     if (kind_words[line->kind] == NULL)
@@ -181,12 +180,6 @@ static void join_rest(struct period *p, size_t at)
 
 /* ---- rows ---- */
 
-static void set_text(struct tl_json *row, const char *key, const char *text)
-{
-    if (text != NULL && text[0] != '\0')
-        tl_json_set_str(row, key, text);
-}
-
 struct naming {
     struct tl_json *row;
     const struct tl_json *closed; /* the debt's terms on a closed day; or NULL */
@@ -198,7 +191,7 @@ static bool take_names(void *host, const struct tl_db_row *found)
 
     tl_json_set(n->row, "invoice", tl_json_text(found->cell[0].bytes));
     if (tl_json_get(n->closed, "alone") != NULL)
-        set_text(n->row, "customer", tl_json_get_chars(n->closed, "customer"));
+        tl_json_set_filled(n->row, "customer", tl_json_get_chars(n->closed, "customer"));
     else if (found->cell[1].kind == TL_CELL_TEXT)
         tl_json_set(n->row, "customer", tl_json_text(found->cell[1].bytes));
     return false;
@@ -225,21 +218,21 @@ static struct tl_json *row_of(const struct tl_daybook *daybook, const struct tl_
     const bool is_new = line->change == TL_DAYBOOK_NEW;
     struct tl_json *row = tl_json_object();
 
-    tl_report_set_date(row, "day", line->day);
+    tl_json_set_day(row, "day", line->day);
     set_names(row, daybook, line);
     tl_json_set_str(row, "kind", is_new ? kind_words[line->kind] : change_words[line->change]);
-    set_text(row, "method", line->method);
+    tl_json_set_filled(row, "method", line->method);
     tl_report_set_amount(row, "gross", gross, line->currency);
     tl_report_set_amount(row, "fee", line->fee_minor, line->currency);
     tl_report_set_amount(row, "net", gross - line->fee_minor, line->currency);
     tl_report_set_amount(row, "written_off", money ? 0 : -line->amount_minor, line->currency);
     tl_report_set_code(row, line->currency);
-    set_text(row, "reference", line->reference);
-    set_text(row, "deposit", line->deposit);
-    set_text(row, "routes", line->routes);
-    tl_report_set_date(row, "dated", line->dated);
-    set_text(row, "corrects", is_new ? NULL : kind_words[line->kind]);
-    set_text(row, "member", line->member);
+    tl_json_set_filled(row, "reference", line->reference);
+    tl_json_set_filled(row, "deposit", line->deposit);
+    tl_json_set_filled(row, "routes", line->routes);
+    tl_json_set_day(row, "dated", line->dated);
+    tl_json_set_filled(row, "corrects", is_new ? NULL : kind_words[line->kind]);
+    tl_json_set_filled(row, "member", line->member);
     tl_json_set_str(row, "case", line->case_id);
     tl_json_set_int(row, "record", line->leaf);
     return row;
@@ -268,14 +261,13 @@ static enum tl_status send(const struct tl_report_job *job, const struct tl_dayb
 static void warn_if_open(const struct tl_report_job *job, const struct tl_daybook *daybook)
 {
     const int32_t until = job->request->until;
-    char date[11];
 
     if (!job->request->has_until || until != tl_month_last(until) ||
         until <= daybook->closed_through || until > daybook->book->closed_on)
         return;
-    tl_date_text(date, until);
     tl_warn(tl_workspace_listener(job->ws), "not_closed",
-            "%.7s is not closed, so a late entry or a correction can still change it", date);
+            "%.7s is not closed, so a late entry or a correction can still change it",
+            TL_DATE(until));
 }
 
 static enum tl_status run(const struct tl_report_job *job)

@@ -60,7 +60,7 @@ static struct tl_json *row_of(const struct tl_balances *balances, const struct t
     tl_json_set_int(row, "invoice_minor", due.invoice_minor);
     tl_json_set_int(row, "open_minor", open);
     tl_json_set_str(row, "state", standing(at, tl_month_of(balances->point.closed_on + 1), open));
-    tl_json_set(row, "received", tl_json_bool(s->received));
+    tl_json_set_bool(row, "received", s->received);
     return row;
 }
 

@@ -99,11 +99,11 @@ static struct tl_json *row_of(const struct rolling *r, uint16_t currency, size_t
 
     month.of[TL_DAYBOOK_CHARGE] +=
         month.interest_minor - r->currency[currency][index - 1u].interest_minor;
-    tl_report_set_date(row, "since", r->days[index - 1u] + 1);
-    tl_report_set_date(row, "until", r->days[index]);
+    tl_json_set_day(row, "since", r->days[index - 1u] + 1);
+    tl_json_set_day(row, "until", r->days[index]);
     tl_report_set_code(row, currency);
     tl_report_set_amount(row, "opening", *balance, currency);
-    for (size_t i = 0; i < sizeof movements / sizeof movements[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(movements); i++) {
         const int64_t amount = sum_of(&month, movements[i].kinds);
 
         tl_report_set_amount(row, movements[i].key, amount, currency);
@@ -130,7 +130,7 @@ static struct tl_json *rows_of(const struct rolling *r, int32_t closed_through)
 
             if (row == NULL)
                 continue;
-            tl_json_set(row, "closed", tl_json_bool(r->days[i] <= closed_through));
+            tl_json_set_bool(row, "closed", r->days[i] <= closed_through);
             tl_json_add(rows, row);
         }
     }

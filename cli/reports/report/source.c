@@ -78,11 +78,8 @@ enum tl_status tl_report_no_memory(const struct tl_report_job *job)
 
 void tl_report_as_of(const struct tl_report_job *job, uint64_t height, int32_t closed_on)
 {
-    char date[11];
-
-    tl_date_text(date, closed_on);
     tl_inform(tl_workspace_listener(job->ws), NULL,
-              "as of block %" PRIu64 "; the last closed day is %s", height, date);
+              "as of block %" PRIu64 "; the last closed day is %s", height, TL_DATE(closed_on));
 }
 
 void tl_report_warn_if_later(const struct tl_report_job *job, uint64_t named, uint64_t stored)

@@ -478,8 +478,7 @@ static enum tl_status show(struct adopting *a, bool done, struct tl_sink *sink, 
     tl_json_set_str(row, "text", a->text);
     tl_json_set_int(row, "rules_before", a->before.rules);
     tl_json_set_int(row, "rules", done && a->before.older ? TL_RULES_RELEASED : a->before.rules);
-    if (a->guard.file[0] != '\0')
-        tl_json_set_str(row, "backup", a->guard.file);
+    tl_json_set_filled(row, "backup", a->guard.file);
     if (a->guard.file[0] != '\0' && a->guard.secret[0] != '\0')
         tl_json_set_str(row, "backup_secret", a->guard.secret);
     tl_json_set(row, "policies", tl_json_keep(a->policies));

@@ -31,7 +31,7 @@ static bool was_shipped(const struct tl_hash *hash)
     char hex[2u * TL_HASH_BYTES + 1u];
 
     tl_hex(hex, tl_bytes(hash->b, sizeof hash->b));
-    for (size_t i = 0; i < sizeof beginnings / sizeof beginnings[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(beginnings); i++)
         if (strncmp(hex, beginnings[i], strlen(beginnings[i])) == 0)
             return true;
     return false;
@@ -180,7 +180,7 @@ static enum tl_status file_keep(const char *path, struct tl_why *why)
     unsigned number = 1;
 
     do
-        (void)snprintf(kept, sizeof kept, "%s.old-%u", path, number++);
+        TL_FORMAT(kept, "%s.old-%u", path, number++);
     while (tl_file_exists(kept));
     return tl_file_rename(path, kept, why);
 }
@@ -211,7 +211,7 @@ enum tl_status tl_policy_offer_take(struct tl_workspace *ws, const struct tl_pol
     struct tl_owner owner;
     enum tl_status status;
 
-    (void)snprintf(file, sizeof file, "%s.yaml", offer->name);
+    TL_FORMAT(file, "%s.yaml", offer->name);
     if (!tl_path_join(folder, sizeof folder, dir, "policies") ||
         !tl_path_join(path, sizeof path, folder, file))
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);

@@ -102,7 +102,7 @@ static enum tl_status folder_of(const char *file, struct tl_why *why)
 {
     char folder[TL_PATH_MAX];
 
-    (void)snprintf(folder, sizeof folder, "%.*s", (int)(strrchr(file, '/') - file), file);
+    TL_FORMAT(folder, "%.*s", (int)(strrchr(file, '/') - file), file);
     return tl_dir_make(folder, TL_FILE_SECRET, why);
 }
 

@@ -1,6 +1,7 @@
 /* See afresh.h. */
 #include "afresh.h"
 
+#include "tl/basics.h"
 #include "tl/memberdir.h"
 
 enum tl_status tl_afresh_mark(const char *dir, bool alone, struct tl_why *why)
@@ -20,7 +21,7 @@ enum tl_status tl_afresh_folders(const struct tl_config *config, struct tl_why *
                                                      &config->vault_keys_b};
     enum tl_status status = TL_OK;
 
-    for (size_t i = 0; i < sizeof folders / sizeof folders[0] && status == TL_OK; i++)
+    for (size_t i = 0; i < TL_COUNT(folders) && status == TL_OK; i++)
         if (folders[i]->text[0] != '\0')
             status = tl_dir_make(folders[i]->text, TL_FILE_SECRET, why);
     return status;

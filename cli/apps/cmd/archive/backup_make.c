@@ -80,7 +80,7 @@ static enum tl_status ask_node(struct making *m,
         .address = address, .genesis = &m->genesis, .key = &key, .timeout_ms = timeout_ms};
     enum tl_status status = load_key(m, &key, why);
 
-    (void)snprintf(address, sizeof address, "ipc://%s", m->config.api_socket.text);
+    TL_FORMAT(address, "ipc://%s", m->config.api_socket.text);
     if (status == TL_OK)
         status = tl_client_open(&client, &config, why);
     if (status == TL_OK) {
@@ -277,8 +277,7 @@ static enum tl_status add_about(struct making *m, struct tl_why *why)
 {
     char text[256];
 
-    (void)snprintf(text, sizeof text, "tallystick backup v1\nmember %s\nmade %s\n", m->member,
-                   m->when);
+    TL_FORMAT(text, "tallystick backup v1\nmember %s\nmade %s\n", m->member, m->when);
     m->made->files++;
     return tl_backup_put(m->writer, "about", tl_bytes_str(text), why);
 }
@@ -336,7 +335,7 @@ static enum tl_status add_people(struct making *m, const char *stage, struct tl_
         char path[TL_PATH_MAX];
         char prefix[32];
 
-        (void)snprintf(prefix, sizeof prefix, "vault/blobs/%02x", i);
+        TL_FORMAT(prefix, "vault/blobs/%02x", i);
         status = tl_path_join(path, sizeof path, stage, prefix + strlen("vault/"))
                      ? add_all(m, prefix, path, why)
                      : too_long(stage, why);
@@ -490,7 +489,7 @@ static enum tl_status know_member(struct making *m, struct tl_why *why)
         return too_long(m->config.keys.text, why);
     status = tl_keyfile_load(&key, path, TL_KEY_CONSENSUS, why);
     if (status == TL_OK)
-        (void)snprintf(m->member, sizeof m->member, "%s", key.member);
+        TL_COPY(m->member, key.member);
     tl_keyfile_wipe(&key);
     return status;
 }
@@ -519,7 +518,7 @@ static enum tl_status note_made(const struct making *m, struct tl_why *why)
 
     if (!tl_memberdir_path(mark, sizeof mark, m->config.dir, TL_MEMBERDIR_BACKED_UP))
         return too_long(m->config.dir, why);
-    (void)snprintf(line, sizeof line, "%s\n", m->made->path);
+    TL_FORMAT(line, "%s\n", m->made->path);
     status = tl_owner_begin(&m->owner, why);
     if (status == TL_OK)
         status = tl_file_write(mark, tl_bytes_str(line), TL_FILE_SECRET, why);
@@ -546,7 +545,7 @@ static enum tl_status take_over(const struct making *m, struct tl_why *why)
         return TL_OK;
     if (!tl_path_join(key, sizeof key, m->config.keys.text, "author-main.key"))
         return too_long(m->config.keys.text, why);
-    (void)snprintf(node, sizeof node, "ipc://%s", m->config.api_socket.text);
+    TL_FORMAT(node, "ipc://%s", m->config.api_socket.text);
     ws = tl_workspace_new(&config);
     status = tl_workspace_records(ws, &records, why);
     if (status == TL_OK && records->apart)

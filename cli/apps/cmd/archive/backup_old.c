@@ -96,7 +96,7 @@ static void list_one(struct listing *l, const struct tl_whole_target *t, const c
     l->unknown += origin == UNKNOWN || origin == NO_BACKUP;
     if (origin != OURS)
         return;
-    (void)snprintf(found.name, sizeof found.name, "%s", name);
+    TL_COPY(found.name, name);
     l->item = tl_mem_grow(l->item, &l->cap, l->count + 1u, sizeof *l->item);
     l->item[l->count++] = found;
 }
@@ -150,7 +150,7 @@ static enum tl_status init_file(struct tl_whole_target *t, struct tl_why *why)
         fits(snprintf(t->path, sizeof t->path, "%s", t->given), t->given, why);
 
     if (slash != NULL)
-        (void)snprintf(t->dir, sizeof t->dir, "%.*s", (int)(slash - t->given + 1), t->given);
+        TL_FORMAT(t->dir, "%.*s", (int)(slash - t->given + 1), t->given);
     return status == TL_OK ? occupant_of(t, &occupant, why) : status;
 }
 
@@ -193,10 +193,10 @@ static enum tl_status init_dir(struct tl_whole_target *t, uint64_t now_ms, struc
     enum tl_status status;
 
     tl_moment_text(when, (int64_t)(now_ms / 1000u), 0);
-    (void)snprintf(name, sizeof name, "%s-%.13s%.2sZ" ENDING, t->member, when, when + 14);
+    TL_FORMAT(name, "%s-%.13s%.2sZ" ENDING, t->member, when, when + 14);
     if (!tl_path_join(t->path, sizeof t->path, t->given, name))
         return fits(0, t->given, why);
-    (void)snprintf(t->dir, sizeof t->dir, "%s", t->given);
+    TL_COPY(t->dir, t->given);
     status = list(&l, t, why);
     if (l.count > 0 && l.item[0].sequence >= t->label.sequence)
         t->label.sequence = l.item[0].sequence + 1u;
@@ -213,7 +213,7 @@ static unsigned last_number(const char *path, size_t stem)
     unsigned n = 1000; /* more than fit into a minute */
 
     for (; n > 1; n--) {
-        (void)snprintf(other, sizeof other, "%.*s_%u" ENDING, (int)stem, path, n);
+        TL_FORMAT(other, "%.*s_%u" ENDING, (int)stem, path, n);
         if (lstat(other, &info) == 0)
             break;
     }

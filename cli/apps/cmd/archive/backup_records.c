@@ -13,8 +13,8 @@ static bool take_line(void *host, const struct tl_db_row *row)
 {
     struct tl_whole_records *out = host;
 
-    (void)snprintf(out->line, sizeof out->line, "%.*s\n", (int)row->cell[0].bytes.len,
-                   (const char *)row->cell[0].bytes.ptr);
+    TL_FORMAT(out->line, "%.*s\n", (int)row->cell[0].bytes.len,
+              (const char *)row->cell[0].bytes.ptr);
     return false;
 }
 
@@ -53,7 +53,7 @@ bool tl_whole_records_lost(const struct tl_whole_records *now, const char *dir)
     char path[MARK_PATH];
     bool lost;
 
-    (void)snprintf(path, sizeof path, "%s/" TL_RECORDS_BACKED_UP, dir);
+    TL_FORMAT(path, "%s/" TL_RECORDS_BACKED_UP, dir);
     if (now->known.id[0] != '\0' && !now->current)
         return true;
     if (!tl_file_exists(path))
@@ -71,6 +71,6 @@ enum tl_status tl_whole_records_note(const struct tl_whole_records *now, const c
 
     if (now->line[0] == '\0')
         return TL_OK;
-    (void)snprintf(path, sizeof path, "%s/" TL_RECORDS_BACKED_UP, dir);
+    TL_FORMAT(path, "%s/" TL_RECORDS_BACKED_UP, dir);
     return tl_file_write(path, tl_bytes_str(now->line), TL_FILE_SECRET, why);
 }

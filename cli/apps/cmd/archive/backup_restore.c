@@ -51,11 +51,6 @@ static enum tl_status no_place(const char *name, struct tl_why *why)
 
 /* ---- where it goes ---- */
 
-static bool begins(const char *name, const char *with)
-{
-    return strncmp(name, with, strlen(with)) == 0;
-}
-
 /* Anybody can seal a file to a public key: no name may lead out of its folder. */
 static bool is_plain(const char *name)
 {
@@ -64,13 +59,15 @@ static bool is_plain(const char *name)
 
 static bool is_people(const char *rest)
 {
-    return begins(rest, "blobs/") && strlen(rest) > 9 && strchr("0123456789abcdef", rest[6]) &&
-           strchr("0123456789abcdef", rest[7]) && rest[8] == '/' && is_plain(rest + 9);
+    return tl_begins_with(rest, "blobs/") && strlen(rest) > 9 &&
+           strchr("0123456789abcdef", rest[6]) && strchr("0123456789abcdef", rest[7]) &&
+           rest[8] == '/' && is_plain(rest + 9);
 }
 
 static bool is_seat(const char *rest)
 {
-    return begins(rest, TL_MEMBERDIR_SEATS "/") && is_plain(rest + sizeof TL_MEMBERDIR_SEATS);
+    return tl_begins_with(rest, TL_MEMBERDIR_SEATS "/") &&
+           is_plain(rest + sizeof TL_MEMBERDIR_SEATS);
 }
 
 static bool is_records(const char *name)
@@ -105,11 +102,11 @@ static const char *folder_place(const struct restoring *r, const char *name, cha
     if (rest == NULL)
         return NULL;
     rest++;
-    if (begins(name, "keys/") && (is_plain(rest) || is_seat(rest)))
+    if (tl_begins_with(name, "keys/") && (is_plain(rest) || is_seat(rest)))
         dir = r->config.keys.text;
-    else if (begins(name, "data/") && is_plain(rest))
+    else if (tl_begins_with(name, "data/") && is_plain(rest))
         dir = r->config.data.text;
-    else if (begins(name, "vault/") && (is_plain(rest) || is_people(rest)))
+    else if (tl_begins_with(name, "vault/") && (is_plain(rest) || is_people(rest)))
         dir = r->config.vault.text;
     return dir != NULL && dir[0] != '\0' && tl_path_join(room, TL_PATH_MAX, dir, rest) ? room
                                                                                        : NULL;
@@ -122,7 +119,7 @@ static enum tl_status make_above(const char *path, struct tl_why *why)
 
     if (end == NULL || end == path)
         return TL_OK;
-    (void)snprintf(dir, sizeof dir, "%.*s", (int)(end - path), path);
+    TL_FORMAT(dir, "%.*s", (int)(end - path), path);
     return tl_file_exists(dir) ? TL_OK : tl_dir_make(dir, TL_FILE_SECRET, why);
 }
 
@@ -148,11 +145,9 @@ static enum tl_status take_about(struct tl_backup_reader *reader, struct tl_whol
     member = strstr(text.text, "\nmember ");
     made = strstr(text.text, "\nmade ");
     if (member != NULL)
-        (void)snprintf(done->member, sizeof done->member, "%.*s", (int)strcspn(member + 8, "\n"),
-                       member + 8);
+        TL_FORMAT(done->member, "%.*s", (int)strcspn(member + 8, "\n"), member + 8);
     if (made != NULL)
-        (void)snprintf(done->made, sizeof done->made, "%.*s", (int)strcspn(made + 6, "\n"),
-                       made + 6);
+        TL_FORMAT(done->made, "%.*s", (int)strcspn(made + 6, "\n"), made + 6);
     done->incomplete = done->incomplete || strstr(text.text, "\nincomplete\n") != NULL;
     done->lost_records = done->lost_records || strstr(text.text, "\nlost records\n") != NULL;
     tl_file_bytes_free(&text);
@@ -398,7 +393,7 @@ static enum tl_status check_records(struct tl_backup_reader *reader, struct tl_w
     if (!tl_path_join(folder, sizeof folder, tl_temp_dir(), "tally-XXXXXX") ||
         mkdtemp(folder) == NULL)
         return tl_why_errno(why, TL_ERR_IO, "cannot write in \"%s\"", tl_temp_dir());
-    (void)snprintf(path, sizeof path, "%s/" TL_RECORDS_FILE, folder);
+    TL_FORMAT(path, "%s/" TL_RECORDS_FILE, folder);
     status = tl_backup_save(reader, path, why);
     if (status == TL_OK)
         status = tl_records_check(path, why);

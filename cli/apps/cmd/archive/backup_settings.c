@@ -225,10 +225,9 @@ static bool name_missing(void *host, const struct tl_setting *setting)
     if (remedy == NULL || !is_new(&m->at, setting->path))
         return true;
     if (setting->key != NULL)
-        (void)snprintf(text, sizeof text, "'%s' (%s in %s): %s", setting->path, setting->key,
-                       setting->file, remedy);
+        TL_FORMAT(text, "'%s' (%s in %s): %s", setting->path, setting->key, setting->file, remedy);
     else
-        (void)snprintf(text, sizeof text, "'%s': %s", setting->path, remedy);
+        TL_FORMAT(text, "'%s': %s", setting->path, remedy);
     tl_json_add(m->list, tl_json_str(text));
     return true;
 }

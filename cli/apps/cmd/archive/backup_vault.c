@@ -156,7 +156,7 @@ void tl_whole_vault_open(struct tl_whole_vault *vault, const struct tl_config *c
 
     if (config->vault.text[0] == '\0')
         return;
-    (void)snprintf(path, sizeof path, "%s/vault.key", config->keys.text);
+    TL_FORMAT(path, "%s/vault.key", config->keys.text);
     if (tl_keyfile_load(&key, path, TL_KEY_VAULT, &why) != TL_OK ||
         tl_vault_inspect_open(&vault->store, &plan, &why) != TL_OK)
         vault->lost.unchecked = why;

@@ -95,7 +95,7 @@ static enum tl_status read_form(const struct tl_call *call, const char **out,
         {"tiles", TL_PUBLISH_TILES}, {"archive", TL_PUBLISH_ARCHIVE}, {"stick", TL_PUBLISH_STICK}};
 
     *out = NULL;
-    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(forms); i++) {
         if (!tl_opt_given(&call->args, forms[i].option))
             continue;
         if (*out != NULL)

@@ -52,7 +52,7 @@ static enum tl_status find(struct moving *m, struct tl_why *why)
     status = tl_path_whole(folder, place->folder, why);
     if (status != TL_OK)
         return status;
-    (void)snprintf(m->dir, sizeof m->dir, "%s", dirname(folder));
+    TL_COPY(m->dir, dirname(folder));
     tl_owner_of(&m->owner, m->dir);
     return tl_path_join(m->path, sizeof m->path, m->dir, "tallyd.conf") &&
                    tl_path_join(m->draft, sizeof m->draft, m->dir, "tallyd.conf.new")

@@ -75,9 +75,8 @@ static void print(const struct tl_call *call, const struct recovering *r, bool d
         tl_json_set_int(row, "changes_lost", recovery->missing);
     if (done)
         tl_json_set_int(row, "stops_rebuilt", (int64_t)r->stopped);
-    if (recovery->aside[0] != '\0')
-        tl_json_set_str(row, "set_aside", recovery->aside);
-    tl_json_set(row, "done", tl_json_bool(done));
+    tl_json_set_filled(row, "set_aside", recovery->aside);
+    tl_json_set_bool(row, "done", done);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
 }

@@ -81,28 +81,24 @@ static void tell_what_stays(const struct tl_whole_plan *plan, const struct tl_wh
 static void tell_what_lacks(const struct tl_whole_made *made, struct tl_json *row)
 {
     const struct tl_whole_losses *lost = &made->lost;
-    char example[2 * TL_ID_BYTES + 1];
     char vault[TL_WHY_MAX + 64] = "";
     char text[sizeof vault + 128];
 
     tl_json_set_int(row, "lost_cases", (int64_t)lost->cases);
     tl_json_set_int(row, "lost_documents", (int64_t)lost->documents);
-    tl_json_set(row, "lost_records", tl_json_bool(made->lost_records));
+    tl_json_set_bool(row, "lost_records", made->lost_records);
     if (!made->incomplete)
         return;
-    tl_hex(example, tl_bytes(lost->example.b, TL_ID_BYTES));
     if (lost->unchecked.text[0] != '\0')
-        (void)snprintf(vault, sizeof vault, "the vault cannot be checked (%s); ",
-                       lost->unchecked.text);
+        TL_FORMAT(vault, "the vault cannot be checked (%s); ", lost->unchecked.text);
     else if (lost->cases > 0 || lost->documents > 0)
-        (void)snprintf(vault, sizeof vault,
-                       "the vault has lost personal data (cases: %" PRIu64 ", documents: %" PRIu64
-                       "), for example of case %s; ",
-                       lost->cases, lost->documents, example);
-    (void)snprintf(
-        text, sizeof text, "%s%sall earlier backups stay, see docs/operate/backup.md", vault,
-        made->lost_records ? "the member's earlier records are missing, in whole or in part; "
-                           : "");
+        TL_FORMAT(vault,
+                  "the vault has lost personal data (cases: %" PRIu64 ", documents: %" PRIu64
+                  "), for example of case %s; ",
+                  lost->cases, lost->documents, TL_ID_TEXT(&lost->example));
+    TL_FORMAT(text, "%s%sall earlier backups stay, see docs/operate/backup.md", vault,
+              made->lost_records ? "the member's earlier records are missing, in whole or in part; "
+                                 : "");
     tl_json_set_str(row, "incomplete", text);
     tl_warning("the backup is incomplete: %s", text);
 }

@@ -3,6 +3,7 @@
 
 #include "intake/yaml_file.h"
 
+#include "tl/basics.h"
 #include "tl/file.h"
 
 #include <dirent.h>
@@ -65,9 +66,9 @@ static void take_value(struct walk *w, const struct place *at, const char *value
     char path[TL_PATH_MAX];
     size_t i = 0;
 
-    while (i < sizeof naming / sizeof naming[0] && fnmatch(naming[i].key, at->key, 0) != 0)
+    while (i < TL_COUNT(naming) && fnmatch(naming[i].key, at->key, 0) != 0)
         i++;
-    if (i == sizeof naming / sizeof naming[0] ||
+    if (i == TL_COUNT(naming) ||
         (naming[i].kind == TL_SETTING_SIGN_IN && strcmp(value, "password") == 0))
         return;
     setting.kind = naming[i].kind;
@@ -130,7 +131,7 @@ void tl_member_settings_each(const char *dir, const struct tl_setting_visitor *v
         read_file(&w, path, 0);
     }
     (void)closedir(list);
-    for (size_t i = 0; i < sizeof folders / sizeof folders[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(folders); i++)
         if (tl_path_join(path, sizeof path, dir, folders[i]) && tl_file_exists(path))
             show(&w, (struct tl_setting){.kind = TL_SETTING_FILE, .path = path});
 }

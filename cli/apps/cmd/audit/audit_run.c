@@ -139,8 +139,7 @@ void tl_audit_outcome_voters(struct tl_audit_outcome *outcome, const struct tl_g
 
 static void outcome_name(struct tl_audit_outcome *outcome, const struct tl_genesis *genesis)
 {
-    (void)snprintf(outcome->name, sizeof outcome->name, "%.*s", (int)genesis->name.len,
-                   (const char *)genesis->name.ptr);
+    TL_FORMAT(outcome->name, "%.*s", (int)genesis->name.len, (const char *)genesis->name.ptr);
     tl_audit_outcome_voters(outcome, genesis);
 }
 

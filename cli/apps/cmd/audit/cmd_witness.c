@@ -328,7 +328,7 @@ static enum tl_status prepare(struct asking *a, const struct tl_args *args, stru
         return status;
     if (len + sizeof PATH_ADD > sizeof a->url)
         return tl_why_set(why, TL_ERR_USAGE, "the URL is too long");
-    (void)snprintf(a->url, sizeof a->url, "%.*s" PATH_ADD, (int)len, args->word[0]);
+    TL_FORMAT(a->url, "%.*s" PATH_ADD, (int)len, args->word[0]);
     if (vkey == NULL)
         return tl_why_set(why, TL_ERR_USAGE, "give --witness VKEY, the witness's verifier key");
     status = tl_vkey_parse(&a->key, tl_bytes_str(vkey));

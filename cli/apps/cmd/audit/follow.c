@@ -260,7 +260,7 @@ static enum tl_status broken(struct follow *f, const struct tl_promise_file *fil
 {
     char name[sizeof file->name + 8];
 
-    (void)snprintf(name, sizeof name, "%s.breach", file->name);
+    TL_FORMAT(name, "%s.breach", file->name);
     keep_evidence(f, name, proof);
     return tl_why_set(&f->why, TL_ERR_BROKEN_PROMISE,
                       "%s broke its inclusion commitment '%s'; the proof is alarms/%s",
@@ -371,9 +371,9 @@ static enum tl_status save_fork(struct follow *f, enum tl_status status)
 
     if (status != TL_ERR_FORK || feed->theirs.len == 0)
         return status;
-    (void)snprintf(name, sizeof name, "fork-%" PRIu64 "-ours.final", feed->ours.height);
+    TL_FORMAT(name, "fork-%" PRIu64 "-ours.final", feed->ours.height);
     keep_evidence(f, name, tl_bytes(feed->ours.bytes, feed->ours.len));
-    (void)snprintf(name, sizeof name, "fork-%" PRIu64 "-theirs.final", feed->theirs.height);
+    TL_FORMAT(name, "fork-%" PRIu64 "-theirs.final", feed->theirs.height);
     keep_evidence(f, name, tl_bytes(feed->theirs.bytes, feed->theirs.len));
     return status;
 }
@@ -442,8 +442,8 @@ enum tl_status tl_follow_run(const struct tl_follow_plan *plan, struct tl_worksp
     }
     tl_audit_outcome_voters(outcome, &f->genesis->genesis);
     outcome->time_ms = tl_clock_mono_ms() - start_ms;
-    (void)snprintf(outcome->name, sizeof outcome->name, "%.*s", (int)f->genesis->genesis.name.len,
-                   (const char *)f->genesis->genesis.name.ptr);
+    TL_FORMAT(outcome->name, "%.*s", (int)f->genesis->genesis.name.len,
+              (const char *)f->genesis->genesis.name.ptr);
     tl_promise_dir_free(&f->promises);
     tl_feed_close(&f->feed);
     tl_epochs_free(&f->epochs);

@@ -28,7 +28,7 @@ static enum tl_status log_path(const struct tl_witness_dir *dir, struct tl_bytes
 
     tl_hash_plain(&hash, origin);
     tl_hex(hex, tl_bytes(hash.b, sizeof hash.b));
-    (void)snprintf(name, sizeof name, "logs/%s.note", hex);
+    TL_FORMAT(name, "logs/%s.note", hex);
     return path_of(dir, name, out, why);
 }
 
@@ -47,15 +47,15 @@ static enum tl_status load_name(struct tl_witness_dir *dir, const char *name, st
         if (name == NULL || strlen(name) > TL_NOTE_NAME_MAX)
             return tl_why_set(why, TL_ERR_USAGE,
                               "a new witness needs --name, such as witness.example/w1");
-        (void)snprintf(dir->name, sizeof dir->name, "%s", name);
-        (void)snprintf(line, sizeof line, "%s\n", name);
+        TL_COPY(dir->name, name);
+        TL_FORMAT(line, "%s\n", name);
         return tl_file_create(path, tl_bytes_str(line), TL_FILE_PUBLIC, why);
     }
     status = tl_file_read(path, TL_NOTE_NAME_MAX + 1, &kept, why);
     if (status != TL_OK)
         return status;
     kept.text[strcspn(kept.text, "\n")] = '\0';
-    (void)snprintf(dir->name, sizeof dir->name, "%s", kept.text);
+    TL_COPY(dir->name, kept.text);
     tl_file_bytes_free(&kept);
     return name == NULL || strcmp(name, dir->name) == 0
                ? TL_OK

@@ -43,7 +43,7 @@ static const struct tl_opt setup_options[] = {
     {"lead-days", "N", "banking days from a file to its settlement (default: 1)"},
     {"retries", "N", "further tries after insufficient funds: 0 to 2 (default: 2)"},
     TL_OPT_END};
-#define SETTINGS (sizeof setup_options / sizeof setup_options[0] - 1u)
+#define SETTINGS (TL_COUNT(setup_options) - 1u)
 
 static enum tl_status act_setup(struct tl_call *call, struct tl_why *why)
 {
@@ -56,7 +56,7 @@ static enum tl_status act_setup(struct tl_call *call, struct tl_why *why)
         const char *value = tl_opt_value(&call->args, setup_options[i].name);
         char *dash;
 
-        (void)snprintf(names[i], sizeof names[i], "%s", setup_options[i].name);
+        TL_COPY(names[i], setup_options[i].name);
         dash = strchr(names[i], '-');
         if (dash != NULL)
             *dash = '_';

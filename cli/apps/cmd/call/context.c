@@ -93,7 +93,7 @@ static enum tl_status context_read(struct tl_context *context, const char *path,
 
     if (status != TL_OK)
         return status;
-    (void)snprintf(context->name, sizeof context->name, "%s", name);
+    TL_COPY(context->name, name);
     status = tl_yaml_only(&doc, doc.root, tl_context_keys, why);
     for (int i = 0; i < TL_CONTEXT_VALUES && status == TL_OK; i++)
         status = value_read(context, &doc, (enum tl_context_value)i, why);
@@ -125,7 +125,7 @@ enum tl_status tl_context_of_dir(struct tl_context *context, const char *name, c
     int node = 0;
 
     *context = (struct tl_context){.name = ""};
-    (void)snprintf(context->name, sizeof context->name, "%s", name);
+    TL_COPY(context->name, name);
     if (status == TL_OK) {
         node = snprintf(context->value[TL_CONTEXT_NODE], TL_PATH_MAX, "ipc://%s",
                         config->api_socket.text);
@@ -228,7 +228,7 @@ enum tl_status tl_context_choose(const struct tl_context_places *places,
                           "cannot find the configuration folder: HOME is not set");
     if (name == NULL)
         return tl_file_remove(path, why);
-    (void)snprintf(line, sizeof line, "%s\n", name);
+    TL_FORMAT(line, "%s\n", name);
     status = tl_dir_make(places->folder[whose], privacy_of(whose), why);
     return status == TL_OK ? tl_file_write(path, tl_bytes_str(line), privacy_of(whose), why)
                            : status;
@@ -320,7 +320,7 @@ void tl_context_variables_note(void)
     static const char *const names[] = {"TALLY_NODE", "TALLY_GENESIS", "TALLY_KEY",
                                         "TALLY_CONTEXT"};
 
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(names); i++)
         if (getenv(names[i]) != NULL)
             tl_note("%s is set and overrides the chosen context: unset %s", names[i], names[i]);
 }

@@ -3,6 +3,8 @@
  */
 #include "examples.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -49,9 +51,9 @@ bool tl_examples_policy(char *out, const char *name)
 
     if (strchr(name, '/') != NULL)
         return false;
-    (void)snprintf(file, sizeof file, "policies/%.40s.yaml", name);
+    TL_FORMAT(file, "policies/%.40s.yaml", name);
     if (tl_examples_path(out, NULL, file) && tl_file_exists(out))
         return true;
-    (void)snprintf(file, sizeof file, "policies/fines-%.40s.yaml", name);
+    TL_FORMAT(file, "policies/fines-%.40s.yaml", name);
     return tl_examples_path(out, NULL, file) && tl_file_exists(out);
 }

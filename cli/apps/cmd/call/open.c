@@ -35,7 +35,7 @@ static void resolve(struct tl_call *call, struct tl_told *told, struct tl_worksp
                   {TL_CONTEXT_EPOCHS, &config->epochs},   {TL_CONTEXT_BOOK, &config->book},
                   {TL_CONTEXT_RECORDS, &config->records}};
 
-    for (size_t i = 0; i < sizeof values / sizeof values[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(values); i++) {
         struct tl_why why = {0};
         enum tl_status status = tl_context_value(told, values[i].which, values[i].value, &why);
 

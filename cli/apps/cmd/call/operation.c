@@ -80,7 +80,7 @@ static void add_param(struct tl_derived_options *all, const struct tl_param *par
 
     one->param = param;
     one->value = flag ? "true" : NULL;
-    (void)snprintf(one->name, sizeof one->name, "%s", name);
+    TL_COPY(one->name, name);
     for (char *at = strchr(one->name, '_'); at != NULL; at = strchr(at, '_'))
         *at = '-';
     name_value(one->value_name, param, name);
@@ -188,7 +188,7 @@ static size_t read_words(struct reading *r)
     while (*names != '\0' && at < r->given->words) {
         char name[32];
 
-        (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(names, " "), names);
+        TL_FORMAT(name, "%.*s", (int)strcspn(names, " "), names);
         read_word(r, param_of(r->cmd, name), &at);
         names += strlen(name);
         names += strspn(names, " ");
@@ -286,7 +286,7 @@ static enum tl_status check(const struct reading *r)
     name_value(label, param, param->name);
     for (size_t i = r->options.count; i-- > 0;)
         if (r->options.of[i].param == param)
-            (void)snprintf(label, sizeof label, "--%s", r->options.opt[i].name);
+            TL_FORMAT(label, "--%s", r->options.opt[i].name);
     tl_operation_relabel(&why, label);
     (void)tl_fail(status, SEE_HELP, "%s", why.text);
     return status;

@@ -5,6 +5,8 @@
 #include "base/moment.h"
 #include "say.h"
 
+#include "tl/basics.h"
+
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -45,7 +47,7 @@ static enum tl_status usage(const char *format, const char *subject)
     /* The format is one of the literals below. */
     char text[256];
 
-    (void)snprintf(text, sizeof text, "%s", format);
+    TL_COPY(text, format);
     (void)tl_fail(TL_ERR_USAGE, "see the command's --help", "%s '%s'", text, subject);
     return TL_ERR_USAGE;
 }
@@ -154,7 +156,7 @@ static const char *from_environment(const char *option)
         {"key", "TALLY_KEY"},   {"context", "TALLY_CONTEXT"}, {"timeout", "TALLY_TIMEOUT"},
         {"book", "TALLY_BOOK"}, {"records", "TALLY_RECORDS"}, {"examples", "TALLY_EXAMPLES"}};
 
-    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(known); i++)
         if (strcmp(known[i].option, option) == 0)
             return getenv(known[i].variable);
     return NULL;

@@ -3,6 +3,7 @@
 
 #include "owner.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/file.h"
 
@@ -48,7 +49,7 @@ void tl_owner_of_new(struct tl_owner *owner, const char *dir)
             tl_owner_of(owner, path);
         return;
     }
-    (void)snprintf(path, sizeof path, "%s", dir);
+    TL_COPY(path, dir);
     do
         above = dirname(above);
     while (!tl_file_exists(above) && strlen(above) > 1);

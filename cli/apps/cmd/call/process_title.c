@@ -10,7 +10,7 @@ static char *secret_in(char *arg)
 {
     static const char *const marks[] = {"postgresql://", "postgres://"};
 
-    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(marks); i++) {
         char *found = strstr(arg, marks[i]);
 
         if (found != NULL)

@@ -41,7 +41,7 @@ static bool names_parties(const struct tl_column *column)
 {
     static const char *const keys[] = {"agency", "creditor", "holder", "owner"};
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (strcmp(column->key, keys[i]) == 0)
             return true;
     return column->kind == TL_COLUMN_MEMBER;

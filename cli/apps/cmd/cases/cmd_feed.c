@@ -42,7 +42,7 @@ static enum tl_status options_read(const struct tl_args *args, struct tl_feed_re
         (block[0] == '\0' || strlen(block) >= sizeof position->block))
         return tl_why_field(why, TL_ERR_USAGE, "block", "'%s' is not HEIGHT:HASH", block);
     position->next = (uint64_t)from;
-    (void)snprintf(position->block, sizeof position->block, "%s", block != NULL ? block : "");
+    TL_COPY(position->block, block != NULL ? block : "");
     request->limit = (uint32_t)limit;
     request->wait_ms = follow ? TL_FEED_WAIT_FOREVER : (uint64_t)wait * 1000u;
     return status == TL_OK ? tl_opt_all_read(args) : status;

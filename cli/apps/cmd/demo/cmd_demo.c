@@ -404,10 +404,10 @@ static enum tl_status dir_make(struct plan *plan, const struct tl_args *args)
     const char *given = tl_opt_value(args, "dir");
 
     if (given != NULL) {
-        (void)snprintf(plan->dir, sizeof plan->dir, "%s", given);
+        TL_COPY(plan->dir, given);
         return TL_OK;
     }
-    (void)snprintf(plan->dir, sizeof plan->dir, "%s/tally-demo-XXXXXX", tl_temp_dir());
+    TL_FORMAT(plan->dir, "%s/tally-demo-XXXXXX", tl_temp_dir());
     if (mkdtemp(plan->dir) != NULL)
         return TL_OK;
     (void)tl_fail(TL_ERR_IO, "give --dir DIR", "cannot make a temporary directory: %s",
@@ -422,7 +422,7 @@ static enum tl_status one(const struct tl_call *call, struct plan *plan, const c
     char title[128];
     enum tl_status status;
 
-    (void)snprintf(title, sizeof title, "a consortium of four, policy %s", name);
+    TL_FORMAT(title, "a consortium of four, policy %s", name);
     run->call = call;
     run->title = title;
     run->data = plan->data;
@@ -462,9 +462,9 @@ static enum tl_status fines(const struct tl_call *call, struct plan *plan)
     static const char *const names[2] = {"conservative", "strict"};
     enum tl_status status = TL_OK;
 
-    (void)snprintf(plan->data, sizeof plan->data, "%s", tl_opt_value(&call->args, "data"));
+    TL_COPY(plan->data, tl_opt_value(&call->args, "data"));
     if (map != NULL)
-        (void)snprintf(plan->map, sizeof plan->map, "%s", map);
+        TL_COPY(plan->map, map);
     else if (!examples_path(plan->map, &call->args, "maps/road-traffic-fines.yaml"))
         return TL_ERR_LIMIT;
     for (size_t i = 0; i < 2 && status == TL_OK; i++) {
@@ -473,7 +473,7 @@ static enum tl_status fines(const struct tl_call *call, struct plan *plan)
 
         if (policy != NULL && strcmp(policy, names[i]) != 0)
             continue;
-        (void)snprintf(file, sizeof file, "policies/fines-%s.yaml", names[i]);
+        TL_FORMAT(file, "policies/fines-%s.yaml", names[i]);
         if (!examples_path(plan->policy[i], &call->args, file))
             return TL_ERR_LIMIT;
         status = one(call, plan, names[i], policies);

@@ -68,7 +68,7 @@ static enum tl_status member_make(struct tl_demo *demo, uint32_t index, struct t
     node->member = cast[index].member;
     if (!tl_path_join(node->dir, sizeof node->dir, demo->dir, node->member))
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", demo->dir);
-    (void)snprintf(address, sizeof address, "127.0.0.1:%u", node->port);
+    TL_FORMAT(address, "127.0.0.1:%u", node->port);
     return tl_memberdir_create(&plan, why);
 }
 
@@ -95,7 +95,7 @@ enum tl_status tl_demo_create(struct tl_demo *demo, const char *dir, const char 
     enum tl_status status;
 
     *demo = (struct tl_demo){.tallyd = tallyd};
-    (void)snprintf(demo->dir, sizeof demo->dir, "%s", dir);
+    TL_COPY(demo->dir, dir);
     if (!tl_path_join(demo->genesis_path, sizeof demo->genesis_path, dir, "genesis.tally"))
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
     status = tl_dir_make(dir, TL_FILE_SECRET, why);

@@ -105,7 +105,7 @@ static void see_matrix(struct looking *looking, const struct tl_json *row, bool 
     char id[33] = "";
     bool recorded;
 
-    (void)snprintf(id, sizeof id, "%s", tl_json_get_str(row, "case"));
+    TL_COPY(id, tl_json_get_str(row, "case"));
     recorded = looking->count > 0 &&
                bsearch(id, looking->recorded, looking->count, sizeof id, compare) != NULL;
     /* Dates written year first compare like texts. */
@@ -167,7 +167,7 @@ static void see(void *context, struct tl_json *row)
     report->owed_minor += tl_json_get_int(row, "owed_minor");
     if (placed && report->receipt_leaf < 0) {
         report->receipt_leaf = tl_json_get_int(row, "placed_leaf");
-        (void)snprintf(report->sample, sizeof report->sample, "%s", tl_json_get_str(row, "case"));
+        TL_COPY(report->sample, tl_json_get_str(row, "case"));
     }
     tl_json_free(row);
 }

@@ -23,7 +23,7 @@ static const struct {
              {"suit", TL_STAGE_LEGAL},
              {"bureau", 0},
              {"charge-off", TL_STAGE_CHARGED_OFF}};
-#define STEPS (sizeof steps / sizeof steps[0])
+#define STEPS TL_COUNT(steps)
 
 void tl_demo_walk_add(struct tl_demo_walk *walk, const struct tl_id *case_id, uint8_t stage)
 {

@@ -52,7 +52,7 @@ enum tl_status tl_doctor_init(struct tl_doctor *doctor, struct tl_workspace *ws,
         status = tl_path_whole(path, ws->config.genesis, why);
     if (status != TL_OK)
         return status;
-    (void)snprintf(doctor->dir, sizeof doctor->dir, "%s", dirname(path));
+    TL_COPY(doctor->dir, dirname(path));
     if (strncmp(doctor->dir, machine, strlen(machine)) == 0)
         doctor->unit = doctor->dir + strlen(machine);
     return TL_OK;
@@ -85,12 +85,12 @@ const char *tl_doctor_start_remedy(struct tl_doctor *doctor, const char *service
                                    const char *command)
 {
     if (doctor->unit != NULL)
-        (void)snprintf(doctor->remedy, sizeof doctor->remedy,
-                       "find the cause with 'journalctl -u %s@%.64s', and run: sudo systemctl "
-                       "restart %s@%.64s",
-                       service, doctor->unit, service, doctor->unit);
+        TL_FORMAT(doctor->remedy,
+                  "find the cause with 'journalctl -u %s@%.64s', and run: sudo systemctl "
+                  "restart %s@%.64s",
+                  service, doctor->unit, service, doctor->unit);
     else
-        (void)snprintf(doctor->remedy, sizeof doctor->remedy, "start or restart it: %s", command);
+        TL_FORMAT(doctor->remedy, "start or restart it: %s", command);
     return doctor->remedy;
 }
 

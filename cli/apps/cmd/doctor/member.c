@@ -35,7 +35,7 @@ static void node_check(struct tl_doctor *doctor, const struct tl_json *node)
     char command[TL_PATH_MAX + 8u];
 
     doctor->check = "node";
-    (void)snprintf(command, sizeof command, "tallyd %s", doctor->dir);
+    TL_FORMAT(command, "tallyd %s", doctor->dir);
     if (tl_json_has_str(node, "state", "up"))
         tl_doctor_add(doctor, TL_DOCTOR_OK, NULL, "it runs version %s, and records entries",
                       tl_json_get_str(node, "version"));
@@ -94,7 +94,7 @@ static void disk_check(struct tl_doctor *doctor, const struct tl_json *node, con
     else if (bytes < DISK_LOW_BYTES || days < DISK_LOW_DAYS)
         state = TL_DOCTOR_WARNING;
     if (days < DISK_LOW_DAYS)
-        (void)snprintf(more, sizeof more, ", enough for about %" PRId64 " days", days);
+        TL_FORMAT(more, ", enough for about %" PRId64 " days", days);
     tl_doctor_add(doctor, state, state != TL_DOCTOR_OK ? remedy : NULL,
                   "%s has %" PRId64 ".%" PRId64 " GiB free%s", which, bytes >> 30,
                   (bytes >> 20) % 1024 * 10 / 1024, more);
@@ -160,8 +160,7 @@ static void problems_add(struct tl_doctor *doctor, const struct tl_json *problem
         const char *command = tl_json_get_str(problem, "command");
         char remedy[TL_PROBLEM_TEXT];
 
-        (void)snprintf(remedy, sizeof remedy, "run: %s",
-                       command[0] != '\0' ? command : "tally run --summary");
+        TL_FORMAT(remedy, "run: %s", command[0] != '\0' ? command : "tally run --summary");
         tl_doctor_add(doctor,
                       tl_json_get_bool(problem, "failed") ? TL_DOCTOR_FAILED : TL_DOCTOR_WARNING,
                       remedy, "%s", tl_json_get_str(problem, "text"));
@@ -206,9 +205,8 @@ static void connection_check(struct tl_doctor *doctor, const struct tl_json *row
         tl_json_has_str(row, "state", "failing") || tl_json_has_str(row, "state", "disconnected");
     char remedy[TL_PROBLEM_TEXT];
 
-    (void)snprintf(remedy, sizeof remedy,
-                   "%s%s Settings, Connections, or run: tally connect show %s", advice,
-                   advice[0] != '\0' ? "; see" : "see", name);
+    TL_FORMAT(remedy, "%s%s Settings, Connections, or run: tally connect show %s", advice,
+              advice[0] != '\0' ? "; see" : "see", name);
     if (tl_json_has_str(row, "state", "working"))
         tl_doctor_add(doctor, TL_DOCTOR_OK, NULL, "'%s' was last read at %s", name,
                       tl_json_get_str(row, "read_at"));

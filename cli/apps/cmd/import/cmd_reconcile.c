@@ -124,9 +124,9 @@ static enum tl_status unanswered(const struct tl_reconcile_question *question, s
     char hint[TL_WHY_MAX];
 
     if (is_about_layout(question))
-        (void)snprintf(hint, sizeof hint, "add --answer '%s=VALUE' with one of", question->key);
+        TL_FORMAT(hint, "add --answer '%s=VALUE' with one of", question->key);
     else
-        (void)snprintf(hint, sizeof hint, "add --%s with one of", question->key);
+        TL_FORMAT(hint, "add --%s with one of", question->key);
     for (size_t i = 0; i < question->count; i++)
         (void)snprintf(hint + strlen(hint), sizeof hint - strlen(hint), "%s %s", i == 0 ? ":" : ",",
                        question->choice[i].value);
@@ -165,10 +165,10 @@ static bool ask(struct asking *a, const struct tl_reconcile_question *question)
     if (is_about_layout(question)) {
         answer_add(a, question->key, value);
     } else if (strcmp(question->field, "policy") == 0) {
-        (void)snprintf(a->policy, sizeof a->policy, "%s", value);
+        TL_COPY(a->policy, value);
         a->request.policy = a->policy;
     } else {
-        (void)snprintf(a->debt_class, sizeof a->debt_class, "%s", value);
+        TL_COPY(a->debt_class, value);
         a->request.debt_class = a->debt_class;
     }
     return true;

@@ -164,11 +164,6 @@ enum tl_status tl_admission_put(const struct tl_admissions *all, struct tl_json 
     return status;
 }
 
-static void value_keep(void *into, const char *key, const struct tl_json *value)
-{
-    tl_json_set(into, key, tl_json_keep(value));
-}
-
 static bool is_as_seen(const struct tl_json *stored, const struct tl_json *seen)
 {
     return tl_json_has_str(stored, "id", tl_json_get_str(seen, "id")) &&
@@ -191,7 +186,7 @@ enum tl_status tl_admission_update(const struct tl_admissions *all, const struct
     if (status == TL_OK && !is_as_seen(stored, seen))
         status = tl_why_set(why, TL_ERR_CONFLICT, "the invitation changed meanwhile; look again");
     if (status == TL_OK) {
-        tl_json_each(changes, value_keep, stored);
+        tl_json_merge(stored, changes);
         status = file_write(path, stored, why);
     }
     tl_dir_unlock(&lock);
@@ -241,7 +236,7 @@ static struct tl_json *public_part(const struct tl_json *admission)
         "outcome", "commission", "share",     "own_address", "contact", "utc_offset_min"};
     struct tl_json *part = tl_json_object();
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_json_set(part, keys[i], tl_json_keep(tl_json_get(admission, keys[i])));
     return part;
 }

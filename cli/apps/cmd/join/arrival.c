@@ -87,8 +87,7 @@ static enum tl_status ask(struct tl_arrival *a, struct tl_json *request, struct 
     enum tl_status status;
 
     *why = (struct tl_why){0};
-    if (a->claim[0] != '\0')
-        tl_json_set_str(request, "claim", a->claim);
+    tl_json_set_filled(request, "claim", a->claim);
     status = tl_inviter_ask(&a->code, request, &answer, why);
     if (status == TL_OK) {
         tl_json_free(a->answer);
@@ -386,7 +385,7 @@ static enum tl_status vote_look(struct tl_arrival *a, struct tl_workspace *ws, b
     if (ready) {
         struct tl_json *request = tl_json_object();
 
-        tl_json_set(request, "ready", tl_json_bool(true));
+        tl_json_set_bool(request, "ready", true);
         (void)ask(a, request, &ignored);
     }
     return status;

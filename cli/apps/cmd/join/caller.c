@@ -30,7 +30,7 @@ static enum tl_status exchange(const struct tl_join_code *code, struct tl_bytes 
     char url[TL_ADDRESS_MAX + 32u];
     enum tl_status status;
 
-    (void)snprintf(url, sizeof url, "http://%s" TL_JOIN_PATH, code->contact);
+    TL_FORMAT(url, "http://%s" TL_JOIN_PATH, code->contact);
     status = tl_http_send(
         &(struct tl_http_request){
             .url = url, .body = sealed, .headers = headers, .timeout_ms = CALL_MS},

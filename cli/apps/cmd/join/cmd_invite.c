@@ -116,14 +116,13 @@ static void invitation_show(const struct tl_call *call, const struct tl_json *ad
         TL_COLUMN_END};
     struct tl_json *row = tl_json_object();
     char code[TL_JOIN_CODE_TEXT];
-    char date[TL_DATE_TEXT];
 
     tl_invitation_code(code, call->ws, admission);
-    tl_date_text(date, (int32_t)(tl_json_get_int(admission, "expires_s") / 86400));
     tl_json_set_str(row, "member", tl_json_get_str(admission, "member"));
     tl_json_set_str(row, "roles", tl_json_get_str(admission, "roles"));
     tl_json_set_str(row, "contact", tl_json_get_str(admission, "contact"));
-    tl_json_set_str(row, "expires_on", date);
+    tl_json_set_str(row, "expires_on",
+                    TL_DATE((int32_t)(tl_json_get_int(admission, "expires_s") / 86400)));
     tl_json_set_str(row, "invitation", code);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);

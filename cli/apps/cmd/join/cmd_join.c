@@ -61,7 +61,7 @@ static enum tl_status dir_choose(struct tl_arrival *a, const char *given, struct
     if (given == NULL)
         tl_owner_system(&a->owner);
     if (a->owner.other)
-        (void)snprintf(a->dir, sizeof a->dir, TL_MACHINE_MEMBERS "/%s", a->code.member);
+        TL_FORMAT(a->dir, TL_MACHINE_MEMBERS "/%s", a->code.member);
     else
         status = tl_path_whole(a->dir, given != NULL ? given : a->code.member, why);
     if (status == TL_OK && strlen(a->dir) + NAME_SPACE >= TL_PATH_MAX)
@@ -178,8 +178,7 @@ static void tell(const struct joining *j, const struct tl_call *call,
     tl_json_set_str(row, "directory", a->dir);
     tl_json_set_int(row, "voters", tl_roster_voters(roster));
     tl_json_set_int(row, "quorum", roster->now.genesis.quorum);
-    if (j->first.link[0] != '\0')
-        tl_json_set_str(row, "sign_in_link", j->first.link);
+    tl_json_set_filled(row, "sign_in_link", j->first.link);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     if (call->out.format == TL_OUT_TABLE)

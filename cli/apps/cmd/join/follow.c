@@ -204,10 +204,10 @@ static enum tl_status joined_note(struct following *f, const struct tl_json *adm
         status = tl_policies_place(f->ws, &placing, policies, &fault);
     if (may_pass(status))
         return tl_why_set(why, status, "%s", fault.text);
-    (void)snprintf(outcome, sizeof outcome, "It has joined. Make a new backup.%s%s%s%s%s",
-                   policies[0] != '\0' ? " " : "", policies,
-                   status != TL_OK ? " Check its placements: " : "",
-                   status != TL_OK ? fault.text : "", status != TL_OK ? "." : "");
+    TL_FORMAT(outcome, "It has joined. Make a new backup.%s%s%s%s%s",
+              policies[0] != '\0' ? " " : "", policies,
+              status != TL_OK ? " Check its placements: " : "", status != TL_OK ? fault.text : "",
+              status != TL_OK ? "." : "");
     return tl_admission_update(&f->all, admission, tl_admission_end(TL_ADMISSION_JOINED, outcome),
                                why);
 }

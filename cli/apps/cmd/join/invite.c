@@ -141,8 +141,7 @@ static enum tl_status contact_read(struct drafting *d)
         status = number_read(d, "port", PORT_MAX, &port);
     if (status != TL_OK)
         return status;
-    (void)snprintf(contact, sizeof contact, "%.*s:%ld", colon != NULL ? (int)(colon - address) : 0,
-                   address, port);
+    TL_FORMAT(contact, "%.*s:%ld", colon != NULL ? (int)(colon - address) : 0, address, port);
     if (port == own || !tl_join_address_ok(contact))
         return tl_why_field(d->why, TL_ERR_USAGE, "port",
                             "invitations cannot use %s; they need a port of their own", contact);
@@ -216,8 +215,8 @@ void tl_invitation_code(char out[TL_JOIN_CODE_TEXT], const struct tl_workspace *
 {
     struct tl_join_code code = {.contact = ""};
 
-    (void)snprintf(code.contact, sizeof code.contact, "%s", tl_json_get_str(admission, "contact"));
-    (void)snprintf(code.member, sizeof code.member, "%s", tl_json_get_str(admission, "member"));
+    TL_COPY(code.contact, tl_json_get_str(admission, "contact"));
+    TL_COPY(code.member, tl_json_get_str(admission, "member"));
     TL_CHECK(tl_unhex(code.secret, sizeof code.secret, tl_json_get_str(admission, "secret")));
     memcpy(code.pin, ws->genesis.chain_id.b, sizeof code.pin);
     tl_join_code_text(out, &code);

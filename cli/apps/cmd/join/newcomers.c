@@ -31,11 +31,11 @@ static void terms_set(struct tl_json *row, const struct tl_json *admission)
     char text[TEXT] = "";
 
     if (tl_json_get_int(admission, "share") != 0)
-        (void)snprintf(text, sizeof text,
-                       " Your policy will offer it new and open debts, with a share of %" PRId64
-                       " and a commission of %.20s%s.",
-                       tl_json_get_int(admission, "share"), commission,
-                       strchr(commission, '%') != NULL ? "" : "%");
+        TL_FORMAT(text,
+                  " Your policy will offer it new and open debts, with a share of %" PRId64
+                  " and a commission of %.20s%s.",
+                  tl_json_get_int(admission, "share"), commission,
+                  strchr(commission, '%') != NULL ? "" : "%");
     if (tl_json_get(admission, "own_address") != NULL)
         (void)snprintf(text + strlen(text), sizeof text - strlen(text),
                        " Your node's address becomes %.128s.",
@@ -56,11 +56,10 @@ static void progress_text(char text[TEXT], const struct tl_roster *roster,
     const struct tl_candidate *candidate =
         tl_roster_candidate(roster, name, tl_json_get_str(admission, "fingerprint"));
     const bool has_place = tl_roster_place(roster, name, NULL) != TL_NO_PLACE;
-    char date[TL_DATE_TEXT];
 
-    tl_date_text(date, (int32_t)(tl_json_get_int(admission, "expires_s") / DAY_S));
     if (tl_json_has_str(admission, "state", TL_ADMISSION_INVITED))
-        (void)snprintf(text, TEXT, "The invitation is not used yet. It expires on %s (UTC).", date);
+        (void)snprintf(text, TEXT, "The invitation is not used yet. It expires on %s (UTC).",
+                       TL_DATE((int32_t)(tl_json_get_int(admission, "expires_s") / DAY_S)));
     else if (candidate != NULL)
         (void)snprintf(text, TEXT, "%s has %u of the %u approvals that it needs.",
                        has_place ? "Its vote" : "It", (unsigned)tl_popcount32(candidate->approvals),
@@ -92,14 +91,14 @@ static struct tl_json *admission_row(const struct tl_roster *roster,
     struct tl_json *row = tl_json_object();
     char text[TEXT];
 
-    for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(kept); i++)
         tl_json_set(row, kept[i], tl_json_keep(tl_json_get(admission, kept[i])));
     if (!tl_admission_is_open(admission)) {
         end_text(text, roster, admission);
         if (!tl_json_has_str(admission, "state", TL_ADMISSION_JOINED))
             tl_json_set_str(row, "state", TL_ADMISSION_ENDED);
     } else if (trouble[0] != '\0') {
-        (void)snprintf(text, sizeof text, "It waits: %s.", trouble);
+        TL_FORMAT(text, "It waits: %s.", trouble);
     } else {
         progress_text(text, roster, admission);
     }
@@ -108,7 +107,7 @@ static struct tl_json *admission_row(const struct tl_roster *roster,
         approval_ask(row, roster);
         terms_set(row, admission);
     }
-    tl_json_set(row, "own", tl_json_bool(tl_admission_is_open(admission)));
+    tl_json_set_bool(row, "own", tl_admission_is_open(admission));
     return row;
 }
 

@@ -77,10 +77,9 @@ enum tl_status tl_reach_find(struct tl_reach *out, const char *address, struct t
     if (!out->here)
         out->taken = port_is_taken(parts.port, family);
     if (tl_reach_is_loopback(address) || (out->here && is_numeric(parts.host)))
-        (void)snprintf(out->listen, sizeof out->listen, "%s", address);
+        TL_COPY(out->listen, address);
     else
-        (void)snprintf(out->listen, sizeof out->listen, "%s:%.5s",
-                       family == AF_INET ? "0.0.0.0" : "[::]", parts.port);
+        TL_FORMAT(out->listen, "%s:%.5s", family == AF_INET ? "0.0.0.0" : "[::]", parts.port);
     return TL_OK;
 }
 

@@ -95,7 +95,7 @@ static struct tl_json *answer_of(const struct tl_reception *r, const struct tl_j
     const struct tl_file_bytes *genesis = &r->genesis->bytes;
     struct tl_json *answer = tl_json_object();
 
-    for (size_t i = 0; i < sizeof told / sizeof told[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(told); i++)
         tl_json_set(answer, told[i], tl_json_keep(tl_json_get(admission, told[i])));
     tl_json_set_str(answer, "inviter", r->inviter);
     tl_json_set(answer, "ledger", tl_json_text(r->genesis->genesis.name));
@@ -184,7 +184,7 @@ enum tl_status tl_reception_listen(struct tl_reception *reception, const char *a
 {
     char url[sizeof reception->url];
 
-    (void)snprintf(url, sizeof url, "http://%s", address);
+    TL_FORMAT(url, "http://%s", address);
     if (reception->server != NULL && strcmp(url, reception->url) == 0)
         return TL_OK;
     tl_reception_stop(reception);

@@ -77,8 +77,7 @@ static void motion_see(struct tl_roster *roster, const struct tl_motion *motion)
     for (uint32_t i = 0; tl_genesis_member(&next.genesis, i, &to->member); i++) {
         if (tl_roster_has_voted(roster, i) || !is_for(roster, motion->plan, &to->member, i))
             continue;
-        (void)snprintf(to->name, sizeof to->name, "%.*s", (int)to->member.id.len,
-                       (const char *)to->member.id.ptr);
+        TL_FORMAT(to->name, "%.*s", (int)to->member.id.len, (const char *)to->member.id.ptr);
         tl_join_fingerprint(to->fingerprint, &to->member, &roster->chain_id);
         to->approvals = motion->approvals;
         roster->candidates++;

@@ -71,14 +71,12 @@ static struct tl_json *genesis_json(const struct tl_genesis_file *file)
 {
     const struct tl_genesis *g = &file->genesis;
     struct tl_json *all = tl_json_object();
-    char date[TL_DATE_TEXT];
     char offset[TL_UTC_OFFSET_TEXT];
 
-    tl_date_text(date, g->first_date);
     tl_json_set(all, "name", tl_json_text(g->name));
     tl_json_set(all, "chain_id", tl_json_hex(tl_bytes(file->chain_id.b, TL_HASH_BYTES)));
     tl_json_set_str(all, "time", tl_name_of(&tl_time_source_names, g->time_source));
-    tl_json_set_str(all, "first_date", date);
+    tl_json_set_str(all, "first_date", TL_DATE(g->first_date));
     tl_json_set_int(all, "state_bits", g->state_bits);
     tl_json_set_int(all, "block_bytes", g->block_bytes);
     tl_json_set_int(all, "rules", g->rules);

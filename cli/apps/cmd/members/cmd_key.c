@@ -92,7 +92,7 @@ static void key_remove(const char *dir, const char *name)
 
     if (!tl_memberdir_author_path(path, sizeof path, dir, name))
         return;
-    (void)snprintf(open, sizeof open, "%s.pub", path);
+    TL_FORMAT(open, "%s.pub", path);
     (void)unlink(path);
     (void)unlink(open);
 }
@@ -119,7 +119,7 @@ static enum tl_status member_of(const char *dir, struct tl_keyfile *key, struct 
 
     if (!tl_memberdir_author_path(path, sizeof path, dir, TL_MEMBERDIR_NODE_KEY))
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
-    (void)snprintf(open, sizeof open, "%s.pub", path);
+    TL_FORMAT(open, "%s.pub", path);
     return tl_keyfile_load_public(key, open, why);
 }
 
@@ -158,7 +158,7 @@ static enum tl_status grant(const struct tl_call *call, const char *dir,
     if (status != TL_OK || (watcher.rights & TL_RIGHTS_WATCHING) == 0)
         return status;
     watcher.key = body->key;
-    (void)snprintf(watcher.name, sizeof watcher.name, "%s", call->args.word[0]);
+    TL_COPY(watcher.name, call->args.word[0]);
     return watcher_put(dir, &watcher, why);
 }
 

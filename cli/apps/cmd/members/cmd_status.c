@@ -74,8 +74,7 @@ static struct tl_json *counters(struct tl_list list)
     while (tl_list_next(&list, &tl_counter_record, &counter)) {
         char name[64];
 
-        (void)snprintf(name, sizeof name, "%.*s", (int)counter.name.len,
-                       (const char *)counter.name.ptr);
+        TL_FORMAT(name, "%.*s", (int)counter.name.len, (const char *)counter.name.ptr);
         tl_json_set_int(object, name, (int64_t)counter.value);
     }
     return object;

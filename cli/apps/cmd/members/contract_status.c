@@ -44,11 +44,11 @@ void tl_contract_status(struct tl_json *row)
     if (tl_json_number(tl_json_get(counters, TL_COUNTER_NEXT_DAY_OVER), &end_s))
         day_end_add(row, problems, tl_json_get_int(counters, TL_COUNTER_DAY_OVER) + 1, end_s);
     if (aside > 0) {
-        (void)snprintf(text, sizeof text,
-                       "debts set aside: %" PRId64 "; their timers kept falling due, so they are "
-                       "not collected (see: tally work next); correct the policy, and bring them "
-                       "back",
-                       aside);
+        TL_FORMAT(text,
+                  "debts set aside: %" PRId64 "; their timers kept falling due, so they are "
+                  "not collected (see: tally work next); correct the policy, and bring them "
+                  "back",
+                  aside);
         problem_add(problems, text, "tally policy move");
     }
     if (tl_json_count(problems) > 0)

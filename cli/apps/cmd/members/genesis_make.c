@@ -273,15 +273,15 @@ struct tl_json *tl_tolerance_row(uint32_t n, uint32_t q)
     struct tl_json *row = tl_json_object();
     char text[512];
 
-    (void)snprintf(text, sizeof text,
-                   "members n = %u, quorum q = %u\n"
-                   "  safe with up to  %d dishonest   (2q-n-1)\n"
-                   "  live with up to  %d offline     (n-q)\n"
-                   "  beyond that, their own signatures identify at least %d dishonest (2q-n)\n%s",
-                   n, q, (int)(2 * q) - (int)n - 1, (int)n - (int)q, (int)(2 * q) - (int)n,
-                   q < 2u * n / 3u + 1u
-                       ? "  weak quorum: one dishonest member is detected, but may not be stopped\n"
-                       : "");
+    TL_FORMAT(text,
+              "members n = %u, quorum q = %u\n"
+              "  safe with up to  %d dishonest   (2q-n-1)\n"
+              "  live with up to  %d offline     (n-q)\n"
+              "  beyond that, their own signatures identify at least %d dishonest (2q-n)\n%s",
+              n, q, (int)(2 * q) - (int)n - 1, (int)n - (int)q, (int)(2 * q) - (int)n,
+              q < 2u * n / 3u + 1u
+                  ? "  weak quorum: one dishonest member is detected, but may not be stopped\n"
+                  : "");
     tl_json_set_str(row, "text", text);
     return row;
 }
@@ -317,8 +317,8 @@ void tl_genesis_failures(uint32_t n, uint32_t q, char *out, size_t cap)
     char dishonest[96] = "one dishonest member can split the history, which its signatures prove";
 
     if (cheat > 0)
-        (void)snprintf(dishonest, sizeof dishonest,
-                       "%u dishonest member%s cannot change the history", cheat, plural(cheat));
+        TL_FORMAT(dishonest, "%u dishonest member%s cannot change the history", cheat,
+                  plural(cheat));
     if (n <= 1)
         (void)snprintf(out, cap,
                        "the ledger stops while its one voting member is stopped, a lost machine "

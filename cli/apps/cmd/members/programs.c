@@ -93,8 +93,7 @@ static void show_known(const struct tl_program_of *p, struct tl_json *row)
 {
     char rules[32];
 
-    (void)snprintf(rules, sizeof rules, "%u to %u", (unsigned)p->rules_oldest,
-                   (unsigned)p->rules_newest);
+    TL_FORMAT(rules, "%u to %u", (unsigned)p->rules_oldest, (unsigned)p->rules_newest);
     tl_json_set_str(row, "program", p->known ? p->program : FIRST_PROGRAM);
     tl_json_set_int(row, "wire", p->wire);
     tl_json_set_str(row, "rules", rules);

@@ -23,7 +23,7 @@ void tl_records_status(struct tl_json *row, struct tl_workspace *ws)
         !tl_records_are_lost(&why))
         return;
     problem = tl_json_object();
-    tl_json_set(problem, "failed", tl_json_bool(true));
+    tl_json_set_bool(problem, "failed", true);
     tl_json_set_str(problem, "text", why.text);
     tl_json_set_str(problem, "command", "tally records recover");
     problems = tl_json_array();

@@ -26,8 +26,7 @@ static bool may_have_routine(const struct tl_workspace *ws)
 
     if (place->folder[0] == '\0')
         return place->server[0] != '\0' && place->has_key;
-    (void)snprintf(path, sizeof path, "%.*srun",
-                   slash != NULL ? (int)(slash - place->folder) + 1 : 0, place->folder);
+    TL_FORMAT(path, "%.*srun", slash != NULL ? (int)(slash - place->folder) + 1 : 0, place->folder);
     return tl_file_exists(path) || has_settings(ws);
 }
 
@@ -35,7 +34,7 @@ static void say(struct tl_json *row, const char *state, const char *words, const
 {
     char text[TL_WHY_MAX + 64u];
 
-    (void)snprintf(text, sizeof text, "%s%s", words, more);
+    TL_FORMAT(text, "%s%s", words, more);
     tl_json_set_str(row, "routine", text);
     tl_json_set_str(row, "routine_state", state);
 }
@@ -72,7 +71,7 @@ static void holds_add(struct tl_json *problems, struct tl_records *records)
         problem = tl_json_object();
         tl_json_set_str(problem, "job", "send");
         tl_json_set_int(problem, "at_s", tl_json_get_int(tl_json_at(holds, i), "since_s"));
-        tl_json_set(problem, "failed", tl_json_bool(false));
+        tl_json_set_bool(problem, "failed", false);
         tl_json_set_str(problem, "text", text);
         tl_json_set_str(problem, "command", "tally send status");
         tl_json_add(problems, problem);
@@ -96,7 +95,7 @@ static void closed_email_add(struct tl_records *records, struct tl_json *problem
     problem = tl_json_object();
     tl_json_set_str(problem, "job", "send");
     tl_json_set_int(problem, "at_s", tl_sender_number(records, "pass"));
-    tl_json_set(problem, "failed", tl_json_bool(false));
+    tl_json_set_bool(problem, "failed", false);
     tl_json_set_str(problem, "text", held);
     tl_json_add(problems, problem);
 }

@@ -49,10 +49,10 @@ static void leftover_tell(struct tl_json *row, const struct tl_workspace *ws)
 
     if (!tl_member_dir_of(dir, ws) || !tl_safeguard_secret(secret, dir) || !tl_file_exists(secret))
         return;
-    (void)snprintf(text, sizeof text,
-                   "Erasures do not reach the backup from before these rules, and its key is on "
-                   "this machine. Once all is well, delete %s/" SAFEGUARD,
-                   dir);
+    TL_FORMAT(text,
+              "Erasures do not reach the backup from before these rules, and its key is on "
+              "this machine. Once all is well, delete %s/" SAFEGUARD,
+              dir);
     tl_json_set_str(row, "rules_advice", text);
 }
 
@@ -70,15 +70,15 @@ void tl_rules_status(struct tl_json *row, struct tl_workspace *ws)
         return;
     }
     if (standing.alone)
-        (void)snprintf(text, sizeof text,
-                       "Adopt rules %u when it suits you, and before another member joins: tally "
-                       "rules adopt",
-                       TL_RULES_RELEASED);
+        TL_FORMAT(text,
+                  "Adopt rules %u when it suits you, and before another member joins: tally "
+                  "rules adopt",
+                  TL_RULES_RELEASED);
     else
-        (void)snprintf(text, sizeof text,
-                       "Rules %u end this. Once every member has upgraded: tally members propose "
-                       "--rules %u",
-                       TL_RULES_RELEASED, TL_RULES_RELEASED);
+        TL_FORMAT(text,
+                  "Rules %u end this. Once every member has upgraded: tally members propose "
+                  "--rules %u",
+                  TL_RULES_RELEASED, TL_RULES_RELEASED);
     tl_json_set(row, "rules_open_to", tl_rules_open_to(&standing));
     tl_json_set_str(row, "rules_advice", text);
 }
@@ -88,7 +88,7 @@ static void line_add(struct tl_json *rows, const char *mark, const char *text)
     struct tl_json *row = tl_json_object();
     char line[TL_PATH_MAX + 256];
 
-    (void)snprintf(line, sizeof line, "%s%s", mark, text);
+    TL_FORMAT(line, "%s%s", mark, text);
     tl_json_set_str(row, "text", line);
     tl_json_add(rows, row);
 }
@@ -102,8 +102,8 @@ struct tl_json *tl_rules_status_rows(const struct tl_json *row)
     if (tl_json_get(row, "rules_advice") == NULL)
         return NULL;
     rows = tl_json_array();
-    (void)snprintf(head, sizeof head, "This ledger runs the older rules %" PRId64 ". Under them:",
-                   tl_json_get_int(row, "rules"));
+    TL_FORMAT(head, "This ledger runs the older rules %" PRId64 ". Under them:",
+              tl_json_get_int(row, "rules"));
     if (gaps != NULL)
         line_add(rows, "", head);
     for (size_t i = 0; i < tl_json_count(gaps); i++)

@@ -24,11 +24,11 @@ static struct tl_json *problem_of(const struct tl_webhook_row *hook)
     char text[TL_WHY_MAX + 128u];
 
     tl_json_set_str(problem, "webhook", hook->name);
-    tl_json_set(problem, "failed", tl_json_bool(true));
-    (void)snprintf(text, sizeof text, "webhook '%s'%s: %s", hook->name,
-                   hook->stopped ? " is stopped" : "", hook->problem);
+    tl_json_set_bool(problem, "failed", true);
+    TL_FORMAT(text, "webhook '%s'%s: %s", hook->name, hook->stopped ? " is stopped" : "",
+              hook->problem);
     tl_json_set_str(problem, "text", text);
-    (void)snprintf(text, sizeof text, "tally webhook replay %s", hook->name);
+    TL_FORMAT(text, "tally webhook replay %s", hook->name);
     tl_json_set_str(problem, "command", hook->stopped ? text : "tally webhook list");
     return problem;
 }

@@ -247,7 +247,7 @@ static enum tl_status answers_row(void *context, const struct tl_csv_row *row)
     body.cycle = cycle_read(row->field[a->at[1]]);
     body.code = row->field[a->at[2]];
     entry.type = body.code.len == 0 ? TL_ENTRY_BUREAU_ACK : TL_ENTRY_BUREAU_REJECT;
-    (void)snprintf(ref, sizeof ref, "metro2 %06u", body.cycle);
+    TL_FORMAT(ref, "metro2 %06u", body.cycle);
     entry.ext_ref = tl_bytes_str(ref);
     if (status == TL_OK && (body.cycle == 0 || !tl_entry_encode(&out, &entry, &body)))
         status =

@@ -44,23 +44,19 @@ static struct tl_json *row_json(const struct tl_table_row *row)
 {
     const struct tl_law_rule *rule = tl_law_rule((enum tl_law)row->law.rule);
     struct tl_json *out = tl_json_object();
-    char date[11];
 
     tl_json_set_str(out, "rule", rule->id);
     tl_json_set_str(out, "product", row->product);
-    tl_json_set(out, "creditors", tl_json_bool(row->creditors));
-    tl_date_text(date, row->law.from_on);
-    tl_json_set_str(out, "from", date);
+    tl_json_set_bool(out, "creditors", row->creditors);
+    tl_json_set_str(out, "from", TL_DATE(row->law.from_on));
     if (row->law.until_on != TL_DATE_NONE) {
-        tl_date_text(date, row->law.until_on);
-        tl_json_set_str(out, "until", date);
+        tl_json_set_str(out, "until", TL_DATE(row->law.until_on));
     }
     for (uint32_t i = 0; i < TL_LAW_NUMBERS_MAX && rule->number[i] != NULL; i++)
         tl_json_set_int(out, rule->number[i], row->law.number[i]);
     tl_json_set_str(out, "source", row->source);
     if (row->opened_on != TL_DATE_NONE) {
-        tl_date_text(date, row->opened_on);
-        tl_json_set_str(out, "opened", date);
+        tl_json_set_str(out, "opened", TL_DATE(row->opened_on));
     }
     tl_json_set_str(out, "reviewed", row->law.reviewed);
     return out;

@@ -114,7 +114,7 @@ static enum tl_status side_rename(struct side *side, const char *name)
 
     if (strcmp(side->policy->name, name) == 0)
         return TL_OK;
-    (void)snprintf(side->policy->name, sizeof side->policy->name, "%s", name);
+    TL_COPY(side->policy->name, name);
     if (!tl_policy_encode(side->policy, &bytes)) {
         (void)tl_fail(TL_ERR_LIMIT, NULL, "policy '%s' is too long", side->word);
         return TL_ERR_LIMIT;

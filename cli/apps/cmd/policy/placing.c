@@ -81,9 +81,8 @@ static bool day_fit(struct tl_rule *offer, const struct tl_policy *policy)
         offer->days = charge_off->days - 1;
     if (offer->days != shipped) {
         memset(offer->citation, 0, sizeof offer->citation);
-        (void)snprintf(offer->citation, sizeof offer->citation,
-                       "Collection schedule, handoff after the due date: %d days",
-                       (int)offer->days);
+        TL_FORMAT(offer->citation, "Collection schedule, handoff after the due date: %d days",
+                  (int)offer->days);
     }
     return offer->days >= first;
 }

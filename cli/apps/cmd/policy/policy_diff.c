@@ -9,8 +9,7 @@
 
 static const char *const aspect_words[] = {"placement", "agency",    "stage",      "charged",
                                            "owed",      "reporting", "charge-off", "decisions"};
-const struct tl_names tl_diff_aspect_names = {aspect_words,
-                                              sizeof aspect_words / sizeof aspect_words[0]};
+const struct tl_names tl_diff_aspect_names = {aspect_words, TL_COUNT(aspect_words)};
 
 /* A case in both runs; NULL where a run has no such case. */
 struct pair {
@@ -149,12 +148,9 @@ static struct tl_json *value_words(const struct tl_policy_diff *diff,
                                    const struct tl_shadow_outcome *outcome,
                                    enum tl_diff_aspect aspect)
 {
-    char text[TL_MONEY_TEXT];
-
     if (outcome == NULL || (aspect != TL_DIFF_CHARGED && aspect != TL_DIFF_OWED))
         return value_shown(diff, outcome, aspect);
-    return tl_json_str(
-        tl_money_text(text, value_of(outcome, aspect), outcome->currency, TL_MONEY_FULL));
+    return tl_json_str(TL_MONEY(value_of(outcome, aspect), outcome->currency, TL_MONEY_FULL));
 }
 
 /* ---- rows -------------------------------------------------------------- */
@@ -182,7 +178,7 @@ static void row_decide(const struct tl_policy_diff *diff, struct tl_json *row,
 
     if (shown != NULL)
         tl_show_words(shown, currency);
-    for (size_t i = 0; i < sizeof copied / sizeof copied[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(copied); i++) {
         const struct tl_json *value = tl_json_get(shown, copied[i]);
 
         if (value != NULL)

@@ -173,7 +173,7 @@ static enum tl_status save(const struct tl_call *call, const struct tl_genesis_f
     const char *reason = "";
     enum tl_status status;
 
-    (void)snprintf(path, sizeof path, "%s.breach", file);
+    TL_FORMAT(path, "%s.breach", file);
     out = out != NULL ? out : path;
     status = tl_breach_verify(&facts, proof, &genesis->genesis, &genesis->chain_id, &reason);
     status = status == TL_OK ? tl_file_write(out, proof, TL_FILE_SECRET, why)

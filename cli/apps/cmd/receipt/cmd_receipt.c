@@ -180,7 +180,7 @@ static enum tl_status get_leaf(const struct tl_call *call, struct tl_workspace *
 
     if (status != TL_OK)
         return status;
-    (void)snprintf(name, sizeof name, "%" PRIu64 ".receipt", leaf);
+    TL_FORMAT(name, "%" PRIu64 ".receipt", leaf);
     status = tl_prove_record(ws, leaf, &proven, why);
     if (status == TL_OK)
         status = keep(call, &proven, name, why);
@@ -207,7 +207,6 @@ static enum tl_status read_wanted(struct wanted *wanted, const struct tl_call *c
 {
     const struct tl_args *args = &call->args;
     struct tl_case_question *question = &wanted->question;
-    char id[2u * TL_ID_BYTES + 1u];
     enum tl_status status;
 
     wanted->request =
@@ -223,8 +222,7 @@ static enum tl_status read_wanted(struct wanted *wanted, const struct tl_call *c
             tl_opt_between(args, "memory", (struct tl_bounds){64, 1 << 20}, 512, &wanted->memory);
     if (status == TL_OK)
         status = tl_opt_all_read(args);
-    tl_hex(id, tl_bytes(question->case_id.b, TL_ID_BYTES));
-    (void)snprintf(wanted->name, sizeof wanted->name, "%s.receipt", id);
+    TL_FORMAT(wanted->name, "%s.receipt", TL_ID_TEXT(&question->case_id));
     return status;
 }
 

@@ -25,27 +25,19 @@ static const struct tl_column columns[] = {
 static const struct tl_shape shape = {
     "learn.try", "Predictions", {{.list = true, .columns = columns}}};
 
-static void set_day(struct tl_json *row, const char *key, int32_t day)
-{
-    char text[TL_DATE_TEXT];
-
-    tl_date_text(text, day);
-    tl_json_set_str(row, key, text);
-}
-
 static struct tl_json *row_of(const struct tl_invoice_row *invoice,
                               const struct tl_trial_result *result)
 {
     struct tl_json *row = tl_json_object();
     char risk[16];
 
-    (void)snprintf(risk, sizeof risk, "%.5f", result->risk);
+    TL_FORMAT(risk, "%.5f", result->risk);
     tl_json_set_str(row, "customer", invoice->customer);
-    set_day(row, "issued", invoice->issued);
-    set_day(row, "due", invoice->due);
-    set_day(row, "expected", result->expected);
-    set_day(row, "earliest", result->earliest);
-    set_day(row, "latest", result->latest);
+    tl_json_set_str(row, "issued", TL_DATE(invoice->issued));
+    tl_json_set_str(row, "due", TL_DATE(invoice->due));
+    tl_json_set_str(row, "expected", TL_DATE(result->expected));
+    tl_json_set_str(row, "earliest", TL_DATE(result->earliest));
+    tl_json_set_str(row, "latest", TL_DATE(result->latest));
     tl_json_set_str(row, "risk", risk);
     tl_json_set_str(row, "method", result->by_model ? "model" : "median");
     return row;
@@ -72,14 +64,13 @@ static void warn_if_none(const struct tl_invoice_file *file, int32_t from,
                          const struct tl_listener *listener)
 {
     int32_t last = 0;
-    char text[TL_DATE_TEXT];
 
     for (size_t i = 0; i < file->rows; i++)
         if (file->row[i].issued > last)
             last = file->row[i].issued;
-    tl_date_text(text, last);
     if (last < from)
-        tl_warn(listener, NULL, "nothing to predict: the last invoice was issued on %s", text);
+        tl_warn(listener, NULL, "nothing to predict: the last invoice was issued on %s",
+                TL_DATE(last));
 }
 
 static enum tl_status run(struct tl_call *call, struct tl_why *why)

@@ -187,9 +187,9 @@ static enum tl_status act_mailed(struct tl_call *call, struct tl_why *why)
     request.batch = call->args.word[0];
     if (status == TL_OK)
         status = tl_letters_end(call->ws, &request, &count, why);
-    (void)snprintf(text, sizeof text, "Letters %s: %" PRIu64 "%s",
-                   discarded ? "that are due again" : "recorded as mailed", count,
-                   discarded ? ". Delete the file." : ".");
+    TL_FORMAT(text, "Letters %s: %" PRIu64 "%s",
+              discarded ? "that are due again" : "recorded as mailed", count,
+              discarded ? ". Delete the file." : ".");
     return say_done(call, discarded ? status : record(call, status, why), text, why);
 }
 

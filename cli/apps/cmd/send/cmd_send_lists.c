@@ -51,12 +51,11 @@ static struct tl_json *with_command(const struct tl_json *found)
 
     for (const struct tl_hint *at = commands; at->field != NULL; at++)
         if (strcmp(at->field, topic) == 0)
-            (void)snprintf(command, sizeof command, "%s%s%s", at->text, batch != NULL ? " " : "",
-                           batch != NULL ? batch : "");
-    if (command[0] != '\0')
-        tl_json_set_str(row, "command", command);
-    (void)snprintf(lines, sizeof lines, "%s%s%s", tl_json_chars(tl_json_get(row, "text")),
-                   command[0] != '\0' ? "\n    " : "", command);
+            TL_FORMAT(command, "%s%s%s", at->text, batch != NULL ? " " : "",
+                      batch != NULL ? batch : "");
+    tl_json_set_filled(row, "command", command);
+    TL_FORMAT(lines, "%s%s%s", tl_json_chars(tl_json_get(row, "text")),
+              command[0] != '\0' ? "\n    " : "", command);
     tl_json_set_str(row, "lines", lines);
     return row;
 }

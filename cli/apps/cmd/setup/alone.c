@@ -19,11 +19,6 @@ static const char *line_end(const char *at)
     return at + (*at == '\n');
 }
 
-static bool begins(const char *at, const char *with)
-{
-    return strncmp(at, with, strlen(with)) == 0;
-}
-
 /* The end of what belongs to the line at `from`: the lines that are further in. */
 static const char *block_end(const char *from)
 {
@@ -39,7 +34,7 @@ static bool offers(const char *from, const char *to)
 {
     const char *found = strstr(from, "do: offer_placement");
 
-    return begins(from, "  - id:") && found != NULL && found < to;
+    return tl_begins_with(from, "  - id:") && found != NULL && found < to;
 }
 
 char *tl_policy_alone(const char *text, size_t *len)
@@ -52,7 +47,7 @@ char *tl_policy_alone(const char *text, size_t *len)
         tl_mem_out();
     while (*text != '\0') {
         const char *end = block_end(text);
-        bool agencies = begins(text, "agencies:");
+        bool agencies = tl_begins_with(text, "agencies:");
         bool aside = agencies || offers(text, end);
 
         if (agencies)

@@ -6,6 +6,8 @@
 #include "base/write_all.h"
 #include "call/say.h"
 
+#include "tl/basics.h"
+
 #include <fcntl.h>
 #include <libgen.h>
 #include <string.h>
@@ -23,28 +25,28 @@
  * numbers, searched names and debtors' secret links. */
 static void site_write(struct tl_caddy_site *site, const struct tl_caddy_wish *wish)
 {
-    (void)snprintf(
-        site->text, sizeof site->text,
-        MARK "https://%s {\n"
-             "%s"
-             "\t" HSTS "%s"
-             "\treverse_proxy %s {\n"
-             "\t\ttransport http {\n"
-             "\t\t\t# Shorter than idle_seconds, so that no request meets a closing connection.\n"
-             "\t\t\tkeepalive 60s\n"
-             "\t\t}\n"
-             "\t}\n"
-             "\t# Without this, Caddy would log the URL, which can hold a name or a secret.\n"
-             "\thandle_errors {\n"
-             "\t\t" HSTS
-             "\t\trespond \"This site is not available now. Try again in a few minutes.\" 502\n"
-             "\t}\n"
-             "}\n",
-        wish->name, wish->local ? "\ttls internal\n" : "",
-        wish->kind == TL_SITE_PAGES
-            ? "\t@probes path /livez* /readyz* /metrics*\n\trespond @probes 404\n"
-            : "",
-        wish->upstream);
+    TL_FORMAT(site->text,
+              MARK
+              "https://%s {\n"
+              "%s"
+              "\t" HSTS "%s"
+              "\treverse_proxy %s {\n"
+              "\t\ttransport http {\n"
+              "\t\t\t# Shorter than idle_seconds, so that no request meets a closing connection.\n"
+              "\t\t\tkeepalive 60s\n"
+              "\t\t}\n"
+              "\t}\n"
+              "\t# Without this, Caddy would log the URL, which can hold a name or a secret.\n"
+              "\thandle_errors {\n"
+              "\t\t" HSTS
+              "\t\trespond \"This site is not available now. Try again in a few minutes.\" 502\n"
+              "\t}\n"
+              "}\n",
+              wish->name, wish->local ? "\ttls internal\n" : "",
+              wish->kind == TL_SITE_PAGES
+                  ? "\t@probes path /livez* /readyz* /metrics*\n\trespond @probes 404\n"
+                  : "",
+              wish->upstream);
 }
 
 static bool has_import(const char *text)
@@ -85,7 +87,7 @@ enum tl_status tl_caddy_plan(struct tl_caddy *caddy, const struct tl_caddy_wish 
     const char *folder;
     enum tl_status status;
 
-    (void)snprintf(copy, sizeof copy, "%s", caddy->caddyfile);
+    TL_COPY(copy, caddy->caddyfile);
     folder = dirname(copy);
     if (strlen(caddy->caddyfile) >= sizeof copy ||
         snprintf(site->path, sizeof site->path, "%s/tallystick/%s.%s.caddy", folder, wish->member,

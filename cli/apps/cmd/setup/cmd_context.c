@@ -58,7 +58,7 @@ static enum tl_status value_take(struct tl_context *context, enum tl_context_val
     if (is_file || path != text)
         status = tl_path_whole(whole, path, why);
     else
-        (void)snprintf(whole, sizeof whole, "%s", text);
+        TL_COPY(whole, text);
     if (status != TL_OK)
         return status;
     len = snprintf(context->value[which], TL_PATH_MAX, "%.*s%s", (int)(path - text), text, whole);
@@ -115,7 +115,7 @@ static enum tl_status add(const struct tl_call *call, struct tl_context *context
     tl_context_places(&places);
     if (!tl_context_name_ok(call->args.word[0]))
         return tl_why_set(why, TL_ERR_USAGE, "a name can contain only letters, digits, - . and _");
-    (void)snprintf(context->name, sizeof context->name, "%s", call->args.word[0]);
+    TL_COPY(context->name, call->args.word[0]);
     status = values_read(context, &call->args, why);
     if (status == TL_OK)
         status = tl_context_save(context, &places, whose_of(call), why);
@@ -133,16 +133,14 @@ static struct tl_json *context_row(const struct tl_context *context, enum tl_con
 
     tl_json_set_str(row, "name", context->name);
     tl_db_title(title, sizeof title, context->value[TL_CONTEXT_BOOK]);
-    if (title[0] != '\0')
-        tl_json_set_str(row, "book", title);
+    tl_json_set_filled(row, "book", title);
     tl_db_title(title, sizeof title, context->value[TL_CONTEXT_RECORDS]);
-    if (title[0] != '\0')
-        tl_json_set_str(row, "records", title);
+    tl_json_set_filled(row, "records", title);
     for (int i = 0; i < TL_CONTEXT_BOOK; i++)
         if (context->value[i][0] != '\0')
             tl_json_set_str(row, tl_context_keys[i], context->value[i]);
     tl_json_set_str(row, "whose", whose_words[whose]);
-    tl_json_set(row, "in_use", tl_json_bool(used));
+    tl_json_set_bool(row, "in_use", used);
     return row;
 }
 
@@ -295,7 +293,7 @@ static void list_folder(struct tl_json *rows, const struct tl_context_places *pl
         struct tl_why why = {0};
         enum tl_status status;
 
-        (void)snprintf(name, sizeof name, "%s", found[i]->d_name);
+        TL_COPY(name, found[i]->d_name);
         free(found[i]);
         end = strstr(name, ".yaml");
         if (end == NULL || end[5] != '\0')

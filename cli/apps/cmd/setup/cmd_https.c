@@ -48,8 +48,8 @@ static enum tl_status name_read(struct https *h, enum tl_site_kind kind, struct 
     if (!h->local && !tl_site_name_is_public(name))
         return tl_why_field(why, TL_ERR_USAGE, "local",
                             "no public certificate authority signs for '%s'", name);
-    (void)snprintf(h->name[kind], sizeof h->name[kind], "%s", name);
-    (void)snprintf(h->url[kind], sizeof h->url[kind], "https://%s", name);
+    TL_COPY(h->name[kind], name);
+    TL_FORMAT(h->url[kind], "https://%s", name);
     return TL_OK;
 }
 
@@ -88,7 +88,7 @@ static enum tl_status member_find(struct https *h, struct tl_why *why)
         status = tl_path_whole(path, h->call->ws->config.genesis, why);
     if (status != TL_OK)
         return status;
-    (void)snprintf(h->dir, sizeof h->dir, "%s", dirname(path));
+    TL_COPY(h->dir, dirname(path));
     h->portal = (struct tl_portal_setup){.dir = h->dir, .member = tl_machine_member(h->dir)};
     h->unit = tl_machine_starts() ? h->portal.member : NULL;
     return TL_OK;
@@ -249,11 +249,10 @@ static void tell(const struct https *h)
             tl_json_set_str(sites, h->caddy.site[i].path, h->caddy.site[i].text);
         }
     tl_json_set_str(row, "authority", h->local ? "local" : "public");
-    if (h->root[0] != '\0')
-        tl_json_set_str(row, "root", h->root);
+    tl_json_set_filled(row, "root", h->root);
     tl_json_set(row, "sites", sites);
-    tl_json_set(row, "dry_run", tl_json_bool(h->dry_run));
-    tl_json_set(row, "loaded", tl_json_bool(h->loads && !h->dry_run));
+    tl_json_set_bool(row, "dry_run", h->dry_run);
+    tl_json_set_bool(row, "loaded", h->loads && !h->dry_run);
     tl_out_one(&h->call->out, columns, row);
     if (h->call->out.format == TL_OUT_TABLE)
         (h->dry_run ? plan_tell : steps_tell)(h);

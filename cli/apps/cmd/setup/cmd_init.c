@@ -101,7 +101,7 @@ static enum tl_status member_read(struct making *m)
         return member_ask(m) ? TL_OK
                              : missing("the member's name",
                                        "for example: tally init acme --policy us-commercial");
-    (void)snprintf(m->member, sizeof m->member, "%s", args->word[0]);
+    TL_COPY(m->member, args->word[0]);
     if (member_ok(m->member))
         return TL_OK;
     (void)tl_fail(TL_ERR_USAGE,
@@ -183,7 +183,7 @@ static enum tl_status answers_read(struct making *m, struct tl_why *why)
         status = address_read(m, why);
     if (!dated)
         m->first.first_day = tl_today();
-    (void)snprintf(m->ledger, sizeof m->ledger, "%s/ledger", m->member);
+    TL_FORMAT(m->ledger, "%s/ledger", m->member);
     m->first.member = m->member;
     m->first.listen = tl_opt_value(args, "listen");
     m->first.ledger =
@@ -311,13 +311,13 @@ static struct tl_json *told(const struct making *m)
     tl_json_set(row, "policies", policies);
     if (m->named)
         tl_json_set_str(row, "context", m->member);
-    tl_json_set(row, "context_chosen", tl_json_bool(m->chosen));
-    tl_json_set(row, "runs", tl_json_bool(m->runs));
+    tl_json_set_bool(row, "context_chosen", m->chosen);
+    tl_json_set_bool(row, "runs", m->runs);
     tl_json_set_str(row, "start", start);
-    tl_json_set(row, "routine_runs", tl_json_bool(m->routine_runs));
-    tl_json_set(row, "live", tl_json_bool(m->routine.live));
+    tl_json_set_bool(row, "routine_runs", m->routine_runs);
+    tl_json_set_bool(row, "live", m->routine.live);
     tl_json_set_str(row, "pages", m->first.pages);
-    tl_json_set(row, "pages_run", tl_json_bool(m->pages_run));
+    tl_json_set_bool(row, "pages_run", m->pages_run);
     if (m->portal.url != NULL)
         tl_json_set_str(row, "portal", m->portal.url);
     tl_json_set_str(row, "sign_in_link", m->first.link);

@@ -18,7 +18,7 @@ static void tell(const struct tl_call *call, const struct tl_portal_setup *setup
 
     tl_json_set_str(row, "directory", setup->dir);
     tl_json_set_str(row, "portal", setup->url);
-    tl_json_set(row, "runs", tl_json_bool(setup->runs));
+    tl_json_set_bool(row, "runs", setup->runs);
     tl_out_one(&call->out, columns, row);
     if (call->out.format == TL_OUT_TABLE)
         tl_portal_setup_tell(setup);

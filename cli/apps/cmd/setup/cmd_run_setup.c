@@ -20,8 +20,8 @@ static void tell(const struct tl_call *call, const struct tl_routine_setup *setu
     struct tl_json *row = tl_json_object();
 
     tl_json_set_str(row, "directory", dir);
-    tl_json_set(row, "live", tl_json_bool(setup->live));
-    tl_json_set(row, "runs", tl_json_bool(runs));
+    tl_json_set_bool(row, "live", setup->live);
+    tl_json_set_bool(row, "runs", runs);
     tl_out_one(&call->out, columns, row);
     if (call->out.format == TL_OUT_TABLE)
         tl_routine_setup_tell(setup, dir, runs, "");

@@ -1,6 +1,7 @@
 /* Makes the folders from which the routine takes files. */
 #include "drop_folder.h"
 
+#include "tl/basics.h"
 #include "tl/file.h"
 
 #include <errno.h>
@@ -30,7 +31,7 @@ enum tl_status tl_drop_folders_make(const char *top, struct tl_why *why)
     static const char *const names[] = {"lists", "customers", "bank", "results"};
     enum tl_status status = make(top, 0750, why);
 
-    for (size_t i = 0; i < sizeof names / sizeof names[0] && status == TL_OK; i++)
+    for (size_t i = 0; i < TL_COUNT(names) && status == TL_OK; i++)
         status = make_below(top, names[i], why);
     return status;
 }

@@ -52,7 +52,7 @@ enum tl_status tl_first_policy_add(struct tl_first *first, const char *name, str
     status = tl_text_file(file, TL_YAML_BYTES_MAX, &policy->text, &policy->len, why);
     if (status != TL_OK)
         return status;
-    (void)snprintf(policy->file, sizeof policy->file, "%.90s", slash != NULL ? slash + 1 : file);
+    TL_FORMAT(policy->file, "%.90s", slash != NULL ? slash + 1 : file);
     if (shipped)
         agencies_leave(policy);
     first->policies++;
@@ -150,7 +150,7 @@ enum tl_status tl_first_pages_place(const char *dir, struct tl_why *why)
         return status;
     if (!tl_path_join(path, sizeof path, dir, TL_STAFF_SETTINGS))
         return tl_why_set(why, TL_ERR_LIMIT, "\"%s\" is too long", dir);
-    (void)snprintf(text, sizeof text, "listen: %s\n", address);
+    TL_FORMAT(text, "listen: %s\n", address);
     return tl_file_create(path, tl_bytes_str(text), TL_FILE_PUBLIC, why);
 }
 
@@ -201,8 +201,7 @@ enum tl_status tl_first_admin_make(struct tl_first *first, struct tl_workspace *
     if (status == TL_OK)
         status = tl_staff_add(ws, &(struct tl_staff_request){.role = TL_STAFF_ADMIN}, tree, why);
     if (status == TL_OK)
-        (void)snprintf(first->link, sizeof first->link, "%s",
-                       tl_json_chars(tl_json_get(tl_sink_tree_value(tree), "link")));
+        TL_COPY(first->link, tl_json_chars(tl_json_get(tl_sink_tree_value(tree), "link")));
     tl_sink_free(tree);
     return status;
 }

@@ -1,6 +1,8 @@
 /* Makes folders for the machine's members, and has systemd run their nodes. */
 #include "machine.h"
 
+#include "tl/basics.h"
+
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -80,7 +82,7 @@ static enum tl_status systemctl(const char *verb, const char *now, const char *n
 {
     char unit[320];
 
-    (void)snprintf(unit, sizeof unit, "%s@%s.service", name, member);
+    TL_FORMAT(unit, "%s@%s.service", name, member);
     return unit_command(verb, now, unit, why);
 }
 

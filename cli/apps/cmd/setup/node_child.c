@@ -4,6 +4,7 @@
 #include "tl/memberdir.h"
 
 #include "call/say.h"
+#include "tl/basics.h"
 #include "tl/clock.h"
 
 #include <fcntl.h>
@@ -28,7 +29,7 @@ const char *tl_node_program(const char *given, char *out)
     if (given != NULL)
         return given;
     self[len > 0 ? len : 0] = '\0';
-    for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(places); i++) {
         char *slash = strrchr(self, '/');
 
         if (slash != NULL)
@@ -162,7 +163,7 @@ enum tl_status tl_node_connect(struct tl_workspace **ws, const char *dir, struct
         !tl_memberdir_path(genesis, sizeof genesis, dir, TL_MEMBERDIR_GENESIS) ||
         !tl_memberdir_path(socket_path, sizeof socket_path, dir, TL_MEMBERDIR_SOCKET))
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
-    (void)snprintf(node, sizeof node, "ipc://%s", socket_path);
+    TL_FORMAT(node, "ipc://%s", socket_path);
     *ws = tl_workspace_new(&(struct tl_workspace_config){
         .node = node, .genesis = genesis, .key = key, .timeout_ms = ANSWER_MS});
     status = tl_workspace_connect(*ws, &reason);

@@ -76,11 +76,11 @@ static enum tl_status first_write(const struct tl_portal_setup *setup, const cha
     enum tl_status status = TL_OK;
 
     if (setup->listen != NULL) {
-        (void)snprintf(listen, sizeof listen, "%s", setup->listen);
+        TL_COPY(listen, setup->listen);
     } else if (strncmp(setup->url, "http://", 7) == 0) {
         const char *port = strrchr(setup->url, ':') + 1;
 
-        (void)snprintf(listen, sizeof listen, "127.0.0.1:%.*s", (int)strcspn(port, "/"), port);
+        TL_FORMAT(listen, "127.0.0.1:%.*s", (int)strcspn(port, "/"), port);
     } else {
         status = tl_free_address(PORT, listen, sizeof listen, why);
     }

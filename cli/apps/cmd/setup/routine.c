@@ -43,7 +43,7 @@ static enum tl_status needs_check(const struct tl_args *args, struct tl_why *why
                                            {"tenant", "login"},
                                            {"client-secret-file", "login"}};
 
-    for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(needs); i++)
         if (tl_opt_given(args, needs[i][0]) && !tl_opt_given(args, needs[i][1]) &&
             (needs[i][2] == NULL || !tl_opt_given(args, needs[i][2])))
             return tl_why_set(why, TL_ERR_USAGE, "--%s needs --%s", needs[i][0], needs[i][1]);
@@ -164,8 +164,7 @@ enum tl_status tl_routine_setup_read(struct tl_routine_setup *setup, const struc
     if (status == TL_OK && backup_key != NULL)
         status = backup_key_read(setup, backup_key, why);
     if (member->of_machine)
-        (void)snprintf(setup->backups, sizeof setup->backups, TL_MACHINE_BACKUPS "/%s",
-                       member->name);
+        TL_FORMAT(setup->backups, TL_MACHINE_BACKUPS "/%s", member->name);
     setup->settings = tl_settings_text(args, member->of_machine ? setup->backups : "backups",
                                        !member->keep_days_open);
     setup->untouched = tl_settings_text(&(struct tl_args){.own = args->own},
@@ -252,7 +251,7 @@ enum tl_status tl_routine_setup_plain(const char *dir, struct tl_why *why)
     enum tl_status status;
 
     if (strncmp(dir, machine, strlen(machine)) == 0)
-        (void)snprintf(backups, sizeof backups, TL_MACHINE_BACKUPS "/%s", dir + strlen(machine));
+        TL_FORMAT(backups, TL_MACHINE_BACKUPS "/%s", dir + strlen(machine));
     setup.settings = tl_settings_text(&(struct tl_args){.own = options}, backups, true);
     setup.untouched = tl_mem_copy("", 0);
     status = files_write(&setup, dir, why);

@@ -61,7 +61,7 @@ enum tl_status tl_settings_fill(char **text, const struct tl_args *args, struct 
         {"email", "mailbox_password_file", logs_in ? TL_SMTP_PASSWORD_FILE : NULL, false}};
     enum tl_status status = TL_OK;
 
-    for (size_t i = 0; i < sizeof edits / sizeof edits[0] && status == TL_OK; i++)
+    for (size_t i = 0; i < TL_COUNT(edits) && status == TL_OK; i++)
         if (edits[i].value != NULL)
             status = tl_fields_edit(text, &edits[i], why);
     return status;

@@ -68,10 +68,9 @@ static bool listen_read(struct tl_site *site, const char *listen)
         return false;
     site->loopback = begins(listen, "127.") || begins(listen, "[::1]:");
     if (begins(listen, "0.0.0.0:") || begins(listen, "[::]:"))
-        (void)snprintf(site->local, sizeof site->local, "%s%s",
-                       listen[0] == '[' ? "[::1]" : "127.0.0.1", colon);
+        TL_FORMAT(site->local, "%s%s", listen[0] == '[' ? "[::1]" : "127.0.0.1", colon);
     else
-        (void)snprintf(site->local, sizeof site->local, "%s", listen);
+        TL_COPY(site->local, listen);
     return true;
 }
 
@@ -100,8 +99,8 @@ enum tl_status tl_site_read(struct tl_site *site, const char *dir, enum tl_site_
     if (name != NULL) {
         const struct tl_bytes bare = tl_bytes_str(name);
 
-        (void)snprintf(site->url, sizeof site->url, "%s%.*s", pages ? "https://" : "",
-                       (int)(bare.len - (bare.len > 0 && name[bare.len - 1u] == '/')), name);
+        TL_FORMAT(site->url, "%s%.*s", pages ? "https://" : "",
+                  (int)(bare.len - (bare.len > 0 && name[bare.len - 1u] == '/')), name);
     }
     tl_fields_close(&fields);
     return status;
@@ -235,7 +234,7 @@ bool tl_site_name_is_public(const char *name)
 
     if (memchr(name, '.', len) == NULL || strspn(name, DIGITS ".") == len)
         return false;
-    for (size_t i = 0; i < sizeof private_ends / sizeof private_ends[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(private_ends); i++) {
         const size_t end = strlen(private_ends[i]);
 
         if (len >= end && strncmp(name + len - end, private_ends[i], end) == 0)

@@ -173,7 +173,7 @@ static enum tl_status receipt(struct tl_call *call, struct tl_why *why)
     if (leaf == TL_LEAF_NONE)
         return tl_why_field(why, TL_ERR_NOT_FOUND, "holders",
                             "case '%s' is not erased by every holder yet", call->args.word[0]);
-    (void)snprintf(name, sizeof name, "%s.erased.receipt", call->args.word[0]);
+    TL_FORMAT(name, "%s.erased.receipt", call->args.word[0]);
     return save_receipt(call, client, leaf, path != NULL ? path : name, why);
 }
 

@@ -88,7 +88,7 @@ static enum tl_status export_list(struct tl_call *call, const struct tl_work_fil
     if (status != TL_OK)
         return status;
     if (uname(&machine) >= 0) {
-        (void)snprintf(user, sizeof user, "%lu@%s", (unsigned long)getuid(), machine.nodename);
+        TL_FORMAT(user, "%lu@%s", (unsigned long)getuid(), machine.nodename);
         request.requester = user;
     }
     if (call->out.format == TL_OUT_TABLE)

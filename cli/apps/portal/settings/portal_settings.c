@@ -34,7 +34,7 @@ static void read_url(struct tl_portal_settings *settings)
                        "write 'url' without a path, like https://pay.example.com");
         return;
     }
-    (void)snprintf(settings->url_text, sizeof settings->url_text, "%.*s", (int)len, url);
+    TL_FORMAT(settings->url_text, "%.*s", (int)len, url);
     settings->url = settings->url_text;
     server->host[server->hosts++] = settings->url + scheme;
 }

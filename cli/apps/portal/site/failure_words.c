@@ -31,15 +31,15 @@ struct tl_json *tl_portal_failure_words(struct tl_page *page, const struct tl_js
         failed.debtor != tl_portal_visitor(page)->debtor)
         return NULL;
     words = tl_json_object();
-    tl_json_set(words, tl_failure_flag(failed.reason), tl_json_bool(true));
+    tl_json_set_bool(words, tl_failure_flag(failed.reason), true);
     tl_json_set_str(words, "id", tl_json_get_str(debt, "case"));
     tl_json_set(words, "amount",
                 tl_say_money(failed.amount_minor, tl_json_get_int(debt, "currency")));
     tl_json_set(words, "date", tl_portal_day(page, failed.on));
-    tl_json_set(words, "new_card", tl_json_bool(failed.charge && failed.new_card));
-    tl_json_set(words, "may_pay", tl_json_bool(mends));
-    tl_json_set(words, "may_save",
-                tl_json_bool(mends && failed.charge && !failed.new_card &&
-                             tl_json_get(debt, "deal") != NULL));
+    tl_json_set_bool(words, "new_card", failed.charge && failed.new_card);
+    tl_json_set_bool(words, "may_pay", mends);
+    tl_json_set_bool(words, "may_save",
+                     mends && failed.charge && !failed.new_card &&
+                         tl_json_get(debt, "deal") != NULL);
     return words;
 }

@@ -29,9 +29,8 @@ void tl_portal_keep_language(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;
 
-    (void)snprintf(visit->set_cookie[1], sizeof visit->set_cookie[1],
-                   LANGUAGE_COOKIE "=%s; Path=/; HttpOnly; SameSite=Lax",
-                   tl_portal_languages[visit->language]);
+    TL_FORMAT(visit->set_cookie[1], LANGUAGE_COOKIE "=%s; Path=/; HttpOnly; SameSite=Lax",
+              tl_portal_languages[visit->language]);
 }
 
 void tl_portal_choose_language(struct tl_page *page)
@@ -149,7 +148,7 @@ void tl_portal_layout(struct tl_page *page, struct tl_json *layout)
         tl_json_set_int(layout, "brand", guest->brand_mark);
     tl_json_set(layout, "firm", firm_of(page));
     tl_json_set(layout, "other_language", link_to_other_language(page));
-    tl_json_set(layout, "signed_in", tl_json_bool(page->visit->signed_in));
+    tl_json_set_bool(layout, "signed_in", page->visit->signed_in);
     tl_json_set(layout, "state_words", state_words_of(page, debts));
     /* Before the second fact, the page must not tell a stranger that there is a debt. */
     for (size_t i = 0; i < tl_json_count(debts); i++)

@@ -63,10 +63,7 @@ struct tl_json *tl_portal_date(const struct tl_page *page, const struct tl_json 
 
 struct tl_json *tl_portal_day(const struct tl_page *page, int32_t day)
 {
-    char date[11];
-
-    tl_date_text(date, day);
-    return date_words(page, date);
+    return date_words(page, TL_DATE(day));
 }
 
 static bool is_letter(char c)
@@ -99,8 +96,7 @@ static void set_word_flag(struct tl_json *words, const char *key, const char *wo
 {
     struct tl_json *flags = tl_json_object();
 
-    if (word != NULL)
-        tl_json_set(flags, word, tl_json_bool(true));
+    tl_json_set_flag(flags, word, word != NULL);
     tl_json_set(words, key, flags);
 }
 
@@ -132,18 +128,18 @@ struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl
 
     tl_json_set(words, "id", tl_json_keep(tl_json_get(debt, "case")));
     tl_json_set(words, "number", number_words(page, debt));
-    for (size_t i = 0; i < sizeof same / sizeof same[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(same); i++)
         tl_json_set(words, same[i], tl_json_keep(tl_json_get(debt, same[i])));
     if (tl_json_get(debt, "unnamed") != NULL)
         tl_json_set_str(words, "creditor", TL_IN(page, "the creditor", "el acreedor"));
     if (tl_json_get(debt, "own") != NULL && tl_portal_settings(page)->name != NULL)
         tl_json_set_str(words, "creditor", tl_portal_settings(page)->name);
-    for (size_t i = 0; i < sizeof amounts / sizeof amounts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(amounts); i++)
         tl_json_set(words, amounts[i][0],
                     tl_say_amount(tl_json_get(debt, amounts[i][1]), tl_json_get(debt, "currency")));
-    for (size_t i = 0; i < sizeof dates / sizeof dates[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(dates); i++)
         tl_json_set(words, dates[i], tl_portal_date(page, tl_json_get(debt, dates[i])));
-    for (size_t i = 0; i < sizeof flagged / sizeof flagged[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(flagged); i++)
         set_word_flag(words, flagged[i], tl_json_chars(tl_json_get(debt, flagged[i])));
     return words;
 }
@@ -205,7 +201,7 @@ void tl_portal_credit_show(struct tl_page *page)
         credit = sum_of(debts, "credit_minor", currency);
         tl_json_set(page->data, "unused",
                     tl_say_money(covers && credit > covered ? credit : covered, currency));
-        tl_json_set(page->data, "covers", tl_json_bool(covers));
+        tl_json_set_bool(page->data, "covers", covers);
         if (left_after_credit(debts, currency) > 0)
             tl_json_set(page->data, "after_credit",
                         tl_say_money(left_after_credit(debts, currency), currency));

@@ -92,7 +92,7 @@ static void shorten_name(char name[80])
     char room[TL_SHORT_NUMBER_TEXT];
     char number[80];
 
-    (void)snprintf(number, sizeof number, "%.*s", (int)(strlen(name) - strlen(".pdf")), name);
+    TL_FORMAT(number, "%.*s", (int)(strlen(name) - strlen(".pdf")), name);
     name_pdf(name, tl_short_number(room, number));
 }
 
@@ -121,7 +121,7 @@ static const char *type_of(const char *name)
                                            {".txt", "text/plain"},      {".csv", "text/csv"}};
     const char *ending = strrchr(name, '.');
 
-    for (size_t i = 0; i < sizeof types / sizeof types[0] && ending != NULL; i++)
+    for (size_t i = 0; i < TL_COUNT(types) && ending != NULL; i++)
         if (strcasecmp(ending, types[i][0]) == 0)
             return types[i][1];
     return "application/octet-stream";
@@ -237,9 +237,9 @@ enum tl_status tl_office_write_email(struct tl_office *office, const struct tl_o
     enum tl_status status =
         tl_ways[message->way].awaited ? TL_OK : attach(office, message, &a, why);
 
-    (void)snprintf(subject, sizeof subject, "[test: %s to %s] %s", fact(message, "channel"),
-                   message->to != NULL ? message->to : fact(message, "name"),
-                   words->subject != NULL ? words->subject : fact(message, "step"));
+    TL_FORMAT(subject, "[test: %s to %s] %s", fact(message, "channel"),
+              message->to != NULL ? message->to : fact(message, "name"),
+              words->subject != NULL ? words->subject : fact(message, "step"));
     email.file_count = a.count;
     tl_mem_free(office->email);
     office->email = NULL;

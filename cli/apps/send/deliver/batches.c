@@ -132,14 +132,12 @@ enum tl_status tl_office_batch(struct tl_office *office, struct tl_why *why)
     const int64_t now_s = tl_now_s();
     const int64_t minute = (now_s / 60 + tl_local_offset_min(now_s)) % 1440;
     uint16_t random;
-    char day[11];
 
     if (status != TL_OK || office->batch != NULL)
         return status == TL_OK ? TL_OK : TL_ERR_IO;
-    tl_date_text(day, tl_today());
     tl_random(&random, sizeof random);
-    (void)snprintf(office->batch_name, sizeof office->batch_name, "letters-%s-%02d%02d-%04x", day,
-                   (int)(minute / 60), (int)(minute % 60), (unsigned)random);
+    TL_FORMAT(office->batch_name, "letters-%s-%02d%02d-%04x", TL_DATE(tl_today()),
+              (int)(minute / 60), (int)(minute % 60), (unsigned)random);
     office->batched = 0;
     status =
         tl_letter_batch_begin(&office->batch, &office->settings.letters, office->batch_name, why);

@@ -67,13 +67,11 @@ static enum tl_status write_for_way(struct tl_office *office, const struct tl_ou
 
 static void tell_note(struct tl_office *office, const struct tl_outbound *message)
 {
-    char id[2u * TL_ID_BYTES + 1u];
-
     if (office->note[0] == '\0' || ++office->noted > WARNINGS_MAX + 1u)
         return;
-    tl_hex(id, tl_bytes(message->case_id.b, TL_ID_BYTES));
     if (office->noted <= WARNINGS_MAX)
-        tl_warning("in the message about the case %s, %s", id, office->note);
+        tl_warning("in the message about the case %s, %s", TL_ID_TEXT(&message->case_id),
+                   office->note);
     else
         tl_warning("more messages were altered; see: tally send log");
 }
@@ -96,7 +94,7 @@ static enum tl_status write_message(void *host, const struct tl_outbound *messag
 static void fail(struct tl_handoff *out, const struct tl_why *why)
 {
     out->kind = TL_HANDOFF_DOWN;
-    (void)snprintf(out->detail, sizeof out->detail, "%.190s", why->text);
+    TL_FORMAT(out->detail, "%.190s", why->text);
 }
 
 static struct tl_parcel *pack_for(struct tl_office *office, const char *to)

@@ -19,8 +19,8 @@ static enum tl_status compose(const struct tl_office *office, const struct tl_ou
     char url[URL_TEXT];
 
     if (blank != NULL) {
-        (void)snprintf(url, sizeof url, "%.*s%s%s", (int)(blank - email->unsubscribe_url),
-                       email->unsubscribe_url, message->id, blank + strlen("{id}"));
+        TL_FORMAT(url, "%.*s%s%s", (int)(blank - email->unsubscribe_url), email->unsubscribe_url,
+                  message->id, blank + strlen("{id}"));
         ways.url = url;
     }
     return tl_compose(office->wording, message->facts, &ways, out, why);

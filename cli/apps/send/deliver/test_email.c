@@ -74,7 +74,7 @@ enum tl_status tl_office_test_email(struct tl_office *office, struct tl_why *why
     if (tl_maildir_of(office->settings.email.smtp) != NULL)
         return TL_OK;
     tl_random(&chance, sizeof chance);
-    (void)snprintf(id, sizeof id, "check%016" PRIx64, chance);
+    TL_FORMAT(id, "check%016" PRIx64, chance);
     status = tl_email_write(&office->settings.email, &email, &message, &len, why);
     if (status != TL_OK)
         return status;

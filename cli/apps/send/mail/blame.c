@@ -18,8 +18,7 @@ static const char *remedy_of(enum tl_mail_fault fault)
         [TL_MAIL_FAULT_HOST_NAME] = "give your mail server a name that matches its reverse DNS",
         [TL_MAIL_FAULT_LIMIT] = "wait for the limit to reset, and set a lower daily cap",
         [TL_MAIL_FAULT_SUSPENDED] = "have your mail administrator or provider unblock the account"};
-    const char *remedy =
-        (size_t)fault < sizeof remedies / sizeof remedies[0] ? remedies[fault] : NULL;
+    const char *remedy = (size_t)fault < TL_COUNT(remedies) ? remedies[fault] : NULL;
 
     return remedy != NULL ? remedy : "ask your mail provider why it was refused";
 }

@@ -5,6 +5,8 @@
 #include "cause_rules.h"
 #include "text.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -86,8 +88,7 @@ static void read_codes(struct answer *out, struct tl_bytes text)
             first_reply = text.ptr[i];
         if (len > 0 && is_vague(out->status) &&
             (out->status[0] == '\0' || !tl_mail_begins(tl_mail_after(text, i), "5.0.0")))
-            (void)snprintf(out->status, sizeof out->status, "%.*s", (int)len,
-                           (const char *)text.ptr + i);
+            TL_FORMAT(out->status, "%.*s", (int)len, (const char *)text.ptr + i);
     }
     out->temporary = first_reply == '4' || out->status[0] == '4';
 }
@@ -226,7 +227,7 @@ static const char *const fault_words[] = {
 
 enum tl_mail_fault tl_mail_fault_in(const char *detail)
 {
-    for (size_t i = 1; detail != NULL && i < sizeof fault_words / sizeof fault_words[0]; i++)
+    for (size_t i = 1; detail != NULL && i < TL_COUNT(fault_words); i++)
         if (strstr(detail, fault_words[i]) != NULL)
             return (enum tl_mail_fault)i;
     return TL_MAIL_FAULT_NONE;

@@ -23,7 +23,7 @@ static bool read_address(const char *text, struct sockaddr_in *out)
     if (len >= sizeof host || digits[strspn(digits, "0123456789")] != '\0' || port == 0 ||
         port > UINT16_MAX)
         return false;
-    (void)snprintf(host, sizeof host, "%.*s", (int)len, text);
+    TL_FORMAT(host, "%.*s", (int)len, text);
     *out = (struct sockaddr_in){.sin_family = AF_INET, .sin_port = htons((uint16_t)port)};
     return inet_pton(AF_INET, host, &out->sin_addr) == 1;
 }

@@ -13,7 +13,6 @@
 #define NAME_TEXT       400u
 #define SELECTOR_MAX    63u
 #define SPF_LOOKUPS_MAX 10u
-#define COUNT(array)    (sizeof(array) / sizeof(array)[0])
 
 struct checking {
     const struct tl_email_settings *settings;
@@ -48,7 +47,7 @@ static struct tl_json *look_up(struct checking *c, const char *prefix, const cha
     struct tl_json *all;
     char name[NAME_TEXT];
 
-    (void)snprintf(name, sizeof name, "%s%s", prefix, domain);
+    TL_FORMAT(name, "%s%s", prefix, domain);
     all = c->unanswered ? NULL : tl_dns_texts(c->settings->resolver, name);
     if (all == NULL) {
         report(c,
@@ -106,7 +105,7 @@ static bool is_network(const char *text, int family)
     char address[INET6_ADDRSTRLEN];
     uint8_t bytes[16];
 
-    (void)snprintf(address, sizeof address, "%.*s", (int)len, text);
+    TL_FORMAT(address, "%.*s", (int)len, text);
     return len < sizeof address && inet_pton(family, address, bytes) == 1 &&
            (text[len] != '/' ||
             strtoul(text + len + 1, NULL, 10) <= (family == AF_INET ? 32u : 128u));
@@ -145,7 +144,7 @@ const char *tl_spf_flaw(const char *record)
             return "has a term that is not valid";
         if (passes && is_term(term, "all"))
             return "lets anybody send, because its 'all' has no ~ or -";
-        for (size_t i = 0; i < COUNT(costly); i++)
+        for (size_t i = 0; i < TL_COUNT(costly); i++)
             lookups += is_term(term, costly[i]);
         allows = allows || (passes && !is_term(term, "exp"));
         at += strcspn(at, " ");
@@ -218,7 +217,7 @@ static bool has_key(struct checking *c, const char *selector, const char *domain
     struct tl_json *found;
     bool has;
 
-    (void)snprintf(prefix, sizeof prefix, "%s._domainkey.", selector);
+    TL_FORMAT(prefix, "%s._domainkey.", selector);
     found = look_up(c, prefix, domain, is_key);
     has = tl_json_count(found) > 0;
     tl_json_free(found);
@@ -233,7 +232,7 @@ static void check_dkim(struct checking *c, const char *domain, const char *polic
     const char *own = c->settings->dkim_selector;
     char tried[160] = "";
 
-    for (size_t i = 0; i < (own != NULL ? 1u : COUNT(usual)); i++) {
+    for (size_t i = 0; i < (own != NULL ? 1u : TL_COUNT(usual)); i++) {
         const char *selector = own != NULL ? own : usual[i];
 
         if (has_key(c, selector, domain) || (policy_domain != NULL && policy_domain != domain &&
@@ -257,7 +256,7 @@ bool tl_domain_is_reserved(const char *domain)
 
     for (const char *at = domain; at != NULL; at = strchr(at, '.')) {
         at += *at == '.';
-        for (size_t i = 0; i < COUNT(reserved); i++)
+        for (size_t i = 0; i < TL_COUNT(reserved); i++)
             if (strcasecmp(at, reserved[i]) == 0)
                 return true;
     }

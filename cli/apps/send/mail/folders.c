@@ -106,13 +106,13 @@ static bool is_usual(const struct tl_mail_folder *folder)
     static const char *const parents[] = {"INBOX", "[Gmail]", "[Google Mail]"};
     const char *name = folder->label;
 
-    for (size_t i = 0; i < sizeof parents / sizeof parents[0] && folder->separator != '\0'; i++) {
+    for (size_t i = 0; i < TL_COUNT(parents) && folder->separator != '\0'; i++) {
         const size_t len = strlen(parents[i]);
 
         if (strncasecmp(name, parents[i], len) == 0 && name[len] == folder->separator)
             name += len + 1u;
     }
-    for (size_t i = 0; i < sizeof usual_names / sizeof usual_names[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(usual_names); i++)
         if (strcasecmp(name, usual_names[i]) == 0)
             return true;
     return false;
@@ -194,7 +194,7 @@ static void take_if_inside(struct tl_mail_folder *folder, const struct tl_mail_f
         folder->name[len] != outer->separator)
         return;
     folder->aside = folder->inner = true;
-    (void)snprintf(label, sizeof label, "a folder in %s", outer->label);
+    TL_FORMAT(label, "a folder in %s", outer->label);
     tl_mem_free(folder->label);
     folder->label = tl_mem_copy(label, strlen(label));
 }

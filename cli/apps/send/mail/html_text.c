@@ -3,6 +3,8 @@
 
 #include "base/ascii.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -36,7 +38,7 @@ static bool is_name(struct tl_bytes name, const char *list)
 
     if (name.len == 0 || name.len > 12)
         return false;
-    (void)snprintf(word, sizeof word, " %.*s ", (int)name.len, (const char *)name.ptr);
+    TL_FORMAT(word, " %.*s ", (int)name.len, (const char *)name.ptr);
     return tl_mail_has(tl_bytes_str(list), word);
 }
 
@@ -80,7 +82,7 @@ static size_t take_tag(struct page *page, struct tl_bytes html)
            (is_letter(name.ptr[name.len]) || tl_is_digit(name.ptr[name.len])))
         name.len++;
     if (!closing && is_name(name, " style script title ") && !tl_mail_ends(tag, "/>")) {
-        (void)snprintf(end, sizeof end, "</%.*s", (int)name.len, (const char *)name.ptr);
+        TL_FORMAT(end, "</%.*s", (int)name.len, (const char *)name.ptr);
         return tl_mail_find(html, end);
     }
     if (is_name(name, " br ") ||
@@ -115,7 +117,7 @@ static uint32_t character_of(const char *name)
 
         return *end == '\0' && number <= 0x10ffff ? (uint32_t)number : 0;
     }
-    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(known); i++)
         if (strcmp(name, known[i].name) == 0)
             return known[i].character;
     return 0;

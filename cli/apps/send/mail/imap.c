@@ -19,7 +19,7 @@ enum tl_status tl_imap_init(struct tl_imap *imap, const struct tl_email_settings
     char url[512];
 
     *imap = (struct tl_imap){.answer = tl_buf(tl_mem_reserve(ANSWER_MAX), ANSWER_MAX)};
-    (void)snprintf(url, sizeof url, "%.*s", len, settings->mailbox);
+    TL_FORMAT(url, "%.*s", len, settings->mailbox);
     return tl_server_client(&imap->client, url, &settings->mailbox_access, settings->timeout_s,
                             why);
 }
@@ -135,7 +135,7 @@ enum tl_status tl_imap_search(struct tl_imap *imap, uint32_t first, uint32_t las
     struct tl_bytes lines;
     enum tl_status status;
 
-    (void)snprintf(command, sizeof command, "UID SEARCH UID %u:%u %s", first, last, keys);
+    TL_FORMAT(command, "UID SEARCH UID %u:%u %s", first, last, keys);
     status = ask(imap, command, why);
     lines = tl_buf_bytes(&imap->answer);
     out->count = 0;
@@ -168,7 +168,7 @@ enum tl_status tl_imap_describe(struct tl_imap *imap, uint32_t uid, struct tl_im
     struct tl_bytes lines;
     enum tl_status status;
 
-    (void)snprintf(command, sizeof command, "UID FETCH %u (FLAGS INTERNALDATE RFC822.SIZE)", uid);
+    TL_FORMAT(command, "UID FETCH %u (FLAGS INTERNALDATE RFC822.SIZE)", uid);
     status = ask(imap, command, why);
     if (status != TL_OK)
         return status;

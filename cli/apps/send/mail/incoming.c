@@ -51,7 +51,7 @@ static bool find_message_id(struct reading *reading, struct tl_bytes text)
 {
     char domain[260];
 
-    (void)snprintf(domain, sizeof domain, "%s>", strchr(reading->settings->from, '@'));
+    TL_FORMAT(domain, "%s>", strchr(reading->settings->from, '@'));
     for (size_t i = text.len; i-- > 0;)
         if (text.ptr[i] == '<' && tl_mail_begins(tl_mail_after(text, i + 1u + ID_LEN), domain) &&
             take_id(tl_mail_after(text, i + 1u), reading->id))
@@ -113,7 +113,7 @@ static bool is_unsubscribe(struct reading *reading)
     static const char *const marks[] = {"unsubscribe ", "unsubscribe%20", "unsubscribe+"};
     const struct tl_bytes subject = tl_subject_untagged(tl_mail_bytes(&reading->mime.subject));
 
-    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(marks); i++)
         if (subject.len == strlen(marks[i]) + ID_LEN && find_id_after(reading, subject, marks[i]))
             return true;
     return false;
@@ -160,7 +160,7 @@ static void identify(struct reading *reading)
     reading->identity = reading->hash;
     if (id.len == 0)
         return;
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(parts); i++)
         put_visible(&all, parts[i]);
     tl_hash_plain(&reading->identity, tl_mail_bytes(&all));
     tl_mem_free(all.chars);
@@ -180,9 +180,9 @@ static enum tl_status show(struct reading *reading, struct tl_inbound event, str
     enum tl_status status;
 
     tl_hex(hex, tl_bytes(reading->hash.b, 16));
-    (void)snprintf(former_key, sizeof former_key, "email-%s-%u", hex, ++reading->events);
+    TL_FORMAT(former_key, "email-%s-%u", hex, ++reading->events);
     tl_hex(hex, tl_bytes(reading->identity.b, 16));
-    (void)snprintf(key, sizeof key, "email-%s-%u", hex, reading->events);
+    TL_FORMAT(key, "email-%s-%u", hex, reading->events);
     put_cut(&subject, tl_mail_bytes(&reading->mime.subject), SUBJECT_MAX);
     event.way = TL_WAY_EMAIL;
     event.key = key;
@@ -305,7 +305,7 @@ static char *writer_of(const struct reading *reading)
 
     if (!is_our_address(reading->settings, mime->from.chars))
         return tl_mem_copy(mime->from.chars, mime->from.len);
-    for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(headers); i++) {
         char *address = address_in(mime, headers[i]);
 
         if (tl_email_is_address(address) && !is_our_address(reading->settings, address) &&

@@ -53,7 +53,7 @@ static const char *joined(struct tl_fields *fields, const char *a, const char *b
     char text[2u * TL_PATH_MAX];
     struct tl_json *kept;
 
-    (void)snprintf(text, sizeof text, "%s%s%s", a, b, c);
+    TL_FORMAT(text, "%s%s%s", a, b, c);
     kept = tl_json_str(text);
     tl_json_add(fields->kept, kept);
     return tl_json_chars(kept);
@@ -178,6 +178,6 @@ enum tl_status tl_email_login_begin(const struct tl_email_settings *settings, ui
     if (settings->provider == NULL)
         return tl_why_set(why, TL_ERR_USAGE,
                           "the settings need 'login: microsoft' or 'login: google' under 'email'");
-    (void)snprintf(uri, sizeof uri, "http://%s:%u/", settings->provider->redirect_host, port);
+    TL_FORMAT(uri, "http://%s:%u/", settings->provider->redirect_host, port);
     return tl_oauth_begin(&settings->smtp_access.oauth, uri, why);
 }

@@ -96,7 +96,7 @@ static enum tl_status read_file(struct scan *scan, const char *name, struct tl_w
                                  .host = scan};
     struct stat about;
 
-    (void)snprintf(scan->file, sizeof scan->file, "%s/%s", scan->directory, name);
+    TL_FORMAT(scan->file, "%s/%s", scan->directory, name);
     if (stat(scan->file, &about) != 0)
         return file_failure(scan, why);
     if (!S_ISREG(about.st_mode) || is_draft(name) ||
@@ -180,9 +180,9 @@ static enum tl_status read_part(struct tl_visit *visit, const struct tl_mail_fol
     uint64_t stamp;
     enum tl_status status;
 
-    (void)snprintf(scan.directory, sizeof scan.directory, "%s/%s%s%s%s",
-                   tl_maildir_of(visit->settings->mailbox), folder->aside ? "." : "",
-                   folder->aside ? folder->name : "", folder->aside ? "/" : "", part);
+    TL_FORMAT(scan.directory, "%s/%s%s%s%s", tl_maildir_of(visit->settings->mailbox),
+              folder->aside ? "." : "", folder->aside ? folder->name : "", folder->aside ? "/" : "",
+              part);
     if (stat(scan.directory, &about) != 0) {
         if ((errno != ENOENT && errno != ENOTDIR) || (!folder->aside && scan.is_new))
             note_unlisted(&scan);

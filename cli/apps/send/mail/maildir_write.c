@@ -54,14 +54,13 @@ void tl_maildir_deliver(const char *folder, const char *to, struct tl_bytes mess
 
     tl_random(random, sizeof random);
     tl_hex(unique, tl_bytes(random, sizeof random));
-    (void)snprintf(draft, sizeof draft, "%s/tmp/%lld.R%s.tally", folder, now, unique);
-    (void)snprintf(path, sizeof path, "%s/new/%lld.R%s.tally", folder, now, unique);
+    TL_FORMAT(draft, "%s/tmp/%lld.R%s.tally", folder, now, unique);
+    TL_FORMAT(path, "%s/new/%lld.R%s.tally", folder, now, unique);
     *out = (struct tl_handoff){.kind = TL_HANDOFF_TAKEN};
     if (tl_maildir_make(folder, &why) != TL_OK || write_draft(draft, to, message, &why) != TL_OK)
         out->kind = TL_HANDOFF_DOWN;
     else if (tl_file_rename(draft, path, &why) != TL_OK)
         out->kind = tl_file_exists(draft) ? TL_HANDOFF_DOWN : TL_HANDOFF_UNCLEAR;
     if (out->kind != TL_HANDOFF_TAKEN)
-        (void)snprintf(out->detail, sizeof out->detail, "%.*s", (int)sizeof out->detail - 1,
-                       why.text);
+        TL_FORMAT(out->detail, "%.*s", (int)sizeof out->detail - 1, why.text);
 }

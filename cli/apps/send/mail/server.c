@@ -27,7 +27,7 @@ bool tl_server_is_loopback(const char *url)
 
     if (server.len == 0 || server.len >= sizeof host)
         return false;
-    (void)snprintf(host, sizeof host, "%.*s", (int)server.len, (const char *)server.ptr);
+    TL_FORMAT(host, "%.*s", (int)server.len, (const char *)server.ptr);
     if (strncmp(host, "[::1]", 5) == 0)
         return host[5] == '\0' || host[5] == ':';
     host[strcspn(host, ":")] = '\0';
@@ -89,10 +89,10 @@ enum tl_status tl_mailbox_check(const struct tl_email_settings *settings, struct
         return tl_file_exists(folder)
                    ? TL_OK
                    : tl_why_set(why, TL_ERR_NOT_FOUND, "there is no folder '%s'", folder);
-    (void)snprintf(url, sizeof url, "%s%s", settings->mailbox,
-                   path[0] == '\0'   ? "/INBOX"
-                   : path[1] == '\0' ? "INBOX"
-                                     : "");
+    TL_FORMAT(url, "%s%s", settings->mailbox,
+              path[0] == '\0'   ? "/INBOX"
+              : path[1] == '\0' ? "INBOX"
+                                : "");
     status = tl_server_client(&client, url, &settings->mailbox_access, settings->timeout_s, why);
     if (status == TL_OK)
         status = tl_imap_command(client, NULL, "CAPABILITY", &ignored, why);

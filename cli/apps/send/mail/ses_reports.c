@@ -46,9 +46,8 @@ static void note_failure(const struct tl_json *recipient, struct tl_mail_finding
     struct tl_mail_failure failure;
     char answer[2048];
 
-    (void)snprintf(answer, sizeof answer, "%.2000s %.10s",
-                   tl_json_get_str(recipient, "diagnosticCode"),
-                   tl_json_get_str(recipient, "status"));
+    TL_FORMAT(answer, "%.2000s %.10s", tl_json_get_str(recipient, "diagnosticCode"),
+              tl_json_get_str(recipient, "status"));
     failure = tl_mail_bounce_failure_of(tl_bytes_str(answer));
     tl_mail_finding_fail(out, &failure);
 }

@@ -249,7 +249,7 @@ void tl_smtp_pool_start(struct tl_smtp_pool *pool, struct tl_parcel *parcel)
     } else {
         struct tl_handoff down = {.kind = TL_HANDOFF_DOWN};
 
-        (void)snprintf(down.detail, sizeof down.detail, "%.190s", why.text);
+        TL_FORMAT(down.detail, "%.190s", why.text);
         finish(pool, parcel, &down);
     }
     unlock(pool);

@@ -324,7 +324,7 @@ static uint8_t latin_code(gunichar c)
 
     if (c >= ' ' && c <= '~')
         return (uint8_t)c;
-    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(others); i++)
         if (others[i][0] == c)
             return (uint8_t)others[i][1];
     return c > 0xa0 && c <= 0xff ? (uint8_t)c : 0;

@@ -112,7 +112,7 @@ static void put_number(struct tl_flow *flow, size_t number, size_t total)
     struct tl_json *text;
     struct tl_lines lines;
 
-    (void)snprintf(words, sizeof words, "%zu / %zu", number, total);
+    TL_FORMAT(words, "%zu / %zu", number, total);
     text = tl_json_str(words);
     lines = tl_flow_set(flow, text, 8, false, 0);
     tl_json_free(text);

@@ -219,7 +219,7 @@ static void begin_object(struct tl_light_pdf *pdf, size_t number)
 {
     char place[48];
 
-    (void)snprintf(place, sizeof place, "%010zu 00000 n \n", pdf->file.len);
+    TL_FORMAT(place, "%010zu 00000 n \n", pdf->file.len);
     memcpy(pdf->places.bytes + (number - 1u) * PLACE_BYTES, place, PLACE_BYTES);
     print(&pdf->file, "%zu 0 obj\n<<", number);
 }

@@ -170,7 +170,7 @@ static void check_table(struct checker *c, const struct tl_json *table)
     for (size_t i = 0; i < tl_json_count(rows); i++)
         demand(c, tl_json_count(tl_json_at(rows, i)) == columns, "rows",
                "has rows of different lengths");
-    for (size_t i = 0; i < sizeof optional / sizeof optional[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(optional); i++) {
         size_t count = tl_json_count(tl_json_get(table, optional[i]));
 
         demand(c, count == 0 || count == columns || columns == 0, optional[i],

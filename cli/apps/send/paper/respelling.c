@@ -82,9 +82,8 @@ static struct tl_json *by_number(const struct tl_json *facts)
     const char *number = tl_json_get_str(facts, "customer");
     char name[120];
 
-    (void)snprintf(name, sizeof name, "%s %s",
-                   tl_json_has_str(facts, "language", "es") ? "Cliente" : "Customer",
-                   strlen(number) <= 40 ? number : "");
+    TL_FORMAT(name, "%s %s", tl_json_has_str(facts, "language", "es") ? "Cliente" : "Customer",
+              strlen(number) <= 40 ? number : "");
     return tl_json_str(name);
 }
 

@@ -37,12 +37,11 @@ static void take(struct tl_json *row, const char *key, const struct tl_json *fac
                  int64_t currency)
 {
     char minor_key[48];
-    char amount[TL_MONEY_TEXT];
     int64_t minor;
 
-    (void)snprintf(minor_key, sizeof minor_key, "%s_minor", key);
+    TL_FORMAT(minor_key, "%s_minor", key);
     if (tl_json_number(tl_json_get(facts, minor_key), &minor))
-        tl_json_set_str(row, key, tl_money_text(amount, minor, currency, TL_MONEY_PLAIN));
+        tl_json_set_str(row, key, TL_MONEY(minor, currency, TL_MONEY_PLAIN));
     else if (tl_json_get(facts, key) != NULL)
         tl_json_set(row, key, tl_json_keep(tl_json_get(facts, key)));
 }

@@ -96,7 +96,7 @@ struct tl_answer_word tl_answer_word(const struct tl_json *answer, const char *p
     int64_t number;
 
     if (tl_json_number(value, &number))
-        (void)snprintf(word.text, sizeof word.text, "%" PRId64, number);
+        TL_FORMAT(word.text, "%" PRId64, number);
     /* Dots alone would leave their place in a URL's path. */
     if (text == NULL || strlen(text) >= sizeof word.text || text[strspn(text, ". ")] == '\0')
         return word;

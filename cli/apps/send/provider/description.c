@@ -72,7 +72,7 @@ struct tl_api_fault tl_api_fault_of(const struct tl_api *api, const char *code)
           {TL_BLAME_CERTAIN, "look the error code up at your provider, and check your number and "
                              "account in the settings"}}}};
 
-    for (size_t i = 0; i < sizeof faults / sizeof faults[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(faults); i++)
         if (tl_api_means(api->errors, code, faults[i].meaning))
             return faults[i].fault;
     return (struct tl_api_fault){.blame.level = TL_BLAME_UNKNOWN};

@@ -24,7 +24,7 @@ static void put_login(const struct tl_provider *provider, const char *secret, st
         tl_buf_put(out, secret, strlen(secret));
         return;
     }
-    (void)snprintf(pair, sizeof pair, "%s:%s", provider->user, secret);
+    TL_FORMAT(pair, "%s:%s", provider->user, secret);
     tl_base64_write(out, tl_bytes_str(pair));
     tl_wipe(pair, sizeof pair);
 }
@@ -209,7 +209,7 @@ static enum tl_status find_next(const struct tl_provider *provider, const struct
     int64_t number;
 
     if (tl_json_number(value, &number)) {
-        (void)snprintf(digits, sizeof digits, "%lld", (long long)number);
+        TL_FORMAT(digits, "%lld", (long long)number);
         next = digits;
     }
     if (tl_json_is_object(value) || tl_json_is_array(value))

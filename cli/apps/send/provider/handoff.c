@@ -114,5 +114,5 @@ void tl_provider_send(struct tl_provider *provider, const struct tl_provider_mes
     } else {
         hand_over(provider, message, out, &why);
     }
-    (void)snprintf(out->detail, sizeof out->detail, "%.*s", (int)sizeof out->detail - 1, why.text);
+    TL_FORMAT(out->detail, "%.*s", (int)sizeof out->detail - 1, why.text);
 }

@@ -19,7 +19,7 @@ static bool is_loopback(const char *host)
 {
     static const char *const names[] = {"127.0.0.1", "localhost", "[::1]"};
 
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(names); i++) {
         const size_t len = strlen(names[i]);
 
         if (strncmp(host, names[i], len) == 0 && (host[len] == '\0' || host[len] == ':'))

@@ -40,7 +40,7 @@ static bool is_reaction(const char *text)
         "Liked ",      "Loved ",    "Disliked ",      "Laughed at ", "Emphasized ",
         "Questioned ", "Le gusta ", "Le gust\u00f3 ", "Le encanta ", "Le encant\u00f3 "};
 
-    for (size_t i = 0; i < sizeof verbs / sizeof verbs[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(verbs); i++) {
         const char *rest = after(text, verbs[i]);
 
         if (rest != NULL)
@@ -71,8 +71,7 @@ static struct tl_answer_word address_of(struct tl_answer_word from)
     }
     if (count < 10)
         return from;
-    (void)snprintf(out.text, sizeof out.text, "+%s%s",
-                   count == 10 && from.text[0] != '+' ? "1" : "", digits);
+    TL_FORMAT(out.text, "+%s%s", count == 10 && from.text[0] != '+' ? "1" : "", digits);
     return out;
 }
 
@@ -105,7 +104,7 @@ static enum tl_status take_text(void *host, const struct tl_json *item, struct t
     }
     if (event.time_s == 0) /* it still counts, as of now */
         fetching->unreadable++;
-    (void)snprintf(key, sizeof key, "text:%s", id.text);
+    TL_FORMAT(key, "text:%s", id.text);
     return fetching->taker->take(fetching->taker->host, &event, why);
 }
 
@@ -118,7 +117,7 @@ static struct tl_json *since_fields(int64_t since_s)
     char time[TL_DATE_TEXT + 10u];
 
     tl_date_text(date, day > 0 && day <= TL_DATE_MAX ? (int32_t)day : 0);
-    (void)snprintf(time, sizeof time, "%sT00:00:00Z", date);
+    TL_FORMAT(time, "%sT00:00:00Z", date);
     tl_json_set_str(more, "since_date", date);
     tl_json_set_str(more, "since_time", time);
     return more;

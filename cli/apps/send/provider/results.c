@@ -24,7 +24,7 @@ static enum tl_status show(const struct asking *asking, const char *what, struct
 {
     char key[TL_MESSAGE_TRACKING + 16u];
 
-    (void)snprintf(key, sizeof key, "%s:%s", what, asking->sent->tracking);
+    TL_FORMAT(key, "%s:%s", what, asking->sent->tracking);
     event.key = key;
     event.way = asking->sent->way;
     event.tracking = asking->sent->tracking;
@@ -110,7 +110,7 @@ static enum tl_status show_call(struct asking *asking, bool *final, struct tl_wh
                 {"busy", TL_CONTACT_BUSY},
                 {"not_in_service", TL_CONTACT_NOT_IN_SERVICE}};
 
-    for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(ends); i++) {
         const bool played = ends[i].outcome == TL_CONTACT_VOICEMAIL;
         const struct tl_inbound event = {.kind = TL_INBOUND_CALL_ENDED,
                                          .outcome = ends[i].outcome,
@@ -138,10 +138,10 @@ static enum tl_status fetch(struct asking *asking, const struct tl_api_channel *
     asking->code = tl_answer_word(answer, channel->code);
     asking->time_s = tl_answer_time(answer, channel->time);
     asking->fault = tl_api_fault_of(&asking->provider->api, asking->code.text);
-    (void)snprintf(asking->detail, sizeof asking->detail, "%.80s%sstatus %.30s, error code %.30s",
-                   asking->fault.words != NULL ? asking->fault.words : "",
-                   asking->fault.words != NULL ? ": " : "", tl_answer_shown(&asking->status),
-                   tl_answer_shown(&asking->code));
+    TL_FORMAT(asking->detail, "%.80s%sstatus %.30s, error code %.30s",
+              asking->fault.words != NULL ? asking->fault.words : "",
+              asking->fault.words != NULL ? ": " : "", tl_answer_shown(&asking->status),
+              tl_answer_shown(&asking->code));
     tl_json_free(answer);
     return status;
 }

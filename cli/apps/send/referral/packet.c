@@ -121,7 +121,7 @@ static void add_facts(struct writing *w)
 
     add_fact(rows, "Creditor", w->creditor);
     add_fact(rows, "Debtor", w->debtor);
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(fields); i++)
         add_fact(rows, fields[i][1], tl_json_get_str(w->file->person, fields[i][0]));
     add_fact(rows, "Kind of debt",
              tl_json_get_bool(w->file->suit, "consumer") ? "Consumer" : "Not a consumer's");
@@ -129,7 +129,7 @@ static void add_facts(struct writing *w)
     add_fact(rows, "First due", day_of(day, record, "due_on"));
     add_fact(rows, "Balance", money_of(money, w, owed(w)));
     add_fact(rows, "To be sued in", tl_json_get_str(w->file->suit, "venue"));
-    for (size_t i = 0; i < sizeof days / sizeof days[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(days); i++)
         add_fact(rows, days[i][1], day_of(day, w->file->suit, days[i][0]));
     (void)add_table(w, NULL, CELLS("left", "left"), rows);
 }
@@ -297,9 +297,9 @@ static void add_history(struct writing *w)
         char title[160];
         char number[24];
 
-        (void)snprintf(title, sizeof title, "%s%s%s", tl_json_get_str(leaf, "title"),
-                       result[0] != '\0' ? ": " : "", result);
-        (void)snprintf(number, sizeof number, "%" PRId64, tl_json_get_int(leaf, "leaf"));
+        TL_FORMAT(title, "%s%s%s", tl_json_get_str(leaf, "title"), result[0] != '\0' ? ": " : "",
+                  result);
+        TL_FORMAT(number, "%" PRId64, tl_json_get_int(leaf, "leaf"));
         tl_json_add(rows, CELLS(tl_json_get_str(leaf, "date"), title, number));
     }
     (void)add_table(w, CELLS("Date", "Event", "Record"), CELLS("left", "left", "right"), rows);
@@ -326,11 +326,9 @@ static struct tl_json *page_of(const struct tl_case_file *file, const char *numb
                         .blocks = tl_json_array()};
     struct tl_json *page = tl_json_object();
     struct tl_json *references = tl_json_array();
-    char date[TL_DATE_TEXT];
     char today[TL_DATE_WORDS] = "";
 
-    tl_date_text(date, tl_today());
-    (void)tl_date_words(today, date, TL_ENGLISH, false);
+    (void)tl_date_words(today, TL_DATE(tl_today()), TL_ENGLISH, false);
     add_cover(&w);
     add_statement(&w);
     add_affidavit(&w, today);
@@ -339,7 +337,7 @@ static struct tl_json *page_of(const struct tl_case_file *file, const char *numb
     tl_json_add(references, reference_of("Date", today));
     tl_json_add(references, reference_of("Account", number));
     tl_json_set_str(page, "language", "en");
-    tl_json_set(page, "window", tl_json_bool(false));
+    tl_json_set_bool(page, "window", false);
     tl_json_set(page, "sender", CELLS(w.creditor));
     tl_json_set(page, "references", references);
     tl_json_set(page, "blocks", w.blocks);
@@ -356,9 +354,8 @@ static enum tl_status add_exhibits(struct tl_binder *binder, const struct tl_cas
         const struct tl_bytes bytes = tl_bytes(exhibit->bytes, exhibit->len);
         char name[320];
 
-        (void)snprintf(name, sizeof name, "document-%03" PRId64 "-%s",
-                       tl_json_get_int(exhibit->row, "document"),
-                       tl_json_get_str(exhibit->row, "name"));
+        TL_FORMAT(name, "document-%03" PRId64 "-%s", tl_json_get_int(exhibit->row, "document"),
+                  tl_json_get_str(exhibit->row, "name"));
         if (exhibit->pages > 0)
             status = tl_binder_add(binder, bytes, why);
         else

@@ -54,7 +54,7 @@ static struct tl_json *sender_copy(const struct tl_round *round)
                                     {"pay", sender.pay},     {"pay_url", sender.pay_url}};
     struct tl_json *copy = tl_json_object();
 
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(texts); i++)
         text_set(copy, texts[i][0], texts[i][1]);
     text_set(copy, "language", sender.language);
     text_set(copy, "portal", sender.portal);
@@ -83,7 +83,7 @@ static void servers_copy(struct tl_json *copy, const struct tl_email_settings *e
     text_set(copy, "mailbox", email->mailbox);
     if (mailbox_user != NULL && (user == NULL || strcmp(user, mailbox_user) != 0))
         text_set(copy, "mailbox_user", mailbox_user);
-    tl_json_set(copy, "has_password", tl_json_bool(user != NULL));
+    tl_json_set_bool(copy, "has_password", user != NULL);
 }
 
 static void login_copy(struct tl_json *copy, const struct tl_email_settings *email)
@@ -96,7 +96,7 @@ static void login_copy(struct tl_json *copy, const struct tl_email_settings *ema
     text_set(copy, "client_id", app->client_id);
     text_set(copy, "tenant", email->tenant);
     text_set(copy, "link", link);
-    tl_json_set(copy, "signed_in", tl_json_bool(tl_oauth_is_signed_in(app)));
+    tl_json_set_bool(copy, "signed_in", tl_oauth_is_signed_in(app));
     tl_json_set_int(copy, "sign_in_ends_s", tl_oauth_ends_s(app));
     tl_mem_free(link);
 }
@@ -123,14 +123,13 @@ static struct tl_json *sending_copy(const struct tl_round *round)
              : settings->test_address != NULL ? "test"
                                               : "live");
     text_set(copy, "test_address", settings->test_address);
-    tl_json_set(copy, "letters", tl_json_bool(rules->letters));
-    tl_json_set(
-        copy, "no_enclosures",
-        tl_json_bool(settings->letters.format != TL_LETTERS_PDF || !settings->letters.confirm));
-    tl_json_set(copy, "texts", tl_json_bool(tl_provider_has(settings->provider, TL_WAY_TEXTS)));
-    tl_json_set(copy, "voice", tl_json_bool(rules->voice));
-    (void)snprintf(hours, sizeof hours, "%02u:%02u-%02u:%02u", rules->from_min / 60u,
-                   rules->from_min % 60u, rules->to_min / 60u, rules->to_min % 60u);
+    tl_json_set_bool(copy, "letters", rules->letters);
+    tl_json_set_bool(copy, "no_enclosures",
+                     settings->letters.format != TL_LETTERS_PDF || !settings->letters.confirm);
+    tl_json_set_bool(copy, "texts", tl_provider_has(settings->provider, TL_WAY_TEXTS));
+    tl_json_set_bool(copy, "voice", rules->voice);
+    TL_FORMAT(hours, "%02u:%02u-%02u:%02u", rules->from_min / 60u, rules->from_min % 60u,
+              rules->to_min / 60u, rules->to_min % 60u);
     text_set(copy, "hours", hours);
     tl_json_set(copy, "days", days_copy(rules->weekdays));
     return copy;
@@ -155,8 +154,7 @@ static void copies_keep(const struct changing *c)
     else if (there &&
              (!sound || tl_wording_texts(round->settings->templates, &texts, &fault) != TL_OK))
         tl_run_append(problem, "%s", fault.text);
-    if (problem[0] != '\0')
-        tl_json_set_str(copy, "problem", problem);
+    tl_json_set_filled(copy, "problem", problem);
     tl_settings_copy_keep(round->records, TL_COPY_SENDING, copy);
     if (texts != NULL)
         tl_settings_copy_keep(round->records, TL_COPY_TEMPLATES, texts);
@@ -301,7 +299,7 @@ static void move_see(void *host, const char *list, const struct tl_json *row)
         m->moved += tl_json_get_int(row, "moved");
     if (strcmp(list, "denials") == 0) {
         m->denied += tl_json_get_int(row, "cases");
-        (void)snprintf(m->reason, sizeof m->reason, "%s", tl_json_get_str(row, "reason"));
+        TL_COPY(m->reason, tl_json_get_str(row, "reason"));
     }
 }
 
@@ -447,8 +445,8 @@ static enum tl_status settings_begin(struct changing *c, struct tl_why *why)
     char dir[TL_PATH_MAX];
     enum tl_status status;
 
-    (void)snprintf(dir, sizeof dir, "%.*s",
-                   (int)(strrchr(c->round->config, '/') - c->round->config), c->round->config);
+    TL_FORMAT(dir, "%.*s", (int)(strrchr(c->round->config, '/') - c->round->config),
+              c->round->config);
     status = tl_routine_setup_plain(dir, why);
     reload(c);
     return status;

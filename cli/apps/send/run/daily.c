@@ -300,7 +300,7 @@ void tl_job_debits(const struct tl_round *round)
         tl_round_drop(round, TL_JOB_DEBITS);
     if (!debits_are_due(round) || tl_round_is_held(round, TL_GATE_TAKE))
         return;
-    (void)snprintf(folder, sizeof folder, "%s/debits", round->plan->out);
+    TL_FORMAT(folder, "%s/debits", round->plan->out);
     if (tl_dir_make(folder, TL_FILE_SECRET, &why) != TL_OK) {
         tl_round_fail(round, TL_JOB_DEBITS, NULL, "cannot write the debit file: %s", why.text);
         return;

@@ -13,17 +13,13 @@
 /* Those whose deadline is from `first` to `last`. */
 static int64_t count_due(struct tl_casebook *book, int32_t first, int32_t last)
 {
-    char from[11];
-    char to[11];
-
-    tl_date_text(from, first);
-    tl_date_text(to, last);
-    return tl_db_number(book->db,
-                        "SELECT count(*) FROM deadline d JOIN case_now c ON c.case_id = d.case_id"
-                        " CROSS JOIN progress p WHERE c.party <> 0 AND d.member = p.member AND"
-                        " d.kind IN ('bureau_dispute', 'dispute_answer') AND d.deadline_on >= ?"
-                        " AND d.deadline_on <= ?",
-                        (const struct tl_cell[]){tl_cell_text(from), tl_cell_text(to)}, 2, 0);
+    return tl_db_number(
+        book->db,
+        "SELECT count(*) FROM deadline d JOIN case_now c ON c.case_id = d.case_id"
+        " CROSS JOIN progress p WHERE c.party <> 0 AND d.member = p.member AND"
+        " d.kind IN ('bureau_dispute', 'dispute_answer') AND d.deadline_on >= ?"
+        " AND d.deadline_on <= ?",
+        (const struct tl_cell[]){tl_cell_text(TL_DATE(first)), tl_cell_text(TL_DATE(last))}, 2, 0);
 }
 
 /* Once a day, for as long as one is near. */
@@ -49,7 +45,7 @@ void tl_job_disputes(const struct tl_round *round)
     tl_round_done(round, JOB, round->today);
     if (near == 0)
         return;
-    (void)snprintf(email, sizeof email, JOB " %d", (int)round->today);
+    TL_FORMAT(email, JOB " %d", (int)round->today);
     tl_round_tell(round,
                   (struct tl_routine_event){
                       .key = email, .job = JOB, .topic = TL_ROUTINE_TO_REVIEW, .text = text});

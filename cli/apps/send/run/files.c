@@ -61,7 +61,7 @@ static void tell(const struct taking *t, const struct tl_inbox_file *file, enum 
     tl_run_append(text, "%s: %s", shown(name, file), words);
     if (told == TL_INBOX_TO_REVIEW) {
         tl_inbox_path_after(path, t->top, t->done, file);
-        (void)snprintf(name, sizeof name, "%s" TL_INBOX_NOTE, path);
+        TL_FORMAT(name, "%s" TL_INBOX_NOTE, path);
         tl_run_append(command, "cat");
         tl_run_append_word(command, name);
     }
@@ -129,7 +129,7 @@ static void note_remove_if_alone(const struct taking *t, const struct tl_inbox_f
     char file[TL_PATH_MAX];
 
     tl_inbox_path(path, t->top, TL_INBOX_FAILED, note);
-    (void)snprintf(file, sizeof file, "%.*s", (int)(strlen(path) - strlen(TL_INBOX_NOTE)), path);
+    TL_FORMAT(file, "%.*s", (int)(strlen(path) - strlen(TL_INBOX_NOTE)), path);
     if (!tl_file_exists(file))
         (void)unlink(path);
 }

@@ -74,10 +74,11 @@ static struct tl_json *form_copy(const struct tl_setting_form *form, const struc
     for (const struct tl_setting_field *field = form->fields; field->key != NULL; field++)
         tl_json_set(values, tl_setting_field_name(field),
                     value_of(field, tl_portal_key_of(field->key) != NULL ? portal : send));
-    if (form->needs != NULL &&
-        tl_setting_node((tl_portal_key_of(form->needs) != NULL ? portal : send)->root,
-                        form->needs) == NULL)
-        tl_json_set(values, "_lacking", tl_json_bool(true));
+    tl_json_set_flag(
+        values, "_lacking",
+        form->needs != NULL &&
+            tl_setting_node((tl_portal_key_of(form->needs) != NULL ? portal : send)->root,
+                            form->needs) == NULL);
     return values;
 }
 
@@ -107,8 +108,8 @@ static void forms_keep(const struct tl_round *round, const struct tl_yaml *porta
         if (strcmp(form->name, "sender") == 0)
             letterhead_add(values, round);
         if (strcmp(form->name, "alerts") == 0)
-            tl_json_set(values, "_nobody",
-                        tl_json_bool(round->plan->staff_named && round->plan->staff_count == 0));
+            tl_json_set_bool(values, "_nobody",
+                             round->plan->staff_named && round->plan->staff_count == 0);
         tl_json_set(copy, form->name, values);
     }
     tl_settings_copy_keep(round->records, TL_COPY_FORMS, copy);
@@ -149,8 +150,8 @@ static void portal_keep(const struct tl_changes_host *host, const char *text,
     struct tl_keyfile key;
     char path[TL_PATH_MAX];
 
-    (void)snprintf(path, sizeof path, "%.*sauthor-" TL_MEMBERDIR_PORTAL_KEY ".key",
-                   slash != NULL ? (int)(slash - own) + 1 : 0, own);
+    TL_FORMAT(path, "%.*sauthor-" TL_MEMBERDIR_PORTAL_KEY ".key",
+              slash != NULL ? (int)(slash - own) + 1 : 0, own);
     for (const struct tl_setting_form *form = tl_setting_forms; form->name != NULL; form++)
         secrets_add(secrets, host->round, form, portal);
     tl_json_set_str(copy, "text", text);
@@ -192,7 +193,7 @@ void tl_files_copy_keep(const struct tl_round *round)
     const struct dirent *item;
     DIR *dir;
 
-    (void)snprintf(folder, sizeof folder, "%s/debits", round->plan->out);
+    TL_FORMAT(folder, "%s/debits", round->plan->out);
     dir = opendir(folder);
     while (dir != NULL && tl_json_count(debits) < DEBIT_FILES_MAX && (item = readdir(dir)) != NULL)
         if (tl_debit_file_is_named(item->d_name))
@@ -200,7 +201,7 @@ void tl_files_copy_keep(const struct tl_round *round)
     if (dir != NULL)
         (void)closedir(dir);
     tl_json_set(copy, "debits", debits);
-    tl_json_set(copy, "backs_up", tl_json_bool(round->plan->backup.key != NULL));
+    tl_json_set_bool(copy, "backs_up", round->plan->backup.key != NULL);
     tl_settings_copy_keep(round->records, TL_COPY_FILES, copy);
     tl_json_free(copy);
 }

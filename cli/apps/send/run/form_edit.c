@@ -90,8 +90,7 @@ static void put(struct tl_rewriting *w, const char *key, const char *value, bool
     char section[KEY_TEXT];
     char *dot;
 
-    (void)snprintf(section, sizeof section, "%s",
-                   tl_portal_key_of(key) != NULL ? tl_portal_key_of(key) : key);
+    TL_COPY(section, tl_portal_key_of(key) != NULL ? tl_portal_key_of(key) : key);
     dot = strrchr(section, '.');
     if (dot != NULL)
         *dot = '\0';
@@ -242,10 +241,9 @@ static void reword(struct tl_rewriting *w, const struct tl_setting_field *field,
     char plain[TL_WHY_MAX];
 
     if (quote != NULL)
-        (void)snprintf(plain, sizeof plain, "%.*sit%s", (int)(quote - cause), cause,
-                       strchr(quote + 1, *quote) + 1);
+        TL_FORMAT(plain, "%.*sit%s", (int)(quote - cause), cause, strchr(quote + 1, *quote) + 1);
     else
-        (void)snprintf(plain, sizeof plain, "%s", cause);
+        TL_COPY(plain, cause);
     w->status = tl_setting_field_refuse(field, plain, w->why);
 }
 
@@ -375,8 +373,7 @@ void tl_backup_key_edit(struct tl_rewriting *w)
         w->status = tl_why_set(w->why, TL_ERR_DENIED,
                                "backups have a key already, which only your operator can replace");
     if (strncmp(w->folder, machine, strlen(machine)) == 0)
-        (void)snprintf(folder, sizeof folder, TL_MACHINE_BACKUPS "/%s",
-                       w->folder + strlen(machine));
+        TL_FORMAT(folder, TL_MACHINE_BACKUPS "/%s", w->folder + strlen(machine));
     file_add(w, (struct tl_rewritten_file){TL_BACKUP_KEY_FILE, w->backup_key, TL_FILE_SECRET});
     put(w, "run.backup.key", TL_BACKUP_KEY_FILE, false);
     if (!has(w, "run.backup.folder"))

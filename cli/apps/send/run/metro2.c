@@ -42,7 +42,7 @@ static enum tl_status publish(const struct tl_round *round, int64_t month, struc
     char to[TL_PATH_MAX];
     enum tl_status status = TL_OK;
 
-    for (size_t i = 0; i < sizeof endings / sizeof endings[0] && status == TL_OK; i++)
+    for (size_t i = 0; i < TL_COUNT(endings) && status == TL_OK; i++)
         if (tl_file_exists(tl_metro2_path(from, round, WORK, month, endings[i])))
             status = tl_file_rename(from, tl_metro2_path(to, round, "", month, endings[i]), why);
     return status;
@@ -179,15 +179,14 @@ static enum tl_status work_clear(const struct tl_round *round, int64_t month, st
     bool written = false;
     unsigned number = 0;
 
-    (void)snprintf(work, sizeof work, "%s/metro2" WORK, round->plan->out);
+    TL_FORMAT(work, "%s/metro2" WORK, round->plan->out);
     for (int64_t at = month; at >= month - TL_METRO2_MONTHS_BACK && !written; at--)
         written = tl_file_exists(tl_metro2_path(path, round, WORK, at, ""));
     if (written) {
-        (void)snprintf(path, sizeof path, "%s/metro2" CUT_OFF, round->plan->out);
+        TL_FORMAT(path, "%s/metro2" CUT_OFF, round->plan->out);
         status = tl_dir_make(path, TL_FILE_SECRET, why);
         while (tl_file_exists(path))
-            (void)snprintf(path, sizeof path, "%s/metro2" CUT_OFF "/%u", round->plan->out,
-                           ++number);
+            TL_FORMAT(path, "%s/metro2" CUT_OFF "/%u", round->plan->out, ++number);
         if (status == TL_OK)
             status = tl_file_rename(work, path, why);
     }
@@ -206,7 +205,7 @@ static enum tl_status month_finish(const struct tl_round *round, int64_t month,
     enum tl_status status = TL_OK;
     bool empty;
 
-    (void)snprintf(cut_off, sizeof cut_off, "%s/metro2" CUT_OFF, round->plan->out);
+    TL_FORMAT(cut_off, "%s/metro2" CUT_OFF, round->plan->out);
     if (counts->finished > 0 && tl_file_exists(cut_off))
         status = tl_file_rename(cut_off,
                                 tl_metro2_path(path, round, WORK, month, TL_METRO2_EARLIER), why);

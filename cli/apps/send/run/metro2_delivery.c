@@ -105,8 +105,8 @@ static bool earlier_find(char out[TL_PATH_MAX], const struct tl_round *round, in
 {
     char below[NAME_TEXT];
 
-    (void)snprintf(below, sizeof below, "/%04d-%02d.txt" TL_METRO2_EARLIER "/%u", (int)(month / 12),
-                   (int)(month % 12) + 1, number);
+    TL_FORMAT(below, "/%04d-%02d.txt" TL_METRO2_EARLIER "/%u", (int)(month / 12),
+              (int)(month % 12) + 1, number);
     for (int64_t at = month; at >= month - TL_METRO2_MONTHS_BACK; at--)
         if (tl_file_exists(tl_metro2_path(out, round, below, at, "")))
             return true;
@@ -124,8 +124,8 @@ static enum tl_status month_upload(struct session *s, const struct tl_round *rou
 
     for (unsigned number = 1; earlier && status == TL_OK; number++) {
         earlier = earlier_find(path, round, month, number);
-        (void)snprintf(name, sizeof name, "%.64s-%04d-%02d-%u.txt", round->member,
-                       (int)(month / 12), (int)(month % 12) + 1, number);
+        TL_FORMAT(name, "%.64s-%04d-%02d-%u.txt", round->member, (int)(month / 12),
+                  (int)(month % 12) + 1, number);
         status = upload(s, earlier ? path : tl_metro2_path(path, round, "", month, ""), name, why);
     }
     return status;
@@ -192,7 +192,7 @@ static void deliver(const struct tl_round *round, size_t place, int64_t last)
     struct tl_why why = {0};
     char name[NAME_TEXT];
 
-    (void)snprintf(name, sizeof name, TL_JOB_METRO2 " server %zu", place + 1u);
+    TL_FORMAT(name, TL_JOB_METRO2 " server %zu", place + 1u);
     tl_routine_job_read(round->records, name, &job);
     if (server->url == NULL && job.at_s != 0)
         tl_routine_job_write(round->records, name, &(struct tl_routine_job){0});

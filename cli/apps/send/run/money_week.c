@@ -40,7 +40,7 @@ void tl_money_week_collected(void *sums, const char *list, const struct tl_json 
     static const char *const keys[] = {"collected_minor", "unexplained_decrease_minor"};
 
     (void)list;
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         add_to(sums, currency_of(row), keys[i], tl_json_get_int(row, keys[i]));
 }
 
@@ -71,7 +71,7 @@ static void week_add(struct tl_json *lines, const struct tl_json *sum, bool conn
         tl_run_append(text, "no payments");
     else
         tl_run_append(text, "%" PRId64 " payment%s", payments, tl_run_plural(payments));
-    for (size_t i = 0; i < sizeof back / sizeof back[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(back); i++) {
         const int64_t count = tl_json_get_int(sum, back[i][0]);
 
         if (count > 0)

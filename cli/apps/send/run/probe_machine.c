@@ -36,13 +36,11 @@ static bool is_enabled(struct tl_doctor *doctor, const char *service)
 {
     char text[TL_PATH_MAX];
 
-    (void)snprintf(text, sizeof text,
-                   "/etc/systemd/system/multi-user.target.wants/%s@%.64s.service", service,
-                   doctor->unit);
+    TL_FORMAT(text, "/etc/systemd/system/multi-user.target.wants/%s@%.64s.service", service,
+              doctor->unit);
     if (tl_file_exists(text))
         return true;
-    (void)snprintf(text, sizeof text, "run: sudo systemctl enable --now %s@%.64s", service,
-                   doctor->unit);
+    TL_FORMAT(text, "run: sudo systemctl enable --now %s@%.64s", service, doctor->unit);
     tl_doctor_add(doctor, TL_DOCTOR_WARNING, text, "%s@%s does not start with the machine", service,
                   doctor->unit);
     return false;
@@ -66,7 +64,7 @@ static void units_check(struct tl_doctor *doctor)
                       "the packages' services do not run this member");
         return;
     }
-    for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(units); i++)
         if (!tl_doctor_lacks(doctor, units[i].file))
             all = is_enabled(doctor, units[i].service) && all;
     if (all)

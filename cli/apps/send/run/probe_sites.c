@@ -33,7 +33,7 @@ bool tl_probe_site(struct tl_site_answer *answer, const char *dir, enum tl_site_
     struct tl_site_question question = {
         .url = page, .mark = kinds[kind].mark, .timeout_ms = WAIT_MS};
 
-    (void)snprintf(page, sizeof page, "%s%s", url, kinds[kind].path);
+    TL_FORMAT(page, "%s%s", url, kinds[kind].path);
     tl_site_probe(&question, answer);
     if (answer->end == TL_PROBE_NOT_TRUSTED &&
         tl_path_join(root, sizeof root, dir, TL_SITE_ROOT_FILE) && tl_file_exists(root)) {
@@ -51,7 +51,7 @@ static bool local_check(struct tl_doctor *doctor, enum tl_site_kind kind,
     char url[sizeof site->local + 8u];
     bool ours;
 
-    (void)snprintf(url, sizeof url, "http://%s", site->local);
+    TL_FORMAT(url, "http://%s", site->local);
     ours = tl_probe_site(&answer, doctor->dir, kind, url);
     if (ours)
         tl_doctor_add(doctor, TL_DOCTOR_OK, NULL, "the service answers at %s", site->local);

@@ -24,7 +24,7 @@ static enum tl_status save(const struct tl_round *round, const struct tl_summary
     char path[TL_PATH_MAX];
     const enum tl_status status = tl_dir_make(round->plan->out, TL_FILE_SECRET, why);
 
-    (void)snprintf(path, sizeof path, "%s/summary.txt", round->plan->out);
+    TL_FORMAT(path, "%s/summary.txt", round->plan->out);
     return status == TL_OK ? tl_file_write(path, tl_bytes_str(summary->text), TL_FILE_SECRET, why)
                            : status;
 }
@@ -70,7 +70,7 @@ void tl_staff_email(const struct tl_round *round, struct tl_smtp *smtp,
     struct tl_email email = *words;
 
     tl_random(&chance, sizeof chance);
-    (void)snprintf(id, sizeof id, "summary%016" PRIx64, chance);
+    TL_FORMAT(id, "summary%016" PRIx64, chance);
     email.id = id;
     email.to_staff = true;
     *handoff = (struct tl_handoff){.kind = TL_HANDOFF_DOWN};
@@ -78,8 +78,7 @@ void tl_staff_email(const struct tl_round *round, struct tl_smtp *smtp,
         room_wait(round, &why) == TL_OK)
         tl_smtp_send(smtp, email.to, tl_bytes(message, len), handoff);
     else
-        (void)snprintf(handoff->detail, sizeof handoff->detail, "%.*s",
-                       (int)sizeof handoff->detail - 1, why.text);
+        TL_FORMAT(handoff->detail, "%.*s", (int)sizeof handoff->detail - 1, why.text);
     if (has_limits(round) &&
         (handoff->kind == TL_HANDOFF_TAKEN || handoff->kind == TL_HANDOFF_UNCLEAR))
         tl_allowance_note(round->records);
@@ -121,7 +120,7 @@ bool tl_staff_alert(const struct tl_round *round, const char *subject, const cha
     struct tl_why why = {0};
     bool left = false;
 
-    (void)snprintf(alert.subject, sizeof alert.subject, "%s", subject);
+    TL_COPY(alert.subject, subject);
     tl_run_command_drop(alert.text);
     if (email_all(round, &alert, &left, &why) != TL_OK)
         tl_warning("cannot send all staff the alert \"%s\": %s", subject, why.text);
@@ -160,8 +159,8 @@ static void fault_tell(const struct tl_round *round, const struct tl_json *hold)
     char told[32];
     char tried[32];
 
-    (void)snprintf(told, sizeof told, "fault_told_%d", (int)tl_json_get_int(hold, "way"));
-    (void)snprintf(tried, sizeof tried, "fault_tried_%d", (int)tl_json_get_int(hold, "way"));
+    TL_FORMAT(told, "fault_told_%d", (int)tl_json_get_int(hold, "way"));
+    TL_FORMAT(tried, "fault_tried_%d", (int)tl_json_get_int(hold, "way"));
     if (tl_sender_number(round->records, told) == since_s ||
         tl_now_s() - tl_sender_number(round->records, tried) < ALARM_RETRY_S)
         return;

@@ -152,7 +152,7 @@ static void servers_forget(struct tl_rewriting *w)
                                        "mailbox_ca_file",
                                        "mailbox_tls"};
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         put(w, "email", keys[i], "");
     if (w->change->setting == TL_SETTING_LOGIN || !is_folder(written(w, "email", "mailbox")))
         put(w, "email", "mailbox", "");
@@ -372,8 +372,7 @@ enum tl_status tl_settings_rewrite(const struct tl_round *round,
     if (change->setting == TL_SETTING_TEMPLATE &&
         (tl_wording_shipped(change->subject) == NULL || strchr(change->subject, '/') == NULL))
         return tl_why_set(why, TL_ERR_USAGE, "there is no such template");
-    (void)snprintf(w.folder, sizeof w.folder, "%.*s",
-                   (int)(strrchr(round->config, '/') - round->config), round->config);
+    TL_FORMAT(w.folder, "%.*s", (int)(strrchr(round->config, '/') - round->config), round->config);
     w.status = tl_text_file(round->config, TL_YAML_BYTES_MAX, &was, &len, why);
     if (w.status != TL_OK)
         return w.status;

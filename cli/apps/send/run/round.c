@@ -115,13 +115,11 @@ void tl_run_append_money(char out[TL_ROUTINE_TEXT], const struct tl_json *row, c
 {
     const struct tl_currency *currency =
         tl_currency_coded(tl_bytes_str(tl_json_get_str(row, "currency")));
-    char text[TL_MONEY_TEXT];
 
-    tl_run_append(
-        out, "%s",
-        tl_money_text(text, tl_json_get_int(row, key),
-                      currency != NULL ? currency->number : tl_json_get_int(row, "currency"),
-                      TL_MONEY_FULL));
+    tl_run_append(out, "%s",
+                  TL_MONEY(tl_json_get_int(row, key),
+                           currency != NULL ? currency->number : tl_json_get_int(row, "currency"),
+                           TL_MONEY_FULL));
 }
 
 void tl_run_command_drop(char *text)
@@ -290,7 +288,7 @@ void tl_round_keep(const struct tl_round *round, const char *name, struct tl_rou
         tl_warning("%s: %s", name, job->text);
     if (job->state == TL_ROUTINE_OK && before.state != TL_ROUTINE_OK)
         tl_note("%s: in order again", name);
-    (void)snprintf(key, sizeof key, "failure %s %d", name, round->today);
+    TL_FORMAT(key, "failure %s %d", name, round->today);
     if (job->state == TL_ROUTINE_FAILED && before.state != TL_ROUTINE_FAILED)
         tl_round_tell(round,
                       (struct tl_routine_event){

@@ -108,7 +108,7 @@ static enum tl_status places_find(struct routine *r, struct tl_why *why)
         return status;
     cut_last(r->dir);
     if (ws->place.folder[0] != '\0')
-        (void)snprintf(r->bell, sizeof r->bell, "%s/" TL_CHANGES_BELL, ws->place.folder);
+        TL_FORMAT(r->bell, "%s/" TL_CHANGES_BELL, ws->place.folder);
     if (!tl_file_exists(r->config) && !may_lack_settings(r))
         return tl_why_field(why, TL_ERR_USAGE, "config", "there are no settings in '%s'",
                             r->config);
@@ -148,11 +148,11 @@ static enum tl_status context_hand_on(const struct tl_workspace_config *config, 
                                      {"TALLY_RECORDS", config->records}};
     char seconds[16];
 
-    for (size_t i = 0; i < sizeof values / sizeof values[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(values); i++)
         if ((values[i][1] != NULL ? setenv(values[i][0], values[i][1], 1)
                                   : unsetenv(values[i][0])) != 0)
             return tl_why_errno(why, TL_ERR_NO_MEMORY, "cannot set %s", values[i][0]);
-    (void)snprintf(seconds, sizeof seconds, "%u", config->timeout_ms / 1000u);
+    TL_FORMAT(seconds, "%u", config->timeout_ms / 1000u);
     if (setenv("TALLY_TIMEOUT", seconds, 1) != 0)
         return tl_why_errno(why, TL_ERR_NO_MEMORY, "cannot set TALLY_TIMEOUT");
     return TL_OK;
@@ -364,7 +364,7 @@ static void staff_find(struct routine *r)
     struct tl_why ignored = {0};
 
     if (tl_staff_url(r->ws, r->pages, &ignored) != TL_OK)
-        (void)snprintf(r->pages, sizeof r->pages, "http://" TL_STAFF_LISTEN);
+        TL_FORMAT(r->pages, "http://" TL_STAFF_LISTEN);
     if (plan == NULL || plan->staff_named || r->loaded->settings.email.from == NULL)
         return;
     plan->staff[0] = r->first_admin;
@@ -591,7 +591,7 @@ static enum tl_status check(struct tl_call *call, struct tl_why *why)
         return status;
     row = tl_json_object();
     tl_json_set_str(row, "settings", r.config);
-    tl_json_set(row, "live", tl_json_bool(r.loaded->settings.live));
+    tl_json_set_bool(row, "live", r.loaded->settings.live);
     loaded_free(r.loaded);
     return tl_emit(call->sink, &shape, &row, why);
 }

@@ -32,8 +32,7 @@ static void foreseen_tell(const struct tl_round *round, const struct tl_json *st
     char text[TL_ROUTINE_TEXT] = "";
     char name[120];
 
-    (void)snprintf(name, sizeof name, TOLD "%s %s", begun ? "begun" : "near",
-                   tl_json_get_str(stop, "key"));
+    TL_FORMAT(name, TOLD "%s %s", begun ? "begun" : "near", tl_json_get_str(stop, "key"));
     tl_run_append_lines(text, "%s\n\n%s:\n%s%s\n", tl_json_get_str(stop, "text"),
                         tl_json_get_str(stop, "action"), round->pages,
                         tl_json_get_str(stop, "page"));
@@ -58,7 +57,7 @@ static const char *hold_of(const struct tl_round *round, char cause[TL_ROUTINE_T
     if (!round->settings->live || round->settings->test_address != NULL ||
         tl_sender_number(round->records, "stopped") != 0)
         return NULL;
-    for (size_t i = 0; i < sizeof jobs / sizeof jobs[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(jobs); i++) {
         tl_routine_job_read(round->records, jobs[i], &job);
         (void)snprintf(cause, TL_ROUTINE_TEXT, "%s", job.text);
         if (job.state == TL_ROUTINE_FAILED)

@@ -155,10 +155,8 @@ static void count_add(struct writing *w, const char *command, const char *what, 
 static void report_ask(struct writing *w, const char *command, struct tl_rows_visitor visitor)
 {
     struct tl_run_words words = tl_run_words_of(command);
-    char since[11];
 
-    tl_date_text(since, w->round->today - TL_MONEY_WEEK_DAYS);
-    tl_run_option(&words, "since", since);
+    tl_run_option(&words, "since", TL_DATE(w->round->today - TL_MONEY_WEEK_DAYS));
     tl_json_free(ask(w, words, visitor));
 }
 
@@ -190,7 +188,7 @@ static void count_kind(void *host, const char *list, const struct tl_json *row)
     (void)list;
     while (at + 1u < KINDS_MAX && kinds->count[at] > 0 && strcmp(kinds->name[at], kind) != 0)
         at++;
-    (void)snprintf(kinds->name[at], sizeof kinds->name[at], "%s", kind);
+    TL_COPY(kinds->name[at], kind);
     kinds->count[at]++;
 }
 
@@ -201,7 +199,7 @@ static bool is_told_elsewhere(const struct tl_round *round, const char *kind)
                                           "notice",   "settlement_offer", "reply"};
     const bool live = round->settings->live && round->settings->test_address == NULL;
 
-    for (size_t i = 0; i < sizeof senders / sizeof senders[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(senders); i++)
         if (strcmp(kind, senders[i]) == 0)
             return live;
     if (strcmp(kind, "call") == 0 || strcmp(kind, "campaign") == 0)
@@ -255,7 +253,7 @@ static const char *page_of(const char *topic)
                                            {"not_live", "/settings/sending"},
                                            {"outbox", "/outbox"}};
 
-    for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(pages); i++)
         if (strcmp(topic, pages[i][0]) == 0)
             return pages[i][1];
     return "/sending";
@@ -378,7 +376,7 @@ static void debit_files_add(struct writing *w)
     int64_t count = 0;
     DIR *dir;
 
-    (void)snprintf(folder, sizeof folder, "%s/debits", w->round->plan->out);
+    TL_FORMAT(folder, "%s/debits", w->round->plan->out);
     dir = opendir(folder);
     if (dir == NULL)
         return;
@@ -476,21 +474,19 @@ static void print(struct tl_summary *summary, const struct writing *w)
     const size_t failed = tl_json_count(w->lines[FAILED]);
     const size_t person = tl_json_count(w->lines[PERSON]);
     char verdict[80] = "nothing needs you";
-    char date[11];
     size_t len;
     FILE *to = open_memstream(&summary->text, &len);
 
     if (to == NULL)
         tl_mem_out();
     if (tl_json_count(w->lines[SAFETY]) > 0)
-        (void)snprintf(verdict, sizeof verdict, "a safety concern, read it now");
+        TL_FORMAT(verdict, "a safety concern, read it now");
     else if (failed > 0)
-        (void)snprintf(verdict, sizeof verdict, "%zu failed, %zu to do", failed, person);
+        TL_FORMAT(verdict, "%zu failed, %zu to do", failed, person);
     else if (person > 0)
-        (void)snprintf(verdict, sizeof verdict, "%zu to do", person);
-    tl_date_text(date, w->round->today);
-    (void)snprintf(summary->subject, sizeof summary->subject, "Collections at %s, %s: %s",
-                   w->round->member, date, verdict);
+        TL_FORMAT(verdict, "%zu to do", person);
+    TL_FORMAT(summary->subject, "Collections at %s, %s: %s", w->round->member,
+              TL_DATE(w->round->today), verdict);
     (void)fprintf(to, "%s\n", summary->subject);
     for (size_t i = 0; i < SECTIONS; i++)
         if (tl_json_count(w->lines[i]) > 0 || (i > FAILED && i < BLOCKED))

@@ -122,7 +122,7 @@ static void see_money(struct seen *seen, const struct tl_json *row)
     tl_run_append(seen->money, "%s", seen->money[0] != '\0' ? "; " : "");
     tl_run_append_money(seen->money, row, "posted_minor");
     tl_run_append(seen->money, " posted");
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(parts); i++) {
         if (tl_json_get_int(row, parts[i][0]) == 0)
             continue;
         tl_run_append(seen->money, ", ");
@@ -235,12 +235,10 @@ static void note_end(FILE *note, const struct seen *seen, const struct tl_taken 
 static void quarantine_add(struct tl_run_words *words, const struct tl_round *round,
                            const struct tl_inbox_file *file)
 {
-    char date[11];
     char folder[TL_PATH_MAX];
 
-    tl_date_text(date, round->today);
-    (void)snprintf(folder, sizeof folder, "%s/done/%s/import/%.64s", round->plan->in, date,
-                   file->group);
+    TL_FORMAT(folder, "%s/done/%s/import/%.64s", round->plan->in, TL_DATE(round->today),
+              file->group);
     if (tl_dir_make(folder, TL_FILE_SECRET, NULL) == TL_OK)
         tl_run_word(words, "--quarantine=%s/%.150s.%" PRIu64 ".quarantine.csv", folder, file->name,
                     file->inode);

@@ -306,7 +306,7 @@ enum tl_status tl_task_do(const struct tl_task *t, struct tl_why *why)
                  {TL_DROPPED_CLOSE_TASK, dropped_file_resolve},
                  {TL_DROPPED_REPLACE_TASK, dropped_file_resolve}};
 
-    for (size_t i = 0; i < sizeof tasks / sizeof tasks[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(tasks); i++)
         if (strcmp(tasks[i].name, t->change->subject) == 0)
             return tasks[i].act(t, why);
     return tl_why_set(why, TL_ERR_USAGE, "there is no such task");

@@ -88,7 +88,7 @@ static bool is_portal_url(const char *url)
     static const char *const starts[] = {"https://", "http://127.0.0.1:", "http://localhost:"};
     static const char *const rests[] = {HOST_LETTERS DIGITS ".-:", DIGITS, DIGITS};
 
-    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(starts); i++) {
         const size_t len = strlen(starts[i]);
 
         if (strncmp(url, starts[i], len) == 0)
@@ -102,7 +102,7 @@ bool tl_send_portal_fits(const char *url)
     const struct tl_bytes bare = tl_trimmed(tl_bytes_str(url), "", "/");
     char text[PORTAL_MAX + 1u];
 
-    (void)snprintf(text, sizeof text, "%.*s", (int)bare.len, url);
+    TL_FORMAT(text, "%.*s", (int)bare.len, url);
     return strlen(url) <= PORTAL_MAX && strlen(url) <= bare.len + 1u && is_portal_url(text);
 }
 

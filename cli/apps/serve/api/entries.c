@@ -57,7 +57,7 @@ static void item_read(struct item *item, const struct tl_api_request *r,
         job->status = tl_entry_schema_check(&job->request, &job->why);
     if (ref == NULL || (job->request.ref != NULL && job->request.ref[0] != '\0'))
         return;
-    (void)snprintf(item->ref, sizeof item->ref, place > 0 ? "%s-%zu" : "%s", ref, place);
+    TL_FORMAT(item->ref, place > 0 ? "%s-%zu" : "%s", ref, place);
     job->request.ref = item->ref;
 }
 
@@ -71,7 +71,7 @@ static void translate(struct tl_post_job *job)
     const char *field = job->why.field != NULL ? job->why.field : "";
 
     job->why.field = NULL;
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(names); i++)
         if (strcmp(field, names[i][0]) == 0)
             job->why.field = names[i][1];
     if (strcmp(field, "entry") == 0 || strcmp(field, "personal_data") == 0 ||

@@ -139,7 +139,7 @@ static void set_next(struct tl_json *body, const struct tl_api_request *r, const
 {
     char cursor[CURSOR_TEXT];
 
-    (void)snprintf(cursor, sizeof cursor, "%.32s%" PRIx64, id != NULL ? id : "", offset);
+    TL_FORMAT(cursor, "%.32s%" PRIx64, id != NULL ? id : "", offset);
     tl_json_set(body, "next", id != NULL ? link_to(r->ask->target, cursor) : tl_json_null());
     tl_json_set(body, "next_cursor", id != NULL ? tl_json_str(cursor) : tl_json_null());
 }
@@ -164,7 +164,7 @@ static enum tl_status begin(struct tl_sink *sink, struct tl_why *why)
     while (s->columns != NULL && !(s->list && tl_section_in(s, TL_IN_JSON)))
         s++;
     p->section = (size_t)(s - sink->shape->section);
-    (void)snprintf(p->key, sizeof p->key, "%s", s->key != NULL ? s->key : "data");
+    TL_COPY(p->key, s->key != NULL ? s->key : "data");
     return tl_emit_begin(p->tree, sink->shape, why);
 }
 

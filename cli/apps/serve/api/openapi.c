@@ -90,9 +90,9 @@ static struct tl_json *parameter(const struct tl_param *param, bool in_path)
     tl_json_set_str(object, "name", param->name);
     tl_json_set_str(object, "in", in_path ? "path" : "query");
     tl_json_set_str(object, "description", param->about);
-    tl_json_set(object, "required", tl_json_bool(param->required));
+    tl_json_set_bool(object, "required", param->required);
     if (param->kind == TL_PARAM_LIST)
-        tl_json_set(object, "explode", tl_json_bool(false));
+        tl_json_set_bool(object, "explode", false);
     tl_json_set(object, "schema", tl_param_schema(param));
     return object;
 }
@@ -132,7 +132,7 @@ static void add_member(struct tl_json *schema, const char *name, const char *lit
     char path[NAME_TEXT];
 
     TL_CHECK(tl_json_get(tl_json_get(schema, "properties"), name) == NULL);
-    (void)snprintf(path, sizeof path, "properties %s", name);
+    TL_FORMAT(path, "properties %s", name);
     tl_doc_put(schema, path, tl_doc_literal(literal));
 }
 
@@ -215,7 +215,7 @@ static struct tl_json *responses(const struct tl_route *route, struct tl_json *d
         tl_json_set(
             all, "207",
             success("Recorded, but flagged as a violation, or denied in part", route, document));
-    for (size_t i = 0; i < sizeof failures / sizeof failures[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(failures); i++)
         if (applies[failures[i].when])
             tl_json_set(all, failures[i].code,
                         tl_doc_content(failures[i].description, "application/problem+json",
@@ -234,9 +234,8 @@ static struct tl_json *description_of(const struct tl_operation *operation)
     char text[1200];
 
     tl_words_print(&tl_token_right_words, (uint16_t)needs, rights, sizeof rights);
-    (void)snprintf(text, sizeof text, "%s%sRights: %s.",
-                   operation->about != NULL ? operation->about : "",
-                   operation->about != NULL ? "\n\n" : "", needs != 0 ? rights : "none");
+    TL_FORMAT(text, "%s%sRights: %s.", operation->about != NULL ? operation->about : "",
+              operation->about != NULL ? "\n\n" : "", needs != 0 ? rights : "none");
     return tl_json_str(text);
 }
 

@@ -317,14 +317,14 @@ static const struct tl_route routes[] = {
 
 const struct tl_route *tl_route_at(size_t index)
 {
-    return index < sizeof routes / sizeof routes[0] ? &routes[index] : NULL;
+    return index < TL_COUNT(routes) ? &routes[index] : NULL;
 }
 
 bool tl_route_has(const struct tl_route *route, const char *name)
 {
     char slot[64];
 
-    (void)snprintf(slot, sizeof slot, "{%s}", name);
+    TL_FORMAT(slot, "{%s}", name);
     return strstr(route->path, slot) != NULL;
 }
 
@@ -343,7 +343,7 @@ static bool fits(const struct tl_route *route, const struct tl_json *path, struc
                          : !tl_bytes_eq(tl_bytes(at, len), tl_bytes_str(segment)))
             return false;
         if (at[0] == '{' && args != NULL) {
-            (void)snprintf(name, sizeof name, "%.*s", (int)len - 2, at + 1);
+            TL_FORMAT(name, "%.*s", (int)len - 2, at + 1);
             tl_json_set(
                 args, name,
                 tl_param_from_text(tl_param_named(route->operation->params, name), segment));

@@ -28,7 +28,7 @@ enum tl_status tl_veil_entry(const struct tl_api_request *r, const char *type, s
                                            "DOCUMENT_WITHDRAWN", "PERSON_MATCH"};
     const struct tl_type_info *info = type != NULL ? tl_type_named(tl_bytes_str(type)) : NULL;
 
-    for (size_t i = 0; info != NULL && i < sizeof personal / sizeof personal[0]; i++)
+    for (size_t i = 0; info != NULL && i < TL_COUNT(personal); i++)
         if (is_veiled(r) && strcmp(info->name, personal[i]) == 0)
             return tl_why_field(why, TL_ERR_DENIED, "type",
                                 "%s changes personal data, and the token lacks the right: vault",
@@ -140,7 +140,7 @@ static void note_columns(struct tl_json *personal, const struct tl_shape *shape)
     for (const struct tl_section *s = shape->section; s->columns != NULL; s++)
         for (const struct tl_column *column = s->columns; column->key != NULL; column++)
             if (column->personal && strcmp(column->key, "number") != 0)
-                tl_json_set(personal, column->key, tl_json_bool(true));
+                tl_json_set_bool(personal, column->key, true);
 }
 
 static struct tl_json *personal_columns(const struct tl_operation *operation)

@@ -1,6 +1,8 @@
 /* Chooses an axis and writes its labels. */
 #include "axis.h"
 
+#include "tl/basics.h"
+
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -52,10 +54,10 @@ const char *tl_axis_label(char out[TL_AXIS_LABEL], const struct tl_axis *axis, i
     char fraction[4] = "";
     size_t scale = 0;
 
-    for (; tenths >= 10000 && scale + 1 < sizeof scales / sizeof scales[0]; scale++)
+    for (; tenths >= 10000 && scale + 1 < TL_COUNT(scales); scale++)
         tenths /= 1000;
     if (fmod(tenths, 10) != 0)
-        (void)snprintf(fraction, sizeof fraction, ".%c", '0' + (int)fmod(tenths, 10));
+        TL_FORMAT(fraction, ".%c", '0' + (int)fmod(tenths, 10));
     (void)snprintf(out, TL_AXIS_LABEL, "%s%.8s%.0f%s%s%.8s", n < 0 ? "-" : "",
                    unit->before != NULL ? unit->before : "", floor(tenths / 10), fraction,
                    scales[scale], unit->after != NULL ? unit->after : "");

@@ -121,7 +121,7 @@ static struct tl_json *grid_of(const struct tl_chart *chart, const struct scale 
 
         set_number(line, "y", y_of(scale, tl_axis_value(&scale->axis, n)));
         tl_json_set_str(line, "label", tl_axis_label(label, &scale->axis, n, &chart->unit));
-        tl_json_set(line, "zero", tl_json_bool(n == 0 && scale->axis.low < 0));
+        tl_json_set_bool(line, "zero", n == 0 && scale->axis.low < 0);
         tl_json_add(grid, line);
     }
     return grid;
@@ -232,7 +232,7 @@ struct tl_json *tl_chart_bars(const struct tl_chart *chart)
 
         set_text(bar, "title", chart->point[i].title);
         set_text(bar, "href", chart->point[i].href);
-        tl_json_set(bar, "later", tl_json_bool(chart->point[i].later));
+        tl_json_set_bool(bar, "later", chart->point[i].later);
         tl_json_set(bar, "parts", parts_of(chart, &scale, i));
         tl_json_set(bar, "range", range_of(chart, &scale, i));
         tl_json_add(bars, bar);
@@ -326,7 +326,7 @@ static struct tl_json *line_of(const struct tl_chart *chart, const struct scale 
         const bool beside = end.x < 20 && is_crossed(chart, scale, series, count - 1u, 0, end.y) &&
                             !is_crossed(chart, scale, series, count, end.y - 10, end.y + 10);
 
-        tl_json_set(line, "beside", tl_json_bool(beside));
+        tl_json_set_bool(line, "beside", beside);
         tl_json_set_str(line, "end", chart->series[series].end);
         set_number(line, "end_y", label_y(labels, end, beside));
     }

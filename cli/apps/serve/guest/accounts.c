@@ -21,8 +21,8 @@ static struct tl_json *states_of(const char *chosen)
 
         tl_json_set_str(state, "word", tl_param_word(param, i));
         tl_json_set(state, "text", tl_say_label(tl_param_word(param, i)));
-        tl_json_set(state, "chosen",
-                    tl_json_bool(chosen != NULL && strcmp(chosen, tl_param_word(param, i)) == 0));
+        tl_json_set_bool(state, "chosen",
+                         chosen != NULL && strcmp(chosen, tl_param_word(param, i)) == 0);
         tl_json_add(states, state);
     }
     return states;
@@ -38,9 +38,9 @@ static void show_accounts(struct tl_page *page)
 
     if (list == NULL)
         return;
-    (void)snprintf(next, sizeof next, "%lld",
-                   (long long)tl_json_get_int(list, "offset") +
-                       (long long)tl_json_count(tl_json_get(list, "accounts")));
+    TL_FORMAT(next, "%lld",
+              (long long)tl_json_get_int(list, "offset") +
+                  (long long)tl_json_count(tl_json_get(list, "accounts")));
     if (tl_json_get_bool(list, "more"))
         tl_json_set(page->data, "next",
                     TL_LINK("/accounts", "search", search, "state", state, "offset", next));
@@ -94,7 +94,7 @@ static void add_actions(struct tl_page *page, const struct tl_json *account)
         tl_json_set_str(action, "title", form->title);
         tl_json_add(lists[tl_json_count(lists[0]) >= ACTIONS_SHOWN], action);
     }
-    tl_json_set(page->data, "has_more", tl_json_bool(tl_json_count(lists[1]) > 0));
+    tl_json_set_bool(page->data, "has_more", tl_json_count(lists[1]) > 0);
     tl_json_set(page->data, "actions", lists[0]);
     tl_json_set(page->data, "more", lists[1]);
 }
@@ -130,8 +130,8 @@ static struct tl_json *requests_of(const struct tl_page *page, const struct tl_j
         request = tl_json_object();
         tl_json_set_str(request, "request", tl_json_get_str(row, "request"));
         tl_json_set(request, "text", tl_say_sentence(tl_json_get_str(row, "text")));
-        tl_json_set(request, "answers",
-                    tl_json_bool(tl_guest_is_client(page) && (page->can & TL_CAN_MANAGE) != 0));
+        tl_json_set_bool(request, "answers",
+                         tl_guest_is_client(page) && (page->can & TL_CAN_MANAGE) != 0);
         tl_json_add(requests, request);
     }
     return requests;
@@ -174,8 +174,7 @@ static void show_account(struct tl_page *page)
         data, "payments",
         tl_guest_table(page, shape, "payments", account, "date paid_to payment amount_minor"));
     tl_json_set(data, "documents", tl_json_keep(tl_json_get(documents, "documents")));
-    tl_json_set(data, "has_documents",
-                tl_json_bool(tl_json_count(tl_json_get(data, "documents")) > 0));
+    tl_json_set_bool(data, "has_documents", tl_json_count(tl_json_get(data, "documents")) > 0);
     add_actions(page, account);
     tl_page_show(page, "guest/account", "Account");
 }
@@ -207,7 +206,7 @@ static void use_path(struct tl_page *page, const char *path)
         return;
     while (form->path != NULL && strcmp(form->path, path) != 0)
         form++;
-    (void)snprintf(back, sizeof back, "/accounts/%s", tl_json_get_str(account, "case"));
+    TL_FORMAT(back, "/accounts/%s", tl_json_get_str(account, "case"));
     if (form->path == NULL)
         (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
     else

@@ -24,7 +24,7 @@ static bool add_terms(struct tl_page *page)
         return false;
     tl_json_set_str(page->data, "business", tl_json_get_str(guest, "name"));
     tl_json_set_str(page->data, "host", tl_json_get_str(guest, "host"));
-    tl_json_set(page->data, "client", tl_json_bool(tl_guest_is_client(page)));
+    tl_json_set_bool(page->data, "client", tl_guest_is_client(page));
     tl_json_set(page->data, "organization",
                 tl_say("%lld", (long long)tl_json_get_int(guest, "organization")));
     if (others > 0)
@@ -124,7 +124,7 @@ static bool add_proposal(struct tl_page *page)
 
     for (size_t i = 0; i < tl_json_count(rows); i++)
         if (tl_json_has_str(tl_json_at(rows, i), "state", "to_accept"))
-            tl_json_set(page->data, "offered", tl_json_bool(true));
+            tl_json_set_bool(page->data, "offered", true);
     return result != NULL;
 }
 
@@ -151,8 +151,8 @@ static void show_overview(struct tl_page *page)
     }
     for (size_t i = 0; i < tl_json_count(tl_json_get(summary, "needs")); i++)
         tl_json_add(needs, need_of(tl_json_at(tl_json_get(summary, "needs"), i)));
-    tl_json_set(page->data, "any", tl_json_bool(tl_json_count(totals) > 0));
-    tl_json_set(page->data, "needed", tl_json_bool(tl_json_count(needs) > 0));
+    tl_json_set_bool(page->data, "any", tl_json_count(totals) > 0);
+    tl_json_set_bool(page->data, "needed", tl_json_count(needs) > 0);
     tl_json_set(page->data, "figures", figures);
     tl_json_set(page->data, "needs", needs);
     tl_guest_remember(page);

@@ -106,8 +106,7 @@ void tl_guest_use_form(struct tl_page *page, const struct tl_guest_form *form, c
     tl_json_set_str(page->data, "button", form->button);
     tl_json_set_str(page->data, "crumb", crumb);
     tl_json_set_str(page->data, "back", back);
-    tl_json_set(page->data, "upload",
-                tl_json_bool(tl_param_named(form->operation->params, "file") != NULL));
+    tl_json_set_bool(page->data, "upload", tl_param_named(form->operation->params, "file") != NULL);
     tl_json_set(page->data, "form",
                 tl_form_tree(page, &(struct tl_form){.fields = fields, .invalid = why.field}));
     tl_page_show(page, "guest/form", form->title);

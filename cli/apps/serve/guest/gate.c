@@ -163,15 +163,10 @@ void tl_guest_remember(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;
 
-    (void)snprintf(visit->set_cookie[1], sizeof visit->set_cookie[1],
-                   CODE_COOKIE "=%" PRIu32 "; Path=" TL_GUEST_PAGES
-                               "; HttpOnly; SameSite=Lax; Max-Age=%d",
-                   visit->web->cookie, row_of(page)->number, REMEMBER_S);
-}
-
-static void copy_member(void *to, const char *key, const struct tl_json *value)
-{
-    tl_json_set(to, key, tl_json_keep(value));
+    TL_FORMAT(visit->set_cookie[1],
+              CODE_COOKIE "=%" PRIu32 "; Path=" TL_GUEST_PAGES
+                          "; HttpOnly; SameSite=Lax; Max-Age=%d",
+              visit->web->cookie, row_of(page)->number, REMEMBER_S);
 }
 
 static void offer_code(struct tl_page *page, struct tl_json *layout)
@@ -180,11 +175,11 @@ static void offer_code(struct tl_page *page, struct tl_json *layout)
     char name[sizeof page->visit->web->cookie + 8u];
     char code[12] = "";
 
-    (void)snprintf(name, sizeof name, CODE_COOKIE, page->visit->web->cookie);
+    TL_FORMAT(name, CODE_COOKIE, page->visit->web->cookie);
     tl_visit_cookie(page, name, code, sizeof code);
     if (code[0] != '\0' && code[strspn(code, "0123456789")] == '\0')
         tl_json_set_str(typed, "organization", code);
-    tl_json_each(tl_json_get(layout, "typed"), copy_member, typed);
+    tl_json_merge(typed, tl_json_get(layout, "typed"));
     tl_json_set(layout, "typed", typed);
 }
 
@@ -203,7 +198,7 @@ static struct tl_json *menu_of(const struct tl_page *page)
     const char *first = tl_json_chars(tl_json_at(page->visit->target.path, 0));
     struct tl_json *items = tl_json_array();
 
-    for (size_t i = 0; i < sizeof menu / sizeof menu[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(menu); i++) {
         struct tl_json *item;
 
         if ((menu[i].needs & ~page->can) != 0)
@@ -212,8 +207,7 @@ static struct tl_json *menu_of(const struct tl_page *page)
         tl_json_set_str(item, "title", menu[i].title);
         tl_json_set_str(item, "link", menu[i].link);
         tl_json_set_str(item, "icon", menu[i].icon);
-        tl_json_set(item, "current",
-                    tl_json_bool(first != NULL && strcmp(first, menu[i].link + 1) == 0));
+        tl_json_set_bool(item, "current", first != NULL && strcmp(first, menu[i].link + 1) == 0);
         tl_json_add(items, item);
     }
     return items;
@@ -223,7 +217,7 @@ static void lay_out(struct tl_page *page, struct tl_json *layout)
 {
     struct tl_json *me;
 
-    tl_json_set(layout, "guest", tl_json_bool(true));
+    tl_json_set_bool(layout, "guest", true);
     tl_json_set(layout, "can", tl_visit_abilities(page->can));
     if (!page->visit->signed_in) {
         offer_code(page, layout);

@@ -25,7 +25,7 @@ static void add_outcome(struct tl_page *page, const struct tl_guest_form *form,
     if (tl_json_get_int(result, "rejected") > 0)
         tl_page_warn(page,
                      "rows with a problem are left out.  Correct them, and send the file again");
-    tl_json_set(page->data, "has_outcome", tl_json_bool(true));
+    tl_json_set_bool(page->data, "has_outcome", true);
     tl_json_set(page->data, "outcome",
                 tl_guest_facts(shape->section, result, "rows known rejected amount_minor"));
     tl_json_set(page->data, "problems",
@@ -88,10 +88,9 @@ static void show_statement(struct tl_page *page)
                                    "state mode collected_minor direct_minor commission_minor "
                                    "costs_minor remitted_minor invoice_minor open_minor"));
         tl_json_add(sums, sum);
-        if (tl_json_get_bool(row, "to_agree"))
-            tl_json_set(page->data, "to_agree", tl_json_bool(true));
-        if (tl_json_get_int(row, "open_minor") != 0 && !tl_guest_is_client(page))
-            tl_json_set(page->data, "invoiced", tl_json_bool(true));
+        tl_json_set_flag(page->data, "to_agree", tl_json_get_bool(row, "to_agree"));
+        tl_json_set_flag(page->data, "invoiced",
+                         tl_json_get_int(row, "open_minor") != 0 && !tl_guest_is_client(page));
     }
     tl_json_set_str(page->data, "month", tl_page_exact(page, "month"));
     tl_json_set(page->data, "called", tl_say_date(tl_json_get(page->data, "month")));
@@ -109,7 +108,7 @@ static void use_month_form(struct tl_page *page, const struct tl_guest_form *for
 
     if (tl_guest_look_up(page, &tl_op_guest_statement, "month") == NULL)
         return;
-    (void)snprintf(back, sizeof back, "/statements/%s", tl_page_exact(page, "month"));
+    TL_FORMAT(back, "/statements/%s", tl_page_exact(page, "month"));
     tl_guest_use_form(page, form, tl_page_exact(page, "month"), back);
 }
 
@@ -127,7 +126,7 @@ static void give(struct tl_page *page, const struct tl_operation *operation, con
 {
     char name[48];
 
-    (void)snprintf(name, sizeof name, "statement-%.7s.%s", tl_page_exact(page, "month"), ending);
+    TL_FORMAT(name, "statement-%.7s.%s", tl_page_exact(page, "month"), ending);
     tl_guest_download(page, operation, "month", name);
 }
 

@@ -96,7 +96,7 @@ static const char *tone_of(const char *state)
     } tones[] = {{"open", "info"},    {"waiting", "warn"},  {"paid", "good"},
                  {"settled", "good"}, {"approved", "good"}, {"declined", "bad"}};
 
-    for (size_t i = 0; i < sizeof tones / sizeof tones[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(tones); i++)
         if (strcmp(state, tones[i].state) == 0)
             return tones[i].tone;
     return "plain";
@@ -114,7 +114,7 @@ static struct tl_json *cell_of(const struct tl_section *section, const struct tl
 
     tl_json_set(cell, "label", tl_say_label(column->title));
     tl_json_set(cell, "text", words_of(section, column, row));
-    tl_json_set(cell, "figure", tl_json_bool(is_figure(column)));
+    tl_json_set_bool(cell, "figure", is_figure(column));
     if (column->kind == TL_COLUMN_WORD && strcmp(column->key, "state") == 0)
         tl_json_set_str(cell, "tone", tone_of(tl_json_get_str(row, "state")));
     return cell;

@@ -19,7 +19,7 @@
 #define DURATION "tally_http_request_duration_seconds"
 
 static const uint32_t bucket_ms[] = {5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10000, 30000};
-#define BUCKETS (sizeof bucket_ms / sizeof bucket_ms[0])
+#define BUCKETS TL_COUNT(bucket_ms)
 
 /* Labels come from the table of routes, so a client cannot add any. */
 struct counted {
@@ -147,9 +147,9 @@ void tl_ready_handle(struct tl_api_request *r)
     struct tl_json *checks = tl_json_object();
 
     for (unsigned i = 0; i < TL_HEALTH_CHECKS; i++)
-        tl_json_set(checks, tl_health_check_name((enum tl_health_check)i),
-                    tl_json_bool(passed != NULL && passed[i] == '1'));
-    tl_json_set(body, "ready", tl_json_bool(ready));
+        tl_json_set_bool(checks, tl_health_check_name((enum tl_health_check)i),
+                         passed != NULL && passed[i] == '1');
+    tl_json_set_bool(body, "ready", ready);
     tl_json_set(body, "checks", checks);
     tl_api_send_json(r, ready ? 200 : 503, body);
     tl_mem_free(passed);

@@ -1,6 +1,8 @@
 /* Finds a request's client from its peer and the header X-Forwarded-For. */
 #include "client_address.h"
 
+#include "tl/basics.h"
+
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <stdio.h>
@@ -63,7 +65,7 @@ static struct tl_client_address of_header(const char *header)
     uint8_t four[4];
 
     last += strspn(last, " \t[");
-    (void)snprintf(text, sizeof text, "%.*s", (int)strcspn(last, " \t]%"), last);
+    TL_FORMAT(text, "%.*s", (int)strcspn(last, " \t]%"), last);
     address.known = inet_pton(AF_INET6, text, address.bytes) == 1;
     text[strcspn(text, ":")] = '\0'; /* some add the port */
     return !address.known && inet_pton(AF_INET, text, four) == 1 ? of_four(four) : address;

@@ -45,7 +45,7 @@ struct exchange {
 /* A proxy and this server must not each choose another one. */
 static const char *const single[] = {"Content-Length", "Transfer-Encoding", "Host",
                                      "Authorization",  "Idempotency-Key",   "Content-Type"};
-#define SINGLES (sizeof single / sizeof single[0])
+#define SINGLES TL_COUNT(single)
 
 struct counting {
     size_t bytes;

@@ -1,6 +1,8 @@
 /* Reads IP:PORT, and listens there. */
 #include "socket.h"
 
+#include "tl/basics.h"
+
 #include <arpa/inet.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,7 +27,7 @@ static bool parse(const char *text, union address *out, socklen_t *size)
     if (digits == 0 || digits > 5 || colon[1u + digits] != '\0' || strlen(text) >= sizeof host)
         return false;
     port = strtoul(colon + 1, NULL, 10);
-    (void)snprintf(host, sizeof host, "%.*s", (int)(colon - text) - 2 * v6, text + v6);
+    TL_FORMAT(host, "%.*s", (int)(colon - text) - 2 * v6, text + v6);
     *size = v6 ? sizeof out->v6 : sizeof out->v4;
     if (v6) {
         out->v6 =
@@ -44,12 +46,10 @@ static void describe(const union address *address, struct tl_http_bound *bound)
 
     if (address->any.sa_family == AF_INET6) {
         (void)inet_ntop(AF_INET6, &address->v6.sin6_addr, host, sizeof host);
-        (void)snprintf(bound->address, sizeof bound->address, "[%s]:%u", host,
-                       ntohs(address->v6.sin6_port));
+        TL_FORMAT(bound->address, "[%s]:%u", host, ntohs(address->v6.sin6_port));
     } else {
         (void)inet_ntop(AF_INET, &address->v4.sin_addr, host, sizeof host);
-        (void)snprintf(bound->address, sizeof bound->address, "%s:%u", host,
-                       ntohs(address->v4.sin_port));
+        TL_FORMAT(bound->address, "%s:%u", host, ntohs(address->v4.sin_port));
     }
     bound->loopback = strcmp(host, "::1") == 0 || strncmp(host, "127.", 4) == 0;
 }

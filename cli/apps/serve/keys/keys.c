@@ -46,7 +46,7 @@ static enum tl_status pool_open(const struct tl_keys *keys, const char *key_path
         (void)tl_why_wrap(why, status, "the server cannot use key '%s'", key_path);
         return TL_ERR_IO;
     }
-    (void)snprintf(pool->key_path, sizeof pool->key_path, "%s", key_path);
+    TL_COPY(pool->key_path, key_path);
     pool->config = *keys->config;
     pool->config.key = pool->key_path;
     if (seat)

@@ -33,7 +33,7 @@ static bool is_filler(const char *word)
                                           "how", "i",  "in",  "is",  "it",   "my",  "of",   "on",
                                           "or",  "s",  "the", "to",  "what", "with"};
 
-    for (size_t i = 0; i < sizeof fillers / sizeof fillers[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(fillers); i++)
         if (word[0] == fillers[i][0] && strcmp(word, fillers[i]) == 0)
             return true;
     return false;
@@ -280,7 +280,7 @@ static void add_piece(struct tl_json *pieces, struct tl_bytes text, bool found)
         return;
     piece = tl_json_object();
     tl_json_set(piece, "text", tl_json_text(text));
-    tl_json_set(piece, "found", tl_json_bool(found));
+    tl_json_set_bool(piece, "found", found);
     tl_json_add(pieces, piece);
 }
 
@@ -348,7 +348,7 @@ struct tl_json *tl_manual_search(const struct tl_manual_page *pages, const char 
         tl_json_add(results, result_of(&words, &ranking.best[i]));
     tl_json_set(answer, "results", results);
     tl_json_set_int(answer, "total", (int64_t)ranking.total);
-    tl_json_set(answer, "no_words", tl_json_bool(words.count == 0));
-    tl_json_set(answer, "too_long", tl_json_bool(too_long));
+    tl_json_set_bool(answer, "no_words", words.count == 0);
+    tl_json_set_bool(answer, "too_long", too_long);
     return answer;
 }

@@ -98,7 +98,7 @@ struct tl_json *tl_problem_new(enum tl_problem problem, const char *detail)
     struct tl_json *body = tl_json_object();
     char type[64];
 
-    (void)snprintf(type, sizeof type, "urn:tallystick:problem:%s", problems[problem].name);
+    TL_FORMAT(type, "urn:tallystick:problem:%s", problems[problem].name);
     tl_json_set_str(body, "type", type);
     tl_json_set_str(body, "title", problems[problem].title);
     tl_json_set_int(body, "status", problems[problem].code);
@@ -127,7 +127,7 @@ static enum tl_problem problem_for(enum tl_status status, const char *field)
     /* Data that cannot be read is the server's fault, unless it came in a parameter. */
     if (field != NULL && (status == TL_ERR_ENCODING || status == TL_ERR_CORRUPT))
         return TL_PROBLEM_INVALID;
-    for (size_t i = 0; i < sizeof table / sizeof table[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(table); i++)
         if (table[i].status == status)
             return table[i].problem;
     return TL_PROBLEM_FAULT;

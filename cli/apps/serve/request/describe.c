@@ -45,9 +45,9 @@ struct tl_json *tl_doc_schema(struct tl_json *document, const char *name, struct
     struct tl_json *reference = tl_json_object();
     char text[160];
 
-    (void)snprintf(text, sizeof text, "components schemas %s", name);
+    TL_FORMAT(text, "components schemas %s", name);
     tl_doc_put(document, text, take);
-    (void)snprintf(text, sizeof text, "#/components/schemas/%s", name);
+    TL_FORMAT(text, "#/components/schemas/%s", name);
     tl_json_set_str(reference, "$ref", text);
     return reference;
 }
@@ -58,7 +58,7 @@ struct tl_json *tl_doc_content(const char *description, const char *media, struc
     char path[160];
 
     /* Without the type's parameters, such as its charset. */
-    (void)snprintf(path, sizeof path, "content %.*s schema", (int)strcspn(media, "; "), media);
+    TL_FORMAT(path, "content %.*s schema", (int)strcspn(media, "; "), media);
     tl_json_set_str(object, "description", description);
     tl_doc_put(object, path, take);
     return object;

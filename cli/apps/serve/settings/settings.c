@@ -91,8 +91,7 @@ enum tl_status tl_serve_settings_open(struct tl_serve_settings *settings, const 
     const char *slash = strrchr(genesis, '/');
     char beside[TL_PATH_MAX];
 
-    (void)snprintf(beside, sizeof beside, "%.*s%s", slash != NULL ? (int)(slash - genesis) + 1 : 0,
-                   genesis, usual);
+    TL_FORMAT(beside, "%.*s%s", slash != NULL ? (int)(slash - genesis) + 1 : 0, genesis, usual);
     return named != NULL || tl_file_exists(beside)
                ? tl_fields_open(&settings->fields, named != NULL ? named : beside, why)
                : TL_OK;

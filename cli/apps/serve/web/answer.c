@@ -32,7 +32,7 @@ static void add_header(struct tl_http_answer *answer, const char *name, const ch
         at++;
     TL_CHECK(at < TL_HTTP_ANSWER_HEADERS);
     answer->header[at].name = name;
-    (void)snprintf(answer->header[at].value, sizeof answer->header[at].value, "%s", value);
+    TL_COPY(answer->header[at].value, value);
 }
 
 static void close_stream(struct tl_visit *visit)
@@ -66,7 +66,7 @@ void tl_visit_refuse_attempt(struct tl_page *page, uint32_t wait_s)
     (void)tl_visit_refuse(page, 429,
                           "too many sign-ins from your network have failed.  Wait a minute, and "
                           "try again");
-    (void)snprintf(seconds, sizeof seconds, "%u", wait_s);
+    TL_FORMAT(seconds, "%u", wait_s);
     add_header(page->visit->answer, "Retry-After", seconds);
 }
 
@@ -79,7 +79,7 @@ void tl_visit_finish(struct tl_page *page)
     close_stream(visit);
     visit->answer->known = visit->signed_in;
     add_header(visit->answer, "Referrer-Policy", "same-origin");
-    for (size_t i = 0; i < sizeof visit->set_cookie / sizeof visit->set_cookie[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(visit->set_cookie); i++)
         if (visit->set_cookie[i][0] != '\0')
             add_header(visit->answer, "Set-Cookie", visit->set_cookie[i]);
 }
@@ -113,8 +113,7 @@ void tl_page_error(struct tl_page *page, const char *field, const char *format, 
     va_start(values, format);
     tl_json_set(page->visit->says, "error", sentence_of(format, values));
     va_end(values);
-    if (field != NULL)
-        tl_json_set(invalid, field, tl_json_bool(true));
+    tl_json_set_flag(invalid, field, field != NULL);
     tl_json_set(page->visit->says, "invalid", invalid);
     page->visit->code = 422;
 }
@@ -241,7 +240,7 @@ static enum tl_status render(struct tl_page *page, const char *name, const char 
         return status;
     if (root_of(page)[0] != '\0')
         html = with_root(html, root_of(page));
-    (void)snprintf(policy, sizeof policy, PAGE_POLICY "%s", visit->form_origin);
+    TL_FORMAT(policy, PAGE_POLICY "%s", visit->form_origin);
     begin_answer(visit, visit->code != 0 ? visit->code : 200, HTML, policy);
     visit->answer->body = html;
     visit->answer->len = strlen(html);
@@ -291,7 +290,7 @@ static const char *title_of(unsigned code)
                   {429, "Too many attempts"}, {500, "Something went wrong"},
                   {503, "Not available now"}};
 
-    for (size_t i = 0; i < sizeof titles / sizeof titles[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(titles); i++)
         if (titles[i].code == code)
             return titles[i].title;
     return "That did not work";
@@ -308,7 +307,7 @@ bool tl_page_refuse(struct tl_page *page, unsigned code, const char *format, ...
     va_start(values, format);
     tl_json_set(page->data, "cause", sentence_of(format, values));
     va_end(values);
-    tl_json_set(page->data, "unavailable", tl_json_bool(code == 503));
+    tl_json_set_bool(page->data, "unavailable", code == 503);
     tl_json_free(page->visit->says);
     page->visit->says = tl_json_object();
     page->visit->code = code;
@@ -390,7 +389,7 @@ void tl_page_allow_form(struct tl_page *page, const char *origin)
     struct tl_visit *visit = page->visit;
 
     if (is_url(origin, sizeof visit->form_origin - 1u, ";,'"))
-        (void)snprintf(visit->form_origin, sizeof visit->form_origin, " %s", origin);
+        TL_FORMAT(visit->form_origin, " %s", origin);
 }
 
 void tl_page_go(struct tl_page *page, const char *format, ...)
@@ -458,11 +457,11 @@ FILE *tl_page_file(struct tl_page *page, const char *type, const char *name)
     char safe[120];
     char header[sizeof safe + 32u];
 
-    (void)snprintf(safe, sizeof safe, "%s", name);
+    TL_COPY(safe, name);
     for (char *at = safe; *at != '\0'; at++)
         if (!is_unreserved((uint8_t)*at) && *at != ' ')
             *at = '_';
-    (void)snprintf(header, sizeof header, "attachment; filename=\"%s\"", safe);
+    TL_FORMAT(header, "attachment; filename=\"%s\"", safe);
     add_header(page->visit->answer, "Content-Disposition", header);
     return to;
 }

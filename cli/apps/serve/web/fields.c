@@ -30,7 +30,7 @@ static void add_choice(struct tl_json *choices, const char *value, const char *l
 
     tl_json_set_str(choice, "choice", value);
     tl_json_set_str(choice, "text", label);
-    tl_json_set(choice, "chosen", tl_json_bool(strcmp(value, chosen) == 0));
+    tl_json_set_bool(choice, "chosen", strcmp(value, chosen) == 0);
     tl_json_add(choices, choice);
 }
 
@@ -89,7 +89,7 @@ static bool is_shown(struct tl_page *page, const struct tl_form *form,
         return false;
     if (field->look == TL_INPUT_OFFERED)
         return tl_json_count(tl_json_get(form->offered, field->name)) > 0;
-    (void)snprintf(word, sizeof word, " %s ", form->invalid != NULL ? form->invalid : "?");
+    TL_FORMAT(word, " %s ", form->invalid != NULL ? form->invalid : "?");
     return field->asked_by == NULL || strstr(field->asked_by, word) != NULL ||
            tl_page_value(page, field->name) != NULL;
 }
@@ -110,13 +110,13 @@ static struct tl_json *field_tree(struct tl_page *page, const struct tl_form *fo
                     field->look == TL_INPUT_DAY    ? "date"
                     : field->look == TL_INPUT_TIME ? "time"
                                                    : "text");
-    tl_json_set(tree, looks[field->look], tl_json_bool(true));
-    tl_json_set(tree, "decimal", tl_json_bool(field->look == TL_INPUT_AMOUNT));
-    tl_json_set(tree, "short",
-                tl_json_bool((field->look >= TL_INPUT_SHORT && field->look <= TL_INPUT_TIME) ||
-                             field->look == TL_INPUT_SELECT));
-    tl_json_set(tree, "required", tl_json_bool(field->required));
-    tl_json_set(tree, "invalid", tl_json_bool(invalid));
+    tl_json_set_bool(tree, looks[field->look], true);
+    tl_json_set_bool(tree, "decimal", field->look == TL_INPUT_AMOUNT);
+    tl_json_set_bool(tree, "short",
+                     (field->look >= TL_INPUT_SHORT && field->look <= TL_INPUT_TIME) ||
+                         field->look == TL_INPUT_SELECT);
+    tl_json_set_bool(tree, "required", field->required);
+    tl_json_set_bool(tree, "invalid", invalid);
     tl_json_set(tree, "choices",
                 strcmp(field->name, "same_as") == 0 ? candidates_of(page, value)
                                                     : choices_of(form, field, value));
@@ -137,8 +137,8 @@ struct tl_json *tl_form_tree(struct tl_page *page, const struct tl_form *form)
         open = open || (field->rare && (invalid || tl_page_value(page, field->name) != NULL));
         tl_json_add(lists[field->rare], field_tree(page, form, field, invalid));
     }
-    tl_json_set(tree, "has_rare", tl_json_bool(tl_json_count(lists[1]) > 0));
-    tl_json_set(tree, "open", tl_json_bool(open));
+    tl_json_set_bool(tree, "has_rare", tl_json_count(lists[1]) > 0);
+    tl_json_set_bool(tree, "open", open);
     tl_json_set(tree, "usual", lists[0]);
     tl_json_set(tree, "rare", lists[1]);
     return tree;

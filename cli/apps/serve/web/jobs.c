@@ -31,7 +31,7 @@
 
 static const char *const copied_headers[] = {"Host", "Origin", "Cookie", "Content-Type",
                                              "Sec-Fetch-Site"};
-#define HEADERS (sizeof copied_headers / sizeof copied_headers[0])
+#define HEADERS TL_COUNT(copied_headers)
 
 struct tl_job {
     struct tl_http_ask ask; /* first: the two are one */
@@ -209,7 +209,7 @@ static const struct tl_job *start(struct tl_jobs *jobs, struct tl_page *page, co
         return NULL;
     job = *place = tl_mem_new(1, sizeof *job);
     copy_request(job, page->ask, tl_visit_is_post(page));
-    (void)snprintf(job->id, sizeof job->id, "%s", id);
+    TL_COPY(job->id, id);
     (void)memcpy(job->session, page->visit->session, sizeof job->session);
     job->listener = (struct tl_listener){.progress = hear_progress, .host = job};
     job->jobs = jobs;
@@ -293,8 +293,8 @@ static void show(struct tl_page *page, enum state state, const char *id, const c
     tl_json_free(page->visit->says); /* of a handler that began */
     page->visit->says = tl_json_object();
     tl_json_set(page->data, "again", tl_json_keep(address));
-    tl_json_set(page->data, "ready", tl_json_bool(state == FILE_READY));
-    tl_json_set(page->data, "form", tl_json_bool(id[0] == 'P'));
+    tl_json_set_bool(page->data, "ready", state == FILE_READY);
+    tl_json_set_bool(page->data, "form", id[0] == 'P');
     page->visit->code = 202;
     page->visit->waits = true;
     tl_page_show(page, "working", state == FILE_READY ? "Your file is ready" : "Working on it");
@@ -315,7 +315,7 @@ static void miss(const struct tl_jobs *jobs, struct tl_page *page, const char *i
         return;
     }
     tl_clock_sleep_ms(MISS_MS);
-    (void)snprintf(more, sizeof more, "&missed=%d", (int)missed + 1);
+    TL_FORMAT(more, "&missed=%d", (int)missed + 1);
     tl_json_set(page->data, "progress", tl_json_object());
     show(page, AT_WORK, id, more);
 }
@@ -329,10 +329,10 @@ static bool become_job(struct tl_page *page)
     enum state state = GONE;
     char id[ID_TEXT];
 
-    (void)snprintf(id, sizeof id, "%c%s", tl_visit_is_post(page) ? 'P' : 'G', jobs->mark);
+    TL_FORMAT(id, "%c%s", tl_visit_is_post(page) ? 'P' : 'G', jobs->mark);
     random_digits(id + 1u + MARK_CHARS, 16);
     if (asked != NULL)
-        (void)snprintf(id, sizeof id, "%s", asked);
+        TL_COPY(id, asked);
     tl_monitor_enter(&jobs->monitor);
     drop_old(jobs);
     job = start(jobs, page, id);

@@ -6,11 +6,6 @@
 
 #define ONCE_BYTES 12u
 
-static void copy_member(void *to, const char *key, const struct tl_json *value)
-{
-    tl_json_set(to, key, tl_json_keep(value));
-}
-
 static void copy_first(void *to, const char *key, const struct tl_json *texts)
 {
     if (strstr(key, "password") == NULL)
@@ -49,8 +44,8 @@ static void add_sentences(struct tl_json *layout, struct tl_visit *visit)
         visit->waits ? NULL : tl_outcomes_take(visit->web->outcomes, visit->session);
     struct tl_json *warnings = tl_json_array();
 
-    tl_json_each(left, copy_member, layout);
-    tl_json_each(visit->says, copy_member, layout);
+    tl_json_merge(layout, left);
+    tl_json_merge(layout, visit->says);
     add_warnings(warnings, tl_json_get(left, "warnings"));
     add_warnings(warnings, visit->warnings);
     tl_json_set(layout, "warnings", warnings);

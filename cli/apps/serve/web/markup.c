@@ -99,7 +99,7 @@ static const char *after_sign(const char *at)
 {
     static const char *const signs[] = {"− ", "+ ", "−", "-"};
 
-    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(signs); i++)
         if (*at == signs[i][0] && strncmp(at, signs[i], strlen(signs[i])) == 0)
             return at + strlen(signs[i]);
     return at;
@@ -137,7 +137,7 @@ static const char *after_tag(const char *at)
                                             {"<datalist", "</datalist"},
                                             {"<text ", "</text"}};
 
-    for (size_t i = 0; at != NULL && i < sizeof closed / sizeof closed[0]; i++)
+    for (size_t i = 0; at != NULL && i < TL_COUNT(closed); i++)
         if (strncmp(at, closed[i][0], strlen(closed[i][0])) == 0)
             at = strstr(at, closed[i][1]);
     at = at != NULL ? strchr(at, '>') : NULL;

@@ -128,7 +128,7 @@ static enum tl_status check(const struct tl_form_field *fields, const struct tl_
     char label[120];
 
     if (field != NULL) {
-        (void)snprintf(label, sizeof label, "“%s”", field->label);
+        TL_FORMAT(label, "“%s”", field->label);
         tl_operation_relabel(why, label);
     }
     return status;

@@ -27,16 +27,15 @@ static void set_cookie(struct tl_page *page, const char *secret, const char *lif
     struct tl_visit *visit = page->visit;
     const struct tl_web_gate *gate = visit->web->config.pages->gate;
 
-    (void)snprintf(visit->set_cookie[0], sizeof visit->set_cookie[0],
-                   "%s=%s; Path=%s; HttpOnly; SameSite=%s%s%s", visit->web->cookie, secret,
-                   gate->root != NULL ? gate->root : "/", gate->same_site, secure ? "; Secure" : "",
-                   life);
+    TL_FORMAT(visit->set_cookie[0], "%s=%s; Path=%s; HttpOnly; SameSite=%s%s%s", visit->web->cookie,
+              secret, gate->root != NULL ? gate->root : "/", gate->same_site,
+              secure ? "; Secure" : "", life);
 }
 
 void tl_page_sign_in(struct tl_page *page, const char *secret)
 {
     set_cookie(page, secret, "");
-    (void)snprintf(page->visit->session, sizeof page->visit->session, "%s", secret);
+    TL_COPY(page->visit->session, secret);
 }
 
 void tl_page_sign_out(struct tl_page *page)

@@ -27,8 +27,8 @@ static void cookie_mark(char mark[9], const char *key_path, const struct tl_keyf
     char path[TL_PATH_MAX];
 
     tl_hex(mark, tl_bytes(own->pub.b, 4));
-    (void)snprintf(path, sizeof path, "%.*sauthor-" TL_MEMBERDIR_API_KEY ".key",
-                   slash != NULL ? (int)(slash - key_path) + 1 : 0, key_path);
+    TL_FORMAT(path, "%.*sauthor-" TL_MEMBERDIR_API_KEY ".key",
+              slash != NULL ? (int)(slash - key_path) + 1 : 0, key_path);
     if (strcmp(own->name, TL_MEMBERDIR_PORTAL_KEY) == 0 ||
         tl_keyfile_load(&shared, path, TL_KEY_AUTHOR, NULL) != TL_OK)
         return;
@@ -46,8 +46,8 @@ static enum tl_status name_cookie(struct tl_web *web, struct tl_why *why)
     if (status != TL_OK)
         return status;
     cookie_mark(mark, web->config.server->key, &key);
-    (void)snprintf(web->cookie, sizeof web->cookie, "%s_%s", web->config.pages->gate->cookie, mark);
-    (void)snprintf(web->member, sizeof web->member, "%s", key.member);
+    TL_FORMAT(web->cookie, "%s_%s", web->config.pages->gate->cookie, mark);
+    TL_COPY(web->member, key.member);
     tl_keyfile_wipe(&key);
     return TL_OK;
 }

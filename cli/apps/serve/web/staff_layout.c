@@ -43,8 +43,8 @@ static struct tl_json *menu_of(const struct tl_page *page)
     struct tl_json *items = tl_json_array();
     char word[40];
 
-    (void)snprintf(word, sizeof word, " %s ", first != NULL ? first : "?");
-    for (size_t i = 0; i < sizeof menu / sizeof menu[0]; i++) {
+    TL_FORMAT(word, " %s ", first != NULL ? first : "?");
+    for (size_t i = 0; i < TL_COUNT(menu); i++) {
         struct tl_json *item;
 
         if ((menu[i].needs_any & page->can) == 0)
@@ -53,7 +53,7 @@ static struct tl_json *menu_of(const struct tl_page *page)
         tl_json_set_str(item, "title", menu[i].title);
         tl_json_set_str(item, "link", menu[i].link != NULL ? menu[i].link : help_for(page));
         tl_json_set_str(item, "icon", menu[i].icon);
-        tl_json_set(item, "current", tl_json_bool(strstr(menu[i].paths, word) != NULL));
+        tl_json_set_bool(item, "current", strstr(menu[i].paths, word) != NULL);
         tl_json_add(items, item);
     }
     return items;
@@ -65,8 +65,8 @@ struct tl_json *tl_visit_abilities(unsigned can)
                                         "decide", "manage",   "oversee", "admin",   "correct"};
     struct tl_json *flags = tl_json_object();
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
-        tl_json_set(flags, words[i], tl_json_bool((can >> i & 1u) != 0));
+    for (size_t i = 0; i < TL_COUNT(words); i++)
+        tl_json_set_bool(flags, words[i], (can >> i & 1u) != 0);
     return flags;
 }
 
@@ -94,10 +94,10 @@ void tl_web_look_at_health(struct tl_workspace *ws, FILE *to)
 
     if (trouble != NULL)
         tl_json_set_str(node, "trouble", trouble);
-    tl_json_set(node, "slow", tl_json_bool(health.late));
+    tl_json_set_bool(node, "slow", health.late);
     if (health.passed[TL_HEALTH_NODE])
         tl_member_describe_own(ws, node);
-    tl_json_set(node, "alone", tl_json_bool(tl_member_is_alone(ws)));
+    tl_json_set_bool(node, "alone", tl_member_is_alone(ws));
     if (health.members > 1u)
         tl_json_set(node, "members",
                     tl_say("%u of %u members are up", health.members_up, health.members));
@@ -120,8 +120,7 @@ static const struct tl_json *node_state(struct tl_visit *visit)
     if (overdue)
         text = tl_probe_last(visit->web->health);
     node = tl_json_parse(tl_bytes_str(text != NULL ? text : "{}"), cause, sizeof cause);
-    if (overdue)
-        tl_json_set(node, "slow", tl_json_bool(true));
+    tl_json_set_flag(node, "slow", overdue);
     tl_mem_free(text);
     visit->node = tl_visit_lend(visit, node);
     return visit->node;
@@ -173,5 +172,5 @@ void tl_staff_layout(struct tl_page *page, struct tl_json *layout)
     if (!page->visit->signed_in)
         return;
     tl_json_set(layout, "me", person_of(page));
-    tl_json_set(layout, "alone", tl_json_bool(tl_page_is_alone(page)));
+    tl_json_set_bool(layout, "alone", tl_page_is_alone(page));
 }

@@ -34,9 +34,9 @@ static struct tl_json *banner_of(const struct tl_page *page, const struct tl_jso
                     manages || (by_file && (page->can & TL_CAN_BOOKKEEP) != 0)
                         ? tl_json_get_str(stop, "page")
                         : "");
-    tl_json_set(banner, "longer", tl_json_bool(by_file && manages && !all));
-    tl_json_set(banner, "urgent",
-                tl_json_bool(tl_json_get_bool(stop, "near") || tl_json_get_bool(stop, "begun")));
+    tl_json_set_bool(banner, "longer", by_file && manages && !all);
+    tl_json_set_bool(banner, "urgent",
+                     tl_json_get_bool(stop, "near") || tl_json_get_bool(stop, "begun"));
     return banner;
 }
 
@@ -61,7 +61,6 @@ void tl_stops_set(struct tl_page *page, bool all)
             tl_json_add(banners, banner_of(page, stop, all));
     }
     tl_json_set(page->data, "stops", banners);
-    tl_json_set(page->data, "untold",
-                tl_json_bool(tl_json_count(stops) > 0 && nobody_is_told(page)));
+    tl_json_set_bool(page->data, "untold", tl_json_count(stops) > 0 && nobody_is_told(page));
     tl_json_free(stops);
 }

@@ -182,8 +182,7 @@ static enum tl_status open_page(struct page_template *page, const struct tl_page
     char text[NAME_TEXT + 64u];
 
     add_layout(&r, example);
-    (void)snprintf(text, sizeof text, "{{> layout/top}}\n{{> %s}}\n{{> layout/bottom}}\n",
-                   page->name);
+    TL_FORMAT(text, "{{> layout/top}}\n{{> %s}}\n{{> layout/bottom}}\n", page->name);
     for (; r.status == TL_OK && r.language < looks->languages; r.language++) {
         struct tl_why cause = {0};
         const enum tl_status status = tl_template_open(
@@ -229,7 +228,7 @@ static void join_styles(struct tl_page_style *style, const struct tl_page_looks 
             add_style(style, &cap, file->text);
     tl_hash_plain(&hash, tl_bytes_str(style->text));
     tl_hex(mark, tl_bytes(hash.b, 8));
-    (void)snprintf(style->link, sizeof style->link, "/style.css?%s", mark);
+    TL_FORMAT(style->link, "/style.css?%s", mark);
 }
 
 enum tl_status tl_page_templates_open(struct tl_page_templates **out,
@@ -248,8 +247,7 @@ enum tl_status tl_page_templates_open(struct tl_page_templates **out,
         all->page = tl_mem_grow(all->page, &all->cap, all->count + 1u, sizeof *page);
         page = &all->page[all->count++];
         *page = (struct page_template){.name = ""};
-        (void)snprintf(page->name, sizeof page->name, "%.*s",
-                       (int)(strlen(file->name) - strlen(".json")), file->name);
+        TL_FORMAT(page->name, "%.*s", (int)(strlen(file->name) - strlen(".json")), file->name);
         status = open_page(page, looks, why);
     }
     return tl_why_wrap(why, status, "cannot load the pages");

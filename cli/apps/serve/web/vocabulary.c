@@ -3,6 +3,8 @@
 
 #include "base/ascii.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 
 /* The first that fits is taken.  One without a replacement has another meaning, and stays. */
@@ -66,7 +68,7 @@ static const struct term *term_at(struct tl_bytes text, size_t at)
 {
     if (!is_in_word(text.ptr[at]) || is_joint(char_at(text, at - 1u), char_at(text, at - 2u)))
         return NULL;
-    for (const struct term *term = terms; term < terms + sizeof terms / sizeof terms[0]; term++) {
+    for (const struct term *term = terms; term < terms + TL_COUNT(terms); term++) {
         size_t end;
 
         if ((text.ptr[at] | 0x20) != term->ours[0] || !has_at(text, at + 1u, term->ours + 1))
@@ -96,7 +98,7 @@ static size_t quotation_at(struct tl_bytes text, size_t at)
 {
     static const char *const marks[][2] = {{"&quot;", "&quot;"}, {"&#39;", "&#39;"}, {"“", "”"}};
 
-    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(marks); i++) {
         const size_t closing = strlen(marks[i][1]);
         size_t end = at + strlen(marks[i][0]);
 

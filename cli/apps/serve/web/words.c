@@ -76,7 +76,7 @@ static const char *grouped(char out[TL_MONEY_TEXT], int64_t number)
 {
     char digits[24];
 
-    (void)snprintf(digits, sizeof digits, "%" PRId64, number);
+    TL_FORMAT(digits, "%" PRId64, number);
     tl_money_digits(out, digits, &(struct tl_currency){.decimals = 0}, TL_MONEY_GROUPED);
     return out;
 }
@@ -118,7 +118,7 @@ struct tl_json *tl_say_money(int64_t minor, int64_t currency)
 {
     char digits[24];
 
-    (void)snprintf(digits, sizeof digits, "%" PRId64, minor);
+    TL_FORMAT(digits, "%" PRId64, minor);
     return money_of(digits, tl_currency_numbered(currency));
 }
 
@@ -197,7 +197,7 @@ struct tl_json *tl_say_date(const struct tl_json *value)
         return tl_say_day(day);
     if (tl_moment_read(tl_bytes_str(text), &moment) == TL_OK)
         return tl_say_time(moment.time_s);
-    (void)snprintf(first, sizeof first, "%.8s-01", text);
+    TL_FORMAT(first, "%.8s-01", text);
     if (tl_date_parse(tl_bytes_str(first), &day))
         return tl_say("%.3s %.4s", months[tl_date_to_civil(day).month - 1], text);
     return tl_json_str(text);

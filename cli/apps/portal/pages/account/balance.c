@@ -55,8 +55,7 @@ static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt
         tl_json_set(words, "coming", tl_say_money(money.coming_minor, currency));
     if (money.held_minor > 0)
         tl_json_set(words, "held", tl_say_money(money.held_minor, currency));
-    if (money.in_inbox)
-        tl_json_set(words, "in_inbox", tl_json_bool(true));
+    tl_json_set_flag(words, "in_inbox", money.in_inbox);
     return words;
 }
 
@@ -114,19 +113,18 @@ static void add_several(struct tl_page *page, const struct tl_json *debts)
             tl_json_add(credits, words_of(page, debt));
         else
             tl_json_add(is_open(debt) ? open : closed, words_of(page, debt));
-        if (tl_json_get(debt, "may_prompt") != NULL)
-            tl_json_set(page->data, "may_pay", tl_json_bool(true));
+        tl_json_set_flag(page->data, "may_pay", tl_json_get(debt, "may_prompt") != NULL);
     }
     (void)describe(page, open);
     tl_whole_plans_show(page);
     tl_json_set(page->data, "total", total_of(debts));
-    tl_json_set(page->data, "has_open", tl_json_bool(tl_json_count(open) > 0));
-    tl_json_set(page->data, "has_closed", tl_json_bool(tl_json_count(closed) > 0));
-    tl_json_set(page->data, "has_credits", tl_json_bool(tl_json_count(credits) > 0));
+    tl_json_set_bool(page->data, "has_open", tl_json_count(open) > 0);
+    tl_json_set_bool(page->data, "has_closed", tl_json_count(closed) > 0);
+    tl_json_set_bool(page->data, "has_credits", tl_json_count(credits) > 0);
     tl_json_set(page->data, "in_credit", credits);
     tl_json_set(page->data, "open", open);
     tl_json_set(page->data, "closed", closed);
-    tl_json_set(page->data, "has_more", tl_json_bool(tl_portal_visitor(page)->has_more));
+    tl_json_set_bool(page->data, "has_more", tl_portal_visitor(page)->has_more);
 }
 
 static void show_account(struct tl_page *page)
@@ -170,7 +168,7 @@ static const char *posting_words(struct tl_page *page, const char *kind, bool lo
         {"discharge", "Adjustment", "Discharged", "Ajuste", "Descargado por bancarrota"},
         {"judgment", "Judgment", "Judgment", "Sentencia", "Sentencia"}};
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         if (strcmp(words[i][0], kind) == 0)
             return words[i][TL_IN(page, 1, 3) + lowers];
     return TL_IN(page, "Adjustment", "Ajuste");
@@ -215,7 +213,7 @@ static void show_debt(struct tl_page *page)
 {
     add_one(page, tl_portal_debt(page));
     tl_portal_credit_show(page);
-    tl_json_set(page->data, "several", tl_json_bool(tl_json_count(tl_portal_debts(page)) > 1));
+    tl_json_set_bool(page->data, "several", tl_json_count(tl_portal_debts(page)) > 1);
     tl_json_set_str(page->data, "name", tl_portal_visitor(page)->greeted);
     tl_page_show(page, "account/account", TL_IN(page, "Your account", "Su cuenta"));
 }

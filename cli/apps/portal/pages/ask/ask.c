@@ -88,7 +88,7 @@ static struct tl_json *path_of(const struct next *next, const struct tl_json *li
 
     if (next->after == NULL || case_id[0] == '\0')
         return tl_json_str(next->after == NULL ? next->before : "/account");
-    (void)snprintf(path, sizeof path, "%s%.32s%s", next->before, case_id, next->after);
+    TL_FORMAT(path, "%s%.32s%s", next->before, case_id, next->after);
     if (strcmp(next->to, "settlement") == 0)
         return TL_LINK(path, "plan", "settle", "date", day);
     if (strcmp(next->to, "promise") != 0 && strcmp(next->to, "own_plan") != 0)
@@ -96,7 +96,7 @@ static struct tl_json *path_of(const struct next *next, const struct tl_json *li
     (void)tl_json_number(tl_json_get(link, "currency"), &currency);
     (void)tl_json_number(tl_json_get(link, "amount_minor"), &minor);
     (void)tl_money_text(amount, minor, currency, TL_MONEY_PLAIN);
-    (void)snprintf(turn, sizeof turn, "%d", (int)tl_json_get_int(link, "turn"));
+    TL_FORMAT(turn, "%d", (int)tl_json_get_int(link, "turn"));
     if (strcmp(next->to, "own_plan") == 0)
         return TL_LINK(path, "turn", turn, "amount", amount, "every",
                        tl_json_get_str(link, "every"), "date", day, "down",
@@ -111,7 +111,7 @@ void tl_ask_go_on(struct tl_page *page, const struct tl_debtor_link *link)
     struct tl_json *step = tl_assistant_step_of(page->ws, link);
     struct tl_json *path = NULL;
 
-    for (size_t i = 0; i < sizeof nexts / sizeof nexts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(nexts); i++)
         if (tl_json_has_str(step, "to", nexts[i].to))
             path = path_of(&nexts[i], step);
     tl_page_go(page, "%s", path != NULL ? tl_json_chars(path) : "/account");
@@ -127,8 +127,7 @@ static struct tl_json *buttons_of(struct tl_page *page, const struct tl_json *li
     for (size_t i = 0; i < tl_json_count(links); i++) {
         const struct tl_json *link = tl_json_at(links, i);
 
-        for (const struct next *next = nexts; next < nexts + sizeof nexts / sizeof nexts[0];
-             next++) {
+        for (const struct next *next = nexts; next < nexts + TL_COUNT(nexts); next++) {
             struct tl_json *button;
 
             if (strcmp(next->to, tl_json_get_str(link, "to")) != 0 ||
@@ -183,7 +182,7 @@ static const struct {
 
 static struct tl_json *question_of(struct tl_page *page, const struct tl_json *turn)
 {
-    for (size_t i = 0; i < sizeof questions / sizeof questions[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(questions); i++) {
         struct tl_json *question;
 
         if (!tl_json_has_str(turn, "asks", questions[i].intent))
@@ -207,10 +206,10 @@ static struct tl_json *turn_of(struct tl_page *page, const struct tl_json *from)
 
     while (len > 0 && text[len - 1u] == '\n')
         len--;
-    tl_json_set(turn, tl_json_get_str(from, "by"), tl_json_bool(true));
+    tl_json_set_bool(turn, tl_json_get_str(from, "by"), true);
     tl_json_set(turn, "text", tl_json_text(tl_bytes(text, len)));
     tl_json_set(turn, "language", tl_json_keep(tl_json_get(from, "language")));
-    tl_json_set(turn, "safety", tl_json_bool(tl_json_get_bool(from, "safety")));
+    tl_json_set_bool(turn, "safety", tl_json_get_bool(from, "safety"));
     tl_json_set(turn, "answer_by", tl_portal_date(page, tl_json_get(from, "answer_by")));
     tl_json_set(turn, "question", question_of(page, from));
     return turn;
@@ -229,20 +228,19 @@ static void set_turns(struct tl_page *page, const struct tl_json *said, const st
         const struct tl_json *next = tl_json_at(said, i + 1u);
         struct tl_json *turn = turn_of(page, from);
 
-        tl_json_set(turn, "latest", tl_json_bool(i == latest));
+        tl_json_set_bool(turn, "latest", i == latest);
         /* The assistant's answer gives the day itself, or must not speak of one. */
-        tl_json_set(turn, "waits",
-                    tl_json_bool(strcmp(tl_json_get_str(next, "by"), "assistant") != 0));
+        tl_json_set_bool(turn, "waits", strcmp(tl_json_get_str(next, "by"), "assistant") != 0);
         tl_json_set(turn, "buttons",
                     buttons_of(page, next == NULL ? tl_json_get(from, "links") : NULL, debts));
-        tl_json_set(turn, "confirms",
-                    tl_json_bool(next == NULL && tl_json_get_bool(from, "confirms") &&
-                                 tl_json_get(from, "asks") == NULL));
+        tl_json_set_bool(turn, "confirms",
+                         next == NULL && tl_json_get_bool(from, "confirms") &&
+                             tl_json_get(from, "asks") == NULL);
         tl_json_add(turns, turn);
     }
     tl_json_set(page->data, "after", tl_json_keep(tl_json_get(tl_json_at(said, latest), "turn")));
     tl_json_set(page->data, "turns", turns);
-    tl_json_set(page->data, "has_turns", tl_json_bool(count > 0));
+    tl_json_set_bool(page->data, "has_turns", count > 0);
 }
 
 static void show_talk(struct tl_page *page)

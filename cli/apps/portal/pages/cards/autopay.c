@@ -58,16 +58,16 @@ static void show_as(struct tl_page *page, bool anew)
         tl_json_set(page->data, "failed", tl_portal_failure_words(page, tl_portal_debt(page)));
     tl_json_set_str(page->data, "terms", digest);
     tl_json_set(page->data, "authorization", paragraphs_of(now.text));
-    tl_json_set(page->data, "by_card", tl_json_bool(now.state == TL_AUTOPAY_BY_CARD));
-    tl_json_set(page->data, "by_bank", tl_json_bool(now.state == TL_AUTOPAY_BY_BANK));
-    tl_json_set(page->data, "on", tl_json_bool(now.state != TL_AUTOPAY_OFF));
-    tl_json_set(page->data, "by_another",
-                tl_json_bool(now.state == TL_AUTOPAY_BY_CARD &&
-                             now.cardholder != tl_portal_visitor(page)->debtor));
-    tl_json_set(page->data, "too_low", tl_json_bool(now.too_low));
-    tl_json_set(page->data, "possible", tl_json_bool(now.possible && may_start(page)));
-    tl_json_set(page->data, "needs_plan",
-                tl_json_bool(may_start(page) && tl_json_get(tl_portal_debt(page), "deal") == NULL));
+    tl_json_set_bool(page->data, "by_card", now.state == TL_AUTOPAY_BY_CARD);
+    tl_json_set_bool(page->data, "by_bank", now.state == TL_AUTOPAY_BY_BANK);
+    tl_json_set_bool(page->data, "on", now.state != TL_AUTOPAY_OFF);
+    tl_json_set_bool(page->data, "by_another",
+                     now.state == TL_AUTOPAY_BY_CARD &&
+                         now.cardholder != tl_portal_visitor(page)->debtor);
+    tl_json_set_bool(page->data, "too_low", now.too_low);
+    tl_json_set_bool(page->data, "possible", now.possible && may_start(page));
+    tl_json_set_bool(page->data, "needs_plan",
+                     may_start(page) && tl_json_get(tl_portal_debt(page), "deal") == NULL);
     if (now.possible) {
         tl_json_set(page->data, "next", tl_say_money(now.next_minor, now.currency));
         tl_json_set(page->data, "next_on", tl_portal_day(page, now.next_on));
@@ -141,7 +141,7 @@ static void confirm_stop(struct tl_page *page, const struct tl_id *id,
 
     if (stopped->leaf != 0)
         tl_json_set_int(result, "leaf", (int64_t)stopped->leaf);
-    tl_json_set(facts, "in_flight", tl_json_bool(stopped->in_flight));
+    tl_json_set_bool(facts, "in_flight", stopped->in_flight);
     tl_portal_done(
         page,
         (struct tl_deed){.kind = "autopay_stop", .case_id = *id, .result = result, .facts = facts});
@@ -199,7 +199,7 @@ static void show_started(struct tl_page *page, const struct tl_json *deed)
 
     if (text != NULL)
         tl_json_set(page->data, "authorization", paragraphs_of(text));
-    tl_json_set(page->data, "kept", tl_json_bool(text != NULL));
+    tl_json_set_bool(page->data, "kept", text != NULL);
     tl_page_show(
         page, "cards/started",
         TL_IN(page, "You set up automatic payments", "Usted activó los pagos automáticos"));

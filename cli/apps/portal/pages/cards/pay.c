@@ -142,7 +142,7 @@ static bool begin(struct choice *c, struct tl_page *page)
     tl_json_set(page->data, "apart", apart);
     if (c->debts > 0 && tl_portal_settings(page)->processor != NULL)
         return find_settlements(c);
-    tl_json_set(page->data, "asked", tl_json_bool(asked));
+    tl_json_set_bool(page->data, "asked", asked);
     tl_page_show(page, "cards/elsewhere",
                  asked ? TL_IN(page, "How to pay", "Cómo pagar")
                        : TL_IN(page, "Nothing to pay here", "No hay nada que pagar aquí"));
@@ -181,8 +181,7 @@ static void warn_of_coming(struct choice *c)
             continue;
         sum += money.coming_minor;
         held += money.held_minor;
-        if (money.in_inbox)
-            tl_json_set(c->page->data, "in_inbox", tl_json_bool(true));
+        tl_json_set_flag(c->page->data, "in_inbox", money.in_inbox);
     }
     tl_portal_credit_show(c->page);
     if (held > 0)
@@ -199,9 +198,9 @@ static void show_one(struct choice *c)
     const int64_t next = next_of(c, &due_on);
     struct tl_json *picked = tl_json_object();
 
-    if (pick != NULL &&
-        (strcmp(pick, "all") == 0 || strcmp(pick, "next") == 0 || strcmp(pick, "other") == 0))
-        tl_json_set(picked, pick, tl_json_bool(true));
+    tl_json_set_flag(picked, pick,
+                     pick != NULL && (strcmp(pick, "all") == 0 || strcmp(pick, "next") == 0 ||
+                                      strcmp(pick, "other") == 0));
     tl_json_set(page->data, "picked", picked);
     tl_json_set_str(page->data, "typed", tl_page_exact(page, "amount"));
     tl_json_set(page->data, "debt", tl_portal_debt_words(page, c->debt[0]));
@@ -219,7 +218,7 @@ static const char *typed_for(const struct choice *c, const struct tl_json *debt)
 {
     char name[HEX + 8u];
 
-    (void)snprintf(name, sizeof name, "amount-%s", hex_of(debt));
+    TL_FORMAT(name, "amount-%s", hex_of(debt));
     return tl_page_value(c->page, name);
 }
 
@@ -235,18 +234,18 @@ static void show_several(struct choice *c)
 
         tl_json_set(row, "debt", tl_portal_debt_words(page, c->debt[i]));
         tl_json_set_str(row, "typed", typed != NULL ? typed : "");
-        tl_json_set(row, "wrong", tl_json_bool(c->debt[i] == c->wrong));
+        tl_json_set_bool(row, "wrong", c->debt[i] == c->wrong);
         if (c->settles[i] > 0) {
             tl_json_set(row, "settles", tl_say_money(c->settles[i], c->currency));
-            tl_json_set(page->data, "settling", tl_json_bool(true));
+            tl_json_set_bool(page->data, "settling", true);
         }
         tl_json_add(rows, row);
         total += all_of(c, i);
     }
     tl_json_set(page->data, "rows", rows);
     tl_whole_plans_show(page);
-    tl_json_set(page->data, "long", tl_json_bool(c->debts > QUERY_DEBTS_MAX));
-    tl_json_set(page->data, "others", tl_json_bool(c->others));
+    tl_json_set_bool(page->data, "long", c->debts > QUERY_DEBTS_MAX);
+    tl_json_set_bool(page->data, "others", c->others);
     if (c->debts <= TL_CARD_DEBTS_MAX)
         tl_json_set(page->data, "total", tl_say_money(total, c->currency));
     tl_page_show(page, "cards/several", TL_IN(page, "Make a payment", "Hacer un pago"));
@@ -365,7 +364,7 @@ static void show_review(struct choice *c)
     tl_json_set(page->data, "rows", rows);
     tl_json_set(page->data, "total", tl_say_money(c->sum, c->currency));
     tl_json_set(page->data, "named", tl_json_keep(tl_json_get(tl_portal_debt(page), "case")));
-    tl_json_set(page->data, "plan", tl_json_bool(c->for_plan));
+    tl_json_set_bool(page->data, "plan", c->for_plan);
     warn_of_coming(c);
     tl_page_allow_form(page, tl_processor_pages(tl_portal_settings(page)->processor));
     tl_page_show(page, "cards/review", TL_IN(page, "Check your payment", "Revise su pago"));

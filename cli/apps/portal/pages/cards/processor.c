@@ -21,8 +21,8 @@ void tl_paying_leave_for(struct tl_leaving *out, struct tl_page *page, const cha
     const char *site = url != NULL ? url : page->ask->header(page->ask, "Host");
     const char *scheme = url != NULL ? "" : "http://";
 
-    (void)snprintf(out->back_url, sizeof out->back_url, "%s%s/pay/back/", scheme, site);
-    (void)snprintf(out->quit_url, sizeof out->quit_url, "%s%s%s", scheme, site, path);
+    TL_FORMAT(out->back_url, "%s%s/pay/back/", scheme, site);
+    TL_FORMAT(out->quit_url, "%s%s%s", scheme, site, path);
     out->visit = (struct tl_card_visit){.key = tl_page_ref(page),
                                         .message = who->message,
                                         .debtor = who->debtor,
@@ -65,7 +65,7 @@ static void show_outcome(struct tl_page *page, const struct tl_json *outcome)
     if (strcmp(state, "stopped") == 0)
         title =
             TL_IN(page, "Automatic payments are off", "Los pagos automáticos están desactivados");
-    tl_json_set(is, state, tl_json_bool(true));
+    tl_json_set_bool(is, state, true);
     tl_json_set(page->data, "is", is);
     tl_json_set_str(page->data, "id", tl_page_exact(page, "id"));
     tl_json_set(

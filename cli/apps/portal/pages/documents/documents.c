@@ -42,7 +42,7 @@ static const char *title_of(const struct tl_page *page, const char *word)
         {"statement", "Statement", "Estado de cuenta"},
         {"judgment", "Judgment", "Sentencia"}};
 
-    for (size_t i = 0; i < sizeof titles / sizeof titles[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(titles); i++)
         if (strcmp(titles[i][0], word) == 0)
             return TL_IN(page, titles[i][1], titles[i][2]);
     return TL_IN(page, "Message", "Mensaje");
@@ -57,8 +57,7 @@ static struct tl_json *message_words(const struct tl_page *page, const struct tl
     tl_json_set_str(words, "id", tl_json_get_str(message, "id"));
     tl_json_set_str(words, "title", title_of(page, tl_json_get_str(message, "step")));
     tl_json_set(words, "date", tl_portal_date(page, tl_json_get(message, "date")));
-    tl_json_set(words, "by_email",
-                tl_json_bool(strcmp(tl_json_get_str(message, "channel"), "email") == 0));
+    tl_json_set_bool(words, "by_email", strcmp(tl_json_get_str(message, "channel"), "email") == 0);
     return words;
 }
 
@@ -96,8 +95,8 @@ static void give_message(struct tl_page *page)
         const char *subject = tl_json_get_str(message, "subject");
         char name[48];
 
-        (void)snprintf(name, sizeof name, "%s-%s.txt", tl_json_get_str(message, "channel"),
-                       tl_json_get_str(message, "date"));
+        TL_FORMAT(name, "%s-%s.txt", tl_json_get_str(message, "channel"),
+                  tl_json_get_str(message, "date"));
         (void)fprintf(tl_page_file(page, "text/plain; charset=utf-8", name), "%s%s%s\n", subject,
                       subject[0] != '\0' ? "\n\n" : "", tl_json_get_str(message, "text"));
     }
@@ -166,8 +165,8 @@ static bool list_documents(struct tl_page *page)
         else
             tl_json_add(others, tl_portal_debt_words(page, debt));
     }
-    tl_json_set(page->data, "has_documents", tl_json_bool(tl_json_count(documents) > 0));
-    tl_json_set(page->data, "has_others", tl_json_bool(tl_json_count(others) > 0));
+    tl_json_set_bool(page->data, "has_documents", tl_json_count(documents) > 0);
+    tl_json_set_bool(page->data, "has_others", tl_json_count(others) > 0);
     tl_json_set(page->data, "documents", documents);
     tl_json_set(page->data, "others", others);
     return status == TL_OK || tl_page_fail(page, status, &why);
@@ -182,7 +181,7 @@ static void show_list(struct tl_page *page)
 
         for (size_t i = 0; i < tl_json_count(all); i++)
             tl_json_add(messages, message_words(page, tl_json_at(all, i)));
-        tl_json_set(page->data, "has_messages", tl_json_bool(tl_json_count(all) > 0));
+        tl_json_set_bool(page->data, "has_messages", tl_json_count(all) > 0);
         tl_json_set(page->data, "messages", messages);
         tl_page_show(page, "documents/list",
                      TL_IN(page, "Notices and documents", "Avisos y documentos"));

@@ -14,7 +14,7 @@
 
 static void show_start(struct tl_page *page)
 {
-    tl_json_set(page->data, "signed_out", tl_json_bool(tl_page_value(page, "signed-out") != NULL));
+    tl_json_set_bool(page->data, "signed_out", tl_page_value(page, "signed-out") != NULL);
     tl_page_show(page, "door/start", TL_IN(page, "Enter your code", "Escriba su código"));
 }
 
@@ -78,8 +78,8 @@ static void show_question(struct tl_page *page, const struct tl_debtor_link *lin
 {
     static const char *const questions[] = {"", "birth_date", "postcode", "number"};
 
-    tl_json_set(page->data, "by_letter", tl_json_bool(link->way == TL_WAY_LETTERS));
-    tl_json_set(page->data, "by_message", tl_json_bool(link->message[0] != '\0'));
+    tl_json_set_bool(page->data, "by_letter", link->way == TL_WAY_LETTERS);
+    tl_json_set_bool(page->data, "by_message", link->message[0] != '\0');
     if (link->expired || link->paused_until_s != 0) {
         if (!link->expired)
             tl_json_set(page->data, "wait", time_left(page, link->paused_until_s));
@@ -87,8 +87,7 @@ static void show_question(struct tl_page *page, const struct tl_debtor_link *lin
                      TL_IN(page, "This link does not work now", "Este enlace no funciona ahora"));
         return;
     }
-    tl_json_set(page->data, questions[link->question % (sizeof questions / sizeof questions[0])],
-                tl_json_bool(true));
+    tl_json_set_bool(page->data, questions[link->question % (TL_COUNT(questions))], true);
     tl_page_show(page, "door/question", TL_IN(page, "Confirm it’s you", "Confirme que es usted"));
 }
 
@@ -129,7 +128,7 @@ static void explain(struct tl_page *page, enum tl_status status, const struct tl
     if (!find_link(page, &link))
         return;
     /* A link also ends when the debt has left this member. */
-    tl_json_set(page->data, "gone", tl_json_bool(status == TL_ERR_EXPIRED && !link.expired));
+    tl_json_set_bool(page->data, "gone", status == TL_ERR_EXPIRED && !link.expired);
     link.expired = status == TL_ERR_EXPIRED;
     show_question(page, &link);
 }

@@ -25,11 +25,11 @@ struct tl_json *tl_plan_page_offer(struct tl_page *page, const struct tl_offer *
     const char *every = tl_name_of(&tl_step_names, offer->step);
     struct tl_json *words = tl_json_object();
 
-    tl_json_set(words,
-                offer->settles                  ? "settles"
-                : offer->extras.second_day != 0 ? "half_month"
-                                                : every,
-                tl_json_bool(true));
+    tl_json_set_bool(words,
+                     offer->settles                  ? "settles"
+                     : offer->extras.second_day != 0 ? "half_month"
+                                                     : every,
+                     true);
     tl_json_set_int(words, "second_day", offer->extras.second_day);
     if (offer->extras.down_minor != 0) {
         tl_json_set_int(words, "down_minor", offer->extras.down_minor);
@@ -55,7 +55,7 @@ struct tl_json *tl_plan_page_offer(struct tl_page *page, const struct tl_offer *
 
 static void set_count(struct tl_json *words, const char *one, const char *many, uint32_t count)
 {
-    tl_json_set(words, one, tl_json_bool(count == 1));
+    tl_json_set_bool(words, one, count == 1);
     tl_json_set_int(words, many, count > 1 ? count : 0);
 }
 

@@ -31,7 +31,7 @@ static bool read_left(struct tl_page *page, uint16_t currency, int64_t *left)
 
     if (!read_field(page, "income", currency, left))
         return false;
-    for (size_t i = 0; i < sizeof costs / sizeof costs[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(costs); i++) {
         if (!read_field(page, costs[i], currency, &cost))
             return false;
         *left -= cost;
@@ -47,7 +47,7 @@ static void suggest(struct tl_page *page, const struct tl_offers *offers, int64_
     char amount[TL_MONEY_TEXT];
     struct tl_offer offer;
 
-    tl_json_set(page->data, "worked_out", tl_json_bool(true));
+    tl_json_set_bool(page->data, "worked_out", true);
     if (left > 0)
         tl_json_set(page->data, "left", tl_say_money(left, offers->currency));
     if (most < offers->least_minor[step] || !tl_offers_own(offers, most, step, &offer) ||

@@ -40,7 +40,7 @@ static void set_common(struct tl_page *page, const struct tl_offers *offers)
 {
     const struct tl_menu *terms = &offers->terms;
 
-    tl_json_set(page->data, "change", tl_json_bool(offers->change));
+    tl_json_set_bool(page->data, "change", offers->change);
     tl_json_set_int(page->data, "turn", turn_of(offers));
     tl_json_set(page->data, "terms",
                 tl_plan_page_terms(terms->grace_days, terms->misses - 1u, terms->moves));
@@ -62,7 +62,7 @@ static struct tl_json *period_words(struct tl_page *page, const struct tl_offers
         if (!tl_offers_own(offers, 0, (enum tl_step)step, &least))
             continue;
         words = tl_plan_page_offer(page, &least, offers->currency, false);
-        tl_json_set(words, "checked", tl_json_bool(is(tl_page_value(page, "every"), name)));
+        tl_json_set_bool(words, "checked", is(tl_page_value(page, "every"), name));
         tl_json_add(periods, words);
     }
     if (tl_offers_custom(offers,
@@ -73,7 +73,7 @@ static struct tl_json *period_words(struct tl_page *page, const struct tl_offers
         struct tl_json *words = tl_plan_page_offer(page, &least, offers->currency, false);
 
         tl_json_set_str(words, "every", HALF_MONTH);
-        tl_json_set(words, "checked", tl_json_bool(is(tl_page_value(page, "every"), HALF_MONTH)));
+        tl_json_set_bool(words, "checked", is(tl_page_value(page, "every"), HALF_MONTH));
         tl_json_add(periods, words);
     }
     return periods;
@@ -121,14 +121,14 @@ static void show_menu(struct tl_page *page, const struct tl_offers *offers)
         struct tl_json *words = tl_plan_page_offer(page, offer, offers->currency, false);
 
         tl_json_set(words, "value", value_of(offer));
-        tl_json_set(words, "checked", tl_json_bool(is_chosen(page, offer)));
-        tl_json_set(words, "closest", tl_json_bool(offer == closest));
-        tl_json_set(page->data, "may_settle", tl_json_bool(offer->settles));
+        tl_json_set_bool(words, "checked", is_chosen(page, offer));
+        tl_json_set_bool(words, "closest", offer == closest);
+        tl_json_set_bool(page->data, "may_settle", offer->settles);
         tl_json_add(list, words);
     }
     set_common(page, offers);
     tl_json_set(page->data, "offers", list);
-    tl_json_set(page->data, "own", tl_json_bool(own));
+    tl_json_set_bool(page->data, "own", own);
     tl_page_show(page, "plans/menu",
                  offers->change ? TL_IN(page, "Change your plan", "Cambiar su plan")
                                 : TL_IN(page, "Choose a plan", "Elija un plan"));
@@ -147,7 +147,7 @@ void tl_plan_page_menu(struct tl_page *page)
 static void show_own(struct tl_page *page, const struct tl_offers *offers)
 {
     set_common(page, offers);
-    tl_json_set(page->data, "custom", tl_json_bool(offers->custom));
+    tl_json_set_bool(page->data, "custom", offers->custom);
     tl_json_set(page->data, "periods", period_words(page, offers));
     tl_page_show(page, "plans/own", TL_IN(page, "Your own plan", "Su propio plan"));
 }
@@ -224,9 +224,9 @@ static void show_review(struct tl_page *page, const struct tl_offers *offers,
         return;
     set_common(page, offers);
     tl_json_set(page->data, "offer", tl_plan_page_offer(page, offer, offers->currency, true));
-    tl_json_set(page->data, "debits", tl_json_bool(before.autopay_minor > 0));
-    tl_json_set(page->data, "by_card", tl_json_bool(before.autopay_by_card));
-    tl_json_set(page->data, "lapsed", tl_json_bool(before.autopay_lapsed));
+    tl_json_set_bool(page->data, "debits", before.autopay_minor > 0);
+    tl_json_set_bool(page->data, "by_card", before.autopay_by_card);
+    tl_json_set_bool(page->data, "lapsed", before.autopay_lapsed);
     if (before.autopay_minor > 0 && before.autopay_minor < tl_offer_part(offer, 0).amount_minor)
         tl_json_set(page->data, "debit_cap", tl_say_money(before.autopay_minor, offers->currency));
     tl_page_show(page, "plans/review",

@@ -16,8 +16,8 @@ static struct tl_json *payment_words(struct tl_page *page, const struct tl_arran
 
         tl_json_set(row, "date", tl_portal_day(page, payment->due_on));
         tl_json_set(row, "amount", tl_say_money(payment->amount_minor, plan->currency));
-        tl_json_set(row, states[payment->state], tl_json_bool(true));
-        tl_json_set(row, "in_pause", tl_json_bool(payment->paused));
+        tl_json_set_bool(row, states[payment->state], true);
+        tl_json_set_bool(row, "in_pause", payment->paused);
         if (payment->open_minor > 0 && payment->open_minor < payment->amount_minor)
             tl_json_set(row, "open", tl_say_money(payment->open_minor, plan->currency));
         tl_json_add(rows, row);
@@ -34,8 +34,8 @@ static void set_next(struct tl_page *page, const struct tl_arranged *plan)
     next = tl_json_object();
     tl_json_set(next, "amount", tl_say_money(plan->next_minor, plan->currency));
     tl_json_set(next, "date", tl_portal_day(page, plan->next_on));
-    tl_json_set(next, "late", tl_json_bool(plan->next_on < plan->today));
-    tl_json_set(next, "in_pause", tl_json_bool(plan->payment[plan->next].paused));
+    tl_json_set_bool(next, "late", plan->next_on < plan->today);
+    tl_json_set_bool(next, "in_pause", plan->payment[plan->next].paused);
     tl_json_set(page->data, "next", next);
 }
 
@@ -45,12 +45,12 @@ static void show_running(struct tl_page *page, const struct tl_whole_plan *whole
     const bool settles = plan->kind == TL_ARRANGED_SETTLEMENT;
 
     set_next(page, plan);
-    tl_json_set(page->data, "settles", tl_json_bool(settles));
-    tl_json_set(page->data, "excused", tl_json_bool(plan->excused));
+    tl_json_set_bool(page->data, "settles", settles);
+    tl_json_set_bool(page->data, "excused", plan->excused);
     tl_json_set(page->data, "payments", payment_words(page, plan));
     tl_json_set(page->data, "paid_so_far", tl_say_money(plan->paid_minor, plan->currency));
-    tl_json_set(page->data, "may_move", tl_json_bool(plan->move_until_on != TL_DATE_NONE));
-    tl_json_set(page->data, "may_change", tl_json_bool(plan->moves_left > 0 && whole->debts < 2));
+    tl_json_set_bool(page->data, "may_move", plan->move_until_on != TL_DATE_NONE);
+    tl_json_set_bool(page->data, "may_change", plan->moves_left > 0 && whole->debts < 2);
     tl_json_set(page->data, "whole", tl_whole_plan_words(page, whole));
     tl_json_set(page->data, "terms",
                 tl_plan_page_terms(plan->grace_days, plan->spare_misses, plan->moves_left));
@@ -102,7 +102,7 @@ static void show_done(struct tl_page *page, const struct tl_json *deed)
 
     if (day != 0)
         tl_json_set(page->data, "day", tl_portal_day(page, (int32_t)day));
-    tl_json_set(page->data, "moved", tl_json_bool(moved));
+    tl_json_set_bool(page->data, "moved", moved);
     tl_page_show(page, "plans/dated",
                  moved ? TL_IN(page, "Your payment is moved", "Su pago cambió de fecha")
                        : TL_IN(page, "We noted your promise", "Anotamos su promesa"));
@@ -191,7 +191,7 @@ static void show_promise(struct tl_page *page)
         const struct tl_days days = {plan.today, plan.promise_until_on};
 
         tl_plan_page_days(page, days);
-        tl_json_set(page->data, "debits", tl_json_bool(plan.autopay_minor > 0));
+        tl_json_set_bool(page->data, "debits", plan.autopay_minor > 0);
         if (tl_page_value(page, "review") != NULL && !review_promise(page, &plan, days))
             return;
     }

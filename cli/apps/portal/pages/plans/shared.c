@@ -174,10 +174,7 @@ bool tl_plan_page_record(struct tl_page *page, const struct tl_agreement *agreem
 
 struct tl_json *tl_plan_page_iso(int32_t day)
 {
-    char text[11];
-
-    tl_date_text(text, day);
-    return tl_json_str(text);
+    return tl_json_str(TL_DATE(day));
 }
 
 void tl_plan_page_days(struct tl_page *page, struct tl_days days)

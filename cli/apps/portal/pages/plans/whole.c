@@ -85,7 +85,7 @@ void tl_whole_plans_show(struct tl_page *page)
             tl_whole_plan_read(plan, page, debt, &(struct tl_why){0}) != TL_OK || plan->debts == 0)
             continue;
         for (size_t at = 0; at < plan->debts; at++)
-            tl_json_set(shown, tl_json_get_str(plan->debt[at], "case"), tl_json_bool(true));
+            tl_json_set_bool(shown, tl_json_get_str(plan->debt[at], "case"), true);
         tl_json_add(plans, tl_whole_plan_words(page, plan));
     }
     tl_json_set(page->data, "plans", plans);

@@ -70,7 +70,7 @@ void tl_show_receipts(struct tl_page *page, const struct tl_deed_kind *const *ki
         for (size_t i = 0; i < tl_json_count(deeds); i++)
             tl_json_add(
                 rows, deed_words(page, tl_json_at(deeds, i), kind_of(tl_json_at(deeds, i), kinds)));
-        tl_json_set(page->data, "any", tl_json_bool(tl_json_count(rows) > 0));
+        tl_json_set_bool(page->data, "any", tl_json_count(rows) > 0);
         tl_json_set(page->data, "receipts", rows);
         tl_page_show(page, "receipts/list", TL_IN(page, "Your receipts", "Sus comprobantes"));
     }
@@ -84,7 +84,7 @@ static void confirm(struct tl_page *page, const struct tl_json *deed,
     struct tl_json *receipt = deed_words(page, deed, kind);
 
     tl_json_set(receipt, "records", tl_json_keep(tl_json_get(deed, "records")));
-    tl_json_set(receipt, "proven", tl_json_bool(tl_json_count(tl_json_get(deed, "records")) > 0));
+    tl_json_set_bool(receipt, "proven", tl_json_count(tl_json_get(deed, "records")) > 0);
     tl_json_set(receipt, "number", tl_say("%.8s", tl_json_chars(tl_json_get(deed, "id"))));
     tl_json_set(page->data, "receipt", receipt);
     for (size_t i = 0; i < tl_json_count(debts); i++)
@@ -126,7 +126,7 @@ static void give_record(struct tl_page *page, int64_t record)
     const enum tl_status status = tl_prove_record(page->ws, (uint64_t)record, &receipt, &why);
     char name[48];
 
-    (void)snprintf(name, sizeof name, "record-%" PRId64 ".receipt", record);
+    TL_FORMAT(name, "record-%" PRId64 ".receipt", record);
     if (status == TL_OK)
         (void)fwrite(receipt.bytes.ptr, 1, receipt.bytes.len, tl_page_file(page, FILE_TYPE, name));
     else

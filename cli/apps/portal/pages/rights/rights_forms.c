@@ -57,7 +57,7 @@ static const struct tl_rights_form forms[] = {
     {"person", "/person", {"Talk to a person", "Hablar con una persona"},
      "*way words", TL_REQUEST_PERSON, false, false}};
 /* clang-format on */
-#define FORMS (sizeof forms / sizeof forms[0])
+#define FORMS TL_COUNT(forms)
 
 const char *const tl_rights_days[7] = {"mon", "tue", "wed", "thu", "fri", "sat", "sun"};
 
@@ -229,7 +229,7 @@ static void read_words(struct reader *r, struct tl_rights_reading *out)
         {"court", "Court and case: "}, {"reporter", "Reported by: "},
         {"way", "Answer by: "},        {"words", ""}};
 
-    for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(labels); i++) {
         const char *text = tl_json_get_chars(r->typed, labels[i][0]);
         const size_t len = strlen(out->words);
 

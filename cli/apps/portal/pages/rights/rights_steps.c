@@ -116,7 +116,7 @@ static void set_wording(struct step *s, bool withdraws)
     }
     s->reading.request.wording = wording != NULL ? s->wording : NULL;
     tl_json_set(s->facts, "wording", wording);
-    tl_json_set(s->page->data, "withdraws", tl_json_bool(withdraws));
+    tl_json_set_bool(s->page->data, "withdraws", withdraws);
 }
 
 /* Returns the fault, as tl_rights_error knows it, or NULL. */
@@ -150,7 +150,7 @@ static const char *read_files(struct step *s)
         struct tl_upload upload;
         char name[8];
 
-        (void)snprintf(name, sizeof name, "file%u", i);
+        TL_FORMAT(name, "file%u", i);
         if (tl_page_upload(s->page, name, &upload))
             s->file[q->file_count++] = upload.bytes;
     }
@@ -202,7 +202,7 @@ static void show_review(struct step *s)
                           !s->form->takes_files     ? 0
                           : left < TL_REQUEST_FILES ? left
                                                     : TL_REQUEST_FILES);
-    tl_json_set(s->page->data, "files_full", tl_json_bool(s->form->takes_files && left == 0));
+    tl_json_set_bool(s->page->data, "files_full", s->form->takes_files && left == 0);
     tl_json_set_int(s->page->data, "currency", s->now.currency);
     show(s, "rights/review");
 }
@@ -312,8 +312,7 @@ static void handle(struct tl_page *page)
     struct step *s = tl_mem_new(1, sizeof *s);
 
     s->page = page;
-    (void)snprintf(s->path, sizeof s->path, "%.*s", (int)strcspn(page->ask->target, "?"),
-                   page->ask->target);
+    TL_FORMAT(s->path, "%.*s", (int)strcspn(page->ask->target, "?"), page->ask->target);
     s->form = form_at(s->path);
     if (s->form != NULL)
         take_step(s, strcmp(page->ask->method, "POST") == 0);

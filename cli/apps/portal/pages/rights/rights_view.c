@@ -8,11 +8,6 @@
 #define FIRST_HOUR 8u
 #define LAST_HOUR  21u
 
-static void set_flag(struct tl_json *object, const char *key, bool value)
-{
-    tl_json_set(object, key, tl_json_bool(value));
-}
-
 static struct tl_json *clock_words(struct tl_page *page, uint32_t minute)
 {
     const unsigned hour = minute / 60u;
@@ -39,10 +34,11 @@ static void flag_choice(void *flags, const char *key, const struct tl_json *valu
 {
     char name[48];
 
-    if (strspn(tl_json_chars(value), "abcdefghijklmnopqrstuvwxyz_0123456789") ==
-            strlen(tl_json_chars(value)) &&
-        snprintf(name, sizeof name, "%s_%s", key, tl_json_chars(value)) < (int)sizeof name)
-        set_flag(flags, name, true);
+    tl_json_set_flag(flags, name,
+                     strspn(tl_json_chars(value), "abcdefghijklmnopqrstuvwxyz_0123456789") ==
+                             strlen(tl_json_chars(value)) &&
+                         snprintf(name, sizeof name, "%s_%s", key, tl_json_chars(value)) <
+                             (int)sizeof name);
 }
 
 static struct tl_json *shown_of(struct tl_page *page, const struct tl_rights_form *form,
@@ -52,7 +48,7 @@ static struct tl_json *shown_of(struct tl_page *page, const struct tl_rights_for
     struct tl_rights_reading reading = {.words = ""};
     struct tl_json *shown = tl_json_object();
 
-    for (size_t i = 0; i < sizeof dates / sizeof dates[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(dates); i++)
         tl_json_set(shown, dates[i], tl_portal_date(page, tl_json_get(typed, dates[i])));
     if (form->kind == TL_REQUEST_HOURS &&
         tl_rights_read(form, typed, &(struct tl_request_standing){0}, &reading) == NULL)
@@ -67,16 +63,17 @@ void tl_rights_view_typed(struct tl_page *page, const struct tl_rights_form *for
     struct tl_json *is = tl_json_object();
     struct tl_json *on = tl_json_object();
 
-    set_flag(is, form->word, true);
+    tl_json_set_bool(is, form->word, true);
     tl_json_each(typed, flag_choice, on);
     tl_json_set(page->data, "is", is);
     tl_json_set(page->data, "on", on);
     tl_json_set(page->data, "v", tl_json_keep(typed));
     tl_json_set(page->data, "shown", shown_of(page, form, typed));
     tl_json_set_str(page->data, "heading", TL_IN(page, form->heading[0], form->heading[1]));
-    set_flag(page->data, "about_debt", form->about_debt || form->kind == TL_REQUEST_IDENTITY_THEFT);
+    tl_json_set_bool(page->data, "about_debt",
+                     form->about_debt || form->kind == TL_REQUEST_IDENTITY_THEFT);
     if (consent != NULL)
-        set_flag(page->data, "withdraws", strcmp(consent, "withdraw") == 0);
+        tl_json_set_bool(page->data, "withdraws", strcmp(consent, "withdraw") == 0);
 }
 
 void tl_rights_view_standing(struct tl_page *page, const struct tl_request_standing *now)
@@ -85,16 +82,16 @@ void tl_rights_view_standing(struct tl_page *page, const struct tl_request_stand
     struct tl_json *stopped = tl_json_object();
 
     for (uint32_t channel = 0; channel <= TL_CHANNEL_SMS; channel++)
-        set_flag(stopped, tl_name_of(&tl_channel_names, channel),
-                 (now->stopped >> channel & 1u) != 0);
-    set_flag(words, "consumer", now->consumer);
-    set_flag(words, "disputed", now->disputed);
-    set_flag(words, "paused", now->paused);
-    set_flag(words, "ceased", now->ceased);
-    set_flag(words, "stopped", now->stopped != 0);
-    set_flag(words, "not_at_work", now->not_at_work);
-    set_flag(words, "texts", now->texts);
-    set_flag(words, "esign", now->esign);
+        tl_json_set_bool(stopped, tl_name_of(&tl_channel_names, channel),
+                         (now->stopped >> channel & 1u) != 0);
+    tl_json_set_bool(words, "consumer", now->consumer);
+    tl_json_set_bool(words, "disputed", now->disputed);
+    tl_json_set_bool(words, "paused", now->paused);
+    tl_json_set_bool(words, "ceased", now->ceased);
+    tl_json_set_bool(words, "stopped", now->stopped != 0);
+    tl_json_set_bool(words, "not_at_work", now->not_at_work);
+    tl_json_set_bool(words, "texts", now->texts);
+    tl_json_set_bool(words, "esign", now->esign);
     set_hours(page, words, now->from_min, now->to_min);
     tl_json_set(page->data, "now", words);
     tl_json_set(page->data, "stopped", stopped);
@@ -122,7 +119,8 @@ static struct tl_json *hour_options(struct tl_page *page, const char *chosen, ui
         struct tl_json *option = tl_json_object();
         struct tl_json *value = clock_value(hour * 60u);
 
-        set_flag(option, "chosen", chosen != NULL && strcmp(chosen, tl_json_chars(value)) == 0);
+        tl_json_set_bool(option, "chosen",
+                         chosen != NULL && strcmp(chosen, tl_json_chars(value)) == 0);
         tl_json_set(option, "value", value);
         tl_json_set(option, "label", clock_words(page, hour * 60u));
         tl_json_add(options, option);
@@ -146,8 +144,8 @@ void tl_rights_view_choices(struct tl_page *page, const struct tl_json *typed)
         if (strcmp(tl_json_get_chars(debt, "state"), "moved") == 0)
             continue;
         row = tl_portal_debt_words(page, debt);
-        set_flag(row, "chosen",
-                 account != NULL && strcmp(account, tl_json_get_chars(debt, "case")) == 0);
+        tl_json_set_bool(row, "chosen",
+                         account != NULL && strcmp(account, tl_json_get_chars(debt, "case")) == 0);
         tl_json_add(rows, row);
     }
     tl_json_set(page->data, "hours", hours);
@@ -173,32 +171,23 @@ void tl_rights_view_review(struct tl_page *page, const struct tl_json *typed, ui
         tl_json_add(slots, tl_json_int(i));
     tl_json_set(page->data, "hidden", hidden);
     tl_json_set(page->data, "slots", slots);
-    set_flag(page->data, "takes_files", files > 0);
+    tl_json_set_bool(page->data, "takes_files", files > 0);
     tl_json_set_int(page->data, "file_mib", TL_REQUEST_FILE_MAX >> 20);
     tl_json_set_int(page->data, "form_mib", (TL_PORTAL_UPLOAD_MAX >> 20) - 1u);
 }
 
 /* ---- facts ---- */
 
-static void set_date(struct tl_json *facts, const char *key, int32_t day)
-{
-    char text[11];
-
-    tl_date_text(text, day);
-    if (day != TL_DATE_NONE)
-        tl_json_set_str(facts, key, text);
-}
-
 struct tl_json *tl_rights_forecast(const struct tl_rights_form *form,
                                    const struct tl_request_standing *now)
 {
     struct tl_json *facts = tl_json_object();
 
-    set_flag(facts, "stops",
-             form->kind == TL_REQUEST_CREDITOR ? now->creditor_stops : now->dispute_stops);
-    set_flag(facts, "consumer", now->consumer);
+    tl_json_set_bool(facts, "stops",
+                     form->kind == TL_REQUEST_CREDITOR ? now->creditor_stops : now->dispute_stops);
+    tl_json_set_bool(facts, "consumer", now->consumer);
     if (!now->dispute_stops)
-        set_date(facts, "late", now->dispute_by);
+        tl_json_set_day(facts, "late", now->dispute_by);
     tl_json_set_int(facts, "pause_days", now->pause_days);
     return facts;
 }
@@ -206,14 +195,14 @@ struct tl_json *tl_rights_forecast(const struct tl_rights_form *form,
 void tl_rights_set_outcome(struct tl_json *facts, const struct tl_request_outcome *outcome,
                            size_t files_sent)
 {
-    set_flag(facts, "stops", outcome->must_stop);
-    set_flag(facts, "waits", outcome->result == TL_REQUEST_WAITS);
-    set_flag(facts, "referred", outcome->result == TL_REQUEST_REFERRED);
-    set_flag(facts, "files_lost", outcome->files < files_sent);
+    tl_json_set_bool(facts, "stops", outcome->must_stop);
+    tl_json_set_bool(facts, "waits", outcome->result == TL_REQUEST_WAITS);
+    tl_json_set_bool(facts, "referred", outcome->result == TL_REQUEST_REFERRED);
+    tl_json_set_bool(facts, "files_lost", outcome->files < files_sent);
     tl_json_set_int(facts, "files", outcome->files);
-    set_date(facts, "received", outcome->received_on);
-    set_date(facts, "answer_by", outcome->answer_by);
-    set_date(facts, "paused_until", outcome->until_on);
+    tl_json_set_day(facts, "received", outcome->received_on);
+    tl_json_set_day(facts, "answer_by", outcome->answer_by);
+    tl_json_set_day(facts, "paused_until", outcome->until_on);
 }
 
 void tl_rights_view_facts(struct tl_page *page, const struct tl_json *facts)
@@ -222,9 +211,9 @@ void tl_rights_view_facts(struct tl_page *page, const struct tl_json *facts)
                                        "files_lost", "files",    "wording",    "part"};
     static const char *const dates[] = {"late", "received", "answer_by", "paused_until"};
 
-    for (size_t i = 0; i < sizeof same / sizeof same[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(same); i++)
         tl_json_set(page->data, same[i], tl_json_keep(tl_json_get(facts, same[i])));
-    for (size_t i = 0; i < sizeof dates / sizeof dates[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(dates); i++)
         tl_json_set(page->data, dates[i], tl_portal_date(page, tl_json_get(facts, dates[i])));
-    set_flag(page->data, "has_wording", tl_json_get(facts, "wording") != NULL);
+    tl_json_set_bool(page->data, "has_wording", tl_json_get(facts, "wording") != NULL);
 }

@@ -113,7 +113,7 @@ struct tl_json *tl_rights_wording(struct tl_page *page, enum tl_request_kind kin
 {
     struct tl_json *list = NULL;
 
-    for (size_t i = 0; i < sizeof sentences / sizeof sentences[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(sentences); i++) {
         if (sentences[i].kind != kind)
             continue;
         if (list == NULL)

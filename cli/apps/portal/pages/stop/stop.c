@@ -35,7 +35,7 @@ static bool look_up(struct tl_page *page, struct holder *h, bool stopping)
     else if (status != TL_OK && stopping) /* it waits for the records, but that is no promise */
         (void)(tl_stop_link_use(page->ws, h->secret, &(struct tl_why){0}) == TL_OK);
     h->works = !link.expired && link.paused_until_s == 0;
-    (void)snprintf(h->message, sizeof h->message, "%s", who != NULL ? who->message : link.message);
+    TL_COPY(h->message, who != NULL ? who->message : link.message);
     return status == TL_OK || tl_page_fail(page, status, &why);
 }
 
@@ -54,18 +54,16 @@ static bool describe(struct tl_page *page, const struct holder *h, struct tl_rec
         status = tl_recipient_find(page->ws, h->message, is, &why);
     if (h->alone)
         (void)tl_stop_link_read(page->ws, h->secret, is);
-    tl_json_set(page->data, "alone", tl_json_bool(h->alone));
-    if (h->secret[0] != '\0')
-        tl_json_set_str(page->data, "link", h->secret);
-    tl_json_set(page->data, "by_email", tl_json_bool(is->way == TL_WAY_EMAIL));
-    tl_json_set(page->data, "by_text", tl_json_bool(is->way == TL_WAY_TEXTS));
-    tl_json_set(page->data, "by_push", tl_json_bool(is->way == TL_WAY_PUSH));
-    tl_json_set(page->data, "by_letter", tl_json_bool(is->way == TL_WAY_LETTERS));
-    tl_json_set(page->data, "by_message", tl_json_bool(h->message[0] != '\0'));
-    tl_json_set(
-        page->data, "can_stop",
-        tl_json_bool(tl_ways[is->way].stops != 0 && !tl_way_is_spoken(is->way) && !is->stopped));
-    tl_json_set(page->data, "stopped", tl_json_bool(is->stopped));
+    tl_json_set_bool(page->data, "alone", h->alone);
+    tl_json_set_filled(page->data, "link", h->secret);
+    tl_json_set_bool(page->data, "by_email", is->way == TL_WAY_EMAIL);
+    tl_json_set_bool(page->data, "by_text", is->way == TL_WAY_TEXTS);
+    tl_json_set_bool(page->data, "by_push", is->way == TL_WAY_PUSH);
+    tl_json_set_bool(page->data, "by_letter", is->way == TL_WAY_LETTERS);
+    tl_json_set_bool(page->data, "by_message", h->message[0] != '\0');
+    tl_json_set_bool(page->data, "can_stop",
+                     tl_ways[is->way].stops != 0 && !tl_way_is_spoken(is->way) && !is->stopped);
+    tl_json_set_bool(page->data, "stopped", is->stopped);
     return status == TL_OK || tl_page_fail(page, status, &why);
 }
 

@@ -25,7 +25,7 @@ static const char *how_of(const struct tl_json *consent)
                                            {"used", ", by writing from there"},
                                            {"handed_over", ", by the creditor's notice"}};
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         if (tl_json_has_str(consent, "how", words[i][0]))
             return words[i][1];
     return "";
@@ -55,7 +55,7 @@ static struct tl_json *item_of(const struct tl_json *row)
     tl_row_copy(item, row, "address");
     tl_row_copy(item, row, "main");
     tl_row_copy(item, row, "opted_out");
-    tl_json_set(item, "joint", tl_json_bool(tl_json_get_int(row, "debtor") != 0));
+    tl_json_set_bool(item, "joint", tl_json_get_int(row, "debtor") != 0);
     if (!tl_json_has_str(row, "status", "good"))
         tl_json_set(item, "status", tl_say_label(tl_json_get_str(row, "status")));
     for (size_t i = 0; i < tl_json_count(consents); i++)
@@ -76,7 +76,7 @@ void tl_case_addresses(const struct tl_open_case *c)
 
     for (size_t i = 0; i < tl_json_count(rows); i++)
         tl_json_add(items, item_of(tl_json_at(rows, i)));
-    tl_json_set(c->page->data, "has_addresses", tl_json_bool(tl_json_count(items) > 0));
+    tl_json_set_bool(c->page->data, "has_addresses", tl_json_count(items) > 0);
     tl_json_set(c->page->data, "addresses", items);
     tl_sink_free(sink);
 }

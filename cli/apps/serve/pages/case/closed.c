@@ -24,7 +24,7 @@ static struct tl_json *head_of(struct tl_page *page, const struct tl_json *row)
     tl_json_set(head, "closed", tl_say_date(tl_json_get(row, "closed_on")));
     tl_json_set(head, "acted", tl_say_date(tl_json_get(row, "acted_on")));
     tl_json_set(head, "until", tl_say_date(tl_json_get(row, "kept_until")));
-    tl_json_set(head, "cites", tl_json_bool(true));
+    tl_json_set_bool(head, "cites", true);
     if (tl_json_get(row, "name") != NULL)
         tl_page_saw(page, tl_json_get_str(row, "case"));
     return head;
@@ -36,7 +36,7 @@ static struct tl_json *page_link(const char *text, size_t skip)
 {
     char number[24];
 
-    (void)snprintf(number, sizeof number, "%zu", skip);
+    TL_FORMAT(number, "%zu", skip);
     return TL_LINK("/files", "q", text, "skip", number);
 }
 
@@ -92,7 +92,7 @@ static void word_field(struct tl_json *item, const struct tl_json *row, const ch
     (void)id;
     tl_json_set(item, "field", tl_say_label(tl_json_get_str(row, "field")));
     tl_row_copy(item, row, "value");
-    for (size_t i = 0; i < sizeof secret / sizeof secret[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(secret); i++)
         if (strstr(tl_json_get_str(row, "field"), secret[i]) != NULL && len > 4u)
             tl_json_set(item, "value",
                         strspn(value + len - 4u, "0123456789") == 4u
@@ -156,7 +156,7 @@ static void add_history(struct tl_page *page, const struct tl_json *file)
         /* The node gives a former holder only the proofs of its own entries. */
         if (!tl_json_has_str(event, "member", page->ws->key.member) ||
             tl_json_has_str(event, "kind", "decision"))
-            tl_json_set(item, "record", tl_json_bool(false));
+            tl_json_set_bool(item, "record", false);
         else if (tl_json_get(item, "proof") != NULL)
             tl_json_set(item, "proof",
                         tl_say("/files/%s/proof/%" PRId64, tl_json_get_str(file, "case"),
@@ -217,7 +217,7 @@ static void give_export(struct tl_page *page)
     enum tl_status status = TL_OK;
     char name[32];
 
-    (void)snprintf(name, sizeof name, "file-%.12s.txt", tl_json_get_str(file, "case"));
+    TL_FORMAT(name, "file-%.12s.txt", tl_json_get_str(file, "case"));
     if (file != NULL)
         status = tl_closed_file_write(
             page->ws, &request,
@@ -239,7 +239,7 @@ static void give_proof(struct tl_page *page)
     enum tl_status status = TL_ERR_NOT_FOUND;
     char name[48];
 
-    (void)snprintf(name, sizeof name, "record-%" PRId64 ".receipt", record);
+    TL_FORMAT(name, "record-%" PRId64 ".receipt", record);
     if (file != NULL && record >= 0)
         status = tl_prove_record(page->ws, (uint64_t)record, &receipt, &why);
     if (status == TL_OK)

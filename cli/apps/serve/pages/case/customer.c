@@ -97,7 +97,7 @@ static void add_invoices(struct tl_page *page, const char *path, const struct tl
     if (first < count && count - first > TL_PAGE_ROWS)
         tl_json_set(page->data, "more_invoices",
                     tl_say("%s?first=%zu", path, first + TL_PAGE_ROWS));
-    tl_json_set(page->data, "has_invoices", tl_json_bool(tl_json_count(items) > 0));
+    tl_json_set_bool(page->data, "has_invoices", tl_json_count(items) > 0);
     tl_json_set(page->data, "invoices", items);
 }
 
@@ -162,7 +162,7 @@ static void show_with_cases(struct tl_page *page, const char *id, const struct t
         page->ws,
         &(struct tl_customer_show_request){.customer.text = c.id, .reader.anonymous = true}, sink,
         &why);
-    (void)snprintf(path, sizeof path, "/customers/%s", c.id);
+    TL_FORMAT(path, "/customers/%s", c.id);
     if (status == TL_OK)
         status = add_plans(page, tl_json_get(tl_sink_tree_value(sink), "arrangements"), &why);
     if (status == TL_OK) {

@@ -118,8 +118,8 @@ static void show(struct use *u, const char *invalid)
     const char *id = tl_json_get_chars(u->record, "id");
     char path[64];
 
-    (void)snprintf(path, sizeof path, "/customers/%s%s%s", id != NULL ? id : "",
-                   id != NULL ? "/" : "", u->form->path);
+    TL_FORMAT(path, "/customers/%s%s%s", id != NULL ? id : "", id != NULL ? "/" : "",
+              u->form->path);
     tl_json_set(offered, "staff", staff_choices(u->page));
     tl_json_set(offered, "language", language_choices(tl_json_get_str(u->record, "language")));
     tl_json_set_str(data, "title", u->form->title);
@@ -129,7 +129,7 @@ static void show(struct use *u, const char *invalid)
     tl_json_set(data, "back", id != NULL ? tl_say("/customers/%s", id) : tl_json_str("/cases"));
     if (id != NULL)
         tl_json_set(data, "customer", tl_customer_title(u->record));
-    tl_json_set(data, "removable", tl_json_bool(tl_json_get(u->args, "contact") != NULL));
+    tl_json_set_bool(data, "removable", tl_json_get(u->args, "contact") != NULL);
     tl_json_set(data, "form",
                 tl_form_tree(u->page, &(struct tl_form){u->fields, offered, u->presets, invalid}));
     tl_page_show(u->page, "case/customer-form", u->form->title);
@@ -163,7 +163,7 @@ static void save(struct use *u)
     enum tl_status status;
 
     if (removes)
-        tl_json_set(u->args, "remove", tl_json_bool(true));
+        tl_json_set_bool(u->args, "remove", true);
     else
         add_emptied(u);
     status = tl_form_run(u->page, removes ? no_fields : u->fields, u->form->operation, u->args,

@@ -47,7 +47,7 @@ static struct tl_json *contact_of(const struct tl_json *row, const char *path)
     struct tl_json *lines = tl_json_array();
     struct tl_json *tags = tl_json_array();
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(keys); i++) {
         const char *text = tl_json_get_chars(row, keys[i]);
 
         if (text != NULL && tl_json_get(item, "title") == NULL)
@@ -80,7 +80,7 @@ static struct tl_json *address_of(const struct tl_json *record)
                                  tl_json_get_str(record, "country")};
     struct tl_json *lines = tl_json_array();
 
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(parts); i++)
         if (parts[i][0] != '\0')
             tl_json_add(lines, tl_json_str(parts[i]));
     tl_json_free(locality);
@@ -102,7 +102,7 @@ static void add_facts(struct tl_json *view, const struct tl_json *record, bool p
     const char *language = tl_json_get_str(record, "language");
 
     tl_json_set(view, "address", address_of(record));
-    tl_json_set(view, "has_address", tl_json_bool(tl_json_count(tl_json_get(view, "address")) > 0));
+    tl_json_set_bool(view, "has_address", tl_json_count(tl_json_get(view, "address")) > 0);
     /* False, because a missing name would be looked up in the rest of the page's data. */
     tl_json_set(view, "number",
                 !personal || tl_json_has_str(record, "customer", tl_json_get_str(record, "name"))
@@ -137,7 +137,7 @@ static void add_jobs(struct tl_json *data, const struct tl_json *rows, bool pers
                     tl_say_amount(tl_json_get(row, "net_minor"), tl_json_get(row, "currency")));
         tl_json_add(jobs, job);
     }
-    tl_json_set(data, "has_jobs", tl_json_bool(tl_json_count(jobs) > 0));
+    tl_json_set_bool(data, "has_jobs", tl_json_count(jobs) > 0);
     tl_json_set(data, "jobs", jobs);
 }
 
@@ -150,10 +150,10 @@ void tl_customer_record_add(struct tl_page *page, const struct tl_json *record)
     struct tl_json *view = tl_json_object();
     char path[48];
 
-    (void)snprintf(path, sizeof path, "/customers/%s", tl_json_get_str(record, "id"));
+    TL_FORMAT(path, "/customers/%s", tl_json_get_str(record, "id"));
     for (size_t i = 0; i < tl_json_count(rows); i++)
         tl_json_add(contacts, contact_of(tl_json_at(rows, i), changes ? path : NULL));
-    tl_json_set(view, "has_contacts", tl_json_bool(tl_json_count(contacts) > 0));
+    tl_json_set_bool(view, "has_contacts", tl_json_count(contacts) > 0);
     tl_json_set(view, "contacts", contacts);
     if (changes) {
         tl_json_set(view, "add_contact", tl_say("%s/contact", path));

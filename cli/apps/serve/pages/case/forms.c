@@ -84,7 +84,7 @@ static const char *obstacle_of(const struct tl_case_form *form, const struct tl_
         {TL_IS_OFFERED_IN, offered && !owned, "This case is not on offer to you."},
         {TL_IS_PLACED_IN, placed && !owned, "This case is not placed with you."}};
 
-    for (size_t i = 0; i < sizeof states / sizeof states[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(states); i++)
         if ((form->is & states[i].bit) != 0 && !states[i].holds)
             return states[i].otherwise;
     return NULL;
@@ -106,8 +106,7 @@ static const struct tl_form_field *fields_of(struct tl_form_fields *room,
 
     if (form->operation == NULL)
         return form->fields;
-    (void)snprintf(without, sizeof without, "case customer currency %s",
-                   form->without != NULL ? form->without : "");
+    TL_FORMAT(without, "case customer currency %s", form->without != NULL ? form->without : "");
     return tl_form_fields(room, form->operation, form->fields, without);
 }
 
@@ -131,7 +130,7 @@ void tl_case_offer_forms(const struct tl_open_case *c, const char *scope)
     struct tl_json *groups = tl_json_array();
     struct tl_json *links = tl_json_object();
 
-    for (unsigned g = 0; g < sizeof titles / sizeof titles[0]; g++) {
+    for (unsigned g = 0; g < TL_COUNT(titles); g++) {
         struct tl_json *group = tl_json_object();
         struct tl_json *items = tl_json_array();
 
@@ -142,7 +141,7 @@ void tl_case_offer_forms(const struct tl_open_case *c, const char *scope)
 
             if (form->group != g || !is_offered(c, form, scope != NULL))
                 continue;
-            (void)snprintf(path, sizeof path, "%s/%s", c->path, form->path);
+            TL_FORMAT(path, "%s/%s", c->path, form->path);
             item = tl_json_object();
             tl_json_set_str(item, "title", form->title);
             tl_json_set(item, "link", TL_LINK(path, "from", scope != NULL ? scope : c->from));
@@ -155,7 +154,7 @@ void tl_case_offer_forms(const struct tl_open_case *c, const char *scope)
         tl_json_set(group, "forms", items);
         tl_json_free(group);
     }
-    tl_json_set(c->page->data, "has_forms", tl_json_bool(tl_json_count(groups) > 0));
+    tl_json_set_bool(c->page->data, "has_forms", tl_json_count(groups) > 0);
     tl_json_set(c->page->data, "groups", groups);
     tl_json_set(c->page->data, "to", links);
 }
@@ -253,7 +252,7 @@ static void offer_documents(const struct tl_open_case *c, struct tl_json *offere
         const struct tl_json *row = tl_json_at(rows, i);
         char number[24];
 
-        (void)snprintf(number, sizeof number, "%" PRId64, tl_json_get_int(row, "document"));
+        TL_FORMAT(number, "%" PRId64, tl_json_get_int(row, "document"));
         if (!tl_json_has_str(row, "state", "withdrawn"))
             offer(offered, "document", number,
                   tl_say("%s (document %s)", tl_json_get_str(row, "name"), number));
@@ -370,7 +369,7 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
          f++)
         tl_row_copy(presets, tl_json_get(c->standing, "person"), f->name);
     tl_json_set_str(presets, "scope", form->whole || is_from_customer(c) ? "customer" : "case");
-    (void)snprintf(path, sizeof path, "%s/%s", c->path, form->path);
+    TL_FORMAT(path, "%s/%s", c->path, form->path);
     tl_json_set_str(data, "title", form->title);
     tl_json_set_str(data, "about", form->about != NULL ? form->about : "");
     if (form->shared != NULL && !tl_page_is_alone(c->page))
@@ -378,9 +377,9 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
     tl_json_set_str(data, "button", form->button);
     tl_json_set(data, "action", TL_LINK(path, "from", c->from));
     tl_json_set(data, "back", way_back(c));
-    tl_json_set(data, "upload",
-                tl_json_bool(form->run == tl_case_save_document ||
-                             form->operation == &tl_op_invoice_change));
+    tl_json_set_bool(data, "upload",
+                     form->run == tl_case_save_document ||
+                         form->operation == &tl_op_invoice_change);
     tl_json_set(data, "form",
                 tl_form_tree(c->page,
                              &(struct tl_form){fields_of(&room, form), offered, presets, invalid}));
@@ -510,7 +509,7 @@ static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_c
         set_paid_on(c, args);
     if (form->operation == &tl_op_consent_record) {
         tl_json_set_str(args, "by", c->page->me.name);
-        tl_json_set(args, "withdrawn", tl_json_bool(strcmp(form->path, "consent-end") == 0));
+        tl_json_set_bool(args, "withdrawn", strcmp(form->path, "consent-end") == 0);
     }
     if (form->operation == &tl_op_invoice_change) { /* a field that was emptied is removed */
         tl_json_set_str(args, "po_number", "");

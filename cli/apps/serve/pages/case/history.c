@@ -21,7 +21,7 @@ static void set_icon(struct tl_json *item, const struct tl_json *event)
 
     tl_json_set_str(item, "icon", "info");
     tl_json_set_str(item, "tone", "plain");
-    for (size_t i = 0; i < sizeof looks / sizeof looks[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(looks); i++) {
         if (strcmp(looks[i][0], topic) == 0) {
             tl_json_set_str(item, "icon", looks[i][1]);
             tl_json_set_str(item, "tone", looks[i][2]);
@@ -67,13 +67,13 @@ struct tl_json *tl_case_event(struct tl_page *page, const struct tl_json *event)
     const char *citation = tl_json_get_str(event, "citation");
     struct tl_json *item = tl_json_object();
 
-    for (size_t i = 0; i < sizeof plain / sizeof plain[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(plain); i++)
         tl_row_copy(item, event, plain[i]);
     if (tl_json_get_bool(tl_json_get(page->data, "head"), "cites") || !cites_law(citation))
         tl_json_set(item, "citation", tl_say_sentence(citation));
     set_icon(item, event);
     tl_json_set(item, "when", when_of(event));
-    tl_json_set(item, "folded", tl_json_bool(strlen(tl_json_get_str(event, "words")) > LONG_WORDS));
+    tl_json_set_bool(item, "folded", strlen(tl_json_get_str(event, "words")) > LONG_WORDS);
     if (strcmp(tl_json_get_str(event, "kind"), "decision") == 0)
         tl_json_set_str(item, "by", "Automatic");
     else if (by[0] != '\0')
@@ -94,7 +94,7 @@ static struct tl_json *link_to(const struct tl_open_case *c, const char *path, u
     struct tl_json *link;
     struct tl_json *place;
 
-    (void)snprintf(number, sizeof number, "%zu", skip);
+    TL_FORMAT(number, "%zu", skip);
     link = TL_LINK(path, "from", c->from, "show", part != 0 ? tl_story_part_words.at[part] : NULL,
                    "skip", skip != 0 ? number : NULL);
     place = tl_say("%s#history", tl_json_chars(link));
@@ -107,7 +107,7 @@ static struct tl_json *parts_of(const struct tl_open_case *c, const char *path, 
     static const char *const titles[] = {"All", "Contacts", "Money", "Decisions"};
     struct tl_json *parts = tl_json_array();
 
-    for (uint8_t i = 0; i < sizeof titles / sizeof titles[0]; i++) {
+    for (uint8_t i = 0; i < TL_COUNT(titles); i++) {
         struct tl_json *part = tl_json_object();
 
         tl_json_set_str(part, "title", titles[i]);
@@ -160,7 +160,7 @@ bool tl_case_history(const struct tl_open_case *c, const char *path, bool custom
         struct tl_json *history = tl_json_object();
 
         tl_json_set(history, "parts", parts_of(c, path, part));
-        tl_json_set(history, "has_events", tl_json_bool(tl_json_count(events) > 0));
+        tl_json_set_bool(history, "has_events", tl_json_count(events) > 0);
         tl_json_set(history, "events", items_of(c, events, customer));
         if (tl_json_get_bool(tl_sink_tree_value(sink), "more"))
             tl_json_set(history, "older", link_to(c, path, part, request.offset + request.limit));

@@ -22,7 +22,7 @@ static const char *const filters[][2] = {{"holder", "Held by"},
                                          {"past_due_max", NULL},
                                          {"sort", NULL}};
 #define MEMBER_FILTERS 2u /* the first */
-#define FILTERS        (sizeof filters / sizeof filters[0])
+#define FILTERS        TL_COUNT(filters)
 
 /* A link to the cases behind a figure about placements or strategies means closed ones too. */
 static const char *stage_of(struct tl_page *page)
@@ -90,7 +90,7 @@ static void add_stage(struct tl_json *stages, const char *value, const char *tex
 
     tl_json_set_str(stage, "value", value);
     tl_json_set_str(stage, "text", text);
-    tl_json_set(stage, "chosen", tl_json_bool(strcmp(value, chosen) == 0));
+    tl_json_set_bool(stage, "chosen", strcmp(value, chosen) == 0);
     tl_json_add(stages, stage);
 }
 
@@ -125,8 +125,8 @@ static void add_controls(struct tl_page *page)
     }
     tl_json_set(page->data, "stages", stages);
     tl_json_set(page->data, "chips", chips);
-    tl_json_set(page->data, "filtered", tl_json_bool(filtered));
-    tl_json_set(page->data, "by_days", tl_json_bool(sort != NULL && strcmp(sort, "days") == 0));
+    tl_json_set_bool(page->data, "filtered", filtered);
+    tl_json_set_bool(page->data, "by_days", sort != NULL && strcmp(sort, "days") == 0);
 }
 
 /* Of a row of either list. */
@@ -170,7 +170,7 @@ static void add_items(struct tl_page *page, const struct tl_json *rows)
 
     for (size_t i = 0; i < tl_json_count(rows); i++)
         tl_json_add(items, item_of(page, tl_json_at(rows, i)));
-    tl_json_set(page->data, "has_rows", tl_json_bool(tl_json_count(items) > 0));
+    tl_json_set_bool(page->data, "has_rows", tl_json_count(items) > 0);
     tl_json_set(page->data, "rows", items);
 }
 
@@ -195,7 +195,7 @@ void tl_cases_page(struct tl_page *page)
                         link_to(page, "/cases", "", tl_json_get_str(result, "next")));
         if (tl_page_value(page, "after") != NULL)
             tl_json_set(page->data, "first", link_to(page, "/cases", "", NULL));
-        tl_json_set(page->data, "keeps_files", tl_json_bool(tl_workspace_keeps_files(page->ws)));
+        tl_json_set_bool(page->data, "keeps_files", tl_workspace_keeps_files(page->ws));
         tl_page_show(page, "case/list", "Cases");
     } else {
         (void)tl_page_fail(page, status, &why);
@@ -228,8 +228,8 @@ static void show_hits(struct tl_page *page, const struct tl_json *result)
     tl_case_list_add_written_off(page->ws, hits);
     add_items(page, hits);
     tl_row_copy(page->data, result, "more");
-    tl_json_set(page->data, "asked", tl_json_bool(true));
-    tl_json_set(page->data, "incomplete", tl_json_bool(!tl_json_get_bool(result, "complete")));
+    tl_json_set_bool(page->data, "asked", true);
+    tl_json_set_bool(page->data, "incomplete", !tl_json_get_bool(result, "complete"));
     if (waiting > 0)
         tl_json_set(page->data, "waiting", tl_say_count(waiting, "case is", "cases are"));
     if (!tl_workspace_keeps_files(page->ws) ||

@@ -58,7 +58,7 @@ void tl_case_add_call_aids(const struct tl_open_case *c, const struct tl_case_fo
 void tl_case_add_message_args(struct tl_page *page, struct tl_json *args)
 {
     tl_json_set_str(args, TL_PURPOSE, "outbox");
-    tl_json_set(args, "approve", tl_json_bool((page->can & TL_CAN_MANAGE) != 0));
+    tl_json_set_bool(args, "approve", (page->can & TL_CAN_MANAGE) != 0);
     tl_json_set(args, "documents", tl_json_keep(tl_page_values(page, "document")));
 }
 

@@ -110,30 +110,29 @@ static struct tl_json *head_of(const struct tl_open_case *c)
 
     if (name[0] == '\0')
         name = tl_json_get_str(s, "customer");
-    if (name[0] != '\0')
-        tl_json_set_str(head, "name", name);
-    tl_json_set(head, "erased", tl_json_bool(is_erased(s)));
+    tl_json_set_filled(head, "name", name);
+    tl_json_set_bool(head, "erased", is_erased(s));
     tl_json_set(head, "number",
                 is_erased(s) ? tl_json_str(alone ? "Erased invoice" : "Erased case")
                              : tl_case_number(s));
-    tl_json_set(head, "cites", tl_json_bool(!alone || tl_json_get_bool(s, "consumer")));
+    tl_json_set_bool(head, "cites", !alone || tl_json_get_bool(s, "consumer"));
     tl_json_set_str(head, "path", c->path);
     if (!is_erased(s))
         tl_json_set(head, "write", tl_say("/outbox/write/%s", c->id));
     tl_json_set(head, "link", TL_LINK(c->path, "from", c->from));
-    tl_json_set(head, "serving", tl_json_bool(c->from != NULL && strcmp(c->from, "next") == 0));
+    tl_json_set_bool(head, "serving", c->from != NULL && strcmp(c->from, "next") == 0);
     tl_json_set(head, "tags", tags_of(s));
     tl_json_set(head, "owed",
                 tl_say_amount(tl_json_get(s, "net_minor"), tl_json_get(s, "currency")));
-    tl_json_set(head, "offered",
-                tl_json_bool(!tl_json_get_bool(s, "owned") &&
-                             strcmp(tl_json_get_str(s, "placement"), "offered") == 0));
+    tl_json_set_bool(head, "offered",
+                     !tl_json_get_bool(s, "owned") &&
+                         strcmp(tl_json_get_str(s, "placement"), "offered") == 0);
     if (!tl_json_get_bool(s, "owned"))
         tl_json_set_str(head, "creditor",
                         tl_json_get(s, "creditor") != NULL
                             ? tl_page_member(c->page, tl_json_get_str(s, "creditor"))
                             : tl_page_member(c->page, tl_json_get_str(s, "owner")));
-    (void)snprintf(customer, sizeof customer, "/customers/%s", c->id);
+    TL_FORMAT(customer, "/customers/%s", c->id);
     tl_json_set_str(head, "customer_link", customer);
     if (tl_json_get_int(s, "cases") > 1)
         tl_json_set(head, "cases", tl_say_count(tl_json_get_int(s, "cases"), "case", "cases"));
@@ -169,7 +168,7 @@ static bool open_case(struct tl_open_case *c, struct tl_page *page, const char *
         missing(page);
         return false;
     }
-    (void)snprintf(c->path, sizeof c->path, "/cases/%s", c->id);
+    TL_FORMAT(c->path, "/cases/%s", c->id);
     c->standing = tl_sink_tree_value(c->sink);
     tl_json_set(page->data, "head", head_of(c));
     if (request.purpose != NULL)

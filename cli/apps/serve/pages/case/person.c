@@ -12,7 +12,7 @@
 
 static const char *const names[] = {"name",    "phone", "email", "street",
                                     "street2", "city",  "state", "zip"};
-#define NAMES   (sizeof names / sizeof names[0])
+#define NAMES   TL_COUNT(names)
 #define ADDRESS 3u /* the place of its first part */
 
 static const char *typed(struct tl_page *page, const char *name)

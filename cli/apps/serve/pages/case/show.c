@@ -113,9 +113,8 @@ static struct tl_json *placed_of(struct tl_page *page, const struct tl_json *s)
                            ? "Why is this case with %s?"
                            : "Why was this case offered to %s?",
                        tl_page_member(page, tl_json_get_str(s, "agency"))));
-    tl_json_set(
-        placed, "by_rule",
-        tl_json_bool(strcmp(tl_json_get_str(tl_json_get(s, "placed"), "kind"), "decision") == 0));
+    tl_json_set_bool(placed, "by_rule",
+                     strcmp(tl_json_get_str(tl_json_get(s, "placed"), "kind"), "decision") == 0);
     return placed;
 }
 
@@ -153,7 +152,7 @@ static void add_documents(const struct tl_open_case *c)
                     tl_say_sentence(status == TL_ERR_DENIED
                                         ? "you see its documents only while you have the case"
                                         : why.text));
-    tl_json_set(c->page->data, "has_documents", tl_json_bool(tl_json_count(items) > 0));
+    tl_json_set_bool(c->page->data, "has_documents", tl_json_count(items) > 0);
     tl_json_set(c->page->data, "documents", items);
     tl_sink_free(sink);
 }
@@ -175,10 +174,9 @@ void tl_case_page(struct tl_page *page)
     tl_row_copy(data, c.standing, "person");
     tl_row_copy(data, c.standing, "script");
     tl_row_copy(data, c.standing, "customer");
-    tl_json_set(
-        data, "call_is_due",
-        tl_json_bool(tl_json_get_bool(c.standing, "next_is_due") &&
-                     strstr("call campaign", tl_json_get_str(c.standing, "next_step")) != NULL));
+    tl_json_set_bool(data, "call_is_due",
+                     tl_json_get_bool(c.standing, "next_is_due") &&
+                         strstr("call campaign", tl_json_get_str(c.standing, "next_step")) != NULL);
     if (tl_json_get(c.standing, "placed") != NULL)
         tl_json_set(data, "placed", placed_of(page, c.standing));
     if ((page->can & TL_CAN_PERSONAL) != 0) {

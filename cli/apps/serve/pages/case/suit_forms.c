@@ -135,7 +135,7 @@ static struct tl_json *facts_of(const struct tl_json *row)
         add_fact(facts, "Last day to sue", tl_say_date(tl_json_get(row, "last_day_on")),
                  "Not known. Adopt the state's rule table, or ask your attorney.");
     add_fact(facts, "Lives in", tl_json_keep(tl_json_get(row, "residence")), NULL);
-    for (size_t i = 0; i < sizeof days / sizeof days[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(days); i++)
         add_fact(facts, days[i][1], tl_say_date(tl_json_get(row, days[i][0])), NULL);
     add_fact(facts, "Costs not awarded yet",
              tl_say_amount(tl_json_get(row, "costs_minor"), currency), NULL);

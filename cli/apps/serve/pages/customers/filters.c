@@ -7,7 +7,7 @@
 #include <string.h>
 
 static const char *const filters[] = {"find", "days", "status", "group", "staff", "sort"};
-#define FILTERS (sizeof filters / sizeof filters[0])
+#define FILTERS TL_COUNT(filters)
 
 /* The first of a list is the default. */
 struct choice {
@@ -123,7 +123,7 @@ struct tl_json *tl_customers_link(struct tl_page *page, const char *path, int64_
     char digits[24];
     const char *pairs[2u * FILTERS + 3u] = {"page", number > 1 ? digits : NULL};
 
-    (void)snprintf(digits, sizeof digits, "%" PRId64, number);
+    TL_FORMAT(digits, "%" PRId64, number);
     for (size_t i = 0; i < FILTERS; i++) {
         pairs[2u * i + 2u] = filters[i];
         pairs[2u * i + 3u] = tl_page_value(page, filters[i]);
@@ -145,7 +145,7 @@ void tl_customers_keep_filters(struct tl_page *page)
         tl_json_set_str(field, "value", tl_page_value(page, filters[i]));
         tl_json_add(kept, field);
     }
-    tl_json_set(page->data, "filtered", tl_json_bool(tl_json_count(kept) > 0));
+    tl_json_set_bool(page->data, "filtered", tl_json_count(kept) > 0);
     tl_json_set(page->data, "kept", kept);
 }
 
@@ -174,7 +174,7 @@ static void add_option(const struct select *select, const char *value, const cha
 
     tl_json_set_str(option, "value", value);
     tl_json_set_str(option, "text", text);
-    tl_json_set(option, "chosen", tl_json_bool(strcmp(value, select->typed) == 0));
+    tl_json_set_bool(option, "chosen", strcmp(value, select->typed) == 0);
     tl_json_add(select->options, option);
 }
 
@@ -207,7 +207,7 @@ void tl_customers_add_controls(struct tl_page *page, const struct tl_json *choic
     for (size_t i = 0; i < tl_json_count(staff); i++) {
         char id[24];
 
-        (void)snprintf(id, sizeof id, "%" PRId64, tl_json_get_int(tl_json_at(staff, i), "id"));
+        TL_FORMAT(id, "%" PRId64, tl_json_get_int(tl_json_at(staff, i), "id"));
         add_option(&select, id, tl_json_get_str(tl_json_at(staff, i), "name"));
     }
     add_fixed(page, "sort", "Sort by", orders);

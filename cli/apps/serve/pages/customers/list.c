@@ -13,7 +13,7 @@ static struct tl_json *tags_of(const struct tl_json *row)
                                            {"no_email", "No email", "warn"}};
     struct tl_json *tags = tl_json_array();
 
-    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(flags); i++) {
         struct tl_json *tag;
 
         if (!tl_json_get_bool(row, flags[i][0]))
@@ -68,18 +68,17 @@ static void add_rows(struct tl_page *page, const struct tl_json *result, int64_t
         tl_json_set(sum, "balance", money_of(tl_json_at(totals, i), "net_minor"));
         tl_json_add(sums, sum);
     }
-    tl_json_set(page->data, "has_rows", tl_json_bool(tl_json_count(items) > 0));
+    tl_json_set_bool(page->data, "has_rows", tl_json_count(items) > 0);
     tl_json_set(page->data, "rows", items);
     tl_json_set(page->data, "sums", sums);
     tl_json_set(page->data, "matches", tl_say_count(matches, "customer", "customers"));
-    tl_json_set(page->data, "several",
-                tl_json_bool(matches > 1 && matches <= (int64_t)TL_MANY_MAX));
+    tl_json_set_bool(page->data, "several", matches > 1 && matches <= (int64_t)TL_MANY_MAX);
     tl_json_set(page->data, "csv", tl_customers_link(page, "/customers.csv?amounts=decimal", 1));
     if (number > 1)
         tl_json_set(page->data, "before", tl_customers_link(page, "/customers", number - 1));
     if (number * (int64_t)TL_PAGE_ROWS < matches)
         tl_json_set(page->data, "after", tl_customers_link(page, "/customers", number + 1));
-    tl_json_set(page->data, "paged", tl_json_bool(number > 1 || matches > (int64_t)TL_PAGE_ROWS));
+    tl_json_set_bool(page->data, "paged", number > 1 || matches > (int64_t)TL_PAGE_ROWS);
     tl_json_set(page->data, "at", tl_say("Page %" PRId64, number));
 }
 

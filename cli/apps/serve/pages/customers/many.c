@@ -55,7 +55,7 @@ static const struct action {
     {"remind", "Send a reminder",
      "Each who is overdue gets your usual reminder by email. Opt-outs and your weekly cap apply.",
      "In the outbox", &tl_op_outbox_write, no_fields, NULL, TL_CAN_COLLECT, "reminder"}};
-#define ACTIONS (sizeof actions / sizeof actions[0])
+#define ACTIONS TL_COUNT(actions)
 
 static bool is_allowed(const struct tl_page *page, const struct action *action)
 {
@@ -78,7 +78,7 @@ void tl_many_offer(struct tl_page *page)
     for (const struct action *action = actions; action < actions + ACTIONS; action++)
         if (is_allowed(page, action))
             add_choice(offered, action->key, action->title);
-    tl_json_set(page->data, "acts", tl_json_bool(tl_json_count(offered) > 0));
+    tl_json_set_bool(page->data, "acts", tl_json_count(offered) > 0);
     tl_json_set(page->data, "actions", offered);
 }
 
@@ -114,7 +114,7 @@ static struct tl_json *schedule_choices(struct tl_page *page)
 
         if (tl_json_get(seen, name) == NULL)
             add_choice(choices, name, name);
-        tl_json_set(seen, name, tl_json_bool(true));
+        tl_json_set_bool(seen, name, true);
     }
     tl_json_free(all);
     tl_json_free(seen);
@@ -177,7 +177,7 @@ static struct tl_json *args_of(const struct many *m, const struct tl_json *row)
     if (action->standard != NULL) {
         tl_json_set_str(args, "standard", action->standard);
         tl_json_set_str(args, TL_PURPOSE, "outbox");
-        tl_json_set(args, "approve", tl_json_bool((m->page->can & TL_CAN_MANAGE) != 0));
+        tl_json_set_bool(args, "approve", (m->page->can & TL_CAN_MANAGE) != 0);
     }
     if (tl_param_named(action->operation->params, "customers") != NULL) {
         struct tl_json *ids = tl_json_array();
@@ -313,7 +313,7 @@ static struct tl_json *each_once(const struct tl_json *rows)
 
         if (tl_json_get(seen, id) == NULL)
             tl_json_add(once, tl_json_keep(tl_json_at(rows, i)));
-        tl_json_set(seen, id, tl_json_bool(true));
+        tl_json_set_bool(seen, id, true);
     }
     tl_json_free(seen);
     return once;

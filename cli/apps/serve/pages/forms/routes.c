@@ -30,7 +30,7 @@ static bool list_wrong_fees(struct tl_page *page)
         tl_json_free(minor);
         tl_json_add(fees, fee);
     }
-    tl_json_set(page->data, "no_fees", tl_json_bool(tl_json_count(fees) == 0));
+    tl_json_set_bool(page->data, "no_fees", tl_json_count(fees) == 0);
     tl_json_set(page->data, "fees", fees);
     tl_sink_free(sink);
     if (status != TL_OK)
@@ -47,7 +47,7 @@ static void show(struct tl_page *page, const struct tl_plain_form *form,
     tl_json_set_str(page->data, "about", form->about != NULL ? form->about : "");
     tl_json_set_str(page->data, "button", form->button);
     tl_json_set_str(page->data, "path", form->path);
-    tl_json_set(page->data, "upload", tl_json_bool(form->operation == &tl_op_invoice));
+    tl_json_set_bool(page->data, "upload", form->operation == &tl_op_invoice);
     tl_json_set_str(page->data, "back", form->back);
     if (form->opposite != NULL)
         tl_json_set_str(page->data, "opposite", form->opposite);

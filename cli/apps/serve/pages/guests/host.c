@@ -100,7 +100,7 @@ static struct tl_json *item_of(const struct tl_json *row)
                 {"ended", "Ended", "plain"}};
     struct tl_json *item = tl_staff_row_copy(row);
 
-    for (size_t i = 0; i < sizeof tags / sizeof tags[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(tags); i++)
         if (tl_json_has_str(row, "state", tags[i].state))
             tl_staff_row_tag(item, tl_json_str(tags[i].text), tags[i].tone);
     tl_json_set(item, "kind", tl_say_label(tl_json_get_str(row, "kind")));
@@ -139,14 +139,13 @@ static void show_list(struct tl_page *page)
     items = tl_json_array();
     for (size_t i = 0; i < tl_json_count(rows) && i < TL_PAGE_ROWS; i++)
         tl_json_add(items, item_of(tl_json_at(rows, i)));
-    (void)snprintf(next, sizeof next, "%lld", (long long)offset + TL_PAGE_ROWS);
+    TL_FORMAT(next, "%lld", (long long)offset + TL_PAGE_ROWS);
     if (tl_json_count(rows) > TL_PAGE_ROWS)
         tl_json_set(page->data, "next", TL_LINK(PATH, "search", search, "offset", next));
-    tl_json_set(page->data, "any", tl_json_bool(tl_json_count(items) > 0));
-    tl_json_set(page->data, "finds",
-                tl_json_bool(search != NULL || offset > 0 || tl_json_count(rows) > 10));
+    tl_json_set_bool(page->data, "any", tl_json_count(items) > 0);
+    tl_json_set_bool(page->data, "finds", search != NULL || offset > 0 || tl_json_count(rows) > 10);
     tl_json_set(page->data, "guests", items);
-    tl_json_set(page->data, "clients", tl_json_bool(hosts_clients(page)));
+    tl_json_set_bool(page->data, "clients", hosts_clients(page));
     tl_staff_page_tab(page, "guests");
     tl_page_show(page, "guests/list", "Guests");
     tl_json_free(rows);
@@ -173,9 +172,9 @@ static void show_guest(struct tl_page *page)
     if (row == NULL)
         return;
     tl_json_set(page->data, "one", item_of(row));
-    tl_json_set(page->data, "joined", tl_json_bool(tl_json_get(row, "joined_at") != NULL));
-    tl_json_set(page->data, "admitted", tl_json_bool(!tl_json_has_str(row, "state", "ended")));
-    tl_json_set(page->data, "staying", tl_json_bool(tl_json_get(row, "ends_at") == NULL));
+    tl_json_set_bool(page->data, "joined", tl_json_get(row, "joined_at") != NULL);
+    tl_json_set_bool(page->data, "admitted", !tl_json_has_str(row, "state", "ended"));
+    tl_json_set_bool(page->data, "staying", tl_json_get(row, "ends_at") == NULL);
     tl_json_set_str(page->data, "organization", tl_json_get_str(row, "guest") + strlen("guest_"));
     tl_page_show(page, "guests/one", "Guest");
     tl_json_free(row);
@@ -245,7 +244,7 @@ static void use_form(struct tl_page *page, const struct host_form *form, const s
     presets = row != NULL ? tl_staff_row_copy(row) : NULL;
     tl_json_set_str(page->data, "about", form->about);
     tl_json_set_str(page->data, "button", form->button);
-    tl_json_set(page->data, "danger", tl_json_bool(form->operation == &tl_op_host_end));
+    tl_json_set_bool(page->data, "danger", form->operation == &tl_op_host_end);
     tl_json_set(page->data, "one", row != NULL ? item_of(row) : NULL);
     tl_json_set(page->data, "form",
                 tl_form_tree(page, &(struct tl_form){fields, NULL, presets, why.field}));

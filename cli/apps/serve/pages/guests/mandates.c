@@ -23,7 +23,7 @@ struct tl_json *tl_say_mandates(const struct tl_json *result, const char *action
                          agreed  ? "good"
                          : waits ? "warn"
                                  : "info");
-        tl_json_set(item, "waits", tl_json_bool(waits));
+        tl_json_set_bool(item, "waits", waits);
         tl_json_set_str(item, "action", action);
         if (tl_json_get(item, "commission_bp") != NULL)
             tl_json_set(item, "terms", tl_say_terms(tl_json_at(rows, i)));

@@ -13,7 +13,7 @@ static const struct {
             {"Get started", "/help/start"},
             {"Guides", "/help/guides"},
             {"Glossary", "/help/reference/glossary"}};
-#define TABS (sizeof tabs / sizeof tabs[0])
+#define TABS TL_COUNT(tabs)
 
 /* `link` is that of the page that is shown, or NULL. */
 static struct tl_json *tabs_for(const char *link)
@@ -29,7 +29,7 @@ static struct tl_json *tabs_for(const char *link)
 
         tl_json_set_str(item, "title", tabs[i].title);
         tl_json_set_str(item, "link", tabs[i].link);
-        tl_json_set(item, "current", tl_json_bool(i == current));
+        tl_json_set_bool(item, "current", i == current);
         tl_json_add(items, item);
     }
     return items;
@@ -75,11 +75,11 @@ static void show_page(struct tl_page *page)
         return;
     }
     contents = contents_of(manual);
-    tl_json_set(page->data, "has_contents", tl_json_bool(tl_json_count(contents) > 1u));
+    tl_json_set_bool(page->data, "has_contents", tl_json_count(contents) > 1u);
     tl_json_set(page->data, "contents", contents);
     tl_json_set(page->data, "tabs", tabs_for(manual->link));
     tl_json_set_str(page->data, "top", manual->sections[0].anchor);
-    tl_json_set(page->data, "names_files", tl_json_bool(manual->names_files));
+    tl_json_set_bool(page->data, "names_files", manual->names_files);
     tl_page_show_html(page, "help/page", manual->sections[0].heading, manual->html);
 }
 

@@ -22,8 +22,7 @@ static void add_row(struct tl_page *page, const struct tl_json *row)
         tl_json_set(item, "refunding", tl_money_amount(row, "refunding_minor"));
     if (tl_json_get_int(row, "refunded_minor") > 0)
         tl_json_set(item, "refunded", tl_money_amount(row, "refunded_minor"));
-    tl_json_set(item, "refundable",
-                tl_json_bool(noted || tl_json_get_int(row, "credit_minor") > 0));
+    tl_json_set_bool(item, "refundable", noted || tl_json_get_int(row, "credit_minor") > 0);
 }
 
 /* All that need a person, and then the newest. */
@@ -39,8 +38,8 @@ static void add_rows(struct tl_page *page, const struct tl_json *rows)
             shown++;
         }
     }
-    tl_json_set(page->data, "has_rows", tl_json_bool(shown > 0));
-    tl_json_set(page->data, "cut", tl_json_bool(shown < tl_json_count(rows)));
+    tl_json_set_bool(page->data, "has_rows", shown > 0);
+    tl_json_set_bool(page->data, "cut", shown < tl_json_count(rows));
 }
 
 void tl_money_cards(struct tl_page *page)

@@ -49,7 +49,7 @@ static bool belongs(const struct tl_json *payment, const struct tl_json *stateme
     static const char *const keys[] = {"agency", "creditor", "mode", "currency"};
     bool same = true;
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         same = same && tl_json_has_str(payment, keys[i], tl_json_get_str(statement, keys[i])) &&
                tl_json_get_int(payment, keys[i]) == tl_json_get_int(statement, keys[i]);
     return same;
@@ -87,7 +87,7 @@ static void add_summary(struct tl_json *document, const struct tl_json *s, int64
     struct tl_json *rows = tl_json_array();
     struct tl_json *total = TEXTS("Remittance to the client");
 
-    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(lines); i++) {
         struct tl_json *cells;
 
         if (i > 3u && lines[i].minor == 0)
@@ -110,7 +110,7 @@ static const struct column {
                {"costs_minor", "Costs", false},
                {"rate_bp", "Rate", true},
                {"commission_minor", "Commission", true}};
-#define COLUMNS (sizeof columns / sizeof columns[0])
+#define COLUMNS TL_COUNT(columns)
 
 static bool is_shown(const struct column *column, const struct tl_json *s)
 {
@@ -266,7 +266,7 @@ static struct tl_json *document_of(struct tl_page *page, const struct tl_json *r
     add_references(page, document, first, several);
     tl_json_set_str(document, "language", "en");
     tl_json_set_str(document, "title", "Client statement");
-    tl_json_set(document, "window", tl_json_bool(false));
+    tl_json_set_bool(document, "window", false);
     tl_json_set(document, "sender",
                 sender_of(page, several ? page->ws->key.member : tl_json_get_str(first, "agency")));
     if (!several)

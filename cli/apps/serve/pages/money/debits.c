@@ -34,8 +34,8 @@ void tl_money_debits(struct tl_page *page)
 
         for (size_t i = 0; i < count && i < TL_PAGE_ROWS; i++)
             add_row(page, tl_json_at(rows, count - 1u - i));
-        tl_json_set(page->data, "has_rows", tl_json_bool(count > 0));
-        tl_json_set(page->data, "cut", tl_json_bool(count > TL_PAGE_ROWS));
+        tl_json_set_bool(page->data, "has_rows", count > 0);
+        tl_json_set_bool(page->data, "cut", count > TL_PAGE_ROWS);
         tl_page_show(page, "money/debits", "Debits");
     } else {
         (void)tl_page_fail(page, status, &why);

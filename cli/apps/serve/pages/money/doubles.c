@@ -9,11 +9,11 @@ static void side_set(struct tl_json *item, const struct tl_json *row, const char
     char key[16];
 
     tl_json_set_str(one, "name", tl_json_get_str(row, side));
-    (void)snprintf(key, sizeof key, "%s_route", side);
+    TL_FORMAT(key, "%s_route", side);
     tl_json_set_str(one, "route", tl_json_get_str(row, key));
-    (void)snprintf(key, sizeof key, "%s_on", side);
+    TL_FORMAT(key, "%s_on", side);
     tl_json_set(one, "day", tl_say_date(tl_json_get(row, key)));
-    (void)snprintf(key, sizeof key, "%s_minor", side);
+    TL_FORMAT(key, "%s_minor", side);
     tl_json_set(one, "amount", tl_money_amount(row, key));
 }
 
@@ -30,8 +30,8 @@ static void rows_set(struct tl_page *page, const struct tl_json *rows)
         side_set(item, row, "first");
         side_set(item, row, "second");
     }
-    tl_json_set(page->data, "has_rows", tl_json_bool(tl_json_count(rows) > 0));
-    tl_json_set(page->data, "cut", tl_json_bool(tl_json_count(rows) > TL_PAGE_ROWS));
+    tl_json_set_bool(page->data, "has_rows", tl_json_count(rows) > 0);
+    tl_json_set_bool(page->data, "cut", tl_json_count(rows) > TL_PAGE_ROWS);
 }
 
 static const struct tl_report_request request = {.report = TL_REPORT_DOUBLE_PAYMENTS};

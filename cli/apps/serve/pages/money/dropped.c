@@ -52,13 +52,13 @@ static void file_add(struct tl_page *page, const struct tl_json *file)
     tl_money_copy(item, file, "key");
     tl_money_copy(item, file, "name");
     tl_money_copy(item, file, "group");
-    tl_json_set(item, tl_json_get_str(file, "state"), tl_json_bool(true));
-    tl_json_set(item, "checkable", tl_json_bool(is_checkable(file)));
+    tl_json_set_bool(item, tl_json_get_str(file, "state"), true);
+    tl_json_set_bool(item, "checkable", is_checkable(file));
     for (size_t i = 0; i < tl_json_count(rows); i++)
         row_add(page, item, tl_json_at(rows, i));
     for (size_t i = 0; i < tl_json_count(reasons); i++)
         reason_add(item, tl_json_chars(tl_json_at(reasons, i)));
-    tl_json_set(item, "has_rows", tl_json_bool(tl_json_count(rows) > 0));
+    tl_json_set_bool(item, "has_rows", tl_json_count(rows) > 0);
 }
 
 void tl_money_dropped(struct tl_page *page)

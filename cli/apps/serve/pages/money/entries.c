@@ -39,7 +39,7 @@ static void shares_set(struct tl_page *page, struct tl_json *to, const struct tl
         tl_money_copy(item, share, "number");
         if (is_reference(tl_json_get_str(share, "payment")))
             tl_money_copy(item, share, "payment");
-        tl_json_set(item, "after", tl_json_bool(i > 0));
+        tl_json_set_bool(item, "after", i > 0);
         if (strcmp(name, before) != 0)
             tl_json_set_str(item, "customer", name);
         if (count > 1 || currency != NULL ||
@@ -92,7 +92,7 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
     if (tl_json_get_int(row, "fee_minor") > 0)
         tl_json_set(to, "fee", tl_money_amount(row, "fee_minor"));
     tl_money_copy(to, row, "currency");
-    tl_json_set(to, "out", tl_json_bool(out));
+    tl_json_set_bool(to, "out", out);
     tl_json_set_str(to, "payer",
                     payer[0] != '\0'  ? payer
                     : text[0] != '\0' ? text
@@ -102,15 +102,15 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
     if (strstr(text, tl_json_get_str(row, "reference")) == NULL)
         tl_money_copy(to, row, "reference");
     tl_money_copy(to, row, "code");
-    tl_json_set(to, "names_payer", tl_json_bool(payer[0] != '\0'));
+    tl_json_set_bool(to, "names_payer", payer[0] != '\0');
     tl_json_set_str(to, "state",
                     out && strcmp(state, "posted") == 0 ? "Payment reversed"
                                                         : tl_money_wording(states, state));
     tl_json_set_str(to, "tone",
                     tl_money_wording(tones, state) != state ? tl_money_wording(tones, state)
                                                             : "info");
-    tl_json_set(to, "waits", tl_json_bool(strcmp(state, "waiting") == 0));
-    tl_json_set(to, "posted", tl_json_bool(strcmp(state, "posted") == 0));
+    tl_json_set_bool(to, "waits", strcmp(state, "waiting") == 0);
+    tl_json_set_bool(to, "posted", strcmp(state, "posted") == 0);
     tl_json_set(to, "reason", tl_say_label(tl_json_get_str(row, "reason")));
     shares_set(page, to, row, row);
     if (strcmp(state, "waiting") == 0)
@@ -130,7 +130,7 @@ bool tl_money_entries(struct tl_page *page, bool decided, uint32_t limit, bool *
         return tl_page_fail(page, status, &why);
     for (size_t i = 0; i < tl_json_count(rows); i++)
         tl_money_entry(page, tl_money_add(page->data, "entries"), tl_json_at(rows, i));
-    tl_json_set(page->data, "has_entries", tl_json_bool(tl_json_count(rows) > 0));
+    tl_json_set_bool(page->data, "has_entries", tl_json_count(rows) > 0);
     if (tl_json_get_int(found, "waiting") > 0)
         tl_json_set(page->data, "waiting", tl_say_number(tl_json_get_int(found, "waiting")));
     *more = tl_json_get_bool(found, "more");
@@ -145,7 +145,7 @@ static void list_show(struct tl_page *page, bool decided)
     if (!tl_money_entries(page, decided, TL_PAGE_ROWS, &more))
         return;
     tl_money_pager(page, decided ? "/money/entries" : "/money/inbox", NULL, more);
-    tl_json_set(page->data, decided ? "at_entries" : "at_inbox", tl_json_bool(true));
+    tl_json_set_bool(page->data, decided ? "at_entries" : "at_inbox", true);
     tl_page_show(page, decided ? "money/entries" : "money/inbox",
                  decided ? "Receipts and returns" : "Unmatched receipts");
 }
@@ -173,9 +173,8 @@ void tl_money_entry_page(struct tl_page *page)
         return;
     }
     tl_money_entry(page, page->data, row);
-    tl_json_set(page->data, "has_shares", tl_json_bool(tl_json_get(page->data, "shares") != NULL));
-    tl_json_set(page->data, "has_candidates",
-                tl_json_bool(tl_json_get(page->data, "candidates") != NULL));
+    tl_json_set_bool(page->data, "has_shares", tl_json_get(page->data, "shares") != NULL);
+    tl_json_set_bool(page->data, "has_candidates", tl_json_get(page->data, "candidates") != NULL);
     tl_money_copy(page->data, row, "account");
     tl_money_copy(page->data, row, "other_entry");
     tl_json_set(page->data, "seen",

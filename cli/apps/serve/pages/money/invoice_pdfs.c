@@ -20,7 +20,7 @@ static void result_set(struct tl_page *page, const struct tl_json *rows)
         tl_money_copy(item, row, "case");
         tl_money_copy(item, row, "customer");
         tl_json_set(item, "number", tl_page_account(tl_json_get_str(row, "number")));
-        tl_json_set(item, "known", tl_json_bool(tl_json_has_str(row, "outcome", "unchanged")));
+        tl_json_set_bool(item, "known", tl_json_has_str(row, "outcome", "unchanged"));
         if (out)
             tl_json_set(item, "reason", tl_say_sentence(tl_json_get_str(row, "reason")));
     }

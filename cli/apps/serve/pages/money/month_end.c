@@ -52,7 +52,7 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
     if (++l->count > KEPT_ROWS)
         return TL_OK;
     kept = tl_json_object();
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_money_copy(kept, row, keys[i]);
     tl_json_add(l->rows, kept);
     return TL_OK;
@@ -146,7 +146,7 @@ static struct tl_json *page_link(const struct period *p, uint64_t offset)
 {
     char number[24];
 
-    (void)snprintf(number, sizeof number, "%llu", (unsigned long long)offset / TL_PAGE_ROWS + 1u);
+    TL_FORMAT(number, "%llu", (unsigned long long)offset / TL_PAGE_ROWS + 1u);
     return TL_LINK(PATH, "since", p->since_text, "until", p->until_text, "page", number);
 }
 
@@ -158,8 +158,8 @@ static void rows_set(struct tl_page *page, const struct period *p, const struct 
 
     for (uint64_t i = offset; i < offset + TL_PAGE_ROWS && i < tl_json_count(rows); i++)
         row_add(page, tl_json_at(rows, i));
-    tl_json_set(page->data, "has_rows", tl_json_bool(offset < tl_json_count(rows)));
-    tl_json_set(page->data, "cut", tl_json_bool(tl_json_get_int(found, "count") > KEPT_ROWS));
+    tl_json_set_bool(page->data, "has_rows", offset < tl_json_count(rows));
+    tl_json_set_bool(page->data, "cut", tl_json_get_int(found, "count") > KEPT_ROWS);
     tl_json_set_int(page->data, "page_number", (int64_t)(offset / TL_PAGE_ROWS + 1u));
     if (offset != 0)
         tl_json_set(pager, "previous", page_link(p, offset - TL_PAGE_ROWS));
@@ -193,7 +193,7 @@ static void month_add(struct tl_page *page, const struct tl_json *row)
                     strcmp(c->key, "unexplained_minor") == 0 ? tl_json_str(unexplained)
                                                              : tl_say_label(c->title));
         tl_json_set(line, "amount", tl_money_amount(row, c->key));
-        tl_json_set(line, "balance", tl_json_bool(balance));
+        tl_json_set_bool(line, "balance", balance);
     }
 }
 
@@ -208,7 +208,7 @@ static void files_add(struct tl_page *page, const struct period *p, const struct
         struct tl_json *item = tl_money_add(page->data, "files");
         char part[24];
 
-        (void)snprintf(part, sizeof part, "%lld", (long long)tl_json_get_int(file, "part"));
+        TL_FORMAT(part, "%lld", (long long)tl_json_get_int(file, "part"));
         tl_json_set(item, "title",
                     tl_json_get_int(file, "parts") > 1
                         ? tl_say("%s, %s, part %s", title, currency, part)
@@ -228,16 +228,15 @@ static void state_set(struct tl_page *page, const struct period *p, const struct
 
     tl_json_set_str(page->data, "since", p->since_text);
     tl_json_set_str(page->data, "until", p->until_text);
-    tl_json_set(page->data, "day_first", tl_json_bool(tl_page_value(page, "day_first") != NULL));
+    tl_json_set_bool(page->data, "day_first", tl_page_value(page, "day_first") != NULL);
     tl_json_set(page->data, "month_name", tl_say_date(month));
     tl_json_set(page->data, "month", month);
-    tl_json_set(page->data, "closed", tl_json_bool(closed));
-    tl_json_set(page->data, "may_reopen", tl_json_bool(closed && (page->can & TL_CAN_MANAGE) != 0));
-    tl_json_set(
-        page->data, "may_close",
-        tl_json_bool(!closed && strcmp(p->until_text, tl_json_get_str(months, "may_close")) <= 0));
-    tl_json_set(page->data, "connected", tl_json_bool(tl_money_is_connected(page)));
-    tl_json_set(page->data, "at_month_end", tl_json_bool(true));
+    tl_json_set_bool(page->data, "closed", closed);
+    tl_json_set_bool(page->data, "may_reopen", closed && (page->can & TL_CAN_MANAGE) != 0);
+    tl_json_set_bool(page->data, "may_close",
+                     !closed && strcmp(p->until_text, tl_json_get_str(months, "may_close")) <= 0);
+    tl_json_set_bool(page->data, "connected", tl_money_is_connected(page));
+    tl_json_set_bool(page->data, "at_month_end", true);
 }
 
 static void figures_set(struct tl_page *page, const struct period *p, const struct tl_json *months)
@@ -250,7 +249,7 @@ static void figures_set(struct tl_page *page, const struct period *p, const stru
     tl_json_set_int(args, "until", p->until);
     tl_money_copy(args, months, "closed_through"); /* so that kept figures end with a close */
     found = tl_page_figures(page, &kind, args);
-    tl_json_set(page->data, "counted", tl_json_bool(found != NULL));
+    tl_json_set_bool(page->data, "counted", found != NULL);
     rows_set(page, p, found);
     for (size_t i = 0; i < tl_json_count(tl_json_get(found, "months")); i++)
         month_add(page, tl_json_at(tl_json_get(found, "months"), i));
@@ -299,8 +298,8 @@ static enum tl_status import_file(struct tl_page *page, const struct period *p, 
         .day_first = tl_page_value(page, "day_first") != NULL};
     char name[96];
 
-    (void)snprintf(name, sizeof name, "%s-%s-%u.csv", tl_name_of(&tl_accounting_words, system),
-                   p->until_text, request.part != 0 ? (unsigned)request.part : 1u);
+    TL_FORMAT(name, "%s-%s-%u.csv", tl_name_of(&tl_accounting_words, system), p->until_text,
+              request.part != 0 ? (unsigned)request.part : 1u);
     return tl_payments_file(page->ws, &request, tl_page_file(page, "text/csv; charset=utf-8", name),
                             why);
 }

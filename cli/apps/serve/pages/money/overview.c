@@ -29,7 +29,7 @@ static void load_add(struct tl_page *page, const struct tl_json *run)
     tl_json_set(item, "as_of", tl_say_date(tl_json_get(run, "as_of")));
     tl_json_set(item, "state", tl_say_label(tl_json_get_str(run, "state")));
     tl_json_set_str(item, "tone", tl_money_wording(tones, tl_json_get_str(run, "state")));
-    tl_json_set(item, "stands", tl_json_bool(!tl_json_has_str(run, "state", "undone")));
+    tl_json_set_bool(item, "stands", !tl_json_has_str(run, "state", "undone"));
 }
 
 static bool loads_set(struct tl_page *page, uint32_t limit, bool *more)
@@ -44,7 +44,7 @@ static bool loads_set(struct tl_page *page, uint32_t limit, bool *more)
         return tl_page_fail(page, status, &why);
     for (size_t i = 0; i < tl_json_count(runs); i++)
         load_add(page, tl_json_at(runs, i));
-    tl_json_set(page->data, "has_loads", tl_json_bool(tl_json_count(runs) > 0));
+    tl_json_set_bool(page->data, "has_loads", tl_json_count(runs) > 0);
     *more = tl_json_get_bool(found, "more");
     tl_json_free(found);
     return true;
@@ -69,7 +69,7 @@ static void pending_set(struct tl_page *page)
         tl_json_set(item, "began", tl_say_time(tl_json_get_int(upload, "began_s")));
         tl_json_set_str(item, "state", tl_money_wording(states, tl_json_get_str(upload, "state")));
     }
-    tl_json_set(page->data, "has_pending", tl_json_bool(tl_json_count(uploads) > 0));
+    tl_json_set_bool(page->data, "has_pending", tl_json_count(uploads) > 0);
     tl_json_free(uploads);
 }
 
@@ -109,10 +109,10 @@ void tl_money_overview(struct tl_page *page)
         return;
     pending_set(page);
     dropped_set(page);
-    tl_json_set(page->data, "connected", tl_json_bool(tl_money_is_connected(page)));
-    tl_json_set(page->data, "held", tl_json_bool(held));
-    tl_json_set(page->data, "more_entries", tl_json_bool(more));
-    tl_json_set(page->data, "at_overview", tl_json_bool(true));
+    tl_json_set_bool(page->data, "connected", tl_money_is_connected(page));
+    tl_json_set_bool(page->data, "held", held);
+    tl_json_set_bool(page->data, "more_entries", more);
+    tl_json_set_bool(page->data, "at_overview", true);
     tl_json_set_int(page->data, "page_number", 1);
     tl_page_show(page, "money/overview", "Money");
 }
@@ -125,7 +125,7 @@ void tl_money_loads(struct tl_page *page)
     if (!tl_money_entries(page, false, 0, &ignored) || !loads_set(page, TL_PAGE_ROWS, &more))
         return;
     tl_money_pager(page, "/money/loads", NULL, more);
-    tl_json_set(page->data, "at_loads", tl_json_bool(true));
+    tl_json_set_bool(page->data, "at_loads", true);
     tl_page_show(page, "money/loads", "Past loads");
 }
 

@@ -25,7 +25,7 @@ static void add_statement(struct tl_page *page, const struct tl_json *row, int64
     tl_money_copy(item, row, "month");
     tl_json_set_str(item, "other", tl_page_member(page, other));
     tl_json_set(item, "state", tl_say_label(tl_json_get_str(row, "state")));
-    for (size_t i = 0; i < sizeof amounts / sizeof amounts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(amounts); i++)
         tl_json_set(item, amounts[i][0], tl_money_amount(row, amounts[i][1]));
     tl_money_copy(sums, row, "currency");
     tl_json_set_int(sums, "received", tl_json_get_int(row, "collected_minor") - reversed);
@@ -45,7 +45,7 @@ static struct tl_json *link_from(const struct tl_remittance_request *request, si
 {
     char from[24];
 
-    (void)snprintf(from, sizeof from, "%zu", offset);
+    TL_FORMAT(from, "%zu", offset);
     return TL_LINK("/money/remittances", "month", request->month, "with", request->with, "from",
                    from);
 }
@@ -62,7 +62,7 @@ static void add_statements(struct tl_page *page, const struct tl_remittance_requ
         tl_money_next_payments(&span, result, tl_json_at(rows, i));
         add_statement(page, tl_json_at(rows, i), span.reversed);
     }
-    tl_json_set(page->data, "has_rows", tl_json_bool(tl_json_count(rows) > 0));
+    tl_json_set_bool(page->data, "has_rows", tl_json_count(rows) > 0);
     if (tl_json_count(rows) > TL_PAGE_ROWS)
         tl_json_set(page->data, "next", link_from(request, request->offset + TL_PAGE_ROWS));
     if (request->offset > 0)

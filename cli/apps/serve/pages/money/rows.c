@@ -38,7 +38,7 @@ struct tl_money_owner tl_money_owner(const struct tl_page *page)
 {
     struct tl_money_owner owner;
 
-    (void)snprintf(owner.text, sizeof owner.text, "%lld", (long long)page->me.id);
+    TL_FORMAT(owner.text, "%lld", (long long)page->me.id);
     return owner;
 }
 
@@ -58,7 +58,7 @@ static struct tl_json *link_to(const char *path, const char *show, int64_t numbe
 {
     char text[24];
 
-    (void)snprintf(text, sizeof text, "%lld", (long long)number);
+    TL_FORMAT(text, "%lld", (long long)number);
     return TL_LINK(path, "show", show, "page", number > 1 ? text : NULL);
 }
 

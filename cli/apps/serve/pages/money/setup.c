@@ -79,21 +79,20 @@ static void steps_set(struct tl_json *data, const struct tl_json *steps)
     const bool debts = tl_json_get_bool(steps, "has_debts");
     const bool live = tl_json_has_str(steps, "mode", "live");
 
-    for (size_t i = 0; i < sizeof copied / sizeof copied[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(copied); i++)
         tl_money_copy(data, steps, copied[i]);
     if (!tl_json_has_str(steps, "problem", ""))
         tl_json_set(data, "problem", tl_say_sentence(tl_json_get_str(steps, "problem")));
     if (tl_json_get(steps, "weekdays") != NULL)
         times_set(data, steps);
-    tl_json_set(data, "sender_done", tl_json_bool(sender));
-    tl_json_set(data, "at_list", tl_json_bool(sender && !debts));
-    tl_json_set(data, "ready", tl_json_bool(sender && debts));
-    tl_json_set(data, "seen", tl_json_bool(sender && debts && live));
-    tl_json_set(data, "live", tl_json_bool(live));
-    tl_json_set(data, "test", tl_json_bool(tl_json_has_str(steps, "mode", "test")));
-    tl_json_set(
-        data, "asked",
-        tl_json_bool(!live && tl_json_has_str(tl_json_get(steps, "asked"), "mode", "live")));
+    tl_json_set_bool(data, "sender_done", sender);
+    tl_json_set_bool(data, "at_list", sender && !debts);
+    tl_json_set_bool(data, "ready", sender && debts);
+    tl_json_set_bool(data, "seen", sender && debts && live);
+    tl_json_set_bool(data, "live", live);
+    tl_json_set_bool(data, "test", tl_json_has_str(steps, "mode", "test"));
+    tl_json_set_bool(data, "asked",
+                     !live && tl_json_has_str(tl_json_get(steps, "asked"), "mode", "live"));
 }
 
 static bool steps_read(struct tl_page *page)
@@ -129,7 +128,7 @@ static void message_add(struct tl_page *page, const struct tl_json *row)
     struct tl_json *item = tl_money_add(page->data, "messages");
     char path[64];
 
-    (void)snprintf(path, sizeof path, "/setup/messages/%s", tl_json_get_str(row, "case"));
+    TL_FORMAT(path, "/setup/messages/%s", tl_json_get_str(row, "case"));
     tl_money_copy(item, row, "case");
     tl_money_copy(item, row, "number");
     tl_json_set(
@@ -137,8 +136,7 @@ static void message_add(struct tl_page *page, const struct tl_json *row)
         TL_LINK(path, "by", tl_json_get_str(row, "channel"), "step", tl_json_get_str(row, "step")));
     tl_json_set_str(item, "channel", tl_money_wording(channels, tl_json_get_str(row, "channel")));
     tl_json_set_str(item, "what", tl_money_wording(steps_words, tl_json_get_str(row, "step")));
-    tl_json_set(item, "formal",
-                tl_json_bool(strstr(tl_json_get_str(row, "step"), "reminder") == NULL));
+    tl_json_set_bool(item, "formal", strstr(tl_json_get_str(row, "step"), "reminder") == NULL);
     tl_json_set(item, "total", tl_money_amount(row, "total_minor"));
     if (tl_json_get_int(row, "debts") > 1)
         tl_json_set(item, "others", tl_say_number(tl_json_get_int(row, "debts") - 1));
@@ -184,8 +182,8 @@ static bool rehearsal_set(struct tl_page *page, const struct tl_json *day)
     tl_json_set(counts, "others", tl_say_number(spoken));
     tl_json_set(counts, "skipped", tl_say_number(tl_json_get_int(day, "steps_skipped")));
     tl_json_set(page->data, "counts", counts);
-    tl_json_set(page->data, "has_messages", tl_json_bool(offset < tl_json_count(messages)));
-    tl_json_set(page->data, "has_skipped", tl_json_bool(tl_json_count(skipped) > 0));
+    tl_json_set_bool(page->data, "has_messages", offset < tl_json_count(messages));
+    tl_json_set_bool(page->data, "has_skipped", tl_json_count(skipped) > 0);
     if (all > (int64_t)tl_json_count(messages))
         tl_json_set(page->data, "first_only", tl_say_number((int64_t)tl_json_count(messages)));
     if (!tl_json_has_str(day, "held", ""))
@@ -205,7 +203,7 @@ static bool sample_set(struct tl_page *page)
     messages = tl_json_get(sample, "messages");
     for (size_t i = 0; i < tl_json_count(messages); i++)
         message_add(page, tl_json_at(messages, i));
-    tl_json_set(page->data, "sample", tl_json_bool(tl_json_count(messages) > 0));
+    tl_json_set_bool(page->data, "sample", tl_json_count(messages) > 0);
     tl_json_free(sample);
     return names_add(page, "messages");
 }

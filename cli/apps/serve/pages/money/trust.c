@@ -22,7 +22,7 @@ static void add_rows(struct tl_page *page, const struct tl_json *result, const c
 
         tl_money_copy(item, row, "what");
         tl_json_set(item, "amount", tl_money_amount(row, "amount_minor"));
-        (void)snprintf(id, sizeof id, "%.*s", comma != NULL ? (int)(comma - about) : 0, about);
+        TL_FORMAT(id, "%.*s", comma != NULL ? (int)(comma - about) : 0, about);
         tl_json_set(item, "about",
                     comma != NULL ? tl_say("%s%s", tl_page_member(page, id), comma)
                                   : tl_say_date(tl_json_get(row, "about")));
@@ -45,7 +45,7 @@ static void add_clients(struct tl_page *page, const struct tl_json *rows)
         tl_json_set_str(item, "name", tl_page_member(page, tl_json_get_str(row, "creditor")));
         tl_json_set(item, "amount", tl_money_amount(row, "held_minor"));
     }
-    tl_json_set(page->data, "has_clients", tl_json_bool(tl_json_count(rows) > 0));
+    tl_json_set_bool(page->data, "has_clients", tl_json_count(rows) > 0);
 }
 
 static void add_tie(struct tl_page *page, const struct tl_json *result)
@@ -54,11 +54,11 @@ static void add_tie(struct tl_page *page, const struct tl_json *result)
 
     tl_json_set(tie, "day", tl_say_date(tl_json_get(result, "as_of")));
     tl_json_set(tie, "bank", tl_money_amount(result, "bank_minor"));
-    tl_json_set(tie, "typed", tl_json_bool(tl_json_has_str(result, "bank_from", "typed")));
+    tl_json_set_bool(tie, "typed", tl_json_has_str(result, "bank_from", "typed"));
     tl_json_set(tie, "kept", tl_money_amount(result, "register_minor"));
     tl_json_set(tie, "due", tl_money_amount(result, "owed_minor"));
     tl_json_set(tie, "rest", tl_money_amount(result, "unexplained_minor"));
-    tl_json_set(tie, "off", tl_json_bool(tl_json_get_int(result, "unexplained_minor") != 0));
+    tl_json_set_bool(tie, "off", tl_json_get_int(result, "unexplained_minor") != 0);
     if (tl_json_get_int(result, "short_minor") != 0)
         tl_json_set(tie, "short", tl_money_amount(result, "short_minor"));
     tl_money_copy(tie, result, "tied");

@@ -56,7 +56,7 @@ static const struct option {
      "jurisdiction", NULL},
     {"lag_days", "list", "Days until your books show a payment", "7, unless you have changed it.",
      NULL, NULL}};
-#define OPTIONS (sizeof options / sizeof options[0])
+#define OPTIONS TL_COUNT(options)
 
 struct tl_json *tl_money_options_typed(struct tl_page *page)
 {
@@ -98,7 +98,7 @@ static void field_add(struct tl_page *page, const struct tl_json *view, const st
     char found[128] = "";
 
     if (option->found != NULL)
-        (void)snprintf(found, sizeof found, "%s", tl_json_get_str(result, option->found));
+        TL_COPY(found, tl_json_get_str(result, option->found));
     else if (strncmp(option->name, LAYOUT, strlen(LAYOUT)) == 0)
         tl_money_layout_find(found, tl_json_get_str(result, "layout"),
                              option->name + strlen(LAYOUT));
@@ -110,13 +110,13 @@ static void field_add(struct tl_page *page, const struct tl_json *view, const st
     tl_json_set_str(field, "found",
                     option->choices != NULL ? tl_money_wording(option->choices, found) : found);
     tl_json_set_str(field, "type", strcmp(option->name, "as_of") == 0 ? "date" : "text");
-    tl_json_set(field, "has_choices", tl_json_bool(option->choices != NULL));
+    tl_json_set_bool(field, "has_choices", option->choices != NULL);
     for (const char *const *at = option->choices; at != NULL && at[0] != NULL; at += 2) {
         struct tl_json *choice = tl_money_add(field, "choices");
 
         tl_json_set_str(choice, "value", at[0]);
         tl_json_set_str(choice, "label", at[1]);
-        tl_json_set(choice, "chosen", tl_json_bool(strcmp(at[0], value) == 0));
+        tl_json_set_bool(choice, "chosen", strcmp(at[0], value) == 0);
     }
 }
 
@@ -125,8 +125,7 @@ void tl_money_options(struct tl_page *page, const struct tl_json *view)
     for (size_t i = 0; i < OPTIONS; i++)
         if (strstr(options[i].kinds, tl_json_get_str(view, "kind")) != NULL)
             field_add(page, view, &options[i]);
-    tl_json_set(page->data, "has_options",
-                tl_json_bool(tl_json_get(page->data, "options") != NULL));
+    tl_json_set_bool(page->data, "has_options", tl_json_get(page->data, "options") != NULL);
 }
 
 /* ---- a question ---- */
@@ -187,8 +186,8 @@ void tl_money_question(struct tl_page *page, const struct tl_json *view)
     tl_money_copy(question, asked, "option");
     tl_json_set(question, "text", tl_say_sentence(cause_of(tl_json_get_str(asked, "text"))));
     tl_json_set_str(question, "label", option != NULL ? option->label : "Your answer");
-    tl_json_set(question, "is_day", tl_json_bool(tl_json_has_str(asked, "option", "as_of")));
-    tl_json_set(question, "has_choices", tl_json_bool(tl_json_count(choices) > 0));
+    tl_json_set_bool(question, "is_day", tl_json_has_str(asked, "option", "as_of"));
+    tl_json_set_bool(question, "has_choices", tl_json_count(choices) > 0);
     for (size_t i = 0; i < tl_json_count(choices); i++)
         choice_add(question, option, tl_json_at(choices, i));
     tl_json_set(page->data, "question", question);

@@ -43,7 +43,7 @@ static const struct {
      "These invoices are handed over, disputed, in court, under another customer, or carry your "
      "own charges. The rest of the list can be recorded without them.",
      "Change them too"}};
-#define CHECKS (sizeof checks / sizeof checks[0])
+#define CHECKS TL_COUNT(checks)
 
 static size_t check_find(const char *field)
 {
@@ -87,8 +87,7 @@ static void messages_set(struct tl_page *page, const struct tl_json *view)
     if (ready && blocked > 0)
         check_add(page, check_find("allow_protected"),
                   tl_say_count(blocked, "change is blocked.", "changes are blocked."));
-    tl_json_set(page->data, "has_warnings",
-                tl_json_bool(tl_json_get(page->data, "warnings") != NULL));
+    tl_json_set_bool(page->data, "has_warnings", tl_json_get(page->data, "warnings") != NULL);
 }
 
 /* ---- states ---- */
@@ -98,7 +97,7 @@ static void busy_set(struct tl_page *page, const struct tl_json *view)
     const struct tl_json *progress = tl_json_get(view, "progress");
     struct tl_json *busy = tl_json_object();
 
-    tl_json_set(busy, "recording", tl_json_bool(tl_json_has_str(view, "state", "recording")));
+    tl_json_set_bool(busy, "recording", tl_json_has_str(view, "state", "recording"));
     if (tl_json_get_int(progress, "total") > 0) {
         tl_money_copy(busy, progress, "done");
         tl_money_copy(busy, progress, "total");
@@ -118,7 +117,7 @@ static void failure_set(struct tl_page *page, const struct tl_json *view)
     failure = tl_json_object();
     tl_json_set(failure, "text", tl_say_sentence(tl_json_get_str(error, "text")));
     tl_money_copy(failure, error, "recording");
-    tl_json_set(failure, "bank_file", tl_json_bool(tl_json_has_str(error, "field", "bank_file")));
+    tl_json_set_bool(failure, "bank_file", tl_json_has_str(error, "field", "bank_file"));
     tl_json_set(page->data, "failure", failure);
 }
 
@@ -138,7 +137,7 @@ static const char *state_set(struct tl_page *page, const struct tl_json *view, s
                                                            : "This did not work";
     }
     tl_money_result(page, view);
-    tl_json_set(page->data, tl_json_get_str(view, "state"), tl_json_bool(true));
+    tl_json_set_bool(page->data, tl_json_get_str(view, "state"), true);
     if (!tl_json_has_str(view, "state", "recorded"))
         return kinds[kind].title;
     return tl_json_get(page->data, "problems") != NULL ? "Recorded, with exceptions"
@@ -152,13 +151,12 @@ static void view_show(struct tl_page *page, const struct tl_json *view)
     char flag[16];
     size_t kind = 0;
 
-    while (kind + 1u < sizeof kinds / sizeof kinds[0] &&
-           !tl_json_has_str(view, "kind", kinds[kind].kind))
+    while (kind + 1u < TL_COUNT(kinds) && !tl_json_has_str(view, "kind", kinds[kind].kind))
         kind++;
-    for (size_t i = 0; i < sizeof copied / sizeof copied[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(copied); i++)
         tl_money_copy(page->data, view, copied[i]);
-    (void)snprintf(flag, sizeof flag, "is_%s", kinds[kind].kind);
-    tl_json_set(page->data, flag, tl_json_bool(true));
+    TL_FORMAT(flag, "is_%s", kinds[kind].kind);
+    tl_json_set_bool(page->data, flag, true);
     tl_json_set_str(page->data, "confirm", kinds[kind].confirm);
     tl_page_saw(page, NULL);
     tl_page_show(page, "money/upload", state_set(page, view, kind));

@@ -100,7 +100,7 @@ static struct tl_json *bridge_set(struct tl_page *page, const struct tl_json *br
                                       step, "amount_minor");
 
         tl_json_set(sum, "count", tl_say_number(tl_json_get_int(step, "items")));
-        tl_json_set(sum, "total", tl_json_bool(tl_json_has_str(step, "step", "list")));
+        tl_json_set_bool(sum, "total", tl_json_has_str(step, "step", "list"));
         if (tl_json_has_str(step, "step", "list") && totals++ == 0)
             total = step;
     }
@@ -121,7 +121,7 @@ static void skipped_set(struct tl_page *page, const struct tl_json *skipped)
         tl_json_set(item, "amount", tl_money_amount(row, "sum_minor"));
         tl_money_copy(item, row, "line");
     }
-    tl_json_set(page->data, "has_skipped", tl_json_bool(tl_json_count(skipped) > 0));
+    tl_json_set_bool(page->data, "has_skipped", tl_json_count(skipped) > 0);
 }
 
 /* A column whose texts customers will see. */
@@ -133,7 +133,7 @@ static void seen_set(struct tl_page *page, const struct tl_json *result, const c
     if (strcmp(heading, "none") == 0)
         return;
     tl_json_set_str(tl_money_add(page->data, "seen_columns"), "heading", heading);
-    tl_json_set(page->data, "has_seen", tl_json_bool(true));
+    tl_json_set_bool(page->data, "has_seen", true);
 }
 
 static void list_set(struct tl_page *page, const struct tl_json *view, const struct tl_json *result)
@@ -161,9 +161,9 @@ static void list_set(struct tl_page *page, const struct tl_json *view, const str
     tl_money_copy(page->data, result, "source");
     tl_money_copy(page->data, result, "unused_columns");
     tl_money_copy(page->data, result, "unused_customer_columns");
-    tl_json_set(page->data, "has_unused",
-                tl_json_bool(tl_json_get(result, "unused_columns") != NULL ||
-                             tl_json_get(result, "unused_customer_columns") != NULL));
+    tl_json_set_bool(page->data, "has_unused",
+                     tl_json_get(result, "unused_columns") != NULL ||
+                         tl_json_get(result, "unused_customer_columns") != NULL);
     seen_set(page, result, "po_number");
     seen_set(page, result, "description");
     if (tl_json_get_int(result, "outside") > 0)
@@ -185,11 +185,11 @@ static void bank_sums_set(struct tl_page *page, const struct tl_json *total)
                                             {"from_inbox_minor", "Matched from the inbox"},
                                             {"debits_minor", "Money out"}};
 
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(parts); i++)
         if (i < 2 || tl_json_get_int(total, parts[i][0]) != 0)
             (void)sum_add(page, parts[i][1], total, parts[i][0]);
-    tl_json_set(sum_add(page, "Money in", total, "credits_minor"), "total", tl_json_bool(true));
-    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+    tl_json_set_bool(sum_add(page, "Money in", total, "credits_minor"), "total", true);
+    for (size_t i = 0; i < TL_COUNT(others); i++)
         if (tl_json_get_int(total, others[i][0]) != 0)
             (void)sum_add(page, others[i][1], total, others[i][0]);
     if (tl_json_get_int(total, "not_booked") > 0)
@@ -220,7 +220,7 @@ static void bank_set(struct tl_page *page, const struct tl_json *view, const str
     }
     for (size_t i = 0; i < tl_json_count(totals); i++)
         bank_sums_set(page, tl_json_at(totals, i));
-    tl_json_set(page->data, "to_inbox", tl_json_bool(group_rows(view, "waiting") > 0));
+    tl_json_set_bool(page->data, "to_inbox", group_rows(view, "waiting") > 0);
     if (tl_json_count(totals) != 1)
         return;
     figure_add(
@@ -274,9 +274,8 @@ static void filter_add(struct tl_page *page, const char *path, const char *group
     tl_json_set(filter, "link", TL_LINK(path, "show", group));
     tl_json_set_str(filter, "label", group != NULL ? tl_money_wording(words, group) : "All");
     tl_json_set(filter, "count", tl_say_number(rows));
-    tl_json_set(
-        filter, "current",
-        tl_json_bool(group == NULL ? shown == NULL : shown != NULL && strcmp(shown, group) == 0));
+    tl_json_set_bool(filter, "current",
+                     group == NULL ? shown == NULL : shown != NULL && strcmp(shown, group) == 0);
 }
 
 void tl_money_result(struct tl_page *page, const struct tl_json *view)
@@ -287,7 +286,7 @@ void tl_money_result(struct tl_page *page, const struct tl_json *view)
     const bool undo = tl_json_has_str(view, "kind", "undo");
     char path[64];
 
-    (void)snprintf(path, sizeof path, "/money/uploads/%s", tl_json_get_str(view, "id"));
+    TL_FORMAT(path, "/money/uploads/%s", tl_json_get_str(view, "id"));
     (undo                                    ? undo_set
      : tl_json_has_str(view, "kind", "list") ? list_set
                                              : bank_set)(page, view, result);
@@ -300,12 +299,10 @@ void tl_money_result(struct tl_page *page, const struct tl_json *view)
                    tl_json_get_int(tl_json_at(groups, i), "rows"));
     if (problems > 0)
         tl_json_set(page->data, "problems", tl_say_count(problems, "row", "rows"));
-    tl_json_set(page->data, "has_filters",
-                tl_json_bool(tl_json_get(page->data, "filters") != NULL));
-    tl_json_set(page->data, "has_figures",
-                tl_json_bool(tl_json_get(page->data, "figures") != NULL));
-    tl_json_set(page->data, "has_rows", tl_json_bool(tl_json_count(tl_json_get(view, "rows")) > 0));
-    tl_json_set(page->data, "has_result", tl_json_bool(true));
+    tl_json_set_bool(page->data, "has_filters", tl_json_get(page->data, "filters") != NULL);
+    tl_json_set_bool(page->data, "has_figures", tl_json_get(page->data, "figures") != NULL);
+    tl_json_set_bool(page->data, "has_rows", tl_json_count(tl_json_get(view, "rows")) > 0);
+    tl_json_set_bool(page->data, "has_result", true);
     tl_money_pager(page, path, tl_page_value(page, "show"),
                    (uint64_t)tl_json_get_int(view, "row_count") >
                        tl_money_offset(page) + TL_PAGE_ROWS);

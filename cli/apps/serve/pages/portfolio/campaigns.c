@@ -67,7 +67,7 @@ static struct tl_json *result_of(const struct tl_json *row)
     static const char *const numbers[] = {"debts", "offers", "waiting", "paying"};
     struct tl_json *shown = tl_json_object();
 
-    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(numbers); i++)
         number_set(shown, row, numbers[i]);
     tl_json_set(shown, "title", title_of(row));
     tl_json_set(shown, "balance", amount_of(row, "balance_minor"));
@@ -129,9 +129,9 @@ static void preview_set(struct tl_page *page, const struct tl_json *all)
         tl_json_add(rows, shown);
     }
     tl_json_set(preview, "rows", rows);
-    tl_json_set(preview, "has_rows", tl_json_bool(tl_json_count(all) > 0));
-    tl_json_set(preview, "may_start",
-                tl_json_bool(tl_json_has_str(tl_json_at(all, 0), "outcome", "picked")));
+    tl_json_set_bool(preview, "has_rows", tl_json_count(all) > 0);
+    tl_json_set_bool(preview, "may_start",
+                     tl_json_has_str(tl_json_at(all, 0), "outcome", "picked"));
     tl_json_set(page->data, "preview", preview);
 }
 
@@ -162,7 +162,7 @@ void tl_campaigns_start(struct tl_page *page)
     struct tl_why why = {0};
     enum tl_status status;
 
-    tl_json_set(args, "dry_run", tl_json_bool(!counted));
+    tl_json_set_bool(args, "dry_run", !counted);
     tl_json_set(page->data, "typed", typed);
     status = tl_form_run(page, fields, &tl_op_campaign_start, args, sink, &why);
     if (status != TL_OK) {

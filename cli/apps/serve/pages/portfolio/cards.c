@@ -206,8 +206,8 @@ static size_t curve_of(const struct tl_json *row, int64_t value[AGES])
         char base[24];
         char share[24];
 
-        (void)snprintf(base, sizeof base, "base_%d_minor", (int)count * 30);
-        (void)snprintf(share, sizeof share, "recovery_%d_bp", (int)count * 30);
+        TL_FORMAT(base, "base_%d_minor", (int)count * 30);
+        TL_FORMAT(share, "recovery_%d_bp", (int)count * 30);
         if (tl_json_get(row, share) == NULL ||
             tl_json_get_int(row, base) != tl_json_get_int(row, "placed_minor"))
             break;

@@ -52,7 +52,7 @@ static struct tl_json *args_of(struct tl_page *page, struct tl_portfolio_cases_r
 {
     struct tl_json *args = tl_json_object();
 
-    for (size_t i = 0; i < sizeof asked / sizeof asked[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(asked); i++)
         if (tl_page_value(page, asked[i]) != NULL)
             tl_json_set_str(args, asked[i], tl_page_value(page, asked[i]));
     if (request_of(args, request))
@@ -98,7 +98,7 @@ static struct tl_json *link_to(const struct list *l, const char *path, size_t fr
     struct tl_page *page = l->page;
     char number[24];
 
-    (void)snprintf(number, sizeof number, "%zu", from);
+    TL_FORMAT(number, "%zu", from);
     return TL_LINK(path, "figure", tl_page_value(page, "figure"), "column", l->request.column,
                    "row", l->request.row, "since", tl_page_value(page, "since"), "until",
                    tl_page_value(page, "until"), "currency", tl_page_value(page, "currency"),
@@ -242,7 +242,7 @@ static struct tl_json *row_name(const struct list *l)
     if (l->view->by != TL_REPORT_BY_COLLECTOR || !tl_unhex(key.b, sizeof key.b, l->request.row))
         return tl_view_row_name(l->view, l->page, l->request.row);
     if (tl_staff_of_key(l->page->ws, &key, name, &(struct tl_why){0}) != TL_OK)
-        (void)snprintf(name, sizeof name, "(key %.8s)", l->request.row);
+        TL_FORMAT(name, "(key %.8s)", l->request.row);
     return tl_view_row_name(l->view, l->page, name);
 }
 
@@ -286,7 +286,7 @@ static void set_about(const struct list *l)
                        tl_json_chars(text[1]), dated ? ", " : "",
                        dated ? tl_json_chars(text[2]) : "", dated ? " to " : "",
                        dated ? tl_json_chars(text[3]) : ""));
-    for (size_t i = 0; i < sizeof text / sizeof text[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(text); i++)
         tl_json_free(text[i]);
 }
 

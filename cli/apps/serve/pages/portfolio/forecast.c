@@ -38,7 +38,7 @@ static struct tl_json *amounts_of(const struct view *v, const struct tl_json *ro
     struct tl_json *shown = tl_json_object();
 
     tl_json_set(shown, "expected", money(v, row, "expected_minor"));
-    tl_json_set(shown, "range", tl_json_bool(false));
+    tl_json_set_bool(shown, "range", false);
     if (ranged) {
         struct tl_json *low = money(v, row, "low_minor");
         struct tl_json *high = money(v, row, "high_minor");
@@ -74,10 +74,10 @@ static void choose_currency(struct view *v)
         tl_json_set(choice, "text",
                     currency != NULL ? tl_json_str(currency->code) : tl_say("%03d", (int)number));
         tl_json_set(choice, "link", tl_say(HERE "?currency=%03d", (int)number));
-        tl_json_set(choice, "current", tl_json_bool(number == v->currency));
+        tl_json_set_bool(choice, "current", number == v->currency);
         tl_json_add(choices, choice);
     }
-    tl_json_set(v->page->data, "several", tl_json_bool(tl_json_count(choices) > 1));
+    tl_json_set_bool(v->page->data, "several", tl_json_count(choices) > 1);
     tl_json_set(v->page->data, "currencies", choices);
 }
 
@@ -161,8 +161,8 @@ static enum tl_status set_cash(const struct view *v, struct tl_why *why)
                              v->currency));
     tl_json_set(cash, "debts",
                 tl_say_count(tl_json_get_int(v->total, "debts"), "open case", "open cases"));
-    tl_json_set(cash, "narrow", tl_json_bool(!has_range(v->total)));
-    tl_json_set(cash, "stale", tl_json_bool(day < tl_today() - 1));
+    tl_json_set_bool(cash, "narrow", !has_range(v->total));
+    tl_json_set_bool(cash, "stale", day < tl_today() - 1);
     tl_json_set(cash, "first", tl_json_keep(tl_json_at(tl_json_get(v->page->data, "weeks"), 0)));
     tl_json_set(v->page->data, "cash", cash);
     tl_sink_free(sink);
@@ -197,7 +197,7 @@ static void set_methods(const struct view *v)
         struct tl_json *row = tl_json_object();
 
         tl_json_set(row, "title", tl_say_label(tl_json_get_str(method, "title")));
-        tl_json_set(row, "model", tl_json_bool(tl_json_has_str(method, "method", "model")));
+        tl_json_set_bool(row, "model", tl_json_has_str(method, "method", "model"));
         tl_json_set_str(row, "baseline", tl_json_get_str(method, "baseline"));
         tl_json_set_str(row, "reason", tl_json_get_str(method, "reason"));
         tl_json_set(row, "result", result_of(method));
@@ -216,7 +216,7 @@ static void set_learned(const struct view *v)
     tl_json_set(learned, "trained", tl_say_date(tl_json_get(v->learned, "trained_on")));
     tl_json_set(learned, "paid",
                 tl_say_count(tl_json_get_int(v->learned, "paid_debts"), "paid debt", "paid debts"));
-    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(counts); i++)
         if (tl_json_get_int(v->learned, counts[i]) > 0)
             tl_json_set(learned, counts[i], tl_say_number(tl_json_get_int(v->learned, counts[i])));
     tl_json_set(v->page->data, "learned", learned);
@@ -242,13 +242,13 @@ static void set_past(const struct view *v)
         held += has_range(one) && tl_json_get_bool(one, "held");
         tl_json_set(row, "made", tl_say_date(tl_json_get(one, "made_on")));
         tl_json_set(row, "received", money(v, one, "received_minor"));
-        tl_json_set(row, "missed", tl_json_bool(has_range(one) && !tl_json_get_bool(one, "held")));
+        tl_json_set_bool(row, "missed", has_range(one) && !tl_json_get_bool(one, "held"));
         tl_json_set(row, "ended", tl_say_count(tl_json_get_int(one, "weeks"), "week", "weeks"));
         tl_json_set(row, "expected_so_far", money(v, one, "expected_so_far_minor"));
         tl_json_set(row, "received_so_far", money(v, one, "received_so_far_minor"));
         tl_json_add(shown, row);
     }
-    tl_json_set(v->page->data, "has_past", tl_json_bool(tl_json_count(shown) > 0));
+    tl_json_set_bool(v->page->data, "has_past", tl_json_count(shown) > 0);
     if (ranged > 0)
         tl_json_set(v->page->data, "past_held", tl_say("%zu of %zu", held, ranged));
     tl_json_set(v->page->data, "past", shown);
@@ -337,7 +337,7 @@ static void perform(struct tl_page *page, const struct tl_operation *operation,
     struct tl_why why = {0};
     enum tl_status status;
 
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(texts); i++)
         if (tl_param_named(operation->params, texts[i]) != NULL &&
             tl_page_value(page, texts[i]) != NULL)
             tl_json_set_str(args, texts[i], tl_page_value(page, texts[i]));
@@ -361,7 +361,7 @@ static void load(struct tl_page *page)
 
     if (tl_page_upload(page, "history", &upload))
         tl_json_set(args, "history", tl_param_from_file(upload.bytes));
-    tl_json_set(args, "later", tl_json_bool(true));
+    tl_json_set_bool(args, "later", true);
     perform(page, &tl_op_learn, args);
 }
 

@@ -18,7 +18,7 @@ static const struct {
     {"signed_in", "Signed in", "Signed in"}, {"agreed", "Agreed", "Agreed to a plan or settlement"},
     {"paid", "Paid", "Paid on the portal"},  {"disputed", "Disputed", NULL},
     {"opted_out", "Opted out", NULL}};
-#define FIGURES (sizeof figures / sizeof figures[0])
+#define FIGURES TL_COUNT(figures)
 
 static struct tl_json *figure_of(const struct tl_json *row, size_t i)
 {

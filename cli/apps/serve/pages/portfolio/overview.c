@@ -25,11 +25,10 @@ static void add_choice(struct tl_json *choices, struct tl_json *text,
     struct tl_json *choice = tl_json_object();
     char digits[24];
 
-    (void)snprintf(digits, sizeof digits, "%03d", (int)currency);
+    TL_FORMAT(digits, "%03d", (int)currency);
     tl_json_set(choice, "text", text);
     tl_json_set(choice, "link", TL_LINK("/portfolio", "period", period->name, "currency", digits));
-    tl_json_set(choice, "current",
-                tl_json_bool(period == counts->period && currency == counts->currency));
+    tl_json_set_bool(choice, "current", period == counts->period && currency == counts->currency);
     tl_json_add(choices, choice);
 }
 
@@ -50,7 +49,7 @@ static void weigh(const struct tl_counts *counts, int64_t weight[CURRENCIES])
     static const char *const figures[] = {"strategy", "move",      "placement", "agency",
                                           "creditor", "collector", "collected", "before"};
 
-    for (size_t f = 0; f < sizeof figures / sizeof figures[0]; f++) {
+    for (size_t f = 0; f < TL_COUNT(figures); f++) {
         const struct tl_json *rows = tl_counts_rows(counts, figures[f]);
 
         for (size_t i = 0; i < tl_json_count(rows); i++) {
@@ -143,7 +142,7 @@ static void show_overview(struct tl_page *page)
         set_heading(page, &counts);
         set_cards(page, &counts);
     } else if (counted) {
-        tl_json_set(page->data, "empty", tl_json_bool(true));
+        tl_json_set_bool(page->data, "empty", true);
     }
     tl_page_show(page, "portfolio/overview", "Portfolio");
 }
@@ -169,7 +168,7 @@ static void send_figures(struct tl_page *page)
         (void)tl_page_refuse(page, 404, "This link does not name a figure of the portfolio.");
         return;
     }
-    (void)snprintf(file, sizeof file, "portfolio-by-%s.csv", name);
+    TL_FORMAT(file, "portfolio-by-%s.csv", name);
     status = tl_emit(tl_page_csv(page, file), tl_report_shape(TL_REPORT_PORTFOLIO, view->by), &rows,
                      &why);
     if (status != TL_OK)

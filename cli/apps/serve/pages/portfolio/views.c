@@ -51,7 +51,7 @@ static const struct tl_view views[] = {
 
 const struct tl_view *tl_view_by(enum tl_report_by by)
 {
-    for (size_t i = 0; i < sizeof views / sizeof views[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(views); i++)
         if (views[i].by == by)
             return &views[i];
     return NULL;
@@ -143,7 +143,7 @@ struct tl_json *tl_portfolio_cell(const char *label, bool figure, struct tl_json
     struct tl_json *cell = tl_json_object();
 
     tl_json_set_str(cell, "label", label);
-    tl_json_set(cell, "figure", tl_json_bool(figure));
+    tl_json_set_bool(cell, "figure", figure);
     tl_json_set(cell, "text", text != NULL ? text : tl_json_str(""));
     tl_json_set(cell, "link", link);
     return cell;

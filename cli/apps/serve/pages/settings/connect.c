@@ -81,7 +81,7 @@ static const struct vendor {
                 "Password", "Only if the bank takes no key.", "bank-feeds"},
                {"simplefin", "SimpleFIN", "Transactions from many US banks",
                 &tl_op_connect_simplefin, simplefin_fields, "Setup token", NULL, "bank-feeds"}};
-#define VENDORS (sizeof vendors / sizeof vendors[0])
+#define VENDORS TL_COUNT(vendors)
 
 static bool is_bank(const struct vendor *vendor)
 {
@@ -153,8 +153,8 @@ static void show(struct tl_page *page, const struct vendor *vendor, const char *
         tl_json_set(presets, "redirect",
                     again ? tl_json_str("http://localhost:8765/") : redirect_of(page));
     tl_json_set(page->data, "form", tl_form_tree(page, &form));
-    tl_json_set(page->data, "again", tl_json_bool(again));
-    tl_json_set(page->data, "by_link", tl_json_bool(vendor->fields == app_fields));
+    tl_json_set_bool(page->data, "again", again);
+    tl_json_set_bool(page->data, "by_link", vendor->fields == app_fields);
     tl_json_set_str(page->data, "vendor", vendor->name);
     tl_json_set_str(page->data, "system", vendor->system);
     tl_json_set_str(page->data, "help", vendor->help);
@@ -185,7 +185,7 @@ static void step_show(struct tl_page *page, const struct vendor *vendor,
         tl_json_set_str(step, "fingerprint", tl_json_get_str(result, "fingerprint"));
     if (!tl_json_has_str(result, "public_key", ""))
         tl_json_set_str(step, "public_key", tl_json_get_str(result, "public_key"));
-    tl_json_set(step, "has_accounts", tl_json_bool(accounts != NULL));
+    tl_json_set_bool(step, "has_accounts", accounts != NULL);
     tl_json_set(step, "accounts", tl_json_keep(accounts));
     tl_json_set(page->data, "step", step);
     show(page, vendor, NULL);
@@ -222,8 +222,7 @@ void tl_connect_post(struct tl_page *page)
     sink = tl_sink_tree();
     if (!is_bank(vendor))
         tl_json_set_str(args, "vendor", vendor->name);
-    if (secret != NULL && secret[0] != '\0')
-        tl_json_set_str(args, "secret", secret);
+    tl_json_set_filled(args, "secret", secret);
     if (tl_form_run(page, fields_of(&room, vendor), vendor->operation, args, sink, &why) == TL_OK) {
         outcome_show(page, vendor, tl_sink_tree_value(sink));
     } else if (why.field != NULL && strcmp(why.field, "company") == 0) {

@@ -42,9 +42,9 @@ static void show(struct tl_page *page, struct tl_json *take_draft)
         tl_json_add(choices, choice);
     }
     tl_json_set(page->data, "choices", choices);
-    tl_json_set(page->data, "returns",
-                tl_json_bool(strstr(tl_json_get_str(take_draft, "redirect"),
-                                    TL_CONNECTIONS_PATH "/return") != NULL));
+    tl_json_set_bool(
+        page->data, "returns",
+        strstr(tl_json_get_str(take_draft, "redirect"), TL_CONNECTIONS_PATH "/return") != NULL);
     tl_json_set(page->data, "draft", take_draft);
     tl_page_show(page, "settings/connect-finish", "Finish connecting");
 }

@@ -21,10 +21,10 @@ static void state_set(struct tl_json *words, const struct tl_json *row)
         {"failing", "Failing", "bad"},          {"disconnected", "Disconnected", "bad"},
         {"stale", "Out of date", "bad"}};
 
-    for (size_t i = 0; i < sizeof states / sizeof states[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(states); i++) {
         if (!tl_json_has_str(row, "state", states[i][0]))
             continue;
-        tl_json_set(words, states[i][0], tl_json_bool(true));
+        tl_json_set_bool(words, states[i][0], true);
         tl_json_set_str(words, "state", states[i][1]);
         tl_json_set_str(words, "tone", states[i][2]);
     }
@@ -38,7 +38,7 @@ static struct tl_json *words_of(const struct tl_json *row)
     const char *remedy = tl_json_get_str(row, "remedy");
     struct tl_json *words = tl_json_object();
 
-    for (size_t i = 0; i < sizeof copied / sizeof copied[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(copied); i++)
         copy(words, row, copied[i]);
     state_set(words, row);
     if (tl_json_get_chars(row, "read_at") != NULL)
@@ -47,12 +47,12 @@ static struct tl_json *words_of(const struct tl_json *row)
         tl_json_set(words, "trouble", tl_say_sentence(tl_json_get_str(row, "problem")));
     if (strcmp(remedy, "advice") == 0)
         tl_json_set(words, "advice", tl_say_sentence(tl_json_get_str(row, "advice")));
-    tl_json_set(words, "passing", tl_json_bool(strcmp(remedy, "wait") == 0));
-    tl_json_set(words, "rights", tl_json_bool(strcmp(remedy, "rights") == 0));
-    tl_json_set(words, "closing", tl_json_bool(strcmp(remedy, "allow_closing") == 0));
-    tl_json_set(words, "terms",
-                tl_json_bool(tl_json_has_str(row, "state", "question") && remedy[0] != '\0' &&
-                             strncmp(remedy, "allow_", 6) != 0));
+    tl_json_set_bool(words, "passing", strcmp(remedy, "wait") == 0);
+    tl_json_set_bool(words, "rights", strcmp(remedy, "rights") == 0);
+    tl_json_set_bool(words, "closing", strcmp(remedy, "allow_closing") == 0);
+    tl_json_set_bool(words, "terms",
+                     tl_json_has_str(row, "state", "question") && remedy[0] != '\0' &&
+                         strncmp(remedy, "allow_", 6) != 0);
     if (tl_json_get_int(row, "blocked") > 0)
         tl_json_set(words, "blocked",
                     tl_say_count(tl_json_get_int(row, "blocked"), "change waits", "changes wait"));
@@ -71,16 +71,14 @@ static void answers_set(struct tl_json *to, const struct tl_json *row)
 {
     char word[32];
 
-    (void)snprintf(word, sizeof word, " %s ", tl_json_get_str(row, "waits_for"));
+    TL_FORMAT(word, " %s ", tl_json_get_str(row, "waits_for"));
     copy(to, row, "mark");
     tl_json_set(to, "paid", tl_say_date(tl_json_get(row, "paid_on")));
     tl_json_set(to, "reason", tl_say_sentence(tl_json_get_str(row, "cause")));
     tl_json_set(to, "remedy", tl_say_sentence(tl_json_get_str(row, "remedy")));
-    tl_json_set(to, "may_agree",
-                tl_json_bool(strstr(" due unanswered account twice ", word) == NULL));
-    tl_json_set(
-        to, "may_write",
-        tl_json_bool(strstr(" locked twin copy twice charged deleted changed ", word) != NULL));
+    tl_json_set_bool(to, "may_agree", strstr(" due unanswered account twice ", word) == NULL);
+    tl_json_set_bool(to, "may_write",
+                     strstr(" locked twin copy twice charged deleted changed ", word) != NULL);
 }
 
 /* Totals, differences and waiting payments all compare two amounts. */
@@ -109,7 +107,7 @@ static void amounts_set(struct tl_page *page, const struct tl_json *shown, const
             tl_page_saw(page, tl_json_get_str(row, "case"));
         tl_json_add(items, item);
     }
-    tl_json_set(page->data, flag, tl_json_bool(tl_json_count(rows) > 0));
+    tl_json_set_bool(page->data, flag, tl_json_count(rows) > 0);
     tl_json_set(page->data, key, items);
 }
 
@@ -159,14 +157,12 @@ static void connection_set(struct tl_page *page, const struct tl_json *shown)
     amounts_set(page, shown, "waiting", "has_waiting");
     for (size_t i = 0; i < tl_json_count(totals); i++)
         differences += tl_json_get_int(tl_json_at(totals, i), "differences");
-    tl_json_set(
-        page->data, "cut",
-        tl_json_bool(differences > (int64_t)tl_json_count(tl_json_get(shown, "differences"))));
-    tl_json_set(page->data, "writes",
-                tl_json_bool(tl_json_get(writes, "account") != NULL ||
-                             tl_json_get(writes, "receipts") != NULL ||
-                             tl_json_get(writes, "typed") != NULL ||
-                             tl_json_get(writes, "agency") != NULL));
+    tl_json_set_bool(page->data, "cut",
+                     differences > (int64_t)tl_json_count(tl_json_get(shown, "differences")));
+    tl_json_set_bool(
+        page->data, "writes",
+        tl_json_get(writes, "account") != NULL || tl_json_get(writes, "receipts") != NULL ||
+            tl_json_get(writes, "typed") != NULL || tl_json_get(writes, "agency") != NULL);
 }
 
 void tl_connection_page(struct tl_page *page)

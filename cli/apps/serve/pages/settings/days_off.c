@@ -88,7 +88,7 @@ void tl_days_off_post(struct tl_page *page)
     struct tl_why why = {0};
     enum tl_status status;
 
-    tl_json_set(args, "remove", tl_json_bool(removes));
+    tl_json_set_bool(args, "remove", removes);
     status = tl_form_run(page, tl_form_fields(&room, &tl_op_days_off_set, wording, "remove"),
                          &tl_op_days_off_set, args, sink, &why);
     if (status == TL_OK) {

@@ -47,7 +47,7 @@ static void show(struct tl_page *page)
         tl_json_set_str(row, "name", name);
         tl_json_set(row, "link", TL_LINK(HERE, "file", name));
         tl_json_set(row, "day", tl_say_day(facts.made_on));
-        tl_json_set(row, "late", tl_json_bool(facts.made_on < tl_today()));
+        tl_json_set_bool(row, "late", facts.made_on < tl_today());
         tl_json_set(row, "debits", tl_say_count(facts.debits, "debit", "debits"));
         tl_json_set(row, "amount", tl_say_money(facts.amount_minor, facts.currency));
         tl_json_add(rows, row);

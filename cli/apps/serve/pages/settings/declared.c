@@ -41,11 +41,11 @@ static bool policies_set(struct tl_page *page)
         struct tl_json *row = tl_json_keep(tl_json_at(all, i));
 
         tl_json_set(row, "link", TL_LINK(TOP "plans", "policy", tl_json_get_str(row, "policy")));
-        tl_json_set(row, "current", tl_json_bool(tl_json_has_str(row, "policy", chosen)));
+        tl_json_set_bool(row, "current", tl_json_has_str(row, "policy", chosen));
         tl_json_free(row);
     }
     tl_json_set_str(page->data, "policy", chosen);
-    tl_json_set(page->data, "has_policies", tl_json_bool(tl_json_count(all) > 1));
+    tl_json_set_bool(page->data, "has_policies", tl_json_count(all) > 1);
     tl_json_set(page->data, "policies", all);
     return true;
 }
@@ -65,7 +65,7 @@ static bool alerts_set(struct tl_page *page, const struct tl_json *shown)
                             tl_alerts_default(page->ws, address)
                         ? address
                         : staff);
-    tl_json_set(alerts, "by_email", tl_json_bool(!tl_json_has_str(shown, "from", "")));
+    tl_json_set_bool(alerts, "by_email", !tl_json_has_str(shown, "from", ""));
     tl_json_set(page->data, "alerts", alerts);
     tl_json_free(values);
     return status == TL_OK || tl_page_fail(page, status, &why);
@@ -98,7 +98,7 @@ static bool extras_set(struct tl_page *page, const char *name, const struct tl_j
         return backups_set(page);
     if (strcmp(name, "limits") == 0)
         tl_stops_set(page, true);
-    tl_json_set(page->data, "at_debits", tl_json_bool(strcmp(name, "debits") == 0));
+    tl_json_set_bool(page->data, "at_debits", strcmp(name, "debits") == 0);
     return true;
 }
 
@@ -127,7 +127,7 @@ void tl_declared_page(struct tl_page *page)
     char name[24];
 
     path = path != NULL ? path + strlen(TOP) : "";
-    (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(path, "?"), path);
+    TL_FORMAT(name, "%.*s", (int)strcspn(path, "?"), path);
     tl_declared_show(page, name);
 }
 
@@ -138,7 +138,7 @@ static void go_back(struct tl_page *page, const char *name)
     char path[48];
     struct tl_json *link;
 
-    (void)snprintf(path, sizeof path, TOP "%s", name);
+    TL_FORMAT(path, TOP "%s", name);
     link = TL_LINK(path, "policy", tl_page_value(page, "policy"));
     tl_page_go(page, "%s", tl_json_chars(link));
     tl_json_free(link);

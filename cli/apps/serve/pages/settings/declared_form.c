@@ -35,7 +35,7 @@ static void choice_add(struct tl_json *choices, const char *value, const char *l
 
     tl_json_set_str(choice, "choice", value);
     tl_json_set_str(choice, "text", label);
-    tl_json_set(choice, "chosen", tl_json_bool(chosen));
+    tl_json_set_bool(choice, "chosen", chosen);
     tl_json_add(choices, choice);
 }
 
@@ -77,16 +77,15 @@ static void look_set(struct tl_json *tree, enum tl_entry_form kind)
 {
     const bool tick = kind == TL_ENTER_FLAG || kind == TL_ENTER_SWITCH;
 
-    tl_json_set(tree, "tick", tl_json_bool(tick));
-    tl_json_set(tree, "ticks", tl_json_bool(kind == TL_ENTER_CHOICES));
-    tl_json_set(tree, "hidden", tl_json_bool(kind == TL_ENTER_HIDDEN));
-    tl_json_set(tree, "boxed",
-                tl_json_bool(!tick && kind != TL_ENTER_CHOICES && kind != TL_ENTER_HIDDEN));
-    tl_json_set(tree, "line", tl_json_bool(kind == TL_ENTER_TEXT || kind == TL_ENTER_NUMBER));
-    tl_json_set(tree, "number", tl_json_bool(kind == TL_ENTER_NUMBER));
-    tl_json_set(tree, "lines", tl_json_bool(kind == TL_ENTER_LINES || kind == TL_ENTER_ADDRESSES));
-    tl_json_set(tree, "select", tl_json_bool(kind == TL_ENTER_CHOICE));
-    tl_json_set(tree, "secret", tl_json_bool(kind == TL_ENTER_SECRET));
+    tl_json_set_bool(tree, "tick", tick);
+    tl_json_set_bool(tree, "ticks", kind == TL_ENTER_CHOICES);
+    tl_json_set_bool(tree, "hidden", kind == TL_ENTER_HIDDEN);
+    tl_json_set_bool(tree, "boxed", !tick && kind != TL_ENTER_CHOICES && kind != TL_ENTER_HIDDEN);
+    tl_json_set_bool(tree, "line", kind == TL_ENTER_TEXT || kind == TL_ENTER_NUMBER);
+    tl_json_set_bool(tree, "number", kind == TL_ENTER_NUMBER);
+    tl_json_set_bool(tree, "lines", kind == TL_ENTER_LINES || kind == TL_ENTER_ADDRESSES);
+    tl_json_set_bool(tree, "select", kind == TL_ENTER_CHOICE);
+    tl_json_set_bool(tree, "secret", kind == TL_ENTER_SECRET);
 }
 
 static struct tl_json *field_tree(const struct showing *s, const struct tl_setting_field *field)
@@ -104,11 +103,10 @@ static struct tl_json *field_tree(const struct showing *s, const struct tl_setti
     tl_json_set(tree, "note",
                 saved ? tl_json_str("One is saved, and is never shown. It stays if this is empty.")
                       : tl_json_str(field->note != NULL ? field->note : ""));
-    tl_json_set(tree, "removable", tl_json_bool(saved && !field->required));
-    tl_json_set(tree, "on", tl_json_bool(strcmp(tl_json_chars(value), "true") == 0));
+    tl_json_set_bool(tree, "removable", saved && !field->required);
+    tl_json_set_bool(tree, "on", strcmp(tl_json_chars(value), "true") == 0);
     tl_json_set(tree, "choices", choices_of(field, tl_json_chars(value)));
-    tl_json_set(tree, "invalid",
-                tl_json_bool(concerned && tl_json_has_str(s->page->data, "wrong", name)));
+    tl_json_set_bool(tree, "invalid", concerned && tl_json_has_str(s->page->data, "wrong", name));
     tl_json_set(tree, "value", value);
     return tree;
 }
@@ -126,8 +124,8 @@ static struct tl_json *fields_tree(const struct showing *s)
         if (shown != NULL)
             tl_json_add(lists[field->rare], shown);
     }
-    tl_json_set(tree, "has_rare", tl_json_bool(tl_json_count(lists[1]) > 0));
-    tl_json_set(tree, "open", tl_json_bool(open));
+    tl_json_set_bool(tree, "has_rare", tl_json_count(lists[1]) > 0);
+    tl_json_set_bool(tree, "open", open);
     tl_json_set(tree, "usual", lists[0]);
     tl_json_set(tree, "rare", lists[1]);
     tl_json_set_str(tree, "button", s->form->button != NULL ? s->form->button : "Save");
@@ -184,7 +182,7 @@ static enum tl_status form_add(struct tl_page *page, struct tl_json *forms,
     tl_json_set_str(tree, "setting", form->name);
     tl_json_set_str(tree, "title", form->title);
     tl_json_set_str(tree, "about", form->about != NULL ? form->about : "");
-    tl_json_set(tree, "folded", tl_json_bool(form->folded && !s.sent));
+    tl_json_set_bool(tree, "folded", form->folded && !s.sent);
     tl_json_set(tree, "lasts", lasts);
     tl_json_add(forms, tree);
     return status;

@@ -14,7 +14,7 @@ static const struct {
              {"unchecked", "Not checked", "warn"},
              {"ok", "Fine", "good"},
              {"unused", "Not in use", "plain"}};
-#define LOOKS    (sizeof looks / sizeof looks[0])
+#define LOOKS    TL_COUNT(looks)
 #define TROUBLES 3u
 
 static struct tl_json *row_of(const struct tl_json *finding, size_t look)
@@ -43,7 +43,7 @@ static void fill(struct tl_page *page, const struct tl_json *result)
         for (size_t i = 0; i < tl_json_count(findings); i++)
             if (tl_json_has_str(tl_json_at(findings, i), "state", looks[look].state))
                 tl_json_add(lists[look >= TROUBLES], row_of(tl_json_at(findings, i), look));
-    tl_json_set(page->data, "troubled", tl_json_bool(tl_json_count(lists[0]) > 0));
+    tl_json_set_bool(page->data, "troubled", tl_json_count(lists[0]) > 0);
     tl_json_set(page->data, "troubles", lists[0]);
     tl_json_set(page->data, "others", lists[1]);
     if (tl_json_get(result, "probed_s") != NULL)

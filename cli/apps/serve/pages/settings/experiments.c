@@ -21,11 +21,11 @@ static struct tl_json *arm_words(const struct tl_json *row, const char *arm, con
     char key[40];
 
     tl_json_set_str(words, "arm", title);
-    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++) {
-        (void)snprintf(key, sizeof key, "%s_%s", arm, counts[i]);
+    for (size_t i = 0; i < TL_COUNT(counts); i++) {
+        TL_FORMAT(key, "%s_%s", arm, counts[i]);
         tl_json_set(words, counts[i], tl_say_number(tl_json_get_int(row, key)));
     }
-    (void)snprintf(key, sizeof key, "%s_paid_bp", arm);
+    TL_FORMAT(key, "%s_paid_bp", arm);
     if (tl_json_get(row, key) != NULL)
         tl_json_set(words, "paid", tl_say_rate(tl_json_get_int(row, key)));
     return words;
@@ -39,15 +39,14 @@ static struct tl_json *experiment_words(const struct tl_json *row)
     struct tl_json *words = tl_json_object();
     struct tl_json *arms = tl_json_array();
 
-    for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(kept); i++)
         tl_json_set(words, kept[i], tl_json_keep(tl_json_get(row, kept[i])));
-    for (size_t i = 0; i < sizeof days / sizeof days[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(days); i++)
         tl_json_set(words, days[i], tl_say_date(tl_json_get(row, days[i])));
     tl_json_set(words, "state", tl_say_label(state));
-    tl_json_set(words, "open", tl_json_bool(tl_json_get(row, "outcome") == NULL));
-    tl_json_set(
-        words, "can_adopt",
-        tl_json_bool(strcmp(state, "decided") == 0 && tl_json_has_str(row, "verdict", "switch")));
+    tl_json_set_bool(words, "open", tl_json_get(row, "outcome") == NULL);
+    tl_json_set_bool(words, "can_adopt",
+                     strcmp(state, "decided") == 0 && tl_json_has_str(row, "verdict", "switch"));
     tl_json_add(arms, arm_words(row, "trial", "Trial"));
     tl_json_add(arms, arm_words(row, "usual", "As usual"));
     tl_json_set(words, "arms", arms);
@@ -65,7 +64,7 @@ static void list_set(struct tl_page *page, const struct tl_json *all)
     for (size_t i = 0; i < tl_json_count(rows); i++)
         tl_json_add(list, experiment_words(tl_json_at(rows, i)));
     tl_json_set(page->data, "trials", list);
-    tl_json_set(page->data, "may_start", tl_json_bool(!open));
+    tl_json_set_bool(page->data, "may_start", !open);
     if (!open)
         tl_json_set(page->data, "outlook",
                     tl_json_keep(tl_json_get(tl_page_figures(page, &outlook, NULL), "outlook")));

@@ -49,9 +49,9 @@ void tl_followers_page(struct tl_page *page)
     rows_set(groups, "group", "group");
     rows_set(customers, "customer", "id");
     tl_json_set(page->data, "groups", tl_json_keep(groups));
-    tl_json_set(page->data, "has_groups", tl_json_bool(tl_json_count(groups) > 0));
+    tl_json_set_bool(page->data, "has_groups", tl_json_count(groups) > 0);
     tl_json_set(page->data, "own", tl_json_keep(customers));
-    tl_json_set(page->data, "has_own", tl_json_bool(tl_json_count(customers) > 0));
+    tl_json_set_bool(page->data, "has_own", tl_json_count(customers) > 0);
     if (tl_json_count(customers) > 0)
         tl_page_saw(page, NULL);
     tl_page_show(page, "settings/followers", "Who follows which schedule");
@@ -109,14 +109,14 @@ static void choices_set(struct tl_page *page, const struct tl_json *schedules, c
 
         if (tl_json_get(seen, name) != NULL)
             continue;
-        tl_json_set(seen, name, tl_json_bool(true));
+        tl_json_set_bool(seen, name, true);
         choice = tl_json_object();
         tl_json_set_str(choice, "name", name);
-        tl_json_set(choice, "chosen", tl_json_bool(strcmp(name, chosen) == 0));
+        tl_json_set_bool(choice, "chosen", strcmp(name, chosen) == 0);
         tl_json_add(choices, choice);
     }
     tl_json_set(page->data, "choices", choices);
-    tl_json_set(page->data, "inherits", tl_json_bool(chosen[0] == '\0'));
+    tl_json_set_bool(page->data, "inherits", chosen[0] == '\0');
     tl_json_free(seen);
 }
 

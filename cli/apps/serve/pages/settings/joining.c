@@ -47,10 +47,10 @@ static void rows_set(struct tl_page *page, const struct tl_json *rows)
         struct tl_json *row = tl_json_keep(tl_json_at(rows, i));
 
         tl_json_set(row, "role", tl_say_label(tl_json_get_str(row, "roles")));
-        tl_json_set(row, "joined", tl_json_bool(tl_json_has_str(row, "state", "joined")));
+        tl_json_set_bool(row, "joined", tl_json_has_str(row, "state", "joined"));
         tl_json_add(tl_json_has_str(row, "state", "to_approve") ? asking : others, row);
     }
-    tl_json_set(page->data, "any", tl_json_bool(tl_json_count(others) > 0));
+    tl_json_set_bool(page->data, "any", tl_json_count(others) > 0);
     tl_json_set(page->data, "asking", asking);
     tl_json_set(page->data, "others", others);
 }
@@ -68,21 +68,21 @@ static void form_set(struct tl_page *page, const struct tl_roster *roster)
     struct tl_member self = {.roles = 0};
 
     (void)tl_roster_place(roster, page->ws->key.member, &self);
-    for (size_t i = 0; i < sizeof roles / sizeof roles[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(roles); i++) {
         struct tl_json *choice = tl_json_object();
 
         tl_json_set_str(choice, "value", roles[i][0]);
         tl_json_set_str(choice, "label", roles[i][1]);
-        tl_json_set(choice, "chosen", tl_json_bool(tl_json_has_str(form, "roles", roles[i][0])));
+        tl_json_set_bool(choice, "chosen", tl_json_has_str(form, "roles", roles[i][0]));
         tl_json_add(choices, choice);
     }
     if (!tl_json_has_str(form, "step", "invite"))
         tl_json_set_str(form, "member", "");
     tl_json_set(page->data, "form", form);
     tl_json_set(page->data, "choices", choices);
-    tl_json_set(page->data, "needs_address", tl_json_bool(tl_roster_is_alone(roster)));
-    tl_json_set(page->data, "places",
-                tl_json_bool((self.roles & (TL_ROLE_CREDITOR | TL_ROLE_DEBT_BUYER)) != 0));
+    tl_json_set_bool(page->data, "needs_address", tl_roster_is_alone(roster));
+    tl_json_set_bool(page->data, "places",
+                     (self.roles & (TL_ROLE_CREDITOR | TL_ROLE_DEBT_BUYER)) != 0);
     tl_json_set_str(page->data, "warning", TL_NEWCOMER_READS);
 }
 
@@ -140,7 +140,7 @@ static bool invite(struct tl_page *page, struct tl_json *values)
     }
     tl_invitation_code(code, page->ws, draft);
     tl_json_free(draft);
-    (void)snprintf(command, sizeof command, "sudo tally join '%s' --address HOST:7001", code);
+    TL_FORMAT(command, "sudo tally join '%s' --address HOST:7001", code);
     if (!tl_change_tell(page, TL_SETTING_JOINING, tl_json_keep(values), "The invitation is made."))
         return false;
     tl_page_notice(page,

@@ -44,7 +44,7 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
 
     tl_json_set_str(item, "member", id);
     tl_json_set_str(item, "name", name != NULL ? name : "");
-    tl_json_set(item, "invalid", tl_json_bool(invalid));
+    tl_json_set_bool(item, "invalid", invalid);
     return item;
 }
 

@@ -19,9 +19,9 @@ static void overview(struct tl_page *page)
     for (size_t i = 0; i < tl_json_count(changes); i++)
         tl_json_add(rows, tl_change_words(tl_json_at(changes, i)));
     tl_json_set(page->data, "changes", rows);
-    tl_json_set(page->data, "consumer_law", tl_json_bool(tl_page_shows_consumer_law(page)));
-    tl_json_set(page->data, "any", tl_json_bool(tl_json_count(changes) > 0));
-    tl_json_set(page->data, tl_json_get_str(shown, "mode"), tl_json_bool(true));
+    tl_json_set_bool(page->data, "consumer_law", tl_page_shows_consumer_law(page));
+    tl_json_set_bool(page->data, "any", tl_json_count(changes) > 0);
+    tl_json_set_bool(page->data, tl_json_get_str(shown, "mode"), true);
     if (status == TL_OK)
         tl_page_show(page, "settings/overview", "Settings");
     else

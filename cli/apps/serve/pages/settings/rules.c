@@ -25,11 +25,11 @@ static enum tl_status offers_set(struct tl_page *page, struct tl_why *why)
         edited = edited || offer->state == TL_OFFER_EDITED;
         tl_json_set_str(row, "name", offer->name);
         tl_json_set_int(row, "version", offer->version);
-        tl_json_set(row, "own_edits", tl_json_bool(offer->state == TL_OFFER_EDITED));
+        tl_json_set_bool(row, "own_edits", offer->state == TL_OFFER_EDITED);
         tl_json_add(rows, row);
     }
-    tl_json_set(page->data, "offered", tl_json_bool(tl_json_count(rows) > 0));
-    tl_json_set(page->data, "edited", tl_json_bool(edited));
+    tl_json_set_bool(page->data, "offered", tl_json_count(rows) > 0);
+    tl_json_set_bool(page->data, "edited", edited);
     tl_json_set(page->data, "offers", rows);
     tl_policy_offers_free(&offers);
     return status;
@@ -54,11 +54,10 @@ void tl_rules_page(struct tl_page *page)
     }
     tl_json_set_int(page->data, "rules", standing.rules);
     tl_json_set_int(page->data, "newest", TL_RULES_RELEASED);
-    tl_json_set(page->data, "older", tl_json_bool(standing.older));
-    tl_json_set(page->data, "alone", tl_json_bool(standing.alone));
-    tl_json_set(page->data, "asks",
-                tl_json_bool(standing.alone &&
-                             (standing.older || tl_json_get_bool(page->data, "offered"))));
+    tl_json_set_bool(page->data, "older", standing.older);
+    tl_json_set_bool(page->data, "alone", standing.alone);
+    tl_json_set_bool(page->data, "asks",
+                     standing.alone && (standing.older || tl_json_get_bool(page->data, "offered")));
     tl_json_set(page->data, "gaps", tl_rules_open_to(&standing));
     if (tl_last_change_set(page, "last", TL_SETTING_RULES, NULL))
         tl_page_show(page, "settings/rules", "Rules of the ledger");

@@ -30,9 +30,9 @@ static struct tl_json *course_words(struct tl_page *page, const struct tl_json *
             tl_json_add(tl_json_get(step, "on") != NULL ? dated : other, step);
     }
     tl_json_set(course, "due", tl_say_date(tl_json_get(shown, "due_on")));
-    tl_json_set(course, "has_other", tl_json_bool(tl_json_count(other) > 0));
+    tl_json_set_bool(course, "has_other", tl_json_count(other) > 0);
     tl_json_set(course, "dated", dated);
-    tl_json_set(course, "gentle", tl_json_bool(tl_json_get(shown, "gentle_every") != NULL));
+    tl_json_set_bool(course, "gentle", tl_json_get(shown, "gentle_every") != NULL);
     if (tl_json_get_int(shown, "gentle_every") > 0)
         tl_json_set(course, "again",
                     tl_say_count(tl_json_get_int(shown, "gentle_every"), "day", "days"));
@@ -131,25 +131,23 @@ static void form_set(struct tl_page *page, const struct tl_json *schedule, bool 
 
         tl_json_set_str(agency, "called", tl_page_member(page, tl_json_get_str(agency, "id")));
         if (typed)
-            tl_json_set(agency, "chosen",
-                        tl_json_bool(is_ticked(page, tl_json_get_str(agency, "id"))));
+            tl_json_set_bool(agency, "chosen", is_ticked(page, tl_json_get_str(agency, "id")));
         tl_json_free(agency);
     }
-    tl_json_set(form, "payers", tl_json_bool(tl_json_has_str(form, "campaign", "paid_before")));
-    tl_json_set(form, "spares", tl_json_bool(tl_json_has_str(form, "spare_reliable", "yes")));
-    tl_json_set(form, "no_campaign", tl_json_bool(tl_json_has_str(form, "campaign", "none")));
-    tl_json_set(form, "flat", tl_json_bool(tl_json_has_str(form, "fee_kind", "flat")));
-    tl_json_set(form, "monthly", tl_json_bool(tl_json_has_str(form, "fee_kind", "monthly")));
+    tl_json_set_bool(form, "payers", tl_json_has_str(form, "campaign", "paid_before"));
+    tl_json_set_bool(form, "spares", tl_json_has_str(form, "spare_reliable", "yes"));
+    tl_json_set_bool(form, "no_campaign", tl_json_has_str(form, "campaign", "none"));
+    tl_json_set_bool(form, "flat", tl_json_has_str(form, "fee_kind", "flat"));
+    tl_json_set_bool(form, "monthly", tl_json_has_str(form, "fee_kind", "monthly"));
     tl_json_set(form, "consumer",
                 tl_json_keep(tl_json_get(tl_json_get(schedule, "values"), "consumer")));
     tl_json_set(page->data, "form", form);
     tl_json_set(page->data, "agencies", tl_json_keep(agencies));
-    tl_json_set(page->data, "has_agencies", tl_json_bool(tl_json_count(agencies) > 0));
-    tl_json_set(page->data, "has_guests", tl_json_bool(tl_json_get_bool(schedule, "guests")));
-    tl_json_set(
-        page->data, "places",
-        tl_json_bool(tl_json_count(agencies) > 0 || tl_json_get_bool(schedule, "guests") ||
-                     tl_json_get_str(tl_json_get(schedule, "values"), "handoff")[0] != '\0'));
+    tl_json_set_bool(page->data, "has_agencies", tl_json_count(agencies) > 0);
+    tl_json_set_bool(page->data, "has_guests", tl_json_get_bool(schedule, "guests"));
+    tl_json_set_bool(page->data, "places",
+                     tl_json_count(agencies) > 0 || tl_json_get_bool(schedule, "guests") ||
+                         tl_json_get_str(tl_json_get(schedule, "values"), "handoff")[0] != '\0');
 }
 
 /* The form of a new schedule, if the link asks for one.  `schedule` is the one to start from. */
@@ -176,7 +174,7 @@ static struct tl_json *additions_of(const struct tl_json *all, const char *famil
         {"standard", "Your own", "Start from the standard schedule."}};
     struct tl_json *rows = tl_json_array();
 
-    for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++) {
+    for (size_t k = 0; k < TL_COUNT(kinds); k++) {
         struct tl_json *row;
         bool has = false;
 
@@ -203,7 +201,7 @@ static enum tl_status one_set(struct tl_page *page, const char *name, bool typed
     if (status != TL_OK)
         return status;
     tl_json_set(page->data, "title", title_of(tl_json_get(page->data, "choices"), schedule));
-    tl_json_set(page->data, "for_some", tl_json_bool(strchr(name, ':') != NULL));
+    tl_json_set_bool(page->data, "for_some", strchr(name, ':') != NULL);
     tl_json_set(page->data, "version", tl_json_keep(tl_json_get(schedule, "version")));
     tl_json_set(page->data, "course", course_words(page, schedule));
     if (tl_json_get(schedule, "fixed") != NULL)
@@ -227,12 +225,12 @@ static void choices_set(struct tl_page *page, const struct tl_json *all, const c
 
         tl_json_set(row, "link", TL_LINK(HERE, "policy", policy));
         tl_json_set(row, "called", title_of(all, row));
-        tl_json_set(row, "current",
-                    tl_json_bool(strcmp(policy, name) == 0 && tl_page_value(page, "like") == NULL));
+        tl_json_set_bool(row, "current",
+                         strcmp(policy, name) == 0 && tl_page_value(page, "like") == NULL);
         tl_json_free(row);
     }
     tl_json_set(page->data, "choices", tl_json_keep(all));
-    tl_json_set(page->data, "several", tl_json_bool(tl_json_count(all) > 1));
+    tl_json_set_bool(page->data, "several", tl_json_count(all) > 1);
 }
 
 static void show(struct tl_page *page, bool typed)
@@ -310,7 +308,7 @@ void tl_effect_show(struct tl_page *page, const struct tl_json *effect, const ch
                 tl_say_count(tl_json_get_int(effect, "open"), "open debt", "open debts"));
     if (under > 0)
         tl_json_set(page->data, "under", tl_say_count(under, "debt is", "debts are"));
-    tl_json_set(page->data, "has_fee", tl_json_bool(tl_json_get(effect, "past_fee") != NULL));
+    tl_json_set_bool(page->data, "has_fee", tl_json_get(effect, "past_fee") != NULL);
     if (past_fee > 0 && tl_json_get(page->data, "adds") == NULL)
         tl_json_set(page->data, "past_fee", tl_say_count(past_fee, "invoice is", "invoices are"));
     tl_page_show(page, "settings/effect", "Effect of the new schedule");
@@ -326,10 +324,10 @@ static void preview(struct tl_page *page)
     if (status == TL_OK) {
         if (tl_page_value(page, "new_name") != NULL)
             tl_json_set_str(page->data, "adds", tl_page_value(page, "new_name"));
-        tl_json_set(page->data, "by_risk",
-                    tl_json_bool(tl_page_value(page, "risky_before_due") != NULL ||
-                                 tl_page_value(page, "risky_reminder") != NULL ||
-                                 tl_page_value(page, "spare_reliable") != NULL));
+        tl_json_set_bool(page->data, "by_risk",
+                         tl_page_value(page, "risky_before_due") != NULL ||
+                             tl_page_value(page, "risky_reminder") != NULL ||
+                             tl_page_value(page, "spare_reliable") != NULL);
         tl_effect_show(page, effect, HERE, tl_setting_keys(TL_SETTING_SCHEDULE));
     } else {
         tl_page_error_of(page, status, &why);

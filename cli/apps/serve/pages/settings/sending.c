@@ -16,23 +16,23 @@ static struct tl_json *form_of(struct tl_page *page, const struct tl_json *asked
     const char *mode =
         sent == TL_SETTING_MODE ? tl_page_exact(page, "mode") : tl_json_get_str(asked, "mode");
 
-    for (size_t i = 0; i < sizeof shown / sizeof shown[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(shown); i++)
         for (const char *const *key = tl_setting_keys(shown[i]); *key != NULL; key++)
             if (strstr(*key, "password") == NULL)
                 tl_json_set_str(form, *key,
                                 (int)shown[i] == sent ? tl_page_exact(page, *key)
                                                       : tl_json_get_str(asked, *key));
-    tl_json_set(form, "microsoft", tl_json_bool(tl_json_has_str(form, "login", "microsoft")));
-    tl_json_set(form, "google", tl_json_bool(tl_json_has_str(form, "login", "google")));
-    tl_json_set(form, "login_open",
-                tl_json_bool(sent == TL_SETTING_LOGIN || !tl_json_has_str(form, "login", "")));
-    tl_json_set(form, "mail_open",
-                tl_json_bool(sent == TL_SETTING_MAIL || tl_json_has_str(form, "login", "")));
+    tl_json_set_bool(form, "microsoft", tl_json_has_str(form, "login", "microsoft"));
+    tl_json_set_bool(form, "google", tl_json_has_str(form, "login", "google"));
+    tl_json_set_bool(form, "login_open",
+                     sent == TL_SETTING_LOGIN || !tl_json_has_str(form, "login", ""));
+    tl_json_set_bool(form, "mail_open",
+                     sent == TL_SETTING_MAIL || tl_json_has_str(form, "login", ""));
     if (tl_json_get_str(form, "test_address")[0] == '\0' && tl_email_is_address(page->me.login))
         tl_json_set_str(form, "test_address", page->me.login);
     /* A mode that nobody has read yet is not shown as `off`. */
     if (strcmp(mode, "live") == 0 || strcmp(mode, "test") == 0)
-        tl_json_set(form, mode, tl_json_bool(true));
+        tl_json_set_bool(form, mode, true);
     else
         tl_json_set(form, "list",
                     tl_json_keep(tl_json_get(tl_json_get(page->data, "routine"), "known")));
@@ -49,7 +49,7 @@ static void state_set(struct tl_page *page, const struct tl_json *shown)
     const char *hours = tl_json_get_str(shown, "hours");
 
     tl_json_set(page->data, "now", tl_json_keep(shown));
-    tl_json_set(page->data, tl_json_get_str(shown, "mode"), tl_json_bool(true));
+    tl_json_set_bool(page->data, tl_json_get_str(shown, "mode"), true);
     if (strlen(hours) == 11) {
         tl_json_set(page->data, "opens", minute_of(hours));
         tl_json_set(page->data, "closes", minute_of(hours + 6));

@@ -19,7 +19,7 @@ struct tl_json *tl_settings_frame(struct tl_page *page, const char *tab)
     }
     tabs = tl_json_object();
     routine = tl_json_object();
-    tl_json_set(tabs, tab, tl_json_bool(true));
+    tl_json_set_bool(tabs, tab, true);
     tl_json_set(routine, "runs", tl_json_keep(tl_json_get(shown, "runs")));
     tl_json_set(routine, "known", tl_json_keep(tl_json_get(shown, "known")));
     tl_json_set(routine, "problem", tl_json_keep(tl_json_get(shown, "problem")));
@@ -36,7 +36,7 @@ struct tl_json *tl_change_words(const struct tl_json *change)
 
     if (words == NULL)
         return NULL;
-    for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(kept); i++)
         tl_json_set(words, kept[i], tl_json_keep(tl_json_get(change, kept[i])));
     (void)tl_json_number(tl_json_get(change, "at_s"), &at_s);
     tl_json_set(words, "when", tl_say_time(at_s));
@@ -134,8 +134,8 @@ void tl_template_show(struct tl_page *page, const char *name, struct tl_json *ta
 
     tl_json_set(page->data, "item", take_item);
     tl_json_set_str(page->data, "language", language);
-    tl_json_set(page->data, "spanish", tl_json_bool(strcmp(language, "es") == 0));
-    tl_json_set(page->data, "unsaved", tl_json_bool(unsaved));
+    tl_json_set_bool(page->data, "spanish", strcmp(language, "es") == 0);
+    tl_json_set_bool(page->data, "unsaved", unsaved);
     if (tl_last_change_set(page, "last", TL_SETTING_TEMPLATE, tl_json_get_str(take_item, "file")))
         tl_page_show(page, name, tl_json_get_str(take_item, "title"));
 }

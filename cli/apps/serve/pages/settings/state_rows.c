@@ -78,7 +78,7 @@ static struct tl_json *row_words(const struct tl_json *row)
     const char *product = tl_json_get_str(row, "product");
     struct tl_json *words = tl_json_object();
 
-    for (size_t i = 0; i < sizeof same / sizeof same[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(same); i++)
         if (tl_json_get_str(row, same[i])[0] != '\0')
             tl_json_set_str(words, same[i], tl_json_get_str(row, same[i]));
     tl_json_set_str(words, "when", label_of(occasions, tl_json_get_str(row, "when")));
@@ -88,8 +88,8 @@ static struct tl_json *row_words(const struct tl_json *row)
         tl_json_set_str(words, "product", label_of(products, product));
     if (tl_json_get_chars(row, "read") != NULL)
         tl_json_set(words, "read", tl_say_date(tl_json_get(row, "read")));
-    tl_json_set(words, "off", tl_json_bool(tl_json_has_str(row, "off", "yes")));
-    tl_json_set(words, "bold", tl_json_bool(tl_json_has_str(row, "bold", "yes")));
+    tl_json_set_bool(words, "off", tl_json_has_str(row, "off", "yes"));
+    tl_json_set_bool(words, "bold", tl_json_has_str(row, "bold", "yes"));
     return words;
 }
 
@@ -143,7 +143,7 @@ static void show(struct tl_page *page, const char *invalid)
         if (tl_json_has_str(tl_json_at(rows, i), "id", tl_page_exact(page, "id")))
             row = tl_json_at(rows, i);
     tl_json_set_str(page->data, "area", tl_page_exact(page, "area"));
-    tl_json_set(page->data, "known", tl_json_bool(row != NULL));
+    tl_json_set_bool(page->data, "known", row != NULL);
     tl_json_set(page->data, "form",
                 tl_form_tree(page, &(struct tl_form){ROW_FIELDS(&room), .presets = row,
                                                      .invalid = invalid}));
@@ -166,7 +166,7 @@ void tl_state_row_post(struct tl_page *page)
     enum tl_status status;
 
     tl_json_set_str(args, "state", tl_page_exact(page, "area"));
-    tl_json_set(args, "standard", tl_json_bool(tl_page_value(page, "standard") != NULL));
+    tl_json_set_bool(args, "standard", tl_page_value(page, "standard") != NULL);
     tl_emptied_set(page, fields, args);
     status = tl_form_run(page, fields, &tl_op_state_row_set, args, sink, &why);
     if (status == TL_OK) {

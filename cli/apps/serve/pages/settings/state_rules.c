@@ -32,8 +32,7 @@ static struct tl_json *rule_words(const struct tl_json *row)
                     tl_say("%" PRId64 " years to sue.", tl_json_get_int(row, "years")));
     else
         tl_json_set(words, "says", tl_say_sentence(tl_json_get_str(row, "says")));
-    if (product[0] != '\0')
-        tl_json_set_str(words, "product", product);
+    tl_json_set_filled(words, "product", product);
     if (tl_json_get_str(row, "reviewed")[0] != '\0')
         tl_desk_copy(words, row, "reviewed");
     copy(words, row, (const char *const[]){"source", "opened", NULL});
@@ -45,7 +44,7 @@ static struct tl_json *flag_of(const struct tl_json *row, const char *key)
     struct tl_json *flags = tl_json_object();
 
     if (tl_json_get(row, key) != NULL)
-        tl_json_set(flags, tl_json_get_str(row, key), tl_json_bool(true));
+        tl_json_set_bool(flags, tl_json_get_str(row, key), true);
     return flags;
 }
 
@@ -66,7 +65,7 @@ static struct tl_json *place_words(struct tl_page *page, const struct tl_json *p
     tl_json_set(words, "own", flag_of(place, "collect"));
     tl_json_set(words, "agency", flag_of(place, "place"));
     tl_json_set(words, "offer", flag_of(place, "offer"));
-    tl_json_set(words, "offered", tl_json_bool(tl_json_get(place, "offer") != NULL));
+    tl_json_set_bool(words, "offered", tl_json_get(place, "offer") != NULL);
     tl_json_set(words, "waiting",
                 tl_desk_count(tl_json_get_int(place, "blocked"), "debt", "debts"));
     tl_json_set(words, "agencies", names);

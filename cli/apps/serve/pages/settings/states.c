@@ -133,7 +133,7 @@ void tl_license_post(struct tl_page *page)
     enum tl_status status;
 
     tl_json_set_str(args, "state", tl_page_exact(page, "area"));
-    tl_json_set(args, "no_expiry", tl_json_bool(tl_page_value(page, "until") == NULL));
+    tl_json_set_bool(args, "no_expiry", tl_page_value(page, "until") == NULL);
     tl_emptied_set(page, fields, args);
     status = tl_form_run(page, fields, &tl_op_license_set, args, sink, &why);
     if (status == TL_OK) {
@@ -161,7 +161,7 @@ static struct tl_json *messages_in(const struct tl_json *messages, const char *l
         char level[8] = "";
 
         if (tl_json_has_str(row, "step", "reminder") || tl_json_get_int(row, "level") > 1)
-            (void)snprintf(level, sizeof level, " %d", (int)tl_json_get_int(row, "level") % 10);
+            TL_FORMAT(level, " %d", (int)tl_json_get_int(row, "level") % 10);
         tl_json_set(row, "title",
                     tl_say("%s%s, %s%s%s", tl_json_chars(step), level,
                            strcmp(channel, "voice") == 0 ? "recorded" : channel,
@@ -193,7 +193,7 @@ void tl_state_review_page(struct tl_page *page)
         tl_json_add(groups, group);
     }
     tl_json_set(page->data, "groups", groups);
-    tl_json_set(page->data, "open", tl_json_bool(tl_page_value(page, "open") != NULL));
+    tl_json_set_bool(page->data, "open", tl_page_value(page, "open") != NULL);
     tl_page_show(page, "settings/state-review", "Messages for counsel");
 }
 

@@ -95,7 +95,7 @@ static void show(struct tl_page *page, const struct form *f, bool unsaved)
         tl_json_free(row);
     }
     tl_json_set(page->data, "rows", tl_json_keep(f->rows));
-    tl_json_set(page->data, "any", tl_json_bool(any));
+    tl_json_set_bool(page->data, "any", any);
     tl_json_set(page->data, "merges", tl_editor_merge_fields(&f->editing));
     tl_json_set_str(page->data, "source", f->source);
     tl_template_show(page, "settings/wording", tl_json_keep(f->item), unsaved);
@@ -134,7 +134,7 @@ static char *typed_source(struct tl_page *page, const struct form *f)
         return text;
     tl_page_error(page, NULL, "%s", why.text);
     row = tl_json_keep(tl_json_at(f->rows, wrong));
-    tl_json_set(row, "invalid", tl_json_bool(true));
+    tl_json_set_bool(row, "invalid", true);
     tl_json_free(row);
     return NULL;
 }

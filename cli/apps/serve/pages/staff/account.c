@@ -11,7 +11,7 @@
 static void show_account(struct tl_page *page)
 {
     tl_json_set_str(page->data, "login", page->me.login);
-    tl_json_set(page->data, "has_codes", tl_json_bool(page->me.has_codes));
+    tl_json_set_bool(page->data, "has_codes", page->me.has_codes);
     tl_json_set_int(page->data, "least", TL_STAFF_PASSWORD_MIN);
     tl_page_show(page, "staff/account", "Your account");
 }
@@ -98,7 +98,7 @@ static void turn_codes_on(struct tl_page *page)
 static void turn_codes_off(struct tl_page *page)
 {
     /* Both forms of the page have a field named password. */
-    tl_json_set(page->data, "turning_off", tl_json_bool(true));
+    tl_json_set_bool(page->data, "turning_off", true);
     if (!change(page, &(struct tl_staff_change){.kind = TL_STAFF_CODES_OFF},
                 "Signing in no longer takes a code."))
         show_account(page);

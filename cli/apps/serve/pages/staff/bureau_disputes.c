@@ -37,8 +37,7 @@ static struct tl_json *worded(struct tl_page *page, const struct tl_json *row)
     tl_json_set(out, "reason", tl_say_label(tl_json_get_str(row, "reason")));
     tl_json_set(out, "received_on", tl_say_date(tl_json_get(row, "received_on")));
     tl_json_set(out, "due_on", tl_say_date(tl_json_get(row, "due_on")));
-    tl_json_set(out, "answers",
-                tl_json_bool((page->can & TL_CAN_DECIDE) != 0 && !is_bureau(page->ws)));
+    tl_json_set_bool(out, "answers", (page->can & TL_CAN_DECIDE) != 0 && !is_bureau(page->ws));
     if (tl_date_parse(tl_bytes_str(tl_json_get_str(row, "due_on")), &due)) {
         const int32_t days = due - tl_today();
 
@@ -63,8 +62,7 @@ static void show(struct tl_page *page)
         tl_json_add(rows, worded(page, tl_json_at(all, i)));
     tl_json_set(page->data, "open", tl_say_number((int64_t)tl_json_count(all)));
     tl_json_set(page->data, "rows", rows);
-    tl_json_set(page->data, "opens",
-                tl_json_bool((page->can & TL_CAN_DECIDE) != 0 && is_bureau(page->ws)));
+    tl_json_set_bool(page->data, "opens", (page->can & TL_CAN_DECIDE) != 0 && is_bureau(page->ws));
     tl_json_set_str(page->data, "account", tl_page_exact(page, "account"));
     if (status == TL_OK)
         tl_page_show(page, "staff/bureau_disputes", "Bureau disputes");

@@ -41,7 +41,7 @@ static struct tl_json *summary_of(struct tl_page *page, int64_t cycle, const cha
     if (strcmp(furnisher, page->ws->key.member) != 0 ||
         tl_settings_records(page->ws, &records, &(struct tl_why){0}) != TL_OK)
         return NULL;
-    (void)snprintf(name, sizeof name, TL_COPY_METRO2 " %06d", (int)cycle);
+    TL_FORMAT(name, TL_COPY_METRO2 " %06d", (int)cycle);
     return tl_settings_copy(records, name);
 }
 
@@ -59,8 +59,8 @@ static struct tl_json *link_of(int64_t cycle, const char *furnisher, const char 
     char month[24];
     char first[24];
 
-    (void)snprintf(month, sizeof month, "%06d", (int)cycle);
-    (void)snprintf(first, sizeof first, "%lld", (long long)from);
+    TL_FORMAT(month, "%06d", (int)cycle);
+    TL_FORMAT(first, "%lld", (long long)from);
     return TL_LINK(HERE "/file", "cycle", month, "furnisher", furnisher, key,
                    from > 0 ? first : NULL);
 }
@@ -76,7 +76,7 @@ static struct tl_json *file_row(struct tl_page *page, const struct tl_json *file
 
     if (row == NULL)
         return NULL;
-    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(counts); i++)
         tl_json_set(row, counts[i], tl_say_number(tl_json_get_int(file, counts[i])));
     if (summary != NULL)
         tl_json_set(row, "skipped", tl_say_number(tl_json_get_int(summary, "skipped")));
@@ -116,7 +116,7 @@ static void show_files(struct tl_page *page)
 
     for (int64_t month = now; files != NULL && month >= now - MONTHS; month--)
         add_cycle(page, rows, files, month / 12 * 100 + month % 12 + 1);
-    tl_json_set(page->data, "has_rows", tl_json_bool(tl_json_count(rows) > 0));
+    tl_json_set_bool(page->data, "has_rows", tl_json_count(rows) > 0);
     tl_json_set(page->data, "rows", rows);
     tl_page_show(page, "staff/bureaus", "Credit reporting");
 }
@@ -142,7 +142,7 @@ static const char *status_words(int64_t status)
                  {93, "In collection"},
                  {97, "Charged off"}};
 
-    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(known); i++)
         if (known[i].status == status)
             return known[i].words;
     return "Status";
@@ -188,8 +188,7 @@ static void skipped_set(struct tl_page *page, const struct tl_json *summary, int
                     tl_say_number(tl_json_get_int(summary, "skipped")));
     tl_json_set(page->data, "skipped", rows);
     tl_json_set(page->data, "delivered", tl_json_keep(tl_json_get(summary, "delivered")));
-    if (tl_json_get_str(summary, "warnings")[0] != '\0')
-        tl_json_set_str(page->data, "findings", tl_json_get_str(summary, "warnings"));
+    tl_json_set_filled(page->data, "findings", tl_json_get_str(summary, "warnings"));
 }
 
 static void show_file(struct tl_page *page)
@@ -224,8 +223,8 @@ static void show_file(struct tl_page *page)
     tl_json_set(page->data, "cycle", tl_say("%06d", (int)cycle));
     tl_json_set_str(page->data, "furnisher", furnisher);
     tl_json_set_str(page->data, "sender", tl_page_member(page, furnisher));
-    tl_json_set(page->data, "own", tl_json_bool(strcmp(furnisher, page->ws->key.member) == 0));
-    tl_json_set(page->data, "has_rows", tl_json_bool(tl_json_count(rows) > 0));
+    tl_json_set_bool(page->data, "own", strcmp(furnisher, page->ws->key.member) == 0);
+    tl_json_set_bool(page->data, "has_rows", tl_json_count(rows) > 0);
     tl_json_set(page->data, "rows", rows);
     tl_page_show(page, "staff/bureau_file", "Credit reporting file");
 }

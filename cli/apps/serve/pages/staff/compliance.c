@@ -76,7 +76,7 @@ static struct tl_json *say_word(const char *word)
         {"cfpb", "CFPB"},
         {"state", "State regulator"}};
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(words); i++)
         if (strcmp(word, words[i][0]) == 0)
             return tl_json_str(words[i][1]);
     return tl_say_label(word);
@@ -114,7 +114,7 @@ static struct tl_json *worded(const struct tl_json *row)
     static const char *const dates[] = {"date", "deadline_on", "received_on"};
     struct tl_json *out = tl_staff_row_copy(row);
 
-    for (size_t i = 0; i < sizeof dates / sizeof dates[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(dates); i++)
         tl_json_set(out, dates[i], tl_say_date(tl_json_get(row, dates[i])));
     if (tl_json_get(row, "case") != NULL && tl_json_get(row, "number") == NULL)
         tl_json_set(out, "number", tl_say("%.12s…", tl_json_get_str(row, "case")));
@@ -143,7 +143,7 @@ static struct tl_json *list_of(const struct tl_json *rows, size_t most)
     shown = tl_json_array();
     for (size_t i = 0; i < tl_json_count(rows) && i < most; i++)
         tl_json_add(shown, worded(tl_json_at(rows, i)));
-    tl_json_set(list, "has_rows", tl_json_bool(tl_json_count(rows) > 0));
+    tl_json_set_bool(list, "has_rows", tl_json_count(rows) > 0);
     tl_json_set(list, "rows", shown);
     return list;
 }
@@ -159,7 +159,7 @@ static void word_total(void *to, const char *key, const struct tl_json *value)
     }
     total = tl_json_object();
     tl_json_set(total, "text", tl_say_number(number));
-    tl_json_set(total, "any", tl_json_bool(number > 0));
+    tl_json_set_bool(total, "any", number > 0);
     tl_json_set(to, key, total);
 }
 
@@ -177,7 +177,7 @@ static void show_overview(struct tl_page *page)
         tl_json_set(out, "rules", list_of(tl_json_get(totals, "rules"), TL_PAGE_ROWS));
         tl_json_set(page->data, "totals", out);
     }
-    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(lists); i++)
         tl_json_set(page->data, lists[i],
                     list_of(tl_page_figures(page, &figures, args_of(lists[i], FEW)), FEW));
     tl_page_show(page, "staff/compliance", "Compliance");
@@ -201,7 +201,7 @@ static struct tl_json *filtered(struct tl_page *page, const char *list, uint32_t
 
     tl_json_set_int(args, "from", limit != 0 ? tl_page_number(page, "from", 0) : 0);
     if (rule != NULL)
-        tl_json_set(args, "rule", tl_json_str(rule));
+        tl_json_set_str(args, "rule", rule);
     if (add_day(page, args, "since") && add_day(page, args, "until"))
         return args;
     tl_json_free(args);
@@ -213,7 +213,7 @@ static struct tl_json *link_of(struct tl_page *page, const char *list, const cha
 {
     char path[64];
 
-    (void)snprintf(path, sizeof path, "/compliance/%s", list);
+    TL_FORMAT(path, "/compliance/%s", list);
     return TL_LINK(path, "rule", tl_page_value(page, "rule"), "since", tl_page_value(page, "since"),
                    "until", tl_page_value(page, "until"), name, value);
 }
@@ -229,9 +229,9 @@ static void add_links(struct tl_page *page, const char *list, const struct tl_js
         tl_json_set(page->data, "first", link_of(page, list, "from", NULL));
     if (tl_json_count(rows) <= TL_PAGE_ROWS)
         return;
-    (void)snprintf(next, sizeof next, "%lld",
-                   (long long)(tl_json_get(last, "leaf") != NULL ? tl_json_get_int(last, "leaf")
-                                                                 : from + TL_PAGE_ROWS));
+    TL_FORMAT(next, "%lld",
+              (long long)(tl_json_get(last, "leaf") != NULL ? tl_json_get_int(last, "leaf")
+                                                            : from + TL_PAGE_ROWS));
     tl_json_set(page->data, "next", link_of(page, list, "from", next));
 }
 
@@ -241,7 +241,7 @@ static void give_csv(struct tl_page *page, const char *list, struct tl_json *tak
     char name[32];
     enum tl_status status;
 
-    (void)snprintf(name, sizeof name, "%s.csv", list);
+    TL_FORMAT(name, "%s.csv", list);
     status = ask(page->ws, take_args, tl_page_csv(page, name), &why);
     if (status != TL_OK)
         (void)tl_page_fail(page, status, &why);
@@ -269,7 +269,7 @@ static void show_violations(struct tl_page *page)
 {
     const bool misfits = strcmp(tl_page_exact(page, "rule"), TL_RULE_OF_MISFITS) == 0;
 
-    tl_json_set(page->data, "misfits", tl_json_bool(misfits));
+    tl_json_set_bool(page->data, "misfits", misfits);
     show_list(page, "violations", "staff/violations",
               misfits ? "Records that did not fit" : "Violations");
 }
@@ -281,7 +281,7 @@ static void show_deadlines(struct tl_page *page)
 
 static void show_complaints(struct tl_page *page)
 {
-    tl_json_set(page->data, "answers", tl_json_bool((page->can & TL_CAN_DECIDE) != 0));
+    tl_json_set_bool(page->data, "answers", (page->can & TL_CAN_DECIDE) != 0);
     show_list(page, "complaints", "staff/complaints", "Open complaints");
 }
 

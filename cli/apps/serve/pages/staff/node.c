@@ -41,7 +41,7 @@ static struct tl_json *member_of(struct tl_page *page, const struct tl_json *row
 
     tl_json_set(member, "roles", say_roles(tl_json_get_str(row, "roles")));
     tl_json_set_str(member, "name", tl_page_member(page, tl_json_get_str(row, "member")));
-    tl_json_set(member, "is_ours", tl_json_bool(tl_json_has_str(row, "member", own)));
+    tl_json_set_bool(member, "is_ours", tl_json_has_str(row, "member", own));
     if (tl_json_get(row, "state") == NULL)
         return member;
     tl_staff_row_tag(member, tl_say_label(tl_json_get_str(row, "state")),
@@ -64,7 +64,7 @@ static struct tl_json *figures_of(const struct tl_json *node)
     tl_json_set(out, "records", tl_say_number(tl_json_get_int(node, "records")));
     tl_json_set(out, "block_age", say_age(tl_json_get_int(node, "final_age_s")));
     tl_json_set(out, "closed", tl_say_date(tl_json_get(node, "closed_on")));
-    tl_json_set(out, "backup_is_old", tl_json_bool(age_s > BACKUP_OLD_S));
+    tl_json_set_bool(out, "backup_is_old", age_s > BACKUP_OLD_S);
     if (backup_s != 0) {
         tl_json_set(out, "backup_age", say_age(age_s > 0 ? age_s : 0));
         tl_json_set(out, "backup", tl_say_time(backup_s));
@@ -83,7 +83,7 @@ static struct tl_json *tolerance_of(const struct tl_json *node)
     const int64_t cheat = tl_json_get_int(node, "may_cheat");
     struct tl_json *out = tl_json_object();
 
-    tl_json_set(out, "alone", tl_json_bool(tl_json_get_int(node, "voters") == 1));
+    tl_json_set_bool(out, "alone", tl_json_get_int(node, "voters") == 1);
     tl_json_set_int(out, "voters", tl_json_get_int(node, "voters"));
     tl_json_set_int(out, "quorum", tl_json_get_int(node, "quorum"));
     if (stop > 0)
@@ -102,7 +102,7 @@ static void fill(struct tl_page *page, const struct tl_json *node)
 
     for (size_t i = 0; i < tl_json_count(rows); i++)
         tl_json_add(members, member_of(page, tl_json_at(rows, i), tl_json_get_str(node, "member")));
-    tl_json_set(is, tl_json_get_str(node, "state"), tl_json_bool(true));
+    tl_json_set_bool(is, tl_json_get_str(node, "state"), true);
     tl_json_set(data, "is", is);
     tl_json_set(data, "members", members);
     tl_json_set_str(data, "member", tl_json_get_str(node, "member"));

@@ -43,7 +43,7 @@ static struct tl_json *roles_of(const struct tl_page *page, const char *chosen)
         tl_json_set_str(role, "word", word);
         tl_json_set(role, "title", tl_say_label(word));
         tl_json_set_str(role, "says", says_of(page, i));
-        tl_json_set(role, "chosen", tl_json_bool(chosen != NULL && strcmp(chosen, word) == 0));
+        tl_json_set_bool(role, "chosen", chosen != NULL && strcmp(chosen, word) == 0);
         tl_json_add(roles, role);
     }
     return roles;
@@ -79,12 +79,12 @@ static struct tl_json *person_of(const struct tl_page *page, const struct tl_jso
                 {"invalid", "Cannot sign in", "bad"}, {"removed", "Removed", "plain"}};
     struct tl_json *person = tl_staff_row_copy(row);
 
-    for (size_t i = 0; i < sizeof tags / sizeof tags[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(tags); i++)
         if (tl_json_has_str(row, "state", tags[i].state))
             tl_staff_row_tag(person, tl_json_str(tags[i].text), tags[i].tone);
     tl_json_set_str(person, "name", name_of(row));
     tl_json_set(person, "role", tl_say_label(tl_json_get_str(row, "role")));
-    tl_json_set(person, "is_me", tl_json_bool(tl_json_get_int(row, "id") == page->me.id));
+    tl_json_set_bool(person, "is_me", tl_json_get_int(row, "id") == page->me.id);
     tl_json_set(person, "signed_in", tl_say_date(tl_json_get(row, "signed_in_at")));
     tl_json_set(person, "removed", tl_say_date(tl_json_get(row, "removed_at")));
     return person;
@@ -106,7 +106,7 @@ static void show_people(struct tl_page *page)
     tl_sink_free(sink);
     if (status == TL_OK)
         status = tl_staff_free_seats(page->ws, &seats, &why);
-    tl_json_set(page->data, "has_former", tl_json_bool(tl_json_count(lists[1]) > 0));
+    tl_json_set_bool(page->data, "has_former", tl_json_count(lists[1]) > 0);
     tl_json_set(page->data, "people", lists[0]);
     tl_json_set(page->data, "former", lists[1]);
     tl_json_set(page->data, "roles", roles_of(page, tl_page_value(page, "role")));

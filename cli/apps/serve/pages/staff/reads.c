@@ -30,14 +30,14 @@ static struct tl_json *say_page(const char *path)
     const char *last = strrchr(path, '/');
     char word[40];
 
-    for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(pages); i++) {
         if (strncmp(path, pages[i][0], strlen(pages[i][0])) != 0)
             continue;
         return last != path && last[1] != '{' ? tl_say("%s: %s", pages[i][1], last + 1)
                                               : tl_json_str(pages[i][1]);
     }
     path += strspn(path, "/");
-    (void)snprintf(word, sizeof word, "%.*s", (int)strcspn(path, "/"), path);
+    TL_FORMAT(word, "%.*s", (int)strcspn(path, "/"), path);
     return tl_say_label(word[0] != '\0' ? word : "the page Today");
 }
 
@@ -48,7 +48,7 @@ static struct tl_json *worded(const struct tl_json *row, bool one_case)
     struct tl_json *out = tl_staff_row_copy(row);
 
     tl_json_set(out, "time", tl_say_date(tl_json_get(row, "time")));
-    tl_json_set(out, "api", tl_json_bool(api));
+    tl_json_set_bool(out, "api", api);
     tl_json_set(out, "what", (api ? tl_say_label : say_page)(tl_json_get_str(row, "what")));
     if (tl_json_get(row, "purpose") != NULL)
         tl_json_set(out, "purpose", tl_say_label(tl_json_get_str(row, "purpose")));
@@ -64,9 +64,8 @@ static void add_reader(struct tl_page *page, struct tl_json *readers, struct tl_
 {
     struct tl_json *reader = tl_json_object();
 
-    tl_json_set(
-        reader, "chosen",
-        tl_json_bool(strcmp(tl_json_chars(take_value), tl_page_exact(page, "reader")) == 0));
+    tl_json_set_bool(reader, "chosen",
+                     strcmp(tl_json_chars(take_value), tl_page_exact(page, "reader")) == 0);
     tl_json_set(reader, "value", take_value);
     tl_json_set(reader, "label", take_label);
     tl_json_add(readers, reader);
@@ -135,7 +134,7 @@ static void add_rows(struct tl_page *page, const struct tl_reads_request *reques
 
     for (size_t i = 0; i < tl_json_count(rows) && i < TL_PAGE_ROWS; i++)
         tl_json_add(shown, worded(tl_json_at(rows, i), request->case_name != NULL));
-    tl_json_set(list, "has_rows", tl_json_bool(tl_json_count(rows) > 0));
+    tl_json_set_bool(list, "has_rows", tl_json_count(rows) > 0);
     tl_json_set(list, "rows", shown);
     tl_json_set(page->data, "list", list);
     if (request->before != NULL)

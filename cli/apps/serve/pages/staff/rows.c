@@ -5,16 +5,11 @@
 
 #include <string.h>
 
-static void copy_member(void *to, const char *key, const struct tl_json *value)
-{
-    tl_json_set(to, key, tl_json_keep(value));
-}
-
 struct tl_json *tl_staff_row_copy(const struct tl_json *row)
 {
     struct tl_json *copy = tl_json_object();
 
-    tl_json_each(row, copy_member, copy);
+    tl_json_merge(copy, row);
     return copy;
 }
 
@@ -41,6 +36,6 @@ void tl_staff_page_tab(struct tl_page *page, const char *name)
 {
     struct tl_json *tabs = tl_json_object();
 
-    tl_json_set(tabs, name, tl_json_bool(true));
+    tl_json_set_bool(tabs, name, true);
     tl_json_set(page->data, "tab", tabs);
 }

@@ -13,7 +13,7 @@
 static const char *const right_says[] = {"Read cases and reports",
                                          "Record payments and other facts",
                                          "Read and change personal data", "Read the node’s health"};
-#define RIGHTS       (sizeof right_says / sizeof right_says[0])
+#define RIGHTS       TL_COUNT(right_says)
 #define GUEST_RIGHTS 2u /* the first ones; its tokens always read its personal data */
 
 static size_t rights_offered(const struct tl_page *page)
@@ -42,7 +42,7 @@ static struct tl_json *choices_of(unsigned rights, size_t offered)
 
         tl_json_set_str(choice, "word", tl_token_right_words.at[bit]);
         tl_json_set_str(choice, "says", right_says[bit]);
-        tl_json_set(choice, "chosen", tl_json_bool((rights >> bit & 1u) != 0));
+        tl_json_set_bool(choice, "chosen", (rights >> bit & 1u) != 0);
         tl_json_add(choices, choice);
     }
     return choices;
@@ -63,7 +63,7 @@ static struct tl_json *token_of(const struct tl_json *row, size_t offered)
                          : tl_say_label(tl_json_get_str(row, "state")),
                      active ? "good" : "plain");
     tl_json_set(token, "may", may);
-    tl_json_set(token, "active", tl_json_bool(active));
+    tl_json_set_bool(token, "active", active);
     tl_json_set(token, "created", tl_say_date(tl_json_get(row, "created_at")));
     tl_json_set(token, "expires", tl_say_date(tl_json_get(row, "expires_on")));
     return token;
@@ -81,7 +81,7 @@ static void show_with(struct tl_page *page, unsigned rights)
         for (size_t i = 0; i < tl_json_count(rows); i++)
             if (tl_json_has_str(tl_json_at(rows, i), "state", "active") == (active != 0))
                 tl_json_add(tokens, token_of(tl_json_at(rows, i), rights_offered(page)));
-    tl_json_set(page->data, "has_tokens", tl_json_bool(tl_json_count(tokens) > 0));
+    tl_json_set_bool(page->data, "has_tokens", tl_json_count(tokens) > 0);
     tl_json_set(page->data, "tokens", tokens);
     tl_json_set(page->data, "choices", choices_of(rights, rights_offered(page)));
     tl_staff_page_tab(page, "tokens");

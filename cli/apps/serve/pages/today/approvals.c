@@ -47,13 +47,13 @@ static void fill_approval(struct tl_page *page, struct tl_json *to, const struct
         tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency"));
 
     (void)page;
-    tl_json_set(to, sort->flag, tl_json_bool(true));
+    tl_json_set_bool(to, sort->flag, true);
     tl_json_set_str(to, "icon", sort->icon);
     tl_desk_date(to, row, "since");
     if (sort->what == NULL) {
         const bool tables = strcmp(what, "tables of law") == 0;
 
-        tl_json_set(to, "of_tables", tl_json_bool(tables));
+        tl_json_set_bool(to, "of_tables", tables);
         tl_json_set(to, "title",
                     strcmp(what, "policy") == 0
                         ? tl_say("Policy %s", tl_json_get_str(row, "about"))
@@ -67,14 +67,12 @@ static void fill_approval(struct tl_page *page, struct tl_json *to, const struct
                                         : tl_say("Reported: %s", tl_json_get_str(row, "says")));
         tl_json_set(to, "report", tl_say("%" PRId64, tl_json_get_int(row, "report")));
         tl_json_set(to, "debtor", tl_say("%" PRId64, tl_json_get_int(row, "debtor")));
-        tl_json_set(to, "joint", tl_json_bool(tl_json_get_int(row, "debtor") != 0));
+        tl_json_set_bool(to, "joint", tl_json_get_int(row, "debtor") != 0);
         tl_desk_copy(to, row, "case");
         tl_desk_copy(to, row, "what");
         tl_json_set(to, "minor", tl_say("%" PRId64, tl_json_get_int(row, "owed_minor")));
-        tl_json_set(to, "may_approve",
-                    tl_json_bool((tl_approval_answers(what) & TL_MAY_APPROVE) != 0));
-        tl_json_set(to, "may_refuse",
-                    tl_json_bool((tl_approval_answers(what) & TL_MAY_REFUSE) != 0));
+        tl_json_set_bool(to, "may_approve", (tl_approval_answers(what) & TL_MAY_APPROVE) != 0);
+        tl_json_set_bool(to, "may_refuse", (tl_approval_answers(what) & TL_MAY_REFUSE) != 0);
         tl_json_set(to, "balance",
                     tl_say_amount(tl_json_get(row, "balance_minor"), tl_json_get(row, "currency")));
     }
@@ -108,7 +106,7 @@ void tl_desk_approvals(struct tl_page *page)
         return;
     for (size_t i = 0; i < tl_json_count(rows); i++)
         placements += tl_json_get(tl_json_at(rows, i), "placement") != NULL;
-    tl_json_set(page->data, "placements", tl_json_bool(placements > 1));
+    tl_json_set_bool(page->data, "placements", placements > 1);
     tl_json_set(page->data, "waiting", tl_desk_count(total, "item waits", "items wait"));
     tl_desk_pager(page, &(struct tl_desk_list){.path = "/approvals", .total = total});
     tl_desk_show(page, "approvals", "approvals", "Approvals");
@@ -125,13 +123,11 @@ void tl_desk_approval(struct tl_page *page)
     struct tl_why why = {0};
     struct tl_json *rows;
     struct tl_id id;
-    char today[TL_DATE_TEXT];
 
     if (!case_asked(page, &id) ||
         !tl_desk_went_well(page, tl_approvals_of(page->ws, &id, &rows, &why), &why))
         return;
-    tl_date_text(today, tl_today());
-    tl_json_set_str(page->data, "today", today);
+    tl_json_set_str(page->data, "today", TL_DATE(tl_today()));
     tl_json_set(page->data, "approvals", tl_desk_rows(page, rows, fill_approval));
     for (size_t i = 0; i < tl_json_count(rows); i++)
         if (tl_json_has_str(tl_json_at(rows, i), "what", TL_WAITS_SUIT))
@@ -175,7 +171,7 @@ void tl_desk_approval_answer(struct tl_page *page)
 
     if (!case_asked(page, &request.case_id))
         return;
-    (void)snprintf(approver, sizeof approver, "staff-account-%" PRId64, page->me.id);
+    TL_FORMAT(approver, "staff-account-%" PRId64, page->me.id);
     status = answer(page, &request, &why);
     if (status == TL_OK) {
         tl_page_notice(page, "%s", request.approve ? sort->approved : sort->refused);

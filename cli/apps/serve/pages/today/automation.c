@@ -43,9 +43,9 @@ static bool add_holds(struct tl_page *page, bool all)
         fill_hold(page, hold, row);
         tl_json_add(shown, hold);
     }
-    tl_json_set(page->data, "has_holds", tl_json_bool(tl_json_count(shown) > 0));
+    tl_json_set_bool(page->data, "has_holds", tl_json_count(shown) > 0);
     tl_json_set(page->data, "holds", shown);
-    tl_json_set(page->data, "gate_holds_messages", tl_json_bool(tl_holds_stop_messages(rows)));
+    tl_json_set_bool(page->data, "gate_holds_messages", tl_holds_stop_messages(rows));
     tl_json_free(rows);
     return went_well;
 }

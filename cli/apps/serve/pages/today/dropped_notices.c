@@ -62,6 +62,6 @@ void tl_desk_describe_dropped(struct tl_page *page, struct tl_json *to,
     if (!tl_json_has_str(problem, "job", "files") || (BOOKS & ~page->can) != 0)
         return;
     tl_json_set_str(to, "mended", "/money/dropped");
-    tl_json_set(to, "dropped", tl_json_bool(true));
+    tl_json_set_bool(to, "dropped", true);
     describe_file(page, to, problem);
 }

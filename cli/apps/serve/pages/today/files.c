@@ -17,7 +17,7 @@ static const struct way {
     const char *many;
 } ways[] = {{"letters", TL_WAY_LETTERS, "letter or reminder", "letters and reminders"},
             {"calls", TL_WAY_CALLS, "call", "calls"}};
-#define WAYS (sizeof ways / sizeof ways[0])
+#define WAYS TL_COUNT(ways)
 
 void tl_desk_add_exports(struct tl_page *page, const struct tl_json *survey)
 {
@@ -103,7 +103,6 @@ void tl_desk_export(struct tl_page *page)
                                         .requester = tl_page_ref(page)};
     const struct way *way = ways;
     struct tl_why why = {0};
-    char day[TL_DATE_TEXT];
     char name[48];
     enum tl_status status;
 
@@ -115,8 +114,7 @@ void tl_desk_export(struct tl_page *page)
         return;
     }
     request.way = way->way;
-    tl_date_text(day, tl_today());
-    (void)snprintf(name, sizeof name, "%s-%s.csv", way->word, day);
+    TL_FORMAT(name, "%s-%s.csv", way->word, TL_DATE(tl_today()));
     l.csv = tl_page_csv(page, name);
     l.left_out = tl_json_array();
     status = tl_export_take(page->ws, &request, &l.sink, &why);
@@ -158,13 +156,13 @@ static struct tl_json *outcome_of(const struct tl_json *result)
 
     tl_json_set(outcome, "read", tl_say_number(tl_json_get_int(result, "rows")));
     tl_json_set(outcome, "sent", tl_say_number(tl_json_get_int(result, "sent")));
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (tl_json_get_int(result, keys[i]) > 0)
             tl_json_set(outcome, keys[i], tl_say_number(tl_json_get_int(result, keys[i])));
     add_faults(faults, tl_json_get(result, "rejects"), "reason", "not recorded");
     add_faults(faults, tl_json_get(result, "faults"), "why", NULL);
-    tl_json_set(outcome, "cut", tl_json_bool(tl_json_count(faults) == FAULTS_SHOWN));
-    tl_json_set(outcome, "has_faults", tl_json_bool(tl_json_count(faults) > 0));
+    tl_json_set_bool(outcome, "cut", tl_json_count(faults) == FAULTS_SHOWN);
+    tl_json_set_bool(outcome, "has_faults", tl_json_count(faults) > 0);
     tl_json_set(outcome, "faults", faults);
     return outcome;
 }
@@ -175,7 +173,7 @@ static void drop_path(struct tl_why *why, const char *path)
     for (char *at = strstr(why->text, path); at != NULL; at = strstr(why->text, path)) {
         char rest[TL_WHY_MAX];
 
-        (void)snprintf(rest, sizeof rest, "file%s", at + strlen(path));
+        TL_FORMAT(rest, "file%s", at + strlen(path));
         (void)memcpy(at, rest, strlen(rest) + 1u);
     }
 }
@@ -191,7 +189,7 @@ static enum tl_status record(struct tl_page *page, struct tl_results_request *re
     if (file == NULL || fwrite(bytes.ptr, 1, bytes.len, file) != bytes.len || fflush(file) != 0)
         status = tl_why_errno(why, TL_ERR_IO, "cannot keep the file while it is read");
     if (status == TL_OK) {
-        (void)snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
+        TL_FORMAT(path, "/dev/fd/%d", fileno(file));
         request->path = path;
         status = tl_work_record(page->ws, request, sink, why);
         request->path = NULL;

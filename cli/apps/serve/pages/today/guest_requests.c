@@ -10,7 +10,7 @@ static void fill(struct tl_page *page, struct tl_json *to, const struct tl_json 
     static const char *const keys[] = {"request", "guest_name", "text", "asked_by_you"};
 
     (void)page;
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_desk_copy(to, row, keys[i]);
 }
 

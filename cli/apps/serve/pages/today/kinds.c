@@ -67,7 +67,7 @@ static void set_deadline(struct tl_json *to, const struct tl_json *row)
                 day == tl_today()
                     ? tl_json_str("Today")
                     : tl_say("%s %s", day < tl_today() ? "Late since" : "By", tl_json_chars(date)));
-    tl_json_set(to, "late", tl_json_bool(day <= tl_today()));
+    tl_json_set_bool(to, "late", day <= tl_today());
     tl_json_free(date);
 }
 
@@ -117,8 +117,7 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
     tl_json_set(
         to, "past_due",
         tl_desk_count(tl_json_get_int(row, "days_past_due"), "day past due", "days past due"));
-    tl_json_set(to, "barred",
-                tl_json_bool(strcmp(tl_json_get_str(row, "time_barred"), "yes") == 0));
+    tl_json_set_bool(to, "barred", strcmp(tl_json_get_str(row, "time_barred"), "yes") == 0);
     if (since != NULL)
         tl_json_set(to, "since", tl_say("Since %s", tl_json_chars(since)));
     set_deadline(to, row);
@@ -142,13 +141,11 @@ struct tl_desk_about tl_desk_about(const struct tl_json *reply)
 void tl_desk_deadline(struct tl_json *to, const struct tl_json *reply, bool safety)
 {
     struct tl_json *day = tl_say_date(tl_json_get(reply, "due_on"));
-    char today[TL_DATE_TEXT];
     bool overdue = false;
 
     (void)tl_json_truth(tl_json_get(reply, "overdue"), &overdue);
-    tl_date_text(today, tl_today());
-    tl_json_set(to, "late", tl_json_bool(safety || overdue));
-    if (safety || strcmp(tl_json_get_str(reply, "due_on"), today) == 0)
+    tl_json_set_bool(to, "late", safety || overdue);
+    if (safety || strcmp(tl_json_get_str(reply, "due_on"), TL_DATE(tl_today())) == 0)
         tl_json_set_str(to, "when", safety ? "Now" : "Today");
     else if (day != NULL)
         tl_json_set(to, "when", tl_say(overdue ? "Was due %s" : "By %s", tl_json_chars(day)));
@@ -169,7 +166,7 @@ void tl_desk_fill_reply(struct tl_page *page, struct tl_json *to, const struct t
                 tl_say_label(unsent != NULL && !about.safety && !about.legal ? "answer not sent"
                                                                              : about.title));
     tl_json_set_str(to, "tone", about.safety ? "bad" : about.legal || unsent != NULL ? "warn" : "");
-    tl_json_set(to, "urgent", tl_json_bool(about.safety));
+    tl_json_set_bool(to, "urgent", about.safety);
     tl_desk_deadline(to, row, about.safety);
     if (personal)
         tl_json_set(to, "open", tl_say("/replies/%s", tl_json_get_str(row, "id")));

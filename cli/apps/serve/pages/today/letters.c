@@ -29,7 +29,7 @@ static bool add_enclosures(struct tl_page *page, const char *batch)
 
     if (!tl_desk_went_well(page, tl_outbox_enclosures(page->ws, batch, &rows, &why), &why))
         return false;
-    tl_json_set(page->data, "has_enclosures", tl_json_bool(tl_json_count(rows) > 0));
+    tl_json_set_bool(page->data, "has_enclosures", tl_json_count(rows) > 0);
     tl_json_set(page->data, "enclosures", tl_desk_rows(page, rows, fill_enclosures));
     tl_json_free(rows);
     return true;
@@ -41,7 +41,6 @@ void tl_desk_batch(struct tl_page *page)
     const struct tl_json *batches;
     struct tl_why why = {0};
     struct tl_sink *sink;
-    char today[TL_DATE_TEXT];
 
     if (!tl_desk_add_sender(page) || !add_enclosures(page, name))
         return;
@@ -49,8 +48,7 @@ void tl_desk_batch(struct tl_page *page)
     for (size_t i = 0; i < tl_json_count(batches); i++)
         if (strcmp(tl_json_get_str(tl_json_at(batches, i), "batch"), name) == 0)
             tl_json_set(page->data, "open", tl_json_keep(tl_json_at(batches, i)));
-    tl_date_text(today, tl_today());
-    tl_json_set_str(page->data, "today", today);
+    tl_json_set_str(page->data, "today", TL_DATE(tl_today()));
     sink = tl_sink_tree();
     if (tl_desk_went_well(page, tl_letters_pulled(page->ws, name, sink, &why), &why)) {
         tl_json_set(page->data, "rows", tl_desk_rows(page, tl_sink_tree_value(sink), fill_pulled));
@@ -67,8 +65,7 @@ void tl_desk_batch_file(struct tl_page *page)
     char name[TL_MESSAGE_TRACKING + 8u];
     enum tl_status status;
 
-    (void)snprintf(name, sizeof name, "%.*s.pdf",
-                   (int)strspn(batch, "abcdefghijklmnopqrstuvwxyz0123456789-"), batch);
+    TL_FORMAT(name, "%.*s.pdf", (int)strspn(batch, "abcdefghijklmnopqrstuvwxyz0123456789-"), batch);
     status =
         tl_letters_file(page->ws, batch, tl_page_file(page, "application/pdf", name), cases, &why);
     if (tl_desk_went_well(page, status, &why))

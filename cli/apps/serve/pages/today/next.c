@@ -50,12 +50,12 @@ static struct tl_json *none_of(const struct tl_next_account *account)
                   {"exported", account->exported},           {"blocked", account->blocked}};
     bool any = false;
 
-    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++) {
+    for (size_t i = 0; i < TL_COUNT(counts); i++) {
         tl_json_set(none, counts[i].key, tl_desk_count((int64_t)counts[i].count, "call", "calls"));
         any = any || counts[i].count > 0;
     }
-    tl_json_set(none, "any", tl_json_bool(any));
-    tl_json_set(none, "unfinished", tl_json_bool(account->more));
+    tl_json_set_bool(none, "any", any);
+    tl_json_set_bool(none, "unfinished", account->more);
     tl_json_set(none, "reason", tl_desk_cause(account->reason));
     if (account->opens_s != 0)
         tl_json_set(none, "opens", tl_say_time(account->opens_s));
@@ -65,7 +65,6 @@ static struct tl_json *none_of(const struct tl_next_account *account)
 void tl_desk_next_take(struct tl_page *page)
 {
     char collector[COLLECTOR_TEXT];
-    char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_next_request request = {.survey = tl_desk_survey(page),
                                             .collector = collector_of(collector, page),
                                             .ref = tl_page_ref(page)};
@@ -83,8 +82,7 @@ void tl_desk_next_take(struct tl_page *page)
         tl_desk_show(page, "today", "next", "Next account");
         return;
     }
-    tl_hex(hex, tl_bytes(account.case_id.b, TL_ID_BYTES));
-    tl_page_go(page, "/cases/%s?from=next", hex);
+    tl_page_go(page, "/cases/%s?from=next", TL_ID_TEXT(&account.case_id));
 }
 
 void tl_desk_next_release(struct tl_page *page)

@@ -66,7 +66,7 @@ static void fill_row(struct tl_page *page, struct tl_json *to, const struct tl_j
                     state->state == NULL && tl_json_get_bool(row, "approved") ? "Approved"
                                                                               : state->label);
     tl_json_set_str(to, "tone", state->tone);
-    tl_json_set(to, "unapproved", tl_json_bool(tl_json_has_str(row, "state", "approval")));
+    tl_json_set_bool(to, "unapproved", tl_json_has_str(row, "state", "approval"));
     tl_json_set(to, "waits", tl_desk_cause(tl_json_get_str(row, "waits")));
 }
 
@@ -82,7 +82,7 @@ static enum tl_status survey(struct tl_workspace *ws, const struct tl_json *args
     if (status == TL_OK || status == TL_ERR_REFUSED) {
         *out = tl_json_object();
         tl_json_set(*out, "rows", tl_json_keep(tl_sink_tree_value(sink)));
-        tl_json_set(*out, "not_set_up", tl_json_bool(status == TL_ERR_REFUSED));
+        tl_json_set_bool(*out, "not_set_up", status == TL_ERR_REFUSED);
         status = TL_OK;
     }
     tl_sink_free(sink);
@@ -152,14 +152,14 @@ void tl_desk_outbox(struct tl_page *page)
     tl_json_set(page->data, "rows", tl_desk_rows(page, rows, fill_row));
     tl_json_free(rows);
     tl_desk_copy(page->data, outbox, "not_set_up");
-    tl_json_set(page->data, "only_waiting", tl_json_bool(only));
-    tl_json_set(page->data, "cut", tl_json_bool(tl_json_count(all) >= TL_OUTBOX_ROWS));
+    tl_json_set_bool(page->data, "only_waiting", only);
+    tl_json_set_bool(page->data, "cut", tl_json_count(all) >= TL_OUTBOX_ROWS);
     tl_json_set(page->data, "waiting",
                 tl_desk_count(count_waiting(all, false), "message waits", "messages wait"));
-    tl_json_set(page->data, "thanks", tl_json_bool(now.thanks));
-    tl_json_set(page->data, "approves_none", tl_json_bool(now.approval == TL_APPROVE_NONE));
-    tl_json_set(page->data, "approves_demands", tl_json_bool(now.approval == TL_APPROVE_DEMANDS));
-    tl_json_set(page->data, "approves_all", tl_json_bool(now.approval == TL_APPROVE_ALL));
+    tl_json_set_bool(page->data, "thanks", now.thanks);
+    tl_json_set_bool(page->data, "approves_none", now.approval == TL_APPROVE_NONE);
+    tl_json_set_bool(page->data, "approves_demands", now.approval == TL_APPROVE_DEMANDS);
+    tl_json_set_bool(page->data, "approves_all", now.approval == TL_APPROVE_ALL);
     tl_desk_pager(page, &(struct tl_desk_list){.path = "/outbox",
                                                .name = "only",
                                                .value = only ? "waiting" : NULL,
@@ -221,20 +221,20 @@ static void fill_message(struct tl_page *page, struct tl_json *to, const struct 
     bool fixed = true;
 
     fill_row(page, to, row);
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_desk_copy(to, row, keys[i]);
-    for (size_t i = 0; i < sizeof decisions / sizeof decisions[0]; i++) {
-        tl_json_set(to, decisions[i][1], tl_json_bool(tl_json_get_bool(can, decisions[i][0])));
+    for (size_t i = 0; i < TL_COUNT(decisions); i++) {
+        tl_json_set_bool(to, decisions[i][1], tl_json_get_bool(can, decisions[i][0]));
         fixed = fixed && !tl_json_get_bool(can, decisions[i][0]);
     }
-    tl_json_set(to, "fixed", tl_json_bool(fixed));
+    tl_json_set_bool(to, "fixed", fixed);
     /* The id of a step's message has its kind after a hyphen. */
-    tl_json_set(to, "own", tl_json_bool(strchr(tl_json_get_str(row, "id"), '-') == NULL));
-    tl_json_set(to, "written", tl_json_bool(tl_json_get(row, "total_minor") == NULL));
-    tl_json_set(to, "demand", tl_json_bool(tl_json_has_str(row, "step", "demand")));
-    tl_json_set(to, "changed", tl_json_bool(tl_json_has_str(row, "state", "changed")));
-    tl_json_set(to, "skipped", tl_json_bool(tl_json_has_str(row, "state", "skipped")));
-    tl_json_set(to, "has_look", tl_json_bool(tl_json_get(row, "html") != NULL));
+    tl_json_set_bool(to, "own", strchr(tl_json_get_str(row, "id"), '-') == NULL);
+    tl_json_set_bool(to, "written", tl_json_get(row, "total_minor") == NULL);
+    tl_json_set_bool(to, "demand", tl_json_has_str(row, "step", "demand"));
+    tl_json_set_bool(to, "changed", tl_json_has_str(row, "state", "changed"));
+    tl_json_set_bool(to, "skipped", tl_json_has_str(row, "state", "skipped"));
+    tl_json_set_bool(to, "has_look", tl_json_get(row, "html") != NULL);
 }
 
 /* The tree is the caller's.  NULL: the page has answered. */

@@ -15,7 +15,7 @@ static void add_faults(struct tl_json *sender, const struct tl_json *texts)
     for (size_t i = 0; i < tl_json_count(texts); i++)
         tl_json_add(faults, tl_desk_cause(tl_json_chars(tl_json_at(texts, i))));
     tl_json_set(sender, "faults", faults);
-    tl_json_set(sender, "has_fault", tl_json_bool(tl_json_count(texts) > 0));
+    tl_json_set_bool(sender, "has_fault", tl_json_count(texts) > 0);
 }
 
 bool tl_desk_add_sender(struct tl_page *page)
@@ -31,7 +31,7 @@ bool tl_desk_add_sender(struct tl_page *page)
     sender = tl_json_object();
     batches = tl_json_array();
     mode = tl_json_get_str(state, "mode");
-    tl_json_set(sender, mode[0] != '\0' ? mode : "never", tl_json_bool(true));
+    tl_json_set_bool(sender, mode[0] != '\0' ? mode : "never", true);
     tl_desk_date(sender, state, "pass_at");
     tl_desk_date(sender, state, "paused_at");
     if (tl_json_get(state, "paused_at") == NULL && strcmp(mode, "list") != 0)
@@ -92,8 +92,7 @@ static void read_hours(struct hours *h, const struct tl_json *rows)
         else
             h->first--;
     for (int hour = 0; hour < HOURS; hour++) {
-        (void)snprintf(h->label[hour], sizeof h->label[hour], "%d %s", (hour + 11) % 12 + 1,
-                       hour < 12 ? "am" : "pm");
+        TL_FORMAT(h->label[hour], "%d %s", (hour + 11) % 12 + 1, hour < 12 ? "am" : "pm");
         h->point[hour].label = h->label[hour];
     }
 }
@@ -188,7 +187,7 @@ void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey, si
     struct tl_json *out = tl_json_object();
     struct tl_json *counts = tl_json_array();
 
-    for (size_t i = 0; i < sizeof channels / sizeof channels[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(channels); i++)
         if (tl_json_get_int(sent, channels[i][0]) > 0)
             tl_json_add(counts, tl_say_count(tl_json_get_int(sent, channels[i][0]), channels[i][1],
                                              channels[i][2]));
@@ -227,7 +226,7 @@ void tl_desk_blocked(struct tl_page *page)
     if (status == TL_OK) {
         const struct tl_json *cause = tl_json_get(list, "cause");
 
-        (void)snprintf(path, sizeof path, "/sending/blocked/%s", tl_json_get_str(cause, "key"));
+        TL_FORMAT(path, "/sending/blocked/%s", tl_json_get_str(cause, "key"));
         tl_json_set(page->data, "cause", tl_desk_cause(tl_json_get_str(cause, "text")));
         if (tl_page_shows_consumer_law(page))
             tl_desk_copy(page->data, cause, "citation");

@@ -19,9 +19,9 @@ static void fill(struct tl_page *page, struct tl_json *to, const struct tl_json 
     tl_json_set(to, "amount", tl_say_amount(tl_json_get(row, "amount_minor"), currency));
     tl_json_set(to, "excess", tl_say_amount(tl_json_get(row, "overpaid_minor"), currency));
     tl_json_set(to, "others", tl_say_amount(tl_json_get(row, "other_debts_minor"), currency));
-    tl_json_set(to, "by_card", tl_json_bool(tl_json_has_str(row, "refund", "card")));
-    tl_json_set(to, "by_other", tl_json_bool(tl_json_has_str(row, "refund", "other")));
-    tl_json_set(to, "refunding", tl_json_bool(tl_json_has_str(row, "refund", "refunding")));
+    tl_json_set_bool(to, "by_card", tl_json_has_str(row, "refund", "card"));
+    tl_json_set_bool(to, "by_other", tl_json_has_str(row, "refund", "other"));
+    tl_json_set_bool(to, "refunding", tl_json_has_str(row, "refund", "refunding"));
 }
 
 /* Returns how many there are in all; -1 after a refusal. */

@@ -11,7 +11,7 @@ static void fill(struct tl_page *page, struct tl_json *to, const struct tl_json 
                                        "alike",  "unlike"};
 
     (void)page;
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (tl_json_get_str(row, keys[i])[0] != '\0')
             tl_desk_copy(to, row, keys[i]);
     tl_json_set(to, "debtor", tl_say("%lld", (long long)tl_json_get_int(row, "debtor")));

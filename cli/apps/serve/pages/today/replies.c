@@ -47,7 +47,7 @@ static struct tl_json *answers_of(const struct tl_json *answered)
         const struct tl_json *row = tl_json_at(answered, i);
         struct tl_json *to = tl_json_object();
 
-        tl_json_set(to, "by_staff", tl_json_bool(strcmp(tl_json_get_str(row, "by"), "staff") == 0));
+        tl_json_set_bool(to, "by_staff", strcmp(tl_json_get_str(row, "by"), "staff") == 0);
         tl_desk_date(to, row, "at");
         tl_desk_copy(to, row, "text");
         tl_desk_copy(to, row, "delivery");
@@ -70,7 +70,7 @@ static struct tl_json *suggestions_of(const struct tl_json *suggested)
         tl_desk_copy(to, row, "declined");
         tl_desk_copy(to, row, "invoices");
         tl_json_set(to, "guess", tl_say_label(tl_json_get_str(row, "about")));
-        tl_json_set(to, "chooses", tl_json_bool(tl_json_count(tl_json_get(row, "invoices")) > 0));
+        tl_json_set_bool(to, "chooses", tl_json_count(tl_json_get(row, "invoices")) > 0);
         tl_json_add(list, to);
     }
     return list;
@@ -104,21 +104,21 @@ static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl
     tl_desk_date(to, row, "done_at");
     tl_desk_copy(to, row, "stopped");
     tl_json_set(to, "about", tl_say_label(about.title));
-    tl_json_set(to, "safety", tl_json_bool(about.safety));
-    tl_json_set(to, "legal", tl_json_bool(about.legal));
-    tl_json_set(to, "portal", tl_json_bool(strcmp(tl_json_get_str(row, "channel"), "portal") == 0));
-    tl_json_set(to, "scrub", tl_json_bool(tl_json_has_str(row, "channel", "scrub")));
-    tl_json_set(to, "card", tl_json_bool(tl_json_has_str(row, "about", "card payment")));
+    tl_json_set_bool(to, "safety", about.safety);
+    tl_json_set_bool(to, "legal", about.legal);
+    tl_json_set_bool(to, "portal", strcmp(tl_json_get_str(row, "channel"), "portal") == 0);
+    tl_json_set_bool(to, "scrub", tl_json_has_str(row, "channel", "scrub"));
+    tl_json_set_bool(to, "card", tl_json_has_str(row, "about", "card payment"));
     tl_desk_deadline(to, row, about.safety);
-    tl_json_set(to, "by_email", tl_json_bool(takes_email(row)));
+    tl_json_set_bool(to, "by_email", takes_email(row));
     tl_json_set(to, "files", files_of(tl_json_get(row, "files")));
     tl_desk_copy(to, row, "note");
     tl_desk_copy(to, row, "draft_answer");
     tl_desk_copy(to, row, "did");
     tl_desk_copy(to, row, "can_undo");
-    tl_json_set(to, "acted", tl_json_bool(tl_json_count(tl_json_get(row, "did")) > 0));
+    tl_json_set_bool(to, "acted", tl_json_count(tl_json_get(row, "did")) > 0);
     tl_json_set(to, "suggestions", suggestions_of(tl_json_get(row, "suggestions")));
-    tl_json_set(to, "suggests", tl_json_bool(tl_json_count(tl_json_get(row, "suggestions")) > 0));
+    tl_json_set_bool(to, "suggests", tl_json_count(tl_json_get(row, "suggestions")) > 0);
     tl_json_set(to, "answered", answers_of(tl_json_get(row, "answered")));
     if (tl_json_get(row, "answers") != NULL) {
         struct tl_json *ours = tl_json_object();

@@ -15,13 +15,13 @@ static void fill_review(struct tl_page *page, struct tl_json *to, const struct t
 
     tl_json_set_str(to, "by", tl_page_member(page, tl_json_get_str(row, "member")));
     tl_json_set_str(to, "owner", tl_page_member(page, tl_json_get_str(row, "owner")));
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_desk_copy(to, row, keys[i]);
     tl_json_set(to, "record", tl_say("%lld", (long long)tl_json_get_int(row, "record")));
-    tl_json_set(to, "payment",
-                tl_json_bool(strcmp(tl_json_get_str(row, "type"), "PAYMENT") == 0 ||
-                             strcmp(tl_json_get_str(row, "type"), "PAYMENT_SHARE") == 0));
-    (void)snprintf(day, sizeof day, "%.10s", tl_json_get_str(row, "recorded"));
+    tl_json_set_bool(to, "payment",
+                     strcmp(tl_json_get_str(row, "type"), "PAYMENT") == 0 ||
+                         strcmp(tl_json_get_str(row, "type"), "PAYMENT_SHARE") == 0);
+    TL_FORMAT(day, "%.10s", tl_json_get_str(row, "recorded"));
     tl_json_set_str(to, "recorded", day);
     tl_desk_date(to, to, "recorded");
     tl_desk_date(to, row, "date");

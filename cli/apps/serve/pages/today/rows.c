@@ -44,10 +44,9 @@ struct tl_json *tl_desk_cause(const char *text)
     while (*text != '\0' && len + 32u < sizeof plain) {
         size_t i = 0;
 
-        while (i < sizeof words / sizeof words[0] &&
-               strncmp(text, words[i][0], strlen(words[i][0])) != 0)
+        while (i < TL_COUNT(words) && strncmp(text, words[i][0], strlen(words[i][0])) != 0)
             i++;
-        if (i == sizeof words / sizeof words[0]) {
+        if (i == TL_COUNT(words)) {
             plain[len++] = *text == '_' ? ' ' : *text;
             text++;
             continue;
@@ -87,14 +86,13 @@ void tl_desk_show(struct tl_page *page, const char *tab, const char *name, const
                                         "problems", "left_out", "batches"};
     char path[64];
 
-    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
-        (void)snprintf(path, sizeof path, "has_%s", lists[i]);
-        tl_json_set(page->data, path,
-                    tl_json_bool(tl_json_count(tl_json_get(page->data, lists[i])) > 0));
+    for (size_t i = 0; i < TL_COUNT(lists); i++) {
+        TL_FORMAT(path, "has_%s", lists[i]);
+        tl_json_set_bool(page->data, path, tl_json_count(tl_json_get(page->data, lists[i])) > 0);
     }
-    tl_json_set(tabs, tab, tl_json_bool(true));
+    tl_json_set_bool(tabs, tab, true);
     tl_json_set(page->data, "tab", tabs);
-    (void)snprintf(path, sizeof path, "today/%s", name);
+    TL_FORMAT(path, "today/%s", name);
     tl_page_show(page, path, title);
 }
 
@@ -175,7 +173,7 @@ static struct tl_json *link_to(const struct tl_desk_list *list, int64_t number)
 {
     char digits[24];
 
-    (void)snprintf(digits, sizeof digits, "%" PRId64, number);
+    TL_FORMAT(digits, "%" PRId64, number);
     return TL_LINK(list->path, "page", digits, list->name, list->value);
 }
 

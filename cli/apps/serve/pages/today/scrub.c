@@ -22,7 +22,6 @@ void tl_desk_scrub_list(struct tl_page *page)
 {
     const char *word = tl_page_exact(page, "list");
     struct tl_why why = {0};
-    char today[TL_DATE_TEXT];
     char name[64];
     size_t list = 0;
     enum tl_status status;
@@ -34,8 +33,7 @@ void tl_desk_scrub_list(struct tl_page *page)
         tl_desk_scrub(page);
         return;
     }
-    tl_date_text(today, tl_today());
-    (void)snprintf(name, sizeof name, "scrub-%s-%s.csv", tl_scrub_list_names.at[list], today);
+    TL_FORMAT(name, "scrub-%s-%s.csv", tl_scrub_list_names.at[list], TL_DATE(tl_today()));
     tl_page_saw(page, NULL);
     status =
         tl_scrub_list(page->ws, (enum tl_scrub_list)list, "scrub", tl_page_csv(page, name), &why);
@@ -95,16 +93,16 @@ static void fill(struct tl_page *page, const struct tl_json *result, const char 
     struct tl_json *rows = tl_json_array();
 
     tl_json_set_int(answer, "read", tl_json_get_int(result, "read"));
-    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(counts); i++)
         if (tl_json_get_int(result, counts[i]) > 0)
             tl_json_set_int(answer, counts[i], tl_json_get_int(result, counts[i]));
-    for (size_t i = 0; i < sizeof outcomes / sizeof outcomes[0]; i++)
+    for (size_t i = 0; i < TL_COUNT(outcomes); i++)
         add_rows(page, rows, result, &outcomes[i]);
-    tl_json_set(answer, "preview", tl_json_bool(preview));
-    tl_json_set(answer, "can_record", tl_json_bool(preview && news));
-    tl_json_set(answer, "has_rows", tl_json_bool(tl_json_count(rows) > 0));
-    tl_json_set(answer, "cut",
-                tl_json_bool(tl_json_count(rows) < tl_json_count(tl_json_get(result, "rows"))));
+    tl_json_set_bool(answer, "preview", preview);
+    tl_json_set_bool(answer, "can_record", preview && news);
+    tl_json_set_bool(answer, "has_rows", tl_json_count(rows) > 0);
+    tl_json_set_bool(answer, "cut",
+                     tl_json_count(rows) < tl_json_count(tl_json_get(result, "rows")));
     tl_json_set(answer, "rows", rows);
     if (preview && strlen(file) <= CARRIED_MAX)
         tl_json_set_str(answer, "carried", file);
@@ -132,7 +130,7 @@ void tl_desk_scrub_answer(struct tl_page *page)
         tl_json_set_str(args, "columns", tl_page_value(page, "columns"));
     if (tl_page_value(page, "sheet") != NULL)
         tl_json_set_str(args, "sheet", tl_page_value(page, "sheet"));
-    tl_json_set(args, "record", tl_json_bool(tl_page_value(page, "record") != NULL));
+    tl_json_set_bool(args, "record", tl_page_value(page, "record") != NULL);
     tl_json_set_str(args, TL_PURPOSE, "scrub");
     if (status == TL_OK)
         status = tl_operation_check(&in, &why);

@@ -33,8 +33,7 @@ static void fill_message(struct tl_page *page, struct tl_json *to, const struct 
     tl_json_set(to, "step", kind->kind[0] != '\0' ? tl_json_str(kind->one) : tl_say_label(step));
     tl_json_set_str(to, "label", state->label);
     tl_json_set_str(to, "tone", state->tone);
-    tl_json_set(to, "unsettled",
-                tl_json_bool(strcmp(tl_json_get_str(row, "state"), "unclear") == 0));
+    tl_json_set_bool(to, "unsettled", strcmp(tl_json_get_str(row, "state"), "unclear") == 0);
     tl_json_set(to, "detail", tl_desk_cause(tl_json_get_str(row, "detail")));
 }
 
@@ -71,10 +70,10 @@ void tl_desk_sending(struct tl_page *page)
         return;
     if (survey != NULL)
         tl_desk_add_outgoing(page, survey, SIZE_MAX);
-    tl_json_set(page->data, "needs_person",
-                tl_json_bool(tl_json_count(tl_json_get(page->data, "batches")) > 0 ||
-                             tl_json_get(tl_json_get(page->data, "sender"), "unclear") != NULL));
-    tl_json_set(page->data, "only_unclear", tl_json_bool(unclear));
+    tl_json_set_bool(page->data, "needs_person",
+                     tl_json_count(tl_json_get(page->data, "batches")) > 0 ||
+                         tl_json_get(tl_json_get(page->data, "sender"), "unclear") != NULL);
+    tl_json_set_bool(page->data, "only_unclear", unclear);
     tl_desk_show(page, "sending", "sending", "Sending");
 }
 

@@ -36,7 +36,7 @@ static struct tl_json *figures_of(const struct tl_json *survey)
     tl_json_set(figures, "promises",
                 tl_desk_count(tl_json_get_int(survey, "promises"), "promise", "promises"));
     tl_json_set(figures, "violations", tl_say_number(tl_json_get_int(survey, "violations")));
-    tl_json_set(figures, "violated", tl_json_bool(tl_json_get_int(survey, "violations") > 0));
+    tl_json_set_bool(figures, "violated", tl_json_get_int(survey, "violations") > 0);
     tl_json_set(figures, "misfits",
                 tl_desk_count(tl_json_get_int(survey, "misfits"), "record did not fit",
                               "records did not fit"));
@@ -59,7 +59,7 @@ static struct tl_json *others_of(struct tl_page *page, const struct tl_json *oth
     struct tl_json *items = tl_json_array();
     struct tl_json *seen = tl_json_object();
 
-    tl_json_set(seen, said, tl_json_bool(true));
+    tl_json_set_bool(seen, said, true);
     for (size_t i = 0; i < tl_json_count(others); i++) {
         struct tl_json *item = tl_json_object();
 
@@ -67,7 +67,7 @@ static struct tl_json *others_of(struct tl_page *page, const struct tl_json *oth
         if (tl_json_get(item, "open") != NULL ||
             tl_json_get(seen, tl_json_get_str(item, "label")) == NULL)
             tl_json_add(items, tl_json_keep(item));
-        tl_json_set(seen, tl_json_get_str(item, "label"), tl_json_bool(true));
+        tl_json_set_bool(seen, tl_json_get_str(item, "label"), true);
         tl_json_free(item);
     }
     tl_json_free(seen);
@@ -92,7 +92,7 @@ static void fill_need(struct tl_page *page, struct tl_json *to, const struct tl_
                              tl_page_is_alone(page) ? "open invoices" : "open cases"));
     tl_json_set(to, "owed",
                 tl_say_amount(tl_json_get(whole, "net_minor"), tl_json_get(whole, "currency")));
-    tl_json_set(to, "past_due", tl_json_bool(false));
+    tl_json_set_bool(to, "past_due", false);
     tl_json_free(who);
 }
 
@@ -145,9 +145,8 @@ static void add_troubles(struct tl_page *page, const struct tl_json *survey,
             continue;
         row = tl_json_object();
         tl_desk_copy(row, problem, "failed");
-        tl_json_set(row, "cards",
-                    tl_json_bool(strncmp(tl_json_get_str(problem, "job"), "card ", 5) == 0));
-        tl_json_set(row, "books", tl_json_bool(tl_json_has_str(problem, "job", "books")));
+        tl_json_set_bool(row, "cards", strncmp(tl_json_get_str(problem, "job"), "card ", 5) == 0);
+        tl_json_set_bool(row, "books", tl_json_has_str(problem, "job", "books"));
         tl_json_set(row, "text", tl_say_sentence(tl_json_get_str(problem, "text")));
         if ((page->can & TL_CAN_ADMIN) != 0 && strcmp(mended, "/") != 0)
             tl_json_set_str(row, "mended", mended);
@@ -251,7 +250,7 @@ static struct tl_json *gaps_of(const struct tl_json *rows)
                     tl_say_count(tl_json_get_int(row, "debts"), "debt waits", "debts wait"));
         tl_json_set(gap, "amount",
                     tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency")));
-        tl_json_set(gap, "messages", tl_json_bool(tl_json_get_int(row, "messages_wait") > 0));
+        tl_json_set_bool(gap, "messages", tl_json_get_int(row, "messages_wait") > 0);
         tl_desk_date(gap, row, "deadline_on");
         tl_json_set(gap, "form", TL_LINK("/forms/facts", "client", tl_json_get_str(row, "client")));
         tl_json_add(gaps, gap);
@@ -305,7 +304,7 @@ static void add_older_rules(struct tl_page *page)
         tl_rules_standing(page->ws, &standing, &ignored) != TL_OK || !standing.older)
         return;
     older = tl_json_object();
-    tl_json_set(older, "alone", tl_json_bool(standing.alone));
+    tl_json_set_bool(older, "alone", standing.alone);
     tl_json_set(page->data, "older_rules", older);
 }
 

@@ -13,9 +13,8 @@ static void add_filter(struct tl_json *filters, const char *kind, int64_t count,
     tl_json_set_str(filter, "label", kind != NULL ? tl_desk_kind(kind)->many : "All");
     tl_json_set(filter, "count", tl_say_number(count));
     tl_json_set(filter, "link", TL_LINK("/work", "kind", kind));
-    tl_json_set(
-        filter, "current",
-        tl_json_bool(kind == NULL ? chosen == NULL : chosen != NULL && strcmp(chosen, kind) == 0));
+    tl_json_set_bool(filter, "current",
+                     kind == NULL ? chosen == NULL : chosen != NULL && strcmp(chosen, kind) == 0);
     tl_json_add(filters, filter);
 }
 
@@ -35,7 +34,7 @@ static void add_filters(struct tl_page *page, const struct tl_json *survey, int6
         add_filter(filters, tl_json_get_str(tl_json_at(kinds, i), "kind"),
                    tl_json_get_int(tl_json_at(kinds, i), "count"), chosen);
     tl_json_set(page->data, "filters", filters);
-    tl_json_set(page->data, "has_filters", tl_json_bool(all > 0));
+    tl_json_set_bool(page->data, "has_filters", all > 0);
 }
 
 /* Complaints come first, and are not in the survey. */
@@ -81,8 +80,8 @@ void tl_desk_work(struct tl_page *page)
     if (!tl_desk_went_well(page, tl_today_complaints(page->ws, &complaints, &why), &why))
         return;
     add_filters(page, part.survey, (int64_t)tl_json_count(complaints));
-    tl_json_set(page->data, "filtered", tl_json_bool(part.of != NULL || part.from > 0));
-    tl_json_set(page->data, "counted", tl_json_bool(part.survey != NULL));
+    tl_json_set_bool(page->data, "filtered", part.of != NULL || part.from > 0);
+    tl_json_set_bool(page->data, "counted", part.survey != NULL);
     if (add_rows(page, part,
                  part.of == NULL || strcmp(part.of, "complaint") == 0 ? complaints : NULL))
         tl_desk_show(page, "work", "work", "Work list");

@@ -8,7 +8,7 @@
 #include <string.h>
 
 static const char *const file_fields[] = {"file", "file2", "file3"};
-#define FILE_FIELDS (sizeof file_fields / sizeof file_fields[0])
+#define FILE_FIELDS TL_COUNT(file_fields)
 
 /* False: the page has the error. */
 static bool write_email(struct tl_page *page, struct tl_own_message message)

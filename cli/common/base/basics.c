@@ -1,0 +1,28 @@
+/* The small functions of tl/basics.h. */
+#include "tl/basics.h"
+
+#include "mem.h"
+
+#include "tl/entry.h"
+
+const char *tl_id_text(char out[TL_ID_TEXT_BYTES], const struct tl_id *id)
+{
+    tl_hex(out, tl_bytes(id->b, TL_ID_BYTES));
+    return out;
+}
+
+const char *tl_day_text(char out[11], int32_t day)
+{
+    tl_date_text(out, day);
+    return out;
+}
+
+int tl_id_order(const void *a, const void *b)
+{
+    return memcmp(a, b, TL_ID_BYTES);
+}
+
+char *tl_text_copy(const char *text)
+{
+    return text != NULL ? tl_mem_copy(text, strlen(text)) : NULL;
+}

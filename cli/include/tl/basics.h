@@ -1,0 +1,52 @@
+/* tl/basics.h -- the small functions that every folder of cli/ shares, and the C library's usual
+ * headers.  Pure, unless a function says that it allocates. */
+#ifndef TL_BASICS_H
+#define TL_BASICS_H
+
+#include "tl/bytes.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* sizeof, but the compiler refuses a pointer. */
+#define TL_ARRAY_BYTES(array)                                                                      \
+    (sizeof(array) + 0 * sizeof(char[1 - 2 * __builtin_types_compatible_p(                         \
+                                                 __typeof__(array), __typeof__(&(array)[0]))]))
+#define TL_COUNT(array) (sizeof(array) / sizeof(array)[0])
+
+/* These write into an array of char, and cut what does not fit. */
+#define TL_FORMAT(array, ...) ((void)snprintf(array, TL_ARRAY_BYTES(array), __VA_ARGS__))
+#define TL_COPY(array, text)  TL_FORMAT(array, "%s", text)
+
+/* ---- texts that live until the end of the block that names them ---- */
+
+#define TL_ID_TEXT_BYTES (2u * TL_ID_BYTES + 1u)
+/* The hex digits of an id, as the databases and the results have it. */
+#define TL_ID_TEXT(id) tl_id_text((char[TL_ID_TEXT_BYTES]){0}, id)
+/* YYYY-MM-DD, or "none". */
+#define TL_DATE(day) tl_day_text((char[11]){0}, day)
+
+const char *tl_id_text(char out[TL_ID_TEXT_BYTES], const struct tl_id *id);
+const char *tl_day_text(char out[11], int32_t day);
+
+/* ---- comparing ---- */
+
+static inline int64_t tl_lesser(int64_t a, int64_t b)
+{
+    return a < b ? a : b;
+}
+
+static inline bool tl_begins_with(const char *text, const char *start)
+{
+    return strncmp(text, start, strlen(start)) == 0;
+}
+
+/* For qsort and bsearch, over anything that begins with a struct tl_id. */
+int tl_id_order(const void *a, const void *b);
+
+/* A copy to free with tl_mem_free; NULL gives NULL. */
+char *tl_text_copy(const char *text);
+
+#endif
