@@ -112,15 +112,13 @@ static const char *busy(const struct tl_case *c, struct tl_outlook_case law)
 /* A campaign that was stopped before its first offer has bothered nobody. */
 static bool had_recent_campaign(struct picking *p, const struct tl_act_debt *debt)
 {
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&debt->c.id)),
-                                    tl_cell_int(p->today - TL_CAMPAIGN_APART_DAYS)};
-
     return tl_db_number(p->a.book->db,
                         "SELECT 1 FROM campaign m WHERE m.case_id = ? AND m.day > ? AND m.offers >"
                         " 0 AND (m.next_on IS NOT NULL OR EXISTS (SELECT 1 FROM answer t WHERE"
                         " t.case_id = m.case_id AND t.kind = 'settlement_offer' AND t.leaf >"
                         " m.leaf)) LIMIT 1",
-                        cells, 2, 0) != 0;
+                        TL_VALUES(TL_ID_TEXT(&debt->c.id), p->today - TL_CAMPAIGN_APART_DAYS),
+                        0) != 0;
 }
 
 static const char *too_old(struct picking *p, const struct tl_case *c)
@@ -257,7 +255,6 @@ enum tl_status tl_campaign_stop(struct tl_workspace *ws, const char *name, struc
 {
     const struct tl_body_record body = {tl_bytes_str(TL_CAMPAIGN_STOP_ACT), 0, TL_BYTES_NONE};
     const struct tl_target nobody = {.name = NULL};
-    const struct tl_cell cell = tl_cell_text(name);
     struct tl_action_session a;
     struct tl_json *row;
 
@@ -268,7 +265,8 @@ enum tl_status tl_campaign_stop(struct tl_workspace *ws, const char *name, struc
                     " l.author = c.owner))",
                 name);
     if (a.status == TL_OK &&
-        tl_db_number(a.book->db, "SELECT 1 FROM campaign WHERE name = ? LIMIT 1", &cell, 1, 0) == 0)
+        tl_db_number(a.book->db, "SELECT 1 FROM campaign WHERE name = ? LIMIT 1", TL_VALUES(name),
+                     0) == 0)
         tl_act_fail(&a, TL_ERR_NOT_FOUND, "campaign", "there is no campaign '%.64s'", name);
     tl_act_name(&a, "campaign", 0);
     for (size_t i = 0; i < a.debts; i++)

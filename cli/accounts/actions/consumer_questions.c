@@ -95,7 +95,7 @@ static const char *record_text(char out[TEXT_MAX], struct tl_action_session *a,
     if (tl_db_number(a->book->db,
                      "SELECT 1 FROM case_now c CROSS JOIN progress p WHERE c.case_id = ? AND"
                      " c.party <> 0 AND p.member IN (c.owner, c.holder)",
-                     (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&who.debt))}, 1, 0) == 0) {
+                     TL_VALUES(TL_ID_TEXT(&who.debt)), 0) == 0) {
         if (tl_people_closed_file(a->records, &who.debt, &data)) {
             describe(out, &data, who.number);
             tl_people_closed_file_free(&data);
@@ -140,12 +140,6 @@ static void add_likeness(struct tl_json *row, struct tl_records *records,
     tl_json_set_str(row, "unlike", unlike);
 }
 
-static bool take_number(void *out, const struct tl_db_row *row)
-{
-    tl_cell_copy(out, TEXT_MAX, row->cell);
-    return false;
-}
-
 static void add_side(struct tl_json *row, struct tl_action_session *a, struct tl_debtor_id who,
                      const char *const keys[3], const char *purpose)
 {
@@ -154,8 +148,8 @@ static void add_side(struct tl_json *row, struct tl_action_session *a, struct tl
     const struct tl_cell id = tl_cell_case(hex, &who.debt);
 
     (void)memcpy(text, hex, sizeof hex);
-    tl_db_few(a->book->db, "SELECT number FROM name WHERE case_id = ?", &id, 1,
-              &(struct tl_db_visitor){take_number, text});
+    TL_FIRST_ROW (found, a->book->db, "SELECT number FROM name WHERE case_id = ?", &id, 1)
+        tl_cell_copy(text, TEXT_MAX, found->cell);
     tl_json_set_str(row, keys[0], hex);
     tl_json_set_str(row, keys[1], text);
     tl_json_set_str(row, keys[2], record_text(text, a, who, purpose));
@@ -315,7 +309,7 @@ static enum tl_status undo(struct tl_workspace *ws, const struct tl_question *q,
         tl_db_number(book->db,
                      "SELECT 1 FROM case_now c CROSS JOIN progress p WHERE c.case_id = ? AND"
                      " c.party <> 0 AND p.member IN (c.owner, c.holder)",
-                     (const struct tl_cell[]){tl_cell_case(hex, &q->who.debt)}, 1, 0) == 0) {
+                     TL_VALUES(tl_cell_case(hex, &q->who.debt)), 0) == 0) {
         tl_warn(tl_workspace_listener(ws), NULL,
                 "the debt has left you, so its protections stay; ask its owner to undo them");
         return tl_casebook_status(book, why);

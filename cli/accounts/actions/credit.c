@@ -20,15 +20,14 @@ struct sibling {
     char *source;
 };
 
-static bool take_sibling(void *host, const struct tl_db_row *row)
+static void take_sibling(struct sibling *s, const struct tl_db_row *row)
 {
-    struct sibling *s = host;
-    struct tl_json *body = tl_book_body(s->a->book, &row->cell[0], row->cell[1].number);
+    struct tl_json *body =
+        tl_book_body(s->a->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
     const char *subject = tl_json_chars(tl_json_get(body, "subject"));
 
     s->has_subject = subject != NULL && tl_unhex(s->subject.b, TL_HASH_BYTES, subject);
     tl_json_free(body);
-    return false;
 }
 
 /* Only the lists of its own source speak for the new case. */
@@ -57,7 +56,6 @@ static void label(struct tl_action_session *a, const struct tl_act_debt *debt, c
 
 static struct tl_act_debt credit_debt(struct tl_action_session *a, const char *number)
 {
-    const struct tl_cell wanted = tl_cell_text(number);
     struct tl_act_debt debt = {.c = {.currency = a->currency, .opened_on = a->on}};
     char text[TL_ACT_REF + 16u];
     struct tl_hash hash;
@@ -67,7 +65,7 @@ static struct tl_act_debt credit_debt(struct tl_action_session *a, const char *n
     (void)memcpy(debt.c.id.b, hash.b, TL_ID_BYTES);
     TL_FORMAT(text, "credit-%02x%02x%02x%02x", hash.b[16], hash.b[17], hash.b[18], hash.b[19]);
     if (number == NULL ||
-        tl_db_number(a->book->db, "SELECT 1 FROM name WHERE number = ?", &wanted, 1, 0) != 0)
+        tl_db_number(a->book->db, "SELECT 1 FROM name WHERE number = ?", TL_VALUES(number), 0) != 0)
         number = text;
     debt.number = tl_mem_copy(number, strlen(number));
     return debt;
@@ -76,7 +74,6 @@ static struct tl_act_debt credit_debt(struct tl_action_session *a, const char *n
 size_t tl_act_credit_case(struct tl_action_session *a, const char *number)
 {
     const struct tl_case like = a->debt[a->debts - 1u].c;
-    const struct tl_cell leaf = tl_cell_int((int64_t)like.opened_leaf);
     const struct tl_act_debt debt = credit_debt(a, number);
     struct sibling sibling = {.a = a};
     struct tl_body_agreement body = {.debt_class = like.debt_class,
@@ -91,8 +88,9 @@ size_t tl_act_credit_case(struct tl_action_session *a, const char *number)
             a, TL_ERR_REFUSED, NULL,
             "only the creditor can hold credit that belongs to no invoice; name an invoice");
     tl_act_ask(a);
-    tl_db_few(a->book->db, "SELECT body, leaf FROM leaf WHERE leaf = ?", &leaf, 1,
-              &(struct tl_db_visitor){take_sibling, &sibling});
+    TL_FIRST_ROW (row, a->book->db, "SELECT body, leaf FROM leaf WHERE leaf = ?",
+                  TL_VALUES((int64_t)like.opened_leaf))
+        take_sibling(&sibling, row);
     tl_label_of(a->records, &like.id, &(struct tl_label_visitor){take_source, &sibling});
     if (sibling.has_subject)
         body.subject = tl_bytes(sibling.subject.b, TL_HASH_BYTES);

@@ -42,20 +42,22 @@ static void keep(struct reading *r, const struct tl_act_entry *entry)
     all->count += at == all->count;
 }
 
-static bool take(void *host, const struct tl_db_row *row)
+static void take(struct reading *r, const struct tl_db_row *row)
 {
-    struct reading *r = host;
-    struct tl_json *body = tl_book_body(r->a->book, &row->cell[0], row->cell[1].number);
+    struct tl_json *body =
+        tl_book_body(r->a->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
     const char *payment = tl_json_chars(tl_json_get(body, "payment"));
     const char *giver = tl_json_chars(tl_json_get(body, "from_case"));
     struct tl_act_entry entry = {.debt = r->debt};
-    bool counts = tl_date_parse(row->cell[2].bytes, &entry.on);
+    bool counts = tl_date_parse(tl_row_bytes(row, "date"), &entry.on);
 
-    text_of(entry.ref, &row->cell[3]);
+    text_of(entry.ref, tl_row_cell(row, "ref"));
     TL_COPY(entry.name, payment != NULL && payment[0] != '\0' ? payment : entry.ref);
-    entry.mine = tl_bytes_eq(row->cell[4].bytes, tl_bytes_str(tl_workspace_self(r->a->ws)));
-    entry.entered_today = row->cell[5].kind == TL_CELL_TEXT && row->cell[5].bytes.len >= 10 &&
-                          memcmp(row->cell[5].bytes.ptr, r->today, 10) >= 0;
+    entry.mine =
+        tl_bytes_eq(tl_row_bytes(row, "author"), tl_bytes_str(tl_workspace_self(r->a->ws)));
+    entry.entered_today = tl_row_cell(row, "recorded")->kind == TL_CELL_TEXT &&
+                          tl_row_bytes(row, "recorded").len >= 10 &&
+                          memcmp(tl_row_bytes(row, "recorded").ptr, r->today, 10) >= 0;
     (void)tl_json_number(
         tl_json_get(body, r->type == TL_ENTRY_TAKEN_OVER ? "paid_minor" : "amount_minor"),
         &entry.amount_minor);
@@ -74,22 +76,20 @@ static bool take(void *host, const struct tl_db_row *row)
     if (counts && entry.amount_minor >= 0)
         keep(r, &entry);
     tl_json_free(body);
-    return true;
 }
 
 static void read_type(struct reading *r, uint16_t type)
 {
     const struct tl_act_debt *debt = &r->a->debt[r->debt];
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&debt->c.id)),
-                                    tl_cell_int((int64_t)debt->c.opened_leaf),
-                                    tl_cell_text(tl_type_find(type)->name)};
 
     r->type = type;
-    tl_db_few(r->a->book->db,
-              "SELECT body, leaf, date, ref, author, recorded, (SELECT count(*) FROM review v WHERE"
-              " v.leaf = l.leaf AND v.answer = 'undone') FROM leaf l WHERE case_id = ? AND leaf > ?"
-              " AND type = ? AND void = 0 ORDER BY leaf",
-              cells, 3, &(struct tl_db_visitor){take, r});
+    TL_FEW_ROWS (
+        row, r->a->book->db,
+        "SELECT body, leaf, date, ref, author, recorded, (SELECT count(*) FROM review v WHERE"
+        " v.leaf = l.leaf AND v.answer = 'undone') FROM leaf l WHERE case_id = ? AND leaf > ?"
+        " AND type = ? AND void = 0 ORDER BY leaf",
+        TL_VALUES(TL_ID_TEXT(&debt->c.id), (int64_t)debt->c.opened_leaf, tl_type_find(type)->name))
+        take(r, row);
 }
 
 struct tl_act_entries tl_act_entries(struct tl_action_session *a, uint16_t type)

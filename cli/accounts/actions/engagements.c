@@ -77,21 +77,19 @@ struct listing {
     char since[TL_MEMBERS_MAX][TL_MEMBERS_MAX][TL_DATE_TEXT];
 };
 
-/* author, date, body, leaf */
-static bool see_engagement(void *host, const struct tl_db_row *row)
+static bool see_engagement(struct listing *l, const struct tl_db_row *row)
 {
-    struct listing *l = host;
-    struct tl_json *body = tl_book_body(l->book, &row->cell[2], row->cell[3].number);
+    struct tl_json *body = tl_book_body(l->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
     const uint32_t service = place_of(l->names, tl_json_chars(tl_json_get(body, "member")));
     char author[TL_MEMBER_ID_MAX + 1];
     uint32_t client;
 
-    tl_cell_copy(author, sizeof author, &row->cell[0]);
+    TL_ROW_COPY(author, row, "author");
     client = place_of(l->names, author);
     if (client < TL_MEMBERS_MAX && service < TL_MEMBERS_MAX) {
         l->since[client][service][0] = '\0';
         if (tl_json_get_bool(body, "active"))
-            tl_cell_copy(l->since[client][service], TL_DATE_TEXT, &row->cell[1]);
+            tl_cell_copy(l->since[client][service], TL_DATE_TEXT, tl_row_cell(row, "date"));
     }
     tl_json_free(body);
     return body != NULL;
@@ -100,14 +98,12 @@ static bool see_engagement(void *host, const struct tl_db_row *row)
 /* What the service recorded as neither owner nor holder. */
 static int64_t entries_of(const struct listing *l, struct tl_bytes self, struct tl_bytes service)
 {
-    const struct tl_cell cells[] = {tl_cell_bytes(service), tl_cell_bytes(self),
-                                    tl_cell_bytes(self)};
-
     return tl_db_number(l->book->db,
                         "SELECT count(*) FROM leaf l JOIN case_now c ON c.case_id = l.case_id WHERE"
                         " l.kind = 'entry' AND l.void = 0 AND l.author = ? AND (c.owner = ? OR"
                         " c.holder = ?) AND l.author NOT IN (c.owner, c.holder)",
-                        cells, TL_COUNT(cells), 0);
+                        TL_VALUES(tl_cell_bytes(service), tl_cell_bytes(self), tl_cell_bytes(self)),
+                        0);
 }
 
 /* NULL: there is nothing to say of that pair. */
@@ -157,10 +153,12 @@ enum tl_status tl_engagements(struct tl_workspace *ws, struct tl_sink *sink, str
     l.self = place_of(l.names, ws->key.member);
     if (l.self == TL_MEMBERS_MAX)
         return tl_why_set(why, TL_ERR_DENIED, "the key is not that of a member");
-    tl_db_each(l.book->db,
-               "SELECT author, date, body, leaf FROM leaf WHERE case_id IS NULL AND"
-               " type = 'ENGAGEMENT' AND void = 0 ORDER BY leaf",
-               NULL, 0, &(struct tl_db_visitor){see_engagement, &l});
+    TL_EACH_ROW (row, l.book->db,
+                 "SELECT author, date, body, leaf FROM leaf WHERE case_id IS NULL AND"
+                 " type = 'ENGAGEMENT' AND void = 0 ORDER BY leaf",
+                 NULL, 0)
+        if (!see_engagement(&l, row))
+            break;
     rows = tl_json_array();
     for (uint32_t other = 0; other < TL_MEMBERS_MAX; other++) {
         row_add(rows, row_of(&l, l.self, other));

@@ -99,9 +99,7 @@ static void find(struct review *r)
 
     r->listed = true;
     for (size_t i = 0; i < holds.count; i++)
-        tl_db_few(db, DEBTS "(?)",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&holds.item[i].debt))}, 1,
-                  &visitor);
+        tl_db_few(db, DEBTS "(?)", TL_VALUES(TL_ID_TEXT(&holds.item[i].debt)), &visitor);
     tl_mem_free(holds.item);
     r->listed = false;
     if (r->since_leaf == 0)
@@ -189,8 +187,7 @@ static enum tl_status keep(struct review *r, struct tl_why *why)
     tl_json_free(texts);
     if (status != TL_OK)
         return status;
-    (void)tl_db_run(r->gate.records->db, "UPDATE fee_review SET leaf = ?",
-                    (const struct tl_cell[]){tl_cell_int(r->next_leaf)}, 1);
+    (void)tl_db_run(r->gate.records->db, "UPDATE fee_review SET leaf = ?", TL_VALUES(r->next_leaf));
     return tl_db_status(r->gate.records->db, why);
 }
 

@@ -78,19 +78,15 @@ bool tl_act_is_numbered(const struct tl_act_debt *debt, const char *ref)
             tl_bytes_eq(tl_bytes(first + 1, (size_t)(last - first - 1)), tl_bytes_str(ref)));
 }
 
-static bool take_day(void *host, const struct tl_db_row *row)
-{
-    return !tl_date_parse(row->cell[0].bytes, host);
-}
-
 /* That may be after the last day that was closed. */
 int32_t tl_act_billed_on(const struct tl_action_session *a, const struct tl_case *c)
 {
-    const struct tl_cell leaf = tl_cell_int((int64_t)c->opened_leaf);
     int32_t listed_on = c->came_on;
 
-    tl_db_few(a->book->db, "SELECT date FROM leaf WHERE leaf = ? AND ref LIKE 'list/%'", &leaf, 1,
-              &(struct tl_db_visitor){take_day, &listed_on});
+    TL_FEW_ROWS (row, a->book->db, "SELECT date FROM leaf WHERE leaf = ? AND ref LIKE 'list/%'",
+                 TL_VALUES((int64_t)c->opened_leaf))
+        if (tl_date_parse(tl_row_bytes(row, "date"), &listed_on))
+            break;
     return listed_on;
 }
 

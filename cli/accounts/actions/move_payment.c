@@ -177,9 +177,8 @@ static void copy_sightings(struct moving *m)
     for (size_t i = 0; i < a->debts; i++)
         if (m->had[i] > 0)
             tl_sightings_where(a->records->db, "case_id = ? AND payment = ? AND kind = 'payment'",
-                               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&a->debt[i].c.id)),
-                                                        tl_cell_text(m->name)},
-                               2, &(struct tl_sighting_visitor){take_row, m});
+                               TL_VALUES(TL_ID_TEXT(&a->debt[i].c.id), m->name),
+                               &(struct tl_sighting_visitor){take_row, m});
     for (size_t i = 0; i < m->rows; i++)
         put_rows(m, m->row[i]);
     a->status = tl_records_commit(a->records->db, a->why);
@@ -298,12 +297,6 @@ void tl_move_payment(struct tl_workspace *ws, const struct tl_id *case_id, const
 
 /* ---- making room ---- */
 
-static bool take_name(void *host, const struct tl_db_row *row)
-{
-    tl_cell_copy(host, TL_ACT_REF, &row->cell[0]);
-    return false;
-}
-
 /* It keeps what its invoices still need, and the rest goes to the oldest undisputed ones. */
 static bool divide_again(struct moving *m, const struct tl_id *case_id)
 {
@@ -330,18 +323,18 @@ void tl_move_payment_aside(struct tl_workspace *ws, const struct tl_id *case_id)
 {
     static const struct tl_target target = {.name = ""};
     char name[TL_ACT_REF] = "";
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(case_id));
     struct moving m = {.name = name, .aside = true};
     struct tl_why why = {0};
 
     if (tl_sightings_exist(ws->records.db))
-        tl_db_few(
-            ws->records.db,
+        TL_FIRST_ROW (
+            row, ws->records.db,
             "SELECT payment FROM sighting WHERE case_id = ? AND kind = 'payment' GROUP BY payment"
             " HAVING max(CASE WHEN route = 'bank' THEN 0 ELSE named END) = 0 AND"
             " min(CASE WHEN route = 'bank' THEN 1 ELSE linked END) = 0 ORDER BY max(day) DESC, "
             "payment",
-            &cell, 1, &(struct tl_db_visitor){take_name, name});
+            TL_VALUES(TL_ID_TEXT(case_id)))
+            tl_cell_copy(name, TL_ACT_REF, tl_row_cell(row, "payment"));
     if (name[0] == '\0')
         return;
     tl_act_open(&m.a, ws, &target, &why);

@@ -62,7 +62,6 @@ static enum tl_status read_notes(struct tl_action_session *a, const struct tl_ac
                                  struct notes *notes, struct tl_json *rows)
 {
     const struct tl_vault_query query = {debt->c.id, tl_bytes_str("notes")};
-    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debt->c.id));
     struct tl_personal data;
     struct tl_json *field;
     enum tl_status status;
@@ -71,7 +70,7 @@ static enum tl_status read_notes(struct tl_action_session *a, const struct tl_ac
         .stored = tl_db_number(a->book->db,
                                "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'VAULT_PUT'"
                                " AND void = 0",
-                               &id, 1, 0) > 0};
+                               TL_VALUES(TL_ID_TEXT(&debt->c.id)), 0) > 0};
     if (!notes->stored)
         return tl_casebook_status(a->book, a->why);
     status = tl_ask_vault_get(a->ws->client, &query, &data, a->why);

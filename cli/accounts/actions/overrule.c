@@ -35,22 +35,21 @@ struct planning {
     bool found;
 };
 
-/* leaf, type, author, ref, body */
-static bool take_entry(void *host, const struct tl_db_row *row)
+static void take_entry(struct planning *p, const struct tl_db_row *row)
 {
-    struct planning *p = host;
-    const struct tl_type_info *type = tl_type_named(row->cell[1].bytes);
-    struct tl_json *said = tl_book_body(p->a->book, &row->cell[4], row->cell[0].number);
-    struct tl_body_overrule body = {.entry_leaf = (uint64_t)row->cell[0].number,
+    const struct tl_type_info *type = tl_type_named(tl_row_bytes(row, "type"));
+    struct tl_json *said =
+        tl_book_body(p->a->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+    struct tl_body_overrule body = {.entry_leaf = (uint64_t)tl_row_int(row, "leaf"),
                                     .about = type != NULL ? type->code : 0,
-                                    .member = row->cell[2].bytes,
+                                    .member = tl_row_bytes(row, "author"),
                                     .note = tl_bytes_str(p->reason)};
     const bool reversal = body.about == TL_ENTRY_PAYMENT_REVERSAL;
 
     if (reversal || body.about == TL_ENTRY_PAYMENT || body.about == TL_ENTRY_PAYMENT_SHARE) {
         body.payment = tl_bytes_str(tl_json_get_str(said, "payment"));
-        if (body.payment.len == 0 && row->cell[3].kind == TL_CELL_TEXT)
-            body.payment = row->cell[3].bytes;
+        if (body.payment.len == 0 && tl_row_cell(row, "ref")->kind == TL_CELL_TEXT)
+            body.payment = tl_row_bytes(row, "ref");
         body.amount_minor = tl_json_get_int(said, reversal ? "fee_minor" : "amount_minor");
     } else if (body.about == TL_ENTRY_REFUND_PAID) {
         body.amount_minor = tl_json_get_int(said, "amount_minor");
@@ -64,19 +63,17 @@ static bool take_entry(void *host, const struct tl_db_row *row)
     tl_act_add(p->a, p->step,
                tl_act_has_ref(p->a, p->step.debt, p->step.type, p->step.ref) ? NULL : &body);
     tl_json_free(said);
-    return false;
 }
 
 static void overrule(struct planning *p, int64_t leaf)
 {
-    const struct tl_cell cell = tl_cell_int(leaf);
-
     p->step.type = TL_ENTRY_OVERRULE;
     name_answer(&p->step, "undo", leaf);
-    tl_db_few(
-        p->a->book->db,
+    TL_FIRST_ROW (
+        row, p->a->book->db,
         "SELECT leaf, type, author, ref, body FROM leaf WHERE leaf = ? AND author IS NOT NULL",
-        &cell, 1, &(struct tl_db_visitor){take_entry, p});
+        TL_VALUES(leaf))
+        take_entry(p, row);
     if (p->a->status == TL_OK)
         p->a->status = tl_casebook_status(p->a->book, p->a->why);
     if (!p->found)
@@ -93,24 +90,6 @@ void tl_act_overrule(struct tl_action_session *a, size_t debt, int64_t leaf, con
 
 #define DISCHARGES_MAX 64u
 
-struct discharges {
-    struct tl_casebook *book;
-    uint8_t debtor;
-    int64_t leaf[DISCHARGES_MAX];
-    size_t count;
-};
-
-static bool take_discharge(void *host, const struct tl_db_row *row)
-{
-    struct discharges *all = host;
-    struct tl_json *body = tl_book_body(all->book, &row->cell[1], row->cell[0].number);
-
-    if (tl_json_get_bool(body, "in_scope") && tl_json_get_int(body, "debtor") == all->debtor)
-        all->leaf[all->count++] = row->cell[0].number;
-    tl_json_free(body);
-    return all->count < DISCHARGES_MAX;
-}
-
 static bool is_discharged(const struct tl_case *c, uint8_t debtor)
 {
     struct tl_facets *facets = tl_mem_new(1, sizeof *facets);
@@ -125,17 +104,27 @@ static bool is_discharged(const struct tl_case *c, uint8_t debtor)
 static void discharges_plan(struct tl_action_session *a, size_t debt, uint8_t debtor,
                             const char *reason)
 {
-    struct discharges all = {.book = a->book, .debtor = debtor};
-    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&a->debt[debt].c.id));
+    int64_t leaf[DISCHARGES_MAX] = {0};
+    size_t count = 0;
 
-    tl_db_few(a->book->db,
-              "SELECT l.leaf, l.body FROM leaf l WHERE l.case_id = ? AND l.type ="
-              " 'BANKRUPTCY_DISCHARGED' AND l.void = 0 AND NOT EXISTS (SELECT 1 FROM review v WHERE"
-              " v.leaf = l.leaf AND v.answer = 'undone') ORDER BY l.leaf DESC",
-              &id, 1, &(struct tl_db_visitor){take_discharge, &all});
-    for (size_t i = 0; i < all.count; i++)
+    TL_FEW_ROWS (
+        row, a->book->db,
+        "SELECT l.leaf, l.body FROM leaf l WHERE l.case_id = ? AND l.type ="
+        " 'BANKRUPTCY_DISCHARGED' AND l.void = 0 AND NOT EXISTS (SELECT 1 FROM review v WHERE"
+        " v.leaf = l.leaf AND v.answer = 'undone') ORDER BY l.leaf DESC",
+        TL_VALUES(TL_ID_TEXT(&a->debt[debt].c.id))) {
+        struct tl_json *body =
+            tl_book_body(a->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+
+        if (tl_json_get_bool(body, "in_scope") && tl_json_get_int(body, "debtor") == debtor)
+            leaf[count++] = tl_row_int(row, "leaf");
+        tl_json_free(body);
+        if (count >= DISCHARGES_MAX)
+            break;
+    }
+    for (size_t i = 0; i < count; i++)
         overrule(&(struct planning){a, {.debt = debt, .what = "undo discharge"}, reason, false},
-                 all.leaf[i]);
+                 leaf[i]);
 }
 
 static void read_again(struct tl_action_session *a, struct tl_act_debt *debt)

@@ -146,7 +146,7 @@ static bool alert_voids(const char *reason)
 
 static void take_finding(struct judging *j, const struct tl_db_row *row)
 {
-    const char *type = (const char *)row->cell[0].bytes.ptr;
+    const char *type = (const char *)tl_row_bytes(row, "type").ptr;
     const bool alert = strcmp(type, "ALERT") == 0;
     const bool violation = strcmp(type, "VIOLATION") == 0;
     struct tl_json *body;
@@ -156,7 +156,7 @@ static void take_finding(struct judging *j, const struct tl_db_row *row)
         (!alert && !violation && strcmp(type, "DENIED") != 0 && strcmp(type, "DUPLICATE") != 0 &&
          strcmp(type, "DEFERRED") != 0))
         return;
-    body = tl_book_body(j->a->book, &row->cell[2], row->cell[3].number);
+    body = tl_book_body(j->a->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
     reason = tl_json_chars(tl_json_get(body, "why"));
     if (reason == NULL)
         reason = "the block was full; try again";
@@ -165,39 +165,33 @@ static void take_finding(struct judging *j, const struct tl_db_row *row)
     else if (!alert || alert_voids(reason))
         j->step->outcome = TL_STEP_DENIED;
     if (!alert)
-        tl_cell_copy(j->step->rule, sizeof j->step->rule, &row->cell[5]);
+        TL_ROW_COPY(j->step->rule, row, "rule");
     tl_mem_free(j->step->reason);
     j->step->reason = tl_mem_copy(reason, strlen(reason));
     tl_json_free(body);
-}
-
-/* An entry's decisions follow it at once. */
-static bool take_leaf(void *host, const struct tl_db_row *row)
-{
-    struct judging *j = host;
-
-    if (!j->found) {
-        j->found = tl_bytes_eq(row->cell[1].bytes, tl_bytes_str(j->step->ref)) &&
-                   tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(tl_type_find(j->step->type)->name));
-        return true;
-    }
-    if (!tl_bytes_eq(row->cell[4].bytes, tl_bytes_str("decision")))
-        return false;
-    take_finding(j, row);
-    return true;
 }
 
 static void judge(struct tl_action_session *a, struct tl_act_step *step, const uint64_t span[2])
 {
     static const char unknown[] = "the ledger does not show it on this case";
     struct judging j = {a, step, false};
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&a->debt[step->debt].c.id)),
-                                    tl_cell_int((int64_t)span[0]), tl_cell_int((int64_t)span[1])};
 
-    tl_db_few(a->book->db,
-              "SELECT type, ref, body, leaf, kind, rule FROM leaf WHERE case_id = ? AND leaf >= ?"
-              " AND leaf < ? ORDER BY leaf",
-              cells, 3, &(struct tl_db_visitor){take_leaf, &j});
+    /* An entry's decisions follow it at once. */
+    TL_FEW_ROWS (
+        row, a->book->db,
+        "SELECT type, ref, body, leaf, kind, rule FROM leaf WHERE case_id = ? AND leaf >= ?"
+        " AND leaf < ? ORDER BY leaf",
+        TL_VALUES(TL_ID_TEXT(&a->debt[step->debt].c.id), (int64_t)span[0], (int64_t)span[1])) {
+        if (!j.found) {
+            j.found = tl_bytes_eq(tl_row_bytes(row, "ref"), tl_bytes_str(j.step->ref)) &&
+                      tl_bytes_eq(tl_row_bytes(row, "type"),
+                                  tl_bytes_str(tl_type_find(j.step->type)->name));
+            continue;
+        }
+        if (!tl_bytes_eq(tl_row_bytes(row, "kind"), tl_bytes_str("decision")))
+            break;
+        take_finding(&j, row);
+    }
     if (!j.found) {
         step->outcome = TL_STEP_DENIED;
         step->reason = tl_mem_copy(unknown, sizeof unknown - 1u);

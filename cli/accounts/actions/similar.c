@@ -104,22 +104,22 @@ static void hash_place(struct tl_hash *out, const struct tl_work_person *person)
     tl_wipe(room, sizeof room);
 }
 
-static bool take(void *host, const struct tl_db_row *row)
+static bool take(struct search *s, const struct tl_db_row *row)
 {
-    struct search *s = host;
     struct tl_work_person person;
     struct someone one = {.trait_at = 0};
     struct tl_why cause = {0};
     struct tl_id id;
     enum tl_status status = TL_ERR_CORRUPT;
 
-    if (tl_unhex(id.b, sizeof id.b, (const char *)row->cell[1].bytes.ptr))
+    if (tl_unhex(id.b, sizeof id.b, (const char *)tl_row_bytes(row, "one").ptr))
         status = tl_work_person_read(&person, s->a->ws->client, &id, "customer-similar", &cause);
     if (status != TL_OK && status != TL_ERR_NOT_FOUND)
         tl_act_fail(s->a, status, NULL, "cannot read a customer's name: %s", cause.text);
     if (status != TL_OK)
         return s->a->status == TL_OK;
-    one.customer = tl_mem_copy((const char *)row->cell[0].bytes.ptr, row->cell[0].bytes.len);
+    one.customer = tl_mem_copy((const char *)tl_row_bytes(row, "known_as").ptr,
+                               tl_row_bytes(row, "known_as").len);
     one.name = tl_mem_copy(person.name, strlen(person.name));
     one.words = plain_words(person.name);
     hash_words(&one.trait[NAME], one.words);
@@ -311,7 +311,9 @@ enum tl_status tl_customer_similar(struct tl_workspace *ws, struct tl_sink *sink
         tl_act_fail(&a, TL_ERR_LIMIT, NULL, "the search is limited to %u customers",
                     TL_SIMILAR_CUSTOMERS_MAX);
     else
-        tl_db_each(a.book->db, CUSTOMERS, &member, 1, &(struct tl_db_visitor){take, &s});
+        TL_EACH_ROW (row, a.book->db, CUSTOMERS, &member, 1)
+            if (!take(&s, row))
+                break;
     if (a.status == TL_OK)
         a.status = tl_casebook_status(a.book, why);
     if (a.status == TL_OK)

@@ -128,34 +128,27 @@ struct ending {
     int64_t amount;      /* 0 equals any */
 };
 
-static bool compare_end(void *host, const struct tl_db_row *row)
-{
-    const struct ending *e = host;
-    struct tl_json *body = tl_book_body(e->a->book, &row->cell[0], row->cell[1].number);
-    const char *outcome = tl_json_chars(tl_json_get(body, "outcome"));
-    const int64_t corrected = tl_json_get_int(body, "corrected_minor");
-    const bool in_books = corrected == 0 && tl_json_has_str(body, "outcome", "upheld_part");
-
-    if (outcome == NULL || strncmp(outcome, e->outcome, strlen(e->outcome)) != 0 ||
-        (e->amount != 0 && e->amount != corrected && !in_books))
-        tl_act_fail(e->a, TL_ERR_CONFLICT, "ref",
-                    "reference '%s' is already recorded, with another outcome or amount",
-                    e->a->ref);
-    tl_json_free(body);
-    return false;
-}
-
 /* The dispute is gone, so the entry cannot be made again and compared. */
 static void repeat_end(struct ending e, struct tl_act_step step)
 {
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&e.a->debt[step.debt].c.id)),
-                                    tl_cell_text(e.a->ref),
-                                    tl_cell_text(tl_workspace_self(e.a->ws))};
+    TL_FIRST_ROW (
+        row, e.a->book->db,
+        "SELECT body, leaf FROM leaf WHERE case_id = ? AND ref = ? AND author = ? AND"
+        " type = 'DISPUTE_RESOLVED' AND void = 0 ORDER BY leaf DESC",
+        TL_VALUES(TL_ID_TEXT(&e.a->debt[step.debt].c.id), e.a->ref, tl_workspace_self(e.a->ws))) {
+        struct tl_json *body =
+            tl_book_body(e.a->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+        const char *outcome = tl_json_chars(tl_json_get(body, "outcome"));
+        const int64_t corrected = tl_json_get_int(body, "corrected_minor");
+        const bool in_books = corrected == 0 && tl_json_has_str(body, "outcome", "upheld_part");
 
-    tl_db_few(e.a->book->db,
-              "SELECT body, leaf FROM leaf WHERE case_id = ? AND ref = ? AND author = ? AND"
-              " type = 'DISPUTE_RESOLVED' AND void = 0 ORDER BY leaf DESC",
-              cells, 3, &(struct tl_db_visitor){compare_end, &e});
+        if (outcome == NULL || strncmp(outcome, e.outcome, strlen(e.outcome)) != 0 ||
+            (e.amount != 0 && e.amount != corrected && !in_books))
+            tl_act_fail(e.a, TL_ERR_CONFLICT, "ref",
+                        "reference '%s' is already recorded, with another outcome or amount",
+                        e.a->ref);
+        tl_json_free(body);
+    }
     if (e.a->status == TL_OK)
         e.a->status = tl_casebook_status(e.a->book, e.a->why);
     tl_act_add(e.a, step, NULL);

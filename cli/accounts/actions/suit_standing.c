@@ -122,23 +122,18 @@ static void take_law(struct tl_suit_standing *s, struct tl_casebook *book,
         s->missing = tl_blocker_sentence(bar.undecided);
 }
 
-static bool take_approval(void *host, const struct tl_db_row *row)
-{
-    char cause[80];
-    struct tl_json *body = tl_json_parse(row->cell[0].bytes, cause, sizeof cause);
-
-    copy_place(host, tl_bytes_str(tl_json_get_str(body, "venue")));
-    tl_json_free(body);
-    return true;
-}
-
 static void read_approval(struct tl_action_session *a, struct tl_suit_standing *s)
 {
-    tl_db_few(a->book->db,
-              "SELECT body FROM leaf WHERE case_id = ? AND void = 0 AND type = 'LEGAL_RELEASE'"
-              " ORDER BY leaf DESC LIMIT 1",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&a->debt[0].c.id))}, 1,
-              &(struct tl_db_visitor){take_approval, s->approved_in});
+    TL_FEW_ROWS (row, a->book->db,
+                 "SELECT body FROM leaf WHERE case_id = ? AND void = 0 AND type = 'LEGAL_RELEASE'"
+                 " ORDER BY leaf DESC LIMIT 1",
+                 TL_VALUES(TL_ID_TEXT(&a->debt[0].c.id))) {
+        char cause[80];
+        struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+
+        copy_place(s->approved_in, tl_bytes_str(tl_json_get_str(body, "venue")));
+        tl_json_free(body);
+    }
 }
 
 void tl_suit_standing_read(struct tl_action_session *a, struct tl_suit_standing *out)

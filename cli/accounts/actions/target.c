@@ -101,9 +101,8 @@ static void read_case(struct tl_action_session *a, struct tl_act_debt *debt,
                                     !is_also_meant(a, &debt->c));
 }
 
-static bool take_debt(void *host, const struct tl_db_row *row)
+static bool take_debt(struct tl_action_session *a, const struct tl_db_row *row)
 {
-    struct tl_action_session *a = host;
     struct tl_act_debt debt = {.record = NULL};
 
     read_case(a, &debt, row);
@@ -166,7 +165,9 @@ void tl_act_load(struct tl_action_session *a, const char *condition, const char 
               " c.case_id, c.currency, CASE WHEN %s THEN 1 ELSE 0 END, c.owner FROM case_now c LEFT"
               " JOIN name n ON n.case_id = c.case_id WHERE (%s <> 0 OR %s) AND %s",
               readable, former, readable, former, condition);
-    tl_db_each(a->book->db, sql, &cell, value != NULL, &(struct tl_db_visitor){take_debt, a});
+    TL_EACH_ROW (row, a->book->db, sql, &cell, value != NULL)
+        if (!take_debt(a, row))
+            break;
     if (a->status == TL_OK)
         a->status = tl_casebook_status(a->book, a->why);
     if (a->debts > 1)
@@ -192,39 +193,30 @@ void tl_act_open(struct tl_action_session *a, struct tl_workspace *ws,
         a->self = UINT8_MAX;
 }
 
-struct creditors {
-    const struct tl_action_session *a;
-    bool several;
-};
-
-static bool take_creditor(void *host, const struct tl_db_row *row)
-{
-    struct creditors *found = host;
-    struct tl_id id;
-
-    found->several = tl_cell_to_case(&id, &row->cell[0]) &&
-                     last_owner(found->a, &id, &row->cell[1]) != found->a->debt[0].c.owner;
-    return !found->several;
-}
-
 /* Debts that have left the member count too: their debtor may still pay or call. */
 static bool is_shared(struct tl_action_session *a)
 {
-    struct creditors found = {a, false};
+    bool several = false;
 
     for (size_t i = 1; i < a->debts; i++)
         if (a->debt[i].c.owner != a->debt[0].c.owner)
             return true;
     if (tl_is_guest(a->self)) /* it has one creditor */
         return false;
-    tl_db_each(a->book->db,
-               "SELECT c.case_id, c.owner FROM name n CROSS JOIN case_now c WHERE c.case_id ="
-               " n.case_id AND n.customer = ? AND coalesce(c.undone, 0) = 0 AND"
-               " ((c.party <> 0 AND c.owner = ?) OR " TL_BOOK_WAS_PLACED ")",
-               (const struct tl_cell[]){tl_cell_text(a->customer), tl_cell_text(a->ws->key.member)},
-               2, &(struct tl_db_visitor){take_creditor, &found});
+    TL_EACH_ROW (row, a->book->db,
+                 "SELECT c.case_id, c.owner FROM name n CROSS JOIN case_now c WHERE c.case_id ="
+                 " n.case_id AND n.customer = ? AND coalesce(c.undone, 0) = 0 AND"
+                 " ((c.party <> 0 AND c.owner = ?) OR " TL_BOOK_WAS_PLACED ")",
+                 TL_VALUES(a->customer, a->ws->key.member)) {
+        struct tl_id id;
+
+        several = tl_cell_to_case(&id, tl_row_cell(row, "case_id")) &&
+                  last_owner(a, &id, tl_row_cell(row, "owner")) != a->debt[0].c.owner;
+        if (several)
+            break;
+    }
     a->status = tl_casebook_status(a->book, a->why);
-    return found.several;
+    return several;
 }
 
 static void load_numbered(struct tl_action_session *a, const char *number)
@@ -247,10 +239,8 @@ static uint32_t likely_owner(const struct tl_action_session *a)
 
 static bool is_customer(const struct tl_action_session *a, const char *number)
 {
-    const struct tl_cell cell = tl_cell_text(number);
-
-    return tl_db_number(a->book->db, "SELECT 1 FROM name WHERE customer = ? LIMIT 1", &cell, 1,
-                        0) != 0;
+    return tl_db_number(a->book->db, "SELECT 1 FROM name WHERE customer = ? LIMIT 1",
+                        TL_VALUES(number), 0) != 0;
 }
 
 static void load_customer(struct tl_action_session *a)
@@ -301,7 +291,6 @@ static void load_invoice(struct tl_action_session *a)
 
 static bool is_invoice_too(const struct tl_action_session *a)
 {
-    const struct tl_cell name = tl_cell_text(a->target->name);
     struct tl_named_party creditor;
     const char *number = tl_creditors_number(a->ws, a->target->name, &creditor);
 
@@ -312,13 +301,11 @@ static bool is_invoice_too(const struct tl_action_session *a)
                    "SELECT count(*) FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
                    " c.party <> 0 AND n.number = ? AND c.owner = ? AND coalesce(n.customer, '') <> "
                    "?",
-                   (const struct tl_cell[]){tl_cell_text(number), tl_cell_text(creditor.id),
-                                            tl_cell_text(a->customer)},
-                   3, 0) > 0;
+                   TL_VALUES(number, creditor.id, a->customer), 0) > 0;
     return tl_db_number(a->book->db,
                         "SELECT count(*) FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
                         " c.party <> 0 AND n.number = ?",
-                        &name, 1, 0) > 0;
+                        TL_VALUES(a->target->name), 0) > 0;
 }
 
 void tl_act_begin(struct tl_action_session *a, struct tl_workspace *ws,

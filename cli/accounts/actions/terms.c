@@ -31,13 +31,12 @@ static int64_t void_credit(struct tl_action_session *a)
 static void check_canceled(struct tl_action_session *a)
 {
     char money[TL_MONEY_TEXT];
-    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&a->debt[0].c.id));
     int64_t kept;
 
     if (tl_db_number(a->book->db,
                      "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'CANCEL_DEBT' AND"
                      " void = 0",
-                     &id, 1, 0) > 0)
+                     TL_VALUES(TL_ID_TEXT(&a->debt[0].c.id)), 0) > 0)
         return;
     kept = tl_act_put_in(a) + tl_case_net(&a->debt[0].c);
     if (kept > 0)

@@ -37,30 +37,21 @@ static uint64_t hash_of(const char *name)
     return tl_get_u64be(hash.b);
 }
 
-struct search {
-    uint64_t hash;
-    struct opening *opening;
-};
-
-static bool match_name(void *host, const struct tl_db_row *row)
-{
-    const struct search *search = host;
-    const struct tl_bytes name = row->cell[0].bytes;
-
-    TL_FORMAT(search->opening->name, "%.*s", (int)name.len,
-              name.len > 0 ? (const char *)name.ptr : "");
-    return hash_of(search->opening->name) != search->hash;
-}
-
 /* By hash and not by leaf: a verification that came back opens its dispute under a new one. */
 static struct opening opening_of(struct tl_action_session *a, size_t debt, uint64_t hash)
 {
     struct opening opening = {.request = hash == hash_of("original creditor")};
-    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&a->debt[debt].c.id));
 
     if (!opening.request)
-        tl_db_each(a->book->db, "SELECT name FROM dispute WHERE case_id = ?", &id, 1,
-                   &(struct tl_db_visitor){match_name, &(struct search){hash, &opening}});
+        TL_EACH_ROW (row, a->book->db, "SELECT name FROM dispute WHERE case_id = ?",
+                     TL_VALUES(TL_ID_TEXT(&a->debt[debt].c.id))) {
+            const struct tl_bytes name = tl_row_bytes(row, "name");
+
+            TL_FORMAT(opening.name, "%.*s", (int)name.len,
+                      name.len > 0 ? (const char *)name.ptr : "");
+            if (hash_of(opening.name) == hash)
+                break;
+        }
     return opening;
 }
 

@@ -70,10 +70,9 @@ static struct seeing seen(const struct tl_action_session *a, const struct tl_act
                           const char *kind)
 {
     struct seeing seeing = {.ref = a->target->ref, .own = own_route(a)};
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&a->debt[one->debt].c.id)),
-                                    tl_cell_text(one->name), tl_cell_text(kind)};
 
-    tl_sightings_where(a->records->db, "case_id = ? AND payment = ? AND kind = ?", cells, 3,
+    tl_sightings_where(a->records->db, "case_id = ? AND payment = ? AND kind = ?",
+                       TL_VALUES(TL_ID_TEXT(&a->debt[one->debt].c.id), one->name, kind),
                        &(struct tl_sighting_visitor){see, &seeing});
     return seeing;
 }
@@ -110,8 +109,6 @@ static struct tl_returnable returned_of(const struct tl_action_session *a,
                                         const struct tl_paid_part *part, int64_t amount)
 {
     struct tl_returnable known = {TL_SIGN_NONE, part->known.on, .back_on = part->known.returned_on};
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&part->case_id)),
-                                    tl_cell_text(part->name)};
 
     if (part->known.returned_on == 0 || part->currency != a->currency)
         return known;
@@ -119,7 +116,8 @@ static struct tl_returnable returned_of(const struct tl_action_session *a,
         amount -= tl_paid_parts_belong(part, &parts->part[i]) ? parts->part[i].known.minor : 0;
     if (amount == 0)
         tl_sightings_where(a->records->db, "case_id = ? AND payment = ? AND kind = 'reversal'",
-                           cells, 2, &(struct tl_sighting_visitor){see_reversal, &known});
+                           TL_VALUES(TL_ID_TEXT(&part->case_id), part->name),
+                           &(struct tl_sighting_visitor){see_reversal, &known});
     return known;
 }
 

@@ -22,20 +22,6 @@ struct written {
     int64_t minor; /* 0: none was found */
 };
 
-static bool take_written(void *host, const struct tl_db_row *row)
-{
-    struct written *w = host;
-
-    tl_cell_copy(w->ref, sizeof w->ref, &row->cell[0]);
-    if ((w->wanted_ref != NULL && strcmp(w->wanted_ref, w->ref) != 0) ||
-        (w->wanted_minor != 0 && w->wanted_minor != -row->cell[2].number) ||
-        !tl_act_has_ref(w->a, 0, TL_ENTRY_ADJUSTMENT, w->ref))
-        return true;
-    w->on = (int32_t)row->cell[1].number;
-    w->minor = -row->cell[2].number;
-    return false;
-}
-
 /* The newest that fits. */
 static struct written written_find(struct tl_action_session *a, const char *ref, int64_t minor)
 {
@@ -43,12 +29,21 @@ static struct written written_find(struct tl_action_session *a, const char *ref,
 
     if (a->status != TL_OK)
         return w;
-    tl_db_few(a->book->db,
-              "SELECT l.ref, p.day, p.amount_minor FROM posting p JOIN leaf l ON l.leaf = p.leaf"
-              " WHERE p.case_id = ? AND p.kind = 'write_off' AND l.type = 'ADJUSTMENT' AND l.ref IS"
-              " NOT NULL ORDER BY p.leaf DESC",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&a->debt[0].c.id))}, 1,
-              &(struct tl_db_visitor){take_written, &w});
+    TL_FEW_ROWS (
+        row, a->book->db,
+        "SELECT l.ref, p.day, p.amount_minor FROM posting p JOIN leaf l ON l.leaf = p.leaf"
+        " WHERE p.case_id = ? AND p.kind = 'write_off' AND l.type = 'ADJUSTMENT' AND l.ref IS"
+        " NOT NULL ORDER BY p.leaf DESC",
+        TL_VALUES(TL_ID_TEXT(&a->debt[0].c.id))) {
+        TL_ROW_COPY(w.ref, row, "ref");
+        if ((w.wanted_ref != NULL && strcmp(w.wanted_ref, w.ref) != 0) ||
+            (w.wanted_minor != 0 && w.wanted_minor != -tl_row_int(row, "amount_minor")) ||
+            !tl_act_has_ref(w.a, 0, TL_ENTRY_ADJUSTMENT, w.ref))
+            continue;
+        w.on = (int32_t)tl_row_int(row, "day");
+        w.minor = -tl_row_int(row, "amount_minor");
+        break;
+    }
     a->status = tl_casebook_status(a->book, a->why);
     return w;
 }

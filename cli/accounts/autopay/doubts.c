@@ -26,37 +26,24 @@
     " AND" NO_DEBITS " AND NOT EXISTS (SELECT 1 FROM bank_share s WHERE s.entry = e.id AND"        \
     " s.named <> 0)"
 
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    tl_json_add(host, tl_json_text(row->cell[0].bytes));
-    return true;
-}
-
-static bool take_key(void *host, const struct tl_db_row *row)
-{
-    tl_json_set_int(host, (const char *)row->cell[0].bytes.ptr, 1);
-    return true;
-}
-
 struct tl_json *tl_debits_in_doubt(struct tl_debiting *d)
 {
-    const struct tl_cell cells[] = {tl_cell_int(TL_LINE_RETURN), tl_cell_int(UNNAMED_DAYS),
-                                    tl_cell_int(TL_LINE_RETURN)};
     struct tl_json *named = tl_json_array();
     struct tl_json *all = tl_json_object();
 
     if (tl_register_exists(d->records))
-        tl_db_each(d->db, BY_DEBIT " UNION " BY_CANDIDATE " UNION " BY_AMOUNT, cells, 3,
-                   &(struct tl_db_visitor){take_case, named});
+        TL_EACH_ROW (row, d->db, BY_DEBIT " UNION " BY_CANDIDATE " UNION " BY_AMOUNT,
+                     TL_VALUES(TL_LINE_RETURN, UNNAMED_DAYS, TL_LINE_RETURN))
+            tl_json_add(named, tl_json_text(tl_row_bytes(row, "case_id")));
     for (size_t i = 0; i < tl_json_count(named); i++) {
         const char *hex = tl_json_chars(tl_json_at(named, i));
-        const struct tl_cell id = tl_cell_text(hex);
 
         tl_json_set_int(all, hex, 1);
-        tl_db_few(d->book->db,
-                  "SELECT o.case_id FROM name n JOIN name o ON o.customer = n.customer WHERE"
-                  " n.case_id = ? AND n.customer <> ''",
-                  &id, 1, &(struct tl_db_visitor){take_key, all});
+        TL_FEW_ROWS (row, d->book->db,
+                     "SELECT o.case_id FROM name n JOIN name o ON o.customer = n.customer WHERE"
+                     " n.case_id = ? AND n.customer <> ''",
+                     TL_VALUES(hex))
+            tl_json_set_int(all, (const char *)tl_row_bytes(row, "case_id").ptr, 1);
     }
     tl_json_free(named);
     return all;

@@ -43,23 +43,6 @@ static struct tl_cell since_s(void)
     return tl_cell_int(tl_now_s() - KEPT_DAYS * DAY_S);
 }
 
-static bool take_card(void *host, const struct tl_db_row *row)
-{
-    struct finding *f = host;
-    const int64_t amount = row->cell[3].number;
-
-    f->at_s = row->cell[2].number;
-    f->failed = (struct tl_failed_payment){
-        .reason = (enum tl_failure)row->cell[1].number,
-        .on = tl_moment_of(f->at_s, tl_local_offset_min(f->at_s)).date,
-        .amount_minor = amount > 0 && amount < row->cell[4].number ? amount : row->cell[4].number,
-        .debtor = (uint8_t)row->cell[5].number,
-        .charge = row->cell[6].number != 0 && amount == 0,
-        .made_s = row->cell[7].number};
-    tl_cell_copy(f->failed.id, sizeof f->failed.id, &row->cell[0]);
-    return false;
-}
-
 static enum tl_failure reason_of(struct tl_bytes code)
 {
     const enum tl_return_class kind = tl_return_class(code);
@@ -72,45 +55,41 @@ static enum tl_failure reason_of(struct tl_bytes code)
                                                               : TL_FAILURE_RETURNED;
 }
 
-static bool take_debit(void *host, const struct tl_db_row *row)
+static void take_debit(struct finding *f, const struct tl_db_row *row)
 {
-    struct finding *f = host;
-    const int32_t on = (int32_t)row->cell[2].number;
+    const int32_t on = (int32_t)tl_row_int(row, "returned_on");
 
     if (f->failed.reason != TL_FAILURE_NONE && f->failed.on >= on)
-        return false;
+        return;
     f->at_s = on * DAY_S - INT64_C(60) * tl_local_offset_min(on * DAY_S);
-    f->failed = (struct tl_failed_payment){
-        .reason = reason_of(row->cell[1].bytes), .on = on, .amount_minor = row->cell[3].number};
-    tl_cell_copy(f->failed.id, sizeof f->failed.id, &row->cell[0]);
-    return false;
+    f->failed = (struct tl_failed_payment){.reason = reason_of(tl_row_bytes(row, "code")),
+                                           .on = on,
+                                           .amount_minor = tl_row_int(row, "amount_minor")};
+    TL_ROW_COPY(f->failed.id, row, "id");
 }
 
 /* Card payments come from the records, which know the time of day and what is pending. */
 static int64_t paid_since(struct tl_db *db, struct tl_casebook *book, struct tl_cell debt,
                           const struct finding *f)
 {
-    const struct tl_cell by_day[] = {debt, tl_cell_int(f->failed.on)};
-    const struct tl_cell by_time[] = {debt, tl_cell_text(f->failed.id), tl_cell_int(f->at_s),
-                                      tl_cell_int(f->at_s)};
     int64_t sum = tl_db_number(
         book->db,
         "SELECT CAST(coalesce(sum(amount_minor), 0) AS BIGINT) FROM payment WHERE case_id = ? AND"
         " paid_day >= ? AND coalesce(payment, '') NOT LIKE '" TL_CARD_PREFIX "%'",
-        by_day, 2, 0);
+        TL_VALUES(debt, f->failed.on), 0);
 
     if (tl_debits_in_use(db))
         sum += tl_db_number(db,
                             "SELECT CAST(coalesce(sum(amount_minor), 0) AS INTEGER) FROM debit"
                             " WHERE case_id = ? AND settle_on >= ? AND state = 0 AND posted = 0",
-                            by_day, 2, 0);
+                            TL_VALUES(debt, f->failed.on), 0);
     if (tl_db_has(db, "card_share"))
         sum += tl_db_number(
             db,
             "SELECT CAST(coalesce(sum(s.amount_minor), 0) AS INTEGER) FROM card_share s JOIN"
             " card_checkout c ON c.id = s.checkout WHERE s.case_id = ? AND c.id <> ? AND c.state IN"
             " (1, 4) AND c.charged_back_minor = 0 AND (c.made_s > ? OR c.paid_s > ?)",
-            by_time, 4, 0);
+            TL_VALUES(debt, f->failed.id, f->at_s, f->at_s), 0);
     return sum;
 }
 
@@ -122,19 +101,33 @@ struct tl_failed_payment tl_failed_payment_of(struct tl_db *records, struct tl_c
     struct finding f = {.at_s = 0};
 
     if (cards)
-        tl_db_few(records,
-                  "SELECT c.id, f.reason, f.at_s, f.back_minor, s.amount_minor, c.debtor,"
-                  " c.automatic, c.made_s FROM card_share s JOIN card_checkout c ON c.id ="
-                  " s.checkout JOIN card_failure f ON f.checkout = c.id WHERE s.case_id = ? AND"
-                  " f.at_s >= ? ORDER BY f.at_s DESC, c.made_s DESC, c.id LIMIT 1",
-                  (const struct tl_cell[]){debt, since_s()}, 2,
-                  &(struct tl_db_visitor){take_card, &f});
+        TL_FIRST_ROW (row, records,
+                      "SELECT c.id, f.reason, f.at_s, f.back_minor, s.amount_minor, c.debtor,"
+                      " c.automatic, c.made_s FROM card_share s JOIN card_checkout c ON c.id ="
+                      " s.checkout JOIN card_failure f ON f.checkout = c.id WHERE s.case_id = ? AND"
+                      " f.at_s >= ? ORDER BY f.at_s DESC, c.made_s DESC, c.id LIMIT 1",
+                      TL_VALUES(debt, since_s())) {
+            const int64_t amount = tl_row_int(row, "back_minor");
+
+            f.at_s = tl_row_int(row, "at_s");
+            f.failed = (struct tl_failed_payment){
+                .reason = (enum tl_failure)tl_row_int(row, "reason"),
+                .on = tl_moment_of(f.at_s, tl_local_offset_min(f.at_s)).date,
+                .amount_minor = amount > 0 && amount < tl_row_int(row, "amount_minor")
+                                    ? amount
+                                    : tl_row_int(row, "amount_minor"),
+                .debtor = (uint8_t)tl_row_int(row, "debtor"),
+                .charge = tl_row_int(row, "automatic") != 0 && amount == 0,
+                .made_s = tl_row_int(row, "made_s")};
+            TL_ROW_COPY(f.failed.id, row, "id");
+        }
     if (tl_debits_in_use(records))
-        tl_db_few(records,
-                  "SELECT id, code, returned_on, amount_minor FROM debit WHERE case_id = ? AND"
-                  " state = 1 AND returned_on >= ? ORDER BY returned_on DESC, serial DESC LIMIT 1",
-                  (const struct tl_cell[]){debt, tl_cell_int(tl_today() - KEPT_DAYS)}, 2,
-                  &(struct tl_db_visitor){take_debit, &f});
+        TL_FIRST_ROW (
+            row, records,
+            "SELECT id, code, returned_on, amount_minor FROM debit WHERE case_id = ? AND"
+            " state = 1 AND returned_on >= ? ORDER BY returned_on DESC, serial DESC LIMIT 1",
+            TL_VALUES(debt, tl_today() - KEPT_DAYS))
+            take_debit(&f, row);
     if (f.failed.reason == TL_FAILURE_NONE ||
         paid_since(records, book, debt, &f) >= f.failed.amount_minor)
         return (struct tl_failed_payment){.reason = TL_FAILURE_NONE};
@@ -142,7 +135,7 @@ struct tl_failed_payment tl_failed_payment_of(struct tl_db *records, struct tl_c
         cards && tl_db_number(records,
                               "SELECT count(*) FROM card_mandate WHERE case_id = ? AND state = 1"
                               " AND made_s > ?",
-                              (const struct tl_cell[]){debt, tl_cell_int(f.at_s)}, 2, 0) > 0;
+                              TL_VALUES(debt, f.at_s), 0) > 0;
     return f.failed;
 }
 
@@ -164,11 +157,11 @@ struct tl_json *tl_failed_payment_cases(struct tl_db *records)
         tl_db_each(records,
                    "SELECT s.case_id FROM card_failure f JOIN card_share s ON s.checkout ="
                    " f.checkout WHERE f.at_s >= ? ORDER BY s.case_id",
-                   (const struct tl_cell[]){since_s()}, 1, &visitor);
+                   TL_VALUES(since_s()), &visitor);
     if (tl_debits_in_use(records))
         tl_db_each(
             records,
             "SELECT case_id FROM debit WHERE state = 1 AND returned_on >= ? ORDER BY case_id",
-            (const struct tl_cell[]){tl_cell_int(tl_today() - KEPT_DAYS)}, 1, &visitor);
+            TL_VALUES(tl_today() - KEPT_DAYS), &visitor);
     return cases;
 }

@@ -308,9 +308,7 @@ static bool is_still_missing(const struct forecasting *f, const struct tl_debit 
                f->d->book->db,
                "SELECT count(*) FROM leaf WHERE case_id = ? AND date >= ? AND void = 0 AND type IN"
                " ('PAYMENT', 'PAYMENT_SHARE') AND coalesce(ref, '') NOT LIKE 'TD___________'",
-               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&f->debt.c.id)),
-                                        tl_cell_text(TL_DATE(first_try_on(f, debit)))},
-               2, 0) == 0;
+               TL_VALUES(TL_ID_TEXT(&f->debt.c.id), TL_DATE(first_try_on(f, debit))), 0) == 0;
 }
 
 /* It is an installment of the running plan, and no later one is to be tried again. */
@@ -529,9 +527,8 @@ struct authorities {
 };
 
 /* A case's rows come in order, so its last one stays. */
-static bool take_authority(void *host, const struct tl_db_row *row)
+static void take_authority(struct authorities *all, const struct tl_db_row *row)
 {
-    struct authorities *all = host;
     struct tl_authorization one = {.leaf = row->cell[1].number,
                                    .ours = row->cell[3].number != 0,
                                    .by_card = row->cell[4].number != 0,
@@ -539,13 +536,12 @@ static bool take_authority(void *host, const struct tl_db_row *row)
 
     if (!tl_cell_to_case(&one.case_id, &row->cell[0]) ||
         !tl_date_parse(row->cell[2].bytes, &one.on))
-        return true;
+        return;
     if (all->count > 0 &&
         memcmp(all->item[all->count - 1u].case_id.b, one.case_id.b, TL_ID_BYTES) == 0)
         all->count--;
     all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof one);
     all->item[all->count++] = one;
-    return true;
 }
 
 #define AUTHORITIES(condition)                                                                     \
@@ -561,10 +557,9 @@ struct tl_authorization tl_authorization_of(struct tl_casebook *book, const stru
 {
     struct authorities all = {.count = 0};
     struct tl_authorization found = {.leaf = 0};
-    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(case_id));
 
-    tl_db_few(book->db, AUTHORITIES("c.case_id = ?"), &id, 1,
-              &(struct tl_db_visitor){take_authority, &all});
+    TL_FEW_ROWS (row, book->db, AUTHORITIES("c.case_id = ?"), TL_VALUES(TL_ID_TEXT(case_id)))
+        take_authority(&all, row);
     if (all.count > 0)
         found = all.item[0];
     tl_mem_free(all.item);
@@ -593,13 +588,14 @@ void tl_debits_forecast_of(struct tl_debiting *d, const struct tl_id *only,
     f->visitor = visitor;
     for (uint32_t scheme = 0; scheme < TL_SCHEMES; scheme++)
         tl_originator_load(&f->originator[scheme], d->db, (enum tl_scheme)scheme);
-    if (only != NULL)
-        tl_db_few(d->book->db, AUTHORITIES("c.ended = 0 AND c.party <> 0 AND c.case_id = ?"),
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(only))}, 1,
-                  &(struct tl_db_visitor){take_authority, &all});
-    else
-        tl_db_each(d->book->db, AUTHORITIES("c.ended = 0 AND c.party <> 0"), NULL, 0,
-                   &(struct tl_db_visitor){take_authority, &all});
+    if (only != NULL) {
+        TL_FEW_ROWS (row, d->book->db,
+                     AUTHORITIES("c.ended = 0 AND c.party <> 0 AND c.case_id = ?"),
+                     TL_VALUES(TL_ID_TEXT(only)))
+            take_authority(&all, row);
+    } else
+        TL_EACH_ROW (row, d->book->db, AUTHORITIES("c.ended = 0 AND c.party <> 0"), NULL, 0)
+            take_authority(&all, row);
     if (all.count > 0 && *in_doubt == NULL)
         *in_doubt = tl_debits_in_doubt(d);
     f->in_doubt = *in_doubt;

@@ -17,32 +17,19 @@ static int32_t due_of(const struct tl_json *row)
     return tl_date_parse(tl_bytes_str(tl_json_get_str(row, "due_on")), &day) ? day : TL_DATE_MAX;
 }
 
-struct reading {
-    struct tl_casebook *book;
-    struct tl_json *body;
-};
-
-static bool take_body(void *host, const struct tl_db_row *row)
-{
-    struct reading *r = host;
-
-    r->body = tl_book_body(r->book, &row->cell[0], row->cell[1].number);
-    return false;
-}
-
 /* Of the last entry of a type that the contract accepted, up to a leaf. */
 static struct tl_json *body_of(struct tl_casebook *book, const struct tl_case *c, const char *type,
                                uint64_t leaf)
 {
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_text(type),
-                                    tl_cell_int((int64_t)leaf)};
-    struct reading r = {book, NULL};
+    struct tl_json *body = NULL;
 
-    tl_db_few(book->db,
-              "SELECT body, leaf FROM leaf WHERE case_id = ? AND type = ? AND void = 0 AND leaf <="
-              " ? ORDER BY leaf DESC LIMIT 1",
-              cells, 3, &(struct tl_db_visitor){take_body, &r});
-    return r.body;
+    TL_FIRST_ROW (
+        row, book->db,
+        "SELECT body, leaf FROM leaf WHERE case_id = ? AND type = ? AND void = 0 AND leaf <="
+        " ? ORDER BY leaf DESC LIMIT 1",
+        TL_VALUES(TL_ID_TEXT(&c->id), type, (int64_t)leaf))
+        body = tl_book_body(book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+    return body;
 }
 
 static void add(struct tl_installments *list, int32_t due_on, int64_t amount, int64_t unbilled)

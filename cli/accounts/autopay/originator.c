@@ -98,23 +98,14 @@ void tl_originator_parse(struct tl_originator *out, enum tl_scheme scheme, struc
     tl_json_free(object);
 }
 
-static bool take_settings(void *host, const struct tl_db_row *row)
-{
-    struct tl_originator *out = host;
-
-    tl_originator_parse(out, out->scheme, row->cell[0].bytes);
-    return false;
-}
-
 void tl_originator_load(struct tl_originator *out, struct tl_db *db, enum tl_scheme scheme)
 {
-    const struct tl_cell name = tl_cell_text(tl_scheme_names[scheme]);
-
     tl_originator_parse(out, scheme, tl_bytes_str("{}"));
     out->set = false;
     if (tl_debits_in_use(db))
-        tl_db_few(db, "SELECT settings FROM debit_originator WHERE scheme = ?", &name, 1,
-                  &(struct tl_db_visitor){take_settings, out});
+        TL_FIRST_ROW (row, db, "SELECT settings FROM debit_originator WHERE scheme = ?",
+                      TL_VALUES(tl_scheme_names[scheme]))
+            tl_originator_parse(out, out->scheme, tl_row_bytes(row, "settings"));
 }
 
 /* ---- setting ---- */
@@ -189,7 +180,7 @@ static void change(struct tl_debiting *d, const struct tl_debit_setup_request *r
     tl_db_put(d->db,
               "INSERT INTO debit_originator VALUES (?, ?) ON CONFLICT (scheme) DO UPDATE SET"
               " settings = excluded.settings",
-              (const struct tl_cell[]){tl_cell_text(request->scheme), tl_cell_text(text)}, 2);
+              TL_VALUES(request->scheme, text));
     tl_mem_free(text);
     tl_debiting_commit(d);
 }

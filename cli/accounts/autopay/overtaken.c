@@ -59,34 +59,21 @@ static struct taking *add(struct takings *all, const struct tl_db_row *row)
 
     all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof *one);
     one = &all->item[all->count++];
-    *one = (struct taking){.minor = row->cell[1].number, .posted = row->cell[2].number != 0};
-    tl_cell_copy(one->id, sizeof one->id, &row->cell[0]);
+    *one = (struct taking){.minor = tl_row_int(row, "amount_minor"),
+                           .posted = row->cell[2].number != 0};
+    TL_ROW_COPY(one->id, row, "id");
     return one;
 }
 
-static bool take_debit(void *all, const struct tl_db_row *row)
-{
-    struct taking *one = add(all, row);
-    const int64_t local_s = row->cell[3].number * DAY_S + row->cell[4].number * 60;
-
-    one->left_s = local_s - (int64_t)tl_local_offset_min(local_s) * 60;
-    one->on = (int32_t)row->cell[5].number;
-    one->due_on = (int32_t)row->cell[6].number;
-    one->currency =
-        tl_scheme_currency(row->cell[7].number == TL_SCHEME_ACH ? TL_SCHEME_ACH : TL_SCHEME_SEPA);
-    return true;
-}
-
-static bool take_charge(void *all, const struct tl_db_row *row)
+static void take_charge(struct takings *all, const struct tl_db_row *row)
 {
     struct taking *one = add(all, row);
 
     one->by_card = true;
-    one->left_s = row->cell[3].number;
+    one->left_s = tl_row_int(row, "made_s");
     one->on = one->due_on = tl_moment_of(one->left_s, tl_local_offset_min(one->left_s)).date;
-    one->currency = (uint16_t)row->cell[4].number;
-    one->cardholder = (uint8_t)row->cell[5].number;
-    return true;
+    one->currency = (uint16_t)tl_row_int(row, "currency");
+    one->cardholder = (uint8_t)tl_row_int(row, "debtor");
 }
 
 static struct takings takings_of(struct tl_debiting *d, const struct tl_id *case_id)
@@ -96,17 +83,29 @@ static struct takings takings_of(struct tl_debiting *d, const struct tl_id *case
     struct takings all = {.item = NULL};
 
     if (tl_debits_in_use(d->db))
-        tl_db_few(d->db,
-                  "SELECT s.id, s.amount_minor, CASE WHEN s.synced = s.version THEN s.posted ELSE 0"
-                  " END, f.made_on, f.minute, s.settle_on, s.due_on, s.scheme" DEBITS
-                  " AND s.case_id = ? ORDER BY s.serial",
-                  cells, 2, &(struct tl_db_visitor){take_debit, &all});
+        TL_FEW_ROWS (
+            row, d->db,
+            "SELECT s.id, s.amount_minor, CASE WHEN s.synced = s.version THEN s.posted ELSE 0"
+            " END, f.made_on, f.minute, s.settle_on, s.due_on, s.scheme" DEBITS
+            " AND s.case_id = ? ORDER BY s.serial",
+            cells, 2) {
+            struct taking *one = add(&all, row);
+            const int64_t local_s =
+                tl_row_int(row, "made_on") * DAY_S + tl_row_int(row, "minute") * 60;
+
+            one->left_s = local_s - (int64_t)tl_local_offset_min(local_s) * 60;
+            one->on = (int32_t)tl_row_int(row, "settle_on");
+            one->due_on = (int32_t)tl_row_int(row, "due_on");
+            one->currency = tl_scheme_currency(
+                tl_row_int(row, "scheme") == TL_SCHEME_ACH ? TL_SCHEME_ACH : TL_SCHEME_SEPA);
+        }
     if (tl_db_has(d->db, "card_share"))
-        tl_db_few(
-            d->db,
+        TL_FEW_ROWS (
+            row, d->db,
             "SELECT c.id, s.amount_minor, c.posted_minor, c.made_s, c.currency, c.debtor" CHARGES
             " AND s.case_id = ? ORDER BY c.made_s",
-            cells, 2, &(struct tl_db_visitor){take_charge, &all});
+            cells, 2)
+            take_charge(&all, row);
     return all;
 }
 
@@ -121,11 +120,6 @@ struct judging {
     const struct taking *taking;
 };
 
-static bool take_day(void *day, const struct tl_db_row *row)
-{
-    return !tl_date_parse(row->cell[0].bytes, day);
-}
-
 #define FIRST_DAY(condition)                                                                       \
     "SELECT date FROM leaf WHERE case_id = ? AND recorded >= ? AND void = 0 AND " condition        \
     " ORDER BY date"
@@ -137,9 +131,9 @@ static int32_t first_day(const struct judging *j, const char *sql)
     int32_t day = TL_DATE_MAX;
 
     tl_moment_text(since, j->taking->left_s - SKEW_S, 0);
-    tl_db_few(j->d->book->db, sql,
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(j->case_id)), tl_cell_text(since)},
-              2, &(struct tl_db_visitor){take_day, &day});
+    TL_FEW_ROWS (row, j->d->book->db, sql, TL_VALUES(TL_ID_TEXT(j->case_id), since))
+        if (tl_date_parse(row->cell[0].bytes, &day))
+            break;
     return day;
 }
 
@@ -364,7 +358,7 @@ struct tl_json *tl_overtaken_candidates(struct tl_debiting *d, uint64_t from_lea
         tl_db_each(d->book->db,
                    "SELECT DISTINCT case_id FROM (SELECT case_id FROM leaf WHERE leaf >= ? LIMIT "
                    "1000000) t WHERE case_id IS NOT NULL",
-                   (const struct tl_cell[]){tl_cell_int((int64_t)from_leaf)}, 1, &visitor);
+                   TL_VALUES((int64_t)from_leaf), &visitor);
         return cases;
     }
     if (tl_debits_in_use(d->db))
@@ -378,7 +372,5 @@ bool tl_debt_has_news(struct tl_casebook *book, const struct tl_id *case_id, uin
 {
     return book->next > from_leaf &&
            tl_db_number(book->db, "SELECT 1 FROM leaf WHERE case_id = ? AND leaf >= ? LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id)),
-                                                 tl_cell_int((int64_t)from_leaf)},
-                        2, 0) != 0;
+                        TL_VALUES(TL_ID_TEXT(case_id), (int64_t)from_leaf), 0) != 0;
 }

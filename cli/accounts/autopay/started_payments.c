@@ -83,20 +83,6 @@ static void take_item(void *host, const struct tl_on_way_item *item)
     change->on = item->started_on < t->d.today ? item->started_on : t->d.today;
 }
 
-static bool take_row(void *host, const struct tl_db_row *row)
-{
-    char name[TL_EXT_REF_MAX + 1u];
-    struct change *change;
-    struct tl_id case_id;
-
-    if (!tl_cell_to_case(&case_id, &row->cell[0]))
-        return true;
-    tl_cell_copy(name, sizeof name, &row->cell[1]);
-    change = change_of(host, &case_id, name);
-    change->known = change->minor > 0 && change->minor == row->cell[2].number;
-    return true;
-}
-
 static void take_late(struct telling *t)
 {
     for (size_t i = 0; i < t->late->count; i++) {
@@ -124,8 +110,18 @@ static void find_changes(struct telling *t)
         tl_on_way_each(t->d.records, NULL, 1u << t->kind,
                        &(struct tl_on_way_visitor){take_item, t});
     if (tl_db_has(t->d.db, "started_payment"))
-        tl_db_few(t->d.db, t->only != NULL ? ROWS " AND case_id = ?" : ROWS, cells,
-                  t->only != NULL ? 2 : 1, &(struct tl_db_visitor){take_row, t});
+        TL_FEW_ROWS (row, t->d.db, t->only != NULL ? ROWS " AND case_id = ?" : ROWS, cells,
+                     t->only != NULL ? 2 : 1) {
+            char name[TL_EXT_REF_MAX + 1u];
+            struct change *change;
+            struct tl_id case_id;
+
+            if (!tl_cell_to_case(&case_id, &row->cell[0]))
+                continue;
+            tl_cell_copy(name, sizeof name, &row->cell[1]);
+            change = change_of(t, &case_id, name);
+            change->known = change->minor > 0 && change->minor == row->cell[2].number;
+        }
     for (size_t i = 0; i < t->count; i++)
         if (!t->change[i].known)
             t->change[kept++] = t->change[i];

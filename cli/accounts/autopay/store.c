@@ -119,30 +119,25 @@ struct finding {
     bool found;
 };
 
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    struct finding *f = host;
-    const struct tl_bytes record = row->cell[0].bytes;
-
-    f->out->record = tl_mem_copy((const char *)record.ptr, record.len);
-    f->out->number = tl_mem_copy((const char *)row->cell[1].bytes.ptr, row->cell[1].bytes.len);
-    f->found = tl_case_decode(&f->out->c, tl_bytes(f->out->record, record.len)) == TL_OK;
-    if (!f->found)
-        tl_book_damaged(f->book, "case", row->cell[1].bytes);
-    return false;
-}
-
 bool tl_debit_case_load(struct tl_debit_case *out, struct tl_debiting *d, const struct tl_id *id)
 {
     char hex[TL_ID_TEXT_BYTES];
-    const struct tl_cell cell = tl_cell_case(hex, id);
     struct finding f = {.out = out, .book = d->book};
 
     *out = (struct tl_debit_case){.record = NULL};
-    tl_db_few(d->book->db,
-              "SELECT c.record, coalesce(n.number, c.case_id) FROM case_now c LEFT JOIN name n ON"
-              " n.case_id = c.case_id WHERE c.case_id = ?",
-              &cell, 1, &(struct tl_db_visitor){take_case, &f});
+    TL_FIRST_ROW (
+        row, d->book->db,
+        "SELECT c.record, coalesce(n.number, c.case_id) FROM case_now c LEFT JOIN name n ON"
+        " n.case_id = c.case_id WHERE c.case_id = ?",
+        TL_VALUES(tl_cell_case(hex, id))) {
+        const struct tl_bytes record = tl_row_bytes(row, "record");
+
+        f.out->record = tl_mem_copy((const char *)record.ptr, record.len);
+        f.out->number = tl_mem_copy((const char *)row->cell[1].bytes.ptr, row->cell[1].bytes.len);
+        f.found = tl_case_decode(&f.out->c, tl_bytes(f.out->record, record.len)) == TL_OK;
+        if (!f.found)
+            tl_book_damaged(f.book, "case", row->cell[1].bytes);
+    }
     if (out->number == NULL)
         out->number = tl_mem_copy(hex, strlen(hex));
     return f.found;
@@ -188,34 +183,11 @@ static void take_text(char *out, size_t cap, const struct tl_cell *cell)
         (void)snprintf(out, cap, "%.*s", (int)cell->bytes.len, (const char *)cell->bytes.ptr);
 }
 
-struct reading {
-    struct tl_debits list;
-    struct tl_db *db;
-};
-
-static bool take_debit(void *host, const struct tl_db_row *row)
-{
-    struct reading *r = host;
-    const struct tl_cell *cell = row->cell + 1;
-    struct tl_debit debit = {.id = ""};
-
-    TEXTS(TAKE_TEXT)
-    NUMBERS(TAKE_NUMBER)
-    debit.written = cell->number;
-    if (!tl_cell_to_case(&debit.case_id, &row->cell[0]) || (uint64_t)debit.scheme >= TL_SCHEMES) {
-        tl_db_fail(r->db, TL_ERR_CORRUPT, "the record of debit %s is damaged", debit.id);
-        return false;
-    }
-    r->list.item = tl_mem_grow(r->list.item, &r->list.cap, r->list.count + 1u, sizeof debit);
-    r->list.item[r->list.count++] = debit;
-    return true;
-}
-
 struct tl_debits tl_debits_where(struct tl_debiting *d, const char *condition,
                                  const struct tl_cell *cells, size_t count)
 {
     static const char columns[] = "case_id" TEXTS(NAME) NUMBERS(NAME);
-    struct reading r = {.db = d->db};
+    struct tl_debits list = {0};
     char sql[1024];
 
     TL_FORMAT(sql,
@@ -223,10 +195,24 @@ struct tl_debits tl_debits_where(struct tl_debiting *d, const char *condition,
               " ORDER BY serial",
               columns, condition);
     if (d->status == TL_OK)
-        tl_db_few(d->db, sql, cells, count, &(struct tl_db_visitor){take_debit, &r});
+        TL_FEW_ROWS (row, d->db, sql, cells, count) {
+            const struct tl_cell *cell = row->cell + 1;
+            struct tl_debit debit = {.id = ""};
+
+            TEXTS(TAKE_TEXT)
+            NUMBERS(TAKE_NUMBER)
+            debit.written = cell->number;
+            if (!tl_cell_to_case(&debit.case_id, &row->cell[0]) ||
+                (uint64_t)debit.scheme >= TL_SCHEMES) {
+                tl_db_fail(d->db, TL_ERR_CORRUPT, "the record of debit %s is damaged", debit.id);
+                break;
+            }
+            list.item = tl_mem_grow(list.item, &list.cap, list.count + 1u, sizeof debit);
+            list.item[list.count++] = debit;
+        }
     if (!tl_debiting_ok(d))
-        r.list.count = 0;
-    return r.list;
+        list.count = 0;
+    return list;
 }
 
 void tl_debit_insert(struct tl_debiting *d, const struct tl_debit *debit)

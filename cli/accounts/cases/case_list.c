@@ -255,19 +255,6 @@ static struct tl_json *row_of_today(const struct listing *l, const struct tl_db_
     return json;
 }
 
-static bool emit_row(void *host, const struct tl_db_row *row)
-{
-    struct listing *l = host;
-
-    l->more = l->request->limit != 0 && l->rows++ == l->request->limit;
-    if (l->more)
-        return false;
-    TL_FORMAT(l->last, "%" PRId64 ".%.*s", row->cell[l->by_days ? 2 : 1].number,
-              (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
-    l->status = tl_emit_row(l->sink, 0, row_of_today(l, row), l->why);
-    return l->status == TL_OK;
-}
-
 enum tl_status tl_case_list(struct tl_workspace *ws, const struct tl_case_list_request *request,
                             struct tl_sink *sink, struct tl_why *why)
 {
@@ -285,7 +272,16 @@ enum tl_status tl_case_list(struct tl_workspace *ws, const struct tl_case_list_r
         l.status = tl_emit_begin(sink, &tl_case_list_shape, why);
     if (l.status != TL_OK)
         return l.status;
-    tl_db_each(book->db, l.sql, l.cell, l.cells, &(struct tl_db_visitor){emit_row, &l});
+    TL_EACH_ROW (found, book->db, l.sql, l.cell, l.cells) {
+        l.more = l.request->limit != 0 && l.rows++ == l.request->limit;
+        if (l.more)
+            break;
+        TL_FORMAT(l.last, "%" PRId64 ".%.*s", found->cell[l.by_days ? 2 : 1].number,
+                  (int)found->cell[0].bytes.len, (const char *)found->cell[0].bytes.ptr);
+        l.status = tl_emit_row(l.sink, 0, row_of_today(&l, found), l.why);
+        if (l.status != TL_OK)
+            break;
+    }
     if (l.status == TL_OK)
         l.status = tl_casebook_status(book, why);
     if (l.status == TL_OK && l.more) {

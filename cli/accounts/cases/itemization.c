@@ -89,29 +89,23 @@ static enum line line_of(const char *kind)
     return line;
 }
 
-/* kind, day, amount_minor */
-static bool take_posting(void *host, const struct tl_db_row *row)
-{
-    struct account *a = host;
-    char kind[40];
-
-    TL_FORMAT(kind, " %.*s ", (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
-    a->posting = tl_mem_grow(a->posting, &a->cap, a->count + 1u, sizeof *a->posting);
-    a->posting[a->count++] =
-        (struct posting){row->cell[2].number, (int32_t)row->cell[1].number, line_of(kind)};
-    return true;
-}
-
 static void load(struct account *a, const struct tl_stated_itemization *stated)
 {
     const struct tl_case *c = a->c;
-    const struct tl_cell id = tl_cell_case(a->hex, &c->id);
     struct tl_list facets = c->facets;
     struct tl_facet facet;
 
-    tl_db_few(a->book->db,
-              "SELECT kind, day, amount_minor FROM posting WHERE case_id = ? ORDER BY day, leaf",
-              &id, 1, &(struct tl_db_visitor){take_posting, a});
+    TL_FEW_ROWS (row, a->book->db,
+                 "SELECT kind, day, amount_minor FROM posting WHERE case_id = ? ORDER BY day, leaf",
+                 TL_VALUES(tl_cell_case(a->hex, &c->id))) {
+        char kind[40];
+
+        TL_FORMAT(kind, " %.*s ", (int)tl_row_bytes(row, "kind").len,
+                  (const char *)tl_row_bytes(row, "kind").ptr);
+        a->posting = tl_mem_grow(a->posting, &a->cap, a->count + 1u, sizeof *a->posting);
+        a->posting[a->count++] = (struct posting){tl_row_int(row, "amount_minor"),
+                                                  (int32_t)tl_row_int(row, "day"), line_of(kind)};
+    }
     a->known = tl_known_balance(a->book, c, stated != NULL && tl_itemization_is_stated(stated));
     a->told_on = TL_DATE_NONE;
     if (tl_list_next(&facets, &tl_facet_record, &facet)) {
@@ -205,7 +199,7 @@ static bool has_charge_off_entry(const struct account *a)
     return tl_db_number(
                a->book->db,
                "SELECT 1 FROM leaf WHERE case_id = ? AND type = 'CHARGE_OFF' AND void = 0 LIMIT 1",
-               (const struct tl_cell[]){tl_cell_text(a->hex)}, 1, 0) != 0;
+               TL_VALUES(a->hex), 0) != 0;
 }
 
 /* A policy charges off an old debt when it arrives, which is not the day the creditor did. */
@@ -347,21 +341,6 @@ static struct tl_itemization as_stated(const struct account *a,
 
 /* ---- the date that the consumer has ---- */
 
-static bool take_notice(void *host, const struct tl_db_row *row)
-{
-    char cause[80];
-    struct tl_json *body = tl_json_parse(row->cell[0].bytes, cause, sizeof cause);
-
-    *(struct tl_sums *)host =
-        (struct tl_sums){.itemised_minor = tl_json_get_int(body, "itemised_minor"),
-                         .interest_minor = tl_json_get_int(body, "interest_minor"),
-                         .fees_minor = tl_json_get_int(body, "fees_minor"),
-                         .paid_minor = tl_json_get_int(body, "paid_minor"),
-                         .credits_minor = tl_json_get_int(body, "credits_minor")};
-    tl_json_free(body);
-    return false;
-}
-
 /* Comment 34(b)(3)-1.  Earlier releases dated every balance back to the opening, so the figures of
  * such a notice prove nothing. */
 static struct tl_itemization as_told(const struct account *a)
@@ -370,11 +349,21 @@ static struct tl_itemization as_told(const struct account *a)
 
     if (a->told_by == TL_ITEMISED_TRANSACTION && a->told_on == a->c->opened_on)
         return at_opening(a);
-    tl_db_few(a->book->db,
-              "SELECT body FROM leaf WHERE case_id = ? AND type = 'VALIDATION_NOTICE' AND void = 0"
-              " ORDER BY leaf DESC LIMIT 1",
-              (const struct tl_cell[]){tl_cell_text(a->hex)}, 1,
-              &(struct tl_db_visitor){take_notice, &found.sums});
+    TL_FIRST_ROW (
+        row, a->book->db,
+        "SELECT body FROM leaf WHERE case_id = ? AND type = 'VALIDATION_NOTICE' AND void = 0"
+        " ORDER BY leaf DESC LIMIT 1",
+        TL_VALUES(a->hex)) {
+        char cause[80];
+        struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+
+        found.sums = (struct tl_sums){.itemised_minor = tl_json_get_int(body, "itemised_minor"),
+                                      .interest_minor = tl_json_get_int(body, "interest_minor"),
+                                      .fees_minor = tl_json_get_int(body, "fees_minor"),
+                                      .paid_minor = tl_json_get_int(body, "paid_minor"),
+                                      .credits_minor = tl_json_get_int(body, "credits_minor")};
+        tl_json_free(body);
+    }
     found = brought_up_to_date(a, found);
     return found.state == TL_ITEMIZATION_KNOWN ? found : on_day(a, a->told_by, a->told_on);
 }

@@ -217,9 +217,8 @@ static struct tl_json *short_row(const struct tl_casebook *book, const struct tl
     return row;
 }
 
-static bool send_case(void *host, const struct tl_db_row *found)
+static bool send_case(struct listing *l, const struct tl_db_row *found)
 {
-    struct listing *l = host;
     struct tl_casebook *book = l->book;
     struct tl_bytes record = found->cell[0].bytes;
     struct tl_json *row;
@@ -260,7 +259,9 @@ static void send_cases(struct listing *l)
         l->cell[l->cells++] = tl_cell_int(request->has_limit ? request->limit : INT64_MAX);
         l->cell[l->cells++] = tl_cell_int(request->offset);
     }
-    tl_db_each(l->book->db, sql, l->cell, l->cells, &(struct tl_db_visitor){send_case, l});
+    TL_EACH_ROW (found, l->book->db, sql, l->cell, l->cells)
+        if (!send_case(l, found))
+            break;
 }
 
 static enum tl_status list(struct listing *l)

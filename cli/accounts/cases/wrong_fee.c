@@ -37,8 +37,7 @@ static int64_t sum(const struct review *r, const char *sql)
 
 static int64_t sum_from(const struct review *r, const char *sql, int64_t day)
 {
-    return tl_db_number(r->all->book->db, sql, (const struct tl_cell[]){r->id, tl_cell_int(day)}, 2,
-                        0);
+    return tl_db_number(r->all->book->db, sql, TL_VALUES(r->id, day), 0);
 }
 
 /* A credit note takes off fees once payments have left too little of the invoice.  Then the
@@ -84,16 +83,14 @@ static int64_t listed_off(const struct review *r, int32_t day, int64_t fee_leaf)
                      "SELECT 1 FROM leaf l WHERE case_id = ? AND leaf < ? AND type = 'CONFIRMED' "
                      "AND date > ? AND NOT EXISTS (SELECT 1 FROM leaf t WHERE t.case_id = "
                      "l.case_id AND t.leaf > l.leaf AND t.ref LIKE '" TL_RETRACTED_REF "%')",
-                     (const struct tl_cell[]){r->id, tl_cell_int(fee_leaf),
-                                              tl_book_date_cell((char[11]){0}, day)},
-                     3, 0) != 0)
+                     TL_VALUES(r->id, fee_leaf, tl_book_date_cell((char[11]){0}, day)), 0) != 0)
         return 0;
     list_on = tl_db_number(
         records->db,
         "SELECT r.list_on FROM run r JOIN label l ON l.source = r.source WHERE l.case_id = ? AND"
         " r.kind = '" TL_RUN_RECONCILE "' AND r.state = '" TL_RUN_RECORDED
         "' AND r.list_on >= ? ORDER BY 1 LIMIT 1",
-        (const struct tl_cell[]){r->id, tl_cell_int(day)}, 2, day);
+        TL_VALUES(r->id, day), day);
     return list_on == day
                ? 0
                : -tl_lesser(
@@ -119,27 +116,24 @@ static const struct tl_rule *rule_named(const struct tl_policy *policy, struct t
     return NULL;
 }
 
-enum { LEAF, DAY, AMOUNT, RULE };
-
-static bool take_fee(void *host, const struct tl_db_row *row)
+static void take_fee(struct review *r, const struct tl_db_row *row)
 {
-    struct review *r = host;
-    const struct tl_rule *rule = rule_named(r->policy, row->cell[RULE].bytes);
-    const int64_t charged = row->cell[AMOUNT].number;
-    int32_t day = (int32_t)row->cell[DAY].number;
+    const struct tl_rule *rule = rule_named(r->policy, tl_row_bytes(row, "rule"));
+    const int64_t charged = tl_row_int(row, "amount_minor");
+    int32_t day = (int32_t)tl_row_int(row, "day");
     int64_t open, corrected, listed, covered, right;
 
     if (rule == NULL) {
         r->right_minor += charged;
-        return true;
+        return;
     }
     if (r->c->instalments == 0 && rule->every_days == 0 && r->c->due_on != TL_DATE_NONE)
         day = (int32_t)tl_lesser(day, r->c->due_on + rule->days); /* it may have waited */
     open = sum_from(r, TL_POSTING_PRINCIPAL_ON, day);
     corrected = corrected_after(r, day, open);
     if (r->first_on == TL_DATE_NONE)
-        r->first_on = (int32_t)row->cell[DAY].number;
-    listed = listed_off(r, day, row->cell[LEAF].number);
+        r->first_on = (int32_t)tl_row_int(row, "day");
+    listed = listed_off(r, day, tl_row_int(row, "leaf"));
     covered = tl_position_covered_on(r->all, &r->c->id, day);
     right = tl_lesser(charged, fee_on(r, rule, open - corrected - listed - covered, day));
     if (right < charged && open > 0 && corrected + listed + covered > 0)
@@ -147,7 +141,6 @@ static bool take_fee(void *host, const struct tl_db_row *row)
                     : covered > 0 ? "the customer's credit covered the invoice on the fee's day"
                                   : "the first list after the fee's day shows the invoice as paid";
     r->right_minor += right;
-    return true;
 }
 
 struct tl_wrong_fee tl_wrong_fee_of(const struct tl_positions *all, const struct tl_case *c)
@@ -162,10 +155,11 @@ struct tl_wrong_fee tl_wrong_fee_of(const struct tl_positions *all, const struct
     if (r.policy == NULL || c->fees == 0 || c->legal != TL_LEGAL_NONE ||
         (tl_case_ended(c) && c->stage != TL_STAGE_PAID))
         return (struct tl_wrong_fee){.reason = NULL};
-    tl_db_few(all->book->db,
-              "SELECT p.leaf, p.day, p.amount_minor, l.rule FROM posting p" FEES
-              " AND p.amount_minor > 0 ORDER BY 1",
-              &r.id, 1, &(struct tl_db_visitor){take_fee, &r});
+    TL_FEW_ROWS (row, all->book->db,
+                 "SELECT p.leaf, p.day, p.amount_minor, l.rule FROM posting p" FEES
+                 " AND p.amount_minor > 0 ORDER BY 1",
+                 &r.id, 1)
+        take_fee(&r, row);
     if (r.reason == NULL)
         return (struct tl_wrong_fee){.reason = NULL};
     credited =

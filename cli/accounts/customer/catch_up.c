@@ -18,7 +18,7 @@ enum cursor { LABEL_PLACE = 1, NEXT_LEAF = 2 };
 static int64_t cursor_of(struct tl_records *records, enum cursor which)
 {
     return tl_db_number(records->db, "SELECT place FROM customer_filed WHERE id = ?",
-                        (const struct tl_cell[]){tl_cell_int(which)}, 1, 0);
+                        TL_VALUES(which), 0);
 }
 
 static void cursor_set(struct tl_records *records, enum cursor which, int64_t place)
@@ -26,7 +26,7 @@ static void cursor_set(struct tl_records *records, enum cursor which, int64_t pl
     tl_db_put(records->db,
               "INSERT INTO customer_filed VALUES (?, ?) ON CONFLICT (id) DO UPDATE SET place ="
               " excluded.place",
-              (const struct tl_cell[]){tl_cell_int(which), tl_cell_int(place)}, 2);
+              TL_VALUES(which, place));
 }
 
 /* ---- filing debts under their customers ---- */
@@ -67,13 +67,12 @@ static enum tl_status file_some(struct tl_records *records, bool *more, struct t
     return tl_records_commit(records->db, why);
 }
 
-static bool take_id(void *ids, const struct tl_db_row *row)
+static void take_id(struct tl_case_ids *ids, const struct tl_db_row *row)
 {
     struct tl_id id;
 
-    if (tl_cell_to_case(&id, &row->cell[0]))
+    if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
         tl_case_ids_add(ids, &id);
-    return true;
 }
 
 /* ---- debts that are behind ---- */
@@ -83,14 +82,12 @@ struct behind {
     struct tl_case_ids open;
 };
 
-static bool take_if_open(void *host, const struct tl_db_row *row)
+static void take_if_open(struct behind *b, const struct tl_db_row *row)
 {
-    struct behind *b = host;
     struct tl_id id;
 
-    if (tl_cell_to_case(&id, &row->cell[0]) && tl_debt_standing_of(b->w, &id).open)
+    if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")) && tl_debt_standing_of(b->w, &id).open)
         tl_case_ids_add(&b->open, &id);
-    return true;
 }
 
 #define BEHIND "SELECT case_id FROM customer_debt WHERE behind = 1 AND state < 3"
@@ -99,8 +96,8 @@ static bool take_if_behind(void *host, const struct tl_db_row *row)
 {
     const struct behind *b = host;
 
-    tl_db_few(b->w->records->db, BEHIND " AND case_id = ?", row->cell, 1,
-              &(struct tl_db_visitor){take_if_open, host});
+    TL_FEW_ROWS (found, b->w->records->db, BEHIND " AND case_id = ?", row->cell, 1)
+        take_if_open(host, found);
     return true;
 }
 
@@ -109,14 +106,13 @@ static void find_behind(struct behind *b, bool all)
     const int64_t from = cursor_of(b->w->records, NEXT_LEAF);
     const int64_t next = (int64_t)b->w->book->next;
 
-    if (all || from == 0 || from > next || next - from > LEAVES_MAX)
-        tl_db_each(b->w->records->db, BEHIND " ORDER BY customer", NULL, 0,
-                   &(struct tl_db_visitor){take_if_open, b});
-    else if (from < next)
+    if (all || from == 0 || from > next || next - from > LEAVES_MAX) {
+        TL_EACH_ROW (row, b->w->records->db, BEHIND " ORDER BY customer", NULL, 0)
+            take_if_open(b, row);
+    } else if (from < next)
         tl_db_each(b->w->book->db,
                    "SELECT DISTINCT case_id FROM leaf WHERE leaf >= ? AND case_id IS NOT NULL",
-                   (const struct tl_cell[]){tl_cell_int(from)}, 1,
-                   &(struct tl_db_visitor){take_if_behind, b});
+                   TL_VALUES(from), &(struct tl_db_visitor){take_if_behind, b});
 }
 
 static void add_copy(struct tl_customer_copying *c, const struct tl_id *id)
@@ -174,11 +170,12 @@ enum tl_status tl_customers_catch_up(struct tl_workspace *ws, size_t limit, bool
         status = file_some(w.records, more, why);
     if (status != TL_OK || *more)
         return status;
-    tl_db_each(w.records->db,
-               "SELECT case_id FROM customer_debt WHERE state = 1 AND customer IN (SELECT DISTINCT"
-               " customer FROM customer_debt WHERE state = 1 ORDER BY customer LIMIT ?)",
-               (const struct tl_cell[]){tl_cell_int((int64_t)limit)}, 1,
-               &(struct tl_db_visitor){take_id, &unread});
+    TL_EACH_ROW (
+        row, w.records->db,
+        "SELECT case_id FROM customer_debt WHERE state = 1 AND customer IN (SELECT DISTINCT"
+        " customer FROM customer_debt WHERE state = 1 ORDER BY customer LIMIT ?)",
+        TL_VALUES((int64_t)limit))
+        take_id(&unread, row);
     status = tl_customer_read_back(&w, &unread, why);
     for (size_t i = 0; i < unread.count && status == TL_OK && !*more; i++)
         *more = tl_customer_copy_of(w.records, &unread.at[i]).state != TL_COPY_UNREAD;
@@ -235,10 +232,11 @@ void tl_customers_refresh(struct tl_workspace *ws)
     for (bool more = true; more && status == TL_OK;)
         status = file_some(w.records, &more, &why);
     if (status == TL_OK)
-        tl_db_each(w.records->db,
-                   "SELECT d.case_id FROM customer_debt d JOIN customer_record r ON r.id ="
-                   " d.customer WHERE d.state = 1 AND (r.revision > 0 OR d.seen > 0)",
-                   NULL, 0, &(struct tl_db_visitor){take_id, &unread});
+        TL_EACH_ROW (row, w.records->db,
+                     "SELECT d.case_id FROM customer_debt d JOIN customer_record r ON r.id ="
+                     " d.customer WHERE d.state = 1 AND (r.revision > 0 OR d.seen > 0)",
+                     NULL, 0)
+            take_id(&unread, row);
     if (status == TL_OK)
         status = tl_customer_read_back(&w, &unread, &why);
     tl_mem_free(unread.at);

@@ -29,28 +29,23 @@ void tl_case_ids_add(struct tl_case_ids *ids, const struct tl_id *id)
     ids->at[ids->count++] = *id;
 }
 
-static bool take_standing(void *host, const struct tl_db_row *row)
-{
-    *(struct tl_debt_standing *)host =
-        (struct tl_debt_standing){true, row->cell[0].number != 0, row->cell[3].number != 0,
-                                  row->cell[1].number != 0, row->cell[2].number != 0};
-    return false;
-}
-
 struct tl_debt_standing tl_debt_standing_of(const struct tl_customer_work *w,
                                             const struct tl_id *id)
 {
     const struct tl_cell me = tl_cell_text(w->ws->key.member);
-    const struct tl_cell cells[] = {me, tl_cell_text(TL_ID_TEXT(id)), me};
     struct tl_debt_standing standing = {.exists = false};
 
-    tl_db_few(w->book->db,
-              "SELECT CASE WHEN (ended = 0 AND owed_minor > 0) OR credit_minor <> 0 THEN 1 ELSE 0"
-              " END AS is_open, CASE WHEN debt_class = 'consumer' THEN 0 ELSE 1 END AS business,"
-              " CASE WHEN owner = ? THEN 1 ELSE 0 END AS owned, credit_minor FROM case_now WHERE "
-              "case_id = ? AND"
-              " undone = 0 AND ? IN (owner, holder)",
-              cells, 3, &(struct tl_db_visitor){take_standing, &standing});
+    TL_FIRST_ROW (
+        row, w->book->db,
+        "SELECT CASE WHEN (ended = 0 AND owed_minor > 0) OR credit_minor <> 0 THEN 1 ELSE 0"
+        " END AS is_open, CASE WHEN debt_class = 'consumer' THEN 0 ELSE 1 END AS business,"
+        " CASE WHEN owner = ? THEN 1 ELSE 0 END AS owned, credit_minor FROM case_now WHERE "
+        "case_id = ? AND"
+        " undone = 0 AND ? IN (owner, holder)",
+        TL_VALUES(me, TL_ID_TEXT(id), me))
+        standing = (struct tl_debt_standing){
+            true, tl_row_int(row, "is_open") != 0, tl_row_int(row, "credit_minor") != 0,
+            tl_row_int(row, "business") != 0, tl_row_int(row, "owned") != 0};
     return standing;
 }
 
@@ -118,11 +113,10 @@ void tl_customer_cases(const struct tl_customer_work *w, const struct tl_custome
     const struct tl_db_visitor visitor = {take_case, &f};
 
     tl_db_each(w->records->db, "SELECT case_id FROM customer_debt WHERE customer = ?",
-               (const struct tl_cell[]){tl_cell_text(record->id.text)}, 1, &visitor);
+               TL_VALUES(record->id.text), &visitor);
     if (number != NULL)
         tl_db_each(w->book->db, "SELECT case_id FROM name WHERE customer = ?",
-                   (const struct tl_cell[]){tl_cell_text(linked != NULL ? linked : number)}, 1,
-                   &visitor);
+                   TL_VALUES(linked != NULL ? linked : number), &visitor);
     tl_json_free(f.found);
     tl_mem_free(linked);
 }
@@ -216,19 +210,6 @@ struct spreading {
     const struct tl_id *also;
 };
 
-static bool take_behind(void *host, const struct tl_db_row *row)
-{
-    struct spreading *s = host;
-    const struct tl_customer_copy copy = tl_customer_copy_read(row);
-    const struct tl_debt_standing standing = tl_debt_standing_of(s->copying.work, &copy.case_id);
-    const bool wanted = s->also != NULL && memcmp(s->also->b, copy.case_id.b, TL_ID_BYTES) == 0;
-
-    if (standing.exists && (standing.open || wanted) &&
-        (copy.state == TL_COPY_KNOWN || copy.state == TL_COPY_UNTRUSTED))
-        tl_customer_copying_add(&s->copying, &s->draft, &copy, 0);
-    return true;
-}
-
 static void add_behind(struct spreading *s, const char *customer)
 {
     struct tl_records *records = s->copying.work->records;
@@ -237,9 +218,18 @@ static void add_behind(struct spreading *s, const char *customer)
     TL_COPY(id.text, customer);
     tl_draft_open(&s->draft, records, &id);
     if (s->draft.record.stored)
-        tl_db_each(records->db, TL_COPY_SELECT "WHERE d.behind = 1 AND d.customer = ?",
-                   (const struct tl_cell[]){tl_cell_text(customer)}, 1,
-                   &(struct tl_db_visitor){take_behind, s});
+        TL_EACH_ROW (row, records->db, TL_COPY_SELECT "WHERE d.behind = 1 AND d.customer = ?",
+                     TL_VALUES(customer)) {
+            const struct tl_customer_copy copy = tl_customer_copy_read(row);
+            const struct tl_debt_standing standing =
+                tl_debt_standing_of(s->copying.work, &copy.case_id);
+            const bool wanted =
+                s->also != NULL && memcmp(s->also->b, copy.case_id.b, TL_ID_BYTES) == 0;
+
+            if (standing.exists && (standing.open || wanted) &&
+                (copy.state == TL_COPY_KNOWN || copy.state == TL_COPY_UNTRUSTED))
+                tl_customer_copying_add(&s->copying, &s->draft, &copy, 0);
+        }
     tl_draft_fini(&s->draft);
 }
 

@@ -59,8 +59,7 @@ static bool others_wrote(const struct tl_customer_work *w, struct tl_cell id)
                         " void = 0 AND author <> ? AND leaf > (SELECT coalesce(max(v.leaf), 0) FROM"
                         " review v WHERE v.case_id = ? AND v.type = 'VAULT_PUT' AND v.answer ="
                         " 'accepted')",
-                        (const struct tl_cell[]){id, tl_cell_text(w->ws->key.member), id}, 3,
-                        1) != 0;
+                        TL_VALUES(id, w->ws->key.member, id), 1) != 0;
 }
 
 static bool take_label(void *host, const struct tl_label *label)
@@ -195,7 +194,7 @@ static bool is_renamed(const struct tl_customer_draft *draft, const struct debt 
             d->copy.held[places[i]] == tl_details_hash(draft->records, d->details, places[i]))
             return true;
     return tl_db_number(draft->records->db, "SELECT count(*) FROM customer_debt WHERE customer = ?",
-                        (const struct tl_cell[]){tl_cell_text(draft->record.id.text)}, 1, 0) == 1;
+                        TL_VALUES(draft->record.id.text), 0) == 1;
 }
 
 /* One customer number may stand for whoever buys once. */
@@ -269,25 +268,18 @@ struct siblings {
     struct tl_case_ids open;
 };
 
-static bool take_sibling(void *host, const struct tl_db_row *row)
-{
-    struct siblings *s = host;
-    struct tl_id id;
-
-    if (tl_cell_to_case(&id, &row->cell[0]) && tl_debt_standing_of(s->w, &id).open)
-        tl_case_ids_add(&s->open, &id);
-    return true;
-}
-
 static void spare_open_debts(const struct tl_customer_work *w, const struct tl_customer_draft *d)
 {
     struct siblings s = {.w = w};
 
-    tl_db_each(w->records->db,
-               "SELECT case_id FROM customer_debt WHERE customer = ? AND revision = ?",
-               (const struct tl_cell[]){tl_cell_text(d->record.id.text),
-                                        tl_cell_int(d->next_revision - 1)},
-               2, &(struct tl_db_visitor){take_sibling, &s});
+    TL_EACH_ROW (row, w->records->db,
+                 "SELECT case_id FROM customer_debt WHERE customer = ? AND revision = ?",
+                 TL_VALUES(d->record.id.text, d->next_revision - 1)) {
+        struct tl_id id;
+
+        if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")) && tl_debt_standing_of(s.w, &id).open)
+            tl_case_ids_add(&s.open, &id);
+    }
     for (size_t i = 0; i < s.open.count; i++) {
         struct tl_customer_copy copy = tl_customer_copy_of(w->records, &s.open.at[i]);
 
@@ -350,10 +342,8 @@ static bool is_overtaken(const struct tl_customer_draft *draft, const struct deb
 static bool is_on_its_way(const struct tl_customer_work *w, const struct debt *d)
 {
     return d->status == TL_ERR_NOT_FOUND && d->standing.exists && d->put_leaf != 0 &&
-           tl_db_number(
-               w->book->db, "SELECT count(*) FROM leaf WHERE leaf = ? AND author <> ?",
-               (const struct tl_cell[]){tl_cell_int(d->put_leaf), tl_cell_text(w->ws->key.member)},
-               2, 0) != 0;
+           tl_db_number(w->book->db, "SELECT count(*) FROM leaf WHERE leaf = ? AND author <> ?",
+                        TL_VALUES(d->put_leaf, w->ws->key.member), 0) != 0;
 }
 
 static void note_copy(const struct tl_customer_work *w, const struct tl_customer_draft *draft,

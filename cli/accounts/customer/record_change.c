@@ -319,7 +319,7 @@ static struct tl_customer_care care_of(struct changing *c, const char *group, co
         care.staff = tl_db_number(
             c->w.records->db,
             "SELECT id FROM staff WHERE removed_s = 0 AND (lower(login) = lower(?) OR seat = ?)",
-            (const struct tl_cell[]){tl_cell_text(staff), tl_cell_text(staff)}, 2, 0);
+            TL_VALUES(staff, staff), 0);
     if (care.staff == 0)
         refuse(c, "staff", "nobody on the staff has that login");
     return care;

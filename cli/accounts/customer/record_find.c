@@ -23,7 +23,7 @@ static bool is_stored(struct tl_records *records, const struct tl_customer_id *i
 {
     return tl_db_number(records->db,
                         "SELECT 1 FROM customer_record WHERE id = ? AND sealed IS NOT NULL",
-                        (const struct tl_cell[]){tl_cell_text(id->text)}, 1, 0) != 0;
+                        TL_VALUES(id->text), 0) != 0;
 }
 
 struct candidate {
@@ -251,13 +251,6 @@ const struct tl_shape tl_customer_record_shape = {
      [CONTACTS] = {"contacts", "CONTACTS", .list = true, .columns = contacts},
      [JOBS] = {"jobs", "JOBS", .list = true, .columns = jobs}}};
 
-static bool take_staff(void *row, const struct tl_db_row *found)
-{
-    tl_json_set(row, "staff", tl_json_text(found->cell[0].bytes));
-    tl_json_set(row, "staff_name", tl_json_text(found->cell[1].bytes));
-    return false;
-}
-
 static void set_schedule(struct tl_json *row, struct tl_records *records,
                          const struct tl_customer_id *id)
 {
@@ -275,11 +268,14 @@ static void set_care(struct tl_json *row, struct tl_records *records,
 
     tl_json_set_filled(row, "group", care->group);
     if (care->staff != 0 && tl_db_has(records->db, "staff"))
-        tl_db_few(records->db,
-                  "SELECT CASE WHEN login = '' THEN seat ELSE login END AS who, CASE WHEN name = ''"
-                  " THEN seat ELSE name END AS called FROM staff WHERE id = ? AND removed_s = 0",
-                  (const struct tl_cell[]){tl_cell_int(care->staff)}, 1,
-                  &(struct tl_db_visitor){take_staff, row});
+        TL_FIRST_ROW (
+            found, records->db,
+            "SELECT CASE WHEN login = '' THEN seat ELSE login END AS who, CASE WHEN name = ''"
+            " THEN seat ELSE name END AS called FROM staff WHERE id = ? AND removed_s = 0",
+            TL_VALUES(care->staff)) {
+            tl_json_set(row, "staff", tl_json_text(tl_row_bytes(found, "who")));
+            tl_json_set(row, "staff_name", tl_json_text(tl_row_bytes(found, "called")));
+        }
     tl_customer_record_get(records, &care->parent, &parent);
     tl_json_set_filled(row, "parent_id", care->parent.text);
     tl_json_set_filled(row, "parent", tl_json_get_str(parent.about, "number"));

@@ -154,10 +154,8 @@ static void add_arrivals(struct statement *s, int32_t until)
     }
 }
 
-/* kind, day, amount_minor, number, reference, case */
-static bool add_posting(void *host, const struct tl_db_row *found)
+static void add_posting(struct statement *s, const struct tl_db_row *found)
 {
-    struct statement *s = host;
     const struct tl_cell *cell = found->cell;
     const char *kind = (const char *)cell[0].bytes.ptr;
     const int32_t on = (int32_t)cell[1].number;
@@ -167,14 +165,13 @@ static bool add_posting(void *host, const struct tl_db_row *found)
 
     if (gap != NULL && !gap->known.opening && on == gap->item->c.opened_on) {
         gap->held_minor += cell[2].number;
-        return true;
+        return;
     }
     add_arrivals(s, on);
     row = add_line(s, kind, on, cell[2].number);
     tl_json_set(row, "number", known_as(cell[3].bytes));
     if (cell[4].kind == TL_CELL_TEXT)
         tl_json_set(row, "reference", tl_json_text(cell[4].bytes));
-    return true;
 }
 
 /* The customer's postings.  Its first values are the customer number or the case, and those of
@@ -237,9 +234,9 @@ static size_t add_currency(struct statement *s, const struct tl_customer *start,
     if (s->opening_on == s->since)
         call_balance(opening, s->since);
     s->next_gap = 0;
-    tl_db_each(s->book->db,
-               s->customer->case_id != NULL ? POSTINGS(OF_CASE) : POSTINGS(OF_CUSTOMER), cells, 6,
-               &(struct tl_db_visitor){add_posting, s});
+    TL_EACH_ROW (found, s->book->db,
+                 s->customer->case_id != NULL ? POSTINGS(OF_CASE) : POSTINGS(OF_CUSTOMER), cells, 6)
+        add_posting(s, found);
     add_arrivals(s, s->until);
     if (unbilled != 0)
         (void)add_line(s, "unbilled", s->until, unbilled);
@@ -283,26 +280,20 @@ static void add_all(struct statement *s)
     tl_customer_free(&end);
 }
 
-static bool take_span(void *host, const struct tl_db_row *row)
-{
-    struct statement *s = host;
-
-    if (row->cell[0].kind != TL_CELL_INT)
-        return false;
-    s->since = (int32_t)row->cell[0].number;
-    if (row->cell[1].number > s->until)
-        s->until = (int32_t)row->cell[1].number;
-    return false;
-}
-
 static void choose_days(struct statement *s, const struct tl_customer_statement_request *request)
 {
     const struct tl_cell cells[] = {key_of(s->customer), tl_cell_text(s->customer->creditor),
                                     tl_cell_text(s->customer->keeper)};
 
     s->since = s->until = s->book->closed_on;
-    tl_db_few(s->book->db, s->customer->case_id != NULL ? SPAN(OF_CASE) : SPAN(OF_CUSTOMER), cells,
-              3, &(struct tl_db_visitor){take_span, s});
+    TL_FIRST_ROW (row, s->book->db,
+                  s->customer->case_id != NULL ? SPAN(OF_CASE) : SPAN(OF_CUSTOMER), cells, 3) {
+        if (row->cell[0].kind != TL_CELL_INT)
+            break;
+        s->since = (int32_t)row->cell[0].number;
+        if (row->cell[1].number > s->until)
+            s->until = (int32_t)row->cell[1].number;
+    }
     s->since = request->since.given ? request->since.days : s->since;
     s->until = request->until.given ? request->until.days : s->until;
     if (s->since > s->until && request->since.given)

@@ -6,40 +6,13 @@
 
 #include <string.h>
 
-static bool take_id(void *host, const struct tl_db_row *row)
-{
-    struct tl_id_list *list = host;
-
-    list->id = tl_mem_grow(list->id, &list->cap, list->count + 1u, sizeof *list->id);
-    list->count += tl_cell_to_case(&list->id[list->count], &row->cell[0]);
-    return true;
-}
-
 void tl_id_list_add(struct tl_id_list *list, struct tl_db *db, const char *sql,
                     struct tl_cell value)
 {
-    tl_db_each(db, sql, &value, strchr(sql, '?') != NULL, &(struct tl_db_visitor){take_id, list});
-}
-
-/* record, owner */
-static bool take_debt(void *host, const struct tl_db_row *row)
-{
-    struct tl_facts_debt *debt = host;
-    const struct tl_bytes record = row->cell[0].bytes;
-
-    tl_cell_copy(debt->client, sizeof debt->client, &row->cell[1]);
-    debt->record = tl_mem_copy((const char *)record.ptr, record.len);
-    if (tl_case_decode(&debt->c, tl_bytes(debt->record, record.len)) != TL_OK) {
-        tl_mem_free(debt->record);
-        debt->record = NULL;
+    TL_EACH_ROW (row, db, sql, &value, strchr(sql, '?') != NULL) {
+        list->id = tl_mem_grow(list->id, &list->cap, list->count + 1u, sizeof *list->id);
+        list->count += tl_cell_to_case(&list->id[list->count], &row->cell[0]);
     }
-    return false;
-}
-
-static bool take_source(void *client, const struct tl_db_row *row)
-{
-    tl_cell_copy(client, TL_FACTS_CLIENT, &row->cell[0]);
-    return false;
 }
 
 struct tl_facts_debt tl_facts_debt_read(struct tl_workspace *ws, const struct tl_id *id)
@@ -48,15 +21,26 @@ struct tl_facts_debt tl_facts_debt_read(struct tl_workspace *ws, const struct tl
     const struct tl_cell member = tl_cell_text(ws->key.member);
     const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(id)), member, member};
 
-    tl_db_few(ws->book.db,
-              "SELECT c.record, c.owner FROM case_now c WHERE c.case_id = ? AND c.party <> 0 AND"
-              " c.ended = 0 AND c.undone = 0 AND c.record IS NOT NULL AND (c.owner = ? OR c.holder "
-              "= ?) AND " TL_IS_CONSUMER_DEBT,
-              cells, 3, &(struct tl_db_visitor){take_debt, &debt});
+    TL_FIRST_ROW (
+        row, ws->book.db,
+        "SELECT c.record, c.owner FROM case_now c WHERE c.case_id = ? AND c.party <> 0 AND"
+        " c.ended = 0 AND c.undone = 0 AND c.record IS NOT NULL AND (c.owner = ? OR c.holder "
+        "= ?) AND " TL_IS_CONSUMER_DEBT,
+        cells, 3) {
+        const struct tl_bytes record = tl_row_bytes(row, "record");
+
+        TL_ROW_COPY(debt.client, row, "owner");
+        debt.record = tl_mem_copy((const char *)record.ptr, record.len);
+        if (tl_case_decode(&debt.c, tl_bytes(debt.record, record.len)) != TL_OK) {
+            tl_mem_free(debt.record);
+            debt.record = NULL;
+        }
+    }
     if (debt.record != NULL && strcmp(debt.client, ws->key.member) == 0) {
         debt.client[0] = '\0';
-        tl_db_few(ws->records.db, "SELECT coalesce(source, '') FROM label WHERE case_id = ?", cells,
-                  1, &(struct tl_db_visitor){take_source, debt.client});
+        TL_FIRST_ROW (row, ws->records.db,
+                      "SELECT coalesce(source, '') FROM label WHERE case_id = ?", cells, 1)
+            tl_cell_copy(debt.client, TL_FACTS_CLIENT, &row->cell[0]);
     }
     return debt;
 }
@@ -66,5 +50,5 @@ void tl_facts_unread(struct tl_records *records, const struct tl_id *id)
     tl_db_put(records->db,
               "INSERT INTO debt_fact VALUES (?, NULL, 0, 1, 0) ON CONFLICT (case_id) DO UPDATE SET"
               " unread = 1, stamp = debt_fact.stamp + 1",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1);
+              TL_VALUES(TL_ID_TEXT(id)));
 }

@@ -48,8 +48,7 @@ static void note_done(struct tl_following *f, const struct tl_followed *followed
     tl_db_put(f->records->db,
               "INSERT INTO fact_day VALUES (1, ?, ?) ON CONFLICT (one) DO UPDATE SET judged_on ="
               " excluded.judged_on, rules = excluded.rules",
-              (const struct tl_cell[]){tl_cell_int(day), tl_cell_int(f->reader.book->names->rules)},
-              2);
+              TL_VALUES(day, f->reader.book->names->rules));
     f->status = tl_followed_write(f->ws, FOLLOWED, followed, f->why);
     if (f->status == TL_OK)
         f->status = tl_records_commit(f->records->db, f->why);
@@ -62,7 +61,7 @@ static bool has_new_law(struct tl_following *f, uint64_t from)
                f->reader.book->names->rules ||
            tl_db_number(f->reader.book->db,
                         "SELECT 1 FROM leaf WHERE leaf >= ? AND type LIKE 'LAW%' LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_int((int64_t)from)}, 1, 0) != 0;
+                        TL_VALUES((int64_t)from), 0) != 0;
 }
 
 static bool take_news(struct tl_following *f, const struct tl_followed *followed)
@@ -111,9 +110,8 @@ static bool run_round(struct tl_following *f, bool patient)
     if (f->status != TL_OK)
         return false;
     /* A member with only businesses for debtors gets no tables. */
-    if (!begun &&
-        tl_db_number(f->reader.book->db, "SELECT 1 FROM (" NEWS " LIMIT 1) n",
-                     (const struct tl_cell[]){tl_cell_int((int64_t)followed.from)}, 1, 0) == 0) {
+    if (!begun && tl_db_number(f->reader.book->db, "SELECT 1 FROM (" NEWS " LIMIT 1) n",
+                               TL_VALUES((int64_t)followed.from), 0) == 0) {
         if (tl_following_is_ok(f))
             f->status = tl_followed_write(f->ws, FOLLOWED, &followed, f->why);
         return false;

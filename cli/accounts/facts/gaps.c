@@ -45,9 +45,8 @@ struct listing {
     bool each;
 };
 
-static bool take_row(void *host, const struct tl_db_row *from)
+static void take_row(const struct listing *l, const struct tl_db_row *from)
 {
-    const struct listing *l = host;
     struct tl_json *row = tl_json_object();
     char client[TL_FACTS_CLIENT];
     struct tl_guest_row guest;
@@ -73,17 +72,15 @@ static bool take_row(void *host, const struct tl_db_row *from)
         tl_casebook_own(&l->ws->book, row, false);
     }
     tl_json_add(l->rows, row);
-    return true;
 }
 
 static struct tl_json *list(struct listing l, const char *sql, const char *client)
 {
     l.rows = tl_json_array();
     if (tl_fact_tables_exist(&l.ws->records))
-        tl_db_each(l.ws->records.db, sql,
-                   (const struct tl_cell[]){tl_cell_int(client == NULL),
-                                            tl_cell_text(client != NULL ? client : "")},
-                   2, &(struct tl_db_visitor){take_row, &l});
+        TL_EACH_ROW (from, l.ws->records.db, sql,
+                     TL_VALUES(client == NULL, client != NULL ? client : ""))
+            take_row(&l, from);
     return l.rows;
 }
 
@@ -106,7 +103,7 @@ enum tl_status tl_facts_client(struct tl_workspace *ws, const char *typed,
     else if (tl_party_named(ws, tl_bytes_str(typed), &party))
         (void)snprintf(out, TL_FACTS_CLIENT, "%s", party.id);
     else if (tl_db_number(ws->records.db, "SELECT 1 FROM label WHERE source = ? LIMIT 1",
-                          (const struct tl_cell[]){tl_cell_text(typed)}, 1, 0) != 0)
+                          TL_VALUES(typed), 0) != 0)
         (void)snprintf(out, TL_FACTS_CLIENT, "%s", typed);
     else
         return tl_why_field(why, TL_ERR_NOT_FOUND, "client", "no creditor or source has that name");

@@ -62,12 +62,6 @@ static bool is_to_be_reported(const struct tl_case *c)
     return false;
 }
 
-static bool take_deadline(void *out, const struct tl_db_row *row)
-{
-    tl_cell_copy(out, TL_DATE_TEXT, &row->cell[0]);
-    return false;
-}
-
 static void judge(struct judging *j, const struct tl_facts_debt *debt, struct gaps *gaps)
 {
     struct tl_casebook *book = j->f->reader.book;
@@ -96,11 +90,11 @@ static void judge(struct judging *j, const struct tl_facts_debt *debt, struct ga
     if (copy.unitemized && c->validation_until_on == TL_DATE_NONE)
         add(gaps, 1u << TL_BLOCKER_ITEMIZATION, TL_STOPS_MESSAGES);
     if (gaps->facts != 0 && c->validation_until_on == TL_DATE_NONE)
-        tl_db_few(book->db,
-                  "SELECT deadline_on FROM work_today WHERE case_id = ? AND kind = 'notice' AND"
-                  " deadline_on IS NOT NULL ORDER BY 1 LIMIT 1",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1,
-                  &(struct tl_db_visitor){take_deadline, gaps->deadline_on});
+        TL_FIRST_ROW (row, book->db,
+                      "SELECT deadline_on FROM work_today WHERE case_id = ? AND kind = 'notice' AND"
+                      " deadline_on IS NOT NULL ORDER BY 1 LIMIT 1",
+                      TL_VALUES(TL_ID_TEXT(&c->id)))
+            tl_cell_copy(gaps->deadline_on, TL_DATE_TEXT, tl_row_cell(row, "deadline_on"));
 }
 
 /* ---- writing what has changed ---- */
@@ -116,22 +110,18 @@ static const char *deadline_of(const struct gaps *gaps, enum tl_blocker fact)
     return (gaps->stops[fact] & TL_STOPS_MESSAGES) != 0 ? gaps->deadline_on : "";
 }
 
-/* fact, client, stops, owed_minor, deadline_on */
-static bool compare(void *host, const struct tl_db_row *row)
+static void compare(struct comparing *k, const struct tl_db_row *row)
 {
-    struct comparing *k = host;
-
     for (enum tl_blocker fact = 0; fact < TL_BLOCKERS; fact++) {
-        if (!tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(tl_blocker_code(fact))))
+        if (!tl_bytes_eq(tl_row_bytes(row, "fact"), tl_bytes_str(tl_blocker_code(fact))))
             continue;
         k->stored |= 1u << fact;
-        if (tl_bytes_eq(row->cell[1].bytes, tl_bytes_str(k->gaps->client)) &&
-            row->cell[2].number == k->gaps->stops[fact] &&
-            row->cell[3].number == k->gaps->owed_minor &&
-            tl_bytes_eq(row->cell[4].bytes, tl_bytes_str(deadline_of(k->gaps, fact))))
+        if (tl_bytes_eq(tl_row_bytes(row, "client"), tl_bytes_str(k->gaps->client)) &&
+            tl_row_int(row, "stops") == k->gaps->stops[fact] &&
+            tl_row_int(row, "owed_minor") == k->gaps->owed_minor &&
+            tl_bytes_eq(tl_row_bytes(row, "deadline_on"), tl_bytes_str(deadline_of(k->gaps, fact))))
             k->same |= 1u << fact;
     }
-    return true;
 }
 
 static void hold(struct tl_records *records, const struct tl_id *id, enum tl_cause cause,
@@ -149,9 +139,11 @@ static void store(struct tl_records *records, const struct tl_id *id, const stru
     struct comparing k = {.gaps = gaps};
     const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(id));
 
-    tl_db_few(records->db,
-              "SELECT fact, client, stops, owed_minor, deadline_on FROM debt_gap WHERE case_id = ?",
-              &debt, 1, &(struct tl_db_visitor){compare, &k});
+    TL_FEW_ROWS (
+        row, records->db,
+        "SELECT fact, client, stops, owed_minor, deadline_on FROM debt_gap WHERE case_id = ?",
+        &debt, 1)
+        compare(&k, row);
     if (k.stored == gaps->facts && k.same == gaps->facts)
         return;
     tl_db_put(records->db, "DELETE FROM debt_gap WHERE case_id = ?", &debt, 1);
@@ -159,11 +151,8 @@ static void store(struct tl_records *records, const struct tl_id *id, const stru
         if ((gaps->facts >> fact & 1u) != 0)
             tl_db_put(records->db,
                       "INSERT INTO debt_gap VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                      (const struct tl_cell[]){
-                          debt, tl_cell_text(tl_blocker_code(fact)), tl_cell_text(gaps->client),
-                          tl_cell_int(gaps->stops[fact]), tl_cell_int(gaps->currency),
-                          tl_cell_int(gaps->owed_minor), tl_cell_text(deadline_of(gaps, fact))},
-                      7);
+                      TL_VALUES(debt, tl_blocker_code(fact), gaps->client, gaps->stops[fact],
+                                gaps->currency, gaps->owed_minor, deadline_of(gaps, fact)));
     hold(records, id, TL_CAUSE_MINOR, (gaps->facts >> TL_BLOCKER_MINOR & 1u) != 0);
     hold(records, id, TL_CAUSE_STATUS_UNKNOWN, (gaps->facts >> TL_BLOCKER_STATUS & 1u) != 0);
 }

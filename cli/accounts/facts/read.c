@@ -92,7 +92,7 @@ static int64_t versions_of(const struct page *page, const struct tl_id *id)
     return tl_db_number(
         page->f->reader.book->db,
         "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'VAULT_PUT' AND void = 0",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1, 0);
+        TL_VALUES(TL_ID_TEXT(id)), 0);
 }
 
 /* A client need not have told its agency that it buys debts. */
@@ -292,10 +292,7 @@ static void store(const struct page *page, const struct read_debt *debt)
         tl_copied_facts_keep(records, &debt->id, &debt->copy);
     tl_db_put(records->db,
               "UPDATE debt_fact SET unread = (unread + 1) * ? WHERE case_id = ? AND stamp = ?",
-              (const struct tl_cell[]){tl_cell_int(debt->waits),
-                                       tl_cell_text(TL_ID_TEXT(&debt->id)),
-                                       tl_cell_int(debt->stamp)},
-              3);
+              TL_VALUES(debt->waits, TL_ID_TEXT(&debt->id), debt->stamp));
 }
 
 /* The entries come first: a debt that counts as read gets messages. */
@@ -331,7 +328,7 @@ static void add_debt(struct page *page, const struct tl_id *id)
     page->debt[page->count++] = (struct read_debt){
         .id = *id,
         .stamp = tl_db_number(page->f->records->db, "SELECT stamp FROM debt_fact WHERE case_id = ?",
-                              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1, 0),
+                              TL_VALUES(TL_ID_TEXT(id)), 0),
         .copy.stated = tl_stated_facts_none()};
 }
 

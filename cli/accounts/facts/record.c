@@ -23,8 +23,7 @@ struct recording {
 
 static int64_t of_case(const struct recording *r, struct tl_db *db, const char *sql)
 {
-    return tl_db_number(db, sql, (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&r->c->id))}, 1,
-                        -1);
+    return tl_db_number(db, sql, TL_VALUES(TL_ID_TEXT(&r->c->id)), -1);
 }
 
 /* ---- what the case should say ---- */

@@ -5,26 +5,23 @@
 #include "tl/fact_answers.h"
 #include "tl/json.h"
 
-static bool take_limit(void *host, const struct tl_db_row *row)
-{
-    char cause[80];
-    struct tl_json *body = tl_json_parse(row->cell[0].bytes, cause, sizeof cause);
-    const bool found = tl_json_has_str(body, "act", TL_TIME_LIMIT_ACT) &&
-                       tl_date_parse(tl_bytes_str(tl_json_get_str(body, "note")), host);
-
-    tl_json_free(body);
-    return !found;
-}
-
 int32_t tl_entered_time_limit(struct tl_casebook *book, const struct tl_id *id)
 {
     int32_t day = TL_DATE_NONE;
 
-    tl_db_few(book->db,
-              "SELECT body FROM leaf WHERE case_id = ? AND type = 'RECORD' AND void = 0"
-              " ORDER BY leaf DESC",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1,
-              &(struct tl_db_visitor){take_limit, &day});
+    TL_FEW_ROWS (row, book->db,
+                 "SELECT body FROM leaf WHERE case_id = ? AND type = 'RECORD' AND void = 0"
+                 " ORDER BY leaf DESC",
+                 TL_VALUES(TL_ID_TEXT(id))) {
+        char cause[80];
+        struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+        const bool found = tl_json_has_str(body, "act", TL_TIME_LIMIT_ACT) &&
+                           tl_date_parse(tl_bytes_str(tl_json_get_str(body, "note")), &day);
+
+        tl_json_free(body);
+        if (found)
+            break;
+    }
     return day;
 }
 

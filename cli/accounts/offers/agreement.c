@@ -141,8 +141,7 @@ static bool is_recorded(struct tl_casebook *book, const struct tl_id *debt, cons
     return ref != NULL &&
            tl_db_number(book->db,
                         "SELECT 1 FROM leaf WHERE case_id = ? AND ref = ? AND void = 0 LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(debt)), tl_cell_text(ref)},
-                        2, 0) != 0;
+                        TL_VALUES(TL_ID_TEXT(debt), ref), 0) != 0;
 }
 
 /* A node that is down fails before the gate, so that the caller may simply come again. */

@@ -43,41 +43,31 @@ static void take_payments(struct tl_arranged *out, const struct tl_installments 
     }
 }
 
-struct pausing {
-    struct tl_casebook *book;
-    struct tl_arranged *out;
-};
-
-/* The contract judges a payment on its last day of grace. */
-static bool take_pause(void *host, const struct tl_db_row *row)
-{
-    const struct pausing *p = host;
-    struct tl_json *body = tl_book_body(p->book, &row->cell[0], row->cell[1].number);
-    const int32_t from_on = tl_book_date(row->cell[2], TL_DATE_MAX);
-    const int32_t until_on = tl_book_date(tl_book_word(body, "until_on"), TL_DATE_MAX);
-
-    for (uint32_t i = 0; i < p->out->count; i++) {
-        struct tl_arranged_payment *payment = &p->out->payment[i];
-        const int32_t judged_on = payment->due_on + (int32_t)p->out->grace_days;
-
-        if (judged_on >= from_on && judged_on <= until_on &&
-            (payment->state == TL_PAYMENT_DEFERRED ||
-             (payment->state == TL_PAYMENT_LATE && p->out->excused)))
-            payment->paused = true;
-    }
-    tl_json_free(body);
-    return true;
-}
-
 static void find_pauses(struct tl_arranged *out, struct tl_casebook *book, const struct tl_case *c)
 {
     out->excused = c->deal == TL_DEAL_PLAN && c->deal_total_minor != 0 &&
                    (c->holds & 1u << TL_HOLD_HARDSHIP) != 0;
-    tl_db_each(book->db,
-               "SELECT body, leaf, date FROM leaf WHERE case_id = ? AND type = 'HARDSHIP' AND"
-               " void = 0",
-               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1,
-               &(struct tl_db_visitor){take_pause, &(struct pausing){book, out}});
+    /* The contract judges a payment on its last day of grace. */
+    TL_EACH_ROW (row, book->db,
+                 "SELECT body, leaf, date FROM leaf WHERE case_id = ? AND type = 'HARDSHIP' AND"
+                 " void = 0",
+                 TL_VALUES(TL_ID_TEXT(&c->id))) {
+        struct tl_json *body =
+            tl_book_body(book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+        const int32_t from_on = tl_book_date(*tl_row_cell(row, "date"), TL_DATE_MAX);
+        const int32_t until_on = tl_book_date(tl_book_word(body, "until_on"), TL_DATE_MAX);
+
+        for (uint32_t i = 0; i < out->count; i++) {
+            struct tl_arranged_payment *payment = &out->payment[i];
+            const int32_t judged_on = payment->due_on + (int32_t)out->grace_days;
+
+            if (judged_on >= from_on && judged_on <= until_on &&
+                (payment->state == TL_PAYMENT_DEFERRED ||
+                 (payment->state == TL_PAYMENT_LATE && out->excused)))
+                payment->paused = true;
+        }
+        tl_json_free(body);
+    }
 }
 
 static void find_next(struct tl_arranged *out)

@@ -27,46 +27,34 @@ struct terms {
     int64_t second_day;
 };
 
-struct comparing {
-    struct tl_casebook *book;
-    const struct terms *terms;
-    bool same;
-};
-
-static bool compare(void *host, const struct tl_db_row *row)
-{
-    struct comparing *c = host;
-    const struct terms *t = c->terms;
-    struct tl_json *body = tl_book_body(c->book, &row->cell[0], row->cell[1].number);
-    const char *period = tl_json_chars(tl_json_get(body, "step"));
-    int64_t amount = 0;
-
-    c->same =
-        (t->day_key == NULL ||
-         tl_book_date(tl_book_word(body, t->day_key), TL_DATE_NONE) == t->day) &&
-        (t->amount_key == NULL || (tl_json_number(tl_json_get(body, t->amount_key), &amount) &&
-                                   amount == t->amount_minor)) &&
-        (t->period == NULL || (period != NULL && strcmp(period, t->period) == 0)) &&
-        tl_json_get_int(body, "down_minor") == t->down_minor &&
-        tl_json_get_int(body, "second_day") == t->second_day;
-    tl_json_free(body);
-    return false;
-}
-
 static void check_repeat(struct tl_action_session *a, uint16_t type, const struct terms *terms)
 {
-    const struct tl_cell cells[] = {
-        tl_cell_text(TL_ID_TEXT(&a->debt[0].c.id)), tl_cell_text(a->target->ref),
-        tl_cell_text(tl_type_find(type)->name), tl_cell_text(tl_workspace_self(a->ws))};
-    struct comparing c = {.book = a->book, .terms = terms};
+    bool same = false;
 
-    tl_db_few(a->book->db,
-              "SELECT body, leaf FROM leaf WHERE case_id = ? AND ref = ? AND type = ? AND author ="
-              " ? ORDER BY void, leaf",
-              cells, 4, &(struct tl_db_visitor){compare, &c});
+    TL_FIRST_ROW (
+        row, a->book->db,
+        "SELECT body, leaf FROM leaf WHERE case_id = ? AND ref = ? AND type = ? AND author ="
+        " ? ORDER BY void, leaf",
+        TL_VALUES(TL_ID_TEXT(&a->debt[0].c.id), a->target->ref, tl_type_find(type)->name,
+                  tl_workspace_self(a->ws))) {
+        struct tl_json *body =
+            tl_book_body(a->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+        const char *period = tl_json_chars(tl_json_get(body, "step"));
+        int64_t amount = 0;
+
+        same = (terms->day_key == NULL ||
+                tl_book_date(tl_book_word(body, terms->day_key), TL_DATE_NONE) == terms->day) &&
+               (terms->amount_key == NULL ||
+                (tl_json_number(tl_json_get(body, terms->amount_key), &amount) &&
+                 amount == terms->amount_minor)) &&
+               (terms->period == NULL || (period != NULL && strcmp(period, terms->period) == 0)) &&
+               tl_json_get_int(body, "down_minor") == terms->down_minor &&
+               tl_json_get_int(body, "second_day") == terms->second_day;
+        tl_json_free(body);
+    }
     if (a->status == TL_OK)
         a->status = tl_casebook_status(a->book, a->why);
-    if (!c.same)
+    if (!same)
         tl_act_fail(a, TL_ERR_CONFLICT, "ref",
                     "reference '%s' is already recorded, with other terms", a->target->ref);
 }

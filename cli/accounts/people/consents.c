@@ -88,44 +88,43 @@ static int32_t day_of(const char *text, int32_t otherwise)
                                                                                        : otherwise;
 }
 
-/* leaf, type, body, date, recorded, author, ref */
-static bool take_event(void *host, const struct tl_db_row *row)
+static void take_event(struct history *h, const struct tl_db_row *row)
 {
-    struct history *h = host;
-    struct tl_json *body = tl_book_body(h->q->book, &row->cell[2], row->cell[0].number);
-    struct event e = {.leaf = (uint64_t)row->cell[0].number,
+    struct tl_json *body =
+        tl_book_body(h->q->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+    struct event e = {.leaf = (uint64_t)tl_row_int(row, "leaf"),
                       .until_on = day_of(tl_json_get_chars(body, "until_on"), TL_DATE_MAX),
                       .first = tl_json_get_int(body, "version") == 1};
     struct tl_moment moment;
     char text[TL_MOMENT_TEXT];
 
-    tl_cell_copy(text, sizeof text, &row->cell[1]);
+    TL_ROW_COPY(text, row, "type");
     e.kind = kind_of(h, text, body);
     tl_json_free(body);
     if (e.kind == NOTHING)
-        return true;
-    tl_cell_copy(text, sizeof text, &row->cell[3]);
+        return;
+    TL_ROW_COPY(text, row, "date");
     e.on = day_of(text, TL_DATE_MIN);
-    tl_cell_copy(text, sizeof text, &row->cell[4]);
+    TL_ROW_COPY(text, row, "recorded");
     if (tl_moment_read(tl_bytes_str(text), &moment) == TL_OK)
         e.time_s = moment.time_s;
-    tl_cell_copy(e.author, sizeof e.author, &row->cell[5]);
-    tl_cell_copy(e.ref, sizeof e.ref, &row->cell[6]);
+    TL_ROW_COPY(e.author, row, "author");
+    TL_ROW_COPY(e.ref, row, "ref");
     h->event = tl_mem_grow(h->event, &h->cap, h->count + 1u, sizeof *h->event);
     h->event[h->count++] = e;
-    return true;
 }
 
 static struct history history_of(const struct tl_consent_query *q, enum tl_use use)
 {
     struct history h = {q, use, .pin = tl_address_pin_of(q->records, &q->key, use, NULL)};
 
-    tl_db_few(q->book->db,
-              "SELECT leaf, type, body, date, recorded, author, ref FROM leaf WHERE case_id = ? AND"
-              " void = 0 AND type IN ('VAULT_PUT', 'CONSENT', 'CONSENT_REVOKE', 'OPT_OUT',"
-              " 'ADDRESS', 'CONTACT_INBOUND') ORDER BY leaf",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&q->key.case_id))}, 1,
-              &(struct tl_db_visitor){take_event, &h});
+    TL_FEW_ROWS (
+        row, q->book->db,
+        "SELECT leaf, type, body, date, recorded, author, ref FROM leaf WHERE case_id = ? AND"
+        " void = 0 AND type IN ('VAULT_PUT', 'CONSENT', 'CONSENT_REVOKE', 'OPT_OUT',"
+        " 'ADDRESS', 'CONTACT_INBOUND') ORDER BY leaf",
+        TL_VALUES(TL_ID_TEXT(&q->key.case_id)))
+        take_event(&h, row);
     return h;
 }
 
@@ -174,22 +173,18 @@ static bool was_written_to(const struct history *h, size_t at, size_t end)
     return tl_db_number(h->q->records->db,
                         "SELECT 1 FROM message WHERE address = ? AND time_s > ? AND time_s < ? AND"
                         " case_id = ? AND debtor = ? LIMIT 1",
-                        (const struct tl_cell[]){
-                            tl_cell_text(key->address.text), tl_cell_int(from_s),
-                            tl_cell_int(h->event[end].time_s - SKEW_S),
-                            tl_cell_text(TL_ID_TEXT(&key->case_id)), tl_cell_int(key->debtor)},
-                        5, 0) != 0;
+                        TL_VALUES(key->address.text, from_s, h->event[end].time_s - SKEW_S,
+                                  TL_ID_TEXT(&key->case_id), key->debtor),
+                        0) != 0;
 }
 
 /* A reply can come from an old address after the debt has a new one. */
 static bool came_from_there(const struct history *h, const char *id)
 {
     return tl_message_tables_exist(h->q->records) &&
-           tl_db_number(
-               h->q->records->db,
-               "SELECT 1 FROM inbound WHERE address = ? AND substr(id, 1, 24) = ?",
-               (const struct tl_cell[]){tl_cell_text(h->q->key.address.text), tl_cell_text(id)}, 2,
-               0) != 0;
+           tl_db_number(h->q->records->db,
+                        "SELECT 1 FROM inbound WHERE address = ? AND substr(id, 1, 24) = ?",
+                        TL_VALUES(h->q->key.address.text, id), 0) != 0;
 }
 
 static bool is_pinned(const struct history *h, const struct event *e)

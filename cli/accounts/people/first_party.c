@@ -27,25 +27,21 @@ bool tl_is_linked(struct tl_records *records, const struct tl_id *id, const char
     return a.yes;
 }
 
-static bool see_case(void *host, const struct tl_db_row *row)
-{
-    struct asking *a = host;
-
-    a->yes = tl_cell_to_case(a->id, &row->cell[0]) && !tl_is_linked(a->records, a->id, a->customer);
-    return !a->yes;
-}
-
 bool tl_first_party(struct tl_records *records, struct tl_casebook *book, const char *customer,
                     const struct tl_id *linked, struct tl_id *out)
 {
-    const struct tl_cell cells[] = {tl_cell_text(customer), tl_cell_text(TL_ID_TEXT(linked))};
     struct asking a = {.records = records, .customer = customer, .id = out};
 
-    tl_db_each(book->db,
-               "SELECT c.case_id FROM name n JOIN case_now c ON c.case_id = n.case_id"
-               " WHERE n.customer = ? AND c.party <> 0 AND c.undone = 0"
-               " AND c.owner = (SELECT owner FROM case_now WHERE case_id = ?)"
-               " ORDER BY c.ended, c.opened_on DESC, c.case_id",
-               cells, 2, &(struct tl_db_visitor){see_case, &a});
+    TL_EACH_ROW (row, book->db,
+                 "SELECT c.case_id FROM name n JOIN case_now c ON c.case_id = n.case_id"
+                 " WHERE n.customer = ? AND c.party <> 0 AND c.undone = 0"
+                 " AND c.owner = (SELECT owner FROM case_now WHERE case_id = ?)"
+                 " ORDER BY c.ended, c.opened_on DESC, c.case_id",
+                 TL_VALUES(customer, TL_ID_TEXT(linked))) {
+        a.yes = tl_cell_to_case(a.id, tl_row_cell(row, "case_id")) &&
+                !tl_is_linked(a.records, a.id, a.customer);
+        if (a.yes)
+            break;
+    }
     return a.yes;
 }

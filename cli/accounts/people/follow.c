@@ -35,16 +35,6 @@ struct settling {
     struct tl_json *asked; /* those, and whoever may be one of the guarded among them */
 };
 
-static bool take_unsettled(void *host, const struct tl_db_row *row)
-{
-    struct settling *s = host;
-
-    s->item = tl_mem_grow(s->item, &s->cap, s->count + 1u, sizeof *s->item);
-    s->item[s->count].stamp = row->cell[1].number;
-    s->count += tl_cell_to_case(&s->item[s->count].debt, &row->cell[0]);
-    return true;
-}
-
 static void separate_all(struct settling *s)
 {
     struct tl_indexed_list debtors = {.count = 0};
@@ -115,9 +105,7 @@ static void dequeue(const struct settling *s)
     tl_db_begin(db);
     for (size_t i = 0; i < s->count; i++)
         tl_db_put(db, "DELETE FROM person_unsettled WHERE case_id = ? AND stamp = ?",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&s->item[i].debt)),
-                                           tl_cell_int(s->item[i].stamp)},
-                  2);
+                  TL_VALUES(TL_ID_TEXT(&s->item[i].debt), s->item[i].stamp));
     s->f->status = tl_records_commit(db, s->f->why);
 }
 
@@ -126,8 +114,12 @@ static void settle(struct tl_following *f)
 {
     struct settling s = {.f = f};
 
-    tl_db_each(f->records->db, "SELECT case_id, stamp FROM person_unsettled ORDER BY case_id", NULL,
-               0, &(struct tl_db_visitor){take_unsettled, &s});
+    TL_EACH_ROW (row, f->records->db,
+                 "SELECT case_id, stamp FROM person_unsettled ORDER BY case_id", NULL, 0) {
+        s.item = tl_mem_grow(s.item, &s.cap, s.count + 1u, sizeof *s.item);
+        s.item[s.count].stamp = tl_row_int(row, "stamp");
+        s.count += tl_cell_to_case(&s.item[s.count].debt, tl_row_cell(row, "case_id"));
+    }
     if (s.count > 0 && tl_following_is_ok(f))
         f->status = tl_workspace_book(f->ws, &f->reader.book, f->why);
     if (s.count > 0 && tl_following_is_ok(f)) {

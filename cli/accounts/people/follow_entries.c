@@ -44,8 +44,7 @@ static bool has_had(const struct tl_following *f, const struct tl_id *debt, cons
     return tl_db_number(f->reader.book->db,
                         "SELECT 1 FROM leaf l WHERE l.case_id = ? AND l.ref = ? AND NOT EXISTS"
                         " (SELECT 1 FROM leaf d WHERE d.leaf = l.leaf + 1 AND d.type = 'DEFERRED')",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(debt)), tl_cell_text(ref)},
-                        2, 0) != 0;
+                        TL_VALUES(TL_ID_TEXT(debt), ref), 0) != 0;
 }
 
 bool tl_following_plan(struct tl_following *f, struct tl_entry entry, const void *body,

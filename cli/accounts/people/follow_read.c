@@ -55,10 +55,9 @@ void tl_following_unsettle(struct tl_records *records, const struct tl_id *debt)
 
 static bool has_news(struct tl_following *f, const struct tl_id *debt, uint64_t from)
 {
-    return tl_db_number(
-               f->reader.book->db, "SELECT 1 FROM leaf WHERE case_id = ? AND leaf >= ? LIMIT 1",
-               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(debt)), tl_cell_int((int64_t)from)},
-               2, 0) != 0;
+    return tl_db_number(f->reader.book->db,
+                        "SELECT 1 FROM leaf WHERE case_id = ? AND leaf >= ? LIMIT 1",
+                        TL_VALUES(TL_ID_TEXT(debt), (int64_t)from), 0) != 0;
 }
 
 /* Whatever happens to one of its two debts may end a question. */
@@ -189,72 +188,45 @@ struct page {
     char after[HEX];
 };
 
-static bool take_queued(void *host, const struct tl_db_row *row)
-{
-    struct page *page = host;
-    struct debt *debt = &page->debt[page->count];
-
-    *debt = (struct debt){.stamp = row->cell[1].number,
-                          .tries = row->cell[2].number,
-                          .of.consumer = true,
-                          .debtors = TL_DEBTORS_MAX};
-    tl_cell_copy(page->after, sizeof page->after, &row->cell[0]);
-    page->count += tl_cell_to_case(&debt->id, &row->cell[0]);
-    return true;
-}
-
 /* record, owner, customer, in charge, placed */
-static bool take_case(void *host, const struct tl_db_row *row)
+static void take_case(struct page *page, const struct tl_db_row *row)
 {
-    struct page *page = host;
     struct debt *debt = page->at;
     struct tl_facets *facets = page->f->reader.facets;
     struct tl_case c;
 
-    if (row->cell[2].kind == TL_CELL_TEXT)
-        debt->customer = tl_mem_copy((const char *)row->cell[2].bytes.ptr, row->cell[2].bytes.len);
-    debt->in_vault = row->cell[3].number != 0;
-    debt->was_placed = row->cell[4].number != 0;
+    if (tl_row_cell(row, "customer")->kind == TL_CELL_TEXT)
+        debt->customer = tl_mem_copy((const char *)tl_row_bytes(row, "customer").ptr,
+                                     tl_row_bytes(row, "customer").len);
+    debt->in_vault = tl_row_int(row, "in_charge") != 0;
+    debt->was_placed = tl_row_int(row, "placed") != 0;
     /* Without its owner, a customer number says nothing. */
-    if (tl_party_find(tl_names(page->f->ws->client), row->cell[1].bytes, &debt->of.owner))
+    if (tl_party_find(tl_names(page->f->ws->client), tl_row_bytes(row, "owner"), &debt->of.owner))
         debt->of.customer = debt->customer;
-    if (row->cell[0].kind == TL_CELL_NONE || tl_case_decode(&c, row->cell[0].bytes) != TL_OK)
-        return false;
+    if (tl_row_cell(row, "record")->kind == TL_CELL_NONE ||
+        tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK)
+        return;
     tl_facets_read(facets, c.facets);
     debt->of.consumer = c.debt_class != TL_DEBT_COMMERCIAL; /* people owe taxes and fines too */
     debt->debtors = (uint8_t)tl_facets_debtors(facets);
-    return false;
 }
 
 /* Staff's separation has no key, and stands until a PERSON_MATCH that is not the index's. */
 static void take_match(struct page *page, const struct tl_db_row *row)
 {
     static const char none[] = "0000000000000000";
-    struct tl_json *body = tl_book_body(page->f->reader.book, &row->cell[2], row->cell[1].number);
+    struct tl_json *body =
+        tl_book_body(page->f->reader.book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
     const char *key = tl_json_get_str(body, "key");
-    const bool apart = row->cell[3].number != 0 && row->cell[4].number == 0 &&
+    const bool apart = tl_row_int(row, "by_another") != 0 && tl_row_int(row, "moves") == 0 &&
                        tl_json_get_bool(body, "separate") &&
                        (key[0] == '\0' || strncmp(key, none, sizeof none - 1u) == 0);
 
-    if (row->cell[4].number != 0)
-        page->at->moved_leaf = row->cell[1].number;
+    if (tl_row_int(row, "moves") != 0)
+        page->at->moved_leaf = tl_row_int(row, "leaf");
     page->at->apart_leaf[(uint64_t)tl_json_get_int(body, "debtor") % TL_DEBTORS_MAX] =
-        apart ? row->cell[1].number : 0;
+        apart ? tl_row_int(row, "leaf") : 0;
     tl_json_free(body);
-}
-
-/* type, leaf, body, by another, of a move */
-static bool take_leaf(void *host, const struct tl_db_row *row)
-{
-    struct page *page = host;
-
-    if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("VAULT_PUT")))
-        page->at->versions++;
-    else if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("PERSON_MATCH")))
-        take_match(page, row);
-    else
-        page->at->erased = true;
-    return true;
 }
 
 static void describe(struct page *page, struct debt *debt)
@@ -264,20 +236,30 @@ static void describe(struct page *page, struct debt *debt)
     const struct tl_cell cells[] = {member, member, tl_cell_text(TL_ID_TEXT(&debt->id))};
 
     page->at = debt;
-    tl_db_few(db,
-              "SELECT c.record, c.owner, n.customer, CASE WHEN c.party <> 0 AND (c.owner = ? OR"
-              " (c.holder = ? AND c.ended = 0)) THEN 1 ELSE 0 END AS in_charge, (SELECT count(*)"
-              " FROM placement p WHERE p.case_id = c.case_id) AS placed FROM case_now c LEFT JOIN"
-              " name n ON n.case_id = c.case_id WHERE c.case_id = ?",
-              cells, 3, &(struct tl_db_visitor){take_case, page});
-    tl_db_few(
-        db,
+    TL_FIRST_ROW (
+        row, db,
+        "SELECT c.record, c.owner, n.customer, CASE WHEN c.party <> 0 AND (c.owner = ? OR"
+        " (c.holder = ? AND c.ended = 0)) THEN 1 ELSE 0 END AS in_charge, (SELECT count(*)"
+        " FROM placement p WHERE p.case_id = c.case_id) AS placed FROM case_now c LEFT JOIN"
+        " name n ON n.case_id = c.case_id WHERE c.case_id = ?",
+        cells, 3)
+        take_case(page, row);
+    /* type, leaf, body, by another, of a move */
+    TL_FEW_ROWS (
+        row, db,
         "SELECT l.type, l.leaf, l.body, CASE WHEN " BY_ANOTHER " THEN 1 ELSE 0 END AS"
         " by_another, CASE WHEN l.ref LIKE '" TL_MOVE_REF
         "%' THEN 1 ELSE 0 END AS moves FROM leaf l WHERE l.case_id = ? AND l.void = 0 AND l.type IN"
         " ('VAULT_PUT', 'PERSON_MATCH', 'ERASURE_ORDERED') AND coalesce(l.ref, '') NOT LIKE "
         "'" TL_MATCH_REF "key-%' ORDER BY l.leaf",
-        cells + 2, 1, &(struct tl_db_visitor){take_leaf, page});
+        cells + 2, 1) {
+        if (tl_bytes_eq(tl_row_bytes(row, "type"), tl_bytes_str("VAULT_PUT")))
+            page->at->versions++;
+        else if (tl_bytes_eq(tl_row_bytes(row, "type"), tl_bytes_str("PERSON_MATCH")))
+            take_match(page, row);
+        else
+            page->at->erased = true;
+    }
 }
 
 static void take_data(const struct tl_following *f, struct debt *debt,
@@ -429,11 +411,20 @@ void tl_following_read(struct tl_following *f)
 
         (void)memcpy(after, page->after, sizeof after);
         page->count = 0;
-        tl_db_few(f->records->db,
-                  "SELECT case_id, stamp, tries FROM person_unread WHERE case_id > ? AND due_s <= ?"
-                  " ORDER BY case_id LIMIT 512",
-                  (const struct tl_cell[]){tl_cell_text(after), tl_cell_int(tl_now_s())}, 2,
-                  &(struct tl_db_visitor){take_queued, page});
+        TL_FEW_ROWS (
+            row, f->records->db,
+            "SELECT case_id, stamp, tries FROM person_unread WHERE case_id > ? AND due_s <= ?"
+            " ORDER BY case_id LIMIT 512",
+            TL_VALUES(after, tl_now_s())) {
+            struct debt *debt = &page->debt[page->count];
+
+            *debt = (struct debt){.stamp = tl_row_int(row, "stamp"),
+                                  .tries = tl_row_int(row, "tries"),
+                                  .of.consumer = true,
+                                  .debtors = TL_DEBTORS_MAX};
+            TL_ROW_COPY(page->after, row, "case_id");
+            page->count += tl_cell_to_case(&debt->id, tl_row_cell(row, "case_id"));
+        }
         if (page->count > 0 && tl_following_is_ok(f))
             read_page(page);
         done += page->count;

@@ -66,7 +66,7 @@ static bool plan_match(struct tl_following *f, const struct tl_protected *debt,
     const int64_t before = tl_db_number(
         f->reader.book->db,
         "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'PERSON_MATCH' AND void = 0",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->is.who.debt))}, 1, 0);
+        TL_VALUES(TL_ID_TEXT(&debt->is.who.debt)), 0);
 
     body.debtor = debt->is.who.number;
     (void)memcpy(salt, body.key.b, TL_HASH_BYTES);
@@ -154,15 +154,13 @@ static void review(struct tl_following *f, const struct tl_protected *debt,
 /* True: this is news.  One that is tied again after a separation stays so. */
 static bool part(struct tl_following *f, const struct tl_protected *debt)
 {
-    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debt->is.who.debt));
-
     if (debt->is.state == TL_INDEXED_PARTED)
         return false;
     if (debt->writable &&
         (debt->is.state != TL_INDEXED_PLAIN ||
          tl_db_number(f->reader.book->db,
                       "SELECT 1 FROM leaf WHERE case_id = ? AND ref LIKE '" TL_MATCH_REF "apart-%'",
-                      &id, 1, 0) == 0))
+                      TL_VALUES(TL_ID_TEXT(&debt->is.who.debt)), 0) == 0))
         return plan_match(f, debt, (struct tl_body_person_match){.separate = true});
     tl_people_set_state(f->records, debt->is.who, TL_INDEXED_PARTED);
     return !debt->writable;
@@ -218,22 +216,6 @@ struct group {
     bool conflicts;
 };
 
-static bool take_member(void *host, const struct tl_db_row *row)
-{
-    struct group *g = host;
-    struct tl_debtor_id who = {.number = 0};
-    struct tl_indexed one;
-
-    if (!tl_cell_to_case(&who.debt, &row->cell[0]) || !tl_people_find(g->f->records, who, &one))
-        return true;
-    g->conflicts = g->conflicts || tl_evidence_conflicts(&g->known, &one.evidence) > 0;
-    tl_evidence_learn(&g->known, &one.evidence);
-    g->debtors.item =
-        tl_mem_grow(g->debtors.item, &g->debtors.cap, g->debtors.count + 1u, sizeof one);
-    g->debtors.item[g->debtors.count++] = one;
-    return true;
-}
-
 /* A list without numbers ties its customer's invoices by the name.  Those with an address in common
  * are then one person, so that one answer covers them all. */
 static void gather(struct tl_records *records, const struct tl_indexed_list *debtors)
@@ -255,25 +237,35 @@ static void gather(struct tl_records *records, const struct tl_indexed_list *deb
     }
 }
 
-static bool take_key(void *host, const struct tl_db_row *row)
+static void take_key(const struct group *all, const struct tl_db_row *row)
 {
-    const struct group *all = host;
     struct group g = {.f = all->f};
     char mark[24];
 
-    TL_FORMAT(mark, "%" PRId64, row->cell[0].number);
+    TL_FORMAT(mark, "%" PRId64, tl_row_int(row, "mark"));
     if (tl_json_get(all->seen, mark) != NULL)
-        return true;
+        return;
     tl_json_set_bool(all->seen, mark, true);
-    tl_db_few(g.f->reader.book->db, "SELECT case_id FROM tie WHERE mark = ?", row->cell, 1,
-              &(struct tl_db_visitor){take_member, &g});
+    TL_FEW_ROWS (found, g.f->reader.book->db, "SELECT case_id FROM tie WHERE mark = ?", row->cell,
+                 1) {
+        struct tl_debtor_id who = {.number = 0};
+        struct tl_indexed one;
+
+        if (!tl_cell_to_case(&who.debt, tl_row_cell(found, "case_id")) ||
+            !tl_people_find(g.f->records, who, &one))
+            continue;
+        g.conflicts = g.conflicts || tl_evidence_conflicts(&g.known, &one.evidence) > 0;
+        tl_evidence_learn(&g.known, &one.evidence);
+        g.debtors.item =
+            tl_mem_grow(g.debtors.item, &g.debtors.cap, g.debtors.count + 1u, sizeof one);
+        g.debtors.item[g.debtors.count++] = one;
+    }
     if (g.conflicts) {
         divide(g.f, read_all(g.f, g.debtors));
     } else {
         gather(g.f->records, &g.debtors);
         tl_mem_free(g.debtors.item);
     }
-    return true;
 }
 
 /* A debtor whose data were changed gives up the key of the person that it was taken for. */
@@ -304,9 +296,9 @@ void tl_following_separate(struct tl_following *f, const struct tl_indexed *debt
     if (debtor->state == TL_INDEXED_CORRECTED || debtor->state == TL_INDEXED_REPLACED)
         leave_person(f, debtor);
     if (debtor->who.number == 0)
-        tl_db_few(f->reader.book->db,
-                  "SELECT t.mark FROM tie t WHERE t.case_id = ? AND EXISTS (SELECT 1 FROM tie u"
-                  " WHERE u.mark = t.mark AND u.case_id <> t.case_id)",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debtor->who.debt))}, 1,
-                  &(struct tl_db_visitor){take_key, &(struct group){.f = f, .seen = seen}});
+        TL_FEW_ROWS (row, f->reader.book->db,
+                     "SELECT t.mark FROM tie t WHERE t.case_id = ? AND EXISTS (SELECT 1 FROM tie u"
+                     " WHERE u.mark = t.mark AND u.case_id <> t.case_id)",
+                     TL_VALUES(TL_ID_TEXT(&debtor->who.debt)))
+            take_key(&(struct group){.f = f, .seen = seen}, row);
 }

@@ -50,39 +50,33 @@ static bool take_one(void *host, const struct tl_db_row *row)
     return tl_cell_to_case(&one->who.debt, &row->cell[0]);
 }
 
-static bool add_one(void *host, const struct tl_db_row *row)
+static void add_one(struct tl_indexed_list *list, const struct tl_db_row *row)
 {
-    struct tl_indexed_list *list = host;
-
     list->item = tl_mem_grow(list->item, &list->cap, list->count + 1u, sizeof *list->item);
     list->count += take_one(&list->item[list->count], row);
-    return true;
 }
 
 bool tl_people_find(struct tl_records *records, struct tl_debtor_id who, struct tl_indexed *out)
 {
     *out = (struct tl_indexed){.who = who};
-    tl_db_few(
-        records->db, INDEXED "d.case_id = ? AND d.debtor = ?",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&who.debt)), tl_cell_int(who.number)}, 2,
-        &(struct tl_db_visitor){take_one, out});
+    tl_db_few(records->db, INDEXED "d.case_id = ? AND d.debtor = ?",
+              TL_VALUES(TL_ID_TEXT(&who.debt), who.number), &(struct tl_db_visitor){take_one, out});
     return out->person.hex[0] != '\0';
 }
 
 void tl_people_of_debt(struct tl_records *records, const struct tl_id *debt,
                        struct tl_indexed_list *out)
 {
-    tl_db_few(records->db, INDEXED "d.case_id = ?",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(debt))}, 1,
-              &(struct tl_db_visitor){add_one, out});
+    TL_FEW_ROWS (row, records->db, INDEXED "d.case_id = ?", TL_VALUES(TL_ID_TEXT(debt)))
+        add_one(out, row);
 }
 
 void tl_people_of_person(struct tl_records *records, const char *person,
                          struct tl_indexed_list *out)
 {
-    tl_db_few(records->db, INDEXED "r.person = ? ORDER BY d.case_id, d.debtor",
-              (const struct tl_cell[]){tl_cell_text(person)}, 1,
-              &(struct tl_db_visitor){add_one, out});
+    TL_FEW_ROWS (row, records->db, INDEXED "r.person = ? ORDER BY d.case_id, d.debtor",
+                 TL_VALUES(person))
+        add_one(out, row);
 }
 
 bool tl_people_has_person(struct tl_records *records, const struct tl_hash *key)
@@ -91,7 +85,7 @@ bool tl_people_has_person(struct tl_records *records, const struct tl_hash *key)
 
     tl_hex(person.hex, tl_bytes(key->b, TL_HASH_BYTES));
     return tl_db_number(records->db, "SELECT 1 FROM person_record WHERE person = ? LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_text(person.hex)}, 1, 0) != 0;
+                        TL_VALUES(person.hex), 0) != 0;
 }
 
 /* ---- staff's word ---- */
@@ -101,7 +95,7 @@ enum tl_people_answer tl_people_answer_of(struct tl_records *records, const char
 {
     return (enum tl_people_answer)tl_db_number(
         records->db, "SELECT yes FROM person_answer WHERE person = ? AND about = ?",
-        (const struct tl_cell[]){tl_cell_text(person), tl_cell_text(about)}, 2, TL_ANSWER_NONE);
+        TL_VALUES(person, about), TL_ANSWER_NONE);
 }
 
 void tl_people_answer_keep(struct tl_records *records, const char *person, const char *about,
@@ -110,8 +104,7 @@ void tl_people_answer_keep(struct tl_records *records, const char *person, const
     tl_db_put(records->db,
               "INSERT INTO person_answer VALUES (?, ?, ?) ON CONFLICT (person, about) DO UPDATE"
               " SET yes = excluded.yes",
-              (const struct tl_cell[]){tl_cell_text(person), tl_cell_text(about), tl_cell_int(yes)},
-              3);
+              TL_VALUES(person, about, yes));
 }
 
 void tl_people_keep_apart(struct tl_records *records, const char *one, const char *other)
@@ -178,20 +171,15 @@ static bool conflicts_with(const struct candidate *c, const struct tl_evidence *
     return false;
 }
 
-static bool take_record(void *host, const struct tl_db_row *row)
-{
-    struct candidate *c = host;
-
-    c->record[c->records++] = evidence_in(&row->cell[0]);
-    return c->records < RECORDS_MAX;
-}
-
 static void candidate_read(struct tl_records *records, const char *person, struct candidate *c)
 {
     c->records = 0;
-    tl_db_few(records->db, "SELECT evidence FROM person_record WHERE person = ? LIMIT 64",
-              (const struct tl_cell[]){tl_cell_text(person)}, 1,
-              &(struct tl_db_visitor){take_record, c});
+    TL_FEW_ROWS (row, records->db, "SELECT evidence FROM person_record WHERE person = ? LIMIT 64",
+                 TL_VALUES(person)) {
+        c->record[c->records++] = evidence_in(tl_row_cell(row, "evidence"));
+        if (c->records >= RECORDS_MAX)
+            break;
+    }
 }
 
 static void consider(struct lookup *l, const struct tl_person_key *person, bool sure)
@@ -210,29 +198,23 @@ static void consider(struct lookup *l, const struct tl_person_key *person, bool 
     }
 }
 
-static bool take_same(void *host, const struct tl_db_row *row)
-{
-    struct lookup *l = host;
-    const struct tl_evidence theirs = evidence_in(&row->cell[1]);
-    struct tl_person_key person;
-
-    tl_cell_copy(person.hex, sizeof person.hex, &row->cell[0]);
-    if (tl_person_grade(l->evidence, &theirs) == TL_PERSON_SAME)
-        consider(l, &person, tl_trait_agrees(l->evidence, &theirs, TL_TRAIT_NUMBER));
-    return true;
-}
-
 static void find_same(struct lookup *l)
 {
     uint64_t mark[TL_EVIDENCE_MARKS];
 
     for (size_t i = tl_evidence_suffices(l->evidence) ? tl_evidence_marks(mark, l->evidence) : 0;
          i > 0;)
-        tl_db_few(l->records->db,
-                  "SELECT r.person, r.evidence FROM person_mark m JOIN person_record r ON r.id ="
-                  " m.record WHERE m.mark = ? LIMIT 64",
-                  (const struct tl_cell[]){tl_cell_int((int64_t)(mark[--i] >> 1))}, 1,
-                  &(struct tl_db_visitor){take_same, l});
+        TL_FEW_ROWS (row, l->records->db,
+                     "SELECT r.person, r.evidence FROM person_mark m JOIN person_record r ON r.id ="
+                     " m.record WHERE m.mark = ? LIMIT 64",
+                     TL_VALUES((int64_t)(mark[--i] >> 1))) {
+            const struct tl_evidence theirs = evidence_in(tl_row_cell(row, "evidence"));
+            struct tl_person_key person;
+
+            TL_ROW_COPY(person.hex, row, "person");
+            if (tl_person_grade(l->evidence, &theirs) == TL_PERSON_SAME)
+                consider(l, &person, tl_trait_agrees(l->evidence, &theirs, TL_TRAIT_NUMBER));
+        }
 }
 
 static bool may_be_one(const struct lookup *l, const struct candidate *a, const struct candidate *b)
@@ -297,26 +279,22 @@ static int64_t record_of(struct tl_records *records, const struct tl_person_key 
     tl_db_put(records->db, "INSERT INTO person_record VALUES (?, ?, ?)", cells, 3);
     for (size_t i = tl_evidence_marks(mark, evidence); i > 0; i--)
         tl_db_put(records->db, "INSERT INTO person_mark VALUES (?, ?, 0) ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){tl_cell_int((int64_t)(mark[i - 1u] >> 1)), cells[0]}, 2);
+                  TL_VALUES((int64_t)(mark[i - 1u] >> 1), cells[0]));
     return cells[0].number;
 }
 
 static void debtor_put(struct tl_records *records, const struct tl_indexed *one)
 {
     tl_db_put(records->db, "INSERT INTO person_debtor VALUES (?, ?, ?, ?, ?)",
-              (const struct tl_cell[]){
-                  tl_cell_text(TL_ID_TEXT(&one->who.debt)), tl_cell_int(one->who.number),
-                  tl_cell_int(record_of(records, &one->person, &one->evidence)),
-                  tl_cell_int(one->state), tl_cell_int(one->apart_leaf)},
-              5);
+              TL_VALUES(TL_ID_TEXT(&one->who.debt), one->who.number,
+                        record_of(records, &one->person, &one->evidence), one->state,
+                        one->apart_leaf));
 }
 
 static void debtor_drop(struct tl_records *records, const struct tl_indexed *one)
 {
     tl_db_put(records->db, "DELETE FROM person_debtor WHERE case_id = ? AND debtor = ?",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&one->who.debt)),
-                                       tl_cell_int(one->who.number)},
-              2);
+              TL_VALUES(TL_ID_TEXT(&one->who.debt), one->who.number));
     tl_people_record_prune(records, one->record);
 }
 
@@ -380,9 +358,7 @@ void tl_people_restart(struct tl_records *records, struct tl_debtor_id who,
     (void)tl_people_put(records, who, evidence);
     tl_db_put(records->db,
               "UPDATE person_debtor SET apart_leaf = ? WHERE case_id = ? AND debtor = ?",
-              (const struct tl_cell[]){tl_cell_int(leaf), tl_cell_text(TL_ID_TEXT(&who.debt)),
-                                       tl_cell_int(who.number)},
-              3);
+              TL_VALUES(leaf, TL_ID_TEXT(&who.debt), who.number));
 }
 
 void tl_people_part(struct tl_records *records, const struct tl_indexed *one, int64_t leaf)
@@ -400,9 +376,7 @@ void tl_people_set_state(struct tl_records *records, struct tl_debtor_id who,
                          enum tl_indexed_state state)
 {
     tl_db_put(records->db, "UPDATE person_debtor SET state = ? WHERE case_id = ? AND debtor = ?",
-              (const struct tl_cell[]){tl_cell_int(state), tl_cell_text(TL_ID_TEXT(&who.debt)),
-                                       tl_cell_int(who.number)},
-              3);
+              TL_VALUES(state, TL_ID_TEXT(&who.debt), who.number));
 }
 
 /* ---- those who are alike ---- */
@@ -424,12 +398,6 @@ bool tl_people_guard(struct tl_records *records, const char *person, bool guarde
     return guarded || changes;
 }
 
-struct likening {
-    struct tl_records *records;
-    const char *person;
-    struct tl_json *persons;
-};
-
 /* A thin record can be like a father's and a son's, whom their other records tell apart. */
 static bool are_told_apart(struct tl_records *records, const char *one, const char *other)
 {
@@ -450,23 +418,6 @@ static bool are_told_apart(struct tl_records *records, const char *one, const ch
     return conflicts > 1;
 }
 
-/* person, their evidence, ours */
-static bool take_alike(void *host, const struct tl_db_row *row)
-{
-    const struct likening *k = host;
-    const struct tl_evidence theirs = evidence_in(&row->cell[1]);
-    const struct tl_evidence ours = evidence_in(&row->cell[2]);
-    struct tl_person_key other;
-
-    tl_cell_copy(other.hex, sizeof other.hex, &row->cell[0]);
-    tl_json_set_flag(k->persons, other.hex,
-                     tl_json_get(k->persons, other.hex) == NULL &&
-                         tl_person_grade(&ours, &theirs) != TL_PERSON_DIFFERENT &&
-                         tl_people_answer_of(k->records, k->person, other.hex) != TL_ANSWER_NO &&
-                         !are_told_apart(k->records, k->person, other.hex));
-    return true;
-}
-
 #define ALIKE                                                                                      \
     "SELECT o.person, o.evidence AS theirs, r.evidence AS ours FROM person_record r CROSS JOIN"    \
     " person_mark m CROSS JOIN person_mark n CROSS JOIN person_record o WHERE r.person = ? AND"    \
@@ -475,9 +426,18 @@ static bool take_alike(void *host, const struct tl_db_row *row)
 void tl_people_alike(struct tl_records *records, const char *person, bool guarded,
                      struct tl_json *persons)
 {
-    struct likening k = {records, person, persons};
+    /* person, their evidence, ours */
+    TL_FEW_ROWS (row, records->db, guarded ? ALIKE " AND n.guarded = 1" : ALIKE,
+                 TL_VALUES(person)) {
+        const struct tl_evidence theirs = evidence_in(&row->cell[1]);
+        const struct tl_evidence ours = evidence_in(&row->cell[2]);
+        struct tl_person_key other;
 
-    tl_db_few(records->db, guarded ? ALIKE " AND n.guarded = 1" : ALIKE,
-              (const struct tl_cell[]){tl_cell_text(person)}, 1,
-              &(struct tl_db_visitor){take_alike, &k});
+        tl_cell_copy(other.hex, sizeof other.hex, &row->cell[0]);
+        tl_json_set_flag(persons, other.hex,
+                         tl_json_get(persons, other.hex) == NULL &&
+                             tl_person_grade(&ours, &theirs) != TL_PERSON_DIFFERENT &&
+                             tl_people_answer_of(records, person, other.hex) != TL_ANSWER_NO &&
+                             !are_told_apart(records, person, other.hex));
+    }
 }

@@ -37,27 +37,26 @@ static void take_facts(struct tl_protected *p, const struct tl_case *c, const st
     p->chapter = d->chapter;
 }
 
-/* record, party, unplaced, owner, holder */
-static bool take_case(void *host, const struct tl_db_row *row)
+static void take_case(struct reading *r, const struct tl_db_row *row)
 {
-    struct reading *r = host;
     struct tl_protected *p = r->p;
     struct tl_facets *facets = r->reader->facets;
     const struct tl_bytes member = tl_bytes_str(r->reader->member);
     struct tl_case c;
 
-    if (row->cell[0].kind == TL_CELL_NONE)
-        return false;
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
+    if (tl_row_cell(row, "record")->kind == TL_CELL_NONE)
+        return;
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
         tl_db_fail(r->reader->book->db, TL_ERR_CORRUPT,
                    "a case in the reporting database is damaged");
-        return false;
+        return;
     }
     tl_facets_read(facets, c.facets);
-    r->current = row->cell[1].number + row->cell[2].number != 0 && !c.undone;
-    p->placed = !tl_bytes_eq(row->cell[3].bytes, member);
-    p->writable = row->cell[1].number != 0 && !c.undone &&
-                  (!p->placed || (tl_bytes_eq(row->cell[4].bytes, member) && !tl_case_ended(&c)));
+    r->current = tl_row_int(row, "party") + tl_row_int(row, "unplaced") != 0 && !c.undone;
+    p->placed = !tl_bytes_eq(tl_row_bytes(row, "owner"), member);
+    p->writable =
+        tl_row_int(row, "party") != 0 && !c.undone &&
+        (!p->placed || (tl_bytes_eq(tl_row_bytes(row, "holder"), member) && !tl_case_ended(&c)));
     p->open = p->writable && !tl_case_ended(&c);
     p->consumer = c.debt_class != TL_DEBT_COMMERCIAL || p->is.who.number > 0;
     p->arose_on = facets->f.incurred_on != TL_DATE_NONE && facets->f.incurred_on < c.opened_on
@@ -66,7 +65,6 @@ static bool take_case(void *host, const struct tl_db_row *row)
     p->ties = tl_ties_of(&facets->debtor[p->is.who.number]);
     if (r->current)
         take_facts(p, &c, &facets->debtor[p->is.who.number].d);
-    return false;
 }
 
 /* ---- by the entries ---- */
@@ -159,29 +157,28 @@ static void take_details(struct tl_protected *p, uint32_t fact, const struct tl_
     }
 }
 
-/* type, body, leaf, date, author */
-static bool take_entry(void *host, const struct tl_db_row *row)
+static void take_entry(const struct reading *r, const struct tl_db_row *row)
 {
-    const struct reading *r = host;
     struct tl_protected *p = r->p;
-    struct tl_json *body = tl_book_body(r->reader->book, &row->cell[1], row->cell[2].number);
+    struct tl_json *body =
+        tl_book_body(r->reader->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
     char type[40];
     uint32_t fact;
     bool ends;
 
-    tl_cell_copy(type, sizeof type, &row->cell[0]);
+    TL_ROW_COPY(type, row, "type");
     fact = tl_json_get_int(body, "debtor") == p->is.who.number ? fact_of(type, body, &ends) : 0;
     if (fact != 0 && ends) {
         p->entered &= ~fact;
         p->ours &= ~fact;
     } else if (fact != 0) {
         if (!r->current || fact != TL_FACT_BIT(MILITARY))
-            take_details(p, fact, body, tl_book_date(row->cell[3], TL_DATE_NONE));
+            take_details(p, fact, body, tl_book_date(*tl_row_cell(row, "date"), TL_DATE_NONE));
         p->entered |= fact;
-        p->ours |= tl_bytes_eq(row->cell[4].bytes, tl_bytes_str(r->reader->member)) ? fact : 0;
+        p->ours |=
+            tl_bytes_eq(tl_row_bytes(row, "author"), tl_bytes_str(r->reader->member)) ? fact : 0;
     }
     tl_json_free(body);
-    return true;
 }
 
 struct tl_protected tl_protected_read(const struct tl_protected_reader *reader,
@@ -192,14 +189,17 @@ struct tl_protected tl_protected_read(const struct tl_protected_reader *reader,
     struct reading r = {reader, &p, false};
     const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debtor->who.debt));
 
-    tl_db_few(reader->book->db,
-              "SELECT record, party, unplaced, owner, holder FROM case_now WHERE case_id = ?", &id,
-              1, &(struct tl_db_visitor){take_case, &r});
+    TL_FIRST_ROW (row, reader->book->db,
+                  "SELECT record, party, unplaced, owner, holder FROM case_now WHERE case_id = ?",
+                  &id, 1)
+        take_case(&r, row);
     if (p.has != 0 || !r.current)
-        tl_db_few(reader->book->db,
-                  "SELECT type, body, leaf, date, author FROM leaf WHERE case_id = ? AND void = 0"
-                  " AND type IN (" TL_PROTECTING_ENTRIES ") ORDER BY leaf",
-                  &id, 1, &(struct tl_db_visitor){take_entry, &r});
+        TL_FEW_ROWS (
+            row, reader->book->db,
+            "SELECT type, body, leaf, date, author FROM leaf WHERE case_id = ? AND void = 0"
+            " AND type IN (" TL_PROTECTING_ENTRIES ") ORDER BY leaf",
+            &id, 1)
+            take_entry(&r, row);
     if (!r.current)
         p.has = p.entered;
     if (!r.current && p.service_until_on != TL_DATE_NONE &&

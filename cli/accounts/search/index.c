@@ -104,18 +104,6 @@ struct page {
     struct tl_terms terms;
 };
 
-static bool take_waiting(void *host, const struct tl_db_row *row)
-{
-    struct page *page = host;
-
-    if (tl_cell_to_case(&page->id[page->count], &row->cell[0]))
-        page->person[page->count++] = (struct person){.status = TL_ERR_NOT_FOUND,
-                                                      .put_leaf = row->cell[1].number,
-                                                      .version = row->cell[2].number,
-                                                      .tries = row->cell[3].number};
-    return page->count < PAGE;
-}
-
 static void take_answer(void *host, size_t index, const struct tl_answer *answer)
 {
     struct page *page = host;
@@ -152,23 +140,29 @@ static void store(struct tl_db *db, const struct tl_id *id, const struct person 
     tl_db_put(db, "DELETE FROM search_term WHERE case_id = ?", &row[2], 1);
     for (size_t i = 0; i < person->count; i++)
         tl_db_put(db, "INSERT INTO search_term VALUES (?, ?) ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){row[2], tl_cell_text(person->term[i])}, 2);
+                  TL_VALUES(row[2], person->term[i]));
 }
 
 static enum tl_status read_page(struct tl_workspace *ws, struct page *page, size_t limit,
                                 struct tl_why *why)
 {
     struct tl_db *db = ws->records.db;
-    const struct tl_cell cells[] = {tl_cell_int((int64_t)tl_clock_wall_ms()),
-                                    tl_cell_int((int64_t)(limit < PAGE ? limit : PAGE))};
     enum tl_status status;
 
     page->count = 0;
-    tl_db_few(db,
-              "SELECT case_id, put_leaf, version, tries FROM search_case WHERE waiting = 1 AND "
-              "due_ms <= ?"
-              " ORDER BY due_ms LIMIT ?",
-              cells, 2, &(struct tl_db_visitor){take_waiting, page});
+    TL_FEW_ROWS (row, db,
+                 "SELECT case_id, put_leaf, version, tries FROM search_case WHERE waiting = 1 AND "
+                 "due_ms <= ?"
+                 " ORDER BY due_ms LIMIT ?",
+                 TL_VALUES((int64_t)tl_clock_wall_ms(), (int64_t)(limit < PAGE ? limit : PAGE))) {
+        if (tl_cell_to_case(&page->id[page->count], tl_row_cell(row, "case_id")))
+            page->person[page->count++] = (struct person){.status = TL_ERR_NOT_FOUND,
+                                                          .put_leaf = tl_row_int(row, "put_leaf"),
+                                                          .version = tl_row_int(row, "version"),
+                                                          .tries = tl_row_int(row, "tries")};
+        if (page->count >= PAGE)
+            break;
+    }
     if (page->count == 0)
         return tl_db_status(db, why);
     status = tl_vault_read_each(

@@ -127,7 +127,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
                   "SELECT count(*), count(DISTINCT c.currency), CAST(sum(c.owed_minor) AS BIGINT)"
                   " FROM name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND" VISIBLE
                   "n.customer = ? AND c.owner = ?",
-                  (const struct tl_cell[]){row->cell[2], row->cell[6]}, 2,
+                  TL_VALUES(row->cell[2], row->cell[6]),
                   &(struct tl_db_visitor){take_sums, s->row[s->count]});
     s->confirmed[s->count++] = s->candidates == 0;
     return true;
@@ -135,37 +135,28 @@ static bool take_case(void *host, const struct tl_db_row *row)
 
 #define KEY_DIGEST 8u
 
-struct filed {
-    struct search *s;
-    char from[TL_SEARCH_TEXT_MAX + 16u];
-};
-
-static bool take_filed(void *host, const struct tl_db_row *row)
-{
-    const struct filed *f = host;
-    const struct tl_bytes key = row->cell[1].bytes;
-    const size_t len = strlen(f->from);
-
-    if (key.len < len + KEY_DIGEST || memcmp(key.ptr, f->from, len) != 0 ||
-        (key.len > len + KEY_DIGEST && key.ptr[len + KEY_DIGEST] != '-'))
-        return true;
-    return take_case(f->s, row);
-}
-
 /* A list's credit memo CM-7 is filed as "credit-CM-7-9f3c01ab" (lists/open_list.h). */
 static void find_filed(struct search *s, const char *number)
 {
     static const char *const kinds[] = {"credit", "payment", "invoice"};
 
     for (size_t i = 0; i < TL_COUNT(kinds); i++) {
-        struct filed f = {.s = s};
-        char to[sizeof f.from + 1u];
+        char from[TL_SEARCH_TEXT_MAX + 16u] = "";
+        char to[sizeof from + 1u];
 
-        TL_FORMAT(f.from, "%s-%s-", kinds[i], number);
-        TL_FORMAT(to, "%sg", f.from);
-        tl_db_few(s->book, BY_LABEL "n.number > ? AND n.number < ? LIMIT " CANDIDATES,
-                  (const struct tl_cell[]){tl_cell_text(f.from), tl_cell_text(to)}, 2,
-                  &(struct tl_db_visitor){take_filed, &f});
+        TL_FORMAT(from, "%s-%s-", kinds[i], number);
+        TL_FORMAT(to, "%sg", from);
+        TL_FEW_ROWS (row, s->book, BY_LABEL "n.number > ? AND n.number < ? LIMIT " CANDIDATES,
+                     TL_VALUES(from, to)) {
+            const struct tl_bytes key = tl_row_bytes(row, "number");
+            const size_t len = strlen(from);
+
+            if (key.len < len + KEY_DIGEST || memcmp(key.ptr, from, len) != 0 ||
+                (key.len > len + KEY_DIGEST && key.ptr[len + KEY_DIGEST] != '-'))
+                continue;
+            if (!take_case(s, row))
+                break;
+        }
     }
 }
 
@@ -225,17 +216,6 @@ struct range {
     char to[TL_TERM_TEXT + 1u];
 };
 
-static bool take_candidate(void *host, const struct tl_db_row *row)
-{
-    struct search *s = host;
-
-    s->candidates++;
-    tl_db_few(s->book, BY_ID "c.case_id = ?", &row->cell[0], 1,
-              &(struct tl_db_visitor){take_case, s});
-    s->more = s->more || s->candidates == CANDIDATES_MAX;
-    return !s->more;
-}
-
 /* The rarest comes first.  An initial is only in the index where it is a word of its own, so it
  * counts here only if the query has nothing else. */
 static size_t ranges_of(struct search *s, struct range range[QUERY_TERMS])
@@ -258,7 +238,7 @@ static size_t ranges_of(struct search *s, struct range range[QUERY_TERMS])
             s->ws->records.db,
             "SELECT count(*) FROM (SELECT 1 AS one FROM search_term WHERE term >= ? AND term < ?"
             " LIMIT 5000) t",
-            (const struct tl_cell[]){tl_cell_text(one.from), tl_cell_text(one.to)}, 2, 0);
+            TL_VALUES(one.from, one.to), 0);
         range[count++] = one;
         if (found < fewest) {
             fewest = found;
@@ -288,8 +268,14 @@ static void find_people(struct search *s)
                        i + 1u < count ? also : " ORDER BY t.term, t.case_id LIMIT " CANDIDATES);
     }
     s->matched = term_kinds[s->query.term[0].kind];
-    tl_db_few(s->ws->records.db, sql, cells, 2u * count,
-              &(struct tl_db_visitor){take_candidate, s});
+    TL_FEW_ROWS (row, s->ws->records.db, sql, cells, 2u * count) {
+        s->candidates++;
+        tl_db_few(s->book, BY_ID "c.case_id = ?", &row->cell[0], 1,
+                  &(struct tl_db_visitor){take_case, s});
+        s->more = s->more || s->candidates == CANDIDATES_MAX;
+        if (s->more)
+            break;
+    }
 }
 
 /* ---- the vault ---- */

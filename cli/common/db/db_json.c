@@ -20,18 +20,13 @@ struct tl_json *tl_db_json(const struct tl_db_row *row)
     return object;
 }
 
-static bool add_row(void *host, const struct tl_db_row *row)
-{
-    tl_json_add(host, tl_db_json(row));
-    return true;
-}
-
 struct tl_json *tl_db_json_rows(struct tl_db *db, const char *sql, const struct tl_cell *cells,
                                 size_t count)
 {
     struct tl_json *rows = tl_json_array();
 
-    tl_db_each(db, sql, cells, count, &(struct tl_db_visitor){add_row, rows});
+    TL_EACH_ROW (row, db, sql, cells, count)
+        tl_json_add(rows, tl_db_json(row));
     return rows;
 }
 
@@ -41,9 +36,8 @@ struct sending {
     struct tl_why *why;
 };
 
-static bool send_row(void *host, const struct tl_db_row *row)
+static bool send_row(struct sending *sending, const struct tl_db_row *row)
 {
-    struct sending *sending = host;
     const struct tl_db_emit *emit = sending->emit;
     struct tl_json *object = tl_db_json(row);
 
@@ -61,8 +55,9 @@ enum tl_status tl_db_emit(struct tl_db *db, const struct tl_db_emit *emit, struc
 {
     struct sending sending = {emit, TL_OK, why};
 
-    tl_db_each(db, emit->sql, emit->cells, emit->count,
-               &(struct tl_db_visitor){send_row, &sending});
+    TL_EACH_ROW (row, db, emit->sql, emit->cells, emit->count)
+        if (!send_row(&sending, row))
+            break;
     if (sending.status != TL_OK)
         return sending.status;
     return tl_why_wrap(why, tl_db_status(db, why), "cannot read the reporting database");

@@ -16,16 +16,6 @@ static char *text_of(const struct tl_cell *cell)
     return tl_mem_copy((const char *)cell->bytes.ptr, cell->bytes.len);
 }
 
-static bool take_index(void *host, const struct tl_db_row *row)
-{
-    struct tl_db_load *load = host;
-
-    load->index = tl_mem_grow(load->index, &load->cap, load->count + 1u, sizeof *load->index);
-    load->index[load->count++] =
-        (struct tl_db_load_index){text_of(&row->cell[0]), text_of(&row->cell[1])};
-    return true;
-}
-
 static bool pays(struct tl_db *db, const char *table, uint64_t rows)
 {
     char sql[128];
@@ -38,14 +28,17 @@ static bool pays(struct tl_db *db, const char *table, uint64_t rows)
 
 struct tl_db_load tl_db_load_begin(struct tl_db *db, const char *table, uint64_t rows)
 {
-    const struct tl_cell name = tl_cell_text(table);
     struct tl_db_load load = {.db = db};
 
     if (pays(db, table, rows))
-        tl_db_each(db,
-                   "SELECT printf('DROP INDEX \"%w\"', name), sql FROM sqlite_master WHERE"
-                   " tbl_name = ? AND sql LIKE 'CREATE INDEX %' ORDER BY rowid",
-                   &name, 1, &(struct tl_db_visitor){take_index, &load});
+        TL_EACH_ROW (row, db,
+                     "SELECT printf('DROP INDEX \"%w\"', name), sql FROM sqlite_master WHERE"
+                     " tbl_name = ? AND sql LIKE 'CREATE INDEX %' ORDER BY rowid",
+                     TL_VALUES(table)) {
+            load.index = tl_mem_grow(load.index, &load.cap, load.count + 1u, sizeof *load.index);
+            load.index[load.count++] =
+                (struct tl_db_load_index){text_of(&row->cell[0]), text_of(tl_row_cell(row, "sql"))};
+        }
     for (size_t i = 0; i < load.count; i++)
         tl_db_script(db, load.index[i].drop);
     return load;

@@ -81,8 +81,6 @@ static void rest(const struct tl_db_locks *locks)
 enum tl_status tl_db_lock_try(struct tl_db_locks *locks, int64_t number, bool *got,
                               struct tl_why *why)
 {
-    const struct tl_cell cell = tl_cell_int(number);
-
     if (locks->server == NULL) {
         *got = byte_set(locks, number, F_WRLCK);
         return *got || errno == EAGAIN || errno == EACCES
@@ -92,7 +90,7 @@ enum tl_status tl_db_lock_try(struct tl_db_locks *locks, int64_t number, bool *g
     if (locks->held == 0)
         tl_db_script(locks->server, "BEGIN;" TL_DB_NOTICE_DEATH
                                     "SET LOCAL idle_in_transaction_session_timeout = 0");
-    *got = tl_db_number(locks->server, "SELECT pg_try_advisory_lock(?)", &cell, 1, 0) == 1;
+    *got = tl_db_number(locks->server, "SELECT pg_try_advisory_lock(?)", TL_VALUES(number), 0) == 1;
     locks->held += *got;
     rest(locks);
     return tl_db_status(locks->server, why);
@@ -100,11 +98,10 @@ enum tl_status tl_db_lock_try(struct tl_db_locks *locks, int64_t number, bool *g
 
 bool tl_db_unlock(struct tl_db_locks *locks, int64_t number)
 {
-    const struct tl_cell cell = tl_cell_int(number);
-
     if (locks->server == NULL)
         return byte_set(locks, number, F_UNLCK);
-    locks->held -= (size_t)tl_db_number(locks->server, "SELECT pg_advisory_unlock(?)", &cell, 1, 0);
+    locks->held -=
+        (size_t)tl_db_number(locks->server, "SELECT pg_advisory_unlock(?)", TL_VALUES(number), 0);
     rest(locks);
     return tl_db_status(locks->server, NULL) == TL_OK;
 }

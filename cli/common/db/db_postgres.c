@@ -514,21 +514,6 @@ static void finish_rows(struct tl_db_cursor *base)
 
 /* ---- whole tables ---- */
 
-struct copying {
-    struct postgres *pg;
-    struct tl_pg_line line;
-};
-
-static bool copy_row(void *host, const struct tl_db_row *row)
-{
-    struct copying *copying = host;
-
-    tl_pg_line_set(&copying->line, row);
-    if (PQputCopyData(copying->pg->server, copying->line.text, (int)copying->line.len) != 1)
-        fail(copying->pg, NULL);
-    return copying->pg->db.status == TL_OK;
-}
-
 static void end_copy(struct postgres *pg, bool whole)
 {
     PGresult *result;
@@ -545,7 +530,7 @@ static void end_copy(struct postgres *pg, bool whole)
 /* Columns stand in the same order: both were made by the same statements. */
 static void copy(struct postgres *pg, struct tl_db *from, const char *table)
 {
-    struct copying copying = {.pg = pg};
+    struct tl_pg_line line = {0};
     char text[128];
     PGresult *result;
 
@@ -553,9 +538,15 @@ static void copy(struct postgres *pg, struct tl_db *from, const char *table)
     result = PQexec(pg->server, text);
     if (PQresultStatus(result) == PGRES_COPY_IN) {
         TL_FORMAT(text, "SELECT * FROM \"%s\"", table);
-        tl_db_each(from, text, NULL, 0, &(struct tl_db_visitor){copy_row, &copying});
+        TL_EACH_ROW (row, from, text, NULL, 0) {
+            tl_pg_line_set(&line, row);
+            if (PQputCopyData(pg->server, line.text, (int)line.len) != 1)
+                fail(pg, NULL);
+            if (pg->db.status != TL_OK)
+                break;
+        }
         end_copy(pg, tl_db_status(from, NULL) == TL_OK);
-        tl_mem_free(copying.line.text);
+        tl_mem_free(line.text);
     } else {
         fail(pg, result);
     }
@@ -575,12 +566,11 @@ static bool run_row(void *host, const struct tl_db_row *row)
 static void fill(struct tl_db *db, struct tl_db *from, const char *table)
 {
     struct postgres *pg = (struct postgres *)db;
-    const struct tl_cell name = tl_cell_text(table);
     const struct tl_db_visitor each_run = {run_row, db};
     char text[128];
 
     TL_CHECK(pg->in_transaction);
-    tl_db_each(from, "SELECT 'DROP INDEX IF EXISTS ' || name" INDEXES, &name, 1, &each_run);
+    tl_db_each(from, "SELECT 'DROP INDEX IF EXISTS ' || name" INDEXES, TL_VALUES(table), &each_run);
     PQclear(answers(pg));
     forget_unnamed(pg);
     if (db->status != TL_OK)
@@ -591,7 +581,7 @@ static void fill(struct tl_db *db, struct tl_db *from, const char *table)
         fail(pg, NULL);
     if (PQenterPipelineMode(pg->server) != 1)
         fail(pg, NULL);
-    tl_db_each(from, "SELECT sql" INDEXES, &name, 1, &each_run);
+    tl_db_each(from, "SELECT sql" INDEXES, TL_VALUES(table), &each_run);
     TL_FORMAT(text, "ANALYZE \"%s\"", table); /* for good plans */
     tl_db_script(db, text);
 }

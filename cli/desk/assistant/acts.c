@@ -129,8 +129,8 @@ static bool take_case(void *host, const struct tl_db_row *row)
     struct planning p = *(struct planning *)host;
     char hex[TL_ID_TEXT_BYTES];
 
-    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
-    p.debtor = (uint8_t)row->cell[1].number;
+    TL_ROW_COPY(hex, row, "case_id");
+    p.debtor = (uint8_t)tl_row_int(row, "debtor");
     add_hold(&p, hex);
     return true;
 }
@@ -147,8 +147,7 @@ static void add_holds(struct planning *p)
                "SELECT DISTINCT c.case_id, m.debtor FROM message m JOIN message_case c ON c.message"
                " = m.id WHERE m.person <> '' AND m.person IN (SELECT person FROM message WHERE"
                " customer = ?) ORDER BY 1, 2",
-               (const struct tl_cell[]){tl_cell_text(h->reply.customer.text)}, 1,
-               &(struct tl_db_visitor){take_case, p});
+               TL_VALUES(h->reply.customer.text), &(struct tl_db_visitor){take_case, p});
 }
 
 static void add_stop(struct planning *p, const char *act)
@@ -167,13 +166,10 @@ static void add_stop(struct planning *p, const char *act)
 static bool awaits_payment(const struct planning *p)
 {
     for (size_t i = 0; i < tl_json_count(p->h->meant); i++) {
-        const struct tl_cell debt =
-            tl_cell_text(tl_json_get_str(tl_json_at(p->h->meant, i), "case"));
-
         if (tl_db_number(
                 p->book->db,
-                "SELECT 1 FROM next_step WHERE case_id = ? AND says_paid_until IS NOT NULL", &debt,
-                1, 0) != 0)
+                "SELECT 1 FROM next_step WHERE case_id = ? AND says_paid_until IS NOT NULL",
+                TL_VALUES(tl_json_get_str(tl_json_at(p->h->meant, i), "case")), 0) != 0)
             return true;
     }
     return false;
@@ -339,19 +335,6 @@ static enum tl_status hold(struct doing *d, struct tl_why *why)
     return status;
 }
 
-/* type, ref */
-static bool take_entry(void *host, const struct tl_db_row *row)
-{
-    struct doing *d = host;
-    const struct tl_bytes type = row->cell[0].bytes;
-
-    if (tl_bytes_eq(type, tl_bytes_str("DISPUTE_OPENED")))
-        note(d->act, "name", tl_json_text(row->cell[1].bytes));
-    else if (tl_bytes_eq(type, tl_bytes_str("CREDITOR_REQUEST")))
-        note(d->act, "name", tl_json_str("original creditor"));
-    return false;
-}
-
 /* The debtor keeps a receipt for each debt, as from the form. */
 static enum tl_status give_receipt(const struct doing *d, uint64_t leaf, struct tl_why *why)
 {
@@ -391,9 +374,15 @@ static enum tl_status dispute(struct doing *d, enum tl_request_kind kind, struct
         status = tl_workspace_book(d->h->ws, &book, why);
     if (status != TL_OK)
         return status;
-    tl_db_few(book->db, "SELECT type, ref FROM leaf WHERE leaf = ?",
-              (const struct tl_cell[]){tl_cell_int((int64_t)outcome.leaf[0])}, 1,
-              &(struct tl_db_visitor){take_entry, d});
+    TL_FIRST_ROW (row, book->db, "SELECT type, ref FROM leaf WHERE leaf = ?",
+                  TL_VALUES((int64_t)outcome.leaf[0])) {
+        const struct tl_bytes type = tl_row_bytes(row, "type");
+
+        if (tl_bytes_eq(type, tl_bytes_str("DISPUTE_OPENED")))
+            note(d->act, "name", tl_json_text(tl_row_bytes(row, "ref")));
+        else if (tl_bytes_eq(type, tl_bytes_str("CREDITOR_REQUEST")))
+            note(d->act, "name", tl_json_str("original creditor"));
+    }
     if (kind == TL_REQUEST_DISPUTE && tl_json_get(d->act, "name") == NULL)
         d->state = TL_ACT_FOUND;
     status = tl_db_status(book->db, why);

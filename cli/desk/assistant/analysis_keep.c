@@ -18,11 +18,11 @@ enum tl_status tl_analysis_keep(struct tl_reply_analysis *h, const struct tl_jso
     const struct tl_alias id = h->occasion == 0 ? tl_alias_of(h->records, "answer", h->reply.id)
                                                 : tl_alias_of(h->records, h->reply.id,
                                                               tl_intents_words(words, h->occasion));
-    const struct tl_cell reply = tl_cell_text(h->reply.id);
     struct tl_db *db = h->records->db;
 
     tl_db_begin(db);
-    if (tl_db_number(db, "SELECT count(sealed) FROM inbound WHERE id = ?", &reply, 1, 0) == 0)
+    if (tl_db_number(db, "SELECT count(sealed) FROM inbound WHERE id = ?", TL_VALUES(h->reply.id),
+                     0) == 0)
         return tl_records_commit(db, why);
     raise_alarm(h);
     if (h->superseded[0] != '\0')

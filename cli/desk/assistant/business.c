@@ -26,14 +26,13 @@ static bool reminds(const struct tl_journal_row *message)
 
 static bool is_our_answer(struct tl_records *records, const struct tl_journal_row *message)
 {
-    const struct tl_cell id = tl_cell_text(message->id);
     struct tl_stored_drafts drafts;
     bool ours;
 
     if (strcmp(message->step, TL_STEP_OWN_ANSWER) != 0)
         return strcmp(message->step, TL_STEP_ANSWER) == 0 ||
                strcmp(message->step, TL_STEP_COPY) == 0;
-    drafts = tl_drafts_read(records, TL_DRAFT_SELECT "d.message = ?", &id, 1);
+    drafts = tl_drafts_read(records, TL_DRAFT_SELECT "d.message = ?", TL_VALUES(message->id));
     ours = drafts.count > 0 && tl_json_get_bool(drafts.item[0].body, "automated");
     tl_drafts_free(&drafts);
     return ours;
@@ -84,10 +83,8 @@ struct history {
     bool paused;
 };
 
-/* id, time_s, handled_s, sealed */
-static bool recall(void *host, const struct tl_db_row *row)
+static void recall(struct history *past, const struct tl_db_row *row)
 {
-    struct history *past = host;
     struct tl_records *records = past->b->h->records;
     struct tl_ask_row ask;
     struct tl_json *words;
@@ -95,34 +92,31 @@ static bool recall(void *host, const struct tl_db_row *row)
     char *folded;
     bool settled;
 
-    tl_cell_copy(id, sizeof id, &row->cell[0]);
-    words = tl_sealed_open(records, id, &row->cell[3]);
+    TL_ROW_COPY(id, row, "id");
+    words = tl_sealed_open(records, id, tl_row_cell(row, "sealed"));
     folded = tl_cues_fold(tl_bytes_str(tl_json_get_str(words, "text")));
     tl_draft_add(&past->words, folded);
     (void)tl_ask_row_read(records, id, &ask);
     settled = tl_json_get_bool(ask.notes, TL_NOTE_SETTLED);
-    past->with_person |= row->cell[2].kind != TL_CELL_INT && !settled;
-    past->answers_today += settled && tl_now_s() - row->cell[1].number < DAY_S;
+    past->with_person |= tl_row_cell(row, "handled_s")->kind != TL_CELL_INT && !settled;
+    past->answers_today += settled && tl_now_s() - tl_row_int(row, "time_s") < DAY_S;
     past->paused |= tl_ask_pauses(ask.notes, false);
     tl_json_free(ask.notes);
     tl_json_free(words);
     tl_mem_free(folded);
-    return true;
 }
 
 static void recall_all(struct history *past)
 {
     const struct tl_stored_reply *reply = &past->b->h->reply;
-    const struct tl_cell cells[] = {tl_cell_text(reply->customer.text), tl_cell_text(reply->id),
-                                    tl_cell_int(TL_INBOUND_REPLY),
-                                    tl_cell_int(reply->time_s - RECALL_S)};
 
     tl_draft_add(&past->words, " ");
-    tl_db_each(
-        past->b->h->records->db,
+    TL_EACH_ROW (
+        row, past->b->h->records->db,
         "SELECT id, time_s, handled_s, sealed FROM inbound WHERE customer = ? AND id <> ? AND"
         " kind = ? AND (time_s > ? OR handled_s IS NULL) ORDER BY time_s DESC LIMIT 30",
-        cells, 4, &(struct tl_db_visitor){recall, past});
+        TL_VALUES(reply->customer.text, reply->id, TL_INBOUND_REPLY, reply->time_s - RECALL_S))
+        recall(past, row);
 }
 
 /* Our own words were taken out when it came, so what is left may be the customer's earlier email.

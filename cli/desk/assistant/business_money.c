@@ -186,25 +186,17 @@ struct search {
     char entry[24]; /* of that amount, in the bank inbox */
 };
 
-static bool take_credit(void *host, const struct tl_db_row *row)
-{
-    struct search *s = host;
-
-    tl_cell_copy(s->entry, sizeof s->entry, &row->cell[0]);
-    return false;
-}
-
 /* An equal amount proves nothing, so a person decides. */
 static void search_inbox(struct search *s, int64_t currency)
 {
-    const struct tl_cell cells[] = {tl_cell_int(s->from_on), tl_cell_int(s->minor),
-                                    tl_cell_int(currency), tl_cell_int(TL_LINE_MONEY)};
-
     if (tl_register_exists(s->b->h->records))
-        tl_db_each(s->b->h->records->db,
-                   "SELECT id FROM bank_entry WHERE state = 'waiting' AND booked_on >= ? AND"
-                   " amount_minor = ? AND currency = ? AND kind = ?",
-                   cells, 4, &(struct tl_db_visitor){take_credit, s});
+        TL_EACH_ROW (row, s->b->h->records->db,
+                     "SELECT id FROM bank_entry WHERE state = 'waiting' AND booked_on >= ? AND"
+                     " amount_minor = ? AND currency = ? AND kind = ?",
+                     TL_VALUES(s->from_on, s->minor, currency, TL_LINE_MONEY)) {
+            TL_ROW_COPY(s->entry, row, "id");
+            break;
+        }
 }
 
 /* Such money may be the payment, short or on the wrong invoice. */
@@ -236,13 +228,11 @@ static void await_payment(struct search *s, struct tl_casebook *book)
     bool overdue = b->said.paid_long_ago;
 
     for (size_t i = 0; i < tl_json_count(b->debts); i++) {
-        const struct tl_cell id = tl_cell_text(tl_json_get_str(debt_at(b, i), "case"));
-
         overdue |= s->open.has[i] && !was_planned(b, TL_DID_SAYS_PAID, i) &&
                    tl_db_number(book->db,
                                 "SELECT 1 FROM next_step WHERE case_id = ? AND says_paid_until IS"
                                 " NOT NULL",
-                                &id, 1, 0) != 0;
+                                TL_VALUES(tl_json_get_str(debt_at(b, i), "case")), 0) != 0;
     }
     if (overdue) {
         TL_BUSINESS_STUCK(b,

@@ -172,9 +172,8 @@ static enum tl_status find_paid_since(struct tl_reply_analysis *h, struct tl_why
         tl_db_number(book->db,
                      "SELECT count(*) FROM leaf WHERE case_id = ? AND void = 0 AND type ="
                      " 'PAYMENT' AND date >= ?",
-                     (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&h->reply.ask.case_id)),
-                                              tl_cell_text(TL_DATE(tl_received_on(h)))},
-                     2, 0) > 0;
+                     TL_VALUES(TL_ID_TEXT(&h->reply.ask.case_id), TL_DATE(tl_received_on(h))),
+                     0) > 0;
     return tl_db_status(book->db, why);
 }
 

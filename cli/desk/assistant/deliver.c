@@ -71,13 +71,12 @@ static void put_off(struct delivery *d, const char *cause)
 
 static bool has_newer_reply(const struct delivery *d)
 {
-    const struct tl_cell cells[] = {tl_cell_text(d->reply.customer.text), tl_cell_text(d->reply.id),
-                                    tl_cell_int(d->reply.time_s), tl_cell_int(TL_INBOUND_REPLY)};
-
-    return tl_db_number(d->p->records->db,
-                        "SELECT 1 FROM inbound WHERE customer = ? AND id <> ? AND time_s >= ? AND"
-                        " kind = ? AND handled_s IS NULL LIMIT 1",
-                        cells, 4, 0) != 0;
+    return tl_db_number(
+               d->p->records->db,
+               "SELECT 1 FROM inbound WHERE customer = ? AND id <> ? AND time_s >= ? AND"
+               " kind = ? AND handled_s IS NULL LIMIT 1",
+               TL_VALUES(d->reply.customer.text, d->reply.id, d->reply.time_s, TL_INBOUND_REPLY),
+               0) != 0;
 }
 
 static void check_need(struct delivery *d, int64_t made_s)
@@ -385,8 +384,7 @@ static enum tl_status hand_over(struct delivery *d, struct tl_why *why)
                                                         : TL_UNSENT);
     tl_fault_handed(d->p, &d->p->given, m, &result);
     if (taken && tl_ways[m->way].awaited)
-        tl_db_put(records->db, "UPDATE message SET awaited = 1 WHERE id = ?",
-                  (const struct tl_cell[]){tl_cell_text(m->id)}, 1);
+        tl_db_put(records->db, "UPDATE message SET awaited = 1 WHERE id = ?", TL_VALUES(m->id));
     if (result.kind == TL_HANDOFF_REFUSED)
         tl_journal_stop(records, &m->address, m->way, TL_STOP_DEAD);
     tl_answer_row_set(records, d->id, d->facts, m->id, d->course == WAITS);
@@ -530,21 +528,6 @@ static enum tl_status deliver(struct delivery *d, int64_t made_s, struct tl_why 
     return tl_given_end(&d->p->given, why);
 }
 
-/* id, ask, time_ms, sealed */
-static bool take_answer(void *host, const struct tl_db_row *found)
-{
-    const struct delivery *all = host;
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set(row, "id", tl_json_text(found->cell[0].bytes));
-    tl_json_set(row, "reply", tl_json_text(found->cell[1].bytes));
-    tl_json_set_int(row, "made_s", found->cell[2].number / 1000);
-    tl_json_set(row, "facts",
-                tl_sealed_open(all->p->records, tl_json_get_str(row, "id"), &found->cell[3]));
-    tl_json_add(all->facts, row);
-    return true;
-}
-
 static enum tl_status deliver_all(struct tl_pass *p, const struct tl_json *rows, struct tl_why *why)
 {
     struct tl_reply_reader reader = {.records = p->records};
@@ -577,10 +560,20 @@ enum tl_status tl_answers_send(struct tl_pass *p, struct tl_why *why)
     if (p->request->mode != TL_SEND_LIVE)
         return TL_OK;
     all.facts = tl_json_array();
-    tl_db_each(p->records->db,
-               "SELECT id, ask, time_ms, sealed FROM ask_answer WHERE to_send <> 0 AND sealed IS"
-               " NOT NULL ORDER BY time_ms",
-               NULL, 0, &(struct tl_db_visitor){take_answer, &all});
+    TL_EACH_ROW (found, p->records->db,
+                 "SELECT id, ask, time_ms, sealed FROM ask_answer WHERE to_send <> 0 AND sealed IS"
+                 " NOT NULL ORDER BY time_ms",
+                 NULL, 0) {
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set(row, "id", tl_json_text(tl_row_bytes(found, "id")));
+        tl_json_set(row, "reply", tl_json_text(tl_row_bytes(found, "ask")));
+        tl_json_set_int(row, "made_s", tl_row_int(found, "time_ms") / 1000);
+        tl_json_set(row, "facts",
+                    tl_sealed_open(all.p->records, tl_json_get_str(row, "id"),
+                                   tl_row_cell(found, "sealed")));
+        tl_json_add(all.facts, row);
+    }
     status = tl_db_status(p->records->db, why);
     if (status == TL_OK && tl_json_count(all.facts) > 0) {
         status = deliver_all(p, all.facts, why);

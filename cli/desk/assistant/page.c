@@ -22,14 +22,12 @@ static enum tl_status check(const struct tl_question *q, struct tl_why *why)
 
 static bool has_asked_enough(struct tl_records *records, const struct tl_debtor_visitor *who)
 {
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&who->case_id)),
-                                    tl_cell_int(who->debtor), tl_cell_int(TL_WAY_PORTAL),
-                                    tl_cell_int(tl_now_s() - 86400)};
-
-    return tl_db_number(records->db,
-                        "SELECT count(*) FROM ask a JOIN inbound i ON i.id = a.id WHERE a.case_id ="
-                        " ? AND a.debtor = ? AND i.way = ? AND i.time_s > ?",
-                        cells, 4, 0) >= TL_QUESTIONS_A_DAY;
+    return tl_db_number(
+               records->db,
+               "SELECT count(*) FROM ask a JOIN inbound i ON i.id = a.id WHERE a.case_id ="
+               " ? AND a.debtor = ? AND i.way = ? AND i.time_s > ?",
+               TL_VALUES(TL_ID_TEXT(&who->case_id), who->debtor, TL_WAY_PORTAL, tl_now_s() - 86400),
+               0) >= TL_QUESTIONS_A_DAY;
 }
 
 enum tl_status tl_assistant_ask(struct tl_workspace *ws, const struct tl_question *question,
@@ -131,35 +129,33 @@ struct gathering {
     size_t cap;
 };
 
-/* id, time_s, handled_s, sealed */
-static bool take_request(void *host, const struct tl_db_row *row)
+static void take_request(struct gathering *g, const struct tl_db_row *row)
 {
-    struct gathering *g = host;
     struct request one = {.turn = NULL};
     struct tl_json *words;
     struct tl_ask_row ask;
 
-    tl_cell_copy(one.id, sizeof one.id, &row->cell[0]);
+    TL_ROW_COPY(one.id, row, "id");
     if (tl_ask_row_read(g->records, one.id, &ask) &&
         tl_moved_since(g->records, one.id, &ask.case_id)) {
         tl_json_free(ask.notes);
-        return true;
+        return;
     }
-    words = tl_sealed_open(g->records, one.id, &row->cell[3]);
+    words = tl_sealed_open(g->records, one.id, tl_row_cell(row, "sealed"));
     one.time_ms = tl_json_get_int(ask.notes, "time_ms");
     one.turn = tl_json_object();
     tl_json_set_str(one.turn, "by", "debtor");
     tl_json_set_str(one.turn, "turn", one.id);
-    tl_json_set_int(one.turn, "time_s", row->cell[1].number);
+    tl_json_set_int(one.turn, "time_s", tl_row_int(row, "time_s"));
     tl_json_set_filled(one.turn, "text", tl_json_get_str(words, "text"));
-    if (row->cell[2].kind != TL_CELL_INT)
+    if (tl_row_cell(row, "handled_s")->kind != TL_CELL_INT)
         tl_json_set_str(one.turn, "answer_by", TL_DATE(ask.due_on));
-    one.asks = row->cell[2].kind != TL_CELL_INT ? tl_intent_to_ask(ask.notes) : TL_INTENT_COUNT;
+    one.asks = tl_row_cell(row, "handled_s")->kind != TL_CELL_INT ? tl_intent_to_ask(ask.notes)
+                                                                  : TL_INTENT_COUNT;
     g->item = tl_mem_grow(g->item, &g->cap, g->count + 1u, sizeof *g->item);
     g->item[g->count++] = one;
     tl_json_free(ask.notes);
     tl_json_free(words);
-    return true;
 }
 
 static int by_time(const void *a, const void *b)
@@ -212,14 +208,14 @@ enum tl_status tl_conversation(struct tl_workspace *ws, const struct tl_debtor_v
     if (status != TL_OK)
         return status;
     for (uint32_t i = 0; i < who->debts; i++)
-        tl_db_each(g.records->db,
-                   "SELECT i.id, i.time_s, i.handled_s, i.sealed FROM ask a JOIN inbound i ON i.id"
-                   " = a.id WHERE a.case_id = ? AND a.debtor = ? AND i.way = ? AND i.sealed IS NOT"
-                   " NULL ORDER BY i.time_s DESC LIMIT ?",
-                   (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&who->debt[i])),
-                                            tl_cell_int(who->debtor), tl_cell_int(TL_WAY_PORTAL),
-                                            tl_cell_int((int64_t)most + TL_QUESTIONS_A_DAY)},
-                   4, &(struct tl_db_visitor){take_request, &g});
+        TL_EACH_ROW (
+            row, g.records->db,
+            "SELECT i.id, i.time_s, i.handled_s, i.sealed FROM ask a JOIN inbound i ON i.id"
+            " = a.id WHERE a.case_id = ? AND a.debtor = ? AND i.way = ? AND i.sealed IS NOT"
+            " NULL ORDER BY i.time_s DESC LIMIT ?",
+            TL_VALUES(TL_ID_TEXT(&who->debt[i]), who->debtor, TL_WAY_PORTAL,
+                      (int64_t)most + TL_QUESTIONS_A_DAY))
+            take_request(&g, row);
     if (g.count > 0)
         qsort(g.item, g.count, sizeof *g.item, by_time);
     turns = tl_json_array();
@@ -239,45 +235,33 @@ enum tl_status tl_conversation(struct tl_workspace *ws, const struct tl_debtor_v
 
 /* ---- the step after signing in ---- */
 
-struct leading {
-    struct tl_records *records;
-    struct tl_json *step;
-};
-
-/* id, sealed */
-static bool take_step(void *host, const struct tl_db_row *row)
-{
-    struct leading *l = host;
-    struct tl_json *answer;
-    const struct tl_json *links;
-    char id[33];
-
-    tl_cell_copy(id, sizeof id, &row->cell[0]);
-    answer = tl_sealed_open(l->records, id, &row->cell[1]);
-    links = tl_json_get(answer, "links");
-    for (size_t i = 0; i < tl_json_count(links) && l->step == NULL; i++)
-        if (tl_json_get_bool(tl_json_at(links, i), "leads"))
-            l->step = tl_json_keep(tl_json_at(links, i));
-    tl_json_free(answer);
-    return false;
-}
-
 struct tl_json *tl_assistant_step_of(struct tl_workspace *ws, const struct tl_debtor_link *link)
 {
-    struct leading l = {.step = NULL};
+    struct tl_records *records = NULL;
+    struct tl_json *step = NULL;
     struct tl_given given;
 
     if (link->message[0] == '\0' ||
-        tl_messages_open(ws, &given, &l.records, &(struct tl_why){0}) != TL_OK)
+        tl_messages_open(ws, &given, &records, &(struct tl_why){0}) != TL_OK)
         return NULL;
-    tl_db_few(
-        l.records->db,
+    TL_FIRST_ROW (
+        row, records->db,
         "SELECT w.id, w.sealed FROM ask a JOIN ask_answer w ON w.ask = a.id WHERE a.case_id = ?"
         " AND w.message = ? AND w.time_ms > ?",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&link->case_id)),
-                                 tl_cell_text(link->message),
-                                 tl_cell_int((tl_now_s() - TL_TALK_MEMORY_S) * 1000)},
-        3, &(struct tl_db_visitor){take_step, &l});
-    tl_db_reset(l.records->db);
-    return l.step;
+        TL_VALUES(TL_ID_TEXT(&link->case_id), link->message,
+                  (tl_now_s() - TL_TALK_MEMORY_S) * 1000)) {
+        struct tl_json *answer;
+        const struct tl_json *links;
+        char id[33];
+
+        TL_ROW_COPY(id, row, "id");
+        answer = tl_sealed_open(records, id, tl_row_cell(row, "sealed"));
+        links = tl_json_get(answer, "links");
+        for (size_t i = 0; i < tl_json_count(links) && step == NULL; i++)
+            if (tl_json_get_bool(tl_json_at(links, i), "leads"))
+                step = tl_json_keep(tl_json_at(links, i));
+        tl_json_free(answer);
+    }
+    tl_db_reset(records->db);
+    return step;
 }

@@ -73,14 +73,12 @@ static bool recall(void *host, const struct tl_db_row *row)
 
 static void recall_earlier(struct tl_reply_analysis *h, struct tl_reply_reader *reader)
 {
-    const struct tl_cell cells[] = {tl_cell_text(h->reply.customer.text), tl_cell_text(h->reply.id),
-                                    tl_cell_int(TL_INBOUND_REPLY),
-                                    tl_cell_int(h->reply.time_s - WITH_PERSON_S)};
-
     tl_db_each(h->records->db,
                TL_REPLY_SELECT "i.customer = ? AND i.id <> ? AND i.kind = ? AND (i.time_s > ? OR"
                                " i.handled_s IS NULL) ORDER BY i.time_s DESC LIMIT " EARLIER_MAX,
-               cells, 4, &(struct tl_db_visitor){recall, &(struct recalling){h, reader, false}});
+               TL_VALUES(h->reply.customer.text, h->reply.id, TL_INBOUND_REPLY,
+                         h->reply.time_s - WITH_PERSON_S),
+               &(struct tl_db_visitor){recall, &(struct recalling){h, reader, false}});
 }
 
 /* ---- the steps ---- */
@@ -211,15 +209,15 @@ static struct tl_json *answer_to_unknown_number(const struct tl_reply_analysis *
 {
     const uint32_t refusing =
         TL_INTENTS_OF(STOP) | TL_INTENTS_OF(CEASE) | TL_INTENTS_OF(WRONG_PERSON);
-    const struct tl_cell cells[] = {tl_cell_text(h->reply.address.text), tl_cell_text(h->reply.id),
-                                    tl_cell_int(h->reply.time_s - UNKNOWN_NUMBER_REST_S)};
     struct tl_json *answer;
 
     if (h->reply.way != TL_WAY_TEXTS || h->off || (h->reply.intents.found & refusing) != 0 ||
-        tl_db_number(h->records->db,
-                     "SELECT 1 FROM inbound i JOIN ask_answer a ON a.ask = i.id WHERE i.address = "
-                     "? AND i.id <> ? AND i.time_s > ? LIMIT 1",
-                     cells, 3, 0) != 0)
+        tl_db_number(
+            h->records->db,
+            "SELECT 1 FROM inbound i JOIN ask_answer a ON a.ask = i.id WHERE i.address = "
+            "? AND i.id <> ? AND i.time_s > ? LIMIT 1",
+            TL_VALUES(h->reply.address.text, h->reply.id, h->reply.time_s - UNKNOWN_NUMBER_REST_S),
+            0) != 0)
         return NULL;
     answer = tl_json_object();
     tl_json_set_str(answer, "form", TL_ANSWER_UNKNOWN);

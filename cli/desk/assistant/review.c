@@ -40,20 +40,6 @@ static bool may_have_guesses(const struct tl_json *notes)
     return tl_acts_have_guess(notes);
 }
 
-static bool take_id(void *host, const struct tl_db_row *row)
-{
-    struct review *r = host;
-    struct tl_ask_row ask;
-    char id[33];
-
-    tl_cell_copy(id, sizeof id, &row->cell[0]);
-    if (tl_ask_row_read(r->reader.records, id, &ask) && may_have_guesses(ask.notes) &&
-        !tl_json_get_bool(ask.notes, "kept"))
-        tl_json_add(r->ids, tl_json_str(id));
-    tl_json_free(ask.notes);
-    return true;
-}
-
 /* ---- one reply ---- */
 
 /* Without the debts, the rule cannot be asked, and staff could undo nothing. */
@@ -170,10 +156,20 @@ static enum tl_status gather(struct review *r, struct tl_workspace *ws, struct t
     status = tl_messages_open(ws, &given, &r->reader.records, why);
     if (status != TL_OK)
         return status;
-    tl_db_each(r->reader.records->db,
-               "SELECT i.id FROM ask a JOIN inbound i ON i.id = a.id WHERE a.sealed IS NOT NULL AND"
-               " i.sealed IS NOT NULL ORDER BY i.time_s DESC, i.id",
-               NULL, 0, &(struct tl_db_visitor){take_id, r});
+    TL_EACH_ROW (
+        row, r->reader.records->db,
+        "SELECT i.id FROM ask a JOIN inbound i ON i.id = a.id WHERE a.sealed IS NOT NULL AND"
+        " i.sealed IS NOT NULL ORDER BY i.time_s DESC, i.id",
+        NULL, 0) {
+        struct tl_ask_row ask;
+        char id[33];
+
+        TL_ROW_COPY(id, row, "id");
+        if (tl_ask_row_read(r->reader.records, id, &ask) && may_have_guesses(ask.notes) &&
+            !tl_json_get_bool(ask.notes, "kept"))
+            tl_json_add(r->ids, tl_json_str(id));
+        tl_json_free(ask.notes);
+    }
     if (tl_json_count(r->ids) > 0)
         status = tl_workspace_reach(ws, why);
     for (size_t i = 0; i < tl_json_count(r->ids) && status == TL_OK; i++)

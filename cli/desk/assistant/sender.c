@@ -8,25 +8,18 @@
 
 #define ON_PAGE_S 60 /* the portal may still be reading a newer question itself */
 
-static bool take_id(void *host, const struct tl_db_row *row)
-{
-    tl_json_add(host, tl_json_text(row->cell[0].bytes));
-    return true;
-}
-
 /* What came from the portal stays unread however long an outage lasts. */
 static struct tl_json *unread(struct tl_records *records)
 {
-    const struct tl_cell cells[] = {tl_cell_int(tl_now_s() - TL_ANSWER_WITHIN_S),
-                                    tl_cell_int(TL_WAY_PORTAL),
-                                    tl_cell_int(tl_now_s() - ON_PAGE_S)};
     struct tl_json *ids = tl_json_array();
 
-    tl_db_each(records->db,
-               "SELECT i.id FROM inbound i LEFT JOIN ask a ON a.id = i.id WHERE i.handled_s IS NULL"
-               " AND i.sealed IS NOT NULL AND ((a.id IS NULL AND i.time_s > ?) OR (a.unread <> 0"
-               " AND (i.way <> ? OR i.time_s < ?))) ORDER BY i.time_s, i.id",
-               cells, 3, &(struct tl_db_visitor){take_id, ids});
+    TL_EACH_ROW (
+        row, records->db,
+        "SELECT i.id FROM inbound i LEFT JOIN ask a ON a.id = i.id WHERE i.handled_s IS NULL"
+        " AND i.sealed IS NOT NULL AND ((a.id IS NULL AND i.time_s > ?) OR (a.unread <> 0"
+        " AND (i.way <> ? OR i.time_s < ?))) ORDER BY i.time_s, i.id",
+        TL_VALUES(tl_now_s() - TL_ANSWER_WITHIN_S, TL_WAY_PORTAL, tl_now_s() - ON_PAGE_S))
+        tl_json_add(ids, tl_json_text(tl_row_bytes(row, "id")));
     return ids;
 }
 
@@ -67,39 +60,29 @@ static void count_guesses(struct tl_pass *p)
                 "the assistant's earlier acts were not checked: %s", tl_status_text(status));
 }
 
-struct warnings {
-    struct tl_reply_reader reader;
-    struct tl_json *debts;
-};
-
-static bool take_warning(void *host, const struct tl_db_row *row)
-{
-    const uint32_t grave =
-        TL_INTENTS_OF(DEATH) | TL_INTENTS_OF(BANKRUPTCY) | TL_INTENTS_OF(STOP_AUTOPAY);
-    struct warnings *w = host;
-    struct tl_stored_reply reply;
-
-    tl_stored_reply_read(&reply, &w->reader, row);
-    if (reply.ask.has_case && (reply.intents.found & grave) != 0) {
-        tl_json_set_str(w->debts, TL_ID_TEXT(&reply.ask.case_id),
-                        tl_causes[TL_CAUSE_REPLY_WARNS].sentence);
-    }
-    tl_stored_reply_fini(&reply);
-    return true;
-}
-
 /* A waiting reply pauses only messages.  The assistant holds debts, but not on a guess, and it may
  * be off. */
 static enum tl_status hold_for_warnings(struct tl_records *records, struct tl_why *why)
 {
-    struct warnings w = {.reader = {.records = records}, .debts = tl_json_object()};
+    struct tl_reply_reader reader = {.records = records};
+    struct tl_json *debts = tl_json_object();
     enum tl_status status;
 
-    tl_db_each(records->db, TL_REPLY_SELECT "i.handled_s IS NULL", NULL, 0,
-               &(struct tl_db_visitor){take_warning, &w});
-    status = tl_own_holds_set(records, TL_CAUSE_REPLY_WARNS, w.debts, why);
-    tl_recognizer_free(w.reader.recognizer);
-    tl_json_free(w.debts);
+    TL_EACH_ROW (row, records->db, TL_REPLY_SELECT "i.handled_s IS NULL", NULL, 0) {
+        const uint32_t grave =
+            TL_INTENTS_OF(DEATH) | TL_INTENTS_OF(BANKRUPTCY) | TL_INTENTS_OF(STOP_AUTOPAY);
+        struct tl_stored_reply reply;
+
+        tl_stored_reply_read(&reply, &reader, row);
+        if (reply.ask.has_case && (reply.intents.found & grave) != 0) {
+            tl_json_set_str(debts, TL_ID_TEXT(&reply.ask.case_id),
+                            tl_causes[TL_CAUSE_REPLY_WARNS].sentence);
+        }
+        tl_stored_reply_fini(&reply);
+    }
+    status = tl_own_holds_set(records, TL_CAUSE_REPLY_WARNS, debts, why);
+    tl_recognizer_free(reader.recognizer);
+    tl_json_free(debts);
     return status;
 }
 

@@ -83,8 +83,6 @@ struct recalling {
     int64_t other_s, unread_s;
 };
 
-enum { ID, TIME, WAY, ADDRESS, HANDLED, SEALED };
-
 static bool only_agrees(struct tl_records *records, const char *id, const struct tl_cell *sealed)
 {
     struct tl_json *words = tl_sealed_open(records, id, sealed);
@@ -99,23 +97,23 @@ static bool only_agrees(struct tl_records *records, const char *id, const struct
 static bool is_same_writer(const struct tl_reply_analysis *h, const struct tl_db_row *row,
                            const struct tl_ask_row *ask)
 {
-    return row->cell[WAY].number == h->reply.way && ask->debtor == h->reply.ask.debtor &&
-           (h->page || tl_bytes_eq(row->cell[ADDRESS].bytes, tl_bytes_str(h->reply.address.text)));
+    return tl_row_int(row, "way") == h->reply.way && ask->debtor == h->reply.ask.debtor &&
+           (h->page ||
+            tl_bytes_eq(tl_row_bytes(row, "address"), tl_bytes_str(h->reply.address.text)));
 }
 
 /* The newest come first. */
-static bool recall(void *host, const struct tl_db_row *row)
+static void recall(struct recalling *r, const struct tl_db_row *row)
 {
-    struct recalling *r = host;
-    const int64_t time_s = row->cell[TIME].number;
+    const int64_t time_s = tl_row_int(row, "time_s");
     struct tl_talk_memory memory;
     struct tl_ask_row ask;
     char id[33];
     bool unread;
 
-    tl_cell_copy(id, sizeof id, &row->cell[ID]);
+    TL_ROW_COPY(id, row, "id");
     unread = !tl_ask_row_read(r->h->records, id, &ask) || ask.unread;
-    r->past->waits |= row->cell[HANDLED].kind != TL_CELL_INT && !unread &&
+    r->past->waits |= tl_row_cell(row, "handled_s")->kind != TL_CELL_INT && !unread &&
                       r->h->reply.time_s - time_s < TL_TALK_MEMORY_S;
     if (tl_talk_memory_read(&memory, ask.notes) && is_same_writer(r->h, row, &ask)) {
         r->past->today += r->h->reply.time_s - time_s < DAY_S;
@@ -125,12 +123,11 @@ static bool recall(void *host, const struct tl_db_row *row)
             (void)memcpy(r->past->id, id, sizeof id);
         }
     } else if ((r->other_s == 0 || (unread && r->unread_s == 0)) &&
-               !only_agrees(r->h->records, id, &row->cell[SEALED])) {
+               !only_agrees(r->h->records, id, tl_row_cell(row, "sealed"))) {
         r->other_s = r->other_s != 0 ? r->other_s : time_s;
         r->unread_s = unread ? time_s : r->unread_s;
     }
     tl_json_free(ask.notes);
-    return true;
 }
 
 /* Whether the reply answers what we said to that one.  A text answers our latest message, unless
@@ -145,25 +142,23 @@ static bool answers_last(const struct tl_reply_analysis *h, const char *last)
         return talked && h->question != NULL &&
                (h->question->after == NULL || strcmp(h->question->after, last) == 0);
     return talked && h->reply.message[0] != '\0' && !tl_json_get_bool(h->reply.words, "crossed") &&
-           tl_db_number(
-               h->records->db, "SELECT 1 FROM ask_answer WHERE ask = ? AND message = ?",
-               (const struct tl_cell[]){tl_cell_text(last), tl_cell_text(h->reply.message)}, 2,
-               0) != 0;
+           tl_db_number(h->records->db, "SELECT 1 FROM ask_answer WHERE ask = ? AND message = ?",
+                        TL_VALUES(last, h->reply.message), 0) != 0;
 }
 
 struct tl_talk_past tl_talk_recall(const struct tl_reply_analysis *h)
 {
-    const struct tl_cell cells[] = {tl_cell_text(h->reply.customer.text), tl_cell_text(h->reply.id),
-                                    tl_cell_int(TL_INBOUND_REPLY),
-                                    tl_cell_int(h->reply.time_s - LATE_YES_S)};
     struct tl_talk_past past = {.id = ""};
     struct recalling r = {.h = h, .past = &past};
 
-    tl_db_each(h->records->db,
-               "SELECT id, time_s, way, address, handled_s, sealed FROM inbound WHERE customer = ?"
-               " AND customer <> '' AND id <> ? AND kind = ? AND time_s > ? AND sealed IS NOT NULL"
-               " ORDER BY time_s DESC LIMIT " EARLIER_MAX,
-               cells, 4, &(struct tl_db_visitor){recall, &r});
+    TL_EACH_ROW (
+        row, h->records->db,
+        "SELECT id, time_s, way, address, handled_s, sealed FROM inbound WHERE customer = ?"
+        " AND customer <> '' AND id <> ? AND kind = ? AND time_s > ? AND sealed IS NOT NULL"
+        " ORDER BY time_s DESC LIMIT " EARLIER_MAX,
+        TL_VALUES(h->reply.customer.text, h->reply.id, TL_INBOUND_REPLY,
+                  h->reply.time_s - LATE_YES_S))
+        recall(&r, row);
     /* A late yes gets the terms again, as they are today.  All else begins afresh. */
     if (h->reply.time_s - r.last_s >= TL_TALK_MEMORY_S)
         return past.last.state.stage >= TL_TALK_OFFERED && past.last.state.stage != TL_TALK_DONE &&
@@ -183,7 +178,7 @@ void tl_talk_supersede(struct tl_records *records, const char *id)
 
     if (tl_json_get_bool(facts, "passing")) {
         if (tl_db_number(records->db, "SELECT to_send FROM ask_answer WHERE id = ?",
-                         (const struct tl_cell[]){tl_cell_text(answer.text)}, 1, 0) != 0) {
+                         TL_VALUES(answer.text), 0) != 0) {
             tl_json_set_str(facts, "delivery", "It was not sent: the customer has written again.");
             tl_answer_row_set(records, answer.text, facts, "", false);
         }

@@ -76,36 +76,27 @@ static int64_t acted_ms(const struct tl_json *notes, int64_t time_s)
     return did_ms != 0 ? did_ms : asked_ms != 0 ? asked_ms : time_s * 1000;
 }
 
-/* id, address, time_s */
-static bool take_other(void *host, const struct tl_db_row *row)
-{
-    struct undoing *u = host;
-    struct tl_ask_row other;
-    struct tl_alias address;
-    char id[33];
-
-    tl_cell_copy(id, sizeof id, &row->cell[0]);
-    tl_cell_copy(address.text, sizeof address.text, &row->cell[1]);
-    (void)tl_ask_row_read(u->records, id, &other);
-    if (acted_ms(other.notes, row->cell[2].number) >=
-        acted_ms(u->reply.ask.notes, u->reply.time_s)) {
-        add_acts(u, tl_json_get(other.notes, "did"), address.text);
-        add_form(u, &other);
-    }
-    tl_json_free(other.notes);
-    return true;
-}
-
 /* Of any customer, because holds and stops reach all of a person's. */
 static void find_relied(struct undoing *u)
 {
-    const struct tl_cell cells[] = {tl_cell_text(u->reply.id),
-                                    tl_cell_int(u->reply.time_s - TL_ANSWER_WITHIN_S)};
+    TL_EACH_ROW (row, u->records->db,
+                 "SELECT i.id, i.address, i.time_s FROM inbound i JOIN ask a ON a.id = i.id WHERE"
+                 " i.id <> ? AND i.time_s >= ?",
+                 TL_VALUES(u->reply.id, u->reply.time_s - TL_ANSWER_WITHIN_S)) {
+        struct tl_ask_row other;
+        struct tl_alias address;
+        char id[33];
 
-    tl_db_each(u->records->db,
-               "SELECT i.id, i.address, i.time_s FROM inbound i JOIN ask a ON a.id = i.id WHERE"
-               " i.id <> ? AND i.time_s >= ?",
-               cells, 2, &(struct tl_db_visitor){take_other, u});
+        TL_ROW_COPY(id, row, "id");
+        TL_ROW_COPY(address.text, row, "address");
+        (void)tl_ask_row_read(u->records, id, &other);
+        if (acted_ms(other.notes, tl_row_int(row, "time_s")) >=
+            acted_ms(u->reply.ask.notes, u->reply.time_s)) {
+            add_acts(u, tl_json_get(other.notes, "did"), address.text);
+            add_form(u, &other);
+        }
+        tl_json_free(other.notes);
+    }
 }
 
 /* NULL: no later request needs the act. */
@@ -222,11 +213,8 @@ static enum tl_status keep(struct undoing *u, struct tl_why *why)
     tl_db_begin(u->records->db);
     tl_ask_row_keep(u->records, &u->reply.ask);
     /* An answer that still waits would tell of what is no longer so. */
-    tl_db_put(
-        u->records->db, "DELETE FROM ask_answer WHERE ask = ? AND to_send <> 0 AND id = ?",
-        (const struct tl_cell[]){tl_cell_text(u->reply.id),
-                                 tl_cell_text(tl_alias_of(u->records, "answer", u->reply.id).text)},
-        2);
+    tl_db_put(u->records->db, "DELETE FROM ask_answer WHERE ask = ? AND to_send <> 0 AND id = ?",
+              TL_VALUES(u->reply.id, tl_alias_of(u->records, "answer", u->reply.id).text));
     return tl_records_commit(u->records->db, why);
 }
 

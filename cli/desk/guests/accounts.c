@@ -74,9 +74,7 @@ static bool is_person(const struct filter *f, const struct tl_json *row)
         if (tl_db_number(records->db,
                          "SELECT count(*) FROM search_term WHERE case_id = ? AND term >= ? AND"
                          " term < ?",
-                         (const struct tl_cell[]){tl_cell_text(tl_json_get_str(row, "case")),
-                                                  tl_cell_text(from), tl_cell_text(to)},
-                         3, 0) == 0)
+                         TL_VALUES(tl_json_get_str(row, "case"), from, to), 0) == 0)
             return false;
     }
     return f->terms->count > 0;

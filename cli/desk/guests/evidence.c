@@ -46,8 +46,7 @@ static enum tl_status add_records(const struct tl_guest_view *v, struct tl_guest
             v->book->db,
             "SELECT leaf FROM leaf WHERE case_id = ? AND leaf > ? AND kind = 'entry' ORDER BY leaf"
             " LIMIT 1",
-            (const struct tl_cell[]){tl_cell_text(account), tl_cell_int((int64_t)entry)}, 2,
-            INT64_MAX);
+            TL_VALUES(account, (int64_t)entry), INT64_MAX);
     tl_guest_records_each(v, account, &(struct tl_guest_record_visitor){choose, &c});
     status = tl_casebook_status(v->book, v->why);
     for (size_t i = 0; status == TL_OK && i < c.count; i++)
@@ -65,12 +64,11 @@ static enum tl_status add_remittances(const struct tl_guest_view *v, struct tl_g
     enum tl_status status;
 
     TL_FORMAT(party, "%%\"%s\"%%", v->name.id);
-    rows =
-        tl_db_json_rows(v->book->db,
-                        "SELECT leaf, body FROM leaf WHERE case_id IS NULL AND void = 0 AND type"
-                        " IN ('REMITTANCE', 'REMITTANCE_RECEIVED', 'INVOICE_PAID') AND (author"
-                        " = ? OR body LIKE ?) ORDER BY leaf",
-                        (const struct tl_cell[]){tl_cell_text(v->name.id), tl_cell_text(party)}, 2);
+    rows = tl_db_json_rows(v->book->db,
+                           "SELECT leaf, body FROM leaf WHERE case_id IS NULL AND void = 0 AND type"
+                           " IN ('REMITTANCE', 'REMITTANCE_RECEIVED', 'INVOICE_PAID') AND (author"
+                           " = ? OR body LIKE ?) ORDER BY leaf",
+                           TL_VALUES(v->name.id, party));
     status = tl_casebook_status(v->book, v->why);
     for (size_t i = 0; status == TL_OK && i < tl_json_count(rows); i++) {
         char fault[80];
@@ -162,7 +160,7 @@ static enum tl_status add_grant(const struct tl_guest_view *v, struct tl_guest_f
     TL_FORMAT(pattern, "%%%s%%", key);
     leaf = tl_db_number(
         v->book->db, "SELECT leaf FROM leaf WHERE type = 'KEY_GRANT' AND body LIKE ? ORDER BY leaf",
-        (const struct tl_cell[]){tl_cell_text(pattern)}, 1, -1);
+        TL_VALUES(pattern), -1);
     return leaf < 0 ? tl_casebook_status(v->book, v->why)
                     : tl_guest_file_record(file, (uint64_t)leaf, v->why);
 }

@@ -100,7 +100,7 @@ static int64_t count_placed(const struct tl_guest_view *v)
     return tl_db_number(v->book->db,
                         "SELECT count(*) FROM case_now c JOIN placement p ON p.case_id = c.case_id"
                         " WHERE c.owner = ? AND substr(c.owner, 1, 6) = 'guest_'",
-                        (const struct tl_cell[]){tl_cell_text(v->name.id)}, 1, 0);
+                        TL_VALUES(v->name.id), 0);
 }
 
 /* The host's troubles are none of the client's business, and the next message tries again. */

@@ -31,7 +31,7 @@ struct tl_json *tl_guest_payments_of(const struct tl_guest_view *v,
         v->client ? PAYMENTS " ORDER BY y.leaf"
                   : PAYMENTS " AND (y.received_by = g.id OR (y.agency = g.id AND"
                              " substr(y.received_by, 1, 6) <> 'guest_')) ORDER BY y.leaf",
-        (const struct tl_cell[]){tl_cell_text(v->name.id), tl_cell_text(account->id)}, 2);
+        TL_VALUES(v->name.id, account->id));
 
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         struct tl_json *row = tl_json_keep(tl_json_at(rows, i));

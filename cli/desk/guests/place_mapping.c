@@ -202,10 +202,10 @@ static enum tl_status see_numbers(void *host, const struct tl_csv_row *row)
             tl_db_number(n->v->book->db,
                          "SELECT 1 FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
                          " coalesce(n.customer, ?) = ? AND n.number = ? AND c.owner = ?",
-                         (const struct tl_cell[]){
-                             tl_cell_bytes(row->field[account]), tl_cell_bytes(row->field[account]),
-                             tl_cell_bytes(row->field[customer]), tl_cell_text(n->v->name.id)},
-                         4, 0) != 0;
+                         TL_VALUES(tl_cell_bytes(row->field[account]),
+                                   tl_cell_bytes(row->field[account]),
+                                   tl_cell_bytes(row->field[customer]), n->v->name.id),
+                         0) != 0;
     return TL_OK;
 }
 

@@ -37,9 +37,7 @@ static bool is_own_name(const struct tl_guest_view *v, const struct tl_target *t
     return tl_db_number(
                v->book->db,
                "SELECT count(*) FROM payment WHERE case_id = ? AND payment = ? AND received_by = ?",
-               (const struct tl_cell[]){tl_cell_text(target->name), tl_cell_text(target->ref),
-                                        tl_cell_text(v->name.id)},
-               3, 0) > 0;
+               TL_VALUES(target->name, target->ref, v->name.id), 0) > 0;
 }
 
 enum tl_status tl_guest_ref_mark(const struct tl_guest_view *v, struct tl_target *target,

@@ -77,7 +77,7 @@ enum tl_status tl_asking_account(const struct tl_guest_view *v, const char *name
         "SELECT c.case_id AS \"case\", n.number, c.currency, CASE WHEN c.party <> 0 AND"
         " c.holder <> c.owner THEN 1 ELSE 0 END AS placed FROM case_now c LEFT JOIN"
         " name n ON n.case_id = c.case_id WHERE c.case_id = ?",
-        (const struct tl_cell[]){tl_cell_text(name)}, 1);
+        TL_VALUES(name));
     row = tl_json_object();
     tl_guest_copy(row, tl_json_at(rows, 0), "case number currency");
     tl_json_set_bool(row, "held", tl_json_get_int(tl_json_at(rows, 0), "placed") != 0);
@@ -306,9 +306,7 @@ static enum tl_status check_documents(const struct tl_guest_view *v, const struc
         "SELECT CAST(coalesce(sum(CASE type WHEN 'DOCUMENT_ATTACHED' THEN 1 WHEN"
         " 'DOCUMENT_WITHDRAWN' THEN -1 ELSE 0 END), 0) AS INTEGER) FROM leaf WHERE case_id = ? AND"
         " author = ? AND void = 0",
-        (const struct tl_cell[]){tl_cell_text(tl_json_get_str(row, "case")),
-                                 tl_cell_text(owner_of(v))},
-        2, 0);
+        TL_VALUES(tl_json_get_str(row, "case"), owner_of(v)), 0);
     const enum tl_status status = tl_casebook_status(v->book, v->why);
 
     if (status == TL_OK && count <= 0)

@@ -127,7 +127,7 @@ static enum tl_status client_of(struct tl_workspace *ws, const struct tl_argumen
     rows = tl_db_json_rows(
         ws->book.db,
         "SELECT owner, nullif(holder, owner) AS agency FROM case_now WHERE case_id = ?",
-        (const struct tl_cell[]){tl_cell_text(hex)}, 1);
+        TL_VALUES(hex));
     status = tl_casebook_status(&ws->book, why);
     if (!tl_guest_find(tl_bytes_str(tl_json_get_str(tl_json_at(rows, 0), "owner")), client))
         *client = 0;

@@ -106,25 +106,25 @@ static bool shows_relayed(const struct tl_guest_view *v, struct tl_guest_record 
     return true;
 }
 
-static bool take_leaf(void *host, const struct tl_db_row *row)
+static bool take_leaf(const struct walk *w, const struct tl_db_row *row)
 {
-    const struct walk *w = host;
-    struct tl_json *body = tl_book_body(w->v->book, &row->cell[5], row->cell[0].number);
+    struct tl_json *body =
+        tl_book_body(w->v->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
     char author[TL_MEMBER_ID_MAX + 1u];
     char date[11];
     char type[40];
-    struct tl_guest_record record = {.leaf = (uint64_t)row->cell[0].number,
-                                     .date = date,
-                                     .type = type,
-                                     .body = body,
-                                     .entry =
-                                         tl_bytes_eq(row->cell[2].bytes, tl_bytes_str("entry"))};
+    struct tl_guest_record record = {
+        .leaf = (uint64_t)tl_row_int(row, "leaf"),
+        .date = date,
+        .type = type,
+        .body = body,
+        .entry = tl_bytes_eq(tl_row_bytes(row, "kind"), tl_bytes_str("entry"))};
     bool more = true;
 
-    tl_cell_copy(date, sizeof date, &row->cell[1]);
-    tl_cell_copy(type, sizeof type, &row->cell[3]);
-    tl_cell_copy(author, sizeof author, &row->cell[4]);
-    if (shows_relayed(w->v, &record, &row->cell[7]) ||
+    TL_ROW_COPY(date, row, "date");
+    TL_ROW_COPY(type, row, "type");
+    TL_ROW_COPY(author, row, "author");
+    if (shows_relayed(w->v, &record, tl_row_cell(row, "rule")) ||
         shows(w->v, &record, author, row->cell[6].number != 0))
         more = w->visitor->visit(w->visitor->host, &record);
     tl_json_free(body);
@@ -134,14 +134,15 @@ static bool take_leaf(void *host, const struct tl_db_row *row)
 void tl_guest_records_each(const struct tl_guest_view *v, const char *account,
                            const struct tl_guest_record_visitor *visitor)
 {
-    tl_db_each(
-        v->book->db,
+    TL_EACH_ROW (
+        row, v->book->db,
         "SELECT l.leaf, l.date, l.kind, l.type, l.author, l.body, (SELECT count(*) FROM"
         " placement p WHERE p.case_id = l.case_id AND p.agency = ? AND p.leaf <= l.leaf AND"
         " l.leaf <= coalesce(p.ended_leaf, l.leaf)), l.rule FROM leaf l WHERE l.case_id = ? AND"
         " l.void = 0 AND NOT " REPEATS_OPT_OUT " ORDER BY l.leaf",
-        (const struct tl_cell[]){tl_cell_text(v->name.id), tl_cell_text(account)}, 2,
-        &(struct tl_db_visitor){take_leaf, &(struct walk){v, visitor}});
+        TL_VALUES(v->name.id, account))
+        if (!take_leaf(&(struct walk){v, visitor}, row))
+            break;
 }
 
 /* A record that the database lacks counts as one. */
@@ -150,8 +151,7 @@ bool tl_guest_is_rivals(const struct tl_guest_view *v, int64_t leaf)
     return tl_db_number(v->book->db,
                         "SELECT count(*) FROM leaf WHERE leaf = ? AND (author = ? OR"
                         " substr(coalesce(author, ''), 1, 6) <> 'guest_')",
-                        (const struct tl_cell[]){tl_cell_int(leaf), tl_cell_text(v->name.id)}, 2,
-                        0) == 0;
+                        TL_VALUES(leaf, v->name.id), 0) == 0;
 }
 
 /* ---- the debtor ---- */
@@ -241,56 +241,47 @@ static void add_wishes(struct tl_line *line, const struct tl_debtor *d, const ch
     }
 }
 
-struct wishes {
-    struct tl_casebook *book;
-    bool relayed;    /* an opt-out or a wrong number has come from another debt */
-    uint32_t closed; /* by entries on the client's own accounts */
-    bool wrong_number;
-};
-
-/* type, body, leaf, repeated */
-static bool take_wish(void *host, const struct tl_db_row *row)
-{
-    struct wishes *w = host;
-    struct tl_json *body = tl_book_body(w->book, &row->cell[1], row->cell[2].number);
-    const int64_t about = tl_json_get_int(body, "about");
-    uint8_t channel;
-
-    if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("ALERT")) || row->cell[3].number != 0)
-        w->relayed = w->relayed || row->cell[3].number != 0 || about == TL_ENTRY_OPT_OUT ||
-                     about == TL_ENTRY_ADDRESS;
-    else if (!tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("OPT_OUT")))
-        w->wrong_number =
-            w->wrong_number || tl_json_get(body, "basis") == NULL ||
-            tl_json_has_str(body, "basis", tl_name_of(&tl_address_basis_names, TL_ADDRESS_WRONG));
-    else if (tl_name_find(&tl_channel_names, tl_bytes_str(tl_json_get_str(body, "channel")),
-                          &channel))
-        w->closed |= tl_channels_refused(channel);
-    tl_json_free(body);
-    return true;
-}
-
 /* What the person refused on another client's debt binds the host, and is none of this client's
  * business. */
 static void keep_own_wishes(const struct tl_guest_view *v, const struct tl_case *c,
                             struct tl_facets *facets)
 {
-    struct wishes w = {.book = v->book};
+    bool relayed = false; /* an opt-out or a wrong number has come from another debt */
+    uint32_t closed = 0;  /* by entries on the client's own accounts */
+    bool wrong_number = false;
     const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&c->id));
 
-    tl_db_few(v->book->db,
-              "SELECT l.type, l.body, l.leaf, CASE WHEN " REPEATS_OPT_OUT
-              " THEN 1 ELSE 0 END AS repeated FROM leaf l WHERE l.void = 0 AND"
-              " (l.rule = 'engine.person' OR l.type IN ('OPT_OUT', 'WRONG_NUMBER', 'ADDRESS')) AND "
-              "l.case_id IN"
-              " (SELECT CAST(? AS TEXT) UNION SELECT u.case_id FROM tie t JOIN tie u ON u.mark = "
-              "t.mark JOIN case_now o"
-              " ON o.case_id = u.case_id WHERE t.case_id = ? AND o.owner = ?)",
-              (const struct tl_cell[]){id, id, tl_cell_text(v->name.id)}, 3,
-              &(struct tl_db_visitor){take_wish, &w});
-    for (uint32_t i = 0; i < tl_facets_debtors(facets) && w.relayed; i++) {
-        facets->debtor[i].d.closed &= (uint16_t)w.closed;
-        facets->debtor[i].d.wrong_number = facets->debtor[i].d.wrong_number && w.wrong_number;
+    TL_FEW_ROWS (
+        row, v->book->db,
+        "SELECT l.type, l.body, l.leaf, CASE WHEN " REPEATS_OPT_OUT
+        " THEN 1 ELSE 0 END AS repeated FROM leaf l WHERE l.void = 0 AND"
+        " (l.rule = 'engine.person' OR l.type IN ('OPT_OUT', 'WRONG_NUMBER', 'ADDRESS')) AND "
+        "l.case_id IN"
+        " (SELECT CAST(? AS TEXT) UNION SELECT u.case_id FROM tie t JOIN tie u ON u.mark = "
+        "t.mark JOIN case_now o"
+        " ON o.case_id = u.case_id WHERE t.case_id = ? AND o.owner = ?)",
+        TL_VALUES(id, id, v->name.id)) {
+        struct tl_json *body =
+            tl_book_body(v->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+        const int64_t about = tl_json_get_int(body, "about");
+        uint8_t channel;
+
+        if (tl_bytes_eq(tl_row_bytes(row, "type"), tl_bytes_str("ALERT")) ||
+            tl_row_int(row, "repeated") != 0)
+            relayed = relayed || tl_row_int(row, "repeated") != 0 || about == TL_ENTRY_OPT_OUT ||
+                      about == TL_ENTRY_ADDRESS;
+        else if (!tl_bytes_eq(tl_row_bytes(row, "type"), tl_bytes_str("OPT_OUT")))
+            wrong_number = wrong_number || tl_json_get(body, "basis") == NULL ||
+                           tl_json_has_str(body, "basis",
+                                           tl_name_of(&tl_address_basis_names, TL_ADDRESS_WRONG));
+        else if (tl_name_find(&tl_channel_names, tl_bytes_str(tl_json_get_str(body, "channel")),
+                              &channel))
+            closed |= tl_channels_refused(channel);
+        tl_json_free(body);
+    }
+    for (uint32_t i = 0; i < tl_facets_debtors(facets) && relayed; i++) {
+        facets->debtor[i].d.closed &= (uint16_t)closed;
+        facets->debtor[i].d.wrong_number = facets->debtor[i].d.wrong_number && wrong_number;
     }
 }
 

@@ -82,9 +82,8 @@ enum tl_status tl_guest_view_open(struct tl_guest_view *v, struct tl_workspace *
     return status;
 }
 
-static bool take_row(void *host, const struct tl_db_row *found)
+static bool take_row(const struct tl_guest_visitor *visitor, const struct tl_db_row *found)
 {
-    const struct tl_guest_visitor *visitor = host;
     struct tl_json *row = tl_db_json(found);
     bool more;
 
@@ -97,20 +96,19 @@ static bool take_row(void *host, const struct tl_db_row *found)
 enum tl_status tl_guest_accounts_each(const struct tl_guest_view *v,
                                       const struct tl_guest_visitor *visitor)
 {
-    const struct tl_cell guest = tl_cell_text(v->name.id);
     struct tl_guest_visitor lent = *visitor;
 
-    tl_db_each(v->book->db, v->client ? OF_CLIENT IN_ORDER : OF_AGENCY IN_ORDER, &guest, 1,
-               &(struct tl_db_visitor){take_row, &lent});
+    TL_EACH_ROW (found, v->book->db, v->client ? OF_CLIENT IN_ORDER : OF_AGENCY IN_ORDER,
+                 TL_VALUES(v->name.id))
+        if (!take_row(&lent, found))
+            break;
     return tl_casebook_status(v->book, v->why);
 }
 
 struct tl_json *tl_guest_totals(const struct tl_guest_view *v)
 {
-    const struct tl_cell guest = tl_cell_text(v->name.id);
-
-    return tl_db_json_rows(v->book->db, v->client ? TOTALS(OF_CLIENT) : TOTALS(OF_AGENCY), &guest,
-                           1);
+    return tl_db_json_rows(v->book->db, v->client ? TOTALS(OF_CLIENT) : TOTALS(OF_AGENCY),
+                           TL_VALUES(v->name.id));
 }
 
 /* ---- one account ---- */
@@ -128,10 +126,11 @@ static bool keep_row(void *host, struct tl_json *row)
 
 static void add_own(struct finding *f, const char *id)
 {
-    tl_db_few(f->v->book->db,
-              f->v->client ? OF_CLIENT " AND c.case_id = ?" : OF_AGENCY " AND p.case_id = ?",
-              (const struct tl_cell[]){tl_cell_text(f->v->name.id), tl_cell_text(id)}, 2,
-              &(struct tl_db_visitor){take_row, &(struct tl_guest_visitor){keep_row, f->rows}});
+    TL_FEW_ROWS (found, f->v->book->db,
+                 f->v->client ? OF_CLIENT " AND c.case_id = ?" : OF_AGENCY " AND p.case_id = ?",
+                 TL_VALUES(f->v->name.id, id))
+        if (!take_row(&(struct tl_guest_visitor){keep_row, f->rows}, found))
+            break;
 }
 
 static bool take_label(void *host, const struct tl_label *label)
@@ -145,19 +144,6 @@ static bool take_label(void *host, const struct tl_label *label)
     return true;
 }
 
-static bool take_record(void *host, const struct tl_db_row *row)
-{
-    struct tl_guest_account *account = host;
-    const struct tl_bytes record = row->cell[0].bytes;
-
-    account->placement = row->cell[1].number;
-    if (row->cell[0].kind != TL_CELL_BLOB)
-        return false;
-    account->record = tl_mem_copy((const char *)record.ptr, record.len);
-    account->has_case = tl_case_decode(&account->c, tl_bytes(account->record, record.len)) == TL_OK;
-    return false;
-}
-
 enum tl_status tl_guest_account_load(const struct tl_guest_view *v, const struct tl_json *row,
                                      struct tl_guest_account *out)
 {
@@ -167,11 +153,18 @@ enum tl_status tl_guest_account_load(const struct tl_guest_view *v, const struct
     out->currency = (uint16_t)tl_json_get_int(row, "currency");
     if (!v->client && !out->held)
         return TL_OK;
-    tl_db_few(v->book->db,
-              "SELECT record, coalesce((SELECT max(leaf) FROM placement p WHERE p.case_id ="
-              " c.case_id), 0) FROM case_now c WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_text(out->id)}, 1,
-              &(struct tl_db_visitor){take_record, out});
+    TL_FIRST_ROW (found, v->book->db,
+                  "SELECT record, coalesce((SELECT max(leaf) FROM placement p WHERE p.case_id ="
+                  " c.case_id), 0) FROM case_now c WHERE case_id = ?",
+                  TL_VALUES(out->id)) {
+        const struct tl_bytes record = tl_row_bytes(found, "record");
+
+        out->placement = found->cell[1].number;
+        if (tl_row_cell(found, "record")->kind != TL_CELL_BLOB)
+            break;
+        out->record = tl_mem_copy((const char *)record.ptr, record.len);
+        out->has_case = tl_case_decode(&out->c, tl_bytes(out->record, record.len)) == TL_OK;
+    }
     return out->has_case
                ? TL_OK
                : tl_why_set(v->why, TL_ERR_CORRUPT, "a case in the reporting database is damaged");

@@ -16,23 +16,10 @@
 
 /* ---- the routine ---- */
 
-struct jobs {
-    FILE *to;
-    const char *name;
-};
-
-static bool write_job(void *host, const struct tl_db_row *row)
-{
-    const struct jobs *jobs = host;
-
-    tl_metric_sample(jobs->to, jobs->name, "task", row->cell[0].bytes, (double)row->cell[1].number);
-    return true;
-}
-
 /* A member that has never run the routine has none of these, so that no alert fires. */
 static void write_routine(struct tl_records *records, FILE *to)
 {
-    struct jobs jobs = {to, "tally_routine_task_state"};
+    const char *name = "tally_routine_task_state";
     struct tl_routine_job pulse;
 
     tl_routine_job_read(records, TL_ROUTINE_PULSE, &pulse);
@@ -42,11 +29,13 @@ static void write_routine(struct tl_records *records, FILE *to)
               pulse.period >= tl_now_s());
     tl_metric(to, "tally_routine_timestamp_seconds", "When the routine last ran.",
               (double)pulse.at_s);
-    tl_metric_begin(to, jobs.name, "A task's last result: 0 done, 1 needs a person, 2 failed.");
-    tl_db_few(records->db,
-              "SELECT job, state FROM routine_job WHERE job <> '" TL_ROUTINE_PULSE
-              "' AND at_s <> 0 ORDER BY job",
-              NULL, 0, &(struct tl_db_visitor){write_job, &jobs});
+    tl_metric_begin(to, name, "A task's last result: 0 done, 1 needs a person, 2 failed.");
+    TL_FEW_ROWS (row, records->db,
+                 "SELECT job, state FROM routine_job WHERE job <> '" TL_ROUTINE_PULSE
+                 "' AND at_s <> 0 ORDER BY job",
+                 NULL, 0)
+        tl_metric_sample(to, name, "task", tl_row_bytes(row, "job"),
+                         (double)tl_row_int(row, "state"));
 }
 
 /* ---- the sender and the bank ---- */

@@ -29,16 +29,6 @@ struct listing {
     struct tl_json *rows;
 };
 
-static bool see_license(void *host, const struct tl_db_row *row)
-{
-    struct listing *l = host;
-    struct tl_json *body = tl_book_body(l->book, &row->cell[0], row->cell[1].number);
-
-    if (body != NULL)
-        tl_json_set(l->terms, tl_json_get_str(body, "area"), body);
-    return body != NULL;
-}
-
 static void add_row(void *host, const char *area, const struct tl_json *body)
 {
     const struct listing *l = host;
@@ -72,11 +62,18 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
     l.terms = tl_json_object();
     l.rows = tl_json_array();
     l.numbers = tl_state_items(records, NUMBERS, l.guest.id);
-    tl_db_each(l.book->db,
-               "SELECT l.body, l.leaf FROM leaf l WHERE l.type = 'LICENCE' AND l.author = ? "
-               "AND " TL_HOSTED_COUNTS " ORDER BY l.leaf",
-               (struct tl_cell[]){tl_cell_text(l.guest.id)}, 1,
-               &(struct tl_db_visitor){see_license, &l});
+    TL_EACH_ROW (row, l.book->db,
+                 "SELECT l.body, l.leaf FROM leaf l WHERE l.type = 'LICENCE' AND l.author = ? "
+                 "AND " TL_HOSTED_COUNTS " ORDER BY l.leaf",
+                 TL_VALUES(l.guest.id)) {
+        struct tl_json *body =
+            tl_book_body(l.book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+
+        if (body != NULL)
+            tl_json_set(l.terms, tl_json_get_str(body, "area"), body);
+        if (body == NULL)
+            break;
+    }
     tl_json_each(l.terms, add_row, &l);
     tl_json_free(l.terms);
     tl_json_free(l.numbers);

@@ -51,24 +51,6 @@ static void follow(struct mandate *one, const struct tl_body_mandate *entry, int
     one->proposal = leaf;
 }
 
-/* body, leaf, author */
-static bool take_entry(void *host, const struct tl_db_row *row)
-{
-    struct mandates *all = host;
-    struct tl_json *body = tl_book_body(all->book, &row->cell[0], row->cell[1].number);
-    const struct tl_body_mandate entry = entry_of(body);
-    char author[TL_MEMBER_ID_MAX + 1u];
-
-    tl_cell_copy(author, sizeof author, &row->cell[2]);
-    if (strcmp(author, all->self.id) == 0)
-        follow(tl_mandate_with(all, tl_json_get_str(body, "member"), entry.collects), &entry,
-               row->cell[1].number);
-    else if (tl_json_has_str(body, "member", all->self.id))
-        follow(tl_mandate_with(all, author, !entry.collects), &entry, row->cell[1].number);
-    tl_json_free(body);
-    return body != NULL;
-}
-
 enum tl_status tl_mandates_read(struct mandates *all, struct tl_workspace *ws, struct tl_why *why)
 {
     uint32_t self = tl_workspace_guest(ws);
@@ -83,10 +65,25 @@ enum tl_status tl_mandates_read(struct mandates *all, struct tl_workspace *ws, s
         status = tl_client_place(ws->client, &self, why);
     if (status != TL_OK || !tl_party_name(tl_names(ws->client), self, &all->self))
         return status;
-    tl_db_each(all->book->db,
-               "SELECT l.body, l.leaf, l.author FROM leaf l WHERE l.type = 'MANDATE' "
-               "AND " TL_HOSTED_COUNTS " ORDER BY l.leaf",
-               NULL, 0, &(struct tl_db_visitor){take_entry, all});
+    TL_EACH_ROW (row, all->book->db,
+                 "SELECT l.body, l.leaf, l.author FROM leaf l WHERE l.type = 'MANDATE' "
+                 "AND " TL_HOSTED_COUNTS " ORDER BY l.leaf",
+                 NULL, 0) {
+        struct tl_json *body =
+            tl_book_body(all->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+        const struct tl_body_mandate entry = entry_of(body);
+        char author[TL_MEMBER_ID_MAX + 1u];
+
+        TL_ROW_COPY(author, row, "author");
+        if (strcmp(author, all->self.id) == 0)
+            follow(tl_mandate_with(all, tl_json_get_str(body, "member"), entry.collects), &entry,
+                   tl_row_int(row, "leaf"));
+        else if (tl_json_has_str(body, "member", all->self.id))
+            follow(tl_mandate_with(all, author, !entry.collects), &entry, tl_row_int(row, "leaf"));
+        tl_json_free(body);
+        if (body == NULL)
+            break;
+    }
     if (tl_is_guest(self))
         (void)tl_mandate_with(all, ws->key.member, !tl_is_client(self));
     return tl_casebook_status(all->book, why);

@@ -8,12 +8,6 @@
 
 #include <inttypes.h>
 
-struct reading {
-    struct tl_casebook *book;
-    uint32_t only;
-    const struct tl_hosted_visitor *visitor;
-};
-
 static struct tl_hosted_entry entry_of(const struct tl_json *body)
 {
     struct tl_hosted_entry entry = {
@@ -31,35 +25,32 @@ static struct tl_hosted_entry entry_of(const struct tl_json *body)
     return entry;
 }
 
-static bool see_entry(void *host, const struct tl_db_row *row)
-{
-    const struct reading *r = host;
-    struct tl_json *body = tl_book_body(r->book, &row->cell[0], row->cell[1].number);
-    const struct tl_hosted_entry entry = entry_of(body);
-
-    if (tl_is_guest(entry.number) && (r->only == 0 || entry.number == r->only))
-        r->visitor->visit(r->visitor->host, &entry);
-    tl_json_free(body);
-    return body != NULL;
-}
-
 enum tl_status tl_hosted_entries(struct tl_workspace *ws, uint32_t only,
                                  const struct tl_hosted_visitor *visitor, struct tl_why *why)
 {
-    struct reading r = {.only = only, .visitor = visitor};
+    struct tl_casebook *book = NULL;
     char pattern[16] = "%";
-    const enum tl_status status = tl_workspace_book(ws, &r.book, why);
+    const enum tl_status status = tl_workspace_book(ws, &book, why);
 
     if (status != TL_OK)
         return status;
     if (only != 0)
         TL_FORMAT(pattern, "%%%" PRIu32 "%%", only);
-    tl_db_each(r.book->db,
-               "SELECT l.body, l.leaf FROM leaf l WHERE l.type = 'GUEST' AND l.author = ? AND"
-               " l.body LIKE ? AND " TL_HOSTED_COUNTS " ORDER BY l.leaf",
-               (struct tl_cell[]){tl_cell_text(ws->key.member), tl_cell_text(pattern)}, 2,
-               &(struct tl_db_visitor){see_entry, &r});
-    return tl_casebook_status(r.book, why);
+    TL_EACH_ROW (row, book->db,
+                 "SELECT l.body, l.leaf FROM leaf l WHERE l.type = 'GUEST' AND l.author = ? AND"
+                 " l.body LIKE ? AND " TL_HOSTED_COUNTS " ORDER BY l.leaf",
+                 TL_VALUES(ws->key.member, pattern)) {
+        struct tl_json *body =
+            tl_book_body(book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+        const struct tl_hosted_entry entry = entry_of(body);
+
+        if (tl_is_guest(entry.number) && (only == 0 || entry.number == only))
+            visitor->visit(visitor->host, &entry);
+        tl_json_free(body);
+        if (body == NULL)
+            break;
+    }
+    return tl_casebook_status(book, why);
 }
 
 enum tl_status tl_hosted_post(struct tl_workspace *ws, uint16_t type, const void *body,
@@ -106,14 +97,12 @@ struct standing {
     bool accepts;
 };
 
-static bool see_standing(void *host, const struct tl_db_row *row)
+static void see_standing(struct standing *s, const struct tl_db_row *row)
 {
-    struct standing *s = host;
-    struct tl_json *body = tl_book_body(s->book, &row->cell[0], row->cell[1].number);
+    struct tl_json *body = tl_book_body(s->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
 
     s->accepts = tl_json_get_bool(body, "accepts");
     tl_json_free(body);
-    return false;
 }
 
 static enum tl_status set_standing(struct tl_workspace *ws, uint32_t guest, bool accepts,
@@ -128,11 +117,12 @@ static enum tl_status set_standing(struct tl_workspace *ws, uint32_t guest, bool
     if (status != TL_OK)
         return status;
     tl_guest_name(guest, &name);
-    tl_db_few(s.book->db,
-              "SELECT l.body, l.leaf FROM leaf l WHERE l.type = 'PLACEMENT_STANDING' AND l.author"
-              " = ? AND " TL_HOSTED_COUNTS " ORDER BY l.leaf DESC LIMIT 1",
-              (struct tl_cell[]){tl_cell_text(name.id)}, 1,
-              &(struct tl_db_visitor){see_standing, &s});
+    TL_FIRST_ROW (
+        row, s.book->db,
+        "SELECT l.body, l.leaf FROM leaf l WHERE l.type = 'PLACEMENT_STANDING' AND l.author"
+        " = ? AND " TL_HOSTED_COUNTS " ORDER BY l.leaf DESC LIMIT 1",
+        TL_VALUES(name.id))
+        see_standing(&s, row);
     status = tl_casebook_status(s.book, why);
     if (status != TL_OK || s.accepts == accepts)
         return status;

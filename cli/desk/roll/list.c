@@ -201,21 +201,17 @@ static void choose(struct listing *l, const struct tl_roll_request *r)
 
 /* ---- describing ---- */
 
-static bool take_row(void *rows, const struct tl_db_row *row)
-{
-    tl_json_add(rows, tl_db_json(row));
-    return true;
-}
-
 static struct tl_json *staff_of(struct tl_records *records)
 {
     struct tl_json *staff = tl_json_array();
 
     if (tl_db_has(records->db, "staff"))
-        tl_db_each(records->db,
-                   "SELECT id, login, name FROM staff WHERE removed_s = 0 AND login <> '' ORDER BY"
-                   " name, id",
-                   NULL, 0, &(struct tl_db_visitor){take_row, staff});
+        TL_EACH_ROW (
+            row, records->db,
+            "SELECT id, login, name FROM staff WHERE removed_s = 0 AND login <> '' ORDER BY"
+            " name, id",
+            NULL, 0)
+            tl_json_add(staff, tl_db_json(row));
     return staff;
 }
 
@@ -225,9 +221,9 @@ static void add_debt(const struct listing *l, struct tl_json *row, const struct 
     struct tl_json *names = tl_json_array();
     char hex[ID_TEXT];
 
-    tl_db_few(l->book->db, "SELECT number, customer FROM name WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_case(hex, &line->case_id)}, 1,
-              &(struct tl_db_visitor){take_row, names});
+    TL_FEW_ROWS (found, l->book->db, "SELECT number, customer FROM name WHERE case_id = ?",
+                 TL_VALUES(tl_cell_case(hex, &line->case_id)))
+        tl_json_add(names, tl_db_json(found));
     tl_json_set_str(row, "case", hex);
     tl_json_set_filled(row, "number", tl_json_get_str(tl_json_at(names, 0), "number"));
     if (!l->r->anonymous)

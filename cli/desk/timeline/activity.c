@@ -32,9 +32,8 @@ static void add_title(struct tl_line *line, const char *kind, int64_t amount_min
 }
 
 /* kind, time_s, amount_minor, currency, debtor; the message's way, day and offset_min, or -1 */
-static bool take_deed(void *host, const struct tl_db_row *row)
+static void take_deed(const struct adding *a, const struct tl_db_row *row)
 {
-    const struct adding *a = host;
     const struct tl_cell *cell = row->cell;
     const bool linked = cell[5].number >= 0;
     const struct tl_moment moment = tl_moment_of(
@@ -67,7 +66,6 @@ static bool take_deed(void *host, const struct tl_db_row *row)
     tl_moment_text(text, moment.time_s, moment.offset_min);
     tl_json_set_str(event, "at", text);
     tl_json_add(a->events, event);
-    return true;
 }
 
 #define DEED   "SELECT d.kind, d.time_s, d.amount_minor, d.currency, d.debtor, "
@@ -86,7 +84,7 @@ void tl_story_deeds(struct tl_timeline *t, const struct tl_json *cases, struct t
               : DEED "-1 AS way, 0 AS day, 0 AS offset_min FROM debtor_deed d" NEWEST;
     for (size_t i = 0; i < tl_json_count(cases); i++) {
         a.case_id = tl_json_get_str(tl_json_at(cases, i), "case");
-        tl_db_each(t->records->db, sql, (const struct tl_cell[]){tl_cell_text(a.case_id)}, 1,
-                   &(struct tl_db_visitor){take_deed, &a});
+        TL_EACH_ROW (row, t->records->db, sql, TL_VALUES(a.case_id))
+            take_deed(&a, row);
     }
 }

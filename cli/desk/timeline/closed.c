@@ -239,7 +239,7 @@ enum tl_status tl_closed_file(struct tl_workspace *ws, const struct tl_closed_fi
                                   " FROM case_now c WHERE c.case_id = placement.case_id) AS"
                                   " currency" TL_OWN_PLACEMENTS
                                   " AND ended_leaf IS NOT NULL ORDER BY leaf",
-                                  (const struct tl_cell[]){tl_cell_text(t.hex)}, 1);
+                                  TL_VALUES(t.hex));
         take[2] = request->purpose != NULL ? person_of(&t) : tl_json_array();
         take[3] = request->purpose != NULL ? documents_of(&t) : tl_json_array();
         take[4] = complaints_of(&t);
@@ -280,13 +280,6 @@ static bool add_file(struct listing *l, const struct tl_id *id)
     return !l->more;
 }
 
-static bool take_file(void *host, const struct tl_db_row *row)
-{
-    struct tl_id id;
-
-    return !tl_cell_to_case(&id, &row->cell[0]) || add_file(host, &id);
-}
-
 static bool take_numbered(void *host, const struct tl_label *label)
 {
     return add_file(host, &label->case_id);
@@ -324,10 +317,16 @@ enum tl_status tl_closed_files(struct tl_workspace *ws,
     if (status == TL_OK && request->text != NULL)
         search(&l);
     else if (status == TL_OK && tl_workspace_keeps_files(ws))
-        tl_db_each(l.t.book->db,
-                   "SELECT case_id FROM placement WHERE agency = (SELECT member FROM progress) AND"
-                   " ended_leaf IS NOT NULL GROUP BY case_id ORDER BY max(ended_leaf) DESC",
-                   NULL, 0, &(struct tl_db_visitor){take_file, &l});
+        TL_EACH_ROW (
+            row, l.t.book->db,
+            "SELECT case_id FROM placement WHERE agency = (SELECT member FROM progress) AND"
+            " ended_leaf IS NOT NULL GROUP BY case_id ORDER BY max(ended_leaf) DESC",
+            NULL, 0) {
+            struct tl_id id;
+
+            if (!(!tl_cell_to_case(&id, tl_row_cell(row, "case_id")) || add_file(&l, &id)))
+                break;
+        }
     if (status == TL_OK)
         status = tl_casebook_status(l.t.book, why);
     if (status == TL_OK)

@@ -6,8 +6,7 @@
 
 static int64_t number_of(const struct tl_timeline *t, const char *sql, int64_t unless)
 {
-    return tl_db_number(t->book->db, sql, (const struct tl_cell[]){tl_cell_text(t->hex)}, 1,
-                        unless);
+    return tl_db_number(t->book->db, sql, TL_VALUES(t->hex), unless);
 }
 
 struct tl_retention tl_closed_retention(const struct tl_timeline *t)
@@ -35,8 +34,7 @@ struct tl_json *tl_closed_records(const struct tl_timeline *t, const char *type,
               "SELECT l.leaf, l.date, l.body FROM leaf l WHERE l.case_id = ? AND l.type = ?"
               " AND l.void = 0 AND %s ORDER BY l.leaf",
               which);
-    rows = tl_db_json_rows(t->book->db, sql,
-                           (const struct tl_cell[]){tl_cell_text(t->hex), tl_cell_text(type)}, 2);
+    rows = tl_db_json_rows(t->book->db, sql, TL_VALUES(t->hex, type));
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         struct tl_json *row = tl_json_keep(tl_json_at(rows, i));
         char fault[80];
@@ -86,17 +84,11 @@ void tl_closed_notes(struct tl_timeline *t, struct tl_json *events)
     tl_json_free(puts);
 }
 
-static bool take_day(void *host, const struct tl_db_row *row)
-{
-    tl_cell_copy(host, 11, &row->cell[0]);
-    return false;
-}
-
 static void day_of(const struct tl_timeline *t, const char *sql, char day[11])
 {
     day[0] = '\0';
-    tl_db_few(t->book->db, sql, (const struct tl_cell[]){tl_cell_text(t->hex)}, 1,
-              &(struct tl_db_visitor){take_day, day});
+    TL_FIRST_ROW (row, t->book->db, sql, TL_VALUES(t->hex))
+        tl_cell_copy(day, 11, &row->cell[0]);
 }
 
 void tl_closed_day(const struct tl_timeline *t, char day[11])

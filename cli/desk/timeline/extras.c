@@ -38,11 +38,10 @@ static void add_note(const struct noting *n, const char *case_id, const struct t
 
     (void)tl_json_number(tl_json_at(note, 2), &version);
     TL_FORMAT(pattern, "{\"version\":%lld,%%", (long long)version);
-    leaf =
-        tl_db_number(n->t->book->db,
-                     "SELECT leaf FROM leaf WHERE case_id = ? AND type = 'VAULT_PUT' AND void ="
-                     " 0 AND replace(body, ' ', '') LIKE ?",
-                     (const struct tl_cell[]){tl_cell_text(case_id), tl_cell_text(pattern)}, 2, -1);
+    leaf = tl_db_number(n->t->book->db,
+                        "SELECT leaf FROM leaf WHERE case_id = ? AND type = 'VAULT_PUT' AND void ="
+                        " 0 AND replace(body, ' ', '') LIKE ?",
+                        TL_VALUES(case_id, pattern), -1);
     if (leaf >= 0)
         tl_json_set_int(event, "leaf", leaf);
     tl_json_set_str(event, "title", "Note");
@@ -114,22 +113,6 @@ static void add_message(const struct listing *l, const char *id, struct tl_momen
     tl_json_add(l->events, event);
 }
 
-/* leaf, given_on */
-static bool take_step(void *host, const struct tl_db_row *row)
-{
-    const struct listing *l = host;
-    int32_t day[2] = {l->message->day, l->message->day};
-    char ref[TL_GIVEN_ENTRY_REF];
-
-    if (!tl_date_parse(row->cell[1].bytes, &day[1]))
-        day[1] = day[0];
-    for (size_t i = 0; i < 2u; i++) {
-        tl_given_entry_ref(ref, (uint64_t)row->cell[0].number, l->message->reference, day[i]);
-        tl_json_set_str(l->by_ref, ref, l->message->id);
-    }
-    return true;
-}
-
 /* NULL: it did not go to the customer. */
 static const char *state_words(const struct tl_journal_row *m)
 {
@@ -145,21 +128,18 @@ static const char *state_words(const struct tl_journal_row *m)
     return NULL;
 }
 
-/* id, way, time_s */
-static bool take_reply(void *host, const struct tl_db_row *row)
+static void take_reply(const struct listing *l, const struct tl_db_row *row)
 {
-    const struct listing *l = host;
     struct tl_line title = {.currency = 0};
     char ref[32];
     char id[33];
 
-    tl_cell_copy(id, sizeof id, &row->cell[0]);
+    TL_ROW_COPY(id, row, "id");
     TL_FORMAT(ref, "in-%.24s", id);
     tl_json_set_str(l->by_ref, ref, id);
     tl_line_add(&title, "The customer wrote by ");
-    tl_line_word(&title, tl_ways[(uint64_t)row->cell[1].number % TL_ALL_WAYS].word);
-    add_message(l, id, tl_moment_of(row->cell[2].number, l->message->offset_min), &title);
-    return true;
+    tl_line_word(&title, tl_ways[(uint64_t)tl_row_int(row, "way") % TL_ALL_WAYS].word);
+    add_message(l, id, tl_moment_of(tl_row_int(row, "time_s"), l->message->offset_min), &title);
 }
 
 static bool take_message(void *host, const struct tl_db_row *row)
@@ -179,13 +159,23 @@ static bool take_message(void *host, const struct tl_db_row *row)
     /* An answer completes no step, and its record has the message's own reference. */
     if (strncmp(m.reference, TL_ANSWER_REF, strlen(TL_ANSWER_REF)) == 0)
         tl_json_set_str(l.by_ref, m.reference, m.id);
-    tl_db_few(db, "SELECT leaf, given_on FROM given WHERE reference = ?",
-              (const struct tl_cell[]){tl_cell_text(m.reference)}, 1,
-              &(struct tl_db_visitor){take_step, &l});
-    tl_db_few(db, "SELECT id, way, time_s FROM inbound WHERE message = ? AND kind IN (?, ?)",
-              (const struct tl_cell[]){tl_cell_text(m.id), tl_cell_int(TL_INBOUND_REPLY),
-                                       tl_cell_int(TL_INBOUND_OPT_OUT)},
-              3, &(struct tl_db_visitor){take_reply, &l});
+    TL_FEW_ROWS (found, db, "SELECT leaf, given_on FROM given WHERE reference = ?",
+                 TL_VALUES(m.reference)) {
+        int32_t day[2] = {l.message->day, l.message->day};
+        char ref[TL_GIVEN_ENTRY_REF];
+
+        if (!tl_date_parse(tl_row_bytes(found, "given_on"), &day[1]))
+            day[1] = day[0];
+        for (size_t i = 0; i < 2u; i++) {
+            tl_given_entry_ref(ref, (uint64_t)tl_row_int(found, "leaf"), l.message->reference,
+                               day[i]);
+            tl_json_set_str(l.by_ref, ref, l.message->id);
+        }
+    }
+    TL_FEW_ROWS (found, db,
+                 "SELECT id, way, time_s FROM inbound WHERE message = ? AND kind IN (?, ?)",
+                 TL_VALUES(m.id, TL_INBOUND_REPLY, TL_INBOUND_OPT_OUT))
+        take_reply(&l, found);
     return true;
 }
 
@@ -200,27 +190,9 @@ void tl_story_messages(struct tl_timeline *t, const struct tl_json *cases, struc
     TL_FORMAT(sql, TL_JOURNAL_SELECT "%s", tl_messages_ever_naming(t->records));
     for (size_t i = 0; i < tl_json_count(cases); i++) {
         l.case_id = tl_json_get_str(tl_json_at(cases, i), "case");
-        tl_db_each(t->records->db, sql, (const struct tl_cell[]){tl_cell_text(l.case_id)}, 1,
+        tl_db_each(t->records->db, sql, TL_VALUES(l.case_id),
                    &(struct tl_db_visitor){take_message, &l});
     }
-}
-
-struct opening {
-    struct tl_timeline *t;
-    struct tl_json *event;
-};
-
-static bool take_words(void *host, const struct tl_db_row *row)
-{
-    const struct opening *o = host;
-    struct tl_json *words =
-        tl_sealed_open(o->t->records, tl_json_get_str(o->event, "message"), &row->cell[0]);
-
-    tl_json_set_filled(o->event, "subject", tl_json_get_str(words, "subject"));
-    tl_json_set_filled(o->event, "words", tl_json_get_str(words, "text"));
-    tl_json_set_bool(o->event, "ours", row->cell[1].number != 0);
-    tl_json_free(words);
-    return false;
 }
 
 void tl_story_words(struct tl_timeline *t, struct tl_json *event)
@@ -228,9 +200,16 @@ void tl_story_words(struct tl_timeline *t, struct tl_json *event)
     const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_get(event, "message")));
 
     if (id.kind == TL_CELL_TEXT)
-        tl_db_few(t->records->db,
-                  "SELECT sealed, 1 FROM message WHERE id = ? UNION ALL SELECT sealed, 0 FROM"
-                  " inbound WHERE id = ?",
-                  (const struct tl_cell[]){id, id}, 2,
-                  &(struct tl_db_visitor){take_words, &(struct opening){t, event}});
+        TL_FIRST_ROW (row, t->records->db,
+                      "SELECT sealed, 1 FROM message WHERE id = ? UNION ALL SELECT sealed, 0 FROM"
+                      " inbound WHERE id = ?",
+                      TL_VALUES(id, id)) {
+            struct tl_json *words = tl_sealed_open(t->records, tl_json_get_str(event, "message"),
+                                                   tl_row_cell(row, "sealed"));
+
+            tl_json_set_filled(event, "subject", tl_json_get_str(words, "subject"));
+            tl_json_set_filled(event, "words", tl_json_get_str(words, "text"));
+            tl_json_set_bool(event, "ours", row->cell[1].number != 0);
+            tl_json_free(words);
+        }
 }

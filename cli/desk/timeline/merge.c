@@ -94,9 +94,8 @@ static const char *message_of(const struct story *s, const struct tl_json *event
 
 /* A message about several debts is on the ledger for each, and appears once.  All records are
  * read, because the journal's own event stands only for a message that has none. */
-static bool take_record(void *host, const struct tl_db_row *row)
+static void take_record(struct story *s, const struct tl_db_row *row)
 {
-    struct story *s = host;
     enum tl_topic topic = TL_TOPIC_OTHER;
     struct tl_json *event = tl_event_of(s->t, row, &topic);
     const char *message = message_of(s, event);
@@ -108,14 +107,13 @@ static bool take_record(void *host, const struct tl_db_row *row)
         !is_wanted(s->request->part, topic,
                    strcmp(tl_json_get_str(event, "kind"), "decision") == 0)) {
         tl_json_free(event);
-        return true;
+        return;
     }
     if (message != NULL && !again) {
         tl_json_set_str(event, "message", message);
         tl_json_set_int(s->told, message, 1);
     }
     keep(s, event);
-    return true;
 }
 
 static void keep_extras(struct story *s, const struct tl_json *extras)
@@ -172,7 +170,8 @@ static enum tl_status gather(struct story *s, struct tl_why *why)
     }
     TL_FORMAT(sql, TL_EVENT_SELECT "%s AND l.case_id = c.case_id%s ORDER BY l.leaf", from[1],
               s->t->closed ? " AND " TL_IN_CLOSED_FILE : "");
-    tl_db_each(s->t->book->db, sql, &key, 1, &(struct tl_db_visitor){take_record, s});
+    TL_EACH_ROW (row, s->t->book->db, sql, &key, 1)
+        take_record(s, row);
     keep_extras(s, extras);
     tl_json_free(extras);
     return status;

@@ -84,8 +84,7 @@ static struct tl_json *due_today(struct tl_timeline *t)
 {
     const struct tl_cell id = tl_cell_text(t->hex);
 
-    return tl_db_json_rows(t->book->db, tl_book_work_of_case,
-                           (const struct tl_cell[]){id, id, id, id}, 4);
+    return tl_db_json_rows(t->book->db, tl_book_work_of_case, TL_VALUES(id, id, id, id));
 }
 
 /* A step that a wait has overtaken has no date anymore, and may never come. */
@@ -169,8 +168,7 @@ static void say_on_way(struct tl_timeline *t, struct tl_line *line)
 
 void tl_standing_next(struct tl_timeline *t, struct tl_json *row)
 {
-    struct tl_json *rows =
-        tl_db_json_rows(t->book->db, next_sql, (const struct tl_cell[]){tl_cell_text(t->hex)}, 1);
+    struct tl_json *rows = tl_db_json_rows(t->book->db, next_sql, TL_VALUES(t->hex));
     struct tl_json *due = due_today(t);
     const struct tl_json *next = tl_json_at(rows, 0);
     const struct tl_json *now = tl_json_at(due, 0);
@@ -324,7 +322,7 @@ static void flag_deadlines(struct flagging *f, const struct tl_timeline *t)
         " d.member = p.member AND d.deadline_on IS NOT NULL AND (d.kind <> 'bureau_update' OR"
         " d.due_on <= p.closed_on) AND d.rule NOT IN ('court.recall', 'court.limit', 'court.refer',"
         " 'court.file') ORDER BY d.deadline_on, d.kind",
-        (const struct tl_cell[]){tl_cell_text(t->hex)}, 1);
+        TL_VALUES(t->hex));
 
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         const struct tl_json *row = tl_json_at(rows, i);
@@ -347,7 +345,7 @@ static void flag_erasure(struct flagging *f, const struct tl_timeline *t)
         tl_db_number(t->book->db,
                      "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'ERASURE_ORDERED' AND"
                      " void = 0",
-                     (const struct tl_cell[]){tl_cell_text(t->hex)}, 1, 0) == 0)
+                     TL_VALUES(t->hex), 0) == 0)
         return;
     tl_line_add(&f->line, "Personal data erased");
     flag(f, "erased", NULL);

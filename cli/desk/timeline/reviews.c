@@ -49,13 +49,6 @@ static void select_by(struct selection *s, const struct tl_workspace *ws, bool u
     s->cells = undone ? 2 : 1;
 }
 
-struct listing {
-    struct tl_casebook *book;
-    struct tl_sink *sink;
-    struct tl_why *why;
-    enum tl_status status;
-};
-
 enum { RECORD, UNDOABLE = 10, BODY, CURRENCY };
 
 static void put_type(struct tl_line *line, const char *type)
@@ -85,33 +78,19 @@ static void describe(struct tl_json *to, const struct tl_json *body, int64_t cur
     tl_line_set(&line, to, "detail");
 }
 
-static bool take(void *host, const struct tl_db_row *row)
-{
-    struct listing *l = host;
-    struct tl_json *to = tl_db_json(&(struct tl_db_row){UNDOABLE, row->name, row->cell});
-    struct tl_json *body = row->cell[BODY].kind == TL_CELL_NONE
-                               ? tl_json_object()
-                               : tl_book_body(l->book, &row->cell[BODY], row->cell[RECORD].number);
-
-    tl_json_set_bool(to, "undoable", row->cell[UNDOABLE].number != 0);
-    describe(to, body, row->cell[CURRENCY].number);
-    tl_json_free(body);
-    l->status = tl_emit_row(l->sink, 0, to, l->why);
-    return l->status == TL_OK;
-}
-
 enum tl_status tl_reviews(struct tl_workspace *ws, const struct tl_reviews_request *request,
                           struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.sink = sink, .why = why};
+    struct tl_casebook *book = NULL;
+    enum tl_status status = TL_OK;
     struct selection s;
     char sql[800];
 
-    l.status = tl_workspace_book(ws, &l.book, why);
-    if (l.status == TL_OK)
-        l.status = tl_emit_begin(sink, &tl_reviews_shape, why);
-    if (l.status != TL_OK)
-        return l.status;
+    status = tl_workspace_book(ws, &book, why);
+    if (status == TL_OK)
+        status = tl_emit_begin(sink, &tl_reviews_shape, why);
+    if (status != TL_OK)
+        return status;
     select_by(&s, ws, request->undone);
     if (request->owner != NULL)
         s.cell[0] = tl_cell_text(request->owner);
@@ -127,10 +106,22 @@ enum tl_status tl_reviews(struct tl_workspace *ws, const struct tl_reviews_reque
         " v.case_id LEFT JOIN case_now c ON c.case_id = v.case_id WHERE %s%s ORDER BY CASE WHEN"
         " v.type IN ('PAYMENT', 'PAYMENT_SHARE') THEN 1 ELSE 0 END, v.leaf LIMIT ? OFFSET ?",
         s.condition, request->debt != NULL ? " AND v.case_id = ?" : "");
-    tl_db_each(l.book->db, sql, s.cell, s.cells, &(struct tl_db_visitor){take, &l});
-    if (l.status == TL_OK)
-        l.status = tl_casebook_status(l.book, why);
-    return l.status == TL_OK ? tl_emit_end(sink, why) : l.status;
+    TL_EACH_ROW (row, book->db, sql, s.cell, s.cells) {
+        struct tl_json *to = tl_db_json(&(struct tl_db_row){UNDOABLE, row->name, row->cell});
+        struct tl_json *body = row->cell[BODY].kind == TL_CELL_NONE
+                                   ? tl_json_object()
+                                   : tl_book_body(book, &row->cell[BODY], row->cell[RECORD].number);
+
+        tl_json_set_bool(to, "undoable", row->cell[UNDOABLE].number != 0);
+        describe(to, body, row->cell[CURRENCY].number);
+        tl_json_free(body);
+        status = tl_emit_row(sink, 0, to, why);
+        if (status != TL_OK)
+            break;
+    }
+    if (status == TL_OK)
+        status = tl_casebook_status(book, why);
+    return status == TL_OK ? tl_emit_end(sink, why) : status;
 }
 
 enum tl_status tl_reviews_count(struct tl_workspace *ws, bool undone, int64_t *out,

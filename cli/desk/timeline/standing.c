@@ -92,7 +92,7 @@ const struct tl_shape tl_standing_shape = {
 
 static struct tl_json *rows_of(const struct tl_timeline *t, const char *sql)
 {
-    return tl_db_json_rows(t->book->db, sql, (const struct tl_cell[]){tl_cell_text(t->hex)}, 1);
+    return tl_db_json_rows(t->book->db, sql, TL_VALUES(t->hex));
 }
 
 static bool take_creditor(void *host, const struct tl_label *label)
@@ -172,25 +172,19 @@ struct found {
     struct tl_json *event;
 };
 
-static bool take_event(void *host, const struct tl_db_row *row)
-{
-    struct found *found = host;
-    enum tl_topic topic;
-
-    found->event = tl_event_of(found->t, row, &topic);
-    return false;
-}
-
 static struct tl_json *last_event(struct tl_timeline *t, const char *type)
 {
     struct found found = {.t = t};
 
-    tl_db_few(t->book->db,
-              TL_EVENT_SELECT
-              "case_now c CROSS JOIN leaf l WHERE c.case_id = ? AND l.case_id ="
-              " c.case_id AND l.type = ? AND l.void = 0 ORDER BY l.leaf DESC LIMIT 1",
-              (const struct tl_cell[]){tl_cell_text(t->hex), tl_cell_text(type)}, 2,
-              &(struct tl_db_visitor){take_event, &found});
+    TL_FIRST_ROW (row, t->book->db,
+                  TL_EVENT_SELECT
+                  "case_now c CROSS JOIN leaf l WHERE c.case_id = ? AND l.case_id ="
+                  " c.case_id AND l.type = ? AND l.void = 0 ORDER BY l.leaf DESC LIMIT 1",
+                  TL_VALUES(t->hex, type)) {
+        enum tl_topic topic;
+
+        found.event = tl_event_of(found.t, row, &topic);
+    }
     return found.event;
 }
 
@@ -199,10 +193,10 @@ static void set_placed(struct tl_timeline *t, struct tl_json *row)
 {
     struct tl_json *offered = last_event(t, "PLACEMENT_OFFERED");
     struct tl_json *chosen = last_event(t, "PLACEMENT_OFFER");
-    const struct tl_cell leaf = tl_cell_int(tl_json_get_int(offered, "leaf"));
 
-    if (chosen != NULL && tl_db_number(t->book->db, "SELECT cause FROM leaf WHERE leaf = ?", &leaf,
-                                       1, -1) == tl_json_get_int(chosen, "leaf")) {
+    if (chosen != NULL && tl_db_number(t->book->db, "SELECT cause FROM leaf WHERE leaf = ?",
+                                       TL_VALUES(tl_json_get_int(offered, "leaf")),
+                                       -1) == tl_json_get_int(chosen, "leaf")) {
         tl_json_free(offered);
         offered = tl_json_keep(chosen);
     }

@@ -25,18 +25,6 @@ static char *copy(const struct tl_cell *cell)
                                       : tl_mem_copy((const char *)cell->bytes.ptr, cell->bytes.len);
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    struct tl_timeline *t = host;
-
-    t->record = copy(&row->cell[0]);
-    t->number = copy(&row->cell[1]);
-    t->customer = copy(&row->cell[2]);
-    if (tl_case_decode(&t->c, tl_bytes(t->record, row->cell[0].bytes.len)) != TL_OK)
-        tl_db_fail(t->book->db, TL_ERR_CORRUPT, "a case in the reporting database is damaged");
-    return false;
-}
-
 /* A sold case goes on as the buyer's, and is the same person's. */
 static bool is_shared(const struct tl_timeline *t)
 {
@@ -45,16 +33,22 @@ static bool is_shared(const struct tl_timeline *t)
                         "SELECT count(DISTINCT c.owner) FROM name n CROSS JOIN case_now c WHERE"
                         " c.case_id = n.case_id AND c.party <> 0 AND c.stage <> 'sold' AND"
                         " c.undone = 0 AND n.customer = ?",
-                        (const struct tl_cell[]){tl_cell_text(t->customer)}, 1, 0) > 1;
+                        TL_VALUES(t->customer), 0) > 1;
 }
 
 static void find_case(struct tl_timeline *t)
 {
-    tl_db_few(t->book->db,
-              "SELECT c.record, n.number, n.customer FROM case_now c LEFT JOIN name n ON n.case_id"
-              " = c.case_id WHERE c.case_id = ? AND c.party <> 0 AND c.record IS NOT NULL",
-              (const struct tl_cell[]){tl_cell_text(t->hex)}, 1,
-              &(struct tl_db_visitor){take_case, t});
+    TL_FIRST_ROW (
+        row, t->book->db,
+        "SELECT c.record, n.number, n.customer FROM case_now c LEFT JOIN name n ON n.case_id"
+        " = c.case_id WHERE c.case_id = ? AND c.party <> 0 AND c.record IS NOT NULL",
+        TL_VALUES(t->hex)) {
+        t->record = copy(tl_row_cell(row, "record"));
+        t->number = copy(tl_row_cell(row, "number"));
+        t->customer = copy(tl_row_cell(row, "customer"));
+        if (tl_case_decode(&t->c, tl_bytes(t->record, tl_row_bytes(row, "record").len)) != TL_OK)
+            tl_db_fail(t->book->db, TL_ERR_CORRUPT, "a case in the reporting database is damaged");
+    }
     t->shared = is_shared(t);
 }
 
@@ -269,14 +263,13 @@ static bool came_late(const struct tl_json *event, const struct tl_rule *rule,
 
 /* The query leaves out a case that has moved to another policy since: its rule of that name is not
  * the one that decided. */
-static bool take_conditions(void *host, const struct tl_db_row *row)
+static void take_conditions(const struct explaining *e, const struct tl_db_row *row)
 {
-    const struct explaining *e = host;
     const struct tl_policy *policy;
     struct tl_case c;
 
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK)
-        return false;
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK)
+        return;
     policy = tl_outlook_of(e->t->outlook, &c).policy;
     for (uint32_t i = 0; policy != NULL && i < policy->rule_count; i++) {
         struct tl_line line = {.currency = c.currency};
@@ -288,7 +281,6 @@ static bool take_conditions(void *host, const struct tl_db_row *row)
             tl_line_waiting(&line, policy);
         tl_line_set(&line, e->event, "reason");
     }
-    return false;
 }
 
 /* The contract puts a caveat before the source, which people should read first. */
@@ -324,10 +316,12 @@ static void explain_decision(struct tl_timeline *t, struct tl_json *event)
         tl_line_set(&line, event, "reason");
         return;
     }
-    tl_db_few(t->book->db,
-              "SELECT c.record FROM case_now c WHERE c.case_id = ? AND NOT EXISTS (SELECT 1 FROM"
-              " leaf l WHERE l.case_id = c.case_id AND l.leaf > ? AND l.type LIKE 'POLICY%')",
-              cells, 2, &(struct tl_db_visitor){take_conditions, &(struct explaining){t, event}});
+    TL_FIRST_ROW (
+        row, t->book->db,
+        "SELECT c.record FROM case_now c WHERE c.case_id = ? AND NOT EXISTS (SELECT 1 FROM"
+        " leaf l WHERE l.case_id = c.case_id AND l.leaf > ? AND l.type LIKE 'POLICY%')",
+        cells, 2)
+        take_conditions(&(struct explaining){t, event}, row);
 }
 
 /* ---- its author ---- */

@@ -24,28 +24,14 @@ struct search {
     int64_t count;
 };
 
-/* case_id, address, since_s */
-static bool take_stop(void *stops, const struct tl_db_row *row)
-{
-    struct tl_json *stop = tl_json_object();
-
-    tl_json_set(stop, "case", tl_json_text(row->cell[0].bytes));
-    tl_json_set(stop, "address", tl_json_text(row->cell[1].bytes));
-    tl_json_set_int(stop, "since_s", row->cell[2].number);
-    tl_json_add(stops, stop);
-    return true;
-}
-
 static bool owes(const struct search *s, const char *case_id)
 {
-    const struct tl_cell cells[] = {tl_cell_text(case_id), tl_cell_text(case_id)};
-
     return tl_db_number(s->book->db,
                         "SELECT 1 FROM case_now c CROSS JOIN progress p WHERE c.case_id IN (SELECT"
                         " CAST(? AS TEXT) UNION SELECT o.case_id FROM name n JOIN name o ON"
                         " o.customer = n.customer WHERE n.case_id = ?) AND c.party <> 0 AND c.ended"
                         " = 0 AND c.holder = p.member AND c.owed_minor > 0 LIMIT 1",
-                        cells, 2, 0) != 0;
+                        TL_VALUES(case_id, case_id), 0) != 0;
 }
 
 /* The number of the contact with that address, from 1; 0: it was mended. */
@@ -92,7 +78,6 @@ static void see_stop(struct search *s, const struct tl_json *stop)
 
 enum tl_status tl_today_bounced(struct tl_workspace *ws, struct tl_json *needs, struct tl_why *why)
 {
-    const struct tl_cell cells[] = {tl_cell_int(TL_STORED_EMAIL), tl_cell_int(TL_STOP_DEAD)};
     struct search s = {.count = 0};
     struct tl_json *stops;
     enum tl_status status = tl_workspace_records(ws, &s.records, why);
@@ -104,12 +89,20 @@ enum tl_status tl_today_bounced(struct tl_workspace *ws, struct tl_json *needs, 
     stops = tl_json_array();
     s.rows = tl_json_array();
     s.seen = tl_json_object();
-    tl_db_each(s.records->db,
-               "SELECT max(m.case_id) AS about, s.address, s.since_s FROM (SELECT address, since_s"
-               " FROM stopped WHERE way = ? AND cause = ? ORDER BY since_s DESC LIMIT 300) s CROSS"
-               " JOIN message m WHERE m.address = s.address GROUP BY s.address, s.since_s,"
-               " m.customer ORDER BY s.since_s DESC, 1",
-               cells, 2, &(struct tl_db_visitor){take_stop, stops});
+    TL_EACH_ROW (
+        row, s.records->db,
+        "SELECT max(m.case_id) AS about, s.address, s.since_s FROM (SELECT address, since_s"
+        " FROM stopped WHERE way = ? AND cause = ? ORDER BY since_s DESC LIMIT 300) s CROSS"
+        " JOIN message m WHERE m.address = s.address GROUP BY s.address, s.since_s,"
+        " m.customer ORDER BY s.since_s DESC, 1",
+        TL_VALUES(TL_STORED_EMAIL, TL_STOP_DEAD)) {
+        struct tl_json *stop = tl_json_object();
+
+        tl_json_set(stop, "case", tl_json_text(tl_row_bytes(row, "about")));
+        tl_json_set(stop, "address", tl_json_text(tl_row_bytes(row, "address")));
+        tl_json_set_int(stop, "since_s", tl_row_int(row, "since_s"));
+        tl_json_add(stops, stop);
+    }
     for (size_t i = 0; i < tl_json_count(stops); i++)
         see_stop(&s, tl_json_at(stops, i));
     tl_json_set(needs, "bounced", s.rows);

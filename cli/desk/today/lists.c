@@ -112,16 +112,6 @@ enum tl_status tl_today_approvals(struct tl_workspace *ws, const struct tl_today
     return give(rows, total, status, out);
 }
 
-static bool take_case(void *rows, const struct tl_db_row *row)
-{
-    static const struct tl_column columns[] = {
-        TL_COLUMN("case", "", CASE), TL_COLUMN("number", "", TEXT), TL_COLUMN("customer", "", TEXT),
-        TL_COLUMN("currency", "", CURRENCY), TL_COLUMN("owed_minor", "", MONEY)};
-
-    tl_json_add(rows, tl_work_row(columns, row));
-    return false;
-}
-
 enum tl_status tl_today_blocked(struct tl_workspace *ws, const struct tl_today_part *part,
                                 struct tl_json **out, struct tl_why *why)
 {
@@ -138,11 +128,18 @@ enum tl_status tl_today_blocked(struct tl_workspace *ws, const struct tl_today_p
          at < part->from + part->count && at < tl_items_count(cause) && status == TL_OK; at++) {
         const struct tl_item item = tl_items_at(cause, at);
 
-        tl_db_few(book->db,
-                  "SELECT c.case_id, n.number, n.customer, c.currency, c.owed_minor FROM case_now c"
-                  " LEFT JOIN name n ON n.case_id = c.case_id WHERE c.case_id = ? AND c.party <> 0",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&item.case_id))}, 1,
-                  &(struct tl_db_visitor){take_case, rows});
+        TL_FIRST_ROW (
+            row, book->db,
+            "SELECT c.case_id, n.number, n.customer, c.currency, c.owed_minor FROM case_now c"
+            " LEFT JOIN name n ON n.case_id = c.case_id WHERE c.case_id = ? AND c.party <> 0",
+            TL_VALUES(TL_ID_TEXT(&item.case_id))) {
+            static const struct tl_column columns[] = {
+                TL_COLUMN("case", "", CASE), TL_COLUMN("number", "", TEXT),
+                TL_COLUMN("customer", "", TEXT), TL_COLUMN("currency", "", CURRENCY),
+                TL_COLUMN("owed_minor", "", MONEY)};
+
+            tl_json_add(rows, tl_work_row(columns, row));
+        }
         status = tl_db_status(book->db, why);
     }
     status = give(rows, tl_items_count(cause), status, out);

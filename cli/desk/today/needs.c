@@ -68,23 +68,18 @@ static bool is_near(const struct tl_json *row)
            deadline <= tl_today() + TL_DEADLINE_NEAR_DAYS;
 }
 
-static bool take_row(void *out, const struct tl_db_row *row)
-{
-    *(struct tl_json **)out = tl_db_json(row);
-    return false;
-}
-
 /* The caller gets {owner, currency, customer, case_id}, or NULL if there is no such case. */
 static struct tl_json *customer_of(const struct ranking *r, const char *case_id)
 {
     struct tl_json *customer = NULL;
 
-    tl_db_few(r->reading.book->db,
-              "SELECT c.owner, c.currency, n.customer, c.case_id FROM case_now c LEFT JOIN name n "
-              "ON n.case_id ="
-              " c.case_id WHERE c.case_id = ?",
-              (const struct tl_cell[]){tl_cell_text(case_id)}, 1,
-              &(struct tl_db_visitor){take_row, &customer});
+    TL_FIRST_ROW (
+        row, r->reading.book->db,
+        "SELECT c.owner, c.currency, n.customer, c.case_id FROM case_now c LEFT JOIN name n "
+        "ON n.case_id ="
+        " c.case_id WHERE c.case_id = ?",
+        TL_VALUES(case_id))
+        customer = tl_db_json(row);
     return customer;
 }
 

@@ -43,15 +43,6 @@ static enum tl_status open_claims(struct tl_workspace *ws, const char *collector
     return status == TL_OK ? tl_call_claims_need(*records, why) : status;
 }
 
-static bool take_claim(void *host, const struct tl_db_row *row)
-{
-    struct tl_next_account *out = host;
-
-    out->found = tl_cell_to_case(&out->case_id, &row->cell[0]);
-    out->until_s = row->cell[1].number;
-    return false;
-}
-
 /* `ref` NULL: any claim of the collector's. */
 static bool find_claim(struct tl_db *db, const char *collector, const char *ref,
                        struct tl_next_account *out)
@@ -61,8 +52,11 @@ static bool find_claim(struct tl_db *db, const char *collector, const char *ref,
 
 #define CLAIM "SELECT case_id, until_s FROM call_claim WHERE collector = ? AND until_s > ?"
     if (ref == NULL || ref[0] != '\0')
-        tl_db_few(db, ref != NULL ? CLAIM " AND ref = ? LIMIT 1" : CLAIM " LIMIT 1", cells,
-                  ref != NULL ? 3 : 2, &(struct tl_db_visitor){take_claim, out});
+        TL_FIRST_ROW (row, db, ref != NULL ? CLAIM " AND ref = ? LIMIT 1" : CLAIM " LIMIT 1", cells,
+                      ref != NULL ? 3 : 2) {
+            out->found = tl_cell_to_case(&out->case_id, &row->cell[0]);
+            out->until_s = row->cell[1].number;
+        }
     return out->found;
 }
 
@@ -72,10 +66,10 @@ static void release(struct tl_db *db, const char *collector, int64_t skip_s)
 
     tl_db_put(db,
               "UPDATE call_claim SET until_s = 0, skip_s = ? WHERE collector = ? AND until_s <> 0",
-              (const struct tl_cell[]){tl_cell_int(skip_s), tl_cell_text(collector)}, 2);
+              TL_VALUES(skip_s, collector));
     /* A claim that has run out stays a while, so that its collector's next request skips it. */
     tl_db_put(db, "DELETE FROM call_claim WHERE until_s < ? AND skip_s < ?",
-              (const struct tl_cell[]){tl_cell_int(now.number - TL_SKIP_S), now}, 2);
+              TL_VALUES(now.number - TL_SKIP_S, now));
     tl_db_put(db, "DELETE FROM call_passed WHERE until_s < ?", &now, 1);
 }
 
@@ -86,15 +80,13 @@ static void release(struct tl_db *db, const char *collector, int64_t skip_s)
     " o.customer = n.customer JOIN case_now a ON a.case_id = n.case_id JOIN case_now b ON"         \
     " b.case_id = o.case_id WHERE n.case_id = ? AND a.owner = b.owner"
 
-static bool load_other(void *host, const struct tl_db_row *row)
+static void load_other(struct tl_outgoing *o, const struct tl_db_row *row)
 {
-    struct tl_outgoing *o = host;
     struct tl_id id;
 
-    if (tl_cell_to_case(&id, &row->cell[0]) &&
+    if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")) &&
         memcmp(id.b, o->due.item[0].case_id.b, TL_ID_BYTES) != 0)
         tl_due_load_case(&o->due, o->book, TL_WAY_CALLS, UINT32_MAX, &id);
-    return true;
 }
 
 /* Loads the calls that are due on the case, then those on the customer's other debts.  A call is
@@ -114,8 +106,8 @@ static enum verdict load(struct tl_outgoing *o, const struct tl_id *id)
                      " 'inbound') LIMIT 1",
                      cells, 3, 0) != 0)
         return EXPORTED;
-    tl_db_each(o->book->db, OF_PERSON " AND b.ended = 0", cells, 2,
-               &(struct tl_db_visitor){load_other, o});
+    TL_EACH_ROW (row, o->book->db, OF_PERSON " AND b.ended = 0", cells, 2)
+        load_other(o, row);
     return SERVED;
 }
 
@@ -295,15 +287,6 @@ static void look_through(struct search *s, const struct tl_json *kind, bool own)
     }
 }
 
-static bool take_passed(void *known, const struct tl_db_row *row)
-{
-    char hex[TL_ID_TEXT_BYTES];
-
-    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
-    tl_json_set_int(known, hex, row->cell[1].number % SERVED);
-    return true;
-}
-
 static void put_passed(void *host, const char *id, const struct tl_json *verdict)
 {
     const struct search *s = host;
@@ -320,8 +303,12 @@ static enum tl_status search(struct search *s, const struct tl_json *kinds)
     static const char *const calls[] = {TL_BROKEN_PROMISE, "call", "campaign"};
     struct tl_db *db = s->o.records->db;
 
-    tl_db_each(db, "SELECT case_id, cause FROM call_passed", NULL, 0,
-               &(struct tl_db_visitor){take_passed, s->known});
+    TL_EACH_ROW (row, db, "SELECT case_id, cause FROM call_passed", NULL, 0) {
+        char hex[TL_ID_TEXT_BYTES];
+
+        TL_ROW_COPY(hex, row, "case_id");
+        tl_json_set_int(s->known, hex, tl_row_int(row, "cause") % SERVED);
+    }
     look_at_callbacks(s);
     for (int own = 1; own >= 0; own--)
         for (size_t i = 0; i < TL_COUNT(calls); i++)

@@ -51,12 +51,11 @@ static void answer_found(struct tl_action_session *a, const struct tl_review_ans
 
 static void answer_one(struct tl_action_session *a, const struct tl_review_answer *request)
 {
-    const struct tl_cell leaf = tl_cell_int(request->record);
     struct tl_json *rows = tl_db_json_rows(
         a->book->db,
         "SELECT l.case_id, v.leaf AS asked, v.answer FROM leaf l LEFT JOIN review v ON v.leaf ="
         " l.leaf WHERE l.leaf = ? AND l.kind = 'entry' AND l.void = 0",
-        &leaf, 1);
+        TL_VALUES(request->record));
 
     tl_act_load(a, "c.case_id = ?", tl_json_get_str(tl_json_at(rows, 0), "case_id"));
     answer_found(a, request, tl_json_at(rows, 0));
@@ -65,11 +64,9 @@ static void answer_one(struct tl_action_session *a, const struct tl_review_answe
 
 static void accept_on(struct tl_action_session *a, size_t debt, const char *member)
 {
-    const struct tl_cell cells[] = {tl_cell_text(member),
-                                    tl_cell_text(TL_ID_TEXT(&a->debt[debt].c.id))};
     struct tl_json *rows = tl_db_json_rows(
-        a->book->db, "SELECT v.leaf FROM review v WHERE " PAYMENT_WAITS " AND v.case_id = ?", cells,
-        2);
+        a->book->db, "SELECT v.leaf FROM review v WHERE " PAYMENT_WAITS " AND v.case_id = ?",
+        TL_VALUES(member, TL_ID_TEXT(&a->debt[debt].c.id)));
 
     for (size_t i = 0; i < tl_json_count(rows) && a->steps < TL_REVIEW_ACCEPT_MAX; i++)
         tl_act_accept(a, debt, tl_json_get_int(tl_json_at(rows, i), "leaf"));

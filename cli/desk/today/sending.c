@@ -50,18 +50,6 @@ static void count_at(struct counting *c, int64_t time_s, const char *key, int64_
     tl_survey_add(c->hour[hour], key, count);
 }
 
-/* way, a time in the quarter of an hour, count */
-static bool take_sent(void *host, const struct tl_db_row *row)
-{
-    struct counting *c = host;
-    const char *channel = tl_ways[(uint64_t)row->cell[0].number % TL_ALL_WAYS].word;
-
-    tl_survey_add(c->sent, channel, row->cell[2].number);
-    tl_survey_add(c->sent, "count", row->cell[2].number);
-    count_at(c, row->cell[1].number, channel, row->cell[2].number);
-    return true;
-}
-
 /* ---- causes ---- */
 
 static struct cause *cause_of(struct counting *c, const struct tl_reason *code, const char *text)
@@ -84,25 +72,6 @@ static struct cause *cause_of(struct counting *c, const struct tl_reason *code, 
     return cause;
 }
 
-/* currency, owed_minor */
-static bool take_owed(void *sums, const struct tl_db_row *row)
-{
-    struct tl_json *sum;
-    char code[12];
-
-    tl_work_currency(code, row->cell[0].number);
-    sum = tl_json_keep(tl_survey_find(sums, "currency", code));
-    if (sum == NULL) {
-        sum = tl_json_object();
-        tl_json_set_str(sum, "currency", code);
-        tl_json_add(sums, tl_json_keep(sum));
-    }
-    tl_survey_add(sum, "debts", 1);
-    tl_survey_add(sum, "owed_minor", row->cell[1].number);
-    tl_json_free(sum);
-    return false;
-}
-
 static void add_debt(struct counting *c, struct cause *cause, const struct tl_cell *id)
 {
     char hex[TL_ID_TEXT_BYTES];
@@ -112,9 +81,22 @@ static void add_debt(struct counting *c, struct cause *cause, const struct tl_ce
     if (!tl_cell_to_case(&item.case_id, id) || tl_json_get(cause->cases, hex) != NULL)
         return;
     tl_items_add(&cause->items, &item);
-    tl_db_few(c->book, "SELECT currency, owed_minor FROM case_now WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_text(hex)}, 1,
-              &(struct tl_db_visitor){take_owed, cause->sums});
+    TL_FIRST_ROW (row, c->book, "SELECT currency, owed_minor FROM case_now WHERE case_id = ?",
+                  TL_VALUES(hex)) {
+        struct tl_json *sum;
+        char code[12];
+
+        tl_work_currency(code, tl_row_int(row, "currency"));
+        sum = tl_json_keep(tl_survey_find(cause->sums, "currency", code));
+        if (sum == NULL) {
+            sum = tl_json_object();
+            tl_json_set_str(sum, "currency", code);
+            tl_json_add(cause->sums, tl_json_keep(sum));
+        }
+        tl_survey_add(sum, "debts", 1);
+        tl_survey_add(sum, "owed_minor", tl_row_int(row, "owed_minor"));
+        tl_json_free(sum);
+    }
     tl_json_set_bool(cause->cases, hex, true);
     tl_json_set_bool(c->blocked, hex, true);
 }
@@ -164,32 +146,29 @@ static void block_by_parts(struct counting *c, const struct tl_cell *id, char *p
     }
 }
 
-/* case_id, retry_s, reason, lasting, code */
-static bool take_wait(void *host, const struct tl_db_row *row)
+static void take_wait(struct counting *c, const struct tl_db_row *row)
 {
-    struct counting *c = host;
-    const int64_t retry_s = row->cell[1].number;
+    const int64_t retry_s = tl_row_int(row, "retry_s");
     char reason[TL_REASON_TEXT];
     char codes[TL_ALL_WAYS * TL_REASON_CODE];
     struct tl_reason first;
 
-    tl_cell_copy(reason, sizeof reason, &row->cell[2]);
-    tl_cell_copy(codes, sizeof codes, &row->cell[4]);
+    TL_ROW_COPY(reason, row, "reason");
+    TL_ROW_COPY(codes, row, "code");
     first = tl_reason_read(&(const char *){codes});
     if (retry_s != 0 && is_shown_elsewhere(&first))
-        return true;
+        return;
     if (first.is == TL_DELAY_NOT_LIVE || first.is == TL_DELAY_TO_TESTER) {
         tl_survey_add(c->survey, "listed", 1);
-    } else if (retry_s != 0 && row->cell[3].number != 0) {
-        block(c, &row->cell[0], (struct tl_reason){.is = TL_DELAY_OTHER},
+    } else if (retry_s != 0 && tl_row_int(row, "lasting") != 0) {
+        block(c, tl_row_cell(row, "case_id"), (struct tl_reason){.is = TL_DELAY_OTHER},
               "no channel reached the customer at the last try");
     } else if (retry_s != 0) {
         tl_survey_add(c->survey, "planned", 1);
         count_at(c, retry_s > c->now_s ? retry_s : c->now_s, "planned", 1);
     } else {
-        block_by_parts(c, &row->cell[0], reason, codes);
+        block_by_parts(c, tl_row_cell(row, "case_id"), reason, codes);
     }
-    return true;
 }
 
 /* Of what the contract says about an action that it holds back. */
@@ -206,7 +185,7 @@ static struct tl_reason code_of_held(struct tl_bytes rule, const char *says)
 }
 
 /* case_id, law, why, whether its owner holds it */
-static bool take_held(void *host, const struct tl_db_row *row)
+static void take_held(struct counting *host, const struct tl_db_row *row)
 {
     char reason[TL_REASON_TEXT];
     char text[TL_REASON_TEXT];
@@ -216,21 +195,20 @@ static bool take_held(void *host, const struct tl_db_row *row)
     bool placement;
     uint8_t law;
 
-    tl_cell_copy(reason, sizeof reason, &row->cell[2]);
-    code = code_of_held(row->cell[1].bytes, reason);
-    placement = tl_reason_is_of(&code, TL_LAW_US_11) && row->cell[3].number != 0;
+    TL_ROW_COPY(reason, row, "why");
+    code = code_of_held(tl_row_bytes(row, "law"), reason);
+    placement = tl_reason_is_of(&code, TL_LAW_US_11) && tl_row_int(row, "own") != 0;
     if (placement && code.is == TL_DELAY_NO_LICENSE)
         code.is = TL_DELAY_NO_LICENSED_AGENCY;
     plain = tl_reasons[code.is].sentence;
     if ((code.is == TL_DELAY_LAW || code.is == TL_DELAY_NO_LICENSE) &&
-        tl_law_find(row->cell[1].bytes, &law))
+        tl_law_find(tl_row_bytes(row, "law"), &law))
         plain = tl_permission_cause(law);
     TL_FORMAT(text, "%s%.300s", placement ? "placement waits, because " : "",
               plain != NULL ? plain : reason);
     cause = cause_of(host, &code, text);
     cause->by_policy = true;
-    add_debt(host, cause, &row->cell[0]);
-    return true;
+    add_debt(host, cause, tl_row_cell(row, "case_id"));
 }
 
 static int by_count(const void *a, const void *b)
@@ -296,19 +274,29 @@ void tl_survey_sending(struct tl_json *survey, struct tl_casebook *book, struct 
     c->blocked = tl_json_object();
     c->now_s = tl_now_s();
     tl_json_set_int(c->sent, "count", 0);
-    tl_db_each(records->db,
-               "SELECT way, min(time_s) AS at_s, count(*) AS messages FROM message WHERE day = ?"
-               " AND" TL_WENT_OUT " AND" TL_COUNTS " AND state NOT IN ('" TL_BATCHED
-               "', '" TL_PRINTED "') GROUP BY way, time_s / 900",
-               &today, 1, &(struct tl_db_visitor){take_sent, c});
-    tl_db_each(records->db,
-               "SELECT case_id, retry_s, reason, lasting, code FROM message_wait WHERE day >= ?"
-               " ORDER BY case_id",
-               &today, 1, &(struct tl_db_visitor){take_wait, c});
-    tl_db_each(book->db,
-               "SELECT h.case_id, h.law, h.why, CASE WHEN c.holder = c.owner THEN 1 ELSE 0 END AS "
-               "own FROM held h JOIN case_now c ON c.case_id = h.case_id WHERE h.state = 'waits'",
-               NULL, 0, &(struct tl_db_visitor){take_held, c});
+    /* way, a time in the quarter of an hour, count */
+    TL_EACH_ROW (row, records->db,
+                 "SELECT way, min(time_s) AS at_s, count(*) AS messages FROM message WHERE day = ?"
+                 " AND" TL_WENT_OUT " AND" TL_COUNTS " AND state NOT IN ('" TL_BATCHED
+                 "', '" TL_PRINTED "') GROUP BY way, time_s / 900",
+                 &today, 1) {
+        const char *channel = tl_ways[(uint64_t)tl_row_int(row, "way") % TL_ALL_WAYS].word;
+
+        tl_survey_add(c->sent, channel, tl_row_int(row, "messages"));
+        tl_survey_add(c->sent, "count", tl_row_int(row, "messages"));
+        count_at(c, tl_row_int(row, "at_s"), channel, tl_row_int(row, "messages"));
+    }
+    TL_EACH_ROW (row, records->db,
+                 "SELECT case_id, retry_s, reason, lasting, code FROM message_wait WHERE day >= ?"
+                 " ORDER BY case_id",
+                 &today, 1)
+        take_wait(c, row);
+    TL_EACH_ROW (
+        row, book->db,
+        "SELECT h.case_id, h.law, h.why, CASE WHEN c.holder = c.owner THEN 1 ELSE 0 END AS "
+        "own FROM held h JOIN case_now c ON c.case_id = h.case_id WHERE h.state = 'waits'",
+        NULL, 0)
+        take_held(c, row);
     for (size_t i = 0; i < HOURS; i++)
         if (c->hour[i] != NULL)
             tl_json_add(hours, c->hour[i]);

@@ -158,43 +158,41 @@ static bool take_written(void *host, const struct tl_db_row *row)
 {
     char hex[TL_ID_TEXT_BYTES];
 
-    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
+    TL_ROW_COPY(hex, row, "case_id");
     tl_json_set_bool(host, hex, true);
     return true;
 }
 
-/* kind, due_on, case_id, leaf, deadline_on */
-static bool take_work(void *host, const struct tl_db_row *row)
+static void take_work(struct sorting *s, const struct tl_db_row *row)
 {
-    struct sorting *s = host;
-    struct tl_item item = {.leaf = (uint64_t)row->cell[3].number};
+    struct tl_item item = {.leaf = (uint64_t)tl_row_int(row, "leaf")};
     const struct tl_due *call;
     struct kind *kind = s->kind;
     char day[TL_DATE_TEXT];
     char hex[TL_ID_TEXT_BYTES];
     int32_t deadline;
 
-    if (!tl_cell_to_case(&item.case_id, &row->cell[2]))
-        return true;
+    if (!tl_cell_to_case(&item.case_id, tl_row_cell(row, "case_id")))
+        return;
     while (kind < &s->kind[KINDS_MAX - 1u] && kind->word[0] != '\0' &&
-           !tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(kind->word)))
+           !tl_bytes_eq(tl_row_bytes(row, "sort"), tl_bytes_str(kind->word)))
         kind++;
-    tl_cell_copy(kind->word, sizeof kind->word, &row->cell[0]);
-    tl_cell_copy(day, sizeof day, &row->cell[1]);
+    TL_ROW_COPY(kind->word, row, "sort");
+    TL_ROW_COPY(day, row, "due_on");
     if (kind->items.count == 0 || strcmp(day, kind->oldest) < 0)
         (void)memcpy(kind->oldest, day, sizeof day);
-    tl_cell_copy(hex, sizeof hex, &row->cell[2]);
+    TL_ROW_COPY(hex, row, "case_id");
     if (tl_json_get(s->written, hex) == NULL &&
         (kind->unwritten++ == 0 || strcmp(day, kind->oldest_unwritten) < 0))
         (void)memcpy(kind->oldest_unwritten, day, sizeof day);
-    kind->near += tl_date_parse(row->cell[4].bytes, &deadline) && deadline <= s->near_on;
+    kind->near +=
+        tl_date_parse(tl_row_bytes(row, "deadline_on"), &deadline) && deadline <= s->near_on;
     call = call_of(s, item.leaf);
     if (call != NULL && call->places > 0) {
         item.has_place = true;
         item.place = call->place[0];
     }
     tl_items_add(&kind->items, &item);
-    return true;
 }
 
 /* What an export of that way would look at. */
@@ -270,14 +268,16 @@ static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl
     tl_due_load(&s->calls, book, TL_WAY_CALLS, UINT32_MAX);
     if (s->calls.count > 0)
         qsort(s->calls.item, s->calls.count, sizeof *s->calls.item, by_leaf);
-    tl_db_each(book->db,
-               "SELECT CASE WHEN w.kind = 'call' AND EXISTS (SELECT 1 FROM promise p WHERE"
-               " p.case_id = w.case_id AND p.latest <> 0 AND p.outcome = 'broken' AND NOT EXISTS"
-               " (SELECT 1 FROM answer t WHERE t.case_id = p.case_id AND t.kind = 'call' AND"
-               " t.again = 0 AND t.date > p.ended_on)) THEN '" TL_BROKEN_PROMISE "' ELSE w.kind END"
-               " AS sort, w.due_on, w.case_id, w.leaf, w.deadline_on FROM work_today w ORDER BY"
-               " coalesce(w.deadline_on, '9999'), w.due_on, w.owed_minor DESC, w.leaf",
-               NULL, 0, &(struct tl_db_visitor){take_work, s});
+    TL_EACH_ROW (row, book->db,
+                 "SELECT CASE WHEN w.kind = 'call' AND EXISTS (SELECT 1 FROM promise p WHERE"
+                 " p.case_id = w.case_id AND p.latest <> 0 AND p.outcome = 'broken' AND NOT EXISTS"
+                 " (SELECT 1 FROM answer t WHERE t.case_id = p.case_id AND t.kind = 'call' AND"
+                 " t.again = 0 AND t.date > p.ended_on)) THEN '" TL_BROKEN_PROMISE
+                 "' ELSE w.kind END"
+                 " AS sort, w.due_on, w.case_id, w.leaf, w.deadline_on FROM work_today w ORDER BY"
+                 " coalesce(w.deadline_on, '9999'), w.due_on, w.owed_minor DESC, w.leaf",
+                 NULL, 0)
+        take_work(s, row);
     tl_json_set(survey, "letters", due_by(s, TL_WAY_LETTERS));
     tl_json_set(survey, "calls", due_by(s, TL_WAY_CALLS));
     for (size_t i = 0; i < KINDS_MAX; i++) {

@@ -23,18 +23,6 @@ struct old {
     uint64_t needed;
 };
 
-static bool take(void *host, const struct tl_db_row *row)
-{
-    struct old *old = host;
-
-    old->id = tl_mem_grow(old->id, &old->cap, old->count + 1u, sizeof *old->id);
-    if (tl_unhex(old->id[old->count].b, TL_ID_BYTES, (const char *)row->cell[0].bytes.ptr))
-        old->count++;
-    else
-        tl_book_damaged(old->book, "case", row->cell[0].bytes);
-    return true;
-}
-
 static enum tl_status put_one(struct old *old, const struct tl_asks *asks, size_t number,
                               const struct tl_id *id, struct tl_why *why)
 {
@@ -80,10 +68,17 @@ enum tl_status tl_book_look_again(struct tl_casebook *book, uint64_t *needed, st
     enum tl_status status;
 
     day = tl_cell_text(TL_DATE(book->closed_on));
-    tl_db_each(book->db,
-               "SELECT case_id FROM case_now WHERE party <> 0 AND next_on <= ? UNION ALL"
-               " SELECT case_id FROM case_now WHERE unplaced <> 0 AND next_on <= ?",
-               (const struct tl_cell[]){day, day}, 2, &(struct tl_db_visitor){take, &old});
+    TL_EACH_ROW (row, book->db,
+                 "SELECT case_id FROM case_now WHERE party <> 0 AND next_on <= ? UNION ALL"
+                 " SELECT case_id FROM case_now WHERE unplaced <> 0 AND next_on <= ?",
+                 TL_VALUES(day, day)) {
+        old.id = tl_mem_grow(old.id, &old.cap, old.count + 1u, sizeof *old.id);
+        if (tl_unhex(old.id[old.count].b, TL_ID_BYTES,
+                     (const char *)tl_row_bytes(row, "case_id").ptr))
+            old.count++;
+        else
+            tl_book_damaged(old.book, "case", tl_row_bytes(row, "case_id"));
+    }
     status = tl_db_status(book->db, why);
     tl_progress_start(&progress, tl_client_listener(book->client), "reading cases", old.count);
     for (size_t at = 0; at < old.count && status == TL_OK; at += AT_ONCE) {

@@ -33,7 +33,6 @@ struct tl_book_batched {
 static int64_t count_leaves(struct tl_casebook *book, const struct tl_cell *id, uint64_t opened)
 {
     const struct tl_cell from = tl_cell_int((int64_t)opened);
-    const struct tl_cell cells[] = {*id, from, *id, from};
 
     /* Two counts, each from an index: the rows of a case lie all over the table. */
     return tl_db_number(book->db,
@@ -42,7 +41,7 @@ static int64_t count_leaves(struct tl_casebook *book, const struct tl_cell *id, 
                         " l.case_id = ? AND l.leaf >= ? AND l.void = 1 AND d.leaf = l.leaf + 1 AND"
                         " d.cause = l.leaf AND (d.case_id IS NULL OR d.rule = '" TL_AUTHORITY_RULE
                         "'))",
-                        cells, TL_COUNT(cells), 0);
+                        TL_VALUES(*id, from, *id, from), 0);
 }
 
 /* The history of a case that was undone and opened again begins with its first AGREEMENT. */
@@ -118,9 +117,8 @@ static bool settle(struct tl_book_batch *batch, const struct tl_cell *cell)
     return true;
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
+static bool take_case(struct tl_book_batch *batch, const struct tl_db_row *row)
 {
-    struct tl_book_batch *batch = host;
     char id[2 * TL_ID_BYTES + 1];
     struct tl_cell cell;
 
@@ -190,7 +188,9 @@ static void run(struct tl_book_batch *batch, const char *sql, const char *id)
                                     tl_cell_text(id)};
 
     batch->last[0] = '\0';
-    tl_db_each(batch->book->db, sql, cells, 2, &(struct tl_db_visitor){take_case, batch});
+    TL_EACH_ROW (row, batch->book->db, sql, cells, 2)
+        if (!take_case(batch, row))
+            break;
     if (batch->count > 0)
         write_all(batch);
 }

@@ -44,17 +44,6 @@ static size_t essence(struct tl_bytes record, uint8_t *room, size_t cap)
     return out.full ? 0 : out.len;
 }
 
-static bool compare_records(void *host, const struct tl_db_row *row)
-{
-    uint8_t rooms[2][TL_CASE_BYTES_MAX];
-    int64_t *differ = host;
-    size_t ours = essence(row->cell[0].bytes, rooms[0], sizeof rooms[0]);
-    size_t theirs = essence(row->cell[1].bytes, rooms[1], sizeof rooms[1]);
-
-    *differ += ours == 0 || ours != theirs || memcmp(rooms[0], rooms[1], ours) != 0;
-    return true;
-}
-
 /* Every case the key may see; *height: of the last page. */
 static enum tl_status see_all(struct tl_casebook *book, struct tl_db *both, uint64_t *height,
                               struct tl_why *why)
@@ -77,12 +66,6 @@ static enum tl_status see_all(struct tl_casebook *book, struct tl_db *both, uint
     return tl_db_status(book->db, why);
 }
 
-static bool copy_case(void *host, const struct tl_db_row *row)
-{
-    tl_db_put(host, "INSERT INTO case_now VALUES (?, ?, ?, ?, ?)", row->cell, row->count);
-    return true;
-}
-
 static enum tl_status compare_cases(struct tl_casebook *book, struct tl_db *both,
                                     struct tl_casebook_checked *out, struct tl_why *why)
 {
@@ -99,8 +82,9 @@ static enum tl_status compare_cases(struct tl_casebook *book, struct tl_db *both
     if (status != TL_OK)
         return status;
     at = tl_cell_int((int64_t)height);
-    tl_db_each(book->db, "SELECT case_id, party + unplaced, height, leaves, record FROM case_now",
-               NULL, 0, &(struct tl_db_visitor){copy_case, both});
+    TL_EACH_ROW (row, book->db,
+                 "SELECT case_id, party + unplaced, height, leaves, record FROM case_now", NULL, 0)
+        tl_db_put(both, "INSERT INTO case_now VALUES (?, ?, ?, ?, ?)", row->cell, row->count);
     out->differ = tl_db_number(
         both,
         "SELECT (SELECT count(*) FROM seen s LEFT JOIN case_now c ON c.case_id = s.case_id"
@@ -108,10 +92,16 @@ static enum tl_status compare_cases(struct tl_casebook *book, struct tl_db *both
         " + (SELECT count(*) FROM case_now c WHERE c.party <> 0 AND c.height <= ?"
         " AND c.case_id NOT IN (SELECT case_id FROM seen))",
         &at, 1, 0);
-    tl_db_each(both,
-               "SELECT c.record, s.record FROM seen s JOIN case_now c ON c.case_id = s.case_id"
-               " WHERE c.leaves = s.leaves AND c.record <> s.record",
-               NULL, 0, &(struct tl_db_visitor){compare_records, &out->differ});
+    TL_EACH_ROW (row, both,
+                 "SELECT c.record, s.record FROM seen s JOIN case_now c ON c.case_id = s.case_id"
+                 " WHERE c.leaves = s.leaves AND c.record <> s.record",
+                 NULL, 0) {
+        uint8_t rooms[2][TL_CASE_BYTES_MAX];
+        size_t ours = essence(tl_row_bytes(row, "record"), rooms[0], sizeof rooms[0]);
+        size_t theirs = essence(row->cell[1].bytes, rooms[1], sizeof rooms[1]);
+
+        out->differ += ours == 0 || ours != theirs || memcmp(rooms[0], rooms[1], ours) != 0;
+    }
     return tl_db_status(both, why);
 }
 

@@ -8,11 +8,9 @@ struct reading {
     struct tl_commissions found;
 };
 
-/* body, leaf */
-static bool take(void *host, const struct tl_db_row *row)
+static bool take(struct reading *r, const struct tl_db_row *row)
 {
-    struct reading *r = host;
-    struct tl_json *body = tl_book_body(r->book, &row->cell[0], row->cell[1].number);
+    struct tl_json *body = tl_book_body(r->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
 
     if (body != NULL && !tl_json_get_bool(body, "direct")) {
         const int64_t commission = tl_json_get_int(body, "commission_minor");
@@ -28,11 +26,13 @@ struct tl_commissions tl_commissions_of_case(struct tl_casebook *book, const str
 {
     struct reading r = {.book = book};
 
-    tl_db_few(book->db,
-              "SELECT body, leaf FROM leaf WHERE case_id = ? AND type = 'COMMISSION_DUE' ORDER BY"
-              " leaf DESC",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1,
-              &(struct tl_db_visitor){take, &r});
+    TL_FEW_ROWS (
+        row, book->db,
+        "SELECT body, leaf FROM leaf WHERE case_id = ? AND type = 'COMMISSION_DUE' ORDER BY"
+        " leaf DESC",
+        TL_VALUES(TL_ID_TEXT(case_id)))
+        if (!take(&r, row))
+            break;
     return r.found;
 }
 
@@ -40,11 +40,13 @@ int64_t tl_commission_of_payment(struct tl_casebook *book, int64_t payment_leaf)
 {
     struct reading r = {.book = book};
 
-    tl_db_few(book->db,
-              "SELECT l.body, l.leaf FROM payment p CROSS JOIN leaf l WHERE p.leaf = ? AND"
-              " l.case_id = p.case_id AND l.type = 'COMMISSION_DUE' AND l.cause = p.entry ORDER BY"
-              " l.leaf LIMIT 1",
-              (const struct tl_cell[]){tl_cell_int(payment_leaf)}, 1,
-              &(struct tl_db_visitor){take, &r});
+    TL_FEW_ROWS (
+        row, book->db,
+        "SELECT l.body, l.leaf FROM payment p CROSS JOIN leaf l WHERE p.leaf = ? AND"
+        " l.case_id = p.case_id AND l.type = 'COMMISSION_DUE' AND l.cause = p.entry ORDER BY"
+        " l.leaf LIMIT 1",
+        TL_VALUES(payment_leaf))
+        if (!take(&r, row))
+            break;
     return r.found.minor[0];
 }

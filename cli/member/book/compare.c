@@ -10,12 +10,10 @@
 
 static int64_t fed_leaves(struct tl_casebook *book, uint64_t from, uint64_t to)
 {
-    const struct tl_cell cells[] = {tl_cell_int((int64_t)from), tl_cell_int((int64_t)to)};
-
     return tl_db_number(book->db,
                         "SELECT count(*) FROM leaf WHERE leaf >= ? AND leaf < ? AND height IS NOT"
                         " NULL",
-                        cells, 2, 0);
+                        TL_VALUES((int64_t)from, (int64_t)to), 0);
 }
 
 /* The book has just the leaves that the node feeds it, as far as both go. */
@@ -47,11 +45,10 @@ static enum tl_status same_leaves(struct tl_casebook *book, uint64_t from, bool 
 /* Block times differ between histories from where they part, so the last leaves tell. */
 static uint64_t last_leaves(struct tl_casebook *book, const struct tl_history *node)
 {
-    const struct tl_cell end = tl_cell_int((int64_t)node->log_size);
     uint64_t last = (uint64_t)tl_db_number(
         book->db,
         "SELECT leaf FROM leaf WHERE leaf < ? AND height IS NOT NULL ORDER BY leaf DESC LIMIT 1",
-        &end, 1, 0);
+        TL_VALUES((int64_t)node->log_size), 0);
 
     return last > node->leaves_from ? last : node->leaves_from;
 }

@@ -62,20 +62,16 @@ enum tl_status tl_book_index(struct tl_casebook *book, struct tl_why *why)
 
 /* ---- steps in a transaction; false: nothing was left to do ---- */
 
-static bool take_id(void *host, const struct tl_db_row *row)
-{
-    tl_cell_copy(host, 2 * TL_ID_BYTES + 1, &row->cell[0]);
-    return false;
-}
-
 static bool make_anew(struct tl_casebook *book)
 {
     char hex[2 * TL_ID_BYTES + 1] = "";
     struct tl_cell cell;
     struct tl_id id;
 
-    tl_db_few(book->db, "SELECT case_id FROM case_pending WHERE task = 1 ORDER BY case_id LIMIT 1",
-              NULL, 0, &(struct tl_db_visitor){take_id, hex});
+    TL_FIRST_ROW (row, book->db,
+                  "SELECT case_id FROM case_pending WHERE task = 1 ORDER BY case_id LIMIT 1", NULL,
+                  0)
+        tl_cell_copy(hex, 2 * TL_ID_BYTES + 1, tl_row_cell(row, "case_id"));
     if (hex[0] == '\0')
         return false;
     cell = tl_cell_text(hex);
@@ -89,21 +85,6 @@ static bool make_anew(struct tl_casebook *book)
     return true;
 }
 
-static bool date_case(void *host, const struct tl_db_row *row)
-{
-    struct count *count = host;
-    struct tl_case c;
-
-    count->dates++;
-    tl_cell_copy(count->dated, sizeof count->dated, &row->cell[0]);
-    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
-        tl_book_damaged(count->book, "case", row->cell[0].bytes);
-        return false;
-    }
-    tl_book_put_count(count->book, &row->cell[0], &c);
-    return !tl_book_long(count->book);
-}
-
 #define OF_OTHER_DAY " FROM case_now WHERE party + unplaced <> 0 AND counted_on <> ?"
 
 /* When a day is over, cases that have not changed are a day older. */
@@ -115,10 +96,22 @@ static bool date_some(struct count *count)
     if (!count->new_day)
         return false;
     memcpy(after, count->dated, sizeof after);
-    tl_db_each(count->book->db,
-               "SELECT case_id, record" OF_OTHER_DAY " AND case_id > ? ORDER BY case_id LIMIT 4096",
-               (const struct tl_cell[]){tl_cell_text(count->day), tl_cell_text(after)}, 2,
-               &(struct tl_db_visitor){date_case, count});
+    TL_EACH_ROW (row, count->book->db,
+                 "SELECT case_id, record" OF_OTHER_DAY
+                 " AND case_id > ? ORDER BY case_id LIMIT 4096",
+                 TL_VALUES(count->day, after)) {
+        struct tl_case c;
+
+        count->dates++;
+        TL_ROW_COPY(count->dated, row, "case_id");
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+            tl_book_damaged(count->book, "case", tl_row_bytes(row, "case_id"));
+            break;
+        }
+        tl_book_put_count(count->book, tl_row_cell(row, "case_id"), &c);
+        if (tl_book_long(count->book))
+            break;
+    }
     return count->dates != dates;
 }
 
@@ -197,13 +190,12 @@ static enum tl_status count_some(struct count *count, bool *done, struct tl_why 
 static enum tl_status count_all(struct count *count, bool new_day, struct tl_why *why)
 {
     struct tl_db *db = count->book->db;
-    const struct tl_cell day = tl_cell_text(count->day);
     const int64_t pending = tl_db_number(db, "SELECT count(*) FROM case_pending", NULL, 0, 0);
     enum tl_status status = TL_OK;
 
     /* A first build has none, and this reads the table in its own order. */
-    count->new_day =
-        new_day && tl_db_number(db, "SELECT 1" OF_OTHER_DAY " LIMIT 1", &day, 1, 0) == 1;
+    count->new_day = new_day && tl_db_number(db, "SELECT 1" OF_OTHER_DAY " LIMIT 1",
+                                             TL_VALUES(count->day), 0) == 1;
     tl_progress_start(&count->progress, listener_of(count->book), "updating cases",
                       count->new_day ? 0 : (uint64_t)pending);
     for (bool done = false; status == TL_OK && !done;)

@@ -13,19 +13,17 @@
 #define RENEWAL_LEAD_DAYS 180
 #define SERVICE_LEAD_DAYS 60
 
-/* type, body */
-static bool take_record(void *host, const struct tl_db_row *row)
+static void take_record(struct tl_court_dates *dates, const struct tl_db_row *row)
 {
-    struct tl_court_dates *dates = host;
     char cause[80];
-    struct tl_json *body = tl_json_parse(row->cell[1].bytes, cause, sizeof cause);
+    struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
     int32_t day = TL_DATE_NONE;
 
     if (!tl_date_parse(tl_bytes_str(tl_json_get_str(body, "note")), &day))
         day = TL_DATE_NONE;
-    if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("JUDGMENT")))
+    if (tl_bytes_eq(tl_row_bytes(row, "type"), tl_bytes_str("JUDGMENT")))
         *dates = (struct tl_court_dates){TL_DATE_NONE, TL_DATE_NONE, 0};
-    else if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("DISMISSED")))
+    else if (tl_bytes_eq(tl_row_bytes(row, "type"), tl_bytes_str("DISMISSED")))
         dates->hearing_on = dates->expires_on = TL_DATE_NONE;
     else if (tl_json_has_str(body, "act", TL_HEARING_ACT))
         dates->hearing_on = day;
@@ -34,7 +32,6 @@ static bool take_record(void *host, const struct tl_db_row *row)
     else if (tl_json_has_str(body, "act", TL_COURT_COSTS_ACT))
         dates->costs_minor += tl_json_get_int(body, "amount_minor");
     tl_json_free(body);
-    return true;
 }
 
 struct tl_court_dates tl_court_dates_of(struct tl_casebook *book, const struct tl_case *c)
@@ -42,11 +39,11 @@ struct tl_court_dates tl_court_dates_of(struct tl_casebook *book, const struct t
     struct tl_court_dates dates = {TL_DATE_NONE, TL_DATE_NONE, 0};
 
     if (c->legal != TL_LEGAL_NONE)
-        tl_db_few(book->db,
-                  "SELECT type, body FROM leaf WHERE case_id = ? AND void = 0 AND type IN"
-                  " ('RECORD', 'JUDGMENT', 'DISMISSED') ORDER BY leaf",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1,
-                  &(struct tl_db_visitor){take_record, &dates});
+        TL_FEW_ROWS (row, book->db,
+                     "SELECT type, body FROM leaf WHERE case_id = ? AND void = 0 AND type IN"
+                     " ('RECORD', 'JUDGMENT', 'DISMISSED') ORDER BY leaf",
+                     TL_VALUES(TL_ID_TEXT(&c->id)))
+            take_record(&dates, row);
     return dates;
 }
 

@@ -64,15 +64,6 @@ void tl_book_indexes_drop(struct tl_db *db)
     }
 }
 
-static bool take_index(void *host, const struct tl_db_row *row)
-{
-    size_t *missing = host;
-
-    for (size_t i = 0; i < INDEXES; i++)
-        *missing -= tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(indexes[i].name));
-    return true;
-}
-
 /* Every update asks, and tl_db_has would read the whole schema for each index. */
 size_t tl_book_indexes_missing(struct tl_db *db)
 {
@@ -80,8 +71,10 @@ size_t tl_book_indexes_missing(struct tl_db *db)
 
     if (tl_db_is_far(db))
         return 0;
-    tl_db_each(db, "SELECT name FROM sqlite_master WHERE type = 'index'", NULL, 0,
-               &(struct tl_db_visitor){take_index, &missing});
+    TL_EACH_ROW (row, db, "SELECT name FROM sqlite_master WHERE type = 'index'", NULL, 0) {
+        for (size_t i = 0; i < INDEXES; i++)
+            missing -= tl_bytes_eq(tl_row_bytes(row, "name"), tl_bytes_str(indexes[i].name));
+    }
     return missing;
 }
 

@@ -37,25 +37,6 @@ static int32_t day_of(const struct tl_cell *cell)
     return cell->kind == TL_CELL_TEXT && tl_date_parse(cell->bytes, &day) ? day : TL_DATE_NONE;
 }
 
-static bool take_origin(void *host, const struct tl_db_row *row)
-{
-    struct origin *o = host;
-
-    tl_cell_copy(o->ref, sizeof o->ref, &row->cell[0]);
-    o->stated_on = day_of(&row->cell[1]);
-    o->recorded_on = day_of(&row->cell[2]);
-    o->lowered = row->cell[3].number > 0;
-    o->lowered_at_once = row->cell[4].number > 0;
-    if (row->cell[5].kind == TL_CELL_TEXT) {
-        char cause[80];
-        struct tl_json *past = tl_json_parse(row->cell[5].bytes, cause, sizeof cause);
-
-        o->paid_before = tl_json_get_int(past, "paid_minor") > 0;
-        tl_json_free(past);
-    }
-    return false;
-}
-
 static bool begins_with(const struct origin *o, const char *start)
 {
     return strncmp(o->ref, start, strlen(start)) == 0;
@@ -115,8 +96,20 @@ struct tl_known_balance tl_known_balance(struct tl_casebook *book, const struct 
     bool gap; /* something was paid on a day that nobody told */
     int32_t came_on;
 
-    tl_db_few(book->db, ORIGIN, (const struct tl_cell[]){tl_cell_int((int64_t)c->opened_leaf)}, 1,
-              &(struct tl_db_visitor){take_origin, &o});
+    TL_FIRST_ROW (row, book->db, ORIGIN, TL_VALUES((int64_t)c->opened_leaf)) {
+        TL_ROW_COPY(o.ref, row, "ref");
+        o.stated_on = day_of(tl_row_cell(row, "date"));
+        o.recorded_on = day_of(&row->cell[2]);
+        o.lowered = row->cell[3].number > 0;
+        o.lowered_at_once = row->cell[4].number > 0;
+        if (row->cell[5].kind == TL_CELL_TEXT) {
+            char cause[80];
+            struct tl_json *past = tl_json_parse(row->cell[5].bytes, cause, sizeof cause);
+
+            o.paid_before = tl_json_get_int(past, "paid_minor") > 0;
+            tl_json_free(past);
+        }
+    }
     came_on = arrival(book, c, &o);
     gap = o.paid_before;
     if (begins_with(&o, "list/")) {

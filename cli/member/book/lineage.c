@@ -13,26 +13,21 @@
  */
 #define LONG_MUCH_MS 20000u
 
-static bool take_progress(void *host, const struct tl_db_row *row)
-{
-    struct tl_casebook *book = host;
-    struct tl_bytes hash = row->cell[4].bytes;
-
-    book->next = (uint64_t)row->cell[0].number;
-    book->last = (struct tl_book_last){book->next - 1u, (uint64_t)row->cell[1].number,
-                                       (uint32_t)row->cell[2].number};
-    book->stored = (struct tl_block_mark){.height = (uint64_t)row->cell[3].number};
-    if (hash.len == TL_HASH_BYTES)
-        memcpy(book->stored.hash.b, hash.ptr, hash.len);
-    else if (book->stored.height != 0)
-        tl_db_fail(book->db, TL_ERR_CORRUPT, "its block hash is damaged");
-    return false;
-}
-
 void tl_book_read_progress(struct tl_casebook *book)
 {
-    tl_db_few(book->db, "SELECT next, entry, author, block_height, block_hash FROM progress", NULL,
-              0, &(struct tl_db_visitor){take_progress, book});
+    TL_FIRST_ROW (row, book->db,
+                  "SELECT next, entry, author, block_height, block_hash FROM progress", NULL, 0) {
+        struct tl_bytes hash = tl_row_bytes(row, "block_hash");
+
+        book->next = (uint64_t)tl_row_int(row, "next");
+        book->last = (struct tl_book_last){book->next - 1u, (uint64_t)tl_row_int(row, "entry"),
+                                           (uint32_t)tl_row_int(row, "author")};
+        book->stored = (struct tl_block_mark){.height = (uint64_t)tl_row_int(row, "block_height")};
+        if (hash.len == TL_HASH_BYTES)
+            memcpy(book->stored.hash.b, hash.ptr, hash.len);
+        else if (book->stored.height != 0)
+            tl_db_fail(book->db, TL_ERR_CORRUPT, "its block hash is damaged");
+    }
 }
 
 /* ---- transactions ---- */

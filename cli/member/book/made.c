@@ -26,14 +26,11 @@ static enum tl_status scratch_status(const struct tl_casebook *book, struct tl_w
 
 static void tables_make(struct tl_db *db)
 {
-    const struct tl_cell cells[] = {tl_cell_blob(tl_bytes_str("nobody's")),
-                                    tl_cell_int(TL_BOOK_FORMAT)};
-
     tl_book_tables_make(db);
     tl_db_put(db,
               "INSERT INTO progress (ledger, key, member, format, next, height, entry, author)"
               " SELECT b, b, '', f, 0, 0, -1, 0 FROM (SELECT ? AS b, ? AS f) t",
-              cells, 2);
+              TL_VALUES(tl_cell_blob(tl_bytes_str("nobody's")), TL_BOOK_FORMAT));
 }
 
 enum tl_status tl_book_scratch(struct tl_casebook *book, const char *temp_dir, struct tl_why *why)

@@ -46,30 +46,9 @@ static void note_loose(struct settling *s, int64_t leaf, int64_t stated)
     s->pending = true;
 }
 
-/* A day without a balance says nothing about credit. */
-static bool step(void *host, const struct tl_db_row *row)
-{
-    struct settling *s = host;
-    const struct tl_cell *cell = row->cell;
-    int64_t amount = cell[2].number;
-
-    if (cell[1].number == 0) {
-        s->sum += amount;
-        if (cell[3].kind != TL_CELL_NONE)
-            note_loose(s, cell[0].number, cell[3].number);
-        return true;
-    }
-    if ((s->pending || !s->accrues) && (amount > 0 || s->sum > 0))
-        give(s, amount - s->sum, s->pending, cell[0].number, (int32_t)cell[4].number);
-    s->pending = false;
-    return true;
-}
-
 void tl_book_postings_settle(struct tl_casebook *book, const struct tl_cell *case_id,
                              const struct tl_case *c)
 {
-    const struct tl_cell sum[] = {tl_cell_int(tl_case_net(c)), *case_id};
-    const struct tl_cell cells[] = {*case_id, *case_id, tl_cell_int((int64_t)c->opened_leaf)};
     struct settling s = {
         .book = book, .case_id = case_id, .accrues = c->segments.count != 0, .loose = -1};
 
@@ -77,7 +56,7 @@ void tl_book_postings_settle(struct tl_casebook *book, const struct tl_cell *cas
                      "SELECT CASE WHEN coalesce(sum(amount_minor), 0) = ? AND count(CASE WHEN kind"
                      " = 'other' THEN 0 ELSE stated_minor END) = 0 THEN 1 ELSE 0 END FROM posting"
                      " WHERE case_id = ?",
-                     sum, 2, 1) == 1)
+                     TL_VALUES(tl_case_net(c), *case_id), 1) == 1)
         return;
     tl_db_put(book->db, "DELETE FROM posting WHERE case_id = ? AND kind = 'other'", case_id, 1);
     tl_db_put(book->db,
@@ -85,11 +64,26 @@ void tl_book_postings_settle(struct tl_casebook *book, const struct tl_cell *cas
               " amount_minor",
               case_id, 1);
     /* Both databases sort the whole answer before the first row, so `step` may write. */
-    tl_db_each(book->db,
-               "SELECT * FROM (SELECT leaf, 0 AS is_day, amount_minor, stated_minor, day FROM"
-               " posting WHERE case_id = ? UNION ALL SELECT leaf, 1, owed_minor, NULL, day FROM day"
-               " WHERE case_id = ? AND leaf >= ?) t ORDER BY 2 * leaf + is_day",
-               cells, 3, &(struct tl_db_visitor){step, &s});
+    /* A day without a balance says nothing about credit. */
+    TL_EACH_ROW (
+        row, book->db,
+        "SELECT * FROM (SELECT leaf, 0 AS is_day, amount_minor, stated_minor, day FROM"
+        " posting WHERE case_id = ? UNION ALL SELECT leaf, 1, owed_minor, NULL, day FROM day"
+        " WHERE case_id = ? AND leaf >= ?) t ORDER BY 2 * leaf + is_day",
+        TL_VALUES(*case_id, *case_id, (int64_t)c->opened_leaf)) {
+        const struct tl_cell *cell = row->cell;
+        int64_t amount = cell[2].number;
+
+        if (cell[1].number == 0) {
+            s.sum += amount;
+            if (cell[3].kind != TL_CELL_NONE)
+                note_loose(&s, cell[0].number, cell[3].number);
+            continue;
+        }
+        if ((s.pending || !s.accrues) && (amount > 0 || s.sum > 0))
+            give(&s, amount - s.sum, s.pending, cell[0].number, (int32_t)cell[4].number);
+        s.pending = false;
+    }
     give(&s, tl_case_net(c) - s.sum, s.loose >= 0, (int64_t)c->last_leaf,
          c->floor_on != TL_DATE_NONE ? c->floor_on : c->opened_on);
 }

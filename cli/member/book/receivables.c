@@ -66,9 +66,8 @@ int64_t tl_receivable_unbilled(const struct tl_case *c, int32_t day, int64_t acc
     return total.whole - c->interest_booked_minor + accrued_later;
 }
 
-static bool see(void *host, const struct tl_db_row *row)
+static bool see(const struct walk *walk, const struct tl_db_row *row)
 {
-    const struct walk *walk = host;
     const struct tl_cell *cell = row->cell;
     const int32_t day = walk->query->has_day ? walk->query->day : walk->book->closed_on;
     struct tl_receivable item = {
@@ -144,63 +143,49 @@ void tl_receivables_each(struct tl_casebook *book, const struct tl_receivables_q
               query->also != NULL ? TL_RECEIVABLE_OURS " AND " : "",
               query->also != NULL ? counts : "1 = 1", where,
               query->by_currency ? "c.currency, 1, 2" : "1, 2, c.currency");
-    tl_db_each(book->db, sql, cells, only != NULL ? 3 : 2, &(struct tl_db_visitor){see, &walk});
-}
-
-struct schedule {
-    struct tl_casebook *book;
-    int32_t day;
-    int64_t to_come_minor;
-};
-
-/* body, leaf */
-static bool take_schedule(void *host, const struct tl_db_row *found)
-{
-    struct schedule *s = host;
-    struct tl_json *body = tl_book_body(s->book, &found->cell[0], found->cell[1].number);
-    const struct tl_json *rows = tl_json_get(body, "rows");
-
-    s->to_come_minor = 0;
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (tl_book_date(tl_book_word(tl_json_at(rows, i), "due_on"), TL_DATE_NONE) >= s->day)
-            s->to_come_minor += tl_json_get_int(tl_json_at(rows, i), "principal_minor");
-    tl_json_free(body);
-    return false;
+    TL_EACH_ROW (row, book->db, sql, cells, only != NULL ? 3 : 2)
+        if (!see(&walk, row))
+            break;
 }
 
 int64_t tl_receivable_to_come(struct tl_casebook *book, const struct tl_receivable *item,
                               int32_t day)
 {
-    struct schedule s = {book, day, item->c.advance_minor};
+    int64_t to_come_minor = item->c.advance_minor;
     char date[11];
-    const struct tl_cell cells[] = {tl_cell_text(item->case_id), tl_book_date_cell(date, day)};
     const bool judged = item->c.judged_on != TL_DATE_NONE;
 
     if (item->net_minor <= 0 || (judged ? item->c.judged_on <= day : item->c.instalments == 0))
         return 0;
-    tl_db_few(book->db,
-              "SELECT body, leaf FROM leaf WHERE case_id = ? AND type = 'SCHEDULE' AND void = 0 AND"
-              " date <= ? ORDER BY leaf DESC LIMIT 1",
-              cells, 2, &(struct tl_db_visitor){take_schedule, &s});
-    return s.to_come_minor < item->net_minor ? s.to_come_minor : item->net_minor;
-}
+    TL_FIRST_ROW (
+        found, book->db,
+        "SELECT body, leaf FROM leaf WHERE case_id = ? AND type = 'SCHEDULE' AND void = 0 AND"
+        " date <= ? ORDER BY leaf DESC LIMIT 1",
+        TL_VALUES(item->case_id, tl_book_date_cell(date, day))) {
+        struct tl_json *body =
+            tl_book_body(book, tl_row_cell(found, "body"), tl_row_int(found, "leaf"));
+        const struct tl_json *rows = tl_json_get(body, "rows");
 
-static bool take_written_off(void *minor, const struct tl_db_row *row)
-{
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[0].bytes) == TL_OK && !c.rest_forgiven)
-        *(int64_t *)minor = c.written_off_minor;
-    return false;
+        to_come_minor = 0;
+        for (size_t i = 0; i < tl_json_count(rows); i++)
+            if (tl_book_date(tl_book_word(tl_json_at(rows, i), "due_on"), TL_DATE_NONE) >= day)
+                to_come_minor += tl_json_get_int(tl_json_at(rows, i), "principal_minor");
+        tl_json_free(body);
+    }
+    return to_come_minor < item->net_minor ? to_come_minor : item->net_minor;
 }
 
 int64_t tl_receivable_written_off(struct tl_casebook *book, const char *case_id)
 {
     int64_t minor = 0;
 
-    tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ? AND stage = 'paid'",
-              (const struct tl_cell[]){tl_cell_text(case_id)}, 1,
-              &(struct tl_db_visitor){take_written_off, &minor});
+    TL_FIRST_ROW (row, book->db, "SELECT record FROM case_now WHERE case_id = ? AND stage = 'paid'",
+                  TL_VALUES(case_id)) {
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) == TL_OK && !c.rest_forgiven)
+            minor = c.written_off_minor;
+    }
     return minor;
 }
 

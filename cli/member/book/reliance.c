@@ -41,17 +41,17 @@ static bool body_read(struct finding *f, struct tl_bytes text, char hash_hex[HEX
     return sound;
 }
 
-static bool publication_take(void *host, const struct tl_db_row *row)
+static bool publication_take(struct finding *f, const struct tl_db_row *row)
 {
-    struct finding *f = host;
     char author[TL_MEMBER_ID_MAX + 1];
     char key[HEX_BYTES + sizeof author];
 
-    if (!body_read(f, row->cell[1].bytes, key)) {
+    if (!body_read(f, tl_row_bytes(row, "body"), key)) {
         tl_book_unreadable(f->book, "a", "publication");
         return false;
     }
-    TL_FORMAT(author, "%.*s", (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
+    TL_FORMAT(author, "%.*s", (int)tl_row_bytes(row, "author").len,
+              (const char *)tl_row_bytes(row, "author").ptr);
     if (tl_json_get(f->versions, key) == NULL) {
         struct tl_json *version = tl_json_object();
 
@@ -77,16 +77,15 @@ static struct tl_json *row_new(struct tl_bytes owner, const struct tl_json *vers
     return row;
 }
 
-static bool debt_take(void *host, const struct tl_db_row *from)
+static bool debt_take(struct finding *f, const struct tl_db_row *from)
 {
-    struct finding *f = host;
-    const struct tl_bytes owner = from->cell[0].bytes;
+    const struct tl_bytes owner = tl_row_bytes(from, "owner");
     char key[HEX_BYTES + TL_MEMBER_ID_MAX + 1];
     const struct tl_json *version;
     struct tl_json *row;
     struct tl_case c;
 
-    if (tl_case_decode(&c, from->cell[1].bytes) != TL_OK) {
+    if (tl_case_decode(&c, tl_row_bytes(from, "record")) != TL_OK) {
         tl_book_unreadable(f->book, "a", "case");
         return false;
     }
@@ -117,14 +116,18 @@ struct tl_json *tl_book_reliance(struct tl_casebook *book)
                         .policy = tl_mem_new(1, sizeof *f.policy),
                         .bytes = tl_mem_new(TL_POLICY_BYTES_MAX, 1)};
 
-    tl_db_each(book->db,
-               "SELECT author, body FROM leaf WHERE case_id IS NULL AND type = 'POLICY_PUBLISH'"
-               " AND void = 0 AND author IS NOT NULL ORDER BY leaf",
-               NULL, 0, &(struct tl_db_visitor){publication_take, &f});
-    tl_db_each(book->db,
-               "SELECT owner, record FROM case_now WHERE party <> 0 AND ended = 0"
-               " ORDER BY owner, strategy",
-               NULL, 0, &(struct tl_db_visitor){debt_take, &f});
+    TL_EACH_ROW (row, book->db,
+                 "SELECT author, body FROM leaf WHERE case_id IS NULL AND type = 'POLICY_PUBLISH'"
+                 " AND void = 0 AND author IS NOT NULL ORDER BY leaf",
+                 NULL, 0)
+        if (!publication_take(&f, row))
+            break;
+    TL_EACH_ROW (from, book->db,
+                 "SELECT owner, record FROM case_now WHERE party <> 0 AND ended = 0"
+                 " ORDER BY owner, strategy",
+                 NULL, 0)
+        if (!debt_take(&f, from))
+            break;
     tl_json_free(f.versions);
     tl_json_free(f.own);
     tl_json_free(f.places);

@@ -185,26 +185,14 @@ static void find_authors(struct tl_casebook *book, struct leaves *leaves)
 /* True: it was in an earlier page. */
 static bool mark_void(struct tl_casebook *book, struct leaves *leaves, uint64_t entry)
 {
-    const struct tl_cell cell = tl_cell_int((int64_t)entry);
-
     for (size_t i = 0; i < leaves->count && leaves->leaf[i].index <= entry; i++) {
         if (leaves->leaf[i].index == entry) {
             leaves->leaf[i].is_void = true;
             return false;
         }
     }
-    return tl_db_run(book->db, "UPDATE leaf SET void = 1 WHERE leaf = ? AND void = 0", &cell, 1) ==
-           1;
-}
-
-static bool add_anew(void *host, const struct tl_db_row *row)
-{
-    struct tl_book_anew *anew = host;
-    char hex[2 * TL_ID_BYTES + 1];
-
-    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
-    anew->count += tl_unhex(anew->id[anew->count].b, TL_ID_BYTES, hex);
-    return false;
+    return tl_db_run(book->db, "UPDATE leaf SET void = 1 WHERE leaf = ? AND void = 0",
+                     TL_VALUES((int64_t)entry)) == 1;
 }
 
 /* The entry names the case: a deferral, or the denial of a revoked key, does not. */
@@ -214,8 +202,14 @@ static void find_voids(struct tl_casebook *book, struct leaves *leaves, struct t
         const struct tl_book_leaf *leaf = &leaves->leaf[i];
 
         if (voids(leaf) && mark_void(book, leaves, (uint64_t)leaf->cause.number))
-            tl_db_few(book->db, "SELECT case_id FROM leaf WHERE leaf = ? AND case_id IS NOT NULL",
-                      &leaf->cause, 1, &(struct tl_db_visitor){add_anew, anew});
+            TL_FIRST_ROW (row, book->db,
+                          "SELECT case_id FROM leaf WHERE leaf = ? AND case_id IS NOT NULL",
+                          &leaf->cause, 1) {
+                char hex[2 * TL_ID_BYTES + 1];
+
+                TL_ROW_COPY(hex, row, "case_id");
+                anew->count += tl_unhex(anew->id[anew->count].b, TL_ID_BYTES, hex);
+            }
     }
 }
 
@@ -248,9 +242,8 @@ struct again {
     const struct tl_table *const *tables;
 };
 
-static bool put_again(void *host, const struct tl_db_row *row)
+static bool put_again(const struct again *again, const struct tl_db_row *row)
 {
-    const struct again *again = host;
     const struct tl_cell *cell = row->cell;
     struct tl_json *body = tl_book_body(again->book, &cell[10], cell[0].number);
     char type[64];
@@ -278,18 +271,6 @@ static bool put_again(void *host, const struct tl_db_row *row)
     return true;
 }
 
-/* body, leaf, cause */
-static bool void_by_finding(void *host, const struct tl_db_row *row)
-{
-    struct tl_casebook *book = host;
-    struct tl_json *body = tl_book_body(book, &row->cell[0], row->cell[1].number);
-
-    if (is_voiding(body))
-        tl_db_put(book->db, "UPDATE leaf SET void = 1 WHERE leaf = ?", &row->cell[2], 1);
-    tl_json_free(body);
-    return body != NULL;
-}
-
 void tl_book_make_anew(struct tl_casebook *book, const struct tl_id *id)
 {
     char hex[2 * TL_ID_BYTES + 1];
@@ -304,16 +285,28 @@ void tl_book_make_anew(struct tl_casebook *book, const struct tl_id *id)
                 "UPDATE leaf SET void = 1 WHERE case_id = ? AND leaf IN (SELECT cause FROM leaf"
                 " WHERE case_id = ? AND type IN ('DENIED', 'DUPLICATE', 'DEFERRED'))",
                 cells);
-    tl_db_each(book->db,
-               "SELECT body, leaf, cause FROM leaf WHERE case_id = ? AND type IN ('VIOLATION',"
-               " 'ALERT') AND cause IS NOT NULL",
-               cells, 1, &(struct tl_db_visitor){void_by_finding, book});
-    tl_db_each(book->db, STORED_LEAVES "case_id = ? ORDER BY leaf", cells, 1,
-               &(struct tl_db_visitor){put_again, &(struct again){book, tl_book_tables}});
+    TL_EACH_ROW (row, book->db,
+                 "SELECT body, leaf, cause FROM leaf WHERE case_id = ? AND type IN ('VIOLATION',"
+                 " 'ALERT') AND cause IS NOT NULL",
+                 cells, 1) {
+        struct tl_json *body =
+            tl_book_body(book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+
+        if (is_voiding(body))
+            tl_db_put(book->db, "UPDATE leaf SET void = 1 WHERE leaf = ?",
+                      tl_row_cell(row, "cause"), 1);
+        tl_json_free(body);
+        if (body == NULL)
+            break;
+    }
+    TL_EACH_ROW (row, book->db, STORED_LEAVES "case_id = ? ORDER BY leaf", cells, 1)
+        if (!put_again(&(struct again){book, tl_book_tables}, row))
+            break;
 }
 
 void tl_book_fill(struct tl_casebook *book, const struct tl_table *const *tables)
 {
-    tl_db_each(book->db, STORED_LEAVES "case_id IS NOT NULL ORDER BY leaf", NULL, 0,
-               &(struct tl_db_visitor){put_again, &(struct again){book, tables}});
+    TL_EACH_ROW (row, book->db, STORED_LEAVES "case_id IS NOT NULL ORDER BY leaf", NULL, 0)
+        if (!put_again(&(struct again){book, tables}, row))
+            break;
 }

@@ -307,7 +307,7 @@ static void drop_old_predue(struct tl_casebook *book, const struct tl_cell *case
         tl_db_put(book->db,
                   "UPDATE action SET stage = 'none' WHERE case_id = ? AND kind = 'predue_reminder'"
                   " AND date < ?",
-                  (const struct tl_cell[]){*case_id, tl_book_date_cell(day, from)}, 2);
+                  TL_VALUES(*case_id, tl_book_date_cell(day, from)));
 }
 
 /* Nor does one that the debt's new schedule lacks. */
@@ -339,7 +339,7 @@ static void drop_suit_notice(struct tl_casebook *book, const struct tl_cell *cas
             tl_db_put(book->db,
                       "UPDATE action SET stage = 'none' WHERE case_id = ? AND kind = 'notice' AND"
                       " rule = ?",
-                      (const struct tl_cell[]){*case_id, tl_cell_text(policy->rule[i].id)}, 2);
+                      TL_VALUES(*case_id, policy->rule[i].id));
 }
 
 static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c)

@@ -51,11 +51,8 @@ static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const
                   "INSERT INTO books_wait (case_id, next_on, judged_on, confirmed, watched, "
                   "agreed_on) VALUES"
                   " (?, ?, ?, ?, ?, ?)",
-                  (const struct tl_cell[]){*case_id, day_cell(next_on),
-                                           day_cell(judged_on(policy, c)),
-                                           tl_cell_int(c->confirmed_on != TL_DATE_NONE),
-                                           tl_cell_int(watched), day_cell(agreed_on(c))},
-                  6);
+                  TL_VALUES(*case_id, day_cell(next_on), day_cell(judged_on(policy, c)),
+                            c->confirmed_on != TL_DATE_NONE, watched, day_cell(agreed_on(c))));
 }
 
 const struct tl_table tl_table_books_wait = {

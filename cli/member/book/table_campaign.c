@@ -102,34 +102,30 @@ struct newest {
     bool waived;         /* likewise */
 };
 
-static bool take_newest(void *host, const struct tl_db_row *row)
-{
-    *(struct newest *)host = (struct newest){row->cell[0].number,
-                                             (int32_t)row->cell[1].number,
-                                             row->cell[2].number,
-                                             row->cell[3].number,
-                                             row->cell[4].number,
-                                             row->cell[5].number,
-                                             tl_book_date(row->cell[6], TL_DATE_NONE),
-                                             tl_book_date(row->cell[7], TL_DATE_NONE),
-                                             row->cell[8].number != 0};
-    return true;
-}
-
 #define OFFERED " FROM answer t WHERE t.case_id = m.case_id AND t.kind = 'settlement_offer'"
 
 static struct newest newest_of(struct tl_casebook *book, const struct tl_cell *case_id)
 {
     struct newest newest = {.leaf = 0};
 
-    tl_db_few(book->db,
-              "SELECT m.leaf, m.day, m.percent, m.offers, (SELECT count(*)" OFFERED
-              " AND t.leaf > m.leaf), (SELECT coalesce(max(t.leaf), m.leaf)" OFFERED
-              " AND t.leaf > m.leaf), (SELECT max(t.date)" OFFERED "), d.date,"
-              " CASE WHEN d.type = 'RECORD' THEN 1 ELSE 0 END FROM campaign m LEFT JOIN action a ON"
-              " a.leaf = m.leaf LEFT JOIN leaf d ON d.leaf = a.done_leaf WHERE m.case_id = ? "
-              "AND " TL_CAMPAIGN_COUNTS("m") " ORDER BY m.leaf DESC LIMIT 1",
-              case_id, 1, &(struct tl_db_visitor){take_newest, &newest});
+    TL_FEW_ROWS (
+        row, book->db,
+        "SELECT m.leaf, m.day, m.percent, m.offers, (SELECT count(*)" OFFERED
+        " AND t.leaf > m.leaf), (SELECT coalesce(max(t.leaf), m.leaf)" OFFERED
+        " AND t.leaf > m.leaf), (SELECT max(t.date)" OFFERED "), d.date,"
+        " CASE WHEN d.type = 'RECORD' THEN 1 ELSE 0 END FROM campaign m LEFT JOIN action a ON"
+        " a.leaf = m.leaf LEFT JOIN leaf d ON d.leaf = a.done_leaf WHERE m.case_id = ? "
+        "AND " TL_CAMPAIGN_COUNTS("m") " ORDER BY m.leaf DESC LIMIT 1",
+        case_id, 1)
+        newest = (struct newest){tl_row_int(row, "leaf"),
+                                 (int32_t)tl_row_int(row, "day"),
+                                 tl_row_int(row, "percent"),
+                                 tl_row_int(row, "offers"),
+                                 row->cell[4].number,
+                                 row->cell[5].number,
+                                 tl_book_date(row->cell[6], TL_DATE_NONE),
+                                 tl_book_date(*tl_row_cell(row, "date"), TL_DATE_NONE),
+                                 row->cell[8].number != 0};
     return newest;
 }
 
@@ -189,10 +185,8 @@ static void list_offer(struct tl_casebook *book, const struct tl_case *c,
     tl_db_put(book->db,
               "UPDATE campaign SET next_on = ?, until_on = ?, next_leaf = ?, next_bp = ? WHERE leaf"
               " = ?",
-              (const struct tl_cell[]){
-                  tl_book_date_cell(next, next_on), tl_book_date_cell(until, until_on),
-                  tl_cell_int(newest->last_leaf), tl_cell_int(share), tl_cell_int(newest->leaf)},
-              5);
+              TL_VALUES(tl_book_date_cell(next, next_on), tl_book_date_cell(until, until_on),
+                        newest->last_leaf, share, newest->leaf));
 }
 
 static void renew(struct tl_casebook *book, const struct tl_cell batch[2])
@@ -229,7 +223,7 @@ int64_t tl_campaign_share(struct tl_casebook *book, const struct tl_id *id)
 {
     return tl_db_number(book->db,
                         "SELECT next_bp FROM campaign WHERE case_id = ? AND next_on IS NOT NULL",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1, 0);
+                        TL_VALUES(TL_ID_TEXT(id)), 0);
 }
 
 const struct tl_table tl_table_campaign = {

@@ -118,15 +118,13 @@ static void put_dispute(const struct duties *d, const struct tl_open_dispute *di
 
 static bool notice_is_listed(const struct duties *d)
 {
-    const struct tl_cell cells[] = {*d->case_id, *d->case_id};
-
     return tl_db_number(
                d->book->db,
                "SELECT 1 FROM next_step x WHERE x.case_id = ? AND ((x.step = 'notice' AND"
                " x.ready_leaf IS NOT NULL) OR (x.waiting = 0 AND EXISTS (SELECT 1 FROM action a"
                " WHERE a.case_id = ? AND a.kind = 'notice' AND a.next_leaf IS NULL AND a.done_leaf"
                " IS NULL)))",
-               cells, 2, 0) != 0;
+               TL_VALUES(*d->case_id, *d->case_id), 0) != 0;
 }
 
 /* A deletion for identity theft should not wait for the monthly file. */

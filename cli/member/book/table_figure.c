@@ -33,21 +33,13 @@ int64_t tl_figure_reserve(struct tl_db *book, const char *name, int32_t day)
 void tl_figure_store(struct tl_db *book, int64_t reserved, const struct tl_stored_figure *figure)
 {
     const struct tl_cell began = tl_cell_int(figure->began_s);
-    const struct tl_cell cells[] = {began,
-                                    began,
-                                    tl_cell_int(figure->height),
-                                    tl_cell_int(figure->took_ms),
-                                    tl_cell_blob(figure->value),
-                                    tl_cell_text(figure->name),
-                                    tl_cell_int(figure->day),
-                                    tl_cell_int(reserved),
-                                    began};
 
     tl_db_begin(book);
     tl_db_put(book,
               "UPDATE stored_figure SET reserved_s = ?, began_s = ?, height = ?, took_ms = ?, value"
               " = ? WHERE name = ? AND day = ? AND token = ? AND coalesce(began_s, 0) <= ?",
-              cells, TL_COUNT(cells));
+              TL_VALUES(began, began, figure->height, figure->took_ms, tl_cell_blob(figure->value),
+                        figure->name, figure->day, reserved, began));
     tl_db_script(book, "COMMIT");
     tl_db_rollback(book);
 }
@@ -58,28 +50,22 @@ struct finding {
     void *host;
 };
 
-static bool take_row(void *host, const struct tl_db_row *row)
-{
-    struct finding *f = host;
-
-    f->figure.began_s = row->cell[0].number;
-    f->figure.height = row->cell[1].number;
-    f->figure.took_ms = row->cell[2].number;
-    f->figure.value = row->cell[3].bytes;
-    f->take(f->host, &f->figure);
-    return false;
-}
-
 void tl_figure_find(struct tl_db *book, const char *name, int32_t day,
                     void (*take)(void *host, const struct tl_stored_figure *figure), void *host)
 {
     struct finding f = {{.name = name, .day = day}, take, host};
 
-    tl_db_few(book,
-              "SELECT began_s, height, took_ms, value FROM stored_figure WHERE name = ? AND day = ?"
-              " AND began_s IS NOT NULL",
-              (const struct tl_cell[]){tl_cell_text(name), tl_cell_int(day)}, 2,
-              &(struct tl_db_visitor){take_row, &f});
+    TL_FIRST_ROW (
+        row, book,
+        "SELECT began_s, height, took_ms, value FROM stored_figure WHERE name = ? AND day = ?"
+        " AND began_s IS NOT NULL",
+        TL_VALUES(name, day)) {
+        f.figure.began_s = tl_row_int(row, "began_s");
+        f.figure.height = tl_row_int(row, "height");
+        f.figure.took_ms = tl_row_int(row, "took_ms");
+        f.figure.value = tl_row_bytes(row, "value");
+        f.take(f.host, &f.figure);
+    }
 }
 
 /* `token` tells a row from one of that name that was deleted.  The value comes last, so that

@@ -2,24 +2,19 @@
 #include "money_waits.h"
 #include "table.h"
 
-static bool take_own(void *host, const struct tl_db_row *row)
-{
-    tl_json_set(host, "number", tl_json_text(row->cell[0].bytes));
-    if (row->cell[1].kind == TL_CELL_TEXT)
-        tl_json_set(host, "customer", tl_json_text(row->cell[1].bytes));
-    return false;
-}
-
 void tl_casebook_own(struct tl_casebook *book, struct tl_json *row, bool for_people)
 {
     const char *id = tl_json_chars(tl_json_get(row, "case"));
-    const struct tl_cell cell = tl_cell_text(id);
     const struct tl_json *number;
 
     if (id == NULL)
         return;
-    tl_db_few(book->db, "SELECT number, customer FROM name WHERE case_id = ?", &cell, 1,
-              &(struct tl_db_visitor){take_own, row});
+    TL_FIRST_ROW (found, book->db, "SELECT number, customer FROM name WHERE case_id = ?",
+                  TL_VALUES(id)) {
+        tl_json_set(row, "number", tl_json_text(tl_row_bytes(found, "number")));
+        if (tl_row_cell(found, "customer")->kind == TL_CELL_TEXT)
+            tl_json_set(row, "customer", tl_json_text(tl_row_bytes(found, "customer")));
+    }
     number = tl_json_get(row, "number");
     if (for_people && number != NULL)
         tl_json_set(row, "case", tl_json_keep(number));

@@ -140,7 +140,7 @@ static void keep_passed_call(struct tl_casebook *book, const struct tl_cell *cas
         " ('reminder', 'settlement_offer')) AND NOT EXISTS (SELECT 1 FROM leaf l WHERE"
         " l.case_id = a.case_id AND l.leaf > a.leaf AND l.void = 0 AND l.type IN ('PAYMENT',"
         " 'PAYMENT_SHARE'))), '') WHERE case_id = ?",
-        (const struct tl_cell[]){day(placed, c->placed_on), *case_id}, 2);
+        TL_VALUES(day(placed, c->placed_on), *case_id));
 }
 
 static bool may_have_passed_call(const struct tl_policy *policy, const struct tl_case *c)

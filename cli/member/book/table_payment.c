@@ -37,21 +37,6 @@ static void origin_free(struct origin *origin)
     tl_mem_free(origin->agency);
 }
 
-static bool take_origin(void *host, const struct tl_db_row *row)
-{
-    const struct tl_cell *cell = row->cell;
-
-    *(struct origin *)host = (struct origin){
-        .payment = copy_of(cell[0]),
-        .method = copy_of(cell[1]),
-        .received_by = copy_of(cell[2]),
-        .agency = copy_of(cell[3]),
-        .placement = {.kind = cell[4].kind, .number = cell[4].number},
-        .paid_on = cell[5].kind == TL_CELL_INT ? (int32_t)cell[5].number : TL_DATE_NONE,
-        .earlier = cell[6].number != 0};
-    return false;
-}
-
 #define ORIGIN                                                                                     \
     "SELECT payment, method, received_by, agency, placement, paid_day, earlier_minor FROM payment" \
     " WHERE case_id = ? AND leaf < ? AND amount_minor + earlier_minor > 0 AND "
@@ -59,9 +44,18 @@ static bool take_origin(void *host, const struct tl_db_row *row)
 static void origin_find(struct tl_casebook *book, const struct tl_book_leaf *leaf, const char *sql,
                         struct tl_cell key, struct origin *origin)
 {
-    const struct tl_cell cells[] = {leaf->case_id, leaf->leaf, key};
+    TL_FIRST_ROW (row, book->db, sql, TL_VALUES(leaf->case_id, leaf->leaf, key)) {
+        const struct tl_cell *cell = row->cell;
 
-    tl_db_few(book->db, sql, cells, 3, &(struct tl_db_visitor){take_origin, origin});
+        *origin = (struct origin){.payment = copy_of(cell[0]),
+                                  .method = copy_of(cell[1]),
+                                  .received_by = copy_of(cell[2]),
+                                  .agency = copy_of(cell[3]),
+                                  .placement = {.kind = cell[4].kind, .number = cell[4].number},
+                                  .paid_on = cell[5].kind == TL_CELL_INT ? (int32_t)cell[5].number
+                                                                         : TL_DATE_NONE,
+                                  .earlier = cell[6].number != 0};
+    }
 }
 
 /* A payment without a name of its own goes by its entry's reference. */
@@ -178,9 +172,6 @@ static bool is_by_card(const struct origin *origin)
 static int32_t counts_from(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                            const struct origin *origin)
 {
-    const struct tl_cell cells[] = {leaf->case_id, tl_cell_int(origin->paid_on),
-                                    tl_cell_text(origin->payment)};
-
     if (!is_by_card(origin) || strchr(origin->payment, '.') == NULL)
         return origin->paid_on;
     return (int32_t)tl_db_number(
@@ -188,7 +179,7 @@ static int32_t counts_from(struct tl_casebook *book, const struct tl_book_leaf *
         "SELECT day FROM posting WHERE case_id = ? AND day > ? AND kind IN ('refunded_payment',"
         " 'returned_payment') AND substr(ref, 1, 25) = substr(CAST(? AS TEXT), 1, 25) ORDER BY leaf"
         " DESC LIMIT 1",
-        cells, 3, origin->paid_on);
+        TL_VALUES(leaf->case_id, origin->paid_on, origin->payment), origin->paid_on);
 }
 
 /* A payment that was a mistake is canceled on its own day; one that came back, on that day.  The

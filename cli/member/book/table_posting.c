@@ -35,29 +35,22 @@ void tl_book_post(struct tl_casebook *book, const struct tl_book_leaf *leaf,
         TL_BOOK_RUN(book, INSERT " VALUES (?, ?, ?, ?, ?, ?, ?, ?)", cells);
 }
 
-static bool take_reversal(void *host, const struct tl_db_row *row)
-{
-    struct tl_posting *posting = host;
-
-    if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("refunded_payment")))
-        posting->kind = "refunded_payment";
-    else if (!tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("payment")))
-        posting->kind = "returned_payment";
-    posting->on = (int32_t)row->cell[1].number;
-    return false;
-}
-
 void tl_book_post_against(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                           const struct tl_posting *posting)
 {
-    const struct tl_cell cells[] = {leaf->case_id, tl_cell_text(posting->ref)};
     struct tl_posting against = *posting;
 
-    tl_db_few(
-        book->db,
+    TL_FIRST_ROW (
+        row, book->db,
         "SELECT kind, day FROM posting WHERE case_id = ? AND ref = ? AND amount_minor > 0 AND"
         " kind IN ('payment', 'returned_payment', 'refunded_payment') ORDER BY leaf DESC LIMIT 1",
-        cells, 2, &(struct tl_db_visitor){take_reversal, &against});
+        TL_VALUES(leaf->case_id, posting->ref)) {
+        if (tl_bytes_eq(tl_row_bytes(row, "kind"), tl_bytes_str("refunded_payment")))
+            against.kind = "refunded_payment";
+        else if (!tl_bytes_eq(tl_row_bytes(row, "kind"), tl_bytes_str("payment")))
+            against.kind = "returned_payment";
+        against.on = (int32_t)tl_row_int(row, "day");
+    }
     tl_book_post(book, leaf, &against);
 }
 
@@ -133,20 +126,6 @@ static void by_stage(struct tl_casebook *book, const struct tl_book_leaf *leaf,
         posting->kind = "sale";
 }
 
-static bool take_undone(void *host, const struct tl_db_row *row)
-{
-    struct tl_posting *posting = host;
-    static const char *const kinds[] = {"refund", "fee",        "interest",
-                                        "cost",   "adjustment", "write_off"};
-
-    for (size_t i = 0; i < TL_COUNT(kinds); i++)
-        if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(kinds[i])))
-            posting->kind = kinds[i];
-    if (tl_bytes_eq(row->cell[1].bytes, tl_bytes_str(TL_POSTING_FORGIVEN)))
-        posting->ref = TL_POSTING_FORGIVEN;
-    return false;
-}
-
 /* An undo takes the kind of its entry's row, so that sums by kind lose the mistake.  The undo of a
  * sale or a credit note is a `correction`, which counts toward sales. */
 static void as_undone(struct tl_casebook *book, const struct tl_book_leaf *leaf,
@@ -154,9 +133,6 @@ static void as_undone(struct tl_casebook *book, const struct tl_book_leaf *leaf,
 {
     const struct tl_type_info *about = tl_type_find((uint16_t)tl_json_get_int(undo, "about"));
     const char *ref = tl_json_chars(tl_json_get(undo, "entry_ref"));
-    const struct tl_cell cells[] = {leaf->case_id, tl_cell_text(about != NULL ? about->name : ""),
-                                    tl_cell_text(ref != NULL ? ref : ""),
-                                    tl_cell_int(tl_json_get_int(undo, "amount_minor"))};
 
     posting->kind = "correction";
     if (tl_json_get(undo, "entry_leaf") != NULL) { /* an OVERRULE brings back only these */
@@ -164,12 +140,23 @@ static void as_undone(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                                                                                        : "dispute";
         return;
     }
-    tl_db_few(book->db,
-              "SELECT p.kind, p.ref FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
-              " p.case_id = ? AND"
-              " l.type = ? AND coalesce(l.ref, '') = ? ORDER BY CASE WHEN p.amount_minor = ? THEN 0"
-              " ELSE 1 END, p.leaf DESC LIMIT 1",
-              cells, 4, &(struct tl_db_visitor){take_undone, posting});
+    TL_FIRST_ROW (
+        row, book->db,
+        "SELECT p.kind, p.ref FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
+        " p.case_id = ? AND"
+        " l.type = ? AND coalesce(l.ref, '') = ? ORDER BY CASE WHEN p.amount_minor = ? THEN 0"
+        " ELSE 1 END, p.leaf DESC LIMIT 1",
+        TL_VALUES(leaf->case_id, about != NULL ? about->name : "", ref != NULL ? ref : "",
+                  tl_json_get_int(undo, "amount_minor"))) {
+        static const char *const kinds[] = {"refund", "fee",        "interest",
+                                            "cost",   "adjustment", "write_off"};
+
+        for (size_t i = 0; i < TL_COUNT(kinds); i++)
+            if (tl_bytes_eq(tl_row_bytes(row, "kind"), tl_bytes_str(kinds[i])))
+                posting->kind = kinds[i];
+        if (tl_bytes_eq(tl_row_bytes(row, "ref"), tl_bytes_str(TL_POSTING_FORGIVEN)))
+            posting->ref = TL_POSTING_FORGIVEN;
+    }
 }
 
 /* The decisions of such an undo leave out what was already paid on the charge or the reversal's

@@ -45,16 +45,6 @@ static const char missing[] =
     UNSIGNED("promise", "(t.kind = 'promise' OR " CHOSEN ") AND t.party") " ORDER BY 1 LIMIT 512";
 /* clang-format on */
 
-static bool want(void *host, const struct tl_db_row *row)
-{
-    struct wanted *wanted = host;
-
-    wanted->item[wanted->count++] = (struct item){.leaf = row->cell[0].number,
-                                                  .height = row->cell[1].number,
-                                                  .party = row->cell[2].number != 0};
-    return wanted->count < STEP;
-}
-
 /* A node refuses receipts of a case that the member no longer has, and logs the attempt. */
 static enum tl_status envelope_of(struct tl_casebook *book, const struct item *item,
                                   struct envelope *out, struct tl_why *why)
@@ -141,8 +131,13 @@ enum tl_status tl_book_signers_step(struct tl_casebook *book, bool *more, struct
     struct wanted *wanted = tl_mem_new(1, sizeof *wanted);
     enum tl_status status;
 
-    tl_db_each(book->db, missing, (const struct tl_cell[]){from, from}, 2,
-               &(struct tl_db_visitor){want, wanted});
+    TL_EACH_ROW (row, book->db, missing, TL_VALUES(from, from)) {
+        wanted->item[wanted->count++] = (struct item){.leaf = row->cell[0].number,
+                                                      .height = row->cell[1].number,
+                                                      .party = row->cell[2].number != 0};
+        if (wanted->count >= STEP)
+            break;
+    }
     status = find_all(book, wanted, why);
     if (status == TL_OK && wanted->count > 0)
         put_all(book, wanted);

@@ -45,19 +45,6 @@ static void put_credit(struct tl_casebook *book, const struct tl_cell *id, const
                 cells);
 }
 
-static bool stand_again(void *host, const struct tl_db_row *row)
-{
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
-        tl_book_damaged(host, "case", row->cell[0].bytes);
-        return false;
-    }
-    put_credit(host, &row->cell[0], &c);
-    tl_book_postings_settle(host, &row->cell[0], &c);
-    return true;
-}
-
 static void add_postings(struct tl_casebook *book)
 {
     static const struct tl_table *const filled[] = {&tl_table_payment, &tl_table_posting, NULL};
@@ -72,8 +59,17 @@ static void add_postings(struct tl_casebook *book)
     tl_db_script(book->db, tl_table_posting.tables);
     tl_db_script(book->db, TL_BOOK_NUMBER_INDEX);
     tl_book_fill(book, filled);
-    tl_db_each(book->db, "SELECT case_id, record FROM case_now WHERE record IS NOT NULL", NULL, 0,
-               &(struct tl_db_visitor){stand_again, book});
+    TL_EACH_ROW (row, book->db, "SELECT case_id, record FROM case_now WHERE record IS NOT NULL",
+                 NULL, 0) {
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+            tl_book_damaged(book, "case", tl_row_bytes(row, "case_id"));
+            break;
+        }
+        put_credit(book, tl_row_cell(row, "case_id"), &c);
+        tl_book_postings_settle(book, tl_row_cell(row, "case_id"), &c);
+    }
 }
 
 /* A next step needs the case's policy from the node, so the next update fills the table.  A row
@@ -139,31 +135,25 @@ static void add_campaigns(struct tl_casebook *book)
                  " ('LEGAL_RELEASE', 'SUIT_FILED', 'FURNISH_ELIGIBLE')");
 }
 
-static bool tie_again(void *host, const struct tl_db_row *row)
-{
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
-        tl_book_damaged(host, "case", row->cell[0].bytes);
-        return false;
-    }
-    tl_table_tie.stand(host, &row->cell[0], &c);
-    return true;
-}
-
 static void add_ties(struct tl_casebook *book)
 {
     tl_db_script(book->db, tl_table_tie.tables);
-    tl_db_each(
-        book->db,
+    TL_EACH_ROW (
+        row, book->db,
         "SELECT case_id, record FROM case_now WHERE party + unplaced <> 0 AND record IS NOT NULL",
-        NULL, 0, &(struct tl_db_visitor){tie_again, book});
+        NULL, 0) {
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+            tl_book_damaged(book, "case", tl_row_bytes(row, "case_id"));
+            break;
+        }
+        tl_table_tie.stand(book, tl_row_cell(row, "case_id"), &c);
+    }
 }
 
 void tl_book_upgrade(struct tl_casebook *book, int64_t from)
 {
-    const struct tl_cell format = tl_cell_int(TL_BOOK_FORMAT);
-
     if (from < 13) {
         tl_book_declare_keyless(book->db);
         tl_db_script(book->db, "ALTER TABLE progress ADD COLUMN block_height INTEGER;"
@@ -210,5 +200,5 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
     tl_book_pend_uncounted(book);
     replace_views(book->db, tl_book_figures);
     replace_views(book->db, tl_table_next_step.views);
-    tl_db_put(book->db, "UPDATE progress SET format = ?", &format, 1);
+    tl_db_put(book->db, "UPDATE progress SET format = ?", TL_VALUES(TL_BOOK_FORMAT));
 }

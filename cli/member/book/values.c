@@ -89,15 +89,6 @@ static void entry_set(struct tl_book_entry *entry, struct tl_bytes type, struct 
     entry->on = tl_book_date(date, TL_DATE_NONE);
 }
 
-static bool take_entry(void *host, const struct tl_db_row *row)
-{
-    const struct reading *reading = host;
-
-    entry_set(reading->entry, row->cell[0].bytes, row->cell[1], row->cell[2]);
-    reading->entry->body = tl_book_body(reading->book, &row->cell[3], row->cell[4].number);
-    return false;
-}
-
 void tl_book_entry_of(struct tl_casebook *book, const struct tl_book_leaf *decision,
                       struct tl_book_entry *entry)
 {
@@ -106,8 +97,13 @@ void tl_book_entry_of(struct tl_casebook *book, const struct tl_book_leaf *decis
 
     *entry = (struct tl_book_entry){.on = TL_DATE_NONE};
     if (from == NULL) {
-        tl_db_few(book->db, "SELECT type, ref, date, body, leaf FROM leaf WHERE leaf = ?",
-                  &decision->cause, 1, &(struct tl_db_visitor){take_entry, &reading});
+        TL_FIRST_ROW (row, book->db, "SELECT type, ref, date, body, leaf FROM leaf WHERE leaf = ?",
+                      &decision->cause, 1) {
+            entry_set(reading.entry, tl_row_bytes(row, "type"), *tl_row_cell(row, "ref"),
+                      *tl_row_cell(row, "date"));
+            reading.entry->body =
+                tl_book_body(reading.book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+        }
         return;
     }
     entry_set(entry, tl_bytes_str(from->type), from->ref, from->date);

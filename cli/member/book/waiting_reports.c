@@ -23,13 +23,12 @@ struct walk {
     struct tl_facets *facets;
 };
 
-static bool take_debt(void *host, const struct tl_db_row *row)
+static bool take_debt(struct walk *w, const struct tl_db_row *row)
 {
-    struct walk *w = host;
     struct tl_case c;
 
-    if (tl_case_decode(&c, row->cell[3].bytes) != TL_OK) {
-        tl_book_damaged(w->book, "case", row->cell[2].bytes);
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+        tl_book_damaged(w->book, "case", tl_row_bytes(row, "case_id"));
         return false;
     }
     tl_facets_read(w->facets, c.facets);
@@ -49,16 +48,18 @@ void tl_waiting_reports_each(struct tl_casebook *book, const struct tl_id *id,
 {
     struct walk w = {book, visitor, tl_mem_new(1, sizeof *w.facets)};
 
-    if (id != NULL)
-        tl_db_few(book->db, SELECT_DEBTS " = ?",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1,
-                  &(struct tl_db_visitor){take_debt, &w});
-    else
-        tl_db_each(book->db,
-                   SELECT_DEBTS
-                   " IN (SELECT case_id FROM leaf WHERE " TL_BOOK_PROTECTS
-                   " AND rule = 'engine.person') ORDER BY c.owed_minor DESC, c.case_id",
-                   NULL, 0, &(struct tl_db_visitor){take_debt, &w});
+    if (id != NULL) {
+        TL_FEW_ROWS (row, book->db, SELECT_DEBTS " = ?", TL_VALUES(TL_ID_TEXT(id)))
+            if (!take_debt(&w, row))
+                break;
+    } else
+        TL_EACH_ROW (row, book->db,
+                     SELECT_DEBTS
+                     " IN (SELECT case_id FROM leaf WHERE " TL_BOOK_PROTECTS
+                     " AND rule = 'engine.person') ORDER BY c.owed_minor DESC, c.case_id",
+                     NULL, 0)
+            if (!take_debt(&w, row))
+                break;
     tl_mem_free(w.facets);
 }
 

@@ -72,14 +72,12 @@ static bool is_in_doubt(struct pass *p, const struct debt *d)
 
     /* The contract itself waits for a payment that it knows to have started. */
     return tl_gate_check(&p->gate, TL_GATE_CONFIRM, &d->c.id, &verdict) ||
-           tl_db_number(
-               p->book->db,
-               "SELECT 1 FROM case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE"
-               " c.case_id = ? AND (" TL_BOOK_MONEY_WAITS_FOR_ONE(
-                   "c.case_id",
-                   "n.customer") " OR (? = 0 AND " TL_BOOK_MONEY_ON_WAY("c.case_id") "))",
-               (const struct tl_cell[]){tl_cell_text(d->hex), tl_cell_int(d->c.started.count)}, 2,
-               0) != 0;
+           tl_db_number(p->book->db,
+                        "SELECT 1 FROM case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE"
+                        " c.case_id = ? AND (" TL_BOOK_MONEY_WAITS_FOR_ONE(
+                            "c.case_id",
+                            "n.customer") " OR (? = 0 AND " TL_BOOK_MONEY_ON_WAY("c.case_id") "))",
+                        TL_VALUES(d->hex, d->c.started.count), 0) != 0;
 }
 
 /* In doubt, nothing more is confirmed than the ledger has or has acted on. */
@@ -215,15 +213,14 @@ static bool was_judged_after(const struct tl_case *c, int32_t day)
 
 /* record, case_id.  What was judged meanwhile stands, so it is held until the books are as far
  * again.  That day is the hold's subject. */
-static bool take_confirmed(void *host, const struct tl_db_row *row)
+static bool take_confirmed(struct pass *p, const struct tl_db_row *row)
 {
-    struct pass *p = host;
     struct tl_case c;
     char subject[16];
     int32_t known_on;
 
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
-        tl_book_damaged(p->book, "case", row->cell[1].bytes);
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+        tl_book_damaged(p->book, "case", tl_row_bytes(row, "case_id"));
         return false;
     }
     known_on = tl_position_known_through(&p->positions, &c.id);
@@ -244,11 +241,14 @@ static enum tl_status retract(struct tl_workspace *ws, struct pass *p, struct tl
 {
     enum tl_status status;
 
-    tl_db_each(p->book->db,
-               "SELECT record, case_id FROM case_now WHERE party <> 0 AND ended = 0 AND holder ="
-               " (SELECT member FROM progress) AND case_id IN (SELECT case_id FROM leaf WHERE type"
-               " = 'CONFIRMED')",
-               NULL, 0, &(struct tl_db_visitor){take_confirmed, p});
+    TL_EACH_ROW (
+        row, p->book->db,
+        "SELECT record, case_id FROM case_now WHERE party <> 0 AND ended = 0 AND holder ="
+        " (SELECT member FROM progress) AND case_id IN (SELECT case_id FROM leaf WHERE type"
+        " = 'CONFIRMED')",
+        NULL, 0)
+        if (!take_confirmed(p, row))
+            break;
     status = tl_casebook_status(p->book, why);
     if (status == TL_OK)
         status = tl_db_status(p->gate.records->db, why);
@@ -276,18 +276,15 @@ static void undone_holds_end(struct pass *p)
 #define DEBTS                                                                                      \
     "SELECT c.case_id, c.record, w.judged_on, CASE WHEN c.holder = (SELECT member FROM progress)"  \
     " THEN 1 ELSE 0 END AS held FROM "
-enum { CASE, RECORD, JUDGED_ON, HELD };
-
-static bool take_debt(void *host, const struct tl_db_row *row)
+static bool take_debt(struct pass *p, const struct tl_db_row *row)
 {
-    struct pass *p = host;
     char hex[TL_ID_TEXT_BYTES];
     struct debt d = {.hex = hex};
     const struct tl_policy *policy;
 
-    tl_cell_copy(hex, sizeof hex, &row->cell[CASE]);
-    if (tl_case_decode(&d.c, row->cell[RECORD].bytes) != TL_OK) {
-        tl_book_damaged(p->book, "case", row->cell[CASE].bytes);
+    TL_ROW_COPY(hex, row, "case_id");
+    if (tl_case_decode(&d.c, tl_row_bytes(row, "record")) != TL_OK) {
+        tl_book_damaged(p->book, "case", tl_row_bytes(row, "case_id"));
         return false;
     }
     policy = tl_book_policy_fetch(p->book, &d.c.policy);
@@ -295,15 +292,16 @@ static bool take_debt(void *host, const struct tl_db_row *row)
         return true;
     if ((d.covered_minor = tl_json_get_int(p->covered, hex)) > 0)
         tl_json_set_int(p->seen, hex, 1);
-    if (row->cell[HELD].number != 0 || d.covered_minor > 0)
+    if (tl_row_int(row, "held") != 0 || d.covered_minor > 0)
         ask(p, &d);
-    if (row->cell[HELD].number == 0)
+    if (tl_row_int(row, "held") == 0)
         return true;
     d.deadlines = tl_deadlines_of(policy, &d.c);
     d.known_on = tl_position_known_through(&p->positions, &d.c.id);
     d.waits = policy->confirm_days != 0;
     confirm(p, &d);
-    if (row->cell[JUDGED_ON].kind == TL_CELL_INT && row->cell[JUDGED_ON].number > d.known_on)
+    if (tl_row_cell(row, "judged_on")->kind == TL_CELL_INT &&
+        tl_row_int(row, "judged_on") > d.known_on)
         tl_json_set_str(p->unconfirmed, hex, tl_causes[TL_CAUSE_DEADLINE_UNCONFIRMED].sentence);
     if (d.deadlines.waiting_on != TL_DATE_NONE &&
         d.deadlines.waiting_on + USUAL_WAIT_DAYS <= p->book->closed_on &&
@@ -315,10 +313,12 @@ static bool take_debt(void *host, const struct tl_db_row *row)
 static void take_covered(void *pass, const char *hex, const struct tl_json *minor)
 {
     (void)minor;
-    tl_db_few(
-        ((struct pass *)pass)->book->db,
-        DEBTS "case_now c LEFT JOIN books_wait w ON w.case_id = c.case_id WHERE c.case_id = ?",
-        (const struct tl_cell[]){tl_cell_text(hex)}, 1, &(struct tl_db_visitor){take_debt, pass});
+    TL_FEW_ROWS (row, ((struct pass *)pass)->book->db,
+                 DEBTS
+                 "case_now c LEFT JOIN books_wait w ON w.case_id = c.case_id WHERE c.case_id = ?",
+                 TL_VALUES(hex))
+        if (!take_debt(pass, row))
+            break;
 }
 
 static bool has_doubts(struct pass *p)
@@ -346,13 +346,15 @@ static void debts_read(struct pass *p)
                                     tl_book_date_cell(horizon, p->horizon_on + 1)};
 
     tl_json_each(p->covered, take_covered, p);
-    tl_db_each(p->book->db,
-               DEBTS
-               "books_wait w CROSS JOIN case_now c WHERE c.case_id = w.case_id AND c.party <> 0"
-               " AND (w.watched <> 0 OR w.judged_on > ? OR w.agreed_on <= ? OR (w.next_on <= ? AND"
-               " (w.confirmed <> 0 OR ? <> 0 OR (? <> 0 AND (SELECT t.next_on FROM case_now t WHERE"
-               " t.case_id = w.case_id) <= ?))))",
-               cells, 6, &(struct tl_db_visitor){take_debt, p});
+    TL_EACH_ROW (
+        row, p->book->db,
+        DEBTS "books_wait w CROSS JOIN case_now c WHERE c.case_id = w.case_id AND c.party <> 0"
+              " AND (w.watched <> 0 OR w.judged_on > ? OR w.agreed_on <= ? OR (w.next_on <= ? AND"
+              " (w.confirmed <> 0 OR ? <> 0 OR (? <> 0 AND (SELECT t.next_on FROM case_now t WHERE"
+              " t.case_id = w.case_id) <= ?))))",
+        cells, 6)
+        if (!take_debt(p, row))
+            break;
 }
 
 static bool others_close_days(const struct tl_workspace *ws)

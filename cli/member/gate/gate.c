@@ -106,11 +106,9 @@ static void hold_by(struct tl_gate_verdict *verdict, enum tl_cause cause, const 
 
 static bool is_of_source(const struct asking *a, const char *source)
 {
-    return a->debt != NULL &&
-           tl_db_number(
-               a->gate->records->db, "SELECT 1 FROM label WHERE case_id = ? AND source = ?",
-               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(a->debt)), tl_cell_text(source)}, 2,
-               0) != 0;
+    return a->debt != NULL && tl_db_number(a->gate->records->db,
+                                           "SELECT 1 FROM label WHERE case_id = ? AND source = ?",
+                                           TL_VALUES(TL_ID_TEXT(a->debt), source), 0) != 0;
 }
 
 static void ask_member(const struct asking *a)

@@ -74,12 +74,6 @@ static const char *acts_words(enum tl_cause cause)
     return acts == TL_GATE_ASK ? "requests for payment" : "messages";
 }
 
-static bool take_number(void *out, const struct tl_db_row *row)
-{
-    tl_cell_copy(out, NAME_TEXT, row->cell);
-    return false;
-}
-
 /* With `names`, the row is one debt's, and the line has its account number. */
 static const char *line_of(char out[LINE_TEXT], const struct tl_json *row, struct tl_db *names)
 {
@@ -92,10 +86,9 @@ static const char *line_of(char out[LINE_TEXT], const struct tl_json *row, struc
 
     TL_FORMAT(which, "%" PRId64 " debt%s", debts, debts == 1 ? "" : "s");
     if (names != NULL)
-        tl_db_few(names, "SELECT coalesce(max(number), ?) FROM name WHERE case_id = ?",
-                  (const struct tl_cell[]){tl_cell_text(tl_json_get_str(row, "case")),
-                                           tl_cell_text(tl_json_get_str(row, "case"))},
-                  2, &(struct tl_db_visitor){take_number, which});
+        TL_FIRST_ROW (found, names, "SELECT coalesce(max(number), ?) FROM name WHERE case_id = ?",
+                      TL_VALUES(tl_json_get_str(row, "case"), tl_json_get_str(row, "case")))
+            tl_cell_copy(which, NAME_TEXT, found->cell);
 
     if (until != NULL)
         TL_FORMAT(age, "after %s", until);
@@ -221,17 +214,11 @@ static void count(struct found *f, int64_t currency, int64_t debts, int64_t owed
 #define BY_MONEY " GROUP BY c.currency ORDER BY 1"
 enum { CURRENCY, DEBTS, OWED };
 
-static bool take_sum(void *found, const struct tl_db_row *row)
-{
-    count(found, row->cell[CURRENCY].number, row->cell[DEBTS].number, row->cell[OWED].number);
-    return true;
-}
-
 static void add(struct found f, const char *sql, struct tl_cell value)
 {
     if (f.l->book != NULL && sql != NULL)
-        tl_db_few(f.l->book, sql, &value, strchr(sql, '?') != NULL,
-                  &(struct tl_db_visitor){take_sum, &f});
+        TL_FEW_ROWS (row, f.l->book, sql, &value, strchr(sql, '?') != NULL)
+            count(&f, row->cell[CURRENCY].number, row->cell[DEBTS].number, row->cell[OWED].number);
     if (!f.summed)
         count(&f, 0, f.hold.debt != NULL && f.l->book == NULL, 0);
 }
@@ -246,16 +233,8 @@ static void take_since(void *found, const struct tl_stored_hold *stored)
         hold->since_s = stored->since_s;
 }
 
-static bool take_label(void *found, const struct tl_db_row *row)
-{
-    tl_db_few(((struct found *)found)->l->book, SUMS OPEN " WHERE c.case_id = ?" BY_MONEY,
-              row->cell, 1, &(struct tl_db_visitor){take_sum, found});
-    return true;
-}
-
 static void add_of_member(struct listing *l, const struct tl_gate_hold *hold)
 {
-    const struct tl_cell source = tl_cell_text(hold->source);
     struct found f = {
         l, {hold->cause, NULL, hold->subject, hold->text, tl_now_s()}, hold->page, false};
 
@@ -264,8 +243,11 @@ static void add_of_member(struct listing *l, const struct tl_gate_hold *hold)
                                  &(struct tl_stored_hold_visitor){take_since, &f});
     l->first = tl_json_count(l->rows);
     if (hold->of_source && l->book != NULL)
-        tl_db_each(l->gate.records->db, "SELECT case_id FROM label WHERE source = ?", &source, 1,
-                   &(struct tl_db_visitor){take_label, &f});
+        TL_EACH_ROW (row, l->gate.records->db, "SELECT case_id FROM label WHERE source = ?",
+                     TL_VALUES(hold->source))
+            TL_FEW_ROWS (stored, f.l->book, SUMS OPEN " WHERE c.case_id = ?" BY_MONEY, row->cell, 1)
+                count(&f, stored->cell[CURRENCY].number, stored->cell[DEBTS].number,
+                      stored->cell[OWED].number);
     add(f, hold->of_source ? NULL : SUMS OPEN BY_MONEY, tl_cell_text(NULL));
 }
 

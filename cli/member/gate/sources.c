@@ -68,10 +68,8 @@ static void raise_files(struct tl_gate *gate)
 
 static bool has_other_source(struct tl_records *records, const char *source)
 {
-    const struct tl_cell cell = tl_cell_text(source);
-
-    return tl_db_number(records->db, "SELECT 1 FROM label WHERE source <> ? LIMIT 1", &cell, 1,
-                        0) != 0;
+    return tl_db_number(records->db, "SELECT 1 FROM label WHERE source <> ? LIMIT 1",
+                        TL_VALUES(source), 0) != 0;
 }
 
 /* A bank can have any debt's payment, and the books only those of their own invoices. */
@@ -123,15 +121,6 @@ struct open_search {
     bool found;
 };
 
-static bool take_label(void *host, const struct tl_db_row *row)
-{
-    struct open_search *s = host;
-
-    s->found =
-        tl_db_number(s->book, "SELECT 1 FROM next_step WHERE case_id = ?", row->cell, 1, 0) != 0;
-    return !s->found;
-}
-
 /* A source that was given up has none.  Without the reporting database, it may have some. */
 static bool has_open_debt(struct tl_gate *gate, const struct tl_cell *source)
 {
@@ -142,8 +131,12 @@ static bool has_open_debt(struct tl_gate *gate, const struct tl_cell *source)
     if (book->db == NULL && tl_workspace_book(gate->ws, &book, &why) != TL_OK)
         return true;
     s.book = book->db;
-    tl_db_each(gate->records->db, "SELECT case_id FROM label WHERE source = ?", source, 1,
-               &(struct tl_db_visitor){take_label, &s});
+    TL_EACH_ROW (row, gate->records->db, "SELECT case_id FROM label WHERE source = ?", source, 1) {
+        s.found =
+            tl_db_number(s.book, "SELECT 1 FROM next_step WHERE case_id = ?", row->cell, 1, 0) != 0;
+        if (s.found)
+            break;
+    }
     return s.found;
 }
 

@@ -285,13 +285,11 @@ enum tl_status tl_batch_names_release(struct tl_batch_names *names, struct tl_re
 
     tl_db_begin(records->db);
     for (size_t at = 0; in_vault && next(names, &at, &one);) {
-        const struct tl_cell cells[] = {claim, tl_cell_text(TL_ID_TEXT(&one.label.case_id))};
-
         if (one.personal) /* with the claim, so that the row is written once */
             tl_db_put(records->db,
                       "UPDATE label SET shared = 1, claim = CASE WHEN claim = ? THEN 0 ELSE claim"
                       " END WHERE case_id = ? AND (shared = 0 OR claim > 0)",
-                      cells, 2);
+                      TL_VALUES(claim, TL_ID_TEXT(&one.label.case_id)));
     }
     tl_db_put(records->db, "UPDATE label SET claim = 0 WHERE claim > 0 AND claim = ?", &claim, 1);
     return tl_records_commit(records->db, why);

@@ -64,17 +64,6 @@ static struct tl_cell key_of(uint8_t key[CASE_BYTES + HASH_BYTES], const struct 
 
 /* ---- finding ---- */
 
-static bool take_mark(void *host, const struct tl_db_row *row)
-{
-    struct tl_block_mark *mark = host;
-
-    if (row->cell[1].bytes.len == TL_HASH_BYTES) {
-        mark->height = (uint64_t)row->cell[0].number;
-        (void)memcpy(mark->hash.b, row->cell[1].bytes.ptr, TL_HASH_BYTES);
-    }
-    return false;
-}
-
 /* A block above the tip is not asked for, because the node would be given time to get there. */
 static bool is_there(struct tl_entry_notes *notes, const struct tl_block_mark *mark)
 {
@@ -111,8 +100,12 @@ enum tl_status tl_entry_notes_find(struct tl_entry_notes *notes, struct tl_batch
         if (batch->item[by_case[i]].known != TL_BATCH_ON_LEDGER)
             continue;
         cell = key_of(key, notes->records, batch, by_case[i]);
-        tl_db_few(db, "SELECT block_height, block_hash FROM entry_note WHERE entry = ?", &cell, 1,
-                  &(struct tl_db_visitor){take_mark, &mark});
+        TL_FIRST_ROW (row, db, "SELECT block_height, block_hash FROM entry_note WHERE entry = ?",
+                      &cell, 1)
+            if (tl_row_bytes(row, "block_hash").len == TL_HASH_BYTES) {
+                mark.height = (uint64_t)tl_row_int(row, "block_height");
+                (void)memcpy(mark.hash.b, tl_row_bytes(row, "block_hash").ptr, TL_HASH_BYTES);
+            }
         if (is_there(notes, &mark))
             batch->item[by_case[i]].effect = TL_BATCH_NOTED;
     }
@@ -145,14 +138,12 @@ enum tl_status tl_entry_notes_keep(struct tl_entry_notes *notes, const struct tl
         uint8_t key[CASE_BYTES + HASH_BYTES];
 
         if (batch->item[by_case[i]].effect == TL_BATCH_SEEN)
-            tl_db_put(
-                notes->records->db,
-                "INSERT INTO entry_note VALUES (?, ?, ?) ON CONFLICT (entry) DO UPDATE SET"
-                " block_height = excluded.block_height, block_hash = excluded.block_hash",
-                (const struct tl_cell[]){key_of(key, notes->records, batch, by_case[i]),
-                                         tl_cell_int((int64_t)now.tip.height),
-                                         tl_cell_blob(tl_bytes(now.tip.hash.b, TL_HASH_BYTES))},
-                3);
+            tl_db_put(notes->records->db,
+                      "INSERT INTO entry_note VALUES (?, ?, ?) ON CONFLICT (entry) DO UPDATE SET"
+                      " block_height = excluded.block_height, block_hash = excluded.block_hash",
+                      TL_VALUES(key_of(key, notes->records, batch, by_case[i]),
+                                (int64_t)now.tip.height,
+                                tl_cell_blob(tl_bytes(now.tip.hash.b, TL_HASH_BYTES))));
     }
     tl_mem_free(by_case);
     return tl_records_commit(notes->records->db, why);

@@ -80,12 +80,6 @@ struct row {
     size_t count;
 };
 
-static bool take_customer(void *host, const struct tl_db_row *row)
-{
-    tl_cell_copy(host, TL_WHY_MAX, &row->cell[0]);
-    return false;
-}
-
 static void take_payer(const struct tl_row_sighted *s, struct row *r, const struct tl_id *case_id)
 {
     struct tl_json *payers = tl_payers_load(&s->ws->records, case_id);
@@ -148,9 +142,9 @@ static bool read_row(const struct tl_row_sighted *s, const struct tl_map_made *m
                       "sighting", tl_bytes_str(name));
     tl_hex(r->id, tl_bytes(hash.b, TL_ID_BYTES));
     TL_COPY(r->customer, hex);
-    tl_db_few(s->ws->book.db,
-              "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL", &cell, 1,
-              &(struct tl_db_visitor){take_customer, r->customer});
+    TL_FIRST_ROW (found, s->ws->book.db,
+                  "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL", &cell, 1)
+        tl_cell_copy(r->customer, TL_WHY_MAX, tl_row_cell(found, "customer"));
     take_payer(s, r, &made->case_id);
     return true;
 }

@@ -160,13 +160,11 @@ enum tl_status tl_run_note(struct tl_import_run *run, const struct tl_batch *bat
 
 enum tl_status tl_run_end(const struct tl_import_run *run, struct tl_why *why)
 {
-    const struct tl_cell cells[] = {tl_cell_text(run->kind), tl_cell_text(run->source),
-                                    tl_cell_blob(tl_bytes(run->file_hash.b, TL_HASH_BYTES))};
-
-    tl_db_put(run->records->db,
-              "UPDATE run SET state = '" TL_RUN_RECORDED "' WHERE kind = ? AND source = ?"
-              " AND file_hash = ? AND state = '" TL_RUN_UNFINISHED "'",
-              cells, 3);
+    tl_db_put(
+        run->records->db,
+        "UPDATE run SET state = '" TL_RUN_RECORDED "' WHERE kind = ? AND source = ?"
+        " AND file_hash = ? AND state = '" TL_RUN_UNFINISHED "'",
+        TL_VALUES(run->kind, run->source, tl_cell_blob(tl_bytes(run->file_hash.b, TL_HASH_BYTES))));
     return tl_db_status(run->records->db, why);
 }
 
@@ -184,9 +182,7 @@ int64_t tl_runs_unfinished(struct tl_records *records)
 enum tl_status tl_run_mark(struct tl_records *records, int64_t number, const char *state,
                            struct tl_why *why)
 {
-    const struct tl_cell cells[] = {tl_cell_text(state), tl_cell_int(number)};
-
-    tl_db_put(records->db, "UPDATE run SET state = ? WHERE number = ?", cells, 2);
+    tl_db_put(records->db, "UPDATE run SET state = ? WHERE number = ?", TL_VALUES(state, number));
     return tl_db_status(records->db, why);
 }
 

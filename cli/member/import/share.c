@@ -50,9 +50,7 @@ static bool lacks_name(const struct sharing *s, const struct tl_label *label)
             tl_bytes_eq(label->creditor, tl_bytes_str(s->ws->key.member))) &&
            tl_db_number(s->ws->records.db,
                         "SELECT 1 FROM shared_name WHERE case_id = ? AND name = ?",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&label->case_id)),
-                                                 tl_cell_text(s->name)},
-                        2, 0) == 0;
+                        TL_VALUES(TL_ID_TEXT(&label->case_id), s->name), 0) == 0;
 }
 
 static bool take_label(void *host, const struct tl_label *label)
@@ -97,7 +95,7 @@ static enum tl_status send_page(struct sharing *s, struct tl_list cases, struct 
             tl_db_put(db,
                       "INSERT INTO shared_name VALUES (?, ?) ON CONFLICT (case_id) DO UPDATE SET "
                       "name = excluded.name",
-                      (const struct tl_cell[]){cell, tl_cell_text(s->name)}, 2);
+                      TL_VALUES(cell, s->name));
     }
     return tl_records_commit(db, why);
 }

@@ -95,14 +95,13 @@ static bool is_same(const struct search *s, const struct fact *theirs)
 }
 
 /* A record that this key may not read, or that is pruned, is left to the reference. */
-static bool take_leaf(void *host, const struct tl_db_row *row)
+static bool take_leaf(struct search *s, const struct tl_db_row *row)
 {
-    struct search *s = host;
     struct tl_why why = {0};
     struct tl_leaf leaf;
     struct fact theirs;
     const enum tl_status status =
-        tl_outcome_leaf(s->r->ws->client, (uint64_t)row->cell[0].number, &leaf, &why);
+        tl_outcome_leaf(s->r->ws->client, (uint64_t)tl_row_int(row, "leaf"), &leaf, &why);
 
     if (tl_failure_passes(status))
         s->r->status = tl_why_set(s->r->why, status, "%s", why.text);
@@ -134,10 +133,12 @@ static bool is_recorded(struct resending *r, const struct fact *fact, uint64_t f
                                     tl_cell_int((int64_t)from_leaf),
                                     tl_cell_bytes(fact->head.ext_ref)};
 
-    tl_db_few(r->book->db,
-              "SELECT leaf FROM leaf WHERE case_id = ? AND type IN (?, ?) AND void = 0 AND (leaf"
-              " >= ? OR (ref = ? AND ref <> '')) ORDER BY leaf",
-              cells, 5, &(struct tl_db_visitor){take_leaf, &s});
+    TL_FEW_ROWS (row, r->book->db,
+                 "SELECT leaf FROM leaf WHERE case_id = ? AND type IN (?, ?) AND void = 0 AND (leaf"
+                 " >= ? OR (ref = ? AND ref <> '')) ORDER BY leaf",
+                 cells, 5)
+        if (!take_leaf(&s, row))
+            break;
     if (s.recorded || paid == 0)
         return s.recorded;
     if (s.equal_payment ||

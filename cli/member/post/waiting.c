@@ -182,20 +182,14 @@ static void store(const struct tl_waiting_batch *b, const struct operation *op, 
 {
     const int64_t wait_s = 3 * (int64_t)(b->ws->config.timeout_ms / 1000u + 1u);
     const struct tl_bytes sealed = sealed_new(b->records, op);
-    const struct tl_cell cells[] = {
-        tl_cell_text(op->id),
-        tl_cell_int(b->mark),
-        tl_cell_int((int64_t)tl_clock_wall_ms()),
-        tl_cell_int(op->write - b->writes),
-        tl_cell_int(b->ws->guest),
-        tl_cell_int((int64_t)from_leaf),
-        tl_cell_int(tl_now_s() + (wait_s < BUSY_S_MAX ? wait_s : BUSY_S_MAX)),
-        tl_cell_blob(sealed)};
 
     tl_db_put(b->records->db,
               "INSERT INTO waiting_entry VALUES (?, ?, ?, ?, ?, ?, ?, 0, ?) ON CONFLICT (id) DO"
               " UPDATE SET busy_s = excluded.busy_s, for_person = 0",
-              cells, TL_COUNT(cells));
+              TL_VALUES(op->id, b->mark, (int64_t)tl_clock_wall_ms(), op->write - b->writes,
+                        b->ws->guest, (int64_t)from_leaf,
+                        tl_now_s() + (wait_s < BUSY_S_MAX ? wait_s : BUSY_S_MAX),
+                        tl_cell_blob(sealed)));
     for (size_t i = 0; i < op->count; i++) {
         hold(b->records, op->write[i], op->id, NULL);
         op->write[i]->stored = true;
@@ -309,19 +303,14 @@ void tl_waiting_end(const struct tl_waiting_batch *b)
 
 /* ---- one row ---- */
 
-static bool take_id(void *ids, const struct tl_db_row *row)
-{
-    tl_json_add(ids, tl_json_text(row->cell[0].bytes));
-    return true;
-}
-
 struct tl_json *tl_waiting_ids(struct tl_records *records)
 {
     struct tl_json *ids = tl_json_array();
 
     if (tl_db_has(records->db, "waiting_entry"))
-        tl_db_each(records->db, "SELECT id FROM waiting_entry ORDER BY stored_ms, mark, place",
-                   NULL, 0, &(struct tl_db_visitor){take_id, ids});
+        TL_EACH_ROW (row, records->db,
+                     "SELECT id FROM waiting_entry ORDER BY stored_ms, mark, place", NULL, 0)
+            tl_json_add(ids, tl_json_text(tl_row_bytes(row, "id")));
     return ids;
 }
 
@@ -330,17 +319,16 @@ struct loading {
     struct tl_waiting_row *row;
 };
 
-static bool take_row(void *host, const struct tl_db_row *found)
+static void take_row(const struct loading *l, const struct tl_db_row *found)
 {
-    const struct loading *l = host;
     struct tl_waiting_row *row = l->row;
-    struct tl_json *entries = tl_sealed_open(l->records, row->id, &found->cell[4]);
-    const int64_t busy_s = found->cell[2].number - tl_now_s();
+    struct tl_json *entries = tl_sealed_open(l->records, row->id, tl_row_cell(found, "sealed"));
+    const int64_t busy_s = tl_row_int(found, "busy_s") - tl_now_s();
 
-    row->guest = (uint32_t)found->cell[0].number;
-    row->from_leaf = (uint64_t)found->cell[1].number;
+    row->guest = (uint32_t)tl_row_int(found, "guest");
+    row->from_leaf = (uint64_t)tl_row_int(found, "from_leaf");
     row->busy = busy_s > 0 && busy_s <= BUSY_S_MAX; /* the clock may have been set back */
-    row->for_person = found->cell[3].number != 0;
+    row->for_person = tl_row_int(found, "for_person") != 0;
     row->write = tl_mem_new(tl_json_count(entries) + 1u, sizeof *row->write);
     for (; row->count < tl_json_count(entries); row->count++) {
         const char *hex = tl_json_chars(tl_json_at(entries, row->count));
@@ -352,18 +340,17 @@ static bool take_row(void *host, const struct tl_db_row *found)
             .entry = tl_bytes(memory, len), .joined = row->count > 0, .memory = memory};
     }
     tl_json_free(entries);
-    return false;
 }
 
 bool tl_waiting_row_load(struct tl_waiting_row *row, struct tl_records *records, const char *id)
 {
     *row = (struct tl_waiting_row){.write = NULL};
     TL_COPY(row->id, id);
-    tl_db_few(records->db,
-              "SELECT guest, from_leaf, busy_s, for_person, sealed FROM waiting_entry"
-              " WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(id)}, 1,
-              &(struct tl_db_visitor){take_row, &(struct loading){records, row}});
+    TL_FIRST_ROW (found, records->db,
+                  "SELECT guest, from_leaf, busy_s, for_person, sealed FROM waiting_entry"
+                  " WHERE id = ?",
+                  TL_VALUES(id))
+        take_row(&(struct loading){records, row}, found);
     return row->count > 0;
 }
 
@@ -380,8 +367,7 @@ void tl_waiting_row_free(struct tl_waiting_row *row)
 
 void tl_waiting_row_drop(struct tl_records *records, const char *id)
 {
-    tl_db_put(records->db, "DELETE FROM waiting_entry WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(id)}, 1);
+    tl_db_put(records->db, "DELETE FROM waiting_entry WHERE id = ?", TL_VALUES(id));
     tl_stored_holds_end(records, TL_CAUSE_FACT_WAITS, id);
 }
 
@@ -389,7 +375,7 @@ void tl_waiting_row_refer(struct tl_records *records, const struct tl_waiting_ro
                           const char *reason)
 {
     if (tl_db_run(records->db, "UPDATE waiting_entry SET for_person = 1 WHERE id = ?",
-                  (const struct tl_cell[]){tl_cell_text(row->id)}, 1) == 0)
+                  TL_VALUES(row->id)) == 0)
         return;
     for (size_t i = 0; i < row->count; i++)
         hold(records, &row->write[i], row->id, reason);
@@ -410,12 +396,11 @@ static size_t dismiss(struct tl_records *records, const struct tl_json *ids)
 
     for (size_t i = 0; i < tl_json_count(ids); i++) {
         const char *id = tl_json_chars(tl_json_at(ids, i));
-        const struct tl_cell cells[] = {tl_cell_text(id), tl_cell_int((tl_now_s() - DAY_S) * 1000)};
 
         if (tl_db_number(records->db,
                          "SELECT 1 FROM waiting_entry WHERE id = ? AND for_person = 0 AND"
                          " stored_ms > ?",
-                         cells, 2, 0) != 0)
+                         TL_VALUES(id, (tl_now_s() - DAY_S) * 1000), 0) != 0)
             continue;
         tl_waiting_row_drop(records, id);
         count++;

@@ -97,30 +97,24 @@ struct reading {
     struct tl_address_pin pin;
 };
 
-static bool take_address(void *host, const struct tl_db_row *row)
-{
-    struct reading *r = host;
-    struct tl_alias alias;
-    struct tl_json *words;
-
-    tl_cell_copy(alias.text, sizeof alias.text, &row->cell[0]);
-    words = tl_sealed_open(r->records, alias.text, &row->cell[1]);
-    if (words != NULL)
-        tl_json_add(r->words, words);
-    return true;
-}
-
 struct tl_json *tl_addresses_kept(struct tl_records *records, const struct tl_id *id,
                                   uint8_t debtor)
 {
     struct reading r = {.records = records, .words = tl_json_array()};
 
     if (exist(records))
-        tl_db_few(records->db,
-                  "SELECT address, sealed FROM address WHERE case_id = ? AND debtor = ?"
-                  " ORDER BY added_ms, address",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id)), tl_cell_int(debtor)}, 2,
-                  &(struct tl_db_visitor){take_address, &r});
+        TL_FEW_ROWS (row, records->db,
+                     "SELECT address, sealed FROM address WHERE case_id = ? AND debtor = ?"
+                     " ORDER BY added_ms, address",
+                     TL_VALUES(TL_ID_TEXT(id), debtor)) {
+            struct tl_alias alias;
+            struct tl_json *words;
+
+            TL_ROW_COPY(alias.text, row, "address");
+            words = tl_sealed_open(r.records, alias.text, tl_row_cell(row, "sealed"));
+            if (words != NULL)
+                tl_json_add(r.words, words);
+        }
     return r.words;
 }
 
@@ -167,17 +161,6 @@ bool tl_address_is_checked(struct tl_records *records, const struct tl_address_k
 
 /* ---- consents ---- */
 
-static bool take_pin(void *host, const struct tl_db_row *row)
-{
-    struct reading *r = host;
-
-    tl_cell_copy(r->pin.entry, sizeof r->pin.entry, &row->cell[0]);
-    r->pin.ended_leaf = (uint64_t)row->cell[1].number;
-    if (r->alias != NULL)
-        r->words = tl_sealed_open(r->records, r->alias, &row->cell[2]);
-    return false;
-}
-
 struct tl_address_pin tl_address_pin_of(struct tl_records *records,
                                         const struct tl_address_key *key, enum tl_use use,
                                         struct tl_json **words)
@@ -186,10 +169,15 @@ struct tl_address_pin tl_address_pin_of(struct tl_records *records,
     char hex[HEX];
 
     if (exist(records))
-        tl_db_few(records->db,
-                  "SELECT entry, ended_leaf, sealed FROM address_consent" OF_KEY " AND kind = ?",
-                  (const struct tl_cell[]){KEY_CELLS(hex, key), tl_cell_int(use)}, 4,
-                  &(struct tl_db_visitor){take_pin, &r});
+        TL_FIRST_ROW (row, records->db,
+                      "SELECT entry, ended_leaf, sealed FROM address_consent" OF_KEY
+                      " AND kind = ?",
+                      (const struct tl_cell[]){KEY_CELLS(hex, key), tl_cell_int(use)}, 4) {
+            TL_ROW_COPY(r.pin.entry, row, "entry");
+            r.pin.ended_leaf = (uint64_t)tl_row_int(row, "ended_leaf");
+            if (r.alias != NULL)
+                r.words = tl_sealed_open(r.records, r.alias, tl_row_cell(row, "sealed"));
+        }
     if (words != NULL)
         *words = r.words;
     return r.pin;

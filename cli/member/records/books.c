@@ -41,57 +41,34 @@ static int64_t last_erased(struct tl_records *records)
 
 static void note(struct tl_records *records, const struct listed *book, int64_t erased)
 {
-    const struct tl_cell cells[] = {tl_cell_text(book->location), tl_cell_text(book->host),
-                                    tl_cell_int(erased)};
-
     tl_db_put(records->db,
               "INSERT INTO book VALUES (?, ?, ?) ON CONFLICT (location, host) DO UPDATE"
               " SET erased = excluded.erased",
-              cells, 3);
+              TL_VALUES(book->location, book->host, erased));
 }
 
 /* ---- erasing ---- */
 
-static bool delete_name(void *host, const struct tl_db_row *row)
-{
-    tl_db_put(host, "DELETE FROM name WHERE case_id = ?", row->cell, 1);
-    return true;
-}
-
-struct unlabeled {
-    struct tl_records *records;
-    struct tl_id *id;
-    size_t count;
-    size_t cap;
-};
-
-static bool take_unlabeled(void *host, const struct tl_db_row *row)
-{
-    struct unlabeled *u = host;
-
-    u->id = tl_mem_grow(u->id, &u->cap, u->count + 1u, sizeof *u->id);
-    if (tl_cell_to_case(&u->id[u->count], &row->cell[0]) &&
-        !tl_label_is_there(u->records, &u->id[u->count]))
-        u->count++;
-    return true;
-}
-
 /* Copies of labels that were no case's (strays.h). */
 static void delete_strays(struct tl_records *records, struct tl_db *book)
 {
-    const struct tl_cell source = tl_cell_text(records->id);
-    struct unlabeled u = {.records = records};
+    struct tl_id *id = NULL;
+    size_t count = 0;
+    size_t cap = 0;
 
-    tl_db_each(book,
-               "SELECT case_id FROM name WHERE source = ? AND NOT EXISTS (SELECT 1 FROM case_now "
-               "WHERE case_now.case_id = name.case_id)",
-               &source, 1, &(struct tl_db_visitor){take_unlabeled, &u});
-    for (size_t i = 0; i < u.count && tl_db_status(records->db, NULL) == TL_OK; i++) {
-        const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(&u.id[i]));
-
-        tl_db_put(book, "DELETE FROM name WHERE case_id = ?", &cell, 1);
+    TL_EACH_ROW (row, book,
+                 "SELECT case_id FROM name WHERE source = ? AND NOT EXISTS (SELECT 1 FROM case_now "
+                 "WHERE case_now.case_id = name.case_id)",
+                 TL_VALUES(records->id)) {
+        id = tl_mem_grow(id, &cap, count + 1u, sizeof *id);
+        if (tl_cell_to_case(&id[count], tl_row_cell(row, "case_id")) &&
+            !tl_label_is_there(records, &id[count]))
+            count++;
     }
-    tl_mem_free(u.id);
+    for (size_t i = 0; i < count && tl_db_status(records->db, NULL) == TL_OK; i++) {
+        tl_db_put(book, "DELETE FROM name WHERE case_id = ?", TL_VALUES(TL_ID_TEXT(&id[i])));
+    }
+    tl_mem_free(id);
 }
 
 void tl_books_drop_figures(struct tl_db *book)
@@ -107,8 +84,8 @@ static enum tl_status clean(struct tl_records *records, struct tl_db *book, stru
     if (!tl_db_has(book, "name") || !tl_db_has(book, "case_now"))
         return tl_db_status(book, why);
     tl_db_begin(book);
-    tl_db_each(records->db, "SELECT case_id FROM label WHERE sealed IS NULL", NULL, 0,
-               &(struct tl_db_visitor){delete_name, book});
+    TL_EACH_ROW (row, records->db, "SELECT case_id FROM label WHERE sealed IS NULL", NULL, 0)
+        tl_db_put(book, "DELETE FROM name WHERE case_id = ?", row->cell, 1);
     delete_strays(records, book);
     tl_books_drop_figures(book);
     status = tl_records_commit(book, why);
@@ -153,17 +130,6 @@ static enum tl_status clean_folder(struct tl_records *records, const char *folde
     return status;
 }
 
-static bool take_listed(void *host, const struct tl_db_row *row)
-{
-    struct listed *book = host;
-
-    TL_FORMAT(book->location, "%.*s", (int)row->cell[0].bytes.len,
-              (const char *)row->cell[0].bytes.ptr);
-    TL_FORMAT(book->host, "%.*s", (int)row->cell[1].bytes.len,
-              (const char *)row->cell[1].bytes.ptr);
-    return false;
-}
-
 /* TL_ERR_NOT_FOUND: the file was deleted. */
 static enum tl_status clean_listed(struct tl_records *records, const struct listed *book,
                                    struct tl_why *why)
@@ -190,8 +156,13 @@ enum tl_status tl_books_erase(struct tl_records *records, const char *folder, bo
         struct listed book = {.location = ""};
         struct tl_why cause = {0};
 
-        tl_db_few(records->db, "SELECT location, host FROM book WHERE erased < ? LIMIT 1", &erased,
-                  1, &(struct tl_db_visitor){take_listed, &book});
+        TL_FIRST_ROW (row, records->db, "SELECT location, host FROM book WHERE erased < ? LIMIT 1",
+                      &erased, 1) {
+            TL_FORMAT(book.location, "%.*s", (int)tl_row_bytes(row, "location").len,
+                      (const char *)tl_row_bytes(row, "location").ptr);
+            TL_FORMAT(book.host, "%.*s", (int)tl_row_bytes(row, "host").len,
+                      (const char *)tl_row_bytes(row, "host").ptr);
+        }
         if (book.location[0] == '\0')
             return tl_db_status(records->db, why);
         status = clean_listed(records, &book, &cause);
@@ -199,7 +170,7 @@ enum tl_status tl_books_erase(struct tl_records *records, const char *folder, bo
             note(records, &book, erased.number);
         } else if (status == TL_ERR_NOT_FOUND || give_up) {
             tl_db_put(records->db, "DELETE FROM book WHERE location = ? AND host = ?",
-                      (struct tl_cell[]){tl_cell_text(book.location), tl_cell_text(book.host)}, 2);
+                      TL_VALUES(book.location, book.host));
             status = TL_OK;
         } else {
             return tl_why_field(why, status, "unreachable",
@@ -253,9 +224,8 @@ static int64_t enlist(struct tl_records *records, const char *named, struct list
         tl_db_title(book->location, sizeof book->location, named);
     if (!tl_db_is_server(named))
         this_host(book->host);
-    erased = tl_db_number(
-        records->db, "SELECT erased FROM book WHERE location = ? AND host = ?",
-        (struct tl_cell[]){tl_cell_text(book->location), tl_cell_text(book->host)}, 2, -1);
+    erased = tl_db_number(records->db, "SELECT erased FROM book WHERE location = ? AND host = ?",
+                          TL_VALUES(book->location, book->host), -1);
     if (erased < 0)
         note(records, book, 0);
     return erased < 0 ? 0 : erased;
@@ -263,9 +233,8 @@ static int64_t enlist(struct tl_records *records, const char *named, struct list
 
 static void copy_after(struct tl_records *records, struct copying *c, int64_t place)
 {
-    const struct tl_cell after = tl_cell_int(place);
-    const int64_t rows =
-        tl_db_number(records->db, "SELECT count(*) FROM label WHERE place > ?", &after, 1, 0);
+    const int64_t rows = tl_db_number(records->db, "SELECT count(*) FROM label WHERE place > ?",
+                                      TL_VALUES(place), 0);
     struct tl_db_load load;
 
     c->links = tl_links_any(records) ? records : NULL;
@@ -283,9 +252,8 @@ static void copy_after(struct tl_records *records, struct copying *c, int64_t pl
 
 static enum tl_status copy(struct tl_records *records, struct copying *c, struct tl_why *why)
 {
-    const struct tl_cell source = tl_cell_text(c->source);
-    const int64_t place =
-        tl_db_number(c->book, "SELECT max(place) FROM name WHERE source = ?", &source, 1, 0);
+    const int64_t place = tl_db_number(c->book, "SELECT max(place) FROM name WHERE source = ?",
+                                       TL_VALUES(c->source), 0);
     enum tl_status status;
 
     if (tl_labels_last(records) > place)

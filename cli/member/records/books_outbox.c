@@ -51,26 +51,6 @@ const struct tl_write_words tl_write_words[TL_WRITE_CAUSES] = {
                           "it was returned, and the books have a new charge of that amount",
                           "answer Same if that books the return, or Write ours to count both"}};
 
-static bool row_take(void *host, const struct tl_db_row *from)
-{
-    struct tl_outbox_rows *rows = host;
-    struct tl_outbox_row row = {.stem = ""};
-    size_t at = 4;
-
-    tl_cell_copy(row.stem, sizeof row.stem, &from->cell[0]);
-    if (!tl_cell_to_case(&row.case_id, &from->cell[1]))
-        row.case_id = (struct tl_id){{0}};
-    tl_cell_copy(row.payment, sizeof row.payment, &from->cell[2]);
-    tl_cell_copy(row.account, sizeof row.account, &from->cell[3]);
-#define READ(name) row.name = from->cell[at++].number;
-    TL_OUTBOX_NUMBERS(READ)
-    if (row.cause < 0 || row.cause >= TL_WRITE_CAUSES)
-        row.cause = TL_WRITE_REFUSED;
-    rows->at = tl_mem_grow(rows->at, &rows->cap, rows->count + 1u, sizeof *rows->at);
-    rows->at[rows->count++] = row;
-    return true;
-}
-
 void tl_books_outbox_load(const struct tl_mirror *mirror, const char *condition,
                           const struct tl_cell *cells, size_t count, struct tl_outbox_rows *rows)
 {
@@ -80,7 +60,22 @@ void tl_books_outbox_load(const struct tl_mirror *mirror, const char *condition,
     for (size_t i = 0; i < count && i < VALUES_MAX; i++)
         all[i + 1u] = cells[i];
     TL_FORMAT(sql, "SELECT " COLUMNS " FROM books_outbox o WHERE name = ? AND %s", condition);
-    tl_db_few(mirror->records->db, sql, all, count + 1u, &(struct tl_db_visitor){row_take, rows});
+    TL_FEW_ROWS (from, mirror->records->db, sql, all, count + 1u) {
+        struct tl_outbox_row row = {.stem = ""};
+        size_t at = 4;
+
+        tl_cell_copy(row.stem, sizeof row.stem, &from->cell[0]);
+        if (!tl_cell_to_case(&row.case_id, &from->cell[1]))
+            row.case_id = (struct tl_id){{0}};
+        tl_cell_copy(row.payment, sizeof row.payment, &from->cell[2]);
+        tl_cell_copy(row.account, sizeof row.account, &from->cell[3]);
+#define READ(name) row.name = from->cell[at++].number;
+        TL_OUTBOX_NUMBERS(READ)
+        if (row.cause < 0 || row.cause >= TL_WRITE_CAUSES)
+            row.cause = TL_WRITE_REFUSED;
+        rows->at = tl_mem_grow(rows->at, &rows->cap, rows->count + 1u, sizeof *rows->at);
+        rows->at[rows->count++] = row;
+    }
 }
 
 bool tl_books_outbox_get(const struct tl_mirror *mirror, const char *stem,
@@ -90,8 +85,7 @@ bool tl_books_outbox_get(const struct tl_mirror *mirror, const char *stem,
     struct tl_outbox_row fresh = {.agreed = -1};
 
     TL_COPY(fresh.stem, stem);
-    tl_books_outbox_load(mirror, "stem = ?", (const struct tl_cell[]){tl_cell_text(stem)}, 1,
-                         &rows);
+    tl_books_outbox_load(mirror, "stem = ?", TL_VALUES(stem), &rows);
     *out = rows.count > 0 ? rows.at[0] : fresh;
     tl_mem_free(rows.at);
     return rows.count > 0;
@@ -113,22 +107,16 @@ void tl_books_outbox_put(const struct tl_mirror *mirror, const struct tl_outbox_
               cells, TL_COUNT(cells));
 }
 
-static bool count_take(void *host, const struct tl_db_row *row)
-{
-    int64_t *counts = host;
-
-    if (row->cell[0].number >= 0 && row->cell[0].number < TL_WRITE_CAUSES)
-        counts[row->cell[0].number] = row->cell[1].number;
-    return true;
-}
-
 void tl_books_outbox_count(const struct tl_mirror *mirror, int64_t out[TL_WRITE_CAUSES])
 {
     memset(out, 0, TL_WRITE_CAUSES * sizeof *out);
     if (tl_db_has(mirror->records->db, "books_outbox"))
-        tl_db_few(mirror->records->db,
-                  "SELECT cause, count(*) FROM books_outbox WHERE name = ? AND pending = 1 GROUP BY"
-                  " cause",
-                  (const struct tl_cell[]){tl_cell_text(mirror->name)}, 1,
-                  &(struct tl_db_visitor){count_take, out});
+        TL_FEW_ROWS (
+            row, mirror->records->db,
+            "SELECT cause, count(*) FROM books_outbox WHERE name = ? AND pending = 1 GROUP BY"
+            " cause",
+            TL_VALUES(mirror->name)) {
+            if (tl_row_int(row, "cause") >= 0 && tl_row_int(row, "cause") < TL_WRITE_CAUSES)
+                out[tl_row_int(row, "cause")] = row->cell[1].number;
+        }
 }

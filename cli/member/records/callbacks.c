@@ -18,9 +18,8 @@ static const struct tl_records_part part = {"callbacks", steps, TL_COUNT(steps)}
 #define SELECT                                                                                     \
     "SELECT case_id, customer, staff, at_s, set_s, offset_min, asked FROM callback WHERE "
 
-static bool take_callback(void *host, const struct tl_db_row *row)
+static void take_callback(struct tl_stored_callbacks *all, const struct tl_db_row *row)
 {
-    struct tl_stored_callbacks *all = host;
     const struct tl_cell *cell = row->cell;
     struct tl_stored_callback one = {.staff = cell[2].number,
                                      .at_s = cell[3].number,
@@ -29,11 +28,10 @@ static bool take_callback(void *host, const struct tl_db_row *row)
                                      .asked = cell[6].number != 0};
 
     if (!tl_cell_to_case(&one.case_id, &cell[0]))
-        return true;
+        return;
     tl_cell_copy(one.customer.text, sizeof one.customer.text, &cell[1]);
     all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof one);
     all->item[all->count++] = one;
-    return true;
 }
 
 static struct tl_stored_callbacks read_all(struct tl_records *records, const char *sql,
@@ -42,7 +40,8 @@ static struct tl_stored_callbacks read_all(struct tl_records *records, const cha
     struct tl_stored_callbacks all = {.count = 0};
 
     if (tl_db_has(records->db, "callback"))
-        tl_db_each(records->db, sql, &cell, 1, &(struct tl_db_visitor){take_callback, &all});
+        TL_EACH_ROW (row, records->db, sql, &cell, 1)
+            take_callback(&all, row);
     return all;
 }
 
@@ -69,15 +68,14 @@ bool tl_callbacks_reserve(struct tl_records *records, const struct tl_alias *cus
     return tl_db_has(records->db, "callback") &&
            tl_db_number(records->db,
                         "SELECT 1 FROM callback WHERE customer = ? AND at_s >= ? LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_text(customer->text), tl_cell_int(from_s)},
-                        2, 0) != 0;
+                        TL_VALUES(customer->text, from_s), 0) != 0;
 }
 
 void tl_callbacks_drop(struct tl_records *records, const struct tl_id *case_id)
 {
     if (tl_db_has(records->db, "callback"))
         tl_db_put(records->db, "DELETE FROM callback WHERE case_id = ?",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1);
+                  TL_VALUES(TL_ID_TEXT(case_id)));
 }
 
 enum tl_status tl_callbacks_put(struct tl_records *records,
@@ -90,13 +88,9 @@ enum tl_status tl_callbacks_put(struct tl_records *records,
     tl_db_begin(records->db);
     tl_callbacks_drop(records, &callback->case_id);
     tl_db_put(records->db, "DELETE FROM callback WHERE at_s < ?",
-              (const struct tl_cell[]){tl_cell_int(callback->set_s - KEPT_S)}, 1);
+              TL_VALUES(callback->set_s - KEPT_S));
     tl_db_put(records->db, "INSERT INTO callback VALUES (?, ?, ?, ?, ?, ?, ?)",
-              (const struct tl_cell[]){
-                  tl_cell_text(TL_ID_TEXT(&callback->case_id)),
-                  tl_cell_text(callback->customer.text), tl_cell_int(callback->staff),
-                  tl_cell_int(callback->at_s), tl_cell_int(callback->set_s),
-                  tl_cell_int(callback->offset_min), tl_cell_int(callback->asked)},
-              7);
+              TL_VALUES(TL_ID_TEXT(&callback->case_id), callback->customer.text, callback->staff,
+                        callback->at_s, callback->set_s, callback->offset_min, callback->asked));
     return tl_records_commit(records->db, why);
 }

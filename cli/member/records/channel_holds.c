@@ -47,37 +47,33 @@ static bool take_hold(void *host, const struct tl_db_row *row)
 
 struct tl_channel_hold tl_channel_hold_read(struct tl_records *records, uint32_t way)
 {
-    const struct tl_cell cell = tl_cell_int(way);
     struct tl_channel_hold hold = {.since_s = 0};
 
-    tl_db_few(records->db, HOLDS "way = ?", &cell, 1, &(struct tl_db_visitor){take_hold, &hold});
+    tl_db_few(records->db, HOLDS "way = ?", TL_VALUES(way),
+              &(struct tl_db_visitor){take_hold, &hold});
     return hold;
 }
 
 void tl_channel_hold_write(struct tl_records *records, uint32_t way,
                            const struct tl_channel_hold *hold)
 {
-    const struct tl_cell cells[] = {
-        tl_cell_int(way),           tl_cell_int(hold->since_s), tl_cell_int(hold->mended_s),
-        tl_cell_int(hold->trial_s), tl_cell_int(hold->trials),  tl_cell_int(hold->waiting),
-        tl_cell_int(hold->stamp),   tl_cell_int(hold->late),    tl_cell_text(hold->trial),
-        tl_cell_text(hold->cause),  tl_cell_text(hold->remedy)};
-
     tl_db_put(records->db,
               "INSERT INTO channel_hold VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (way)"
               " DO UPDATE SET since_s = excluded.since_s, mended_s = excluded.mended_s, trial_s ="
               " excluded.trial_s, trials = excluded.trials, waiting = excluded.waiting, stamp ="
               " excluded.stamp, late = excluded.late, trial = excluded.trial, cause ="
               " excluded.cause, remedy = excluded.remedy",
-              cells, TL_COUNT(cells));
+              TL_VALUES(way, hold->since_s, hold->mended_s, hold->trial_s, hold->trials,
+                        hold->waiting, hold->stamp, hold->late, hold->trial, hold->cause,
+                        hold->remedy));
 }
 
 /* The records store these numbers of enum tl_way. */
 enum { EMAIL = 2, TEXTS = 3, PUSH = 5 };
 
-static bool add_hold(void *holds, const struct tl_db_row *row)
+static void add_hold(struct tl_json *holds, const struct tl_db_row *row)
 {
-    const int64_t way = row->cell[0].number;
+    const int64_t way = tl_row_int(row, "way");
     struct tl_json *item = tl_json_object();
     struct tl_channel_hold hold;
     char text[500];
@@ -93,7 +89,6 @@ static bool add_hold(void *holds, const struct tl_db_row *row)
     tl_json_set_int(item, "since_s", hold.since_s);
     tl_json_set_str(item, "text", text);
     tl_json_add(holds, item);
-    return true;
 }
 
 struct tl_json *tl_channel_holds(struct tl_records *records)
@@ -101,7 +96,7 @@ struct tl_json *tl_channel_holds(struct tl_records *records)
     struct tl_json *holds = tl_json_array();
 
     if (tl_db_has(records->db, "channel_hold"))
-        tl_db_few(records->db, HOLDS "since_s <> 0 ORDER BY way", NULL, 0,
-                  &(struct tl_db_visitor){add_hold, holds});
+        TL_FEW_ROWS (row, records->db, HOLDS "since_s <> 0 ORDER BY way", NULL, 0)
+            add_hold(holds, row);
     return holds;
 }

@@ -13,25 +13,6 @@ static const char *const steps[] = {
     " NOT NULL, PRIMARY KEY (case_id, ref));"};
 static const struct tl_records_part part = {"complaints", steps, TL_COUNT(steps)};
 
-static bool take(void *host, const struct tl_db_row *row)
-{
-    struct tl_complaints *all = host;
-    struct tl_complaint one = {.received_on = (int32_t)row->cell[3].number,
-                               .deadline_on = (int32_t)row->cell[4].number,
-                               .answered_on = row->cell[5].kind == TL_CELL_INT
-                                                  ? (int32_t)row->cell[5].number
-                                                  : TL_DATE_NONE};
-
-    if (!tl_cell_to_case(&one.case_id, &row->cell[0]))
-        return true;
-    TL_FORMAT(one.ref, "%.*s", (int)row->cell[1].bytes.len, (const char *)row->cell[1].bytes.ptr);
-    TL_FORMAT(one.source, "%.*s", (int)row->cell[2].bytes.len,
-              (const char *)row->cell[2].bytes.ptr);
-    all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof *all->item);
-    all->item[all->count++] = one;
-    return true;
-}
-
 #define COMPLAINTS(WHERE)                                                                          \
     "SELECT case_id, ref, source, received_day, deadline_day, answered_day FROM complaint"         \
     " LEFT JOIN complaint_answer USING (case_id, ref) WHERE " WHERE                                \
@@ -43,9 +24,24 @@ struct tl_complaints tl_complaints_read(struct tl_records *records, const struct
     const struct tl_cell cell = id != NULL ? tl_cell_text(TL_ID_TEXT(id)) : tl_cell_text(NULL);
 
     if (tl_db_has(records->db, "complaint"))
-        tl_db_each(records->db,
-                   id != NULL ? COMPLAINTS("case_id = ?") : COMPLAINTS("answered_day IS NULL"),
-                   &cell, id != NULL, &(struct tl_db_visitor){take, &all});
+        TL_EACH_ROW (row, records->db,
+                     id != NULL ? COMPLAINTS("case_id = ?") : COMPLAINTS("answered_day IS NULL"),
+                     &cell, id != NULL) {
+            struct tl_complaint one = {.received_on = (int32_t)row->cell[3].number,
+                                       .deadline_on = (int32_t)row->cell[4].number,
+                                       .answered_on = row->cell[5].kind == TL_CELL_INT
+                                                          ? (int32_t)row->cell[5].number
+                                                          : TL_DATE_NONE};
+
+            if (!tl_cell_to_case(&one.case_id, &row->cell[0]))
+                continue;
+            TL_FORMAT(one.ref, "%.*s", (int)row->cell[1].bytes.len,
+                      (const char *)row->cell[1].bytes.ptr);
+            TL_FORMAT(one.source, "%.*s", (int)row->cell[2].bytes.len,
+                      (const char *)row->cell[2].bytes.ptr);
+            all.item = tl_mem_grow(all.item, &all.cap, all.count + 1u, sizeof *all.item);
+            all.item[all.count++] = one;
+        }
     return all;
 }
 
@@ -66,6 +62,6 @@ enum tl_status tl_complaint_keep(struct tl_records *records, const struct tl_com
     if (complaint->answered_on != TL_DATE_NONE)
         tl_db_put(records->db,
                   "INSERT INTO complaint_answer VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
-                  (struct tl_cell[]){cells[0], cells[1], tl_cell_int(complaint->answered_on)}, 3);
+                  TL_VALUES(cells[0], cells[1], complaint->answered_on));
     return tl_records_commit(records->db, why);
 }

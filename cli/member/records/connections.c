@@ -49,35 +49,23 @@ struct tl_json *tl_connection_unseal(struct tl_records *records, const char *bou
     return value;
 }
 
-struct slot_reading {
-    struct tl_records *records;
-    char bound[BOUND_MAX];
-    struct tl_json *value;
-};
-
 static void bound_of(char out[BOUND_MAX], const char *name, const char *slot)
 {
     (void)snprintf(out, BOUND_MAX, "connection\n%s\n%s", name, slot);
 }
 
-static bool slot_take(void *host, const struct tl_db_row *row)
-{
-    struct slot_reading *reading = host;
-
-    reading->value = tl_connection_unseal(reading->records, reading->bound, row->cell[0].bytes);
-    return false;
-}
-
 struct tl_json *tl_connection_slot_read(struct tl_records *records, const char *name,
                                         const char *slot)
 {
-    const struct tl_cell cells[] = {tl_cell_text(name), tl_cell_text(slot)};
-    struct slot_reading reading = {.records = records};
+    char bound[BOUND_MAX] = "";
+    struct tl_json *value = NULL;
 
-    bound_of(reading.bound, name, slot);
-    tl_db_few(records->db, "SELECT sealed FROM connection_slot WHERE name = ? AND slot = ?", cells,
-              2, &(struct tl_db_visitor){slot_take, &reading});
-    return reading.value;
+    bound_of(bound, name, slot);
+    TL_FIRST_ROW (row, records->db,
+                  "SELECT sealed FROM connection_slot WHERE name = ? AND slot = ?",
+                  TL_VALUES(name, slot))
+        value = tl_connection_unseal(records, bound, tl_row_bytes(row, "sealed"));
+    return value;
 }
 
 void tl_connection_slot_put(struct tl_records *records, const char *name, const char *slot,
@@ -114,23 +102,17 @@ enum tl_status tl_connection_slot_write(struct tl_records *records, const char *
 bool tl_connection_has_slot(struct tl_records *records, const char *name, const char *slot)
 {
     return tl_db_number(records->db, "SELECT 1 FROM connection_slot WHERE name = ? AND slot = ?",
-                        (const struct tl_cell[]){tl_cell_text(name), tl_cell_text(slot)}, 2,
-                        0) != 0;
-}
-
-static bool name_take(void *host, const struct tl_db_row *row)
-{
-    tl_json_add(host, tl_json_text(row->cell[0].bytes));
-    return true;
+                        TL_VALUES(name, slot), 0) != 0;
 }
 
 struct tl_json *tl_connection_names(struct tl_records *records, const char *slot)
 {
-    const struct tl_cell cell = tl_cell_text(slot);
     struct tl_json *names = tl_json_array();
 
     if (tl_db_has(records->db, "connection_slot"))
-        tl_db_few(records->db, "SELECT name FROM connection_slot WHERE slot = ? ORDER BY name",
-                  &cell, 1, &(struct tl_db_visitor){name_take, names});
+        TL_FEW_ROWS (row, records->db,
+                     "SELECT name FROM connection_slot WHERE slot = ? ORDER BY name",
+                     TL_VALUES(slot))
+            tl_json_add(names, tl_json_text(tl_row_bytes(row, "name")));
     return names;
 }

@@ -28,22 +28,16 @@ static void insert_write(struct rows *r, const struct tl_db_row *row)
     (void)snprintf(r->insert + at, sizeof r->insert - at, ") ON CONFLICT DO NOTHING");
 }
 
-static bool take_row(void *host, const struct tl_db_row *row)
-{
-    struct rows *r = host;
-
-    if (r->insert[0] == '\0')
-        insert_write(r, row);
-    tl_db_put(r->to, r->insert, row->cell, row->count);
-    return true;
-}
-
 void tl_records_copy_rows(struct tl_db *to, const char *table, struct tl_db *from,
                           const char *query)
 {
     struct rows rows = {.to = to, .table = table};
 
-    tl_db_each(from, query, NULL, 0, &(struct tl_db_visitor){take_row, &rows});
+    TL_EACH_ROW (row, from, query, NULL, 0) {
+        if (rows.insert[0] == '\0')
+            insert_write(&rows, row);
+        tl_db_put(rows.to, rows.insert, row->cell, row->count);
+    }
 }
 
 struct copying {

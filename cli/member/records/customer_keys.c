@@ -36,9 +36,9 @@ int64_t tl_listed_address_hash(const struct tl_records *records,
 
 static int64_t listed_hash(struct tl_records *records, const char *sql, const struct tl_id *id)
 {
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-
-    return tl_db_has(records->db, "list_case") ? tl_db_number(records->db, sql, &cell, 1, 0) : 0;
+    return tl_db_has(records->db, "list_case")
+               ? tl_db_number(records->db, sql, TL_VALUES(TL_ID_TEXT(id)), 0)
+               : 0;
 }
 
 bool tl_listed_name_is(struct tl_records *records, const struct tl_id *id, const char *key,
@@ -117,14 +117,6 @@ static void ask_case(struct inquiry *q, const struct tl_cell *case_id)
     q->own = q->own || filing.own;
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    struct inquiry *q = host;
-
-    ask_case(q, &row->cell[0]);
-    return q->origin == UNKNOWN;
-}
-
 static enum origin origin_of(struct tl_records *records, struct tl_db *book, const char *key,
                              const char *case_id)
 {
@@ -134,8 +126,11 @@ static enum origin origin_of(struct tl_records *records, struct tl_db *book, con
     if (case_id != NULL)
         ask_case(&q, &cells[1]);
     if (q.origin == UNKNOWN)
-        tl_db_few(book, "SELECT case_id FROM name WHERE customer = ? LIMIT 16", cells, 1,
-                  &(struct tl_db_visitor){take_case, &q});
+        TL_FEW_ROWS (row, book, "SELECT case_id FROM name WHERE customer = ? LIMIT 16", cells, 1) {
+            ask_case(&q, tl_row_cell(row, "case_id"));
+            if (q.origin != UNKNOWN)
+                break;
+        }
     return q.origin == UNKNOWN && q.own ? IMPORTED : q.origin;
 }
 

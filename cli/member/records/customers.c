@@ -104,12 +104,6 @@ struct tl_customer_id tl_customer_name_mark(const struct tl_records *records, co
     return id_of(records, "customer's name", tl_bytes_str(source), tl_bytes(hash.b, TL_HASH_BYTES));
 }
 
-static bool take_text(void *texts, const struct tl_db_row *row)
-{
-    tl_json_add(texts, tl_json_text(row->cell[0].bytes));
-    return true;
-}
-
 struct tl_customer_id tl_customer_id_named(struct tl_records *records, const char *source,
                                            const char *name)
 {
@@ -117,9 +111,9 @@ struct tl_customer_id tl_customer_id_named(struct tl_records *records, const cha
     struct tl_json *found = tl_json_array();
     struct tl_customer_id id = {""};
 
-    tl_db_few(records->db, "SELECT id FROM customer_record WHERE called = ? LIMIT 2",
-              (const struct tl_cell[]){tl_cell_text(mark.text)}, 1,
-              &(struct tl_db_visitor){take_text, found});
+    TL_FEW_ROWS (row, records->db, "SELECT id FROM customer_record WHERE called = ? LIMIT 2",
+                 TL_VALUES(mark.text))
+        tl_json_add(found, tl_json_text(tl_row_bytes(row, "id")));
     if (tl_json_count(found) == 1)
         TL_COPY(id.text, tl_json_chars(tl_json_at(found, 0)));
     tl_json_free(found);
@@ -188,19 +182,8 @@ struct tl_customer_care tl_customer_care(struct tl_records *records,
 
     if (tl_customer_tables_exist(records))
         tl_db_few(records->db, "SELECT parent, group_name, staff FROM customer_record WHERE id = ?",
-                  (const struct tl_cell[]){tl_cell_text(id->text)}, 1,
-                  &(struct tl_db_visitor){take_care, &care});
+                  TL_VALUES(id->text), &(struct tl_db_visitor){take_care, &care});
     return care;
-}
-
-static bool take_group(void *groups, const struct tl_db_row *row)
-{
-    struct tl_json *group = tl_json_object();
-
-    tl_json_set(group, "name", tl_json_text(row->cell[0].bytes));
-    tl_json_set_int(group, "customers", row->cell[1].number);
-    tl_json_add(groups, group);
-    return true;
 }
 
 struct tl_json *tl_customer_groups(struct tl_records *records)
@@ -208,10 +191,16 @@ struct tl_json *tl_customer_groups(struct tl_records *records)
     struct tl_json *groups = tl_json_array();
 
     if (tl_customer_tables_exist(records))
-        tl_db_each(records->db,
-                   "SELECT group_name, count(*) FROM customer_record WHERE group_name <> ''"
-                   " GROUP BY group_name ORDER BY group_name",
-                   NULL, 0, &(struct tl_db_visitor){take_group, groups});
+        TL_EACH_ROW (row, records->db,
+                     "SELECT group_name, count(*) FROM customer_record WHERE group_name <> ''"
+                     " GROUP BY group_name ORDER BY group_name",
+                     NULL, 0) {
+            struct tl_json *group = tl_json_object();
+
+            tl_json_set(group, "name", tl_json_text(tl_row_bytes(row, "group_name")));
+            tl_json_set_int(group, "customers", row->cell[1].number);
+            tl_json_add(groups, group);
+        }
     return groups;
 }
 
@@ -219,16 +208,17 @@ struct tl_json *tl_customer_jobs(struct tl_records *records, const struct tl_cus
 {
     struct tl_json *jobs = tl_json_array();
 
-    tl_db_each(records->db, "SELECT id FROM customer_record WHERE parent <> '' AND parent = ?",
-               (const struct tl_cell[]){tl_cell_text(id->text)}, 1,
-               &(struct tl_db_visitor){take_text, jobs});
+    TL_EACH_ROW (row, records->db,
+                 "SELECT id FROM customer_record WHERE parent <> '' AND parent = ?",
+                 TL_VALUES(id->text))
+        tl_json_add(jobs, tl_json_text(tl_row_bytes(row, "id")));
     return jobs;
 }
 
 bool tl_customer_has_debts(struct tl_records *records, const struct tl_customer_id *id)
 {
     return tl_db_number(records->db, "SELECT 1 FROM customer_debt WHERE customer = ? LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_text(id->text)}, 1, 0) != 0;
+                        TL_VALUES(id->text), 0) != 0;
 }
 
 static struct tl_json *object_in(const struct tl_json *tree, const char *key)
@@ -244,9 +234,8 @@ struct reading {
     const struct tl_customer_visitor *visitor; /* NULL: the caller keeps the record */
 };
 
-static bool take_record(void *host, const struct tl_db_row *row)
+static bool take_record(const struct reading *r, const struct tl_db_row *row)
 {
-    const struct reading *r = host;
     struct tl_customer_record *record = r->record;
     struct tl_json *tree;
     bool more;
@@ -273,8 +262,9 @@ void tl_customer_record_get(struct tl_records *records, const struct tl_customer
     struct tl_customer_record record = {.id = *id, .erased = id->text[0] == '\0'};
 
     if (tl_customer_tables_exist(records))
-        tl_db_few(records->db, SELECT "id = ?", (const struct tl_cell[]){tl_cell_text(id->text)}, 1,
-                  &(struct tl_db_visitor){take_record, &(struct reading){records, &record, NULL}});
+        TL_FEW_ROWS (row, records->db, SELECT "id = ?", TL_VALUES(id->text))
+            if (!take_record(&(struct reading){records, &record, NULL}, row))
+                break;
     if (!record.stored) {
         record.details = tl_json_object();
         record.about = tl_json_object();
@@ -332,8 +322,9 @@ void tl_customer_records_each(struct tl_records *records, const struct tl_custom
               filter->without_debts
                   ? " AND NOT EXISTS (SELECT 1 FROM customer_debt d WHERE d.customer = r.id)"
                   : "");
-    tl_db_each(records->db, sql, cells, count,
-               &(struct tl_db_visitor){take_record, &(struct reading){records, &record, visitor}});
+    TL_EACH_ROW (row, records->db, sql, cells, count)
+        if (!take_record(&(struct reading){records, &record, visitor}, row))
+            break;
 }
 
 /* ---- writing ---- */
@@ -365,48 +356,46 @@ void tl_customer_record_put(struct tl_records *records, const struct tl_customer
     tl_db_put(records->db,
               "UPDATE customer_debt SET behind = 1 WHERE customer = ? AND revision < ?"
               " AND behind = 0",
-              (const struct tl_cell[]){cells[0], cells[4]}, 2);
+              TL_VALUES(cells[0], cells[4]));
     tl_db_put(records->db,
               "INSERT INTO customer_lone SELECT CAST(? AS TEXT) WHERE NOT EXISTS (SELECT 1 FROM"
               " customer_debt WHERE customer = ?) ON CONFLICT DO NOTHING",
-              (const struct tl_cell[]){cells[0], cells[0]}, 2);
+              TL_VALUES(cells[0], cells[0]));
     tl_mem_free((void *)cells[5].bytes.ptr);
     tl_json_free(tree);
 }
 
 void tl_customer_record_erase(struct tl_records *records, const struct tl_customer_id *id)
 {
-    const struct tl_cell cell = tl_cell_text(id->text);
-
     tl_past_invoices_erase(records, id);
     tl_pay_habit_erase(records, id);
     tl_db_put(records->db, "INSERT INTO customer_record VALUES (?, '', '', 0, 0, NULL, '')" UPSERT,
-              &cell, 1);
+              TL_VALUES(id->text));
     tl_db_put(records->db,
-              "UPDATE customer_record SET parent = '' WHERE parent <> '' AND parent = ?", &cell, 1);
+              "UPDATE customer_record SET parent = '' WHERE parent <> '' AND parent = ?",
+              TL_VALUES(id->text));
     tl_db_put(records->db,
               "UPDATE customer_debt SET state = 1, revision = -1, seen = 0, behind = 0 WHERE"
               " customer = ?",
-              &cell, 1);
+              TL_VALUES(id->text));
     if (tl_db_has(records->db, "schedule_follower")) /* schedules.h */
-        tl_db_put(records->db, "DELETE FROM schedule_follower WHERE kind = 1 AND who = ?", &cell,
-                  1);
+        tl_db_put(records->db, "DELETE FROM schedule_follower WHERE kind = 1 AND who = ?",
+                  TL_VALUES(id->text));
 }
 
 /* A debt that names another person, or nobody, must not keep an erased person's record. */
 static bool is_in_use(struct tl_records *records, const struct tl_customer_id *id)
 {
     static const uint8_t nothing[8u * TL_CUSTOMER_PARTS] = {0};
-    const struct tl_cell cells[] = {tl_cell_text(id->text),
-                                    tl_cell_blob(tl_bytes(nothing, sizeof nothing)),
-                                    tl_cell_int(TL_COPY_PENDING), tl_cell_text(id->text)};
 
     return tl_db_number(
                records->db,
                "SELECT 1 FROM customer_debt WHERE customer = ? AND (held <> ? OR state = ?)"
                " UNION ALL SELECT 1 FROM customer_record WHERE parent <> '' AND parent = ?"
                " LIMIT 1",
-               cells, 4, 0) != 0;
+               TL_VALUES(id->text, tl_cell_blob(tl_bytes(nothing, sizeof nothing)), TL_COPY_PENDING,
+                         id->text),
+               0) != 0;
 }
 
 void tl_customer_record_erase_unused(struct tl_records *records, const struct tl_customer_id *id)
@@ -472,19 +461,12 @@ struct tl_customer_copy tl_customer_copy_read(const struct tl_db_row *row)
     return copy;
 }
 
-static bool take_copy(void *host, const struct tl_db_row *row)
-{
-    *(struct tl_customer_copy *)host = tl_customer_copy_read(row);
-    return false;
-}
-
 struct tl_customer_copy tl_customer_copy_of(struct tl_records *records, const struct tl_id *id)
 {
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
     struct tl_customer_copy copy = {.case_id = *id, .state = TL_COPY_UNREAD, .revision = -1};
 
-    tl_db_few(records->db, TL_COPY_SELECT "WHERE d.case_id = ?", &cell, 1,
-              &(struct tl_db_visitor){take_copy, &copy});
+    TL_FIRST_ROW (row, records->db, TL_COPY_SELECT "WHERE d.case_id = ?", TL_VALUES(TL_ID_TEXT(id)))
+        copy = tl_customer_copy_read(row);
     return copy;
 }
 
@@ -535,5 +517,5 @@ void tl_customer_copy_outdate(struct tl_records *records, const struct tl_id *id
     tl_db_put(
         records->db,
         "UPDATE customer_debt SET state = 1 WHERE case_id = ? AND seen <= ? AND state IN (0, 3)",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id)), tl_cell_int((int64_t)leaf)}, 2);
+        TL_VALUES(TL_ID_TEXT(id), (int64_t)leaf));
 }

@@ -16,9 +16,8 @@ enum tl_status tl_data_terms_need(struct tl_records *records, struct tl_why *why
 
 void tl_data_terms_forbid(struct tl_records *records, const struct tl_id *id)
 {
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-
-    tl_db_put(records->db, "INSERT INTO no_training VALUES (?) ON CONFLICT DO NOTHING", &cell, 1);
+    tl_db_put(records->db, "INSERT INTO no_training VALUES (?) ON CONFLICT DO NOTHING",
+              TL_VALUES(TL_ID_TEXT(id)));
 }
 
 /* A poll marks its cases last, so the mirror has those of a poll that was interrupted. */
@@ -35,7 +34,7 @@ static void mirrored_each(struct tl_records *records, const struct tl_db_visitor
         if (connector != NULL && connector->forbids_training)
             tl_db_each(records->db,
                        "SELECT case_id FROM books_mirror WHERE name = ? AND case_id <> ''",
-                       (const struct tl_cell[]){tl_cell_text(name)}, 1, visitor);
+                       TL_VALUES(name), visitor);
         tl_json_free(settings);
     }
     tl_json_free(names);

@@ -7,14 +7,7 @@ static const struct tl_records_part part = {"days_off", steps, TL_COUNT(steps)};
 bool tl_is_day_off(struct tl_records *records, int32_t day)
 {
     return tl_db_has(records->db, "day_off") &&
-           tl_db_number(records->db, "SELECT 1 FROM day_off WHERE day = ?",
-                        (const struct tl_cell[]){tl_cell_int(day)}, 1, 0) != 0;
-}
-
-static bool take_day(void *days, const struct tl_db_row *row)
-{
-    tl_json_add(days, tl_json_int(row->cell[0].number));
-    return true;
+           tl_db_number(records->db, "SELECT 1 FROM day_off WHERE day = ?", TL_VALUES(day), 0) != 0;
 }
 
 struct tl_json *tl_days_off_from(struct tl_records *records, int32_t day)
@@ -22,9 +15,9 @@ struct tl_json *tl_days_off_from(struct tl_records *records, int32_t day)
     struct tl_json *days = tl_json_array();
 
     if (tl_db_has(records->db, "day_off"))
-        tl_db_each(records->db, "SELECT day FROM day_off WHERE day >= ? ORDER BY day",
-                   (const struct tl_cell[]){tl_cell_int(day)}, 1,
-                   &(struct tl_db_visitor){take_day, days});
+        TL_EACH_ROW (row, records->db, "SELECT day FROM day_off WHERE day >= ? ORDER BY day",
+                     TL_VALUES(day))
+            tl_json_add(days, tl_json_int(tl_row_int(row, "day")));
     return days;
 }
 
@@ -42,7 +35,7 @@ enum tl_status tl_days_off_put(struct tl_records *records, const int32_t range[2
         tl_db_put(records->db,
                   off ? "INSERT INTO day_off VALUES (?) ON CONFLICT DO NOTHING"
                       : "DELETE FROM day_off WHERE day = ?",
-                  (const struct tl_cell[]){tl_cell_int(day)}, 1);
+                  TL_VALUES(day));
     }
     return tl_records_commit(records->db, why);
 }

@@ -86,8 +86,7 @@ struct tl_copied_facts tl_copied_facts_of(struct tl_records *records, const stru
     if (tl_fact_tables_exist(records))
         tl_db_few(records->db,
                   "SELECT stated FROM debt_fact WHERE case_id = ? AND stated IS NOT NULL",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1,
-                  &(struct tl_db_visitor){take_copy, &copy});
+                  TL_VALUES(TL_ID_TEXT(id)), &(struct tl_db_visitor){take_copy, &copy});
     return copy;
 }
 
@@ -110,23 +109,18 @@ void tl_copied_facts_keep(struct tl_records *records, const struct tl_id *id,
 
 /* ---- the answers ---- */
 
-static bool take_answers(void *host, const struct tl_db_row *row)
-{
-    *(struct tl_fact_answers *)host = (struct tl_fact_answers){
-        (enum tl_debt_kind)row->cell[0].number, (enum tl_stated_answer)row->cell[1].number,
-        row->cell[2].number >= 0, (uint8_t)row->cell[2].number};
-    return false;
-}
-
 struct tl_fact_answers tl_fact_answers_of(struct tl_records *records, const char *client)
 {
     struct tl_fact_answers answers = {.has_balance_date = false};
 
     if (records->db != NULL && tl_fact_tables_exist(records))
-        tl_db_few(records->db,
-                  "SELECT kind, due_is_first, balance_date FROM fact_answer WHERE client = ?",
-                  (const struct tl_cell[]){tl_cell_text(client != NULL ? client : "")}, 1,
-                  &(struct tl_db_visitor){take_answers, &answers});
+        TL_FIRST_ROW (row, records->db,
+                      "SELECT kind, due_is_first, balance_date FROM fact_answer WHERE client = ?",
+                      TL_VALUES(client != NULL ? client : ""))
+            answers = (struct tl_fact_answers){
+                (enum tl_debt_kind)tl_row_int(row, "kind"),
+                (enum tl_stated_answer)tl_row_int(row, "due_is_first"),
+                tl_row_int(row, "balance_date") >= 0, (uint8_t)tl_row_int(row, "balance_date")};
     return answers;
 }
 
@@ -141,11 +135,7 @@ void tl_fact_answers_keep(struct tl_records *records, const char *client,
         "INSERT INTO fact_answer VALUES (?, ?, ?, ?) ON CONFLICT (client) DO UPDATE SET kind ="
         " excluded.kind, due_is_first = excluded.due_is_first, balance_date ="
         " excluded.balance_date",
-        (const struct tl_cell[]){
-            tl_cell_text(client),
-            tl_cell_int(given->kind != TL_DEBT_KIND_UNKNOWN ? given->kind : old.kind),
-            tl_cell_int(given->due_is_first != TL_STATED_NEITHER ? given->due_is_first
-                                                                 : old.due_is_first),
-            tl_cell_int(balance->has_balance_date ? balance->balance_date : -1)},
-        4);
+        TL_VALUES(client, given->kind != TL_DEBT_KIND_UNKNOWN ? given->kind : old.kind,
+                  given->due_is_first != TL_STATED_NEITHER ? given->due_is_first : old.due_is_first,
+                  balance->has_balance_date ? balance->balance_date : -1));
 }

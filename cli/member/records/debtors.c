@@ -47,7 +47,7 @@ void tl_debtor_tables_erase(struct tl_records *records, const struct tl_id *id)
     if (tl_db_has(records->db, "request"))
         tl_db_put(records->db,
                   "UPDATE request SET sealed = NULL, result = ? WHERE case_id = ? AND result = 0",
-                  (const struct tl_cell[]){tl_cell_int(TL_REQUEST_REFERRED), cell}, 2);
+                  TL_VALUES(TL_REQUEST_REFERRED, cell));
     if (!tl_debtor_tables_exist(records))
         return;
     tl_db_put(records->db, "DELETE FROM debtor_session WHERE case_id = ?", &cell, 1);

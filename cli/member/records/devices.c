@@ -13,37 +13,25 @@
     " AND c.kind = ? AND c.entry <> ''"
 #define NEWEST " ORDER BY a.added_ms DESC, a.address LIMIT 1"
 
-struct finding {
-    struct tl_records *records;
-    struct tl_json *words;
-};
-
-static bool take_device(void *host, const struct tl_db_row *row)
-{
-    struct finding *f = host;
-    struct tl_alias alias;
-
-    tl_cell_copy(alias.text, sizeof alias.text, &row->cell[0]);
-    f->words = tl_sealed_open(f->records, alias.text, &row->cell[1]);
-    return false;
-}
-
 void tl_device_find(struct tl_records *records, const struct tl_address_key *key, char *out,
                     size_t cap)
 {
-    struct finding f = {.records = records};
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&key->case_id)),
-                                    tl_cell_int(key->debtor), tl_cell_text(key->customer.text),
-                                    tl_cell_int(TL_USE_PUSH)};
+    struct tl_json *words = NULL;
 
     if (tl_db_has(records->db, "address_consent"))
-        tl_db_few(records->db,
-                  tl_message_tables_exist(records) ? CONSENTING
-                      " AND NOT EXISTS (SELECT 1 FROM stopped s WHERE s.address = a.address)" NEWEST
-                                                   : CONSENTING NEWEST,
-                  cells, 4, &(struct tl_db_visitor){take_device, &f});
-    (void)snprintf(out, cap, "%s", tl_json_get_str(f.words, "address"));
-    tl_json_free(f.words);
+        TL_FIRST_ROW (
+            row, records->db,
+            tl_message_tables_exist(records) ? CONSENTING
+                " AND NOT EXISTS (SELECT 1 FROM stopped s WHERE s.address = a.address)" NEWEST
+                                             : CONSENTING NEWEST,
+            TL_VALUES(TL_ID_TEXT(&key->case_id), key->debtor, key->customer.text, TL_USE_PUSH)) {
+            struct tl_alias alias;
+
+            tl_cell_copy(alias.text, sizeof alias.text, &row->cell[0]);
+            words = tl_sealed_open(records, alias.text, &row->cell[1]);
+        }
+    (void)snprintf(out, cap, "%s", tl_json_get_str(words, "address"));
+    tl_json_free(words);
 }
 
 /* The index of `address` finds the rows. */
@@ -68,8 +56,6 @@ void tl_device_claim(struct tl_records *records, const struct tl_address_key *ke
 
 bool tl_device_end(struct tl_records *records, const struct tl_alias *device)
 {
-    const struct tl_cell cells[] = {tl_cell_int(TL_USE_PUSH), tl_cell_text(device->text)};
-
     return tl_db_has(records->db, "address_consent") &&
-           tl_db_run(records->db, END_WHERE ")", cells, 2) > 0;
+           tl_db_run(records->db, END_WHERE ")", TL_VALUES(TL_USE_PUSH, device->text)) > 0;
 }

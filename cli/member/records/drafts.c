@@ -51,39 +51,29 @@ const char *tl_step_key(char out[TL_STEP_KEY], const struct tl_step_name *step)
 
 /* ---- reading ---- */
 
-struct reading {
-    struct tl_records *records;
-    struct tl_stored_drafts all;
-};
-
-static bool take_draft(void *host, const struct tl_db_row *row)
-{
-    struct reading *r = host;
-    const struct tl_cell *cell = row->cell;
-    struct tl_stored_draft d = {.kind = (enum tl_draft_kind)cell[1].number,
-                                .version = cell[4].number,
-                                .changed_s = cell[5].number,
-                                .now_on = (int32_t)cell[6].number};
-
-    tl_cell_copy(d.id, sizeof d.id, &cell[0]);
-    tl_cell_copy(d.reply, sizeof d.reply, &cell[3]);
-    tl_cell_copy(d.message, sizeof d.message, &cell[7]);
-    tl_cell_copy(d.waits, sizeof d.waits, &cell[8]);
-    if (!tl_cell_to_case(&d.case_id, &cell[2]))
-        return true;
-    d.body = tl_sealed_open(r->records, d.id, &cell[9]);
-    r->all.item = tl_mem_grow(r->all.item, &r->all.cap, r->all.count + 1u, sizeof d);
-    r->all.item[r->all.count++] = d;
-    return true;
-}
-
 struct tl_stored_drafts tl_drafts_read(struct tl_records *records, const char *sql,
                                        const struct tl_cell *cells, size_t count)
 {
-    struct reading r = {.records = records};
+    struct tl_stored_drafts all = {0};
 
-    tl_db_few(records->db, sql, cells, count, &(struct tl_db_visitor){take_draft, &r});
-    return r.all;
+    TL_FEW_ROWS (row, records->db, sql, cells, count) {
+        const struct tl_cell *cell = row->cell;
+        struct tl_stored_draft d = {.kind = (enum tl_draft_kind)cell[1].number,
+                                    .version = cell[4].number,
+                                    .changed_s = cell[5].number,
+                                    .now_on = (int32_t)cell[6].number};
+
+        tl_cell_copy(d.id, sizeof d.id, &cell[0]);
+        tl_cell_copy(d.reply, sizeof d.reply, &cell[3]);
+        tl_cell_copy(d.message, sizeof d.message, &cell[7]);
+        tl_cell_copy(d.waits, sizeof d.waits, &cell[8]);
+        if (!tl_cell_to_case(&d.case_id, &cell[2]))
+            continue;
+        d.body = tl_sealed_open(records, d.id, &cell[9]);
+        all.item = tl_mem_grow(all.item, &all.cap, all.count + 1u, sizeof d);
+        all.item[all.count++] = d;
+    }
+    return all;
 }
 
 void tl_drafts_free(struct tl_stored_drafts *drafts)
@@ -104,9 +94,7 @@ static bool take_first(struct tl_stored_drafts all, struct tl_stored_draft *out)
 
 bool tl_drafts_find(struct tl_records *records, const char *id, struct tl_stored_draft *out)
 {
-    const struct tl_cell cell = tl_cell_text(id);
-
-    return take_first(tl_drafts_read(records, TL_DRAFT_SELECT "d.id = ?", &cell, 1), out);
+    return take_first(tl_drafts_read(records, TL_DRAFT_SELECT "d.id = ?", TL_VALUES(id)), out);
 }
 
 /* An early message that went out stands for its steps until they are due. */
@@ -114,47 +102,35 @@ bool tl_drafts_of_step(struct tl_records *records, const struct tl_step_name *st
                        struct tl_stored_draft *out)
 {
     char key[TL_STEP_KEY];
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&step->case_id)),
-                                    tl_cell_text(tl_step_key(key, step))};
 
     return take_first(tl_drafts_read(records,
                                      TL_DRAFT_SELECT "d.id IN (SELECT draft FROM draft_case WHERE"
                                                      " case_id = ? AND step = ? AND done = 0) AND"
                                                      " (d.kind = 2 OR" TL_DRAFT_PENDING ")",
-                                     cells, 2),
+                                     TL_VALUES(TL_ID_TEXT(&step->case_id), tl_step_key(key, step))),
                       out);
-}
-
-struct step_list {
-    struct tl_step_name *item;
-    size_t count;
-    size_t cap;
-};
-
-static bool take_step(void *host, const struct tl_db_row *row)
-{
-    struct step_list *list = host;
-    struct tl_step_name step = {.kind = (uint8_t)row->cell[1].number,
-                                .on = (int32_t)row->cell[2].number};
-
-    if (!tl_cell_to_case(&step.case_id, &row->cell[0]))
-        return true;
-    list->item = tl_mem_grow(list->item, &list->cap, list->count + 1u, sizeof step);
-    list->item[list->count++] = step;
-    return true;
 }
 
 size_t tl_drafts_steps(struct tl_records *records, const char *id, struct tl_step_name **out)
 {
-    const struct tl_cell cell = tl_cell_text(id);
-    struct step_list list = {.count = 0};
+    struct tl_step_name *item = NULL;
+    size_t count = 0;
+    size_t cap = 0;
 
-    tl_db_few(records->db,
-              "SELECT case_id, kind, step_on FROM draft_case WHERE draft = ? AND step <> '' AND"
-              " done = 0 ORDER BY step_on, case_id",
-              &cell, 1, &(struct tl_db_visitor){take_step, &list});
-    *out = list.item;
-    return list.count;
+    TL_FEW_ROWS (row, records->db,
+                 "SELECT case_id, kind, step_on FROM draft_case WHERE draft = ? AND step <> '' AND"
+                 " done = 0 ORDER BY step_on, case_id",
+                 TL_VALUES(id)) {
+        struct tl_step_name step = {.kind = (uint8_t)tl_row_int(row, "kind"),
+                                    .on = (int32_t)tl_row_int(row, "step_on")};
+
+        if (!tl_cell_to_case(&step.case_id, tl_row_cell(row, "case_id")))
+            continue;
+        item = tl_mem_grow(item, &cap, count + 1u, sizeof step);
+        item[count++] = step;
+    }
+    *out = item;
+    return count;
 }
 
 struct author {
@@ -187,14 +163,12 @@ bool tl_drafts_author(struct tl_records *records, const char *case_id, const cha
         tl_db_few(records->db,
                   "SELECT d.author FROM draft d JOIN draft_case c ON c.draft = d.id WHERE"
                   " c.case_id = ? AND c.step = ? AND c.done = 1",
-                  (const struct tl_cell[]){tl_cell_text(case_id), tl_cell_text(key + 1)}, 2,
-                  &visitor);
+                  TL_VALUES(case_id, key + 1), &visitor);
     else
         tl_db_few(records->db,
                   "SELECT d.author FROM draft d JOIN message m ON m.id = d.message WHERE"
                   " d.message = ? AND m.reference = ?",
-                  (const struct tl_cell[]){tl_cell_text(strrchr(ref, '-') + 1), tl_cell_text(ref)},
-                  2, &visitor);
+                  TL_VALUES(strrchr(ref, '-') + 1, ref), &visitor);
     *out = author.key;
     return author.found;
 }
@@ -203,12 +177,10 @@ bool tl_drafts_author(struct tl_records *records, const char *case_id, const cha
 
 static bool is_as_read(struct tl_records *records, const struct tl_stored_draft *draft)
 {
-    const struct tl_cell id = tl_cell_text(draft->id);
-
     return tl_db_number(records->db,
                         "SELECT CASE WHEN" TL_DRAFT_PENDING " THEN d.version ELSE -1 END FROM"
                         " draft d WHERE d.id = ?",
-                        &id, 1, 0) == draft->version;
+                        TL_VALUES(draft->id), 0) == draft->version;
 }
 
 bool tl_drafts_keep(struct tl_records *records, struct tl_stored_draft *draft,
@@ -226,13 +198,9 @@ bool tl_drafts_keep(struct tl_records *records, struct tl_stored_draft *draft,
         " UPDATE SET kind = excluded.kind, version = excluded.version, changed_s ="
         " excluded.changed_s, now_on = excluded.now_on, message = '', waits = '', retry_s ="
         " 0, code = '', author = excluded.author, sealed = excluded.sealed",
-        (const struct tl_cell[]){tl_cell_text(draft->id), tl_cell_int(draft->kind),
-                                 tl_cell_text(TL_ID_TEXT(&draft->case_id)),
-                                 tl_cell_text(draft->reply), tl_cell_int(++draft->version),
-                                 tl_cell_int(draft->changed_s), tl_cell_int(draft->now_on),
-                                 tl_cell_blob(tl_bytes(author->b, sizeof author->b)),
-                                 tl_cell_blob(sealed)},
-        9);
+        TL_VALUES(draft->id, draft->kind, TL_ID_TEXT(&draft->case_id), draft->reply,
+                  ++draft->version, draft->changed_s, draft->now_on,
+                  tl_cell_blob(tl_bytes(author->b, sizeof author->b)), tl_cell_blob(sealed)));
     tl_mem_free((void *)sealed.ptr);
     tl_drafts_add_case(records, draft->id, &draft->case_id);
     return true;
@@ -242,7 +210,7 @@ void tl_drafts_add_case(struct tl_records *records, const char *id, const struct
 {
     tl_db_put(records->db,
               "INSERT INTO draft_case VALUES (?, '', ?, 0, 0, 0) ON CONFLICT DO NOTHING",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id)), tl_cell_text(id)}, 2);
+              TL_VALUES(TL_ID_TEXT(case_id), id));
 }
 
 void tl_drafts_add_step(struct tl_records *records, const char *id, const struct tl_step_name *step)
@@ -258,11 +226,9 @@ void tl_drafts_add_step(struct tl_records *records, const char *id, const struct
 
 static void drop(struct tl_records *records, const char *id)
 {
-    const struct tl_cell cell = tl_cell_text(id);
-
-    tl_db_put(records->db, "DELETE FROM message_file WHERE owner = ?", &cell, 1);
-    tl_db_put(records->db, "DELETE FROM draft_case WHERE draft = ?", &cell, 1);
-    tl_db_put(records->db, "DELETE FROM draft WHERE id = ?", &cell, 1);
+    tl_db_put(records->db, "DELETE FROM message_file WHERE owner = ?", TL_VALUES(id));
+    tl_db_put(records->db, "DELETE FROM draft_case WHERE draft = ?", TL_VALUES(id));
+    tl_db_put(records->db, "DELETE FROM draft WHERE id = ?", TL_VALUES(id));
 }
 
 bool tl_drafts_drop(struct tl_records *records, const struct tl_stored_draft *draft)
@@ -275,14 +241,13 @@ bool tl_drafts_drop(struct tl_records *records, const struct tl_stored_draft *dr
 
 void tl_drafts_erase(struct tl_records *records, const struct tl_id *case_id)
 {
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(case_id));
     struct tl_stored_drafts all;
 
     if (!tl_db_has(records->db, "draft_case"))
         return;
     all = tl_drafts_read(records,
                          TL_DRAFT_SELECT "d.id IN (SELECT draft FROM draft_case WHERE case_id = ?)",
-                         &cell, 1);
+                         TL_VALUES(TL_ID_TEXT(case_id)));
     for (size_t i = 0; i < all.count; i++)
         drop(records, all.item[i].id);
     tl_drafts_free(&all);

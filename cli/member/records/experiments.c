@@ -100,16 +100,15 @@ struct reading {
 };
 
 /* id, state, body */
-static bool take_row(void *host, const struct tl_db_row *row)
+static void take_row(struct reading *r, const struct tl_db_row *row)
 {
-    struct reading *r = host;
     char fault[200];
     struct tl_json *body = tl_json_parse(row->cell[2].bytes, fault, sizeof fault);
 
     if (body == NULL || (uint64_t)row->cell[1].number > TL_EXPERIMENT_ADOPTED) {
         tl_db_fail(r->db, TL_ERR_ENCODING, "an experiment in the member's records is damaged");
         tl_json_free(body);
-        return false;
+        return;
     }
     r->row = tl_mem_new(1, sizeof *r->row);
     r->row->id = row->cell[0].number;
@@ -124,17 +123,16 @@ static bool take_row(void *host, const struct tl_db_row *row)
             memcpy(at, &number, sizeof number);
     }
     tl_json_free(body);
-    return false;
 }
 
 static struct tl_experiment_row *row_where(struct tl_records *records, const char *sql,
                                            int64_t value)
 {
-    const struct tl_cell cell = tl_cell_int(value);
     struct reading r = {records->db, NULL};
 
     if (tl_db_has(records->db, "experiment"))
-        tl_db_few(records->db, sql, &cell, 1, &(struct tl_db_visitor){take_row, &r});
+        TL_FIRST_ROW (row, records->db, sql, TL_VALUES(value))
+            take_row(&r, row);
     return r.row;
 }
 
@@ -162,17 +160,15 @@ struct tl_experiment_row *tl_experiment_in_force(struct tl_records *records)
 
 bool tl_experiment_add(struct tl_records *records, struct tl_experiment_row *row)
 {
-    const struct tl_cell running = tl_cell_int(TL_EXPERIMENT_RUNNING);
     char *body;
 
-    if (tl_db_number(records->db, "SELECT 1 FROM experiment WHERE state <= ?", &running, 1, 0) != 0)
+    if (tl_db_number(records->db, "SELECT 1 FROM experiment WHERE state <= ?",
+                     TL_VALUES(TL_EXPERIMENT_RUNNING), 0) != 0)
         return false;
     row->id = tl_db_number(records->db, "SELECT max(id) FROM experiment", NULL, 0, 0) + 1;
     body = body_of(row);
-    tl_db_put(
-        records->db, "INSERT INTO experiment VALUES (?, ?, ?)",
-        (const struct tl_cell[]){tl_cell_int(row->id), tl_cell_int(row->state), tl_cell_text(body)},
-        3);
+    tl_db_put(records->db, "INSERT INTO experiment VALUES (?, ?, ?)",
+              TL_VALUES(row->id, row->state, body));
     tl_mem_free(body);
     return true;
 }
@@ -183,9 +179,7 @@ bool tl_experiment_save(struct tl_records *records, const struct tl_experiment_r
     char *body = body_of(row);
     const int64_t changed = tl_db_run(
         records->db, "UPDATE experiment SET state = ?, body = ? WHERE id = ? AND state = ?",
-        (const struct tl_cell[]){tl_cell_int(row->state), tl_cell_text(body), tl_cell_int(row->id),
-                                 tl_cell_int(from)},
-        4);
+        TL_VALUES(row->state, body, row->id, from));
 
     tl_mem_free(body);
     return changed == 1;

@@ -29,21 +29,17 @@ enum tl_status tl_exported_need(struct tl_records *records, struct tl_why *why)
     return tl_records_need(records, &part, why);
 }
 
-static bool take_result(void *host, const struct tl_db_row *row)
-{
-    tl_db_put(host,
-              "UPDATE given SET result = ? WHERE reference = ? AND leaf = ? AND result IS NULL",
-              row->cell, row->count);
-    return true;
-}
-
 /* Two users may have exported the same letter; the one who has its result knows more. */
 void tl_exported_take(struct tl_records *records, struct tl_db *old)
 {
     if (tl_db_has(old, "given")) {
         tl_records_copy_rows(records->db, "given", old, "SELECT * FROM given ORDER BY rowid");
-        tl_db_each(old, "SELECT result, reference, leaf FROM given WHERE result IS NOT NULL", NULL,
-                   0, &(struct tl_db_visitor){take_result, records->db});
+        TL_EACH_ROW (row, old, "SELECT result, reference, leaf FROM given WHERE result IS NOT NULL",
+                     NULL, 0)
+            tl_db_put(
+                records->db,
+                "UPDATE given SET result = ? WHERE reference = ? AND leaf = ? AND result IS NULL",
+                row->cell, row->count);
     }
     if (tl_db_has(old, "given_mark"))
         tl_records_copy_rows(records->db, "given_mark", old, "SELECT * FROM given_mark");
@@ -54,8 +50,6 @@ void tl_exported_take(struct tl_records *records, struct tl_db *old)
 /* The marks are short hashes of a letter's content and address. */
 void tl_exported_erase(struct tl_records *records, const struct tl_id *id)
 {
-    const struct tl_cell cell = tl_cell_blob(tl_bytes(id->b, TL_ID_BYTES));
-
-    tl_db_put(records->db, "UPDATE given_mark SET said = 0, address = 0 WHERE case_id = ?", &cell,
-              1);
+    tl_db_put(records->db, "UPDATE given_mark SET said = 0, address = 0 WHERE case_id = ?",
+              TL_VALUES(tl_cell_blob(tl_bytes(id->b, TL_ID_BYTES))));
 }

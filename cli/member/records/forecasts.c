@@ -33,29 +33,26 @@ static bool exist(struct tl_records *records)
 
 /* ---- models ---- */
 
-static bool show_model(void *host, const struct tl_db_row *row)
-{
-    const struct tl_stored_model_visitor *visitor = host;
-    struct tl_stored_model model = {.trained_on = (int32_t)row->cell[1].number,
-                                    .past_revision = row->cell[2].number,
-                                    .text = (const char *)row->cell[3].bytes.ptr};
-
-    if (row->cell[0].bytes.len == sizeof model.hash.b)
-        memcpy(model.hash.b, row->cell[0].bytes.ptr, sizeof model.hash.b);
-    return visitor->visit(visitor->host, &model);
-}
-
 void tl_stored_models_each(struct tl_records *records, int64_t most,
                            const struct tl_stored_model_visitor *visitor)
 {
     struct tl_stored_model_visitor copy = *visitor;
 
     if (exist(records))
-        tl_db_each(records->db,
-                   "SELECT hash, trained_on, past_revision, model FROM learned_model ORDER BY place"
-                   " DESC LIMIT ?",
-                   (const struct tl_cell[]){tl_cell_int(most)}, 1,
-                   &(struct tl_db_visitor){show_model, &copy});
+        TL_EACH_ROW (
+            row, records->db,
+            "SELECT hash, trained_on, past_revision, model FROM learned_model ORDER BY place"
+            " DESC LIMIT ?",
+            TL_VALUES(most)) {
+            struct tl_stored_model model = {.trained_on = (int32_t)tl_row_int(row, "trained_on"),
+                                            .past_revision = tl_row_int(row, "past_revision"),
+                                            .text = (const char *)tl_row_bytes(row, "model").ptr};
+
+            if (tl_row_bytes(row, "hash").len == sizeof model.hash.b)
+                memcpy(model.hash.b, tl_row_bytes(row, "hash").ptr, sizeof model.hash.b);
+            if (!(copy.visit(copy.host, &model)))
+                break;
+        }
 }
 
 void tl_stored_model_put(struct tl_records *records, const struct tl_stored_model *model)
@@ -84,9 +81,8 @@ void tl_stored_model_put(struct tl_records *records, const struct tl_stored_mode
 
 /* ---- forecasts ---- */
 
-static bool take_week(void *host, const struct tl_db_row *row)
+static void take_week(struct tl_forecasts *all, const struct tl_db_row *row)
 {
-    struct tl_forecasts *all = host;
     const struct tl_cell *cell = row->cell;
     const uint64_t week = (uint64_t)cell[2].number;
     const struct tl_forecast_amount amount = {cell[6].number, cell[7].number, cell[8].number};
@@ -107,25 +103,23 @@ static bool take_week(void *host, const struct tl_db_row *row)
         one->received_minor[week] = cell[9].number;
         one->ended_weeks = (uint32_t)week + 1u;
     }
-    return true;
 }
 
 void tl_forecasts_load(struct tl_records *records, int32_t since, int32_t until,
                        struct tl_forecasts *out)
 {
     if (exist(records))
-        tl_db_each(records->db,
-                   "SELECT made_on, currency, week, scaled, debts, open_minor, expected_minor,"
-                   " low_minor, high_minor, received_minor, leaf FROM cash_forecast WHERE made_on"
-                   " BETWEEN ? AND ? ORDER BY made_on, currency, week",
-                   (const struct tl_cell[]){tl_cell_int(since), tl_cell_int(until)}, 2,
-                   &(struct tl_db_visitor){take_week, out});
+        TL_EACH_ROW (row, records->db,
+                     "SELECT made_on, currency, week, scaled, debts, open_minor, expected_minor,"
+                     " low_minor, high_minor, received_minor, leaf FROM cash_forecast WHERE made_on"
+                     " BETWEEN ? AND ? ORDER BY made_on, currency, week",
+                     TL_VALUES(since, until))
+            take_week(out, row);
 }
 
 void tl_forecasts_drop_day(struct tl_records *records, int32_t made_on)
 {
-    tl_db_put(records->db, "DELETE FROM cash_forecast WHERE made_on = ?",
-              (const struct tl_cell[]){tl_cell_int(made_on)}, 1);
+    tl_db_put(records->db, "DELETE FROM cash_forecast WHERE made_on = ?", TL_VALUES(made_on));
 }
 
 /* What was forecast never changes afterward. */
@@ -134,59 +128,41 @@ void tl_forecast_put(struct tl_records *records, const struct tl_forecast *forec
     for (uint32_t w = 0; w <= TL_FORECAST_WEEKS; w++) {
         const struct tl_forecast_amount *amount =
             w < TL_FORECAST_WEEKS ? &forecast->week[w] : &forecast->total;
-        const struct tl_cell cells[] = {tl_cell_int(forecast->made_on),
-                                        tl_cell_int(forecast->currency),
-                                        tl_cell_int(w),
-                                        tl_cell_int(forecast->scaled),
-                                        tl_cell_int(forecast->debts),
-                                        tl_cell_int(forecast->open_minor),
-                                        tl_cell_int(amount->expected_minor),
-                                        tl_cell_int(amount->low_minor),
-                                        tl_cell_int(amount->high_minor),
-                                        w < forecast->ended_weeks
-                                            ? tl_cell_int(forecast->received_minor[w])
-                                            : tl_cell_text(NULL),
-                                        tl_cell_int(forecast->leaf)};
 
         tl_db_put(records->db,
                   "INSERT INTO cash_forecast VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT"
                   " (made_on, currency, week) DO UPDATE SET received_minor ="
                   " excluded.received_minor",
-                  cells, TL_COUNT(cells));
+                  TL_VALUES(forecast->made_on, forecast->currency, w, forecast->scaled,
+                            forecast->debts, forecast->open_minor, amount->expected_minor,
+                            amount->low_minor, amount->high_minor,
+                            w < forecast->ended_weeks ? tl_cell_int(forecast->received_minor[w])
+                                                      : tl_cell_text(NULL),
+                            forecast->leaf));
     }
 }
 
 /* ---- the last refresh ---- */
-
-static bool take_inputs(void *out, const struct tl_db_row *row)
-{
-    const struct tl_cell *cell = row->cell;
-
-    *(struct tl_forecast_inputs *)out = (struct tl_forecast_inputs){
-        (int32_t)cell[1].number, cell[2].number, cell[3].number, cell[4].number,
-        cell[5].number,          cell[6].number, cell[7].number, cell[8].number};
-    return false;
-}
 
 struct tl_forecast_inputs tl_forecast_inputs_read(struct tl_records *records)
 {
     struct tl_forecast_inputs inputs = {.day = TL_DATE_NONE};
 
     if (exist(records))
-        tl_db_few(records->db, "SELECT * FROM forecast_inputs", NULL, 0,
-                  &(struct tl_db_visitor){take_inputs, &inputs});
+        TL_FIRST_ROW (row, records->db, "SELECT * FROM forecast_inputs", NULL, 0) {
+            const struct tl_cell *cell = row->cell;
+
+            inputs = (struct tl_forecast_inputs){
+                (int32_t)cell[1].number, cell[2].number, cell[3].number, cell[4].number,
+                cell[5].number,          cell[6].number, cell[7].number, cell[8].number};
+        }
     return inputs;
 }
 
 void tl_forecast_inputs_put(struct tl_records *records, const struct tl_forecast_inputs *inputs)
 {
-    const struct tl_cell cells[] = {
-        tl_cell_int(inputs->day),       tl_cell_int(inputs->at_s),
-        tl_cell_int(inputs->labels),    tl_cell_int(inputs->past_revision),
-        tl_cell_int(inputs->debts),     tl_cell_int(inputs->past),
-        tl_cell_int(inputs->estimated), tl_cell_int(inputs->excluded)};
-
     tl_db_put(records->db, "DELETE FROM forecast_inputs", NULL, 0);
-    tl_db_put(records->db, "INSERT INTO forecast_inputs VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)", cells,
-              TL_COUNT(cells));
+    tl_db_put(records->db, "INSERT INTO forecast_inputs VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)",
+              TL_VALUES(inputs->day, inputs->at_s, inputs->labels, inputs->past_revision,
+                        inputs->debts, inputs->past, inputs->estimated, inputs->excluded));
 }

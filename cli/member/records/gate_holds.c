@@ -80,10 +80,6 @@ void tl_stored_hold_put(struct tl_records *records, const struct tl_stored_hold 
 {
     char hex[HEX_TEXT];
     char words[TL_HOLD_TEXT];
-    const struct tl_cell cells[] = {tl_cell_text(tl_causes[hold->cause].code),
-                                    debt_cell(hex, hold->debt),
-                                    tl_cell_text(hold->subject != NULL ? hold->subject : ""),
-                                    words_cell(words, hold->text), tl_cell_int(tl_now_s())};
 
     tl_db_put(records->db,
               "INSERT INTO gate_hold VALUES (?, ?, ?, ?, ?) ON CONFLICT (cause, case_id, subject)"
@@ -91,7 +87,9 @@ void tl_stored_hold_put(struct tl_records *records, const struct tl_stored_hold 
               "excluded.since_s THEN"
               " excluded.since_s ELSE gate_hold.since_s END WHERE gate_hold.words <> "
               "excluded.words OR gate_hold.since_s > excluded.since_s",
-              cells, 5);
+              TL_VALUES(tl_causes[hold->cause].code, debt_cell(hex, hold->debt),
+                        hold->subject != NULL ? hold->subject : "", words_cell(words, hold->text),
+                        tl_now_s()));
 }
 
 void tl_stored_hold_end(struct tl_records *records, enum tl_cause cause, const struct tl_id *debt,
@@ -113,74 +111,68 @@ void tl_stored_hold_end(struct tl_records *records, enum tl_cause cause, const s
 
 void tl_stored_holds_end(struct tl_records *records, enum tl_cause cause, const char *subject)
 {
-    const struct tl_cell cells[] = {tl_cell_text(tl_causes[cause].code), tl_cell_text(subject)};
-
     if (tl_gate_holds_exist(records))
-        tl_db_put(records->db, "DELETE FROM gate_hold WHERE cause = ? AND subject = ?", cells, 2);
+        tl_db_put(records->db, "DELETE FROM gate_hold WHERE cause = ? AND subject = ?",
+                  TL_VALUES(tl_causes[cause].code, subject));
 }
 
 #define HOLDS "SELECT cause, case_id, subject, words, since_s FROM gate_hold WHERE "
-enum { CODE, DEBT, SUBJECT, WORDS, SINCE };
-
-static bool take_hold(void *host, const struct tl_db_row *row)
+static void take_hold(const struct tl_stored_hold_visitor *visitor, const struct tl_db_row *row)
 {
-    const struct tl_stored_hold_visitor *visitor = host;
     char subject[TL_HOLD_TEXT];
     char words[TL_HOLD_TEXT];
     struct tl_id debt;
-    const struct tl_stored_hold hold = {tl_cause_coded(row->cell[CODE].bytes),
-                                        tl_cell_to_case(&debt, &row->cell[DEBT]) ? &debt : NULL,
-                                        subject, words, row->cell[SINCE].number};
+    const struct tl_stored_hold hold = {tl_cause_coded(tl_row_bytes(row, "cause")),
+                                        tl_cell_to_case(&debt, tl_row_cell(row, "case_id")) ? &debt
+                                                                                            : NULL,
+                                        subject, words, tl_row_int(row, "since_s")};
 
-    tl_cell_copy(subject, sizeof subject, &row->cell[SUBJECT]);
-    tl_cell_copy(words, sizeof words, &row->cell[WORDS]);
+    TL_ROW_COPY(subject, row, "subject");
+    TL_ROW_COPY(words, row, "words");
     if (hold.cause != TL_CAUSES)
         visitor->visit(visitor->host, &hold);
-    return true;
 }
 
 void tl_stored_holds_of_cause(struct tl_records *records, enum tl_cause cause,
                               const struct tl_stored_hold_visitor *visitor)
 {
-    const struct tl_cell code = tl_cell_text(tl_causes[cause].code);
     struct tl_stored_hold_visitor own = *visitor;
 
-    tl_db_each(records->db, HOLDS "cause = ? ORDER BY since_s, case_id, subject", &code, 1,
-               &(struct tl_db_visitor){take_hold, &own});
+    TL_EACH_ROW (row, records->db, HOLDS "cause = ? ORDER BY since_s, case_id, subject",
+                 TL_VALUES(tl_causes[cause].code))
+        take_hold(&own, row);
 }
 
 void tl_stored_holds_of_debt(struct tl_records *records, const struct tl_id *debt,
                              const struct tl_stored_hold_visitor *visitor)
 {
     char hex[HEX_TEXT];
-    const struct tl_cell id = debt_cell(hex, debt);
     struct tl_stored_hold_visitor own = *visitor;
 
-    tl_db_few(records->db, HOLDS "case_id = ? ORDER BY since_s, cause, subject", &id, 1,
-              &(struct tl_db_visitor){take_hold, &own});
+    TL_FEW_ROWS (row, records->db, HOLDS "case_id = ? ORDER BY since_s, cause, subject",
+                 TL_VALUES(debt_cell(hex, debt)))
+        take_hold(&own, row);
 }
 
 void tl_hold_override_add(struct tl_records *records, const struct tl_hold_override *leave)
 {
     char hex[HEX_TEXT];
-    const struct tl_cell cells[] = {tl_cell_text(tl_causes[leave->cause].code),
-                                    debt_cell(hex, leave->debt), tl_cell_int(leave->until_on),
-                                    tl_cell_text(leave->by), tl_cell_int(tl_now_s())};
 
     tl_db_put(records->db,
               "INSERT INTO gate_override VALUES ((SELECT coalesce(max(number), 0) + 1 FROM"
               " gate_override), ?, ?, ?, ?, ?)",
-              cells, 5);
+              TL_VALUES(tl_causes[leave->cause].code, debt_cell(hex, leave->debt), leave->until_on,
+                        leave->by, tl_now_s()));
 }
 
 int32_t tl_hold_override_until(struct tl_records *records, enum tl_cause cause,
                                const struct tl_id *debt)
 {
     char hex[HEX_TEXT];
-    const struct tl_cell cells[] = {tl_cell_text(tl_causes[cause].code), debt_cell(hex, debt)};
 
     return (int32_t)tl_db_number(records->db,
                                  "SELECT until_on FROM gate_override WHERE cause = ? AND case_id IN"
                                  " (?, '') ORDER BY number DESC LIMIT 1",
-                                 cells, 2, TL_DATE_NONE);
+                                 TL_VALUES(tl_causes[cause].code, debt_cell(hex, debt)),
+                                 TL_DATE_NONE);
 }

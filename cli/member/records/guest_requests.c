@@ -32,39 +32,33 @@ static enum tl_status put(struct tl_records *records, const char *sql, const str
 enum tl_status tl_guest_request_keep(struct tl_records *records,
                                      const struct tl_guest_request *request, struct tl_why *why)
 {
-    const struct tl_cell cells[] = {
-        tl_cell_text(request->id),       tl_cell_int(request->guest),
-        tl_cell_text(request->case_id),  tl_cell_int(request->placement),
-        tl_cell_text(request->kind),     tl_cell_int(request->amount_minor),
-        tl_cell_text(request->until_on), tl_cell_text(request->venue),
-        tl_cell_text(request->asked_on), tl_cell_int(request->guest),
-        tl_cell_text(request->firm)};
-
     return put(records,
                "INSERT INTO guest_request VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, (SELECT count(*) FROM"
                " guest_request WHERE guest = ?), ?) ON CONFLICT DO NOTHING",
-               cells, TL_COUNT(cells), why);
+               TL_VALUES(request->id, request->guest, request->case_id, request->placement,
+                         request->kind, request->amount_minor, request->until_on, request->venue,
+                         request->asked_on, request->guest, request->firm),
+               why);
 }
 
 enum tl_status tl_guest_answer_keep(struct tl_records *records, const char *id, bool approved,
                                     const char *on, struct tl_why *why)
 {
     return put(records, "INSERT INTO guest_answer VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
-               (const struct tl_cell[]){tl_cell_text(id), tl_cell_int(approved), tl_cell_text(on)},
-               3, why);
+               TL_VALUES(id, approved, on), why);
 }
 
 enum tl_status tl_guest_answer_seen(struct tl_records *records, const char *id, struct tl_why *why)
 {
     return put(records, "INSERT INTO guest_answer_seen VALUES (?) ON CONFLICT DO NOTHING",
-               (const struct tl_cell[]){tl_cell_text(id)}, 1, why);
+               TL_VALUES(id), why);
 }
 
 bool tl_guest_answer_is_seen(struct tl_records *records, const char *id)
 {
     return tl_db_has(records->db, "guest_answer_seen") &&
-           tl_db_number(records->db, "SELECT 1 FROM guest_answer_seen WHERE id = ?",
-                        (const struct tl_cell[]){tl_cell_text(id)}, 1, 0) != 0;
+           tl_db_number(records->db, "SELECT 1 FROM guest_answer_seen WHERE id = ?", TL_VALUES(id),
+                        0) != 0;
 }
 
 #define REQUESTS(WHERE)                                                                            \
@@ -90,7 +84,7 @@ enum tl_status tl_guest_checkpoint_keep(struct tl_records *records, uint32_t gue
                                         struct tl_why *why)
 {
     return put(records, "INSERT INTO guest_checkpoint VALUES (?, ?) ON CONFLICT DO NOTHING",
-               (const struct tl_cell[]){tl_cell_int(guest), tl_cell_int((int64_t)size)}, 2, why);
+               TL_VALUES(guest, (int64_t)size), why);
 }
 
 struct tl_json *tl_guest_checkpoint_rows(struct tl_records *records, uint32_t guest, uint32_t count)
@@ -99,5 +93,5 @@ struct tl_json *tl_guest_checkpoint_rows(struct tl_records *records, uint32_t gu
         return tl_json_array();
     return tl_db_json_rows(
         records->db, "SELECT size FROM guest_checkpoint WHERE guest = ? ORDER BY size DESC LIMIT ?",
-        (const struct tl_cell[]){tl_cell_int(guest), tl_cell_int(count)}, 2);
+        TL_VALUES(guest, count));
 }

@@ -58,9 +58,8 @@ static struct tl_guest_row_terms terms_of(const struct tl_cell *cell)
                                        (uint8_t)cell[4].number};
 }
 
-static bool take_row(void *host, const struct tl_db_row *from)
+static bool take_row(const struct tl_guest_row_visitor *visitor, const struct tl_db_row *from)
 {
-    const struct tl_guest_row_visitor *visitor = host;
     const struct tl_cell *cell = from->cell;
     struct tl_guest_row row = {.number = (uint32_t)cell[NUMBER].number,
                                .state = (uint64_t)cell[STATE].number < TL_GUEST_ENDED
@@ -88,7 +87,9 @@ static void each(struct tl_records *records, const char *rest, const struct tl_c
     if (!tl_db_has(records->db, "guest"))
         return;
     TL_FORMAT(sql, SELECT, tl_db_has(records->db, "guest_policy") ? POLICY_OF : "''", rest);
-    tl_db_each(records->db, sql, cell, cell != NULL, &(struct tl_db_visitor){take_row, &visitor});
+    TL_EACH_ROW (from, records->db, sql, cell, cell != NULL)
+        if (!take_row(&visitor, from))
+            break;
 }
 
 static bool keep_first(void *out, const struct tl_guest_row *row)
@@ -180,5 +181,5 @@ void tl_guest_row_put(struct tl_records *records, const struct tl_guest_row *row
     tl_db_put(records->db, "DELETE FROM guest_policy WHERE number = ?", cells, 1);
     if (row->policy[0] != '\0')
         tl_db_put(records->db, "INSERT INTO guest_policy VALUES (?, ?)",
-                  (const struct tl_cell[]){cells[NUMBER], tl_cell_text(row->policy)}, 2);
+                  TL_VALUES(cells[NUMBER], row->policy));
 }

@@ -53,15 +53,13 @@ void tl_item_drop(struct tl_records *records, struct tl_item_name name)
 {
     const struct cursor c = cursor_of(records, name);
 
-    tl_db_put(records->db, "DELETE FROM item WHERE name = ?",
-              (const struct tl_cell[]){tl_cell_text(c.name.text)}, 1);
+    tl_db_put(records->db, "DELETE FROM item WHERE name = ?", TL_VALUES(c.name.text));
 }
 
 void tl_items_expire(struct tl_records *records)
 {
     if (tl_db_has(records->db, TL_ITEMS_TABLE))
-        tl_db_put(records->db, "DELETE FROM item WHERE ends_s <= ?",
-                  (const struct tl_cell[]){tl_cell_int(tl_now_s())}, 1);
+        tl_db_put(records->db, "DELETE FROM item WHERE ends_s <= ?", TL_VALUES(tl_now_s()));
 }
 
 void tl_items_erase(struct tl_records *records)
@@ -87,11 +85,9 @@ static void piece_put(struct cursor *c, struct tl_bytes plain)
     char label[LABEL_TEXT];
 
     tl_vault_encrypt(&sealed, &c->records->key, label_of(label, c), plain);
-    (void)tl_db_run(c->records->db, "INSERT INTO item VALUES (?, ?, ?, ?)",
-                    (const struct tl_cell[]){tl_cell_text(c->name.text), tl_cell_int(c->piece),
-                                             tl_cell_int(c->ends_s),
-                                             tl_cell_blob(tl_buf_bytes(&sealed))},
-                    4);
+    (void)tl_db_run(
+        c->records->db, "INSERT INTO item VALUES (?, ?, ?, ?)",
+        TL_VALUES(c->name.text, c->piece, c->ends_s, tl_cell_blob(tl_buf_bytes(&sealed))));
     c->piece++;
     c->whole = plain.len < PIECE_BYTES;
     tl_mem_free(sealed.ptr);
@@ -135,25 +131,6 @@ void tl_item_put_file(struct tl_records *records, struct tl_item_name name, int 
 
 /* ---- reading ---- */
 
-/* ends_s, sealed */
-static bool piece_take(void *host, const struct tl_db_row *row)
-{
-    struct cursor *c = host;
-    const struct tl_bytes sealed = row->cell[1].bytes;
-    struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
-    char label[LABEL_TEXT];
-
-    c->ends_s = c->piece == 0 ? row->cell[0].number : c->ends_s;
-    if (tl_vault_decrypt(&plain, &c->records->key, label_of(label, c), sealed) != TL_OK)
-        tl_db_fail(c->records->db, TL_ERR_STORE, "another server's data has changed; try again");
-    else if (fwrite(plain.ptr, 1, plain.len, c->to) != plain.len)
-        tl_db_fail(c->records->db, TL_ERR_IO, "cannot write another server's data");
-    c->found = true;
-    c->whole = plain.len < PIECE_BYTES;
-    tl_mem_free(plain.ptr);
-    return false;
-}
-
 bool tl_item_get_file(struct tl_records *records, struct tl_item_name name, FILE *to)
 {
     struct cursor c = cursor_of(records, name);
@@ -162,11 +139,23 @@ bool tl_item_get_file(struct tl_records *records, struct tl_item_name name, FILE
     c.to = to;
     do {
         c.found = false;
-        tl_db_few(records->db,
-                  "SELECT ends_s, sealed FROM item WHERE name = ? AND piece = ? AND ends_s > ?",
-                  (const struct tl_cell[]){tl_cell_text(c.name.text), tl_cell_int(c.piece),
-                                           tl_cell_int(now_s)},
-                  3, &(struct tl_db_visitor){piece_take, &c});
+        TL_FIRST_ROW (row, records->db,
+                      "SELECT ends_s, sealed FROM item WHERE name = ? AND piece = ? AND ends_s > ?",
+                      TL_VALUES(c.name.text, c.piece, now_s)) {
+            const struct tl_bytes sealed = tl_row_bytes(row, "sealed");
+            struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
+            char label[LABEL_TEXT];
+
+            c.ends_s = c.piece == 0 ? tl_row_int(row, "ends_s") : c.ends_s;
+            if (tl_vault_decrypt(&plain, &c.records->key, label_of(label, &c), sealed) != TL_OK)
+                tl_db_fail(c.records->db, TL_ERR_STORE,
+                           "another server's data has changed; try again");
+            else if (fwrite(plain.ptr, 1, plain.len, c.to) != plain.len)
+                tl_db_fail(c.records->db, TL_ERR_IO, "cannot write another server's data");
+            c.found = true;
+            c.whole = plain.len < PIECE_BYTES;
+            tl_mem_free(plain.ptr);
+        }
         c.piece++;
     } while (c.found && !c.whole);
     return c.found && tl_db_status(records->db, NULL) == TL_OK && fflush(to) == 0;

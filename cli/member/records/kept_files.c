@@ -77,7 +77,7 @@ static void term_put(const struct keeping *k, const struct tl_alias *term)
 {
     if (term->text[0] != '\0')
         tl_db_put(k->records->db, "INSERT INTO kept_term VALUES (?, ?) ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){tl_cell_text(term->text), tl_cell_text(k->hex)}, 2);
+                  TL_VALUES(term->text, k->hex));
 }
 
 static void terms_put(const struct keeping *k, const char *name, const char *value)
@@ -95,12 +95,6 @@ static void terms_put(const struct keeping *k, const char *name, const char *val
         return;
     for (size_t i = 0; i < WORDS_MAX && next_term(k->records, &rest, &term); i++)
         term_put(k, &term);
-}
-
-static bool take_id(void *host, const struct tl_db_row *row)
-{
-    tl_json_add(host, tl_json_text(row->cell[0].bytes));
-    return true;
 }
 
 struct tl_json *tl_kept_find(struct tl_records *records, const char *text)
@@ -123,11 +117,12 @@ struct tl_json *tl_kept_find(struct tl_records *records, const char *text)
     for (size_t i = 0; i < WORDS_MAX; i++)
         cells[2u + i] = tl_cell_text(i < words ? word[i].text : "");
     cells[WORDS_MAX + 2u] = tl_cell_int((int64_t)words);
-    tl_db_each(records->db,
-               "SELECT case_id FROM kept_term WHERE term IN (?, ?) UNION SELECT case_id FROM"
-               " kept_term WHERE term IN (?, ?, ?, ?, ?, ?, ?, ?) AND case_id IN (SELECT case_id"
-               " FROM kept_review) GROUP BY case_id HAVING count(*) = ? LIMIT 200",
-               cells, WORDS_MAX + 3u, &(struct tl_db_visitor){take_id, ids});
+    TL_EACH_ROW (row, records->db,
+                 "SELECT case_id FROM kept_term WHERE term IN (?, ?) UNION SELECT case_id FROM"
+                 " kept_term WHERE term IN (?, ?, ?, ?, ?, ?, ?, ?) AND case_id IN (SELECT case_id"
+                 " FROM kept_review) GROUP BY case_id HAVING count(*) = ? LIMIT 200",
+                 cells, WORDS_MAX + 3u)
+        tl_json_add(ids, tl_json_text(tl_row_bytes(row, "case_id")));
     return ids;
 }
 
@@ -148,9 +143,7 @@ static void item_put(const struct keeping *k, enum tl_kept_kind kind, const char
 
     tl_db_put(k->records->db,
               "INSERT INTO kept_item VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-              (const struct tl_cell[]){tl_cell_text(k->hex), tl_cell_int(kind), tl_cell_text(mark),
-                                       tl_cell_int(k->version), tl_cell_blob(sealed), content},
-              6);
+              TL_VALUES(k->hex, kind, mark, k->version, tl_cell_blob(sealed), content));
     tl_mem_free((void *)(uintptr_t)sealed.ptr);
 }
 
@@ -210,9 +203,7 @@ bool tl_kept_person_has(struct tl_records *records, const struct tl_id *id, uint
 {
     return tl_db_number(records->db,
                         "SELECT 1 FROM kept_item WHERE case_id = ? AND kind = ? AND version >= ?",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id)),
-                                                 tl_cell_int(TL_KEPT_PERSON), tl_cell_int(version)},
-                        3, 0) == 1;
+                        TL_VALUES(TL_ID_TEXT(id), TL_KEPT_PERSON, version), 0) == 1;
 }
 
 struct opening {
@@ -224,33 +215,27 @@ struct opening {
     struct tl_bytes content;
 };
 
-/* mark, version, sealed */
-static bool take_item(void *host, const struct tl_db_row *row)
-{
-    const struct opening *o = host;
-    struct tl_json *item = tl_json_object();
-    char label[LABEL_TEXT];
-    char mark[MARK_TEXT];
-
-    tl_cell_copy(mark, sizeof mark, &row->cell[0]);
-    tl_json_set_str(item, "mark", mark);
-    tl_json_set_int(item, "version", row->cell[1].number);
-    tl_json_set(item, "value",
-                tl_sealed_open(o->records, label_of(label, o->hex, mark, o->kind), &row->cell[2]));
-    tl_json_add(o->items, item);
-    return true;
-}
-
 struct tl_json *tl_kept_items(struct tl_records *records, const struct tl_id *id,
                               enum tl_kept_kind kind)
 {
     struct opening o = {.records = records, .kind = (int)kind, .items = tl_json_array()};
 
-    tl_db_each(records->db,
-               "SELECT mark, version, sealed FROM kept_item WHERE case_id = ? AND kind = ?"
-               " ORDER BY version DESC, mark",
-               (const struct tl_cell[]){tl_cell_case(o.hex, id), tl_cell_int(kind)}, 2,
-               &(struct tl_db_visitor){take_item, &o});
+    TL_EACH_ROW (row, records->db,
+                 "SELECT mark, version, sealed FROM kept_item WHERE case_id = ? AND kind = ?"
+                 " ORDER BY version DESC, mark",
+                 TL_VALUES(tl_cell_case(o.hex, id), kind)) {
+        struct tl_json *item = tl_json_object();
+        char label[LABEL_TEXT];
+        char mark[MARK_TEXT];
+
+        TL_ROW_COPY(mark, row, "mark");
+        tl_json_set_str(item, "mark", mark);
+        tl_json_set_int(item, "version", tl_row_int(row, "version"));
+        tl_json_set(item, "value",
+                    tl_sealed_open(o.records, label_of(label, o.hex, mark, o.kind),
+                                   tl_row_cell(row, "sealed")));
+        tl_json_add(o.items, item);
+    }
     return o.items;
 }
 
@@ -284,10 +269,9 @@ void tl_kept_document_put(struct tl_records *records, const struct tl_id *id,
     tl_mem_free(sealed.ptr);
 }
 
-static bool take_content(void *host, const struct tl_db_row *row)
+static void take_content(struct opening *o, const struct tl_db_row *row)
 {
-    struct opening *o = host;
-    const struct tl_bytes sealed = row->cell[0].bytes;
+    const struct tl_bytes sealed = tl_row_bytes(row, "content");
     struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
     char label[LABEL_TEXT];
 
@@ -295,11 +279,10 @@ static bool take_content(void *host, const struct tl_db_row *row)
                          tl_bytes_str(label_of(label, o->hex, o->mark, CONTENT)),
                          sealed) == TL_OK) {
         o->content = (struct tl_bytes){plain.ptr, plain.len};
-        return false;
+        return;
     }
     tl_db_fail(o->records->db, TL_ERR_CORRUPT, "a document in the records is damaged");
     tl_mem_free(plain.ptr);
-    return false;
 }
 
 bool tl_kept_document_get(struct tl_records *records, const struct tl_id *id,
@@ -307,11 +290,10 @@ bool tl_kept_document_get(struct tl_records *records, const struct tl_id *id,
 {
     struct opening o = {.records = records, .mark = commitment};
 
-    tl_db_few(records->db,
-              "SELECT content FROM kept_item WHERE case_id = ? AND kind = ? AND mark = ?",
-              (const struct tl_cell[]){tl_cell_case(o.hex, id), tl_cell_int(TL_KEPT_DOCUMENT),
-                                       tl_cell_text(commitment)},
-              3, &(struct tl_db_visitor){take_content, &o});
+    TL_FIRST_ROW (row, records->db,
+                  "SELECT content FROM kept_item WHERE case_id = ? AND kind = ? AND mark = ?",
+                  TL_VALUES(tl_cell_case(o.hex, id), TL_KEPT_DOCUMENT, commitment))
+        take_content(&o, row);
     *out = o.content;
     return out->ptr != NULL;
 }
@@ -320,9 +302,7 @@ void tl_kept_document_drop(struct tl_records *records, const struct tl_id *id,
                            const char *commitment)
 {
     tl_db_put(records->db, "DELETE FROM kept_item WHERE case_id = ? AND kind = ? AND mark = ?",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id)), tl_cell_int(TL_KEPT_DOCUMENT),
-                                       tl_cell_text(commitment)},
-              3);
+              TL_VALUES(TL_ID_TEXT(id), TL_KEPT_DOCUMENT, commitment));
 }
 
 /* ---- reviews ---- */
@@ -340,21 +320,11 @@ static bool take_review(void *host, const struct tl_db_row *row)
     return tl_cell_to_case(&review->case_id, &row->cell[0]);
 }
 
-static bool add_review(void *host, const struct tl_db_row *row)
-{
-    struct tl_kept_reviews *all = host;
-
-    all->count += take_review(&all->item[all->count], row);
-    return all->count < TL_KEPT_REVIEWS_A_PAGE;
-}
-
 bool tl_kept_review_of(struct tl_records *records, const struct tl_id *id,
                        struct tl_kept_review *out)
 {
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-
     *out = (struct tl_kept_review){.case_id = *id, .after_leaf = UINT64_MAX};
-    tl_db_few(records->db, REVIEWS "case_id = ?", &cell, 1,
+    tl_db_few(records->db, REVIEWS "case_id = ?", TL_VALUES(TL_ID_TEXT(id)),
               &(struct tl_db_visitor){take_review, out});
     return out->after_leaf != UINT64_MAX;
 }
@@ -365,48 +335,46 @@ void tl_kept_review_put(struct tl_records *records, const struct tl_kept_review 
               "INSERT INTO kept_review VALUES (?, ?, ?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET"
               " after_leaf = excluded.after_leaf, due_day = excluded.due_day,"
               " erasure = excluded.erasure, confirmed = excluded.confirmed",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&review->case_id)),
-                                       tl_cell_int((int64_t)review->after_leaf),
-                                       tl_cell_int(review->due_on), tl_cell_int(review->erasure),
-                                       tl_cell_int(review->confirmed)},
-              5);
+              TL_VALUES(TL_ID_TEXT(&review->case_id), (int64_t)review->after_leaf, review->due_on,
+                        review->erasure, review->confirmed));
 }
 
 void tl_kept_review_drop(struct tl_records *records, const struct tl_id *id)
 {
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-
-    tl_db_put(records->db, "DELETE FROM kept_review WHERE case_id = ?", &cell, 1);
+    tl_db_put(records->db, "DELETE FROM kept_review WHERE case_id = ?", TL_VALUES(TL_ID_TEXT(id)));
 }
 
 void tl_kept_reviews_due(struct tl_records *records, int32_t today, uint64_t next,
                          struct tl_kept_reviews *out)
 {
     out->count = 0;
-    tl_db_few(records->db,
-              REVIEWS "erasure IN (0, 1) AND due_day <= ? AND after_leaf < ? LIMIT 256",
-              (const struct tl_cell[]){tl_cell_int(today), tl_cell_int((int64_t)next)}, 2,
-              &(struct tl_db_visitor){add_review, out});
+    TL_FEW_ROWS (row, records->db,
+                 REVIEWS "erasure IN (0, 1) AND due_day <= ? AND after_leaf < ? LIMIT 256",
+                 TL_VALUES(today, (int64_t)next)) {
+        out->count += take_review(&out->item[out->count], row);
+        if (out->count >= TL_KEPT_REVIEWS_A_PAGE)
+            break;
+    }
 }
 
 bool tl_kept_review_is_due(struct tl_records *records, int32_t today)
 {
-    const struct tl_cell day = tl_cell_int(today);
-
     return tl_kept_exist(records) &&
            tl_db_number(records->db,
                         "SELECT 1 FROM kept_review WHERE erasure IN (0, 1, 2) AND due_day <= ? AND"
                         " (erasure <> 2 OR confirmed <> 0) LIMIT 1",
-                        &day, 1, 0) == 1;
+                        TL_VALUES(today), 0) == 1;
 }
 
 void tl_kept_reviews_to_attest(struct tl_records *records, int32_t today,
                                struct tl_kept_reviews *out)
 {
-    const struct tl_cell day = tl_cell_int(today);
-
     out->count = 0;
-    tl_db_few(records->db,
-              REVIEWS "erasure IN (1, 2) AND due_day <= ? AND confirmed <> 0 LIMIT 256", &day, 1,
-              &(struct tl_db_visitor){add_review, out});
+    TL_FEW_ROWS (row, records->db,
+                 REVIEWS "erasure IN (1, 2) AND due_day <= ? AND confirmed <> 0 LIMIT 256",
+                 TL_VALUES(today)) {
+        out->count += take_review(&out->item[out->count], row);
+        if (out->count >= TL_KEPT_REVIEWS_A_PAGE)
+            break;
+    }
 }

@@ -22,19 +22,19 @@ struct loading {
     struct tl_db *db;
 };
 
-static bool take_pair(void *host, const struct tl_db_row *row)
+static bool take_pair(const struct loading *l, const struct tl_db_row *row)
 {
-    const struct loading *l = host;
     struct tl_label_index *index = l->index;
     struct tl_id id;
 
-    if (row->cell[0].bytes.len < sizeof(uint64_t) || !tl_cell_to_case(&id, &row->cell[1])) {
+    if (tl_row_bytes(row, "mark").len < sizeof(uint64_t) ||
+        !tl_cell_to_case(&id, tl_row_cell(row, "case_id"))) {
         tl_db_fail(l->db, TL_ERR_CORRUPT, "an account number in the records is damaged");
         return false;
     }
     index->pair = tl_mem_grow(index->pair, &index->cap, index->count + 1u, sizeof *index->pair);
     index->pair[index->count++] =
-        (struct tl_label_pair){tl_get_u64be(row->cell[0].bytes.ptr), tl_get_u64be(id.b)};
+        (struct tl_label_pair){tl_get_u64be(tl_row_bytes(row, "mark").ptr), tl_get_u64be(id.b)};
     return true;
 }
 
@@ -48,8 +48,9 @@ static int by_mark(const void *left, const void *right)
 
 static void load(struct tl_label_index *index, struct tl_db *db)
 {
-    tl_db_each(db, "SELECT mark, case_id FROM label WHERE mark IS NOT NULL", NULL, 0,
-               &(struct tl_db_visitor){take_pair, &(struct loading){index, db}});
+    TL_EACH_ROW (row, db, "SELECT mark, case_id FROM label WHERE mark IS NOT NULL", NULL, 0)
+        if (!take_pair(&(struct loading){index, db}, row))
+            break;
     if (index->count > 1)
         qsort(index->pair, index->count, sizeof *index->pair, by_mark);
     index->loaded = tl_db_status(db, NULL) == TL_OK;
@@ -104,22 +105,18 @@ void tl_label_index_free(struct tl_label_index *index)
 
 /* ---- cases ---- */
 
-static bool take_id(void *host, const struct tl_db_row *row)
-{
-    struct tl_labeled *labeled = host;
-
-    labeled->count += tl_cell_to_case(&labeled->id[labeled->count], &row->cell[0]);
-    return labeled->count < labeled->cap;
-}
-
 /* In pages of their own: after freeing so large a block, the C library keeps more for reuse. */
 static void load_ids(struct tl_labeled *labeled, struct tl_db *db)
 {
     labeled->cap = labeled->lookups.labels + 1u;
     labeled->id = tl_pages_new(labeled->cap * sizeof *labeled->id);
     if (labeled->id != NULL)
-        tl_db_each(db, "SELECT case_id FROM label ORDER BY case_id", NULL, 0,
-                   &(struct tl_db_visitor){take_id, labeled});
+        TL_EACH_ROW (row, db, "SELECT case_id FROM label ORDER BY case_id", NULL, 0) {
+            labeled->count +=
+                tl_cell_to_case(&labeled->id[labeled->count], tl_row_cell(row, "case_id"));
+            if (labeled->count >= labeled->cap)
+                break;
+        }
 }
 
 /* The records are asked about any id that is not found, so a server's collation cannot mislead. */

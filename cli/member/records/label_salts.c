@@ -23,7 +23,7 @@ void tl_label_salts_put(struct tl_records *records, int64_t place, const struct 
         tl_db_put(records->db,
                   "INSERT INTO label_salts VALUES (1, ?, ?) ON CONFLICT (id) DO UPDATE SET place ="
                   " excluded.place, sealed = excluded.sealed",
-                  (const struct tl_cell[]){tl_cell_int(place), tl_cell_blob(sealed)}, 2);
+                  TL_VALUES(place, tl_cell_blob(sealed)));
         (void)!tl_records_commit(records->db, &(struct tl_why){0});
     }
     tl_mem_free((void *)sealed.ptr);
@@ -37,28 +37,15 @@ int64_t tl_label_salts_place(struct tl_records *records)
                : 0;
 }
 
-struct reading {
-    struct tl_records *records;
-    struct tl_json *tree;
-};
-
-static bool take(void *host, const struct tl_db_row *row)
-{
-    struct reading *r = host;
-
-    r->tree = tl_sealed_open(r->records, SEALED_FOR, &row->cell[0]);
-    return false;
-}
-
 struct tl_json *tl_label_salts_get(struct tl_records *records, int64_t place)
 {
-    const struct tl_cell cell = tl_cell_int(place);
-    struct reading r = {records, NULL};
+    struct tl_json *tree = NULL;
     struct tl_json *salts;
 
-    tl_db_few(records->db, "SELECT sealed FROM label_salts WHERE place >= ?", &cell, 1,
-              &(struct tl_db_visitor){take, &r});
-    salts = tl_json_keep(tl_json_get(r.tree, "salts"));
-    tl_json_free(r.tree);
+    TL_FIRST_ROW (row, records->db, "SELECT sealed FROM label_salts WHERE place >= ?",
+                  TL_VALUES(place))
+        tree = tl_sealed_open(records, SEALED_FOR, tl_row_cell(row, "sealed"));
+    salts = tl_json_keep(tl_json_get(tree, "salts"));
+    tl_json_free(tree);
     return salts;
 }

@@ -69,22 +69,21 @@ static bool unseal(struct tl_label *label, struct tl_buf *plain, const struct tl
     return true;
 }
 
-static bool take(void *host, const struct tl_db_row *row)
+static bool take(const struct reading *r, const struct tl_db_row *row)
 {
-    const struct reading *r = host;
     uint8_t memory[PLAIN_BYTES + TL_VAULT_OVERHEAD];
     struct tl_buf plain = tl_buf(memory, sizeof memory);
-    struct tl_label label = {.source = row->cell[2].bytes,
-                             .learned = row->cell[3].number != 0,
-                             .shared = row->cell[4].number != 0,
-                             .erased = row->cell[1].kind == TL_CELL_NONE,
-                             .version = (uint32_t)row->cell[5].number,
-                             .claim = row->cell[6].number,
-                             .place = row->cell[7].number};
+    struct tl_label label = {.source = tl_row_bytes(row, "source"),
+                             .learned = tl_row_int(row, "learned") != 0,
+                             .shared = tl_row_int(row, "shared") != 0,
+                             .erased = tl_row_cell(row, "sealed")->kind == TL_CELL_NONE,
+                             .version = (uint32_t)tl_row_int(row, "version"),
+                             .claim = tl_row_int(row, "claim"),
+                             .place = tl_row_int(row, "place")};
     bool more = false;
 
-    if (tl_cell_to_case(&label.case_id, &row->cell[0]) &&
-        (label.erased || unseal(&label, &plain, r->records, row->cell[1].bytes)))
+    if (tl_cell_to_case(&label.case_id, tl_row_cell(row, "case_id")) &&
+        (label.erased || unseal(&label, &plain, r->records, tl_row_bytes(row, "sealed"))))
         more = r->visitor->visit(r->visitor->host, &label);
     else
         tl_db_fail(r->records->db, TL_ERR_CORRUPT, "an account number in the records is damaged");
@@ -95,10 +94,9 @@ static bool take(void *host, const struct tl_db_row *row)
 void tl_label_of(struct tl_records *records, const struct tl_id *id,
                  const struct tl_label_visitor *visitor)
 {
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-
-    tl_db_few(records->db, SELECT "case_id = ?", &cell, 1,
-              &(struct tl_db_visitor){take, &(struct reading){records, visitor}});
+    TL_FEW_ROWS (row, records->db, SELECT "case_id = ?", TL_VALUES(TL_ID_TEXT(id)))
+        if (!take(&(struct reading){records, visitor}, row))
+            break;
 }
 
 static bool take_erased(void *host, const struct tl_label *label)
@@ -119,19 +117,19 @@ void tl_labels_numbered(struct tl_records *records, struct tl_bytes number,
                         const struct tl_label_visitor *visitor)
 {
     struct tl_hash mark;
-    const struct tl_cell cell = tl_label_mark(&mark, records, number);
 
-    tl_db_few(records->db, SELECT "mark = ? ORDER BY case_id", &cell, 1,
-              &(struct tl_db_visitor){take, &(struct reading){records, visitor}});
+    TL_FEW_ROWS (row, records->db, SELECT "mark = ? ORDER BY case_id",
+                 TL_VALUES(tl_label_mark(&mark, records, number)))
+        if (!take(&(struct reading){records, visitor}, row))
+            break;
 }
 
 void tl_labels_after(struct tl_records *records, int64_t place,
                      const struct tl_label_visitor *visitor)
 {
-    const struct tl_cell cell = tl_cell_int(place);
-
-    tl_db_each(records->db, SELECT "place > ? ORDER BY place", &cell, 1,
-               &(struct tl_db_visitor){take, &(struct reading){records, visitor}});
+    TL_EACH_ROW (row, records->db, SELECT "place > ? ORDER BY place", TL_VALUES(place))
+        if (!take(&(struct reading){records, visitor}, row))
+            break;
 }
 
 int64_t tl_labels_last(struct tl_records *records)
@@ -141,9 +139,8 @@ int64_t tl_labels_last(struct tl_records *records)
 
 bool tl_label_is_there(struct tl_records *records, const struct tl_id *id)
 {
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-
-    return tl_db_number(records->db, "SELECT 1 FROM label WHERE case_id = ?", &cell, 1, 0) == 1;
+    return tl_db_number(records->db, "SELECT 1 FROM label WHERE case_id = ?",
+                        TL_VALUES(TL_ID_TEXT(id)), 0) == 1;
 }
 
 bool tl_label_is_claimed(const struct tl_label *label)
@@ -227,17 +224,6 @@ static void store(struct tl_labeling *labeling, const struct draft *d)
 {
     const struct tl_label *label = &d->label;
     struct tl_hash mark;
-    const struct tl_cell cells[] = {
-        tl_cell_text(TL_ID_TEXT(&label->case_id)),
-        label->number.len > 0 ? tl_label_mark(&mark, d->records, label->number)
-                              : tl_cell_text(NULL),
-        tl_cell_blob(tl_buf_bytes(&d->sealed)),
-        label->source.len > 0 ? tl_cell_bytes(label->source) : tl_cell_text(""),
-        tl_cell_int(label->learned),
-        tl_cell_int(label->shared),
-        tl_cell_int(label->version),
-        tl_cell_int(label->claim),
-        tl_cell_int(++labeling->place)};
 
     tl_db_put(d->records->db,
               "INSERT INTO label VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (case_id) DO UPDATE"
@@ -245,7 +231,13 @@ static void store(struct tl_labeling *labeling, const struct draft *d)
               " source = CASE WHEN excluded.source = '' OR excluded.learned + label.learned > 0"
               " THEN label.source ELSE excluded.source END, shared = excluded.shared,"
               " version = excluded.version, place = excluded.place",
-              cells, TL_COUNT(cells));
+              TL_VALUES(TL_ID_TEXT(&label->case_id),
+                        label->number.len > 0 ? tl_label_mark(&mark, d->records, label->number)
+                                              : tl_cell_text(NULL),
+                        tl_cell_blob(tl_buf_bytes(&d->sealed)),
+                        label->source.len > 0 ? tl_cell_bytes(label->source) : tl_cell_text(""),
+                        label->learned, label->shared, label->version, label->claim,
+                        ++labeling->place));
 }
 
 void tl_label_keep_over(struct tl_labeling *labeling, const struct tl_label *label,

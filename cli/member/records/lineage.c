@@ -6,27 +6,21 @@ static const char *const steps[] = {
     "CREATE TABLE lineage_anchor (id TEXT PRIMARY KEY, anchor INTEGER NOT NULL);"};
 static const struct tl_records_part part = {"lineage", steps, TL_COUNT(steps)};
 
-static bool take_lineage(void *host, const struct tl_db_row *row)
-{
-    struct tl_lineage *out = host;
-
-    tl_cell_copy(out->mark.id, sizeof out->mark.id, &row->cell[0]);
-    out->mark.count = (uint64_t)row->cell[1].number;
-    out->anchor = (uint64_t)row->cell[2].number;
-    out->mixed = row->cell[3].number != row->cell[2].number;
-    return false;
-}
-
 struct tl_lineage tl_lineage_read(struct tl_db *db, const char *id)
 {
     struct tl_lineage found = {.anchor = 0};
 
-    tl_db_few(db,
-              "SELECT l.id, l.writes, l.anchor, coalesce(a.anchor, -1) AS in_file FROM lineage l"
-              " LEFT JOIN lineage_anchor a ON a.id = l.id WHERE l.id >= ? AND l.id <= ?"
-              " ORDER BY l.id LIMIT 1",
-              (const struct tl_cell[]){tl_cell_text(id), tl_cell_text(id[0] != '\0' ? id : "g")}, 2,
-              &(struct tl_db_visitor){take_lineage, &found});
+    TL_FIRST_ROW (
+        row, db,
+        "SELECT l.id, l.writes, l.anchor, coalesce(a.anchor, -1) AS in_file FROM lineage l"
+        " LEFT JOIN lineage_anchor a ON a.id = l.id WHERE l.id >= ? AND l.id <= ?"
+        " ORDER BY l.id LIMIT 1",
+        TL_VALUES(id, id[0] != '\0' ? id : "g")) {
+        TL_ROW_COPY(found.mark.id, row, "id");
+        found.mark.count = (uint64_t)tl_row_int(row, "writes");
+        found.anchor = (uint64_t)tl_row_int(row, "anchor");
+        found.mixed = tl_row_int(row, "in_file") != tl_row_int(row, "anchor");
+    }
     return found;
 }
 
@@ -50,10 +44,8 @@ enum tl_status tl_lineage_begin(struct tl_records *records, bool anew, struct tl
     if (anew)
         tl_db_script(db, "DELETE FROM lineage; DELETE FROM lineage_anchor");
     if (tl_db_number(db, "SELECT count(*) FROM lineage", NULL, 0, 0) == 0) {
-        const struct tl_cell cell = tl_cell_text(id);
-
-        tl_db_put(db, "INSERT INTO lineage VALUES (?, 1, 0)", &cell, 1);
-        tl_db_put(db, "INSERT INTO lineage_anchor VALUES (?, 0)", &cell, 1);
+        tl_db_put(db, "INSERT INTO lineage VALUES (?, 1, 0)", TL_VALUES(id));
+        tl_db_put(db, "INSERT INTO lineage_anchor VALUES (?, 0)", TL_VALUES(id));
     }
     return tl_records_commit(db, why);
 }

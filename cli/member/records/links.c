@@ -44,13 +44,12 @@ static bool take_label(void *host, const struct tl_label *label)
     return false;
 }
 
-static bool take_link(void *host, const struct tl_db_row *row)
+static bool take_link(struct following *f, const struct tl_db_row *row)
 {
-    struct following *f = host;
     struct tl_id id;
 
-    f->to_mark = row->cell[1].bytes;
-    if (tl_cell_to_case(&id, &row->cell[0]))
+    f->to_mark = tl_row_bytes(row, "to_mark");
+    if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
         tl_label_of(f->records, &id, &(struct tl_label_visitor){take_label, f});
     return f->found == NULL;
 }
@@ -68,11 +67,12 @@ char *tl_link_of(struct tl_records *records, struct tl_bytes customer, const str
     for (uint32_t i = tl_db_has(records->db, "customer_link") ? 0 : CHAIN_MAX; i < CHAIN_MAX; i++) {
         struct following f = {.records = records};
         struct tl_hash mark;
-        const struct tl_cell cell =
-            mark_of(&mark, records, last != NULL ? tl_bytes_str(last) : customer, id);
 
-        tl_db_few(records->db, "SELECT case_id, to_mark FROM customer_link WHERE mark = ?", &cell,
-                  1, &(struct tl_db_visitor){take_link, &f});
+        TL_FEW_ROWS (
+            row, records->db, "SELECT case_id, to_mark FROM customer_link WHERE mark = ?",
+            TL_VALUES(mark_of(&mark, records, last != NULL ? tl_bytes_str(last) : customer, id)))
+            if (!take_link(&f, row))
+                break;
         if (f.found == NULL)
             break;
         tl_mem_free(last);
@@ -103,7 +103,7 @@ enum tl_status tl_link_set(struct tl_records *records, const struct tl_link_chan
         /* Reporting databases copy the label again. */
         tl_db_put(records->db,
                   "UPDATE label SET place = ? WHERE case_id = ? AND sealed IS NOT NULL",
-                  (struct tl_cell[]){tl_cell_int(++labeling.place), cells[1]}, 2);
+                  TL_VALUES(++labeling.place, cells[1]));
     }
     return tl_records_commit(records->db, why);
 }

@@ -34,43 +34,33 @@ void tl_folder_hold_set(struct tl_records *records, const char *folder, const ch
     tl_db_put(records->db,
               "INSERT INTO folder_hold VALUES (?, ?, ?) ON CONFLICT (folder) DO UPDATE SET"
               " at_s = excluded.at_s, words = excluded.words",
-              (const struct tl_cell[]){tl_cell_text(folder), tl_cell_int(tl_now_s()),
-                                       tl_cell_text(words)},
-              3);
+              TL_VALUES(folder, tl_now_s(), words));
 }
 
 /* A colleague who only reads must not try to write. */
 void tl_folder_hold_end(struct tl_records *records, const char *folder)
 {
-    const struct tl_cell id = tl_cell_text(folder);
-
-    if (exist(records) &&
-        tl_db_number(records->db, "SELECT 1 FROM folder_hold WHERE folder = ?", &id, 1, 0) != 0)
-        tl_db_put(records->db, "DELETE FROM folder_hold WHERE folder = ?", &id, 1);
-}
-
-static bool take_words(void *out, const struct tl_db_row *row)
-{
-    tl_cell_copy(out, TL_WHY_MAX, &row->cell[0]);
-    return false;
+    if (exist(records) && tl_db_number(records->db, "SELECT 1 FROM folder_hold WHERE folder = ?",
+                                       TL_VALUES(folder), 0) != 0)
+        tl_db_put(records->db, "DELETE FROM folder_hold WHERE folder = ?", TL_VALUES(folder));
 }
 
 bool tl_folder_hold_other(struct tl_records *records, const char *folder, char out[TL_WHY_MAX])
 {
     out[0] = '\0';
     if (exist(records))
-        tl_db_few(records->db, "SELECT words FROM folder_hold WHERE folder <> ? ORDER BY folder",
-                  (const struct tl_cell[]){tl_cell_text(folder)}, 1,
-                  &(struct tl_db_visitor){take_words, out});
+        TL_FIRST_ROW (row, records->db,
+                      "SELECT words FROM folder_hold WHERE folder <> ? ORDER BY folder",
+                      TL_VALUES(folder))
+            tl_cell_copy(out, TL_WHY_MAX, tl_row_cell(row, "words"));
     return out[0] != '\0';
 }
 
 void tl_folder_holds_end_silent(struct tl_records *records)
 {
-    const struct tl_cell since = tl_cell_int(tl_now_s() - (int64_t)TL_FOLDER_HOLD_SILENT_MIN * 60);
-
     if (exist(records))
-        tl_db_put(records->db, "DELETE FROM folder_hold WHERE at_s < ?", &since, 1);
+        tl_db_put(records->db, "DELETE FROM folder_hold WHERE at_s < ?",
+                  TL_VALUES(tl_now_s() - (int64_t)TL_FOLDER_HOLD_SILENT_MIN * 60));
 }
 
 void tl_home_routine_set(struct tl_records *records, const struct tl_hash *settings)
@@ -79,27 +69,14 @@ void tl_home_routine_set(struct tl_records *records, const struct tl_hash *setti
     tl_db_put(records->db,
               "INSERT INTO home_routine VALUES (0, ?, ?) ON CONFLICT (id) DO UPDATE SET at_s ="
               " excluded.at_s, settings = excluded.settings",
-              (const struct tl_cell[]){tl_cell_int(tl_now_s()),
-                                       tl_cell_blob(tl_bytes(settings->b, TL_HASH_BYTES))},
-              2);
+              TL_VALUES(tl_now_s(), tl_cell_blob(tl_bytes(settings->b, TL_HASH_BYTES))));
 }
 
 void tl_home_routine_end_silent(struct tl_records *records)
 {
-    const struct tl_cell since = tl_cell_int(tl_now_s() - HOME_SILENT_S);
-
     if (exist(records))
-        tl_db_put(records->db, "DELETE FROM home_routine WHERE at_s < ?", &since, 1);
-}
-
-static bool take_settings(void *host, const struct tl_db_row *row)
-{
-    struct tl_home_routine *home = host;
-
-    home->known = true;
-    if (row->cell[0].bytes.len == TL_HASH_BYTES)
-        (void)memcpy(home->settings.b, row->cell[0].bytes.ptr, TL_HASH_BYTES);
-    return false;
+        tl_db_put(records->db, "DELETE FROM home_routine WHERE at_s < ?",
+                  TL_VALUES(tl_now_s() - HOME_SILENT_S));
 }
 
 struct tl_home_routine tl_home_routine_get(struct tl_records *records)
@@ -107,7 +84,10 @@ struct tl_home_routine tl_home_routine_get(struct tl_records *records)
     struct tl_home_routine home = {.known = false};
 
     if (exist(records))
-        tl_db_few(records->db, "SELECT settings FROM home_routine", NULL, 0,
-                  &(struct tl_db_visitor){take_settings, &home});
+        TL_FIRST_ROW (row, records->db, "SELECT settings FROM home_routine", NULL, 0) {
+            home.known = true;
+            if (tl_row_bytes(row, "settings").len == TL_HASH_BYTES)
+                (void)memcpy(home.settings.b, tl_row_bytes(row, "settings").ptr, TL_HASH_BYTES);
+        }
     return home;
 }

@@ -32,9 +32,7 @@ void tl_message_file_put(struct tl_records *records, const char *owner, size_t p
 
     tl_vault_encrypt(&sealed, &records->key, label_of(label, owner, place), bytes);
     tl_db_put(records->db, "INSERT INTO message_file VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
-              (const struct tl_cell[]){tl_cell_text(owner), tl_cell_int((int64_t)place),
-                                       tl_cell_blob(tl_buf_bytes(&sealed))},
-              3);
+              TL_VALUES(owner, (int64_t)place, tl_cell_blob(tl_buf_bytes(&sealed))));
     tl_mem_free(sealed.ptr);
 }
 
@@ -44,30 +42,24 @@ struct opening {
     struct tl_bytes plain;
 };
 
-static bool take_file(void *host, const struct tl_db_row *row)
-{
-    struct opening *o = host;
-    const struct tl_bytes sealed = row->cell[0].bytes;
-    struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
-
-    if (tl_vault_decrypt(&plain, &o->records->key, o->label, sealed) == TL_OK) {
-        o->plain = (struct tl_bytes){plain.ptr, plain.len};
-        return false;
-    }
-    tl_db_fail(o->records->db, TL_ERR_CORRUPT, "an attachment in the records is damaged");
-    tl_mem_free(plain.ptr);
-    return false;
-}
-
 bool tl_message_file_get(struct tl_records *records, const char *owner, size_t place,
                          struct tl_bytes *out)
 {
     char label[LABEL_TEXT];
     struct opening o = {.records = records, .label = label_of(label, owner, place)};
 
-    tl_db_few(records->db, "SELECT sealed FROM message_file WHERE owner = ? AND place = ?",
-              (const struct tl_cell[]){tl_cell_text(owner), tl_cell_int((int64_t)place)}, 2,
-              &(struct tl_db_visitor){take_file, &o});
+    TL_FIRST_ROW (row, records->db, "SELECT sealed FROM message_file WHERE owner = ? AND place = ?",
+                  TL_VALUES(owner, (int64_t)place)) {
+        const struct tl_bytes sealed = tl_row_bytes(row, "sealed");
+        struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
+
+        if (tl_vault_decrypt(&plain, &o.records->key, o.label, sealed) == TL_OK) {
+            o.plain = (struct tl_bytes){plain.ptr, plain.len};
+            break;
+        }
+        tl_db_fail(o.records->db, TL_ERR_CORRUPT, "an attachment in the records is damaged");
+        tl_mem_free(plain.ptr);
+    }
     *out = o.plain;
     return out->ptr != NULL;
 }

@@ -112,17 +112,19 @@ bool tl_message_tables_exist(struct tl_records *records)
 static void erase_asks(struct tl_records *records, const struct tl_id *id)
 {
     const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-    const struct tl_cell cells[] = {cell, cell};
 
     if (!tl_db_has(records->db, "ask_answer"))
         return;
     tl_db_put(records->db,
-              "UPDATE ask_answer SET sealed = NULL, to_send = 0 WHERE ask" ASKED_OF_CASE, cells, 2);
+              "UPDATE ask_answer SET sealed = NULL, to_send = 0 WHERE ask" ASKED_OF_CASE,
+              TL_VALUES(cell, cell));
     if (tl_db_has(records->db, "message_file"))
-        tl_db_put(records->db, "DELETE FROM message_file WHERE owner" ASKED_OF_CASE, cells, 2);
-    tl_db_put(records->db, "UPDATE inbound SET sealed = NULL WHERE id" ASKED_OF_CASE, cells, 2);
-    tl_db_put(records->db, "UPDATE ask SET sealed = NULL, unread = 0 WHERE id" ASKED_OF_CASE, cells,
-              2);
+        tl_db_put(records->db, "DELETE FROM message_file WHERE owner" ASKED_OF_CASE,
+                  TL_VALUES(cell, cell));
+    tl_db_put(records->db, "UPDATE inbound SET sealed = NULL WHERE id" ASKED_OF_CASE,
+              TL_VALUES(cell, cell));
+    tl_db_put(records->db, "UPDATE ask SET sealed = NULL, unread = 0 WHERE id" ASKED_OF_CASE,
+              TL_VALUES(cell, cell));
 }
 
 void tl_message_tables_erase(struct tl_records *records, const struct tl_id *id)
@@ -268,40 +270,22 @@ struct tl_json *tl_sealed_open(struct tl_records *records, const char *id,
 enum tl_stop tl_address_stopped(struct tl_records *records, const struct tl_alias *address,
                                 uint32_t way)
 {
-    const struct tl_cell cells[] = {
-        tl_cell_text(address->text),
-        tl_cell_bytes(tl_bytes(address->text, strnlen(address->text, TL_ALIAS_START))),
-        tl_cell_int(way)};
-
     return (enum tl_stop)tl_db_number(
         records->db,
         "SELECT cause FROM stopped WHERE address IN (?, ?) AND way = ? ORDER BY cause DESC LIMIT 1",
-        cells, 3, 0);
+        TL_VALUES(address->text,
+                  tl_cell_bytes(tl_bytes(address->text, strnlen(address->text, TL_ALIAS_START))),
+                  way),
+        0);
 }
 
 bool tl_reply_waits(struct tl_records *records, const struct tl_alias *alias)
 {
-    const struct tl_cell cells[] = {tl_cell_text(alias->text), tl_cell_text(alias->text)};
-
     return alias->text[0] != '\0' &&
            tl_db_number(records->db,
                         "SELECT 1 FROM inbound WHERE address = ? AND handled_s IS NULL UNION ALL"
                         " SELECT 1 FROM inbound WHERE customer = ? AND handled_s IS NULL",
-                        cells, 2, 0) != 0;
-}
-
-static bool take_reply(void *host, const struct tl_db_row *row)
-{
-    struct tl_open_replies *all = host;
-    const int64_t time_s = row->cell[1].number;
-    struct tl_open_reply reply = {.received_on =
-                                      tl_moment_of(time_s, tl_local_offset_min(time_s)).date};
-
-    tl_cell_copy(reply.id, sizeof reply.id, &row->cell[0]);
-    reply.has_case = tl_cell_to_case(&reply.case_id, &row->cell[2]);
-    all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof *all->item);
-    all->item[all->count++] = reply;
-    return true;
+                        TL_VALUES(alias->text, alias->text), 0) != 0;
 }
 
 struct tl_open_replies tl_open_replies(struct tl_records *records)
@@ -309,11 +293,20 @@ struct tl_open_replies tl_open_replies(struct tl_records *records)
     struct tl_open_replies all = {NULL, 0, 0};
 
     if (tl_message_tables_exist(records) && tl_records_need(records, &ask_part, NULL) == TL_OK)
-        tl_db_each(records->db,
-                   "SELECT i.id, i.time_s, coalesce(m.case_id, a.case_id) AS debt FROM inbound i"
-                   " LEFT JOIN message m ON m.id = i.message LEFT JOIN ask a ON a.id = i.id"
-                   " WHERE i.handled_s IS NULL ORDER BY i.time_s, i.id",
-                   NULL, 0, &(struct tl_db_visitor){take_reply, &all});
+        TL_EACH_ROW (row, records->db,
+                     "SELECT i.id, i.time_s, coalesce(m.case_id, a.case_id) AS debt FROM inbound i"
+                     " LEFT JOIN message m ON m.id = i.message LEFT JOIN ask a ON a.id = i.id"
+                     " WHERE i.handled_s IS NULL ORDER BY i.time_s, i.id",
+                     NULL, 0) {
+            const int64_t time_s = tl_row_int(row, "time_s");
+            struct tl_open_reply reply = {
+                .received_on = tl_moment_of(time_s, tl_local_offset_min(time_s)).date};
+
+            TL_ROW_COPY(reply.id, row, "id");
+            reply.has_case = tl_cell_to_case(&reply.case_id, tl_row_cell(row, "debt"));
+            all.item = tl_mem_grow(all.item, &all.cap, all.count + 1u, sizeof *all.item);
+            all.item[all.count++] = reply;
+        }
     return all;
 }
 
@@ -321,35 +314,21 @@ struct tl_open_replies tl_open_replies(struct tl_records *records)
 
 int64_t tl_sender_number(struct tl_records *records, const char *name)
 {
-    const struct tl_cell cell = tl_cell_text(name);
-
-    return tl_db_number(records->db, "SELECT number FROM sender WHERE name = ?", &cell, 1, 0);
-}
-
-static bool take_text(void *host, const struct tl_db_row *row)
-{
-    const struct tl_buf *out = host;
-
-    tl_cell_copy((char *)out->ptr, out->cap, &row->cell[0]);
-    return false;
+    return tl_db_number(records->db, "SELECT number FROM sender WHERE name = ?", TL_VALUES(name),
+                        0);
 }
 
 void tl_sender_text(struct tl_records *records, const char *name, char *out, size_t cap)
 {
-    const struct tl_cell cell = tl_cell_text(name);
-    struct tl_buf room = tl_buf(out, cap);
-
     out[0] = '\0';
-    tl_db_few(records->db, "SELECT words FROM sender WHERE name = ?", &cell, 1,
-              &(struct tl_db_visitor){take_text, &room});
+    TL_FIRST_ROW (row, records->db, "SELECT words FROM sender WHERE name = ?", TL_VALUES(name))
+        tl_cell_copy(out, cap, tl_row_cell(row, "words"));
 }
 
 void tl_sender_set(struct tl_records *records, const char *name, int64_t number, const char *text)
 {
-    const struct tl_cell cells[] = {tl_cell_text(name), tl_cell_int(number), tl_cell_text(text)};
-
     tl_db_put(records->db,
               "INSERT INTO sender VALUES (?, ?, ?) ON CONFLICT (name) DO UPDATE SET"
               " number = excluded.number, words = excluded.words",
-              cells, 3);
+              TL_VALUES(name, number, text));
 }

@@ -163,8 +163,7 @@ bool tl_mirror_get(const struct tl_mirror *mirror, enum tl_books_kind kind, cons
 {
     struct tl_mirror_rows rows = {0};
 
-    tl_mirror_load(mirror, "kind = ? AND id = ?",
-                   (const struct tl_cell[]){tl_cell_int(kind), tl_cell_text(id)}, 2, &rows);
+    tl_mirror_load(mirror, "kind = ? AND id = ?", TL_VALUES(kind, id), &rows);
     return first_take(&rows, out);
 }
 
@@ -173,8 +172,7 @@ bool tl_mirror_of_case(const struct tl_mirror *mirror, const struct tl_id *case_
 {
     struct tl_mirror_rows rows = {0};
 
-    tl_mirror_load(mirror, "case_id = ?",
-                   (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1, &rows);
+    tl_mirror_load(mirror, "case_id = ?", TL_VALUES(TL_ID_TEXT(case_id)), &rows);
     return first_take(&rows, out);
 }
 
@@ -236,21 +234,6 @@ static void row_store(const struct tl_mirror *mirror, const struct tl_mirror_row
     const struct tl_books_record *record = &row->record;
     const bool listed = record->kind >= TL_BOOKS_CREDIT && record->state == TL_BOOKS_POSTED;
     const struct tl_buf blob = seal(mirror, row);
-    const struct tl_cell cells[] = {
-        tl_cell_text(mirror->name),
-        tl_cell_int(record->kind),
-        tl_cell_text(record->id),
-        tl_cell_text(record->kind == TL_BOOKS_CUSTOMER ? record->id : record->customer_id),
-        tl_cell_int(tl_mirror_key_mark(mirror->records, tl_json_get_str(row->notes, "key"))),
-        tl_cell_int(record->currency),
-        tl_cell_int(tl_mirror_open(record)),
-        tl_cell_int(listed ? record->dated_on : 0),
-        tl_cell_int(row->digest),
-        tl_cell_int(stamp),
-        tl_cell_int(row->dirty),
-        tl_cell_int(row->erased),
-        tl_cell_int(document_turn(row)),
-        tl_cell_blob(tl_buf_bytes(&blob))};
 
     tl_db_put(mirror->records->db,
               "INSERT INTO books_mirror VALUES (?, ?, ?, ?, '', ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON"
@@ -259,7 +242,12 @@ static void row_store(const struct tl_mirror *mirror, const struct tl_mirror_row
               " listed_on = excluded.listed_on, digest = excluded.digest, seen = excluded.seen,"
               " dirty = excluded.dirty, erased = excluded.erased, document_s = excluded.document_s,"
               " sealed = excluded.sealed",
-              cells, TL_COUNT(cells));
+              TL_VALUES(mirror->name, record->kind, record->id,
+                        record->kind == TL_BOOKS_CUSTOMER ? record->id : record->customer_id,
+                        tl_mirror_key_mark(mirror->records, tl_json_get_str(row->notes, "key")),
+                        record->currency, tl_mirror_open(record), listed ? record->dated_on : 0,
+                        row->digest, stamp, row->dirty, row->erased, document_turn(row),
+                        tl_cell_blob(tl_buf_bytes(&blob))));
     tl_mem_free(blob.ptr);
 }
 
@@ -268,7 +256,7 @@ static void invoices_touch(struct tl_db *db, const struct tl_cell key[3])
     tl_db_put(db,
               "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND kind = 1 AND id IN (SELECT"
               " invoice FROM books_share WHERE" KEY ")",
-              (const struct tl_cell[]){key[0], key[0], key[1], key[2]}, 4);
+              TL_VALUES(key[0], key[0], key[1], key[2]));
 }
 
 static void shares_store(struct tl_db *db, const struct tl_cell key[3],
@@ -282,9 +270,7 @@ static void shares_store(struct tl_db *db, const struct tl_cell key[3],
         tl_db_put(db,
                   "INSERT INTO books_share VALUES (?, ?, ?, ?, ?) ON CONFLICT (name, kind, id,"
                   " invoice) DO UPDATE SET minor = books_share.minor + excluded.minor",
-                  (const struct tl_cell[]){key[0], key[1], key[2], tl_cell_text(share.invoice_id),
-                                           tl_cell_int(share.amount_minor)},
-                  5);
+                  TL_VALUES(key[0], key[1], key[2], share.invoice_id, share.amount_minor));
     }
     invoices_touch(db, key);
 }
@@ -294,7 +280,7 @@ static void on_way_store(struct tl_db *db, const struct tl_cell key[3], int64_t 
     tl_db_put(db, "DELETE FROM books_on_way WHERE" KEY, key, 3);
     if (minor > 0)
         tl_db_put(db, "INSERT INTO books_on_way VALUES (?, ?, ?, ?)",
-                  (const struct tl_cell[]){key[0], key[1], key[2], tl_cell_int(minor)}, 4);
+                  TL_VALUES(key[0], key[1], key[2], minor));
 }
 
 bool tl_mirror_put(const struct tl_mirror *mirror, const struct tl_json *stored,
@@ -336,19 +322,14 @@ bool tl_mirror_put(const struct tl_mirror *mirror, const struct tl_json *stored,
 void tl_mirror_keep(const struct tl_mirror *mirror, const struct tl_mirror_row *row)
 {
     const struct tl_buf blob = seal(mirror, row);
-    const struct tl_cell cells[] = {
-        row->bound ? tl_cell_text(TL_ID_TEXT(&row->case_id)) : tl_cell_text(""),
-        tl_cell_int(tl_mirror_key_mark(mirror->records, tl_json_get_str(row->notes, "key"))),
-        tl_cell_blob(tl_buf_bytes(&blob)),
-        tl_cell_text(mirror->name),
-        tl_cell_int(row->record.kind),
-        tl_cell_text(row->record.id),
-        tl_cell_int(row->digest)};
 
     tl_db_put(mirror->records->db,
               "UPDATE books_mirror SET case_id = ?, mark = ?, sealed = ? WHERE" KEY
               " AND digest = ?",
-              cells, TL_COUNT(cells));
+              TL_VALUES(row->bound ? tl_cell_text(TL_ID_TEXT(&row->case_id)) : tl_cell_text(""),
+                        tl_mirror_key_mark(mirror->records, tl_json_get_str(row->notes, "key")),
+                        tl_cell_blob(tl_buf_bytes(&blob)), mirror->name, row->record.kind,
+                        row->record.id, row->digest));
     tl_mem_free(blob.ptr);
 }
 
@@ -370,21 +351,15 @@ void tl_mirror_drop(const struct tl_mirror *mirror)
 
 /* ---- by case ---- */
 
-static bool name_take(void *host, const struct tl_db_row *row)
-{
-    tl_cell_copy(host, NAME_TEXT, &row->cell[0]);
-    return false;
-}
-
 /* `name` gets that of the case's connection. */
 static bool case_find(struct tl_records *records, const struct tl_id *case_id, char name[NAME_TEXT],
                       struct tl_mirror_row *out)
 {
     name[0] = '\0';
     if (tl_db_has(records->db, "books_mirror"))
-        tl_db_few(records->db, "SELECT name FROM books_mirror WHERE case_id = ?",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1,
-                  &(struct tl_db_visitor){name_take, name});
+        TL_FIRST_ROW (row, records->db, "SELECT name FROM books_mirror WHERE case_id = ?",
+                      TL_VALUES(TL_ID_TEXT(case_id)))
+            tl_cell_copy(name, NAME_TEXT, tl_row_cell(row, "name"));
     return name[0] != '\0' && tl_mirror_of_case(&(struct tl_mirror){records, name}, case_id, out);
 }
 
@@ -438,10 +413,8 @@ static bool has_doubt(const struct tl_mirror *mirror, const char *customer)
     bool doubt = false;
 
     if (tl_json_get_int(reading, "doubts") > 0)
-        tl_mirror_load(
-            mirror, "customer = ? AND kind + 0 = ?",
-            (const struct tl_cell[]){tl_cell_text(customer), tl_cell_int(TL_BOOKS_PAYMENT)}, 2,
-            &rows);
+        tl_mirror_load(mirror, "customer = ? AND kind + 0 = ?",
+                       TL_VALUES(customer, TL_BOOKS_PAYMENT), &rows);
     for (size_t i = 0; i < rows.count; i++)
         doubt = doubt || tl_json_get_bool(rows.at[i].notes, "doubt");
     tl_mirror_rows_free(&rows);

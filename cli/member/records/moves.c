@@ -91,7 +91,7 @@ void tl_moves_erase(struct tl_records *records, const struct tl_id *id)
         tl_db_put(records->db,
                   "INSERT INTO message_case " FORMER_MESSAGES
                   " WHERE v.case_id = ? ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1);
+                  TL_VALUES(TL_ID_TEXT(id)));
 }
 
 /* ---- reading ---- */
@@ -100,7 +100,7 @@ static bool take_customer(void *host, const struct tl_db_row *row)
 {
     struct tl_customer_id **out = host;
 
-    tl_cell_copy((*out)->text, sizeof(*out)->text, &row->cell[0]);
+    tl_cell_copy((*out)->text, sizeof(*out)->text, tl_row_cell(row, "customer"));
     *out = NULL;
     return false;
 }
@@ -110,7 +110,7 @@ bool tl_moved_from(struct tl_records *records, const char *item, const struct tl
 {
     if (item[0] != '\0' && exist(records))
         tl_db_few(records->db, "SELECT customer FROM moved_item WHERE case_id = ? AND item = ?",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id)), tl_cell_text(item)}, 2,
+                  TL_VALUES(TL_ID_TEXT(id), item),
                   &(struct tl_db_visitor){take_customer, (void *)&former});
     return former == NULL;
 }
@@ -178,5 +178,5 @@ int64_t tl_move_leaf(struct tl_db *book, const struct tl_id *id)
     return tl_db_number(book,
                         "SELECT coalesce(max(leaf), 0) FROM leaf WHERE case_id = ? AND type ="
                         " 'PERSON_MATCH' AND ref LIKE '" TL_MOVE_REF "%'",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1, 0);
+                        TL_VALUES(TL_ID_TEXT(id)), 0);
 }

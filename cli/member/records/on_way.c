@@ -79,11 +79,6 @@ static const struct source {
                          " AND s.open_minor > 0",
                          "", 0}};
 
-struct reading {
-    enum tl_on_way_kind kind;
-    const struct tl_on_way_visitor *visitor;
-};
-
 /* The books do not say when a payment began. */
 static int32_t started_on(enum tl_on_way_kind kind, int64_t start)
 {
@@ -91,19 +86,6 @@ static int32_t started_on(enum tl_on_way_kind kind, int64_t start)
         return tl_today();
     return kind < TL_ON_WAY_DEBIT ? tl_moment_of(start, tl_local_offset_min(start)).date
                                   : (int32_t)start;
-}
-
-static bool take_item(void *host, const struct tl_db_row *row)
-{
-    const struct reading *r = host;
-    char id[128];
-    struct tl_on_way_item item = {.kind = r->kind, .id = id, .minor = row->cell[2].number};
-
-    tl_cell_copy(id, sizeof id, &row->cell[1]);
-    item.started_on = started_on(r->kind, row->cell[3].number);
-    if (item.minor > 0 && tl_cell_to_case(&item.case_id, &row->cell[0]))
-        r->visitor->visit(r->visitor->host, &item);
-    return true;
 }
 
 void tl_on_way_each(struct tl_records *records, const struct tl_id *case_id, uint32_t kinds,
@@ -126,8 +108,15 @@ void tl_on_way_each(struct tl_records *records, const struct tl_id *case_id, uin
         TL_CHECK(snprintf(sql, sizeof sql, "%s%s%s", from->sql,
                           case_id != NULL ? " AND s.case_id = ?" : "",
                           from->end) < (int)sizeof sql);
-        tl_db_few(records->db, sql, cells, count,
-                  &(struct tl_db_visitor){take_item, &(struct reading){kind, visitor}});
+        TL_FEW_ROWS (row, records->db, sql, cells, count) {
+            char id[128];
+            struct tl_on_way_item item = {.kind = kind, .id = id, .minor = row->cell[2].number};
+
+            tl_cell_copy(id, sizeof id, &row->cell[1]);
+            item.started_on = started_on(kind, row->cell[3].number);
+            if (item.minor > 0 && tl_cell_to_case(&item.case_id, &row->cell[0]))
+                visitor->visit(visitor->host, &item);
+        }
     }
 }
 
@@ -166,30 +155,6 @@ static void add_to_case(void *host, const struct tl_on_way_item *item)
     tl_json_set_int(sums->of_case, hex, tl_json_get_int(sums->of_case, hex) + item->minor);
 }
 
-struct cover {
-    int64_t minor;
-    int64_t since_on;
-    bool enough;
-};
-
-/* Under older rules an arrangement or promise breaks during the wait, and its money restores it. */
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    struct cover *cover = host;
-    struct tl_case c;
-    int64_t paid;
-
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK)
-        return false;
-    paid = cover->minor + c.paid_minor;
-    cover->enough =
-        cover->minor >= tl_case_past_due(&c) ||
-        (c.broken_deal != TL_DEAL_NONE && c.broken_deal_on >= cover->since_on &&
-         paid - c.deal_base_minor >= c.deal_minor) ||
-        (c.broken_promise_on >= cover->since_on && paid - c.promise_base_minor >= c.promise_minor);
-    return false;
-}
-
 /* The cases that are covered.  *known counts those that the book has already. */
 static struct tl_json *covered_of(const struct sums *sums, struct tl_db *book, int64_t *known)
 {
@@ -198,12 +163,28 @@ static struct tl_json *covered_of(const struct sums *sums, struct tl_db *book, i
     for (size_t i = 0; i < tl_json_count(sums->cases); i++) {
         const char *hex = tl_json_chars(tl_json_at(sums->cases, i));
         const struct tl_cell id = tl_cell_text(hex);
-        struct cover cover = {tl_json_get_int(sums->of_case, hex),
-                              tl_json_get_int(sums->since, hex), false};
+        int64_t minor = tl_json_get_int(sums->of_case, hex);
+        int64_t since_on = tl_json_get_int(sums->since, hex);
+        bool enough = false;
 
-        tl_db_few(book, "SELECT record FROM case_now WHERE case_id = ? AND record IS NOT NULL", &id,
-                  1, &(struct tl_db_visitor){take_case, &cover});
-        if (!cover.enough)
+        /* Under older rules an arrangement or promise breaks during the wait, and its money
+         * restores it. */
+        TL_FIRST_ROW (row, book,
+                      "SELECT record FROM case_now WHERE case_id = ? AND record IS NOT NULL", &id,
+                      1) {
+            struct tl_case c;
+            int64_t paid;
+
+            if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK)
+                break;
+            paid = minor + c.paid_minor;
+            enough =
+                minor >= tl_case_past_due(&c) ||
+                (c.broken_deal != TL_DEAL_NONE && c.broken_deal_on >= since_on &&
+                 paid - c.deal_base_minor >= c.deal_minor) ||
+                (c.broken_promise_on >= since_on && paid - c.promise_base_minor >= c.promise_minor);
+        }
+        if (!enough)
             continue;
         tl_json_add(covered, tl_json_text(id.bytes));
         *known +=
@@ -233,8 +214,7 @@ void tl_on_way_copy(struct tl_records *records, struct tl_db *book)
         tl_db_script(book, "DELETE FROM money_on_way");
         for (size_t i = 0; i < tl_json_count(covered); i++)
             tl_db_put(book, "INSERT INTO money_on_way VALUES (?) ON CONFLICT DO NOTHING",
-                      (const struct tl_cell[]){tl_cell_text(tl_json_chars(tl_json_at(covered, i)))},
-                      1);
+                      TL_VALUES(tl_json_chars(tl_json_at(covered, i))));
         tl_db_script(book, "COMMIT");
         tl_db_rollback(book);
     }

@@ -71,13 +71,11 @@ static void date_keep(struct tl_db *db, const struct tl_outside_date *date, bool
               " excluded.used_s WHEN 0 THEN outside_date.used_s ELSE excluded.used_s END",
               cells, 5);
     if (agrees(date->their_s, date->our_s) && agrees(date->our_s, tl_now_s()))
-        tl_db_put(db,
-                  "DELETE FROM outside_date WHERE machine = ? AND (abs(their_s - our_s) > ? OR"
-                  " our_s > ? OR (server <> ? AND used_s < ?))",
-                  (const struct tl_cell[]){cells[0], tl_cell_int(DAY_S),
-                                           tl_cell_int(date->our_s + DAY_S), cells[1],
-                                           tl_cell_int(date->their_s - UNUSED_S)},
-                  5);
+        tl_db_put(
+            db,
+            "DELETE FROM outside_date WHERE machine = ? AND (abs(their_s - our_s) > ? OR"
+            " our_s > ? OR (server <> ? AND used_s < ?))",
+            TL_VALUES(cells[0], DAY_S, date->our_s + DAY_S, cells[1], date->their_s - UNUSED_S));
     tl_db_script(db, "COMMIT");
     tl_db_rollback(db);
 }
@@ -110,23 +108,19 @@ struct votes {
     struct tl_json *due; /* the servers to ask */
 };
 
-enum { SERVER, THEIR, OUR, USED, ASKED };
-
 /* Once our clock was set back, an earlier date proves only that it cannot be before that date. */
-static bool vote_take(void *host, const struct tl_db_row *row)
+static void vote_take(struct votes *v, const struct tl_db_row *row)
 {
-    struct votes *v = host;
-    const int64_t their_s = row->cell[THEIR].number;
-    const int64_t our_s = row->cell[OUR].number;
+    const int64_t their_s = tl_row_int(row, "their_s");
+    const int64_t our_s = tl_row_int(row, "our_s");
     const bool set_back = our_s > v->now_s + HOUR_S;
     const bool against = set_back ? their_s > v->now_s + DAY_S : !agrees(their_s, our_s);
 
     v->agreed = v->agreed || (!against && !set_back && v->now_s - our_s < DAY_S);
     v->against_s = against ? their_s : v->against_s;
-    if ((against || their_s - row->cell[USED].number < UNUSED_S) &&
-        llabs(v->now_s - row->cell[ASKED].number) >= ASK_AGAIN_S)
-        tl_json_add(v->due, tl_json_text(row->cell[SERVER].bytes));
-    return true;
+    if ((against || their_s - tl_row_int(row, "used_s") < UNUSED_S) &&
+        llabs(v->now_s - tl_row_int(row, "asked_s")) >= ASK_AGAIN_S)
+        tl_json_add(v->due, tl_json_text(tl_row_bytes(row, "server")));
 }
 
 /* The caller frees `due`. */
@@ -137,11 +131,12 @@ static struct votes votes_of(struct tl_records *records)
 
     tl_outside_clock_keep(records);
     if (tl_db_has(records->db, "outside_date"))
-        tl_db_few(records->db,
-                  "SELECT server, their_s, our_s, used_s, asked_s FROM outside_date WHERE machine"
-                  " = ? ORDER BY their_s",
-                  (const struct tl_cell[]){machine_cell(machine)}, 1,
-                  &(struct tl_db_visitor){vote_take, &v});
+        TL_FEW_ROWS (
+            row, records->db,
+            "SELECT server, their_s, our_s, used_s, asked_s FROM outside_date WHERE machine"
+            " = ? ORDER BY their_s",
+            TL_VALUES(machine_cell(machine)))
+            vote_take(&v, row);
     return v;
 }
 
@@ -193,9 +188,7 @@ void tl_outside_clock_renew(struct tl_records *records)
             continue;
         tl_db_put(records->db,
                   "UPDATE outside_date SET asked_s = ? WHERE machine = ? AND server = ?",
-                  (const struct tl_cell[]){tl_cell_int(v.now_s), machine_cell(machine),
-                                           tl_cell_text(server)},
-                  3);
+                  TL_VALUES(v.now_s, machine_cell(machine), server));
         ask(server);
     }
     tl_json_free(v.due);

@@ -16,13 +16,10 @@ enum tl_status tl_paid_before_keep(struct tl_records *records, const struct tl_p
         return status;
     tl_db_begin(records->db);
     for (size_t i = 0; i < count; i++) {
-        const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&debts[i].case_id)),
-                                        tl_cell_int(debts[i].on), tl_cell_int(debts[i].minor)};
-
         tl_db_put(records->db,
                   "INSERT INTO paid_before VALUES (?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET day"
                   " = excluded.day, paid_minor = excluded.paid_minor",
-                  cells, 3);
+                  TL_VALUES(TL_ID_TEXT(&debts[i].case_id), debts[i].on, debts[i].minor));
     }
     return tl_records_commit(records->db, why);
 }
@@ -34,18 +31,14 @@ bool tl_paid_before_exists(struct tl_db *db)
 
 bool tl_paid_before_holds(struct tl_db *db, const struct tl_id *case_id, int32_t on, int64_t minor)
 {
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(case_id)), tl_cell_int(on),
-                                    tl_cell_int(minor)};
-
     return tl_db_number(
                db, "SELECT 1 FROM paid_before WHERE case_id = ? AND day > ? AND paid_minor >= ?",
-               cells, 3, 0) != 0;
+               TL_VALUES(TL_ID_TEXT(case_id), on, minor), 0) != 0;
 }
 
 void tl_paid_before_since(struct tl_db *db, int32_t from_on, const struct tl_db_visitor *visitor)
 {
-    const struct tl_cell from = tl_cell_int(from_on);
-
     if (tl_paid_before_exists(db))
-        tl_db_each(db, "SELECT case_id, day FROM paid_before WHERE day > ?", &from, 1, visitor);
+        tl_db_each(db, "SELECT case_id, day FROM paid_before WHERE day > ?", TL_VALUES(from_on),
+                   visitor);
 }

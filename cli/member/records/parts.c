@@ -41,14 +41,8 @@ enum tl_status tl_records_need(struct tl_records *records, const struct tl_recor
     return tl_db_status(db, why);
 }
 
-static bool take_step(void *host, const struct tl_db_row *row)
-{
-    step_once(host, row->cell);
-    return true;
-}
-
 void tl_records_follow(struct tl_db *to, struct tl_db *from)
 {
-    tl_db_each(from, "SELECT part, number, script FROM step ORDER BY part, number", NULL, 0,
-               &(struct tl_db_visitor){take_step, to});
+    TL_EACH_ROW (row, from, "SELECT part, number, script FROM step ORDER BY part, number", NULL, 0)
+        step_once(to, row->cell);
 }

@@ -3,18 +3,13 @@
 
 #include <stdio.h>
 
-static bool take_text(void *texts, const struct tl_db_row *row)
-{
-    tl_json_add(texts, tl_json_text(row->cell[0].bytes));
-    return true;
-}
-
 struct tl_json *tl_past_sources(struct tl_records *records)
 {
     struct tl_json *sources = tl_json_array();
 
-    tl_db_each(records->db, "SELECT DISTINCT source FROM label WHERE learned = 0 AND source <> ''",
-               NULL, 0, &(struct tl_db_visitor){take_text, sources});
+    TL_EACH_ROW (row, records->db,
+                 "SELECT DISTINCT source FROM label WHERE learned = 0 AND source <> ''", NULL, 0)
+        tl_json_add(sources, tl_json_text(tl_row_bytes(row, "source")));
     return sources;
 }
 
@@ -76,7 +71,7 @@ enum tl_past_match tl_past_customer_find(struct tl_records *records,
     *out = tl_customer_id(records, name->source, name->key);
     called = tl_customer_name_mark(records, name->source, name->name);
     tl_db_put(records->db, "INSERT INTO past_name VALUES (?, ?) ON CONFLICT DO NOTHING",
-              (const struct tl_cell[]){tl_cell_text(out->text), tl_cell_text(called.text)}, 2);
+              TL_VALUES(out->text, called.text));
     return TL_PAST_UNKNOWN;
 }
 
@@ -88,14 +83,12 @@ struct refiling {
     const char *candidate;
 };
 
-static bool take_move(void *host, const struct tl_db_row *row)
+static void take_move(const struct refiling *r, const struct tl_db_row *row)
 {
-    const struct refiling *r = host;
-    const char *from = (const char *)row->cell[0].bytes.ptr;
+    const char *from = (const char *)tl_row_bytes(row, "customer").ptr;
     const char *to = r->candidate != NULL ? r->candidate : (const char *)row->cell[1].bytes.ptr;
 
     tl_json_set_str(r->moves, from, tl_json_get(r->moves, from) != NULL ? "" : to);
-    return true;
 }
 
 /* Invoices that were loaded without a source wait under the unnamed one. */
@@ -109,9 +102,10 @@ static bool see_record(void *host, const struct tl_customer_record *record)
 
     r->candidate = record->id.text;
     if (tl_json_get_str(record->about, "source")[0] != '\0')
-        tl_db_few(r->records->db, "SELECT customer FROM past_name WHERE customer = ? OR called = ?",
-                  (const struct tl_cell[]){tl_cell_text(numbered.text), tl_cell_text(called.text)},
-                  2, &(struct tl_db_visitor){take_move, r});
+        TL_FEW_ROWS (row, r->records->db,
+                     "SELECT customer FROM past_name WHERE customer = ? OR called = ?",
+                     TL_VALUES(numbered.text, called.text))
+            take_move(r, row);
     return true;
 }
 
@@ -144,10 +138,11 @@ void tl_past_invoices_refile(struct tl_records *records)
         return;
     r.moves = tl_json_object();
     sources = tl_past_sources(records);
-    tl_db_each(records->db,
-               "SELECT n.customer, r.id FROM past_name n JOIN customer_record r ON r.called ="
-               " n.called",
-               NULL, 0, &(struct tl_db_visitor){take_move, &r});
+    TL_EACH_ROW (row, records->db,
+                 "SELECT n.customer, r.id FROM past_name n JOIN customer_record r ON r.called ="
+                 " n.called",
+                 NULL, 0)
+        take_move(&r, row);
     if (tl_json_count(sources) > 0)
         tl_customer_records_each(records, &(struct tl_customer_filter){.group = NULL},
                                  &(struct tl_customer_visitor){see_record, &r});

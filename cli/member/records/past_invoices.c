@@ -40,31 +40,26 @@ int64_t tl_past_invoices_count(struct tl_records *records)
                : 0;
 }
 
-static bool show(void *host, const struct tl_db_row *row)
-{
-    const struct tl_past_invoice_visitor *visitor = host;
-    const struct tl_cell *cell = row->cell;
-    struct tl_past_invoice one = {.issued_on = (int32_t)cell[1].number,
-                                  .amount_minor = cell[2].number,
-                                  .nth = (uint32_t)cell[3].number,
-                                  .due_on = (int32_t)cell[4].number,
-                                  .closed_on = (int32_t)cell[5].number,
-                                  .end = (enum tl_past_end)cell[6].number,
-                                  .currency = (uint16_t)cell[7].number};
-
-    tl_cell_copy(one.customer.text, sizeof one.customer.text, &cell[0]);
-    visitor->visit(visitor->host, &one);
-    return true;
-}
-
 void tl_past_invoices_each(struct tl_records *records,
                            const struct tl_past_invoice_visitor *visitor)
 {
     struct tl_past_invoice_visitor copy = *visitor;
 
     if (exist(records))
-        tl_db_each(records->db, "SELECT customer, " FIELDS " FROM past_invoice ORDER BY place",
-                   NULL, 0, &(struct tl_db_visitor){show, &copy});
+        TL_EACH_ROW (row, records->db,
+                     "SELECT customer, " FIELDS " FROM past_invoice ORDER BY place", NULL, 0) {
+            const struct tl_cell *cell = row->cell;
+            struct tl_past_invoice one = {.issued_on = (int32_t)cell[1].number,
+                                          .amount_minor = cell[2].number,
+                                          .nth = (uint32_t)cell[3].number,
+                                          .due_on = (int32_t)cell[4].number,
+                                          .closed_on = (int32_t)cell[5].number,
+                                          .end = (enum tl_past_end)cell[6].number,
+                                          .currency = (uint16_t)cell[7].number};
+
+            tl_cell_copy(one.customer.text, sizeof one.customer.text, &cell[0]);
+            copy.visit(copy.host, &one);
+        }
 }
 
 /* ---- changes ---- */
@@ -75,7 +70,7 @@ static void revise(struct tl_db *db, int64_t by)
     tl_db_put(db,
               "INSERT INTO past_load VALUES (1, ?) ON CONFLICT (id) DO UPDATE SET revision ="
               " past_load.revision + excluded.revision",
-              (const struct tl_cell[]){tl_cell_int(by)}, 1);
+              TL_VALUES(by));
 }
 
 int64_t tl_past_invoices_reserve(struct tl_records *records, size_t count)
@@ -92,22 +87,14 @@ int64_t tl_past_invoices_reserve(struct tl_records *records, size_t count)
 void tl_past_invoice_put(struct tl_records *records, const struct tl_past_invoice *invoice,
                          int64_t place)
 {
-    const struct tl_cell cells[] = {tl_cell_text(invoice->customer.text),
-                                    tl_cell_int(invoice->issued_on),
-                                    tl_cell_int(invoice->amount_minor),
-                                    tl_cell_int(invoice->nth),
-                                    tl_cell_int(invoice->due_on),
-                                    tl_cell_int(invoice->closed_on),
-                                    tl_cell_int(invoice->end),
-                                    tl_cell_int(invoice->currency),
-                                    tl_cell_int(place)};
-
     tl_db_put(records->db,
               "INSERT INTO past_invoice VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (customer,"
               " issued_on, amount_minor, nth) DO UPDATE SET due_on = excluded.due_on, closed_on ="
               " excluded.closed_on, ended = excluded.ended, currency = excluded.currency WHERE"
               " excluded.ended <> 0 OR excluded.closed_on > past_invoice.closed_on",
-              cells, TL_COUNT(cells));
+              TL_VALUES(invoice->customer.text, invoice->issued_on, invoice->amount_minor,
+                        invoice->nth, invoice->due_on, invoice->closed_on, invoice->end,
+                        invoice->currency, place));
 }
 
 int64_t tl_past_invoices_delete(struct tl_records *records, const struct tl_customer_id *customer)
@@ -132,20 +119,19 @@ int64_t tl_past_invoices_delete(struct tl_records *records, const struct tl_cust
 
 void tl_past_invoices_erase(struct tl_records *records, const struct tl_customer_id *customer)
 {
-    const struct tl_cell id = tl_cell_text(customer->text);
-
     if (!exist(records))
         return;
     (void)tl_past_invoices_delete(records, customer);
     tl_db_put(records->db,
               "DELETE FROM past_invoice WHERE customer IN (SELECT customer FROM past_name WHERE"
               " called = " CALLED ")",
-              &id, 1);
-    tl_db_put(records->db, "DELETE FROM past_name WHERE called = " CALLED, &id, 1);
+              TL_VALUES(customer->text));
+    tl_db_put(records->db, "DELETE FROM past_name WHERE called = " CALLED,
+              TL_VALUES(customer->text));
     tl_db_put(records->db,
               "INSERT INTO past_erased SELECT called FROM customer_record WHERE id = ? AND called"
               " <> '' ON CONFLICT DO NOTHING",
-              &id, 1);
+              TL_VALUES(customer->text));
 }
 
 void tl_past_invoices_move(struct tl_records *records, const struct tl_customer_id *from,

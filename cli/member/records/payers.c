@@ -53,14 +53,12 @@ static void add_family(struct tl_records *records, struct tl_json *payers,
     tl_customer_record_free(&record);
 }
 
-static bool take_parent(void *host, const struct tl_db_row *row)
+static void take_parent(const struct family *f, const struct tl_db_row *row)
 {
-    const struct family *f = host;
     struct tl_customer_id id;
 
-    tl_cell_copy(id.text, sizeof id.text, &row->cell[0]);
+    TL_ROW_COPY(id.text, row, "parent");
     add_family(f->records, f->payers, &id);
-    return true;
 }
 
 struct tl_json *tl_payers_load(struct tl_records *records, const struct tl_id *case_id)
@@ -77,8 +75,9 @@ struct tl_json *tl_payers_load(struct tl_records *records, const struct tl_id *c
 
         add_family(records, f.payers, parent.text[0] != '\0' ? &parent : &id);
     } else {
-        tl_db_few(records->db, "SELECT DISTINCT parent FROM customer_record WHERE parent <> ''",
-                  NULL, 0, &(struct tl_db_visitor){take_parent, &f});
+        TL_FEW_ROWS (row, records->db,
+                     "SELECT DISTINCT parent FROM customer_record WHERE parent <> ''", NULL, 0)
+            take_parent(&f, row);
     }
     return f.payers;
 }
@@ -120,25 +119,21 @@ struct finding {
     struct tl_json *seen;
 };
 
-static bool take_customer(void *host, const struct tl_db_row *row)
-{
-    struct finding *f = host;
-    struct tl_json *number = tl_json_text(row->cell[0].bytes);
-
-    if (tl_json_get(f->seen, tl_json_chars(number)) == NULL) {
-        tl_json_set_int(f->seen, tl_json_chars(number), 1);
-        tl_json_add(f->customers, tl_json_keep(number));
-    }
-    tl_json_free(number);
-    return true;
-}
-
 static bool take_case(void *host, const struct tl_db_row *row)
 {
     const struct finding *f = host;
 
-    tl_db_few(f->book, "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL",
-              row->cell, 1, &(struct tl_db_visitor){take_customer, host});
+    TL_FEW_ROWS (found, f->book,
+                 "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL", row->cell,
+                 1) {
+        struct tl_json *number = tl_json_text(tl_row_bytes(found, "customer"));
+
+        if (tl_json_get(f->seen, tl_json_chars(number)) == NULL) {
+            tl_json_set_int(f->seen, tl_json_chars(number), 1);
+            tl_json_add(f->customers, tl_json_keep(number));
+        }
+        tl_json_free(number);
+    }
     return true;
 }
 
@@ -161,7 +156,7 @@ bool tl_jobs_head(struct tl_records *records, const struct tl_id *case_id,
     return parent.text[0] != '\0' ||
            tl_db_number(records->db,
                         "SELECT 1 FROM customer_record WHERE parent <> '' AND parent = ? LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_text(head->text)}, 1, 0) != 0;
+                        TL_VALUES(head->text), 0) != 0;
 }
 
 struct tl_json *tl_jobs_numbers(struct tl_records *records, struct tl_db *book,
@@ -178,7 +173,7 @@ struct tl_json *tl_jobs_numbers(struct tl_records *records, struct tl_db *book,
     f.seen = tl_json_object();
     tl_db_few(records->db,
               "SELECT min(case_id)" TL_DEBTS_OF_HEAD " GROUP BY customer ORDER BY customer",
-              (const struct tl_cell[]){cell, cell}, 2, &(struct tl_db_visitor){take_case, &f});
+              TL_VALUES(cell, cell), &(struct tl_db_visitor){take_case, &f});
     tl_json_free(f.seen);
     return f.customers;
 }

@@ -10,27 +10,22 @@ static const struct tl_records_part part = {"payouts", steps, TL_COUNT(steps)};
 enum tl_status tl_payout_keep(struct tl_records *records, const struct tl_payout *payout,
                               struct tl_why *why)
 {
-    const struct tl_cell cells[] = {
-        tl_cell_text(payout->id),      tl_cell_text(payout->processor),
-        tl_cell_text(payout->words),   tl_cell_int(payout->amount_minor),
-        tl_cell_int(payout->currency), tl_cell_int(payout->arrives_on)};
     const enum tl_status status = tl_records_need(records, &part, why);
 
     if (status != TL_OK)
         return status;
     tl_db_begin(records->db);
     tl_db_put(records->db, "INSERT INTO payout VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-              cells, 6);
+              TL_VALUES(payout->id, payout->processor, payout->words, payout->amount_minor,
+                        payout->currency, payout->arrives_on));
     return tl_records_commit(records->db, why);
 }
 
 void tl_payouts_since(struct tl_db *db, int32_t from_on, const struct tl_db_visitor *visitor)
 {
-    const struct tl_cell from = tl_cell_int(from_on);
-
     if (tl_db_has(db, "payout"))
         tl_db_each(db,
                    "SELECT processor, words, amount_minor, currency, arrives_on FROM payout WHERE"
                    " arrives_on >= ?",
-                   &from, 1, visitor);
+                   TL_VALUES(from_on), visitor);
 }

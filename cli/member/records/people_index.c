@@ -45,29 +45,11 @@ bool tl_people_tables_exist(struct tl_records *records)
 
 void tl_people_record_prune(struct tl_records *records, int64_t record)
 {
-    const struct tl_cell cell = tl_cell_int(record);
-
-    if (tl_db_number(records->db, "SELECT 1 FROM person_debtor WHERE record = ? LIMIT 1", &cell, 1,
-                     0) != 0)
+    if (tl_db_number(records->db, "SELECT 1 FROM person_debtor WHERE record = ? LIMIT 1",
+                     TL_VALUES(record), 0) != 0)
         return;
-    tl_db_put(records->db, "DELETE FROM person_mark WHERE record = ?", &cell, 1);
-    tl_db_put(records->db, "DELETE FROM person_record WHERE id = ?", &cell, 1);
-}
-
-/* case_id, debtor, record, person */
-static bool erase_debtor(void *host, const struct tl_db_row *row)
-{
-    struct tl_records *records = host;
-    const struct tl_cell *person = &row->cell[3];
-
-    tl_db_put(records->db, "DELETE FROM person_debtor WHERE case_id = ? AND debtor = ?", row->cell,
-              2);
-    tl_people_record_prune(records, row->cell[2].number);
-    if (tl_db_number(records->db, "SELECT 1 FROM person_record WHERE person = ? LIMIT 1", person, 1,
-                     0) == 0)
-        tl_db_put(records->db, "DELETE FROM person_answer WHERE person = ? OR about = ?",
-                  (const struct tl_cell[]){*person, *person}, 2);
-    return false;
+    tl_db_put(records->db, "DELETE FROM person_mark WHERE record = ?", TL_VALUES(record));
+    tl_db_put(records->db, "DELETE FROM person_record WHERE id = ?", TL_VALUES(record));
 }
 
 void tl_people_tables_erase(struct tl_records *records, const struct tl_id *id)
@@ -77,10 +59,20 @@ void tl_people_tables_erase(struct tl_records *records, const struct tl_id *id)
     if (!tl_people_tables_exist(records))
         return;
     for (size_t i = 0; i < TL_DEBTORS_MAX; i++)
-        tl_db_few(records->db,
-                  "SELECT d.case_id, d.debtor, d.record, r.person FROM person_debtor d JOIN"
-                  " person_record r ON r.id = d.record WHERE d.case_id = ? LIMIT 1",
-                  &cell, 1, &(struct tl_db_visitor){erase_debtor, records});
+        TL_FIRST_ROW (row, records->db,
+                      "SELECT d.case_id, d.debtor, d.record, r.person FROM person_debtor d JOIN"
+                      " person_record r ON r.id = d.record WHERE d.case_id = ? LIMIT 1",
+                      &cell, 1) {
+            const struct tl_cell *person = tl_row_cell(row, "person");
+
+            tl_db_put(records->db, "DELETE FROM person_debtor WHERE case_id = ? AND debtor = ?",
+                      row->cell, 2);
+            tl_people_record_prune(records, tl_row_int(row, "record"));
+            if (tl_db_number(records->db, "SELECT 1 FROM person_record WHERE person = ? LIMIT 1",
+                             person, 1, 0) == 0)
+                tl_db_put(records->db, "DELETE FROM person_answer WHERE person = ? OR about = ?",
+                          TL_VALUES(*person, *person));
+        }
     tl_db_put(records->db, "DELETE FROM person_answer WHERE about = ?", &cell, 1);
     tl_db_put(records->db, "DELETE FROM person_unread WHERE case_id = ?", &cell, 1);
     tl_stored_hold_end(records, TL_CAUSE_PERSON_IN_DOUBT, id, NULL);

@@ -83,12 +83,11 @@ static bool take_prediction(void *out, const struct tl_prediction *prediction)
 
 bool tl_prediction_of(struct tl_records *records, const struct tl_id *id, struct tl_prediction *out)
 {
-    const struct tl_cell key = tl_cell_text(TL_ID_TEXT(id));
     struct tl_prediction_visitor visitor = {take_prediction, out};
 
     *out = (struct tl_prediction){.made_on = TL_DATE_NONE};
     if (exist(records))
-        tl_db_few(records->db, PREDICTIONS "WHERE case_id = ?", &key, 1,
+        tl_db_few(records->db, PREDICTIONS "WHERE case_id = ?", TL_VALUES(TL_ID_TEXT(id)),
                   &(struct tl_db_visitor){show_prediction, &visitor});
     return out->made_on != TL_DATE_NONE;
 }
@@ -105,29 +104,12 @@ void tl_predictions_each(struct tl_records *records, const struct tl_customer_id
         tl_db_each(records->db, PREDICTIONS "ORDER BY customer, case_id", NULL, 0, &rows);
     else
         tl_db_each(records->db, PREDICTIONS "WHERE customer = ? ORDER BY case_id",
-                   (const struct tl_cell[]){tl_cell_text(customer->text)}, 1, &rows);
+                   TL_VALUES(customer->text), &rows);
 }
 
 void tl_prediction_put(struct tl_records *records, const struct tl_prediction *prediction,
                        int64_t refresh)
 {
-    const struct tl_cell cells[] = {
-        tl_cell_text(TL_ID_TEXT(&prediction->case_id)),
-        tl_cell_text(prediction->customer.text),
-        tl_cell_int(prediction->made_on),
-        tl_cell_blob(tl_bytes(prediction->model.b, sizeof prediction->model.b)),
-        tl_cell_int(prediction->currency),
-        tl_cell_int(prediction->owed_minor),
-        tl_cell_int(prediction->risk_permille),
-        tl_cell_int(prediction->unpaid_permille),
-        tl_cell_int(prediction->expected_on),
-        tl_cell_int(prediction->earliest_on),
-        tl_cell_int(prediction->latest_on),
-        tl_cell_text(prediction->reason[0]),
-        tl_cell_text(prediction->reason[1]),
-        tl_cell_text(prediction->reason[2]),
-        tl_cell_int(refresh)};
-
     tl_db_put(records->db,
               "INSERT INTO prediction VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON"
               " CONFLICT (case_id) DO UPDATE SET customer = excluded.customer, made_on ="
@@ -137,22 +119,26 @@ void tl_prediction_put(struct tl_records *records, const struct tl_prediction *p
               " excluded.latest_on, reason1 = excluded.reason1, reason2 = excluded.reason2, reason3"
               " = excluded.reason3, refresh = excluded.refresh WHERE prediction.refresh <="
               " excluded.refresh",
-              cells, TL_COUNT(cells));
+              TL_VALUES(TL_ID_TEXT(&prediction->case_id), prediction->customer.text,
+                        prediction->made_on,
+                        tl_cell_blob(tl_bytes(prediction->model.b, sizeof prediction->model.b)),
+                        prediction->currency, prediction->owed_minor, prediction->risk_permille,
+                        prediction->unpaid_permille, prediction->expected_on,
+                        prediction->earliest_on, prediction->latest_on, prediction->reason[0],
+                        prediction->reason[1], prediction->reason[2], refresh));
 }
 
 void tl_prediction_erase(struct tl_records *records, const struct tl_id *id)
 {
-    const struct tl_cell key = tl_cell_text(TL_ID_TEXT(id));
-
     if (exist(records))
-        tl_db_put(records->db, "DELETE FROM prediction WHERE case_id = ?", &key, 1);
+        tl_db_put(records->db, "DELETE FROM prediction WHERE case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(id)));
 }
 
 /* ---- habits ---- */
 
-static bool show_habit(void *host, const struct tl_db_row *row)
+static bool show_habit(const struct tl_pay_habit_visitor *visitor, const struct tl_db_row *row)
 {
-    const struct tl_pay_habit_visitor *visitor = host;
     const struct tl_cell *cell = row->cell;
     struct tl_pay_habit one = {.open = cell[2].number,
                                .paid = cell[3].number,
@@ -182,13 +168,13 @@ static bool take_habit(void *out, const struct tl_pay_habit *habit)
 bool tl_pay_habit_of(struct tl_records *records, const struct tl_customer_id *customer,
                      struct tl_pay_habit *out)
 {
-    const struct tl_cell key = tl_cell_text(customer->text);
     struct tl_pay_habit_visitor visitor = {take_habit, out};
 
     *out = (struct tl_pay_habit){.last_paid_on = TL_DATE_NONE, .worse_on = TL_DATE_NONE};
     if (exist(records))
-        tl_db_few(records->db, HABITS "WHERE customer = ?", &key, 1,
-                  &(struct tl_db_visitor){show_habit, &visitor});
+        TL_FEW_ROWS (row, records->db, HABITS "WHERE customer = ?", TL_VALUES(customer->text))
+            if (!show_habit(&visitor, row))
+                break;
     return out->customer.text[0] != '\0';
 }
 
@@ -197,10 +183,13 @@ void tl_pay_habits_worse(struct tl_records *records, const struct tl_pay_habit_v
     struct tl_pay_habit_visitor copy = *visitor;
 
     if (exist(records))
-        tl_db_each(records->db,
-                   HABITS "WHERE worse_on IS NOT NULL AND open > 0 ORDER BY worse_on DESC, customer"
-                          " DESC",
-                   NULL, 0, &(struct tl_db_visitor){show_habit, &copy});
+        TL_EACH_ROW (row, records->db,
+                     HABITS
+                     "WHERE worse_on IS NOT NULL AND open > 0 ORDER BY worse_on DESC, customer"
+                     " DESC",
+                     NULL, 0)
+            if (!show_habit(&copy, row))
+                break;
 }
 
 void tl_pay_habits_each(struct tl_records *records, const struct tl_pay_habit_visitor *visitor)
@@ -208,30 +197,13 @@ void tl_pay_habits_each(struct tl_records *records, const struct tl_pay_habit_vi
     struct tl_pay_habit_visitor copy = *visitor;
 
     if (exist(records))
-        tl_db_each(records->db, HABITS "ORDER BY customer", NULL, 0,
-                   &(struct tl_db_visitor){show_habit, &copy});
+        TL_EACH_ROW (row, records->db, HABITS "ORDER BY customer", NULL, 0)
+            if (!show_habit(&copy, row))
+                break;
 }
 
 void tl_pay_habit_put(struct tl_records *records, const struct tl_pay_habit *habit, int64_t refresh)
 {
-    const struct tl_cell cells[] = {tl_cell_text(habit->customer.text),
-                                    tl_cell_text(TL_ID_TEXT(&habit->case_id)),
-                                    tl_cell_int(habit->open),
-                                    tl_cell_int(habit->paid),
-                                    tl_cell_int(habit->paid_on_time),
-                                    tl_cell_int(habit->estimated),
-                                    tl_cell_int(habit->usual_days),
-                                    tl_cell_int(habit->earliest_days),
-                                    tl_cell_int(habit->last_paid_on),
-                                    habit->worse_on == TL_DATE_NONE ? tl_cell_text(NULL)
-                                                                    : tl_cell_int(habit->worse_on),
-                                    tl_cell_int(habit->earlier_days),
-                                    tl_cell_int(habit->recent_days),
-                                    tl_cell_int(habit->risk_permille),
-                                    tl_cell_int(habit->latest_days),
-                                    tl_cell_int(habit->counted),
-                                    tl_cell_int(refresh)};
-
     tl_db_put(
         records->db,
         "INSERT INTO pay_habit VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT"
@@ -243,15 +215,20 @@ void tl_pay_habit_put(struct tl_records *records, const struct tl_pay_habit *hab
         " coalesce(pay_habit.worse_on, excluded.worse_on) END, earlier = excluded.earlier,"
         " recent = excluded.recent, risk = excluded.risk, refresh = excluded.refresh WHERE"
         " pay_habit.refresh <= excluded.refresh",
-        cells, TL_COUNT(cells));
+        TL_VALUES(habit->customer.text, TL_ID_TEXT(&habit->case_id), habit->open, habit->paid,
+                  habit->paid_on_time, habit->estimated, habit->usual_days, habit->earliest_days,
+                  habit->last_paid_on,
+                  habit->worse_on == TL_DATE_NONE ? tl_cell_text(NULL)
+                                                  : tl_cell_int(habit->worse_on),
+                  habit->earlier_days, habit->recent_days, habit->risk_permille, habit->latest_days,
+                  habit->counted, refresh));
 }
 
 void tl_pay_habit_erase(struct tl_records *records, const struct tl_customer_id *customer)
 {
-    const struct tl_cell key = tl_cell_text(customer->text);
-
     if (exist(records))
-        tl_db_put(records->db, "DELETE FROM pay_habit WHERE customer = ?", &key, 1);
+        tl_db_put(records->db, "DELETE FROM pay_habit WHERE customer = ?",
+                  TL_VALUES(customer->text));
 }
 
 /* ---- a refresh ---- */
@@ -289,6 +266,5 @@ void tl_predictions_end(struct tl_records *records, int64_t refresh, int32_t day
           "DELETE FROM pay_habit WHERE customer IN (SELECT customer FROM pay_habit WHERE refresh <"
           " ? LIMIT 500)",
           refresh);
-    (void)tl_db_run(records->db, "UPDATE prediction_refresh SET day = ?",
-                    (const struct tl_cell[]){tl_cell_int(day)}, 1);
+    (void)tl_db_run(records->db, "UPDATE prediction_refresh SET day = ?", TL_VALUES(day));
 }

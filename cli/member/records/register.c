@@ -107,12 +107,6 @@ void tl_register_erase(struct tl_records *records, const struct tl_id *id)
     tl_register_forget(records, &cell);
 }
 
-static bool copy_pause(void *host, const struct tl_db_row *row)
-{
-    tl_db_put(host, "INSERT INTO money_waits VALUES (?, ?)", row->cell, 2);
-    return true;
-}
-
 void tl_register_copy_pauses(struct tl_records *records, struct tl_db *book)
 {
     if (!tl_register_exists(records) ||
@@ -121,43 +115,26 @@ void tl_register_copy_pauses(struct tl_records *records, struct tl_db *book)
         return;
     tl_db_begin(book);
     tl_db_script(book, "DELETE FROM money_waits");
-    tl_db_each(records->db, "SELECT case_id, stamp FROM bank_pause", NULL, 0,
-               &(struct tl_db_visitor){copy_pause, book});
+    TL_EACH_ROW (row, records->db, "SELECT case_id, stamp FROM bank_pause", NULL, 0)
+        tl_db_put(book, "INSERT INTO money_waits VALUES (?, ?)", row->cell, 2);
     if (tl_db_status(records->db, NULL) == TL_OK)
         tl_db_script(book, "COMMIT");
     tl_db_rollback(book);
 }
 
-static bool take_waiting(void *host, const struct tl_db_row *row)
-{
-    *(struct tl_register_waiting *)host =
-        (struct tl_register_waiting){row->cell[0].number, (int32_t)row->cell[1].number};
-    return false;
-}
-
 bool tl_register_reaches(struct tl_records *records, int32_t on)
 {
-    const struct tl_cell day = tl_cell_int(on);
-
     return tl_register_exists(records) &&
-           tl_db_number(records->db, "SELECT 1 FROM bank_entry WHERE booked_on >= ? LIMIT 1", &day,
-                        1, 0) != 0;
+           tl_db_number(records->db, "SELECT 1 FROM bank_entry WHERE booked_on >= ? LIMIT 1",
+                        TL_VALUES(on), 0) != 0;
 }
 
 bool tl_register_posted_after(struct tl_records *records, int32_t on)
 {
-    const struct tl_cell day = tl_cell_int(on);
-
     return tl_register_exists(records) &&
            tl_db_number(records->db,
                         "SELECT 1 FROM bank_entry WHERE state = 'posted' AND booked_on > ? LIMIT 1",
-                        &day, 1, 0) != 0;
-}
-
-static bool take_entry(void *host, const struct tl_db_row *row)
-{
-    tl_cell_copy(host, ENTRY_ID, &row->cell[0]);
-    return false;
+                        TL_VALUES(on), 0) != 0;
 }
 
 void tl_register_add_fee(struct tl_records *records, const struct tl_id *case_id,
@@ -170,10 +147,12 @@ void tl_register_add_fee(struct tl_records *records, const struct tl_id *case_id
                               tl_cell_int(fee->gross_minor), tl_cell_int(0)};
 
     if (tl_register_exists(records))
-        tl_db_few(records->db,
-                  "SELECT entry FROM bank_share s JOIN bank_entry e ON e.id = s.entry WHERE case_id"
-                  " = ? AND payment = ? AND choice = 0 AND e.amount_minor > 0",
-                  cells, 2, &(struct tl_db_visitor){take_entry, entry});
+        TL_FIRST_ROW (
+            found, records->db,
+            "SELECT entry FROM bank_share s JOIN bank_entry e ON e.id = s.entry WHERE case_id"
+            " = ? AND payment = ? AND choice = 0 AND e.amount_minor > 0",
+            cells, 2)
+            tl_cell_copy(entry, ENTRY_ID, tl_row_cell(found, "entry"));
     if (entry[0] == '\0')
         return;
     cells[0] = tl_cell_case(hex[1], &fee->case_id);
@@ -208,16 +187,13 @@ static void shift(struct tl_db *db, const char *entry, int64_t after, int64_t by
 void tl_register_add_link(struct tl_records *records, const char *entry,
                           const struct tl_id *case_id, const char *payment, int64_t minor)
 {
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(case_id)), tl_cell_int(minor),
-                                    tl_cell_text(payment), tl_cell_text(entry)};
-
     shift(records->db, entry, -1, 1);
     tl_db_put(
         records->db,
         "INSERT INTO bank_share SELECT entry, 0, 0, CAST(? AS TEXT), CAST(? AS BIGINT), CAST(?"
         " AS TEXT), reason, named, other, listed_on, fee_minor, share_currency FROM"
         " bank_share" CHOSEN " AND place = 1",
-        cells, 4);
+        TL_VALUES(TL_ID_TEXT(case_id), minor, payment, entry));
 }
 
 void tl_register_drop_link(struct tl_records *records, const char *entry,
@@ -232,15 +208,12 @@ void tl_register_drop_link(struct tl_records *records, const char *entry,
     if (place < 0)
         return;
     tl_db_put(records->db, "DELETE FROM bank_share" CHOSEN " AND place = ?",
-              (const struct tl_cell[]){cells[0], tl_cell_int(place)}, 2);
+              TL_VALUES(cells[0], place));
     shift(records->db, entry, place, -1);
 }
 
 bool tl_register_awaits(struct tl_records *records, int32_t on, int32_t days)
 {
-    const struct tl_cell cells[] = {tl_cell_int(on - days), tl_cell_int(on + days),
-                                    tl_cell_int(on)};
-
     return tl_register_exists(records) && tl_sightings_exist(records->db) &&
            tl_db_number(records->db,
                         "SELECT 1 FROM bank_entry e CROSS JOIN sighting s WHERE e.state = 'waiting'"
@@ -248,15 +221,11 @@ bool tl_register_awaits(struct tl_records *records, int32_t on, int32_t days)
                         " s.linked = 0 AND 2 * e.amount_minor >= s.gross_minor AND NOT EXISTS"
                         " (SELECT 1 FROM sighting b WHERE b.case_id = s.case_id AND b.payment ="
                         " s.payment AND b.route = 'bank') LIMIT 1",
-                        cells, 3, 0) != 0;
+                        TL_VALUES(on - days, on + days, on), 0) != 0;
 }
 
 bool tl_register_went_out(struct tl_records *records, int32_t on, int32_t days, int64_t fee_minor)
 {
-    const struct tl_cell cells[] = {tl_cell_int(on),        tl_cell_int(on),
-                                    tl_cell_int(on + days), tl_cell_int(fee_minor),
-                                    tl_cell_int(on),        tl_cell_int(on + days)};
-
     return tl_db_has(records->db, "bank_spent") && tl_sightings_exist(records->db) &&
            tl_db_number(
                records->db,
@@ -267,7 +236,7 @@ bool tl_register_went_out(struct tl_records *records, int32_t on, int32_t days, 
                " -e.amount_minor BETWEEN s.paid AND s.paid + ?) OR EXISTS (SELECT 1 FROM"
                " bank_spent t WHERE t.booked_on BETWEEN ? AND ? AND t.amount_minor ="
                " -s.paid) LIMIT 1",
-               cells, 6, 0) != 0;
+               TL_VALUES(on, on, on + days, fee_minor, on, on + days), 0) != 0;
 }
 
 bool tl_register_has_waiting_out(struct tl_records *records)
@@ -284,8 +253,10 @@ struct tl_register_waiting tl_register_waiting(struct tl_records *records)
     struct tl_register_waiting waiting = {0};
 
     if (tl_register_exists(records))
-        tl_db_few(records->db,
-                  "SELECT count(*), min(booked_on) FROM bank_entry WHERE state = 'waiting'", NULL,
-                  0, &(struct tl_db_visitor){take_waiting, &waiting});
+        TL_FIRST_ROW (row, records->db,
+                      "SELECT count(*), min(booked_on) FROM bank_entry WHERE state = 'waiting'",
+                      NULL, 0)
+            waiting =
+                (struct tl_register_waiting){row->cell[0].number, (int32_t)row->cell[1].number};
     return waiting;
 }

@@ -18,30 +18,7 @@ struct comparing {
 static void add(const struct comparing *c, const struct tl_cell *message, bool result)
 {
     tl_db_put(c->db, "INSERT INTO repost VALUES (?, ?) ON CONFLICT DO NOTHING",
-              (const struct tl_cell[]){*message, tl_cell_int(result)}, 2);
-}
-
-/* id, recorded */
-static bool take_result(void *host, const struct tl_db_row *row)
-{
-    const struct comparing *c = host;
-
-    if (!c->has_journal ||
-        tl_db_number(c->other, "SELECT 1 FROM message WHERE id = ? AND recorded = ?", row->cell, 2,
-                     0) == 0)
-        add(c, &row->cell[0], true);
-    return true;
-}
-
-/* id, message */
-static bool take_opt_out(void *host, const struct tl_db_row *row)
-{
-    const struct comparing *c = host;
-
-    if (!c->has_journal ||
-        tl_db_number(c->other, "SELECT recorded FROM inbound WHERE id = ?", row->cell, 1, 0) == 0)
-        add(c, &row->cell[1], false);
-    return true;
+              TL_VALUES(*message, result));
 }
 
 /* A failure to read must not commit half of the rows. */
@@ -57,7 +34,6 @@ static enum tl_status end(const struct comparing *c, struct tl_why *why)
 
 enum tl_status tl_reposts_note(struct tl_records *records, const char *path, struct tl_why *why)
 {
-    const struct tl_cell opt_out = tl_cell_int(TL_STORED_OPT_OUT);
     struct comparing c = {.db = records->db};
     enum tl_status status;
 
@@ -70,11 +46,18 @@ enum tl_status tl_reposts_note(struct tl_records *records, const char *path, str
         return status;
     c.has_journal = tl_db_has(c.other, "message");
     tl_db_begin(c.db);
-    tl_db_each(c.db, "SELECT id, recorded FROM message WHERE recorded = state", NULL, 0,
-               &(struct tl_db_visitor){take_result, &c});
-    tl_db_each(c.db,
-               "SELECT id, message FROM inbound WHERE kind = ? AND recorded = 1 AND message <> ''",
-               &opt_out, 1, &(struct tl_db_visitor){take_opt_out, &c});
+    TL_EACH_ROW (row, c.db, "SELECT id, recorded FROM message WHERE recorded = state", NULL, 0)
+        if (!c.has_journal ||
+            tl_db_number(c.other, "SELECT 1 FROM message WHERE id = ? AND recorded = ?", row->cell,
+                         2, 0) == 0)
+            add(&c, tl_row_cell(row, "id"), true);
+    TL_EACH_ROW (
+        row, c.db,
+        "SELECT id, message FROM inbound WHERE kind = ? AND recorded = 1 AND message <> ''",
+        TL_VALUES(TL_STORED_OPT_OUT))
+        if (!c.has_journal || tl_db_number(c.other, "SELECT recorded FROM inbound WHERE id = ?",
+                                           row->cell, 1, 0) == 0)
+            add(&c, tl_row_cell(row, "message"), false);
     status = end(&c, why);
     tl_db_close(c.other);
     return status;
@@ -86,33 +69,28 @@ bool tl_reposts_wait(struct tl_records *records)
            tl_db_number(records->db, "SELECT 1 FROM repost LIMIT 1", NULL, 0, 0) == 1;
 }
 
-/* id, case_id, result */
-static bool release(void *host, const struct tl_db_row *row)
-{
-    const struct comparing *c = host;
-
-    if (tl_db_number(c->other, "SELECT 1 FROM case_now WHERE case_id = ?", &row->cell[1], 1, 0) ==
-        0)
-        return true;
-    if (row->cell[2].number != 0)
-        tl_db_put(c->db,
-                  "UPDATE message SET recorded = '' WHERE id = ? AND state IN ('sent', 'bounced',"
-                  " 'undelivered')",
-                  row->cell, 1);
-    tl_db_put(c->db, "UPDATE inbound SET recorded = 0 WHERE message = ? AND kind = ?",
-              (const struct tl_cell[]){row->cell[0], tl_cell_int(TL_STORED_OPT_OUT)}, 2);
-    tl_db_put(c->db, "DELETE FROM repost WHERE message = ?", row->cell, 1);
-    return true;
-}
-
 enum tl_status tl_reposts_release(struct tl_records *records, struct tl_db *book,
                                   struct tl_why *why)
 {
     struct comparing c = {.db = records->db, .other = book};
 
     tl_db_begin(c.db);
-    tl_db_each(c.db,
-               "SELECT m.id, m.case_id, r.result FROM repost r JOIN message m ON m.id = r.message",
-               NULL, 0, &(struct tl_db_visitor){release, &c});
+    TL_EACH_ROW (
+        row, c.db,
+        "SELECT m.id, m.case_id, r.result FROM repost r JOIN message m ON m.id = r.message", NULL,
+        0) {
+        if (tl_db_number(c.other, "SELECT 1 FROM case_now WHERE case_id = ?",
+                         tl_row_cell(row, "case_id"), 1, 0) == 0)
+            continue;
+        if (tl_row_int(row, "result") != 0)
+            tl_db_put(
+                c.db,
+                "UPDATE message SET recorded = '' WHERE id = ? AND state IN ('sent', 'bounced',"
+                " 'undelivered')",
+                row->cell, 1);
+        tl_db_put(c.db, "UPDATE inbound SET recorded = 0 WHERE message = ? AND kind = ?",
+                  TL_VALUES(*tl_row_cell(row, "id"), TL_STORED_OPT_OUT));
+        tl_db_put(c.db, "DELETE FROM repost WHERE message = ?", row->cell, 1);
+    }
     return end(&c, why);
 }

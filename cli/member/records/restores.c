@@ -10,12 +10,12 @@ static const struct tl_records_part part = {"restores", steps, TL_COUNT(steps)};
 
 enum tl_status tl_restores_add(struct tl_records *records, struct tl_why *why)
 {
-    const struct tl_cell now = tl_cell_int(tl_now_s());
     const enum tl_status status = tl_records_need(records, &part, why);
 
     if (status != TL_OK)
         return status;
-    tl_db_put(records->db, "INSERT INTO given_restore VALUES (?) ON CONFLICT DO NOTHING", &now, 1);
+    tl_db_put(records->db, "INSERT INTO given_restore VALUES (?) ON CONFLICT DO NOTHING",
+              TL_VALUES(tl_now_s()));
     return tl_db_status(records->db, why);
 }
 

@@ -23,41 +23,29 @@ static void text_copy(char out[TL_ROUTINE_TEXT], struct tl_bytes text)
                    text.len > 0 ? (const char *)text.ptr : "");
 }
 
-static bool job_take(void *host, const struct tl_db_row *row)
-{
-    struct tl_routine_job *job = host;
-
-    job->at_s = row->cell[0].number;
-    job->period = row->cell[1].number;
-    job->state = (enum tl_routine_state)row->cell[2].number;
-    text_copy(job->text, row->cell[3].bytes);
-    text_copy(job->command, row->cell[4].bytes);
-    return false;
-}
-
 void tl_routine_job_read(struct tl_records *records, const char *name, struct tl_routine_job *out)
 {
-    const struct tl_cell cell = tl_cell_text(name);
-
     *out = (struct tl_routine_job){.at_s = 0};
     if (tl_db_has(records->db, "routine_job"))
-        tl_db_few(records->db,
-                  "SELECT at_s, period, state, words, command FROM routine_job WHERE job = ?",
-                  &cell, 1, &(struct tl_db_visitor){job_take, out});
+        TL_FIRST_ROW (row, records->db,
+                      "SELECT at_s, period, state, words, command FROM routine_job WHERE job = ?",
+                      TL_VALUES(name)) {
+            out->at_s = tl_row_int(row, "at_s");
+            out->period = tl_row_int(row, "period");
+            out->state = (enum tl_routine_state)tl_row_int(row, "state");
+            text_copy(out->text, tl_row_bytes(row, "words"));
+            text_copy(out->command, tl_row_bytes(row, "command"));
+        }
 }
 
 void tl_routine_job_write(struct tl_records *records, const char *name,
                           const struct tl_routine_job *job)
 {
-    const struct tl_cell cells[] = {tl_cell_text(name),       tl_cell_int(job->at_s),
-                                    tl_cell_int(job->period), tl_cell_int(job->state),
-                                    tl_cell_text(job->text),  tl_cell_text(job->command)};
-
     (void)tl_db_run(records->db,
                     "INSERT INTO routine_job VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (job) DO UPDATE"
                     " SET at_s = excluded.at_s, period = excluded.period, state = excluded.state,"
                     " words = excluded.words, command = excluded.command",
-                    cells, 6);
+                    TL_VALUES(name, job->at_s, job->period, job->state, job->text, job->command));
 }
 
 #define CLOCK_JUMP "clock jump"
@@ -83,29 +71,27 @@ int64_t tl_clock_jump_days(struct tl_records *records)
     return tl_now_s() - jump.at_s < 3 * DAY_S ? jump.period : 0;
 }
 
-static bool row_take(void *rows, const struct tl_db_row *row)
+static void row_take(struct tl_json *rows, const struct tl_db_row *row)
 {
     struct tl_json *item = tl_json_object();
 
-    tl_json_set(item, "job", tl_json_text(row->cell[0].bytes));
-    tl_json_set_int(item, "at_s", row->cell[1].number);
+    tl_json_set(item, "job", tl_json_text(tl_row_bytes(row, "job")));
+    tl_json_set_int(item, "at_s", tl_row_int(row, "at_s"));
     tl_json_set_bool(item, "failed", row->cell[2].number == TL_ROUTINE_FAILED);
-    tl_json_set(item, "text", tl_json_text(row->cell[3].bytes));
-    if (row->cell[4].bytes.len > 0)
-        tl_json_set(item, "command", tl_json_text(row->cell[4].bytes));
+    tl_json_set(item, "text", tl_json_text(tl_row_bytes(row, "words")));
+    if (tl_row_bytes(row, "command").len > 0)
+        tl_json_set(item, "command", tl_json_text(tl_row_bytes(row, "command")));
     tl_json_add(rows, item);
-    return true;
 }
 
 static void events_add(struct tl_records *records, enum tl_routine_topic topic,
                        struct tl_json *rows)
 {
-    const struct tl_cell cell = tl_cell_int(topic);
-
-    tl_db_each(records->db,
-               "SELECT job, at_s, 0, words, command FROM routine_event WHERE topic = ?"
-               " ORDER BY number",
-               &cell, 1, &(struct tl_db_visitor){row_take, rows});
+    TL_EACH_ROW (row, records->db,
+                 "SELECT job, at_s, 0, words, command FROM routine_event WHERE topic = ?"
+                 " ORDER BY number",
+                 TL_VALUES(topic))
+        row_take(rows, row);
 }
 
 struct tl_json *tl_routine_problems(struct tl_records *records)
@@ -114,10 +100,11 @@ struct tl_json *tl_routine_problems(struct tl_records *records)
 
     if (!tl_db_has(records->db, "routine_job"))
         return rows;
-    tl_db_each(records->db,
-               "SELECT job, at_s, state, words, command FROM routine_job WHERE state <> 0"
-               " ORDER BY state DESC, job",
-               NULL, 0, &(struct tl_db_visitor){row_take, rows});
+    TL_EACH_ROW (row, records->db,
+                 "SELECT job, at_s, state, words, command FROM routine_job WHERE state <> 0"
+                 " ORDER BY state DESC, job",
+                 NULL, 0)
+        row_take(rows, row);
     events_add(records, TL_ROUTINE_TO_REVIEW, rows);
     return rows;
 }
@@ -126,17 +113,11 @@ void tl_routine_event_add(struct tl_records *records, const struct tl_routine_ev
 {
     const int64_t last = tl_db_number(
         records->db, "SELECT number FROM routine_event ORDER BY number DESC LIMIT 1", NULL, 0, 0);
-    const struct tl_cell cells[] = {tl_cell_text(event->key),
-                                    tl_cell_int(last + 1),
-                                    tl_cell_text(event->job),
-                                    tl_cell_int(event->at_s),
-                                    tl_cell_int(event->topic),
-                                    tl_cell_text(event->text),
-                                    tl_cell_text(event->command != NULL ? event->command : "")};
 
     (void)tl_db_run(records->db,
                     "INSERT INTO routine_event VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                    cells, 7);
+                    TL_VALUES(event->key, last + 1, event->job, event->at_s, event->topic,
+                              event->text, event->command != NULL ? event->command : ""));
 }
 
 struct tl_json *tl_routine_events(struct tl_records *records, enum tl_routine_topic topic)
@@ -149,8 +130,6 @@ struct tl_json *tl_routine_events(struct tl_records *records, enum tl_routine_to
 
 void tl_routine_events_clear(struct tl_records *records, int64_t keep_since_s)
 {
-    const struct tl_cell cells[] = {tl_cell_int(TL_ROUTINE_TO_REVIEW), tl_cell_int(keep_since_s)};
-
-    (void)tl_db_run(records->db, "DELETE FROM routine_event WHERE topic <> ? OR at_s < ?", cells,
-                    2);
+    (void)tl_db_run(records->db, "DELETE FROM routine_event WHERE topic <> ? OR at_s < ?",
+                    TL_VALUES(TL_ROUTINE_TO_REVIEW, keep_since_s));
 }

@@ -1,14 +1,6 @@
 /* Compares the runs with a backup's. */
 #include "run_states.h"
 
-static bool take_unfinished(void *db, const struct tl_db_row *row)
-{
-    (void)tl_db_run(
-        db, "UPDATE run SET state = '" TL_RUN_UNFINISHED "' WHERE number = ? AND " TL_RUN_STANDS,
-        row->cell, 1);
-    return true;
-}
-
 enum tl_status tl_runs_note_restore(struct tl_records *records, const char *path,
                                     struct tl_why *why)
 {
@@ -23,8 +15,12 @@ enum tl_status tl_runs_note_restore(struct tl_records *records, const char *path
         return status;
     if (tl_db_has(backup, "run")) {
         last.number = tl_db_number(backup, "SELECT coalesce(max(number), 0) FROM run", NULL, 0, 0);
-        tl_db_each(backup, "SELECT number FROM run WHERE state = '" TL_RUN_UNFINISHED "'", NULL, 0,
-                   &(struct tl_db_visitor){take_unfinished, records->db});
+        TL_EACH_ROW (row, backup, "SELECT number FROM run WHERE state = '" TL_RUN_UNFINISHED "'",
+                     NULL, 0)
+            (void)tl_db_run(records->db,
+                            "UPDATE run SET state = '" TL_RUN_UNFINISHED
+                            "' WHERE number = ? AND " TL_RUN_STANDS,
+                            row->cell, 1);
     }
     status = tl_db_status(backup, why);
     tl_db_close(backup);

@@ -42,25 +42,18 @@ bool tl_schedule_table_exists(struct tl_records *records)
     return tl_db_has(records->db, "schedule_follower");
 }
 
-static bool take_schedule(void *host, const struct tl_db_row *row)
-{
-    struct tl_assigned *found = host;
-
-    tl_cell_copy(found->schedule, sizeof found->schedule, &row->cell[0]);
-    found->as = (enum tl_follower)(row->cell[1].number != 0);
-    return false;
-}
-
 static struct tl_assigned assigned(struct tl_records *records, enum tl_follower kind,
                                    const char *who)
 {
     struct tl_assigned found = {TL_SCHEDULE_STANDARD, TL_FOLLOWER_ANY};
 
     if (who[0] != '\0' && tl_schedule_table_exists(records))
-        tl_db_few(records->db,
-                  "SELECT schedule, kind FROM schedule_follower WHERE kind = ? AND who = ?",
-                  (const struct tl_cell[]){tl_cell_int(kind), tl_cell_text(who)}, 2,
-                  &(struct tl_db_visitor){take_schedule, &found});
+        TL_FIRST_ROW (row, records->db,
+                      "SELECT schedule, kind FROM schedule_follower WHERE kind = ? AND who = ?",
+                      TL_VALUES(kind, who)) {
+            TL_ROW_COPY(found.schedule, row, "schedule");
+            found.as = (enum tl_follower)(tl_row_int(row, "kind") != 0);
+        }
     return found;
 }
 
@@ -92,26 +85,21 @@ struct tl_assigned tl_schedule_of_customer(struct tl_records *records,
     return found;
 }
 
-static bool take_follower(void *rows, const struct tl_db_row *row)
-{
-    struct tl_json *item = tl_json_object();
-
-    tl_json_set(item, "who", tl_json_text(row->cell[0].bytes));
-    tl_json_set(item, "schedule", tl_json_text(row->cell[1].bytes));
-    tl_json_add(rows, item);
-    return true;
-}
-
 struct tl_json *tl_schedule_followers(struct tl_records *records, enum tl_follower kind)
 {
     struct tl_json *rows = tl_json_array();
 
     if (tl_schedule_table_exists(records))
-        tl_db_each(records->db,
-                   "SELECT who, schedule FROM schedule_follower WHERE kind = ?"
-                   " ORDER BY schedule, who",
-                   (const struct tl_cell[]){tl_cell_int(kind)}, 1,
-                   &(struct tl_db_visitor){take_follower, rows});
+        TL_EACH_ROW (row, records->db,
+                     "SELECT who, schedule FROM schedule_follower WHERE kind = ?"
+                     " ORDER BY schedule, who",
+                     TL_VALUES(kind)) {
+            struct tl_json *item = tl_json_object();
+
+            tl_json_set(item, "who", tl_json_text(tl_row_bytes(row, "who")));
+            tl_json_set(item, "schedule", tl_json_text(tl_row_bytes(row, "schedule")));
+            tl_json_add(rows, item);
+        }
     return rows;
 }
 

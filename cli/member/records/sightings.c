@@ -59,22 +59,6 @@ static struct tl_cell text_cell(const char *text)
 
 void tl_sighting_put(struct tl_db *db, const struct tl_sighting *s)
 {
-    const struct tl_cell cells[] = {tl_cell_text(tl_route_names[s->route]),
-                                    text_cell(s->id),
-                                    tl_cell_text(kind_names[s->kind]),
-                                    tl_cell_text(TL_ID_TEXT(&s->case_id)),
-                                    text_cell(s->payment),
-                                    tl_cell_int(s->day),
-                                    tl_cell_int(s->currency),
-                                    tl_cell_int(s->gross_minor),
-                                    tl_cell_int(s->fee_minor),
-                                    text_cell(s->reference),
-                                    text_cell(s->deposit),
-                                    tl_cell_int(s->named),
-                                    tl_cell_int(s->linked),
-                                    tl_cell_int(s->received_minor),
-                                    tl_cell_int(s->received_currency)};
-
     tl_db_put(db,
               "INSERT INTO sighting (" COLUMNS ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,"
               " ?) ON CONFLICT (route, id, kind, case_id, payment) DO UPDATE SET day ="
@@ -83,19 +67,23 @@ void tl_sighting_put(struct tl_db *db, const struct tl_sighting *s)
               " excluded.deposit, named = sighting.named | excluded.named, linked = "
               "excluded.linked, received_minor"
               " = excluded.received_minor, received_currency = excluded.received_currency",
-              cells, TL_COUNT(cells));
+              TL_VALUES(tl_route_names[s->route], text_cell(s->id), kind_names[s->kind],
+                        TL_ID_TEXT(&s->case_id), text_cell(s->payment), s->day, s->currency,
+                        s->gross_minor, s->fee_minor, text_cell(s->reference),
+                        text_cell(s->deposit), s->named, s->linked, s->received_minor,
+                        s->received_currency));
 }
 
 void tl_sighting_drop(struct tl_db *db, enum tl_route route, const char *id)
 {
     tl_db_put(db, "DELETE FROM sighting WHERE route = ? AND id = ?",
-              (const struct tl_cell[]){tl_cell_text(tl_route_names[route]), text_cell(id)}, 2);
+              TL_VALUES(tl_route_names[route], text_cell(id)));
 }
 
 void tl_sightings_drop_payment(struct tl_db *db, const struct tl_id *case_id, const char *payment)
 {
     tl_db_put(db, "DELETE FROM sighting WHERE case_id = ? AND payment = ? AND kind = 'payment'",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id)), text_cell(payment)}, 2);
+              TL_VALUES(TL_ID_TEXT(case_id), text_cell(payment)));
 }
 
 void tl_sightings_rename(struct tl_db *db, const struct tl_id *case_id, const char *payment,
@@ -104,9 +92,7 @@ void tl_sightings_rename(struct tl_db *db, const struct tl_id *case_id, const ch
     tl_db_put(
         db,
         "UPDATE sighting SET payment = ? WHERE case_id = ? AND payment = ? AND kind = 'payment'",
-        (const struct tl_cell[]){text_cell(name), tl_cell_text(TL_ID_TEXT(case_id)),
-                                 text_cell(payment)},
-        3);
+        TL_VALUES(text_cell(name), TL_ID_TEXT(case_id), text_cell(payment)));
 }
 
 static size_t place_of(const char *const *names, size_t count, const struct tl_cell *cell)
@@ -124,9 +110,8 @@ static const char *text_of(const struct tl_cell *cell)
 }
 
 /* A route or kind that only a later release knows is left out. */
-static bool take(void *host, const struct tl_db_row *row)
+static void take(const struct tl_sighting_visitor *visitor, const struct tl_db_row *row)
 {
-    const struct tl_sighting_visitor *visitor = host;
     const struct tl_cell *cell = row->cell;
     const size_t route = place_of(tl_route_names, TL_ROUTES, &cell[0]);
     const size_t kind = place_of(kind_names, KINDS, &cell[2]);
@@ -147,7 +132,6 @@ static bool take(void *host, const struct tl_db_row *row)
 
     if (route < TL_ROUTES && kind < KINDS && tl_cell_to_case(&s.case_id, &cell[3]))
         visitor->visit(visitor->host, &s);
-    return true;
 }
 
 void tl_sightings_where(struct tl_db *db, const char *condition, const struct tl_cell *cells,
@@ -158,7 +142,8 @@ void tl_sightings_where(struct tl_db *db, const char *condition, const struct tl
 
     TL_FORMAT(sql, "SELECT " COLUMNS " FROM sighting WHERE %s", condition);
     if (tl_sightings_exist(db))
-        tl_db_each(db, sql, cells, count, &(struct tl_db_visitor){take, &own});
+        TL_EACH_ROW (row, db, sql, cells, count)
+            take(&own, row);
 }
 
 enum tl_route tl_route_of_name(const char *payment)
@@ -177,8 +162,7 @@ enum tl_route tl_route_of_name(const char *payment)
 
 void tl_sightings_erase(struct tl_db *db, const struct tl_id *id)
 {
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-
     if (tl_sightings_exist(db))
-        tl_db_put(db, "UPDATE sighting SET reference = '' WHERE case_id = ?", &cell, 1);
+        tl_db_put(db, "UPDATE sighting SET reference = '' WHERE case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(id)));
 }

@@ -27,26 +27,21 @@ int64_t tl_source_newest(struct tl_db *db, enum tl_source source)
                                          : TL_DATE_NONE;
 }
 
-static bool take_source(void *all, const struct tl_db_row *row)
-{
-    struct tl_json *one = tl_json_object();
-
-    tl_json_set(one, "source", tl_json_text(row->cell[0].bytes));
-    tl_json_set_int(one, "day", row->cell[1].number);
-    tl_json_add(all, one);
-    return true;
-}
-
 struct tl_json *tl_sources_listed_before(struct tl_records *records, int32_t day)
 {
     struct tl_json *all = tl_json_array();
 
     if (tl_db_has(records->db, "run"))
-        tl_db_few(records->db,
-                  "SELECT source, max(list_on) FROM run WHERE kind = '" TL_RUN_RECONCILE
-                  "' AND state = '" TL_RUN_RECORDED "' GROUP BY source HAVING max(list_on) < ?",
-                  (const struct tl_cell[]){tl_cell_int(day)}, 1,
-                  &(struct tl_db_visitor){take_source, all});
+        TL_FEW_ROWS (row, records->db,
+                     "SELECT source, max(list_on) FROM run WHERE kind = '" TL_RUN_RECONCILE
+                     "' AND state = '" TL_RUN_RECORDED "' GROUP BY source HAVING max(list_on) < ?",
+                     TL_VALUES(day)) {
+            struct tl_json *one = tl_json_object();
+
+            tl_json_set(one, "source", tl_json_text(tl_row_bytes(row, "source")));
+            tl_json_set_int(one, "day", row->cell[1].number);
+            tl_json_add(all, one);
+        }
     return all;
 }
 
@@ -101,7 +96,7 @@ static int64_t listed_through(struct tl_records *records, const char *source)
                         "SELECT r.list_on - s.lag_days FROM run r JOIN list_source s ON s.source ="
                         " r.source WHERE r.source = ? AND r.kind = '" TL_RUN_RECONCILE
                         "' AND r.state = '" TL_RUN_RECORDED "' ORDER BY r.list_on DESC LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_text(source)}, 1, TL_DATE_MAX);
+                        TL_VALUES(source), TL_DATE_MAX);
 }
 
 int32_t tl_source_known_through(struct tl_records *records, const char *source)
@@ -123,23 +118,17 @@ struct earliest {
     int32_t day;
 };
 
-static bool take_earlier(void *host, const struct tl_db_row *row)
-{
-    struct earliest *e = host;
-    struct tl_json *source = tl_json_text(row->cell[0].bytes);
-    const int32_t day = tl_source_known_through(e->records, tl_json_chars(source));
-
-    e->day = day < e->day ? day : e->day;
-    tl_json_free(source);
-    return true;
-}
-
 int32_t tl_sources_known_through(struct tl_records *records)
 {
     struct earliest e = {records, tl_source_known_through(records, "")};
 
     if (tl_db_has(records->db, "run"))
-        tl_db_few(records->db, "SELECT DISTINCT source FROM run", NULL, 0,
-                  &(struct tl_db_visitor){take_earlier, &e});
+        TL_FEW_ROWS (row, records->db, "SELECT DISTINCT source FROM run", NULL, 0) {
+            struct tl_json *source = tl_json_text(tl_row_bytes(row, "source"));
+            const int32_t day = tl_source_known_through(e.records, tl_json_chars(source));
+
+            e.day = day < e.day ? day : e.day;
+            tl_json_free(source);
+        }
     return e.day;
 }

@@ -7,37 +7,30 @@ static const char *const steps[] = {"CREATE TABLE state_item (kind TEXT NOT NULL
                                     " NULL, body TEXT NOT NULL, PRIMARY KEY (kind, name));"};
 static const struct tl_records_part part = {"states", steps, TL_COUNT(steps)};
 
-struct reading {
-    struct tl_db *db;
-    struct tl_json *items;
-};
-
-static bool take(void *host, const struct tl_db_row *row)
-{
-    const struct reading *r = host;
-    char name[100];
-    char cause[80];
-    struct tl_json *body = tl_json_parse(row->cell[1].bytes, cause, sizeof cause);
-
-    tl_cell_copy(name, sizeof name, &row->cell[0]);
-    if (body == NULL)
-        tl_db_fail(r->db, TL_ERR_CORRUPT, "a state's wording or license in the records is damaged");
-    tl_json_set(r->items, name, body);
-    return body != NULL;
-}
-
 struct tl_json *tl_state_items(struct tl_records *records, const char *kind, const char *prefix)
 {
-    struct reading r = {records->db, tl_json_object()};
+    struct tl_json *items = tl_json_object();
     char pattern[100];
 
     TL_FORMAT(pattern, "%s%%", prefix);
     if (tl_db_has(records->db, "state_item"))
-        tl_db_each(records->db,
-                   "SELECT name, body FROM state_item WHERE kind = ? AND name LIKE ? ORDER BY name",
-                   (const struct tl_cell[]){tl_cell_text(kind), tl_cell_text(pattern)}, 2,
-                   &(struct tl_db_visitor){take, &r});
-    return r.items;
+        TL_EACH_ROW (
+            row, records->db,
+            "SELECT name, body FROM state_item WHERE kind = ? AND name LIKE ? ORDER BY name",
+            TL_VALUES(kind, pattern)) {
+            char name[100];
+            char cause[80];
+            struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+
+            TL_ROW_COPY(name, row, "name");
+            if (body == NULL)
+                tl_db_fail(records->db, TL_ERR_CORRUPT,
+                           "a state's wording or license in the records is damaged");
+            tl_json_set(items, name, body);
+            if (body == NULL)
+                break;
+        }
+    return items;
 }
 
 enum tl_status tl_state_item_put(struct tl_records *records, const struct tl_state_item *item,

@@ -16,17 +16,6 @@ struct ids {
     size_t cap;
 };
 
-static bool take_id(void *host, const struct tl_db_row *row)
-{
-    struct ids *ids = host;
-
-    ids->id = tl_mem_grow(ids->id, &ids->cap, ids->count + 1u, sizeof *ids->id);
-    if (!tl_label_is_claimed(&(struct tl_label){.claim = row->cell[1].number}) &&
-        tl_cell_to_case(&ids->id[ids->count], &row->cell[0]))
-        ids->count++;
-    return true;
-}
-
 /* A case that the key may not see, such as a recalled one, is a case all the same. */
 static enum tl_status keep_strays(struct ids *ids, struct tl_client *client, struct tl_why *why)
 {
@@ -52,9 +41,8 @@ static enum tl_status delete_all(struct tl_records *records, const struct ids *i
 
     tl_db_begin(records->db);
     for (size_t i = 0; i < ids->count; i++) {
-        const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(&ids->id[i]));
-
-        tl_db_put(records->db, "DELETE FROM label WHERE case_id = ?", &cell, 1);
+        tl_db_put(records->db, "DELETE FROM label WHERE case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(&ids->id[i])));
     }
     tl_db_script(records->db, "UPDATE book SET erased = 0");
     status = tl_records_commit(records->db, why);
@@ -67,8 +55,13 @@ enum tl_status tl_strays_drop(struct tl_records *records, struct tl_client *clie
     struct ids ids = {0};
     enum tl_status status;
 
-    tl_db_each(records->db, which == TL_STRAYS_ALL ? CANDIDATES : CANDIDATES OF_ERASED, NULL, 0,
-               &(struct tl_db_visitor){take_id, &ids});
+    TL_EACH_ROW (row, records->db, which == TL_STRAYS_ALL ? CANDIDATES : CANDIDATES OF_ERASED, NULL,
+                 0) {
+        ids.id = tl_mem_grow(ids.id, &ids.cap, ids.count + 1u, sizeof *ids.id);
+        if (!tl_label_is_claimed(&(struct tl_label){.claim = row->cell[1].number}) &&
+            tl_cell_to_case(&ids.id[ids.count], &row->cell[0]))
+            ids.count++;
+    }
     status = tl_db_status(records->db, why);
     if (status == TL_OK)
         status = keep_strays(&ids, client, why);

@@ -92,21 +92,6 @@ static bool prefer_known(void *host, const struct tl_label *known)
     return false;
 }
 
-static bool take_name(void *host, const struct tl_db_row *row)
-{
-    struct tl_labeling *labeling = host;
-    struct tl_label label = {.number = row->cell[1].bytes, .customer = row->cell[2].bytes};
-
-    if (!tl_cell_to_case(&label.case_id, &row->cell[0])) {
-        tl_db_fail(labeling->records->db, TL_ERR_CORRUPT, "a case id in it is damaged");
-        return false;
-    }
-    tl_label_of(labeling->records, &label.case_id,
-                &(struct tl_label_visitor){prefer_known, &label});
-    tl_label_keep(labeling, &label);
-    return true;
-}
-
 static enum tl_status take_names(struct tl_records *records, const char *path, struct tl_why *why)
 {
     struct tl_labeling labeling;
@@ -120,8 +105,19 @@ static enum tl_status take_names(struct tl_records *records, const char *path, s
     tl_db_begin(old);
     tl_labels_begin(&labeling, records);
     if (tl_db_has(old, "name"))
-        tl_db_each(old, "SELECT case_id, number, customer FROM name ORDER BY place", NULL, 0,
-                   &(struct tl_db_visitor){take_name, &labeling});
+        TL_EACH_ROW (row, old, "SELECT case_id, number, customer FROM name ORDER BY place", NULL,
+                     0) {
+            struct tl_label label = {.number = tl_row_bytes(row, "number"),
+                                     .customer = tl_row_bytes(row, "customer")};
+
+            if (!tl_cell_to_case(&label.case_id, tl_row_cell(row, "case_id"))) {
+                tl_db_fail(labeling.records->db, TL_ERR_CORRUPT, "a case id in it is damaged");
+                break;
+            }
+            tl_label_of(labeling.records, &label.case_id,
+                        &(struct tl_label_visitor){prefer_known, &label});
+            tl_label_keep(&labeling, &label);
+        }
     tl_exported_take(records, old);
     tl_db_script(records->db, "DELETE FROM followed");
     status = tl_db_status(old, why);
@@ -181,14 +177,13 @@ static bool is_same_file(const char *a, const char *b)
 static enum tl_status take_book(const struct tl_takeover *plan, const char *path, const char *name,
                                 struct tl_why *why)
 {
-    const struct tl_cell member = tl_cell_text(plan->owner->member);
     struct tl_db *book = NULL;
     enum tl_status status = tl_db_open(&book, path, why);
     bool ours = true;
 
     if (status == TL_OK && tl_db_has(book, "progress")) {
-        ours = tl_db_number(book, "SELECT count(*) FROM progress WHERE member <> ?", &member, 1,
-                            0) == 0;
+        ours = tl_db_number(book, "SELECT count(*) FROM progress WHERE member <> ?",
+                            TL_VALUES(plan->owner->member), 0) == 0;
         status = ours ? move_book(plan, book, name, why) : TL_OK;
     }
     tl_db_close(book);

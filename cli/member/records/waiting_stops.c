@@ -16,28 +16,19 @@
 
 /* ---- the stop list ---- */
 
-static bool take_id(void *host, const struct tl_db_row *row)
-{
-    const struct tl_buf *out = host;
-
-    tl_cell_copy((char *)out->ptr, out->cap, &row->cell[0]);
-    return false;
-}
-
 bool tl_last_message_to(struct tl_records *records, const struct tl_addressed *to, char *id,
                         size_t cap)
 {
-    struct tl_buf room = tl_buf(id, cap);
     char end[sizeof to->address.text + 1u];
 
     id[0] = '\0';
     TL_FORMAT(end, "%sg", to->address.text);
-    tl_db_few(records->db,
-              "SELECT id FROM message WHERE address >= ? AND address < ? AND way = ? AND state NOT"
-              " IN ('test', 'unsent') ORDER BY time_s DESC LIMIT 1",
-              (const struct tl_cell[]){tl_cell_text(to->address.text), tl_cell_text(end),
-                                       tl_cell_int(to->way)},
-              3, &(struct tl_db_visitor){take_id, &room});
+    TL_FIRST_ROW (
+        row, records->db,
+        "SELECT id FROM message WHERE address >= ? AND address < ? AND way = ? AND state NOT"
+        " IN ('test', 'unsent') ORDER BY time_s DESC LIMIT 1",
+        TL_VALUES(to->address.text, end, to->way))
+        tl_cell_copy(id, cap, tl_row_cell(row, "id"));
     return id[0] != '\0';
 }
 
@@ -47,10 +38,7 @@ static bool list(struct tl_records *records, const struct tl_alias *address, uin
                      "INSERT INTO stopped VALUES (?, ?, ?, ?) ON CONFLICT (address, way) DO UPDATE"
                      " SET cause = excluded.cause, since_s = excluded.since_s"
                      " WHERE excluded.cause > stopped.cause",
-                     (const struct tl_cell[]){tl_cell_text(address->text), tl_cell_int(way),
-                                              tl_cell_int(TL_STOP_OPTED_OUT),
-                                              tl_cell_int(tl_now_s())},
-                     4) > 0;
+                     TL_VALUES(address->text, way, TL_STOP_OPTED_OUT, tl_now_s())) > 0;
 }
 
 void tl_stop_list_add(struct tl_records *records, const struct tl_addressed *stop)
@@ -69,23 +57,17 @@ void tl_stop_list_add(struct tl_records *records, const struct tl_addressed *sto
     tl_db_put(records->db,
               "INSERT INTO inbound SELECT ?, ?, way, id, address, customer, ?, ?, 0, NULL FROM"
               " message WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(id), tl_cell_int(TL_STORED_OPT_OUT),
-                                       tl_cell_int(tl_now_s()), tl_cell_int(tl_now_s()),
-                                       tl_cell_text(message)},
-              5);
+              TL_VALUES(id, TL_STORED_OPT_OUT, tl_now_s(), tl_now_s(), message));
 }
 
 int64_t tl_stop_list_lift(struct tl_records *records, const struct tl_alias *address,
                           const uint32_t *way)
 {
-    const struct tl_cell cells[] = {
-        tl_cell_text(address->text),
-        tl_cell_bytes(tl_bytes(address->text, strnlen(address->text, TL_ALIAS_START))),
-        tl_cell_int(way != NULL ? *way : 0), tl_cell_int(way != NULL ? *way : TL_STORED_PUSH)};
-
-    return tl_db_run(records->db,
-                     "DELETE FROM stopped WHERE address IN (?, ?) AND way >= ? AND way <= ?", cells,
-                     4);
+    return tl_db_run(
+        records->db, "DELETE FROM stopped WHERE address IN (?, ?) AND way >= ? AND way <= ?",
+        TL_VALUES(address->text,
+                  tl_cell_bytes(tl_bytes(address->text, strnlen(address->text, TL_ALIAS_START))),
+                  way != NULL ? *way : 0, way != NULL ? *way : TL_STORED_PUSH));
 }
 
 /* ---- those that wait ---- */
@@ -145,15 +127,6 @@ bool tl_waiting_stop_is_there(const char *folder, const struct tl_addressed *sto
     return tl_path_join(path, sizeof path, folder, name) && tl_file_exists(path);
 }
 
-static bool take_recipient(void *host, const struct tl_db_row *row)
-{
-    struct tl_addressed *stop = host;
-
-    tl_cell_copy(stop->address.text, sizeof stop->address.text, &row->cell[0]);
-    stop->way = (uint32_t)row->cell[1].number;
-    return false;
-}
-
 static enum tl_status take(struct tl_records *records, struct tl_addressed stop, struct tl_why *why)
 {
     const struct tl_alias link = stop.address;
@@ -163,11 +136,14 @@ static enum tl_status take(struct tl_records *records, struct tl_addressed stop,
         return status;
     tl_db_begin(records->db);
     if (stop.way == TL_STOP_OF_LINK && tl_db_has(records->db, "debtor_link"))
-        tl_db_few(records->db,
-                  "SELECT m.address, m.way FROM debtor_link l JOIN message m ON m.id = l.message"
-                  " WHERE l.id = ?",
-                  (const struct tl_cell[]){tl_cell_text(link.text)}, 1,
-                  &(struct tl_db_visitor){take_recipient, &stop});
+        TL_FIRST_ROW (
+            row, records->db,
+            "SELECT m.address, m.way FROM debtor_link l JOIN message m ON m.id = l.message"
+            " WHERE l.id = ?",
+            TL_VALUES(link.text)) {
+            TL_ROW_COPY(stop.address.text, row, "address");
+            stop.way = (uint32_t)tl_row_int(row, "way");
+        }
     if (stop.way == TL_STORED_EMAIL || stop.way == TL_STORED_TEXTS || stop.way == TL_STORED_PUSH)
         tl_stop_list_add(records, &stop);
     return tl_records_commit(records->db, why);

@@ -26,15 +26,11 @@ enum tl_status tl_webhook_rows_need(struct tl_records *records, struct tl_why *w
 void tl_webhook_row_add(struct tl_records *records, const char *name,
                         const struct tl_event_cursor *start, int64_t restores)
 {
-    const struct tl_cell cells[] = {tl_cell_text(name), tl_cell_text(start->text),
-                                    tl_cell_text(start->text), tl_cell_int(tl_now_s()),
-                                    tl_cell_int(restores)};
-
     tl_db_begin(records->db);
     tl_db_put(records->db,
               "INSERT INTO webhook VALUES (?, 1, ?, ?, 0, 0, 0, 0, 0, 0, 0, 0, '', ?, ?)"
               " ON CONFLICT DO NOTHING",
-              cells, 5);
+              TL_VALUES(name, start->text, start->text, tl_now_s(), restores));
     if (tl_records_commit(records->db, NULL) != TL_OK)
         return; /* the failure stays in the handle */
 }
@@ -64,25 +60,15 @@ static bool row_take(void *host, const struct tl_db_row *from)
 
 void tl_webhook_row_read(struct tl_records *records, const char *name, struct tl_webhook_row *out)
 {
-    const struct tl_cell cell = tl_cell_text(name);
-
     *out = (struct tl_webhook_row){.version = 0};
     if (tl_db_has(records->db, "webhook"))
-        tl_db_few(records->db, SELECT " WHERE name = ?", &cell, 1,
+        tl_db_few(records->db, SELECT " WHERE name = ?", TL_VALUES(name),
                   &(struct tl_db_visitor){row_take, out});
 }
 
 enum tl_status tl_webhook_row_write(struct tl_records *records, struct tl_webhook_row *row,
                                     struct tl_why *why)
 {
-    const struct tl_cell cells[] = {
-        tl_cell_text(row->position.text), tl_cell_text(row->anchor.text),
-        tl_cell_int(row->busy),           tl_cell_int(row->stopped),
-        tl_cell_int(row->failures),       tl_cell_int(row->due_ms),
-        tl_cell_int(row->failing_s),      tl_cell_int(row->waiting_s),
-        tl_cell_int(row->delivered),      tl_cell_int(row->delivered_s),
-        tl_cell_text(row->problem),       tl_cell_int(row->restores),
-        tl_cell_text(row->name),          tl_cell_int(row->version)};
     enum tl_status status;
     int64_t changed;
 
@@ -92,7 +78,10 @@ enum tl_status tl_webhook_row_write(struct tl_records *records, struct tl_webhoo
                         " stopped = ?, failures = ?, due_ms = ?, failing_s = ?, waiting_s = ?,"
                         " delivered = ?, delivered_s = ?, problem = ?, restores = ?"
                         " WHERE name = ? AND version = ?",
-                        cells, TL_COUNT(cells));
+                        TL_VALUES(row->position.text, row->anchor.text, row->busy, row->stopped,
+                                  row->failures, row->due_ms, row->failing_s, row->waiting_s,
+                                  row->delivered, row->delivered_s, row->problem, row->restores,
+                                  row->name, row->version));
     status = tl_records_commit(records->db, why);
     if (status != TL_OK)
         return status;
@@ -104,17 +93,8 @@ enum tl_status tl_webhook_row_write(struct tl_records *records, struct tl_webhoo
 
 void tl_webhook_row_seen(struct tl_records *records, const char *name)
 {
-    const struct tl_cell cells[] = {tl_cell_int(tl_now_s()), tl_cell_text(name)};
-
-    (void)tl_db_run(records->db, "UPDATE webhook SET seen_s = ? WHERE name = ?", cells, 2);
-}
-
-static bool rows_add(void *host, const struct tl_db_row *from)
-{
-    struct tl_webhook_rows *rows = host;
-
-    rows->item = tl_mem_grow(rows->item, &rows->cap, rows->count + 1u, sizeof *rows->item);
-    return row_take(&rows->item[rows->count++], from);
+    (void)tl_db_run(records->db, "UPDATE webhook SET seen_s = ? WHERE name = ?",
+                    TL_VALUES(tl_now_s(), name));
 }
 
 struct tl_webhook_rows tl_webhook_rows(struct tl_records *records)
@@ -122,8 +102,11 @@ struct tl_webhook_rows tl_webhook_rows(struct tl_records *records)
     struct tl_webhook_rows rows = {0};
 
     if (tl_db_has(records->db, "webhook"))
-        tl_db_few(records->db, SELECT " ORDER BY name", NULL, 0,
-                  &(struct tl_db_visitor){rows_add, &rows});
+        TL_FEW_ROWS (from, records->db, SELECT " ORDER BY name", NULL, 0) {
+            rows.item = tl_mem_grow(rows.item, &rows.cap, rows.count + 1u, sizeof *rows.item);
+            if (!row_take(&rows.item[rows.count++], from))
+                break;
+        }
     return rows;
 }
 

@@ -11,19 +11,15 @@ static const char *const steps[] = {
     "CREATE TABLE wording (name TEXT PRIMARY KEY, words TEXT NOT NULL);"};
 static const struct tl_records_part part = {"wording", steps, TL_COUNT(steps)};
 
-static bool take(void *host, const struct tl_db_row *row)
-{
-    char *name = tl_mem_copy((const char *)row->cell[0].bytes.ptr, row->cell[0].bytes.len);
-
-    tl_json_set(host, name, tl_json_text(row->cell[1].bytes));
-    tl_mem_free(name);
-    return true;
-}
-
 static struct tl_json *add_texts(struct tl_json *texts, struct tl_records *records, const char *sql)
 {
     if (tl_db_has(records->db, "wording"))
-        tl_db_each(records->db, sql, NULL, 0, &(struct tl_db_visitor){take, texts});
+        TL_EACH_ROW (row, records->db, sql, NULL, 0) {
+            char *name = tl_mem_copy((const char *)row->cell[0].bytes.ptr, row->cell[0].bytes.len);
+
+            tl_json_set(texts, name, tl_json_text(row->cell[1].bytes));
+            tl_mem_free(name);
+        }
     return texts;
 }
 

@@ -222,9 +222,8 @@ struct walk {
     const struct tl_staff_account_visitor *visitor;
 };
 
-static bool take_account(void *host, const struct tl_db_row *row)
+static void take_account(const struct walk *walk, const struct tl_db_row *row)
 {
-    const struct walk *walk = host;
     const struct tl_cell *cell = row->cell;
     struct tl_staff_account a = {.is.id = cell[ID].number,
                                  .totp_step = cell[TOTP_STEP].number,
@@ -250,7 +249,6 @@ static bool take_account(void *host, const struct tl_db_row *row)
     }
     walk->visitor->visit(walk->visitor->host, &a);
     tl_wipe(&a, sizeof a);
-    return true;
 }
 
 #define QUERY_TEXT 640u
@@ -301,8 +299,8 @@ void tl_staff_accounts_each(const struct tl_roster *roster, const char *where,
     char sql[QUERY_TEXT];
     const size_t len = cells_of(all, roster, cell, cell != NULL);
 
-    tl_db_few(roster->db, query_of(sql, roster, COLUMNS, where), all, len,
-              &(struct tl_db_visitor){take_account, &(struct walk){roster, visitor}});
+    TL_FEW_ROWS (row, roster->db, query_of(sql, roster, COLUMNS, where), all, len)
+        take_account(&(struct walk){roster, visitor}, row);
 }
 
 static void keep_first(void *host, const struct tl_staff_account *account)
@@ -362,10 +360,8 @@ void tl_staff_account_save(const struct tl_roster *roster, struct tl_staff_accou
 void tl_staff_account_end_sessions(const struct tl_roster *roster,
                                    const struct tl_staff_account *account)
 {
-    const struct tl_cell id = tl_cell_int(account->is.id);
-
     tl_db_put(roster->db, TL_ROSTER_SQL(roster, "DELETE FROM", "staff_session WHERE staff = ?"),
-              &id, 1);
+              TL_VALUES(account->is.id));
 }
 
 /* ---- what people type ---- */
@@ -415,9 +411,7 @@ enum tl_status tl_staff_name_read(char out[TL_STAFF_NAME_TEXT], const char *type
 enum tl_status tl_login_is_free(const struct tl_roster *roster, const char *login,
                                 struct tl_why *why)
 {
-    const struct tl_cell cell = tl_cell_text(login);
-
-    if (tl_staff_accounts_count(roster, "WHERE login = ? AND removed_s = 0", &cell, 1) == 0)
+    if (tl_staff_accounts_count(roster, "WHERE login = ? AND removed_s = 0", TL_VALUES(login)) == 0)
         return TL_OK;
     return tl_why_field(why, TL_ERR_CONFLICT, "login", "the login '%s' is already in use", login);
 }

@@ -6,13 +6,6 @@
 #include "tl/check.h"
 #include "tl/party.h"
 
-static bool take_guest(void *guest, const struct tl_db_row *row)
-{
-    if (!tl_guest_find(row->cell[0].bytes, guest))
-        *(uint32_t *)guest = 0;
-    return false;
-}
-
 static enum tl_status guest_by(struct tl_workspace *ws, const char *sql, const char *secret,
                                uint32_t *guest, struct tl_why *why)
 {
@@ -25,8 +18,10 @@ static enum tl_status guest_by(struct tl_workspace *ws, const char *sql, const c
         return status;
     tl_staff_secret_hash(&hash, secret);
     if (tl_db_has(records->db, "guest_staff"))
-        tl_db_few(records->db, sql, (struct tl_cell[]){tl_cell_hash(&hash)}, 1,
-                  &(struct tl_db_visitor){take_guest, guest});
+        TL_FIRST_ROW (row, records->db, sql, TL_VALUES(tl_cell_hash(&hash))) {
+            if (!tl_guest_find(row->cell[0].bytes, guest))
+                *guest = 0;
+        }
     return tl_db_status(records->db, why);
 }
 

@@ -105,10 +105,9 @@ static enum tl_status take_own_seat(const struct tl_roster *roster,
                                       "nobody has had")
                        : tl_why_field(why, TL_ERR_UNREACHABLE, "node",
                                       "the node is down, and it knows which seats are free");
-    tl_db_put(roster->db, "INSERT INTO staff_seat VALUES (?, ?)",
-              (struct tl_cell[]){tl_cell_blob(tl_bytes(account->is.key.b, TL_PUBKEY_BYTES)),
-                                 tl_cell_int(account->is.id)},
-              2);
+    tl_db_put(
+        roster->db, "INSERT INTO staff_seat VALUES (?, ?)",
+        TL_VALUES(tl_cell_blob(tl_bytes(account->is.key.b, TL_PUBKEY_BYTES)), account->is.id));
     return TL_OK;
 }
 
@@ -200,26 +199,20 @@ enum tl_status tl_staff_seat_check(struct tl_workspace *ws, struct tl_why *why)
     return TL_OK;
 }
 
-static bool take_name(void *host, const struct tl_db_row *row)
-{
-    tl_cell_copy(host, TL_STAFF_NAME_TEXT, &row->cell[0]);
-    return false;
-}
-
 enum tl_status tl_staff_of_key(struct tl_workspace *ws, const struct tl_pubkey *key,
                                char name[TL_STAFF_NAME_TEXT], struct tl_why *why)
 {
-    const struct tl_cell cell = tl_cell_blob(tl_bytes(key->b, sizeof key->b));
     struct tl_roster roster;
     enum tl_status status = tl_roster_open(&roster, ws, why);
 
     name[0] = '\0';
     if (status != TL_OK)
         return status;
-    tl_db_few(roster.db,
-              "SELECT s.name FROM staff_seat t JOIN staff s ON s.id = t.staff"
-              " WHERE t.public_key = ?",
-              &cell, 1, &(struct tl_db_visitor){take_name, name});
+    TL_FIRST_ROW (row, roster.db,
+                  "SELECT s.name FROM staff_seat t JOIN staff s ON s.id = t.staff"
+                  " WHERE t.public_key = ?",
+                  TL_VALUES(tl_cell_blob(tl_bytes(key->b, sizeof key->b))))
+        tl_cell_copy(name, TL_STAFF_NAME_TEXT, tl_row_cell(row, "name"));
     status = tl_db_status(roster.db, why);
     return status == TL_OK && name[0] == '\0' ? TL_ERR_NOT_FOUND : status;
 }

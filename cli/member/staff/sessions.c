@@ -25,7 +25,6 @@ void tl_session_open(const struct tl_roster *roster, struct tl_staff_account *ac
                      const char *secret)
 {
     const struct tl_cell now = tl_cell_int(roster->now_s);
-    const struct tl_cell old = tl_cell_int(roster->now_s - TL_SESSION_LIFE_S);
     struct tl_hash hash;
     struct tl_hash proof;
 
@@ -34,12 +33,10 @@ void tl_session_open(const struct tl_roster *roster, struct tl_staff_account *ac
     account->signed_in_s = roster->now_s;
     tl_staff_account_save(roster, account);
     tl_db_put(roster->db, TL_ROSTER_SQL(roster, "DELETE FROM", "staff_session WHERE made_s < ?"),
-              &old, 1);
+              TL_VALUES(roster->now_s - TL_SESSION_LIFE_S));
     tl_db_put(roster->db,
               TL_ROSTER_SQL(roster, "INSERT INTO", "staff_session VALUES (?, ?, ?, ?, ?)"),
-              (struct tl_cell[]){tl_cell_hash(&hash), tl_cell_int(account->is.id), now, now,
-                                 tl_cell_hash(&proof)},
-              5);
+              TL_VALUES(tl_cell_hash(&hash), account->is.id, now, now, tl_cell_hash(&proof)));
 }
 
 void tl_session_begin(const struct tl_roster *roster, struct tl_staff_account *account,
@@ -49,58 +46,50 @@ void tl_session_begin(const struct tl_roster *roster, struct tl_staff_account *a
     tl_session_open(roster, account, secret);
 }
 
-struct finding {
-    struct tl_roster roster;
-    struct tl_hash hash;
-    struct tl_staff_account account;
-    int64_t seen_s;
-    bool valid;
-};
-
-static bool take_session(void *host, const struct tl_db_row *row)
-{
-    struct finding *f = host;
-    const int64_t made_s = row->cell[0].number;
-    struct tl_hash proof;
-
-    f->seen_s = row->cell[1].number;
-    prove(&proof, &f->account, &f->hash, made_s);
-    f->valid = tl_proof_is(&proof, &row->cell[2]) && made_s > f->roster.now_s - TL_SESSION_LIFE_S &&
-               f->seen_s > f->roster.now_s - TL_SESSION_IDLE_S;
-    return false;
-}
-
 enum tl_status tl_session_find(struct tl_workspace *ws, const char *secret,
                                struct tl_staff_member *out, struct tl_why *why)
 {
-    struct finding f = {.valid = false};
+    struct tl_roster roster = {0};
+    struct tl_hash hash = {0};
+    struct tl_staff_account account = {0};
+    int64_t seen_s = 0;
+    bool valid = false;
     struct tl_cell cells[2];
-    enum tl_status status = tl_roster_open(&f.roster, ws, why);
+    enum tl_status status = tl_roster_open(&roster, ws, why);
 
     if (status != TL_OK)
         return status;
-    tl_staff_secret_hash(&f.hash, secret);
-    cells[0] = tl_cell_int(f.roster.now_s);
-    cells[1] = tl_cell_hash(&f.hash);
-    if (tl_staff_account_find(&f.roster,
-                              TL_ROSTER_SQL(&f.roster, "WHERE id = (SELECT staff FROM",
+    tl_staff_secret_hash(&hash, secret);
+    cells[0] = tl_cell_int(roster.now_s);
+    cells[1] = tl_cell_hash(&hash);
+    if (tl_staff_account_find(&roster,
+                              TL_ROSTER_SQL(&roster, "WHERE id = (SELECT staff FROM",
                                             "staff_session WHERE hash = ?)"),
-                              cells[1], &f.account) &&
-        tl_staff_account_is_open(&f.roster, &f.account))
-        tl_db_few(f.roster.db,
-                  TL_ROSTER_SQL(&f.roster, "SELECT made_s, seen_s, proof FROM",
-                                "staff_session WHERE hash = ?"),
-                  &cells[1], 1, &(struct tl_db_visitor){take_session, &f});
-    if (f.valid && f.seen_s <= f.roster.now_s - SEEN_EVERY_S)
-        tl_db_put(f.roster.db,
-                  TL_ROSTER_SQL(&f.roster, "UPDATE", "staff_session SET seen_s = ? WHERE hash = ?"),
+                              cells[1], &account) &&
+        tl_staff_account_is_open(&roster, &account))
+        TL_FIRST_ROW (row, roster.db,
+                      TL_ROSTER_SQL(&roster, "SELECT made_s, seen_s, proof FROM",
+                                    "staff_session WHERE hash = ?"),
+                      &cells[1], 1) {
+            const int64_t made_s = row->cell[0].number;
+            struct tl_hash proof;
+
+            seen_s = row->cell[1].number;
+            prove(&proof, &account, &hash, made_s);
+            valid = tl_proof_is(&proof, &row->cell[2]) &&
+                    made_s > roster.now_s - TL_SESSION_LIFE_S &&
+                    seen_s > roster.now_s - TL_SESSION_IDLE_S;
+        }
+    if (valid && seen_s <= roster.now_s - SEEN_EVERY_S)
+        tl_db_put(roster.db,
+                  TL_ROSTER_SQL(&roster, "UPDATE", "staff_session SET seen_s = ? WHERE hash = ?"),
                   cells, 2);
-    status = tl_db_status(f.roster.db, why);
-    if (status == TL_OK && !f.valid)
+    status = tl_db_status(roster.db, why);
+    if (status == TL_OK && !valid)
         status = tl_why_set(why, TL_ERR_NOT_FOUND, "the session has ended; sign in again");
     if (status == TL_OK)
-        *out = f.account.is;
-    tl_wipe(&f.account, sizeof f.account);
+        *out = account.is;
+    tl_wipe(&account, sizeof account);
     return status;
 }
 
@@ -115,7 +104,7 @@ enum tl_status tl_session_end(struct tl_workspace *ws, const char *secret, struc
     tl_staff_secret_hash(&hash, secret);
     tl_db_begin(roster.db);
     tl_db_put(roster.db, TL_ROSTER_SQL(&roster, "DELETE FROM", "staff_session WHERE hash = ?"),
-              (struct tl_cell[]){tl_cell_hash(&hash)}, 1);
+              TL_VALUES(tl_cell_hash(&hash)));
     return tl_roster_end(&roster, TL_OK, why);
 }
 
@@ -136,12 +125,9 @@ enum tl_status tl_staff_log_read(struct tl_workspace *ws, const struct tl_staff_
         if (read->case_count > 0)
             tl_hex(case_id, tl_bytes(read->cases[i].b, sizeof read->cases[i].b));
         tl_db_put(roster.db, "INSERT INTO staff_read VALUES (?, ?, ?, ?, ?, ?, ?)",
-                  (struct tl_cell[]){tl_cell_blob(tl_bytes(id, sizeof id)), tl_cell_int((int64_t)i),
-                                     tl_cell_int(now_ms), tl_cell_int(read->staff),
-                                     tl_cell_text(read->page),
-                                     tl_cell_text(read->case_count > 0 ? case_id : NULL),
-                                     tl_cell_int((int64_t)read->case_count)},
-                  7);
+                  TL_VALUES(tl_cell_blob(tl_bytes(id, sizeof id)), (int64_t)i, now_ms, read->staff,
+                            read->page, read->case_count > 0 ? case_id : NULL,
+                            (int64_t)read->case_count));
     }
     return tl_roster_end(&roster, TL_OK, why);
 }

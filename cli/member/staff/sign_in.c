@@ -20,20 +20,10 @@ static void try_id(struct tl_hash *id, const struct tl_roster *roster, const cha
                       roster->guest != 0 ? roster->guest_id : "login", tl_bytes_str(login));
 }
 
-static bool take_pause(void *host, const struct tl_db_row *row)
-{
-    const int64_t over = row->cell[0].number - TL_STAFF_TRIES;
-
-    if (over >= 0)
-        *(int64_t *)host = row->cell[1].number + (over < 6 ? PAUSE_FIRST_S << over : PAUSE_MAX_S);
-    return false;
-}
-
 /* A try counts as failed before it is checked, so that parallel ones get no more. */
 static enum tl_status count_try(const struct tl_roster *roster, const char *login,
                                 struct tl_why *why)
 {
-    const struct tl_cell old = tl_cell_int(roster->now_s - FORGET_S);
     struct tl_cell cells[2];
     struct tl_hash id;
     int64_t until_s = 0;
@@ -43,9 +33,15 @@ static enum tl_status count_try(const struct tl_roster *roster, const char *logi
     cells[0] = tl_cell_hash(&id);
     cells[1] = tl_cell_int(roster->now_s);
     tl_db_begin(roster->db);
-    tl_db_put(roster->db, "DELETE FROM staff_try WHERE last_s < ?", &old, 1);
-    tl_db_few(roster->db, "SELECT failures, last_s FROM staff_try WHERE login = ?", cells, 1,
-              &(struct tl_db_visitor){take_pause, &until_s});
+    tl_db_put(roster->db, "DELETE FROM staff_try WHERE last_s < ?",
+              TL_VALUES(roster->now_s - FORGET_S));
+    TL_FIRST_ROW (row, roster->db, "SELECT failures, last_s FROM staff_try WHERE login = ?", cells,
+                  1) {
+        const int64_t over = tl_row_int(row, "failures") - TL_STAFF_TRIES;
+
+        if (over >= 0)
+            until_s = tl_row_int(row, "last_s") + (over < 6 ? PAUSE_FIRST_S << over : PAUSE_MAX_S);
+    }
     if (until_s <= roster->now_s) {
         tl_db_put(roster->db,
                   "INSERT INTO staff_try VALUES (?, 1, ?) ON CONFLICT (login) DO UPDATE SET"
@@ -66,8 +62,7 @@ static void forget_tries(const struct tl_roster *roster, const char *login)
     struct tl_hash id;
 
     try_id(&id, roster, login);
-    tl_db_put(roster->db, "DELETE FROM staff_try WHERE login = ?",
-              (struct tl_cell[]){tl_cell_hash(&id)}, 1);
+    tl_db_put(roster->db, "DELETE FROM staff_try WHERE login = ?", TL_VALUES(tl_cell_hash(&id)));
 }
 
 /* Begins a transaction, and reads the account again. */

@@ -304,16 +304,13 @@ enum tl_status tl_staff_link(struct tl_workspace *ws, const char *who, const cha
 static enum tl_status keep_an_admin(const struct tl_roster *roster,
                                     const struct tl_staff_account *a, struct tl_why *why)
 {
-    const struct tl_cell cells[] = {tl_cell_int(TL_STAFF_ADMIN), tl_cell_int(a->is.id),
-                                    tl_cell_int(roster->restored_s)};
-
     if (a->is.role != TL_STAFF_ADMIN || !tl_staff_account_is_open(roster, a) ||
         a->password[0] == '\0' ||
         tl_staff_accounts_count(
             roster,
             "WHERE role = ? AND id <> ? AND restored_s = ? AND removed_s = 0 AND"
             " password <> ''",
-            cells, 3) > 0)
+            TL_VALUES(TL_STAFF_ADMIN, a->is.id, roster->restored_s)) > 0)
         return TL_OK;
     return tl_why_set(why, TL_ERR_CONFLICT,
                       "'%s' is the last admin; first have another admin sign in", a->is.login);
@@ -361,7 +358,7 @@ enum tl_status tl_staff_remove(struct tl_workspace *ws, const char *who, struct 
     account.is.has_codes = false;
     tl_db_put(roster.db,
               TL_ROSTER_SQL(&roster, "UPDATE", "staff SET " TL_STAFF_REMOVED " WHERE id = ?"),
-              (struct tl_cell[]){tl_cell_int(account.removed_s), tl_cell_int(account.is.id)}, 2);
+              TL_VALUES(account.removed_s, account.is.id));
     tl_staff_account_end_sessions(&roster, &account);
     status = tl_roster_end(&roster, status, why);
     if (status == TL_OK && roster.guest == 0)

@@ -53,26 +53,24 @@ static void set_ref(struct keyed *k)
     ref[at] = '\0';
 }
 
-static bool take_claim(void *host, const struct tl_db_row *row)
+static void take_claim(struct keyed *k, const struct tl_db_row *row)
 {
-    struct keyed *k = host;
     struct tl_request_note *note = k->note;
-    const struct tl_bytes sealed = row->cell[3].bytes;
+    const struct tl_bytes sealed = tl_row_bytes(row, "sealed");
     struct tl_buf plain;
 
-    note->day = (int32_t)row->cell[1].number;
-    note->code = row->cell[2].number;
-    if (!tl_bytes_eq(row->cell[0].bytes, bytes_of(&k->content)))
+    note->day = (int32_t)tl_row_int(row, "day");
+    note->code = tl_row_int(row, "code");
+    if (!tl_bytes_eq(tl_row_bytes(row, "content"), bytes_of(&k->content)))
         note->claimed = TL_CLAIM_DIFFERS;
-    if (note->claimed == TL_CLAIM_DIFFERS || row->cell[3].kind != TL_CELL_BLOB)
-        return false;
+    if (note->claimed == TL_CLAIM_DIFFERS || tl_row_cell(row, "sealed")->kind != TL_CELL_BLOB)
+        return;
     note->reply = tl_mem_new(sealed.len + 1u, 1);
     plain = tl_buf((uint8_t *)note->reply, sealed.len);
     if (tl_vault_decrypt(&plain, &k->key, bytes_of(&k->id), sealed) != TL_OK)
         tl_db_fail(k->records->db, TL_ERR_CORRUPT, "a stored reply cannot be decrypted");
     note->reply_len = plain.len;
     note->claimed = TL_CLAIM_ANSWERED;
-    return false;
 }
 
 static void claim(struct keyed *k, int64_t now_s)
@@ -88,9 +86,9 @@ static void claim(struct keyed *k, int64_t now_s)
             k->records->db,
             "INSERT INTO token_request VALUES (?, ?, ?, ?, 0, NULL, 0) ON CONFLICT DO NOTHING",
             cells, 4) == 0)
-        tl_db_few(k->records->db,
-                  "SELECT content, day, code, sealed FROM token_request WHERE id = ?", cells, 1,
-                  &(struct tl_db_visitor){take_claim, k});
+        TL_FIRST_ROW (row, k->records->db,
+                      "SELECT content, day, code, sealed FROM token_request WHERE id = ?", cells, 1)
+            take_claim(k, row);
 }
 
 static void keep_reply(struct keyed *k)
@@ -103,10 +101,8 @@ static void keep_reply(struct keyed *k)
     tl_db_put(k->records->db,
               "UPDATE token_request SET code = ?, sealed = ?, personal = ? WHERE id = ? AND"
               " sealed IS NULL",
-              (struct tl_cell[]){tl_cell_int(k->note->code), tl_cell_blob(tl_buf_bytes(&sealed)),
-                                 tl_cell_int(k->note->purpose != NULL),
-                                 tl_cell_blob(bytes_of(&k->id))},
-              4);
+              TL_VALUES(k->note->code, tl_cell_blob(tl_buf_bytes(&sealed)),
+                        k->note->purpose != NULL, tl_cell_blob(bytes_of(&k->id))));
     tl_mem_free(sealed.ptr);
 }
 
@@ -116,11 +112,8 @@ static void log_read(struct tl_db *db, const struct tl_request_note *note, int64
 
     tl_random(id, sizeof id);
     tl_db_put(db, "INSERT INTO token_read VALUES (?, ?, ?, ?, ?, ?, ?)",
-              (struct tl_cell[]){tl_cell_blob(tl_bytes(id, sizeof id)), tl_cell_int(now_ms),
-                                 tl_cell_text(note->token), tl_cell_text(note->operation),
-                                 tl_cell_text(note->purpose), tl_cell_text(note->case_id),
-                                 tl_cell_int(note->code)},
-              7);
+              TL_VALUES(tl_cell_blob(tl_bytes(id, sizeof id)), now_ms, note->token, note->operation,
+                        note->purpose, note->case_id, note->code));
 }
 
 static void write_note(struct tl_records *records, struct tl_request_note *note, int64_t now_ms)
@@ -143,7 +136,6 @@ enum tl_status tl_request_notes_write(struct tl_workspace *ws, struct tl_request
                                       size_t count, struct tl_why *why)
 {
     const int64_t now_ms = (int64_t)tl_clock_wall_ms();
-    const struct tl_cell old = tl_cell_int(now_ms / 1000 - (int64_t)TL_JOURNAL_DAYS * DAY_S);
     struct tl_records *records;
     const enum tl_status status = tl_token_tables(ws, &records, why);
 
@@ -156,7 +148,7 @@ enum tl_status tl_request_notes_write(struct tl_workspace *ws, struct tl_request
     tl_db_put(records->db,
               "DELETE FROM token_request WHERE id IN (SELECT id FROM token_request WHERE"
               " time_s < ? LIMIT 500)",
-              &old, 1);
+              TL_VALUES(now_ms / 1000 - (int64_t)TL_JOURNAL_DAYS * DAY_S));
     return tl_records_commit(records->db, why);
 }
 
@@ -174,26 +166,6 @@ const struct tl_shape tl_token_log_shape = {
     "Requests for personal data",
     {{.list = true, .empty = "No token has asked for personal data.", .columns = log_columns}}};
 
-struct listing {
-    struct tl_sink *sink;
-    struct tl_why *why;
-    enum tl_status status;
-};
-
-static bool take_read(void *host, const struct tl_db_row *row)
-{
-    struct listing *l = host;
-    struct tl_json *out = tl_json_object();
-
-    tl_token_set_time(out, "time", row->cell[0].number / 1000);
-    for (size_t i = 1; i <= 4; i++)
-        if (row->cell[i].kind == TL_CELL_TEXT)
-            tl_json_set(out, log_columns[i].key, tl_json_text(row->cell[i].bytes));
-    tl_json_set_int(out, "status", row->cell[5].number);
-    l->status = tl_emit_row(l->sink, 0, out, l->why);
-    return l->status == TL_OK;
-}
-
 #define SELECT_READS                                                                               \
     "SELECT time_ms, name, operation, purpose, case_id, code FROM token_read WHERE time_ms >= ?"
 
@@ -204,22 +176,33 @@ enum tl_status tl_token_log(struct tl_workspace *ws, const struct tl_token_log_r
         tl_cell_int(request->since.given ? (int64_t)request->since.days * DAY_S * 1000 : 0),
         tl_cell_text(request->name)};
     struct tl_records *records;
-    struct listing l = {sink, why, tl_token_tables(ws, &records, why)};
+    enum tl_status status = tl_token_tables(ws, &records, why);
 
-    if (l.status == TL_OK && request->name != NULL &&
+    if (status == TL_OK && request->name != NULL &&
         tl_db_number(records->db, "SELECT count(*) FROM token WHERE name = ?", &cells[1], 1, 1) ==
             0)
         return tl_why_field(why, TL_ERR_NOT_FOUND, "name", "no token is named '%.40s'",
                             request->name);
-    if (l.status == TL_OK)
-        l.status = tl_emit_begin(sink, &tl_token_log_shape, why);
-    if (l.status != TL_OK)
-        return l.status;
-    tl_db_each(records->db,
-               request->name != NULL ? SELECT_READS " AND name = ? ORDER BY time_ms"
-                                     : SELECT_READS " ORDER BY time_ms",
-               cells, request->name != NULL ? 2 : 1, &(struct tl_db_visitor){take_read, &l});
-    if (l.status == TL_OK)
-        l.status = tl_db_status(records->db, why);
-    return l.status == TL_OK ? tl_emit_end(sink, why) : l.status;
+    if (status == TL_OK)
+        status = tl_emit_begin(sink, &tl_token_log_shape, why);
+    if (status != TL_OK)
+        return status;
+    TL_EACH_ROW (row, records->db,
+                 request->name != NULL ? SELECT_READS " AND name = ? ORDER BY time_ms"
+                                       : SELECT_READS " ORDER BY time_ms",
+                 cells, request->name != NULL ? 2 : 1) {
+        struct tl_json *out = tl_json_object();
+
+        tl_token_set_time(out, "time", row->cell[0].number / 1000);
+        for (size_t i = 1; i <= 4; i++)
+            if (row->cell[i].kind == TL_CELL_TEXT)
+                tl_json_set(out, log_columns[i].key, tl_json_text(row->cell[i].bytes));
+        tl_json_set_int(out, "status", row->cell[5].number);
+        status = tl_emit_row(sink, 0, out, why);
+        if (status != TL_OK)
+            break;
+    }
+    if (status == TL_OK)
+        status = tl_db_status(records->db, why);
+    return status == TL_OK ? tl_emit_end(sink, why) : status;
 }

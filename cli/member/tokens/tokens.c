@@ -140,9 +140,8 @@ static void add_row(struct reading *r, const struct tl_cell *cell)
     tl_json_add(r->rows, row);
 }
 
-static bool take_token(void *host, const struct tl_db_row *row)
+static void take_token(struct reading *r, const struct tl_db_row *row)
 {
-    struct reading *r = host;
     struct tl_token *token = &r->token;
     const struct tl_cell *cell = row->cell;
 
@@ -159,7 +158,6 @@ static bool take_token(void *host, const struct tl_db_row *row)
                                                                    : ACTIVE;
     if (r->rows != NULL)
         add_row(r, cell);
-    return true;
 }
 
 static bool is_locked_out(const struct reading *r)
@@ -183,8 +181,8 @@ enum tl_status tl_token_find(struct tl_workspace *ws, const char *secret, struct
         return status;
     hash_of(&hash, secret);
     cell = tl_cell_blob(tl_bytes(hash.b, TL_HASH_BYTES));
-    tl_db_few(r.records->db, SELECT_TOKEN " WHERE hash = ?", &cell, 1,
-              &(struct tl_db_visitor){take_token, &r});
+    TL_FEW_ROWS (row, r.records->db, SELECT_TOKEN " WHERE hash = ?", &cell, 1)
+        take_token(&r, row);
     if (is_locked_out(&r))
         r.state = WAS_REVOKED;
     status = tl_db_status(r.records->db, why);
@@ -228,9 +226,11 @@ static enum tl_status list(struct reading *r, const char *name, struct tl_sink *
     enum tl_status status;
 
     r->rows = tl_json_array();
-    tl_db_each(r->records->db,
-               name != NULL ? SELECT_TOKEN " WHERE name = ? ORDER BY made_s, revoked_s DESC" : all,
-               &cell, 1, &(struct tl_db_visitor){take_token, r});
+    TL_EACH_ROW (row, r->records->db,
+                 name != NULL ? SELECT_TOKEN " WHERE name = ? ORDER BY made_s, revoked_s DESC"
+                              : all,
+                 &cell, 1)
+        take_token(r, row);
     status = tl_db_status(r->records->db, why);
     if (status == TL_OK && name != NULL && r->state == UNKNOWN)
         status = tl_why_field(why, TL_ERR_NOT_FOUND, "name", "no token is named '%.40s'", name);
@@ -260,10 +260,8 @@ enum tl_status tl_token_revoke(struct tl_workspace *ws, const char *name, struct
     if (status != TL_OK)
         return status;
     tl_db_begin(r.records->db);
-    tl_db_put(
-        r.records->db, "UPDATE token SET revoked_s = ? WHERE name = ? AND revoked_s = 0",
-        (struct tl_cell[]){tl_cell_int(tl_now_s()), tl_cell_text(stored_name(room, r.guest, name))},
-        2);
+    tl_db_put(r.records->db, "UPDATE token SET revoked_s = ? WHERE name = ? AND revoked_s = 0",
+              TL_VALUES(tl_now_s(), stored_name(room, r.guest, name)));
     status = tl_records_commit(r.records->db, why);
     return status == TL_OK ? list(&r, name, sink, why) : status;
 }
@@ -279,7 +277,7 @@ enum tl_status tl_guest_tokens_close(struct tl_workspace *ws, struct tl_why *why
     TL_CHECK(r.guest != 0);
     tl_db_begin(r.records->db);
     tl_db_put(r.records->db, "UPDATE token SET revoked_s = ? WHERE revoked_s = 0 AND" OF_GUEST,
-              (struct tl_cell[]){tl_cell_int(tl_now_s()), whose_names(room, r.guest)}, 2);
+              TL_VALUES(tl_now_s(), whose_names(room, r.guest)));
     return tl_records_commit(r.records->db, why);
 }
 
@@ -331,16 +329,6 @@ static enum tl_status store(const struct reading *r, const char *key_name, struc
     struct tl_db *db = r->records->db;
     const struct tl_cell active[] = {tl_cell_int(r->restored_s), tl_cell_int(tl_now_s()),
                                      tl_cell_text(token->name)};
-    const struct tl_cell cells[] = {tl_cell_blob(tl_bytes(token->hash.b, TL_HASH_BYTES)),
-                                    tl_cell_text(token->name),
-                                    tl_cell_int(token->rights),
-                                    tl_cell_int(token->ends_s),
-                                    tl_cell_blob(tl_bytes(token->key.b, sizeof token->key.b)),
-                                    tl_cell_text(token->key_path),
-                                    tl_cell_blob(tl_bytes(token->proof.b, TL_HASH_BYTES)),
-                                    active[0],
-                                    active[1],
-                                    tl_cell_text(key_name)};
     const int most = r->guest != 0 ? TL_GUEST_TOKENS_MAX : TL_TOKENS_MAX;
     char room[NAME_TEXT];
     const struct tl_cell alike[] = {active[0], active[1], whose_names(room, r->guest)};
@@ -359,7 +347,12 @@ static enum tl_status store(const struct reading *r, const char *key_name, struc
         tl_db_rollback(db);
         return status;
     }
-    tl_db_put(db, "INSERT INTO token VALUES (?, ?, ?, ?, ?, ?, ?, 0, ?, ?, ?)", cells, 10);
+    tl_db_put(db, "INSERT INTO token VALUES (?, ?, ?, ?, ?, ?, ?, 0, ?, ?, ?)",
+              TL_VALUES(tl_cell_blob(tl_bytes(token->hash.b, TL_HASH_BYTES)), token->name,
+                        token->rights, token->ends_s,
+                        tl_cell_blob(tl_bytes(token->key.b, sizeof token->key.b)), token->key_path,
+                        tl_cell_blob(tl_bytes(token->proof.b, TL_HASH_BYTES)), active[0], active[1],
+                        key_name));
     return tl_records_commit(db, why);
 }
 

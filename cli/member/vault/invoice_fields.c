@@ -84,7 +84,7 @@ bool tl_invoice_may_have_pdf(struct tl_casebook *book, const struct tl_id *id)
     return tl_db_number(
                book->db,
                "SELECT 1 FROM leaf WHERE case_id = ? AND type = 'DOCUMENT_ATTACHED' LIMIT 1",
-               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1, 0) != 0;
+               TL_VALUES(TL_ID_TEXT(id)), 0) != 0;
 }
 
 bool tl_invoice_is_pdf(const struct tl_json *document)

@@ -57,23 +57,20 @@ static bool promise_share(const struct reading *r, const struct tl_case *c, int6
     return c->promise_leaf == (uint64_t)leaf && (out->open || c->promise_kept_on != TL_DATE_NONE);
 }
 
-enum { CASE, RECORD, LEAF };
-
-static bool take_share(void *host, const struct tl_db_row *row)
+static bool take_share(struct reading *r, const struct tl_db_row *row)
 {
-    struct reading *r = host;
     struct tl_agreement_share share;
     struct tl_case c;
 
-    if (tl_case_decode(&c, row->cell[RECORD].bytes) != TL_OK) {
-        tl_book_damaged(r->book, "case", row->cell[CASE].bytes);
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+        tl_book_damaged(r->book, "case", tl_row_bytes(row, "case_id"));
         return false;
     }
     share = (struct tl_agreement_share){
         .case_id = c.id, .covered_minor = c.covered_minor, .owed_minor = tl_case_balance(&c)};
     if (c.owner != r->asked->owner || c.holder != r->asked->holder ||
         c.currency != r->asked->currency ||
-        !(r->plan ? plan_share : promise_share)(r, &c, row->cell[LEAF].number, &share))
+        !(r->plan ? plan_share : promise_share)(r, &c, tl_row_int(row, "leaf"), &share))
         return true;
     r->all.automatic = r->all.automatic || is_automatic(&c);
     r->all.share = tl_mem_grow(r->all.share, &r->all.cap, r->all.count + 1u, sizeof share);
@@ -106,18 +103,19 @@ struct tl_shared_agreement tl_shared_agreement_of(struct tl_casebook *book, cons
 {
     const bool promised = c->promise_on != TL_DATE_NONE && c->deal != TL_DEAL_PLAN;
     struct reading r = {book, c, {.parts = promised ? 1u : c->deal_parts}, !promised, NULL, 0};
-    const struct tl_cell leaf = tl_cell_int((int64_t)(promised ? c->promise_leaf : c->deal_leaf));
 
     if (promised || has_plan(c))
-        tl_db_few(
-            book->db,
+        TL_FEW_ROWS (
+            row, book->db,
             "SELECT c.case_id, c.record, l.leaf FROM leaf m CROSS JOIN name a CROSS JOIN name b"
             " CROSS JOIN leaf l CROSS JOIN case_now c WHERE m.leaf = ? AND m.ref <> '' AND "
             "a.case_id ="
             " m.case_id AND a.customer <> '' AND b.customer = a.customer AND l.case_id = b.case_id "
             "AND l.type ="
             " m.type AND l.ref = m.ref AND c.case_id = b.case_id AND c.party <> 0 ORDER BY l.leaf",
-            &leaf, 1, &(struct tl_db_visitor){take_share, &r});
+            TL_VALUES((int64_t)(promised ? c->promise_leaf : c->deal_leaf)))
+            if (!take_share(&r, row))
+                break;
     offset_rises(&r);
     tl_mem_free(r.listed);
     return r.all;
@@ -187,7 +185,7 @@ int64_t *tl_shared_spread(const struct tl_shared_agreement *all, int64_t minor)
 
 static bool take_number(void *host, const struct tl_db_row *row)
 {
-    *(struct tl_json **)host = tl_json_text(row->cell[0].bytes);
+    *(struct tl_json **)host = tl_json_text(tl_row_bytes(row, "number"));
     return false;
 }
 
@@ -197,7 +195,7 @@ struct tl_json *tl_shared_number(struct tl_casebook *book, const struct tl_agree
     struct tl_json *number = NULL;
 
     tl_db_few(book->db, "SELECT number FROM name WHERE case_id = ? AND number <> ''",
-              (const struct tl_cell[]){tl_cell_case(hex, &share->case_id)}, 1,
+              TL_VALUES(tl_cell_case(hex, &share->case_id)),
               &(struct tl_db_visitor){take_number, (void *)&number});
     return number != NULL ? number : tl_json_str(hex);
 }

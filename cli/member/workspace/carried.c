@@ -105,32 +105,13 @@ static bool take_standing(const struct planning *p, struct debt *debt, const str
     return (d->holds >> p->what->hold & 1u) != 0;
 }
 
-/* record, open */
-static bool take_debt(void *host, const struct tl_db_row *row)
-{
-    struct planning *p = host;
-    struct debt debt = {.open = row->cell[1].number != 0};
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
-        tl_db_fail(p->k->book->db, TL_ERR_CORRUPT, "a case in the reporting database is damaged");
-        return false;
-    }
-    tl_facets_read(p->facets, c.facets);
-    debt.id = c.id;
-    debt.stands = take_standing(p, &debt, &c);
-    p->debt = tl_mem_grow(p->debt, &p->cap, p->count + 1u, sizeof *p->debt);
-    p->debt[p->count++] = debt;
-    return true;
-}
-
 /* leaf, ref */
 static bool take_entry(void *host, const struct tl_db_row *row)
 {
     struct debt *debt = host;
 
-    debt->leaf = row->cell[0].number;
-    tl_cell_copy(debt->ref, sizeof debt->ref, &row->cell[1]);
+    debt->leaf = tl_row_int(row, "leaf");
+    TL_ROW_COPY(debt->ref, row, "ref");
     return false;
 }
 
@@ -144,21 +125,33 @@ static void load(struct planning *p)
     if (p->what->type == TL_ENTRY_HOLD_SET)
         TL_FORMAT(body, "%%\"%s\"%%", tl_name_of(&tl_hold_names, p->what->hold));
     p->count = 0;
-    tl_db_few(db,
-              "SELECT c.record, CASE WHEN c.party <> 0 AND c.ended = 0 AND ? IN (c.owner, c.holder)"
-              " THEN 1 ELSE 0 END AS is_open FROM name n JOIN case_now c ON c.case_id = n.case_id"
-              " WHERE n.customer = ? AND c.record IS NOT NULL AND (c.party <> 0 OR c.ended <> 0)"
-              " AND c.owner = ?",
-              (const struct tl_cell[]){tl_cell_text(p->k->member), tl_cell_text(p->k->customer),
-                                       tl_cell_text(p->k->creditor)},
-              3, &(struct tl_db_visitor){take_debt, p});
+    TL_FEW_ROWS (
+        row, db,
+        "SELECT c.record, CASE WHEN c.party <> 0 AND c.ended = 0 AND ? IN (c.owner, c.holder)"
+        " THEN 1 ELSE 0 END AS is_open FROM name n JOIN case_now c ON c.case_id = n.case_id"
+        " WHERE n.customer = ? AND c.record IS NOT NULL AND (c.party <> 0 OR c.ended <> 0)"
+        " AND c.owner = ?",
+        TL_VALUES(p->k->member, p->k->customer, p->k->creditor)) {
+        struct debt debt = {.open = tl_row_int(row, "is_open") != 0};
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+            tl_db_fail(p->k->book->db, TL_ERR_CORRUPT,
+                       "a case in the reporting database is damaged");
+            break;
+        }
+        tl_facets_read(p->facets, c.facets);
+        debt.id = c.id;
+        debt.stands = take_standing(p, &debt, &c);
+        p->debt = tl_mem_grow(p->debt, &p->cap, p->count + 1u, sizeof *p->debt);
+        p->debt[p->count++] = debt;
+    }
     for (size_t i = 0; i < p->count; i++)
         tl_db_few(db,
                   "SELECT leaf, coalesce(ref, date) AS ref" ENTRIES
                   "body LIKE ? ORDER BY leaf DESC LIMIT 1",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&p->debt[i].id)),
-                                           tl_cell_text(p->what->types), tl_cell_text(body)},
-                  3, &(struct tl_db_visitor){take_entry, &p->debt[i]});
+                  TL_VALUES(TL_ID_TEXT(&p->debt[i].id), p->what->types, body),
+                  &(struct tl_db_visitor){take_entry, &p->debt[i]});
 }
 
 /* ---- what follows ---- */
@@ -201,10 +194,7 @@ static void carry(const struct planning *p, const struct debt *from, const struc
 
     TL_FORMAT(ref, CARRIED "%.56s", from->ref);
     if (tl_db_number(p->k->book->db, "SELECT count(*)" ENTRIES "coalesce(ref, date) IN (?, ?)",
-                     (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&to->id)),
-                                              tl_cell_text(p->what->types), tl_cell_text(from->ref),
-                                              tl_cell_text(ref)},
-                     4, 0) == 0)
+                     TL_VALUES(TL_ID_TEXT(&to->id), p->what->types, from->ref, ref), 0) == 0)
         p->k->add(p->k->host,
                   &(struct tl_entry){.type = p->what->type,
                                      .case_id = to->id,

@@ -10,7 +10,7 @@
 
 static bool take_text(void *name, const struct tl_db_row *row)
 {
-    *(struct tl_json **)name = tl_json_text(row->cell[0].bytes);
+    *(struct tl_json **)name = tl_json_text(tl_row_bytes(row, "name"));
     return false;
 }
 
@@ -20,7 +20,7 @@ static struct tl_json *given_by_staff(struct tl_records *records, struct tl_byte
 
     if (tl_db_has(records->db, "member_name"))
         tl_db_few(records->db, "SELECT name FROM member_name WHERE member = ?",
-                  (const struct tl_cell[]){tl_cell_bytes(member)}, 1,
+                  TL_VALUES(tl_cell_bytes(member)),
                   &(struct tl_db_visitor){take_text, (void *)&name});
     return name;
 }

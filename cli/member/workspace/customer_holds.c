@@ -97,12 +97,11 @@ static void add(void *host, const struct tl_entry *entry, const void *body)
     e->item[e->count++].len = tl_entry_encode(&bytes, entry, body) ? tl_buf_bytes(&bytes).len : 0;
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
+static bool take_case(const struct tl_carrying *k, const struct tl_db_row *row)
 {
-    const struct tl_carrying *k = host;
     struct tl_case c;
 
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
         tl_db_fail(k->book->db, TL_ERR_CORRUPT, "a case in the reporting database is damaged");
         return false;
     }
@@ -121,13 +120,13 @@ static bool take_case(void *host, const struct tl_db_row *row)
 static void plan_holds(const struct tl_carrying *k)
 {
     if ((k->holds & ~TL_CARRIES_ANY) != 0)
-        tl_db_few(k->book->db,
-                  "SELECT c.record FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
-                  " n.customer = ? AND c.party <> 0 AND c.ended = 0 AND ? IN (c.owner, c.holder)"
-                  " AND c.owner = ?",
-                  (struct tl_cell[]){tl_cell_text(k->customer), tl_cell_text(k->member),
-                                     tl_cell_text(k->creditor)},
-                  3, &(struct tl_db_visitor){take_case, (void *)k});
+        TL_FEW_ROWS (row, k->book->db,
+                     "SELECT c.record FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
+                     " n.customer = ? AND c.party <> 0 AND c.ended = 0 AND ? IN (c.owner, c.holder)"
+                     " AND c.owner = ?",
+                     TL_VALUES(k->customer, k->member, k->creditor))
+            if (!take_case((void *)k, row))
+                break;
 }
 
 struct planning {
@@ -136,30 +135,25 @@ struct planning {
     void (*plan)(const struct tl_carrying *k);
 };
 
-static bool take_creditor(void *host, const struct tl_db_row *row)
-{
-    const struct planning *p = host;
-    struct tl_carrying k = *p->k;
-    char creditor[TL_MEMBER_ID_MAX + 1u];
-
-    tl_cell_copy(creditor, sizeof creditor, &row->cell[0]);
-    k.creditor = creditor;
-    k.holds = tl_held_customer_holds(
-        p->records, (struct tl_held_customer){k.customer, strcmp(creditor, k.member) != 0
-                                                              ? tl_bytes_str(creditor)
-                                                              : TL_BYTES_NONE});
-    p->plan(&k);
-    return true;
-}
-
 /* Runs `plan` for each creditor that has an open debt with the customer number. */
 static void plan_each(struct planning p)
 {
-    tl_db_few(p.k->book->db,
-              "SELECT DISTINCT c.owner FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
-              " n.customer = ? AND c.party <> 0 AND c.ended = 0",
-              (struct tl_cell[]){tl_cell_text(p.k->customer)}, 1,
-              &(struct tl_db_visitor){take_creditor, &p});
+    TL_FEW_ROWS (
+        row, p.k->book->db,
+        "SELECT DISTINCT c.owner FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
+        " n.customer = ? AND c.party <> 0 AND c.ended = 0",
+        TL_VALUES(p.k->customer)) {
+        struct tl_carrying k = *p.k;
+        char creditor[TL_MEMBER_ID_MAX + 1u];
+
+        TL_ROW_COPY(creditor, row, "owner");
+        k.creditor = creditor;
+        k.holds = tl_held_customer_holds(
+            p.records, (struct tl_held_customer){k.customer, strcmp(creditor, k.member) != 0
+                                                                 ? tl_bytes_str(creditor)
+                                                                 : TL_BYTES_NONE});
+        p.plan(&k);
+    }
 }
 
 static bool take_customer(void *host, const struct tl_db_row *row)
@@ -211,7 +205,7 @@ static void customers_each(struct extending *e)
     if (e->of != NULL)
         tl_db_each(e->book->db,
                    "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL",
-                   (struct tl_cell[]){tl_cell_text(TL_ID_TEXT(e->of))}, 1, &visitor);
+                   TL_VALUES(TL_ID_TEXT(e->of)), &visitor);
     else
         tl_db_each(e->book->db,
                    "SELECT DISTINCT n.customer FROM name n JOIN case_now c ON c.case_id = n.case_id"
@@ -357,22 +351,15 @@ struct one_debt {
     const struct tl_id *id;
 };
 
-static bool count_debt(void *host, const struct tl_db_row *row)
-{
-    struct one_debt *one = host;
-
-    tl_hold_gaps_count(&one->gaps, &row->cell[0], &row->cell[1], one->id);
-    return true;
-}
-
 static enum tl_status look_at(struct one_debt *one, struct tl_why *why)
 {
     struct tl_hold_gaps *gaps = &one->gaps;
     enum tl_status status;
 
-    tl_db_few(gaps->book->db, "SELECT customer, number FROM name WHERE case_id = ?",
-              (struct tl_cell[]){tl_cell_text(TL_ID_TEXT(one->id))}, 1,
-              &(struct tl_db_visitor){count_debt, one});
+    TL_FEW_ROWS (row, gaps->book->db, "SELECT customer, number FROM name WHERE case_id = ?",
+                 TL_VALUES(TL_ID_TEXT(one->id)))
+        tl_hold_gaps_count(&one->gaps, tl_row_cell(row, "customer"), tl_row_cell(row, "number"),
+                           one->id);
     status = tl_casebook_status(gaps->book, why);
     if (status == TL_OK)
         status = tl_db_status(gaps->records->db, why);

@@ -28,14 +28,6 @@ struct search {
 #define WAIVED_SINCE                                                                               \
     POSTINGS "p.day > ? AND p.amount_minor < 0 AND p.ref = '" TL_POSTING_FORGIVEN "'"
 
-static bool take_number(void *host, const struct tl_db_row *row)
-{
-    struct tl_fee_twin *twin = host;
-
-    tl_cell_copy(twin->number, sizeof twin->number, &row->cell[0]);
-    return false;
-}
-
 /* An amount that the customer was billed before is a price.  Each waiver answers for one twin. */
 static void try_amount(struct search *s, int64_t minor)
 {
@@ -47,49 +39,41 @@ static void try_amount(struct search *s, int64_t minor)
         tl_db_number(db, "SELECT count(*)" BILLED_BEFORE, cells, 3, 0) > 0)
         return;
     s->twin.minor = minor;
-    tl_db_few(db, "SELECT n.number" BILLED_SINCE " ORDER BY p.leaf DESC LIMIT 1", cells, 3,
-              &(struct tl_db_visitor){take_number, &s->twin});
-}
-
-static bool take_fee(void *host, const struct tl_db_row *row)
-{
-    struct search *s = host;
-
-    if (row->cell[0].number < s->unlisted_minor)
-        try_amount(s, row->cell[0].number);
-    return s->twin.minor == 0;
-}
-
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    struct search *s = host;
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
-        tl_book_damaged(s->book, "case", s->id.bytes);
-        return false;
-    }
-    if (c.fees > 0 && !tl_case_ended(&c)) {
-        const int64_t own = tl_listing_sums(&c).own_minor;
-
-        s->unlisted_minor = own < c.fee_minor ? own : c.fee_minor;
-        s->due_on = c.due_on;
-    }
-    return false;
+    TL_FIRST_ROW (row, db, "SELECT n.number" BILLED_SINCE " ORDER BY p.leaf DESC LIMIT 1", cells, 3)
+        TL_ROW_COPY(s->twin.number, row, "number");
 }
 
 struct tl_fee_twin tl_fee_twin_of(struct tl_casebook *book, const struct tl_id *case_id)
 {
     struct search s = {.book = book, .id = tl_cell_text(TL_ID_TEXT(case_id))};
 
-    tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0", &s.id, 1,
-              &(struct tl_db_visitor){take_case, &s});
+    TL_FIRST_ROW (row, book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0",
+                  &s.id, 1) {
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+            tl_book_damaged(s.book, "case", s.id.bytes);
+            break;
+        }
+        if (c.fees > 0 && !tl_case_ended(&c)) {
+            const int64_t own = tl_listing_sums(&c).own_minor;
+
+            s.unlisted_minor = own < c.fee_minor ? own : c.fee_minor;
+            s.due_on = c.due_on;
+        }
+    }
     if (s.unlisted_minor > 0)
         try_amount(&s, s.unlisted_minor);
     if (s.unlisted_minor > 0 && s.twin.minor == 0)
-        tl_db_few(book->db,
-                  "SELECT DISTINCT amount_minor FROM posting WHERE case_id = ? AND kind = 'fee' AND"
-                  " amount_minor > 0 ORDER BY 1",
-                  &s.id, 1, &(struct tl_db_visitor){take_fee, &s});
+        TL_FEW_ROWS (
+            row, book->db,
+            "SELECT DISTINCT amount_minor FROM posting WHERE case_id = ? AND kind = 'fee' AND"
+            " amount_minor > 0 ORDER BY 1",
+            &s.id, 1) {
+            if (tl_row_int(row, "amount_minor") < s.unlisted_minor)
+                try_amount(&s, tl_row_int(row, "amount_minor"));
+            if (s.twin.minor != 0)
+                break;
+        }
     return s.twin;
 }

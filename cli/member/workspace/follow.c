@@ -47,39 +47,27 @@
 
 /* ---- how far ---- */
 
-struct stored {
-    uint64_t next;
-    struct tl_block_mark mark;
-};
-
-static bool take_stored(void *host, const struct tl_db_row *row)
-{
-    struct stored *stored = host;
-
-    if (row->cell[2].bytes.len == TL_HASH_BYTES) {
-        stored->next = (uint64_t)row->cell[0].number;
-        stored->mark.height = (uint64_t)row->cell[1].number;
-        (void)memcpy(stored->mark.hash.b, row->cell[2].bytes.ptr, TL_HASH_BYTES);
-    }
-    return false;
-}
-
 enum tl_status tl_followed_read(struct tl_workspace *ws, const char *what,
                                 struct tl_followed *followed, struct tl_why *why)
 {
-    const struct tl_cell cell = tl_cell_text(what);
-    struct stored stored = {0};
+    uint64_t next = 0;
+    struct tl_block_mark mark = {0};
     enum tl_status status;
 
     *followed = (struct tl_followed){0};
-    tl_db_few(ws->records.db, "SELECT next, block_height, block_hash FROM followed WHERE what = ?",
-              &cell, 1, &(struct tl_db_visitor){take_stored, &stored});
+    TL_FIRST_ROW (row, ws->records.db,
+                  "SELECT next, block_height, block_hash FROM followed WHERE what = ?",
+                  TL_VALUES(what))
+        if (tl_row_bytes(row, "block_hash").len == TL_HASH_BYTES) {
+            next = (uint64_t)tl_row_int(row, "next");
+            mark.height = (uint64_t)tl_row_int(row, "block_height");
+            (void)memcpy(mark.hash.b, tl_row_bytes(row, "block_hash").ptr, TL_HASH_BYTES);
+        }
     status = tl_db_status(ws->records.db, why);
     if (status == TL_OK)
-        status = tl_history_find(ws->client, &stored.mark, &followed->now, why);
-    if (status == TL_OK && followed->now.is == TL_HISTORY_SAME &&
-        stored.next >= followed->now.leaves_from)
-        followed->from = stored.next;
+        status = tl_history_find(ws->client, &mark, &followed->now, why);
+    if (status == TL_OK && followed->now.is == TL_HISTORY_SAME && next >= followed->now.leaves_from)
+        followed->from = next;
     followed->behind = followed->now.is == TL_HISTORY_BEHIND;
     return status;
 }
@@ -87,16 +75,12 @@ enum tl_status tl_followed_read(struct tl_workspace *ws, const char *what,
 enum tl_status tl_followed_write(struct tl_workspace *ws, const char *what,
                                  const struct tl_followed *followed, struct tl_why *why)
 {
-    const struct tl_cell cells[] = {
-        tl_cell_text(what), tl_cell_int((int64_t)followed->now.log_size),
-        tl_cell_int((int64_t)followed->now.tip.height),
-        tl_cell_blob(tl_bytes(followed->now.tip.hash.b, TL_HASH_BYTES))};
-
     tl_db_put(ws->records.db,
               "INSERT INTO followed VALUES (?, ?, ?, ?) ON CONFLICT (what) DO UPDATE"
               " SET next = excluded.next, block_height = excluded.block_height,"
               " block_hash = excluded.block_hash",
-              cells, 4);
+              TL_VALUES(what, (int64_t)followed->now.log_size, (int64_t)followed->now.tip.height,
+                        tl_cell_blob(tl_bytes(followed->now.tip.hash.b, TL_HASH_BYTES))));
     return tl_db_status(ws->records.db, why);
 }
 
@@ -376,20 +360,6 @@ struct wanted_page {
     char after[TL_ID_TEXT_BYTES];
 };
 
-static bool take_wanted(void *host, const struct tl_db_row *row)
-{
-    struct wanted_page *page = host;
-    struct wanted *one = &page->item[page->count];
-
-    if (tl_cell_to_case(&one->id, &row->cell[0])) {
-        TL_FORMAT(one->owner, "%.*s", (int)row->cell[1].bytes.len,
-                  (const char *)row->cell[1].bytes.ptr);
-        one->tries = row->cell[2].number;
-        page->id[page->count++] = one->id;
-    }
-    return page->count < WANTED_A_PAGE;
-}
-
 static void keep(struct tl_labeling *labeling, const struct wanted *one, struct tl_personal *person)
 {
     struct tl_label label = {.case_id = one->id,
@@ -469,10 +439,21 @@ static enum tl_status read_wanted(struct tl_workspace *ws, struct wanted_page *p
                                         tl_cell_int((int64_t)tl_clock_wall_ms())};
 
         page->count = 0;
-        tl_db_few(ws->records.db,
-                  "SELECT case_id, owner, tries FROM wanted WHERE case_id > ? AND due_ms <= ?"
-                  " ORDER BY case_id LIMIT 512",
-                  cells, 2, &(struct tl_db_visitor){take_wanted, page});
+        TL_FEW_ROWS (row, ws->records.db,
+                     "SELECT case_id, owner, tries FROM wanted WHERE case_id > ? AND due_ms <= ?"
+                     " ORDER BY case_id LIMIT 512",
+                     cells, 2) {
+            struct wanted *one = &page->item[page->count];
+
+            if (tl_cell_to_case(&one->id, tl_row_cell(row, "case_id"))) {
+                TL_FORMAT(one->owner, "%.*s", (int)tl_row_bytes(row, "owner").len,
+                          (const char *)tl_row_bytes(row, "owner").ptr);
+                one->tries = tl_row_int(row, "tries");
+                page->id[page->count++] = one->id;
+            }
+            if (page->count >= WANTED_A_PAGE)
+                break;
+        }
         if (page->count == 0)
             return tl_db_status(ws->records.db, why);
         tl_hex(page->after, tl_bytes(page->item[page->count - 1u].id.b, TL_ID_BYTES));

@@ -137,17 +137,17 @@ static bool take_started(void *host, const struct tl_db_row *row)
 
 /* Their routes post them, because returns and refunds need those entries.  A debit whose day has
  * come counts as if it were posted, whenever the next run is. */
-static bool load_started(void *host, const struct tl_db_row *row)
+static void load_started(struct loading *l, const struct tl_db_row *row)
 {
-    struct loading *l = host;
     struct tl_db *db = l->ws->records.db;
     const struct tl_db_visitor visitor = {take_started, l};
     const enum tl_pay_method said = l->query->method;
     const struct tl_cell cells[] = {
-        row->cell[0], tl_cell_int(said == TL_PAY_DIRECT_DEBIT ? TL_DATE_MAX : tl_today())};
+        *tl_row_cell(row, "case_id"),
+        tl_cell_int(said == TL_PAY_DIRECT_DEBIT ? TL_DATE_MAX : tl_today())};
 
-    if (!tl_cell_to_case(&l->case_id, &row->cell[0]))
-        return true;
+    if (!tl_cell_to_case(&l->case_id, tl_row_cell(row, "case_id")))
+        return;
     l->method = TL_PAY_DIRECT_DEBIT;
     if (tl_db_has(db, "debit"))
         tl_db_few(db,
@@ -161,7 +161,6 @@ static bool load_started(void *host, const struct tl_db_row *row)
                   " card_share s JOIN card_checkout c ON c.id = s.checkout WHERE s.case_id = ? AND"
                   " c.state = 1",
                   cells, 1, &visitor);
-    return true;
 }
 
 /* ---- sightings ---- */
@@ -264,10 +263,11 @@ static void load_customer(struct loading *l, const char *customer, bool alone)
                &(struct tl_db_visitor){take_payment, l});
     cells[1] = tl_cell_int(l->query->currency);
     if (l->query->currency != 0)
-        tl_db_each(
-            l->ws->book.db,
+        TL_EACH_ROW (
+            row, l->ws->book.db,
             "SELECT case_id FROM case_now WHERE currency = ? AND case_id IN " CUSTOMERS_CASES,
-            cells + 1, 4, &(struct tl_db_visitor){load_started, l});
+            cells + 1, 4)
+            load_started(l, row);
 }
 
 static void load_payer(struct loading *l)
@@ -290,11 +290,10 @@ void tl_paid_parts_load(struct tl_paid_parts *out, struct tl_workspace *ws,
                         .payers = tl_payers_load(&ws->records, query->case_id),
                         .remitted_leaf = -1};
     const struct tl_db_visitor visitor = {take_payment, &l};
-    const struct tl_cell from[] = {tl_cell_int(collections_from(query)),
-                                   tl_cell_int(query->from_on)};
 
     if (query->case_id == NULL) {
-        tl_db_each(ws->book.db, PAYMENTS(""), from, 2, &visitor);
+        tl_db_each(ws->book.db, PAYMENTS(""), TL_VALUES(collections_from(query), query->from_on),
+                   &visitor);
     } else {
         load_payer(&l);
     }

@@ -324,7 +324,7 @@ void tl_workspace_store_salts(struct tl_workspace *ws)
         tl_db_number(
             records->db,
             "SELECT 1 FROM label WHERE place > ? ORDER BY place LIMIT 1 OFFSET " UNREAD_MAX,
-            (const struct tl_cell[]){tl_cell_int(tl_label_salts_place(records))}, 1, 0) == 0)
+            TL_VALUES(tl_label_salts_place(records)), 0) == 0)
         return;
     read_salts(ws);
     all = tl_json_array();

@@ -19,8 +19,7 @@ struct search {
 
 static int64_t of_debt(const struct search *s, const struct tl_payer_debt *debt, const char *sql)
 {
-    return tl_db_number(s->db, sql,
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->case_id))}, 1, 0);
+    return tl_db_number(s->db, sql, TL_VALUES(TL_ID_TEXT(&debt->case_id)), 0);
 }
 
 static int64_t invoiced(const struct search *s, const struct tl_payer_debt *debt)
@@ -60,9 +59,8 @@ static int64_t moved(const struct search *s, const struct tl_payer_debt *memo,
         SUM " WHERE p.case_id = ? AND p.day > ? AND p.amount_minor > 0 AND p.kind IN"
             " ('credit_applied', 'unexplained') AND EXISTS (SELECT 1 FROM posting q WHERE q.case_id"
             " = ? AND q.day = p.day AND q.kind = p.kind AND q.amount_minor = -p.amount_minor)",
-        (const struct tl_cell[]){tl_cell_case(hex[0], &memo->case_id), tl_cell_int(day),
-                                 tl_cell_case(hex[1], &debt->case_id)},
-        3, 0);
+        TL_VALUES(tl_cell_case(hex[0], &memo->case_id), day, tl_cell_case(hex[1], &debt->case_id)),
+        0);
 }
 
 /* If equal falls come to more than the memo lost, one was a payment, and nothing says which. */

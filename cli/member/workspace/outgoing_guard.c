@@ -41,26 +41,6 @@ struct looking {
     bool found;
 };
 
-/* Only the sender commits to a message's words, and it has always needed the records. */
-static bool take_contact(void *host, const struct tl_db_row *row)
-{
-    struct looking *l = host;
-    struct tl_leaf_item item;
-    struct tl_leaf leaf;
-    struct tl_entry entry;
-    struct tl_why cause = {0};
-    const enum tl_status status = tl_ask_leaf(
-        l->client, &(struct tl_leaf_query){(uint64_t)row->cell[0].number}, &item, &cause);
-
-    if (status == TL_OK)
-        l->found = tl_record_decode(&tl_leaf_record, &leaf, item.leaf) == TL_OK &&
-                   tl_record_decode(&tl_entry_record, &entry, leaf.bytes) == TL_OK &&
-                   entry.doc_hash.len > 0;
-    else if (status != TL_ERR_PRUNED && status != TL_ERR_DENIED && status != TL_ERR_NOT_FOUND)
-        l->status = tl_why_set(l->why, status, "%s", cause.text);
-    return !l->found && l->status == TL_OK;
-}
-
 static bool explain_the_ledger(struct tl_records *records)
 {
     return tl_restores_count(records) > 0 ||
@@ -82,10 +62,27 @@ static enum tl_status compare_with_ledger(struct tl_workspace *ws, struct tl_why
         l.status = tl_workspace_book_if_any(ws, &book, &(struct tl_why){0}, why);
     if (l.status != TL_OK || book == NULL)
         return l.status;
-    tl_db_each(book->db,
-               "SELECT leaf FROM contact WHERE author = ? AND ref LIKE '%-2_______%' AND"
-               " coalesce(channel, '') <> 'call' ORDER BY leaf DESC LIMIT 100",
-               &member, 1, &(struct tl_db_visitor){take_contact, &l});
+    /* Only the sender commits to a message's words, and it has always needed the records. */
+    TL_EACH_ROW (row, book->db,
+                 "SELECT leaf FROM contact WHERE author = ? AND ref LIKE '%-2_______%' AND"
+                 " coalesce(channel, '') <> 'call' ORDER BY leaf DESC LIMIT 100",
+                 &member, 1) {
+        struct tl_leaf_item item;
+        struct tl_leaf leaf;
+        struct tl_entry entry;
+        struct tl_why cause = {0};
+        const enum tl_status status = tl_ask_leaf(
+            l.client, &(struct tl_leaf_query){(uint64_t)tl_row_int(row, "leaf")}, &item, &cause);
+
+        if (status == TL_OK)
+            l.found = tl_record_decode(&tl_leaf_record, &leaf, item.leaf) == TL_OK &&
+                      tl_record_decode(&tl_entry_record, &entry, leaf.bytes) == TL_OK &&
+                      entry.doc_hash.len > 0;
+        else if (status != TL_ERR_PRUNED && status != TL_ERR_DENIED && status != TL_ERR_NOT_FOUND)
+            l.status = tl_why_set(l.why, status, "%s", cause.text);
+        if (!(!l.found && l.status == TL_OK))
+            break;
+    }
     if (l.status == TL_OK)
         l.status = tl_db_status(book->db, why);
     /* Another program may have sent its first message meanwhile. */

@@ -27,12 +27,6 @@ struct reading {
 
 /* ---- one case ---- */
 
-static bool take_day(void *day, const struct tl_db_row *row)
-{
-    *(int32_t *)day = tl_book_date(row->cell[0], TL_DATE_NONE);
-    return false;
-}
-
 /* What the list of a day took off all of the customer's invoices together, less what it added. */
 #define NET_DECREASE                                                                               \
     "SELECT CAST(-sum(p.amount_minor) AS BIGINT) FROM name n CROSS JOIN case_now c CROSS JOIN "    \
@@ -54,15 +48,12 @@ static int64_t decrease_of(struct tl_casebook *book, const struct tl_case *c,
 
     if (own <= 0 || c->deal >= TL_DEAL_SETTLEMENT)
         return own;
-    net = tl_db_number(
-        book->db, NET_DECREASE,
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_int(row->on)}, 2, own);
+    net = tl_db_number(book->db, NET_DECREASE, TL_VALUES(TL_ID_TEXT(&c->id), row->on), own);
     return net < 0 ? 0 : net < own ? net : own;
 }
 
 static int64_t decrease_since_deal(struct tl_casebook *book, const struct tl_case *c)
 {
-    const struct tl_cell leaf = tl_cell_int((int64_t)c->deal_leaf);
     struct tl_listing listing;
     int32_t agreed_on = TL_DATE_NONE;
     int64_t fall = 0;
@@ -70,8 +61,9 @@ static int64_t decrease_since_deal(struct tl_casebook *book, const struct tl_cas
     if (c->list_rows.count == 0 || (c->deal < TL_DEAL_SETTLEMENT && c->broken_deal == TL_DEAL_NONE))
         return 0;
     tl_listing_read(&listing, c);
-    tl_db_few(book->db, "SELECT date FROM leaf WHERE leaf = ?", &leaf, 1,
-              &(struct tl_db_visitor){take_day, &agreed_on});
+    TL_FIRST_ROW (row, book->db, "SELECT date FROM leaf WHERE leaf = ?",
+                  TL_VALUES((int64_t)c->deal_leaf))
+        agreed_on = tl_book_date(*tl_row_cell(row, "date"), TL_DATE_NONE);
     for (uint32_t i = 0; i < listing.rows; i++)
         if (listing.row[i].on > agreed_on &&
             (c->broken_deal == TL_DEAL_NONE ||
@@ -105,7 +97,7 @@ static bool is_paid_by_books(struct tl_casebook *book, const struct tl_case *c)
     return tl_db_number(book->db,
                         "SELECT 1 FROM payment WHERE case_id = ? AND payment LIKE '" TL_BOOKS_PREFIX
                         "%' LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1, 0) != 0;
+                        TL_VALUES(TL_ID_TEXT(&c->id)), 0) != 0;
 }
 
 static struct tl_payer_debt debt_of(struct tl_casebook *book, const struct tl_case *c)
@@ -152,7 +144,7 @@ static struct tl_payer_debt debt_on(struct tl_casebook *book, const struct tl_ca
             book->db,
             "SELECT CASE WHEN day > ? AND amount_minor < 0 THEN -amount_minor ELSE 0 END FROM"
             " posting WHERE case_id = ? ORDER BY day, leaf LIMIT 1",
-            (const struct tl_cell[]){cells[1], cells[0]}, 2, 0);
+            TL_VALUES(cells[1], cells[0]), 0);
     return debt;
 }
 
@@ -251,22 +243,17 @@ struct customer {
     bool business;
 };
 
-static bool take_customer(void *host, const struct tl_db_row *row)
-{
-    *(struct customer *)host =
-        (struct customer){tl_json_text(row->cell[0].bytes), row->cell[1].number != 0};
-    return false;
-}
-
 static struct customer customer_of(struct tl_casebook *book, const struct tl_id *case_id)
 {
     struct customer found = {NULL, false};
 
-    tl_db_few(book->db,
-              "SELECT n.customer, CASE WHEN c.debt_class = 'consumer' THEN 0 ELSE 1 END FROM name n"
-              " JOIN case_now c ON c.case_id = n.case_id WHERE n.case_id = ? AND n.customer <> ''",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1,
-              &(struct tl_db_visitor){take_customer, &found});
+    TL_FIRST_ROW (
+        row, book->db,
+        "SELECT n.customer, CASE WHEN c.debt_class = 'consumer' THEN 0 ELSE 1 END FROM name n"
+        " JOIN case_now c ON c.case_id = n.case_id WHERE n.case_id = ? AND n.customer <> ''",
+        TL_VALUES(TL_ID_TEXT(case_id)))
+        found = (struct customer){tl_json_text(tl_row_bytes(row, "customer")),
+                                  row->cell[1].number != 0};
     return found;
 }
 
@@ -314,13 +301,10 @@ struct tl_payer_debts *tl_payer_debts_read(const struct tl_positions *from,
 
     payer->customers = customers_of(records, r.book, case_id);
     if (tl_json_count(payer->customers) == 0)
-        tl_db_few(r.book->db, ALONE WITH_AMOUNTS,
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1, &visitor);
+        tl_db_few(r.book->db, ALONE WITH_AMOUNTS, TL_VALUES(TL_ID_TEXT(case_id)), &visitor);
     for (size_t i = 0; i < tl_json_count(payer->customers); i++)
-        tl_db_few(
-            r.book->db, day == TL_DATE_NONE ? OF_CUSTOMER WITH_AMOUNTS : OF_CUSTOMER,
-            (const struct tl_cell[]){tl_cell_text(tl_json_chars(tl_json_at(payer->customers, i)))},
-            1, &visitor);
+        tl_db_few(r.book->db, day == TL_DATE_NONE ? OF_CUSTOMER WITH_AMOUNTS : OF_CUSTOMER,
+                  TL_VALUES(tl_json_chars(tl_json_at(payer->customers, i))), &visitor);
     if (r.has_credit && records != NULL && tl_customer_tables_exist(records))
         identify(payer, records);
     if (r.has_credit && day == TL_DATE_NONE && records != NULL && tl_gate_holds_exist(records))

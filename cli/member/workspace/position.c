@@ -203,38 +203,28 @@ struct tl_position_lag tl_position_lag_of(struct tl_positions *all, const struct
         (int32_t)tl_lesser(tl_position_known_through(all, case_id), all->book->closed_on)};
 }
 
-struct covering {
-    struct tl_positions *all;
-    struct tl_json *covered;
-};
-
-static bool take_credit(void *host, const struct tl_db_row *row)
-{
-    const struct covering *c = host;
-    struct tl_id id;
-
-    if (!tl_cell_to_case(&id, &row->cell[0]) || debt_of(c->all, &id) == NULL)
-        return true;
-    for (size_t i = 0; i < c->all->payer->count; i++) {
-        const struct tl_payer_debt *debt = &c->all->payer->item[i];
-
-        if (debt->position.covered_minor > 0)
-            tl_json_set_int(c->covered, TL_ID_TEXT(&debt->case_id), debt->position.covered_minor);
-    }
-    return true;
-}
-
 /* Few cases have credit, and `credit_minor > 0` has an index. */
 struct tl_json *tl_positions_covered(struct tl_positions *all)
 {
-    struct covering c = {all, tl_json_object()};
+    struct tl_json *covered = tl_json_object();
 
-    tl_db_each(all->book->db,
-               "SELECT min(c.case_id) FROM case_now c CROSS JOIN name n WHERE c.credit_minor > 0"
-               " AND n.case_id = c.case_id AND c.party <> 0 AND c.undone = 0 AND n.customer <> ''"
-               " GROUP BY n.customer || ''",
-               NULL, 0, &(struct tl_db_visitor){take_credit, &c});
-    return c.covered;
+    TL_EACH_ROW (row, all->book->db,
+                 "SELECT min(c.case_id) FROM case_now c CROSS JOIN name n WHERE c.credit_minor > 0"
+                 " AND n.case_id = c.case_id AND c.party <> 0 AND c.undone = 0 AND n.customer <> ''"
+                 " GROUP BY n.customer || ''",
+                 NULL, 0) {
+        struct tl_id id;
+
+        if (!tl_cell_to_case(&id, &row->cell[0]) || debt_of(all, &id) == NULL)
+            continue;
+        for (size_t i = 0; i < all->payer->count; i++) {
+            const struct tl_payer_debt *debt = &all->payer->item[i];
+
+            if (debt->position.covered_minor > 0)
+                tl_json_set_int(covered, TL_ID_TEXT(&debt->case_id), debt->position.covered_minor);
+        }
+    }
+    return covered;
 }
 
 void tl_positions_free(struct tl_positions *all)
@@ -250,7 +240,7 @@ bool tl_debt_was_written_off(struct tl_casebook *book, const struct tl_id *case_
     return tl_db_number(book->db,
                         "SELECT CAST(coalesce(sum(amount_minor), 0) AS BIGINT) FROM posting WHERE"
                         " case_id = ? AND kind IN ('write_off', 'recovery')",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1, 0) < 0;
+                        TL_VALUES(TL_ID_TEXT(case_id)), 0) < 0;
 }
 
 /* ---- automatic payments ---- */

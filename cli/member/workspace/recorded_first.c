@@ -11,8 +11,9 @@
 
 static bool take_text(void *host, const struct tl_db_row *row)
 {
-    if (row->cell[0].bytes.len > 0)
-        *(char **)host = tl_mem_copy((const char *)row->cell[0].bytes.ptr, row->cell[0].bytes.len);
+    if (tl_row_bytes(row, "customer").len > 0)
+        *(char **)host = tl_mem_copy((const char *)tl_row_bytes(row, "customer").ptr,
+                                     tl_row_bytes(row, "customer").len);
     return false;
 }
 
@@ -22,10 +23,8 @@ static bool is_since(struct tl_workspace *ws, const struct tl_paid_part *part, i
     char moment[TL_MOMENT_TEXT];
 
     tl_moment_text(moment, started_s, 0);
-    return tl_db_number(
-               ws->book.db, "SELECT 1 FROM leaf WHERE leaf = ? AND recorded >= ?",
-               (const struct tl_cell[]){tl_cell_int(part->known.order), tl_cell_text(moment)}, 2,
-               0) != 0;
+    return tl_db_number(ws->book.db, "SELECT 1 FROM leaf WHERE leaf = ? AND recorded >= ?",
+                        TL_VALUES(part->known.order, moment), 0) != 0;
 }
 
 bool tl_recorded_first(struct tl_workspace *ws, const struct tl_own_payment *payment)
@@ -39,11 +38,11 @@ bool tl_recorded_first(struct tl_workspace *ws, const struct tl_own_payment *pay
     struct tl_paid_parts parts = {.count = 0};
     struct tl_payment_verdict verdict;
     struct tl_known_payment *known;
-    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&payment->case_id));
     char *customer = NULL;
     size_t count = 0;
 
-    tl_db_few(ws->book.db, "SELECT customer FROM name WHERE case_id = ?", &id, 1,
+    tl_db_few(ws->book.db, "SELECT customer FROM name WHERE case_id = ?",
+              TL_VALUES(TL_ID_TEXT(&payment->case_id)),
               &(struct tl_db_visitor){take_text, (void *)&customer});
     /* A day earlier, for the member's time zone. */
     tl_paid_parts_load(&parts, ws,

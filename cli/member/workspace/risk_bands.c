@@ -142,22 +142,6 @@ static void plan_case(struct plan *p, const struct tl_policy *policy, const stru
     p->at[p->count++] = (struct rating){c->id, {(uint8_t)band, prediction.model}};
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    struct plan *p = host;
-    const struct tl_policy *policy;
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
-        tl_book_damaged(p->book, "case", row->cell[0].bytes);
-        return false;
-    }
-    policy = tl_book_policy_fetch(p->book, &c.policy);
-    if (policy != NULL)
-        plan_case(p, policy, &c);
-    return !p->more;
-}
-
 static enum tl_status plan_make(struct tl_workspace *ws, struct plan *p, struct tl_why *why)
 {
     enum tl_status status = tl_workspace_records(ws, &p->records, why);
@@ -166,10 +150,24 @@ static enum tl_status plan_make(struct tl_workspace *ws, struct plan *p, struct 
         status = tl_workspace_book(ws, &p->book, why);
     if (status != TL_OK)
         return status;
-    tl_db_each(p->book->db,
-               "SELECT c.case_id, c.record FROM case_now c CROSS JOIN progress p WHERE c.party <> 0"
-               " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0",
-               NULL, 0, &(struct tl_db_visitor){take_case, p});
+    TL_EACH_ROW (
+        row, p->book->db,
+        "SELECT c.case_id, c.record FROM case_now c CROSS JOIN progress p WHERE c.party <> 0"
+        " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0",
+        NULL, 0) {
+        const struct tl_policy *policy;
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+            tl_book_damaged(p->book, "case", tl_row_bytes(row, "case_id"));
+            break;
+        }
+        policy = tl_book_policy_fetch(p->book, &c.policy);
+        if (policy != NULL)
+            plan_case(p, policy, &c);
+        if (p->more)
+            break;
+    }
     status = tl_casebook_status(p->book, why);
     return status == TL_OK ? tl_db_status(p->records->db, why) : status;
 }

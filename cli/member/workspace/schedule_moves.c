@@ -91,22 +91,6 @@ static const char *schedule_in_arm(const struct planning *p, const struct tl_cas
                                                                        : schedule;
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    const struct planning *p = host;
-    const char *schedule;
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
-        tl_book_damaged(p->book, "case", row->cell[0].bytes);
-        return false;
-    }
-    schedule = c.undone ? NULL : schedule_of(p, &c.id);
-    if (schedule != NULL)
-        plan_case(p, &c, schedule_in_arm(p, &c, schedule));
-    return true;
-}
-
 void tl_schedule_moves_plan(struct tl_schedule_moves *moves, struct tl_records *records,
                             struct tl_casebook *book, const struct tl_catalog *catalog,
                             const char *member)
@@ -114,10 +98,21 @@ void tl_schedule_moves_plan(struct tl_schedule_moves *moves, struct tl_records *
     struct planning p = {moves,   records,          book,
                          catalog, tl_json_object(), tl_experiment_in_force(records)};
 
-    tl_db_each(book->db,
-               "SELECT case_id, record FROM case_now WHERE party <> 0 AND ended = 0 AND owner = ?",
-               (const struct tl_cell[]){tl_cell_text(member)}, 1,
-               &(struct tl_db_visitor){take_case, &p});
+    TL_EACH_ROW (
+        row, book->db,
+        "SELECT case_id, record FROM case_now WHERE party <> 0 AND ended = 0 AND owner = ?",
+        TL_VALUES(member)) {
+        const char *schedule;
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+            tl_book_damaged(p.book, "case", tl_row_bytes(row, "case_id"));
+            break;
+        }
+        schedule = c.undone ? NULL : schedule_of(&p, &c.id);
+        if (schedule != NULL)
+            plan_case(&p, &c, schedule_in_arm(&p, &c, schedule));
+    }
     tl_json_free(p.known);
     tl_mem_free(p.trial);
 }

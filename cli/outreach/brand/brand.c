@@ -15,38 +15,28 @@ static const char *const steps[] = {
     " height INTEGER NOT NULL, png BLOB);"};
 static const struct tl_records_part part = {"brand", steps, TL_COUNT(steps)};
 
-static bool take(void *host, const struct tl_db_row *row)
-{
-    struct tl_brand *brand = host;
-    const struct tl_bytes png = row->cell[4].bytes;
-
-    if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("color"))) {
-        brand->has_color = true;
-        brand->palette = tl_palette_of((uint32_t)row->cell[1].number & 0xffffffu);
-    } else if (png.len > 0 && row->cell[2].number > 0 && row->cell[3].number > 0) {
-        brand->logo =
-            (struct tl_logo){tl_bytes(tl_mem_copy((const char *)png.ptr, png.len), png.len),
-                             (uint32_t)row->cell[2].number, (uint32_t)row->cell[3].number};
-    }
-    return true;
-}
-
 struct tl_brand tl_brand_read(struct tl_records *records)
 {
     struct tl_brand brand = {0};
 
     if (tl_db_has(records->db, "brand"))
-        tl_db_few(records->db,
-                  "SELECT name, mark, width, height, png FROM brand"
-                  " WHERE name IN ('color', 'logo')",
-                  NULL, 0, &(struct tl_db_visitor){take, &brand});
-    return brand;
-}
+        TL_FEW_ROWS (row, records->db,
+                     "SELECT name, mark, width, height, png FROM brand"
+                     " WHERE name IN ('color', 'logo')",
+                     NULL, 0) {
+            const struct tl_bytes png = tl_row_bytes(row, "png");
 
-static bool add_mark(void *sum, const struct tl_db_row *row)
-{
-    *(int64_t *)sum += (row->cell[0].number & INT64_MAX / 4) + 1;
-    return true;
+            if (tl_bytes_eq(tl_row_bytes(row, "name"), tl_bytes_str("color"))) {
+                brand.has_color = true;
+                brand.palette = tl_palette_of((uint32_t)tl_row_int(row, "mark") & 0xffffffu);
+            } else if (png.len > 0 && tl_row_int(row, "width") > 0 &&
+                       tl_row_int(row, "height") > 0) {
+                brand.logo = (struct tl_logo){
+                    tl_bytes(tl_mem_copy((const char *)png.ptr, png.len), png.len),
+                    (uint32_t)tl_row_int(row, "width"), (uint32_t)tl_row_int(row, "height")};
+            }
+        }
+    return brand;
 }
 
 int64_t tl_brand_mark(struct tl_records *records)
@@ -54,8 +44,9 @@ int64_t tl_brand_mark(struct tl_records *records)
     int64_t sum = 0;
 
     if (tl_db_has(records->db, "brand"))
-        tl_db_few(records->db, "SELECT mark FROM brand WHERE name IN ('color', 'logo')", NULL, 0,
-                  &(struct tl_db_visitor){add_mark, &sum});
+        TL_FEW_ROWS (row, records->db, "SELECT mark FROM brand WHERE name IN ('color', 'logo')",
+                     NULL, 0)
+            sum += (tl_row_int(row, "mark") & INT64_MAX / 4) + 1;
     return sum;
 }
 

@@ -61,12 +61,10 @@ void tl_deed_put(struct tl_records *records, const struct tl_deed *deed, char id
     tl_db_put(
         records->db,
         "INSERT INTO debtor_deed VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-        (const struct tl_cell[]){
-            tl_cell_text(alias.text), tl_cell_text(deed->kind), of_case, tl_cell_int(deed->debtor),
-            tl_cell_text(deed->message != NULL ? deed->message : ""), tl_cell_int(tl_now_s()),
-            tl_cell_int(deed->amount_minor), tl_cell_int(deed->currency), tl_cell_text(listed),
-            deed->facts != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)},
-        10);
+        TL_VALUES(alias.text, deed->kind, of_case, deed->debtor,
+                  deed->message != NULL ? deed->message : "", tl_now_s(), deed->amount_minor,
+                  deed->currency, listed,
+                  deed->facts != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)));
     (void)memcpy(id, alias.text, TL_DEED_ID_TEXT);
     tl_mem_free(listed);
     tl_json_free(entries);
@@ -103,24 +101,22 @@ struct listing {
 
 enum { ID, KIND, CASE, TIME, AMOUNT, CURRENCY, ENTRIES, SEALED };
 
-static bool take_deed(void *host, const struct tl_db_row *row)
+static void take_deed(struct listing *l, const struct tl_db_row *row)
 {
-    struct listing *l = host;
     struct tl_json *deed;
     struct tl_id of;
     char id[TL_DEED_ID_TEXT];
     char cause[80];
 
-    tl_cell_copy(id, sizeof id, &row->cell[ID]);
+    TL_ROW_COPY(id, row, "id");
     if (tl_cell_to_case(&of, &row->cell[CASE]) && tl_moved_since(l->records, id, &of))
-        return true;
+        return;
     deed = tl_db_json(&(struct tl_db_row){ENTRIES, row->name, row->cell});
-    tl_json_set(deed, "facts", tl_sealed_open(l->records, id, &row->cell[SEALED]));
+    tl_json_set(deed, "facts", tl_sealed_open(l->records, id, tl_row_cell(row, "sealed")));
     tl_json_free(l->entries);
-    l->entries = tl_json_parse(row->cell[ENTRIES].bytes, cause, sizeof cause);
+    l->entries = tl_json_parse(tl_row_bytes(row, "entries"), cause, sizeof cause);
     l->at = tl_mem_grow(l->at, &l->cap, l->count + 1u, sizeof *l->at);
-    l->at[l->count++] = (struct found){deed, row->cell[TIME].number};
-    return true;
+    l->at[l->count++] = (struct found){deed, tl_row_int(row, "time_s")};
 }
 
 static int newest_first(const void *a, const void *b)
@@ -143,12 +139,6 @@ static void add_once(struct tl_json *numbers, int64_t number)
     tl_json_add(numbers, tl_json_int(number));
 }
 
-static bool take_number(void *numbers, const struct tl_db_row *row)
-{
-    add_once(numbers, row->cell[0].number);
-    return true;
-}
-
 static enum tl_status add_records(struct tl_workspace *ws, const struct tl_json *entries,
                                   struct tl_json *deed, struct tl_why *why)
 {
@@ -161,17 +151,18 @@ static enum tl_status add_records(struct tl_workspace *ws, const struct tl_json 
     numbers = tl_json_array();
     for (size_t i = 0; i < tl_json_count(entries); i++) {
         const struct tl_json *entry = tl_json_at(entries, i);
-        const struct tl_cell cells[] = {tl_cell_text(tl_json_chars(tl_json_get(entry, "case"))),
-                                        tl_cell_text(tl_json_chars(tl_json_get(entry, "ref")))};
         int64_t leaf;
 
         if (tl_json_number(entry, &leaf))
             add_once(numbers, leaf);
         else /* a repeat has the same reference */
-            tl_db_few(book->db,
-                      "SELECT min(leaf) FROM leaf WHERE case_id = ? AND ref = ? AND kind = 'entry'"
-                      " GROUP BY type ORDER BY 1",
-                      cells, 2, &(struct tl_db_visitor){take_number, numbers});
+            TL_FEW_ROWS (
+                row, book->db,
+                "SELECT min(leaf) FROM leaf WHERE case_id = ? AND ref = ? AND kind = 'entry'"
+                " GROUP BY type ORDER BY 1",
+                TL_VALUES(tl_json_chars(tl_json_get(entry, "case")),
+                          tl_json_chars(tl_json_get(entry, "ref"))))
+                add_once(numbers, row->cell[0].number);
     }
     tl_json_set(deed, "records", numbers);
     return tl_casebook_status(book, why);
@@ -185,13 +176,13 @@ enum tl_status tl_debtor_deeds(struct tl_workspace *ws, const struct tl_debtor_v
 
     *out = tl_json_array();
     for (uint32_t i = 0; i < who->debts && status == TL_OK; i++)
-        tl_db_few(l.records->db,
-                  "SELECT id, kind, case_id AS \"case\", time_s, amount_minor, currency, entries,"
-                  " sealed FROM debtor_deed WHERE case_id = ? AND debtor = ? AND kind <>"
-                  " '" TL_DEED_SIGN_IN "' AND id = coalesce(CAST(? AS TEXT), id)",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&who->debt[i])),
-                                           tl_cell_int(who->debtor), tl_cell_text(id)},
-                  3, &(struct tl_db_visitor){take_deed, &l});
+        TL_FEW_ROWS (
+            row, l.records->db,
+            "SELECT id, kind, case_id AS \"case\", time_s, amount_minor, currency, entries,"
+            " sealed FROM debtor_deed WHERE case_id = ? AND debtor = ? AND kind <>"
+            " '" TL_DEED_SIGN_IN "' AND id = coalesce(CAST(? AS TEXT), id)",
+            TL_VALUES(TL_ID_TEXT(&who->debt[i]), who->debtor, id))
+            take_deed(&l, row);
     if (status == TL_OK)
         status = tl_db_status(l.records->db, why);
     if (status == TL_OK && id != NULL && l.count > 0)

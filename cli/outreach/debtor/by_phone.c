@@ -77,14 +77,14 @@ static void find_candidates(struct checking *c)
     tl_db_few(c->records->db,
               "SELECT case_id, debtor, id FROM message WHERE address = ? AND state NOT IN ('test',"
               " 'unsent') ORDER BY time_s DESC LIMIT 16",
-              (const struct tl_cell[]){tl_cell_text(c->number.text)}, 1, &visitor);
+              TL_VALUES(c->number.text), &visitor);
     tl_terms_of_query(&terms, c->answer->number);
     if (terms.count == 1 && tl_db_has(c->records->db, "search_term")) {
         tl_term_hash(term, c->records, &terms.term[0]);
         tl_db_few(c->records->db,
                   "SELECT case_id, 0 AS debtor, '' AS message FROM search_term WHERE term = ?"
                   " ORDER BY case_id LIMIT 16",
-                  (const struct tl_cell[]){tl_cell_text(term)}, 1, &visitor);
+                  TL_VALUES(term), &visitor);
     }
     tl_wipe(&terms, sizeof terms);
 }

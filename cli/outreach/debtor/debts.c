@@ -67,7 +67,7 @@ static const char *last_state_of(const struct telling *t, const struct tl_case *
         t->book->db,
         "SELECT body FROM leaf WHERE case_id = ? AND void = 0 AND type IN ('STAGE_CHANGED',"
         " 'PAYMENT_REVERSAL') ORDER BY leaf DESC LIMIT 1",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1);
+        TL_VALUES(TL_ID_TEXT(&c->id)));
     const char *text = tl_json_chars(tl_json_get(tl_json_at(last, 0), "body"));
     char cause[80];
     struct tl_json *body =
@@ -328,20 +328,18 @@ static struct tl_json *row_of(const struct telling *t, const struct tl_case *c,
     return row;
 }
 
-static bool take_debt(void *host, const struct tl_db_row *row)
+static void take_debt(struct telling *t, const struct tl_db_row *row)
 {
-    struct telling *t = host;
     const struct tl_due *due;
     struct tl_case c;
 
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
         tl_db_fail(t->book->db, TL_ERR_CORRUPT, "a case in the reporting database is damaged");
-        return false;
+        return;
     }
     due = tl_due_add_case(&t->list, t->book, &c.id);
     if (due != NULL)
-        tl_json_add(t->rows, row_of(t, &c, due, row->cell[1].number == 0));
-    return false;
+        tl_json_add(t->rows, row_of(t, &c, due, tl_row_int(row, "party") == 0));
 }
 
 enum tl_status tl_debtor_debts(struct tl_workspace *ws, const struct tl_debtor_visitor *who,
@@ -369,10 +367,10 @@ enum tl_status tl_debtor_debts(struct tl_workspace *ws, const struct tl_debtor_v
     t.list.outlook = tl_outlook_with_facts(ws);
     for (uint32_t i = 0; i < who->debts; i++) {
         t.opening_doubted = who->opening_doubted[i] != 0;
-        tl_db_few(t.book->db,
-                  "SELECT record, party FROM case_now WHERE case_id = ? AND record IS NOT NULL",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&who->debt[i]))}, 1,
-                  &(struct tl_db_visitor){take_debt, &t});
+        TL_FIRST_ROW (row, t.book->db,
+                      "SELECT record, party FROM case_now WHERE case_id = ? AND record IS NOT NULL",
+                      TL_VALUES(TL_ID_TEXT(&who->debt[i])))
+            take_debt(&t, row);
     }
     status = tl_casebook_status(t.book, why);
     if (status == TL_OK)
@@ -406,23 +404,6 @@ static struct tl_json *add_line(struct statement *s, const char *kind, int64_t a
     return line;
 }
 
-static bool take_posting(void *host, const struct tl_db_row *row)
-{
-    struct statement *s = host;
-    char kind[32];
-    char date[11];
-
-    tl_cell_copy(kind, sizeof kind, &row->cell[0]);
-    tl_cell_copy(date, sizeof date, &row->cell[1]);
-    if (s->opening_doubted && strcmp(kind, "invoice") == 0) {
-        s->opening_doubted = false;
-        (void)add_line(s, "opening", row->cell[2].number);
-    } else {
-        tl_json_set_str(add_line(s, kind, row->cell[2].number), "date", date);
-    }
-    return true;
-}
-
 /* What cancels out within a day was a mistake.  When a part of a card payment goes back, the portal
  * reverses the whole and posts the rest, in one block, and calls a refund an error.  The debtor
  * sees one line for these, on the day of the reversal `r`.  A payment's name has 25 characters. */
@@ -437,41 +418,40 @@ static bool take_posting(void *host, const struct tl_db_row *row)
     " '% ' || CAST(x.leaf AS TEXT) || ' %') WHERE p.case_id = ?) t"                                \
     " GROUP BY date, kind, ref HAVING sum(amount_minor) <> 0 ORDER BY date, min(leaf)"
 
-struct leaves {
-    char *text; /* each has a blank before and after it */
-    size_t len;
-    size_t cap;
-};
-
-static bool take_leaf(void *host, const struct tl_db_row *row)
-{
-    struct leaves *l = host;
-
-    l->text = tl_mem_grow(l->text, &l->cap, l->len + 24u, 1);
-    l->len += (size_t)snprintf(l->text + l->len, 24, " %lld ", (long long)row->cell[0].number);
-    return true;
-}
-
 /* Only the member's records tell the portal's reversals from a mistake that staff took back. */
 static enum tl_status add_lines(struct statement *s, struct tl_workspace *ws,
                                 struct tl_casebook *book, struct tl_cell id, struct tl_why *why)
 {
-    struct leaves reversals = {.text = NULL};
+    char *text = NULL; /* each has a blank before and after it */
+    size_t len = 0;
+    size_t cap = 0;
     struct tl_records *records;
     const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;
     if (tl_db_has(records->db, "card_entry"))
-        tl_db_each(records->db,
-                   "SELECT e.leaf FROM card_share s JOIN card_entry e ON e.checkout = s.checkout"
-                   " AND e.place = s.place WHERE s.case_id = ? AND e.type = ?",
-                   (const struct tl_cell[]){id, tl_cell_int(TL_ENTRY_PAYMENT_REVERSAL)}, 2,
-                   &(struct tl_db_visitor){take_leaf, &reversals});
-    tl_db_each(book->db, LINES,
-               (const struct tl_cell[]){tl_cell_text(reversals.len > 0 ? reversals.text : ""), id},
-               2, &(struct tl_db_visitor){take_posting, s});
-    tl_mem_free(reversals.text);
+        TL_EACH_ROW (row, records->db,
+                     "SELECT e.leaf FROM card_share s JOIN card_entry e ON e.checkout = s.checkout"
+                     " AND e.place = s.place WHERE s.case_id = ? AND e.type = ?",
+                     TL_VALUES(id, TL_ENTRY_PAYMENT_REVERSAL)) {
+            text = tl_mem_grow(text, &cap, len + 24u, 1);
+            len += (size_t)snprintf(text + len, 24, " %lld ", (long long)tl_row_int(row, "leaf"));
+        }
+    TL_EACH_ROW (row, book->db, LINES, TL_VALUES(len > 0 ? text : "", id)) {
+        char kind[32];
+        char date[11];
+
+        TL_ROW_COPY(kind, row, "kind");
+        TL_ROW_COPY(date, row, "date");
+        if (s->opening_doubted && strcmp(kind, "invoice") == 0) {
+            s->opening_doubted = false;
+            (void)add_line(s, "opening", row->cell[2].number);
+        } else {
+            tl_json_set_str(add_line(s, kind, row->cell[2].number), "date", date);
+        }
+    }
+    tl_mem_free(text);
     return tl_db_status(records->db, why);
 }
 

@@ -110,17 +110,8 @@ static void add_of_customer(struct finding *f, const char *customer, bool open)
         " CASE WHEN c.party * (1 - c.ended) <> 0 THEN 1 ELSE 0 END = ? ORDER BY"
         " 2 DESC, CASE WHEN c.party * (1 - c.ended) <> 0 THEN c.due_on END, c.due_on DESC, "
         "c.case_id",
-        (const struct tl_cell[]){tl_cell_text(customer), tl_cell_int(open)}, 2,
+        TL_VALUES(customer, open),
         &(struct tl_db_visitor){is_named(f, customer) ? take_candidate : take_if_reached, f});
-}
-
-static bool take_address(void *host, const struct tl_db_row *row)
-{
-    struct finding *f = host;
-
-    tl_cell_copy(f->address.text, sizeof f->address.text, &row->cell[0]);
-    f->way = (enum tl_way)((uint64_t)row->cell[1].number % TL_ALL_WAYS);
-    return false;
 }
 
 /* Open debts come first.  Closed ones follow, the latest first, because they have receipts.  Only a
@@ -135,13 +126,14 @@ static enum tl_status add_candidates(struct finding *f, struct tl_why *why)
     enum tl_status status;
 
     if (tl_message_tables_exist(records)) {
-        const struct tl_cell cells[] = {tl_cell_text(f->who->message)};
-
         tl_db_each(records->db,
                    "SELECT case_id, 1 AS is_open FROM message_case WHERE message = ? ORDER BY 1",
-                   cells, 1, &visitor);
-        tl_db_few(records->db, "SELECT address, way FROM message WHERE id = ?", cells, 1,
-                  &(struct tl_db_visitor){take_address, f});
+                   TL_VALUES(f->who->message), &visitor);
+        TL_FIRST_ROW (row, records->db, "SELECT address, way FROM message WHERE id = ?",
+                      TL_VALUES(f->who->message)) {
+            TL_ROW_COPY(f->address.text, row, "address");
+            f->way = (enum tl_way)((uint64_t)tl_row_int(row, "way") % TL_ALL_WAYS);
+        }
     }
     f->named = f->list.count;
     if (customer != NULL && f->who->message[0] != '\0')

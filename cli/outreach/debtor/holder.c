@@ -38,19 +38,16 @@ struct holding {
 };
 
 /* way, address, person, time_s.  An earlier release's link has only what its message has. */
-static bool take_message(void *host, const struct tl_db_row *row)
+static void take_message(struct holding *h, const struct tl_db_row *row)
 {
-    struct holding *h = host;
-
-    h->sent_s = row->cell[3].number;
+    h->sent_s = tl_row_int(row, "time_s");
     if (h->link.recipient[0] != '\0')
-        return false;
-    h->link.way = (enum tl_way)((uint64_t)row->cell[0].number % TL_ALL_WAYS);
+        return;
+    h->link.way = (enum tl_way)((uint64_t)tl_row_int(row, "way") % TL_ALL_WAYS);
     if (h->link.way == TL_WAY_LETTERS)
-        tl_cell_copy(h->letter.text, sizeof h->letter.text, &row->cell[2]);
+        TL_ROW_COPY(h->letter.text, row, "person");
     else
-        tl_cell_copy(h->link.address, sizeof h->link.address, &row->cell[1]);
-    return false;
+        TL_ROW_COPY(h->link.address, row, "address");
 }
 
 static enum tl_status begin(struct holding *h, struct tl_workspace *ws,
@@ -63,9 +60,10 @@ static enum tl_status begin(struct holding *h, struct tl_workspace *ws,
     if (status == TL_OK)
         status = tl_debtor_records(ws, &h->records, why);
     if (status == TL_OK && link->message[0] != '\0' && tl_message_tables_exist(h->records))
-        tl_db_few(h->records->db, "SELECT way, address, person, time_s FROM message WHERE id = ?",
-                  (const struct tl_cell[]){tl_cell_text(link->message)}, 1,
-                  &(struct tl_db_visitor){take_message, h});
+        TL_FIRST_ROW (row, h->records->db,
+                      "SELECT way, address, person, time_s FROM message WHERE id = ?",
+                      TL_VALUES(link->message))
+            take_message(h, row);
     return status;
 }
 
@@ -78,66 +76,53 @@ static enum tl_status end(const struct holding *h, struct tl_why *why)
 
 /* ---- whether the address is marked wrong ---- */
 
-struct marking {
-    const struct holding *h;
-    struct tl_address_key key;
-    bool wrong_number;
-};
-
-/* record, customer */
-static bool take_debt(void *host, const struct tl_db_row *row)
-{
-    struct marking *m = host;
-    struct tl_facets *facets;
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
-        tl_db_fail(m->h->book->db, TL_ERR_CORRUPT, "a case in the reporting database is damaged");
-        return false;
-    }
-    facets = tl_mem_new(1, sizeof *facets);
-    tl_facets_read(facets, c.facets);
-    m->wrong_number = facets->debtor[m->key.debtor].d.wrong_number;
-    tl_mem_free(facets);
-    if (row->cell[1].kind == TL_CELL_TEXT)
-        m->key.customer = tl_address_owner(m->h->records, c.owner, m->key.debtor,
-                                           (const char *)row->cell[1].bytes.ptr);
-    return false;
-}
-
 static bool was_disowned(const struct holding *h)
 {
     return h->sent_s != 0 &&
-           tl_db_number(h->records->db,
-                        "SELECT 1 FROM inbound WHERE kind = ? AND (message = ? OR (address = ? AND"
-                        " address <> '' AND time_s > ?)) LIMIT 1",
-                        (const struct tl_cell[]){
-                            tl_cell_int(TL_INBOUND_WRONG_PERSON), tl_cell_text(h->link.message),
-                            tl_cell_text(h->link.address), tl_cell_int(h->sent_s)},
-                        4, 0) != 0;
+           tl_db_number(
+               h->records->db,
+               "SELECT 1 FROM inbound WHERE kind = ? AND (message = ? OR (address = ? AND"
+               " address <> '' AND time_s > ?)) LIMIT 1",
+               TL_VALUES(TL_INBOUND_WRONG_PERSON, h->link.message, h->link.address, h->sent_s),
+               0) != 0;
 }
 
 static bool is_marked_wrong(const struct holding *h, const struct tl_id *id)
 {
     const enum tl_address_kind kind = tl_ways[h->link.way].address;
-    struct marking m = {.h = h, .key = {.case_id = *id, .debtor = h->link.debtor}};
+    struct tl_address_key key = {.case_id = *id, .debtor = h->link.debtor};
+    bool wrong_number = false;
     uint8_t status;
 
     if (was_disowned(h))
         return true;
     if (h->link.address[0] == '\0' || kind == TL_AT_STREET)
         return false;
-    (void)memcpy(m.key.address.text, h->link.address, sizeof m.key.address.text);
-    tl_db_few(h->book->db,
-              "SELECT c.record, n.customer FROM case_now c LEFT JOIN name n ON n.case_id ="
-              " c.case_id WHERE c.case_id = ? AND c.record IS NOT NULL",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1,
-              &(struct tl_db_visitor){take_debt, &m});
+    (void)memcpy(key.address.text, h->link.address, sizeof key.address.text);
+    TL_FIRST_ROW (row, h->book->db,
+                  "SELECT c.record, n.customer FROM case_now c LEFT JOIN name n ON n.case_id ="
+                  " c.case_id WHERE c.case_id = ? AND c.record IS NOT NULL",
+                  TL_VALUES(TL_ID_TEXT(id))) {
+        struct tl_facets *facets;
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+            tl_db_fail(h->book->db, TL_ERR_CORRUPT, "a case in the reporting database is damaged");
+            break;
+        }
+        facets = tl_mem_new(1, sizeof *facets);
+        tl_facets_read(facets, c.facets);
+        wrong_number = facets->debtor[key.debtor].d.wrong_number;
+        tl_mem_free(facets);
+        if (tl_row_cell(row, "customer")->kind == TL_CELL_TEXT)
+            key.customer = tl_address_owner(h->records, c.owner, key.debtor,
+                                            (const char *)tl_row_bytes(row, "customer").ptr);
+    }
     if (kind == TL_AT_DEVICE)
-        return tl_address_pin_of(h->records, &m.key, TL_USE_PUSH, NULL).ended_leaf != 0;
-    status = tl_address_status_of(h->records, &m.key);
+        return tl_address_pin_of(h->records, &key, TL_USE_PUSH, NULL).ended_leaf != 0;
+    status = tl_address_status_of(h->records, &key);
     return status == TL_STATUS_WRONG_PERSON || status == TL_STATUS_REASSIGNED ||
-           (kind == TL_AT_PHONE && m.wrong_number);
+           (kind == TL_AT_PHONE && wrong_number);
 }
 
 /* ---- whether the debt has the address ---- */
@@ -276,10 +261,7 @@ static struct tl_json *others(const struct holding *h, const char *sql, const ch
 {
     return of[0] == '\0'
                ? NULL
-               : tl_db_json_rows(h->records->db, sql,
-                                 (const struct tl_cell[]){
-                                     tl_cell_text(of), tl_cell_text(TL_ID_TEXT(&h->link.case_id))},
-                                 2);
+               : tl_db_json_rows(h->records->db, sql, TL_VALUES(of, TL_ID_TEXT(&h->link.case_id)));
 }
 
 /* On another debt, a joint debtor's number may be another person's. */
@@ -339,13 +321,6 @@ enum tl_status tl_link_follow(struct tl_workspace *ws, struct tl_debtor_link *li
 
 /* ---- sessions ---- */
 
-static bool take_stamp(void *host, const struct tl_db_row *row)
-{
-    tl_hasher_put(host, row->cell[0].bytes);
-    tl_hasher_u64(host, (uint64_t)row->cell[1].number);
-    return false;
-}
-
 enum tl_status tl_link_stamp(struct tl_workspace *ws, const struct tl_debtor_link *link,
                              const struct tl_debtor_visitor *who, int64_t *out, struct tl_why *why)
 {
@@ -365,12 +340,15 @@ enum tl_status tl_link_stamp(struct tl_workspace *ws, const struct tl_debtor_lin
     for (uint32_t i = 0; i < who->debts; i++) {
         const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&who->debt[i]));
 
-        tl_db_few(h.book->db,
-                  "SELECT coalesce((SELECT customer FROM name WHERE case_id = ?), '') AS customer,"
-                  " coalesce(max(leaf), 0) AS stored FROM leaf WHERE case_id = ? AND type ="
-                  " 'VAULT_PUT'",
-                  (const struct tl_cell[]){id, id}, 2,
-                  &(struct tl_db_visitor){take_stamp, &hasher});
+        TL_FIRST_ROW (
+            row, h.book->db,
+            "SELECT coalesce((SELECT customer FROM name WHERE case_id = ?), '') AS customer,"
+            " coalesce(max(leaf), 0) AS stored FROM leaf WHERE case_id = ? AND type ="
+            " 'VAULT_PUT'",
+            TL_VALUES(id, id)) {
+            tl_hasher_put(&hasher, tl_row_bytes(row, "customer"));
+            tl_hasher_u64(&hasher, (uint64_t)tl_row_int(row, "stored"));
+        }
     }
     tl_hasher_done(&hasher, &hash);
     *out = (int64_t)tl_get_u32be(hash.b) << 16 | hash.b[4] << 8 | hash.b[5];

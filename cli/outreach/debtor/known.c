@@ -176,9 +176,9 @@ static bool take_known(void *host, const struct tl_db_row *row)
 {
     struct tl_known **out = host;
 
-    tl_cell_copy((*out)->name.text, sizeof(*out)->name.text, &row->cell[0]);
-    tl_cell_copy((*out)->born.text, sizeof(*out)->born.text, &row->cell[1]);
-    tl_cell_copy((*out)->postcode.text, sizeof(*out)->postcode.text, &row->cell[2]);
+    tl_cell_copy((*out)->name.text, sizeof(*out)->name.text, tl_row_cell(row, "name"));
+    tl_cell_copy((*out)->born.text, sizeof(*out)->born.text, tl_row_cell(row, "born"));
+    tl_cell_copy((*out)->postcode.text, sizeof(*out)->postcode.text, tl_row_cell(row, "postcode"));
     *out = NULL;
     return false;
 }
@@ -188,8 +188,7 @@ bool tl_known_kept(struct tl_records *records, const struct tl_id *id, uint8_t d
 {
     tl_db_few(records->db,
               "SELECT name, born, postcode FROM debtor_known WHERE case_id = ? AND debtor = ?",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id)), tl_cell_int(debtor)}, 2,
-              &(struct tl_db_visitor){take_known, (void *)&out});
+              TL_VALUES(TL_ID_TEXT(id), debtor), &(struct tl_db_visitor){take_known, (void *)&out});
     return out == NULL;
 }
 
@@ -201,9 +200,6 @@ void tl_known_keep(struct tl_records *records, const struct tl_debtor_visitor *w
                   "INSERT INTO debtor_known VALUES (?, ?, ?, ?, ?) ON CONFLICT (case_id, debtor) DO"
                   " UPDATE SET name = excluded.name, born = excluded.born, postcode ="
                   " excluded.postcode",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&who->debt[i])),
-                                           tl_cell_int(who->debtor), tl_cell_text(known->name.text),
-                                           tl_cell_text(known->born.text),
-                                           tl_cell_text(known->postcode.text)},
-                  5);
+                  TL_VALUES(TL_ID_TEXT(&who->debt[i]), who->debtor, known->name.text,
+                            known->born.text, known->postcode.text));
 }

@@ -94,15 +94,10 @@ void tl_debtor_link_put(struct tl_records *records, const struct tl_debtor_link 
     const struct tl_alias id = tl_alias_of(records, "debtor link", secret);
 
     TL_CHECK(link->question != TL_QUESTION_UNKNOWN && link->recipient[0] != '\0');
-    tl_db_put(
-        records->db, "INSERT INTO debtor_link VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-        (const struct tl_cell[]){tl_cell_text(id.text), tl_cell_text(TL_ID_TEXT(&link->case_id)),
-                                 tl_cell_int(link->debtor), tl_cell_text(link->message),
-                                 tl_cell_int(link->way), tl_cell_int(link->question),
-                                 tl_cell_int(tl_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S),
-                                 tl_cell_text(link->language), tl_cell_text(link->recipient),
-                                 tl_cell_text(link->address)},
-        10);
+    tl_db_put(records->db, "INSERT INTO debtor_link VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+              TL_VALUES(id.text, TL_ID_TEXT(&link->case_id), link->debtor, link->message, link->way,
+                        link->question, tl_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S,
+                        link->language, link->recipient, link->address));
 }
 
 void tl_debtor_link_replace(struct tl_records *records, const struct tl_debtor_link *link)
@@ -120,26 +115,6 @@ void tl_debtor_link_replace(struct tl_records *records, const struct tl_debtor_l
                   cells, 3);
 }
 
-static bool take_link(void *host, const struct tl_db_row *row)
-{
-    struct tl_debtor_link *link = host;
-    const int64_t now_s = tl_now_s();
-    char hex[TL_ID_TEXT_BYTES];
-
-    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
-    tl_cell_copy(link->message, sizeof link->message, &row->cell[2]);
-    tl_cell_copy(link->language, sizeof link->language, &row->cell[7]);
-    tl_cell_copy(link->recipient, sizeof link->recipient, &row->cell[8]);
-    tl_cell_copy(link->address, sizeof link->address, &row->cell[9]);
-    link->debtor = (uint8_t)(row->cell[1].number % TL_DEBTORS_MAX);
-    link->way = (enum tl_way)row->cell[3].number;
-    link->expired = row->cell[5].number <= now_s;
-    link->paused_until_s = row->cell[6].number > now_s ? row->cell[6].number : 0;
-    if (tl_unhex(link->case_id.b, TL_ID_BYTES, hex))
-        link->question = (enum tl_debtor_question)row->cell[4].number;
-    return false;
-}
-
 bool tl_debtor_link_get(struct tl_records *records, const char *secret, struct tl_debtor_link *out)
 {
     char plain[TL_DEBTOR_SECRET_TEXT];
@@ -150,20 +125,28 @@ bool tl_debtor_link_get(struct tl_records *records, const char *secret, struct t
         return false;
     id = tl_alias_of(records, "debtor link", plain);
     (void)memcpy(out->id, id.text, sizeof out->id);
-    tl_db_few(records->db,
-              "SELECT l.case_id, l.debtor, l.message, l.way, l.question, l.ends_s,"
-              " coalesce(t.paused_until_s, 0), l.language, l.recipient, l.address"
-              " FROM debtor_link l LEFT JOIN debtor_try t ON"
-              " t.case_id = l.case_id AND t.debtor = l.debtor AND t.way = l.way WHERE l.id = ?",
-              (const struct tl_cell[]){tl_cell_text(id.text)}, 1,
-              &(struct tl_db_visitor){take_link, out});
-    return out->question != TL_QUESTION_UNKNOWN;
-}
+    TL_FIRST_ROW (row, records->db,
+                  "SELECT l.case_id, l.debtor, l.message, l.way, l.question, l.ends_s,"
+                  " coalesce(t.paused_until_s, 0), l.language, l.recipient, l.address"
+                  " FROM debtor_link l LEFT JOIN debtor_try t ON"
+                  " t.case_id = l.case_id AND t.debtor = l.debtor AND t.way = l.way WHERE l.id = ?",
+                  TL_VALUES(id.text)) {
+        const int64_t now_s = tl_now_s();
+        char hex[TL_ID_TEXT_BYTES];
 
-static bool take_message(void *host, const struct tl_db_row *row)
-{
-    tl_cell_copy(host, TL_MESSAGE_ID_TEXT, &row->cell[0]);
-    return false;
+        TL_ROW_COPY(hex, row, "case_id");
+        TL_ROW_COPY(out->message, row, "message");
+        TL_ROW_COPY(out->language, row, "language");
+        TL_ROW_COPY(out->recipient, row, "recipient");
+        TL_ROW_COPY(out->address, row, "address");
+        out->debtor = (uint8_t)(tl_row_int(row, "debtor") % TL_DEBTORS_MAX);
+        out->way = (enum tl_way)tl_row_int(row, "way");
+        out->expired = tl_row_int(row, "ends_s") <= now_s;
+        out->paused_until_s = row->cell[6].number > now_s ? row->cell[6].number : 0;
+        if (tl_unhex(out->case_id.b, TL_ID_BYTES, hex))
+            out->question = (enum tl_debtor_question)tl_row_int(row, "question");
+    }
+    return out->question != TL_QUESTION_UNKNOWN;
 }
 
 void tl_debtor_link_message(struct tl_records *records, const char *secret,
@@ -176,9 +159,9 @@ void tl_debtor_link_message(struct tl_records *records, const char *secret,
     if (!tl_debtor_secret(plain, secret) || !tl_debtor_tables_exist(records))
         return;
     id = tl_alias_of(records, "debtor link", plain);
-    tl_db_few(records->db, "SELECT message FROM debtor_link WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(id.text)}, 1,
-              &(struct tl_db_visitor){take_message, out});
+    TL_FIRST_ROW (row, records->db, "SELECT message FROM debtor_link WHERE id = ?",
+                  TL_VALUES(id.text))
+        tl_cell_copy(out, TL_MESSAGE_ID_TEXT, tl_row_cell(row, "message"));
 }
 
 void tl_debtor_link_renew(struct tl_records *records, const char *secret)
@@ -189,11 +172,8 @@ void tl_debtor_link_renew(struct tl_records *records, const char *secret)
     if (!tl_debtor_secret(plain, secret))
         return;
     id = tl_alias_of(records, "debtor link", plain);
-    tl_db_put(
-        records->db, "UPDATE debtor_link SET ends_s = ? WHERE id = ?",
-        (const struct tl_cell[]){tl_cell_int(tl_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S),
-                                 tl_cell_text(id.text)},
-        2);
+    tl_db_put(records->db, "UPDATE debtor_link SET ends_s = ? WHERE id = ?",
+              TL_VALUES(tl_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S, id.text));
 }
 
 enum tl_status tl_debtor_link_find(struct tl_workspace *ws, const char *secret,
@@ -268,13 +248,12 @@ static void revoke_debt(struct tl_records *records, const struct tl_id *id)
     tl_db_put(records->db, "UPDATE debtor_link SET ends_s = 0" NAMED_WITH_IT, &cell, 1);
 }
 
-static bool revoke_listed(void *host, const struct tl_db_row *row)
+static void revoke_listed(struct tl_records *host, const struct tl_db_row *row)
 {
     struct tl_id id;
 
-    if (tl_cell_to_case(&id, &row->cell[0]))
+    if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
         revoke_debt(host, &id);
-    return true;
 }
 
 /* A link shows the debts of its message and of its customer number, so a revocation covers both. */
@@ -295,10 +274,11 @@ static enum tl_status start_anew(struct tl_workspace *ws, const struct tl_id *id
     tl_db_put(records->db, "DELETE FROM debtor_try WHERE case_id = ?", &cell, 1);
     if (revoke) {
         revoke_debt(records, id);
-        tl_db_each(book->db,
-                   "SELECT b.case_id FROM name a JOIN name b ON b.customer = a.customer WHERE"
-                   " a.case_id = ? AND a.customer <> '' AND b.case_id <> a.case_id",
-                   &cell, 1, &(struct tl_db_visitor){revoke_listed, records});
+        TL_EACH_ROW (row, book->db,
+                     "SELECT b.case_id FROM name a JOIN name b ON b.customer = a.customer WHERE"
+                     " a.case_id = ? AND a.customer <> '' AND b.case_id <> a.case_id",
+                     &cell, 1)
+            revoke_listed(records, row);
     }
     status = tl_records_commit(records->db, why);
     return status == TL_OK && revoke ? tl_casebook_status(book, why) : status;

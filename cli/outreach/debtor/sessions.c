@@ -214,12 +214,10 @@ void tl_debtor_session_put(struct tl_records *records, const struct tl_admission
     const struct tl_bytes sealed = tl_sealed_new(records, id.text, tree);
 
     tl_db_put(records->db, "DELETE FROM debtor_session WHERE made_s < ?",
-              (const struct tl_cell[]){tl_cell_int(now_s - TL_DEBTOR_SESSION_S)}, 1);
-    tl_db_put(
-        records->db, "INSERT INTO debtor_session VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-        (const struct tl_cell[]){tl_cell_text(id.text), tl_cell_text(TL_ID_TEXT(&who->case_id)),
-                                 tl_cell_int(now_s), tl_cell_int(now_s), tl_cell_blob(sealed)},
-        5);
+              TL_VALUES(now_s - TL_DEBTOR_SESSION_S));
+    tl_db_put(records->db,
+              "INSERT INTO debtor_session VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+              TL_VALUES(id.text, TL_ID_TEXT(&who->case_id), now_s, now_s, tl_cell_blob(sealed)));
     tl_mem_free((void *)sealed.ptr);
     tl_json_free(tree);
 }
@@ -264,7 +262,7 @@ static enum tl_status follow(struct tl_workspace *ws, struct tl_debtor_link *lin
         return status;
     tl_db_begin(ws->records.db);
     tl_db_put(ws->records.db, "UPDATE debtor_link SET ends_s = 0 WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(link->id)}, 1);
+              TL_VALUES(link->id));
     stored = tl_records_commit(ws->records.db, why);
     return stored != TL_OK ? stored : status;
 }
@@ -334,25 +332,6 @@ static void drop_debt(struct tl_debtor_visitor *who, uint32_t place)
     who->case_id = who->debt[0];
 }
 
-/* seen_s, sealed, made_s */
-static bool take_session(void *host, const struct tl_db_row *row)
-{
-    struct finding *f = host;
-    struct tl_json *tree = tl_sealed_open(f->records, f->id.text, &row->cell[1]);
-
-    f->seen_s = row->cell[0].number;
-    f->made_s = row->cell[2].number;
-    f->found = read_tree(f->who, tree);
-    for (uint32_t i = f->found ? f->who->debts : 0; i-- > 0;)
-        if (tl_moved_since(f->records, f->id.text, &f->who->debt[i]))
-            drop_debt(f->who, i);
-    f->found = f->found && f->who->debts > 0;
-    if (f->found)
-        f->by = admission_of(f->who, tree);
-    tl_json_free(tree);
-    return false;
-}
-
 static enum tl_status find(struct finding *f, struct tl_workspace *ws, const char *session,
                            struct tl_why *why)
 {
@@ -362,16 +341,27 @@ static enum tl_status find(struct finding *f, struct tl_workspace *ws, const cha
     if (status != TL_OK)
         return status;
     f->id = id_of(f->records, session);
-    tl_db_few(f->records->db,
-              "SELECT seen_s, sealed, made_s FROM debtor_session WHERE id = ? AND made_s > ? AND "
-              "seen_s > ?",
-              (const struct tl_cell[]){tl_cell_text(f->id.text),
-                                       tl_cell_int(now_s - TL_DEBTOR_SESSION_S),
-                                       tl_cell_int(now_s - TL_DEBTOR_IDLE_S)},
-              3, &(struct tl_db_visitor){take_session, f});
+    TL_FIRST_ROW (
+        row, f->records->db,
+        "SELECT seen_s, sealed, made_s FROM debtor_session WHERE id = ? AND made_s > ? AND "
+        "seen_s > ?",
+        TL_VALUES(f->id.text, now_s - TL_DEBTOR_SESSION_S, now_s - TL_DEBTOR_IDLE_S)) {
+        struct tl_json *tree = tl_sealed_open(f->records, f->id.text, tl_row_cell(row, "sealed"));
+
+        f->seen_s = tl_row_int(row, "seen_s");
+        f->made_s = tl_row_int(row, "made_s");
+        f->found = read_tree(f->who, tree);
+        for (uint32_t i = f->found ? f->who->debts : 0; i-- > 0;)
+            if (tl_moved_since(f->records, f->id.text, &f->who->debt[i]))
+                drop_debt(f->who, i);
+        f->found = f->found && f->who->debts > 0;
+        if (f->found)
+            f->by = admission_of(f->who, tree);
+        tl_json_free(tree);
+    }
     if (f->found && f->seen_s <= now_s - SEEN_EVERY_S)
         tl_db_put(f->records->db, "UPDATE debtor_session SET seen_s = ? WHERE id = ?",
-                  (const struct tl_cell[]){tl_cell_int(now_s), tl_cell_text(f->id.text)}, 2);
+                  TL_VALUES(now_s, f->id.text));
     status = tl_db_status(f->records->db, why);
     return status != TL_OK || f->found ? status
                                        : tl_why_set(why, TL_ERR_NOT_FOUND, "the session has ended");
@@ -390,14 +380,13 @@ static bool gave_address(const struct finding *f)
                                         [TL_AT_PHONE] = "phone",
                                         [TL_AT_EMAIL] = "email",
                                         [TL_AT_DEVICE] = ""};
-    const struct tl_cell cells[] = {tl_cell_text(f->who->message),
-                                    tl_cell_text(kinds[tl_ways[f->by.link.way].address]),
-                                    tl_cell_int(f->made_s)};
 
-    return tl_db_number(f->records->db,
-                        "SELECT 1 FROM debtor_deed WHERE message = ? AND message <> '' AND kind = "
-                        "? AND time_s >= ? LIMIT 1",
-                        cells, 3, 0) != 0;
+    return tl_db_number(
+               f->records->db,
+               "SELECT 1 FROM debtor_deed WHERE message = ? AND message <> '' AND kind = "
+               "? AND time_s >= ? LIMIT 1",
+               TL_VALUES(f->who->message, kinds[tl_ways[f->by.link.way].address], f->made_s),
+               0) != 0;
 }
 
 static bool has_debt(const struct tl_debtor_visitor *who, const struct tl_id *id)
@@ -441,9 +430,7 @@ static enum tl_status store_again(const struct finding *f, struct tl_why *why)
 
     tl_db_begin(f->records->db);
     tl_db_put(f->records->db, "UPDATE debtor_session SET case_id = ?, sealed = ? WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&f->who->case_id)),
-                                       tl_cell_blob(sealed), tl_cell_text(f->id.text)},
-              3);
+              TL_VALUES(TL_ID_TEXT(&f->who->case_id), tl_cell_blob(sealed), f->id.text));
     tl_mem_free((void *)sealed.ptr);
     tl_json_free(tree);
     return tl_records_commit(f->records->db, why);
@@ -480,7 +467,6 @@ enum tl_status tl_debtor_sign_out(struct tl_workspace *ws, const char *session, 
         return status;
     id = id_of(records, session);
     tl_db_begin(records->db);
-    tl_db_put(records->db, "DELETE FROM debtor_session WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(id.text)}, 1);
+    tl_db_put(records->db, "DELETE FROM debtor_session WHERE id = ?", TL_VALUES(id.text));
     return tl_records_commit(records->db, why);
 }

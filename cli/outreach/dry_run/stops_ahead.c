@@ -130,11 +130,10 @@ static void limit_add(struct tl_json *rows, struct stop stop, int64_t count, con
 static void limits_add(struct tl_json *rows, struct tl_records *records, int64_t daily_cap,
                        int64_t per_day, int32_t today)
 {
-    const struct tl_cell cells[] = {tl_cell_int(today)};
     const int64_t sent = tl_db_number(
         records->db,
-        "SELECT count(*) FROM message WHERE day = ? AND state NOT IN ('unsent', 'test')", cells, 1,
-        0);
+        "SELECT count(*) FROM message WHERE day = ? AND state NOT IN ('unsent', 'test')",
+        TL_VALUES(today), 0);
 
     limit_add(rows,
               (struct stop){"daily cap", daily_cap, "/settings/limits", "Change the limit", false,

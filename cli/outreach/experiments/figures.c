@@ -59,35 +59,28 @@ static void customer_end(struct measuring *m)
     m->shares = m->currencies = 0;
 }
 
-/* subject, arm, currency, case_id, owed_minor */
-static bool take_debt(void *host, const struct tl_db_row *row)
-{
-    struct measuring *m = host;
-    const int64_t owed = row->cell[4].number;
-    const int64_t paid = paid_on(m, &row->cell[3]);
-
-    if (!tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(m->subject)))
-        customer_end(m);
-    else if (row->cell[2].number != m->currency)
-        currency_end(m);
-    tl_cell_copy(m->subject, sizeof m->subject, &row->cell[0]);
-    m->arm = row->cell[1].number == TL_ARM_TRIAL ? TL_ARM_TRIAL : TL_ARM_USUAL;
-    m->currency = row->cell[2].number;
-    m->owed += (double)owed;
-    m->paid += (double)(paid < 0 ? 0 : paid > owed ? owed : paid);
-    return true;
-}
-
 void tl_arms_measure(struct tl_records *records, struct tl_casebook *book,
                      const struct tl_experiment_row *row, struct tl_arm_sums sums[TL_ARMS])
 {
-    const struct tl_cell id = tl_cell_int(row->id);
     struct measuring m = {.book = book, .row = row, .sums = sums};
 
-    tl_db_each(records->db,
-               "SELECT subject, arm, currency, case_id, owed_minor FROM experiment_debt WHERE"
-               " experiment = ? ORDER BY subject, currency",
-               &id, 1, &(struct tl_db_visitor){take_debt, &m});
+    TL_EACH_ROW (found, records->db,
+                 "SELECT subject, arm, currency, case_id, owed_minor FROM experiment_debt WHERE"
+                 " experiment = ? ORDER BY subject, currency",
+                 TL_VALUES(row->id)) {
+        const int64_t owed = tl_row_int(found, "owed_minor");
+        const int64_t paid = paid_on(&m, tl_row_cell(found, "case_id"));
+
+        if (!tl_bytes_eq(tl_row_bytes(found, "subject"), tl_bytes_str(m.subject)))
+            customer_end(&m);
+        else if (tl_row_int(found, "currency") != m.currency)
+            currency_end(&m);
+        TL_ROW_COPY(m.subject, found, "subject");
+        m.arm = tl_row_int(found, "arm") == TL_ARM_TRIAL ? TL_ARM_TRIAL : TL_ARM_USUAL;
+        m.currency = tl_row_int(found, "currency");
+        m.owed += (double)owed;
+        m.paid += (double)(paid < 0 ? 0 : paid > owed ? owed : paid);
+    }
     customer_end(&m);
 }
 
@@ -100,22 +93,6 @@ struct counting {
     int64_t count[TL_ARMS];
 };
 
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    struct counting *c = host;
-    struct tl_enrolled enrolled;
-    struct tl_id id;
-
-    if (!tl_cell_to_case(&id, &row->cell[0]))
-        return true;
-    enrolled = tl_experiment_enrolled(c->records, c->experiment, &id);
-    if (enrolled.found && tl_json_get(c->seen, enrolled.subject) == NULL) {
-        tl_json_set_int(c->seen, enrolled.subject, 1);
-        c->count[enrolled.arm]++;
-    }
-    return true;
-}
-
 /* The customers of the cases that a query with two values gives. */
 static struct counting customers_of(struct tl_records *records, int64_t experiment,
                                     struct tl_db *db, const char *sql,
@@ -123,7 +100,18 @@ static struct counting customers_of(struct tl_records *records, int64_t experime
 {
     struct counting c = {.records = records, .experiment = experiment, .seen = tl_json_object()};
 
-    tl_db_each(db, sql, cells, 2, &(struct tl_db_visitor){take_case, &c});
+    TL_EACH_ROW (row, db, sql, cells, 2) {
+        struct tl_enrolled enrolled;
+        struct tl_id id;
+
+        if (!tl_cell_to_case(&id, &row->cell[0]))
+            continue;
+        enrolled = tl_experiment_enrolled(c.records, c.experiment, &id);
+        if (enrolled.found && tl_json_get(c.seen, enrolled.subject) == NULL) {
+            tl_json_set_int(c.seen, enrolled.subject, 1);
+            c.count[enrolled.arm]++;
+        }
+    }
     tl_json_free(c.seen);
     c.seen = NULL;
     return c;

@@ -87,21 +87,6 @@ static void debt_add(struct reading *r, const struct tl_case *c, int64_t owed_mi
     out->debt[out->debts++] = debt;
 }
 
-/* case_id, record, owed_minor, whether the member owns it */
-static bool take_debt(void *host, const struct tl_db_row *row)
-{
-    struct reading *r = host;
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
-        tl_book_damaged(r->book, "case", row->cell[0].bytes);
-        return false;
-    }
-    if (!c.undone && can_vary(r->row, &c, row->cell[3].number != 0))
-        debt_add(r, &c, row->cell[2].number);
-    return true;
-}
-
 /* ---- customers ---- */
 
 static int by_hash(const void *a, const void *b)
@@ -178,10 +163,21 @@ enum tl_status tl_population_read(struct tl_workspace *ws, const struct tl_exper
         return status;
     out->first_leaf = r.book->next;
     r.facets = tl_mem_new(1, sizeof *r.facets);
-    tl_db_each(r.book->db,
-               "SELECT c.case_id, c.record, c.owed_minor, CASE WHEN c.owner = p.member THEN 1 ELSE"
-               " 0 END AS own" OPEN_DEBTS,
-               &until, 1, &(struct tl_db_visitor){take_debt, &r});
+    /* case_id, record, owed_minor, whether the member owns it */
+    TL_EACH_ROW (
+        found, r.book->db,
+        "SELECT c.case_id, c.record, c.owed_minor, CASE WHEN c.owner = p.member THEN 1 ELSE"
+        " 0 END AS own" OPEN_DEBTS,
+        &until, 1) {
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(found, "record")) != TL_OK) {
+            tl_book_damaged(r.book, "case", tl_row_bytes(found, "case_id"));
+            break;
+        }
+        if (!c.undone && can_vary(r.row, &c, found->cell[3].number != 0))
+            debt_add(&r, &c, tl_row_int(found, "owed_minor"));
+    }
     if (out->debts > 0)
         customers_find(&r);
     tl_mem_free(r.key);
@@ -193,15 +189,15 @@ enum tl_status tl_population_read(struct tl_workspace *ws, const struct tl_exper
 bool tl_population_may_do(struct tl_casebook *book, const struct tl_experiment_row *row)
 {
     const int64_t least = (int64_t)TL_ARMS * TL_ARM_SIZE_MIN;
-    const struct tl_cell cells[] = {
-        tl_cell_int(last_due_day(row)),
-        tl_cell_int(tl_experiment_is_of_schedule(row) ? tl_experiment_due_after(row) : -1),
-        tl_cell_int(least)};
 
-    return tl_db_number(book->db,
-                        "SELECT count(*) FROM (SELECT DISTINCT coalesce(n.customer, c.case_id) AS"
-                        " who" LARGEST_OPEN_DEBTS " AND coalesce(c.due_day, 0) > ? LIMIT ?) AS few",
-                        cells, 3, 0) == least;
+    return tl_db_number(
+               book->db,
+               "SELECT count(*) FROM (SELECT DISTINCT coalesce(n.customer, c.case_id) AS"
+               " who" LARGEST_OPEN_DEBTS " AND coalesce(c.due_day, 0) > ? LIMIT ?) AS few",
+               TL_VALUES(last_due_day(row),
+                         tl_experiment_is_of_schedule(row) ? tl_experiment_due_after(row) : -1,
+                         least),
+               0) == least;
 }
 
 /* ---- in the records ---- */
@@ -216,18 +212,9 @@ void tl_population_store(struct tl_records *records, const struct tl_population 
 
         tl_hex(subject, tl_bytes(debt->subject.b, TL_HASH_BYTES));
         tl_db_put(records->db, "INSERT INTO experiment_debt VALUES (?, ?, ?, ?, 0, ?, ?)",
-                  (const struct tl_cell[]){
-                      tl_cell_int(experiment), tl_cell_text(TL_ID_TEXT(&debt->case_id)),
-                      tl_cell_text(debt->customer.text), tl_cell_text(subject),
-                      tl_cell_int(debt->currency), tl_cell_int(debt->owed_minor)},
-                  6);
+                  TL_VALUES(experiment, TL_ID_TEXT(&debt->case_id), debt->customer.text, subject,
+                            debt->currency, debt->owed_minor));
     }
-}
-
-static bool take_subject(void *subjects, const struct tl_db_row *row)
-{
-    tl_json_add(subjects, tl_json_text(row->cell[0].bytes));
-    return true;
 }
 
 void tl_population_assign(struct tl_records *records, struct tl_experiment_row *row,
@@ -238,8 +225,9 @@ void tl_population_assign(struct tl_records *records, struct tl_experiment_row *
     struct tl_cell cells[] = {tl_cell_int(row->id), tl_cell_text(NULL)};
     struct tl_json *subjects = tl_json_array();
 
-    tl_db_each(records->db, "SELECT DISTINCT subject FROM experiment_debt WHERE experiment = ?",
-               cells, 1, &(struct tl_db_visitor){take_subject, subjects});
+    TL_EACH_ROW (found, records->db,
+                 "SELECT DISTINCT subject FROM experiment_debt WHERE experiment = ?", cells, 1)
+        tl_json_add(subjects, tl_json_text(tl_row_bytes(found, "subject")));
     for (size_t i = 0; i < tl_json_count(subjects); i++) {
         const char *hex = tl_json_chars(tl_json_at(subjects, i));
         struct tl_hash subject = {{0}};

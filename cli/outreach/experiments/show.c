@@ -200,43 +200,35 @@ static const struct tl_column arm_columns[] = {TL_COLUMN("subject", "subject", T
 const struct tl_shape tl_experiment_arms_shape = {
     "experiment.arms", "Arms", {{.list = true, .columns = arm_columns}}};
 
-struct listing {
-    struct tl_sink *sink;
-    struct tl_why *why;
-    enum tl_status status;
-};
-
-static bool take_arm(void *host, const struct tl_db_row *row)
-{
-    struct listing *l = host;
-    struct tl_json *item = tl_json_object();
-
-    tl_json_set(item, "subject", tl_json_text(row->cell[0].bytes));
-    tl_json_set_int(item, "arm", row->cell[1].number);
-    l->status = tl_emit_row(l->sink, 0, item, l->why);
-    return l->status == TL_OK;
-}
-
 enum tl_status tl_experiment_arms(struct tl_workspace *ws, int64_t id, struct tl_sink *sink,
                                   struct tl_why *why)
 {
     const struct tl_cell cell = tl_cell_int(id);
     struct tl_experiment_row *row;
-    struct listing l = {sink, why, tl_experiment_open(ws, id, &row, why)};
+    enum tl_status status = tl_experiment_open(ws, id, &row, why);
 
-    if (l.status == TL_OK && row->state == TL_EXPERIMENT_STARTING)
-        l.status = tl_why_set(why, TL_ERR_REFUSED, "its arms are not drawn yet; try again later");
+    if (status == TL_OK && row->state == TL_EXPERIMENT_STARTING)
+        status = tl_why_set(why, TL_ERR_REFUSED, "its arms are not drawn yet; try again later");
     tl_mem_free(row);
-    if (l.status == TL_OK)
-        l.status = tl_emit_begin(sink, &tl_experiment_arms_shape, why);
-    if (l.status == TL_OK)
-        tl_db_each(ws->records.db,
-                   "SELECT DISTINCT subject, arm FROM experiment_debt WHERE experiment = ? ORDER BY"
-                   " subject",
-                   &cell, 1, &(struct tl_db_visitor){take_arm, &l});
-    if (l.status == TL_OK)
-        l.status = tl_db_status(ws->records.db, why);
-    return l.status == TL_OK ? tl_emit_end(sink, why) : l.status;
+    if (status == TL_OK)
+        status = tl_emit_begin(sink, &tl_experiment_arms_shape, why);
+    if (status == TL_OK)
+        TL_EACH_ROW (
+            found, ws->records.db,
+            "SELECT DISTINCT subject, arm FROM experiment_debt WHERE experiment = ? ORDER BY"
+            " subject",
+            &cell, 1) {
+            struct tl_json *item = tl_json_object();
+
+            tl_json_set(item, "subject", tl_json_text(tl_row_bytes(found, "subject")));
+            tl_json_set_int(item, "arm", tl_row_int(found, "arm"));
+            status = tl_emit_row(sink, 0, item, why);
+            if (status != TL_OK)
+                break;
+        }
+    if (status == TL_OK)
+        status = tl_db_status(ws->records.db, why);
+    return status == TL_OK ? tl_emit_end(sink, why) : status;
 }
 
 /* ---- the summary ---- */

@@ -85,18 +85,13 @@ static void set_debits(struct tl_json *facts, struct tl_outgoing *o, const struc
     tl_wipe(&account, sizeof account);
 }
 
-static bool take_words(void *facts, const struct tl_db_row *row)
-{
-    tl_json_set(facts, "authorization", tl_json_text(row->cell[0].bytes));
-    return false;
-}
-
 static void set_card(struct tl_json *facts, struct tl_outgoing *o, const struct tl_id *case_id)
 {
-    tl_db_few(o->records->db,
-              "SELECT words FROM card_mandate WHERE case_id = ? AND state = 1 ORDER BY made_s DESC",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1,
-              &(struct tl_db_visitor){take_words, facts});
+    TL_FIRST_ROW (
+        row, o->records->db,
+        "SELECT words FROM card_mandate WHERE case_id = ? AND state = 1 ORDER BY made_s DESC",
+        TL_VALUES(TL_ID_TEXT(case_id)))
+        tl_json_set(facts, "authorization", tl_json_text(tl_row_bytes(row, "words")));
 }
 
 static void set_terms(struct tl_json *facts, struct tl_outgoing *o, const struct tl_due *due)

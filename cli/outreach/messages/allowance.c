@@ -15,17 +15,13 @@
 static uint64_t count_since(struct tl_records *records, int64_t since_s)
 {
     const int32_t today = tl_today();
-    const struct tl_cell cells[] = {tl_cell_int(today - 2), tl_cell_int(today - 1),
-                                    tl_cell_int(today),     tl_cell_int(today + 1),
-                                    tl_cell_int(since_s),   tl_cell_int(TL_WAY_EMAIL),
-                                    tl_cell_int(since_s)};
 
     return (uint64_t)tl_db_number(
         records->db,
         "SELECT (SELECT count(*) FROM message WHERE day IN (?, ?, ?, ?) AND time_s >= ? AND"
         " state <> '" TL_UNSENT "' AND (way = ? OR state = '" TL_TESTED "')) +"
         " (SELECT count(*) FROM sender WHERE name LIKE '" NOTED "%' AND number >= ?)",
-        cells, TL_COUNT(cells), 0);
+        TL_VALUES(today - 2, today - 1, today, today + 1, since_s, TL_WAY_EMAIL, since_s), 0);
 }
 
 uint64_t tl_allowance_used(struct tl_records *records)
@@ -72,11 +68,9 @@ struct tl_delay tl_allowance_delay(enum tl_email_room room)
 
 bool tl_allowance_is_awaited(struct tl_records *records, enum tl_email_room room)
 {
-    const struct tl_cell code = tl_cell_text(tl_reasons[tl_allowance_delay(room).code.is].code);
-
     return tl_message_tables_exist(records) && tl_message_tables_need(records, NULL) == TL_OK &&
-           tl_db_number(records->db, "SELECT 1 FROM message_wait WHERE code = ? LIMIT 1", &code, 1,
-                        0) != 0;
+           tl_db_number(records->db, "SELECT 1 FROM message_wait WHERE code = ? LIMIT 1",
+                        TL_VALUES(tl_reasons[tl_allowance_delay(room).code.is].code), 0) != 0;
 }
 
 uint32_t tl_allowance_pause_s(struct tl_records *records)
@@ -86,14 +80,13 @@ uint32_t tl_allowance_pause_s(struct tl_records *records)
 
 void tl_allowance_note(struct tl_records *records)
 {
-    const struct tl_cell old = tl_cell_int(tl_now_s() - DAY_S);
     uint8_t chance[8];
     char name[sizeof NOTED + 2u * sizeof chance] = NOTED;
 
     tl_random(chance, sizeof chance);
     tl_hex(name + sizeof NOTED - 1u, tl_bytes(chance, sizeof chance));
     (void)tl_db_run(records->db, "DELETE FROM sender WHERE name LIKE '" NOTED "%' AND number < ?",
-                    &old, 1);
+                    TL_VALUES(tl_now_s() - DAY_S));
     tl_sender_set(records, name, tl_now_s(), "");
 }
 

@@ -73,16 +73,10 @@ static void add_request(struct tl_records *records, const struct tl_ask *ask,
     const int64_t now_s = tl_now_s();
     struct tl_json *words = tl_words_received(NULL, NULL, ask->text);
     const struct tl_bytes sealed = tl_sealed_new(records, row->id, words);
-    const struct tl_cell cells[] = {tl_cell_text(row->id),
-                                    tl_cell_int(TL_INBOUND_REPLY),
-                                    tl_cell_int(way),
-                                    tl_cell_text(asker->address.text),
-                                    tl_cell_text(asker->customer.text),
-                                    tl_cell_int(now_s),
-                                    tl_cell_blob(sealed)};
 
-    tl_db_put(records->db, "INSERT INTO inbound VALUES (?, ?, ?, '', ?, ?, ?, NULL, 1, ?)", cells,
-              TL_COUNT(cells));
+    tl_db_put(records->db, "INSERT INTO inbound VALUES (?, ?, ?, '', ?, ?, ?, NULL, 1, ?)",
+              TL_VALUES(row->id, TL_INBOUND_REPLY, way, asker->address.text, asker->customer.text,
+                        now_s, tl_cell_blob(sealed)));
     row->due_on = tl_answer_deadline(records, now_s, ask->urgency);
     row->notes = tl_json_object();
     tl_json_set_int(row->notes, "time_ms", (int64_t)tl_clock_wall_ms());
@@ -197,7 +191,7 @@ enum tl_status tl_debtor_asks(struct tl_workspace *ws, const struct tl_ask *ask,
 void tl_reply_close(struct tl_records *records, const char *id)
 {
     tl_db_put(records->db, "UPDATE inbound SET handled_s = ? WHERE id = ? AND handled_s IS NULL",
-              (const struct tl_cell[]){tl_cell_int(tl_now_s()), tl_cell_text(id)}, 2);
+              TL_VALUES(tl_now_s(), id));
     tl_journal_wake(records, false);
 }
 
@@ -246,10 +240,9 @@ void tl_reply_tell_disputes(struct tl_workspace *ws, struct tl_records *records,
 static enum tl_status check_answer(struct tl_records *records, const char *id, const char *text,
                                    struct tl_why *why)
 {
-    const struct tl_cell cells[] = {tl_cell_text(id), tl_cell_int(TL_WAY_PORTAL)};
     const int64_t has_words = tl_db_number(
         records->db, "SELECT count(sealed) FROM inbound WHERE id = ? AND way = ? GROUP BY id",
-        cells, 2, -1);
+        TL_VALUES(id, TL_WAY_PORTAL), -1);
 
     if (tl_db_status(records->db, NULL) != TL_OK)
         return tl_db_status(records->db, why);

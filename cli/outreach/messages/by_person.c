@@ -55,30 +55,12 @@ void tl_by_person_keep(struct tl_records *records, const struct tl_told_debt *ab
         return;
     evidence_write(evidence, &about->evidence);
     tl_db_put(records->db, "DELETE FROM message_mark WHERE day < ?",
-              (const struct tl_cell[]){tl_cell_int(day - TL_RECENT_DAYS)}, 1);
+              TL_VALUES(day - TL_RECENT_DAYS));
     for (size_t i = 0; i < m.count; i++)
         tl_db_put(records->db,
                   "INSERT INTO message_mark VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){
-                      tl_cell_text(m.text[i]), tl_cell_text(message), tl_cell_int(day),
-                      tl_cell_text(TL_ID_TEXT(&about->due.case_id)),
-                      tl_cell_text(i < m.graded ? evidence : ""), tl_cell_int(about->billed),
-                      tl_cell_int(about->due.owner)},
-                  7);
-}
-
-struct grading {
-    const struct tl_told_debt *about;
-    const struct tl_db_visitor *visitor;
-};
-
-static bool take_if_like(void *host, const struct tl_db_row *row)
-{
-    const struct grading *g = host;
-    char evidence[EVIDENCE_TEXT];
-
-    tl_cell_copy(evidence, sizeof evidence, &row->cell[3]);
-    return !is_like(g->about, evidence) || g->visitor->visit(g->visitor->host, row);
+                  TL_VALUES(m.text[i], message, day, TL_ID_TEXT(&about->due.case_id),
+                            i < m.graded ? evidence : "", about->billed, about->due.owner));
 }
 
 void tl_by_person_each(struct tl_records *records, const struct tl_told_debt *about, int32_t since,
@@ -87,12 +69,17 @@ void tl_by_person_each(struct tl_records *records, const struct tl_told_debt *ab
     const struct marks m = marks_of(about);
 
     for (size_t i = 0; i < m.count; i++)
-        tl_db_few(
-            records->db,
+        TL_FEW_ROWS (
+            row, records->db,
             "SELECT m.id, m.day, m.step, k.evidence FROM message_mark k CROSS JOIN message m WHERE"
             " k.mark = ? AND m.id = k.message AND k.day >= ? AND" TL_COUNTS,
-            (const struct tl_cell[]){tl_cell_text(m.text[i]), tl_cell_int(since)}, 2,
-            &(struct tl_db_visitor){take_if_like, &(struct grading){about, visitor}});
+            TL_VALUES(m.text[i], since)) {
+            char evidence[EVIDENCE_TEXT];
+
+            TL_ROW_COPY(evidence, row, "evidence");
+            if (!(!is_like(about, evidence) || visitor->visit(visitor->host, row)))
+                break;
+        }
 }
 
 void tl_by_person_serve(struct tl_json *served, const struct tl_told_debt *about)

@@ -18,44 +18,33 @@
 
 /* ---- who gets one ---- */
 
-struct schedule {
-    struct tl_outlook *outlook;
-    int64_t reminders; /* that count from the due date, and do not repeat */
-    int64_t last_day;
-};
-
-static bool take_schedule(void *host, const struct tl_db_row *row)
-{
-    struct schedule *s = host;
-    struct tl_case c;
-    const struct tl_policy *policy = tl_case_decode(&c, row->cell[0].bytes) == TL_OK
-                                         ? tl_outlook_of(s->outlook, &c).policy
-                                         : NULL;
-
-    for (size_t i = 0; policy != NULL && i < policy->rule_count; i++) {
-        const struct tl_rule *rule = &policy->rule[i];
-
-        if (rule->action != TL_ACTION_ACTION_DUE || rule->kind != TL_DUE_REMINDER ||
-            rule->anchor != TL_FEATURE_DUE_ON || rule->every_days != 0)
-            continue;
-        s->reminders++;
-        s->last_day = rule->days > s->last_day ? rule->days : s->last_day;
-    }
-    return false;
-}
-
 /* From the last reminder of the debt's schedule on.  An old debt's first reminder is not that,
  * unless the schedule has no other. */
 static bool is_at_last_reminder(struct tl_outgoing *o, const struct tl_due *due, int64_t level)
 {
-    struct schedule s = {.outlook = o->due.outlook};
+    int64_t reminders = 0; /* that count from the due date, and do not repeat */
+    int64_t last_day = 0;
 
-    tl_db_few(o->book->db, "SELECT record FROM case_now WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id))}, 1,
-              &(struct tl_db_visitor){take_schedule, &s});
-    if (s.reminders == 0)
+    TL_FIRST_ROW (row, o->book->db, "SELECT record FROM case_now WHERE case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(&due->case_id))) {
+        struct tl_case c;
+        const struct tl_policy *policy = tl_case_decode(&c, tl_row_bytes(row, "record")) == TL_OK
+                                             ? tl_outlook_of(o->due.outlook, &c).policy
+                                             : NULL;
+
+        for (size_t i = 0; policy != NULL && i < policy->rule_count; i++) {
+            const struct tl_rule *rule = &policy->rule[i];
+
+            if (rule->action != TL_ACTION_ACTION_DUE || rule->kind != TL_DUE_REMINDER ||
+                rule->anchor != TL_FEATURE_DUE_ON || rule->every_days != 0)
+                continue;
+            reminders++;
+            last_day = rule->days > last_day ? rule->days : last_day;
+        }
+    }
+    if (reminders == 0)
         return level >= LAST_LEVEL;
-    return due->days_past_due >= s.last_day && (level > 1 || s.reminders == 1);
+    return due->days_past_due >= last_day && (level > 1 || reminders == 1);
 }
 
 static bool is_escalated(struct tl_outgoing *o, const struct tl_outgoing_row *row,
@@ -251,12 +240,6 @@ enum tl_status tl_copies_send(struct tl_pass *p, const struct tl_outgoing_row *r
 
 #define SAME_EMAIL " customer = ? AND day = ? AND time_s = ? AND case_id = ? AND id <> ?"
 
-static bool take_address(void *addresses, const struct tl_db_row *row)
-{
-    tl_json_add(addresses, tl_json_text(row->cell[0].bytes));
-    return true;
-}
-
 static void each_of_same(struct tl_records *records, const struct tl_journal_row *m,
                          const char *sql, struct tl_json *found)
 {
@@ -264,9 +247,10 @@ static void each_of_same(struct tl_records *records, const struct tl_journal_row
                                     tl_cell_int(m->time_s), tl_cell_text(TL_ID_TEXT(&m->case_id)),
                                     tl_cell_text(m->id)};
 
-    if (m->way == TL_WAY_EMAIL && found != NULL)
-        tl_db_few(records->db, sql, cells, 5, &(struct tl_db_visitor){take_address, found});
-    else if (m->way == TL_WAY_EMAIL)
+    if (m->way == TL_WAY_EMAIL && found != NULL) {
+        TL_FEW_ROWS (row, records->db, sql, cells, 5)
+            tl_json_add(found, tl_json_text(row->cell[0].bytes));
+    } else if (m->way == TL_WAY_EMAIL)
         tl_db_put(records->db, sql, cells, 5);
 }
 

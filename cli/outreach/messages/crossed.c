@@ -26,34 +26,18 @@ struct search {
     bool mixed;
 };
 
-static bool take_owner(void *host, const struct tl_db_row *row)
-{
-    struct owner *owner = host;
-
-    tl_cell_copy(owner->id, sizeof owner->id, &row->cell[0]);
-    return false;
-}
-
 static struct owner owner_of(const struct search *s, const struct tl_cell *id)
 {
     struct owner owner = {""};
 
-    tl_db_few(s->book->db, "SELECT owner FROM case_now WHERE case_id = ?", id, 1,
-              &(struct tl_db_visitor){take_owner, &owner});
+    TL_FIRST_ROW (row, s->book->db, "SELECT owner FROM case_now WHERE case_id = ?", id, 1)
+        TL_ROW_COPY(owner.id, row, "owner");
     return owner;
 }
 
 static bool is_other(const struct search *s, struct owner owner)
 {
     return owner.id[0] != '\0' && s->first.id[0] != '\0' && strcmp(owner.id, s->first.id) != 0;
-}
-
-static bool take_named(void *host, const struct tl_db_row *row)
-{
-    struct search *s = host;
-
-    s->mixed = is_other(s, owner_of(s, &row->cell[0]));
-    return !s->mixed;
 }
 
 /* The search index has only present addresses, so the debt's data must be what it was then. */
@@ -64,7 +48,7 @@ static bool has_same_data(const struct search *s, const struct tl_cell *id, int3
            tl_db_number(s->book->db,
                         "SELECT CASE WHEN count(*) > 1 AND max(date) >= ? THEN 0 ELSE 1 END FROM"
                         " leaf WHERE case_id = ? AND type = 'VAULT_PUT' AND void = 0",
-                        (const struct tl_cell[]){tl_cell_text(TL_DATE(since_on)), *id}, 2, 0) != 0;
+                        TL_VALUES(TL_DATE(since_on), *id), 0) != 0;
 }
 
 static bool is_only_others(const struct search *s, const char *address)
@@ -80,27 +64,28 @@ static bool is_only_others(const struct search *s, const char *address)
     return others && debts.count > 0;
 }
 
-/* id, case_id, way, day, sealed */
-static bool take_message(void *host, const struct tl_db_row *row)
+static void take_message(struct search *s, const struct tl_db_row *row)
 {
-    struct search *s = host;
     char id[TL_MESSAGE_ID_TEXT];
 
-    tl_cell_copy(id, sizeof id, &row->cell[0]);
-    s->first = owner_of(s, &row->cell[1]);
+    TL_ROW_COPY(id, row, "id");
+    s->first = owner_of(s, tl_row_cell(row, "case_id"));
     s->mixed = false;
-    tl_db_few(s->records->db, "SELECT case_id FROM message_case WHERE message = ?", row->cell, 1,
-              &(struct tl_db_visitor){take_named, s});
-    if (!s->mixed && row->cell[2].number == TL_WAY_EMAIL) {
-        struct tl_json *words = tl_sealed_open(s->records, id, &row->cell[4]);
+    TL_FEW_ROWS (found, s->records->db, "SELECT case_id FROM message_case WHERE message = ?",
+                 row->cell, 1) {
+        s->mixed = is_other(s, owner_of(s, tl_row_cell(found, "case_id")));
+        if (s->mixed)
+            break;
+    }
+    if (!s->mixed && tl_row_int(row, "way") == TL_WAY_EMAIL) {
+        struct tl_json *words = tl_sealed_open(s->records, id, tl_row_cell(row, "sealed"));
 
         s->mixed = words != NULL && is_only_others(s, tl_json_get_str(words, "address")) &&
-                   has_same_data(s, &row->cell[1], (int32_t)row->cell[3].number);
+                   has_same_data(s, tl_row_cell(row, "case_id"), (int32_t)tl_row_int(row, "day"));
         tl_json_free(words);
     }
     if (s->mixed)
         tl_json_add(s->found, tl_json_str(id));
-    return true;
 }
 
 static enum tl_status look(struct search *s, struct tl_workspace *ws, struct tl_why *why)
@@ -114,10 +99,11 @@ static enum tl_status look(struct search *s, struct tl_workspace *ws, struct tl_
     status = tl_addresses_catch_up(ws, s->records, why);
     if (status != TL_OK)
         return status;
-    tl_db_each(s->records->db,
-               "SELECT id, case_id, way, day, sealed FROM message WHERE state NOT IN ('" TL_TESTED
-               "', '" TL_UNSENT "')",
-               NULL, 0, &(struct tl_db_visitor){take_message, s});
+    TL_EACH_ROW (row, s->records->db,
+                 "SELECT id, case_id, way, day, sealed FROM message WHERE state NOT IN ('" TL_TESTED
+                 "', '" TL_UNSENT "')",
+                 NULL, 0)
+        take_message(s, row);
     status = tl_casebook_status(s->book, why);
     return status == TL_OK ? tl_db_status(s->records->db, why) : status;
 }
@@ -127,8 +113,7 @@ static enum tl_status keep(const struct search *s, struct tl_why *why)
     tl_db_begin(s->records->db);
     for (size_t i = 0; i < tl_json_count(s->found); i++)
         tl_db_put(s->records->db, "INSERT INTO message_crossed VALUES (?) ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){tl_cell_text(tl_json_chars(tl_json_at(s->found, i)))},
-                  1);
+                  TL_VALUES(tl_json_chars(tl_json_at(s->found, i))));
     tl_sender_set(s->records, TL_CROSSED_COUNT, (int64_t)tl_json_count(s->found), "");
     tl_sender_set(s->records, TL_CROSSED_ON, tl_today(), "");
     return tl_records_commit(s->records->db, why);

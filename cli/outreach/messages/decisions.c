@@ -63,12 +63,9 @@ enum tl_status tl_reply_done(struct tl_workspace *ws, const char *id, struct tl_
     /* No erasure would find the words of a reply that belongs to no case. */
     if (tl_db_run(records->db,
                   "UPDATE inbound SET sealed = NULL WHERE id = ? AND message = '' AND way < ?",
-                  (const struct tl_cell[]){tl_cell_text(full), tl_cell_int(TL_WAY_PORTAL)},
-                  2) == 1) {
-        const struct tl_cell cell = tl_cell_text(full);
-
-        tl_db_put(records->db, "DELETE FROM ask WHERE id = ?", &cell, 1);
-        tl_db_put(records->db, "DELETE FROM message_file WHERE owner = ?", &cell, 1);
+                  TL_VALUES(full, TL_WAY_PORTAL)) == 1) {
+        tl_db_put(records->db, "DELETE FROM ask WHERE id = ?", TL_VALUES(full));
+        tl_db_put(records->db, "DELETE FROM message_file WHERE owner = ?", TL_VALUES(full));
     }
     status = tl_given_end(&given, why);
     if (status == TL_OK)

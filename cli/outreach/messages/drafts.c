@@ -232,7 +232,7 @@ void tl_drafts_note_sent(struct tl_records *records, const struct tl_stored_draf
     if (draft->id[0] == '\0')
         return;
     tl_db_put(records->db, "UPDATE draft SET message = ?, waits = '', code = '' WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(message), tl_cell_text(draft->id)}, 2);
+              TL_VALUES(message, draft->id));
     if (draft->reply[0] != '\0')
         tl_reply_close(records, draft->reply);
 }

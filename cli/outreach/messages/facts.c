@@ -93,10 +93,9 @@ static int64_t earlier(struct tl_outgoing *o, const struct tl_due *due, const ch
         " AND coalesce(t.ref, '') NOT LIKE '" TL_SKIP_REF
         "%' AND t.date > ? AND NOT EXISTS (SELECT 1 FROM returned b WHERE b.case_id = t.case_id"
         " AND b.way = t.way AND b.leaf > t.leaf AND (b.ref IS NULL OR b.ref = t.ref))",
-        (const struct tl_cell[]){
-            tl_cell_text(TL_ID_TEXT(&due->case_id)), tl_cell_text(kind),
-            tl_cell_text(TL_DATE(since != TL_DATE_NONE ? since : due->opened_on))},
-        3, 0);
+        TL_VALUES(TL_ID_TEXT(&due->case_id), kind,
+                  TL_DATE(since != TL_DATE_NONE ? since : due->opened_on)),
+        0);
 }
 
 /* The ledger's count is the first debtor's. */
@@ -106,19 +105,17 @@ static int64_t joint_level(struct tl_outgoing *o, const struct tl_due *due)
     const int64_t reminders = tl_db_number(
         o->records->db,
         "SELECT count(*) FROM message WHERE customer = ? AND step = 'reminder' AND" TL_COUNTS,
-        (const struct tl_cell[]){tl_cell_text(customer.text)}, 1, 0);
+        TL_VALUES(customer.text), 0);
 
     return reminders < LEVELS ? reminders + 1 : LEVELS;
 }
 
 static int64_t last_level(struct tl_outgoing *o, const struct tl_due *due)
 {
-    return tl_db_number(
-        o->records->db,
-        "SELECT max(m.level) FROM message m JOIN message_case c ON c.message = m.id"
-        " WHERE c.case_id = ? AND m.day > ? AND m.debtor = 0 AND" TL_COUNTS,
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id)), tl_cell_int(due->due_on)},
-        2, 0);
+    return tl_db_number(o->records->db,
+                        "SELECT max(m.level) FROM message m JOIN message_case c ON c.message = m.id"
+                        " WHERE c.case_id = ? AND m.day > ? AND m.debtor = 0 AND" TL_COUNTS,
+                        TL_VALUES(TL_ID_TEXT(&due->case_id), due->due_on), 0);
 }
 
 /* How many reminders the debt's own steps have asked for.  It is also named in those of others. */
@@ -128,10 +125,9 @@ static int64_t own_reminders(struct tl_outgoing *o, const struct tl_due *due)
         o->book->db,
         "SELECT count(DISTINCT date) FROM action WHERE case_id = ? AND kind ="
         " 'reminder' AND date > ?",
-        (const struct tl_cell[]){
-            tl_cell_text(TL_ID_TEXT(&due->case_id)),
-            tl_cell_text(TL_DATE(due->due_on != TL_DATE_NONE ? due->due_on : due->opened_on))},
-        2, 0);
+        TL_VALUES(TL_ID_TEXT(&due->case_id),
+                  TL_DATE(due->due_on != TL_DATE_NONE ? due->due_on : due->opened_on)),
+        0);
 }
 
 /* Toward `wanted`, as far as the debt's own steps have come. */
@@ -192,9 +188,8 @@ static void set_level(struct tl_json *facts, struct tl_outgoing *o,
                 "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
                 " m.id = c.message AND m.step = 'reminder' AND m.level = ? AND m.debtor = ?"
                 " AND" TL_COUNTS " LIMIT 1",
-                (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id)),
-                                         tl_cell_int(level), tl_cell_int(row->told[0].due.debtor)},
-                3, 0) != 0;
+                TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), level, row->told[0].due.debtor),
+                0) != 0;
     tl_json_set_int(facts, "level", level);
     tl_json_set_flag(facts, "repeated", repeated);
 }
@@ -208,24 +203,21 @@ static void set_thanked(struct tl_json *facts, struct tl_outgoing *o,
     for (size_t i = 0; i < row->tolds && !thanked; i++)
         thanked =
             row->told[i].only_fees &&
-            tl_db_number(
-                o->records->db,
-                "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
-                " m.id = c.message AND m.step = '" TL_STEP_THANKS "' AND" TL_COUNTS " LIMIT 1",
-                (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id))}, 1,
-                0) != 0;
+            tl_db_number(o->records->db,
+                         "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
+                         " m.id = c.message AND m.step = '" TL_STEP_THANKS "' AND" TL_COUNTS
+                         " LIMIT 1",
+                         TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id)), 0) != 0;
     tl_json_set_flag(facts, "thanked", thanked);
 }
 
 /* Staff, or a returned payment, may have added a fee of another kind. */
 static bool has_other_charges(struct tl_outgoing *o, const struct tl_due *due)
 {
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(&due->case_id));
-
     return tl_db_number(o->book->db,
                         "SELECT 1 FROM leaf WHERE case_id = ? AND void = 0 AND type IN ('CHARGE',"
                         " 'PAYMENT_REVERSAL', 'RETURN_CODE') LIMIT 1",
-                        &cell, 1, 0) != 0;
+                        TL_VALUES(TL_ID_TEXT(&due->case_id)), 0) != 0;
 }
 
 /* An installment, or what a dispute leaves, need not have the fees in it. */
@@ -393,14 +385,11 @@ struct returned {
 };
 
 /* leaf, paid_day, method */
-static bool take_returned(void *host, const struct tl_db_row *row)
+static void take_returned(struct returned *newest, const struct tl_db_row *row)
 {
-    struct returned *newest = host;
-
-    if (row->cell[0].number > newest->leaf)
-        *newest = (struct returned){row->cell[0].number, (int32_t)row->cell[1].number,
+    if (tl_row_int(row, "leaf") > newest->leaf)
+        *newest = (struct returned){tl_row_int(row, "leaf"), (int32_t)tl_row_int(row, "paid_day"),
                                     tl_bytes_eq(row->cell[2].bytes, tl_bytes_str("check"))};
-    return true;
 }
 
 /* Only a message that asks for the debt recalls its judgment. */
@@ -431,14 +420,14 @@ static void set_returned(struct tl_json *facts, struct tl_outgoing *o,
     struct returned newest = {.paid_on = TL_DATE_NONE};
 
     for (size_t i = 0; i < row->tolds && !tl_outgoing_is_alone(&row->told[0].due); i++)
-        tl_db_few(o->book->db,
-                  "SELECT r.leaf, r.paid_day, coalesce(r.method, '') FROM payment r JOIN posting b"
-                  " ON b.leaf = r.leaf AND b.kind = 'returned_payment' WHERE r.case_id = ? AND"
-                  " r.amount_minor < 0 AND b.day >= ? AND NOT EXISTS (SELECT 1 FROM payment l WHERE"
-                  " l.case_id = r.case_id AND l.leaf > r.leaf AND l.amount_minor > 0)",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id)),
-                                           tl_cell_int(o->day - RETURNED_DAYS)},
-                  2, &(struct tl_db_visitor){take_returned, &newest});
+        TL_FEW_ROWS (
+            found, o->book->db,
+            "SELECT r.leaf, r.paid_day, coalesce(r.method, '') FROM payment r JOIN posting b"
+            " ON b.leaf = r.leaf AND b.kind = 'returned_payment' WHERE r.case_id = ? AND"
+            " r.amount_minor < 0 AND b.day >= ? AND NOT EXISTS (SELECT 1 FROM payment l WHERE"
+            " l.case_id = r.case_id AND l.leaf > r.leaf AND l.amount_minor > 0)",
+            TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), o->day - RETURNED_DAYS))
+            take_returned(&newest, found);
     tl_json_set_day(facts, "returned", newest.paid_on);
     tl_json_set_flag(facts, "returned_check", newest.check);
 }

@@ -43,8 +43,7 @@ static void excuse(struct tl_given *given, const struct tl_journal_row *m, const
     char detail[TL_MESSAGE_DETAIL];
 
     TL_FORMAT(detail, TL_OUR_FAULT "%.175s", cause);
-    tl_db_put(given->db, "UPDATE message SET detail = ? WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(detail), tl_cell_text(m->id)}, 2);
+    tl_db_put(given->db, "UPDATE message SET detail = ? WHERE id = ?", TL_VALUES(detail, m->id));
     if (tl_journal_is(m, TL_UNDELIVERED))
         tl_given_excuse(given, m->reference);
 }
@@ -52,11 +51,9 @@ static void excuse(struct tl_given *given, const struct tl_journal_row *m, const
 /* An address that keeps failing says nothing new about the channel. */
 static bool has_failed_before(struct tl_records *records, const struct tl_journal_row *m)
 {
-    return tl_db_number(
-               records->db,
-               "SELECT 1 FROM message_failure WHERE address = ? AND way = ? AND ours = 0",
-               (const struct tl_cell[]){tl_cell_text(m->address.text), tl_cell_int(m->way)}, 2,
-               0) != 0;
+    return tl_db_number(records->db,
+                        "SELECT 1 FROM message_failure WHERE address = ? AND way = ? AND ours = 0",
+                        TL_VALUES(m->address.text, m->way), 0) != 0;
 }
 
 void tl_failure_note(struct tl_records *records, struct tl_given *given,
@@ -69,24 +66,15 @@ void tl_failure_note(struct tl_records *records, struct tl_given *given,
     const bool trial = held && strcmp(hold.trial, m->id) == 0;
     const bool ours = failure->blame.level >= TL_BLAME_LIKELY || trial ||
                       ((held || spent) && strcmp(hold.cause, failure->cause) == 0);
-    const struct tl_cell cells[] = {
-        tl_cell_text(m->id),
-        tl_cell_int(m->way),
-        tl_cell_text(m->address.text),
-        tl_cell_int(m->day),
-        tl_cell_int(ours),
-        tl_cell_int(failure->late),
-        tl_cell_int(trial ? hold.trials : 0),
-        tl_cell_int(spent),
-        tl_cell_text(failure->cause),
-        tl_cell_text(failure->blame.remedy != NULL ? failure->blame.remedy : ASK_PROVIDER)};
 
     if (failure->blame.level == TL_BLAME_NONE || (!ours && has_failed_before(records, m)))
         return;
     tl_db_put(records->db,
               "INSERT INTO message_failure VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO"
               " NOTHING",
-              cells, TL_COUNT(cells));
+              TL_VALUES(m->id, m->way, m->address.text, m->day, ours, failure->late,
+                        trial ? hold.trials : 0, spent, failure->cause,
+                        failure->blame.remedy != NULL ? failure->blame.remedy : ASK_PROVIDER));
     if (ours)
         excuse(given, m, failure->cause);
     if (failure->blame.level == TL_BLAME_CERTAIN && !held && !spent)
@@ -130,17 +118,16 @@ struct groups {
     size_t count;
 };
 
-static bool take_group(void *host, const struct tl_db_row *row)
+static bool take_group(struct groups *all, const struct tl_db_row *row)
 {
-    struct groups *all = host;
     struct group *g = &all->item[all->count++];
 
-    *g = (struct group){.addresses = row->cell[2].number,
-                        .first_day = row->cell[3].number,
-                        .ours = row->cell[4].number != 0,
-                        .late = row->cell[5].number != 0};
-    tl_cell_copy(g->cause, sizeof g->cause, &row->cell[0]);
-    tl_cell_copy(g->remedy, sizeof g->remedy, &row->cell[1]);
+    *g = (struct group){.addresses = tl_row_int(row, "addresses"),
+                        .first_day = tl_row_int(row, "day"),
+                        .ours = tl_row_int(row, "ours") != 0,
+                        .late = tl_row_int(row, "late") != 0};
+    TL_ROW_COPY(g->cause, row, "cause");
+    TL_ROW_COPY(g->remedy, row, "remedy");
     return all->count < GROUPS_MAX;
 }
 
@@ -152,19 +139,18 @@ struct run {
 
 /* time_s, address of a failure or '' of a success.  The journal has no order within a second, so a
  * success counts for all of its second. */
-static bool take_result(void *host, const struct tl_db_row *row)
+static bool take_result(struct run *run, const struct tl_db_row *row)
 {
-    struct run *run = host;
     struct tl_alias address;
 
-    tl_cell_copy(address.text, sizeof address.text, &row->cell[1]);
+    TL_ROW_COPY(address.text, row, "failed");
     if (address.text[0] == '\0' && run->count > 0) {
         tl_json_free(run->addresses);
         *run = (struct run){.addresses = tl_json_object()};
     }
     if (address.text[0] == '\0') {
-        run->success_s = row->cell[0].number;
-    } else if (row->cell[0].number != run->success_s) {
+        run->success_s = tl_row_int(row, "time_s");
+    } else if (tl_row_int(row, "time_s") != run->success_s) {
         run->count += tl_json_get(run->addresses, address.text) == NULL;
         tl_json_set_int(run->addresses, address.text, 1);
     }
@@ -173,17 +159,17 @@ static bool take_result(void *host, const struct tl_db_row *row)
 
 static bool is_run(struct tl_records *records, enum tl_way way, const struct group *g)
 {
-    const struct tl_cell cells[] = {tl_cell_text(g->cause), tl_cell_int(g->first_day),
-                                    tl_cell_int(way)};
     struct run run = {.addresses = tl_json_object()};
 
     if (g->addresses >= (int64_t)RUN_LEAST)
-        tl_db_each(records->db,
-                   "SELECT m.time_s, coalesce(f.address, '') AS failed FROM message m LEFT JOIN"
-                   " message_failure f ON f.message = m.id AND f.cause = ? AND f.spent = 0 WHERE"
-                   " m.day >= ? AND m.way = ? AND (f.message IS NOT NULL OR m.state IN ('" TL_SENT
-                   "', '" TL_CALLING "')) ORDER BY 1, 2",
-                   cells, 3, &(struct tl_db_visitor){take_result, &run});
+        TL_EACH_ROW (row, records->db,
+                     "SELECT m.time_s, coalesce(f.address, '') AS failed FROM message m LEFT JOIN"
+                     " message_failure f ON f.message = m.id AND f.cause = ? AND f.spent = 0 WHERE"
+                     " m.day >= ? AND m.way = ? AND (f.message IS NOT NULL OR m.state IN ('" TL_SENT
+                     "', '" TL_CALLING "')) ORDER BY 1, 2",
+                     TL_VALUES(g->cause, g->first_day, way))
+            if (!take_result(&run, row))
+                break;
     tl_json_free(run.addresses);
     return run.count >= RUN_LEAST;
 }
@@ -201,11 +187,11 @@ static bool is_large_share(struct tl_records *records, enum tl_way way, int64_t 
 
     if (refused < 2)
         return false;
-    all = tl_db_number(
-        records->db,
-        "SELECT count(DISTINCT address) FROM message WHERE day >= (SELECT "
-        "min(day)" REFUSALS ") AND way = ? AND time_s >= ? AND state <> '" TL_TESTED "'",
-        (const struct tl_cell[]){recent[0], recent[1], recent[0], tl_cell_int(mended_s)}, 4, 0);
+    all = tl_db_number(records->db,
+                       "SELECT count(DISTINCT address) FROM message WHERE day >= (SELECT "
+                       "min(day)" REFUSALS ") AND way = ? AND time_s >= ? AND state <> '" TL_TESTED
+                       "'",
+                       TL_VALUES(recent[0], recent[1], recent[0], mended_s), 0);
     return refused * (refused == 2 ? 2 : SHARE_ONE_IN) >= all;
 }
 
@@ -238,17 +224,18 @@ static void excuse_group(struct tl_records *records, struct tl_given *given, enu
 
 void tl_failures_weigh(struct tl_records *records, struct tl_given *given, enum tl_way way)
 {
-    const struct tl_cell cells[] = {tl_cell_int(way),
-                                    tl_cell_int(tl_today() - TL_FAULT_RECENT_DAYS)};
     const struct tl_channel_hold hold = tl_channel_hold_read(records, way);
     struct groups all = {.count = 0};
     const struct group *cause = NULL;
 
-    tl_db_few(records->db,
-              "SELECT cause, min(remedy) AS remedy, count(DISTINCT address) AS addresses, min(day)"
-              " AS day, min(ours) AS ours, max(late) AS late FROM message_failure WHERE way = ? AND"
-              " day > ? AND spent = 0 GROUP BY cause ORDER BY 3 DESC, 1",
-              cells, 2, &(struct tl_db_visitor){take_group, &all});
+    TL_FEW_ROWS (
+        row, records->db,
+        "SELECT cause, min(remedy) AS remedy, count(DISTINCT address) AS addresses, min(day)"
+        " AS day, min(ours) AS ours, max(late) AS late FROM message_failure WHERE way = ? AND"
+        " day > ? AND spent = 0 GROUP BY cause ORDER BY 3 DESC, 1",
+        TL_VALUES(way, tl_today() - TL_FAULT_RECENT_DAYS))
+        if (!take_group(&all, row))
+            break;
     for (size_t i = 0; i < all.count; i++) {
         const struct group *g = &all.item[i];
         const bool run = (hold.since_s == 0 || !g->ours) && is_run(records, way, g);

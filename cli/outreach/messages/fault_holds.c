@@ -16,14 +16,14 @@ static const enum tl_way ways[] = {TL_WAY_EMAIL, TL_WAY_TEXTS, TL_WAY_VOICE, TL_
 
 static void end_hold(struct tl_records *records, enum tl_way way)
 {
-    const struct tl_cell cell = tl_cell_int(way);
     struct tl_channel_hold hold = tl_channel_hold_read(records, way);
 
     hold.since_s = 0;
     hold.mended_s = tl_now_s();
     tl_channel_hold_write(records, way, &hold);
-    tl_db_put(records->db, "DELETE FROM message_failure WHERE way = ? AND trial <> 0", &cell, 1);
-    tl_db_put(records->db, "UPDATE message_failure SET spent = 1 WHERE way = ?", &cell, 1);
+    tl_db_put(records->db, "DELETE FROM message_failure WHERE way = ? AND trial <> 0",
+              TL_VALUES(way));
+    tl_db_put(records->db, "UPDATE message_failure SET spent = 1 WHERE way = ?", TL_VALUES(way));
     tl_journal_wake(records, true);
 }
 
@@ -71,12 +71,11 @@ static void review_hold(struct tl_pass *p, enum tl_way way)
 
 enum tl_status tl_faults_begin(struct tl_pass *p, struct tl_why *why)
 {
-    const struct tl_cell oldest = tl_cell_int(tl_today() - TL_FAULT_KEPT_DAYS);
-
     if (p->request->mode != TL_SEND_LIVE)
         return TL_OK;
     tl_given_begin(&p->given);
-    tl_db_put(p->records->db, "DELETE FROM message_failure WHERE day < ?", &oldest, 1);
+    tl_db_put(p->records->db, "DELETE FROM message_failure WHERE day < ?",
+              TL_VALUES(tl_today() - TL_FAULT_KEPT_DAYS));
     for (size_t i = 0; i < WAYS; i++) {
         review_hold(p, ways[i]);
         tl_failures_weigh(p->records, &p->given, ways[i]);
@@ -107,9 +106,7 @@ void tl_faults_end(struct tl_pass *p)
 
 static int64_t of_address(const struct tl_pass *p, const char *sql, const struct tl_journal_row *m)
 {
-    const struct tl_cell cells[] = {tl_cell_text(m->address.text), tl_cell_int(m->way)};
-
-    return tl_db_number(p->records->db, sql, cells, 2, 0);
+    return tl_db_number(p->records->db, sql, TL_VALUES(m->address.text, m->way), 0);
 }
 
 #define OF_ADDRESS " FROM message_failure WHERE address = ? AND way = ? AND ours = 1"
@@ -161,12 +158,6 @@ struct tl_delay tl_fault_wait(struct tl_pass *p, const struct tl_journal_row *me
  * recipient has failed alike and nothing has got through since. */
 struct tl_delay tl_fault_doubt_wait(const struct tl_pass *p, const struct tl_journal_row *message)
 {
-    const struct tl_cell cells[] = {tl_cell_int(p->day - DOUBT_DAYS),
-                                    tl_cell_int(message->way),
-                                    tl_cell_text(message->customer.text),
-                                    tl_cell_int(tl_now_s() - QUIET_S),
-                                    tl_cell_int(QUIET_S),
-                                    tl_cell_int(TL_CONTACT_DELIVERED)};
     const bool doubtful =
         tl_db_number(
             p->records->db,
@@ -178,7 +169,9 @@ struct tl_delay tl_fault_doubt_wait(const struct tl_pass *p, const struct tl_jou
             " AND g.address <> f.address AND g.spent = 0) AND NOT EXISTS (SELECT 1 FROM message o"
             " WHERE o.day >= f.day AND o.way = f.way AND o.state = '" TL_SENT "' AND o.time_s >="
             " m.time_s))) LIMIT 1",
-            cells, TL_COUNT(cells), 0) != 0;
+            TL_VALUES(p->day - DOUBT_DAYS, message->way, message->customer.text,
+                      tl_now_s() - QUIET_S, QUIET_S, TL_CONTACT_DELIVERED),
+            0) != 0;
 
     return (struct tl_delay){
         .reason =

@@ -43,18 +43,17 @@ const struct tl_shape tl_funnel_shape = {
 /* clang-format on */
 
 /* way or -1, step, and the figures */
-static bool take_row(void *rows, const struct tl_db_row *row)
+static void take_row(struct tl_json *rows, const struct tl_db_row *row)
 {
-    const int64_t way = row->cell[0].number;
+    const int64_t way = tl_row_int(row, "way");
     struct tl_json *out = tl_json_object();
 
     tl_json_set_str(out, "channel", way < 0 ? "all" : tl_ways[(uint64_t)way % TL_ALL_WAYS].word);
     if (way >= 0)
-        tl_json_set(out, "step", tl_json_text(row->cell[1].bytes));
+        tl_json_set(out, "step", tl_json_text(tl_row_bytes(row, "step")));
     for (size_t i = FIRST_FIGURE; columns[i].key != NULL; i++)
         tl_json_set_int(out, columns[i].key, row->cell[i].number);
     tl_json_add(rows, out);
-    return true;
 }
 
 enum tl_status tl_funnel(struct tl_workspace *ws, const struct tl_funnel_request *request,
@@ -77,12 +76,13 @@ enum tl_status tl_funnel(struct tl_workspace *ws, const struct tl_funnel_request
         return status;
     rows = tl_json_array();
     if (tl_debtor_tables_exist(records))
-        tl_db_each(records->db,
-                   "SELECT way, step, " FIGURES " GROUP BY way, step ORDER BY 3 DESC, 1, 2", cells,
-                   4, &(struct tl_db_visitor){take_row, rows});
+        TL_EACH_ROW (row, records->db,
+                     "SELECT way, step, " FIGURES " GROUP BY way, step ORDER BY 3 DESC, 1, 2",
+                     cells, 4)
+            take_row(rows, row);
     if (tl_json_count(rows) > 0)
-        tl_db_few(records->db, "SELECT -1 AS way, '' AS step, " FIGURES, cells, 4,
-                  &(struct tl_db_visitor){take_row, rows});
+        TL_FEW_ROWS (row, records->db, "SELECT -1 AS way, '' AS step, " FIGURES, cells, 4)
+            take_row(rows, row);
     status = tl_db_status(records->db, why);
     if (status == TL_OK)
         return tl_emit(sink, &tl_funnel_shape, &rows, why);

@@ -110,13 +110,11 @@ static void check_volume(struct tl_pass *p)
 /* A server that drops every connection must not make a whole morning unclear. */
 void tl_guards_count_unclear(struct tl_pass *p, enum tl_way way)
 {
-    const struct tl_cell cell = tl_cell_int(way);
-
     if (way != TL_WAY_LETTERS &&
         tl_db_number(p->records->db,
                      "SELECT count(*) FROM message WHERE state <> recorded AND state = '" TL_UNCLEAR
                      "' AND way = ?",
-                     &cell, 1, 0) >= UNCLEAR_MAX)
+                     TL_VALUES(way), 0) >= UNCLEAR_MAX)
         TL_FORMAT(p->closed[way],
                   "%d messages are unclear, and the channel waits until a person settles them",
                   UNCLEAR_MAX);

@@ -124,27 +124,20 @@ static enum tl_status await_best_hour(struct handing *h, struct tl_why *why)
     return status;
 }
 
-static bool take_put_off(void *host, const struct tl_db_row *row)
-{
-    *(struct put_off *)host =
-        (struct put_off){row->cell[0].number, row->cell[1].number, row->cell[2].number > 0};
-    return false;
-}
-
 static void read_put_off(struct handing *h)
 {
     struct tl_records *records = h->p->records;
-    const struct tl_cell cells[] = {tl_cell_int(h->p->day), tl_cell_text(h->message.address.text),
-                                    tl_cell_int(h->message.way), tl_cell_int(h->due->step_on)};
 
     if (h->message.way != TL_WAY_LETTERS)
-        tl_db_few(
-            records->db,
+        TL_FIRST_ROW (
+            row, records->db,
             "SELECT count(*) AS times, count(DISTINCT CASE WHEN day < ? THEN day END) AS days,"
             " count(CASE WHEN detail LIKE '" TL_GIVEN_UP "%' THEN 1 END) AS ends FROM message"
             " WHERE address = ? AND way = ? AND day >= ? AND state = '" TL_UNSENT "' AND"
             " detail LIKE '" TL_PUT_OFF "%'",
-            cells, 4, &(struct tl_db_visitor){take_put_off, &h->put_off});
+            TL_VALUES(h->p->day, h->message.address.text, h->message.way, h->due->step_on))
+            h->put_off = (struct put_off){tl_row_int(row, "times"), tl_row_int(row, "days"),
+                                          tl_row_int(row, "ends") > 0};
 }
 
 /* The notice of an automatic payment has its day, and no letter can replace it.  So it may take
@@ -390,7 +383,7 @@ static void keep_message(struct handing *h, const char *state)
     tl_message_keep(h->p->records, m, state, h->words, h->row);
     if (m->detail[0] != '\0')
         tl_db_put(h->p->records->db, "UPDATE message SET detail = ? WHERE id = ?",
-                  (const struct tl_cell[]){tl_cell_text(m->detail), tl_cell_text(m->id)}, 2);
+                  TL_VALUES(m->detail, m->id));
 }
 
 static void claim(struct handing *h)

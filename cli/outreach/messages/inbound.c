@@ -190,15 +190,14 @@ static struct tl_json *words_of(const struct receiving *r, bool from_debtor)
 static bool is_superseded(const struct receiving *r)
 {
     const struct tl_journal_row *m = &r->message;
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&m->case_id)), tl_cell_int(m->debtor),
-                                    tl_cell_int(m->way), tl_cell_int(m->time_s),
-                                    tl_cell_text(m->person.text)};
 
-    return tl_db_number(r->records->db,
-                        "SELECT 1 FROM message WHERE id IN (SELECT message FROM message_case WHERE"
-                        " case_id = ?) AND debtor = ? AND way = ? AND time_s > ? AND person <> ?"
-                        " AND" TL_COUNTS " LIMIT 1",
-                        cells, 5, 0) != 0;
+    return tl_db_number(
+               r->records->db,
+               "SELECT 1 FROM message WHERE id IN (SELECT message FROM message_case WHERE"
+               " case_id = ?) AND debtor = ? AND way = ? AND time_s > ? AND person <> ?"
+               " AND" TL_COUNTS " LIMIT 1",
+               TL_VALUES(TL_ID_TEXT(&m->case_id), m->debtor, m->way, m->time_s, m->person.text),
+               0) != 0;
 }
 
 /* For the same reason, one contact's stop goes there only if no other contact is left. */
@@ -222,21 +221,14 @@ static bool keep(struct receiving *r)
     struct tl_json *words = reply || for_ledger || stops ? words_of(r, reply && for_ledger) : NULL;
     const struct tl_bytes sealed =
         words != NULL ? tl_sealed_new(r->records, r->id.text, words) : TL_BYTES_NONE;
-    const struct tl_cell cells[] = {
-        tl_cell_text(r->id.text),
-        tl_cell_int(r->kind),
-        tl_cell_int(r->in->way),
-        tl_cell_text(r->message.id),
-        tl_cell_text(r->address.text[0] != '\0' ? r->address.text : r->message.address.text),
-        tl_cell_text(r->message.customer.text),
-        tl_cell_int(r->time_s),
-        reply ? tl_cell_text(NULL) : tl_cell_int(r->time_s),
-        tl_cell_int(!for_ledger),
-        words != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)};
     const int64_t added = tl_db_run(
         r->records->db,
-        "INSERT INTO inbound VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING", cells,
-        TL_COUNT(cells));
+        "INSERT INTO inbound VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+        TL_VALUES(r->id.text, r->kind, r->in->way, r->message.id,
+                  r->address.text[0] != '\0' ? r->address.text : r->message.address.text,
+                  r->message.customer.text, r->time_s,
+                  reply ? tl_cell_text(NULL) : tl_cell_int(r->time_s), !for_ledger,
+                  words != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)));
 
     for (size_t i = 0; i < count_files(r) && added == 1; i++)
         tl_message_file_put(r->records, r->id.text, i, r->in->files[i].bytes);
@@ -470,7 +462,7 @@ static bool is_known(struct tl_records *records, const char *key)
     const struct tl_alias id = tl_alias_of(records, "event", key);
 
     return key != NULL && tl_db_number(records->db, "SELECT 1 FROM inbound WHERE id = ?",
-                                       (const struct tl_cell[]){tl_cell_text(id.text)}, 1, 0) != 0;
+                                       TL_VALUES(id.text), 0) != 0;
 }
 
 static void take_new(struct receiving *r, bool by_staff, const struct tl_listener *listener)
@@ -589,13 +581,6 @@ enum tl_status tl_opt_out_enter(struct tl_workspace *ws, const struct tl_inbound
 
 /* ---- replies about debts that no message has named ---- */
 
-static bool take_unassigned(void *found, const struct tl_db_row *row)
-{
-    tl_json_add(found, tl_json_text(row->cell[0].bytes));
-    tl_json_add(found, tl_json_text(row->cell[1].bytes));
-    return true;
-}
-
 static void assign(struct tl_records *records, struct tl_casebook *book, const char *id,
                    const char *hex)
 {
@@ -609,7 +594,7 @@ static void assign(struct tl_records *records, struct tl_casebook *book, const c
         const struct tl_alias customer = tl_customer_alias(records, due);
 
         tl_db_put(records->db, "UPDATE inbound SET customer = ? WHERE id = ?",
-                  (const struct tl_cell[]){tl_cell_text(customer.text), tl_cell_text(id)}, 2);
+                  TL_VALUES(customer.text, id));
     }
     tl_due_free(&list);
 }
@@ -621,10 +606,14 @@ enum tl_status tl_replies_assign(struct tl_workspace *ws, struct tl_records *rec
     struct tl_casebook *book = NULL;
     enum tl_status status;
 
-    tl_db_each(records->db,
-               "SELECT i.id, a.case_id FROM inbound i JOIN ask a ON a.id = i.id WHERE i.handled_s "
-               "IS NULL AND i.customer = '' AND a.case_id <> ''",
-               NULL, 0, &(struct tl_db_visitor){take_unassigned, found});
+    TL_EACH_ROW (
+        row, records->db,
+        "SELECT i.id, a.case_id FROM inbound i JOIN ask a ON a.id = i.id WHERE i.handled_s "
+        "IS NULL AND i.customer = '' AND a.case_id <> ''",
+        NULL, 0) {
+        tl_json_add(found, tl_json_text(tl_row_bytes(row, "id")));
+        tl_json_add(found, tl_json_text(tl_row_bytes(row, "case_id")));
+    }
     status = tl_json_count(found) > 0 ? tl_workspace_book(ws, &book, why) : TL_OK;
     for (size_t i = 0; book != NULL && i < tl_json_count(found) && status == TL_OK; i += 2) {
         assign(records, book, tl_json_chars(tl_json_at(found, i)),
@@ -640,11 +629,10 @@ enum tl_status tl_replies_assign(struct tl_workspace *ws, struct tl_records *rec
 static enum tl_status stop_awaiting(struct tl_records *records, struct tl_given *given,
                                     const char *id, struct tl_why *why)
 {
-    const struct tl_cell cell = tl_cell_text(id);
     struct tl_journal_row m;
 
     tl_given_begin(given);
-    tl_db_put(records->db, "UPDATE message SET awaited = 0 WHERE id = ?", &cell, 1);
+    tl_db_put(records->db, "UPDATE message SET awaited = 0 WHERE id = ?", TL_VALUES(id));
     if (tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", id, &m) &&
         tl_journal_is(&m, TL_CALLING)) {
         TL_FORMAT(m.detail, "the provider gave no result for the call");

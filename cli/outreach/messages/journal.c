@@ -62,30 +62,14 @@ void tl_journal_row_read(struct tl_journal_row *out, const struct tl_db_row *row
         (void)memcpy(out->commitment.b, cell[17].bytes.ptr, TL_HASH_BYTES);
 }
 
-static bool take_first(void *host, const struct tl_db_row *row)
-{
-    tl_journal_row_read(host, row);
-    return false;
-}
-
 bool tl_journal_find(struct tl_records *records, const char *sql, const char *value,
                      struct tl_journal_row *out)
 {
-    const struct tl_cell cell = tl_cell_text(value);
-
     *out = (struct tl_journal_row){.id = ""};
     if (value != NULL && value[0] != '\0')
-        tl_db_few(records->db, sql, &cell, 1, &(struct tl_db_visitor){take_first, out});
+        TL_FIRST_ROW (row, records->db, sql, TL_VALUES(value))
+            tl_journal_row_read(out, row);
     return out->id[0] != '\0';
-}
-
-static bool take_each(void *host, const struct tl_db_row *row)
-{
-    struct tl_journal_rows *rows = host;
-
-    rows->item = tl_mem_grow(rows->item, &rows->cap, rows->count + 1u, sizeof *rows->item);
-    tl_journal_row_read(&rows->item[rows->count++], row);
-    return true;
 }
 
 struct tl_journal_rows tl_journal_rows(struct tl_records *records, const char *sql,
@@ -94,7 +78,10 @@ struct tl_journal_rows tl_journal_rows(struct tl_records *records, const char *s
     struct tl_journal_rows rows = {NULL, 0, 0};
     const struct tl_cell cell = tl_cell_text(value);
 
-    tl_db_each(records->db, sql, &cell, value != NULL, &(struct tl_db_visitor){take_each, &rows});
+    TL_EACH_ROW (row, records->db, sql, &cell, value != NULL) {
+        rows.item = tl_mem_grow(rows.item, &rows.cap, rows.count + 1u, sizeof *rows.item);
+        tl_journal_row_read(&rows.item[rows.count++], row);
+    }
     return rows;
 }
 
@@ -109,15 +96,6 @@ struct naming {
     size_t found;
 };
 
-static bool take_name(void *host, const struct tl_db_row *row)
-{
-    struct naming *n = host;
-
-    tl_cell_copy(n->id, 33, &row->cell[0]);
-    n->reply = row->cell[1].number != 0;
-    return ++n->found < 2;
-}
-
 enum tl_status tl_journal_name(struct tl_records *records, const char *start, char id[33],
                                bool *reply, struct tl_why *why)
 {
@@ -129,12 +107,15 @@ enum tl_status tl_journal_name(struct tl_records *records, const char *start, ch
         return tl_why_field(why, TL_ERR_USAGE, "id", "an id has %u to 32 small letters and digits",
                             NAME_LEAST);
     TL_FORMAT(end, "%s%s", start, "zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz");
-    tl_db_few(records->db,
-              "SELECT id, 0 AS reply FROM message WHERE id >= ? AND id <= ? UNION ALL"
-              " SELECT id, 1 FROM inbound WHERE id >= ? AND id <= ? LIMIT 2",
-              (const struct tl_cell[]){tl_cell_text(start), tl_cell_text(end), tl_cell_text(start),
-                                       tl_cell_text(end)},
-              4, &(struct tl_db_visitor){take_name, &n});
+    TL_FEW_ROWS (row, records->db,
+                 "SELECT id, 0 AS reply FROM message WHERE id >= ? AND id <= ? UNION ALL"
+                 " SELECT id, 1 FROM inbound WHERE id >= ? AND id <= ? LIMIT 2",
+                 TL_VALUES(start, end, start, end)) {
+        tl_cell_copy(n.id, 33, tl_row_cell(row, "id"));
+        n.reply = tl_row_int(row, "reply") != 0;
+        if (++n.found >= 2)
+            break;
+    }
     *reply = n.reply;
     if (n.found == 1 || tl_db_status(records->db, NULL) != TL_OK)
         return tl_db_status(records->db, why);
@@ -260,12 +241,10 @@ void tl_journal_move(struct tl_given *given, struct tl_journal_row *row, const c
 /* There can be a waiting step for every debt, so a person's form only leaves word. */
 void tl_journal_wake(struct tl_records *records, bool all)
 {
-    const struct tl_cell cell = tl_cell_int(all);
-
     tl_db_put(records->db,
               "INSERT INTO sender VALUES ('wake', ?, '') ON CONFLICT (name) DO UPDATE SET number ="
               " excluded.number WHERE excluded.number > sender.number",
-              &cell, 1);
+              TL_VALUES(all));
 }
 
 /* No step has this stamp.  `retry_s` stays, because it tells planned steps from blocked ones. */
@@ -284,15 +263,12 @@ void tl_journal_wake_now(struct tl_records *records)
 void tl_journal_stop(struct tl_records *records, const struct tl_alias *address, enum tl_way way,
                      enum tl_stop cause)
 {
-    const struct tl_cell cells[] = {tl_cell_text(address->text), tl_cell_int(way),
-                                    tl_cell_int(cause), tl_cell_int(tl_now_s())};
-
     if (address->text[0] != '\0')
         tl_db_put(records->db,
                   "INSERT INTO stopped VALUES (?, ?, ?, ?) ON CONFLICT (address, way) DO UPDATE SET"
                   " cause = excluded.cause, since_s = excluded.since_s"
                   " WHERE excluded.cause > stopped.cause",
-                  cells, 4);
+                  TL_VALUES(address->text, way, cause, tl_now_s()));
 }
 
 void tl_journal_stop_ways(struct tl_records *records, const struct tl_alias *address, uint32_t ways)

@@ -38,9 +38,7 @@ void tl_message_keep(struct tl_records *records, struct tl_journal_row *m, const
         tl_by_person_keep(records, &row->told[0], m->id, m->day);
     for (size_t i = 0; i < row->tolds; i++)
         tl_db_put(records->db, "INSERT INTO message_case VALUES (?, ?) ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id)),
-                                           tl_cell_text(m->id)},
-                  2);
+                  TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), m->id));
 }
 
 void tl_message_keep_link(struct tl_records *records, const struct tl_journal_row *m,

@@ -77,15 +77,13 @@ static enum tl_status mark_recorded(struct tl_db *db, const struct tl_journal_ro
         const bool faulty = tl_begins_with(m->detail, TL_FLAGGED);
 
         tl_db_put(db, "UPDATE message SET recorded = ? WHERE id = ?", cells, 2);
-        tl_db_put(
-            db,
-            "DELETE FROM message_wait WHERE code = ? AND case_id IN (SELECT"
-            " case_id FROM message_case WHERE message = ?)",
-            (const struct tl_cell[]){tl_cell_text(tl_reasons[TL_DELAY_GONE_OUT].code), cells[1]},
-            2);
+        tl_db_put(db,
+                  "DELETE FROM message_wait WHERE code = ? AND case_id IN (SELECT"
+                  " case_id FROM message_case WHERE message = ?)",
+                  TL_VALUES(tl_reasons[TL_DELAY_GONE_OUT].code, cells[1]));
         if (faulty || tl_begins_with(m->detail, TL_DEBT_LEFT))
             tl_db_put(db, "UPDATE message SET detail = ? WHERE id = ?",
-                      (const struct tl_cell[]){tl_cell_text(m->detail), cells[1]}, 2);
+                      TL_VALUES(m->detail, cells[1]));
         *flagged += faulty;
     }
     return tl_records_commit(db, why);
@@ -259,9 +257,8 @@ static void add_wrong_address(struct answering *a, struct tl_entry entry, uint8_
 }
 
 /* id, kind, way, time_s, sealed; the message's case_id, debtor, offset_min, id */
-static bool take_inbound(void *host, const struct tl_db_row *row)
+static void take_inbound(struct answering *a, const struct tl_db_row *row)
 {
-    struct answering *a = host;
     const struct tl_cell *cell = row->cell;
     const struct tl_moment moment = tl_moment_of(cell[3].number, (int32_t)cell[7].number);
     struct tl_entry entry = {.value_date = moment.date,
@@ -281,7 +278,7 @@ static bool take_inbound(void *host, const struct tl_db_row *row)
     tl_json_add(a->ids, tl_json_str(id));
     if (!tl_cell_to_case(&entry.case_id, &cell[5]) ||
         !tl_move_stand_in(a->records, message, &entry.case_id))
-        return true;
+        return;
     words = tl_sealed_open(a->records, id, &cell[4]);
     if (words != NULL) {
         tl_mem_free(tl_words_document(words, &commitment));
@@ -295,7 +292,6 @@ static bool take_inbound(void *host, const struct tl_db_row *row)
     else
         add_entry(a, entry, &reply, "");
     tl_json_free(words);
-    return true;
 }
 
 /* The ledger judges a contact by what it knows when it gets the result.  So an opt-out waits while
@@ -311,20 +307,18 @@ static bool take_inbound(void *host, const struct tl_db_row *row)
 static enum tl_status record_inbound(struct tl_workspace *ws, struct tl_records *records,
                                      bool *more, struct tl_why *why)
 {
-    const struct tl_cell cells[] = {tl_cell_int(TL_INBOUND_OPT_OUT),
-                                    tl_cell_int(TL_INBOUND_WRONG_PERSON),
-                                    tl_cell_int(tl_now_s() - OPT_OUT_WAIT_S)};
     struct answering a = {.records = records, .ids = tl_json_array()};
     struct tl_import_result done = {0};
     struct tl_client *client;
     enum tl_status status;
 
-    tl_db_each(
-        records->db,
+    TL_EACH_ROW (
+        row, records->db,
         "SELECT i.id, i.kind, i.way, i.time_s, i.sealed, m.case_id, m.debtor, m.offset_min,"
         " m.id AS ours FROM inbound i LEFT JOIN message m ON m.id = i.message WHERE i.recorded = 0"
         " AND NOT " OPT_OUT_WAITS " ORDER BY i.time_s LIMIT 1000",
-        cells, 3, &(struct tl_db_visitor){take_inbound, &a});
+        TL_VALUES(TL_INBOUND_OPT_OUT, TL_INBOUND_WRONG_PERSON, tl_now_s() - OPT_OUT_WAIT_S))
+        take_inbound(&a, row);
     status = tl_db_status(records->db, why);
     *more = tl_json_count(a.ids) > 0;
     tl_batch_order(&a.batch);
@@ -336,8 +330,7 @@ static enum tl_status record_inbound(struct tl_workspace *ws, struct tl_records 
         tl_db_begin(records->db);
         for (size_t i = 0; i < tl_json_count(a.ids); i++)
             tl_db_put(records->db, "UPDATE inbound SET recorded = 1 WHERE id = ?",
-                      (const struct tl_cell[]){tl_cell_text(tl_json_chars(tl_json_at(a.ids, i)))},
-                      1);
+                      TL_VALUES(tl_json_chars(tl_json_at(a.ids, i))));
         status = tl_records_commit(records->db, why);
     }
     tl_faults_free(&done.faults);

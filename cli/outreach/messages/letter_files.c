@@ -26,8 +26,7 @@ enum tl_status tl_letters_keep(struct tl_workspace *ws, const char *batch, const
     tl_file_bytes_free(&file);
     tl_db_begin(records->db);
     tl_db_put(records->db, "INSERT INTO letter_file VALUES (?, ?) ON CONFLICT DO NOTHING",
-              (const struct tl_cell[]){tl_cell_text(batch), tl_cell_blob(tl_buf_bytes(&sealed))},
-              2);
+              TL_VALUES(batch, tl_cell_blob(tl_buf_bytes(&sealed))));
     status = tl_records_commit(records->db, why);
     tl_mem_free(sealed.ptr);
     return status;
@@ -40,53 +39,36 @@ void tl_letter_files_drop(struct tl_records *records)
                  " '' AND tracking = batch AND state IN ('" TL_BATCHED "', '" TL_PRINTED "'))");
 }
 
-struct writing {
-    struct tl_records *records;
-    const char *batch;
-    FILE *to;
-    bool found;
-};
-
-static bool write_file(void *host, const struct tl_db_row *row)
-{
-    struct writing *w = host;
-    const struct tl_bytes sealed = row->cell[0].bytes;
-    struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
-
-    w->found = true;
-    if (tl_vault_decrypt(&plain, &w->records->key, tl_bytes_str(w->batch), sealed) != TL_OK)
-        tl_db_fail(w->records->db, TL_ERR_CORRUPT, "the letters in the records are damaged");
-    else if (fwrite(plain.ptr, 1, plain.len, w->to) != plain.len)
-        tl_db_fail(w->records->db, TL_ERR_IO, "cannot write the letters");
-    tl_wipe(plain.ptr, plain.cap);
-    tl_mem_free(plain.ptr);
-    return false;
-}
-
-static bool take_case(void *cases, const struct tl_db_row *row)
-{
-    tl_json_add(cases, tl_json_text(row->cell[0].bytes));
-    return true;
-}
-
 enum tl_status tl_letters_file(struct tl_workspace *ws, const char *batch, FILE *to,
                                struct tl_json *cases, struct tl_why *why)
 {
-    const struct tl_cell name = tl_cell_text(batch);
-    struct writing w = {.batch = batch, .to = to};
+    struct tl_records *records = NULL;
+    bool found = false;
     struct tl_given given;
-    enum tl_status status = tl_messages_open(ws, &given, &w.records, why);
+    enum tl_status status = tl_messages_open(ws, &given, &records, why);
 
     if (status != TL_OK)
         return status;
-    tl_db_few(w.records->db, "SELECT sealed FROM letter_file WHERE batch = ?", &name, 1,
-              &(struct tl_db_visitor){write_file, &w});
-    tl_db_each(w.records->db,
-               "SELECT DISTINCT c.case_id FROM message m JOIN message_case c ON c.message = m.id"
-               " WHERE m.tracking <> '' AND m.tracking = ?",
-               &name, 1, &(struct tl_db_visitor){take_case, cases});
-    status = tl_db_status(w.records->db, why);
-    if (status == TL_OK && !w.found)
+    TL_FIRST_ROW (row, records->db, "SELECT sealed FROM letter_file WHERE batch = ?",
+                  TL_VALUES(batch)) {
+        const struct tl_bytes sealed = tl_row_bytes(row, "sealed");
+        struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
+
+        found = true;
+        if (tl_vault_decrypt(&plain, &records->key, tl_bytes_str(batch), sealed) != TL_OK)
+            tl_db_fail(records->db, TL_ERR_CORRUPT, "the letters in the records are damaged");
+        else if (fwrite(plain.ptr, 1, plain.len, to) != plain.len)
+            tl_db_fail(records->db, TL_ERR_IO, "cannot write the letters");
+        tl_wipe(plain.ptr, plain.cap);
+        tl_mem_free(plain.ptr);
+    }
+    TL_EACH_ROW (row, records->db,
+                 "SELECT DISTINCT c.case_id FROM message m JOIN message_case c ON c.message = m.id"
+                 " WHERE m.tracking <> '' AND m.tracking = ?",
+                 TL_VALUES(batch))
+        tl_json_add(cases, tl_json_text(tl_row_bytes(row, "case_id")));
+    status = tl_db_status(records->db, why);
+    if (status == TL_OK && !found)
         return tl_why_field(why, TL_ERR_NOT_FOUND, "batch",
                             "the records have no PDF of this batch");
     return status;

@@ -52,15 +52,14 @@ struct standing {
 };
 
 /* record, case_id, then the marks */
-static bool take_standing(void *host, const struct tl_db_row *row)
+static void take_standing(struct standing *s, const struct tl_db_row *row)
 {
-    struct standing *s = host;
     struct tl_facets *facets;
     struct tl_case c;
 
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
         tl_book_damaged(s->book, "case", row->cell[1].bytes);
-        return false;
+        return;
     }
     s->owed_minor = tl_case_owed(&c, s->book->closed_on);
     s->paid_minor = c.paid_minor;
@@ -75,7 +74,6 @@ static bool take_standing(void *host, const struct tl_db_row *row)
     tl_mem_free(facets);
     for (uint32_t mark = MARK_GONE; mark < MARK_NOT_LATE; mark++)
         s->marks |= (uint64_t)(row->cell[2u + mark - MARK_GONE].number != 0) << mark;
-    return false;
 }
 
 #define FLAG(condition) ", CASE WHEN " condition " THEN 1 ELSE 0 END"
@@ -107,8 +105,6 @@ static uint64_t changes_of(struct tl_records *records, struct tl_casebook *book,
                            const struct tl_due *due)
 {
     const bool linked = tl_is_linked(records, &due->case_id, due->customer);
-    const struct tl_cell key =
-        linked ? tl_cell_text(due->customer) : tl_cell_text(TL_ID_TEXT(&due->case_id));
 
     return CHANGES_MASK &
            (uint64_t)tl_db_number(
@@ -116,7 +112,9 @@ static uint64_t changes_of(struct tl_records *records, struct tl_casebook *book,
                linked ? CHANGES
                    "name n CROSS JOIN leaf l WHERE n.customer = ? AND l.case_id = n.case_id" OF_DATA
                       : CHANGES "leaf l WHERE l.case_id = ?" OF_DATA,
-               &key, 1, 0);
+               TL_VALUES(linked ? tl_cell_text(due->customer)
+                                : tl_cell_text(TL_ID_TEXT(&due->case_id))),
+               0);
 }
 
 static uint64_t waivers_of(struct tl_casebook *book, const struct tl_cell *case_id)
@@ -129,30 +127,20 @@ static uint64_t waivers_of(struct tl_casebook *book, const struct tl_cell *case_
     return WAIVERS_MASK & (uint64_t)tl_db_number(book->db, sql, case_id, 1, 0);
 }
 
-struct gentleness {
-    struct tl_casebook *book;
-    bool gentle;
-};
-
-static bool take_gentle(void *host, const struct tl_db_row *row)
-{
-    struct gentleness *g = host;
-    struct tl_case c;
-    const struct tl_policy *policy = tl_case_decode(&c, row->cell[0].bytes) == TL_OK
-                                         ? tl_book_policy_fetch(g->book, &c.policy)
-                                         : NULL;
-
-    g->gentle = policy != NULL && tl_schedule_is_gentle(policy);
-    return false;
-}
-
 static bool is_gentle(struct tl_casebook *book, const struct tl_cell *case_id)
 {
-    struct gentleness g = {book, false};
+    bool gentle = false;
 
-    tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0", case_id, 1,
-              &(struct tl_db_visitor){take_gentle, &g});
-    return g.gentle;
+    TL_FIRST_ROW (row, book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0",
+                  case_id, 1) {
+        struct tl_case c;
+        const struct tl_policy *policy = tl_case_decode(&c, tl_row_bytes(row, "record")) == TL_OK
+                                             ? tl_book_policy_fetch(book, &c.policy)
+                                             : NULL;
+
+        gentle = policy != NULL && tl_schedule_is_gentle(policy);
+    }
+    return gentle;
 }
 
 /* The debt that the letter is about also stands for its customer. */
@@ -185,11 +173,12 @@ static struct standing standing_of(struct tl_records *records, struct tl_caseboo
                          .owed_minor = INT64_MAX,
                          .marks = 1ull << MARK_GONE};
 
-    tl_db_few(book->db,
-              STANDING " FROM case_now c CROSS JOIN progress p LEFT JOIN name n ON n.case_id ="
-                       " c.case_id LEFT JOIN next_step x ON x.case_id = c.case_id WHERE"
-                       " c.party <> 0 AND c.case_id = ?",
-              case_id, 1, &(struct tl_db_visitor){take_standing, &s});
+    TL_FIRST_ROW (row, book->db,
+                  STANDING " FROM case_now c CROSS JOIN progress p LEFT JOIN name n ON n.case_id ="
+                           " c.case_id LEFT JOIN next_step x ON x.case_id = c.case_id WHERE"
+                           " c.party <> 0 AND c.case_id = ?",
+                  case_id, 1)
+        take_standing(&s, row);
     if (s.owed_minor != INT64_MAX)
         add_beside(&s, records, letter, case_id);
     return s;
@@ -202,13 +191,11 @@ void tl_letter_note(const struct tl_outgoing *o, const struct tl_outgoing_row *r
         const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id));
         const struct standing s = standing_of(o->records, o->book, letter, &debt);
 
-        tl_db_put(o->records->db,
-                  "INSERT INTO letter_debt VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){tl_cell_text(letter->id), debt, tl_cell_int(place),
-                                           tl_cell_int(s.owed_minor), tl_cell_int(s.paid_minor),
-                                           tl_cell_int((int64_t)(s.marks | s.waivers << WAIVERS_AT |
-                                                                 s.changes << CHANGES_AT))},
-                  6);
+        tl_db_put(
+            o->records->db,
+            "INSERT INTO letter_debt VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+            TL_VALUES(letter->id, debt, place, s.owed_minor, s.paid_minor,
+                      (int64_t)(s.marks | s.waivers << WAIVERS_AT | s.changes << CHANGES_AT)));
     }
 }
 
@@ -222,19 +209,19 @@ struct comparing {
     bool replied; /* about one of its debts */
 };
 
-/* case_id, owed_minor, paid_minor, marks */
-static bool compare_debt(void *host, const struct tl_db_row *row)
+static bool compare_debt(struct comparing *c, const struct tl_db_row *row)
 {
     static const char *const words[] = {
         "a debt has ended or left your member",   "a debt is disputed",
         "there is a promise, plan or settlement", "the customer says that a debt is paid",
         "a payment waits in the bank inbox",      "a debt is disputed",
         "a debt is no longer past due",           "the customer refuses letters"};
-    struct comparing *c = host;
-    const struct standing now = standing_of(c->records, c->book, c->letter, &row->cell[0]);
-    const uint64_t marks = now.marks & ~(uint64_t)row->cell[3].number;
+    const struct standing now =
+        standing_of(c->records, c->book, c->letter, tl_row_cell(row, "case_id"));
+    const uint64_t marks = now.marks & ~(uint64_t)tl_row_int(row, "marks");
 
-    if (now.paid_minor > row->cell[2].number || now.owed_minor < row->cell[1].number)
+    if (now.paid_minor > tl_row_int(row, "paid_minor") ||
+        now.owed_minor < tl_row_int(row, "owed_minor"))
         c->news = "a payment or credit came";
     for (uint32_t mark = MARK_GONE; mark < MARKS_END && c->news == NULL; mark++)
         if ((marks >> mark & 1u) != 0)
@@ -242,14 +229,14 @@ static bool compare_debt(void *host, const struct tl_db_row *row)
     if (c->news == NULL && marks != 0)
         c->news = "a debt has a new hold";
     if (c->news == NULL &&
-        now.waivers != ((uint64_t)row->cell[3].number >> WAIVERS_AT & WAIVERS_MASK))
+        now.waivers != ((uint64_t)tl_row_int(row, "marks") >> WAIVERS_AT & WAIVERS_MASK))
         c->news = "a step was waived";
     if (c->news == NULL && strcmp(c->letter->step, "demand") == 0 &&
-        is_gentle(c->book, &row->cell[0]))
+        is_gentle(c->book, tl_row_cell(row, "case_id")))
         c->news = "the customer's schedule no longer has a demand";
-    if (c->news == NULL && now.changes != (uint64_t)row->cell[3].number >> CHANGES_AT)
+    if (c->news == NULL && now.changes != (uint64_t)tl_row_int(row, "marks") >> CHANGES_AT)
         c->news = "the name, the address or other personal data changed";
-    c->replied = c->replied || tl_debt_has_reply(c->records, &row->cell[0]);
+    c->replied = c->replied || tl_debt_has_reply(c->records, tl_row_cell(row, "case_id"));
     return c->news == NULL;
 }
 
@@ -264,17 +251,18 @@ static bool is_too_old(const struct tl_journal_row *letter, int32_t day)
 static const char *news_of(struct tl_records *records, struct tl_casebook *book,
                            const struct tl_journal_row *letter)
 {
-    const struct tl_cell id = tl_cell_text(letter->id);
     const bool notice = strstr(letter->step, "notice") != NULL ||
                         strstr("validation validation_copy correction balance verification "
                                "agreement authorization paid_in_full",
                                letter->step) != NULL;
     struct comparing c = {.records = records, .book = book, .letter = letter};
 
-    tl_db_few(records->db,
-              "SELECT case_id, owed_minor, paid_minor, marks FROM letter_debt WHERE message = ?"
-              " ORDER BY case_id",
-              &id, 1, &(struct tl_db_visitor){compare_debt, &c});
+    TL_FEW_ROWS (row, records->db,
+                 "SELECT case_id, owed_minor, paid_minor, marks FROM letter_debt WHERE message = ?"
+                 " ORDER BY case_id",
+                 TL_VALUES(letter->id))
+        if (!compare_debt(&c, row))
+            break;
     if (c.news == NULL && !notice && (c.replied || tl_reply_waits(records, &letter->customer)))
         return TL_REPLY_WAITS;
     return c.news == NULL && is_too_old(letter, tl_today()) ? TL_TOO_OLD : c.news;
@@ -289,7 +277,7 @@ static void mark(struct tl_records *records, const struct tl_journal_row *letter
     if (strcmp(detail, letter->detail) != 0 &&
         (detail[0] != '\0' || !tl_begins_with(letter->detail, TL_ALTERED)))
         tl_db_put(records->db, "UPDATE message SET detail = ? WHERE id = ? AND " WAITING,
-                  (const struct tl_cell[]){tl_cell_text(detail), tl_cell_text(letter->id)}, 2);
+                  TL_VALUES(detail, letter->id));
 }
 
 enum tl_status tl_letters_review(struct tl_workspace *ws, struct tl_records *records,
@@ -455,7 +443,7 @@ enum tl_status tl_letters_withdraw(struct tl_workspace *ws, const char *batch,
 
 static bool take_name(void *host, const struct tl_db_row *row)
 {
-    tl_json_add(host, tl_json_text(row->cell[0].bytes));
+    tl_json_add(host, tl_json_text(tl_row_bytes(row, "tracking")));
     return true;
 }
 

@@ -186,9 +186,8 @@ static struct tl_json *row_of(const char *id, enum tl_way way, struct tl_moment 
 
 /* ---- messages ---- */
 
-static bool emit_message(void *host, const struct tl_db_row *found)
+static bool emit_message(struct listing *l, const struct tl_db_row *found)
 {
-    struct listing *l = host;
     struct tl_journal_row m;
     struct tl_json *row;
 
@@ -269,7 +268,9 @@ enum tl_status tl_message_log(struct tl_workspace *ws, const struct tl_message_f
         cells[count++] = tl_cell_int((int64_t)(filter->skip & INT32_MAX));
     }
     log_query(sql, sizeof sql, filter, l.records);
-    tl_db_each(l.records->db, sql, cells, count, &(struct tl_db_visitor){emit_message, &l});
+    TL_EACH_ROW (found, l.records->db, sql, cells, count)
+        if (!emit_message(&l, found))
+            break;
     return end(&l);
 }
 
@@ -336,10 +337,9 @@ struct ranking {
 /* Staff who have written an answer take the reply for answered, unless the list says otherwise. */
 static void set_unsent(struct tl_json *row, struct tl_records *records, const char *reply)
 {
-    const struct tl_cell id = tl_cell_text(reply);
     struct tl_stored_drafts all = tl_drafts_read(
-        records, TL_DRAFT_SELECT "d.reply = ? AND" TL_DRAFT_PENDING " ORDER BY d.changed_s", &id,
-        1);
+        records, TL_DRAFT_SELECT "d.reply = ? AND" TL_DRAFT_PENDING " ORDER BY d.changed_s",
+        TL_VALUES(reply));
 
     if (all.count > 0)
         tl_json_set_str(row, "unsent",
@@ -347,9 +347,8 @@ static void set_unsent(struct tl_json *row, struct tl_records *records, const ch
     tl_drafts_free(&all);
 }
 
-static bool take_reply(void *host, const struct tl_db_row *found)
+static void take_reply(struct ranking *r, const struct tl_db_row *found)
 {
-    struct ranking *r = host;
     struct tl_stored_reply reply;
     struct tl_json *row;
     struct tl_id shown;
@@ -376,7 +375,6 @@ static bool take_reply(void *host, const struct tl_db_row *found)
         r->rows[reply.intents.urgency] = tl_json_array();
     tl_json_add(r->rows[reply.intents.urgency], row);
     tl_stored_reply_fini(&reply);
-    return true;
 }
 
 enum tl_status tl_replies(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
@@ -387,8 +385,9 @@ enum tl_status tl_replies(struct tl_workspace *ws, struct tl_sink *sink, struct 
     if (begin(&l, &tl_replies_shape) != TL_OK)
         return l.status;
     r.reader.records = l.records;
-    tl_db_each(l.records->db, TL_REPLY_SELECT "i.handled_s IS NULL ORDER BY i.time_s, i.id", NULL,
-               0, &(struct tl_db_visitor){take_reply, &r});
+    TL_EACH_ROW (found, l.records->db,
+                 TL_REPLY_SELECT "i.handled_s IS NULL ORDER BY i.time_s, i.id", NULL, 0)
+        take_reply(&r, found);
     for (size_t urgency = 0; urgency < TL_URGENCY_COUNT; urgency++) {
         for (size_t i = 0; i < tl_json_count(r.rows[urgency]) && l.status == TL_OK; i++)
             (void)emit(&l, tl_json_keep(tl_json_at(r.rows[urgency], i)));
@@ -400,24 +399,22 @@ enum tl_status tl_replies(struct tl_workspace *ws, struct tl_sink *sink, struct 
 
 /* ---- letters to take out ---- */
 
-/* id, place, sealed, case_id, detail */
-static bool emit_pulled(void *host, const struct tl_db_row *found)
+static bool emit_pulled(struct listing *l, const struct tl_db_row *found)
 {
-    struct listing *l = host;
     struct tl_json *row = tl_json_object();
     char detail[TL_MESSAGE_DETAIL];
     char id[TL_MESSAGE_ID_TEXT];
     struct tl_json *words;
     struct tl_id case_id;
 
-    tl_cell_copy(id, sizeof id, &found->cell[0]);
-    tl_cell_copy(detail, sizeof detail, &found->cell[4]);
-    words = tl_sealed_open(l->records, id, &found->cell[2]);
+    TL_ROW_COPY(id, found, "id");
+    TL_ROW_COPY(detail, found, "detail");
+    words = tl_sealed_open(l->records, id, tl_row_cell(found, "sealed"));
     tl_json_set_str(row, "id", id);
-    tl_json_set_int(row, "place", found->cell[1].number);
+    tl_json_set_int(row, "place", tl_row_int(found, "place"));
     if (words != NULL)
         tl_json_set(row, "name", tl_json_keep(tl_json_get(words, "address")));
-    if (tl_cell_to_case(&case_id, &found->cell[3]))
+    if (tl_cell_to_case(&case_id, tl_row_cell(found, "case_id")))
         set_case_then(l, row, id, &case_id);
     tl_json_set(row, "reason", tl_detail_words(detail + strlen(TL_PULLED)));
     tl_json_free(words);
@@ -440,12 +437,13 @@ enum tl_status tl_letters_pulled(struct tl_workspace *ws, const char *batch, str
 
     if (begin(&l, &tl_letters_pull_shape) != TL_OK)
         return l.status;
-    tl_db_each(l.records->db,
-               "SELECT m.id, (SELECT max(d.place) FROM letter_debt d WHERE d.message = m.id) AS"
-               " place, m.sealed, m.case_id, m.detail FROM message m WHERE m.tracking <> '' AND"
-               " m.tracking = ? AND m.detail LIKE '" TL_PULLED "%' ORDER BY 2",
-               (const struct tl_cell[]){tl_cell_text(batch)}, 1,
-               &(struct tl_db_visitor){emit_pulled, &l});
+    TL_EACH_ROW (found, l.records->db,
+                 "SELECT m.id, (SELECT max(d.place) FROM letter_debt d WHERE d.message = m.id) AS"
+                 " place, m.sealed, m.case_id, m.detail FROM message m WHERE m.tracking <> '' AND"
+                 " m.tracking = ? AND m.detail LIKE '" TL_PULLED "%' ORDER BY 2",
+                 TL_VALUES(batch))
+        if (!emit_pulled(&l, found))
+            break;
     return end(&l);
 }
 
@@ -456,14 +454,6 @@ struct opening {
     const char *id;
     struct tl_json *words;
 };
-
-static bool take_words(void *host, const struct tl_db_row *row)
-{
-    struct opening *o = host;
-
-    o->words = tl_sealed_open(o->records, o->id, &row->cell[0]);
-    return false;
-}
 
 static struct tl_json *draft_answer_of(struct tl_records *records, const char *id)
 {
@@ -514,11 +504,11 @@ enum tl_status tl_message_show(struct tl_workspace *ws, const char *id, const ch
         status = tl_journal_name(o.records, id, full, &reply, why);
     if (status != TL_OK)
         return status;
-    tl_db_few(o.records->db,
-              reply ? "SELECT sealed FROM inbound WHERE id = ?"
-                    : "SELECT sealed FROM message WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(full)}, 1,
-              &(struct tl_db_visitor){take_words, &o});
+    TL_FIRST_ROW (row, o.records->db,
+                  reply ? "SELECT sealed FROM inbound WHERE id = ?"
+                        : "SELECT sealed FROM message WHERE id = ?",
+                  TL_VALUES(full))
+        o.words = tl_sealed_open(o.records, o.id, &row->cell[0]);
     status = tl_db_status(o.records->db, why);
     if (status == TL_OK)
         status = o.words != NULL ? show(&o, out, sink, why)
@@ -529,39 +519,16 @@ enum tl_status tl_message_show(struct tl_workspace *ws, const char *id, const ch
 
 /* ---- steps that wait ---- */
 
-/* case_id, kind, lasting, retry_s, reason */
-static bool emit_wait(void *host, const struct tl_db_row *found)
+static bool emit_waiting_draft(struct listing *l, const struct tl_db_row *found)
 {
-    struct listing *l = host;
-    const uint8_t kind = (uint8_t)found->cell[1].number;
-    const int64_t retry_s = found->cell[3].number;
-    struct tl_json *row = tl_json_object();
-    char text[TL_MOMENT_TEXT];
-    struct tl_id id;
-
-    tl_json_set_str(row, "kind", tl_queue_kind_name(kind));
-    if (tl_cell_to_case(&id, &found->cell[0]))
-        set_case(l, row, &id);
-    tl_json_set_bool(row, "lasting", found->cell[2].number != 0);
-    tl_moment_text(text, retry_s, tl_local_offset_min(retry_s));
-    if (retry_s > tl_now_s())
-        tl_json_set_str(row, "retry_at", text);
-    tl_json_set(row, "reason", tl_json_text(found->cell[4].bytes));
-    return emit(l, row);
-}
-
-/* case_id, waits */
-static bool emit_waiting_draft(void *host, const struct tl_db_row *found)
-{
-    struct listing *l = host;
     struct tl_json *row = tl_json_object();
     struct tl_id id;
 
     tl_json_set_str(row, "kind", "outbox");
-    if (tl_cell_to_case(&id, &found->cell[0]))
+    if (tl_cell_to_case(&id, tl_row_cell(found, "case_id")))
         set_case(l, row, &id);
     tl_json_set_bool(row, "lasting", false);
-    tl_json_set(row, "reason", tl_json_text(found->cell[1].bytes));
+    tl_json_set(row, "reason", tl_json_text(tl_row_bytes(found, "waits")));
     return emit(l, row);
 }
 
@@ -571,14 +538,34 @@ enum tl_status tl_send_waiting(struct tl_workspace *ws, struct tl_sink *sink, st
 
     if (begin(&l, &tl_send_waiting_shape) != TL_OK)
         return l.status;
-    tl_db_each(l.records->db,
-               "SELECT case_id, kind, lasting, retry_s, reason FROM message_wait"
-               " ORDER BY lasting DESC, reason, kind, case_id",
-               NULL, 0, &(struct tl_db_visitor){emit_wait, &l});
+    TL_EACH_ROW (found, l.records->db,
+                 "SELECT case_id, kind, lasting, retry_s, reason FROM message_wait"
+                 " ORDER BY lasting DESC, reason, kind, case_id",
+                 NULL, 0) {
+        const uint8_t kind = (uint8_t)tl_row_int(found, "kind");
+        const int64_t retry_s = tl_row_int(found, "retry_s");
+        struct tl_json *row = tl_json_object();
+        char text[TL_MOMENT_TEXT];
+        struct tl_id id;
+
+        tl_json_set_str(row, "kind", tl_queue_kind_name(kind));
+        if (tl_cell_to_case(&id, tl_row_cell(found, "case_id")))
+            set_case(&l, row, &id);
+        tl_json_set_bool(row, "lasting", tl_row_int(found, "lasting") != 0);
+        tl_moment_text(text, retry_s, tl_local_offset_min(retry_s));
+        if (retry_s > tl_now_s())
+            tl_json_set_str(row, "retry_at", text);
+        tl_json_set(row, "reason", tl_json_text(tl_row_bytes(found, "reason")));
+        if (!emit(&l, row))
+            break;
+    }
     if (l.status == TL_OK && tl_db_has(l.records->db, "draft"))
-        tl_db_each(l.records->db,
-                   "SELECT d.case_id, d.waits FROM draft d WHERE d.kind IN (1, 2) AND d.waits <> ''"
-                   " AND" TL_DRAFT_PENDING " ORDER BY d.changed_s, d.id",
-                   NULL, 0, &(struct tl_db_visitor){emit_waiting_draft, &l});
+        TL_EACH_ROW (
+            found, l.records->db,
+            "SELECT d.case_id, d.waits FROM draft d WHERE d.kind IN (1, 2) AND d.waits <> ''"
+            " AND" TL_DRAFT_PENDING " ORDER BY d.changed_s, d.id",
+            NULL, 0)
+            if (!emit_waiting_draft(&l, found))
+                break;
     return end(&l);
 }

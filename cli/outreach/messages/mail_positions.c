@@ -51,19 +51,6 @@ enum tl_status tl_mail_start_read(struct tl_workspace *ws, struct tl_mail_start 
     return tl_db_status(records->db, why);
 }
 
-static bool take_numbers(void *host, const struct tl_db_row *row)
-{
-    struct tl_mail_position *position = host;
-    const struct tl_bytes bytes = row->cell[0].bytes;
-
-    position->count = bytes.len / NUMBER_BYTES;
-    position->cap = position->count + 1u;
-    position->number = tl_mem_new(position->cap, sizeof *position->number);
-    for (size_t i = 0; i < position->count * NUMBER_BYTES; i++)
-        position->number[i / NUMBER_BYTES] = position->number[i / NUMBER_BYTES] << 8 | bytes.ptr[i];
-    return false;
-}
-
 enum tl_status tl_mail_position_load(struct tl_workspace *ws, const char *place,
                                      struct tl_mail_position *out, struct tl_why *why)
 {
@@ -75,9 +62,17 @@ enum tl_status tl_mail_position_load(struct tl_workspace *ws, const char *place,
     if (status != TL_OK)
         return status;
     alias = tl_alias_of(records, "folder", place);
-    tl_db_each(records->db, "SELECT numbers FROM mail_position WHERE place = ?",
-               (const struct tl_cell[]){tl_cell_text(alias.text)}, 1,
-               &(struct tl_db_visitor){take_numbers, out});
+    TL_EACH_ROW (row, records->db, "SELECT numbers FROM mail_position WHERE place = ?",
+                 TL_VALUES(alias.text)) {
+        const struct tl_bytes bytes = tl_row_bytes(row, "numbers");
+
+        out->count = bytes.len / NUMBER_BYTES;
+        out->cap = out->count + 1u;
+        out->number = tl_mem_new(out->cap, sizeof *out->number);
+        for (size_t i = 0; i < out->count * NUMBER_BYTES; i++)
+            out->number[i / NUMBER_BYTES] = out->number[i / NUMBER_BYTES] << 8 | bytes.ptr[i];
+        break;
+    }
     return tl_db_status(records->db, why);
 }
 
@@ -96,11 +91,10 @@ enum tl_status tl_mail_position_store(struct tl_workspace *ws, const char *place
     bytes = tl_mem_new(len + 1u, 1);
     for (size_t i = 0; i < len; i++)
         bytes[i] = (uint8_t)(position->number[i / NUMBER_BYTES] >> (56u - 8u * (i % NUMBER_BYTES)));
-    tl_db_put(
-        records->db,
-        "INSERT INTO mail_position VALUES (?, ?) ON CONFLICT (place) DO UPDATE SET"
-        " numbers = excluded.numbers",
-        (const struct tl_cell[]){tl_cell_text(alias.text), tl_cell_blob(tl_bytes(bytes, len))}, 2);
+    tl_db_put(records->db,
+              "INSERT INTO mail_position VALUES (?, ?) ON CONFLICT (place) DO UPDATE SET"
+              " numbers = excluded.numbers",
+              TL_VALUES(alias.text, tl_cell_blob(tl_bytes(bytes, len))));
     tl_mem_free(bytes);
     return tl_db_status(records->db, why);
 }

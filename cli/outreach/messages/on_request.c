@@ -36,29 +36,23 @@ struct open_disputes {
     bool creditor_asked;
 };
 
-static bool count_disputes(void *host, const struct tl_db_row *row)
-{
-    struct open_disputes *open = host;
-    struct tl_open_dispute one;
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK)
-        return false;
-    while (tl_list_next(&c.disputes, &tl_open_dispute_record, &one)) {
-        open->creditor_asked = open->creditor_asked || tl_dispute_asks_for_creditor(&one);
-        open->answered += one.regime == TL_REGIME_FDCPA;
-        open->others += one.regime != TL_REGIME_FDCPA;
-    }
-    return false;
-}
-
 static struct open_disputes disputes_of(struct tl_casebook *book, const struct tl_id *case_id)
 {
     struct open_disputes open = {.answered = 0};
 
-    tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1,
-              &(struct tl_db_visitor){count_disputes, &open});
+    TL_FIRST_ROW (row, book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0",
+                  TL_VALUES(TL_ID_TEXT(case_id))) {
+        struct tl_open_dispute one;
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK)
+            break;
+        while (tl_list_next(&c.disputes, &tl_open_dispute_record, &one)) {
+            open.creditor_asked = open.creditor_asked || tl_dispute_asks_for_creditor(&one);
+            open.answered += one.regime == TL_REGIME_FDCPA;
+            open.others += one.regime != TL_REGIME_FDCPA;
+        }
+    }
     return open;
 }
 

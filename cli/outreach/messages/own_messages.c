@@ -63,7 +63,6 @@ static enum tl_status send_one(struct tl_pass *p, const struct tl_stored_draft *
 
 enum tl_status tl_own_messages_send(struct tl_pass *p, struct tl_why *why)
 {
-    const struct tl_cell now = tl_cell_int(tl_now_s());
     struct tl_gate_verdict verdict;
     struct tl_stored_drafts all;
     enum tl_status status;
@@ -76,7 +75,7 @@ enum tl_status tl_own_messages_send(struct tl_pass *p, struct tl_why *why)
                          TL_DRAFT_SELECT "d.kind IN (1, 2) AND ? NOT BETWEEN d.retry_s - 172800 "
                                          "AND d.retry_s - 1 AND" TL_DRAFT_PENDING
                                          " ORDER BY d.changed_s, d.id",
-                         &now, 1);
+                         TL_VALUES(tl_now_s()));
     p->served = tl_json_object();
     for (size_t i = 0; i < all.count && status == TL_OK; i++)
         if (tl_guards_hold(p, tl_draft_is_thanks(&all.item[i]) ? TL_GATE_NOTIFY : TL_GATE_ASK,

@@ -26,26 +26,6 @@ struct choosing {
     struct tl_json *words;
 };
 
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    struct choosing *c = host;
-    struct tl_id id;
-    bool seen = false;
-
-    for (uint32_t i = 0; i < c->who->debts && !seen && tl_cell_to_case(&id, &row->cell[0]); i++)
-        seen = memcmp(c->who->debt[i].b, id.b, TL_ID_BYTES) == 0;
-    c->foreign = !seen;
-    return seen;
-}
-
-static bool take_words(void *host, const struct tl_db_row *row)
-{
-    struct choosing *c = host;
-
-    c->words = tl_sealed_open(c->records, c->id, &row->cell[0]);
-    return false;
-}
-
 /* Staff may have replaced a person who was entered by mistake, and the earlier messages are that
  * person's. */
 static bool is_addressed_to(const struct tl_json *words, const char *name)
@@ -71,17 +51,27 @@ static bool is_filed_under(const struct choosing *c, const struct tl_journal_row
 /* NULL: it is not for this visitor. */
 static struct tl_json *message_of(struct choosing *c, const struct tl_journal_row *m)
 {
-    const struct tl_cell id = tl_cell_text(m->id);
     struct tl_json *row = NULL;
 
     *c = (struct choosing){.records = c->records, .who = c->who, .foreign = true, .id = m->id};
     if (m->debtor != c->who->debtor || (m->way != TL_WAY_LETTERS && m->way != TL_WAY_EMAIL))
         return NULL;
-    tl_db_each(c->records->db, "SELECT case_id FROM message_case WHERE message = ?", &id, 1,
-               &(struct tl_db_visitor){take_case, c});
+    TL_EACH_ROW (found, c->records->db, "SELECT case_id FROM message_case WHERE message = ?",
+                 TL_VALUES(m->id)) {
+        struct tl_id id;
+        bool seen = false;
+
+        for (uint32_t i = 0;
+             i < c->who->debts && !seen && tl_cell_to_case(&id, tl_row_cell(found, "case_id")); i++)
+            seen = memcmp(c->who->debt[i].b, id.b, TL_ID_BYTES) == 0;
+        c->foreign = !seen;
+        if (!seen)
+            break;
+    }
     if (!c->foreign)
-        tl_db_few(c->records->db, "SELECT sealed FROM message WHERE id = ?", &id, 1,
-                  &(struct tl_db_visitor){take_words, c});
+        TL_FIRST_ROW (found, c->records->db, "SELECT sealed FROM message WHERE id = ?",
+                      TL_VALUES(m->id))
+            c->words = tl_sealed_open(c->records, c->id, tl_row_cell(found, "sealed"));
     if (c->words != NULL && (is_addressed_to(c->words, c->who->name) ||
                              is_addressed_to(c->words, tl_name_written(c->who->name, true).text) ||
                              is_filed_under(c, m))) {

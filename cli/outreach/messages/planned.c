@@ -15,21 +15,16 @@
 
 /* ---- steps that are not due ---- */
 
-static bool take_installments(void *host, const struct tl_db_row *row)
-{
-    struct tl_case c;
-
-    *(bool *)host = tl_case_decode(&c, row->cell[0].bytes) != TL_OK || c.instalments > 0;
-    return false;
-}
-
 static bool has_installments(struct tl_casebook *book, const struct tl_id *case_id)
 {
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(case_id));
     bool has = true;
 
-    tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ?", &cell, 1,
-              &(struct tl_db_visitor){take_installments, &has});
+    TL_FIRST_ROW (row, book->db, "SELECT record FROM case_now WHERE case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(case_id))) {
+        struct tl_case c;
+
+        has = tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK || c.instalments > 0;
+    }
     return has;
 }
 
@@ -287,9 +282,7 @@ static bool was_reminded_today(struct tl_outgoing *o, const struct tl_due *due)
                "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
                " m.id = c.message AND m.day = ? AND m.step IN ('reminder', 'demand') AND" TL_COUNTS
                " LIMIT 1",
-               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id)),
-                                        tl_cell_int(o->day)},
-               2, 0) != 0;
+               TL_VALUES(TL_ID_TEXT(&due->case_id), o->day), 0) != 0;
 }
 
 /* A reminder or a statement, as if a step were due for each of the debts that it lists. */

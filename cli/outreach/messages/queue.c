@@ -246,9 +246,8 @@ static void read_waits(struct loading *l)
     if (l->only == NULL)
         tl_db_each(l->p->records->db, WAITS, NULL, 0, &visitor);
     for (size_t i = 0; i < tl_json_count(l->related); i++) {
-        const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_at(l->related, i)));
-
-        tl_db_few(l->p->records->db, WAITS " WHERE case_id = ?", &id, 1, &visitor);
+        tl_db_few(l->p->records->db, WAITS " WHERE case_id = ?",
+                  TL_VALUES(tl_json_chars(tl_json_at(l->related, i))), &visitor);
     }
 }
 
@@ -477,8 +476,6 @@ void tl_own_message_waits(struct tl_pass *p, const struct tl_stored_draft *draft
 
     tl_db_put(p->records->db,
               "UPDATE draft SET waits = ?, code = ?, retry_s = ? WHERE id = ? AND version = ?",
-              (const struct tl_cell[]){
-                  tl_cell_text(wait.reason), tl_cell_text(tl_reason_write(code, &wait.code)),
-                  tl_cell_int(wait.retry_s), tl_cell_text(draft->id), tl_cell_int(draft->version)},
-              5);
+              TL_VALUES(wait.reason, tl_reason_write(code, &wait.code), wait.retry_s, draft->id,
+                        draft->version));
 }

@@ -27,7 +27,6 @@ static void wrong_key(char out[64], const char *message)
 static enum tl_status find(struct tl_workspace *ws, const char *id, struct holder *h,
                            struct tl_why *why)
 {
-    const struct tl_cell cell = tl_cell_text(id);
     struct tl_given given;
     struct tl_alias report;
     char key[64];
@@ -41,17 +40,16 @@ static enum tl_status find(struct tl_workspace *ws, const char *id, struct holde
                                : tl_why_set(why, TL_ERR_NOT_FOUND, "no message has that id");
     }
     /* Counted first: of two requests at once, each has the same count or sees the other's stop. */
-    h->events =
-        tl_db_number(h->records->db, "SELECT count(*) FROM inbound WHERE message = ?", &cell, 1, 0);
+    h->events = tl_db_number(h->records->db, "SELECT count(*) FROM inbound WHERE message = ?",
+                             TL_VALUES(id), 0);
     wrong_key(key, h->message.id);
     report = tl_alias_of(h->records, "event", key);
     h->is.way = h->message.way;
     h->is.stopped =
         tl_address_stopped(h->records, &h->message.address, h->message.way) == TL_STOP_OPTED_OUT;
-    h->is.wrong_person =
-        (h->is.stopped || h->is.way == TL_WAY_LETTERS) &&
-        tl_db_number(h->records->db, "SELECT 1 FROM inbound WHERE id = ?",
-                     (const struct tl_cell[]){tl_cell_text(report.text)}, 1, 0) != 0;
+    h->is.wrong_person = (h->is.stopped || h->is.way == TL_WAY_LETTERS) &&
+                         tl_db_number(h->records->db, "SELECT 1 FROM inbound WHERE id = ?",
+                                      TL_VALUES(report.text), 0) != 0;
     return tl_db_status(h->records->db, why);
 }
 
@@ -102,7 +100,7 @@ static enum tl_status end_links(struct tl_workspace *ws, const struct tl_journal
         records->db,
         "UPDATE debtor_link SET ends_s = 0 WHERE case_id IN (SELECT case_id FROM message WHERE"
         " person = ? AND person <> '') AND message IN (SELECT id FROM message WHERE person = ?)",
-        (const struct tl_cell[]){tl_cell_text(m->person.text), tl_cell_text(m->person.text)}, 2);
+        TL_VALUES(m->person.text, m->person.text));
     return tl_records_commit(records->db, why);
 }
 
@@ -145,11 +143,8 @@ void tl_renewal_add(struct tl_records *records, const struct tl_journal_row *aft
     id = tl_alias_of(records, TL_STEP_NEW_LINK, key);
     tl_db_put(records->db,
               "INSERT INTO inbound VALUES (?, ?, ?, ?, ?, ?, ?, ?, 1, NULL) ON CONFLICT DO NOTHING",
-              (const struct tl_cell[]){
-                  tl_cell_text(id.text), tl_cell_int(TL_INBOUND_AUTOMATIC), tl_cell_int(m->way),
-                  tl_cell_text(m->id), tl_cell_text(m->address.text),
-                  tl_cell_text(m->customer.text), tl_cell_int(tl_now_s()), tl_cell_int(tl_now_s())},
-              8);
+              TL_VALUES(id.text, TL_INBOUND_AUTOMATIC, m->way, m->id, m->address.text,
+                        m->customer.text, tl_now_s(), tl_now_s()));
     tl_json_set_str(facts, "by", TL_STEP_NEW_LINK);
     if (language != NULL)
         tl_json_set_str(facts, "in", language);

@@ -46,41 +46,6 @@ static void add_case(struct search *s, const struct tl_cell *id)
         tl_json_add(s->cases, tl_json_str(hex));
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    add_case(host, &row->cell[0]);
-    return true;
-}
-
-static bool take_customer(void *host, const struct tl_db_row *row)
-{
-    struct search *s = host;
-    struct tl_json *parent = tl_json_text(tl_customer_without_job(row->cell[0].bytes));
-    const struct tl_cell cell = tl_cell_text(tl_json_chars(parent));
-
-    if (is_new(s->seen_customers, tl_json_chars(parent)))
-        tl_db_few(s->db,
-                  "SELECT case_id FROM name WHERE customer = ? UNION ALL SELECT case_id FROM name"
-                  " WHERE customer >= CAST(? AS TEXT) || ':' AND customer < CAST(? AS TEXT) || ';'"
-                  " AND customer LIKE '% %'",
-                  (const struct tl_cell[]){cell, cell, cell}, 3,
-                  &(struct tl_db_visitor){take_case, s});
-    tl_json_free(parent);
-    return true;
-}
-
-static bool take_mark(void *host, const struct tl_db_row *row)
-{
-    struct search *s = host;
-    char mark[24];
-
-    TL_FORMAT(mark, "%lld", (long long)row->cell[0].number);
-    if (is_new(s->seen_marks, mark))
-        tl_db_few(s->db, "SELECT case_id FROM tie WHERE mark = ?", row->cell, 1,
-                  &(struct tl_db_visitor){take_case, s});
-    return true;
-}
-
 static void add_jobs(struct search *s, struct tl_records *records, const struct tl_cell *case_id)
 {
     struct tl_customer_id head;
@@ -88,9 +53,9 @@ static void add_jobs(struct search *s, struct tl_records *records, const struct 
 
     if (tl_cell_to_case(&id, case_id) && tl_jobs_head(records, &id, &head) &&
         is_new(s->seen_marks, head.text))
-        tl_db_few(records->db, "SELECT case_id" TL_DEBTS_OF_HEAD,
-                  (const struct tl_cell[]){tl_cell_text(head.text), tl_cell_text(head.text)}, 2,
-                  &(struct tl_db_visitor){take_case, s});
+        TL_FEW_ROWS (row, records->db, "SELECT case_id" TL_DEBTS_OF_HEAD,
+                     TL_VALUES(head.text, head.text))
+            add_case(s, tl_row_cell(row, "case_id"));
 }
 
 struct tl_json *tl_related_cases(struct tl_records *records, struct tl_casebook *book,
@@ -104,10 +69,32 @@ struct tl_json *tl_related_cases(struct tl_records *records, struct tl_casebook 
     add_case(&s, &id);
     for (size_t i = 0; i < tl_json_count(s.cases); i++) {
         id = tl_cell_text(tl_json_chars(tl_json_at(s.cases, i)));
-        tl_db_few(s.db, "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL", &id,
-                  1, &(struct tl_db_visitor){take_customer, &s});
-        tl_db_few(s.db, "SELECT mark FROM tie WHERE case_id = ?", &id, 1,
-                  &(struct tl_db_visitor){take_mark, &s});
+        TL_FEW_ROWS (row, s.db,
+                     "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL", &id,
+                     1) {
+            struct tl_json *parent =
+                tl_json_text(tl_customer_without_job(tl_row_bytes(row, "customer")));
+            const struct tl_cell cell = tl_cell_text(tl_json_chars(parent));
+
+            if (is_new(s.seen_customers, tl_json_chars(parent)))
+                TL_FEW_ROWS (
+                    found, s.db,
+                    "SELECT case_id FROM name WHERE customer = ? UNION ALL SELECT case_id FROM name"
+                    " WHERE customer >= CAST(? AS TEXT) || ':' AND customer < CAST(? AS TEXT) || "
+                    "';'"
+                    " AND customer LIKE '% %'",
+                    TL_VALUES(cell, cell, cell))
+                    add_case(&s, tl_row_cell(found, "case_id"));
+            tl_json_free(parent);
+        }
+        TL_FEW_ROWS (row, s.db, "SELECT mark FROM tie WHERE case_id = ?", &id, 1) {
+            char mark[24];
+
+            TL_FORMAT(mark, "%lld", (long long)tl_row_int(row, "mark"));
+            if (is_new(s.seen_marks, mark))
+                TL_FEW_ROWS (found, s.db, "SELECT case_id FROM tie WHERE mark = ?", row->cell, 1)
+                    add_case(&s, tl_row_cell(found, "case_id"));
+        }
         if (has_jobs)
             add_jobs(&s, records, &id);
     }
@@ -137,9 +124,8 @@ static bool has_bytes(const struct tl_cell *cell)
     return cell->kind == TL_CELL_TEXT || cell->kind == TL_CELL_BLOB;
 }
 
-static bool take_step(void *host, const struct tl_db_row *row)
+static void take_step(struct steps *all, const struct tl_db_row *row)
 {
-    struct steps *all = host;
     const struct tl_cell *cell = row->cell;
     struct step step = {.order = {!tl_bytes_eq(cell[KIND].bytes, tl_bytes_str("notice")),
                                   tl_book_date(cell[DUE_ON], TL_DATE_NONE), -cell[OWED].number,
@@ -153,7 +139,6 @@ static bool take_step(void *host, const struct tl_db_row *row)
     }
     all->step = tl_mem_grow(all->step, &all->cap, all->count + 1u, sizeof step);
     all->step[all->count++] = step;
-    return true;
 }
 
 static int by_urgency(const void *left, const void *right)
@@ -181,8 +166,8 @@ void tl_steps_of_cases(struct tl_casebook *book, const struct tl_json *cases,
     for (size_t i = 0; i < tl_json_count(cases); i++) {
         const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_at(cases, i)));
 
-        tl_db_few(book->db, sql, (const struct tl_cell[]){id, id, id, id}, 4,
-                  &(struct tl_db_visitor){take_step, &all});
+        TL_FEW_ROWS (row, book->db, sql, TL_VALUES(id, id, id, id))
+            take_step(&all, row);
     }
     if (all.count > 1)
         qsort(all.step, all.count, sizeof *all.step, by_urgency);

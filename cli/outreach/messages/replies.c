@@ -40,37 +40,35 @@ static struct tl_json *words_row(const char *id, int64_t time_s, const struct tl
     return row;
 }
 
-/* id, way, time_s, sealed, case_id, step, state, detail */
-static bool take_message(void *host, const struct tl_db_row *found)
+static void take_message(struct reading *r, const struct tl_db_row *found)
 {
-    struct reading *r = host;
     struct tl_json *words;
     char detail[2u * TL_MESSAGE_DETAIL];
     char id[33];
 
-    tl_cell_copy(id, sizeof id, &found->cell[0]);
-    words = tl_sealed_open(r->records, id, &found->cell[3]);
-    r->row = words_row(id, found->cell[2].number, words);
+    TL_ROW_COPY(id, found, "id");
+    words = tl_sealed_open(r->records, id, tl_row_cell(found, "sealed"));
+    r->row = words_row(id, tl_row_int(found, "time_s"), words);
     tl_json_free(words);
-    tl_json_set_str(r->row, "channel", tl_ways[(uint64_t)found->cell[1].number % TL_ALL_WAYS].word);
-    tl_json_set(r->row, "case", tl_json_text(found->cell[4].bytes));
-    tl_json_set(r->row, "step", tl_json_text(found->cell[5].bytes));
-    tl_json_set(r->row, "state", tl_json_text(found->cell[6].bytes));
-    tl_cell_copy(detail, sizeof detail, &found->cell[7]);
+    tl_json_set_str(r->row, "channel",
+                    tl_ways[(uint64_t)tl_row_int(found, "way") % TL_ALL_WAYS].word);
+    tl_json_set(r->row, "case", tl_json_text(tl_row_bytes(found, "case_id")));
+    tl_json_set(r->row, "step", tl_json_text(tl_row_bytes(found, "step")));
+    tl_json_set(r->row, "state", tl_json_text(tl_row_bytes(found, "state")));
+    TL_ROW_COPY(detail, found, "detail");
     if (detail[0] != '\0')
         tl_json_set(r->row, "detail", tl_detail_words(detail));
-    return false;
 }
 
 static struct tl_json *message_of(struct tl_records *records, const char *id)
 {
     struct reading r = {.records = records};
 
-    tl_db_few(records->db,
-              "SELECT id, way, time_s, sealed, case_id, step, state, detail FROM message"
-              " WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(id)}, 1,
-              &(struct tl_db_visitor){take_message, &r});
+    TL_FIRST_ROW (found, records->db,
+                  "SELECT id, way, time_s, sealed, case_id, step, state, detail FROM message"
+                  " WHERE id = ?",
+                  TL_VALUES(id))
+        take_message(&r, found);
     return r.row;
 }
 
@@ -86,10 +84,9 @@ static const char *delivery_of(const struct tl_json *message)
 /* With the answers that staff wrote as emails. */
 static struct tl_json *answers_of(struct tl_records *records, const char *id)
 {
-    const struct tl_cell cell = tl_cell_text(id);
     struct tl_json *answers = tl_reply_answers(records, id);
     struct tl_stored_drafts all =
-        tl_drafts_read(records, TL_DRAFT_SELECT "d.reply = ? ORDER BY d.changed_s", &cell, 1);
+        tl_drafts_read(records, TL_DRAFT_SELECT "d.reply = ? ORDER BY d.changed_s", TL_VALUES(id));
 
     for (const struct tl_stored_draft *d = all.item; all.count > 0 && d < all.item + all.count;
          d++) {

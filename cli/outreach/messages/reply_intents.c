@@ -103,27 +103,14 @@ void tl_stored_reply_read(struct tl_stored_reply *out, struct tl_reply_reader *r
     out->ask.due_on = tl_answer_deadline(reader->records, out->time_s, out->intents.urgency);
 }
 
-struct finding {
-    struct tl_stored_reply *reply;
-    struct tl_reply_reader *reader;
-};
-
-static bool take_one(void *host, const struct tl_db_row *row)
-{
-    const struct finding *f = host;
-
-    tl_stored_reply_read(f->reply, f->reader, row);
-    return false;
-}
-
 bool tl_stored_reply_find(struct tl_stored_reply *out, struct tl_reply_reader *reader,
                           const char *id)
 {
-    const struct tl_cell cell = tl_cell_text(id);
-
     *out = (struct tl_stored_reply){.id = ""};
-    tl_db_each(reader->records->db, TL_REPLY_SELECT "i.id = ?", &cell, 1,
-               &(struct tl_db_visitor){take_one, &(struct finding){out, reader}});
+    TL_EACH_ROW (row, reader->records->db, TL_REPLY_SELECT "i.id = ?", TL_VALUES(id)) {
+        tl_stored_reply_read(out, reader, row);
+        break;
+    }
     return out->id[0] != '\0';
 }
 
@@ -151,30 +138,20 @@ void tl_stored_reply_describe(const struct tl_stored_reply *reply, struct tl_jso
     tl_json_set_bool(row, "overdue", reply->done_s == 0 && reply->ask.due_on < tl_today());
 }
 
-struct counting {
-    struct tl_reply_reader reader;
-    struct tl_reply_counts counts;
-};
-
-static bool count_reply(void *host, const struct tl_db_row *row)
-{
-    struct counting *c = host;
-    struct tl_stored_reply reply;
-
-    tl_stored_reply_read(&reply, &c->reader, row);
-    c->counts.by_intent[reply.intents.first]++;
-    c->counts.overdue += reply.ask.due_on < tl_today();
-    c->counts.due_today += reply.ask.due_on == tl_today();
-    tl_stored_reply_fini(&reply);
-    return true;
-}
-
 struct tl_reply_counts tl_replies_count(struct tl_records *records)
 {
-    struct counting c = {.reader = {.records = records}};
+    struct tl_reply_reader reader = {.records = records};
+    struct tl_reply_counts counts = {0};
 
-    tl_db_each(records->db, TL_REPLY_SELECT "i.handled_s IS NULL", NULL, 0,
-               &(struct tl_db_visitor){count_reply, &c});
-    tl_recognizer_free(c.reader.recognizer);
-    return c.counts;
+    TL_EACH_ROW (row, records->db, TL_REPLY_SELECT "i.handled_s IS NULL", NULL, 0) {
+        struct tl_stored_reply reply;
+
+        tl_stored_reply_read(&reply, &reader, row);
+        counts.by_intent[reply.intents.first]++;
+        counts.overdue += reply.ask.due_on < tl_today();
+        counts.due_today += reply.ask.due_on == tl_today();
+        tl_stored_reply_fini(&reply);
+    }
+    tl_recognizer_free(reader.recognizer);
+    return counts;
 }

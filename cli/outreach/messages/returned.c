@@ -35,41 +35,37 @@ static bool is_same_subject(const char *ours, const char *theirs)
                                          strchr("]*", theirs[len - 1u]) != NULL));
 }
 
-static bool take_email(void *host, const struct tl_db_row *row)
-{
-    struct search *search = host;
-    char id[TL_MESSAGE_ID_TEXT];
-    struct tl_json *words;
-
-    TL_FORMAT(id, "%.*s", (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
-    words = tl_sealed_open(search->records, id, &row->cell[1]);
-    if (search->subject == NULL ||
-        (words != NULL && is_same_subject(tl_json_get_str(words, "subject"), search->subject)))
-        memcpy(search->id, id, sizeof id);
-    tl_json_free(words);
-    return search->id[0] == '\0';
-}
-
 bool tl_returned_find(struct tl_records *records, const struct tl_inbound *failure,
                       const struct tl_alias *address, struct tl_journal_row *out)
 {
     const int64_t now_s = tl_now_s();
     const int64_t came_s = failure->time_s > 0 && failure->time_s < now_s ? failure->time_s : now_s;
     const int64_t span_s = failure->subject != NULL ? RETRIES_S : WITHOUT_SUBJECT_S;
-    const struct tl_cell cells[] = {tl_cell_text(address->text),  tl_cell_int(TL_WAY_EMAIL),
-                                    tl_cell_int(came_s - span_s), tl_cell_int(came_s),
-                                    tl_cell_int(now_s - span_s),  tl_cell_int(came_s)};
     struct search search = {.records = records, .subject = failure->subject};
 
     /* An id that the journal lacks is that of an alert to staff. */
     if (failure->id != NULL || address->text[0] == '\0')
         return false;
     /* The mailbox's clock can be behind, so an email that seems to be later comes second. */
-    tl_db_each(records->db,
-               "SELECT id, sealed FROM message WHERE address = ? AND way = ? AND time_s >= ? AND"
-               " (time_s <= ? OR time_s >= ?) AND state NOT IN ('" TL_TESTED "', '" TL_UNSENT
-               "') ORDER BY time_s > ?, time_s DESC",
-               cells, TL_COUNT(cells), &(struct tl_db_visitor){take_email, &search});
+    TL_EACH_ROW (
+        row, records->db,
+        "SELECT id, sealed FROM message WHERE address = ? AND way = ? AND time_s >= ? AND"
+        " (time_s <= ? OR time_s >= ?) AND state NOT IN ('" TL_TESTED "', '" TL_UNSENT
+        "') ORDER BY time_s > ?, time_s DESC",
+        TL_VALUES(address->text, TL_WAY_EMAIL, came_s - span_s, came_s, now_s - span_s, came_s)) {
+        char id[TL_MESSAGE_ID_TEXT];
+        struct tl_json *words;
+
+        TL_FORMAT(id, "%.*s", (int)tl_row_bytes(row, "id").len,
+                  (const char *)tl_row_bytes(row, "id").ptr);
+        words = tl_sealed_open(search.records, id, tl_row_cell(row, "sealed"));
+        if (search.subject == NULL ||
+            (words != NULL && is_same_subject(tl_json_get_str(words, "subject"), search.subject)))
+            memcpy(search.id, id, sizeof id);
+        tl_json_free(words);
+        if (search.id[0] != '\0')
+            break;
+    }
     return search.id[0] != '\0' &&
            tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", search.id, out);
 }

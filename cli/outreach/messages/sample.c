@@ -21,12 +21,6 @@ struct sampling {
     size_t steps;
 };
 
-static bool take_case(void *cases, const struct tl_db_row *row)
-{
-    tl_json_add(cases, tl_json_text(row->cell[0].bytes));
-    return true;
-}
-
 static bool take_step(void *host, const struct tl_db_row *row)
 {
     struct sampling *s = host;
@@ -57,8 +51,8 @@ void tl_sample_steps(struct tl_records *records, struct tl_casebook *book, uint3
         .records = records, .book = book, .visitor = visitor, .seen = tl_json_object()};
     struct tl_json *cases = tl_json_array();
 
-    tl_db_each(book->db, OPEN_STEPS, (const struct tl_cell[]){most, most}, 2,
-               &(struct tl_db_visitor){take_case, cases});
+    TL_EACH_ROW (row, book->db, OPEN_STEPS, TL_VALUES(most, most))
+        tl_json_add(cases, tl_json_text(tl_row_bytes(row, "case_id")));
     for (size_t i = 0; i < tl_json_count(cases) && customers > 0; i++) {
         const char *id = tl_json_chars(tl_json_at(cases, i));
         const size_t before = s.steps;
@@ -76,5 +70,5 @@ bool tl_steps_are_many(struct tl_casebook *book)
     const struct tl_cell most = tl_cell_int(MANY_STEPS);
 
     return tl_db_number(book->db, "SELECT count(*) FROM (" OPEN_STEPS ") AS steps",
-                        (const struct tl_cell[]){most, most}, 2, 0) >= MANY_STEPS;
+                        TL_VALUES(most, most), 0) >= MANY_STEPS;
 }

@@ -72,9 +72,7 @@ static enum tl_status record_draft(struct tl_pass *p, const struct tl_stored_dra
         } else if (status == TL_OK) {
             tl_db_put(p->records->db,
                       "UPDATE draft_case SET done = 1 WHERE case_id = ? AND step = ?",
-                      (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&step[i].case_id)),
-                                               tl_cell_text(tl_step_key(key, &step[i]))},
-                      2);
+                      TL_VALUES(TL_ID_TEXT(&step[i].case_id), tl_step_key(key, &step[i])));
         }
     }
     tl_mem_free(step);
@@ -85,25 +83,22 @@ static enum tl_status record_draft(struct tl_pass *p, const struct tl_stored_dra
 static void tidy(struct tl_pass *p)
 {
     struct tl_db *db = p->records->db;
-    const struct tl_cell today = tl_cell_int(tl_today());
-    const struct tl_cell old = tl_cell_int(tl_today() - KEPT_DAYS);
 
     tl_db_put(db,
               "UPDATE draft SET kind = 0 WHERE kind = 2 AND now_on < ? AND NOT EXISTS (SELECT 1"
               " FROM message WHERE id = draft.message AND" TL_COUNTS ")",
-              &today, 1);
+              TL_VALUES(tl_today()));
     if (tl_db_run(db,
                   "DELETE FROM draft WHERE kind <> 1 AND NOT EXISTS (SELECT 1 FROM draft_case c"
                   " WHERE c.draft = draft.id AND c.step <> '' AND (c.done = 1 OR c.step_on > ? OR"
                   " EXISTS (SELECT 1 FROM message_wait w WHERE w.case_id = c.case_id AND w.kind ="
                   " c.kind AND draft.message = '')))",
-                  &old, 1) > 0)
+                  TL_VALUES(tl_today() - KEPT_DAYS)) > 0)
         tl_db_script(db, "DELETE FROM draft_case WHERE draft NOT IN (SELECT id FROM draft)");
 }
 
 enum tl_status tl_drafts_begin(struct tl_pass *p, struct tl_why *why)
 {
-    const struct tl_cell today = tl_cell_int(tl_today());
     struct tl_stored_drafts all;
     enum tl_status status;
     const int64_t newest =
@@ -119,7 +114,7 @@ enum tl_status tl_drafts_begin(struct tl_pass *p, struct tl_why *why)
                          TL_DRAFT_SELECT "(d.kind = 3 OR (d.kind = 2 AND NOT" TL_DRAFT_PENDING "))"
                                          " AND d.id IN (SELECT draft FROM draft_case WHERE step <>"
                                          " '' AND done = 0 AND step_on <= ?)",
-                         &today, 1);
+                         TL_VALUES(tl_today()));
     for (size_t i = 0; i < all.count && status == TL_OK; i++)
         status = record_draft(p, &all.item[i], why);
     tl_drafts_free(&all);

@@ -183,7 +183,7 @@ static bool was_written_to(struct tl_records *records, const char *address)
            tl_db_number(records->db,
                         "SELECT 1 FROM message WHERE address = ? AND state <> '" TL_TESTED
                         "' LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_text(alias.text)}, 1, 0) != 0;
+                        TL_VALUES(alias.text), 0) != 0;
 }
 
 static void sort_email(struct tl_sorting *s, struct tl_records *records,

@@ -87,20 +87,6 @@ static void add_holds(struct telling *t)
     }
 }
 
-/* count, cause, remedy */
-static bool add_refusals(void *host, const struct tl_db_row *row)
-{
-    const int64_t count = row->cell[0].number;
-
-    add(host, "refused", count,
-        "Messages to %" PRId64
-        " %s failed for a fault on our side, and will be tried again: %.*s; %.*s.",
-        count, count == 1 ? "recipient" : "recipients", (int)row->cell[1].bytes.len,
-        (const char *)row->cell[1].bytes.ptr, (int)row->cell[2].bytes.len,
-        (const char *)row->cell[2].bytes.ptr);
-    return true;
-}
-
 /* Refusals that hold no channel show until their recipient has got a message. */
 static void add_faults(struct telling *t)
 {
@@ -115,25 +101,33 @@ static void add_faults(struct telling *t)
             text[0] - 'a' + 'A', text + 1);
     }
     tl_json_free(holds);
-    tl_db_each(
-        t->records->db,
+    TL_EACH_ROW (
+        row, t->records->db,
         "SELECT count(DISTINCT address) AS recipients, cause, min(remedy) AS remedy FROM "
         "message_failure f WHERE ours = 1 AND spent = 0 AND day >= ? AND way NOT IN (SELECT way "
         "FROM channel_hold WHERE since_s <> 0) AND NOT EXISTS (SELECT 1 FROM message m WHERE "
         "m.address = f.address AND m.way = f.way AND m.day > f.day AND m.state = '" TL_SENT
         "') GROUP BY cause ORDER BY 1 DESC, 2 LIMIT " REASONS_MAX,
-        &since, 1, &(struct tl_db_visitor){add_refusals, t});
+        &since, 1) {
+        const int64_t count = tl_row_int(row, "recipients");
+
+        add(t, "refused", count,
+            "Messages to %" PRId64
+            " %s failed for a fault on our side, and will be tried again: %.*s; %.*s.",
+            count, count == 1 ? "recipient" : "recipients", (int)tl_row_bytes(row, "cause").len,
+            (const char *)tl_row_bytes(row, "cause").ptr, (int)tl_row_bytes(row, "remedy").len,
+            (const char *)tl_row_bytes(row, "remedy").ptr);
+    }
 }
 
 /* tracking, count, day, how many are outdated */
-static bool add_batch(void *host, const struct tl_db_row *row)
+static void add_batch(struct telling *t, const struct tl_db_row *row)
 {
-    struct telling *t = host;
-    const int64_t count = row->cell[1].number;
-    const int64_t outdated = row->cell[3].number;
+    const int64_t count = tl_row_int(row, "letters");
+    const int64_t outdated = tl_row_int(row, "outdated");
     char name[TL_MESSAGE_TRACKING];
 
-    tl_cell_copy(name, sizeof name, &row->cell[0]);
+    TL_ROW_COPY(name, row, "tracking");
     if (outdated > 0) {
         add(t, "outdated", outdated,
             "Pull %" PRId64 " outdated %s from the batch %s before you mail it.", outdated,
@@ -142,37 +136,27 @@ static bool add_batch(void *host, const struct tl_db_row *row)
     }
     add(t, "letters", count, "The batch %s has %" PRId64 " %s to print and mail%s.", name, count,
         count == 1 ? "letter" : "letters",
-        row->cell[2].number < tl_today() ? ", whose amounts and dates may be outdated" : "");
+        tl_row_int(row, "day") < tl_today() ? ", whose amounts and dates may be outdated" : "");
     tl_json_set_str(t->last, "batch", name);
-    return true;
-}
-
-/* reason, count */
-static bool add_wait(void *host, const struct tl_db_row *row)
-{
-    struct telling *t = host;
-    const int64_t count = row->cell[1].number;
-
-    add(t, t->needs_person ? "skipped" : "waiting", count, "%" PRId64 " %s not sent: %.*s.", count,
-        count == 1 ? "step was" : "steps were", (int)row->cell[0].bytes.len,
-        (const char *)row->cell[0].bytes.ptr);
-    return true;
 }
 
 static void add_waits(struct telling *t)
 {
-    const struct tl_cell cells[] = {tl_cell_int(t->needs_person),
-                                    tl_cell_text(tl_reasons[TL_DELAY_STAFF_CALL].code),
-                                    tl_cell_text(tl_reasons[TL_DELAY_GONE_OUT].code)};
-
     /* The staff's own calls are on the work list.  A message that waits for its result has a row of
      * its own, and a manual export has none. */
-    tl_db_each(t->records->db,
-               "SELECT reason, count(*) AS steps FROM message_wait w WHERE lasting = ? AND"
-               " code <> ? AND (code <> ? OR NOT EXISTS (SELECT 1 FROM message_case c JOIN"
-               " message m ON m.id = c.message WHERE c.case_id = w.case_id AND m.state <>"
-               " m.recorded)) GROUP BY reason ORDER BY 2 DESC, 1 LIMIT " REASONS_MAX,
-               cells, 3, &(struct tl_db_visitor){add_wait, t});
+    TL_EACH_ROW (row, t->records->db,
+                 "SELECT reason, count(*) AS steps FROM message_wait w WHERE lasting = ? AND"
+                 " code <> ? AND (code <> ? OR NOT EXISTS (SELECT 1 FROM message_case c JOIN"
+                 " message m ON m.id = c.message WHERE c.case_id = w.case_id AND m.state <>"
+                 " m.recorded)) GROUP BY reason ORDER BY 2 DESC, 1 LIMIT " REASONS_MAX,
+                 TL_VALUES(t->needs_person, tl_reasons[TL_DELAY_STAFF_CALL].code,
+                           tl_reasons[TL_DELAY_GONE_OUT].code)) {
+        const int64_t count = tl_row_int(row, "steps");
+
+        add(t, t->needs_person ? "skipped" : "waiting", count, "%" PRId64 " %s not sent: %.*s.",
+            count, count == 1 ? "step was" : "steps were", (int)tl_row_bytes(row, "reason").len,
+            (const char *)tl_row_bytes(row, "reason").ptr);
+    }
 }
 
 /* Only counts, because the daily summary goes out by email. */
@@ -234,15 +218,15 @@ static void add_crossed(struct telling *t)
 /* A message that no step asks for has no row in `message_wait`. */
 static void add_own_messages(struct telling *t)
 {
-    const struct tl_cell cells[] = {tl_cell_int(TL_DRAFT_OWN),
-                                    tl_cell_text(tl_reasons[TL_DELAY_WORDS_OLD].code),
-                                    tl_cell_text(tl_reasons[TL_DELAY_UNAPPROVED].code)};
-    const int64_t count = !tl_db_has(t->records->db, "draft")
-                              ? 0
-                              : tl_db_number(t->records->db,
-                                             "SELECT count(*) FROM draft d WHERE d.kind = ? AND "
-                                             "d.code IN (?, ?) AND" TL_DRAFT_PENDING,
-                                             cells, 3, 0);
+    const int64_t count =
+        !tl_db_has(t->records->db, "draft")
+            ? 0
+            : tl_db_number(t->records->db,
+                           "SELECT count(*) FROM draft d WHERE d.kind = ? AND "
+                           "d.code IN (?, ?) AND" TL_DRAFT_PENDING,
+                           TL_VALUES(TL_DRAFT_OWN, tl_reasons[TL_DELAY_WORDS_OLD].code,
+                                     tl_reasons[TL_DELAY_UNAPPROVED].code),
+                           0);
 
     if (count > 0)
         add(t, "outbox", count, "%" PRId64 " %s in the outbox until a person looks again.", count,
@@ -275,7 +259,8 @@ static void add_needs(struct telling *t)
     add_guesses(t);
     add_crossed(t);
     add_own_messages(t);
-    tl_db_each(t->records->db, BATCHES, NULL, 0, &(struct tl_db_visitor){add_batch, t});
+    TL_EACH_ROW (row, t->records->db, BATCHES, NULL, 0)
+        add_batch(t, row);
     add_waits(t);
     t->needs_person = false;
 }
@@ -361,26 +346,13 @@ enum tl_status tl_send_status(struct tl_workspace *ws, struct tl_sink *sink, str
 
 /* ---- for programs ---- */
 
-static bool take_batch(void *batches, const struct tl_db_row *row)
-{
-    struct tl_json *batch = tl_json_object();
-
-    tl_json_set(batch, "batch", tl_json_text(row->cell[0].bytes));
-    tl_json_set_int(batch, "letters", row->cell[1].number);
-    tl_json_set_str(batch, "day", TL_DATE((int32_t)row->cell[2].number));
-    tl_json_set_int(batch, "outdated", row->cell[3].number);
-    tl_json_add(batches, batch);
-    return true;
-}
-
 static void note_file(struct tl_records *records, const struct tl_json *row)
 {
     struct tl_json *batch = tl_json_keep(row);
-    const struct tl_cell name = tl_cell_text(tl_json_chars(tl_json_get(row, "batch")));
 
-    tl_json_set_bool(
-        batch, "has_file",
-        tl_db_number(records->db, "SELECT 1 FROM letter_file WHERE batch = ?", &name, 1, 0) != 0);
+    tl_json_set_bool(batch, "has_file",
+                     tl_db_number(records->db, "SELECT 1 FROM letter_file WHERE batch = ?",
+                                  TL_VALUES(tl_json_chars(tl_json_get(row, "batch"))), 0) != 0);
     tl_json_free(batch);
 }
 
@@ -428,7 +400,15 @@ enum tl_status tl_send_state(struct tl_workspace *ws, struct tl_json **out, stru
     set_named(records, *out, "held", NULL, "held");
     set_faults(records, *out);
     tl_json_set_int(*out, "unclear", tl_db_number(records->db, UNCLEAR, NULL, 0, 0));
-    tl_db_each(records->db, BATCHES, NULL, 0, &(struct tl_db_visitor){take_batch, batches});
+    TL_EACH_ROW (row, records->db, BATCHES, NULL, 0) {
+        struct tl_json *batch = tl_json_object();
+
+        tl_json_set(batch, "batch", tl_json_text(tl_row_bytes(row, "tracking")));
+        tl_json_set_int(batch, "letters", tl_row_int(row, "letters"));
+        tl_json_set_str(batch, "day", TL_DATE((int32_t)tl_row_int(row, "day")));
+        tl_json_set_int(batch, "outdated", tl_row_int(row, "outdated"));
+        tl_json_add(batches, batch);
+    }
     for (size_t i = 0; i < tl_json_count(batches); i++)
         note_file(records, tl_json_at(batches, i));
     tl_json_set(*out, "batches", batches);

@@ -57,10 +57,7 @@ static bool is_listed(struct tl_records *records, const struct tl_addressed *sto
     return tl_db_number(records->db,
                         "SELECT 1 FROM stopped WHERE address >= ? AND address < ? AND way = ? AND"
                         " cause = ? LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_text(stop->address.text),
-                                                 tl_cell_text(end), tl_cell_int(stop->way),
-                                                 tl_cell_int(TL_STOP_OPTED_OUT)},
-                        4, 0) == 1;
+                        TL_VALUES(stop->address.text, end, stop->way, TL_STOP_OPTED_OUT), 0) == 1;
 }
 
 bool tl_stop_link_read(struct tl_workspace *ws, const char *secret, struct tl_recipient *out)

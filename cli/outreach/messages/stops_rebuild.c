@@ -50,23 +50,6 @@ static void stop_debtor(struct rebuilding *r, const struct tl_id *id, uint8_t de
     tl_wipe(&person, sizeof person);
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    struct rebuilding *r = host;
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
-        tl_book_damaged(r->book, "case", row->cell[0].bytes);
-        return false;
-    }
-    *r->facets = (struct tl_facets){0};
-    tl_facets_read(r->facets, c.facets);
-    for (uint8_t i = 0; i < TL_DEBTORS_MAX && r->status == TL_OK; i++)
-        if (r->facets->debtor[i].d.closed != 0)
-            stop_debtor(r, &c.id, i);
-    return r->status == TL_OK;
-}
-
 enum tl_status tl_stops_rebuild(struct tl_workspace *ws, uint64_t *stopped, struct tl_why *why)
 {
     struct rebuilding r = {.ws = ws, .why = why};
@@ -86,10 +69,24 @@ enum tl_status tl_stops_rebuild(struct tl_workspace *ws, uint64_t *stopped, stru
         return r.status;
     r.facets = tl_mem_new(1, sizeof *r.facets);
     tl_given_begin(&given);
-    tl_db_each(r.book->db,
-               "SELECT case_id, record FROM case_now WHERE party = 1 AND record IS NOT NULL AND"
-               " case_id IN (SELECT case_id FROM leaf WHERE type = 'OPT_OUT')",
-               NULL, 0, &(struct tl_db_visitor){take_case, &r});
+    TL_EACH_ROW (row, r.book->db,
+                 "SELECT case_id, record FROM case_now WHERE party = 1 AND record IS NOT NULL AND"
+                 " case_id IN (SELECT case_id FROM leaf WHERE type = 'OPT_OUT')",
+                 NULL, 0) {
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+            tl_book_damaged(r.book, "case", tl_row_bytes(row, "case_id"));
+            break;
+        }
+        *r.facets = (struct tl_facets){0};
+        tl_facets_read(r.facets, c.facets);
+        for (uint8_t i = 0; i < TL_DEBTORS_MAX && r.status == TL_OK; i++)
+            if (r.facets->debtor[i].d.closed != 0)
+                stop_debtor(&r, &c.id, i);
+        if (r.status != TL_OK)
+            break;
+    }
     tl_mem_free(r.facets);
     *stopped = r.stopped;
     if (r.status == TL_OK)

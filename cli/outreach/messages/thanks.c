@@ -72,49 +72,45 @@ static struct tl_alias payer_of(struct tl_records *records, const struct tl_id *
 }
 
 /* case_id, paid_day, currency, whether it is news */
-static bool take_payment(void *host, const struct tl_db_row *row)
+static void take_payment(struct collecting *c, const struct tl_db_row *row)
 {
-    struct collecting *c = host;
     struct tl_json *parts;
     struct tl_json *part;
     struct tl_alias payer = {""};
     struct tl_id id;
 
-    if (tl_cell_to_case(&id, &row->cell[0]))
-        payer = payer_of(c->p->records, &id, row->cell[2].number);
+    if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
+        payer = payer_of(c->p->records, &id, tl_row_int(row, "currency"));
     if (payer.text[0] == '\0')
-        return true;
+        return;
     part = tl_json_object();
-    tl_json_set(part, "case", tl_json_text(row->cell[0].bytes));
-    tl_json_set_int(part, "day", row->cell[1].number);
-    tl_json_set_bool(part, "news", row->cell[3].number != 0);
+    tl_json_set(part, "case", tl_json_text(tl_row_bytes(row, "case_id")));
+    tl_json_set_int(part, "day", tl_row_int(row, "paid_day"));
+    tl_json_set_bool(part, "news", tl_row_int(row, "news") != 0);
     parts = tl_json_keep(tl_json_get(c->payers, payer.text));
     if (parts == NULL)
         parts = tl_json_array();
     tl_json_add(parts, part);
     tl_json_set(c->payers, payer.text, parts);
-    return true;
 }
 
 /* A payment is no news if it is older than the debt's first record, as in an import of history.
  * Nor is it if the customer had one on that day already: then it was moved or entered again. */
 static void find_payments(struct collecting *c, struct tl_casebook *book, int64_t from)
 {
-    const struct tl_cell cells[] = {tl_cell_int(from), tl_cell_int(from),
-                                    tl_cell_int((int64_t)book->next),
-                                    tl_cell_int(tl_today() - FRESH_DAYS)};
-
-    tl_db_each(book->db,
-               "SELECT y.case_id, y.paid_day, c.currency, CASE WHEN y.paid_on >= (SELECT"
-               " substr(min(l.recorded), 1, 10) FROM leaf l WHERE l.case_id = y.case_id) AND NOT"
-               " EXISTS (SELECT 1 FROM payment e WHERE e.case_id IN (SELECT y.case_id UNION SELECT"
-               " o.case_id FROM name n JOIN name o ON o.customer = n.customer WHERE n.case_id ="
-               " y.case_id) AND e.paid_day = y.paid_day AND e.amount_minor > 0 AND e.leaf < ?) THEN"
-               " 1 ELSE 0 END AS news FROM payment y CROSS JOIN case_now c CROSS JOIN progress p"
-               " WHERE y.leaf >= ? AND y.leaf < ? AND y.paid_day >= ? AND y.amount_minor > 0 AND"
-               " c.case_id = y.case_id AND c.party <> 0 AND c.holder = p.member AND" WITHOUT_RECEIPT
-               " ORDER BY y.leaf",
-               cells, 4, &(struct tl_db_visitor){take_payment, c});
+    TL_EACH_ROW (
+        row, book->db,
+        "SELECT y.case_id, y.paid_day, c.currency, CASE WHEN y.paid_on >= (SELECT"
+        " substr(min(l.recorded), 1, 10) FROM leaf l WHERE l.case_id = y.case_id) AND NOT"
+        " EXISTS (SELECT 1 FROM payment e WHERE e.case_id IN (SELECT y.case_id UNION SELECT"
+        " o.case_id FROM name n JOIN name o ON o.customer = n.customer WHERE n.case_id ="
+        " y.case_id) AND e.paid_day = y.paid_day AND e.amount_minor > 0 AND e.leaf < ?) THEN"
+        " 1 ELSE 0 END AS news FROM payment y CROSS JOIN case_now c CROSS JOIN progress p"
+        " WHERE y.leaf >= ? AND y.leaf < ? AND y.paid_day >= ? AND y.amount_minor > 0 AND"
+        " c.case_id = y.case_id AND c.party <> 0 AND c.holder = p.member AND" WITHOUT_RECEIPT
+        " ORDER BY y.leaf",
+        TL_VALUES(from, from, (int64_t)book->next, tl_today() - FRESH_DAYS))
+        take_payment(c, row);
 }
 
 static uint32_t bit_of(const struct tl_json *part)
@@ -239,9 +235,9 @@ enum tl_status tl_thanks_collect(struct tl_pass *p, struct tl_why *why)
 /* Thanks that wait for anything else, such as approval, keep nothing back. */
 void tl_thanks_note_coming(struct tl_pass *p)
 {
-    const struct tl_cell paused = tl_cell_text(tl_reasons[TL_DELAY_THANKS_PAUSED].code);
     struct tl_stored_drafts all =
-        tl_drafts_read(p->records, TL_DRAFT_SELECT "d.code = ? AND" TL_DRAFT_PENDING, &paused, 1);
+        tl_drafts_read(p->records, TL_DRAFT_SELECT "d.code = ? AND" TL_DRAFT_PENDING,
+                       TL_VALUES(tl_reasons[TL_DELAY_THANKS_PAUSED].code));
 
     for (size_t i = 0; i < all.count; i++) {
         if (p->thanking == NULL)
@@ -289,8 +285,7 @@ static void put_paid_first(struct tl_thanked *all, struct tl_casebook *book)
         const struct tl_thanked_part part = all->part[i];
 
         if (tl_db_number(book->db, "SELECT owed_minor FROM case_now WHERE case_id = ?",
-                         (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&part.case_id))}, 1,
-                         0) > 0)
+                         TL_VALUES(TL_ID_TEXT(&part.case_id)), 0) > 0)
             continue;
         all->part[i] = all->part[0];
         all->part[0] = part;

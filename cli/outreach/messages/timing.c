@@ -156,22 +156,6 @@ static bool take_customers(void *host, const struct tl_db_row *row)
     "SELECT m.id, m.day, m.step, (SELECT count(*) FROM message_mark k WHERE k.case_id = m.case_id" \
     " AND k.message = m.id AND k.billed <> 0) AS billed"
 
-struct linked {
-    struct tl_db *records;
-    struct tl_cell cells[3]; /* the case, the first day and the debtor */
-    const struct tl_db_visitor *visitor;
-};
-
-static bool take_linked(void *host, const struct tl_db_row *row)
-{
-    struct linked *l = host;
-
-    l->cells[0] = row->cell[0];
-    tl_db_few(l->records, OF_CUSTOMER NAMING " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
-              l->cells, 3, l->visitor);
-    return true;
-}
-
 static bool has_new_customer(const struct tl_outgoing_row *row, size_t at)
 {
     const char *customer = row->told[at].due.customer;
@@ -190,21 +174,26 @@ static void count_customers(const struct tl_pass *p, struct week *week,
     const struct tl_db_visitor visitor = {take_customers, week};
     const struct tl_cell since = tl_cell_int(p->day - TL_RECENT_DAYS + 1);
     const size_t debts = row->of_jobs ? row->tolds : week->billed || tl_links_any(p->records);
-    struct linked l = {p->records->db, {since, since, tl_cell_int(message->debtor)}, &visitor};
+    struct tl_cell cells[3] = {
+        since, since, tl_cell_int(message->debtor)}; /* the case, the first day and the debtor */
 
     tl_db_few(p->records->db,
               OF_CUSTOMER " FROM message m WHERE m.customer = ? AND m.day >= ? AND" TL_COUNTS,
-              (const struct tl_cell[]){tl_cell_text(message->customer.text), since}, 2, &visitor);
+              TL_VALUES(message->customer.text, since), &visitor);
     for (size_t i = 0; i < debts; i++)
         if (has_new_customer(row, i))
-            tl_db_few(p->ws->book.db,
-                      "SELECT o.case_id FROM name n JOIN name o ON o.customer = n.customer JOIN "
-                      "case_now a ON"
-                      " a.case_id = n.case_id JOIN case_now b ON b.case_id = o.case_id WHERE "
-                      "n.case_id = ?"
-                      " AND a.owner = b.owner",
-                      (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id))},
-                      1, &(struct tl_db_visitor){take_linked, &l});
+            TL_FEW_ROWS (found, p->ws->book.db,
+                         "SELECT o.case_id FROM name n JOIN name o ON o.customer = n.customer JOIN "
+                         "case_now a ON"
+                         " a.case_id = n.case_id JOIN case_now b ON b.case_id = o.case_id WHERE "
+                         "n.case_id = ?"
+                         " AND a.owner = b.owner",
+                         TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id))) {
+                cells[0] = *tl_row_cell(found, "case_id");
+                tl_db_few(p->records->db,
+                          OF_CUSTOMER NAMING " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
+                          cells, 3, &visitor);
+            }
 }
 
 /* A message is stored under one customer number, though it may name the debts of several.  So the
@@ -226,17 +215,13 @@ static struct week week_of(const struct tl_pass *p, const struct tl_outgoing_row
         "NOT"
         " EXISTS (SELECT 1 FROM message_mark k WHERE k.case_id = m.case_id AND k.message = m.id AND"
         " k.owner <> ?)) AND" TL_COUNTS,
-        (const struct tl_cell[]){tl_cell_text(message->person.text), since,
-                                 tl_cell_int(row->told[0].due.business),
-                                 tl_cell_int(row->told[0].due.owner)},
-        4, &visitor);
+        TL_VALUES(message->person.text, since, row->told[0].due.business, row->told[0].due.owner),
+        &visitor);
     for (size_t i = 0; i < row->tolds; i++)
-        tl_db_few(p->records->db,
-                  "SELECT m.id, m.day, m.step" NAMING
-                  " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id)),
-                                           since, tl_cell_int(message->debtor)},
-                  3, &visitor);
+        tl_db_few(
+            p->records->db,
+            "SELECT m.id, m.day, m.step" NAMING " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
+            TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), since, message->debtor), &visitor);
     count_customers(p, &week, message, row);
     tl_by_person_each(p->records, &row->told[0], (int32_t)since.number,
                       row->told[0].due.business ? &(struct tl_db_visitor){take_aside, &week}
@@ -357,12 +342,10 @@ struct tl_delay tl_timing_caps_after(const struct tl_pass *p, const struct tl_ou
 struct tl_delay tl_timing_follow_up(const struct tl_outgoing *o, const struct tl_outgoing_row *row)
 {
     for (size_t i = 0; i < row->tolds && row->told[0].due.kind != TL_DUE_NOTICE; i++) {
-        const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(&row->told[i].due.case_id));
-
         if (tl_db_number(
                 o->book->db,
-                "SELECT 1 FROM next_step WHERE case_id = ? AND says_paid_until IS NOT NULL", &debt,
-                1, 0) != 0)
+                "SELECT 1 FROM next_step WHERE case_id = ? AND says_paid_until IS NOT NULL",
+                TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id)), 0) != 0)
             return (struct tl_delay){
                 .reason = "the customer says that a debt is paid, and your staff have yet to call"};
     }
@@ -372,12 +355,10 @@ struct tl_delay tl_timing_follow_up(const struct tl_outgoing *o, const struct tl
 int64_t tl_timing_best(const struct tl_pass *p, const struct tl_due *due,
                        const struct tl_journal_row *message, int64_t now_s)
 {
-    const struct tl_cell cells[] = {tl_cell_text(message->customer.text),
-                                    tl_cell_int(TL_INBOUND_REPLY), tl_cell_int(TL_WAY_SCRUB)};
     const int64_t replied_s =
         tl_db_number(p->records->db,
                      "SELECT max(time_s) FROM inbound WHERE customer = ? AND kind = ? AND way <> ?",
-                     cells, 3, 0);
+                     TL_VALUES(message->customer.text, TL_INBOUND_REPLY, TL_WAY_SCRUB), 0);
     const struct tl_moment replied = tl_due_moment(due, replied_s);
     const int64_t last_min = (int64_t)p->rules->to_min - 60;
     const int64_t replied_min =

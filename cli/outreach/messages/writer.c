@@ -29,43 +29,39 @@ struct recalling {
     struct tl_json *words; /* of each message */
 };
 
-static bool take_words(void *host, const struct tl_db_row *row)
+static void take_words(const struct recalling *r, const struct tl_db_row *row)
 {
-    const struct recalling *r = host;
     char id[TL_MESSAGE_ID_TEXT];
     struct tl_json *words;
 
-    tl_cell_copy(id, sizeof id, &row->cell[0]);
-    words = tl_sealed_open(r->records, id, &row->cell[1]);
+    TL_ROW_COPY(id, row, "id");
+    words = tl_sealed_open(r->records, id, tl_row_cell(row, "sealed"));
     if (words != NULL)
         tl_json_add(r->words, words);
-    return true;
 }
 
 static struct tl_json *words_of(struct tl_records *records, const char *id)
 {
     struct recalling r = {records, tl_json_array()};
 
-    tl_db_few(records->db, "SELECT id, sealed FROM message WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(id)}, 1,
-              &(struct tl_db_visitor){take_words, &r});
+    TL_FEW_ROWS (row, records->db, "SELECT id, sealed FROM message WHERE id = ?", TL_VALUES(id))
+        take_words(&r, row);
     return r.words;
 }
 
 char *tl_our_words(struct tl_records *records, const struct tl_journal_row *message)
 {
-    const struct tl_cell cells[] = {tl_cell_text(message->customer.text), tl_cell_text(message->id),
-                                    tl_cell_int(TL_WAY_EMAIL)};
     struct recalling r = {records, words_of(records, message->id)};
     char *all = NULL;
     size_t len = 0;
     size_t cap = 0;
 
     if (tl_json_count(r.words) > 0)
-        tl_db_few(records->db,
-                  "SELECT id, sealed FROM message WHERE customer = ? AND id <> ? AND way = ?"
-                  " ORDER BY day DESC, time_s DESC LIMIT " THREAD_MAX,
-                  cells, 3, &(struct tl_db_visitor){take_words, &r});
+        TL_FEW_ROWS (row, records->db,
+                     "SELECT id, sealed FROM message WHERE customer = ? AND id <> ? AND way = ?"
+                     " ORDER BY day DESC, time_s DESC LIMIT " THREAD_MAX,
+                     TL_VALUES(message->customer.text, message->id, TL_WAY_EMAIL))
+            take_words(&r, row);
     for (size_t i = 0; i < tl_json_count(r.words); i++) {
         const char *subject = tl_json_get_str(tl_json_at(r.words, i), "subject");
         const char *text = tl_json_get_str(tl_json_at(r.words, i), "text");
@@ -199,18 +195,6 @@ static bool find_reference(const char *text, char out[TL_PAY_REFERENCE_DIGITS + 
     return false;
 }
 
-static bool take_referenced(void *host, const struct tl_db_row *row)
-{
-    struct quoting *q = host;
-    char digits[TL_PAY_REFERENCE_DIGITS + 1u];
-    struct tl_id id;
-
-    if (!tl_cell_to_case(&id, &row->cell[0]))
-        return true;
-    tl_pay_reference_digits(digits, &id);
-    return strcmp(digits, q->reference) != 0 || !add_debt(&q->debts, &id);
-}
-
 /* All customers get much the same words, and a postcode may equal another's number.  So the one
  * whose words match best counts. */
 bool tl_message_by_quote(struct tl_records *records, const char *text, struct tl_journal_row *out)
@@ -220,8 +204,16 @@ bool tl_message_by_quote(struct tl_records *records, const char *text, struct tl
     bool found;
 
     if (find_reference(text, q.reference))
-        tl_db_each(records->db, "SELECT DISTINCT case_id FROM message_case", NULL, 0,
-                   &(struct tl_db_visitor){take_referenced, &q});
+        TL_EACH_ROW (row, records->db, "SELECT DISTINCT case_id FROM message_case", NULL, 0) {
+            char digits[TL_PAY_REFERENCE_DIGITS + 1u];
+            struct tl_id id;
+
+            if (!tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
+                continue;
+            tl_pay_reference_digits(digits, &id);
+            if (!(strcmp(digits, q.reference) != 0 || !add_debt(&q.debts, &id)))
+                break;
+        }
     /* A reference has check digits, and is no coincidence. */
     found = q.debts.count > 0 && tl_last_message_of(records, &q.debts.item[0], out);
     if (!found)
@@ -345,15 +337,6 @@ void tl_debts_named(struct tl_records *records, const struct tl_inbound *in,
 
 /* ---- addresses ---- */
 
-static bool take_indexed(void *host, const struct tl_db_row *row)
-{
-    struct tl_id id;
-
-    if (tl_cell_to_case(&id, &row->cell[0]))
-        (void)add_debt(host, &id);
-    return true;
-}
-
 void tl_debts_of_address(struct tl_records *records, const char *address,
                          struct tl_writers_debts *debts)
 {
@@ -365,10 +348,14 @@ void tl_debts_of_address(struct tl_records *records, const char *address,
     tl_terms_of_query(&terms, address);
     if (terms.count == 1 && terms.term[0].kind == TL_TERM_EMAIL) {
         tl_term_hash(term, records, &terms.term[0]);
-        tl_db_each(records->db,
-                   "SELECT case_id FROM search_term WHERE term = ? ORDER BY case_id LIMIT 1000",
-                   (const struct tl_cell[]){tl_cell_text(term)}, 1,
-                   &(struct tl_db_visitor){take_indexed, debts});
+        TL_EACH_ROW (row, records->db,
+                     "SELECT case_id FROM search_term WHERE term = ? ORDER BY case_id LIMIT 1000",
+                     TL_VALUES(term)) {
+            struct tl_id id;
+
+            if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
+                (void)add_debt(debts, &id);
+        }
     }
     tl_wipe(&terms, sizeof terms);
 }

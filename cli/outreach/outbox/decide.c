@@ -63,7 +63,7 @@ static void wake_steps(struct tl_records *records, const struct tl_outbox_item *
 {
     for (size_t i = 0; i < item->steps; i++)
         tl_db_put(records->db, "UPDATE message_wait SET stamp = -1 WHERE case_id = ?",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&item->step[i].case_id))}, 1);
+                  TL_VALUES(TL_ID_TEXT(&item->step[i].case_id)));
 }
 
 bool tl_outbox_keep(struct tl_workspace *ws, struct tl_outbox_item *item)
@@ -306,17 +306,6 @@ static void add_skipped(struct tl_workspace *ws, struct tl_json *rows,
     tl_json_add(rows, row);
 }
 
-/* step, due_on */
-static bool take_next(void *host, const struct tl_db_row *row)
-{
-    struct tl_step_name *step = host;
-
-    if (!tl_name_find(&tl_action_kind_names, row->cell[0].bytes, &step->kind) ||
-        (SKIPPABLE >> step->kind & 1u) == 0 || !tl_date_parse(row->cell[1].bytes, &step->on))
-        step->on = TL_DATE_NONE;
-    return false;
-}
-
 static enum tl_status skip_next(struct tl_workspace *ws, struct tl_casebook *book,
                                 const struct tl_id *id, struct tl_json *rows, struct tl_why *why)
 {
@@ -325,11 +314,15 @@ static enum tl_status skip_next(struct tl_workspace *ws, struct tl_casebook *boo
         .judged.draft = {.kind = TL_DRAFT_SKIP, .case_id = *id}, .step = &step, .steps = 1};
     enum tl_status status;
 
-    tl_db_few(book->db,
-              "SELECT x.step, x.due_on FROM next_step x JOIN case_now c ON c.case_id = x.case_id"
-              " CROSS JOIN progress p WHERE x.case_id = ? AND c.holder = p.member",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1,
-              &(struct tl_db_visitor){take_next, &step});
+    TL_FIRST_ROW (
+        row, book->db,
+        "SELECT x.step, x.due_on FROM next_step x JOIN case_now c ON c.case_id = x.case_id"
+        " CROSS JOIN progress p WHERE x.case_id = ? AND c.holder = p.member",
+        TL_VALUES(TL_ID_TEXT(id)))
+        if (!tl_name_find(&tl_action_kind_names, tl_row_bytes(row, "step"), &step.kind) ||
+            (SKIPPABLE >> step.kind & 1u) == 0 ||
+            !tl_date_parse(tl_row_bytes(row, "due_on"), &step.on))
+            step.on = TL_DATE_NONE;
     if (step.on == TL_DATE_NONE)
         return tl_why_set(why, TL_ERR_REFUSED, "no reminder, demand, offer or call is next");
     tl_outbox_new_id(&item.judged.draft, &ws->records, NULL);

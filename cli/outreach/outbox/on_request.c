@@ -31,39 +31,27 @@ static enum tl_status check(const struct tl_own_message *asked, struct tl_why *w
     return TL_OK;
 }
 
-struct copying {
-    struct tl_records *records;
-    struct tl_json *body;
-};
-
-/* id, sealed, day */
-static bool take_notice(void *host, const struct tl_db_row *row)
-{
-    const struct copying *c = host;
-    char id[TL_MESSAGE_ID_TEXT];
-    char day[11];
-    struct tl_json *words;
-
-    tl_cell_copy(id, sizeof id, &row->cell[0]);
-    tl_date_text(day, (int32_t)row->cell[2].number);
-    words = tl_sealed_open(c->records, id, &row->cell[1]);
-    tl_json_set(c->body, "copy", tl_json_keep(tl_json_get(words, "text")));
-    tl_json_set_str(c->body, "copy_on", day);
-    tl_json_free(words);
-    return false;
-}
-
 /* A notice that is written again would have other amounts, and promise a new period. */
 static enum tl_status copy_notice(struct tl_records *records, uint32_t debtor,
                                   struct tl_stored_draft *draft, struct tl_why *why)
 {
-    tl_db_few(
-        records->db,
+    TL_FIRST_ROW (
+        row, records->db,
         "SELECT m.id, m.sealed, m.day FROM message_case c CROSS JOIN message m WHERE"
         " c.case_id = ? AND m.id = c.message AND m.debtor = ? AND m.step = 'validation' AND"
         " m.state = '" TL_SENT "' ORDER BY m.time_s DESC LIMIT 1",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&draft->case_id)), tl_cell_int(debtor)}, 2,
-        &(struct tl_db_visitor){take_notice, &(struct copying){records, draft->body}});
+        TL_VALUES(TL_ID_TEXT(&draft->case_id), debtor)) {
+        char id[TL_MESSAGE_ID_TEXT];
+        char day[11];
+        struct tl_json *words;
+
+        TL_ROW_COPY(id, row, "id");
+        tl_date_text(day, (int32_t)tl_row_int(row, "day"));
+        words = tl_sealed_open(records, id, tl_row_cell(row, "sealed"));
+        tl_json_set(draft->body, "copy", tl_json_keep(tl_json_get(words, "text")));
+        tl_json_set_str(draft->body, "copy_on", day);
+        tl_json_free(words);
+    }
     if (tl_db_status(records->db, NULL) != TL_OK || tl_json_get(draft->body, "copy") != NULL)
         return tl_db_status(records->db, why);
     return tl_why_field(why, TL_ERR_REFUSED, "letter",
@@ -90,13 +78,12 @@ enum tl_status tl_outbox_on_request(struct tl_workspace *ws, const struct tl_own
 
 static struct tl_json *row_of(struct tl_db *db, const struct tl_stored_draft *draft)
 {
-    const struct tl_cell message = tl_cell_text(draft->message);
     struct tl_json *row = tl_json_object();
 
     tl_json_set(row, "case", tl_json_hex(tl_bytes(draft->case_id.b, TL_ID_BYTES)));
-    tl_json_set_int(
-        row, "place",
-        tl_db_number(db, "SELECT min(place) FROM letter_debt WHERE message = ?", &message, 1, 0));
+    tl_json_set_int(row, "place",
+                    tl_db_number(db, "SELECT min(place) FROM letter_debt WHERE message = ?",
+                                 TL_VALUES(draft->message), 0));
     tl_json_set(row, "documents", tl_json_keep(tl_json_get(draft->body, "documents")));
     return row;
 }
@@ -104,7 +91,6 @@ static struct tl_json *row_of(struct tl_db *db, const struct tl_stored_draft *dr
 enum tl_status tl_outbox_enclosures(struct tl_workspace *ws, const char *batch,
                                     struct tl_json **out, struct tl_why *why)
 {
-    const struct tl_cell name = tl_cell_text(batch);
     struct tl_stored_drafts all;
     struct tl_records *records;
     struct tl_given given;
@@ -117,7 +103,7 @@ enum tl_status tl_outbox_enclosures(struct tl_workspace *ws, const char *batch,
                          "d.message IN (SELECT id FROM message WHERE tracking <> '' AND"
                          " tracking = ? AND step = '" TL_STEP_VERIFICATION
                          "' AND state = '" TL_PRINTED "') ORDER BY d.changed_s, d.id",
-                         &name, 1);
+                         TL_VALUES(batch));
     *out = tl_json_array();
     for (size_t i = 0; i < all.count; i++)
         tl_json_add(*out, row_of(records->db, &all.item[i]));

@@ -259,25 +259,21 @@ static enum tl_status list_own(struct survey *s, struct tl_pass *p, struct tl_wh
 
 /* ---- the days ahead ---- */
 
-static bool take_policy(void *host, const struct tl_db_row *row)
-{
-    struct tl_case *any = host;
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[0].bytes) == TL_OK)
-        *any = (struct tl_case){.currency = c.currency, .policy = c.policy};
-    return false;
-}
-
 /* Any open debt's policy has the holidays. */
 static void find_calendar(struct tl_pass *p, struct tl_casebook *book)
 {
     struct tl_case any = {.currency = 0};
 
-    tl_db_few(book->db,
-              "SELECT c.record FROM next_step x CROSS JOIN case_now c WHERE c.case_id = x.case_id "
-              "AND c.party <> 0 LIMIT 1",
-              NULL, 0, &(struct tl_db_visitor){take_policy, &any});
+    TL_FIRST_ROW (
+        row, book->db,
+        "SELECT c.record FROM next_step x CROSS JOIN case_now c WHERE c.case_id = x.case_id "
+        "AND c.party <> 0 LIMIT 1",
+        NULL, 0) {
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) == TL_OK)
+            any = (struct tl_case){.currency = c.currency, .policy = c.policy};
+    }
     p->calendar = any.currency != 0 ? tl_book_policy_fetch(book, &any.policy) : NULL;
 }
 
@@ -492,10 +488,9 @@ enum tl_status tl_outbox_survey(struct tl_workspace *ws, struct tl_rehearsal *r,
 static enum tl_status find_own(struct tl_workspace *ws, struct tl_rehearsal *r, const char *id,
                                struct tl_outbox_item *out, struct tl_why *why)
 {
-    const struct tl_cell cell = tl_cell_text(id);
     struct tl_stored_drafts all = tl_drafts_read(
-        &ws->records, TL_DRAFT_SELECT "d.id = ? AND d.kind IN (1, 2) AND" TL_DRAFT_PENDING, &cell,
-        1);
+        &ws->records, TL_DRAFT_SELECT "d.id = ? AND d.kind IN (1, 2) AND" TL_DRAFT_PENDING,
+        TL_VALUES(id));
     const enum tl_status status = all.count > 0 ? tl_outbox_own(ws, r, &all.item[0], out, why)
                                                 : tl_db_status(ws->records.db, why);
 

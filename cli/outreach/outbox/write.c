@@ -463,9 +463,9 @@ static enum tl_status list_documents(struct tl_workspace *ws, const struct tl_du
 
 static bool has_documents(struct tl_casebook *book, const struct tl_due *due)
 {
-    return tl_db_number(
-               book->db, "SELECT 1 FROM leaf WHERE case_id = ? AND type LIKE 'DOCUMENT%' LIMIT 1",
-               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id))}, 1, 0) != 0;
+    return tl_db_number(book->db,
+                        "SELECT 1 FROM leaf WHERE case_id = ? AND type LIKE 'DOCUMENT%' LIMIT 1",
+                        TL_VALUES(TL_ID_TEXT(&due->case_id)), 0) != 0;
 }
 
 static bool is_ours(struct tl_casebook *book, const struct tl_id *id)
@@ -473,7 +473,7 @@ static bool is_ours(struct tl_casebook *book, const struct tl_id *id)
     return tl_db_number(book->db,
                         "SELECT 1 FROM case_now c CROSS JOIN progress p WHERE c.case_id = ? AND"
                         " c.party <> 0 AND p.member IN (c.owner, c.holder)",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1, 0) != 0;
+                        TL_VALUES(TL_ID_TEXT(id)), 0) != 0;
 }
 
 enum tl_status tl_outbox_documents(struct tl_workspace *ws, const char *case_id,

@@ -86,23 +86,16 @@ static void complain(struct tl_request_run *r)
         a->status = tl_workspace_book(a->ws, &a->book, a->why);
 }
 
-static bool take_leaf(void *host, const struct tl_db_row *row)
-{
-    tl_request_add_leaf(host, (uint64_t)row->cell[0].number);
-    return true;
-}
-
 static void add_leaves(struct tl_request_run *r, size_t debt)
 {
     char like[TL_REQUEST_NAME + 1u];
 
     TL_FORMAT(like, "%s%%", r->name);
-    tl_db_few(r->a.book->db,
-              "SELECT leaf FROM leaf WHERE case_id = ? AND ref LIKE ? AND kind = 'entry' AND"
-              " void = 0 ORDER BY leaf",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&r->a.debt[debt].c.id)),
-                                       tl_cell_text(like)},
-              2, &(struct tl_db_visitor){take_leaf, r->out});
+    TL_FEW_ROWS (row, r->a.book->db,
+                 "SELECT leaf FROM leaf WHERE case_id = ? AND ref LIKE ? AND kind = 'entry' AND"
+                 " void = 0 ORDER BY leaf",
+                 TL_VALUES(TL_ID_TEXT(&r->a.debt[debt].c.id), like))
+        tl_request_add_leaf(r->out, (uint64_t)tl_row_int(row, "leaf"));
 }
 
 /* The contract may have ended an opt-out here already, along with that of another debt. */
@@ -184,25 +177,18 @@ static const uint32_t carries[TL_REQUEST_KINDS] = {
     [TL_REQUEST_CEASE] = TL_CARRIES_CEASE,     [TL_REQUEST_HOURS] = TL_CARRIES_HOURS,
     [TL_REQUEST_CHANNELS] = TL_CARRIES_HOURS /* not at work */};
 
-static bool take_customer(void *host, const struct tl_db_row *row)
-{
-    struct tl_request_run *r = host;
-
-    r->a.status = tl_customer_holds_add(r->a.records, (const char *)row->cell[0].bytes.ptr,
-                                        carries[r->request->kind], r->a.why);
-    return false;
-}
-
 /* The customer number is the first debtor's. */
 static void cover_later_debts(struct tl_request_run *r)
 {
     if (carries[r->request->kind] == 0 || r->request->debtor != 0)
         return;
     for (size_t i = 0; i < r->a.debts && r->a.status == TL_OK; i++)
-        tl_db_few(r->a.book->db,
-                  "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&r->a.debt[i].c.id))}, 1,
-                  &(struct tl_db_visitor){take_customer, r});
+        TL_FIRST_ROW (row, r->a.book->db,
+                      "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL",
+                      TL_VALUES(TL_ID_TEXT(&r->a.debt[i].c.id)))
+            r->a.status =
+                tl_customer_holds_add(r->a.records, (const char *)tl_row_bytes(row, "customer").ptr,
+                                      carries[r->request->kind], r->a.why);
 }
 
 static enum tl_status record(struct tl_request_run *r, struct tl_workspace *ws, struct tl_why *why)

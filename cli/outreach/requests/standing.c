@@ -75,10 +75,7 @@ static bool had_pause(const struct tl_request_run *r, const char *hex)
                r->a.book->db,
                "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'HARDSHIP' AND void = 0 AND"
                " date > ? AND coalesce(ref, '-') <> ?",
-               (const struct tl_cell[]){tl_cell_text(hex),
-                                        tl_cell_text(TL_DATE(r->a.on - PAUSE_AGAIN_DAYS)),
-                                        tl_cell_text(r->name)},
-               3, 0) > 0;
+               TL_VALUES(hex, TL_DATE(r->a.on - PAUSE_AGAIN_DAYS), r->name), 0) > 0;
 }
 
 /* A pause that lets the reminders go on would not be what the debtor is told. */

@@ -140,32 +140,27 @@ struct finding {
     int64_t time_s;
 };
 
-static bool take_known(void *host, const struct tl_db_row *row)
-{
-    struct finding *f = host;
-    const struct tl_bytes leaves = row->cell[7].bytes;
-
-    f->time_s = row->cell[0].number;
-    tl_cell_copy(f->content.text, sizeof f->content.text, &row->cell[1]);
-    *f->out = (struct tl_request_outcome){
-        .result = (enum tl_request_result)row->cell[2].number,
-        .received_on = tl_moment_of(f->time_s, tl_local_offset_min(f->time_s)).date,
-        .answer_by = (int32_t)row->cell[3].number,
-        .until_on = (int32_t)row->cell[4].number,
-        .must_stop = row->cell[5].number != 0,
-        .files = (uint32_t)row->cell[6].number};
-    for (size_t at = 0; at + 8u <= leaves.len; at += 8u)
-        tl_request_add_leaf(f->out, tl_get_u64be(leaves.ptr + at));
-    return false;
-}
-
 static bool find(struct tl_records *records, const char *name, struct finding *f)
 {
-    tl_db_few(records->db,
-              "SELECT time_s, content, result, answer_by, until_on, must_stop, files, leaves FROM"
-              " request WHERE name = ?",
-              (const struct tl_cell[]){tl_cell_text(name)}, 1,
-              &(struct tl_db_visitor){take_known, f});
+    TL_FIRST_ROW (
+        row, records->db,
+        "SELECT time_s, content, result, answer_by, until_on, must_stop, files, leaves FROM"
+        " request WHERE name = ?",
+        TL_VALUES(name)) {
+        const struct tl_bytes leaves = tl_row_bytes(row, "leaves");
+
+        f->time_s = tl_row_int(row, "time_s");
+        TL_ROW_COPY(f->content.text, row, "content");
+        *f->out = (struct tl_request_outcome){
+            .result = (enum tl_request_result)tl_row_int(row, "result"),
+            .received_on = tl_moment_of(f->time_s, tl_local_offset_min(f->time_s)).date,
+            .answer_by = (int32_t)tl_row_int(row, "answer_by"),
+            .until_on = (int32_t)tl_row_int(row, "until_on"),
+            .must_stop = tl_row_int(row, "must_stop") != 0,
+            .files = (uint32_t)tl_row_int(row, "files")};
+        for (size_t at = 0; at + 8u <= leaves.len; at += 8u)
+            tl_request_add_leaf(f->out, tl_get_u64be(leaves.ptr + at));
+    }
     return f->content.text[0] != '\0';
 }
 
@@ -180,8 +175,7 @@ static bool insert(struct tl_records *records, const struct tl_request_run *r,
                                     tl_cell_int(TL_DATE_NONE),     tl_cell_int(TL_DATE_NONE)};
     const bool room =
         tl_db_number(records->db, "SELECT count(*) FROM request WHERE case_id = ? AND time_s > ?",
-                     (const struct tl_cell[]){cells[1], tl_cell_int(time_s - 86400)}, 2,
-                     0) < TL_REQUESTS_A_DAY;
+                     TL_VALUES(cells[1], time_s - 86400), 0) < TL_REQUESTS_A_DAY;
 
     if (room)
         tl_db_put(records->db,
@@ -248,54 +242,40 @@ enum tl_status tl_request_store_outcome(struct tl_records *records, const struct
 
 bool tl_request_claim(struct tl_records *records, const char *name, int64_t now_s)
 {
-    const struct tl_cell cells[] = {tl_cell_int(now_s + CLAIM_S), tl_cell_text(name),
-                                    tl_cell_int(now_s), tl_cell_int(now_s + 2 * CLAIM_S)};
-
     /* A claim that ends much later than a new one would was made before the clock was set back. */
     return tl_db_run(records->db,
                      "UPDATE request SET claimed_until_s = ? WHERE name = ? AND result = 0 AND"
                      " (claimed_until_s <= ? OR claimed_until_s > ?)",
-                     cells, 4) == 1;
+                     TL_VALUES(now_s + CLAIM_S, name, now_s, now_s + 2 * CLAIM_S)) == 1;
 }
 
 void tl_request_unclaim(struct tl_records *records, const char *name)
 {
     tl_db_reset(records->db);
     (void)tl_db_run(records->db, "UPDATE request SET claimed_until_s = 0 WHERE name = ?",
-                    (const struct tl_cell[]){tl_cell_text(name)}, 1);
-}
-
-struct waiting {
-    struct tl_records *records;
-    struct tl_json *tree;
-};
-
-static bool take_waiting(void *host, const struct tl_db_row *row)
-{
-    struct waiting *w = host;
-    char name[TL_REQUEST_NAME];
-
-    tl_cell_copy(name, sizeof name, &row->cell[0]);
-    w->tree = tl_sealed_open(w->records, name, &row->cell[1]);
-    return false;
+                    TL_VALUES(name));
 }
 
 struct tl_json *tl_request_waiting(struct tl_records *records, struct tl_debtor_request *request)
 {
-    struct waiting w = {.records = records};
+    struct tl_json *tree = NULL;
 
-    tl_db_few(records->db,
-              "SELECT name, sealed FROM request WHERE result = 0 ORDER BY time_s LIMIT 1", NULL, 0,
-              &(struct tl_db_visitor){take_waiting, &w});
-    if (w.tree != NULL)
-        *request = request_in(w.tree);
-    return w.tree;
+    TL_FIRST_ROW (row, records->db,
+                  "SELECT name, sealed FROM request WHERE result = 0 ORDER BY time_s LIMIT 1", NULL,
+                  0) {
+        char name[TL_REQUEST_NAME];
+
+        TL_ROW_COPY(name, row, "name");
+        tree = tl_sealed_open(records, name, tl_row_cell(row, "sealed"));
+    }
+    if (tree != NULL)
+        *request = request_in(tree);
+    return tree;
 }
 
 static uint32_t sum_of(struct tl_records *records, const char *sql, const char *case_hex)
 {
-    return (uint32_t)tl_db_number(records->db, sql,
-                                  (const struct tl_cell[]){tl_cell_text(case_hex)}, 1, 0);
+    return (uint32_t)tl_db_number(records->db, sql, TL_VALUES(case_hex), 0);
 }
 
 uint32_t tl_request_files(struct tl_records *records, const char *case_hex)

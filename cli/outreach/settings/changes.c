@@ -117,21 +117,19 @@ static void signer_take(struct tl_setting_change *change, struct tl_bytes sealed
         change->signer = key;
 }
 
-static bool waiting_take(void *host, const struct tl_db_row *row)
+static void waiting_take(struct waiting *w, const struct tl_db_row *row)
 {
-    struct waiting *w = host;
-    const struct tl_bytes sealed = row->cell[6].bytes;
+    const struct tl_bytes sealed = tl_row_bytes(row, "sealed");
 
-    w->number = row->cell[0].number;
-    w->change = (struct tl_setting_change){.setting = (enum tl_setting)row->cell[1].number,
-                                           .at_s = row->cell[2].number};
-    tl_cell_copy(w->change.reference, TL_CHANGE_TEXT, &row->cell[3]);
-    tl_cell_copy(w->change.subject, TL_CHANGE_TEXT, &row->cell[4]);
-    tl_cell_copy(w->change.what, TL_CHANGE_TEXT, &row->cell[5]);
-    signer_take(&w->change, sealed, row->cell[7].bytes, row->cell[8].bytes);
+    w->number = tl_row_int(row, "number");
+    w->change = (struct tl_setting_change){.setting = (enum tl_setting)tl_row_int(row, "setting"),
+                                           .at_s = tl_row_int(row, "at_s")};
+    tl_cell_copy(w->change.reference, TL_CHANGE_TEXT, tl_row_cell(row, "reference"));
+    tl_cell_copy(w->change.subject, TL_CHANGE_TEXT, tl_row_cell(row, "subject"));
+    tl_cell_copy(w->change.what, TL_CHANGE_TEXT, tl_row_cell(row, "what"));
+    signer_take(&w->change, sealed, tl_row_bytes(row, "signer"), tl_row_bytes(row, "signature"));
     w->sealed = tl_mem_copy(sealed.len > 0 ? (const char *)sealed.ptr : "", sealed.len);
     w->len = sealed.len;
-    return false;
 }
 
 void tl_changes_waiting(struct tl_records *records,
@@ -144,11 +142,12 @@ void tl_changes_waiting(struct tl_records *records,
         struct tl_cell sealed;
 
         w.sealed = NULL;
-        tl_db_few(records->db,
-                  "SELECT number, setting, at_s, reference, subject, what, sealed, signer,"
-                  " signature FROM setting_change WHERE state = 0 AND number > ?"
-                  " ORDER BY number LIMIT 1",
-                  &after, 1, &(struct tl_db_visitor){waiting_take, &w});
+        TL_FIRST_ROW (row, records->db,
+                      "SELECT number, setting, at_s, reference, subject, what, sealed, signer,"
+                      " signature FROM setting_change WHERE state = 0 AND number > ?"
+                      " ORDER BY number LIMIT 1",
+                      &after, 1)
+            waiting_take(&w, row);
         if (w.sealed == NULL)
             return;
         sealed = tl_cell_blob(tl_bytes(w.sealed, w.len));
@@ -190,18 +189,15 @@ enum tl_status tl_change_admit(struct tl_workspace *ws, const struct tl_setting_
 void tl_change_end(struct tl_records *records, const char *reference, bool done,
                    const char *outcome)
 {
-    const struct tl_cell cells[] = {tl_cell_int(done ? DONE : FAILED), tl_cell_text(outcome),
-                                    tl_cell_text(reference)};
-
     (void)tl_db_run(records->db,
                     "UPDATE setting_change SET state = ?, outcome = ?, sealed = NULL"
                     " WHERE reference = ?",
-                    cells, 3);
+                    TL_VALUES(done ? DONE : FAILED, outcome, reference));
 }
 
 #define SHOWN "SELECT name, at_s, what, state, outcome FROM setting_change WHERE "
 
-static bool shown_take(void *rows, const struct tl_db_row *row)
+static void shown_take(struct tl_json *rows, const struct tl_db_row *row)
 {
     struct tl_json *item = tl_json_object();
     const int64_t state = row->cell[3].number;
@@ -213,7 +209,6 @@ static bool shown_take(void *rows, const struct tl_db_row *row)
     if (row->cell[4].bytes.len > 0)
         tl_json_set(item, "outcome", tl_json_text(row->cell[4].bytes));
     tl_json_add(rows, item);
-    return true;
 }
 
 static struct tl_json *shown_one(struct tl_records *records, const char *sql,
@@ -222,7 +217,8 @@ static struct tl_json *shown_one(struct tl_records *records, const char *sql,
     struct tl_json *rows = tl_json_array();
     struct tl_json *first;
 
-    tl_db_few(records->db, sql, cells, count, &(struct tl_db_visitor){shown_take, rows});
+    TL_FEW_ROWS (row, records->db, sql, cells, count)
+        shown_take(rows, row);
     first = tl_json_keep(tl_json_at(rows, 0));
     tl_json_free(rows);
     return first;
@@ -230,9 +226,7 @@ static struct tl_json *shown_one(struct tl_records *records, const char *sql,
 
 struct tl_json *tl_change_find(struct tl_records *records, const char *reference)
 {
-    const struct tl_cell cell = tl_cell_text(reference);
-
-    return shown_one(records, SHOWN "reference = ?", &cell, 1);
+    return shown_one(records, SHOWN "reference = ?", TL_VALUES(reference));
 }
 
 struct tl_json *tl_change_last(struct tl_records *records, enum tl_setting setting,
@@ -249,11 +243,11 @@ struct tl_json *tl_change_last(struct tl_records *records, enum tl_setting setti
 
 struct tl_json *tl_changes_recent(struct tl_records *records)
 {
-    const struct tl_cell cell = tl_cell_int(TL_SETTING_COUNT);
     struct tl_json *rows = tl_json_array();
 
-    tl_db_few(records->db, SHOWN "setting <> ? ORDER BY number DESC LIMIT 50", &cell, 1,
-              &(struct tl_db_visitor){shown_take, rows});
+    TL_FEW_ROWS (row, records->db, SHOWN "setting <> ? ORDER BY number DESC LIMIT 50",
+                 TL_VALUES(TL_SETTING_COUNT))
+        shown_take(rows, row);
     return rows;
 }
 
@@ -261,16 +255,15 @@ static bool copy_take(void *host, const struct tl_db_row *row)
 {
     char ignored[80];
 
-    *(struct tl_json **)host = tl_json_parse(row->cell[0].bytes, ignored, sizeof ignored);
+    *(struct tl_json **)host = tl_json_parse(tl_row_bytes(row, "body"), ignored, sizeof ignored);
     return false;
 }
 
 struct tl_json *tl_settings_copy(struct tl_records *records, const char *name)
 {
-    const struct tl_cell cell = tl_cell_text(name);
     struct tl_json *copy = NULL;
 
-    tl_db_few(records->db, "SELECT body FROM setting_copy WHERE name = ?", &cell, 1,
+    tl_db_few(records->db, "SELECT body FROM setting_copy WHERE name = ?", TL_VALUES(name),
               &(struct tl_db_visitor){copy_take, (void *)&copy});
     return copy;
 }
@@ -278,11 +271,10 @@ struct tl_json *tl_settings_copy(struct tl_records *records, const char *name)
 void tl_settings_copy_keep(struct tl_records *records, const char *name, const struct tl_json *copy)
 {
     char *text = tl_json_dump_sorted(copy);
-    const struct tl_cell cells[] = {tl_cell_text(name), tl_cell_text(text)};
 
     (void)tl_db_run(records->db,
                     "INSERT INTO setting_copy VALUES (?, ?) ON CONFLICT (name) DO UPDATE"
                     " SET body = excluded.body WHERE setting_copy.body <> excluded.body",
-                    cells, 2);
+                    TL_VALUES(name, text));
     tl_mem_free(text);
 }

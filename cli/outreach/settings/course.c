@@ -338,14 +338,14 @@ static void new_count(struct counting *c, size_t step, struct debt *d)
     }
 }
 
-static bool debt_count(void *host, const struct tl_db_row *row)
+static void debt_count(struct counting *c, const struct tl_db_row *row)
 {
-    struct counting *c = host;
-    struct debt d = {.late_days = c->today - row->cell[0].number,
-                     .owed_minor = row->cell[1].number};
+    struct debt d = {.late_days = c->today - tl_row_int(row, "due_day"),
+                     .owed_minor = tl_row_int(row, "owed_minor")};
 
-    if (c->only != NULL && tl_json_get(c->only, (const char *)row->cell[2].bytes.ptr) == NULL)
-        return true;
+    if (c->only != NULL &&
+        tl_json_get(c->only, (const char *)tl_row_bytes(row, "case_id").ptr) == NULL)
+        return;
     c->past_fee += c->fee != NULL && d.late_days > c->fee->days;
     d.past_day = d.late_days > 0 ? 0 : INT64_MIN; /* a late debt gets no early reminder */
     c->open++;
@@ -354,7 +354,6 @@ static bool debt_count(void *host, const struct tl_db_row *row)
         old_count(c, i, &d);
     for (size_t i = 0; i < c->ordered; i++)
         new_count(c, c->order[i], &d);
-    return true;
 }
 
 static struct tl_json *effect_row(const struct counting *c, size_t step)
@@ -390,17 +389,16 @@ void tl_effect_set(struct tl_json *out, struct tl_casebook *book, const char *me
     struct tl_json *rows = tl_json_array();
     char prefix[TL_POLICY_NAME_MAX + 2];
     const int len = snprintf(prefix, sizeof prefix, "%s@", versions[0]->name);
-    const struct tl_cell cells[] = {tl_cell_text(member), tl_cell_int(only == NULL ? len : 0),
-                                    tl_cell_text(only == NULL ? prefix : "")};
 
     for (size_t i = 0; i < STEPS; i++)
         step_add(&c, i, versions);
-    tl_db_each(
-        book->db,
+    TL_EACH_ROW (
+        row, book->db,
         "SELECT due_day, owed_minor, case_id FROM case_now WHERE party <> 0 AND ended = 0 AND"
         " owner = ? AND holder = owner AND due_day IS NOT NULL AND owed_minor > 0 AND"
         " substr(strategy, 1, CAST(? AS INT)) = ?",
-        cells, 3, &(struct tl_db_visitor){debt_count, &c});
+        TL_VALUES(member, only == NULL ? len : 0, only == NULL ? prefix : ""))
+        debt_count(&c, row);
     for (size_t i = 0; i < STEPS; i++)
         if (steps[i][1] != NULL && (c.rule[i][0] != NULL || c.rule[i][1] != NULL))
             tl_json_add(rows, effect_row(&c, i));

@@ -29,12 +29,6 @@ static void set_by_id(struct tl_json *object, struct tl_bytes id, struct tl_json
     tl_json_set(object, key, take);
 }
 
-static bool take_name(void *names, const struct tl_db_row *row)
-{
-    set_by_id(names, row->cell[0].bytes, tl_json_text(row->cell[1].bytes));
-    return true;
-}
-
 struct tl_json *tl_member_names(struct tl_workspace *ws)
 {
     struct tl_json *names = tl_json_object();
@@ -47,8 +41,8 @@ struct tl_json *tl_member_names(struct tl_workspace *ws)
     tl_json_set(names, ws->key.member, tl_json_keep(tl_json_get(letterhead, "name")));
     tl_json_free(letterhead);
     if (tl_db_has(records->db, "member_name"))
-        tl_db_each(records->db, "SELECT member, name FROM member_name", NULL, 0,
-                   &(struct tl_db_visitor){take_name, names});
+        TL_EACH_ROW (row, records->db, "SELECT member, name FROM member_name", NULL, 0)
+            set_by_id(names, tl_row_bytes(row, "member"), tl_json_text(tl_row_bytes(row, "name")));
     return names;
 }
 

@@ -50,7 +50,7 @@ enum tl_status tl_states_keep(const struct tl_states *states, const struct tl_st
         return status;
     tl_db_begin(db);
     tl_db_put(db, "DELETE FROM message_wait WHERE code LIKE '%' || CAST(? AS TEXT) || ':%'",
-              (const struct tl_cell[]){tl_cell_text(tl_reasons[TL_DELAY_STATE_LACKS].code)}, 1);
+              TL_VALUES(tl_reasons[TL_DELAY_STATE_LACKS].code));
     return tl_records_commit(db, why);
 }
 

@@ -52,28 +52,6 @@ struct looking {
 
 /* ---- the reporting database ---- */
 
-static bool take_license(void *licenses, const struct tl_db_row *row)
-{
-    char cause[80];
-    struct tl_json *body = tl_json_parse(row->cell[0].bytes, cause, sizeof cause);
-    struct tl_json *members = tl_json_keep(tl_json_get(licenses, tl_json_get_str(body, "area")));
-
-    members = members != NULL ? members : tl_json_object();
-    tl_json_set(members, tl_json_get_str(body, "member"), tl_json_keep(body));
-    tl_json_set(licenses, tl_json_get_str(body, "area"), members);
-    tl_json_free(body);
-    return true;
-}
-
-static bool take_blocked(void *blocked, const struct tl_db_row *row)
-{
-    char area[TL_AREA_TEXT];
-
-    tl_cell_copy(area, sizeof area, &row->cell[0]);
-    tl_json_set_int(blocked, area, row->cell[1].number);
-    return true;
-}
-
 static enum tl_status read_book(struct tl_workspace *ws, const struct looking *l,
                                 struct tl_why *why)
 {
@@ -82,14 +60,30 @@ static enum tl_status read_book(struct tl_workspace *ws, const struct looking *l
 
     if (status != TL_OK)
         return status;
-    tl_db_each(book->db,
-               "SELECT body FROM leaf WHERE case_id IS NULL AND type = 'LICENCE' AND void = 0"
-               " ORDER BY leaf",
-               NULL, 0, &(struct tl_db_visitor){take_license, l->licenses});
-    tl_db_each(book->db,
-               "SELECT place, count(DISTINCT case_id) AS debts FROM held WHERE state = 'waits' AND"
-               " law <> '' GROUP BY place",
-               NULL, 0, &(struct tl_db_visitor){take_blocked, l->blocked});
+    TL_EACH_ROW (row, book->db,
+                 "SELECT body FROM leaf WHERE case_id IS NULL AND type = 'LICENCE' AND void = 0"
+                 " ORDER BY leaf",
+                 NULL, 0) {
+        char cause[80];
+        struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+        struct tl_json *members =
+            tl_json_keep(tl_json_get(l->licenses, tl_json_get_str(body, "area")));
+
+        members = members != NULL ? members : tl_json_object();
+        tl_json_set(members, tl_json_get_str(body, "member"), tl_json_keep(body));
+        tl_json_set(l->licenses, tl_json_get_str(body, "area"), members);
+        tl_json_free(body);
+    }
+    TL_EACH_ROW (
+        row, book->db,
+        "SELECT place, count(DISTINCT case_id) AS debts FROM held WHERE state = 'waits' AND"
+        " law <> '' GROUP BY place",
+        NULL, 0) {
+        char area[TL_AREA_TEXT];
+
+        TL_ROW_COPY(area, row, "place");
+        tl_json_set_int(l->blocked, area, tl_row_int(row, "debts"));
+    }
     return tl_db_status(book->db, why);
 }
 

@@ -81,12 +81,6 @@ static bool is_law(const struct tl_motion *motion, char about[100])
     return true;
 }
 
-static bool take_day(void *host, const struct tl_db_row *row)
-{
-    tl_json_set(host, "since", tl_json_text(row->cell[0].bytes));
-    return false;
-}
-
 static void add_motion(struct waiting *w, const struct tl_motion *motion, struct tl_policy *policy)
 {
     const char *what = "change of members";
@@ -94,7 +88,6 @@ static void add_motion(struct waiting *w, const struct tl_motion *motion, struct
     char about[100] = "keys, rules or limits: see answer";
     char hex[2u * TL_HASH_BYTES + 1u];
     char text[128];
-    const struct tl_cell leaf = tl_cell_int((int64_t)motion->leaf);
     uint32_t quorum = tl_names(w->client)->quorum;
     struct tl_json *row;
 
@@ -108,8 +101,11 @@ static void add_motion(struct waiting *w, const struct tl_motion *motion, struct
         command = "law approve";
     }
     row = tl_json_object();
-    tl_db_each(w->book->db, "SELECT date FROM leaf WHERE leaf = ?", &leaf, 1,
-               &(struct tl_db_visitor){take_day, row});
+    TL_EACH_ROW (found, w->book->db, "SELECT date FROM leaf WHERE leaf = ?",
+                 TL_VALUES((int64_t)motion->leaf)) {
+        tl_json_set(row, "since", tl_json_text(tl_row_bytes(found, "date")));
+        break;
+    }
     tl_json_set_int(row, "approvals", tl_popcount32(motion->approvals));
     tl_json_set_int(row, "quorum", quorum);
     tl_hex(hex, tl_bytes(motion->hash.b, TL_HASH_BYTES));
@@ -188,7 +184,7 @@ static struct tl_json *add_case(struct waiting *w, const struct about_case *abou
 }
 
 /* due_on, number, customer, case_id, kind, currency, owed, asked */
-static bool take_step(void *host, const struct tl_db_row *row)
+static void take_step(struct waiting *host, const struct tl_db_row *row)
 {
     bool suit = tl_bytes_eq(row->cell[4].bytes, tl_bytes_str("legal_review"));
     const struct about_case about = {suit ? TL_WAITS_SUIT : TL_WAITS_OFFER,
@@ -198,20 +194,19 @@ static bool take_step(void *host, const struct tl_db_row *row)
                                      row->cell[5].number, suit ? 0 : row->cell[6].number};
 
     (void)add_case(host, &about, row->cell);
-    return true;
 }
 
 /* the day of the last offer to sell or buy back, number, customer, case_id, record */
-static bool take_offer(void *host, const struct tl_db_row *row)
+static bool take_offer(struct waiting *w, const struct tl_db_row *row)
 {
-    struct waiting *w = host;
     struct about_case about = {.what = NULL};
-    struct tl_cell cell[] = {row->cell[0], row->cell[1], row->cell[2], row->cell[3]};
+    struct tl_cell cell[] = {*tl_row_cell(row, "since"), *tl_row_cell(row, "number"),
+                             *tl_row_cell(row, "customer"), *tl_row_cell(row, "case_id")};
     char since[11];
     struct tl_case c;
 
-    if (tl_case_decode(&c, row->cell[4].bytes) != TL_OK) {
-        tl_book_damaged(w->book, "case", row->cell[3].bytes);
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+        tl_book_damaged(w->book, "case", tl_row_bytes(row, "case_id"));
         return false;
     }
     about.minor = tl_case_owed(&c, w->book->closed_on);
@@ -278,9 +273,11 @@ static void add_cases(struct waiting *w)
     struct tl_db *db = w->book->db;
 
     tl_waiting_reports_each(w->book, NULL, &(struct tl_waiting_visitor){take_report, w});
-    tl_db_each(db, STEPS("work_today"), NULL, 0, &(struct tl_db_visitor){take_step, w});
-    tl_db_each(db, OFFERS " ORDER BY c.owed_minor DESC, c.case_id", NULL, 0,
-               &(struct tl_db_visitor){take_offer, w});
+    TL_EACH_ROW (row, db, STEPS("work_today"), NULL, 0)
+        take_step(w, row);
+    TL_EACH_ROW (row, db, OFFERS " ORDER BY c.owed_minor DESC, c.case_id", NULL, 0)
+        if (!take_offer(w, row))
+            break;
 }
 
 enum tl_status tl_work_approvals_of(struct tl_casebook *book, const struct tl_id *id,
@@ -295,10 +292,11 @@ enum tl_status tl_work_approvals_of(struct tl_casebook *book, const struct tl_id
         return status;
     TL_CHECK(snprintf(sql, sizeof sql, STEPS("(%s)"), tl_book_work_of_case) < (int)sizeof sql);
     tl_waiting_reports_each(book, id, &(struct tl_waiting_visitor){take_report, &w});
-    tl_db_few(book->db, sql, (const struct tl_cell[]){cell, cell, cell, cell}, 4,
-              &(struct tl_db_visitor){take_step, &w});
-    tl_db_few(book->db, OFFERS " AND c.case_id = ?", &cell, 1,
-              &(struct tl_db_visitor){take_offer, &w});
+    TL_FEW_ROWS (row, book->db, sql, TL_VALUES(cell, cell, cell, cell))
+        take_step(&w, row);
+    TL_FEW_ROWS (row, book->db, OFFERS " AND c.case_id = ?", &cell, 1)
+        if (!take_offer(&w, row))
+            break;
     return tl_db_status(book->db, why);
 }
 

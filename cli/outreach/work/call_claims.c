@@ -66,15 +66,13 @@ enum tl_call_claimed tl_call_claimed(const struct tl_outgoing *o, size_t step,
         tl_callbacks_reserve(o->records, &alias[0], claim->now_s - TL_CALLBACK_RESERVES_S))
         return TL_CALL_CLAIMED;
     for (size_t i = 0; i < count && most != TL_CALL_CLAIMED; i++) {
-        const struct tl_cell cells[] = {
-            tl_cell_int(claim->now_s), tl_cell_text(claim->collector),
-            tl_cell_int(moved_on_s > claim->now_s ? moved_on_s : claim->now_s),
-            tl_cell_text(alias[i].text)};
-        const int64_t found =
-            tl_db_number(o->records->db,
-                         "SELECT max(CASE WHEN until_s > ? THEN 2 WHEN collector = ? AND skip_s > ?"
-                         " THEN 1 ELSE 0 END) FROM call_claim WHERE person = ?",
-                         cells, 4, 0);
+        const int64_t found = tl_db_number(
+            o->records->db,
+            "SELECT max(CASE WHEN until_s > ? THEN 2 WHEN collector = ? AND skip_s > ?"
+            " THEN 1 ELSE 0 END) FROM call_claim WHERE person = ?",
+            TL_VALUES(claim->now_s, claim->collector,
+                      moved_on_s > claim->now_s ? moved_on_s : claim->now_s, alias[i].text),
+            0);
 
         most = found > most ? found : most;
     }
@@ -92,9 +90,6 @@ void tl_call_claim(const struct tl_outgoing *o, size_t step, const struct tl_id 
                   "INSERT INTO call_claim VALUES (?, ?, ?, ?, ?, 0) ON CONFLICT (person, collector)"
                   " DO UPDATE SET case_id = excluded.case_id, ref = excluded.ref,"
                   " until_s = excluded.until_s",
-                  (const struct tl_cell[]){tl_cell_text(alias[i].text),
-                                           tl_cell_text(claim->collector),
-                                           tl_cell_text(TL_ID_TEXT(served)),
-                                           tl_cell_text(claim->ref), tl_cell_int(claim->until_s)},
-                  5);
+                  TL_VALUES(alias[i].text, claim->collector, TL_ID_TEXT(served), claim->ref,
+                            claim->until_s));
 }

@@ -177,8 +177,7 @@ static enum tl_status plan(struct setting *s, const struct tl_callback_request *
         status = tl_workspace_book(s->ws, &book, why);
     if (status != TL_OK)
         return status;
-    if (tl_db_number(book->db, TL_CALLBACK_IS_LIVE,
-                     (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&s->callback.case_id))}, 1,
+    if (tl_db_number(book->db, TL_CALLBACK_IS_LIVE, TL_VALUES(TL_ID_TEXT(&s->callback.case_id)),
                      0) == 0)
         return tl_why_set(why, TL_ERR_REFUSED, "the debt has ended, or another member collects it");
     status = tl_caller_find(s->ws, request->staff, &s->callback.staff, why);

@@ -18,24 +18,24 @@ static bool is_on_staff(struct tl_records *records, int64_t staff)
 {
     return staff != 0 && tl_db_has(records->db, "staff") &&
            tl_db_number(records->db, "SELECT 1 FROM staff WHERE id = ? AND removed_s = 0",
-                        (const struct tl_cell[]){tl_cell_int(staff)}, 1, 0) != 0;
+                        TL_VALUES(staff), 0) != 0;
 }
 
 enum tl_status tl_caller_find(struct tl_workspace *ws, const char *login, int64_t *staff,
                               struct tl_why *why)
 {
-    const struct tl_cell key = tl_cell_blob(tl_bytes(ws->key.pub.b, sizeof ws->key.pub.b));
     struct tl_db *db = ws->records.db;
 
     *staff = 0;
     if (tl_db_has(db, "staff") && login == NULL)
-        *staff = tl_db_number(db, "SELECT id FROM staff WHERE removed_s = 0 AND public_key = ?",
-                              &key, 1, 0);
+        *staff =
+            tl_db_number(db, "SELECT id FROM staff WHERE removed_s = 0 AND public_key = ?",
+                         TL_VALUES(tl_cell_blob(tl_bytes(ws->key.pub.b, sizeof ws->key.pub.b))), 0);
     else if (tl_db_has(db, "staff") && tl_utf8_ok(tl_bytes_str(login)))
         *staff = tl_db_number(
             db,
             "SELECT id FROM staff WHERE removed_s = 0 AND (lower(login) = lower(?) OR seat = ?)",
-            (const struct tl_cell[]){tl_cell_text(login), tl_cell_text(login)}, 2, 0);
+            TL_VALUES(login, login), 0);
     if (tl_db_status(db, NULL) == TL_OK && login != NULL && *staff == 0)
         return tl_why_field(why, TL_ERR_USAGE, "staff", "nobody on the staff has that login");
     return tl_db_status(db, why);
@@ -49,25 +49,20 @@ int64_t tl_caller_in_charge(struct tl_records *records, const struct tl_id *case
     return is_on_staff(records, staff) ? staff : 0;
 }
 
-static bool take_case(void *cases, const struct tl_db_row *row)
-{
-    char hex[TL_ID_TEXT_BYTES];
-
-    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
-    tl_json_set_int(cases, hex, 1);
-    return true;
-}
-
 struct tl_json *tl_caller_cases(struct tl_records *records, int64_t staff)
 {
     struct tl_json *cases = tl_json_object();
 
     if (staff != 0 && tl_db_has(records->db, "customer_debt"))
-        tl_db_each(records->db,
-                   "SELECT d.case_id FROM customer_record r CROSS JOIN customer_debt d WHERE"
-                   " r.staff = ? AND r.staff <> 0 AND d.customer = r.id ORDER BY d.case_id",
-                   (const struct tl_cell[]){tl_cell_int(staff)}, 1,
-                   &(struct tl_db_visitor){take_case, cases});
+        TL_EACH_ROW (row, records->db,
+                     "SELECT d.case_id FROM customer_record r CROSS JOIN customer_debt d WHERE"
+                     " r.staff = ? AND r.staff <> 0 AND d.customer = r.id ORDER BY d.case_id",
+                     TL_VALUES(staff)) {
+            char hex[TL_ID_TEXT_BYTES];
+
+            TL_ROW_COPY(hex, row, "case_id");
+            tl_json_set_int(cases, hex, 1);
+        }
     return cases;
 }
 
@@ -80,10 +75,10 @@ struct tl_stored_callbacks tl_caller_callbacks(struct tl_records *records, struc
 
     for (size_t i = 0; i < all.count; i++) {
         const struct tl_stored_callback *one = &all.item[i];
-        const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&one->case_id));
 
         if ((one->staff == staff || one->at_s < missed_s || !is_on_staff(records, one->staff)) &&
-            tl_db_number(book->db, TL_CALLBACK_IS_LIVE, &id, 1, 0) != 0)
+            tl_db_number(book->db, TL_CALLBACK_IS_LIVE, TL_VALUES(TL_ID_TEXT(&one->case_id)), 0) !=
+                0)
             all.item[kept++] = *one;
     }
     all.count = kept;

@@ -179,12 +179,6 @@ const struct tl_noticed_charge *tl_noticed_charge_on(const struct tl_noticed_cha
 
 /* ---- the debts with a saved card ---- */
 
-static bool take_id(void *host, const struct tl_db_row *row)
-{
-    tl_json_add(host, tl_json_text(row->cell[0].bytes));
-    return true;
-}
-
 typedef void charges_visitor(void *host, const struct tl_id *case_id,
                              const struct tl_noticed_charges *charges);
 
@@ -195,11 +189,13 @@ static void each_debt(struct tl_debiting *d, const struct tl_id *only, charges_v
     const struct tl_cell cell = only != NULL ? tl_cell_text(TL_ID_TEXT(only)) : tl_cell_text(NULL);
 
     if (tl_debiting_ok(d) && tl_db_has(d->db, "card_mandate"))
-        tl_db_each(d->db,
-                   only != NULL
-                       ? "SELECT DISTINCT case_id FROM card_mandate WHERE state = 1 AND case_id = ?"
-                       : "SELECT DISTINCT case_id FROM card_mandate WHERE state = 1",
-                   &cell, only != NULL, &(struct tl_db_visitor){take_id, ids});
+        TL_EACH_ROW (
+            row, d->db,
+            only != NULL
+                ? "SELECT DISTINCT case_id FROM card_mandate WHERE state = 1 AND case_id = ?"
+                : "SELECT DISTINCT case_id FROM card_mandate WHERE state = 1",
+            &cell, only != NULL)
+            tl_json_add(ids, tl_json_text(row->cell[0].bytes));
     for (size_t i = 0; i < tl_json_count(ids); i++) {
         struct tl_noticed_charges charges;
         struct tl_id id;

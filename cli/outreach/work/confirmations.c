@@ -54,16 +54,6 @@ void tl_confirmations_begin(struct tl_records *records, int32_t day)
         tl_sender_set(records, SINCE, day, "");
 }
 
-/* leaf, date, whether it changes a plan, whether it came while the member was a party */
-static bool take_event(void *host, const struct tl_db_row *row)
-{
-    struct event *e = host;
-
-    *e = (struct event){row->cell[0].number, tl_book_date(row->cell[1], TL_DATE_NONE), e->nth + 1u,
-                        row->cell[2].number != 0, row->cell[3].number != 0};
-    return true;
-}
-
 #define EVENTS(CONDITION)                                                                          \
     "SELECT leaf, date, CASE WHEN type IN ('PLAN_CHANGE', 'PLAN_MOVE') THEN 1 ELSE 0 END AS"       \
     " changes, CASE WHEN height IS NULL THEN 0 ELSE 1 END AS seen FROM leaf WHERE case_id = ? AND" \
@@ -74,12 +64,15 @@ static struct event last_of(const struct finding *f, const char *sql)
 {
     struct event e = {.on = TL_DATE_NONE};
 
-    tl_db_few(f->o->book->db, sql, &f->id, 1, &(struct tl_db_visitor){take_event, &e});
+    /* leaf, date, whether it changes a plan, whether it came while the member was a party */
+    TL_FEW_ROWS (row, f->o->book->db, sql, &f->id, 1)
+        e = (struct event){row->cell[0].number, tl_book_date(row->cell[1], TL_DATE_NONE),
+                           e.nth + 1u, row->cell[2].number != 0, row->cell[3].number != 0};
     e.is_ours = e.is_ours && e.on >= f->since_on &&
                 tl_db_number(f->o->book->db,
                              "SELECT count(*) FROM placement l CROSS JOIN progress p WHERE"
                              " l.case_id = ? AND l.ended_leaf > ? AND l.agency <> p.member",
-                             (const struct tl_cell[]){f->id, tl_cell_int(e.leaf)}, 2, 0) == 0;
+                             TL_VALUES(f->id, e.leaf), 0) == 0;
     return e;
 }
 
@@ -94,7 +87,7 @@ static bool may_be_lost(const struct finding *f, const struct tl_due *due)
     return tl_due_is_off_ledger(due) ||
            tl_db_number(f->o->book->db,
                         "SELECT count(*) FROM leaf WHERE case_id = ? AND ref LIKE ?",
-                        (const struct tl_cell[]){f->id, tl_cell_text(prefix)}, 2, 0) > 0;
+                        TL_VALUES(f->id, prefix), 0) > 0;
 }
 
 struct subject {
@@ -263,8 +256,7 @@ static void find_authorization(const struct finding *f)
 static bool has_stage(const struct finding *f, int64_t leaf, const char *pattern)
 {
     return tl_db_number(f->o->book->db, "SELECT count(*) FROM leaf WHERE leaf = ? AND body LIKE ?",
-                        (const struct tl_cell[]){tl_cell_int(leaf), tl_cell_text(pattern)}, 2,
-                        0) > 0;
+                        TL_VALUES(leaf, pattern), 0) > 0;
 }
 
 /* The last payment must have ended the debt, unlike a later credit, and must not be reversed. */
@@ -276,9 +268,7 @@ static bool was_paid_off(const struct finding *f, const struct event *end)
                " leaf l WHERE l.case_id = y.case_id AND l.leaf > ? AND l.void = 0 AND l.type ="
                " 'PAYMENT_REVERSAL') THEN 1 ELSE 0 END FROM payment y WHERE y.case_id = ? ORDER BY"
                " y.leaf DESC LIMIT 1",
-               (const struct tl_cell[]){tl_cell_int(end->on - CLEARING_DAYS),
-                                        tl_cell_int(end->leaf), f->id},
-               3, 0) != 0;
+               TL_VALUES(end->on - CLEARING_DAYS, end->leaf, f->id), 0) != 0;
 }
 
 /* A creditor confirms only the end of an arrangement, and not on top of its thanks. */
@@ -289,13 +279,12 @@ static bool is_expected(const struct finding *f, const struct subject *s)
     return tl_db_number(f->o->book->db,
                         "SELECT count(*) FROM promise WHERE case_id = ? AND kind = 'plan' AND"
                         " outcome = 'kept' AND ended_on >= ?",
-                        (const struct tl_cell[]){f->id, tl_cell_text(TL_DATE(s->event.on))}, 2,
-                        0) > 0 &&
+                        TL_VALUES(f->id, TL_DATE(s->event.on)), 0) > 0 &&
            tl_db_number(f->d.db,
                         "SELECT count(*) FROM message_case c CROSS JOIN message m WHERE c.case_id ="
                         " ? AND m.id = c.message AND m.step = 'thanks' AND m.day >= ? AND m.state ="
                         " 'sent'",
-                        (const struct tl_cell[]){f->id, tl_cell_int(s->event.on)}, 2, 0) == 0;
+                        TL_VALUES(f->id, s->event.on), 0) == 0;
 }
 
 static void find_payoff(const struct finding *f)
@@ -315,13 +304,12 @@ static void find_payoff(const struct finding *f)
 }
 
 /* record, case_id, whether the member collects it */
-static bool take_case(void *host, const struct tl_db_row *row)
+static bool take_case(struct finding *f, const struct tl_db_row *row)
 {
-    struct finding *f = host;
     struct tl_case c;
 
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
-        tl_book_damaged(f->o->book, "case", row->cell[1].bytes);
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+        tl_book_damaged(f->o->book, "case", tl_row_bytes(row, "case_id"));
         return false;
     }
     if (c.debt_class != TL_DEBT_CONSUMER)
@@ -329,11 +317,12 @@ static bool take_case(void *host, const struct tl_db_row *row)
     f->c = &c;
     f->id = tl_cell_case(f->hex, &c.id);
     tl_facets_read(f->facets, c.facets);
-    if (row->cell[2].number == 0)
+    if (tl_row_int(row, "collects") == 0)
         find_payoff(f);
-    if (row->cell[2].number != 0 && (c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT))
+    if (tl_row_int(row, "collects") != 0 &&
+        (c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT))
         find_arrangement(f);
-    if (row->cell[2].number != 0 && f->facets->f.autopay)
+    if (tl_row_int(row, "collects") != 0 && f->facets->f.autopay)
         find_authorization(f);
     f->c = NULL;
     return true;
@@ -356,13 +345,11 @@ static void find_all(struct finding *f)
     char since[11];
 
     tl_date_text(since, f->since_on);
-    tl_db_each(f->o->book->db, CASES CANDIDATES,
-               (const struct tl_cell[]){tl_cell_text(since), tl_cell_text(since),
-                                        tl_cell_int((f->d.roles & COLLECTORS) != 0),
-                                        tl_cell_int(f->since_on - CLEARING_DAYS),
-                                        tl_cell_int(tl_debits_in_use(f->d.db)),
-                                        tl_cell_text(since)},
-               6, &(struct tl_db_visitor){take_case, f});
+    TL_EACH_ROW (row, f->o->book->db, CASES CANDIDATES,
+                 TL_VALUES(since, since, (f->d.roles & COLLECTORS) != 0,
+                           f->since_on - CLEARING_DAYS, tl_debits_in_use(f->d.db), since))
+        if (!take_case(f, row))
+            break;
 }
 
 enum tl_status tl_outgoing_confirmations(struct tl_outgoing *o, const struct tl_id *only,
@@ -382,11 +369,11 @@ enum tl_status tl_outgoing_confirmations(struct tl_outgoing *o, const struct tl_
     if (f.since_on < today - FRESH_DAYS)
         f.since_on = today - FRESH_DAYS;
     f.facets = tl_mem_new(1, sizeof *f.facets);
-    if (only != NULL)
-        tl_db_each(o->book->db, CASES "(?)",
-                   (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(only))}, 1,
-                   &(struct tl_db_visitor){take_case, &f});
-    else
+    if (only != NULL) {
+        TL_EACH_ROW (row, o->book->db, CASES "(?)", TL_VALUES(TL_ID_TEXT(only)))
+            if (!take_case(&f, row))
+                break;
+    } else
         find_all(&f);
     tl_mem_free(f.facets);
     (void)tl_debiting_ok(&f.d);

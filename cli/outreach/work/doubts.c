@@ -40,34 +40,19 @@ struct sharers {
 /* ---- who has the mailbox ---- */
 
 /* owner, customer */
-static bool take_consumer(void *host, const struct tl_db_row *row)
+static void take_consumer(struct sharers *s, const struct tl_db_row *row)
 {
-    struct sharers *s = host;
     struct sharer one = {.case_id = s->found};
     char key[TL_MEMBER_ID_MAX + TL_VAULT_VALUE_MAX + 2u];
 
-    TL_FORMAT(key, "%.*s %.*s", (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr,
-              (int)row->cell[1].bytes.len, (const char *)row->cell[1].bytes.ptr);
+    TL_FORMAT(key, "%.*s %.*s", (int)tl_row_bytes(row, "owner").len,
+              (const char *)tl_row_bytes(row, "owner").ptr, (int)row->cell[1].bytes.len,
+              (const char *)row->cell[1].bytes.ptr);
     one.customer = tl_alias_of(s->doubter->records, "sharer", key);
     for (size_t i = 0; i < s->count; i++)
         if (strcmp(s->at[i].customer.text, one.customer.text) == 0)
-            return false;
+            return;
     s->at[s->count++] = one;
-    return false;
-}
-
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    struct sharers *s = host;
-
-    if (tl_cell_to_case(&s->found, &row->cell[0]))
-        tl_db_few(
-            s->doubter->book->db,
-            "SELECT c.owner, coalesce(n.customer, c.case_id) FROM case_now c LEFT JOIN name n ON"
-            " n.case_id = c.case_id WHERE c.case_id = ? AND c.party <> 0 AND c.undone = 0 AND"
-            " c.debt_class = 'consumer'",
-            &row->cell[0], 1, &(struct tl_db_visitor){take_consumer, s});
-    return s->count < SHARERS_MAX;
 }
 
 /* One debt of each customer. */
@@ -80,10 +65,21 @@ static void find_sharers(struct sharers *s, const char *email)
     tl_terms_of_query(&terms, email);
     if (terms.count > 0 && tl_db_has(records->db, "search_term")) {
         tl_term_hash(term, records, &terms.term[0]);
-        tl_db_each(records->db,
-                   "SELECT case_id FROM search_term WHERE term = ? ORDER BY case_id LIMIT 1000",
-                   (const struct tl_cell[]){tl_cell_text(term)}, 1,
-                   &(struct tl_db_visitor){take_case, s});
+        TL_EACH_ROW (row, records->db,
+                     "SELECT case_id FROM search_term WHERE term = ? ORDER BY case_id LIMIT 1000",
+                     TL_VALUES(term)) {
+            if (tl_cell_to_case(&s->found, tl_row_cell(row, "case_id")))
+                TL_FIRST_ROW (found, s->doubter->book->db,
+                              "SELECT c.owner, coalesce(n.customer, c.case_id) FROM case_now c "
+                              "LEFT JOIN name n ON"
+                              " n.case_id = c.case_id WHERE c.case_id = ? AND c.party <> 0 AND "
+                              "c.undone = 0 AND"
+                              " c.debt_class = 'consumer'",
+                              tl_row_cell(row, "case_id"), 1)
+                    take_consumer(s, found);
+            if (s->count >= SHARERS_MAX)
+                break;
+        }
     }
     tl_wipe(terms.term, terms.count * sizeof terms.term[0]);
 }

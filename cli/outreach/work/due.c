@@ -258,36 +258,23 @@ static void take_next_fee(struct tl_due *due, const struct tl_policy *policy,
     }
 }
 
-struct covering {
-    struct tl_due *due;
-    struct tl_casebook *book;
-    int64_t covered_minor;
-};
-
-static bool take_covered(void *host, const struct tl_db_row *row)
-{
-    const struct covering *covering = host;
-    const struct tl_policy *policy;
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
-        tl_book_damaged(covering->book, "case", row->cell[1].bytes);
-        return false;
-    }
-    c.covered_minor = covering->covered_minor;
-    policy = tl_book_policy_fetch(covering->book, &c.policy);
-    if (policy != NULL)
-        take_next_fee(covering->due, policy, &c, covering->book->closed_on + 1);
-    return false;
-}
-
 void tl_due_cover_fees(struct tl_due *due, struct tl_casebook *book, int64_t covered_minor)
 {
     if (covered_minor > 0)
-        tl_db_few(
-            book->db, "SELECT record, case_id FROM case_now WHERE case_id = ?",
-            (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id))}, 1,
-            &(struct tl_db_visitor){take_covered, &(struct covering){due, book, covered_minor}});
+        TL_FIRST_ROW (row, book->db, "SELECT record, case_id FROM case_now WHERE case_id = ?",
+                      TL_VALUES(TL_ID_TEXT(&due->case_id))) {
+            const struct tl_policy *policy;
+            struct tl_case c;
+
+            if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+                tl_book_damaged(book, "case", tl_row_bytes(row, "case_id"));
+                break;
+            }
+            c.covered_minor = covered_minor;
+            policy = tl_book_policy_fetch(book, &c.policy);
+            if (policy != NULL)
+                take_next_fee(due, policy, &c, book->closed_on + 1);
+        }
 }
 
 static void take_policy(const struct loading *l, struct tl_due *due, const struct tl_case *c)
@@ -404,9 +391,8 @@ static void add_due(struct tl_due_list *list, struct tl_due due, const struct tl
 
 /* leaf, kind, rule, number, customer, case_id, record, came_back; of a step also due_on,
  * balance_minor, demand_days */
-static bool take_due(void *host, const struct tl_db_row *row)
+static bool take_due(struct loading *l, const struct tl_db_row *row)
 {
-    struct loading *l = host;
     struct tl_due due = {.leaf = (uint64_t)row->cell[0].number};
 
     if (due.leaf != 0 && (!tl_name_find(&tl_action_kind_names, row->cell[1].bytes, &due.kind) ||
@@ -447,7 +433,9 @@ static void load_all(struct loading *l, const char *sql, const struct tl_cell *c
 {
     l->facets = tl_mem_new(1, sizeof *l->facets);
     l->closed_on = l->book->closed_on;
-    tl_db_each(l->book->db, sql, cells, count, &(struct tl_db_visitor){take_due, l});
+    TL_EACH_ROW (row, l->book->db, sql, cells, count)
+        if (!take_due(l, row))
+            break;
     tl_mem_free(l->facets);
 }
 
@@ -484,8 +472,7 @@ void tl_due_load_kinds(struct tl_due_list *list, struct tl_casebook *book, enum 
 
     TL_CHECK(snprintf(sql, sizeof sql, STEPS, tl_book_work_of_case) < (int)sizeof sql);
     load_all(&(struct loading){.list = list, .book = book, .kinds = kinds}, sql,
-             (const struct tl_cell[]){tl_cell_text(tl_ways[way].in_book), cell, cell, cell, cell},
-             5);
+             TL_VALUES(tl_ways[way].in_book, cell, cell, cell, cell));
 }
 
 void tl_due_as_if(struct tl_due_list *list, struct tl_casebook *book, const struct tl_id *id,
@@ -507,7 +494,7 @@ void tl_due_add_notice(struct tl_due_list *list, struct tl_casebook *book, const
              " c.record, 0 AS came_back, l.date, c.owed_minor, 0 AS days FROM leaf l CROSS JOIN"
              " case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE l.leaf = ? AND"
              " c.case_id = ?",
-             (const struct tl_cell[]){tl_cell_int((int64_t)leaf), tl_cell_text(TL_ID_TEXT(id))}, 2);
+             TL_VALUES((int64_t)leaf, TL_ID_TEXT(id)));
 }
 
 #define OF_CUSTOMER                                                                                \

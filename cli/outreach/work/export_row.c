@@ -298,34 +298,22 @@ static bool is_too_small(struct tl_outgoing *o, struct tl_positions *positions,
     return is_only_fees(positions, other) ||
            tl_db_number(o->book->db,
                         "SELECT 1 FROM next_step WHERE case_id = ? AND waits_for = 'below_minimum'",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&other->case_id))}, 1,
-                        0) != 0;
-}
-
-struct looking {
-    const struct tl_row_index *index;
-    size_t found;
-};
-
-static bool see_case(void *host, const struct tl_db_row *one)
-{
-    struct looking *l = host;
-    struct tl_id id;
-
-    l->found += !tl_cell_to_case(&id, &one->cell[0]) || !in_letter(l->index, &id);
-    return true;
+                        TL_VALUES(TL_ID_TEXT(&other->case_id)), 0) != 0;
 }
 
 /* Most customers have no debt beside those in the row, and this finds out without reading any. */
 static size_t count_more(struct tl_outgoing *o, const struct tl_row_index *index,
                          const char *customer)
 {
-    const struct tl_cell cell = tl_cell_text(customer);
-    struct looking looking = {index, 0};
+    size_t found = 0;
 
-    tl_db_few(o->book->db, "SELECT case_id FROM name WHERE customer = ?", &cell, 1,
-              &(struct tl_db_visitor){see_case, &looking});
-    return looking.found;
+    TL_FEW_ROWS (one, o->book->db, "SELECT case_id FROM name WHERE customer = ?",
+                 TL_VALUES(customer)) {
+        struct tl_id id;
+
+        found += !tl_cell_to_case(&id, tl_row_cell(one, "case_id")) || !in_letter(index, &id);
+    }
+    return found;
 }
 
 static void load_others(struct tl_outgoing *o, struct tl_outgoing_row *row,

@@ -102,50 +102,36 @@ struct counting {
     uint32_t times;
 };
 
-static bool count_reference(void *host, const struct tl_db_row *row)
-{
-    struct counting *counting = host;
-    char reference[TL_GIVEN_REFERENCE];
-    const char *more;
-    uint32_t times;
-
-    copy_text(reference, row->cell[0].bytes);
-    more = suffix_of(reference);
-    times = (uint32_t)strtoul(more + strspn(more, "-mt"), NULL, 10);
-    if (strncmp(more, counting->tag, strlen(counting->tag)) == 0 &&
-        (counting->tag[0] != '\0' || strpbrk(more, "mt") == NULL) && times >= counting->times)
-        counting->times = times > 0 ? times : 1;
-    return true;
-}
-
 /* By leaf alone: after a restore, another case's reference may begin with the same leaf. */
 uint32_t tl_given_times(struct tl_given *given, const struct tl_due *due, enum tl_way way)
 {
-    const struct tl_cell cells[] = {tl_cell_int((int64_t)due->leaf), tl_cell_text(given->today)};
     struct counting counting = {tl_ways[way].tag, 0};
 
-    tl_db_few(given->db, "SELECT reference FROM given WHERE leaf = ? AND given_on = ?", cells, 2,
-              &(struct tl_db_visitor){count_reference, &counting});
-    return counting.times;
-}
+    TL_FEW_ROWS (row, given->db, "SELECT reference FROM given WHERE leaf = ? AND given_on = ?",
+                 TL_VALUES((int64_t)due->leaf, given->today)) {
+        char reference[TL_GIVEN_REFERENCE];
+        const char *more;
+        uint32_t times;
 
-static bool take_reference(void *host, const struct tl_db_row *row)
-{
-    copy_text(host, row->cell[0].bytes);
-    return false;
+        copy_text(reference, tl_row_bytes(row, "reference"));
+        more = suffix_of(reference);
+        times = (uint32_t)strtoul(more + strspn(more, "-mt"), NULL, 10);
+        if (strncmp(more, counting.tag, strlen(counting.tag)) == 0 &&
+            (counting.tag[0] != '\0' || strpbrk(more, "mt") == NULL) && times >= counting.times)
+            counting.times = times > 0 ? times : 1;
+    }
+    return counting.times;
 }
 
 bool tl_given_same(struct tl_given *given, const struct tl_due *due, const struct tl_hash *said,
                    char reference[TL_GIVEN_REFERENCE])
 {
-    const struct tl_cell cells[] = {case_of(due), tl_cell_text(given->today),
-                                    mark_of(due, said, SAID_BYTES)};
-
     reference[0] = '\0';
-    tl_db_few(given->db,
-              "SELECT reference FROM given_mark JOIN given USING (reference, leaf)"
-              " WHERE case_id = ? AND given_on = ? AND said = ? AND result IS NULL",
-              cells, 3, &(struct tl_db_visitor){take_reference, reference});
+    TL_FIRST_ROW (row, given->db,
+                  "SELECT reference FROM given_mark JOIN given USING (reference, leaf)"
+                  " WHERE case_id = ? AND given_on = ? AND said = ? AND result IS NULL",
+                  TL_VALUES(case_of(due), given->today, mark_of(due, said, SAID_BYTES)))
+        copy_text(reference, tl_row_bytes(row, "reference"));
     return reference[0] != '\0';
 }
 
@@ -157,7 +143,7 @@ bool tl_given_was_sent(struct tl_given *given, const struct tl_due *due)
                         "SELECT count(*) FROM given_mark JOIN given USING (reference, leaf) JOIN"
                         " given_claim USING (reference, leaf) WHERE case_id = ? AND step = ?"
                         " AND result = 'sent'",
-                        (const struct tl_cell[]){case_of(due), step_of(due)}, 2, 0) > 0;
+                        TL_VALUES(case_of(due), step_of(due)), 0) > 0;
 }
 
 int32_t tl_given_sent_on(struct tl_given *given, const struct tl_due *due)
@@ -167,18 +153,16 @@ int32_t tl_given_sent_on(struct tl_given *given, const struct tl_due *due)
         "SELECT s.day FROM given_mark JOIN given USING (reference, leaf) JOIN given_claim USING"
         " (reference, leaf) JOIN given_sent s USING (reference) WHERE case_id = ? AND step = ? AND"
         " result = 'sent' ORDER BY s.day DESC",
-        (const struct tl_cell[]){case_of(due), step_of(due)}, 2, TL_DATE_NONE);
+        TL_VALUES(case_of(due), step_of(due)), TL_DATE_NONE);
 }
 
 bool tl_given_came_back(struct tl_given *given, const struct tl_due *due,
                         const struct tl_hash *address)
 {
-    const struct tl_cell cells[] = {case_of(due), mark_of(due, address, ADDRESS_BYTES)};
-
     return tl_db_number(given->db,
                         "SELECT count(*) FROM given_mark JOIN given USING (reference, leaf)"
                         " WHERE case_id = ? AND address = ? AND result = 'returned'",
-                        cells, 2, 0) > 0;
+                        TL_VALUES(case_of(due), mark_of(due, address, ADDRESS_BYTES)), 0) > 0;
 }
 
 struct matching {
@@ -188,37 +172,33 @@ struct matching {
     bool known;
 };
 
-/* reference, leaf, given_on */
-static bool match_export(void *host, const struct tl_db_row *row)
-{
-    struct matching *m = host;
-    char reference[TL_GIVEN_REFERENCE];
-    char sent[TL_GIVEN_ENTRY_REF];
-    char back[sizeof sent + sizeof TL_GIVEN_BACK];
-    int32_t day;
-
-    if (!tl_date_parse(row->cell[2].bytes, &day))
-        return true;
-    copy_text(reference, row->cell[0].bytes);
-    tl_given_entry_ref(sent, (uint64_t)row->cell[1].number, reference, day);
-    TL_FORMAT(back, "%s" TL_GIVEN_BACK, sent);
-    m->known = tl_bytes_eq(m->ref, tl_bytes_str(back));
-    return !m->known;
-}
-
 /* Rows of 0.2.0 have no claim, and their checksums may cover less of the address. */
-static bool match_return(void *host, const struct tl_db_row *row)
+static bool match_return(struct matching *m, const struct tl_db_row *row)
 {
-    struct matching *m = host;
     const struct tl_cell id = case_of(m->due);
 
     m->ref = row->cell[0].bytes;
     m->known = false;
-    tl_db_few(m->given->db,
-              "SELECT reference, leaf, given_on FROM given_mark JOIN given USING (reference, leaf)"
-              " JOIN given_claim USING (reference, leaf) WHERE case_id = ? AND address <> 0"
-              " AND result IN ('returned', 'excused')",
-              &id, 1, &(struct tl_db_visitor){match_export, m});
+    TL_FEW_ROWS (
+        found, m->given->db,
+        "SELECT reference, leaf, given_on FROM given_mark JOIN given USING (reference, leaf)"
+        " JOIN given_claim USING (reference, leaf) WHERE case_id = ? AND address <> 0"
+        " AND result IN ('returned', 'excused')",
+        &id, 1) {
+        char reference[TL_GIVEN_REFERENCE];
+        char sent[TL_GIVEN_ENTRY_REF];
+        char back[sizeof sent + sizeof TL_GIVEN_BACK];
+        int32_t day;
+
+        if (!tl_date_parse(tl_row_bytes(found, "given_on"), &day))
+            continue;
+        copy_text(reference, tl_row_bytes(found, "reference"));
+        tl_given_entry_ref(sent, (uint64_t)tl_row_int(found, "leaf"), reference, day);
+        TL_FORMAT(back, "%s" TL_GIVEN_BACK, sent);
+        m->known = tl_bytes_eq(m->ref, tl_bytes_str(back));
+        if (m->known)
+            break;
+    }
     return m->known;
 }
 
@@ -226,38 +206,34 @@ bool tl_given_knows_returns(struct tl_given *given, const struct tl_due *due, en
 {
     struct matching m = {.given = given, .due = due};
 
-    tl_db_few(given->book,
-              "SELECT coalesce(l.ref, '') FROM returned r JOIN leaf l ON l.leaf = r.leaf WHERE"
-              " r.case_id = ? AND r.way = ? AND NOT EXISTS (SELECT 1 FROM leaf v WHERE v.case_id ="
-              " r.case_id AND v.type = 'VAULT_PUT' AND v.void = 0 AND v.leaf > r.leaf)",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id)),
-                                       tl_cell_text(tl_ways[way].in_book)},
-              2, &(struct tl_db_visitor){match_return, &m});
+    TL_FEW_ROWS (
+        row, given->book,
+        "SELECT coalesce(l.ref, '') FROM returned r JOIN leaf l ON l.leaf = r.leaf WHERE"
+        " r.case_id = ? AND r.way = ? AND NOT EXISTS (SELECT 1 FROM leaf v WHERE v.case_id ="
+        " r.case_id AND v.type = 'VAULT_PUT' AND v.void = 0 AND v.leaf > r.leaf)",
+        TL_VALUES(TL_ID_TEXT(&due->case_id), tl_ways[way].in_book))
+        if (!match_return(&m, row))
+            break;
     return m.known;
 }
 
 bool tl_given_overtaken(struct tl_given *given, const struct tl_id *id, const char *reference)
 {
-    const struct tl_cell cells[] = {tl_cell_blob(tl_bytes(id->b, TL_ID_BYTES)),
-                                    tl_cell_text(reference)};
-
     return tl_db_number(
                given->db,
                "SELECT count(*) FROM given_mark m JOIN given g USING (reference, leaf)"
                " WHERE m.case_id = ? AND m.written <> 0 AND EXISTS (SELECT 1 FROM given t"
                " WHERE t.reference = ? AND t.reference <> g.reference AND t.way = g.way"
                " AND (t.given_on < g.given_on OR (t.given_on = g.given_on AND g.result = 'sent')))",
-               cells, 2, 0) > 0;
+               TL_VALUES(tl_cell_blob(tl_bytes(id->b, TL_ID_BYTES)), reference), 0) > 0;
 }
 
 bool tl_given_is_returned(struct tl_given *given, const char *reference)
 {
-    const struct tl_cell cell = tl_cell_text(reference);
-
     return tl_db_number(given->db,
                         "SELECT count(*) FROM given WHERE reference = ? AND result IN ('returned', "
                         "'excused')",
-                        &cell, 1, 0) > 0;
+                        TL_VALUES(reference), 0) > 0;
 }
 
 bool tl_given_named_since(struct tl_given *given, const struct tl_due *due, int32_t day)
@@ -267,8 +243,7 @@ bool tl_given_named_since(struct tl_given *given, const struct tl_due *due, int3
                         " given_claim USING (reference, leaf) WHERE case_id = ? AND given_on >= ?"
                         " AND step = 0 AND way NOT IN ('calls', 'voice') AND written <> 0"
                         " AND coalesce(result, 'sent') = 'sent'",
-                        (const struct tl_cell[]){case_of(due), tl_cell_text(TL_DATE(day))}, 2,
-                        0) > 0;
+                        TL_VALUES(case_of(due), TL_DATE(day)), 0) > 0;
 }
 
 enum { WAY, GIVEN_ON, RESULT, WRITTEN, CLAIMED, CHANGED, HELD, TAKER, REFERENCE, LEAF };
@@ -293,9 +268,7 @@ static bool is_lost(const struct looking *l, const struct tl_cell *cell)
     copy_text(reference, cell[REFERENCE].bytes);
     tl_given_entry_ref(ref, (uint64_t)cell[LEAF].number, reference, day);
     return tl_db_number(l->given->book, "SELECT count(*) FROM leaf WHERE case_id = ? AND ref = ?",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&l->due->case_id)),
-                                                 tl_cell_text(ref)},
-                        2, 0) == 0;
+                        TL_VALUES(TL_ID_TEXT(&l->due->case_id), ref), 0) == 0;
 }
 
 static enum tl_given_state state_of(const struct looking *l, const struct tl_cell *cell)
@@ -322,19 +295,17 @@ static enum tl_given_state state_of(const struct looking *l, const struct tl_cel
                : TL_GIVEN_EXPORTED;
 }
 
-static bool look(void *host, const struct tl_db_row *row)
+static void look(struct looking *l, const struct tl_db_row *row)
 {
-    struct looking *l = host;
     enum tl_given_state state = state_of(l, row->cell);
 
     l->settled = l->settled || row->cell[RESULT].kind != TL_CELL_NONE;
     if (state <= l->status.state)
-        return true;
+        return;
     l->status.state = state;
     for (uint32_t way = 0; way < TL_ALL_WAYS; way++)
         if (tl_cell_is(&row->cell[WAY], tl_ways[way].stored))
             l->status.way = (enum tl_way)way;
-    return true;
 }
 
 /* Newest first.  Rows of 0.2.0 name their step only by its leaf, and have no order within a day:
@@ -342,20 +313,20 @@ static bool look(void *host, const struct tl_db_row *row)
 struct tl_given_status tl_given_status(struct tl_given *given, const struct tl_due *due,
                                        enum tl_way way)
 {
-    const struct tl_cell cells[] = {case_of(due), step_of(due), tl_cell_int((int64_t)due->leaf),
-                                    case_of(due)};
     struct looking looking = {.given = given, .due = due, .way = way};
 
-    tl_db_few(given->db,
-              "SELECT * FROM (SELECT way, given_on, result, written, claimed, changed, held, taker,"
-              " reference, leaf FROM given_mark JOIN given_claim USING (reference, leaf)"
-              " JOIN given USING (reference, leaf) WHERE case_id = ? AND step = ?"
-              " UNION ALL SELECT way, given_on, result, coalesce(written, 1), 0, 0, 0, 0,"
-              " reference, leaf FROM given LEFT JOIN given_mark USING (reference, leaf)"
-              " LEFT JOIN given_claim USING (reference, leaf)"
-              " WHERE leaf = ? AND step IS NULL AND (case_id IS NULL OR case_id = ?)) AS export"
-              " ORDER BY claimed DESC, given_on DESC, result IS NOT NULL",
-              cells, 4, &(struct tl_db_visitor){look, &looking});
+    TL_FEW_ROWS (
+        row, given->db,
+        "SELECT * FROM (SELECT way, given_on, result, written, claimed, changed, held, taker,"
+        " reference, leaf FROM given_mark JOIN given_claim USING (reference, leaf)"
+        " JOIN given USING (reference, leaf) WHERE case_id = ? AND step = ?"
+        " UNION ALL SELECT way, given_on, result, coalesce(written, 1), 0, 0, 0, 0,"
+        " reference, leaf FROM given LEFT JOIN given_mark USING (reference, leaf)"
+        " LEFT JOIN given_claim USING (reference, leaf)"
+        " WHERE leaf = ? AND step IS NULL AND (case_id IS NULL OR case_id = ?)) AS export"
+        " ORDER BY claimed DESC, given_on DESC, result IS NOT NULL",
+        TL_VALUES(case_of(due), step_of(due), (int64_t)due->leaf, case_of(due)))
+        look(&looking, row);
     return looking.status;
 }
 
@@ -367,17 +338,12 @@ void tl_given_mark(struct tl_given *given, const struct tl_due *due, const char 
     const struct tl_cell claim[] = {tl_cell_text(reference), tl_cell_int((int64_t)due->leaf),
                                     step_of(due), tl_cell_int(given->tick),
                                     tl_cell_int(given->tick)};
-    const struct tl_cell cells[] = {claim[0],
-                                    claim[1],
-                                    case_of(due),
-                                    mark_of(due, said, SAID_BYTES),
-                                    mark_of(due, address, ADDRESS_BYTES),
-                                    tl_cell_int(tl_today())};
 
     tl_db_put(given->db,
               "INSERT INTO given_mark (reference, leaf, case_id, said, address, made_day, written)"
               " VALUES (?, ?, ?, ?, ?, ?, 0)",
-              cells, 6);
+              TL_VALUES(claim[0], claim[1], case_of(due), mark_of(due, said, SAID_BYTES),
+                        mark_of(due, address, ADDRESS_BYTES), tl_today()));
     tl_db_put(given->db,
               "INSERT INTO given_claim VALUES (?, ?, ?, ?, ?, 1, 0) ON CONFLICT (reference, leaf)"
               " DO UPDATE SET step = excluded.step, claimed = excluded.claimed,"
@@ -387,20 +353,15 @@ void tl_given_mark(struct tl_given *given, const struct tl_due *due, const char 
 
 void tl_given_only_named(struct tl_given *given, const struct tl_due *due, const char *reference)
 {
-    const struct tl_cell cells[] = {tl_cell_text(reference), tl_cell_int((int64_t)due->leaf)};
-
-    tl_db_put(given->db, "UPDATE given_claim SET step = 0 WHERE reference = ? AND leaf = ?", cells,
-              2);
+    tl_db_put(given->db, "UPDATE given_claim SET step = 0 WHERE reference = ? AND leaf = ?",
+              TL_VALUES(reference, (int64_t)due->leaf));
 }
 
 void tl_given_claim(struct tl_given *given, const char *reference)
 {
-    const struct tl_cell cells[] = {tl_cell_int(given->tick), tl_cell_int(given->tick),
-                                    tl_cell_text(reference)};
-
     tl_db_put(given->db,
               "UPDATE given_claim SET held = 1, claimed = ?, changed = ? WHERE reference = ?",
-              cells, 3);
+              TL_VALUES(given->tick, given->tick, reference));
 }
 
 void tl_given_confirm(struct tl_given *given, const char *reference)
@@ -416,25 +377,22 @@ void tl_given_confirm(struct tl_given *given, const char *reference)
 
 void tl_given_release(struct tl_given *given, const char *reference, int64_t claimed)
 {
-    const struct tl_cell cells[] = {tl_cell_text(reference), tl_cell_int(claimed)};
-
     tl_db_put(given->db, "UPDATE given_claim SET held = 0 WHERE reference = ? AND claimed = ?",
-              cells, 2);
+              TL_VALUES(reference, claimed));
 }
 
 void tl_given_take_back(struct tl_given *given, const char *reference)
 {
-    const struct tl_cell cell = tl_cell_text(reference);
-
-    tl_db_put(given->db, "UPDATE given_mark SET written = 0 WHERE reference = ?", &cell, 1);
-    tl_db_put(given->db, "UPDATE given_claim SET held = 0 WHERE reference = ?", &cell, 1);
+    tl_db_put(given->db, "UPDATE given_mark SET written = 0 WHERE reference = ?",
+              TL_VALUES(reference));
+    tl_db_put(given->db, "UPDATE given_claim SET held = 0 WHERE reference = ?",
+              TL_VALUES(reference));
 }
 
 void tl_given_excuse(struct tl_given *given, const char *reference)
 {
-    const struct tl_cell cell = tl_cell_text(reference);
-
-    tl_db_put(given->db, "UPDATE given SET result = 'excused' WHERE reference = ?", &cell, 1);
+    tl_db_put(given->db, "UPDATE given SET result = 'excused' WHERE reference = ?",
+              TL_VALUES(reference));
 }
 
 void tl_given_result(struct tl_given *given, const char *reference, const char *result,

@@ -6,36 +6,26 @@
 
 #include <string.h>
 
-struct itemizing {
-    char *record;
-    size_t len;
-};
-
-static bool take_record(void *host, const struct tl_db_row *row)
-{
-    struct itemizing *it = host;
-
-    it->len = row->cell[0].bytes.len;
-    it->record = tl_mem_copy((const char *)row->cell[0].bytes.ptr, it->len);
-    return false;
-}
-
 static struct tl_itemization itemization_of(struct tl_outgoing *o, size_t step)
 {
     const struct tl_stated_itemization *stated = &tl_outgoing_to(o, step)->person.itemization;
     const struct tl_due *due = tl_outgoing_due(o, step);
     struct tl_itemization found = {.state = TL_ITEMIZATION_UNKNOWN};
-    struct itemizing it = {.record = NULL};
+    char *record = NULL;
+    size_t len = 0;
     struct tl_case c;
 
     if (due->itemized_by_ledger && !tl_itemization_is_stated(stated))
         return due->itemized;
-    tl_db_few(o->book->db, "SELECT record FROM case_now WHERE case_id = ? AND record IS NOT NULL",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id))}, 1,
-              &(struct tl_db_visitor){take_record, &it});
-    if (it.record != NULL && tl_case_decode(&c, tl_bytes(it.record, it.len)) == TL_OK)
+    TL_FIRST_ROW (row, o->book->db,
+                  "SELECT record FROM case_now WHERE case_id = ? AND record IS NOT NULL",
+                  TL_VALUES(TL_ID_TEXT(&due->case_id))) {
+        len = tl_row_bytes(row, "record").len;
+        record = tl_mem_copy((const char *)tl_row_bytes(row, "record").ptr, len);
+    }
+    if (record != NULL && tl_case_decode(&c, tl_bytes(record, len)) == TL_OK)
         found = tl_itemize(o->book, &c, stated);
-    tl_mem_free(it.record);
+    tl_mem_free(record);
     return found;
 }
 

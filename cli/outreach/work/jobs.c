@@ -37,21 +37,19 @@ struct gathering {
     struct tl_due_list *list;
 };
 
-static bool take_debt(void *host, const struct tl_db_row *row)
+static void take_debt(struct gathering *g, const struct tl_db_row *row)
 {
-    struct gathering *g = host;
     struct tl_customer_id customer;
     const struct tl_due *due;
     struct tl_id id;
 
-    if (!tl_cell_to_case(&id, &row->cell[0]))
-        return true;
+    if (!tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
+        return;
     due = tl_due_add_case(&g->seen, g->o->book, &id);
     customer = tl_customer_id_of_case(g->o->records, &id);
     if (due != NULL && tl_jobs_one_creditor(g->first, due) &&
         has_email_of(g->o->records, &customer, &g->record))
         (void)tl_due_add_case(g->list, g->o->book, &id);
-    return true;
 }
 
 static void add_others(struct gathering *g, const struct tl_json *customers)
@@ -61,12 +59,13 @@ static void add_others(struct gathering *g, const struct tl_json *customers)
         const char *customer = tl_json_chars(tl_json_at(customers, i));
 
         if (g->first->customer == NULL || strcmp(customer, g->first->customer) != 0)
-            tl_db_few(g->o->book->db,
-                      "SELECT c.case_id FROM name n JOIN case_now c ON c.case_id = n.case_id CROSS"
-                      " JOIN progress p WHERE n.customer = ? AND c.party <> 0 AND c.ended = 0 AND"
-                      " c.holder = p.member AND c.owed_minor > 0 ORDER BY c.due_on, c.case_id",
-                      (const struct tl_cell[]){tl_cell_text(customer)}, 1,
-                      &(struct tl_db_visitor){take_debt, g});
+            TL_FEW_ROWS (
+                row, g->o->book->db,
+                "SELECT c.case_id FROM name n JOIN case_now c ON c.case_id = n.case_id CROSS"
+                " JOIN progress p WHERE n.customer = ? AND c.party <> 0 AND c.ended = 0 AND"
+                " c.holder = p.member AND c.owed_minor > 0 ORDER BY c.due_on, c.case_id",
+                TL_VALUES(customer))
+                take_debt(g, row);
     }
     tl_customer_record_free(&g->record);
     tl_due_free(&g->seen);

@@ -29,34 +29,16 @@ struct finding {
     size_t cap;
 };
 
-/* leaf, whether it is a notice, body */
-static bool take_entry(void *host, const struct tl_db_row *row)
-{
-    struct notices *n = host;
-    char cause[80];
-    struct tl_json *body;
-
-    if (row->cell[1].number == 0) {
-        n->joined = n->leaf == 0 ? n->joined << 1 | 1u : n->joined;
-        return true;
-    }
-    body = tl_json_parse(row->cell[2].bytes, cause, sizeof cause);
-    n->leaf = n->leaf != 0 ? n->leaf : (uint64_t)row->cell[0].number;
-    n->done |= 1u << (tl_json_get_int(body, "debtor") % TL_DEBTORS_MAX);
-    tl_json_free(body);
-    return true;
-}
-
 /* A letter that has no result yet may be that notice. */
 static bool has_letter_out(struct tl_outgoing *o, const struct notices *n)
 {
-    return tl_db_number(o->given.db,
-                        "SELECT count(*) FROM given_mark JOIN given USING (reference, leaf) WHERE"
-                        " case_id = ? AND way = 'letters' AND written <> 0 AND result IS NULL AND"
-                        " leaf < ?",
-                        (const struct tl_cell[]){tl_cell_blob(tl_bytes(n->case_id.b, TL_ID_BYTES)),
-                                                 tl_cell_int((int64_t)n->leaf)},
-                        2, 0) > 0;
+    return tl_db_number(
+               o->given.db,
+               "SELECT count(*) FROM given_mark JOIN given USING (reference, leaf) WHERE"
+               " case_id = ? AND way = 'letters' AND written <> 0 AND result IS NULL AND"
+               " leaf < ?",
+               TL_VALUES(tl_cell_blob(tl_bytes(n->case_id.b, TL_ID_BYTES)), (int64_t)n->leaf),
+               0) > 0;
 }
 
 /* It is for every debtor. */
@@ -72,35 +54,46 @@ static bool has_own_step(struct tl_outgoing *o, const struct notices *n)
     return found;
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
+static void take_case(struct finding *f, const struct tl_db_row *row)
 {
     const uint32_t protects = TL_PERSONAL_HOLDS & ~(1u << TL_HOLD_SCRA);
-    struct finding *f = host;
     struct notices n = {.joined = 1u, .done = 1u};
     char since[11] = "";
     struct tl_case c;
 
     if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK || c.debt_class != TL_DEBT_CONSUMER)
-        return true;
+        return;
     n.case_id = c.id;
     if (c.holder != c.owner)
         tl_date_text(since, c.placed_on);
-    tl_db_few(f->o->book->db,
-              "SELECT leaf, CASE WHEN type = 'JOINT_DEBTOR' THEN 0 ELSE 1 END AS notice, body FROM"
-              " leaf WHERE case_id = ? AND void = 0 AND (type = 'JOINT_DEBTOR' OR (type ="
-              " 'VALIDATION_NOTICE' AND date >= ?)) ORDER BY leaf",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c.id)), tl_cell_text(since)}, 2,
-              &(struct tl_db_visitor){take_entry, &n});
+    /* leaf, whether it is a notice, body */
+    TL_FEW_ROWS (
+        found, f->o->book->db,
+        "SELECT leaf, CASE WHEN type = 'JOINT_DEBTOR' THEN 0 ELSE 1 END AS notice, body FROM"
+        " leaf WHERE case_id = ? AND void = 0 AND (type = 'JOINT_DEBTOR' OR (type ="
+        " 'VALIDATION_NOTICE' AND date >= ?)) ORDER BY leaf",
+        TL_VALUES(TL_ID_TEXT(&c.id), since)) {
+        char cause[80];
+        struct tl_json *body;
+
+        if (tl_row_int(found, "notice") == 0) {
+            n.joined = n.leaf == 0 ? n.joined << 1 | 1u : n.joined;
+            continue;
+        }
+        body = tl_json_parse(tl_row_bytes(found, "body"), cause, sizeof cause);
+        n.leaf = n.leaf != 0 ? n.leaf : (uint64_t)tl_row_int(found, "leaf");
+        n.done |= 1u << (tl_json_get_int(body, "debtor") % TL_DEBTORS_MAX);
+        tl_json_free(body);
+    }
     tl_facets_read(f->facets, c.facets);
     for (uint32_t i = 1; i < TL_DEBTORS_MAX; i++)
         if (i >= tl_facets_debtors(f->facets) || (f->facets->debtor[i].d.holds & protects) != 0)
             n.done |= 1u << i;
     if (n.leaf == 0 || (n.joined & ~n.done) == 0 || has_letter_out(f->o, &n) ||
         has_own_step(f->o, &n))
-        return true;
+        return;
     f->item = tl_mem_grow(f->item, &f->cap, f->count + 1u, sizeof *f->item);
     f->item[f->count++] = n;
-    return true;
 }
 
 void tl_outgoing_joint_notices(struct tl_outgoing *o, const struct tl_id *only)
@@ -110,7 +103,8 @@ void tl_outgoing_joint_notices(struct tl_outgoing *o, const struct tl_id *only)
     char sql[sizeof JOINT + 20u];
 
     TL_FORMAT(sql, JOINT, only != NULL ? " AND case_id = ?" : "");
-    tl_db_each(o->book->db, sql, &cell, only != NULL, &(struct tl_db_visitor){take_case, &f});
+    TL_EACH_ROW (row, o->book->db, sql, &cell, only != NULL)
+        take_case(&f, row);
     for (const struct notices *n = f.item; n != NULL && n < f.item + f.count; n++)
         for (uint8_t i = 1; i < TL_DEBTORS_MAX; i++)
             if (((n->joined & ~n->done) >> i & 1u) != 0)

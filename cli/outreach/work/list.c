@@ -213,9 +213,8 @@ static bool spool_row(struct listing *l, const struct tl_db_row *row)
 }
 
 /* The rows come kind by kind. */
-static bool take_row(void *host, const struct tl_db_row *row)
+static bool take_row(struct listing *l, const struct tl_db_row *row)
 {
-    struct listing *l = host;
     char day[TL_DATE_TEXT];
 
     if (!is_wanted(l, row->cell[0].bytes))
@@ -242,7 +241,9 @@ static void read_list(struct listing *l)
                       tl_book_work) < (int)sizeof sql);
     tl_date_text(l->closed_on, l->book->closed_on);
     count_records(l);
-    tl_db_each(l->book->db, sql, NULL, 0, &(struct tl_db_visitor){take_row, l});
+    TL_EACH_ROW (row, l->book->db, sql, NULL, 0)
+        if (!take_row(l, row))
+            break;
     if (l->of_kind > 0)
         name_kind(l, l->of_kind, l->kind);
 }
@@ -269,26 +270,22 @@ static void tell_deadlines(const struct listing *l)
                 soon);
 }
 
-static bool tell_step(void *host, const struct tl_db_row *row)
-{
-    const struct listing *l = host;
-    char day[TL_DATE_TEXT];
-
-    tl_cell_copy(day, sizeof day, &row->cell[0]);
-    tl_inform(l->listener, NULL, "The next steps are on %s, for %" PRId64 " of your cases.", day,
-              row->cell[1].number);
-    return false;
-}
-
 /* So that an empty list does not look like a fault. */
 static void tell_next(struct listing *l)
 {
-    tl_db_each(l->book->db,
-               "SELECT t.due_on, count(DISTINCT t.case_id) AS cases FROM timer t"
-               " JOIN case_now c ON c.case_id = t.case_id CROSS JOIN progress p"
-               " WHERE t.due_day > p.closed_day AND c.party <> 0 AND c.ended = 0"
-               " AND c.holder = p.member GROUP BY t.due_on ORDER BY t.due_on LIMIT 1",
-               NULL, 0, &(struct tl_db_visitor){tell_step, l});
+    TL_EACH_ROW (row, l->book->db,
+                 "SELECT t.due_on, count(DISTINCT t.case_id) AS cases FROM timer t"
+                 " JOIN case_now c ON c.case_id = t.case_id CROSS JOIN progress p"
+                 " WHERE t.due_day > p.closed_day AND c.party <> 0 AND c.ended = 0"
+                 " AND c.holder = p.member GROUP BY t.due_on ORDER BY t.due_on LIMIT 1",
+                 NULL, 0) {
+        char day[TL_DATE_TEXT];
+
+        TL_ROW_COPY(day, row, "due_on");
+        tl_inform(l->listener, NULL, "The next steps are on %s, for %" PRId64 " of your cases.",
+                  day, tl_row_int(row, "cases"));
+        break;
+    }
 }
 
 struct covering {
@@ -298,16 +295,14 @@ struct covering {
     int64_t count;
 };
 
-/* case_id, customer */
-static bool take_covered(void *host, const struct tl_db_row *row)
+static void take_covered(struct covering *c, const struct tl_db_row *row)
 {
-    struct covering *c = host;
-    struct tl_json *customer = tl_json_text(row->cell[1].bytes);
+    struct tl_json *customer = tl_json_text(tl_row_bytes(row, "customer"));
     char hex[TL_ID_TEXT_BYTES];
     struct tl_id id;
 
-    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
-    if (tl_json_get(c->debts, hex) != NULL && tl_cell_to_case(&id, &row->cell[0]) &&
+    TL_ROW_COPY(hex, row, "case_id");
+    if (tl_json_get(c->debts, hex) != NULL && tl_cell_to_case(&id, tl_row_cell(row, "case_id")) &&
         tl_json_get(c->customers, tl_json_chars(customer)) == NULL) {
         const struct tl_payer_position payer = tl_position_of_payer(&c->positions, &id);
 
@@ -315,7 +310,6 @@ static bool take_covered(void *host, const struct tl_db_row *row)
         c->count += payer.due_minor > 0 && payer.credit_minor >= payer.due_minor;
     }
     tl_json_free(customer);
-    return true;
 }
 
 /* Few customers have credit, and without one the list is not made again. */
@@ -326,9 +320,9 @@ static int64_t count_covered(const struct listing *l)
 
     c.debts = tl_positions_covered(&c.positions);
     if (c.positions.payer != NULL)
-        tl_db_each(l->book->db,
-                   "SELECT case_id, customer FROM work_today WHERE customer IS NOT NULL", NULL, 0,
-                   &(struct tl_db_visitor){take_covered, &c});
+        TL_EACH_ROW (row, l->book->db,
+                     "SELECT case_id, customer FROM work_today WHERE customer IS NOT NULL", NULL, 0)
+            take_covered(&c, row);
     tl_positions_free(&c.positions);
     tl_json_free(c.debts);
     tl_json_free(c.customers);
@@ -464,20 +458,6 @@ struct finding {
     struct tl_json *row;
 };
 
-static bool take_item(void *host, const struct tl_db_row *row)
-{
-    struct finding *f = host;
-    const char *blocked = NULL;
-    struct tl_case c;
-
-    f->row = tl_work_case_row(f->book, f->outlook, columns, row);
-    if (tl_case_decode(&c, row->cell[row->count - 1u].bytes) == TL_OK)
-        blocked = blocker(f->outlook, &c, row->cell[0].bytes, f->book->closed_on + 1);
-    if (blocked != NULL)
-        tl_json_set_str(f->row, "blocked", blocked);
-    return false;
-}
-
 struct tl_json *tl_work_item(struct tl_casebook *book, struct tl_outlook *outlook,
                              const struct tl_id *id, const char *kind, uint64_t leaf)
 {
@@ -487,10 +467,16 @@ struct tl_json *tl_work_item(struct tl_casebook *book, struct tl_outlook *outloo
 
     TL_CHECK(snprintf(sql, sizeof sql, ITEMS " WHERE w.kind = ? AND w.leaf = ?",
                       tl_book_work_of_case) < (int)sizeof sql);
-    tl_db_few(book->db, sql,
-              (const struct tl_cell[]){cell, cell, cell, cell, tl_cell_text(kind),
-                                       tl_cell_int((int64_t)leaf)},
-              6, &(struct tl_db_visitor){take_item, &f});
+    TL_FIRST_ROW (row, book->db, sql, TL_VALUES(cell, cell, cell, cell, kind, (int64_t)leaf)) {
+        const char *blocked = NULL;
+        struct tl_case c;
+
+        f.row = tl_work_case_row(f.book, f.outlook, columns, row);
+        if (tl_case_decode(&c, row->cell[row->count - 1u].bytes) == TL_OK)
+            blocked = blocker(f.outlook, &c, row->cell[0].bytes, f.book->closed_on + 1);
+        if (blocked != NULL)
+            tl_json_set_str(f.row, "blocked", blocked);
+    }
     return f.row;
 }
 

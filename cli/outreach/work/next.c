@@ -51,18 +51,6 @@ struct listing {
     enum tl_status status;
 };
 
-static bool emit_row(void *host, const struct tl_db_row *row)
-{
-    struct listing *l = host;
-    struct tl_id id;
-
-    if (tl_cell_to_case(&id, &row->cell[0]))
-        tl_hold_gaps_count(&l->gaps, &row->cell[2], &row->cell[1], &id);
-    l->status =
-        tl_emit_row(l->sink, 0, tl_work_case_row(l->book, l->outlook, columns, row), l->why);
-    return l->status == TL_OK;
-}
-
 static void tell_gaps(const struct tl_listener *listener, struct tl_casebook *book)
 {
     int64_t gaps =
@@ -93,14 +81,24 @@ enum tl_status tl_work_next(struct tl_workspace *ws, struct tl_sink *sink, struc
     l.book = book;
     l.outlook = tl_outlook_with_facts(ws);
     tl_hold_gaps_open_in(&l.gaps, ws, book);
-    tl_db_each(book->db,
-               "SELECT x.case_id, n.number, n.customer, c.currency, c.owed_minor, x.step, x.due_on,"
-               " x.owner, x.member, x.rule, CASE WHEN " PAUSED " THEN '" TL_SAYS_PAID_ACT
-               "' WHEN " MONEY_WAITS " THEN 'bank_inbox' WHEN " ON_WAY " THEN 'payment_on_way' ELSE"
-               " x.waits_for END AS waits_for, CASE WHEN " PAUSED " THEN x.says_paid_until ELSE"
-               " x.until_on END AS until_on, x.detail, c.record" OPEN
-               " ORDER BY x.due_on IS NULL, x.due_on, c.owed_minor DESC, x.case_id",
-               NULL, 0, &(struct tl_db_visitor){emit_row, &l});
+    TL_EACH_ROW (
+        row, book->db,
+        "SELECT x.case_id, n.number, n.customer, c.currency, c.owed_minor, x.step, x.due_on,"
+        " x.owner, x.member, x.rule, CASE WHEN " PAUSED " THEN '" TL_SAYS_PAID_ACT
+        "' WHEN " MONEY_WAITS " THEN 'bank_inbox' WHEN " ON_WAY " THEN 'payment_on_way' ELSE"
+        " x.waits_for END AS waits_for, CASE WHEN " PAUSED " THEN x.says_paid_until ELSE"
+        " x.until_on END AS until_on, x.detail, c.record" OPEN
+        " ORDER BY x.due_on IS NULL, x.due_on, c.owed_minor DESC, x.case_id",
+        NULL, 0) {
+        struct tl_id id;
+
+        if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
+            tl_hold_gaps_count(&l.gaps, tl_row_cell(row, "customer"), tl_row_cell(row, "number"),
+                               &id);
+        l.status = tl_emit_row(l.sink, 0, tl_work_case_row(l.book, l.outlook, columns, row), l.why);
+        if (l.status != TL_OK)
+            break;
+    }
     if (l.status == TL_OK)
         l.status = tl_outlook_status(l.outlook, why);
     tl_outlook_free(l.outlook);

@@ -36,11 +36,10 @@ static void read_name(const struct tl_json *body, const char *key, const struct 
 }
 
 /* date, body.  What names no channel was mailed. */
-static bool take_contact(void *host, const struct tl_db_row *row)
+static void take_contact(struct history *h, const struct tl_db_row *row)
 {
-    struct history *h = host;
     char cause[80];
-    struct tl_json *body = tl_json_parse(row->cell[1].bytes, cause, sizeof cause);
+    struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
     struct tl_act act = {.kind = TL_ACT_CONTACT,
                          .done = true,
                          .outcome = TL_CONTACT_DELIVERED,
@@ -52,12 +51,11 @@ static bool take_contact(void *host, const struct tl_db_row *row)
     read_name(body, "outcome", &tl_contact_outcome_names, &act.outcome);
     if (tl_json_get_int(body, "debtor") == h->debtor && act.plan.person == TL_PERSON_DEBTOR &&
         (tl_json_get_int(body, "marks") & (TL_MARK_REPLY | TL_MARK_CONFIRMS)) == 0 &&
-        tl_date_parse(row->cell[0].bytes, &act.on)) {
+        tl_date_parse(tl_row_bytes(row, "date"), &act.on)) {
         h->item = tl_mem_grow(h->item, &h->cap, h->count + 1u, sizeof *h->item);
         h->item[h->count++] = act;
     }
     tl_json_free(body);
-    return true;
 }
 
 /* The contacts from that day on, without replies.  The caller frees `item`. */
@@ -65,14 +63,13 @@ static struct history history_since(const struct tl_state_question *q, int32_t d
 {
     struct history h = {.debtor = q->due->debtor};
 
-    tl_db_few(
-        q->book->db,
+    TL_FEW_ROWS (
+        row, q->book->db,
         "SELECT date, body FROM leaf WHERE case_id = ? AND void = 0 AND date >= ? AND (type IN"
         " ('CONTACT_ATTEMPT', 'DEMAND_LETTER', 'LEGAL_NOTICE', 'VALIDATION_NOTICE') OR (type ="
         " 'NOTICE' AND body NOT LIKE '%undeliverable%')) ORDER BY leaf",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&q->due->case_id)),
-                                 tl_cell_text(TL_DATE(day))},
-        2, &(struct tl_db_visitor){take_contact, &h});
+        TL_VALUES(TL_ID_TEXT(&q->due->case_id), TL_DATE(day)))
+        take_contact(&h, row);
     return h;
 }
 
@@ -96,9 +93,7 @@ static int64_t awaited_since(const struct tl_state_question *q, int32_t day)
         q->given->db,
         "SELECT count(*) FROM given_mark JOIN given USING (reference, leaf) WHERE case_id = ? AND"
         " given_on >= ? AND way IN ('texts', 'voice') AND written <> 0 AND result IS NULL",
-        (const struct tl_cell[]){tl_cell_blob(tl_bytes(q->due->case_id.b, TL_ID_BYTES)),
-                                 tl_cell_text(TL_DATE(day))},
-        2, 0);
+        TL_VALUES(tl_cell_blob(tl_bytes(q->due->case_id.b, TL_ID_BYTES)), TL_DATE(day)), 0);
 }
 
 /* A call counts if a message could have been left: Armata v. Target, 480 Mass. 14. */
@@ -206,19 +201,18 @@ static bool is_extinguished(const struct judging *j)
 }
 
 /* The contract's own judge gets the debt as if it were in that state. */
-static bool judge_there(void *host, const struct tl_db_row *row)
+static void judge_there(struct judging *j, const struct tl_db_row *row)
 {
-    struct judging *j = host;
     const struct tl_state_question *q = j->q;
     struct tl_outlook_case law;
     struct tl_party_name holder;
 
-    if (tl_case_decode(&j->c, row->cell[0].bytes) != TL_OK)
-        return false;
+    if (tl_case_decode(&j->c, tl_row_bytes(row, "record")) != TL_OK)
+        return;
     j->c.jurisdiction = tl_bytes_str(j->due.area);
     law = tl_outlook_of(q->outlook, &j->c);
     if (law.policy == NULL || !tl_party_name(q->book->names, j->c.holder, &holder))
-        return false;
+        return;
     j->policy = law.policy;
     j->facets = *law.facets;
     j->act.member = j->c.holder;
@@ -230,7 +224,6 @@ static bool judge_there(void *host, const struct tl_db_row *row)
         narrow_hours(j);
     else
         (void)is_denied_at(j, q->when.timed ? q->when.time_s : time_of(j, 12 * 60), j->permission);
-    return false;
 }
 
 static bool allows_joint_debtor(const struct tl_state_question *q, const char *area,
@@ -249,9 +242,9 @@ static bool allows_joint_debtor(const struct tl_state_question *q, const char *a
                              .licensed = tl_license_in_force(
                                  tl_json_get(tl_json_get(q->states, "licenses"), area), day)};
     TL_COPY(j->due.area, area);
-    tl_db_few(q->book->db, "SELECT record FROM case_now WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&q->due->case_id))}, 1,
-              &(struct tl_db_visitor){judge_there, j});
+    TL_FIRST_ROW (row, q->book->db, "SELECT record FROM case_now WHERE case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(&q->due->case_id)))
+        judge_there(j, row);
     if (j->policy == NULL)
         tl_permission_deny(permission, &j->due, TL_LAW_US_11, TL_BROKEN_MISSING);
     tl_mem_free(j);

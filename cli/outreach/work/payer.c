@@ -10,5 +10,5 @@ uint8_t tl_cardholder_of(struct tl_db *records, const struct tl_id *case_id)
     return (uint8_t)tl_db_number(
         records,
         "SELECT debtor FROM card_mandate WHERE case_id = ? AND state = 1 ORDER BY made_s DESC",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1, 0);
+        TL_VALUES(TL_ID_TEXT(case_id)), 0);
 }

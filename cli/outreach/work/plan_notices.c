@@ -97,11 +97,9 @@ static bool was_declined(const struct finding *f, int32_t due_on)
 /* A debtor who entered another card must hear that it was declined too. */
 static bool is_declined_again(const struct finding *f, const struct tl_case *c, int32_t due_on)
 {
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&c->id)),
-                                    tl_cell_int((int64_t)due_on * 86400),
-                                    tl_cell_int(TL_FAILURE_ACCOUNT)};
-
-    return tl_db_number(f->o->records->db, DECLINES, cells, 3, 0) > 1;
+    return tl_db_number(f->o->records->db, DECLINES,
+                        TL_VALUES(TL_ID_TEXT(&c->id), (int64_t)due_on * 86400, TL_FAILURE_ACCOUNT),
+                        0) > 1;
 }
 
 /* Of a payment whose day has come. */
@@ -411,9 +409,8 @@ static void add_all(const struct finding *f, const struct tl_case *c, int32_t en
 }
 
 /* record, case_id, the day on which its last agreement broke */
-static bool take_case(void *host, const struct tl_db_row *row)
+static bool take_case(struct finding *f, const struct tl_db_row *row)
 {
-    struct finding *f = host;
     const int32_t ended_on = tl_book_date(row->cell[2], TL_DATE_NONE);
     char hex[TL_ID_TEXT_BYTES];
     struct tl_case c;
@@ -451,12 +448,14 @@ static void take_unseen(void *host, const char *hex, const struct tl_json *value
 
     (void)value;
     if (tl_json_get_bool(f->unseen, hex))
-        tl_db_each(f->o->book->db,
-                   "SELECT c.record, c.case_id, CAST(NULL AS TEXT) FROM case_now c CROSS JOIN"
-                   " progress p WHERE c.case_id = ? AND c.party <> 0 AND c.ended = 0 AND c.holder ="
-                   " p.member",
-                   (const struct tl_cell[]){tl_cell_text(hex)}, 1,
-                   &(struct tl_db_visitor){take_case, f});
+        TL_EACH_ROW (
+            row, f->o->book->db,
+            "SELECT c.record, c.case_id, CAST(NULL AS TEXT) FROM case_now c CROSS JOIN"
+            " progress p WHERE c.case_id = ? AND c.party <> 0 AND c.ended = 0 AND c.holder ="
+            " p.member",
+            TL_VALUES(hex))
+            if (!take_case(f, row))
+                break;
 }
 
 void tl_outgoing_plan_notices(struct tl_outgoing *o, const struct tl_id *only, bool failures_only)
@@ -471,11 +470,13 @@ void tl_outgoing_plan_notices(struct tl_outgoing *o, const struct tl_id *only, b
     if (only != NULL) {
         tl_json_set_bool(f.unseen, TL_ID_TEXT(only), true);
     }
-    tl_db_each(o->book->db, only != NULL ? AGREEMENTS(" AND case_id = ?") : AGREEMENTS(""),
-               (const struct tl_cell[]){tl_cell_text(TL_DATE(f.today - NEWS_DAYS)),
-                                        only != NULL ? tl_cell_text(TL_ID_TEXT(only))
-                                                     : tl_cell_text(NULL)},
-               only != NULL ? 2 : 1, &(struct tl_db_visitor){take_case, &f});
+    TL_EACH_ROW (row, o->book->db, only != NULL ? AGREEMENTS(" AND case_id = ?") : AGREEMENTS(""),
+                 (const struct tl_cell[]){tl_cell_text(TL_DATE(f.today - NEWS_DAYS)),
+                                          only != NULL ? tl_cell_text(TL_ID_TEXT(only))
+                                                       : tl_cell_text(NULL)},
+                 only != NULL ? 2 : 1)
+        if (!take_case(&f, row))
+            break;
     tl_json_each(f.unseen, take_unseen, &f);
     tl_json_free(f.unseen);
     tl_mem_free(f.facets);

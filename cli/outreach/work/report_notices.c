@@ -68,19 +68,6 @@ static bool may_be_reported(const struct finding *f, const struct tl_case *on_le
     return true;
 }
 
-static bool take(void *host, const struct tl_db_row *row)
-{
-    struct finding *f = host;
-    const bool reported = tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("negative_notice"));
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[2].bytes) != TL_OK || !(reported || may_be_reported(f, &c)))
-        return true;
-    f->item = tl_mem_grow(f->item, &f->cap, f->count + 1u, sizeof *f->item);
-    f->item[f->count++] = (struct waiting){c.id, (uint64_t)row->cell[1].number, reported};
-    return true;
-}
-
 static void add(struct tl_outgoing *o, const struct waiting *one)
 {
     struct tl_due *due = tl_due_add_case(&o->due, o->book, &one->case_id);
@@ -112,9 +99,18 @@ enum tl_status tl_outgoing_report_notices(struct tl_outgoing *o, const struct tl
     cells[0] = tl_cell_text(first.period != 0 ? "report_notice" : "");
     if (only != NULL)
         cells[1] = tl_cell_case(hex, only);
-    tl_db_each(o->book->db,
-               only != NULL ? WAITING " AND d.case_id = ?" : WAITING " ORDER BY d.leaf", cells,
-               only != NULL ? 2 : 1, &(struct tl_db_visitor){take, &f});
+    TL_EACH_ROW (row, o->book->db,
+                 only != NULL ? WAITING " AND d.case_id = ?" : WAITING " ORDER BY d.leaf", cells,
+                 only != NULL ? 2 : 1) {
+        const bool reported = tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("negative_notice"));
+        struct tl_case c;
+
+        if (tl_case_decode(&c, row->cell[2].bytes) != TL_OK ||
+            !(reported || may_be_reported(&f, &c)))
+            continue;
+        f.item = tl_mem_grow(f.item, &f.cap, f.count + 1u, sizeof *f.item);
+        f.item[f.count++] = (struct waiting){c.id, (uint64_t)row->cell[1].number, reported};
+    }
     for (size_t i = 0; i < f.count; i++)
         add(o, &f.item[i]);
     status = tl_outlook_status(f.outlook, why);

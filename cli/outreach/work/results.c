@@ -136,14 +136,14 @@ static enum tl_status settle_day(struct reading *r, const struct step *s, int32_
 /* The day of sending that the ledger has or gets: an earlier file's, else the first of this one. */
 static int32_t sent_day(const struct reading *r, int32_t unless)
 {
-    const struct tl_cell reference = tl_cell_text(r->said.reference);
     int64_t day = 0;
 
     if (!tl_json_number(tl_json_get(r->sent_on, r->said.reference), &day) ||
         (unless != TL_DATE_NONE && unless < day))
         day = unless;
-    return (int32_t)tl_db_number(
-        r->results->given.db, "SELECT day FROM given_sent WHERE reference = ?", &reference, 1, day);
+    return (int32_t)tl_db_number(r->results->given.db,
+                                 "SELECT day FROM given_sent WHERE reference = ?",
+                                 TL_VALUES(r->said.reference), day);
 }
 
 static void warn_day_stays(struct reading *r, int32_t stated)
@@ -495,27 +495,25 @@ static void tell_reply(const struct reading *r)
  * permitted when it left; a letter may have been mailed too late. */
 static bool has_left(const struct reading *r, const struct step *s)
 {
-    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&s->entry.case_id));
-
     return r->book != NULL && r->said.moment.time_s != 0 &&
-           tl_db_number(r->book, "SELECT party FROM case_now WHERE case_id = ?", &id, 1, 1) == 0;
+           tl_db_number(r->book, "SELECT party FROM case_now WHERE case_id = ?",
+                        TL_VALUES(TL_ID_TEXT(&s->entry.case_id)), 1) == 0;
 }
 
-/* leaf, way, given_on, place, entry, made_day, step */
-static bool take_step(void *host, const struct tl_db_row *row)
+static bool take_step(struct reading *r, const struct tl_db_row *row)
 {
-    struct reading *r = host;
-    struct step step = {.leaf = (uint64_t)row->cell[0].number,
+    struct step step = {.leaf = (uint64_t)tl_row_int(row, "leaf"),
                         .first = r->found++ == 0,
-                        .named = row->cell[6].kind == TL_CELL_INT && row->cell[6].number == 0,
-                        .letter = tl_bytes_eq(row->cell[1].bytes, tl_bytes_str("letters")),
-                        .call = tl_bytes_eq(row->cell[1].bytes, tl_bytes_str("calls")) ||
-                                tl_bytes_eq(row->cell[1].bytes, tl_bytes_str("voice")),
-                        .placed = row->cell[3].kind == TL_CELL_INT,
-                        .place = (int16_t)row->cell[3].number};
+                        .named = tl_row_cell(row, "step")->kind == TL_CELL_INT &&
+                                 tl_row_int(row, "step") == 0,
+                        .letter = tl_bytes_eq(tl_row_bytes(row, "way"), tl_bytes_str("letters")),
+                        .call = tl_bytes_eq(tl_row_bytes(row, "way"), tl_bytes_str("calls")) ||
+                                tl_bytes_eq(tl_row_bytes(row, "way"), tl_bytes_str("voice")),
+                        .placed = tl_row_cell(row, "place")->kind == TL_CELL_INT,
+                        .place = (int16_t)tl_row_int(row, "place")};
 
-    if (!tl_date_parse(row->cell[2].bytes, &step.given_on) ||
-        tl_entry_decode(&step.entry, &step.body, NULL, row->cell[4].bytes) != TL_OK) {
+    if (!tl_date_parse(tl_row_bytes(row, "given_on"), &step.given_on) ||
+        tl_entry_decode(&step.entry, &step.body, NULL, tl_row_bytes(row, "entry")) != TL_OK) {
         (void)tl_why_set(&r->reason, TL_ERR_CORRUPT, "the record of its export is damaged");
         return false;
     }
@@ -526,8 +524,8 @@ static bool take_step(void *host, const struct tl_db_row *row)
         return true;
     }
     step.entry.doc_hash = r->said.commitment;
-    step.earliest =
-        step.given_on - (row->cell[5].kind == TL_CELL_INT && row->cell[5].number < step.given_on);
+    step.earliest = step.given_on - (tl_row_cell(row, "made_day")->kind == TL_CELL_INT &&
+                                     tl_row_int(row, "made_day") < step.given_on);
     return (r->said.reply.kind != TL_WORK_REPLY_NONE ? answer_with_reply(r, &step)
                                                      : answer(r, &step)) == TL_OK;
 }
@@ -555,12 +553,14 @@ enum tl_status tl_results_take(struct reading *r)
     r->sent_before = is_after_sending(&r->said) && sent_day(r, TL_DATE_NONE) != TL_DATE_NONE;
     r->replied = tl_json_object();
     r->reason = (struct tl_why){0};
-    tl_db_each(r->results->given.db,
-               "SELECT leaf, way, given_on, place, entry, made_day, step FROM given"
-               " LEFT JOIN given_claim USING (reference, leaf)"
-               " LEFT JOIN given_mark USING (reference, leaf) WHERE reference = ?"
-               " ORDER BY CASE WHEN reference LIKE leaf || '-%' THEN 0 ELSE 1 END, leaf",
-               &reference, 1, &(struct tl_db_visitor){take_step, r});
+    TL_EACH_ROW (row, r->results->given.db,
+                 "SELECT leaf, way, given_on, place, entry, made_day, step FROM given"
+                 " LEFT JOIN given_claim USING (reference, leaf)"
+                 " LEFT JOIN given_mark USING (reference, leaf) WHERE reference = ?"
+                 " ORDER BY CASE WHEN reference LIKE leaf || '-%' THEN 0 ELSE 1 END, leaf",
+                 &reference, 1)
+        if (!take_step(r, row))
+            break;
     tl_json_free(r->replied);
     if (r->status == TL_OK)
         r->status = add_promises(r);

@@ -56,42 +56,31 @@ static void take_most(struct tl_contact_tally *to, const uint8_t *count)
                 to->count[day][sort] = count[day * TL_CAP_SORTS + sort];
 }
 
-struct noting {
-    struct tl_contact_tally *tally;
-    int32_t today;
-};
-
-static bool note_message(void *host, const struct tl_db_row *row)
-{
-    const struct noting *n = host;
-    char reference[TL_GIVEN_REFERENCE];
-    int32_t day;
-
-    TL_FORMAT(reference, "%.*s", (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
-    if (!tl_date_parse(row->cell[1].bytes, &day) || (uint32_t)(n->today - day) >= TL_CAP_DAYS_MAX ||
-        tl_json_get(n->tally->references, reference) != NULL)
-        return true;
-    tl_json_set_int(n->tally->references, reference, 1);
-    (row->cell[2].number != 0 ? n->tally->letters : n->tally->others)[n->today - day]++;
-    return true;
-}
-
 /* A letter counts from its export, unless this export may be a repeat of that one. */
 static void note_messages(struct tl_outgoing *o, const struct tl_due *due,
                           struct tl_contact_tally *tally)
 {
-    const struct tl_cell cells[] = {
-        tl_cell_blob(tl_bytes(due->case_id.b, TL_ID_BYTES)),
-        tl_cell_text(o->request.way == TL_WAY_LETTERS ? o->given.today : "")};
-
-    tl_db_few(
-        o->given.db,
+    TL_FEW_ROWS (
+        row, o->given.db,
         "SELECT reference, given_on, CASE WHEN way = 'letters' THEN 1 ELSE 0 END AS letter FROM "
         "given_mark"
         " JOIN given USING (reference, leaf) WHERE case_id = ? AND ((way = 'letters' AND (result "
         "IS NOT NULL OR"
         " (written <> 0 AND given_on <> ?))) OR (way IN ('mail', 'texts') AND result = 'sent'))",
-        cells, 2, &(struct tl_db_visitor){note_message, &(struct noting){tally, o->day}});
+        TL_VALUES(tl_cell_blob(tl_bytes(due->case_id.b, TL_ID_BYTES)),
+                  o->request.way == TL_WAY_LETTERS ? o->given.today : "")) {
+        char reference[TL_GIVEN_REFERENCE];
+        int32_t day;
+
+        TL_FORMAT(reference, "%.*s", (int)tl_row_bytes(row, "reference").len,
+                  (const char *)tl_row_bytes(row, "reference").ptr);
+        if (!tl_date_parse(tl_row_bytes(row, "given_on"), &day) ||
+            (uint32_t)(o->day - day) >= TL_CAP_DAYS_MAX ||
+            tl_json_get(tally->references, reference) != NULL)
+            continue;
+        tl_json_set_int(tally->references, reference, 1);
+        (tl_row_int(row, "letter") != 0 ? tally->letters : tally->others)[o->day - day]++;
+    }
 }
 
 static void load(struct tl_outgoing *o)

@@ -89,12 +89,6 @@ bool tl_state_debt_charge_off(struct tl_json *debt, struct tl_casebook *book,
     return charged_off;
 }
 
-static bool take_employee(void *debt, const struct tl_db_row *row)
-{
-    tl_json_set(debt, "employee", tl_json_text(row->cell[0].bytes));
-    return false;
-}
-
 /* Only the node has an entry's key. */
 void tl_state_debt_employee(struct tl_json *debt, const struct tl_outgoing *o,
                             const struct tl_due *due)
@@ -108,11 +102,11 @@ void tl_state_debt_employee(struct tl_json *debt, const struct tl_outgoing *o,
             TL_OK &&
         tl_record_decode(&tl_receipt_record, &receipt, blob.bytes) == TL_OK &&
         tl_list_next(&receipt.authorship, &tl_authorship_record, &by))
-        tl_db_few(o->records->db,
-                  "SELECT s.name FROM staff_seat t JOIN staff s ON s.id = t.staff"
-                  " WHERE t.public_key = ?",
-                  (const struct tl_cell[]){tl_cell_blob(tl_bytes(by.author.b, sizeof by.author.b))},
-                  1, &(struct tl_db_visitor){take_employee, debt});
+        TL_FIRST_ROW (row, o->records->db,
+                      "SELECT s.name FROM staff_seat t JOIN staff s ON s.id = t.staff"
+                      " WHERE t.public_key = ?",
+                      TL_VALUES(tl_cell_blob(tl_bytes(by.author.b, sizeof by.author.b))))
+            tl_json_set(debt, "employee", tl_json_text(tl_row_bytes(row, "name")));
 }
 
 bool tl_state_debt_moved(struct tl_casebook *book, const struct tl_due *due)
@@ -120,5 +114,5 @@ bool tl_state_debt_moved(struct tl_casebook *book, const struct tl_due *due)
     return tl_db_number(
                book->db,
                "SELECT 1 FROM leaf WHERE case_id = ? AND void = 0 AND type = 'MOVED' LIMIT 1",
-               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id))}, 1, 0) != 0;
+               TL_VALUES(TL_ID_TEXT(&due->case_id)), 0) != 0;
 }

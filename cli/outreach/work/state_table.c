@@ -70,23 +70,6 @@ struct tl_json *tl_states_of_rows(const struct tl_json *rows)
     return states;
 }
 
-struct reading {
-    const char *member;
-    struct tl_json *terms; /* by area; a later entry replaces an earlier one */
-};
-
-static bool take_entry(void *host, const struct tl_db_row *row)
-{
-    const struct reading *r = host;
-    char cause[80];
-    struct tl_json *body = tl_json_parse(row->cell[0].bytes, cause, sizeof cause);
-
-    if (tl_json_has_str(body, "member", r->member))
-        tl_json_set(r->terms, tl_json_get_str(body, "area"), tl_json_keep(body));
-    tl_json_free(body);
-    return true;
-}
-
 static void add_term(void *licenses, const char *area, const struct tl_json *entry)
 {
     struct tl_json *license = tl_json_keep(tl_json_get(licenses, area));
@@ -101,14 +84,21 @@ static struct tl_json *licenses_of(struct tl_records *records, struct tl_caseboo
                                    const char *member)
 {
     struct tl_json *licenses = tl_state_items(records, TL_STATE_LICENSES, "");
-    struct reading r = {member, tl_json_object()};
+    struct tl_json *terms = tl_json_object(); /* by area; a later entry replaces an earlier one */
 
-    tl_db_each(book->db,
-               "SELECT body FROM leaf WHERE case_id IS NULL AND type = 'LICENCE' AND void = 0"
-               " ORDER BY leaf",
-               NULL, 0, &(struct tl_db_visitor){take_entry, &r});
-    tl_json_each(r.terms, add_term, licenses);
-    tl_json_free(r.terms);
+    TL_EACH_ROW (row, book->db,
+                 "SELECT body FROM leaf WHERE case_id IS NULL AND type = 'LICENCE' AND void = 0"
+                 " ORDER BY leaf",
+                 NULL, 0) {
+        char cause[80];
+        struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+
+        if (tl_json_has_str(body, "member", member))
+            tl_json_set(terms, tl_json_get_str(body, "area"), tl_json_keep(body));
+        tl_json_free(body);
+    }
+    tl_json_each(terms, add_term, licenses);
+    tl_json_free(terms);
     return licenses;
 }
 

@@ -59,36 +59,25 @@ static int64_t least_of_policy(const struct tl_policy *policy)
     return least == INT64_MAX ? 0 : least;
 }
 
-struct limiting {
-    struct tl_outlook *outlook;
-    int64_t least_minor;
-};
-
-static bool take_least(void *host, const struct tl_db_row *row)
-{
-    struct limiting *l = host;
-    const struct tl_policy *policy;
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK)
-        return false;
-    policy = tl_outlook_of(l->outlook, &c).policy;
-    l->least_minor = policy != NULL ? least_of_policy(policy) : 0;
-    return false;
-}
-
 static bool is_below_minimum(const struct tl_outgoing *o, const struct tl_due *due,
                              int64_t asked_minor)
 {
-    struct limiting l = {o->due.outlook, 0};
+    int64_t least_minor = 0;
 
     if (!is_scheduled(due) || !is_asking(due->kind) || due->news != TL_PLAN_NO_NEWS ||
-        due->writing != TL_WRITING_NONE || l.outlook == NULL)
+        due->writing != TL_WRITING_NONE || o->due.outlook == NULL)
         return false;
-    tl_db_few(o->book->db, "SELECT record FROM case_now WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&due->case_id))}, 1,
-              &(struct tl_db_visitor){take_least, &l});
-    return asked_minor < l.least_minor;
+    TL_FIRST_ROW (row, o->book->db, "SELECT record FROM case_now WHERE case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(&due->case_id))) {
+        const struct tl_policy *policy;
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK)
+            break;
+        policy = tl_outlook_of(o->due.outlook, &c).policy;
+        least_minor = policy != NULL ? least_of_policy(policy) : 0;
+    }
+    return asked_minor < least_minor;
 }
 
 /* One step that is worth the message carries the others. */

@@ -17,17 +17,6 @@
 
 /* ---- an offer that has left ---- */
 
-static bool take_offered(void *amount_minor, const struct tl_db_row *row)
-{
-    struct tl_entry entry;
-    union tl_body body;
-
-    if (tl_entry_decode(&entry, &body, NULL, row->cell[0].bytes) == TL_OK &&
-        entry.type == TL_ENTRY_SETTLEMENT_OFFER)
-        *(int64_t *)amount_minor = body.settlement.amount_minor;
-    return true;
-}
-
 /* The subject is the amount, so that only an offer as good as that one ends the hold. */
 static void note_denied(const struct tl_results *results, const struct tl_result_taken *row,
                         const struct tl_entry_fault *fault)
@@ -36,9 +25,15 @@ static void note_denied(const struct tl_results *results, const struct tl_result
     char subject[24];
     char text[TL_HOLD_TEXT];
 
-    tl_db_few(results->given.db, "SELECT entry FROM given WHERE reference = ?",
-              (const struct tl_cell[]){tl_cell_text(row->reference)}, 1,
-              &(struct tl_db_visitor){take_offered, &amount_minor});
+    TL_FEW_ROWS (found, results->given.db, "SELECT entry FROM given WHERE reference = ?",
+                 TL_VALUES(row->reference)) {
+        struct tl_entry entry;
+        union tl_body body;
+
+        if (tl_entry_decode(&entry, &body, NULL, tl_row_bytes(found, "entry")) == TL_OK &&
+            entry.type == TL_ENTRY_SETTLEMENT_OFFER)
+            amount_minor = body.settlement.amount_minor;
+    }
     TL_FORMAT(subject, "%" PRId64, amount_minor);
     TL_FORMAT(text, "%s: %s", tl_causes[TL_CAUSE_OFFER_NOT_HONORED].sentence, fault->why);
     tl_own_hold_keep(
@@ -60,31 +55,21 @@ void tl_offers_note_denied(const struct tl_results *results, const struct tl_fau
 
 /* ---- what still applies ---- */
 
-struct honoring {
-    int64_t offered_minor;
-    bool breached;
-};
-
-static bool take_deal(void *host, const struct tl_db_row *row)
-{
-    struct honoring *h = host;
-    struct tl_case c;
-
-    h->breached = tl_case_decode(&c, row->cell[0].bytes) != TL_OK ||
-                  !(tl_case_ended(&c) ||
-                    ((c.deal == TL_DEAL_SETTLEMENT_OFFERED || c.deal == TL_DEAL_SETTLEMENT) &&
-                     c.deal_minor <= h->offered_minor));
-    return false;
-}
-
 static bool is_not_honored(struct tl_casebook *book, const struct tl_debt_hold *hold)
 {
-    struct honoring h = {strtoll(hold->subject, NULL, 10), false};
+    int64_t offered_minor = strtoll(hold->subject, NULL, 10);
+    bool breached = false;
 
-    tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&hold->debt))}, 1,
-              &(struct tl_db_visitor){take_deal, &h});
-    return h.breached;
+    TL_FIRST_ROW (row, book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0",
+                  TL_VALUES(TL_ID_TEXT(&hold->debt))) {
+        struct tl_case c;
+
+        breached = tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK ||
+                   !(tl_case_ended(&c) ||
+                     ((c.deal == TL_DEAL_SETTLEMENT_OFFERED || c.deal == TL_DEAL_SETTLEMENT) &&
+                      c.deal_minor <= offered_minor));
+    }
+    return breached;
 }
 
 static bool has_step(struct tl_casebook *book, const struct tl_id *debt, uint32_t kinds)
@@ -106,9 +91,8 @@ static bool is_answered(struct tl_casebook *book, const struct tl_debt_hold *hol
     const size_t len = strlen(TL_QUESTION_AGENCY);
 
     return strncmp(hold->subject, TL_QUESTION_AGENCY, len) == 0 &&
-           tl_db_number(book->db, TL_LAST_MONEY,
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&hold->debt))}, 1,
-                        0) != strtoll(hold->subject + len, NULL, 10);
+           tl_db_number(book->db, TL_LAST_MONEY, TL_VALUES(TL_ID_TEXT(&hold->debt)), 0) !=
+               strtoll(hold->subject + len, NULL, 10);
 }
 
 /* An agreement has no step, and its debtor has given up on those terms after some days. */

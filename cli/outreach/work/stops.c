@@ -145,7 +145,6 @@ bool tl_outgoing_heeds_returns(struct tl_outgoing *o, const struct tl_due *due)
                " AND NOT EXISTS (SELECT 1 FROM given g WHERE g.reference = message.reference AND "
                "g.result = 'excused')"
                " ORDER BY day DESC LIMIT 1",
-               (const struct tl_cell[]){tl_cell_text(customer.text), tl_cell_int(o->request.way)},
-               2,
+               TL_VALUES(customer.text, o->request.way),
                tl_ways[o->request.way].address == TL_AT_DEVICE ? 0 : o->day) > o->day - REST_DAYS;
 }

@@ -65,22 +65,21 @@ static int32_t covers_until(const struct tl_case *c, const struct tl_debtor *d, 
     return until;
 }
 
-static bool take_protected(void *host, const struct tl_db_row *row)
+static void take_protected(struct tl_outgoing_guard *g, const struct tl_db_row *row)
 {
-    struct tl_outgoing_guard *g = host;
     const struct tl_debtor *d = &g->facets->debtor[0].d;
     struct protected_debt debt = {.customer = NULL};
     const enum tl_way way = g->o->request.way;
     struct tl_case c;
 
     if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK)
-        return true;
+        return;
     tl_facets_read(g->facets, c.facets);
     debt.covers_until = covers_until(&c, d, way);
     debt.closes = (d->closed >> tl_ways[way].channel & 1u) != 0 ||
                   (d->wrong_number && tl_ways[way].address == TL_AT_PHONE);
     if (debt.covers_until == TL_DATE_NONE && !debt.closes)
-        return true;
+        return;
     debt.id = c.id;
     debt.ties = tl_ties_of(&g->facets->debtor[0]);
     if (row->cell[1].kind == TL_CELL_TEXT)
@@ -89,25 +88,22 @@ static bool take_protected(void *host, const struct tl_db_row *row)
         .customer = debt.customer, .owner = c.owner, .consumer = c.debt_class == TL_DEBT_CONSUMER};
     g->debt = tl_mem_grow(g->debt, &g->cap, g->count + 1u, sizeof *g->debt);
     g->debt[g->count++] = debt;
-    return true;
 }
 
 #define PROTECTED_AMONG                                                                            \
     "SELECT c.record, n.customer FROM case_now c LEFT JOIN name n ON n.case_id = c.case_id"        \
     " WHERE c.party <> 0 AND c.case_id IN "
 
-static bool take_changed(void *host, const struct tl_db_row *row)
+static void take_changed(struct tl_outgoing_guard *g, const struct tl_db_row *row)
 {
-    struct tl_outgoing_guard *g = host;
     struct tl_id id;
 
-    for (size_t i = 0; i < g->count && tl_cell_to_case(&id, &row->cell[0]); i++)
+    for (size_t i = 0; i < g->count && tl_cell_to_case(&id, tl_row_cell(row, "case_id")); i++)
         if (memcmp(g->debt[i].id.b, id.b, TL_ID_BYTES) == 0) {
             tl_mem_free(g->debt[i].customer);
             g->debt[i] = g->debt[--g->count];
             break;
         }
-    return true;
 }
 
 /* The limit keeps SQLite from reading the index of all cases to drop repeats. */
@@ -184,14 +180,16 @@ static enum tl_status read_protected(struct tl_outgoing_guard *g, struct tl_why 
     size_t from;
 
     if (!all)
-        tl_db_each(db, CHANGED, &since, 1, &(struct tl_db_visitor){take_changed, g});
+        TL_EACH_ROW (row, db, CHANGED, &since, 1)
+            take_changed(g, row);
     from = g->count;
     g->next_leaf = g->o->book->next;
     g->facets = tl_mem_new(1, sizeof *g->facets);
-    tl_db_each(db,
-               all ? PROTECTED_AMONG "(SELECT case_id FROM leaf WHERE " TL_BOOK_PROTECTS ")"
-                   : PROTECTED_AMONG "(" CHANGED ")",
-               &since, !all, &(struct tl_db_visitor){take_protected, g});
+    TL_EACH_ROW (row, db,
+                 all ? PROTECTED_AMONG "(SELECT case_id FROM leaf WHERE " TL_BOOK_PROTECTS ")"
+                     : PROTECTED_AMONG "(" CHANGED ")",
+                 &since, !all)
+        take_protected(g, row);
     tl_mem_free(g->facets);
     status = tl_db_status(db, why);
     for (size_t at = from; at < g->count && status == TL_OK; at += TL_ASKS_PAGE)
@@ -322,8 +320,7 @@ static void defer_unread(struct tl_outgoing *o)
                 o->records->db,
                 "SELECT 1 FROM person_unread u WHERE u.case_id = ? AND u.tries > 0 AND NOT EXISTS"
                 " (SELECT 1 FROM person_debtor d WHERE d.case_id = u.case_id)",
-                (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&tl_outgoing_due(o, i)->case_id))},
-                1, 0) != 0)
+                TL_VALUES(TL_ID_TEXT(&tl_outgoing_due(o, i)->case_id)), 0) != 0)
             tl_outgoing_defer(o, i, "the debtor's data have just come, and are looked up next", 0);
         tl_outgoing_tidy(o);
     }

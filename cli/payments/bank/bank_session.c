@@ -64,14 +64,6 @@ static enum tl_status debts_read(struct tl_bank_session *b, int32_t from_on, str
     return status == TL_OK ? tl_bank_session_name_debts(b, why) : status;
 }
 
-static bool take_rule(void *host, const struct tl_db_row *row)
-{
-    struct tl_items *all = host;
-
-    all->rule[all->rule_count++] = tl_pool_text(&all->debts.pool, row->cell[0].bytes);
-    return true;
-}
-
 enum tl_status tl_bank_session_begin(struct tl_bank_session *b, int32_t from_on, struct tl_why *why)
 {
     struct tl_db *db = b->records->db;
@@ -88,8 +80,9 @@ enum tl_status tl_bank_session_begin(struct tl_bank_session *b, int32_t from_on,
     b->all.rule = (const char **)tl_pool_new(
         &b->all.debts.pool, (size_t)tl_db_number(db, "SELECT count(*) FROM bank_rule", NULL, 0, 0),
         sizeof(const char *));
-    tl_db_each(db, "SELECT words FROM bank_rule", NULL, 0,
-               &(struct tl_db_visitor){take_rule, &b->all});
+    TL_EACH_ROW (row, db, "SELECT words FROM bank_rule", NULL, 0)
+        b->all.rule[b->all.rule_count++] =
+            tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "words"));
     tl_bank_session_load_payers(b);
     tl_bank_debts_index(&b->all.debts);
     tl_bank_session_load_items(b, b->from_on - TL_RETURN_DAYS, TL_DATE_MAX, true);

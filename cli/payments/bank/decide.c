@@ -41,26 +41,10 @@ void tl_deciding_ask_about_list(struct tl_deciding *d, int32_t list_on)
                      TL_DATE(list_on));
 }
 
-struct finding {
-    struct tl_bank_key *key;
-    size_t count;
-};
-
-static bool take_key(void *host, const struct tl_db_row *row)
-{
-    struct finding *f = host;
-
-    TL_COPY(f->key->id, (const char *)row->cell[0].bytes.ptr);
-    f->key->booked_on = (int32_t)row->cell[1].number;
-    f->key->currency = (uint32_t)row->cell[2].number;
-    f->count++;
-    return true;
-}
-
 size_t tl_deciding_find(struct tl_deciding *d, const char *entry, struct tl_bank_key *key)
 {
     const size_t len = entry != NULL ? strlen(entry) : 0;
-    struct finding f = {.key = key};
+    size_t count = 0;
     char pattern[TL_ITEM_ID + 2u] = "";
     struct tl_cell cell;
 
@@ -70,11 +54,16 @@ size_t tl_deciding_find(struct tl_deciding *d, const char *entry, struct tl_bank
         pattern[i] = (char)(entry[i] | 0x20);
     pattern[len] = '%';
     cell = tl_cell_text(pattern);
-    tl_db_few(d->b.records->db,
-              "SELECT id, booked_on, currency FROM bank_entry WHERE id LIKE ? ORDER BY CASE WHEN"
-              " state = 'waiting' THEN 1 ELSE 0 END",
-              &cell, 1, &(struct tl_db_visitor){take_key, &f});
-    return f.count;
+    TL_FEW_ROWS (row, d->b.records->db,
+                 "SELECT id, booked_on, currency FROM bank_entry WHERE id LIKE ? ORDER BY CASE WHEN"
+                 " state = 'waiting' THEN 1 ELSE 0 END",
+                 &cell, 1) {
+        TL_COPY(key->id, (const char *)tl_row_bytes(row, "id").ptr);
+        key->booked_on = (int32_t)tl_row_int(row, "booked_on");
+        key->currency = (uint32_t)tl_row_int(row, "currency");
+        count++;
+    }
+    return count;
 }
 
 void tl_deciding_open(struct tl_deciding *d, struct tl_workspace *ws, const char *entry,
@@ -253,16 +242,6 @@ const struct tl_shape tl_bank_rules_shape = {
     "Standing rules",
     {{.list = true, .empty = "No standing rules.", .columns = rule_columns}}};
 
-static bool take_rule(void *host, const struct tl_db_row *row)
-{
-    struct tl_json *one = tl_json_object();
-
-    tl_json_set(one, "words", tl_json_text(row->cell[0].bytes));
-    tl_json_set_str(one, "since", TL_DATE((int32_t)row->cell[1].number));
-    tl_json_add(host, one);
-    return true;
-}
-
 static enum tl_status rule_change(struct tl_bank_session *b,
                                   const struct tl_bank_rule_request *request, struct tl_why *why)
 {
@@ -297,8 +276,14 @@ enum tl_status tl_bank_rule(struct tl_workspace *ws, const struct tl_bank_rule_r
     if (status == TL_OK && request->words != NULL)
         status = rule_change(&b, request, why);
     if (status == TL_OK) {
-        tl_db_each(b.records->db, "SELECT words, made_on FROM bank_rule ORDER BY words", NULL, 0,
-                   &(struct tl_db_visitor){take_rule, rows});
+        TL_EACH_ROW (row, b.records->db, "SELECT words, made_on FROM bank_rule ORDER BY words",
+                     NULL, 0) {
+            struct tl_json *one = tl_json_object();
+
+            tl_json_set(one, "words", tl_json_text(tl_row_bytes(row, "words")));
+            tl_json_set_str(one, "since", TL_DATE((int32_t)tl_row_int(row, "made_on")));
+            tl_json_add(rows, one);
+        }
         status = tl_bank_session_status(&b, why);
     }
     tl_bank_session_free(&b);

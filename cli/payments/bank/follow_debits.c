@@ -14,10 +14,9 @@ bool tl_bank_is_report(const char *format)
 
 bool tl_bank_session_is_debit(const struct tl_bank_session *b, const struct tl_share *share)
 {
-    const struct tl_cell id = tl_cell_text(share->payment);
-
     return strlen(share->payment) == TL_DEBIT_ID_LENGTH && tl_debits_in_use(b->records->db) &&
-           tl_db_number(b->records->db, "SELECT 1 FROM debit WHERE id = ?", &id, 1, 0) == 1;
+           tl_db_number(b->records->db, "SELECT 1 FROM debit WHERE id = ?",
+                        TL_VALUES(share->payment), 0) == 1;
 }
 
 static void follow(struct tl_answering *a, const struct tl_item *item, const struct tl_share *share)

@@ -64,20 +64,19 @@ struct tl_item *tl_bank_session_item(const struct tl_bank_session *b, const char
 
 /* ---- the ledger's payments ---- */
 
-static bool take_paid(void *host, const struct tl_db_row *row)
+static void take_paid(struct joining *j, const struct tl_db_row *row)
 {
-    struct joining *j = host;
     struct tl_bank_debts *d = &j->b->all.debts;
-    struct paid paid = {.share = {.minor = row->cell[4].number},
-                        .on = (int32_t)row->cell[2].number,
-                        .reversed = row->cell[3].number <= 0};
+    struct paid paid = {.share = {.minor = tl_row_int(row, "paid")},
+                        .on = (int32_t)tl_row_int(row, "paid_day"),
+                        .reversed = tl_row_int(row, "stands") <= 0};
 
-    if (!tl_cell_to_case(&paid.share.id, &row->cell[0]) || paid.share.minor <= 0)
-        return true;
+    if (!tl_cell_to_case(&paid.share.id, tl_row_cell(row, "case_id")) || paid.share.minor <= 0)
+        return;
     paid.share.debt = tl_bank_debt_find(d, &paid.share.id);
-    paid.share.payment = tl_pool_text(&d->pool, row->cell[1].bytes);
+    paid.share.payment = tl_pool_text(&d->pool, tl_row_bytes(row, "payment"));
     paid.party = paid.share.debt != TL_NO_DEBT ? d->debt[paid.share.debt].party : TL_NO_DEBT;
-    if (!tl_name_find(&tl_pay_method_names, row->cell[5].bytes, &paid.method))
+    if (!tl_name_find(&tl_pay_method_names, tl_row_bytes(row, "how"), &paid.method))
         paid.method = TL_PAY_OTHER;
     paid.returned = paid.reversed &&
                     tl_db_number(j->b->book->db,
@@ -86,7 +85,6 @@ static bool take_paid(void *host, const struct tl_db_row *row)
                                  row->cell, 2, 0) != 0;
     j->paid = tl_mem_grow(j->paid, &j->cap, j->count + 1u, sizeof *j->paid);
     j->paid[j->count++] = paid;
-    return true;
 }
 
 static int by_name(const void *left, const void *right)
@@ -119,12 +117,14 @@ static void payments_load(struct joining *j)
     for (size_t i = 0; i < all->count; i++)
         from_on = all->item[i]->line.booked_on < from_on ? all->item[i]->line.booked_on : from_on;
     cells[1] = tl_cell_int((int64_t)from_on - TL_RETURN_DAYS);
-    tl_db_each(j->b->book->db,
-               "SELECT case_id, payment, paid_day, CAST(sum(amount_minor) AS INTEGER) AS stands,"
-               " max(amount_minor) AS paid, max(method) AS how FROM payment WHERE received_by = ?"
-               " AND paid_day >= ? GROUP BY case_id, payment, paid_day, CASE WHEN coalesce(payment,"
-               " '') = '' THEN entry END",
-               cells, 2, &(struct tl_db_visitor){take_paid, j});
+    TL_EACH_ROW (
+        row, j->b->book->db,
+        "SELECT case_id, payment, paid_day, CAST(sum(amount_minor) AS INTEGER) AS stands,"
+        " max(amount_minor) AS paid, max(method) AS how FROM payment WHERE received_by = ?"
+        " AND paid_day >= ? GROUP BY case_id, payment, paid_day, CASE WHEN coalesce(payment,"
+        " '') = '' THEN entry END",
+        cells, 2)
+        take_paid(j, row);
     tl_sort(j->paid, j->count, sizeof *j->paid, by_name);
 }
 

@@ -113,11 +113,11 @@ static void take_former(struct tl_bank_debts *d, const struct tl_db_row *row)
     struct tl_bank_debt *debt;
     struct tl_id id;
 
-    if (row->cell[6].number == 0 || !tl_cell_to_case(&id, &row->cell[0]))
+    if (row->cell[6].number == 0 || !tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
         return;
     debt = tl_bank_debt_add(d, &id);
-    debt->number = tl_pool_text(&d->pool, row->cell[2].bytes);
-    debt->currency = (uint32_t)row->cell[5].number;
+    debt->number = tl_pool_text(&d->pool, tl_row_bytes(row, "number"));
+    debt->currency = (uint32_t)tl_row_int(row, "currency");
     debt->former = true;
 }
 
@@ -135,16 +135,15 @@ static void take_creditor(struct tl_bank_session *b, struct tl_bank_debt *debt)
         tl_creditors_number(b->ws, debt->number, &named) != NULL && named.number != debt->owner;
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
+static bool take_case(struct tl_bank_session *b, const struct tl_db_row *row)
 {
-    struct tl_bank_session *b = host;
     struct tl_bank_debts *d = &b->all.debts;
     struct tl_bank_debt *debt;
-    const bool party = row->cell[4].number != 0;
+    const bool party = tl_row_int(row, "party") != 0;
     struct tl_case c;
 
-    if (party && tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
-        tl_book_damaged(b->book, "case", row->cell[0].bytes);
+    if (party && tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+        tl_book_damaged(b->book, "case", tl_row_bytes(row, "case_id"));
         return false;
     }
     if (party && c.undone)
@@ -154,8 +153,8 @@ static bool take_case(void *host, const struct tl_db_row *row)
         return true;
     }
     debt = tl_bank_debt_add(d, &c.id);
-    debt->number = tl_pool_text(&d->pool, row->cell[2].bytes);
-    debt->customer = tl_pool_text(&d->pool, row->cell[3].bytes);
+    debt->number = tl_pool_text(&d->pool, tl_row_bytes(row, "number"));
+    debt->customer = tl_pool_text(&d->pool, tl_row_bytes(row, "customer"));
     debt->owner = c.owner;
     take_creditor(b, debt);
     debt->currency = c.currency;
@@ -166,25 +165,6 @@ static bool take_case(void *host, const struct tl_db_row *row)
     debt->disputed = c.disputes.count > 0;
     take_amounts(debt, &c, b->book->closed_on);
     drop_old_falls(debt, b->from_on - (b->told_listed ? TL_FAR_DAYS : TL_LAG_DAYS));
-    return true;
-}
-
-static bool take_leaf(void *host, const struct tl_db_row *row)
-{
-    struct tl_bank_debts *d = host;
-    struct tl_id id;
-    const uint32_t place =
-        tl_cell_to_case(&id, &row->cell[0]) ? tl_bank_debt_find(d, &id) : TL_NO_DEBT;
-    struct tl_bank_debt *debt = place != TL_NO_DEBT ? &d->debt[place] : NULL;
-
-    if (debt == NULL || debt->former)
-        return true;
-    if (tl_bytes_eq(row->cell[1].bytes, tl_bytes_str("VAULT_PUT"))) {
-        debt->vault_leaf = row->cell[3].number;
-    } else if (tl_date_parse(row->cell[2].bytes, &debt->known_on)) {
-        debt->taken_over = tl_bytes_eq(row->cell[1].bytes, tl_bytes_str("TAKEN_OVER"));
-        debt->listed = debt->listed || !debt->taken_over;
-    }
     return true;
 }
 
@@ -202,9 +182,8 @@ static bool take_paid_before(void *host, const struct tl_db_row *row)
 }
 
 /* With several sources, the one that lags most counts. */
-static bool take_source(void *host, const struct tl_db_row *row)
+static void take_source(struct tl_bank_debts *d, const struct tl_db_row *row)
 {
-    struct tl_bank_debts *d = host;
     const int32_t first_on = (int32_t)row->cell[0].number;
     const int32_t complete_on = (int32_t)(row->cell[1].number - row->cell[2].number);
 
@@ -214,7 +193,6 @@ static bool take_source(void *host, const struct tl_db_row *row)
         d->last_list_on = (int32_t)row->cell[1].number;
     if (d->complete_on == TL_DATE_NONE || complete_on < d->complete_on)
         d->complete_on = complete_on;
-    return true;
 }
 
 static void take_parents(struct tl_bank_session *b)
@@ -242,11 +220,13 @@ static void take_move(void *host, const struct tl_stored_hold *hold)
 
 void tl_bank_session_load_cases(struct tl_bank_session *b)
 {
-    tl_db_each(b->book->db,
-               "SELECT c.case_id, c.record, n.number, n.customer, c.party, c.currency, CASE "
-               "WHEN " TL_BOOK_WAS_PLACED " THEN 1 ELSE 0 END FROM case_now c LEFT JOIN name n"
-               " ON n.case_id = c.case_id",
-               NULL, 0, &(struct tl_db_visitor){take_case, b});
+    TL_EACH_ROW (row, b->book->db,
+                 "SELECT c.case_id, c.record, n.number, n.customer, c.party, c.currency, CASE "
+                 "WHEN " TL_BOOK_WAS_PLACED " THEN 1 ELSE 0 END FROM case_now c LEFT JOIN name n"
+                 " ON n.case_id = c.case_id",
+                 NULL, 0)
+        if (!take_case(b, row))
+            break;
     tl_bank_debts_sort(&b->all.debts);
 }
 
@@ -260,10 +240,25 @@ void tl_bank_session_load_debts(struct tl_bank_session *b)
         tl_stored_holds_of_cause(b->records, TL_CAUSE_CHANGE_WAITS,
                                  &(struct tl_stored_hold_visitor){take_move, d});
     drop_stated_falls(b);
-    tl_db_each(b->book->db,
-               "SELECT case_id, type, date, leaf FROM leaf WHERE " TL_BOOK_INTRODUCES
-               " AND void = 0 AND (type <> 'AGREEMENT' OR ref LIKE 'list/%') ORDER BY leaf",
-               NULL, 0, &(struct tl_db_visitor){take_leaf, d});
+    TL_EACH_ROW (row, b->book->db,
+                 "SELECT case_id, type, date, leaf FROM leaf WHERE " TL_BOOK_INTRODUCES
+                 " AND void = 0 AND (type <> 'AGREEMENT' OR ref LIKE 'list/%') ORDER BY leaf",
+                 NULL, 0) {
+        struct tl_id id;
+        const uint32_t place = tl_cell_to_case(&id, tl_row_cell(row, "case_id"))
+                                   ? tl_bank_debt_find(d, &id)
+                                   : TL_NO_DEBT;
+        struct tl_bank_debt *debt = place != TL_NO_DEBT ? &d->debt[place] : NULL;
+
+        if (debt == NULL || debt->former)
+            continue;
+        if (tl_bytes_eq(tl_row_bytes(row, "type"), tl_bytes_str("VAULT_PUT"))) {
+            debt->vault_leaf = tl_row_int(row, "leaf");
+        } else if (tl_date_parse(tl_row_bytes(row, "date"), &debt->known_on)) {
+            debt->taken_over = tl_bytes_eq(tl_row_bytes(row, "type"), tl_bytes_str("TAKEN_OVER"));
+            debt->listed = debt->listed || !debt->taken_over;
+        }
+    }
     tl_paid_before_since(b->records->db, b->from_on, &(struct tl_db_visitor){take_paid_before, d});
     d->first_list_on = d->last_list_on = d->complete_on = TL_DATE_NONE;
     if (!tl_db_has(b->records->db, "list_source"))
@@ -275,9 +270,10 @@ void tl_bank_session_load_debts(struct tl_bank_session *b)
         " list_source s ON s.source = r.source WHERE r.kind = '" TL_RUN_RECONCILE "'"
         " AND r.state = '" TL_RUN_RECORDED "') pauses",
         NULL, 0, 0);
-    tl_db_each(b->records->db,
-               "SELECT min(r.list_on), max(r.list_on), max(s.lag_days) FROM run r JOIN"
-               " list_source s ON s.source = r.source WHERE r.kind = '" TL_RUN_RECONCILE "'"
-               " AND r.state = '" TL_RUN_RECORDED "' GROUP BY r.source",
-               NULL, 0, &(struct tl_db_visitor){take_source, d});
+    TL_EACH_ROW (row, b->records->db,
+                 "SELECT min(r.list_on), max(r.list_on), max(s.lag_days) FROM run r JOIN"
+                 " list_source s ON s.source = r.source WHERE r.kind = '" TL_RUN_RECONCILE "'"
+                 " AND r.state = '" TL_RUN_RECORDED "' GROUP BY r.source",
+                 NULL, 0)
+        take_source(d, row);
 }

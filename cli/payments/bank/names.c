@@ -35,21 +35,6 @@ static struct tl_bank_debt *debt_of(const struct tl_bank_session *b, const struc
                                                                    : NULL;
 }
 
-static bool take_name(void *host, const struct tl_db_row *row)
-{
-    struct naming *n = host;
-    struct tl_bank_debt *debt = debt_of(n->b, &row->cell[0]);
-
-    if (debt == NULL) { /* custody has ended */
-        tl_register_forget(n->b->records, &row->cell[0]);
-        return true;
-    }
-    tl_bank_session_unseal(n->b, (const char *)row->cell[0].bytes.ptr, &row->cell[2],
-                           (const char **const[]){&debt->name, &debt->place}, 2);
-    n->fresh[debt - n->b->all.debts.debt] = row->cell[1].number >= debt->vault_leaf;
-    return true;
-}
-
 static void take_person(struct tl_bank_session *b, struct tl_bank_debt *debt, struct tl_bytes body)
 {
     struct tl_pool *pool = &b->all.debts.pool;
@@ -101,7 +86,7 @@ static void name_keep(struct tl_bank_session *b, const struct tl_bank_debt *debt
         tl_db_put(b->records->db,
                   "INSERT INTO bank_name VALUES (?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET leaf"
                   " = excluded.leaf, sealed = excluded.sealed",
-                  (struct tl_cell[]){id, tl_cell_int(debt->vault_leaf), tl_cell_blob(sealed)}, 3);
+                  TL_VALUES(id, debt->vault_leaf, tl_cell_blob(sealed)));
     tl_mem_free((void *)sealed.ptr);
 }
 
@@ -130,14 +115,12 @@ static bool is_wanted(const struct naming *n, size_t place)
            (tl_bank_debt_is_live(debt) || n->paid[place]);
 }
 
-static bool take_paid(void *host, const struct tl_db_row *row)
+static void take_paid(struct naming *n, const struct tl_db_row *row)
 {
-    struct naming *n = host;
-    const struct tl_bank_debt *debt = debt_of(n->b, &row->cell[0]);
+    const struct tl_bank_debt *debt = debt_of(n->b, tl_row_cell(row, "case_id"));
 
     if (debt != NULL)
         n->paid[debt - n->b->all.debts.debt] = true;
-    return true;
 }
 
 static enum tl_status names_read(struct naming *n, struct tl_why *why)
@@ -171,11 +154,22 @@ enum tl_status tl_bank_session_name_debts(struct tl_bank_session *b, struct tl_w
     enum tl_status status;
 
     n.paid = tl_pool_new(&b->all.debts.pool, b->all.debts.count, sizeof *n.paid);
-    tl_db_each(b->book->db, "SELECT case_id FROM payment WHERE paid_day >= ? AND amount_minor > 0",
-               &from, 1, &(struct tl_db_visitor){take_paid, &n});
+    TL_EACH_ROW (row, b->book->db,
+                 "SELECT case_id FROM payment WHERE paid_day >= ? AND amount_minor > 0", &from, 1)
+        take_paid(&n, row);
     tl_db_begin(b->records->db);
-    tl_db_each(b->records->db, "SELECT case_id, leaf, sealed FROM bank_name", NULL, 0,
-               &(struct tl_db_visitor){take_name, &n});
+    TL_EACH_ROW (row, b->records->db, "SELECT case_id, leaf, sealed FROM bank_name", NULL, 0) {
+        struct tl_bank_debt *debt = debt_of(n.b, tl_row_cell(row, "case_id"));
+
+        if (debt == NULL) { /* custody has ended */
+            tl_register_forget(n.b->records, tl_row_cell(row, "case_id"));
+            continue;
+        }
+        tl_bank_session_unseal(n.b, (const char *)tl_row_bytes(row, "case_id").ptr,
+                               tl_row_cell(row, "sealed"),
+                               (const char **const[]){&debt->name, &debt->place}, 2);
+        n.fresh[debt - n.b->all.debts.debt] = tl_row_int(row, "leaf") >= debt->vault_leaf;
+    }
     status = tl_records_commit(b->records->db, why);
     for (size_t i = 0; i < b->all.debts.count; i++)
         n.stale += is_wanted(&n, i);
@@ -191,27 +185,22 @@ enum tl_status tl_bank_session_name_debts(struct tl_bank_session *b, struct tl_w
 
 /* ---- confirmed payers ---- */
 
-static bool take_payer(void *host, const struct tl_db_row *row)
-{
-    struct tl_bank_session *b = host;
-    struct tl_bank_debts *d = &b->all.debts;
-    const struct tl_bank_debt *debt = debt_of(b, &row->cell[0]);
-    const char *words = "";
-    const char *account = "";
-
-    if (debt == NULL)
-        return true;
-    tl_bank_session_unseal(b, (const char *)row->cell[1].bytes.ptr, &row->cell[2],
-                           (const char **const[]){&words, &account}, 2);
-    tl_bank_debt_alias(d, (uint32_t)(debt - d->debt), TL_KEY_PAYER, words);
-    tl_bank_debt_alias(d, (uint32_t)(debt - d->debt), TL_KEY_ACCOUNT, account);
-    return true;
-}
-
 void tl_bank_session_load_payers(struct tl_bank_session *b)
 {
-    tl_db_each(b->records->db, "SELECT case_id, entry, sealed FROM bank_payer", NULL, 0,
-               &(struct tl_db_visitor){take_payer, b});
+    TL_EACH_ROW (row, b->records->db, "SELECT case_id, entry, sealed FROM bank_payer", NULL, 0) {
+        struct tl_bank_debts *d = &b->all.debts;
+        const struct tl_bank_debt *debt = debt_of(b, tl_row_cell(row, "case_id"));
+        const char *words = "";
+        const char *account = "";
+
+        if (debt == NULL)
+            continue;
+        tl_bank_session_unseal(b, (const char *)tl_row_bytes(row, "entry").ptr,
+                               tl_row_cell(row, "sealed"), (const char **const[]){&words, &account},
+                               2);
+        tl_bank_debt_alias(d, (uint32_t)(debt - d->debt), TL_KEY_PAYER, words);
+        tl_bank_debt_alias(d, (uint32_t)(debt - d->debt), TL_KEY_ACCOUNT, account);
+    }
 }
 
 void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_item *item,
@@ -219,10 +208,8 @@ void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_item 
 {
     const struct tl_bytes sealed =
         tl_bank_session_seal(b, item->id, (const char *[]){words, item->line.payer_account}, 2);
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&item->chosen.share[0].id)),
-                                    tl_cell_text(item->id), tl_cell_blob(sealed)};
 
     tl_db_put(b->records->db, "INSERT INTO bank_payer VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
-              cells, 3);
+              TL_VALUES(TL_ID_TEXT(&item->chosen.share[0].id), item->id, tl_cell_blob(sealed)));
     tl_mem_free((void *)sealed.ptr);
 }

@@ -29,53 +29,32 @@ static bool take_id(void *host, const struct tl_db_row *row)
 static void ids_find(struct tl_bank_session *b, const struct tl_bank_page_request *request,
                      struct ids *ids)
 {
-    const struct tl_cell cells[] = {tl_cell_int((int64_t)request->limit + 1),
-                                    tl_cell_int((int64_t)request->offset)};
-
     tl_db_few(b->records->db,
               request->decided ? "SELECT id FROM bank_entry WHERE state <> 'waiting' ORDER BY"
                                  " booked_on DESC, id LIMIT ? OFFSET ?"
                                : "SELECT id FROM bank_entry WHERE state = 'waiting' ORDER BY"
                                  " booked_on, id LIMIT ? OFFSET ?",
-              cells, 2, &(struct tl_db_visitor){take_id, ids});
+              TL_VALUES((int64_t)request->limit + 1, (int64_t)request->offset),
+              &(struct tl_db_visitor){take_id, ids});
 }
 
 /* ---- debts ---- */
-
-struct naming {
-    struct tl_bank_session *b;
-    struct tl_bank_debt *debt;
-    const char *hex;
-};
-
-static bool take_numbers(void *host, const struct tl_db_row *row)
-{
-    const struct naming *n = host;
-
-    n->debt->number = tl_pool_text(&n->b->all.debts.pool, row->cell[0].bytes);
-    n->debt->customer = tl_pool_text(&n->b->all.debts.pool, row->cell[1].bytes);
-    return false;
-}
-
-static bool take_name(void *host, const struct tl_db_row *row)
-{
-    const struct naming *n = host;
-
-    tl_bank_session_unseal(n->b, n->hex, &row->cell[0], (const char **const[]){&n->debt->name}, 1);
-    return false;
-}
 
 static void debts_add(struct tl_bank_session *b, const struct tl_choice *choice)
 {
     for (size_t i = 0; i < choice->count; i++) {
         char hex[TL_ID_TEXT_BYTES];
         const struct tl_cell id = tl_cell_case(hex, &choice->share[i].id);
-        struct naming n = {b, tl_bank_debt_add(&b->all.debts, &choice->share[i].id), hex};
+        struct tl_bank_debt *debt = tl_bank_debt_add(&b->all.debts, &choice->share[i].id);
 
-        tl_db_few(b->book->db, "SELECT number, customer FROM name WHERE case_id = ?", &id, 1,
-                  &(struct tl_db_visitor){take_numbers, &n});
-        tl_db_few(b->records->db, "SELECT sealed FROM bank_name WHERE case_id = ?", &id, 1,
-                  &(struct tl_db_visitor){take_name, &n});
+        TL_FIRST_ROW (row, b->book->db, "SELECT number, customer FROM name WHERE case_id = ?", &id,
+                      1) {
+            debt->number = tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "number"));
+            debt->customer = tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "customer"));
+        }
+        TL_FIRST_ROW (row, b->records->db, "SELECT sealed FROM bank_name WHERE case_id = ?", &id, 1)
+            tl_bank_session_unseal(b, hex, tl_row_cell(row, "sealed"),
+                                   (const char **const[]){&debt->name}, 1);
     }
 }
 
@@ -126,9 +105,7 @@ static struct tl_json *rows_read(struct tl_bank_session *b, const struct ids *id
     struct tl_json *rows = tl_json_array();
 
     for (size_t i = 0; i < count; i++) {
-        const struct tl_cell id = tl_cell_text(ids->id[i]);
-
-        tl_bank_session_load_where(b, " WHERE e.id = ?", &id, 1);
+        tl_bank_session_load_where(b, " WHERE e.id = ?", TL_VALUES(ids->id[i]));
     }
     for (size_t i = 0; i < b->all.count; i++) {
         debts_add(b, &b->all.item[i]->chosen);

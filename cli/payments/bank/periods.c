@@ -62,33 +62,24 @@ bool tl_bank_account_same(const char *a, const char *b)
     return strcmp(a, b) == 0 || has_number(x, y) || has_number(y, x);
 }
 
-struct looking {
-    const char *account;
-    bool found;
-};
-
-static bool take_account(void *host, const struct tl_db_row *row)
-{
-    struct looking *l = host;
-
-    l->found = tl_bank_account_same(l->account, (const char *)row->cell[0].bytes.ptr);
-    return !l->found;
-}
-
 const char *tl_bank_session_new_account(struct tl_bank_session *b, const struct tl_bank_file *file)
 {
     if (tl_bank_is_report(tl_bank_format_name(file->format)))
         return NULL;
     for (size_t i = 0; i < file->statements && b->knows_accounts; i++) {
-        struct looking l = {.account = file->statement[i].account};
+        const char *account = file->statement[i].account;
+        bool found = false;
 
-        if (l.account[0] == '\0' ||
-            (i > 0 && strcmp(l.account, file->statement[i - 1u].account) == 0))
+        if (account[0] == '\0' || (i > 0 && strcmp(account, file->statement[i - 1u].account) == 0))
             continue;
-        tl_db_each(b->records->db, "SELECT DISTINCT account FROM bank_period WHERE account <> ''",
-                   NULL, 0, &(struct tl_db_visitor){take_account, &l});
-        if (!l.found)
-            return l.account;
+        TL_EACH_ROW (row, b->records->db,
+                     "SELECT DISTINCT account FROM bank_period WHERE account <> ''", NULL, 0) {
+            found = tl_bank_account_same(account, (const char *)tl_row_bytes(row, "account").ptr);
+            if (found)
+                break;
+        }
+        if (!found)
+            return account;
     }
     return NULL;
 }
@@ -112,21 +103,19 @@ static struct tl_cell file_cell(struct tl_hash *out, const struct tl_bank_file *
 bool tl_bank_session_was_accepted(struct tl_bank_session *b, const struct tl_bank_input *input)
 {
     struct tl_hash hash;
-    const struct tl_cell cell = file_cell(&hash, &input->file);
 
     return input->file.lines > 0 &&
-           tl_db_number(b->records->db, "SELECT 1 FROM bank_accepted WHERE file_hash = ?", &cell, 1,
-                        0) == 1;
+           tl_db_number(b->records->db, "SELECT 1 FROM bank_accepted WHERE file_hash = ?",
+                        TL_VALUES(file_cell(&hash, &input->file)), 0) == 1;
 }
 
 static void keep_acceptance(struct tl_bank_session *b, const struct tl_bank_input *input)
 {
     struct tl_hash hash;
-    const struct tl_cell cells[] = {file_cell(&hash, &input->file), tl_cell_text(input->held),
-                                    tl_cell_text(tl_bank_session_who(b)), tl_cell_int(tl_now_s())};
 
-    tl_db_put(b->records->db,
-              "INSERT INTO bank_accepted VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING", cells, 4);
+    tl_db_put(
+        b->records->db, "INSERT INTO bank_accepted VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING",
+        TL_VALUES(file_cell(&hash, &input->file), input->held, tl_bank_session_who(b), tl_now_s()));
 }
 
 void tl_bank_session_keep_periods(struct tl_bank_session *b, const struct tl_bank_input *input)
@@ -138,36 +127,16 @@ void tl_bank_session_keep_periods(struct tl_bank_session *b, const struct tl_ban
     for (size_t i = 0; i < input->file.statements; i++) {
         const struct tl_bank_statement *s = &input->file.statement[i];
         const bool balanced = s->has_opening && s->has_closing;
-        const struct tl_cell cells[] = {tl_cell_text(s->account),
-                                        tl_cell_int(s->currency),
-                                        tl_cell_int(s->from_on),
-                                        tl_cell_int(s->to_on),
-                                        tl_cell_int(balanced),
-                                        tl_cell_int(balanced ? s->opening_minor : 0),
-                                        tl_cell_int(balanced ? s->closing_minor : 0)};
 
         if (s->from_on != TL_DATE_NONE && s->to_on != TL_DATE_NONE)
             tl_db_put(b->records->db,
                       "INSERT INTO bank_period VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                      cells, TL_COUNT(cells));
+                      TL_VALUES(s->account, s->currency, s->from_on, s->to_on, balanced,
+                                balanced ? s->opening_minor : 0, balanced ? s->closing_minor : 0));
     }
 }
 
 /* ---- gaps ---- */
-
-static bool warn_of_gap(void *host, const struct tl_db_row *row)
-{
-    const struct tl_bank_session *b = host;
-    const struct tl_bytes account = row->cell[0].bytes;
-    char words[TL_ACCOUNT_WORDS];
-
-    tl_warn(tl_workspace_listener(b->ws), "gap",
-            "entries are missing between %s and %s%s%s: the balances do not join",
-            TL_DATE((int32_t)row->cell[2].number), TL_DATE((int32_t)row->cell[1].number),
-            account.len > 0 ? " for the account " : "",
-            account.len > 0 ? tl_bank_account_words(words, account) : "");
-    return true;
-}
 
 #define SAME_ACCOUNT " FROM bank_period q WHERE q.account = p.account AND q.currency = p.currency"
 
@@ -175,17 +144,25 @@ static bool warn_of_gap(void *host, const struct tl_db_row *row)
  * Without MATERIALIZED, SQLite works out `reach` again for each row that it is compared with. */
 void tl_bank_session_warn_of_gaps(struct tl_bank_session *b)
 {
-    const struct tl_cell days = tl_cell_int(GAP_DAYS);
+    TL_EACH_ROW (row, b->records->db,
+                 "WITH p AS MATERIALIZED (SELECT p.*, (SELECT q.to_on" SAME_ACCOUNT
+                 " AND q.from_on < p.from_on ORDER BY q.to_on DESC LIMIT 1) AS reach FROM"
+                 " bank_period p WHERE p.to_on + ? >= (SELECT max(to_on) FROM bank_period) AND"
+                 " p.balanced <> 0) SELECT DISTINCT account, from_on, reach FROM p WHERE"
+                 " reach < from_on AND EXISTS (SELECT 1" SAME_ACCOUNT " AND q.to_on = p.reach AND"
+                 " q.balanced <> 0) AND NOT EXISTS (SELECT 1" SAME_ACCOUNT " AND q.to_on >= p.reach"
+                 " AND q.balanced <> 0 AND q.closing_minor IN (SELECT r.opening_minor FROM"
+                 " bank_period r WHERE r.account = p.account AND r.currency = p.currency AND"
+                 " r.from_on = p.from_on) AND q.to_on < p.from_on) ORDER BY account, from_on",
+                 TL_VALUES(GAP_DAYS)) {
+        const struct tl_bytes account = tl_row_bytes(row, "account");
+        char words[TL_ACCOUNT_WORDS];
 
-    tl_db_each(b->records->db,
-               "WITH p AS MATERIALIZED (SELECT p.*, (SELECT q.to_on" SAME_ACCOUNT
-               " AND q.from_on < p.from_on ORDER BY q.to_on DESC LIMIT 1) AS reach FROM"
-               " bank_period p WHERE p.to_on + ? >= (SELECT max(to_on) FROM bank_period) AND"
-               " p.balanced <> 0) SELECT DISTINCT account, from_on, reach FROM p WHERE"
-               " reach < from_on AND EXISTS (SELECT 1" SAME_ACCOUNT " AND q.to_on = p.reach AND"
-               " q.balanced <> 0) AND NOT EXISTS (SELECT 1" SAME_ACCOUNT " AND q.to_on >= p.reach"
-               " AND q.balanced <> 0 AND q.closing_minor IN (SELECT r.opening_minor FROM"
-               " bank_period r WHERE r.account = p.account AND r.currency = p.currency AND"
-               " r.from_on = p.from_on) AND q.to_on < p.from_on) ORDER BY account, from_on",
-               &days, 1, &(struct tl_db_visitor){warn_of_gap, b});
+        tl_warn(tl_workspace_listener(b->ws), "gap",
+                "entries are missing between %s and %s%s%s: the balances do not join",
+                TL_DATE((int32_t)tl_row_int(row, "reach")),
+                TL_DATE((int32_t)tl_row_int(row, "from_on")),
+                account.len > 0 ? " for the account " : "",
+                account.len > 0 ? tl_bank_account_words(words, account) : "");
+    }
 }

@@ -138,25 +138,21 @@ static void to_inbox(struct tl_item *item, const char *reason)
 /* Another program may have finished it, and a person undone it since. */
 static bool is_unchanged(const struct tl_bank_session *b, const struct tl_item *item)
 {
-    const struct tl_cell cells[] = {tl_cell_text(item->id),
-                                    tl_cell_text(tl_item_state_names[item->state]),
-                                    tl_cell_int(item->attempt)};
-
     return tl_db_number(b->records->db,
                         "SELECT 1 FROM bank_entry WHERE id = ? AND state = ? AND attempt = ?",
-                        cells, 3, 0) == 1;
+                        TL_VALUES(item->id, tl_item_state_names[item->state], item->attempt),
+                        0) == 1;
 }
 
 static void mark(struct tl_bank_session *b, struct tl_item *item)
 {
-    const struct tl_cell cells[] = {tl_cell_text(item->id), tl_cell_int(item->attempt)};
     bool unchanged;
 
     if (item->state == TL_ITEM_POSTING && item->denials == 0) {
         tl_db_put(b->records->db,
                   "UPDATE bank_entry SET state = 'posted' WHERE id = ? AND attempt = ? AND state ="
                   " 'posting'",
-                  cells, 2);
+                  TL_VALUES(item->id, item->attempt));
         item->state = TL_ITEM_POSTED;
         return;
     }

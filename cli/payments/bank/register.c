@@ -80,9 +80,8 @@ static enum tl_item_state state_of(const struct reading *r, const struct tl_cell
     "id, account, format, booked_on, currency, amount_minor, entry_minor, detail, original_minor," \
     " kind, method, place, state, reason, attempt, manual, other, decided_by, sealed, fee_minor"
 
-static bool take_item(void *host, const struct tl_db_row *row)
+static void take_item(const struct reading *r, const struct tl_db_row *row)
 {
-    const struct reading *r = host;
     const struct tl_cell *cell = row->cell;
     struct tl_item *item = tl_item_add(&r->b->all);
     const char **const texts[TL_SEALED_TEXTS] = TEXTS(&, item->line);
@@ -108,7 +107,6 @@ static bool take_item(void *host, const struct tl_db_row *row)
     item->line.fee_minor = cell[19].number;
     item->stored = true;
     tl_bank_session_unseal(r->b, item->id, &cell[18], texts, TL_SEALED_TEXTS);
-    return true;
 }
 
 /* Its shares come last first, so the first row tells how many there are. */
@@ -131,16 +129,15 @@ static void share_take(const struct reading *r, struct tl_choice *choice,
             (struct tl_share){id, TL_NO_DEBT, cell[4].number, text_of(r, &cell[5])};
 }
 
-static bool take_share(void *host, const struct tl_db_row *row)
+static void take_share(const struct reading *r, const struct tl_db_row *row)
 {
-    const struct reading *r = host;
     const struct tl_cell *cell = row->cell;
     struct tl_item *item = tl_bank_session_item(r->b, (const char *)cell[0].bytes.ptr);
     const size_t number = (size_t)cell[1].number;
     struct tl_choice *choice;
 
     if (item == NULL || number > TL_CANDIDATES)
-        return true;
+        return;
     choice = number == 0 ? &item->chosen : &item->candidate[number - 1u];
     share_take(r, choice, cell);
     choice->named = cell[7].number != 0;
@@ -152,7 +149,6 @@ static bool take_share(void *host, const struct tl_db_row *row)
         choice->other = text_of(r, &cell[8]);
         item->candidates = number;
     }
-    return true;
 }
 
 void tl_bank_session_load_where(struct tl_bank_session *b, const char *where,
@@ -162,7 +158,8 @@ void tl_bank_session_load_where(struct tl_bank_session *b, const char *where,
     char sql[1024];
 
     TL_FORMAT(sql, "SELECT " ENTRY_COLUMNS " FROM bank_entry e%s", where);
-    tl_db_each(b->records->db, sql, cells, count, &(struct tl_db_visitor){take_item, &r});
+    TL_EACH_ROW (row, b->records->db, sql, cells, count)
+        take_item(&r, row);
     tl_bank_session_order_ids(b);
     TL_FORMAT(
         sql,
@@ -171,20 +168,18 @@ void tl_bank_session_load_where(struct tl_bank_session *b, const char *where,
         "bank_share s ON s.entry = e.id%s"
         " ORDER BY s.entry, s.choice, s.place DESC",
         where);
-    tl_db_each(b->records->db, sql, cells, count, &(struct tl_db_visitor){take_share, &r});
+    TL_EACH_ROW (row, b->records->db, sql, cells, count)
+        take_share(&r, row);
 }
 
 void tl_bank_session_load_items(struct tl_bank_session *b, int32_t from_on, int32_t to_on,
                                 bool open_too)
 {
-    const struct tl_cell cells[] = {tl_cell_int(from_on), tl_cell_int(to_on),
-                                    tl_cell_int(open_too)};
-
     tl_bank_session_load_where(
         b,
         " WHERE (e.booked_on >= ? AND e.booked_on <= ?) OR (? <> 0 AND e.state IN"
         " ('waiting', 'posting', 'undoing'))",
-        cells, 3);
+        TL_VALUES(from_on, to_on, open_too));
 }
 
 /* ---- writing ---- */
@@ -196,22 +191,14 @@ static void write_choice(struct tl_db *db, const struct tl_item *item, size_t nu
 
     for (size_t i = 0; i < choice->count || (i == 0 && number > 0); i++) {
         const struct tl_share *share = i < choice->count ? &choice->share[i] : NULL;
-        const struct tl_cell cells[] = {tl_cell_text(item->id),
-                                        tl_cell_int((int64_t)number),
-                                        tl_cell_int((int64_t)i),
-                                        share != NULL ? tl_cell_text(TL_ID_TEXT(&share->id))
-                                                      : tl_cell_text(""),
-                                        tl_cell_int(share != NULL ? share->minor : 0),
-                                        tl_cell_text(share != NULL ? share->payment : ""),
-                                        tl_cell_text(number > 0 ? choice->reason : ""),
-                                        tl_cell_int(choice->named),
-                                        tl_cell_text(number > 0 ? choice->other : ""),
-                                        tl_cell_int(choice->listed_on),
-                                        tl_cell_int(choice->fee_minor),
-                                        tl_cell_int(choice->currency)};
 
-        tl_db_put(db, "INSERT INTO bank_share VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", cells,
-                  12);
+        tl_db_put(db, "INSERT INTO bank_share VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                  TL_VALUES(item->id, (int64_t)number, (int64_t)i,
+                            share != NULL ? tl_cell_text(TL_ID_TEXT(&share->id)) : tl_cell_text(""),
+                            share != NULL ? share->minor : 0, share != NULL ? share->payment : "",
+                            number > 0 ? choice->reason : "", choice->named,
+                            number > 0 ? choice->other : "", choice->listed_on, choice->fee_minor,
+                            choice->currency));
     }
 }
 

@@ -21,33 +21,22 @@ struct tl_remittance_month {
 
 /* ---- loading ---- */
 
-struct naming {
-    struct tl_pool *pool;
-    struct tl_choice *collected;
-};
-
-static bool take_name(void *host, const struct tl_db_row *row)
-{
-    const struct naming *n = host;
-
-    n->collected->share[n->collected->count++].payment = tl_pool_text(n->pool, row->cell[0].bytes);
-    return false;
-}
-
 static void collection_add(struct tl_bank_session *b, struct tl_remittance_month *month,
                            const struct tl_incoming_line *line)
 {
     const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&line->case_id)),
                                     tl_cell_int((int64_t)line->leaf)};
-    struct naming naming = {&b->all.debts.pool, &month->collected};
+    struct tl_choice *collected = &month->collected;
 
     month->last_on = line->on > month->last_on ? line->on : month->last_on;
     month->collected.share[month->collected.count] = (struct tl_share){
         line->case_id, tl_bank_debt_find(&b->all.debts, &line->case_id), line->amount_minor, ""};
-    tl_db_few(b->book->db,
-              "SELECT coalesce(payment, '') FROM payment WHERE case_id = ? AND entry = ? AND"
-              " amount_minor > 0",
-              cells, 2, &(struct tl_db_visitor){take_name, &naming});
+    TL_FIRST_ROW (row, b->book->db,
+                  "SELECT coalesce(payment, '') FROM payment WHERE case_id = ? AND entry = ? AND"
+                  " amount_minor > 0",
+                  cells, 2)
+        collected->share[collected->count++].payment =
+            tl_pool_text(&b->all.debts.pool, row->cell[0].bytes);
 }
 
 static struct tl_remittance_month month_of(struct tl_bank_session *b,

@@ -34,15 +34,14 @@ static bool take_payout(void *host, const struct tl_db_row *row)
 /* The processor takes what went back out of its next payouts, where it would look like a fee. */
 static bool may_be_netted(struct tl_db *db, int32_t arrives_on)
 {
-    const struct tl_cell cells[] = {tl_cell_int(TL_FACT_REFUNDED), tl_cell_int(TL_FACT_REINSTATED),
-                                    tl_cell_int((arrives_on - NETTED_DAYS) * INT64_C(86400)),
-                                    tl_cell_int(arrives_on * INT64_C(86400))};
-
     return tl_db_has(db, "card_fact") &&
            tl_db_number(db,
                         "SELECT 1 FROM card_fact WHERE kind BETWEEN ? AND ? AND at_s BETWEEN ? AND"
                         " ? LIMIT 1",
-                        cells, 4, 0) != 0;
+                        TL_VALUES(TL_FACT_REFUNDED, TL_FACT_REINSTATED,
+                                  (arrives_on - NETTED_DAYS) * INT64_C(86400),
+                                  arrives_on * INT64_C(86400)),
+                        0) != 0;
 }
 
 void tl_bank_session_load_seen(struct tl_bank_session *b)

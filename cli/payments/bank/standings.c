@@ -174,7 +174,7 @@ static void keep_failures(const struct following *f)
         tl_bank_line_hash(&hash, f->file->statement[line->statement].account, line);
         tl_bank_line_id(id, &f->b->records->key, &hash, 0, 0);
         tl_db_put(f->b->records->db, "INSERT INTO bank_failed VALUES (?) ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){tl_cell_text(id)}, 1);
+                  TL_VALUES(id));
     }
 }
 
@@ -188,8 +188,7 @@ static void doubt_failed(const struct tl_bank_session *b)
         struct tl_item *item = b->all.item[i];
 
         if (item->stored || item->state != TL_ITEM_WAITING || item->line.amount_minor <= 0 ||
-            tl_db_number(db, "SELECT 1 FROM bank_failed WHERE id = ?",
-                         (const struct tl_cell[]){tl_cell_text(item->id)}, 1, 0) == 0)
+            tl_db_number(db, "SELECT 1 FROM bank_failed WHERE id = ?", TL_VALUES(item->id), 0) == 0)
             continue;
         item->manual = true;
         tl_item_end(item, TL_ITEM_WAITING, "another file says that it failed");

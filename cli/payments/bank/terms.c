@@ -89,13 +89,13 @@ static void take_earlier(void *host, const struct tl_sighting *s)
 /* What the last such conversion gave for one minor unit; or 0. */
 static double last_conversion(struct tl_deciding *d, uint32_t to)
 {
-    const struct tl_cell cells[] = {tl_cell_int(d->item->line.currency), tl_cell_int(to)};
     double unit = 0;
 
     tl_sightings_where(d->b.records->db,
                        "received_currency = ? AND currency = ? AND received_minor > 0 AND"
                        " gross_minor > 0 ORDER BY day DESC LIMIT 1",
-                       cells, 2, &(struct tl_sighting_visitor){take_earlier, &unit});
+                       TL_VALUES(d->item->line.currency, to),
+                       &(struct tl_sighting_visitor){take_earlier, &unit});
     return unit;
 }
 

@@ -25,39 +25,27 @@ static bool share_read(struct tl_items *all, const struct tl_db_row *row, struct
     return share->debt != TL_NO_DEBT;
 }
 
-static bool take_reversal(void *host, const struct tl_db_row *row)
-{
-    struct tl_share share;
-    int32_t on;
-
-    if (share_read(host, row, &share) && tl_date_parse(row->cell[3].bytes, &on))
-        tl_inflows_reversed(host, &share, on, NULL);
-    return true;
-}
-
 static bool take_refund(void *host, const struct tl_db_row *row)
 {
     struct tl_share share;
 
     if (share_read(host, row, &share))
-        tl_refunds_note(host, &share, (int32_t)row->cell[3].number);
+        tl_refunds_note(host, &share, (int32_t)tl_row_int(row, "day"));
     return true;
 }
 
-static bool take_debit(void *host, const struct tl_db_row *row)
+static void take_debit(struct tl_bank_session *b, const struct tl_db_row *row)
 {
-    struct tl_bank_session *b = host;
     char entry[TL_ITEM_ID + 1u];
     struct tl_share share;
 
     if (!share_read(&b->all, row, &share))
-        return true;
-    tl_inflows_debit(&b->all, &share, (int32_t)row->cell[3].number);
-    tl_cell_copy(entry, sizeof entry, &row->cell[6]);
-    if (row->cell[4].number == TL_DEBIT_RETURNED)
-        tl_inflows_reversed(&b->all, &share, (int32_t)row->cell[5].number,
+        return;
+    tl_inflows_debit(&b->all, &share, (int32_t)tl_row_int(row, "settle_on"));
+    TL_ROW_COPY(entry, row, "charged");
+    if (tl_row_int(row, "state") == TL_DEBIT_RETURNED)
+        tl_inflows_reversed(&b->all, &share, (int32_t)tl_row_int(row, "returned_on"),
                             tl_bank_session_item(b, entry));
-    return true;
 }
 
 static void take_reference(void *host, const struct tl_sighting *s)
@@ -76,15 +64,21 @@ void tl_bank_session_load_returns(struct tl_bank_session *b)
     const struct tl_cell cells[] = {tl_cell_int((int64_t)b->from_on - TL_RETURN_DAYS),
                                     tl_cell_text(b->ws->key.member)};
 
-    tl_db_each(
-        b->book->db,
+    TL_EACH_ROW (
+        row, b->book->db,
         "SELECT t.case_id, t.payment, t.paid, e.date FROM (SELECT case_id, payment,"
         " max(amount_minor) AS paid, max(leaf) AS latest FROM payment WHERE paid_day >= ? AND"
         " received_by = ? AND case_id IN (SELECT case_id FROM payment WHERE amount_minor < 0)"
         " GROUP BY case_id, payment HAVING sum(amount_minor) <= 0 AND"
         " min(amount_minor) < 0) t JOIN leaf a ON a.leaf = t.latest JOIN leaf e ON e.leaf ="
         " coalesce(a.cause, a.leaf)",
-        cells, 2, &(struct tl_db_visitor){take_reversal, &b->all});
+        cells, 2) {
+        struct tl_share share;
+        int32_t on;
+
+        if (share_read(&b->all, row, &share) && tl_date_parse(tl_row_bytes(row, "date"), &on))
+            tl_inflows_reversed(&b->all, &share, on, NULL);
+    }
     /* An undo has the opposite row on the refund's day. */
     tl_db_each(b->book->db,
                "SELECT p.case_id, l.ref, p.amount_minor, p.day FROM posting p JOIN leaf l ON l.leaf"
@@ -94,10 +88,11 @@ void tl_bank_session_load_returns(struct tl_bank_session *b)
                " u.kind = 'refund' AND u.leaf > p.leaf) ORDER BY p.leaf DESC",
                cells, 2, &(struct tl_db_visitor){take_refund, &b->all});
     if (tl_debits_in_use(b->records->db))
-        tl_db_each(b->records->db,
-                   "SELECT case_id, id, amount_minor, settle_on, state, returned_on, charged FROM"
-                   " debit WHERE settle_on >= ? AND posted = 1 AND state <> 2",
-                   cells, 1, &(struct tl_db_visitor){take_debit, b});
+        TL_EACH_ROW (row, b->records->db,
+                     "SELECT case_id, id, amount_minor, settle_on, state, returned_on, charged FROM"
+                     " debit WHERE settle_on >= ? AND posted = 1 AND state <> 2",
+                     cells, 1)
+            take_debit(b, row);
     tl_sightings_where(b->records->db, "day >= ? AND kind = 'payment' AND reference <> ''", cells,
                        1, &(struct tl_sighting_visitor){take_reference, &b->all});
 }
@@ -105,29 +100,6 @@ void tl_bank_session_load_returns(struct tl_bank_session *b)
 /* ---- spending ---- */
 
 #define SAME_MONEY " booked_on = ? AND currency = ? AND amount_minor = ?"
-
-struct recalling {
-    struct tl_items *all;
-    struct tl_clues *none;
-};
-
-static bool take_spent(void *host, const struct tl_db_row *row)
-{
-    const struct recalling *r = host;
-    struct tl_item *item = tl_item_add(r->all);
-
-    tl_cell_copy(item->id, sizeof item->id, &row->cell[0]);
-    item->account = tl_pool_text(&r->all->debts.pool, row->cell[1].bytes);
-    item->format = tl_pool_text(&r->all->debts.pool, row->cell[2].bytes);
-    item->line.booked_on = (int32_t)row->cell[3].number;
-    item->line.currency = (uint32_t)row->cell[4].number;
-    item->line.amount_minor = item->line.entry_minor = row->cell[5].number;
-    item->line.text = "(money out; its text is on your statement)";
-    tl_money_out_match(r->all, item, r->none, false);
-    if (item->state == TL_ITEM_OUT)
-        r->all->count--;
-    return true;
-}
 
 static void change(struct tl_bank_session *b, const struct tl_item *item, bool keep)
 {
@@ -154,7 +126,7 @@ void tl_bank_session_recall_spending(struct tl_bank_session *b)
 {
     const struct tl_cell from = tl_cell_int((int64_t)b->from_on - RECALL_DAYS);
     const struct tl_cell stale = tl_cell_int((int64_t)b->all.today - KEPT_DAYS);
-    struct recalling r = {&b->all, tl_mem_new(1, sizeof *r.none)};
+    struct tl_clues *none = tl_mem_new(1, sizeof *none);
     const size_t own = b->all.count;
 
     tl_db_put(b->records->db, "DELETE FROM bank_spent WHERE booked_on < ?", &stale, 1);
@@ -162,12 +134,26 @@ void tl_bank_session_recall_spending(struct tl_bank_session *b)
         if (is_new_money_out(b->all.item[i]))
             change(b, b->all.item[i], false);
     tl_money_out_index(&b->all);
-    tl_db_each(b->records->db,
-               "SELECT id, account, format, booked_on, currency, amount_minor FROM bank_spent WHERE"
-               " booked_on >= ? ORDER BY booked_on, id",
-               &from, 1, &(struct tl_db_visitor){take_spent, &r});
+    TL_EACH_ROW (
+        row, b->records->db,
+        "SELECT id, account, format, booked_on, currency, amount_minor FROM bank_spent WHERE"
+        " booked_on >= ? ORDER BY booked_on, id",
+        &from, 1) {
+        struct tl_item *item = tl_item_add(&b->all);
+
+        TL_ROW_COPY(item->id, row, "id");
+        item->account = tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "account"));
+        item->format = tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "format"));
+        item->line.booked_on = (int32_t)tl_row_int(row, "booked_on");
+        item->line.currency = (uint32_t)tl_row_int(row, "currency");
+        item->line.amount_minor = item->line.entry_minor = tl_row_int(row, "amount_minor");
+        item->line.text = "(money out; its text is on your statement)";
+        tl_money_out_match(&b->all, item, none, false);
+        if (item->state == TL_ITEM_OUT)
+            b->all.count--;
+    }
     for (size_t i = 0; i < b->all.count; i++)
         if (i >= own || (is_new_money_out(b->all.item[i]) && b->all.item[i]->state == TL_ITEM_OUT))
             change(b, b->all.item[i], i < own);
-    tl_mem_free(r.none);
+    tl_mem_free(none);
 }

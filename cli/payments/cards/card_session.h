@@ -25,11 +25,6 @@ struct tl_card_session {
     int64_t now_s;
 };
 
-/* The values of a statement, and their count. */
-#define TL_CELLS(...)                                                                              \
-    (const struct tl_cell[]){__VA_ARGS__},                                                         \
-        sizeof((const struct tl_cell[]){__VA_ARGS__}) / sizeof(struct tl_cell)
-
 struct tl_checkout {
     char id[TL_CARD_ID];
     char message[TL_CARD_ID];

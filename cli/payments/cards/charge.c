@@ -81,7 +81,7 @@ static int64_t charges_of(struct tl_card_session *k, const struct tl_mandate *m)
         k->db,
         "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
         " WHERE s.case_id = ? AND c.automatic = 1",
-        TL_CELLS(tl_cell_text(TL_ID_TEXT(&m->case_id))), 0);
+        TL_VALUES(TL_ID_TEXT(&m->case_id)), 0);
 }
 
 /* It has its result, and was made under another authorization or other terms. */
@@ -92,9 +92,7 @@ static bool is_past(struct tl_card_session *k, const struct charging *ch, const 
                "SELECT count(*) FROM card_checkout c JOIN card_basis b ON b.id = c.id WHERE"
                " c.id = ? AND c.due = c.done AND c.state IN (?, ?) AND (b.mandate <> ? OR"
                " b.terms_leaf <> ?)",
-               TL_CELLS(tl_cell_text(id), tl_cell_int(TL_COURSE_FAILED),
-                        tl_cell_int(TL_COURSE_PAID), tl_cell_text(ch->m->id),
-                        tl_cell_int(ch->debt->terms_leaf)),
+               TL_VALUES(id, TL_COURSE_FAILED, TL_COURSE_PAID, ch->m->id, ch->debt->terms_leaf),
                0) > 0;
 }
 
@@ -107,9 +105,8 @@ static bool was_not_tried(struct tl_card_session *k, const char *id, unsigned nt
                         "SELECT count(*) FROM card_checkout c JOIN card_failure f ON f.checkout ="
                         " c.id WHERE c.id = ? AND c.due = c.done AND ((f.reason = ? AND c.made_s"
                         " <= ?) OR (f.reason = ? AND c.made_s <= ?))",
-                        TL_CELLS(tl_cell_text(id), tl_cell_int(TL_FAILURE_ACCOUNT),
-                                 tl_cell_int(k->now_s - LOOK_S), tl_cell_int(TL_FAILURE_NETWORK),
-                                 tl_cell_int(k->now_s - wait_s)),
+                        TL_VALUES(id, TL_FAILURE_ACCOUNT, k->now_s - LOOK_S, TL_FAILURE_NETWORK,
+                                  k->now_s - wait_s),
                         0) > 0;
 }
 
@@ -142,8 +139,8 @@ static void intend(struct tl_card_session *k, struct charging *ch, const char *i
     ch->waits = ch->had_page || tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY(PAGE)) > 0;
     if (!ch->waits && charges_of(k, m) == ch->charges &&
         tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY_SURE) <= ch->unposted &&
-        tl_db_number(k->db, "SELECT state FROM card_mandate WHERE id = ?",
-                     TL_CELLS(tl_cell_text(m->id)), -1) == TL_MANDATE_ACTIVE) {
+        tl_db_number(k->db, "SELECT state FROM card_mandate WHERE id = ?", TL_VALUES(m->id), -1) ==
+            TL_MANDATE_ACTIVE) {
         tl_checkout_insert(k, &checkout);
         tl_basis_insert(k, id, m->id, ch->debt->terms_leaf);
     }
@@ -181,8 +178,7 @@ static enum tl_failure send_charge(struct tl_card_session *k, const struct tl_ma
     (void)memcpy(failed.ours, checkout->id, TL_CARD_ID);
     (void)memcpy(failed.object, checkout->id, TL_CARD_ID);
     tl_db_begin(k->db);
-    tl_db_put(k->db, "UPDATE card_checkout SET answered = 1 WHERE id = ?",
-              TL_CELLS(tl_cell_text(checkout->id)));
+    tl_db_put(k->db, "UPDATE card_checkout SET answered = 1 WHERE id = ?", TL_VALUES(checkout->id));
     if (status == TL_ERR_REFUSED)
         tl_fact_insert(k, &failed);
     tl_card_session_commit(k);
@@ -200,7 +196,7 @@ static bool is_to_send(struct tl_card_session *k, const struct tl_mandate *m,
            tl_db_number(k->db,
                         "SELECT count(*) FROM card_checkout c, card_mandate m WHERE c.id = ? AND"
                         " c.answered = 0 AND m.id = ? AND m.state = 1",
-                        TL_CELLS(tl_cell_text(checkout->id), tl_cell_text(m->id)), 0) == 1;
+                        TL_VALUES(checkout->id, m->id), 0) == 1;
 }
 
 /* Restored records lack the later charges and payments, and the processor forgets an idempotency
@@ -216,7 +212,7 @@ static bool may_be_lost(struct tl_card_session *k, const struct tl_mandate *m, c
            tl_db_number(k->db,
                         "SELECT count(*) FROM card_fact f WHERE ours = ? AND NOT EXISTS (SELECT 1"
                         " FROM card_checkout c WHERE c.id = f.ours)",
-                        TL_CELLS(tl_cell_text(id)), 0) > 0;
+                        TL_VALUES(id), 0) > 0;
 }
 
 static enum tl_taking_doubt doubt_of(const struct charging *ch,
@@ -445,11 +441,10 @@ static void end(struct tl_card_session *k, const struct tl_mandate *m,
         return;
     tl_card_session_id(k, stop, "ended", tl_bytes_str(m->id));
     tl_db_begin(k->db);
-    tl_db_put(
-        k->db, "INSERT INTO card_stop VALUES (?, ?, ?, 1, 0) ON CONFLICT DO NOTHING",
-        TL_CELLS(tl_cell_text(stop), tl_cell_text(TL_ID_TEXT(&m->case_id)), tl_cell_int(k->now_s)));
+    tl_db_put(k->db, "INSERT INTO card_stop VALUES (?, ?, ?, 1, 0) ON CONFLICT DO NOTHING",
+              TL_VALUES(stop, TL_ID_TEXT(&m->case_id), k->now_s));
     tl_db_put(k->db, "UPDATE card_mandate SET state = 2 WHERE id = ? AND state < 2",
-              TL_CELLS(tl_cell_text(m->id)));
+              TL_VALUES(m->id));
     tl_card_session_commit(k);
 }
 
@@ -467,7 +462,7 @@ static struct charging look(struct tl_card_session *k, const struct tl_mandate *
     ch.debt = tl_autopay_debt_new(k, &m->case_id);
     if (!ch.debt->authorized || strcmp(ch.debt->mandate, m->id) != 0) { /* revoked or replaced */
         (void)tl_card_session_write(k, "UPDATE card_mandate SET state = 2 WHERE id = ?",
-                                    TL_CELLS(tl_cell_text(m->id)));
+                                    TL_VALUES(m->id));
     } else if (!ch.debt->ours || tl_mandate_is_outlived(m, ch.debt)) {
         /* Under older rules, a payment that was started in time brings a broken plan back. */
         if (!ch.debt->ours || ch.debt->plan.count > 0 || ch.unposted == 0)
@@ -495,6 +490,5 @@ void tl_mandate_charge(struct tl_card_session *k, const char *id)
         tl_late_charges_tell(k->ws, &m.case_id);
     (void)tl_card_session_write(
         k, "UPDATE card_mandate SET again_s = ? WHERE id = ?",
-        TL_CELLS(tl_cell_int(k->now_s + (ch.waits || ch.held || ch.outdated ? SOON_S : LOOK_S)),
-                 tl_cell_text(id)));
+        TL_VALUES(k->now_s + (ch.waits || ch.held || ch.outdated ? SOON_S : LOOK_S), id));
 }

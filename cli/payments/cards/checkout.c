@@ -68,7 +68,7 @@ static void keep_new(struct tl_card_session *k, const struct tl_card_visit *visi
     tl_db_begin(k->db);
     tl_checkout_insert(k, &checkout);
     tl_db_put(k->db, "INSERT INTO card_page VALUES (?, '', ?, 0) ON CONFLICT DO NOTHING",
-              TL_CELLS(tl_cell_text(id), tl_cell_int(left)));
+              TL_VALUES(id, left));
     tl_card_session_commit(k);
 }
 

@@ -82,12 +82,12 @@ static void take_up_now(const struct tl_card_session *stored, const struct tl_ca
     struct tl_json *ids;
 
     k.why = &why;
-    ids = tl_card_session_texts(
-        &k,
-        "SELECT id FROM card_checkout WHERE due <> done AND (id = ? OR id IN"
-        " (SELECT ours FROM card_fact WHERE payment = ? AND payment <> ''))"
-        " UNION SELECT id FROM card_mandate WHERE id = ?",
-        TL_CELLS(tl_cell_text(fact->ours), tl_cell_text(fact->payment), tl_cell_text(fact->ours)));
+    ids =
+        tl_card_session_texts(&k,
+                              "SELECT id FROM card_checkout WHERE due <> done AND (id = ? OR id IN"
+                              " (SELECT ours FROM card_fact WHERE payment = ? AND payment <> ''))"
+                              " UNION SELECT id FROM card_mandate WHERE id = ?",
+                              TL_VALUES(fact->ours, fact->payment, fact->ours));
     for (size_t i = 0; i < tl_json_count(ids); i++)
         take_up(&k, tl_json_chars(tl_json_at(ids, i)));
     tl_json_free(ids);
@@ -165,7 +165,7 @@ void tl_cards_poll(struct tl_card_session *k)
         (void)tl_card_session_write(k,
                                     "INSERT INTO card_poll VALUES (?, ?) ON CONFLICT (processor) DO"
                                     " UPDATE SET at_s = excluded.at_s",
-                                    TL_CELLS(name, tl_cell_int(k->now_s)));
+                                    TL_VALUES(name, k->now_s));
     if (k->status == TL_OK)
         k->status = status;
 }

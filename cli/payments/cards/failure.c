@@ -16,18 +16,11 @@ static void stop(struct tl_card_session *k, const struct tl_checkout *checkout,
     if (tl_db_number(k->db,
                      "SELECT count(*) FROM card_mandate WHERE case_id = ? AND state = 1 AND made_s"
                      " > ?",
-                     TL_CELLS(tl_cell_case(hex, case_id), tl_cell_int(checkout->course.failed_s)),
-                     0) > 0)
+                     TL_VALUES(tl_cell_case(hex, case_id), checkout->course.failed_s), 0) > 0)
         return;
     TL_FORMAT(key, "disowned %s", checkout->id);
     tl_card_session_id(k, id, key, tl_bytes(case_id->b, TL_ID_BYTES));
     tl_stop_keep(k, case_id, id);
-}
-
-static bool take_case(void *ids, const struct tl_db_row *row)
-{
-    tl_json_add(ids, tl_json_text(row->cell[0].bytes));
-    return true;
 }
 
 /* We cannot tell cards apart, so the payer's card on another debt may be the same one. */
@@ -39,12 +32,13 @@ static void stop_customer(struct tl_card_session *k, const struct tl_checkout *c
 
     tl_card_debts_open(k, &a);
     if (a.status == TL_OK)
-        tl_db_each(a.book->db,
-                   "SELECT o.case_id FROM name n JOIN case_now c ON c.case_id = n.case_id JOIN name"
-                   " o ON o.customer = n.customer JOIN case_now d ON d.case_id = o.case_id WHERE"
-                   " n.case_id = ? AND n.customer <> '' AND d.owner = c.owner",
-                   TL_CELLS(tl_cell_case(hex, &checkout->course.share[0].case_id)),
-                   &(struct tl_db_visitor){take_case, ids});
+        TL_EACH_ROW (
+            row, a.book->db,
+            "SELECT o.case_id FROM name n JOIN case_now c ON c.case_id = n.case_id JOIN name"
+            " o ON o.customer = n.customer JOIN case_now d ON d.case_id = o.case_id WHERE"
+            " n.case_id = ? AND n.customer <> '' AND d.owner = c.owner",
+            TL_VALUES(tl_cell_case(hex, &checkout->course.share[0].case_id)))
+            tl_json_add(ids, tl_json_text(tl_row_bytes(row, "case_id")));
     tl_card_debts_close(k, &a);
     for (size_t i = 0; i < tl_json_count(ids); i++) {
         const char *other = tl_json_chars(tl_json_at(ids, i));
@@ -54,7 +48,7 @@ static void stop_customer(struct tl_card_session *k, const struct tl_checkout *c
             tl_db_number(k->db,
                          "SELECT count(*) FROM card_mandate WHERE case_id = ? AND debtor = ? AND"
                          " state = 1",
-                         TL_CELLS(tl_cell_text(other), tl_cell_int(checkout->debtor)), 0) > 0)
+                         TL_VALUES(other, checkout->debtor), 0) > 0)
             stop(k, checkout, &id);
     }
     tl_json_free(ids);
@@ -82,8 +76,7 @@ void tl_checkout_keep_failure(struct tl_card_session *k, const struct tl_checkou
             k,
             "INSERT INTO card_failure VALUES (?, ?, ?, ?) ON CONFLICT (checkout) DO UPDATE SET"
             " reason = excluded.reason, at_s = excluded.at_s, back_minor = excluded.back_minor",
-            TL_CELLS(id, tl_cell_int(reason), tl_cell_int(c->failed_s),
-                     tl_cell_int(c->back_minor[TL_CAUSE_CHARGEBACK])));
+            TL_VALUES(id, reason, c->failed_s, c->back_minor[TL_CAUSE_CHARGEBACK]));
     else if (tl_db_number(k->db, "SELECT count(*) FROM card_failure WHERE checkout = ?", &id, 1,
                           0) > 0)
         (void)tl_card_session_write(k, "DELETE FROM card_failure WHERE checkout = ?", &id, 1);

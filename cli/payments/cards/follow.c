@@ -34,7 +34,7 @@ static void go_on(struct chore *c)
 static void each(struct chore *c, const char *sql,
                  void (*act)(struct tl_card_session *k, const char *id))
 {
-    struct tl_json *ids = tl_card_session_texts(&c->k, sql, TL_CELLS(tl_cell_int(c->k.now_s)));
+    struct tl_json *ids = tl_card_session_texts(&c->k, sql, TL_VALUES(c->k.now_s));
     uint32_t outages = 0;
 
     for (size_t i = 0; i < tl_json_count(ids) && outages < 3u; i++) {
@@ -52,7 +52,7 @@ static void give_up(struct tl_card_session *k, const char *id)
 {
     tl_checkout_alarm(k, id, "the processor never said whether this automatic charge was made");
     (void)tl_card_session_write(k, "UPDATE card_checkout SET answered = 2 WHERE id = ?",
-                                TL_CELLS(tl_cell_text(id)));
+                                TL_VALUES(id));
 }
 
 enum tl_status tl_cards_follow(struct tl_workspace *ws, const struct tl_processor *processor,

@@ -21,5 +21,5 @@ void tl_card_page_ask(struct tl_card_session *k, const struct tl_card_order *ord
     tl_card_fault_tell(k, TL_FAULT_PAGES, k->status != TL_OK ? k->why->text : NULL);
     if (order->amount_minor > 0)
         (void)tl_card_session_write(k, "UPDATE card_page SET session = ? WHERE checkout = ?",
-                                    TL_CELLS(tl_cell_text(session), tl_cell_text(order->id)));
+                                    TL_VALUES(session, order->id));
 }

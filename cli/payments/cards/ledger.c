@@ -55,22 +55,6 @@ static bool is(const struct tl_cell *cell, const char *word)
     return tl_bytes_eq(cell->bytes, tl_bytes_str(word));
 }
 
-/* An entry's decisions follow it at once. */
-static bool take_decision(void *host, const struct tl_db_row *row)
-{
-    enum tl_course_outcome *outcome = host;
-
-    if (!is(&row->cell[0], "decision"))
-        return false;
-    if (is(&row->cell[1], "VIOLATION"))
-        *outcome = TL_OUTCOME_FLAGGED;
-    if (is(&row->cell[1], "DENIED"))
-        *outcome = TL_OUTCOME_DENIED;
-    if (is(&row->cell[1], "DEFERRED")) /* the block was full: it is to be sent again */
-        *outcome = TL_OUTCOME_INTENDED;
-    return *outcome == TL_OUTCOME_RECORDED || *outcome == TL_OUTCOME_FLAGGED;
-}
-
 enum tl_course_outcome tl_card_entry_find(struct tl_action_session *a, const struct tl_id *id,
                                           uint16_t type, const char *ref, uint64_t *leaf)
 {
@@ -79,21 +63,32 @@ enum tl_course_outcome tl_card_entry_find(struct tl_action_session *a, const str
     int64_t at = 0;
 
     while (a->status == TL_OK && outcome == TL_OUTCOME_INTENDED) {
-        at = tl_db_number(a->book->db,
-                          "SELECT leaf FROM leaf WHERE case_id = ? AND leaf > ? AND ref = ? AND"
-                          " type = ? AND author = ? ORDER BY leaf LIMIT 1",
-                          TL_CELLS(tl_cell_case(hex, id), tl_cell_int(at), tl_cell_text(ref),
-                                   tl_cell_text(tl_type_find(type)->name),
-                                   tl_cell_text(a->ws->key.member)),
-                          0);
+        at = tl_db_number(
+            a->book->db,
+            "SELECT leaf FROM leaf WHERE case_id = ? AND leaf > ? AND ref = ? AND"
+            " type = ? AND author = ? ORDER BY leaf LIMIT 1",
+            TL_VALUES(tl_cell_case(hex, id), at, ref, tl_type_find(type)->name, a->ws->key.member),
+            0);
         if (at == 0)
             break;
         outcome = TL_OUTCOME_RECORDED;
-        tl_db_few(
-            a->book->db,
+        /* An entry's decisions follow it at once. */
+        TL_FEW_ROWS (
+            row, a->book->db,
             "SELECT kind, type FROM leaf WHERE case_id = ? AND leaf > ? ORDER BY leaf LIMIT 32",
-            TL_CELLS(tl_cell_case(hex, id), tl_cell_int(at)),
-            &(struct tl_db_visitor){take_decision, &outcome});
+            TL_VALUES(tl_cell_case(hex, id), at)) {
+            if (!is(tl_row_cell(row, "kind"), "decision"))
+                break;
+            if (is(tl_row_cell(row, "type"), "VIOLATION"))
+                outcome = TL_OUTCOME_FLAGGED;
+            if (is(tl_row_cell(row, "type"), "DENIED"))
+                outcome = TL_OUTCOME_DENIED;
+            if (is(tl_row_cell(row, "type"),
+                   "DEFERRED")) /* the block was full: it is to be sent again */
+                outcome = TL_OUTCOME_INTENDED;
+            if (!(outcome == TL_OUTCOME_RECORDED || outcome == TL_OUTCOME_FLAGGED))
+                break;
+        }
     }
     *leaf = (uint64_t)at;
     return outcome;
@@ -140,12 +135,11 @@ int32_t tl_card_payment_day(struct tl_action_session *a, const struct tl_act_ste
         (c->deal == TL_DEAL_SETTLEMENT_OFFERED &&
          is_between(c->deal_due_on, started_on, arrived_on)))
         return started_on;
-    return tl_db_number(
-               a->book->db,
-               "SELECT count(*) FROM leaf WHERE case_id = ? AND date >= ? AND type IN"
-               " ('INSTALMENT_MISSED', 'SETTLEMENT_VOID', 'PROMISE_BROKEN',"
-               " 'FEE_ASSESSED')",
-               TL_CELLS(tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_text(TL_DATE(started_on))), 0) > 0
+    return tl_db_number(a->book->db,
+                        "SELECT count(*) FROM leaf WHERE case_id = ? AND date >= ? AND type IN"
+                        " ('INSTALMENT_MISSED', 'SETTLEMENT_VOID', 'PROMISE_BROKEN',"
+                        " 'FEE_ASSESSED')",
+                        TL_VALUES(TL_ID_TEXT(&c->id), TL_DATE(started_on)), 0) > 0
                ? started_on
                : arrived_on;
 }
@@ -161,9 +155,7 @@ static int64_t about(struct tl_action_session *a, const struct tl_act_debt *debt
 {
     return leaf == 0 ? 0
                      : tl_db_number(a->book->db, sql,
-                                    TL_CELLS(tl_cell_text(TL_ID_TEXT(&debt->c.id)),
-                                             tl_cell_int((int64_t)leaf)),
-                                    0);
+                                    TL_VALUES(TL_ID_TEXT(&debt->c.id), (int64_t)leaf), 0);
 }
 
 static uint64_t first_leaf(const struct tl_course *c, size_t share, uint16_t type)

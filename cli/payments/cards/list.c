@@ -95,7 +95,6 @@ static struct tl_json *row_of(struct tl_card_session *k, const struct tl_action_
 {
     struct tl_action_session a = {
         .ws = k->ws, .book = open->book, .why = k->why, .self = open->self, .former = true};
-    const struct tl_cell cell = tl_cell_text(id);
     struct tl_json *row = tl_json_object();
     struct tl_checkout checkout;
     const struct tl_course *c = &checkout.course;
@@ -118,14 +117,14 @@ static struct tl_json *row_of(struct tl_card_session *k, const struct tl_action_
                         tl_db_number(k->db,
                                      "SELECT amount_minor FROM card_refund WHERE checkout = ? AND"
                                      " done = 0",
-                                     &cell, 1, 0));
+                                     TL_VALUES(id), 0));
     }
     if (checkout.due != checkout.done)
         tl_json_set_str(row, "note", "its latest event is not on the ledger yet");
     else if (tl_db_number(k->db,
                           "SELECT count(*) FROM card_checkout WHERE id = ? AND note NOT IN ('',"
                           " closed)",
-                          &cell, 1, 0) > 0)
+                          TL_VALUES(id), 0) > 0)
         tl_json_set_str(row, "note", checkout.note);
     tl_checkout_free(&checkout);
     tl_card_debts_close(k, &a);
@@ -156,34 +155,13 @@ struct tying {
     bool differs;
 };
 
-/* A debt that has left the member no longer shows its balances, so its entries count as sent. */
-static bool take_entries(void *host, const struct tl_db_row *row)
-{
-    struct tying *t = host;
-    struct tl_db *book = t->a->book->db;
-    const bool readable =
-        tl_db_number(book, "SELECT party FROM case_now WHERE case_id = ?", row->cell, 1, 0) != 0;
-
-    t->ledger[row->cell[1].number % 1000] +=
-        readable
-            ? tl_db_number(book,
-                           "SELECT CAST(coalesce(sum(amount_minor), 0) AS INTEGER) FROM payment"
-                           " WHERE case_id = ? AND received_by = ? AND payment LIKE"
-                           " '" TL_CARD_PREFIX "%'",
-                           TL_CELLS(row->cell[0], tl_cell_text(t->a->ws->key.member)), 0)
-            : row->cell[2].number;
-    t->ledger[row->cell[1].number % 1000] -= row->cell[3].number; /* refunds of credit */
-    return true;
-}
-
-static bool take_total(void *host, const struct tl_db_row *row)
+static void take_total(struct tying *t, const struct tl_db_row *row)
 {
     static const char *const keys[] = {"currency", "paid_minor", "refunded_minor",
                                        "charged_back_minor"};
-    struct tying *t = host;
     struct tl_json *total = tl_json_object();
     const int64_t posted = row->cell[5].number;
-    const int64_t ledger = t->ledger[row->cell[0].number % 1000];
+    const int64_t ledger = t->ledger[tl_row_int(row, "currency") % 1000];
 
     for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_json_set_int(total, keys[i], row->cell[i].number);
@@ -195,26 +173,42 @@ static bool take_total(void *host, const struct tl_db_row *row)
     tl_json_set_int(total, "difference_minor", ledger - posted);
     t->differs = t->differs || ledger != posted;
     tl_json_add(t->rows, total);
-    return true;
 }
 
 static void tie_out(struct tl_card_session *k, struct tying *t)
 {
-    tl_db_each(k->db,
-               "SELECT s.case_id, c.currency, CAST(sum(CASE WHEN e.type = ? THEN e.amount_minor"
-               " WHEN e.type = ? THEN -e.amount_minor ELSE 0 END) AS INTEGER), CAST(sum(CASE WHEN"
-               " e.type = ? THEN e.amount_minor ELSE 0 END) AS INTEGER) FROM card_entry e JOIN"
-               " card_share s ON s.checkout = e.checkout AND s.place = e.place JOIN card_checkout c"
-               " ON c.id = e.checkout WHERE e.outcome IN (1, 2) GROUP BY s.case_id, c.currency",
-               TL_CELLS(tl_cell_int(TL_ENTRY_PAYMENT), tl_cell_int(TL_ENTRY_PAYMENT_REVERSAL),
-                        tl_cell_int(TL_ENTRY_REFUND_PAID)),
-               &(struct tl_db_visitor){take_entries, t});
-    tl_db_each(k->db,
-               "SELECT currency, CAST(sum(paid_minor) AS INTEGER), CAST(sum(refunded_minor) AS"
-               " INTEGER), CAST(sum(charged_back_minor) AS INTEGER), CAST(sum(closed_minor) AS"
-               " INTEGER), CAST(sum(posted_minor) AS INTEGER) FROM card_checkout WHERE paid_minor"
-               " > 0 GROUP BY currency ORDER BY currency",
-               NULL, 0, &(struct tl_db_visitor){take_total, t});
+    /* A debt that has left the member no longer shows its balances, so its entries count as sent.
+     */
+    TL_EACH_ROW (
+        row, k->db,
+        "SELECT s.case_id, c.currency, CAST(sum(CASE WHEN e.type = ? THEN e.amount_minor"
+        " WHEN e.type = ? THEN -e.amount_minor ELSE 0 END) AS INTEGER), CAST(sum(CASE WHEN"
+        " e.type = ? THEN e.amount_minor ELSE 0 END) AS INTEGER) FROM card_entry e JOIN"
+        " card_share s ON s.checkout = e.checkout AND s.place = e.place JOIN card_checkout c"
+        " ON c.id = e.checkout WHERE e.outcome IN (1, 2) GROUP BY s.case_id, c.currency",
+        TL_VALUES(TL_ENTRY_PAYMENT, TL_ENTRY_PAYMENT_REVERSAL, TL_ENTRY_REFUND_PAID)) {
+        struct tl_db *book = t->a->book->db;
+        const bool readable = tl_db_number(book, "SELECT party FROM case_now WHERE case_id = ?",
+                                           row->cell, 1, 0) != 0;
+
+        t->ledger[tl_row_int(row, "currency") % 1000] +=
+            readable
+                ? tl_db_number(book,
+                               "SELECT CAST(coalesce(sum(amount_minor), 0) AS INTEGER) FROM payment"
+                               " WHERE case_id = ? AND received_by = ? AND payment LIKE"
+                               " '" TL_CARD_PREFIX "%'",
+                               TL_VALUES(*tl_row_cell(row, "case_id"), t->a->ws->key.member), 0)
+                : row->cell[2].number;
+        t->ledger[tl_row_int(row, "currency") % 1000] -=
+            row->cell[3].number; /* refunds of credit */
+    }
+    TL_EACH_ROW (row, k->db,
+                 "SELECT currency, CAST(sum(paid_minor) AS INTEGER), CAST(sum(refunded_minor) AS"
+                 " INTEGER), CAST(sum(charged_back_minor) AS INTEGER), CAST(sum(closed_minor) AS"
+                 " INTEGER), CAST(sum(posted_minor) AS INTEGER) FROM card_checkout WHERE paid_minor"
+                 " > 0 GROUP BY currency ORDER BY currency",
+                 NULL, 0)
+        take_total(t, row);
 }
 
 /* The records may have been restored from a backup that is older than the checkout. */
@@ -224,8 +218,7 @@ static void warn_of_strays(struct tl_card_session *k)
         k,
         "SELECT payment FROM card_fact f WHERE kind IN (?, ?) AND NOT EXISTS (SELECT 1 FROM"
         " card_checkout c WHERE c.id = f.ours) AND at_s > ? ORDER BY at_s",
-        TL_CELLS(tl_cell_int(TL_FACT_PAID), tl_cell_int(TL_FACT_PAID_BY_BANK),
-                 tl_cell_int(k->now_s - (int64_t)SINCE_DAYS * DAY_S)));
+        TL_VALUES(TL_FACT_PAID, TL_FACT_PAID_BY_BANK, k->now_s - (int64_t)SINCE_DAYS * DAY_S));
 
     for (size_t i = 0; i < tl_json_count(ids); i++)
         tl_warn(tl_workspace_listener(k->ws), NULL,
@@ -287,8 +280,7 @@ static struct tl_json *chosen(struct tl_card_session *k, const struct tl_card_li
         " closed) OR (? = 0 AND (made_s >= ? OR paid_s >= ?) AND (automatic = 1"
         " OR state NOT IN (0, 2)) AND id NOT IN (SELECT checkout FROM card_failure WHERE reason >="
         " ?)) ORDER BY made_s, id",
-        TL_CELLS(tl_cell_int(request->waiting), tl_cell_int(since_s), tl_cell_int(since_s),
-                 tl_cell_int(TL_FAILURE_ACCOUNT)));
+        TL_VALUES(request->waiting, since_s, since_s, TL_FAILURE_ACCOUNT));
 }
 
 enum tl_status tl_card_list(struct tl_workspace *ws, const struct tl_card_list_request *request,

@@ -11,56 +11,42 @@
 
 /* ---- reading ---- */
 
-static bool take_mandate(void *host, const struct tl_db_row *row)
+static void take_mandate(struct tl_mandate *m, const struct tl_db_row *row)
 {
-    struct tl_mandate *m = host;
-
-    if (!tl_cell_to_case(&m->case_id, &row->cell[1]))
-        return false;
-    tl_cell_copy(m->id, sizeof m->id, &row->cell[0]);
-    tl_cell_copy(m->message, sizeof m->message, &row->cell[2]);
-    m->debtor = (uint8_t)row->cell[3].number;
-    m->live = row->cell[4].number != 0;
-    m->most_minor = row->cell[5].number;
-    m->currency = (uint16_t)row->cell[6].number;
-    m->first_on = (int32_t)row->cell[7].number;
-    m->broken = (uint32_t)row->cell[8].number;
-    tl_cell_copy(m->words, sizeof m->words, &row->cell[9]);
-    m->made_s = row->cell[10].number;
-    m->state = (enum tl_mandate_state)row->cell[11].number;
-    tl_cell_copy(m->deed, sizeof m->deed, &row->cell[12]);
-    tl_cell_copy(m->customer, sizeof m->customer, &row->cell[13]);
-    tl_cell_copy(m->card, sizeof m->card, &row->cell[14]);
+    if (!tl_cell_to_case(&m->case_id, tl_row_cell(row, "case_id")))
+        return;
+    TL_ROW_COPY(m->id, row, "id");
+    TL_ROW_COPY(m->message, row, "message");
+    m->debtor = (uint8_t)tl_row_int(row, "debtor");
+    m->live = tl_row_int(row, "live") != 0;
+    m->most_minor = tl_row_int(row, "most_minor");
+    m->currency = (uint16_t)tl_row_int(row, "currency");
+    m->first_on = (int32_t)tl_row_int(row, "first_on");
+    m->broken = (uint32_t)tl_row_int(row, "broken");
+    TL_ROW_COPY(m->words, row, "words");
+    m->made_s = tl_row_int(row, "made_s");
+    m->state = (enum tl_mandate_state)tl_row_int(row, "state");
+    TL_ROW_COPY(m->deed, row, "deed");
+    TL_ROW_COPY(m->customer, row, "payment");
+    TL_ROW_COPY(m->card, row, "object");
     m->saved_s = row->cell[15].number;
     m->terms_leaf = row->cell[16].number;
-    return false;
 }
 
 bool tl_mandate_load(struct tl_card_session *k, const char *id, struct tl_mandate *out)
 {
     *out = (struct tl_mandate){.made_s = 0};
     if (tl_card_session_ok(k))
-        tl_db_few(k->db,
-                  "SELECT m.id, m.case_id, m.message, m.debtor, m.live, m.most_minor, m.currency,"
-                  " m.first_on, m.broken, m.words, m.made_s, m.state, m.deed, f.payment, f.object,"
-                  " coalesce(f.at_s, 0), coalesce(b.terms_leaf, 0) FROM card_mandate m LEFT JOIN"
-                  " card_basis b ON b.id = m.id LEFT JOIN card_fact f ON f.ours = m.id"
-                  " AND f.kind = ? AND f.live = m.live WHERE m.id = ? ORDER BY f.object",
-                  TL_CELLS(tl_cell_int(TL_FACT_CARD_SAVED), tl_cell_text(id)),
-                  &(struct tl_db_visitor){take_mandate, out});
+        TL_FIRST_ROW (
+            row, k->db,
+            "SELECT m.id, m.case_id, m.message, m.debtor, m.live, m.most_minor, m.currency,"
+            " m.first_on, m.broken, m.words, m.made_s, m.state, m.deed, f.payment, f.object,"
+            " coalesce(f.at_s, 0), coalesce(b.terms_leaf, 0) FROM card_mandate m LEFT JOIN"
+            " card_basis b ON b.id = m.id LEFT JOIN card_fact f ON f.ours = m.id"
+            " AND f.kind = ? AND f.live = m.live WHERE m.id = ? ORDER BY f.object",
+            TL_VALUES(TL_FACT_CARD_SAVED, id))
+            take_mandate(out, row);
     return tl_card_session_ok(k) && out->id[0] != '\0';
-}
-
-static bool take_authority(void *host, const struct tl_db_row *row)
-{
-    struct tl_autopay_debt *debt = host;
-    char ref[TL_ACT_REF];
-
-    tl_cell_copy(ref, sizeof ref, &row->cell[0]);
-    debt->mandate_leaf = row->cell[1].number;
-    if (strncmp(ref, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) == 0)
-        TL_FORMAT(debt->mandate, "%.20s", ref + strlen(TL_CARD_PREFIX));
-    return false;
 }
 
 #define LAST_DEAL(more)                                                                            \
@@ -78,15 +64,20 @@ static void read_debt(struct tl_action_session *a, const struct tl_case *c,
     debt->held = c->holds != 0 || c->disputes.count > 0;
     debt->broken = c->deals_broken;
     debt->authorized = tl_list_next(&facets, &tl_facet_record, &facet) && facet.autopay;
-    tl_db_few(a->book->db,
-              "SELECT ref, leaf FROM leaf WHERE case_id = ? AND type = 'AUTOPAY_AUTHORISE' AND"
-              " void = 0 ORDER BY leaf DESC LIMIT 1",
-              TL_CELLS(tl_cell_text(TL_ID_TEXT(&c->id))),
-              &(struct tl_db_visitor){take_authority, debt});
-    debt->deal_leaf =
-        tl_db_number(a->book->db, LAST_DEAL(""), TL_CELLS(tl_cell_text(TL_ID_TEXT(&c->id))), 0);
-    debt->terms_leaf = tl_db_number(a->book->db, LAST_DEAL("'PLAN_CHANGE', "),
-                                    TL_CELLS(tl_cell_text(TL_ID_TEXT(&c->id))), 0);
+    TL_FIRST_ROW (row, a->book->db,
+                  "SELECT ref, leaf FROM leaf WHERE case_id = ? AND type = 'AUTOPAY_AUTHORISE' AND"
+                  " void = 0 ORDER BY leaf DESC LIMIT 1",
+                  TL_VALUES(TL_ID_TEXT(&c->id))) {
+        char ref[TL_ACT_REF];
+
+        TL_ROW_COPY(ref, row, "ref");
+        debt->mandate_leaf = tl_row_int(row, "leaf");
+        if (strncmp(ref, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) == 0)
+            TL_FORMAT(debt->mandate, "%.20s", ref + strlen(TL_CARD_PREFIX));
+    }
+    debt->deal_leaf = tl_db_number(a->book->db, LAST_DEAL(""), TL_VALUES(TL_ID_TEXT(&c->id)), 0);
+    debt->terms_leaf =
+        tl_db_number(a->book->db, LAST_DEAL("'PLAN_CHANGE', "), TL_VALUES(TL_ID_TEXT(&c->id)), 0);
 }
 
 struct tl_autopay_debt *tl_autopay_debt_new(struct tl_card_session *k, const struct tl_id *case_id)
@@ -117,7 +108,7 @@ void tl_basis_insert(struct tl_card_session *k, const char *id, const char *mand
                      int64_t terms_leaf)
 {
     tl_db_put(k->db, "INSERT INTO card_basis VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
-              TL_CELLS(tl_cell_text(id), tl_cell_text(mandate), tl_cell_int(terms_leaf)));
+              TL_VALUES(id, mandate, terms_leaf));
 }
 
 /* ---- offering ---- */
@@ -210,11 +201,9 @@ static void keep_new(struct tl_card_session *k, const struct tl_card_visit *visi
         "INSERT INTO card_mandate (id, case_id, message, debtor, live, most_minor, currency,"
         " first_on, broken, words, made_s) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO"
         " NOTHING",
-        TL_CELLS(tl_cell_text(id), tl_cell_text(TL_ID_TEXT(&request->case_id)),
-                 tl_cell_text(visit->message != NULL ? visit->message : ""),
-                 tl_cell_int(visit->debtor), tl_cell_int(live), tl_cell_int(terms.most_minor),
-                 tl_cell_int(terms.currency), tl_cell_int(tl_today()), tl_cell_int(broken),
-                 tl_cell_text(terms.text), tl_cell_int(k->now_s)));
+        TL_VALUES(id, TL_ID_TEXT(&request->case_id), visit->message != NULL ? visit->message : "",
+                  visit->debtor, live, terms.most_minor, terms.currency, tl_today(), broken,
+                  terms.text, k->now_s));
     tl_card_session_commit(k);
 }
 
@@ -256,7 +245,7 @@ void tl_stop_keep(struct tl_card_session *k, const struct tl_id *case_id, const 
     if (tl_db_run(k->db,
                   "INSERT INTO card_stop VALUES (?, ?, ?, (SELECT count(*) FROM card_mandate WHERE"
                   " case_id = ? AND state = 1), 0) ON CONFLICT DO NOTHING",
-                  TL_CELLS(tl_cell_text(id), debt, tl_cell_int(k->now_s), debt)) == 1)
+                  TL_VALUES(id, debt, k->now_s, debt)) == 1)
         tl_db_put(k->db, "UPDATE card_mandate SET state = 2 WHERE case_id = ? AND state < 2", &debt,
                   1);
     tl_card_session_commit(k);
@@ -317,8 +306,7 @@ void tl_mandate_activate(struct tl_card_session *k, const char *id)
         keep_deed(k, &m, leaf);
     if (tl_card_session_write(
             k, "UPDATE card_mandate SET state = ?, deed = ? WHERE id = ? AND state < 2",
-            TL_CELLS(tl_cell_int(stands ? TL_MANDATE_ACTIVE : TL_MANDATE_STOPPED),
-                     tl_cell_text(m.deed), tl_cell_text(id))) == 1 ||
+            TL_VALUES(stands ? TL_MANDATE_ACTIVE : TL_MANDATE_STOPPED, m.deed, id)) == 1 ||
         !tl_card_session_ok(k))
         return;
     /* The debtor stopped it meanwhile, and the revocation may have reached the ledger first. */
@@ -337,5 +325,5 @@ void tl_mandate_forget(struct tl_card_session *k, const char *id)
     if (k->status == TL_ERR_REFUSED) /* it is gone already */
         k->status = TL_OK;
     (void)tl_card_session_write(k, "UPDATE card_mandate SET state = ? WHERE id = ?",
-                                TL_CELLS(tl_cell_int(TL_MANDATE_FORGOTTEN), tl_cell_text(id)));
+                                TL_VALUES(TL_MANDATE_FORGOTTEN, id));
 }

@@ -65,7 +65,7 @@ static bool expire(struct tl_card_session *k, const char *id)
     tl_db_put(k->db, "UPDATE card_page SET ending = 2 WHERE checkout = ?", &cell, 1);
     if (status == TL_OK) { /* at once, also while another thread takes up its event */
         tl_db_put(k->db, "UPDATE card_checkout SET state = ? WHERE id = ? AND state = 0",
-                  TL_CELLS(tl_cell_int(TL_COURSE_EXPIRED), cell));
+                  TL_VALUES(TL_COURSE_EXPIRED, cell));
         tl_fact_insert(k, &fact);
     }
     tl_card_session_commit(k);

@@ -74,10 +74,9 @@ static int64_t within_trust(const struct tl_cell *record, int64_t minor)
     return c.in_trust_minor < minor ? c.in_trust_minor : minor;
 }
 
-static bool take_debt(void *host, const struct tl_db_row *row)
+static void take_debt(struct finding *f, const struct tl_db_row *row)
 {
     static const char *const texts[] = {"case", "number", "customer"};
-    struct finding *f = host;
     const int64_t minor =
         within_trust(&row->cell[6], row->cell[4].number - withheld_of(f->positions, &row->cell[0]));
     const uint64_t at = f->total;
@@ -86,7 +85,7 @@ static bool take_debt(void *host, const struct tl_db_row *row)
     f->total += minor > 0;
     if (minor <= 0 || at < f->request->from ||
         (f->request->count != 0 && at - f->request->from >= f->request->count))
-        return true;
+        return;
     one = tl_json_object();
     for (size_t i = 0; i < TL_COUNT(texts); i++)
         if (row->cell[i].bytes.len > 0)
@@ -95,17 +94,9 @@ static bool take_debt(void *host, const struct tl_db_row *row)
     tl_json_set_int(one, "currency", row->cell[3].number);
     tl_json_set_int(one, "overpaid_minor", minor);
     tl_json_add(f->rows, one);
-    return true;
 }
 
 /* ---- the way back ---- */
-
-static bool take_name(void *names, const struct tl_db_row *row)
-{
-    tl_json_add(names,
-                row->cell[0].bytes.len > 0 ? tl_json_text(row->cell[0].bytes) : tl_json_str(""));
-    return true;
-}
 
 /* What the debt still has of a card payment; -1: the name is not one of the member's. */
 static int64_t left_on(struct tl_card_session *k, const char *name, const char *debt,
@@ -138,10 +129,12 @@ static void set_route(struct tl_card_session *k, struct tl_casebook *book, struc
     char id[TL_CARD_ID] = "";
     int64_t left = 0;
 
-    tl_db_each(book->db,
-               "SELECT max(payment) FROM payment WHERE case_id = ? GROUP BY entry HAVING"
-               " sum(amount_minor) > 0 ORDER BY max(paid_day) DESC, entry DESC",
-               TL_CELLS(tl_cell_text(debt)), &(struct tl_db_visitor){take_name, names});
+    TL_EACH_ROW (found, book->db,
+                 "SELECT max(payment) FROM payment WHERE case_id = ? GROUP BY entry HAVING"
+                 " sum(amount_minor) > 0 ORDER BY max(paid_day) DESC, entry DESC",
+                 TL_VALUES(debt))
+        tl_json_add(names, found->cell[0].bytes.len > 0 ? tl_json_text(found->cell[0].bytes)
+                                                        : tl_json_str(""));
     for (size_t i = 0; i < tl_json_count(names) && left == 0; i++)
         left = left_on(k, tl_json_chars(tl_json_at(names, i)), debt, id);
     tl_json_free(names);
@@ -174,9 +167,6 @@ struct tl_json *tl_overpayments_find(struct tl_card_session *k, const char *debt
                                      const struct tl_overpayments_request *request)
 {
     struct finding f = {.request = request, .rows = tl_json_array()};
-    const struct tl_cell cell = debt != NULL   ? tl_cell_text(debt)
-                                : request->all ? tl_cell_int(INT32_MIN)
-                                               : tl_cell_int(tl_today() - TL_OVERPAYMENT_DAYS);
     struct tl_positions positions = {.records = &k->ws->records};
     struct tl_casebook *book;
 
@@ -187,8 +177,11 @@ struct tl_json *tl_overpayments_find(struct tl_card_session *k, const char *debt
         return f.rows;
     positions.book = book;
     f.positions = &positions;
-    tl_db_each(book->db, debt != NULL ? OVERPAID("c.case_id = ?") : SINCE, &cell, 1,
-               &(struct tl_db_visitor){take_debt, &f});
+    TL_EACH_ROW (found, book->db, debt != NULL ? OVERPAID("c.case_id = ?") : SINCE,
+                 TL_VALUES(debt != NULL   ? tl_cell_text(debt)
+                           : request->all ? tl_cell_int(INT32_MIN)
+                                          : tl_cell_int(tl_today() - TL_OVERPAYMENT_DAYS)))
+        take_debt(&f, found);
     for (size_t i = 0; i < tl_json_count(f.rows); i++) {
         struct tl_json *row = tl_json_keep(tl_json_at(f.rows, i));
 

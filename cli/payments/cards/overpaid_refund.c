@@ -21,7 +21,7 @@ static struct tl_json *row_to_refund(struct tl_card_session *k,
     k->status = tl_act_free(&a);
     /* Read before the credit, so that a refund that is posted meanwhile is not made again. */
     posting = tl_db_number(k->db, TL_CARDS_OF_DEBT("c.state = 4 AND c.due <> c.done"),
-                           TL_CELLS(tl_cell_text(hex)), 0) > 0;
+                           TL_VALUES(hex), 0) > 0;
     rows = tl_overpayments_find(k, hex, &(struct tl_overpayments_request){.all = true});
     row = tl_json_keep(tl_json_at(rows, 0));
     tl_json_free(rows);

@@ -26,7 +26,7 @@ static void find(struct tl_card_session *k, const char *begin, char id[TL_CARD_I
     }
     TL_FORMAT(pattern, "%.20s%%", typed);
     ids = tl_card_session_texts(k, "SELECT id FROM card_checkout WHERE id LIKE ? LIMIT 2",
-                                TL_CELLS(tl_cell_text(pattern)));
+                                TL_VALUES(pattern));
     if (tl_json_count(ids) == 1)
         (void)snprintf(id, TL_CARD_ID, "%s", tl_json_chars(tl_json_at(ids, 0)));
     else if (tl_json_count(ids) == 0)
@@ -50,7 +50,7 @@ static void load_quiet(struct tl_card_session *k, const char *begin, struct tl_c
 static void check_no_refund(struct tl_card_session *k, const char *id)
 {
     if (tl_db_number(k->db, "SELECT count(*) FROM card_refund WHERE checkout = ? AND done = 0",
-                     TL_CELLS(tl_cell_text(id)), 0) > 0)
+                     TL_VALUES(id), 0) > 0)
         tl_card_session_fail(k, TL_ERR_REFUSED, "portal", "a refund of this payment is on its way");
 }
 
@@ -65,7 +65,7 @@ static void check_no_refund(struct tl_card_session *k, const char *id)
 static void check_no_rival(struct tl_card_session *k, const char *id)
 {
     check_no_refund(k, id);
-    if (tl_db_number(k->db, OTHERS("EXISTS (" REFUNDING ")"), TL_CELLS(tl_cell_text(id)), 0) > 0)
+    if (tl_db_number(k->db, OTHERS("EXISTS (" REFUNDING ")"), TL_VALUES(id), 0) > 0)
         tl_card_session_fail(k, TL_ERR_REFUSED, "portal",
                              "a refund of another payment on the same debt is on its way");
 }
@@ -76,7 +76,7 @@ static bool is_credit_in_doubt(struct tl_card_session *k, const char *id)
     return tl_db_number(k->db,
                         OTHERS("(c.state = ? AND c.due <> c.done) OR EXISTS (" REFUNDING
                                " AND r.tried_s <> 0)"),
-                        TL_CELLS(tl_cell_text(id), tl_cell_int(TL_COURSE_PAID)), 0) > 0;
+                        TL_VALUES(id, TL_COURSE_PAID), 0) > 0;
 }
 
 /* What waits, and the credit that it left on its debts.  It reads `amount`, if there is one. */
@@ -112,7 +112,7 @@ static void keep_request(struct tl_card_session *k, const char *id, int64_t mino
                                 &checkout, 1, 0));
     tl_card_session_id(k, refund, key, tl_bytes_str(id));
     tl_db_put(k->db, "INSERT INTO card_refund VALUES (?, ?, ?, ?, 0, 0)",
-              TL_CELLS(tl_cell_text(refund), checkout, tl_cell_int(minor), tl_cell_int(k->now_s)));
+              TL_VALUES(refund, checkout, minor, k->now_s));
     tl_card_session_commit(k);
 }
 
@@ -189,11 +189,9 @@ static void keep_closed(struct tl_card_session *k, struct tl_checkout *checkout)
                   "UPDATE card_checkout SET aside_minor = ?, closed_minor = ?, aside_after_minor ="
                   " ?, note = ?, closed = ?, again_s = ? WHERE id = ? AND due = ? AND posted_minor"
                   " = ? AND busy_s = 0",
-                  TL_CELLS(tl_cell_int(c->aside_minor), tl_cell_int(c->aside_minor),
-                           tl_cell_int(c->aside_after_minor), tl_cell_text(note),
-                           tl_cell_text(note), tl_cell_int(kept > 0 ? k->now_s : 0),
-                           tl_cell_text(checkout->id), tl_cell_int(checkout->due),
-                           tl_cell_int(tl_course_posted(c, TL_COURSE_ALL)))) != 1)
+                  TL_VALUES(c->aside_minor, c->aside_minor, c->aside_after_minor, note, note,
+                            kept > 0 ? k->now_s : 0, checkout->id, checkout->due,
+                            tl_course_posted(c, TL_COURSE_ALL))) != 1)
         tl_card_session_fail(k, TL_ERR_CONFLICT, "portal", "the payment is being posted");
     tl_card_session_commit(k);
     if (kept > 0 && tl_card_session_ok(k))
@@ -231,16 +229,6 @@ struct request {
     int64_t tried_s;
 };
 
-static bool take_request(void *host, const struct tl_db_row *row)
-{
-    struct request *r = host;
-
-    tl_cell_copy(r->checkout, sizeof r->checkout, &row->cell[0]);
-    r->amount_minor = row->cell[1].number;
-    r->tried_s = row->cell[2].number;
-    return false;
-}
-
 /* Gives why it was not sent, or NULL. */
 static const char *send_refund(struct tl_card_session *k, const struct request *r,
                                struct tl_checkout *checkout, struct tl_card_fact *fact)
@@ -253,7 +241,7 @@ static const char *send_refund(struct tl_card_session *k, const struct request *
         return "the processor never said whether a refund was made";
     (void)tl_card_session_write(k,
                                 "UPDATE card_refund SET tried_s = ? WHERE id = ? AND tried_s = 0",
-                                TL_CELLS(tl_cell_int(k->now_s), tl_cell_text(r->id)));
+                                TL_VALUES(k->now_s, r->id));
     if (!tl_card_session_ok(k))
         return NULL;
     status = k->processor->kind->refund(
@@ -274,8 +262,13 @@ void tl_refund_send(struct tl_card_session *k, const char *refund)
     struct tl_checkout checkout;
     const char *alarm;
 
-    tl_db_few(k->db, "SELECT checkout, amount_minor, tried_s FROM card_refund WHERE id = ?",
-              TL_CELLS(tl_cell_text(refund)), &(struct tl_db_visitor){take_request, &r});
+    TL_FIRST_ROW (row, k->db,
+                  "SELECT checkout, amount_minor, tried_s FROM card_refund WHERE id = ?",
+                  TL_VALUES(refund)) {
+        TL_ROW_COPY(r.checkout, row, "checkout");
+        r.amount_minor = tl_row_int(row, "amount_minor");
+        r.tried_s = tl_row_int(row, "tried_s");
+    }
     tl_checkout_settle(k, r.checkout);
     if (tl_checkout_load(k, r.checkout, &checkout) && checkout.due == checkout.done &&
         (r.tried_s != 0 || !is_credit_in_doubt(k, r.checkout))) {
@@ -286,8 +279,7 @@ void tl_refund_send(struct tl_card_session *k, const char *refund)
         tl_db_begin(k->db);
         if (alarm == NULL)
             tl_fact_insert(k, &fact);
-        tl_db_put(k->db, "UPDATE card_refund SET done = 1 WHERE id = ?",
-                  TL_CELLS(tl_cell_text(refund)));
+        tl_db_put(k->db, "UPDATE card_refund SET done = 1 WHERE id = ?", TL_VALUES(refund));
         tl_card_session_commit(k);
         tl_checkout_settle(k, r.checkout);
     }

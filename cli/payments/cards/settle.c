@@ -130,10 +130,8 @@ static void intend(struct tl_card_session *k, const struct tl_checkout *checkout
     tl_db_begin(k->db);
     for (const struct tl_course_entry *e = c->entry + from; e < c->entry + c->entries; e++)
         tl_db_put(k->db, "INSERT INTO card_entry VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, 0)",
-                  TL_CELLS(tl_cell_text(checkout->id), tl_cell_int(e - c->entry),
-                           tl_cell_int((int64_t)e->share), tl_cell_int(e->type),
-                           tl_cell_int((int64_t)e->undoes), tl_cell_int(e->amount_minor),
-                           tl_cell_int(e->at_s), tl_cell_int(e->cause)));
+                  TL_VALUES(checkout->id, e - c->entry, (int64_t)e->share, e->type,
+                            (int64_t)e->undoes, e->amount_minor, e->at_s, e->cause));
     tl_card_session_commit(k);
 }
 
@@ -187,11 +185,11 @@ static void mark(struct tl_card_session *k, const struct tl_checkout *checkout)
 
     tl_db_begin(k->db);
     for (size_t i = 0; i < c->entries; i++)
-        tl_db_put(k->db,
-                  "UPDATE card_entry SET outcome = ?, leaf = ? WHERE checkout = ? AND number = ?"
-                  " AND outcome = 0",
-                  TL_CELLS(tl_cell_int(c->entry[i].outcome), tl_cell_int((int64_t)c->entry[i].leaf),
-                           tl_cell_text(checkout->id), tl_cell_int((int64_t)i)));
+        tl_db_put(
+            k->db,
+            "UPDATE card_entry SET outcome = ?, leaf = ? WHERE checkout = ? AND number = ?"
+            " AND outcome = 0",
+            TL_VALUES(c->entry[i].outcome, (int64_t)c->entry[i].leaf, checkout->id, (int64_t)i));
     tl_card_session_commit(k);
 }
 
@@ -415,13 +413,10 @@ static void finish(struct tl_card_session *k, struct tl_checkout *checkout)
         " refunded_minor = ?, charged_back_minor = ?, posted_minor = ?, closed_minor = ?, note = "
         "?, deed = ? WHERE id"
         " = ?",
-        TL_CELLS(tl_cell_int(checkout->due),
-                 tl_cell_int(posted < tl_course_target(c) ? k->now_s + HELD_S : 0),
-                 tl_cell_int(c->state), tl_cell_int(c->at_s[TL_CAUSE_PAYMENT]),
-                 tl_cell_int(c->paid_minor), tl_cell_int(c->back_minor[TL_CAUSE_REFUND]),
-                 tl_cell_int(c->back_minor[TL_CAUSE_CHARGEBACK]), tl_cell_int(posted),
-                 tl_cell_int(tl_course_aside(c)), tl_cell_text(note), tl_cell_text(checkout->deed),
-                 tl_cell_text(checkout->id)));
+        TL_VALUES(checkout->due, posted < tl_course_target(c) ? k->now_s + HELD_S : 0, c->state,
+                  c->at_s[TL_CAUSE_PAYMENT], c->paid_minor, c->back_minor[TL_CAUSE_REFUND],
+                  c->back_minor[TL_CAUSE_CHARGEBACK], posted, tl_course_aside(c), note,
+                  checkout->deed, checkout->id));
 }
 
 static void settle_once(struct tl_card_session *k, const char *id)
@@ -449,8 +444,7 @@ void tl_checkout_settle(struct tl_card_session *k, const char *id)
             k,
             "UPDATE card_checkout SET busy_s = ? WHERE id = ? AND busy_s NOT BETWEEN ?"
             " AND ?",
-            TL_CELLS(tl_cell_int(k->now_s), cell, tl_cell_int(k->now_s - BUSY_S),
-                     tl_cell_int(k->now_s + BUSY_S))) != 1)
+            TL_VALUES(k->now_s, cell, k->now_s - BUSY_S, k->now_s + BUSY_S)) != 1)
         return;
     do
         settle_once(k, id);

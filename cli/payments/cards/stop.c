@@ -16,24 +16,19 @@ struct stop {
     bool found;
 };
 
-static bool take_stop(void *host, const struct tl_db_row *row)
-{
-    struct stop *s = host;
-
-    s->found = tl_cell_to_case(&s->case_id, &row->cell[0]);
-    s->made_s = row->cell[1].number;
-    s->was_on = row->cell[2].number != 0;
-    s->done = row->cell[3].number != 0;
-    return false;
-}
-
 static struct stop stop_load(struct tl_card_session *k, const char *id)
 {
     struct stop s = {.found = false};
 
     if (tl_card_session_ok(k))
-        tl_db_few(k->db, "SELECT case_id, made_s, was_on, done FROM card_stop WHERE id = ?",
-                  TL_CELLS(tl_cell_text(id)), &(struct tl_db_visitor){take_stop, &s});
+        TL_FIRST_ROW (row, k->db,
+                      "SELECT case_id, made_s, was_on, done FROM card_stop WHERE id = ?",
+                      TL_VALUES(id)) {
+            s.found = tl_cell_to_case(&s.case_id, tl_row_cell(row, "case_id"));
+            s.made_s = tl_row_int(row, "made_s");
+            s.was_on = tl_row_int(row, "was_on") != 0;
+            s.done = tl_row_int(row, "done") != 0;
+        }
     return s;
 }
 
@@ -67,7 +62,7 @@ static uint64_t record(struct tl_card_session *k, const char *id, const struct s
         (void)tl_card_entry_find(&a, &s->case_id, step.type, step.ref, &leaf);
     tl_card_debts_close(k, &a);
     (void)tl_card_session_write(k, "UPDATE card_stop SET done = 1 WHERE id = ? AND done = 0",
-                                TL_CELLS(tl_cell_text(id)));
+                                TL_VALUES(id));
     return leaf;
 }
 
@@ -99,7 +94,7 @@ enum tl_status tl_autopay_stop(struct tl_workspace *ws, const struct tl_id *case
         tl_db_number(k.db,
                      "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
                      " WHERE s.case_id = ? AND c.automatic = 1 AND c.state = 0 AND c.answered < 2",
-                     TL_CELLS(tl_cell_text(TL_ID_TEXT(case_id))), 0) > 0;
+                     TL_VALUES(TL_ID_TEXT(case_id)), 0) > 0;
     if (!tl_card_session_ok(&k))
         return k.status;
     k.why = &cause;

@@ -122,19 +122,14 @@ int64_t tl_card_session_write(struct tl_card_session *k, const char *sql,
     return k->status == TL_OK ? changed : 0;
 }
 
-static bool take_text(void *host, const struct tl_db_row *row)
-{
-    tl_json_add(host, tl_json_text(row->cell[0].bytes));
-    return true;
-}
-
 struct tl_json *tl_card_session_texts(struct tl_card_session *k, const char *sql,
                                       const struct tl_cell *cells, size_t count)
 {
     struct tl_json *texts = tl_json_array();
 
     if (tl_card_session_ok(k))
-        tl_db_each(k->db, sql, cells, count, &(struct tl_db_visitor){take_text, texts});
+        TL_EACH_ROW (row, k->db, sql, cells, count)
+            tl_json_add(texts, tl_json_text(row->cell[0].bytes));
     return texts;
 }
 
@@ -165,15 +160,13 @@ void tl_checkout_insert(struct tl_card_session *k, const struct tl_checkout *che
     if (tl_db_run(k->db,
                   "INSERT INTO card_checkout (id, message, debtor, automatic, live, currency,"
                   " made_s) VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                  TL_CELLS(id, tl_cell_text(checkout->message), tl_cell_int(checkout->debtor),
-                           tl_cell_int(checkout->automatic), tl_cell_int(checkout->live),
-                           tl_cell_int(c->currency), tl_cell_int(k->now_s))) != 1)
+                  TL_VALUES(id, checkout->message, checkout->debtor, checkout->automatic,
+                            checkout->live, c->currency, k->now_s)) != 1)
         return;
     for (size_t i = 0; i < c->shares; i++)
-        tl_db_put(k->db, "INSERT INTO card_share VALUES (?, ?, ?, ?)",
-                  TL_CELLS(id, tl_cell_int((int64_t)i),
-                           tl_cell_text(TL_ID_TEXT(&c->share[i].case_id)),
-                           tl_cell_int(c->share[i].amount_minor)));
+        tl_db_put(
+            k->db, "INSERT INTO card_share VALUES (?, ?, ?, ?)",
+            TL_VALUES(id, (int64_t)i, TL_ID_TEXT(&c->share[i].case_id), c->share[i].amount_minor));
 }
 
 void tl_fact_insert(struct tl_card_session *k, const struct tl_card_fact *fact)
@@ -187,78 +180,51 @@ void tl_fact_insert(struct tl_card_session *k, const struct tl_card_fact *fact)
     const struct tl_cell failure = tl_cell_int(fact->failure);
     int64_t changed = tl_db_run(
         k->db, "INSERT INTO card_fact VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-        TL_CELLS(kind, object, ours, payment, amount, tl_cell_int(fact->currency), at,
-                 tl_cell_int(fact->live), failure));
+        TL_VALUES(kind, object, ours, payment, amount, fact->currency, at, fact->live, failure));
 
     /* Several events tell of one thing.  Which of them came first must not matter. */
     tl_db_put(k->db, "UPDATE card_fact SET at_s = ? WHERE kind = ? AND object = ? AND at_s > ?",
-              TL_CELLS(at, kind, object, at));
+              TL_VALUES(at, kind, object, at));
     changed += tl_db_run(
         k->db,
         "UPDATE card_fact SET amount_minor = ? WHERE kind = ? AND object = ? AND amount_minor < ?",
-        TL_CELLS(amount, kind, object, amount));
+        TL_VALUES(amount, kind, object, amount));
     changed += tl_db_run(
         k->db, "UPDATE card_fact SET failure = ? WHERE kind = ? AND object = ? AND failure < ?",
-        TL_CELLS(failure, kind, object, failure));
+        TL_VALUES(failure, kind, object, failure));
     if (changed > 0)
         tl_db_put(k->db,
                   "UPDATE card_checkout SET due = due + 1 WHERE id = ? OR id IN (SELECT ours FROM"
                   " card_fact WHERE payment = ? AND payment <> '')",
-                  TL_CELLS(ours, payment));
+                  TL_VALUES(ours, payment));
 }
 
 void tl_checkout_alarm(struct tl_card_session *k, const char *id, const char *text)
 {
     (void)tl_card_session_write(k, "UPDATE card_checkout SET alarm = ?, due = due + 1 WHERE id = ?",
-                                TL_CELLS(tl_cell_text(text), tl_cell_text(id)));
+                                TL_VALUES(text, id));
 }
 
 /* ---- reading ---- */
 
-static bool take_checkout(void *host, const struct tl_db_row *row)
+static void take_checkout(struct tl_checkout *out, const struct tl_db_row *row)
 {
-    struct tl_checkout *out = host;
-
-    tl_cell_copy(out->id, sizeof out->id, &row->cell[0]);
-    tl_cell_copy(out->message, sizeof out->message, &row->cell[1]);
-    out->debtor = (uint8_t)row->cell[2].number;
-    out->automatic = row->cell[3].number != 0;
-    out->live = row->cell[4].number != 0;
-    out->course.currency = (uint16_t)row->cell[5].number;
-    out->made_s = row->cell[6].number;
-    out->due = row->cell[7].number;
-    out->done = row->cell[8].number;
-    out->course.aside_minor = row->cell[9].number;
-    tl_cell_copy(out->note, sizeof out->note, &row->cell[10]);
-    tl_cell_copy(out->alarm, sizeof out->alarm, &row->cell[11]);
-    tl_cell_copy(out->deed, sizeof out->deed, &row->cell[12]);
-    out->course.aside_after_minor = row->cell[13].number;
-    out->course.seen_refunded_minor = row->cell[14].number;
-    out->course.seen_posted_minor = row->cell[15].number;
-    return false;
-}
-
-static bool take_share(void *host, const struct tl_db_row *row)
-{
-    struct tl_course *c = host;
-
-    c->share[c->shares].amount_minor = row->cell[1].number;
-    c->shares += tl_cell_to_case(&c->share[c->shares].case_id, &row->cell[0]);
-    return c->shares < TL_CARD_DEBTS_MAX;
-}
-
-static bool take_entry(void *host, const struct tl_db_row *row)
-{
-    tl_course_append(
-        host, (struct tl_course_entry){.share = (size_t)row->cell[0].number % TL_CARD_DEBTS_MAX,
-                                       .type = (uint16_t)row->cell[1].number,
-                                       .undoes = (size_t)row->cell[2].number,
-                                       .amount_minor = row->cell[3].number,
-                                       .at_s = row->cell[4].number,
-                                       .cause = (enum tl_course_cause)row->cell[5].number,
-                                       .outcome = (enum tl_course_outcome)row->cell[6].number,
-                                       .leaf = (uint64_t)row->cell[7].number});
-    return true;
+    TL_ROW_COPY(out->id, row, "id");
+    TL_ROW_COPY(out->message, row, "message");
+    out->debtor = (uint8_t)tl_row_int(row, "debtor");
+    out->automatic = tl_row_int(row, "automatic") != 0;
+    out->live = tl_row_int(row, "live") != 0;
+    out->course.currency = (uint16_t)tl_row_int(row, "currency");
+    out->made_s = tl_row_int(row, "made_s");
+    out->due = tl_row_int(row, "due");
+    out->done = tl_row_int(row, "done");
+    out->course.aside_minor = tl_row_int(row, "aside_minor");
+    TL_ROW_COPY(out->note, row, "note");
+    TL_ROW_COPY(out->alarm, row, "alarm");
+    TL_ROW_COPY(out->deed, row, "deed");
+    out->course.aside_after_minor = tl_row_int(row, "aside_after_minor");
+    out->course.seen_refunded_minor = tl_row_int(row, "refunded_minor");
+    out->course.seen_posted_minor = tl_row_int(row, "posted_minor");
 }
 
 struct facts {
@@ -267,20 +233,18 @@ struct facts {
     size_t cap;
 };
 
-static bool take_fact(void *host, const struct tl_db_row *row)
+static void take_fact(struct facts *all, const struct tl_db_row *row)
 {
-    struct facts *all = host;
-    struct tl_card_fact fact = {.kind = (enum tl_fact_kind)row->cell[0].number,
-                                .amount_minor = row->cell[3].number,
-                                .currency = (uint16_t)row->cell[4].number,
-                                .at_s = row->cell[5].number,
-                                .failure = (enum tl_failure)row->cell[6].number};
+    struct tl_card_fact fact = {.kind = (enum tl_fact_kind)tl_row_int(row, "kind"),
+                                .amount_minor = tl_row_int(row, "amount_minor"),
+                                .currency = (uint16_t)tl_row_int(row, "currency"),
+                                .at_s = tl_row_int(row, "at_s"),
+                                .failure = (enum tl_failure)tl_row_int(row, "failure")};
 
-    tl_cell_copy(fact.object, sizeof fact.object, &row->cell[1]);
-    tl_cell_copy(fact.payment, sizeof fact.payment, &row->cell[2]);
+    TL_ROW_COPY(fact.object, row, "object");
+    TL_ROW_COPY(fact.payment, row, "payment");
     all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof fact);
     all->item[all->count++] = fact;
-    return true;
 }
 
 /* `due` is read first, so a fact that comes meanwhile leaves the checkout due. */
@@ -292,25 +256,44 @@ bool tl_checkout_load(struct tl_card_session *k, const char *id, struct tl_check
     *out = (struct tl_checkout){.made_s = 0};
     if (!tl_card_session_ok(k))
         return false;
-    tl_db_few(k->db,
-              "SELECT id, message, debtor, automatic, live, currency, made_s, due, done,"
-              " aside_minor, note, alarm, deed, aside_after_minor, refunded_minor, posted_minor"
-              " FROM card_checkout WHERE id = ?",
-              &cell, 1, &(struct tl_db_visitor){take_checkout, out});
-    tl_db_few(k->db,
-              "SELECT case_id, amount_minor FROM card_share WHERE checkout = ? ORDER BY place",
-              &cell, 1, &(struct tl_db_visitor){take_share, &out->course});
-    tl_db_few(k->db,
-              "SELECT place, type, undoes, amount_minor, at_s, cause, outcome, leaf FROM card_entry"
-              " WHERE checkout = ? ORDER BY number",
-              &cell, 1, &(struct tl_db_visitor){take_entry, &out->course});
-    tl_db_few(k->db,
-              "SELECT kind, object, payment, amount_minor, currency, at_s, failure FROM card_fact"
-              " WHERE live"
-              " = ? AND (ours = ? OR payment IN (SELECT payment FROM card_fact WHERE ours = ? AND"
-              " payment <> ''))",
-              TL_CELLS(tl_cell_int(out->live), cell, cell),
-              &(struct tl_db_visitor){take_fact, &facts});
+    TL_FIRST_ROW (row, k->db,
+                  "SELECT id, message, debtor, automatic, live, currency, made_s, due, done,"
+                  " aside_minor, note, alarm, deed, aside_after_minor, refunded_minor, posted_minor"
+                  " FROM card_checkout WHERE id = ?",
+                  &cell, 1)
+        take_checkout(out, row);
+    TL_FEW_ROWS (row, k->db,
+                 "SELECT case_id, amount_minor FROM card_share WHERE checkout = ? ORDER BY place",
+                 &cell, 1) {
+        out->course.share[out->course.shares].amount_minor = tl_row_int(row, "amount_minor");
+        out->course.shares += tl_cell_to_case(&out->course.share[out->course.shares].case_id,
+                                              tl_row_cell(row, "case_id"));
+        if (out->course.shares >= TL_CARD_DEBTS_MAX)
+            break;
+    }
+    TL_FEW_ROWS (
+        row, k->db,
+        "SELECT place, type, undoes, amount_minor, at_s, cause, outcome, leaf FROM card_entry"
+        " WHERE checkout = ? ORDER BY number",
+        &cell, 1)
+        tl_course_append(
+            &out->course,
+            (struct tl_course_entry){.share = (size_t)tl_row_int(row, "place") % TL_CARD_DEBTS_MAX,
+                                     .type = (uint16_t)tl_row_int(row, "type"),
+                                     .undoes = (size_t)tl_row_int(row, "undoes"),
+                                     .amount_minor = tl_row_int(row, "amount_minor"),
+                                     .at_s = tl_row_int(row, "at_s"),
+                                     .cause = (enum tl_course_cause)tl_row_int(row, "cause"),
+                                     .outcome = (enum tl_course_outcome)tl_row_int(row, "outcome"),
+                                     .leaf = (uint64_t)tl_row_int(row, "leaf")});
+    TL_FEW_ROWS (
+        row, k->db,
+        "SELECT kind, object, payment, amount_minor, currency, at_s, failure FROM card_fact"
+        " WHERE live"
+        " = ? AND (ours = ? OR payment IN (SELECT payment FROM card_fact WHERE ours = ? AND"
+        " payment <> ''))",
+        TL_VALUES(out->live, cell, cell))
+        take_fact(&facts, row);
     tl_course_add_up(&out->course, facts.item, facts.count);
     tl_mem_free(facts.item);
     return tl_card_session_ok(k) && out->id[0] != '\0';

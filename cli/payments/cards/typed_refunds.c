@@ -37,18 +37,17 @@ static void see(void *host, const struct tl_sighting *sighting)
 }
 
 /* One that the bank has paid did not go to the card. */
-static bool take_refund(void *host, const struct tl_db_row *row)
+static bool take_refund(struct finding *f, const struct tl_db_row *row)
 {
-    struct finding *f = host;
     struct typed_refund *refund = &f->refund[f->count];
-    const int32_t on = (int32_t)row->cell[2].number;
+    const int32_t on = (int32_t)tl_row_int(row, "day");
     bool seen;
 
-    tl_cell_copy(refund->ref, sizeof refund->ref, &row->cell[1]);
-    refund->leaf = row->cell[0].number;
+    TL_ROW_COPY(refund->ref, row, "ref");
+    refund->leaf = tl_row_int(row, "leaf");
     seen = tl_route_of_name(refund->ref) != TL_ROUTES;
     tl_sightings_where(f->k->db, "case_id = ? AND payment = ? AND kind = 'refund'",
-                       TL_CELLS(tl_cell_text(TL_ID_TEXT(f->case_id)), tl_cell_text(refund->ref)),
+                       TL_VALUES(TL_ID_TEXT(f->case_id), refund->ref),
                        &(struct tl_sighting_visitor){see, &seen});
     f->known[f->count++] = (struct tl_returnable){TL_SIGN_NUMBER, on, on, .seen = seen};
     return f->count < REFUNDS_MOST;
@@ -62,10 +61,8 @@ static void adopt(const struct finding *f, const struct typed_refund *refund,
 
     tl_db_begin(f->k->db);
     tl_db_put(f->k->db, "INSERT INTO card_entry VALUES (?, ?, ?, ?, 0, ?, ?, ?, ?, ?)",
-              TL_CELLS(tl_cell_text(checkout->id), tl_cell_int((int64_t)c->entries),
-                       tl_cell_int((int64_t)share), tl_cell_int(TL_ENTRY_REFUND_PAID),
-                       tl_cell_int(minor), tl_cell_int(at_s), tl_cell_int(TL_CAUSE_REFUND),
-                       tl_cell_int(TL_OUTCOME_RECORDED), tl_cell_int(refund->leaf)));
+              TL_VALUES(checkout->id, (int64_t)c->entries, (int64_t)share, TL_ENTRY_REFUND_PAID,
+                        minor, at_s, TL_CAUSE_REFUND, TL_OUTCOME_RECORDED, refund->leaf));
     if (tl_sightings_exist(f->k->db))
         tl_sighting_put(f->k->db, &(struct tl_sighting){.route = TL_ROUTE_CARD,
                                                         .id = checkout->id,
@@ -90,7 +87,7 @@ static bool has_ordered(struct tl_card_session *k, const struct tl_checkout *che
                         int64_t minor)
 {
     return tl_db_number(k->db, "SELECT 1 FROM card_refund WHERE checkout = ? AND amount_minor = ?",
-                        TL_CELLS(tl_cell_text(checkout->id), tl_cell_int(minor)), 0) != 0;
+                        TL_VALUES(checkout->id, minor), 0) != 0;
 }
 
 /* If the credit would cover both, they may be two refunds.  They are if staff have ordered the
@@ -111,13 +108,14 @@ void tl_checkout_adopt_refund(struct tl_card_session *k, struct tl_action_sessio
         struct finding f = {.k = k, .case_id = &c->share[i].case_id};
         struct tl_return_verdict verdict;
 
-        tl_db_few(a->book->db,
-                  "SELECT l.leaf, l.ref, p.day FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
-                  " p.case_id = ? AND p.kind = 'refund' AND p.amount_minor = ? AND l.author = ? AND"
-                  " l.leaf > ? ORDER BY l.leaf DESC",
-                  TL_CELLS(tl_cell_text(TL_ID_TEXT(f.case_id)), tl_cell_int(minor),
-                           tl_cell_text(a->ws->key.member), tl_cell_int((int64_t)c->entry[0].leaf)),
-                  &(struct tl_db_visitor){take_refund, &f});
+        TL_FEW_ROWS (
+            row, a->book->db,
+            "SELECT l.leaf, l.ref, p.day FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
+            " p.case_id = ? AND p.kind = 'refund' AND p.amount_minor = ? AND l.author = ? AND"
+            " l.leaf > ? ORDER BY l.leaf DESC",
+            TL_VALUES(TL_ID_TEXT(f.case_id), minor, a->ws->key.member, (int64_t)c->entry[0].leaf))
+            if (!take_refund(&f, row))
+                break;
         tl_same_return(&verdict, &(struct tl_return_report){.on = on}, f.known, f.count);
         if (verdict.kind == TL_RETURN_KNOWN && tl_course_posted(c, i) >= minor) {
             adopt(&f, &f.refund[verdict.best[0]], checkout, i, minor);

@@ -83,13 +83,6 @@ static const char *reason_of(const struct comparing *k, const struct side *books
                               : LACK " a reduction, such as for a dispute";
 }
 
-static bool side_take(void *host, const struct tl_db_row *row)
-{
-    *(struct side *)host = (struct side){true, row->cell[0].number != 0,
-                                         (uint32_t)row->cell[1].number, row->cell[2].number};
-    return false;
-}
-
 /* Without a source's name, other imported debts are none of the books' business. */
 static bool is_stray(const struct comparing *k, const struct tl_cell *id)
 {
@@ -100,7 +93,7 @@ static bool is_stray(const struct comparing *k, const struct tl_cell *id)
                                  " WHERE l.case_id = ? AND l.source = ?"
                                : "SELECT 1 FROM label WHERE case_id = ? AND source = ? AND learned"
                                  " = 0",
-                        (const struct tl_cell[]){*id, tl_cell_text(k->source)}, 2, 0) != 0;
+                        TL_VALUES(*id, k->source), 0) != 0;
 }
 
 static bool has_aside(const struct comparing *k, const struct tl_cell *case_id)
@@ -152,10 +145,7 @@ static void difference_put(const struct comparing *k, const struct tl_cell key[2
     else if (found->record != NULL)
         reason = reason_of(k, &(struct side){books->known, false, currency, books->minor}, c);
     tl_db_put(k->db, "INSERT INTO books_difference VALUES (?, ?, ?, ?, ?, ?)",
-              (const struct tl_cell[]){key[0], key[1], tl_cell_int(currency),
-                                       tl_cell_int(books->minor), tl_cell_int(ours),
-                                       tl_cell_text(reason)},
-              6);
+              TL_VALUES(key[0], key[1], currency, books->minor, ours, reason));
 }
 
 static void case_compare(void *host, const char *hex, const struct tl_json *value)
@@ -167,9 +157,12 @@ static void case_compare(void *host, const char *hex, const struct tl_json *valu
     struct tl_id id;
 
     (void)value;
-    tl_db_few(k->db,
-              "SELECT dirty, currency, open_minor FROM books_mirror WHERE name = ? AND case_id = ?",
-              key, 2, &(struct tl_db_visitor){side_take, &books});
+    TL_FIRST_ROW (
+        row, k->db,
+        "SELECT dirty, currency, open_minor FROM books_mirror WHERE name = ? AND case_id = ?", key,
+        2)
+        books = (struct side){true, tl_row_int(row, "dirty") != 0,
+                              (uint32_t)tl_row_int(row, "currency"), tl_row_int(row, "open_minor")};
     tl_db_put(k->db, "DELETE FROM books_difference WHERE name = ? AND case_id = ?", key, 2);
     if (!tl_cell_to_case(&id, &key[1]) || (!books.known && !is_stray(k, &key[1])))
         return;
@@ -199,26 +192,16 @@ static void cases_compare(struct comparing *k, int64_t from_leaf)
     if (from_leaf < 0) {
         tl_db_put(k->db, "DELETE FROM books_difference WHERE name = ?", &name, 1);
         tl_db_each(k->db, "SELECT case_id FROM books_mirror WHERE name = ?", &name, 1, &visitor);
-        tl_db_each(k->db, "SELECT case_id FROM label WHERE source = ?",
-                   (const struct tl_cell[]){tl_cell_text(k->source)}, 1, &visitor);
+        tl_db_each(k->db, "SELECT case_id FROM label WHERE source = ?", TL_VALUES(k->source),
+                   &visitor);
     } else {
         tl_db_each(k->db, "SELECT case_id FROM books_mirror WHERE name = ? AND dirty = 1", &name, 1,
                    &visitor);
-        tl_db_each(k->book->db, "SELECT case_id FROM leaf WHERE leaf >= ?",
-                   (const struct tl_cell[]){tl_cell_int(from_leaf)}, 1, &visitor);
+        tl_db_each(k->book->db, "SELECT case_id FROM leaf WHERE leaf >= ?", TL_VALUES(from_leaf),
+                   &visitor);
     }
     tl_json_each(cases, case_compare, k);
     tl_json_free(cases);
-}
-
-static bool total_take(void *host, const struct tl_db_row *row)
-{
-    struct tl_json *total = tl_json_object();
-
-    tl_json_set_int(total, "currency", row->cell[0].number);
-    tl_json_set_int(total, "minor", row->cell[1].number);
-    tl_json_add(host, total);
-    return true;
 }
 
 static void state_update(struct comparing *k, const struct tl_json *before, bool all)
@@ -238,10 +221,17 @@ static void state_update(struct comparing *k, const struct tl_json *before, bool
     cases_compare(k, all || from > next ? -1 : from);
     totals = changed ? tl_json_array() : tl_json_keep(tl_json_get(before, "totals"));
     if (changed)
-        tl_db_few(k->db,
-                  "SELECT currency, CAST(sum(open_minor) AS BIGINT) FROM books_mirror WHERE name ="
-                  " ? AND currency <> 0 AND case_id || '' <> '' GROUP BY currency",
-                  &name, 1, &(struct tl_db_visitor){total_take, totals});
+        TL_FEW_ROWS (
+            row, k->db,
+            "SELECT currency, CAST(sum(open_minor) AS BIGINT) FROM books_mirror WHERE name ="
+            " ? AND currency <> 0 AND case_id || '' <> '' GROUP BY currency",
+            &name, 1) {
+            struct tl_json *total = tl_json_object();
+
+            tl_json_set_int(total, "currency", tl_row_int(row, "currency"));
+            tl_json_set_int(total, "minor", row->cell[1].number);
+            tl_json_add(totals, total);
+        }
     state = tl_json_object();
     tl_json_set_int(state, "next", next);
     tl_json_set(state, "totals", totals);
@@ -323,12 +313,6 @@ static void total_add(const struct showing *s, int64_t currency, int64_t more, i
     tl_json_add(s->rows, row);
 }
 
-static bool sum_take(void *host, const struct tl_db_row *row)
-{
-    total_add(host, row->cell[0].number, row->cell[1].number, row->cell[2].number);
-    return true;
-}
-
 static bool number_take(void *host, const struct tl_label *label)
 {
     if (!label->erased)
@@ -336,9 +320,8 @@ static bool number_take(void *host, const struct tl_label *label)
     return false;
 }
 
-static bool difference_take(void *host, const struct tl_db_row *from)
+static void difference_take(const struct showing *s, const struct tl_db_row *from)
 {
-    const struct showing *s = host;
     const struct tl_mirror mirror = {s->connection->records, s->connection->name};
     const struct tl_cell *cell = from->cell;
     struct tl_json *row = row_of(s->connection, cell[1].number, cell[2].number, cell[3].number);
@@ -366,7 +349,6 @@ static bool difference_take(void *host, const struct tl_db_row *from)
         tl_label_of(mirror.records, &id, &(struct tl_label_visitor){number_take, row});
     }
     tl_json_add(s->rows, row);
-    return true;
 }
 
 enum tl_status tl_balance_show(struct tl_connection *connection, struct tl_json *totals,
@@ -384,18 +366,20 @@ enum tl_status tl_balance_show(struct tl_connection *connection, struct tl_json 
     state = tl_connection_slot_read(connection->records, connection->name, SLOT);
     s.books = tl_json_get(state, "totals");
     s.shown = tl_json_object();
-    tl_db_few(k.db,
-              "SELECT currency, CAST(sum(ours_minor - books_minor) AS BIGINT), count(*) FROM"
-              " books_difference WHERE name = ? GROUP BY currency ORDER BY currency",
-              cells, 1, &(struct tl_db_visitor){sum_take, &s});
+    TL_FEW_ROWS (row, k.db,
+                 "SELECT currency, CAST(sum(ours_minor - books_minor) AS BIGINT), count(*) FROM"
+                 " books_difference WHERE name = ? GROUP BY currency ORDER BY currency",
+                 cells, 1)
+        total_add(&s, tl_row_int(row, "currency"), row->cell[1].number, row->cell[2].number);
     for (size_t i = 0; i < tl_json_count(s.books); i++)
         total_add(&s, tl_json_get_int(tl_json_at(s.books, i), "currency"), 0, 0);
     s.rows = differences;
-    tl_db_few(
-        k.db,
+    TL_FEW_ROWS (
+        from, k.db,
         "SELECT case_id, currency, books_minor, ours_minor, reason FROM books_difference WHERE"
         " name = ? ORDER BY abs(ours_minor - books_minor) DESC, case_id LIMIT ?",
-        cells, 2, &(struct tl_db_visitor){difference_take, &s});
+        cells, 2)
+        difference_take(&s, from);
     tl_json_free(s.shown);
     tl_json_free(state);
     return tl_db_status(k.db, why);

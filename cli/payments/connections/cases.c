@@ -75,12 +75,11 @@ static int score_of(const struct search *s, const struct tl_label *label, const 
 
 static bool is_taken(const struct binding *b, const struct tl_id *id)
 {
-    char hex[TL_POLL_HEX];
-    const struct tl_cell cell = tl_cell_case(hex, id);
+    const char *hex = TL_ID_TEXT(id);
 
     return tl_json_get(b->taken, hex) != NULL ||
            tl_db_number(b->p->mirror.records->db, "SELECT 1 FROM books_mirror WHERE case_id = ?",
-                        &cell, 1, 0) != 0;
+                        TL_VALUES(hex), 0) != 0;
 }
 
 static const char *text_of(struct tl_poll *p, struct tl_bytes text)
@@ -217,19 +216,6 @@ struct choosing {
     int64_t open;
 };
 
-static bool open_count(void *host, const struct tl_db_row *row)
-{
-    struct choosing *c = host;
-    struct tl_poll_case found = {.record = NULL};
-    struct tl_id id;
-
-    if (tl_cell_to_case(&id, &row->cell[0]))
-        found = tl_poll_case_of(c->p->book, &id);
-    c->open += found.record != NULL && tl_case_net(&found.c) > 0;
-    tl_mem_free(found.record);
-    return true;
-}
-
 static bool is_anothers(const struct tl_poll *p, const char *source)
 {
     struct tl_json *names = tl_connection_names(p->mirror.records, TL_SLOT_READING);
@@ -253,19 +239,26 @@ static void source_weigh(void *host, const char *source, const struct tl_json *v
 {
     struct choosing *c = host;
     struct tl_db *db = c->p->mirror.records->db;
-    const struct tl_cell cell = tl_cell_text(source);
     int64_t adopted = 0;
 
     if (!tl_json_number(value, &adopted) || adopted <= c->adopted ||
         !tl_db_has(db, "list_source") ||
-        tl_db_number(db, "SELECT 1 FROM list_source WHERE source = ?", &cell, 1, 0) == 0 ||
+        tl_db_number(db, "SELECT 1 FROM list_source WHERE source = ?", TL_VALUES(source), 0) == 0 ||
         is_anothers(c->p, source))
         return;
     c->open = 0;
-    tl_db_each(db,
-               "SELECT l.case_id FROM label l JOIN list_case c ON c.case_id = l.case_id WHERE"
-               " l.source = ?",
-               &cell, 1, &(struct tl_db_visitor){open_count, c});
+    TL_EACH_ROW (row, db,
+                 "SELECT l.case_id FROM label l JOIN list_case c ON c.case_id = l.case_id WHERE"
+                 " l.source = ?",
+                 TL_VALUES(source)) {
+        struct tl_poll_case found = {.record = NULL};
+        struct tl_id id;
+
+        if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
+            found = tl_poll_case_of(c->p->book, &id);
+        c->open += found.record != NULL && tl_case_net(&found.c) > 0;
+        tl_mem_free(found.record);
+    }
     if (adopted * 4 >= c->open) {
         c->source = source;
         c->adopted = adopted;

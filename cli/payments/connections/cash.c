@@ -95,9 +95,7 @@ static void sight(const struct payment *y, struct tl_sighting sighting)
         tl_db_put(y->k->db,
                   "DELETE FROM sighting WHERE case_id = ? AND payment = ? AND route || '' = 'books'"
                   " AND kind = 'reversal' AND linked = 1",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&sighting.case_id)),
-                                           tl_cell_text(sighting.payment)},
-                  2);
+                  TL_VALUES(TL_ID_TEXT(&sighting.case_id), sighting.payment));
     tl_sighting_put(y->k->db, &sighting);
 }
 
@@ -152,8 +150,7 @@ static void parts_find(struct payment *y, size_t place)
         want(y, tl_poll_invoice(y->k->p, share.invoice_id), share.amount_minor);
     }
     want(y, place, -tl_mirror_open(record));
-    tl_sightings_where(y->k->db, "route = 'books' AND id = ?",
-                       (const struct tl_cell[]){tl_cell_text(y->stem)}, 1,
+    tl_sightings_where(y->k->db, "route = 'books' AND id = ?", TL_VALUES(y->stem),
                        &(struct tl_sighting_visitor){sighting_take, y});
     for (size_t i = 0; i < tl_json_count(cases); i++) {
         struct tl_id id;
@@ -190,14 +187,13 @@ static void reverse(const struct payment *y, const char *name, int64_t minor)
 }
 
 /* A row has a part's name, its amount, and what stands of it. */
-static bool recorded_take(void *host, const struct tl_db_row *row)
+static void recorded_take(struct payment *y, const struct tl_db_row *row)
 {
-    struct payment *y = host;
     struct part *part = y->current;
     char name[NAME_TEXT];
     bool right;
 
-    tl_cell_copy(name, sizeof name, &row->cell[0]);
+    TL_ROW_COPY(name, row, "payment");
     right = !part->stands && row->cell[1].number == part->minor &&
             strncmp(name, y->dated, strlen(y->dated)) == 0;
     y->recorded = true;
@@ -215,11 +211,8 @@ static bool recorded_take(void *host, const struct tl_db_row *row)
                 tl_db_number(y->k->p->book->db,
                              "SELECT 1 FROM posting WHERE case_id = ? AND ref = ? AND kind ="
                              " 'returned_payment'",
-                             (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&part->case_id)),
-                                                      tl_cell_text(name)},
-                             2, 0) != 0;
+                             TL_VALUES(TL_ID_TEXT(&part->case_id), name), 0) != 0;
     part->stands = part->stands || right;
-    return true;
 }
 
 /* The outbox follows what becomes of card payments and debits. */
@@ -244,8 +237,7 @@ static void gone_note(const struct payment *y)
     struct tl_json *parts = tl_json_array();
 
     tl_sightings_where(y->k->db, "route = 'books' AND id = ? AND kind = 'payment'",
-                       (const struct tl_cell[]){tl_cell_text(y->stem)}, 1,
-                       &(struct tl_sighting_visitor){standing_take, parts});
+                       TL_VALUES(y->stem), &(struct tl_sighting_visitor){standing_take, parts});
     if (y->linked)
         tl_sighting_drop(y->k->db, TL_ROUTE_BOOKS, y->stem);
     for (size_t i = 0; i < tl_json_count(parts); i++) {
@@ -268,13 +260,12 @@ static void wrong_parts_reverse(struct payment *y)
     TL_FORMAT(pattern, "%s%%", y->stem);
     for (size_t i = 0; i < y->parts; i++) {
         y->current = &y->part[i];
-        tl_db_few(
-            y->k->p->book->db,
+        TL_FEW_ROWS (
+            row, y->k->p->book->db,
             "SELECT payment, max(amount_minor), CAST(sum(amount_minor) AS BIGINT) FROM payment"
             " WHERE case_id = ? AND payment LIKE ? GROUP BY payment ORDER BY payment",
-            (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&y->part[i].case_id)),
-                                     tl_cell_text(pattern)},
-            2, &(struct tl_db_visitor){recorded_take, y});
+            TL_VALUES(TL_ID_TEXT(&y->part[i].case_id), pattern))
+            recorded_take(y, row);
     }
 }
 
@@ -357,12 +348,6 @@ struct asking {
     struct tl_payment_verdict verdict;
 };
 
-static bool customer_take(void *host, const struct tl_db_row *row)
-{
-    tl_cell_copy(host, TL_WHY_MAX, &row->cell[0]);
-    return false;
-}
-
 static void report_make(const struct payment *y, struct asking *q)
 {
     int64_t asked = 0;
@@ -404,9 +389,9 @@ static void parts_load(const struct payment *y, const struct part *first, struct
     char customer[TL_WHY_MAX] = "";
     const uint32_t currency = y->row->record.currency;
 
-    tl_db_few(y->k->p->book->db, "SELECT customer FROM name WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&first->case_id))}, 1,
-              &(struct tl_db_visitor){customer_take, customer});
+    TL_FIRST_ROW (row, y->k->p->book->db, "SELECT customer FROM name WHERE case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(&first->case_id)))
+        tl_cell_copy(customer, TL_WHY_MAX, tl_row_cell(row, "customer"));
     tl_paid_parts_load(&q->parts, y->k->p->connection->ws,
                        &(struct tl_paid_query){.route = TL_ROUTE_BOOKS,
                                                .from_on = y->on - TL_FAR_DAYS,
@@ -581,20 +566,6 @@ static void payment_follow(struct cashing *k, size_t place)
     tl_mem_free(y.part);
 }
 
-static bool stem_take(void *host, const struct tl_db_row *row)
-{
-    char stem[TL_POLL_STEM_TEXT];
-    struct tl_json *cases;
-
-    tl_cell_copy(stem, sizeof stem, &row->cell[0]);
-    if (tl_json_get(host, stem) == NULL)
-        tl_json_set(host, stem, tl_json_array());
-    cases = tl_json_keep(tl_json_get(host, stem));
-    tl_json_add(cases, tl_json_text(row->cell[1].bytes));
-    tl_json_free(cases);
-    return true;
-}
-
 /* Those that are gone come first, so that one that was entered again finds its link free. */
 static void payments_follow(struct cashing *k)
 {
@@ -639,10 +610,20 @@ enum tl_status tl_poll_cash_record(struct tl_poll *p, bool *deferred, struct tl_
     enum tl_status status;
 
     if (p->restored)
-        tl_db_each(p->book->db,
-                   "SELECT DISTINCT payment, case_id FROM payment WHERE payment LIKE"
-                   " '" TL_BOOKS_PREFIX "%'",
-                   NULL, 0, &(struct tl_db_visitor){stem_take, k.recorded});
+        TL_EACH_ROW (row, p->book->db,
+                     "SELECT DISTINCT payment, case_id FROM payment WHERE payment LIKE"
+                     " '" TL_BOOKS_PREFIX "%'",
+                     NULL, 0) {
+            char stem[TL_POLL_STEM_TEXT];
+            struct tl_json *cases;
+
+            TL_ROW_COPY(stem, row, "payment");
+            if (tl_json_get(k.recorded, stem) == NULL)
+                tl_json_set(k.recorded, stem, tl_json_array());
+            cases = tl_json_keep(tl_json_get(k.recorded, stem));
+            tl_json_add(cases, tl_json_text(tl_row_bytes(row, "case_id")));
+            tl_json_free(cases);
+        }
     tl_db_begin(k.db);
     payments_follow(&k);
     tl_poll_scope_keep(p);

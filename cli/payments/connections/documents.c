@@ -119,7 +119,7 @@ void tl_poll_documents_fetch(struct tl_poll *p)
     if (room <= 0 || p->connection->session.connector->document == NULL)
         return;
     tl_mirror_load(&p->mirror, "document_s BETWEEN 1 AND ? ORDER BY document_s LIMIT ?",
-                   (const struct tl_cell[]){tl_cell_int(tl_now_s()), tl_cell_int(room)}, 2, &rows);
+                   TL_VALUES(tl_now_s(), room), &rows);
     while (done < rows.count && one_fetch(p, &rows.at[done]))
         done++;
     tl_json_set_int(p->reading, "documents_on", p->today);

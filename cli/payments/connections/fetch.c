@@ -87,19 +87,15 @@ static void ask(struct fetching *f, enum tl_books_kind kind, const char *id)
     tl_json_free(page);
 }
 
-static bool key_take(void *host, const struct tl_db_row *row)
-{
-    tl_json_add(host, tl_json_int(row->cell[0].number));
-    tl_json_add(host, tl_json_text(row->cell[1].bytes));
-    return true;
-}
-
 /* `sql` selects kinds and ids. */
 static void ask_each(struct fetching *f, const char *sql, const struct tl_cell *cells, size_t count)
 {
     struct tl_json *keys = tl_json_array();
 
-    tl_db_each(f->db, sql, cells, count, &(struct tl_db_visitor){key_take, keys});
+    TL_EACH_ROW (row, f->db, sql, cells, count) {
+        tl_json_add(keys, tl_json_int(row->cell[0].number));
+        tl_json_add(keys, tl_json_text(row->cell[1].bytes));
+    }
     for (size_t i = 0; i < tl_json_count(keys); i += 2u) {
         int64_t kind = 0;
 
@@ -151,11 +147,8 @@ static void unreadable_confirm(struct fetching *f)
 
 static bool is_known(const struct fetching *f, enum tl_books_kind kind, const char *id)
 {
-    const struct tl_cell cells[] = {tl_cell_text(f->p->mirror.name), tl_cell_int(kind),
-                                    tl_cell_text(id)};
-
     return tl_db_number(f->db, "SELECT 1 FROM books_mirror WHERE name = ? AND kind = ? AND id = ?",
-                        cells, 3, 0) != 0;
+                        TL_VALUES(f->p->mirror.name, kind, id), 0) != 0;
 }
 
 static void need(struct fetching *f, enum tl_books_kind kind, const char *id)
@@ -166,13 +159,11 @@ static void need(struct fetching *f, enum tl_books_kind kind, const char *id)
 
 int64_t tl_poll_rest_of(const struct tl_poll *p, const struct tl_books_record *invoice)
 {
-    const struct tl_cell cells[] = {tl_cell_text(p->mirror.name), tl_cell_text(invoice->id)};
-
     return invoice->total_minor - invoice->open_minor -
            tl_db_number(p->mirror.records->db,
                         "SELECT CAST(coalesce(sum(minor), 0) AS BIGINT) FROM books_share WHERE"
                         " name = ? AND invoice = ?",
-                        cells, 2, 0);
+                        TL_VALUES(p->mirror.name, invoice->id), 0);
 }
 
 /* An invoice and its shares are in step while its rest stays as it was. */
@@ -285,8 +276,7 @@ static int32_t adopting_from(const struct tl_poll *p, int32_t connected_on)
                                "SELECT min(day) FROM (SELECT max(list_on) AS day FROM run WHERE"
                                " kind = '" TL_RUN_RECONCILE "' AND " TL_RUN_STANDS
                                " AND list_on > ? GROUP BY source) d",
-                               (const struct tl_cell[]){tl_cell_int(connected_on - 366)}, 1,
-                               TL_DATE_NONE);
+                               TL_VALUES(connected_on - 366), TL_DATE_NONE);
     return last_on != TL_DATE_NONE && last_on <= connected_on ? (int32_t)last_on - TL_LAG_DAYS
                                                               : connected_on - TL_FAR_DAYS;
 }

@@ -246,9 +246,7 @@ static void removed_take(void *host, const struct tl_sighting *sighting)
                tl_db_number(l->book,
                             "SELECT CAST(coalesce(sum(amount_minor), 0) AS BIGINT) FROM payment"
                             " WHERE case_id = ? AND payment = ?",
-                            (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&sighting->case_id)),
-                                                     tl_cell_text(sighting->payment)},
-                            2, 0) > 0;
+                            TL_VALUES(TL_ID_TEXT(&sighting->case_id), sighting->payment), 0) > 0;
 }
 
 static bool lacks_payment(void *host, const struct tl_case *c, int32_t since_on)
@@ -256,12 +254,11 @@ static bool lacks_payment(void *host, const struct tl_case *c, int32_t since_on)
     const struct tl_poll *p = host;
     struct lacking l = {p->book->db, false};
 
-    tl_sightings_where(
-        p->mirror.records->db,
-        "case_id = ? AND route || '' = 'books' AND kind = 'reversal' AND linked = 1"
-        " AND day + 0 > ?",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_int(since_on)}, 2,
-        &(struct tl_sighting_visitor){removed_take, &l});
+    tl_sightings_where(p->mirror.records->db,
+                       "case_id = ? AND route || '' = 'books' AND kind = 'reversal' AND linked = 1"
+                       " AND day + 0 > ?",
+                       TL_VALUES(TL_ID_TEXT(&c->id), since_on),
+                       &(struct tl_sighting_visitor){removed_take, &l});
     return l.found;
 }
 
@@ -296,7 +293,7 @@ static int32_t complete_on(void *host, const struct tl_case *c, int32_t on,
         return row.complete_on;
     tl_listing_read(&s.listing, c);
     tl_sightings_where(p->mirror.records->db, "case_id = ? AND route || '' = 'books'",
-                       (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1,
+                       TL_VALUES(TL_ID_TEXT(&c->id)),
                        &(struct tl_sighting_visitor){sighting_take, &s});
     ours = tl_written_shown(p->connection, p->book, &c->id, &s.listing);
     for (uint32_t i = 0; i < s.listing.movements; i++)

@@ -71,9 +71,7 @@ void tl_marked_put(const struct tl_mirror *mirror, const char *id, const char *s
     tl_db_put(mirror->records->db,
               "INSERT INTO books_marked VALUES (?, ?, ?, ?) ON CONFLICT (name, id) DO UPDATE SET"
               " stem = excluded.stem, turn = excluded.turn",
-              (const struct tl_cell[]){tl_cell_text(mirror->name), tl_cell_text(id),
-                                       tl_cell_text(stem), tl_cell_int(turn)},
-              4);
+              TL_VALUES(mirror->name, id, stem, turn));
 }
 
 #define OF_STEM                                                                                    \
@@ -84,10 +82,10 @@ void tl_marked_touch(const struct tl_mirror *mirror, const struct tl_outbox_row 
     const struct tl_cell name = tl_cell_text(mirror->name);
 
     tl_db_put(mirror->records->db, "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND " OF_STEM,
-              (const struct tl_cell[]){name, name, tl_cell_text(row->stem)}, 3);
+              TL_VALUES(name, name, row->stem));
     tl_db_put(mirror->records->db,
               "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND case_id = ?",
-              (const struct tl_cell[]){name, tl_cell_text(TL_ID_TEXT(&row->case_id))}, 2);
+              TL_VALUES(name, TL_ID_TEXT(&row->case_id)));
 }
 
 int64_t tl_marked_load(const struct tl_mirror *mirror, const struct tl_outbox_row *row,
@@ -96,9 +94,7 @@ int64_t tl_marked_load(const struct tl_mirror *mirror, const struct tl_outbox_ro
     int64_t sum = 0;
     size_t kept = 0;
 
-    tl_mirror_load(mirror, OF_STEM,
-                   (const struct tl_cell[]){tl_cell_text(mirror->name), tl_cell_text(row->stem)}, 2,
-                   out);
+    tl_mirror_load(mirror, OF_STEM, TL_VALUES(mirror->name, row->stem), out);
     for (size_t i = 0; i < out->count; i++) {
         if (out->at[i].record.state != TL_BOOKS_POSTED || out->at[i].record.total_minor == 0) {
             tl_mirror_row_free(&out->at[i]);
@@ -131,7 +127,5 @@ bool tl_outbox_is_linked(const struct tl_mirror *mirror, const struct tl_outbox_
                mirror->records->db,
                "SELECT 1 FROM sighting WHERE case_id = ? AND route || '' = 'books' AND"
                " linked = 1 AND kind = 'payment' AND (payment = ? OR payment LIKE ?) LIMIT 1",
-               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&row->case_id)),
-                                        tl_cell_text(row->payment), tl_cell_text(later)},
-               3, 0) != 0;
+               TL_VALUES(TL_ID_TEXT(&row->case_id), row->payment, later), 0) != 0;
 }

@@ -35,12 +35,10 @@ const char *tl_poll_name(struct tl_poll *p, size_t party)
 
 static bool is_free(const struct tl_poll *p, const char *key)
 {
-    const struct tl_cell cells[] = {tl_cell_text(p->mirror.name),
-                                    tl_cell_int(tl_mirror_key_mark(p->mirror.records, key))};
-
     return key[0] != '\0' && tl_json_get(p->keys, key) == NULL &&
-           tl_db_number(p->mirror.records->db,
-                        "SELECT 1 FROM books_mirror WHERE name = ? AND mark = ?", cells, 2, 0) == 0;
+           tl_db_number(
+               p->mirror.records->db, "SELECT 1 FROM books_mirror WHERE name = ? AND mark = ?",
+               TL_VALUES(p->mirror.name, tl_mirror_key_mark(p->mirror.records, key)), 0) == 0;
 }
 
 enum standing { NONE, STORED, ERASED };
@@ -136,18 +134,16 @@ struct ids {
     size_t cap;
 };
 
-static bool id_take(void *host, const struct tl_db_row *row)
+static void id_take(struct ids *ids, const struct tl_db_row *row)
 {
-    struct ids *ids = host;
     char hex[TL_POLL_HEX];
 
-    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
+    TL_ROW_COPY(hex, row, "case_id");
     if (tl_json_get(ids->taken, hex) != NULL)
-        return true;
+        return;
     tl_json_set_int(ids->taken, hex, 1);
     ids->at = tl_mem_grow(ids->at, &ids->cap, ids->count + 1u, sizeof *ids->at);
-    ids->count += tl_cell_to_case(&ids->at[ids->count], &row->cell[0]);
-    return true;
+    ids->count += tl_cell_to_case(&ids->at[ids->count], tl_row_cell(row, "case_id"));
 }
 
 /* The open debts get the survivor's key.  The link brings the closed ones along, on which a
@@ -157,21 +153,20 @@ static enum tl_status link_set(struct tl_poll *p, const char *from, size_t party
 {
     struct tl_records *records = p->mirror.records;
     const char *key = tl_poll_key(p, into, NULL);
-    const struct tl_cell cells[] = {tl_cell_text(p->mirror.name),
-                                    tl_cell_text(p->parties.rows.at[party].record.id),
-                                    tl_cell_text(p->parties.rows.at[into].record.id)};
     char *old = filed_under(records, from);
     char *new = filed_under(records, key);
     struct ids cases = {.taken = tl_json_object()};
     enum tl_status status = TL_OK;
 
-    tl_db_each(records->db,
-               "SELECT case_id FROM books_mirror WHERE name = ? AND customer IN (?, ?) AND case_id"
-               " <> ''",
-               cells, 3, &(struct tl_db_visitor){id_take, &cases});
-    tl_db_each(p->book->db, "SELECT case_id FROM name WHERE customer = ?",
-               (const struct tl_cell[]){tl_cell_text(from)}, 1,
-               &(struct tl_db_visitor){id_take, &cases});
+    TL_EACH_ROW (
+        row, records->db,
+        "SELECT case_id FROM books_mirror WHERE name = ? AND customer IN (?, ?) AND case_id"
+        " <> ''",
+        TL_VALUES(p->mirror.name, p->parties.rows.at[party].record.id,
+                  p->parties.rows.at[into].record.id))
+        id_take(&cases, row);
+    TL_EACH_ROW (row, p->book->db, "SELECT case_id FROM name WHERE customer = ?", TL_VALUES(from))
+        id_take(&cases, row);
     if (key[0] != '\0' && strcmp(old, from) == 0 && strcmp(old, new) != 0)
         status = tl_link_set(
             records, &(struct tl_link_change){tl_bytes_str(from), NULL, key, cases.at, cases.count},

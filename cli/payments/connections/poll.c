@@ -162,9 +162,8 @@ static void moved_take(void *host, const struct tl_stored_hold *hold)
     if (hold->debt != NULL &&
         tl_db_number(
             w->p->book->db, "SELECT 1 FROM leaf WHERE case_id = ? AND leaf >= ? LIMIT 1",
-            (const struct tl_cell[]){tl_cell_case(hex, hold->debt),
-                                     tl_cell_int(tl_json_get_int(w->p->reading, "waits_next"))},
-            2, 0) != 0)
+            TL_VALUES(tl_cell_case(hex, hold->debt), tl_json_get_int(w->p->reading, "waits_next")),
+            0) != 0)
         tl_json_add(w->cases, tl_json_str(hex));
 }
 
@@ -180,9 +179,7 @@ static void waiting_touch(const struct tl_poll *p)
                                  &(struct tl_stored_hold_visitor){moved_take, &w});
     for (size_t i = 0; i < tl_json_count(w.cases); i++)
         tl_db_put(records->db, "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND case_id = ?",
-                  (const struct tl_cell[]){tl_cell_text(p->mirror.name),
-                                           tl_cell_text(tl_json_chars(tl_json_at(w.cases, i)))},
-                  2);
+                  TL_VALUES(p->mirror.name, tl_json_chars(tl_json_at(w.cases, i))));
     tl_json_free(w.cases);
 }
 

@@ -214,8 +214,8 @@ static enum tl_status cases_find(struct tl_workspace *ws, const char *target, st
     }
     if (tl_workspace_case(ws, &(struct tl_case_name){.name = target}, &id, &unknown) == TL_OK)
         tl_json_add(cases, tl_json_hex(tl_bytes(id.b, TL_ID_BYTES)));
-    tl_db_each(book->db, "SELECT case_id FROM name WHERE customer = ?",
-               (const struct tl_cell[]){tl_cell_text(target)}, 1, &visitor);
+    tl_db_each(book->db, "SELECT case_id FROM name WHERE customer = ?", TL_VALUES(target),
+               &visitor);
     return tl_casebook_status(book, why);
 }
 

@@ -30,20 +30,13 @@ static size_t place_of(const struct tl_poll_rows *set, const char *id)
     return place >= 0 ? (size_t)place : TL_POLL_NONE;
 }
 
-static bool customer_take(void *host, const struct tl_db_row *row)
-{
-    tl_json_set_int(host, row->cell[0].bytes.len > 0 ? (const char *)row->cell[0].bytes.ptr : "",
-                    1);
-    return true;
-}
-
 static void customer_load(void *host, const char *id, const struct tl_json *value)
 {
     struct tl_poll *p = host;
 
     (void)value;
     tl_mirror_load(&p->mirror, "customer = ? AND kind + 0 > 0 AND (dirty = 1 OR open_minor <> 0)",
-                   (const struct tl_cell[]){tl_cell_text(id)}, 1, &p->items.rows);
+                   TL_VALUES(id), &p->items.rows);
 }
 
 void tl_poll_scope_load(struct tl_poll *p)
@@ -54,9 +47,13 @@ void tl_poll_scope_load(struct tl_poll *p)
     if (p->whole)
         tl_mirror_load(&p->mirror, "kind > 0", NULL, 0, &p->items.rows);
     else
-        tl_db_each(p->mirror.records->db,
-                   "SELECT customer FROM books_mirror WHERE name = ? AND dirty = 1", &name, 1,
-                   &(struct tl_db_visitor){customer_take, customers});
+        TL_EACH_ROW (row, p->mirror.records->db,
+                     "SELECT customer FROM books_mirror WHERE name = ? AND dirty = 1", &name, 1)
+            tl_json_set_int(customers,
+                            tl_row_bytes(row, "customer").len > 0
+                                ? (const char *)tl_row_bytes(row, "customer").ptr
+                                : "",
+                            1);
     tl_json_each(customers, customer_load, p);
     tl_json_free(customers);
     rows_index(&p->items, 0, TL_BOOKS_INVOICE);
@@ -75,8 +72,7 @@ size_t tl_poll_party(struct tl_poll *p, const char *id)
     const size_t count = p->parties.rows.count;
 
     if (id[0] != '\0' && place_of(&p->parties, id) == TL_POLL_NONE) {
-        tl_mirror_load(&p->mirror, "kind = 0 AND id = ?",
-                       (const struct tl_cell[]){tl_cell_text(id)}, 1, &p->parties.rows);
+        tl_mirror_load(&p->mirror, "kind = 0 AND id = ?", TL_VALUES(id), &p->parties.rows);
         rows_index(&p->parties, count, TL_BOOKS_CUSTOMER);
     }
     return place_of(&p->parties, id);
@@ -188,24 +184,18 @@ void tl_poll_payment_stem(const struct tl_poll *p, const struct tl_books_record 
 
 /* ---- cases ---- */
 
-static bool case_take(void *host, const struct tl_db_row *row)
-{
-    struct tl_poll_case *out = host;
-    const struct tl_bytes bytes = row->cell[0].bytes;
-
-    out->record = tl_mem_copy((const char *)bytes.ptr, bytes.len);
-    out->c.undone =
-        tl_case_decode(&out->c, tl_bytes(out->record, bytes.len)) != TL_OK || out->c.undone;
-    return false;
-}
-
 struct tl_poll_case tl_poll_case_of(struct tl_casebook *book, const struct tl_id *id)
 {
     struct tl_poll_case found = {.record = NULL};
 
-    tl_db_few(book->db, "SELECT record FROM case_now WHERE party <> 0 AND case_id = ?",
-              (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(id))}, 1,
-              &(struct tl_db_visitor){case_take, &found});
+    TL_FIRST_ROW (row, book->db, "SELECT record FROM case_now WHERE party <> 0 AND case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(id))) {
+        const struct tl_bytes bytes = tl_row_bytes(row, "record");
+
+        found.record = tl_mem_copy((const char *)bytes.ptr, bytes.len);
+        found.c.undone =
+            tl_case_decode(&found.c, tl_bytes(found.record, bytes.len)) != TL_OK || found.c.undone;
+    }
     if (found.c.undone) {
         tl_mem_free(found.record);
         found.record = NULL;

@@ -266,8 +266,7 @@ static enum tl_status forget(const struct tl_mirror *mirror, int64_t *unwritten,
         *unwritten += counts[i];
     tl_mirror_drop(mirror);
     tl_connection_holds_drop(mirror->records, mirror->name);
-    tl_db_put(db, "DELETE FROM connection_slot WHERE name = ?",
-              (const struct tl_cell[]){tl_cell_text(mirror->name)}, 1);
+    tl_db_put(db, "DELETE FROM connection_slot WHERE name = ?", TL_VALUES(mirror->name));
     return tl_records_commit(db, why);
 }
 

@@ -29,17 +29,9 @@ int64_t tl_twin_turn(const struct tl_mirror *mirror, const struct tl_books_recor
 {
     char key[KEY_TEXT];
 
-    return tl_db_number(
-        mirror->records->db,
-        "SELECT turn FROM books_marked WHERE name = ? AND id = ? AND stem <> ''",
-        (const struct tl_cell[]){tl_cell_text(mirror->name), tl_cell_text(key_of(record, key))}, 2,
-        TL_TURN_NONE);
-}
-
-static bool key_take(void *host, const struct tl_db_row *row)
-{
-    tl_cell_copy(host, KEY_TEXT, &row->cell[0]);
-    return false;
+    return tl_db_number(mirror->records->db,
+                        "SELECT turn FROM books_marked WHERE name = ? AND id = ? AND stem <> ''",
+                        TL_VALUES(mirror->name, key_of(record, key)), TL_TURN_NONE);
 }
 
 bool tl_outbox_twin(const struct tl_mirror *mirror, const struct tl_outbox_row *row,
@@ -47,10 +39,10 @@ bool tl_outbox_twin(const struct tl_mirror *mirror, const struct tl_outbox_row *
 {
     char key[KEY_TEXT] = "";
 
-    tl_db_few(mirror->records->db,
-              "SELECT id FROM books_marked WHERE name = ? AND stem = ? AND " ASIDE,
-              (const struct tl_cell[]){tl_cell_text(mirror->name), tl_cell_text(row->stem)}, 2,
-              &(struct tl_db_visitor){key_take, key});
+    TL_FIRST_ROW (found, mirror->records->db,
+                  "SELECT id FROM books_marked WHERE name = ? AND stem = ? AND " ASIDE,
+                  TL_VALUES(mirror->name, row->stem))
+        tl_cell_copy(key, KEY_TEXT, tl_row_cell(found, "id"));
     *out = (struct tl_mirror_row){.bound = false};
     if (strncmp(key, CHARGE, strlen(CHARGE)) == 0)
         return tl_mirror_get(mirror, TL_BOOKS_INVOICE, key + strlen(CHARGE), out);
@@ -66,16 +58,14 @@ void tl_twin_put(const struct tl_mirror *mirror, const struct tl_outbox_row *row
 
     if (turn == TL_TURN_NONE)
         tl_db_put(db, "DELETE FROM books_marked WHERE name = ? AND id = ?",
-                  (const struct tl_cell[]){name, tl_cell_text(key_of(twin, key))}, 2);
+                  TL_VALUES(name, key_of(twin, key)));
     else
         tl_marked_put(mirror, key_of(twin, key), row->stem, turn);
     for (size_t i = 0; i <= tl_json_count(twin->shares); i++) {
         const char *id = i == 0 ? twin->id : tl_books_share_at(twin->shares, i - 1u).invoice_id;
 
         tl_db_put(db, "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND kind = ? AND id = ?",
-                  (const struct tl_cell[]){
-                      name, tl_cell_int(i == 0 ? twin->kind : TL_BOOKS_INVOICE), tl_cell_text(id)},
-                  3);
+                  TL_VALUES(name, i == 0 ? twin->kind : TL_BOOKS_INVOICE, id));
     }
     tl_marked_touch(mirror, row);
 }
@@ -99,7 +89,7 @@ int64_t tl_written_aside(struct tl_connection *connection, const struct tl_books
         "SELECT CAST(coalesce(sum(minor), 0) AS BIGINT) FROM books_share s WHERE name = ? AND"
         " invoice = ? AND kind + 0 = 3 AND EXISTS (SELECT 1 FROM books_marked k WHERE k.name ="
         " s.name AND k.id = s.id AND " ASIDE ")",
-        (const struct tl_cell[]){tl_cell_text(mirror.name), tl_cell_text(record->id)}, 2, 0);
+        TL_VALUES(mirror.name, record->id), 0);
 }
 
 bool tl_written_is_return(struct tl_connection *connection, const struct tl_books_record *charge)
@@ -162,7 +152,7 @@ static bool is_free(const struct search *s, const struct tl_mirror_row *one)
            tl_db_number(records->db,
                         "SELECT 1 FROM sighting WHERE route = 'books' AND id = ? AND linked = 1 "
                         "AND kind = 'payment'",
-                        (const struct tl_cell[]){tl_cell_text(name)}, 1, 0) == 0;
+                        TL_VALUES(name), 0) == 0;
 }
 
 /* The bookkeeper's entry of the row is known already. */
@@ -176,8 +166,7 @@ static bool is_entered(const struct search *s)
                mirror->records->db,
                "SELECT 1 FROM books_marked k JOIN books_mirror m ON m.name = k.name AND m.kind = 3"
                " AND m.id = k.id WHERE k.name = ? AND stem = ? AND turn = -1 AND listed_on <> 0",
-               (const struct tl_cell[]){tl_cell_text(mirror->name), tl_cell_text(s->row->stem)}, 2,
-               0) != 0;
+               TL_VALUES(mirror->name, s->row->stem), 0) != 0;
 }
 
 static int64_t distance_of(const struct search *s, const struct tl_books_record *one)
@@ -198,13 +187,12 @@ static bool nearest_take(const struct search *s)
 
     if (unreturned(s) > 0)
         tl_mirror_load(mirror, "customer = ? AND kind + 0 = 1 AND open_minor + 0 = ?",
-                       (const struct tl_cell[]){customer, tl_cell_int(unreturned(s))}, 2, &near);
+                       TL_VALUES(customer, unreturned(s)), &near);
     if (s->row->want > 0 && !is_entered(s))
         tl_mirror_load(mirror, "customer = ? AND kind + 0 = 3 AND listed_on BETWEEN ? AND ?",
-                       (const struct tl_cell[]){customer,
-                                                tl_cell_int(s->row->day - TL_OUTBOX_TWIN_DAYS),
-                                                tl_cell_int(s->row->day + TL_OUTBOX_TWIN_DAYS)},
-                       3, &near);
+                       TL_VALUES(customer, s->row->day - TL_OUTBOX_TWIN_DAYS,
+                                 s->row->day + TL_OUTBOX_TWIN_DAYS),
+                       &near);
     for (size_t i = 0; i < near.count; i++) {
         const struct tl_books_record *one = &near.at[i].record;
 
@@ -253,7 +241,7 @@ static enum tl_status rows_search(struct tl_poll *p, struct tl_why *why)
         " case_id IN (SELECT case_id FROM books_mirror WHERE name = ? AND customer IN (SELECT"
         " customer FROM books_mirror WHERE name = ? AND dirty = 1 AND kind + 0 = 3))) ORDER BY"
         " written, day, stem",
-        (const struct tl_cell[]){name, name, name}, 3, &rows);
+        TL_VALUES(name, name, name), &rows);
     if (rows.count == 0)
         return tl_db_status(p->mirror.records->db, why);
     tl_db_begin(p->mirror.records->db);
@@ -274,7 +262,7 @@ static enum tl_status doubts_hold(const struct tl_mirror *mirror, struct tl_why 
     tl_books_outbox_load(mirror,
                          "stem IN (SELECT stem FROM books_marked WHERE name = ? AND turn = -2 AND"
                          " id NOT LIKE '" CHARGE "%')",
-                         (const struct tl_cell[]){tl_cell_text(mirror->name)}, 1, &rows);
+                         TL_VALUES(mirror->name), &rows);
     for (size_t i = 0; i < rows.count; i++) {
         tl_json_set_str(texts, TL_ID_TEXT(&rows.at[i].case_id),
                         "a payment in the books equals a card payment or debit of ours, and counts "

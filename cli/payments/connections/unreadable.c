@@ -45,7 +45,7 @@ static void dependents_touch(const struct tl_poll *p, const struct tl_books_reco
         tl_db_put(p->mirror.records->db,
                   "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND kind = 3 AND id IN (SELECT"
                   " id FROM books_share WHERE name = ? AND invoice = ? AND kind + 0 = 3)",
-                  (const struct tl_cell[]){cells[0], cells[0], cells[2]}, 3);
+                  TL_VALUES(cells[0], cells[0], cells[2]));
 }
 
 void tl_poll_unreadable_drop(struct tl_poll *p, const struct tl_books_record *record)
@@ -112,8 +112,7 @@ static bool label_take(void *host, const struct tl_label *label)
 
     if (!label->learned &&
         tl_db_number(s->p->mirror.records->db, "SELECT 1 FROM books_mirror WHERE case_id = ?",
-                     (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&label->case_id))}, 1,
-                     0) == 0)
+                     TL_VALUES(TL_ID_TEXT(&label->case_id)), 0) == 0)
         debt_add(s, &label->case_id);
     return true;
 }
@@ -159,22 +158,17 @@ static void invoices_add(struct search *s, const struct tl_json *shares)
     }
 }
 
-static bool case_take(void *host, const struct tl_db_row *row)
-{
-    struct tl_id id;
-
-    if (tl_cell_to_case(&id, &row->cell[0]))
-        debt_add(host, &id);
-    return true;
-}
-
 static void customers_add(struct search *s, const char *customer)
 {
-    tl_db_each(s->p->mirror.records->db,
-               "SELECT case_id FROM books_mirror WHERE name = ? AND customer = ? AND kind + 0 = 1"
-               " AND open_minor + 0 > 0",
-               (const struct tl_cell[]){tl_cell_text(s->p->mirror.name), tl_cell_text(customer)}, 2,
-               &(struct tl_db_visitor){case_take, s});
+    TL_EACH_ROW (row, s->p->mirror.records->db,
+                 "SELECT case_id FROM books_mirror WHERE name = ? AND customer = ? AND kind + 0 = 1"
+                 " AND open_minor + 0 > 0",
+                 TL_VALUES(s->p->mirror.name, customer)) {
+        struct tl_id id;
+
+        if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
+            debt_add(s, &id);
+    }
 }
 
 static bool names_invoices(const struct tl_json *shares)

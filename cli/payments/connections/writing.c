@@ -100,8 +100,7 @@ void tl_written_waiting(struct tl_connection *connection, struct tl_json *rows)
 
     if (tl_db_has(connection->records->db, "books_outbox"))
         tl_books_outbox_load(&mirror, "pending = 1 ORDER BY day, stem LIMIT ?",
-                             (const struct tl_cell[]){tl_cell_int(TL_WRITTEN_WAITING_MAX)}, 1,
-                             &found);
+                             TL_VALUES(TL_WRITTEN_WAITING_MAX), &found);
     for (size_t i = 0; i < found.count; i++)
         tl_json_add(rows, waiting_row(&mirror, &found.at[i]));
     tl_mem_free(found.at);
@@ -272,7 +271,7 @@ static void same_take(const struct tl_mirror *mirror, struct tl_outbox_row *row)
     if (row->cause == TL_WRITE_LOST)
         tl_db_put(mirror->records->db,
                   "UPDATE books_marked SET stem = '' WHERE name = ? AND stem = ?",
-                  (const struct tl_cell[]){tl_cell_text(mirror->name), tl_cell_text(row->stem)}, 2);
+                  TL_VALUES(mirror->name, row->stem));
     else if (!is_question(row))
         row->agreed = row->want;
     /* A twin that has gone meanwhile leaves the row as it was. */

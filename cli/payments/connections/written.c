@@ -7,12 +7,6 @@
 
 #include <string.h>
 
-static bool stem_take(void *host, const struct tl_db_row *row)
-{
-    tl_cell_copy(host, TL_OUTBOX_STEM_TEXT, &row->cell[0]);
-    return false;
-}
-
 /* A payment stays ours when the bookkeeper edits its reference.  "": it is not ours. */
 static void stem_find(const struct tl_mirror *mirror, const struct tl_books_record *payment,
                       char stem[TL_OUTBOX_STEM_TEXT])
@@ -20,9 +14,10 @@ static void stem_find(const struct tl_mirror *mirror, const struct tl_books_reco
     int64_t turn;
 
     memcpy(stem, "?", 2);
-    tl_db_few(mirror->records->db, "SELECT stem FROM books_marked WHERE name = ? AND id = ?",
-              (const struct tl_cell[]){tl_cell_text(mirror->name), tl_cell_text(payment->id)}, 2,
-              &(struct tl_db_visitor){stem_take, stem});
+    TL_FIRST_ROW (row, mirror->records->db,
+                  "SELECT stem FROM books_marked WHERE name = ? AND id = ?",
+                  TL_VALUES(mirror->name, payment->id))
+        tl_cell_copy(stem, TL_OUTBOX_STEM_TEXT, tl_row_cell(row, "stem"));
     if (stem[0] != '?')
         return;
     stem[0] = '\0';
@@ -90,11 +85,9 @@ bool tl_written_is_apart(struct tl_connection *connection, const struct tl_id *c
                         "SELECT 1 FROM books_outbox WHERE case_id = ? AND name = ? AND (sure = 1 "
                         "OR (written > 0 AND (pending = 0 OR cause IN (?, ?)))) AND"
                         " (payment = ? OR CAST(? AS TEXT) LIKE payment || '.%') LIMIT 1",
-                        (const struct tl_cell[]){
-                            tl_cell_text(TL_ID_TEXT(case_id)), tl_cell_text(connection->name),
-                            tl_cell_int(TL_WRITE_COPY), tl_cell_int(TL_WRITE_TWICE),
-                            tl_cell_text(name), tl_cell_text(name)},
-                        6, 0) != 0;
+                        TL_VALUES(TL_ID_TEXT(case_id), connection->name, TL_WRITE_COPY,
+                                  TL_WRITE_TWICE, name, name),
+                        0) != 0;
 }
 
 bool tl_written_has_collections(struct tl_connection *connection)
@@ -112,7 +105,7 @@ static struct tl_outbox_rows waiting_on(const struct tl_mirror *mirror, const st
     struct tl_outbox_rows rows = {0};
 
     tl_books_outbox_load(mirror, "case_id = ? AND pending + 0 = 1 AND account <> '' ORDER BY day",
-                         (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1, &rows);
+                         TL_VALUES(TL_ID_TEXT(case_id)), &rows);
     return rows;
 }
 
@@ -203,20 +196,19 @@ struct showing {
 };
 
 /* A row has an amount and the payment's day; a reversal's own day is not known. */
-static bool movement_take(void *host, const struct tl_db_row *row)
+static void movement_take(struct showing *s, const struct tl_db_row *row)
 {
-    struct showing *s = host;
-
     for (uint32_t i = 0; i < s->listing->movements; i++) {
         const struct tl_movement *m = &s->listing->movement[i];
 
-        if ((s->shown >> i & 1u) == 0 && m->loss == 0 && m->amount_minor == -row->cell[0].number &&
-            (m->amount_minor > 0 ? m->on >= row->cell[1].number : m->on == row->cell[1].number)) {
+        if ((s->shown >> i & 1u) == 0 && m->loss == 0 &&
+            m->amount_minor == -tl_row_int(row, "amount_minor") &&
+            (m->amount_minor > 0 ? m->on >= tl_row_int(row, "paid_day")
+                                 : m->on == tl_row_int(row, "paid_day"))) {
             s->shown |= 1u << i;
             break;
         }
     }
-    return true;
 }
 
 uint32_t tl_written_shown(struct tl_connection *connection, struct tl_casebook *book,
@@ -227,15 +219,14 @@ uint32_t tl_written_shown(struct tl_connection *connection, struct tl_casebook *
     struct showing s = {.listing = listing};
     const struct tl_cell id = tl_cell_text(TL_ID_TEXT(case_id));
 
-    tl_books_outbox_load(
-        &mirror, "case_id = ? AND (pending + 0 = 0 OR cause IN (?, ?)) AND written = want",
-        (const struct tl_cell[]){id, tl_cell_int(TL_WRITE_COPY), tl_cell_int(TL_WRITE_TWICE)}, 3,
-        &rows);
+    tl_books_outbox_load(&mirror,
+                         "case_id = ? AND (pending + 0 = 0 OR cause IN (?, ?)) AND written = want",
+                         TL_VALUES(id, TL_WRITE_COPY, TL_WRITE_TWICE), &rows);
     for (size_t i = 0; i < rows.count; i++)
-        tl_db_few(book->db, "SELECT amount_minor, paid_day FROM payment WHERE " TL_OUTBOX_ENTRIES,
-                  (const struct tl_cell[]){id, tl_cell_text(rows.at[i].payment),
-                                           tl_cell_text(rows.at[i].payment)},
-                  3, &(struct tl_db_visitor){movement_take, &s});
+        TL_FEW_ROWS (row, book->db,
+                     "SELECT amount_minor, paid_day FROM payment WHERE " TL_OUTBOX_ENTRIES,
+                     TL_VALUES(id, rows.at[i].payment, rows.at[i].payment))
+            movement_take(&s, row);
     tl_mem_free(rows.at);
     return s.shown;
 }

@@ -86,7 +86,7 @@ static const char *account_of(const struct gathering *g, const struct tl_cell *i
 
     if (paid->route == TL_ROUTES)
         tl_sightings_where(g->mirror.records->db, "case_id = ? AND payment = ?",
-                           (const struct tl_cell[]){*id, tl_cell_text(paid->name)}, 2,
+                           TL_VALUES(*id, paid->name),
                            &(struct tl_sighting_visitor){route_take, &routes});
     if (strcmp(paid->receiver, g->connection->ws->key.member) != 0)
         kind = TL_OUT_AGENCY;
@@ -171,24 +171,17 @@ static void case_gather(struct gathering *g, const char *hex)
     tl_mirror_row_free(&invoice);
 }
 
-static bool case_take(void *host, const struct tl_db_row *row)
-{
-    tl_json_add(host, tl_json_text(row->cell[0].bytes));
-    return true;
-}
-
 static void cases_gather(struct gathering *g, int64_t from_leaf)
 {
     struct tl_json *cases = tl_json_array();
 
-    tl_db_each(
-        g->book->db,
+    TL_EACH_ROW (
+        row, g->book->db,
         "SELECT case_id FROM payment WHERE leaf >= ? AND paid_day >= ? AND coalesce(payment, '')"
         " NOT LIKE '" TL_BOOKS_PREFIX "%' UNION SELECT case_id FROM posting WHERE leaf >= ? AND"
         " kind = 'refund'",
-        (const struct tl_cell[]){tl_cell_int(from_leaf), tl_cell_int(g->from_on),
-                                 tl_cell_int(from_leaf)},
-        3, &(struct tl_db_visitor){case_take, cases});
+        TL_VALUES(from_leaf, g->from_on, from_leaf))
+        tl_json_add(cases, tl_json_text(tl_row_bytes(row, "case_id")));
     for (size_t i = 0; i < tl_json_count(cases); i++)
         case_gather(g, tl_json_chars(tl_json_at(cases, i)));
     tl_json_free(cases);

@@ -330,7 +330,7 @@ static int64_t turn_next(const struct step *s)
     const int64_t unused = tl_db_number(
         s->mirror.records->db,
         "SELECT coalesce(max(turn), -1) + 1 FROM books_marked WHERE name = ? AND stem = ?",
-        (const struct tl_cell[]){tl_cell_text(s->mirror.name), tl_cell_text(s->row.stem)}, 2, 0);
+        TL_VALUES(s->mirror.name, s->row.stem), 0);
 
     return unused > s->row.turn ? unused : s->row.turn;
 }
@@ -359,7 +359,7 @@ static int64_t charges_paid(const struct step *s)
     return tl_db_number(s->book->db,
                         "SELECT CAST(coalesce(sum(interest_minor + fee_minor + cost_minor), 0) AS"
                         " BIGINT) FROM payment WHERE case_id = ?",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&s->row.case_id))}, 1, 0);
+                        TL_VALUES(TL_ID_TEXT(&s->row.case_id)), 0);
 }
 
 static int64_t charges_unlisted(const struct step *s)
@@ -409,9 +409,7 @@ static bool ledger_had(const struct step *s, int64_t minor)
            tl_db_number(s->book->db,
                         "SELECT 1 FROM (SELECT sum(amount_minor) OVER (ORDER BY leaf) AS stood FROM"
                         " payment WHERE " TL_OUTBOX_ENTRIES ") p WHERE stood = ? LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&s->row.case_id)), name,
-                                                 name, tl_cell_int(minor)},
-                        4, 0) != 0;
+                        TL_VALUES(TL_ID_TEXT(&s->row.case_id), name, name, minor), 0) != 0;
 }
 
 /* `linked`: the bookkeeper has entered it.  True: the row needs another look. */

@@ -200,8 +200,7 @@ bool tl_answer_debit(struct tl_debit *out, struct tl_answering *a, const struct 
 
 void tl_answer_proves(struct tl_answering *a, const struct tl_debit *debit)
 {
-    const struct tl_cell file = tl_cell_text(debit->file);
-
     if (!debit->written)
-        tl_db_put(a->d.db, "UPDATE debit_file SET written = 1 WHERE name = ?", &file, 1);
+        tl_db_put(a->d.db, "UPDATE debit_file SET written = 1 WHERE name = ?",
+                  TL_VALUES(debit->file));
 }

@@ -94,12 +94,11 @@ static void note_charged(struct tl_answering *a, const struct tl_debit *debit,
     const struct tl_cell day = tl_cell_int(line->booked_on);
     const struct tl_cell id = tl_cell_text(debit->id);
 
-    tl_db_put(a->d.db, "UPDATE debit SET charged = ? WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(entry), id}, 2);
+    tl_db_put(a->d.db, "UPDATE debit SET charged = ? WHERE id = ?", TL_VALUES(entry, id));
     tl_db_put(a->d.db,
               "UPDATE debit SET returned_on = ? WHERE id = ? AND returned_on > ? AND synced <>"
               " version",
-              (const struct tl_cell[]){day, id, day}, 3);
+              TL_VALUES(day, id, day));
 }
 
 void tl_debit_returned_by(struct tl_answering *a, const struct tl_debit *debit,
@@ -126,36 +125,30 @@ static void note_doubt(struct tl_answering *a, const struct tl_debit *debit)
 {
     if (a->item != NULL)
         tl_db_put(a->d.db, "INSERT INTO debit_doubt VALUES (?, ?) ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){tl_cell_text(a->item), tl_cell_text(debit->id)}, 2);
+                  TL_VALUES(a->item, debit->id));
 }
 
 /* A statement's entry fitted this debit and another, and a person chose the other. */
 static bool went_to_another(struct tl_answering *a, const struct tl_debit *debit, int32_t on)
 {
-    const struct tl_cell cells[] = {tl_cell_text(debit->id), tl_cell_int(on - CHARGE_DAYS),
-                                    tl_cell_int(on + CHARGE_DAYS)};
-
     return debit->state == TL_DEBIT_SENT &&
            tl_db_number(a->d.db,
                         "SELECT count(*) FROM debit_doubt q JOIN debit t ON t.charged = q.entry"
                         " JOIN bank_entry e ON e.id = q.entry WHERE q.debit = ? AND t.returned_on"
                         " BETWEEN ? AND ? AND e.state IN ('posting', 'posted')",
-                        cells, 3, 0) > 0;
+                        TL_VALUES(debit->id, on - CHARGE_DAYS, on + CHARGE_DAYS), 0) > 0;
 }
 
 /* A statement's entry with neither id nor code was taken for the latest of equal debits. */
 static bool was_taken_for_another(struct tl_answering *a, const struct tl_debit *debit, int32_t on)
 {
-    const struct tl_cell cells[] = {tl_cell_text(debit->id), tl_cell_int(on - CHARGE_DAYS),
-                                    tl_cell_int(on + CHARGE_DAYS)};
-
     return debit->state == TL_DEBIT_SENT &&
            tl_db_number(a->d.db,
                         "SELECT count(*) FROM debit own JOIN debit t ON t.case_id = own.case_id AND"
                         " t.amount_minor = own.amount_minor AND t.settle_on > own.settle_on JOIN"
                         " debit_doubt q ON q.entry = t.charged AND q.debit = t.id WHERE own.id = ?"
                         " AND t.state = 1 AND t.code = '' AND t.returned_on BETWEEN ? AND ?",
-                        cells, 3, 0) > 0;
+                        TL_VALUES(debit->id, on - CHARGE_DAYS, on + CHARGE_DAYS), 0) > 0;
 }
 
 /* The line may include the bank's fee, which is not the debtor's cost. */
@@ -239,13 +232,10 @@ static bool is_certain(const struct tl_answering *a, const struct tl_bank_line *
 static struct tl_debit_answer by_name(struct tl_answering *a, const struct tl_bank_line *line,
                                       const char *entry, enum tl_scheme scheme)
 {
-    const struct tl_cell cells[] = {
-        tl_cell_int(line->original_minor != 0 ? line->original_minor : -line->amount_minor),
-        tl_cell_int(line->booked_on - RETURN_DAYS), tl_cell_int(line->booked_on + 1),
-        tl_cell_int(scheme)};
     struct tl_debits list = tl_debits_where(
         &a->d, "amount_minor = ? AND settle_on BETWEEN ? AND ? AND scheme = ? AND state <> 2",
-        cells, 4);
+        TL_VALUES(line->original_minor != 0 ? line->original_minor : -line->amount_minor,
+                  line->booked_on - RETURN_DAYS, line->booked_on + 1, scheme));
     struct tl_returnable *known = tl_mem_new(list.count + 1u, sizeof *known);
     const struct tl_return_report report = report_of(line);
     struct tl_debit_answer answer = TL_NO_ANSWER;
@@ -284,14 +274,12 @@ static int64_t sum_of(const struct tl_debits *list, int64_t day)
 static struct tl_debit_answer by_lump(struct tl_answering *a, const struct tl_bank_line *line,
                                       const char *entry, enum tl_scheme scheme)
 {
-    const struct tl_cell cells[] = {tl_cell_int(line->booked_on - RETURN_DAYS), tl_cell_int(scheme),
-                                    tl_cell_int(line->booked_on - CHARGE_DAYS),
-                                    tl_cell_int(line->booked_on + CHARGE_DAYS)};
     struct tl_debits list =
         tl_debits_where(&a->d,
                         "settle_on >= ? AND scheme = ? AND state = 1 AND charged"
                         " = '' AND returned_on BETWEEN ? AND ?",
-                        cells, 4);
+                        TL_VALUES(line->booked_on - RETURN_DAYS, scheme,
+                                  line->booked_on - CHARGE_DAYS, line->booked_on + CHARGE_DAYS));
     struct tl_returnable sums[2u * CHARGE_DAYS + 1u];
     struct tl_return_verdict verdict;
     int64_t day = TL_DATE_NONE;
@@ -369,8 +357,7 @@ struct tl_debit_answer tl_answer_rejection(struct tl_answering *a, const struct 
 
     if (line->our_ref[0] != '\0')
         return tl_answer_debit(&debit, a, line) ? reject(a, &debit, line, true) : TL_NO_ANSWER;
-    list =
-        tl_debits_where(&a->d, "(batch = ? OR file = ?)", (const struct tl_cell[]){name, name}, 2);
+    list = tl_debits_where(&a->d, "(batch = ? OR file = ?)", TL_VALUES(name, name));
     for (size_t i = 0; i < list.count && answer.kind != TL_ANSWER_DOUBT; i++)
         if (line->doubt[0] == '\0')
             answer = reject(a, &list.item[i], line, false);

@@ -22,9 +22,8 @@ struct tl_lump {
     int64_t sum_minor[SUMS]; /* of all; less the canceled; less the rejected too */
 };
 
-static bool take_lump(void *host, const struct tl_db_row *row)
+static void take_lump(struct tl_answering *a, const struct tl_db_row *row)
 {
-    struct tl_answering *a = host;
     struct tl_lump lump = {.scheme = row->cell[1].number, .settle_on = row->cell[2].number};
 
     if (row->cell[0].bytes.len > 0)
@@ -34,7 +33,6 @@ static bool take_lump(void *host, const struct tl_db_row *row)
         lump.sum_minor[i] = row->cell[3u + i].number;
     a->lump = tl_mem_grow(a->lump, &a->lump_cap, a->lumps + 1u, sizeof lump);
     a->lump[a->lumps++] = lump;
-    return true;
 }
 
 #define SUM_IF(condition)                                                                          \
@@ -49,13 +47,13 @@ void tl_answering_begin(struct tl_answering *a, int32_t from_on)
 {
     static const char *const kinds[] = {LUMPS("batch", "1, 2, 3"), LUMPS("file", "1, 2, 3"),
                                         LUMPS("''", "2, 3")};
-    const struct tl_cell from = tl_cell_int(from_on - TL_LAG_DAYS);
 
     a->holders = tl_json_object();
     for (uint32_t i = 0; i < TL_SCHEMES; i++)
         tl_originator_load(&a->originator[i], a->d.db, (enum tl_scheme)i);
     for (size_t i = 0; i < TL_COUNT(kinds); i++)
-        tl_db_few(a->d.db, kinds[i], &from, 1, &(struct tl_db_visitor){take_lump, a});
+        TL_FEW_ROWS (row, a->d.db, kinds[i], TL_VALUES(from_on - TL_LAG_DAYS))
+            take_lump(a, row);
 }
 
 void tl_answering_end(struct tl_answering *a)
@@ -69,7 +67,7 @@ static void confirm(struct tl_answering *a, const struct tl_debit *debit, const 
 {
     tl_answer_proves(a, debit);
     tl_db_put(a->d.db, "UPDATE debit SET credit = ? WHERE id = ? AND credit = ''",
-              (const struct tl_cell[]){tl_cell_text(entry), tl_cell_text(debit->id)}, 2);
+              TL_VALUES(entry, debit->id));
     tl_sighting_put(a->d.db, &(struct tl_sighting){
                                  .route = TL_ROUTE_BANK,
                                  .id = entry,
@@ -177,12 +175,10 @@ static void add_debit(struct asking *q, const struct tl_debit *debit, enum tl_kn
 static void add_payers_debits(struct asking *q, enum tl_scheme scheme)
 {
     const struct tl_bank_line *line = q->line;
-    const struct tl_cell cells[] = {
-        tl_cell_int(line->amount_minor), tl_cell_int(line->booked_on - TL_LAG_DAYS),
-        tl_cell_int(line->booked_on + TL_LAG_DAYS), tl_cell_int(scheme)};
     struct tl_debits list = tl_debits_where(
         &q->a->d, "amount_minor = ? AND settle_on BETWEEN ? AND ? AND scheme = ? AND credit = ''",
-        cells, 4);
+        TL_VALUES(line->amount_minor, line->booked_on - TL_LAG_DAYS, line->booked_on + TL_LAG_DAYS,
+                  scheme));
 
     for (size_t i = 0; i < list.count; i++) {
         const enum tl_answer_tie tie = tl_answer_tie(q->a, &list.item[i]);
@@ -243,7 +239,7 @@ static const char *gather(struct asking *q)
             return NULL;
         if (tl_db_number(q->a->d.db,
                          "SELECT count(*) FROM debit_file WHERE name = substr(?, 1, 13)",
-                         (const struct tl_cell[]){tl_cell_text(name)}, 1, 0) > 0)
+                         TL_VALUES(name), 0) > 0)
             return "it names a debit file, but is not the sum of its debits";
     }
     if (line->kind != TL_LINE_MONEY || !tl_scheme_of(&scheme, line->currency) ||

@@ -43,14 +43,13 @@ static int32_t warn_sent(struct tl_action_session *a, const struct tl_act_debt *
                          int32_t from_on)
 {
     struct tl_debiting d;
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&debt->c.id)),
-                                    tl_cell_int(TL_DEBIT_SENT), tl_cell_int(from_on)};
     struct tl_debits list = {.item = NULL};
     int32_t first_on;
 
     tl_debiting_join(&d, a->ws, a->book, a->why);
     if (tl_debits_in_use(d.db))
-        list = tl_debits_where(&d, "case_id = ? AND state = ? AND settle_on >= ?", cells, 3);
+        list = tl_debits_where(&d, "case_id = ? AND state = ? AND settle_on >= ?",
+                               TL_VALUES(TL_ID_TEXT(&debt->c.id), TL_DEBIT_SENT, from_on));
     for (size_t i = 0; i < list.count; i++) {
         tl_warn(tl_workspace_listener(a->ws), "sent",
                 "debit %s of '%s' is already in a file, and takes %s on %s unless your bank "
@@ -128,10 +127,9 @@ static bool is_same(const struct tl_debit_account *a, const struct tl_debit_acco
 
 static void note_former(struct authorizing *z, const struct tl_act_debt *debt)
 {
-    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debt->c.id));
-
     tl_db_begin(z->d.db);
-    tl_db_put(z->d.db, "UPDATE debit SET former = 1 WHERE case_id = ?", &id, 1);
+    tl_db_put(z->d.db, "UPDATE debit SET former = 1 WHERE case_id = ?",
+              TL_VALUES(TL_ID_TEXT(&debt->c.id)));
     tl_debiting_commit(&z->d);
     z->a.status = z->d.status;
 }
@@ -183,7 +181,7 @@ static int64_t next_amount(const struct authorizing *z, const struct tl_case *c)
         z->d.db,
         "SELECT amount_minor FROM debit WHERE case_id = ? AND due_on >= ? AND state <> 0 ORDER BY "
         "serial DESC LIMIT 1",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_int(z->first_on)}, 2, 0);
+        TL_VALUES(TL_ID_TEXT(&c->id), z->first_on), 0);
 }
 
 static bool holds_already(struct authorizing *z, const struct tl_case *c,
@@ -246,12 +244,10 @@ static void check_revoked(struct authorizing *z, const struct tl_act_debt *debt)
     if (!z->request->target.on.given)
         return;
     if ((revoked_on != TL_DATE_NONE && revoked_on > z->a.on) ||
-        tl_db_number(
-            z->a.book->db,
-            "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'AUTOPAY_REVOKE' AND"
-            " void = 0 AND date > ?",
-            (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->c.id)), tl_cell_text(day)}, 2,
-            0) > 0)
+        tl_db_number(z->a.book->db,
+                     "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'AUTOPAY_REVOKE' AND"
+                     " void = 0 AND date > ?",
+                     TL_VALUES(TL_ID_TEXT(&debt->c.id), day), 0) > 0)
         tl_act_fail(&z->a, TL_ERR_REFUSED, NULL,
                     "the debtor of '%s' revoked the debits after %s; get a new authorization",
                     debt->number, day);

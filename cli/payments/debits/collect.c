@@ -313,10 +313,9 @@ static void drop_taken(struct collecting *c, struct gathering *g)
     size_t kept = 0;
 
     for (size_t i = 0; i < g->order.count; i++) {
-        const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&g->order.item[i].debit.case_id));
-
-        if (tl_db_number(c->d.db, "SELECT count(*) FROM debit WHERE case_id = ?", &id, 1, -1) ==
-            (int64_t)g->earlier[i])
+        if (tl_db_number(c->d.db, "SELECT count(*) FROM debit WHERE case_id = ?",
+                         TL_VALUES(TL_ID_TEXT(&g->order.item[i].debit.case_id)),
+                         -1) == (int64_t)g->earlier[i])
             g->order.item[kept++] = g->order.item[i];
     }
     tl_wipe(g->order.item + kept, (g->order.count - kept) * sizeof *g->order.item);
@@ -403,8 +402,7 @@ static void take_overtaken(void *host, const struct tl_overtaken *one)
 static const struct tl_clearance *clear_file(struct collecting *c, const struct tl_debit_file *file,
                                              struct tl_why *why)
 {
-    const struct tl_cell id = tl_cell_text(file->order.id);
-    const struct tl_debits debits = tl_debits_where(&c->d, "file = ?", &id, 1);
+    const struct tl_debits debits = tl_debits_where(&c->d, "file = ?", TL_VALUES(file->order.id));
     const struct tl_clearance *clearance = NULL;
     struct tl_gate_verdict verdict = {.text = "it has no debits"};
     struct finishing f = {.overtaken = false};
@@ -466,8 +464,7 @@ static void finish_files(struct collecting *c)
 
 static void show_file(struct collecting *c, const struct tl_debit_file *file)
 {
-    const struct tl_cell id = tl_cell_text(file->order.id);
-    struct tl_debits debits = tl_debits_where(&c->d, "file = ?", &id, 1);
+    struct tl_debits debits = tl_debits_where(&c->d, "file = ?", TL_VALUES(file->order.id));
     struct tl_json *row = tl_json_object();
     int64_t sum = 0;
 

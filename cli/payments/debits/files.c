@@ -64,9 +64,8 @@ void tl_debit_file_path(char out[TL_PATH_MAX], struct tl_debiting *d, const char
 
 /* ---- reading the records ---- */
 
-static bool take_file(void *host, const struct tl_db_row *row)
+static void take_file(struct tl_debit_files *list, const struct tl_db_row *row)
 {
-    struct tl_debit_files *list = host;
     const struct tl_cell *cell = row->cell;
     struct tl_debit_file *file;
 
@@ -83,7 +82,6 @@ static bool take_file(void *host, const struct tl_db_row *row)
     TL_FORMAT(file->path, "%.*s", (int)cell[6].bytes.len, (const char *)cell[6].bytes.ptr);
     if (cell[7].bytes.len == TL_HASH_BYTES)
         (void)memcpy(file->digest.b, cell[7].bytes.ptr, TL_HASH_BYTES);
-    return true;
 }
 
 struct tl_debit_files tl_debit_files_where(struct tl_debiting *d, const char *condition,
@@ -97,7 +95,8 @@ struct tl_debit_files tl_debit_files_where(struct tl_debiting *d, const char *co
               " debit_file WHERE %s ORDER BY made_on, kind, nth",
               condition);
     if (d->status == TL_OK)
-        tl_db_few(d->db, sql, &value, 1, &(struct tl_db_visitor){take_file, &list});
+        TL_FEW_ROWS (row, d->db, sql, &value, 1)
+            take_file(&list, row);
     if (!tl_debiting_ok(d))
         list.count = 0;
     return list;
@@ -105,10 +104,8 @@ struct tl_debit_files tl_debit_files_where(struct tl_debiting *d, const char *co
 
 static void note_written(struct tl_debiting *d, const char *id)
 {
-    const struct tl_cell name = tl_cell_text(id);
-
     tl_db_begin(d->db);
-    tl_db_put(d->db, "UPDATE debit_file SET written = 1 WHERE name = ?", &name, 1);
+    tl_db_put(d->db, "UPDATE debit_file SET written = 1 WHERE name = ?", TL_VALUES(id));
     tl_debiting_commit(d);
 }
 
@@ -184,13 +181,11 @@ static void insert_file(struct tl_debiting *d, const struct tl_order *order, con
     struct tl_buf bytes = bytes_of(order);
     const struct tl_hash digest = digest_of(tl_buf_bytes(&bytes));
     char *settings = tl_originator_text(&order->originator);
-    const struct tl_cell cells[] = {
-        tl_cell_text(order->id),     tl_cell_int(order->originator.scheme),
-        tl_cell_int(order->made_on), tl_cell_int(order->minute),
-        tl_cell_int(order->nth),     tl_cell_text(settings),
-        tl_cell_text(path),          tl_cell_blob(tl_bytes(digest.b, TL_HASH_BYTES))};
 
-    tl_db_put(d->db, "INSERT INTO debit_file VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0)", cells, 8);
+    tl_db_put(d->db, "INSERT INTO debit_file VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0)",
+              TL_VALUES(order->id, order->originator.scheme, order->made_on, order->minute,
+                        order->nth, settings, path,
+                        tl_cell_blob(tl_bytes(digest.b, TL_HASH_BYTES))));
     tl_mem_free(settings);
     free_bytes(&bytes);
 }
@@ -259,8 +254,7 @@ static void read_item(struct tl_debiting *d, struct tl_order_item *item)
 
 static struct tl_order order_again(struct tl_debiting *d, const struct tl_debit_file *file)
 {
-    const struct tl_cell id = tl_cell_text(file->order.id);
-    struct tl_debits debits = tl_debits_where(d, "file = ?", &id, 1);
+    struct tl_debits debits = tl_debits_where(d, "file = ?", TL_VALUES(file->order.id));
     struct tl_order order = file->order;
 
     order.item = tl_mem_new(debits.count + 1u, sizeof *order.item);

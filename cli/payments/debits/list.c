@@ -129,7 +129,7 @@ static void add_rates(struct tl_json *rows, struct tl_debiting *d)
     const struct tl_cell since = tl_cell_int(d->today - RATE_DAYS);
     struct tl_debits list =
         tl_debits_where(d, "scheme = 0 AND written = 1 AND (settle_on > ? OR returned_on > ?)",
-                        (const struct tl_cell[]){since, since}, 2);
+                        TL_VALUES(since, since));
     int64_t returns[RATES] = {0};
     int64_t debits = 0;
 
@@ -166,10 +166,8 @@ static void add_named(struct tl_json *rows, struct tl_debiting *d, const char *n
     tl_act_begin(&a, d->ws, &target, TL_TARGET_EITHER, d->why);
     d->status = a.status;
     for (size_t i = 0; i < a.debts && tl_debiting_ok(d) && tl_debits_in_use(d->db); i++) {
-        add_rows(
-            rows, d, "case_id = ? AND settle_on >= ?",
-            (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&a.debt[i].c.id)), tl_cell_int(since)},
-            2);
+        add_rows(rows, d, "case_id = ? AND settle_on >= ?",
+                 TL_VALUES(TL_ID_TEXT(&a.debt[i].c.id), since));
     }
     (void)tl_act_free(&a);
 }

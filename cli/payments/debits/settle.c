@@ -87,9 +87,8 @@ static void note_posted(struct settling *s)
 static void warn_of_twin(struct settling *s)
 {
     const struct tl_debit *debit = s->debit;
-    const struct tl_cell file = tl_cell_text(debit->file);
     const int64_t made_on = tl_db_number(s->d->db, "SELECT made_on FROM debit_file WHERE name = ?",
-                                         &file, 1, debit->settle_on);
+                                         TL_VALUES(debit->file), debit->settle_on);
 
     if (s->c != NULL && debit->state == TL_DEBIT_SENT &&
         tl_recorded_first(s->d->ws,
@@ -129,22 +128,17 @@ static void send_entries(struct settling *s)
                    &(struct tl_body_return_code){.payment = name, .code = code});
 }
 
-static bool take_day(void *host, const struct tl_db_row *row)
-{
-    return !tl_date_parse(row->cell[0].bytes, host);
-}
-
 /* The bank's entry for the return is looked for around this day. */
 static int32_t reversed_on(const struct settling *s)
 {
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&s->debit->case_id)),
-                                    tl_cell_text(s->debit->id)};
     int32_t day = s->d->today;
 
-    tl_db_few(s->d->book->db,
-              "SELECT date FROM leaf WHERE case_id = ? AND ref = ? AND type = 'PAYMENT_REVERSAL'"
-              " AND void = 0 ORDER BY leaf DESC",
-              cells, 2, &(struct tl_db_visitor){take_day, &day});
+    TL_FEW_ROWS (row, s->d->book->db,
+                 "SELECT date FROM leaf WHERE case_id = ? AND ref = ? AND type = 'PAYMENT_REVERSAL'"
+                 " AND void = 0 ORDER BY leaf DESC",
+                 TL_VALUES(TL_ID_TEXT(&s->debit->case_id), s->debit->id))
+        if (tl_date_parse(tl_row_bytes(row, "date"), &day))
+            break;
     return day;
 }
 
@@ -152,11 +146,9 @@ static void note_reversed_by_hand(struct settling *s)
 {
     if (s->debit->state == TL_DEBIT_SENT &&
         tl_debit_on_ledger(s->d, s->c, TL_ENTRY_PAYMENT_REVERSAL, s->debit))
-        tl_db_put(
-            s->d->db, "UPDATE debit SET state = ?, returned_on = ? WHERE id = ? AND state = ?",
-            (const struct tl_cell[]){tl_cell_int(TL_DEBIT_RETURNED), tl_cell_int(reversed_on(s)),
-                                     tl_cell_text(s->debit->id), tl_cell_int(TL_DEBIT_SENT)},
-            4);
+        tl_db_put(s->d->db,
+                  "UPDATE debit SET state = ?, returned_on = ? WHERE id = ? AND state = ?",
+                  TL_VALUES(TL_DEBIT_RETURNED, reversed_on(s), s->debit->id, TL_DEBIT_SENT));
 }
 
 static void send_all(struct settling *s, const struct tl_debits *list)
@@ -199,13 +191,12 @@ static void flush(struct settling *s)
 static bool warn_flagged(struct tl_debiting *d, const struct tl_debit *debit, uint64_t since)
 {
     char hex[TL_ID_TEXT_BYTES];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &debit->case_id), tl_cell_int((int64_t)since),
-                                    tl_cell_text(debit->id)};
 
     if (tl_db_number(d->book->db,
                      "SELECT count(*) FROM leaf v JOIN leaf e ON e.leaf = v.cause WHERE v.case_id ="
                      " ? AND v.leaf >= ? AND v.type IN ('VIOLATION', 'DENIED') AND e.ref = ?",
-                     cells, 3, 0) == 0)
+                     TL_VALUES(tl_cell_case(hex, &debit->case_id), (int64_t)since, debit->id),
+                     0) == 0)
         return false;
     tl_warn(tl_workspace_listener(d->ws), NULL,
             "the contract flagged debit %s; see the history of case %s", debit->id, hex);
@@ -217,22 +208,19 @@ static void note_synced(struct tl_debiting *d, const struct tl_debits *list)
     tl_db_begin(d->db);
     for (const struct tl_debit *debit = list->item; debit < list->item + list->count; debit++)
         if (debit->synced != debit->version)
-            tl_db_put(
-                d->db, "UPDATE debit SET synced = ? WHERE id = ?",
-                (const struct tl_cell[]){tl_cell_int(debit->version), tl_cell_text(debit->id)}, 2);
+            tl_db_put(d->db, "UPDATE debit SET synced = ? WHERE id = ?",
+                      TL_VALUES(debit->version, debit->id));
     tl_debiting_commit(d);
 }
 
 static void note_due(struct tl_debiting *d)
 {
-    const struct tl_cell cells[] = {tl_cell_int(TL_DEBIT_SENT), tl_cell_int(d->today)};
-
     tl_db_begin(d->db);
     tl_db_put(
         d->db,
         "UPDATE debit SET posted = 1, version = version + 1 WHERE posted = 0 AND state = ? AND"
         " settle_on <= ? AND file IN (SELECT name FROM debit_file WHERE written = 1)",
-        cells, 2);
+        TL_VALUES(TL_DEBIT_SENT, d->today));
     tl_debiting_commit(d);
 }
 

@@ -123,22 +123,16 @@ int32_t tl_list_unremitted_since(const struct tl_reconcile *r, const struct tl_c
 
 /* ---- what a row still has of it ---- */
 
-static bool take_stored(void *host, const struct tl_db_row *row)
-{
-    *(struct tl_agency_part *)host =
-        (struct tl_agency_part){row->cell[0].number, row->cell[1].number};
-    return false;
-}
-
 struct tl_agency_part tl_list_agency_part(struct tl_records *records, const struct tl_id *case_id)
 {
     struct tl_agency_part stored = {0, 0};
 
     if (tl_db_has(records->db, "list_agency"))
-        tl_db_few(records->db,
-                  "SELECT commission_minor, held_minor FROM list_agency WHERE case_id = ?",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(case_id))}, 1,
-                  &(struct tl_db_visitor){take_stored, &stored});
+        TL_FIRST_ROW (row, records->db,
+                      "SELECT commission_minor, held_minor FROM list_agency WHERE case_id = ?",
+                      TL_VALUES(TL_ID_TEXT(case_id)))
+            stored = (struct tl_agency_part){tl_row_int(row, "commission_minor"),
+                                             tl_row_int(row, "held_minor")};
     return stored;
 }
 
@@ -224,7 +218,7 @@ static bool is_booked(const struct weighing *w)
            tl_db_number(w->r->records->db,
                         "SELECT 1 FROM sighting WHERE case_id = ? AND route || '' = 'books' AND"
                         " linked = 1 AND kind = 'payment'",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&w->c->id))}, 1, 0) != 0;
+                        TL_VALUES(TL_ID_TEXT(&w->c->id)), 0) != 0;
 }
 
 /* The row less `minor`, or an earlier one, is taken to show money that the agency has not sent. */
@@ -294,8 +288,7 @@ static void question_follow(const struct tl_reconcile *r, const struct tl_list_d
     char subject[32];
 
     TL_FORMAT(subject, TL_QUESTION_AGENCY "%" PRId64,
-              tl_db_number(r->book->db, TL_LAST_MONEY,
-                           (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->id))}, 1, 0));
+              tl_db_number(r->book->db, TL_LAST_MONEY, TL_VALUES(TL_ID_TEXT(&debt->id)), 0));
     tl_own_hold_keep(r->records,
                      &(struct tl_stored_hold){
                          TL_CAUSE_POSITION_QUESTION, &debt->id, subject,
@@ -342,10 +335,7 @@ void tl_list_agencies_keep(const struct tl_reconcile *r)
                       "INSERT INTO list_agency VALUES (?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET"
                       " commission_minor = excluded.commission_minor, held_minor ="
                       " excluded.held_minor",
-                      (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->id)),
-                                               tl_cell_int(now->commission_minor),
-                                               tl_cell_int(now->held_minor)},
-                      3);
+                      TL_VALUES(TL_ID_TEXT(&debt->id), now->commission_minor, now->held_minor));
     }
 }
 

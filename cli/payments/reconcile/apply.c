@@ -217,7 +217,6 @@ void tl_list_label_keep(struct tl_reconcile *r, struct tl_labeling *labeling,
                         const struct tl_list_debt *debt)
 {
     const char *customer = tl_list_customer_of(r, debt)->key;
-    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debt->id));
 
     if (debt->number[0] == '\0' || debt->source != NULL || strcmp(debt->customer, customer) != 0 ||
         (r->live != NULL && !debt->is_credit && strcmp(debt->number, debt->item->key) != 0))
@@ -227,7 +226,8 @@ void tl_list_label_keep(struct tl_reconcile *r, struct tl_labeling *labeling,
                                                    .source = tl_bytes_str(r->run.source)});
     if (!debt->listed)
         tl_db_put(r->records->db,
-                  "INSERT INTO list_case VALUES (?, 0, 0, 0) ON CONFLICT DO NOTHING", &id, 1);
+                  "INSERT INTO list_case VALUES (?, 0, 0, 0) ON CONFLICT DO NOTHING",
+                  TL_VALUES(TL_ID_TEXT(&debt->id)));
     r->ws->labeled = r->ws->labeled || labeling->changed > 0;
 }
 

@@ -28,25 +28,20 @@ struct billing {
     int64_t held;        /* and that the vault was given */
 };
 
-static bool take_billing(void *host, const struct tl_db_row *row)
-{
-    const struct tl_cell *c = row->cell;
-
-    *(struct billing *)host =
-        (struct billing){{c[0].number, c[1].number}, c[2].number, c[3].number, c[4].number};
-    return false;
-}
-
 static struct billing billing_stored(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
     struct billing was = {.own = 0};
 
     if (debt->exists)
-        tl_db_few(
-            r->records->db,
+        TL_FIRST_ROW (
+            row, r->records->db,
             "SELECT email_hash, postal_hash, own, shared, held FROM list_billed WHERE case_id = ?",
-            (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->id))}, 1,
-            &(struct tl_db_visitor){take_billing, &was});
+            TL_VALUES(TL_ID_TEXT(&debt->id))) {
+            const struct tl_cell *c = row->cell;
+
+            was =
+                (struct billing){{c[0].number, c[1].number}, c[2].number, c[3].number, c[4].number};
+        }
     return was;
 }
 
@@ -226,8 +221,5 @@ void tl_list_billed_note(const struct tl_reconcile *r, const struct tl_list_debt
         "INSERT INTO list_billed VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET"
         " email_hash = excluded.email_hash, postal_hash = excluded.postal_hash,"
         " own = excluded.own, shared = excluded.shared, held = excluded.held",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->id)), tl_cell_int(now.hash[0]),
-                                 tl_cell_int(now.hash[1]), tl_cell_int(now.own),
-                                 tl_cell_int(now.shared), tl_cell_int(now.held)},
-        6);
+        TL_VALUES(TL_ID_TEXT(&debt->id), now.hash[0], now.hash[1], now.own, now.shared, now.held));
 }

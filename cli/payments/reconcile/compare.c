@@ -79,7 +79,7 @@ static bool has_only_late_fees(const struct tl_reconcile *r, const struct tl_cas
            tl_db_number(r->book->db,
                         "SELECT 1 FROM leaf WHERE case_id = ? AND rule LIKE 'commercial.late-fee-%'"
                         " LIMIT 1",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1, 0) != 0;
+                        TL_VALUES(TL_ID_TEXT(&c->id)), 0) != 0;
 }
 
 static const char *protection_of(const struct tl_reconcile *r, const struct tl_case *c)

@@ -250,16 +250,14 @@ static void note_stored(const struct tl_reconcile *r, const struct tl_list_debt 
 {
     const struct tl_list_customer *customer = find(r, debt);
     const bool moved = address_is_due(customer, debt);
-    const struct tl_cell cells[] = {
-        tl_cell_text(TL_ID_TEXT(&debt->id)), tl_cell_int(customer->name_wanted),
-        tl_cell_int(moved ? address_wanted(customer) : debt->stored.address),
-        tl_cell_int(moved ? address_turn(r, customer) : debt->stored.address_run)};
 
     tl_db_put(r->records->db,
               "INSERT INTO list_case VALUES (?, ?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET"
               " name_hash = excluded.name_hash, address_hash = excluded.address_hash,"
               " address_run = excluded.address_run",
-              cells, 4);
+              TL_VALUES(TL_ID_TEXT(&debt->id), customer->name_wanted,
+                        moved ? address_wanted(customer) : debt->stored.address,
+                        moved ? address_turn(r, customer) : debt->stored.address_run));
 }
 
 enum tl_status tl_list_people_note(struct tl_reconcile *r, struct tl_why *why)

@@ -119,8 +119,7 @@ static void rows_each(struct tl_reconcile *r, struct tl_db *db, const char *sql,
     }
     TL_FORMAT(of_one, "%s AND case_id = ?", sql);
     for (size_t i = 0; i < r->debts; i++)
-        tl_db_few(db, of_one, (struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&r->debt[i].id))}, 1,
-                  visitor);
+        tl_db_few(db, of_one, TL_VALUES(TL_ID_TEXT(&r->debt[i].id)), visitor);
 }
 
 enum tl_status tl_list_cases_each(struct tl_reconcile *r, tl_list_case_visit *visit,
@@ -199,33 +198,23 @@ void tl_list_copies_load(struct tl_reconcile *r)
               &(struct tl_db_visitor){take_copy, r});
 }
 
-struct siblings {
-    struct tl_reconcile *r;
-    size_t numbered; /* the debts that were loaded before them */
-};
-
-static bool take_sibling(void *host, const struct tl_db_row *row)
-{
-    const struct siblings *s = host;
-    struct tl_id id;
-
-    if (tl_cell_to_case(&id, &row->cell[0]) && debt_find(s->r, s->numbered, &id) == NULL)
-        tl_label_of(s->r->records, &id, &(struct tl_label_visitor){take_label, s->r});
-    return true;
-}
-
 /* Only the reporting database can find a customer's cases, and it files them under their link. */
 static void single_labels_load(struct tl_reconcile *r)
 {
     const char *customer = tl_list_customer_key(&r->list.customers[0]);
     char *linked = tl_link_of(r->records, tl_bytes_str(customer), NULL);
-    const struct tl_cell filed = tl_cell_text(linked != NULL ? linked : customer);
 
     tl_labels_numbered(r->records, tl_bytes_str(r->list.items[0].key),
                        &(struct tl_label_visitor){take_label, r});
     debts_sort(r);
-    tl_db_each(r->book->db, "SELECT case_id FROM name WHERE customer = ?", &filed, 1,
-               &(struct tl_db_visitor){take_sibling, &(struct siblings){r, r->debts}});
+    TL_EACH_ROW (row, r->book->db, "SELECT case_id FROM name WHERE customer = ?",
+                 TL_VALUES(linked != NULL ? linked : customer)) {
+        struct tl_id id;
+
+        if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")) &&
+            debt_find(r, r->debts, &id) == NULL)
+            tl_label_of(r->records, &id, &(struct tl_label_visitor){take_label, r});
+    }
     tl_mem_free(linked);
 }
 

@@ -14,15 +14,11 @@ static bool has_day_of_entry(const struct tl_reconcile *r, const struct tl_case 
                r->records->db,
                "SELECT 1 FROM sighting WHERE case_id = ? AND day = ? AND gross_minor = ? AND"
                " route = 'staff' AND kind = 'payment' AND linked = 0",
-               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_int(paid.on),
-                                        tl_cell_int(-paid.amount_minor)},
-               3, 0) != 0 &&
+               TL_VALUES(TL_ID_TEXT(&c->id), paid.on, -paid.amount_minor), 0) != 0 &&
            tl_db_number(r->book->db,
                         "SELECT 1 FROM leaf WHERE case_id = ? AND type = 'PAYMENT' AND date = ? AND"
                         " substr(recorded, 1, 10) <= date",
-                        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)),
-                                                 tl_cell_text(TL_DATE(paid.on))},
-                        2, 0) != 0;
+                        TL_VALUES(TL_ID_TEXT(&c->id), TL_DATE(paid.on)), 0) != 0;
 }
 
 int32_t tl_list_days_to_payment(const struct tl_reconcile *r, const struct tl_case *c,

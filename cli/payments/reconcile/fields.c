@@ -79,13 +79,10 @@ static bool has_texts(const struct tl_reconcile *r, const struct tl_list_debt *d
             text_of(r, debt, FACTS)[0]) != 0;
 }
 
-static bool take_hashes(void *host, const struct tl_db_row *row)
+static void take_hashes(int64_t *hash, const struct tl_db_row *row)
 {
-    int64_t *hash = host;
-
     for (size_t field = 0; field < FIELDS; field++)
         hash[field] = row->cell[field].number;
-    return false;
 }
 
 static void compare(const struct tl_reconcile *r, struct tl_list_debt *debt)
@@ -93,11 +90,12 @@ static void compare(const struct tl_reconcile *r, struct tl_list_debt *debt)
     int64_t stored[FIELDS] = {0};
 
     if (debt->exists)
-        tl_db_few(r->records->db,
-                  "SELECT po_hash, description_hash, itemization_hash, identity_hash, facts_hash"
-                  " FROM list_fields WHERE case_id = ?",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&debt->id))}, 1,
-                  &(struct tl_db_visitor){take_hashes, stored});
+        TL_FIRST_ROW (
+            row, r->records->db,
+            "SELECT po_hash, description_hash, itemization_hash, identity_hash, facts_hash"
+            " FROM list_fields WHERE case_id = ?",
+            TL_VALUES(TL_ID_TEXT(&debt->id)))
+            take_hashes(stored, row);
     for (size_t field = 0; field < FIELDS; field++)
         if (text_of(r, debt, field)[0] != '\0' && hash_of(r, debt, field) != stored[field])
             debt->new_fields |= 1u << field;
@@ -243,11 +241,9 @@ static void note(const struct tl_reconcile *r, const struct tl_list_debt *debt)
         " coalesce(nullif(excluded.itemization_hash, 0), list_fields.itemization_hash),"
         " identity_hash = coalesce(nullif(excluded.identity_hash, 0),"
         " list_fields.identity_hash)",
-        (const struct tl_cell[]){
-            tl_cell_text(TL_ID_TEXT(&debt->id)), tl_cell_int(hash_of(r, debt, PO_NUMBER)),
-            tl_cell_int(hash_of(r, debt, DESCRIPTION)), tl_cell_int(hash_of(r, debt, ITEMIZATION)),
-            tl_cell_int(hash_of(r, debt, IDENTITY)), tl_cell_int(hash_of(r, debt, FACTS))},
-        6);
+        TL_VALUES(TL_ID_TEXT(&debt->id), hash_of(r, debt, PO_NUMBER), hash_of(r, debt, DESCRIPTION),
+                  hash_of(r, debt, ITEMIZATION), hash_of(r, debt, IDENTITY),
+                  hash_of(r, debt, FACTS)));
 }
 
 enum tl_status tl_list_fields_send(struct tl_reconcile *r, struct tl_why *why)

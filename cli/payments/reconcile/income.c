@@ -59,14 +59,12 @@ static void add_income(struct payer *p, int64_t minor, int32_t on)
 }
 
 /* A payment that was returned recovers nothing, so the case's own sum is the limit. */
-static bool take_recovery(void *host, const struct tl_db_row *row)
+static void take_recovery(struct payer *p, const struct tl_db_row *row)
 {
-    struct payer *p = host;
-    const int64_t minor = tl_lesser(row->cell[0].number, p->recovered_minor);
+    const int64_t minor = tl_lesser(tl_row_int(row, "amount_minor"), p->recovered_minor);
 
-    add_income(p, minor, (int32_t)row->cell[1].number);
+    add_income(p, minor, (int32_t)tl_row_int(row, "day"));
     p->recovered_minor -= minor;
-    return true;
 }
 
 static int64_t charged_of(const struct tl_case *c)
@@ -101,9 +99,7 @@ static int64_t paid_between(const struct payer *p, const struct tl_case *c, int3
         p->r->book->db,
         "SELECT CAST(coalesce(sum(p.amount_minor), 0) AS BIGINT) FROM posting p WHERE p.case_id = ?"
         " AND p.kind = 'payment' AND p.day BETWEEN ? AND ?",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)), tl_cell_int(from),
-                                 tl_cell_int(to)},
-        3, 0);
+        TL_VALUES(TL_ID_TEXT(&c->id), from, to), 0);
 }
 
 /* Once a list has shown the payment, its row has the charges, and a waiver is taken off there. */
@@ -115,9 +111,7 @@ static int64_t waived_before_list(const struct payer *p, const struct tl_case *c
         " AND p.kind = 'adjustment' AND p.ref = '" TL_POSTING_FORGIVEN "' AND NOT EXISTS (SELECT 1"
         " FROM leaf l WHERE l.case_id = p.case_id AND l.type = 'LISTED' AND l.leaf < p.leaf AND"
         " l.date >= ?)",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id)),
-                                 tl_book_date_cell((char[11]){0}, paid_on)},
-        2, 0);
+        TL_VALUES(TL_ID_TEXT(&c->id), tl_book_date_cell((char[11]){0}, paid_on)), 0);
 }
 
 /* The books may also split a part payment, and keep the charges' share off the invoice.  Its row is
@@ -158,18 +152,17 @@ static void add_charges(struct payer *p, const struct tl_case *c)
 static bool is_of_list(const struct tl_reconcile *r, const struct tl_cell *case_id)
 {
     return tl_db_number(r->records->db, "SELECT 1 FROM label WHERE case_id = ? AND source = ?",
-                        (const struct tl_cell[]){*case_id, tl_cell_text(r->run.source)}, 2, 0) != 0;
+                        TL_VALUES(*case_id, r->run.source), 0) != 0;
 }
 
 /* record, case_id, what was refunded */
-static bool take_case(void *host, const struct tl_db_row *row)
+static bool take_case(struct payer *p, const struct tl_db_row *row)
 {
-    struct payer *p = host;
     struct tl_case c;
     int64_t over;
 
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
-        tl_book_damaged(p->r->book, "case", row->cell[1].bytes);
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+        tl_book_damaged(p->r->book, "case", tl_row_bytes(row, "case_id"));
         return false;
     }
     /* A list may have moved the overpayment to its row's case, or may lack its refund. */
@@ -180,30 +173,33 @@ static bool take_case(void *host, const struct tl_db_row *row)
     p->refunded_minor += row->cell[2].number;
     if (over > 0)
         tl_json_add(p->overpaid_on, tl_json_int(c.paid_on));
-    if ((charged_of(&c) <= 0 && c.written_back_minor == 0) || !is_of_list(p->r, &row->cell[1]))
+    if ((charged_of(&c) <= 0 && c.written_back_minor == 0) ||
+        !is_of_list(p->r, tl_row_cell(row, "case_id")))
         return true;
     add_charges(p, &c);
     p->recovered_minor = c.written_back_minor;
     if (c.written_back_minor > 0)
-        tl_db_few(p->r->book->db,
-                  "SELECT amount_minor, day FROM posting WHERE case_id = ? AND kind = 'recovery'"
-                  " AND amount_minor > 0 ORDER BY leaf DESC",
-                  &row->cell[1], 1, &(struct tl_db_visitor){take_recovery, p});
+        TL_FEW_ROWS (found, p->r->book->db,
+                     "SELECT amount_minor, day FROM posting WHERE case_id = ? AND kind = 'recovery'"
+                     " AND amount_minor > 0 ORDER BY leaf DESC",
+                     tl_row_cell(row, "case_id"), 1)
+            take_recovery(p, found);
     return true;
 }
 
 /* Not from the plan's debts, because a poll may have loaded only some. */
 static void read_customer(struct payer *p, const char *customer)
 {
-    tl_db_each(
-        p->r->book->db,
+    TL_EACH_ROW (
+        row, p->r->book->db,
         "SELECT c.record, c.case_id, (SELECT CAST(coalesce(sum(p.amount_minor), 0) AS"
         " BIGINT) FROM posting p WHERE p.case_id = c.case_id AND p.kind = 'refund') FROM"
         " name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND n.customer = ? AND"
         " c.currency = ? AND c.paid_minor > 0 AND c.party <> 0 AND c.undone = 0 AND c.owner ="
         " (SELECT member FROM progress) ORDER BY c.opened_on, c.case_id",
-        (const struct tl_cell[]){tl_cell_text(customer), tl_cell_int(p->row->debt->item->currency)},
-        2, &(struct tl_db_visitor){take_case, p});
+        TL_VALUES(customer, p->row->debt->item->currency))
+        if (!take_case(p, row))
+            break;
 }
 
 static void read_payer(struct payer *p)

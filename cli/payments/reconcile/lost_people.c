@@ -18,13 +18,11 @@ static enum tl_status follows_restore(const struct tl_reconcile *r, bool *follow
     int64_t restored_s;
     const enum tl_status status = tl_restores_last(r->records, &restored_s, why);
 
-    *follows =
-        restored_s != 0 &&
-        tl_db_number(r->records->db,
-                     "SELECT count(*) FROM run WHERE kind = '" TL_RUN_RECONCILE "' AND state"
-                     " = '" TL_RUN_RECORDED "' AND source = ? AND began_s > ?",
-                     (struct tl_cell[]){tl_cell_text(r->run.source), tl_cell_int(restored_s)}, 2,
-                     0) == 0;
+    *follows = restored_s != 0 &&
+               tl_db_number(r->records->db,
+                            "SELECT count(*) FROM run WHERE kind = '" TL_RUN_RECONCILE "' AND state"
+                            " = '" TL_RUN_RECORDED "' AND source = ? AND began_s > ?",
+                            TL_VALUES(r->run.source, restored_s), 0) == 0;
     return status == TL_OK ? tl_db_status(r->records->db, why) : status;
 }
 

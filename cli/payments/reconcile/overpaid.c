@@ -61,14 +61,12 @@ static bool explains(const struct tl_reconcile *r, const struct tl_case *c, int6
 static void take_ended(struct tl_reconcile *r, struct tl_list_credit credit,
                        const struct tl_case *c)
 {
-    const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&c->id)),
-                                    tl_cell_int(r->as_of - (int32_t)r->terms.lag_days)};
     const int64_t net = tl_case_net(c);
     const int64_t refunded =
         tl_db_number(r->book->db,
                      "SELECT CAST(coalesce(sum(amount_minor), 0) AS BIGINT) FROM posting WHERE"
                      " case_id = ? AND day > ? AND kind = 'refund'",
-                     cells, 2, 0);
+                     TL_VALUES(TL_ID_TEXT(&c->id), r->as_of - (int32_t)r->terms.lag_days), 0);
 
     if (net < 0)
         credit.minor[credit.amounts++] = net;
@@ -87,7 +85,7 @@ static bool take_reduction(void *host, const struct tl_db_row *row)
 {
     struct reducing *reducing = host;
 
-    reducing->credit.minor[0] = row->cell[0].number;
+    reducing->credit.minor[0] = tl_row_int(row, "amount_minor");
     keep(reducing->r, reducing->credit);
     return true;
 }
@@ -108,7 +106,7 @@ static void take_reductions(struct tl_reconcile *r, struct tl_list_credit credit
                   "SELECT p.amount_minor FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
                   " p.case_id = ? AND p.amount_minor < 0 AND l.void = 0 AND l.type IN"
                   " ('ADJUSTMENT', 'DISPUTE_RESOLVED') ORDER BY p.leaf",
-                  (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1,
+                  TL_VALUES(TL_ID_TEXT(&c->id)),
                   &(struct tl_db_visitor){take_reduction, &(struct reducing){r, credit}});
 }
 
@@ -164,7 +162,7 @@ static bool is_paid_by_books(const struct tl_reconcile *r, const struct tl_case 
                r->book->db,
                "SELECT 1 FROM leaf WHERE case_id = ? AND type = 'PAYMENT' AND coalesce(ref, '')"
                " NOT LIKE '" TL_BOOKS_PREFIX "%' LIMIT 1",
-               (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&c->id))}, 1, 0) == 0;
+               TL_VALUES(TL_ID_TEXT(&c->id)), 0) == 0;
 }
 
 /* The list may have the debt's credit as it is now, or as it was before its last movements. */

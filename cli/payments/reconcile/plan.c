@@ -132,12 +132,10 @@ static int32_t saved_on(const struct tl_reconcile *r)
 
 int64_t tl_list_last_run(const struct tl_reconcile *r)
 {
-    const struct tl_cell cells[] = {tl_cell_text(r->run.source),
-                                    tl_cell_blob(tl_bytes(r->run.file_hash.b, TL_HASH_BYTES))};
-
     return tl_db_number(
         r->records->db,
-        "SELECT number" OF_SOURCE " AND file_hash <> ? ORDER BY number DESC LIMIT 1", cells, 2, 0);
+        "SELECT number" OF_SOURCE " AND file_hash <> ? ORDER BY number DESC LIMIT 1",
+        TL_VALUES(r->run.source, tl_cell_blob(tl_bytes(r->run.file_hash.b, TL_HASH_BYTES))), 0);
 }
 
 /* `sql` may compare the file's hash. */

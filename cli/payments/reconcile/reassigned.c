@@ -156,9 +156,8 @@ void tl_list_reassigned_keep(struct tl_reconcile *r, struct tl_labeling *labelin
     const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debt->id));
 
     if (has_other_source(debt)) {
-        tl_db_put(
-            r->records->db, "UPDATE label SET source = ?, place = ? WHERE case_id = ?",
-            (struct tl_cell[]){tl_cell_text(r->run.source), tl_cell_int(++labeling->place), id}, 3);
+        tl_db_put(r->records->db, "UPDATE label SET source = ?, place = ? WHERE case_id = ?",
+                  TL_VALUES(r->run.source, ++labeling->place, id));
         r->ws->labeled = true;
     }
     if (!debt->reassigned)
@@ -168,7 +167,7 @@ void tl_list_reassigned_keep(struct tl_reconcile *r, struct tl_labeling *labelin
     tl_db_put(r->records->db,
               "UPDATE list_case SET name_hash = ?, address_hash = 0, address_run = 0"
               " WHERE case_id = ?",
-              (struct tl_cell[]){tl_cell_int(TL_NAME_FORMER), id}, 2);
+              TL_VALUES(TL_NAME_FORMER, id));
     tl_move_keep(r->records, &debt->id);
     hold_if_paid_meanwhile(r, debt);
     if (is_moving(debt) && !r->single)

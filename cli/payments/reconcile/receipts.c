@@ -37,39 +37,36 @@ static bool may_show(const struct tl_reconcile *r, struct tl_list_debt *debt, in
     return sum == (uint64_t)entry_minor;
 }
 
-static bool take_share(void *host, const struct tl_db_row *row)
+static void take_share(struct counting *c, const struct tl_db_row *row)
 {
-    struct counting *c = host;
     const struct tl_reconcile *r = c->r;
     struct tl_list_debt *debt = NULL;
     struct tl_id id;
 
-    if (tl_cell_to_case(&id, &row->cell[1]))
+    if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
         debt = bsearch(id.b, r->debt, r->debts, sizeof *r->debt, by_id);
-    if (debt == NULL || tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(c->last)) ||
-        !may_show(r, debt, row->cell[2].number, row->cell[3].number))
-        return true;
-    tl_cell_copy(c->last, sizeof c->last, &row->cell[0]);
+    if (debt == NULL || tl_bytes_eq(tl_row_bytes(row, "id"), tl_bytes_str(c->last)) ||
+        !may_show(r, debt, tl_row_int(row, "amount_minor"), row->cell[3].number))
+        return;
+    TL_ROW_COPY(c->last, row, "id");
     if (c->count++ == 0)
         c->number = debt->number;
-    return true;
 }
 
 void tl_list_receipts_warn(const struct tl_reconcile *r)
 {
-    const struct tl_cell cells[] = {tl_cell_int(r->run.list_on),
-                                    tl_cell_int((int64_t)r->run.list_on + TL_LAG_DAYS),
-                                    tl_cell_text(tl_item_not_listed)};
     struct counting c = {.r = r};
 
     if (r->marks == 0 || r->records->apart || !tl_register_posted_after(r->records, r->run.list_on))
         return;
-    tl_db_each(r->records->db,
-               "SELECT e.id, s.case_id, s.amount_minor, e.amount_minor FROM bank_entry e JOIN"
-               " bank_share s ON s.entry = e.id WHERE e.state = 'posted' AND e.booked_on > ? AND"
-               " e.booked_on <= ? AND e.reason <> ? AND e.amount_minor > 0 AND e.other = '' AND"
-               " s.choice = 0 AND s.listed_on = 0 ORDER BY e.id",
-               cells, 3, &(struct tl_db_visitor){take_share, &c});
+    TL_EACH_ROW (
+        row, r->records->db,
+        "SELECT e.id, s.case_id, s.amount_minor, e.amount_minor FROM bank_entry e JOIN"
+        " bank_share s ON s.entry = e.id WHERE e.state = 'posted' AND e.booked_on > ? AND"
+        " e.booked_on <= ? AND e.reason <> ? AND e.amount_minor > 0 AND e.other = '' AND"
+        " s.choice = 0 AND s.listed_on = 0 ORDER BY e.id",
+        TL_VALUES(r->run.list_on, (int64_t)r->run.list_on + TL_LAG_DAYS, tl_item_not_listed))
+        take_share(&c, row);
     if (c.count > 0)
         tl_warn(tl_workspace_listener(r->ws), NULL,
                 "later bank receipts that this list may already show: %zu, such as on '%s'; "

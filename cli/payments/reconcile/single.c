@@ -210,20 +210,6 @@ static void compare_customer(struct comparing *k, const struct tl_json *agreemen
         differs(k, "street", "another postal address, email, phone or language");
 }
 
-static bool take_agreement(void *host, const struct tl_db_row *row)
-{
-    struct comparing *k = host;
-    struct tl_json *agreement = tl_book_body(k->r->book, &row->cell[0], row->cell[1].number);
-
-    compare_money(k, agreement);
-    compare_terms(k, agreement);
-    k->by_invoice = row->cell[2].number != 0;
-    if (!k->debt->erased)
-        compare_customer(k, agreement);
-    tl_json_free(agreement);
-    return false;
-}
-
 enum tl_status tl_list_single_check(const struct tl_reconcile *r, struct tl_list_debt *debt,
                                     struct tl_why *why)
 {
@@ -235,10 +221,21 @@ enum tl_status tl_list_single_check(const struct tl_reconcile *r, struct tl_list
         tl_db_number(r->book->db, "SELECT 1 FROM leaf WHERE leaf = ?", &leaf, 1, 0) == 0)
         differs(&k, "number", "a debt that was sold, or whose first record is pruned");
     else
-        tl_db_few(r->book->db,
-                  "SELECT body, leaf, CASE WHEN ref LIKE 'invoice/%' THEN 1 ELSE 0 END FROM leaf "
-                  "WHERE leaf = ?",
-                  &leaf, 1, &(struct tl_db_visitor){take_agreement, &k});
+        TL_FIRST_ROW (
+            row, r->book->db,
+            "SELECT body, leaf, CASE WHEN ref LIKE 'invoice/%' THEN 1 ELSE 0 END FROM leaf "
+            "WHERE leaf = ?",
+            &leaf, 1) {
+            struct tl_json *agreement =
+                tl_book_body(k.r->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+
+            compare_money(&k, agreement);
+            compare_terms(&k, agreement);
+            k.by_invoice = row->cell[2].number != 0;
+            if (!k.debt->erased)
+                compare_customer(&k, agreement);
+            tl_json_free(agreement);
+        }
     debt->unfinished = k.by_invoice && debt->single_on == TL_DATE_NONE && !debt->erased;
     status = tl_casebook_status(r->book, why);
     if (status != TL_OK || k.field == NULL)

@@ -36,17 +36,14 @@ static void text_take(char *out, size_t cap, const struct tl_cell *cell)
                    cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "");
 }
 
-static bool take_terms(void *host, const struct tl_db_row *row)
+static void take_terms(struct tl_list_terms *terms, const struct tl_db_row *row)
 {
-    struct tl_list_terms *terms = host;
-
-    text_take(terms->policy, sizeof terms->policy, &row->cell[0]);
-    text_take(terms->debt_class, sizeof terms->debt_class, &row->cell[1]);
-    text_take(terms->jurisdiction, sizeof terms->jurisdiction, &row->cell[2]);
-    terms->currency = (uint32_t)row->cell[3].number;
-    terms->lag_days = (uint32_t)row->cell[4].number;
-    terms->with_credits = row->cell[5].number != 0;
-    return false;
+    text_take(terms->policy, sizeof terms->policy, tl_row_cell(row, "policy"));
+    text_take(terms->debt_class, sizeof terms->debt_class, tl_row_cell(row, "debt_class"));
+    text_take(terms->jurisdiction, sizeof terms->jurisdiction, tl_row_cell(row, "jurisdiction"));
+    terms->currency = (uint32_t)tl_row_int(row, "currency");
+    terms->lag_days = (uint32_t)tl_row_int(row, "lag_days");
+    terms->with_credits = tl_row_int(row, "with_credits") != 0;
 }
 
 /* ---- the policy ---- */
@@ -211,10 +208,11 @@ enum tl_status tl_list_terms_recall(struct tl_reconcile *r, struct tl_why *why)
     if (status != TL_OK)
         return status;
     r->terms.lag_days = LAG_DAYS;
-    tl_db_few(r->records->db,
-              "SELECT policy, debt_class, jurisdiction, currency, lag_days, with_credits"
-              " FROM list_source WHERE source = ?",
-              &source, 1, &(struct tl_db_visitor){take_terms, &r->terms});
+    TL_FIRST_ROW (row, r->records->db,
+                  "SELECT policy, debt_class, jurisdiction, currency, lag_days, with_credits"
+                  " FROM list_source WHERE source = ?",
+                  &source, 1)
+        take_terms(&r->terms, row);
     status = tl_db_status(r->records->db, why);
     if (status == TL_OK)
         status = policy_find(r, why);
@@ -260,15 +258,6 @@ void tl_list_jurisdiction(char out[TL_JURISDICTION_TEXT], const struct tl_reconc
 
 /* ---- the layout ---- */
 
-static bool take_layout(void *host, const struct tl_db_row *row)
-{
-    struct tl_reconcile *r = host;
-
-    tl_mem_free(r->recalled);
-    r->recalled = tl_mem_copy((const char *)row->cell[0].bytes.ptr, row->cell[0].bytes.len);
-    return false;
-}
-
 const char *tl_list_layout_recall(void *plan, const char *fingerprint)
 {
     struct tl_reconcile *r = plan;
@@ -276,8 +265,12 @@ const char *tl_list_layout_recall(void *plan, const char *fingerprint)
 
     tl_mem_free(r->recalled);
     r->recalled = NULL;
-    tl_db_few(r->records->db, "SELECT layout FROM list_layout WHERE source = ? AND fingerprint = ?",
-              cells, 2, &(struct tl_db_visitor){take_layout, r});
+    TL_FIRST_ROW (row, r->records->db,
+                  "SELECT layout FROM list_layout WHERE source = ? AND fingerprint = ?", cells, 2) {
+        tl_mem_free(r->recalled);
+        r->recalled = tl_mem_copy((const char *)tl_row_bytes(row, "layout").ptr,
+                                  tl_row_bytes(row, "layout").len);
+    }
     return r->recalled;
 }
 

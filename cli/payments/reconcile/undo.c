@@ -73,7 +73,7 @@ const struct tl_shape tl_undo_shape = {
     "SELECT number, began_s, kind, file, file_hash, source, list_on, (SELECT count(*) FROM"        \
     " run_entry WHERE run_entry.run = run.number), state FROM run"
 
-static bool take_run(void *host, const struct tl_db_row *row)
+static void take_run(struct tl_json *host, const struct tl_db_row *row)
 {
     const struct tl_cell *cell = row->cell;
     struct tl_json *run = tl_json_object();
@@ -94,7 +94,6 @@ static bool take_run(void *host, const struct tl_db_row *row)
         tl_json_set_int(run, "entries", cell[7].number);
     tl_json_set(run, "state", tl_json_text(cell[8].bytes));
     tl_json_add(host, run);
-    return true;
 }
 
 static enum tl_status runs_open(struct tl_workspace *ws, struct tl_records **records,
@@ -117,8 +116,8 @@ enum tl_status tl_runs(struct tl_workspace *ws, struct tl_sink *sink, struct tl_
     if (status != TL_OK)
         return status;
     runs = tl_json_array();
-    tl_db_each(records->db, RUNS " ORDER BY number", NULL, 0,
-               &(struct tl_db_visitor){take_run, runs});
+    TL_EACH_ROW (row, records->db, RUNS " ORDER BY number", NULL, 0)
+        take_run(runs, row);
     status = tl_db_status(records->db, why);
     if (status == TL_OK)
         return tl_emit(sink, &tl_runs_shape, (struct tl_json *[]){runs}, why);
@@ -129,7 +128,6 @@ enum tl_status tl_runs(struct tl_workspace *ws, struct tl_sink *sink, struct tl_
 enum tl_status tl_runs_page(struct tl_workspace *ws, uint64_t offset, uint32_t limit,
                             struct tl_json **out, struct tl_why *why)
 {
-    const struct tl_cell cells[] = {tl_cell_int(limit), tl_cell_int((int64_t)offset)};
     struct tl_records *records;
     struct tl_json *runs;
     const enum tl_status status = runs_open(ws, &records, why);
@@ -138,10 +136,12 @@ enum tl_status tl_runs_page(struct tl_workspace *ws, uint64_t offset, uint32_t l
     if (status != TL_OK)
         return status;
     runs = tl_json_array();
-    tl_db_few(records->db,
-              "SELECT number, began_s, kind, file, file_hash, source, list_on, NULL, state FROM run"
-              " ORDER BY number DESC LIMIT ? OFFSET ?",
-              cells, 2, &(struct tl_db_visitor){take_run, runs});
+    TL_FEW_ROWS (
+        row, records->db,
+        "SELECT number, began_s, kind, file, file_hash, source, list_on, NULL, state FROM run"
+        " ORDER BY number DESC LIMIT ? OFFSET ?",
+        TL_VALUES(limit, (int64_t)offset))
+        take_run(runs, row);
     more = tl_db_number(records->db, "SELECT count(*) FROM run", NULL, 0, 0) >
            (int64_t)(offset + limit);
     if (tl_db_status(records->db, why) != TL_OK) {
@@ -156,12 +156,11 @@ enum tl_status tl_runs_page(struct tl_workspace *ws, uint64_t offset, uint32_t l
 
 static enum tl_status run_read(struct tl_undo *undo, struct tl_why *why)
 {
-    const struct tl_cell number = tl_cell_int(undo->request.run);
     struct tl_json *runs = tl_json_array();
     enum tl_status status;
 
-    tl_db_few(undo->records->db, RUNS " WHERE number = ?", &number, 1,
-              &(struct tl_db_visitor){take_run, runs});
+    TL_FEW_ROWS (row, undo->records->db, RUNS " WHERE number = ?", TL_VALUES(undo->request.run))
+        take_run(runs, row);
     status = tl_db_status(undo->records->db, why);
     if (tl_json_count(runs) > 0) {
         tl_json_free(undo->run);
@@ -194,17 +193,17 @@ static void case_end(struct reading *r)
     r->count = 0;
 }
 
-static bool take_entry(void *host, const struct tl_db_row *row)
+static bool take_entry(struct reading *r, const struct tl_db_row *row)
 {
-    struct reading *r = host;
     struct tl_id id;
 
-    if (!tl_cell_to_case(&id, &row->cell[0]) || row->cell[1].bytes.len != TL_HASH_BYTES) {
+    if (!tl_cell_to_case(&id, tl_row_cell(row, "case_id")) ||
+        tl_row_bytes(row, "hash").len != TL_HASH_BYTES) {
         r->status = tl_why_set(r->why, TL_ERR_CORRUPT, "the records of the run are damaged");
         return false;
     }
     if (tl_id_is_zero(&id)) {
-        (void)tl_undo_step_add(r->undo, &id, (uint16_t)row->cell[2].number,
+        (void)tl_undo_step_add(r->undo, &id, (uint16_t)tl_row_int(row, "type"),
                                "it is not about a case");
         return true;
     }
@@ -212,7 +211,7 @@ static bool take_entry(void *host, const struct tl_db_row *row)
         case_end(r);
     r->id = id;
     r->hash = tl_mem_grow(r->hash, &r->cap, r->count + 1u, sizeof *r->hash);
-    (void)memcpy(r->hash[r->count++].b, row->cell[1].bytes.ptr, TL_HASH_BYTES);
+    (void)memcpy(r->hash[r->count++].b, tl_row_bytes(row, "hash").ptr, TL_HASH_BYTES);
     return r->status == TL_OK;
 }
 
@@ -227,15 +226,13 @@ static int newest_first(const void *a, const void *b)
 /* The newest list of the source that came after the run; or 0. */
 static int64_t later_list(const struct tl_undo *undo)
 {
-    const struct tl_cell number = tl_cell_int(undo->request.run);
-
     return tl_db_number(
         undo->records->db,
         "SELECT number FROM run WHERE kind = '" TL_RUN_RECONCILE "' AND " TL_RUN_STANDS
         " AND (number, source) IN (SELECT later.number, later.source FROM run AS later, run AS this"
         " WHERE this.number = ? AND later.number > this.number AND later.source = this.source)"
         " ORDER BY number DESC LIMIT 1",
-        &number, 1, 0);
+        TL_VALUES(undo->request.run), 0);
 }
 
 static void warn_of_plan(const struct tl_undo *undo)
@@ -258,9 +255,11 @@ static enum tl_status steps_find(struct tl_undo *undo, struct tl_why *why)
     const struct tl_cell number = tl_cell_int(undo->request.run);
     struct reading r = {.undo = undo, .why = why};
 
-    tl_db_each(undo->records->db,
-               "SELECT case_id, hash, type FROM run_entry WHERE run = ? ORDER BY case_id", &number,
-               1, &(struct tl_db_visitor){take_entry, &r});
+    TL_EACH_ROW (row, undo->records->db,
+                 "SELECT case_id, hash, type FROM run_entry WHERE run = ? ORDER BY case_id",
+                 &number, 1)
+        if (!take_entry(&r, row))
+            break;
     case_end(&r);
     tl_mem_free(r.hash);
     if (r.status != TL_OK)

@@ -84,11 +84,9 @@ static bool is_ours(const struct finding *f, const char *subject)
 {
     if (strncmp(subject, RUN, strlen(RUN)) != 0)
         return strcmp(subject, f->subject) == 0;
-    return tl_db_number(
-               f->r->records->db, "SELECT 1 FROM run WHERE number = ? AND source = ?",
-               (const struct tl_cell[]){tl_cell_int(strtoll(subject + strlen(RUN), NULL, 10)),
-                                        tl_cell_text(f->r->run.source)},
-               2, 0) != 0;
+    return tl_db_number(f->r->records->db, "SELECT 1 FROM run WHERE number = ? AND source = ?",
+                        TL_VALUES(strtoll(subject + strlen(RUN), NULL, 10), f->r->run.source),
+                        0) != 0;
 }
 
 static void held_take(void *host, const struct tl_stored_hold *hold)

@@ -83,16 +83,14 @@ struct reviewing {
     int32_t first_on;
 };
 
-static bool take_event(void *host, const struct tl_db_row *row)
+static void take_event(struct reviewing *r, const struct tl_db_row *row)
 {
-    struct reviewing *r = host;
-    const int32_t day = (int32_t)(row->cell[2].number / 86400);
+    const int32_t day = (int32_t)(tl_row_int(row, "at_s") / 86400);
     char event[TL_INBOX_EVENT_TEXT];
 
-    tl_cell_copy(event, sizeof event, &row->cell[0]);
-    tl_json_set(r->notices, event, tl_json_text(row->cell[1].bytes));
+    TL_ROW_COPY(event, row, "name");
+    tl_json_set(r->notices, event, tl_json_text(tl_row_bytes(row, "words")));
     r->first_on = day < r->first_on ? day : r->first_on;
-    return true;
 }
 
 /* A file lies under the day of its event in the member's zone, which is within a day of UTC's. */
@@ -102,11 +100,11 @@ static enum tl_status add_reviews(struct folder *f, struct tl_why *why)
     enum tl_status status;
 
     if (tl_db_has(f->records->db, "routine_event"))
-        tl_db_each(f->records->db,
-                   "SELECT name, words, at_s FROM routine_event WHERE job = '" TL_DROPPED_JOB
-                   "' AND topic = ?",
-                   (const struct tl_cell[]){tl_cell_int(TL_ROUTINE_TO_REVIEW)}, 1,
-                   &(struct tl_db_visitor){take_event, &r});
+        TL_EACH_ROW (row, f->records->db,
+                     "SELECT name, words, at_s FROM routine_event WHERE job = '" TL_DROPPED_JOB
+                     "' AND topic = ?",
+                     TL_VALUES(TL_ROUTINE_TO_REVIEW))
+            take_event(&r, row);
     status = tl_db_status(f->records->db, why);
     for (int32_t day = tl_today() + 1; day >= r.first_on - 1 && status == TL_OK; day--) {
         char tree[TREE_TEXT] = "done/";
@@ -309,7 +307,7 @@ enum tl_status tl_dropped_folder_close(const struct tl_dropped_folder *folder, c
     if (d != NULL && d->notice != NULL) {
         tl_inbox_event(event, &d->file, TL_INBOX_TO_REVIEW);
         (void)tl_db_run(f.records->db, "DELETE FROM routine_event WHERE name = ?",
-                        (const struct tl_cell[]){tl_cell_text(event)}, 1);
+                        TL_VALUES(event));
     } else if (d != NULL) {
         status = set_aside(&f, d, note, why);
     }

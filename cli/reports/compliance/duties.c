@@ -100,14 +100,6 @@ struct listing {
     enum tl_status status;
 };
 
-static bool emit_row(void *host, const struct tl_db_row *row)
-{
-    struct listing *l = host;
-
-    l->status = tl_emit_row(l->sink, 0, row_of(row), l->why);
-    return l->status == TL_OK;
-}
-
 static enum tl_status list(struct tl_workspace *ws, struct listing *l, const char *sql,
                            const struct tl_cell *cells, size_t count)
 {
@@ -117,7 +109,11 @@ static enum tl_status list(struct tl_workspace *ws, struct listing *l, const cha
     if (l->status == TL_OK)
         l->status = tl_emit_begin(l->sink, l->shape, l->why);
     if (l->status == TL_OK)
-        tl_db_each(book->db, sql, cells, count, &(struct tl_db_visitor){emit_row, l});
+        TL_EACH_ROW (row, book->db, sql, cells, count) {
+            l->status = tl_emit_row(l->sink, 0, row_of(row), l->why);
+            if (l->status != TL_OK)
+                break;
+        }
     if (l->status == TL_OK)
         l->status = tl_casebook_status(book, l->why);
     return l->status == TL_OK ? tl_emit_end(l->sink, l->why) : l->status;
@@ -151,14 +147,16 @@ enum tl_status tl_violations(struct tl_workspace *ws, const struct tl_violations
 {
     char since[TL_DATE_TEXT];
     char until[TL_DATE_TEXT];
-    const struct tl_cell cells[] = {
-        tl_cell_text(request->rule != NULL ? request->rule : TL_RULE_OF_MISFITS),
-        request->since.given ? date_cell(since, request->since.days) : tl_cell_text("0001-01-01"),
-        request->until.given ? date_cell(until, request->until.days) : tl_cell_text("9999-12-31"),
-        tl_cell_int(request->before > 0 ? request->before : INT64_MAX), limit_cell(request->limit)};
 
     return list(ws, &(struct listing){sink, &tl_violations_shape, why, TL_OK},
-                request->rule != NULL ? VIOLATIONS("=") : VIOLATIONS("<>"), cells, 5);
+                request->rule != NULL ? VIOLATIONS("=") : VIOLATIONS("<>"),
+                TL_VALUES(request->rule != NULL ? request->rule : TL_RULE_OF_MISFITS,
+                          request->since.given ? date_cell(since, request->since.days)
+                                               : tl_cell_text("0001-01-01"),
+                          request->until.given ? date_cell(until, request->until.days)
+                                               : tl_cell_text("9999-12-31"),
+                          request->before > 0 ? request->before : INT64_MAX,
+                          limit_cell(request->limit)));
 }
 
 /* The monthly file meets most updates to bureaus; they count from the day the work list has them.
@@ -172,13 +170,12 @@ enum tl_status tl_deadlines(struct tl_workspace *ws, const struct tl_duties_requ
                             struct tl_sink *sink, struct tl_why *why)
 {
     char last[TL_DATE_TEXT];
-    const struct tl_cell cells[] = {date_cell(last, tl_today() + TL_DEADLINE_DAYS),
-                                    limit_cell(request->limit), tl_cell_int(request->offset)};
 
     return list(ws, &(struct listing){sink, &tl_deadlines_shape, why, TL_OK},
                 "SELECT d.deadline_on, d.case_id AS \"case\", n.number, d.kind, d.rule" DEADLINES
                 " ORDER BY d.deadline_on, d.case_id, d.kind, d.leaf LIMIT ? OFFSET ?",
-                cells, 3);
+                TL_VALUES(date_cell(last, tl_today() + TL_DEADLINE_DAYS),
+                          limit_cell(request->limit), request->offset));
 }
 
 /* ---- complaints ---- */
@@ -230,18 +227,11 @@ enum tl_status tl_open_complaints(struct tl_workspace *ws, const struct tl_dutie
 
 /* ---- totals ---- */
 
-static bool add_row(void *rows, const struct tl_db_row *row)
-{
-    tl_json_add(rows, row_of(row));
-    return true;
-}
-
 static int64_t count_by(struct tl_db *db, const char *sql, int32_t day)
 {
     char text[TL_DATE_TEXT];
-    const struct tl_cell cell = date_cell(text, day);
 
-    return tl_db_number(db, sql, &cell, 1, 0);
+    return tl_db_number(db, sql, TL_VALUES(date_cell(text, day)), 0);
 }
 
 #define COUNT_VIOLATIONS(RULE)                                                                     \
@@ -269,11 +259,12 @@ static void count_book(struct tl_db *db, struct tl_json *totals, struct tl_json 
                     count_by(db, "SELECT count(*)" DEADLINES, today + SOON_DAYS) - passed);
     tl_json_set_int(totals, "deadlines",
                     count_by(db, "SELECT count(*)" DEADLINES, today + TL_DEADLINE_DAYS) - passed);
-    tl_db_each(db,
-               "SELECT kind AS rule, min(why) AS why, count(*) AS violations FROM violation v"
-               " WHERE date >= ? AND" NO_RIVALS " AND kind <> '" TL_RULE_OF_MISFITS
-               "' GROUP BY kind ORDER BY 3 DESC, 1",
-               &cell, 1, &(struct tl_db_visitor){add_row, rules});
+    TL_EACH_ROW (row, db,
+                 "SELECT kind AS rule, min(why) AS why, count(*) AS violations FROM violation v"
+                 " WHERE date >= ? AND" NO_RIVALS " AND kind <> '" TL_RULE_OF_MISFITS
+                 "' GROUP BY kind ORDER BY 3 DESC, 1",
+                 &cell, 1)
+        tl_json_add(rules, row_of(row));
 }
 
 enum tl_status tl_compliance_totals(struct tl_workspace *ws, struct tl_sink *sink,

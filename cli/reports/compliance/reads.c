@@ -144,7 +144,7 @@ static void set_text(struct tl_json *row, const char *key, const struct tl_cell 
         tl_json_set(row, key, tl_json_text(cell->bytes));
 }
 
-static bool take_read(void *rows, const struct tl_db_row *from)
+static void take_read(struct tl_json *rows, const struct tl_db_row *from)
 {
     const struct tl_cell *cell = from->cell;
     struct tl_json *row = tl_json_object();
@@ -165,7 +165,6 @@ static bool take_read(void *rows, const struct tl_db_row *from)
     tl_json_set_int(row, "cases", cell[CASES].number);
     tl_json_set_str(row, "cursor", cursor);
     tl_json_add(rows, row);
-    return true;
 }
 
 /* Finding a number starts an operation on the records, so it cannot be done during the query. */
@@ -200,7 +199,8 @@ static enum tl_status ask(struct query *q, struct tl_db *db, struct tl_json *row
     if (request->staff == 0)
         add_tokens(q);
     add_order(q);
-    tl_db_each(db, q->sql, q->cell, q->cells, &(struct tl_db_visitor){take_read, rows});
+    TL_EACH_ROW (from, db, q->sql, q->cell, q->cells)
+        take_read(rows, from);
     return tl_db_status(db, why);
 }
 

@@ -17,9 +17,8 @@ int32_t tl_closed_through(struct tl_records *records)
 
 void tl_closed_set_through(struct tl_records *records, int32_t day)
 {
-    const struct tl_cell cell = tl_cell_int(day);
-
-    tl_db_put(records->db, "INSERT INTO closed_month VALUES (?) ON CONFLICT DO NOTHING", &cell, 1);
+    tl_db_put(records->db, "INSERT INTO closed_month VALUES (?) ON CONFLICT DO NOTHING",
+              TL_VALUES(day));
 }
 
 void tl_closed_forget(struct tl_records *records, int32_t after)
@@ -32,7 +31,7 @@ void tl_closed_forget(struct tl_records *records, int32_t after)
     tl_db_put(records->db, "DELETE FROM closed_unexplained WHERE day > ?", &cell, 1);
     tl_db_put(records->db, "DELETE FROM closed_terms WHERE since_day > ?", &cell, 1);
     tl_db_put(records->db, "UPDATE closed_terms SET until_day = ? WHERE until_day > ?",
-              (const struct tl_cell[]){cell, cell}, 2);
+              TL_VALUES(cell, cell));
 }
 
 /* ---- lines ---- */
@@ -52,9 +51,8 @@ static const char *text_of(const struct tl_cell *cell)
     return cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "";
 }
 
-static bool take_line(void *host, const struct tl_db_row *row)
+static bool take_line(const struct reading *reading, const struct tl_db_row *row)
 {
-    const struct reading *reading = host;
     const struct tl_cell *cell = row->cell;
     const struct tl_daybook_line line = {.day = (int32_t)cell[1].number,
                                          .dated = (int32_t)cell[2].number,
@@ -86,23 +84,21 @@ static bool take_line(void *host, const struct tl_db_row *row)
 void tl_closed_each(struct tl_records *records, const struct tl_daybook_query *query,
                     tl_closed_visit *visit, void *host)
 {
-    const struct tl_cell cells[] = {tl_cell_int(query->since), tl_cell_int(query->until)};
-
     if (query->since > query->until)
         return;
-    tl_db_each(records->db,
-               query->money ? LINES "day BETWEEN ? AND ? AND posting IN " TL_POSTINGS_OF_MONEY
-                            : LINES "day BETWEEN ? AND ?",
-               cells, 2,
-               &(struct tl_db_visitor){take_line, &(struct reading){records->db, visit, host}});
+    TL_EACH_ROW (row, records->db,
+                 query->money ? LINES "day BETWEEN ? AND ? AND posting IN " TL_POSTINGS_OF_MONEY
+                              : LINES "day BETWEEN ? AND ?",
+                 TL_VALUES(query->since, query->until))
+        if (!take_line(&(struct reading){records->db, visit, host}, row))
+            break;
 }
 
 void tl_closed_at(struct tl_records *records, int64_t place, tl_closed_visit *visit, void *host)
 {
-    const struct tl_cell cell = tl_cell_int(place);
-
-    tl_db_few(records->db, LINES "place = ?", &cell, 1,
-              &(struct tl_db_visitor){take_line, &(struct reading){records->db, visit, host}});
+    TL_FEW_ROWS (row, records->db, LINES "place = ?", TL_VALUES(place))
+        if (!take_line(&(struct reading){records->db, visit, host}, row))
+            break;
 }
 
 int64_t tl_closed_last_place(struct tl_records *records)
@@ -128,41 +124,22 @@ void tl_closed_put(struct tl_records *records, const struct tl_daybook_line *lin
 
 /* ---- interest ---- */
 
-struct interest_reading {
-    size_t index;
-    tl_daybook_interest_visit *visit;
-    void *host;
-};
-
-static bool take_interest(void *host, const struct tl_db_row *row)
-{
-    const struct interest_reading *reading = host;
-
-    reading->visit(reading->host, &(struct tl_daybook_interest){
-                                      reading->index, text_of(&row->cell[0]),
-                                      (uint16_t)row->cell[1].number, row->cell[2].number});
-    return true;
-}
-
 void tl_closed_interest_each(struct tl_records *records, int32_t day, size_t index,
                              tl_daybook_interest_visit *visit, void *host)
 {
-    const struct tl_cell cell = tl_cell_int(day);
-
-    tl_db_each(
-        records->db, "SELECT case_id, currency, amount_minor FROM closed_interest WHERE day = ?",
-        &cell, 1,
-        &(struct tl_db_visitor){take_interest, &(struct interest_reading){index, visit, host}});
+    TL_EACH_ROW (row, records->db,
+                 "SELECT case_id, currency, amount_minor FROM closed_interest WHERE day = ?",
+                 TL_VALUES(day))
+        visit(host, &(struct tl_daybook_interest){index, text_of(tl_row_cell(row, "case_id")),
+                                                  (uint16_t)tl_row_int(row, "currency"),
+                                                  tl_row_int(row, "amount_minor")});
 }
 
 void tl_closed_interest_put(struct tl_records *records, int32_t day,
                             const struct tl_daybook_interest *interest)
 {
-    const struct tl_cell cells[] = {tl_cell_int(day), tl_cell_text(interest->case_id),
-                                    tl_cell_int(interest->currency),
-                                    tl_cell_int(interest->amount_minor)};
-
-    tl_db_put(records->db, "INSERT INTO closed_interest VALUES (?, ?, ?, ?)", cells, 4);
+    tl_db_put(records->db, "INSERT INTO closed_interest VALUES (?, ?, ?, ?)",
+              TL_VALUES(day, interest->case_id, interest->currency, interest->amount_minor));
 }
 
 /* ---- due dates and customers ---- */

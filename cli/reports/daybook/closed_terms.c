@@ -74,11 +74,10 @@ static int32_t last_day_of(const struct closing *c, const char *case_id, int32_t
                            int32_t due_on)
 {
     const int32_t last = c->daybook->closed_through;
-    const struct tl_cell cells[] = {tl_cell_text(case_id), tl_cell_int(from), tl_cell_int(last)};
     int32_t to = (int32_t)tl_db_number(c->daybook->book->db,
                                        "SELECT day - 1 FROM due_date WHERE case_id = ? AND day > ?"
                                        " AND day <= ? ORDER BY day LIMIT 1",
-                                       cells, 3, last);
+                                       TL_VALUES(case_id, from, last), last);
 
     if (due_of(c, case_id, to) == due_on)
         return to;
@@ -102,10 +101,9 @@ static void keep_case(void *host, const char *case_id, const struct tl_json *ter
     for (int32_t from = c->since; from <= c->daybook->closed_through;) {
         const int32_t due_on = due_of(c, case_id, from);
         const int32_t to = last_day_of(c, case_id, from, due_on);
-        const struct tl_cell cells[] = {tl_cell_text(case_id), tl_cell_int(from), tl_cell_int(to),
-                                        tl_cell_int(due_on), tl_cell_blob(sealed)};
 
-        tl_db_put(records->db, "INSERT INTO closed_terms VALUES (?, ?, ?, ?, ?)", cells, 5);
+        tl_db_put(records->db, "INSERT INTO closed_terms VALUES (?, ?, ?, ?, ?)",
+                  TL_VALUES(case_id, from, to, due_on, tl_cell_blob(sealed)));
         from = to + 1;
     }
     tl_mem_free((void *)sealed.ptr);

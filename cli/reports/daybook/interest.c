@@ -28,36 +28,35 @@ static bool is_stored(const struct tl_daybook *daybook, int32_t day)
     return day >= TL_DATE_MIN && day <= daybook->closed_through && day == tl_month_last(day);
 }
 
-static bool take_posting(void *host, const struct tl_db_row *row)
+static void take_posting(struct earning *e, const struct tl_db_row *row)
 {
-    struct earning *e = host;
-    const int32_t day = (int32_t)row->cell[0].number;
+    const int32_t day = (int32_t)tl_row_int(row, "day");
 
     e->changed_on = day > e->changed_on ? day : e->changed_on;
     for (size_t i = 0; i < e->count && e->days[i] < day; i++)
         e->posted_later[i] += row->cell[1].number;
-    return true;
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
+static bool take_case(struct earning *e, const struct tl_db_row *row)
 {
-    struct earning *e = host;
-    const struct tl_cell cells[] = {row->cell[0], tl_cell_int(e->days[0])};
-    struct tl_daybook_interest interest = {.case_id = (const char *)row->cell[0].bytes.ptr};
+    const struct tl_cell cells[] = {*tl_row_cell(row, "case_id"), tl_cell_int(e->days[0])};
+    struct tl_daybook_interest interest = {.case_id =
+                                               (const char *)tl_row_bytes(row, "case_id").ptr};
     struct tl_case c;
 
-    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
-        tl_book_damaged(e->daybook->book, "case", row->cell[0].bytes);
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+        tl_book_damaged(e->daybook->book, "case", tl_row_bytes(row, "case_id"));
         return false;
     }
     if (c.segments.count == 0)
         return true;
     memset(e->posted_later, 0, e->count * sizeof *e->posted_later);
     e->changed_on = row->cell[2].number != 0 ? INT32_MAX : INT32_MIN;
-    tl_db_few(e->daybook->book->db,
-              "SELECT day, CASE WHEN kind = 'accrual' THEN amount_minor ELSE 0 END FROM posting"
-              " WHERE case_id = ? AND day > ?",
-              cells, 2, &(struct tl_db_visitor){take_posting, e});
+    TL_FEW_ROWS (found, e->daybook->book->db,
+                 "SELECT day, CASE WHEN kind = 'accrual' THEN amount_minor ELSE 0 END FROM posting"
+                 " WHERE case_id = ? AND day > ?",
+                 cells, 2)
+        take_posting(e, found);
     interest.currency = c.currency;
     for (size_t i = 0; i < e->count && e->days[i] < e->changed_on; i++) {
         interest.index = i;
@@ -84,6 +83,8 @@ void tl_daybook_interest_each(const struct tl_daybook *daybook, const int32_t *d
     if (all_stored)
         return;
     e.posted_later = tl_mem_new(count, sizeof *e.posted_later);
-    tl_db_each(daybook->book->db, cases, &first, 1, &(struct tl_db_visitor){take_case, &e});
+    TL_EACH_ROW (row, daybook->book->db, cases, &first, 1)
+        if (!take_case(&e, row))
+            break;
     tl_mem_free(e.posted_later);
 }

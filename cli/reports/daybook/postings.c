@@ -108,9 +108,8 @@ static void show_offset(const struct reading *r, struct tl_daybook_line line)
     r->visit(r->host, &line, TL_DATE_NONE);
 }
 
-static bool take(void *host, const struct tl_db_row *row)
+static void take(const struct reading *r, const struct tl_db_row *row)
 {
-    const struct reading *r = host;
     const struct tl_cell *cell = row->cell;
     struct tl_daybook_line line = {.day = (int32_t)cell[DAY].number,
                                    .dated = (int32_t)cell[DAY].number,
@@ -140,38 +139,32 @@ static bool take(void *host, const struct tl_db_row *row)
     r->visit(r->host, &line, seen_on);
     if (cell[IS_OURS].number == 0)
         show_offset(r, line);
-    return true;
 }
 
 void tl_postings_each(const struct tl_daybook *daybook, const struct tl_daybook_query *query,
                       tl_postings_visit *visit, void *host)
 {
-    const struct tl_cell cells[] = {tl_cell_int(daybook->closed_through), tl_cell_int(query->since),
-                                    tl_cell_int(query->until)};
     struct reading reading = {tl_daybook_routes_load(daybook->records), visit, host};
 
-    tl_db_each(daybook->book->db, query->money ? POSTINGS(" AND " OF_MONEY) : POSTINGS(""), cells,
-               3, &(struct tl_db_visitor){take, &reading});
+    TL_EACH_ROW (row, daybook->book->db, query->money ? POSTINGS(" AND " OF_MONEY) : POSTINGS(""),
+                 TL_VALUES(daybook->closed_through, query->since, query->until))
+        take(&reading, row);
     tl_daybook_routes_free(reading.seen);
 }
 
 int32_t tl_postings_recorded_on(struct tl_casebook *book, const char *case_id, int64_t leaf)
 {
-    const struct tl_cell cells[] = {tl_cell_text(case_id), tl_cell_int(leaf)};
-
     return (int32_t)tl_db_number(
         book->db,
         leaf < 0 ? "SELECT day FROM day WHERE case_id = ? AND leaf >= ? ORDER BY day DESC LIMIT 1"
                  : "SELECT day FROM day WHERE case_id = ? AND leaf >= ? ORDER BY day LIMIT 1",
-        cells, 2, TL_DATE_NONE);
+        TL_VALUES(case_id, leaf), TL_DATE_NONE);
 }
 
 bool tl_postings_left(struct tl_casebook *book, const char *case_id)
 {
-    const struct tl_cell id = tl_cell_text(case_id);
-
     return tl_db_number(book->db,
                         "SELECT CASE WHEN c.undone <> 0 OR (" OURS ") THEN 0 ELSE 1 END FROM"
                         " case_now c CROSS JOIN progress g WHERE c.case_id = ?",
-                        &id, 1, 0) == 1;
+                        TL_VALUES(case_id), 0) == 1;
 }

@@ -11,9 +11,8 @@ struct reading {
     void *host;
 };
 
-static bool take_row(void *host, const struct tl_db_row *row)
+static void take_row(const struct reading *r, const struct tl_db_row *row)
 {
-    const struct reading *r = host;
     const struct tl_cell *cell = row->cell;
     struct tl_unexplained one = {.member = (const char *)cell[1].bytes.ptr,
                                  .currency = (uint16_t)cell[2].number,
@@ -24,7 +23,6 @@ static bool take_row(void *host, const struct tl_db_row *row)
     TL_FORMAT(day, "%.7s-01", (const char *)cell[0].bytes.ptr);
     if (tl_date_parse(tl_bytes_str(day), &one.day))
         r->visit(r->host, &one);
-    return true;
 }
 
 static struct tl_cell month_cell(char text[11], int32_t day)
@@ -41,15 +39,17 @@ static void each_difference(const struct tl_daybook *daybook, int32_t last,
     char text[11];
     const struct tl_cell month = month_cell(text, last);
 
-    tl_db_each(daybook->records->db,
-               "SELECT month, member, currency, decrease_minor, increase_minor FROM"
-               " closed_unexplained",
-               NULL, 0, &(struct tl_db_visitor){take_row, &(struct reading){1, visit, host}});
-    tl_db_each(daybook->book->db,
-               "SELECT month, received_by, currency, unexplained_decrease_minor,"
-               " unexplained_increase_minor FROM collected WHERE month <= ? AND"
-               " (unexplained_decrease_minor <> 0 OR unexplained_increase_minor <> 0)",
-               &month, 1, &(struct tl_db_visitor){take_row, &(struct reading){-1, visit, host}});
+    TL_EACH_ROW (row, daybook->records->db,
+                 "SELECT month, member, currency, decrease_minor, increase_minor FROM"
+                 " closed_unexplained",
+                 NULL, 0)
+        take_row(&(struct reading){1, visit, host}, row);
+    TL_EACH_ROW (row, daybook->book->db,
+                 "SELECT month, received_by, currency, unexplained_decrease_minor,"
+                 " unexplained_increase_minor FROM collected WHERE month <= ? AND"
+                 " (unexplained_decrease_minor <> 0 OR unexplained_increase_minor <> 0)",
+                 &month, 1)
+        take_row(&(struct reading){-1, visit, host}, row);
 }
 
 /* ---- closing ---- */
@@ -79,19 +79,14 @@ void tl_unexplained_close(const struct tl_daybook *daybook, int32_t last)
         const struct tl_unexplained *row = &rows.item[i];
         const int32_t day = row->day < first ? first : row->day;
         char text[11];
-        const struct tl_cell cells[] = {tl_cell_int(day),
-                                        month_cell(text, day),
-                                        tl_cell_text(row->member),
-                                        tl_cell_int(row->currency),
-                                        tl_cell_int(-row->decrease_minor),
-                                        tl_cell_int(-row->increase_minor)};
 
         tl_db_put(daybook->records->db,
                   "INSERT INTO closed_unexplained VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (day,"
                   " member, currency) DO UPDATE SET decrease_minor ="
                   " closed_unexplained.decrease_minor + excluded.decrease_minor, increase_minor ="
                   " closed_unexplained.increase_minor + excluded.increase_minor",
-                  cells, 6);
+                  TL_VALUES(day, month_cell(text, day), row->member, row->currency,
+                            -row->decrease_minor, -row->increase_minor));
         tl_mem_free((void *)row->member);
     }
     tl_mem_free(rows.item);

@@ -57,9 +57,8 @@ static int32_t day_or(const struct tl_cell *text, int32_t otherwise)
     return text->kind == TL_CELL_TEXT && tl_date_parse(text->bytes, &day) ? day : otherwise;
 }
 
-static bool take_debt(void *host, const struct tl_db_row *row)
+static void take_debt(struct finding *f, const struct tl_db_row *row)
 {
-    struct finding *f = host;
     const struct tl_cell *cell = row->cell;
     const int32_t came = tl_member_history_day(f->history, &cell[CAME]);
     const int32_t issued = day_or(&cell[OPENED], came);
@@ -80,10 +79,9 @@ static bool take_debt(void *host, const struct tl_db_row *row)
         .first_leaf = cell[FIRST_LEAF].number};
 
     if (!tl_cell_to_case(&one.origin.case_id, &cell[ID]))
-        return true;
+        return;
     f->at = tl_mem_grow(f->at, &f->cap, f->count + 1u, sizeof one);
     f->at[f->count++] = one;
-    return true;
 }
 
 static int by_facts(const void *left, const void *right)
@@ -104,7 +102,8 @@ static void read_debts(struct tl_member_history *history)
 {
     struct finding f = {.history = history};
 
-    tl_db_each(history->book->db, debts_sql, NULL, 0, &(struct tl_db_visitor){take_debt, &f});
+    TL_EACH_ROW (row, history->book->db, debts_sql, NULL, 0)
+        take_debt(&f, row);
     if (f.count > 0)
         qsort(f.at, f.count, sizeof *f.at, by_facts);
     for (size_t i = 0; i < f.count; i++)
@@ -216,43 +215,32 @@ static const struct source {
       " CROSS JOIN leaf l WHERE d.case_id = m.case_id AND l.leaf = d.leaf AND d.due_on IS NOT NULL"
       " ORDER BY d.leaf")}};
 
-struct noting {
-    struct tl_member_history *history;
-    const struct source *source;
-    int32_t *due; /* of each debt, so far */
-};
-
-static bool take_fact(void *host, const struct tl_db_row *row)
-{
-    const struct noting *n = host;
-    struct tl_learn_fact fact = {.debt = tl_member_history_find_cell(n->history, &row->cell[0]),
-                                 .kind = row->cell[3].number != 0 ? n->source->or_kind
-                                                                  : n->source->kind,
-                                 .recorded = tl_member_history_day(n->history, &row->cell[1])};
-
-    if (fact.debt == TL_NO_DEBT)
-        return true;
-    if (fact.recorded < n->history->debt[fact.debt].recorded)
-        fact.recorded = n->history->debt[fact.debt].recorded - 1;
-    fact.day = day_or(&row->cell[2], fact.recorded);
-    if (fact.kind == TL_LEARN_DUE_MOVED && n->due[fact.debt] == fact.day)
-        return true;
-    if (fact.kind == TL_LEARN_DUE_MOVED)
-        n->due[fact.debt] = fact.day;
-    tl_member_history_note(n->history, fact);
-    return true;
-}
-
 static void read_facts(struct tl_member_history *history)
 {
-    struct noting n = {history, NULL, tl_mem_new(history->count + 1u, sizeof *n.due)};
+    const struct source *source = NULL;
+    int32_t *due = tl_mem_new(history->count + 1u, sizeof *due); /* of each debt, so far */
 
     for (size_t i = 0; i < history->count; i++)
-        n.due[i] = history->debt[i].due;
-    for (n.source = sources; n.source < sources + TL_COUNT(sources); n.source++)
-        tl_db_each(history->book->db, n.source->sql, NULL, 0,
-                   &(struct tl_db_visitor){take_fact, &n});
-    tl_mem_free(n.due);
+        due[i] = history->debt[i].due;
+    for (source = sources; source < sources + TL_COUNT(sources); source++)
+        TL_EACH_ROW (row, history->book->db, source->sql, NULL, 0) {
+            struct tl_learn_fact fact = {
+                .debt = tl_member_history_find_cell(history, &row->cell[0]),
+                .kind = row->cell[3].number != 0 ? source->or_kind : source->kind,
+                .recorded = tl_member_history_day(history, &row->cell[1])};
+
+            if (fact.debt == TL_NO_DEBT)
+                continue;
+            if (fact.recorded < history->debt[fact.debt].recorded)
+                fact.recorded = history->debt[fact.debt].recorded - 1;
+            fact.day = day_or(&row->cell[2], fact.recorded);
+            if (fact.kind == TL_LEARN_DUE_MOVED && due[fact.debt] == fact.day)
+                continue;
+            if (fact.kind == TL_LEARN_DUE_MOVED)
+                due[fact.debt] = fact.day;
+            tl_member_history_note(history, fact);
+        }
+    tl_mem_free(due);
 }
 
 /* ---- credit ---- */

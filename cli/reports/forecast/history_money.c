@@ -43,16 +43,6 @@ struct reading {
 
 /* ---- payments that only lists show ---- */
 
-static bool take_list(void *host, const struct tl_db_row *row)
-{
-    struct reading *r = host;
-
-    r->list = tl_mem_grow(r->list, &r->list_cap, r->lists + 1u, sizeof *r->list);
-    r->list[r->lists++] =
-        (struct list_day){tl_source_hash(row->cell[0].bytes), (int32_t)row->cell[1].number};
-    return true;
-}
-
 /* Without an earlier list, it is the day of the list that shows the payment. */
 static int32_t middle_day(const struct reading *r, int32_t day)
 {
@@ -248,14 +238,6 @@ static const struct change *clear(struct reading *r, size_t end)
     return debt->paid ? last : NULL;
 }
 
-static bool take_day(void *host, const struct tl_db_row *row)
-{
-    struct reading *r = host;
-
-    r->history->origin[r->debt].left_on = tl_member_history_day(r->history, &row->cell[0]);
-    return false;
-}
-
 /* It ended with a balance, as when it is uncollectible, or it left the member. */
 static void end_unpaid(struct reading *r)
 {
@@ -265,10 +247,13 @@ static void end_unpaid(struct reading *r)
 
     if (origin->ended && origin->left_on == TL_LEARN_NEVER) {
         origin->left_on = debt->recorded;
-        tl_db_few(r->history->book->db,
-                  "SELECT recorded FROM leaf WHERE case_id = ? AND type = 'STAGE_CHANGED' ORDER BY"
-                  " leaf DESC LIMIT 1",
-                  &id, 1, &(struct tl_db_visitor){take_day, r});
+        TL_FIRST_ROW (
+            row, r->history->book->db,
+            "SELECT recorded FROM leaf WHERE case_id = ? AND type = 'STAGE_CHANGED' ORDER BY"
+            " leaf DESC LIMIT 1",
+            &id, 1)
+            r->history->origin[r->debt].left_on =
+                tl_member_history_day(r->history, tl_row_cell(row, "recorded"));
     }
     if (origin->left_on != TL_LEARN_NEVER)
         debt->closed = debt->closed_recorded = tl_later(origin->left_on, debt->recorded);
@@ -331,9 +316,8 @@ static enum kind kind_of(struct tl_bytes name)
                : OTHER;
 }
 
-static bool take_posting(void *host, const struct tl_db_row *row)
+static void take_posting(struct reading *r, const struct tl_db_row *row)
 {
-    struct reading *r = host;
     const struct tl_cell *cell = row->cell;
     const uint32_t debt = tl_member_history_find_cell(r->history, &cell[0]);
     const struct change change = {.amount_minor = cell[1].number,
@@ -351,10 +335,9 @@ static bool take_posting(void *host, const struct tl_db_row *row)
     if (change.leaf > r->history->leaf)
         r->history->leaf = change.leaf;
     if (debt == TL_NO_DEBT || change.recorded > r->history->origin[debt].left_on)
-        return true;
+        return;
     r->change = tl_mem_grow(r->change, &r->cap, r->count + 1u, sizeof change);
     r->change[r->count++] = change;
-    return true;
 }
 
 /* A credit memo's case, or one that was never charged, is never open.  See tl_member_history_note
@@ -383,15 +366,22 @@ void tl_member_history_read_money(struct tl_member_history *history)
     struct reading r = {.history = history, .connected = tl_db_has(records, "books_mirror")};
 
     if (tl_db_has(records, "run"))
-        tl_db_each(records,
-                   "SELECT DISTINCT source, list_on FROM run WHERE list_on IS NOT NULL AND state IN"
-                   " ('unfinished', 'recorded') ORDER BY list_on",
-                   NULL, 0, &(struct tl_db_visitor){take_list, &r});
-    tl_db_each(history->book->db,
-               "SELECT p.case_id, p.amount_minor, p.day, l.recorded, p.ref, p.kind, p.leaf FROM"
-               " posting p LEFT JOIN leaf l ON l.leaf = p.leaf WHERE p.kind <> 'recovery' ORDER BY"
-               " p.case_id, p.leaf, p.amount_minor DESC",
-               NULL, 0, &(struct tl_db_visitor){take_posting, &r});
+        TL_EACH_ROW (
+            row, records,
+            "SELECT DISTINCT source, list_on FROM run WHERE list_on IS NOT NULL AND state IN"
+            " ('unfinished', 'recorded') ORDER BY list_on",
+            NULL, 0) {
+            r.list = tl_mem_grow(r.list, &r.list_cap, r.lists + 1u, sizeof *r.list);
+            r.list[r.lists++] = (struct list_day){tl_source_hash(tl_row_bytes(row, "source")),
+                                                  (int32_t)tl_row_int(row, "list_on")};
+        }
+    TL_EACH_ROW (
+        row, history->book->db,
+        "SELECT p.case_id, p.amount_minor, p.day, l.recorded, p.ref, p.kind, p.leaf FROM"
+        " posting p LEFT JOIN leaf l ON l.leaf = p.leaf WHERE p.kind <> 'recovery' ORDER BY"
+        " p.case_id, p.leaf, p.amount_minor DESC",
+        NULL, 0)
+        take_posting(&r, row);
     if (r.count > 0)
         finish(&r);
     close_the_rest(history);

@@ -19,35 +19,25 @@
 
 /* ---- the currency ---- */
 
-struct two {
-    size_t count;
-    int64_t number;
-};
-
-static bool take_currency(void *host, const struct tl_db_row *row)
-{
-    struct two *two = host;
-
-    two->count++;
-    two->number = row->cell[0].number;
-    return true;
-}
-
 static enum tl_status currency_find(struct tl_casebook *book, const char *given,
                                     const struct tl_currency **out, struct tl_why *why)
 {
-    struct two found = {.number = DOLLARS};
+    size_t count = 0;
+    int64_t number = DOLLARS;
 
     if (given == NULL)
-        tl_db_few(book->db,
-                  "SELECT DISTINCT c.currency FROM case_now c WHERE c.party <> 0 AND c.undone = 0"
-                  " AND " TL_RECEIVABLE_OURS " LIMIT 2",
-                  NULL, 0, &(struct tl_db_visitor){take_currency, &found});
-    if (found.count > 1)
+        TL_FEW_ROWS (
+            row, book->db,
+            "SELECT DISTINCT c.currency FROM case_now c WHERE c.party <> 0 AND c.undone = 0"
+            " AND " TL_RECEIVABLE_OURS " LIMIT 2",
+            NULL, 0) {
+            count++;
+            number = tl_row_int(row, "currency");
+        }
+    if (count > 1)
         return tl_why_field(why, TL_ERR_USAGE, "currency",
                             "your debts have several currencies, so give that of the file");
-    *out =
-        given != NULL ? tl_currency_find(tl_bytes_str(given)) : tl_currency_numbered(found.number);
+    *out = given != NULL ? tl_currency_find(tl_bytes_str(given)) : tl_currency_numbered(number);
     if (*out == NULL)
         return tl_why_field(why, TL_ERR_USAGE, "currency",
                             "the currency is not known: give a code such as USD");

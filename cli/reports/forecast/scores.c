@@ -146,20 +146,17 @@ static bool find_customer(struct listing *l, struct tl_workspace *ws, const char
     struct tl_number_reading reading[TL_NUMBER_READINGS];
     const size_t readings = tl_number_readings(ws, text, reading);
     const struct tl_db_visitor visitor = {take_case, l};
-    const struct tl_cell whole = tl_cell_text(text);
 
     for (size_t i = 0; i < readings && !l->one; i++)
         tl_db_few(l->book->db, "SELECT n.case_id" OF_CUSTOMER " AND c.owner = ? LIMIT 1",
-                  (const struct tl_cell[]){tl_cell_text(reading[i].number),
-                                           tl_cell_text(reading[i].creditor.id)},
-                  2, &visitor);
+                  TL_VALUES(reading[i].number, reading[i].creditor.id), &visitor);
     if (readings > 0)
         return true;
-    tl_db_few(l->book->db, "SELECT case_id FROM name WHERE customer = ? LIMIT 1", &whole, 1,
+    tl_db_few(l->book->db, "SELECT case_id FROM name WHERE customer = ? LIMIT 1", TL_VALUES(text),
               &visitor);
     return tl_db_number(l->book->db,
-                        "SELECT count(DISTINCT c.owner)" OF_CUSTOMER " AND c.party <> 0", &whole, 1,
-                        0) < 2;
+                        "SELECT count(DISTINCT c.owner)" OF_CUSTOMER " AND c.party <> 0",
+                        TL_VALUES(text), 0) < 2;
 }
 
 static enum tl_status find_subject(struct listing *l, struct tl_workspace *ws,

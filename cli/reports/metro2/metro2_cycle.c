@@ -510,7 +510,7 @@ static void warn_of_notices(const struct cycle *cycle)
     if (tl_workspace_book_if_any(cycle->ws, &book, &absent, &ignored) == TL_OK && book != NULL)
         due = tl_db_number(
             book->db, "SELECT count(*) FROM deadline WHERE kind = 'negative_notice' AND member = ?",
-            (struct tl_cell[]){tl_cell_text(cycle->ws->key.member)}, 1, 0);
+            TL_VALUES(cycle->ws->key.member), 0);
     if (due > 0)
         tl_warn(tl_workspace_listener(cycle->ws), "negative_notice",
                 "consumers who must still be told of a negative report: %" PRId64, due);

@@ -65,10 +65,9 @@ struct listing {
     struct tl_json *rows;
 };
 
-static bool see_dispute(void *host, const struct tl_db_row *row)
+static void see_dispute(const struct listing *l, const struct tl_db_row *row)
 {
     enum { TEXTS = 5, LEAF = TEXTS, RECORD };
-    const struct listing *l = host;
     struct tl_json *shown = tl_json_object();
     const struct tl_policy *policy = NULL;
     struct tl_case c;
@@ -81,12 +80,11 @@ static bool see_dispute(void *host, const struct tl_db_row *row)
     if (tl_case_decode(&c, row->cell[RECORD].bytes) == TL_OK)
         policy = tl_book_policy(l->book, &c.policy);
     else
-        tl_book_damaged(l->book, "case", row->cell[1].bytes);
+        tl_book_damaged(l->book, "case", tl_row_bytes(row, "case_id"));
     if (policy != NULL)
         set_due(shown, &c, policy, (uint64_t)row->cell[LEAF].number, &l->point);
     tl_casebook_own(l->book, shown, false);
     tl_json_add(l->rows, shown);
-    return true;
 }
 
 static enum tl_status from_book(struct tl_casebook *book, struct tl_json *rows, struct tl_why *why)
@@ -98,11 +96,13 @@ static enum tl_status from_book(struct tl_casebook *book, struct tl_json *rows, 
 
     if (status != TL_OK)
         return status;
-    tl_db_each(book->db,
-               "SELECT d.name, d.case_id, d.reason, l.author, d.opened_on, d.leaf, c.record FROM"
-               " dispute d JOIN leaf l ON l.leaf = d.leaf JOIN case_now c ON c.case_id = d.case_id"
-               " WHERE d.bureau <> 0 AND d.open <> 0 AND c.party <> 0 ORDER BY d.leaf",
-               NULL, 0, &(struct tl_db_visitor){see_dispute, &l});
+    TL_EACH_ROW (
+        row, book->db,
+        "SELECT d.name, d.case_id, d.reason, l.author, d.opened_on, d.leaf, c.record FROM"
+        " dispute d JOIN leaf l ON l.leaf = d.leaf JOIN case_now c ON c.case_id = d.case_id"
+        " WHERE d.bureau <> 0 AND d.open <> 0 AND c.party <> 0 ORDER BY d.leaf",
+        NULL, 0)
+        see_dispute(&l, row);
     return tl_casebook_status(book, why);
 }
 

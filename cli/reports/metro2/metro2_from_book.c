@@ -157,22 +157,21 @@ static void see_theft(struct reading *r, const struct tl_cell *type, const struc
         r->one.fraud = r->blocked;
 }
 
-static bool see_record(void *host, const struct tl_db_row *row)
+static bool see_record(struct reading *r, const struct tl_db_row *row)
 {
-    struct reading *r = host;
-    const struct tl_cell *type = &row->cell[1];
-    struct tl_json *body = tl_book_body(r->book, &row->cell[4], row->cell[0].number);
+    const struct tl_cell *type = tl_row_cell(row, "type");
+    struct tl_json *body = tl_book_body(r->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
 
     if (body == NULL)
         return false;
     if (tl_cell_is(type, "PLACEMENT_ACCEPTED")) {
-        r->offered_on = tl_book_date(row->cell[2], TL_DATE_NONE);
+        r->offered_on = tl_book_date(*tl_row_cell(row, "date"), TL_DATE_NONE);
         r->offered_minor = tl_json_get_int(body, "balance_minor");
     } else if (!tl_cell_is(type, "FURNISHED") && !tl_cell_is(type, "FURNISH_CORRECT") &&
                !tl_cell_is(type, "FURNISH_DELETE")) {
         see_theft(r, type, body);
-    } else if (row->cell[3].kind == TL_CELL_TEXT &&
-               tl_bytes_eq(row->cell[3].bytes, r->export->profile->reporter)) {
+    } else if (tl_row_cell(row, "author")->kind == TL_CELL_TEXT &&
+               tl_bytes_eq(tl_row_bytes(row, "author"), r->export->profile->reporter)) {
         see_report(r, type, body);
     }
     tl_json_free(body);
@@ -183,8 +182,9 @@ static void read_former(struct reading *r, const struct tl_cell *id)
 {
     r->one.placed_on = r->offered_on = TL_DATE_NONE;
     r->blocked = false;
-    tl_db_each(r->book->db, "SELECT leaf, type, date, author, body " OF_TRADELINE, id, 1,
-               &(struct tl_db_visitor){see_record, r});
+    TL_EACH_ROW (row, r->book->db, "SELECT leaf, type, date, author, body " OF_TRADELINE, id, 1)
+        if (!see_record(r, row))
+            break;
     if (r->one.placed_on == TL_DATE_NONE) {
         r->one.placed_on = r->offered_on;
         r->one.placed_minor = r->offered_minor;
@@ -202,17 +202,16 @@ static bool id_read(struct tl_id *id, struct tl_bytes text)
     return tl_unhex(id->b, sizeof id->b, hex);
 }
 
-static bool see_case(void *host, const struct tl_db_row *row)
+static bool see_case(struct reading *r, const struct tl_db_row *row)
 {
-    struct reading *r = host;
-    const struct tl_cell *id = &row->cell[0];
-    const bool party = row->cell[1].number != 0;
+    const struct tl_cell *id = tl_row_cell(row, "case_id");
+    const bool party = tl_row_int(row, "party") != 0;
     struct tl_case c;
 
     tl_progress_step(&r->progress, ++r->done);
-    r->one = (struct tl_metro2_case){.c = party ? &c : NULL, .record = row->cell[2].bytes};
+    r->one = (struct tl_metro2_case){.c = party ? &c : NULL, .record = tl_row_bytes(row, "record")};
     if (!id_read(&r->one.id, id->bytes) ||
-        (party && tl_case_decode(&c, row->cell[2].bytes) != TL_OK))
+        (party && tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK))
         tl_book_damaged(r->book, "case", id->bytes);
     else if (!party && tl_metro2_is_agency(r->export))
         read_former(r, id);
@@ -252,8 +251,10 @@ enum tl_status tl_metro2_from_book(struct tl_metro2_export *export, struct tl_ca
     tl_progress_start(
         &r.progress, listener, "reading cases",
         (uint64_t)tl_db_number(book->db, "SELECT count(*) FROM case_now", NULL, 0, 0));
-    tl_db_each(book->db, "SELECT case_id, party, record FROM case_now ORDER BY case_id", NULL, 0,
-               &(struct tl_db_visitor){see_case, &r});
+    TL_EACH_ROW (row, book->db, "SELECT case_id, party, record FROM case_now ORDER BY case_id",
+                 NULL, 0)
+        if (!see_case(&r, row))
+            break;
     tl_progress_end(&r.progress);
     if (r.pruned)
         tl_warn(listener, NULL, "the node has pruned old records, so the sources file lacks them");

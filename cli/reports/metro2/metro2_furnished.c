@@ -90,34 +90,33 @@ static void take_note(struct line *line, const struct tl_json *body)
 }
 
 /* case_id, leaf, type, author, date, body, record */
-static bool take(void *host, const struct tl_db_row *row)
+static void take(struct lines *l, const struct tl_db_row *row)
 {
-    struct lines *l = host;
     char cause[80];
-    struct tl_json *body = tl_json_parse(row->cell[5].bytes, cause, sizeof cause);
-    struct line line = {.leaf = (uint64_t)row->cell[1].number,
+    struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+    struct line line = {.leaf = (uint64_t)tl_row_int(row, "leaf"),
                         .balance_minor = tl_json_get_int(body, "balance_minor"),
                         .cycle = (uint32_t)tl_json_get_int(body, "cycle"),
                         .author = place_of(l->book, row->cell[3].bytes),
-                        .kind = (uint8_t)kind_of(row->cell[2].bytes),
+                        .kind = (uint8_t)kind_of(tl_row_bytes(row, "type")),
                         .status = (uint8_t)tl_json_get_int(body, "account_status")};
     int32_t day;
 
-    if (line.kind == DELETION && tl_date_parse(row->cell[4].bytes, &day))
+    if (line.kind == DELETION && tl_date_parse(tl_row_bytes(row, "date"), &day))
         line.cycle = (uint32_t)(tl_date_to_civil(day).year * 100 + tl_date_to_civil(day).month);
     if (line.kind == REJECTION)
         TL_COPY(line.code,
                 tl_json_get_str(body, "code")[0] != '\0' ? tl_json_get_str(body, "code") : "?");
-    if (tl_bytes_eq(row->cell[2].bytes, tl_bytes_str("RECORD")))
+    if (tl_bytes_eq(tl_row_bytes(row, "type"), tl_bytes_str("RECORD")))
         take_note(&line, body);
     if (line.author < 0 && line.kind == REPORT)
         line.author = furnisher_of(&row->cell[6]);
     tl_json_free(body);
-    if ((l->cycle != 0 && line.cycle != l->cycle) || !tl_cell_to_case(&line.case_id, &row->cell[0]))
-        return true;
+    if ((l->cycle != 0 && line.cycle != l->cycle) ||
+        !tl_cell_to_case(&line.case_id, tl_row_cell(row, "case_id")))
+        return;
     l->at = tl_mem_grow(l->at, &l->cap, l->count + 1u, sizeof *l->at);
     l->at[l->count++] = line;
-    return true;
 }
 
 static int by_case(const void *a, const void *b)
@@ -186,14 +185,15 @@ static enum tl_status lines_read(struct lines *l, struct tl_workspace *ws, struc
     l->bureau = tl_genesis_find(l->book->names, tl_bytes_str(ws->key.member), &own);
     if (l->bureau >= 0 && (own.roles & TL_ROLE_BUREAU) == 0)
         l->bureau = -1;
-    tl_db_each(l->book->db,
-               "SELECT l.case_id, l.leaf, l.type, coalesce(l.author, ''), l.date, l.body, CASE WHEN"
-               " l.author IS NULL THEN c.record END FROM leaf l LEFT JOIN case_now c ON c.case_id ="
-               " l.case_id WHERE l.void = 0 AND l.date >= ? AND (l.type IN ('FURNISHED',"
-               " 'FURNISH_CORRECT', 'FURNISH_DELETE', 'BUREAU_ACK', 'BUREAU_REJECT') OR (l.type ="
-               " 'RECORD' AND l.body LIKE '%bureau_%'))",
-               (const struct tl_cell[]){tl_cell_text(TL_DATE(l->book->closed_on - DAYS_BACK))}, 1,
-               &(struct tl_db_visitor){take, l});
+    TL_EACH_ROW (
+        row, l->book->db,
+        "SELECT l.case_id, l.leaf, l.type, coalesce(l.author, ''), l.date, l.body, CASE WHEN"
+        " l.author IS NULL THEN c.record END FROM leaf l LEFT JOIN case_now c ON c.case_id ="
+        " l.case_id WHERE l.void = 0 AND l.date >= ? AND (l.type IN ('FURNISHED',"
+        " 'FURNISH_CORRECT', 'FURNISH_DELETE', 'BUREAU_ACK', 'BUREAU_REJECT') OR (l.type ="
+        " 'RECORD' AND l.body LIKE '%bureau_%'))",
+        TL_VALUES(TL_DATE(l->book->closed_on - DAYS_BACK)))
+        take(l, row);
     if (l->count > 0) {
         qsort(l->at, l->count, sizeof *l->at, by_case);
         fold(l);

@@ -29,22 +29,17 @@ static const struct tl_records_part part = {"unknown tradelines", steps, TL_COUN
 
 /* ---- with each file ---- */
 
-static bool take_approval(void *all, const struct tl_db_row *row)
-{
-    char hex[HEX_TEXT];
-
-    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
-    tl_json_set_int(all, hex, row->cell[1].number);
-    return true;
-}
-
 enum tl_status tl_metro2_unknown_read(struct tl_metro2_export *export, struct tl_records *records,
                                       struct tl_why *why)
 {
     export->approved = tl_json_object();
     if (tl_db_has(records->db, "unknown_tradeline"))
-        tl_db_each(records->db, "SELECT case_id, approved FROM unknown_tradeline", NULL, 0,
-                   &(struct tl_db_visitor){take_approval, export->approved});
+        TL_EACH_ROW (row, records->db, "SELECT case_id, approved FROM unknown_tradeline", NULL, 0) {
+            char hex[HEX_TEXT];
+
+            TL_ROW_COPY(hex, row, "case_id");
+            tl_json_set_int(export->approved, hex, tl_row_int(row, "approved"));
+        }
     return tl_db_status(records->db, why);
 }
 
@@ -75,7 +70,7 @@ static void forget_settled(void *host, const char *hex, const struct tl_json *ap
     (void)approved;
     if (tl_json_get_int(k->lines, hex) == 0 &&
         (k->export->only == NULL || tl_json_get(k->lines, hex) != NULL))
-        (void)tl_db_run(k->db, FORGET, (const struct tl_cell[]){tl_cell_text(hex)}, 1);
+        (void)tl_db_run(k->db, FORGET, TL_VALUES(hex));
 }
 
 enum tl_status tl_metro2_unknown_keep(const struct tl_metro2_export *export,
@@ -117,38 +112,12 @@ struct review {
     size_t cap;
 };
 
-static bool take_waiting(void *host, const struct tl_db_row *row)
-{
-    struct review *r = host;
-    struct waiting one = {.unknown = (uint32_t)row->cell[1].number,
-                          .since_on = (int32_t)row->cell[2].number};
-
-    tl_cell_copy(one.hex, sizeof one.hex, &row->cell[0]);
-    if (tl_unhex(one.id.b, TL_ID_BYTES, one.hex)) {
-        r->item = tl_mem_grow(r->item, &r->cap, r->count + 1u, sizeof *r->item);
-        r->item[r->count++] = one;
-    }
-    return true;
-}
-
 struct checking {
     const struct review *r;
     const struct tl_personal *data;
     uint32_t unknown;
     uint32_t still;
 };
-
-static bool check_case(void *host, const struct tl_db_row *row)
-{
-    struct checking *k = host;
-    struct tl_case c;
-
-    if (tl_case_decode(&c, row->cell[0].bytes) == TL_OK)
-        k->still = tl_metro2_still_unknown(k->unknown, k->r->ws, &c, k->data);
-    else
-        tl_book_damaged(k->r->book, "case", row->cell[1].bytes);
-    return false;
-}
 
 /* The next file deletes the tradeline of a debt that has left the member anyway. */
 static enum tl_status check(const struct review *r, struct waiting *one, const struct tl_asks *asks,
@@ -161,9 +130,16 @@ static enum tl_status check(const struct review *r, struct waiting *one, const s
 
     if (status != TL_OK && status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED)
         return tl_why_set(why, status, "%s", said.text);
-    tl_db_few(r->book->db, "SELECT record, case_id FROM case_now WHERE case_id = ? AND party <> 0",
-              (const struct tl_cell[]){tl_cell_text(one->hex)}, 1,
-              &(struct tl_db_visitor){check_case, &k});
+    TL_FIRST_ROW (row, r->book->db,
+                  "SELECT record, case_id FROM case_now WHERE case_id = ? AND party <> 0",
+                  TL_VALUES(one->hex)) {
+        struct tl_case c;
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) == TL_OK)
+            k.still = tl_metro2_still_unknown(k.unknown, k.r->ws, &c, k.data);
+        else
+            tl_book_damaged(k.r->book, "case", tl_row_bytes(row, "case_id"));
+    }
     one->unknown = k.still;
     return tl_casebook_status(r->book, why);
 }
@@ -193,11 +169,19 @@ static enum tl_status find(struct review *r, struct tl_why *why)
 
     if (status != TL_OK || !tl_db_has(r->records->db, "unknown_tradeline"))
         return status;
-    tl_db_each(r->records->db,
-               "SELECT case_id, facts, since_day FROM unknown_tradeline WHERE since_day <= ? AND"
-               " (facts & approved) = 0 ORDER BY since_day, case_id",
-               (const struct tl_cell[]){tl_cell_int(tl_today() - WAIT_DAYS)}, 1,
-               &(struct tl_db_visitor){take_waiting, r});
+    TL_EACH_ROW (row, r->records->db,
+                 "SELECT case_id, facts, since_day FROM unknown_tradeline WHERE since_day <= ? AND"
+                 " (facts & approved) = 0 ORDER BY since_day, case_id",
+                 TL_VALUES(tl_today() - WAIT_DAYS)) {
+        struct waiting one = {.unknown = (uint32_t)tl_row_int(row, "facts"),
+                              .since_on = (int32_t)tl_row_int(row, "since_day")};
+
+        TL_ROW_COPY(one.hex, row, "case_id");
+        if (tl_unhex(one.id.b, TL_ID_BYTES, one.hex)) {
+            r->item = tl_mem_grow(r->item, &r->cap, r->count + 1u, sizeof *r->item);
+            r->item[r->count++] = one;
+        }
+    }
     status = tl_db_status(r->records->db, why);
     if (status == TL_OK && r->count > 0)
         status = tl_workspace_book(r->ws, &r->book, why);

@@ -23,28 +23,6 @@ static const char *key_of(char out[KEY_TEXT], const char *agency, int64_t period
     return out;
 }
 
-/* body, leaf, date */
-static bool take_receipt(void *host, const struct tl_db_row *row)
-{
-    const struct reading *r = host;
-    struct tl_json *body = tl_book_body(r->book, &row->cell[0], row->cell[1].number);
-    char key[KEY_TEXT];
-
-    if (body != NULL)
-        tl_json_set_int(
-            r->received,
-            key_of(key, tl_json_get_str(body, "agency"), tl_json_get_int(body, "period")),
-            tl_book_date(row->cell[2], TL_DATE_NONE));
-    tl_json_free(body);
-    return true;
-}
-
-static bool take_day(void *on, const struct tl_db_row *row)
-{
-    *(int32_t *)on = tl_book_date(row->cell[0], *(int32_t *)on);
-    return false;
-}
-
 /* A line is dated no later than the open business day, but lists go by its entry's own date. */
 static enum tl_status take_line(void *host, const struct tl_statement_line *line)
 {
@@ -54,9 +32,9 @@ static enum tl_status take_line(void *host, const struct tl_statement_line *line
 
     if (line->direct)
         return TL_OK;
-    tl_db_few(r->book->db, "SELECT date FROM leaf WHERE leaf = ?",
-              (const struct tl_cell[]){tl_cell_int((int64_t)line->leaf)}, 1,
-              &(struct tl_db_visitor){take_day, &on});
+    TL_FIRST_ROW (row, r->book->db, "SELECT date FROM leaf WHERE leaf = ?",
+                  TL_VALUES((int64_t)line->leaf))
+        on = tl_book_date(*tl_row_cell(row, "date"), on);
     month->line =
         tl_mem_grow(month->line, &month->line_cap, month->lines + 1u, sizeof *month->line);
     month->line[month->lines++] =
@@ -130,11 +108,22 @@ enum tl_status tl_incoming_read(struct tl_incoming *out, struct tl_workspace *ws
     if (!has_placed(book))
         return tl_casebook_status(book, why);
     r.received = tl_json_object();
-    tl_db_each(book->db,
-               "SELECT body, leaf, date FROM leaf WHERE case_id IS NULL AND type ="
-               " 'REMITTANCE_RECEIVED' AND void = 0 AND author = (SELECT member FROM progress)"
-               " ORDER BY leaf",
-               NULL, 0, &(struct tl_db_visitor){take_receipt, &r});
+    TL_EACH_ROW (row, book->db,
+                 "SELECT body, leaf, date FROM leaf WHERE case_id IS NULL AND type ="
+                 " 'REMITTANCE_RECEIVED' AND void = 0 AND author = (SELECT member FROM progress)"
+                 " ORDER BY leaf",
+                 NULL, 0) {
+        struct tl_json *body =
+            tl_book_body(r.book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+        char key[KEY_TEXT];
+
+        if (body != NULL)
+            tl_json_set_int(
+                r.received,
+                key_of(key, tl_json_get_str(body, "agency"), tl_json_get_int(body, "period")),
+                tl_book_date(*tl_row_cell(row, "date"), TL_DATE_NONE));
+        tl_json_free(body);
+    }
     status = tl_client_place(ws->client, &self, why);
     if (status == TL_OK)
         status = tl_balances_ask_months(&balances, ws->client, why);

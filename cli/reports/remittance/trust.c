@@ -145,9 +145,7 @@ static int64_t overpaid_by(const struct tl_trust *t, const struct tl_statement_l
     rows = tl_db_json_rows(
         t->book->db,
         "SELECT body FROM leaf WHERE case_id = ? AND type = 'REFUND_DUE' AND cause = ?",
-        (const struct tl_cell[]){tl_cell_text(TL_ID_TEXT(&line->case_id)),
-                                 tl_cell_int((int64_t)line->leaf)},
-        2);
+        TL_VALUES(TL_ID_TEXT(&line->case_id), (int64_t)line->leaf));
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         char fault[80];
         struct tl_json *body = tl_json_parse(
@@ -210,24 +208,21 @@ struct settling {
     struct tl_json *days; /* by statement_key */
 };
 
-/* date, author, body */
-static bool take_entry(void *host, const struct tl_db_row *row)
+static void take_entry(const struct settling *s, const struct tl_db_row *row)
 {
-    const struct settling *s = host;
     char author[TL_MEMBER_ID_MAX + 1];
     char key[STATEMENT_KEY];
-    struct tl_json *body = tl_json_parse(row->cell[2].bytes, NULL, 0);
+    struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), NULL, 0);
     bool own;
 
-    tl_cell_copy(author, sizeof author, &row->cell[1]);
+    TL_ROW_COPY(author, row, "author");
     own = strcmp(author, s->self) == 0;
     statement_key(key, own ? tl_json_get_str(body, "creditor") : author,
                   tl_json_get_int(body, "period"), tl_json_get_int(body, "currency"),
                   tl_json_get_str(body, "mode"));
     if ((own || tl_json_has_str(body, "agency", s->self)) && tl_json_get(s->days, key) == NULL)
-        tl_json_set(s->days, key, tl_json_text(row->cell[0].bytes));
+        tl_json_set(s->days, key, tl_json_text(tl_row_bytes(row, "date")));
     tl_json_free(body);
-    return true;
 }
 
 static void add_owed(struct sums *s, const struct tl_trust_payout *p)
@@ -331,10 +326,12 @@ static enum tl_status add_ledger(struct tl_trust *t)
     struct sums s = {.t = t};
     enum tl_status status = TL_OK;
 
-    tl_db_each(t->book->db,
-               "SELECT date, author, body FROM leaf WHERE case_id IS NULL AND void = 0 AND type IN"
-               " ('REMITTANCE', 'REMITTANCE_RECEIVED') ORDER BY leaf",
-               NULL, 0, &(struct tl_db_visitor){take_entry, &settling});
+    TL_EACH_ROW (
+        row, t->book->db,
+        "SELECT date, author, body FROM leaf WHERE case_id IS NULL AND void = 0 AND type IN"
+        " ('REMITTANCE', 'REMITTANCE_RECEIVED') ORDER BY leaf",
+        NULL, 0)
+        take_entry(&settling, row);
     for (size_t i = 0; status == TL_OK && i < t->balances.statements; i++) {
         const struct tl_month *at = &t->balances.statement[i];
 

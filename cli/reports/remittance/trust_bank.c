@@ -40,10 +40,7 @@ void tl_trust_item_add(struct tl_trust *t, const struct tl_id *id, int64_t minor
 static struct tl_json *rows_of(const struct tl_trust *t, const char *sql)
 {
     return tl_db_json_rows(t->records->db, sql,
-                           (const struct tl_cell[]){tl_cell_int(t->currency),
-                                                    tl_cell_text(t->account),
-                                                    tl_cell_text(t->account), tl_cell_int(t->last)},
-                           4);
+                           TL_VALUES(t->currency, t->account, t->account, t->last));
 }
 
 /* ---- the account ---- */

@@ -149,26 +149,6 @@ struct copying {
     int64_t accruing;
 };
 
-static bool copy_row(void *host, const struct tl_db_row *row)
-{
-    struct copying *copying = host;
-    const struct tl_cell *record = &row->cell[COLUMNS];
-    struct tl_case c = {0};
-    uint8_t stage;
-
-    if (!tl_name_find(&tl_stage_names, row->cell[3].bytes, &stage) ||
-        (record->kind != TL_CELL_NONE && tl_case_decode(&c, record->bytes) != TL_OK)) {
-        tl_book_damaged(copying->book, "case", row->cell[1].bytes);
-        return false;
-    }
-    c.stage = stage;
-    if (tl_case_ended(&c))
-        return true;
-    copying->accruing += c.segments.count != 0 || c.interest_charged_minor != 0;
-    tl_db_put(copying->to, INSERT, row->cell, COLUMNS);
-    return true;
-}
-
 enum tl_status tl_stood_copy(struct tl_casebook *stood, struct tl_casebook *book, int32_t day,
                              bool sees_all, int64_t *accruing, struct tl_why *why)
 {
@@ -179,7 +159,22 @@ enum tl_status tl_stood_copy(struct tl_casebook *stood, struct tl_casebook *book
     cells[1] = tl_cell_int(day);
     cells[2] = tl_cell_int(sees_all);
     tl_db_reset(book->db);
-    tl_db_each(book->db, last_changes, cells, 3, &(struct tl_db_visitor){copy_row, &copying});
+    TL_EACH_ROW (row, book->db, last_changes, cells, 3) {
+        const struct tl_cell *record = &row->cell[COLUMNS];
+        struct tl_case c = {0};
+        uint8_t stage;
+
+        if (!tl_name_find(&tl_stage_names, tl_row_bytes(row, "stage"), &stage) ||
+            (record->kind != TL_CELL_NONE && tl_case_decode(&c, record->bytes) != TL_OK)) {
+            tl_book_damaged(copying.book, "case", tl_row_bytes(row, "case_id"));
+            break;
+        }
+        c.stage = stage;
+        if (tl_case_ended(&c))
+            continue;
+        copying.accruing += c.segments.count != 0 || c.interest_charged_minor != 0;
+        tl_db_put(copying.to, INSERT, row->cell, COLUMNS);
+    }
     *accruing = copying.accruing;
     return tl_casebook_status(book, why);
 }

@@ -134,26 +134,11 @@ static bool begin(void *host, const struct tl_db_row *row)
 
 static void add_currency(struct tl_casebook *book, struct tl_json *row)
 {
-    const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_get(row, "case_id")));
-    int64_t currency =
-        tl_db_number(book->db, "SELECT currency FROM case_now WHERE case_id = ?", &id, 1, 0);
+    int64_t currency = tl_db_number(book->db, "SELECT currency FROM case_now WHERE case_id = ?",
+                                    TL_VALUES(tl_json_chars(tl_json_get(row, "case_id"))), 0);
 
     if (currency != 0)
         tl_json_set_int(row, "currency", currency);
-}
-
-static bool send_row(void *host, const struct tl_db_row *found)
-{
-    struct listing *l = host;
-    struct tl_json *row;
-
-    if (!l->begun && !begin(l, found))
-        return false;
-    row = tl_db_json(found);
-    if (l->lacks_currency)
-        add_currency(l->book, row);
-    l->status = tl_emit_row(l->sink, 0, row, l->why);
-    return l->status == TL_OK;
 }
 
 static enum tl_status list(struct listing *l)
@@ -162,7 +147,18 @@ static enum tl_status list(struct listing *l)
     enum tl_status status;
 
     TL_FORMAT(sql, "SELECT * FROM \"%s\"", l->view);
-    tl_db_each(l->book->db, sql, NULL, 0, &(struct tl_db_visitor){send_row, l});
+    TL_EACH_ROW (found, l->book->db, sql, NULL, 0) {
+        struct tl_json *row;
+
+        if (!l->begun && !begin(l, found))
+            break;
+        row = tl_db_json(found);
+        if (l->lacks_currency)
+            add_currency(l->book, row);
+        l->status = tl_emit_row(l->sink, 0, row, l->why);
+        if (l->status != TL_OK)
+            break;
+    }
     if (!l->begun) { /* one row of nulls gives the names of the columns */
         TL_FORMAT(
             sql, "SELECT v.* FROM (SELECT 1) o LEFT JOIN (SELECT * FROM \"%s\" LIMIT 0) v ON 1 = 1",

@@ -128,12 +128,10 @@ static bool is_money(const struct collecting *c, const struct tl_daybook_line *l
 /* The view counts what came back on the day of its payment. */
 static int32_t day_in_view(const struct collecting *c, const struct tl_daybook_line *line)
 {
-    const struct tl_cell leaf = tl_cell_int(line->leaf);
-
     if (line->kind == TL_DAYBOOK_PAYMENT || strcmp(line->posting, "refund") == 0)
         return line->dated;
     return (int32_t)tl_db_number(c->daybook.book->db, "SELECT paid_day FROM payment WHERE leaf = ?",
-                                 &leaf, 1, line->dated);
+                                 TL_VALUES(line->leaf), line->dated);
 }
 
 static void take_out(void *host, const struct tl_daybook_line *line, int32_t seen_on)

@@ -53,25 +53,6 @@ static const struct tl_figure_facts *facts_with(const struct tl_figure *figure, 
     return NULL;
 }
 
-static bool see_case(void *host, const struct tl_db_row *found)
-{
-    struct listing *l = host;
-    const bool listed = l->request->limit == 0 || l->cases[0] < l->request->limit;
-    struct tl_json *row;
-
-    for (size_t i = 0; i < (listed ? 1u : 2u); i++) {
-        l->cases[i]++;
-        tl_figure_add(&l->run, &l->sum[i], found->cell[1].number);
-    }
-    if (!listed)
-        return true;
-    row = tl_db_json(found);
-    tl_report_set_currency(row, l->request->currency);
-    tl_casebook_own(l->run.book, row, false);
-    l->status = tl_emit_row(l->job->sink, 0, row, l->job->why);
-    return l->status == TL_OK;
-}
-
 /* The column's name is the figure's own by now, so it is safe in SQL. */
 static void walk(struct listing *l, const struct tl_figure_facts *facts)
 {
@@ -88,8 +69,24 @@ static void walk(struct listing *l, const struct tl_figure_facts *facts)
                   " ORDER BY s.part DESC, coalesce(c.owed_minor, 0) DESC, s.case_id",
                   l->money ? "amount_minor" : "count", column, facts->sql,
                   one_row ? " AND grp = ?" : "");
-    tl_db_each(l->run.book->db, tl_figure_text(&l->run), l->run.cell,
-               TL_FIGURE_CELLS + (one_row ? 2u : 1u), &(struct tl_db_visitor){see_case, l});
+    TL_EACH_ROW (found, l->run.book->db, tl_figure_text(&l->run), l->run.cell,
+                 TL_FIGURE_CELLS + (one_row ? 2u : 1u)) {
+        const bool listed = l->request->limit == 0 || l->cases[0] < l->request->limit;
+        struct tl_json *row;
+
+        for (size_t i = 0; i < (listed ? 1u : 2u); i++) {
+            l->cases[i]++;
+            tl_figure_add(&l->run, &l->sum[i], found->cell[1].number);
+        }
+        if (!listed)
+            continue;
+        row = tl_db_json(found);
+        tl_report_set_currency(row, l->request->currency);
+        tl_casebook_own(l->run.book, row, false);
+        l->status = tl_emit_row(l->job->sink, 0, row, l->job->why);
+        if (l->status != TL_OK)
+            break;
+    }
 }
 
 static struct tl_json *sums_of(const struct listing *l)

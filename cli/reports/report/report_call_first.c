@@ -147,7 +147,6 @@ static bool see(void *host, const struct tl_receivable *item)
 /* A promise or plan over several invoices is recorded on each, on one day, and counts once. */
 static void weigh(struct tl_casebook *book, struct call *call)
 {
-    const struct tl_cell customer = tl_cell_text(call->customer);
     int64_t broken = 0;
 
     if (call->conduct.broken > 0 && !call->alone)
@@ -155,7 +154,7 @@ static void weigh(struct tl_casebook *book, struct call *call)
                               "SELECT count(*) FROM (SELECT DISTINCT p.kind, p.made_on FROM name n"
                               " JOIN promise p ON p.case_id = n.case_id WHERE n.customer = ? AND"
                               " p.outcome = 'broken') t",
-                              &customer, 1, 0);
+                              TL_VALUES(call->customer), 0);
     if (broken > call->conduct.broken)
         call->conduct.broken = broken;
     call->score = score_of(call, book->closed_on);

@@ -68,15 +68,13 @@ static enum tl_status aging_by_replay(const struct tl_report_job *job, struct tl
 /* This report is as the ledger knew the day. */
 static void warn_of_backdated(const struct tl_report_job *job, struct tl_casebook *book)
 {
-    const struct tl_cell day[] = {tl_cell_int(job->request->until),
-                                  tl_cell_int(job->request->until)};
     int64_t cases = tl_db_number(
         book->db,
         "SELECT count(DISTINCT p.case_id) FROM posting p WHERE p.day <= ? AND p.kind <> 'accrual'"
         " AND p.leaf > (SELECT coalesce(max(d.leaf), -1) FROM day d WHERE d.case_id = p.case_id AND"
         " d.day <= ?) AND EXISTS (SELECT 1 FROM day e WHERE e.case_id = p.case_id AND e.leaf >="
         " p.leaf)",
-        day, 2, 0);
+        TL_VALUES(job->request->until, job->request->until), 0);
 
     if (cases > 0)
         tl_warn(tl_workspace_listener(job->ws), NULL,

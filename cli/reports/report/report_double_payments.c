@@ -96,10 +96,10 @@ static void see(void *host, const struct tl_sighting *sighting)
 /* The routes that have seen it, as bits. */
 static unsigned seen_by(const struct payer *p, const struct share *share)
 {
-    const struct tl_cell cells[] = {tl_cell_text(share->case_id), tl_cell_text(share->name)};
     unsigned routes = 0;
 
-    tl_sightings_where(p->records, "case_id = ? AND payment = ? AND kind = 'payment'", cells, 2,
+    tl_sightings_where(p->records, "case_id = ? AND payment = ? AND kind = 'payment'",
+                       TL_VALUES(share->case_id, share->name),
                        &(struct tl_sighting_visitor){see, &routes});
     return routes;
 }
@@ -276,10 +276,9 @@ static bool is_payers(const struct payer *p, const struct tl_cell *cell)
            tl_bytes_eq(cell[8].bytes, tl_bytes_str(p->owner));
 }
 
-static bool take_share(void *host, const struct tl_db_row *row)
+static void take_share(struct payer *p, const struct tl_db_row *row)
 {
     const struct tl_cell *cell = row->cell;
-    struct payer *p = host;
     struct share share = {.on = (int32_t)cell[3].number, .minor = cell[5].number};
     uint8_t method;
 
@@ -303,7 +302,6 @@ static bool take_share(void *host, const struct tl_db_row *row)
     p->share[p->count++] = share;
     p->share[p->head].whole_minor += share.minor;
     p->share[p->head].shares++;
-    return true;
 }
 
 static enum tl_status run(const struct tl_report_job *job)
@@ -321,8 +319,8 @@ static enum tl_status run(const struct tl_report_job *job)
         return status;
     p.records = records->db;
     p.rows = tl_json_array();
-    tl_db_each(book->db, question.sql, (const struct tl_cell[]){tl_cell_text(job->ws->key.member)},
-               1, &(struct tl_db_visitor){take_share, &p});
+    TL_EACH_ROW (row, book->db, question.sql, TL_VALUES(job->ws->key.member))
+        take_share(&p, row);
     end_payer(&p);
     tl_mem_free(p.share);
     status = tl_casebook_status(book, job->why);

@@ -268,15 +268,14 @@ struct voids {
 
 /* Fees, interest and costs were never sales, so what a void took of them is added back.  The void
  * of a partly paid invoice is a credit note that includes them, and shows as sales below zero. */
-static bool add_voided(void *host, const struct tl_db_row *row)
+static bool add_voided(const struct voids *voids, const struct tl_db_row *row)
 {
-    const struct voids *voids = host;
     const int64_t excess = -row->cell[2].number;
     struct tl_case c;
     int64_t charges;
 
-    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
-        tl_book_damaged(voids->book, "case", row->cell[0].bytes);
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+        tl_book_damaged(voids->book, "case", tl_row_bytes(row, "case_id"));
         return false;
     }
     charges = voided_charges(&c);
@@ -289,14 +288,14 @@ static void read_sales(struct tl_casebook *book, int32_t since, int32_t until,
                        struct outstanding *of)
 {
     char text[2][11];
-    const struct tl_cell days[] = {tl_cell_int(since), tl_cell_int(until)};
     const struct tl_cell dates[] = {tl_book_date_cell(text[0], since),
                                     tl_book_date_cell(text[1], until)};
 
-    tl_db_each(book->db, dso.sql, days, 2, &(struct tl_db_visitor){add_sales, of});
+    tl_db_each(book->db, dso.sql, TL_VALUES(since, until), &(struct tl_db_visitor){add_sales, of});
     tl_db_each(book->db, listed_memos, dates, 2, &(struct tl_db_visitor){add_sales, of});
-    tl_db_each(book->db, voided_invoices, days, 2,
-               &(struct tl_db_visitor){add_voided, &(struct voids){book, of}});
+    TL_EACH_ROW (row, book->db, voided_invoices, TL_VALUES(since, until))
+        if (!add_voided(&(struct voids){book, of}, row))
+            break;
 }
 
 static bool add_receivable(void *host, const struct tl_receivable *item)

@@ -180,33 +180,23 @@ static void join_rest(struct period *p, size_t at)
 
 /* ---- rows ---- */
 
-struct naming {
-    struct tl_json *row;
-    const struct tl_json *closed; /* the debt's terms on a closed day; or NULL */
-};
-
-static bool take_names(void *host, const struct tl_db_row *found)
-{
-    const struct naming *n = host;
-
-    tl_json_set(n->row, "invoice", tl_json_text(found->cell[0].bytes));
-    if (tl_json_get(n->closed, "alone") != NULL)
-        tl_json_set_filled(n->row, "customer", tl_json_get_chars(n->closed, "customer"));
-    else if (found->cell[1].kind == TL_CELL_TEXT)
-        tl_json_set(n->row, "customer", tl_json_text(found->cell[1].bytes));
-    return false;
-}
-
 static void set_names(struct tl_json *row, const struct tl_daybook *daybook,
                       const struct tl_daybook_line *line)
 {
     const struct tl_cell id = tl_cell_text(line->case_id);
     struct tl_json *terms = tl_closed_terms_on(daybook, line->day, line->case_id);
-    struct naming naming = {row, tl_json_get(terms, line->case_id)};
+    const struct tl_json *closed =
+        tl_json_get(terms, line->case_id); /* the debt's terms on a closed day; or NULL */
 
     tl_json_set_str(row, "invoice", line->case_id);
-    tl_db_few(daybook->book->db, "SELECT number, customer FROM name WHERE case_id = ?", &id, 1,
-              &(struct tl_db_visitor){take_names, &naming});
+    TL_FIRST_ROW (found, daybook->book->db, "SELECT number, customer FROM name WHERE case_id = ?",
+                  &id, 1) {
+        tl_json_set(row, "invoice", tl_json_text(tl_row_bytes(found, "number")));
+        if (tl_json_get(closed, "alone") != NULL)
+            tl_json_set_filled(row, "customer", tl_json_get_chars(closed, "customer"));
+        else if (tl_row_cell(found, "customer")->kind == TL_CELL_TEXT)
+            tl_json_set(row, "customer", tl_json_text(tl_row_bytes(found, "customer")));
+    }
     tl_json_free(terms);
 }
 

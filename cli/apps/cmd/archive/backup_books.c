@@ -57,12 +57,11 @@ static enum tl_status drop_names(const char *path, struct tl_why *why)
 /* `to` is an empty file. */
 static enum tl_status copy_book(const char *from, const char *to, struct tl_why *why)
 {
-    const struct tl_cell target = tl_cell_text(to);
     struct tl_db *db;
     enum tl_status status = tl_db_open(&db, from, why);
 
     if (status == TL_OK) {
-        tl_db_put(db, "VACUUM INTO ?", &target, 1);
+        tl_db_put(db, "VACUUM INTO ?", TL_VALUES(to));
         status = tl_db_status(db, why);
     }
     tl_db_close(db);

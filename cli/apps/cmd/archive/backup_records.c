@@ -9,27 +9,19 @@
 
 #define MARK_PATH (TL_PATH_MAX + 32u)
 
-static bool take_line(void *host, const struct tl_db_row *row)
-{
-    struct tl_whole_records *out = host;
-
-    TL_FORMAT(out->line, "%.*s\n", (int)row->cell[0].bytes.len,
-              (const char *)row->cell[0].bytes.ptr);
-    return false;
-}
-
 enum tl_status tl_whole_records_name(struct tl_whole_records *out, const char *copy, bool of_server,
                                      struct tl_why *why)
 {
-    const struct tl_cell kind = tl_cell_text(of_server ? "server " : "file ");
     struct tl_db *db;
     enum tl_status status = tl_db_open(&db, copy, why);
 
     if (status != TL_OK)
         return status;
     if (tl_db_has(db, "about"))
-        tl_db_few(db, "SELECT ? || id FROM about", &kind, 1,
-                  &(struct tl_db_visitor){take_line, out});
+        TL_FIRST_ROW (row, db, "SELECT ? || id FROM about",
+                      TL_VALUES(of_server ? "server " : "file "))
+            TL_FORMAT(out->line, "%.*s\n", (int)row->cell[0].bytes.len,
+                      (const char *)row->cell[0].bytes.ptr);
     if (out->known.id[0] != '\0' && tl_lineage_exists(db)) {
         const struct tl_lineage found = tl_lineage_read(db, out->known.id);
 

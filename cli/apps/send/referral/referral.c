@@ -163,25 +163,25 @@ static enum tl_status attorneys_find(struct tl_workspace *ws, const struct tl_ca
 
 /* A hold or an agreement after the notice is a person's to judge, and so is an attorney's refusal.
  * Cells: case_id, number, record, due_on. */
-static bool take_due(void *rows, const struct tl_db_row *row)
+static void take_due(struct tl_json *rows, const struct tl_db_row *row)
 {
     struct tl_json *due;
     struct tl_case c;
     int32_t notice_until_on;
 
-    if (tl_case_decode(&c, row->cell[2].bytes) != TL_OK ||
-        !tl_date_parse(row->cell[3].bytes, &notice_until_on) || c.holds != 0 || c.unconfirmed ||
-        c.disputes.count != 0 || c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT ||
-        c.promise_on != TL_DATE_NONE || c.started.count != 0 || c.offered_on > notice_until_on ||
-        c.placement != TL_PLACEMENT_NONE)
-        return true;
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK ||
+        !tl_date_parse(tl_row_bytes(row, "due_on"), &notice_until_on) || c.holds != 0 ||
+        c.unconfirmed || c.disputes.count != 0 || c.deal == TL_DEAL_PLAN ||
+        c.deal == TL_DEAL_SETTLEMENT || c.promise_on != TL_DATE_NONE || c.started.count != 0 ||
+        c.offered_on > notice_until_on || c.placement != TL_PLACEMENT_NONE)
+        return;
     due = tl_json_object();
-    tl_json_set(due, "case", tl_json_text(row->cell[0].bytes));
-    tl_json_set(due, "number",
-                tl_json_text(row->cell[row->cell[1].kind == TL_CELL_TEXT ? 1 : 0].bytes));
-    tl_json_set(due, "notice_until_on", tl_json_text(row->cell[3].bytes));
+    tl_json_set(due, "case", tl_json_text(tl_row_bytes(row, "case_id")));
+    tl_json_set(
+        due, "number",
+        tl_json_text(row->cell[tl_row_cell(row, "number")->kind == TL_CELL_TEXT ? 1 : 0].bytes));
+    tl_json_set(due, "notice_until_on", tl_json_text(tl_row_bytes(row, "due_on")));
     tl_json_add(rows, due);
-    return true;
 }
 
 static enum tl_status offer(struct tl_workspace *ws, const struct tl_clearance *clearance,
@@ -280,8 +280,9 @@ enum tl_status tl_suit_refer_act(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = attorneys_find(call->ws, book, &attorneys, why);
     if (status == TL_OK) {
-        tl_db_each(book->db, "SELECT d.case_id, n.number, c.record, d.due_on" DUE " ORDER BY 4, 1",
-                   NULL, 0, &(struct tl_db_visitor){take_due, due});
+        TL_EACH_ROW (row, book->db,
+                     "SELECT d.case_id, n.number, c.record, d.due_on" DUE " ORDER BY 4, 1", NULL, 0)
+            take_due(due, row);
         status = tl_casebook_status(book, why);
     }
     for (size_t i = 0; status == TL_OK && i < tl_json_count(due); i++) {

@@ -13,13 +13,12 @@
 /* Those whose deadline is from `first` to `last`. */
 static int64_t count_due(struct tl_casebook *book, int32_t first, int32_t last)
 {
-    return tl_db_number(
-        book->db,
-        "SELECT count(*) FROM deadline d JOIN case_now c ON c.case_id = d.case_id"
-        " CROSS JOIN progress p WHERE c.party <> 0 AND d.member = p.member AND"
-        " d.kind IN ('bureau_dispute', 'dispute_answer') AND d.deadline_on >= ?"
-        " AND d.deadline_on <= ?",
-        (const struct tl_cell[]){tl_cell_text(TL_DATE(first)), tl_cell_text(TL_DATE(last))}, 2, 0);
+    return tl_db_number(book->db,
+                        "SELECT count(*) FROM deadline d JOIN case_now c ON c.case_id = d.case_id"
+                        " CROSS JOIN progress p WHERE c.party <> 0 AND d.member = p.member AND"
+                        " d.kind IN ('bureau_dispute', 'dispute_answer') AND d.deadline_on >= ?"
+                        " AND d.deadline_on <= ?",
+                        TL_VALUES(TL_DATE(first), TL_DATE(last)), 0);
 }
 
 /* Once a day, for as long as one is near. */

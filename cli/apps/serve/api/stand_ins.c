@@ -43,9 +43,7 @@ static bool is_name(const struct tl_stand_ins *all, const char *key, const char 
 
 static bool has(const struct tl_stand_ins *all, const char *sql, const char *text)
 {
-    const struct tl_cell cell = tl_cell_text(text);
-
-    return tl_db_number(all->book->db, sql, &cell, 1, 0) == 1;
+    return tl_db_number(all->book->db, sql, TL_VALUES(text), 0) == 1;
 }
 
 static bool is_customer(const struct tl_stand_ins *all, const char *text)
@@ -82,10 +80,9 @@ struct search {
     size_t matches;
 };
 
-static bool match(void *host, const struct tl_db_row *row)
+static void match(struct search *s, const struct tl_db_row *row)
 {
-    struct search *s = host;
-    const char *key = (const char *)row->cell[0].bytes.ptr;
+    const char *key = (const char *)tl_row_bytes(row, "customer").ptr;
     char text[TEXT_BYTES];
     const bool same = strncmp(s->text, PREFIX, strlen(PREFIX)) == 0
                           ? strcmp(stand_in(text, s->all, key), s->text) == 0
@@ -93,7 +90,6 @@ static bool match(void *host, const struct tl_db_row *row)
 
     if (same && s->matches++ == 0)
         s->found = tl_mem_copy(key, strlen(key));
-    return true;
 }
 
 static bool is_linked(const struct tl_stand_ins *all, const char *text)
@@ -114,8 +110,9 @@ static char *customer_of(const struct tl_stand_ins *all, const char *text)
     if (((is_customer(all, text) || is_linked(all, text)) && !is_name(all, text, NULL)) ||
         is_case(all, text))
         return tl_mem_copy(text, strlen(text));
-    tl_db_each(all->book->db, "SELECT DISTINCT customer FROM name WHERE customer IS NOT NULL", NULL,
-               0, &(struct tl_db_visitor){match, &s});
+    TL_EACH_ROW (row, all->book->db,
+                 "SELECT DISTINCT customer FROM name WHERE customer IS NOT NULL", NULL, 0)
+        match(&s, row);
     if (s.matches == 1)
         return s.found;
     tl_mem_free(s.found);

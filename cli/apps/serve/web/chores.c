@@ -33,12 +33,11 @@ struct tl_chores {
 /* After a large import, no page should have to catch up.  A page reports a failure. */
 static void follow_ledger(struct tl_chores *chores)
 {
-    const struct tl_cell before = tl_cell_int((int64_t)chores->large_from - 1);
     struct tl_casebook *book;
-    const bool large =
-        tl_workspace_book(chores->ws, &book, &(struct tl_why){0}) == TL_OK &&
-        !tl_chores_find_large(chores) &&
-        tl_db_number(book->db, "SELECT 1 FROM case_now LIMIT 1 OFFSET ?", &before, 1, 0) != 0;
+    const bool large = tl_workspace_book(chores->ws, &book, &(struct tl_why){0}) == TL_OK &&
+                       !tl_chores_find_large(chores) &&
+                       tl_db_number(book->db, "SELECT 1 FROM case_now LIMIT 1 OFFSET ?",
+                                    TL_VALUES((int64_t)chores->large_from - 1), 0) != 0;
 
     tl_monitor_enter(&chores->monitor);
     chores->large = chores->large || large;

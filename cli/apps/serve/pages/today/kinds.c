@@ -74,13 +74,12 @@ static void set_deadline(struct tl_json *to, const struct tl_json *row)
 /* The dispute of a bureau outside the ledger is answered on its case's page. */
 static bool is_from_member(struct tl_page *page, const struct tl_json *row)
 {
-    const struct tl_cell cell = tl_cell_text(tl_json_get_str(row, "case"));
     struct tl_casebook *book;
 
     return tl_workspace_book(page->ws, &book, &(struct tl_why){0}) == TL_OK &&
            tl_db_number(book->db,
                         "SELECT 1 FROM dispute WHERE case_id = ? AND bureau <> 0 AND open <> 0",
-                        &cell, 1, 0) != 0;
+                        TL_VALUES(tl_json_get_str(row, "case")), 0) != 0;
 }
 
 void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
