@@ -104,9 +104,8 @@ static struct tl_consent_query query_of(const struct debtor *d, const char *addr
 
 static struct tl_json *words_of(const char *address, const char *source)
 {
-    struct tl_json *words = tl_json_object();
+    struct tl_json *words = TL_OBJECT(TL_STR("address", address));
 
-    tl_json_set_str(words, "address", address);
     if (source != NULL)
         tl_json_set_str(words, "source", source);
     return words;
@@ -121,9 +120,8 @@ static bool is_among(const struct debtor *d, const struct tl_json *all, const ch
 {
     const struct tl_alias alias = tl_address_alias(d->a->records, address);
 
-    for (size_t i = 0; i < tl_json_count(all); i++)
-        if (strcmp(tl_address_alias(d->a->records, tl_json_get_str(tl_json_at(all, i), "address"))
-                       .text,
+    TL_EACH_ITEM (item, all)
+        if (strcmp(tl_address_alias(d->a->records, tl_json_get_str(item, "address")).text,
                    alias.text) == 0)
             return true;
     return false;
@@ -237,12 +235,10 @@ static void complete_row(struct tl_json *row, const struct debtor *d,
         status = TL_STATUS_BOUNCED;
     if (status == TL_STATUS_GOOD && q.main && !email && facts->d.wrong_number)
         status = TL_STATUS_WRONG_PERSON;
-    tl_json_set_int(row, "debtor", d->number);
-    tl_json_set_bool(row, "main", q.main);
-    tl_json_set_str(row, "status", tl_name_of(&tl_address_status_names, status));
-    tl_json_set_bool(row, "opted_out",
-                     stop == TL_STOP_OPTED_OUT ||
-                         (q.main && (facts->d.closed >> channel & 1u) != 0));
+    TL_SET(row, TL_INT("debtor", d->number), TL_BOOL("main", q.main),
+           TL_STR("status", tl_name_of(&tl_address_status_names, status)),
+           TL_BOOL("opted_out", stop == TL_STOP_OPTED_OUT ||
+                                    (q.main && (facts->d.closed >> channel & 1u) != 0)));
     add_consents(row, d, facts, &q);
 }
 
@@ -258,8 +254,8 @@ static void add_rows(struct tl_json *rows, const struct debtor *d,
 {
     struct tl_json *all = addresses_of(d);
 
-    for (size_t i = 0; i < tl_json_count(all); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(all, i));
+    TL_EACH_ITEM (item, all) {
+        struct tl_json *row = tl_json_keep(item);
 
         if (tl_is_device(tl_json_get_str(row, "address")))
             complete_device(row, d);
@@ -268,9 +264,9 @@ static void add_rows(struct tl_json *rows, const struct debtor *d,
         tl_json_free(row);
     }
     for (int main = 1; main >= 0; main--)
-        for (size_t i = 0; i < tl_json_count(all); i++)
-            if (tl_json_get_bool(tl_json_at(all, i), "main") == main)
-                tl_json_add(rows, tl_json_keep(tl_json_at(all, i)));
+        TL_EACH_ITEM (each, all)
+            if (tl_json_get_bool(each, "main") == main)
+                tl_json_add(rows, tl_json_keep(each));
     tl_json_free(all);
 }
 
@@ -623,8 +619,7 @@ static void store_consent(struct changing *c, const struct tl_act_step *step,
         end_consent(&q, request->use);
         return;
     }
-    words = tl_json_object();
-    tl_json_set_str(words, "how", request->how);
+    words = TL_OBJECT(TL_STR("how", request->how));
     if (request->by != NULL)
         tl_json_set_str(words, "by", request->by);
     (void)memcpy(pin.entry, step->ref, sizeof pin.entry);

@@ -15,8 +15,8 @@ static void load_others(struct tl_action_session *a, const struct tl_json *payer
 {
     struct tl_json *others = tl_payer_others(payers, customer);
 
-    for (size_t i = 0; i < tl_json_count(others); i++)
-        tl_act_load(a, "n.customer = ?", tl_json_chars(tl_json_at(others, i)));
+    TL_EACH_ITEM (item, others)
+        tl_act_load(a, "n.customer = ?", tl_json_chars(item));
     tl_json_free(others);
     if (a->status == TL_OK)
         a->status = tl_db_status(a->ws->records.db, a->why);

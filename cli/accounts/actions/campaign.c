@@ -177,9 +177,7 @@ static void count(struct tl_json *rows, const char *outcome, const struct tl_cas
             tl_json_get_int(tl_json_at(rows, i), "currency") == c->currency)
             row = tl_json_keep(tl_json_at(rows, i));
     if (row == NULL) {
-        row = tl_json_object();
-        tl_json_set_str(row, "outcome", outcome);
-        tl_json_set_int(row, "currency", c->currency);
+        row = TL_OBJECT(TL_STR("outcome", outcome), TL_INT("currency", c->currency));
         tl_json_add(rows, tl_json_keep(row));
     }
     tl_json_set_int(row, "debts", tl_json_get_int(row, "debts") + 1);
@@ -274,9 +272,7 @@ enum tl_status tl_campaign_stop(struct tl_workspace *ws, const char *name, struc
     tl_act_send(&a);
     if (a.status != TL_OK)
         return tl_act_free(&a);
-    row = tl_json_object();
-    tl_json_set_str(row, "campaign", name);
-    tl_json_set_int(row, "debts", (int64_t)a.debts);
+    row = TL_OBJECT(TL_STR("campaign", name), TL_INT("debts", (int64_t)a.debts));
     a.status = tl_emit(sink, &tl_campaign_stop_shape, &row, why);
     return tl_act_free(&a);
 }

@@ -154,15 +154,14 @@ static enum tl_status report(const struct complaining *c, struct tl_sink *sink)
     struct tl_json *rows = tl_json_array();
 
     for (size_t i = 0; i < all.count; i++) {
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row =
+            TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(c->one.case_id.b, TL_ID_BYTES))));
 
-        tl_json_set(row, "case", tl_json_hex(tl_bytes(c->one.case_id.b, TL_ID_BYTES)));
         tl_workspace_add_numbers(c->ws, &c->one.case_id, row);
-        tl_json_set_str(row, "ref", all.item[i].ref);
-        tl_json_set_str(row, "from", all.item[i].source);
-        tl_json_set_day(row, "received_on", all.item[i].received_on);
-        tl_json_set_day(row, "deadline_on", all.item[i].deadline_on);
-        tl_json_set_day(row, "answered_on", all.item[i].answered_on);
+        TL_SET(row, TL_STR("ref", all.item[i].ref), TL_STR("from", all.item[i].source),
+               TL_DAY("received_on", all.item[i].received_on),
+               TL_DAY("deadline_on", all.item[i].deadline_on),
+               TL_DAY("answered_on", all.item[i].answered_on));
         tl_json_add(rows, row);
     }
     tl_mem_free(all.item);

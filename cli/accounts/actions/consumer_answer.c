@@ -34,11 +34,10 @@ static void add_row(void *rows, const struct tl_waiting_report *one)
     for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (one->cell[i].kind == TL_CELL_TEXT)
             tl_json_set(row, keys[i], tl_json_text(one->cell[i].bytes));
-    tl_json_set_int(row, "debtor", one->debtor);
-    tl_json_set_int(row, "report", one->report->number);
-    tl_json_set_str(row, "fact", tl_waiting_fact(one->report));
-    tl_json_set_str(row, "says", tl_waiting_text(text, one->report));
-    tl_json_set_str(row, "since", TL_DATE(one->report->since_on));
+    TL_SET(row, TL_INT("debtor", one->debtor), TL_INT("report", one->report->number),
+           TL_STR("fact", tl_waiting_fact(one->report)),
+           TL_STR("says", tl_waiting_text(text, one->report)),
+           TL_STR("since", TL_DATE(one->report->since_on)));
     tl_json_add(rows, row);
 }
 

@@ -130,11 +130,9 @@ static void report(struct matching *m, struct tl_sink *sink)
     if (!m->shared)
         tl_inform(tl_workspace_listener(m->a.ws), "key_file",
                   "without the consortium's key, only your member's debts were matched");
-    row = tl_json_object();
-    tl_json_set_int(row, "debts", (int64_t)m->a.debts);
-    tl_json_set_int(row, "tied", m->tied + (int64_t)m->a.steps - denied);
-    tl_json_set_int(row, "unidentified", m->unidentified);
-    tl_json_set_int(row, "denied", denied);
+    row = TL_OBJECT(TL_INT("debts", (int64_t)m->a.debts),
+                    TL_INT("tied", m->tied + (int64_t)m->a.steps - denied),
+                    TL_INT("unidentified", m->unidentified), TL_INT("denied", denied));
     m->a.status = tl_emit(sink, &tl_consumer_match_shape, &row, m->a.why);
     if (m->a.status == TL_OK && denied > 0)
         m->a.status = TL_ERR_PARTIAL;

@@ -188,10 +188,8 @@ static struct tl_json *row_of(struct tl_action_session *a, const struct tl_quest
     char text[TEXT_MAX];
 
     add_side(row, a, q->who, (const char *const[]){"case", "number", "record"}, purpose);
-    tl_json_set_int(row, "debtor", q->who.number);
-    tl_json_set_str(row, "question", kind_words[q->kind]);
-    tl_json_set_str(row, "asks", asks[q->kind]);
-    tl_json_set_str(row, "facts", facts_text(text, q->facts));
+    TL_SET(row, TL_INT("debtor", q->who.number), TL_STR("question", kind_words[q->kind]),
+           TL_STR("asks", asks[q->kind]), TL_STR("facts", facts_text(text, q->facts)));
     if (memcmp(q->who.debt.b, q->other.debt.b, TL_ID_BYTES) != 0) {
         add_side(row, a, q->other,
                  (const char *const[]){"other_case", "other_number", "other_record"}, purpose);

@@ -74,19 +74,15 @@ static void judge(struct tl_action_session *a, const struct tl_itemization_reque
 
 static struct tl_json *row_of(const struct tl_case *c, const struct tl_itemization *found)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES)));
-    tl_json_set_str(row, "type", tl_name_of(&tl_itemised_names, found->by));
-    tl_json_set_str(row, "itemized_on", TL_DATE(found->on));
-    tl_json_set_int(row, "currency", c->currency);
-    tl_json_set_int(row, "itemized_minor", found->sums.itemised_minor);
-    tl_json_set_int(row, "interest_minor", found->sums.interest_minor);
-    tl_json_set_int(row, "fees_minor", found->sums.fees_minor);
-    tl_json_set_int(row, "paid_minor", found->sums.paid_minor);
-    tl_json_set_int(row, "credits_minor", found->sums.credits_minor);
-    tl_json_set_int(row, "owed_minor", found->sums.owed_minor);
-    return row;
+    return TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES))),
+                     TL_STR("type", tl_name_of(&tl_itemised_names, found->by)),
+                     TL_STR("itemized_on", TL_DATE(found->on)), TL_INT("currency", c->currency),
+                     TL_INT("itemized_minor", found->sums.itemised_minor),
+                     TL_INT("interest_minor", found->sums.interest_minor),
+                     TL_INT("fees_minor", found->sums.fees_minor),
+                     TL_INT("paid_minor", found->sums.paid_minor),
+                     TL_INT("credits_minor", found->sums.credits_minor),
+                     TL_INT("owed_minor", found->sums.owed_minor));
 }
 
 enum tl_status tl_itemization_enter(struct tl_workspace *ws,

@@ -30,9 +30,9 @@ void tl_device_describe(struct tl_json *row, struct tl_records *records,
     tl_device_find(records, key, used, sizeof used);
     tl_json_set_int(row, "debtor", key->debtor);
     tl_json_set_bool(row, "main", tl_json_has_str(row, "address", used));
-    tl_json_set_str(row, "status", stop == TL_STOP_DEAD ? "bounced" : "good");
-    tl_json_set_bool(row, "opted_out", stop == TL_STOP_OPTED_OUT);
-    tl_json_set_str(row, "consent", tl_json_get_str(words, "use"));
+    TL_SET(row, TL_STR("status", stop == TL_STOP_DEAD ? "bounced" : "good"),
+           TL_BOOL("opted_out", stop == TL_STOP_OPTED_OUT),
+           TL_STR("consent", tl_json_get_str(words, "use")));
     if (words != NULL)
         tl_json_add(consents, words);
     tl_json_set(row, "consents", consents);
@@ -127,18 +127,15 @@ static void store(struct tl_action_session *a, const struct tl_act_step *step,
     /* A late repeat must not undo a withdrawal. */
     if (step->outcome == TL_STEP_REPEAT && pin.ended_leaf != 0)
         return;
-    words = tl_json_object();
-    tl_json_set_str(words, "address", request->address);
+    words = TL_OBJECT(TL_STR("address", request->address));
     tl_address_keep(a->records, &key, words, false);
     tl_json_free(words);
     tl_device_claim(a->records, &key);
     if (pin.entry[0] != '\0')
         return;
     pin.ended_leaf = 0;
-    words = tl_json_object();
-    tl_json_set_str(words, "use", "push");
-    tl_json_set_str(words, "how", request->how);
-    tl_json_set_str(words, "date", TL_DATE(a->on));
+    words = TL_OBJECT(TL_STR("use", "push"), TL_STR("how", request->how),
+                      TL_STR("date", TL_DATE(a->on)));
     if (request->by != NULL)
         tl_json_set_str(words, "by", request->by);
     (void)memcpy(pin.entry, step->ref, sizeof pin.entry);

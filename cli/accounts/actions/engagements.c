@@ -118,11 +118,8 @@ static struct tl_json *row_of(const struct listing *l, uint32_t client, uint32_t
         !tl_genesis_member(l->names, service, &taker) ||
         (since[0] == '\0' && (client != l->self || (taker.roles & TL_ROLES_ENGAGED) == 0)))
         return NULL;
-    row = tl_json_object();
-    tl_json_set(row, "client", tl_json_text(giver.id));
-    tl_json_set(row, "service", tl_json_text(taker.id));
-    tl_json_set_bool(row, "engaged", since[0] != '\0');
-    tl_json_set_filled(row, "since_on", since);
+    row = TL_OBJECT(TL_BYTES("client", giver.id), TL_BYTES("service", taker.id),
+                    TL_BOOL("engaged", since[0] != '\0'), TL_FILLED("since_on", since));
     if (client == l->self) {
         const int64_t entries = entries_of(l, giver.id, taker.id);
 

@@ -64,15 +64,14 @@ static struct tl_json *members_json(const struct tl_genesis *genesis, uint32_t b
 
 static struct tl_json *vault_json(const struct tl_genesis *genesis, const struct tl_vault *vault)
 {
-    struct tl_json *row = tl_json_object();
     char words[1200];
+    struct tl_json *row = TL_OBJECT(
+        TL_TREE("case", tl_json_hex(tl_bytes(vault->case_id.b, TL_ID_BYTES))),
+        TL_STR("stage", tl_name_of(&tl_vault_stage_names, vault->stage)),
+        TL_INT("version", vault->version),
+        TL_STR("ordered_on", vault->stage == TL_VAULT_OPEN ? "" : TL_DATE(vault->ordered_on)),
+        TL_TREE("holders", members_json(genesis, vault->reached, words, sizeof words)));
 
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(vault->case_id.b, TL_ID_BYTES)));
-    tl_json_set_str(row, "stage", tl_name_of(&tl_vault_stage_names, vault->stage));
-    tl_json_set_int(row, "version", vault->version);
-    tl_json_set_str(row, "ordered_on",
-                    vault->stage == TL_VAULT_OPEN ? "" : TL_DATE(vault->ordered_on));
-    tl_json_set(row, "holders", members_json(genesis, vault->reached, words, sizeof words));
     tl_json_set(row, "missing",
                 members_json(genesis, tl_vault_missing(vault), words, sizeof words));
     tl_json_set_str(row, "missing_words", words);
@@ -233,17 +232,14 @@ static enum tl_status attest_one(struct tl_client *client, const struct tl_id *i
                                  struct tl_json *rows, struct tl_why *why)
 {
     struct tl_body_attestation body = {0};
-    struct tl_json *row;
     enum tl_status status = destroyed(client, id, &body, why);
 
     if (status == TL_OK)
         status = tl_submit_today(client, TL_ENTRY_ERASURE_ATTESTED, id, &body, why);
     if (status != TL_OK)
         return not_attested(status, id, why);
-    row = tl_json_object();
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(id->b, TL_ID_BYTES)));
-    tl_json_set_int(row, "copies", body.copies);
-    tl_json_add(rows, row);
+    tl_json_add(rows, TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(id->b, TL_ID_BYTES))),
+                                TL_INT("copies", body.copies)));
     return TL_OK;
 }
 

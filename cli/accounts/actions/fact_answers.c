@@ -318,8 +318,7 @@ enum tl_status tl_facts_answer(struct tl_workspace *ws, const struct tl_facts_an
         return status;
     if (w.one)
         tl_hex(w.client, tl_bytes(w.debt.b, TL_ID_BYTES));
-    head = tl_json_object();
-    tl_json_set_int(head, "answered", w.count);
+    head = TL_OBJECT(TL_INT("answered", w.count));
     return tl_emit(sink, &tl_facts_answer_shape,
                    (struct tl_json *[]){head, tl_fact_gaps(ws, w.client, false)}, why);
 }

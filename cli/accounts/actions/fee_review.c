@@ -264,15 +264,9 @@ const struct tl_shape tl_wrong_fees_shape = {
 
 static struct tl_json *row_of(const struct finding *f)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_str(row, "case", f->hex);
-    tl_json_set_str(row, "number", f->number);
-    tl_json_set_int(row, "currency", f->currency);
-    tl_json_set_int(row, "waived_minor", f->fee.owed_minor);
-    tl_json_set_int(row, "credited_minor", f->fee.paid_minor);
-    tl_json_set_str(row, "reason", f->fee.reason);
-    return row;
+    return TL_OBJECT(TL_STR("case", f->hex), TL_STR("number", f->number),
+                     TL_INT("currency", f->currency), TL_INT("waived_minor", f->fee.owed_minor),
+                     TL_INT("credited_minor", f->fee.paid_minor), TL_STR("reason", f->fee.reason));
 }
 
 enum tl_status tl_wrong_fees_waive(struct tl_workspace *ws, bool dry_run, struct tl_sink *sink,

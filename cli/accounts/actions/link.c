@@ -28,10 +28,8 @@ static void report(struct tl_action_session *a, const char *other, const char *o
 
     if (a->status != TL_OK)
         return;
-    row = tl_json_object();
-    tl_json_set_str(row, "customer", a->customer);
-    tl_json_set_str(row, "other", other);
-    tl_json_set_str(row, "outcome", outcome);
+    row = TL_OBJECT(TL_STR("customer", a->customer), TL_STR("other", other),
+                    TL_STR("outcome", outcome));
     a->status = tl_emit(sink, &tl_customer_link_shape, &row, a->why);
 }
 

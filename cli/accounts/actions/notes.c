@@ -29,11 +29,10 @@ struct notes {
 
 static struct tl_json *note_row(const struct tl_act_debt *debt, const struct tl_json *note)
 {
-    struct tl_json *row = tl_json_object();
     char hex[TL_ACT_HEX];
+    struct tl_json *row = TL_OBJECT(TL_TREE("date", tl_json_keep(tl_json_at(note, 0))),
+                                    TL_STR("case", tl_act_hex(hex, debt)));
 
-    tl_json_set(row, "date", tl_json_keep(tl_json_at(note, 0)));
-    tl_json_set_str(row, "case", tl_act_hex(hex, debt));
     if (strcmp(hex, debt->number) != 0)
         tl_json_set_str(row, "number", debt->number);
     tl_json_set(row, "text", tl_json_keep(tl_json_at(note, 1)));
@@ -77,9 +76,9 @@ static enum tl_status read_notes(struct tl_action_session *a, const struct tl_ac
     if (status == TL_OK)
         notes->version = data.version;
     while (status == TL_OK && (field = tl_notes_field(data.fields, notes->fields + 1u)) != NULL) {
-        for (size_t i = 0; i < tl_json_count(field); i++)
-            if (tl_json_count(tl_json_at(field, i)) >= 2)
-                tl_json_add(rows, note_row(debt, tl_json_at(field, i)));
+        TL_EACH_ITEM (item, field)
+            if (tl_json_count(item) >= 2)
+                tl_json_add(rows, note_row(debt, item));
         tl_json_free(notes->last);
         notes->last = field;
         notes->fields++;
@@ -161,9 +160,9 @@ static void store(struct tl_action_session *a, const struct tl_act_debt *debt, s
 
 static bool has_note(const struct tl_json *rows, const char *day, const char *text)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const char *on = tl_json_chars(tl_json_get(tl_json_at(rows, i), "date"));
-        const char *said = tl_json_chars(tl_json_get(tl_json_at(rows, i), "text"));
+    TL_EACH_ITEM (row, rows) {
+        const char *on = tl_json_chars(tl_json_get(row, "date"));
+        const char *said = tl_json_chars(tl_json_get(row, "text"));
 
         if (on != NULL && said != NULL && strcmp(on, day) == 0 && strcmp(said, text) == 0)
             return true;

@@ -186,20 +186,16 @@ static struct tl_json *version_rows(const struct moving *m)
 
     for (size_t i = 0; i < m->count; i++) {
         const struct version *v = &m->version[i];
-        struct tl_json *row;
 
         if (v->cases == 0)
             continue;
         tl_catalog_decode(v->listed, &policy[0]);
         tl_catalog_decode(v->target, &policy[1]);
-        row = tl_json_object();
-        tl_json_set_str(row, "policy", v->listed->name);
-        tl_json_set_int(row, "from", v->listed->version);
-        tl_json_set_int(row, "to", v->target->version);
-        tl_json_set_int(row, "cases", v->cases);
-        tl_json_set_int(row, "moved", v->moved);
-        tl_json_set(row, "changes", changes(&policy[0], &policy[1]));
-        tl_json_add(rows, row);
+        tl_json_add(rows,
+                    TL_OBJECT(TL_STR("policy", v->listed->name), TL_INT("from", v->listed->version),
+                              TL_INT("to", v->target->version), TL_INT("cases", v->cases),
+                              TL_INT("moved", v->moved),
+                              TL_TREE("changes", changes(&policy[0], &policy[1]))));
     }
     tl_mem_free(policy);
     return rows;
@@ -222,9 +218,8 @@ static size_t count_outcomes(struct moving *m, struct tl_json *denials)
         }
         denied++;
         if (tl_json_get(by_reason, step->reason) == NULL) {
-            row = tl_json_object();
-            tl_json_set_str(row, "reason", step->reason);
-            tl_json_set_str(row, "example", m->a.debt[step->debt].number);
+            row = TL_OBJECT(TL_STR("reason", step->reason),
+                            TL_STR("example", m->a.debt[step->debt].number));
             tl_json_add(denials, tl_json_keep(row));
             tl_json_set(by_reason, step->reason, row);
         }

@@ -62,10 +62,9 @@ static struct tl_json *entry_row(const struct tl_action_session *a,
 {
     static const char *const outcomes[] = {"recorded", "unchanged", "violation", "denied"};
     const struct tl_act_debt *debt = &a->debt[step->debt];
-    struct tl_json *row = tl_json_object();
     char hex[TL_ACT_HEX];
+    struct tl_json *row = TL_OBJECT(TL_STR("case", tl_act_hex(hex, debt)));
 
-    tl_json_set_str(row, "case", tl_act_hex(hex, debt));
     if (strcmp(hex, debt->number) != 0)
         tl_json_set_str(row, "number", debt->number);
     tl_json_set_str(row, "what", step->what != NULL ? step->what : tl_type_find(step->type)->name);
@@ -76,11 +75,9 @@ static struct tl_json *entry_row(const struct tl_action_session *a,
         tl_json_set_str(row, "due_on", TL_DATE(step->due.days));
     if (!debt->former) /* else the balance is no longer this member's to read */
         tl_json_set_int(row, "balance_minor", net_now(now, debt, step->type));
-    tl_json_set_int(row, "currency", debt->c.currency);
-    tl_json_set_str(row, "outcome", outcomes[step->outcome]);
-    tl_json_set_filled(row, "ref", step->ref);
-    tl_json_set_filled(row, "same_as", step->same_as);
-    tl_json_set_filled(row, "rule", step->rule);
+    TL_SET(row, TL_INT("currency", debt->c.currency), TL_STR("outcome", outcomes[step->outcome]),
+           TL_FILLED("ref", step->ref), TL_FILLED("same_as", step->same_as),
+           TL_FILLED("rule", step->rule));
     if (step->reason != NULL) {
         tl_json_set_str(row, "reason", step->reason);
         if (step->outcome == TL_STEP_RECORDED) /* it may be one of many, as in a scrub */
@@ -100,7 +97,6 @@ static struct tl_json *customer_rows(const struct tl_action_session *now)
 
     for (size_t i = 0; now->customer != NULL && i < now->debts; i++) {
         const uint16_t currency = now->debt[i].c.currency;
-        struct tl_json *row;
         int64_t sum[2] = {0, 0}; /* owed, credit */
 
         if (seen[currency])
@@ -109,12 +105,10 @@ static struct tl_json *customer_rows(const struct tl_action_session *now)
         for (size_t k = i; k < now->debts; k++)
             if (now->debt[k].c.currency == currency)
                 sum[tl_case_net(&now->debt[k].c) < 0] += net_of(now, &now->debt[k].c);
-        row = tl_json_object();
-        tl_json_set_str(row, "customer", now->customer);
-        tl_json_set_int(row, "credit_minor", -sum[1]);
-        tl_json_set_int(row, "balance_minor", sum[0] + sum[1]);
-        tl_json_set_int(row, "currency", currency);
-        tl_json_add(rows, row);
+        tl_json_add(rows,
+                    TL_OBJECT(TL_STR("customer", now->customer), TL_INT("credit_minor", -sum[1]),
+                              TL_INT("balance_minor", sum[0] + sum[1]),
+                              TL_INT("currency", currency)));
     }
     return rows;
 }

@@ -204,11 +204,9 @@ static struct tl_json *candidate_of(const struct tl_act_sighted *s, const struct
     tl_date_text(day, all.on);
     TL_FORMAT(text, "%s on %s%s", tl_act_money(money, s->a, all.minor), day,
               source_of(names, &all));
-    tl_json_set_str(one, "same_as", names[0] != '\0' ? names : TL_UNNAMED);
-    tl_json_set_str(one, "date", day);
-    tl_json_set_int(one, "amount_minor", all.minor);
-    tl_json_set(one, "routes", routes);
-    tl_json_set_str(one, "description", text);
+    TL_SET(one, TL_STR("same_as", names[0] != '\0' ? names : TL_UNNAMED), TL_STR("date", day),
+           TL_INT("amount_minor", all.minor), TL_TREE("routes", routes),
+           TL_STR("description", text));
     return one;
 }
 

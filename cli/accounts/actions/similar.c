@@ -171,7 +171,6 @@ static bool names_are_near(const struct someone *a, const struct someone *b)
 static void suggest(struct tl_json *rows, const struct someone *a, const struct someone *b)
 {
     static const char *const words[TRAITS] = {"name", "address", "email", "tax number"};
-    struct tl_json *row;
     char text[64] = "";
     size_t len = 0;
 
@@ -187,13 +186,9 @@ static void suggest(struct tl_json *rows, const struct someone *a, const struct 
             len += (size_t)snprintf(text + len, sizeof text - len, "%s%s", len > 0 ? ", " : "",
                                     words[t]);
     }
-    row = tl_json_object();
-    tl_json_set_str(row, "customer", a->customer);
-    tl_json_set_str(row, "name", a->name);
-    tl_json_set_str(row, "other", b->customer);
-    tl_json_set_str(row, "other_name", b->name);
-    tl_json_set_str(row, "alike", text);
-    tl_json_add(rows, row);
+    tl_json_add(rows, TL_OBJECT(TL_STR("customer", a->customer), TL_STR("name", a->name),
+                                TL_STR("other", b->customer), TL_STR("other_name", b->name),
+                                TL_STR("alike", text)));
 }
 
 /* A name without one of its letters, or whole.  Names within one edit have such a form in common.

@@ -205,26 +205,22 @@ static struct tl_json *row_of(const struct tl_suit_standing *s, const struct tl_
                               int32_t today)
 {
     const char *next = next_of(s, c, today);
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES))),
+                  TL_STR("suit", tl_name_of(&tl_legal_names, c->legal)),
+                  TL_INT("currency", c->currency), TL_INT("owed_minor", tl_case_owed(c, today - 1)),
+                  TL_BOOL("consumer", c->debt_class == TL_DEBT_CONSUMER), TL_STR("venue", s->venue),
+                  TL_BYTES("state", c->jurisdiction));
 
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES)));
-    tl_json_set_str(row, "suit", tl_name_of(&tl_legal_names, c->legal));
-    tl_json_set_int(row, "currency", c->currency);
-    tl_json_set_int(row, "owed_minor", tl_case_owed(c, today - 1));
-    tl_json_set_bool(row, "consumer", c->debt_class == TL_DEBT_CONSUMER);
-    tl_json_set_str(row, "venue", s->venue);
-    tl_json_set(row, "state", tl_json_text(c->jurisdiction));
     if (c->legal != TL_LEGAL_FILED && c->legal != TL_LEGAL_JUDGED && s->last_on != TL_DATE_NONE) {
         tl_json_set_day(row, "last_day_on", s->last_on);
         tl_json_set_int(row, "days_left", s->last_on > today ? s->last_on - today : 0);
     }
-    tl_json_set_day(row, "military_checked_on", c->scra_checked_on);
-    tl_json_set_filled(row, "residence", s->residence);
-    tl_json_set_day(row, "notice_until_on", s->facts.legal_notice_until_on);
-    tl_json_set_day(row, "filed_on", c->filed_on);
-    tl_json_set_day(row, "hearing_on", s->dates.hearing_on);
-    tl_json_set_day(row, "judged_on", c->judged_on);
-    tl_json_set_day(row, "expires_on", s->dates.expires_on);
+    TL_SET(row, TL_DAY("military_checked_on", c->scra_checked_on),
+           TL_FILLED("residence", s->residence),
+           TL_DAY("notice_until_on", s->facts.legal_notice_until_on),
+           TL_DAY("filed_on", c->filed_on), TL_DAY("hearing_on", s->dates.hearing_on),
+           TL_DAY("judged_on", c->judged_on), TL_DAY("expires_on", s->dates.expires_on));
     if (s->dates.costs_minor != 0)
         tl_json_set_int(row, "costs_minor", s->dates.costs_minor);
     if (s->facts.garnished_minor != 0)

@@ -92,8 +92,9 @@ static void read_case(struct tl_action_session *a, struct tl_act_debt *debt,
         read = tl_cell_to_case(&debt->c.id, &row->cell[4]);
         debt->c.owner = last_owner(a, &debt->c.id, &row->cell[7]);
     } else {
-        debt->record = copy(&row->cell[0]);
-        read = tl_case_decode(&debt->c, tl_bytes(debt->record, row->cell[0].bytes.len)) == TL_OK;
+        debt->record = copy(tl_row_cell(row, "record"));
+        read = tl_case_decode(&debt->c, tl_bytes(debt->record, tl_row_bytes(row, "record").len)) ==
+               TL_OK;
     }
     if (!read)
         tl_act_fail(a, TL_ERR_CORRUPT, NULL, "a case in the reporting database is damaged");
@@ -112,8 +113,8 @@ static bool take_debt(struct tl_action_session *a, const struct tl_db_row *row)
         return a->status == TL_OK;
     }
     debt.number = copy(&row->cell[1]);
-    if (a->customer == NULL && row->cell[2].kind == TL_CELL_TEXT)
-        a->customer = copy(&row->cell[2]);
+    if (a->customer == NULL && tl_row_cell(row, "customer")->kind == TL_CELL_TEXT)
+        a->customer = copy(tl_row_cell(row, "customer"));
     a->debt = tl_mem_grow(a->debt, &a->debt_cap, a->debts + 1u, sizeof *a->debt);
     a->debt[a->debts++] = debt;
     return true;

@@ -306,10 +306,8 @@ static void list_installments(struct tl_action_session *a, const struct planning
 
         if (tl_plan_due_on(&due_on, p->body.first_on, p->periods, i) != TL_OK)
             tl_act_fail(a, TL_ERR_USAGE, "first_on", "the plan would end too late");
-        tl_json_set_int(row, "installment", i + 1);
-        tl_json_set_str(row, "due_on", TL_DATE(due_on));
-        tl_json_set_int(row, "amount_minor", p->sum[i]);
-        tl_json_set_int(row, "currency", a->currency);
+        TL_SET(row, TL_INT("installment", i + 1), TL_STR("due_on", TL_DATE(due_on)),
+               TL_INT("amount_minor", p->sum[i]), TL_INT("currency", a->currency));
         tl_json_add(a->installments, row);
     }
 }

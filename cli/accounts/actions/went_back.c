@@ -139,13 +139,12 @@ void tl_act_check_returned(struct tl_action_session *a, const struct tl_act_entr
         known[i] = returned_of(a, &parts, &parts.part[i], amount);
     known[parts.count] = (struct tl_returnable){TL_SIGN_ID, meant->on, .back_on = TL_DATE_NONE};
     tl_same_return(&verdict, &(struct tl_return_report){.on = a->on}, known, parts.count + 1u);
-    if (verdict.kind == TL_RETURN_ASK) {
+    if (verdict.kind == TL_RETURN_ASK)
         tl_act_fail(a, TL_ERR_CONFLICT, "returned",
                     "nothing was recorded, because the bank's return of %s on %s has reversed "
                     "this customer's payment '%s' already",
                     tl_act_money(money, a, amount), TL_DATE(known[verdict.best[1]].back_on),
                     parts.part[verdict.best[1]].name);
-    }
     tl_mem_free(known);
     tl_paid_parts_free(&parts);
 }

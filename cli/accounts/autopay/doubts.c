@@ -35,8 +35,8 @@ struct tl_json *tl_debits_in_doubt(struct tl_debiting *d)
         TL_EACH_ROW (row, d->db, BY_DEBIT " UNION " BY_CANDIDATE " UNION " BY_AMOUNT,
                      TL_VALUES(TL_LINE_RETURN, UNNAMED_DAYS, TL_LINE_RETURN))
             tl_json_add(named, tl_json_text(tl_row_bytes(row, "case_id")));
-    for (size_t i = 0; i < tl_json_count(named); i++) {
-        const char *hex = tl_json_chars(tl_json_at(named, i));
+    TL_EACH_ITEM (item, named) {
+        const char *hex = tl_json_chars(item);
 
         tl_json_set_int(all, hex, 1);
         TL_FEW_ROWS (row, d->book->db,

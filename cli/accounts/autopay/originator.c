@@ -199,15 +199,10 @@ static void show(struct tl_json *rows, struct tl_db *db, enum tl_scheme scheme)
 
     tl_originator_load(&o, db, scheme);
     for (const struct setting *s = settings; o.set && s < settings + SETTINGS; s++) {
-        struct tl_json *row;
-
         if (!applies(s, scheme))
             continue;
-        row = tl_json_object();
-        tl_json_set_str(row, "scheme", tl_scheme_names[scheme]);
-        tl_json_set_str(row, "setting", s->name);
-        tl_json_set_str(row, "value", value_of(&o, s));
-        tl_json_add(rows, row);
+        tl_json_add(rows, TL_OBJECT(TL_STR("scheme", tl_scheme_names[scheme]),
+                                    TL_STR("setting", s->name), TL_STR("value", value_of(&o, s))));
     }
 }
 

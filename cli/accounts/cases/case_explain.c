@@ -153,11 +153,11 @@ static struct tl_json *facts_of(const struct asking *asking)
     const struct tl_json *inputs = tl_json_get(asking->row, "inputs");
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(inputs); i++) {
+    TL_EACH_ITEM (input, inputs) {
         int64_t leaf;
         const struct tl_json *row;
 
-        if (!tl_json_number(tl_json_at(inputs, i), &leaf))
+        if (!tl_json_number(input, &leaf))
             continue;
         row = fact_at(asking, leaf);
         if (row != NULL)
@@ -206,13 +206,10 @@ static void rule_lines(const struct asking *asking, const struct tl_policy *poli
 static void policy_set(struct tl_json *answer, const struct tl_policy *policy,
                        const struct tl_hash *hash)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_str(row, "name", policy->name);
-    tl_json_set_int(row, "version", policy->version);
-    tl_json_set_str(row, "title", policy->title);
-    tl_json_set(row, "hash", tl_json_hex(tl_bytes(hash->b, TL_HASH_BYTES)));
-    tl_json_set(answer, "policy", row);
+    tl_json_set(answer, "policy",
+                TL_OBJECT(TL_STR("name", policy->name), TL_INT("version", policy->version),
+                          TL_STR("title", policy->title),
+                          TL_TREE("hash", tl_json_hex(tl_bytes(hash->b, TL_HASH_BYTES)))));
 }
 
 static void answer_make(struct asking *asking, const struct tl_policy *policy)
@@ -224,8 +221,7 @@ static void answer_make(struct asking *asking, const struct tl_policy *policy)
                      asking->rule < policy->rule_count &&
                      strcmp(policy->rule[asking->rule].id, rule) == 0;
 
-    asking->answer = tl_json_object();
-    tl_json_set(asking->answer, "decision", tl_json_keep(asking->row));
+    asking->answer = TL_OBJECT(TL_TREE("decision", tl_json_keep(asking->row)));
     if (policy != NULL)
         policy_set(asking->answer, policy, &asking->policy);
     if (of_policy)
@@ -289,8 +285,8 @@ static void print_list(FILE *to, const char *heading, const struct tl_json *line
     if (tl_json_count(lines) == 0)
         return;
     (void)fprintf(to, "\n%s\n", heading);
-    for (size_t i = 0; i < tl_json_count(lines); i++)
-        (void)fprintf(to, "  - %s\n", tl_json_chars(tl_json_at(lines, i)));
+    TL_EACH_ITEM (line, lines)
+        (void)fprintf(to, "  - %s\n", tl_json_chars(line));
 }
 
 /* The row itself goes into the JSON as it is, so the line is made on a copy. */

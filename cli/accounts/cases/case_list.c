@@ -232,8 +232,8 @@ void tl_case_list_add_written_off(struct tl_workspace *ws, const struct tl_json 
 
     if (tl_json_count(rows) == 0 || tl_workspace_book(ws, &book, &(struct tl_why){0}) != TL_OK)
         return;
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(rows, i));
+    TL_EACH_ITEM (item, rows) {
+        struct tl_json *row = tl_json_keep(item);
 
         add_written_off(book, row);
         tl_json_free(row);
@@ -285,9 +285,8 @@ enum tl_status tl_case_list(struct tl_workspace *ws, const struct tl_case_list_r
     if (l.status == TL_OK)
         l.status = tl_casebook_status(book, why);
     if (l.status == TL_OK && l.more) {
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row = TL_OBJECT(TL_STR("next", l.last));
 
-        tl_json_set_str(row, "next", l.last);
         l.status = tl_emit_row(sink, 1, row, why);
     }
     return l.status == TL_OK ? tl_emit_end(sink, why) : l.status;

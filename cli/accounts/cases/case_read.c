@@ -172,9 +172,8 @@ static enum tl_status add_next_step(struct tl_json *row, struct tl_workspace *ws
         tl_next_words(&words, &next, policy, &now->c);
         tl_json_set_filled(row, "next_step", words.step);
         set_day(row, "next_step_on", next.on);
-        tl_json_set_filled(row, "next_step_owner", words.step != NULL ? words.owner : NULL);
-        tl_json_set_filled(row, "waits_for", words.wait);
-        tl_json_set_filled(row, "waits_detail", words.detail);
+        TL_SET(row, TL_FILLED("next_step_owner", words.step != NULL ? words.owner : NULL),
+               TL_FILLED("waits_for", words.wait), TL_FILLED("waits_detail", words.detail));
         set_day(row, "waits_until", next.until_on);
     }
     status = tl_outlook_status(outlook, why);
@@ -306,9 +305,9 @@ static struct tl_json *waiting_rows(const struct tl_policy *policy, const struct
         struct tl_json *row = tl_json_object();
 
         tl_explain(&text, policy, i, &now->c, now->today);
-        tl_json_set_str(row, "rule", policy->rule[i].id);
-        tl_json_set_str(row, "citation", policy->rule[i].citation);
-        tl_json_set(row, "explanation", tl_json_text(tl_buf_bytes(&text)));
+        TL_SET(row, TL_STR("rule", policy->rule[i].id),
+               TL_STR("citation", policy->rule[i].citation),
+               TL_BYTES("explanation", tl_buf_bytes(&text)));
         tl_json_add(rows, row);
     }
     tl_mem_free(memory);

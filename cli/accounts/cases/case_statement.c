@@ -188,14 +188,13 @@ static void head_point(struct tl_case_statement *statement, const struct tl_past
 {
     struct tl_json *head = statement->head;
 
-    tl_json_set(head, "ledger", tl_json_text(point->genesis->name));
-    tl_json_set(head, "chain_id", tl_json_hex(tl_bytes(point->chain_id.b, TL_HASH_BYTES)));
-    tl_json_set_str(head, "as_of", TL_DATE(point->closed_on));
-    tl_json_set_int(head, "height", (int64_t)point->height);
-    tl_json_set(head, "block", tl_json_hex(tl_bytes(point->block_hash.b, TL_HASH_BYTES)));
-    tl_json_set_int(head, "log_size", (int64_t)point->log_size);
-    tl_json_set(head, "log_root", tl_json_hex(tl_bytes(point->log_root.b, TL_HASH_BYTES)));
-    tl_json_set(head, "state_root", tl_json_hex(tl_bytes(point->state_root.b, TL_HASH_BYTES)));
+    TL_SET(head, TL_BYTES("ledger", point->genesis->name),
+           TL_TREE("chain_id", tl_json_hex(tl_bytes(point->chain_id.b, TL_HASH_BYTES))),
+           TL_STR("as_of", TL_DATE(point->closed_on)), TL_INT("height", (int64_t)point->height),
+           TL_TREE("block", tl_json_hex(tl_bytes(point->block_hash.b, TL_HASH_BYTES))),
+           TL_INT("log_size", (int64_t)point->log_size),
+           TL_TREE("log_root", tl_json_hex(tl_bytes(point->log_root.b, TL_HASH_BYTES))),
+           TL_TREE("state_root", tl_json_hex(tl_bytes(point->state_root.b, TL_HASH_BYTES))));
 }
 
 static enum tl_status on_begin(void *host, const struct tl_genesis_file *genesis)
@@ -300,10 +299,9 @@ static void copy(struct tl_json *row, const char *key, const struct tl_json *fro
 
 static struct tl_json *row_of(const struct tl_case_statement_line *line)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("date", TL_DATE(line->date)), TL_INT("leaf", (int64_t)line->leaf));
 
-    tl_json_set_str(row, "date", TL_DATE(line->date));
-    tl_json_set_int(row, "leaf", (int64_t)line->leaf);
     copy(row, "type", line->row, "type");
     copy(row, "by", line->row, line->decided ? "rule" : "author");
     copy(row, "reference", line->row, "ref");
@@ -315,10 +313,9 @@ static struct tl_json *row_of(const struct tl_case_statement_line *line)
 
 static void forward(const int64_t sum[TL_STATEMENT_SUMS], int32_t since, struct tl_json *rows)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("date", TL_DATE(since)), TL_STR("type", "BALANCE BROUGHT FORWARD"));
 
-    tl_json_set_str(row, "date", TL_DATE(since));
-    tl_json_set_str(row, "type", "BALANCE BROUGHT FORWARD");
     for (uint32_t s = 0; s < TL_STATEMENT_SUMS; s++)
         tl_json_set_int(row, sum_keys[s], sum[s]);
     tl_json_set_int(row, "balance_minor", owed(sum));
@@ -329,10 +326,9 @@ static void forward(const int64_t sum[TL_STATEMENT_SUMS], int32_t since, struct 
 static void interest_run(const struct tl_case_statement *statement,
                          const int64_t sum[TL_STATEMENT_SUMS], struct tl_json *rows)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("date", TL_DATE(statement->as_of)),
+                                    TL_STR("type", "INTEREST NOT BOOKED YET"));
 
-    tl_json_set_str(row, "date", TL_DATE(statement->as_of));
-    tl_json_set_str(row, "type", "INTEREST NOT BOOKED YET");
     for (uint32_t s = 0; s < TL_STATEMENT_SUMS; s++)
         tl_json_set_int(row, sum_keys[s], s == TL_BUCKET_INTEREST ? statement->run_minor : 0);
     tl_json_set_int(row, "balance_minor", owed(sum) + statement->run_minor);

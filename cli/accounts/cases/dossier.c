@@ -86,19 +86,18 @@ static struct tl_json *proof_of(const struct tl_case_facts *facts, const struct 
                                 const struct tl_genesis_file *genesis)
 {
     const struct tl_header *header = &facts->state.header;
-    struct tl_json *proof = tl_json_object();
+    struct tl_json *proof = TL_OBJECT(
+        TL_INT("height", (int64_t)header->height), TL_INT("time_ms", (int64_t)header->time_ms),
+        TL_TREE("block", tl_json_hex(tl_bytes(facts->state.header_hash.b, TL_HASH_BYTES))),
+        TL_INT("log_size", (int64_t)header->log_size),
+        TL_TREE("log_root", tl_json_hex(tl_bytes(header->log_root.b, TL_HASH_BYTES))),
+        TL_TREE("state_root", tl_json_hex(tl_bytes(header->state_root.b, TL_HASH_BYTES))),
+        TL_TREE("contract", tl_json_hex(tl_bytes(header->contract_hash.b, TL_HASH_BYTES))),
+        TL_TREE("history", tl_json_hex(tl_bytes(facts->c.history.b, TL_HASH_BYTES))),
+        TL_TREE("chain_id", tl_json_hex(tl_bytes(genesis->chain_id.b, TL_HASH_BYTES))),
+        TL_TREE("signers", tl_receipt_signers(facts->state.signers, names)),
+        TL_INT("epoch", (int64_t)header->epoch));
 
-    tl_json_set_int(proof, "height", (int64_t)header->height);
-    tl_json_set_int(proof, "time_ms", (int64_t)header->time_ms);
-    tl_json_set(proof, "block", tl_json_hex(tl_bytes(facts->state.header_hash.b, TL_HASH_BYTES)));
-    tl_json_set_int(proof, "log_size", (int64_t)header->log_size);
-    tl_json_set(proof, "log_root", tl_json_hex(tl_bytes(header->log_root.b, TL_HASH_BYTES)));
-    tl_json_set(proof, "state_root", tl_json_hex(tl_bytes(header->state_root.b, TL_HASH_BYTES)));
-    tl_json_set(proof, "contract", tl_json_hex(tl_bytes(header->contract_hash.b, TL_HASH_BYTES)));
-    tl_json_set(proof, "history", tl_json_hex(tl_bytes(facts->c.history.b, TL_HASH_BYTES)));
-    tl_json_set(proof, "chain_id", tl_json_hex(tl_bytes(genesis->chain_id.b, TL_HASH_BYTES)));
-    tl_json_set(proof, "signers", tl_receipt_signers(facts->state.signers, names));
-    tl_json_set_int(proof, "epoch", (int64_t)header->epoch);
     if (header->epoch == 0) { /* later ones have their own quorum */
         tl_json_set_int(proof, "quorum", genesis->genesis.quorum);
         tl_json_set_int(proof, "members", genesis->genesis.members.count);
@@ -113,10 +112,9 @@ struct tl_json *tl_dossier_model(const struct tl_case_facts *facts, const struct
     struct tl_json *leaves = tl_json_array();
 
     add_leaves(leaves, facts, &genesis->genesis, names, edition);
-    tl_json_set_int(model, "dossier", 1);
-    tl_json_set(model, "ledger", tl_json_text(genesis->genesis.name));
-    tl_json_set(model, "case", tl_json_hex(tl_bytes(facts->case_id.b, TL_ID_BYTES)));
-    tl_json_set(model, "proof", proof_of(facts, names, genesis));
+    TL_SET(model, TL_INT("dossier", 1), TL_BYTES("ledger", genesis->genesis.name),
+           TL_TREE("case", tl_json_hex(tl_bytes(facts->case_id.b, TL_ID_BYTES))),
+           TL_TREE("proof", proof_of(facts, names, genesis)));
     if (facts->found)
         tl_json_set(model, "record", tl_show_case_proven(names, &facts->c));
     tl_dossier_postings(model, &facts->c, leaves, edition);

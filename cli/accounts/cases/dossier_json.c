@@ -38,8 +38,8 @@ static struct tl_json *copies_of(const struct tl_json *array, tl_json_visit *mem
 {
     struct tl_json *copies = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(array); i++)
-        tl_json_add(copies, copy_of(tl_json_at(array, i), member, record, edition));
+    TL_EACH_ITEM (item, array)
+        tl_json_add(copies, copy_of(item, member, record, edition));
     return copies;
 }
 

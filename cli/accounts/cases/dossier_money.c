@@ -91,9 +91,7 @@ static bool is_void(const struct statement *s, int64_t entry)
 
 static void index_leaves(struct statement *s, const struct tl_json *leaves, size_t known)
 {
-    for (size_t i = 0; i < tl_json_count(leaves); i++) {
-        const struct tl_json *row = tl_json_at(leaves, i);
-
+    TL_EACH_ITEM (row, leaves) {
         tl_dossier_index_add(&s->leaves, tl_json_get_int(row, "leaf"), row);
         if (voids(row, known))
             tl_dossier_index_add(&s->voided, first_input(row), row);
@@ -109,18 +107,12 @@ static void index_leaves(struct statement *s, const struct tl_json *leaves, size
 
 static void post(struct statement *s, const struct tl_json *row, const char *what, int64_t amount)
 {
-    struct tl_json *posting;
-
     if (amount == 0)
         return;
     s->balance_minor += amount;
-    posting = tl_json_object();
-    tl_json_set(posting, "leaf", tl_json_keep(tl_json_get(row, "leaf")));
-    tl_json_set(posting, "date", tl_json_keep(tl_json_get(row, "date")));
-    tl_json_set_str(posting, "what", what);
-    tl_json_set_int(posting, "amount_minor", amount);
-    tl_json_set_int(posting, "balance_minor", s->balance_minor);
-    tl_json_add(s->postings, posting);
+    tl_json_add(s->postings, TL_OBJECT(TL_SHARED("leaf", row), TL_SHARED("date", row),
+                                       TL_STR("what", what), TL_INT("amount_minor", amount),
+                                       TL_INT("balance_minor", s->balance_minor)));
 }
 
 /* A correction of what had been paid frees that money; the leaves say so only by how much
@@ -399,17 +391,12 @@ static void post_leaf_first(struct statement *s, const struct tl_json *row)
 static void add_bucket(struct tl_json *buckets, const char *name, int64_t charged, int64_t paid,
                        int64_t owed)
 {
-    struct tl_json *row;
-
     if (charged == 0 && paid == 0 && owed == 0)
         return;
-    row = tl_json_object();
-    tl_json_set_str(row, "bucket", name);
-    tl_json_set_int(row, "charged_minor", charged);
-    tl_json_set_int(row, "paid_minor", paid);
-    tl_json_set_int(row, "adjusted_minor", owed - charged + paid);
-    tl_json_set_int(row, "owed_minor", owed);
-    tl_json_add(buckets, row);
+    tl_json_add(buckets, TL_OBJECT(TL_STR("bucket", name), TL_INT("charged_minor", charged),
+                                   TL_INT("paid_minor", paid),
+                                   TL_INT("adjusted_minor", owed - charged + paid),
+                                   TL_INT("owed_minor", owed)));
 }
 
 static struct tl_json *buckets_of(const struct tl_case *c)
@@ -435,20 +422,17 @@ void tl_dossier_postings(struct tl_json *model, const struct tl_case *c,
     uint32_t decimals;
 
     index_leaves(&s, leaves, tl_edition_is_early(edition) ? FINDINGS_FIRST : FINDINGS);
-    for (size_t i = 0; i < tl_json_count(leaves); i++)
-        (tl_edition_is_early(edition) ? post_leaf_first : post_leaf)(&s, tl_json_at(leaves, i));
+    TL_EACH_ITEM (leave, leaves)
+        (tl_edition_is_early(edition) ? post_leaf_first : post_leaf)(&s, leave);
     tl_dossier_index_free(&s.leaves);
     tl_dossier_index_free(&s.voided);
     tl_dossier_index_free(&s.interest);
     tl_json_set_int(statement, "currency", c->currency);
     tl_json_set_str(statement, "currency_code",
                     tl_dossier_currency(c->currency, edition, &decimals));
-    tl_json_set_int(statement, "decimals", decimals);
-    tl_json_set(statement, "buckets", buckets_of(c));
-    tl_json_set(statement, "postings", s.postings);
-    tl_json_set_int(statement, "not_itemised_minor", owed - s.balance_minor);
-    tl_json_set_int(statement, "received_minor", c->paid_minor);
-    tl_json_set_int(statement, "unapplied_minor", c->unapplied_minor);
-    tl_json_set_int(statement, "owed_minor", owed);
+    TL_SET(statement, TL_INT("decimals", decimals), TL_TREE("buckets", buckets_of(c)),
+           TL_TREE("postings", s.postings), TL_INT("not_itemised_minor", owed - s.balance_minor),
+           TL_INT("received_minor", c->paid_minor), TL_INT("unapplied_minor", c->unapplied_minor),
+           TL_INT("owed_minor", owed));
     tl_json_set(model, "statement", statement);
 }

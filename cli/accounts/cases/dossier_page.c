@@ -338,9 +338,7 @@ static void put_buckets(const struct page *p, const struct tl_json *statement)
         "<thead><tr><th>Of which</th><th class=\"n\">Charged</th><th "
         "class=\"n\">Adjusted</th><th class=\"n\">Paid</th><th class=\"n\">Owed</th></tr></thead>"
         "<tbody>");
-    for (size_t i = 0; i < tl_json_count(buckets); i++) {
-        const struct tl_json *row = tl_json_at(buckets, i);
-
+    TL_EACH_ITEM (row, buckets) {
         put_in(p, "<tr><td>", tl_json_get_str(row, "bucket"), "</td>");
         put_cell(p, tl_json_get_int(row, "charged_minor"));
         put_cell(p, tl_json_get_int(row, "adjusted_minor"));
@@ -375,8 +373,8 @@ static void put_statement(const struct page *p)
     put(p, since_third(p) ? "Record" : "Leaf");
     put(p, "</th><th class=\"n\">Amount</th><th class=\"n\">Balance</th></tr>"
            "</thead><tbody>");
-    for (size_t i = 0; i < tl_json_count(postings); i++)
-        put_posting(p, tl_json_at(postings, i));
+    TL_EACH_ITEM (posting, postings)
+        put_posting(p, posting);
     if (rest != 0) {
         put(p, "<tr class=\"warn\"><td></td><td>Not itemised by the records above</td><td></td>");
         put_cell(p, rest);
@@ -543,8 +541,8 @@ static void put_timeline(const struct page *p)
     const struct tl_json *leaves = tl_json_get(p->model, "leaves");
     size_t chores = 0;
 
-    for (size_t i = 0; i < tl_json_count(leaves); i++)
-        chores += is_chore(p, tl_json_at(leaves, i));
+    TL_EACH_ITEM (leave, leaves)
+        chores += is_chore(p, leave);
     put(p, "<section id=\"timeline\"><h2>Timeline</h2><p class=\"soft\">Filled: what a member "
            "recorded "
            "and signed. Hollow: what followed from the rules.");
@@ -553,9 +551,9 @@ static void put_timeline(const struct page *p)
                       chores, chores == 1 ? "record is" : "records are",
                       is_now(p) ? "" : ", and repeats");
     put(p, "</p><ol class=\"line\">");
-    for (size_t i = 0; i < tl_json_count(leaves); i++)
-        if (!is_chore(p, tl_json_at(leaves, i)))
-            put_leaf(p, tl_json_at(leaves, i));
+    TL_EACH_ITEM (item, leaves)
+        if (!is_chore(p, item))
+            put_leaf(p, item);
     put(p, "</ol></section>");
 }
 
@@ -598,8 +596,7 @@ static void put_hashes(const struct page *p)
     put(p,
         "<table><thead><tr><th>Leaf</th><th>Signed by</th><th>SHA-256 in the log</th></tr></thead>"
         "<tbody>");
-    for (size_t i = 0; i < tl_json_count(leaves); i++) {
-        const struct tl_json *row = tl_json_at(leaves, i);
+    TL_EACH_ITEM (row, leaves) {
         const char *author = tl_json_get_str(row, "author");
 
         (void)fprintf(p->to, "<tr><td>%" PRId64 "</td><td>", tl_json_get_int(row, "leaf"));

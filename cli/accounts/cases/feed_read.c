@@ -166,9 +166,8 @@ static struct tl_json *leaf_row(const struct following *f, const struct tl_feed_
     }
     tl_show_summary(row);
     tl_moment_text(time, (int64_t)(leaf->time_ms / 1000u), 0);
-    tl_json_set_str(row, "recorded", time);
-    tl_json_set_int(row, "recorded_ms", (int64_t)leaf->time_ms);
-    tl_json_set_int(row, "height", (int64_t)leaf->height);
+    TL_SET(row, TL_STR("recorded", time), TL_INT("recorded_ms", (int64_t)leaf->time_ms),
+           TL_INT("height", (int64_t)leaf->height));
     set_event(f, row, leaf);
     if (leaf->author != UINT8_MAX)
         tl_json_set(row, "author",
@@ -232,10 +231,9 @@ static enum tl_status emit(const struct following *f, struct tl_feed_position *p
     enum tl_status status;
 
     tl_hex(next.block + len, tl_bytes(f->mark.hash.b, TL_HASH_BYTES));
-    tl_json_set_str(sections[2], "block", next.block);
-    tl_json_set_int(sections[2], "next", (int64_t)f->page.next);
-    tl_json_set_int(sections[2], "height", (int64_t)f->page.height);
-    tl_json_set_int(sections[2], "log_size", (int64_t)f->page.log_size);
+    TL_SET(sections[2], TL_STR("block", next.block), TL_INT("next", (int64_t)f->page.next),
+           TL_INT("height", (int64_t)f->page.height),
+           TL_INT("log_size", (int64_t)f->page.log_size));
     if (f->page.next > f->page.log_size)
         tl_warn(tl_client_listener(f->client), NULL,
                 "this node has only %" PRIu64

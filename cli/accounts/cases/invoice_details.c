@@ -137,8 +137,7 @@ enum tl_status tl_invoice_change(struct tl_workspace *ws,
         status = tl_invoice_pdf_put(ws, &id, request->pdf, &pdf, why);
     if (status != TL_OK)
         return status;
-    row = tl_json_object();
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(id.b, TL_ID_BYTES)));
-    tl_json_set_str(row, "outcome", texts || pdf ? "recorded" : "unchanged");
+    row = TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(id.b, TL_ID_BYTES))),
+                    TL_STR("outcome", texts || pdf ? "recorded" : "unchanged"));
     return tl_emit(sink, &tl_invoice_change_shape, &row, why);
 }

@@ -199,21 +199,18 @@ static void where_make(struct listing *l)
 /* The listed columns only: tl_show_case converts every field, which takes longer than all else. */
 static struct tl_json *short_row(const struct tl_casebook *book, const struct tl_case *c)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES))),
+                                    TL_STR("stage", tl_name_of(&tl_stage_names, c->stage)),
+                                    TL_TREE("holder", tl_show_member(book->names, c->holder)),
+                                    TL_DAY("opened_on", c->opened_on));
     int64_t days;
 
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES)));
-    tl_json_set_str(row, "stage", tl_name_of(&tl_stage_names, c->stage));
-    tl_json_set(row, "holder", tl_show_member(book->names, c->holder));
-    tl_json_set_day(row, "opened_on", c->opened_on);
     if (tl_case_feature(c, TL_FEATURE_DAYS_PAST_DUE, book->closed_on, &days))
         tl_json_set_int(row, "days_past_due", days);
-    tl_json_set_int(row, "currency", c->currency);
-    tl_json_set_int(row, "principal_minor", c->principal_minor);
-    tl_json_set_int(row, "fee_minor", c->fee_minor);
-    tl_json_set_int(row, "cost_minor", c->cost_minor);
-    tl_json_set_int(row, "owed_minor", tl_case_owed(c, book->closed_on));
-    tl_json_set_int(row, "paid_minor", c->paid_minor);
+    TL_SET(row, TL_INT("currency", c->currency), TL_INT("principal_minor", c->principal_minor),
+           TL_INT("fee_minor", c->fee_minor), TL_INT("cost_minor", c->cost_minor),
+           TL_INT("owed_minor", tl_case_owed(c, book->closed_on)),
+           TL_INT("paid_minor", c->paid_minor));
     return row;
 }
 

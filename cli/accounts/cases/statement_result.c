@@ -103,10 +103,10 @@ static struct tl_json *interest_rows(const struct tl_json *statement_head)
     const struct tl_json *daycount = tl_json_get(statement_head, "daycount");
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(segments); i++) {
+    TL_EACH_ITEM (segment, segments) {
         struct tl_json *row = tl_json_object();
 
-        tl_json_merge(row, tl_json_at(segments, i));
+        tl_json_merge(row, segment);
         if (daycount != NULL)
             tl_json_set(row, "daycount", tl_json_keep(daycount));
         tl_json_add(rows, row);
@@ -116,8 +116,8 @@ static struct tl_json *interest_rows(const struct tl_json *statement_head)
 
 static void currency_set(const struct tl_json *rows, int64_t currency)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(rows, i));
+    TL_EACH_ITEM (item, rows) {
+        struct tl_json *row = tl_json_keep(item);
 
         tl_json_set_int(row, "currency", currency);
         tl_json_free(row);

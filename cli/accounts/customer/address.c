@@ -39,12 +39,9 @@ static void set_person(struct tl_json *row, const struct tl_work_person *p)
 
     TL_FORMAT(region, "%s%s%s", p->state, between(p->state, " ", p->postcode), p->postcode);
     TL_FORMAT(city, "%s%s%s", p->city, between(p->city, ", ", region), region);
-    tl_json_set_filled(row, "name", p->name);
-    tl_json_set_filled(row, "street", p->street);
-    tl_json_set_filled(row, "locality", city);
-    tl_json_set_filled(row, "country", p->country);
-    tl_json_set_filled(row, "phone", p->phone);
-    tl_json_set_filled(row, "email", p->email);
+    TL_SET(row, TL_FILLED("name", p->name), TL_FILLED("street", p->street),
+           TL_FILLED("locality", city), TL_FILLED("country", p->country),
+           TL_FILLED("phone", p->phone), TL_FILLED("email", p->email));
     tl_wipe(region, sizeof region);
     tl_wipe(city, sizeof city);
 }

@@ -241,8 +241,8 @@ enum tl_status tl_customer_spread(const struct tl_customer_work *w, const struct
     enum tl_status status;
 
     add_behind(&s, id->text);
-    for (size_t i = 0; i < tl_json_count(jobs); i++)
-        add_behind(&s, tl_json_chars(tl_json_at(jobs, i)));
+    TL_EACH_ITEM (job, jobs)
+        add_behind(&s, tl_json_chars(job));
     tl_json_free(jobs);
     status = tl_customer_copying_send(&s.copying, why);
     *put = s.copying.put;

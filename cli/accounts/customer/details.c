@@ -508,11 +508,11 @@ void tl_draft_save(struct tl_customer_draft *d)
     if (d->alone || !d->record.stored || (d->touched == 0 && !cared))
         return;
     jobs = tl_customer_jobs(d->records, &d->record.id);
-    for (size_t i = 0; i < tl_json_count(jobs); i++) {
+    TL_EACH_ITEM (item, jobs) {
         struct tl_customer_draft job;
         struct tl_customer_id id;
 
-        TL_COPY(id.text, tl_json_chars(tl_json_at(jobs, i)));
+        TL_COPY(id.text, tl_json_chars(item));
         tl_draft_open(&job, d->records, &id);
         follow_parent(&job, d);
         tl_draft_fini(&job);

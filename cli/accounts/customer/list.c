@@ -29,13 +29,12 @@ static const struct tl_shape agency_shape = {
 void tl_customer_set_sums(struct tl_json *row, const struct tl_receivable_sums *sums)
 {
     tl_report_set_currency(row, sums->currency);
-    tl_json_set_int(row, "open", sums->open);
-    tl_json_set_int(row, "owed_minor", sums->owed_minor);
-    tl_json_set_int(row, "credit_minor", -sums->credit_minor);
-    tl_json_set_int(row, "net_minor", sums->owed_minor - sums->credit_minor);
-    tl_json_set_int(row, "disputed_minor", sums->disputed_minor);
-    tl_json_set_int(row, "past_due_minor", tl_receivable_demand(sums));
-    tl_json_set_int(row, "days_past_due", sums->days_past_due);
+    TL_SET(row, TL_INT("open", sums->open), TL_INT("owed_minor", sums->owed_minor),
+           TL_INT("credit_minor", -sums->credit_minor),
+           TL_INT("net_minor", sums->owed_minor - sums->credit_minor),
+           TL_INT("disputed_minor", sums->disputed_minor),
+           TL_INT("past_due_minor", tl_receivable_demand(sums)),
+           TL_INT("days_past_due", sums->days_past_due));
 }
 
 /* The row shows the last of these that applies to any case. */
@@ -76,8 +75,7 @@ static void send_row(struct listing *l, uint32_t creditor, const struct account 
     if (l->status != TL_OK ||
         (!l->all && account->sums.owed_minor == 0 && account->sums.credit_minor == 0))
         return;
-    row = tl_json_object();
-    tl_json_set_str(row, "customer", l->customer);
+    row = TL_OBJECT(TL_STR("customer", l->customer));
     tl_customer_set_sums(row, &account->sums);
     if (account->standing != PLAIN)
         tl_json_set_str(row, "status", words[account->standing]);

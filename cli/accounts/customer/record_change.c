@@ -297,8 +297,8 @@ static void spell_group(struct tl_records *records, char group[TL_CUSTOMER_GROUP
 {
     struct tl_json *groups = tl_customer_groups(records);
 
-    for (size_t i = 0; i < tl_json_count(groups); i++) {
-        const char *name = tl_json_get_str(tl_json_at(groups, i), "name");
+    TL_EACH_ITEM (item, groups) {
+        const char *name = tl_json_get_str(item, "name");
 
         if (tl_word_same(tl_bytes_str(name), tl_bytes_str(group)))
             (void)snprintf(group, TL_CUSTOMER_GROUP_MAX + 1u, "%s", name);
@@ -470,9 +470,8 @@ const struct tl_shape tl_customers_changed_shape = {
 
 static enum tl_status emit_count(size_t count, struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_INT("customers", (int64_t)count));
 
-    tl_json_set_int(row, "customers", (int64_t)count);
     return tl_emit(sink, &tl_customers_changed_shape, &row, why);
 }
 

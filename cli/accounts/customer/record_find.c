@@ -286,12 +286,12 @@ static struct tl_json *head_of(const struct tl_customer_draft *d, bool details)
 {
     static const char *const shown[] = {"name",  "street", "street2", "city",
                                         "state", "zip",    "country", "language"};
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_FILLED("id", d->record.id.text),
+                  TL_FILLED("customer", tl_json_get_str(d->record.about, "number")),
+                  TL_FILLED("source", tl_json_get_str(d->record.about, "source")),
+                  TL_FILLED("creditor", tl_json_get_str(d->record.about, "creditor")));
 
-    tl_json_set_filled(row, "id", d->record.id.text);
-    tl_json_set_filled(row, "customer", tl_json_get_str(d->record.about, "number"));
-    tl_json_set_filled(row, "source", tl_json_get_str(d->record.about, "source"));
-    tl_json_set_filled(row, "creditor", tl_json_get_str(d->record.about, "creditor"));
     for (size_t i = 0; details && i < TL_COUNT(shown); i++)
         tl_json_set_filled(row, shown[i], tl_draft_text(d, shown[i]));
     set_care(row, d->records, &d->record.care);
@@ -317,18 +317,13 @@ static void add_contacts(struct tl_json *rows, const struct tl_customer_draft *d
     tl_details_contacts(d->record.details, &list);
     for (size_t i = 0; i < list.count; i++) {
         const struct tl_contact_person *c = &list.at[i];
-        struct tl_json *row;
 
         if (tl_contact_is_empty(c))
             continue;
-        row = tl_json_object();
-        tl_json_set_int(row, "contact", (int64_t)i + 1);
-        tl_json_set_filled(row, "name", c->name);
-        tl_json_set_filled(row, "email", c->email);
-        tl_json_set_filled(row, "phone", c->phone);
-        tl_json_set_filled(row, "role", tl_contact_role_word(c->role));
-        tl_json_set_filled(row, "stopped", stop_of(d->records, c->email));
-        tl_json_add(rows, row);
+        tl_json_add(rows, TL_OBJECT(TL_INT("contact", (int64_t)i + 1), TL_FILLED("name", c->name),
+                                    TL_FILLED("email", c->email), TL_FILLED("phone", c->phone),
+                                    TL_FILLED("role", tl_contact_role_word(c->role)),
+                                    TL_FILLED("stopped", stop_of(d->records, c->email))));
     }
     tl_wipe(&list, sizeof list);
 }
@@ -377,10 +372,9 @@ static void set_balance(struct tl_json *row, const struct tl_customer_work *w,
 static bool take_job(void *host, const struct tl_customer_record *job)
 {
     const struct job_listing *l = host;
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_FILLED("id", job->id.text),
+                                    TL_FILLED("customer", tl_json_get_str(job->about, "number")));
 
-    tl_json_set_filled(row, "id", job->id.text);
-    tl_json_set_filled(row, "customer", tl_json_get_str(job->about, "number"));
     if (l->details)
         tl_json_set_filled(row, "name", tl_json_get_str(job->details, "name"));
     set_balance(row, l->w, job);

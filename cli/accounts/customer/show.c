@@ -76,10 +76,10 @@ const struct tl_shape tl_customer_show_shape = {
 
 static struct tl_json *row_about(const struct tl_receivable *item)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("number", item->number != NULL ? item->number : item->case_id),
+                  TL_STR("case", item->case_id));
 
-    tl_json_set_str(row, "number", item->number != NULL ? item->number : item->case_id);
-    tl_json_set_str(row, "case", item->case_id);
     tl_report_set_currency(row, item->c.currency);
     return row;
 }
@@ -107,12 +107,11 @@ static struct tl_json *invoice_row(struct tl_positions *positions, const struct 
     struct tl_party_name holder;
 
     tl_report_set_currency(row, c->currency);
-    tl_json_set_int(row, "amount_minor", c->principal_charged_minor + c->tax_charged_minor);
-    tl_json_set_int(row, "paid_minor", c->paid_minor);
-    tl_json_set_int(row, "unexplained_minor", c->unexplained_minor);
-    tl_json_set_int(row, "disputed_minor", tl_receivable_disputed(item));
-    tl_json_set_int(row, "net_minor", item->net_minor > 0 ? item->net_minor : 0);
-    tl_json_set_str(row, "stage", tl_name_of(&tl_stage_names, c->stage));
+    TL_SET(row, TL_INT("amount_minor", c->principal_charged_minor + c->tax_charged_minor),
+           TL_INT("paid_minor", c->paid_minor), TL_INT("unexplained_minor", c->unexplained_minor),
+           TL_INT("disputed_minor", tl_receivable_disputed(item)),
+           TL_INT("net_minor", item->net_minor > 0 ? item->net_minor : 0),
+           TL_STR("stage", tl_name_of(&tl_stage_names, c->stage)));
     if (tl_party_name(positions->book->names, c->holder, &holder))
         tl_json_set_str(row, "holder", holder.id);
     if (item->net_minor > 0)
@@ -124,9 +123,9 @@ static struct tl_json *credit_row(const struct tl_receivable *item)
 {
     struct tl_json *row = row_about(item);
 
-    tl_json_set_day(row, "opened_on", item->c.opened_on);
-    tl_json_set_int(row, "overpaid_minor", -item->c.unapplied_minor);
-    tl_json_set_int(row, "net_minor", item->net_minor);
+    TL_SET(row, TL_DAY("opened_on", item->c.opened_on),
+           TL_INT("overpaid_minor", -item->c.unapplied_minor),
+           TL_INT("net_minor", item->net_minor));
     return row;
 }
 

@@ -109,9 +109,8 @@ static struct tl_json *add_line(struct statement *s, const char *kind, int32_t o
     struct tl_json *row = tl_json_object();
 
     s->balance += amount;
-    tl_json_set_day(row, "date", on);
-    tl_json_set_str(row, "kind", kind);
-    tl_json_set_str(row, "description", tl_posting_words(kind, amount));
+    TL_SET(row, TL_DAY("date", on), TL_STR("kind", kind),
+           TL_STR("description", tl_posting_words(kind, amount)));
     tl_report_set_currency(row, s->currency);
     if (amount != 0)
         tl_json_set_int(row, "amount_minor", amount);
@@ -156,22 +155,21 @@ static void add_arrivals(struct statement *s, int32_t until)
 
 static void add_posting(struct statement *s, const struct tl_db_row *found)
 {
-    const struct tl_cell *cell = found->cell;
-    const char *kind = (const char *)cell[0].bytes.ptr;
-    const int32_t on = (int32_t)cell[1].number;
+    const char *kind = (const char *)found->cell[0].bytes.ptr;
+    const int32_t on = (int32_t)found->cell[1].number;
     struct tl_gap *gap =
-        strcmp(kind, "invoice") == 0 ? tl_gaps_find(&s->gaps, cell[5].bytes) : NULL;
+        strcmp(kind, "invoice") == 0 ? tl_gaps_find(&s->gaps, found->cell[5].bytes) : NULL;
     struct tl_json *row;
 
     if (gap != NULL && !gap->known.opening && on == gap->item->c.opened_on) {
-        gap->held_minor += cell[2].number;
+        gap->held_minor += found->cell[2].number;
         return;
     }
     add_arrivals(s, on);
-    row = add_line(s, kind, on, cell[2].number);
-    tl_json_set(row, "number", known_as(cell[3].bytes));
-    if (cell[4].kind == TL_CELL_TEXT)
-        tl_json_set(row, "reference", tl_json_text(cell[4].bytes));
+    row = add_line(s, kind, on, found->cell[2].number);
+    tl_json_set(row, "number", known_as(found->cell[3].bytes));
+    if (found->cell[4].kind == TL_CELL_TEXT)
+        tl_json_set(row, "reference", tl_json_text(found->cell[4].bytes));
 }
 
 /* The customer's postings.  Its first values are the customer number or the case, and those of
@@ -387,9 +385,8 @@ static enum tl_status send(struct statement *s, const struct tl_customer_stateme
     choose_days(s, request);
     keep_to_known_days(s, request);
     tl_json_set(top, "sender", sender_of(s->ws, request->sender));
-    tl_json_set_str(top, "customer", s->customer->number);
-    tl_json_set_day(top, "since", s->since);
-    tl_json_set_day(top, "until", s->until);
+    TL_SET(top, TL_STR("customer", s->customer->number), TL_DAY("since", s->since),
+           TL_DAY("until", s->until));
     set_reference(top, s->customer);
     add_all(s);
     status = tl_casebook_status(s->book, why);

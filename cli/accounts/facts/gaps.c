@@ -60,11 +60,11 @@ static void take_row(const struct listing *l, const struct tl_db_row *from)
     for (enum tl_blocker fact = 0; fact < TL_BLOCKERS; fact++)
         if (tl_json_has_str(row, "fact", tl_blocker_code(fact)))
             tl_json_set_str(row, "text", tl_blocker_sentence(fact));
-    tl_json_set_int(row, "debts", from->cell[DEBTS].number);
-    tl_json_set_int(row, "currency", from->cell[CURRENCY].number);
-    tl_json_set_int(row, "owed_minor", from->cell[OWED].number);
-    tl_json_set_int(row, "messages_wait", from->cell[MESSAGES].number);
-    tl_json_set_int(row, "reports_wait", from->cell[REPORTS].number);
+    TL_SET(row, TL_INT("debts", from->cell[DEBTS].number),
+           TL_INT("currency", from->cell[CURRENCY].number),
+           TL_INT("owed_minor", from->cell[OWED].number),
+           TL_INT("messages_wait", from->cell[MESSAGES].number),
+           TL_INT("reports_wait", from->cell[REPORTS].number));
     if (from->cell[DEADLINE].kind == TL_CELL_TEXT)
         tl_json_set(row, "deadline_on", tl_json_text(from->cell[DEADLINE].bytes));
     if (l->each) {

@@ -205,17 +205,15 @@ struct tl_json *tl_arranged_read_whole(struct tl_offering *o, struct tl_arranged
     next = tl_shared_spread(&all, arranged->next_minor);
     for (size_t i = 0; i < all.count && all.count > 1; i++) {
         const struct tl_agreement_share *share = &all.share[i];
-        struct tl_json *row;
 
         if (!share->open)
             continue;
-        row = tl_json_object();
-        tl_json_set(row, "case", tl_json_hex(tl_bytes(share->case_id.b, TL_ID_BYTES)));
-        tl_json_set(row, "number", tl_shared_number(o->a.book, share));
-        tl_json_set_int(row, "currency", arranged->currency);
-        tl_json_set_int(row, "owed_minor", share->owed_minor);
-        tl_json_set_int(row, "next_minor", next[i]);
-        tl_json_add(rows, row);
+        tl_json_add(rows,
+                    TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(share->case_id.b, TL_ID_BYTES))),
+                              TL_TREE("number", tl_shared_number(o->a.book, share)),
+                              TL_INT("currency", arranged->currency),
+                              TL_INT("owed_minor", share->owed_minor),
+                              TL_INT("next_minor", next[i])));
     }
     tl_mem_free(next);
     tl_mem_free(all.share);

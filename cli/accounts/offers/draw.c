@@ -229,20 +229,14 @@ struct tl_offer_request tl_offer_request_of(struct tl_target target, const struc
 struct tl_json *tl_offer_receipt(const struct tl_offer_request *request,
                                  const struct tl_offers *offers)
 {
-    struct tl_json *facts = tl_json_object();
-
-    tl_json_set_int(facts, "part_minor", request->amount.minor);
-    tl_json_set_int(facts, "total_minor", request->total_minor);
-    tl_json_set_int(facts, "forgiven_minor", offers->owed_minor - request->total_minor);
-    tl_json_set_int(facts, "step", request->step);
-    tl_json_set_int(facts, "first_on", request->first_on.days);
-    tl_json_set_int(facts, "down_minor", request->down.minor);
-    tl_json_set_int(facts, "then_on", request->then_on.days);
-    tl_json_set_int(facts, "second_day", request->second_day);
-    tl_json_set_int(facts, "grace_days", offers->terms.grace_days);
-    tl_json_set_int(facts, "spare_misses", offers->terms.misses > 0 ? offers->terms.misses - 1 : 0);
-    tl_json_set_int(facts, "moves", offers->terms.moves);
-    return facts;
+    return TL_OBJECT(
+        TL_INT("part_minor", request->amount.minor), TL_INT("total_minor", request->total_minor),
+        TL_INT("forgiven_minor", offers->owed_minor - request->total_minor),
+        TL_INT("step", request->step), TL_INT("first_on", request->first_on.days),
+        TL_INT("down_minor", request->down.minor), TL_INT("then_on", request->then_on.days),
+        TL_INT("second_day", request->second_day), TL_INT("grace_days", offers->terms.grace_days),
+        TL_INT("spare_misses", offers->terms.misses > 0 ? offers->terms.misses - 1 : 0),
+        TL_INT("moves", offers->terms.moves));
 }
 
 struct tl_offer tl_offer_of_request(const struct tl_offer_request *request)

@@ -47,15 +47,13 @@ static struct tl_json *payment_rows(const struct tl_arranged *arranged)
 
     for (uint32_t i = 0; i < arranged->count; i++) {
         const struct tl_arranged_payment *payment = &arranged->payment[i];
-        struct tl_json *row = tl_json_object();
 
-        tl_json_set_int(row, "installment", i + 1);
-        tl_json_set_str(row, "due_on", TL_DATE(payment->due_on));
-        tl_json_set_int(row, "amount_minor", payment->amount_minor);
-        tl_json_set_int(row, "open_minor", payment->open_minor);
-        tl_json_set_int(row, "currency", arranged->currency);
-        tl_json_set_str(row, "state", states[payment->state]);
-        tl_json_add(rows, row);
+        tl_json_add(rows, TL_OBJECT(TL_INT("installment", i + 1),
+                                    TL_STR("due_on", TL_DATE(payment->due_on)),
+                                    TL_INT("amount_minor", payment->amount_minor),
+                                    TL_INT("open_minor", payment->open_minor),
+                                    TL_INT("currency", arranged->currency),
+                                    TL_STR("state", states[payment->state])));
     }
     return rows;
 }
@@ -64,17 +62,14 @@ static void add_offer(struct tl_json *rows, const char *kind, const struct tl_of
                       uint16_t currency)
 {
     static const char *const periods[] = {"week", "two-weeks", "month"};
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("offer", offer->settles ? "settlement" : kind),
+                                    TL_INT("installments", offer->parts));
 
-    tl_json_set_str(row, "offer", offer->settles ? "settlement" : kind);
-    tl_json_set_int(row, "installments", offer->parts);
     if (!offer->settles)
         tl_json_set_str(row, "every", periods[offer->step]);
-    tl_json_set_int(row, "amount_minor", offer->part_minor);
-    tl_json_set_int(row, "last_minor", offer->last_minor);
-    tl_json_set_int(row, "total_minor", offer->total_minor);
-    tl_json_set_int(row, "currency", currency);
-    tl_json_set_str(row, "first_by", TL_DATE(offer->first_on));
+    TL_SET(row, TL_INT("amount_minor", offer->part_minor), TL_INT("last_minor", offer->last_minor),
+           TL_INT("total_minor", offer->total_minor), TL_INT("currency", currency),
+           TL_STR("first_by", TL_DATE(offer->first_on)));
     tl_json_add(rows, row);
 }
 

@@ -78,13 +78,11 @@ static void list_installments(struct tl_action_session *a, const struct tl_offer
     a->installments = tl_json_array();
     for (uint32_t i = 0; i < offer->parts; i++) {
         const struct tl_plan_part part = tl_offer_part(offer, i);
-        struct tl_json *row = tl_json_object();
 
-        tl_json_set_int(row, "installment", i + 1);
-        tl_json_set_str(row, "due_on", TL_DATE(part.due_on));
-        tl_json_set_int(row, "amount_minor", part.amount_minor);
-        tl_json_set_int(row, "currency", a->currency);
-        tl_json_add(a->installments, row);
+        tl_json_add(a->installments,
+                    TL_OBJECT(TL_INT("installment", i + 1), TL_STR("due_on", TL_DATE(part.due_on)),
+                              TL_INT("amount_minor", part.amount_minor),
+                              TL_INT("currency", a->currency)));
     }
 }
 
@@ -203,15 +201,14 @@ static void move_shares(struct tl_action_session *a, struct tl_act_step step,
     char asked[TL_ACT_HEX];
 
     (void)tl_act_hex(asked, &a->debt[0]);
-    for (size_t i = 0; i < tl_json_count(shares); i++)
-        if (!tl_json_has_str(tl_json_at(shares, i), "case", asked))
-            tl_act_load(a, "c.case_id = ?", tl_json_get_str(tl_json_at(shares, i), "case"));
+    TL_EACH_ITEM (share, shares)
+        if (!tl_json_has_str(share, "case", asked))
+            tl_act_load(a, "c.case_id = ?", tl_json_get_str(share, "case"));
     for (; step.debt < a->debts && a->status == TL_OK; step.debt++) {
         step.amount_minor = plan->payment[plan->next].open_minor;
-        for (size_t i = 0; i < tl_json_count(shares); i++)
-            if (tl_json_has_str(tl_json_at(shares, i), "case",
-                                TL_ID_TEXT(&a->debt[step.debt].c.id)))
-                step.amount_minor = tl_json_get_int(tl_json_at(shares, i), "next_minor");
+        TL_EACH_ITEM (item, shares)
+            if (tl_json_has_str(item, "case", TL_ID_TEXT(&a->debt[step.debt].c.id)))
+                step.amount_minor = tl_json_get_int(item, "next_minor");
         tl_act_add(a, step, &body);
     }
 }

@@ -97,8 +97,7 @@ void tl_contacts_add_field(struct tl_contact_list *list, struct tl_bytes field)
     char cause[80];
     struct tl_json *rows = field.len > 0 ? tl_json_parse(field, cause, sizeof cause) : NULL;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         struct tl_contact_person c = {.listed = tl_json_get_bool(row, "listed")};
 
         if (take(c.name, sizeof c.name, tl_bytes_str(tl_json_get_str(row, "name"))) &&
@@ -120,16 +119,12 @@ char *tl_contacts_field(const struct tl_contact_list *list, size_t first)
     if (first >= list->count)
         return tl_mem_copy("", 0);
     rows = tl_json_array();
-    for (size_t i = first; i < list->count; i++) {
-        struct tl_json *row = tl_json_object();
-
-        tl_json_set_filled(row, "name", list->at[i].name);
-        tl_json_set_filled(row, "email", list->at[i].email);
-        tl_json_set_filled(row, "phone", list->at[i].phone);
-        tl_json_set_filled(row, "role", roles[list->at[i].role]);
-        tl_json_set_flag(row, "listed", list->at[i].listed);
-        tl_json_add(rows, row);
-    }
+    for (size_t i = first; i < list->count; i++)
+        tl_json_add(rows, TL_OBJECT(TL_FILLED("name", list->at[i].name),
+                                    TL_FILLED("email", list->at[i].email),
+                                    TL_FILLED("phone", list->at[i].phone),
+                                    TL_FILLED("role", roles[list->at[i].role]),
+                                    TL_FLAG("listed", list->at[i].listed)));
     text = tl_json_dump(rows);
     tl_json_free(rows);
     return text;

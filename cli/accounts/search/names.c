@@ -30,11 +30,11 @@ enum tl_status tl_case_names_add(struct tl_workspace *ws, struct tl_json *rows, 
     size_t count = 0;
     enum tl_status status = tl_workspace_client(ws, &client, why);
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const char *hex = tl_json_chars(tl_json_get(tl_json_at(rows, i), "case"));
+    TL_EACH_ITEM (item, rows) {
+        const char *hex = tl_json_chars(tl_json_get(item, "case"));
 
         if (hex != NULL && tl_unhex(id[count].b, TL_ID_BYTES, hex))
-            row[count++] = tl_json_keep(tl_json_at(rows, i));
+            row[count++] = tl_json_keep(item);
     }
     if (status == TL_OK)
         status = tl_vault_read_each(

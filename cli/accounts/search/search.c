@@ -335,13 +335,10 @@ static bool take_record(void *host, const struct tl_customer_record *record)
         s->more = true;
         return false;
     }
-    row = tl_json_object();
-    tl_json_set_str(row, "record", record->id.text);
-    tl_json_set_str(row, "customer", number);
-    tl_json_set(row, "name", tl_json_keep(tl_json_get(record->details, "name")));
-    tl_json_set(row, "city", tl_json_keep(tl_json_get(record->details, "city")));
-    tl_json_set_str(row, "matched", numbered ? "customer" : term_kinds[s->query.term[0].kind]);
-    tl_json_set_int(row, "cases", 0);
+    row = TL_OBJECT(TL_STR("record", record->id.text), TL_STR("customer", number),
+                    TL_SHARED("name", record->details), TL_SHARED("city", record->details),
+                    TL_STR("matched", numbered ? "customer" : term_kinds[s->query.term[0].kind]),
+                    TL_INT("cases", 0));
     s->row[s->count] = row;
     s->confirmed[s->count++] = true;
     return true;

@@ -238,9 +238,8 @@ static struct tl_json *options_json(const struct tl_opt *options)
     struct tl_json *all = tl_json_array();
 
     for (; options != NULL && options->name != NULL; options++) {
-        struct tl_json *one = tl_json_object();
+        struct tl_json *one = TL_OBJECT(TL_STR("name", options->name));
 
-        tl_json_set_str(one, "name", options->name);
         if (options->value != NULL)
             tl_json_set_str(one, "value", options->value);
         tl_json_set_str(one, "help", options->help);
@@ -251,12 +250,10 @@ static struct tl_json *options_json(const struct tl_opt *options)
 
 static struct tl_json *command_json(const struct tl_cmd *cmd)
 {
-    struct tl_json *one = tl_json_object();
+    struct tl_json *one = TL_OBJECT(TL_STR("name", cmd->name), TL_STR("usage", cmd->usage),
+                                    TL_STR("summary", cmd->summary));
     struct tl_derived_options room;
 
-    tl_json_set_str(one, "name", cmd->name);
-    tl_json_set_str(one, "usage", cmd->usage);
-    tl_json_set_str(one, "summary", cmd->summary);
     if (cmd->more != NULL)
         tl_json_set_str(one, "more", cmd->more);
     if (cmd->example != NULL)
@@ -277,9 +274,8 @@ static struct tl_json *subjects_json(void)
 
         for (size_t i = 0; tl_subject_command(s, i) != NULL; i++)
             tl_json_add(commands, command_json(tl_subject_command(s, i)));
-        tl_json_set_str(subject, "title", tl_subjects[s].title);
-        tl_json_set_str(subject, "topic", tl_subjects[s].topic);
-        tl_json_set(subject, "commands", commands);
+        TL_SET(subject, TL_STR("title", tl_subjects[s].title),
+               TL_STR("topic", tl_subjects[s].topic), TL_TREE("commands", commands));
         tl_json_add(all, subject);
     }
     return all;
@@ -290,16 +286,11 @@ void tl_help_json(void)
     struct tl_json *out = tl_json_object();
     struct tl_json *codes = tl_json_array();
 
-    for (size_t i = 0; i < tl_exit_code_count; i++) {
-        struct tl_json *code = tl_json_object();
-
-        tl_json_set_int(code, "code", tl_exit_codes[i].code);
-        tl_json_set_str(code, "meaning", tl_exit_codes[i].meaning);
-        tl_json_add(codes, code);
-    }
-    tl_json_set(out, "subjects", subjects_json());
-    tl_json_set(out, "options", options_json(tl_opt_common));
-    tl_json_set(out, "exit_codes", codes);
+    for (size_t i = 0; i < tl_exit_code_count; i++)
+        tl_json_add(codes, TL_OBJECT(TL_INT("code", tl_exit_codes[i].code),
+                                     TL_STR("meaning", tl_exit_codes[i].meaning)));
+    TL_SET(out, TL_TREE("subjects", subjects_json()),
+           TL_TREE("options", options_json(tl_opt_common)), TL_TREE("exit_codes", codes));
     tl_json_print(out, stdout);
     tl_json_free(out);
 }

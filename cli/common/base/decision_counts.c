@@ -76,10 +76,9 @@ void tl_decision_counts_rows(const struct tl_decision_counts *counts, struct tl_
         qsort(counts->kind, counts->count, sizeof *counts->kind, by_count);
     for (size_t i = 0; i < counts->count; i++) {
         const struct tl_decision_count *kind = &counts->kind[i];
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row =
+            TL_OBJECT(TL_STR("type", type_name(kind->type)), TL_STR("rule", kind->rule));
 
-        tl_json_set_str(row, "type", type_name(kind->type));
-        tl_json_set_str(row, "rule", kind->rule);
         if (kind->about != 0)
             tl_json_set_str(row, "about", type_name(kind->about));
         tl_json_set_filled(row, "why", kind->why);

@@ -44,11 +44,8 @@ struct tl_json *tl_qr_of(const char *text)
 
     if (to == NULL || fclose(to) != 0)
         tl_mem_out();
-    if (size > 0) {
-        out = tl_json_object();
-        tl_json_set_int(out, "size", size + 2 * QUIET_MODULES);
-        tl_json_set_str(out, "path", path);
-    }
+    if (size > 0)
+        out = TL_OBJECT(TL_INT("size", size + 2 * QUIET_MODULES), TL_STR("path", path));
     free(path);
     return out;
 }

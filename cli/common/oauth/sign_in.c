@@ -36,14 +36,12 @@ static const char *random_word(char out[WORD_TEXT])
 enum tl_status tl_oauth_begin(const struct tl_oauth_app *app, const char *redirect_uri,
                               struct tl_why *why)
 {
-    struct tl_json *pending = tl_json_object();
     char word[WORD_TEXT];
     enum tl_status status;
+    struct tl_json *pending = TL_OBJECT(TL_STR("verifier", random_word(word)));
 
-    tl_json_set_str(pending, "verifier", random_word(word));
-    tl_json_set_str(pending, "state", random_word(word));
-    tl_json_set_str(pending, "redirect_uri", redirect_uri);
-    tl_json_set_int(pending, "until_s", tl_now_s() + TL_OAUTH_PENDING_S);
+    TL_SET(pending, TL_STR("state", random_word(word)), TL_STR("redirect_uri", redirect_uri),
+           TL_INT("until_s", tl_now_s() + TL_OAUTH_PENDING_S));
     status = tl_oauth_save(app, TL_OAUTH_PENDING, pending, why);
     tl_json_free(pending);
     return status;

@@ -27,8 +27,8 @@ static enum tl_status choose_debts(struct tl_reply_analysis *h, const struct tl_
         return TL_OK;
     tl_json_free(h->disputed);
     h->disputed = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(names); i++) {
-        const char *name = tl_json_chars(tl_json_at(names, i));
+    TL_EACH_ITEM (item, names) {
+        const char *name = tl_json_chars(item);
         const struct tl_json *debt = debt_named(h->open, name);
 
         if (debt == NULL)
@@ -62,8 +62,8 @@ static void plan_promises(struct tl_json *notes)
                               ? tl_json_keep(tl_json_get(notes, "did"))
                               : tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(promises); i++)
-        tl_json_add(did, tl_json_keep(tl_json_at(promises, i)));
+    TL_EACH_ITEM (promise, promises)
+        tl_json_add(did, tl_json_keep(promise));
     tl_json_set(notes, "did", did);
     tl_json_set(notes, TL_NOTE_PROMISES, NULL);
 }
@@ -105,9 +105,8 @@ static enum tl_status check_new(const struct tl_reply_analysis *h, uint32_t inte
 {
     const struct tl_json *did = tl_json_get(h->reply.ask.notes, "did");
 
-    for (size_t i = 0; i < tl_json_count(did); i++)
-        if (tl_json_has_str(tl_json_at(did, i), "state", TL_ACT_UNDONE) &&
-            tl_act_follows(h, tl_json_at(did, i), intents))
+    TL_EACH_ITEM (item, did)
+        if (tl_json_has_str(item, "state", TL_ACT_UNDONE) && tl_act_follows(h, item, intents))
             return tl_why_field(why, TL_ERR_REFUSED, "intent",
                                 "your staff undid that for this reply; record it on the case");
     if ((intents & ~(TL_INTENTS_OF(STOP) | TL_INTENTS_OF(WRONG_PERSON))) == 0 &&
@@ -197,10 +196,9 @@ enum tl_status tl_assistant_accept(struct tl_workspace *ws, const struct tl_acce
         status =
             tl_why_field(why, TL_ERR_NOT_FOUND, "id", "it is no reply, or its words were erased");
     if (status == TL_OK) {
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row =
+            TL_OBJECT(TL_STR("id", full), TL_TREE("done", tl_acts_in_prose(h.reply.ask.notes)));
 
-        tl_json_set_str(row, "id", full);
-        tl_json_set(row, "done", tl_acts_in_prose(h.reply.ask.notes));
         status = tl_emit(sink, &tl_assistant_accept_shape, &row, why);
     }
     tl_recognizer_free(reader.recognizer);

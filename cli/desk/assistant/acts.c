@@ -83,8 +83,7 @@ static struct tl_json *add(struct planning *p, const char *act, const char *case
     if (tl_json_get(p->had, name_of(name, act, case_hex)) != NULL)
         return NULL;
     tl_json_set_int(p->had, name, 1);
-    one = tl_json_object();
-    tl_json_set_str(one, "act", act);
+    one = TL_OBJECT(TL_STR("act", act));
     if (case_hex != NULL)
         tl_json_set_str(one, "case", case_hex);
     if (p->debtor != 0)
@@ -107,9 +106,9 @@ static struct tl_json *add_for(struct planning *p, const char *act, const struct
 
 static void add_for_each(struct planning *p, const char *act, const struct tl_json *debts)
 {
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        if (tl_json_has_str(tl_json_at(debts, i), "state", "open"))
-            (void)add_for(p, act, tl_json_at(debts, i));
+    TL_EACH_ITEM (debt, debts)
+        if (tl_json_has_str(debt, "state", "open"))
+            (void)add_for(p, act, debt);
 }
 
 static void add_hold(struct planning *p, const char *hex)
@@ -140,9 +139,9 @@ static void add_holds(struct planning *p)
 {
     const struct tl_reply_analysis *h = p->h;
 
-    for (size_t i = 0; i < tl_json_count(h->debts); i++)
-        if (tl_json_has_str(tl_json_at(h->debts, i), "state", "open"))
-            add_hold(p, tl_json_get_str(tl_json_at(h->debts, i), "case"));
+    TL_EACH_ITEM (debt, h->debts)
+        if (tl_json_has_str(debt, "state", "open"))
+            add_hold(p, tl_json_get_str(debt, "case"));
     tl_db_each(h->records->db,
                "SELECT DISTINCT c.case_id, m.debtor FROM message m JOIN message_case c ON c.message"
                " = m.id WHERE m.person <> '' AND m.person IN (SELECT person FROM message WHERE"
@@ -165,13 +164,12 @@ static void add_stop(struct planning *p, const char *act)
 /* Another pause would also put off the call that is due if the first payment never comes. */
 static bool awaits_payment(const struct planning *p)
 {
-    for (size_t i = 0; i < tl_json_count(p->h->meant); i++) {
+    TL_EACH_ITEM (item, p->h->meant)
         if (tl_db_number(
                 p->book->db,
                 "SELECT 1 FROM next_step WHERE case_id = ? AND says_paid_until IS NOT NULL",
-                TL_VALUES(tl_json_get_str(tl_json_at(p->h->meant, i), "case")), 0) != 0)
+                TL_VALUES(tl_json_get_str(item, "case")), 0) != 0)
             return true;
-    }
     return false;
 }
 
@@ -215,8 +213,7 @@ static void add_promises(struct planning *p)
     char day[TL_DATE_TEXT];
 
     tl_date_text(day, tl_promised_on(h));
-    for (size_t i = 0; i < tl_json_count(h->meant); i++) {
-        const struct tl_json *debt = tl_json_at(h->meant, i);
+    TL_EACH_ITEM (debt, h->meant) {
         struct tl_json *act = add_for(p, TL_DID_PROMISE, debt);
 
         if (act == NULL)
@@ -258,9 +255,7 @@ enum tl_status tl_acts_plan(struct tl_reply_analysis *h, uint32_t intents, struc
         return status;
     p.did = tl_json_array();
     p.had = tl_json_object();
-    for (size_t i = 0; i < tl_json_count(earlier); i++) {
-        const struct tl_json *act = tl_json_at(earlier, i);
-
+    TL_EACH_ITEM (act, earlier) {
         tl_json_add(p.did, tl_json_keep(act));
         tl_json_set_int(
             p.had, name_of(name, tl_json_get_str(act, "act"), tl_json_get_str(act, "case")), 1);
@@ -504,8 +499,8 @@ bool tl_acts_remain(const struct tl_reply_analysis *h)
 {
     const struct tl_json *did = tl_json_get(h->reply.ask.notes, "did");
 
-    for (size_t i = 0; i < tl_json_count(did); i++)
-        if (is_senders(h, tl_json_at(did, i)))
+    TL_EACH_ITEM (item, did)
+        if (is_senders(h, item))
             return true;
     return false;
 }
@@ -514,8 +509,8 @@ enum tl_status tl_acts_do(struct tl_reply_analysis *h, struct tl_why *why)
 {
     const struct tl_json *did = tl_json_get(h->reply.ask.notes, "did");
 
-    for (size_t i = 0; i < tl_json_count(did); i++) {
-        struct doing d = {.h = h, .act = tl_json_at(did, i), .state = TL_ACT_DONE};
+    TL_EACH_ITEM (item, did) {
+        struct doing d = {.h = h, .act = item, .state = TL_ACT_DONE};
         enum tl_status status;
 
         if (!tl_json_has_str(d.act, "state", TL_ACT_PLANNED) || is_senders(h, d.act))

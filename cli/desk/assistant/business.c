@@ -52,8 +52,7 @@ static void list_debts(struct tl_business_email *b)
                               " ('demand', 'own_statement')) AND" TL_COUNTS
                               " ORDER BY time_s DESC LIMIT 1",
                               h->reply.customer.text, &reminder);
-    for (size_t i = 0; i < tl_json_count(h->debts); i++) {
-        const struct tl_json *debt = tl_json_at(h->debts, i);
+    TL_EACH_ITEM (debt, h->debts) {
         const bool open = tl_json_has_str(debt, "state", "open");
         const struct tl_cell cells[] = {tl_cell_text(tl_json_get_str(debt, "case")),
                                         tl_cell_text(reminder.id)};

@@ -91,11 +91,9 @@ static enum tl_status put_in_outbox(struct tl_business_email *b, struct tl_store
     enum tl_status status = write_words(b, draft->body, why);
 
     tl_outbox_set_thread(draft->body, b->h->reply.words);
-    tl_json_set_str(draft->body, "to", b->to);
-    tl_json_set(draft->body, "files", tl_json_keep(b->file_names));
-    tl_json_set_bool(draft->body, "statement", tl_json_get_bool(b->view, "statement"));
-    tl_json_set_bool(draft->body, "approved", true);
-    tl_json_set_bool(draft->body, "automated", true);
+    TL_SET(draft->body, TL_STR("to", b->to), TL_TREE("files", tl_json_keep(b->file_names)),
+           TL_BOOL("statement", tl_json_get_bool(b->view, "statement")), TL_BOOL("approved", true),
+           TL_BOOL("automated", true));
     if (status == TL_OK)
         status = tl_outbox_own(b->h->ws, &rehearsal, draft, &item, why);
     if (status == TL_OK && !tl_json_has_str(item.row, "state", "blocked"))

@@ -53,9 +53,8 @@ bool tl_business_is_contact(const struct tl_business_email *b, const char *addre
 
 bool tl_business_is_colleague(const struct tl_business_email *b, const char *address)
 {
-    for (size_t i = 0; i < tl_json_count(b->contacts); i++)
-        if (tl_email_same_organization(address,
-                                       tl_json_get_str(tl_json_at(b->contacts, i), "email")))
+    TL_EACH_ITEM (contact, b->contacts)
+        if (tl_email_same_organization(address, tl_json_get_str(contact, "email")))
             return true;
     return false;
 }
@@ -119,10 +118,9 @@ enum tl_status tl_business_accept_contact(struct tl_reply_analysis *h, struct tl
 
 static void suggest(struct tl_business_email *b, const char *cause)
 {
-    struct tl_json *asked = tl_json_object();
+    struct tl_json *asked = TL_OBJECT(TL_STR("address", b->said.address),
+                                      TL_BOOL("replaces", b->said.address_replaces));
 
-    tl_json_set_str(asked, "address", b->said.address);
-    tl_json_set_bool(asked, "replaces", b->said.address_replaces);
     tl_json_set(b->h->reply.ask.notes, TL_NOTE_CONTACT, asked);
     b->stuck = true;
     if (cause != NULL)

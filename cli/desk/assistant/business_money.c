@@ -33,9 +33,9 @@ static bool was_planned(const struct tl_business_email *b, const char *act, size
 {
     const struct tl_json *did = tl_json_get(b->h->reply.ask.notes, "did");
 
-    for (size_t k = 0; k < tl_json_count(did); k++)
-        if (tl_json_has_str(tl_json_at(did, k), "act", act) &&
-            tl_json_has_str(tl_json_at(did, k), "case", tl_json_get_str(debt_at(b, i), "case")))
+    TL_EACH_ITEM (item, did)
+        if (tl_json_has_str(item, "act", act) &&
+            tl_json_has_str(item, "case", tl_json_get_str(debt_at(b, i), "case")))
             return true;
     return false;
 }
@@ -51,9 +51,8 @@ static struct tl_json *plan_in(struct tl_business_email *b, const char *list, co
     did = did != NULL ? did : tl_json_array();
     tl_json_set_str(one, "act", act);
     tl_json_set_str(one, "case", tl_json_get_str(debt_at(b, i), "case"));
-    tl_json_set_str(one, "number", b->debt[i].number);
-    tl_json_set_str(one, "state", TL_ACT_PLANNED);
-    tl_json_set_bool(one, TL_ACT_PLAIN, true);
+    TL_SET(one, TL_STR("number", b->debt[i].number), TL_STR("state", TL_ACT_PLANNED),
+           TL_BOOL(TL_ACT_PLAIN, true));
     tl_json_add(did, one);
     tl_json_set(notes, list, did);
     return one;
@@ -122,9 +121,7 @@ static void tell_promises(struct tl_business_email *b, struct tl_invoice_set lef
             tl_json_set(b->view, "asks_day", tl_business_numbers(b, &same));
             continue;
         }
-        item = tl_json_object();
-        tl_json_set(item, "invoices", tl_business_numbers(b, &same));
-        tl_json_set_str(item, "day", words);
+        item = TL_OBJECT(TL_TREE("invoices", tl_business_numbers(b, &same)), TL_STR("day", words));
         tl_business_list(b, "promises", item);
     }
 }
@@ -227,13 +224,12 @@ static void await_payment(struct search *s, struct tl_casebook *book)
     struct tl_business_email *b = s->b;
     bool overdue = b->said.paid_long_ago;
 
-    for (size_t i = 0; i < tl_json_count(b->debts); i++) {
+    for (size_t i = 0; i < tl_json_count(b->debts); i++)
         overdue |= s->open.has[i] && !was_planned(b, TL_DID_SAYS_PAID, i) &&
                    tl_db_number(book->db,
                                 "SELECT 1 FROM next_step WHERE case_id = ? AND says_paid_until IS"
                                 " NOT NULL",
                                 TL_VALUES(tl_json_get_str(debt_at(b, i), "case")), 0) != 0;
-    }
     if (overdue) {
         TL_BUSINESS_STUCK(b,
                           "Neither the ledger nor the bank inbox has this payment, and it should "
@@ -291,8 +287,7 @@ enum tl_status tl_business_pay(struct tl_business_email *b, struct tl_why *why)
     status = tl_analysis_keep(b->h, NULL, why);
     if (status == TL_OK)
         status = tl_acts_do(b->h, why);
-    for (size_t i = 0; i < tl_json_count(tl_json_get(notes, "did")); i++)
-        b->stuck |=
-            tl_json_has_str(tl_json_at(tl_json_get(notes, "did"), i), "state", TL_ACT_FAILED);
+    TL_EACH_ITEM (item, tl_json_get(notes, "did"))
+        b->stuck |= tl_json_has_str(item, "state", TL_ACT_FAILED);
     return status;
 }

@@ -19,8 +19,8 @@ void tl_business_tell(struct tl_reply_analysis *h, const char *format, ...)
     (void)vsnprintf(text, sizeof text, format, values);
     va_end(values);
     told = told != NULL ? told : tl_json_array();
-    for (size_t i = 0; i < tl_json_count(told); i++)
-        known |= strcmp(tl_json_chars(tl_json_at(told, i)), text) == 0;
+    TL_EACH_ITEM (item, told)
+        known |= strcmp(tl_json_chars(item), text) == 0;
     if (!known)
         tl_json_add(told, tl_json_str(text));
     tl_json_set(h->reply.ask.notes, TL_NOTE_TOLD, told);

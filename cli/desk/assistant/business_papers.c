@@ -92,11 +92,11 @@ static enum tl_status settle_po(struct tl_business_email *b, size_t i, struct tl
 {
     const char *given = b->said.po_number;
     struct tl_json *rows = tl_json_array();
-    struct tl_json *item = tl_json_object();
+    struct tl_json *item =
+        TL_OBJECT(TL_STR("case", tl_json_get_str(tl_json_at(b->debts, i), "case")));
     const char *ours;
     enum tl_status status;
 
-    tl_json_set_str(item, "case", tl_json_get_str(tl_json_at(b->debts, i), "case"));
     tl_json_add(rows, item);
     status = tl_invoice_fields_read(b->h->ws->client, rows, "email", why);
     ours = tl_json_get_str(item, "po_number");
@@ -144,8 +144,8 @@ enum tl_status tl_business_papers(struct tl_business_email *b, struct tl_why *wh
         attach(b, "W-9", w9);
     else if ((topics & TL_ABOUT(W9)) != 0)
         TL_BUSINESS_STUCK(b, "Your sending settings have no W-9 that the assistant can read.");
-    tl_json_set(b->view, "copies", tl_business_numbers(b, &b->said.copies));
-    tl_json_set_bool(b->view, "w9", (topics & TL_ABOUT(W9)) != 0);
-    tl_json_set_bool(b->view, "statement", (topics & TL_ABOUT(STATEMENT)) != 0);
+    TL_SET(b->view, TL_TREE("copies", tl_business_numbers(b, &b->said.copies)),
+           TL_BOOL("w9", (topics & TL_ABOUT(W9)) != 0),
+           TL_BOOL("statement", (topics & TL_ABOUT(STATEMENT)) != 0));
     return status;
 }

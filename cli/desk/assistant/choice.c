@@ -22,17 +22,16 @@
 
 static bool any_debt(const struct tl_json *debts, const char *key)
 {
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        if (tl_json_get_bool(tl_json_at(debts, i), key) ||
-            tl_json_get_str(tl_json_at(debts, i), key)[0] != '\0')
+    TL_EACH_ITEM (debt, debts)
+        if (tl_json_get_bool(debt, key) || tl_json_get_str(debt, key)[0] != '\0')
             return true;
     return false;
 }
 
 static bool may_prompt(const struct tl_json *debts)
 {
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        if (!tl_json_get_bool(tl_json_at(debts, i), "may_prompt"))
+    TL_EACH_ITEM (debt, debts)
+        if (!tl_json_get_bool(debt, "may_prompt"))
             return false;
     return !any_debt(debts, "paused");
 }
@@ -92,9 +91,8 @@ static struct tl_json *add_link(const struct tl_reply_analysis *h, struct tl_jso
                                 const char *to)
 {
     struct tl_json *links = tl_json_keep(tl_json_get(answer, "links"));
-    struct tl_json *link = tl_json_object();
+    struct tl_json *link = TL_OBJECT(TL_STR("to", to));
 
-    tl_json_set_str(link, "to", to);
     if (tl_json_count(h->about) == 1)
         tl_json_set_str(link, "case", tl_json_get_str(tl_json_at(h->about, 0), "case"));
     tl_json_add(links, link);
@@ -327,11 +325,11 @@ static void hand_over(const struct tl_reply_analysis *h, struct tl_json *answer)
     const struct tl_intents *intents = &h->reply.intents;
     const bool opted_out = tl_acts_hold(notes, TL_DID_OPT_OUT);
 
-    tl_json_set_flag(answer, "disputed", tl_acts_hold(notes, TL_DID_DISPUTE));
-    tl_json_set_flag(answer, "creditor_asked", tl_acts_hold(notes, TL_DID_CREDITOR));
-    tl_json_set_flag(answer, "held", tl_acts_hold(notes, TL_DID_HOLD));
-    tl_json_set_flag(answer, "stopped", opted_out || tl_acts_hold(notes, TL_DID_CLOSE));
-    tl_json_set_flag(answer, "contact_limit", TL_SAID(h, CONTACT_LIMIT));
+    TL_SET(answer, TL_FLAG("disputed", tl_acts_hold(notes, TL_DID_DISPUTE)),
+           TL_FLAG("creditor_asked", tl_acts_hold(notes, TL_DID_CREDITOR)),
+           TL_FLAG("held", tl_acts_hold(notes, TL_DID_HOLD)),
+           TL_FLAG("stopped", opted_out || tl_acts_hold(notes, TL_DID_CLOSE)),
+           TL_FLAG("contact_limit", TL_SAID(h, CONTACT_LIMIT)));
     tell_autopay(h, answer);
     offer_pause(h, answer);
     add_links(h, answer,
@@ -389,13 +387,10 @@ struct tl_json *tl_answer_choose(struct tl_reply_analysis *h)
 
     if (rank <= (tl_talk_answers(h) ? TL_RANK_NONE : h->answered))
         return NULL;
-    answer = tl_json_object();
-    tl_json_set_str(answer, "by", "assistant");
-    tl_json_set_int(answer, "rank", rank);
-    tl_json_set_str(answer, "form",
-                    rank == TL_RANK_SAFETY ? "answer_safety"
-                    : rank == TL_RANK_STOP ? "answer_stop"
-                                           : "answer");
+    answer = TL_OBJECT(TL_STR("by", "assistant"), TL_INT("rank", rank),
+                       TL_STR("form", rank == TL_RANK_SAFETY ? "answer_safety"
+                                      : rank == TL_RANK_STOP ? "answer_stop"
+                                                             : "answer"));
     if (language != NULL)
         tl_json_set_str(answer, "in", language);
     tl_json_set_flag(answer, "consumer", first == NULL || tl_json_get_bool(first, "consumer"));

@@ -93,8 +93,8 @@ static bool was_named(const struct tl_reply_analysis *h, const struct tl_json *d
 
 static bool is_business(const struct tl_json *debts)
 {
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        if (tl_json_get_bool(tl_json_at(debts, i), "consumer"))
+    TL_EACH_ITEM (debt, debts)
+        if (tl_json_get_bool(debt, "consumer"))
             return false;
     return tl_json_count(debts) > 0;
 }
@@ -103,8 +103,7 @@ static size_t list_open(struct tl_reply_analysis *h, struct tl_open_debt *out)
 {
     size_t count = 0;
 
-    for (size_t i = 0; i < tl_json_count(h->debts); i++) {
-        const struct tl_json *debt = tl_json_at(h->debts, i);
+    TL_EACH_ITEM (debt, h->debts) {
         const bool dollars = tl_json_get_int(debt, "currency") == TL_DOLLARS;
 
         if (!tl_json_has_str(debt, "state", "open"))
@@ -161,8 +160,8 @@ static enum tl_status find_paid_since(struct tl_reply_analysis *h, struct tl_why
     struct tl_casebook *book;
     enum tl_status status;
 
-    for (size_t i = 0; i < tl_json_count(h->debts); i++)
-        if (!is_paid(tl_json_at(h->debts, i)))
+    TL_EACH_ITEM (debt, h->debts)
+        if (!is_paid(debt))
             return TL_OK;
     status = tl_workspace_book(h->ws, &book, why);
     if (status != TL_OK)
@@ -207,8 +206,8 @@ enum tl_status tl_analysis_debts(struct tl_reply_analysis *h, const struct tl_re
 
 bool tl_debts_have(const struct tl_json *debts, const char *case_hex)
 {
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        if (tl_json_has_str(tl_json_at(debts, i), "case", case_hex))
+    TL_EACH_ITEM (debt, debts)
+        if (tl_json_has_str(debt, "case", case_hex))
             return true;
     return false;
 }

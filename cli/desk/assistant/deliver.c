@@ -400,13 +400,9 @@ static enum tl_status list_sent(const struct delivery *d, struct tl_why *why)
 
     if (d->due == NULL || d->p->request->unattended || !tl_journal_is(&d->message, TL_SENT))
         return TL_OK;
-    row = tl_json_object();
-    tl_json_set_str(row, "id", d->message.id);
-    tl_json_set_str(row, "channel", tl_ways[d->message.way].word);
-    tl_json_set_str(row, "step", d->message.step);
-    tl_json_set_str(row, "number", d->due->number);
-    tl_json_set_str(row, "name", d->person.name);
-    tl_json_set_str(row, "to", d->to);
+    row = TL_OBJECT(TL_STR("id", d->message.id), TL_STR("channel", tl_ways[d->message.way].word),
+                    TL_STR("step", d->message.step), TL_STR("number", d->due->number),
+                    TL_STR("name", d->person.name), TL_STR("to", d->to));
     return tl_emit_row(d->p->sink, 0, row, why);
 }
 
@@ -464,9 +460,8 @@ static enum tl_status deliver_to_unknown_number(struct delivery *d, int64_t made
     enum tl_status status;
 
     TL_COPY(d->to, tl_json_get_str(d->reply.words, "address"));
-    tl_json_set_str(d->facts, "channel", tl_ways[TL_WAY_TEXTS].word);
-    tl_json_set_str(d->facts, "step", d->message.step);
-    tl_json_set_str(d->facts, "delivery", "It is unclear whether the message left.");
+    TL_SET(d->facts, TL_STR("channel", tl_ways[TL_WAY_TEXTS].word), TL_STR("step", d->message.step),
+           TL_STR("delivery", "It is unclear whether the message left."));
     d->rank = TL_RANK_STOP; /* it has no link, and does not wait */
     write_words(d, d->facts);
     (void)tl_gate_prove(&d->p->gate);
@@ -564,11 +559,10 @@ enum tl_status tl_answers_send(struct tl_pass *p, struct tl_why *why)
                  "SELECT id, ask, time_ms, sealed FROM ask_answer WHERE to_send <> 0 AND sealed IS"
                  " NOT NULL ORDER BY time_ms",
                  NULL, 0) {
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row = TL_OBJECT(TL_BYTES("id", tl_row_bytes(found, "id")),
+                                        TL_BYTES("reply", tl_row_bytes(found, "ask")),
+                                        TL_INT("made_s", tl_row_int(found, "time_ms") / 1000));
 
-        tl_json_set(row, "id", tl_json_text(tl_row_bytes(found, "id")));
-        tl_json_set(row, "reply", tl_json_text(tl_row_bytes(found, "ask")));
-        tl_json_set_int(row, "made_s", tl_row_int(found, "time_ms") / 1000);
         tl_json_set(row, "facts",
                     tl_sealed_open(all.p->records, tl_json_get_str(row, "id"),
                                    tl_row_cell(found, "sealed")));

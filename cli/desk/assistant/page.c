@@ -143,11 +143,9 @@ static void take_request(struct gathering *g, const struct tl_db_row *row)
     }
     words = tl_sealed_open(g->records, one.id, tl_row_cell(row, "sealed"));
     one.time_ms = tl_json_get_int(ask.notes, "time_ms");
-    one.turn = tl_json_object();
-    tl_json_set_str(one.turn, "by", "debtor");
-    tl_json_set_str(one.turn, "turn", one.id);
-    tl_json_set_int(one.turn, "time_s", tl_row_int(row, "time_s"));
-    tl_json_set_filled(one.turn, "text", tl_json_get_str(words, "text"));
+    one.turn = TL_OBJECT(TL_STR("by", "debtor"), TL_STR("turn", one.id),
+                         TL_INT("time_s", tl_row_int(row, "time_s")),
+                         TL_FILLED("text", tl_json_get_str(words, "text")));
     if (tl_row_cell(row, "handled_s")->kind != TL_CELL_INT)
         tl_json_set_str(one.turn, "answer_by", TL_DATE(ask.due_on));
     one.asks = tl_row_cell(row, "handled_s")->kind != TL_CELL_INT ? tl_intent_to_ask(ask.notes)
@@ -176,16 +174,15 @@ static void add_turns(struct tl_json *turns, struct tl_records *records, const s
         tl_json_add(turns, tl_json_keep(r->turn));
     for (size_t i = 0; i < tl_json_count(answers); i++) {
         const struct tl_json *answer = tl_json_at(answers, i);
-        struct tl_json *turn = tl_json_object();
+        struct tl_json *turn =
+            TL_OBJECT(TL_STR("by", tl_json_get_str(answer, "by")),
+                      TL_INT("time_s", tl_json_get_int(answer, "time_s")),
+                      TL_STR("text", tl_json_get_str(answer, "words")),
+                      TL_TREE("language", tl_json_keep(tl_json_get(answer, "in"))),
+                      TL_SHARED("links", answer),
+                      TL_FLAG("confirms", tl_json_get_bool(answer, "read_back") ||
+                                              tl_json_get_bool(answer, "offer")));
 
-        tl_json_set_str(turn, "by", tl_json_get_str(answer, "by"));
-        tl_json_set_int(turn, "time_s", tl_json_get_int(answer, "time_s"));
-        tl_json_set_str(turn, "text", tl_json_get_str(answer, "words"));
-        tl_json_set(turn, "language", tl_json_keep(tl_json_get(answer, "in")));
-        tl_json_set(turn, "links", tl_json_keep(tl_json_get(answer, "links")));
-        tl_json_set_flag(turn, "confirms",
-                         tl_json_get_bool(answer, "read_back") ||
-                             tl_json_get_bool(answer, "offer"));
         if (tl_json_get_int(answer, "rank") == TL_RANK_SAFETY)
             tl_json_set_bool(turn, "safety", true);
         else if (i + 1u == tl_json_count(answers) && r->asks != TL_INTENT_COUNT) {

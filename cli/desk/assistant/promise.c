@@ -18,8 +18,8 @@ int32_t tl_promised_on(const struct tl_reply_analysis *h)
 /* The recognizer reads hundredths, and cannot tell which of two currencies is meant. */
 int64_t tl_promised_cents(const struct tl_reply_analysis *h)
 {
-    for (size_t i = 0; i < tl_json_count(h->meant); i++)
-        if (tl_json_get_int(tl_json_at(h->meant, i), "currency") != TL_DOLLARS)
+    TL_EACH_ITEM (item, h->meant)
+        if (tl_json_get_int(item, "currency") != TL_DOLLARS)
             return 0;
     return h->reply.intents.amount_cents;
 }
@@ -34,8 +34,8 @@ static int64_t owed_minor(const struct tl_json *debts)
 {
     int64_t sum = 0;
 
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        sum += tl_json_get_int(tl_json_at(debts, i), "owed_minor");
+    TL_EACH_ITEM (debt, debts)
+        sum += tl_json_get_int(debt, "owed_minor");
     return sum;
 }
 

@@ -102,12 +102,10 @@ static struct tl_json *choices_of(const struct tl_reply_analysis *h)
 
     for (size_t i = 0; i < tl_json_count(h->open); i++) {
         const struct tl_json *debt = tl_json_at(h->open, i);
-        struct tl_json *choice = tl_json_object();
 
-        tl_json_set_str(choice, "case", tl_json_get_str(debt, "case"));
-        tl_json_set_str(choice, "number", tl_json_get_str(debt, "number"));
-        tl_json_set_bool(choice, "likely", h->ruling.disputed[i]);
-        tl_json_add(list, choice);
+        tl_json_add(list, TL_OBJECT(TL_STR("case", tl_json_get_str(debt, "case")),
+                                    TL_STR("number", tl_json_get_str(debt, "number")),
+                                    TL_BOOL("likely", h->ruling.disputed[i])));
     }
     return list;
 }
@@ -209,7 +207,6 @@ static struct tl_json *answer_to_unknown_number(const struct tl_reply_analysis *
 {
     const uint32_t refusing =
         TL_INTENTS_OF(STOP) | TL_INTENTS_OF(CEASE) | TL_INTENTS_OF(WRONG_PERSON);
-    struct tl_json *answer;
 
     if (h->reply.way != TL_WAY_TEXTS || h->off || (h->reply.intents.found & refusing) != 0 ||
         tl_db_number(
@@ -219,10 +216,7 @@ static struct tl_json *answer_to_unknown_number(const struct tl_reply_analysis *
             TL_VALUES(h->reply.address.text, h->reply.id, h->reply.time_s - UNKNOWN_NUMBER_REST_S),
             0) != 0)
         return NULL;
-    answer = tl_json_object();
-    tl_json_set_str(answer, "form", TL_ANSWER_UNKNOWN);
-    tl_json_set_str(answer, "in", h->reply.intents.language);
-    return answer;
+    return TL_OBJECT(TL_STR("form", TL_ANSWER_UNKNOWN), TL_STR("in", h->reply.intents.language));
 }
 
 static enum tl_status answer_now(struct tl_reply_analysis *h, struct tl_why *why)

@@ -33,9 +33,8 @@ static bool may_have_guesses(const struct tl_json *notes)
 {
     const struct tl_json *did = tl_json_get(notes, "did");
 
-    for (size_t i = 0; i < tl_json_count(did); i++)
-        if (is_protective(tl_json_at(did, i)) &&
-            tl_json_get(tl_json_at(did, i), TL_ACT_PLAIN) == NULL)
+    TL_EACH_ITEM (item, did)
+        if (is_protective(item) && tl_json_get(item, TL_ACT_PLAIN) == NULL)
             return true;
     return tl_acts_have_guess(notes);
 }
@@ -96,25 +95,23 @@ static struct tl_json *standing_guesses(const struct tl_reply_analysis *h, struc
     const struct tl_json *did = tl_json_get(h->reply.ask.notes, "did");
     struct tl_json *acts = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(did); i++)
-        if (tl_act_is_guess(tl_json_at(did, i)) && is_in_effect(h, book, tl_json_at(did, i)))
-            tl_json_add(acts, tl_json_keep(tl_json_at(did, i)));
+    TL_EACH_ITEM (item, did)
+        if (tl_act_is_guess(item) && is_in_effect(h, book, item))
+            tl_json_add(acts, tl_json_keep(item));
     return acts;
 }
 
 static void add_row(struct review *r, const struct tl_reply_analysis *h, struct tl_casebook *book)
 {
-    struct tl_json *notes = tl_json_object();
+    struct tl_json *notes = TL_OBJECT(TL_TREE("did", standing_guesses(h, book)));
     struct tl_json *row = tl_json_object();
     char day[TL_DATE_TEXT];
 
-    tl_json_set(notes, "did", standing_guesses(h, book));
     if (tl_json_count(tl_json_get(notes, "did")) > 0) {
         tl_date_text(day, tl_received_on(h));
-        tl_json_set_str(row, "id", h->reply.id);
-        tl_json_set(row, "short_id", tl_json_text(tl_bytes(h->reply.id, 8)));
-        tl_json_set_str(row, "day", day);
-        tl_json_set(row, "case", tl_json_hex(tl_bytes(h->reply.ask.case_id.b, TL_ID_BYTES)));
+        TL_SET(row, TL_STR("id", h->reply.id), TL_BYTES("short_id", tl_bytes(h->reply.id, 8)),
+               TL_STR("day", day),
+               TL_TREE("case", tl_json_hex(tl_bytes(h->reply.ask.case_id.b, TL_ID_BYTES))));
         tl_workspace_add_numbers(r->ws, &h->reply.ask.case_id, row);
         tl_json_set_str(row, "text", h->own);
         tl_json_set(row, "acts", tl_acts_in_prose(notes));
@@ -239,8 +236,8 @@ static enum tl_status choose(const struct review *r, const struct tl_json *names
     struct tl_json *listed = tl_json_object();
     enum tl_status status = TL_OK;
 
-    for (size_t i = 0; i < tl_json_count(r->rows); i++)
-        tl_json_set_int(listed, tl_json_get_str(tl_json_at(r->rows, i), "id"), 1);
+    TL_EACH_ITEM (row, r->rows)
+        tl_json_set_int(listed, tl_json_get_str(row, "id"), 1);
     for (size_t i = 0; i < tl_json_count(names) && status == TL_OK; i++) {
         const char *name = tl_json_chars(tl_json_at(names, i));
         bool is_reply = false;

@@ -74,10 +74,9 @@ static enum tl_status hold_for_warnings(struct tl_records *records, struct tl_wh
         struct tl_stored_reply reply;
 
         tl_stored_reply_read(&reply, &reader, row);
-        if (reply.ask.has_case && (reply.intents.found & grave) != 0) {
+        if (reply.ask.has_case && (reply.intents.found & grave) != 0)
             tl_json_set_str(debts, TL_ID_TEXT(&reply.ask.case_id),
                             tl_causes[TL_CAUSE_REPLY_WARNS].sentence);
-        }
         tl_stored_reply_fini(&reply);
     }
     status = tl_own_holds_set(records, TL_CAUSE_REPLY_WARNS, debts, why);

@@ -35,10 +35,8 @@ static void set_amount(struct tl_json *object, const char *key, int64_t minor)
 static struct tl_json *add_link(const struct answering *a, const char *to)
 {
     struct tl_json *links = tl_json_keep(tl_json_get(a->facts, "links"));
-    struct tl_json *link = tl_json_object();
+    struct tl_json *link = TL_OBJECT(TL_STR("to", to), TL_SHARED("case", a->debt));
 
-    tl_json_set_str(link, "to", to);
-    tl_json_set(link, "case", tl_json_keep(tl_json_get(a->debt, "case")));
     tl_json_add(links, link);
     tl_json_free(links);
     return link;
@@ -105,12 +103,12 @@ static void lead_to_review(const struct answering *a)
     struct tl_json *link = add_link(a, pages[terms->kind]);
     char text[TL_MONEY_TEXT];
 
-    tl_json_set_int(link, "amount_minor",
-                    terms->kind == TL_TERMS_PLAN && wish->typed ? wish->amount_minor
-                                                                : terms->amount_minor);
-    tl_json_set_int(link, "currency", TL_DOLLARS);
-    tl_json_set_str(link, "every", tl_name_of(&tl_step_names, terms->step));
-    tl_json_set_int(link, "turn", a->menu.change ? 1 + a->menu.terms.moves : 0);
+    TL_SET(link,
+           TL_INT("amount_minor", terms->kind == TL_TERMS_PLAN && wish->typed
+                                      ? wish->amount_minor
+                                      : terms->amount_minor),
+           TL_INT("currency", TL_DOLLARS), TL_STR("every", tl_name_of(&tl_step_names, terms->step)),
+           TL_INT("turn", a->menu.change ? 1 + a->menu.terms.moves : 0));
     set_day(link, "day", terms->on);
     set_day(link, "then", terms->extras.then_on);
     if (terms->extras.down_minor != 0)
@@ -181,16 +179,13 @@ static struct tl_json *payments_of(const struct answering *a, const struct tl_js
         const struct tl_json *line = tl_json_at(lines, i);
         const bool paid = tl_json_has_str(line, "kind", "payment");
         const int64_t amount = tl_json_get_int(line, "amount_minor");
-        struct tl_json *payment;
 
         if (!paid && !tl_json_has_str(line, "kind", "returned_payment") &&
             !tl_json_has_str(line, "kind", "refund"))
             continue;
-        payment = tl_json_object();
-        tl_json_set_str(payment, "day", tl_json_get_str(line, "date"));
-        tl_json_set_int(payment, "amount_minor", amount < 0 ? -amount : amount);
-        tl_json_set_flag(payment, "returned", amount > 0);
-        tl_json_add(payments, payment);
+        tl_json_add(payments, TL_OBJECT(TL_STR("day", tl_json_get_str(line, "date")),
+                                        TL_INT("amount_minor", amount < 0 ? -amount : amount),
+                                        TL_FLAG("returned", amount > 0)));
     }
     tl_json_free(lines);
     return payments;
@@ -233,12 +228,12 @@ static void set_answers(const struct answering *a)
 {
     const unsigned questions = a->talk->reply.questions;
 
-    tl_json_set_flag(a->facts, "purpose", (questions & TL_ASKS_PURPOSE) != 0);
-    tl_json_set_flag(a->facts, "history", (questions & TL_ASKS_HISTORY) != 0);
-    tl_json_set_flag(a->facts, "balance", (questions & TL_ASKS_BALANCE) != 0);
-    tl_json_set_flag(a->facts, "cost", (questions & TL_ASKS_COST) != 0);
-    tl_json_set_flag(a->facts, "writing", (questions & TL_ASKS_WRITING) != 0);
-    tl_json_set_flag(a->facts, "miss", (questions & TL_ASKS_MISS) != 0);
+    TL_SET(a->facts, TL_FLAG("purpose", (questions & TL_ASKS_PURPOSE) != 0),
+           TL_FLAG("history", (questions & TL_ASKS_HISTORY) != 0),
+           TL_FLAG("balance", (questions & TL_ASKS_BALANCE) != 0),
+           TL_FLAG("cost", (questions & TL_ASKS_COST) != 0),
+           TL_FLAG("writing", (questions & TL_ASKS_WRITING) != 0),
+           TL_FLAG("miss", (questions & TL_ASKS_MISS) != 0));
     if ((questions & TL_ASKS_BALANCE) != 0 && !a->talk->discreet)
         set_amount(a->facts, "owed_minor", a->menu.owed_minor);
     if ((questions & TL_ASKS_HOW) != 0 && !tl_json_get_bool(a->facts, "pay"))
@@ -285,11 +280,10 @@ void tl_talk_answer(const struct tl_reply_analysis *h, struct tl_json *answer)
     tl_json_set_str(answer, "form", "answer_talk");
     tl_json_set_int(answer, "currency", TL_DOLLARS);
     tl_json_set_flag(answer, tl_move_words[reply->move], true);
-    tl_json_set_flag(answer, "changed", reply->changed);
-    tl_json_set_flag(answer, "ended", tl_acts_hold(h->reply.ask.notes, TL_DID_PLAN_END));
-    tl_json_set_flag(answer, "replaces",
-                     a.menu.change &&
-                         (reply->move == TL_MOVE_READ_BACK || reply->move == TL_MOVE_OFFER));
+    TL_SET(answer, TL_FLAG("changed", reply->changed),
+           TL_FLAG("ended", tl_acts_hold(h->reply.ask.notes, TL_DID_PLAN_END)),
+           TL_FLAG("replaces", a.menu.change && (reply->move == TL_MOVE_READ_BACK ||
+                                                 reply->move == TL_MOVE_OFFER)));
     if (reply->move >= TL_MOVE_OFFER && reply->move != TL_MOVE_DROP &&
         reply->terms.kind != TL_TERMS_NONE)
         set_terms(&a);

@@ -35,9 +35,9 @@ struct choosing {
 
 const struct tl_json *tl_talk_debt_among(const struct tl_json *debts, const char *hex)
 {
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        if (tl_json_has_str(tl_json_at(debts, i), "case", hex))
-            return tl_json_at(debts, i);
+    TL_EACH_ITEM (debt, debts)
+        if (tl_json_has_str(debt, "case", hex))
+            return debt;
     return NULL;
 }
 
@@ -63,8 +63,7 @@ static const struct tl_json *by_number(const struct choosing *c, size_t *count)
     const struct tl_json *named = NULL;
 
     *count = 0;
-    for (size_t i = 0; i < tl_json_count(c->debts); i++) {
-        const struct tl_json *debt = tl_json_at(c->debts, i);
+    TL_EACH_ITEM (debt, c->debts) {
         bool has = false;
 
         for (size_t at = 0; at < c->atoms.count; at++)
@@ -94,8 +93,8 @@ static bool fits(const struct choosing *c, const struct tl_json *debt, const str
         return !c->discreet && atom->cents == tl_json_get_int(debt, "owed_minor");
     if (trait >= OTHER)
         return trait == OTHER && c->current != NULL && debt != c->current;
-    for (size_t i = 0; i < tl_json_count(c->debts); i++)
-        if (compare(debt, tl_json_at(c->debts, i), trait) < 0)
+    TL_EACH_ITEM (item, c->debts)
+        if (compare(debt, item, trait) < 0)
             return false;
     return true;
 }
@@ -115,9 +114,9 @@ static const struct tl_json *by_description(const struct choosing *c, size_t at)
     const struct tl_json *found = NULL;
     size_t count = 0;
 
-    for (size_t i = 0; i < tl_json_count(c->debts); i++)
-        if (fits(c, tl_json_at(c->debts, i), &c->atoms.item[at], trait_at(c, at)) && count++ == 0)
-            found = tl_json_at(c->debts, i);
+    TL_EACH_ITEM (debt, c->debts)
+        if (fits(c, debt, &c->atoms.item[at], trait_at(c, at)) && count++ == 0)
+            found = debt;
     return count == 1 ? found : NULL;
 }
 

@@ -53,9 +53,9 @@ void tl_talk_memory_note(struct tl_json *notes, const struct tl_talk_memory *fro
 
     MEMORY_FIELDS(PUT)
     tl_json_set_str(object, "case", from->debt);
-    tl_json_set(object, "terms", tl_terms_json(&from->state.terms));
-    tl_json_set(object, "agreed", tl_terms_json(&from->state.agreed));
-    tl_json_set(object, "said", tl_terms_json(&from->reply.terms));
+    TL_SET(object, TL_TREE("terms", tl_terms_json(&from->state.terms)),
+           TL_TREE("agreed", tl_terms_json(&from->state.agreed)),
+           TL_TREE("said", tl_terms_json(&from->reply.terms)));
     tl_json_set(notes, TL_NOTE_TALK, object);
 }
 

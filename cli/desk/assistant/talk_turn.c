@@ -90,12 +90,9 @@ static void plan_act(const struct turn *t, const char *name, const struct tl_ter
     struct tl_json *act = tl_terms_json(terms);
     struct tl_json *did;
 
-    tl_json_set_str(act, "act", name);
-    tl_json_set_str(act, "case", t->now->debt);
-    tl_json_set_str(act, "number", tl_json_get_str(t->debt, "number"));
-    tl_json_set_str(act, "state", TL_ACT_PLANNED);
-    tl_json_set_bool(act, TL_ACT_PLAIN, true);
-    tl_json_set_bool(act, "replaces", replaces);
+    TL_SET(act, TL_STR("act", name), TL_STR("case", t->now->debt),
+           TL_STR("number", tl_json_get_str(t->debt, "number")), TL_STR("state", TL_ACT_PLANNED),
+           TL_BOOL(TL_ACT_PLAIN, true), TL_BOOL("replaces", replaces));
     /* Two yeses to one read-back then make one entry. */
     tl_json_set_str(act, "answers", t->past.id);
     if (tl_json_get(notes, "did") == NULL)
@@ -149,8 +146,8 @@ static bool may_talk(const struct tl_reply_analysis *h)
 {
     bool consumer = tl_json_count(h->debts) > 0;
 
-    for (size_t i = 0; i < tl_json_count(h->debts); i++)
-        consumer &= tl_json_get_bool(tl_json_at(h->debts, i), "consumer");
+    TL_EACH_ITEM (debt, h->debts)
+        consumer &= tl_json_get_bool(debt, "consumer");
     return consumer && !h->in_danger && h->occasion == 0 &&
            tl_json_get(h->reply.ask.notes, "topic") == NULL;
 }

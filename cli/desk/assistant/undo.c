@@ -44,14 +44,11 @@ static void add_acts(struct undoing *u, const struct tl_json *did, const char *a
 {
     char need[NEED_TEXT];
 
-    for (size_t i = 0; i < tl_json_count(did); i++) {
-        const struct tl_json *act = tl_json_at(did, i);
-
+    TL_EACH_ITEM (act, did)
         if (tl_json_has_str(act, "state", TL_ACT_FOUND) ||
             (tl_json_has_str(act, "state", TL_ACT_DONE) &&
              !tl_json_has_str(act, "act", TL_DID_DISPUTE)))
             tl_json_set_int(u->relied, act_need(need, act, address), 1);
-    }
 }
 
 static void add_form(struct undoing *u, const struct tl_ask_row *form)

@@ -158,9 +158,8 @@ static bool post(struct step *s, const struct tl_json *event)
 
 static bool is_wanted(const struct tl_webhook *hook, const struct tl_json *event)
 {
-    for (size_t i = 0; i < tl_json_count(hook->types); i++)
-        if (strcmp(tl_json_chars(tl_json_at(hook->types, i)), tl_json_get_chars(event, "type")) ==
-            0)
+    TL_EACH_ITEM (type, hook->types)
+        if (strcmp(tl_json_chars(type), tl_json_get_chars(event, "type")) == 0)
             return true;
     return hook->types == NULL;
 }
@@ -178,9 +177,7 @@ static int64_t recorded_s(const struct tl_json *event)
  * still to be sent. */
 static bool post_all(struct step *s, const struct tl_json *events)
 {
-    for (size_t i = 0; i < tl_json_count(events); i++) {
-        const struct tl_json *event = tl_json_at(events, i);
-
+    TL_EACH_ITEM (event, events) {
         if (!is_wanted(s->hook, event))
             continue;
         s->row.busy = true;

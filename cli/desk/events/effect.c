@@ -44,8 +44,8 @@ enum tl_status tl_effect_leaves(struct tl_workspace *ws, const struct tl_json *l
     enum tl_status status = TL_OK;
 
     *out = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(leaves); i++)
-        tl_json_add(*out, tl_json_keep(tl_json_at(leaves, i)));
+    TL_EACH_ITEM (leave, leaves)
+        tl_json_add(*out, tl_json_keep(leave));
     for (bool more = ends_in_an_entry(leaves); more;) {
         struct tl_sink *page = tl_sink_tree();
 

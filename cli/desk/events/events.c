@@ -77,8 +77,7 @@ static struct tl_json *currencies_of(const struct tl_json *cases)
 {
     struct tl_json *currencies = tl_json_object();
 
-    for (size_t i = 0; i < tl_json_count(cases); i++) {
-        const struct tl_json *row = tl_json_at(cases, i);
+    TL_EACH_ITEM (row, cases) {
         int64_t number = 0;
         const struct tl_currency *currency = tl_json_number(tl_json_get(row, "currency"), &number)
                                                  ? tl_currency_numbered(number)
@@ -120,10 +119,9 @@ static struct tl_json *event_of(const struct tl_workspace *ws, const struct tl_j
     type_write(type, tl_json_get(data, NO_EFFECT) != NULL
                          ? NO_EFFECT
                          : tl_json_chars(tl_json_get(leaf, "type")));
-    tl_json_set_str(event, "specversion", "1.0");
-    tl_json_set(event, "id", tl_json_keep(tl_json_get(leaf, "event")));
-    tl_json_set_str(event, "type", type);
-    tl_json_set_str(event, "source", source);
+    TL_SET(event, TL_STR("specversion", "1.0"),
+           TL_TREE("id", tl_json_keep(tl_json_get(leaf, "event"))), TL_STR("type", type),
+           TL_STR("source", source));
     time_set(event, leaf);
     tl_json_set(event, "subject", tl_json_keep(tl_json_get(leaf, "case")));
     tl_json_set(event, "data", data);

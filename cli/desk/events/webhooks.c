@@ -49,11 +49,9 @@ static const char *state_of(const struct tl_webhook_row *row)
 
 static struct tl_json *show(const struct tl_webhook_row *row)
 {
-    struct tl_json *shown = tl_json_object();
+    struct tl_json *shown = TL_OBJECT(TL_STR("name", row->name), TL_STR("state", state_of(row)),
+                                      TL_INT("delivered", row->delivered));
 
-    tl_json_set_str(shown, "name", row->name);
-    tl_json_set_str(shown, "state", state_of(row));
-    tl_json_set_int(shown, "delivered", row->delivered);
     if (isdigit((unsigned char)row->anchor.text[0]))
         tl_json_set_str(shown, "last_event", row->anchor.text);
     time_set(shown, "last_delivered", row->delivered_s);

@@ -82,8 +82,7 @@ static bool tell(void *host, const struct tl_guest_record *record)
         tl_line_add(&line, detail.text[0] != '\0' ? ". " : "");
         tl_line_add(&line, detail.text + strspn(detail.text, " "));
     }
-    row = tl_json_object();
-    tl_json_set_str(row, "date", record->date);
+    row = TL_OBJECT(TL_STR("date", record->date));
     tl_line_set(&line, row, "text");
     tl_json_add(t->rows, row);
     return true;
@@ -106,14 +105,9 @@ static struct tl_json *progress_of(const struct tl_guest_view *v,
 
 static void add_field(void *rows, const char *key, const struct tl_json *value)
 {
-    struct tl_json *row;
-
     if (!tl_guest_is_among(key, TL_GUEST_DEBTOR_FIELDS))
         return;
-    row = tl_json_object();
-    tl_json_set_str(row, "field", key);
-    tl_json_set(row, "value", tl_json_keep(value));
-    tl_json_add(rows, row);
+    tl_json_add(rows, TL_OBJECT(TL_STR("field", key), TL_TREE("value", tl_json_keep(value))));
 }
 
 static enum tl_status debtor_read(const struct tl_guest_view *v,

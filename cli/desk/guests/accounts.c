@@ -153,10 +153,8 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
         tl_json_free(p.rows);
         return status;
     }
-    head = tl_json_object();
-    tl_json_set_int(head, "total", p.total);
-    tl_json_set_int(head, "offset", p.offset);
-    tl_json_set_bool(head, "more", p.total > p.offset + p.limit);
+    head = TL_OBJECT(TL_INT("total", p.total), TL_INT("offset", p.offset),
+                     TL_BOOL("more", p.total > p.offset + p.limit));
     return tl_emit(sink, &list_shape, (struct tl_json *const[]){head, p.rows}, why);
 }
 

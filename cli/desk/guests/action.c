@@ -31,10 +31,7 @@ const struct tl_shape tl_guest_action_shape = {
 
 void tl_guest_warn(struct tl_json *warnings, const char *text)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_str(row, "text", text);
-    tl_json_add(warnings, row);
+    tl_json_add(warnings, TL_OBJECT(TL_STR("text", text)));
 }
 
 /* A note on an entry that took effect can tell of the case as it is now, such as that it is
@@ -64,9 +61,7 @@ static enum tl_status send_entries(const struct tl_guest_view *v,
     enum tl_status verdict;
     enum tl_status status;
 
-    for (size_t i = 0; i < tl_json_count(entries); i++) {
-        const struct tl_json *entry = tl_json_at(entries, i);
-
+    TL_EACH_ITEM (entry, entries) {
         if (!tl_json_has_str(entry, "case", now->id))
             continue;
         denied += tl_json_has_str(entry, "outcome", "denied");
@@ -103,13 +98,10 @@ enum tl_status tl_guest_report_one(const struct tl_guest_view *v, const char *ac
 {
     struct tl_json *result = tl_json_object();
     struct tl_json *entries = tl_json_array();
-    struct tl_json *entry = tl_json_object();
     enum tl_status status;
 
-    tl_json_set_str(entry, "case", account);
-    tl_json_set_str(entry, "what", what);
-    tl_json_set_str(entry, "outcome", outcome);
-    tl_json_add(entries, entry);
+    tl_json_add(entries, TL_OBJECT(TL_STR("case", account), TL_STR("what", what),
+                                   TL_STR("outcome", outcome)));
     tl_json_set(result, "entries", entries);
     status = tl_guest_report(v, account, TL_OK, result, NULL, sink);
     tl_json_free(result);

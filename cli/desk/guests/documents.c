@@ -35,9 +35,9 @@ static enum tl_status documents_of(const struct tl_guest_view *v,
     const struct tl_json *all = tl_sink_tree_value(tree);
 
     *out = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(all); i++)
-        if (!tl_guest_is_rivals(v, tl_json_get_int(tl_json_at(all, i), "leaf")))
-            tl_json_add(*out, tl_json_keep(tl_json_at(all, i)));
+    TL_EACH_ITEM (item, all)
+        if (!tl_guest_is_rivals(v, tl_json_get_int(item, "leaf")))
+            tl_json_add(*out, tl_json_keep(item));
     tl_sink_free(tree);
     return status == TL_OK ? tl_casebook_status(v->book, v->why) : status;
 }
@@ -54,8 +54,7 @@ static enum tl_status send_list(const struct tl_guest_view *v,
 
         if (!tl_json_has_str(tl_json_at(all, i), "state", "here"))
             continue;
-        row = tl_json_object();
-        tl_json_set_int(row, "document", (int64_t)i + 1);
+        row = TL_OBJECT(TL_INT("document", (int64_t)i + 1));
         tl_guest_copy(row, tl_json_at(all, i), "name kind bytes attached_on");
         tl_json_add(rows, row);
     }

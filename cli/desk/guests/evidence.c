@@ -173,8 +173,8 @@ static enum tl_status add_checkpoint(const struct tl_guest_view *v, struct tl_gu
     uint64_t size = 0;
     enum tl_status status = tl_db_status(records->db, v->why);
 
-    for (size_t i = 0; i < tl_json_count(earlier); i++)
-        tl_guest_file_since(file, (uint64_t)tl_json_get_int(tl_json_at(earlier, i), "size"));
+    TL_EACH_ITEM (item, earlier)
+        tl_guest_file_since(file, (uint64_t)tl_json_get_int(item, "size"));
     if (tl_in(in, "since") != NULL)
         tl_guest_file_since(file, (uint64_t)tl_in_number(in, "since"));
     tl_json_free(earlier);

@@ -409,9 +409,8 @@ static enum tl_status record_all(struct reading *r)
         else if (status != TL_OK)
             return status;
     }
-    tl_json_set_int(r->u.head, "rows", (int64_t)r->rows + r->unreadable);
-    tl_json_set_int(r->u.head, "recorded", r->recorded);
-    tl_json_set_int(r->u.head, "known", r->known);
+    TL_SET(r->u.head, TL_INT("rows", (int64_t)r->rows + r->unreadable),
+           TL_INT("recorded", r->recorded), TL_INT("known", r->known));
     return TL_OK;
 }
 

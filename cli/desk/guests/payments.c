@@ -33,8 +33,8 @@ struct tl_json *tl_guest_payments_of(const struct tl_guest_view *v,
                              " substr(y.received_by, 1, 6) <> 'guest_')) ORDER BY y.leaf",
         TL_VALUES(v->name.id, account->id));
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(rows, i));
+    TL_EACH_ITEM (item, rows) {
+        struct tl_json *row = tl_json_keep(item);
 
         tl_guest_ref_unmark(v, row, "payment");
         tl_json_free(row);

@@ -263,16 +263,16 @@ static enum tl_status add_findings(struct placing *p, const struct tl_json *resu
     const struct tl_json *faults = tl_json_get(result, "faults");
     const struct tl_json *differences = tl_json_get(result, "differences");
 
-    for (size_t i = 0; i < tl_json_count(faults); i++) {
-        const struct tl_json *lines = tl_json_get(tl_json_at(faults, i), "lines");
+    TL_EACH_ITEM (fault, faults) {
+        const struct tl_json *lines = tl_json_get(fault, "lines");
         int64_t line;
 
         for (size_t k = 0; tl_json_number(tl_json_at(lines, k), &line); k++)
-            add_problem(p, (size_t)line, "", tl_json_get_str(tl_json_at(faults, i), "why"));
+            add_problem(p, (size_t)line, "", tl_json_get_str(fault, "why"));
     }
-    for (size_t i = 0; i < tl_json_count(differences); i++)
+    TL_EACH_ITEM (difference, differences)
         p->changed +=
-            add_problem(p, (size_t)tl_json_get_int(tl_json_at(differences, i), "line"), "",
+            add_problem(p, (size_t)tl_json_get_int(difference, "line"), "",
                         "this account number is known with other figures, which stay as they are: "
                         "report a payment on its page");
     return tl_json_get_int(result, "rejected") > 0 ? add_rejected(p) : TL_OK;
@@ -284,15 +284,13 @@ static void set_totals(struct placing *p, const struct tl_json *result)
     const struct tl_json *skipped = tl_json_get(result, "skipped_rows");
 
     tl_guest_copy(p->u.head, result, "rows");
-    for (size_t i = 0; i < tl_json_count(sums); i++) {
-        if (!tl_json_has_str(tl_json_at(sums, i), "entry", "AGREEMENT"))
+    TL_EACH_ITEM (sum, sums) {
+        if (!tl_json_has_str(sum, "entry", "AGREEMENT"))
             continue;
-        tl_json_set_int(p->u.head, "amount_minor",
-                        tl_json_get_int(tl_json_at(sums, i), "sum_minor"));
-        tl_guest_copy(p->u.head, tl_json_at(sums, i), "currency");
+        tl_json_set_int(p->u.head, "amount_minor", tl_json_get_int(sum, "sum_minor"));
+        tl_guest_copy(p->u.head, sum, "currency");
     }
-    for (size_t i = 0; i < tl_json_count(skipped); i++) {
-        const struct tl_json *kind = tl_json_at(skipped, i);
+    TL_EACH_ITEM (kind, skipped) {
         char text[TL_WHY_MAX];
 
         TL_FORMAT(text, "%s; rows like this one: %lld", tl_json_get_str(kind, "reason"),
@@ -353,8 +351,7 @@ static enum tl_status record(struct placing *p)
         status = tl_people_send(&p->paid, p->u.v.ws->client, &(uint64_t){0}, p->u.v.why);
     if (status == TL_OK)
         status = tl_guest_offer(&p->u.v, NULL, unplaced, &placed);
-    for (size_t i = 0; i < tl_json_count(unplaced); i++) {
-        const struct tl_json *row = tl_json_at(unplaced, i);
+    TL_EACH_ITEM (row, unplaced) {
         const int64_t line = tl_json_get_int(p->lines, tl_json_get_str(row, "number"));
 
         if (line > 0)

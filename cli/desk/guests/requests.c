@@ -137,9 +137,9 @@ enum tl_status tl_guest_requests_of(const struct tl_guest_view *v, const char *a
 
 const struct tl_json *tl_asking_among(const struct tl_json *rows, const char *id)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (tl_json_has_str(tl_json_at(rows, i), "request", id))
-            return tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows)
+        if (tl_json_has_str(row, "request", id))
+            return row;
     return NULL;
 }
 
@@ -223,16 +223,13 @@ static void id_make(char out[11], const struct tl_guest_request *request, size_t
 static const struct tl_json *open_twin(const struct tl_json *rows,
                                        const struct tl_guest_request *request)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows)
         if (tl_json_has_str(row, "state", "open") && tl_json_has_str(row, "kind", request->kind) &&
             tl_json_get_int(row, "amount_minor") == request->amount_minor &&
             tl_json_has_str(row, "until_on", request->until_on) &&
             tl_json_has_str(row, "venue", request->venue) &&
             tl_json_has_str(row, "firm", request->firm))
             return row;
-    }
     return NULL;
 }
 

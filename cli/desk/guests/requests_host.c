@@ -29,10 +29,10 @@ static void add_other_side(const struct tl_guest_view *v, const struct tl_json *
     const char *id = v->guest != 0 ? v->name.id : tl_json_get_str(stored, own ? "owner" : "asker");
     struct tl_guest_row guest;
 
-    tl_json_set_str(row, "guest", id);
-    tl_json_set_str(row, "guest_name",
-                    tl_guest_row_of(&v->ws->records, v->guest, &guest) ? guest.name : id);
-    tl_json_set_bool(row, "asked_by_you", own);
+    TL_SET(
+        row, TL_STR("guest", id),
+        TL_STR("guest_name", tl_guest_row_of(&v->ws->records, v->guest, &guest) ? guest.name : id),
+        TL_BOOL("asked_by_you", own));
 }
 
 /* The caller's array: the guests' requests, and then those between members. */
@@ -42,8 +42,8 @@ static struct tl_json *stored_rows(struct tl_workspace *ws, struct tl_why *why)
     struct tl_json *rows = tl_guest_request_rows(&ws->records, 0);
     struct tl_json *more = tl_peer_request_rows(&members);
 
-    for (size_t i = 0; i < tl_json_count(more); i++)
-        tl_json_add(rows, tl_json_keep(tl_json_at(more, i)));
+    TL_EACH_ITEM (item, more)
+        tl_json_add(rows, tl_json_keep(item));
     tl_json_free(more);
     return rows;
 }

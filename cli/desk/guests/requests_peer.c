@@ -87,10 +87,9 @@ static void take(const struct tl_guest_view *v, struct tl_json *rows, struct tl_
 
     TL_FORMAT(key, "%s %.10s", tl_json_get_str(entry, "case"), tl_json_get_str(body, "note"));
     if (strncmp(act, ANSWERS, strlen(ANSWERS)) == 0 && tl_json_has_str(entry, "owner", author)) {
-        struct tl_json *answer = tl_json_object();
+        struct tl_json *answer = TL_OBJECT(TL_INT("approved", strcmp(act, ANSWERS "approved") == 0),
+                                           TL_STR("answered_on", tl_json_get_str(entry, "date")));
 
-        tl_json_set_int(answer, "approved", strcmp(act, ANSWERS "approved") == 0);
-        tl_json_set_str(answer, "answered_on", tl_json_get_str(entry, "date"));
         tl_json_set(answers, key, answer);
     } else if (strncmp(act, ASKS, strlen(ASKS)) == 0 && tl_json_has_str(entry, "agency", author) &&
                (strcmp(author, v->host) == 0 || tl_json_has_str(entry, "owner", v->host))) {
@@ -117,8 +116,8 @@ struct tl_json *tl_peer_request_rows(const struct tl_guest_view *v)
     struct tl_json *answers = tl_json_object();
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(entries); i++)
-        take(v, rows, answers, tl_json_at(entries, i));
+    TL_EACH_ITEM (entry, entries)
+        take(v, rows, answers, entry);
     tl_json_free(answers);
     tl_json_free(entries);
     return rows;

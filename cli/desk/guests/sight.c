@@ -193,13 +193,10 @@ enum tl_status tl_guest_debtors_add(const struct tl_guest_view *v, const struct 
     struct tl_vault_reading reading = {id, 0, TL_GUEST_PURPOSE, take_person, &d};
     enum tl_status status = TL_OK;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows)
         if ((v->client || tl_json_get_bool(row, "held")) &&
             tl_unhex(id[reading.count].b, TL_ID_BYTES, tl_json_get_str(row, "case")))
             d.row[reading.count++] = tl_json_keep(row);
-    }
     if (reading.count > 0)
         status = tl_vault_read_each(v->ws->client, &reading, v->why);
     for (size_t i = 0; i < reading.count; i++)
@@ -369,9 +366,8 @@ void tl_guest_standing_add(const struct tl_guest_view *v, const struct tl_guest_
 
     if (!account->has_case)
         return;
-    tl_json_set_day(account->row, "due_on", c->due_on);
-    tl_json_set_int(account->row, "principal_minor", c->principal_minor);
-    tl_json_set(account->row, "jurisdiction", tl_json_text(c->jurisdiction));
+    TL_SET(account->row, TL_DAY("due_on", c->due_on), TL_INT("principal_minor", c->principal_minor),
+           TL_BYTES("jurisdiction", c->jurisdiction));
     add_restrictions(v, account->row, c);
     add_arrangement(v, account);
     if (c->legal != TL_LEGAL_NONE)

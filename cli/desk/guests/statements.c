@@ -72,9 +72,8 @@ static struct tl_json *statement_row(const struct tl_guest_view *v, const struct
     const bool waits = v->client ? !tl_json_has_str(from, "state", "running") &&
                                        !tl_json_get_bool(from, "received")
                                  : tl_json_has_str(from, "state", "due");
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("month", month));
 
-    tl_json_set_str(row, "month", month);
     tl_guest_copy(row, from, STATEMENT_KEYS);
     tl_json_set_bool(row, "to_agree", waits);
     return row;
@@ -154,18 +153,18 @@ static enum tl_status month_of(const struct tl_guest_view *v,
     struct tl_json *rows = tl_json_array();
 
     *out = tl_json_object();
-    for (size_t i = 0; i < tl_json_count(statements); i++)
-        if (is_own(v, tl_json_at(statements, i)))
-            tl_json_add(rows, statement_row(v, tl_json_at(statements, i), request->month));
+    TL_EACH_ITEM (statement, statements)
+        if (is_own(v, statement))
+            tl_json_add(rows, statement_row(v, statement, request->month));
     tl_json_set(*out, "statements", rows);
     rows = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(payments); i++) {
+    TL_EACH_ITEM (payment, payments) {
         struct tl_json *row;
 
-        if (!is_own(v, tl_json_at(payments, i)))
+        if (!is_own(v, payment))
             continue;
         row = tl_json_object();
-        tl_guest_copy(row, tl_json_at(payments, i), PAYMENT_KEYS);
+        tl_guest_copy(row, payment, PAYMENT_KEYS);
         tl_json_add(rows, row);
     }
     tl_json_set(*out, "payments", rows);

@@ -43,10 +43,8 @@ static const struct tl_shape shape = {
 static void add_need(struct tl_json *needs, const char *kind, const char *text,
                      const struct tl_json *about)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("kind", kind), TL_STR("text", text));
 
-    tl_json_set_str(row, "kind", kind);
-    tl_json_set_str(row, "text", text);
     tl_guest_copy(row, about, "case number request month");
     tl_json_add(needs, row);
 }
@@ -63,13 +61,10 @@ static enum tl_status add_requests(const struct tl_guest_view *v, struct tl_json
     struct tl_json *rows;
     const enum tl_status status = tl_guest_requests_of(v, NULL, !v->client, &rows);
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows)
         if (v->client || is_recent(v, tl_json_get_str(row, "answered_on")))
             add_need(needs, v->client ? tl_json_get_str(row, "kind") : "answer",
                      tl_json_get_str(row, "text"), row);
-    }
     tl_json_free(rows);
     return status;
 }
@@ -80,8 +75,7 @@ static enum tl_status add_months(const struct tl_guest_view *v, struct tl_json *
     const enum tl_status status = tl_guest_statements_of(v, &rows);
     const char *last = "";
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         struct tl_line line = {.currency = 0};
 
         if (!tl_json_get_bool(row, "to_agree") || tl_json_has_str(row, "month", last))
@@ -178,8 +172,7 @@ static enum tl_status add_gaps(const struct tl_guest_view *v, struct tl_json *ne
     const enum tl_status status = tl_workspace_records(v->ws, &records, v->why);
     struct tl_json *gaps = status == TL_OK ? tl_fact_gaps(v->ws, v->name.id, true) : NULL;
 
-    for (size_t i = 0; i < tl_json_count(gaps); i++) {
-        const struct tl_json *gap = tl_json_at(gaps, i);
+    TL_EACH_ITEM (gap, gaps) {
         const long long debts = tl_json_get_int(gap, "debts");
         char text[TL_WHY_MAX];
 
@@ -200,16 +193,13 @@ static struct tl_json *head_of(const struct tl_guest_view *v, const struct tl_js
     int64_t accounts = 0;
     int64_t open = 0;
 
-    for (size_t i = 0; i < tl_json_count(totals); i++) {
-        accounts += tl_json_get_int(tl_json_at(totals, i), "accounts");
-        open += tl_json_get_int(tl_json_at(totals, i), "open_accounts");
+    TL_EACH_ITEM (total, totals) {
+        accounts += tl_json_get_int(total, "accounts");
+        open += tl_json_get_int(total, "open_accounts");
     }
-    tl_json_set_str(head, "guest", v->name.id);
-    tl_json_set_str(head, "host", v->host);
-    tl_json_set_str(head, "kind",
-                    tl_name_of(&tl_guest_kind_names, (uint8_t)tl_guest_kind_of(v->guest)));
-    tl_json_set_int(head, "accounts", accounts);
-    tl_json_set_int(head, "open_accounts", open);
+    TL_SET(head, TL_STR("guest", v->name.id), TL_STR("host", v->host),
+           TL_STR("kind", tl_name_of(&tl_guest_kind_names, (uint8_t)tl_guest_kind_of(v->guest))),
+           TL_INT("accounts", accounts), TL_INT("open_accounts", open));
     return head;
 }
 

@@ -94,11 +94,7 @@ enum tl_status tl_guest_upload_unreadable(const struct tl_guest_upload *u, enum 
 
 void tl_guest_upload_column(struct tl_guest_upload *u, struct tl_bytes column, const char *read_as)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set(row, "column", tl_json_text(column));
-    tl_json_set_str(row, "read_as", read_as);
-    tl_json_add(u->columns, row);
+    tl_json_add(u->columns, TL_OBJECT(TL_BYTES("column", column), TL_STR("read_as", read_as)));
 }
 
 void tl_guest_upload_problem(struct tl_guest_upload *u, size_t line, const char *number,
@@ -111,9 +107,7 @@ void tl_guest_upload_problem(struct tl_guest_upload *u, size_t line, const char 
     va_start(args, format);
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
-    tl_json_set_int(row, "line", (int64_t)line);
-    tl_json_set_filled(row, "number", number);
-    tl_json_set_str(row, "text", text);
+    TL_SET(row, TL_INT("line", (int64_t)line), TL_FILLED("number", number), TL_STR("text", text));
     tl_json_add(u->problems, row);
 }
 

@@ -68,12 +68,10 @@ static void describe(struct tl_json *row, const struct tl_node_health *node)
                                                         : "up");
     if (status->waiting_for.len > 0)
         tl_json_set(row, "cause", tl_json_text(status->waiting_for));
-    tl_json_set(row, "version", tl_json_text(status->version));
-    tl_json_set_int(row, "height", (int64_t)status->height);
-    tl_json_set_int(row, "records", (int64_t)status->log_size);
-    tl_json_set_str(row, "closed_on", TL_DATE(status->business_date));
-    tl_json_set_int(row, "final_age_s", (int64_t)(status->final_age_ms / 1000u));
-    tl_json_set_int(row, "backup_s", 0);
+    TL_SET(row, TL_BYTES("version", status->version), TL_INT("height", (int64_t)status->height),
+           TL_INT("records", (int64_t)status->log_size),
+           TL_STR("closed_on", TL_DATE(status->business_date)),
+           TL_INT("final_age_s", (int64_t)(status->final_age_ms / 1000u)), TL_INT("backup_s", 0));
     for (struct tl_list all = status->counters; tl_list_next(&all, &tl_counter_record, &counter);) {
         if (tl_bytes_eq(counter.name, tl_bytes_str(TL_COUNTER_BACKUP)))
             tl_json_set_int(row, "backup_s", (int64_t)counter.value);
@@ -88,10 +86,8 @@ static void add_tolerance(struct tl_json *row, const struct tl_epoch *epoch)
     const int64_t n = epoch->genesis.members.count - tl_popcount32(tl_epoch_silent(epoch));
     const int64_t q = epoch->genesis.quorum;
 
-    tl_json_set_int(row, "voters", n);
-    tl_json_set_int(row, "quorum", q);
-    tl_json_set_int(row, "may_stop", n > q ? n - q : 0);
-    tl_json_set_int(row, "may_cheat", n > 1 && 2 * q > n ? 2 * q - n - 1 : 0);
+    TL_SET(row, TL_INT("voters", n), TL_INT("quorum", q), TL_INT("may_stop", n > q ? n - q : 0),
+           TL_INT("may_cheat", n > 1 && 2 * q > n ? 2 * q - n - 1 : 0));
 }
 
 /* The next request to the node replaces the status, so what is needed of it is copied first. */
@@ -135,9 +131,8 @@ enum tl_status tl_node_overview(struct tl_workspace *ws, struct tl_sink *sink, s
     node = tl_node_health(ws);
     take[0] = tl_json_object();
     take[1] = tl_json_array();
-    tl_json_set_str(take[0], "member", ws->key.member);
-    tl_json_set(take[0], "ledger", tl_json_text(ws->genesis.genesis.name));
-    tl_json_set_str(take[0], "state", node.late ? "slow" : "down");
+    TL_SET(take[0], TL_STR("member", ws->key.member), TL_BYTES("ledger", ws->genesis.genesis.name),
+           TL_STR("state", node.late ? "slow" : "down"));
     if (node.up) {
         describe(take[0], &node);
         add_members(take, ws, node.status.members);

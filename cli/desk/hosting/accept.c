@@ -40,12 +40,10 @@ static struct tl_json *record_of(struct tl_workspace *ws, const struct tl_guest_
 
     while (tl_genesis_member(tl_names(ws->client), members, &member))
         members++;
-    tl_json_set_str(record, "name", row->name);
-    tl_json_set_int(record, "organization", row->number);
-    tl_json_set_str(record, "kind", tl_guest_kind_names.at[tl_guest_kind_of(row->number)]);
-    tl_json_set(record, "host", tl_hosting_host_name(ws));
-    tl_json_set_str(record, "state", states[row->state]);
-    tl_json_set_int(record, "other_members", (int64_t)members - 1);
+    TL_SET(record, TL_STR("name", row->name), TL_INT("organization", row->number),
+           TL_STR("kind", tl_guest_kind_names.at[tl_guest_kind_of(row->number)]),
+           TL_TREE("host", tl_hosting_host_name(ws)), TL_STR("state", states[row->state]),
+           TL_INT("other_members", (int64_t)members - 1));
     tl_token_set_time(record, "ends_at", row->ends_s);
     return record;
 }

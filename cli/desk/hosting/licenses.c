@@ -92,11 +92,10 @@ const struct tl_operation tl_op_guest_licenses = {
 static enum tl_status keep_number(struct tl_workspace *ws, const char *item, const char *number,
                                   struct tl_why *why)
 {
-    struct tl_json *body = tl_json_object();
     struct tl_records *records;
     enum tl_status status = tl_workspace_records(ws, &records, why);
+    struct tl_json *body = TL_OBJECT(TL_STR("number", number));
 
-    tl_json_set_str(body, "number", number);
     if (status == TL_OK)
         status = tl_state_item_put(records, &(struct tl_state_item){NUMBERS, item, body}, why);
     tl_json_free(body);

@@ -47,10 +47,9 @@ struct tl_json *tl_hosted_json(const struct tl_guest_row *row)
     struct tl_party_name name;
 
     tl_guest_name(row->number, &name);
-    tl_json_set_str(json, "name", row->name);
-    tl_json_set_str(json, "guest", name.id);
-    tl_json_set_str(json, "kind", tl_guest_kind_names.at[tl_guest_kind_of(row->number)]);
-    tl_json_set_str(json, "state", state_of(row));
+    TL_SET(json, TL_STR("name", row->name), TL_STR("guest", name.id),
+           TL_STR("kind", tl_guest_kind_names.at[tl_guest_kind_of(row->number)]),
+           TL_STR("state", state_of(row)));
     tl_hosted_terms_json(json, row->number, &row->terms);
     tl_json_set_filled(json, "contact", row->contact);
     tl_json_set_filled(json, "policy", row->policy);

@@ -101,8 +101,7 @@ static void row_add(struct tl_json *rows, const struct mandates *all, const stru
 
     if (!terms->active)
         return;
-    row = tl_json_object();
-    tl_json_set_str(row, "party", one->other);
+    row = TL_OBJECT(TL_STR("party", one->other));
     if (tl_workspace_guest(all->ws) != 0)
         tl_json_set(row, "name", tl_hosting_host_name(all->ws));
     else

@@ -21,8 +21,8 @@ uint32_t tl_in_work_kinds(const struct tl_arguments *in)
     uint32_t kinds = 0;
     uint8_t bit;
 
-    for (size_t i = 0; i < tl_json_count(words); i++)
-        if (tl_param_find(&tl_work_kind_param, tl_json_chars(tl_json_at(words, i)), &bit))
+    TL_EACH_ITEM (word, words)
+        if (tl_param_find(&tl_work_kind_param, tl_json_chars(word), &bit))
             kinds |= TL_WORK_KIND(bit);
     return kinds;
 }

@@ -136,8 +136,7 @@ static enum tl_status set_approval(struct tl_workspace *ws, const struct tl_argu
 
     if (status != TL_OK)
         return status;
-    row = tl_json_object();
-    tl_json_set_str(row, "approval", tl_in_text(in, "approval"));
+    row = TL_OBJECT(TL_STR("approval", tl_in_text(in, "approval")));
     return tl_emit(sink, &approval_shape, &row, why);
 }
 
@@ -164,8 +163,7 @@ static enum tl_status set_thanks(struct tl_workspace *ws, const struct tl_argume
 
     if (status != TL_OK)
         return status;
-    row = tl_json_object();
-    tl_json_set_str(row, "thanks", tl_in_text(in, "thanks"));
+    row = TL_OBJECT(TL_STR("thanks", tl_in_text(in, "thanks")));
     return tl_emit(sink, &thanks_shape, &row, why);
 }
 

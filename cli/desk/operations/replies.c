@@ -73,8 +73,7 @@ static enum tl_status undo(struct tl_workspace *ws, const struct tl_arguments *i
 
     if (status != TL_OK)
         return status;
-    row = tl_json_object();
-    tl_json_set_bool(row, "undone", true);
+    row = TL_OBJECT(TL_BOOL("undone", true));
     return tl_emit(sink, &undo_shape, &row, why);
 }
 

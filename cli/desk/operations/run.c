@@ -80,8 +80,7 @@ static void add_rule(struct tl_json *rules, const char *id, const char *found)
             return;
     if (id == NULL || id[0] == '\0')
         return;
-    row = tl_json_object();
-    tl_json_set_str(row, "rule", id);
+    row = TL_OBJECT(TL_STR("rule", id));
     if (tl_law_find(tl_bytes_str(id), &rule)) {
         tl_json_set_str(row, "citation", tl_law_rule((enum tl_law)rule)->citation);
         tl_json_set_str(row, "says", tl_law_rule((enum tl_law)rule)->says);
@@ -92,9 +91,8 @@ static void add_rule(struct tl_json *rules, const char *id, const char *found)
 
 static void add_rules(struct tl_json *rules, const struct tl_json *rows, const char *found)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        add_rule(rules, tl_json_get_chars(tl_json_at(rows, i), "rule"),
-                 tl_json_get_chars(tl_json_at(rows, i), found));
+    TL_EACH_ITEM (row, rows)
+        add_rule(rules, tl_json_get_chars(row, "rule"), tl_json_get_chars(row, found));
 }
 
 struct tl_json *tl_result_rules(const struct tl_json *result)
@@ -105,8 +103,7 @@ struct tl_json *tl_result_rules(const struct tl_json *result)
     add_rules(rules, tl_json_get(result, "findings"), "found");
     add_rules(rules, tl_json_get(result, "entries"), "reason");
     add_rules(rules, tl_json_get(result, "faults"), "why");
-    for (size_t i = 0; i < tl_json_count(decisions); i++) {
-        const struct tl_json *decision = tl_json_at(decisions, i);
+    TL_EACH_ITEM (decision, decisions) {
         const char *type = tl_json_get_chars(decision, "type");
 
         if (type != NULL && (strcmp(type, "DENIED") == 0 || strcmp(type, "VIOLATION") == 0))

@@ -7,10 +7,7 @@
 
 static struct tl_json *of_type(const char *type)
 {
-    struct tl_json *schema = tl_json_object();
-
-    tl_json_set_str(schema, "type", type);
-    return schema;
+    return TL_OBJECT(TL_STR("type", type));
 }
 
 static struct tl_json *of_types(const char *one, const char *other)
@@ -46,10 +43,9 @@ static struct tl_json *text_schema(const struct tl_param *param)
 
     if (param->may_be_empty)
         pattern = "^[^\\x00-\\x1f\\x7f]*$";
-    tl_json_set_int(schema, "minLength", param->may_be_empty ? 0 : 1);
-    tl_json_set_int(schema, "maxLength", param->max != 0 ? param->max : TL_PARAM_TEXT_MAX);
-    tl_json_set_str(schema, "pattern",
-                    strcmp(param->name, TL_PURPOSE) == 0 ? "^[a-z0-9_-]+$" : pattern);
+    TL_SET(schema, TL_INT("minLength", param->may_be_empty ? 0 : 1),
+           TL_INT("maxLength", param->max != 0 ? param->max : TL_PARAM_TEXT_MAX),
+           TL_STR("pattern", strcmp(param->name, TL_PURPOSE) == 0 ? "^[a-z0-9_-]+$" : pattern));
     return schema;
 }
 

@@ -18,8 +18,7 @@ enum tl_status tl_op_done(enum tl_status status, struct tl_sink *sink, struct tl
 
     if (status != TL_OK)
         return status;
-    row = tl_json_object();
-    tl_json_set_bool(row, "done", true);
+    row = TL_OBJECT(TL_BOOL("done", true));
     return tl_emit(sink, &tl_done_shape, &row, why);
 }
 

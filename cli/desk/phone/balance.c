@@ -29,9 +29,9 @@ bool tl_phone_may_name(const struct tl_incoming_call *c, const struct tl_json *d
 
 const struct tl_json *tl_phone_payable(const struct tl_incoming_call *c)
 {
-    for (size_t i = 0; i < tl_json_count(c->debts); i++)
-        if (tl_json_get_bool(tl_json_at(c->debts, i), "may_prompt"))
-            return tl_json_at(c->debts, i);
+    TL_EACH_ITEM (debt, c->debts)
+        if (tl_json_get_bool(debt, "may_prompt"))
+            return debt;
     return NULL;
 }
 
@@ -61,9 +61,9 @@ static void record_call(struct tl_incoming_call *c)
     struct tl_action_session a;
 
     tl_act_open(&a, c->ws, &target, c->why);
-    for (size_t i = 0; i < tl_json_count(c->debts); i++)
-        if (tl_phone_may_name(c, tl_json_at(c->debts, i)))
-            tl_act_load(&a, "c.case_id = ?", tl_json_get_str(tl_json_at(c->debts, i), "case"));
+    TL_EACH_ITEM (debt, c->debts)
+        if (tl_phone_may_name(c, debt))
+            tl_act_load(&a, "c.case_id = ?", tl_json_get_str(debt, "case"));
     TL_COPY(a.ref, ref);
     a.time_s = tl_now_s();
     a.offset_min = tl_local_offset_min(a.time_s);
@@ -78,8 +78,8 @@ static void record_call(struct tl_incoming_call *c)
 
 static void say_once(struct tl_incoming_call *c, const char *text)
 {
-    for (size_t i = 0; i < tl_json_count(c->out->said); i++)
-        if (strcmp(tl_json_chars(tl_json_at(c->out->said, i)), text) == 0)
+    TL_EACH_ITEM (item, c->out->said)
+        if (strcmp(tl_json_chars(item), text) == 0)
             return;
     tl_phone_say_text(c, text);
 }
@@ -107,8 +107,7 @@ static void say_debts(struct tl_incoming_call *c)
     size_t count = 0;
     char number[24];
 
-    for (size_t i = 0; i < tl_json_count(c->debts); i++) {
-        const struct tl_json *debt = tl_json_at(c->debts, i);
+    TL_EACH_ITEM (debt, c->debts) {
         const int64_t its = tl_json_get_int(debt, "currency");
 
         if (!tl_phone_may_name(c, debt))
@@ -151,9 +150,9 @@ static void say_collector(struct tl_incoming_call *c)
     bool collector = false;
     bool names = false;
 
-    for (size_t i = 0; i < tl_json_count(c->debts); i++) {
-        collector = collector || tl_json_get_bool(tl_json_at(c->debts, i), "collector");
-        names = names || tl_phone_may_name(c, tl_json_at(c->debts, i));
+    TL_EACH_ITEM (debt, c->debts) {
+        collector = collector || tl_json_get_bool(debt, "collector");
+        names = names || tl_phone_may_name(c, debt);
     }
     if (collector)
         tl_phone_say_text(c, tl_phone_lend(c, tl_phrase(names ? phrases_of(c)->collector_short
@@ -171,9 +170,7 @@ void tl_phone_tell_balance(struct tl_incoming_call *c)
         return;
     say_collector(c);
     say_debts(c);
-    for (size_t i = 0; i < tl_json_count(c->debts); i++) {
-        const struct tl_json *debt = tl_json_at(c->debts, i);
-
+    TL_EACH_ITEM (debt, c->debts) {
         owed = owed || is_owed(debt);
         moved = moved || tl_json_has_str(debt, "state", "moved");
         if (tl_phone_may_name(c, debt))

@@ -67,8 +67,8 @@ static void offer_menu(struct tl_incoming_call *c)
 {
     bool names = false;
 
-    for (size_t i = 0; i < tl_json_count(c->debts); i++)
-        names = names || tl_phone_may_name(c, tl_json_at(c->debts, i));
+    TL_EACH_ITEM (debt, c->debts)
+        names = names || tl_phone_may_name(c, debt);
     tl_phone_prompt(c, TL_SAY_AGAIN);
     if (may_text(c))
         tl_phone_prompt(c, TL_SAY_OFFER_LINK);

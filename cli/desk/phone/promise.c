@@ -59,9 +59,8 @@ static bool find(struct tl_incoming_call *c, struct promisable *p, int32_t day)
     bool any_due = false;
 
     *p = (struct promisable){.until_on = TL_DATE_MAX};
-    for (size_t i = 0; i < tl_json_count(c->debts); i++)
-        any_due = any_due || (tl_json_get_bool(tl_json_at(c->debts, i), "may_prompt") &&
-                              is_due(tl_json_at(c->debts, i)));
+    TL_EACH_ITEM (item, c->debts)
+        any_due = any_due || (tl_json_get_bool(item, "may_prompt") && is_due(item));
     for (size_t i = 0; i < tl_json_count(c->debts) && c->status == TL_OK && !p->too_many; i++) {
         const struct tl_json *debt = tl_json_at(c->debts, i);
 

@@ -125,8 +125,8 @@ static size_t count_named(const struct tl_incoming_call *c)
 {
     size_t count = 0;
 
-    for (size_t i = 0; i < tl_json_count(c->debts); i++)
-        count += tl_phone_may_name(c, tl_json_at(c->debts, i));
+    TL_EACH_ITEM (debt, c->debts)
+        count += tl_phone_may_name(c, debt);
     return count;
 }
 

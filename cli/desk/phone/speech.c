@@ -94,11 +94,7 @@ void tl_phone_say(struct tl_incoming_call *c, enum tl_sentence sentence)
 
 void tl_phone_prompt_text(struct tl_incoming_call *c, const char *text, bool spanish)
 {
-    struct tl_json *part = tl_json_object();
-
-    tl_json_set_str(part, "text", text);
-    tl_json_set_bool(part, "spanish", spanish);
-    tl_json_add(c->out->prompt, part);
+    tl_json_add(c->out->prompt, TL_OBJECT(TL_STR("text", text), TL_BOOL("spanish", spanish)));
 }
 
 void tl_phone_prompt(struct tl_incoming_call *c, enum tl_sentence sentence)

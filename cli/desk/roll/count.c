@@ -82,15 +82,11 @@ struct tl_json *tl_roll_totals_end(struct tl_roll_totals *totals)
 {
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < totals->count; i++) {
-        struct tl_json *row = tl_json_object();
-
-        tl_json_set_int(row, "currency", totals->sum[i].currency);
-        tl_json_set_int(row, "net_minor", totals->sum[i].net_minor);
-        tl_json_set_int(row, "past_due_minor", totals->sum[i].past_due_minor);
-        tl_json_set_int(row, "overdue", totals->sum[i].overdue);
-        tl_json_add(rows, row);
-    }
+    for (size_t i = 0; i < totals->count; i++)
+        tl_json_add(rows, TL_OBJECT(TL_INT("currency", totals->sum[i].currency),
+                                    TL_INT("net_minor", totals->sum[i].net_minor),
+                                    TL_INT("past_due_minor", totals->sum[i].past_due_minor),
+                                    TL_INT("overdue", totals->sum[i].overdue)));
     tl_mem_free(totals->sum);
     return rows;
 }
@@ -267,9 +263,8 @@ static struct tl_json *roll_of(struct counting *c, int64_t lag)
         tl_roll_total(&totals, &c->entry[i].line);
         line_write(text + i * LINE_CHARS, &c->entry[i].line);
     }
-    tl_json_set(roll, "totals", tl_roll_totals_end(&totals));
-    tl_json_set_int(roll, "count", (int64_t)c->count);
-    tl_json_set_str(roll, "lines", text);
+    TL_SET(roll, TL_TREE("totals", tl_roll_totals_end(&totals)), TL_INT("count", (int64_t)c->count),
+           TL_STR("lines", text));
     tl_mem_free(text);
     return roll;
 }

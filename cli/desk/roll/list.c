@@ -122,8 +122,8 @@ static void find_ids(struct listing *l, const struct tl_roll_request *r)
 {
     if (r->only != NULL)
         l->only = tl_json_object();
-    for (size_t i = 0; i < tl_json_count(r->only); i++)
-        tl_json_set_bool(l->only, tl_json_chars(tl_json_at(r->only, i)), true);
+    TL_EACH_ITEM (item, r->only)
+        tl_json_set_bool(l->only, tl_json_chars(item), true);
     if (r->group == NULL && r->staff == 0 && r->text == NULL)
         return;
     l->found = tl_json_object();
@@ -228,10 +228,8 @@ static void add_debt(const struct listing *l, struct tl_json *row, const struct 
     tl_json_set_filled(row, "number", tl_json_get_str(tl_json_at(names, 0), "number"));
     if (!l->r->anonymous)
         tl_json_set_filled(row, "customer", tl_json_get_str(tl_json_at(names, 0), "customer"));
-    tl_json_set_int(row, "currency", line->currency);
-    tl_json_set_int(row, "past_due_minor", line->past_due_minor);
-    tl_json_set_int(row, "days_past_due", line->days_past_due);
-    tl_json_set_int(row, "net_minor", line->net_minor);
+    TL_SET(row, TL_INT("currency", line->currency), TL_INT("past_due_minor", line->past_due_minor),
+           TL_INT("days_past_due", line->days_past_due), TL_INT("net_minor", line->net_minor));
     tl_json_free(names);
 }
 
@@ -244,9 +242,9 @@ static void add_record(const struct listing *l, struct tl_json *row,
     tl_customer_record_get(l->records, id, &record);
     tl_json_set_filled(row, "group", record.care.group);
     tl_json_set_filled(row, "creditor", tl_json_get_str(record.about, "creditor"));
-    for (size_t i = 0; i < tl_json_count(l->staff); i++)
-        if (tl_json_get_int(tl_json_at(l->staff, i), "id") == record.care.staff)
-            tl_json_set_filled(row, "staff_name", tl_json_get_str(tl_json_at(l->staff, i), "name"));
+    TL_EACH_ITEM (item, l->staff)
+        if (tl_json_get_int(item, "id") == record.care.staff)
+            tl_json_set_filled(row, "staff_name", tl_json_get_str(item, "name"));
     for (size_t i = 0; !l->r->anonymous && i < TL_COUNT(details); i++)
         tl_json_set_filled(row, details[i], tl_json_get_str(record.details, details[i]));
     if (!l->r->anonymous)
@@ -292,8 +290,7 @@ static enum tl_status emit(const struct listing *l, struct tl_sink *sink, struct
         status = tl_casebook_status(l->book, why);
     if (status != TL_OK)
         return status;
-    end = tl_json_object();
-    tl_json_set_int(end, "matches", (int64_t)l->count);
+    end = TL_OBJECT(TL_INT("matches", (int64_t)l->count));
     status = tl_emit_row(sink, END, end, why);
     return status == TL_OK ? tl_emit_end(sink, why) : status;
 }

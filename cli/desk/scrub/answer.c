@@ -54,10 +54,9 @@ static void count(struct scrubbing *s, const char *what)
 static void tell(struct scrubbing *s, const struct tl_act_debt *debt,
                  const struct tl_scrub_finding *f, const char *outcome, const char *more)
 {
-    struct tl_json *line = tl_json_object();
+    struct tl_json *line = TL_OBJECT(TL_INT("line", tl_json_get_int(s->row, "line")));
     char detail[sizeof f->says + TL_WHY_MAX + 8u];
 
-    tl_json_set_int(line, "line", tl_json_get_int(s->row, "line"));
     if (debt != NULL) {
         tl_json_set_str(line, "number", debt->number);
         tl_json_set_str(line, "case", TL_ID_TEXT(&debt->c.id));

@@ -186,9 +186,8 @@ static enum tl_status take_headings(struct reading *r, const struct tl_csv_row *
 
 static struct tl_json *add_row(struct reading *r, size_t line)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_INT("line", (int64_t)line));
 
-    tl_json_set_int(row, "line", (int64_t)line);
     tl_json_add(r->rows, tl_json_keep(row));
     return row;
 }

@@ -67,23 +67,18 @@ static void each_debt(struct listing *l, void (*take)(struct listing *, const st
 static struct tl_json *row_of(const struct listing *l, const struct tl_scrub_debtor *d,
                               const char *reference)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("reference", reference), TL_STR("name", d->person.name),
+                  TL_STR("first_name", d->first_name), TL_STR("last_name", d->last_name),
+                  TL_STR("address1", d->person.street), TL_STR("address2", d->person.street2),
+                  TL_STR("city", d->person.city), TL_STR("state", d->person.state),
+                  TL_STR("zip", d->person.postcode));
 
-    tl_json_set_str(row, "reference", reference);
-    tl_json_set_str(row, "name", d->person.name);
-    tl_json_set_str(row, "first_name", d->first_name);
-    tl_json_set_str(row, "last_name", d->last_name);
-    tl_json_set_str(row, "address1", d->person.street);
-    tl_json_set_str(row, "address2", d->person.street2);
-    tl_json_set_str(row, "city", d->person.city);
-    tl_json_set_str(row, "state", d->person.state);
-    tl_json_set_str(row, "zip", d->person.postcode);
     if (l->list != TL_SCRUB_PEOPLE)
         return row;
     tl_json_set_str(row, "ssn", d->ssn);
-    if (d->person.identity.born_on != TL_DATE_NONE) {
+    if (d->person.identity.born_on != TL_DATE_NONE)
         tl_json_set_str(row, "dob", TL_DATE(d->person.identity.born_on));
-    }
     return row;
 }
 
@@ -113,9 +108,7 @@ static void add_phone(struct tl_json *phones, const char *phone, const char *sin
     struct tl_json *references;
 
     if (tl_json_get(phones, phone) == NULL) {
-        known = tl_json_object();
-        tl_json_set(known, "references", tl_json_array());
-        tl_json_set_str(known, "date", since);
+        known = TL_OBJECT(TL_TREE("references", tl_json_array()), TL_STR("date", since));
         tl_json_set(phones, phone, known);
     }
     known = tl_json_keep(tl_json_get(phones, phone));
@@ -137,8 +130,8 @@ static const char *since_of(const struct tl_json *address, const char *opened)
     const struct tl_json *consents = tl_json_get(address, "consents");
     const char *since = NULL;
 
-    for (size_t i = 0; i < tl_json_count(consents); i++) {
-        const char *day = tl_json_get_chars(tl_json_at(consents, i), "date");
+    TL_EACH_ITEM (consent, consents) {
+        const char *day = tl_json_get_chars(consent, "date");
 
         if (day != NULL && (since == NULL || strcmp(day, since) < 0))
             since = day;
@@ -187,9 +180,7 @@ static void list_phone(void *host, const char *phone, const struct tl_json *know
 
     if (l->a.status != TL_OK || !tl_json_get_bool(known, "in_use"))
         return;
-    row = tl_json_object();
-    tl_json_set_str(row, "phone", phone);
-    tl_json_set_str(row, "date", tl_json_get_str(known, "date"));
+    row = TL_OBJECT(TL_STR("phone", phone), TL_STR("date", tl_json_get_str(known, "date")));
     l->a.status = tl_emit_row(l->sink, 0, row, l->a.why);
 }
 

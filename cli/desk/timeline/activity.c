@@ -34,30 +34,30 @@ static void add_title(struct tl_line *line, const char *kind, int64_t amount_min
 /* kind, time_s, amount_minor, currency, debtor; the message's way, day and offset_min, or -1 */
 static void take_deed(const struct adding *a, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    const bool linked = cell[5].number >= 0;
-    const struct tl_moment moment = tl_moment_of(
-        cell[1].number, linked ? (int32_t)cell[7].number : tl_local_offset_min(cell[1].number));
+    const bool linked = row->cell[5].number >= 0;
+    const struct tl_moment moment =
+        tl_moment_of(row->cell[1].number, linked ? (int32_t)row->cell[7].number
+                                                 : tl_local_offset_min(row->cell[1].number));
     struct tl_json *event = tl_json_object();
-    struct tl_line line = {.currency = cell[3].number};
+    struct tl_line line = {.currency = row->cell[3].number};
     char text[TL_MOMENT_TEXT];
     char kind[48];
 
-    tl_cell_copy(kind, sizeof kind, &cell[0]);
+    tl_cell_copy(kind, sizeof kind, &row->cell[0]);
     tl_json_set_str(event, "case", a->case_id);
     tl_json_set_str(event, "topic", "message");
-    add_title(&line, kind, cell[2].number);
+    add_title(&line, kind, row->cell[2].number);
     tl_line_set(&line, event, "title");
-    if (cell[4].number > 0) {
+    if (row->cell[4].number > 0) {
         tl_line_add(&line, "Joint debtor ");
-        tl_line_number(&line, cell[4].number);
+        tl_line_number(&line, row->cell[4].number);
         tl_line_add(&line, linked ? ". " : ".");
     }
     if (linked) {
         tl_line_add(&line, "From the ");
-        tl_line_add(&line, tl_ways[(uint64_t)cell[5].number % TL_ALL_WAYS].word);
+        tl_line_add(&line, tl_ways[(uint64_t)row->cell[5].number % TL_ALL_WAYS].word);
         tl_line_add(&line, " of ");
-        tl_line_day(&line, (int32_t)cell[6].number);
+        tl_line_day(&line, (int32_t)row->cell[6].number);
         tl_line_add(&line, ".");
     }
     tl_line_set(&line, event, "detail");
@@ -82,8 +82,8 @@ void tl_story_deeds(struct tl_timeline *t, const struct tl_json *cases, struct t
               ? DEED "coalesce(m.way, -1) AS way, m.day, m.offset_min FROM debtor_deed d"
                      " LEFT JOIN message m ON m.id = d.message" NEWEST
               : DEED "-1 AS way, 0 AS day, 0 AS offset_min FROM debtor_deed d" NEWEST;
-    for (size_t i = 0; i < tl_json_count(cases); i++) {
-        a.case_id = tl_json_get_str(tl_json_at(cases, i), "case");
+    TL_EACH_ITEM (item, cases) {
+        a.case_id = tl_json_get_str(item, "case");
         TL_EACH_ROW (row, t->records->db, sql, TL_VALUES(a.case_id))
             take_deed(&a, row);
     }

@@ -106,19 +106,17 @@ static bool take_label(void *host, const struct tl_label *label)
 static struct tl_json *head_of(const struct tl_timeline *t, const char *purpose)
 {
     const struct tl_retention retention = tl_closed_retention(t);
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("case", t->hex));
     struct tl_kept_review review;
     char closed[11];
 
-    tl_json_set_str(row, "case", t->hex);
     tl_label_of(t->records, &t->c.id, &(struct tl_label_visitor){take_label, row});
     if (purpose != NULL)
         set_name(row, t);
     tl_closed_day(t, closed);
-    tl_json_set_str(row, "closed_on", closed);
-    tl_json_set_day(row, "acted_on", retention.acted_on);
-    tl_json_set_day(row, "kept_until", retention.held ? TL_DATE_NONE : retention.until);
-    tl_json_set_bool(row, "held", retention.held);
+    TL_SET(row, TL_STR("closed_on", closed), TL_DAY("acted_on", retention.acted_on),
+           TL_DAY("kept_until", retention.held ? TL_DATE_NONE : retention.until),
+           TL_BOOL("held", retention.held));
     tl_json_set_bool(row, "erasure_waits",
                      tl_kept_exist(t->records) &&
                          tl_kept_review_of(t->records, &t->c.id, &review) &&
@@ -136,16 +134,12 @@ static void add_field(void *host, const char *name, const struct tl_json *value)
 {
     const struct listing_fields *l = host;
     struct tl_json *values = tl_json_keep(tl_json_get(l->seen, name));
-    struct tl_json *row;
 
     if (values == NULL)
         values = tl_json_object();
     if (tl_json_get(values, tl_json_chars(value)) == NULL) {
-        row = tl_json_object();
-        tl_json_set_str(row, "field", name);
-        tl_json_set(row, "value", tl_json_keep(value));
-        tl_json_set_bool(row, "earlier", l->earlier);
-        tl_json_add(l->rows, row);
+        tl_json_add(l->rows, TL_OBJECT(TL_STR("field", name), TL_TREE("value", tl_json_keep(value)),
+                                       TL_BOOL("earlier", l->earlier)));
         tl_json_set_int(values, tl_json_chars(value), 1);
     }
     tl_json_set(l->seen, name, values);
@@ -166,12 +160,9 @@ static struct tl_json *person_of(const struct tl_timeline *t)
 static const struct tl_json *find(const struct tl_json *rows, const char *inside, const char *key,
                                   const char *text)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows)
         if (tl_json_has_str(inside != NULL ? tl_json_get(row, inside) : row, key, text))
             return row;
-    }
     return NULL;
 }
 
@@ -182,21 +173,19 @@ static struct tl_json *documents_of(const struct tl_timeline *t)
     struct tl_json *items = tl_closed_items(t, TL_KEPT_DOCUMENT);
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(attached); i++) {
-        const struct tl_json *body = tl_json_get(tl_json_at(attached, i), "body");
+    TL_EACH_ITEM (each, attached) {
+        const struct tl_json *body = tl_json_get(each, "body");
         const char *commitment = tl_json_get_str(body, "document");
         const struct tl_json *item = find(items, NULL, "mark", commitment);
-        struct tl_json *row;
 
         if (item == NULL || find(withdrawn, "body", "document", commitment) != NULL)
             continue;
-        row = tl_json_object();
-        tl_json_set_int(row, "document", (int64_t)tl_json_count(rows) + 1);
-        tl_json_set_str(row, "name", tl_json_get_str(tl_json_get(item, "value"), "name"));
-        tl_json_set_str(row, "kind", tl_json_get_str(body, "kind"));
-        tl_json_set_str(row, "attached_on", tl_json_get_str(tl_json_at(attached, i), "date"));
-        tl_json_set_str(row, "commitment", commitment);
-        tl_json_add(rows, row);
+        tl_json_add(rows,
+                    TL_OBJECT(TL_INT("document", (int64_t)tl_json_count(rows) + 1),
+                              TL_STR("name", tl_json_get_str(tl_json_get(item, "value"), "name")),
+                              TL_STR("kind", tl_json_get_str(body, "kind")),
+                              TL_STR("attached_on", tl_json_get_str(each, "date")),
+                              TL_STR("commitment", commitment)));
     }
     tl_json_free(attached);
     tl_json_free(withdrawn);
@@ -209,16 +198,12 @@ static struct tl_json *complaints_of(const struct tl_timeline *t)
     struct tl_complaints all = tl_complaints_read(t->records, &t->c.id);
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < all.count; i++) {
-        struct tl_json *row = tl_json_object();
-
-        tl_json_set_str(row, "ref", all.item[i].ref);
-        tl_json_set_str(row, "from", all.item[i].source);
-        tl_json_set_day(row, "received_on", all.item[i].received_on);
-        tl_json_set_day(row, "deadline_on", all.item[i].deadline_on);
-        tl_json_set_day(row, "answered_on", all.item[i].answered_on);
-        tl_json_add(rows, row);
-    }
+    for (size_t i = 0; i < all.count; i++)
+        tl_json_add(rows,
+                    TL_OBJECT(TL_STR("ref", all.item[i].ref), TL_STR("from", all.item[i].source),
+                              TL_DAY("received_on", all.item[i].received_on),
+                              TL_DAY("deadline_on", all.item[i].deadline_on),
+                              TL_DAY("answered_on", all.item[i].answered_on)));
     tl_mem_free(all.item);
     return rows;
 }
@@ -335,7 +320,6 @@ enum tl_status tl_closed_files(struct tl_workspace *ws,
         tl_json_free(l.rows);
         return status;
     }
-    end = tl_json_object();
-    tl_json_set_bool(end, "more", l.more);
+    end = TL_OBJECT(TL_BOOL("more", l.more));
     return tl_emit(sink, &tl_closed_files_shape, (struct tl_json *[]){l.rows, end}, why);
 }

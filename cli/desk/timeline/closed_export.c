@@ -42,8 +42,7 @@ static void write_row(FILE *to, const struct tl_section *section, const struct t
 
 static void write_person(FILE *to, const struct tl_json *rows)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         char title[120];
 
         TL_FORMAT(title, "%s%s", tl_json_get_str(row, "field"),

@@ -35,8 +35,8 @@ struct tl_json *tl_closed_records(const struct tl_timeline *t, const char *type,
               " AND l.void = 0 AND %s ORDER BY l.leaf",
               which);
     rows = tl_db_json_rows(t->book->db, sql, TL_VALUES(t->hex, type));
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(rows, i));
+    TL_EACH_ITEM (item, rows) {
+        struct tl_json *row = tl_json_keep(item);
         char fault[80];
 
         tl_json_set(row, "body",
@@ -58,11 +58,10 @@ void tl_closed_notes(struct tl_timeline *t, struct tl_json *events)
     struct tl_json *notes = tl_closed_items(t, TL_KEPT_NOTE);
     size_t at = tl_json_count(puts);
 
-    for (size_t i = 0; i < tl_json_count(notes); i++) {
-        const struct tl_json *note = tl_json_get(tl_json_at(notes, i), "value");
-        const int64_t version = tl_json_get_int(tl_json_at(notes, i), "version");
+    TL_EACH_ITEM (item, notes) {
+        const struct tl_json *note = tl_json_get(item, "value");
+        const int64_t version = tl_json_get_int(item, "version");
         const struct tl_json *put = NULL;
-        struct tl_json *event;
 
         for (; at > 0; at--) {
             put = tl_json_at(puts, at - 1u);
@@ -71,14 +70,11 @@ void tl_closed_notes(struct tl_timeline *t, struct tl_json *events)
         }
         if (tl_json_get_int(tl_json_get(put, "body"), "version") != version)
             continue;
-        event = tl_json_object();
-        tl_json_set_str(event, "case", t->hex);
-        tl_json_set_str(event, "topic", "note");
-        tl_json_set_str(event, "title", "Note");
-        tl_json_set_int(event, "leaf", tl_json_get_int(put, "leaf"));
-        tl_json_set(event, "date", tl_json_keep(tl_json_at(note, 0)));
-        tl_json_set(event, "words", tl_json_keep(tl_json_at(note, 1)));
-        tl_json_add(events, event);
+        tl_json_add(events,
+                    TL_OBJECT(TL_STR("case", t->hex), TL_STR("topic", "note"),
+                              TL_STR("title", "Note"), TL_INT("leaf", tl_json_get_int(put, "leaf")),
+                              TL_TREE("date", tl_json_keep(tl_json_at(note, 0))),
+                              TL_TREE("words", tl_json_keep(tl_json_at(note, 1)))));
     }
     tl_json_free(notes);
     tl_json_free(puts);
@@ -112,9 +108,9 @@ struct tl_json *tl_closed_versions(const struct tl_timeline *t)
     struct tl_json *items = tl_closed_items(t, TL_KEPT_PERSON);
     struct tl_json *versions = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(items); i++)
-        if (tl_json_get_int(tl_json_at(items, i), "version") < first_later)
-            tl_json_add(versions, tl_json_keep(tl_json_get(tl_json_at(items, i), "value")));
+    TL_EACH_ITEM (item, items)
+        if (tl_json_get_int(item, "version") < first_later)
+            tl_json_add(versions, tl_json_keep(tl_json_get(item, "value")));
     tl_json_free(items);
     tl_json_free(later);
     return versions;

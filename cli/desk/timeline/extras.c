@@ -14,11 +14,7 @@
 
 static struct tl_json *event_new(const char *case_id, const char *topic)
 {
-    struct tl_json *event = tl_json_object();
-
-    tl_json_set_str(event, "case", case_id);
-    tl_json_set_str(event, "topic", topic);
-    return event;
+    return TL_OBJECT(TL_STR("case", case_id), TL_STR("topic", topic));
 }
 
 /* ---- notes ---- */
@@ -44,9 +40,8 @@ static void add_note(const struct noting *n, const char *case_id, const struct t
                         TL_VALUES(case_id, pattern), -1);
     if (leaf >= 0)
         tl_json_set_int(event, "leaf", leaf);
-    tl_json_set_str(event, "title", "Note");
-    tl_json_set(event, "date", tl_json_keep(tl_json_at(note, 0)));
-    tl_json_set(event, "words", tl_json_keep(tl_json_at(note, 1)));
+    TL_SET(event, TL_STR("title", "Note"), TL_TREE("date", tl_json_keep(tl_json_at(note, 0))),
+           TL_TREE("words", tl_json_keep(tl_json_at(note, 1))));
     tl_json_add(n->events, event);
 }
 
@@ -62,9 +57,9 @@ static void take_notes(void *host, size_t index, const struct tl_answer *answer)
         return;
     tl_hex(hex, tl_bytes(n->id[index].b, TL_ID_BYTES));
     for (unsigned field = 1; (notes = tl_notes_field(data.fields, field)) != NULL; field++) {
-        for (size_t i = 0; i < tl_json_count(notes); i++)
-            if (tl_json_chars(tl_json_at(tl_json_at(notes, i), 1)) != NULL)
-                add_note(n, hex, tl_json_at(notes, i));
+        TL_EACH_ITEM (note, notes)
+            if (tl_json_chars(tl_json_at(note, 1)) != NULL)
+                add_note(n, hex, note);
         tl_json_free(notes);
     }
 }
@@ -76,9 +71,9 @@ enum tl_status tl_story_notes(struct tl_timeline *t, const struct tl_json *cases
     size_t count = 0;
     enum tl_status status;
 
-    for (size_t i = 0; i < tl_json_count(cases); i++)
-        if (tl_json_get_int(tl_json_at(cases, i), "stored") != 0 &&
-            tl_unhex(id[count].b, TL_ID_BYTES, tl_json_get_str(tl_json_at(cases, i), "case")))
+    TL_EACH_ITEM (item, cases)
+        if (tl_json_get_int(item, "stored") != 0 &&
+            tl_unhex(id[count].b, TL_ID_BYTES, tl_json_get_str(item, "case")))
             count++;
     status = tl_vault_read_each(
         t->ws->client,
@@ -188,8 +183,8 @@ void tl_story_messages(struct tl_timeline *t, const struct tl_json *cases, struc
     if (!tl_message_tables_exist(t->records))
         return;
     TL_FORMAT(sql, TL_JOURNAL_SELECT "%s", tl_messages_ever_naming(t->records));
-    for (size_t i = 0; i < tl_json_count(cases); i++) {
-        l.case_id = tl_json_get_str(tl_json_at(cases, i), "case");
+    TL_EACH_ITEM (item, cases) {
+        l.case_id = tl_json_get_str(item, "case");
         tl_db_each(t->records->db, sql, TL_VALUES(l.case_id),
                    &(struct tl_db_visitor){take_message, &l});
     }
@@ -207,9 +202,9 @@ void tl_story_words(struct tl_timeline *t, struct tl_json *event)
             struct tl_json *words = tl_sealed_open(t->records, tl_json_get_str(event, "message"),
                                                    tl_row_cell(row, "sealed"));
 
-            tl_json_set_filled(event, "subject", tl_json_get_str(words, "subject"));
-            tl_json_set_filled(event, "words", tl_json_get_str(words, "text"));
-            tl_json_set_bool(event, "ours", row->cell[1].number != 0);
+            TL_SET(event, TL_FILLED("subject", tl_json_get_str(words, "subject")),
+                   TL_FILLED("words", tl_json_get_str(words, "text")),
+                   TL_BOOL("ours", row->cell[1].number != 0));
             tl_json_free(words);
         }
 }

@@ -122,17 +122,17 @@ static void keep_extras(struct story *s, const struct tl_json *extras)
 
     if (s->t->closed)
         tl_closed_placed_again(s->t, again);
-    for (size_t i = 0; i < tl_json_count(extras); i++) {
-        const char *message = tl_json_chars(tl_json_get(tl_json_at(extras, i), "message"));
+    TL_EACH_ITEM (extra, extras) {
+        const char *message = tl_json_chars(tl_json_get(extra, "message"));
 
-        if (again[0] != '\0' && tl_json_get(tl_json_at(extras, i), "leaf") == NULL &&
-            strcmp(tl_json_get_str(tl_json_at(extras, i), "date"), again) >= 0)
+        if (again[0] != '\0' && tl_json_get(extra, "leaf") == NULL &&
+            strcmp(tl_json_get_str(extra, "date"), again) >= 0)
             continue;
         if (message != NULL && tl_json_get(s->told, message) != NULL)
             continue;
         if (message != NULL)
             tl_json_set_int(s->told, message, 1);
-        keep(s, tl_json_keep(tl_json_at(extras, i)));
+        keep(s, tl_json_keep(extra));
     }
 }
 

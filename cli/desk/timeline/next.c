@@ -209,9 +209,8 @@ struct flagging {
 
 static void flag(struct flagging *f, const char *kind, const char *key)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("kind", kind));
 
-    tl_json_set_str(row, "kind", kind);
     if (key != NULL)
         tl_json_set_str(row, "key", key);
     tl_line_set(&f->line, row, "text");
@@ -324,9 +323,7 @@ static void flag_deadlines(struct flagging *f, const struct tl_timeline *t)
         " 'court.file') ORDER BY d.deadline_on, d.kind",
         TL_VALUES(t->hex));
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows) {
         tl_line_fill(&f->line,
                      pattern_of(duties, tl_json_get_str(row, "kind"), "{kind} by {deadline_on}"),
                      row);

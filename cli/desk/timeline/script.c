@@ -62,15 +62,12 @@ static struct tl_json *forbidden(const struct tl_json *wording, const struct tl_
                                                .person = call->person,
                                                .when = {.way = TL_WAY_CALLS}};
     struct tl_permission permission = {.allowed = true};
-    struct tl_json *script;
 
     if (call->due->extinguished)
         tl_permission_deny(&permission, call->due, TL_LAW_DF_02, TL_BROKEN);
     else if (tl_own_state_allows(&question, &permission))
         return NULL;
-    script = tl_json_object();
-    tl_json_set_str(script, "forbidden", tl_reason_words(&permission.code, permission.reason));
-    return script;
+    return TL_OBJECT(TL_STR("forbidden", tl_reason_words(&permission.code, permission.reason)));
 }
 
 struct tl_json *tl_call_script(struct tl_records *records, const struct tl_call *call)

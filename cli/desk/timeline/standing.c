@@ -114,10 +114,10 @@ static void set_parties(const struct tl_timeline *t, struct tl_json *row)
     struct tl_json *agencies = tl_json_array();
     struct tl_member member;
 
-    tl_json_set(row, "owner", tl_show_member(names, t->c.owner));
-    tl_json_set(row, "holder", tl_show_member(names, t->c.holder));
-    tl_json_set_str(row, "suit", tl_name_of(&tl_legal_names, t->c.legal));
-    tl_json_set_str(row, "placement", tl_name_of(&tl_placement_names, t->c.placement));
+    TL_SET(row, TL_TREE("owner", tl_show_member(names, t->c.owner)),
+           TL_TREE("holder", tl_show_member(names, t->c.holder)),
+           TL_STR("suit", tl_name_of(&tl_legal_names, t->c.legal)),
+           TL_STR("placement", tl_name_of(&tl_placement_names, t->c.placement)));
     if (t->c.placement != TL_PLACEMENT_NONE)
         tl_json_set(row, "agency", tl_show_member(names, t->c.agency));
     tl_json_set_bool(row, "owned", t->c.owner == t->self);
@@ -161,10 +161,11 @@ static void set_money(const struct tl_timeline *t, struct tl_json *row)
     if (!tl_case_ended(&t->c) &&
         tl_case_feature(&t->c, TL_FEATURE_DAYS_PAST_DUE, tl_today(), &days))
         tl_json_set_int(row, "days_past_due", days);
-    tl_json_set(row, "last_paid_minor",
-                tl_json_keep(tl_json_get(tl_json_at(payments, 0), "amount_minor")));
-    tl_json_set(row, "last_paid_on", tl_json_keep(tl_json_get(tl_json_at(payments, 0), "date")));
-    tl_json_set(row, "payments", payments);
+    TL_SET(row,
+           TL_TREE("last_paid_minor",
+                   tl_json_keep(tl_json_get(tl_json_at(payments, 0), "amount_minor"))),
+           TL_TREE("last_paid_on", tl_json_keep(tl_json_get(tl_json_at(payments, 0), "date"))),
+           TL_TREE("payments", payments));
 }
 
 struct found {
@@ -226,17 +227,15 @@ static int64_t cases_of_customer(const struct tl_timeline *t)
 
 static struct tl_json *case_row(struct tl_timeline *t, bool personal)
 {
-    struct tl_json *row = tl_json_object();
     struct tl_json *contact = rows_of(t, "SELECT max(date) AS date FROM contact WHERE case_id = ?");
     const struct tl_facets *facets = tl_outlook_of(t->outlook, &t->c).facets;
+    struct tl_json *row = TL_OBJECT(TL_STR("case", t->hex), TL_FILLED("number", t->number),
+                                    TL_FILLED("customer", personal ? t->customer : NULL));
 
-    tl_json_set_str(row, "case", t->hex);
-    tl_json_set_filled(row, "number", t->number);
-    tl_json_set_filled(row, "customer", personal ? t->customer : NULL);
     tl_json_set_int(row, "cases", cases_of_customer(t));
-    tl_json_set_bool(row, "shared_number", t->shared);
-    tl_json_set_str(row, "stage", tl_name_of(&tl_stage_names, t->c.stage));
-    tl_json_set_bool(row, "ended", tl_case_ended(&t->c));
+    TL_SET(row, TL_BOOL("shared_number", t->shared),
+           TL_STR("stage", tl_name_of(&tl_stage_names, t->c.stage)),
+           TL_BOOL("ended", tl_case_ended(&t->c)));
     tl_json_set_bool(row, "consumer", t->c.debt_class == TL_DEBT_CONSUMER);
     if (facets != NULL)
         tl_json_set_int(row, "debtors", tl_facets_debtors(facets));
@@ -256,12 +255,8 @@ static struct tl_json *case_row(struct tl_timeline *t, bool personal)
 static void add_sum(const struct tl_timeline *t, struct tl_json *rows, const char *what,
                     int64_t minor)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_str(row, "what", what);
-    tl_json_set_int(row, "amount_minor", minor);
-    tl_json_set_int(row, "currency", t->c.currency);
-    tl_json_add(rows, row);
+    tl_json_add(rows, TL_OBJECT(TL_STR("what", what), TL_INT("amount_minor", minor),
+                                TL_INT("currency", t->c.currency)));
 }
 
 static void add_sums(const struct tl_timeline *t, struct tl_json *rows)
@@ -271,9 +266,9 @@ static void add_sums(const struct tl_timeline *t, struct tl_json *rows)
            " CAST(sum(amount_minor) AS BIGINT) AS minor FROM posting WHERE case_id = ? GROUP BY 1"
            " HAVING sum(amount_minor) <> 0 ORDER BY min(day), min(leaf)");
 
-    for (size_t i = 0; i < tl_json_count(kinds); i++) {
-        const char *kind = tl_json_get_str(tl_json_at(kinds, i), "kind");
-        const int64_t minor = tl_json_get_int(tl_json_at(kinds, i), "minor");
+    TL_EACH_ITEM (item, kinds) {
+        const char *kind = tl_json_get_str(item, "kind");
+        const int64_t minor = tl_json_get_int(item, "minor");
 
         add_sum(t, rows,
                 strcmp(kind, "payment") == 0 && minor < 0 ? "Payments"
@@ -329,16 +324,11 @@ static enum tl_status add_person(struct tl_timeline *t, const struct tl_standing
         status = TL_OK;
     }
     take[PERSON] = tl_json_object();
-    tl_json_set_filled(take[PERSON], "name", p.name);
-    tl_json_set_filled(take[PERSON], "phone", p.phone);
-    tl_json_set_filled(take[PERSON], "email", p.email);
-    tl_json_set_filled(take[PERSON], "street", p.street);
-    tl_json_set_filled(take[PERSON], "street2", p.street2);
-    tl_json_set_filled(take[PERSON], "city", p.city);
-    tl_json_set_filled(take[PERSON], "state", p.state);
-    tl_json_set_filled(take[PERSON], "zip", p.postcode);
-    tl_json_set_filled(take[PERSON], "po_number", p.po_number);
-    tl_json_set_filled(take[PERSON], "description", p.description);
+    TL_SET(take[PERSON], TL_FILLED("name", p.name), TL_FILLED("phone", p.phone),
+           TL_FILLED("email", p.email), TL_FILLED("street", p.street),
+           TL_FILLED("street2", p.street2), TL_FILLED("city", p.city), TL_FILLED("state", p.state),
+           TL_FILLED("zip", p.postcode), TL_FILLED("po_number", p.po_number),
+           TL_FILLED("description", p.description));
     if (found)
         tl_work_debtor_take(&p, &data, 0);
     set_billed(take[PERSON], &p);

@@ -28,21 +28,16 @@ static void add_rows(struct tl_json *rows, const struct tl_json *cause)
     char list[48];
 
     TL_FORMAT(list, "/sending/blocked/%s", tl_json_get_str(cause, "key"));
-    for (size_t i = 0; i < tl_json_count(sums); i++) {
-        const struct tl_json *sum = tl_json_at(sums, i);
-        struct tl_json *row = tl_json_object();
-
-        tl_json_set_int(row, "debts", tl_json_get_int(sum, "debts"));
-        tl_json_set_str(row, "currency", tl_json_get_str(sum, "currency"));
-        tl_json_set_int(row, "owed_minor", tl_json_get_int(sum, "owed_minor"));
-        tl_json_set(row, "rule", tl_json_keep(tl_json_get(cause, "rule")));
-        tl_json_set_str(row, "cause", tl_json_get_str(cause, "text"));
-        tl_json_set_str(row, "remedy", tl_json_get_str(cause, "remedy"));
-        tl_json_set_bool(row, "by_policy", tl_json_get_bool(cause, "by_policy"));
-        tl_json_set_bool(row, "setting", setting != NULL);
-        tl_json_set_str(row, "page", setting != NULL ? setting : list);
-        tl_json_add(rows, row);
-    }
+    TL_EACH_ITEM (sum, sums)
+        tl_json_add(rows, TL_OBJECT(TL_INT("debts", tl_json_get_int(sum, "debts")),
+                                    TL_STR("currency", tl_json_get_str(sum, "currency")),
+                                    TL_INT("owed_minor", tl_json_get_int(sum, "owed_minor")),
+                                    TL_SHARED("rule", cause),
+                                    TL_STR("cause", tl_json_get_str(cause, "text")),
+                                    TL_STR("remedy", tl_json_get_str(cause, "remedy")),
+                                    TL_BOOL("by_policy", tl_json_get_bool(cause, "by_policy")),
+                                    TL_BOOL("setting", setting != NULL),
+                                    TL_STR("page", setting != NULL ? setting : list)));
 }
 
 enum tl_status tl_blocked_show(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
@@ -63,8 +58,8 @@ enum tl_status tl_blocked_show(struct tl_workspace *ws, struct tl_sink *sink, st
     rows = tl_json_array();
     tl_survey_sending(survey, book, records);
     causes = tl_json_get(tl_json_get(survey, "blocked"), "causes");
-    for (size_t i = 0; i < tl_json_count(causes); i++)
-        add_rows(rows, tl_json_at(causes, i));
+    TL_EACH_ITEM (cause, causes)
+        add_rows(rows, cause);
     tl_json_free(survey);
     status = tl_db_status(book->db, why);
     if (status == TL_OK)

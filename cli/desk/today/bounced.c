@@ -54,7 +54,6 @@ static void see_stop(struct search *s, const struct tl_json *stop)
     const char *case_id = tl_json_get_str(stop, "case");
     struct tl_customer_record record;
     char key[sizeof record.id.text + 24u];
-    struct tl_json *row;
     size_t contact;
     struct tl_id id;
 
@@ -65,12 +64,9 @@ static void see_stop(struct search *s, const struct tl_json *stop)
     contact = contact_with(s, &record, tl_json_get_str(stop, "address"));
     TL_FORMAT(key, "%s %zu", record.id.text, contact);
     if (contact != 0 && tl_json_get(s->seen, key) == NULL && s->count++ < SHOWN_MAX) {
-        row = tl_json_object();
-        tl_json_set_str(row, "case", case_id);
-        tl_json_set_str(row, "record", record.id.text);
-        tl_json_set_int(row, "contact", (int64_t)contact);
-        tl_json_set_int(row, "since_s", tl_json_get_int(stop, "since_s"));
-        tl_json_add(s->rows, row);
+        tl_json_add(s->rows, TL_OBJECT(TL_STR("case", case_id), TL_STR("record", record.id.text),
+                                       TL_INT("contact", (int64_t)contact),
+                                       TL_INT("since_s", tl_json_get_int(stop, "since_s"))));
     }
     tl_json_set_bool(s->seen, key, true);
     tl_customer_record_free(&record);
@@ -95,16 +91,12 @@ enum tl_status tl_today_bounced(struct tl_workspace *ws, struct tl_json *needs, 
         " FROM stopped WHERE way = ? AND cause = ? ORDER BY since_s DESC LIMIT 300) s CROSS"
         " JOIN message m WHERE m.address = s.address GROUP BY s.address, s.since_s,"
         " m.customer ORDER BY s.since_s DESC, 1",
-        TL_VALUES(TL_STORED_EMAIL, TL_STOP_DEAD)) {
-        struct tl_json *stop = tl_json_object();
-
-        tl_json_set(stop, "case", tl_json_text(tl_row_bytes(row, "about")));
-        tl_json_set(stop, "address", tl_json_text(tl_row_bytes(row, "address")));
-        tl_json_set_int(stop, "since_s", tl_row_int(row, "since_s"));
-        tl_json_add(stops, stop);
-    }
-    for (size_t i = 0; i < tl_json_count(stops); i++)
-        see_stop(&s, tl_json_at(stops, i));
+        TL_VALUES(TL_STORED_EMAIL, TL_STOP_DEAD))
+        tl_json_add(stops, TL_OBJECT(TL_BYTES("case", tl_row_bytes(row, "about")),
+                                     TL_BYTES("address", tl_row_bytes(row, "address")),
+                                     TL_INT("since_s", tl_row_int(row, "since_s"))));
+    TL_EACH_ITEM (item, stops)
+        see_stop(&s, item);
     tl_json_set(needs, "bounced", s.rows);
     tl_json_set_int(needs, "bounced_count", s.count);
     tl_json_free(s.seen);

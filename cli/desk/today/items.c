@@ -71,9 +71,9 @@ void tl_survey_add(struct tl_json *object, const char *key, int64_t more)
 
 const struct tl_json *tl_survey_find(const struct tl_json *rows, const char *key, const char *text)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (strcmp(tl_json_get_str(tl_json_at(rows, i), key), text) == 0)
-            return tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows)
+        if (strcmp(tl_json_get_str(row, key), text) == 0)
+            return row;
     return NULL;
 }
 

@@ -34,10 +34,8 @@ uint64_t tl_survey_still_due(const struct tl_survey_reading *reading, const stru
 static enum tl_status give(struct tl_json *rows, uint64_t total, enum tl_status status,
                            struct tl_json **out)
 {
-    struct tl_json *page = tl_json_object();
+    struct tl_json *page = TL_OBJECT(TL_INT("total", (int64_t)total), TL_TREE("rows", rows));
 
-    tl_json_set_int(page, "total", (int64_t)total);
-    tl_json_set(page, "rows", rows);
     return tl_survey_give(page, status, out);
 }
 
@@ -54,8 +52,7 @@ enum tl_status tl_today_work(struct tl_workspace *ws, const struct tl_today_part
     if (status != TL_OK)
         return give(reading.rows, 0, status, out);
     reading.outlook = tl_outlook_with_facts(ws);
-    for (size_t i = 0; i < tl_json_count(kinds); i++) {
-        const struct tl_json *kind = tl_json_at(kinds, i);
+    TL_EACH_ITEM (kind, kinds) {
         const uint64_t from = part->from > total ? part->from : total;
 
         if (part->of != NULL && strcmp(part->of, tl_json_get_str(kind, "kind")) != 0)

@@ -174,11 +174,9 @@ static void add_kind(struct ranking *r, const struct tl_json *kind, enum rank ra
 /* The survey has those with a deadline first. */
 static void add_notices(struct ranking *r, const struct tl_json *kind)
 {
-    struct tl_json *near = tl_json_object();
+    struct tl_json *near = TL_OBJECT(TL_STR("kind", "notice"), TL_SHARED("items", kind),
+                                     TL_INT("count", tl_json_get_int(kind, "near")));
 
-    tl_json_set_str(near, "kind", "notice");
-    tl_json_set(near, "items", tl_json_keep(tl_json_get(kind, "items")));
-    tl_json_set_int(near, "count", tl_json_get_int(kind, "near"));
     add_kind(r, near, DEADLINE);
     tl_json_free(near);
 }
@@ -267,7 +265,6 @@ static void add_balance(const struct ranking *r, const struct need *need)
 {
     struct tl_positions positions = {.records = r->records, .book = r->reading.book};
     struct tl_payer_position payer;
-    struct tl_json *whole;
     struct tl_id id;
 
     if (!tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(need->customer, "case_id")))
@@ -276,11 +273,10 @@ static void add_balance(const struct ranking *r, const struct need *need)
     tl_positions_free(&positions);
     if (payer.open < 2)
         return;
-    whole = tl_json_object();
-    tl_json_set_int(whole, "open", payer.open);
-    tl_json_set_int(whole, "currency", tl_json_get_int(need->customer, "currency"));
-    tl_json_set_int(whole, "net_minor", payer.owed_minor - payer.credit_minor);
-    tl_json_set(need->row, "whole", whole);
+    tl_json_set(need->row, "whole",
+                TL_OBJECT(TL_INT("open", payer.open),
+                          TL_INT("currency", tl_json_get_int(need->customer, "currency")),
+                          TL_INT("net_minor", payer.owed_minor - payer.credit_minor)));
 }
 
 static void add_other(struct need *to, const struct need *other)
@@ -315,9 +311,7 @@ static void add_rows(struct ranking *r, struct tl_json *needs)
         }
         shown += need->shown ? need->items : 0;
     }
-    tl_json_set(needs, "rows", rows);
-    tl_json_set_int(needs, "shown", shown);
-    tl_json_set_int(needs, "total", r->total);
+    TL_SET(needs, TL_TREE("rows", rows), TL_INT("shown", shown), TL_INT("total", r->total));
 }
 
 enum tl_status tl_today_needs(struct tl_workspace *ws, const struct tl_json *survey, uint32_t count,

@@ -89,8 +89,7 @@ static void add_debt(struct counting *c, struct cause *cause, const struct tl_ce
         tl_work_currency(code, tl_row_int(row, "currency"));
         sum = tl_json_keep(tl_survey_find(cause->sums, "currency", code));
         if (sum == NULL) {
-            sum = tl_json_object();
-            tl_json_set_str(sum, "currency", code);
+            sum = TL_OBJECT(TL_STR("currency", code));
             tl_json_add(cause->sums, tl_json_keep(sum));
         }
         tl_survey_add(sum, "debts", 1);

@@ -20,15 +20,12 @@ static bool see_habit(void *host, const struct tl_pay_habit *habit)
 
     if (habit->worse_on <= tl_today() - NEWS_DAYS)
         return false;
-    if (s->count++ < SHOWN_MAX) {
-        struct tl_json *row = tl_json_object();
-
-        tl_json_set(row, "case", tl_json_hex(tl_bytes(habit->case_id.b, TL_ID_BYTES)));
-        tl_json_set_str(row, "record", habit->customer.text);
-        tl_json_set_int(row, "earlier_days", habit->earlier_days);
-        tl_json_set_int(row, "recent_days", habit->recent_days);
-        tl_json_add(s->rows, row);
-    }
+    if (s->count++ < SHOWN_MAX)
+        tl_json_add(s->rows,
+                    TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(habit->case_id.b, TL_ID_BYTES))),
+                              TL_STR("record", habit->customer.text),
+                              TL_INT("earlier_days", habit->earlier_days),
+                              TL_INT("recent_days", habit->recent_days)));
     return s->count <= SHOWN_MAX;
 }
 

@@ -36,8 +36,7 @@ static enum tl_status sum_collected(struct tl_sink *sink, size_t section, const 
     tl_work_currency(code, strtol(tl_json_get_str(row, "currency"), NULL, 10));
     sum = tl_json_keep(tl_survey_find(s->collected, "currency", code));
     if (sum == NULL) {
-        sum = tl_json_object();
-        tl_json_set_str(sum, "currency", code);
+        sum = TL_OBJECT(TL_STR("currency", code));
         tl_json_add(s->collected, tl_json_keep(sum));
     }
     tl_survey_add(sum, "collected_minor", tl_json_get_int(row, "collected_minor"));
@@ -285,10 +284,8 @@ static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl
 
         if (s->kind[i].items.count == 0)
             continue;
-        kind = tl_json_object();
-        tl_json_set_str(kind, "kind", s->kind[i].word);
-        tl_json_set_filled(kind, "oldest_on", s->kind[i].oldest);
-        tl_json_set_int(kind, "near", s->kind[i].near);
+        kind = TL_OBJECT(TL_STR("kind", s->kind[i].word), TL_FILLED("oldest_on", s->kind[i].oldest),
+                         TL_INT("near", s->kind[i].near));
         tl_items_put(&s->kind[i].items, kind);
         if (is_call(s->kind[i].word))
             calls_order(kind, s, records);

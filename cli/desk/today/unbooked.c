@@ -30,7 +30,6 @@ enum tl_status tl_today_unbooked(struct tl_workspace *ws, struct tl_json *needs,
                  " JOIN case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE c.case_id ="
                  " p.case_id AND c.party <> 0 ORDER BY p.day, 3",
                  NULL, 0) {
-        struct tl_json *found;
         struct tl_case c;
         int64_t minor;
 
@@ -40,12 +39,9 @@ enum tl_status tl_today_unbooked(struct tl_workspace *ws, struct tl_json *needs,
         if (minor == 0 || !tl_runs_have_listed(records, tl_row_cell(row, "case_id")) ||
             count++ >= SHOWN_MAX)
             continue;
-        found = tl_json_object();
-        tl_json_set(found, "case", tl_json_text(tl_row_bytes(row, "case_id")));
-        tl_json_set(found, "number", tl_json_text(row->cell[2].bytes));
-        tl_json_set_int(found, "amount_minor", minor);
-        tl_json_set_int(found, "currency", c.currency);
-        tl_json_add(rows, found);
+        tl_json_add(rows, TL_OBJECT(TL_BYTES("case", tl_row_bytes(row, "case_id")),
+                                    TL_BYTES("number", row->cell[2].bytes),
+                                    TL_INT("amount_minor", minor), TL_INT("currency", c.currency)));
     }
     tl_json_set(needs, "unbooked", rows);
     tl_json_set_int(needs, "unbooked_count", count);

@@ -23,11 +23,8 @@ const char *tl_books_kind_word(enum tl_books_kind kind)
 
 void tl_books_share_add(struct tl_json *shares, struct tl_books_share share)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_str(row, "invoice_id", share.invoice_id);
-    tl_json_set_int(row, "amount_minor", share.amount_minor);
-    tl_json_add(shares, row);
+    tl_json_add(shares, TL_OBJECT(TL_STR("invoice_id", share.invoice_id),
+                                  TL_INT("amount_minor", share.amount_minor)));
 }
 
 struct tl_books_share tl_books_share_at(const struct tl_json *shares, size_t index)

@@ -15,11 +15,7 @@
 
 static void named_add(struct tl_json *out, const char *id, const char *name)
 {
-    struct tl_json *named = tl_json_object();
-
-    tl_json_set_str(named, "id", id);
-    tl_json_set_str(named, "name", name);
-    tl_json_add(out, named);
+    tl_json_add(out, TL_OBJECT(TL_STR("id", id), TL_STR("name", name)));
 }
 
 static enum tl_status name_read(struct tl_books_session *session, struct tl_json *out,
@@ -43,9 +39,8 @@ static enum tl_status name_read(struct tl_books_session *session, struct tl_json
 static enum tl_status companies(struct tl_books_session *session, struct tl_json *out,
                                 struct tl_why *why)
 {
-    struct tl_json *named = tl_json_object();
+    struct tl_json *named = TL_OBJECT(TL_STR("id", session->company_id));
 
-    tl_json_set_str(named, "id", session->company_id);
     tl_json_add(out, named);
     return name_read(session, named, why);
 }
@@ -70,10 +65,10 @@ static enum tl_status company(struct tl_books_session *session, struct tl_json *
     if (status == TL_OK)
         status =
             tl_quickbooks_all(session, (struct tl_quickbooks_query){"Account", ""}, &rows, why);
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (takes_payments(tl_json_at(rows, i)))
-            named_add(accounts, tl_json_get_str(tl_json_at(rows, i), "Id"),
-                      tl_json_get_str(tl_json_at(rows, i), "FullyQualifiedName"));
+    TL_EACH_ITEM (row, rows)
+        if (takes_payments(row))
+            named_add(accounts, tl_json_get_str(row, "Id"),
+                      tl_json_get_str(row, "FullyQualifiedName"));
     tl_json_set_int(out, "currency", preferences.currency);
     if (preferences.closed_until != TL_DATE_NONE)
         tl_json_set_int(out, "locked_until", preferences.closed_until);
@@ -114,8 +109,8 @@ static enum tl_status response_give(const struct tl_quickbooks_reader *r,
     }
     for (size_t i = 0; status == TL_OK && i < tl_json_count(payments); i++)
         status = tl_quickbooks_give_linked(r, tl_json_at(payments, i));
-    for (size_t i = 0; i < tl_json_count(customers); i++)
-        changes->retired = changes->retired || tl_quickbooks_is_retired(tl_json_at(customers, i));
+    TL_EACH_ITEM (customer, customers)
+        changes->retired = changes->retired || tl_quickbooks_is_retired(customer);
     return status;
 }
 
@@ -282,9 +277,8 @@ static struct tl_json *body_of(const struct tl_books_payment *payment,
     tl_json_set_str(linked, "TxnType", "Invoice");
     tl_json_set_str(line, "Amount", amount);
     tl_json_set(line, "LinkedTxn", array_of(linked));
-    tl_json_set(body, "Line", array_of(line));
-    tl_json_set_str(body, "TxnDate", day);
-    tl_json_set_str(body, "TotalAmt", amount);
+    TL_SET(body, TL_TREE("Line", array_of(line)), TL_STR("TxnDate", day),
+           TL_STR("TotalAmt", amount));
     tl_json_set_str(body, "PaymentRefNum", payment->mark); /* it holds 21 characters */
     ref_set(body, "CustomerRef",
             tl_quickbooks_ref(invoice, "CustomerRef")); /* also after a merge */
@@ -424,9 +418,8 @@ static enum tl_status reverse(struct tl_books_session *session, const char *id, 
     *refusal = tl_quickbooks_is_id(id) ? TL_BOOKS_ACCEPTED : TL_BOOKS_RECONCILED;
     if (*refusal == TL_BOOKS_ACCEPTED)
         status = tl_quickbooks_one(session, "Payment", id, &payment, why);
-    tl_json_set_str(body, "Id", id);
-    tl_json_set_str(body, "SyncToken", tl_json_get_str(payment, "SyncToken"));
-    tl_json_set_bool(body, "sparse", true);
+    TL_SET(body, TL_STR("Id", id), TL_STR("SyncToken", tl_json_get_str(payment, "SyncToken")),
+           TL_BOOL("sparse", true));
     if (status == TL_OK && payment != NULL && has_cash(payment))
         status = tl_quickbooks_call(
             session,

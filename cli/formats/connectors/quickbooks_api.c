@@ -58,9 +58,9 @@ const char *tl_quickbooks_po_number(const struct tl_json *row)
 {
     const struct tl_json *fields = tl_json_get(row, "CustomField");
 
-    for (size_t i = 0; i < tl_json_count(fields); i++)
-        if (names_po_number(tl_json_get_str(tl_json_at(fields, i), "Name")))
-            return tl_json_get_str(tl_json_at(fields, i), "StringValue");
+    TL_EACH_ITEM (field, fields)
+        if (names_po_number(tl_json_get_str(field, "Name")))
+            return tl_json_get_str(field, "StringValue");
     return tl_json_get_str(row, "PONumber");
 }
 
@@ -255,11 +255,11 @@ enum tl_status tl_quickbooks_all(struct tl_books_session *session, struct tl_qui
         struct tl_json *some;
 
         status = tl_quickbooks_page(session, query, &page, &some, why);
-        for (size_t i = 0; i < tl_json_count(some); i++) {
-            const char *id = tl_json_get_str(tl_json_at(some, i), "Id");
+        TL_EACH_ITEM (item, some) {
+            const char *id = tl_json_get_str(item, "Id");
 
             if (tl_json_get(seen, id) == NULL)
-                tl_json_add(*rows, tl_json_keep(tl_json_at(some, i)));
+                tl_json_add(*rows, tl_json_keep(item));
             tl_json_set_int(seen, id, 1);
         }
         tl_json_free(some);

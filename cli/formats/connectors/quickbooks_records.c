@@ -159,10 +159,8 @@ static void part_add(struct tl_json *parts, const char *billed, struct posting p
     TL_FORMAT(key, "%d %s", credits, billed);
     part = tl_quickbooks_branch(tl_quickbooks_branch(parts, "by key"), key);
     if (tl_json_get(part, "customer") == NULL) {
-        tl_json_set_str(part, "customer", posting.customer);
-        tl_json_set_str(part, "billed", billed);
-        tl_json_set_bool(part, "credits", credits);
-        tl_json_set(part, "members", tl_json_array());
+        TL_SET(part, TL_STR("customer", posting.customer), TL_STR("billed", billed),
+               TL_BOOL("credits", credits), TL_TREE("members", tl_json_array()));
         tl_json_add(all, tl_json_keep(part));
     } else if (!tl_json_has_str(part, "customer", posting.customer)) {
         tl_json_set_str(part, "customer", billed);
@@ -475,8 +473,8 @@ static void links_note(const struct tl_quickbooks_reader *r, const struct tl_jso
 {
     const struct tl_json *lines = tl_json_get(payment, "Line");
 
-    for (size_t i = 0; i < tl_json_count(lines); i++) {
-        const struct link link = link_of(tl_json_at(lines, i));
+    TL_EACH_ITEM (line, lines) {
+        const struct link link = link_of(line);
 
         if (is_entry(link.entity))
             tl_json_set(linking(r, link.entity, link.txn_id), tl_json_get_str(payment, "Id"),
@@ -520,8 +518,8 @@ static enum tl_status kept_list(const struct tl_quickbooks_reader *r, const stru
     bool may_keep = false;
     char id[TEXT];
 
-    for (size_t i = 0; i < tl_json_count(lines); i++)
-        may_keep = may_keep || !link_of(tl_json_at(lines, i)).is_charge;
+    TL_EACH_ITEM (line, lines)
+        may_keep = may_keep || !link_of(line).is_charge;
     TL_FORMAT(id, "Payment-%s", tl_json_get_str(row, "Id"));
     return may_keep ? kept_give(r, row, id, !r->full) : TL_OK;
 }
@@ -575,8 +573,8 @@ static enum tl_status payments_recall(const struct tl_quickbooks_reader *r, cons
         TL_FORMAT(where, "CustomerRef = '%s'", customer);
         status = tl_quickbooks_all(r->session, (struct tl_quickbooks_query){"Payment", where},
                                    &rows, r->why);
-        for (size_t i = 0; i < tl_json_count(rows); i++)
-            links_note(r, tl_json_at(rows, i));
+        TL_EACH_ITEM (row, rows)
+            links_note(r, row);
         tl_json_free(rows);
         if (status == TL_OK)
             status = tl_quickbooks_parent_find(r, customer, &customer);
@@ -683,10 +681,9 @@ static const struct tl_json *part_named(const struct tl_json *parts, const char 
 {
     const struct tl_json *all = tl_json_get(parts, "all");
 
-    for (size_t i = 0; i < tl_json_count(all); i++)
-        if (part_kind(entity, tl_json_at(all, i)) == kind &&
-            tl_json_has_str(tl_json_at(all, i), "customer", customer))
-            return tl_json_at(all, i);
+    TL_EACH_ITEM (item, all)
+        if (part_kind(entity, item) == kind && tl_json_has_str(item, "customer", customer))
+            return item;
     return NULL;
 }
 

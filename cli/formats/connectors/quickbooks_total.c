@@ -19,8 +19,8 @@ static struct tl_json *amounts_in(struct tl_books_session *session, uint32_t cur
 
 void tl_quickbooks_total_note(struct tl_books_session *session)
 {
-    for (size_t i = 0; i < tl_json_count(session->found); i++) {
-        const struct tl_books_record record = tl_books_record_read(tl_json_at(session->found, i));
+    TL_EACH_ITEM (item, session->found) {
+        const struct tl_books_record record = tl_books_record_read(item);
         char key[TL_QUICKBOOKS_TEXT];
 
         if (record.state == TL_BOOKS_UNREADABLE)

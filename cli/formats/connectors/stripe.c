@@ -44,11 +44,7 @@ static struct tl_json *found_take(struct tl_books_session *session)
 
 static void named_add(struct tl_json *out, const char *id, const char *name)
 {
-    struct tl_json *named = tl_json_object();
-
-    tl_json_set_str(named, "id", id);
-    tl_json_set_str(named, "name", name);
-    tl_json_add(out, named);
+    tl_json_add(out, TL_OBJECT(TL_STR("id", id), TL_STR("name", name)));
 }
 
 static enum tl_status company(struct tl_books_session *session, struct tl_json *out,
@@ -163,8 +159,8 @@ static void intent_follow(struct tl_stripe_job *job, const struct tl_json *objec
     struct tl_json *rows =
         is_unread(job->session, intent) ? tl_stripe_rows(job, "invoice_payments", filter) : NULL;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        invoice_follow(job, tl_json_get_str(tl_json_at(rows, i), "invoice"));
+    TL_EACH_ITEM (row, rows)
+        invoice_follow(job, tl_json_get_str(row, "invoice"));
     tl_json_free(rows);
 }
 

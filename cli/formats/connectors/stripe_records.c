@@ -107,8 +107,8 @@ struct tl_json *tl_stripe_rows(struct tl_stripe_job *job, const char *collection
     do {
         struct tl_json *rows = tl_stripe_page(job, collection, filter, position);
 
-        for (size_t i = 0; i < tl_json_count(rows); i++)
-            tl_json_add(all, tl_json_keep(tl_json_at(rows, i)));
+        TL_EACH_ITEM (row, rows)
+            tl_json_add(all, tl_json_keep(row));
         tl_json_free(rows);
         if (tl_json_count(all) > ROWS_MAX)
             lack(job, "has_more");
@@ -336,9 +336,9 @@ static int64_t lost_of(struct tl_stripe_job *job, const struct tl_json *charge)
         tl_json_get_bool(charge, "disputed") ? tl_stripe_rows(job, "disputes", filter) : NULL;
     int64_t lost = 0;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (tl_json_has_str(tl_json_at(rows, i), "status", "lost"))
-            lost += tl_stripe_amount(job, tl_json_at(rows, i), "amount");
+    TL_EACH_ITEM (row, rows)
+        if (tl_json_has_str(row, "status", "lost"))
+            lost += tl_stripe_amount(job, row, "amount");
     tl_json_free(rows);
     return lost;
 }
@@ -398,13 +398,11 @@ static void attached_all_read(struct paying *p)
         {NULL, NULL}};
     struct tl_json *rows = tl_stripe_rows(p->job, "invoice_payments", filter);
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (tl_json_has_str(tl_json_at(rows, i), "status", "paid"))
-            p->attached += tl_stripe_amount(p->job, tl_json_at(rows, i), "amount_paid");
+    TL_EACH_ITEM (item, rows)
+        if (tl_json_has_str(item, "status", "paid"))
+            p->attached += tl_stripe_amount(p->job, item, "amount_paid");
     p->overpaid = excess(p->attached, tl_stripe_amount(p->job, p->invoice, "amount_due"));
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows) {
         if (tl_json_has_str(row, "status", "paid"))
             attached_read(p, row);
         else if (tl_json_has_str(tl_json_get(tl_json_get(row, "payment"), "payment_intent"),
@@ -461,8 +459,7 @@ static int64_t forgiven_of(const struct paying *p)
 
     if (p->returned > 0 && tl_json_get_int(p->invoice, "post_payment_credit_notes_amount") > 0)
         notes = tl_stripe_rows(p->job, "credit_notes", filter);
-    for (size_t i = 0; i < tl_json_count(notes); i++) {
-        const struct tl_json *note = tl_json_at(notes, i);
+    TL_EACH_ITEM (note, notes) {
         const struct tl_json *refunds = tl_json_get(note, "refunds");
 
         if (tl_json_has_str(note, "status", "void"))
@@ -521,10 +518,10 @@ static const char *po_number_of(const struct tl_json *invoice)
                                         "P.O. number", "Purchase order", "Purchase order number"};
     const struct tl_json *fields = tl_json_get(invoice, "custom_fields");
 
-    for (size_t i = 0; i < tl_json_count(fields); i++)
+    TL_EACH_ITEM (field, fields)
         for (size_t n = 0; n < TL_COUNT(names); n++)
-            if (strcasecmp(tl_json_get_str(tl_json_at(fields, i), "name"), names[n]) == 0)
-                return tl_json_get_str(tl_json_at(fields, i), "value");
+            if (strcasecmp(tl_json_get_str(field, "name"), names[n]) == 0)
+                return tl_json_get_str(field, "value");
     return "";
 }
 

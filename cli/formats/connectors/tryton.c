@@ -42,11 +42,7 @@ static enum tl_status rows_read(struct tl_books_session *session, struct tl_tryt
 
 static void named_add(struct tl_json *out, const char *id, const struct tl_json *row)
 {
-    struct tl_json *named = tl_json_object();
-
-    tl_json_set_str(named, "id", id);
-    tl_json_set_str(named, "name", tl_tryton_text(row, "rec_name"));
-    tl_json_add(out, named);
+    tl_json_add(out, TL_OBJECT(TL_STR("id", id), TL_STR("name", tl_tryton_text(row, "rec_name"))));
 }
 
 /* ---- the company ---- */
@@ -128,9 +124,9 @@ static enum tl_status company(struct tl_books_session *session, struct tl_json *
     enum tl_status status = company_check(session, why);
     const struct tl_json *own = tl_json_get(session->notes, "company");
 
-    tl_json_set_str(out, "name", tl_tryton_text(own, "rec_name"));
-    tl_json_set_int(out, "currency", tl_exact_currency(tl_tryton_text(own, "currency.code")));
-    tl_json_set(out, "accounts", accounts);
+    TL_SET(out, TL_STR("name", tl_tryton_text(own, "rec_name")),
+           TL_INT("currency", tl_exact_currency(tl_tryton_text(own, "currency.code"))),
+           TL_TREE("accounts", accounts));
     if (status == TL_OK)
         status = rows_read(session, ROWS_OF("account.invoice.payment.method", "rec_name"),
                            ", [\"active\", \"=\", true]", &rows, why);
@@ -380,8 +376,8 @@ static bool is_canceled(const struct tl_json *line, const struct tl_json *invoic
     const struct tl_json *own = tl_json_get(invoice, "lines_to_pay.");
     const int64_t reconciliation = tl_tryton_number(line, "reconciliation");
 
-    for (size_t i = 0; i < tl_json_count(own); i++)
-        if (tl_tryton_number(tl_json_at(own, i), "reconciliation") == reconciliation)
+    TL_EACH_ITEM (item, own)
+        if (tl_tryton_number(item, "reconciliation") == reconciliation)
             return false;
     return reconciliation > 0;
 }

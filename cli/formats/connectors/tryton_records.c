@@ -234,12 +234,12 @@ static enum tl_status groups_read(struct batch *batch, const struct tl_json *row
     struct tl_json *ids = tl_json_array();
     enum tl_status status;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *own = tl_json_get(tl_json_at(rows, i), "lines_to_pay.");
+    TL_EACH_ITEM (row, rows) {
+        const struct tl_json *own = tl_json_get(row, "lines_to_pay.");
 
-        reconciliation_note(batch->groups, ids, tl_json_at(rows, i));
-        for (size_t k = 0; k < tl_json_count(own); k++)
-            reconciliation_note(batch->groups, ids, tl_json_at(own, k));
+        reconciliation_note(batch->groups, ids, row);
+        TL_EACH_ITEM (item, own)
+            reconciliation_note(batch->groups, ids, item);
     }
     status = tl_json_count(ids) > 0 ? groups_fill(batch, ids) : TL_OK;
     tl_json_free(ids);
@@ -296,14 +296,11 @@ static enum tl_status party_take(struct batch *batch, const struct tl_json *row)
     char successor[ID_TEXT];
     struct tl_books_record record =
         tl_books_record_of(TL_BOOKS_CUSTOMER, id_text(id, "", tl_tryton_number(row, "id")));
-    for (size_t i = 0; i < tl_json_count(addresses); i++) {
-        const struct tl_json *other = tl_json_at(addresses, i);
-
+    TL_EACH_ITEM (other, addresses)
         if (tl_tryton_flag(other, "active") &&
             (address == NULL ||
              (tl_tryton_flag(other, "invoice") && !tl_tryton_flag(address, "invoice"))))
             address = other;
-    }
     record.number = tl_tryton_text(row, "code");
     record.name = tl_tryton_text(row, "name");
     record.email = tl_tryton_text(row, "email");

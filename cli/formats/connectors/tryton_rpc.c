@@ -39,12 +39,7 @@ static enum tl_status post(struct tl_books_session *session, struct tl_books_cal
 
 static struct tl_json *request_of(const char *method, struct tl_json *take)
 {
-    struct tl_json *request = tl_json_object();
-
-    tl_json_set_int(request, "id", 1);
-    tl_json_set_str(request, "method", method);
-    tl_json_set(request, "params", take);
-    return request;
+    return TL_OBJECT(TL_INT("id", 1), TL_STR("method", method), TL_TREE("params", take));
 }
 
 static void session_keep(struct tl_books_session *session, const struct tl_json *result)
@@ -65,12 +60,11 @@ static void session_keep(struct tl_books_session *session, const struct tl_json 
 static enum tl_status log_in(struct tl_books_session *session, struct tl_why *why)
 {
     struct tl_json *params = tl_json_array();
-    struct tl_json *password = tl_json_object();
     struct tl_json *request = request_of("common.db.login", params);
     struct tl_json *result = NULL;
     enum tl_status status;
+    struct tl_json *password = TL_OBJECT(TL_STR("password", session->secret));
 
-    tl_json_set_str(password, "password", session->secret);
     tl_json_add(params, tl_json_str(session->user));
     tl_json_add(params, password);
     status =
@@ -104,9 +98,8 @@ static struct tl_json *params_of(const struct tl_books_session *session,
         struct tl_json *ids = tl_json_array();
 
         tl_json_add(ids, tl_json_int(call->id));
-        tl_json_set_str(context, "active_model", call->model);
-        tl_json_set_int(context, "active_id", call->id);
-        tl_json_set(context, "active_ids", ids);
+        TL_SET(context, TL_STR("active_model", call->model), TL_INT("active_id", call->id),
+               TL_TREE("active_ids", ids));
     }
     tl_json_add(params, context);
     tl_mem_free(text);

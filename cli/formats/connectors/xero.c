@@ -52,11 +52,7 @@ static const struct tl_json *rows_of(const struct tl_books_answer *answer, const
 
 static void named_add(struct tl_json *out, const char *id, const char *name)
 {
-    struct tl_json *named = tl_json_object();
-
-    tl_json_set_str(named, "id", id);
-    tl_json_set_str(named, "name", name);
-    tl_json_add(out, named);
+    tl_json_add(out, TL_OBJECT(TL_STR("id", id), TL_STR("name", name)));
 }
 
 /* ---- the company ---- */
@@ -116,9 +112,8 @@ static enum tl_status accounts_need(struct tl_books_session *session, struct tl_
     if (status == TL_OK) {
         struct tl_json *accounts = tl_json_object();
 
-        for (size_t i = 0; i < tl_json_count(rows); i++)
-            tl_json_set(accounts, tl_json_get_str(tl_json_at(rows, i), "AccountID"),
-                        tl_json_keep(tl_json_at(rows, i)));
+        TL_EACH_ITEM (row, rows)
+            tl_json_set(accounts, tl_json_get_str(row, "AccountID"), tl_json_keep(row));
         tl_json_set(tl_books_notes(session), "accounts", accounts);
     }
     tl_books_answer_free(&answer);
@@ -422,9 +417,9 @@ static enum tl_books_refusal refusal_of(const struct tl_json *element)
                  {"reconciled", TL_BOOKS_RECONCILED}};
     const struct tl_json *errors = tl_json_get(element, "ValidationErrors");
 
-    for (size_t i = 0; i < tl_json_count(errors); i++)
+    TL_EACH_ITEM (item, errors)
         for (size_t k = 0; k < TL_COUNT(known); k++)
-            if (strstr(tl_json_get_str(tl_json_at(errors, i), "Message"), known[k].words) != NULL)
+            if (strstr(tl_json_get_str(item, "Message"), known[k].words) != NULL)
                 return known[k].refusal;
     return TL_BOOKS_OTHER_REFUSAL;
 }
@@ -490,16 +485,16 @@ static struct tl_json *object_with(const char *key, struct tl_json *take)
 
 static struct tl_json *payment_body(const struct tl_books_payment *payment)
 {
-    struct tl_json *row = tl_json_object();
     struct tl_json *rows = tl_json_array();
 
-    tl_json_set(row, "Invoice", object_with("InvoiceID", tl_json_str(payment->invoice_id)));
-    tl_json_set(row, "Account", object_with("AccountID", tl_json_str(payment->account_id)));
-    tl_json_set_str(row, "Date", TL_DATE(payment->paid_on));
-    tl_json_set_str(row, "Amount",
-                    TL_MONEY(payment->amount_minor, payment->currency, TL_MONEY_PLAIN));
-    tl_json_set_str(row, "Reference", payment->mark);
-    tl_json_add(rows, row);
+    tl_json_add(
+        rows,
+        TL_OBJECT(
+            TL_TREE("Invoice", object_with("InvoiceID", tl_json_str(payment->invoice_id))),
+            TL_TREE("Account", object_with("AccountID", tl_json_str(payment->account_id))),
+            TL_STR("Date", TL_DATE(payment->paid_on)),
+            TL_STR("Amount", TL_MONEY(payment->amount_minor, payment->currency, TL_MONEY_PLAIN)),
+            TL_STR("Reference", payment->mark)));
     return object_with("Payments", rows);
 }
 

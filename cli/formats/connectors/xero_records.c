@@ -120,9 +120,9 @@ static const char *joined(struct taking *t, const char *first, const char *betwe
 /* Xero lists each type of address and phone, also the empty ones. */
 static const struct tl_json *typed(const struct tl_json *rows, const char *key, const char *type)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (tl_json_has_str(tl_json_at(rows, i), key, type))
-            return tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows)
+        if (tl_json_has_str(row, key, type))
+            return row;
     return NULL;
 }
 
@@ -175,10 +175,9 @@ static void contact_read(struct taking *t)
     if (record->merged_into[strspn(record->merged_into, "0-")] == '\0')
         record->merged_into = NULL;
     record->email = tl_json_get_str(t->row, "EmailAddress");
-    for (size_t i = 0; i < tl_json_count(persons); i++)
-        if (tl_json_get_bool(tl_json_at(persons, i), "IncludeInEmails"))
-            record->email = joined(t, record->email, ",",
-                                   tl_json_get_str(tl_json_at(persons, i), "EmailAddress"));
+    TL_EACH_ITEM (person, persons)
+        if (tl_json_get_bool(person, "IncludeInEmails"))
+            record->email = joined(t, record->email, ",", tl_json_get_str(person, "EmailAddress"));
     /* POBOX is what Xero shows as the billing address. */
     if (!address_read(t, "POBOX"))
         (void)address_read(t, "STREET");
@@ -304,8 +303,8 @@ static void set_aside(struct taking *t, enum tl_xero_table table, const char *fi
     tl_json_free(t->shares);
     t->record.shares = t->shares = tl_json_array();
     invoice_name(t, t->row);
-    for (size_t i = 0; i < tl_json_count(allocations); i++)
-        invoice_name(t, tl_json_at(allocations, i));
+    TL_EACH_ITEM (allocation, allocations)
+        invoice_name(t, allocation);
 }
 
 static const char *money_read(struct taking *t, enum tl_xero_table table)

@@ -71,17 +71,16 @@ void tl_book_postings_settle(struct tl_casebook *book, const struct tl_cell *cas
         " posting WHERE case_id = ? UNION ALL SELECT leaf, 1, owed_minor, NULL, day FROM day"
         " WHERE case_id = ? AND leaf >= ?) t ORDER BY 2 * leaf + is_day",
         TL_VALUES(*case_id, *case_id, (int64_t)c->opened_leaf)) {
-        const struct tl_cell *cell = row->cell;
-        int64_t amount = cell[2].number;
+        int64_t amount = row->cell[2].number;
 
-        if (cell[1].number == 0) {
+        if (row->cell[1].number == 0) {
             s.sum += amount;
-            if (cell[3].kind != TL_CELL_NONE)
-                note_loose(&s, cell[0].number, cell[3].number);
+            if (row->cell[3].kind != TL_CELL_NONE)
+                note_loose(&s, row->cell[0].number, row->cell[3].number);
             continue;
         }
         if ((s.pending || !s.accrues) && (amount > 0 || s.sum > 0))
-            give(&s, amount - s.sum, s.pending, cell[0].number, (int32_t)cell[4].number);
+            give(&s, amount - s.sum, s.pending, row->cell[0].number, (int32_t)row->cell[4].number);
         s.pending = false;
     }
     give(&s, tl_case_net(c) - s.sum, s.loose >= 0, (int64_t)c->last_leaf,

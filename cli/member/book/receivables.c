@@ -68,30 +68,30 @@ int64_t tl_receivable_unbilled(const struct tl_case *c, int32_t day, int64_t acc
 
 static bool see(const struct walk *walk, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
     const int32_t day = walk->query->has_day ? walk->query->day : walk->book->closed_on;
-    struct tl_receivable item = {
-        .customer = (const char *)cell[KEY].bytes.ptr,
-        .alone = cell[ALONE].number != 0,
-        .case_id = (const char *)cell[CASE_ID].bytes.ptr,
-        .number = cell[NUMBER].kind == TL_CELL_TEXT ? (const char *)cell[NUMBER].bytes.ptr : NULL,
-        .record = cell[RECORD].bytes,
-        .due_on = day_in(&cell[DUE]),
-        .contacted_on = day_in(&cell[CONTACTED])};
+    struct tl_receivable item = {.customer = (const char *)row->cell[KEY].bytes.ptr,
+                                 .alone = row->cell[ALONE].number != 0,
+                                 .case_id = (const char *)tl_row_bytes(row, "case_id").ptr,
+                                 .number = tl_row_cell(row, "number")->kind == TL_CELL_TEXT
+                                               ? (const char *)tl_row_bytes(row, "number").ptr
+                                               : NULL,
+                                 .record = tl_row_bytes(row, "record"),
+                                 .due_on = day_in(&row->cell[DUE]),
+                                 .contacted_on = day_in(&row->cell[CONTACTED])};
     const bool also = tl_json_get(walk->query->also, item.case_id) != NULL;
 
-    if (cell[COUNTS].number == 0 && !also)
+    if (row->cell[COUNTS].number == 0 && !also)
         return true;
     if (tl_case_decode(&item.c, item.record) != TL_OK) {
-        tl_book_damaged(walk->book, "case", cell[CASE_ID].bytes);
+        tl_book_damaged(walk->book, "case", tl_row_bytes(row, "case_id"));
         return false;
     }
-    if (cell[COUNTS].number == 0)
+    if (row->cell[COUNTS].number == 0)
         return walk->visit(walk->host, &item);
-    item.unbilled_minor = walk->query->has_day
-                              ? tl_receivable_unbilled(&item.c, day, cell[ACCRUED_LATER].number)
-                              : tl_case_owed(&item.c, day) - tl_case_balance(&item.c);
-    item.net_minor = tl_case_net(&item.c) - cell[LATER].number + item.unbilled_minor;
+    item.unbilled_minor =
+        walk->query->has_day ? tl_receivable_unbilled(&item.c, day, row->cell[ACCRUED_LATER].number)
+                             : tl_case_owed(&item.c, day) - tl_case_balance(&item.c);
+    item.net_minor = tl_case_net(&item.c) - row->cell[LATER].number + item.unbilled_minor;
     if (item.net_minor > 0 && item.due_on != TL_DATE_NONE && item.due_on < day)
         item.days_past_due = day - item.due_on;
     return (walk->query->nonzero && !also && item.net_minor == 0) || walk->visit(walk->host, &item);
@@ -167,9 +167,9 @@ int64_t tl_receivable_to_come(struct tl_casebook *book, const struct tl_receivab
         const struct tl_json *rows = tl_json_get(body, "rows");
 
         to_come_minor = 0;
-        for (size_t i = 0; i < tl_json_count(rows); i++)
-            if (tl_book_date(tl_book_word(tl_json_at(rows, i), "due_on"), TL_DATE_NONE) >= day)
-                to_come_minor += tl_json_get_int(tl_json_at(rows, i), "principal_minor");
+        TL_EACH_ITEM (row, rows)
+            if (tl_book_date(tl_book_word(row, "due_on"), TL_DATE_NONE) >= day)
+                to_come_minor += tl_json_get_int(row, "principal_minor");
         tl_json_free(body);
     }
     return to_come_minor < item->net_minor ? to_come_minor : item->net_minor;

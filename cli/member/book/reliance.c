@@ -53,11 +53,10 @@ static bool publication_take(struct finding *f, const struct tl_db_row *row)
     TL_FORMAT(author, "%.*s", (int)tl_row_bytes(row, "author").len,
               (const char *)tl_row_bytes(row, "author").ptr);
     if (tl_json_get(f->versions, key) == NULL) {
-        struct tl_json *version = tl_json_object();
+        struct tl_json *version =
+            TL_OBJECT(TL_STR("policy", f->policy->name), TL_INT("version", f->policy->version),
+                      TL_STR("publisher", author));
 
-        tl_json_set_str(version, "policy", f->policy->name);
-        tl_json_set_int(version, "version", f->policy->version);
-        tl_json_set_str(version, "publisher", author);
         tl_json_set(f->versions, key, version);
     }
     (void)snprintf(key + HEX_BYTES - 1u, sizeof author, "%s", author);
@@ -67,14 +66,10 @@ static bool publication_take(struct finding *f, const struct tl_db_row *row)
 
 static struct tl_json *row_new(struct tl_bytes owner, const struct tl_json *version)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set(row, "owner", tl_json_text(owner));
-    tl_json_set_str(row, "policy", tl_json_get_str(version, "policy"));
-    tl_json_set_int(row, "version", tl_json_get_int(version, "version"));
-    tl_json_set_str(row, "publisher", tl_json_get_str(version, "publisher"));
-    tl_json_set_int(row, "debts", 0);
-    return row;
+    return TL_OBJECT(TL_BYTES("owner", owner), TL_STR("policy", tl_json_get_str(version, "policy")),
+                     TL_INT("version", tl_json_get_int(version, "version")),
+                     TL_STR("publisher", tl_json_get_str(version, "publisher")),
+                     TL_INT("debts", 0));
 }
 
 static bool debt_take(struct finding *f, const struct tl_db_row *from)

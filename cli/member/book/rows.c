@@ -244,26 +244,27 @@ struct again {
 
 static bool put_again(const struct again *again, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    struct tl_json *body = tl_book_body(again->book, &cell[10], cell[0].number);
+    struct tl_json *body =
+        tl_book_body(again->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
     char type[64];
-    const struct tl_book_leaf leaf = {.index = (uint64_t)cell[0].number,
+    const struct tl_book_leaf leaf = {.index = (uint64_t)tl_row_int(row, "leaf"),
                                       .type = type,
-                                      .entry = cell[2].number != 0,
-                                      .is_void = cell[3].number != 0,
+                                      .entry = row->cell[2].number != 0,
+                                      .is_void = tl_row_int(row, "void") != 0,
                                       .body = body,
-                                      .leaf = cell[0],
-                                      .case_id = cell[11],
-                                      .date = cell[4],
-                                      .ref = cell[5],
-                                      .rule = cell[6],
-                                      .cause = cell[7],
-                                      .also = cell[8],
-                                      .author = cell[9]};
+                                      .leaf = *tl_row_cell(row, "leaf"),
+                                      .case_id = *tl_row_cell(row, "case_id"),
+                                      .date = *tl_row_cell(row, "date"),
+                                      .ref = *tl_row_cell(row, "ref"),
+                                      .rule = *tl_row_cell(row, "rule"),
+                                      .cause = *tl_row_cell(row, "cause"),
+                                      .also = *tl_row_cell(row, "also"),
+                                      .author = *tl_row_cell(row, "author")};
 
     if (body == NULL)
         return false;
-    TL_FORMAT(type, "%.*s", (int)cell[1].bytes.len, (const char *)cell[1].bytes.ptr);
+    TL_FORMAT(type, "%.*s", (int)tl_row_bytes(row, "type").len,
+              (const char *)tl_row_bytes(row, "type").ptr);
     for (const struct tl_table *const *table = again->tables; *table != NULL; table++)
         if ((*table)->forget != NULL)
             put_in_table(again->book, *table, &leaf);

@@ -45,16 +45,15 @@ static void origin_find(struct tl_casebook *book, const struct tl_book_leaf *lea
                         struct tl_cell key, struct origin *origin)
 {
     TL_FIRST_ROW (row, book->db, sql, TL_VALUES(leaf->case_id, leaf->leaf, key)) {
-        const struct tl_cell *cell = row->cell;
-
-        *origin = (struct origin){.payment = copy_of(cell[0]),
-                                  .method = copy_of(cell[1]),
-                                  .received_by = copy_of(cell[2]),
-                                  .agency = copy_of(cell[3]),
-                                  .placement = {.kind = cell[4].kind, .number = cell[4].number},
-                                  .paid_on = cell[5].kind == TL_CELL_INT ? (int32_t)cell[5].number
-                                                                         : TL_DATE_NONE,
-                                  .earlier = cell[6].number != 0};
+        *origin = (struct origin){
+            .payment = copy_of(row->cell[0]),
+            .method = copy_of(row->cell[1]),
+            .received_by = copy_of(row->cell[2]),
+            .agency = copy_of(row->cell[3]),
+            .placement = {.kind = row->cell[4].kind, .number = row->cell[4].number},
+            .paid_on =
+                row->cell[5].kind == TL_CELL_INT ? (int32_t)row->cell[5].number : TL_DATE_NONE,
+            .earlier = row->cell[6].number != 0};
     }
 }
 

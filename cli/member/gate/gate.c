@@ -291,8 +291,8 @@ static void forget_ended(struct tl_gate *gate, enum tl_cause cause, bool found)
 
     tl_stored_holds_of_cause(gate->records, cause,
                              &(struct tl_stored_hold_visitor){take_ended, &n});
-    for (size_t i = 0; i < tl_json_count(n.ended); i++)
-        tl_stored_hold_end(gate->records, cause, NULL, tl_json_chars(tl_json_at(n.ended, i)));
+    TL_EACH_ITEM (item, n.ended)
+        tl_stored_hold_end(gate->records, cause, NULL, tl_json_chars(item));
     tl_json_free(n.ended);
 }
 

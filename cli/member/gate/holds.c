@@ -48,9 +48,9 @@ const struct tl_cause_row *tl_hold_cause(const struct tl_json *row)
 
 bool tl_holds_stop_messages(const struct tl_json *rows)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (tl_hold_cause(tl_json_at(rows, i))->scope <= TL_SCOPE_SOURCE &&
-            tl_json_get(tl_json_at(rows, i), "overridden_until") == NULL)
+    TL_EACH_ITEM (row, rows)
+        if (tl_hold_cause(row)->scope <= TL_SCOPE_SOURCE &&
+            tl_json_get(row, "overridden_until") == NULL)
             return true;
     return false;
 }
@@ -140,18 +140,15 @@ static struct tl_json *row_new(const struct found *f, const char *text)
 {
     const struct tl_cause_row *cause = &tl_causes[f->hold.cause];
     const int64_t days = tl_now_s() > f->hold.since_s ? (tl_now_s() - f->hold.since_s) / DAY_S : 0;
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("cause", cause->code), TL_STR("text", text),
+                                    TL_STR("holds", acts_words(f->hold.cause)));
 
-    tl_json_set_str(row, "cause", cause->code);
-    tl_json_set_str(row, "text", text);
-    tl_json_set_str(row, "holds", acts_words(f->hold.cause));
     if (f->hold.debt != NULL)
         tl_json_set(row, "case", tl_json_hex(tl_bytes(f->hold.debt->b, TL_ID_BYTES)));
-    tl_json_set_int(row, "since_s", f->hold.since_s);
-    tl_json_set_int(row, "days", days);
-    tl_json_set_bool(row, "urgent", !cause->quiet && days >= cause->patience_days);
-    tl_json_set_str(row, "remedy", cause->remedy);
-    tl_json_set_str(row, "page", f->page != NULL ? f->page : cause->page);
+    TL_SET(row, TL_INT("since_s", f->hold.since_s), TL_INT("days", days),
+           TL_BOOL("urgent", !cause->quiet && days >= cause->patience_days),
+           TL_STR("remedy", cause->remedy),
+           TL_STR("page", f->page != NULL ? f->page : cause->page));
     return row;
 }
 
@@ -246,8 +243,8 @@ static void add_of_member(struct listing *l, const struct tl_gate_hold *hold)
         TL_EACH_ROW (row, l->gate.records->db, "SELECT case_id FROM label WHERE source = ?",
                      TL_VALUES(hold->source))
             TL_FEW_ROWS (stored, f.l->book, SUMS OPEN " WHERE c.case_id = ?" BY_MONEY, row->cell, 1)
-                count(&f, stored->cell[CURRENCY].number, stored->cell[DEBTS].number,
-                      stored->cell[OWED].number);
+                count(&f, tl_row_int(stored, "currency"), tl_row_int(stored, "debts"),
+                      tl_row_int(stored, "owed"));
     add(f, hold->of_source ? NULL : SUMS OPEN BY_MONEY, tl_cell_text(NULL));
 }
 
@@ -266,15 +263,12 @@ static void add_channels(struct listing *l)
 {
     struct tl_json *channels = tl_channel_holds(l->gate.records);
 
-    for (size_t i = 0; i < tl_json_count(channels); i++) {
-        const struct tl_json *channel = tl_json_at(channels, i);
-
+    TL_EACH_ITEM (channel, channels)
         add((struct found){.l = l,
                            .hold = {.cause = TL_CAUSE_CHANNEL_FAULT,
                                     .text = tl_json_get_str(channel, "text"),
                                     .since_s = tl_json_get_int(channel, "since_s")}},
             NULL, tl_cell_text(NULL));
-    }
     tl_json_free(channels);
 }
 
@@ -323,8 +317,8 @@ static enum tl_status list(struct tl_workspace *ws, bool each, struct tl_json **
         status = tl_db_status(l.gate.records->db, why);
     if (status == TL_OK && l.book != NULL)
         status = tl_db_status(l.book, why);
-    for (size_t i = 0; i < tl_json_count(l.rows); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(l.rows, i));
+    TL_EACH_ITEM (item, l.rows) {
+        struct tl_json *row = tl_json_keep(item);
         char line[LINE_TEXT];
 
         tl_json_set_str(row, "line", line_of(line, row, each ? l.book : NULL));

@@ -166,9 +166,9 @@ static void raise_old_lists(struct tl_gate *gate, uint32_t days)
 {
     struct tl_json *old = tl_sources_listed_before(gate->records, tl_today() - (int32_t)days);
 
-    for (size_t i = 0; i < tl_json_count(old); i++)
-        raise_old_list(gate, tl_json_get_str(tl_json_at(old, i), "source"),
-                       (int32_t)tl_json_get_int(tl_json_at(old, i), "day"), days);
+    TL_EACH_ITEM (item, old)
+        raise_old_list(gate, tl_json_get_str(item, "source"), (int32_t)tl_json_get_int(item, "day"),
+                       days);
     tl_json_free(old);
 }
 

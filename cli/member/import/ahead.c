@@ -149,15 +149,11 @@ static struct tl_json *rows_of(struct counts *counts)
 
     if (counts->count > 1)
         qsort(counts->item, counts->count, sizeof *counts->item, by_date);
-    for (size_t i = 0; i < counts->count; i++) {
-        struct tl_json *row = tl_json_object();
-
-        tl_json_set_str(row, "date", TL_DATE(counts->item[i].date));
-        tl_json_set_str(row, "what", counts->item[i].what);
-        tl_json_set_str(row, "rule", counts->item[i].rule);
-        tl_json_set_int(row, "cases", counts->item[i].cases);
-        tl_json_add(rows, row);
-    }
+    for (size_t i = 0; i < counts->count; i++)
+        tl_json_add(rows, TL_OBJECT(TL_STR("date", TL_DATE(counts->item[i].date)),
+                                    TL_STR("what", counts->item[i].what),
+                                    TL_STR("rule", counts->item[i].rule),
+                                    TL_INT("cases", counts->item[i].cases)));
     return rows;
 }
 
@@ -256,8 +252,7 @@ void tl_ahead_note(const struct tl_json *rows, const struct tl_listener *listene
     if (tl_json_count(rows) == 0)
         tl_inform(listener, NULL, "the policy does nothing with these debts in the next %d days",
                   DAYS);
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         int64_t cases = 0;
 
         (void)tl_json_number(tl_json_get(row, "cases"), &cases);

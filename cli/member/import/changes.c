@@ -17,12 +17,9 @@ void tl_changes_report(struct tl_json *answer, const struct tl_batch *batch,
     for (size_t i = 0; i < batch->changes; i++) {
         const struct tl_batch_change *change = &batch->change[i];
         const char *about = tl_type_find(change->type)->name;
-        struct tl_json *row = tl_json_object();
 
-        tl_json_set_int(row, "line", change->line);
-        tl_json_set_str(row, "about", about);
-        tl_json_set_str(row, "what", change->what);
-        tl_json_add(rows, row);
+        tl_json_add(rows, TL_OBJECT(TL_INT("line", change->line), TL_STR("about", about),
+                                    TL_STR("what", change->what)));
         others += change->other_debtor;
         if (i < SAID_MAX)
             tl_warn(listener, NULL,

@@ -40,11 +40,9 @@ static enum tl_status learn(struct tl_workspace *ws, struct tl_batch *batch,
             " of these numbers match none of your cases and are not saved; was the file imported "
             "with this mapping and its salt?",
             missing);
-    row = tl_json_object();
-    tl_json_set_int(row, "rows", (int64_t)batch->rows);
-    tl_json_set_int(row, "rejected", (int64_t)batch->rejected);
-    tl_json_set_int(row, "learnt", (int64_t)batch->names.fresh);
-    tl_json_set_int(row, "without_case", (int64_t)missing);
+    row = TL_OBJECT(
+        TL_INT("rows", (int64_t)batch->rows), TL_INT("rejected", (int64_t)batch->rejected),
+        TL_INT("learnt", (int64_t)batch->names.fresh), TL_INT("without_case", (int64_t)missing));
     return tl_emit(sink, &tl_import_numbers_shape, &row, why);
 }
 

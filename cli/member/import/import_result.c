@@ -135,16 +135,12 @@ static struct tl_json *fault_row(const struct tl_faults *faults, size_t first)
 {
     const struct tl_entry_fault *fault = &faults->item[first];
     const struct tl_type_info *info = tl_type_find(fault->about);
-    struct tl_json *row = tl_json_object();
     struct tl_json *lines = lines_of(faults, first);
 
-    tl_json_set_str(row, "about", info != NULL ? info->name : "?");
-    tl_json_set_str(row, "verdict", tl_faults_word(fault));
-    tl_json_set_str(row, "rule", fault->rule);
-    tl_json_set_str(row, "why", fault->why);
-    tl_json_set_int(row, "count", (int64_t)tl_json_count(lines));
-    tl_json_set(row, "lines", lines);
-    return row;
+    return TL_OBJECT(TL_STR("about", info != NULL ? info->name : "?"),
+                     TL_STR("verdict", tl_faults_word(fault)), TL_STR("rule", fault->rule),
+                     TL_STR("why", fault->why), TL_INT("count", (int64_t)tl_json_count(lines)),
+                     TL_TREE("lines", lines));
 }
 
 /* What the contract did not take, by reason. */
@@ -165,9 +161,9 @@ static void add_faults(struct tl_json *answer, const struct tl_faults *faults,
         warn_of(row, tl_faults_prose(&faults->item[i]), listener);
         tl_json_add(rows, row);
     }
-    tl_json_set_int(answer, "denied", (int64_t)tl_faults_of(faults, TL_DECISION_DENIED));
-    tl_json_set_int(answer, "violations", (int64_t)tl_faults_of(faults, TL_DECISION_VIOLATION));
-    tl_json_set(answer, "faults", rows);
+    TL_SET(answer, TL_INT("denied", (int64_t)tl_faults_of(faults, TL_DECISION_DENIED)),
+           TL_INT("violations", (int64_t)tl_faults_of(faults, TL_DECISION_VIOLATION)),
+           TL_TREE("faults", rows));
 }
 
 /* ---- references that come again with other content ---- */
@@ -191,19 +187,15 @@ static struct tl_json *changed_row(const struct tl_batch *batch, size_t first)
 {
     const struct tl_batch_change *one = &batch->change[first];
     const struct tl_type_info *info = tl_type_find(one->type);
-    struct tl_json *row = tl_json_object();
     struct tl_json *lines = changed_lines(batch, first);
 
-    tl_json_set_str(row, "about", info != NULL ? info->name : "?");
-    tl_json_set_str(row, "verdict", "not taken");
-    tl_json_set_str(row, "why",
-                    one->known == TL_BATCH_IN_FILE
-                        ? "the reference stands earlier in the file, with other content"
-                        : "the reference is on the ledger, with other content: what is recorded "
-                          "stays, and a correction is an entry of its own");
-    tl_json_set_int(row, "count", (int64_t)tl_json_count(lines));
-    tl_json_set(row, "lines", lines);
-    return row;
+    return TL_OBJECT(
+        TL_STR("about", info != NULL ? info->name : "?"), TL_STR("verdict", "not taken"),
+        TL_STR("why", one->known == TL_BATCH_IN_FILE
+                          ? "the reference stands earlier in the file, with other content"
+                          : "the reference is on the ledger, with other content: what is recorded "
+                            "stays, and a correction is an entry of its own"),
+        TL_INT("count", (int64_t)tl_json_count(lines)), TL_TREE("lines", lines));
 }
 
 /* The first item of each kind; there are no more than twice the types. */
@@ -269,13 +261,11 @@ static struct tl_json *summary_of(const struct tl_import_report *report)
 {
     const struct tl_batch *batch = report->batch;
     const struct tl_import_result *result = report->sent;
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(
+        TL_INT("rows", (int64_t)batch->rows), TL_INT("mapped", (int64_t)batch->mapped),
+        TL_INT("skipped", (int64_t)batch->skipped), TL_INT("rejected", (int64_t)batch->rejected));
     char date[11];
 
-    tl_json_set_int(row, "rows", (int64_t)batch->rows);
-    tl_json_set_int(row, "mapped", (int64_t)batch->mapped);
-    tl_json_set_int(row, "skipped", (int64_t)batch->skipped);
-    tl_json_set_int(row, "rejected", (int64_t)batch->rejected);
     if (batch->rejected > 0)
         tl_json_set_str(row, "quarantine", batch->quarantine_path);
     add_found(row, &batch->found);

@@ -55,9 +55,8 @@ static const char *delimiter_word(char delimiter)
 static struct tl_json *row_of(const struct tl_suggest *suggest, size_t open, const char *map)
 {
     static const char *const orders[] = {NULL, "dmy", "mdy", "ymd"};
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("kind", suggest->bank ? "payments" : "debts"));
 
-    tl_json_set_str(row, "kind", suggest->bank ? "payments" : "debts");
     if (suggest->found.delimiter != 0) /* a workbook has none */
         tl_json_set_str(row, "delimiter", delimiter_word(suggest->found.delimiter));
     tl_json_set_int(row, "header_line", (int64_t)suggest->found.header_line);
@@ -66,9 +65,8 @@ static struct tl_json *row_of(const struct tl_suggest *suggest, size_t open, con
         tl_json_set_str(row, "date_order", orders[suggest->order]);
     if (suggest->point != 0)
         tl_json_set_str(row, "decimal", suggest->point == ',' ? "comma" : "point");
-    tl_json_set(row, "columns", columns_of(suggest));
-    tl_json_set_int(row, "to_fill_in", (int64_t)open);
-    tl_json_set_str(row, "map", map);
+    TL_SET(row, TL_TREE("columns", columns_of(suggest)), TL_INT("to_fill_in", (int64_t)open),
+           TL_STR("map", map));
     return row;
 }
 

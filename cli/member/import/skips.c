@@ -129,11 +129,10 @@ void tl_skips_report(struct tl_json *answer, const struct tl_skips *skips,
         return;
     rows = tl_json_array();
     for (const struct tl_skip *skip = skips->skip; skip < skips->skip + skips->count; skip++) {
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row =
+            TL_OBJECT(TL_STR("reason", skip->reason), TL_INT("count", (int64_t)skip->rows),
+                      TL_INT("first_line", (int64_t)skip->first_line));
 
-        tl_json_set_str(row, "reason", skip->reason);
-        tl_json_set_int(row, "count", (int64_t)skip->rows);
-        tl_json_set_int(row, "first_line", (int64_t)skip->first_line);
         if (skip->has_sum)
             tl_json_set_int(row, "sum_minor", skip->sum_minor);
         if (skip->currency != NULL)

@@ -131,12 +131,11 @@ static void set_total(struct tl_json *row, const struct sum *sum,
 
 static struct tl_json *sum_row(const struct sum *sum, const struct tl_decimal_style *money)
 {
-    struct tl_json *row = tl_json_object();
     const struct tl_type_info *info = tl_type_find(sum->type);
     const struct tl_currency *currency = tl_currency_numbered(sum->currency);
+    struct tl_json *row = TL_OBJECT(TL_STR("entry", info != NULL ? info->name : "?"),
+                                    TL_INT("entries", (int64_t)sum->entries));
 
-    tl_json_set_str(row, "entry", info != NULL ? info->name : "?");
-    tl_json_set_int(row, "entries", (int64_t)sum->entries);
     if (sum->currency != 0)
         tl_json_set_int(row, "currency", sum->currency);
     tl_json_set_str(row, "code", currency != NULL ? currency->code : "");

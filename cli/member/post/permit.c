@@ -91,10 +91,8 @@ static struct tl_json *finding_of(const struct tl_listener *listener,
     tl_inform(listener, NULL, "%.*s (%.*s), %s: %.*s%s%s", SHOWN(rule->rule), SHOWN(rule->citation),
               tl_name_of(&tl_broken_names, rule->why), SHOWN(rule->says),
               words[0] != '\0' ? "; " : "", words);
-    tl_json_set(row, "rule", tl_json_text(rule->rule));
-    tl_json_set(row, "citation", tl_json_text(rule->citation));
-    tl_json_set(row, "says", tl_json_text(rule->says));
-    tl_json_set_str(row, "found", words);
+    TL_SET(row, TL_BYTES("rule", rule->rule), TL_BYTES("citation", rule->citation),
+           TL_BYTES("says", rule->says), TL_STR("found", words));
     return row;
 }
 
@@ -123,9 +121,8 @@ static void set_rules(struct tl_json *row, struct tl_client *client,
         else
             tl_json_add(findings, finding_of(listener, &rule, law, text));
     }
-    tl_json_set_str(row, "rules", reply->allowed ? "" : ids);
-    tl_json_set_str(row, "unreviewed", reply->allowed ? ids : "");
-    tl_json_set(row, "findings", findings);
+    TL_SET(row, TL_STR("rules", reply->allowed ? "" : ids),
+           TL_STR("unreviewed", reply->allowed ? ids : ""), TL_TREE("findings", findings));
     tl_mem_free(ids);
     tl_case_law_free(law);
     tl_mem_free(copy);
@@ -161,13 +158,12 @@ static enum tl_status answer(struct tl_client *client, struct tl_entry_text *tex
         status = ask(client, text, &reply, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot check permission");
-    row = tl_json_object();
-    tl_json_set_str(row, "answer", reply.allowed ? "ALLOW" : "DENY");
+    row = TL_OBJECT(TL_STR("answer", reply.allowed ? "ALLOW" : "DENY"));
     set_rules(row, client, text, &reply);
     set_condition(row, client, text, reply.allowed);
-    tl_json_set_int(row, "height", (int64_t)reply.height);
-    tl_json_set(row, "state_root", tl_json_hex(tl_bytes(reply.state_root.b, TL_HASH_BYTES)));
-    tl_json_set(row, "proof", tl_json_hex(tl_bytes(reply.proof.b, TL_HASH_BYTES)));
+    TL_SET(row, TL_INT("height", (int64_t)reply.height),
+           TL_TREE("state_root", tl_json_hex(tl_bytes(reply.state_root.b, TL_HASH_BYTES))),
+           TL_TREE("proof", tl_json_hex(tl_bytes(reply.proof.b, TL_HASH_BYTES))));
     status = tl_emit(sink, &tl_permit_shape, &row, why);
     return status == TL_OK && !reply.allowed ? TL_ERR_REFUSED : status;
 }

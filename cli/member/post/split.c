@@ -310,14 +310,13 @@ static enum tl_status emit(const struct split *s, struct tl_sink *sink, struct t
     struct tl_json *rows = tl_json_array();
 
     for (uint32_t i = 0; i < s->debts; i++) {
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row = TL_OBJECT(
+            TL_TREE("case", tl_json_hex(tl_bytes(s->id[i].b, TL_ID_BYTES))),
+            TL_INT("owed_minor", s->share[i].balance_minor),
+            TL_STR("disputed", s->share[i].disputed ? "yes" : "no"),
+            TL_STR("directed", directed_to(s, i) ? "yes" : "no"),
+            TL_INT("share_minor", s->share[i].applied_minor), TL_INT("currency", s->currency));
 
-        tl_json_set(row, "case", tl_json_hex(tl_bytes(s->id[i].b, TL_ID_BYTES)));
-        tl_json_set_int(row, "owed_minor", s->share[i].balance_minor);
-        tl_json_set_str(row, "disputed", s->share[i].disputed ? "yes" : "no");
-        tl_json_set_str(row, "directed", directed_to(s, i) ? "yes" : "no");
-        tl_json_set_int(row, "share_minor", s->share[i].applied_minor);
-        tl_json_set_int(row, "currency", s->currency);
         tl_workspace_add_numbers(s->ws, &s->id[i], row);
         tl_json_add(rows, row);
     }

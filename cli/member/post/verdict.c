@@ -77,8 +77,7 @@ static enum tl_status judge_seen(const struct reading *r, const struct tl_type_i
                   {"DEFERRED", "deferred, without effect", TL_ERR_PARTIAL}};
     enum tl_status verdict = TL_OK;
 
-    for (size_t i = 0; i < tl_json_count(r->decisions); i++) {
-        const struct tl_json *leaf = tl_json_at(r->decisions, i);
+    TL_EACH_ITEM (leaf, r->decisions) {
         const char *reason = tl_json_chars(tl_json_get(tl_json_get(leaf, "body"), "why"));
 
         for (size_t k = 0; k < TL_COUNT(faults); k++) {
@@ -140,17 +139,13 @@ static struct tl_json *findings_of(const struct reading *r, const struct tl_entr
     for (size_t i = 0; law != NULL && i < tl_json_count(r->decisions); i++) {
         const char *rule = tl_json_chars(tl_json_get(tl_json_at(r->decisions, i), "rule"));
         char words[TL_FINDING_WORDS] = "";
-        struct tl_json *finding;
 
         if (rule != NULL)
             tl_case_law_words(words, law, tl_bytes_str(rule), TL_BROKEN, entry, body);
         if (words[0] == '\0')
             continue;
         tl_inform(&r->listener, NULL, "%s: %s", rule, words);
-        finding = tl_json_object();
-        tl_json_set_str(finding, "rule", rule);
-        tl_json_set_str(finding, "found", words);
-        tl_json_add(findings, finding);
+        tl_json_add(findings, TL_OBJECT(TL_STR("rule", rule), TL_STR("found", words)));
     }
     tl_case_law_free(law);
     return findings;
@@ -271,8 +266,8 @@ enum tl_status tl_write_end(struct tl_write *write, const struct tl_listener *li
 {
     enum tl_status status = write->status;
 
-    for (size_t i = 0; i < tl_json_count(write->messages); i++)
-        tell(listener, tl_json_at(write->messages, i));
+    TL_EACH_ITEM (message, write->messages)
+        tell(listener, message);
     *why = write->why;
     if (status == TL_OK)
         status = tl_emit(sink, &tl_post_shape, &write->row, why);

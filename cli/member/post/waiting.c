@@ -394,8 +394,8 @@ static size_t dismiss(struct tl_records *records, const struct tl_json *ids)
 {
     size_t count = 0;
 
-    for (size_t i = 0; i < tl_json_count(ids); i++) {
-        const char *id = tl_json_chars(tl_json_at(ids, i));
+    TL_EACH_ITEM (item, ids) {
+        const char *id = tl_json_chars(item);
 
         if (tl_db_number(records->db,
                          "SELECT 1 FROM waiting_entry WHERE id = ? AND for_person = 0 AND"

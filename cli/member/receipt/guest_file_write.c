@@ -101,9 +101,7 @@ enum tl_status tl_guest_file_record(struct tl_guest_file *file, uint64_t leaf, s
     if (status != TL_OK)
         return tl_why_wrap(why, status == TL_ERR_NOT_FOUND ? TL_ERR_PRUNED : status,
                            "cannot get the receipt of record %llu", (unsigned long long)leaf);
-    line = tl_json_object();
-    tl_json_set(line, "record", row);
-    tl_json_set(line, "receipt", base64_of(blob.bytes));
+    line = TL_OBJECT(TL_TREE("record", row), TL_TREE("receipt", base64_of(blob.bytes)));
     put(file, line);
     file->records++;
     tl_guest_file_since(file, point.size);
@@ -180,10 +178,8 @@ static enum tl_status add_checkpoint(struct tl_guest_file *file, struct tl_why *
     tl_epoch_policy_free(&policy);
     if (status != TL_OK)
         return status;
-    line = tl_json_object();
-    tl_json_set(line, "checkpoint", tl_json_text(file->note));
-    tl_json_set(line, "epochs", base64_of(epochs));
-    tl_json_set_int(line, "records", file->records);
+    line = TL_OBJECT(TL_BYTES("checkpoint", file->note), TL_TREE("epochs", base64_of(epochs)),
+                     TL_INT("records", file->records));
     tl_json_set(line, "signature", signature_of(file));
     put(file, line);
     return tl_emit_flush(file->to, why);

@@ -78,13 +78,12 @@ static void set_final(struct tl_json *row, const struct tl_receipt_facts *facts,
     char words[TL_MEMBERS_MAX * (TL_MEMBER_ID_MAX + 1u) + 1u] = "";
     size_t at = 0;
 
-    for (size_t i = 0; i < tl_json_count(signers); i++)
+    TL_EACH_ITEM (signer, signers)
         at += (size_t)snprintf(words + at, sizeof words - at, "%s%s", at > 0 ? " " : "",
-                               tl_json_chars(tl_json_at(signers, i)));
-    tl_json_set(row, "signers", signers);
-    tl_json_set_str(row, "signed_by", words);
-    tl_json_set_int(row, "height", (int64_t)facts->header.height);
-    tl_json_set(row, "block", tl_json_hex(tl_bytes(facts->header_hash.b, TL_HASH_BYTES)));
+                               tl_json_chars(signer));
+    TL_SET(row, TL_TREE("signers", signers), TL_STR("signed_by", words),
+           TL_INT("height", (int64_t)facts->header.height),
+           TL_TREE("block", tl_json_hex(tl_bytes(facts->header_hash.b, TL_HASH_BYTES))));
 }
 
 static enum tl_status check_leaf(struct tl_json **row, struct tl_bytes bytes,
@@ -161,9 +160,8 @@ static enum tl_status check_case(struct tl_json **row, struct tl_bytes bytes,
     names = tl_names_of_case(bytes, genesis);
     if (facts.found)
         *row = tl_show_case_proven(&names, &facts.c);
-    if (facts.found && facts.c.accrued_on != TL_DATE_NONE && facts.c.principal_minor > 0) {
+    if (facts.found && facts.c.accrued_on != TL_DATE_NONE && facts.c.principal_minor > 0)
         tl_json_set_str(*row, "interest_until", TL_DATE(facts.c.accrued_on));
-    }
     if (*row == NULL)
         *row = tl_json_object();
     tl_json_set(*row, "case", tl_json_hex(tl_bytes(facts.case_id.b, TL_ID_BYTES)));
@@ -240,11 +238,10 @@ static struct tl_json *proof_row(const struct tl_tlog_proof *proof, struct tl_by
 
     if (row == NULL)
         row = tl_json_object();
-    tl_json_set_str(row, "verdict", "valid");
-    tl_json_set_int(row, "leaf", (int64_t)proof->index);
-    tl_json_set(row, "origin", tl_json_text(verdict->checkpoint.origin));
-    tl_json_set_int(row, "size", (int64_t)verdict->checkpoint.size);
-    tl_json_set(row, "root", tl_json_hex(tl_bytes(verdict->checkpoint.root.b, TL_HASH_BYTES)));
+    TL_SET(row, TL_STR("verdict", "valid"), TL_INT("leaf", (int64_t)proof->index),
+           TL_BYTES("origin", verdict->checkpoint.origin),
+           TL_INT("size", (int64_t)verdict->checkpoint.size),
+           TL_TREE("root", tl_json_hex(tl_bytes(verdict->checkpoint.root.b, TL_HASH_BYTES))));
     set_cosigners(row, policy, verdict);
     return row;
 }

@@ -23,15 +23,15 @@ struct reading {
 
 static void take_ask(const struct reading *r, const struct tl_db_row *found)
 {
-    const struct tl_cell *cell = found->cell;
     char id[NOTES_ID];
 
-    *r->row = (struct tl_ask_row){.debtor = (uint8_t)cell[2].number,
-                                  .due_on = (int32_t)cell[3].number,
-                                  .unread = cell[4].number != 0};
-    tl_cell_copy(r->row->id, sizeof r->row->id, &cell[0]);
-    r->row->has_case = tl_cell_to_case(&r->row->case_id, &cell[1]);
-    r->row->notes = tl_sealed_open(r->records, notes_id(id, r->row->id), &cell[5]);
+    *r->row = (struct tl_ask_row){.debtor = (uint8_t)tl_row_int(found, "debtor"),
+                                  .due_on = (int32_t)tl_row_int(found, "due_on"),
+                                  .unread = tl_row_int(found, "unread") != 0};
+    TL_ROW_COPY(r->row->id, found, "id");
+    r->row->has_case = tl_cell_to_case(&r->row->case_id, tl_row_cell(found, "case_id"));
+    r->row->notes =
+        tl_sealed_open(r->records, notes_id(id, r->row->id), tl_row_cell(found, "sealed"));
 }
 
 bool tl_ask_row_read(struct tl_records *records, const char *id, struct tl_ask_row *out)

@@ -65,9 +65,8 @@ static void delete_strays(struct tl_records *records, struct tl_db *book)
             !tl_label_is_there(records, &id[count]))
             count++;
     }
-    for (size_t i = 0; i < count && tl_db_status(records->db, NULL) == TL_OK; i++) {
+    for (size_t i = 0; i < count && tl_db_status(records->db, NULL) == TL_OK; i++)
         tl_db_put(book, "DELETE FROM name WHERE case_id = ?", TL_VALUES(TL_ID_TEXT(&id[i])));
-    }
     tl_mem_free(id);
 }
 

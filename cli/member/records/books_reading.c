@@ -79,8 +79,8 @@ void tl_stale_connections(struct tl_records *records,
 {
     struct tl_json *names = tl_connection_names(records, SETTINGS);
 
-    for (size_t i = 0; i < tl_json_count(names); i++) {
-        const char *name = tl_json_chars(tl_json_at(names, i));
+    TL_EACH_ITEM (item, names) {
+        const char *name = tl_json_chars(item);
         struct tl_json *settings = tl_connection_slot_read(records, name, SETTINGS);
         struct tl_json *reading = tl_connection_slot_read(records, name, TL_SLOT_READING);
         const char *title = title_of(settings);
@@ -110,13 +110,10 @@ static void recent_add(struct tl_json *to, const struct tl_json *reading, const 
 {
     const struct tl_json *rows = tl_json_get(reading, "taken_back");
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows)
         if (tl_json_get_int(row, "on") >= tl_today() - TL_TAKEN_BACK_DAYS &&
             !tl_json_has_str(row, "payment", except))
             tl_json_add(to, tl_json_keep(row));
-    }
 }
 
 void tl_books_taken_back_add(struct tl_json *reading, struct tl_json *row)
@@ -133,9 +130,9 @@ struct tl_json *tl_books_taken_back(struct tl_records *records)
     struct tl_json *names = tl_connection_names(records, TL_SLOT_READING);
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(names); i++) {
+    TL_EACH_ITEM (name, names) {
         struct tl_json *reading =
-            tl_connection_slot_read(records, tl_json_chars(tl_json_at(names, i)), TL_SLOT_READING);
+            tl_connection_slot_read(records, tl_json_chars(name), TL_SLOT_READING);
 
         recent_add(rows, reading, "");
         tl_json_free(reading);
@@ -161,8 +158,8 @@ struct tl_json *tl_books_readings_due(struct tl_records *records)
     struct tl_json *names = tl_connection_names(records, SETTINGS);
     struct tl_json *due = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(names); i++) {
-        const char *name = tl_json_chars(tl_json_at(names, i));
+    TL_EACH_ITEM (item, names) {
+        const char *name = tl_json_chars(item);
         struct tl_json *settings = tl_connection_slot_read(records, name, SETTINGS);
         struct tl_json *reading = tl_connection_slot_read(records, name, TL_SLOT_READING);
         struct tl_json *asked = tl_connection_slot_read(records, name, TL_SLOT_ASKED);

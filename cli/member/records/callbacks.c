@@ -20,16 +20,15 @@ static const struct tl_records_part part = {"callbacks", steps, TL_COUNT(steps)}
 
 static void take_callback(struct tl_stored_callbacks *all, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    struct tl_stored_callback one = {.staff = cell[2].number,
-                                     .at_s = cell[3].number,
-                                     .set_s = cell[4].number,
-                                     .offset_min = (int32_t)cell[5].number,
-                                     .asked = cell[6].number != 0};
+    struct tl_stored_callback one = {.staff = row->cell[2].number,
+                                     .at_s = row->cell[3].number,
+                                     .set_s = row->cell[4].number,
+                                     .offset_min = (int32_t)row->cell[5].number,
+                                     .asked = row->cell[6].number != 0};
 
-    if (!tl_cell_to_case(&one.case_id, &cell[0]))
+    if (!tl_cell_to_case(&one.case_id, &row->cell[0]))
         return;
-    tl_cell_copy(one.customer.text, sizeof one.customer.text, &cell[1]);
+    tl_cell_copy(one.customer.text, sizeof one.customer.text, &row->cell[1]);
     all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof one);
     all->item[all->count++] = one;
 }

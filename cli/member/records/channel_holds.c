@@ -30,18 +30,17 @@ enum tl_status tl_channel_holds_need(struct tl_records *records, struct tl_why *
 static bool take_hold(void *host, const struct tl_db_row *row)
 {
     struct tl_channel_hold *hold = host;
-    const struct tl_cell *cell = row->cell;
 
-    *hold = (struct tl_channel_hold){.since_s = cell[1].number,
-                                     .mended_s = cell[2].number,
-                                     .trial_s = cell[3].number,
-                                     .trials = cell[4].number,
-                                     .waiting = cell[5].number,
-                                     .stamp = cell[6].number,
-                                     .late = cell[7].number != 0};
-    tl_cell_copy(hold->trial, sizeof hold->trial, &cell[8]);
-    tl_cell_copy(hold->cause, sizeof hold->cause, &cell[9]);
-    tl_cell_copy(hold->remedy, sizeof hold->remedy, &cell[10]);
+    *hold = (struct tl_channel_hold){.since_s = row->cell[1].number,
+                                     .mended_s = row->cell[2].number,
+                                     .trial_s = row->cell[3].number,
+                                     .trials = row->cell[4].number,
+                                     .waiting = row->cell[5].number,
+                                     .stamp = row->cell[6].number,
+                                     .late = row->cell[7].number != 0};
+    tl_cell_copy(hold->trial, sizeof hold->trial, &row->cell[8]);
+    tl_cell_copy(hold->cause, sizeof hold->cause, &row->cell[9]);
+    tl_cell_copy(hold->remedy, sizeof hold->remedy, &row->cell[10]);
     return false;
 }
 
@@ -85,9 +84,7 @@ static void add_hold(struct tl_json *holds, const struct tl_db_row *row)
               : way == PUSH  ? "push notifications"
                              : "recorded calls",
               hold.cause, hold.remedy);
-    tl_json_set_int(item, "way", way);
-    tl_json_set_int(item, "since_s", hold.since_s);
-    tl_json_set_str(item, "text", text);
+    TL_SET(item, TL_INT("way", way), TL_INT("since_s", hold.since_s), TL_STR("text", text));
     tl_json_add(holds, item);
 }
 

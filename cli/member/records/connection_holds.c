@@ -27,8 +27,8 @@ static bool holds_debt(const struct tl_json *record, const char *hex)
 {
     const struct tl_json *debts = tl_json_get(record, "debts");
 
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        if (strcmp(tl_json_chars(tl_json_at(debts, i)), hex) == 0)
+    TL_EACH_ITEM (debt, debts)
+        if (strcmp(tl_json_chars(debt), hex) == 0)
             return true;
     return record != NULL && tl_json_count(debts) == 0 && hex[0] == '\0';
 }

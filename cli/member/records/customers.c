@@ -195,11 +195,8 @@ struct tl_json *tl_customer_groups(struct tl_records *records)
                      "SELECT group_name, count(*) FROM customer_record WHERE group_name <> ''"
                      " GROUP BY group_name ORDER BY group_name",
                      NULL, 0) {
-            struct tl_json *group = tl_json_object();
-
-            tl_json_set(group, "name", tl_json_text(tl_row_bytes(row, "group_name")));
-            tl_json_set_int(group, "customers", row->cell[1].number);
-            tl_json_add(groups, group);
+            tl_json_add(groups, TL_OBJECT(TL_BYTES("name", tl_row_bytes(row, "group_name")),
+                                          TL_INT("customers", row->cell[1].number)));
         }
     return groups;
 }
@@ -241,11 +238,11 @@ static bool take_record(const struct reading *r, const struct tl_db_row *row)
     bool more;
 
     (void)take_care(&record->care, row);
-    tl_cell_copy(record->id.text, sizeof record->id.text, &row->cell[3]);
-    record->revision = row->cell[4].number;
+    TL_ROW_COPY(record->id.text, row, "id");
+    record->revision = tl_row_int(row, "revision");
     record->stored = true;
-    record->erased = row->cell[5].kind == TL_CELL_NONE;
-    tree = tl_sealed_open(r->records, record->id.text, &row->cell[5]);
+    record->erased = tl_row_cell(row, "sealed")->kind == TL_CELL_NONE;
+    tree = tl_sealed_open(r->records, record->id.text, tl_row_cell(row, "sealed"));
     record->details = object_in(tree, "details");
     record->about = object_in(tree, "about");
     tl_json_free(tree);
@@ -341,15 +338,14 @@ void tl_customer_record_put(struct tl_records *records, const struct tl_customer
         name[0] != '\0' && tl_json_get(record->about, "creditor") == NULL
             ? tl_customer_name_mark(records, tl_json_get_str(record->about, "source"), name)
             : (struct tl_customer_id){""};
-    struct tl_json *tree = tl_json_object();
     struct tl_cell cells[] = {
         tl_cell_text(record->id.text),    tl_cell_text(record->care.parent.text),
         tl_cell_text(record->care.group), tl_cell_int(record->care.staff),
         tl_cell_int(record->revision),    tl_cell_text(NULL),
         tl_cell_text(called.text)};
+    struct tl_json *tree = TL_OBJECT(TL_TREE("details", tl_json_keep(record->details)),
+                                     TL_TREE("about", tl_json_keep(record->about)));
 
-    tl_json_set(tree, "details", tl_json_keep(record->details));
-    tl_json_set(tree, "about", tl_json_keep(record->about));
     cells[5] = tl_cell_blob(tl_sealed_new(records, record->id.text, tree));
     tl_db_put(records->db, "INSERT INTO customer_record VALUES (?, ?, ?, ?, ?, ?, ?)" UPSERT, cells,
               7);

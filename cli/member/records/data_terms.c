@@ -25,8 +25,8 @@ static void mirrored_each(struct tl_records *records, const struct tl_db_visitor
 {
     struct tl_json *names = tl_connection_names(records, "settings");
 
-    for (size_t i = 0; i < tl_json_count(names); i++) {
-        const char *name = tl_json_chars(tl_json_at(names, i));
+    TL_EACH_ITEM (item, names) {
+        const char *name = tl_json_chars(item);
         struct tl_json *settings = tl_connection_slot_read(records, name, "settings");
         const struct tl_connector *connector =
             tl_connector_named(tl_json_get_str(settings, "vendor"));

@@ -57,19 +57,18 @@ struct tl_stored_drafts tl_drafts_read(struct tl_records *records, const char *s
     struct tl_stored_drafts all = {0};
 
     TL_FEW_ROWS (row, records->db, sql, cells, count) {
-        const struct tl_cell *cell = row->cell;
-        struct tl_stored_draft d = {.kind = (enum tl_draft_kind)cell[1].number,
-                                    .version = cell[4].number,
-                                    .changed_s = cell[5].number,
-                                    .now_on = (int32_t)cell[6].number};
+        struct tl_stored_draft d = {.kind = (enum tl_draft_kind)row->cell[1].number,
+                                    .version = row->cell[4].number,
+                                    .changed_s = row->cell[5].number,
+                                    .now_on = (int32_t)row->cell[6].number};
 
-        tl_cell_copy(d.id, sizeof d.id, &cell[0]);
-        tl_cell_copy(d.reply, sizeof d.reply, &cell[3]);
-        tl_cell_copy(d.message, sizeof d.message, &cell[7]);
-        tl_cell_copy(d.waits, sizeof d.waits, &cell[8]);
-        if (!tl_cell_to_case(&d.case_id, &cell[2]))
+        tl_cell_copy(d.id, sizeof d.id, &row->cell[0]);
+        tl_cell_copy(d.reply, sizeof d.reply, &row->cell[3]);
+        tl_cell_copy(d.message, sizeof d.message, &row->cell[7]);
+        tl_cell_copy(d.waits, sizeof d.waits, &row->cell[8]);
+        if (!tl_cell_to_case(&d.case_id, &row->cell[2]))
             continue;
-        d.body = tl_sealed_open(records, d.id, &cell[9]);
+        d.body = tl_sealed_open(records, d.id, &row->cell[9]);
         all.item = tl_mem_grow(all.item, &all.cap, all.count + 1u, sizeof d);
         all.item[all.count++] = d;
     }

@@ -83,24 +83,26 @@ void tl_stored_model_put(struct tl_records *records, const struct tl_stored_mode
 
 static void take_week(struct tl_forecasts *all, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    const uint64_t week = (uint64_t)cell[2].number;
-    const struct tl_forecast_amount amount = {cell[6].number, cell[7].number, cell[8].number};
+    const uint64_t week = (uint64_t)tl_row_int(row, "week");
+    const struct tl_forecast_amount amount = {tl_row_int(row, "expected_minor"),
+                                              tl_row_int(row, "low_minor"),
+                                              tl_row_int(row, "high_minor")};
     struct tl_forecast *one = all->count > 0 ? &all->at[all->count - 1u] : NULL;
 
-    if (one == NULL || one->made_on != cell[0].number || one->currency != cell[1].number) {
+    if (one == NULL || one->made_on != tl_row_int(row, "made_on") ||
+        one->currency != tl_row_int(row, "currency")) {
         all->at = tl_mem_grow(all->at, &all->cap, all->count + 1u, sizeof *all->at);
         one = &all->at[all->count++];
-        *one = (struct tl_forecast){.made_on = (int32_t)cell[0].number,
-                                    .currency = (uint16_t)cell[1].number,
-                                    .scaled = cell[3].number != 0,
-                                    .debts = cell[4].number,
-                                    .open_minor = cell[5].number,
-                                    .leaf = cell[10].number};
+        *one = (struct tl_forecast){.made_on = (int32_t)tl_row_int(row, "made_on"),
+                                    .currency = (uint16_t)tl_row_int(row, "currency"),
+                                    .scaled = tl_row_int(row, "scaled") != 0,
+                                    .debts = tl_row_int(row, "debts"),
+                                    .open_minor = tl_row_int(row, "open_minor"),
+                                    .leaf = tl_row_int(row, "leaf")};
     }
     *(week < TL_FORECAST_WEEKS ? &one->week[week] : &one->total) = amount;
-    if (week < TL_FORECAST_WEEKS && cell[9].kind == TL_CELL_INT) {
-        one->received_minor[week] = cell[9].number;
+    if (week < TL_FORECAST_WEEKS && tl_row_cell(row, "received_minor")->kind == TL_CELL_INT) {
+        one->received_minor[week] = tl_row_int(row, "received_minor");
         one->ended_weeks = (uint32_t)week + 1u;
     }
 }
@@ -150,11 +152,10 @@ struct tl_forecast_inputs tl_forecast_inputs_read(struct tl_records *records)
 
     if (exist(records))
         TL_FIRST_ROW (row, records->db, "SELECT * FROM forecast_inputs", NULL, 0) {
-            const struct tl_cell *cell = row->cell;
-
-            inputs = (struct tl_forecast_inputs){
-                (int32_t)cell[1].number, cell[2].number, cell[3].number, cell[4].number,
-                cell[5].number,          cell[6].number, cell[7].number, cell[8].number};
+            inputs = (struct tl_forecast_inputs){(int32_t)row->cell[1].number, row->cell[2].number,
+                                                 row->cell[3].number,          row->cell[4].number,
+                                                 row->cell[5].number,          row->cell[6].number,
+                                                 row->cell[7].number,          row->cell[8].number};
         }
     return inputs;
 }

@@ -60,21 +60,20 @@ static struct tl_guest_row_terms terms_of(const struct tl_cell *cell)
 
 static bool take_row(const struct tl_guest_row_visitor *visitor, const struct tl_db_row *from)
 {
-    const struct tl_cell *cell = from->cell;
-    struct tl_guest_row row = {.number = (uint32_t)cell[NUMBER].number,
-                               .state = (uint64_t)cell[STATE].number < TL_GUEST_ENDED
-                                            ? (enum tl_guest_state)cell[STATE].number
+    struct tl_guest_row row = {.number = (uint32_t)from->cell[NUMBER].number,
+                               .state = (uint64_t)from->cell[STATE].number < TL_GUEST_ENDED
+                                            ? (enum tl_guest_state)from->cell[STATE].number
                                             : TL_GUEST_ENDED,
-                               .terms = terms_of(&cell[TERMS]),
-                               .offered = terms_of(&cell[OFFERED]),
-                               .offer = cell[OFFER].number,
-                               .invited_s = cell[INVITED].number,
-                               .accepted_s = cell[ACCEPTED].number,
-                               .ends_s = cell[ENDS].number};
+                               .terms = terms_of(&from->cell[TERMS]),
+                               .offered = terms_of(&from->cell[OFFERED]),
+                               .offer = from->cell[OFFER].number,
+                               .invited_s = from->cell[INVITED].number,
+                               .accepted_s = from->cell[ACCEPTED].number,
+                               .ends_s = from->cell[ENDS].number};
 
-    tl_cell_copy(row.name, sizeof row.name, &cell[NAME]);
-    tl_cell_copy(row.contact, sizeof row.contact, &cell[CONTACT]);
-    tl_cell_copy(row.policy, sizeof row.policy, &cell[POLICY]);
+    tl_cell_copy(row.name, sizeof row.name, &from->cell[NAME]);
+    tl_cell_copy(row.contact, sizeof row.contact, &from->cell[CONTACT]);
+    tl_cell_copy(row.policy, sizeof row.policy, &from->cell[POLICY]);
     return visitor->visit(visitor->host, &row);
 }
 

@@ -150,8 +150,7 @@ static void item_put(const struct keeping *k, enum tl_kept_kind kind, const char
 /* Each version has all earlier notes, so a note is stored once, under the version that added it. */
 static void notes_put(struct keeping k, const struct tl_json *notes)
 {
-    for (size_t i = 0; i < tl_json_count(notes); i++) {
-        const struct tl_json *note = tl_json_at(notes, i);
+    TL_EACH_ITEM (note, notes) {
         char *text = tl_json_dump(note);
         struct keeping own = k;
         int64_t version;

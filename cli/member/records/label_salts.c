@@ -13,10 +13,9 @@ static const struct tl_records_part part = {"label_salts", steps, TL_COUNT(steps
 
 void tl_label_salts_put(struct tl_records *records, int64_t place, const struct tl_json *salts)
 {
-    struct tl_json *tree = tl_json_object();
+    struct tl_json *tree = TL_OBJECT(TL_TREE("salts", tl_json_keep(salts)));
     struct tl_bytes sealed;
 
-    tl_json_set(tree, "salts", tl_json_keep(salts));
     sealed = tl_sealed_new(records, SEALED_FOR, tree);
     if (tl_records_need(records, &part, &(struct tl_why){0}) == TL_OK) {
         tl_db_begin(records->db);

@@ -108,22 +108,22 @@ struct loading {
 static bool row_take(void *host, const struct tl_db_row *from)
 {
     const struct loading *l = host;
-    const struct tl_cell *cell = from->cell;
-    struct tl_mirror_row row = {
-        .digest = cell[3].number, .dirty = cell[4].number != 0, .erased = cell[5].number != 0};
+    struct tl_mirror_row row = {.digest = from->cell[3].number,
+                                .dirty = from->cell[4].number != 0,
+                                .erased = from->cell[5].number != 0};
     char bound[BOUND_MAX];
     char id[BOUND_MAX / 2u + 1u];
     struct tl_json *both;
 
-    tl_cell_copy(id, sizeof id, &cell[1]);
-    bound_of(bound, l->mirror->name, cell[0].number, id);
-    both = tl_connection_unseal(l->mirror->records, bound, cell[6].bytes);
+    tl_cell_copy(id, sizeof id, &from->cell[1]);
+    bound_of(bound, l->mirror->name, from->cell[0].number, id);
+    both = tl_connection_unseal(l->mirror->records, bound, from->cell[6].bytes);
     if (both == NULL)
         return false;
     row.stored = tl_json_keep(tl_json_at(both, 0));
     row.notes = tl_json_keep(tl_json_at(both, 1));
     row.record = tl_books_record_read(row.stored);
-    row.bound = tl_cell_to_case(&row.case_id, &cell[2]);
+    row.bound = tl_cell_to_case(&row.case_id, &from->cell[2]);
     tl_json_free(both);
     l->rows->at = tl_mem_grow(l->rows->at, &l->rows->cap, l->rows->count + 1u, sizeof row);
     l->rows->at[l->rows->count++] = row;

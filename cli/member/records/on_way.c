@@ -160,8 +160,8 @@ static struct tl_json *covered_of(const struct sums *sums, struct tl_db *book, i
 {
     struct tl_json *covered = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(sums->cases); i++) {
-        const char *hex = tl_json_chars(tl_json_at(sums->cases, i));
+    TL_EACH_ITEM (item, sums->cases) {
+        const char *hex = tl_json_chars(item);
         const struct tl_cell id = tl_cell_text(hex);
         int64_t minor = tl_json_get_int(sums->of_case, hex);
         int64_t since_on = tl_json_get_int(sums->since, hex);
@@ -212,9 +212,9 @@ void tl_on_way_copy(struct tl_records *records, struct tl_db *book)
          known != tl_db_number(book, "SELECT count(*) FROM money_on_way", NULL, 0, 0))) {
         tl_db_begin(book);
         tl_db_script(book, "DELETE FROM money_on_way");
-        for (size_t i = 0; i < tl_json_count(covered); i++)
+        TL_EACH_ITEM (item, covered)
             tl_db_put(book, "INSERT INTO money_on_way VALUES (?) ON CONFLICT DO NOTHING",
-                      TL_VALUES(tl_json_chars(tl_json_at(covered, i))));
+                      TL_VALUES(tl_json_chars(item)));
         tl_db_script(book, "COMMIT");
         tl_db_rollback(book);
     }
@@ -256,8 +256,8 @@ bool tl_on_way_close_pages(struct tl_records *records, const struct tl_id *case_
     bool expired = true;
 
     tl_on_way_each(records, case_id, TL_ON_WAY(PAGE), &(struct tl_on_way_visitor){take_id, ids});
-    for (size_t i = 0; i < tl_json_count(ids); i++) {
-        const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_at(ids, i)));
+    TL_EACH_ITEM (item, ids) {
+        const struct tl_cell id = tl_cell_text(tl_json_chars(item));
 
         expired = state_after_asking(records->db, &id, patience_ms) == 2 && expired;
     }

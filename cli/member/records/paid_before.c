@@ -15,12 +15,11 @@ enum tl_status tl_paid_before_keep(struct tl_records *records, const struct tl_p
     if (status != TL_OK || count == 0)
         return status;
     tl_db_begin(records->db);
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         tl_db_put(records->db,
                   "INSERT INTO paid_before VALUES (?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET day"
                   " = excluded.day, paid_minor = excluded.paid_minor",
                   TL_VALUES(TL_ID_TEXT(&debts[i].case_id), debts[i].on, debts[i].minor));
-    }
     return tl_records_commit(records->db, why);
 }
 

@@ -42,10 +42,9 @@ static enum tl_past_match find_elsewhere(struct tl_records *records,
 {
     enum tl_past_match found = TL_PAST_UNKNOWN;
 
-    for (size_t i = 0; i < tl_json_count(name->others); i++) {
+    TL_EACH_ITEM (item, name->others) {
         struct tl_customer_id id;
-        const enum tl_past_match match =
-            find_in(records, tl_json_chars(tl_json_at(name->others, i)), name, &id);
+        const enum tl_past_match match = find_in(records, tl_json_chars(item), name, &id);
 
         if (match == TL_PAST_UNKNOWN)
             continue;

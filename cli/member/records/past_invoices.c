@@ -48,16 +48,15 @@ void tl_past_invoices_each(struct tl_records *records,
     if (exist(records))
         TL_EACH_ROW (row, records->db,
                      "SELECT customer, " FIELDS " FROM past_invoice ORDER BY place", NULL, 0) {
-            const struct tl_cell *cell = row->cell;
-            struct tl_past_invoice one = {.issued_on = (int32_t)cell[1].number,
-                                          .amount_minor = cell[2].number,
-                                          .nth = (uint32_t)cell[3].number,
-                                          .due_on = (int32_t)cell[4].number,
-                                          .closed_on = (int32_t)cell[5].number,
-                                          .end = (enum tl_past_end)cell[6].number,
-                                          .currency = (uint16_t)cell[7].number};
+            struct tl_past_invoice one = {.issued_on = (int32_t)tl_row_int(row, "issued_on"),
+                                          .amount_minor = tl_row_int(row, "amount_minor"),
+                                          .nth = (uint32_t)tl_row_int(row, "nth"),
+                                          .due_on = (int32_t)tl_row_int(row, "due_on"),
+                                          .closed_on = (int32_t)tl_row_int(row, "closed_on"),
+                                          .end = (enum tl_past_end)tl_row_int(row, "ended"),
+                                          .currency = (uint16_t)tl_row_int(row, "currency")};
 
-            tl_cell_copy(one.customer.text, sizeof one.customer.text, &cell[0]);
+            TL_ROW_COPY(one.customer.text, row, "customer");
             copy.visit(copy.host, &one);
         }
 }

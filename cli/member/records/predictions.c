@@ -56,22 +56,22 @@ int32_t tl_predictions_day(struct tl_records *records)
 static bool show_prediction(void *host, const struct tl_db_row *row)
 {
     const struct tl_prediction_visitor *visitor = host;
-    const struct tl_cell *cell = row->cell;
-    struct tl_prediction one = {.made_on = (int32_t)cell[2].number,
-                                .currency = (uint16_t)cell[4].number,
-                                .owed_minor = cell[5].number,
-                                .risk_permille = (uint16_t)cell[6].number,
-                                .unpaid_permille = (uint16_t)cell[7].number,
-                                .expected_on = (int32_t)cell[8].number,
-                                .earliest_on = (int32_t)cell[9].number,
-                                .latest_on = (int32_t)cell[10].number};
+    struct tl_prediction one = {.made_on = (int32_t)row->cell[2].number,
+                                .currency = (uint16_t)row->cell[4].number,
+                                .owed_minor = row->cell[5].number,
+                                .risk_permille = (uint16_t)row->cell[6].number,
+                                .unpaid_permille = (uint16_t)row->cell[7].number,
+                                .expected_on = (int32_t)row->cell[8].number,
+                                .earliest_on = (int32_t)row->cell[9].number,
+                                .latest_on = (int32_t)row->cell[10].number};
 
-    if (!tl_cell_to_case(&one.case_id, &cell[0]) || cell[3].bytes.len != sizeof one.model.b)
+    if (!tl_cell_to_case(&one.case_id, &row->cell[0]) ||
+        row->cell[3].bytes.len != sizeof one.model.b)
         return true;
-    tl_cell_copy(one.customer.text, sizeof one.customer.text, &cell[1]);
-    memcpy(one.model.b, cell[3].bytes.ptr, sizeof one.model.b);
+    tl_cell_copy(one.customer.text, sizeof one.customer.text, &row->cell[1]);
+    memcpy(one.model.b, row->cell[3].bytes.ptr, sizeof one.model.b);
     for (size_t i = 0; i < TL_PREDICTION_REASONS; i++)
-        tl_cell_copy(one.reason[i], sizeof one.reason[i], &cell[11u + i]);
+        tl_cell_copy(one.reason[i], sizeof one.reason[i], &row->cell[11u + i]);
     return visitor->visit(visitor->host, &one);
 }
 
@@ -139,24 +139,25 @@ void tl_prediction_erase(struct tl_records *records, const struct tl_id *id)
 
 static bool show_habit(const struct tl_pay_habit_visitor *visitor, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    struct tl_pay_habit one = {.open = cell[2].number,
-                               .paid = cell[3].number,
-                               .paid_on_time = (int32_t)cell[4].number,
-                               .estimated = cell[5].number,
-                               .usual_days = (int32_t)cell[6].number,
-                               .earliest_days = (int32_t)cell[7].number,
-                               .last_paid_on = (int32_t)cell[8].number,
-                               .worse_on = cell[9].kind == TL_CELL_INT ? (int32_t)cell[9].number
-                                                                       : TL_DATE_NONE,
-                               .earlier_days = (int32_t)cell[10].number,
-                               .recent_days = (int32_t)cell[11].number,
-                               .risk_permille = (uint16_t)cell[12].number,
-                               .latest_days = (int32_t)cell[13].number,
-                               .counted = (int32_t)cell[14].number};
+    struct tl_pay_habit one = {.open = tl_row_int(row, "open"),
+                               .paid = tl_row_int(row, "paid"),
+                               .paid_on_time = (int32_t)tl_row_int(row, "on_time"),
+                               .estimated = tl_row_int(row, "estimated"),
+                               .usual_days = (int32_t)tl_row_int(row, "usual"),
+                               .earliest_days = (int32_t)tl_row_int(row, "earliest"),
+                               .last_paid_on = (int32_t)tl_row_int(row, "last_paid_on"),
+                               .worse_on = tl_row_cell(row, "worse_on")->kind == TL_CELL_INT
+                                               ? (int32_t)tl_row_int(row, "worse_on")
+                                               : TL_DATE_NONE,
+                               .earlier_days = (int32_t)tl_row_int(row, "earlier"),
+                               .recent_days = (int32_t)tl_row_int(row, "recent"),
+                               .risk_permille = (uint16_t)tl_row_int(row, "risk"),
+                               .latest_days = (int32_t)tl_row_int(row, "latest"),
+                               .counted = (int32_t)tl_row_int(row, "counted")};
 
-    tl_cell_copy(one.customer.text, sizeof one.customer.text, &cell[0]);
-    return !tl_cell_to_case(&one.case_id, &cell[1]) || visitor->visit(visitor->host, &one);
+    TL_ROW_COPY(one.customer.text, row, "customer");
+    return !tl_cell_to_case(&one.case_id, tl_row_cell(row, "case_id")) ||
+           visitor->visit(visitor->host, &one);
 }
 
 static bool take_habit(void *out, const struct tl_pay_habit *habit)

@@ -73,10 +73,9 @@ int64_t tl_clock_jump_days(struct tl_records *records)
 
 static void row_take(struct tl_json *rows, const struct tl_db_row *row)
 {
-    struct tl_json *item = tl_json_object();
+    struct tl_json *item = TL_OBJECT(TL_BYTES("job", tl_row_bytes(row, "job")),
+                                     TL_INT("at_s", tl_row_int(row, "at_s")));
 
-    tl_json_set(item, "job", tl_json_text(tl_row_bytes(row, "job")));
-    tl_json_set_int(item, "at_s", tl_row_int(row, "at_s"));
     tl_json_set_bool(item, "failed", row->cell[2].number == TL_ROUTINE_FAILED);
     tl_json_set(item, "text", tl_json_text(tl_row_bytes(row, "words")));
     if (tl_row_bytes(row, "command").len > 0)

@@ -94,11 +94,8 @@ struct tl_json *tl_schedule_followers(struct tl_records *records, enum tl_follow
                      "SELECT who, schedule FROM schedule_follower WHERE kind = ?"
                      " ORDER BY schedule, who",
                      TL_VALUES(kind)) {
-            struct tl_json *item = tl_json_object();
-
-            tl_json_set(item, "who", tl_json_text(tl_row_bytes(row, "who")));
-            tl_json_set(item, "schedule", tl_json_text(tl_row_bytes(row, "schedule")));
-            tl_json_add(rows, item);
+            tl_json_add(rows, TL_OBJECT(TL_BYTES("who", tl_row_bytes(row, "who")),
+                                        TL_BYTES("schedule", tl_row_bytes(row, "schedule"))));
         }
     return rows;
 }

@@ -112,25 +112,25 @@ static const char *text_of(const struct tl_cell *cell)
 /* A route or kind that only a later release knows is left out. */
 static void take(const struct tl_sighting_visitor *visitor, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    const size_t route = place_of(tl_route_names, TL_ROUTES, &cell[0]);
-    const size_t kind = place_of(kind_names, KINDS, &cell[2]);
+    const size_t route = place_of(tl_route_names, TL_ROUTES, tl_row_cell(row, "route"));
+    const size_t kind = place_of(kind_names, KINDS, tl_row_cell(row, "kind"));
     struct tl_sighting s = {.route = (enum tl_route)route,
-                            .id = text_of(&cell[1]),
+                            .id = text_of(tl_row_cell(row, "id")),
                             .kind = (enum tl_sighting_kind)kind,
-                            .payment = text_of(&cell[4]),
-                            .day = (int32_t)cell[5].number,
-                            .currency = (uint32_t)cell[6].number,
-                            .gross_minor = cell[7].number,
-                            .fee_minor = cell[8].number,
-                            .reference = text_of(&cell[9]),
-                            .deposit = text_of(&cell[10]),
-                            .named = cell[11].number != 0,
-                            .linked = cell[12].number != 0,
-                            .received_minor = cell[13].number,
-                            .received_currency = (uint32_t)cell[14].number};
+                            .payment = text_of(tl_row_cell(row, "payment")),
+                            .day = (int32_t)tl_row_int(row, "day"),
+                            .currency = (uint32_t)tl_row_int(row, "currency"),
+                            .gross_minor = tl_row_int(row, "gross_minor"),
+                            .fee_minor = tl_row_int(row, "fee_minor"),
+                            .reference = text_of(tl_row_cell(row, "reference")),
+                            .deposit = text_of(tl_row_cell(row, "deposit")),
+                            .named = tl_row_int(row, "named") != 0,
+                            .linked = tl_row_int(row, "linked") != 0,
+                            .received_minor = tl_row_int(row, "received_minor"),
+                            .received_currency = (uint32_t)tl_row_int(row, "received_currency")};
 
-    if (route < TL_ROUTES && kind < KINDS && tl_cell_to_case(&s.case_id, &cell[3]))
+    if (route < TL_ROUTES && kind < KINDS &&
+        tl_cell_to_case(&s.case_id, tl_row_cell(row, "case_id")))
         visitor->visit(visitor->host, &s);
 }
 

@@ -36,11 +36,8 @@ struct tl_json *tl_sources_listed_before(struct tl_records *records, int32_t day
                      "SELECT source, max(list_on) FROM run WHERE kind = '" TL_RUN_RECONCILE
                      "' AND state = '" TL_RUN_RECORDED "' GROUP BY source HAVING max(list_on) < ?",
                      TL_VALUES(day)) {
-            struct tl_json *one = tl_json_object();
-
-            tl_json_set(one, "source", tl_json_text(tl_row_bytes(row, "source")));
-            tl_json_set_int(one, "day", row->cell[1].number);
-            tl_json_add(all, one);
+            tl_json_add(all, TL_OBJECT(TL_BYTES("source", tl_row_bytes(row, "source")),
+                                       TL_INT("day", row->cell[1].number)));
         }
     return all;
 }
@@ -74,9 +71,9 @@ static int32_t polled_through(struct tl_records *records, const char *source)
     struct tl_json *names = tl_connection_names(records, TL_SLOT_READING);
     int32_t day = TL_DATE_NONE;
 
-    for (size_t i = 0; i < tl_json_count(names); i++) {
+    TL_EACH_ITEM (name, names) {
         struct tl_json *reading =
-            tl_connection_slot_read(records, tl_json_chars(tl_json_at(names, i)), TL_SLOT_READING);
+            tl_connection_slot_read(records, tl_json_chars(name), TL_SLOT_READING);
         const int64_t read_s = tl_json_get_int(reading, "read_s");
 
         if (read_s != 0 && tl_json_has_str(reading, "source", source))

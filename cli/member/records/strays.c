@@ -40,10 +40,9 @@ static enum tl_status delete_all(struct tl_records *records, const struct ids *i
     enum tl_status status;
 
     tl_db_begin(records->db);
-    for (size_t i = 0; i < ids->count; i++) {
+    for (size_t i = 0; i < ids->count; i++)
         tl_db_put(records->db, "DELETE FROM label WHERE case_id = ?",
                   TL_VALUES(TL_ID_TEXT(&ids->id[i])));
-    }
     tl_db_script(records->db, "UPDATE book SET erased = 0");
     status = tl_records_commit(records->db, why);
     return status == TL_OK ? tl_records_scrub(records->db, why) : status;

@@ -38,23 +38,22 @@ void tl_webhook_row_add(struct tl_records *records, const char *name,
 static bool row_take(void *host, const struct tl_db_row *from)
 {
     struct tl_webhook_row *row = host;
-    const struct tl_cell *cell = from->cell;
 
-    *row = (struct tl_webhook_row){.version = cell[1].number,
-                                   .busy = cell[4].number != 0,
-                                   .stopped = cell[5].number != 0,
-                                   .failures = cell[6].number,
-                                   .due_ms = cell[7].number,
-                                   .failing_s = cell[8].number,
-                                   .waiting_s = cell[9].number,
-                                   .delivered = cell[10].number,
-                                   .delivered_s = cell[11].number,
-                                   .seen_s = cell[13].number,
-                                   .restores = cell[14].number};
-    tl_cell_copy(row->name, sizeof row->name, &cell[0]);
-    tl_cell_copy(row->position.text, sizeof row->position.text, &cell[2]);
-    tl_cell_copy(row->anchor.text, sizeof row->anchor.text, &cell[3]);
-    tl_cell_copy(row->problem, sizeof row->problem, &cell[12]);
+    *row = (struct tl_webhook_row){.version = from->cell[1].number,
+                                   .busy = from->cell[4].number != 0,
+                                   .stopped = from->cell[5].number != 0,
+                                   .failures = from->cell[6].number,
+                                   .due_ms = from->cell[7].number,
+                                   .failing_s = from->cell[8].number,
+                                   .waiting_s = from->cell[9].number,
+                                   .delivered = from->cell[10].number,
+                                   .delivered_s = from->cell[11].number,
+                                   .seen_s = from->cell[13].number,
+                                   .restores = from->cell[14].number};
+    tl_cell_copy(row->name, sizeof row->name, &from->cell[0]);
+    tl_cell_copy(row->position.text, sizeof row->position.text, &from->cell[2]);
+    tl_cell_copy(row->anchor.text, sizeof row->anchor.text, &from->cell[3]);
+    tl_cell_copy(row->problem, sizeof row->problem, &from->cell[12]);
     return true;
 }
 

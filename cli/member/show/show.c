@@ -156,11 +156,11 @@ static struct tl_json *show_case_on(const struct tl_genesis *genesis, const stru
     struct tl_json *object = tl_show_record(&tl_case_record, c);
     int64_t days = 0;
 
-    tl_json_set(object, "case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES)));
-    tl_json_set(object, "owner", tl_show_member(genesis, c->owner));
-    tl_json_set(object, "holder", tl_show_member(genesis, c->holder));
-    tl_json_set(object, "agency", tl_show_member(genesis, c->agency));
-    tl_json_set_int(object, "owed_minor", tl_case_balance(c));
+    TL_SET(object, TL_TREE("case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES))),
+           TL_TREE("owner", tl_show_member(genesis, c->owner)),
+           TL_TREE("holder", tl_show_member(genesis, c->holder)),
+           TL_TREE("agency", tl_show_member(genesis, c->agency)),
+           TL_INT("owed_minor", tl_case_balance(c)));
     if (tl_case_feature(c, TL_FEATURE_DAYS_PAST_DUE, today, &days))
         tl_json_set_int(object, "days_past_due", days);
     return object;
@@ -375,9 +375,8 @@ void tl_show_words(struct tl_json *row, int64_t currency)
 struct tl_json *tl_show_decision(const struct tl_genesis *genesis, uint64_t height,
                                  const struct tl_decision *decision)
 {
-    struct tl_json *object = tl_json_object();
+    struct tl_json *object = TL_OBJECT(TL_INT("height", (int64_t)height));
 
-    tl_json_set_int(object, "height", (int64_t)height);
     show_decision(object, genesis, decision);
     tl_json_set(object, "cause", tl_json_keep(tl_json_at(tl_json_get(object, "inputs"), 0)));
     tl_show_summary(object);
@@ -393,8 +392,7 @@ struct tl_json *tl_show_leaf(const struct tl_genesis *genesis, uint64_t index,
 
     if (tl_record_decode(&tl_leaf_record, &leaf, bytes) != TL_OK)
         return NULL;
-    object = tl_json_object();
-    tl_json_set_int(object, "leaf", (int64_t)index);
+    object = TL_OBJECT(TL_INT("leaf", (int64_t)index));
     tl_json_set_str(object, "kind", leaf.kind == TL_LEAF_ENTRY ? "entry" : "decision");
     if (leaf.kind == TL_LEAF_ENTRY) {
         show_entry(object, genesis, leaf.bytes);

@@ -224,28 +224,27 @@ struct walk {
 
 static void take_account(const struct walk *walk, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    struct tl_staff_account a = {.is.id = cell[ID].number,
-                                 .totp_step = cell[TOTP_STEP].number,
-                                 .link_ends_s = cell[LINK_ENDS].number,
-                                 .restored_s = cell[RESTORED].number,
-                                 .removed_s = cell[REMOVED].number,
-                                 .made_s = cell[MADE].number,
-                                 .signed_in_s = cell[SIGNED_IN].number};
+    struct tl_staff_account a = {.is.id = row->cell[ID].number,
+                                 .totp_step = row->cell[TOTP_STEP].number,
+                                 .link_ends_s = row->cell[LINK_ENDS].number,
+                                 .restored_s = row->cell[RESTORED].number,
+                                 .removed_s = row->cell[REMOVED].number,
+                                 .made_s = row->cell[MADE].number,
+                                 .signed_in_s = row->cell[SIGNED_IN].number};
     struct tl_hash proof;
 
-    if ((uint64_t)cell[ROLE].number < TL_STAFF_ROLES)
-        a.is.role = (enum tl_staff_role)cell[ROLE].number;
-    tl_cell_copy(a.is.login, sizeof a.is.login, &cell[LOGIN]);
-    tl_cell_copy(a.is.name, sizeof a.is.name, &cell[NAME]);
-    tl_cell_copy(a.seat, sizeof a.seat, &cell[SEAT]);
-    tl_cell_copy(a.password, sizeof a.password, &cell[PASSWORD]);
-    (void)copy_blob(a.is.key.b, sizeof a.is.key.b, &cell[PUBLIC_KEY]);
-    (void)copy_blob(a.link.b, sizeof a.link.b, &cell[LINK]);
-    a.is.has_codes = copy_blob(a.totp, sizeof a.totp, &cell[TOTP]);
+    if ((uint64_t)row->cell[ROLE].number < TL_STAFF_ROLES)
+        a.is.role = (enum tl_staff_role)row->cell[ROLE].number;
+    tl_cell_copy(a.is.login, sizeof a.is.login, &row->cell[LOGIN]);
+    tl_cell_copy(a.is.name, sizeof a.is.name, &row->cell[NAME]);
+    tl_cell_copy(a.seat, sizeof a.seat, &row->cell[SEAT]);
+    tl_cell_copy(a.password, sizeof a.password, &row->cell[PASSWORD]);
+    (void)copy_blob(a.is.key.b, sizeof a.is.key.b, &row->cell[PUBLIC_KEY]);
+    (void)copy_blob(a.link.b, sizeof a.link.b, &row->cell[LINK]);
+    a.is.has_codes = copy_blob(a.totp, sizeof a.totp, &row->cell[TOTP]);
     if (tl_staff_account_load_key(walk->roster, &a)) {
         prove(&proof, walk->roster, &a);
-        a.proven = tl_proof_is(&proof, &cell[PROOF]);
+        a.proven = tl_proof_is(&proof, &row->cell[PROOF]);
     }
     walk->visitor->visit(walk->visitor->host, &a);
     tl_wipe(&a, sizeof a);

@@ -45,18 +45,16 @@ static const char *state_of(const struct tl_roster *roster, const struct tl_staf
 
 static struct tl_json *row_of(const struct tl_roster *roster, const struct tl_staff_account *a)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_INT("id", a->is.id), TL_FILLED("login", a->is.login),
+                                    TL_FILLED("name", a->is.name),
+                                    TL_STR("role", tl_staff_role_words.at[a->is.role]));
     char id[24];
 
-    tl_json_set_int(row, "id", a->is.id);
-    tl_json_set_filled(row, "login", a->is.login);
-    tl_json_set_filled(row, "name", a->is.name);
-    tl_json_set_str(row, "role", tl_staff_role_words.at[a->is.role]);
     TL_FORMAT(id, "%" PRId64, a->is.id);
-    tl_json_set_str(row, "seat", roster->guest != 0 ? id : a->seat);
-    tl_json_set_str(row, "state", state_of(roster, a));
-    tl_json_set(row, "key", tl_json_hex(tl_bytes(a->is.key.b, sizeof a->is.key.b)));
-    tl_json_set_bool(row, "totp", a->is.has_codes);
+    TL_SET(row, TL_STR("seat", roster->guest != 0 ? id : a->seat),
+           TL_STR("state", state_of(roster, a)),
+           TL_TREE("key", tl_json_hex(tl_bytes(a->is.key.b, sizeof a->is.key.b))),
+           TL_BOOL("totp", a->is.has_codes));
     tl_token_set_time(row, "signed_in_at", a->signed_in_s);
     tl_token_set_time(row, "created_at", a->made_s);
     tl_token_set_time(row, "removed_at", a->removed_s);

@@ -84,12 +84,9 @@ static struct tl_json *row_of(const struct tl_token *token, const char *key_name
     char words[WORDS_TEXT];
 
     tl_words_print(&tl_token_right_words, (uint16_t)token->rights, words, sizeof words);
-    tl_json_set_str(row, "name", own_name(token));
-    tl_json_set_str(row, "rights", words);
-    tl_json_set_str(row, "key", key_name);
-    if (token->ends_s != 0) {
+    TL_SET(row, TL_STR("name", own_name(token)), TL_STR("rights", words), TL_STR("key", key_name));
+    if (token->ends_s != 0)
         tl_json_set_str(row, "expires_on", TL_DATE((int32_t)(token->ends_s / DAY_S)));
-    }
     return row;
 }
 

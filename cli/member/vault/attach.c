@@ -121,9 +121,8 @@ static enum tl_status record(const struct attaching *a, uint32_t bytes, struct t
 static enum tl_status keep_copy(const struct attaching *a, struct tl_bytes name,
                                 struct tl_bytes content, const struct tl_hash *commitment)
 {
-    struct tl_json *about = tl_json_object();
+    struct tl_json *about = TL_OBJECT(TL_BYTES("name", name));
 
-    tl_json_set(about, "name", tl_json_text(name));
     tl_db_begin(a->records->db);
     tl_kept_document_put(a->records, &a->id, commitment, about, content);
     tl_json_free(about);
@@ -135,7 +134,6 @@ static enum tl_status attach_one(const struct attaching *a, const char *path,
 {
     struct tl_file_bytes file = {NULL, 0};
     struct tl_document_id id = {.leaf = 0};
-    struct tl_json *row;
     uint32_t bytes;
     bool known;
     enum tl_status status =
@@ -158,13 +156,11 @@ static enum tl_status attach_one(const struct attaching *a, const char *path,
                                ? "cannot attach '%s'"
                                : "the files before '%s' are attached, but not that one",
                            path);
-    row = tl_json_object();
-    tl_json_set(row, "file", tl_json_text(name_of(path)));
-    tl_json_set_int(row, "bytes", bytes);
-    tl_json_set_int(row, "leaf", (int64_t)id.leaf);
-    tl_json_set_str(row, "outcome", known ? "already attached" : "attached");
-    tl_json_set(row, "commitment", tl_json_hex(tl_bytes(id.commitment.b, TL_HASH_BYTES)));
-    tl_json_add(rows, row);
+    tl_json_add(rows, TL_OBJECT(TL_BYTES("file", name_of(path)), TL_INT("bytes", bytes),
+                                TL_INT("leaf", (int64_t)id.leaf),
+                                TL_STR("outcome", known ? "already attached" : "attached"),
+                                TL_TREE("commitment",
+                                        tl_json_hex(tl_bytes(id.commitment.b, TL_HASH_BYTES)))));
     return TL_OK;
 }
 

@@ -48,13 +48,13 @@ static enum tl_status leaf_read(const struct tl_receipt_facts *facts, struct tl_
     else /* a message or a reply */
         (void)memcpy(commitment->b, entry.doc_hash.ptr, TL_HASH_BYTES);
     tl_date_text(date, facts->is_entry ? entry.value_date : decision.date);
-    tl_json_set(
-        row, "case",
-        tl_json_hex(tl_bytes(facts->is_entry ? entry.case_id.b : decision.case_id.b, TL_ID_BYTES)));
-    tl_json_set_str(row, "kind",
-                    attaches ? tl_name_of(&tl_document_kind_names, body.document.kind) : "message");
-    tl_json_set_str(row, "date", date);
-    tl_json_set_int(row, "leaf", (int64_t)facts->index);
+    TL_SET(
+        row,
+        TL_TREE("case", tl_json_hex(tl_bytes(facts->is_entry ? entry.case_id.b : decision.case_id.b,
+                                             TL_ID_BYTES))),
+        TL_STR("kind",
+               attaches ? tl_name_of(&tl_document_kind_names, body.document.kind) : "message"),
+        TL_STR("date", date), TL_INT("leaf", (int64_t)facts->index));
     return TL_OK;
 }
 

@@ -39,17 +39,13 @@ const struct tl_shape tl_attachment_get_shape = {
 static struct tl_json *row_of(struct tl_client *client, uint32_t number,
                               const struct tl_document *document, struct tl_bytes name)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_int(row, "document", number);
-    tl_json_set_str(row, "kind", tl_name_of(&tl_document_kind_names, document->kind));
-    tl_json_set(row, "name", tl_json_text(name));
-    tl_json_set_int(row, "bytes", document->bytes);
-    tl_json_set_str(row, "attached_on", TL_DATE(document->attached_on));
-    tl_json_set(row, "attached_by", tl_show_member(tl_names(client), document->attached_by));
-    tl_json_set_int(row, "leaf", (int64_t)document->leaf);
-    tl_json_set(row, "commitment", tl_json_hex(tl_bytes(document->commitment.b, TL_HASH_BYTES)));
-    return row;
+    return TL_OBJECT(
+        TL_INT("document", number),
+        TL_STR("kind", tl_name_of(&tl_document_kind_names, document->kind)), TL_BYTES("name", name),
+        TL_INT("bytes", document->bytes), TL_STR("attached_on", TL_DATE(document->attached_on)),
+        TL_TREE("attached_by", tl_show_member(tl_names(client), document->attached_by)),
+        TL_INT("leaf", (int64_t)document->leaf),
+        TL_TREE("commitment", tl_json_hex(tl_bytes(document->commitment.b, TL_HASH_BYTES))));
 }
 
 static enum tl_status open_case(struct tl_workspace *ws,

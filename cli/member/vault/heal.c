@@ -48,7 +48,6 @@ enum tl_status tl_vault_heal(struct tl_workspace *ws, const struct tl_vault_heal
         return tl_why_wrap(why, status, "cannot repair the vault of '%s'", request->dir);
     if (made > 0)
         tl_inform(tl_workspace_listener(ws), NULL, "start the node to fill the new parts");
-    row = tl_json_object();
-    tl_json_set_int(row, "replaced", made);
+    row = TL_OBJECT(TL_INT("replaced", made));
     return tl_emit(sink, &tl_vault_heal_shape, &row, why);
 }

@@ -199,9 +199,9 @@ static enum tl_status withdraw(struct tl_workspace *ws, const struct case_name *
 /* A case keeps the same content once, so it may have this file already, as another document. */
 static bool is_filed_otherwise(const struct tl_json *rows, const char *commitment)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (tl_json_has_str(tl_json_at(rows, i), "commitment", commitment))
-            return !tl_invoice_is_pdf(tl_json_at(rows, i));
+    TL_EACH_ITEM (row, rows)
+        if (tl_json_has_str(row, "commitment", commitment))
+            return !tl_invoice_is_pdf(row);
     return false;
 }
 

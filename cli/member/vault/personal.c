@@ -367,10 +367,8 @@ enum tl_status tl_personal_put(struct tl_workspace *ws,
     if (status != TL_OK)
         return tl_why_wrap(why, status,
                            "the vault has the data, but your letters do not; store it again");
-    row = tl_json_object();
-    tl_json_set_int(row, "fields", p.fields.count);
-    tl_json_set_int(row, "leaf", (int64_t)p.counts.first_leaf);
-    tl_json_set_int(row, "height", (int64_t)p.counts.height);
+    row = TL_OBJECT(TL_INT("fields", p.fields.count), TL_INT("leaf", (int64_t)p.counts.first_leaf),
+                    TL_INT("height", (int64_t)p.counts.height));
     return tl_emit(sink, &tl_personal_put_shape, &row, why);
 }
 
@@ -401,12 +399,9 @@ enum tl_status tl_personal_get(struct tl_workspace *ws,
                            request->case_name.name);
     rows = tl_json_array();
     while (tl_list_next(&data.fields, &tl_personal_field_record, &field)) {
-        struct tl_json *row = tl_json_object();
-
-        tl_json_set(row, "name", tl_json_text(field.name));
-        tl_json_set(row, "value", tl_json_text(field.value));
-        tl_json_set(row, "salt", tl_json_hex(tl_bytes(field.salt.b, TL_HASH_BYTES)));
-        tl_json_add(rows, row);
+        tl_json_add(rows,
+                    TL_OBJECT(TL_BYTES("name", field.name), TL_BYTES("value", field.value),
+                              TL_TREE("salt", tl_json_hex(tl_bytes(field.salt.b, TL_HASH_BYTES)))));
     }
     return tl_emit(sink, &tl_personal_get_shape, &rows, why);
 }

@@ -36,17 +36,16 @@ static struct tl_json *read_json(const struct tl_genesis *genesis, const struct 
 
     if (gmtime_r(&seconds, &parts) != NULL)
         (void)strftime(when, sizeof when, "%Y-%m-%dT%H:%M:%SZ", &parts);
-    tl_json_set_str(row, "time", when);
-    tl_json_set_int(row, "time_ms", (int64_t)access->time_ms);
-    tl_json_set(row, "member",
-                access->member == TL_ACCESS_NOBODY ? tl_json_str("")
-                                                   : tl_show_member(genesis, access->member));
-    tl_json_set(row, "key", tl_json_hex(tl_bytes(access->key.b, TL_PUBKEY_BYTES)));
-    tl_json_set_str(row, "method", method != NULL ? method : "");
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(access->case_id.b, TL_ID_BYTES)));
-    tl_json_set(row, "purpose", tl_json_text(access->purpose));
-    tl_json_set_str(row, "outcome", tl_status_text((enum tl_status)access->status));
-    tl_json_set_bool(row, "refused", access->status != TL_OK);
+    TL_SET(row, TL_STR("time", when), TL_INT("time_ms", (int64_t)access->time_ms),
+           TL_TREE("member", access->member == TL_ACCESS_NOBODY
+                                 ? tl_json_str("")
+                                 : tl_show_member(genesis, access->member)),
+           TL_TREE("key", tl_json_hex(tl_bytes(access->key.b, TL_PUBKEY_BYTES))),
+           TL_STR("method", method != NULL ? method : ""),
+           TL_TREE("case", tl_json_hex(tl_bytes(access->case_id.b, TL_ID_BYTES))),
+           TL_BYTES("purpose", access->purpose),
+           TL_STR("outcome", tl_status_text((enum tl_status)access->status)),
+           TL_BOOL("refused", access->status != TL_OK));
     return row;
 }
 

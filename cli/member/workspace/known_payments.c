@@ -276,8 +276,8 @@ static void load_payer(struct loading *l)
     struct tl_json *others = tl_payer_others(l->payers, customer);
 
     load_customer(l, customer, tl_json_count(others) == 0);
-    for (size_t i = 0; i < tl_json_count(others); i++)
-        load_customer(l, tl_json_chars(tl_json_at(others, i)), false);
+    TL_EACH_ITEM (item, others)
+        load_customer(l, tl_json_chars(item), false);
     tl_json_free(others);
 }
 

@@ -287,8 +287,8 @@ static int64_t take_stored_salts(struct tl_workspace *ws, int64_t last)
         place != 0 && place <= last ? tl_label_salts_get(&ws->records, place) : NULL;
     const int64_t seen = stored != NULL ? place : 0;
 
-    for (size_t i = 0; i < tl_json_count(stored); i++) {
-        const char *hex = tl_json_chars(tl_json_at(stored, i));
+    TL_EACH_ITEM (item, stored) {
+        const char *hex = tl_json_chars(item);
         const size_t len = hex != NULL ? strlen(hex) / 2u : 0;
         uint8_t *salt = tl_mem_new(len + 1u, 1);
 

@@ -259,8 +259,8 @@ static struct customer customer_of(struct tl_casebook *book, const struct tl_id 
 
 static bool has_number(const struct tl_json *numbers, const char *number)
 {
-    for (size_t i = 0; i < tl_json_count(numbers); i++)
-        if (strcmp(tl_json_chars(tl_json_at(numbers, i)), number) == 0)
+    TL_EACH_ITEM (item, numbers)
+        if (strcmp(tl_json_chars(item), number) == 0)
             return true;
     return false;
 }
@@ -302,9 +302,9 @@ struct tl_payer_debts *tl_payer_debts_read(const struct tl_positions *from,
     payer->customers = customers_of(records, r.book, case_id);
     if (tl_json_count(payer->customers) == 0)
         tl_db_few(r.book->db, ALONE WITH_AMOUNTS, TL_VALUES(TL_ID_TEXT(case_id)), &visitor);
-    for (size_t i = 0; i < tl_json_count(payer->customers); i++)
+    TL_EACH_ITEM (customer, payer->customers)
         tl_db_few(r.book->db, day == TL_DATE_NONE ? OF_CUSTOMER WITH_AMOUNTS : OF_CUSTOMER,
-                  TL_VALUES(tl_json_chars(tl_json_at(payer->customers, i))), &visitor);
+                  TL_VALUES(tl_json_chars(customer)), &visitor);
     if (r.has_credit && records != NULL && tl_customer_tables_exist(records))
         identify(payer, records);
     if (r.has_credit && day == TL_DATE_NONE && records != NULL && tl_gate_holds_exist(records))

@@ -16,11 +16,7 @@
 
 static void add_reference(struct tl_json *entries, const char *case_id, const char *ref)
 {
-    struct tl_json *entry = tl_json_object();
-
-    tl_json_set_str(entry, "case", case_id);
-    tl_json_set_str(entry, "ref", ref);
-    tl_json_add(entries, entry);
+    tl_json_add(entries, TL_OBJECT(TL_STR("case", case_id), TL_STR("ref", ref)));
 }
 
 /* It does not go into an entry's own result, because the decisions there have numbers too.
@@ -39,8 +35,8 @@ static void gather(void *entries, const char *key, const struct tl_json *value)
         add_reference(entries, case_id, ref);
     } else {
         tl_json_each(value, gather, entries);
-        for (size_t i = 0; i < tl_json_count(value); i++)
-            gather(entries, NULL, tl_json_at(value, i));
+        TL_EACH_ITEM (item, value)
+            gather(entries, NULL, item);
     }
 }
 
@@ -133,8 +129,8 @@ static void add_once(struct tl_json *numbers, int64_t number)
 {
     int64_t earlier;
 
-    for (size_t i = 0; i < tl_json_count(numbers); i++)
-        if (tl_json_number(tl_json_at(numbers, i), &earlier) && earlier == number)
+    TL_EACH_ITEM (item, numbers)
+        if (tl_json_number(item, &earlier) && earlier == number)
             return;
     tl_json_add(numbers, tl_json_int(number));
 }
@@ -149,8 +145,7 @@ static enum tl_status add_records(struct tl_workspace *ws, const struct tl_json 
     if (status != TL_OK)
         return status;
     numbers = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(entries); i++) {
-        const struct tl_json *entry = tl_json_at(entries, i);
+    TL_EACH_ITEM (entry, entries) {
         int64_t leaf;
 
         if (tl_json_number(entry, &leaf))

@@ -149,11 +149,9 @@ static void set_itemization(const struct telling *t, struct tl_json *row, const 
                      !tl_known_balance(t->book, c, t->opening_doubted).opening);
     if (known)
         tl_json_set_day(row, "itemized_on", found.on);
-    tl_json_set_int(row, "itemized_minor", sums.itemised_minor);
-    tl_json_set_int(row, "interest_minor", sums.interest_minor);
-    tl_json_set_int(row, "fees_minor", sums.fees_minor);
-    tl_json_set_int(row, "paid_minor", sums.paid_minor);
-    tl_json_set_int(row, "credits_minor", sums.credits_minor);
+    TL_SET(row, TL_INT("itemized_minor", sums.itemised_minor),
+           TL_INT("interest_minor", sums.interest_minor), TL_INT("fees_minor", sums.fees_minor),
+           TL_INT("paid_minor", sums.paid_minor), TL_INT("credits_minor", sums.credits_minor));
 }
 
 static void set_sums(const struct telling *t, struct tl_json *row, const struct tl_case *c,
@@ -167,14 +165,12 @@ static void set_sums(const struct telling *t, struct tl_json *row, const struct 
 
     tl_json_set_int(row, "owed_minor", due->sums.owed_minor);
     /* Interest is known only as far as the ledger's calendar has come. */
-    tl_json_set_day(row, "owed_on", accrues ? closed_on + 1 : tl_today());
-    tl_json_set_day(row, "due_on", c->due_on);
-    tl_json_set_flag(row, "accrues", accrues);
+    TL_SET(row, TL_DAY("owed_on", accrues ? closed_on + 1 : tl_today()),
+           TL_DAY("due_on", c->due_on), TL_FLAG("accrues", accrues));
     set_amount(row, "growth", due->growth);
-    tl_json_set_flag(row, "fees_grow", (due->growth & TL_GROWS_BY_FEES) != 0);
-    tl_json_set_flag(row, "interest_grows", !accrues && (due->growth & TL_GROWS_BY_INTEREST) != 0);
-    tl_json_set_flag(row, "credit_only",
-                     c->principal_charged_minor == 0 && c->due_on == TL_DATE_NONE);
+    TL_SET(row, TL_FLAG("fees_grow", (due->growth & TL_GROWS_BY_FEES) != 0),
+           TL_FLAG("interest_grows", !accrues && (due->growth & TL_GROWS_BY_INTEREST) != 0),
+           TL_FLAG("credit_only", c->principal_charged_minor == 0 && c->due_on == TL_DATE_NONE));
     set_amount(row, "covered_minor", position.covered_minor);
     set_amount(row, "credit_minor", position.credit_minor);
     set_amount(row, "refundable_minor", position.refundable_minor);
@@ -296,19 +292,17 @@ static struct tl_json *row_of(const struct telling *t, const struct tl_case *c,
                               const struct tl_due *due, bool has_left)
 {
     const char *state = has_left ? last_state_of(t, c) : state_of(t, c);
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES))),
+                                    TL_STR("number", due->number));
     struct tl_member self;
 
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES)));
-    tl_json_set_str(row, "number", due->number);
     set_creditor(t, row, c);
-    tl_json_set(row, "job", tl_job_name(t->records, due, t->name));
-    tl_json_set_int(row, "currency", c->currency);
-    tl_json_set_flag(row, "consumer", due->consumer);
-    tl_json_set_flag(row, "collector",
-                     due->consumer && tl_genesis_member(t->book->names, t->self, &self) &&
-                         (self.roles & (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM | TL_ROLE_DEBT_BUYER)) !=
-                             0);
+    TL_SET(
+        row, TL_TREE("job", tl_job_name(t->records, due, t->name)), TL_INT("currency", c->currency),
+        TL_FLAG("consumer", due->consumer),
+        TL_FLAG("collector",
+                due->consumer && tl_genesis_member(t->book->names, t->self, &self) &&
+                    (self.roles & (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM | TL_ROLE_DEBT_BUYER)) != 0));
     if (due->consumer)
         set_state_words(t, row, due);
     tl_json_set_str(row, "state", state);
@@ -397,9 +391,8 @@ static struct tl_json *add_line(struct statement *s, const char *kind, int64_t a
     struct tl_json *line = tl_json_object();
 
     s->balance += amount;
-    tl_json_set_str(line, "kind", kind);
-    tl_json_set_int(line, "amount_minor", amount);
-    tl_json_set_int(line, "balance_minor", s->balance);
+    TL_SET(line, TL_STR("kind", kind), TL_INT("amount_minor", amount),
+           TL_INT("balance_minor", s->balance));
     tl_json_add(s->lines, line);
     return line;
 }

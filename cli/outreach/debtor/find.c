@@ -140,8 +140,8 @@ static enum tl_status add_candidates(struct finding *f, struct tl_why *why)
         jobs = tl_jobs_customers(records, f->book, &f->list.item[0]);
     for (int open = 1; open >= 0; open--) {
         add_of_customer(f, customer, open != 0);
-        for (size_t i = 0; i < tl_json_count(jobs); i++)
-            add_of_customer(f, tl_json_chars(tl_json_at(jobs, i)), open != 0);
+        TL_EACH_ITEM (job, jobs)
+            add_of_customer(f, tl_json_chars(job), open != 0);
     }
     tl_json_free(jobs);
     status = tl_db_status(records->db, why);

@@ -169,10 +169,8 @@ static struct tl_json *details_now(const struct holding *h, const struct tl_id *
     struct tl_json *details;
 
     if (h->link.debtor != 0) {
-        details = tl_json_object();
-        tl_json_set_str(details, "email", person->email);
-        tl_json_set_str(details, "phone", person->phone);
-        tl_json_set_str(details, "street", person->street);
+        details = TL_OBJECT(TL_STR("email", person->email), TL_STR("phone", person->phone),
+                            TL_STR("street", person->street));
         return details;
     }
     if (!tl_customer_tables_exist(h->records) || (kind == TL_AT_EMAIL && person->billed_email) ||

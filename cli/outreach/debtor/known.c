@@ -119,8 +119,8 @@ static void add_named(struct tl_json *numbers, struct tl_records *records,
     if (tl_message_tables_exist(records))
         named = tl_db_json_rows(records->db, "SELECT case_id FROM message_case WHERE message = ?",
                                 &message, 1);
-    for (size_t i = 0; i < tl_json_count(named); i++)
-        if (tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(tl_json_at(named, i), "case_id")))
+    TL_EACH_ITEM (item, named)
+        if (tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(item, "case_id")))
             tl_known_add_number(numbers, records, &id);
     tl_json_free(named);
 }

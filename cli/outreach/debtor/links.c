@@ -294,10 +294,9 @@ static struct tl_json *invitation(const char *url, const struct tl_debtor_link *
 
     tl_debtor_code(code, secret);
     TL_FORMAT(text, "%s/l/%s", url != NULL ? url : "", secret);
-    tl_json_set_str(row, "link", text);
-    tl_json_set_str(row, "code", code);
-    tl_json_set_str(row, "question", questions[link->question]);
-    tl_json_set_day(row, "until_on", tl_today() + TL_DEBTOR_LINK_DAYS - 1);
+    TL_SET(row, TL_STR("link", text), TL_STR("code", code),
+           TL_STR("question", questions[link->question]),
+           TL_DAY("until_on", tl_today() + TL_DEBTOR_LINK_DAYS - 1));
     return row;
 }
 

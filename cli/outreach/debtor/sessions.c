@@ -131,22 +131,15 @@ static enum tl_status judge(struct tl_workspace *ws, const struct tl_debtor_answ
 
 static struct tl_json *tree_of(const struct tl_admission *by, const struct tl_debtor_visitor *who)
 {
-    struct tl_json *tree = tl_json_object();
-
-    tl_json_set_int(tree, "way", by->link.way);
-    tl_json_set_str(tree, "recipient", by->link.recipient);
-    tl_json_set_str(tree, "address", by->link.address);
-    tl_json_set_int(tree, "stamp", by->stamp);
-    tl_json_set_int(tree, "debtor", who->debtor);
-    tl_json_set_str(tree, "message", who->message);
-    tl_json_set_str(tree, "name", who->name);
-    tl_json_set_str(tree, "greeted", who->greeted);
-    tl_json_set_str(tree, "language", who->language);
-    tl_json_set_str(tree, "area", who->area);
-    tl_json_set(tree, "debts", tl_json_hex(tl_bytes(who->debt, who->debts * sizeof *who->debt)));
-    tl_json_set(tree, "doubted", tl_json_hex(tl_bytes(who->opening_doubted, who->debts)));
-    tl_json_set_bool(tree, "more", who->has_more);
-    return tree;
+    return TL_OBJECT(
+        TL_INT("way", by->link.way), TL_STR("recipient", by->link.recipient),
+        TL_STR("address", by->link.address), TL_INT("stamp", by->stamp),
+        TL_INT("debtor", who->debtor), TL_STR("message", who->message), TL_STR("name", who->name),
+        TL_STR("greeted", who->greeted), TL_STR("language", who->language),
+        TL_STR("area", who->area),
+        TL_TREE("debts", tl_json_hex(tl_bytes(who->debt, who->debts * sizeof *who->debt))),
+        TL_TREE("doubted", tl_json_hex(tl_bytes(who->opening_doubted, who->debts))),
+        TL_BOOL("more", who->has_more));
 }
 
 static bool read_tree(struct tl_debtor_visitor *who, const struct tl_json *tree)

@@ -28,12 +28,11 @@ static void times_set(struct tl_json *steps, const struct tl_send_rules *rules)
 {
     const uint32_t weekday = (uint32_t)(tl_today() + 3) % 7u;
 
-    tl_json_set_int(steps, "weekdays", rules->weekdays);
-    tl_json_set_bool(steps, "sends_today", (rules->weekdays >> weekday & 1u) != 0);
-    tl_json_set_int(steps, "from_min", rules->from_min);
-    tl_json_set_int(steps, "to_min", rules->to_min);
-    tl_json_set_int(steps, "list_days", rules->max_age[TL_SOURCE_LIST].days);
-    tl_json_set_int(steps, "bank_days", rules->max_age[TL_SOURCE_BANK].days);
+    TL_SET(steps, TL_INT("weekdays", rules->weekdays),
+           TL_BOOL("sends_today", (rules->weekdays >> weekday & 1u) != 0),
+           TL_INT("from_min", rules->from_min), TL_INT("to_min", rules->to_min),
+           TL_INT("list_days", rules->max_age[TL_SOURCE_LIST].days),
+           TL_INT("bank_days", rules->max_age[TL_SOURCE_BANK].days));
 }
 
 enum tl_status tl_first_steps(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
@@ -57,9 +56,8 @@ enum tl_status tl_first_steps(struct tl_workspace *ws, struct tl_json **out, str
     if (tl_send_rules_take(&rules, tl_json_get(copy, "rules")))
         times_set(steps, &rules);
     tl_json_set_bool(steps, "has_sender", has(steps, "name") && has(steps, "address"));
-    tl_json_set_bool(steps, "connected", tl_books_are_connected(&ws->records, false));
-    tl_json_set_bool(steps, "has_debts", debts);
-    tl_json_set_bool(steps, "has_channel", rules.reminder_count > 0);
+    TL_SET(steps, TL_BOOL("connected", tl_books_are_connected(&ws->records, false)),
+           TL_BOOL("has_debts", debts), TL_BOOL("has_channel", rules.reminder_count > 0));
     tl_json_set_bool(steps, "paused",
                      tl_message_tables_exist(&ws->records) &&
                          tl_sender_number(&ws->records, "stopped") != 0);
@@ -120,9 +118,8 @@ static void skip(void *host, const struct tl_id *case_id, const char *reason)
     if (row == NULL && tl_json_count(r->skipped) == TL_REHEARSAL_REASONS)
         return;
     if (row == NULL) {
-        row = tl_json_object();
-        tl_json_set_str(row, "reason", reason);
-        tl_json_set(row, "case", tl_json_hex(tl_bytes(case_id->b, TL_ID_BYTES)));
+        row = TL_OBJECT(TL_STR("reason", reason),
+                        TL_TREE("case", tl_json_hex(tl_bytes(case_id->b, TL_ID_BYTES))));
         tl_json_add(r->skipped, tl_json_keep(row));
     }
     (void)tl_json_number(tl_json_get(row, "steps"), &steps);
@@ -151,8 +148,7 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
         keys_copy(r->result, row, counts);
     if (!sink->shape->section[section].list || tl_json_count(r->messages) == TL_REHEARSAL_ROWS)
         return TL_OK;
-    message = tl_json_object();
-    tl_json_set(message, "case", tl_json_hex(tl_bytes(r->written.b, TL_ID_BYTES)));
+    message = TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(r->written.b, TL_ID_BYTES))));
     keys_copy(message, row, keys);
     tl_json_add(r->messages, message);
     return TL_OK;
@@ -211,11 +207,10 @@ static struct tl_json *message_of(const struct rehearsal *r, const struct tl_jso
 {
     static const char *const lines[] = {"street", "street2",  "city",
                                         "state",  "postcode", "country"};
-    struct tl_json *message = tl_json_object();
+    struct tl_json *message = TL_OBJECT(TL_STR("name", tl_json_get_str(facts, "name")),
+                                        TL_STR("text", r->words.composed.text));
     struct tl_json *address = tl_json_array();
 
-    tl_json_set_str(message, "name", tl_json_get_str(facts, "name"));
-    tl_json_set_str(message, "text", r->words.composed.text);
     if (r->words.composed.subject != NULL)
         tl_json_set_str(message, "subject", r->words.composed.subject);
     for (size_t i = 0; i < TL_COUNT(lines); i++)

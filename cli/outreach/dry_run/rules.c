@@ -9,25 +9,15 @@ struct tl_json *tl_send_rules_copy(const struct tl_send_rules *rules)
 
     for (uint32_t i = 0; i < rules->reminder_count; i++)
         tl_json_add(reminders, tl_json_int(rules->reminders[i]));
-    for (uint32_t i = 0; i < TL_SOURCES; i++) {
-        struct tl_json *age = tl_json_object();
-
-        tl_json_set_int(age, "days", rules->max_age[i].days);
-        tl_json_set_int(age, "required", rules->max_age[i].required);
-        tl_json_add(ages, age);
-    }
-    tl_json_set(copy, "reminders", reminders);
-    tl_json_set(copy, "max_age", ages);
-    tl_json_set_int(copy, "letters", rules->letters);
-    tl_json_set_int(copy, "voice", rules->voice);
-    tl_json_set_int(copy, "links", rules->links);
-    tl_json_set_int(copy, "from_min", rules->from_min);
-    tl_json_set_int(copy, "to_min", rules->to_min);
-    tl_json_set_int(copy, "reminder_min", rules->reminder_min);
-    tl_json_set_int(copy, "weekdays", rules->weekdays);
-    tl_json_set_int(copy, "weekly_cap", rules->weekly_cap);
-    tl_json_set_int(copy, "daily_cap", rules->daily_cap);
-    tl_json_set_int(copy, "surge", rules->surge);
+    for (uint32_t i = 0; i < TL_SOURCES; i++)
+        tl_json_add(ages, TL_OBJECT(TL_INT("days", rules->max_age[i].days),
+                                    TL_INT("required", rules->max_age[i].required)));
+    TL_SET(copy, TL_TREE("reminders", reminders), TL_TREE("max_age", ages),
+           TL_INT("letters", rules->letters), TL_INT("voice", rules->voice),
+           TL_INT("links", rules->links), TL_INT("from_min", rules->from_min),
+           TL_INT("to_min", rules->to_min), TL_INT("reminder_min", rules->reminder_min),
+           TL_INT("weekdays", rules->weekdays), TL_INT("weekly_cap", rules->weekly_cap),
+           TL_INT("daily_cap", rules->daily_cap), TL_INT("surge", rules->surge));
     return copy;
 }
 

@@ -41,11 +41,8 @@ static void add(struct tl_json *rows, struct stop stop, const char *format, ...)
     va_end(args);
     tl_json_set_str(row, "text", text);
     TL_FORMAT(text, "%s %" PRId64, stop.kind, stop.which);
-    tl_json_set_str(row, "key", text);
-    tl_json_set_str(row, "page", stop.page);
-    tl_json_set_str(row, "action", stop.action);
-    tl_json_set_bool(row, "near", stop.near && !stop.begun);
-    tl_json_set_bool(row, "begun", stop.begun);
+    TL_SET(row, TL_STR("key", text), TL_STR("page", stop.page), TL_STR("action", stop.action),
+           TL_BOOL("near", stop.near && !stop.begun), TL_BOOL("begun", stop.begun));
     tl_json_add(rows, row);
 }
 

@@ -15,9 +15,9 @@
 
 static const struct tl_json *labeled(const struct tl_json *known, const char *label)
 {
-    for (size_t i = 0; i < tl_json_count(known); i++)
-        if (strcasecmp(tl_json_get_str(tl_json_at(known, i), "label"), label) == 0)
-            return tl_json_at(known, i);
+    TL_EACH_ITEM (item, known)
+        if (strcasecmp(tl_json_get_str(item, "label"), label) == 0)
+            return item;
     return NULL;
 }
 
@@ -39,10 +39,8 @@ static const char *learn(struct tl_json *known, struct tl_bytes source, struct t
     }
     tl_mem_free(words);
     if (found == NULL) {
-        struct tl_json *one = tl_json_object();
+        struct tl_json *one = TL_OBJECT(TL_STR("label", label), TL_BYTES("source", source));
 
-        tl_json_set_str(one, "label", label);
-        tl_json_set(one, "source", tl_json_text(source));
         tl_json_add(known, one);
         found = one;
     }
@@ -116,12 +114,11 @@ static struct tl_json *row_of(const struct tl_passage *passage, size_t index)
     known = tl_json_array();
     text = shown(passage, known);
     TL_FORMAT(field, "box%zu", index);
-    tl_json_set_str(row, "field", field);
-    tl_json_set_str(row, "label", labels[passage->kind]);
-    tl_json_set_str(row, "text", text);
-    tl_json_set_bool(row, "line",
-                     (passage->kind == TL_PASSAGE_SUBJECT || passage->kind == TL_PASSAGE_HEADING) &&
-                         strchr(text, '\n') == NULL);
+    TL_SET(row, TL_STR("field", field), TL_STR("label", labels[passage->kind]),
+           TL_STR("text", text),
+           TL_BOOL("line",
+                   (passage->kind == TL_PASSAGE_SUBJECT || passage->kind == TL_PASSAGE_HEADING) &&
+                       strchr(text, '\n') == NULL));
     tl_mem_free(text);
     tl_json_free(known);
     text = passage->within.name.len > 0 ? tl_label_of_condition(&passage->within) : NULL;
@@ -144,9 +141,9 @@ struct tl_json *tl_editor_rows(const struct tl_editing *editing)
 
 static void add_unknown(struct tl_json *known, const struct tl_json *more)
 {
-    for (size_t i = 0; i < tl_json_count(more); i++)
-        if (labeled(known, tl_json_get_str(tl_json_at(more, i), "label")) == NULL)
-            tl_json_add(known, tl_json_keep(tl_json_at(more, i)));
+    TL_EACH_ITEM (item, more)
+        if (labeled(known, tl_json_get_str(item, "label")) == NULL)
+            tl_json_add(known, tl_json_keep(item));
 }
 
 /* A value that stands inside an "if" may be missing outside it.  An "unless" brings none. */
@@ -170,8 +167,8 @@ struct tl_json *tl_editor_merge_fields(const struct tl_editing *editing)
     struct tl_json *known = common_merge_fields(editing);
     struct tl_json *labels = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(known); i++)
-        tl_json_add(labels, tl_json_keep(tl_json_get(tl_json_at(known, i), "label")));
+    TL_EACH_ITEM (item, known)
+        tl_json_add(labels, tl_json_keep(tl_json_get(item, "label")));
     tl_json_free(known);
     return labels;
 }

@@ -49,7 +49,6 @@ struct tl_json *tl_standard_merge_fields(bool discreet)
 
     for (size_t i = 0; i < NAMES; i++) {
         const char *name = names[i].name;
-        struct tl_json *one;
         char source[80];
 
         if (names[i].use == OWN_PLACE || (discreet && strncmp(name, "sender.", 7) != 0))
@@ -58,10 +57,7 @@ struct tl_json *tl_standard_merge_fields(bool discreet)
             TL_FORMAT(source, "{{#%s}}{{.}}{{/%s}}", name, name);
         else
             TL_FORMAT(source, "{{%s}}", name);
-        one = tl_json_object();
-        tl_json_set_str(one, "label", names[i].label);
-        tl_json_set_str(one, "source", source);
-        tl_json_add(all, one);
+        tl_json_add(all, TL_OBJECT(TL_STR("label", names[i].label), TL_STR("source", source)));
     }
     return all;
 }

@@ -228,8 +228,8 @@ void tl_population_assign(struct tl_records *records, struct tl_experiment_row *
     TL_EACH_ROW (found, records->db,
                  "SELECT DISTINCT subject FROM experiment_debt WHERE experiment = ?", cells, 1)
         tl_json_add(subjects, tl_json_text(tl_row_bytes(found, "subject")));
-    for (size_t i = 0; i < tl_json_count(subjects); i++) {
-        const char *hex = tl_json_chars(tl_json_at(subjects, i));
+    TL_EACH_ITEM (item, subjects) {
+        const char *hex = tl_json_chars(item);
         struct tl_hash subject = {{0}};
         bool tries;
 

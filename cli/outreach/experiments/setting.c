@@ -124,10 +124,10 @@ static enum tl_status schedule_read(struct tl_workspace *ws, const struct tl_exp
 
     if (status == TL_OK && row->schedule[0] != '\0')
         status = tl_schedules_list(ws, &all, why);
-    for (size_t i = 0; i < tl_json_count(all); i++)
-        if (tl_json_has_str(tl_json_at(all, i), "family", row->subject) &&
-            tl_json_has_str(tl_json_at(all, i), "schedule", row->schedule))
-            trial_version = tl_json_get_int(tl_json_at(all, i), "version");
+    TL_EACH_ITEM (item, all)
+        if (tl_json_has_str(item, "family", row->subject) &&
+            tl_json_has_str(item, "schedule", row->schedule))
+            trial_version = tl_json_get_int(item, "version");
     TL_SET_TEXT(out->value, "%s", tl_json_get_str(values, schedule_key(row)));
     TL_SET_TEXT(out->context, "%s %" PRId64, tl_json_get_str(values, "version"), trial_version);
     tl_json_free(all);
@@ -153,14 +153,12 @@ enum tl_status tl_compared_read(struct tl_workspace *ws, const struct tl_experim
 /* The subject is such as en/reminder_1.txt. */
 static struct tl_json *template_values(const struct tl_experiment_row *row)
 {
-    struct tl_json *values = tl_json_object();
     const size_t slash = strcspn(row->subject, "/");
     const char *name = row->subject + slash + (row->subject[slash] == '/');
 
-    tl_json_set(values, "language", tl_json_text(tl_bytes(row->subject, slash)));
-    tl_json_set(values, "template", tl_json_text(tl_bytes(name, strcspn(name, "."))));
-    tl_json_set_str(values, "text", row->text);
-    return values;
+    return TL_OBJECT(TL_BYTES("language", tl_bytes(row->subject, slash)),
+                     TL_BYTES("template", tl_bytes(name, strcspn(name, "."))),
+                     TL_STR("text", row->text));
 }
 
 enum tl_status tl_trial_change(struct tl_workspace *ws, const struct tl_experiment_row *row,

@@ -68,24 +68,20 @@ static void verdict_set(struct tl_json *to, const struct tl_experiment_row *row)
     static const char *const words[] = {"cannot_tell", "switch", "keep"};
     const struct tl_gain gain = {row->gain_bp, row->low_bp, row->high_bp};
 
-    tl_json_set_str(to, "verdict", words[tl_gain_verdict(&gain)]);
-    tl_json_set_int(to, "gain_bp", gain.gain_bp);
-    tl_json_set_int(to, "low_bp", gain.low_bp);
-    tl_json_set_int(to, "high_bp", gain.high_bp);
+    TL_SET(to, TL_STR("verdict", words[tl_gain_verdict(&gain)]), TL_INT("gain_bp", gain.gain_bp),
+           TL_INT("low_bp", gain.low_bp), TL_INT("high_bp", gain.high_bp));
     for (size_t arm = 0; arm < TL_ARMS; arm++)
         figure_set(to, arm, "paid_bp", row->arm[arm].paid_bp);
 }
 
 static struct tl_json *tree_of(const struct tl_experiment_row *row)
 {
-    struct tl_json *to = tl_json_object();
     char what[TL_EXPERIMENT_WHAT_TEXT];
+    struct tl_json *to =
+        TL_OBJECT(TL_INT("experiment", row->id), TL_STR("what", tl_experiment_what(what, row)),
+                  TL_STR("varies", tl_experiment_varies(row)), TL_STR("state", state_of(row)),
+                  TL_STR("started_on", TL_DATE((int32_t)row->started_on)));
 
-    tl_json_set_int(to, "experiment", row->id);
-    tl_json_set_str(to, "what", tl_experiment_what(what, row));
-    tl_json_set_str(to, "varies", tl_experiment_varies(row));
-    tl_json_set_str(to, "state", state_of(row));
-    tl_json_set_str(to, "started_on", TL_DATE((int32_t)row->started_on));
     tl_experiment_days_set(to, row);
     tl_json_set_int(to, "share", row->share);
     tl_json_set_filled(to, "outcome", row->outcome);
@@ -218,10 +214,9 @@ enum tl_status tl_experiment_arms(struct tl_workspace *ws, int64_t id, struct tl
             "SELECT DISTINCT subject, arm FROM experiment_debt WHERE experiment = ? ORDER BY"
             " subject",
             &cell, 1) {
-            struct tl_json *item = tl_json_object();
+            struct tl_json *item = TL_OBJECT(TL_BYTES("subject", tl_row_bytes(found, "subject")),
+                                             TL_INT("arm", tl_row_int(found, "arm")));
 
-            tl_json_set(item, "subject", tl_json_text(tl_row_bytes(found, "subject")));
-            tl_json_set_int(item, "arm", tl_row_int(found, "arm"));
             status = tl_emit_row(sink, 0, item, why);
             if (status != TL_OK)
                 break;

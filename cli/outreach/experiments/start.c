@@ -118,8 +118,7 @@ enum tl_status tl_experiment_plan(struct tl_workspace *ws,
 
     if (status != TL_OK)
         return plan_end(plan, status);
-    shown = tl_json_object();
-    tl_json_set_str(shown, "what", tl_experiment_what(what, &plan->row));
+    shown = TL_OBJECT(TL_STR("what", tl_experiment_what(what, &plan->row)));
     tl_outlook_set(shown, plan->row.size, plan->row.share);
     if (plan->row.varies == TL_VARIES_CALLS)
         tl_json_set_str(shown, "caution",

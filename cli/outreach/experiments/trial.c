@@ -120,11 +120,10 @@ static bool line_replace(char **text, const char *start, const char *between, co
 /* As the settings would store it, so that equal wording is equal text. */
 static enum tl_status text_clean(char **text, struct tl_why *why)
 {
-    struct tl_json *values = tl_json_object();
+    struct tl_json *values = TL_OBJECT(TL_STR("text", *text));
     struct tl_json *typed = NULL;
     enum tl_status status;
 
-    tl_json_set_str(values, "text", *text);
     status = tl_typed_values(TL_SETTING_TEMPLATE, values, &typed, why);
     tl_mem_free(*text);
     *text = tl_mem_copy(tl_json_get_str(typed, "text"), strlen(tl_json_get_str(typed, "text")));

@@ -75,10 +75,8 @@ void tl_outlook_set(struct tl_json *to, int64_t customers, int64_t share)
                     " point%s or more in the share paid, four times in five.%s",
                     customers, points, points == 1 ? "" : "s",
                     bp >= VAGUE_BP ? " Few changes do that much, so expect “Cannot tell”." : "");
-    tl_json_set_int(to, "customers", customers);
-    tl_json_set_int(to, "trial_customers", trial);
-    tl_json_set_int(to, "detectable_bp", bp);
-    tl_json_set_str(to, "outlook", text);
+    TL_SET(to, TL_INT("customers", customers), TL_INT("trial_customers", trial),
+           TL_INT("detectable_bp", bp), TL_STR("outlook", text));
 }
 
 void tl_experiment_days_set(struct tl_json *to, const struct tl_experiment_row *row)

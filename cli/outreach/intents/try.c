@@ -236,12 +236,11 @@ static void set_ruling(struct tl_json *row, struct setting *s, const struct tl_i
 static struct tl_json *row_of(struct setting *s, const struct tl_json *text)
 {
     const struct tl_intents intents = tl_intents_read(s->recognizer, NULL, tl_json_chars(text));
-    struct tl_json *row = tl_json_object();
     char words[TL_INTENTS_WORDS];
+    struct tl_json *row = TL_OBJECT(TL_TREE("text", tl_json_keep(text)),
+                                    TL_STR("intents", tl_intents_words(words, intents.found)),
+                                    TL_BOOL("handed_over", !intents.understood));
 
-    tl_json_set(row, "text", tl_json_keep(text));
-    tl_json_set_str(row, "intents", tl_intents_words(words, intents.found));
-    tl_json_set_bool(row, "handed_over", !intents.understood);
     set_ruling(row, s, &intents);
     tl_json_set_bool(row, "protected", intents.is_protected);
     tl_json_set_filled(row, "language", intents.language);

@@ -25,12 +25,8 @@ const char *tl_writing_step(enum tl_writing writing)
 
 static struct tl_json *payment_of(const struct tl_installment *part)
 {
-    struct tl_json *payment = tl_json_object();
-
-    tl_json_set_day(payment, "due_on", part->due_on);
-    tl_json_set_int(payment, "amount_minor", part->amount_minor);
-    tl_json_set_bool(payment, "paid", part->missing_minor <= 0);
-    return payment;
+    return TL_OBJECT(TL_DAY("due_on", part->due_on), TL_INT("amount_minor", part->amount_minor),
+                     TL_BOOL("paid", part->missing_minor <= 0));
 }
 
 /* A missed payment that moved to the end has no amount on its own day. */

@@ -78,8 +78,7 @@ static void add_request(struct tl_records *records, const struct tl_ask *ask,
               TL_VALUES(row->id, TL_INBOUND_REPLY, way, asker->address.text, asker->customer.text,
                         now_s, tl_cell_blob(sealed)));
     row->due_on = tl_answer_deadline(records, now_s, ask->urgency);
-    row->notes = tl_json_object();
-    tl_json_set_int(row->notes, "time_ms", (int64_t)tl_clock_wall_ms());
+    row->notes = TL_OBJECT(TL_INT("time_ms", (int64_t)tl_clock_wall_ms()));
     if (ask->topic != NULL) {
         tl_json_set_str(row->notes, "topic", ask->topic);
         tl_json_set_str(row->notes, "urgency", tl_urgency_words[ask->urgency]);
@@ -278,9 +277,7 @@ enum tl_status tl_ask_answer(struct tl_workspace *ws, const char *id, const char
     if (status != TL_OK)
         return status;
     answer = tl_alias_of(records, full, text);
-    words = tl_json_object();
-    tl_json_set_str(words, "by", "staff");
-    tl_json_set_str(words, "words", text);
+    words = TL_OBJECT(TL_STR("by", "staff"), TL_STR("words", text));
     tl_given_begin(&given);
     (void)tl_answer_row_add(records, &answer, full, words, true);
     tl_reply_close(records, full);

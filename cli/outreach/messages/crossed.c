@@ -111,9 +111,9 @@ static enum tl_status look(struct search *s, struct tl_workspace *ws, struct tl_
 static enum tl_status keep(const struct search *s, struct tl_why *why)
 {
     tl_db_begin(s->records->db);
-    for (size_t i = 0; i < tl_json_count(s->found); i++)
+    TL_EACH_ITEM (item, s->found)
         tl_db_put(s->records->db, "INSERT INTO message_crossed VALUES (?) ON CONFLICT DO NOTHING",
-                  TL_VALUES(tl_json_chars(tl_json_at(s->found, i))));
+                  TL_VALUES(tl_json_chars(item)));
     tl_sender_set(s->records, TL_CROSSED_COUNT, (int64_t)tl_json_count(s->found), "");
     tl_sender_set(s->records, TL_CROSSED_ON, tl_today(), "");
     return tl_records_commit(s->records->db, why);

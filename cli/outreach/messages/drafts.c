@@ -185,9 +185,8 @@ void tl_drafts_dress(const struct tl_stored_draft *draft, struct tl_json *facts)
         tl_json_set(facts, keys[i][1], tl_json_keep(tl_json_get(draft->body, keys[i][0])));
     if (tl_draft_step(draft) == NULL)
         return;
-    tl_json_set_str(facts, "step", tl_draft_step(draft));
-    tl_json_set_int(facts, "level", 0);
-    tl_json_set_str(facts, "draft", draft->id);
+    TL_SET(facts, TL_STR("step", tl_draft_step(draft)), TL_INT("level", 0),
+           TL_STR("draft", draft->id));
 }
 
 static void note_file(struct tl_draft *text, const char *name)
@@ -205,8 +204,8 @@ void tl_drafts_note_files(const struct tl_stored_draft *draft, struct tl_json *w
     if (draft->kind != TL_DRAFT_OWN)
         return;
     tl_draft_add(&text, tl_json_get_str(words, "text"));
-    for (size_t i = 0; i < tl_json_count(files); i++)
-        note_file(&text, tl_json_chars(tl_json_at(files, i)));
+    TL_EACH_ITEM (file, files)
+        note_file(&text, tl_json_chars(file));
     if (tl_json_get_bool(draft->body, "statement"))
         note_file(&text, "the statement");
     tl_json_set_str(words, "text", text.text);

@@ -228,9 +228,9 @@ static void set_fees(struct tl_outgoing *o, struct tl_json *debt, const struct t
     if (due->fee_minor <= 0 || due->fee_minor > due->asked_minor || due->disputed || !due->late ||
         due->agreed || tl_outgoing_is_alone(due))
         return;
-    tl_json_set_int(debt, "fee_minor", due->fee_minor);
-    tl_json_set_bool(debt, "late_fee", due->late_fee && !has_other_charges(o, due));
-    tl_json_set_bool(debt, "only_fees", told->only_fees && told->covered_minor == 0);
+    TL_SET(debt, TL_INT("fee_minor", due->fee_minor),
+           TL_BOOL("late_fee", due->late_fee && !has_other_charges(o, due)),
+           TL_BOOL("only_fees", told->only_fees && told->covered_minor == 0));
 }
 
 /* The outbox also writes messages of later days, by which that fee may be past. */
@@ -260,23 +260,21 @@ static struct tl_json *debt_of(struct tl_outgoing *o, const struct tl_told_debt 
                                const char *greeted)
 {
     const struct tl_due *due = &told->due;
-    struct tl_json *debt = tl_json_object();
+    struct tl_json *debt = TL_OBJECT(TL_FILLED("number", due->number));
 
-    tl_json_set_filled(debt, "number", due->number);
     set_creditor(o, debt, due);
-    tl_json_set(debt, "job", tl_job_name(o->records, due, greeted));
-    tl_json_set_filled(debt, "po_number", tl_json_get_chars(told->fields, "po_number"));
-    tl_json_set_filled(debt, "description", tl_json_get_chars(told->fields, "description"));
+    TL_SET(debt, TL_TREE("job", tl_job_name(o->records, due, greeted)),
+           TL_FILLED("po_number", tl_json_get_chars(told->fields, "po_number")),
+           TL_FILLED("description", tl_json_get_chars(told->fields, "description")));
     if (due->business && o->request.way == TL_WAY_EMAIL &&
         tl_invoice_may_have_pdf(o->book, &due->case_id))
         tl_json_set(debt, "pdf_case", tl_json_hex(tl_bytes(due->case_id.b, TL_ID_BYTES)));
     tl_json_set_int(debt, "currency", due->currency);
     tl_json_set_day(debt, "due_on", due->due_on);
     /* The ledger counts through the last closed day, and the message is dated a day later. */
-    tl_json_set_int(debt, "days_past_due", due->late ? due->days_past_due + 1 : 0);
-    tl_json_set_int(debt, "asked_minor", due->asked_minor);
-    tl_json_set_int(debt, "owed_minor", due->sums.owed_minor);
-    tl_json_set_bool(debt, "coming", told->coming);
+    TL_SET(debt, TL_INT("days_past_due", due->late ? due->days_past_due + 1 : 0),
+           TL_INT("asked_minor", due->asked_minor), TL_INT("owed_minor", due->sums.owed_minor),
+           TL_BOOL("coming", told->coming));
     if (told->covered_minor > 0)
         tl_json_set_int(debt, "covered_minor", told->covered_minor);
     set_fees(o, debt, told);
@@ -314,14 +312,11 @@ static void set_letter(struct tl_json *facts, const struct tl_outgoing_row *row,
 {
     const struct tl_due *due = first_asked(row);
 
-    tl_json_set_filled(facts, "street", person->street);
-    tl_json_set_filled(facts, "street2", person->street2);
-    tl_json_set_filled(facts, "city", person->city);
-    tl_json_set_filled(facts, "state", person->state);
-    tl_json_set_filled(facts, "postcode", person->postcode);
-    tl_json_set_filled(facts, "country", person->country);
-    tl_json_set_filled(facts, "pay_by", tl_json_get_chars(row->json, "pay_by"));
-    tl_json_set_filled(facts, "dispute_by", tl_json_get_chars(row->json, "dispute_by"));
+    TL_SET(facts, TL_FILLED("street", person->street), TL_FILLED("street2", person->street2),
+           TL_FILLED("city", person->city), TL_FILLED("state", person->state),
+           TL_FILLED("postcode", person->postcode), TL_FILLED("country", person->country),
+           TL_FILLED("pay_by", tl_json_get_chars(row->json, "pay_by")),
+           TL_FILLED("dispute_by", tl_json_get_chars(row->json, "dispute_by")));
     if (due->validation && (person->original_creditor[0] != '\0' || !due->bought))
         tl_json_set_filled(facts, "original_creditor",
                            person->original_creditor[0] != '\0'
@@ -332,12 +327,12 @@ static void set_letter(struct tl_json *facts, const struct tl_outgoing_row *row,
     tl_json_set_flag(facts, "campaign", due->campaign);
     if (due->itemized.state != TL_ITEMIZATION_KNOWN)
         return;
-    tl_json_set_day(facts, "itemized_on", due->itemized.on);
-    tl_json_set_int(facts, "itemized_minor", due->itemized.sums.itemised_minor);
-    tl_json_set_int(facts, "interest_minor", due->itemized.sums.interest_minor);
-    tl_json_set_int(facts, "fees_minor", due->itemized.sums.fees_minor);
-    tl_json_set_int(facts, "paid_minor", due->itemized.sums.paid_minor);
-    tl_json_set_int(facts, "credits_minor", due->itemized.sums.credits_minor);
+    TL_SET(facts, TL_DAY("itemized_on", due->itemized.on),
+           TL_INT("itemized_minor", due->itemized.sums.itemised_minor),
+           TL_INT("interest_minor", due->itemized.sums.interest_minor),
+           TL_INT("fees_minor", due->itemized.sums.fees_minor),
+           TL_INT("paid_minor", due->itemized.sums.paid_minor),
+           TL_INT("credits_minor", due->itemized.sums.credits_minor));
 }
 
 /* If the vault gives no mandate, the wording refuses the notice. */
@@ -468,18 +463,16 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
     const struct tl_due *due = &o->due.item[row->place[0].step];
     const struct tl_work_person *person = &tl_outgoing_to(o, row->place[0].step)->person;
     const char *step = step_of(&row->told[0]);
-    struct tl_json *facts = tl_json_object();
+    struct tl_json *facts =
+        TL_OBJECT(TL_FILLED("channel", tl_ways[o->request.way].word), TL_FILLED("step", step));
     struct tl_json *debts;
 
-    tl_json_set_filled(facts, "channel", tl_ways[o->request.way].word);
-    tl_json_set_filled(facts, "step", step);
     if (strcmp(step, "reminder") == 0)
         set_level(facts, o, row);
     tl_json_set_filled(facts, "language", language_in(o, row));
-    tl_json_set_day(facts, "date", o->day);
-    tl_json_set_bool(facts, "consumer", due->consumer);
-    tl_json_set_bool(facts, "third_party", due->collector);
-    tl_json_set_bool(facts, "collector", due->collector && due->consumer);
+    TL_SET(facts, TL_DAY("date", o->day), TL_BOOL("consumer", due->consumer),
+           TL_BOOL("third_party", due->collector),
+           TL_BOOL("collector", due->collector && due->consumer));
     set_addressee(facts, o, row);
     if (due->business)
         tl_json_set_filled(facts, "contact", tl_name_written(person->contact, true).text);
@@ -487,15 +480,13 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
         debts_of(o, row, tl_json_get_str(facts, person->contact[0] != '\0' ? "contact" : "name"));
     if (!row->told[0].coming) /* else they are not those of the debt that it asks for */
         tl_json_set_filled(facts, "joint_debtors", person->joint);
-    tl_json_set_filled(facts, "creditor", tl_json_get_chars(tl_json_at(debts, 0), "creditor"));
-    tl_json_set_int(facts, "currency", due->currency);
-    tl_json_set_filled(facts, "payment_reference",
-                       tl_json_get_chars(row->json, "payment_reference"));
-    tl_json_set(facts, "debts", debts);
-    tl_json_set_int(facts, "credit_minor", row->credit_minor);
-    tl_json_set(facts, "total_minor", tl_json_keep(tl_json_get(row->json, "together_minor")));
-    tl_json_set_filled(facts, "time_barred_disclosure",
-                       tl_json_get_chars(row->json, "time_barred_disclosure"));
+    TL_SET(facts, TL_FILLED("creditor", tl_json_get_chars(tl_json_at(debts, 0), "creditor")),
+           TL_INT("currency", due->currency),
+           TL_FILLED("payment_reference", tl_json_get_chars(row->json, "payment_reference")),
+           TL_TREE("debts", debts), TL_INT("credit_minor", row->credit_minor),
+           TL_TREE("total_minor", tl_json_keep(tl_json_get(row->json, "together_minor"))),
+           TL_FILLED("time_barred_disclosure",
+                     tl_json_get_chars(row->json, "time_barred_disclosure")));
     if (o->request.way == TL_WAY_LETTERS)
         set_letter(facts, row, person);
     set_invoice_link(facts, o, due);

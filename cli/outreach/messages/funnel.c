@@ -46,9 +46,9 @@ const struct tl_shape tl_funnel_shape = {
 static void take_row(struct tl_json *rows, const struct tl_db_row *row)
 {
     const int64_t way = tl_row_int(row, "way");
-    struct tl_json *out = tl_json_object();
+    struct tl_json *out =
+        TL_OBJECT(TL_STR("channel", way < 0 ? "all" : tl_ways[(uint64_t)way % TL_ALL_WAYS].word));
 
-    tl_json_set_str(out, "channel", way < 0 ? "all" : tl_ways[(uint64_t)way % TL_ALL_WAYS].word);
     if (way >= 0)
         tl_json_set(out, "step", tl_json_text(tl_row_bytes(row, "step")));
     for (size_t i = FIRST_FIGURE; columns[i].key != NULL; i++)

@@ -562,13 +562,11 @@ static enum tl_status count_sent(struct handing *h, struct tl_why *why)
     row = tl_json_object();
     if (p->request->mode != TL_SEND_LIST)
         tl_json_set_str(row, "id", h->message.id);
-    tl_json_set_str(row, "channel", tl_ways[h->message.way].word);
-    tl_json_set_str(row, "step", h->message.step);
-    tl_json_set_str(row, "number", h->due->number);
-    tl_json_set_int(row, "debts", (int64_t)h->row->tolds);
-    tl_json_set_str(row, "name", h->person->name);
-    tl_json_set_str(row, "to", h->to[0] != '\0' ? h->to : h->person->street);
-    tl_json_set_int(row, "currency", h->due->currency);
+    TL_SET(row, TL_STR("channel", tl_ways[h->message.way].word), TL_STR("step", h->message.step),
+           TL_STR("number", h->due->number), TL_INT("debts", (int64_t)h->row->tolds),
+           TL_STR("name", h->person->name),
+           TL_STR("to", h->to[0] != '\0' ? h->to : h->person->street),
+           TL_INT("currency", h->due->currency));
     if (!tl_draft_is_written(&h->judged.draft))
         tl_json_set(row, "total_minor", tl_json_keep(tl_json_get(facts, "total_minor")));
     return tl_emit_row(p->sink, 0, row, why);

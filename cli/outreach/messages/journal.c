@@ -34,23 +34,22 @@ enum tl_status tl_messages_open(struct tl_workspace *ws, struct tl_given *given,
 
 /* ---- reading ---- */
 
-#define COPY(field, at) tl_cell_copy(out->field, sizeof out->field, &cell[at])
+#define COPY(field, at) tl_cell_copy(out->field, sizeof out->field, &row->cell[at])
 
 void tl_journal_row_read(struct tl_journal_row *out, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-
-    *out = (struct tl_journal_row){.way = (enum tl_way)((uint64_t)cell[2].number % TL_ALL_WAYS),
-                                   .debtor = (uint8_t)cell[5].number,
-                                   .day = (int32_t)cell[9].number,
-                                   .time_s = cell[10].number,
-                                   .offset_min = (int32_t)cell[11].number,
-                                   .outcome = (uint8_t)cell[13].number,
-                                   .ended_on = (int32_t)cell[14].number};
+    *out =
+        (struct tl_journal_row){.way = (enum tl_way)((uint64_t)row->cell[2].number % TL_ALL_WAYS),
+                                .debtor = (uint8_t)row->cell[5].number,
+                                .day = (int32_t)row->cell[9].number,
+                                .time_s = row->cell[10].number,
+                                .offset_min = (int32_t)row->cell[11].number,
+                                .outcome = (uint8_t)row->cell[13].number,
+                                .ended_on = (int32_t)row->cell[14].number};
     COPY(id, 0);
     COPY(reference, 1);
     COPY(step, 3);
-    if (!tl_cell_to_case(&out->case_id, &cell[4]))
+    if (!tl_cell_to_case(&out->case_id, &row->cell[4]))
         out->case_id = (struct tl_id){{0}};
     COPY(address.text, 6);
     COPY(customer.text, 7);
@@ -58,8 +57,8 @@ void tl_journal_row_read(struct tl_journal_row *out, const struct tl_db_row *row
     COPY(state, 12);
     COPY(tracking, 15);
     COPY(detail, 16);
-    if (cell[17].bytes.len == TL_HASH_BYTES)
-        (void)memcpy(out->commitment.b, cell[17].bytes.ptr, TL_HASH_BYTES);
+    if (row->cell[17].bytes.len == TL_HASH_BYTES)
+        (void)memcpy(out->commitment.b, row->cell[17].bytes.ptr, TL_HASH_BYTES);
 }
 
 bool tl_journal_find(struct tl_records *records, const char *sql, const char *value,
@@ -133,11 +132,10 @@ struct tl_json *tl_words_new(const char *party, const char *address, const char 
     struct tl_hash salt;
 
     tl_random(salt.b, sizeof salt.b);
-    tl_json_set(words, "salt", tl_json_hex(tl_bytes(salt.b, sizeof salt.b)));
-    tl_json_set_str(words, "party", party);
-    tl_json_set_str(words, "address", address != NULL ? address : "");
-    tl_json_set_str(words, "subject", subject != NULL ? subject : "");
-    tl_json_set_str(words, "text", text != NULL ? text : "");
+    TL_SET(words, TL_TREE("salt", tl_json_hex(tl_bytes(salt.b, sizeof salt.b))),
+           TL_STR("party", party), TL_STR("address", address != NULL ? address : ""),
+           TL_STR("subject", subject != NULL ? subject : ""),
+           TL_STR("text", text != NULL ? text : ""));
     return words;
 }
 

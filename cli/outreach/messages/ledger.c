@@ -55,8 +55,7 @@ static void flag(struct tl_journal_rows *rows, int64_t line, const char *verdict
 static void flag_all(struct tl_journal_rows *rows, const struct tl_json *rejects,
                      const struct tl_faults *faults)
 {
-    for (size_t i = 0; i < tl_json_count(rejects); i++) {
-        const struct tl_json *reject = tl_json_at(rejects, i);
+    TL_EACH_ITEM (reject, rejects) {
         int64_t line = 0;
 
         (void)tl_json_number(tl_json_get(reject, "line"), &line);
@@ -259,35 +258,35 @@ static void add_wrong_address(struct answering *a, struct tl_entry entry, uint8_
 /* id, kind, way, time_s, sealed; the message's case_id, debtor, offset_min, id */
 static void take_inbound(struct answering *a, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    const struct tl_moment moment = tl_moment_of(cell[3].number, (int32_t)cell[7].number);
+    const struct tl_moment moment =
+        tl_moment_of(tl_row_int(row, "time_s"), (int32_t)tl_row_int(row, "offset_min"));
     struct tl_entry entry = {.value_date = moment.date,
                              .event_time_s = moment.time_s,
                              .tz_offset_min = moment.offset_min};
-    const struct tl_way_info *way = &tl_ways[(uint64_t)cell[2].number % TL_ALL_WAYS];
+    const struct tl_way_info *way = &tl_ways[(uint64_t)tl_row_int(row, "way") % TL_ALL_WAYS];
     const union tl_body reply = {.contact = {.channel = way->channel,
                                              .outcome = TL_CONTACT_DELIVERED,
-                                             .debtor = (uint8_t)cell[6].number}};
+                                             .debtor = (uint8_t)tl_row_int(row, "debtor")}};
     struct tl_hash commitment;
     struct tl_json *words;
     char message[TL_MESSAGE_ID_TEXT];
     char id[33];
 
-    tl_cell_copy(id, sizeof id, &cell[0]);
-    tl_cell_copy(message, sizeof message, &cell[8]);
+    TL_ROW_COPY(id, row, "id");
+    TL_ROW_COPY(message, row, "ours");
     tl_json_add(a->ids, tl_json_str(id));
-    if (!tl_cell_to_case(&entry.case_id, &cell[5]) ||
+    if (!tl_cell_to_case(&entry.case_id, tl_row_cell(row, "case_id")) ||
         !tl_move_stand_in(a->records, message, &entry.case_id))
         return;
-    words = tl_sealed_open(a->records, id, &cell[4]);
+    words = tl_sealed_open(a->records, id, tl_row_cell(row, "sealed"));
     if (words != NULL) {
         tl_mem_free(tl_words_document(words, &commitment));
         entry.doc_hash = tl_bytes(commitment.b, TL_HASH_BYTES);
     }
     entry.type = TL_ENTRY_CONTACT_INBOUND;
-    if (cell[1].number == TL_INBOUND_OPT_OUT)
+    if (tl_row_int(row, "kind") == TL_INBOUND_OPT_OUT)
         add_opt_outs(a, entry, reply.contact.debtor, way);
-    else if (cell[1].number == TL_INBOUND_WRONG_PERSON)
+    else if (tl_row_int(row, "kind") == TL_INBOUND_WRONG_PERSON)
         add_wrong_address(a, entry, reply.contact.debtor, way);
     else
         add_entry(a, entry, &reply, "");
@@ -328,9 +327,9 @@ static enum tl_status record_inbound(struct tl_workspace *ws, struct tl_records 
         status = post(client, &a.batch, &done, why);
     if (status == TL_OK && *more) {
         tl_db_begin(records->db);
-        for (size_t i = 0; i < tl_json_count(a.ids); i++)
+        TL_EACH_ITEM (id, a.ids)
             tl_db_put(records->db, "UPDATE inbound SET recorded = 1 WHERE id = ?",
-                      TL_VALUES(tl_json_chars(tl_json_at(a.ids, i))));
+                      TL_VALUES(tl_json_chars(id)));
         status = tl_records_commit(records->db, why);
     }
     tl_faults_free(&done.faults);

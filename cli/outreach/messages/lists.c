@@ -171,11 +171,9 @@ static void set_case_then(struct listing *l, struct tl_json *row, const char *it
 
 static struct tl_json *row_of(const char *id, enum tl_way way, struct tl_moment moment)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("id", id), TL_BYTES("short_id", tl_bytes(id, SHORT_ID)));
     char text[TL_MOMENT_TEXT];
 
-    tl_json_set_str(row, "id", id);
-    tl_json_set(row, "short_id", tl_json_text(tl_bytes(id, SHORT_ID)));
     tl_date_text(text, moment.date);
     tl_json_set_str(row, "day", text);
     tl_moment_text(text, moment.time_s, moment.offset_min);
@@ -480,9 +478,8 @@ static enum tl_status show(const struct opening *o, const char *out, struct tl_s
     tl_json_set(sections[2], "since", tl_reply_sequel(o->records, o->id));
     tl_json_set(sections[2], "draft_answer", draft_answer_of(o->records, o->id));
     tl_mem_free(document);
-    tl_json_set_str(sections[1], "id", o->id);
-    tl_json_set(sections[1], "salt", tl_json_keep(tl_json_get(o->words, "salt")));
-    tl_json_set(sections[1], "commitment", tl_json_hex(tl_bytes(commitment.b, TL_HASH_BYTES)));
+    TL_SET(sections[1], TL_STR("id", o->id), TL_SHARED("salt", o->words),
+           TL_TREE("commitment", tl_json_hex(tl_bytes(commitment.b, TL_HASH_BYTES))));
     if (status == TL_OK)
         return tl_emit(sink, &tl_message_shape, sections, why);
     tl_json_free(sections[0]);
@@ -521,10 +518,9 @@ enum tl_status tl_message_show(struct tl_workspace *ws, const char *id, const ch
 
 static bool emit_waiting_draft(struct listing *l, const struct tl_db_row *found)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("kind", "outbox"));
     struct tl_id id;
 
-    tl_json_set_str(row, "kind", "outbox");
     if (tl_cell_to_case(&id, tl_row_cell(found, "case_id")))
         set_case(l, row, &id);
     tl_json_set_bool(row, "lasting", false);
@@ -544,11 +540,10 @@ enum tl_status tl_send_waiting(struct tl_workspace *ws, struct tl_sink *sink, st
                  NULL, 0) {
         const uint8_t kind = (uint8_t)tl_row_int(found, "kind");
         const int64_t retry_s = tl_row_int(found, "retry_s");
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row = TL_OBJECT(TL_STR("kind", tl_queue_kind_name(kind)));
         char text[TL_MOMENT_TEXT];
         struct tl_id id;
 
-        tl_json_set_str(row, "kind", tl_queue_kind_name(kind));
         if (tl_cell_to_case(&id, tl_row_cell(found, "case_id")))
             set_case(&l, row, &id);
         tl_json_set_bool(row, "lasting", tl_row_int(found, "lasting") != 0);

@@ -74,15 +74,11 @@ static struct tl_json *message_of(struct choosing *c, const struct tl_journal_ro
             c->words = tl_sealed_open(c->records, c->id, tl_row_cell(found, "sealed"));
     if (c->words != NULL && (is_addressed_to(c->words, c->who->name) ||
                              is_addressed_to(c->words, tl_name_written(c->who->name, true).text) ||
-                             is_filed_under(c, m))) {
-        row = tl_json_object();
-        tl_json_set_str(row, "id", m->id);
-        tl_json_set_str(row, "channel", tl_ways[m->way].word);
-        tl_json_set_str(row, "step", m->step);
-        tl_json_set_day(row, "date", m->day);
-        tl_json_set_str(row, "subject", tl_json_get_str(c->words, "subject"));
-        tl_json_set_str(row, "text", tl_json_get_str(c->words, "text"));
-    }
+                             is_filed_under(c, m)))
+        row = TL_OBJECT(TL_STR("id", m->id), TL_STR("channel", tl_ways[m->way].word),
+                        TL_STR("step", m->step), TL_DAY("date", m->day),
+                        TL_STR("subject", tl_json_get_str(c->words, "subject")),
+                        TL_STR("text", tl_json_get_str(c->words, "text")));
     tl_json_free(c->words);
     return row;
 }

@@ -245,10 +245,9 @@ static void read_waits(struct loading *l)
 
     if (l->only == NULL)
         tl_db_each(l->p->records->db, WAITS, NULL, 0, &visitor);
-    for (size_t i = 0; i < tl_json_count(l->related); i++) {
-        tl_db_few(l->p->records->db, WAITS " WHERE case_id = ?",
-                  TL_VALUES(tl_json_chars(tl_json_at(l->related, i))), &visitor);
-    }
+    TL_EACH_ITEM (item, l->related)
+        tl_db_few(l->p->records->db, WAITS " WHERE case_id = ?", TL_VALUES(tl_json_chars(item)),
+                  &visitor);
 }
 
 static void forget_gone(struct loading *l)
@@ -383,8 +382,8 @@ static void add_related_steps(struct loading *l)
     struct tl_id id;
 
     l->related = tl_related_cases(l->p->records, l->book, l->only);
-    for (size_t i = 0; i < tl_json_count(l->related); i++)
-        if (tl_unhex(id.b, sizeof id.b, tl_json_chars(tl_json_at(l->related, i))))
+    TL_EACH_ITEM (item, l->related)
+        if (tl_unhex(id.b, sizeof id.b, tl_json_chars(item)))
             add_plan_notices(l, &id);
     tl_steps_of_cases(l->book, l->related, &(struct tl_db_visitor){take_step, l});
 }

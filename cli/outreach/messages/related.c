@@ -67,8 +67,8 @@ struct tl_json *tl_related_cases(struct tl_records *records, struct tl_casebook 
     struct tl_cell id = tl_cell_text(TL_ID_TEXT(case_id));
 
     add_case(&s, &id);
-    for (size_t i = 0; i < tl_json_count(s.cases); i++) {
-        id = tl_cell_text(tl_json_chars(tl_json_at(s.cases, i)));
+    TL_EACH_ITEM (item, s.cases) {
+        id = tl_cell_text(tl_json_chars(item));
         TL_FEW_ROWS (row, s.db,
                      "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL", &id,
                      1) {
@@ -126,16 +126,15 @@ static bool has_bytes(const struct tl_cell *cell)
 
 static void take_step(struct steps *all, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    struct step step = {.order = {!tl_bytes_eq(cell[KIND].bytes, tl_bytes_str("notice")),
-                                  tl_book_date(cell[DUE_ON], TL_DATE_NONE), -cell[OWED].number,
-                                  cell[LEAF].number}};
+    struct step step = {.order = {!tl_bytes_eq(tl_row_bytes(row, "kind"), tl_bytes_str("notice")),
+                                  tl_book_date(*tl_row_cell(row, "due_on"), TL_DATE_NONE),
+                                  -tl_row_int(row, "owed_minor"), tl_row_int(row, "leaf")}};
 
     for (size_t i = 0; i <= RECORD; i++) {
-        step.cell[i] = cell[i];
-        if (has_bytes(&cell[i]))
-            step.cell[i].bytes.ptr =
-                (const uint8_t *)tl_mem_copy((const char *)cell[i].bytes.ptr, cell[i].bytes.len);
+        step.cell[i] = row->cell[i];
+        if (has_bytes(&row->cell[i]))
+            step.cell[i].bytes.ptr = (const uint8_t *)tl_mem_copy(
+                (const char *)row->cell[i].bytes.ptr, row->cell[i].bytes.len);
     }
     all->step = tl_mem_grow(all->step, &all->cap, all->count + 1u, sizeof step);
     all->step[all->count++] = step;
@@ -163,8 +162,8 @@ void tl_steps_of_cases(struct tl_casebook *book, const struct tl_json *cases,
                       "SELECT w.kind, w.customer, w.case_id, w.record, w.due_on, w.owed_minor,"
                       " w.leaf FROM (%s) w",
                       tl_book_work_of_case) < (int)sizeof sql);
-    for (size_t i = 0; i < tl_json_count(cases); i++) {
-        const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_at(cases, i)));
+    TL_EACH_ITEM (item, cases) {
+        const struct tl_cell id = tl_cell_text(tl_json_chars(item));
 
         TL_FEW_ROWS (row, book->db, sql, TL_VALUES(id, id, id, id))
             take_step(&all, row);

@@ -28,9 +28,8 @@ struct reading {
 static struct tl_json *words_row(const char *id, int64_t time_s, const struct tl_json *words)
 {
     static const char *const keys[] = {"address", "subject", "text"};
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("id", id));
 
-    tl_json_set_str(row, "id", id);
     set_time(row, "at", time_s);
     for (size_t i = 0; i < TL_COUNT(keys); i++) {
         const char *text = tl_json_chars(tl_json_get(words, keys[i]));
@@ -50,11 +49,11 @@ static void take_message(struct reading *r, const struct tl_db_row *found)
     words = tl_sealed_open(r->records, id, tl_row_cell(found, "sealed"));
     r->row = words_row(id, tl_row_int(found, "time_s"), words);
     tl_json_free(words);
-    tl_json_set_str(r->row, "channel",
-                    tl_ways[(uint64_t)tl_row_int(found, "way") % TL_ALL_WAYS].word);
-    tl_json_set(r->row, "case", tl_json_text(tl_row_bytes(found, "case_id")));
-    tl_json_set(r->row, "step", tl_json_text(tl_row_bytes(found, "step")));
-    tl_json_set(r->row, "state", tl_json_text(tl_row_bytes(found, "state")));
+    TL_SET(r->row,
+           TL_STR("channel", tl_ways[(uint64_t)tl_row_int(found, "way") % TL_ALL_WAYS].word),
+           TL_BYTES("case", tl_row_bytes(found, "case_id")),
+           TL_BYTES("step", tl_row_bytes(found, "step")),
+           TL_BYTES("state", tl_row_bytes(found, "state")));
     TL_ROW_COPY(detail, found, "detail");
     if (detail[0] != '\0')
         tl_json_set(r->row, "detail", tl_detail_words(detail));

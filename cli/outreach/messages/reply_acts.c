@@ -26,9 +26,7 @@ bool tl_acts_hold(const struct tl_json *notes, const char *act)
     const struct tl_json *did = tl_json_get(notes, "did");
     bool any = false;
 
-    for (size_t i = 0; i < tl_json_count(did); i++) {
-        const struct tl_json *one = tl_json_at(did, i);
-
+    TL_EACH_ITEM (one, did) {
         if (!tl_json_has_str(one, "act", act))
             continue;
         if (!tl_json_has_str(one, "state", TL_ACT_DONE) &&
@@ -49,8 +47,8 @@ bool tl_acts_have_guess(const struct tl_json *notes)
 {
     const struct tl_json *did = tl_json_get(notes, "did");
 
-    for (size_t i = 0; i < tl_json_count(did); i++)
-        if (tl_act_is_guess(tl_json_at(did, i)))
+    TL_EACH_ITEM (item, did)
+        if (tl_act_is_guess(item))
             return true;
     return false;
 }
@@ -109,9 +107,8 @@ static size_t count_of(const struct tl_json *notes, const struct kind *kind, con
     const struct tl_json *did = tl_json_get(notes, "did");
     size_t count = 0;
 
-    for (size_t i = 0; i < tl_json_count(did); i++)
-        count += tl_json_has_str(tl_json_at(did, i), "act", kind->act) &&
-                 tl_json_has_str(tl_json_at(did, i), "state", state);
+    TL_EACH_ITEM (item, did)
+        count += tl_json_has_str(item, "act", kind->act) && tl_json_has_str(item, "state", state);
     return count;
 }
 
@@ -120,9 +117,9 @@ static const char *day_of(const struct tl_json *notes, const struct kind *kind)
 {
     const struct tl_json *did = tl_json_get(notes, "did");
 
-    for (size_t i = 0; i < tl_json_count(did); i++)
-        if (tl_json_has_str(tl_json_at(did, i), "act", kind->act))
-            return tl_json_get_str(tl_json_at(did, i), "day");
+    TL_EACH_ITEM (item, did)
+        if (tl_json_has_str(item, "act", kind->act))
+            return tl_json_get_str(item, "day");
     return "";
 }
 
@@ -133,8 +130,7 @@ static const char *numbers_of(char out[NUMBERS_TEXT], const struct tl_json *note
     const struct tl_json *did = tl_json_get(notes, "did");
     size_t len = 0;
 
-    for (size_t i = 0; i < tl_json_count(did); i++) {
-        const struct tl_json *act = tl_json_at(did, i);
+    TL_EACH_ITEM (act, did) {
         const char *number = tl_json_get_str(act, "number");
 
         if (!tl_json_has_str(act, "act", kind->act) || !tl_json_has_str(act, "state", state))
@@ -230,8 +226,8 @@ static void add_acts(struct tl_draft *draft, const struct tl_json *notes, const 
 {
     struct tl_json *acts = tl_acts_told(notes);
 
-    for (size_t i = 0; i < tl_json_count(acts); i++)
-        add_after(draft, gap, tl_json_chars(tl_json_at(acts, i)));
+    TL_EACH_ITEM (act, acts)
+        add_after(draft, gap, tl_json_chars(act));
     tl_json_free(acts);
 }
 
@@ -270,17 +266,15 @@ struct tl_json *tl_reply_answers(struct tl_records *records, const char *id)
     struct tl_json *stored = tl_answer_rows(records, id);
     struct tl_json *answers = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(stored); i++) {
-        const struct tl_json *from = tl_json_at(stored, i);
+    TL_EACH_ITEM (from, stored) {
         struct tl_json *answer = tl_json_object();
         const int64_t time_s = tl_json_get_int(from, "time_s");
         char at[TL_MOMENT_TEXT];
 
         tl_moment_text(at, time_s, tl_local_offset_min(time_s));
-        tl_json_set_str(answer, "at", at);
-        tl_json_set(answer, "by", tl_json_keep(tl_json_get(from, "by")));
-        tl_json_set(answer, "text", tl_json_keep(tl_json_get(from, "words")));
-        tl_json_set(answer, "delivery", tl_json_keep(tl_json_get(from, "delivery")));
+        TL_SET(answer, TL_STR("at", at), TL_SHARED("by", from),
+               TL_TREE("text", tl_json_keep(tl_json_get(from, "words"))),
+               TL_SHARED("delivery", from));
         if (tl_json_get(answer, "text") == NULL && tl_json_get(answer, "delivery") == NULL)
             tl_json_set_str(answer, "delivery", "It waits until messages may go out.");
         tl_json_add(answers, answer);
@@ -314,16 +308,15 @@ static void add_suggestions(struct tl_draft *draft, const struct tl_json *notes)
 {
     struct tl_json *list = tl_suggestions(notes);
 
-    for (size_t i = 0; i < tl_json_count(list); i++) {
-        const struct tl_json *one = tl_json_at(list, i);
+    TL_EACH_ITEM (one, list) {
         const struct tl_json *invoices = tl_json_get(one, "invoices");
 
         add_after(draft, "\n", "Suggested for");
         add_after(draft, " ", tl_json_get_str(one, "intent"));
         add_after(draft, ": ", tl_json_get_str(one, "act"));
-        for (size_t k = 0; k < tl_json_count(invoices); k++)
-            if (tl_json_get_bool(tl_json_at(invoices, k), "likely"))
-                add_after(draft, ", ", tl_json_get_str(tl_json_at(invoices, k), "number"));
+        TL_EACH_ITEM (invoice, invoices)
+            if (tl_json_get_bool(invoice, "likely"))
+                add_after(draft, ", ", tl_json_get_str(invoice, "number"));
         tl_draft_add(draft,
                      tl_json_get_bool(one, "declined") ? ". The debtor said no to this." : ".");
     }
@@ -340,9 +333,7 @@ struct tl_json *tl_reply_sequel(struct tl_records *records, const char *id)
     add_note(&draft, &ask);
     add_acts(&draft, ask.notes, "\n");
     add_suggestions(&draft, ask.notes);
-    for (size_t i = 0; i < tl_json_count(answers); i++) {
-        const struct tl_json *answer = tl_json_at(answers, i);
-
+    TL_EACH_ITEM (answer, answers) {
         add_after(&draft, "\n\n",
                   tl_json_has_str(answer, "by", "staff") ? "Your answer:"
                                                          : "The assistant's answer:");

@@ -79,17 +79,16 @@ static void heed_notes(struct tl_stored_reply *reply)
 void tl_stored_reply_read(struct tl_stored_reply *out, struct tl_reply_reader *reader,
                           const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-
-    *out = (struct tl_stored_reply){.way = cell[1].number,
-                                    .time_s = cell[2].number,
-                                    .done_s = cell[3].kind == TL_CELL_INT ? cell[3].number : 0};
-    tl_cell_copy(out->id, sizeof out->id, &cell[0]);
-    tl_cell_copy(out->message, sizeof out->message, &cell[4]);
-    tl_cell_copy(out->address.text, sizeof out->address.text, &cell[5]);
-    tl_cell_copy(out->customer.text, sizeof out->customer.text, &cell[6]);
-    out->words = tl_sealed_open(reader->records, out->id, &cell[7]);
-    recognize(out, reader, &cell[10]);
+    *out = (struct tl_stored_reply){.way = row->cell[1].number,
+                                    .time_s = row->cell[2].number,
+                                    .done_s =
+                                        row->cell[3].kind == TL_CELL_INT ? row->cell[3].number : 0};
+    tl_cell_copy(out->id, sizeof out->id, &row->cell[0]);
+    tl_cell_copy(out->message, sizeof out->message, &row->cell[4]);
+    tl_cell_copy(out->address.text, sizeof out->address.text, &row->cell[5]);
+    tl_cell_copy(out->customer.text, sizeof out->customer.text, &row->cell[6]);
+    out->words = tl_sealed_open(reader->records, out->id, &row->cell[7]);
+    recognize(out, reader, &row->cell[10]);
     if (tl_ask_row_read(reader->records, out->id, &out->ask)) {
         out->ask.has_case =
             out->ask.has_case && tl_move_stand_in(reader->records, out->id, &out->ask.case_id);
@@ -97,9 +96,9 @@ void tl_stored_reply_read(struct tl_stored_reply *out, struct tl_reply_reader *r
         heed_notes(out);
         return;
     }
-    out->ask.has_case = tl_cell_to_case(&out->ask.case_id, &cell[8]) &&
+    out->ask.has_case = tl_cell_to_case(&out->ask.case_id, &row->cell[8]) &&
                         tl_move_stand_in(reader->records, out->message, &out->ask.case_id);
-    out->ask.debtor = (uint8_t)cell[9].number;
+    out->ask.debtor = (uint8_t)row->cell[9].number;
     out->ask.due_on = tl_answer_deadline(reader->records, out->time_s, out->intents.urgency);
 }
 
@@ -125,14 +124,14 @@ void tl_stored_reply_describe(const struct tl_stored_reply *reply, struct tl_jso
 {
     char text[TL_INTENTS_WORDS];
 
-    tl_json_set_str(row, "channel",
-                    reply->way == TL_WAY_PORTAL ? "portal"
-                    : reply->way == TL_WAY_SCRUB
-                        ? "scrub"
-                        : tl_ways[(uint64_t)reply->way % TL_ALL_WAYS].word);
-    tl_json_set_str(row, "intents", tl_intents_words(text, reply->intents.found));
-    tl_json_set_str(row, "about", reply->about);
-    tl_json_set_str(row, "urgency", tl_urgency_words[reply->intents.urgency]);
+    TL_SET(row,
+           TL_STR("channel", reply->way == TL_WAY_PORTAL ? "portal"
+                             : reply->way == TL_WAY_SCRUB
+                                 ? "scrub"
+                                 : tl_ways[(uint64_t)reply->way % TL_ALL_WAYS].word),
+           TL_STR("intents", tl_intents_words(text, reply->intents.found)),
+           TL_STR("about", reply->about),
+           TL_STR("urgency", tl_urgency_words[reply->intents.urgency]));
     tl_date_text(text, reply->ask.due_on);
     tl_json_set_str(row, "due_on", text);
     tl_json_set_bool(row, "overdue", reply->done_s == 0 && reply->ask.due_on < tl_today());

@@ -37,8 +37,8 @@ static void add_customer(struct sampling *s, const char *hex)
     if (!tl_unhex(id.b, sizeof id.b, hex))
         return;
     cases = tl_related_cases(s->records, s->book, &id);
-    for (size_t i = 0; i < tl_json_count(cases); i++)
-        tl_json_set_int(s->seen, tl_json_chars(tl_json_at(cases, i)), 1);
+    TL_EACH_ITEM (item, cases)
+        tl_json_set_int(s->seen, tl_json_chars(item), 1);
     tl_steps_of_cases(s->book, cases, &(struct tl_db_visitor){take_step, s});
     tl_json_free(cases);
 }

@@ -256,12 +256,11 @@ static enum tl_status report(struct tl_pass *p, const char *held, struct tl_why 
     char day[11];
 
     tl_date_text(day, p->day);
-    tl_json_set_str(row, "mode", modes[p->request->mode]);
-    tl_json_set_str(row, "day", day);
-    tl_json_set_int(row, "emails", (int64_t)p->sent[TL_WAY_EMAIL]);
-    tl_json_set_int(row, "texts", (int64_t)p->sent[TL_WAY_TEXTS]);
-    tl_json_set_int(row, "calls", (int64_t)p->sent[TL_WAY_VOICE]);
-    tl_json_set_int(row, "letters", (int64_t)p->sent[TL_WAY_LETTERS]);
+    TL_SET(row, TL_STR("mode", modes[p->request->mode]), TL_STR("day", day),
+           TL_INT("emails", (int64_t)p->sent[TL_WAY_EMAIL]),
+           TL_INT("texts", (int64_t)p->sent[TL_WAY_TEXTS]),
+           TL_INT("calls", (int64_t)p->sent[TL_WAY_VOICE]),
+           TL_INT("letters", (int64_t)p->sent[TL_WAY_LETTERS]));
     if (p->sent[TL_WAY_PUSH] > 0)
         tl_json_set_int(row, "push", (int64_t)p->sent[TL_WAY_PUSH]);
     tl_json_set_int(row, "unclear", (int64_t)p->unclear);

@@ -47,8 +47,7 @@ static void add(struct telling *t, const char *topic, int64_t count, const char 
     va_start(args, format);
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
-    t->last = tl_json_object();
-    tl_json_set_str(t->last, "topic", topic);
+    t->last = TL_OBJECT(TL_STR("topic", topic));
     if (count >= 0)
         tl_json_set_int(t->last, "count", count);
     tl_json_set_bool(t->last, "needs_person", t->needs_person);
@@ -93,8 +92,8 @@ static void add_faults(struct telling *t)
     const struct tl_cell since = tl_cell_int(tl_today() - TL_FAULT_RECENT_DAYS);
     struct tl_json *holds = tl_channel_holds(t->records);
 
-    for (size_t i = 0; i < tl_json_count(holds); i++) {
-        const char *text = tl_json_get_str(tl_json_at(holds, i), "text");
+    TL_EACH_ITEM (hold, holds) {
+        const char *text = tl_json_get_str(hold, "text");
 
         add(t, "fault", -1,
             "%c%s. The hold ends when a trial message succeeds, or when you start sending again.",
@@ -375,8 +374,8 @@ static void set_faults(struct tl_records *records, struct tl_json *state)
     struct tl_json *holds = tl_channel_holds(records);
     struct tl_json *texts = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(holds); i++)
-        tl_json_add(texts, tl_json_str(tl_json_get_str(tl_json_at(holds, i), "text")));
+    TL_EACH_ITEM (hold, holds)
+        tl_json_add(texts, tl_json_str(tl_json_get_str(hold, "text")));
     if (tl_json_count(texts) > 0)
         tl_json_set(state, "faults", tl_json_keep(texts));
     tl_json_free(texts);
@@ -400,17 +399,13 @@ enum tl_status tl_send_state(struct tl_workspace *ws, struct tl_json **out, stru
     set_named(records, *out, "held", NULL, "held");
     set_faults(records, *out);
     tl_json_set_int(*out, "unclear", tl_db_number(records->db, UNCLEAR, NULL, 0, 0));
-    TL_EACH_ROW (row, records->db, BATCHES, NULL, 0) {
-        struct tl_json *batch = tl_json_object();
-
-        tl_json_set(batch, "batch", tl_json_text(tl_row_bytes(row, "tracking")));
-        tl_json_set_int(batch, "letters", tl_row_int(row, "letters"));
-        tl_json_set_str(batch, "day", TL_DATE((int32_t)tl_row_int(row, "day")));
-        tl_json_set_int(batch, "outdated", tl_row_int(row, "outdated"));
-        tl_json_add(batches, batch);
-    }
-    for (size_t i = 0; i < tl_json_count(batches); i++)
-        note_file(records, tl_json_at(batches, i));
+    TL_EACH_ROW (row, records->db, BATCHES, NULL, 0)
+        tl_json_add(batches, TL_OBJECT(TL_BYTES("batch", tl_row_bytes(row, "tracking")),
+                                       TL_INT("letters", tl_row_int(row, "letters")),
+                                       TL_STR("day", TL_DATE((int32_t)tl_row_int(row, "day"))),
+                                       TL_INT("outdated", tl_row_int(row, "outdated"))));
+    TL_EACH_ITEM (item, batches)
+        note_file(records, item);
     tl_json_set(*out, "batches", batches);
     status = tl_db_status(records->db, why);
     if (status != TL_OK) {

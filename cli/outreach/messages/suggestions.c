@@ -104,14 +104,12 @@ static struct tl_json *proposal_of(const struct tl_json *notes)
     const uint32_t intent = tl_proposal_intent(notes);
     const int64_t amount = tl_json_get_int(terms, "amount_minor");
     const int64_t step = tl_json_get_int(terms, "step");
-    struct tl_json *one = tl_json_object();
     char money[TL_MONEY_TEXT];
     char text[TL_INTENTS_WORDS];
     char day[11];
+    struct tl_json *one = TL_OBJECT(TL_STR("intent", tl_intents_words(text, intent)),
+                                    TL_STR("about", "proposal"), TL_BOOL("declined", false));
 
-    tl_json_set_str(one, "intent", tl_intents_words(text, intent));
-    tl_json_set_str(one, "about", "proposal");
-    tl_json_set_bool(one, "declined", false);
     (void)tl_money_text(money, amount, 840, TL_MONEY_GROUPED);
     tl_date_text(day, (int32_t)tl_json_get_int(terms, "on"));
     if (intent == TL_INTENTS_OF(PLAN))
@@ -136,10 +134,9 @@ struct tl_json *tl_suggestions(const struct tl_json *notes)
 
         if ((suggested & TL_INTENT_BIT(intent)) == 0)
             continue;
-        one = tl_json_object();
-        tl_json_set_str(one, "intent", tl_intent_names[intent].word);
-        tl_json_set_str(one, "about", tl_intent_names[intent].title);
-        tl_json_set_str(one, "act", act_of(intent));
+        one = TL_OBJECT(TL_STR("intent", tl_intent_names[intent].word),
+                        TL_STR("about", tl_intent_names[intent].title),
+                        TL_STR("act", act_of(intent)));
         if (intent == TL_INTENT_UPDATE_CONTACT)
             tl_json_set(one, "act", contact_act_of(tl_json_get(notes, TL_NOTE_CONTACT)));
         if (intent == TL_INTENT_PROMISE)

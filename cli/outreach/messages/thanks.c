@@ -83,10 +83,9 @@ static void take_payment(struct collecting *c, const struct tl_db_row *row)
         payer = payer_of(c->p->records, &id, tl_row_int(row, "currency"));
     if (payer.text[0] == '\0')
         return;
-    part = tl_json_object();
-    tl_json_set(part, "case", tl_json_text(tl_row_bytes(row, "case_id")));
-    tl_json_set_int(part, "day", tl_row_int(row, "paid_day"));
-    tl_json_set_bool(part, "news", tl_row_int(row, "news") != 0);
+    part = TL_OBJECT(TL_BYTES("case", tl_row_bytes(row, "case_id")),
+                     TL_INT("day", tl_row_int(row, "paid_day")),
+                     TL_BOOL("news", tl_row_int(row, "news") != 0));
     parts = tl_json_keep(tl_json_get(c->payers, payer.text));
     if (parts == NULL)
         parts = tl_json_array();
@@ -127,15 +126,15 @@ static struct tl_json *joined(const struct tl_json *had, const struct tl_json *p
     struct tl_json *all = tl_json_array();
     uint32_t days = 0;
 
-    for (size_t i = 0; i < tl_json_count(had); i++) {
-        days |= bit_of(tl_json_at(had, i));
-        tl_json_add(all, tl_json_keep(tl_json_at(had, i)));
+    TL_EACH_ITEM (item, had) {
+        days |= bit_of(item);
+        tl_json_add(all, tl_json_keep(item));
     }
-    for (size_t i = 0; i < tl_json_count(parts); i++)
-        days |= tl_json_get_bool(tl_json_at(parts, i), "news") ? bit_of(tl_json_at(parts, i)) : 0;
-    for (size_t i = 0; i < tl_json_count(parts); i++)
-        if ((days & bit_of(tl_json_at(parts, i))) != 0)
-            tl_json_add(all, tl_json_keep(tl_json_at(parts, i)));
+    TL_EACH_ITEM (part, parts)
+        days |= tl_json_get_bool(part, "news") ? bit_of(part) : 0;
+    TL_EACH_ITEM (each, parts)
+        if ((days & bit_of(each)) != 0)
+            tl_json_add(all, tl_json_keep(each));
     if (tl_json_count(all) > tl_json_count(had))
         return all;
     tl_json_free(all);
@@ -156,8 +155,8 @@ static void keep_draft(struct tl_pass *p, struct tl_stored_draft *draft)
     tl_json_set_bool(draft->body, "approved", false);
     if (!tl_drafts_keep(p->records, draft, &p->ws->key.pub))
         return;
-    for (size_t i = 0; i < tl_json_count(paid); i++) {
-        const struct tl_id id = case_of(tl_json_at(paid, i));
+    TL_EACH_ITEM (item, paid) {
+        const struct tl_id id = case_of(item);
 
         tl_drafts_add_case(p->records, draft->id, &id);
     }
@@ -299,8 +298,7 @@ struct tl_thanked tl_thanks_read(struct tl_outgoing *o, const struct tl_stored_d
     struct tl_thanked all = {.paid_on = TL_DATE_NONE};
     struct tl_json *seen = tl_json_object();
 
-    for (size_t i = 0; i < tl_json_count(paid); i++) {
-        const struct tl_json *part = tl_json_at(paid, i);
+    TL_EACH_ITEM (part, paid) {
         const struct tl_cell cells[] = {tl_cell_text(tl_json_get_str(part, "case")),
                                         tl_cell_int(tl_json_get_int(part, "day"))};
         char key[HEX_TEXT + 24u];
@@ -391,8 +389,7 @@ enum tl_status tl_thanks_fill(struct tl_outgoing *o, struct tl_outgoing_row *row
         total += paid->part[i].paid_minor;
     }
     tl_json_set_int(row->json, "together_minor", total);
-    if (paid->paid_on != TL_DATE_NONE) {
+    if (paid->paid_on != TL_DATE_NONE)
         tl_json_set_str(row->json, "paid_on", TL_DATE(paid->paid_on));
-    }
     return status;
 }

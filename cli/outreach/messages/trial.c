@@ -48,12 +48,8 @@ bool tl_trial_takes_way(const struct tl_pass *p, uint8_t kind, const struct tl_i
 
 void tl_trial_dress(const struct tl_pass *p, const struct tl_due *due, struct tl_json *facts)
 {
-    struct tl_json *trial;
-
     if (!is_ordinary(p, due) || !tries(p, TL_VARIES_WORDING, &due->case_id))
         return;
-    trial = tl_json_object();
-    tl_json_set_str(trial, "file", p->trial->subject);
-    tl_json_set_str(trial, "text", p->trial->text);
-    tl_json_set(facts, "trial", trial);
+    tl_json_set(facts, "trial",
+                TL_OBJECT(TL_STR("file", p->trial->subject), TL_STR("text", p->trial->text)));
 }

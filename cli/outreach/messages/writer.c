@@ -62,9 +62,9 @@ char *tl_our_words(struct tl_records *records, const struct tl_journal_row *mess
                      " ORDER BY day DESC, time_s DESC LIMIT " THREAD_MAX,
                      TL_VALUES(message->customer.text, message->id, TL_WAY_EMAIL))
             take_words(&r, row);
-    for (size_t i = 0; i < tl_json_count(r.words); i++) {
-        const char *subject = tl_json_get_str(tl_json_at(r.words, i), "subject");
-        const char *text = tl_json_get_str(tl_json_at(r.words, i), "text");
+    TL_EACH_ITEM (word, r.words) {
+        const char *subject = tl_json_get_str(word, "subject");
+        const char *text = tl_json_get_str(word, "text");
 
         all = tl_mem_grow(all, &cap, len + strlen(subject) + strlen(text) + 3u, 1);
         len += (size_t)snprintf(all + len, cap - len, "%s\n%s\n", subject, text);

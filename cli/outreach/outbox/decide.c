@@ -70,9 +70,9 @@ bool tl_outbox_keep(struct tl_workspace *ws, struct tl_outbox_item *item)
 {
     struct tl_stored_draft *draft = &item->judged.draft;
 
-    tl_json_set_str(draft->body, "about", item->judged.about);
-    tl_json_set_int(draft->body, "total_minor", item->judged.total_minor);
-    tl_json_set_str(draft->body, "meant_on", tl_json_get_str(item->row, "on"));
+    TL_SET(draft->body, TL_STR("about", item->judged.about),
+           TL_INT("total_minor", item->judged.total_minor),
+           TL_STR("meant_on", tl_json_get_str(item->row, "on")));
     if (!tl_drafts_keep(&ws->records, draft, &ws->key.pub))
         return false;
     for (size_t i = 0; i < item->steps; i++)
@@ -300,9 +300,8 @@ static void add_skipped(struct tl_workspace *ws, struct tl_json *rows,
     struct tl_json *row = tl_json_object();
 
     warn_of_demand(ws, step);
-    tl_json_set_str(row, "step", tl_name_of(&tl_action_kind_names, step->kind));
-    tl_json_set_str(row, "due_on", TL_DATE(step->on));
-    tl_json_set_bool(row, "recorded", recorded);
+    TL_SET(row, TL_STR("step", tl_name_of(&tl_action_kind_names, step->kind)),
+           TL_STR("due_on", TL_DATE(step->on)), TL_BOOL("recorded", recorded));
     tl_json_add(rows, row);
 }
 

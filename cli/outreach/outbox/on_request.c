@@ -66,9 +66,8 @@ enum tl_status tl_outbox_on_request(struct tl_workspace *ws, const struct tl_own
     if (status == TL_OK)
         status = tl_workspace_case(ws, &(struct tl_case_name){.name = asked->target.name},
                                    &draft->case_id, why);
-    tl_json_set_str(draft->body, "standard", asked->on_request);
-    tl_json_set_int(draft->body, "way", asked->way);
-    tl_json_set_int(draft->body, "debtor", asked->debtor);
+    TL_SET(draft->body, TL_STR("standard", asked->on_request), TL_INT("way", asked->way),
+           TL_INT("debtor", asked->debtor));
     if (status == TL_OK && strcmp(asked->on_request, TL_STEP_VALIDATION_COPY) == 0)
         status = copy_notice(&ws->records, asked->debtor, draft, why);
     return status;
@@ -78,14 +77,11 @@ enum tl_status tl_outbox_on_request(struct tl_workspace *ws, const struct tl_own
 
 static struct tl_json *row_of(struct tl_db *db, const struct tl_stored_draft *draft)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(draft->case_id.b, TL_ID_BYTES)));
-    tl_json_set_int(row, "place",
-                    tl_db_number(db, "SELECT min(place) FROM letter_debt WHERE message = ?",
-                                 TL_VALUES(draft->message), 0));
-    tl_json_set(row, "documents", tl_json_keep(tl_json_get(draft->body, "documents")));
-    return row;
+    return TL_OBJECT(
+        TL_TREE("case", tl_json_hex(tl_bytes(draft->case_id.b, TL_ID_BYTES))),
+        TL_INT("place", tl_db_number(db, "SELECT min(place) FROM letter_debt WHERE message = ?",
+                                     TL_VALUES(draft->message), 0)),
+        TL_SHARED("documents", draft->body));
 }
 
 enum tl_status tl_outbox_enclosures(struct tl_workspace *ws, const char *batch,

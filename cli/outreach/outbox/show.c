@@ -59,15 +59,15 @@ static struct tl_json *by_day(const struct tl_json *rows, bool personal)
     struct tl_json *sorted = tl_json_array();
 
     for (const char *day = "", *next = NULL; day != NULL; day = next, next = NULL)
-        for (size_t i = 0; i < tl_json_count(rows); i++) {
-            const char *on = tl_json_get_str(tl_json_at(rows, i), "on");
+        TL_EACH_ITEM (item, rows) {
+            const char *on = tl_json_get_str(item, "on");
             struct tl_json *row = strcmp(on, day) == 0 ? tl_json_object() : NULL;
 
             if (strcmp(on, day) > 0 && (next == NULL || strcmp(on, next) < 0))
                 next = on;
             if (row == NULL)
                 continue;
-            tl_json_each(tl_json_at(rows, i), personal ? copy_member : copy_impersonal, row);
+            tl_json_each(item, personal ? copy_member : copy_impersonal, row);
             tl_json_add(sorted, row);
         }
     return sorted;
@@ -109,15 +109,13 @@ static struct tl_json *decisions_of(const struct tl_outbox_item *item, bool has_
     const struct tl_row_draft *judged = &item->judged;
     const bool open = !item->required && item->row != NULL && judged->verdict != TL_VERDICT_SKIPPED;
     const bool goes = open && !tl_json_has_str(item->row, "state", "blocked");
-    struct tl_json *can = tl_json_object();
 
-    tl_json_set_bool(can, "edit", open && has_words);
-    tl_json_set_bool(can, "approve", goes && judged->verdict != TL_VERDICT_GOES);
-    tl_json_set_bool(can, "now",
-                     goes && (!item->coming || (item->reminds && item->way == TL_WAY_EMAIL)));
-    tl_json_set_bool(can, "skip", open && judged->draft.kind != TL_DRAFT_EARLY);
-    tl_json_set_bool(can, "reset", judged->draft.version > 0 && judged->draft.kind != TL_DRAFT_OWN);
-    return can;
+    return TL_OBJECT(
+        TL_BOOL("edit", open && has_words),
+        TL_BOOL("approve", goes && judged->verdict != TL_VERDICT_GOES),
+        TL_BOOL("now", goes && (!item->coming || (item->reminds && item->way == TL_WAY_EMAIL))),
+        TL_BOOL("skip", open && judged->draft.kind != TL_DRAFT_EARLY),
+        TL_BOOL("reset", judged->draft.version > 0 && judged->draft.kind != TL_DRAFT_OWN));
 }
 
 static struct tl_json *files_of(const struct tl_json *body)
@@ -125,8 +123,8 @@ static struct tl_json *files_of(const struct tl_json *body)
     const struct tl_json *names = tl_json_get(body, "files");
     struct tl_json *files = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(names); i++)
-        tl_json_add(files, tl_json_keep(tl_json_at(names, i)));
+    TL_EACH_ITEM (name, names)
+        tl_json_add(files, tl_json_keep(name));
     if (tl_json_get_bool(body, "statement"))
         tl_json_add(files, tl_json_str("statement.pdf"));
     return files;

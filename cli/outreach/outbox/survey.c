@@ -58,12 +58,11 @@ static void set_judged(struct tl_json *row, const struct tl_row_draft *judged, i
 
     TL_FORMAT(version, "%s.%lld.%lld", judged->about, (long long)judged->total_minor,
               (long long)draft->version);
-    tl_json_set_str(row, "version", version);
-    tl_json_set_str(row, "state", state_of(judged, today));
-    tl_json_set_bool(row, "approved", judged->approved);
-    tl_json_set_bool(row, "edited",
-                     draft->kind != TL_DRAFT_OWN && (tl_json_get(draft->body, "text") != NULL ||
-                                                     tl_json_get(draft->body, "subject") != NULL));
+    TL_SET(row, TL_STR("version", version), TL_STR("state", state_of(judged, today)),
+           TL_BOOL("approved", judged->approved),
+           TL_BOOL("edited",
+                   draft->kind != TL_DRAFT_OWN && (tl_json_get(draft->body, "text") != NULL ||
+                                                   tl_json_get(draft->body, "subject") != NULL)));
 }
 
 static void set_message(struct tl_outbox_item *item, const struct tl_due *first, const char *to)
@@ -76,9 +75,8 @@ static void set_message(struct tl_outbox_item *item, const struct tl_due *first,
     tl_json_set_str(item->row, "case", id);
     (void)snprintf(id + HEX_LEN, sizeof id - HEX_LEN, "-%s",
                    tl_name_of(&tl_action_kind_names, first->kind));
-    tl_json_set_str(item->row, "id", id);
-    tl_json_set_str(item->row, "number", first->number);
-    tl_json_set_int(item->row, "debts", (int64_t)item->names);
+    TL_SET(item->row, TL_STR("id", id), TL_STR("number", first->number),
+           TL_INT("debts", (int64_t)item->names));
     for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_json_set(item->row, keys[i], tl_json_keep(tl_json_get(item->facts, keys[i])));
     tl_json_set_str(item->row, "to", to[0] != '\0' ? to : tl_json_get_str(item->facts, "street"));
@@ -189,9 +187,8 @@ static enum tl_status see_own(struct tl_outbox_item *item, struct tl_pass *p,
         *item = (struct tl_outbox_item){
             .row = tl_json_object(), .judged.draft = *draft, .way = tl_draft_way(draft)};
         item->judged.draft.body = tl_json_keep(draft->body);
-        tl_json_set(item->row, "case", tl_json_hex(tl_bytes(draft->case_id.b, TL_ID_BYTES)));
-        tl_json_set_str(item->row, "channel", tl_ways[item->way].word);
-        tl_json_set_str(item->row, "step", "reminder");
+        TL_SET(item->row, TL_TREE("case", tl_json_hex(tl_bytes(draft->case_id.b, TL_ID_BYTES))),
+               TL_STR("channel", tl_ways[item->way].word), TL_STR("step", "reminder"));
         set_judged(item->row, &item->judged, p->day);
         tl_outbox_set_day(item->row, p->day);
     }
@@ -328,8 +325,8 @@ static struct forecast forecast_of(const struct survey *s, struct tl_records *re
 
     if (related == NULL)
         tl_db_few(book->db, COMING(""), cells, 2, &visitor);
-    for (size_t i = 0; i < tl_json_count(related); i++) {
-        cells[2] = tl_cell_text(tl_json_chars(tl_json_at(related, i)));
+    TL_EACH_ITEM (item, related) {
+        cells[2] = tl_cell_text(tl_json_chars(item));
         tl_db_few(book->db, COMING(" AND x.case_id = ?"), cells, 3, &visitor);
     }
     if (f.count > 1) /* so that a message has the same first debt in the list and alone */

@@ -84,9 +84,8 @@ void tl_outbox_set_thread(struct tl_json *body, const struct tl_json *words)
     TL_FORMAT(subject, "%s%s", strncasecmp(theirs, "re:", 3) != 0 ? "Re: " : "", theirs);
     if (theirs[0] != '\0')
         tl_json_set_str(body, "subject", subject);
-    tl_json_set_str(body, "to", tl_json_get_str(words, "address"));
-    tl_json_set_str(body, "thread", tl_json_get_str(words, "thread"));
-    tl_json_set(body, "references", tl_json_keep(tl_json_get(words, "references")));
+    TL_SET(body, TL_STR("to", tl_json_get_str(words, "address")),
+           TL_STR("thread", tl_json_get_str(words, "thread")), TL_SHARED("references", words));
 }
 
 static const char *unanswerable(const struct tl_stored_reply *reply)
@@ -172,9 +171,7 @@ static void note_document(struct writing *w, const char *hex, uint32_t number, c
 
     if (all == NULL)
         all = tl_json_array();
-    tl_json_set_str(one, "case", hex);
-    tl_json_set_int(one, "document", number);
-    tl_json_set_str(one, "name", name);
+    TL_SET(one, TL_STR("case", hex), TL_INT("document", number), TL_STR("name", name));
     tl_json_add(all, one);
     tl_json_set(w->draft.body, "documents", all);
 }
@@ -323,9 +320,7 @@ static enum tl_status emit_state(const char *id, const char *channel, const char
 {
     struct tl_json *sections[] = {tl_json_object(), NULL};
 
-    tl_json_set_str(sections[0], "id", id);
-    tl_json_set_str(sections[0], "channel", channel);
-    tl_json_set_str(sections[0], "state", state);
+    TL_SET(sections[0], TL_STR("id", id), TL_STR("channel", channel), TL_STR("state", state));
     return tl_emit(sink, &tl_outbox_message_shape, sections, why);
 }
 
@@ -452,9 +447,8 @@ static enum tl_status list_documents(struct tl_workspace *ws, const struct tl_du
             continue;
         row = tl_json_object();
         TL_FORMAT(document, "%s:%zu", hex, i + 1u);
-        tl_json_set_str(row, "document", document);
-        tl_json_set_str(row, "name", tl_json_get_str(from, "name"));
-        tl_json_set_str(row, "number", due->number);
+        TL_SET(row, TL_STR("document", document), TL_STR("name", tl_json_get_str(from, "name")),
+               TL_STR("number", due->number));
         tl_json_add(all, row);
     }
     tl_sink_free(sink);

@@ -59,24 +59,16 @@ static struct tl_json *tree_of(const struct tl_debtor_request *q)
         if (text != NULL)
             tl_json_set_str(tree, texts[i].key, text);
     }
-    tl_json_set(tree, "case", tl_json_hex(tl_bytes(q->case_id.b, TL_ID_BYTES)));
-    tl_json_set_int(tree, "kind", q->kind);
-    tl_json_set_int(tree, "debtor", q->debtor);
-    tl_json_set_int(tree, "queued", q->queued);
-    tl_json_set_int(tree, "reason", q->reason);
-    tl_json_set_int(tree, "amount_minor", q->amount_minor);
-    tl_json_set_int(tree, "hold", q->has_hold ? (int64_t)q->hold : -1);
-    tl_json_set_int(tree, "quiet_days", q->quiet_days);
-    tl_json_set_int(tree, "days", q->days);
-    tl_json_set_int(tree, "chapter", q->chapter);
-    tl_json_set_int(tree, "since", q->since.given ? q->since.days : TL_DATE_NONE);
-    tl_json_set_int(tree, "until", q->until.given ? q->until.days : TL_DATE_NONE);
-    tl_json_set_int(tree, "from_min", q->from_min);
-    tl_json_set_int(tree, "to_min", q->to_min);
-    tl_json_set_int(tree, "stop", q->stop);
-    tl_json_set_int(tree, "allow", q->allow);
-    tl_json_set_int(tree, "not_at_work", q->not_at_work);
-    tl_json_set_int(tree, "withdraw", q->withdraw);
+    TL_SET(tree, TL_TREE("case", tl_json_hex(tl_bytes(q->case_id.b, TL_ID_BYTES))),
+           TL_INT("kind", q->kind), TL_INT("debtor", q->debtor), TL_INT("queued", q->queued),
+           TL_INT("reason", q->reason), TL_INT("amount_minor", q->amount_minor),
+           TL_INT("hold", q->has_hold ? (int64_t)q->hold : -1), TL_INT("quiet_days", q->quiet_days),
+           TL_INT("days", q->days), TL_INT("chapter", q->chapter),
+           TL_INT("since", q->since.given ? q->since.days : TL_DATE_NONE),
+           TL_INT("until", q->until.given ? q->until.days : TL_DATE_NONE),
+           TL_INT("from_min", q->from_min), TL_INT("to_min", q->to_min), TL_INT("stop", q->stop),
+           TL_INT("allow", q->allow), TL_INT("not_at_work", q->not_at_work),
+           TL_INT("withdraw", q->withdraw));
     if (q->oral) /* the content of earlier requests keeps its hash */
         tl_json_set_int(tree, "oral", 1);
     return tree;

@@ -15,8 +15,7 @@ bool tl_alerts_default(struct tl_workspace *ws, char address[TL_ALERT_ADDRESS])
         tl_staff_list(ws, sink, &ignored) == TL_OK ? tl_sink_tree_value(sink) : NULL;
     int64_t first = INT64_MAX;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         const char *login = tl_json_get_str(row, "login");
 
         if (!tl_json_has_str(row, "role", "admin") || !tl_json_has_str(row, "state", "active") ||

@@ -211,9 +211,9 @@ enum tl_status tl_debit_files_waiting(struct tl_workspace *ws, struct tl_json **
     if (status != TL_OK)
         return status;
     names = (const char **)tl_mem_new(tl_json_count(kept) + 1u, sizeof *names);
-    for (size_t i = 0; i < tl_json_count(kept); i++)
-        if (tl_json_chars(tl_json_at(kept, i)) != NULL)
-            names[count++] = tl_json_chars(tl_json_at(kept, i));
+    TL_EACH_ITEM (item, kept)
+        if (tl_json_chars(item) != NULL)
+            names[count++] = tl_json_chars(item);
     qsort((void *)names, count, sizeof *names, by_name);
     sorted = tl_json_array();
     for (size_t i = 0; i < count; i++)

@@ -76,15 +76,11 @@ static struct tl_json *schedule_rows(const struct tl_catalog *catalog)
     struct tl_json *rows = tl_json_array();
 
     for (size_t i = 0; i < catalog->count; i++) {
-        struct tl_json *row;
-
         if (!tl_catalog_offers(catalog, &catalog->at[i]))
             continue;
-        row = tl_json_object();
-        tl_json_set_str(row, "schedule", tl_policy_schedule(catalog->at[i].name));
-        tl_json_set_str(row, "policy", catalog->at[i].name);
-        tl_json_set_int(row, "version", catalog->at[i].version);
-        tl_json_add(rows, row);
+        tl_json_add(rows, TL_OBJECT(TL_STR("schedule", tl_policy_schedule(catalog->at[i].name)),
+                                    TL_STR("policy", catalog->at[i].name),
+                                    TL_INT("version", catalog->at[i].version)));
     }
     return rows;
 }
@@ -93,16 +89,12 @@ static void group_add(struct tl_json *rows, struct tl_records *records, const ch
                       int64_t customers)
 {
     const struct tl_assigned followed = tl_schedule_of_group(records, group);
-    struct tl_json *row;
 
     for (size_t i = 0; i < tl_json_count(rows) && customers == 0; i++)
         if (tl_json_has_str(tl_json_at(rows, i), "group", group))
             return;
-    row = tl_json_object();
-    tl_json_set_str(row, "group", group);
-    tl_json_set_int(row, "customers", customers);
-    tl_json_set_str(row, "schedule", followed.schedule);
-    tl_json_add(rows, row);
+    tl_json_add(rows, TL_OBJECT(TL_STR("group", group), TL_INT("customers", customers),
+                                TL_STR("schedule", followed.schedule)));
 }
 
 /* A group that its last customer has left keeps its schedule. */
@@ -112,11 +104,11 @@ static struct tl_json *group_rows(struct tl_records *records)
     struct tl_json *assigned = tl_schedule_followers(records, TL_FOLLOWER_GROUP);
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(groups); i++)
-        group_add(rows, records, tl_json_get_str(tl_json_at(groups, i), "name"),
-                  tl_json_get_int(tl_json_at(groups, i), "customers"));
-    for (size_t i = 0; i < tl_json_count(assigned); i++)
-        group_add(rows, records, tl_json_get_str(tl_json_at(assigned, i), "who"), 0);
+    TL_EACH_ITEM (group, groups)
+        group_add(rows, records, tl_json_get_str(group, "name"),
+                  tl_json_get_int(group, "customers"));
+    TL_EACH_ITEM (item, assigned)
+        group_add(rows, records, tl_json_get_str(item, "who"), 0);
     tl_json_free(assigned);
     tl_json_free(groups);
     return rows;
@@ -127,17 +119,16 @@ static struct tl_json *customer_rows(struct tl_records *records)
     struct tl_json *assigned = tl_schedule_followers(records, TL_FOLLOWER_CUSTOMER);
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(assigned); i++) {
-        const struct tl_json *one = tl_json_at(assigned, i);
+    TL_EACH_ITEM (one, assigned) {
         struct tl_json *row = tl_json_object();
         struct tl_customer_record record;
         struct tl_customer_id id;
 
         TL_COPY(id.text, tl_json_get_str(one, "who"));
         tl_customer_record_get(records, &id, &record);
-        tl_json_set_str(row, "id", id.text);
-        tl_json_set(row, "customer", tl_json_keep(tl_json_get(record.about, "number")));
-        tl_json_set_str(row, "schedule", tl_json_get_str(one, "schedule"));
+        TL_SET(row, TL_STR("id", id.text),
+               TL_TREE("customer", tl_json_keep(tl_json_get(record.about, "number"))),
+               TL_STR("schedule", tl_json_get_str(one, "schedule")));
         tl_json_add(rows, row);
         tl_customer_record_free(&record);
     }
@@ -298,9 +289,7 @@ enum tl_status tl_schedule_assign(struct tl_workspace *ws,
     if (status != TL_OK)
         return end(&a, status);
     warn_of_rest(ws, &moves);
-    row = tl_json_object();
-    tl_json_set_str(row, "schedule", now.schedule);
-    tl_json_set_int(row, "moved", (int64_t)moves.count);
+    row = TL_OBJECT(TL_STR("schedule", now.schedule), TL_INT("moved", (int64_t)moves.count));
     status = tl_emit(sink, &tl_schedule_assigned_shape, &row, why);
     return end(&a, status == TL_OK && moves.denied > 0 ? TL_ERR_PARTIAL : status);
 }
@@ -326,9 +315,8 @@ static void effect_set(struct tl_json *out, const struct assigning *a,
     only = tl_json_object();
     tl_catalog_decode(from != NULL ? from : to, &policy[0]);
     tl_catalog_decode(to, &policy[1]);
-    for (size_t i = 0; i < moves->count; i++) {
+    for (size_t i = 0; i < moves->count; i++)
         tl_json_set_bool(only, TL_ID_TEXT(&moves->at[i].case_id), true);
-    }
     tl_course_set(out, &policy[1], tl_today() + TL_SAMPLE_DUE_DAYS);
     tl_effect_set(out, a->w.book, a->w.ws->key.member,
                   (const struct tl_policy *const[]){&policy[0], &policy[1]}, only);
@@ -354,9 +342,8 @@ enum tl_status tl_schedule_assign_preview(struct tl_workspace *ws,
     tl_schedule_moves_plan(&moves, a.w.records, a.w.book, &a.catalog, ws->key.member);
     status = tl_db_status(a.w.records->db, why);
     tl_db_rollback(a.w.records->db);
-    shown = tl_json_object();
-    tl_json_set_str(shown, "schedule", change[1].schedule);
-    tl_json_set_int(shown, "placed", (int64_t)moves.placed);
+    shown =
+        TL_OBJECT(TL_STR("schedule", change[1].schedule), TL_INT("placed", (int64_t)moves.placed));
     effect_set(shown, &a, &moves, change);
     tl_mem_free(moves.at);
     if (status == TL_OK)

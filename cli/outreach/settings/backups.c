@@ -107,8 +107,7 @@ enum tl_status tl_backups_show(struct tl_workspace *ws, struct tl_json **out, st
     if (status != TL_OK)
         return status;
     copy = tl_settings_copy(records, TL_COPY_FILES);
-    shown = tl_json_object();
-    tl_json_set_bool(shown, "on", tl_json_get_bool(copy, "backs_up"));
+    shown = TL_OBJECT(TL_BOOL("on", tl_json_get_bool(copy, "backs_up")));
     tl_json_free(copy);
     tl_routine_job_read(records, TL_ROUTINE_BACKUP, &job);
     if (job.state != TL_ROUTINE_OK)

@@ -199,12 +199,11 @@ void tl_change_end(struct tl_records *records, const char *reference, bool done,
 
 static void shown_take(struct tl_json *rows, const struct tl_db_row *row)
 {
-    struct tl_json *item = tl_json_object();
+    struct tl_json *item =
+        TL_OBJECT(TL_BYTES("by", row->cell[0].bytes), TL_INT("at_s", row->cell[1].number),
+                  TL_BYTES("what", row->cell[2].bytes));
     const int64_t state = row->cell[3].number;
 
-    tl_json_set(item, "by", tl_json_text(row->cell[0].bytes));
-    tl_json_set_int(item, "at_s", row->cell[1].number);
-    tl_json_set(item, "what", tl_json_text(row->cell[2].bytes));
     tl_json_set_bool(item, state == WAITING ? "waiting" : state == DONE ? "done" : "failed", true);
     if (row->cell[4].bytes.len > 0)
         tl_json_set(item, "outcome", tl_json_text(row->cell[4].bytes));

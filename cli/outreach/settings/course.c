@@ -163,9 +163,8 @@ static struct tl_json *step_row(const struct tl_rule *rule, int32_t days, int32_
     TL_FORMAT(when, "%s%s", step_words(rule), whom_words(rule));
     tl_json_set_str(row, "what",
                     strstr(rule->id, ".late-fee-") != NULL ? fee_words(when, rule) : when);
-    tl_json_set_str(row, "when", when_words(when, days, anchor_words(rule)));
-    tl_json_set_str(row, "source", source_of(rule));
-    tl_json_set_bool(row, "agency", needs_agency(rule));
+    TL_SET(row, TL_STR("when", when_words(when, days, anchor_words(rule))),
+           TL_STR("source", source_of(rule)), TL_BOOL("agency", needs_agency(rule)));
     if (is_dated(rule))
         tl_json_set_str(row, "on", TL_DATE(due_on + days));
     return row;
@@ -360,9 +359,8 @@ static struct tl_json *effect_row(const struct counting *c, size_t step)
 {
     const struct tl_rule *was = c->rule[step][0];
     const struct tl_rule *now = c->rule[step][1];
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("what", steps[step][1]));
 
-    tl_json_set_str(row, "what", steps[step][1]);
     if (was != NULL)
         tl_json_set_int(row, "was", was->days);
     if (now != NULL)
@@ -372,9 +370,8 @@ static struct tl_json *effect_row(const struct counting *c, size_t step)
     else if (was->days != now->days)
         tl_json_set_int(row, now->days < was->days ? "earlier" : "later",
                         abs(now->days - was->days));
-    tl_json_set_int(row, "count_was", c->soon[step][0]);
-    tl_json_set_int(row, "count_now", c->soon[step][1]);
-    tl_json_set_int(row, "at_once", c->at_once[step]);
+    TL_SET(row, TL_INT("count_was", c->soon[step][0]), TL_INT("count_now", c->soon[step][1]),
+           TL_INT("at_once", c->at_once[step]));
     return row;
 }
 
@@ -402,9 +399,8 @@ void tl_effect_set(struct tl_json *out, struct tl_casebook *book, const char *me
     for (size_t i = 0; i < STEPS; i++)
         if (steps[i][1] != NULL && (c.rule[i][0] != NULL || c.rule[i][1] != NULL))
             tl_json_add(rows, effect_row(&c, i));
-    tl_json_set(out, "effect", rows);
-    tl_json_set_int(out, "open", c.open);
-    tl_json_set_int(out, "under_minimum", c.under_minimum);
+    TL_SET(out, TL_TREE("effect", rows), TL_INT("open", c.open),
+           TL_INT("under_minimum", c.under_minimum));
     if (c.fee != NULL)
         tl_json_set_int(out, "past_fee", c.past_fee);
     tl_json_set_int(out, "weeks", WEEKS);

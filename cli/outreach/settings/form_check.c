@@ -19,12 +19,9 @@ static enum tl_status originator_take(struct tl_workspace *ws, const char *schem
         tl_debit_setup(ws, &(struct tl_debit_setup_request){.scheme = NULL}, sink, why);
     const struct tl_json *rows = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows)
         if (tl_json_has_str(row, "scheme", scheme))
             tl_json_set_str(values, tl_json_get_str(row, "setting"), tl_json_get_str(row, "value"));
-    }
     tl_sink_free(sink);
     return status;
 }

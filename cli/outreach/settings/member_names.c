@@ -123,12 +123,11 @@ static struct tl_json *rows_of(struct tl_workspace *ws, const struct tl_genesis 
     struct tl_member member;
 
     for (uint32_t i = 0; i < TL_MEMBERS_MAX && tl_genesis_member(genesis, i, &member); i++) {
-        struct tl_json *row = tl_json_object();
         struct tl_json *id = tl_json_text(member.id);
 
-        tl_json_set(row, "member", id);
-        tl_json_set(row, "name", tl_json_keep(tl_json_get(names, tl_json_chars(id))));
-        tl_json_add(rows, row);
+        tl_json_add(
+            rows, TL_OBJECT(TL_TREE("member", id),
+                            TL_TREE("name", tl_json_keep(tl_json_get(names, tl_json_chars(id))))));
     }
     tl_json_free(names);
     return rows;
@@ -159,8 +158,7 @@ static enum tl_status check(const struct tl_json *rows, const struct tl_member_n
         return tl_why_field(why, TL_ERR_USAGE, "name",
                             "a name must be one line of text, of at most %u bytes",
                             TL_MEMBER_NAME_BYTES_MAX);
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         const char *id = tl_json_chars(tl_json_get(row, "member"));
 
         if (strcmp(id, r->member) == 0)

@@ -42,9 +42,8 @@ static void values_set(struct tl_json *values, const struct tl_menu *menu)
             (void)snprintf(every + strlen(every), LIST_TEXT - strlen(every), "%s%s",
                            every[0] != '\0' ? ", " : "", steps[i]);
     tl_decimal_print(amount, menu->smallest_minor, 2);
-    tl_json_set_str(values, "installments", counts);
-    tl_json_set_str(values, "every", every);
-    tl_json_set_str(values, "smallest", amount);
+    TL_SET(values, TL_STR("installments", counts), TL_STR("every", every),
+           TL_STR("smallest", amount));
     if (menu->settle_percent != 0)
         number_set(values, "settle_percent", menu->settle_percent);
     number_set(values, "settle_after_days", menu->settle_after_days);

@@ -29,9 +29,9 @@ void tl_schedule_ready_made(struct tl_json *values, enum tl_ready_made like)
         tl_json_set_str(values, dropped[i], "");
     if (!tl_json_get_bool(values, "consumer"))
         tl_json_set_str(values, "charge_off", "");
-    tl_json_set_str(values, "reminders", gentle ? "7, 21" : "");
-    tl_json_set_str(values, "follow_up_every", gentle ? "21" : "");
-    tl_json_set_str(values, "new_name", gentle ? "Gentle" : "No reminders");
+    TL_SET(values, TL_STR("reminders", gentle ? "7, 21" : ""),
+           TL_STR("follow_up_every", gentle ? "21" : ""),
+           TL_STR("new_name", gentle ? "Gentle" : "No reminders"));
 }
 
 static const struct tl_column columns[] = {TL_COLUMN("schedule", "schedule", TEXT),
@@ -82,12 +82,11 @@ static enum tl_status ask(struct tl_workspace *ws, const struct tl_json *values,
                             &change, why);
     if (status != TL_OK)
         return status;
-    row = tl_json_object();
-    tl_json_set_str(row, "schedule", name);
-    tl_json_set_str(row, "state",
-                    change == NULL                           ? "unchanged"
-                    : tl_json_get(change, "waiting") != NULL ? "waits_for_the_routine"
-                                                             : "added");
+    row =
+        TL_OBJECT(TL_STR("schedule", name),
+                  TL_STR("state", change == NULL                           ? "unchanged"
+                                  : tl_json_get(change, "waiting") != NULL ? "waits_for_the_routine"
+                                                                           : "added"));
     tl_json_free(change);
     return tl_emit(sink, &tl_schedule_added_shape, &row, why);
 }

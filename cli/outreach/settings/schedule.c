@@ -36,14 +36,10 @@ static enum tl_status catalog_read(struct tl_workspace *ws, struct tl_catalog *c
 
 static struct tl_json *head_of(const struct tl_policy *policy)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_str(row, "policy", policy->name);
-    tl_json_set_int(row, "version", policy->version);
-    tl_json_set_str(row, "title", policy->title);
-    tl_json_set_str(row, "schedule", tl_policy_schedule(policy->name));
-    tl_json_set(row, "family", tl_json_text(tl_policy_family(tl_bytes_str(policy->name))));
-    return row;
+    return TL_OBJECT(TL_STR("policy", policy->name), TL_INT("version", policy->version),
+                     TL_STR("title", policy->title),
+                     TL_STR("schedule", tl_policy_schedule(policy->name)),
+                     TL_BYTES("family", tl_policy_family(tl_bytes_str(policy->name))));
 }
 
 enum tl_status tl_schedules_list(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
@@ -157,14 +153,10 @@ static struct tl_json *agencies_of(struct tl_workspace *ws, const char *chosen)
 
     for (uint32_t i = 0; tl_genesis_member(tl_names(ws->client), i, &member); i++) {
         const bool is_chosen = has_word(chosen, member.id);
-        struct tl_json *row;
 
         if (!is_chosen && ((member.roles & TL_ROLE_AGENCY) == 0 || is_self(ws, &member)))
             continue;
-        row = tl_json_object();
-        tl_json_set(row, "id", tl_json_text(member.id));
-        tl_json_set_bool(row, "chosen", is_chosen);
-        tl_json_add(rows, row);
+        tl_json_add(rows, TL_OBJECT(TL_BYTES("id", member.id), TL_BOOL("chosen", is_chosen)));
     }
     return rows;
 }
@@ -240,9 +232,9 @@ static enum tl_status agencies_check(struct tl_workspace *ws, const struct tl_po
     struct tl_json *known = agencies_of(ws, tl_json_get_str(old_values, "agencies"));
     uint32_t found = 0;
 
-    for (size_t i = 0; i < tl_json_count(known); i++)
+    TL_EACH_ITEM (item, known)
         for (uint32_t k = 0; k < next->agency_count; k++)
-            found += strcmp(tl_json_get_str(tl_json_at(known, i), "id"), next->agency[k].id) == 0;
+            found += strcmp(tl_json_get_str(item, "id"), next->agency[k].id) == 0;
     tl_json_free(known);
     return found == next->agency_count
                ? TL_OK

@@ -84,9 +84,8 @@ static void values_take(struct tl_json *into, enum tl_setting setting, const str
 
 static struct tl_json *values_of(const struct tl_json *copy)
 {
-    struct tl_json *values = tl_json_object();
+    struct tl_json *values = TL_OBJECT(TL_STR("mode", "list"));
 
-    tl_json_set_str(values, "mode", "list");
     values_take(values, TL_SETTING_FORM, tl_json_get(copy, "sender"));
     values_take(values, TL_SETTING_MAIL, copy);
     values_take(values, TL_SETTING_LOGIN, copy);

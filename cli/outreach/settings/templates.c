@@ -135,13 +135,9 @@ static bool is_own(const struct tl_json *texts, const char *file)
 
 static struct tl_json *row_of(const struct listed *item)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_str(row, "template", item->name);
-    tl_json_set_str(row, "title", item->title);
-    tl_json_set_str(row, "channels", channels_of(item));
-    tl_json_set_bool(row, "consumer_law", item->needs == COLLECTOR);
-    return row;
+    return TL_OBJECT(TL_STR("template", item->name), TL_STR("title", item->title),
+                     TL_STR("channels", channels_of(item)),
+                     TL_BOOL("consumer_law", item->needs == COLLECTOR));
 }
 
 static struct tl_json *group_of(const struct tl_json *texts, enum group group)
@@ -301,11 +297,10 @@ static void previews_set(struct tl_json *row, const struct trial *t)
 
 static enum tl_status draft_put(struct trial *t, const char *text, struct tl_why *why)
 {
-    struct tl_json *values = tl_json_object();
+    struct tl_json *values = TL_OBJECT(TL_STR("text", text));
     struct tl_json *typed = NULL;
     enum tl_status status;
 
-    tl_json_set_str(values, "text", text);
     status = tl_typed_values(TL_SETTING_TEMPLATE, values, &typed, why);
     tl_json_set(t->texts, t->file, tl_json_keep(tl_json_get(typed, "text")));
     tl_json_free(typed);
@@ -320,11 +315,11 @@ static void editing_set(struct tl_json *row, const struct listed *item)
 
     for (const struct listed *part = listed; part < listed + LISTED; part++)
         tl_json_set_str(titles, part->name, part->title);
-    tl_json_set(row, "titles", titles);
-    tl_json_set_bool(row, "discreet",
-                     tl_forms[item->form].discreet || strcmp(item->name, "collector_subject") == 0);
-    tl_json_set_bool(row, "prescribed",
-                     item->form == TL_FORM_VALIDATION || item->form == TL_FORM_CALL_CONSUMER);
+    TL_SET(row, TL_TREE("titles", titles),
+           TL_BOOL("discreet",
+                   tl_forms[item->form].discreet || strcmp(item->name, "collector_subject") == 0),
+           TL_BOOL("prescribed",
+                   item->form == TL_FORM_VALIDATION || item->form == TL_FORM_CALL_CONSUMER));
 }
 
 enum tl_status tl_template_preview(struct tl_workspace *ws, const struct tl_template_draft *draft,

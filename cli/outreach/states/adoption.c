@@ -41,10 +41,9 @@ static struct tl_json *proposal_of(const struct tl_shelf *shelf,
             tl_json_add(states, tl_json_str(table->area));
         tl_mem_free(table);
     }
-    tl_json_set_int(row, "tables", (int64_t)(body->tables.len / TL_HASH_BYTES));
-    tl_json_set(row, "states", states);
-    tl_json_set_bool(row, "shipped", shipped);
-    tl_json_set_bool(row, "accepts_unreviewed", body->unreviewed);
+    TL_SET(row, TL_INT("tables", (int64_t)(body->tables.len / TL_HASH_BYTES)),
+           TL_TREE("states", states), TL_BOOL("shipped", shipped),
+           TL_BOOL("accepts_unreviewed", body->unreviewed));
     return row;
 }
 
@@ -108,10 +107,8 @@ static enum tl_status outcome_emit(struct tl_workspace *ws, const struct tl_hash
 
     if (status != TL_OK)
         return status;
-    row = tl_json_object();
-    tl_json_set_int(row, "tables", tables);
-    tl_json_set_bool(row, "in_force", waiting == NULL);
-    tl_json_set(row, "change", tl_json_keep(tl_json_get(waiting, "change")));
+    row = TL_OBJECT(TL_INT("tables", tables), TL_BOOL("in_force", waiting == NULL),
+                    TL_SHARED("change", waiting));
     tl_json_free(waiting);
     return tl_emit(sink, &tl_state_adoption_shape, &row, why);
 }

@@ -28,9 +28,8 @@ static const char *const details[] = {"number",  "office", "phone",   "hours",
 
 struct tl_json *tl_license_row(const char *area, const struct tl_json *license)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("state", area));
 
-    tl_json_set_str(row, "state", area);
     for (const struct tl_column *column = columns + 1; column->key != NULL; column++)
         if (tl_json_get_str(license, column->key)[0] != '\0')
             tl_json_set_str(row, column->key, tl_json_get_str(license, column->key));
@@ -144,13 +143,10 @@ static bool goes_unnumbered(const struct tl_json *rows, const struct tl_json *li
 {
     if (tl_json_get_str(license, "number")[0] != '\0' || !tl_license_in_force(license, tl_today()))
         return false;
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows)
         if (!tl_json_has_str(row, "off", "yes") &&
             strstr(tl_json_get_str(row, "text"), "{license}") != NULL)
             return true;
-    }
     return false;
 }
 
@@ -168,9 +164,7 @@ static void warn_of(void *host, const char *area, const struct tl_json *license)
         !(w->states->collector &&
           goes_unnumbered(tl_json_get(tl_json_get(w->states->tree, "rows"), area), license)))
         return;
-    row = tl_json_object();
-    tl_json_set_str(row, "area", area);
-    tl_json_set_str(row, "name", tl_area_name(name, area));
+    row = TL_OBJECT(TL_STR("area", area), TL_STR("name", tl_area_name(name, area)));
     if (ends)
         tl_json_set_str(row, "until_on", tl_json_get_str(license, "until_on"));
     tl_json_set_bool(row, "expired", ends && until_on < tl_today());

@@ -165,16 +165,13 @@ static void set_standing(struct tl_json *row, const struct looking *l, const cha
 static struct tl_json *row_of(const struct tl_table_row *row)
 {
     const struct tl_law_rule *rule = tl_law_rule((enum tl_law)row->law.rule);
-    struct tl_json *out = tl_json_object();
+    struct tl_json *out = TL_OBJECT(TL_STR("rule", rule->id), TL_STR("says", rule->says),
+                                    TL_STR("product", row->product));
 
-    tl_json_set_str(out, "rule", rule->id);
-    tl_json_set_str(out, "says", rule->says);
-    tl_json_set_str(out, "product", row->product);
     for (uint32_t i = 0; i < TL_LAW_NUMBERS_MAX && rule->number[i] != NULL; i++)
         tl_json_set_int(out, rule->number[i], row->law.number[i]);
-    tl_json_set_str(out, "source", row->source);
-    tl_json_set_bool(out, "opened", row->opened_on != TL_DATE_NONE);
-    tl_json_set_str(out, "reviewed", row->law.reviewed);
+    TL_SET(out, TL_STR("source", row->source), TL_BOOL("opened", row->opened_on != TL_DATE_NONE),
+           TL_STR("reviewed", row->law.reviewed));
     return out;
 }
 
@@ -189,20 +186,18 @@ static void set_rows(struct tl_json *out, const struct tl_law_table *table)
         unopened += table->row[i].opened_on == TL_DATE_NONE;
         tl_json_add(rows, row_of(&table->row[i]));
     }
-    tl_json_set_int(out, "unreviewed", unreviewed);
-    tl_json_set_int(out, "unopened", unopened);
-    tl_json_set(out, "rows", rows);
+    TL_SET(out, TL_INT("unreviewed", unreviewed), TL_INT("unopened", unopened),
+           TL_TREE("rows", rows));
 }
 
 static struct tl_json *place_of(const struct looking *l, const struct tl_shelf_place *place)
 {
     const enum tl_shelf_offer offer = tl_shelf_offer(&l->shelf, place);
-    struct tl_json *row = tl_json_object();
     char name[TL_AREA_NAME_TEXT];
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("state", place->area), TL_STR("name", tl_area_name(name, place->area)),
+                  TL_BOOL("adopted", place->in_force != NULL));
 
-    tl_json_set_str(row, "state", place->area);
-    tl_json_set_str(row, "name", tl_area_name(name, place->area));
-    tl_json_set_bool(row, "adopted", place->in_force != NULL);
     set_standing(row, l, place->area);
     tl_json_set_int(row, "blocked", tl_json_get_int(l->blocked, place->area));
     if (offer != TL_OFFER_OF_NOTHING)

@@ -120,15 +120,14 @@ static struct tl_json *message_of(const struct reviewing *r, const char *area,
                                   const struct tl_sample *sample, enum variant variant)
 {
     struct tl_json *facts = facts_of(r, area, sample, variant);
-    struct tl_json *message = tl_json_object();
+    struct tl_json *message =
+        TL_OBJECT(TL_STR("step", tl_forms[sample->form].step), TL_INT("level", sample->level),
+                  TL_STR("channel", tl_medium_names[sample->medium]),
+                  TL_STR("language", tl_language_codes[sample->language]),
+                  TL_STR("variant", variant_names[variant]));
     struct tl_composed composed;
     struct tl_why fault = {0};
 
-    tl_json_set_str(message, "step", tl_forms[sample->form].step);
-    tl_json_set_int(message, "level", sample->level);
-    tl_json_set_str(message, "channel", tl_medium_names[sample->medium]);
-    tl_json_set_str(message, "language", tl_language_codes[sample->language]);
-    tl_json_set_str(message, "variant", variant_names[variant]);
     if (tl_compose(r->wording, facts, NULL, &composed, &fault) == TL_OK) {
         if (composed.subject != NULL)
             tl_json_set_str(message, "subject", composed.subject);
@@ -168,15 +167,12 @@ static void add_portal(const struct reviewing *r, const char *area, struct tl_js
 
     o.channel = "portal";
     words = tl_state_words(r->states.tree, &o, &lacks);
-    for (size_t language = 0; language < TL_LANGUAGES && words != NULL; language++) {
-        struct tl_json *message = tl_json_object();
-
-        tl_json_set_str(message, "step", "end_of_each_page");
-        tl_json_set_str(message, "channel", "portal");
-        tl_json_set_str(message, "language", tl_language_codes[language]);
-        tl_json_set(message, "text", tl_state_words_plain(words, language == TL_SPANISH));
-        tl_json_add(messages, message);
-    }
+    for (size_t language = 0; language < TL_LANGUAGES && words != NULL; language++)
+        tl_json_add(
+            messages,
+            TL_OBJECT(TL_STR("step", "end_of_each_page"), TL_STR("channel", "portal"),
+                      TL_STR("language", tl_language_codes[language]),
+                      TL_TREE("text", tl_state_words_plain(words, language == TL_SPANISH))));
     tl_json_free(words);
 }
 
@@ -256,13 +252,13 @@ static void mark_changes(const struct tl_json *messages, const struct tl_json *a
 {
     struct tl_json *known = tl_json_object();
 
-    for (size_t i = 0; i < tl_json_count(approved); i++) {
-        struct tl_json *digest = digest_of(tl_json_at(approved, i));
+    TL_EACH_ITEM (item, approved) {
+        struct tl_json *digest = digest_of(item);
 
         tl_json_set(known, tl_json_chars(digest), digest);
     }
-    for (size_t i = 0; i < tl_json_count(messages); i++) {
-        struct tl_json *message = tl_json_keep(tl_json_at(messages, i));
+    TL_EACH_ITEM (each, messages) {
+        struct tl_json *message = tl_json_keep(each);
         struct tl_json *digest = digest_of(message);
 
         tl_json_set_bool(message, "changed", tl_json_get(known, tl_json_chars(digest)) == NULL);
@@ -274,13 +270,11 @@ static void mark_changes(const struct tl_json *messages, const struct tl_json *a
 
 static void set_approval(struct tl_json *place, const struct tl_json *last)
 {
-    struct tl_json *approval = tl_json_object();
-
-    tl_json_set_str(approval, "by", tl_json_get_str(last, "by"));
-    tl_json_set_int(approval, "at_s", tl_json_get_int(last, "at_s"));
-    tl_json_set_bool(approval, "current",
-                     tl_json_has_str(last, "digest", tl_json_get_str(place, "digest")));
-    tl_json_set(place, "approval", approval);
+    tl_json_set(place, "approval",
+                TL_OBJECT(TL_STR("by", tl_json_get_str(last, "by")),
+                          TL_INT("at_s", tl_json_get_int(last, "at_s")),
+                          TL_BOOL("current", tl_json_has_str(last, "digest",
+                                                             tl_json_get_str(place, "digest")))));
     mark_changes(tl_json_get(place, "messages"),
                  tl_json_get(tl_json_get(last, "wording"), "messages"));
 }
@@ -311,12 +305,12 @@ static enum tl_status fill_place(struct reviewing *r, struct tl_json *place, con
     struct tl_json *wording = NULL;
     enum tl_status status = tl_db_status(r->states.records->db, why);
 
-    tl_json_set_str(place, "area", area);
-    tl_json_set_str(place, "name", tl_area_name(name, area));
-    tl_json_set_int(place, "rows",
-                    (int64_t)tl_json_count(tl_json_get(tl_json_get(r->states.tree, "rows"), area)));
-    tl_json_set(place, "license",
-                tl_license_row(area, tl_json_get(tl_json_get(r->states.tree, "licenses"), area)));
+    TL_SET(
+        place, TL_STR("area", area), TL_STR("name", tl_area_name(name, area)),
+        TL_INT("rows",
+               (int64_t)tl_json_count(tl_json_get(tl_json_get(r->states.tree, "rows"), area))),
+        TL_TREE("license",
+                tl_license_row(area, tl_json_get(tl_json_get(r->states.tree, "licenses"), area))));
     tl_json_free(tl_state_words(r->states.tree, &o, &lacks));
     if (lacks.text[0] != '\0') {
         blame_routine(&lacks, r->states.records, area);
@@ -378,9 +372,8 @@ enum tl_status tl_state_approve(struct tl_workspace *ws, const struct tl_state_a
 
         TL_FORMAT(name, "%s/%06" PRId64, area, h.count);
         tl_json_free(h.last);
-        tl_json_set_str(body, "by", approval->by);
-        tl_json_set_int(body, "at_s", tl_now_s());
-        tl_json_set(body, "digest", digest_of(wording));
+        TL_SET(body, TL_STR("by", approval->by), TL_INT("at_s", tl_now_s()),
+               TL_TREE("digest", digest_of(wording)));
         tl_json_set(body, "wording", wording);
         status = tl_json_has_str(body, "digest", approval->digest)
                      ? tl_states_keep(&r.states,

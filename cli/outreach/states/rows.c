@@ -166,9 +166,7 @@ static enum tl_status fill_row(struct tl_json *row, const struct tl_json *old,
         return status == TL_OK ? check_row(row, why) : status;
     if (tl_json_has_str(row, "text_es", tl_json_get_str(old, "text_es")))
         tl_json_set_str(row, "text_es", "");
-    tl_json_set_str(row, "basis", "own");
-    tl_json_set_str(row, "read", TL_DATE(tl_today()));
-    tl_json_set_str(row, "url", "");
+    TL_SET(row, TL_STR("basis", "own"), TL_STR("read", TL_DATE(tl_today())), TL_STR("url", ""));
     return check_row(row, why);
 }
 

@@ -33,9 +33,9 @@ static bool set_payments(struct tl_json *view, const struct tl_occasion *o)
         char day[TL_DATE_WORDS] = "";
 
         good = tl_date_words(day, tl_json_get_str(one, "due_on"), o->language, false);
-        tl_json_set_str(payment, "due_on", day);
-        tl_json_set(payment, "amount", money(o, tl_json_get_int(one, "amount_minor")));
-        tl_json_set_bool(payment, "made", tl_json_get_bool(one, "paid"));
+        TL_SET(payment, TL_STR("due_on", day),
+               TL_TREE("amount", money(o, tl_json_get_int(one, "amount_minor"))),
+               TL_BOOL("made", tl_json_get_bool(one, "paid")));
         tl_json_add(payments, payment);
     }
     tl_json_set(view, "payments", payments);
@@ -55,9 +55,9 @@ static void set_authorization(struct tl_json *view, const struct tl_occasion *o)
     }
     if (o->form == TL_FORM_AUTHORIZATION && debits > 0)
         tl_json_set_int(view, "debit_count", (int64_t)debits);
-    tl_json_set_bool(view, "by_card", tl_json_count(paragraphs) > 0);
-    tl_json_set(view, "authorization", paragraphs);
-    tl_json_set(view, "bank_account", tl_typed_line(tl_fact_text(o->facts, "bank_account")));
+    TL_SET(view, TL_BOOL("by_card", tl_json_count(paragraphs) > 0),
+           TL_TREE("authorization", paragraphs),
+           TL_TREE("bank_account", tl_typed_line(tl_fact_text(o->facts, "bank_account"))));
 }
 
 enum tl_status tl_agreed_view(struct tl_json *view, const struct tl_occasion *o, struct tl_why *why)
@@ -77,11 +77,7 @@ enum tl_status tl_agreed_view(struct tl_json *view, const struct tl_occasion *o,
 
 static void add_payment(struct tl_json *payments, const char *due_on, int64_t minor)
 {
-    struct tl_json *payment = tl_json_object();
-
-    tl_json_set_str(payment, "due_on", due_on);
-    tl_json_set_int(payment, "amount_minor", minor);
-    tl_json_add(payments, payment);
+    tl_json_add(payments, TL_OBJECT(TL_STR("due_on", due_on), TL_INT("amount_minor", minor)));
 }
 
 void tl_agreed_sample(struct tl_json *facts, enum tl_form form, bool full)
@@ -107,8 +103,7 @@ void tl_agreed_sample(struct tl_json *facts, enum tl_form form, bool full)
         struct tl_json *payments = tl_json_array();
 
         add_payment(payments, "2026-03-20", 70000);
-        tl_json_set(facts, "payments", payments);
-        tl_json_set_str(facts, "first_on", "2026-03-20");
-        tl_json_set_str(facts, "bank_account", "6620");
+        TL_SET(facts, TL_TREE("payments", payments), TL_STR("first_on", "2026-03-20"),
+               TL_STR("bank_account", "6620"));
     }
 }

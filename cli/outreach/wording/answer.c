@@ -119,28 +119,26 @@ static struct tl_json *offer_view(const struct filling *f, const struct tl_json 
 
     for (size_t i = 0; i < TL_COUNT(periods); i++)
         tl_json_set_bool(view, periods[i], tl_json_get_bool(offer, periods[i]));
-    tl_json_set(view, "parts", tl_json_keep(tl_json_get(offer, "parts")));
-    tl_json_set(view, "part", money_of(offer, "part_minor", debt));
-    tl_json_set(view, "last", money_of(offer, "last_minor", debt));
-    tl_json_set(view, "total", money_of(offer, "total_minor", debt));
-    tl_json_set(view, "first_on", day_of(f, offer, "first_on"));
+    TL_SET(view, TL_SHARED("parts", offer), TL_TREE("part", money_of(offer, "part_minor", debt)),
+           TL_TREE("last", money_of(offer, "last_minor", debt)),
+           TL_TREE("total", money_of(offer, "total_minor", debt)),
+           TL_TREE("first_on", day_of(f, offer, "first_on")));
     return view;
 }
 
 static struct tl_json *debt_view(const struct filling *f, const struct tl_json *debt)
 {
     const struct tl_json *offers = tl_json_get(debt, "offers");
-    struct tl_json *view = tl_json_object();
+    struct tl_json *view =
+        TL_OBJECT(TL_TREE("number", tl_figures_number(tl_fact_text(debt, "number"),
+                                                      tl_json_get_bool(debt, "consumer"))),
+                  TL_TREE("creditor", tl_typed_line(tl_fact_text(debt, "creditor"))),
+                  TL_TREE("owed", money_of(debt, "owed_minor", debt)),
+                  TL_TREE("owed_on", day_of(f, debt, "owed_on")));
     struct tl_json *list = tl_json_array();
 
-    tl_json_set(
-        view, "number",
-        tl_figures_number(tl_fact_text(debt, "number"), tl_json_get_bool(debt, "consumer")));
-    tl_json_set(view, "creditor", tl_typed_line(tl_fact_text(debt, "creditor")));
-    tl_json_set(view, "owed", money_of(debt, "owed_minor", debt));
-    tl_json_set(view, "owed_on", day_of(f, debt, "owed_on"));
-    for (size_t i = 0; i < tl_json_count(offers); i++)
-        tl_json_add(list, offer_view(f, tl_json_at(offers, i), debt));
+    TL_EACH_ITEM (offer, offers)
+        tl_json_add(list, offer_view(f, offer, debt));
     tl_json_set_bool(view, "has_offers", tl_json_count(offers) > 0);
     tl_json_set(view, "offers", list);
     return view;
@@ -155,16 +153,15 @@ static void set_parts(const struct filling *f)
 
     for (size_t i = 0; i < PARTS; i++)
         tl_json_set_bool(f->view, parts[i], tl_json_get_bool(facts, parts[i]));
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        tl_json_add(list, debt_view(f, tl_json_at(debts, i)));
-    tl_json_set(f->view, "debts", list);
-    tl_json_set(f->view, "received_on", day_of(f, facts, "received_on"));
-    tl_json_set(f->view, "answer_by", day_of(f, facts, "answer_by"));
-    tl_json_set(f->view, "promise_day", day_of(f, facts, "day"));
-    tl_json_set(f->view, "promised_on", day_of(f, facts, "promised_on"));
-    tl_json_set(f->view, "promise_amount", money_of(facts, "amount_minor", facts));
-    tl_json_set(f->view, "pay_url", tl_typed_line(tl_fact_text(facts, "pay_url")));
-    tl_json_set(f->view, "pause_days", tl_json_keep(tl_json_get(facts, "pause_days")));
+    TL_EACH_ITEM (debt, debts)
+        tl_json_add(list, debt_view(f, debt));
+    TL_SET(f->view, TL_TREE("debts", list), TL_TREE("received_on", day_of(f, facts, "received_on")),
+           TL_TREE("answer_by", day_of(f, facts, "answer_by")),
+           TL_TREE("promise_day", day_of(f, facts, "day")),
+           TL_TREE("promised_on", day_of(f, facts, "promised_on")),
+           TL_TREE("promise_amount", money_of(facts, "amount_minor", facts)),
+           TL_TREE("pay_url", tl_typed_line(tl_fact_text(facts, "pay_url"))),
+           TL_SHARED("pause_days", facts));
 }
 
 /* ---- a conversation ---- */
@@ -181,18 +178,16 @@ static const char *const talk_parts[] = {
 static struct tl_json *talk_debt_view(const struct filling *f, const struct tl_json *debt)
 {
     const struct tl_json *payments = tl_json_get(debt, "payments");
-    struct tl_json *view = tl_json_object();
+    struct tl_json *view =
+        TL_OBJECT(TL_TREE("number", tl_figures_number(tl_fact_text(debt, "number"), true)),
+                  TL_TREE("creditor", tl_typed_line(tl_fact_text(debt, "creditor"))),
+                  TL_TREE("description", tl_typed_line(tl_fact_text(debt, "description"))),
+                  TL_TREE("due_on", day_of(f, debt, "due_on")));
     struct tl_json *list = tl_json_array();
 
-    tl_json_set(view, "number", tl_figures_number(tl_fact_text(debt, "number"), true));
-    tl_json_set(view, "creditor", tl_typed_line(tl_fact_text(debt, "creditor")));
-    tl_json_set(view, "description", tl_typed_line(tl_fact_text(debt, "description")));
-    tl_json_set(view, "due_on", day_of(f, debt, "due_on"));
-    for (size_t i = 0; i < tl_json_count(payments); i++) {
-        const struct tl_json *payment = tl_json_at(payments, i);
-        struct tl_json *line = tl_json_object();
+    TL_EACH_ITEM (payment, payments) {
+        struct tl_json *line = TL_OBJECT(TL_TREE("day", day_of(f, payment, "day")));
 
-        tl_json_set(line, "day", day_of(f, payment, "day"));
         tl_json_set(line, "amount", money_of(payment, "amount_minor", debt));
         tl_json_set_bool(line, "returned", tl_json_get_bool(payment, "returned"));
         tl_json_add(list, line);
@@ -210,22 +205,19 @@ static void set_talk(const struct filling *f)
 
     for (size_t i = 0; i < TALK_PARTS; i++)
         tl_json_set_bool(f->view, talk_parts[i], tl_json_get_bool(facts, talk_parts[i]));
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        tl_json_add(list, talk_debt_view(f, tl_json_at(debts, i)));
-    tl_json_set(f->view, "debts", list);
-    tl_json_set(f->view, "amount", money_of(facts, "amount_minor", facts));
-    tl_json_set(f->view, "last", money_of(facts, "last_minor", facts));
-    tl_json_set(f->view, "owed", money_of(facts, "owed_minor", facts));
-    tl_json_set(f->view, "least", money_of(facts, "least_minor", facts));
-    tl_json_set(f->view, "parts", tl_json_keep(tl_json_get(facts, "parts")));
-    tl_json_set(f->view, "day", day_of(f, facts, "day"));
-    tl_json_set(f->view, "down", money_of(facts, "down_minor", facts));
-    tl_json_set(f->view, "then", day_of(f, facts, "then"));
-    tl_json_set(f->view, "early_day", tl_json_keep(tl_json_get(facts, "early_day")));
-    tl_json_set(f->view, "late_day", tl_json_keep(tl_json_get(facts, "late_day")));
-    tl_json_set(f->view, "until", day_of(f, facts, "until"));
-    tl_json_set(f->view, "answer_by", day_of(f, facts, "answer_by"));
-    tl_json_set(f->view, "pay_url", tl_typed_line(tl_fact_text(facts, "pay_url")));
+    TL_EACH_ITEM (debt, debts)
+        tl_json_add(list, talk_debt_view(f, debt));
+    TL_SET(f->view, TL_TREE("debts", list),
+           TL_TREE("amount", money_of(facts, "amount_minor", facts)),
+           TL_TREE("last", money_of(facts, "last_minor", facts)),
+           TL_TREE("owed", money_of(facts, "owed_minor", facts)),
+           TL_TREE("least", money_of(facts, "least_minor", facts)), TL_SHARED("parts", facts),
+           TL_TREE("day", day_of(f, facts, "day")),
+           TL_TREE("down", money_of(facts, "down_minor", facts)),
+           TL_TREE("then", day_of(f, facts, "then")), TL_SHARED("early_day", facts),
+           TL_SHARED("late_day", facts), TL_TREE("until", day_of(f, facts, "until")),
+           TL_TREE("answer_by", day_of(f, facts, "answer_by")),
+           TL_TREE("pay_url", tl_typed_line(tl_fact_text(facts, "pay_url"))));
 }
 
 static void set_statements(const struct filling *f)
@@ -252,8 +244,7 @@ static bool is_bare(enum form form)
 
 static void fill(struct filling *f)
 {
-    f->view = tl_json_object();
-    tl_json_set(f->view, "sender", tl_view_sender(f->o->sender));
+    f->view = TL_OBJECT(TL_TREE("sender", tl_view_sender(f->o->sender)));
     /* The page says it above each answer. */
     tl_json_set_str(f->view, "automated", is_by(f, "page") ? "" : automated[f->language]);
     for (size_t i = 0; i < CHANNELS; i++)
@@ -418,9 +409,8 @@ static struct tl_json *sample(enum form form, size_t language, const char *chann
         full ? tl_json_parse(tl_bytes_str(text), cause, sizeof cause) : tl_json_object();
 
     TL_CHECK(facts != NULL);
-    tl_json_set_str(facts, "form", form_names[form]);
-    tl_json_set_str(facts, "in", tl_language_codes[language]);
-    tl_json_set_str(facts, "channel", channel);
+    TL_SET(facts, TL_STR("form", form_names[form]), TL_STR("in", tl_language_codes[language]),
+           TL_STR("channel", channel));
     for (size_t i = 0; i < PARTS; i++)
         tl_json_set_bool(facts, parts[i], full || strcmp(parts[i], "collector") == 0);
     /* The read-back alone, so that the sample shows whether it has the terms. */

@@ -44,9 +44,8 @@ static const char *sender_name(const struct part *p)
 
 static struct tl_json *add_choice(struct tl_json *choices, const char *text, const char *flag)
 {
-    struct tl_json *choice = tl_json_object();
+    struct tl_json *choice = TL_OBJECT(TL_STR("text", text));
 
-    tl_json_set_str(choice, "text", text);
     tl_json_set_flag(choice, flag, flag != NULL);
     tl_json_add(choices, choice);
     return choice;
@@ -64,13 +63,11 @@ static struct tl_json *response_form(const struct part *p)
     tl_json_set(add_choice(choices, phrases->enclosed, "blank"), "after",
                 tl_phrase(phrases->payable, sender_name(p),
                           tl_json_chars(tl_json_get(p->view, "reference"))));
-    tl_json_set_str(form, "type", "tear_off");
-    tl_json_set_str(form, "heading", phrases->respond);
-    tl_json_set_str(form, "hint", phrases->check);
-    tl_json_set(form, "choices", choices);
-    tl_json_set_str(form, "reply_label", phrases->mail_to);
-    tl_json_set(form, "reply", tl_postal_sender(p->o.sender, true));
-    tl_json_set(form, "from", tl_postal_recipient(p->o.facts));
+    TL_SET(form, TL_STR("type", "tear_off"), TL_STR("heading", phrases->respond),
+           TL_STR("hint", phrases->check), TL_TREE("choices", choices),
+           TL_STR("reply_label", phrases->mail_to),
+           TL_TREE("reply", tl_postal_sender(p->o.sender, true)),
+           TL_TREE("from", tl_postal_recipient(p->o.facts)));
     return form;
 }
 
@@ -189,9 +186,9 @@ static char *take(char **text)
 
 static void set_head(struct tl_json *page, const struct part *p)
 {
-    tl_json_set_str(page, "language", tl_language_codes[p->o.language]);
-    tl_json_set(page, "contact", tl_json_keep(p->markup.contact));
-    tl_json_set(page, "references", tl_json_keep(p->markup.references));
+    TL_SET(page, TL_STR("language", tl_language_codes[p->o.language]),
+           TL_TREE("contact", tl_json_keep(p->markup.contact)),
+           TL_TREE("references", tl_json_keep(p->markup.references)));
 }
 
 static struct tl_json *page_of(const struct part *p)
@@ -223,13 +220,12 @@ static enum tl_status add_english(struct part *p, const struct tl_wording *w, st
     english.o.language = TL_ENGLISH;
     status = write_part(&english, w, why);
     if (status == TL_OK) {
-        struct tl_json *sheet = tl_json_object();
+        struct tl_json *sheet = TL_OBJECT(TL_STR("type", "break"));
 
-        tl_json_set_str(sheet, "type", "break");
         set_head(sheet, &english);
         tl_json_add(p->markup.blocks, sheet);
-        for (size_t i = 0; i < tl_json_count(english.markup.blocks); i++)
-            tl_json_add(p->markup.blocks, tl_json_keep(tl_json_at(english.markup.blocks, i)));
+        TL_EACH_ITEM (block, english.markup.blocks)
+            tl_json_add(p->markup.blocks, tl_json_keep(block));
         tl_mem_free(p->text);
         p->text = tl_blocks_plain(p->markup.blocks);
     }

@@ -29,8 +29,7 @@ static void add_sentence(struct tl_draft *to, const struct tl_json *facts, unsig
     struct tl_draft numbers = {0};
     size_t count = 0;
 
-    for (size_t i = 0; i < tl_json_count(debts); i++) {
-        const struct tl_json *debt = tl_json_at(debts, i);
+    TL_EACH_ITEM (debt, debts) {
         struct tl_json *number;
 
         if (tl_json_get_int(debt, "growth") != growth || ++count > TL_EMAIL_DEBTS_MAX + 1u)
@@ -139,8 +138,8 @@ static bool names_barred(const struct tl_json *facts)
 {
     const struct tl_json *debts = tl_json_get(facts, "debts");
 
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        if (tl_json_get_bool(tl_json_at(debts, i), "time_barred"))
+    TL_EACH_ITEM (debt, debts)
+        if (tl_json_get_bool(debt, "time_barred"))
             return true;
     return false;
 }

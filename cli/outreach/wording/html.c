@@ -32,9 +32,8 @@ struct tl_json *tl_html_shape(void)
 
 static void add_span(struct tl_json *spans, struct tl_bytes text, const char *style)
 {
-    struct tl_json *span = tl_json_object();
+    struct tl_json *span = TL_OBJECT(TL_BYTES("text", text));
 
-    tl_json_set(span, "text", tl_json_text(text));
     tl_json_set_flag(span, style, style != NULL);
     tl_json_add(spans, span);
 }
@@ -67,8 +66,7 @@ static struct tl_json *with_spans(const struct tl_json *text, const char *link)
     struct tl_json *holder = tl_json_object();
     struct tl_json *spans = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(text); i++) {
-        const struct tl_json *span = tl_json_at(text, i);
+    TL_EACH_ITEM (span, text) {
         const struct tl_json *bold = tl_json_get(span, "bold");
 
         add_words(spans, tl_json_chars(bold != NULL ? bold : span), bold != NULL ? "bold" : NULL,
@@ -111,9 +109,8 @@ static struct tl_json *block_view(const struct tl_json *block, const char *link)
     if (parts == NULL)
         return view;
     list = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(parts); i++)
-        tl_json_add(list, tl_block_is(block, "list") ? with_spans(tl_json_at(parts, i), link)
-                                                     : row_view(tl_json_at(parts, i)));
+    TL_EACH_ITEM (part, parts)
+        tl_json_add(list, tl_block_is(block, "list") ? with_spans(part, link) : row_view(part));
     tl_json_set(view, tl_block_is(block, "list") ? "items" : "rows", list);
     tl_json_set(view, "header", row_view(tl_json_get(block, "header")));
     tl_json_set(view, "total", row_view(tl_json_get(block, "total")));
@@ -123,11 +120,9 @@ static struct tl_json *block_view(const struct tl_json *block, const char *link)
 static struct tl_json *logo_view(const struct tl_logo *logo)
 {
     const struct tl_logo_size size = tl_logo_fit(logo, (struct tl_logo_size){220, 60});
-    struct tl_json *view = tl_json_object();
 
-    tl_json_set_int(view, "width", size.width < 1 ? 1 : (int64_t)size.width);
-    tl_json_set_int(view, "height", size.height < 1 ? 1 : (int64_t)size.height);
-    return view;
+    return TL_OBJECT(TL_INT("width", size.width < 1 ? 1 : (int64_t)size.width),
+                     TL_INT("height", size.height < 1 ? 1 : (int64_t)size.height));
 }
 
 static struct tl_json *view_of(const struct tl_html_email *email)
@@ -135,11 +130,10 @@ static struct tl_json *view_of(const struct tl_html_email *email)
     struct tl_json *view = tl_json_object();
     struct tl_json *blocks = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(email->blocks); i++)
-        tl_json_add(blocks, block_view(tl_json_at(email->blocks, i), email->link));
-    tl_json_set_str(view, "language", email->language);
-    tl_json_set_str(view, "subject", email->subject);
-    tl_json_set_str(view, "sender", email->sender);
+    TL_EACH_ITEM (block, email->blocks)
+        tl_json_add(blocks, block_view(block, email->link));
+    TL_SET(view, TL_STR("language", email->language), TL_STR("subject", email->subject),
+           TL_STR("sender", email->sender));
     if (email->brand != NULL && email->brand->logo.png.len > 0)
         tl_json_set(view, "logo", logo_view(&email->brand->logo));
     tl_json_set(view, "blocks", blocks);

@@ -78,9 +78,8 @@ static struct tl_json *plain(struct reading *r, struct tl_bytes marked)
 
 static struct tl_json *add_block(struct reading *r, const char *type)
 {
-    struct tl_json *block = tl_json_object();
+    struct tl_json *block = TL_OBJECT(TL_STR("type", type));
 
-    tl_json_set_str(block, "type", type);
     tl_json_add(r->into, block);
     return block;
 }
@@ -181,9 +180,8 @@ static void add_contact(struct reading *r, struct tl_bytes words)
 
 static void add_reference(struct reading *r, struct tl_bytes words)
 {
-    struct tl_json *reference = tl_json_object();
+    struct tl_json *reference = TL_OBJECT(TL_TREE("label", plain(r, take_until(&words, '|'))));
 
-    tl_json_set(reference, "label", plain(r, take_until(&words, '|')));
     tl_json_set(reference, "value", plain(r, words));
     tl_json_add(r->out->references, reference);
 }

@@ -34,8 +34,8 @@ void tl_portal_ways_make(struct tl_portal_ways *out, const char *portal, const c
 
 static bool has_block(const struct tl_json *blocks, const char *type)
 {
-    for (size_t i = 0; i < tl_json_count(blocks); i++)
-        if (tl_block_is(tl_json_at(blocks, i), type))
+    TL_EACH_ITEM (block, blocks)
+        if (tl_block_is(block, type))
             return true;
     return false;
 }

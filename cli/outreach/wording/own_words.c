@@ -51,14 +51,11 @@ char *tl_own_words_of(const struct tl_markup *markup, const struct tl_json *view
 
 static void end_paragraph(struct tl_json *blocks, struct tl_draft *marked)
 {
-    struct tl_json *block;
-
     if (marked->len == 0)
         return;
-    block = tl_json_object();
-    tl_json_set_str(block, "type", "paragraph");
-    tl_json_set(block, "text", tl_spans_read(tl_bytes(marked->text, marked->len)));
-    tl_json_add(blocks, block);
+    tl_json_add(blocks,
+                TL_OBJECT(TL_STR("type", "paragraph"),
+                          TL_TREE("text", tl_spans_read(tl_bytes(marked->text, marked->len)))));
     tl_mem_free(tl_draft_take(marked));
 }
 

@@ -80,11 +80,11 @@ static void add_table(struct tl_draft *to, const struct tl_json *table)
 
     measure(widths, tl_json_get(table, "header"));
     measure(widths, tl_json_get(table, "total"));
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        measure(widths, tl_json_at(rows, i));
+    TL_EACH_ITEM (row, rows)
+        measure(widths, row);
     add_row(to, widths, tl_json_get(table, "header"));
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        add_row(to, widths, tl_json_at(rows, i));
+    TL_EACH_ITEM (item, rows)
+        add_row(to, widths, item);
     add_row(to, widths, tl_json_get(table, "total"));
 }
 
@@ -99,8 +99,8 @@ static void add_line(struct tl_draft *to, const char *before, const struct tl_js
 
 static void add_lines(struct tl_draft *to, const char *before, const struct tl_json *texts)
 {
-    for (size_t i = 0; i < tl_json_count(texts); i++)
-        add_line(to, before, tl_json_at(texts, i));
+    TL_EACH_ITEM (text, texts)
+        add_line(to, before, text);
 }
 
 static void add_form(struct tl_draft *to, const struct tl_json *form)
@@ -109,9 +109,7 @@ static void add_form(struct tl_draft *to, const struct tl_json *form)
 
     add_line(to, "", tl_json_get(form, "heading"));
     add_line(to, "", tl_json_get(form, "hint"));
-    for (size_t i = 0; i < tl_json_count(choices); i++) {
-        const struct tl_json *choice = tl_json_at(choices, i);
-
+    TL_EACH_ITEM (choice, choices) {
         add_line(to, tl_json_get(choice, "indent") != NULL ? "    [ ] " : "[ ] ",
                  tl_json_get(choice, "text"));
         add_line(to, "    ", tl_json_get(choice, "after"));
@@ -140,17 +138,15 @@ static void add_block(struct tl_draft *to, const struct tl_json *block)
 
 static void add_column(struct tl_draft *to, const struct tl_json *blocks)
 {
-    for (size_t i = 0; i < tl_json_count(blocks); i++)
-        add_block(to, tl_json_at(blocks, i));
+    TL_EACH_ITEM (block, blocks)
+        add_block(to, block);
 }
 
 char *tl_blocks_plain(const struct tl_json *blocks)
 {
     struct tl_draft text = {0};
 
-    for (size_t i = 0; i < tl_json_count(blocks); i++) {
-        const struct tl_json *block = tl_json_at(blocks, i);
-
+    TL_EACH_ITEM (block, blocks) {
         if (!tl_block_is(block, "columns"))
             add_block(&text, block);
         add_column(&text, tl_json_get(block, "left"));

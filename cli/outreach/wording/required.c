@@ -110,8 +110,8 @@ static void need_validation(struct checking *c)
     need(c, "original_creditor");
     for (size_t i = 0; i < TL_COUNT(itemization); i++)
         need(c, itemization[i]);
-    for (size_t i = 0; i < tl_json_count(rights); i++)
-        need_value(c, tl_json_chars(tl_json_at(rights, i)), "#rights}} {{.}} {{/rights");
+    TL_EACH_ITEM (right, rights)
+        need_value(c, tl_json_chars(right), "#rights}} {{.}} {{/rights");
 }
 
 /* The copy of 12 CFR 1005.10(b), and the terms of 23 NYCRR 1.5. */
@@ -120,15 +120,14 @@ static void need_terms(struct checking *c)
     const struct tl_json *payments = tl_json_get(c->view, "payments");
     const struct tl_json *words = tl_json_get(c->view, "authorization");
 
-    for (size_t i = 0; i < tl_json_count(payments); i++) {
+    TL_EACH_ITEM (payment, payments) {
         static const char tag[] = "#payments}} {{due_on}} {{amount}} {{/payments";
 
-        need_value(c, tl_fact_text(tl_json_at(payments, i), "due_on"), tag);
-        need_value(c, tl_fact_text(tl_json_at(payments, i), "amount"), tag);
+        need_value(c, tl_fact_text(payment, "due_on"), tag);
+        need_value(c, tl_fact_text(payment, "amount"), tag);
     }
-    for (size_t i = 0; i < tl_json_count(words); i++)
-        need_value(c, tl_json_chars(tl_json_at(words, i)),
-                   "#authorization}} {{.}} {{/authorization");
+    TL_EACH_ITEM (word, words)
+        need_value(c, tl_json_chars(word), "#authorization}} {{.}} {{/authorization");
 }
 
 /* 47 CFR 64.1200(b) and 12 CFR 1006.2(j)(1). */

@@ -73,16 +73,10 @@ bool tl_sample_at(size_t *at, struct tl_sample *out)
 
 static struct tl_json *debt(const char *number, const char *due_on, int64_t days, int64_t minor)
 {
-    struct tl_json *item = tl_json_object();
-
-    tl_json_set_str(item, "number", number);
-    tl_json_set_str(item, "creditor", CREDITOR);
-    tl_json_set_int(item, "currency", 840);
-    tl_json_set_str(item, "due_on", due_on);
-    tl_json_set_int(item, "days_past_due", days);
-    tl_json_set_int(item, "asked_minor", minor);
-    tl_json_set_int(item, "owed_minor", minor);
-    return item;
+    return TL_OBJECT(TL_STR("number", number), TL_STR("creditor", CREDITOR),
+                     TL_INT("currency", 840), TL_STR("due_on", due_on),
+                     TL_INT("days_past_due", days), TL_INT("asked_minor", minor),
+                     TL_INT("owed_minor", minor));
 }
 
 /* All amounts differ, so that none can stand in for another that is missing. */
@@ -117,16 +111,10 @@ static void set_debts(struct tl_json *facts, const struct tl_sample *s)
 
 static void set_letter(struct tl_json *facts, const struct tl_sample *s)
 {
-    tl_json_set_str(facts, "street", "48 Alder Lane");
-    tl_json_set_str(facts, "city", "Akron");
-    tl_json_set_str(facts, "state", "OH");
-    tl_json_set_str(facts, "postcode", "44301");
-    tl_json_set_str(facts, "itemized_on", "2025-12-16");
-    tl_json_set_int(facts, "itemized_minor", 142000);
-    tl_json_set_int(facts, "interest_minor", 1950);
-    tl_json_set_int(facts, "fees_minor", 2500);
-    tl_json_set_int(facts, "paid_minor", 15000);
-    tl_json_set_int(facts, "credits_minor", 3000);
+    TL_SET(facts, TL_STR("street", "48 Alder Lane"), TL_STR("city", "Akron"), TL_STR("state", "OH"),
+           TL_STR("postcode", "44301"), TL_STR("itemized_on", "2025-12-16"),
+           TL_INT("itemized_minor", 142000), TL_INT("interest_minor", 1950),
+           TL_INT("fees_minor", 2500), TL_INT("paid_minor", 15000), TL_INT("credits_minor", 3000));
     if (s->form == TL_FORM_VERIFICATION) {
         struct tl_json *files = tl_json_array();
 
@@ -168,20 +156,15 @@ static void set_thanks(struct tl_json *facts)
 
 struct tl_json *tl_sample_facts(const struct tl_sample *s)
 {
-    struct tl_json *facts = tl_json_object();
+    struct tl_json *facts = TL_OBJECT(
+        TL_STR("channel", tl_medium_names[s->medium]), TL_STR("step", tl_forms[s->form].step),
+        TL_INT("level", s->level), TL_STR("language", tl_language_codes[s->language]),
+        TL_STR("date", "2026-03-02"), TL_BOOL("consumer", s->consumer),
+        TL_BOOL("third_party", s->third_party), TL_BOOL("collector", s->consumer && s->third_party),
+        TL_STR("name", s->consumer ? "Jordan Rivera" : "Birch Street Bakery"),
+        TL_STR("creditor", CREDITOR), TL_INT("currency", 840),
+        TL_STR("payment_reference", "RF18 5390 0754 7034"));
 
-    tl_json_set_str(facts, "channel", tl_medium_names[s->medium]);
-    tl_json_set_str(facts, "step", tl_forms[s->form].step);
-    tl_json_set_int(facts, "level", s->level);
-    tl_json_set_str(facts, "language", tl_language_codes[s->language]);
-    tl_json_set_str(facts, "date", "2026-03-02");
-    tl_json_set_bool(facts, "consumer", s->consumer);
-    tl_json_set_bool(facts, "third_party", s->third_party);
-    tl_json_set_bool(facts, "collector", s->consumer && s->third_party);
-    tl_json_set_str(facts, "name", s->consumer ? "Jordan Rivera" : "Birch Street Bakery");
-    tl_json_set_str(facts, "creditor", CREDITOR);
-    tl_json_set_int(facts, "currency", 840);
-    tl_json_set_str(facts, "payment_reference", "RF18 5390 0754 7034");
     set_debts(facts, s);
     if (is_plan(s))
         set_plan(facts, s);

@@ -49,8 +49,7 @@ static void end_span(struct reading *r)
     if (r->bold) {
         struct tl_json *words = span;
 
-        span = tl_json_object();
-        tl_json_set(span, "bold", words);
+        span = TL_OBJECT(TL_TREE("bold", words));
     }
     tl_json_add(r->spans, span);
     r->len = 0;
@@ -116,9 +115,6 @@ struct tl_json *tl_spans_read(struct tl_bytes marked)
 void tl_spans_plain(struct tl_draft *to, const struct tl_json *text)
 {
     tl_draft_add(to, tl_json_chars(text) != NULL ? tl_json_chars(text) : "");
-    for (size_t i = 0; i < tl_json_count(text); i++) {
-        const struct tl_json *span = tl_json_at(text, i);
-
+    TL_EACH_ITEM (span, text)
         tl_draft_add(to, tl_json_chars(tl_json_is_object(span) ? tl_json_get(span, "bold") : span));
-    }
 }

@@ -57,9 +57,8 @@ static void set_text(struct tl_json *block, const char *text, const struct tl_js
 
 static struct tl_json *block_of(const char *type, const char *text, const struct tl_json *word)
 {
-    struct tl_json *block = tl_json_object();
+    struct tl_json *block = TL_OBJECT(TL_STR("type", type));
 
-    tl_json_set_str(block, "type", type);
     set_text(block, text, word);
     return block;
 }
@@ -168,8 +167,8 @@ enum tl_status tl_state_blocks_add(struct tl_markup *markup, const struct tl_occ
         p.sender = sender_values(o->sender);
         p.front = tl_json_array();
         p.end = tl_json_array();
-        for (size_t i = 0; i < tl_json_count(words); i++)
-            add_word(&p, tl_json_at(words, i));
+        TL_EACH_ITEM (word, words)
+            add_word(&p, word);
         markup->blocks = joined(&p);
         tl_json_free(p.blocks);
         tl_json_free(p.sender);

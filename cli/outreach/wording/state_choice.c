@@ -75,9 +75,7 @@ static const char *time_bar_in(const struct tl_json *states, const char *area,
     const struct tl_json *rows = tl_json_get(tl_json_get(states, "rows"), area);
     const char *text = "";
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows) {
         if (!binds(row, o) || !is_for_time_bar(row, o))
             continue;
         if (tl_json_get_str(row, "text")[0] != '\0')
@@ -99,9 +97,8 @@ const char *tl_state_time_bar(const struct tl_json *states, const struct tl_stat
 
 static bool has_rows(const struct tl_json *rows, const char *when)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (!says_yes(tl_json_at(rows, i), "off") &&
-            tl_has_word(tl_json_get_str(tl_json_at(rows, i), "when"), when))
+    TL_EACH_ITEM (row, rows)
+        if (!says_yes(row, "off") && tl_has_word(tl_json_get_str(row, "when"), when))
             return true;
     return false;
 }
@@ -128,18 +125,16 @@ struct choosing {
 static struct tl_json *word_of(const struct tl_json *row, const struct tl_state_occasion *o,
                                struct tl_filling *filling)
 {
-    struct tl_json *word = tl_json_object();
+    struct tl_json *word = TL_OBJECT(
+        TL_STR("id", tl_json_get_str(row, "id")), TL_STR("area", tl_json_get_str(row, "area")),
+        TL_TREE("text", tl_blanks_fill(tl_json_get_str(row, "text"), filling)));
 
-    tl_json_set_str(word, "id", tl_json_get_str(row, "id"));
-    tl_json_set_str(word, "area", tl_json_get_str(row, "area"));
-    tl_json_set(word, "text", tl_blanks_fill(tl_json_get_str(row, "text"), filling));
-    tl_json_set(word, "text_es", tl_blanks_fill(tl_json_get_str(row, "text_es"), filling));
-    tl_json_set_int(word, "points", strtol(tl_json_get_str(row, "points"), NULL, 10));
-    tl_json_set_bool(word, "bold", says_yes(row, "bold"));
-    tl_json_set_bool(word, "bilingual", says_yes(row, "bilingual"));
-    tl_json_set_bool(word, "front", tl_json_has_str(row, "place", "front"));
-    tl_json_set_bool(word, "barred", is_for_time_bar(row, o));
-    tl_json_set_bool(word, "of_debt", tl_blanks_name_debt(tl_json_get_str(row, "text")));
+    TL_SET(word, TL_TREE("text_es", tl_blanks_fill(tl_json_get_str(row, "text_es"), filling)),
+           TL_INT("points", strtol(tl_json_get_str(row, "points"), NULL, 10)),
+           TL_BOOL("bold", says_yes(row, "bold")), TL_BOOL("bilingual", says_yes(row, "bilingual")),
+           TL_BOOL("front", tl_json_has_str(row, "place", "front")),
+           TL_BOOL("barred", is_for_time_bar(row, o)),
+           TL_BOOL("of_debt", tl_blanks_name_debt(tl_json_get_str(row, "text"))));
     return word;
 }
 
@@ -202,10 +197,10 @@ static void add_area(struct choosing *c, const char *area)
 
     if (c->o->collector && has_expired(license, c->o->day))
         tl_state_lacks(c->lacks, area, "the renewal of your expired license");
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (binds(tl_json_at(rows, i), c->o) && is_due(tl_json_at(rows, i), c->o))
-            add_row(c, tl_json_at(rows, i), license);
-        else if (c->lacks->text[0] == '\0' && depends_on_kind(tl_json_at(rows, i), *c->o))
+    TL_EACH_ITEM (row, rows)
+        if (binds(row, c->o) && is_due(row, c->o))
+            add_row(c, row, license);
+        else if (c->lacks->text[0] == '\0' && depends_on_kind(row, *c->o))
             lack_kind(c->lacks, area);
 }
 
@@ -236,9 +231,7 @@ struct tl_json *tl_state_words_plain(const struct tl_json *words, bool spanish)
     struct tl_draft all = {0};
     struct tl_json *text;
 
-    for (size_t i = 0; i < tl_json_count(words); i++) {
-        const struct tl_json *word = tl_json_at(words, i);
-
+    TL_EACH_ITEM (word, words) {
         if (spanish || tl_json_get_bool(word, "bilingual"))
             add_paragraph(&all, tl_json_get_str(word, "text_es"));
         add_paragraph(&all, tl_json_get_str(word, "text"));

@@ -145,9 +145,9 @@ static enum list list_of(const struct summing *s, const struct tl_json *debt)
 static void set_fee(struct summing *s, struct tl_json *to, const struct tl_json *debt)
 {
     tl_json_set(to, "fee", money(s, debt, "fee_minor"));
-    tl_json_set(to, "waiting_fee", money(s, debt, "waiting_fee_minor"));
-    tl_json_set_bool(to, "late_fee", tl_json_get_bool(debt, "late_fee"));
-    tl_json_set_bool(to, "paid_but_fees", tl_json_get_bool(debt, "only_fees"));
+    TL_SET(to, TL_TREE("waiting_fee", money(s, debt, "waiting_fee_minor")),
+           TL_BOOL("late_fee", tl_json_get_bool(debt, "late_fee")),
+           TL_BOOL("paid_but_fees", tl_json_get_bool(debt, "only_fees")));
 }
 
 static void set_next_fee(struct summing *s, struct tl_json *to, const struct tl_json *debt)
@@ -204,10 +204,10 @@ static size_t set_list(struct summing *s, enum list which)
         set_debt(s, item, debt, true);
         set_fee(s, item, debt);
         set_next_fee(s, item, debt);
-        tl_json_set(item, "creditor", tl_typed_line(creditor_of(s, debt)));
-        tl_json_set(item, "job", tl_typed_line(tl_fact_text(debt, "job")));
-        tl_json_set(item, "po_number", tl_typed_line(tl_fact_text(debt, "po_number")));
-        tl_json_set(item, "description", tl_typed_line(tl_fact_text(debt, "description")));
+        TL_SET(item, TL_TREE("creditor", tl_typed_line(creditor_of(s, debt))),
+               TL_TREE("job", tl_typed_line(tl_fact_text(debt, "job"))),
+               TL_TREE("po_number", tl_typed_line(tl_fact_text(debt, "po_number"))),
+               TL_TREE("description", tl_typed_line(tl_fact_text(debt, "description"))));
         tl_json_add(list, item);
     }
     tl_mem_free(order);
@@ -249,13 +249,11 @@ static void add_up(struct summing *s)
     size_t asked = 0;
     size_t fees = 0;
 
-    for (size_t i = 0; i < tl_json_count(s->debts); i++) {
-        s->coded |= currency_of(s, tl_json_at(s->debts, i)) != s->total[0].currency;
-        s->asks_coming &= tl_json_get_bool(tl_json_at(s->debts, i), "coming");
+    TL_EACH_ITEM (item, s->debts) {
+        s->coded |= currency_of(s, item) != s->total[0].currency;
+        s->asks_coming &= tl_json_get_bool(item, "coming");
     }
-    for (size_t i = 0; i < tl_json_count(s->debts); i++) {
-        const struct tl_json *debt = tl_json_at(s->debts, i);
-
+    TL_EACH_ITEM (debt, s->debts) {
         if (is_coming(s, debt))
             continue;
         add_to_total(s, currency_of(s, debt), tl_json_get_int(debt, "asked_minor"));
@@ -263,9 +261,8 @@ static void add_up(struct summing *s)
         late += is_late(s, debt);
         fees += tl_json_get_bool(debt, "only_fees");
     }
-    tl_json_set_bool(s->view, "only_fees", fees == asked);
-    tl_json_set_bool(s->view, "past_due", late == asked);
-    tl_json_set_bool(s->view, "partly_past_due", late > 0 && late < asked);
+    TL_SET(s->view, TL_BOOL("only_fees", fees == asked), TL_BOOL("past_due", late == asked),
+           TL_BOOL("partly_past_due", late > 0 && late < asked));
 }
 
 static void set_totals(struct summing *s, const char *key, const char *between)
@@ -285,9 +282,9 @@ static int64_t covered_in(const struct summing *s, int64_t currency)
 {
     int64_t covered = 0;
 
-    for (size_t i = 0; i < tl_json_count(s->debts); i++)
-        if (currency_of(s, tl_json_at(s->debts, i)) == currency)
-            covered += tl_json_get_int(tl_json_at(s->debts, i), "covered_minor");
+    TL_EACH_ITEM (debt, s->debts)
+        if (currency_of(s, debt) == currency)
+            covered += tl_json_get_int(debt, "covered_minor");
     return covered;
 }
 
@@ -334,10 +331,10 @@ static void set_creditors(struct summing *s)
     struct tl_draft all = {0};
     size_t count = 0;
 
-    for (size_t i = 0; i < tl_json_count(s->debts); i++) {
+    TL_EACH_ITEM (debt, s->debts) {
         size_t at = 0;
 
-        seen[count] = creditor_of(s, tl_json_at(s->debts, i));
+        seen[count] = creditor_of(s, debt);
         while (strcmp(seen[at], seen[count]) != 0)
             at++;
         count += at == count;
@@ -422,9 +419,8 @@ enum tl_status tl_sums_view(struct tl_json *view, const struct tl_occasion *o, s
     set_debt(&s, view, tl_json_at(s.debts, 0), false);
     set_oldest(&s);
     count = set_list(&s, ASKED);
-    tl_json_set_int(view, "count", (int64_t)count);
-    tl_json_set_bool(view, "several", count > 1);
-    tl_json_set_bool(view, "has_coming", set_list(&s, COMING) > 0);
+    TL_SET(view, TL_INT("count", (int64_t)count), TL_BOOL("several", count > 1),
+           TL_BOOL("has_coming", set_list(&s, COMING) > 0));
     tl_json_set_bool(view, "has_others", set_list(&s, OTHERS) > 0);
     tl_json_set_bool(view, "first_is_coming", is_coming(&s, tl_json_at(s.debts, 0)));
     tl_json_set_bool(view, "nothing_due",

@@ -61,14 +61,14 @@ struct tl_json *tl_view_sender(const struct tl_sender *sender)
         tl_draft_add(&address, i > 0 ? ", " : "");
         tl_draft_add(&address, tl_json_chars(tl_json_at(lines, i)));
     }
-    tl_json_set(view, "name", tl_typed_line(sender->name));
-    tl_json_set(view, "address", tl_typed_line(address.text));
-    tl_json_set(view, "phone", tl_typed_line(sender->phone));
-    tl_json_set(view, "phone_spoken", spoken(sender->phone != NULL ? sender->phone : ""));
-    tl_json_set(view, "email", tl_typed_line(sender->email));
-    tl_json_set(view, "hours", tl_typed_line(sender->hours));
-    tl_json_set(view, "contact", tl_typed_line(sender->contact));
-    tl_json_set(view, "pay", typed_lines(sender->pay));
+    TL_SET(view, TL_TREE("name", tl_typed_line(sender->name)),
+           TL_TREE("address", tl_typed_line(address.text)),
+           TL_TREE("phone", tl_typed_line(sender->phone)),
+           TL_TREE("phone_spoken", spoken(sender->phone != NULL ? sender->phone : "")),
+           TL_TREE("email", tl_typed_line(sender->email)),
+           TL_TREE("hours", tl_typed_line(sender->hours)),
+           TL_TREE("contact", tl_typed_line(sender->contact)),
+           TL_TREE("pay", typed_lines(sender->pay)));
     tl_mem_free(address.text);
     tl_json_free(lines);
     return view;
@@ -145,15 +145,11 @@ static void set_statements(struct tl_json *view, const struct tl_occasion *o)
 
 static void set_flags(struct tl_json *view, const struct tl_occasion *o)
 {
-    tl_json_set_bool(view, "email", o->medium == TL_BY_EMAIL);
-    tl_json_set_bool(view, "letter", o->medium == TL_BY_LETTER);
-    tl_json_set_bool(view, "consumer", o->consumer);
-    tl_json_set_bool(view, "business", !o->consumer);
-    tl_json_set_bool(view, "third_party", o->third_party);
-    tl_json_set_bool(view, "collector", o->collector);
-    tl_json_set_bool(view, "first", o->level == 1);
-    tl_json_set_bool(view, "second", o->level == 2);
-    tl_json_set_bool(view, "later", o->level == 3);
+    TL_SET(view, TL_BOOL("email", o->medium == TL_BY_EMAIL),
+           TL_BOOL("letter", o->medium == TL_BY_LETTER), TL_BOOL("consumer", o->consumer),
+           TL_BOOL("business", !o->consumer), TL_BOOL("third_party", o->third_party),
+           TL_BOOL("collector", o->collector), TL_BOOL("first", o->level == 1),
+           TL_BOOL("second", o->level == 2), TL_BOOL("later", o->level == 3));
 }
 
 static bool tells(const struct tl_occasion *o, const char *news)
@@ -173,13 +169,12 @@ static void set_plan(struct tl_json *view, const struct tl_occasion *o)
                          tl_json_has_str(o->facts, "failure", tl_failure_flag(failure)));
     (void)tl_json_number(tl_json_get(o->facts, "automatic_minor"), &automatic);
     (void)tl_json_number(tl_json_get(o->facts, "total_minor"), &total);
-    tl_json_set_bool(view, "plan_coming", tells(o, "coming"));
-    tl_json_set_bool(view, "plan_missed", tells(o, "missed") || tells(o, "declined"));
-    tl_json_set_bool(view, "declined", tells(o, "declined"));
-    tl_json_set_bool(view, "plan_ended", tells(o, "ended"));
-    tl_json_set_bool(view, "shared_plan", tl_json_get(o->facts, "other_debts") != NULL);
-    tl_json_set_bool(view, "taken_apart", tl_json_get(o->facts, "takings") != NULL);
-    tl_json_set_bool(view, "partly_automatic", automatic > 0 && automatic < total);
+    TL_SET(view, TL_BOOL("plan_coming", tells(o, "coming")),
+           TL_BOOL("plan_missed", tells(o, "missed") || tells(o, "declined")),
+           TL_BOOL("declined", tells(o, "declined")), TL_BOOL("plan_ended", tells(o, "ended")),
+           TL_BOOL("shared_plan", tl_json_get(o->facts, "other_debts") != NULL),
+           TL_BOOL("taken_apart", tl_json_get(o->facts, "takings") != NULL),
+           TL_BOOL("partly_automatic", automatic > 0 && automatic < total));
 }
 
 static void set_texts(struct tl_json *view, const struct tl_occasion *o)
@@ -206,9 +201,8 @@ static void set_texts(struct tl_json *view, const struct tl_occasion *o)
     tl_json_set(view, "reference", reference);
     if (!tl_occasion_has_link(o))
         return;
-    tl_json_set_str(view, "link", o->portal.link);
-    tl_json_set_str(view, "portal", o->portal.address);
-    tl_json_set_str(view, "code", o->portal.code);
+    TL_SET(view, TL_STR("link", o->portal.link), TL_STR("portal", o->portal.address),
+           TL_STR("code", o->portal.code));
 }
 
 static void set_enclosed(struct tl_json *view, const struct tl_occasion *o)
@@ -218,8 +212,8 @@ static void set_enclosed(struct tl_json *view, const struct tl_occasion *o)
     struct tl_json *names = tl_json_array();
     struct tl_json *paragraphs = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(files); i++)
-        tl_json_add(names, tl_json_keep(tl_json_at(files, i)));
+    TL_EACH_ITEM (file, files)
+        tl_json_add(names, tl_json_keep(file));
     for (copy += strspn(copy, "\n"); *copy != '\0'; copy += strspn(copy, "\n")) {
         const char *end = strstr(copy, "\n\n");
         const size_t len = end != NULL ? (size_t)(end - copy) : strlen(copy);
@@ -280,10 +274,10 @@ static enum tl_status set_debts(struct tl_json *view, const struct tl_occasion *
     set_plan(view, o);
     tl_json_set_bool(view, "reported", tl_json_get_bool(o->facts, "reported"));
     set_enclosed(view, o);
-    tl_json_set_bool(view, "repeated", tl_json_get_bool(o->facts, "repeated"));
-    tl_json_set_bool(view, "campaign", tl_json_get_bool(o->facts, "campaign"));
-    tl_json_set_bool(view, "partly_judged", tl_json_get_bool(o->facts, "partly_judged"));
-    tl_json_set_bool(view, "thanked", tl_json_get_bool(o->facts, "thanked"));
+    TL_SET(view, TL_BOOL("repeated", tl_json_get_bool(o->facts, "repeated")),
+           TL_BOOL("campaign", tl_json_get_bool(o->facts, "campaign")),
+           TL_BOOL("partly_judged", tl_json_get_bool(o->facts, "partly_judged")),
+           TL_BOOL("thanked", tl_json_get_bool(o->facts, "thanked")));
     if (lacking(view, o) != NULL)
         return tl_why_set(why, TL_ERR_USAGE, "the message's facts lack \"%s\"", lacking(view, o));
     set_statements(view, o);

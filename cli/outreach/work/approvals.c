@@ -52,9 +52,7 @@ static void add_row(struct waiting *w, struct tl_json *row, const char *what, co
     char answer[160];
 
     TL_FORMAT(answer, "tally %s", command);
-    tl_json_set_str(row, "what", what);
-    tl_json_set_str(row, "about", about);
-    tl_json_set_str(row, "answer", answer);
+    TL_SET(row, TL_STR("what", what), TL_STR("about", about), TL_STR("answer", answer));
     tl_json_add(w->rows, row);
 }
 
@@ -159,12 +157,11 @@ static struct tl_json *add_case(struct waiting *w, const struct about_case *abou
     char *number = text_of(&cell[1]);
     char *customer = text_of(&cell[2]);
     char *id = text_of(&cell[3]);
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("since", since != NULL ? since : ""), TL_STR("case", id));
     char text[12];
     char answer[128];
 
-    tl_json_set_str(row, "since", since != NULL ? since : "");
-    tl_json_set_str(row, "case", id);
     if (customer != NULL)
         tl_json_set_str(row, "customer", customer);
     if (w->more && number != NULL)
@@ -249,9 +246,8 @@ static void take_report(void *host, const struct tl_waiting_report *one)
                                             one->cell[0], one->cell[1], one->cell[2]});
     if (!w->more)
         return;
-    tl_json_set_int(row, "report", one->report->number);
-    tl_json_set_int(row, "debtor", one->debtor);
-    tl_json_set_str(row, "says", tl_waiting_text(text, one->report));
+    TL_SET(row, TL_INT("report", one->report->number), TL_INT("debtor", one->debtor),
+           TL_STR("says", tl_waiting_text(text, one->report)));
 }
 
 #define STEPS(from)                                                                                \

@@ -59,10 +59,8 @@ static enum tl_status emit(const struct setting *s, const char *state, struct tl
     char at[TL_MOMENT_TEXT];
 
     tl_moment_text(at, s->callback.at_s, s->callback.offset_min);
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(s->callback.case_id.b, TL_ID_BYTES)));
-    tl_json_set_str(row, "number", s->due->number);
-    tl_json_set_str(row, "at", at);
-    tl_json_set_str(row, "state", state);
+    TL_SET(row, TL_TREE("case", tl_json_hex(tl_bytes(s->callback.case_id.b, TL_ID_BYTES))),
+           TL_STR("number", s->due->number), TL_STR("at", at), TL_STR("state", state));
     return tl_emit(sink, &tl_callback_shape, &row, why);
 }
 

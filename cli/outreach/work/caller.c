@@ -109,15 +109,9 @@ struct listing {
 
 static struct tl_json *row_of(const struct tl_due *due, const char *kind, bool is_due)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(due->case_id.b, TL_ID_BYTES)));
-    tl_json_set_str(row, "number", due->number);
-    tl_json_set_str(row, "kind", kind);
-    tl_json_set_bool(row, "due", is_due);
-    tl_json_set_int(row, "currency", due->currency);
-    tl_json_set_int(row, "owed_minor", due->sums.owed_minor);
-    return row;
+    return TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(due->case_id.b, TL_ID_BYTES))),
+                     TL_STR("number", due->number), TL_STR("kind", kind), TL_BOOL("due", is_due),
+                     TL_INT("currency", due->currency), TL_INT("owed_minor", due->sums.owed_minor));
 }
 
 static void add_callback(struct listing *l, const struct tl_stored_callback *callback)

@@ -196,11 +196,11 @@ static void each_debt(struct tl_debiting *d, const struct tl_id *only, charges_v
                 : "SELECT DISTINCT case_id FROM card_mandate WHERE state = 1",
             &cell, only != NULL)
             tl_json_add(ids, tl_json_text(row->cell[0].bytes));
-    for (size_t i = 0; i < tl_json_count(ids); i++) {
+    TL_EACH_ITEM (item, ids) {
         struct tl_noticed_charges charges;
         struct tl_id id;
 
-        if (!tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(tl_json_at(ids, i))))
+        if (!tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(item)))
             continue;
         charges = tl_noticed_charges_of(d, &id);
         if (!charges.held)

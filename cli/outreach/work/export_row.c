@@ -124,14 +124,10 @@ static void note_barred(struct beside *beside, const struct tl_due *due)
 /* What a consumer's debt was for may be private, and a collector's message may reach others. */
 static struct tl_json *fields_of(const struct tl_due *due, const struct tl_work_person *person)
 {
-    struct tl_json *fields;
-
     if ((person->po_number[0] | person->description[0]) == 0 || (due->collector && !due->business))
         return NULL;
-    fields = tl_json_object();
-    tl_json_set_str(fields, "po_number", person->po_number);
-    tl_json_set_str(fields, "description", person->description);
-    return fields;
+    return TL_OBJECT(TL_STR("po_number", person->po_number),
+                     TL_STR("description", person->description));
 }
 
 static void keep_told(const struct beside *beside, const struct tl_due *due,
@@ -331,8 +327,8 @@ static void load_jobs(struct tl_outgoing *o, struct tl_outgoing_row *row,
                                                            tl_outgoing_due(o, row->place[0].step))
                                        : NULL;
 
-    for (size_t i = 0; i < tl_json_count(all); i++) {
-        const char *customer = tl_json_chars(tl_json_at(all, i));
+    TL_EACH_ITEM (item, all) {
+        const char *customer = tl_json_chars(item);
         size_t steps; /* the lookup does not change the number */
 
         (void)tl_row_of_customer(index, &(struct tl_due){.customer = (char *)customer}, &steps);
@@ -472,15 +468,15 @@ static void set_debt(struct tl_json *row, const struct tl_due *due, const struct
     char currency[12];
 
     tl_work_currency(currency, due->currency);
-    tl_json_set_str(row, "kind",
-                    due->debit      ? "debit_notice"
-                    : due->negative ? "negative_notice"
-                                    : tl_name_of(&tl_action_kind_names, due->kind));
-    tl_json_set_str(row, "number", due->number);
-    tl_json_set_str(row, "short_number", shown_number((char[TL_SHORT_NUMBER_TEXT]){0}, due));
-    tl_json_set_str(row, "customer", due->customer != NULL ? due->customer : "");
-    tl_json_set_str(row, "payment_reference", tl_pay_reference(reference, paid_first));
-    tl_json_set_str(row, "currency", currency);
+    TL_SET(row,
+           TL_STR("kind", due->debit      ? "debit_notice"
+                          : due->negative ? "negative_notice"
+                                          : tl_name_of(&tl_action_kind_names, due->kind)),
+           TL_STR("number", due->number),
+           TL_STR("short_number", shown_number((char[TL_SHORT_NUMBER_TEXT]){0}, due)),
+           TL_STR("customer", due->customer != NULL ? due->customer : ""),
+           TL_STR("payment_reference", tl_pay_reference(reference, paid_first)),
+           TL_STR("currency", currency));
     set_money(row, "owed", due->sums.owed_minor, due->currency);
     set_day(row, "due_on", due->due_on);
     tl_json_set_int(row, "days_past_due", due->days_past_due);
@@ -529,11 +525,8 @@ static void set_person(struct tl_json *row, const struct tl_work_person *p,
     }
     if (way != TL_WAY_LETTERS)
         return;
-    tl_json_set_str(row, "street", p->street);
-    tl_json_set_str(row, "postcode", p->postcode);
-    tl_json_set_str(row, "city", p->city);
-    tl_json_set_str(row, "state", p->state);
-    tl_json_set_str(row, "country", p->country);
+    TL_SET(row, TL_STR("street", p->street), TL_STR("postcode", p->postcode),
+           TL_STR("city", p->city), TL_STR("state", p->state), TL_STR("country", p->country));
 }
 
 static bool has_deadline(const struct tl_due *due)

@@ -55,8 +55,8 @@ static void take_debt(struct gathering *g, const struct tl_db_row *row)
 static void add_others(struct gathering *g, const struct tl_json *customers)
 {
     tl_customer_record_of_case(g->o->records, &g->first->case_id, &g->record);
-    for (size_t i = 0; i < tl_json_count(customers); i++) {
-        const char *customer = tl_json_chars(tl_json_at(customers, i));
+    TL_EACH_ITEM (item, customers) {
+        const char *customer = tl_json_chars(item);
 
         if (g->first->customer == NULL || strcmp(customer, g->first->customer) != 0)
             TL_FEW_ROWS (

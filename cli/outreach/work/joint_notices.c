@@ -61,7 +61,8 @@ static void take_case(struct finding *f, const struct tl_db_row *row)
     char since[11] = "";
     struct tl_case c;
 
-    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK || c.debt_class != TL_DEBT_CONSUMER)
+    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK ||
+        c.debt_class != TL_DEBT_CONSUMER)
         return;
     n.case_id = c.id;
     if (c.holder != c.owner)

@@ -55,11 +55,7 @@ static enum tl_status read_request(struct tl_json *texts,
 
 static void add_row(void *rows, const char *key, const struct tl_json *text)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_str(row, "what", key);
-    tl_json_set(row, "text", tl_json_keep(text));
-    tl_json_add(rows, row);
+    tl_json_add(rows, TL_OBJECT(TL_STR("what", key), TL_TREE("text", tl_json_keep(text))));
 }
 
 enum tl_status tl_letterhead(struct tl_workspace *ws, const struct tl_letterhead_request *request,

@@ -197,14 +197,14 @@ static bool spool_row(struct listing *l, const struct tl_db_row *row)
     struct tl_case c;
 
     if (tl_case_decode(&c, row->cell[last].bytes) != TL_OK) {
-        tl_book_damaged(l->book, "case", row->cell[2].bytes);
+        tl_book_damaged(l->book, "case", tl_row_bytes(row, "case_id"));
         return false;
     }
-    tl_hold_gaps_count(&l->gaps, &row->cell[4], &row->cell[3], &c.id);
+    tl_hold_gaps_count(&l->gaps, tl_row_cell(row, "customer"), tl_row_cell(row, "number"), &c.id);
     memcpy(cell, row->cell, last * sizeof cell[0]);
     for (size_t i = 0; i < last + 2u; i++)
         name[i] = columns[i].key;
-    blocked = blocker(l->outlook, &c, row->cell[0].bytes, l->book->closed_on + 1);
+    blocked = blocker(l->outlook, &c, tl_row_bytes(row, "kind"), l->book->closed_on + 1);
     l->blocked |= blocked != NULL;
     cell[last + 1u] = tl_cell_text(blocked);
     cell[last] = tl_cell_text(tl_outlook_word(l->outlook, &c, l->book->closed_on + 1));
@@ -217,16 +217,16 @@ static bool take_row(struct listing *l, const struct tl_db_row *row)
 {
     char day[TL_DATE_TEXT];
 
-    if (!is_wanted(l, row->cell[0].bytes))
+    if (!is_wanted(l, tl_row_bytes(row, "kind")))
         return true;
-    if (!tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(l->kind))) {
+    if (!tl_bytes_eq(tl_row_bytes(row, "kind"), tl_bytes_str(l->kind))) {
         if (l->of_kind > 0)
             name_kind(l, l->of_kind, l->kind);
-        tl_cell_copy(l->kind, sizeof l->kind, &row->cell[0]);
+        TL_ROW_COPY(l->kind, row, "kind");
         l->of_kind = 0;
     }
     l->of_kind++;
-    tl_cell_copy(day, sizeof day, &row->cell[1]);
+    TL_ROW_COPY(day, row, "due_on");
     count_item(l, day);
     return (l->filter->limited && l->spooled == l->filter->limit) || spool_row(l, row);
 }
@@ -473,7 +473,7 @@ struct tl_json *tl_work_item(struct tl_casebook *book, struct tl_outlook *outloo
 
         f.row = tl_work_case_row(f.book, f.outlook, columns, row);
         if (tl_case_decode(&c, row->cell[row->count - 1u].bytes) == TL_OK)
-            blocked = blocker(f.outlook, &c, row->cell[0].bytes, f.book->closed_on + 1);
+            blocked = blocker(f.outlook, &c, tl_row_bytes(row, "kind"), f.book->closed_on + 1);
         if (blocked != NULL)
             tl_json_set_str(f.row, "blocked", blocked);
     }
@@ -499,10 +499,9 @@ static bool emit_row(void *host, const struct tl_db_row *row)
 /* The debt may have left the member, so the row has no more than the member's records. */
 struct tl_json *tl_work_complaint(struct tl_workspace *ws, const struct tl_complaint *complaint)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("kind", "complaint"));
     char text[32];
 
-    tl_json_set_str(row, "kind", "complaint");
     tl_date_text(text, complaint->received_on);
     tl_json_set_str(row, "due_on", text);
     tl_json_set(row, "case", tl_json_hex(tl_bytes(complaint->case_id.b, TL_ID_BYTES)));
@@ -518,10 +517,9 @@ struct tl_json *tl_work_complaint(struct tl_workspace *ws, const struct tl_compl
 static void emit_reply(struct listing *l, struct tl_workspace *ws,
                        const struct tl_open_reply *reply)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("kind", "reply"), TL_STR("due_on", TL_DATE(reply->received_on)));
 
-    tl_json_set_str(row, "kind", "reply");
-    tl_json_set_str(row, "due_on", TL_DATE(reply->received_on));
     if (reply->has_case) {
         tl_json_set(row, "case", tl_json_hex(tl_bytes(reply->case_id.b, TL_ID_BYTES)));
         tl_workspace_add_numbers(ws, &reply->case_id, row);

@@ -467,9 +467,8 @@ void tl_outgoing_plan_notices(struct tl_outgoing *o, const struct tl_id *only, b
                                                : tl_failed_payment_cases(o->records->db),
                         .failures_only = failures_only};
 
-    if (only != NULL) {
+    if (only != NULL)
         tl_json_set_bool(f.unseen, TL_ID_TEXT(only), true);
-    }
     TL_EACH_ROW (row, o->book->db, only != NULL ? AGREEMENTS(" AND case_id = ?") : AGREEMENTS(""),
                  (const struct tl_cell[]){tl_cell_text(TL_DATE(f.today - NEWS_DAYS)),
                                           only != NULL ? tl_cell_text(TL_ID_TEXT(only))

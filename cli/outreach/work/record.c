@@ -43,8 +43,7 @@ static void tell_rejects(const struct tl_results *results)
     size_t unsaid = 0;
     size_t ambiguous = 0;
 
-    for (size_t i = 0; i < tl_json_count(results->rejects); i++) {
-        const struct tl_json *row = tl_json_at(results->rejects, i);
+    TL_EACH_ITEM (row, results->rejects) {
         const char *reason = tl_json_chars(tl_json_get(row, "reason"));
         int64_t line = 0;
 
@@ -82,14 +81,11 @@ static struct tl_json *faults_of(const struct tl_faults *faults, const struct tl
     for (size_t i = 0; i < faults->count; i++) {
         const struct tl_entry_fault *fault = &faults->item[i];
         const struct tl_type_info *info = tl_type_find(fault->about);
-        struct tl_json *row = tl_json_object();
 
-        tl_json_set_int(row, "line", fault->line);
-        tl_json_set_str(row, "about", info != NULL ? info->name : "?");
-        tl_json_set_str(row, "verdict", tl_faults_word(fault));
-        tl_json_set_str(row, "rule", fault->rule);
-        tl_json_set_str(row, "why", fault->why);
-        tl_json_add(rows, row);
+        tl_json_add(rows, TL_OBJECT(TL_INT("line", fault->line),
+                                    TL_STR("about", info != NULL ? info->name : "?"),
+                                    TL_STR("verdict", tl_faults_word(fault)),
+                                    TL_STR("rule", fault->rule), TL_STR("why", fault->why)));
         if (i < SAID_MAX)
             tl_inform(listener, NULL, "line %u: %s %s: %s", (unsigned)fault->line,
                       info != NULL ? info->name : "?", tl_faults_word(fault), fault->why);
@@ -103,18 +99,15 @@ static struct tl_json *counts_of(const struct tl_results *results,
     struct tl_json *row = tl_json_object();
 
     tell_rejects(results);
-    tl_json_set_int(row, "rows", (int64_t)results->rows);
-    tl_json_set_int(row, "rejected", (int64_t)results->rejected);
-    tl_json_set_int(row, "entries", (int64_t)results->batch.count);
-    tl_json_set_int(row, "known", (int64_t)results->batch.known);
-    tl_json_set_int(row, "repeated", (int64_t)results->batch.repeated);
-    tl_json_set_int(row, "sent", (int64_t)done->sent);
-    if (done->faults.count > 0) {
-        tl_json_set_int(row, "denied", (int64_t)tl_faults_of(&done->faults, TL_DECISION_DENIED));
-        tl_json_set_int(row, "violations",
-                        (int64_t)tl_faults_of(&done->faults, TL_DECISION_VIOLATION));
-        tl_json_set(row, "faults", faults_of(&done->faults, results->listener));
-    }
+    TL_SET(
+        row, TL_INT("rows", (int64_t)results->rows), TL_INT("rejected", (int64_t)results->rejected),
+        TL_INT("entries", (int64_t)results->batch.count),
+        TL_INT("known", (int64_t)results->batch.known),
+        TL_INT("repeated", (int64_t)results->batch.repeated), TL_INT("sent", (int64_t)done->sent));
+    if (done->faults.count > 0)
+        TL_SET(row, TL_INT("denied", (int64_t)tl_faults_of(&done->faults, TL_DECISION_DENIED)),
+               TL_INT("violations", (int64_t)tl_faults_of(&done->faults, TL_DECISION_VIOLATION)),
+               TL_TREE("faults", faults_of(&done->faults, results->listener)));
     tl_changes_report(row, &results->batch, results->listener);
     if (results->rejected > 0)
         tl_json_set(row, "rejects", tl_json_keep(results->rejects));

@@ -123,10 +123,9 @@ static void set_letter(struct tl_outgoing *o, struct tl_json *row, const struct 
 {
     const char *address = tl_json_chars(tl_json_get(o->wording, "address"));
 
-    tl_json_set_str(row, "street2", person->street2);
-    tl_json_set_str(row, "joint_debtors", person->joint);
-    tl_json_set_str(row, "collector", blanks->value[0]);
-    tl_json_set_str(row, "collector_address", address != NULL ? address : "");
+    TL_SET(row, TL_STR("street2", person->street2), TL_STR("joint_debtors", person->joint),
+           TL_STR("collector", blanks->value[0]),
+           TL_STR("collector_address", address != NULL ? address : ""));
     if (due->kind == TL_DUE_SETTLEMENT_OFFER)
         tl_json_set_str(row, "offer", TL_MONEY(due->offer_minor, due->currency, TL_MONEY_PLAIN));
     if (!due->validation || due->validation_until_on == TL_DATE_NONE)

@@ -12,16 +12,11 @@ void tl_outgoing_skip(struct tl_outgoing *o, size_t step, const char *reason)
 
     o->step[step].out = true;
     o->step[step].code = (struct tl_reason){.is = TL_DELAY_OTHER};
-    for (size_t n = 0; n < tl_json_count(o->skipped); n++) {
-        const struct tl_json *other = tl_json_at(o->skipped, n);
-
+    TL_EACH_ITEM (other, o->skipped)
         if (strcmp(tl_json_chars(tl_json_get(other, "reason")), reason) == 0)
             row = tl_json_keep(other);
-    }
     if (row == NULL) {
-        row = tl_json_object();
-        tl_json_set_str(row, "reason", reason);
-        tl_json_set(row, "numbers", tl_json_array());
+        row = TL_OBJECT(TL_STR("reason", reason), TL_TREE("numbers", tl_json_array()));
         tl_json_add(o->skipped, tl_json_keep(row));
     }
     o->step[step].reason = tl_json_chars(tl_json_get(row, "reason"));
@@ -113,8 +108,8 @@ void tl_outgoing_tell(const struct tl_outgoing *o, size_t rows)
               o->due.count);
     if (o->beyond > 0)
         tl_inform(o->listener, NULL, "%zu items are beyond the limit", o->beyond);
-    for (size_t n = 0; n < tl_json_count(o->skipped); n++)
-        tell_skipped(o, tl_json_at(o->skipped, n));
+    TL_EACH_ITEM (item, o->skipped)
+        tell_skipped(o, item);
     if (o->held > 0)
         tl_warn(o->listener, "held", "items that wait until a hold ends: %zu", o->held);
     if (o->unreachable > 0)

@@ -43,10 +43,9 @@ struct tl_json *tl_state_debt(const struct tl_due *due, const struct tl_work_per
                               const char *creditor)
 {
     const bool owes = due->sums.owed_minor > 0 && !tl_due_is_off_ledger(due);
-    struct tl_json *debt = tl_json_object();
     char room[TL_SHORT_NUMBER_TEXT];
+    struct tl_json *debt = TL_OBJECT(TL_STR("account", tl_short_number(room, due->number)));
 
-    tl_json_set_str(debt, "account", tl_short_number(room, due->number));
     set_money(debt, "balance", owes ? due->sums.owed_minor : 0, due->currency);
     if (person == NULL)
         return debt;

@@ -121,10 +121,10 @@ void tl_outgoing_state_column(const struct tl_outgoing *o, struct tl_json *row,
                      &(struct tl_state_message){due, &tl_outgoing_to(o, first->step)->person, NULL},
                      &lacks);
     others = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(words); i++)
-        if (strstr(tl_json_get_str(row, "time_barred_disclosure"),
-                   tl_json_get_str(tl_json_at(words, i), "text")) == NULL)
-            tl_json_add(others, tl_json_keep(tl_json_at(words, i)));
+    TL_EACH_ITEM (word, words)
+        if (strstr(tl_json_get_str(row, "time_barred_disclosure"), tl_json_get_str(word, "text")) ==
+            NULL)
+            tl_json_add(others, tl_json_keep(word));
     tl_json_set(row, "state_disclosures", tl_state_words_plain(others, false));
     tl_json_free(others);
     tl_json_free(words);
@@ -132,8 +132,8 @@ void tl_outgoing_state_column(const struct tl_outgoing *o, struct tl_json *row,
 
 static bool names_debt(const struct tl_json *words)
 {
-    for (size_t i = 0; i < tl_json_count(words); i++)
-        if (tl_json_get_bool(tl_json_at(words, i), "of_debt"))
+    TL_EACH_ITEM (word, words)
+        if (tl_json_get_bool(word, "of_debt"))
             return true;
     return false;
 }
@@ -160,9 +160,9 @@ static void add_debt(struct tl_outgoing *o, struct wording *w, const struct tl_d
         words = words_of(o, occasion, &(struct tl_state_message){due, &person, NULL}, &lacks);
     else
         TL_FORMAT(lacks.text, "the vault: %.180s", why.text);
-    for (size_t i = 0; i < tl_json_count(words); i++)
-        if (tl_json_get_bool(tl_json_at(words, i), "of_debt"))
-            tl_json_add(w->words, tl_json_keep(tl_json_at(words, i)));
+    TL_EACH_ITEM (word, words)
+        if (tl_json_get_bool(word, "of_debt"))
+            tl_json_add(w->words, tl_json_keep(word));
     if (w->lacks.text[0] == '\0')
         w->lacks = lacks;
     tl_wipe(&person, sizeof person);

@@ -36,9 +36,9 @@ struct tl_json *tl_disclosure_whole(const struct tl_json *wording, const struct 
     o.name = names->collector;
     o.creditor = names->creditor;
     words = tl_state_words(tl_json_get(wording, "states"), &o, &lacks);
-    for (size_t i = 0; i < tl_json_count(words); i++)
-        if (tl_json_get_bool(tl_json_at(words, i), "barred"))
-            add_line(&all, tl_json_get_str(tl_json_at(words, i), "text"));
+    TL_EACH_ITEM (word, words)
+        if (tl_json_get_bool(word, "barred"))
+            add_line(&all, tl_json_get_str(word, "text"));
     tl_json_free(words);
     text = all.len > 0 ? tl_json_str(all.text) : NULL;
     tl_mem_free(all.text);

@@ -277,13 +277,10 @@ enum tl_status tl_bank_rule(struct tl_workspace *ws, const struct tl_bank_rule_r
         status = rule_change(&b, request, why);
     if (status == TL_OK) {
         TL_EACH_ROW (row, b.records->db, "SELECT words, made_on FROM bank_rule ORDER BY words",
-                     NULL, 0) {
-            struct tl_json *one = tl_json_object();
-
-            tl_json_set(one, "words", tl_json_text(tl_row_bytes(row, "words")));
-            tl_json_set_str(one, "since", TL_DATE((int32_t)tl_row_int(row, "made_on")));
-            tl_json_add(rows, one);
-        }
+                     NULL, 0)
+            tl_json_add(rows,
+                        TL_OBJECT(TL_BYTES("words", tl_row_bytes(row, "words")),
+                                  TL_STR("since", TL_DATE((int32_t)tl_row_int(row, "made_on")))));
         status = tl_bank_session_status(&b, why);
     }
     tl_bank_session_free(&b);

@@ -104,9 +104,8 @@ static struct tl_json *rows_read(struct tl_bank_session *b, const struct ids *id
 {
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         tl_bank_session_load_where(b, " WHERE e.id = ?", TL_VALUES(ids->id[i]));
-    }
     for (size_t i = 0; i < b->all.count; i++) {
         debts_add(b, &b->all.item[i]->chosen);
         for (size_t k = 0; k < b->all.item[i]->candidates; k++)
@@ -121,11 +120,10 @@ static struct tl_json *rows_read(struct tl_bank_session *b, const struct ids *id
 static struct tl_json *page_of(struct tl_bank_session *b, const struct ids *ids, size_t limit)
 {
     const struct tl_register_waiting waiting = tl_register_waiting(b->records);
-    struct tl_json *page = tl_json_object();
+    struct tl_json *page =
+        TL_OBJECT(TL_TREE("entries", rows_read(b, ids, ids->count < limit ? ids->count : limit)),
+                  TL_BOOL("more", ids->count > limit), TL_INT("waiting", waiting.entries));
 
-    tl_json_set(page, "entries", rows_read(b, ids, ids->count < limit ? ids->count : limit));
-    tl_json_set_bool(page, "more", ids->count > limit);
-    tl_json_set_int(page, "waiting", waiting.entries);
     if (waiting.entries > 0)
         tl_json_set_str(page, "oldest_waiting", TL_DATE(waiting.oldest_on));
     return page;

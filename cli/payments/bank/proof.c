@@ -160,25 +160,21 @@ enum tl_status tl_bank_run_prove(const struct tl_bank_run *run, struct tl_why *w
 static struct tl_json *file_row(const struct tl_bank_input *input)
 {
     static const char *const checks[] = {"none", "agree", "differ"};
-    struct tl_json *row = tl_json_object();
     const char *outcome = input->accepted ? "accepted" : "held";
 
-    tl_json_set(row, "file", tl_json_text(tl_bytes_str(input->path)));
-    tl_json_set_str(row, "format", tl_bank_format_name(input->file.format));
-    tl_json_set_str(row, "outcome", input->held == NULL ? "taken" : outcome);
-    tl_json_set_str(row, "balances", checks[input->file.balances]);
-    tl_json_set_str(row, "controls", checks[input->file.controls]);
-    tl_json_set_str(row, "reason", input->held != NULL ? input->held : "");
-    return row;
+    return TL_OBJECT(TL_BYTES("file", tl_bytes_str(input->path)),
+                     TL_STR("format", tl_bank_format_name(input->file.format)),
+                     TL_STR("outcome", input->held == NULL ? "taken" : outcome),
+                     TL_STR("balances", checks[input->file.balances]),
+                     TL_STR("controls", checks[input->file.controls]),
+                     TL_STR("reason", input->held != NULL ? input->held : ""));
 }
 
 static struct tl_json *with_currency(const struct sum *sum)
 {
     const struct tl_currency *currency = tl_currency_numbered(sum->total.currency);
-    struct tl_json *row = tl_json_object();
 
-    tl_json_set_str(row, "currency", currency != NULL ? currency->code : "");
-    return row;
+    return TL_OBJECT(TL_STR("currency", currency != NULL ? currency->code : ""));
 }
 
 /* The columns of the parts follow those of the totals. */
@@ -188,10 +184,10 @@ static struct tl_json *total_row(const struct sum *sum, bool matched)
 {
     struct tl_json *row = with_currency(sum);
 
-    tl_json_set_int(row, "booked", (int64_t)sum->total.booked);
-    tl_json_set_int(row, "not_booked", (int64_t)sum->total.not_booked);
-    tl_json_set_int(row, "credits_minor", sum->total.credits_minor);
-    tl_json_set_int(row, "debits_minor", sum->total.debits_minor);
+    TL_SET(row, TL_INT("booked", (int64_t)sum->total.booked),
+           TL_INT("not_booked", (int64_t)sum->total.not_booked),
+           TL_INT("credits_minor", sum->total.credits_minor),
+           TL_INT("debits_minor", sum->total.debits_minor));
     for (int part = POSTED; part < PARTS && matched; part++)
         tl_json_set_int(row, totals[FIRST_PART + part].key, sum->part[part]);
     return row;

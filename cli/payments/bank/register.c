@@ -82,31 +82,30 @@ static enum tl_item_state state_of(const struct reading *r, const struct tl_cell
 
 static void take_item(const struct reading *r, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
     struct tl_item *item = tl_item_add(&r->b->all);
     const char **const texts[TL_SEALED_TEXTS] = TEXTS(&, item->line);
 
-    TL_COPY(item->id, (const char *)cell[0].bytes.ptr);
-    item->account = text_of(r, &cell[1]);
-    item->format = text_of(r, &cell[2]);
-    item->line.booked_on = (int32_t)cell[3].number;
-    item->line.currency = (uint32_t)cell[4].number;
-    item->line.amount_minor = cell[5].number;
-    item->line.entry_minor = cell[6].number;
-    item->line.detail = (uint32_t)cell[7].number;
-    item->line.original_minor = cell[8].number;
-    item->line.kind = (enum tl_bank_line_kind)cell[9].number;
-    item->line.method = (enum tl_pay_method)cell[10].number;
-    item->place = cell[11].number;
-    item->state = item->was = state_of(r, &cell[12]);
-    item->chosen.reason = text_of(r, &cell[13]);
-    item->attempt = (uint32_t)cell[14].number;
-    item->manual = cell[15].number != 0;
-    item->chosen.other = text_of(r, &cell[16]);
-    item->decided_by = text_of(r, &cell[17]);
-    item->line.fee_minor = cell[19].number;
+    TL_COPY(item->id, (const char *)row->cell[0].bytes.ptr);
+    item->account = text_of(r, &row->cell[1]);
+    item->format = text_of(r, &row->cell[2]);
+    item->line.booked_on = (int32_t)row->cell[3].number;
+    item->line.currency = (uint32_t)row->cell[4].number;
+    item->line.amount_minor = row->cell[5].number;
+    item->line.entry_minor = row->cell[6].number;
+    item->line.detail = (uint32_t)row->cell[7].number;
+    item->line.original_minor = row->cell[8].number;
+    item->line.kind = (enum tl_bank_line_kind)row->cell[9].number;
+    item->line.method = (enum tl_pay_method)row->cell[10].number;
+    item->place = row->cell[11].number;
+    item->state = item->was = state_of(r, &row->cell[12]);
+    item->chosen.reason = text_of(r, &row->cell[13]);
+    item->attempt = (uint32_t)row->cell[14].number;
+    item->manual = row->cell[15].number != 0;
+    item->chosen.other = text_of(r, &row->cell[16]);
+    item->decided_by = text_of(r, &row->cell[17]);
+    item->line.fee_minor = row->cell[19].number;
     item->stored = true;
-    tl_bank_session_unseal(r->b, item->id, &cell[18], texts, TL_SEALED_TEXTS);
+    tl_bank_session_unseal(r->b, item->id, &row->cell[18], texts, TL_SEALED_TEXTS);
 }
 
 /* Its shares come last first, so the first row tells how many there are. */

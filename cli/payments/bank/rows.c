@@ -133,13 +133,13 @@ static struct tl_json *shares_of(const struct tl_bank_session *b, const struct t
     for (size_t i = 0; i < choice->count; i++) {
         const struct tl_share *share = &choice->share[i];
         const struct tl_bank_debt *debt = debt_of(b, share);
-        struct tl_json *one = tl_json_object();
         char hex[TL_ID_TEXT_BYTES];
+        struct tl_json *one =
+            TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(share->id.b, TL_ID_BYTES))),
+                      TL_STR("number", number_of(hex, b, share)),
+                      TL_STR("customer", debt != NULL ? debt->customer : ""),
+                      TL_INT("amount_minor", share->minor));
 
-        tl_json_set(one, "case", tl_json_hex(tl_bytes(share->id.b, TL_ID_BYTES)));
-        tl_json_set_str(one, "number", number_of(hex, b, share));
-        tl_json_set_str(one, "customer", debt != NULL ? debt->customer : "");
-        tl_json_set_int(one, "amount_minor", share->minor);
         if (converted != NULL)
             tl_json_set_str(one, "currency", converted->code);
         tl_json_set_str(one, "payment", share->payment);
@@ -193,24 +193,19 @@ struct tl_json *tl_bank_session_row(const struct tl_bank_session *b, const struc
     struct tl_json *row = tl_json_object();
 
     set_id(row, "entry", item->id);
-    tl_json_set_str(row, "date", TL_DATE(line->booked_on));
-    tl_json_set_str(row, "currency", currency != NULL ? currency->code : "");
-    tl_json_set_int(row, "amount_minor", line->amount_minor);
-    tl_json_set_str(row, "state", tl_item_state_names[item->state]);
+    TL_SET(row, TL_STR("date", TL_DATE(line->booked_on)),
+           TL_STR("currency", currency != NULL ? currency->code : ""),
+           TL_INT("amount_minor", line->amount_minor),
+           TL_STR("state", tl_item_state_names[item->state]));
     set_result(row, b, item);
-    tl_json_set_str(row, "customer", customer_of(b, &item->chosen));
-    tl_json_set_str(row, "reason", tl_item_reason_words(item->chosen.reason));
-    tl_json_set_str(row, "payer", line->payer);
-    tl_json_set_str(row, "text", line->text);
-    tl_json_set_str(row, "reference", line->reference);
-    tl_json_set_str(row, "code", line->code);
-    tl_json_set_str(row, "account", item->account);
-    tl_json_set_str(row, "format", item->format);
+    TL_SET(row, TL_STR("customer", customer_of(b, &item->chosen)),
+           TL_STR("reason", tl_item_reason_words(item->chosen.reason)),
+           TL_STR("payer", line->payer), TL_STR("text", line->text),
+           TL_STR("reference", line->reference), TL_STR("code", line->code),
+           TL_STR("account", item->account), TL_STR("format", item->format));
     set_id(row, "other_entry", item->chosen.other);
-    tl_json_set_str(row, "decided_by", item->decided_by);
-    tl_json_set_bool(row, "new", !item->stored);
-    tl_json_set(row, "shares", shares_of(b, &item->chosen));
-    tl_json_set_int(row, "fee_minor", fee_of(item));
+    TL_SET(row, TL_STR("decided_by", item->decided_by), TL_BOOL("new", !item->stored),
+           TL_TREE("shares", shares_of(b, &item->chosen)), TL_INT("fee_minor", fee_of(item)));
     return row;
 }
 

@@ -127,13 +127,9 @@ enum tl_status tl_card_checkout(struct tl_workspace *ws, const struct tl_process
 static struct tl_json *outcome_of(const char *state, const struct tl_id *case_id, uint8_t debtor,
                                   const char *deed)
 {
-    struct tl_json *out = tl_json_object();
-
-    tl_json_set_str(out, "state", state);
-    tl_json_set(out, "case", tl_json_hex(tl_bytes(case_id->b, TL_ID_BYTES)));
-    tl_json_set_int(out, "debtor", debtor);
-    tl_json_set_filled(out, "deed", deed);
-    return out;
+    return TL_OBJECT(TL_STR("state", state),
+                     TL_TREE("case", tl_json_hex(tl_bytes(case_id->b, TL_ID_BYTES))),
+                     TL_INT("debtor", debtor), TL_FILLED("deed", deed));
 }
 
 enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id, struct tl_json **out,

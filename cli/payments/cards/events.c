@@ -88,8 +88,8 @@ static void take_up_now(const struct tl_card_session *stored, const struct tl_ca
                               " (SELECT ours FROM card_fact WHERE payment = ? AND payment <> ''))"
                               " UNION SELECT id FROM card_mandate WHERE id = ?",
                               TL_VALUES(fact->ours, fact->payment, fact->ours));
-    for (size_t i = 0; i < tl_json_count(ids); i++)
-        take_up(&k, tl_json_chars(tl_json_at(ids, i)));
+    TL_EACH_ITEM (id, ids)
+        take_up(&k, tl_json_chars(id));
     tl_json_free(ids);
     if (tl_card_session_ok(&k) && (fact->kind == TL_FACT_PENDING || fact->kind == TL_FACT_FAILED))
         k.status = tl_started_payments_tell(k.ws, TL_ON_WAY_PENDING, &why);

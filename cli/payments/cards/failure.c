@@ -40,8 +40,8 @@ static void stop_customer(struct tl_card_session *k, const struct tl_checkout *c
             TL_VALUES(tl_cell_case(hex, &checkout->course.share[0].case_id)))
             tl_json_add(ids, tl_json_text(tl_row_bytes(row, "case_id")));
     tl_card_debts_close(k, &a);
-    for (size_t i = 0; i < tl_json_count(ids); i++) {
-        const char *other = tl_json_chars(tl_json_at(ids, i));
+    TL_EACH_ITEM (item, ids) {
+        const char *other = tl_json_chars(item);
         struct tl_id id;
 
         if (tl_unhex(id.b, TL_ID_BYTES, other) &&

@@ -102,17 +102,15 @@ static struct tl_json *row_of(struct tl_card_session *k, const struct tl_action_
 
     if (tl_checkout_load(k, id, &checkout)) {
         tl_date_text(day, tl_card_day(c->paid_minor > 0 ? c->at_s[0] : checkout.made_s));
-        tl_json_set_str(row, "id", id);
-        tl_json_set(row, "shown", tl_json_text(tl_bytes(id, 8)));
-        tl_json_set_str(row, "date", day);
+        TL_SET(row, TL_STR("id", id), TL_BYTES("shown", tl_bytes(id, 8)), TL_STR("date", day));
         set_debts(row, &a, &checkout);
-        tl_json_set_str(row, "state", tl_course_states[c->state]);
-        tl_json_set_bool(row, "automatic", checkout.automatic);
-        tl_json_set_int(row, "refunded_minor", c->back_minor[TL_CAUSE_REFUND]);
-        tl_json_set_int(row, "charged_back_minor", c->back_minor[TL_CAUSE_CHARGEBACK]);
-        tl_json_set_int(row, "posted_minor", tl_course_posted(c, TL_COURSE_ALL));
-        tl_json_set_int(row, "currency", c->currency);
-        tl_json_set(row, "payment", c->payment[0] != '\0' ? tl_json_str(c->payment) : NULL);
+        TL_SET(row, TL_STR("state", tl_course_states[c->state]),
+               TL_BOOL("automatic", checkout.automatic),
+               TL_INT("refunded_minor", c->back_minor[TL_CAUSE_REFUND]),
+               TL_INT("charged_back_minor", c->back_minor[TL_CAUSE_CHARGEBACK]),
+               TL_INT("posted_minor", tl_course_posted(c, TL_COURSE_ALL)),
+               TL_INT("currency", c->currency),
+               TL_TREE("payment", c->payment[0] != '\0' ? tl_json_str(c->payment) : NULL));
         set_unless_zero(row, "refunding_minor",
                         tl_db_number(k->db,
                                      "SELECT amount_minor FROM card_refund WHERE checkout = ? AND"
@@ -166,11 +164,10 @@ static void take_total(struct tying *t, const struct tl_db_row *row)
     for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_json_set_int(total, keys[i], row->cell[i].number);
     set_unless_zero(total, "closed_minor", row->cell[4].number);
-    tl_json_set_int(total, "waiting_minor",
-                    row->cell[1].number - row->cell[2].number - row->cell[3].number -
-                        row->cell[4].number - posted);
-    tl_json_set_int(total, "ledger_minor", ledger);
-    tl_json_set_int(total, "difference_minor", ledger - posted);
+    TL_SET(total,
+           TL_INT("waiting_minor", row->cell[1].number - row->cell[2].number - row->cell[3].number -
+                                       row->cell[4].number - posted),
+           TL_INT("ledger_minor", ledger), TL_INT("difference_minor", ledger - posted));
     t->differs = t->differs || ledger != posted;
     tl_json_add(t->rows, total);
 }
@@ -220,11 +217,11 @@ static void warn_of_strays(struct tl_card_session *k)
         " card_checkout c WHERE c.id = f.ours) AND at_s > ? ORDER BY at_s",
         TL_VALUES(TL_FACT_PAID, TL_FACT_PAID_BY_BANK, k->now_s - (int64_t)SINCE_DAYS * DAY_S));
 
-    for (size_t i = 0; i < tl_json_count(ids); i++)
+    TL_EACH_ITEM (id, ids)
         tl_warn(tl_workspace_listener(k->ws), NULL,
                 "the processor's payment %s has no checkout in the member's records; if it is a "
                 "debtor's and the ledger lacks it, record it by hand",
-                tl_json_chars(tl_json_at(ids, i)));
+                tl_json_chars(id));
     tl_json_free(ids);
 }
 
@@ -235,10 +232,9 @@ static void add_row(struct tl_json *take[2], struct tl_json *row)
     const struct tl_json *note = tl_json_get(row, "note");
 
     if (note != NULL) {
-        struct tl_json *line = tl_json_object();
+        struct tl_json *line =
+            TL_OBJECT(TL_SHARED("shown", row), TL_TREE("note", tl_json_keep(note)));
 
-        tl_json_set(line, "shown", tl_json_keep(tl_json_get(row, "shown")));
-        tl_json_set(line, "note", tl_json_keep(note));
         tl_json_add(take[1], line);
     }
     tl_json_add(take[0], row);
@@ -260,8 +256,8 @@ static struct tl_json *with_overpayment(struct tl_json *row, int64_t minor)
 static void add_id(void *ids, const char *id, const struct tl_json *value)
 {
     (void)value;
-    for (size_t i = 0; i < tl_json_count(ids); i++)
-        if (strcmp(tl_json_chars(tl_json_at(ids, i)), id) == 0)
+    TL_EACH_ITEM (item, ids)
+        if (strcmp(tl_json_chars(item), id) == 0)
             return;
     tl_json_add(ids, tl_json_str(id));
 }

@@ -255,11 +255,9 @@ void tl_stop_keep(struct tl_card_session *k, const struct tl_id *case_id, const 
 
 static void keep_deed(struct tl_card_session *k, struct tl_mandate *m, uint64_t leaf)
 {
-    struct tl_json *result = tl_json_object();
-    struct tl_json *facts = tl_json_object();
+    struct tl_json *result = TL_OBJECT(TL_INT("leaf", (int64_t)leaf));
+    struct tl_json *facts = TL_OBJECT(TL_STR("authorization", m->words));
 
-    tl_json_set_int(result, "leaf", (int64_t)leaf);
-    tl_json_set_str(facts, "authorization", m->words);
     k->status =
         tl_debtor_did(k->ws,
                       &(struct tl_deed){.kind = "autopay",

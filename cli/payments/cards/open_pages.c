@@ -89,8 +89,8 @@ bool tl_pages_expire(struct tl_card_session *k, const struct tl_id *case_id)
     if (tl_card_session_ok(k))
         tl_on_way_each(&k->ws->records, case_id, TL_ON_WAY(PAGE),
                        &(struct tl_on_way_visitor){take_id, ids});
-    for (size_t i = 0; i < tl_json_count(ids); i++)
-        expired = expire(k, tl_json_chars(tl_json_at(ids, i))) && expired;
+    TL_EACH_ITEM (id, ids)
+        expired = expire(k, tl_json_chars(id)) && expired;
     tl_json_free(ids);
     return expired && tl_card_session_ok(k);
 }

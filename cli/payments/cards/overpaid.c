@@ -90,9 +90,8 @@ static void take_debt(struct finding *f, const struct tl_db_row *row)
     for (size_t i = 0; i < TL_COUNT(texts); i++)
         if (row->cell[i].bytes.len > 0)
             tl_json_set(one, texts[i], tl_json_text(row->cell[i].bytes));
-    tl_json_set_str(one, "paid_on", TL_DATE((int32_t)row->cell[5].number));
-    tl_json_set_int(one, "currency", row->cell[3].number);
-    tl_json_set_int(one, "overpaid_minor", minor);
+    TL_SET(one, TL_STR("paid_on", TL_DATE((int32_t)row->cell[5].number)),
+           TL_INT("currency", row->cell[3].number), TL_INT("overpaid_minor", minor));
     tl_json_add(f->rows, one);
 }
 
@@ -182,8 +181,8 @@ struct tl_json *tl_overpayments_find(struct tl_card_session *k, const char *debt
                            : request->all ? tl_cell_int(INT32_MIN)
                                           : tl_cell_int(tl_today() - TL_OVERPAYMENT_DAYS)))
         take_debt(&f, found);
-    for (size_t i = 0; i < tl_json_count(f.rows); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(f.rows, i));
+    TL_EACH_ITEM (item, f.rows) {
+        struct tl_json *row = tl_json_keep(item);
 
         complete(k, &positions, row);
         tl_json_free(row);
@@ -229,8 +228,7 @@ struct tl_json *tl_card_overpayments(struct tl_card_session *k)
         tl_overpayments_find(k, NULL, &(struct tl_overpayments_request){.all = true});
     struct tl_json *amounts = tl_json_object();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         const char *id = tl_json_get_str(row, "payment");
 
         if (tl_json_has_str(row, "refund", "card"))

@@ -366,19 +366,13 @@ static void keep_deed(struct tl_card_session *k, struct tl_checkout *checkout)
     struct tl_json *facts = tl_json_object();
 
     for (const struct tl_course_entry *e = c->entry; e != NULL && e < c->entry + c->entries; e++) {
-        struct tl_json *row;
-
         if (e->cause != TL_CAUSE_PAYMENT || e->outcome == TL_OUTCOME_DENIED)
             continue;
-        row = tl_json_object();
-        tl_json_set_int(row, "leaf", (int64_t)e->leaf);
-        tl_json_add(entries, row);
+        tl_json_add(entries, TL_OBJECT(TL_INT("leaf", (int64_t)e->leaf)));
     }
-    tl_json_set_str(facts, "payment", checkout->id);
-    tl_json_set_bool(facts, "automatic", checkout->automatic);
-    tl_json_set_bool(facts, "several", c->shares > 1);
-    tl_json_set_bool(facts, "partly", tl_json_count(entries) < c->shares);
-    tl_json_set_bool(facts, "absorbed", was_absorbed(c));
+    TL_SET(facts, TL_STR("payment", checkout->id), TL_BOOL("automatic", checkout->automatic),
+           TL_BOOL("several", c->shares > 1), TL_BOOL("partly", tl_json_count(entries) < c->shares),
+           TL_BOOL("absorbed", was_absorbed(c)));
     if (tl_json_count(entries) > 0)
         k->status = tl_debtor_did(
             k->ws,

@@ -202,10 +202,10 @@ static bool read_reinstated(const struct tl_json *dispute, struct tl_card_fact *
 
     if (!read_part(dispute, fact))
         return false;
-    for (size_t i = 0; i < tl_json_count(moves); i++) {
+    TL_EACH_ITEM (item, moves) {
         struct tl_card_fact move = {.kind = TL_FACT_NONE};
 
-        if (money_read(&move, tl_json_at(moves, i), "amount") && move.amount_minor > 0 &&
+        if (money_read(&move, item, "amount") && move.amount_minor > 0 &&
             move.currency == fact->currency)
             fact->amount_minor = move.amount_minor;
     }

@@ -226,15 +226,10 @@ static void state_update(struct comparing *k, const struct tl_json *before, bool
             "SELECT currency, CAST(sum(open_minor) AS BIGINT) FROM books_mirror WHERE name ="
             " ? AND currency <> 0 AND case_id || '' <> '' GROUP BY currency",
             &name, 1) {
-            struct tl_json *total = tl_json_object();
-
-            tl_json_set_int(total, "currency", tl_row_int(row, "currency"));
-            tl_json_set_int(total, "minor", row->cell[1].number);
-            tl_json_add(totals, total);
+            tl_json_add(totals, TL_OBJECT(TL_INT("currency", tl_row_int(row, "currency")),
+                                          TL_INT("minor", row->cell[1].number)));
         }
-    state = tl_json_object();
-    tl_json_set_int(state, "next", next);
-    tl_json_set(state, "totals", totals);
+    state = TL_OBJECT(TL_INT("next", next), TL_TREE("totals", totals));
     tl_connection_slot_put(k->connection->records, k->connection->name, SLOT, state);
     tl_json_free(state);
 }
@@ -279,13 +274,11 @@ static struct tl_json *row_of(const struct tl_connection *connection, int64_t cu
                               int64_t books_minor, int64_t ours_minor)
 {
     const struct tl_currency *known = tl_currency_numbered((uint32_t)currency);
-    struct tl_json *row = tl_json_object();
 
-    tl_json_set_str(row, "name", connection->name);
-    tl_json_set(row, "currency", known != NULL ? tl_json_str(known->code) : tl_json_int(currency));
-    tl_json_set_int(row, "books_minor", books_minor);
-    tl_json_set_int(row, "ours_minor", ours_minor);
-    return row;
+    return TL_OBJECT(
+        TL_STR("name", connection->name),
+        TL_TREE("currency", known != NULL ? tl_json_str(known->code) : tl_json_int(currency)),
+        TL_INT("books_minor", books_minor), TL_INT("ours_minor", ours_minor));
 }
 
 struct showing {
@@ -305,9 +298,9 @@ static void total_add(const struct showing *s, int64_t currency, int64_t more, i
     if (tl_json_get(s->shown, key) != NULL)
         return;
     tl_json_set_int(s->shown, key, 1);
-    for (size_t i = 0; i < tl_json_count(s->books); i++)
-        if (tl_json_get_int(tl_json_at(s->books, i), "currency") == currency)
-            books = tl_json_get_int(tl_json_at(s->books, i), "minor");
+    TL_EACH_ITEM (book, s->books)
+        if (tl_json_get_int(book, "currency") == currency)
+            books = tl_json_get_int(book, "minor");
     row = row_of(s->connection, currency, books, books + more);
     tl_json_set_int(row, "differences", count);
     tl_json_add(s->rows, row);
@@ -323,20 +316,20 @@ static bool number_take(void *host, const struct tl_label *label)
 static void difference_take(const struct showing *s, const struct tl_db_row *from)
 {
     const struct tl_mirror mirror = {s->connection->records, s->connection->name};
-    const struct tl_cell *cell = from->cell;
-    struct tl_json *row = row_of(s->connection, cell[1].number, cell[2].number, cell[3].number);
+    struct tl_json *row = row_of(s->connection, tl_row_int(from, "currency"),
+                                 tl_row_int(from, "books_minor"), tl_row_int(from, "ours_minor"));
     struct tl_mirror_row mirrored;
     struct tl_id id;
     char stored[200];
     char reason[300];
     bool lacks;
 
-    tl_json_set(row, "case", tl_json_text(cell[0].bytes));
-    tl_cell_copy(stored, sizeof stored, &cell[4]);
+    tl_json_set(row, "case", tl_json_text(tl_row_bytes(from, "case_id")));
+    TL_ROW_COPY(stored, from, "reason");
     lacks = strncmp(stored, LACK, strlen(LACK)) == 0;
     TL_FORMAT(reason, "%s%s", lacks ? LACK_WORDS : "", stored + (lacks ? strlen(LACK) : 0));
     tl_json_set_str(row, "reason", reason);
-    if (tl_cell_to_case(&id, &cell[0])) {
+    if (tl_cell_to_case(&id, tl_row_cell(from, "case_id"))) {
         /* A page can compare a case before a poll has put its payment in the outbox. */
         if (lacks && tl_written_waits_since(s->connection, &id) != TL_DATE_NONE)
             tl_json_set_str(row, "reason", UNWRITTEN);
@@ -371,8 +364,8 @@ enum tl_status tl_balance_show(struct tl_connection *connection, struct tl_json 
                  " books_difference WHERE name = ? GROUP BY currency ORDER BY currency",
                  cells, 1)
         total_add(&s, tl_row_int(row, "currency"), row->cell[1].number, row->cell[2].number);
-    for (size_t i = 0; i < tl_json_count(s.books); i++)
-        total_add(&s, tl_json_get_int(tl_json_at(s.books, i), "currency"), 0, 0);
+    TL_EACH_ITEM (book, s.books)
+        total_add(&s, tl_json_get_int(book, "currency"), 0, 0);
     s.rows = differences;
     TL_FEW_ROWS (
         from, k.db,

@@ -221,8 +221,8 @@ static bool is_anothers(const struct tl_poll *p, const char *source)
     struct tl_json *names = tl_connection_names(p->mirror.records, TL_SLOT_READING);
     bool found = false;
 
-    for (size_t i = 0; i < tl_json_count(names); i++) {
-        const char *name = tl_json_chars(tl_json_at(names, i));
+    TL_EACH_ITEM (item, names) {
+        const char *name = tl_json_chars(item);
         struct tl_json *other = tl_connection_slot_read(p->mirror.records, name, TL_SLOT_READING);
         const char *has = tl_json_get_chars(other, "source");
 

@@ -152,10 +152,10 @@ static void parts_find(struct payment *y, size_t place)
     want(y, place, -tl_mirror_open(record));
     tl_sightings_where(y->k->db, "route = 'books' AND id = ?", TL_VALUES(y->stem),
                        &(struct tl_sighting_visitor){sighting_take, y});
-    for (size_t i = 0; i < tl_json_count(cases); i++) {
+    TL_EACH_ITEM (item, cases) {
         struct tl_id id;
 
-        if (tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(tl_json_at(cases, i))))
+        if (tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(item)))
             (void)part_on(y, &id);
     }
 }
@@ -219,15 +219,13 @@ static void recorded_take(struct payment *y, const struct tl_db_row *row)
 static void standing_take(void *host, const struct tl_sighting *sighting)
 {
     const enum tl_route route = tl_route_of_name(sighting->payment);
-    struct tl_json *one;
 
     if (route == TL_ROUTE_CARD || route == TL_ROUTE_DEBIT)
         return;
-    one = tl_json_object();
-    tl_json_set(one, "case", tl_json_hex(tl_bytes(sighting->case_id.b, TL_ID_BYTES)));
-    tl_json_set_str(one, "payment", sighting->payment);
-    tl_json_set_int(one, "minor", sighting->gross_minor);
-    tl_json_add(host, one);
+    tl_json_add(host,
+                TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(sighting->case_id.b, TL_ID_BYTES))),
+                          TL_STR("payment", sighting->payment),
+                          TL_INT("minor", sighting->gross_minor)));
 }
 
 /* The books no longer have the payment, so their balances include its return, whichever route
@@ -240,8 +238,7 @@ static void gone_note(const struct payment *y)
                        TL_VALUES(y->stem), &(struct tl_sighting_visitor){standing_take, parts});
     if (y->linked)
         tl_sighting_drop(y->k->db, TL_ROUTE_BOOKS, y->stem);
-    for (size_t i = 0; i < tl_json_count(parts); i++) {
-        const struct tl_json *one = tl_json_at(parts, i);
+    TL_EACH_ITEM (one, parts) {
         struct tl_sighting row = {.kind = TL_SIGHTED_REVERSAL,
                                   .payment = tl_json_get_str(one, "payment"),
                                   .gross_minor = tl_json_get_int(one, "minor"),
@@ -532,12 +529,10 @@ static void taken_back_note(const struct payment *y)
     if (y->reversed == NULL || y->minor >= y->stood_minor)
         return;
     found = tl_poll_case_of(y->k->p->book, &y->reversed->case_id);
-    row = tl_json_object();
-    tl_json_set_str(row, "payment", y->stem);
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(y->reversed->case_id.b, TL_ID_BYTES)));
-    tl_json_set_int(row, "amount_minor", y->stood_minor - y->minor);
-    tl_json_set_int(row, "currency", found.c.currency);
-    tl_json_set_int(row, "on", y->k->p->today);
+    row = TL_OBJECT(TL_STR("payment", y->stem),
+                    TL_TREE("case", tl_json_hex(tl_bytes(y->reversed->case_id.b, TL_ID_BYTES))),
+                    TL_INT("amount_minor", y->stood_minor - y->minor),
+                    TL_INT("currency", found.c.currency), TL_INT("on", y->k->p->today));
     tl_books_taken_back_add(y->k->p->reading, row);
     tl_mem_free(found.record);
 }

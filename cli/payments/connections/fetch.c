@@ -52,8 +52,8 @@ static enum tl_status page_take(void *host, const struct tl_json *records, struc
     if (tl_json_count(records) == 0)
         return TL_OK;
     tl_db_begin(f->db);
-    for (size_t i = 0; i < tl_json_count(records); i++)
-        record_take(f, tl_json_at(records, i));
+    TL_EACH_ITEM (record, records)
+        record_take(f, record);
     return tl_records_commit(f->db, why);
 }
 
@@ -316,8 +316,8 @@ enum tl_status tl_poll_fetch(struct tl_poll *p, bool full, struct tl_why *why)
         vanished_confirm(&f);
         unreadable_confirm(&f);
     }
-    for (size_t i = 0; i < tl_json_count(p->again); i++)
-        ask(&f, TL_BOOKS_INVOICE, tl_json_chars(tl_json_at(p->again, i)));
+    TL_EACH_ITEM (item, p->again)
+        ask(&f, TL_BOOKS_INVOICE, tl_json_chars(item));
     partners_read(&f);
     if (f.lacks_money) {
         (void)pages_read(&f, p->cursor_s);

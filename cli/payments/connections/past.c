@@ -32,12 +32,12 @@ static enum tl_status page_take(void *host, const struct tl_json *records, struc
     struct past *p = host;
 
     (void)why;
-    for (size_t i = 0; i < tl_json_count(records); i++) {
-        const struct tl_books_record record = tl_books_record_read(tl_json_at(records, i));
+    TL_EACH_ITEM (item, records) {
+        const struct tl_books_record record = tl_books_record_read(item);
 
         if (record.kind != TL_BOOKS_INVOICE || record.dated_on >= p->since ||
             tl_json_get(p->record[record.kind], record.id) != NULL)
-            tl_json_set(p->record[record.kind], record.id, tl_json_keep(tl_json_at(records, i)));
+            tl_json_set(p->record[record.kind], record.id, tl_json_keep(item));
     }
     return TL_OK;
 }
@@ -200,8 +200,8 @@ struct tl_json *tl_past_books_names(struct tl_workspace *ws)
                                 ? tl_connection_names(records, TL_SLOT_SETTINGS)
                                 : NULL;
 
-    for (size_t i = 0; i < tl_json_count(names); i++) {
-        const char *name = tl_json_chars(tl_json_at(names, i));
+    TL_EACH_ITEM (item, names) {
+        const char *name = tl_json_chars(item);
         struct tl_json *settings = tl_connection_slot_read(records, name, TL_SLOT_SETTINGS);
         const struct tl_connector *connector =
             tl_connector_named(tl_json_get_str(settings, "vendor"));

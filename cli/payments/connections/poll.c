@@ -107,11 +107,10 @@ static enum tl_status rows_record(struct tl_poll *p, struct tl_why *why)
 
 static void checks_note(const struct tl_poll *p)
 {
-    for (size_t i = 0; i < tl_json_count(p->again); i++) {
+    TL_EACH_ITEM (item, p->again) {
         struct tl_mirror_row row;
 
-        if (tl_mirror_get(&p->mirror, TL_BOOKS_INVOICE, tl_json_chars(tl_json_at(p->again, i)),
-                          &row)) {
+        if (tl_mirror_get(&p->mirror, TL_BOOKS_INVOICE, tl_json_chars(item), &row)) {
             tl_json_set_int(row.notes, "checked_s", tl_now_s());
             tl_mirror_keep(&p->mirror, &row);
         }
@@ -177,9 +176,9 @@ static void waiting_touch(const struct tl_poll *p)
         tl_gate_holds_exist(records))
         tl_stored_holds_of_cause(records, TL_CAUSE_CHANGE_WAITS,
                                  &(struct tl_stored_hold_visitor){moved_take, &w});
-    for (size_t i = 0; i < tl_json_count(w.cases); i++)
+    TL_EACH_ITEM (item, w.cases)
         tl_db_put(records->db, "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND case_id = ?",
-                  TL_VALUES(p->mirror.name, tl_json_chars(tl_json_at(w.cases, i))));
+                  TL_VALUES(p->mirror.name, tl_json_chars(item)));
     tl_json_free(w.cases);
 }
 
@@ -242,10 +241,8 @@ static enum tl_status begin(struct tl_poll *p, struct tl_why *why)
         return tl_why_set(why, TL_ERR_NOT_FOUND, "it was removed while this poll waited");
     p->reading = tl_connection_slot_read(records, p->mirror.name, TL_SLOT_READING);
     status = tl_db_status(records->db, why);
-    if (p->reading == NULL && status == TL_OK) {
-        p->reading = tl_json_object();
-        tl_json_set_int(p->reading, "first_s", tl_now_s());
-    }
+    if (p->reading == NULL && status == TL_OK)
+        p->reading = TL_OBJECT(TL_INT("first_s", tl_now_s()));
     tl_poll_unreadable_load(p);
     p->today = tl_today();
     p->first = tl_json_get_int(p->reading, "read_s") == 0;
@@ -279,12 +276,11 @@ static enum tl_status outcome_keep(struct tl_poll *p, const char *problem, const
     stored = stored != NULL ? stored : tl_json_object();
     for (size_t i = 0; i < TL_COUNT(kept); i++)
         tl_json_set_int(stored, kept[i], tl_json_get_int(p->reading, kept[i]));
-    tl_json_set_int(stored, "tried_on", p->today);
-    tl_json_set_int(stored, "signed_in_s", tl_json_get_int(p->connection->settings, "signed_in_s"));
-    tl_json_set_int(stored, "next_s", tl_now_s() + (int64_t)session->connector->poll_minutes * 60);
-    tl_json_set_int(stored, "resume_s", session->resume_s);
-    tl_json_set_str(stored, "problem", problem);
-    tl_json_set_str(stored, "remedy", remedy);
+    TL_SET(stored, TL_INT("tried_on", p->today),
+           TL_INT("signed_in_s", tl_json_get_int(p->connection->settings, "signed_in_s")),
+           TL_INT("next_s", tl_now_s() + (int64_t)session->connector->poll_minutes * 60),
+           TL_INT("resume_s", session->resume_s), TL_STR("problem", problem),
+           TL_STR("remedy", remedy));
     status = tl_connection_slot_write(records, p->mirror.name, TL_SLOT_READING, stored, why);
     tl_json_free(stored);
     return status;
@@ -327,20 +323,13 @@ static enum tl_status run(struct tl_poll *p, struct tl_why *why)
 
 static struct tl_json *row_of(const struct tl_poll *p)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_str(row, "name", p->mirror.name);
-    tl_json_set_bool(row, "full", p->was_full);
-    tl_json_set_int(row, "requests", (int64_t)p->connection->session.requests);
-    tl_json_set_int(row, "changed", p->count.changed);
-    tl_json_set_int(row, "entries", p->count.entries);
-    tl_json_set_int(row, "payments", p->count.payments);
-    tl_json_set_int(row, "reversals", p->count.reversals);
-    tl_json_set_int(row, "linked", p->count.linked);
-    tl_json_set_int(row, "doubts", tl_json_get_int(p->reading, "doubts"));
-    tl_json_set_int(row, "blocked", p->count.blocked);
-    tl_json_set_int(row, "documents", p->count.documents);
-    return row;
+    return TL_OBJECT(TL_STR("name", p->mirror.name), TL_BOOL("full", p->was_full),
+                     TL_INT("requests", (int64_t)p->connection->session.requests),
+                     TL_INT("changed", p->count.changed), TL_INT("entries", p->count.entries),
+                     TL_INT("payments", p->count.payments), TL_INT("reversals", p->count.reversals),
+                     TL_INT("linked", p->count.linked),
+                     TL_INT("doubts", tl_json_get_int(p->reading, "doubts")),
+                     TL_INT("blocked", p->count.blocked), TL_INT("documents", p->count.documents));
 }
 
 enum tl_status tl_poll_one(struct tl_connection *connection, const struct tl_poll_request *request,

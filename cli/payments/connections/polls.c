@@ -50,8 +50,8 @@ static enum tl_status names_of(struct tl_workspace *ws, bool feeds, struct tl_js
     struct tl_json *all = status == TL_OK ? tl_connection_names(records, TL_SLOT_SETTINGS) : NULL;
 
     *out = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(all); i++) {
-        const char *name = tl_json_chars(tl_json_at(all, i));
+    TL_EACH_ITEM (item, all) {
+        const char *name = tl_json_chars(item);
         struct tl_json *settings = tl_connection_slot_read(records, name, TL_SLOT_SETTINGS);
 
         if (tl_connector_named(tl_json_get_str(settings, "vendor")) != NULL ||
@@ -154,11 +154,11 @@ static struct tl_json *invoices_of(const struct tl_mirror *mirror, const struct 
 {
     struct tl_json *ids = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(cases); i++) {
+    TL_EACH_ITEM (item, cases) {
         struct tl_mirror_row row;
         struct tl_id id;
 
-        if (!tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(tl_json_at(cases, i))) ||
+        if (!tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(item)) ||
             !tl_mirror_of_case(mirror, &id, &row))
             continue;
         if (row.record.kind == TL_BOOKS_INVOICE && (row.dirty || tl_mirror_open(&row.record) > 0) &&

@@ -45,9 +45,8 @@ static enum tl_status show(const struct tl_connection *connection, const char *l
     else
         (void)snprintf(next, cap, "'%s' is connected to %s in %s.", connection->name, company,
                        title);
-    tl_json_set_str(row, "next", next);
-    tl_json_set_str(row, "name", connection->name);
-    tl_json_set_str(row, "vendor", connection->session.connector->name);
+    TL_SET(row, TL_STR("next", next), TL_STR("name", connection->name),
+           TL_STR("vendor", connection->session.connector->name));
     if (link != NULL) {
         tl_json_set_str(row, "link", link);
     } else {
@@ -78,9 +77,7 @@ static enum tl_status company_pick(const struct tl_json *companies, const char *
 {
     size_t fitting = 0;
 
-    for (size_t i = 0; i < tl_json_count(companies); i++) {
-        const struct tl_json *company = tl_json_at(companies, i);
-
+    TL_EACH_ITEM (company, companies) {
         if ((pinned == NULL || tl_json_has_str(company, "id", pinned)) &&
             (wanted == NULL || tl_json_has_str(company, "id", wanted) ||
              tl_json_has_str(company, "name", wanted))) {
@@ -145,12 +142,11 @@ static enum tl_status company_pin(struct tl_connection *connection, const struct
     if (status == TL_OK)
         status = company_check_unused(connection, tl_json_get_str(company, "id"), why);
     if (status == TL_OK) {
-        tl_json_set_str(connection->settings, "company_id", tl_json_get_str(company, "id"));
-        tl_json_set(connection->settings, "companies", tl_json_null());
-        tl_json_set_str(connection->settings, "company_name", tl_json_get_str(company, "name"));
-        tl_json_set_int(connection->settings, "connected_on",
-                        tl_json_get_int_or(before, "connected_on", tl_today()));
-        tl_json_set_int(connection->settings, "signed_in_s", tl_now_s());
+        TL_SET(connection->settings, TL_STR("company_id", tl_json_get_str(company, "id")),
+               TL_TREE("companies", tl_json_null()),
+               TL_STR("company_name", tl_json_get_str(company, "name")),
+               TL_INT("connected_on", tl_json_get_int_or(before, "connected_on", tl_today())),
+               TL_INT("signed_in_s", tl_now_s()));
         session->company_id = tl_json_get_str(connection->settings, "company_id");
     }
     tl_json_free(companies);
@@ -204,13 +200,12 @@ static bool differs(const struct tl_json *before, const char *key, const char *g
 static struct tl_json *settings_of(const struct tl_connect_request *request,
                                    const struct tl_json *before)
 {
-    struct tl_json *settings = tl_json_object();
     const bool moved = differs(before, "address", request->address) ||
                        differs(before, "authorize_url", request->authorize_url) ||
                        differs(before, "token_url", request->token_url) ||
                        differs(before, "ca_file", request->ca_file);
+    struct tl_json *settings = TL_OBJECT(TL_STR("vendor", request->vendor));
 
-    tl_json_set_str(settings, "vendor", request->vendor);
     setting_put(settings, moved ? NULL : before, "secret", request->secret);
     setting_put(settings, before, "client_id", request->client_id);
     setting_put(settings, before, "user", request->user);
@@ -386,9 +381,9 @@ static struct tl_json *draft_of(const struct tl_connection *connection, const ch
     struct tl_json *draft = fits ? tl_json_object() : NULL;
 
     if (fits) {
-        tl_json_set_str(draft, "name", connection->name);
-        tl_json_set_str(draft, "system", connection->session.connector->title);
-        tl_json_set_str(draft, "redirect", redirect != NULL ? redirect : REDIRECT);
+        TL_SET(draft, TL_STR("name", connection->name),
+               TL_STR("system", connection->session.connector->title),
+               TL_STR("redirect", redirect != NULL ? redirect : REDIRECT));
         tl_json_set(draft, link != NULL ? "link" : "companies",
                     link != NULL ? tl_json_str(link) : tl_json_keep(companies));
     }

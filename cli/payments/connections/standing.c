@@ -141,15 +141,14 @@ static void reading_set(struct tl_json *row, const struct tl_json *settings,
         tl_moment_text(text, read_s, tl_local_offset_min(read_s));
         tl_json_set_str(row, "read_at", text);
     }
-    if (tried && !tl_json_has_str(reading, "problem", "")) {
-        tl_json_set_str(row, "problem", tl_json_get_str(reading, "problem"));
-        tl_json_set_str(row, "remedy", tl_json_get_str(reading, "remedy"));
-        tl_json_set_str(row, "advice", tl_books_reading_advice(reading));
-    }
-    tl_json_set_flag(row, "asked", !tried);
-    tl_json_set_bool(row, "holds", tl_books_reading_is_stale(settings, reading));
-    tl_json_set_int(row, "blocked", tl_json_get_int(reading, "blocked"));
-    tl_json_set_int(row, "doubts", tl_json_get_int(reading, "doubts"));
+    if (tried && !tl_json_has_str(reading, "problem", ""))
+        TL_SET(row, TL_STR("problem", tl_json_get_str(reading, "problem")),
+               TL_STR("remedy", tl_json_get_str(reading, "remedy")),
+               TL_STR("advice", tl_books_reading_advice(reading)));
+    TL_SET(row, TL_FLAG("asked", !tried),
+           TL_BOOL("holds", tl_books_reading_is_stale(settings, reading)),
+           TL_INT("blocked", tl_json_get_int(reading, "blocked")),
+           TL_INT("doubts", tl_json_get_int(reading, "doubts")));
     tl_json_set_str(row, "state", state_of(row));
 }
 
@@ -164,15 +163,14 @@ static struct tl_json *row_of(const struct tl_workspace *ws, struct tl_records *
     const char *vendor = tl_json_get_str(settings, "vendor");
     const struct tl_connector *connector = tl_connector_named(vendor);
     const char *feed = strcmp(vendor, "sftp") == 0 ? "SFTP" : "SimpleFIN";
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("name", name), TL_STR("vendor", vendor),
+                  TL_STR("system", connector != NULL ? connector->title : feed),
+                  TL_BOOL("bank", connector == NULL),
+                  TL_TREE("company", tl_json_keep(tl_json_get(settings, "company_name"))),
+                  TL_BOOL("asked", tl_connection_has_slot(records, name, TL_SLOT_ASKED)),
+                  TL_BOOL("busy", is_busy(ws, name)));
 
-    tl_json_set_str(row, "name", name);
-    tl_json_set_str(row, "vendor", vendor);
-    tl_json_set_str(row, "system", connector != NULL ? connector->title : feed);
-    tl_json_set_bool(row, "bank", connector == NULL);
-    tl_json_set(row, "company", tl_json_keep(tl_json_get(settings, "company_name")));
-    tl_json_set_bool(row, "asked", tl_connection_has_slot(records, name, TL_SLOT_ASKED));
-    tl_json_set_bool(row, "busy", is_busy(ws, name));
     tl_json_set(row, "settings", texts_of(settings, shown, TL_COUNT(shown)));
     tl_json_set(row, "writes", texts_of(writing, tl_outbox_kinds, TL_OUT_KINDS));
     if (connector != NULL || tl_json_get_bool(settings, "ready"))
@@ -200,8 +198,8 @@ enum tl_status tl_connect_list(struct tl_workspace *ws, struct tl_sink *sink, st
         return status;
     names = tl_connection_names(records, TL_SLOT_SETTINGS);
     rows = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(names); i++)
-        tl_json_add(rows, row_of(ws, records, tl_json_chars(tl_json_at(names, i))));
+    TL_EACH_ITEM (name, names)
+        tl_json_add(rows, row_of(ws, records, tl_json_chars(name)));
     tl_json_free(names);
     status = tl_db_status(records->db, why);
     if (status == TL_OK)
@@ -293,12 +291,10 @@ enum tl_status tl_connect_remove(struct tl_workspace *ws, const char *name, stru
     if (unwritten > 0)
         tl_warn(tl_workspace_listener(ws), NULL,
                 "payments that were not written, so enter them in the books: %" PRId64, unwritten);
-    row = tl_json_object();
-    tl_json_set_str(row, "next",
-                    "The connection is removed, and what it recorded stays. Withdraw its access "
-                    "at the vendor too.");
-    tl_json_set_str(row, "name", name);
-    tl_json_set_int(row, "unwritten", unwritten);
+    row = TL_OBJECT(
+        TL_STR("next", "The connection is removed, and what it recorded stays. Withdraw its access "
+                       "at the vendor too."),
+        TL_STR("name", name), TL_INT("unwritten", unwritten));
     return tl_emit(sink, &tl_connect_remove_shape, &row, why);
 }
 
@@ -310,10 +306,8 @@ enum tl_status tl_connect_ask(struct tl_workspace *ws, const struct tl_poll_requ
                                     {"jurisdiction", request->jurisdiction}};
     struct tl_records *records;
     enum tl_status status = find(ws, request->name, NULL, &records, why);
-    struct tl_json *asked = tl_json_object();
+    struct tl_json *asked = TL_OBJECT(TL_INT("at_s", tl_now_s()), TL_BOOL("full", request->full));
 
-    tl_json_set_int(asked, "at_s", tl_now_s());
-    tl_json_set_bool(asked, "full", request->full);
     tl_json_set_bool(asked, "allow-closing", request->allow_closing);
     tl_json_set_bool(asked, "allow-protected", request->allow_protected);
     for (size_t i = 0; i < TL_COUNT(terms); i++)

@@ -263,11 +263,10 @@ static enum tl_status doubts_hold(const struct tl_mirror *mirror, struct tl_why 
                          "stem IN (SELECT stem FROM books_marked WHERE name = ? AND turn = -2 AND"
                          " id NOT LIKE '" CHARGE "%')",
                          TL_VALUES(mirror->name), &rows);
-    for (size_t i = 0; i < rows.count; i++) {
+    for (size_t i = 0; i < rows.count; i++)
         tl_json_set_str(texts, TL_ID_TEXT(&rows.at[i].case_id),
                         "a payment in the books equals a card payment or debit of ours, and counts "
                         "only once somebody says that it is another");
-    }
     status = tl_own_holds_set_of(mirror->records, TL_CAUSE_POSITION_DOUBT,
                                  tl_connection_subject(subject, mirror->name, NULL), texts, why);
     tl_mem_free(rows.at);

@@ -138,8 +138,8 @@ struct tl_json *tl_poll_unreadable_cases(struct tl_poll *p)
     struct search s = {p, tl_json_array()};
     struct tl_json *all = tl_poll_unreadable_all(p);
 
-    for (size_t i = 0; i < tl_json_count(all); i++) {
-        const struct tl_books_record record = tl_books_record_read(tl_json_at(all, i));
+    TL_EACH_ITEM (item, all) {
+        const struct tl_books_record record = tl_books_record_read(item);
 
         own_add(&s, &record);
     }

@@ -68,26 +68,22 @@ static struct tl_json *waiting_row(const struct tl_mirror *mirror, const struct 
 {
     const struct tl_currency *currency = tl_currency_numbered((uint32_t)from->currency);
     const struct tl_write_words *words = &tl_write_words[from->cause];
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("name", mirror->name), TL_STR("mark", from->stem));
     struct tl_mirror_row invoice;
     char text[TL_WHY_MAX];
 
-    tl_json_set_str(row, "name", mirror->name);
-    tl_json_set_str(row, "mark", from->stem);
     if (tl_mirror_of_case(mirror, &from->case_id, &invoice)) {
         tl_json_set(row, "case", tl_json_hex(tl_bytes(from->case_id.b, TL_ID_BYTES)));
         tl_json_set_str(row, "number", invoice.record.number);
     }
     tl_mirror_row_free(&invoice);
     tl_date_text(text, (int32_t)from->day);
-    tl_json_set_str(row, "paid_on", text);
-    tl_json_set_int(row, "ours_minor", from->want);
-    tl_json_set_int(row, "books_minor", books_minor_of(mirror, from));
-    tl_json_set(row, "currency",
-                currency != NULL ? tl_json_str(currency->code) : tl_json_int(from->currency));
-    tl_json_set_str(row, "waits_for", words->word);
-    tl_json_set_str(row, "cause", words->cause);
-    tl_json_set_str(row, "remedy", words->remedy);
+    TL_SET(row, TL_STR("paid_on", text), TL_INT("ours_minor", from->want),
+           TL_INT("books_minor", books_minor_of(mirror, from)),
+           TL_TREE("currency",
+                   currency != NULL ? tl_json_str(currency->code) : tl_json_int(from->currency)),
+           TL_STR("waits_for", words->word), TL_STR("cause", words->cause),
+           TL_STR("remedy", words->remedy));
     TL_FORMAT(text, "%s; %s", words->cause, words->remedy);
     tl_json_set_str(row, "advice", text);
     return row;
@@ -135,8 +131,7 @@ static enum tl_status account_choose(const struct tl_json *accounts, const char 
     const char *id = "";
     size_t fits = 0;
 
-    for (size_t i = 0; i < tl_json_count(accounts); i++) {
-        const struct tl_json *account = tl_json_at(accounts, i);
+    TL_EACH_ITEM (account, accounts) {
         const bool by_id = tl_json_has_str(account, "id", typed);
 
         if (by_id || strcasecmp(tl_json_get_str(account, "name"), typed) == 0) {
@@ -161,8 +156,8 @@ static void accounts_show(const struct tl_json *accounts, const struct tl_json *
     static const char *const kinds[TL_OUT_KINDS] = {"cards and debits", "bank receipts",
                                                     "typed payments", "agencies' collections"};
 
-    for (size_t i = 0; i < tl_json_count(accounts); i++) {
-        const char *id = tl_json_get_str(tl_json_at(accounts, i), "id");
+    TL_EACH_ITEM (account, accounts) {
+        const char *id = tl_json_get_str(account, "id");
         struct tl_json *row = tl_json_object();
         char takes[100] = "";
 
@@ -170,9 +165,8 @@ static void accounts_show(const struct tl_json *accounts, const struct tl_json *
             if (tl_json_has_str(writing, tl_outbox_kinds[kind], id))
                 (void)snprintf(takes + strlen(takes), sizeof takes - strlen(takes), "%s%s",
                                takes[0] != '\0' ? ", " : "", kinds[kind]);
-        tl_json_set_str(row, "id", id);
-        tl_json_set_str(row, "account", tl_json_get_str(tl_json_at(accounts, i), "name"));
-        tl_json_set_str(row, "takes", takes);
+        TL_SET(row, TL_STR("id", id), TL_STR("account", tl_json_get_str(account, "name")),
+               TL_STR("takes", takes));
         tl_json_add(rows, row);
     }
 }

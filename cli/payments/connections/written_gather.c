@@ -182,8 +182,8 @@ static void cases_gather(struct gathering *g, int64_t from_leaf)
         " kind = 'refund'",
         TL_VALUES(from_leaf, g->from_on, from_leaf))
         tl_json_add(cases, tl_json_text(tl_row_bytes(row, "case_id")));
-    for (size_t i = 0; i < tl_json_count(cases); i++)
-        case_gather(g, tl_json_chars(tl_json_at(cases, i)));
+    TL_EACH_ITEM (item, cases)
+        case_gather(g, tl_json_chars(item));
     tl_json_free(cases);
 }
 

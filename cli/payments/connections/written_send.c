@@ -154,8 +154,8 @@ static bool mark_find(struct step *s, int64_t minor)
 
     if (s->status == TL_OK)
         s->status = tl_books_find(s->session, &payment, &found, s->why);
-    for (size_t i = 0; i < tl_json_count(found); i++)
-        readable_check(s, tl_json_at(found, i));
+    TL_EACH_ITEM (item, found)
+        readable_check(s, item);
     count = s->status == TL_OK ? tl_json_count(found) : 0;
     if (count > 0) {
         tl_db_begin(s->mirror.records->db);

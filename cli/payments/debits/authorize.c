@@ -50,14 +50,13 @@ static int32_t warn_sent(struct tl_action_session *a, const struct tl_act_debt *
     if (tl_debits_in_use(d.db))
         list = tl_debits_where(&d, "case_id = ? AND state = ? AND settle_on >= ?",
                                TL_VALUES(TL_ID_TEXT(&debt->c.id), TL_DEBIT_SENT, from_on));
-    for (size_t i = 0; i < list.count; i++) {
+    for (size_t i = 0; i < list.count; i++)
         tl_warn(tl_workspace_listener(a->ws), "sent",
                 "debit %s of '%s' is already in a file, and takes %s on %s unless your bank "
                 "deletes it first",
                 list.item[i].id, debt->number,
                 TL_MONEY(list.item[i].amount_minor, debt->c.currency, TL_MONEY_FULL),
                 TL_DATE((int32_t)list.item[i].settle_on));
-    }
     first_on = list.count > 0 ? (int32_t)list.item[0].settle_on : TL_DATE_MAX;
     tl_mem_free(list.item);
     if (a->status == TL_OK)

@@ -472,12 +472,10 @@ static void show_file(struct collecting *c, const struct tl_debit_file *file)
         tl_json_add(c->section[DEBITS], tl_debit_row(&c->d, &debits.item[i]));
         sum += debits.item[i].amount_minor;
     }
-    tl_json_set_str(row, "file", file->order.id);
-    tl_json_set_str(row, "path", file->path);
-    tl_json_set_int(row, "debits", (int64_t)debits.count);
-    tl_json_set_int(row, "amount_minor", sum);
-    tl_json_set_int(row, "currency", tl_scheme_currency(file->order.originator.scheme));
-    tl_json_set_bool(row, "new", tl_json_get(c->fresh, file->order.id) != NULL);
+    TL_SET(row, TL_STR("file", file->order.id), TL_STR("path", file->path),
+           TL_INT("debits", (int64_t)debits.count), TL_INT("amount_minor", sum),
+           TL_INT("currency", tl_scheme_currency(file->order.originator.scheme)),
+           TL_BOOL("new", tl_json_get(c->fresh, file->order.id) != NULL));
     tl_json_add(c->section[FILES], row);
     tl_mem_free(debits.item);
 }

@@ -66,22 +66,24 @@ void tl_debit_file_path(char out[TL_PATH_MAX], struct tl_debiting *d, const char
 
 static void take_file(struct tl_debit_files *list, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
     struct tl_debit_file *file;
 
     list->item = tl_mem_grow(list->item, &list->cap, list->count + 1u, sizeof *list->item);
     file = &list->item[list->count++];
-    *file = (struct tl_debit_file){.order = {.made_on = (int32_t)cell[2].number,
-                                             .minute = (uint32_t)cell[3].number % 1440u,
-                                             .nth = (uint32_t)cell[4].number % TL_ORDERS_A_DAY},
-                                   .written = cell[8].number != 0};
-    TL_FORMAT(file->order.id, "%.*s", (int)cell[0].bytes.len, (const char *)cell[0].bytes.ptr);
+    *file =
+        (struct tl_debit_file){.order = {.made_on = (int32_t)tl_row_int(row, "made_on"),
+                                         .minute = (uint32_t)tl_row_int(row, "minute") % 1440u,
+                                         .nth = (uint32_t)tl_row_int(row, "nth") % TL_ORDERS_A_DAY},
+                               .written = tl_row_int(row, "written") != 0};
+    TL_FORMAT(file->order.id, "%.*s", (int)tl_row_bytes(row, "name").len,
+              (const char *)tl_row_bytes(row, "name").ptr);
     tl_originator_parse(&file->order.originator,
-                        cell[1].number == TL_SCHEME_ACH ? TL_SCHEME_ACH : TL_SCHEME_SEPA,
-                        cell[5].bytes);
-    TL_FORMAT(file->path, "%.*s", (int)cell[6].bytes.len, (const char *)cell[6].bytes.ptr);
-    if (cell[7].bytes.len == TL_HASH_BYTES)
-        (void)memcpy(file->digest.b, cell[7].bytes.ptr, TL_HASH_BYTES);
+                        tl_row_int(row, "kind") == TL_SCHEME_ACH ? TL_SCHEME_ACH : TL_SCHEME_SEPA,
+                        tl_row_bytes(row, "settings"));
+    TL_FORMAT(file->path, "%.*s", (int)tl_row_bytes(row, "path").len,
+              (const char *)tl_row_bytes(row, "path").ptr);
+    if (tl_row_bytes(row, "digest").len == TL_HASH_BYTES)
+        (void)memcpy(file->digest.b, tl_row_bytes(row, "digest").ptr, TL_HASH_BYTES);
 }
 
 struct tl_debit_files tl_debit_files_where(struct tl_debiting *d, const char *condition,

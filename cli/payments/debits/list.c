@@ -142,14 +142,10 @@ static void add_rates(struct tl_json *rows, struct tl_debiting *d)
     }
     tl_mem_free(list.item);
     for (size_t i = 0; debits > 0 && i < RATES; i++) {
-        struct tl_json *row = tl_json_object();
-
-        tl_json_set_str(row, "kind", names[i]);
-        tl_json_set_int(row, "returns", returns[i]);
-        tl_json_set_int(row, "debits", debits);
-        tl_json_set_int(row, "rate_bp", (returns[i] * 10000 + debits / 2) / debits);
-        tl_json_set_int(row, "limit_bp", limit_bp[i]);
-        tl_json_add(rows, row);
+        tl_json_add(rows, TL_OBJECT(TL_STR("kind", names[i]), TL_INT("returns", returns[i]),
+                                    TL_INT("debits", debits),
+                                    TL_INT("rate_bp", (returns[i] * 10000 + debits / 2) / debits),
+                                    TL_INT("limit_bp", limit_bp[i])));
         if (returns[i] * 10000 > limit_bp[i] * debits)
             tl_warn(tl_workspace_listener(d->ws), NULL, "the %s return rate is above Nacha's limit",
                     names[i]);
@@ -165,10 +161,9 @@ static void add_named(struct tl_json *rows, struct tl_debiting *d, const char *n
 
     tl_act_begin(&a, d->ws, &target, TL_TARGET_EITHER, d->why);
     d->status = a.status;
-    for (size_t i = 0; i < a.debts && tl_debiting_ok(d) && tl_debits_in_use(d->db); i++) {
+    for (size_t i = 0; i < a.debts && tl_debiting_ok(d) && tl_debits_in_use(d->db); i++)
         add_rows(rows, d, "case_id = ? AND settle_on >= ?",
                  TL_VALUES(TL_ID_TEXT(&a.debt[i].c.id), since));
-    }
     (void)tl_act_free(&a);
 }
 

@@ -78,9 +78,8 @@ static struct tl_json *script_of(const struct tl_sender *sender, int32_t today,
                  "electronically. Do you agree?");
     for (size_t i = 1; i < count; i++)
         varies = varies || item[i].amount_minor > item[0].amount_minor;
-    tl_json_set_str(row, "text", text.text);
-    tl_json_set_int(row, "debits", (int64_t)count);
-    tl_json_set_bool(row, "varies", varies);
+    TL_SET(row, TL_STR("text", text.text), TL_INT("debits", (int64_t)count),
+           TL_BOOL("varies", varies));
     tl_mem_free(text.text);
     return row;
 }

@@ -64,10 +64,10 @@ enum tl_status tl_bank_files_check(struct tl_bank_feed *feed, const struct tl_js
     struct file_days days = {.count = 0};
     int32_t longest = 0;
 
-    for (size_t i = 0; i < tl_json_count(before); i++) {
+    TL_EACH_ITEM (item, before) {
         int64_t day = 0;
 
-        if (tl_json_number(tl_json_at(before, i), &day))
+        if (tl_json_number(item, &day))
             day_add(&days, day);
     }
     tl_json_each(files, file_take, &days);

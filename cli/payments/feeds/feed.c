@@ -61,10 +61,8 @@ enum tl_status tl_bank_feed_open(struct tl_bank_feed *feed, struct tl_workspace 
     if (status != TL_OK)
         return status;
     feed->settings = tl_connection_slot_read(feed->records, name, TL_SLOT_SETTINGS);
-    if (feed->settings == NULL) {
-        feed->settings = tl_json_object();
-        tl_json_set_str(feed->settings, "vendor", vendor != NULL ? vendor : "");
-    }
+    if (feed->settings == NULL)
+        feed->settings = TL_OBJECT(TL_STR("vendor", vendor != NULL ? vendor : ""));
     if (vendor != NULL && !tl_json_has_str(feed->settings, "vendor", vendor))
         return tl_why_field(why, TL_ERR_CONFLICT, "name",
                             "'%s' is a connection to another system; choose a new name", name);

@@ -63,24 +63,19 @@ static enum tl_status outcome_keep(const struct tl_bank_feed *feed, const char *
         return status;
     reading = tl_connection_slot_read(feed->records, feed->name, TL_SLOT_READING);
 
-    if (reading == NULL) {
-        reading = tl_json_object();
-        tl_json_set_int(reading, "first_s", now_s);
-    }
+    if (reading == NULL)
+        reading = TL_OBJECT(TL_INT("first_s", now_s));
     if (failure == NULL)
         tl_json_set_int(reading, "read_s", now_s);
     if (failure == NULL || feed->lacks)
         tl_json_set_bool(reading, "lacks", feed->lacks);
-    tl_json_set_int(reading, "tried_s", now_s);
-    tl_json_set_int(reading, "tried_on", tl_today());
-    tl_json_set_int(reading, "next_s", now_s + feed->pause_s);
-    tl_json_set_int(reading, "signed_in_s", tl_json_get_int(feed->settings, "signed_in_s"));
-    tl_json_set_str(reading, "problem", problem);
-    tl_json_set_str(reading, "advice", feed->advice != NULL ? feed->advice : "");
-    tl_json_set_str(reading, "remedy",
-                    problem[0] == '\0'     ? ""
-                    : feed->advice != NULL ? "advice"
-                                           : "wait");
+    TL_SET(reading, TL_INT("tried_s", now_s), TL_INT("tried_on", tl_today()),
+           TL_INT("next_s", now_s + feed->pause_s),
+           TL_INT("signed_in_s", tl_json_get_int(feed->settings, "signed_in_s")),
+           TL_STR("problem", problem), TL_STR("advice", feed->advice != NULL ? feed->advice : ""),
+           TL_STR("remedy", problem[0] == '\0'     ? ""
+                            : feed->advice != NULL ? "advice"
+                                                   : "wait"));
     tl_db_begin(feed->records->db);
     tl_unreadable_holds_set(feed->records, feed->name, unreadable);
     tl_connection_slot_put(feed->records, feed->name, TL_SLOT_TAKEN, feed->taken);
@@ -142,9 +137,8 @@ enum tl_status tl_bank_feed_poll(struct tl_workspace *ws, const char *name, bool
                 "the bank feed '%s' is not read until you finish connecting it", name);
     else if (status == TL_OK)
         status = tl_why_wrap(why, poll_open(&feed, full, why), "connection '%s'", name);
-    tl_json_set_str(row, "name", name);
-    tl_json_set_int(row, "files", feed.delivered);
-    tl_json_set_int(row, "waiting", feed.waiting);
+    TL_SET(row, TL_STR("name", name), TL_INT("files", feed.delivered),
+           TL_INT("waiting", feed.waiting));
     tl_json_add(rows, row);
     tl_bank_feed_close(&feed);
     return status;

@@ -125,10 +125,8 @@ static enum tl_status show(const struct tl_bank_feed *feed, const struct tl_sftp
                   "The bank does not accept this user with your public key yet. Give it the "
                   "key, and connect again.\n%s",
                   public_key);
-    tl_json_set_str(row, "next", next);
-    tl_json_set_str(row, "name", feed->name);
-    tl_json_set_bool(row, "ready", ready);
-    tl_json_set_str(row, "fingerprint", sftp->seen);
+    TL_SET(row, TL_STR("next", next), TL_STR("name", feed->name), TL_BOOL("ready", ready),
+           TL_STR("fingerprint", sftp->seen));
     if (sftp->password == NULL)
         tl_json_set_str(row, "public_key", public_key);
     return tl_emit(sink, &tl_connect_sftp_shape, &row, why);

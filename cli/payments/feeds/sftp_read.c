@@ -142,10 +142,8 @@ static enum tl_status look(struct fetch *f, size_t index, struct tl_why *why)
     if (status != TL_OK)
         return file_failed(f, status, name, why);
     if (!is_same(file, &now)) {
-        file = tl_json_object();
-        tl_json_set_int(file, "size", now.size);
-        tl_json_set_int(file, "changed_s", now.changed_s);
-        tl_json_set_int(file, "seen_s", tl_now_s());
+        file = TL_OBJECT(TL_INT("size", now.size), TL_INT("changed_s", now.changed_s),
+                         TL_INT("seen_s", tl_now_s()));
         tl_json_set(f->files, key, file);
     }
     tl_json_set_str(file, "line", line);

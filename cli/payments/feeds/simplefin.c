@@ -87,11 +87,10 @@ static enum tl_status request_count(struct tl_bank_feed *feed, struct tl_why *wh
     struct tl_json *times = tl_json_array();
     enum tl_status status;
 
-    for (size_t i = 0; i < tl_json_count(before); i++) {
+    TL_EACH_ITEM (item, before) {
         int64_t at_s = 0;
 
-        if (tl_json_number(tl_json_at(before, i), &at_s) && at_s > tl_now_s() - DAY_S &&
-            at_s < tl_now_s() + DAY_S)
+        if (tl_json_number(item, &at_s) && at_s > tl_now_s() - DAY_S && at_s < tl_now_s() + DAY_S)
             tl_json_add(times, tl_json_int(at_s));
     }
     tl_json_add(times, tl_json_int(tl_now_s()));
@@ -183,10 +182,9 @@ const struct tl_json *tl_simplefin_account(const struct tl_json *set, const char
     const struct tl_json *found = NULL;
     size_t count = 0;
 
-    for (size_t i = 0; i < tl_json_count(accounts); i++)
-        if (tl_json_has_str(tl_json_at(accounts, i), "id", name) ||
-            tl_json_has_str(tl_json_at(accounts, i), "name", name)) {
-            found = tl_json_at(accounts, i);
+    TL_EACH_ITEM (account, accounts)
+        if (tl_json_has_str(account, "id", name) || tl_json_has_str(account, "name", name)) {
+            found = account;
             count++;
         }
     return count == 1 ? found : NULL;

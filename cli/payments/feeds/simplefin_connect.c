@@ -39,7 +39,6 @@ static enum tl_status one_choose(struct tl_json *chosen, const struct tl_json *s
 {
     char *number = strrchr(pair, '=');
     const struct tl_json *account;
-    struct tl_json *row;
 
     if (number == NULL || !is_number(number + 1))
         return tl_why_field(why, TL_ERR_USAGE, "accounts",
@@ -53,15 +52,13 @@ static enum tl_status one_choose(struct tl_json *chosen, const struct tl_json *s
     if (tl_exact_currency(tl_json_get_str(account, "currency")) == 0)
         return tl_why_field(why, TL_ERR_USAGE, "accounts", "'%.80s' is in an unknown currency",
                             pair);
-    for (size_t i = 0; i < tl_json_count(chosen); i++)
-        if (tl_json_has_str(tl_json_at(chosen, i), "id", tl_json_get_str(account, "id")) ||
-            tl_bank_account_same(tl_json_get_str(tl_json_at(chosen, i), "number"), number))
+    TL_EACH_ITEM (item, chosen)
+        if (tl_json_has_str(item, "id", tl_json_get_str(account, "id")) ||
+            tl_bank_account_same(tl_json_get_str(item, "number"), number))
             return tl_why_field(why, TL_ERR_USAGE, "accounts",
                                 "name each account once, with a number of its own");
-    row = tl_json_object();
-    tl_json_set_str(row, "id", tl_json_get_str(account, "id"));
-    tl_json_set_str(row, "number", number);
-    tl_json_add(chosen, row);
+    tl_json_add(chosen,
+                TL_OBJECT(TL_STR("id", tl_json_get_str(account, "id")), TL_STR("number", number)));
     return TL_OK;
 }
 
@@ -92,16 +89,14 @@ static enum tl_status show(const struct tl_bank_feed *feed, const struct tl_json
     char errors[TL_SIMPLEFIN_ERRORS_TEXT];
     size_t found = 0;
 
-    for (size_t i = 0; i < tl_json_count(accounts); i++) {
-        const struct tl_json *account = tl_json_at(accounts, i);
-        struct tl_json *row = tl_json_object();
+    TL_EACH_ITEM (account, accounts) {
+        struct tl_json *row = TL_OBJECT(TL_STR("id", tl_json_get_str(account, "id")),
+                                        TL_STR("name", tl_json_get_str(account, "name")),
+                                        TL_STR("code", tl_json_get_str(account, "currency")));
 
-        tl_json_set_str(row, "id", tl_json_get_str(account, "id"));
-        tl_json_set_str(row, "name", tl_json_get_str(account, "name"));
-        tl_json_set_str(row, "code", tl_json_get_str(account, "currency"));
-        for (size_t k = 0; k < tl_json_count(chosen); k++)
-            if (tl_json_has_str(tl_json_at(chosen, k), "id", tl_json_get_str(account, "id"))) {
-                tl_json_set_str(row, "number", tl_json_get_str(tl_json_at(chosen, k), "number"));
+        TL_EACH_ITEM (item, chosen)
+            if (tl_json_has_str(item, "id", tl_json_get_str(account, "id"))) {
+                tl_json_set_str(row, "number", tl_json_get_str(item, "number"));
                 found++;
             }
         tl_json_add(section[1], row);
@@ -110,12 +105,12 @@ static enum tl_status show(const struct tl_bank_feed *feed, const struct tl_json
     if (errors[0] != '\0')
         tl_warn(tl_workspace_listener(feed->ws), NULL, "SimpleFIN says: %s", errors);
     found = found == tl_json_count(chosen) ? found : 0;
-    tl_json_set_str(section[0], "next",
-                    found > 0 ? "The feed is connected. The routine fetches its transactions."
+    TL_SET(section[0],
+           TL_STR("next", found > 0
+                              ? "The feed is connected. The routine fetches its transactions."
                               : "The access is stored. Connect again with the accounts to read, "
-                                "each as ID=NUMBER, with its number at the bank.");
-    tl_json_set_str(section[0], "name", feed->name);
-    tl_json_set_bool(section[0], "ready", found > 0);
+                                "each as ID=NUMBER, with its number at the bank."),
+           TL_STR("name", feed->name), TL_BOOL("ready", found > 0));
     return tl_emit(sink, &tl_connect_simplefin_shape, section, why);
 }
 

@@ -59,9 +59,8 @@ bool tl_simplefin_odd_add(struct tl_bank_feed *feed, struct tl_json *odd,
               went_out ? "a withdrawal" : "a receipt", date[0] != '\0' ? " of " : "", date);
     tl_bank_feed_key(key, tl_bytes_str(id[0] != '\0' ? id : whole));
     tl_mem_free(whole);
-    tl_json_set_str(record, "text", text);
-    tl_json_set_int(record, "day", day != TL_DATE_NONE ? day : tl_today());
-    tl_json_set(record, "debts", debts);
+    TL_SET(record, TL_STR("text", text), TL_INT("day", day != TL_DATE_NONE ? day : tl_today()),
+           TL_TREE("debts", debts));
     tl_json_set(odd, key, record);
     return went_out || tl_json_count(debts) > 0;
 }

@@ -65,11 +65,10 @@ static int32_t first_day(const struct tl_bank_feed *feed, int32_t today)
     int64_t since = tl_json_get_int(feed->settings, "since_on");
     int64_t first = tl_json_get_bool(feed->taken, "again") ? 0 : today;
 
-    for (size_t i = 0; i < tl_json_count(chosen); i++) {
-        const int64_t read_on =
-            tl_json_get_int(tl_json_get(tl_json_get(feed->taken, "accounts"),
-                                        tl_json_get_str(tl_json_at(chosen, i), "number")),
-                            "read_on");
+    TL_EACH_ITEM (item, chosen) {
+        const int64_t read_on = tl_json_get_int(
+            tl_json_get(tl_json_get(feed->taken, "accounts"), tl_json_get_str(item, "number")),
+            "read_on");
 
         first = read_on < first ? read_on : first;
     }
@@ -100,8 +99,7 @@ static bool is_sound(const struct tl_json *set, const struct tl_json *account)
 {
     const struct tl_json *list = tl_json_get(set, "errlist");
 
-    for (size_t i = 0; i < tl_json_count(list); i++) {
-        const struct tl_json *error = tl_json_at(list, i);
+    TL_EACH_ITEM (error, list) {
         const char *of_account = tl_json_get_chars(error, "account_id");
         const char *of_bank = tl_json_get_chars(error, "conn_id");
 
@@ -147,11 +145,8 @@ static void entry_add(struct account *a, struct tl_ofx_entry entry)
         tl_json_free(note);
         return;
     }
-    if (note == NULL) {
-        note = tl_json_object();
-        tl_json_set_int(note, "day", entry.day);
-        tl_json_set_int(note, "amount", entry.amount_minor);
-    }
+    if (note == NULL)
+        note = TL_OBJECT(TL_INT("day", entry.day), TL_INT("amount", entry.amount_minor));
     if (tl_json_get_int(note, "amount") != entry.amount_minor && !tl_json_get_bool(note, "told")) {
         change_note(a, note, "changed");
         tl_json_set_bool(note, "told", true);
@@ -241,8 +236,7 @@ static void days_write(struct account *a)
 
 static void windows_read(struct account *a, const char *id)
 {
-    for (size_t i = 0; i < tl_json_count(a->r->sets); i++) {
-        const struct tl_json *set = tl_json_at(a->r->sets, i);
+    TL_EACH_ITEM (set, a->r->sets) {
         const struct tl_json *account = tl_simplefin_account(set, id);
         const struct tl_json *list = tl_json_get(account, "transactions");
         const struct tl_currency *currency =
@@ -295,13 +289,11 @@ static int32_t bank_day(const struct account *a, const char *id, const struct tl
         has_new = has_new || a->entry[i].is_new;
     }
     tl_bank_feed_key(balance, tl_bytes_str(tl_json_get_str(account, "balance")));
-    tl_json_set_str(after, "balance", balance);
-    tl_json_set_int(after, "dated_on", dated_on);
-    tl_json_set_bool(after, "redates",
-                     tl_json_get_bool(before, "redates") ||
-                         tl_bank_days_missed(moved_on, dated_on) > 1 ||
-                         (!has_new && tl_json_has_str(before, "balance", balance) &&
-                          dated_on > tl_json_get_int(before, "dated_on")));
+    TL_SET(after, TL_STR("balance", balance), TL_INT("dated_on", dated_on),
+           TL_BOOL("redates", tl_json_get_bool(before, "redates") ||
+                                  tl_bank_days_missed(moved_on, dated_on) > 1 ||
+                                  (!has_new && tl_json_has_str(before, "balance", balance) &&
+                                   dated_on > tl_json_get_int(before, "dated_on"))));
     for (size_t i = 0; i < tl_json_count(all) && !tl_json_get_bool(after, "redates"); i++)
         if (is_same_bank(account, tl_json_at(all, i)) &&
             balance_day(r, tl_json_at(all, i)) > bank_on)
@@ -373,8 +365,8 @@ static enum tl_status file_deliver(struct reading *r, struct tl_why *why)
     if (r->ofx == NULL)
         tl_mem_out();
     (void)fputs(TL_OFX_BEGIN, r->ofx);
-    for (size_t i = 0; i < tl_json_count(chosen); i++)
-        account_read(r, tl_json_at(chosen, i));
+    TL_EACH_ITEM (item, chosen)
+        account_read(r, item);
     (void)fputs(TL_OFX_END, r->ofx);
     if (fclose(r->ofx) != 0)
         tl_mem_out();

@@ -37,10 +37,10 @@ static struct billing billing_stored(const struct tl_reconcile *r, const struct 
             row, r->records->db,
             "SELECT email_hash, postal_hash, own, shared, held FROM list_billed WHERE case_id = ?",
             TL_VALUES(TL_ID_TEXT(&debt->id))) {
-            const struct tl_cell *c = row->cell;
-
-            was =
-                (struct billing){{c[0].number, c[1].number}, c[2].number, c[3].number, c[4].number};
+            was = (struct billing){{tl_row_int(row, "email_hash"), tl_row_int(row, "postal_hash")},
+                                   tl_row_int(row, "own"),
+                                   tl_row_int(row, "shared"),
+                                   tl_row_int(row, "held")};
         }
     return was;
 }
@@ -161,13 +161,10 @@ static struct tl_json *details_of(const struct tl_reconcile *r,
         tl_json_set_str(texts, "email", party->email);
     if (r->debt_class != TL_DEBT_CONSUMER)
         (void)tl_details_split_email(texts);
-    if ((held & TL_BILLED_POSTAL) != 0) {
-        tl_json_set_str(texts, "street", party->street);
-        tl_json_set_str(texts, "city", party->city);
-        tl_json_set_str(texts, "state", party->state);
-        tl_json_set_str(texts, "zip", party->postcode);
-        tl_json_set_str(texts, "country", party->country);
-    }
+    if ((held & TL_BILLED_POSTAL) != 0)
+        TL_SET(texts, TL_STR("street", party->street), TL_STR("city", party->city),
+               TL_STR("state", party->state), TL_STR("zip", party->postcode),
+               TL_STR("country", party->country));
     return texts;
 }
 

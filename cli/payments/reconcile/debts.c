@@ -432,12 +432,11 @@ static void match_live(const struct matching *m)
         live_debt(m, &live->item[i])->item = &live->list.items[i];
     for (size_t i = 0; i < live->list.closed_count; i++)
         live_debt(m, &live->closed[i])->closed = &live->list.closed[i];
-    for (size_t i = 0; i < tl_json_count(live->unreadable); i++) {
+    TL_EACH_ITEM (item, live->unreadable) {
         struct tl_id id;
-        struct tl_list_debt *debt =
-            tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(tl_json_at(live->unreadable, i)))
-                ? debt_find(m->r, m->known, &id)
-                : NULL;
+        struct tl_list_debt *debt = tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(item))
+                                        ? debt_find(m->r, m->known, &id)
+                                        : NULL;
 
         if (debt != NULL)
             debt->unreadable = true;

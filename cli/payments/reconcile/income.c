@@ -207,8 +207,8 @@ static void read_payer(struct payer *p)
     struct tl_json *others = tl_payer_others(p->r->payers, p->row->payer);
 
     read_customer(p, p->row->payer);
-    for (size_t i = 0; i < tl_json_count(others); i++)
-        read_customer(p, tl_json_chars(tl_json_at(others, i)));
+    TL_EACH_ITEM (item, others)
+        read_customer(p, tl_json_chars(item));
     tl_json_add(p->overpaid, tl_json_int(p->overpaid_minor));
     tl_json_free(others);
 }
@@ -219,8 +219,8 @@ static bool is_overpayment(const struct payer *p, const struct tl_open_item *ite
 {
     int64_t minor;
 
-    for (size_t i = 0; i < tl_json_count(p->overpaid); i++)
-        if (tl_json_number(tl_json_at(p->overpaid, i), &minor) && minor == -item->open_minor)
+    TL_EACH_ITEM (each, p->overpaid)
+        if (tl_json_number(each, &minor) && minor == -item->open_minor)
             return true;
     return false;
 }
@@ -260,9 +260,8 @@ static int64_t overpaid_part(const struct payer *p, const struct tl_list_debt *r
     bool known = is_overpayment(p, row->item);
     int64_t on;
 
-    for (size_t i = 0; i < tl_json_count(p->overpaid_on); i++)
-        known = known || (tl_json_number(tl_json_at(p->overpaid_on, i), &on) &&
-                          row->item->issued_on != TL_DATE_NONE &&
+    TL_EACH_ITEM (item, p->overpaid_on)
+        known = known || (tl_json_number(item, &on) && row->item->issued_on != TL_DATE_NONE &&
                           llabs(row->item->issued_on - on) <= OTHER_DAYS);
     return known ? -row->item->open_minor - row->income_minor : 0;
 }

@@ -200,11 +200,10 @@ static enum tl_status day_find(struct tl_reconcile *r, struct tl_why *why)
     if (r->as_of < TL_DATE_MIN + (int32_t)r->terms.lag_days || r->as_of > tl_today_anywhere())
         return tl_why_field(why, TL_ERR_USAGE, "as_of",
                             "the list's day must be today or a past day, after 1900");
-    if (r->list.as_of != TL_DATE_NONE && r->list.as_of != r->as_of) {
+    if (r->list.as_of != TL_DATE_NONE && r->list.as_of != r->as_of)
         tl_warn(tl_workspace_listener(r->ws), NULL,
                 "the list says it is as of %s; the day that was given counts instead",
                 TL_DATE(r->list.as_of));
-    }
     r->last_on = run_day(r, "SELECT list_on" OF_SOURCE NEWEST, 1);
     r->before_on = run_day(r, "SELECT list_on" OF_SOURCE " AND file_hash <> ?" NEWEST, 2);
     r->last_run = tl_list_last_run(r);

@@ -137,10 +137,8 @@ static void set_terms(struct tl_json *row, const struct tl_reconcile *r)
     tl_json_set_str(row, "day", text);
     TL_FORMAT(text, "policy %s, %s debts, %s%s", terms->policy, terms->debt_class,
               terms->jurisdiction[0] != '\0' ? "" : "no jurisdiction", terms->jurisdiction);
-    tl_json_set_str(row, "terms", text);
-    tl_json_set_str(row, "policy", terms->policy);
-    tl_json_set_str(row, "debt_class", terms->debt_class);
-    tl_json_set_str(row, "jurisdiction", terms->jurisdiction);
+    TL_SET(row, TL_STR("terms", text), TL_STR("policy", terms->policy),
+           TL_STR("debt_class", terms->debt_class), TL_STR("jurisdiction", terms->jurisdiction));
 }
 
 static struct tl_json *summary_of(const struct tl_reconcile *r)
@@ -154,19 +152,15 @@ static struct tl_json *summary_of(const struct tl_reconcile *r)
 
     for (size_t i = 0; i < r->debts; i++)
         outside += r->debt[i].open && r->debt[i].difference.kind == TL_CHANGE_OUTSIDE;
-    tl_json_set_str(row, "file", r->request->file);
-    tl_json_set_str(row, "source", r->run.source);
-    tl_json_set_day(row, "as_of", r->as_of);
-    tl_json_set_str(row, "as_of_from", r->as_of_from);
-    tl_json_set_int(row, "rows", (int64_t)r->list.rows);
-    tl_json_set_int(row, "items", (int64_t)r->list.item_count);
-    tl_json_set_int(row, "customers", (int64_t)r->list.customer_count);
-    tl_json_set_str(row, "totals", ties[r->list.totals.tie]);
+    TL_SET(row, TL_STR("file", r->request->file), TL_STR("source", r->run.source),
+           TL_DAY("as_of", r->as_of), TL_STR("as_of_from", r->as_of_from),
+           TL_INT("rows", (int64_t)r->list.rows), TL_INT("items", (int64_t)r->list.item_count),
+           TL_INT("customers", (int64_t)r->list.customer_count),
+           TL_STR("totals", ties[r->list.totals.tie]));
     set_terms(row, r);
-    tl_json_set_str(row, "layout", r->list.layout);
-    tl_json_set_bool(row, "remembered", r->list.remembered);
-    tl_json_set_filled(row, "unused_columns", r->list.unused);
-    tl_json_set_filled(row, "unused_customer_columns", r->list.unused_of_customers);
+    TL_SET(row, TL_STR("layout", r->list.layout), TL_BOOL("remembered", r->list.remembered),
+           TL_FILLED("unused_columns", r->list.unused),
+           TL_FILLED("unused_customer_columns", r->list.unused_of_customers));
     if (outside > 0)
         tl_json_set_int(row, "outside", outside);
     tl_json_set_int(row, "people",
@@ -185,17 +179,15 @@ static enum tl_status list_emit(const struct tl_reconcile *r, struct tl_sink *si
     enum tl_status status = tl_emit_row(sink, SUMMARY, summary_of(r), why);
 
     if (status == TL_OK && (r->recalled == NULL || strcmp(r->recalled, r->list.layout) != 0)) {
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row = TL_OBJECT(TL_STR("text", r->list.layout));
 
-        tl_json_set_str(row, "text", r->list.layout);
         status = tl_emit_row(sink, LAYOUT, row, why);
     }
     for (size_t i = 0; i < r->list.skipped_count && status == TL_OK; i++) {
         const struct tl_open_skipped *skipped = &r->list.skipped[i];
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row = TL_OBJECT(TL_STR("reason", tl_open_skip_word(skipped->reason)),
+                                        TL_INT("rows", (int64_t)skipped->rows));
 
-        tl_json_set_str(row, "reason", tl_open_skip_word(skipped->reason));
-        tl_json_set_int(row, "rows", (int64_t)skipped->rows);
         if (skipped->currency != 0) {
             tl_json_set_int(row, "sum_minor", skipped->sum_minor);
             set_currency(row, skipped->currency);
@@ -254,24 +246,21 @@ static struct tl_json *change_of(const struct tl_reconcile *r, const struct tl_l
     const struct tl_open_item *item = debt->item;
     const struct tl_list_customer *customer = tl_list_customer_of(r, debt);
     const char *key = customer != NULL ? customer->key : debt->customer;
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(
+        TL_STR("change", words[debt->difference.kind]),
+        TL_TREE("case", tl_json_hex(tl_bytes(debt->id.b, TL_ID_BYTES))),
+        TL_STR("number", number_of(debt)), TL_STR("customer", key),
+        TL_STR("name",
+               customer != NULL && customer->row->name[0] != '\0' ? customer->row->name : key));
 
-    tl_json_set_str(row, "change", words[debt->difference.kind]);
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(debt->id.b, TL_ID_BYTES)));
-    tl_json_set_str(row, "number", number_of(debt));
-    tl_json_set_str(row, "customer", key);
-    tl_json_set_str(row, "name",
-                    customer != NULL && customer->row->name[0] != '\0' ? customer->row->name : key);
     if (debt->difference.kind != TL_CHANGE_NEW)
         tl_json_set_int(row, "ledger_minor", debt->difference.net_minor);
     if (debt->kept_minor != 0)
         tl_json_set_int(row, "list_minor", debt->kept_minor);
-    if (item != NULL) {
-        tl_json_set_str(row, "kind", tl_open_kind_word(item->kind));
-        tl_json_set_int(row, "list_minor", item->open_minor + debt->kept_minor);
-        tl_json_set_day(row, "due_on", item->due_on);
-        tl_json_set_int(row, "line", (int64_t)item->line);
-    }
+    if (item != NULL)
+        TL_SET(row, TL_STR("kind", tl_open_kind_word(item->kind)),
+               TL_INT("list_minor", item->open_minor + debt->kept_minor),
+               TL_DAY("due_on", item->due_on), TL_INT("line", (int64_t)item->line));
     tl_json_set_int(row, "change_minor", debt->difference.change_minor);
     set_currency(row, currency_of(debt));
     tl_json_set_bool(row, "blocked", tl_list_debt_is_blocked(debt));
@@ -349,11 +338,9 @@ static void bridge_add(struct bridge *b, const struct tl_list_debt *debt)
 static enum tl_status step_emit(const struct bridge *b, size_t step, uint32_t currency,
                                 struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("step", words[step]), TL_INT("items", b->items[step]),
+                                    TL_INT("amount_minor", b->minor[step]));
 
-    tl_json_set_str(row, "step", words[step]);
-    tl_json_set_int(row, "items", b->items[step]);
-    tl_json_set_int(row, "amount_minor", b->minor[step]);
     set_currency(row, currency);
     return tl_emit_row(sink, BRIDGE, row, why);
 }
@@ -405,11 +392,11 @@ enum tl_status tl_reconcile_show(const struct tl_reconcile *plan, struct tl_sink
     if (status == TL_OK)
         status = bridges_emit(plan, sink, why);
     for (size_t i = 0; i < plan->stops && status == TL_OK; i++) {
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row =
+            TL_OBJECT(TL_STR("check", plan->stop[i].field + strlen("allow_")),
+                      TL_STR("reason", plan->stop[i].text),
+                      TL_BOOL("allowed", (plan->request->allow & plan->stop[i].check) != 0));
 
-        tl_json_set_str(row, "check", plan->stop[i].field + strlen("allow_"));
-        tl_json_set_str(row, "reason", plan->stop[i].text);
-        tl_json_set_bool(row, "allowed", (plan->request->allow & plan->stop[i].check) != 0);
         status = tl_emit_row(sink, STOPS, row, why);
     }
     return status == TL_OK ? tl_emit_end(sink, why) : status;

@@ -75,24 +75,21 @@ const struct tl_shape tl_undo_shape = {
 
 static void take_run(struct tl_json *host, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    struct tl_json *run = tl_json_object();
+    struct tl_json *run = TL_OBJECT(TL_INT("run", tl_row_int(row, "number")));
     char text[TL_MOMENT_TEXT];
 
-    tl_json_set_int(run, "run", cell[0].number);
-    tl_moment_text(text, cell[1].number, 0);
-    tl_json_set_str(run, "began", text);
-    tl_json_set(run, "kind", tl_json_text(cell[2].bytes));
-    tl_json_set(run, "file", tl_json_text(cell[3].bytes));
-    tl_json_set(run, "file_hash", tl_json_hex(cell[4].bytes));
-    tl_json_set(run, "source", tl_json_text(cell[5].bytes));
-    if (cell[6].kind != TL_CELL_NONE) {
-        tl_date_text(text, (int32_t)cell[6].number);
+    tl_moment_text(text, tl_row_int(row, "began_s"), 0);
+    TL_SET(run, TL_STR("began", text), TL_BYTES("kind", tl_row_bytes(row, "kind")),
+           TL_BYTES("file", tl_row_bytes(row, "file")),
+           TL_TREE("file_hash", tl_json_hex(tl_row_bytes(row, "file_hash"))),
+           TL_BYTES("source", tl_row_bytes(row, "source")));
+    if (tl_row_cell(row, "list_on")->kind != TL_CELL_NONE) {
+        tl_date_text(text, (int32_t)tl_row_int(row, "list_on"));
         tl_json_set_str(run, "as_of", text);
     }
-    if (cell[7].kind != TL_CELL_NONE)
-        tl_json_set_int(run, "entries", cell[7].number);
-    tl_json_set(run, "state", tl_json_text(cell[8].bytes));
+    if (row->cell[7].kind != TL_CELL_NONE)
+        tl_json_set_int(run, "entries", row->cell[7].number);
+    tl_json_set(run, "state", tl_json_text(tl_row_bytes(row, "state")));
     tl_json_add(host, run);
 }
 
@@ -436,12 +433,9 @@ static struct tl_json *row_of(const struct tl_undo *undo, const struct tl_undo_s
 
 static struct tl_json *totals_of(const struct tl_undo *undo)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_int(row, "reversed", (int64_t)tl_undo_count(undo));
-    tl_json_set_int(row, "staying", (int64_t)(undo->steps - tl_undo_count(undo)));
-    tl_json_set_bool(row, "recorded", undo->applied);
-    return row;
+    return TL_OBJECT(TL_INT("reversed", (int64_t)tl_undo_count(undo)),
+                     TL_INT("staying", (int64_t)(undo->steps - tl_undo_count(undo))),
+                     TL_BOOL("recorded", undo->applied));
 }
 
 enum tl_status tl_undo_show(const struct tl_undo *plan, struct tl_sink *sink, struct tl_why *why)

@@ -82,8 +82,8 @@ bool tl_dropped_out_of_reach(struct tl_workspace *ws, const struct tl_json *file
     struct tl_records *records;
     struct tl_routine_job job;
 
-    for (size_t i = 0; i < tl_json_count(files); i++)
-        if (!tl_json_has_str(tl_json_at(files, i), "state", "partly"))
+    TL_EACH_ITEM (file, files)
+        if (!tl_json_has_str(file, "state", "partly"))
             return false;
     if (tl_workspace_records(ws, &records, why) != TL_OK ||
         tl_routine_need(records, why) != TL_OK || folder_find(&folder, ws, why) != TL_OK)

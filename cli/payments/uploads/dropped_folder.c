@@ -174,16 +174,13 @@ static enum tl_status plain_read(const char *path, size_t max, struct tl_file_by
 static struct tl_json *about_of(const struct dropped *d)
 {
     static const char *const kinds[] = {"import", "list", "bank", "results", "customers", "stray"};
-    struct tl_json *about = tl_json_object();
+    struct tl_json *about =
+        TL_OBJECT(TL_STR("key", d->key), TL_STR("name", d->file.name),
+                  TL_STR("group", d->file.group), TL_STR("kind", kinds[d->file.kind]),
+                  TL_STR("state", d->notice != NULL    ? "partly"
+                                  : d->tree[0] == '\0' ? "stray"
+                                                       : "failed"));
 
-    tl_json_set_str(about, "key", d->key);
-    tl_json_set_str(about, "name", d->file.name);
-    tl_json_set_str(about, "group", d->file.group);
-    tl_json_set_str(about, "kind", kinds[d->file.kind]);
-    tl_json_set_str(about, "state",
-                    d->notice != NULL    ? "partly"
-                    : d->tree[0] == '\0' ? "stray"
-                                         : "failed");
     if (d->notice != NULL)
         tl_json_set_str(about, "notice", d->notice);
     return about;

@@ -55,9 +55,9 @@ static const char *hash_of(char out[HASH_TEXT], struct tl_bytes content)
 
 static const struct tl_json *file_of(const struct tl_json *files, const char *key)
 {
-    for (size_t i = 0; i < tl_json_count(files); i++)
-        if (tl_json_has_str(tl_json_at(files, i), "key", key))
-            return tl_json_at(files, i);
+    TL_EACH_ITEM (file, files)
+        if (tl_json_has_str(file, "key", key))
+            return file;
     return NULL;
 }
 
@@ -67,9 +67,9 @@ enum tl_status tl_dropped_relay_files(struct tl_workspace *ws, struct tl_json *f
     const enum tl_status status = items_open(ws, why);
     struct tl_json *listed = status == TL_OK ? tl_item_get(&ws->records, LIST) : NULL;
 
-    for (size_t i = 0; i < tl_json_count(listed); i++)
-        if (file_of(files, tl_json_get_str(tl_json_at(listed, i), "key")) == NULL)
-            tl_json_add(files, tl_json_keep(tl_json_at(listed, i)));
+    TL_EACH_ITEM (item, listed)
+        if (file_of(files, tl_json_get_str(item, "key")) == NULL)
+            tl_json_add(files, tl_json_keep(item));
     tl_json_free(listed);
     return status == TL_OK ? tl_db_status(ws->records.db, why) : status;
 }

@@ -121,10 +121,9 @@ static struct tl_json *named(const struct doing *d, const char *text)
 
 static void message_add(struct doing *d, const struct tl_message *message)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_TREE("text", named(d, message->text)), TL_BOOL("warning", message->warning));
 
-    tl_json_set(row, "text", named(d, message->text));
-    tl_json_set_bool(row, "warning", message->warning);
     if (message->field != NULL)
         tl_json_set_str(row, "field", message->field);
     tl_json_add(d->messages, row);
@@ -152,23 +151,17 @@ static void hear_progress(void *host, const char *label, uint64_t done, uint64_t
 /* Gives the list of choices, which the outcome owns. */
 static struct tl_json *ask(struct doing *d, const char *key, const char *text)
 {
-    struct tl_json *question = tl_json_object();
     struct tl_json *choices = tl_json_array();
 
-    tl_json_set_str(question, "option", key);
-    tl_json_set(question, "text", named(d, text));
-    tl_json_set(question, "choices", choices);
-    tl_json_set(d->outcome->view, "question", question);
+    tl_json_set(d->outcome->view, "question",
+                TL_OBJECT(TL_STR("option", key), TL_TREE("text", named(d, text)),
+                          TL_TREE("choices", choices)));
     return choices;
 }
 
 static void offer(struct tl_json *choices, const char *value, const char *example)
 {
-    struct tl_json *choice = tl_json_object();
-
-    tl_json_set_str(choice, "value", value);
-    tl_json_set_str(choice, "example", example);
-    tl_json_add(choices, choice);
+    tl_json_add(choices, TL_OBJECT(TL_STR("value", value), TL_STR("example", example)));
 }
 
 static void offer_sheets(const struct doing *d, struct tl_json *choices)

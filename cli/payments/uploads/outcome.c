@@ -188,11 +188,7 @@ static enum tl_status rows_show(const struct tl_upload_outcome *o,
 
 static void group_add(struct tl_json *groups, const char *word, uint64_t rows)
 {
-    struct tl_json *group = tl_json_object();
-
-    tl_json_set_str(group, "group", word);
-    tl_json_set_int(group, "rows", (int64_t)rows);
-    tl_json_add(groups, group);
+    tl_json_add(groups, TL_OBJECT(TL_STR("group", word), TL_INT("rows", (int64_t)rows)));
 }
 
 enum tl_status tl_upload_outcome_show(const struct tl_upload_outcome *outcome,
@@ -211,10 +207,9 @@ enum tl_status tl_upload_outcome_show(const struct tl_upload_outcome *outcome,
         group_add(groups, outcome->group[i].word, outcome->group[i].rows);
     if (outcome->problems > 0)
         group_add(groups, TL_UPLOAD_PROBLEMS, outcome->problems);
-    tl_json_set(view, "groups", groups);
-    tl_json_set(view, "result", tl_upload_copy(outcome->result));
-    tl_json_set(view, "plan", tl_json_hex(tl_bytes(outcome->plan.b, TL_HASH_BYTES)));
-    tl_json_set_bool(view, "stopped", outcome->stopped);
+    TL_SET(view, TL_TREE("groups", groups), TL_TREE("result", tl_upload_copy(outcome->result)),
+           TL_TREE("plan", tl_json_hex(tl_bytes(outcome->plan.b, TL_HASH_BYTES))),
+           TL_BOOL("stopped", outcome->stopped));
     return rows_show(outcome, request, view, why);
 }
 
@@ -232,13 +227,11 @@ struct tl_json *tl_upload_outcome_save(const struct tl_upload_outcome *outcome)
     for (const struct tl_outcome_row *row = outcome->row; tl_json_count(rows) < outcome->rows;
          row++)
         tl_json_add(rows, tl_json_int((int64_t)row->len << 9 | row->group << 1 | row->problem));
-    tl_json_set(saved, "view", tl_upload_copy(outcome->view));
-    tl_json_set(saved, "result", tl_upload_copy(outcome->result));
-    tl_json_set(saved, "plan", tl_json_hex(tl_bytes(outcome->plan.b, TL_HASH_BYTES)));
-    tl_json_set_bool(saved, "complete", outcome->complete);
-    tl_json_set_bool(saved, "stopped", outcome->stopped);
-    tl_json_set(saved, "groups", groups);
-    tl_json_set(saved, "rows", rows);
+    TL_SET(saved, TL_TREE("view", tl_upload_copy(outcome->view)),
+           TL_TREE("result", tl_upload_copy(outcome->result)),
+           TL_TREE("plan", tl_json_hex(tl_bytes(outcome->plan.b, TL_HASH_BYTES))),
+           TL_BOOL("complete", outcome->complete), TL_BOOL("stopped", outcome->stopped),
+           TL_TREE("groups", groups), TL_TREE("rows", rows));
     return saved;
 }
 

@@ -27,19 +27,18 @@ static struct tl_json *list_read(const struct tl_shared_uploads *shared, struct 
     struct tl_json *all = tl_item_get(records, LIST);
     struct tl_json *list = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(all); i++)
-        if (tl_json_get_int(tl_json_at(all, i), "began_s") + shared->keep_s > tl_now_s())
-            tl_json_add(list, tl_json_keep(tl_json_at(all, i)));
+    TL_EACH_ITEM (item, all)
+        if (tl_json_get_int(item, "began_s") + shared->keep_s > tl_now_s())
+            tl_json_add(list, tl_json_keep(item));
     tl_json_free(all);
     return list;
 }
 
 static const struct tl_json *entry_of(const struct tl_json *list, const char *id, const char *owner)
 {
-    for (size_t i = 0; i < tl_json_count(list); i++)
-        if (tl_json_has_str(tl_json_at(list, i), "id", id) &&
-            tl_json_has_str(tl_json_at(list, i), "owner", owner))
-            return tl_json_at(list, i);
+    TL_EACH_ITEM (item, list)
+        if (tl_json_has_str(item, "id", id) && tl_json_has_str(item, "owner", owner))
+            return item;
     return NULL;
 }
 
@@ -78,11 +77,9 @@ static struct tl_json *entry_new(const struct upload *u, int64_t version)
 {
     struct tl_json *entry = tl_upload_describe(u);
 
-    tl_json_set_str(entry, "owner", u->owner);
-    tl_json_set_int(entry, "kind_number", u->work.kind);
-    tl_json_set_int(entry, "state_number", u->state);
-    tl_json_set_str(entry, "confirmed", u->confirmed);
-    tl_json_set_int(entry, "version", version);
+    TL_SET(entry, TL_STR("owner", u->owner), TL_INT("kind_number", u->work.kind),
+           TL_INT("state_number", u->state), TL_STR("confirmed", u->confirmed),
+           TL_INT("version", version));
     return entry;
 }
 
@@ -94,9 +91,9 @@ static int64_t copy_write(const struct tl_shared_uploads *shared, struct tl_reco
     const int64_t version = tl_json_get_int(old, "version") + 1;
     struct tl_json *list = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(before); i++)
-        if (tl_json_at(before, i) != old)
-            tl_json_add(list, tl_json_keep(tl_json_at(before, i)));
+    TL_EACH_ITEM (item, before)
+        if (item != old)
+            tl_json_add(list, tl_json_keep(item));
     for (unsigned part = 0; part < PARTS && u->canceled; part++)
         tl_item_drop(records, part_of(u, (enum part)part));
     if (!u->canceled) {
@@ -298,10 +295,10 @@ void tl_shared_pending(const struct tl_shared_uploads *shared, const char *owner
         tl_item_store_begin(shared->store, &records, NULL) != TL_OK)
         return;
     all = list_read(shared, records);
-    for (size_t i = 0; i < tl_json_count(all); i++)
-        if (tl_json_has_str(tl_json_at(all, i), "owner", owner) &&
-            tl_json_get_int(tl_json_at(all, i), "state_number") != RECORDED)
-            tl_json_add(list, tl_json_keep(tl_json_at(all, i)));
+    TL_EACH_ITEM (item, all)
+        if (tl_json_has_str(item, "owner", owner) &&
+            tl_json_get_int(item, "state_number") != RECORDED)
+            tl_json_add(list, tl_json_keep(item));
     tl_json_free(all);
     (void)(tl_item_store_end(shared->store, NULL) == TL_OK);
 }

@@ -28,24 +28,16 @@ struct tl_json *tl_upload_describe(const struct upload *u)
 {
     static const char *const kinds[] = {"list", "bank", "undo"};
     static const char *const states[] = {"reading", "failed", "ready", "recording", "recorded"};
-    struct tl_json *view = tl_json_object();
+    struct tl_json *view = TL_OBJECT(
+        TL_STR("id", u->id), TL_STR("kind", kinds[u->work.kind]), TL_STR("file", u->work.file.name),
+        TL_STR("customers_file", u->work.customers.name), TL_INT("run", u->work.run),
+        TL_INT("began_s", u->began_s), TL_TREE("options", tl_upload_copy(u->options)),
+        TL_STR("state", states[u->state]));
 
-    tl_json_set_str(view, "id", u->id);
-    tl_json_set_str(view, "kind", kinds[u->work.kind]);
-    tl_json_set_str(view, "file", u->work.file.name);
-    tl_json_set_str(view, "customers_file", u->work.customers.name);
-    tl_json_set_int(view, "run", u->work.run);
-    tl_json_set_int(view, "began_s", u->began_s);
-    tl_json_set(view, "options", tl_upload_copy(u->options));
-    tl_json_set_str(view, "state", states[u->state]);
-    if (u->label[0] != '\0') {
-        struct tl_json *step = tl_json_object();
-
-        tl_json_set_str(step, "label", u->label);
-        tl_json_set_int(step, "done", (int64_t)u->done);
-        tl_json_set_int(step, "total", (int64_t)u->total);
-        tl_json_set(view, "progress", step);
-    }
+    if (u->label[0] != '\0')
+        tl_json_set(view, "progress",
+                    TL_OBJECT(TL_STR("label", u->label), TL_INT("done", (int64_t)u->done),
+                              TL_INT("total", (int64_t)u->total)));
     return view;
 }
 

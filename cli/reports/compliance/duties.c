@@ -195,15 +195,14 @@ static enum tl_status read_complaints(struct tl_workspace *ws, struct tl_complai
 
 static struct tl_json *complaint_row(struct tl_workspace *ws, const struct tl_complaint *complaint)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("deadline_on", TL_DATE(complaint->deadline_on)),
+                  TL_INT("days_left", complaint->deadline_on - tl_today()),
+                  TL_TREE("case", tl_json_hex(tl_bytes(complaint->case_id.b, TL_ID_BYTES))));
 
-    tl_json_set_str(row, "deadline_on", TL_DATE(complaint->deadline_on));
-    tl_json_set_int(row, "days_left", complaint->deadline_on - tl_today());
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(complaint->case_id.b, TL_ID_BYTES)));
     tl_workspace_add_numbers(ws, &complaint->case_id, row);
-    tl_json_set_str(row, "from", complaint->source);
-    tl_json_set_str(row, "received_on", TL_DATE(complaint->received_on));
-    tl_json_set_str(row, "ref", complaint->ref);
+    TL_SET(row, TL_STR("from", complaint->source),
+           TL_STR("received_on", TL_DATE(complaint->received_on)), TL_STR("ref", complaint->ref));
     return row;
 }
 

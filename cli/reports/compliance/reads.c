@@ -146,23 +146,22 @@ static void set_text(struct tl_json *row, const char *key, const struct tl_cell 
 
 static void take_read(struct tl_json *rows, const struct tl_db_row *from)
 {
-    const struct tl_cell *cell = from->cell;
     struct tl_json *row = tl_json_object();
     char id[2u * ID_BYTES + 1u] = "";
     char cursor[64];
 
-    if (cell[ID].bytes.len == ID_BYTES)
-        tl_hex(id, cell[ID].bytes);
-    TL_FORMAT(cursor, "%lld.%s", (long long)cell[TIME].number, id);
-    tl_token_set_time(row, "time", cell[TIME].number / 1000);
-    set_text(row, "reader", &cell[READER]);
-    set_text(row, "login", &cell[LOGIN]);
-    set_text(row, "through", &cell[THROUGH]);
-    set_text(row, "what", &cell[WHAT]);
-    set_text(row, "purpose", &cell[PURPOSE]);
-    tl_json_set_flag(row, "refused", cell[CODE].number >= 400);
-    set_text(row, "case", &cell[CASE]);
-    tl_json_set_int(row, "cases", cell[CASES].number);
+    if (from->cell[ID].bytes.len == ID_BYTES)
+        tl_hex(id, from->cell[ID].bytes);
+    TL_FORMAT(cursor, "%lld.%s", (long long)from->cell[TIME].number, id);
+    tl_token_set_time(row, "time", from->cell[TIME].number / 1000);
+    set_text(row, "reader", &from->cell[READER]);
+    set_text(row, "login", &from->cell[LOGIN]);
+    set_text(row, "through", &from->cell[THROUGH]);
+    set_text(row, "what", &from->cell[WHAT]);
+    set_text(row, "purpose", &from->cell[PURPOSE]);
+    tl_json_set_flag(row, "refused", from->cell[CODE].number >= 400);
+    set_text(row, "case", &from->cell[CASE]);
+    tl_json_set_int(row, "cases", from->cell[CASES].number);
     tl_json_set_str(row, "cursor", cursor);
     tl_json_add(rows, row);
 }

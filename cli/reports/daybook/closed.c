@@ -53,31 +53,30 @@ static const char *text_of(const struct tl_cell *cell)
 
 static bool take_line(const struct reading *reading, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    const struct tl_daybook_line line = {.day = (int32_t)cell[1].number,
-                                         .dated = (int32_t)cell[2].number,
-                                         .leaf = cell[3].number,
-                                         .case_id = text_of(&cell[4]),
-                                         .posting = text_of(&cell[5]),
-                                         .offset = cell[6].number != 0,
-                                         .kind = (enum tl_daybook_kind)cell[7].number,
-                                         .change = (enum tl_daybook_change)cell[8].number,
-                                         .currency = (uint16_t)cell[9].number,
-                                         .amount_minor = cell[10].number,
-                                         .fee_minor = cell[11].number,
-                                         .method = text_of(&cell[12]),
-                                         .member = text_of(&cell[13]),
-                                         .reference = text_of(&cell[14]),
-                                         .deposit = text_of(&cell[15]),
-                                         .routes = text_of(&cell[16])};
+    const struct tl_daybook_line line = {.day = (int32_t)row->cell[1].number,
+                                         .dated = (int32_t)row->cell[2].number,
+                                         .leaf = row->cell[3].number,
+                                         .case_id = text_of(&row->cell[4]),
+                                         .posting = text_of(&row->cell[5]),
+                                         .offset = row->cell[6].number != 0,
+                                         .kind = (enum tl_daybook_kind)row->cell[7].number,
+                                         .change = (enum tl_daybook_change)row->cell[8].number,
+                                         .currency = (uint16_t)row->cell[9].number,
+                                         .amount_minor = row->cell[10].number,
+                                         .fee_minor = row->cell[11].number,
+                                         .method = text_of(&row->cell[12]),
+                                         .member = text_of(&row->cell[13]),
+                                         .reference = text_of(&row->cell[14]),
+                                         .deposit = text_of(&row->cell[15]),
+                                         .routes = text_of(&row->cell[16])};
 
-    if ((uint64_t)cell[7].number >= TL_DAYBOOK_KINDS ||
-        (uint64_t)cell[8].number > TL_DAYBOOK_MATCH) {
+    if ((uint64_t)row->cell[7].number >= TL_DAYBOOK_KINDS ||
+        (uint64_t)row->cell[8].number > TL_DAYBOOK_MATCH) {
         tl_db_fail(reading->db, TL_ERR_ENCODING,
                    "a closed month has a line of an unknown kind; upgrade this program");
         return false;
     }
-    reading->visit(reading->host, &line, cell[0].number);
+    reading->visit(reading->host, &line, row->cell[0].number);
     return true;
 }
 

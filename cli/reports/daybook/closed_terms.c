@@ -29,8 +29,7 @@ static bool note_last(void *host, const struct tl_receivable *item)
 
     if (item->net_minor == 0 && tl_json_get(c->changed, item->case_id) == NULL)
         return true;
-    terms = tl_json_object();
-    tl_json_set_bool(terms, "alone", item->alone);
+    terms = TL_OBJECT(TL_BOOL("alone", item->alone));
     if (!item->alone)
         tl_json_set_str(terms, "customer", item->customer);
     tl_json_set(c->terms, item->case_id, terms);

@@ -110,34 +110,33 @@ static void show_offset(const struct reading *r, struct tl_daybook_line line)
 
 static void take(const struct reading *r, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    struct tl_daybook_line line = {.day = (int32_t)cell[DAY].number,
-                                   .dated = (int32_t)cell[DAY].number,
-                                   .leaf = cell[LEAF].number,
-                                   .case_id = text_of(&cell[CASE_ID]),
-                                   .posting = text_of(&cell[KIND]),
-                                   .currency = (uint16_t)cell[CURRENCY].number,
-                                   .amount_minor = cell[AMOUNT].number,
-                                   .method = text_of(&cell[METHOD]),
-                                   .member = text_of(&cell[MEMBER]),
-                                   .reference = text_of(&cell[REF]),
+    struct tl_daybook_line line = {.day = (int32_t)row->cell[DAY].number,
+                                   .dated = (int32_t)row->cell[DAY].number,
+                                   .leaf = row->cell[LEAF].number,
+                                   .case_id = text_of(&row->cell[CASE_ID]),
+                                   .posting = text_of(&row->cell[KIND]),
+                                   .currency = (uint16_t)row->cell[CURRENCY].number,
+                                   .amount_minor = row->cell[AMOUNT].number,
+                                   .method = text_of(&row->cell[METHOD]),
+                                   .member = text_of(&row->cell[MEMBER]),
+                                   .reference = text_of(&row->cell[REF]),
                                    .deposit = "",
                                    .routes = ""};
     int32_t seen_on = TL_DATE_NONE;
 
     classify(&line);
-    if (cell[REST].kind == TL_CELL_TEXT)
-        line.kind = strcmp(text_of(&cell[REST]), "refunded_payment") == 0 ? TL_DAYBOOK_REFUND
-                                                                          : TL_DAYBOOK_RETURN;
+    if (row->cell[REST].kind == TL_CELL_TEXT)
+        line.kind = strcmp(text_of(&row->cell[REST]), "refunded_payment") == 0 ? TL_DAYBOOK_REFUND
+                                                                               : TL_DAYBOOK_RETURN;
     if (line.kind == TL_DAYBOOK_PAYMENT || line.kind == TL_DAYBOOK_RETURN ||
         line.kind == TL_DAYBOOK_REFUND) {
-        if (cell[BEFORE].number != 0)
+        if (row->cell[BEFORE].number != 0)
             line.kind = TL_DAYBOOK_INVOICE;
         else
             seen_on = tl_daybook_routes_describe(r->seen, &line);
     }
     r->visit(r->host, &line, seen_on);
-    if (cell[IS_OURS].number == 0)
+    if (row->cell[IS_OURS].number == 0)
         show_offset(r, line);
 }
 

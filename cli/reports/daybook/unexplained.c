@@ -13,14 +13,13 @@ struct reading {
 
 static void take_row(const struct reading *r, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    struct tl_unexplained one = {.member = (const char *)cell[1].bytes.ptr,
-                                 .currency = (uint16_t)cell[2].number,
-                                 .decrease_minor = r->sign * cell[3].number,
-                                 .increase_minor = r->sign * cell[4].number};
+    struct tl_unexplained one = {.member = (const char *)row->cell[1].bytes.ptr,
+                                 .currency = (uint16_t)tl_row_int(row, "currency"),
+                                 .decrease_minor = r->sign * row->cell[3].number,
+                                 .increase_minor = r->sign * row->cell[4].number};
     char day[11];
 
-    TL_FORMAT(day, "%.7s-01", (const char *)cell[0].bytes.ptr);
+    TL_FORMAT(day, "%.7s-01", (const char *)tl_row_bytes(row, "month").ptr);
     if (tl_date_parse(tl_bytes_str(day), &one.day))
         r->visit(r->host, &one);
 }

@@ -59,26 +59,26 @@ static int32_t day_or(const struct tl_cell *text, int32_t otherwise)
 
 static void take_debt(struct finding *f, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    const int32_t came = tl_member_history_day(f->history, &cell[CAME]);
-    const int32_t issued = day_or(&cell[OPENED], came);
+    const int32_t came = tl_member_history_day(f->history, &row->cell[CAME]);
+    const int32_t issued = day_or(tl_row_cell(row, "opened_on"), came);
     struct found one = {
-        .debt = {.amount_minor = cell[AMOUNT].number,
-                 .currency = (uint32_t)cell[CURRENCY].number,
+        .debt = {.amount_minor = row->cell[AMOUNT].number,
+                 .currency = (uint32_t)tl_row_int(row, "currency"),
                  .issued = issued,
-                 .due = cell[DUE].kind == TL_CELL_INT ? (int32_t)cell[DUE].number : issued,
+                 .due =
+                     row->cell[DUE].kind == TL_CELL_INT ? (int32_t)row->cell[DUE].number : issued,
                  .recorded = came != 0 ? came : f->history->today,
                  .closed = TL_LEARN_NEVER,
                  .closed_recorded = TL_LEARN_NEVER,
-                 .no_training = cell[OF_GUEST].number != 0},
-        .origin = {.owed_minor = cell[OWED].number,
-                   .ended = cell[ENDED].number != 0,
-                   .left_on = cell[LEFT].kind == TL_CELL_NONE
+                 .no_training = row->cell[OF_GUEST].number != 0},
+        .origin = {.owed_minor = tl_row_int(row, "owed_minor"),
+                   .ended = tl_row_int(row, "ended") != 0,
+                   .left_on = row->cell[LEFT].kind == TL_CELL_NONE
                                   ? TL_LEARN_NEVER
-                                  : tl_member_history_day(f->history, &cell[LEFT])},
-        .first_leaf = cell[FIRST_LEAF].number};
+                                  : tl_member_history_day(f->history, &row->cell[LEFT])},
+        .first_leaf = row->cell[FIRST_LEAF].number};
 
-    if (!tl_cell_to_case(&one.origin.case_id, &cell[ID]))
+    if (!tl_cell_to_case(&one.origin.case_id, tl_row_cell(row, "case_id")))
         return;
     f->at = tl_mem_grow(f->at, &f->cap, f->count + 1u, sizeof one);
     f->at[f->count++] = one;

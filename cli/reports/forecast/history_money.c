@@ -318,16 +318,16 @@ static enum kind kind_of(struct tl_bytes name)
 
 static void take_posting(struct reading *r, const struct tl_db_row *row)
 {
-    const struct tl_cell *cell = row->cell;
-    const uint32_t debt = tl_member_history_find_cell(r->history, &cell[0]);
-    const struct change change = {.amount_minor = cell[1].number,
-                                  .posted_minor = cell[1].number,
-                                  .leaf = cell[6].number,
-                                  .known_leaf = cell[6].number,
-                                  .day = (int32_t)cell[2].number,
-                                  .recorded = tl_member_history_day(r->history, &cell[3]),
-                                  .ref = tl_source_hash(cell[4].bytes),
-                                  .kind = kind_of(cell[5].bytes)};
+    const uint32_t debt = tl_member_history_find_cell(r->history, tl_row_cell(row, "case_id"));
+    const struct change change = {
+        .amount_minor = tl_row_int(row, "amount_minor"),
+        .posted_minor = tl_row_int(row, "amount_minor"),
+        .leaf = tl_row_int(row, "leaf"),
+        .known_leaf = tl_row_int(row, "leaf"),
+        .day = (int32_t)tl_row_int(row, "day"),
+        .recorded = tl_member_history_day(r->history, tl_row_cell(row, "recorded")),
+        .ref = tl_source_hash(tl_row_bytes(row, "ref")),
+        .kind = kind_of(tl_row_bytes(row, "kind"))};
 
     if (r->count > 0 && debt != r->debt)
         finish(r);

@@ -66,9 +66,8 @@ struct listing {
 
 static struct tl_json *row_of(const struct listing *l, const struct tl_id *id)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(id->b, sizeof id->b))));
 
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(id->b, sizeof id->b)));
     tl_casebook_own(l->book, row, false);
     return row;
 }
@@ -83,17 +82,15 @@ static bool send_score(void *host, const struct tl_prediction *prediction)
     for (size_t i = 0; i < TL_PREDICTION_REASONS && prediction->reason[i][0] != '\0'; i++)
         len += (size_t)snprintf(reasons + len, sizeof reasons - len, "%s%s", i > 0 ? "; " : "",
                                 prediction->reason[i]);
-    tl_json_set_int(row, "currency", prediction->currency);
-    tl_json_set_int(row, "owed_minor", prediction->owed_minor);
-    tl_json_set_day(row, "expected_on", prediction->expected_on);
-    tl_json_set_day(row, "earliest_on", prediction->earliest_on);
-    tl_json_set_day(row, "latest_on", prediction->latest_on);
-    tl_json_set_bool(row, "unlikely", prediction->expected_on == TL_DATE_NONE);
-    tl_json_set_int(row, "risk_bp", 10 * (int64_t)prediction->risk_permille);
-    tl_json_set_int(row, "unpaid_bp", 10 * (int64_t)prediction->unpaid_permille);
-    tl_json_set_str(row, "reasons", reasons);
-    tl_json_set_day(row, "predicted_on", prediction->made_on);
-    tl_json_set(row, "model", tl_json_hex(tl_bytes(prediction->model.b, TL_HASH_BYTES)));
+    TL_SET(
+        row, TL_INT("currency", prediction->currency), TL_INT("owed_minor", prediction->owed_minor),
+        TL_DAY("expected_on", prediction->expected_on),
+        TL_DAY("earliest_on", prediction->earliest_on), TL_DAY("latest_on", prediction->latest_on),
+        TL_BOOL("unlikely", prediction->expected_on == TL_DATE_NONE),
+        TL_INT("risk_bp", 10 * (int64_t)prediction->risk_permille),
+        TL_INT("unpaid_bp", 10 * (int64_t)prediction->unpaid_permille), TL_STR("reasons", reasons),
+        TL_DAY("predicted_on", prediction->made_on),
+        TL_TREE("model", tl_json_hex(tl_bytes(prediction->model.b, TL_HASH_BYTES))));
     l->status = tl_emit_row(l->sink, 0, row, l->why);
     return l->status == TL_OK;
 }
@@ -110,16 +107,12 @@ static bool send_habit(void *host, const struct tl_pay_habit *habit)
     row = row_of(l, &habit->case_id);
     if (tl_json_get(row, "customer") == NULL)
         tl_json_set(row, "customer", tl_json_keep(tl_json_get(row, "number")));
-    tl_json_set_int(row, "open", habit->open);
-    tl_json_set_int(row, "paid", habit->paid);
-    tl_json_set_int(row, "estimated", habit->estimated);
-    tl_json_set_int(row, "counted", habit->counted);
-    if (habit->counted > 0) {
-        tl_json_set_int(row, "on_time", habit->paid_on_time);
-        tl_json_set_int(row, "usual_days", habit->usual_days);
-        tl_json_set_int(row, "earliest_days", habit->earliest_days);
-        tl_json_set_int(row, "latest_days", habit->latest_days);
-    }
+    TL_SET(row, TL_INT("open", habit->open), TL_INT("paid", habit->paid),
+           TL_INT("estimated", habit->estimated), TL_INT("counted", habit->counted));
+    if (habit->counted > 0)
+        TL_SET(row, TL_INT("on_time", habit->paid_on_time), TL_INT("usual_days", habit->usual_days),
+               TL_INT("earliest_days", habit->earliest_days),
+               TL_INT("latest_days", habit->latest_days));
     tl_json_set_day(row, "last_paid_on", habit->last_paid_on);
     tl_json_set_day(row, "worse_on", habit->worse_on);
     if (habit->worse_on != TL_DATE_NONE) {

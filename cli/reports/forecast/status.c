@@ -114,22 +114,21 @@ static struct tl_json *method_of(const struct tl_learn_backtest *backtest,
                                                            "weekly error"};
     static const char *const verdicts[] = {"too_few", "not_better", "better"};
     const struct tl_learn_score *score = &backtest->scores[output];
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("output", words[output]), TL_STR("title", tl_learn_output_name(output)),
+                  TL_STR("method", score->verdict == TL_LEARN_BETTER ? "model" : "baseline"),
+                  TL_STR("measure", measures[output]));
 
-    tl_json_set_str(row, "output", words[output]);
-    tl_json_set_str(row, "title", tl_learn_output_name(output));
-    tl_json_set_str(row, "method", score->verdict == TL_LEARN_BETTER ? "model" : "baseline");
-    tl_json_set_str(row, "measure", measures[output]);
     if (score->tested > 0 && score->verdict != TL_LEARN_TOO_FEW)
         set_result(row, "model_result", output, score->model);
     if (score->tested > 0)
         set_result(row, "baseline_result", output, score->baseline);
     if (score->tested > 0 && score->held >= 0)
         tl_json_set_int(row, "held_bp", 100 * llround(score->held * 100));
-    tl_json_set_int(row, "tested", score->tested);
-    tl_json_set_str(row, "baseline", tl_learn_baseline_name(score->against));
-    tl_json_set_str(row, "verdict", verdicts[score->verdict]);
-    tl_json_set_str(row, "reason", reason_of(backtest, output));
+    TL_SET(row, TL_INT("tested", score->tested),
+           TL_STR("baseline", tl_learn_baseline_name(score->against)),
+           TL_STR("verdict", verdicts[score->verdict]),
+           TL_STR("reason", reason_of(backtest, output)));
     return row;
 }
 
@@ -157,9 +156,9 @@ static void add_model(struct tl_records *records, struct tl_json *const section[
         return;
     backtest = tl_learn_backtest(model);
     tl_learn_model_hash(model, &hash);
-    tl_json_set_str(section[SUMMARY], "trained_on", TL_DATE(backtest->trained));
-    tl_json_set(section[SUMMARY], "model", tl_json_hex(tl_bytes(hash.b, sizeof hash.b)));
-    tl_json_set_int(section[SUMMARY], "paid_debts", backtest->paid);
+    TL_SET(section[SUMMARY], TL_STR("trained_on", TL_DATE(backtest->trained)),
+           TL_TREE("model", tl_json_hex(tl_bytes(hash.b, sizeof hash.b))),
+           TL_INT("paid_debts", backtest->paid));
     for (unsigned output = 0; output < TL_LEARN_OUTPUTS; output++) {
         struct tl_json *method = method_of(backtest, (enum tl_learn_output)output);
 
@@ -174,22 +173,17 @@ static void add_model(struct tl_records *records, struct tl_json *const section[
 static struct tl_json *amount_row(const struct tl_forecast *forecast,
                                   const struct tl_forecast_amount *amount)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_int(row, "currency", forecast->currency);
-    tl_json_set_int(row, "expected_minor", amount->expected_minor);
-    tl_json_set_int(row, "low_minor", amount->low_minor);
-    tl_json_set_int(row, "high_minor", amount->high_minor);
-    return row;
+    return TL_OBJECT(
+        TL_INT("currency", forecast->currency), TL_INT("expected_minor", amount->expected_minor),
+        TL_INT("low_minor", amount->low_minor), TL_INT("high_minor", amount->high_minor));
 }
 
 static struct tl_json *total_of(const struct tl_forecast *forecast)
 {
     struct tl_json *row = amount_row(forecast, &forecast->total);
 
-    tl_json_set_int(row, "debts", forecast->debts);
-    tl_json_set_int(row, "open_minor", forecast->open_minor);
-    tl_json_set_bool(row, "range_is_tested", forecast->scaled);
+    TL_SET(row, TL_INT("debts", forecast->debts), TL_INT("open_minor", forecast->open_minor),
+           TL_BOOL("range_is_tested", forecast->scaled));
     return row;
 }
 
@@ -204,13 +198,10 @@ static struct tl_json *past_of(const struct tl_forecast *forecast)
         sum[0] += forecast->week[w].expected_minor;
         sum[1] += forecast->received_minor[w];
     }
-    tl_json_set_str(row, "made_on", TL_DATE(forecast->made_on));
-    tl_json_set_int(row, "received_minor", received);
-    tl_json_set_bool(row, "held", received >= first->low_minor && received <= first->high_minor);
-    tl_json_set_bool(row, "range_is_tested", forecast->scaled);
-    tl_json_set_int(row, "weeks", forecast->ended_weeks);
-    tl_json_set_int(row, "expected_so_far_minor", sum[0]);
-    tl_json_set_int(row, "received_so_far_minor", sum[1]);
+    TL_SET(row, TL_STR("made_on", TL_DATE(forecast->made_on)), TL_INT("received_minor", received),
+           TL_BOOL("held", received >= first->low_minor && received <= first->high_minor),
+           TL_BOOL("range_is_tested", forecast->scaled), TL_INT("weeks", forecast->ended_weeks),
+           TL_INT("expected_so_far_minor", sum[0]), TL_INT("received_so_far_minor", sum[1]));
     return row;
 }
 
@@ -250,9 +241,7 @@ static struct tl_json *change_of(const struct tl_past_change *change)
 
     if (change == NULL || !change->made)
         return NULL;
-    row = tl_json_object();
-    tl_json_set_int(row, "read", change->read);
-    tl_json_set_int(row, "added", change->added);
+    row = TL_OBJECT(TL_INT("read", change->read), TL_INT("added", change->added));
     set_if_any(row, "erased", change->erased);
     set_if_any(row, "deleted", change->deleted);
     tl_json_set_int(row, "customers", change->customers);
@@ -327,19 +316,18 @@ static void set_backtest(struct tl_json *row, const struct tl_learn_backtest *ba
                                     tl_json_get_str(method, "output"));
         tl_json_add(methods, method);
     }
-    tl_json_set_int(row, "paid_debts", backtest->paid);
-    tl_json_set_str(row, "used_for", len > 0 ? used : "nothing");
-    tl_json_set(row, "methods", methods);
+    TL_SET(row, TL_INT("paid_debts", backtest->paid),
+           TL_STR("used_for", len > 0 ? used : "nothing"), TL_TREE("methods", methods));
 }
 
 /* A model of another release has only its text, which holds its backtest too. */
 static bool take_model(void *rows, const struct tl_stored_model *stored)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("trained_on", TL_DATE(stored->trained_on)),
+                  TL_TREE("model", tl_json_hex(tl_bytes(stored->hash.b, sizeof stored->hash.b))));
     struct tl_learn_model *model;
 
-    tl_json_set_str(row, "trained_on", TL_DATE(stored->trained_on));
-    tl_json_set(row, "model", tl_json_hex(tl_bytes(stored->hash.b, sizeof stored->hash.b)));
     if (tl_learn_model_read(stored->text, &model) == TL_OK) {
         set_backtest(row, tl_learn_backtest(model));
         tl_learn_model_free(model);

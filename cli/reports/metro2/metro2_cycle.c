@@ -373,9 +373,9 @@ static struct tl_json *row_of(const struct tl_metro2_export *export,
         tl_json_set_flag(row, "finished", line->sent_before);
         return row;
     }
-    tl_json_set_int(row, "record", (int64_t)line->number);
-    tl_json_set(row, "account", text_of(line, TL_METRO2_BASE_CONSUMER_ACCOUNT_NUMBER));
-    tl_json_set(row, "status", text_of(line, TL_METRO2_BASE_ACCOUNT_STATUS));
+    TL_SET(row, TL_INT("record", (int64_t)line->number),
+           TL_TREE("account", text_of(line, TL_METRO2_BASE_CONSUMER_ACCOUNT_NUMBER)),
+           TL_TREE("status", text_of(line, TL_METRO2_BASE_ACCOUNT_STATUS)));
     if (tl_metro2_number(line->base, TL_METRO2_BASE_CURRENT_BALANCE, &balance))
         tl_json_set_int(row, "balance", (int64_t)balance);
     if (tl_metro2_date(line->base, TL_METRO2_BASE_DATE_FIRST_DELINQUENCY, &dofd) &&
@@ -383,9 +383,8 @@ static struct tl_json *row_of(const struct tl_metro2_export *export,
         tl_date_text(date, dofd);
         tl_json_set_str(row, "first_delinquency", date);
     }
-    tl_json_set(row, "history", text_of(line, TL_METRO2_BASE_PAYMENT_HISTORY_PROFILE));
-    tl_json_set_int(row, "leaves", (int64_t)leaves);
-    tl_json_set_filled(row, "changed", line->changed);
+    TL_SET(row, TL_TREE("history", text_of(line, TL_METRO2_BASE_PAYMENT_HISTORY_PROFILE)),
+           TL_INT("leaves", (int64_t)leaves), TL_FILLED("changed", line->changed));
     if (line->deleted != NULL)
         tl_json_set_str(row, "deleted", line->deleted);
     if (line->doubtful != 0) {

@@ -135,13 +135,12 @@ static enum tl_status see_leaf(void *host, const struct tl_past_leaf *leaf)
 
     if (leaf->leaf.kind == TL_LEAF_DECISION || leaf->entry.type != TL_ENTRY_ACDV_REQUEST)
         return TL_OK;
-    row = tl_json_object();
-    tl_json_set(row, "control", tl_json_text(leaf->body.acdv.control));
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(leaf->entry.case_id.b, TL_ID_BYTES)));
-    tl_json_set_str(row, "reason", tl_name_of(&tl_dispute_reason_names, leaf->body.acdv.reason));
-    tl_json_set(row, "bureau", tl_show_member(r->genesis, leaf->member));
-    tl_json_set_str(row, "received_on", TL_DATE(leaf->entry.value_date));
-    tl_json_set_int(row, "leaf", (int64_t)leaf->index);
+    row = TL_OBJECT(TL_BYTES("control", leaf->body.acdv.control),
+                    TL_TREE("case", tl_json_hex(tl_bytes(leaf->entry.case_id.b, TL_ID_BYTES))),
+                    TL_STR("reason", tl_name_of(&tl_dispute_reason_names, leaf->body.acdv.reason)),
+                    TL_TREE("bureau", tl_show_member(r->genesis, leaf->member)),
+                    TL_STR("received_on", TL_DATE(leaf->entry.value_date)),
+                    TL_INT("leaf", (int64_t)leaf->index));
     r->item = tl_mem_grow(r->item, &r->cap, r->count + 1u, sizeof *r->item);
     r->item[r->count++] = (struct request){leaf->entry.case_id, leaf->index, row};
     return TL_OK;

@@ -219,11 +219,9 @@ static struct tl_json *file_row(const struct lines *l, size_t *at)
     }
     if (first->author >= 0 && tl_genesis_member(l->book->names, (uint32_t)first->author, &member))
         tl_json_set(row, "furnisher", tl_json_text(member.id));
-    tl_json_set_int(row, "cycle", first->cycle);
-    tl_json_set_int(row, "reported", count[REPORT]);
-    tl_json_set_int(row, "deleted", count[DELETION]);
-    tl_json_set_int(row, "accepted", count[ACCEPTANCE]);
-    tl_json_set_int(row, "rejected", count[REJECTION]);
+    TL_SET(row, TL_INT("cycle", first->cycle), TL_INT("reported", count[REPORT]),
+           TL_INT("deleted", count[DELETION]), TL_INT("accepted", count[ACCEPTANCE]),
+           TL_INT("rejected", count[REJECTION]));
     return row;
 }
 
@@ -263,15 +261,13 @@ static enum tl_status file_read(struct lines *l, struct tl_workspace *ws,
 
 static struct tl_json *line_row(struct tl_casebook *book, const struct line *line)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(line->case_id.b, TL_ID_BYTES))));
 
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(line->case_id.b, TL_ID_BYTES)));
     tl_casebook_own(book, row, false);
-    tl_json_set_int(row, "status", line->status);
-    tl_json_set_int(row, "balance_minor", line->balance_minor);
-    tl_json_set_bool(row, "deleted", line->kind == DELETION);
-    tl_json_set_bool(row, "accepted", line->accepted);
-    tl_json_set_filled(row, "code", line->code);
+    TL_SET(row, TL_INT("status", line->status), TL_INT("balance_minor", line->balance_minor),
+           TL_BOOL("deleted", line->kind == DELETION), TL_BOOL("accepted", line->accepted),
+           TL_FILLED("code", line->code));
     return row;
 }
 

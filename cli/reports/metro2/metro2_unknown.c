@@ -244,12 +244,11 @@ const struct tl_shape tl_bureau_unknown_shape = {
 
 static struct tl_json *row_of(const struct review *r, const struct waiting *one)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(
+        TL_STR("case", one->hex), TL_STR("fact", tl_blocker_code(tl_blocker_first(one->unknown))),
+        TL_STR("since", TL_DATE(one->since_on)),
+        TL_STR("reason", tl_blocker_sentence(tl_blocker_first(one->unknown))));
 
-    tl_json_set_str(row, "case", one->hex);
-    tl_json_set_str(row, "fact", tl_blocker_code(tl_blocker_first(one->unknown)));
-    tl_json_set_str(row, "since", TL_DATE(one->since_on));
-    tl_json_set_str(row, "reason", tl_blocker_sentence(tl_blocker_first(one->unknown)));
     tl_casebook_own(r->book, row, false);
     return row;
 }

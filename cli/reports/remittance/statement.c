@@ -117,12 +117,10 @@ static struct tl_json *payment_row(const struct listing *l, const char *kind,
     tl_json_set_str(row, "creditor", member);
     set_guest(l->m, l->month, row);
     tl_report_set_currency(row, l->month->currency);
-    tl_json_set_str(row, "mode", tl_name_of(&tl_remit_mode_names, l->month->mode));
-    tl_json_set_str(row, "kind", kind);
-    tl_json_set_int(row, "collected_minor", amounts.collected);
-    tl_json_set_int(row, "direct_minor", amounts.direct);
-    tl_json_set_int(row, "commission_minor", amounts.commission);
-    tl_json_set_int(row, "costs_minor", amounts.costs);
+    TL_SET(row, TL_STR("mode", tl_name_of(&tl_remit_mode_names, l->month->mode)),
+           TL_STR("kind", kind), TL_INT("collected_minor", amounts.collected),
+           TL_INT("direct_minor", amounts.direct), TL_INT("commission_minor", amounts.commission),
+           TL_INT("costs_minor", amounts.costs));
     return row;
 }
 
@@ -145,9 +143,9 @@ static enum tl_status send_line(void *host, const struct tl_statement_line *line
         return tl_undecodable("STATEMENTS", l->m->why);
     l->listed++;
     row = payment_row(l, tl_name_of(&tl_line_kind_names, line->kind), a);
-    tl_json_set_day(row, "date", line->on);
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(line->case_id.b, TL_ID_BYTES)));
-    tl_json_set_int(row, "leaf", (int64_t)line->leaf);
+    TL_SET(row, TL_DAY("date", line->on),
+           TL_TREE("case", tl_json_hex(tl_bytes(line->case_id.b, TL_ID_BYTES))),
+           TL_INT("leaf", (int64_t)line->leaf));
     if (line->rate_bp != 0)
         tl_json_set_int(row, "rate_bp", line->rate_bp);
     if (line->trust_minor != 0)

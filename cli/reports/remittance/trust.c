@@ -146,10 +146,10 @@ static int64_t overpaid_by(const struct tl_trust *t, const struct tl_statement_l
         t->book->db,
         "SELECT body FROM leaf WHERE case_id = ? AND type = 'REFUND_DUE' AND cause = ?",
         TL_VALUES(TL_ID_TEXT(&line->case_id), (int64_t)line->leaf));
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
+    TL_EACH_ITEM (row, rows) {
         char fault[80];
-        struct tl_json *body = tl_json_parse(
-            tl_bytes_str(tl_json_get_str(tl_json_at(rows, i), "body")), fault, sizeof fault);
+        struct tl_json *body =
+            tl_json_parse(tl_bytes_str(tl_json_get_str(row, "body")), fault, sizeof fault);
 
         sum += tl_json_get_int(body, "amount_minor");
         tl_json_free(body);
@@ -308,14 +308,12 @@ static void add_client(const struct tl_trust *t, uint32_t client, const struct s
         return;
     row = tl_json_object();
     tl_balances_member(&t->balances, client, id);
-    tl_json_set_str(row, "creditor", id);
-    tl_json_set_int(row, "opening_minor", share->opening);
-    tl_json_set_int(row, "collected_minor", share->collected);
-    tl_json_set_int(row, "returned_minor", share->returned);
-    tl_json_set_int(row, "paid_out_minor", share->paid_out);
-    tl_json_set_int(row, "held_minor",
-                    share->opening + share->collected + share->returned + share->paid_out);
-    tl_json_set_int(row, "currency", t->currency);
+    TL_SET(
+        row, TL_STR("creditor", id), TL_INT("opening_minor", share->opening),
+        TL_INT("collected_minor", share->collected), TL_INT("returned_minor", share->returned),
+        TL_INT("paid_out_minor", share->paid_out),
+        TL_INT("held_minor", share->opening + share->collected + share->returned + share->paid_out),
+        TL_INT("currency", t->currency));
     tl_json_add(t->clients, row);
 }
 
@@ -365,8 +363,8 @@ static int64_t sum_of(const struct tl_json *rows)
 {
     int64_t sum = 0;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        sum += tl_json_get_int(tl_json_at(rows, i), "amount_minor");
+    TL_EACH_ITEM (row, rows)
+        sum += tl_json_get_int(row, "amount_minor");
     return sum;
 }
 
@@ -408,9 +406,8 @@ static void tie(struct tl_trust *t)
     kept = sum_of(t->kept);
     owed = sum_of(t->owed);
     rest = tl_json_get_int(t->head, "bank_minor") - kept - sum_of(t->differences);
-    tl_json_set_int(t->head, "register_minor", kept);
-    tl_json_set_int(t->head, "owed_minor", owed);
-    tl_json_set_int(t->head, "short_minor", owed - kept);
+    TL_SET(t->head, TL_INT("register_minor", kept), TL_INT("owed_minor", owed),
+           TL_INT("short_minor", owed - kept));
     if (known) {
         tl_json_set_int(t->head, "unexplained_minor", rest);
         (void)tl_trust_row(t, t->differences, "Unexplained", NULL, rest);

@@ -18,8 +18,7 @@ struct tl_json *tl_trust_row(const struct tl_trust *t, struct tl_json *rows, con
 
     if (minor == 0)
         return NULL;
-    row = tl_json_object();
-    tl_json_set_str(row, "what", what);
+    row = TL_OBJECT(TL_STR("what", what));
     if (about != NULL)
         tl_json_set_str(row, "about", about);
     tl_json_set_int(row, "amount_minor", minor);
@@ -120,15 +119,15 @@ static void explain_receipts(struct tl_trust *t)
                                      "booked_on <= ? AND state IN ('posted', 'recorded')");
     int64_t kept = 0;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
+    TL_EACH_ITEM (item, rows) {
         struct tl_id id;
 
-        if (tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(tl_json_at(rows, i), "case_id")))
-            tl_trust_item_add(t, &id, -tl_json_get_int(tl_json_at(rows, i), "minor"));
-        kept -= tl_json_get_int(tl_json_at(rows, i), "minor");
+        if (tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(item, "case_id")))
+            tl_trust_item_add(t, &id, -tl_json_get_int(item, "minor"));
+        kept -= tl_json_get_int(item, "minor");
     }
-    for (size_t i = 0; i < tl_json_count(net); i++)
-        kept += tl_json_get_int(tl_json_at(net, i), "amount_minor");
+    TL_EACH_ITEM (each, net)
+        kept += tl_json_get_int(each, "amount_minor");
     if (t->items > 1)
         qsort(t->item, t->items, sizeof *t->item, by_case);
     for (size_t i = 0; i < t->items;) {

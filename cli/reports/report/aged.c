@@ -88,12 +88,7 @@ void tl_aged_set(struct tl_json *row, const struct tl_aged_shape *shape, const s
 
 struct tl_json *tl_aged_item(const struct tl_receivable *item)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_str(row, "number", item->number != NULL ? item->number : item->case_id);
-    tl_json_set_str(row, "case", item->case_id);
-    tl_json_set_day(row, "opened_on", item->c.opened_on);
-    tl_json_set_day(row, "due_on", item->due_on);
-    tl_json_set_int(row, "days_past_due", item->days_past_due);
-    return row;
+    return TL_OBJECT(TL_STR("number", item->number != NULL ? item->number : item->case_id),
+                     TL_STR("case", item->case_id), TL_DAY("opened_on", item->c.opened_on),
+                     TL_DAY("due_on", item->due_on), TL_INT("days_past_due", item->days_past_due));
 }

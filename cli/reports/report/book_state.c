@@ -51,10 +51,9 @@ const struct tl_shape tl_book_check_shape = {
 static struct tl_json *checked_row(const struct tl_casebook_checked *checked,
                                    const struct tl_json *payments)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_INT("cases", checked->cases), TL_INT("differ", checked->differ));
 
-    tl_json_set_int(row, "cases", checked->cases);
-    tl_json_set_int(row, "differ", checked->differ);
     if (tl_json_count(payments) == 0)
         tl_json_set_int(row, "payments_minor", 0);
     if (tl_json_count(payments) == 1)

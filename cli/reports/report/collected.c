@@ -117,8 +117,8 @@ static void count(struct collecting *c, const struct tl_daybook_line *line, int3
 
 static bool is_money(const struct collecting *c, const struct tl_daybook_line *line)
 {
-    for (size_t i = 0; i < tl_json_count(c->job->rivals); i++)
-        if (tl_json_has_str(tl_json_at(c->job->rivals, i), "agency", line->member))
+    TL_EACH_ITEM (rival, c->job->rivals)
+        if (tl_json_has_str(rival, "agency", line->member))
             return false;
     return line->amount_minor != 0 &&
            (line->kind == TL_DAYBOOK_PAYMENT || line->kind == TL_DAYBOOK_RETURN ||

@@ -176,7 +176,6 @@ static void add_line(struct filing *f, const struct tl_json *row, bool fee)
     const int64_t minor =
         fee ? -tl_json_get_int(row, "fee_minor") : tl_json_get_int(row, "gross_minor");
     const size_t currency = currency_of(row);
-    struct tl_json *line;
 
     if (minor == 0)
         return;
@@ -185,12 +184,9 @@ static void add_line(struct filing *f, const struct tl_json *row, bool fee)
     if (currency != f->currency || parts_of(f->lines[currency], f->request->accounting) !=
                                        (f->request->part != 0 ? f->request->part : 1u))
         return;
-    line = tl_json_object();
-    tl_json_set_str(line, "case", tl_json_get_str(row, "case"));
-    tl_json_set(line, "row", tl_json_keep(row));
-    tl_json_set_bool(line, "fee", fee);
-    tl_json_set_int(line, "minor", minor);
-    tl_json_add(f->kept, line);
+    tl_json_add(f->kept, TL_OBJECT(TL_STR("case", tl_json_get_str(row, "case")),
+                                   TL_TREE("row", tl_json_keep(row)), TL_BOOL("fee", fee),
+                                   TL_INT("minor", minor)));
 }
 
 static enum tl_status take_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
@@ -231,8 +227,7 @@ static struct tl_json *lines_of(const struct filing *f)
 {
     struct tl_json *lines = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(f->kept); i++) {
-        const struct tl_json *kept = tl_json_at(f->kept, i);
+    TL_EACH_ITEM (kept, f->kept) {
         struct tl_json *row = tl_json_keep(tl_json_get(kept, "row"));
 
         if (tl_json_get_chars(kept, "name") != NULL)

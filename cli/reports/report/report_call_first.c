@@ -219,10 +219,9 @@ static enum tl_status send(const struct tl_report_job *job, const struct calls *
             tl_json_set_int(row, "at_risk_minor", call->at_risk_minor);
         if (effect.measured)
             tl_json_set_int(row, "expected_gain_minor", gain_of(call, &effect));
-        tl_json_set_int(row, "days_past_due", call->sums.days_past_due);
-        tl_json_set_int(row, "broken_promises", call->conduct.broken);
-        tl_json_set_day(row, "contacted_on", call->conduct.contacted_on);
-        tl_json_set_int(row, "score", call->score);
+        TL_SET(row, TL_INT("days_past_due", call->sums.days_past_due),
+               TL_INT("broken_promises", call->conduct.broken),
+               TL_DAY("contacted_on", call->conduct.contacted_on), TL_INT("score", call->score));
         set_reason(row, call);
         status = tl_emit_row(job->sink, 0, row, job->why);
     }

@@ -218,9 +218,8 @@ static void pair(struct payer *p, struct share *a, struct share *b, const struct
         a[i].paired = true;
     for (size_t i = 0; i < (way->whole ? b->shares : 1u); i++)
         b[i].paired = true;
-    tl_json_set_str(row, "customer", p->numbered ? p->key : a->invoice);
-    tl_json_set_str(row, "invoice", a->invoice);
-    tl_json_set_str(row, "case", a->case_id);
+    TL_SET(row, TL_STR("customer", p->numbered ? p->key : a->invoice),
+           TL_STR("invoice", a->invoice), TL_STR("case", a->case_id));
     tl_report_set_currency(row, p->currency);
     set_side(row, "first", a, amount_of(a, way));
     set_side(row, "second", b, amount_of(b, way));

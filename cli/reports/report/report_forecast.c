@@ -24,15 +24,13 @@ static const struct tl_question question = {NULL, &shape};
 
 static struct tl_json *row_of(const struct tl_forecast *forecast, uint32_t week)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_DAY("made_on", forecast->made_on));
 
-    tl_json_set_day(row, "made_on", forecast->made_on);
     tl_report_set_currency(row, forecast->currency);
-    tl_json_set_int(row, "week", week + 1);
-    tl_json_set_day(row, "from_on", forecast->made_on + 7 * (int32_t)week);
-    tl_json_set_int(row, "expected_minor", forecast->week[week].expected_minor);
-    tl_json_set_int(row, "low_minor", forecast->week[week].low_minor);
-    tl_json_set_int(row, "high_minor", forecast->week[week].high_minor);
+    TL_SET(row, TL_INT("week", week + 1), TL_DAY("from_on", forecast->made_on + 7 * (int32_t)week),
+           TL_INT("expected_minor", forecast->week[week].expected_minor),
+           TL_INT("low_minor", forecast->week[week].low_minor),
+           TL_INT("high_minor", forecast->week[week].high_minor));
     if (week < forecast->ended_weeks)
         tl_json_set_int(row, "received_minor", forecast->received_minor[week]);
     return row;

@@ -317,15 +317,12 @@ static int64_t days_of_sales(int64_t amount, int64_t sales, int64_t days)
 
 static struct tl_json *dso_row(const struct outstanding *of, int32_t since, int32_t until)
 {
-    struct tl_json *row = tl_json_object();
     const int64_t days = (int64_t)until - since + 1;
+    struct tl_json *row =
+        TL_OBJECT(TL_DAY("since", since), TL_DAY("until", until), TL_INT("days", days),
+                  TL_INT("sales_minor", of->sales), TL_INT("receivables_minor", of->receivables),
+                  TL_INT("current_minor", of->current));
 
-    tl_json_set_day(row, "since", since);
-    tl_json_set_day(row, "until", until);
-    tl_json_set_int(row, "days", days);
-    tl_json_set_int(row, "sales_minor", of->sales);
-    tl_json_set_int(row, "receivables_minor", of->receivables);
-    tl_json_set_int(row, "current_minor", of->current);
     if (of->sales > 0) {
         tl_json_set_int(row, "dso_days", days_of_sales(of->receivables, of->sales, days));
         tl_json_set_int(row, "best_dso_days", days_of_sales(of->current, of->sales, days));

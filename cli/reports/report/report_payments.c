@@ -206,9 +206,8 @@ static struct tl_json *row_of(const struct tl_daybook *daybook, const struct tl_
                        line->kind == TL_DAYBOOK_REFUND;
     const int64_t gross = money ? -line->amount_minor : 0;
     const bool is_new = line->change == TL_DAYBOOK_NEW;
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_DAY("day", line->day));
 
-    tl_json_set_day(row, "day", line->day);
     set_names(row, daybook, line);
     tl_json_set_str(row, "kind", is_new ? kind_words[line->kind] : change_words[line->change]);
     tl_json_set_filled(row, "method", line->method);
@@ -217,14 +216,11 @@ static struct tl_json *row_of(const struct tl_daybook *daybook, const struct tl_
     tl_report_set_amount(row, "net", gross - line->fee_minor, line->currency);
     tl_report_set_amount(row, "written_off", money ? 0 : -line->amount_minor, line->currency);
     tl_report_set_code(row, line->currency);
-    tl_json_set_filled(row, "reference", line->reference);
-    tl_json_set_filled(row, "deposit", line->deposit);
-    tl_json_set_filled(row, "routes", line->routes);
-    tl_json_set_day(row, "dated", line->dated);
-    tl_json_set_filled(row, "corrects", is_new ? NULL : kind_words[line->kind]);
-    tl_json_set_filled(row, "member", line->member);
-    tl_json_set_str(row, "case", line->case_id);
-    tl_json_set_int(row, "record", line->leaf);
+    TL_SET(row, TL_FILLED("reference", line->reference), TL_FILLED("deposit", line->deposit),
+           TL_FILLED("routes", line->routes), TL_DAY("dated", line->dated),
+           TL_FILLED("corrects", is_new ? NULL : kind_words[line->kind]),
+           TL_FILLED("member", line->member), TL_STR("case", line->case_id),
+           TL_INT("record", line->leaf));
     return row;
 }
 

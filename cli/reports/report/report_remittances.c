@@ -49,18 +49,14 @@ static struct tl_json *row_of(const struct tl_balances *balances, const struct t
     tl_balances_member(balances, at->receiver, text);
     tl_json_set_str(row, "agency", text);
     tl_balances_member(balances, at->owner, text);
-    tl_json_set_str(row, "creditor", text);
-    tl_json_set_str(row, "mode", tl_name_of(&tl_remit_mode_names, at->mode));
-    tl_json_set_int(row, "payments", s->payments);
-    tl_json_set_int(row, "collected_minor", s->held_minor);
-    tl_json_set_int(row, "direct_minor", s->direct_minor);
-    tl_json_set_int(row, "commission_minor", due.commission_minor);
-    tl_json_set_int(row, "costs_minor", s->costs_minor);
-    tl_json_set_int(row, "remitted_minor", due.remit_minor);
-    tl_json_set_int(row, "invoice_minor", due.invoice_minor);
-    tl_json_set_int(row, "open_minor", open);
-    tl_json_set_str(row, "state", standing(at, tl_month_of(balances->point.closed_on + 1), open));
-    tl_json_set_bool(row, "received", s->received);
+    TL_SET(
+        row, TL_STR("creditor", text), TL_STR("mode", tl_name_of(&tl_remit_mode_names, at->mode)),
+        TL_INT("payments", s->payments), TL_INT("collected_minor", s->held_minor),
+        TL_INT("direct_minor", s->direct_minor), TL_INT("commission_minor", due.commission_minor),
+        TL_INT("costs_minor", s->costs_minor), TL_INT("remitted_minor", due.remit_minor),
+        TL_INT("invoice_minor", due.invoice_minor), TL_INT("open_minor", open),
+        TL_STR("state", standing(at, tl_month_of(balances->point.closed_on + 1), open)),
+        TL_BOOL("received", s->received));
     return row;
 }
 

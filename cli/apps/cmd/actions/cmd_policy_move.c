@@ -21,8 +21,7 @@ static bool confirm(void *host, const struct tl_json *versions)
     /* The result shows the changes too, so only a question needs them first. */
     if (*(const bool *)host || !tl_ask_can())
         return *(const bool *)host;
-    for (size_t i = 0; i < tl_json_count(versions); i++) {
-        const struct tl_json *row = tl_json_at(versions, i);
+    TL_EACH_ITEM (row, versions) {
         const char *name = tl_json_chars(tl_json_get(row, "policy"));
 
         tl_note("%s: %" PRId64 " open cases follow version %" PRId64 ". Version %" PRId64 " %s.",

@@ -325,8 +325,8 @@ static int64_t sum(const struct tl_json *rows, const char *key)
 {
     int64_t total = 0;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        total += tl_json_get_int(tl_json_at(rows, i), key);
+    TL_EACH_ITEM (row, rows)
+        total += tl_json_get_int(row, key);
     return total;
 }
 
@@ -342,9 +342,9 @@ static enum tl_status debts_move(struct adopting *a, const char *policy, struct 
     tl_json_set_int(row, "moved", moved);
     tl_json_set_int(row, "denied", sum(denials, "cases"));
     say(a, "Open debts that moved to the new version of %s: %" PRId64 ".", policy, moved);
-    for (size_t i = 0; i < tl_json_count(denials); i++)
-        say(a, "%" PRId64 " could not move: %s.", tl_json_get_int(tl_json_at(denials, i), "cases"),
-            tl_json_get_str(tl_json_at(denials, i), "reason"));
+    TL_EACH_ITEM (denial, denials)
+        say(a, "%" PRId64 " could not move: %s.", tl_json_get_int(denial, "cases"),
+            tl_json_get_str(denial, "reason"));
     if (tl_json_count(denials) > 0) {
         a->denied = true;
         status = TL_OK;
@@ -358,11 +358,10 @@ static struct tl_json *policy_row(struct adopting *a, const struct tl_policy_off
 {
     static const char *const states[] = {
         [TL_OFFER_TAKEN] = "current", [TL_OFFER_AS_SENT] = "older", [TL_OFFER_EDITED] = "edited"};
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("policy", offer->name), TL_INT("version", offer->version),
+                  TL_STR("state", states[offer->state]));
 
-    tl_json_set_str(row, "policy", offer->name);
-    tl_json_set_int(row, "version", offer->version);
-    tl_json_set_str(row, "state", states[offer->state]);
     tl_json_add(a->policies, row);
     return row;
 }
@@ -475,10 +474,9 @@ static enum tl_status show(struct adopting *a, bool done, struct tl_sink *sink, 
 
     for (size_t i = 0; !done && i < a->offers.count; i++)
         (void)policy_row(a, &a->offers.at[i]);
-    tl_json_set_str(row, "text", a->text);
-    tl_json_set_int(row, "rules_before", a->before.rules);
-    tl_json_set_int(row, "rules", done && a->before.older ? TL_RULES_RELEASED : a->before.rules);
-    tl_json_set_filled(row, "backup", a->guard.file);
+    TL_SET(row, TL_STR("text", a->text), TL_INT("rules_before", a->before.rules),
+           TL_INT("rules", done && a->before.older ? TL_RULES_RELEASED : a->before.rules),
+           TL_FILLED("backup", a->guard.file));
     if (a->guard.file[0] != '\0' && a->guard.secret[0] != '\0')
         tl_json_set_str(row, "backup_secret", a->guard.secret);
     tl_json_set(row, "policies", tl_json_keep(a->policies));

@@ -334,15 +334,13 @@ static void print_restored(const struct tl_call *call, const struct tl_whole_res
                                                TL_COLUMN("made", "backup made", TIME),
                                                TL_COLUMN("height", "continues after block", NUMBER),
                                                TL_COLUMN("files", "files", NUMBER), TL_COLUMN_END};
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("member", done->member), TL_STR("made", done->made),
+                  TL_INT("height", (int64_t)done->height), TL_INT("files", (int64_t)done->files));
 
-    tl_json_set_str(row, "member", done->member);
-    tl_json_set_str(row, "made", done->made);
-    tl_json_set_int(row, "height", (int64_t)done->height);
-    tl_json_set_int(row, "files", (int64_t)done->files);
     tl_whole_tell_incomplete(done, row);
-    for (size_t i = 0; i < tl_json_count(done->missing); i++)
-        tl_warning("not restored: %s", tl_json_chars(tl_json_at(done->missing, i)));
+    TL_EACH_ITEM (item, done->missing)
+        tl_warning("not restored: %s", tl_json_chars(item));
     tl_json_set(row, "not_restored", done->missing);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);

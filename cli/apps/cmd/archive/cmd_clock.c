@@ -36,8 +36,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot accept the clock for '%s'", call->args.word[0]);
     tl_moment_text(text, (int64_t)(now_ms / 1000u), 0);
-    row = tl_json_object();
-    tl_json_set_str(row, "accepted", text);
+    row = TL_OBJECT(TL_STR("accepted", text));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     return TL_OK;

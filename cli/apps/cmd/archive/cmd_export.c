@@ -139,10 +139,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
                          : from_node(call, call->args.word[0], (size_t)memory_mib << 20, &tip, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot export to '%s'", call->args.word[0]);
-    row = tl_json_object();
-    tl_json_set_str(row, "file", call->args.word[0]);
-    tl_json_set_int(row, "height", (int64_t)tip.height);
-    tl_json_set_int(row, "leaves", (int64_t)tip.log_size);
+    row = TL_OBJECT(TL_STR("file", call->args.word[0]), TL_INT("height", (int64_t)tip.height),
+                    TL_INT("leaves", (int64_t)tip.log_size));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     return TL_OK;

@@ -80,14 +80,13 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
         return tl_why_wrap(why, status, "cannot prune '%s'", request.dir);
     if (request.dry)
         tl_note("dry run: nothing was removed");
-    row = tl_json_object();
-    tl_json_set_int(row, "height", (int64_t)outcome.height);
-    tl_json_set_int(row, "leaf", (int64_t)outcome.leaf);
-    tl_json_set_int(row, "held_cases", (int64_t)outcome.held_cases);
-    tl_json_set_int(row, "held_blocks", (int64_t)outcome.held_blocks);
-    tl_json_set_int(row, "held_leaves", (int64_t)outcome.held_leaves);
-    tl_json_set_int(row, "bytes_before", (int64_t)outcome.bytes_before);
-    tl_json_set_int(row, "bytes_after", (int64_t)outcome.bytes_after);
+    row =
+        TL_OBJECT(TL_INT("height", (int64_t)outcome.height), TL_INT("leaf", (int64_t)outcome.leaf),
+                  TL_INT("held_cases", (int64_t)outcome.held_cases),
+                  TL_INT("held_blocks", (int64_t)outcome.held_blocks),
+                  TL_INT("held_leaves", (int64_t)outcome.held_leaves),
+                  TL_INT("bytes_before", (int64_t)outcome.bytes_before),
+                  TL_INT("bytes_after", (int64_t)outcome.bytes_after));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     return TL_OK;

@@ -194,8 +194,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
         (void)close(m.sender_lock);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot move the records");
-    row = tl_json_object();
-    tl_json_set_str(row, "records", m.url);
+    row = TL_OBJECT(TL_STR("records", m.url));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     tl_note("running programs follow if their user has the database's password, and otherwise "

@@ -63,12 +63,10 @@ static void print(const struct tl_call *call, const struct recovering *r, bool d
         TL_COLUMN("set_aside", "set aside", TEXT),
         TL_COLUMN_END};
     const struct tl_recovery *recovery = &r->recovery;
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("records", r->copy[0] != '\0' ? "backup"
+                                                      : recovery->keeps  ? "present"
+                                                                         : "empty"));
 
-    tl_json_set_str(row, "records",
-                    r->copy[0] != '\0' ? "backup"
-                    : recovery->keeps  ? "present"
-                                       : "empty");
     if (r->copy[0] != '\0')
         tl_json_set_str(row, "made", r->backup.made);
     if (recovery->missing >= 0)

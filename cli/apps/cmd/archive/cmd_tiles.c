@@ -15,12 +15,10 @@ static void show(const struct tl_call *call, const char *dir, const struct tl_pu
         TL_COLUMN("dir", "directory", TEXT), TL_COLUMN("leaves", "records", NUMBER),
         TL_COLUMN("tiles", "tiles", NUMBER), TL_COLUMN("files", "files", NUMBER, .in = TL_IN_JSON),
         TL_COLUMN_END};
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("dir", dir), TL_INT("leaves", (int64_t)done->leaves),
+                  TL_INT("tiles", (int64_t)done->tiles), TL_INT("files", (int64_t)done->files));
 
-    tl_json_set_str(row, "dir", dir);
-    tl_json_set_int(row, "leaves", (int64_t)done->leaves);
-    tl_json_set_int(row, "tiles", (int64_t)done->tiles);
-    tl_json_set_int(row, "files", (int64_t)done->files);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
 }

@@ -84,9 +84,9 @@ static void tell_what_lacks(const struct tl_whole_made *made, struct tl_json *ro
     char vault[TL_WHY_MAX + 64] = "";
     char text[sizeof vault + 128];
 
-    tl_json_set_int(row, "lost_cases", (int64_t)lost->cases);
-    tl_json_set_int(row, "lost_documents", (int64_t)lost->documents);
-    tl_json_set_bool(row, "lost_records", made->lost_records);
+    TL_SET(row, TL_INT("lost_cases", (int64_t)lost->cases),
+           TL_INT("lost_documents", (int64_t)lost->documents),
+           TL_BOOL("lost_records", made->lost_records));
     if (!made->incomplete)
         return;
     if (lost->unchecked.text[0] != '\0')
@@ -133,13 +133,10 @@ static enum tl_status make(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot back up '%s'", plan.dir);
     tell_what_stays(&plan, &made);
-    row = tl_json_object();
-    tl_json_set_str(row, "file", made.path);
-    tl_json_set_int(row, "bytes", (int64_t)made.bytes);
-    tl_json_set_int(row, "files", (int64_t)made.files);
-    tl_json_set_int(row, "removed", made.old.removed);
-    tl_json_set_int(row, "kept_unknown", made.old.unknown);
-    tl_json_set_int(row, "kept_damaged", made.old.damaged);
+    row = TL_OBJECT(TL_STR("file", made.path), TL_INT("bytes", (int64_t)made.bytes),
+                    TL_INT("files", (int64_t)made.files), TL_INT("removed", made.old.removed),
+                    TL_INT("kept_unknown", made.old.unknown),
+                    TL_INT("kept_damaged", made.old.damaged));
     tell_what_lacks(&made, row);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
@@ -180,12 +177,10 @@ static enum tl_status verify(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot verify '%s'", file);
     tl_hex(hex, tl_bytes(to.b, sizeof to.b));
-    row = tl_json_object();
-    tl_json_set_str(row, "key", hex);
+    row = TL_OBJECT(TL_STR("key", hex));
     if (secret != NULL) {
-        tl_json_set_str(row, "member", read.member);
-        tl_json_set_str(row, "made", read.made);
-        tl_json_set_int(row, "files", (int64_t)read.files);
+        TL_SET(row, TL_STR("member", read.member), TL_STR("made", read.made),
+               TL_INT("files", (int64_t)read.files));
         tl_whole_tell_incomplete(&read, row);
     }
     tl_out_one(&call->out, columns, row);

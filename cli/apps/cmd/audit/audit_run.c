@@ -83,10 +83,8 @@ static struct tl_json *leaf_json(const struct tl_genesis *genesis, uint64_t inde
 {
     struct tl_json *row = leaf.len == 0 ? NULL : tl_show_leaf(genesis, index, leaf);
 
-    if (row == NULL && leaf.len != 0) {
-        row = tl_json_object();
-        tl_json_set(row, "bytes", tl_json_hex(leaf));
-    }
+    if (row == NULL && leaf.len != 0)
+        row = TL_OBJECT(TL_TREE("bytes", tl_json_hex(leaf)));
     if (row != NULL)
         tl_show_summary(row);
     return row;

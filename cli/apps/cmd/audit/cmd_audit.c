@@ -40,27 +40,27 @@ static const struct tl_column columns[] = {TL_COLUMN("verdict", "verdict", TEXT)
 struct tl_json *tl_audit_json(const struct tl_audit_outcome *outcome)
 {
     const struct tl_audit_report *report = &outcome->report;
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("verdict", report->status == TL_OK ? "every check passed" : report->text),
+                  TL_STR("ledger", outcome->name),
+                  TL_TREE("chain_id", tl_json_hex(tl_bytes(report->chain_id.b, TL_HASH_BYTES))),
+                  TL_INT("height", (int64_t)report->tip.height),
+                  TL_INT("blocks", (int64_t)report->counts.blocks),
+                  TL_INT("envelopes", (int64_t)report->counts.envelopes),
+                  TL_INT("entries", (int64_t)report->counts.entries),
+                  TL_INT("decisions", (int64_t)report->counts.decisions),
+                  TL_INT("leaves", (int64_t)report->counts.leaves));
 
-    tl_json_set_str(row, "verdict", report->status == TL_OK ? "every check passed" : report->text);
-    tl_json_set_str(row, "ledger", outcome->name);
-    tl_json_set(row, "chain_id", tl_json_hex(tl_bytes(report->chain_id.b, TL_HASH_BYTES)));
-    tl_json_set_int(row, "height", (int64_t)report->tip.height);
-    tl_json_set_int(row, "blocks", (int64_t)report->counts.blocks);
-    tl_json_set_int(row, "envelopes", (int64_t)report->counts.envelopes);
-    tl_json_set_int(row, "entries", (int64_t)report->counts.entries);
-    tl_json_set_int(row, "decisions", (int64_t)report->counts.decisions);
-    tl_json_set_int(row, "leaves", (int64_t)report->counts.leaves);
     if (outcome->files != 0) {
         tl_json_set_int(row, "tiles", (int64_t)outcome->tiles);
         tl_json_set_int(row, "files", (int64_t)outcome->files);
     }
-    tl_json_set_int(row, "certificates", (int64_t)report->counts.certificates);
-    tl_json_set_int(row, "signatures", (int64_t)report->counts.signatures);
-    tl_json_set(row, "log_root", tl_json_hex(tl_bytes(report->tip.log_root.b, TL_HASH_BYTES)));
-    tl_json_set(row, "state_root", tl_json_hex(tl_bytes(report->tip.state_root.b, TL_HASH_BYTES)));
-    tl_json_set_int(row, "time_ms", (int64_t)outcome->time_ms);
-    tl_json_set(row, "tolerance", tl_genesis_tolerance(outcome->members, outcome->quorum));
+    TL_SET(row, TL_INT("certificates", (int64_t)report->counts.certificates),
+           TL_INT("signatures", (int64_t)report->counts.signatures),
+           TL_TREE("log_root", tl_json_hex(tl_bytes(report->tip.log_root.b, TL_HASH_BYTES))),
+           TL_TREE("state_root", tl_json_hex(tl_bytes(report->tip.state_root.b, TL_HASH_BYTES))),
+           TL_INT("time_ms", (int64_t)outcome->time_ms),
+           TL_TREE("tolerance", tl_genesis_tolerance(outcome->members, outcome->quorum)));
     return row;
 }
 

@@ -16,17 +16,14 @@ static const struct tl_column columns[] = {TL_COLUMN("member", "member", MEMBER)
 static struct tl_json *row_of(const struct tl_blame_verdict *verdict, uint32_t i)
 {
     const struct tl_evidence *e = &verdict->evidence[i];
-    struct tl_json *row = tl_json_object();
 
-    tl_json_set_str(row, "member", verdict->member[i]);
-    tl_json_set_str(row, "signed", tl_blame_words(e->kind));
-    tl_json_set_int(row, "epoch", (int64_t)e->epoch);
-    tl_json_set_int(row, "view", (int64_t)e->view);
-    tl_json_set(row, "hash_a", tl_json_hex(tl_bytes(e->hash[0].b, TL_HASH_BYTES)));
-    tl_json_set(row, "sig_a", tl_json_hex(tl_bytes(e->sig[0].b, TL_SIG_BYTES)));
-    tl_json_set(row, "hash_b", tl_json_hex(tl_bytes(e->hash[1].b, TL_HASH_BYTES)));
-    tl_json_set(row, "sig_b", tl_json_hex(tl_bytes(e->sig[1].b, TL_SIG_BYTES)));
-    return row;
+    return TL_OBJECT(TL_STR("member", verdict->member[i]),
+                     TL_STR("signed", tl_blame_words(e->kind)), TL_INT("epoch", (int64_t)e->epoch),
+                     TL_INT("view", (int64_t)e->view),
+                     TL_TREE("hash_a", tl_json_hex(tl_bytes(e->hash[0].b, TL_HASH_BYTES))),
+                     TL_TREE("sig_a", tl_json_hex(tl_bytes(e->sig[0].b, TL_SIG_BYTES))),
+                     TL_TREE("hash_b", tl_json_hex(tl_bytes(e->hash[1].b, TL_HASH_BYTES))),
+                     TL_TREE("sig_b", tl_json_hex(tl_bytes(e->sig[1].b, TL_SIG_BYTES))));
 }
 
 static void show(const struct tl_call *call, const struct tl_blame_verdict *verdict)

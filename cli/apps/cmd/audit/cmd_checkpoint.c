@@ -26,9 +26,8 @@ static enum tl_status run_checkpoint(struct tl_call *call, struct tl_why *why)
     } else if (call->out.format == TL_OUT_TABLE) {
         (void)fwrite(note.ptr, 1, note.len, stdout);
     } else {
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row = TL_OBJECT(TL_BYTES("note", note));
 
-        tl_json_set(row, "note", tl_json_text(note));
         tl_out_one(&call->out, columns, row);
         tl_json_free(row);
     }

@@ -19,13 +19,9 @@ static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 
 static struct tl_json *row_of(const struct tl_genesis *genesis, const uint8_t *at, uint32_t kind)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set(row, "member", tl_show_member(genesis, at[16]));
-    tl_json_set_str(row, "signed", tl_blame_words(kind));
-    tl_json_set_int(row, "epoch", (int64_t)tl_get_u64be(at));
-    tl_json_set_int(row, "view", (int64_t)tl_get_u64be(at + 8));
-    return row;
+    return TL_OBJECT(
+        TL_TREE("member", tl_show_member(genesis, at[16])), TL_STR("signed", tl_blame_words(kind)),
+        TL_INT("epoch", (int64_t)tl_get_u64be(at)), TL_INT("view", (int64_t)tl_get_u64be(at + 8)));
 }
 
 static enum tl_status add_pair(struct tl_json *rows, const struct tl_genesis *genesis,
@@ -98,12 +94,9 @@ static const char *message_words(uint8_t kind)
 
 static struct tl_json *message(uint8_t kind, const struct tl_hash *hash, const struct tl_sig *sig)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_str(row, "message", message_words(kind));
-    tl_json_set(row, "hash", tl_json_hex(tl_bytes(hash->b, TL_HASH_BYTES)));
-    tl_json_set(row, "signature", tl_json_hex(tl_bytes(sig->b, TL_SIG_BYTES)));
-    return row;
+    return TL_OBJECT(TL_STR("message", message_words(kind)),
+                     TL_TREE("hash", tl_json_hex(tl_bytes(hash->b, TL_HASH_BYTES))),
+                     TL_TREE("signature", tl_json_hex(tl_bytes(sig->b, TL_SIG_BYTES))));
 }
 
 static enum tl_status show_leaf(struct tl_call *call, const struct tl_genesis *genesis,

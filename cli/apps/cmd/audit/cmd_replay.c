@@ -32,17 +32,16 @@ static const struct tl_column wrong_columns[] = {
 static void show(const struct tl_call *call, const struct tl_audit_outcome *outcome)
 {
     const struct tl_audit_report *report = &outcome->report;
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(
+        TL_STR("verdict", "every decision is what the rules give"), TL_STR("ledger", outcome->name),
+        TL_INT("from_height", (int64_t)report->began.height),
+        TL_INT("height", (int64_t)report->tip.height),
+        TL_INT("blocks", (int64_t)report->counts.blocks),
+        TL_INT("entries", (int64_t)report->counts.entries),
+        TL_INT("decisions", (int64_t)report->counts.decisions),
+        TL_TREE("state_root", tl_json_hex(tl_bytes(report->tip.state_root.b, TL_HASH_BYTES))),
+        TL_INT("time_ms", (int64_t)outcome->time_ms));
 
-    tl_json_set_str(row, "verdict", "every decision is what the rules give");
-    tl_json_set_str(row, "ledger", outcome->name);
-    tl_json_set_int(row, "from_height", (int64_t)report->began.height);
-    tl_json_set_int(row, "height", (int64_t)report->tip.height);
-    tl_json_set_int(row, "blocks", (int64_t)report->counts.blocks);
-    tl_json_set_int(row, "entries", (int64_t)report->counts.entries);
-    tl_json_set_int(row, "decisions", (int64_t)report->counts.decisions);
-    tl_json_set(row, "state_root", tl_json_hex(tl_bytes(report->tip.state_root.b, TL_HASH_BYTES)));
-    tl_json_set_int(row, "time_ms", (int64_t)outcome->time_ms);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
 }
@@ -73,10 +72,8 @@ static enum tl_status show_wrong(const struct tl_call *call, struct tl_audit_out
         tl_json_free(rows);
         return tl_why_wrap(why, status, "replay of '%s' failed", call->args.word[0]);
     }
-    row = tl_json_object();
-    tl_json_set_str(row, "verdict", why->text);
-    tl_json_set_str(row, "error", tl_status_name(status));
-    tl_json_set_int(row, "height", (int64_t)report->height);
+    row = TL_OBJECT(TL_STR("verdict", why->text), TL_STR("error", tl_status_name(status)),
+                    TL_INT("height", (int64_t)report->height));
     if (report->leaf != UINT64_MAX)
         tl_json_set_int(row, "leaf", (int64_t)report->leaf);
     tl_json_set(row, "leaves", rows);

@@ -74,10 +74,8 @@ static void introduce(const struct tl_call *call, const struct tl_witness_dir *d
     struct tl_json *row = tl_json_object();
 
     tl_vkey_write(&vkey, &dir->own);
-    tl_json_set_str(row, "witness", dir->name);
-    tl_json_set(row, "vkey", tl_json_text(tl_buf_bytes(&vkey)));
-    tl_json_set_str(row, "url", url);
-    tl_json_set_int(row, "logs", (int64_t)dir->count);
+    TL_SET(row, TL_STR("witness", dir->name), TL_BYTES("vkey", tl_buf_bytes(&vkey)),
+           TL_STR("url", url), TL_INT("logs", (int64_t)dir->count));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     (void)(tl_emit_flush(stdout, NULL) == TL_OK);
@@ -302,9 +300,7 @@ static enum tl_status give(const struct tl_call *call, const struct asking *a, s
         if (status != TL_OK)
             return status;
     }
-    row = tl_json_object();
-    tl_json_set(row, "witness", tl_json_text(a->key.name));
-    tl_json_set_int(row, "leaves", (int64_t)a->size);
+    row = TL_OBJECT(TL_BYTES("witness", a->key.name), TL_INT("leaves", (int64_t)a->size));
     if (out != NULL)
         tl_json_set_str(row, "file", out);
     tl_json_set(row, "note", tl_json_text(tl_buf_bytes(&a->cosigned)));

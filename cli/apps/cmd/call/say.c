@@ -30,11 +30,9 @@ void tl_say_quiet(bool on)
 
 static void fail_as_json(enum tl_status status, const char *text, const char *hint)
 {
-    struct tl_json *error = tl_json_object();
+    struct tl_json *error = TL_OBJECT(TL_STR("code", tl_status_name(status)), TL_STR("text", text));
     struct tl_json *out = tl_json_object();
 
-    tl_json_set_str(error, "code", tl_status_name(status));
-    tl_json_set_str(error, "text", text);
     if (hint != NULL)
         tl_json_set_str(error, "hint", hint);
     tl_json_set(out, "error", error);

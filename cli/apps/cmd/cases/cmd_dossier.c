@@ -62,23 +62,19 @@ static void say(const struct tl_call *call, const struct tl_json *model, const c
     char words[TL_MEMBERS_MAX * (TL_MEMBER_ID_MAX + 1u) + 1u] = "";
     size_t at = 0;
 
-    for (size_t i = 0; i < tl_json_count(signers); i++)
+    TL_EACH_ITEM (signer, signers)
         at += (size_t)snprintf(words + at, sizeof words - at, "%s%s", at > 0 ? " " : "",
-                               tl_json_chars(tl_json_at(signers, i)));
-    tl_json_set_str(row, "verdict", "valid");
-    tl_json_set(row, "case", tl_json_keep(tl_json_get(model, "case")));
-    tl_json_set_int(row, "leaves", (int64_t)tl_json_count(tl_json_get(model, "leaves")));
-    tl_json_set(row, "owed_minor",
-                tl_json_keep(tl_json_get(tl_json_get(model, "statement"), "owed_minor")));
+                               tl_json_chars(signer));
+    TL_SET(row, TL_STR("verdict", "valid"), TL_SHARED("case", model),
+           TL_INT("leaves", (int64_t)tl_json_count(tl_json_get(model, "leaves"))),
+           TL_TREE("owed_minor",
+                   tl_json_keep(tl_json_get(tl_json_get(model, "statement"), "owed_minor"))));
     if (currency != NULL)
         tl_json_set(row, "currency", tl_json_keep(currency));
     if (booked != NULL)
         tl_json_set(row, "interest_until", tl_json_keep(booked));
-    tl_json_set(row, "height", tl_json_keep(tl_json_get(proof, "height")));
-    tl_json_set(row, "block", tl_json_keep(tl_json_get(proof, "block")));
-    tl_json_set_str(row, "signed_by", words);
-    tl_json_set(row, "chain_id", tl_json_keep(tl_json_get(proof, "chain_id")));
-    tl_json_set_str(row, "file", path);
+    TL_SET(row, TL_SHARED("height", proof), TL_SHARED("block", proof), TL_STR("signed_by", words),
+           TL_SHARED("chain_id", proof), TL_STR("file", path));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
 }

@@ -72,8 +72,7 @@ static enum tl_status export_file(struct tl_call *call, struct tl_why *why)
         status = save(call, &request, path, why);
     if (status != TL_OK)
         return status;
-    row = tl_json_object();
-    tl_json_set_str(row, "file", path);
+    row = TL_OBJECT(TL_STR("file", path));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     return TL_OK;

@@ -94,8 +94,8 @@ static enum tl_status placed_read(struct between *between, struct tl_call *call,
 
 static struct tl_json *numbered(struct tl_workspace *ws, struct tl_json *rows)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(rows, i));
+    TL_EACH_ITEM (item, rows) {
+        struct tl_json *row = tl_json_keep(item);
         const char *hex = tl_json_chars(tl_json_get(row, "case"));
         struct tl_id id;
 
@@ -159,9 +159,8 @@ static enum tl_status currency_find(struct between *between)
     int64_t first = between->currency;
     bool one = true;
 
-    for (size_t i = 0; i < tl_json_count(between->rows); i++) {
-        (void)tl_json_number(tl_json_get(tl_json_at(between->rows, i), "currency"),
-                             &between->currency);
+    TL_EACH_ITEM (row, between->rows) {
+        (void)tl_json_number(tl_json_get(row, "currency"), &between->currency);
         first = first == 0 ? between->currency : first;
         one = one && first == between->currency;
     }
@@ -184,9 +183,8 @@ static struct tl_json *differences(const struct tl_inventory_list *own,
         if (pair.in_a != NULL && pair.in_b != NULL &&
             pair.in_a->row.balance_minor == pair.in_b->row.balance_minor)
             continue;
-        row = tl_json_object();
-        tl_json_set(row, "case", tl_json_hex(tl_bytes(any->row.case_id.b, TL_ID_BYTES)));
-        tl_json_set_int(row, "currency", currency);
+        row = TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(any->row.case_id.b, TL_ID_BYTES))),
+                        TL_INT("currency", currency));
         tl_json_set_str(row, "what",
                         pair.in_b == NULL   ? "not placed between you"
                         : pair.in_a == NULL ? "not in the file"
@@ -260,9 +258,9 @@ static enum tl_status state(struct tl_client *client, const struct between *betw
 
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot record the inventory");
-    tl_json_set(answer, "root", tl_json_hex(tl_bytes(body.root.b, TL_HASH_BYTES)));
-    tl_json_set_int(answer, "different", sum.different);
-    tl_json_set_str(answer, "peer", tl_name_of(&tl_inventory_peer_names, sum.peer));
+    TL_SET(answer, TL_TREE("root", tl_json_hex(tl_bytes(body.root.b, TL_HASH_BYTES))),
+           TL_INT("different", sum.different),
+           TL_STR("peer", tl_name_of(&tl_inventory_peer_names, sum.peer)));
     return sum.peer == TL_PEER_DIFFERS ? TL_ERR_PARTIAL : TL_OK;
 }
 
@@ -295,13 +293,11 @@ static enum tl_status compare(struct tl_call *call, const struct between *betwee
                               const struct tl_inventory_list *own, struct tl_why *why)
 {
     struct tl_inventory_list ledger = {0};
-    struct tl_json *answer = tl_json_object();
     enum tl_status status = ledger_list(&ledger, between->rows, why);
+    struct tl_json *answer = TL_OBJECT(
+        TL_STR("with", tl_opt_value(&call->args, "with")), TL_INT("currency", between->currency),
+        TL_INT("cases", (int64_t)own->count), TL_INT("total_minor", own->total_minor));
 
-    tl_json_set_str(answer, "with", tl_opt_value(&call->args, "with"));
-    tl_json_set_int(answer, "currency", between->currency);
-    tl_json_set_int(answer, "cases", (int64_t)own->count);
-    tl_json_set_int(answer, "total_minor", own->total_minor);
     if (status == TL_OK && !tl_opt_given(&call->args, "dry-run"))
         status = state(call->ws->client, between, own, answer, why);
     if (status == TL_OK || status == TL_ERR_PARTIAL) {

@@ -327,48 +327,35 @@ static enum tl_status run_in(struct run *run, const char *tallyd)
 
 static struct tl_json *matrix_json(const struct tl_demo_matrix *m)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_int(row, "tp", m->tp);
-    tl_json_set_int(row, "fp", m->fp);
-    tl_json_set_int(row, "fn", m->fn);
-    tl_json_set_int(row, "tn", m->tn);
-    return row;
+    return TL_OBJECT(TL_INT("tp", m->tp), TL_INT("fp", m->fp), TL_INT("fn", m->fn),
+                     TL_INT("tn", m->tn));
 }
 
 static struct tl_json *run_json(const struct run *run)
 {
     const struct tl_demo_report *report = &run->report;
-    struct tl_json *row = tl_json_object();
 
-    tl_json_set_str(row, "dir", run->dir);
-    tl_json_set_int(row, "rows", (int64_t)run->batch.rows);
-    tl_json_set_int(row, "recorded", (int64_t)run->batch.mapped);
-    tl_json_set_int(row, "quarantined", (int64_t)run->batch.rejected);
-    tl_json_set_int(row, "skipped", (int64_t)run->batch.skipped);
-    tl_json_set_int(row, "entries", (int64_t)run->imported.sent);
-    tl_json_set_int(row, "faults", (int64_t)run->imported.faults.count);
-    tl_json_set_int(row, "import_ms", (int64_t)run->imported.time_ms);
-    tl_json_set_int(row, "cases", report->cases);
-    tl_json_set(row, "stages", tl_json_keep(report->stages));
-    tl_json_set(row, "holders", tl_json_keep(report->holders));
-    tl_json_set_int(row, "penalties", report->penalties);
-    tl_json_set_int(row, "penalties_on_day_60", report->penalties_on_day_60);
-    tl_json_set_int(row, "placements_offered", report->offered);
-    tl_json_set_int(row, "placements_recalled", report->recalled);
-    tl_json_set_int(row, "placements_standing", report->standing);
-    tl_json_set_int(row, "furnishable", report->eligible);
-    tl_json_set_int(row, "furnished", report->furnished);
-    tl_json_set_int(row, "charged_off", report->charged_off);
-    tl_json_set_int(row, "reactivated", report->walk.cases[TL_STAGE_REACTIVATED]);
-    tl_json_set_int(row, "steps_walked", tl_demo_steps_walked(report));
-    tl_json_set_int(row, "violations", report->violations);
-    tl_json_set_int(row, "denials", report->denials);
-    tl_json_set_int(row, "paid_minor", report->paid_minor);
-    tl_json_set_int(row, "owed_minor", report->owed_minor);
-    tl_json_set(row, "nodes", tl_json_keep(run->checkpoints));
-    tl_json_set(row, "audit", tl_audit_json(&run->audited));
-    return row;
+    return TL_OBJECT(
+        TL_STR("dir", run->dir), TL_INT("rows", (int64_t)run->batch.rows),
+        TL_INT("recorded", (int64_t)run->batch.mapped),
+        TL_INT("quarantined", (int64_t)run->batch.rejected),
+        TL_INT("skipped", (int64_t)run->batch.skipped),
+        TL_INT("entries", (int64_t)run->imported.sent),
+        TL_INT("faults", (int64_t)run->imported.faults.count),
+        TL_INT("import_ms", (int64_t)run->imported.time_ms), TL_INT("cases", report->cases),
+        TL_TREE("stages", tl_json_keep(report->stages)),
+        TL_TREE("holders", tl_json_keep(report->holders)), TL_INT("penalties", report->penalties),
+        TL_INT("penalties_on_day_60", report->penalties_on_day_60),
+        TL_INT("placements_offered", report->offered),
+        TL_INT("placements_recalled", report->recalled),
+        TL_INT("placements_standing", report->standing), TL_INT("furnishable", report->eligible),
+        TL_INT("furnished", report->furnished), TL_INT("charged_off", report->charged_off),
+        TL_INT("reactivated", report->walk.cases[TL_STAGE_REACTIVATED]),
+        TL_INT("steps_walked", tl_demo_steps_walked(report)),
+        TL_INT("violations", report->violations), TL_INT("denials", report->denials),
+        TL_INT("paid_minor", report->paid_minor), TL_INT("owed_minor", report->owed_minor),
+        TL_TREE("nodes", tl_json_keep(run->checkpoints)),
+        TL_TREE("audit", tl_audit_json(&run->audited)));
 }
 
 static void run_free(struct run *run)

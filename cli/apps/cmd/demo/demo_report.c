@@ -63,24 +63,17 @@ static void tally_line(struct tl_json **lines, const struct tl_json *row, const 
     for (size_t i = 0; i < tl_json_count(*lines); i++) {
         const struct tl_json *old = tl_json_at(*lines, i);
         bool hit = strcmp(tl_json_get_str(old, "name"), name) == 0;
-        struct tl_json *line = tl_json_object();
 
-        tl_json_set_str(line, "name", tl_json_get_str(old, "name"));
-        tl_json_set_int(line, "cases", tl_json_get_int(old, "cases") + (hit ? 1 : 0));
-        tl_json_set_int(line, "owed_minor",
-                        tl_json_get_int(old, "owed_minor") +
-                            (hit ? tl_json_get_int(row, "owed_minor") : 0));
-        tl_json_add(fresh, line);
+        tl_json_add(fresh, TL_OBJECT(TL_STR("name", tl_json_get_str(old, "name")),
+                                     TL_INT("cases", tl_json_get_int(old, "cases") + (hit ? 1 : 0)),
+                                     TL_INT("owed_minor",
+                                            tl_json_get_int(old, "owed_minor") +
+                                                (hit ? tl_json_get_int(row, "owed_minor") : 0))));
         found = found || hit;
     }
-    if (!found) {
-        struct tl_json *line = tl_json_object();
-
-        tl_json_set_str(line, "name", name);
-        tl_json_set_int(line, "cases", 1);
-        tl_json_set_int(line, "owed_minor", tl_json_get_int(row, "owed_minor"));
-        tl_json_add(fresh, line);
-    }
+    if (!found)
+        tl_json_add(fresh, TL_OBJECT(TL_STR("name", name), TL_INT("cases", 1),
+                                     TL_INT("owed_minor", tl_json_get_int(row, "owed_minor"))));
     tl_json_free(*lines);
     *lines = fresh;
 }
@@ -174,9 +167,9 @@ static void see(void *context, struct tl_json *row)
 
 static const struct tl_json *line_of(const struct tl_json *lines, const char *name)
 {
-    for (size_t i = 0; i < tl_json_count(lines); i++)
-        if (strcmp(tl_json_get_str(tl_json_at(lines, i), "name"), name) == 0)
-            return tl_json_at(lines, i);
+    TL_EACH_ITEM (line, lines)
+        if (strcmp(tl_json_get_str(line, "name"), name) == 0)
+            return line;
     return NULL;
 }
 
@@ -195,10 +188,9 @@ static struct tl_json *stages_in_order(const struct tl_demo_report *report)
             continue;
         }
         now = line_of(report->stages, name);
-        tl_json_set_str(line, "name", name);
-        tl_json_set_int(line, "walked", report->walk.cases[stage]);
-        tl_json_set_int(line, "cases", tl_json_get_int(now, "cases"));
-        tl_json_set_int(line, "owed_minor", tl_json_get_int(now, "owed_minor"));
+        TL_SET(line, TL_STR("name", name), TL_INT("walked", report->walk.cases[stage]),
+               TL_INT("cases", tl_json_get_int(now, "cases")),
+               TL_INT("owed_minor", tl_json_get_int(now, "owed_minor")));
         tl_json_add(sorted, line);
     }
     return sorted;
@@ -252,13 +244,10 @@ static void print_findings(const struct tl_demo_report *report)
     struct tl_json *rows = tl_json_array();
 
     tl_decision_counts_rows(&report->findings, rows);
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows)
         (void)printf("  %8" PRId64 "  %s of %s: %s\n", tl_json_get_int(row, "count"),
                      tl_json_get_str(row, "type"), tl_json_get_str(row, "about"),
                      tl_json_get_str(row, "why"));
-    }
     tl_json_free(rows);
 }
 static void print_lines(const struct tl_column *columns, const struct tl_json *lines,
@@ -266,8 +255,8 @@ static void print_lines(const struct tl_column *columns, const struct tl_json *l
 {
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(lines); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(lines, i));
+    TL_EACH_ITEM (line, lines) {
+        struct tl_json *row = tl_json_keep(line);
 
         tl_json_set_int(row, "currency", currency);
         tl_json_add(rows, row);

@@ -73,9 +73,8 @@ void tl_doctor_add(struct tl_doctor *doctor, enum tl_doctor_state state, const c
     va_start(args, format);
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
-    tl_json_set_str(row, "check", doctor->check);
-    tl_json_set_str(row, "state", state_words[state]);
-    tl_json_set_str(row, "text", text);
+    TL_SET(row, TL_STR("check", doctor->check), TL_STR("state", state_words[state]),
+           TL_STR("text", text));
     if (remedy != NULL)
         tl_json_set_str(row, "remedy", remedy);
     tl_json_add(doctor->rows, row);
@@ -116,8 +115,8 @@ enum tl_doctor_state tl_doctor_worst(const struct tl_doctor *doctor)
 {
     enum tl_doctor_state worst = TL_DOCTOR_OK;
 
-    for (size_t i = 0; i < tl_json_count(doctor->rows); i++) {
-        const enum tl_doctor_state state = tl_doctor_state_of(tl_json_at(doctor->rows, i));
+    TL_EACH_ITEM (row, doctor->rows) {
+        const enum tl_doctor_state state = tl_doctor_state_of(row);
 
         worst = state > worst && state != TL_DOCTOR_UNUSED ? state : worst;
     }
@@ -184,8 +183,8 @@ enum tl_status tl_doctor_emit(const struct tl_doctor *doctor, int64_t probed_s,
     struct tl_json *take[] = {tl_json_object(), tl_json_keep(doctor->rows), tl_json_array()};
     int64_t count[STATES] = {0};
 
-    for (size_t i = 0; i < tl_json_count(doctor->rows); i++)
-        count[tl_doctor_state_of(tl_json_at(doctor->rows, i))]++;
+    TL_EACH_ITEM (row, doctor->rows)
+        count[tl_doctor_state_of(row)]++;
     tl_json_add(take[2], prose_of(doctor->rows));
     tl_json_set_str(take[0], "state", state_words[tl_doctor_worst(doctor)]);
     for (unsigned i = TL_DOCTOR_UNCHECKED; i < STATES; i++)

@@ -63,11 +63,11 @@ static void members_check(struct tl_doctor *doctor, const struct tl_json *node)
     const struct tl_json *members = tl_json_get(node, "members");
 
     doctor->check = "members";
-    for (size_t i = 0; i < tl_json_count(members); i++)
-        if (tl_json_has_str(tl_json_at(members, i), "state", "down"))
-            tl_doctor_add(
-                doctor, TL_DOCTOR_WARNING, "tell its operator, and check the firewalls between you",
-                "the node cannot reach %s", tl_json_get_str(tl_json_at(members, i), "member"));
+    TL_EACH_ITEM (member, members)
+        if (tl_json_has_str(member, "state", "down"))
+            tl_doctor_add(doctor, TL_DOCTOR_WARNING,
+                          "tell its operator, and check the firewalls between you",
+                          "the node cannot reach %s", tl_json_get_str(member, "member"));
 }
 
 /* A full disk is a likely cause of a node that is down, so it is looked at without the node too. */
@@ -155,8 +155,7 @@ static bool records_check(struct tl_doctor *doctor, struct tl_workspace *ws)
 /* Rows as `tally status` has them. */
 static void problems_add(struct tl_doctor *doctor, const struct tl_json *problems)
 {
-    for (size_t i = 0; i < tl_json_count(problems); i++) {
-        const struct tl_json *problem = tl_json_at(problems, i);
+    TL_EACH_ITEM (problem, problems) {
         const char *command = tl_json_get_str(problem, "command");
         char remedy[TL_PROBLEM_TEXT];
 
@@ -233,8 +232,8 @@ static void connections_check(struct tl_doctor *doctor, struct tl_workspace *ws)
     else if (tl_json_count(rows) == 0)
         tl_doctor_add(doctor, TL_DOCTOR_UNUSED, "to add one, see Settings, Connections",
                       "no accounting system or bank is connected");
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        connection_check(doctor, tl_json_at(rows, i));
+    TL_EACH_ITEM (row, rows)
+        connection_check(doctor, row);
     tl_sink_free(sink);
 }
 

@@ -18,9 +18,7 @@ enum tl_status tl_doctor_keep(const struct tl_doctor *doctor, struct tl_workspac
 
     if (status != TL_OK)
         return status;
-    copy = tl_json_object();
-    tl_json_set_int(copy, "at_s", tl_now_s());
-    tl_json_set(copy, "findings", tl_json_keep(doctor->rows));
+    copy = TL_OBJECT(TL_INT("at_s", tl_now_s()), TL_TREE("findings", tl_json_keep(doctor->rows)));
     tl_settings_copy_keep(records, TL_DOCTOR_TASK, copy);
     tl_json_free(copy);
     return tl_db_status(records->db, why);

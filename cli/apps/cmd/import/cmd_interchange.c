@@ -17,10 +17,9 @@ static const struct tl_opt options[] = {
 static enum tl_status row_add(struct tl_json *rows, const struct tl_interchange_field *first,
                               struct tl_bytes line, uint64_t number, struct tl_why *why)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_INT("line", (int64_t)number));
     enum tl_status status = TL_OK;
 
-    tl_json_set_int(row, "line", (int64_t)number);
     for (const struct tl_interchange_field *field = first;
          field != NULL && tl_interchange_same(field, first) && status == TL_OK;
          field = tl_interchange_at((size_t)(field - tl_interchange_at(0)) + 1u)) {

@@ -108,9 +108,9 @@ enum tl_status tl_admissions_read(const struct tl_admissions *all, struct tl_jso
 
 const struct tl_json *tl_admission_named(const struct tl_json *admissions, const char *name)
 {
-    for (size_t i = 0; i < tl_json_count(admissions); i++)
-        if (tl_json_has_str(tl_json_at(admissions, i), "member", name))
-            return tl_json_at(admissions, i);
+    TL_EACH_ITEM (admission, admissions)
+        if (tl_json_has_str(admission, "member", name))
+            return admission;
     return NULL;
 }
 
@@ -123,8 +123,8 @@ bool tl_admission_is_open(const struct tl_json *admission)
 
 bool tl_admissions_any_open(const struct tl_json *admissions)
 {
-    for (size_t i = 0; i < tl_json_count(admissions); i++)
-        if (tl_admission_is_open(tl_json_at(admissions, i)))
+    TL_EACH_ITEM (admission, admissions)
+        if (tl_admission_is_open(admission))
             return true;
     return false;
 }
@@ -197,14 +197,8 @@ enum tl_status tl_admission_update(const struct tl_admissions *all, const struct
 
 struct tl_json *tl_admission_end(const char *state, const char *outcome)
 {
-    struct tl_json *changes = tl_json_object();
-
-    tl_json_set_str(changes, "state", state);
-    tl_json_set_str(changes, "outcome", outcome);
-    tl_json_set_str(changes, "trouble", "");
-    tl_json_set_str(changes, "secret", "");
-    tl_json_set_str(changes, "plan", "");
-    return changes;
+    return TL_OBJECT(TL_STR("state", state), TL_STR("outcome", outcome), TL_STR("trouble", ""),
+                     TL_STR("secret", ""), TL_STR("plan", ""));
 }
 
 enum tl_status tl_admissions_follower_lock(const struct tl_admissions *all, struct tl_dirlock *lock,
@@ -249,8 +243,8 @@ enum tl_status tl_admissions_copy_keep(const struct tl_admissions *all, struct t
     struct tl_records *records;
     enum tl_status status = tl_admissions_read(all, &admissions, why);
 
-    for (size_t i = 0; i < tl_json_count(admissions); i++)
-        tl_json_add(copy, public_part(tl_json_at(admissions, i)));
+    TL_EACH_ITEM (admission, admissions)
+        tl_json_add(copy, public_part(admission));
     if (status == TL_OK)
         status = tl_settings_records(ws, &records, why);
     if (status == TL_OK) {

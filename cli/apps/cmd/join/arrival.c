@@ -221,10 +221,9 @@ static enum tl_status approvals_await(struct tl_arrival *a, const char *file, st
     bool lost = false;
 
     for (uint32_t round = 0;; round++) {
-        struct tl_json *request = tl_json_object();
+        struct tl_json *request = TL_OBJECT(TL_STR("file", file));
         enum tl_status status;
 
-        tl_json_set_str(request, "file", file);
         status = ask(a, request, why);
         if (status == TL_OK && !told)
             terms_tell(a);
@@ -383,9 +382,8 @@ static enum tl_status vote_look(struct tl_arrival *a, struct tl_workspace *ws, b
         status = tl_roster_would_run(&ready, ws, roster, roster->self, why);
     tl_roster_free(roster);
     if (ready) {
-        struct tl_json *request = tl_json_object();
+        struct tl_json *request = TL_OBJECT(TL_BOOL("ready", true));
 
-        tl_json_set_bool(request, "ready", true);
         (void)ask(a, request, &ignored);
     }
     return status;

@@ -118,12 +118,12 @@ static void invitation_show(const struct tl_call *call, const struct tl_json *ad
     char code[TL_JOIN_CODE_TEXT];
 
     tl_invitation_code(code, call->ws, admission);
-    tl_json_set_str(row, "member", tl_json_get_str(admission, "member"));
-    tl_json_set_str(row, "roles", tl_json_get_str(admission, "roles"));
-    tl_json_set_str(row, "contact", tl_json_get_str(admission, "contact"));
-    tl_json_set_str(row, "expires_on",
-                    TL_DATE((int32_t)(tl_json_get_int(admission, "expires_s") / 86400)));
-    tl_json_set_str(row, "invitation", code);
+    TL_SET(
+        row, TL_STR("member", tl_json_get_str(admission, "member")),
+        TL_STR("roles", tl_json_get_str(admission, "roles")),
+        TL_STR("contact", tl_json_get_str(admission, "contact")),
+        TL_STR("expires_on", TL_DATE((int32_t)(tl_json_get_int(admission, "expires_s") / 86400))),
+        TL_STR("invitation", code));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     if (call->out.format == TL_OUT_TABLE)

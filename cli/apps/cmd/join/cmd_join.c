@@ -171,14 +171,11 @@ static void tell(const struct joining *j, const struct tl_call *call,
         TL_COLUMN("sign_in_link", "sign-in link", TEXT, .in = TL_IN_JSON),
         TL_COLUMN_END};
     const struct tl_arrival *a = &j->arrival;
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(
+        TL_STR("member", a->code.member), TL_BYTES("ledger", roster->now.genesis.name),
+        TL_STR("directory", a->dir), TL_INT("voters", tl_roster_voters(roster)),
+        TL_INT("quorum", roster->now.genesis.quorum), TL_FILLED("sign_in_link", j->first.link));
 
-    tl_json_set_str(row, "member", a->code.member);
-    tl_json_set(row, "ledger", tl_json_text(roster->now.genesis.name));
-    tl_json_set_str(row, "directory", a->dir);
-    tl_json_set_int(row, "voters", tl_roster_voters(roster));
-    tl_json_set_int(row, "quorum", roster->now.genesis.quorum);
-    tl_json_set_filled(row, "sign_in_link", j->first.link);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     if (call->out.format == TL_OUT_TABLE)

@@ -55,9 +55,8 @@ static enum tl_status entry_send(struct following *f, enum tl_type type, const v
                    ? TL_OK
                    : tl_why_set(why, TL_ERR_REFUSED, "%s", tl_json_get_str(last, "fault"));
     status = tl_submit_today(f->ws->client, type, NULL, body, why);
-    try = tl_json_object();
-    tl_json_set_int(try, "at_ms", (int64_t)tl_clock_mono_ms());
-    tl_json_set_int(try, "pause_ms", pause_ms < RETRY_MS_MAX ? 2 * pause_ms : pause_ms);
+    try = TL_OBJECT(TL_INT("at_ms", (int64_t)tl_clock_mono_ms()),
+                    TL_INT("pause_ms", pause_ms < RETRY_MS_MAX ? 2 * pause_ms : pause_ms));
     if (status != TL_OK)
         tl_json_set_str(try, "fault", why->text);
     tl_json_set(f->tries, key, try);
@@ -87,8 +86,7 @@ static enum tl_status plan_send(struct following *f, const struct tl_json *admis
                         key, why);
     if (status != TL_OK)
         return status;
-    changes = tl_json_object();
-    tl_json_set_str(changes, "proposed", key);
+    changes = TL_OBJECT(TL_STR("proposed", key));
     return tl_admission_update(&f->all, admission, changes, why);
 }
 
@@ -168,10 +166,9 @@ static enum tl_status own_file_update(const struct following *f, struct tl_why *
 static enum tl_status plan_offer(struct following *f, const struct tl_json *admission,
                                  struct tl_why *why)
 {
-    struct tl_json *changes = tl_json_object();
+    struct tl_json *changes = TL_OBJECT(TL_TREE("plan", tl_json_hex(f->roster->plan)));
     enum tl_status status = TL_OK;
 
-    tl_json_set(changes, "plan", tl_json_hex(f->roster->plan));
     if (!tl_json_has_str(admission, "plan", tl_json_get_str(changes, "plan"))) {
         if (tl_json_get(admission, "own_address") != NULL)
             status = own_file_update(f, why);
@@ -250,8 +247,7 @@ static void trouble_keep(struct following *f, const struct tl_json *admission, c
         return;
     if (text[0] != '\0')
         tl_warning("'%s' waits: %s", tl_json_get_str(admission, "member"), text);
-    changes = tl_json_object();
-    tl_json_set_str(changes, "trouble", text);
+    changes = TL_OBJECT(TL_STR("trouble", text));
     if (tl_admission_update(&f->all, admission, changes, &why) == TL_ERR_IO)
         tl_warning("%s", why.text);
 }
@@ -307,8 +303,8 @@ static void changes_note(struct following *f, struct tl_json *admissions)
     struct tl_why why = {0};
 
     f->quiet = before != NULL && strcmp(now, before) == 0 ? f->quiet + 1u : 0;
-    for (size_t i = 0; i < tl_json_count(admissions); i++)
-        news_tell(f, tl_json_at(admissions, i));
+    TL_EACH_ITEM (admission, admissions)
+        news_tell(f, admission);
     if ((f->quiet == 0 || f->quiet >= QUICK_ROUNDS) &&
         tl_admissions_copy_keep(&f->all, f->ws, &why) != TL_OK && f->quiet == 0)
         tl_warning("the pages may not show who joins: %s", why.text);
@@ -322,9 +318,7 @@ static void round_do(struct following *f)
 {
     bool listens = false;
 
-    for (size_t i = 0; i < tl_json_count(f->before); i++) {
-        const struct tl_json *admission = tl_json_at(f->before, i);
-
+    TL_EACH_ITEM (admission, f->before) {
         if (!tl_admission_is_open(admission))
             continue;
         listens = listens || is_invited_here(admission);

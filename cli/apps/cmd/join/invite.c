@@ -183,9 +183,9 @@ static enum tl_status draft(struct drafting *d)
         status = number_read(d, "days", DAYS_MAX, &days);
     if (status == TL_OK && !tl_unhex(secret, sizeof secret, typed(d, "secret")))
         status = tl_why_set(d->why, TL_ERR_USAGE, "the invitation has no secret; make it again");
-    tl_json_set_str(d->admission, "secret", typed(d, "secret"));
-    tl_json_set_str(d->admission, "state", TL_ADMISSION_INVITED);
-    tl_json_set_int(d->admission, "expires_s", tl_now_s() + (int64_t)days * DAY_S);
+    TL_SET(d->admission, TL_STR("secret", typed(d, "secret")),
+           TL_STR("state", TL_ADMISSION_INVITED),
+           TL_INT("expires_s", tl_now_s() + (int64_t)days * DAY_S));
     /* With a second member, anybody may close a day once it is over at the ledger's offset. */
     if (tl_roster_is_alone(d->roster) && d->roster->now.genesis.utc_offset_min == 0 &&
         tl_local_standard_offset() != 0)
@@ -299,8 +299,7 @@ static enum tl_status contact_check(const struct deciding *d, struct tl_json *ad
 
     if (status != TL_OK)
         return status;
-    for (size_t i = 0; i < tl_json_count(d->admissions); i++) {
-        const struct tl_json *other = tl_json_at(d->admissions, i);
+    TL_EACH_ITEM (other, d->admissions) {
         const char *theirs = tl_json_get_str(other, "contact");
 
         ours = ours || same_port(contact, tl_bytes_str(theirs));
@@ -357,9 +356,8 @@ enum tl_status tl_invitation_make(struct tl_workspace *ws, const struct tl_json 
 
 static struct tl_json *approval_new(void)
 {
-    struct tl_json *approval = tl_json_object();
+    struct tl_json *approval = TL_OBJECT(TL_STR("state", TL_ADMISSION_APPROVED));
 
-    tl_json_set_str(approval, "state", TL_ADMISSION_APPROVED);
     tl_json_set_str(approval, "proposed", ""); /* so that approving again proposes again */
     tl_json_set_int(approval, "expires_s", tl_now_s() + (int64_t)APPROVAL_DAYS * DAY_S);
     return approval;
@@ -373,10 +371,9 @@ static enum tl_status candidate_approve(const struct deciding *d,
     enum tl_status status;
 
     tl_words_print(&tl_role_words, candidate->member.roles, roles, sizeof roles);
-    tl_json_set_str(admission, "member", candidate->name);
-    tl_json_set_str(admission, "fingerprint", candidate->fingerprint);
-    tl_json_set_str(admission, "roles", roles);
-    tl_json_set(admission, "address", tl_json_text(candidate->member.address));
+    TL_SET(admission, TL_STR("member", candidate->name),
+           TL_STR("fingerprint", candidate->fingerprint), TL_STR("roles", roles),
+           TL_BYTES("address", candidate->member.address));
     status = tl_admission_put(&d->all, admission, why);
     tl_json_free(admission);
     return status;

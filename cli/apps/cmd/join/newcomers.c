@@ -18,10 +18,8 @@ static void approval_ask(struct tl_json *row, const struct tl_roster *roster)
     char quorum[TL_ROSTER_QUORUM_TEXT];
 
     tl_roster_quorum_text(quorum, roster);
-    tl_json_set_str(row, "state", "to_approve");
-    tl_json_set_str(row, "text", "It waits for your approval.");
-    tl_json_set_str(row, "reads", TL_NEWCOMER_READS);
-    tl_json_set_str(row, "quorum", quorum);
+    TL_SET(row, TL_STR("state", "to_approve"), TL_STR("text", "It waits for your approval."),
+           TL_STR("reads", TL_NEWCOMER_READS), TL_STR("quorum", quorum));
 }
 
 static void terms_set(struct tl_json *row, const struct tl_json *admission)
@@ -114,15 +112,13 @@ static struct tl_json *admission_row(const struct tl_roster *roster,
 static struct tl_json *candidate_row(const struct tl_roster *roster,
                                      const struct tl_candidate *candidate)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("member", candidate->name));
     struct tl_member member;
     char text[TL_MEMBERS_MAX * (TL_MEMBER_ID_MAX + 2u)] = "";
 
-    tl_json_set_str(row, "member", candidate->name);
     tl_words_print(&tl_role_words, candidate->member.roles, text, sizeof text);
-    tl_json_set_str(row, "roles", text);
-    tl_json_set(row, "address", tl_json_text(candidate->member.address));
-    tl_json_set_str(row, "fingerprint", candidate->fingerprint);
+    TL_SET(row, TL_STR("roles", text), TL_BYTES("address", candidate->member.address),
+           TL_STR("fingerprint", candidate->fingerprint));
     text[0] = '\0';
     for (uint32_t i = 0; tl_genesis_member(&roster->now.genesis, i, &member); i++)
         if ((candidate->approvals >> i & 1u) != 0)
@@ -148,7 +144,7 @@ struct tl_json *tl_newcomer_rows(const struct tl_roster *roster, const struct tl
               tl_json_has_str(own, "fingerprint", candidate->fingerprint)))
             tl_json_add(rows, candidate_row(roster, candidate));
     }
-    for (size_t i = 0; i < tl_json_count(admissions); i++)
-        tl_json_add(rows, admission_row(roster, tl_json_at(admissions, i)));
+    TL_EACH_ITEM (admission, admissions)
+        tl_json_add(rows, admission_row(roster, admission));
     return rows;
 }

@@ -61,10 +61,9 @@ static enum tl_status file_take(const struct tl_reception *r, const struct tl_js
         status = member_check(&member, admission, changes, why);
     if (status == TL_OK) {
         tl_join_fingerprint(fingerprint, &member, &r->genesis->chain_id);
-        tl_json_set_str(changes, "fingerprint", fingerprint);
-        tl_json_set_str(changes, "state", TL_ADMISSION_ARRIVED);
-        tl_json_set_str(changes, "claim", tl_json_get_str(request, "claim"));
-        tl_json_set_str(changes, "file", tl_json_get_str(request, "file"));
+        TL_SET(changes, TL_STR("fingerprint", fingerprint), TL_STR("state", TL_ADMISSION_ARRIVED),
+               TL_STR("claim", tl_json_get_str(request, "claim")),
+               TL_STR("file", tl_json_get_str(request, "file")));
         status = tl_admission_update(r->all, admission, tl_json_keep(changes), why);
     }
     tl_json_free(changes);
@@ -83,8 +82,7 @@ static enum tl_status request_take(const struct tl_reception *r, const struct tl
     if (!tl_json_get_bool(request, "ready") || tl_json_get_str(admission, "plan")[0] == '\0' ||
         tl_json_get_int(admission, "ready_s") == tl_now_s())
         return TL_OK;
-    changes = tl_json_object();
-    tl_json_set_int(changes, "ready_s", tl_now_s());
+    changes = TL_OBJECT(TL_INT("ready_s", tl_now_s()));
     return tl_admission_update(r->all, admission, changes, why);
 }
 
@@ -97,9 +95,8 @@ static struct tl_json *answer_of(const struct tl_reception *r, const struct tl_j
 
     for (size_t i = 0; i < TL_COUNT(told); i++)
         tl_json_set(answer, told[i], tl_json_keep(tl_json_get(admission, told[i])));
-    tl_json_set_str(answer, "inviter", r->inviter);
-    tl_json_set(answer, "ledger", tl_json_text(r->genesis->genesis.name));
-    tl_json_set(answer, "chain_id", tl_json_hex(tl_bytes(r->genesis->chain_id.b, TL_HASH_BYTES)));
+    TL_SET(answer, TL_STR("inviter", r->inviter), TL_BYTES("ledger", r->genesis->genesis.name),
+           TL_TREE("chain_id", tl_json_hex(tl_bytes(r->genesis->chain_id.b, TL_HASH_BYTES))));
     if (tl_json_get_str(admission, "plan")[0] != '\0' && !tl_json_get_bool(request, "ready")) {
         tl_json_set_str(answer, "plan", tl_json_get_str(admission, "plan"));
         tl_json_set(answer, "genesis", tl_json_hex(tl_bytes(genesis->text, genesis->len)));
@@ -140,8 +137,7 @@ static bool admission_answer(const struct tl_reception *r, const struct tl_json 
     if (status == TL_OK) {
         answer = answer_of(r, admission, request);
     } else if (status == TL_ERR_REFUSED || status == TL_ERR_ENCODING) {
-        answer = tl_json_object();
-        tl_json_set_str(answer, "refused", why.text);
+        answer = TL_OBJECT(TL_STR("refused", why.text));
     } else if (status != TL_ERR_NOT_FOUND) {
         out->code = 503;
     }
@@ -165,8 +161,8 @@ static void on_post(void *host, struct tl_bytes body, struct tl_http_answer *out
 
     out->type = "application/octet-stream";
     out->code = tl_admissions_read(r->all, &admissions, &ignored) == TL_OK ? 404 : 503;
-    for (size_t i = 0; i < tl_json_count(admissions); i++)
-        if (admission_answer(r, tl_json_at(admissions, i), body, out))
+    TL_EACH_ITEM (admission, admissions)
+        if (admission_answer(r, admission, body, out))
             break;
     if (out->code != 200) /* nng sends no answer without a body */
         tl_buf_put(&out->body, "\n", 1);

@@ -53,33 +53,28 @@ static enum tl_status plan_read(struct tl_genesis_plan *plan, const struct tl_ar
 
 static struct tl_json *member_row(const struct tl_member *member, uint32_t index)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_INT("index", index), TL_BYTES("id", member->id));
     char words[256];
 
-    tl_json_set_int(row, "index", index);
-    tl_json_set(row, "id", tl_json_text(member->id));
     tl_words_print(&tl_role_words, member->roles, words, sizeof words);
-    tl_json_set_str(row, "roles", words);
-    tl_json_set(row, "address", tl_json_text(member->address));
-    tl_json_set_int(row, "keys", member->keys.count);
-    tl_json_set(row, "consensus_key",
-                tl_json_hex(tl_bytes(member->consensus_key.b, TL_PUBKEY_BYTES)));
+    TL_SET(
+        row, TL_STR("roles", words), TL_BYTES("address", member->address),
+        TL_INT("keys", member->keys.count),
+        TL_TREE("consensus_key", tl_json_hex(tl_bytes(member->consensus_key.b, TL_PUBKEY_BYTES))));
     return row;
 }
 
 static struct tl_json *genesis_json(const struct tl_genesis_file *file)
 {
     const struct tl_genesis *g = &file->genesis;
-    struct tl_json *all = tl_json_object();
+    struct tl_json *all =
+        TL_OBJECT(TL_BYTES("name", g->name),
+                  TL_TREE("chain_id", tl_json_hex(tl_bytes(file->chain_id.b, TL_HASH_BYTES))),
+                  TL_STR("time", tl_name_of(&tl_time_source_names, g->time_source)),
+                  TL_STR("first_date", TL_DATE(g->first_date)), TL_INT("state_bits", g->state_bits),
+                  TL_INT("block_bytes", g->block_bytes), TL_INT("rules", g->rules));
     char offset[TL_UTC_OFFSET_TEXT];
 
-    tl_json_set(all, "name", tl_json_text(g->name));
-    tl_json_set(all, "chain_id", tl_json_hex(tl_bytes(file->chain_id.b, TL_HASH_BYTES)));
-    tl_json_set_str(all, "time", tl_name_of(&tl_time_source_names, g->time_source));
-    tl_json_set_str(all, "first_date", TL_DATE(g->first_date));
-    tl_json_set_int(all, "state_bits", g->state_bits);
-    tl_json_set_int(all, "block_bytes", g->block_bytes);
-    tl_json_set_int(all, "rules", g->rules);
     if (tl_record_has(&tl_genesis_record, "member_day_mib", g->rules))
         tl_json_set_int(all, "member_day_mib", g->member_day_mib);
     if (tl_record_has(&tl_genesis_record, "utc_offset_min", g->rules))

@@ -32,10 +32,9 @@ static void answer(const struct tl_call *call, const char *word, const struct tl
 {
     static const struct tl_column columns[] = {TL_COLUMN("did", "result", WORD),
                                                TL_COLUMN("key", "key", TEXT), TL_COLUMN_END};
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("did", word),
+                                    TL_TREE("key", tl_json_hex(tl_bytes(key->b, sizeof key->b))));
 
-    tl_json_set_str(row, "did", word);
-    tl_json_set(row, "key", tl_json_hex(tl_bytes(key->b, sizeof key->b)));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
 }

@@ -111,9 +111,8 @@ static void answer(const struct tl_call *call, const struct tl_memberdir_plan *p
         TL_COLUMN("directory", "directory", TEXT), TL_COLUMN("public", "public file", TEXT),
         TL_COLUMN("key", "signing key", TEXT), TL_COLUMN_END};
     char path[TL_PATH_MAX];
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("directory", plan->dir));
 
-    tl_json_set_str(row, "directory", plan->dir);
     if (tl_memberdir_path(path, sizeof path, plan->dir, TL_MEMBERDIR_PUBLIC))
         tl_json_set_str(row, "public", path);
     if (tl_memberdir_author_path(path, sizeof path, plan->dir, plan->author))

@@ -78,19 +78,16 @@ static struct tl_json *members_text(const struct tl_epoch *epoch)
 
 static struct tl_json *epoch_row(const struct tl_epoch *epoch, uint64_t from)
 {
-    struct tl_json *row = tl_json_object();
     uint32_t silent = tl_popcount32(tl_epoch_silent(epoch));
     char offset[TL_UTC_OFFSET_TEXT];
 
-    tl_json_set_int(row, "epoch", (int64_t)epoch->number);
-    tl_json_set_int(row, "from", (int64_t)from);
-    tl_json_set_int(row, "voters", epoch->genesis.members.count - silent);
-    tl_json_set_int(row, "quorum", epoch->genesis.quorum);
-    tl_json_set_int(row, "rules", epoch->genesis.rules);
-    tl_json_set_str(row, "utc_offset", tl_utc_offset_text(offset, epoch->genesis.utc_offset_min));
-    tl_json_set(row, "members", members_text(epoch));
-    tl_json_set(row, "plan", tl_json_hex(tl_bytes(epoch->members_hash.b, TL_HASH_BYTES)));
-    return row;
+    return TL_OBJECT(
+        TL_INT("epoch", (int64_t)epoch->number), TL_INT("from", (int64_t)from),
+        TL_INT("voters", epoch->genesis.members.count - silent),
+        TL_INT("quorum", epoch->genesis.quorum), TL_INT("rules", epoch->genesis.rules),
+        TL_STR("utc_offset", tl_utc_offset_text(offset, epoch->genesis.utc_offset_min)),
+        TL_TREE("members", members_text(epoch)),
+        TL_TREE("plan", tl_json_hex(tl_bytes(epoch->members_hash.b, TL_HASH_BYTES))));
 }
 
 static void add_epoch(void *rows, const struct tl_epoch *epoch, uint64_t from)

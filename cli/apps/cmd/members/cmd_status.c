@@ -142,9 +142,8 @@ static void withstands(struct tl_json *row, const struct tl_workspace *ws)
         return;
     voters = epoch.genesis.members.count - tl_popcount32(tl_epoch_silent(&epoch));
     tl_genesis_withstands(voters, epoch.genesis.quorum, text, sizeof text);
-    tl_json_set_int(row, "voters", voters);
-    tl_json_set_int(row, "quorum", epoch.genesis.quorum);
-    tl_json_set_str(row, "withstands", text);
+    TL_SET(row, TL_INT("voters", voters), TL_INT("quorum", epoch.genesis.quorum),
+           TL_STR("withstands", text));
     tl_genesis_failures(voters, epoch.genesis.quorum, text, sizeof text);
     tl_json_set_str(row, "if_a_member_fails", text);
 }
@@ -207,12 +206,10 @@ static const struct tl_shape status_shape = {
 
 static void problems_add(struct tl_json *rows, const struct tl_json *all)
 {
-    for (size_t i = 0; i < tl_json_count(all); i++) {
-        struct tl_json *row = tl_json_object();
+    TL_EACH_ITEM (item, all) {
         char text[TL_PROBLEM_TEXT];
 
-        tl_json_set_str(row, "text", tl_routine_problem_text(text, tl_json_at(all, i)));
-        tl_json_add(rows, row);
+        tl_json_add(rows, TL_OBJECT(TL_STR("text", tl_routine_problem_text(text, item))));
     }
 }
 
@@ -225,13 +222,8 @@ static struct tl_json *problems(const struct tl_json *status)
     problems_add(rows, tl_json_get(status, "records_problems"));
     problems_add(rows, tl_json_get(status, "routine_problems"));
     problems_add(rows, tl_json_get(status, "webhook_problems"));
-    for (size_t i = 0; i < tl_json_count(tl_json_get(status, "holds")); i++) {
-        struct tl_json *row = tl_json_object();
-
-        tl_json_set_str(row, "text",
-                        tl_json_get_str(tl_json_at(tl_json_get(status, "holds"), i), "line"));
-        tl_json_add(rows, row);
-    }
+    TL_EACH_ITEM (hold, tl_json_get(status, "holds"))
+        tl_json_add(rows, TL_OBJECT(TL_STR("text", tl_json_get_str(hold, "line"))));
     if (tl_json_count(rows) > 0)
         return rows;
     tl_json_free(rows);
@@ -240,8 +232,8 @@ static struct tl_json *problems(const struct tl_json *status)
 
 static bool any_failed(const struct tl_json *all)
 {
-    for (size_t i = 0; i < tl_json_count(all); i++)
-        if (tl_json_get_bool(tl_json_at(all, i), "failed"))
+    TL_EACH_ITEM (item, all)
+        if (tl_json_get_bool(item, "failed"))
             return true;
     return false;
 }

@@ -12,10 +12,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     struct tl_json *answer = tl_json_object();
 
     (void)why;
-    tl_json_set_str(answer, "tally", TL_VERSION);
-    tl_json_set_int(answer, "rules_oldest", TL_RULES_OLDEST);
-    tl_json_set_int(answer, "rules", TL_RULES_RELEASED);
-    tl_json_set_int(answer, "rules_preview", TL_RULES_NEWEST);
+    TL_SET(answer, TL_STR("tally", TL_VERSION), TL_INT("rules_oldest", TL_RULES_OLDEST),
+           TL_INT("rules", TL_RULES_RELEASED), TL_INT("rules_preview", TL_RULES_NEWEST));
     tl_out_one(&call->out, columns, answer);
     tl_json_free(answer);
     return TL_OK;

@@ -12,11 +12,7 @@
 
 static void problem_add(struct tl_json *problems, const char *text, const char *command)
 {
-    struct tl_json *problem = tl_json_object();
-
-    tl_json_set_str(problem, "text", text);
-    tl_json_set_str(problem, "command", command);
-    tl_json_add(problems, problem);
+    tl_json_add(problems, TL_OBJECT(TL_STR("text", text), TL_STR("command", command)));
 }
 
 static void day_end_add(struct tl_json *row, struct tl_json *problems, int64_t day, int64_t end_s)

@@ -255,14 +255,10 @@ void tl_rules_note(uint32_t rules)
 
 struct tl_json *tl_genesis_tolerance(uint32_t n, uint32_t q)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_int(row, "members", n);
-    tl_json_set_int(row, "quorum", q);
-    tl_json_set_int(row, "traitors_tolerated", 2 * (int64_t)q - n - 1);
-    tl_json_set_int(row, "silent_tolerated", (int64_t)n - q);
-    tl_json_set_int(row, "traitors_named", 2 * (int64_t)q - n);
-    return row;
+    return TL_OBJECT(TL_INT("members", n), TL_INT("quorum", q),
+                     TL_INT("traitors_tolerated", 2 * (int64_t)q - n - 1),
+                     TL_INT("silent_tolerated", (int64_t)n - q),
+                     TL_INT("traitors_named", 2 * (int64_t)q - n));
 }
 
 const struct tl_column tl_tolerance_columns[] = {TL_COLUMN("text", "fault tolerance", PROSE),

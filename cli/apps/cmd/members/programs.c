@@ -94,11 +94,9 @@ static void show_known(const struct tl_program_of *p, struct tl_json *row)
     char rules[32];
 
     TL_FORMAT(rules, "%u to %u", (unsigned)p->rules_oldest, (unsigned)p->rules_newest);
-    tl_json_set_str(row, "program", p->known ? p->program : FIRST_PROGRAM);
-    tl_json_set_int(row, "wire", p->wire);
-    tl_json_set_str(row, "rules", rules);
-    tl_json_set_int(row, "rules_oldest", p->rules_oldest);
-    tl_json_set_int(row, "rules_newest", p->rules_newest);
+    TL_SET(row, TL_STR("program", p->known ? p->program : FIRST_PROGRAM), TL_INT("wire", p->wire),
+           TL_STR("rules", rules), TL_INT("rules_oldest", p->rules_oldest),
+           TL_INT("rules_newest", p->rules_newest));
 }
 
 void tl_programs_show(const struct tl_programs *programs, struct tl_json *row)

@@ -22,10 +22,8 @@ void tl_records_status(struct tl_json *row, struct tl_workspace *ws)
     if (!had_records(ws) || tl_workspace_records_examine(ws, &why) == TL_OK ||
         !tl_records_are_lost(&why))
         return;
-    problem = tl_json_object();
-    tl_json_set_bool(problem, "failed", true);
-    tl_json_set_str(problem, "text", why.text);
-    tl_json_set_str(problem, "command", "tally records recover");
+    problem = TL_OBJECT(TL_BOOL("failed", true), TL_STR("text", why.text),
+                        TL_STR("command", "tally records recover"));
     problems = tl_json_array();
     tl_json_add(problems, problem);
     tl_json_set(row, "records_problems", problems);

@@ -59,22 +59,18 @@ static void holds_add(struct tl_json *problems, struct tl_records *records)
 {
     struct tl_json *holds = tl_channel_holds(records);
 
-    for (size_t i = 0; i < tl_json_count(holds); i++) {
-        const char *text = tl_json_get_str(tl_json_at(holds, i), "text");
-        struct tl_json *problem;
+    TL_EACH_ITEM (hold, holds) {
+        const char *text = tl_json_get_str(hold, "text");
         bool told = false;
 
-        for (size_t k = 0; k < tl_json_count(problems); k++)
-            told = told || strstr(tl_json_get_str(tl_json_at(problems, k), "text"), text) != NULL;
+        TL_EACH_ITEM (item, problems)
+            told = told || strstr(tl_json_get_str(item, "text"), text) != NULL;
         if (told)
             continue;
-        problem = tl_json_object();
-        tl_json_set_str(problem, "job", "send");
-        tl_json_set_int(problem, "at_s", tl_json_get_int(tl_json_at(holds, i), "since_s"));
-        tl_json_set_bool(problem, "failed", false);
-        tl_json_set_str(problem, "text", text);
-        tl_json_set_str(problem, "command", "tally send status");
-        tl_json_add(problems, problem);
+        tl_json_add(problems, TL_OBJECT(TL_STR("job", "send"),
+                                        TL_INT("at_s", tl_json_get_int(hold, "since_s")),
+                                        TL_BOOL("failed", false), TL_STR("text", text),
+                                        TL_STR("command", "tally send status")));
     }
     tl_json_free(holds);
 }
@@ -83,21 +79,17 @@ static void holds_add(struct tl_json *problems, struct tl_records *records)
  * then tell nobody, so this is shown also if no routine ran the pass. */
 static void closed_email_add(struct tl_records *records, struct tl_json *problems)
 {
-    struct tl_json *problem;
     char held[TL_WHY_MAX];
 
-    for (size_t i = 0; i < tl_json_count(problems); i++)
-        if (tl_json_has_str(tl_json_at(problems, i), "job", "send"))
+    TL_EACH_ITEM (item, problems)
+        if (tl_json_has_str(item, "job", "send"))
             return;
     if (!tl_message_tables_exist(records) || tl_sender_number(records, "held") == 0)
         return;
     tl_sender_text(records, "held", held, sizeof held);
-    problem = tl_json_object();
-    tl_json_set_str(problem, "job", "send");
-    tl_json_set_int(problem, "at_s", tl_sender_number(records, "pass"));
-    tl_json_set_bool(problem, "failed", false);
-    tl_json_set_str(problem, "text", held);
-    tl_json_add(problems, problem);
+    tl_json_add(problems,
+                TL_OBJECT(TL_STR("job", "send"), TL_INT("at_s", tl_sender_number(records, "pass")),
+                          TL_BOOL("failed", false), TL_STR("text", held)));
 }
 
 void tl_routine_status(struct tl_json *row, struct tl_workspace *ws)

@@ -106,8 +106,8 @@ struct tl_json *tl_rules_status_rows(const struct tl_json *row)
               tl_json_get_int(row, "rules"));
     if (gaps != NULL)
         line_add(rows, "", head);
-    for (size_t i = 0; i < tl_json_count(gaps); i++)
-        line_add(rows, "- ", tl_json_chars(tl_json_at(gaps, i)));
+    TL_EACH_ITEM (gap, gaps)
+        line_add(rows, "- ", tl_json_chars(gap));
     line_add(rows, "", tl_json_get_str(row, "rules_advice"));
     return rows;
 }
@@ -145,16 +145,13 @@ static enum tl_status reliance_tell(struct tl_workspace *ws, struct tl_why *why)
     if (status != TL_OK)
         return status;
     rows = tl_book_reliance(book);
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows)
         tl_warning("%s relies on the policy %s, version %" PRId64 ", that %s published (open "
                    "debts: %" PRId64 "); the debts keep it, but later versions reach them only if "
                    "their owner publishes or the members adopt them",
                    tl_json_get_str(row, "owner"), tl_json_get_str(row, "policy"),
                    tl_json_get_int(row, "version"), tl_json_get_str(row, "publisher"),
                    tl_json_get_int(row, "debts"));
-    }
     tl_json_free(rows);
     return tl_casebook_status(book, why);
 }

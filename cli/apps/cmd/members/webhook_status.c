@@ -20,11 +20,9 @@ static bool has_records(const struct tl_workspace *ws)
 
 static struct tl_json *problem_of(const struct tl_webhook_row *hook)
 {
-    struct tl_json *problem = tl_json_object();
+    struct tl_json *problem = TL_OBJECT(TL_STR("webhook", hook->name), TL_BOOL("failed", true));
     char text[TL_WHY_MAX + 128u];
 
-    tl_json_set_str(problem, "webhook", hook->name);
-    tl_json_set_bool(problem, "failed", true);
     TL_FORMAT(text, "webhook '%s'%s: %s", hook->name, hook->stopped ? " is stopped" : "",
               hook->problem);
     tl_json_set_str(problem, "text", text);

@@ -53,9 +53,8 @@ static void report(void *context, const struct tl_metro2_finding *finding)
 
     if (tl_json_count(checking->rows) == LIST_MAX)
         return;
-    row = tl_json_object();
-    tl_json_set_int(row, "line", (int64_t)finding->number);
-    tl_json_set_str(row, "segment", tl_name_of(&tl_metro2_kind_names, finding->segment));
+    row = TL_OBJECT(TL_INT("line", (int64_t)finding->number),
+                    TL_STR("segment", tl_name_of(&tl_metro2_kind_names, finding->segment)));
     if (finding->field != TL_METRO2_FIELD_COUNT) {
         tl_json_set_str(row, "field", tl_metro2_place(finding->field)->name);
         tl_json_set_int(row, "position", tl_metro2_place(finding->field)->start);
@@ -196,19 +195,17 @@ static void show_segment(struct showing *showing, uint64_t number, enum tl_metro
 {
     for (enum tl_metro2_field f = tl_metro2_first(kind); f < tl_metro2_end(kind); f++) {
         struct tl_bytes value = tl_metro2_trimmed(segment, f);
-        struct tl_json *row;
 
         /* a text of zeros is a code; a number of zeros is nothing said */
         if (!showing->all && (value.len == 0 || (tl_metro2_place(f)->type != TL_METRO2_TEXT &&
                                                  !says_something(value))))
             continue;
-        row = tl_json_object();
-        tl_json_set_int(row, "line", (int64_t)number);
-        tl_json_set_str(row, "segment", tl_name_of(&tl_metro2_kind_names, kind));
-        tl_json_set_int(row, "position", tl_metro2_place(f)->start);
-        tl_json_set_str(row, "field", tl_metro2_place(f)->name);
-        tl_json_set(row, "value", printable(value));
-        tl_json_add(showing->rows, row);
+        tl_json_add(showing->rows,
+                    TL_OBJECT(TL_INT("line", (int64_t)number),
+                              TL_STR("segment", tl_name_of(&tl_metro2_kind_names, kind)),
+                              TL_INT("position", tl_metro2_place(f)->start),
+                              TL_STR("field", tl_metro2_place(f)->name),
+                              TL_TREE("value", printable(value))));
     }
 }
 

@@ -128,10 +128,9 @@ static enum tl_status entry_send(const struct tl_call *call, struct tl_bytes ent
     if (status != TL_OK) {
         (void)tl_why_wrap(why, status, "cannot record the entry");
     } else {
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row = TL_OBJECT(TL_INT("leaf", (int64_t)done.first_leaf),
+                                        TL_INT("height", (int64_t)done.height));
 
-        tl_json_set_int(row, "leaf", (int64_t)done.first_leaf);
-        tl_json_set_int(row, "height", (int64_t)done.height);
         tl_out_one(&call->out, columns, row);
         tl_json_free(row);
     }
@@ -341,9 +340,8 @@ static enum tl_status run_answers(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK && status != TL_ERR_PARTIAL)
         return tl_why_wrap(why, status, "cannot record '%s'", call->args.word[0]);
     *why = (struct tl_why){0};
-    row = tl_json_object();
-    tl_json_set_int(row, "accepted", (int64_t)a.accepted);
-    tl_json_set_int(row, "rejected", (int64_t)a.rejected);
+    row =
+        TL_OBJECT(TL_INT("accepted", (int64_t)a.accepted), TL_INT("rejected", (int64_t)a.rejected));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     return status;

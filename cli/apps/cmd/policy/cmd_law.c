@@ -43,21 +43,17 @@ static const struct tl_column change_columns[] = {
 static struct tl_json *row_json(const struct tl_table_row *row)
 {
     const struct tl_law_rule *rule = tl_law_rule((enum tl_law)row->law.rule);
-    struct tl_json *out = tl_json_object();
+    struct tl_json *out =
+        TL_OBJECT(TL_STR("rule", rule->id), TL_STR("product", row->product),
+                  TL_BOOL("creditors", row->creditors), TL_STR("from", TL_DATE(row->law.from_on)));
 
-    tl_json_set_str(out, "rule", rule->id);
-    tl_json_set_str(out, "product", row->product);
-    tl_json_set_bool(out, "creditors", row->creditors);
-    tl_json_set_str(out, "from", TL_DATE(row->law.from_on));
-    if (row->law.until_on != TL_DATE_NONE) {
+    if (row->law.until_on != TL_DATE_NONE)
         tl_json_set_str(out, "until", TL_DATE(row->law.until_on));
-    }
     for (uint32_t i = 0; i < TL_LAW_NUMBERS_MAX && rule->number[i] != NULL; i++)
         tl_json_set_int(out, rule->number[i], row->law.number[i]);
     tl_json_set_str(out, "source", row->source);
-    if (row->opened_on != TL_DATE_NONE) {
+    if (row->opened_on != TL_DATE_NONE)
         tl_json_set_str(out, "opened", TL_DATE(row->opened_on));
-    }
     tl_json_set_str(out, "reviewed", row->law.reviewed);
     return out;
 }
@@ -72,13 +68,11 @@ static struct tl_json *table_json(const struct tl_law_table *table, const struct
         unreviewed += table->row[i].law.reviewed[0] == '\0';
         tl_json_add(rows, row_json(&table->row[i]));
     }
-    tl_json_set_str(out, "place", table->area);
-    tl_json_set_int(out, "version", table->version);
-    tl_json_set_str(out, "title", table->title);
-    tl_json_set_int(out, "rows", table->rows);
-    tl_json_set_int(out, "unreviewed", unreviewed);
-    tl_json_set(out, "hash", tl_json_hex(tl_bytes(hash->b, TL_HASH_BYTES)));
-    tl_json_set(out, "row_list", rows);
+    TL_SET(out, TL_STR("place", table->area), TL_INT("version", table->version),
+           TL_STR("title", table->title), TL_INT("rows", table->rows),
+           TL_INT("unreviewed", unreviewed),
+           TL_TREE("hash", tl_json_hex(tl_bytes(hash->b, TL_HASH_BYTES))),
+           TL_TREE("row_list", rows));
     return out;
 }
 
@@ -169,10 +163,10 @@ static struct tl_json *change_json(const struct tl_body_law_propose *body, uint3
     struct tl_hash change;
 
     tl_law_change_hash(&change, body);
-    tl_json_set_int(row, "tables", (int64_t)(body->tables.len / TL_HASH_BYTES));
-    tl_json_set_str(row, "unreviewed", body->unreviewed ? "count" : "deny");
-    tl_json_set_int(row, "approvals", approvals);
-    tl_json_set(row, "change", tl_json_hex(tl_bytes(change.b, TL_HASH_BYTES)));
+    TL_SET(row, TL_INT("tables", (int64_t)(body->tables.len / TL_HASH_BYTES)),
+           TL_STR("unreviewed", body->unreviewed ? "count" : "deny"),
+           TL_INT("approvals", approvals),
+           TL_TREE("change", tl_json_hex(tl_bytes(change.b, TL_HASH_BYTES))));
     return row;
 }
 

@@ -68,14 +68,12 @@ static int64_t unreviewed(const struct tl_policy *policy)
 static struct tl_json *rule_json(const struct tl_rule *rule)
 {
     char guard[1024];
-    struct tl_json *row = tl_json_object();
     const char *action = tl_name_of(&tl_action_names, rule->action);
     const char *anchor = tl_name_of(&tl_feature_names, rule->anchor);
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("id", rule->id), TL_STR("action", action != NULL ? action : "?"),
+                  TL_STR("anchor", anchor != NULL ? anchor : ""), TL_INT("days", rule->days));
 
-    tl_json_set_str(row, "id", rule->id);
-    tl_json_set_str(row, "action", action != NULL ? action : "?");
-    tl_json_set_str(row, "anchor", anchor != NULL ? anchor : "");
-    tl_json_set_int(row, "days", rule->days);
     guard_text(guard, sizeof guard, rule);
     tl_json_set_str(row, "if", guard);
     tl_json_set_str(row, "citation", rule->citation);
@@ -89,14 +87,11 @@ static struct tl_json *policy_json(const struct tl_policy *policy, const struct 
 
     for (uint32_t i = 0; i < policy->rule_count; i++)
         tl_json_add(rules, rule_json(&policy->rule[i]));
-    tl_json_set_str(row, "name", policy->name);
-    tl_json_set_int(row, "version", policy->version);
-    tl_json_set_str(row, "title", policy->title);
-    tl_json_set_int(row, "rules", policy->rule_count);
-    tl_json_set_int(row, "law_rows", policy->law_count);
-    tl_json_set_int(row, "unreviewed", unreviewed(policy));
-    tl_json_set(row, "hash", tl_json_hex(tl_bytes(hash->b, TL_HASH_BYTES)));
-    tl_json_set(row, "rule_list", rules);
+    TL_SET(row, TL_STR("name", policy->name), TL_INT("version", policy->version),
+           TL_STR("title", policy->title), TL_INT("rules", policy->rule_count),
+           TL_INT("law_rows", policy->law_count), TL_INT("unreviewed", unreviewed(policy)),
+           TL_TREE("hash", tl_json_hex(tl_bytes(hash->b, TL_HASH_BYTES))),
+           TL_TREE("rule_list", rules));
     return row;
 }
 
@@ -255,10 +250,8 @@ static enum tl_status run_publish(struct tl_call *call, struct tl_why *why)
     status = publish(call, &done, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot publish policy '%s'", call->args.word[0]);
-    row = tl_json_object();
-    tl_json_set_str(row, "file", call->args.word[0]);
-    tl_json_set_int(row, "leaf", (int64_t)done.first_leaf);
-    tl_json_set_int(row, "height", (int64_t)done.height);
+    row = TL_OBJECT(TL_STR("file", call->args.word[0]), TL_INT("leaf", (int64_t)done.first_leaf),
+                    TL_INT("height", (int64_t)done.height));
     tl_out_one(&call->out, done_columns, row);
     tl_json_free(row);
     return TL_OK;

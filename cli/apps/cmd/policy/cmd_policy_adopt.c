@@ -28,13 +28,9 @@ static const struct tl_column columns[] = {TL_COLUMN("policy", "policy", TEXT),
 static struct tl_json *change_row(const struct tl_body_policy_propose *body,
                                   const struct tl_policy *policy, const struct tl_hash *change)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set_str(row, "policy", policy->name);
-    tl_json_set_int(row, "version", policy->version);
-    tl_json_set_int(row, "from", (int64_t)body->from_height);
-    tl_json_set(row, "change", tl_json_hex(tl_bytes(change->b, TL_HASH_BYTES)));
-    return row;
+    return TL_OBJECT(TL_STR("policy", policy->name), TL_INT("version", policy->version),
+                     TL_INT("from", (int64_t)body->from_height),
+                     TL_TREE("change", tl_json_hex(tl_bytes(change->b, TL_HASH_BYTES))));
 }
 
 /* Plans of epochs are motions too; they are none of ours. */

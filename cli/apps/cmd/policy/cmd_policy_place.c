@@ -54,8 +54,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
             tl_warning("%s", said);
         return status;
     }
-    row = tl_json_object();
-    tl_json_set_str(row, "text", said);
+    row = TL_OBJECT(TL_STR("text", said));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     return TL_OK;

@@ -38,17 +38,14 @@ static struct tl_json *card_json(const struct tl_scorecard *card, struct tl_byte
     struct tl_hash hash;
 
     tl_scorecard_hash(&hash, bytes);
-    tl_json_set_str(row, "name", card->name);
-    tl_json_set_int(row, "version", card->version);
-    tl_json_set_int(row, "base", card->base);
-    tl_json_set_int(row, "features", card->features);
-    tl_json_set_int(row, "bands", card->bands);
-    tl_json_set(row, "hash", tl_json_hex(tl_bytes(hash.b, TL_HASH_BYTES)));
+    TL_SET(row, TL_STR("name", card->name), TL_INT("version", card->version),
+           TL_INT("base", card->base), TL_INT("features", card->features),
+           TL_INT("bands", card->bands),
+           TL_TREE("hash", tl_json_hex(tl_bytes(hash.b, TL_HASH_BYTES))));
     for (uint32_t f = 0; f < card->features; f++)
         for (uint32_t b = 0; b < card->feature[f].bins; b++) {
-            struct tl_json *bin = tl_json_object();
+            struct tl_json *bin = TL_OBJECT(TL_STR("feature", card->feature[f].name));
 
-            tl_json_set_str(bin, "feature", card->feature[f].name);
             if (b + 1u < card->feature[f].bins)
                 tl_json_set_int(bin, "up_to", card->feature[f].upper[b]);
             tl_json_set_int(bin, "points", card->feature[f].points[b]);

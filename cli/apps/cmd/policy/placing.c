@@ -161,8 +161,8 @@ static int64_t sum(const struct tl_json *rows, const char *key)
 {
     int64_t total = 0;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        total += tl_json_get_int(tl_json_at(rows, i), key);
+    TL_EACH_ITEM (row, rows)
+        total += tl_json_get_int(row, key);
     return total;
 }
 

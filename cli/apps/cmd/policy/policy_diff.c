@@ -159,14 +159,12 @@ static struct tl_json *row_new(const struct tl_policy_diff *diff, const struct p
                                enum tl_diff_aspect aspect)
 {
     const struct tl_shadow_outcome *any = pair->a != NULL ? pair->a : pair->b;
-    struct tl_json *row = tl_json_object();
 
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(any->case_id.b, TL_ID_BYTES)));
-    tl_json_set(row, "under_a", value_shown(diff, pair->a, aspect));
-    tl_json_set(row, "under_b", value_shown(diff, pair->b, aspect));
-    tl_json_set(row, "words_a", value_words(diff, pair->a, aspect));
-    tl_json_set(row, "words_b", value_words(diff, pair->b, aspect));
-    return row;
+    return TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(any->case_id.b, TL_ID_BYTES))),
+                     TL_TREE("under_a", value_shown(diff, pair->a, aspect)),
+                     TL_TREE("under_b", value_shown(diff, pair->b, aspect)),
+                     TL_TREE("words_a", value_words(diff, pair->a, aspect)),
+                     TL_TREE("words_b", value_words(diff, pair->b, aspect)));
 }
 
 static void row_decide(const struct tl_policy_diff *diff, struct tl_json *row,

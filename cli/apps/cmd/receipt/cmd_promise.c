@@ -38,19 +38,17 @@ static struct tl_json *promise_json(const struct tl_promise_facts *facts)
 {
     const struct tl_genesis *genesis = &facts->epoch.genesis;
     const struct tl_inclusion_promise *promise = &facts->promise;
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_TREE("member", tl_show_member(genesis, facts->member)),
+                                    TL_INT("epoch", (int64_t)promise->epoch));
     struct tl_author author;
 
-    tl_json_set(row, "member", tl_show_member(genesis, facts->member));
-    tl_json_set_int(row, "epoch", (int64_t)promise->epoch);
     if (tl_genesis_author(genesis, &promise->author, &author))
         tl_json_set(row, "author", tl_show_member(genesis, author.member));
-    tl_json_set(row, "author_key", tl_json_hex(tl_bytes(promise->author.b, TL_PUBKEY_BYTES)));
-    tl_json_set_int(row, "sequence", (int64_t)promise->sequence);
-    tl_json_set(row, "envelope", tl_json_hex(tl_bytes(promise->envelope.b, TL_HASH_BYTES)));
-    tl_json_set_int(row, "made_ms", (int64_t)promise->made_ms);
-    tl_json_set_int(row, "by_ms", (int64_t)promise->by_ms);
-    tl_json_set_int(row, "blocks", (int64_t)promise->blocks);
+    TL_SET(row, TL_TREE("author_key", tl_json_hex(tl_bytes(promise->author.b, TL_PUBKEY_BYTES))),
+           TL_INT("sequence", (int64_t)promise->sequence),
+           TL_TREE("envelope", tl_json_hex(tl_bytes(promise->envelope.b, TL_HASH_BYTES))),
+           TL_INT("made_ms", (int64_t)promise->made_ms), TL_INT("by_ms", (int64_t)promise->by_ms),
+           TL_INT("blocks", (int64_t)promise->blocks));
     return row;
 }
 
@@ -58,12 +56,12 @@ static struct tl_json *breach_json(const struct tl_breach_facts *facts)
 {
     struct tl_json *row = promise_json(&facts->word);
 
-    tl_json_set_int(row, "recorded", (int64_t)facts->recorded);
-    tl_json_set_int(row, "late_height", (int64_t)facts->late.height);
-    tl_json_set_int(row, "late_ms", (int64_t)facts->late.time_ms);
-    tl_json_set_int(row, "height", (int64_t)facts->header.height);
-    tl_json_set(row, "block", tl_json_hex(tl_bytes(facts->header_hash.b, TL_HASH_BYTES)));
-    tl_json_set_str(row, "verdict", "broken");
+    TL_SET(row, TL_INT("recorded", (int64_t)facts->recorded),
+           TL_INT("late_height", (int64_t)facts->late.height),
+           TL_INT("late_ms", (int64_t)facts->late.time_ms),
+           TL_INT("height", (int64_t)facts->header.height),
+           TL_TREE("block", tl_json_hex(tl_bytes(facts->header_hash.b, TL_HASH_BYTES))),
+           TL_STR("verdict", "broken"));
     return row;
 }
 

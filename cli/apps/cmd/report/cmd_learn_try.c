@@ -32,14 +32,10 @@ static struct tl_json *row_of(const struct tl_invoice_row *invoice,
     char risk[16];
 
     TL_FORMAT(risk, "%.5f", result->risk);
-    tl_json_set_str(row, "customer", invoice->customer);
-    tl_json_set_str(row, "issued", TL_DATE(invoice->issued));
-    tl_json_set_str(row, "due", TL_DATE(invoice->due));
-    tl_json_set_str(row, "expected", TL_DATE(result->expected));
-    tl_json_set_str(row, "earliest", TL_DATE(result->earliest));
-    tl_json_set_str(row, "latest", TL_DATE(result->latest));
-    tl_json_set_str(row, "risk", risk);
-    tl_json_set_str(row, "method", result->by_model ? "model" : "median");
+    TL_SET(row, TL_STR("customer", invoice->customer), TL_STR("issued", TL_DATE(invoice->issued)),
+           TL_STR("due", TL_DATE(invoice->due)), TL_STR("expected", TL_DATE(result->expected)),
+           TL_STR("earliest", TL_DATE(result->earliest)), TL_STR("latest", TL_DATE(result->latest)),
+           TL_STR("risk", risk), TL_STR("method", result->by_model ? "model" : "median"));
     return row;
 }
 

@@ -19,8 +19,7 @@ static enum tl_status say_done(struct tl_call *call, enum tl_status status, cons
 
     if (status != TL_OK)
         return status;
-    row = tl_json_object();
-    tl_json_set_str(row, "done", text);
+    row = TL_OBJECT(TL_STR("done", text));
     return tl_emit(call->sink, &shape, &row, why);
 }
 

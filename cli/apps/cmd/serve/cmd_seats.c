@@ -34,9 +34,9 @@ static bool is_retired(const struct adding *a, const struct tl_member_key *key)
     char hex[2u * TL_PUBKEY_BYTES + 1u];
 
     tl_hex(hex, tl_bytes(key->key.b, sizeof key->key.b));
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (strcmp(tl_json_chars(tl_json_get(tl_json_at(rows, i), "key")), hex) == 0)
-            return tl_json_get(tl_json_at(rows, i), "removed_at") != NULL;
+    TL_EACH_ITEM (row, rows)
+        if (strcmp(tl_json_chars(tl_json_get(row, "key")), hex) == 0)
+            return tl_json_get(row, "removed_at") != NULL;
     return false;
 }
 
@@ -194,8 +194,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
         status = tl_staff_free_seats(call->ws, &count, why);
     if (status != TL_OK || more > 0)
         return status == TL_OK ? add(call, (uint32_t)more, count, why) : status;
-    row = tl_json_object();
-    tl_json_set_int(row, "free", count);
+    row = TL_OBJECT(TL_INT("free", count));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     return TL_OK;

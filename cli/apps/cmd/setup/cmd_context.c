@@ -128,10 +128,9 @@ static enum tl_status add(const struct tl_call *call, struct tl_context *context
 static struct tl_json *context_row(const struct tl_context *context, enum tl_context_whose whose,
                                    bool used)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("name", context->name));
     char title[TL_PATH_MAX];
 
-    tl_json_set_str(row, "name", context->name);
     tl_db_title(title, sizeof title, context->value[TL_CONTEXT_BOOK]);
     tl_json_set_filled(row, "book", title);
     tl_db_title(title, sizeof title, context->value[TL_CONTEXT_RECORDS]);

@@ -248,11 +248,9 @@ static void tell(const struct https *h)
             tl_json_set_str(row, site_words[i], h->url[i]);
             tl_json_set_str(sites, h->caddy.site[i].path, h->caddy.site[i].text);
         }
-    tl_json_set_str(row, "authority", h->local ? "local" : "public");
-    tl_json_set_filled(row, "root", h->root);
-    tl_json_set(row, "sites", sites);
-    tl_json_set_bool(row, "dry_run", h->dry_run);
-    tl_json_set_bool(row, "loaded", h->loads && !h->dry_run);
+    TL_SET(row, TL_STR("authority", h->local ? "local" : "public"), TL_FILLED("root", h->root),
+           TL_TREE("sites", sites), TL_BOOL("dry_run", h->dry_run),
+           TL_BOOL("loaded", h->loads && !h->dry_run));
     tl_out_one(&h->call->out, columns, row);
     if (h->call->out.format == TL_OUT_TABLE)
         (h->dry_run ? plan_tell : steps_tell)(h);

@@ -303,21 +303,15 @@ static struct tl_json *told(const struct making *m)
         tl_json_add(policies, tl_json_str(m->first.policy[i].file));
     tl_date_text(date, m->first.first_day);
     start_text(m, start, sizeof start);
-    tl_json_set_str(row, "member", m->member);
-    tl_json_set_str(row, "ledger", m->first.ledger);
-    tl_json_set_str(row, "directory", m->dir);
-    tl_json_set_str(row, "address", m->first.address);
-    tl_json_set_str(row, "first_day", date);
-    tl_json_set(row, "policies", policies);
+    TL_SET(row, TL_STR("member", m->member), TL_STR("ledger", m->first.ledger),
+           TL_STR("directory", m->dir), TL_STR("address", m->first.address),
+           TL_STR("first_day", date), TL_TREE("policies", policies));
     if (m->named)
         tl_json_set_str(row, "context", m->member);
-    tl_json_set_bool(row, "context_chosen", m->chosen);
-    tl_json_set_bool(row, "runs", m->runs);
-    tl_json_set_str(row, "start", start);
-    tl_json_set_bool(row, "routine_runs", m->routine_runs);
-    tl_json_set_bool(row, "live", m->routine.live);
-    tl_json_set_str(row, "pages", m->first.pages);
-    tl_json_set_bool(row, "pages_run", m->pages_run);
+    TL_SET(row, TL_BOOL("context_chosen", m->chosen), TL_BOOL("runs", m->runs),
+           TL_STR("start", start), TL_BOOL("routine_runs", m->routine_runs),
+           TL_BOOL("live", m->routine.live), TL_STR("pages", m->first.pages),
+           TL_BOOL("pages_run", m->pages_run));
     if (m->portal.url != NULL)
         tl_json_set_str(row, "portal", m->portal.url);
     tl_json_set_str(row, "sign_in_link", m->first.link);

@@ -14,11 +14,9 @@ static void tell(const struct tl_call *call, const struct tl_portal_setup *setup
     static const struct tl_column columns[] = {
         TL_COLUMN("directory", "directory", TEXT), TL_COLUMN("portal", "portal", TEXT),
         TL_COLUMN("runs", "portal is running", FLAG), TL_COLUMN_END};
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_STR("directory", setup->dir), TL_STR("portal", setup->url),
+                                    TL_BOOL("runs", setup->runs));
 
-    tl_json_set_str(row, "directory", setup->dir);
-    tl_json_set_str(row, "portal", setup->url);
-    tl_json_set_bool(row, "runs", setup->runs);
     tl_out_one(&call->out, columns, row);
     if (call->out.format == TL_OUT_TABLE)
         tl_portal_setup_tell(setup);

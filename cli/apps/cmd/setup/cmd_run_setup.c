@@ -17,11 +17,9 @@ static void tell(const struct tl_call *call, const struct tl_routine_setup *setu
     static const struct tl_column columns[] = {
         TL_COLUMN("directory", "directory", TEXT), TL_COLUMN("live", "sends messages", FLAG),
         TL_COLUMN("runs", "routine is running", FLAG), TL_COLUMN_END};
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("directory", dir), TL_BOOL("live", setup->live), TL_BOOL("runs", runs));
 
-    tl_json_set_str(row, "directory", dir);
-    tl_json_set_bool(row, "live", setup->live);
-    tl_json_set_bool(row, "runs", runs);
     tl_out_one(&call->out, columns, row);
     if (call->out.format == TL_OUT_TABLE)
         tl_routine_setup_tell(setup, dir, runs, "");

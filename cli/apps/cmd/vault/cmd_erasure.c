@@ -72,9 +72,8 @@ static enum tl_status request(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot request the erasure of case '%s'",
                            call->args.word[0]);
-    row = tl_json_object();
-    tl_json_set(row, "case", tl_json_hex(tl_bytes(id.b, TL_ID_BYTES)));
-    tl_json_set_str(row, "stage", "ordered");
+    row = TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(id.b, TL_ID_BYTES))),
+                    TL_STR("stage", "ordered"));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     return TL_OK;

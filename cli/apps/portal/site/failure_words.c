@@ -32,14 +32,11 @@ struct tl_json *tl_portal_failure_words(struct tl_page *page, const struct tl_js
         return NULL;
     words = tl_json_object();
     tl_json_set_bool(words, tl_failure_flag(failed.reason), true);
-    tl_json_set_str(words, "id", tl_json_get_str(debt, "case"));
-    tl_json_set(words, "amount",
-                tl_say_money(failed.amount_minor, tl_json_get_int(debt, "currency")));
-    tl_json_set(words, "date", tl_portal_day(page, failed.on));
-    tl_json_set_bool(words, "new_card", failed.charge && failed.new_card);
-    tl_json_set_bool(words, "may_pay", mends);
-    tl_json_set_bool(words, "may_save",
-                     mends && failed.charge && !failed.new_card &&
-                         tl_json_get(debt, "deal") != NULL);
+    TL_SET(words, TL_STR("id", tl_json_get_str(debt, "case")),
+           TL_TREE("amount", tl_say_money(failed.amount_minor, tl_json_get_int(debt, "currency"))),
+           TL_TREE("date", tl_portal_day(page, failed.on)),
+           TL_BOOL("new_card", failed.charge && failed.new_card), TL_BOOL("may_pay", mends),
+           TL_BOOL("may_save", mends && failed.charge && !failed.new_card &&
+                                   tl_json_get(debt, "deal") != NULL));
     return words;
 }

@@ -100,10 +100,9 @@ static struct tl_json *firm_of(struct tl_page *page)
     const struct tl_portal_settings *settings = tl_portal_settings(page);
     const char *address = setting_or(settings->address, page->visit->guest, "address");
     const char *phone = setting_or(settings->phone, page->visit->guest, "phone");
-    struct tl_json *firm = tl_json_object();
+    struct tl_json *firm = TL_OBJECT(TL_STR("name", tl_portal_firm_name(page)));
     char dialable[TL_PHONE_TEXT];
 
-    tl_json_set_str(firm, "name", tl_portal_firm_name(page));
     if (address != NULL)
         tl_json_set(firm, "address", on_one_line(address));
     if (phone != NULL)
@@ -121,9 +120,9 @@ static struct tl_json *state_words_of(const struct tl_page *page, const struct t
     struct tl_json *paragraphs = tl_json_array();
     struct tl_json *seen = tl_json_object();
 
-    for (size_t i = 0; i < tl_json_count(debts); i++) {
-        const char *text = tl_json_get_str(tl_json_get(tl_json_at(debts, i), "state_words"),
-                                           TL_IN(page, "en", "es"));
+    TL_EACH_ITEM (debt, debts) {
+        const char *text =
+            tl_json_get_str(tl_json_get(debt, "state_words"), TL_IN(page, "en", "es"));
 
         while (*text != '\0') {
             const size_t len = strcspn(text, "\n");
@@ -151,9 +150,8 @@ void tl_portal_layout(struct tl_page *page, struct tl_json *layout)
     tl_json_set_bool(layout, "signed_in", page->visit->signed_in);
     tl_json_set(layout, "state_words", state_words_of(page, debts));
     /* Before the second fact, the page must not tell a stranger that there is a debt. */
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        tl_json_set(layout, "collector",
-                    tl_json_keep(tl_json_get(tl_json_at(debts, i), "collector")));
+    TL_EACH_ITEM (debt, debts)
+        tl_json_set(layout, "collector", tl_json_keep(tl_json_get(debt, "collector")));
 }
 
 /* ---- refusals ---- */

@@ -124,10 +124,9 @@ struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl
     static const char *const dates[] = {"owed_on",    "due_on",    "itemized_on",
                                         "dispute_by", "agreed_by", "offer_by"};
     static const char *const flagged[] = {"state", "quiet", "deal", "ended"};
-    struct tl_json *words = tl_json_object();
+    struct tl_json *words = TL_OBJECT(TL_TREE("id", tl_json_keep(tl_json_get(debt, "case"))),
+                                      TL_TREE("number", number_words(page, debt)));
 
-    tl_json_set(words, "id", tl_json_keep(tl_json_get(debt, "case")));
-    tl_json_set(words, "number", number_words(page, debt));
     for (size_t i = 0; i < TL_COUNT(same); i++)
         tl_json_set(words, same[i], tl_json_keep(tl_json_get(debt, same[i])));
     if (tl_json_get(debt, "unnamed") != NULL)
@@ -148,12 +147,12 @@ static int64_t sum_of(const struct tl_json *debts, const char *key, int64_t curr
 {
     int64_t sum = 0;
 
-    for (size_t i = 0; i < tl_json_count(debts); i++) {
+    TL_EACH_ITEM (debt, debts) {
         int64_t its;
         int64_t minor;
 
-        if (tl_json_number(tl_json_get(tl_json_at(debts, i), "currency"), &its) &&
-            its == currency && tl_json_number(tl_json_get(tl_json_at(debts, i), key), &minor))
+        if (tl_json_number(tl_json_get(debt, "currency"), &its) && its == currency &&
+            tl_json_number(tl_json_get(debt, key), &minor))
             sum += minor;
     }
     return sum;
@@ -161,13 +160,10 @@ static int64_t sum_of(const struct tl_json *debts, const char *key, int64_t curr
 
 static bool is_all_covered(const struct tl_json *debts)
 {
-    for (size_t i = 0; i < tl_json_count(debts); i++) {
-        const struct tl_json *debt = tl_json_at(debts, i);
-
+    TL_EACH_ITEM (debt, debts)
         if (tl_json_has_str(debt, "state", "open") &&
             tl_json_get_int(debt, "covered_minor") < tl_json_get_int(debt, "owed_minor"))
             return false;
-    }
     return true;
 }
 
@@ -175,12 +171,9 @@ static int64_t left_after_credit(const struct tl_json *debts, int64_t currency)
 {
     int64_t left = 0;
 
-    for (size_t i = 0; i < tl_json_count(debts); i++) {
-        const struct tl_json *debt = tl_json_at(debts, i);
-
+    TL_EACH_ITEM (debt, debts)
         if (tl_json_has_str(debt, "state", "open") && tl_json_get_int(debt, "currency") == currency)
             left += tl_json_get_int(debt, "owed_minor") - tl_json_get_int(debt, "covered_minor");
-    }
     return left;
 }
 
@@ -190,12 +183,12 @@ void tl_portal_credit_show(struct tl_page *page)
     const struct tl_json *debts = tl_portal_debts(page);
     const bool covers = is_all_covered(debts);
 
-    for (size_t i = 0; i < tl_json_count(debts); i++) {
-        const int64_t currency = tl_json_get_int(tl_json_at(debts, i), "currency");
+    TL_EACH_ITEM (debt, debts) {
+        const int64_t currency = tl_json_get_int(debt, "currency");
         int64_t covered;
         int64_t credit;
 
-        if (tl_json_get(tl_json_at(debts, i), "covered_minor") == NULL)
+        if (tl_json_get(debt, "covered_minor") == NULL)
             continue;
         covered = sum_of(debts, "covered_minor", currency);
         credit = sum_of(debts, "credit_minor", currency);

@@ -80,9 +80,8 @@ static enum tl_status show(const struct tl_composed *words, const struct tl_outb
     struct tl_json *sections[] = {tl_json_object(), tl_json_object()};
     char *letter = message->way == TL_WAY_LETTERS ? tl_page_text(words->page) : NULL;
 
-    tl_json_set(sections[0], "channel", tl_json_keep(tl_json_get(message->facts, "channel")));
-    tl_json_set(sections[0], "step", tl_json_keep(tl_json_get(message->facts, "step")));
-    tl_json_set_str(sections[0], "language", words->language);
+    TL_SET(sections[0], TL_SHARED("channel", message->facts), TL_SHARED("step", message->facts),
+           TL_STR("language", words->language));
     if (message->to != NULL)
         tl_json_set_str(sections[0], "to", message->to);
     if (words->subject != NULL)

@@ -10,14 +10,14 @@
 static enum tl_status note_sender(struct tl_records *records, const struct tl_sender *sender,
                                   struct tl_why *why)
 {
-    struct tl_json *texts = tl_json_object();
+    struct tl_json *texts =
+        TL_OBJECT(TL_STR("name", sender->name),
+                  TL_STR("address", sender->address != NULL ? sender->address : ""),
+                  TL_STR("phone", sender->phone != NULL ? sender->phone : ""),
+                  TL_STR("pay", sender->pay != NULL ? sender->pay : ""),
+                  TL_STR("pay_url", sender->pay_url != NULL ? sender->pay_url : ""));
     enum tl_status status;
 
-    tl_json_set_str(texts, "name", sender->name);
-    tl_json_set_str(texts, "address", sender->address != NULL ? sender->address : "");
-    tl_json_set_str(texts, "phone", sender->phone != NULL ? sender->phone : "");
-    tl_json_set_str(texts, "pay", sender->pay != NULL ? sender->pay : "");
-    tl_json_set_str(texts, "pay_url", sender->pay_url != NULL ? sender->pay_url : "");
     status = tl_wording_note_sender(records, texts, why);
     tl_json_free(texts);
     return status;

@@ -56,9 +56,9 @@ static struct tl_json *look_up(struct checking *c, const char *prefix, const cha
                name);
         c->unanswered = true;
     }
-    for (size_t i = 0; i < tl_json_count(all); i++)
-        if (fits(tl_json_chars(tl_json_at(all, i))))
-            tl_json_add(found, tl_json_keep(tl_json_at(all, i)));
+    TL_EACH_ITEM (item, all)
+        if (fits(tl_json_chars(item)))
+            tl_json_add(found, tl_json_keep(item));
     tl_json_free(all);
     return found;
 }

@@ -89,9 +89,8 @@ static void put_list(struct tl_flow *flow, const struct tl_json *items)
 {
     double indent = flow->size * 1.15;
 
-    for (size_t i = 0; i < tl_json_count(items); i++) {
-        struct tl_lines lines =
-            tl_flow_set(flow, tl_json_at(items, i), flow->size, false, flow->width - indent);
+    TL_EACH_ITEM (item, items) {
+        struct tl_lines lines = tl_flow_set(flow, item, flow->size, false, flow->width - indent);
 
         if (lines.set->count == 0)
             continue;
@@ -109,8 +108,8 @@ static void put_list(struct tl_flow *flow, const struct tl_json *items)
 /* NOLINTNEXTLINE(misc-no-recursion): columns hold no columns */
 static void put_blocks(struct tl_flow *flow, const struct tl_json *blocks)
 {
-    for (size_t i = 0; i < tl_json_count(blocks); i++)
-        tl_flow_block(flow, tl_json_at(blocks, i));
+    TL_EACH_ITEM (block, blocks)
+        tl_flow_block(flow, block);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): columns hold no columns */

@@ -87,12 +87,12 @@ static void put_return_line(struct tl_flow *flow, const struct tl_json *sender, 
     struct tl_json *joined = tl_json_array();
     struct tl_lines line;
 
-    for (size_t i = 0; i < tl_json_count(sender); i++) {
-        if (tl_json_chars(tl_json_at(sender, i))[0] == '\0')
+    TL_EACH_ITEM (item, sender) {
+        if (tl_json_chars(item)[0] == '\0')
             continue;
         if (tl_json_count(joined) > 0)
             tl_json_add(joined, tl_json_str(" \xc2\xb7 "));
-        tl_json_add(joined, tl_json_keep(tl_json_at(sender, i)));
+        tl_json_add(joined, tl_json_keep(item));
     }
     line = tl_flow_set(flow, joined, 6.5, false, area.width);
     tl_json_free(joined);
@@ -212,8 +212,8 @@ static void put_side(struct tl_flow *flow, const struct tl_json *page, const str
     flow->y += flow->y > HEAD_TOP ? 16 : 0;
     flow->subject = "a reference line";
     first_mark = flow->marks;
-    for (size_t i = 0; i < tl_json_count(references); i++)
-        put_reference(flow, tl_json_at(references, i));
+    TL_EACH_ITEM (reference, references)
+        put_reference(flow, reference);
     end_mark = flow->marks;
     if (brand != NULL && brand->logo.png.len > 0)
         flow->y += put_logo(flow, &brand->logo, first_contact, window ? end - flow->y : LOGO_HIGH);

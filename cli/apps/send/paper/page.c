@@ -167,9 +167,8 @@ static void check_table(struct checker *c, const struct tl_json *table)
     size_t columns = tl_table_columns(table);
 
     demand(c, columns <= TL_PAGE_TABLE_COLUMNS, "rows", "has more than 8 columns");
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        demand(c, tl_json_count(tl_json_at(rows, i)) == columns, "rows",
-               "has rows of different lengths");
+    TL_EACH_ITEM (row, rows)
+        demand(c, tl_json_count(row) == columns, "rows", "has rows of different lengths");
     for (size_t i = 0; i < TL_COUNT(optional); i++) {
         size_t count = tl_json_count(tl_json_get(table, optional[i]));
 

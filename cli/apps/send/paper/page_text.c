@@ -51,8 +51,8 @@ static void put_gap(struct out *out)
 
 static void put_lines(struct out *out, const char *before, const struct tl_json *lines)
 {
-    for (size_t i = 0; i < tl_json_count(lines); i++)
-        put_line(out, before, tl_json_at(lines, i), "");
+    TL_EACH_ITEM (line, lines)
+        put_line(out, before, line, "");
     put_gap(out);
 }
 
@@ -69,8 +69,8 @@ static void put_table(struct out *out, const struct tl_json *table)
     const struct tl_json *rows = tl_json_get(table, "rows");
 
     put_row(out, tl_json_get(table, "header"));
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        put_row(out, tl_json_at(rows, i));
+    TL_EACH_ITEM (row, rows)
+        put_row(out, row);
     put_row(out, tl_json_get(table, "total"));
 }
 
@@ -81,9 +81,7 @@ static void put_tear_off(struct out *out, const struct tl_json *form)
     put(out, "----------------------------------------\n");
     put_line(out, "", tl_json_get(form, "heading"), "");
     put_line(out, "", tl_json_get(form, "hint"), "");
-    for (size_t i = 0; i < tl_json_count(choices); i++) {
-        const struct tl_json *choice = tl_json_at(choices, i);
-
+    TL_EACH_ITEM (choice, choices) {
         put_line(out, tl_json_get_bool(choice, "indent") ? "    [ ] " : "[ ] ",
                  tl_json_get(choice, "text"),
                  tl_json_get_bool(choice, "blank") ? " __________" : "");
@@ -102,8 +100,7 @@ static void put_head(struct out *out, const struct tl_json *page, const struct t
     put_lines(out, "", tl_json_get(page, "sender"));
     put_lines(out, "", tl_page_part(page, start, "contact"));
     put_lines(out, "", tl_json_get(page, "recipient"));
-    for (size_t i = 0; i < tl_json_count(references); i++) {
-        const struct tl_json *reference = tl_json_at(references, i);
+    TL_EACH_ITEM (reference, references) {
         size_t before = out->len;
 
         put_spans(out, tl_json_get(reference, "label"));
@@ -117,9 +114,7 @@ static void put_head(struct out *out, const struct tl_json *page, const struct t
 /* NOLINTNEXTLINE(misc-no-recursion): columns hold no columns */
 static void put_blocks(struct out *out, const struct tl_json *page, const struct tl_json *blocks)
 {
-    for (size_t i = 0; i < tl_json_count(blocks); i++) {
-        const struct tl_json *block = tl_json_at(blocks, i);
-
+    TL_EACH_ITEM (block, blocks) {
         switch (tl_block_type(block)) {
         case TL_BLOCK_HEADING:
         case TL_BLOCK_PARAGRAPH:

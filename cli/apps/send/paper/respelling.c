@@ -121,8 +121,8 @@ static struct tl_json *copy_value(struct respelling *r, const char *key,
         return copy_text(r, key, tl_json_chars(value));
     if (tl_json_is_array(value)) {
         copy = tl_json_array();
-        for (size_t i = 0; i < tl_json_count(value); i++)
-            tl_json_add(copy, copy_value(r, key, tl_json_at(value, i)));
+        TL_EACH_ITEM (item, value)
+            tl_json_add(copy, copy_value(r, key, item));
         return copy;
     }
     if (!tl_json_is_object(value) || strcmp(key, "state_words") == 0)

@@ -45,8 +45,8 @@ static double measure(struct tl_flow *flow, struct table *table)
     memset(table->wanted, 0, sizeof table->wanted);
     memset(table->width, 0, sizeof table->width);
     measure_row(flow, table, table->header);
-    for (size_t i = 0; i < tl_json_count(table->rows); i++)
-        measure_row(flow, table, tl_json_at(table->rows, i));
+    TL_EACH_ITEM (row, table->rows)
+        measure_row(flow, table, row);
     measure_row(flow, table, table->total);
     for (size_t i = 0; i < table->columns; i++)
         spare -= table->width[i];

@@ -19,8 +19,8 @@ static void put_text(struct tl_flow *flow, const struct tl_json *text, double si
 
 static void put_address(struct tl_flow *flow, const struct tl_json *lines)
 {
-    for (size_t i = 0; i < tl_json_count(lines); i++)
-        put_text(flow, tl_json_at(lines, i), flow->size, false, 0);
+    TL_EACH_ITEM (line, lines)
+        put_text(flow, line, flow->size, false, 0);
 }
 
 /* The line to write on follows the words, or goes under them when they fill their line. */
@@ -90,8 +90,8 @@ static void put_form(struct tl_flow *flow, const struct tl_json *form)
     flow->x = left + width - flow->width;
     put_text(flow, tl_json_get(form, "heading"), flow->size * 1.12, true, 0);
     put_text(flow, tl_json_get(form, "hint"), flow->size, false, 0);
-    for (size_t i = 0; i < tl_json_count(choices); i++)
-        put_choice(flow, tl_json_at(choices, i));
+    TL_EACH_ITEM (choice, choices)
+        put_choice(flow, choice);
 
     flow->y = fmax(flow->y, end);
     flow->x = left;

@@ -78,9 +78,8 @@ struct tl_json *tl_vendor_row(const char *id, const struct tl_json *facts,
     take(row, "code", page, currency);
     if (tl_currency_numbered(currency) != NULL)
         tl_json_set_str(row, "currency", tl_currency_numbered(currency)->code);
-    tl_json_set_int(row, "debts", (int64_t)tl_json_count(debts));
-    tl_json_set_str(row, "id", id);
-    tl_json_set_str(row, "text", text);
+    TL_SET(row, TL_INT("debts", (int64_t)tl_json_count(debts)), TL_STR("id", id),
+           TL_STR("text", text));
     tl_mem_free(text);
     return row;
 }

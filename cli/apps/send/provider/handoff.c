@@ -83,11 +83,9 @@ static void hand_over(struct tl_provider *provider, const struct tl_provider_mes
     const struct tl_api *api = &provider->api;
     const struct tl_api_channel *channel = tl_api_channel_of(api, message->way);
     const bool spanish = message->language != NULL && strcmp(message->language, "es") == 0;
-    struct tl_json *more = tl_json_object();
+    struct tl_json *more = TL_OBJECT(TL_STR("to", message->to), TL_STR("text", message->text));
     struct tl_exchange exchange;
 
-    tl_json_set_str(more, "to", message->to);
-    tl_json_set_str(more, "text", message->text);
     if (channel == &api->push)
         tl_json_set_str(more, "link", message->link);
     tl_json_set_str(more, "id", message->id);

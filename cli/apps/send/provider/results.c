@@ -161,8 +161,7 @@ enum tl_status tl_provider_ask(struct tl_provider *provider, const struct tl_pro
         return TL_OK;
     if (channel->result.node == NULL || sent->tracking == NULL || sent->tracking[0] == '\0')
         return tl_why_set(why, TL_ERR_NOT_FOUND, "%s did not take this message", provider->host);
-    asking.more = tl_json_object();
-    tl_json_set_str(asking.more, "tracking", sent->tracking);
+    asking.more = TL_OBJECT(TL_STR("tracking", sent->tracking));
     status = fetch(&asking, channel, why);
     /* A push service may leave out a receipt that it does not have yet. */
     ended = status == TL_OK && !(push && asking.status.text[0] == '\0') &&

@@ -39,9 +39,8 @@ static enum tl_status read_person(struct tl_case_file *file, struct tl_workspace
     const enum tl_status status = tl_personal_get(ws, &request, sink, why);
     const struct tl_json *rows = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        tl_json_set_str(file->person, tl_json_get_str(tl_json_at(rows, i), "name"),
-                        tl_json_get_str(tl_json_at(rows, i), "value"));
+    TL_EACH_ITEM (row, rows)
+        tl_json_set_str(file->person, tl_json_get_str(row, "name"), tl_json_get_str(row, "value"));
     tl_sink_free(sink);
     return status;
 }
@@ -195,12 +194,9 @@ enum tl_status tl_case_has_packet(struct tl_workspace *ws, const char *id, const
     const enum tl_status status = list_documents(ws, id, &rows, why);
 
     *has = false;
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows)
         *has = *has || (is_kept(row) && tl_json_has_str(row, "name", TL_PACKET_NAME) &&
                         strcmp(tl_json_get_str(row, "attached_on"), after) > 0);
-    }
     tl_json_free(rows);
     return status;
 }

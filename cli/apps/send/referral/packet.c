@@ -39,9 +39,8 @@ static struct tl_json *text_of(const char *format, ...)
 
 static struct tl_json *add_block(struct writing *w, const char *type)
 {
-    struct tl_json *block = tl_json_object();
+    struct tl_json *block = TL_OBJECT(TL_STR("type", type));
 
-    tl_json_set_str(block, "type", type);
     tl_json_add(w->blocks, block);
     return block;
 }
@@ -182,13 +181,10 @@ static void add_statement(struct writing *w)
     char money[TL_MONEY_TEXT];
 
     begin_part(w, "Statement of account");
-    for (size_t i = 0; i < tl_json_count(postings); i++) {
-        const struct tl_json *row = tl_json_at(postings, i);
-
+    TL_EACH_ITEM (row, postings)
         add_posting(w, rows, tl_json_get_str(row, "date"), tl_json_get_str(row, "what"),
                     (const int64_t[]){tl_json_get_int(row, "amount_minor"),
                                       tl_json_get_int(row, "balance_minor")});
-    }
     if (other != 0)
         add_posting(w, rows, "", "Not itemized", (const int64_t[]){other, booked});
     if (owed(w) != booked)
@@ -262,9 +258,7 @@ static void add_messages(struct writing *w)
                                "history lists those of others."
                              : "The creditor's system wrote none. The history lists those of "
                                "others."));
-    for (size_t i = 0; i < tl_json_count(messages); i++) {
-        const struct tl_json *one = tl_json_at(messages, i);
-
+    TL_EACH_ITEM (one, messages) {
         add_text(w, "note",
                  text_of("%s, by %s: %s", day_of(day, one, "day"), tl_json_get_str(one, "channel"),
                          tl_json_get_str(one, "state")));
@@ -289,8 +283,7 @@ static void add_history(struct writing *w)
     add_text(w, "small",
              text_of("Case %s\nLedger %s", tl_json_get_str(model, "case"),
                      tl_json_get_str(tl_json_get(model, "proof"), "chain_id")));
-    for (size_t i = 0; i < tl_json_count(leaves); i++) {
-        const struct tl_json *leaf = tl_json_at(leaves, i);
+    TL_EACH_ITEM (leaf, leaves) {
         const char *result = tl_json_has_str(leaf, "type", "SCRA_CHECK")
                                  ? tl_json_get_str(tl_json_get(leaf, "body"), "result")
                                  : "";
@@ -309,11 +302,7 @@ static void add_history(struct writing *w)
 
 static struct tl_json *reference_of(const char *label, const char *value)
 {
-    struct tl_json *reference = tl_json_object();
-
-    tl_json_set_str(reference, "label", label);
-    tl_json_set_str(reference, "value", value);
-    return reference;
+    return TL_OBJECT(TL_STR("label", label), TL_STR("value", value));
 }
 
 static struct tl_json *page_of(const struct tl_case_file *file, const char *number)
@@ -336,10 +325,8 @@ static struct tl_json *page_of(const struct tl_case_file *file, const char *numb
     add_history(&w);
     tl_json_add(references, reference_of("Date", today));
     tl_json_add(references, reference_of("Account", number));
-    tl_json_set_str(page, "language", "en");
-    tl_json_set_bool(page, "window", false);
-    tl_json_set(page, "sender", CELLS(w.creditor));
-    tl_json_set(page, "references", references);
+    TL_SET(page, TL_STR("language", "en"), TL_BOOL("window", false),
+           TL_TREE("sender", CELLS(w.creditor)), TL_TREE("references", references));
     tl_json_set(page, "blocks", w.blocks);
     return page;
 }

@@ -69,8 +69,8 @@ static bool shows_commission(const struct packing *p, const struct tl_case_file 
     struct tl_records *records;
     bool earned = false;
 
-    for (size_t i = 0; i < tl_json_count(leaves); i++)
-        earned = earned || tl_json_has_str(tl_json_at(leaves, i), "type", "COMMISSION_DUE");
+    TL_EACH_ITEM (leave, leaves)
+        earned = earned || tl_json_has_str(leave, "type", "COMMISSION_DUE");
     return earned && p->out == NULL &&
            (tl_workspace_records(p->ws, &records, NULL) != TL_OK || tl_guest_rows_any(records));
 }
@@ -115,9 +115,7 @@ enum tl_status tl_suit_packet_act(struct tl_call *call, struct tl_why *why)
         status = pack(&p, why);
     }
     if (status == TL_OK) {
-        row = tl_json_object();
-        tl_json_set_str(row, "case", p.id);
-        tl_json_set_str(row, "file", p.out);
+        row = TL_OBJECT(TL_STR("case", p.id), TL_STR("file", p.out));
         status = tl_emit(call->sink, &packet_shape, &row, why);
     }
     tl_sink_free(sink);
@@ -165,7 +163,6 @@ static enum tl_status attorneys_find(struct tl_workspace *ws, const struct tl_ca
  * Cells: case_id, number, record, due_on. */
 static void take_due(struct tl_json *rows, const struct tl_db_row *row)
 {
-    struct tl_json *due;
     struct tl_case c;
     int32_t notice_until_on;
 
@@ -175,13 +172,13 @@ static void take_due(struct tl_json *rows, const struct tl_db_row *row)
         c.deal == TL_DEAL_SETTLEMENT || c.promise_on != TL_DATE_NONE || c.started.count != 0 ||
         c.offered_on > notice_until_on || c.placement != TL_PLACEMENT_NONE)
         return;
-    due = tl_json_object();
-    tl_json_set(due, "case", tl_json_text(tl_row_bytes(row, "case_id")));
-    tl_json_set(
-        due, "number",
-        tl_json_text(row->cell[tl_row_cell(row, "number")->kind == TL_CELL_TEXT ? 1 : 0].bytes));
-    tl_json_set(due, "notice_until_on", tl_json_text(tl_row_bytes(row, "due_on")));
-    tl_json_add(rows, due);
+    tl_json_add(
+        rows,
+        TL_OBJECT(
+            TL_BYTES("case", tl_row_bytes(row, "case_id")),
+            TL_BYTES("number",
+                     row->cell[tl_row_cell(row, "number")->kind == TL_CELL_TEXT ? 1 : 0].bytes),
+            TL_BYTES("notice_until_on", tl_row_bytes(row, "due_on"))));
 }
 
 static enum tl_status offer(struct tl_workspace *ws, const struct tl_clearance *clearance,

@@ -104,13 +104,13 @@ void tl_job_books(const struct tl_round *round)
     struct tl_routine_job job = {.period = round->today};
     bool noted = true;
 
-    for (size_t i = 0; i < tl_json_count(names); i++)
-        noted = one_poll(round, tl_json_chars(tl_json_at(names, i))) && noted;
+    TL_EACH_ITEM (item, names)
+        noted = one_poll(round, tl_json_chars(item)) && noted;
     tl_json_free(names);
     tl_outside_clock_renew(round->records);
     names = tl_connection_names(round->records, TL_SLOT_READING);
-    for (size_t i = 0; i < tl_json_count(names); i++) {
-        const char *name = tl_json_chars(tl_json_at(names, i));
+    TL_EACH_ITEM (each, names) {
+        const char *name = tl_json_chars(each);
         struct tl_json *reading = tl_connection_slot_read(round->records, name, TL_SLOT_READING);
 
         trouble_add(&job, name, reading);

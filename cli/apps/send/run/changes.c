@@ -106,12 +106,11 @@ static struct tl_json *sending_copy(const struct tl_round *round)
     const struct tl_send_settings *settings = round->settings;
     const struct tl_email_settings *email = &settings->email;
     const struct tl_send_rules *rules = &settings->rules;
-    struct tl_json *copy = tl_json_object();
+    struct tl_json *copy = TL_OBJECT(TL_TREE("sender", sender_copy(round)),
+                                     TL_TREE("rules", tl_send_rules_copy(rules)),
+                                     TL_INT("per_day", email->limits.per_day));
     char hours[48];
 
-    tl_json_set(copy, "sender", sender_copy(round));
-    tl_json_set(copy, "rules", tl_send_rules_copy(rules));
-    tl_json_set_int(copy, "per_day", email->limits.per_day);
     text_set(copy, "from", email->from);
     text_set(copy, "reply_to", email->reply_to);
     if (email->login != NULL)
@@ -123,11 +122,11 @@ static struct tl_json *sending_copy(const struct tl_round *round)
              : settings->test_address != NULL ? "test"
                                               : "live");
     text_set(copy, "test_address", settings->test_address);
-    tl_json_set_bool(copy, "letters", rules->letters);
-    tl_json_set_bool(copy, "no_enclosures",
-                     settings->letters.format != TL_LETTERS_PDF || !settings->letters.confirm);
-    tl_json_set_bool(copy, "texts", tl_provider_has(settings->provider, TL_WAY_TEXTS));
-    tl_json_set_bool(copy, "voice", rules->voice);
+    TL_SET(copy, TL_BOOL("letters", rules->letters),
+           TL_BOOL("no_enclosures",
+                   settings->letters.format != TL_LETTERS_PDF || !settings->letters.confirm),
+           TL_BOOL("texts", tl_provider_has(settings->provider, TL_WAY_TEXTS)),
+           TL_BOOL("voice", rules->voice));
     TL_FORMAT(hours, "%02u:%02u-%02u:%02u", rules->from_min / 60u, rules->from_min % 60u,
               rules->to_min / 60u, rules->to_min % 60u);
     text_set(copy, "hours", hours);

@@ -74,13 +74,9 @@ static void see(void *host, const char *list, const struct tl_json *row)
         counts->written++;
         return;
     }
-    if (counts->left_out++ < ROWS_KEPT) {
-        struct tl_json *kept = tl_json_object();
-
-        tl_json_set_str(kept, "case", tl_json_get_str(row, "case"));
-        tl_json_set_str(kept, "why", tl_json_get_str(row, "left_out"));
-        tl_json_add(counts->rows, kept);
-    }
+    if (counts->left_out++ < ROWS_KEPT)
+        tl_json_add(counts->rows, TL_OBJECT(TL_STR("case", tl_json_get_str(row, "case")),
+                                            TL_STR("why", tl_json_get_str(row, "left_out"))));
     counts->finished += tl_json_get_bool(row, "finished");
     (void)fprintf(counts->notes, "case %s is left out: %s\n", tl_json_get_str(row, "case"),
                   tl_json_get_str(row, "left_out"));
@@ -135,11 +131,10 @@ static void tell_counsel(const struct tl_round *round, int64_t month, int64_t de
 static void summary_keep(const struct tl_round *round, int64_t month, const struct counts *counts,
                          const struct tl_child *child)
 {
-    struct tl_json *summary = tl_json_object();
+    struct tl_json *summary =
+        TL_OBJECT(TL_INT("skipped", counts->left_out), TL_TREE("rows", tl_json_keep(counts->rows)),
+                  TL_STR("warnings", child->warnings));
 
-    tl_json_set_int(summary, "skipped", counts->left_out);
-    tl_json_set(summary, "rows", tl_json_keep(counts->rows));
-    tl_json_set_str(summary, "warnings", child->warnings);
     tl_metro2_summary_keep(round, month, summary);
     tl_json_free(summary);
 }

@@ -17,9 +17,7 @@ static void add_to(struct tl_json *sums, int64_t currency, const char *key, int6
         if (tl_json_get_int(tl_json_at(sums, i), "currency") == currency)
             sum = tl_json_keep(tl_json_at(sums, i));
     if (sum == NULL) {
-        sum = tl_json_object();
-        tl_json_set_int(sum, "currency", currency);
-        tl_json_set_int(sum, "collected_minor", 0);
+        sum = TL_OBJECT(TL_INT("currency", currency), TL_INT("collected_minor", 0));
         tl_json_add(sums, tl_json_keep(sum));
     }
     tl_json_set_int(sum, key, tl_json_get_int(sum, key) + more);
@@ -107,16 +105,15 @@ struct tl_json *tl_money_week_lines(struct tl_json *sums, struct tl_records *rec
     struct tl_json *taken = tl_books_taken_back(records);
     struct tl_json *lines = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(taken); i++) {
-        const struct tl_json *row = tl_json_at(taken, i);
+    TL_EACH_ITEM (row, taken) {
         const int64_t currency = tl_json_get_int(row, "currency");
 
         add_to(sums, currency, "taken_back", 1);
         add_to(sums, currency, "taken_back_minor", tl_json_get_int(row, "amount_minor"));
     }
-    for (size_t i = 0; i < tl_json_count(sums); i++) {
-        week_add(lines, tl_json_at(sums, i), connected);
-        taken_back_add(lines, tl_json_at(sums, i));
+    TL_EACH_ITEM (sum, sums) {
+        week_add(lines, sum, connected);
+        taken_back_add(lines, sum);
     }
     tl_json_free(taken);
     return lines;

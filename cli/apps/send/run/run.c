@@ -589,9 +589,7 @@ static enum tl_status check(struct tl_call *call, struct tl_why *why)
         status = load(&r, why);
     if (status != TL_OK)
         return status;
-    row = tl_json_object();
-    tl_json_set_str(row, "settings", r.config);
-    tl_json_set_bool(row, "live", r.loaded->settings.live);
+    row = TL_OBJECT(TL_STR("settings", r.config), TL_BOOL("live", r.loaded->settings.live));
     loaded_free(r.loaded);
     return tl_emit(call->sink, &shape, &row, why);
 }

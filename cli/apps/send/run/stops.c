@@ -97,9 +97,7 @@ void tl_job_stops(const struct tl_round *round)
     if (round->plan->staff_count == 0 || !tl_message_tables_exist(round->records))
         return;
     stops = tl_stops_ahead(round->records, round->today);
-    for (size_t i = 0; i < tl_json_count(stops); i++) {
-        const struct tl_json *stop = tl_json_at(stops, i);
-
+    TL_EACH_ITEM (stop, stops) {
         begun = begun || tl_json_get_bool(stop, "begun");
         if (tl_json_get_bool(stop, "begun") || tl_json_get_bool(stop, "near"))
             foreseen_tell(round, stop);

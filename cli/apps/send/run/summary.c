@@ -61,8 +61,7 @@ static void events_add(struct writing *w, enum tl_routine_topic topic, enum sect
 {
     struct tl_json *rows = tl_routine_events(w->round->records, topic);
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         const time_t at_s = (time_t)tl_json_get_int(row, "at_s");
         char text[TL_ROUTINE_TEXT] = "";
         struct tm here;
@@ -101,14 +100,11 @@ static void problems_add(struct writing *w)
 {
     struct tl_json *rows = tl_routine_problems(w->round->records);
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows)
         if (tl_json_get_bool(row, "failed") ||
             strcmp(tl_json_get_str(row, "job"), TL_JOB_SEND) != 0)
             add(w, tl_json_get_bool(row, "failed") ? FAILED : PERSON, tl_json_get_str(row, "text"),
                 tl_alerts_page_of(tl_json_get_str(row, "job")));
-    }
     tl_json_free(rows);
 }
 
@@ -168,8 +164,8 @@ static void money_add(struct writing *w)
     report_ask(w, "report collected", (struct tl_rows_visitor){tl_money_week_collected, sums});
     report_ask(w, "report payments", (struct tl_rows_visitor){tl_money_week_payment, sums});
     lines = tl_money_week_lines(sums, w->round->records);
-    for (size_t i = 0; i < tl_json_count(lines); i++)
-        add(w, CAME_IN, tl_json_chars(tl_json_at(lines, i)), "/money/month-end");
+    TL_EACH_ITEM (line, lines)
+        add(w, CAME_IN, tl_json_chars(line), "/money/month-end");
     tl_json_free(lines);
     tl_json_free(sums);
 }
@@ -264,13 +260,10 @@ static void stops_add(struct writing *w)
 {
     struct tl_json *stops = tl_stops_ahead(w->round->records, w->round->today);
 
-    for (size_t i = 0; i < tl_json_count(stops); i++) {
-        const struct tl_json *stop = tl_json_at(stops, i);
-
+    TL_EACH_ITEM (stop, stops)
         if (!tl_json_get_bool(stop, "begun"))
             add(w, tl_json_get_bool(stop, "near") ? PERSON : AHEAD, tl_json_get_str(stop, "text"),
                 tl_json_get_str(stop, "page"));
-    }
     tl_json_free(stops);
 }
 
@@ -308,8 +301,7 @@ static void holds_add(struct writing *w)
 
     if (tl_holds_read(w->round->ws, &rows, &why) != TL_OK)
         add(w, FAILED, why.text, "/automation");
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         const struct tl_cause_row *cause = tl_hold_cause(row);
         const bool person =
             tl_json_get_bool(row, "urgent") ||
@@ -417,8 +409,8 @@ static void experiments_add(struct writing *w)
         tl_run_append(text, "this summary lacks the experiments: %s", why.text);
         add(w, FAILED, text, "/node");
     }
-    for (size_t i = 0; i < tl_json_count(news); i++)
-        add(w, TRIED, tl_json_chars(tl_json_at(news, i)), tl_alerts_page_of(TL_JOB_TRIALS));
+    TL_EACH_ITEM (item, news)
+        add(w, TRIED, tl_json_chars(item), tl_alerts_page_of(TL_JOB_TRIALS));
     tl_json_free(news);
 }
 

@@ -28,8 +28,8 @@ static struct tl_json *value_of(const struct tl_param *param, const struct tl_js
     for (size_t i = 1; i < tl_json_count(texts); i++) {
         struct tl_json *more = tl_param_from_text(param, tl_json_chars(tl_json_at(texts, i)));
 
-        for (size_t k = 0; k < tl_json_count(more); k++)
-            tl_json_add(value, tl_json_keep(tl_json_at(more, k)));
+        TL_EACH_ITEM (item, more)
+            tl_json_add(value, tl_json_keep(item));
         tl_json_free(more);
     }
     return value;

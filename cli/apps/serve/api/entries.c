@@ -87,8 +87,7 @@ static void heed_alerts(struct item *item)
 {
     const struct tl_json *decisions = tl_json_get(tl_sink_tree_value(item->job.sink), "decisions");
 
-    for (size_t i = 0; i < tl_json_count(decisions); i++) {
-        const struct tl_json *decision = tl_json_at(decisions, i);
+    TL_EACH_ITEM (decision, decisions) {
         const struct tl_json *body = tl_json_get(decision, "body");
         const char *why = tl_json_chars(tl_json_get(body, "why"));
 

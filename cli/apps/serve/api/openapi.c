@@ -85,12 +85,10 @@ static bool has_body(const struct tl_route *route)
 
 static struct tl_json *parameter(const struct tl_param *param, bool in_path)
 {
-    struct tl_json *object = tl_json_object();
+    struct tl_json *object =
+        TL_OBJECT(TL_STR("name", param->name), TL_STR("in", in_path ? "path" : "query"),
+                  TL_STR("description", param->about), TL_BOOL("required", param->required));
 
-    tl_json_set_str(object, "name", param->name);
-    tl_json_set_str(object, "in", in_path ? "path" : "query");
-    tl_json_set_str(object, "description", param->about);
-    tl_json_set_bool(object, "required", param->required);
     if (param->kind == TL_PARAM_LIST)
         tl_json_set_bool(object, "explode", false);
     tl_json_set(object, "schema", tl_param_schema(param));
@@ -247,10 +245,9 @@ static void add_route(struct tl_json *document, const struct tl_route *route)
     const int method_at = snprintf(path, sizeof path, "paths %s ", route->path);
 
     tl_json_add(tags, tl_json_str(route->tag));
-    tl_json_set_str(object, "operationId", route->operation->name);
-    tl_json_set_str(object, "summary", route->operation->summary);
-    tl_json_set(object, "description", description_of(route->operation));
-    tl_json_set(object, "tags", tags);
+    TL_SET(object, TL_STR("operationId", route->operation->name),
+           TL_STR("summary", route->operation->summary),
+           TL_TREE("description", description_of(route->operation)), TL_TREE("tags", tags));
     if ((route->flags & TL_ROUTE_OPEN) != 0)
         tl_json_set(object, "security", tl_json_array());
     add_request(object, route, document);

@@ -70,8 +70,8 @@ static void reword_all(struct tl_api_request *r, const struct tl_json *warnings,
         key = strchr(key, ':') + 1;
         sent = strchr(sent, ':') + 1;
     }
-    for (size_t i = 0; i < tl_json_count(warnings); i++) {
-        reword(text, tl_json_chars(tl_json_at(warnings, i)), key, sent);
+    TL_EACH_ITEM (warning, warnings) {
+        reword(text, tl_json_chars(warning), key, sent);
         tl_json_add(r->warnings, tl_json_str(text));
     }
     reword(text, why->text, key, sent);
@@ -205,8 +205,8 @@ static struct tl_json *veiled(struct veiling *v, const struct tl_json *value)
     if (!tl_json_is_array(value))
         return tl_json_is_null(value) ? tl_json_null() : tl_json_keep(value);
     c.to = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(value); i++)
-        tl_json_add(c.to, veiled(v, tl_json_at(value, i)));
+    TL_EACH_ITEM (item, value)
+        tl_json_add(c.to, veiled(v, item));
     return c.to;
 }
 

@@ -50,10 +50,7 @@ static void set_text(struct tl_json *to, const char *key, const char *text)
 
 static struct tl_json *colored(enum tl_chart_color color)
 {
-    struct tl_json *item = tl_json_object();
-
-    tl_json_set_int(item, "color", (int64_t)color + 1);
-    return item;
+    return TL_OBJECT(TL_INT("color", (int64_t)color + 1));
 }
 
 static size_t count_of(const struct tl_chart *chart, size_t series)
@@ -159,9 +156,8 @@ static struct tl_json *frame_of(const struct tl_chart *chart, const struct scale
     }
     tl_json_set_str(frame, "summary", chart->summary != NULL ? chart->summary : "");
     set_number(frame, "height", scale->bottom + BELOW);
-    tl_json_set(frame, "legend", legend);
-    tl_json_set(frame, "grid", grid_of(chart, scale));
-    tl_json_set(frame, "ticks", ticks_of(chart, bars));
+    TL_SET(frame, TL_TREE("legend", legend), TL_TREE("grid", grid_of(chart, scale)),
+           TL_TREE("ticks", ticks_of(chart, bars)));
     return frame;
 }
 
@@ -232,9 +228,9 @@ struct tl_json *tl_chart_bars(const struct tl_chart *chart)
 
         set_text(bar, "title", chart->point[i].title);
         set_text(bar, "href", chart->point[i].href);
-        tl_json_set_bool(bar, "later", chart->point[i].later);
-        tl_json_set(bar, "parts", parts_of(chart, &scale, i));
-        tl_json_set(bar, "range", range_of(chart, &scale, i));
+        TL_SET(bar, TL_BOOL("later", chart->point[i].later),
+               TL_TREE("parts", parts_of(chart, &scale, i)),
+               TL_TREE("range", range_of(chart, &scale, i)));
         tl_json_add(bars, bar);
     }
     tl_json_set(frame, "bars", bars);

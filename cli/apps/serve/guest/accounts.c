@@ -16,15 +16,12 @@ static struct tl_json *states_of(const char *chosen)
     const struct tl_param *param = tl_param_named(tl_op_guest_accounts.params, "state");
     struct tl_json *states = tl_json_array();
 
-    for (size_t i = 0; i < tl_param_words(param); i++) {
-        struct tl_json *state = tl_json_object();
-
-        tl_json_set_str(state, "word", tl_param_word(param, i));
-        tl_json_set(state, "text", tl_say_label(tl_param_word(param, i)));
-        tl_json_set_bool(state, "chosen",
-                         chosen != NULL && strcmp(chosen, tl_param_word(param, i)) == 0);
-        tl_json_add(states, state);
-    }
+    for (size_t i = 0; i < tl_param_words(param); i++)
+        tl_json_add(states,
+                    TL_OBJECT(TL_STR("word", tl_param_word(param, i)),
+                              TL_TREE("text", tl_say_label(tl_param_word(param, i))),
+                              TL_BOOL("chosen", chosen != NULL &&
+                                                    strcmp(chosen, tl_param_word(param, i)) == 0)));
     return states;
 }
 
@@ -44,10 +41,9 @@ static void show_accounts(struct tl_page *page)
     if (tl_json_get_bool(list, "more"))
         tl_json_set(page->data, "next",
                     TL_LINK("/accounts", "search", search, "state", state, "offset", next));
-    tl_json_set(page->data, "export", TL_LINK("/export", "search", search, "state", state));
-    tl_json_set(page->data, "total",
-                tl_say_count(tl_json_get_int(list, "total"), "account", "accounts"));
-    tl_json_set(page->data, "states", states_of(state));
+    TL_SET(page->data, TL_TREE("export", TL_LINK("/export", "search", search, "state", state)),
+           TL_TREE("total", tl_say_count(tl_json_get_int(list, "total"), "account", "accounts")),
+           TL_TREE("states", states_of(state)));
     tl_json_set(page->data, "table",
                 tl_guest_table(page, tl_op_guest_accounts.shape, "accounts", list,
                                "case name state placed_on collected_minor balance_minor"));
@@ -89,14 +85,11 @@ static void add_actions(struct tl_page *page, const struct tl_json *account)
 
         if (!tl_guest_may_use(page, form) || !fits(form, account))
             continue;
-        action = tl_json_object();
-        tl_json_set_str(action, "path", form->path);
-        tl_json_set_str(action, "title", form->title);
+        action = TL_OBJECT(TL_STR("path", form->path), TL_STR("title", form->title));
         tl_json_add(lists[tl_json_count(lists[0]) >= ACTIONS_SHOWN], action);
     }
-    tl_json_set_bool(page->data, "has_more", tl_json_count(lists[1]) > 0);
-    tl_json_set(page->data, "actions", lists[0]);
-    tl_json_set(page->data, "more", lists[1]);
+    TL_SET(page->data, TL_BOOL("has_more", tl_json_count(lists[1]) > 0),
+           TL_TREE("actions", lists[0]), TL_TREE("more", lists[1]));
 }
 
 /* Each row becomes {label, text}. */
@@ -104,16 +97,12 @@ static struct tl_json *pairs_of(const struct tl_json *rows, const char *label, c
 {
     struct tl_json *pairs = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-        struct tl_json *pair = tl_json_object();
-
-        tl_json_set(pair, "label",
-                    strcmp(label, "date") == 0 ? tl_say_date(tl_json_get(row, label))
-                                               : tl_say_label(tl_json_get_str(row, label)));
-        tl_json_set_str(pair, "text", tl_json_get_str(row, text));
-        tl_json_add(pairs, pair);
-    }
+    TL_EACH_ITEM (row, rows)
+        tl_json_add(pairs,
+                    TL_OBJECT(TL_TREE("label", strcmp(label, "date") == 0
+                                                   ? tl_say_date(tl_json_get(row, label))
+                                                   : tl_say_label(tl_json_get_str(row, label))),
+                              TL_STR("text", tl_json_get_str(row, text))));
     return pairs;
 }
 
@@ -121,18 +110,14 @@ static struct tl_json *requests_of(const struct tl_page *page, const struct tl_j
 {
     struct tl_json *requests = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-        struct tl_json *request;
-
+    TL_EACH_ITEM (row, rows) {
         if (!tl_json_has_str(row, "state", "open"))
             continue;
-        request = tl_json_object();
-        tl_json_set_str(request, "request", tl_json_get_str(row, "request"));
-        tl_json_set(request, "text", tl_say_sentence(tl_json_get_str(row, "text")));
-        tl_json_set_bool(request, "answers",
-                         tl_guest_is_client(page) && (page->can & TL_CAN_MANAGE) != 0);
-        tl_json_add(requests, request);
+        tl_json_add(requests,
+                    TL_OBJECT(TL_STR("request", tl_json_get_str(row, "request")),
+                              TL_TREE("text", tl_say_sentence(tl_json_get_str(row, "text"))),
+                              TL_BOOL("answers", tl_guest_is_client(page) &&
+                                                     (page->can & TL_CAN_MANAGE) != 0)));
     }
     return requests;
 }
@@ -155,21 +140,20 @@ static void show_account(struct tl_page *page)
     if (documents == NULL)
         return;
     tl_page_saw(page, tl_json_get_str(account, "case"));
-    tl_json_set_str(data, "id", tl_json_get_str(account, "case"));
-    tl_json_set_str(data, "number", tl_json_get_str(account, "number"));
-    tl_json_set_str(data, "debtor_name", tl_json_get_str(account, "name"));
-    tl_json_set(data, "status", tl_guest_facts(shape->section, account, "state"));
-    tl_json_set_str(data, "restrictions", tl_json_get_str(account, "restrictions"));
-    tl_json_set(data, "figures",
-                tl_guest_facts(shape->section, account,
-                               "balance_minor collected_minor placed_minor placed_on"));
-    tl_json_set(data, "facts",
-                tl_guest_facts(shape->section, account,
-                               "due_on principal_minor jurisdiction arrangement suit "
-                               "suit_next suit_deadline_on settle_from_minor ended_on"));
-    tl_json_set(data, "debtor", pairs_of(tl_json_get(account, "debtor"), "field", "value"));
-    tl_json_set(data, "progress", pairs_of(tl_json_get(account, "progress"), "date", "text"));
-    tl_json_set(data, "requests", requests_of(page, tl_json_get(account, "requests")));
+    TL_SET(
+        data, TL_STR("id", tl_json_get_str(account, "case")),
+        TL_STR("number", tl_json_get_str(account, "number")),
+        TL_STR("debtor_name", tl_json_get_str(account, "name")),
+        TL_TREE("status", tl_guest_facts(shape->section, account, "state")),
+        TL_STR("restrictions", tl_json_get_str(account, "restrictions")),
+        TL_TREE("figures", tl_guest_facts(shape->section, account,
+                                          "balance_minor collected_minor placed_minor placed_on")),
+        TL_TREE("facts", tl_guest_facts(shape->section, account,
+                                        "due_on principal_minor jurisdiction arrangement suit "
+                                        "suit_next suit_deadline_on settle_from_minor ended_on")),
+        TL_TREE("debtor", pairs_of(tl_json_get(account, "debtor"), "field", "value")),
+        TL_TREE("progress", pairs_of(tl_json_get(account, "progress"), "date", "text")),
+        TL_TREE("requests", requests_of(page, tl_json_get(account, "requests"))));
     tl_json_set(
         data, "payments",
         tl_guest_table(page, shape, "payments", account, "date paid_to payment amount_minor"));
@@ -184,12 +168,9 @@ static void give_document(struct tl_page *page)
     const struct tl_json *list = tl_guest_look_up(page, &tl_op_guest_documents, "case");
     const char *name = "document";
 
-    for (size_t i = 0; i < tl_json_count(tl_json_get(list, "documents")); i++) {
-        const struct tl_json *row = tl_json_at(tl_json_get(list, "documents"), i);
-
+    TL_EACH_ITEM (row, tl_json_get(list, "documents"))
         if (tl_json_get_int(row, "document") == tl_page_number(page, "document", -1))
             name = tl_json_get_str(row, "name");
-    }
     if (list != NULL)
         tl_guest_download(page, &tl_op_guest_document, "case document", name);
 }

@@ -29,9 +29,9 @@ static bool add_terms(struct tl_page *page)
                 tl_say("%lld", (long long)tl_json_get_int(guest, "organization")));
     if (others > 0)
         tl_json_set(page->data, "others", tl_say_count(others, "other member", "other members"));
-    tl_json_set(page->data, "ends", tl_say_date(tl_json_get(guest, "ends_at")));
-    tl_json_set(page->data, "offered", tl_say_terms(offered));
-    tl_json_set(page->data, "offer", tl_say("%lld", (long long)tl_json_get_int(offered, "offer")));
+    TL_SET(page->data, TL_TREE("ends", tl_say_date(tl_json_get(guest, "ends_at"))),
+           TL_TREE("offered", tl_say_terms(offered)),
+           TL_TREE("offer", tl_say("%lld", (long long)tl_json_get_int(offered, "offer"))));
     return true;
 }
 
@@ -103,17 +103,14 @@ static void accept_invitation(struct tl_page *page)
 
 static struct tl_json *need_of(const struct tl_json *row)
 {
-    struct tl_json *need = tl_json_object();
-
-    tl_json_set(need, "text", tl_say_sentence(tl_json_get_str(row, "text")));
-    tl_json_set(need, "number", tl_json_keep(tl_json_get(row, "number")));
-    tl_json_set(need, "link",
+    return TL_OBJECT(
+        TL_TREE("text", tl_say_sentence(tl_json_get_str(row, "text"))), TL_SHARED("number", row),
+        TL_TREE("link",
                 tl_json_get(row, "case") != NULL
                     ? tl_say("/accounts/%s", tl_json_get_str(row, "case"))
                 : tl_json_get(row, "month") != NULL
                     ? tl_say("/statements/%s", tl_json_get_str(row, "month"))
-                    : tl_json_str(tl_json_has_str(row, "kind", "facts") ? "/facts" : "/accounts"));
-    return need;
+                    : tl_json_str(tl_json_has_str(row, "kind", "facts") ? "/facts" : "/accounts")));
 }
 
 /* False: it has answered. */
@@ -122,8 +119,8 @@ static bool add_proposal(struct tl_page *page)
     const struct tl_json *result = tl_guest_look_up(page, &tl_op_mandates, NULL);
     const struct tl_json *rows = tl_json_get(result, "mandates");
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (tl_json_has_str(tl_json_at(rows, i), "state", "to_accept"))
+    TL_EACH_ITEM (row, rows)
+        if (tl_json_has_str(row, "state", "to_accept"))
             tl_json_set_bool(page->data, "offered", true);
     return result != NULL;
 }
@@ -141,20 +138,17 @@ static void show_overview(struct tl_page *page)
         return;
     figures = tl_json_array();
     needs = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(totals); i++) {
-        struct tl_json *currency = tl_json_object();
-
-        tl_json_set(currency, "facts",
-                    tl_guest_facts(&tl_op_guest_summary.shape->section[1], tl_json_at(totals, i),
-                                   "open_accounts placed_minor collected_minor balance_minor"));
-        tl_json_add(figures, currency);
-    }
-    for (size_t i = 0; i < tl_json_count(tl_json_get(summary, "needs")); i++)
-        tl_json_add(needs, need_of(tl_json_at(tl_json_get(summary, "needs"), i)));
-    tl_json_set_bool(page->data, "any", tl_json_count(totals) > 0);
-    tl_json_set_bool(page->data, "needed", tl_json_count(needs) > 0);
-    tl_json_set(page->data, "figures", figures);
-    tl_json_set(page->data, "needs", needs);
+    TL_EACH_ITEM (total, totals)
+        tl_json_add(figures,
+                    TL_OBJECT(TL_TREE(
+                        "facts", tl_guest_facts(
+                                     &tl_op_guest_summary.shape->section[1], total,
+                                     "open_accounts placed_minor collected_minor balance_minor"))));
+    TL_EACH_ITEM (need, tl_json_get(summary, "needs"))
+        tl_json_add(needs, need_of(need));
+    TL_SET(page->data, TL_BOOL("any", tl_json_count(totals) > 0),
+           TL_BOOL("needed", tl_json_count(needs) > 0), TL_TREE("figures", figures),
+           TL_TREE("needs", needs));
     tl_guest_remember(page);
     tl_page_show(page, "guest/overview", "Overview");
 }

@@ -32,9 +32,9 @@ static const char *reason_in(const struct tl_json *result)
 {
     const struct tl_json *entries = tl_json_get(result, "entries");
 
-    for (size_t i = 0; i < tl_json_count(entries); i++)
-        if (tl_json_get(tl_json_at(entries, i), "reason") != NULL)
-            return tl_json_get_str(tl_json_at(entries, i), "reason");
+    TL_EACH_ITEM (entry, entries)
+        if (tl_json_get(entry, "reason") != NULL)
+            return tl_json_get_str(entry, "reason");
     return "the ledger denies it";
 }
 
@@ -54,9 +54,8 @@ const struct tl_json *tl_guest_save(struct tl_page *page, const struct tl_guest_
     result = tl_sink_tree_value(sink);
     if (result != NULL)
         result = tl_visit_lend(page->visit, tl_json_keep(result));
-    for (size_t i = 0; i < tl_json_count(tl_json_get(result, "warnings")); i++)
-        tl_page_warn(page, "%s",
-                     tl_json_get_str(tl_json_at(tl_json_get(result, "warnings"), i), "text"));
+    TL_EACH_ITEM (warning, tl_json_get(result, "warnings"))
+        tl_page_warn(page, "%s", tl_json_get_str(warning, "text"));
     if (status == TL_ERR_REFUSED && result != NULL)
         tl_page_error(page, NULL, "this had no effect: %s", reason_in(result));
     else if (status != TL_OK)
@@ -102,11 +101,9 @@ void tl_guest_use_form(struct tl_page *page, const struct tl_guest_form *form, c
         tl_page_go(page, "%s", back);
         return;
     }
-    tl_json_set_str(page->data, "about", form->about != NULL ? form->about : "");
-    tl_json_set_str(page->data, "button", form->button);
-    tl_json_set_str(page->data, "crumb", crumb);
-    tl_json_set_str(page->data, "back", back);
-    tl_json_set_bool(page->data, "upload", tl_param_named(form->operation->params, "file") != NULL);
+    TL_SET(page->data, TL_STR("about", form->about != NULL ? form->about : ""),
+           TL_STR("button", form->button), TL_STR("crumb", crumb), TL_STR("back", back),
+           TL_BOOL("upload", tl_param_named(form->operation->params, "file") != NULL));
     tl_json_set(page->data, "form",
                 tl_form_tree(page, &(struct tl_form){.fields = fields, .invalid = why.field}));
     tl_page_show(page, "guest/form", form->title);

@@ -199,16 +199,12 @@ static struct tl_json *menu_of(const struct tl_page *page)
     struct tl_json *items = tl_json_array();
 
     for (size_t i = 0; i < TL_COUNT(menu); i++) {
-        struct tl_json *item;
-
         if ((menu[i].needs & ~page->can) != 0)
             continue;
-        item = tl_json_object();
-        tl_json_set_str(item, "title", menu[i].title);
-        tl_json_set_str(item, "link", menu[i].link);
-        tl_json_set_str(item, "icon", menu[i].icon);
-        tl_json_set_bool(item, "current", first != NULL && strcmp(first, menu[i].link + 1) == 0);
-        tl_json_add(items, item);
+        tl_json_add(items, TL_OBJECT(TL_STR("title", menu[i].title), TL_STR("link", menu[i].link),
+                                     TL_STR("icon", menu[i].icon),
+                                     TL_BOOL("current", first != NULL &&
+                                                            strcmp(first, menu[i].link + 1) == 0)));
     }
     return items;
 }
@@ -223,9 +219,8 @@ static void lay_out(struct tl_page *page, struct tl_json *layout)
         offer_code(page, layout);
         return;
     }
-    me = tl_json_object();
-    tl_json_set_str(me, "name", page->me.name);
-    tl_json_set(me, "role", tl_say_label(tl_staff_role_words.at[page->me.role]));
+    me = TL_OBJECT(TL_STR("name", page->me.name),
+                   TL_TREE("role", tl_say_label(tl_staff_role_words.at[page->me.role])));
     tl_json_set_str(me, "member", row_of(page)->name);
     tl_json_set(me, "menu", menu_of(page));
     tl_json_set(layout, "me", me);

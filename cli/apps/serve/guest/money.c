@@ -79,15 +79,13 @@ static void show_statement(struct tl_page *page)
     if (month == NULL)
         return;
     sums = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-        struct tl_json *sum = tl_json_object();
-
-        tl_json_set(sum, "facts",
-                    tl_guest_facts(shape->section, row,
-                                   "state mode collected_minor direct_minor commission_minor "
-                                   "costs_minor remitted_minor invoice_minor open_minor"));
-        tl_json_add(sums, sum);
+    TL_EACH_ITEM (row, rows) {
+        tl_json_add(
+            sums,
+            TL_OBJECT(TL_TREE(
+                "facts", tl_guest_facts(shape->section, row,
+                                        "state mode collected_minor direct_minor commission_minor "
+                                        "costs_minor remitted_minor invoice_minor open_minor"))));
         tl_json_set_flag(page->data, "to_agree", tl_json_get_bool(row, "to_agree"));
         tl_json_set_flag(page->data, "invoiced",
                          tl_json_get_int(row, "open_minor") != 0 && !tl_guest_is_client(page));

@@ -110,11 +110,10 @@ static bool is_figure(const struct tl_column *column)
 static struct tl_json *cell_of(const struct tl_section *section, const struct tl_column *column,
                                const struct tl_json *row)
 {
-    struct tl_json *cell = tl_json_object();
+    struct tl_json *cell = TL_OBJECT(TL_TREE("label", tl_say_label(column->title)),
+                                     TL_TREE("text", words_of(section, column, row)),
+                                     TL_BOOL("figure", is_figure(column)));
 
-    tl_json_set(cell, "label", tl_say_label(column->title));
-    tl_json_set(cell, "text", words_of(section, column, row));
-    tl_json_set_bool(cell, "figure", is_figure(column));
     if (column->kind == TL_COLUMN_WORD && strcmp(column->key, "state") == 0)
         tl_json_set_str(cell, "tone", tone_of(tl_json_get_str(row, "state")));
     return cell;
@@ -136,8 +135,8 @@ struct tl_json *tl_guest_facts(const struct tl_section *section, const struct tl
 
 static bool has_values(const struct tl_json *rows, const struct tl_column *column)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (!tl_json_is_null(tl_json_get(tl_json_at(rows, i), column->key)))
+    TL_EACH_ITEM (row, rows)
+        if (!tl_json_is_null(tl_json_get(row, column->key)))
             return true;
     return false;
 }
@@ -154,10 +153,9 @@ static struct tl_json *link_of(const struct tl_column *first, const struct tl_js
 static struct tl_json *row_of(const struct tl_section *section, const struct tl_json *row,
                               const struct tl_column *const *columns, size_t count)
 {
-    struct tl_json *tree = tl_json_object();
+    struct tl_json *tree = TL_OBJECT(TL_TREE("head", words_of(section, columns[0], row)));
     struct tl_json *cells = tl_json_array();
 
-    tl_json_set(tree, "head", words_of(section, columns[0], row));
     tl_json_set(tree, "link", link_of(columns[0], row));
     for (size_t i = 1; i < count; i++)
         tl_json_add(cells, cell_of(section, columns[i], row));
@@ -193,10 +191,10 @@ struct tl_json *tl_guest_table(struct tl_page *page, const struct tl_shape *shap
     body = tl_json_array();
     for (size_t i = 0; i < count; i++)
         tl_json_add(heads, cell_of(s, columns[i], NULL));
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        tl_json_add(body, row_of(s, tl_json_at(rows, i), columns, count));
+    TL_EACH_ITEM (row, rows) {
+        tl_json_add(body, row_of(s, row, columns, count));
         if (columns[0]->kind == TL_COLUMN_CASE)
-            tl_page_saw(page, tl_json_get_chars(tl_json_at(rows, i), "case"));
+            tl_page_saw(page, tl_json_get_chars(row, "case"));
     }
     tl_json_set(table, "heads", heads);
     tl_json_set(table, "rows", body);

@@ -274,14 +274,9 @@ static const char *excerpt_start(const struct query *query, const char *text)
 
 static void add_piece(struct tl_json *pieces, struct tl_bytes text, bool found)
 {
-    struct tl_json *piece;
-
     if (text.len == 0)
         return;
-    piece = tl_json_object();
-    tl_json_set(piece, "text", tl_json_text(text));
-    tl_json_set_bool(piece, "found", found);
-    tl_json_add(pieces, piece);
+    tl_json_add(pieces, TL_OBJECT(TL_BYTES("text", text), TL_BOOL("found", found)));
 }
 
 static struct tl_bytes between(const char *start, const char *end)
@@ -326,9 +321,8 @@ static struct tl_json *result_of(const struct query *query, const struct hit *hi
         tl_draft_add(&link, hit->section->anchor);
         tl_json_set_str(result, "title", hit->page->sections[0].heading);
     }
-    tl_json_set_str(result, "link", link.text);
-    tl_json_set_str(result, "heading", hit->section->heading);
-    tl_json_set(result, "excerpt", excerpt_of(query, hit->section->text));
+    TL_SET(result, TL_STR("link", link.text), TL_STR("heading", hit->section->heading),
+           TL_TREE("excerpt", excerpt_of(query, hit->section->text)));
     tl_mem_free(link.text);
     return result;
 }

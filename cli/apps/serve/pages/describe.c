@@ -6,9 +6,8 @@
 static void add(struct tl_json *rows, struct tl_json *take_path,
                 const struct tl_operation *operation)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_json *row = TL_OBJECT(TL_TREE("path", take_path));
 
-    tl_json_set(row, "path", take_path);
     if (operation != NULL) {
         tl_json_set_str(row, "operation", operation->name);
         tl_json_set_str(row, "summary", operation->summary);

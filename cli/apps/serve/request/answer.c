@@ -99,10 +99,8 @@ struct tl_json *tl_problem_new(enum tl_problem problem, const char *detail)
     char type[64];
 
     TL_FORMAT(type, "urn:tallystick:problem:%s", problems[problem].name);
-    tl_json_set_str(body, "type", type);
-    tl_json_set_str(body, "title", problems[problem].title);
-    tl_json_set_int(body, "status", problems[problem].code);
-    tl_json_set(body, "detail", readable(detail));
+    TL_SET(body, TL_STR("type", type), TL_STR("title", problems[problem].title),
+           TL_INT("status", problems[problem].code), TL_TREE("detail", readable(detail)));
     return body;
 }
 
@@ -135,8 +133,7 @@ static enum tl_problem problem_for(enum tl_status status, const char *field)
 
 static const char *first_text(const struct tl_json *rows, const char *inside, const char *key)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         const char *text =
             tl_json_chars(tl_json_get(inside != NULL ? tl_json_get(row, inside) : row, key));
 

@@ -26,12 +26,8 @@ static const char *value_of(struct tl_page *page, const struct tl_form *form,
 static void add_choice(struct tl_json *choices, const char *value, const char *label,
                        const char *chosen)
 {
-    struct tl_json *choice = tl_json_object();
-
-    tl_json_set_str(choice, "choice", value);
-    tl_json_set_str(choice, "text", label);
-    tl_json_set_bool(choice, "chosen", strcmp(value, chosen) == 0);
-    tl_json_add(choices, choice);
+    tl_json_add(choices, TL_OBJECT(TL_STR("choice", value), TL_STR("text", label),
+                                   TL_BOOL("chosen", strcmp(value, chosen) == 0)));
 }
 
 static void add_words(struct tl_json *choices, const struct tl_param *param, const char *chosen)
@@ -72,9 +68,9 @@ static struct tl_json *candidates_of(const struct tl_page *page, const char *cho
     const struct tl_json *candidates = tl_json_get(page->data, TL_FORM_CANDIDATES);
     struct tl_json *choices = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(candidates); i++)
-        add_choice(choices, tl_json_get_str(tl_json_at(candidates, i), "same_as"),
-                   tl_json_get_str(tl_json_at(candidates, i), "description"), chosen);
+    TL_EACH_ITEM (candidate, candidates)
+        add_choice(choices, tl_json_get_str(candidate, "same_as"),
+                   tl_json_get_str(candidate, "description"), chosen);
     if (tl_json_count(candidates) == 0)
         add_choice(choices, chosen, chosen, chosen);
     return choices;
@@ -100,26 +96,21 @@ static struct tl_json *field_tree(struct tl_page *page, const struct tl_form *fo
     static const char *const looks[] = {"line",  "line",    "line", "line",  "line",   "line",
                                         "lines", "is_file", "tick", "radio", "select", "radio"};
     const char *value = value_of(page, form, field);
-    struct tl_json *tree = tl_json_object();
+    struct tl_json *tree =
+        TL_OBJECT(TL_STR("name", field->name), TL_STR("label", field->label),
+                  TL_STR("note", field->note != NULL ? field->note : ""), TL_STR("value", value),
+                  TL_STR("type", field->look == TL_INPUT_DAY    ? "date"
+                                 : field->look == TL_INPUT_TIME ? "time"
+                                                                : "text"));
 
-    tl_json_set_str(tree, "name", field->name);
-    tl_json_set_str(tree, "label", field->label);
-    tl_json_set_str(tree, "note", field->note != NULL ? field->note : "");
-    tl_json_set_str(tree, "value", value);
-    tl_json_set_str(tree, "type",
-                    field->look == TL_INPUT_DAY    ? "date"
-                    : field->look == TL_INPUT_TIME ? "time"
-                                                   : "text");
     tl_json_set_bool(tree, looks[field->look], true);
-    tl_json_set_bool(tree, "decimal", field->look == TL_INPUT_AMOUNT);
-    tl_json_set_bool(tree, "short",
-                     (field->look >= TL_INPUT_SHORT && field->look <= TL_INPUT_TIME) ||
-                         field->look == TL_INPUT_SELECT);
-    tl_json_set_bool(tree, "required", field->required);
-    tl_json_set_bool(tree, "invalid", invalid);
-    tl_json_set(tree, "choices",
-                strcmp(field->name, "same_as") == 0 ? candidates_of(page, value)
-                                                    : choices_of(form, field, value));
+    TL_SET(tree, TL_BOOL("decimal", field->look == TL_INPUT_AMOUNT),
+           TL_BOOL("short", (field->look >= TL_INPUT_SHORT && field->look <= TL_INPUT_TIME) ||
+                                field->look == TL_INPUT_SELECT),
+           TL_BOOL("required", field->required), TL_BOOL("invalid", invalid),
+           TL_TREE("choices", strcmp(field->name, "same_as") == 0
+                                  ? candidates_of(page, value)
+                                  : choices_of(form, field, value)));
     return tree;
 }
 
@@ -137,10 +128,8 @@ struct tl_json *tl_form_tree(struct tl_page *page, const struct tl_form *form)
         open = open || (field->rare && (invalid || tl_page_value(page, field->name) != NULL));
         tl_json_add(lists[field->rare], field_tree(page, form, field, invalid));
     }
-    tl_json_set_bool(tree, "has_rare", tl_json_count(lists[1]) > 0);
-    tl_json_set_bool(tree, "open", open);
-    tl_json_set(tree, "usual", lists[0]);
-    tl_json_set(tree, "rare", lists[1]);
+    TL_SET(tree, TL_BOOL("has_rare", tl_json_count(lists[1]) > 0), TL_BOOL("open", open),
+           TL_TREE("usual", lists[0]), TL_TREE("rare", lists[1]));
     return tree;
 }
 

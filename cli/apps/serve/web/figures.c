@@ -278,8 +278,8 @@ static const struct tl_json *lend(struct tl_page *page, const struct tl_figure_c
     }
     result = tl_visit_lend(visit, tl_json_unpack(count->packed));
     warnings = tl_json_get(result, "warnings");
-    for (size_t i = 0; i < tl_json_count(warnings); i++)
-        tl_json_add(visit->warnings, tl_json_keep(tl_json_at(warnings, i)));
+    TL_EACH_ITEM (warning, warnings)
+        tl_json_add(visit->warnings, tl_json_keep(warning));
     if (!is_new && (visit->as_of_s == 0 || count->began_s < visit->as_of_s)) {
         visit->as_of_s = count->began_s;
         tl_json_set(visit->says, "as_of", tl_say_clock(count->began_s));

@@ -292,9 +292,8 @@ static void show(struct tl_page *page, enum state state, const char *id, const c
 
     tl_json_free(page->visit->says); /* of a handler that began */
     page->visit->says = tl_json_object();
-    tl_json_set(page->data, "again", tl_json_keep(address));
-    tl_json_set_bool(page->data, "ready", state == FILE_READY);
-    tl_json_set_bool(page->data, "form", id[0] == 'P');
+    TL_SET(page->data, TL_TREE("again", tl_json_keep(address)),
+           TL_BOOL("ready", state == FILE_READY), TL_BOOL("form", id[0] == 'P'));
     page->visit->code = 202;
     page->visit->waits = true;
     tl_page_show(page, "working", state == FILE_READY ? "Your file is ready" : "Working on it");

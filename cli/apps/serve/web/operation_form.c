@@ -161,10 +161,10 @@ enum tl_status tl_form_run(struct tl_page *page, const struct tl_form_field *fie
     if (status == TL_OK)
         status = tl_serve_run(page->ws, &in, sink, NULL, why);
     tl_json_set(page->data, TL_FORM_CANDIDATES, in.candidates);
-    for (size_t i = 0; i < tl_json_count(in.follow_ups); i++)
-        tl_chores_add(page->visit->web->chores,
-                      (struct tl_errand){tl_operation_follow_up, page->seat,
-                                         tl_json_keep(tl_json_at(in.follow_ups, i))});
+    TL_EACH_ITEM (follow_up, in.follow_ups)
+        tl_chores_add(
+            page->visit->web->chores,
+            (struct tl_errand){tl_operation_follow_up, page->seat, tl_json_keep(follow_up)});
     tl_json_free(in.follow_ups);
     if (status == TL_ERR_PARTIAL && why->text[0] == '\0')
         return TL_OK;

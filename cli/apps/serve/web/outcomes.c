@@ -101,8 +101,7 @@ static bool share(const struct tl_outcomes *outcomes, const struct tl_hash *key,
     if (!tl_item_store_is_shared(outcomes->store) ||
         tl_item_store_begin(outcomes->store, &records, NULL) != TL_OK)
         return false;
-    tree = tl_json_object();
-    tl_json_set_str(tree, "text", text);
+    tree = TL_OBJECT(TL_STR("text", text));
     tl_item_put(records, name_of(hex, key), tree, life_ms / 1000u);
     tl_json_free(tree);
     return tl_item_store_end(outcomes->store, NULL) == TL_OK;

@@ -71,13 +71,11 @@ struct tl_bytes tl_json_pack(const struct tl_json *tree)
 
     put_member(&p, NULL, tree);
     put(&p, &(char){END}, 1);
-    for (size_t i = 0; i < tl_json_count(p.containers); i++) {
-        const struct tl_json *container = tl_json_at(p.containers, i);
-
+    TL_EACH_ITEM (container, p.containers) {
         if (tl_json_is_object(container))
             tl_json_each(container, put_member, &p);
-        for (size_t k = 0; k < tl_json_count(container); k++)
-            put_member(&p, NULL, tl_json_at(container, k));
+        TL_EACH_ITEM (item, container)
+            put_member(&p, NULL, item);
         put(&p, &(char){END}, 1);
     }
     tl_json_free(p.containers);

@@ -45,16 +45,13 @@ static struct tl_json *menu_of(const struct tl_page *page)
 
     TL_FORMAT(word, " %s ", first != NULL ? first : "?");
     for (size_t i = 0; i < TL_COUNT(menu); i++) {
-        struct tl_json *item;
-
         if ((menu[i].needs_any & page->can) == 0)
             continue;
-        item = tl_json_object();
-        tl_json_set_str(item, "title", menu[i].title);
-        tl_json_set_str(item, "link", menu[i].link != NULL ? menu[i].link : help_for(page));
-        tl_json_set_str(item, "icon", menu[i].icon);
-        tl_json_set_bool(item, "current", strstr(menu[i].paths, word) != NULL);
-        tl_json_add(items, item);
+        tl_json_add(items,
+                    TL_OBJECT(TL_STR("title", menu[i].title),
+                              TL_STR("link", menu[i].link != NULL ? menu[i].link : help_for(page)),
+                              TL_STR("icon", menu[i].icon),
+                              TL_BOOL("current", strstr(menu[i].paths, word) != NULL)));
     }
     return items;
 }
@@ -156,14 +153,10 @@ bool tl_page_shows_consumer_law(struct tl_page *page)
 
 static struct tl_json *person_of(const struct tl_page *page)
 {
-    struct tl_json *me = tl_json_object();
-
-    tl_json_set_str(me, "name", page->me.name);
-    tl_json_set(me, "role", tl_say_label(tl_staff_role_words.at[page->me.role]));
-    tl_json_set_str(me, "member", page->visit->web->member);
-    tl_json_set(me, "menu", menu_of(page));
-    tl_json_set(me, "node", tl_json_keep(node_state(page->visit)));
-    return me;
+    return TL_OBJECT(TL_STR("name", page->me.name),
+                     TL_TREE("role", tl_say_label(tl_staff_role_words.at[page->me.role])),
+                     TL_STR("member", page->visit->web->member), TL_TREE("menu", menu_of(page)),
+                     TL_TREE("node", tl_json_keep(node_state(page->visit))));
 }
 
 void tl_staff_layout(struct tl_page *page, struct tl_json *layout)

@@ -26,18 +26,15 @@ static struct tl_json *banner_of(const struct tl_page *page, const struct tl_jso
 {
     const bool by_file = tl_json_has_str(stop, "page", "/money");
     const bool manages = (page->can & TL_CAN_MANAGE) != 0;
-    struct tl_json *banner = tl_json_object();
 
-    tl_json_set_str(banner, "text", tl_json_get_str(stop, "text"));
-    tl_json_set_str(banner, "action", tl_json_get_str(stop, "action"));
-    tl_json_set_str(banner, "link",
-                    manages || (by_file && (page->can & TL_CAN_BOOKKEEP) != 0)
-                        ? tl_json_get_str(stop, "page")
-                        : "");
-    tl_json_set_bool(banner, "longer", by_file && manages && !all);
-    tl_json_set_bool(banner, "urgent",
-                     tl_json_get_bool(stop, "near") || tl_json_get_bool(stop, "begun"));
-    return banner;
+    return TL_OBJECT(
+        TL_STR("text", tl_json_get_str(stop, "text")),
+        TL_STR("action", tl_json_get_str(stop, "action")),
+        TL_STR("link", manages || (by_file && (page->can & TL_CAN_BOOKKEEP) != 0)
+                           ? tl_json_get_str(stop, "page")
+                           : ""),
+        TL_BOOL("longer", by_file && manages && !all),
+        TL_BOOL("urgent", tl_json_get_bool(stop, "near") || tl_json_get_bool(stop, "begun")));
 }
 
 void tl_stops_set(struct tl_page *page, bool all)
@@ -51,9 +48,7 @@ void tl_stops_set(struct tl_page *page, bool all)
         return;
     stops = tl_stops_ahead(records, tl_today());
     banners = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(stops); i++) {
-        const struct tl_json *stop = tl_json_at(stops, i);
-
+    TL_EACH_ITEM (stop, stops) {
         /* The sender's own banner tells of every other stop that has begun. */
         if (all || tl_json_get_bool(stop, "near") ||
             (tl_json_get_bool(stop, "begun") &&

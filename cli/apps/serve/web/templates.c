@@ -99,8 +99,8 @@ static struct tl_json *expanded(struct reading *r, const struct tl_json *value)
         return tl_json_keep(value);
     copy = r->to = tl_json_is_object(value) ? tl_json_object() : tl_json_array();
     tl_json_each(value, expand_member, r);
-    for (size_t i = 0; i < tl_json_count(value); i++)
-        tl_json_add(copy, expanded(r, tl_json_at(value, i)));
+    TL_EACH_ITEM (item, value)
+        tl_json_add(copy, expanded(r, item));
     return copy;
 }
 
@@ -109,9 +109,8 @@ static void add_layout(struct reading *r, struct tl_json *example)
 {
     const struct tl_json *fields = tl_json_get(example, "fields");
     struct tl_json *layout = example_named(r, "layout/page");
-    struct tl_json *names = tl_json_object();
+    struct tl_json *names = TL_OBJECT(TL_STR("q", "text"));
 
-    tl_json_set_str(names, "q", "text");
     for (size_t i = 0; tl_json_chars(tl_json_at(fields, i)) != NULL; i++)
         tl_json_set_str(names, tl_json_chars(tl_json_at(fields, i)), "text");
     tl_json_set(layout, "typed", tl_json_keep(names));

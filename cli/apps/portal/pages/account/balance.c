@@ -21,8 +21,7 @@ static struct tl_json *total_of(const struct tl_json *debts)
     int64_t total = 0;
     int64_t currency = 0;
 
-    for (size_t i = 0; i < tl_json_count(debts); i++) {
-        const struct tl_json *debt = tl_json_at(debts, i);
+    TL_EACH_ITEM (debt, debts) {
         int64_t owed;
         int64_t its;
 
@@ -66,8 +65,8 @@ static bool describe(struct tl_page *page, const struct tl_json *all)
     struct tl_json *shown = tl_json_array();
     bool described;
 
-    for (size_t i = 0; i < tl_json_count(all); i++) {
-        struct tl_json *words = tl_json_keep(tl_json_at(all, i));
+    TL_EACH_ITEM (item, all) {
+        struct tl_json *words = tl_json_keep(item);
 
         tl_json_set_str(words, "case", tl_json_get_str(words, "id"));
         if (!tl_json_get_bool(words, "collector") &&
@@ -106,9 +105,7 @@ static void add_several(struct tl_page *page, const struct tl_json *debts)
     struct tl_json *closed = tl_json_array();
     struct tl_json *credits = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(debts); i++) {
-        const struct tl_json *debt = tl_json_at(debts, i);
-
+    TL_EACH_ITEM (debt, debts) {
         if (tl_json_get(debt, "credit_minor") != NULL && !is_open(debt))
             tl_json_add(credits, words_of(page, debt));
         else
@@ -117,13 +114,11 @@ static void add_several(struct tl_page *page, const struct tl_json *debts)
     }
     (void)describe(page, open);
     tl_whole_plans_show(page);
-    tl_json_set(page->data, "total", total_of(debts));
-    tl_json_set_bool(page->data, "has_open", tl_json_count(open) > 0);
-    tl_json_set_bool(page->data, "has_closed", tl_json_count(closed) > 0);
-    tl_json_set_bool(page->data, "has_credits", tl_json_count(credits) > 0);
-    tl_json_set(page->data, "in_credit", credits);
-    tl_json_set(page->data, "open", open);
-    tl_json_set(page->data, "closed", closed);
+    TL_SET(page->data, TL_TREE("total", total_of(debts)),
+           TL_BOOL("has_open", tl_json_count(open) > 0),
+           TL_BOOL("has_closed", tl_json_count(closed) > 0),
+           TL_BOOL("has_credits", tl_json_count(credits) > 0), TL_TREE("in_credit", credits),
+           TL_TREE("open", open), TL_TREE("closed", closed));
     tl_json_set_bool(page->data, "has_more", tl_portal_visitor(page)->has_more);
 }
 
@@ -184,9 +179,9 @@ static struct tl_json *line_words(struct tl_page *page, const struct tl_json *li
     (void)tl_json_number(tl_json_get(line, "amount_minor"), &amount);
     tl_json_set_str(words, "what",
                     posting_words(page, tl_json_chars(tl_json_get(line, "kind")), amount < 0));
-    tl_json_set(words, "date", date != NULL ? tl_portal_date(page, date) : tl_json_str(""));
-    tl_json_set(words, "amount", tl_say_amount(tl_json_get(line, "amount_minor"), currency));
-    tl_json_set(words, "balance", tl_say_amount(tl_json_get(line, "balance_minor"), currency));
+    TL_SET(words, TL_TREE("date", date != NULL ? tl_portal_date(page, date) : tl_json_str("")),
+           TL_TREE("amount", tl_say_amount(tl_json_get(line, "amount_minor"), currency)),
+           TL_TREE("balance", tl_say_amount(tl_json_get(line, "balance_minor"), currency)));
     return words;
 }
 
@@ -198,8 +193,8 @@ static void show_history(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_debtor_postings(page->ws, debt, &lines, &why);
 
-    for (size_t i = 0; i < tl_json_count(lines); i++)
-        tl_json_add(rows, line_words(page, tl_json_at(lines, i), tl_json_get(debt, "currency")));
+    TL_EACH_ITEM (line, lines)
+        tl_json_add(rows, line_words(page, line, tl_json_get(debt, "currency")));
     tl_json_free(lines);
     tl_json_set(page->data, "lines", rows);
     if (status == TL_OK)

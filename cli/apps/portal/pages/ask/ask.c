@@ -66,13 +66,10 @@ static const struct next {
 /* The debt may have changed since the answer. */
 static bool may_prompt(const struct tl_json *debts, const char *case_id)
 {
-    for (size_t i = 0; i < tl_json_count(debts); i++) {
-        const struct tl_json *debt = tl_json_at(debts, i);
-
+    TL_EACH_ITEM (debt, debts)
         if ((case_id[0] == '\0' || strcmp(tl_json_get_str(debt, "case"), case_id) == 0) &&
             tl_json_get_bool(debt, "may_prompt") && !tl_json_get_bool(debt, "paused"))
             return true;
-    }
     return false;
 }
 
@@ -124,19 +121,14 @@ static struct tl_json *buttons_of(struct tl_page *page, const struct tl_json *li
 {
     struct tl_json *buttons = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(links); i++) {
-        const struct tl_json *link = tl_json_at(links, i);
-
+    TL_EACH_ITEM (link, links) {
         for (const struct next *next = nexts; next < nexts + TL_COUNT(nexts); next++) {
-            struct tl_json *button;
-
             if (strcmp(next->to, tl_json_get_str(link, "to")) != 0 ||
                 (next->prompts && !may_prompt(debts, tl_json_get_str(link, "case"))))
                 continue;
-            button = tl_json_object();
-            tl_json_set(button, "path", path_of(next, link));
-            tl_json_set_str(button, "words", next->words[tl_portal_is_spanish(page)]);
-            tl_json_add(buttons, button);
+            tl_json_add(buttons,
+                        TL_OBJECT(TL_TREE("path", path_of(next, link)),
+                                  TL_STR("words", next->words[tl_portal_is_spanish(page)])));
         }
     }
     return buttons;
@@ -183,15 +175,11 @@ static const struct {
 static struct tl_json *question_of(struct tl_page *page, const struct tl_json *turn)
 {
     for (size_t i = 0; i < TL_COUNT(questions); i++) {
-        struct tl_json *question;
-
         if (!tl_json_has_str(turn, "asks", questions[i].intent))
             continue;
-        question = tl_json_object();
-        tl_json_set_str(question, "id", tl_json_get_str(turn, "id"));
-        tl_json_set_str(question, "intent", questions[i].intent);
-        tl_json_set_str(question, "words", questions[i].words[tl_portal_is_spanish(page)]);
-        return question;
+        return TL_OBJECT(TL_STR("id", tl_json_get_str(turn, "id")),
+                         TL_STR("intent", questions[i].intent),
+                         TL_STR("words", questions[i].words[tl_portal_is_spanish(page)]));
     }
     return NULL;
 }
@@ -207,10 +195,9 @@ static struct tl_json *turn_of(struct tl_page *page, const struct tl_json *from)
     while (len > 0 && text[len - 1u] == '\n')
         len--;
     tl_json_set_bool(turn, tl_json_get_str(from, "by"), true);
-    tl_json_set(turn, "text", tl_json_text(tl_bytes(text, len)));
-    tl_json_set(turn, "language", tl_json_keep(tl_json_get(from, "language")));
-    tl_json_set_bool(turn, "safety", tl_json_get_bool(from, "safety"));
-    tl_json_set(turn, "answer_by", tl_portal_date(page, tl_json_get(from, "answer_by")));
+    TL_SET(turn, TL_BYTES("text", tl_bytes(text, len)), TL_SHARED("language", from),
+           TL_BOOL("safety", tl_json_get_bool(from, "safety")),
+           TL_TREE("answer_by", tl_portal_date(page, tl_json_get(from, "answer_by"))));
     tl_json_set(turn, "question", question_of(page, from));
     return turn;
 }
@@ -230,17 +217,16 @@ static void set_turns(struct tl_page *page, const struct tl_json *said, const st
 
         tl_json_set_bool(turn, "latest", i == latest);
         /* The assistant's answer gives the day itself, or must not speak of one. */
-        tl_json_set_bool(turn, "waits", strcmp(tl_json_get_str(next, "by"), "assistant") != 0);
-        tl_json_set(turn, "buttons",
-                    buttons_of(page, next == NULL ? tl_json_get(from, "links") : NULL, debts));
-        tl_json_set_bool(turn, "confirms",
-                         next == NULL && tl_json_get_bool(from, "confirms") &&
-                             tl_json_get(from, "asks") == NULL);
+        TL_SET(turn, TL_BOOL("waits", strcmp(tl_json_get_str(next, "by"), "assistant") != 0),
+               TL_TREE("buttons",
+                       buttons_of(page, next == NULL ? tl_json_get(from, "links") : NULL, debts)),
+               TL_BOOL("confirms", next == NULL && tl_json_get_bool(from, "confirms") &&
+                                       tl_json_get(from, "asks") == NULL));
         tl_json_add(turns, turn);
     }
-    tl_json_set(page->data, "after", tl_json_keep(tl_json_get(tl_json_at(said, latest), "turn")));
-    tl_json_set(page->data, "turns", turns);
-    tl_json_set_bool(page->data, "has_turns", count > 0);
+    TL_SET(page->data,
+           TL_TREE("after", tl_json_keep(tl_json_get(tl_json_at(said, latest), "turn"))),
+           TL_TREE("turns", turns), TL_BOOL("has_turns", count > 0));
 }
 
 static void show_talk(struct tl_page *page)

@@ -144,17 +144,16 @@ static void put_say(FILE *to, const char *text, bool spanish)
 static void put_answer(FILE *to, const struct tl_phone_answer *answer, const char *staff_phone)
 {
     (void)fputs("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<Response>", to);
-    for (size_t i = 0; i < tl_json_count(answer->said); i++)
-        put_say(to, tl_json_chars(tl_json_at(answer->said, i)), answer->next.spanish);
+    TL_EACH_ITEM (item, answer->said)
+        put_say(to, tl_json_chars(item), answer->next.spanish);
     if (answer->then == TL_PHONE_LISTENS) {
         (void)fprintf(
             to,
             "<Gather input=\"dtmf\" numDigits=\"%u\" timeout=\"8\" actionOnEmptyResult=\"true\"",
             (unsigned)answer->keys_max);
         put_action(to, &answer->next);
-        for (size_t i = 0; i < tl_json_count(answer->prompt); i++)
-            put_say(to, tl_json_get_str(tl_json_at(answer->prompt, i), "text"),
-                    tl_json_get_bool(tl_json_at(answer->prompt, i), "spanish"));
+        TL_EACH_ITEM (each, answer->prompt)
+            put_say(to, tl_json_get_str(each, "text"), tl_json_get_bool(each, "spanish"));
         (void)fputs("</Gather>", to);
     } else if (answer->then == TL_PHONE_TRANSFERS) {
         (void)fputs("<Dial timeout=\"25\"", to);

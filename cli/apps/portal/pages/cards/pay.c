@@ -229,11 +229,10 @@ static void show_several(struct choice *c)
     int64_t total = 0;
 
     for (size_t i = 0; i < c->debts; i++) {
-        struct tl_json *row = tl_json_object();
         const char *typed = typed_for(c, c->debt[i]);
+        struct tl_json *row = TL_OBJECT(TL_TREE("debt", tl_portal_debt_words(page, c->debt[i])),
+                                        TL_STR("typed", typed != NULL ? typed : ""));
 
-        tl_json_set(row, "debt", tl_portal_debt_words(page, c->debt[i]));
-        tl_json_set_str(row, "typed", typed != NULL ? typed : "");
         tl_json_set_bool(row, "wrong", c->debt[i] == c->wrong);
         if (c->settles[i] > 0) {
             tl_json_set(row, "settles", tl_say_money(c->settles[i], c->currency));
@@ -351,9 +350,8 @@ static void show_review(struct choice *c)
 
     for (size_t i = 0; i < c->shares.count; i++) {
         const int64_t minor = c->shares.item[i].amount_minor;
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row = TL_OBJECT(TL_TREE("debt", tl_portal_debt_words(page, c->chosen[i])));
 
-        tl_json_set(row, "debt", tl_portal_debt_words(page, c->chosen[i]));
         tl_json_set(row, "amount", tl_say_money(minor, c->currency));
         for (size_t at = 0; at < c->debts; at++)
             if (c->debt[at] == c->chosen[i] && minor > all_of(c, at))

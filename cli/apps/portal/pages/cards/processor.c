@@ -66,11 +66,9 @@ static void show_outcome(struct tl_page *page, const struct tl_json *outcome)
         title =
             TL_IN(page, "Automatic payments are off", "Los pagos automáticos están desactivados");
     tl_json_set_bool(is, state, true);
-    tl_json_set(page->data, "is", is);
-    tl_json_set_str(page->data, "id", tl_page_exact(page, "id"));
-    tl_json_set(
-        page->data, "amount",
-        tl_say_amount(tl_json_get(outcome, "amount_minor"), tl_json_get(outcome, "currency")));
+    TL_SET(page->data, TL_TREE("is", is), TL_STR("id", tl_page_exact(page, "id")),
+           TL_TREE("amount", tl_say_amount(tl_json_get(outcome, "amount_minor"),
+                                           tl_json_get(outcome, "currency"))));
     tl_page_show(page, "cards/back", title);
 }
 

@@ -52,13 +52,11 @@ static const char *title_of(const struct tl_page *page, const char *word)
 
 static struct tl_json *message_words(const struct tl_page *page, const struct tl_json *message)
 {
-    struct tl_json *words = tl_json_object();
-
-    tl_json_set_str(words, "id", tl_json_get_str(message, "id"));
-    tl_json_set_str(words, "title", title_of(page, tl_json_get_str(message, "step")));
-    tl_json_set(words, "date", tl_portal_date(page, tl_json_get(message, "date")));
-    tl_json_set_bool(words, "by_email", strcmp(tl_json_get_str(message, "channel"), "email") == 0);
-    return words;
+    return TL_OBJECT(
+        TL_STR("id", tl_json_get_str(message, "id")),
+        TL_STR("title", title_of(page, tl_json_get_str(message, "step"))),
+        TL_TREE("date", tl_portal_date(page, tl_json_get(message, "date"))),
+        TL_BOOL("by_email", strcmp(tl_json_get_str(message, "channel"), "email") == 0));
 }
 
 /* The caller frees *all.  False: it has answered. */
@@ -129,11 +127,9 @@ static enum tl_status add_documents(struct tl_page *page, const struct tl_json *
     const enum tl_status status =
         tl_papers_documents(page->ws, tl_json_get_str(debt, "case"), &rows, why);
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-        struct tl_json *words = tl_json_object();
+    TL_EACH_ITEM (row, rows) {
+        struct tl_json *words = TL_OBJECT(TL_STR("title", title_of(page, kind_of(row))));
 
-        tl_json_set_str(words, "title", title_of(page, kind_of(row)));
         tl_json_set(words, "date", tl_portal_date(page, tl_json_get(row, "attached_on")));
         tl_json_set(words, "of", tl_portal_debt_words(page, debt));
         tl_json_set(
@@ -165,10 +161,9 @@ static bool list_documents(struct tl_page *page)
         else
             tl_json_add(others, tl_portal_debt_words(page, debt));
     }
-    tl_json_set_bool(page->data, "has_documents", tl_json_count(documents) > 0);
-    tl_json_set_bool(page->data, "has_others", tl_json_count(others) > 0);
-    tl_json_set(page->data, "documents", documents);
-    tl_json_set(page->data, "others", others);
+    TL_SET(page->data, TL_BOOL("has_documents", tl_json_count(documents) > 0),
+           TL_BOOL("has_others", tl_json_count(others) > 0), TL_TREE("documents", documents),
+           TL_TREE("others", others));
     return status == TL_OK || tl_page_fail(page, status, &why);
 }
 
@@ -179,8 +174,8 @@ static void show_list(struct tl_page *page)
     if (find_messages(page, NULL, &all) && list_documents(page)) {
         struct tl_json *messages = tl_json_array();
 
-        for (size_t i = 0; i < tl_json_count(all); i++)
-            tl_json_add(messages, message_words(page, tl_json_at(all, i)));
+        TL_EACH_ITEM (item, all)
+            tl_json_add(messages, message_words(page, item));
         tl_json_set_bool(page->data, "has_messages", tl_json_count(all) > 0);
         tl_json_set(page->data, "messages", messages);
         tl_page_show(page, "documents/list",
@@ -209,9 +204,9 @@ static void give_document(struct tl_page *page)
         is_shown(debt) ? tl_papers_documents(page->ws, tl_json_get_str(debt, "case"), &rows, &why)
                        : TL_OK;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (number_of(tl_json_at(rows, i)) == tl_page_number(page, "number", 0))
-            row = tl_json_at(rows, i);
+    TL_EACH_ITEM (item, rows)
+        if (number_of(item) == tl_page_number(page, "number", 0))
+            row = item;
     if (row != NULL) {
         name_file(name, row);
         status = tl_papers_document(page->ws, tl_json_get_str(debt, "case"), row,

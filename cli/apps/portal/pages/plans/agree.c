@@ -10,11 +10,9 @@ static struct tl_json *payment_words(struct tl_page *page, const struct tl_offer
 
     for (uint32_t i = 0; i < offer->parts; i++) {
         const struct tl_plan_part part = tl_offer_part(offer, i);
-        struct tl_json *row = tl_json_object();
 
-        tl_json_set(row, "date", tl_portal_day(page, part.due_on));
-        tl_json_set(row, "amount", tl_say_money(part.amount_minor, currency));
-        tl_json_add(rows, row);
+        tl_json_add(rows, TL_OBJECT(TL_TREE("date", tl_portal_day(page, part.due_on)),
+                                    TL_TREE("amount", tl_say_money(part.amount_minor, currency))));
     }
     return rows;
 }
@@ -31,23 +29,20 @@ struct tl_json *tl_plan_page_offer(struct tl_page *page, const struct tl_offer *
                                                      : every,
                      true);
     tl_json_set_int(words, "second_day", offer->extras.second_day);
-    if (offer->extras.down_minor != 0) {
-        tl_json_set_int(words, "down_minor", offer->extras.down_minor);
-        tl_json_set(words, "down", tl_say_money(offer->extras.down_minor, currency));
-        tl_json_set(words, "then", tl_portal_day(page, offer->extras.then_on));
-        tl_json_set(words, "then_iso", tl_plan_page_iso(offer->extras.then_on));
-    }
-    tl_json_set_str(words, "every", every);
-    tl_json_set_int(words, "count", offer->parts);
-    tl_json_set_int(words, "part_minor", offer->part_minor);
-    tl_json_set_int(words, "total_minor", offer->total_minor);
-    tl_json_set(words, "part", tl_say_money(offer->part_minor, currency));
+    if (offer->extras.down_minor != 0)
+        TL_SET(words, TL_INT("down_minor", offer->extras.down_minor),
+               TL_TREE("down", tl_say_money(offer->extras.down_minor, currency)),
+               TL_TREE("then", tl_portal_day(page, offer->extras.then_on)),
+               TL_TREE("then_iso", tl_plan_page_iso(offer->extras.then_on)));
+    TL_SET(words, TL_STR("every", every), TL_INT("count", offer->parts),
+           TL_INT("part_minor", offer->part_minor), TL_INT("total_minor", offer->total_minor),
+           TL_TREE("part", tl_say_money(offer->part_minor, currency)));
     if (offer->last_minor != offer->part_minor)
         tl_json_set(words, "last", tl_say_money(offer->last_minor, currency));
-    tl_json_set(words, "total", tl_say_money(offer->total_minor, currency));
-    tl_json_set(words, "forgiven", tl_say_money(offer->forgiven_minor, currency));
-    tl_json_set(words, "first", tl_portal_day(page, offer->first_on));
-    tl_json_set(words, "first_iso", tl_plan_page_iso(offer->first_on));
+    TL_SET(words, TL_TREE("total", tl_say_money(offer->total_minor, currency)),
+           TL_TREE("forgiven", tl_say_money(offer->forgiven_minor, currency)),
+           TL_TREE("first", tl_portal_day(page, offer->first_on)),
+           TL_TREE("first_iso", tl_plan_page_iso(offer->first_on)));
     if (dates)
         tl_json_set(words, "payments", payment_words(page, offer, currency));
     return words;

@@ -54,9 +54,8 @@ static void suggest(struct tl_page *page, const struct tl_offers *offers, int64_
         offer.part_minor > most + ROUND_MINOR)
         return;
     (void)tl_money_text(amount, offer.part_minor, offers->currency, TL_MONEY_PLAIN);
-    tl_json_set(page->data, "offer", tl_plan_page_offer(page, &offer, offers->currency, false));
-    tl_json_set_str(page->data, "amount", amount);
-    tl_json_set_int(page->data, "turn", offers->change ? 1 + offers->terms.moves : 0);
+    TL_SET(page->data, TL_TREE("offer", tl_plan_page_offer(page, &offer, offers->currency, false)),
+           TL_STR("amount", amount), TL_INT("turn", offers->change ? 1 + offers->terms.moves : 0));
     tl_plan_page_days(page, (struct tl_days){offers->today, offers->first_until_on});
 }
 

@@ -40,10 +40,9 @@ static void set_common(struct tl_page *page, const struct tl_offers *offers)
 {
     const struct tl_menu *terms = &offers->terms;
 
-    tl_json_set_bool(page->data, "change", offers->change);
-    tl_json_set_int(page->data, "turn", turn_of(offers));
-    tl_json_set(page->data, "terms",
-                tl_plan_page_terms(terms->grace_days, terms->misses - 1u, terms->moves));
+    TL_SET(
+        page->data, TL_BOOL("change", offers->change), TL_INT("turn", turn_of(offers)),
+        TL_TREE("terms", tl_plan_page_terms(terms->grace_days, terms->misses - 1u, terms->moves)));
     tl_plan_page_days(page, (struct tl_days){offers->today, offers->first_until_on});
     tl_portal_credit_show(page);
 }
@@ -120,9 +119,8 @@ static void show_menu(struct tl_page *page, const struct tl_offers *offers)
         const struct tl_offer *offer = &offers->offer[i];
         struct tl_json *words = tl_plan_page_offer(page, offer, offers->currency, false);
 
-        tl_json_set(words, "value", value_of(offer));
-        tl_json_set_bool(words, "checked", is_chosen(page, offer));
-        tl_json_set_bool(words, "closest", offer == closest);
+        TL_SET(words, TL_TREE("value", value_of(offer)), TL_BOOL("checked", is_chosen(page, offer)),
+               TL_BOOL("closest", offer == closest));
         tl_json_set_bool(page->data, "may_settle", offer->settles);
         tl_json_add(list, words);
     }
@@ -223,10 +221,9 @@ static void show_review(struct tl_page *page, const struct tl_offers *offers,
         !tl_plan_page_try(page, &(struct tl_agreement){.offer = &request}))
         return;
     set_common(page, offers);
-    tl_json_set(page->data, "offer", tl_plan_page_offer(page, offer, offers->currency, true));
-    tl_json_set_bool(page->data, "debits", before.autopay_minor > 0);
-    tl_json_set_bool(page->data, "by_card", before.autopay_by_card);
-    tl_json_set_bool(page->data, "lapsed", before.autopay_lapsed);
+    TL_SET(page->data, TL_TREE("offer", tl_plan_page_offer(page, offer, offers->currency, true)),
+           TL_BOOL("debits", before.autopay_minor > 0), TL_BOOL("by_card", before.autopay_by_card),
+           TL_BOOL("lapsed", before.autopay_lapsed));
     if (before.autopay_minor > 0 && before.autopay_minor < tl_offer_part(offer, 0).amount_minor)
         tl_json_set(page->data, "debit_cap", tl_say_money(before.autopay_minor, offers->currency));
     tl_page_show(page, "plans/review",

@@ -12,10 +12,10 @@ static struct tl_json *payment_words(struct tl_page *page, const struct tl_arran
 
     for (uint32_t i = 0; i < plan->count; i++) {
         const struct tl_arranged_payment *payment = &plan->payment[i];
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row =
+            TL_OBJECT(TL_TREE("date", tl_portal_day(page, payment->due_on)),
+                      TL_TREE("amount", tl_say_money(payment->amount_minor, plan->currency)));
 
-        tl_json_set(row, "date", tl_portal_day(page, payment->due_on));
-        tl_json_set(row, "amount", tl_say_money(payment->amount_minor, plan->currency));
         tl_json_set_bool(row, states[payment->state], true);
         tl_json_set_bool(row, "in_pause", payment->paused);
         if (payment->open_minor > 0 && payment->open_minor < payment->amount_minor)
@@ -27,16 +27,13 @@ static struct tl_json *payment_words(struct tl_page *page, const struct tl_arran
 
 static void set_next(struct tl_page *page, const struct tl_arranged *plan)
 {
-    struct tl_json *next;
-
     if (plan->next == plan->count)
         return;
-    next = tl_json_object();
-    tl_json_set(next, "amount", tl_say_money(plan->next_minor, plan->currency));
-    tl_json_set(next, "date", tl_portal_day(page, plan->next_on));
-    tl_json_set_bool(next, "late", plan->next_on < plan->today);
-    tl_json_set_bool(next, "in_pause", plan->payment[plan->next].paused);
-    tl_json_set(page->data, "next", next);
+    tl_json_set(page->data, "next",
+                TL_OBJECT(TL_TREE("amount", tl_say_money(plan->next_minor, plan->currency)),
+                          TL_TREE("date", tl_portal_day(page, plan->next_on)),
+                          TL_BOOL("late", plan->next_on < plan->today),
+                          TL_BOOL("in_pause", plan->payment[plan->next].paused)));
 }
 
 static void show_running(struct tl_page *page, const struct tl_whole_plan *whole)
@@ -47,10 +44,10 @@ static void show_running(struct tl_page *page, const struct tl_whole_plan *whole
     set_next(page, plan);
     tl_json_set_bool(page->data, "settles", settles);
     tl_json_set_bool(page->data, "excused", plan->excused);
-    tl_json_set(page->data, "payments", payment_words(page, plan));
-    tl_json_set(page->data, "paid_so_far", tl_say_money(plan->paid_minor, plan->currency));
-    tl_json_set_bool(page->data, "may_move", plan->move_until_on != TL_DATE_NONE);
-    tl_json_set_bool(page->data, "may_change", plan->moves_left > 0 && whole->debts < 2);
+    TL_SET(page->data, TL_TREE("payments", payment_words(page, plan)),
+           TL_TREE("paid_so_far", tl_say_money(plan->paid_minor, plan->currency)),
+           TL_BOOL("may_move", plan->move_until_on != TL_DATE_NONE),
+           TL_BOOL("may_change", plan->moves_left > 0 && whole->debts < 2));
     tl_json_set(page->data, "whole", tl_whole_plan_words(page, whole));
     tl_json_set(page->data, "terms",
                 tl_plan_page_terms(plan->grace_days, plan->spare_misses, plan->moves_left));
@@ -76,20 +73,16 @@ static void show_plan(struct tl_page *page)
 
 static void set_chosen(struct tl_page *page, int32_t day, int64_t minor, int64_t currency)
 {
-    struct tl_json *chosen = tl_json_object();
-
-    tl_json_set(chosen, "date", tl_portal_day(page, day));
-    tl_json_set(chosen, "iso", tl_plan_page_iso(day));
-    tl_json_set(chosen, "amount", tl_say_money(minor, currency));
-    tl_json_set_int(chosen, "minor", minor);
-    tl_json_set(page->data, "chosen", chosen);
+    tl_json_set(
+        page->data, "chosen",
+        TL_OBJECT(TL_TREE("date", tl_portal_day(page, day)), TL_TREE("iso", tl_plan_page_iso(day)),
+                  TL_TREE("amount", tl_say_money(minor, currency)), TL_INT("minor", minor)));
 }
 
 static void done(struct tl_page *page, struct tl_deed deed, struct tl_day day)
 {
-    struct tl_json *facts = tl_json_object();
+    struct tl_json *facts = TL_OBJECT(TL_INT("on", day.days));
 
-    tl_json_set_int(facts, "on", day.days);
     deed.facts = facts;
     tl_portal_done(page, deed);
     tl_json_free(facts);

@@ -179,9 +179,8 @@ struct tl_json *tl_plan_page_iso(int32_t day)
 
 void tl_plan_page_days(struct tl_page *page, struct tl_days days)
 {
-    struct tl_json *words = tl_json_object();
+    struct tl_json *words = TL_OBJECT(TL_TREE("min", tl_plan_page_iso(days.from_on)));
 
-    tl_json_set(words, "min", tl_plan_page_iso(days.from_on));
     tl_json_set(words, "max", tl_plan_page_iso(days.until_on));
     tl_json_set(words, "from", tl_portal_day(page, days.from_on));
     tl_json_set(words, "until", tl_portal_day(page, days.until_on));

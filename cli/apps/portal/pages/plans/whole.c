@@ -9,12 +9,9 @@ static const struct tl_json *payable_debt(struct tl_page *page, const char *hex)
 {
     const struct tl_json *all = tl_portal_debts(page);
 
-    for (size_t i = 0; i < tl_json_count(all); i++) {
-        const struct tl_json *debt = tl_json_at(all, i);
-
+    TL_EACH_ITEM (debt, all)
         if (tl_json_has_str(debt, "case", hex))
             return tl_json_get_bool(debt, "may_prompt") ? debt : NULL;
-    }
     return NULL;
 }
 
@@ -60,9 +57,9 @@ struct tl_json *tl_whole_plan_words(struct tl_page *page, const struct tl_whole_
     covers = tl_json_array();
     for (size_t i = 0; i < plan->debts; i++)
         tl_json_add(covers, tl_portal_debt_words(page, plan->debt[i]));
-    tl_json_set(words, "accounts", covers);
-    tl_json_set_str(words, "first", tl_json_get_str(plan->debt[0], "case"));
-    tl_json_set(words, "balance", tl_say_money(whole->owed_minor, whole->currency));
+    TL_SET(words, TL_TREE("accounts", covers),
+           TL_STR("first", tl_json_get_str(plan->debt[0], "case")),
+           TL_TREE("balance", tl_say_money(whole->owed_minor, whole->currency)));
     if (whole->next_minor > 0) {
         tl_json_set(words, "payment", tl_say_money(whole->next_minor, whole->currency));
         tl_json_set(words, "payment_on", tl_portal_day(page, whole->next_on));
@@ -77,9 +74,7 @@ void tl_whole_plans_show(struct tl_page *page)
     struct tl_json *shown = tl_json_object();
     struct tl_json *plans = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(all); i++) {
-        const struct tl_json *debt = tl_json_at(all, i);
-
+    TL_EACH_ITEM (debt, all) {
         if (!tl_json_has_str(debt, "deal", "plan") || !tl_json_get_bool(debt, "may_prompt") ||
             tl_json_get_bool(shown, tl_json_get_str(debt, "case")) ||
             tl_whole_plan_read(plan, page, debt, &(struct tl_why){0}) != TL_OK || plan->debts == 0)

@@ -67,9 +67,8 @@ void tl_show_receipts(struct tl_page *page, const struct tl_deed_kind *const *ki
     if (find_deeds(page, NULL, &deeds)) {
         struct tl_json *rows = tl_json_array();
 
-        for (size_t i = 0; i < tl_json_count(deeds); i++)
-            tl_json_add(
-                rows, deed_words(page, tl_json_at(deeds, i), kind_of(tl_json_at(deeds, i), kinds)));
+        TL_EACH_ITEM (deed, deeds)
+            tl_json_add(rows, deed_words(page, deed, kind_of(deed, kinds)));
         tl_json_set_bool(page->data, "any", tl_json_count(rows) > 0);
         tl_json_set(page->data, "receipts", rows);
         tl_page_show(page, "receipts/list", TL_IN(page, "Your receipts", "Sus comprobantes"));
@@ -83,14 +82,14 @@ static void confirm(struct tl_page *page, const struct tl_json *deed,
     const struct tl_json *debts = tl_portal_debts(page);
     struct tl_json *receipt = deed_words(page, deed, kind);
 
-    tl_json_set(receipt, "records", tl_json_keep(tl_json_get(deed, "records")));
-    tl_json_set_bool(receipt, "proven", tl_json_count(tl_json_get(deed, "records")) > 0);
-    tl_json_set(receipt, "number", tl_say("%.8s", tl_json_chars(tl_json_get(deed, "id"))));
+    TL_SET(receipt, TL_SHARED("records", deed),
+           TL_BOOL("proven", tl_json_count(tl_json_get(deed, "records")) > 0),
+           TL_TREE("number", tl_say("%.8s", tl_json_chars(tl_json_get(deed, "id")))));
     tl_json_set(page->data, "receipt", receipt);
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        if (strcmp(tl_json_chars(tl_json_get(tl_json_at(debts, i), "case")),
+    TL_EACH_ITEM (debt, debts)
+        if (strcmp(tl_json_chars(tl_json_get(debt, "case")),
                    tl_json_chars(tl_json_get(deed, "case"))) == 0)
-            tl_json_set(page->data, "debt", tl_portal_debt_words(page, tl_json_at(debts, i)));
+            tl_json_set(page->data, "debt", tl_portal_debt_words(page, debt));
     if (kind->show != NULL)
         kind->show(page, deed);
     else
@@ -113,8 +112,8 @@ static bool has_record(const struct tl_json *deed, int64_t record)
     const struct tl_json *records = tl_json_get(deed, "records");
     int64_t one;
 
-    for (size_t i = 0; i < tl_json_count(records); i++)
-        if (tl_json_number(tl_json_at(records, i), &one) && one == record)
+    TL_EACH_ITEM (item, records)
+        if (tl_json_number(item, &one) && one == record)
             return true;
     return false;
 }

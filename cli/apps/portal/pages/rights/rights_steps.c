@@ -46,8 +46,7 @@ static const struct tl_json *debt_for(struct tl_page *page, const char *named)
     const struct tl_json *debts = tl_portal_debts(page);
     const struct tl_json *found = NULL;
 
-    for (size_t i = 0; i < tl_json_count(debts); i++) {
-        const struct tl_json *debt = tl_json_at(debts, i);
+    TL_EACH_ITEM (debt, debts) {
         const char *state = tl_json_get_chars(debt, "state");
 
         if (strcmp(state, "moved") == 0 ||
@@ -225,12 +224,8 @@ static void confirm(struct step *s, const struct tl_request_outcome *outcome)
     const struct tl_debtor_request *q = &s->reading.request;
     struct tl_json *records = tl_json_array();
 
-    for (size_t i = 0; i < outcome->leaves; i++) {
-        struct tl_json *record = tl_json_object();
-
-        tl_json_set_int(record, "leaf", (int64_t)outcome->leaf[i]);
-        tl_json_add(records, record);
-    }
+    for (size_t i = 0; i < outcome->leaves; i++)
+        tl_json_add(records, TL_OBJECT(TL_INT("leaf", (int64_t)outcome->leaf[i])));
     tl_rights_set_outcome(s->facts, outcome, q->file_count);
     tl_json_set(s->facts, "typed", tl_json_keep(s->typed));
     tl_portal_done(s->page, (struct tl_deed){.kind = s->form->word,

@@ -65,9 +65,7 @@ void tl_rights_view_typed(struct tl_page *page, const struct tl_rights_form *for
 
     tl_json_set_bool(is, form->word, true);
     tl_json_each(typed, flag_choice, on);
-    tl_json_set(page->data, "is", is);
-    tl_json_set(page->data, "on", on);
-    tl_json_set(page->data, "v", tl_json_keep(typed));
+    TL_SET(page->data, TL_TREE("is", is), TL_TREE("on", on), TL_TREE("v", tl_json_keep(typed)));
     tl_json_set(page->data, "shown", shown_of(page, form, typed));
     tl_json_set_str(page->data, "heading", TL_IN(page, form->heading[0], form->heading[1]));
     tl_json_set_bool(page->data, "about_debt",
@@ -84,14 +82,10 @@ void tl_rights_view_standing(struct tl_page *page, const struct tl_request_stand
     for (uint32_t channel = 0; channel <= TL_CHANNEL_SMS; channel++)
         tl_json_set_bool(stopped, tl_name_of(&tl_channel_names, channel),
                          (now->stopped >> channel & 1u) != 0);
-    tl_json_set_bool(words, "consumer", now->consumer);
-    tl_json_set_bool(words, "disputed", now->disputed);
-    tl_json_set_bool(words, "paused", now->paused);
-    tl_json_set_bool(words, "ceased", now->ceased);
-    tl_json_set_bool(words, "stopped", now->stopped != 0);
-    tl_json_set_bool(words, "not_at_work", now->not_at_work);
-    tl_json_set_bool(words, "texts", now->texts);
-    tl_json_set_bool(words, "esign", now->esign);
+    TL_SET(words, TL_BOOL("consumer", now->consumer), TL_BOOL("disputed", now->disputed),
+           TL_BOOL("paused", now->paused), TL_BOOL("ceased", now->ceased),
+           TL_BOOL("stopped", now->stopped != 0), TL_BOOL("not_at_work", now->not_at_work),
+           TL_BOOL("texts", now->texts), TL_BOOL("esign", now->esign));
     set_hours(page, words, now->from_min, now->to_min);
     tl_json_set(page->data, "now", words);
     tl_json_set(page->data, "stopped", stopped);
@@ -116,14 +110,13 @@ static struct tl_json *hour_options(struct tl_page *page, const char *chosen, ui
     struct tl_json *options = tl_json_array();
 
     for (uint32_t hour = first; hour < first + LAST_HOUR - FIRST_HOUR; hour++) {
-        struct tl_json *option = tl_json_object();
         struct tl_json *value = clock_value(hour * 60u);
 
-        tl_json_set_bool(option, "chosen",
-                         chosen != NULL && strcmp(chosen, tl_json_chars(value)) == 0);
-        tl_json_set(option, "value", value);
-        tl_json_set(option, "label", clock_words(page, hour * 60u));
-        tl_json_add(options, option);
+        tl_json_add(options,
+                    TL_OBJECT(TL_BOOL("chosen",
+                                      chosen != NULL && strcmp(chosen, tl_json_chars(value)) == 0),
+                              TL_TREE("value", value),
+                              TL_TREE("label", clock_words(page, hour * 60u))));
     }
     return options;
 }
@@ -132,13 +125,12 @@ void tl_rights_view_choices(struct tl_page *page, const struct tl_json *typed)
 {
     const struct tl_json *debts = tl_portal_debts(page);
     const char *account = tl_json_get_chars(typed, "account");
-    struct tl_json *hours = tl_json_object();
+    struct tl_json *hours = TL_OBJECT(
+        TL_TREE("from", hour_options(page, tl_json_get_chars(typed, "from"), FIRST_HOUR)));
     struct tl_json *rows = tl_json_array();
 
-    tl_json_set(hours, "from", hour_options(page, tl_json_get_chars(typed, "from"), FIRST_HOUR));
     tl_json_set(hours, "to", hour_options(page, tl_json_get_chars(typed, "to"), FIRST_HOUR + 1u));
-    for (size_t i = 0; i < tl_json_count(debts); i++) {
-        const struct tl_json *debt = tl_json_at(debts, i);
+    TL_EACH_ITEM (debt, debts) {
         struct tl_json *row;
 
         if (strcmp(tl_json_get_chars(debt, "state"), "moved") == 0)
@@ -154,11 +146,7 @@ void tl_rights_view_choices(struct tl_page *page, const struct tl_json *typed)
 
 static void add_hidden(void *list, const char *key, const struct tl_json *value)
 {
-    struct tl_json *field = tl_json_object();
-
-    tl_json_set_str(field, "name", key);
-    tl_json_set(field, "value", tl_json_keep(value));
-    tl_json_add(list, field);
+    tl_json_add(list, TL_OBJECT(TL_STR("name", key), TL_TREE("value", tl_json_keep(value))));
 }
 
 void tl_rights_view_review(struct tl_page *page, const struct tl_json *typed, uint32_t files)
@@ -169,11 +157,9 @@ void tl_rights_view_review(struct tl_page *page, const struct tl_json *typed, ui
     tl_json_each(typed, add_hidden, hidden);
     for (uint32_t i = 1; i <= files; i++)
         tl_json_add(slots, tl_json_int(i));
-    tl_json_set(page->data, "hidden", hidden);
-    tl_json_set(page->data, "slots", slots);
-    tl_json_set_bool(page->data, "takes_files", files > 0);
-    tl_json_set_int(page->data, "file_mib", TL_REQUEST_FILE_MAX >> 20);
-    tl_json_set_int(page->data, "form_mib", (TL_PORTAL_UPLOAD_MAX >> 20) - 1u);
+    TL_SET(page->data, TL_TREE("hidden", hidden), TL_TREE("slots", slots),
+           TL_BOOL("takes_files", files > 0), TL_INT("file_mib", TL_REQUEST_FILE_MAX >> 20),
+           TL_INT("form_mib", (TL_PORTAL_UPLOAD_MAX >> 20) - 1u));
 }
 
 /* ---- facts ---- */
@@ -181,11 +167,11 @@ void tl_rights_view_review(struct tl_page *page, const struct tl_json *typed, ui
 struct tl_json *tl_rights_forecast(const struct tl_rights_form *form,
                                    const struct tl_request_standing *now)
 {
-    struct tl_json *facts = tl_json_object();
+    struct tl_json *facts =
+        TL_OBJECT(TL_BOOL("stops", form->kind == TL_REQUEST_CREDITOR ? now->creditor_stops
+                                                                     : now->dispute_stops),
+                  TL_BOOL("consumer", now->consumer));
 
-    tl_json_set_bool(facts, "stops",
-                     form->kind == TL_REQUEST_CREDITOR ? now->creditor_stops : now->dispute_stops);
-    tl_json_set_bool(facts, "consumer", now->consumer);
     if (!now->dispute_stops)
         tl_json_set_day(facts, "late", now->dispute_by);
     tl_json_set_int(facts, "pause_days", now->pause_days);
@@ -195,14 +181,12 @@ struct tl_json *tl_rights_forecast(const struct tl_rights_form *form,
 void tl_rights_set_outcome(struct tl_json *facts, const struct tl_request_outcome *outcome,
                            size_t files_sent)
 {
-    tl_json_set_bool(facts, "stops", outcome->must_stop);
-    tl_json_set_bool(facts, "waits", outcome->result == TL_REQUEST_WAITS);
-    tl_json_set_bool(facts, "referred", outcome->result == TL_REQUEST_REFERRED);
-    tl_json_set_bool(facts, "files_lost", outcome->files < files_sent);
-    tl_json_set_int(facts, "files", outcome->files);
-    tl_json_set_day(facts, "received", outcome->received_on);
-    tl_json_set_day(facts, "answer_by", outcome->answer_by);
-    tl_json_set_day(facts, "paused_until", outcome->until_on);
+    TL_SET(facts, TL_BOOL("stops", outcome->must_stop),
+           TL_BOOL("waits", outcome->result == TL_REQUEST_WAITS),
+           TL_BOOL("referred", outcome->result == TL_REQUEST_REFERRED),
+           TL_BOOL("files_lost", outcome->files < files_sent), TL_INT("files", outcome->files),
+           TL_DAY("received", outcome->received_on), TL_DAY("answer_by", outcome->answer_by),
+           TL_DAY("paused_until", outcome->until_on));
 }
 
 void tl_rights_view_facts(struct tl_page *page, const struct tl_json *facts)

@@ -54,13 +54,11 @@ static bool describe(struct tl_page *page, const struct holder *h, struct tl_rec
         status = tl_recipient_find(page->ws, h->message, is, &why);
     if (h->alone)
         (void)tl_stop_link_read(page->ws, h->secret, is);
-    tl_json_set_bool(page->data, "alone", h->alone);
-    tl_json_set_filled(page->data, "link", h->secret);
-    tl_json_set_bool(page->data, "by_email", is->way == TL_WAY_EMAIL);
-    tl_json_set_bool(page->data, "by_text", is->way == TL_WAY_TEXTS);
-    tl_json_set_bool(page->data, "by_push", is->way == TL_WAY_PUSH);
-    tl_json_set_bool(page->data, "by_letter", is->way == TL_WAY_LETTERS);
-    tl_json_set_bool(page->data, "by_message", h->message[0] != '\0');
+    TL_SET(page->data, TL_BOOL("alone", h->alone), TL_FILLED("link", h->secret),
+           TL_BOOL("by_email", is->way == TL_WAY_EMAIL),
+           TL_BOOL("by_text", is->way == TL_WAY_TEXTS), TL_BOOL("by_push", is->way == TL_WAY_PUSH),
+           TL_BOOL("by_letter", is->way == TL_WAY_LETTERS),
+           TL_BOOL("by_message", h->message[0] != '\0'));
     tl_json_set_bool(page->data, "can_stop",
                      tl_ways[is->way].stops != 0 && !tl_way_is_spoken(is->way) && !is->stopped);
     tl_json_set_bool(page->data, "stopped", is->stopped);

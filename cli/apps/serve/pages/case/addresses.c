@@ -58,8 +58,8 @@ static struct tl_json *item_of(const struct tl_json *row)
     tl_json_set_bool(item, "joint", tl_json_get_int(row, "debtor") != 0);
     if (!tl_json_has_str(row, "status", "good"))
         tl_json_set(item, "status", tl_say_label(tl_json_get_str(row, "status")));
-    for (size_t i = 0; i < tl_json_count(consents); i++)
-        tl_json_add(lines, say_consent(tl_json_at(consents, i)));
+    TL_EACH_ITEM (consent, consents)
+        tl_json_add(lines, say_consent(consent));
     if (tl_json_count(consents) == 0)
         tl_json_add(lines, tl_json_str("No consent"));
     if (source[0] != '\0')
@@ -74,8 +74,8 @@ void tl_case_addresses(const struct tl_open_case *c)
     struct tl_sink *sink = read_addresses(c, &rows);
     struct tl_json *items = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        tl_json_add(items, item_of(tl_json_at(rows, i)));
+    TL_EACH_ITEM (row, rows)
+        tl_json_add(items, item_of(row));
     tl_json_set_bool(c->page->data, "has_addresses", tl_json_count(items) > 0);
     tl_json_set(c->page->data, "addresses", items);
     tl_sink_free(sink);
@@ -88,17 +88,13 @@ void tl_case_offer_addresses(const struct tl_open_case *c, struct tl_json *offer
     struct tl_json *choices = tl_json_array();
     struct tl_json *seen = tl_json_object();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const char *address = tl_json_get_str(tl_json_at(rows, i), "address");
-        struct tl_json *choice;
+    TL_EACH_ITEM (row, rows) {
+        const char *address = tl_json_get_str(row, "address");
 
         if (tl_json_get(seen, address) != NULL)
             continue;
         tl_json_set_int(seen, address, 1);
-        choice = tl_json_object();
-        tl_json_set_str(choice, "value", address);
-        tl_json_set_str(choice, "label", address);
-        tl_json_add(choices, choice);
+        tl_json_add(choices, TL_OBJECT(TL_STR("value", address), TL_STR("label", address)));
     }
     if (tl_json_count(choices) == 0)
         tl_json_set_str(c->page->data, "obstacle", "Add a phone number or email address first.");

@@ -13,18 +13,17 @@
 
 static struct tl_json *head_of(struct tl_page *page, const struct tl_json *row)
 {
-    struct tl_json *head = tl_json_object();
+    struct tl_json *head =
+        TL_OBJECT(TL_TREE("number", tl_case_number(row)),
+                  TL_TREE("link", tl_say("/files/%s", tl_json_get_str(row, "case"))));
 
-    tl_json_set(head, "number", tl_case_number(row));
-    tl_json_set(head, "link", tl_say("/files/%s", tl_json_get_str(row, "case")));
     tl_row_copy(head, row, "name");
     tl_row_copy(head, row, "held");
     tl_row_copy(head, row, "erasure_waits");
-    tl_json_set_str(head, "creditor", tl_page_member(page, tl_json_get_str(row, "creditor")));
-    tl_json_set(head, "closed", tl_say_date(tl_json_get(row, "closed_on")));
-    tl_json_set(head, "acted", tl_say_date(tl_json_get(row, "acted_on")));
-    tl_json_set(head, "until", tl_say_date(tl_json_get(row, "kept_until")));
-    tl_json_set_bool(head, "cites", true);
+    TL_SET(head, TL_STR("creditor", tl_page_member(page, tl_json_get_str(row, "creditor"))),
+           TL_TREE("closed", tl_say_date(tl_json_get(row, "closed_on"))),
+           TL_TREE("acted", tl_say_date(tl_json_get(row, "acted_on"))),
+           TL_TREE("until", tl_say_date(tl_json_get(row, "kept_until"))), TL_BOOL("cites", true));
     if (tl_json_get(row, "name") != NULL)
         tl_page_saw(page, tl_json_get_str(row, "case"));
     return head;
@@ -53,8 +52,8 @@ bool tl_closed_files_add(struct tl_page *page, const char *text, size_t skip)
         struct tl_json *closed = tl_json_object();
         struct tl_json *files = tl_json_array();
 
-        for (size_t i = 0; i < tl_json_count(rows); i++)
-            tl_json_add(files, head_of(page, tl_json_at(rows, i)));
+        TL_EACH_ITEM (row, rows)
+            tl_json_add(files, head_of(page, row));
         tl_json_set(closed, "files", files);
         if (tl_json_get_bool(tl_sink_tree_value(sink), "more"))
             tl_json_set(closed, "next", page_link(text, skip + TL_CLOSED_FILES_A_PAGE));
@@ -76,10 +75,10 @@ static void list(struct tl_page *page)
 static void word_placement(struct tl_json *item, const struct tl_json *row, const char *id)
 {
     (void)id;
-    tl_json_set(item, "from", tl_say_date(tl_json_get(row, "placed_on")));
-    tl_json_set(item, "to", tl_say_date(tl_json_get(row, "ended_on")));
-    tl_json_set(item, "amount",
-                tl_say_amount(tl_json_get(row, "placed_minor"), tl_json_get(row, "currency")));
+    TL_SET(item, TL_TREE("from", tl_say_date(tl_json_get(row, "placed_on"))),
+           TL_TREE("to", tl_say_date(tl_json_get(row, "ended_on"))),
+           TL_TREE("amount",
+                   tl_say_amount(tl_json_get(row, "placed_minor"), tl_json_get(row, "currency"))));
 }
 
 static void word_field(struct tl_json *item, const struct tl_json *row, const char *id)
@@ -103,23 +102,23 @@ static void word_field(struct tl_json *item, const struct tl_json *row, const ch
 
 static void word_document(struct tl_json *item, const struct tl_json *row, const char *id)
 {
-    tl_json_set_str(item, "file", tl_json_get_str(row, "name"));
-    tl_json_set(item, "day", tl_say_date(tl_json_get(row, "attached_on")));
-    tl_json_set(item, "download",
-                tl_say("/files/%s/export?document=%" PRId64, id, tl_json_get_int(row, "document")));
+    TL_SET(item, TL_STR("file", tl_json_get_str(row, "name")),
+           TL_TREE("day", tl_say_date(tl_json_get(row, "attached_on"))),
+           TL_TREE("download", tl_say("/files/%s/export?document=%" PRId64, id,
+                                      tl_json_get_int(row, "document"))));
 }
 
 static void word_complaint(struct tl_json *item, const struct tl_json *row, const char *id)
 {
-    tl_json_set(item, "from",
-                tl_json_has_str(row, "from", "cfpb") ? tl_json_str("CFPB")
-                                                     : tl_say_label(tl_json_get_str(row, "from")));
-    tl_json_set(item, "received", tl_say_date(tl_json_get(row, "received_on")));
-    tl_json_set(item, "deadline", tl_say_date(tl_json_get(row, "deadline_on")));
-    tl_json_set(item, "answered", tl_say_date(tl_json_get(row, "answered_on")));
-    tl_json_set(
-        item, "answer",
-        TL_LINK("/forms/complaint-answer", "case", id, "complaint", tl_json_get_str(row, "ref")));
+    TL_SET(item,
+           TL_TREE("from", tl_json_has_str(row, "from", "cfpb")
+                               ? tl_json_str("CFPB")
+                               : tl_say_label(tl_json_get_str(row, "from"))),
+           TL_TREE("received", tl_say_date(tl_json_get(row, "received_on"))),
+           TL_TREE("deadline", tl_say_date(tl_json_get(row, "deadline_on"))),
+           TL_TREE("answered", tl_say_date(tl_json_get(row, "answered_on"))),
+           TL_TREE("answer", TL_LINK("/forms/complaint-answer", "case", id, "complaint",
+                                     tl_json_get_str(row, "ref"))));
 }
 
 /* The template gets KEY.rows, unless the section is empty. */
@@ -134,10 +133,10 @@ static void add_section(struct tl_page *page, const struct tl_json *file, const 
         return;
     section = tl_json_object();
     items = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
+    TL_EACH_ITEM (row, rows) {
         struct tl_json *item = tl_json_object();
 
-        word(item, tl_json_at(rows, i), tl_json_get_str(file, "case"));
+        word(item, row, tl_json_get_str(file, "case"));
         tl_json_add(items, item);
     }
     tl_json_set(section, "rows", items);
@@ -149,8 +148,7 @@ static void add_history(struct tl_page *page, const struct tl_json *file)
     const struct tl_json *events = tl_json_get(file, "events");
     struct tl_json *items = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(events); i++) {
-        const struct tl_json *event = tl_json_at(events, i);
+    TL_EACH_ITEM (event, events) {
         struct tl_json *item = tl_case_event(page, event);
 
         /* The node gives a former holder only the proofs of its own entries. */

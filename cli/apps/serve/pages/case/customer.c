@@ -20,12 +20,10 @@ static struct tl_json *balances_of(const struct tl_json *customer)
     struct tl_json *closed_on = tl_say_date(tl_json_get(customer, "closed_on"));
     struct tl_json *items = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         const int64_t days = tl_json_get_int(row, "days_past_due");
-        struct tl_json *item = tl_json_object();
+        struct tl_json *item = TL_OBJECT(TL_TREE("net", money_of(row, "net_minor")));
 
-        tl_json_set(item, "net", money_of(row, "net_minor"));
         tl_json_set(item, "open",
                     tl_say_count(tl_json_get_int(row, "open"), "open case", "open cases"));
         tl_json_set(item, "past_due", money_of(row, "past_due_minor"));
@@ -46,17 +44,14 @@ static struct tl_json *tags_of(const struct tl_json *invoice, const struct tl_js
     struct tl_json *tags = tl_json_array();
 
     tl_json_add(tags, tl_stage_tag(tl_page_stage(invoice)));
-    for (size_t i = 0; i < tl_json_count(arrangements); i++) {
-        const char *kind = tl_json_get_str(tl_json_at(arrangements, i), "kind");
-        struct tl_json *tag;
+    TL_EACH_ITEM (arrangement, arrangements) {
+        const char *kind = tl_json_get_str(arrangement, "kind");
 
-        if (strcmp(tl_json_get_str(tl_json_at(arrangements, i), "case"),
-                   tl_json_get_str(invoice, "case")) != 0)
+        if (strcmp(tl_json_get_str(arrangement, "case"), tl_json_get_str(invoice, "case")) != 0)
             continue;
-        tag = tl_json_object();
-        tl_json_set(tag, "text", tl_say_label(kind));
-        tl_json_set_str(tag, "tone", strstr("hold dispute", kind) != NULL ? "bad" : "good");
-        tl_json_add(tags, tag);
+        tl_json_add(
+            tags, TL_OBJECT(TL_TREE("text", tl_say_label(kind)),
+                            TL_STR("tone", strstr("hold dispute", kind) != NULL ? "bad" : "good")));
     }
     return tags;
 }
@@ -64,13 +59,13 @@ static struct tl_json *tags_of(const struct tl_json *invoice, const struct tl_js
 static struct tl_json *invoice_of(struct tl_page *page, const struct tl_json *row,
                                   const struct tl_json *arrangements)
 {
-    struct tl_json *item = tl_json_object();
+    struct tl_json *item =
+        TL_OBJECT(TL_TREE("number", tl_case_number(row)),
+                  TL_TREE("link", tl_say("/cases/%s", tl_json_get_str(row, "case"))),
+                  TL_TREE("due", tl_say_date(tl_json_get(row, "due_on"))),
+                  TL_TREE("amount", money_of(row, "amount_minor")),
+                  TL_TREE("balance", money_of(row, "net_minor")));
 
-    tl_json_set(item, "number", tl_case_number(row));
-    tl_json_set(item, "link", tl_say("/cases/%s", tl_json_get_str(row, "case")));
-    tl_json_set(item, "due", tl_say_date(tl_json_get(row, "due_on")));
-    tl_json_set(item, "amount", money_of(row, "amount_minor"));
-    tl_json_set(item, "balance", money_of(row, "net_minor"));
     if (tl_json_get_int(row, "net_minor") > 0)
         tl_json_set(item, "prediction", tl_case_prediction(page, tl_json_get_str(row, "case")));
     tl_json_set(item, "tags", tags_of(row, arrangements));
@@ -105,14 +100,13 @@ static struct tl_json *payments_of(const struct tl_arranged *plan)
 {
     struct tl_json *rows = tl_json_array();
 
-    for (uint32_t i = 0; i < plan->count; i++) {
-        struct tl_json *row = tl_json_object();
-
-        tl_json_set(row, "due", tl_say_day(plan->payment[i].due_on));
-        tl_json_set(row, "amount", tl_say_money(plan->payment[i].amount_minor, plan->currency));
-        tl_json_set(row, "open", tl_say_money(plan->payment[i].open_minor, plan->currency));
-        tl_json_add(rows, row);
-    }
+    for (uint32_t i = 0; i < plan->count; i++)
+        tl_json_add(
+            rows,
+            TL_OBJECT(
+                TL_TREE("due", tl_say_day(plan->payment[i].due_on)),
+                TL_TREE("amount", tl_say_money(plan->payment[i].amount_minor, plan->currency)),
+                TL_TREE("open", tl_say_money(plan->payment[i].open_minor, plan->currency))));
     return rows;
 }
 
@@ -128,7 +122,6 @@ static enum tl_status add_plans(struct tl_page *page, const struct tl_json *arra
         const struct tl_json *row = tl_json_at(arrangements, i);
         struct tl_arranged whole;
         struct tl_json *shares;
-        struct tl_json *plan;
         struct tl_id id;
 
         if (!tl_json_has_str(row, "kind", "plan") || tl_json_get_int(row, "whole_minor") == 0 ||
@@ -138,10 +131,8 @@ static enum tl_status add_plans(struct tl_page *page, const struct tl_json *arra
         tl_json_free(shares);
         if (status != TL_OK)
             break;
-        plan = tl_json_object();
-        tl_json_set_str(plan, "numbers", tl_json_get_str(row, "whole_numbers"));
-        tl_json_set(plan, "payments", payments_of(&whole));
-        tl_json_add(plans, plan);
+        tl_json_add(plans, TL_OBJECT(TL_STR("numbers", tl_json_get_str(row, "whole_numbers")),
+                                     TL_TREE("payments", payments_of(&whole))));
     }
     return status;
 }

@@ -69,11 +69,7 @@ struct use {
 
 static void offer(struct tl_json *choices, const char *value, const char *label)
 {
-    struct tl_json *choice = tl_json_object();
-
-    tl_json_set_str(choice, "value", value);
-    tl_json_set_str(choice, "label", label);
-    tl_json_add(choices, choice);
+    tl_json_add(choices, TL_OBJECT(TL_STR("value", value), TL_STR("label", label)));
 }
 
 static struct tl_json *staff_choices(struct tl_page *page)
@@ -85,8 +81,7 @@ static struct tl_json *staff_choices(struct tl_page *page)
                                      : NULL;
 
     offer(choices, "", "Nobody");
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         const char *login =
             tl_json_get_str(row, tl_json_has_str(row, "login", "") ? "seat" : "login");
 
@@ -122,11 +117,10 @@ static void show(struct use *u, const char *invalid)
               u->form->path);
     tl_json_set(offered, "staff", staff_choices(u->page));
     tl_json_set(offered, "language", language_choices(tl_json_get_str(u->record, "language")));
-    tl_json_set_str(data, "title", u->form->title);
-    tl_json_set_str(data, "about", u->form->about);
-    tl_json_set_str(data, "button", u->form->button);
-    tl_json_set(data, "action", TL_LINK(path, "contact", tl_page_value(u->page, "contact")));
-    tl_json_set(data, "back", id != NULL ? tl_say("/customers/%s", id) : tl_json_str("/cases"));
+    TL_SET(data, TL_STR("title", u->form->title), TL_STR("about", u->form->about),
+           TL_STR("button", u->form->button),
+           TL_TREE("action", TL_LINK(path, "contact", tl_page_value(u->page, "contact"))),
+           TL_TREE("back", id != NULL ? tl_say("/customers/%s", id) : tl_json_str("/cases")));
     if (id != NULL)
         tl_json_set(data, "customer", tl_customer_title(u->record));
     tl_json_set_bool(data, "removable", tl_json_get(u->args, "contact") != NULL);
@@ -200,9 +194,9 @@ static bool choose_contact(struct use *u, struct tl_json *blank)
 
     tl_json_set_str(blank, "role", tl_json_count(contacts) > 0 ? "copy" : "to");
     u->presets = blank;
-    for (size_t i = 0; i < tl_json_count(contacts); i++) {
-        if (tl_json_get_int(tl_json_at(contacts, i), "contact") == number) {
-            u->presets = tl_json_at(contacts, i);
+    TL_EACH_ITEM (contact, contacts) {
+        if (tl_json_get_int(contact, "contact") == number) {
+            u->presets = contact;
             tl_json_set_int(u->args, "contact", number);
         }
     }

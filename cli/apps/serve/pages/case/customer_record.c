@@ -32,11 +32,7 @@ struct tl_json *tl_customer_title(const struct tl_json *record)
 
 static void add_tag(struct tl_json *tags, struct tl_json *text, const char *tone)
 {
-    struct tl_json *tag = tl_json_object();
-
-    tl_json_set(tag, "text", text);
-    tl_json_set_str(tag, "tone", tone);
-    tl_json_add(tags, tag);
+    tl_json_add(tags, TL_OBJECT(TL_TREE("text", text), TL_STR("tone", tone)));
 }
 
 /* `path` is NULL for a person who may not change it. */
@@ -89,11 +85,7 @@ static struct tl_json *address_of(const struct tl_json *record)
 
 static struct tl_json *link_to(const char *id, struct tl_json *title)
 {
-    struct tl_json *item = tl_json_object();
-
-    tl_json_set(item, "title", title);
-    tl_json_set(item, "link", tl_say("/customers/%s", id));
-    return item;
+    return TL_OBJECT(TL_TREE("title", title), TL_TREE("link", tl_say("/customers/%s", id)));
 }
 
 /* A customer's number may be its name, so only those who may see personal data get it from here. */
@@ -151,8 +143,8 @@ void tl_customer_record_add(struct tl_page *page, const struct tl_json *record)
     char path[48];
 
     TL_FORMAT(path, "/customers/%s", tl_json_get_str(record, "id"));
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        tl_json_add(contacts, contact_of(tl_json_at(rows, i), changes ? path : NULL));
+    TL_EACH_ITEM (row, rows)
+        tl_json_add(contacts, contact_of(row, changes ? path : NULL));
     tl_json_set_bool(view, "has_contacts", tl_json_count(contacts) > 0);
     tl_json_set(view, "contacts", contacts);
     if (changes) {

@@ -14,8 +14,8 @@ static bool has_flag(const struct tl_json *s, const char *kind)
 {
     const struct tl_json *flags = tl_json_get(s, "flags");
 
-    for (size_t i = 0; i < tl_json_count(flags); i++)
-        if (strcmp(tl_json_get_str(tl_json_at(flags, i), "kind"), kind) == 0)
+    TL_EACH_ITEM (flag, flags)
+        if (strcmp(tl_json_get_str(flag, "kind"), kind) == 0)
             return true;
     return false;
 }
@@ -142,9 +142,9 @@ void tl_case_offer_forms(const struct tl_open_case *c, const char *scope)
             if (form->group != g || !is_offered(c, form, scope != NULL))
                 continue;
             TL_FORMAT(path, "%s/%s", c->path, form->path);
-            item = tl_json_object();
-            tl_json_set_str(item, "title", form->title);
-            tl_json_set(item, "link", TL_LINK(path, "from", scope != NULL ? scope : c->from));
+            item =
+                TL_OBJECT(TL_STR("title", form->title),
+                          TL_TREE("link", TL_LINK(path, "from", scope != NULL ? scope : c->from)));
             tl_json_set(links, form->path, tl_json_keep(tl_json_get(item, "link")));
             tl_json_add(items, item);
         }
@@ -154,9 +154,8 @@ void tl_case_offer_forms(const struct tl_open_case *c, const char *scope)
         tl_json_set(group, "forms", items);
         tl_json_free(group);
     }
-    tl_json_set_bool(c->page->data, "has_forms", tl_json_count(groups) > 0);
-    tl_json_set(c->page->data, "groups", groups);
-    tl_json_set(c->page->data, "to", links);
+    TL_SET(c->page->data, TL_BOOL("has_forms", tl_json_count(groups) > 0),
+           TL_TREE("groups", groups), TL_TREE("to", links));
 }
 
 /* ---- choices that depend on the case ---- */
@@ -212,23 +211,20 @@ static void offer_rows(struct tl_page *page, struct tl_json *offered, const stru
     const struct tl_json *agencies = tl_json_get(s, "agencies");
     const struct tl_json *flags = tl_json_get(s, "flags");
 
-    for (size_t i = 0; i < tl_json_count(payments); i++)
-        offer_dated(offered, "payment", tl_json_at(payments, i),
-                    say_payment(tl_json_at(payments, i), tl_json_get_int(s, "currency")), "date");
+    TL_EACH_ITEM (payment, payments)
+        offer_dated(offered, "payment", payment,
+                    say_payment(payment, tl_json_get_int(s, "currency")), "date");
     for (size_t i = 0; tl_json_count(disputes) > 1 && i < tl_json_count(disputes); i++)
         offer_dated(offered, "dispute", tl_json_at(disputes, i),
                     tl_say("Dispute %zu, opened", i + 1u), "opened_on");
-    for (size_t i = 0; i < tl_json_count(agencies); i++)
-        offer(offered, "agency", tl_json_chars(tl_json_at(agencies, i)),
-              tl_json_str(tl_page_member(page, tl_json_chars(tl_json_at(agencies, i)))));
-    for (size_t i = 0; i < tl_json_count(flags); i++) {
-        const struct tl_json *flag = tl_json_at(flags, i);
-
+    TL_EACH_ITEM (agency, agencies)
+        offer(offered, "agency", tl_json_chars(agency),
+              tl_json_str(tl_page_member(page, tl_json_chars(agency))));
+    TL_EACH_ITEM (flag, flags)
         if (tl_json_get(flag, "key") != NULL)
             offer(offered,
                   strcmp(tl_json_get_str(flag, "kind"), "hold") == 0 ? "kind" : "complaint",
                   tl_json_get_str(flag, "key"), tl_json_str(tl_json_get_str(flag, "text")));
-    }
 }
 
 static bool offer_guest(void *offered, const struct tl_guest_row *guest)
@@ -248,8 +244,7 @@ static void offer_documents(const struct tl_open_case *c, struct tl_json *offere
     const enum tl_status status = tl_attachments(c->page->ws, &request, sink, &why);
     const struct tl_json *rows = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         char number[24];
 
         TL_FORMAT(number, "%" PRId64, tl_json_get_int(row, "document"));
@@ -374,15 +369,12 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
     tl_json_set_str(data, "about", form->about != NULL ? form->about : "");
     if (form->shared != NULL && !tl_page_is_alone(c->page))
         tl_json_set(data, "about", tl_say("%s %s", form->about, form->shared));
-    tl_json_set_str(data, "button", form->button);
-    tl_json_set(data, "action", TL_LINK(path, "from", c->from));
-    tl_json_set(data, "back", way_back(c));
-    tl_json_set_bool(data, "upload",
-                     form->run == tl_case_save_document ||
-                         form->operation == &tl_op_invoice_change);
-    tl_json_set(data, "form",
-                tl_form_tree(c->page,
-                             &(struct tl_form){fields_of(&room, form), offered, presets, invalid}));
+    TL_SET(data, TL_STR("button", form->button), TL_TREE("action", TL_LINK(path, "from", c->from)),
+           TL_TREE("back", way_back(c)),
+           TL_BOOL("upload",
+                   form->run == tl_case_save_document || form->operation == &tl_op_invoice_change),
+           TL_TREE("form", tl_form_tree(c->page, &(struct tl_form){fields_of(&room, form), offered,
+                                                                   presets, invalid})));
     if (form->operation == &tl_op_call)
         warn_of_call(c);
     tl_case_add_call_aids(c, form);
@@ -412,16 +404,16 @@ static const struct tl_json *entry_that_is(const struct tl_json *result, const c
 {
     const struct tl_json *entries = tl_json_get(result, "entries");
 
-    for (size_t i = 0; i < tl_json_count(entries); i++)
-        if (strcmp(tl_json_get_str(tl_json_at(entries, i), "outcome"), outcome) == 0)
-            return tl_json_at(entries, i);
+    TL_EACH_ITEM (entry, entries)
+        if (strcmp(tl_json_get_str(entry, "outcome"), outcome) == 0)
+            return entry;
     return NULL;
 }
 
 static bool is_partly_kept(const struct tl_json *erasure)
 {
-    for (size_t i = 0; i < tl_json_count(erasure); i++)
-        if (!tl_json_get_bool(tl_json_at(erasure, i), "erased"))
+    TL_EACH_ITEM (item, erasure)
+        if (!tl_json_get_bool(item, "erased"))
             return true;
     return false;
 }

@@ -107,14 +107,10 @@ static struct tl_json *parts_of(const struct tl_open_case *c, const char *path, 
     static const char *const titles[] = {"All", "Contacts", "Money", "Decisions"};
     struct tl_json *parts = tl_json_array();
 
-    for (uint8_t i = 0; i < TL_COUNT(titles); i++) {
-        struct tl_json *part = tl_json_object();
-
-        tl_json_set_str(part, "title", titles[i]);
-        tl_json_set(part, "link", link_to(c, path, i, 0));
-        tl_json_set_str(part, "current", i == current ? "true" : "false");
-        tl_json_add(parts, part);
-    }
+    for (uint8_t i = 0; i < TL_COUNT(titles); i++)
+        tl_json_add(parts,
+                    TL_OBJECT(TL_STR("title", titles[i]), TL_TREE("link", link_to(c, path, i, 0)),
+                              TL_STR("current", i == current ? "true" : "false")));
     return parts;
 }
 
@@ -123,8 +119,7 @@ static struct tl_json *items_of(const struct tl_open_case *c, const struct tl_js
 {
     struct tl_json *items = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(events); i++) {
-        const struct tl_json *event = tl_json_at(events, i);
+    TL_EACH_ITEM (event, events) {
         struct tl_json *item = tl_case_event(c->page, event);
 
         if (customer && tl_json_get_int(c->standing, "cases") > 1) {
@@ -157,11 +152,10 @@ bool tl_case_history(const struct tl_open_case *c, const char *path, bool custom
     status = tl_case_story(c->page->ws, &request, sink, &why);
     if (status == TL_OK) {
         const struct tl_json *events = tl_json_get(tl_sink_tree_value(sink), "events");
-        struct tl_json *history = tl_json_object();
+        struct tl_json *history = TL_OBJECT(TL_TREE("parts", parts_of(c, path, part)),
+                                            TL_BOOL("has_events", tl_json_count(events) > 0),
+                                            TL_TREE("events", items_of(c, events, customer)));
 
-        tl_json_set(history, "parts", parts_of(c, path, part));
-        tl_json_set_bool(history, "has_events", tl_json_count(events) > 0);
-        tl_json_set(history, "events", items_of(c, events, customer));
         if (tl_json_get_bool(tl_sink_tree_value(sink), "more"))
             tl_json_set(history, "older", link_to(c, path, part, request.offset + request.limit));
         if (request.offset != 0)

@@ -86,12 +86,8 @@ static struct tl_json *link_to(struct tl_page *page, const char *path, const cha
 static void add_stage(struct tl_json *stages, const char *value, const char *text,
                       const char *chosen)
 {
-    struct tl_json *stage = tl_json_object();
-
-    tl_json_set_str(stage, "value", value);
-    tl_json_set_str(stage, "text", text);
-    tl_json_set_bool(stage, "chosen", strcmp(value, chosen) == 0);
-    tl_json_add(stages, stage);
+    tl_json_add(stages, TL_OBJECT(TL_STR("value", value), TL_STR("text", text),
+                                  TL_BOOL("chosen", strcmp(value, chosen) == 0)));
 }
 
 static void add_controls(struct tl_page *page)
@@ -115,18 +111,15 @@ static void add_controls(struct tl_page *page)
         filtered = filtered || value != NULL;
         if (value == NULL || filters[i][1] == NULL)
             continue;
-        chip = tl_json_object();
-        tl_json_set_str(chip, "name", filters[i][0]);
-        tl_json_set_str(chip, "label", filters[i][1]);
-        tl_json_set_str(chip, "value", value);
-        tl_json_set_str(chip, "text", i < MEMBER_FILTERS ? tl_page_member(page, value) : value);
+        chip = TL_OBJECT(TL_STR("name", filters[i][0]), TL_STR("label", filters[i][1]),
+                         TL_STR("value", value),
+                         TL_STR("text", i < MEMBER_FILTERS ? tl_page_member(page, value) : value));
         tl_json_set(chip, "without", link_to(page, "/cases", filters[i][0], NULL));
         tl_json_add(chips, chip);
     }
-    tl_json_set(page->data, "stages", stages);
-    tl_json_set(page->data, "chips", chips);
-    tl_json_set_bool(page->data, "filtered", filtered);
-    tl_json_set_bool(page->data, "by_days", sort != NULL && strcmp(sort, "days") == 0);
+    TL_SET(page->data, TL_TREE("stages", stages), TL_TREE("chips", chips),
+           TL_BOOL("filtered", filtered),
+           TL_BOOL("by_days", sort != NULL && strcmp(sort, "days") == 0));
 }
 
 /* Of a row of either list. */
@@ -153,10 +146,10 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
     }
     if (tl_json_get_str(row, "stage")[0] != '\0')
         tl_json_set(item, "stage", tl_stage_tag(tl_page_stage(row)));
-    tl_json_set(item, "days", days > 0 ? tl_say_count(days, "day", "days") : NULL);
-    tl_json_set(item, "owed",
-                tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency")));
-    tl_json_set_str(item, "holder", tl_page_member(page, tl_json_get_str(row, "holder")));
+    TL_SET(item, TL_TREE("days", days > 0 ? tl_say_count(days, "day", "days") : NULL),
+           TL_TREE("owed",
+                   tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency"))),
+           TL_STR("holder", tl_page_member(page, tl_json_get_str(row, "holder"))));
     if (tl_json_get(row, "creditor") != NULL &&
         !tl_json_has_str(row, "creditor", page->ws->key.member))
         tl_json_set_str(item, "client", tl_page_member(page, tl_json_get_str(row, "creditor")));
@@ -168,8 +161,8 @@ static void add_items(struct tl_page *page, const struct tl_json *rows)
 {
     struct tl_json *items = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        tl_json_add(items, item_of(page, tl_json_at(rows, i)));
+    TL_EACH_ITEM (row, rows)
+        tl_json_add(items, item_of(page, row));
     tl_json_set_bool(page->data, "has_rows", tl_json_count(items) > 0);
     tl_json_set(page->data, "rows", items);
 }

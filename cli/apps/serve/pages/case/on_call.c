@@ -26,10 +26,9 @@ static void add_script(const struct tl_open_case *c)
     struct tl_why why = {0};
 
     if (tl_debit_script(c->page->ws, &target, sink, &why) == TL_OK) {
-        struct tl_json *script = tl_json_object();
-
-        tl_json_set(script, "lines", lines_of(tl_json_get_str(tl_sink_tree_value(sink), "text")));
-        tl_json_set(c->page->data, "script", script);
+        tl_json_set(c->page->data, "script",
+                    TL_OBJECT(TL_TREE(
+                        "lines", lines_of(tl_json_get_str(tl_sink_tree_value(sink), "text")))));
     } else if (tl_json_get(c->page->data, "obstacle") == NULL) {
         tl_json_set(c->page->data, "obstacle", tl_say_sentence(why.text));
     }

@@ -60,14 +60,11 @@ const char *tl_page_stage(const struct tl_json *row)
 
 struct tl_json *tl_stage_tag(const char *stage)
 {
-    struct tl_json *tag = tl_json_object();
-
-    tl_json_set_str(tag, "text", tl_stage_title(stage));
-    tl_json_set_str(tag, "tone",
-                    strcmp(stage, "paid") == 0 || strcmp(stage, "settled") == 0   ? "good"
-                    : strcmp(stage, "placed") == 0 || strcmp(stage, "legal") == 0 ? "info"
-                                                                                  : "plain");
-    return tag;
+    return TL_OBJECT(
+        TL_STR("text", tl_stage_title(stage)),
+        TL_STR("tone", strcmp(stage, "paid") == 0 || strcmp(stage, "settled") == 0   ? "good"
+                       : strcmp(stage, "placed") == 0 || strcmp(stage, "legal") == 0 ? "info"
+                                                                                     : "plain"));
 }
 
 static struct tl_json *tags_of(const struct tl_json *standing)
@@ -76,11 +73,11 @@ static struct tl_json *tags_of(const struct tl_json *standing)
     struct tl_json *tags = tl_json_array();
 
     tl_json_add(tags, tl_stage_tag(tl_page_stage(standing)));
-    for (size_t i = 0; i < tl_json_count(flags); i++) {
-        const char *kind = tl_json_get_str(tl_json_at(flags, i), "kind");
+    TL_EACH_ITEM (flag, flags) {
+        const char *kind = tl_json_get_str(flag, "kind");
         struct tl_json *tag = tl_json_object();
 
-        tl_row_copy(tag, tl_json_at(flags, i), "text");
+        tl_row_copy(tag, flag, "text");
         tl_json_set_str(tag, "tone",
                         strstr("hold protection dispute barred", kind) != NULL    ? "bad"
                         : strstr("promise plan settlement autopay", kind) != NULL ? "good"
@@ -94,8 +91,8 @@ static bool is_erased(const struct tl_json *standing)
 {
     const struct tl_json *flags = tl_json_get(standing, "flags");
 
-    for (size_t i = 0; i < tl_json_count(flags); i++)
-        if (strcmp(tl_json_get_str(tl_json_at(flags, i), "kind"), "erased") == 0)
+    TL_EACH_ITEM (flag, flags)
+        if (strcmp(tl_json_get_str(flag, "kind"), "erased") == 0)
             return true;
     return false;
 }
@@ -110,23 +107,18 @@ static struct tl_json *head_of(const struct tl_open_case *c)
 
     if (name[0] == '\0')
         name = tl_json_get_str(s, "customer");
-    tl_json_set_filled(head, "name", name);
-    tl_json_set_bool(head, "erased", is_erased(s));
-    tl_json_set(head, "number",
-                is_erased(s) ? tl_json_str(alone ? "Erased invoice" : "Erased case")
-                             : tl_case_number(s));
-    tl_json_set_bool(head, "cites", !alone || tl_json_get_bool(s, "consumer"));
-    tl_json_set_str(head, "path", c->path);
+    TL_SET(head, TL_FILLED("name", name), TL_BOOL("erased", is_erased(s)),
+           TL_TREE("number", is_erased(s) ? tl_json_str(alone ? "Erased invoice" : "Erased case")
+                                          : tl_case_number(s)),
+           TL_BOOL("cites", !alone || tl_json_get_bool(s, "consumer")), TL_STR("path", c->path));
     if (!is_erased(s))
         tl_json_set(head, "write", tl_say("/outbox/write/%s", c->id));
-    tl_json_set(head, "link", TL_LINK(c->path, "from", c->from));
-    tl_json_set_bool(head, "serving", c->from != NULL && strcmp(c->from, "next") == 0);
-    tl_json_set(head, "tags", tags_of(s));
-    tl_json_set(head, "owed",
-                tl_say_amount(tl_json_get(s, "net_minor"), tl_json_get(s, "currency")));
-    tl_json_set_bool(head, "offered",
-                     !tl_json_get_bool(s, "owned") &&
-                         strcmp(tl_json_get_str(s, "placement"), "offered") == 0);
+    TL_SET(head, TL_TREE("link", TL_LINK(c->path, "from", c->from)),
+           TL_BOOL("serving", c->from != NULL && strcmp(c->from, "next") == 0),
+           TL_TREE("tags", tags_of(s)),
+           TL_TREE("owed", tl_say_amount(tl_json_get(s, "net_minor"), tl_json_get(s, "currency"))),
+           TL_BOOL("offered", !tl_json_get_bool(s, "owned") &&
+                                  strcmp(tl_json_get_str(s, "placement"), "offered") == 0));
     if (!tl_json_get_bool(s, "owned"))
         tl_json_set_str(head, "creditor",
                         tl_json_get(s, "creditor") != NULL

@@ -65,8 +65,7 @@ struct tl_json *tl_case_habit(struct tl_page *page, const char *id)
     customer = tl_customer_id_of_case(records, &case_id);
     if (!tl_pay_habit_of(records, &customer, &habit) || habit.counted == 0)
         return NULL;
-    card = tl_json_object();
-    tl_json_set(card, "usual", lateness(habit.usual_days));
+    card = TL_OBJECT(TL_TREE("usual", lateness(habit.usual_days)));
     if (habit.earliest_days != habit.latest_days) {
         tl_json_set(card, "fastest", lateness(habit.earliest_days));
         tl_json_set(card, "slowest", lateness(habit.latest_days));

@@ -13,11 +13,10 @@
 static void add_figure(struct tl_json *figures, const char *label, struct tl_json *value,
                        const char *before, const struct tl_json *date)
 {
-    struct tl_json *figure = tl_json_object();
     struct tl_json *day = tl_say_date(date);
+    struct tl_json *figure = TL_OBJECT(
+        TL_STR("label", label), TL_TREE("value", value != NULL ? value : tl_json_str("None")));
 
-    tl_json_set_str(figure, "label", label);
-    tl_json_set(figure, "value", value != NULL ? value : tl_json_str("None"));
     if (day != NULL)
         tl_json_set(figure, "note", tl_say("%s %s", before, tl_json_chars(day)));
     tl_json_free(day);
@@ -56,16 +55,16 @@ static struct tl_json *channels_of(struct tl_page *page, const struct tl_json *s
     struct tl_json *items = tl_json_array();
     struct tl_moment now;
 
-    for (size_t i = 0; i < tl_json_count(channels); i++) {
-        const char *channel = tl_json_get_str(tl_json_at(channels, i), "channel");
-        struct tl_json *item = tl_json_object();
+    TL_EACH_ITEM (each, channels) {
+        const char *channel = tl_json_get_str(each, "channel");
+        struct tl_json *item =
+            TL_OBJECT(TL_TREE("title", tl_say_label(channel)),
+                      TL_STR("icon", strcmp(channel, "call") == 0 ? "phone" : channel));
 
-        tl_json_set(item, "title", tl_say_label(channel));
-        tl_json_set_str(item, "icon", strcmp(channel, "call") == 0 ? "phone" : channel);
-        if (strcmp(channel, "call") == 0 && tl_json_get_bool(tl_json_at(channels, i), "allowed"))
+        if (strcmp(channel, "call") == 0 && tl_json_get_bool(each, "allowed"))
             tl_json_set_str(item, "number", tl_json_get_str(tl_json_get(s, "person"), "phone"));
-        tl_row_copy(item, tl_json_at(channels, i), "allowed");
-        tl_row_copy(item, tl_json_at(channels, i), "reasons");
+        tl_row_copy(item, each, "allowed");
+        tl_row_copy(item, each, "reasons");
         tl_json_add(items, item);
     }
     tl_json_set(card, "channels", items);
@@ -129,13 +128,11 @@ static void add_documents(const struct tl_open_case *c)
     const bool read = status == TL_OK;
     const struct tl_json *rows = read ? tl_sink_tree_value(sink) : NULL;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-        struct tl_json *item = tl_json_object();
+    TL_EACH_ITEM (row, rows) {
+        struct tl_json *item = TL_OBJECT(TL_STR("file", tl_json_get_str(row, "name")[0] != '\0'
+                                                            ? tl_json_get_str(row, "name")
+                                                            : "Document"));
 
-        tl_json_set_str(item, "file",
-                        tl_json_get_str(row, "name")[0] != '\0' ? tl_json_get_str(row, "name")
-                                                                : "Document");
         tl_json_set(
             item, "kind",
             tl_say_label(tl_invoice_is_pdf(row) ? "invoice" : tl_json_get_str(row, "kind")));

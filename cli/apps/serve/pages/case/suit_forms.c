@@ -108,14 +108,10 @@ const struct tl_case_form tl_suit_forms[] = {
 static void add_fact(struct tl_json *facts, const char *label, struct tl_json *value,
                      const char *otherwise)
 {
-    struct tl_json *fact;
-
     if (value == NULL && otherwise == NULL)
         return;
-    fact = tl_json_object();
-    tl_json_set_str(fact, "label", label);
-    tl_json_set(fact, "value", value != NULL ? value : tl_json_str(otherwise));
-    tl_json_add(facts, fact);
+    tl_json_add(facts, TL_OBJECT(TL_STR("label", label),
+                                 TL_TREE("value", value != NULL ? value : tl_json_str(otherwise))));
 }
 
 static struct tl_json *facts_of(const struct tl_json *row)

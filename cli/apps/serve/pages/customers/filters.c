@@ -92,9 +92,9 @@ static enum tl_status add_missing_names(struct tl_page *page, const struct tl_js
     struct tl_json *nameless = tl_json_array();
     enum tl_status status = TL_OK;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (tl_json_get(tl_json_at(rows, i), "name") == NULL)
-            tl_json_add(nameless, tl_json_keep(tl_json_at(rows, i)));
+    TL_EACH_ITEM (row, rows)
+        if (tl_json_get(row, "name") == NULL)
+            tl_json_add(nameless, tl_json_keep(row));
     if (tl_json_count(nameless) > 0)
         status = tl_case_names_add(page->ws, nameless, "case-list", why);
     tl_json_free(nameless);
@@ -136,14 +136,10 @@ void tl_customers_keep_filters(struct tl_page *page)
     struct tl_json *kept = tl_json_array();
 
     for (size_t i = 0; i < FILTERS; i++) {
-        struct tl_json *field;
-
         if (tl_page_value(page, filters[i]) == NULL)
             continue;
-        field = tl_json_object();
-        tl_json_set_str(field, "name", filters[i]);
-        tl_json_set_str(field, "value", tl_page_value(page, filters[i]));
-        tl_json_add(kept, field);
+        tl_json_add(kept, TL_OBJECT(TL_STR("name", filters[i]),
+                                    TL_STR("value", tl_page_value(page, filters[i]))));
     }
     tl_json_set_bool(page->data, "filtered", tl_json_count(kept) > 0);
     tl_json_set(page->data, "kept", kept);
@@ -156,13 +152,11 @@ struct select {
 
 static struct select add_select(struct tl_page *page, const char *name, const char *label)
 {
-    struct tl_json *select = tl_json_object();
     struct tl_json *all = tl_json_keep(tl_json_get(page->data, "selects"));
     struct tl_json *options = tl_json_array();
+    struct tl_json *select =
+        TL_OBJECT(TL_STR("name", name), TL_STR("label", label), TL_TREE("options", options));
 
-    tl_json_set_str(select, "name", name);
-    tl_json_set_str(select, "label", label);
-    tl_json_set(select, "options", options);
     tl_json_add(all, select);
     tl_json_free(all);
     return (struct select){options, tl_page_exact(page, name)};
@@ -170,12 +164,8 @@ static struct select add_select(struct tl_page *page, const char *name, const ch
 
 static void add_option(const struct select *select, const char *value, const char *text)
 {
-    struct tl_json *option = tl_json_object();
-
-    tl_json_set_str(option, "value", value);
-    tl_json_set_str(option, "text", text);
-    tl_json_set_bool(option, "chosen", strcmp(value, select->typed) == 0);
-    tl_json_add(select->options, option);
+    tl_json_add(select->options, TL_OBJECT(TL_STR("value", value), TL_STR("text", text),
+                                           TL_BOOL("chosen", strcmp(value, select->typed) == 0)));
 }
 
 static void add_fixed(struct tl_page *page, const char *name, const char *label,
@@ -199,16 +189,15 @@ void tl_customers_add_controls(struct tl_page *page, const struct tl_json *choic
     add_fixed(page, "status", "Status", states);
     select = add_select(page, "group", "Group");
     add_option(&select, "", "Any");
-    for (size_t i = 0; i < tl_json_count(groups); i++)
-        add_option(&select, tl_json_get_str(tl_json_at(groups, i), "name"),
-                   tl_json_get_str(tl_json_at(groups, i), "name"));
+    TL_EACH_ITEM (group, groups)
+        add_option(&select, tl_json_get_str(group, "name"), tl_json_get_str(group, "name"));
     select = add_select(page, "staff", "In charge");
     add_option(&select, "", "Anyone");
-    for (size_t i = 0; i < tl_json_count(staff); i++) {
+    TL_EACH_ITEM (item, staff) {
         char id[24];
 
-        TL_FORMAT(id, "%" PRId64, tl_json_get_int(tl_json_at(staff, i), "id"));
-        add_option(&select, id, tl_json_get_str(tl_json_at(staff, i), "name"));
+        TL_FORMAT(id, "%" PRId64, tl_json_get_int(item, "id"));
+        add_option(&select, id, tl_json_get_str(item, "name"));
     }
     add_fixed(page, "sort", "Sort by", orders);
     tl_customers_keep_filters(page);

@@ -14,14 +14,9 @@ static struct tl_json *tags_of(const struct tl_json *row)
     struct tl_json *tags = tl_json_array();
 
     for (size_t i = 0; i < TL_COUNT(flags); i++) {
-        struct tl_json *tag;
-
         if (!tl_json_get_bool(row, flags[i][0]))
             continue;
-        tag = tl_json_object();
-        tl_json_set_str(tag, "text", flags[i][1]);
-        tl_json_set_str(tag, "tone", flags[i][2]);
-        tl_json_add(tags, tag);
+        tl_json_add(tags, TL_OBJECT(TL_STR("text", flags[i][1]), TL_STR("tone", flags[i][2])));
     }
     return tags;
 }
@@ -36,10 +31,9 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
     const int64_t open = tl_json_get_int(row, "open");
     struct tl_json *item = tl_customers_who(page, row);
 
-    tl_json_set(item, "open", open > 0 ? tl_say_count(open, "open case", "open cases") : NULL);
-    tl_json_set(item, "tags", tags_of(row));
-    tl_json_set(item, "group", tl_json_keep(tl_json_get(row, "group")));
-    tl_json_set(item, "staff", tl_json_keep(tl_json_get(row, "staff_name")));
+    TL_SET(item, TL_TREE("open", open > 0 ? tl_say_count(open, "open case", "open cases") : NULL),
+           TL_TREE("tags", tags_of(row)), TL_SHARED("group", row),
+           TL_TREE("staff", tl_json_keep(tl_json_get(row, "staff_name"))));
     if (tl_json_get(row, "creditor") != NULL)
         tl_json_set_str(item, "creditor", tl_page_member(page, tl_json_get_str(row, "creditor")));
     tl_json_set(item, "balance", money_of(row, "net_minor"));
@@ -59,20 +53,18 @@ static void add_rows(struct tl_page *page, const struct tl_json *result, int64_t
     struct tl_json *items = tl_json_array();
     struct tl_json *sums = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        tl_json_add(items, item_of(page, tl_json_at(rows, i)));
-    for (size_t i = 0; i < tl_json_count(totals); i++) {
-        struct tl_json *sum = tl_json_object();
+    TL_EACH_ITEM (row, rows)
+        tl_json_add(items, item_of(page, row));
+    TL_EACH_ITEM (total, totals) {
+        struct tl_json *sum = TL_OBJECT(TL_TREE("overdue", money_of(total, "past_due_minor")));
 
-        tl_json_set(sum, "overdue", money_of(tl_json_at(totals, i), "past_due_minor"));
-        tl_json_set(sum, "balance", money_of(tl_json_at(totals, i), "net_minor"));
+        tl_json_set(sum, "balance", money_of(total, "net_minor"));
         tl_json_add(sums, sum);
     }
-    tl_json_set_bool(page->data, "has_rows", tl_json_count(items) > 0);
-    tl_json_set(page->data, "rows", items);
-    tl_json_set(page->data, "sums", sums);
-    tl_json_set(page->data, "matches", tl_say_count(matches, "customer", "customers"));
-    tl_json_set_bool(page->data, "several", matches > 1 && matches <= (int64_t)TL_MANY_MAX);
+    TL_SET(page->data, TL_BOOL("has_rows", tl_json_count(items) > 0), TL_TREE("rows", items),
+           TL_TREE("sums", sums),
+           TL_TREE("matches", tl_say_count(matches, "customer", "customers")),
+           TL_BOOL("several", matches > 1 && matches <= (int64_t)TL_MANY_MAX));
     tl_json_set(page->data, "csv", tl_customers_link(page, "/customers.csv?amounts=decimal", 1));
     if (number > 1)
         tl_json_set(page->data, "before", tl_customers_link(page, "/customers", number - 1));

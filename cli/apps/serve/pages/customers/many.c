@@ -64,11 +64,7 @@ static bool is_allowed(const struct tl_page *page, const struct action *action)
 
 static void add_choice(struct tl_json *choices, const char *value, const char *label)
 {
-    struct tl_json *choice = tl_json_object();
-
-    tl_json_set_str(choice, "value", value);
-    tl_json_set_str(choice, "label", label);
-    tl_json_add(choices, choice);
+    tl_json_add(choices, TL_OBJECT(TL_STR("value", value), TL_STR("label", label)));
 }
 
 void tl_many_offer(struct tl_page *page)
@@ -109,8 +105,8 @@ static struct tl_json *schedule_choices(struct tl_page *page)
 
     if (tl_schedules_list(page->ws, &all, &why) != TL_OK)
         tl_page_warn(page, "%s", why.text);
-    for (size_t i = 0; i < tl_json_count(all); i++) {
-        const char *name = tl_json_get_str(tl_json_at(all, i), "schedule");
+    TL_EACH_ITEM (item, all) {
+        const char *name = tl_json_get_str(item, "schedule");
 
         if (tl_json_get(seen, name) == NULL)
             add_choice(choices, name, name);
@@ -132,9 +128,8 @@ static struct tl_json *offered_of(struct tl_page *page)
     if (tl_roll_choices(page->ws, &choices, &why) != TL_OK)
         tl_page_warn(page, "%s", why.text);
     staff = tl_json_get(choices, "staff");
-    for (size_t i = 0; i < tl_json_count(staff); i++)
-        add_choice(people, tl_json_get_str(tl_json_at(staff, i), "login"),
-                   tl_json_get_str(tl_json_at(staff, i), "name"));
+    TL_EACH_ITEM (item, staff)
+        add_choice(people, tl_json_get_str(item, "login"), tl_json_get_str(item, "name"));
     add_choice(people, "", "Nobody");
     tl_json_set(offered, "new_staff", people);
     tl_json_free(choices);
@@ -147,13 +142,12 @@ static void ask(struct many *m, const char *invalid)
     struct tl_json *offered = offered_of(m->page);
     struct tl_json *chosen = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(m->rows); i++)
-        tl_json_add(chosen, tl_customers_who(m->page, tl_json_at(m->rows, i)));
+    TL_EACH_ITEM (row, m->rows)
+        tl_json_add(chosen, tl_customers_who(m->page, row));
     if (m->action->operation == &tl_op_schedule_assign)
         tl_json_set(offered, "new_schedule", schedule_choices(m->page));
-    tl_json_set(data, "chosen", chosen);
-    tl_json_set_str(data, "action", m->action->key);
-    tl_json_set_str(data, "about", m->action->about);
+    TL_SET(data, TL_TREE("chosen", chosen), TL_STR("action", m->action->key),
+           TL_STR("about", m->action->about));
     tl_json_set(data, "form",
                 tl_form_tree(m->page, &(struct tl_form){.fields = m->fields.at,
                                                         .offered = offered,
@@ -174,11 +168,9 @@ static struct tl_json *args_of(const struct many *m, const struct tl_json *row)
 
     if (action->cleared != NULL)
         tl_json_set_str(args, action->cleared, "");
-    if (action->standard != NULL) {
-        tl_json_set_str(args, "standard", action->standard);
-        tl_json_set_str(args, TL_PURPOSE, "outbox");
-        tl_json_set_bool(args, "approve", (m->page->can & TL_CAN_MANAGE) != 0);
-    }
+    if (action->standard != NULL)
+        TL_SET(args, TL_STR("standard", action->standard), TL_STR(TL_PURPOSE, "outbox"),
+               TL_BOOL("approve", (m->page->can & TL_CAN_MANAGE) != 0));
     if (tl_param_named(action->operation->params, "customers") != NULL) {
         struct tl_json *ids = tl_json_array();
 
@@ -200,17 +192,15 @@ static int64_t entries_that_are(const struct tl_json *result, const char *outcom
     const struct tl_json *entries = tl_json_get(result, "entries");
     int64_t count = 0;
 
-    for (size_t i = 0; i < tl_json_count(entries); i++)
-        count += tl_json_has_str(tl_json_at(entries, i), "outcome", outcome);
+    TL_EACH_ITEM (entry, entries)
+        count += tl_json_has_str(entry, "outcome", outcome);
     return count;
 }
 
 static void set_outcome(struct tl_json *item, const char *text, const char *tone,
                         struct tl_json *take_detail)
 {
-    tl_json_set_str(item, "text", text);
-    tl_json_set_str(item, "tone", tone);
-    tl_json_set(item, "detail", take_detail);
+    TL_SET(item, TL_STR("text", text), TL_STR("tone", tone), TL_TREE("detail", take_detail));
 }
 
 /* False: not all of it is as the person asked. */
@@ -308,11 +298,11 @@ static struct tl_json *each_once(const struct tl_json *rows)
     struct tl_json *seen = tl_json_object();
     struct tl_json *once = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const char *id = tl_json_get_str(tl_json_at(rows, i), "id");
+    TL_EACH_ITEM (row, rows) {
+        const char *id = tl_json_get_str(row, "id");
 
         if (tl_json_get(seen, id) == NULL)
-            tl_json_add(once, tl_json_keep(tl_json_at(rows, i)));
+            tl_json_add(once, tl_json_keep(row));
         tl_json_set_bool(seen, id, true);
     }
     tl_json_free(seen);

@@ -17,16 +17,15 @@ static bool list_wrong_fees(struct tl_page *page)
     const struct tl_json *rows = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
     struct tl_json *fees = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         struct tl_json *minor = tl_json_int(tl_json_get_int(row, "waived_minor") +
                                             tl_json_get_int(row, "credited_minor"));
-        struct tl_json *fee = tl_json_object();
+        struct tl_json *fee =
+            TL_OBJECT(TL_STR("case", tl_json_get_str(row, "case")),
+                      TL_STR("number", tl_json_get_str(row, "number")),
+                      TL_STR("reason", tl_json_get_str(row, "reason")),
+                      TL_TREE("amount", tl_say_amount(minor, tl_json_get(row, "currency"))));
 
-        tl_json_set_str(fee, "case", tl_json_get_str(row, "case"));
-        tl_json_set_str(fee, "number", tl_json_get_str(row, "number"));
-        tl_json_set_str(fee, "reason", tl_json_get_str(row, "reason"));
-        tl_json_set(fee, "amount", tl_say_amount(minor, tl_json_get(row, "currency")));
         tl_json_free(minor);
         tl_json_add(fees, fee);
     }
@@ -43,12 +42,10 @@ static void show(struct tl_page *page, const struct tl_plain_form *form,
 {
     if (form->operation == &tl_op_wrong_fees_waive && !list_wrong_fees(page))
         return;
-    tl_json_set_str(page->data, "title", form->title);
-    tl_json_set_str(page->data, "about", form->about != NULL ? form->about : "");
-    tl_json_set_str(page->data, "button", form->button);
-    tl_json_set_str(page->data, "path", form->path);
-    tl_json_set_bool(page->data, "upload", form->operation == &tl_op_invoice);
-    tl_json_set_str(page->data, "back", form->back);
+    TL_SET(page->data, TL_STR("title", form->title),
+           TL_STR("about", form->about != NULL ? form->about : ""), TL_STR("button", form->button),
+           TL_STR("path", form->path), TL_BOOL("upload", form->operation == &tl_op_invoice),
+           TL_STR("back", form->back));
     if (form->opposite != NULL)
         tl_json_set_str(page->data, "opposite", form->opposite);
     tl_json_set(page->data, "form",

@@ -103,9 +103,9 @@ static struct tl_json *item_of(const struct tl_json *row)
     for (size_t i = 0; i < TL_COUNT(tags); i++)
         if (tl_json_has_str(row, "state", tags[i].state))
             tl_staff_row_tag(item, tl_json_str(tags[i].text), tags[i].tone);
-    tl_json_set(item, "kind", tl_say_label(tl_json_get_str(row, "kind")));
-    tl_json_set(item, "terms", tl_say_terms(row));
-    tl_json_set(item, "ends", tl_say_date(tl_json_get(row, "ends_at")));
+    TL_SET(item, TL_TREE("kind", tl_say_label(tl_json_get_str(row, "kind"))),
+           TL_TREE("terms", tl_say_terms(row)),
+           TL_TREE("ends", tl_say_date(tl_json_get(row, "ends_at"))));
     return item;
 }
 
@@ -124,13 +124,11 @@ static void show_list(struct tl_page *page)
 {
     const int64_t offset = tl_page_number(page, "offset", 0) % INT32_MAX;
     const char *search = tl_page_value(page, "search");
-    struct tl_json *args = tl_json_object();
+    struct tl_json *args = TL_OBJECT(TL_INT("offset", offset), TL_INT("limit", TL_PAGE_ROWS + 1u));
     struct tl_json *items;
     struct tl_json *rows;
     char next[24];
 
-    tl_json_set_int(args, "offset", offset);
-    tl_json_set_int(args, "limit", TL_PAGE_ROWS + 1u);
     if (search != NULL)
         tl_json_set_str(args, "search", search);
     rows = look_up(page, &tl_op_host_list, args);
@@ -142,9 +140,9 @@ static void show_list(struct tl_page *page)
     TL_FORMAT(next, "%lld", (long long)offset + TL_PAGE_ROWS);
     if (tl_json_count(rows) > TL_PAGE_ROWS)
         tl_json_set(page->data, "next", TL_LINK(PATH, "search", search, "offset", next));
-    tl_json_set_bool(page->data, "any", tl_json_count(items) > 0);
-    tl_json_set_bool(page->data, "finds", search != NULL || offset > 0 || tl_json_count(rows) > 10);
-    tl_json_set(page->data, "guests", items);
+    TL_SET(page->data, TL_BOOL("any", tl_json_count(items) > 0),
+           TL_BOOL("finds", search != NULL || offset > 0 || tl_json_count(rows) > 10),
+           TL_TREE("guests", items));
     tl_json_set_bool(page->data, "clients", hosts_clients(page));
     tl_staff_page_tab(page, "guests");
     tl_page_show(page, "guests/list", "Guests");
@@ -172,10 +170,10 @@ static void show_guest(struct tl_page *page)
     if (row == NULL)
         return;
     tl_json_set(page->data, "one", item_of(row));
-    tl_json_set_bool(page->data, "joined", tl_json_get(row, "joined_at") != NULL);
-    tl_json_set_bool(page->data, "admitted", !tl_json_has_str(row, "state", "ended"));
-    tl_json_set_bool(page->data, "staying", tl_json_get(row, "ends_at") == NULL);
-    tl_json_set_str(page->data, "organization", tl_json_get_str(row, "guest") + strlen("guest_"));
+    TL_SET(page->data, TL_BOOL("joined", tl_json_get(row, "joined_at") != NULL),
+           TL_BOOL("admitted", !tl_json_has_str(row, "state", "ended")),
+           TL_BOOL("staying", tl_json_get(row, "ends_at") == NULL),
+           TL_STR("organization", tl_json_get_str(row, "guest") + strlen("guest_")));
     tl_page_show(page, "guests/one", "Guest");
     tl_json_free(row);
 }
@@ -242,10 +240,9 @@ static void use_form(struct tl_page *page, const struct host_form *form, const s
     if (strcmp(page->ask->method, "POST") == 0 && save(page, form, fields, &why))
         return;
     presets = row != NULL ? tl_staff_row_copy(row) : NULL;
-    tl_json_set_str(page->data, "about", form->about);
-    tl_json_set_str(page->data, "button", form->button);
-    tl_json_set_bool(page->data, "danger", form->operation == &tl_op_host_end);
-    tl_json_set(page->data, "one", row != NULL ? item_of(row) : NULL);
+    TL_SET(page->data, TL_STR("about", form->about), TL_STR("button", form->button),
+           TL_BOOL("danger", form->operation == &tl_op_host_end),
+           TL_TREE("one", row != NULL ? item_of(row) : NULL));
     tl_json_set(page->data, "form",
                 tl_form_tree(page, &(struct tl_form){fields, NULL, presets, why.field}));
     tl_page_show(page, "guests/form", form->title);

@@ -11,8 +11,8 @@ struct tl_json *tl_say_mandates(const struct tl_json *result, const char *action
     const struct tl_json *rows = tl_json_get(result, "mandates");
     struct tl_json *items = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        struct tl_json *item = tl_staff_row_copy(tl_json_at(rows, i));
+    TL_EACH_ITEM (row, rows) {
+        struct tl_json *item = tl_staff_row_copy(row);
         const bool waits = tl_json_has_str(item, "state", "to_accept");
         const bool agreed = tl_json_has_str(item, "state", "agreed");
 
@@ -26,7 +26,7 @@ struct tl_json *tl_say_mandates(const struct tl_json *result, const char *action
         tl_json_set_bool(item, "waits", waits);
         tl_json_set_str(item, "action", action);
         if (tl_json_get(item, "commission_bp") != NULL)
-            tl_json_set(item, "terms", tl_say_terms(tl_json_at(rows, i)));
+            tl_json_set(item, "terms", tl_say_terms(row));
         tl_json_add(items, item);
     }
     return items;
@@ -45,10 +45,11 @@ static void show(struct tl_page *page)
     status = tl_op_mandates.run(
         page->ws, &(struct tl_arguments){.operation = &tl_op_mandates, .args = args}, sink, &why);
     if (status == TL_OK) {
-        tl_json_set(page->data, "mandates",
-                    tl_say_mandates(tl_sink_tree_value(sink), "/forms/mandate-accept"));
-        tl_json_set(page->data, "propose", TL_LINK("/forms/mandate", "party", party));
-        tl_json_set(page->data, "end", TL_LINK("/forms/mandate-end", "party", party));
+        TL_SET(
+            page->data,
+            TL_TREE("mandates", tl_say_mandates(tl_sink_tree_value(sink), "/forms/mandate-accept")),
+            TL_TREE("propose", TL_LINK("/forms/mandate", "party", party)),
+            TL_TREE("end", TL_LINK("/forms/mandate-end", "party", party)));
         tl_page_show(page, "guests/mandates", "Terms");
     } else {
         (void)tl_page_fail(page, status, &why);

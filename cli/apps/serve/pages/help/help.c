@@ -24,14 +24,9 @@ static struct tl_json *tabs_for(const char *link)
     for (size_t i = 0; link != NULL && i < TABS; i++)
         if (strncmp(link, tabs[i].link, strlen(tabs[i].link)) == 0)
             current = i;
-    for (size_t i = 0; i < TABS; i++) {
-        struct tl_json *item = tl_json_object();
-
-        tl_json_set_str(item, "title", tabs[i].title);
-        tl_json_set_str(item, "link", tabs[i].link);
-        tl_json_set_bool(item, "current", i == current);
-        tl_json_add(items, item);
-    }
+    for (size_t i = 0; i < TABS; i++)
+        tl_json_add(items, TL_OBJECT(TL_STR("title", tabs[i].title), TL_STR("link", tabs[i].link),
+                                     TL_BOOL("current", i == current)));
     return items;
 }
 
@@ -41,14 +36,10 @@ static struct tl_json *contents_of(const struct tl_manual_page *manual)
 
     for (const struct tl_manual_section *section = manual->sections; section->level != 0;
          section++) {
-        struct tl_json *item;
-
         if (section->level != 2)
             continue;
-        item = tl_json_object();
-        tl_json_set_str(item, "heading", section->heading);
-        tl_json_set_str(item, "anchor", section->anchor);
-        tl_json_add(items, item);
+        tl_json_add(items, TL_OBJECT(TL_STR("heading", section->heading),
+                                     TL_STR("anchor", section->anchor)));
     }
     return items;
 }
@@ -75,11 +66,9 @@ static void show_page(struct tl_page *page)
         return;
     }
     contents = contents_of(manual);
-    tl_json_set_bool(page->data, "has_contents", tl_json_count(contents) > 1u);
-    tl_json_set(page->data, "contents", contents);
-    tl_json_set(page->data, "tabs", tabs_for(manual->link));
-    tl_json_set_str(page->data, "top", manual->sections[0].anchor);
-    tl_json_set_bool(page->data, "names_files", manual->names_files);
+    TL_SET(page->data, TL_BOOL("has_contents", tl_json_count(contents) > 1u),
+           TL_TREE("contents", contents), TL_TREE("tabs", tabs_for(manual->link)),
+           TL_STR("top", manual->sections[0].anchor), TL_BOOL("names_files", manual->names_files));
     tl_page_show_html(page, "help/page", manual->sections[0].heading, manual->html);
 }
 

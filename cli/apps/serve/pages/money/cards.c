@@ -12,10 +12,10 @@ static void add_row(struct tl_page *page, const struct tl_json *row)
 
     tl_money_copy(item, row, "id");
     tl_money_copy(item, row, "case");
-    tl_json_set(item, "number", tl_case_number(row));
-    tl_json_set(item, "day", tl_say_date(tl_json_get(row, "date")));
-    tl_json_set(item, "state", tl_say_label(tl_json_get_str(row, "state")));
-    tl_json_set(item, "amount", tl_money_amount(row, "amount_minor"));
+    TL_SET(item, TL_TREE("number", tl_case_number(row)),
+           TL_TREE("day", tl_say_date(tl_json_get(row, "date"))),
+           TL_TREE("state", tl_say_label(tl_json_get_str(row, "state"))),
+           TL_TREE("amount", tl_money_amount(row, "amount_minor")));
     if (noted)
         tl_json_set(item, "note", tl_say_sentence(tl_json_get_str(row, "note")));
     if (tl_json_get_int(row, "refunding_minor") > 0)

@@ -173,10 +173,8 @@ static void add_payments(struct tl_json *document, const struct tl_json *result,
         if (!is_trust_only(tl_json_at(payments, i)))
             tl_json_add(rows, line_of(tl_json_at(payments, i), s));
     }
-    tl_json_set(table, "header", header);
-    tl_json_set(table, "align", align);
-    tl_json_set(table, "rows", rows);
-    tl_json_set(table, "total", with_figures(TEXTS("Total", "", ""), s, s));
+    TL_SET(table, TL_TREE("header", header), TL_TREE("align", align), TL_TREE("rows", rows),
+           TL_TREE("total", with_figures(TEXTS("Total", "", ""), s, s)));
     if (tl_json_get_int(s, "costs_minor") != 0)
         (void)add_block(document, "paragraph",
                         "A payment first repays advanced costs. The rates apply to the rest.");
@@ -264,11 +262,10 @@ static struct tl_json *document_of(struct tl_page *page, const struct tl_json *r
     for (size_t i = 1; i < tl_json_count(statements); i++)
         several = several || !is_same_pair(first, tl_json_at(statements, i));
     add_references(page, document, first, several);
-    tl_json_set_str(document, "language", "en");
-    tl_json_set_str(document, "title", "Client statement");
-    tl_json_set_bool(document, "window", false);
-    tl_json_set(document, "sender",
-                sender_of(page, several ? page->ws->key.member : tl_json_get_str(first, "agency")));
+    TL_SET(document, TL_STR("language", "en"), TL_STR("title", "Client statement"),
+           TL_BOOL("window", false),
+           TL_TREE("sender", sender_of(page, several ? page->ws->key.member
+                                                     : tl_json_get_str(first, "agency"))));
     if (!several)
         tl_json_set(document, "recipient",
                     TEXTS(tl_page_member(page, tl_json_get_str(first, "creditor"))));

@@ -10,10 +10,10 @@ static void add_row(struct tl_page *page, const struct tl_json *row)
     struct tl_json *item = tl_money_add(page->data, "rows");
 
     tl_money_copy(item, row, "case");
-    tl_json_set(item, "number", tl_case_number(row));
-    tl_json_set(item, "day", tl_say_date(tl_json_get(row, "settle_on")));
-    tl_json_set(item, "state", tl_say_label(tl_json_get_str(row, "state")));
-    tl_json_set(item, "amount", tl_money_amount(row, "amount_minor"));
+    TL_SET(item, TL_TREE("number", tl_case_number(row)),
+           TL_TREE("day", tl_say_date(tl_json_get(row, "settle_on"))),
+           TL_TREE("state", tl_say_label(tl_json_get_str(row, "state"))),
+           TL_TREE("amount", tl_money_amount(row, "amount_minor")));
     if (tl_json_get_str(row, "code")[0] != '\0')
         tl_money_copy(item, row, "code");
     if (tl_json_has_str(row, "state", "sent") || tl_json_has_str(row, "state", "posted"))

@@ -26,10 +26,11 @@ static void row_add(struct tl_page *page, struct tl_json *to, const struct tl_js
         tl_page_saw(page, id);
         tl_json_set_str(item, "case", id);
     }
-    tl_json_set(item, "number", number[0] != '\0' ? tl_page_account(number) : tl_json_str("A row"));
-    tl_json_set_str(item, "customer", tl_json_get_str(row, "name"));
-    tl_json_set_int(item, "line", tl_json_get_int(row, "line"));
-    tl_json_set(item, "reason", tl_say_sentence(tl_json_get_str(row, "reason")));
+    TL_SET(item,
+           TL_TREE("number", number[0] != '\0' ? tl_page_account(number) : tl_json_str("A row")),
+           TL_STR("customer", tl_json_get_str(row, "name")),
+           TL_INT("line", tl_json_get_int(row, "line")),
+           TL_TREE("reason", tl_say_sentence(tl_json_get_str(row, "reason"))));
 }
 
 /* The command's hints and paths are for a shell, and the page has buttons and names instead. */
@@ -54,10 +55,10 @@ static void file_add(struct tl_page *page, const struct tl_json *file)
     tl_money_copy(item, file, "group");
     tl_json_set_bool(item, tl_json_get_str(file, "state"), true);
     tl_json_set_bool(item, "checkable", is_checkable(file));
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        row_add(page, item, tl_json_at(rows, i));
-    for (size_t i = 0; i < tl_json_count(reasons); i++)
-        reason_add(item, tl_json_chars(tl_json_at(reasons, i)));
+    TL_EACH_ITEM (row, rows)
+        row_add(page, item, row);
+    TL_EACH_ITEM (reason, reasons)
+        reason_add(item, tl_json_chars(reason));
     tl_json_set_bool(item, "has_rows", tl_json_count(rows) > 0);
 }
 
@@ -71,8 +72,8 @@ void tl_money_dropped(struct tl_page *page)
         (void)tl_page_fail(page, status, &why);
         return;
     }
-    for (size_t i = 0; i < tl_json_count(files); i++)
-        file_add(page, tl_json_at(files, i));
+    TL_EACH_ITEM (file, files)
+        file_add(page, file);
     if (tl_json_count(files) > 0)
         tl_page_saw(page, NULL);
     if (tl_dropped_out_of_reach(page->ws, files, &why))

@@ -102,16 +102,14 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
     if (strstr(text, tl_json_get_str(row, "reference")) == NULL)
         tl_money_copy(to, row, "reference");
     tl_money_copy(to, row, "code");
-    tl_json_set_bool(to, "names_payer", payer[0] != '\0');
-    tl_json_set_str(to, "state",
-                    out && strcmp(state, "posted") == 0 ? "Payment reversed"
-                                                        : tl_money_wording(states, state));
-    tl_json_set_str(to, "tone",
-                    tl_money_wording(tones, state) != state ? tl_money_wording(tones, state)
-                                                            : "info");
-    tl_json_set_bool(to, "waits", strcmp(state, "waiting") == 0);
-    tl_json_set_bool(to, "posted", strcmp(state, "posted") == 0);
-    tl_json_set(to, "reason", tl_say_label(tl_json_get_str(row, "reason")));
+    TL_SET(to, TL_BOOL("names_payer", payer[0] != '\0'),
+           TL_STR("state", out && strcmp(state, "posted") == 0 ? "Payment reversed"
+                                                               : tl_money_wording(states, state)),
+           TL_STR("tone", tl_money_wording(tones, state) != state ? tl_money_wording(tones, state)
+                                                                  : "info"),
+           TL_BOOL("waits", strcmp(state, "waiting") == 0),
+           TL_BOOL("posted", strcmp(state, "posted") == 0),
+           TL_TREE("reason", tl_say_label(tl_json_get_str(row, "reason"))));
     shares_set(page, to, row, row);
     if (strcmp(state, "waiting") == 0)
         candidates_set(page, to, row);
@@ -128,8 +126,8 @@ bool tl_money_entries(struct tl_page *page, bool decided, uint32_t limit, bool *
 
     if (status != TL_OK)
         return tl_page_fail(page, status, &why);
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        tl_money_entry(page, tl_money_add(page->data, "entries"), tl_json_at(rows, i));
+    TL_EACH_ITEM (row, rows)
+        tl_money_entry(page, tl_money_add(page->data, "entries"), row);
     tl_json_set_bool(page->data, "has_entries", tl_json_count(rows) > 0);
     if (tl_json_get_int(found, "waiting") > 0)
         tl_json_set(page->data, "waiting", tl_say_number(tl_json_get_int(found, "waiting")));
@@ -188,11 +186,11 @@ void tl_money_entry_page(struct tl_page *page)
 
 static const struct tl_json *own_row(struct tl_page *page, const struct tl_json *rows)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const char *id = tl_json_get_str(tl_json_at(rows, i), "entry");
+    TL_EACH_ITEM (row, rows) {
+        const char *id = tl_json_get_str(row, "entry");
 
         if (strncmp(id, tl_page_exact(page, "entry"), strlen(id)) == 0)
-            return tl_json_at(rows, i);
+            return row;
     }
     return tl_json_at(rows, 0);
 }

@@ -10,8 +10,7 @@ static void result_set(struct tl_page *page, const struct tl_json *rows)
 {
     int64_t left = 0;
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         const bool out = tl_json_has_str(row, "outcome", "left out");
         struct tl_json *item = tl_money_add(page->data, out ? "left" : "matched");
 

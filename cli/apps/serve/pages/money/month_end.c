@@ -158,9 +158,9 @@ static void rows_set(struct tl_page *page, const struct period *p, const struct 
 
     for (uint64_t i = offset; i < offset + TL_PAGE_ROWS && i < tl_json_count(rows); i++)
         row_add(page, tl_json_at(rows, i));
-    tl_json_set_bool(page->data, "has_rows", offset < tl_json_count(rows));
-    tl_json_set_bool(page->data, "cut", tl_json_get_int(found, "count") > KEPT_ROWS);
-    tl_json_set_int(page->data, "page_number", (int64_t)(offset / TL_PAGE_ROWS + 1u));
+    TL_SET(page->data, TL_BOOL("has_rows", offset < tl_json_count(rows)),
+           TL_BOOL("cut", tl_json_get_int(found, "count") > KEPT_ROWS),
+           TL_INT("page_number", (int64_t)(offset / TL_PAGE_ROWS + 1u)));
     if (offset != 0)
         tl_json_set(pager, "previous", page_link(p, offset - TL_PAGE_ROWS));
     if (offset + TL_PAGE_ROWS < tl_json_count(rows))
@@ -189,11 +189,10 @@ static void month_add(struct tl_page *page, const struct tl_json *row)
         if (c->kind != TL_COLUMN_MONEY || (!balance && tl_json_get_int(row, c->key) == 0))
             continue;
         line = tl_money_add(month, "lines");
-        tl_json_set(line, "label",
-                    strcmp(c->key, "unexplained_minor") == 0 ? tl_json_str(unexplained)
-                                                             : tl_say_label(c->title));
-        tl_json_set(line, "amount", tl_money_amount(row, c->key));
-        tl_json_set_bool(line, "balance", balance);
+        TL_SET(line,
+               TL_TREE("label", strcmp(c->key, "unexplained_minor") == 0 ? tl_json_str(unexplained)
+                                                                         : tl_say_label(c->title)),
+               TL_TREE("amount", tl_money_amount(row, c->key)), TL_BOOL("balance", balance));
     }
 }
 
@@ -202,8 +201,7 @@ static void files_add(struct tl_page *page, const struct period *p, const struct
 {
     const struct tl_json *files = tl_json_get(found, system);
 
-    for (size_t i = 0; i < tl_json_count(files); i++) {
-        const struct tl_json *file = tl_json_at(files, i);
+    TL_EACH_ITEM (file, files) {
         const char *currency = tl_json_get_str(file, "currency");
         struct tl_json *item = tl_money_add(page->data, "files");
         char part[24];
@@ -226,15 +224,13 @@ static void state_set(struct tl_page *page, const struct period *p, const struct
     const bool closed = strcmp(p->until_text, tl_json_get_str(months, "closed_through")) <= 0;
     struct tl_json *month = tl_say("%.7s", p->until_text);
 
-    tl_json_set_str(page->data, "since", p->since_text);
-    tl_json_set_str(page->data, "until", p->until_text);
-    tl_json_set_bool(page->data, "day_first", tl_page_value(page, "day_first") != NULL);
-    tl_json_set(page->data, "month_name", tl_say_date(month));
-    tl_json_set(page->data, "month", month);
-    tl_json_set_bool(page->data, "closed", closed);
-    tl_json_set_bool(page->data, "may_reopen", closed && (page->can & TL_CAN_MANAGE) != 0);
-    tl_json_set_bool(page->data, "may_close",
-                     !closed && strcmp(p->until_text, tl_json_get_str(months, "may_close")) <= 0);
+    TL_SET(page->data, TL_STR("since", p->since_text), TL_STR("until", p->until_text),
+           TL_BOOL("day_first", tl_page_value(page, "day_first") != NULL),
+           TL_TREE("month_name", tl_say_date(month)), TL_TREE("month", month),
+           TL_BOOL("closed", closed),
+           TL_BOOL("may_reopen", closed && (page->can & TL_CAN_MANAGE) != 0),
+           TL_BOOL("may_close",
+                   !closed && strcmp(p->until_text, tl_json_get_str(months, "may_close")) <= 0));
     tl_json_set_bool(page->data, "connected", tl_money_is_connected(page));
     tl_json_set_bool(page->data, "at_month_end", true);
 }
@@ -242,17 +238,15 @@ static void state_set(struct tl_page *page, const struct period *p, const struct
 static void figures_set(struct tl_page *page, const struct period *p, const struct tl_json *months)
 {
     static const struct tl_figures_kind kind = {"month-end", count};
-    struct tl_json *args = tl_json_object();
+    struct tl_json *args = TL_OBJECT(TL_INT("since", p->since), TL_INT("until", p->until));
     const struct tl_json *found;
 
-    tl_json_set_int(args, "since", p->since);
-    tl_json_set_int(args, "until", p->until);
     tl_money_copy(args, months, "closed_through"); /* so that kept figures end with a close */
     found = tl_page_figures(page, &kind, args);
     tl_json_set_bool(page->data, "counted", found != NULL);
     rows_set(page, p, found);
-    for (size_t i = 0; i < tl_json_count(tl_json_get(found, "months")); i++)
-        month_add(page, tl_json_at(tl_json_get(found, "months"), i));
+    TL_EACH_ITEM (month, tl_json_get(found, "months"))
+        month_add(page, month);
     /* Connected books have these payments, and an import would double them. */
     if (tl_json_get_bool(page->data, "connected"))
         return;

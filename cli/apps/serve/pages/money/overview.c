@@ -24,12 +24,12 @@ static void load_add(struct tl_page *page, const struct tl_json *run)
     tl_money_copy(item, run, "run");
     tl_money_copy(item, run, "file");
     tl_money_copy(item, run, "source");
-    tl_json_set_str(item, "kind", tl_money_wording(kinds, tl_json_get_str(run, "kind")));
-    tl_json_set(item, "began", tl_say_date(tl_json_get(run, "began")));
-    tl_json_set(item, "as_of", tl_say_date(tl_json_get(run, "as_of")));
-    tl_json_set(item, "state", tl_say_label(tl_json_get_str(run, "state")));
-    tl_json_set_str(item, "tone", tl_money_wording(tones, tl_json_get_str(run, "state")));
-    tl_json_set_bool(item, "stands", !tl_json_has_str(run, "state", "undone"));
+    TL_SET(item, TL_STR("kind", tl_money_wording(kinds, tl_json_get_str(run, "kind"))),
+           TL_TREE("began", tl_say_date(tl_json_get(run, "began"))),
+           TL_TREE("as_of", tl_say_date(tl_json_get(run, "as_of"))),
+           TL_TREE("state", tl_say_label(tl_json_get_str(run, "state"))),
+           TL_STR("tone", tl_money_wording(tones, tl_json_get_str(run, "state"))),
+           TL_BOOL("stands", !tl_json_has_str(run, "state", "undone")));
 }
 
 static bool loads_set(struct tl_page *page, uint32_t limit, bool *more)
@@ -42,8 +42,8 @@ static bool loads_set(struct tl_page *page, uint32_t limit, bool *more)
 
     if (status != TL_OK)
         return tl_page_fail(page, status, &why);
-    for (size_t i = 0; i < tl_json_count(runs); i++)
-        load_add(page, tl_json_at(runs, i));
+    TL_EACH_ITEM (run, runs)
+        load_add(page, run);
     tl_json_set_bool(page->data, "has_loads", tl_json_count(runs) > 0);
     *more = tl_json_get_bool(found, "more");
     tl_json_free(found);
@@ -57,17 +57,17 @@ static void pending_set(struct tl_page *page)
                                          "recording", "Being recorded", NULL};
     struct tl_json *uploads = tl_uploads_pending(page->uploads, tl_money_owner(page).text);
 
-    for (size_t i = 0; i < tl_json_count(uploads); i++) {
-        const struct tl_json *upload = tl_json_at(uploads, i);
+    TL_EACH_ITEM (upload, uploads) {
         struct tl_json *item = tl_money_add(page->data, "pending");
 
         tl_money_copy(item, upload, "id");
-        tl_json_set(item, "name",
-                    tl_json_has_str(upload, "kind", "undo")
-                        ? tl_say("Undo of load %lld", (long long)tl_json_get_int(upload, "run"))
-                        : tl_json_str(tl_json_get_str(upload, "file")));
-        tl_json_set(item, "began", tl_say_time(tl_json_get_int(upload, "began_s")));
-        tl_json_set_str(item, "state", tl_money_wording(states, tl_json_get_str(upload, "state")));
+        TL_SET(item,
+               TL_TREE("name",
+                       tl_json_has_str(upload, "kind", "undo")
+                           ? tl_say("Undo of load %lld", (long long)tl_json_get_int(upload, "run"))
+                           : tl_json_str(tl_json_get_str(upload, "file"))),
+               TL_TREE("began", tl_say_time(tl_json_get_int(upload, "began_s"))),
+               TL_STR("state", tl_money_wording(states, tl_json_get_str(upload, "state"))));
     }
     tl_json_set_bool(page->data, "has_pending", tl_json_count(uploads) > 0);
     tl_json_free(uploads);
@@ -109,11 +109,8 @@ void tl_money_overview(struct tl_page *page)
         return;
     pending_set(page);
     dropped_set(page);
-    tl_json_set_bool(page->data, "connected", tl_money_is_connected(page));
-    tl_json_set_bool(page->data, "held", held);
-    tl_json_set_bool(page->data, "more_entries", more);
-    tl_json_set_bool(page->data, "at_overview", true);
-    tl_json_set_int(page->data, "page_number", 1);
+    TL_SET(page->data, TL_BOOL("connected", tl_money_is_connected(page)), TL_BOOL("held", held),
+           TL_BOOL("more_entries", more), TL_BOOL("at_overview", true), TL_INT("page_number", 1));
     tl_page_show(page, "money/overview", "Money");
 }
 

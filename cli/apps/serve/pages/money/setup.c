@@ -60,11 +60,11 @@ static struct tl_json *days_say(int64_t weekdays)
 
 static void times_set(struct tl_json *data, const struct tl_json *steps)
 {
-    struct tl_json *times = tl_json_object();
+    struct tl_json *times =
+        TL_OBJECT(TL_TREE("days", days_say(tl_json_get_int(steps, "weekdays"))),
+                  TL_TREE("begin", tl_say_minute((int32_t)tl_json_get_int(steps, "from_min"))),
+                  TL_TREE("end", tl_say_minute((int32_t)tl_json_get_int(steps, "to_min"))));
 
-    tl_json_set(times, "days", days_say(tl_json_get_int(steps, "weekdays")));
-    tl_json_set(times, "begin", tl_say_minute((int32_t)tl_json_get_int(steps, "from_min")));
-    tl_json_set(times, "end", tl_say_minute((int32_t)tl_json_get_int(steps, "to_min")));
     tl_money_copy(times, steps, "sends_today");
     tl_json_set(data, "times", times);
 }
@@ -85,14 +85,10 @@ static void steps_set(struct tl_json *data, const struct tl_json *steps)
         tl_json_set(data, "problem", tl_say_sentence(tl_json_get_str(steps, "problem")));
     if (tl_json_get(steps, "weekdays") != NULL)
         times_set(data, steps);
-    tl_json_set_bool(data, "sender_done", sender);
-    tl_json_set_bool(data, "at_list", sender && !debts);
-    tl_json_set_bool(data, "ready", sender && debts);
-    tl_json_set_bool(data, "seen", sender && debts && live);
-    tl_json_set_bool(data, "live", live);
-    tl_json_set_bool(data, "test", tl_json_has_str(steps, "mode", "test"));
-    tl_json_set_bool(data, "asked",
-                     !live && tl_json_has_str(tl_json_get(steps, "asked"), "mode", "live"));
+    TL_SET(data, TL_BOOL("sender_done", sender), TL_BOOL("at_list", sender && !debts),
+           TL_BOOL("ready", sender && debts), TL_BOOL("seen", sender && debts && live),
+           TL_BOOL("live", live), TL_BOOL("test", tl_json_has_str(steps, "mode", "test")),
+           TL_BOOL("asked", !live && tl_json_has_str(tl_json_get(steps, "asked"), "mode", "live")));
 }
 
 static bool steps_read(struct tl_page *page)
@@ -131,13 +127,13 @@ static void message_add(struct tl_page *page, const struct tl_json *row)
     TL_FORMAT(path, "/setup/messages/%s", tl_json_get_str(row, "case"));
     tl_money_copy(item, row, "case");
     tl_money_copy(item, row, "number");
-    tl_json_set(
-        item, "link",
-        TL_LINK(path, "by", tl_json_get_str(row, "channel"), "step", tl_json_get_str(row, "step")));
-    tl_json_set_str(item, "channel", tl_money_wording(channels, tl_json_get_str(row, "channel")));
-    tl_json_set_str(item, "what", tl_money_wording(steps_words, tl_json_get_str(row, "step")));
-    tl_json_set_bool(item, "formal", strstr(tl_json_get_str(row, "step"), "reminder") == NULL);
-    tl_json_set(item, "total", tl_money_amount(row, "total_minor"));
+    TL_SET(item,
+           TL_TREE("link", TL_LINK(path, "by", tl_json_get_str(row, "channel"), "step",
+                                   tl_json_get_str(row, "step"))),
+           TL_STR("channel", tl_money_wording(channels, tl_json_get_str(row, "channel"))),
+           TL_STR("what", tl_money_wording(steps_words, tl_json_get_str(row, "step"))),
+           TL_BOOL("formal", strstr(tl_json_get_str(row, "step"), "reminder") == NULL),
+           TL_TREE("total", tl_money_amount(row, "total_minor")));
     if (tl_json_get_int(row, "debts") > 1)
         tl_json_set(item, "others", tl_say_number(tl_json_get_int(row, "debts") - 1));
     tl_page_saw(page, tl_json_get_str(row, "case"));
@@ -175,15 +171,15 @@ static bool rehearsal_set(struct tl_page *page, const struct tl_json *day)
 
     for (size_t i = offset; i < tl_json_count(messages) && i < offset + TL_PAGE_ROWS; i++)
         message_add(page, tl_json_at(messages, i));
-    for (size_t i = 0; i < tl_json_count(skipped); i++)
-        skipped_add(page, tl_json_at(skipped, i));
-    tl_json_set(counts, "emails", tl_say_number(tl_json_get_int(day, "emails")));
-    tl_json_set(counts, "letters", tl_say_number(tl_json_get_int(day, "letters")));
-    tl_json_set(counts, "others", tl_say_number(spoken));
-    tl_json_set(counts, "skipped", tl_say_number(tl_json_get_int(day, "steps_skipped")));
-    tl_json_set(page->data, "counts", counts);
-    tl_json_set_bool(page->data, "has_messages", offset < tl_json_count(messages));
-    tl_json_set_bool(page->data, "has_skipped", tl_json_count(skipped) > 0);
+    TL_EACH_ITEM (item, skipped)
+        skipped_add(page, item);
+    TL_SET(counts, TL_TREE("emails", tl_say_number(tl_json_get_int(day, "emails"))),
+           TL_TREE("letters", tl_say_number(tl_json_get_int(day, "letters"))),
+           TL_TREE("others", tl_say_number(spoken)),
+           TL_TREE("skipped", tl_say_number(tl_json_get_int(day, "steps_skipped"))));
+    TL_SET(page->data, TL_TREE("counts", counts),
+           TL_BOOL("has_messages", offset < tl_json_count(messages)),
+           TL_BOOL("has_skipped", tl_json_count(skipped) > 0));
     if (all > (int64_t)tl_json_count(messages))
         tl_json_set(page->data, "first_only", tl_say_number((int64_t)tl_json_count(messages)));
     if (!tl_json_has_str(day, "held", ""))
@@ -201,8 +197,8 @@ static bool sample_set(struct tl_page *page)
     if (tl_dry_run_sample(page->ws, &sample, &(struct tl_why){0}) != TL_OK)
         return true;
     messages = tl_json_get(sample, "messages");
-    for (size_t i = 0; i < tl_json_count(messages); i++)
-        message_add(page, tl_json_at(messages, i));
+    TL_EACH_ITEM (message, messages)
+        message_add(page, message);
     tl_json_set_bool(page->data, "sample", tl_json_count(messages) > 0);
     tl_json_free(sample);
     return names_add(page, "messages");
@@ -241,9 +237,8 @@ void tl_setup_message(struct tl_page *page)
         return;
     }
     tl_page_saw(page, request.case_id);
-    tl_json_set(page->data, "message", message);
-    tl_json_set_str(page->data, "case", request.case_id);
-    tl_json_set_str(page->data, "channel", tl_money_wording(channels, request.channel));
+    TL_SET(page->data, TL_TREE("message", message), TL_STR("case", request.case_id),
+           TL_STR("channel", tl_money_wording(channels, request.channel)));
     tl_page_show(page, "setup/message",
                  request.step != NULL ? tl_money_wording(steps_words, request.step) : "Message");
 }

@@ -13,8 +13,7 @@ static void add_rows(struct tl_page *page, const struct tl_json *result, const c
     const struct tl_json *rows = tl_json_get(result, key);
 
     tl_json_set(page->data, key, tl_json_array());
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         const char *about = tl_json_get_str(row, "about");
         const char *comma = strrchr(about, ',');
         struct tl_json *item = tl_money_add(page->data, key);
@@ -38,8 +37,7 @@ static void add_rows(struct tl_page *page, const struct tl_json *result, const c
 
 static void add_clients(struct tl_page *page, const struct tl_json *rows)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         struct tl_json *item = tl_money_add(page->data, "clients");
 
         tl_json_set_str(item, "name", tl_page_member(page, tl_json_get_str(row, "creditor")));
@@ -50,15 +48,15 @@ static void add_clients(struct tl_page *page, const struct tl_json *rows)
 
 static void add_tie(struct tl_page *page, const struct tl_json *result)
 {
-    struct tl_json *tie = tl_json_object();
+    struct tl_json *tie =
+        TL_OBJECT(TL_TREE("day", tl_say_date(tl_json_get(result, "as_of"))),
+                  TL_TREE("bank", tl_money_amount(result, "bank_minor")),
+                  TL_BOOL("typed", tl_json_has_str(result, "bank_from", "typed")),
+                  TL_TREE("kept", tl_money_amount(result, "register_minor")),
+                  TL_TREE("due", tl_money_amount(result, "owed_minor")),
+                  TL_TREE("rest", tl_money_amount(result, "unexplained_minor")),
+                  TL_BOOL("off", tl_json_get_int(result, "unexplained_minor") != 0));
 
-    tl_json_set(tie, "day", tl_say_date(tl_json_get(result, "as_of")));
-    tl_json_set(tie, "bank", tl_money_amount(result, "bank_minor"));
-    tl_json_set_bool(tie, "typed", tl_json_has_str(result, "bank_from", "typed"));
-    tl_json_set(tie, "kept", tl_money_amount(result, "register_minor"));
-    tl_json_set(tie, "due", tl_money_amount(result, "owed_minor"));
-    tl_json_set(tie, "rest", tl_money_amount(result, "unexplained_minor"));
-    tl_json_set_bool(tie, "off", tl_json_get_int(result, "unexplained_minor") != 0);
     if (tl_json_get_int(result, "short_minor") != 0)
         tl_json_set(tie, "short", tl_money_amount(result, "short_minor"));
     tl_money_copy(tie, result, "tied");

@@ -102,21 +102,18 @@ static void field_add(struct tl_page *page, const struct tl_json *view, const st
     else if (strncmp(option->name, LAYOUT, strlen(LAYOUT)) == 0)
         tl_money_layout_find(found, tl_json_get_str(result, "layout"),
                              option->name + strlen(LAYOUT));
-    tl_json_set_int(field, "place", option - options);
-    tl_json_set_str(field, "name", option->name);
-    tl_json_set_str(field, "label", option->label);
-    tl_json_set_str(field, "note", option->note != NULL ? option->note : "");
-    tl_json_set_str(field, "value", value);
-    tl_json_set_str(field, "found",
-                    option->choices != NULL ? tl_money_wording(option->choices, found) : found);
-    tl_json_set_str(field, "type", strcmp(option->name, "as_of") == 0 ? "date" : "text");
-    tl_json_set_bool(field, "has_choices", option->choices != NULL);
+    TL_SET(
+        field, TL_INT("place", option - options), TL_STR("name", option->name),
+        TL_STR("label", option->label), TL_STR("note", option->note != NULL ? option->note : ""),
+        TL_STR("value", value),
+        TL_STR("found", option->choices != NULL ? tl_money_wording(option->choices, found) : found),
+        TL_STR("type", strcmp(option->name, "as_of") == 0 ? "date" : "text"),
+        TL_BOOL("has_choices", option->choices != NULL));
     for (const char *const *at = option->choices; at != NULL && at[0] != NULL; at += 2) {
         struct tl_json *choice = tl_money_add(field, "choices");
 
-        tl_json_set_str(choice, "value", at[0]);
-        tl_json_set_str(choice, "label", at[1]);
-        tl_json_set_bool(choice, "chosen", strcmp(at[0], value) == 0);
+        TL_SET(choice, TL_STR("value", at[0]), TL_STR("label", at[1]),
+               TL_BOOL("chosen", strcmp(at[0], value) == 0));
     }
 }
 
@@ -184,11 +181,11 @@ void tl_money_question(struct tl_page *page, const struct tl_json *view)
     struct tl_json *question = tl_json_object();
 
     tl_money_copy(question, asked, "option");
-    tl_json_set(question, "text", tl_say_sentence(cause_of(tl_json_get_str(asked, "text"))));
-    tl_json_set_str(question, "label", option != NULL ? option->label : "Your answer");
-    tl_json_set_bool(question, "is_day", tl_json_has_str(asked, "option", "as_of"));
-    tl_json_set_bool(question, "has_choices", tl_json_count(choices) > 0);
-    for (size_t i = 0; i < tl_json_count(choices); i++)
-        choice_add(question, option, tl_json_at(choices, i));
+    TL_SET(question, TL_TREE("text", tl_say_sentence(cause_of(tl_json_get_str(asked, "text")))),
+           TL_STR("label", option != NULL ? option->label : "Your answer"),
+           TL_BOOL("is_day", tl_json_has_str(asked, "option", "as_of")),
+           TL_BOOL("has_choices", tl_json_count(choices) > 0));
+    TL_EACH_ITEM (choice, choices)
+        choice_add(question, option, choice);
     tl_json_set(page->data, "question", question);
 }

@@ -58,10 +58,8 @@ static void check_add(struct tl_page *page, size_t check, struct tl_json *take_t
 {
     struct tl_json *item = tl_money_add(page->data, "checks");
 
-    tl_json_set(item, "text", take_text);
-    tl_json_set_str(item, "option", checks[check].option);
-    tl_json_set_str(item, "advice", checks[check].advice);
-    tl_json_set_str(item, "button", checks[check].button);
+    TL_SET(item, TL_TREE("text", take_text), TL_STR("option", checks[check].option),
+           TL_STR("advice", checks[check].advice), TL_STR("button", checks[check].button));
 }
 
 static void messages_set(struct tl_page *page, const struct tl_json *view)
@@ -71,8 +69,7 @@ static void messages_set(struct tl_page *page, const struct tl_json *view)
     const bool ready = tl_json_has_str(view, "state", "ready");
     const int64_t blocked = tl_json_get_int(view, "blocked");
 
-    for (size_t i = 0; i < tl_json_count(messages); i++) {
-        const struct tl_json *message = tl_json_at(messages, i);
+    TL_EACH_ITEM (message, messages) {
         const char *text = tl_json_get_str(message, "text");
         const size_t check = check_find(tl_json_get_str(message, "field"));
 
@@ -95,9 +92,9 @@ static void messages_set(struct tl_page *page, const struct tl_json *view)
 static void busy_set(struct tl_page *page, const struct tl_json *view)
 {
     const struct tl_json *progress = tl_json_get(view, "progress");
-    struct tl_json *busy = tl_json_object();
+    struct tl_json *busy =
+        TL_OBJECT(TL_BOOL("recording", tl_json_has_str(view, "state", "recording")));
 
-    tl_json_set_bool(busy, "recording", tl_json_has_str(view, "state", "recording"));
     if (tl_json_get_int(progress, "total") > 0) {
         tl_money_copy(busy, progress, "done");
         tl_money_copy(busy, progress, "total");
@@ -114,8 +111,7 @@ static void failure_set(struct tl_page *page, const struct tl_json *view)
         tl_money_question(page, view);
         return;
     }
-    failure = tl_json_object();
-    tl_json_set(failure, "text", tl_say_sentence(tl_json_get_str(error, "text")));
+    failure = TL_OBJECT(TL_TREE("text", tl_say_sentence(tl_json_get_str(error, "text"))));
     tl_money_copy(failure, error, "recording");
     tl_json_set_bool(failure, "bank_file", tl_json_has_str(error, "field", "bank_file"));
     tl_json_set(page->data, "failure", failure);

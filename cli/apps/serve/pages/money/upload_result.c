@@ -24,9 +24,8 @@ static void figure_add(struct tl_page *page, const char *label, struct tl_json *
 {
     struct tl_json *figure = tl_money_add(page->data, "figures");
 
-    tl_json_set_str(figure, "label", label);
-    tl_json_set(figure, "value", take_value);
-    tl_json_set(figure, "note", take_note);
+    TL_SET(figure, TL_STR("label", label), TL_TREE("value", take_value),
+           TL_TREE("note", take_note));
 }
 
 static int64_t group_rows(const struct tl_json *view, const char *group)
@@ -34,10 +33,10 @@ static int64_t group_rows(const struct tl_json *view, const char *group)
     const struct tl_json *groups = tl_json_get(view, "groups");
     int64_t rows = 0;
 
-    for (size_t i = 0; i < tl_json_count(groups); i++)
-        if (group != NULL ? tl_json_has_str(tl_json_at(groups, i), "group", group)
-                          : !tl_json_has_str(tl_json_at(groups, i), "group", TL_UPLOAD_PROBLEMS))
-            rows += tl_json_get_int(tl_json_at(groups, i), "rows");
+    TL_EACH_ITEM (item, groups)
+        if (group != NULL ? tl_json_has_str(item, "group", group)
+                          : !tl_json_has_str(item, "group", TL_UPLOAD_PROBLEMS))
+            rows += tl_json_get_int(item, "rows");
     return rows;
 }
 
@@ -68,15 +67,14 @@ static void change_add(struct tl_page *page, const struct tl_json *view, const s
         tl_money_copy(item, row, "case");
     tl_json_set(item, "number", tl_page_account(tl_json_get_str(row, "number")));
     tl_money_copy(item, row, "name");
-    tl_json_set_str(item, "change", tl_money_wording(words, tl_json_get_str(row, "change")));
-    tl_json_set_str(item, "tone",
-                    bad                                        ? "bad"
-                    : is_new                                   ? "info"
-                    : tl_json_has_str(row, "change", "higher") ? "warn"
-                                                               : "");
-    tl_json_set(item, "before", tl_money_amount(row, "ledger_minor"));
-    tl_json_set(item, "listed", tl_money_amount(row, "list_minor"));
-    tl_json_set(item, "due", tl_say_date(tl_json_get(row, "due_on")));
+    TL_SET(item, TL_STR("change", tl_money_wording(words, tl_json_get_str(row, "change"))),
+           TL_STR("tone", bad                                        ? "bad"
+                          : is_new                                   ? "info"
+                          : tl_json_has_str(row, "change", "higher") ? "warn"
+                                                                     : ""),
+           TL_TREE("before", tl_money_amount(row, "ledger_minor")),
+           TL_TREE("listed", tl_money_amount(row, "list_minor")),
+           TL_TREE("due", tl_say_date(tl_json_get(row, "due_on"))));
     if (tl_json_get_bool(row, "blocked"))
         tl_json_set_str(item, "change", "Blocked");
     if (!tl_json_has_str(row, "note", ""))
@@ -94,8 +92,7 @@ static struct tl_json *bridge_set(struct tl_page *page, const struct tl_json *br
     const struct tl_json *total = NULL;
     size_t totals = 0;
 
-    for (size_t i = 0; i < tl_json_count(bridge); i++) {
-        const struct tl_json *step = tl_json_at(bridge, i);
+    TL_EACH_ITEM (step, bridge) {
         struct tl_json *sum = sum_add(page, tl_money_wording(words, tl_json_get_str(step, "step")),
                                       step, "amount_minor");
 
@@ -112,13 +109,12 @@ static struct tl_json *bridge_set(struct tl_page *page, const struct tl_json *br
 
 static void skipped_set(struct tl_page *page, const struct tl_json *skipped)
 {
-    for (size_t i = 0; i < tl_json_count(skipped); i++) {
-        const struct tl_json *row = tl_json_at(skipped, i);
+    TL_EACH_ITEM (row, skipped) {
         struct tl_json *item = tl_money_add(page->data, "skipped");
 
-        tl_json_set(item, "label", tl_say_label(tl_json_get_str(row, "reason")));
-        tl_json_set(item, "count", tl_say_count(tl_json_get_int(row, "rows"), "row", "rows"));
-        tl_json_set(item, "amount", tl_money_amount(row, "sum_minor"));
+        TL_SET(item, TL_TREE("label", tl_say_label(tl_json_get_str(row, "reason"))),
+               TL_TREE("count", tl_say_count(tl_json_get_int(row, "rows"), "row", "rows")),
+               TL_TREE("amount", tl_money_amount(row, "sum_minor")));
         tl_money_copy(item, row, "line");
     }
     tl_json_set_bool(page->data, "has_skipped", tl_json_count(skipped) > 0);
@@ -146,8 +142,8 @@ static void list_set(struct tl_page *page, const struct tl_json *view, const str
     const struct tl_json *rows = tl_json_get(view, "rows");
     const int64_t changes = group_rows(view, NULL);
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        change_add(page, view, tl_json_at(rows, i));
+    TL_EACH_ITEM (row, rows)
+        change_add(page, view, row);
     figure_add(page, "Total of the list", bridge_set(page, tl_json_get(result, "bridge")),
                tl_json_str(tl_money_wording(ties, tl_json_get_str(result, "totals"))));
     figure_add(page, "Open items", tl_say_number(tl_json_get_int(result, "items")),
@@ -206,8 +202,7 @@ static void bank_set(struct tl_page *page, const struct tl_json *view, const str
     const struct tl_json *totals = tl_json_get(result, "totals");
     const struct tl_json *total = tl_json_at(totals, 0);
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         struct tl_json *item = tl_money_add(page->data, "entries");
 
         tl_money_entry(page, item, row);
@@ -218,8 +213,8 @@ static void bank_set(struct tl_page *page, const struct tl_json *view, const str
                             tl_json_get_int(row, "amount_minor") < 0 ? "Reverses a payment"
                                                                      : "Matched");
     }
-    for (size_t i = 0; i < tl_json_count(totals); i++)
-        bank_sums_set(page, tl_json_at(totals, i));
+    TL_EACH_ITEM (each, totals)
+        bank_sums_set(page, each);
     tl_json_set_bool(page->data, "to_inbox", group_rows(view, "waiting") > 0);
     if (tl_json_count(totals) != 1)
         return;
@@ -242,8 +237,7 @@ static void undo_set(struct tl_page *page, const struct tl_json *view, const str
     const struct tl_json *rows = tl_json_get(view, "rows");
     const struct tl_json *run = tl_json_get(result, "run");
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         struct tl_json *item = tl_money_add(page->data, "steps");
 
         tl_page_saw(page, tl_json_get_str(row, "case"));
@@ -259,9 +253,9 @@ static void undo_set(struct tl_page *page, const struct tl_json *view, const str
                         row, tl_json_get_bool(row, "stays") ? "reason" : "effect")));
     }
     tl_money_copy(page->data, run, "file");
-    tl_json_set(page->data, "as_of", tl_say_date(tl_json_get(run, "as_of")));
-    tl_json_set(page->data, "reversed", tl_say_number(tl_json_get_int(result, "reversed")));
-    tl_json_set(page->data, "staying", tl_say_number(tl_json_get_int(result, "staying")));
+    TL_SET(page->data, TL_TREE("as_of", tl_say_date(tl_json_get(run, "as_of"))),
+           TL_TREE("reversed", tl_say_number(tl_json_get_int(result, "reversed"))),
+           TL_TREE("staying", tl_say_number(tl_json_get_int(result, "staying"))));
 }
 
 /* ---- all three ---- */
@@ -271,11 +265,11 @@ static void filter_add(struct tl_page *page, const char *path, const char *group
     const char *shown = tl_page_value(page, "show");
     struct tl_json *filter = tl_money_add(page->data, "filters");
 
-    tl_json_set(filter, "link", TL_LINK(path, "show", group));
-    tl_json_set_str(filter, "label", group != NULL ? tl_money_wording(words, group) : "All");
-    tl_json_set(filter, "count", tl_say_number(rows));
-    tl_json_set_bool(filter, "current",
-                     group == NULL ? shown == NULL : shown != NULL && strcmp(shown, group) == 0);
+    TL_SET(filter, TL_TREE("link", TL_LINK(path, "show", group)),
+           TL_STR("label", group != NULL ? tl_money_wording(words, group) : "All"),
+           TL_TREE("count", tl_say_number(rows)),
+           TL_BOOL("current",
+                   group == NULL ? shown == NULL : shown != NULL && strcmp(shown, group) == 0));
 }
 
 void tl_money_result(struct tl_page *page, const struct tl_json *view)

@@ -69,9 +69,9 @@ static struct tl_json *result_of(const struct tl_json *row)
 
     for (size_t i = 0; i < TL_COUNT(numbers); i++)
         number_set(shown, row, numbers[i]);
-    tl_json_set(shown, "title", title_of(row));
-    tl_json_set(shown, "balance", amount_of(row, "balance_minor"));
-    tl_json_set(shown, "recovered", amount_of(row, "recovered_minor"));
+    TL_SET(shown, TL_TREE("title", title_of(row)),
+           TL_TREE("balance", amount_of(row, "balance_minor")),
+           TL_TREE("recovered", amount_of(row, "recovered_minor")));
     if (tl_json_get_int(row, "waiting") > 0)
         tl_json_set_str(shown, "running", tl_json_get_str(row, "campaign"));
     return shown;
@@ -81,7 +81,6 @@ struct tl_json *tl_card_campaigns(struct tl_page *page, size_t most)
 {
     static const struct tl_figures_kind kind = {"campaigns", count};
     const struct tl_json *all = tl_page_figures(page, &kind, NULL);
-    struct tl_json *card;
     struct tl_json *rows;
 
     if (tl_json_count(all) == 0)
@@ -89,9 +88,7 @@ struct tl_json *tl_card_campaigns(struct tl_page *page, size_t most)
     rows = tl_json_array();
     for (size_t i = 0; i < tl_json_count(all) && i < most; i++)
         tl_json_add(rows, result_of(tl_json_at(all, i)));
-    card = tl_json_object();
-    tl_json_set(card, "rows", rows);
-    return card;
+    return TL_OBJECT(TL_TREE("rows", rows));
 }
 
 static void show(struct tl_page *page, const struct tl_form_field *fields, const char *invalid)
@@ -119,19 +116,16 @@ static void preview_set(struct tl_page *page, const struct tl_json *all)
     struct tl_json *preview = tl_json_object();
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(all); i++) {
-        const struct tl_json *row = tl_json_at(all, i);
-        struct tl_json *shown = tl_json_object();
+    TL_EACH_ITEM (row, all) {
+        struct tl_json *shown =
+            TL_OBJECT(TL_TREE("outcome", tl_say_label(tl_json_get_str(row, "outcome"))));
 
-        tl_json_set(shown, "outcome", tl_say_label(tl_json_get_str(row, "outcome")));
         number_set(shown, row, "debts");
         tl_json_set(shown, "owed", amount_of(row, "owed_minor"));
         tl_json_add(rows, shown);
     }
-    tl_json_set(preview, "rows", rows);
-    tl_json_set_bool(preview, "has_rows", tl_json_count(all) > 0);
-    tl_json_set_bool(preview, "may_start",
-                     tl_json_has_str(tl_json_at(all, 0), "outcome", "picked"));
+    TL_SET(preview, TL_TREE("rows", rows), TL_BOOL("has_rows", tl_json_count(all) > 0),
+           TL_BOOL("may_start", tl_json_has_str(tl_json_at(all, 0), "outcome", "picked")));
     tl_json_set(page->data, "preview", preview);
 }
 
@@ -157,12 +151,11 @@ void tl_campaigns_start(struct tl_page *page)
     const struct tl_form_field *fields = fields_in(&room);
     struct tl_json *typed = typed_text(page);
     const bool counted = strcmp(tl_page_exact(page, "start"), tl_json_chars(typed)) == 0;
-    struct tl_json *args = tl_json_object();
     struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
     enum tl_status status;
+    struct tl_json *args = TL_OBJECT(TL_BOOL("dry_run", !counted));
 
-    tl_json_set_bool(args, "dry_run", !counted);
     tl_json_set(page->data, "typed", typed);
     status = tl_form_run(page, fields, &tl_op_campaign_start, args, sink, &why);
     if (status != TL_OK) {

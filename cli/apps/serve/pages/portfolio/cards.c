@@ -22,22 +22,15 @@ static const char *hold(struct tl_json *texts, struct tl_json *take)
 
 static struct tl_json *card_of(const struct tl_shown *shown)
 {
-    struct tl_json *card = tl_json_object();
-
-    tl_json_set_str(card, "heading", shown->view->title);
-    tl_json_set(card, "table", tl_shown_table(shown));
-    return card;
+    return TL_OBJECT(TL_STR("heading", shown->view->title),
+                     TL_TREE("table", tl_shown_table(shown)));
 }
 
 static struct tl_json *bar_of(const struct tl_shown *shown, const struct tl_json *row,
                               const char *key, struct tl_json *meter)
 {
-    struct tl_json *bar = tl_json_object();
-
-    tl_json_set(bar, "name", tl_shown_name(shown, row));
-    tl_json_set(bar, "value", tl_shown_cell(shown, row, key));
-    tl_json_set(bar, "meter", meter);
-    return bar;
+    return TL_OBJECT(TL_TREE("name", tl_shown_name(shown, row)),
+                     TL_TREE("value", tl_shown_cell(shown, row, key)), TL_TREE("meter", meter));
 }
 
 static const char *money(struct tl_json *texts, const struct tl_json *row, const char *key)

@@ -143,11 +143,7 @@ static struct tl_json *cells_of(const struct list *l, const struct tl_json *row,
 
 static struct tl_json *row_of(struct tl_json *head, struct tl_json *cells)
 {
-    struct tl_json *row = tl_json_object();
-
-    tl_json_set(row, "head", head);
-    tl_json_set(row, "cells", cells);
-    return row;
+    return TL_OBJECT(TL_TREE("head", head), TL_TREE("cells", cells));
 }
 
 static struct tl_json *case_row(const struct list *l, const struct tl_json *row)
@@ -172,19 +168,17 @@ static struct tl_json *table_of(const struct list *l, const struct tl_json *show
     struct tl_json *sums = tl_json_object();
 
     tl_json_add(headings, tl_portfolio_cell("Case", false, NULL, NULL));
-    for (size_t i = 0; i < tl_json_count(cells); i++)
-        tl_json_add(headings, tl_json_keep(tl_json_at(cells, i)));
+    TL_EACH_ITEM (cell, cells)
+        tl_json_add(headings, tl_json_keep(cell));
     tl_json_add(rows, row_of(tl_portfolio_cell("", false, tl_say("All"), NULL), cells));
     tl_json_set(sums, "rows", rows);
     rows = tl_json_array();
     tl_case_list_add_written_off(l->page->ws, shown);
-    for (size_t i = 0; i < tl_json_count(shown); i++)
-        tl_json_add(rows, case_row(l, tl_json_at(shown, i)));
-    tl_json_set_str(table, "caption", "Cases behind this figure");
-    tl_json_set(table, "csv", link_to(l, "/portfolio/cases.csv", 0));
-    tl_json_set(table, "headings", headings);
-    tl_json_set(table, "rows", rows);
-    tl_json_set(table, "sums", sums);
+    TL_EACH_ITEM (item, shown)
+        tl_json_add(rows, case_row(l, item));
+    TL_SET(table, TL_STR("caption", "Cases behind this figure"),
+           TL_TREE("csv", link_to(l, "/portfolio/cases.csv", 0)), TL_TREE("headings", headings),
+           TL_TREE("rows", rows), TL_TREE("sums", sums));
     return table;
 }
 
@@ -222,8 +216,8 @@ static bool set_list(struct list *l)
         tl_json_add(shown, tl_json_keep(tl_json_at(l->cases, i)));
     if ((l->page->can & TL_CAN_PERSONAL) != 0)
         status = tl_case_names_add(l->page->ws, shown, "portfolio", &why);
-    for (size_t i = 0; i < tl_json_count(shown); i++)
-        l->names = l->names || tl_json_get(tl_json_at(shown, i), "name") != NULL;
+    TL_EACH_ITEM (item, shown)
+        l->names = l->names || tl_json_get(item, "name") != NULL;
     if (status == TL_OK) {
         tl_json_set(l->page->data, "table", table_of(l, shown));
         set_pager(l, from, to);
@@ -251,13 +245,12 @@ static void set_heading(const struct list *l)
     struct tl_page *page = l->page;
     struct tl_json *name = l->request.row != NULL ? row_name(l) : NULL;
 
-    tl_json_set(page->data, "back",
-                TL_LINK("/portfolio", "period", tl_page_value(page, "period"), "currency",
-                        tl_page_value(page, "currency")));
-    tl_json_set_str(page->data, "figure_title", l->view->title);
-    tl_json_set(page->data, "heading",
-                name != NULL ? tl_say("%s: %s", l->label, tl_json_chars(name))
-                             : tl_json_str(l->label));
+    TL_SET(page->data,
+           TL_TREE("back", TL_LINK("/portfolio", "period", tl_page_value(page, "period"),
+                                   "currency", tl_page_value(page, "currency"))),
+           TL_STR("figure_title", l->view->title),
+           TL_TREE("heading", name != NULL ? tl_say("%s: %s", l->label, tl_json_chars(name))
+                                           : tl_json_str(l->label)));
     tl_json_free(name);
 }
 

@@ -126,8 +126,7 @@ bool tl_counts_get(struct tl_page *page, struct tl_counts *counts)
     counts->now = tl_page_figures(page, &now, NULL);
     if (counts->now == NULL)
         return false;
-    args = tl_json_object();
-    tl_json_set_str(args, "period", counts->period->name);
+    args = TL_OBJECT(TL_STR("period", counts->period->name));
     counts->then = tl_page_figures(page, &then, args);
     return counts->then != NULL;
 }

@@ -35,10 +35,9 @@ static bool has_range(const struct tl_json *forecast)
 
 static struct tl_json *amounts_of(const struct view *v, const struct tl_json *row, bool ranged)
 {
-    struct tl_json *shown = tl_json_object();
+    struct tl_json *shown =
+        TL_OBJECT(TL_TREE("expected", money(v, row, "expected_minor")), TL_BOOL("range", false));
 
-    tl_json_set(shown, "expected", money(v, row, "expected_minor"));
-    tl_json_set_bool(shown, "range", false);
     if (ranged) {
         struct tl_json *low = money(v, row, "low_minor");
         struct tl_json *high = money(v, row, "high_minor");
@@ -57,25 +56,22 @@ static void choose_currency(struct view *v)
     const int64_t asked = tl_page_number(v->page, "currency", 0);
     struct tl_json *choices = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(totals); i++) {
-        const struct tl_json *row = tl_json_at(totals, i);
-
+    TL_EACH_ITEM (row, totals) {
         if (v->total == NULL || tl_json_get_int(row, "currency") == asked ||
             (v->currency != asked &&
              tl_json_get_int(row, "debts") > tl_json_get_int(v->total, "debts")))
             v->total = row;
         v->currency = tl_json_get_int(v->total, "currency");
     }
-    for (size_t i = 0; i < tl_json_count(totals); i++) {
-        const int64_t number = tl_json_get_int(tl_json_at(totals, i), "currency");
+    TL_EACH_ITEM (total, totals) {
+        const int64_t number = tl_json_get_int(total, "currency");
         const struct tl_currency *currency = tl_currency_numbered(number);
-        struct tl_json *choice = tl_json_object();
 
-        tl_json_set(choice, "text",
-                    currency != NULL ? tl_json_str(currency->code) : tl_say("%03d", (int)number));
-        tl_json_set(choice, "link", tl_say(HERE "?currency=%03d", (int)number));
-        tl_json_set_bool(choice, "current", number == v->currency);
-        tl_json_add(choices, choice);
+        tl_json_add(choices,
+                    TL_OBJECT(TL_TREE("text", currency != NULL ? tl_json_str(currency->code)
+                                                               : tl_say("%03d", (int)number)),
+                              TL_TREE("link", tl_say(HERE "?currency=%03d", (int)number)),
+                              TL_BOOL("current", number == v->currency)));
     }
     tl_json_set_bool(v->page->data, "several", tl_json_count(choices) > 1);
     tl_json_set(v->page->data, "currencies", choices);
@@ -154,16 +150,14 @@ static enum tl_status set_cash(const struct view *v, struct tl_why *why)
     if (tl_date_parse(tl_bytes_str(tl_json_get_str(v->learned, "predicted_on")), &day))
         status = stored_weeks(v->page, day, day, sink, why);
     set_weeks(v, tl_sink_tree_value(sink));
-    tl_json_set(cash, "open", money(v, v->total, "open_minor"));
-    tl_json_set(cash, "rest",
-                tl_say_money(tl_json_get_int(v->total, "open_minor") -
-                                 tl_json_get_int(v->total, "expected_minor"),
-                             v->currency));
-    tl_json_set(cash, "debts",
-                tl_say_count(tl_json_get_int(v->total, "debts"), "open case", "open cases"));
-    tl_json_set_bool(cash, "narrow", !has_range(v->total));
-    tl_json_set_bool(cash, "stale", day < tl_today() - 1);
-    tl_json_set(cash, "first", tl_json_keep(tl_json_at(tl_json_get(v->page->data, "weeks"), 0)));
+    TL_SET(cash, TL_TREE("open", money(v, v->total, "open_minor")),
+           TL_TREE("rest", tl_say_money(tl_json_get_int(v->total, "open_minor") -
+                                            tl_json_get_int(v->total, "expected_minor"),
+                                        v->currency)),
+           TL_TREE("debts",
+                   tl_say_count(tl_json_get_int(v->total, "debts"), "open case", "open cases")),
+           TL_BOOL("narrow", !has_range(v->total)), TL_BOOL("stale", day < tl_today() - 1),
+           TL_TREE("first", tl_json_keep(tl_json_at(tl_json_get(v->page->data, "weeks"), 0))));
     tl_json_set(v->page->data, "cash", cash);
     tl_sink_free(sink);
     return status;
@@ -192,14 +186,13 @@ static void set_methods(const struct view *v)
     const struct tl_json *methods = tl_json_get(v->learned, "methods");
     struct tl_json *shown = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(methods); i++) {
-        const struct tl_json *method = tl_json_at(methods, i);
-        struct tl_json *row = tl_json_object();
+    TL_EACH_ITEM (method, methods) {
+        struct tl_json *row =
+            TL_OBJECT(TL_TREE("title", tl_say_label(tl_json_get_str(method, "title"))),
+                      TL_BOOL("model", tl_json_has_str(method, "method", "model")),
+                      TL_STR("baseline", tl_json_get_str(method, "baseline")),
+                      TL_STR("reason", tl_json_get_str(method, "reason")));
 
-        tl_json_set(row, "title", tl_say_label(tl_json_get_str(method, "title")));
-        tl_json_set_bool(row, "model", tl_json_has_str(method, "method", "model"));
-        tl_json_set_str(row, "baseline", tl_json_get_str(method, "baseline"));
-        tl_json_set_str(row, "reason", tl_json_get_str(method, "reason"));
         tl_json_set(row, "result", result_of(method));
         if (tl_json_get(method, "held_bp") != NULL)
             tl_json_set(row, "held", tl_say("%d%%", (int)tl_json_get_int(method, "held_bp") / 100));
@@ -211,11 +204,11 @@ static void set_methods(const struct view *v)
 static void set_learned(const struct view *v)
 {
     static const char *const counts[] = {"past_invoices", "estimated", "excluded"};
-    struct tl_json *learned = tl_json_object();
+    struct tl_json *learned =
+        TL_OBJECT(TL_TREE("trained", tl_say_date(tl_json_get(v->learned, "trained_on"))),
+                  TL_TREE("paid", tl_say_count(tl_json_get_int(v->learned, "paid_debts"),
+                                               "paid debt", "paid debts")));
 
-    tl_json_set(learned, "trained", tl_say_date(tl_json_get(v->learned, "trained_on")));
-    tl_json_set(learned, "paid",
-                tl_say_count(tl_json_get_int(v->learned, "paid_debts"), "paid debt", "paid debts"));
     for (size_t i = 0; i < TL_COUNT(counts); i++)
         if (tl_json_get_int(v->learned, counts[i]) > 0)
             tl_json_set(learned, counts[i], tl_say_number(tl_json_get_int(v->learned, counts[i])));
@@ -231,8 +224,7 @@ static void set_past(const struct view *v)
     size_t ranged = 0;
     size_t held = 0;
 
-    for (size_t i = 0; i < tl_json_count(past); i++) {
-        const struct tl_json *one = tl_json_at(past, i);
+    TL_EACH_ITEM (one, past) {
         struct tl_json *row;
 
         if (tl_json_get_int(one, "currency") != v->currency)

@@ -75,21 +75,19 @@ static struct tl_json *table_of(const struct tl_json *all, const char *period)
     for (size_t i = 0; i < FIGURES; i++)
         tl_json_add(headings, tl_portfolio_cell(figures[i].heading, true, NULL, NULL));
     tl_json_set(sums, "rows", rows_of(all, count, count + 1u));
-    tl_json_set_str(table, "caption", tl_funnel_shape.title);
-    tl_json_set(table, "csv", TL_LINK("/portfolio/funnel.csv", "period", period));
-    tl_json_set(table, "headings", headings);
-    tl_json_set(table, "rows", rows_of(all, 0, count));
-    tl_json_set(table, "sums", sums);
+    TL_SET(table, TL_STR("caption", tl_funnel_shape.title),
+           TL_TREE("csv", TL_LINK("/portfolio/funnel.csv", "period", period)),
+           TL_TREE("headings", headings), TL_TREE("rows", rows_of(all, 0, count)),
+           TL_TREE("sums", sums));
     return table;
 }
 
 static struct tl_json *bar_of(const struct tl_json *total, size_t i)
 {
     const struct tl_chart_part part = {tl_json_get_int(total, figures[i].key), TL_CHART_GREEN};
-    struct tl_json *bar = tl_json_object();
+    struct tl_json *bar =
+        TL_OBJECT(TL_STR("name", figures[i].bar), TL_TREE("value", figure_of(total, i)));
 
-    tl_json_set_str(bar, "name", figures[i].bar);
-    tl_json_set(bar, "value", figure_of(total, i));
     tl_json_set(bar, "share", share_of(total, figures[i].key));
     tl_json_set(bar, "meter", tl_chart_meter(&part, 1, tl_json_get_int(total, "customers")));
     return bar;
@@ -110,10 +108,9 @@ struct tl_json *tl_card_funnel(const struct tl_counts *counts)
     for (size_t i = 0; i < FIGURES; i++)
         if (figures[i].bar != NULL)
             tl_json_add(bars, bar_of(total, i));
-    tl_json_set(card, "bars", bars);
-    tl_json_set(card, "disputed", share_of(total, "disputed"));
-    tl_json_set(card, "opted_out", share_of(total, "opted_out"));
-    tl_json_set(card, "table", table_of(all, counts->period->name));
+    TL_SET(card, TL_TREE("bars", bars), TL_TREE("disputed", share_of(total, "disputed")),
+           TL_TREE("opted_out", share_of(total, "opted_out")),
+           TL_TREE("table", table_of(all, counts->period->name)));
     return card;
 }
 

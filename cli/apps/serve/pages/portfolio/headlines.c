@@ -46,11 +46,7 @@ static struct tl_json *say_briefly(int64_t minor, int64_t number)
 
 static struct tl_json *headline(const char *term, struct tl_json *cell)
 {
-    struct tl_json *item = tl_json_object();
-
-    tl_json_set_str(item, "term", term);
-    tl_json_set(item, "value", cell);
-    return item;
+    return TL_OBJECT(TL_STR("term", term), TL_TREE("value", cell));
 }
 
 static struct tl_json *amount(const char *term, const struct tl_shown *shown, const char *key)

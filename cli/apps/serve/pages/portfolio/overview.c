@@ -26,17 +26,16 @@ static void add_choice(struct tl_json *choices, struct tl_json *text,
     char digits[24];
 
     TL_FORMAT(digits, "%03d", (int)currency);
-    tl_json_set(choice, "text", text);
-    tl_json_set(choice, "link", TL_LINK("/portfolio", "period", period->name, "currency", digits));
-    tl_json_set_bool(choice, "current", period == counts->period && currency == counts->currency);
+    TL_SET(choice, TL_TREE("text", text),
+           TL_TREE("link", TL_LINK("/portfolio", "period", period->name, "currency", digits)),
+           TL_BOOL("current", period == counts->period && currency == counts->currency));
     tl_json_add(choices, choice);
 }
 
 static void set_switch(struct tl_page *page, const char *name, struct tl_json *choices)
 {
-    struct tl_json *holder = tl_json_object();
+    struct tl_json *holder = TL_OBJECT(TL_TREE("choices", choices));
 
-    tl_json_set(holder, "choices", choices);
     if (tl_json_count(choices) > 1)
         tl_json_set(page->data, name, holder);
     else
@@ -52,11 +51,11 @@ static void weigh(const struct tl_counts *counts, int64_t weight[CURRENCIES])
     for (size_t f = 0; f < TL_COUNT(figures); f++) {
         const struct tl_json *rows = tl_counts_rows(counts, figures[f]);
 
-        for (size_t i = 0; i < tl_json_count(rows); i++) {
-            int64_t *of = &weight[tl_counts_currency_of(tl_json_at(rows, i))];
+        TL_EACH_ITEM (row, rows) {
+            int64_t *of = &weight[tl_counts_currency_of(row)];
 
             if (f == 0 || *of == 0)
-                *of = 1 + (f == 0 ? tl_json_get_int(tl_json_at(rows, i), "cases") : 0);
+                *of = 1 + (f == 0 ? tl_json_get_int(row, "cases") : 0);
         }
     }
 }
@@ -112,19 +111,13 @@ static void set_cards(struct tl_page *page, const struct tl_counts *counts)
     struct tl_json *recovery = tl_card_recovery(counts);
     struct tl_json *ranking = tl_card_ranking(counts);
 
-    tl_json_set(page->data, "headlines", tl_card_headlines(counts, page->can));
-    tl_json_set(page->data, "collected", tl_card_collected(counts));
-    tl_json_set(page->data, "owed", tl_card_owed(counts));
-    tl_json_set(page->data, "funnel", tl_card_funnel(counts));
-    tl_json_set(page->data, "moves", tl_card_moves(counts));
+    TL_SET(page->data, TL_TREE("headlines", tl_card_headlines(counts, page->can)),
+           TL_TREE("collected", tl_card_collected(counts)), TL_TREE("owed", tl_card_owed(counts)),
+           TL_TREE("funnel", tl_card_funnel(counts)), TL_TREE("moves", tl_card_moves(counts)));
     tl_json_set(page->data, "campaigns", tl_card_campaigns(page, CAMPAIGNS));
-    if (recovery != NULL || ranking != NULL) {
-        struct tl_json *placements = tl_json_object();
-
-        tl_json_set(placements, "recovery", recovery);
-        tl_json_set(placements, "ranking", ranking);
-        tl_json_set(page->data, "placements", placements);
-    }
+    if (recovery != NULL || ranking != NULL)
+        tl_json_set(page->data, "placements",
+                    TL_OBJECT(TL_TREE("recovery", recovery), TL_TREE("ranking", ranking)));
     set_table(page, "agencies", counts, TL_REPORT_BY_AGENCY);
     set_table(page, "creditors", counts, TL_REPORT_BY_CREDITOR);
     set_table(page, "collectors", counts, TL_REPORT_BY_COLLECTOR);

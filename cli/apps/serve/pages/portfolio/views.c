@@ -140,13 +140,8 @@ const struct tl_json *tl_shown_row(const struct tl_shown *shown, size_t index)
 struct tl_json *tl_portfolio_cell(const char *label, bool figure, struct tl_json *text,
                                   struct tl_json *link)
 {
-    struct tl_json *cell = tl_json_object();
-
-    tl_json_set_str(cell, "label", label);
-    tl_json_set_bool(cell, "figure", figure);
-    tl_json_set(cell, "text", text != NULL ? text : tl_json_str(""));
-    tl_json_set(cell, "link", link);
-    return cell;
+    return TL_OBJECT(TL_STR("label", label), TL_BOOL("figure", figure),
+                     TL_TREE("text", text != NULL ? text : tl_json_str("")), TL_TREE("link", link));
 }
 
 /* The link has the row's own dates, so it leads to the same days tomorrow. */
@@ -224,7 +219,6 @@ struct tl_json *tl_shown_table(const struct tl_shown *shown)
 {
     struct tl_json *table;
     struct tl_json *headings;
-    struct tl_json *sums;
 
     if (shown->total == NULL)
         return NULL;
@@ -234,16 +228,14 @@ struct tl_json *tl_shown_table(const struct tl_shown *shown)
     for (const struct tl_view_column *c = shown->view->column; c->key != NULL; c++)
         if (is_shown(shown, c))
             tl_json_add(headings, tl_portfolio_cell(c->label, true, NULL, NULL));
-    tl_json_set_str(table, "caption", shown->view->title);
-    tl_json_set(table, "csv",
-                TL_LINK("/portfolio/figures.csv", "figure",
-                        tl_name_of(&tl_report_by_words, shown->view->by), "period", shown->period));
-    tl_json_set(table, "headings", headings);
-    tl_json_set(table, "rows", rows_of(shown, 0, shown->count));
+    TL_SET(table, TL_STR("caption", shown->view->title),
+           TL_TREE("csv", TL_LINK("/portfolio/figures.csv", "figure",
+                                  tl_name_of(&tl_report_by_words, shown->view->by), "period",
+                                  shown->period)),
+           TL_TREE("headings", headings), TL_TREE("rows", rows_of(shown, 0, shown->count)));
     if (shown->count > 1) {
-        sums = tl_json_object();
-        tl_json_set(sums, "rows", rows_of(shown, shown->count, shown->count + 1));
-        tl_json_set(table, "sums", sums);
+        tl_json_set(table, "sums",
+                    TL_OBJECT(TL_TREE("rows", rows_of(shown, shown->count, shown->count + 1))));
     }
     return table;
 }

@@ -97,9 +97,8 @@ struct tl_json *tl_connect_offers(bool banks)
 
         if (offer == NULL)
             continue;
-        tl_json_set_str(offer, "vendor", vendor->name);
-        tl_json_set_str(offer, "system", vendor->system);
-        tl_json_set_str(offer, "about", vendor->about);
+        TL_SET(offer, TL_STR("vendor", vendor->name), TL_STR("system", vendor->system),
+               TL_STR("about", vendor->about));
         tl_json_add(offers, offer);
     }
     return offers;
@@ -152,13 +151,10 @@ static void show(struct tl_page *page, const struct vendor *vendor, const char *
     if (tl_json_get(presets, "redirect") == NULL)
         tl_json_set(presets, "redirect",
                     again ? tl_json_str("http://localhost:8765/") : redirect_of(page));
-    tl_json_set(page->data, "form", tl_form_tree(page, &form));
-    tl_json_set_bool(page->data, "again", again);
-    tl_json_set_bool(page->data, "by_link", vendor->fields == app_fields);
-    tl_json_set_str(page->data, "vendor", vendor->name);
-    tl_json_set_str(page->data, "system", vendor->system);
-    tl_json_set_str(page->data, "help", vendor->help);
-    tl_json_set_str(page->data, "secret_label", vendor->secret);
+    TL_SET(page->data, TL_TREE("form", tl_form_tree(page, &form)), TL_BOOL("again", again),
+           TL_BOOL("by_link", vendor->fields == app_fields), TL_STR("vendor", vendor->name),
+           TL_STR("system", vendor->system), TL_STR("help", vendor->help),
+           TL_STR("secret_label", vendor->secret));
     if (vendor->secret_note != NULL)
         tl_json_set_str(page->data, "secret_note", vendor->secret_note);
     tl_page_show(page, "settings/connect", "Connect");

@@ -34,18 +34,13 @@ static void show(struct tl_page *page, struct tl_json *take_draft)
     const struct tl_json *companies = tl_json_get(take_draft, "companies");
     struct tl_json *choices = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(companies); i++) {
-        struct tl_json *choice = tl_json_object();
-
-        tl_json_set_str(choice, "id", tl_json_get_str(tl_json_at(companies, i), "id"));
-        tl_json_set_str(choice, "title", tl_json_get_str(tl_json_at(companies, i), "name"));
-        tl_json_add(choices, choice);
-    }
-    tl_json_set(page->data, "choices", choices);
-    tl_json_set_bool(
-        page->data, "returns",
-        strstr(tl_json_get_str(take_draft, "redirect"), TL_CONNECTIONS_PATH "/return") != NULL);
-    tl_json_set(page->data, "draft", take_draft);
+    TL_EACH_ITEM (company, companies)
+        tl_json_add(choices, TL_OBJECT(TL_STR("id", tl_json_get_str(company, "id")),
+                                       TL_STR("title", tl_json_get_str(company, "name"))));
+    TL_SET(page->data, TL_TREE("choices", choices),
+           TL_BOOL("returns", strstr(tl_json_get_str(take_draft, "redirect"),
+                                     TL_CONNECTIONS_PATH "/return") != NULL),
+           TL_TREE("draft", take_draft));
     tl_page_show(page, "settings/connect-finish", "Finish connecting");
 }
 

@@ -18,11 +18,7 @@ static const struct tl_form_field fields[] = {
 
 static void choice_add(struct tl_json *choices, const char *value, const char *label)
 {
-    struct tl_json *choice = tl_json_object();
-
-    tl_json_set_str(choice, "value", value);
-    tl_json_set_str(choice, "label", label);
-    tl_json_add(choices, choice);
+    tl_json_add(choices, TL_OBJECT(TL_STR("value", value), TL_STR("label", label)));
 }
 
 static void accounts_show(struct tl_page *page, const struct tl_json *row,
@@ -34,14 +30,13 @@ static void accounts_show(struct tl_page *page, const struct tl_json *row,
         .fields = fields, .offered = offered, .presets = tl_json_get(row, "writes")};
 
     choice_add(choices, "none", "Do not write them");
-    for (size_t i = 0; i < tl_json_count(accounts); i++)
-        choice_add(choices, tl_json_get_str(tl_json_at(accounts, i), "id"),
-                   tl_json_get_str(tl_json_at(accounts, i), "account"));
+    TL_EACH_ITEM (account, accounts)
+        choice_add(choices, tl_json_get_str(account, "id"), tl_json_get_str(account, "account"));
     for (const struct tl_form_field *field = fields; field->name != NULL; field++)
         tl_json_set(offered, field->name, tl_json_keep(choices));
-    tl_json_set(page->data, "form", tl_form_tree(page, &form));
-    tl_json_set_str(page->data, "connection", tl_json_get_str(row, "name"));
-    tl_json_set_str(page->data, "system", tl_json_get_str(row, "system"));
+    TL_SET(page->data, TL_TREE("form", tl_form_tree(page, &form)),
+           TL_STR("connection", tl_json_get_str(row, "name")),
+           TL_STR("system", tl_json_get_str(row, "system")));
     tl_page_show(page, "settings/connection-accounts", "Write payments");
     tl_json_free(offered);
     tl_json_free(choices);

@@ -47,12 +47,11 @@ static struct tl_json *words_of(const struct tl_json *row)
         tl_json_set(words, "trouble", tl_say_sentence(tl_json_get_str(row, "problem")));
     if (strcmp(remedy, "advice") == 0)
         tl_json_set(words, "advice", tl_say_sentence(tl_json_get_str(row, "advice")));
-    tl_json_set_bool(words, "passing", strcmp(remedy, "wait") == 0);
-    tl_json_set_bool(words, "rights", strcmp(remedy, "rights") == 0);
-    tl_json_set_bool(words, "closing", strcmp(remedy, "allow_closing") == 0);
-    tl_json_set_bool(words, "terms",
-                     tl_json_has_str(row, "state", "question") && remedy[0] != '\0' &&
-                         strncmp(remedy, "allow_", 6) != 0);
+    TL_SET(words, TL_BOOL("passing", strcmp(remedy, "wait") == 0),
+           TL_BOOL("rights", strcmp(remedy, "rights") == 0),
+           TL_BOOL("closing", strcmp(remedy, "allow_closing") == 0),
+           TL_BOOL("terms", tl_json_has_str(row, "state", "question") && remedy[0] != '\0' &&
+                                strncmp(remedy, "allow_", 6) != 0));
     if (tl_json_get_int(row, "blocked") > 0)
         tl_json_set(words, "blocked",
                     tl_say_count(tl_json_get_int(row, "blocked"), "change waits", "changes wait"));
@@ -73,12 +72,12 @@ static void answers_set(struct tl_json *to, const struct tl_json *row)
 
     TL_FORMAT(word, " %s ", tl_json_get_str(row, "waits_for"));
     copy(to, row, "mark");
-    tl_json_set(to, "paid", tl_say_date(tl_json_get(row, "paid_on")));
-    tl_json_set(to, "reason", tl_say_sentence(tl_json_get_str(row, "cause")));
-    tl_json_set(to, "remedy", tl_say_sentence(tl_json_get_str(row, "remedy")));
-    tl_json_set_bool(to, "may_agree", strstr(" due unanswered account twice ", word) == NULL);
-    tl_json_set_bool(to, "may_write",
-                     strstr(" locked twin copy twice charged deleted changed ", word) != NULL);
+    TL_SET(to, TL_TREE("paid", tl_say_date(tl_json_get(row, "paid_on"))),
+           TL_TREE("reason", tl_say_sentence(tl_json_get_str(row, "cause"))),
+           TL_TREE("remedy", tl_say_sentence(tl_json_get_str(row, "remedy"))),
+           TL_BOOL("may_agree", strstr(" due unanswered account twice ", word) == NULL),
+           TL_BOOL("may_write",
+                   strstr(" locked twin copy twice charged deleted changed ", word) != NULL));
 }
 
 /* Totals, differences and waiting payments all compare two amounts. */
@@ -88,12 +87,10 @@ static void amounts_set(struct tl_page *page, const struct tl_json *shown, const
     const struct tl_json *rows = tl_json_get(shown, key);
     struct tl_json *items = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         const int64_t differences = tl_json_get_int(row, "differences");
-        struct tl_json *item = tl_json_object();
+        struct tl_json *item = TL_OBJECT(TL_TREE("books", amount_of(row, "books_minor")));
 
-        tl_json_set(item, "books", amount_of(row, "books_minor"));
         tl_json_set(item, "ours", amount_of(row, "ours_minor"));
         copy(item, row, "case");
         copy(item, row, "number");
@@ -133,12 +130,11 @@ void tl_connections_page(struct tl_page *page)
         return;
     rows = tl_connection_rows(page, &status, &why);
     items = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        tl_json_add(items, words_of(tl_json_at(rows, i)));
+    TL_EACH_ITEM (row, rows)
+        tl_json_add(items, words_of(row));
     tl_json_free(rows);
-    tl_json_set(page->data, "connections", items);
-    tl_json_set(page->data, "systems", tl_connect_offers(false));
-    tl_json_set(page->data, "banks", tl_connect_offers(true));
+    TL_SET(page->data, TL_TREE("connections", items), TL_TREE("systems", tl_connect_offers(false)),
+           TL_TREE("banks", tl_connect_offers(true)));
     if (status == TL_OK)
         tl_page_show(page, "settings/connections", "Connections");
     else
@@ -155,8 +151,8 @@ static void connection_set(struct tl_page *page, const struct tl_json *shown)
     amounts_set(page, shown, "totals", "has_totals");
     amounts_set(page, shown, "differences", "has_differences");
     amounts_set(page, shown, "waiting", "has_waiting");
-    for (size_t i = 0; i < tl_json_count(totals); i++)
-        differences += tl_json_get_int(tl_json_at(totals, i), "differences");
+    TL_EACH_ITEM (total, totals)
+        differences += tl_json_get_int(total, "differences");
     tl_json_set_bool(page->data, "cut",
                      differences > (int64_t)tl_json_count(tl_json_get(shown, "differences")));
     tl_json_set_bool(

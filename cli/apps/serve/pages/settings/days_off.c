@@ -30,15 +30,15 @@ static void days_set(struct tl_page *page, const struct tl_json *all)
     const struct tl_json *ranges = tl_json_get(all, "days_off");
     const struct tl_json *holidays = tl_json_get(all, "holidays");
 
-    for (size_t i = 0; i < tl_json_count(ranges); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(ranges, i));
+    TL_EACH_ITEM (range, ranges) {
+        struct tl_json *row = tl_json_keep(range);
 
         tl_json_set(row, "when", range_words(row));
         tl_json_set(row, "length", tl_say_count(tl_json_get_int(row, "days"), "day", "days"));
         tl_json_free(row);
     }
-    for (size_t i = 0; i < tl_json_count(holidays); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(holidays, i));
+    TL_EACH_ITEM (holiday, holidays) {
+        struct tl_json *row = tl_json_keep(holiday);
 
         tl_json_set(row, "when", tl_say_date(tl_json_get(row, "date")));
         tl_json_free(row);
@@ -82,13 +82,12 @@ void tl_days_off_page(struct tl_page *page)
 void tl_days_off_post(struct tl_page *page)
 {
     const bool removes = tl_page_value(page, "remove") != NULL;
-    struct tl_json *args = tl_json_object();
     struct tl_sink *sink = tl_sink_tree();
     struct tl_form_fields room;
     struct tl_why why = {0};
     enum tl_status status;
+    struct tl_json *args = TL_OBJECT(TL_BOOL("remove", removes));
 
-    tl_json_set_bool(args, "remove", removes);
     status = tl_form_run(page, tl_form_fields(&room, &tl_op_days_off_set, wording, "remove"),
                          &tl_op_days_off_set, args, sink, &why);
     if (status == TL_OK) {

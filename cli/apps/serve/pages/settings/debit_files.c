@@ -36,21 +36,18 @@ static void show(struct tl_page *page)
     for (size_t i = 0; i < tl_json_count(names) && status == TL_OK; i++) {
         const char *name = tl_json_chars(tl_json_at(names, i));
         struct tl_debit_file_facts facts;
-        struct tl_json *row;
 
         status = tl_debit_file_describe(page->ws, name, &facts, &why);
         if (status != TL_OK) {
             status = status == TL_ERR_NOT_FOUND ? TL_OK : status; /* somebody else's file */
             continue;
         }
-        row = tl_json_object();
-        tl_json_set_str(row, "name", name);
-        tl_json_set(row, "link", TL_LINK(HERE, "file", name));
-        tl_json_set(row, "day", tl_say_day(facts.made_on));
-        tl_json_set_bool(row, "late", facts.made_on < tl_today());
-        tl_json_set(row, "debits", tl_say_count(facts.debits, "debit", "debits"));
-        tl_json_set(row, "amount", tl_say_money(facts.amount_minor, facts.currency));
-        tl_json_add(rows, row);
+        tl_json_add(rows,
+                    TL_OBJECT(TL_STR("name", name), TL_TREE("link", TL_LINK(HERE, "file", name)),
+                              TL_TREE("day", tl_say_day(facts.made_on)),
+                              TL_BOOL("late", facts.made_on < tl_today()),
+                              TL_TREE("debits", tl_say_count(facts.debits, "debit", "debits")),
+                              TL_TREE("amount", tl_say_money(facts.amount_minor, facts.currency))));
     }
     tl_json_set(page->data, "files", rows);
     if (status == TL_OK)

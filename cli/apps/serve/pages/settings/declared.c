@@ -37,22 +37,20 @@ static bool policies_set(struct tl_page *page)
     if (status != TL_OK)
         return tl_page_fail(page, status, &why);
     chosen = chosen != NULL ? chosen : tl_json_get_str(tl_json_at(all, 0), "policy");
-    for (size_t i = 0; i < tl_json_count(all); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(all, i));
+    TL_EACH_ITEM (item, all) {
+        struct tl_json *row = tl_json_keep(item);
 
         tl_json_set(row, "link", TL_LINK(TOP "plans", "policy", tl_json_get_str(row, "policy")));
         tl_json_set_bool(row, "current", tl_json_has_str(row, "policy", chosen));
         tl_json_free(row);
     }
-    tl_json_set_str(page->data, "policy", chosen);
-    tl_json_set_bool(page->data, "has_policies", tl_json_count(all) > 1);
-    tl_json_set(page->data, "policies", all);
+    TL_SET(page->data, TL_STR("policy", chosen), TL_BOOL("has_policies", tl_json_count(all) > 1),
+           TL_TREE("policies", all));
     return true;
 }
 
 static bool alerts_set(struct tl_page *page, const struct tl_json *shown)
 {
-    struct tl_json *alerts = tl_json_object();
     struct tl_json *values = NULL;
     char address[TL_ALERT_ADDRESS] = "";
     struct tl_why why = {0};
@@ -60,13 +58,12 @@ static bool alerts_set(struct tl_page *page, const struct tl_json *shown)
         tl_setting_form_values(page->ws, tl_setting_form_named("alerts"), "", &values, &why);
     const char *staff = tl_json_get_str(values, "staff");
 
-    tl_json_set_str(alerts, "to",
-                    staff[0] == '\0' && !tl_json_get_bool(values, "_nobody") &&
-                            tl_alerts_default(page->ws, address)
-                        ? address
-                        : staff);
-    tl_json_set_bool(alerts, "by_email", !tl_json_has_str(shown, "from", ""));
-    tl_json_set(page->data, "alerts", alerts);
+    tl_json_set(page->data, "alerts",
+                TL_OBJECT(TL_STR("to", staff[0] == '\0' && !tl_json_get_bool(values, "_nobody") &&
+                                               tl_alerts_default(page->ws, address)
+                                           ? address
+                                           : staff),
+                          TL_BOOL("by_email", !tl_json_has_str(shown, "from", ""))));
     tl_json_free(values);
     return status == TL_OK || tl_page_fail(page, status, &why);
 }

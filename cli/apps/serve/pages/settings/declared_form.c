@@ -31,12 +31,8 @@ struct tl_json *tl_declared_typed(struct tl_page *page, const struct tl_setting_
 
 static void choice_add(struct tl_json *choices, const char *value, const char *label, bool chosen)
 {
-    struct tl_json *choice = tl_json_object();
-
-    tl_json_set_str(choice, "choice", value);
-    tl_json_set_str(choice, "text", label);
-    tl_json_set_bool(choice, "chosen", chosen);
-    tl_json_add(choices, choice);
+    tl_json_add(choices, TL_OBJECT(TL_STR("choice", value), TL_STR("text", label),
+                                   TL_BOOL("chosen", chosen)));
 }
 
 /* An operator's value that the list lacks must survive a save. */
@@ -77,15 +73,13 @@ static void look_set(struct tl_json *tree, enum tl_entry_form kind)
 {
     const bool tick = kind == TL_ENTER_FLAG || kind == TL_ENTER_SWITCH;
 
-    tl_json_set_bool(tree, "tick", tick);
-    tl_json_set_bool(tree, "ticks", kind == TL_ENTER_CHOICES);
-    tl_json_set_bool(tree, "hidden", kind == TL_ENTER_HIDDEN);
-    tl_json_set_bool(tree, "boxed", !tick && kind != TL_ENTER_CHOICES && kind != TL_ENTER_HIDDEN);
-    tl_json_set_bool(tree, "line", kind == TL_ENTER_TEXT || kind == TL_ENTER_NUMBER);
-    tl_json_set_bool(tree, "number", kind == TL_ENTER_NUMBER);
-    tl_json_set_bool(tree, "lines", kind == TL_ENTER_LINES || kind == TL_ENTER_ADDRESSES);
-    tl_json_set_bool(tree, "select", kind == TL_ENTER_CHOICE);
-    tl_json_set_bool(tree, "secret", kind == TL_ENTER_SECRET);
+    TL_SET(tree, TL_BOOL("tick", tick), TL_BOOL("ticks", kind == TL_ENTER_CHOICES),
+           TL_BOOL("hidden", kind == TL_ENTER_HIDDEN),
+           TL_BOOL("boxed", !tick && kind != TL_ENTER_CHOICES && kind != TL_ENTER_HIDDEN),
+           TL_BOOL("line", kind == TL_ENTER_TEXT || kind == TL_ENTER_NUMBER),
+           TL_BOOL("number", kind == TL_ENTER_NUMBER),
+           TL_BOOL("lines", kind == TL_ENTER_LINES || kind == TL_ENTER_ADDRESSES),
+           TL_BOOL("select", kind == TL_ENTER_CHOICE), TL_BOOL("secret", kind == TL_ENTER_SECRET));
 }
 
 static struct tl_json *field_tree(const struct showing *s, const struct tl_setting_field *field)
@@ -97,17 +91,17 @@ static struct tl_json *field_tree(const struct showing *s, const struct tl_setti
     struct tl_json *tree = tl_json_object();
 
     look_set(tree, field->kind);
-    tl_json_set_str(tree, "name", name);
-    tl_json_set(tree, "id", tl_say("%s-%s", s->form->name, name));
-    tl_json_set_str(tree, "label", field->label);
-    tl_json_set(tree, "note",
-                saved ? tl_json_str("One is saved, and is never shown. It stays if this is empty.")
-                      : tl_json_str(field->note != NULL ? field->note : ""));
-    tl_json_set_bool(tree, "removable", saved && !field->required);
-    tl_json_set_bool(tree, "on", strcmp(tl_json_chars(value), "true") == 0);
-    tl_json_set(tree, "choices", choices_of(field, tl_json_chars(value)));
-    tl_json_set_bool(tree, "invalid", concerned && tl_json_has_str(s->page->data, "wrong", name));
-    tl_json_set(tree, "value", value);
+    TL_SET(tree, TL_STR("name", name), TL_TREE("id", tl_say("%s-%s", s->form->name, name)),
+           TL_STR("label", field->label),
+           TL_TREE("note",
+                   saved
+                       ? tl_json_str("One is saved, and is never shown. It stays if this is empty.")
+                       : tl_json_str(field->note != NULL ? field->note : "")),
+           TL_BOOL("removable", saved && !field->required),
+           TL_BOOL("on", strcmp(tl_json_chars(value), "true") == 0),
+           TL_TREE("choices", choices_of(field, tl_json_chars(value))),
+           TL_BOOL("invalid", concerned && tl_json_has_str(s->page->data, "wrong", name)),
+           TL_TREE("value", value));
     return tree;
 }
 
@@ -124,13 +118,11 @@ static struct tl_json *fields_tree(const struct showing *s)
         if (shown != NULL)
             tl_json_add(lists[field->rare], shown);
     }
-    tl_json_set_bool(tree, "has_rare", tl_json_count(lists[1]) > 0);
-    tl_json_set_bool(tree, "open", open);
-    tl_json_set(tree, "usual", lists[0]);
-    tl_json_set(tree, "rare", lists[1]);
-    tl_json_set_str(tree, "button", s->form->button != NULL ? s->form->button : "Save");
-    tl_json_set_str(tree, "test",
-                    s->form->test != NULL ? tl_setting_task_named(s->form->test)->button : "");
+    TL_SET(
+        tree, TL_BOOL("has_rare", tl_json_count(lists[1]) > 0), TL_BOOL("open", open),
+        TL_TREE("usual", lists[0]), TL_TREE("rare", lists[1]),
+        TL_STR("button", s->form->button != NULL ? s->form->button : "Save"),
+        TL_STR("test", s->form->test != NULL ? tl_setting_task_named(s->form->test)->button : ""));
     return tree;
 }
 
@@ -179,11 +171,9 @@ static enum tl_status form_add(struct tl_page *page, struct tl_json *forms,
         status = last_add(page, lasts, TL_SETTING_FORM, form->name, why);
     if (status == TL_OK)
         status = last_add(page, lasts, TL_SETTING_TASK, form->test, why);
-    tl_json_set_str(tree, "setting", form->name);
-    tl_json_set_str(tree, "title", form->title);
-    tl_json_set_str(tree, "about", form->about != NULL ? form->about : "");
-    tl_json_set_bool(tree, "folded", form->folded && !s.sent);
-    tl_json_set(tree, "lasts", lasts);
+    TL_SET(tree, TL_STR("setting", form->name), TL_STR("title", form->title),
+           TL_STR("about", form->about != NULL ? form->about : ""),
+           TL_BOOL("folded", form->folded && !s.sent), TL_TREE("lasts", lasts));
     tl_json_add(forms, tree);
     return status;
 }

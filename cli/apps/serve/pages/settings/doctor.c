@@ -20,17 +20,13 @@ static const struct {
 static struct tl_json *row_of(const struct tl_json *finding, size_t look)
 {
     const char *check = tl_json_get_str(finding, "check");
-    struct tl_json *row = tl_json_object();
 
-    tl_json_set(row, "check",
-                strcmp(check, "dns") == 0     ? tl_json_str("DNS")
-                : strcmp(check, "https") == 0 ? tl_json_str("HTTPS")
-                                              : tl_say_label(check));
-    tl_json_set_str(row, "text", tl_json_get_str(finding, "text"));
-    tl_json_set_str(row, "remedy", tl_json_get_str(finding, "remedy"));
-    tl_json_set_str(row, "tag", looks[look].tag);
-    tl_json_set_str(row, "tone", looks[look].tone);
-    return row;
+    return TL_OBJECT(TL_TREE("check", strcmp(check, "dns") == 0     ? tl_json_str("DNS")
+                                      : strcmp(check, "https") == 0 ? tl_json_str("HTTPS")
+                                                                    : tl_say_label(check)),
+                     TL_STR("text", tl_json_get_str(finding, "text")),
+                     TL_STR("remedy", tl_json_get_str(finding, "remedy")),
+                     TL_STR("tag", looks[look].tag), TL_STR("tone", looks[look].tone));
 }
 
 /* The worst come first. */
@@ -40,12 +36,11 @@ static void fill(struct tl_page *page, const struct tl_json *result)
     struct tl_json *lists[2] = {tl_json_array(), tl_json_array()};
 
     for (size_t look = 0; look < LOOKS; look++)
-        for (size_t i = 0; i < tl_json_count(findings); i++)
-            if (tl_json_has_str(tl_json_at(findings, i), "state", looks[look].state))
-                tl_json_add(lists[look >= TROUBLES], row_of(tl_json_at(findings, i), look));
-    tl_json_set_bool(page->data, "troubled", tl_json_count(lists[0]) > 0);
-    tl_json_set(page->data, "troubles", lists[0]);
-    tl_json_set(page->data, "others", lists[1]);
+        TL_EACH_ITEM (finding, findings)
+            if (tl_json_has_str(finding, "state", looks[look].state))
+                tl_json_add(lists[look >= TROUBLES], row_of(finding, look));
+    TL_SET(page->data, TL_BOOL("troubled", tl_json_count(lists[0]) > 0),
+           TL_TREE("troubles", lists[0]), TL_TREE("others", lists[1]));
     if (tl_json_get(result, "probed_s") != NULL)
         tl_json_set(page->data, "probed", tl_say_time(tl_json_get_int(result, "probed_s")));
 }

@@ -105,28 +105,25 @@ void tl_experiment_new_page(struct tl_page *page)
 
 static struct tl_json *plan_words(const struct tl_json *plan)
 {
-    struct tl_json *words = tl_json_object();
-
-    tl_json_set_str(words, "what", tl_json_get_str(plan, "what"));
-    tl_json_set_str(words, "outlook", tl_json_get_str(plan, "outlook"));
-    tl_json_set(words, "caution", tl_json_keep(tl_json_get(plan, "caution")));
-    tl_json_set(words, "text", tl_json_keep(tl_json_get(plan, "text")));
-    tl_json_set(words, "trial_customers", tl_say_number(tl_json_get_int(plan, "trial_customers")));
-    tl_json_set(words, "ends_on", tl_say_date(tl_json_get(plan, "ends_on")));
-    tl_json_set(words, "verdict_on", tl_say_date(tl_json_get(plan, "verdict_on")));
-    return words;
+    return TL_OBJECT(
+        TL_STR("what", tl_json_get_str(plan, "what")),
+        TL_STR("outlook", tl_json_get_str(plan, "outlook")), TL_SHARED("caution", plan),
+        TL_SHARED("text", plan),
+        TL_TREE("trial_customers", tl_say_number(tl_json_get_int(plan, "trial_customers"))),
+        TL_TREE("ends_on", tl_say_date(tl_json_get(plan, "ends_on"))),
+        TL_TREE("verdict_on", tl_say_date(tl_json_get(plan, "verdict_on"))));
 }
 
 void tl_experiment_new_post(struct tl_page *page)
 {
     const bool starts = tl_page_value(page, "start") != NULL;
-    struct tl_json *args = tl_json_object();
     struct tl_sink *sink = tl_sink_tree();
     struct tl_form_fields room;
     struct tl_why why = {0};
     enum tl_status status;
+    struct tl_json *args =
+        TL_OBJECT(TL_STR("varies", tl_name_of(&tl_varies_names, varies_of(page))));
 
-    tl_json_set_str(args, "varies", tl_name_of(&tl_varies_names, varies_of(page)));
     status =
         tl_form_run(page, fields_of(page, &room),
                     starts ? &tl_op_experiment_start : &tl_op_experiment_plan, args, sink, &why);

@@ -17,10 +17,9 @@ static struct tl_json *arm_words(const struct tl_json *row, const char *arm, con
 {
     static const char *const counts[] = {"customers", "reminded",   "called",
                                          "demands",   "complaints", "opt_outs"};
-    struct tl_json *words = tl_json_object();
+    struct tl_json *words = TL_OBJECT(TL_STR("arm", title));
     char key[40];
 
-    tl_json_set_str(words, "arm", title);
     for (size_t i = 0; i < TL_COUNT(counts); i++) {
         TL_FORMAT(key, "%s_%s", arm, counts[i]);
         tl_json_set(words, counts[i], tl_say_number(tl_json_get_int(row, key)));
@@ -43,10 +42,10 @@ static struct tl_json *experiment_words(const struct tl_json *row)
         tl_json_set(words, kept[i], tl_json_keep(tl_json_get(row, kept[i])));
     for (size_t i = 0; i < TL_COUNT(days); i++)
         tl_json_set(words, days[i], tl_say_date(tl_json_get(row, days[i])));
-    tl_json_set(words, "state", tl_say_label(state));
-    tl_json_set_bool(words, "open", tl_json_get(row, "outcome") == NULL);
-    tl_json_set_bool(words, "can_adopt",
-                     strcmp(state, "decided") == 0 && tl_json_has_str(row, "verdict", "switch"));
+    TL_SET(words, TL_TREE("state", tl_say_label(state)),
+           TL_BOOL("open", tl_json_get(row, "outcome") == NULL),
+           TL_BOOL("can_adopt",
+                   strcmp(state, "decided") == 0 && tl_json_has_str(row, "verdict", "switch")));
     tl_json_add(arms, arm_words(row, "trial", "Trial"));
     tl_json_add(arms, arm_words(row, "usual", "As usual"));
     tl_json_set(words, "arms", arms);
@@ -61,8 +60,8 @@ static void list_set(struct tl_page *page, const struct tl_json *all)
         tl_json_count(rows) > 0 && tl_json_get(tl_json_at(rows, 0), "outcome") == NULL;
     struct tl_json *list = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        tl_json_add(list, experiment_words(tl_json_at(rows, i)));
+    TL_EACH_ITEM (row, rows)
+        tl_json_add(list, experiment_words(row));
     tl_json_set(page->data, "trials", list);
     tl_json_set_bool(page->data, "may_start", !open);
     if (!open)

@@ -26,8 +26,8 @@ static struct tl_json *schedules_read(struct tl_page *page)
 /* Each row's `key` goes into its link as `name`. */
 static void rows_set(const struct tl_json *rows, const char *name, const char *key)
 {
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(rows, i));
+    TL_EACH_ITEM (item, rows) {
+        struct tl_json *row = tl_json_keep(item);
 
         tl_json_set(row, "link", TL_LINK(ASSIGN, name, tl_json_get_str(row, key)));
         if (tl_json_get(row, name) == NULL)
@@ -48,10 +48,10 @@ void tl_followers_page(struct tl_page *page)
         return;
     rows_set(groups, "group", "group");
     rows_set(customers, "customer", "id");
-    tl_json_set(page->data, "groups", tl_json_keep(groups));
-    tl_json_set_bool(page->data, "has_groups", tl_json_count(groups) > 0);
-    tl_json_set(page->data, "own", tl_json_keep(customers));
-    tl_json_set_bool(page->data, "has_own", tl_json_count(customers) > 0);
+    TL_SET(page->data, TL_TREE("groups", tl_json_keep(groups)),
+           TL_BOOL("has_groups", tl_json_count(groups) > 0),
+           TL_TREE("own", tl_json_keep(customers)),
+           TL_BOOL("has_own", tl_json_count(customers) > 0));
     if (tl_json_count(customers) > 0)
         tl_page_saw(page, NULL);
     tl_page_show(page, "settings/followers", "Who follows which schedule");
@@ -71,10 +71,10 @@ static bool customer_set(struct tl_page *page, const char *id)
     if (status == TL_OK) {
         const struct tl_json *record = tl_sink_tree_value(sink);
 
-        tl_json_set(page->data, "who",
-                    tl_say("the customer %s", tl_json_get_str(record, "customer")));
-        tl_json_set(page->data, "back", tl_say("/customers/%s", tl_json_get_str(record, "id")));
-        tl_json_set_str(page->data, "customer", tl_json_get_str(record, "id"));
+        TL_SET(page->data,
+               TL_TREE("who", tl_say("the customer %s", tl_json_get_str(record, "customer"))),
+               TL_TREE("back", tl_say("/customers/%s", tl_json_get_str(record, "id"))),
+               TL_STR("customer", tl_json_get_str(record, "id")));
         if (tl_json_has_str(record, "schedule_of", "customer"))
             tl_json_set_str(page->data, "present", tl_json_get_str(record, "schedule"));
         tl_page_saw(page, NULL);
@@ -88,10 +88,9 @@ static bool group_set(struct tl_page *page, const struct tl_json *groups, const 
     for (size_t i = 0; i < tl_json_count(groups) && name != NULL; i++) {
         if (!tl_json_has_str(tl_json_at(groups, i), "group", name))
             continue;
-        tl_json_set(page->data, "who", tl_say("the group %s", name));
-        tl_json_set_str(page->data, "back", LIST);
-        tl_json_set_str(page->data, "group", name);
-        tl_json_set_str(page->data, "present", tl_json_get_str(tl_json_at(groups, i), "schedule"));
+        TL_SET(page->data, TL_TREE("who", tl_say("the group %s", name)), TL_STR("back", LIST),
+               TL_STR("group", name),
+               TL_STR("present", tl_json_get_str(tl_json_at(groups, i), "schedule")));
         return true;
     }
     return tl_page_refuse(page, 404, "There is no such group.");
@@ -103,17 +102,14 @@ static void choices_set(struct tl_page *page, const struct tl_json *schedules, c
     struct tl_json *choices = tl_json_array();
     struct tl_json *seen = tl_json_object();
 
-    for (size_t i = 0; i < tl_json_count(schedules); i++) {
-        const char *name = tl_json_get_str(tl_json_at(schedules, i), "schedule");
-        struct tl_json *choice;
+    TL_EACH_ITEM (schedule, schedules) {
+        const char *name = tl_json_get_str(schedule, "schedule");
 
         if (tl_json_get(seen, name) != NULL)
             continue;
         tl_json_set_bool(seen, name, true);
-        choice = tl_json_object();
-        tl_json_set_str(choice, "name", name);
-        tl_json_set_bool(choice, "chosen", strcmp(name, chosen) == 0);
-        tl_json_add(choices, choice);
+        tl_json_add(choices,
+                    TL_OBJECT(TL_STR("name", name), TL_BOOL("chosen", strcmp(name, chosen) == 0)));
     }
     tl_json_set(page->data, "choices", choices);
     tl_json_set_bool(page->data, "inherits", chosen[0] == '\0');

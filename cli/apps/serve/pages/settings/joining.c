@@ -31,9 +31,9 @@ void tl_page_newcomer_set(struct tl_page *page)
     struct tl_why ignored = {0};
 
     (void)rows_read(page, &roster, &rows, &ignored);
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (tl_json_has_str(tl_json_at(rows, i), "state", "to_approve"))
-            tl_json_set_str(page->data, "newcomer", tl_json_get_str(tl_json_at(rows, i), "member"));
+    TL_EACH_ITEM (row, rows)
+        if (tl_json_has_str(row, "state", "to_approve"))
+            tl_json_set_str(page->data, "newcomer", tl_json_get_str(row, "member"));
     tl_json_free(rows);
     tl_roster_free(roster);
 }
@@ -43,16 +43,15 @@ static void rows_set(struct tl_page *page, const struct tl_json *rows)
     struct tl_json *asking = tl_json_array();
     struct tl_json *others = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(rows, i));
+    TL_EACH_ITEM (item, rows) {
+        struct tl_json *row = tl_json_keep(item);
 
         tl_json_set(row, "role", tl_say_label(tl_json_get_str(row, "roles")));
         tl_json_set_bool(row, "joined", tl_json_has_str(row, "state", "joined"));
         tl_json_add(tl_json_has_str(row, "state", "to_approve") ? asking : others, row);
     }
-    tl_json_set_bool(page->data, "any", tl_json_count(others) > 0);
-    tl_json_set(page->data, "asking", asking);
-    tl_json_set(page->data, "others", others);
+    TL_SET(page->data, TL_BOOL("any", tl_json_count(others) > 0), TL_TREE("asking", asking),
+           TL_TREE("others", others));
 }
 
 static void form_set(struct tl_page *page, const struct tl_roster *roster)
@@ -68,22 +67,16 @@ static void form_set(struct tl_page *page, const struct tl_roster *roster)
     struct tl_member self = {.roles = 0};
 
     (void)tl_roster_place(roster, page->ws->key.member, &self);
-    for (size_t i = 0; i < TL_COUNT(roles); i++) {
-        struct tl_json *choice = tl_json_object();
-
-        tl_json_set_str(choice, "value", roles[i][0]);
-        tl_json_set_str(choice, "label", roles[i][1]);
-        tl_json_set_bool(choice, "chosen", tl_json_has_str(form, "roles", roles[i][0]));
-        tl_json_add(choices, choice);
-    }
+    for (size_t i = 0; i < TL_COUNT(roles); i++)
+        tl_json_add(choices,
+                    TL_OBJECT(TL_STR("value", roles[i][0]), TL_STR("label", roles[i][1]),
+                              TL_BOOL("chosen", tl_json_has_str(form, "roles", roles[i][0]))));
     if (!tl_json_has_str(form, "step", "invite"))
         tl_json_set_str(form, "member", "");
-    tl_json_set(page->data, "form", form);
-    tl_json_set(page->data, "choices", choices);
-    tl_json_set_bool(page->data, "needs_address", tl_roster_is_alone(roster));
-    tl_json_set_bool(page->data, "places",
-                     (self.roles & (TL_ROLE_CREDITOR | TL_ROLE_DEBT_BUYER)) != 0);
-    tl_json_set_str(page->data, "warning", TL_NEWCOMER_READS);
+    TL_SET(page->data, TL_TREE("form", form), TL_TREE("choices", choices),
+           TL_BOOL("needs_address", tl_roster_is_alone(roster)),
+           TL_BOOL("places", (self.roles & (TL_ROLE_CREDITOR | TL_ROLE_DEBT_BUYER)) != 0),
+           TL_STR("warning", TL_NEWCOMER_READS));
 }
 
 void tl_joining_page(struct tl_page *page)

@@ -40,12 +40,9 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
     const bool invalid = refused != NULL && strcmp(refused, id) == 0;
     const char *name =
         invalid ? tl_page_value(page, "name") : tl_json_chars(tl_json_get(row, "name"));
-    struct tl_json *item = tl_json_object();
 
-    tl_json_set_str(item, "member", id);
-    tl_json_set_str(item, "name", name != NULL ? name : "");
-    tl_json_set_bool(item, "invalid", invalid);
-    return item;
+    return TL_OBJECT(TL_STR("member", id), TL_STR("name", name != NULL ? name : ""),
+                     TL_BOOL("invalid", invalid));
 }
 
 void tl_members_page(struct tl_page *page)

@@ -16,8 +16,8 @@ static void overview(struct tl_page *page)
         return;
     rows = tl_json_array();
     status = tl_settings_changes(page->ws, &changes, &why);
-    for (size_t i = 0; i < tl_json_count(changes); i++)
-        tl_json_add(rows, tl_change_words(tl_json_at(changes, i)));
+    TL_EACH_ITEM (change, changes)
+        tl_json_add(rows, tl_change_words(change));
     tl_json_set(page->data, "changes", rows);
     tl_json_set_bool(page->data, "consumer_law", tl_page_shows_consumer_law(page));
     tl_json_set_bool(page->data, "any", tl_json_count(changes) > 0);

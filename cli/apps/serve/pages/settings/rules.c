@@ -23,14 +23,12 @@ static enum tl_status offers_set(struct tl_page *page, struct tl_why *why)
             continue;
         row = tl_json_object();
         edited = edited || offer->state == TL_OFFER_EDITED;
-        tl_json_set_str(row, "name", offer->name);
-        tl_json_set_int(row, "version", offer->version);
-        tl_json_set_bool(row, "own_edits", offer->state == TL_OFFER_EDITED);
+        TL_SET(row, TL_STR("name", offer->name), TL_INT("version", offer->version),
+               TL_BOOL("own_edits", offer->state == TL_OFFER_EDITED));
         tl_json_add(rows, row);
     }
-    tl_json_set_bool(page->data, "offered", tl_json_count(rows) > 0);
-    tl_json_set_bool(page->data, "edited", edited);
-    tl_json_set(page->data, "offers", rows);
+    TL_SET(page->data, TL_BOOL("offered", tl_json_count(rows) > 0), TL_BOOL("edited", edited),
+           TL_TREE("offers", rows));
     tl_policy_offers_free(&offers);
     return status;
 }
@@ -52,10 +50,8 @@ void tl_rules_page(struct tl_page *page)
         (void)tl_page_fail(page, status, &why);
         return;
     }
-    tl_json_set_int(page->data, "rules", standing.rules);
-    tl_json_set_int(page->data, "newest", TL_RULES_RELEASED);
-    tl_json_set_bool(page->data, "older", standing.older);
-    tl_json_set_bool(page->data, "alone", standing.alone);
+    TL_SET(page->data, TL_INT("rules", standing.rules), TL_INT("newest", TL_RULES_RELEASED),
+           TL_BOOL("older", standing.older), TL_BOOL("alone", standing.alone));
     tl_json_set_bool(page->data, "asks",
                      standing.alone && (standing.older || tl_json_get_bool(page->data, "offered")));
     tl_json_set(page->data, "gaps", tl_rules_open_to(&standing));

@@ -20,8 +20,8 @@ static struct tl_json *course_words(struct tl_page *page, const struct tl_json *
     struct tl_json *other = tl_json_array();
     const bool places = tl_json_get_bool(shown, "guests");
 
-    for (size_t i = 0; i < tl_json_count(steps); i++) {
-        struct tl_json *step = tl_json_keep(tl_json_at(steps, i));
+    TL_EACH_ITEM (item, steps) {
+        struct tl_json *step = tl_json_keep(item);
 
         tl_json_set(step, "date", tl_say_date(tl_json_get(step, "on")));
         if (tl_json_get_bool(step, "agency") && !places && tl_page_is_alone(page))
@@ -29,10 +29,9 @@ static struct tl_json *course_words(struct tl_page *page, const struct tl_json *
         else
             tl_json_add(tl_json_get(step, "on") != NULL ? dated : other, step);
     }
-    tl_json_set(course, "due", tl_say_date(tl_json_get(shown, "due_on")));
-    tl_json_set_bool(course, "has_other", tl_json_count(other) > 0);
-    tl_json_set(course, "dated", dated);
-    tl_json_set_bool(course, "gentle", tl_json_get(shown, "gentle_every") != NULL);
+    TL_SET(course, TL_TREE("due", tl_say_date(tl_json_get(shown, "due_on"))),
+           TL_BOOL("has_other", tl_json_count(other) > 0), TL_TREE("dated", dated),
+           TL_BOOL("gentle", tl_json_get(shown, "gentle_every") != NULL));
     if (tl_json_get_int(shown, "gentle_every") > 0)
         tl_json_set(course, "again",
                     tl_say_count(tl_json_get_int(shown, "gentle_every"), "day", "days"));
@@ -53,13 +52,10 @@ static struct tl_json *effect_words(const struct tl_json *effect)
 {
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(effect); i++) {
-        const struct tl_json *from = tl_json_at(effect, i);
-        struct tl_json *row = tl_json_object();
+    TL_EACH_ITEM (from, effect) {
+        struct tl_json *row = TL_OBJECT(TL_SHARED("what", from), TL_SHARED("added", from),
+                                        TL_SHARED("dropped", from));
 
-        tl_json_set(row, "what", tl_json_keep(tl_json_get(from, "what")));
-        tl_json_set(row, "added", tl_json_keep(tl_json_get(from, "added")));
-        tl_json_set(row, "dropped", tl_json_keep(tl_json_get(from, "dropped")));
         tl_json_set(row, "was", day_words(from, "was"));
         tl_json_set(row, "now", day_words(from, "now"));
         if (tl_json_get_int(from, "earlier") > 0)
@@ -82,8 +78,8 @@ static struct tl_json *title_of(const struct tl_json *all, const struct tl_json 
     const char *family = tl_json_get_str(one, "family");
     bool alone = true;
 
-    for (size_t i = 0; i < tl_json_count(all); i++)
-        alone = alone && tl_json_has_str(tl_json_at(all, i), "family", family);
+    TL_EACH_ITEM (item, all)
+        alone = alone && tl_json_has_str(item, "family", family);
     if (alone)
         return tl_json_str(tl_json_get_str(one, "schedule"));
     return tl_json_has_str(one, "policy", family)
@@ -97,8 +93,8 @@ static bool is_ticked(struct tl_page *page, const char *id)
 {
     const struct tl_json *ticked = tl_page_values(page, "agencies");
 
-    for (size_t i = 0; i < tl_json_count(ticked); i++)
-        if (strcmp(tl_json_chars(tl_json_at(ticked, i)), id) == 0)
+    TL_EACH_ITEM (item, ticked)
+        if (strcmp(tl_json_chars(item), id) == 0)
             return true;
     return false;
 }
@@ -126,8 +122,8 @@ static void form_set(struct tl_page *page, const struct tl_json *schedule, bool 
         tl_json_set_str(form, *key,
                         typed ? tl_page_exact(page, *key)
                               : tl_json_get_str(tl_json_get(schedule, "values"), *key));
-    for (size_t i = 0; i < tl_json_count(agencies); i++) {
-        struct tl_json *agency = tl_json_keep(tl_json_at(agencies, i));
+    TL_EACH_ITEM (item, agencies) {
+        struct tl_json *agency = tl_json_keep(item);
 
         tl_json_set_str(agency, "called", tl_page_member(page, tl_json_get_str(agency, "id")));
         if (typed)
@@ -141,13 +137,12 @@ static void form_set(struct tl_page *page, const struct tl_json *schedule, bool 
     tl_json_set_bool(form, "monthly", tl_json_has_str(form, "fee_kind", "monthly"));
     tl_json_set(form, "consumer",
                 tl_json_keep(tl_json_get(tl_json_get(schedule, "values"), "consumer")));
-    tl_json_set(page->data, "form", form);
-    tl_json_set(page->data, "agencies", tl_json_keep(agencies));
-    tl_json_set_bool(page->data, "has_agencies", tl_json_count(agencies) > 0);
-    tl_json_set_bool(page->data, "has_guests", tl_json_get_bool(schedule, "guests"));
-    tl_json_set_bool(page->data, "places",
-                     tl_json_count(agencies) > 0 || tl_json_get_bool(schedule, "guests") ||
-                         tl_json_get_str(tl_json_get(schedule, "values"), "handoff")[0] != '\0');
+    TL_SET(page->data, TL_TREE("form", form), TL_TREE("agencies", tl_json_keep(agencies)),
+           TL_BOOL("has_agencies", tl_json_count(agencies) > 0),
+           TL_BOOL("has_guests", tl_json_get_bool(schedule, "guests")),
+           TL_BOOL("places",
+                   tl_json_count(agencies) > 0 || tl_json_get_bool(schedule, "guests") ||
+                       tl_json_get_str(tl_json_get(schedule, "values"), "handoff")[0] != '\0'));
 }
 
 /* The form of a new schedule, if the link asks for one.  `schedule` is the one to start from. */
@@ -175,19 +170,16 @@ static struct tl_json *additions_of(const struct tl_json *all, const char *famil
     struct tl_json *rows = tl_json_array();
 
     for (size_t k = 0; k < TL_COUNT(kinds); k++) {
-        struct tl_json *row;
         bool has = false;
 
-        for (size_t i = 0; i < tl_json_count(all); i++)
-            has = has || (tl_json_has_str(tl_json_at(all, i), "family", family) &&
-                          tl_json_has_str(tl_json_at(all, i), "schedule", kinds[k][1]));
+        TL_EACH_ITEM (item, all)
+            has = has || (tl_json_has_str(item, "family", family) &&
+                          tl_json_has_str(item, "schedule", kinds[k][1]));
         if (has)
             continue;
-        row = tl_json_object();
-        tl_json_set(row, "link", TL_LINK(HERE, "policy", family, "like", kinds[k][0]));
-        tl_json_set_str(row, "name", kinds[k][1]);
-        tl_json_set_str(row, "about", kinds[k][2]);
-        tl_json_add(rows, row);
+        tl_json_add(rows,
+                    TL_OBJECT(TL_TREE("link", TL_LINK(HERE, "policy", family, "like", kinds[k][0])),
+                              TL_STR("name", kinds[k][1]), TL_STR("about", kinds[k][2])));
     }
     return rows;
 }
@@ -219,8 +211,8 @@ static enum tl_status one_set(struct tl_page *page, const char *name, bool typed
 
 static void choices_set(struct tl_page *page, const struct tl_json *all, const char *name)
 {
-    for (size_t i = 0; i < tl_json_count(all); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(all, i));
+    TL_EACH_ITEM (item, all) {
+        struct tl_json *row = tl_json_keep(item);
         const char *policy = tl_json_get_str(row, "policy");
 
         tl_json_set(row, "link", TL_LINK(HERE, "policy", policy));
@@ -265,11 +257,7 @@ void tl_schedule_page(struct tl_page *page)
 
 static void hidden_add(struct tl_json *fields, const char *name, const char *value)
 {
-    struct tl_json *field = tl_json_object();
-
-    tl_json_set_str(field, "name", name);
-    tl_json_set_str(field, "value", value);
-    tl_json_add(fields, field);
+    tl_json_add(fields, TL_OBJECT(TL_STR("name", name), TL_STR("value", value)));
 }
 
 /* So that what is saved is what was shown. */
@@ -280,8 +268,8 @@ static struct tl_json *hidden_of(struct tl_page *page, const char *const *keys)
     for (const char *const *key = keys; *key != NULL; key++) {
         const struct tl_json *texts = tl_page_values(page, *key);
 
-        for (size_t i = 0; i < tl_json_count(texts); i++)
-            hidden_add(fields, *key, tl_json_chars(tl_json_at(texts, i)));
+        TL_EACH_ITEM (text, texts)
+            hidden_add(fields, *key, tl_json_chars(text));
     }
     if (tl_page_value(page, "like") != NULL)
         hidden_add(fields, "like", tl_page_value(page, "like"));
@@ -300,12 +288,11 @@ void tl_effect_show(struct tl_page *page, const struct tl_json *effect, const ch
     tl_json_free(shown);
     tl_json_set_str(page->data, "action", action);
     tl_json_set(page->data, "hidden", hidden_of(page, keys));
-    tl_json_set(page->data, "course", course_words(page, effect));
-    tl_json_set(page->data, "effect", effect_words(tl_json_get(effect, "effect")));
-    tl_json_set(page->data, "same", tl_json_keep(tl_json_get(effect, "same")));
-    tl_json_set_int(page->data, "weeks", tl_json_get_int(effect, "weeks"));
-    tl_json_set(page->data, "open",
-                tl_say_count(tl_json_get_int(effect, "open"), "open debt", "open debts"));
+    TL_SET(
+        page->data, TL_TREE("course", course_words(page, effect)),
+        TL_TREE("effect", effect_words(tl_json_get(effect, "effect"))), TL_SHARED("same", effect),
+        TL_INT("weeks", tl_json_get_int(effect, "weeks")),
+        TL_TREE("open", tl_say_count(tl_json_get_int(effect, "open"), "open debt", "open debts")));
     if (under > 0)
         tl_json_set(page->data, "under", tl_say_count(under, "debt is", "debts are"));
     tl_json_set_bool(page->data, "has_fee", tl_json_get(effect, "past_fee") != NULL);

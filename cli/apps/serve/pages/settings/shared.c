@@ -20,9 +20,8 @@ struct tl_json *tl_settings_frame(struct tl_page *page, const char *tab)
     tabs = tl_json_object();
     routine = tl_json_object();
     tl_json_set_bool(tabs, tab, true);
-    tl_json_set(routine, "runs", tl_json_keep(tl_json_get(shown, "runs")));
-    tl_json_set(routine, "known", tl_json_keep(tl_json_get(shown, "known")));
-    tl_json_set(routine, "problem", tl_json_keep(tl_json_get(shown, "problem")));
+    TL_SET(routine, TL_SHARED("runs", shown), TL_SHARED("known", shown),
+           TL_SHARED("problem", shown));
     tl_json_set(page->data, "tab", tabs);
     tl_json_set(page->data, "routine", routine);
     return shown;
@@ -121,9 +120,8 @@ bool tl_change_tell_of(struct tl_page *page, enum tl_setting setting, const char
 
 bool tl_task_tell(struct tl_page *page, const char *task, const char *value, const char *done)
 {
-    struct tl_json *values = tl_json_object();
+    struct tl_json *values = TL_OBJECT(TL_STR("value", value));
 
-    tl_json_set_str(values, "value", value);
     return tl_change_tell_of(page, TL_SETTING_TASK, task, values, done);
 }
 
@@ -132,10 +130,8 @@ void tl_template_show(struct tl_page *page, const char *name, struct tl_json *ta
 {
     const char *language = tl_page_exact(page, "language");
 
-    tl_json_set(page->data, "item", take_item);
-    tl_json_set_str(page->data, "language", language);
-    tl_json_set_bool(page->data, "spanish", strcmp(language, "es") == 0);
-    tl_json_set_bool(page->data, "unsaved", unsaved);
+    TL_SET(page->data, TL_TREE("item", take_item), TL_STR("language", language),
+           TL_BOOL("spanish", strcmp(language, "es") == 0), TL_BOOL("unsaved", unsaved));
     if (tl_last_change_set(page, "last", TL_SETTING_TEMPLATE, tl_json_get_str(take_item, "file")))
         tl_page_show(page, name, tl_json_get_str(take_item, "title"));
 }

@@ -81,9 +81,9 @@ static struct tl_json *row_words(const struct tl_json *row)
     for (size_t i = 0; i < TL_COUNT(same); i++)
         if (tl_json_get_str(row, same[i])[0] != '\0')
             tl_json_set_str(words, same[i], tl_json_get_str(row, same[i]));
-    tl_json_set_str(words, "when", label_of(occasions, tl_json_get_str(row, "when")));
-    tl_json_set_str(words, "binds", label_of(bound, tl_json_get_str(row, "binds")));
-    tl_json_set_str(words, "basis", label_of(bases, tl_json_get_str(row, "basis")));
+    TL_SET(words, TL_STR("when", label_of(occasions, tl_json_get_str(row, "when"))),
+           TL_STR("binds", label_of(bound, tl_json_get_str(row, "binds"))),
+           TL_STR("basis", label_of(bases, tl_json_get_str(row, "basis"))));
     if (product[0] != '\0' && strcmp(product, "any") != 0)
         tl_json_set_str(words, "product", label_of(products, product));
     if (tl_json_get_chars(row, "read") != NULL)
@@ -116,8 +116,8 @@ bool tl_state_rows_set(struct tl_page *page)
     if (rows == NULL)
         return false;
     shown = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        tl_json_add(shown, row_words(tl_json_at(rows, i)));
+    TL_EACH_ITEM (row, rows)
+        tl_json_add(shown, row_words(row));
     tl_json_set(page->data, "wording", shown);
     tl_json_free(rows);
     return true;
@@ -139,9 +139,9 @@ static void show(struct tl_page *page, const char *invalid)
 
     if (rows == NULL)
         return;
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (tl_json_has_str(tl_json_at(rows, i), "id", tl_page_exact(page, "id")))
-            row = tl_json_at(rows, i);
+    TL_EACH_ITEM (item, rows)
+        if (tl_json_has_str(item, "id", tl_page_exact(page, "id")))
+            row = item;
     tl_json_set_str(page->data, "area", tl_page_exact(page, "area"));
     tl_json_set_bool(page->data, "known", row != NULL);
     tl_json_set(page->data, "form",
@@ -158,15 +158,14 @@ void tl_state_row_page(struct tl_page *page)
 
 void tl_state_row_post(struct tl_page *page)
 {
-    struct tl_json *args = tl_json_object();
     struct tl_sink *sink = tl_sink_tree();
     struct tl_form_fields room;
     const struct tl_form_field *fields = ROW_FIELDS(&room);
     struct tl_why why = {0};
     enum tl_status status;
+    struct tl_json *args = TL_OBJECT(TL_STR("state", tl_page_exact(page, "area")),
+                                     TL_BOOL("standard", tl_page_value(page, "standard") != NULL));
 
-    tl_json_set_str(args, "state", tl_page_exact(page, "area"));
-    tl_json_set_bool(args, "standard", tl_page_value(page, "standard") != NULL);
     tl_emptied_set(page, fields, args);
     status = tl_form_run(page, fields, &tl_op_state_row_set, args, sink, &why);
     if (status == TL_OK) {

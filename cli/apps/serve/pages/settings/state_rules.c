@@ -56,20 +56,17 @@ static struct tl_json *place_words(struct tl_page *page, const struct tl_json *p
     struct tl_json *rules = tl_json_array();
     struct tl_json *names = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        tl_json_add(rules, rule_words(tl_json_at(rows, i)));
+    TL_EACH_ITEM (row, rows)
+        tl_json_add(rules, rule_words(row));
     for (size_t i = 0; i < tl_json_count(agencies); i++)
         tl_json_add(names, tl_say("%s%s", i > 0 ? ", " : "",
                                   tl_page_member(page, tl_json_chars(tl_json_at(agencies, i)))));
     copy(words, place, (const char *const[]){"state", "name", "adopted", NULL});
-    tl_json_set(words, "own", flag_of(place, "collect"));
-    tl_json_set(words, "agency", flag_of(place, "place"));
-    tl_json_set(words, "offer", flag_of(place, "offer"));
-    tl_json_set_bool(words, "offered", tl_json_get(place, "offer") != NULL);
-    tl_json_set(words, "waiting",
-                tl_desk_count(tl_json_get_int(place, "blocked"), "debt", "debts"));
-    tl_json_set(words, "agencies", names);
-    tl_json_set(words, "rules", rules);
+    TL_SET(words, TL_TREE("own", flag_of(place, "collect")),
+           TL_TREE("agency", flag_of(place, "place")), TL_TREE("offer", flag_of(place, "offer")),
+           TL_BOOL("offered", tl_json_get(place, "offer") != NULL),
+           TL_TREE("waiting", tl_desk_count(tl_json_get_int(place, "blocked"), "debt", "debts")),
+           TL_TREE("agencies", names), TL_TREE("rules", rules));
     return words;
 }
 
@@ -82,20 +79,20 @@ static void set_places(struct tl_page *page, const struct tl_json *places)
     int64_t unopened = 0;
 
     for (int blocked = 1; blocked >= 0; blocked--)
-        for (size_t i = 0; i < tl_json_count(places); i++)
-            if ((tl_json_get_int(tl_json_at(places, i), "blocked") > 0) == blocked)
-                tl_json_add(shown, place_words(page, tl_json_at(places, i)));
-    for (size_t i = 0; i < tl_json_count(places); i++) {
-        if (!tl_json_has_str(tl_json_at(places, i), "offer", "adds"))
+        TL_EACH_ITEM (place, places)
+            if ((tl_json_get_int(place, "blocked") > 0) == blocked)
+                tl_json_add(shown, place_words(page, place));
+    TL_EACH_ITEM (item, places) {
+        if (!tl_json_has_str(item, "offer", "adds"))
             continue;
         offered++;
-        rows += tl_json_get_int(tl_json_at(places, i), "unreviewed");
-        unopened += tl_json_get_int(tl_json_at(places, i), "unopened");
+        rows += tl_json_get_int(item, "unreviewed");
+        unopened += tl_json_get_int(item, "unopened");
     }
-    tl_json_set(page->data, "places", shown);
-    tl_json_set(page->data, "addable", tl_desk_count(offered, "table", "tables"));
-    tl_json_set(page->data, "unreviewed", tl_say_number(rows));
-    tl_json_set(page->data, "unopened", tl_say_number(unopened));
+    TL_SET(page->data, TL_TREE("places", shown),
+           TL_TREE("addable", tl_desk_count(offered, "table", "tables")),
+           TL_TREE("unreviewed", tl_say_number(rows)),
+           TL_TREE("unopened", tl_say_number(unopened)));
 }
 
 static struct tl_json *proposal_words(const struct tl_json *proposal)
@@ -123,8 +120,8 @@ static void show(struct tl_page *page, const struct tl_json *result)
     const struct tl_json *survey = tl_desk_survey(page);
     struct tl_json *shown = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(proposals); i++)
-        tl_json_add(shown, proposal_words(tl_json_at(proposals, i)));
+    TL_EACH_ITEM (proposal, proposals)
+        tl_json_add(shown, proposal_words(proposal));
     tl_json_set(page->data, "proposals", shown);
     set_places(page, tl_json_get(result, "places"));
     if (survey != NULL)

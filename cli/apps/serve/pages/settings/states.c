@@ -88,8 +88,8 @@ void tl_states_page(struct tl_page *page)
         (void)tl_page_fail(page, status, &why);
         return;
     }
-    for (size_t i = 0; i < tl_json_count(places); i++) {
-        struct tl_json *place = tl_json_keep(tl_json_at(places, i));
+    TL_EACH_ITEM (item, places) {
+        struct tl_json *place = tl_json_keep(item);
 
         describe(place);
         tl_json_free(place);
@@ -125,15 +125,14 @@ void tl_state_page(struct tl_page *page)
 
 void tl_license_post(struct tl_page *page)
 {
-    struct tl_json *args = tl_json_object();
     struct tl_sink *sink = tl_sink_tree();
     struct tl_form_fields room;
     const struct tl_form_field *fields = LICENSE_FIELDS(&room);
     struct tl_why why = {0};
     enum tl_status status;
+    struct tl_json *args = TL_OBJECT(TL_STR("state", tl_page_exact(page, "area")),
+                                     TL_BOOL("no_expiry", tl_page_value(page, "until") == NULL));
 
-    tl_json_set_str(args, "state", tl_page_exact(page, "area"));
-    tl_json_set_bool(args, "no_expiry", tl_page_value(page, "until") == NULL);
     tl_emptied_set(page, fields, args);
     status = tl_form_run(page, fields, &tl_op_license_set, args, sink, &why);
     if (status == TL_OK) {
@@ -153,8 +152,8 @@ static struct tl_json *messages_in(const struct tl_json *messages, const char *l
 {
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(messages); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(messages, i));
+    TL_EACH_ITEM (message, messages) {
+        struct tl_json *row = tl_json_keep(message);
         const char *channel = tl_json_get_str(row, "channel");
         const char *variant = tl_json_get_str(row, "variant");
         struct tl_json *step = tl_say_label(tl_json_get_str(row, "step"));
@@ -183,15 +182,12 @@ void tl_state_review_page(struct tl_page *page)
     if (place == NULL)
         return;
     groups = tl_json_array();
-    for (size_t i = 0; i < 2; i++) {
-        struct tl_json *group = tl_json_object();
-
-        tl_json_set_str(group, "language", languages[i][0]);
-        tl_json_set_str(group, "heading", languages[i][1]);
-        tl_json_set(group, "messages",
-                    messages_in(tl_json_get(place, "messages"), languages[i][0]));
-        tl_json_add(groups, group);
-    }
+    for (size_t i = 0; i < 2; i++)
+        tl_json_add(
+            groups,
+            TL_OBJECT(
+                TL_STR("language", languages[i][0]), TL_STR("heading", languages[i][1]),
+                TL_TREE("messages", messages_in(tl_json_get(place, "messages"), languages[i][0]))));
     tl_json_set(page->data, "groups", groups);
     tl_json_set_bool(page->data, "open", tl_page_value(page, "open") != NULL);
     tl_page_show(page, "settings/state-review", "Messages for counsel");

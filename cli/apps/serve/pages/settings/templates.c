@@ -5,11 +5,11 @@
 
 static void hide_consumer_law(const struct tl_json *groups)
 {
-    for (size_t g = 0; g < tl_json_count(groups); g++) {
-        const struct tl_json *rows = tl_json_get(tl_json_at(groups, g), "templates");
+    TL_EACH_ITEM (group, groups) {
+        const struct tl_json *rows = tl_json_get(group, "templates");
 
-        for (size_t i = 0; i < tl_json_count(rows); i++) {
-            struct tl_json *row = tl_json_keep(tl_json_at(rows, i));
+        TL_EACH_ITEM (item, rows) {
+            struct tl_json *row = tl_json_keep(item);
 
             tl_json_set(row, "hidden", tl_json_keep(tl_json_get(row, "consumer_law")));
             tl_json_free(row);

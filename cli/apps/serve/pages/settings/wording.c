@@ -84,8 +84,8 @@ static void show(struct tl_page *page, const struct form *f, bool unsaved)
 {
     bool any = false;
 
-    for (size_t i = 0; i < tl_json_count(f->rows); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(f->rows, i));
+    TL_EACH_ITEM (item, f->rows) {
+        struct tl_json *row = tl_json_keep(item);
 
         any = any || tl_json_get(row, "field") != NULL;
         tl_json_set_int(row, "height", height_of(tl_json_get_str(row, "text")));
@@ -94,10 +94,8 @@ static void show(struct tl_page *page, const struct form *f, bool unsaved)
                         tl_json_get(tl_json_get(f->item, "titles"), tl_json_get_str(row, "part"))));
         tl_json_free(row);
     }
-    tl_json_set(page->data, "rows", tl_json_keep(f->rows));
-    tl_json_set_bool(page->data, "any", any);
-    tl_json_set(page->data, "merges", tl_editor_merge_fields(&f->editing));
-    tl_json_set_str(page->data, "source", f->source);
+    TL_SET(page->data, TL_TREE("rows", tl_json_keep(f->rows)), TL_BOOL("any", any),
+           TL_TREE("merges", tl_editor_merge_fields(&f->editing)), TL_STR("source", f->source));
     tl_template_show(page, "settings/wording", tl_json_keep(f->item), unsaved);
 }
 
@@ -121,12 +119,12 @@ static char *typed_source(struct tl_page *page, const struct form *f)
     char *text = NULL;
     size_t wrong = 0;
 
-    for (size_t i = 0; i < tl_json_count(f->rows); i++) {
-        const char *field = tl_json_get_chars(tl_json_at(f->rows, i), "field");
+    TL_EACH_ITEM (item, f->rows) {
+        const char *field = tl_json_get_chars(item, "field");
 
         if (field == NULL || tl_page_values(page, field) == NULL)
             continue;
-        row = tl_json_keep(tl_json_at(f->rows, i));
+        row = tl_json_keep(item);
         tl_json_set_str(row, "text", tl_page_exact(page, field));
         tl_json_free(row);
     }

@@ -10,9 +10,8 @@
 
 static void show_account(struct tl_page *page)
 {
-    tl_json_set_str(page->data, "login", page->me.login);
-    tl_json_set_bool(page->data, "has_codes", page->me.has_codes);
-    tl_json_set_int(page->data, "least", TL_STAFF_PASSWORD_MIN);
+    TL_SET(page->data, TL_STR("login", page->me.login), TL_BOOL("has_codes", page->me.has_codes),
+           TL_INT("least", TL_STAFF_PASSWORD_MIN));
     tl_page_show(page, "staff/account", "Your account");
 }
 
@@ -37,9 +36,8 @@ static void show_key(struct tl_page *page, const char *key)
 
     for (size_t at = 0; at < strlen(key); at += 4)
         tl_json_add(groups, tl_say("%.4s", key + at));
-    tl_json_set_str(page->data, "key", key);
-    tl_json_set(page->data, "groups", groups);
-    tl_json_set(page->data, "qr", tl_qr_of(tl_json_chars(link)));
+    TL_SET(page->data, TL_STR("key", key), TL_TREE("groups", groups),
+           TL_TREE("qr", tl_qr_of(tl_json_chars(link))));
     tl_json_free(link);
     tl_page_show(page, "staff/codes", "Set up an authenticator app");
 }

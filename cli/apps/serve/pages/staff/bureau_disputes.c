@@ -34,10 +34,10 @@ static struct tl_json *worded(struct tl_page *page, const struct tl_json *row)
 
     if (tl_json_get(row, "number") == NULL)
         tl_json_set(out, "number", tl_say("%.12s…", tl_json_get_str(row, "case")));
-    tl_json_set(out, "reason", tl_say_label(tl_json_get_str(row, "reason")));
-    tl_json_set(out, "received_on", tl_say_date(tl_json_get(row, "received_on")));
-    tl_json_set(out, "due_on", tl_say_date(tl_json_get(row, "due_on")));
-    tl_json_set_bool(out, "answers", (page->can & TL_CAN_DECIDE) != 0 && !is_bureau(page->ws));
+    TL_SET(out, TL_TREE("reason", tl_say_label(tl_json_get_str(row, "reason"))),
+           TL_TREE("received_on", tl_say_date(tl_json_get(row, "received_on"))),
+           TL_TREE("due_on", tl_say_date(tl_json_get(row, "due_on"))),
+           TL_BOOL("answers", (page->can & TL_CAN_DECIDE) != 0 && !is_bureau(page->ws)));
     if (tl_date_parse(tl_bytes_str(tl_json_get_str(row, "due_on")), &due)) {
         const int32_t days = due - tl_today();
 

@@ -80,9 +80,9 @@ static struct tl_json *file_row(struct tl_page *page, const struct tl_json *file
         tl_json_set(row, counts[i], tl_say_number(tl_json_get_int(file, counts[i])));
     if (summary != NULL)
         tl_json_set(row, "skipped", tl_say_number(tl_json_get_int(summary, "skipped")));
-    tl_json_set(row, "month", say_cycle(cycle));
-    tl_json_set_str(row, "furnisher", tl_page_member(page, furnisher));
-    tl_json_set(row, "link", link_of(cycle, furnisher, "from", 0));
+    TL_SET(row, TL_TREE("month", say_cycle(cycle)),
+           TL_STR("furnisher", tl_page_member(page, furnisher)),
+           TL_TREE("link", link_of(cycle, furnisher, "from", 0)));
     tl_json_free(summary);
     return row;
 }
@@ -94,9 +94,7 @@ static void add_cycle(struct tl_page *page, struct tl_json *rows, const struct t
     struct tl_json *empty;
     bool own = false;
 
-    for (size_t i = 0; i < tl_json_count(files); i++) {
-        const struct tl_json *file = tl_json_at(files, i);
-
+    TL_EACH_ITEM (file, files) {
         if (tl_json_get_int(file, "cycle") != cycle)
             continue;
         own = own || tl_json_has_str(file, "furnisher", page->ws->key.member);
@@ -186,9 +184,8 @@ static void skipped_set(struct tl_page *page, const struct tl_json *summary, int
     if (tl_json_count(all) > 0)
         tl_json_set(page->data, "skipped_count",
                     tl_say_number(tl_json_get_int(summary, "skipped")));
-    tl_json_set(page->data, "skipped", rows);
-    tl_json_set(page->data, "delivered", tl_json_keep(tl_json_get(summary, "delivered")));
-    tl_json_set_filled(page->data, "findings", tl_json_get_str(summary, "warnings"));
+    TL_SET(page->data, TL_TREE("skipped", rows), TL_SHARED("delivered", summary),
+           TL_FILLED("findings", tl_json_get_str(summary, "warnings")));
 }
 
 static void show_file(struct tl_page *page)
@@ -207,9 +204,7 @@ static void show_file(struct tl_page *page)
     }
     args = tl_json_object();
     rows = tl_json_array();
-    tl_json_set_int(args, "cycle", cycle);
-    tl_json_set_str(args, "furnisher", furnisher);
-    tl_json_set_int(args, "from", from);
+    TL_SET(args, TL_INT("cycle", cycle), TL_STR("furnisher", furnisher), TL_INT("from", from));
     lines = tl_page_figures(page, &figures, args);
     for (size_t i = 0; i < tl_json_count(lines) && i < TL_PAGE_ROWS; i++)
         tl_json_add(rows, tradeline(tl_json_at(lines, i)));
@@ -219,13 +214,11 @@ static void show_file(struct tl_page *page)
     if (summary != NULL)
         skipped_set(page, summary, cycle);
     tl_json_free(summary);
-    tl_json_set(page->data, "month", say_cycle(cycle));
-    tl_json_set(page->data, "cycle", tl_say("%06d", (int)cycle));
-    tl_json_set_str(page->data, "furnisher", furnisher);
+    TL_SET(page->data, TL_TREE("month", say_cycle(cycle)),
+           TL_TREE("cycle", tl_say("%06d", (int)cycle)), TL_STR("furnisher", furnisher));
     tl_json_set_str(page->data, "sender", tl_page_member(page, furnisher));
-    tl_json_set_bool(page->data, "own", strcmp(furnisher, page->ws->key.member) == 0);
-    tl_json_set_bool(page->data, "has_rows", tl_json_count(rows) > 0);
-    tl_json_set(page->data, "rows", rows);
+    TL_SET(page->data, TL_BOOL("own", strcmp(furnisher, page->ws->key.member) == 0),
+           TL_BOOL("has_rows", tl_json_count(rows) > 0), TL_TREE("rows", rows));
     tl_page_show(page, "staff/bureau_file", "Credit reporting file");
 }
 

@@ -55,11 +55,7 @@ static const struct tl_figures_kind figures = {"compliance", count};
 
 static struct tl_json *args_of(const char *list, uint32_t limit)
 {
-    struct tl_json *args = tl_json_object();
-
-    tl_json_set_str(args, "list", list);
-    tl_json_set_int(args, "limit", limit);
-    return args;
+    return TL_OBJECT(TL_STR("list", list), TL_INT("limit", limit));
 }
 
 /* ---- wording ---- */
@@ -122,12 +118,12 @@ static struct tl_json *worded(const struct tl_json *row)
         tag_days(out, tl_json_get_int(row, "days_left"));
     if (tl_json_get(row, "violations") != NULL)
         tl_json_set(out, "violations", tl_say_number(tl_json_get_int(row, "violations")));
-    tl_json_set(out, "why", say_rule(tl_json_get_str(row, "why")));
-    tl_json_set(out, "about",
-                tl_json_get(row, "about") != NULL ? tl_say_label(tl_json_get_str(row, "about"))
-                                                  : NULL);
-    tl_json_set(out, "kind", say_word(tl_json_get_str(row, "kind")));
-    tl_json_set(out, "from", say_word(tl_json_get_str(row, "from")));
+    TL_SET(out, TL_TREE("why", say_rule(tl_json_get_str(row, "why"))),
+           TL_TREE("about", tl_json_get(row, "about") != NULL
+                                ? tl_say_label(tl_json_get_str(row, "about"))
+                                : NULL),
+           TL_TREE("kind", say_word(tl_json_get_str(row, "kind"))),
+           TL_TREE("from", say_word(tl_json_get_str(row, "from"))));
     return out;
 }
 
@@ -157,9 +153,7 @@ static void word_total(void *to, const char *key, const struct tl_json *value)
         tl_json_set(to, key, tl_json_keep(value));
         return;
     }
-    total = tl_json_object();
-    tl_json_set(total, "text", tl_say_number(number));
-    tl_json_set_bool(total, "any", number > 0);
+    total = TL_OBJECT(TL_TREE("text", tl_say_number(number)), TL_BOOL("any", number > 0));
     tl_json_set(to, key, total);
 }
 

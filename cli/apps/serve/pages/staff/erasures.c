@@ -15,14 +15,13 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
     struct tl_json *item = tl_json_object();
     struct tl_json *names = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(missing); i++)
-        tl_json_add(names,
-                    tl_json_str(tl_page_member(page, tl_json_chars(tl_json_at(missing, i)))));
-    tl_json_set_str(item, "case", tl_json_get_str(row, "case"));
-    tl_json_set(item, "shown", tl_say("%.12s…", tl_json_get_str(row, "case")));
-    tl_json_set(item, "day", tl_say_date(tl_json_get(row, "ordered_on")));
-    tl_json_set(item, "until", tl_say_date(tl_json_get(row, "kept_until")));
-    tl_json_set(item, "missing", names);
+    TL_EACH_ITEM (each, missing)
+        tl_json_add(names, tl_json_str(tl_page_member(page, tl_json_chars(each))));
+    TL_SET(item, TL_STR("case", tl_json_get_str(row, "case")),
+           TL_TREE("shown", tl_say("%.12s…", tl_json_get_str(row, "case"))),
+           TL_TREE("day", tl_say_date(tl_json_get(row, "ordered_on"))),
+           TL_TREE("until", tl_say_date(tl_json_get(row, "kept_until"))),
+           TL_TREE("missing", names));
     return item;
 }
 
@@ -38,10 +37,8 @@ static void show(struct tl_page *page, const char *invalid)
 
     for (size_t i = 0; i < tl_json_count(rows) && i < TL_PAGE_ROWS; i++)
         tl_json_add(items, item_of(page, tl_json_at(rows, i)));
-    tl_json_set(page->data, "rows", items);
-    tl_json_set_bool(page->data, "has_rows", tl_json_count(rows) > 0);
-    tl_json_set(page->data, "count",
-                tl_say_count((int64_t)tl_json_count(rows), "erasure", "erasures"));
+    TL_SET(page->data, TL_TREE("rows", items), TL_BOOL("has_rows", tl_json_count(rows) > 0),
+           TL_TREE("count", tl_say_count((int64_t)tl_json_count(rows), "erasure", "erasures")));
     tl_json_set(page->data, "form", tl_form_tree(page, &form));
     if (status == TL_OK)
         tl_page_show(page, "staff/erasures", "Erasures");

@@ -39,9 +39,9 @@ static struct tl_json *member_of(struct tl_page *page, const struct tl_json *row
 {
     struct tl_json *member = tl_staff_row_copy(row);
 
-    tl_json_set(member, "roles", say_roles(tl_json_get_str(row, "roles")));
-    tl_json_set_str(member, "name", tl_page_member(page, tl_json_get_str(row, "member")));
-    tl_json_set_bool(member, "is_ours", tl_json_has_str(row, "member", own));
+    TL_SET(member, TL_TREE("roles", say_roles(tl_json_get_str(row, "roles"))),
+           TL_STR("name", tl_page_member(page, tl_json_get_str(row, "member"))),
+           TL_BOOL("is_ours", tl_json_has_str(row, "member", own)));
     if (tl_json_get(row, "state") == NULL)
         return member;
     tl_staff_row_tag(member, tl_say_label(tl_json_get_str(row, "state")),
@@ -58,13 +58,13 @@ static struct tl_json *figures_of(const struct tl_json *node)
     const int64_t age_s = tl_now_s() - backup_s;
     const int64_t tenths = tl_json_get_int(node, "free_bytes") / 100000000;
     const int64_t days = tl_json_get_int(node, "free_days");
-    struct tl_json *out = tl_json_object();
+    struct tl_json *out =
+        TL_OBJECT(TL_TREE("height", tl_say_number(tl_json_get_int(node, "height"))),
+                  TL_TREE("records", tl_say_number(tl_json_get_int(node, "records"))),
+                  TL_TREE("block_age", say_age(tl_json_get_int(node, "final_age_s"))),
+                  TL_TREE("closed", tl_say_date(tl_json_get(node, "closed_on"))),
+                  TL_BOOL("backup_is_old", age_s > BACKUP_OLD_S));
 
-    tl_json_set(out, "height", tl_say_number(tl_json_get_int(node, "height")));
-    tl_json_set(out, "records", tl_say_number(tl_json_get_int(node, "records")));
-    tl_json_set(out, "block_age", say_age(tl_json_get_int(node, "final_age_s")));
-    tl_json_set(out, "closed", tl_say_date(tl_json_get(node, "closed_on")));
-    tl_json_set_bool(out, "backup_is_old", age_s > BACKUP_OLD_S);
     if (backup_s != 0) {
         tl_json_set(out, "backup_age", say_age(age_s > 0 ? age_s : 0));
         tl_json_set(out, "backup", tl_say_time(backup_s));
@@ -81,11 +81,10 @@ static struct tl_json *tolerance_of(const struct tl_json *node)
 {
     const int64_t stop = tl_json_get_int(node, "may_stop");
     const int64_t cheat = tl_json_get_int(node, "may_cheat");
-    struct tl_json *out = tl_json_object();
+    struct tl_json *out = TL_OBJECT(TL_BOOL("alone", tl_json_get_int(node, "voters") == 1),
+                                    TL_INT("voters", tl_json_get_int(node, "voters")),
+                                    TL_INT("quorum", tl_json_get_int(node, "quorum")));
 
-    tl_json_set_bool(out, "alone", tl_json_get_int(node, "voters") == 1);
-    tl_json_set_int(out, "voters", tl_json_get_int(node, "voters"));
-    tl_json_set_int(out, "quorum", tl_json_get_int(node, "quorum"));
     if (stop > 0)
         tl_json_set(out, "may_stop", tl_say_count(stop, "member is", "members are"));
     if (cheat > 0)
@@ -100,15 +99,14 @@ static void fill(struct tl_page *page, const struct tl_json *node)
     struct tl_json *members = tl_json_array();
     struct tl_json *is = tl_json_object();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        tl_json_add(members, member_of(page, tl_json_at(rows, i), tl_json_get_str(node, "member")));
+    TL_EACH_ITEM (row, rows)
+        tl_json_add(members, member_of(page, row, tl_json_get_str(node, "member")));
     tl_json_set_bool(is, tl_json_get_str(node, "state"), true);
-    tl_json_set(data, "is", is);
-    tl_json_set(data, "members", members);
-    tl_json_set_str(data, "member", tl_json_get_str(node, "member"));
-    tl_json_set_str(data, "ledger", tl_json_get_str(node, "ledger"));
-    tl_json_set_str(data, "version", tl_json_get_str(node, "version"));
-    tl_json_set_str(data, "cause", tl_json_get_str(node, "cause"));
+    TL_SET(data, TL_TREE("is", is), TL_TREE("members", members),
+           TL_STR("member", tl_json_get_str(node, "member")),
+           TL_STR("ledger", tl_json_get_str(node, "ledger")),
+           TL_STR("version", tl_json_get_str(node, "version")),
+           TL_STR("cause", tl_json_get_str(node, "cause")));
     if (tl_json_get(node, "height") != NULL)
         tl_json_set(data, "figures", figures_of(node));
     if (tl_json_get(node, "voters") != NULL)

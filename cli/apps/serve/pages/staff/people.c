@@ -35,16 +35,13 @@ static struct tl_json *roles_of(const struct tl_page *page, const char *chosen)
 
     for (size_t i = 0; i < TL_STAFF_ROLES; i++) {
         const char *word = tl_staff_role_words.at[i];
-        struct tl_json *role;
 
         if (says_of(page, i) == NULL)
             continue;
-        role = tl_json_object();
-        tl_json_set_str(role, "word", word);
-        tl_json_set(role, "title", tl_say_label(word));
-        tl_json_set_str(role, "says", says_of(page, i));
-        tl_json_set_bool(role, "chosen", chosen != NULL && strcmp(chosen, word) == 0);
-        tl_json_add(roles, role);
+        tl_json_add(roles,
+                    TL_OBJECT(TL_STR("word", word), TL_TREE("title", tl_say_label(word)),
+                              TL_STR("says", says_of(page, i)),
+                              TL_BOOL("chosen", chosen != NULL && strcmp(chosen, word) == 0)));
     }
     return roles;
 }
@@ -82,11 +79,11 @@ static struct tl_json *person_of(const struct tl_page *page, const struct tl_jso
     for (size_t i = 0; i < TL_COUNT(tags); i++)
         if (tl_json_has_str(row, "state", tags[i].state))
             tl_staff_row_tag(person, tl_json_str(tags[i].text), tags[i].tone);
-    tl_json_set_str(person, "name", name_of(row));
-    tl_json_set(person, "role", tl_say_label(tl_json_get_str(row, "role")));
-    tl_json_set_bool(person, "is_me", tl_json_get_int(row, "id") == page->me.id);
-    tl_json_set(person, "signed_in", tl_say_date(tl_json_get(row, "signed_in_at")));
-    tl_json_set(person, "removed", tl_say_date(tl_json_get(row, "removed_at")));
+    TL_SET(person, TL_STR("name", name_of(row)),
+           TL_TREE("role", tl_say_label(tl_json_get_str(row, "role"))),
+           TL_BOOL("is_me", tl_json_get_int(row, "id") == page->me.id),
+           TL_TREE("signed_in", tl_say_date(tl_json_get(row, "signed_in_at"))),
+           TL_TREE("removed", tl_say_date(tl_json_get(row, "removed_at"))));
     return person;
 }
 
@@ -106,9 +103,8 @@ static void show_people(struct tl_page *page)
     tl_sink_free(sink);
     if (status == TL_OK)
         status = tl_staff_free_seats(page->ws, &seats, &why);
-    tl_json_set_bool(page->data, "has_former", tl_json_count(lists[1]) > 0);
-    tl_json_set(page->data, "people", lists[0]);
-    tl_json_set(page->data, "former", lists[1]);
+    TL_SET(page->data, TL_BOOL("has_former", tl_json_count(lists[1]) > 0),
+           TL_TREE("people", lists[0]), TL_TREE("former", lists[1]));
     tl_json_set(page->data, "roles", roles_of(page, tl_page_value(page, "role")));
     if (seats > 0)
         tl_json_set(page->data, "room", tl_say_count(seats, "more person", "more people"));

@@ -47,9 +47,8 @@ static struct tl_json *worded(const struct tl_json *row, bool one_case)
     const int64_t others = tl_json_get_int(row, "cases") - 1;
     struct tl_json *out = tl_staff_row_copy(row);
 
-    tl_json_set(out, "time", tl_say_date(tl_json_get(row, "time")));
-    tl_json_set_bool(out, "api", api);
-    tl_json_set(out, "what", (api ? tl_say_label : say_page)(tl_json_get_str(row, "what")));
+    TL_SET(out, TL_TREE("time", tl_say_date(tl_json_get(row, "time"))), TL_BOOL("api", api),
+           TL_TREE("what", (api ? tl_say_label : say_page)(tl_json_get_str(row, "what"))));
     if (tl_json_get(row, "purpose") != NULL)
         tl_json_set(out, "purpose", tl_say_label(tl_json_get_str(row, "purpose")));
     if (tl_json_get(row, "number") == NULL)
@@ -62,13 +61,9 @@ static struct tl_json *worded(const struct tl_json *row, bool one_case)
 static void add_reader(struct tl_page *page, struct tl_json *readers, struct tl_json *take_value,
                        struct tl_json *take_label)
 {
-    struct tl_json *reader = tl_json_object();
-
-    tl_json_set_bool(reader, "chosen",
-                     strcmp(tl_json_chars(take_value), tl_page_exact(page, "reader")) == 0);
-    tl_json_set(reader, "value", take_value);
-    tl_json_set(reader, "label", take_label);
-    tl_json_add(readers, reader);
+    tl_json_add(readers, TL_OBJECT(TL_BOOL("chosen", strcmp(tl_json_chars(take_value),
+                                                            tl_page_exact(page, "reader")) == 0),
+                                   TL_TREE("value", take_value), TL_TREE("label", take_label)));
 }
 
 static enum tl_status add_readers(struct tl_page *page, struct tl_why *why)
@@ -81,14 +76,11 @@ static enum tl_status add_readers(struct tl_page *page, struct tl_why *why)
     if (status == TL_OK)
         status = tl_token_list(page->ws, sinks[1], why);
     rows = tl_sink_tree_value(sinks[0]);
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows)
         if (tl_json_get(row, "signed_in_at") != NULL)
             add_reader(page, readers, tl_say("%lld", (long long)tl_json_get_int(row, "id")),
                        tl_say("%s%s", tl_json_get_str(row, "name"),
                               tl_json_has_str(row, "state", "removed") ? " (removed)" : ""));
-    }
     rows = tl_sink_tree_value(sinks[1]);
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         const char *name = tl_json_get_str(tl_json_at(rows, i), "name");

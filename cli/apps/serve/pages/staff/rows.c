@@ -15,11 +15,7 @@ struct tl_json *tl_staff_row_copy(const struct tl_json *row)
 
 void tl_staff_row_tag(struct tl_json *row, struct tl_json *take_text, const char *tone)
 {
-    struct tl_json *tag = tl_json_object();
-
-    tl_json_set(tag, "text", take_text);
-    tl_json_set_str(tag, "tone", tone);
-    tl_json_set(row, "tag", tag);
+    tl_json_set(row, "tag", TL_OBJECT(TL_TREE("text", take_text), TL_STR("tone", tone)));
 }
 
 bool tl_staff_page_day(struct tl_page *page, const char *name, struct tl_day *out)

@@ -77,10 +77,9 @@ static void show_welcome(struct tl_page *page)
         refuse(page, status, &why);
         return;
     }
-    tl_json_set_str(page->data, "login", person.login);
-    tl_json_set_str(page->data, "name", person.name);
-    tl_json_set_str(page->data, "role", tl_staff_role_words.at[person.role]);
-    tl_json_set_int(page->data, "least", TL_STAFF_PASSWORD_MIN);
+    TL_SET(page->data, TL_STR("login", person.login), TL_STR("name", person.name),
+           TL_STR("role", tl_staff_role_words.at[person.role]),
+           TL_INT("least", TL_STAFF_PASSWORD_MIN));
     tl_page_show(page, "staff/welcome", "Welcome");
 }
 

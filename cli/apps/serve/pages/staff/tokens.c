@@ -26,9 +26,9 @@ static unsigned chosen_rights(struct tl_page *page)
     const struct tl_json *words = tl_page_values(page, "rights");
     unsigned rights = 0;
 
-    for (size_t i = 0; i < tl_json_count(words); i++)
+    TL_EACH_ITEM (word, words)
         for (size_t bit = 0; bit < RIGHTS; bit++)
-            if (strcmp(tl_json_chars(tl_json_at(words, i)), tl_token_right_words.at[bit]) == 0)
+            if (strcmp(tl_json_chars(word), tl_token_right_words.at[bit]) == 0)
                 rights |= 1u << bit;
     return rights;
 }
@@ -37,14 +37,10 @@ static struct tl_json *choices_of(unsigned rights, size_t offered)
 {
     struct tl_json *choices = tl_json_array();
 
-    for (size_t bit = 0; bit < offered; bit++) {
-        struct tl_json *choice = tl_json_object();
-
-        tl_json_set_str(choice, "word", tl_token_right_words.at[bit]);
-        tl_json_set_str(choice, "says", right_says[bit]);
-        tl_json_set_bool(choice, "chosen", (rights >> bit & 1u) != 0);
-        tl_json_add(choices, choice);
-    }
+    for (size_t bit = 0; bit < offered; bit++)
+        tl_json_add(choices, TL_OBJECT(TL_STR("word", tl_token_right_words.at[bit]),
+                                       TL_STR("says", right_says[bit]),
+                                       TL_BOOL("chosen", (rights >> bit & 1u) != 0)));
     return choices;
 }
 
@@ -62,10 +58,9 @@ static struct tl_json *token_of(const struct tl_json *row, size_t offered)
                          ? tl_json_str("Ended by a restore")
                          : tl_say_label(tl_json_get_str(row, "state")),
                      active ? "good" : "plain");
-    tl_json_set(token, "may", may);
-    tl_json_set_bool(token, "active", active);
-    tl_json_set(token, "created", tl_say_date(tl_json_get(row, "created_at")));
-    tl_json_set(token, "expires", tl_say_date(tl_json_get(row, "expires_on")));
+    TL_SET(token, TL_TREE("may", may), TL_BOOL("active", active),
+           TL_TREE("created", tl_say_date(tl_json_get(row, "created_at"))),
+           TL_TREE("expires", tl_say_date(tl_json_get(row, "expires_on"))));
     return token;
 }
 
@@ -78,9 +73,9 @@ static void show_with(struct tl_page *page, unsigned rights)
     const struct tl_json *rows = tl_sink_tree_value(sink);
 
     for (int active = 1; active >= 0; active--)
-        for (size_t i = 0; i < tl_json_count(rows); i++)
-            if (tl_json_has_str(tl_json_at(rows, i), "state", "active") == (active != 0))
-                tl_json_add(tokens, token_of(tl_json_at(rows, i), rights_offered(page)));
+        TL_EACH_ITEM (row, rows)
+            if (tl_json_has_str(row, "state", "active") == (active != 0))
+                tl_json_add(tokens, token_of(row, rights_offered(page)));
     tl_json_set_bool(page->data, "has_tokens", tl_json_count(tokens) > 0);
     tl_json_set(page->data, "tokens", tokens);
     tl_json_set(page->data, "choices", choices_of(rights, rights_offered(page)));

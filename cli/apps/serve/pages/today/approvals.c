@@ -53,28 +53,27 @@ static void fill_approval(struct tl_page *page, struct tl_json *to, const struct
     if (sort->what == NULL) {
         const bool tables = strcmp(what, "tables of law") == 0;
 
-        tl_json_set_bool(to, "of_tables", tables);
-        tl_json_set(to, "title",
-                    strcmp(what, "policy") == 0
-                        ? tl_say("Policy %s", tl_json_get_str(row, "about"))
-                        : tl_say_label(tables ? "state rule tables" : what));
-        tl_json_set(to, "votes",
-                    tl_say("%" PRId64 " of %" PRId64, tl_json_get_int(row, "approvals"),
-                           tl_json_get_int(row, "quorum")));
+        TL_SET(to, TL_BOOL("of_tables", tables),
+               TL_TREE("title", strcmp(what, "policy") == 0
+                                    ? tl_say("Policy %s", tl_json_get_str(row, "about"))
+                                    : tl_say_label(tables ? "state rule tables" : what)),
+               TL_TREE("votes", tl_say("%" PRId64 " of %" PRId64, tl_json_get_int(row, "approvals"),
+                                       tl_json_get_int(row, "quorum"))));
     } else {
-        tl_json_set(to, "title",
-                    sort->title != NULL ? tl_say("%s %s", sort->title, tl_json_chars(amount))
-                                        : tl_say("Reported: %s", tl_json_get_str(row, "says")));
-        tl_json_set(to, "report", tl_say("%" PRId64, tl_json_get_int(row, "report")));
-        tl_json_set(to, "debtor", tl_say("%" PRId64, tl_json_get_int(row, "debtor")));
-        tl_json_set_bool(to, "joint", tl_json_get_int(row, "debtor") != 0);
+        TL_SET(to,
+               TL_TREE("title", sort->title != NULL
+                                    ? tl_say("%s %s", sort->title, tl_json_chars(amount))
+                                    : tl_say("Reported: %s", tl_json_get_str(row, "says"))),
+               TL_TREE("report", tl_say("%" PRId64, tl_json_get_int(row, "report"))),
+               TL_TREE("debtor", tl_say("%" PRId64, tl_json_get_int(row, "debtor"))),
+               TL_BOOL("joint", tl_json_get_int(row, "debtor") != 0));
         tl_desk_copy(to, row, "case");
         tl_desk_copy(to, row, "what");
-        tl_json_set(to, "minor", tl_say("%" PRId64, tl_json_get_int(row, "owed_minor")));
-        tl_json_set_bool(to, "may_approve", (tl_approval_answers(what) & TL_MAY_APPROVE) != 0);
-        tl_json_set_bool(to, "may_refuse", (tl_approval_answers(what) & TL_MAY_REFUSE) != 0);
-        tl_json_set(to, "balance",
-                    tl_say_amount(tl_json_get(row, "balance_minor"), tl_json_get(row, "currency")));
+        TL_SET(to, TL_TREE("minor", tl_say("%" PRId64, tl_json_get_int(row, "owed_minor"))),
+               TL_BOOL("may_approve", (tl_approval_answers(what) & TL_MAY_APPROVE) != 0),
+               TL_BOOL("may_refuse", (tl_approval_answers(what) & TL_MAY_REFUSE) != 0),
+               TL_TREE("balance", tl_say_amount(tl_json_get(row, "balance_minor"),
+                                                tl_json_get(row, "currency"))));
     }
     tl_json_free(amount);
 }
@@ -104,8 +103,8 @@ void tl_desk_approvals(struct tl_page *page)
 
     if (total < 0)
         return;
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        placements += tl_json_get(tl_json_at(rows, i), "placement") != NULL;
+    TL_EACH_ITEM (row, rows)
+        placements += tl_json_get(row, "placement") != NULL;
     tl_json_set_bool(page->data, "placements", placements > 1);
     tl_json_set(page->data, "waiting", tl_desk_count(total, "item waits", "items wait"));
     tl_desk_pager(page, &(struct tl_desk_list){.path = "/approvals", .total = total});
@@ -129,8 +128,8 @@ void tl_desk_approval(struct tl_page *page)
         return;
     tl_json_set_str(page->data, "today", TL_DATE(tl_today()));
     tl_json_set(page->data, "approvals", tl_desk_rows(page, rows, fill_approval));
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (tl_json_has_str(tl_json_at(rows, i), "what", TL_WAITS_SUIT))
+    TL_EACH_ITEM (row, rows)
+        if (tl_json_has_str(row, "what", TL_WAITS_SUIT))
             tl_case_add_suit(page, tl_page_exact(page, "id"));
     tl_json_free(rows);
     tl_desk_show(page, "approvals", "approval", "Review");

@@ -12,10 +12,12 @@ static void fill_hold(struct tl_page *page, struct tl_json *to, const struct tl_
     tl_json_set(to, "remedy", tl_say_sentence(tl_json_get_str(row, "remedy")));
     tl_desk_copy(to, row, "holds");
     tl_desk_copy(to, row, "cause");
-    tl_json_set_str(to, "mend", tl_json_get_str(row, "page"));
-    tl_json_set_str(to, "tone", tl_json_get_bool(row, "urgent") ? "bad" : quiet ? "" : "warn");
-    tl_json_set(to, "since", tl_say_time(tl_json_get_int(row, "since_s")));
-    tl_json_set(to, "debts", tl_desk_count(tl_json_get_int(row, "debts"), "debt", "debts"));
+    TL_SET(to, TL_STR("mend", tl_json_get_str(row, "page")),
+           TL_STR("tone", tl_json_get_bool(row, "urgent") ? "bad"
+                          : quiet                         ? ""
+                                                          : "warn"),
+           TL_TREE("since", tl_say_time(tl_json_get_int(row, "since_s"))),
+           TL_TREE("debts", tl_desk_count(tl_json_get_int(row, "debts"), "debt", "debts")));
     if (tl_json_get(row, "currency") != NULL)
         tl_json_set(
             to, "owed",
@@ -31,8 +33,7 @@ static bool add_holds(struct tl_page *page, bool all)
     struct tl_json *rows;
     const bool went_well = tl_desk_went_well(page, tl_holds_read(page->ws, &rows, &why), &why);
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         struct tl_json *hold;
 
         if (tl_hold_cause(row) == &tl_causes[TL_CAUSE_ALL_STOPPED])
@@ -43,9 +44,8 @@ static bool add_holds(struct tl_page *page, bool all)
         fill_hold(page, hold, row);
         tl_json_add(shown, hold);
     }
-    tl_json_set_bool(page->data, "has_holds", tl_json_count(shown) > 0);
-    tl_json_set(page->data, "holds", shown);
-    tl_json_set_bool(page->data, "gate_holds_messages", tl_holds_stop_messages(rows));
+    TL_SET(page->data, TL_BOOL("has_holds", tl_json_count(shown) > 0), TL_TREE("holds", shown),
+           TL_BOOL("gate_holds_messages", tl_holds_stop_messages(rows)));
     tl_json_free(rows);
     return went_well;
 }

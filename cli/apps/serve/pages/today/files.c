@@ -25,10 +25,9 @@ void tl_desk_add_exports(struct tl_page *page, const struct tl_json *survey)
 
     for (const struct way *way = ways; way < ways + WAYS; way++) {
         const struct tl_json *due = tl_json_get(survey, way->word);
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row = TL_OBJECT(
+            TL_TREE("count", tl_desk_count(tl_json_get_int(due, "count"), way->one, way->many)));
 
-        tl_json_set(row, "count",
-                    tl_desk_count(tl_json_get_int(due, "count"), way->one, way->many));
         tl_desk_date(row, due, "oldest_on");
         tl_json_set(exports, way->word, row);
     }
@@ -68,14 +67,11 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
     struct listing *l = (struct listing *)sink;
 
     l->rows += section == 0;
-    if (section != 0) {
-        struct tl_json *shown = tl_json_object();
-
-        tl_json_set(shown, "reason", tl_desk_cause(tl_json_get_str(row, "reason")));
-        tl_json_set(shown, "count",
-                    tl_say_number((int64_t)tl_json_count(tl_json_get(row, "numbers"))));
-        tl_json_add(l->left_out, shown);
-    }
+    if (section != 0)
+        tl_json_add(l->left_out,
+                    TL_OBJECT(TL_TREE("reason", tl_desk_cause(tl_json_get_str(row, "reason"))),
+                              TL_TREE("count", tl_say_number((int64_t)tl_json_count(
+                                                   tl_json_get(row, "numbers"))))));
     return l->csv->row(l->csv, section, row, why);
 }
 
@@ -89,10 +85,9 @@ static enum tl_status end_list(struct tl_sink *sink, struct tl_why *why)
 /* A download has no page, so the next page says it. */
 static void tell_left_out(struct tl_page *page, const char *name, const struct tl_json *left_out)
 {
-    for (size_t i = 0; i < tl_json_count(left_out); i++)
-        tl_page_warn(page, "left out of %s: %s. %s", name,
-                     tl_json_get_str(tl_json_at(left_out, i), "count"),
-                     tl_json_get_str(tl_json_at(left_out, i), "reason"));
+    TL_EACH_ITEM (item, left_out)
+        tl_page_warn(page, "left out of %s: %s. %s", name, tl_json_get_str(item, "count"),
+                     tl_json_get_str(item, "reason"));
     tl_page_tell_later(page);
 }
 
@@ -138,32 +133,31 @@ static void add_faults(struct tl_json *to, const struct tl_json *rows, const cha
 {
     for (size_t i = 0; i < tl_json_count(rows) && tl_json_count(to) < FAULTS_SHOWN; i++) {
         const struct tl_json *row = tl_json_at(rows, i);
-        struct tl_json *fault = tl_json_object();
 
-        tl_json_set_int(fault, "line", tl_json_get_int(row, "line"));
-        tl_json_set(fault, "what",
-                    tl_say_label(what != NULL ? what : tl_json_get_str(row, "verdict")));
-        tl_json_set(fault, "why", tl_desk_cause(tl_json_get_str(row, key)));
-        tl_json_add(to, fault);
+        tl_json_add(
+            to,
+            TL_OBJECT(TL_INT("line", tl_json_get_int(row, "line")),
+                      TL_TREE("what",
+                              tl_say_label(what != NULL ? what : tl_json_get_str(row, "verdict"))),
+                      TL_TREE("why", tl_desk_cause(tl_json_get_str(row, key)))));
     }
 }
 
 static struct tl_json *outcome_of(const struct tl_json *result)
 {
     static const char *const keys[] = {"rejected", "known", "changed", "denied", "violations"};
-    struct tl_json *outcome = tl_json_object();
+    struct tl_json *outcome =
+        TL_OBJECT(TL_TREE("read", tl_say_number(tl_json_get_int(result, "rows"))),
+                  TL_TREE("sent", tl_say_number(tl_json_get_int(result, "sent"))));
     struct tl_json *faults = tl_json_array();
 
-    tl_json_set(outcome, "read", tl_say_number(tl_json_get_int(result, "rows")));
-    tl_json_set(outcome, "sent", tl_say_number(tl_json_get_int(result, "sent")));
     for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (tl_json_get_int(result, keys[i]) > 0)
             tl_json_set(outcome, keys[i], tl_say_number(tl_json_get_int(result, keys[i])));
     add_faults(faults, tl_json_get(result, "rejects"), "reason", "not recorded");
     add_faults(faults, tl_json_get(result, "faults"), "why", NULL);
-    tl_json_set_bool(outcome, "cut", tl_json_count(faults) == FAULTS_SHOWN);
-    tl_json_set_bool(outcome, "has_faults", tl_json_count(faults) > 0);
-    tl_json_set(outcome, "faults", faults);
+    TL_SET(outcome, TL_BOOL("cut", tl_json_count(faults) == FAULTS_SHOWN),
+           TL_BOOL("has_faults", tl_json_count(faults) > 0), TL_TREE("faults", faults));
     return outcome;
 }
 

@@ -89,13 +89,11 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
     const bool offer = strcmp(rule, "engine.counter") == 0;
     struct tl_json *since = tl_say_date(tl_json_get(row, "due_on"));
 
-    tl_json_set_str(to, "label", offer ? "Customer's offer" : kind->one);
-    tl_json_set_str(to, "tone", kind->tone);
-    tl_json_set_str(to, "task",
-                    offer ? "The customer offers to settle for less."
-                    : strcmp(rule, "work.says_paid") == 0
-                        ? "Said it was paid, but this amount is still open. Call."
-                        : kind->task);
+    TL_SET(to, TL_STR("label", offer ? "Customer's offer" : kind->one), TL_STR("tone", kind->tone),
+           TL_STR("task", offer ? "The customer offers to settle for less."
+                          : strcmp(rule, "work.says_paid") == 0
+                              ? "Said it was paid, but this amount is still open. Call."
+                              : kind->task));
     if (tl_court_duty_text(rule) != NULL) {
         tl_json_set_str(to, "task", tl_court_duty_text(rule));
     } else if (tl_json_get(row, "blocked") != NULL) {
@@ -111,12 +109,12 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
         tl_json_set_str(to, "open", "/compliance/bureaus/disputes");
     if (strcmp(rule, "work.awaited") == 0)
         tl_json_set_str(to, "task", "The furnisher has not answered yet.");
-    tl_json_set(to, "owed",
-                tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency")));
-    tl_json_set(
-        to, "past_due",
-        tl_desk_count(tl_json_get_int(row, "days_past_due"), "day past due", "days past due"));
-    tl_json_set_bool(to, "barred", strcmp(tl_json_get_str(row, "time_barred"), "yes") == 0);
+    TL_SET(to,
+           TL_TREE("owed",
+                   tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency"))),
+           TL_TREE("past_due", tl_desk_count(tl_json_get_int(row, "days_past_due"), "day past due",
+                                             "days past due")),
+           TL_BOOL("barred", strcmp(tl_json_get_str(row, "time_barred"), "yes") == 0));
     if (since != NULL)
         tl_json_set(to, "since", tl_say("Since %s", tl_json_chars(since)));
     set_deadline(to, row);
@@ -161,11 +159,14 @@ void tl_desk_fill_reply(struct tl_page *page, struct tl_json *to, const struct t
     struct tl_json *channel = tl_say_label(tl_json_get_str(row, "channel"));
     struct tl_json *at = tl_say_date(tl_json_get(row, "at"));
 
-    tl_json_set(to, "label",
-                tl_say_label(unsent != NULL && !about.safety && !about.legal ? "answer not sent"
-                                                                             : about.title));
-    tl_json_set_str(to, "tone", about.safety ? "bad" : about.legal || unsent != NULL ? "warn" : "");
-    tl_json_set_bool(to, "urgent", about.safety);
+    TL_SET(to,
+           TL_TREE("label",
+                   tl_say_label(unsent != NULL && !about.safety && !about.legal ? "answer not sent"
+                                                                                : about.title)),
+           TL_STR("tone", about.safety                    ? "bad"
+                          : about.legal || unsent != NULL ? "warn"
+                                                          : ""),
+           TL_BOOL("urgent", about.safety));
     tl_desk_deadline(to, row, about.safety);
     if (personal)
         tl_json_set(to, "open", tl_say("/replies/%s", tl_json_get_str(row, "id")));

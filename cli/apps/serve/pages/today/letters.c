@@ -45,9 +45,9 @@ void tl_desk_batch(struct tl_page *page)
     if (!tl_desk_add_sender(page) || !add_enclosures(page, name))
         return;
     batches = tl_json_get(page->data, "batches");
-    for (size_t i = 0; i < tl_json_count(batches); i++)
-        if (strcmp(tl_json_get_str(tl_json_at(batches, i), "batch"), name) == 0)
-            tl_json_set(page->data, "open", tl_json_keep(tl_json_at(batches, i)));
+    TL_EACH_ITEM (batch, batches)
+        if (strcmp(tl_json_get_str(batch, "batch"), name) == 0)
+            tl_json_set(page->data, "open", tl_json_keep(batch));
     tl_json_set_str(page->data, "today", TL_DATE(tl_today()));
     sink = tl_sink_tree();
     if (tl_desk_went_well(page, tl_letters_pulled(page->ws, name, sink, &why), &why)) {
@@ -69,8 +69,8 @@ void tl_desk_batch_file(struct tl_page *page)
     status =
         tl_letters_file(page->ws, batch, tl_page_file(page, "application/pdf", name), cases, &why);
     if (tl_desk_went_well(page, status, &why))
-        for (size_t i = 0; i < tl_json_count(cases); i++)
-            tl_page_saw(page, tl_json_chars(tl_json_at(cases, i)));
+        TL_EACH_ITEM (item, cases)
+            tl_page_saw(page, tl_json_chars(item));
     tl_json_free(cases);
 }
 

@@ -18,7 +18,6 @@ bool tl_desk_add_claim(struct tl_page *page)
     struct tl_next_account account = {.found = false};
     char collector[COLLECTOR_TEXT];
     struct tl_why why = {0};
-    struct tl_json *claim;
 
     if ((page->can & TL_CAN_COLLECT) != 0 &&
         !tl_desk_went_well(
@@ -26,10 +25,9 @@ bool tl_desk_add_claim(struct tl_page *page)
         return false;
     if (!account.found)
         return true;
-    claim = tl_json_object();
-    tl_json_set(claim, "case", tl_json_hex(tl_bytes(account.case_id.b, TL_ID_BYTES)));
-    tl_json_set(claim, "until", tl_say_clock(account.until_s));
-    tl_json_set(page->data, "claim", claim);
+    tl_json_set(page->data, "claim",
+                TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(account.case_id.b, TL_ID_BYTES))),
+                          TL_TREE("until", tl_say_clock(account.until_s))));
     return true;
 }
 
@@ -54,9 +52,8 @@ static struct tl_json *none_of(const struct tl_next_account *account)
         tl_json_set(none, counts[i].key, tl_desk_count((int64_t)counts[i].count, "call", "calls"));
         any = any || counts[i].count > 0;
     }
-    tl_json_set_bool(none, "any", any);
-    tl_json_set_bool(none, "unfinished", account->more);
-    tl_json_set(none, "reason", tl_desk_cause(account->reason));
+    TL_SET(none, TL_BOOL("any", any), TL_BOOL("unfinished", account->more),
+           TL_TREE("reason", tl_desk_cause(account->reason)));
     if (account->opens_s != 0)
         tl_json_set(none, "opens", tl_say_time(account->opens_s));
     return none;

@@ -57,17 +57,17 @@ static void fill_row(struct tl_page *page, struct tl_json *to, const struct tl_j
     tl_desk_copy(to, row, "id");
     tl_desk_copy(to, row, "version");
     tl_desk_copy(to, row, "edited");
-    tl_json_set(to, "what", title_of(row));
-    tl_json_set(to, "channel", tl_say_label(tl_json_get_str(row, "channel")));
-    tl_json_set(to, "total",
-                tl_say_amount(tl_json_get(row, "total_minor"), tl_json_get(row, "currency")));
-    tl_json_set(to, "others", tl_desk_count(tl_json_get_int(row, "debts") - 1, "more", "more"));
-    tl_json_set_str(to, "label",
-                    state->state == NULL && tl_json_get_bool(row, "approved") ? "Approved"
-                                                                              : state->label);
-    tl_json_set_str(to, "tone", state->tone);
-    tl_json_set_bool(to, "unapproved", tl_json_has_str(row, "state", "approval"));
-    tl_json_set(to, "waits", tl_desk_cause(tl_json_get_str(row, "waits")));
+    TL_SET(to, TL_TREE("what", title_of(row)),
+           TL_TREE("channel", tl_say_label(tl_json_get_str(row, "channel"))),
+           TL_TREE("total",
+                   tl_say_amount(tl_json_get(row, "total_minor"), tl_json_get(row, "currency"))),
+           TL_TREE("others", tl_desk_count(tl_json_get_int(row, "debts") - 1, "more", "more")),
+           TL_STR("label", state->state == NULL && tl_json_get_bool(row, "approved")
+                               ? "Approved"
+                               : state->label),
+           TL_STR("tone", state->tone),
+           TL_BOOL("unapproved", tl_json_has_str(row, "state", "approval")),
+           TL_TREE("waits", tl_desk_cause(tl_json_get_str(row, "waits"))));
 }
 
 /* ---- the list ---- */
@@ -103,9 +103,9 @@ static int64_t count_waiting(const struct tl_json *rows, bool today)
     char day[11];
 
     tl_date_text(day, tl_today());
-    for (size_t i = 0; i < tl_json_count(rows); i++)
-        count += state_of(tl_json_at(rows, i))->needs_person &&
-                 (!today || strcmp(tl_json_get_str(tl_json_at(rows, i), "on"), day) <= 0);
+    TL_EACH_ITEM (row, rows)
+        count +=
+            state_of(row)->needs_person && (!today || strcmp(tl_json_get_str(row, "on"), day) <= 0);
     return count;
 }
 
@@ -142,21 +142,21 @@ void tl_desk_outbox(struct tl_page *page)
         return;
     all = tl_json_get(outbox, "rows");
     rows = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(all); i++) {
-        if (only && !state_of(tl_json_at(all, i))->needs_person)
+    TL_EACH_ITEM (item, all) {
+        if (only && !state_of(item)->needs_person)
             continue;
         if (total >= from && total < from + TL_PAGE_ROWS)
-            tl_json_add(rows, tl_json_keep(tl_json_at(all, i)));
+            tl_json_add(rows, tl_json_keep(item));
         total++;
     }
     tl_json_set(page->data, "rows", tl_desk_rows(page, rows, fill_row));
     tl_json_free(rows);
     tl_desk_copy(page->data, outbox, "not_set_up");
-    tl_json_set_bool(page->data, "only_waiting", only);
-    tl_json_set_bool(page->data, "cut", tl_json_count(all) >= TL_OUTBOX_ROWS);
-    tl_json_set(page->data, "waiting",
-                tl_desk_count(count_waiting(all, false), "message waits", "messages wait"));
-    tl_json_set_bool(page->data, "thanks", now.thanks);
+    TL_SET(page->data, TL_BOOL("only_waiting", only),
+           TL_BOOL("cut", tl_json_count(all) >= TL_OUTBOX_ROWS),
+           TL_TREE("waiting",
+                   tl_desk_count(count_waiting(all, false), "message waits", "messages wait")),
+           TL_BOOL("thanks", now.thanks));
     tl_json_set_bool(page->data, "approves_none", now.approval == TL_APPROVE_NONE);
     tl_json_set_bool(page->data, "approves_demands", now.approval == TL_APPROVE_DEMANDS);
     tl_json_set_bool(page->data, "approves_all", now.approval == TL_APPROVE_ALL);
@@ -229,12 +229,12 @@ static void fill_message(struct tl_page *page, struct tl_json *to, const struct 
     }
     tl_json_set_bool(to, "fixed", fixed);
     /* The id of a step's message has its kind after a hyphen. */
-    tl_json_set_bool(to, "own", strchr(tl_json_get_str(row, "id"), '-') == NULL);
-    tl_json_set_bool(to, "written", tl_json_get(row, "total_minor") == NULL);
-    tl_json_set_bool(to, "demand", tl_json_has_str(row, "step", "demand"));
-    tl_json_set_bool(to, "changed", tl_json_has_str(row, "state", "changed"));
-    tl_json_set_bool(to, "skipped", tl_json_has_str(row, "state", "skipped"));
-    tl_json_set_bool(to, "has_look", tl_json_get(row, "html") != NULL);
+    TL_SET(to, TL_BOOL("own", strchr(tl_json_get_str(row, "id"), '-') == NULL),
+           TL_BOOL("written", tl_json_get(row, "total_minor") == NULL),
+           TL_BOOL("demand", tl_json_has_str(row, "step", "demand")),
+           TL_BOOL("changed", tl_json_has_str(row, "state", "changed")),
+           TL_BOOL("skipped", tl_json_has_str(row, "state", "skipped")),
+           TL_BOOL("has_look", tl_json_get(row, "html") != NULL));
 }
 
 /* The tree is the caller's.  NULL: the page has answered. */

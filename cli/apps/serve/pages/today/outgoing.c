@@ -12,8 +12,8 @@ static void add_faults(struct tl_json *sender, const struct tl_json *texts)
 {
     struct tl_json *faults = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(texts); i++)
-        tl_json_add(faults, tl_desk_cause(tl_json_chars(tl_json_at(texts, i))));
+    TL_EACH_ITEM (text, texts)
+        tl_json_add(faults, tl_desk_cause(tl_json_chars(text)));
     tl_json_set(sender, "faults", faults);
     tl_json_set_bool(sender, "has_fault", tl_json_count(texts) > 0);
 }
@@ -39,8 +39,7 @@ bool tl_desk_add_sender(struct tl_page *page)
     add_faults(sender, tl_json_get(state, "faults"));
     tl_json_set(sender, "unclear",
                 tl_desk_count(tl_json_get_int(state, "unclear"), "message", "messages"));
-    for (size_t i = 0; i < tl_json_count(tl_json_get(state, "batches")); i++) {
-        const struct tl_json *batch = tl_json_at(tl_json_get(state, "batches"), i);
+    TL_EACH_ITEM (batch, tl_json_get(state, "batches")) {
         struct tl_json *row = tl_json_object();
 
         tl_desk_copy(row, batch, "batch");
@@ -75,9 +74,7 @@ struct hours {
 static void read_hours(struct hours *h, const struct tl_json *rows)
 {
     h->first = (int)tl_json_get_int(tl_json_at(rows, 0), "hour");
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
+    TL_EACH_ITEM (row, rows) {
         h->last = (int)tl_json_get_int(row, "hour") % HOURS;
         h->value[EMAIL][h->last] = tl_json_get_int(row, "email");
         h->value[TEXT][h->last] = tl_json_get_int(row, "text") + tl_json_get_int(row, "push");
@@ -115,9 +112,8 @@ static void add_hours(struct tl_json *out, const struct tl_json *rows)
                                                    .value = h.used[s] ? &h.value[s][h.first] : NULL,
                                                    .count = chart.points};
     for (int hour = h.first; hour <= h.last; hour++) {
-        struct tl_json *row = tl_json_object();
+        struct tl_json *row = TL_OBJECT(TL_STR("hour", h.label[hour]));
 
-        tl_json_set_str(row, "hour", h.label[hour]);
         for (int s = 0; s < SERIES; s++)
             tl_json_set(row, keys[s], tl_say_number(h.value[s][hour]));
         tl_json_add(table, row);
@@ -130,9 +126,9 @@ static struct tl_json *owed_of(const struct tl_json *sums)
 {
     struct tl_json *amounts = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(sums); i++)
-        tl_json_add(amounts, tl_say_amount(tl_json_get(tl_json_at(sums, i), "owed_minor"),
-                                           tl_json_get(tl_json_at(sums, i), "currency")));
+    TL_EACH_ITEM (sum, sums)
+        tl_json_add(amounts,
+                    tl_say_amount(tl_json_get(sum, "owed_minor"), tl_json_get(sum, "currency")));
     return amounts;
 }
 
@@ -168,11 +164,11 @@ static struct tl_json *blocked_of(struct tl_page *page, const struct tl_json *su
         tl_json_set(row, "count", tl_say_number(tl_json_get_int(cause, "count")));
         tl_json_add(rows, row);
     }
-    tl_json_set(shown, "debts", tl_desk_count(tl_json_get_int(blocked, "count"), "debt", "debts"));
-    tl_json_set(shown, "others",
-                tl_desk_count((int64_t)(tl_json_count(causes) - tl_json_count(rows)), "more cause",
-                              "more causes"));
-    tl_json_set(shown, "causes", rows);
+    TL_SET(shown,
+           TL_TREE("debts", tl_desk_count(tl_json_get_int(blocked, "count"), "debt", "debts")),
+           TL_TREE("others", tl_desk_count((int64_t)(tl_json_count(causes) - tl_json_count(rows)),
+                                           "more cause", "more causes")),
+           TL_TREE("causes", rows));
     return shown;
 }
 
@@ -191,10 +187,10 @@ void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey, si
         if (tl_json_get_int(sent, channels[i][0]) > 0)
             tl_json_add(counts, tl_say_count(tl_json_get_int(sent, channels[i][0]), channels[i][1],
                                              channels[i][2]));
-    tl_json_set(out, "sent", tl_say_number(tl_json_get_int(sent, "count")));
-    tl_json_set(out, "channels", counts);
-    tl_json_set(out, "to_come", tl_desk_count(tl_json_get_int(survey, "planned"), "debt", "debts"));
-    tl_json_set(out, "listed", tl_desk_count(tl_json_get_int(survey, "listed"), "debt", "debts"));
+    TL_SET(out, TL_TREE("sent", tl_say_number(tl_json_get_int(sent, "count"))),
+           TL_TREE("channels", counts),
+           TL_TREE("to_come", tl_desk_count(tl_json_get_int(survey, "planned"), "debt", "debts")),
+           TL_TREE("listed", tl_desk_count(tl_json_get_int(survey, "listed"), "debt", "debts")));
     if (tl_json_count(tl_json_get(survey, "hours")) > 0)
         add_hours(out, tl_json_get(survey, "hours"));
     tl_json_set(page->data, "out", out);

@@ -15,13 +15,13 @@ static void fill(struct tl_page *page, struct tl_json *to, const struct tl_json 
         tl_desk_copy(to, row, "customer");
     tl_desk_copy(to, row, "case");
     tl_desk_date(to, row, "paid_on");
-    tl_json_set(to, "minor", tl_say("%lld", (long long)tl_json_get_int(row, "amount_minor")));
-    tl_json_set(to, "amount", tl_say_amount(tl_json_get(row, "amount_minor"), currency));
-    tl_json_set(to, "excess", tl_say_amount(tl_json_get(row, "overpaid_minor"), currency));
-    tl_json_set(to, "others", tl_say_amount(tl_json_get(row, "other_debts_minor"), currency));
-    tl_json_set_bool(to, "by_card", tl_json_has_str(row, "refund", "card"));
-    tl_json_set_bool(to, "by_other", tl_json_has_str(row, "refund", "other"));
-    tl_json_set_bool(to, "refunding", tl_json_has_str(row, "refund", "refunding"));
+    TL_SET(to, TL_TREE("minor", tl_say("%lld", (long long)tl_json_get_int(row, "amount_minor"))),
+           TL_TREE("amount", tl_say_amount(tl_json_get(row, "amount_minor"), currency)),
+           TL_TREE("excess", tl_say_amount(tl_json_get(row, "overpaid_minor"), currency)),
+           TL_TREE("others", tl_say_amount(tl_json_get(row, "other_debts_minor"), currency)),
+           TL_BOOL("by_card", tl_json_has_str(row, "refund", "card")),
+           TL_BOOL("by_other", tl_json_has_str(row, "refund", "other")),
+           TL_BOOL("refunding", tl_json_has_str(row, "refund", "refunding")));
 }
 
 /* Returns how many there are in all; -1 after a refusal. */

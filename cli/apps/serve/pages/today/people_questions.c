@@ -37,10 +37,10 @@ void tl_desk_people_answer(struct tl_page *page)
     struct tl_why why = {0};
     enum tl_status status;
 
-    tl_json_set_str(args, "case", tl_page_exact(page, "case"));
-    tl_json_set_str(args, "question", tl_page_exact(page, "question"));
-    tl_json_set_str(args, "answer", tl_page_exact(page, "answer"));
-    tl_json_set_int(args, "debtor", tl_page_number(page, "debtor", 0));
+    TL_SET(args, TL_STR("case", tl_page_exact(page, "case")),
+           TL_STR("question", tl_page_exact(page, "question")),
+           TL_STR("answer", tl_page_exact(page, "answer")),
+           TL_INT("debtor", tl_page_number(page, "debtor", 0)));
     status = tl_operation_check(&in, &why);
     if (status == TL_OK)
         status = tl_operation_run(page->ws, &in, sink, NULL, &why);

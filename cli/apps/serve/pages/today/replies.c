@@ -43,11 +43,10 @@ static struct tl_json *answers_of(const struct tl_json *answered)
 {
     struct tl_json *list = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(answered); i++) {
-        const struct tl_json *row = tl_json_at(answered, i);
-        struct tl_json *to = tl_json_object();
+    TL_EACH_ITEM (row, answered) {
+        struct tl_json *to =
+            TL_OBJECT(TL_BOOL("by_staff", strcmp(tl_json_get_str(row, "by"), "staff") == 0));
 
-        tl_json_set_bool(to, "by_staff", strcmp(tl_json_get_str(row, "by"), "staff") == 0);
         tl_desk_date(to, row, "at");
         tl_desk_copy(to, row, "text");
         tl_desk_copy(to, row, "delivery");
@@ -61,8 +60,7 @@ static struct tl_json *suggestions_of(const struct tl_json *suggested)
 {
     struct tl_json *list = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(suggested); i++) {
-        const struct tl_json *row = tl_json_at(suggested, i);
+    TL_EACH_ITEM (row, suggested) {
         struct tl_json *to = tl_json_object();
 
         tl_desk_copy(to, row, "intent");
@@ -80,13 +78,9 @@ static struct tl_json *files_of(const struct tl_json *names)
 {
     struct tl_json *list = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(names); i++) {
-        struct tl_json *to = tl_json_object();
-
-        tl_json_set(to, "name", tl_json_keep(tl_json_at(names, i)));
-        tl_json_set_int(to, "number", (int64_t)i + 1);
-        tl_json_add(list, to);
-    }
+    for (size_t i = 0; i < tl_json_count(names); i++)
+        tl_json_add(list, TL_OBJECT(TL_TREE("name", tl_json_keep(tl_json_at(names, i))),
+                                    TL_INT("number", (int64_t)i + 1)));
     return list;
 }
 
@@ -103,12 +97,11 @@ static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl
     fill_words(page, to, row);
     tl_desk_date(to, row, "done_at");
     tl_desk_copy(to, row, "stopped");
-    tl_json_set(to, "about", tl_say_label(about.title));
-    tl_json_set_bool(to, "safety", about.safety);
-    tl_json_set_bool(to, "legal", about.legal);
-    tl_json_set_bool(to, "portal", strcmp(tl_json_get_str(row, "channel"), "portal") == 0);
-    tl_json_set_bool(to, "scrub", tl_json_has_str(row, "channel", "scrub"));
-    tl_json_set_bool(to, "card", tl_json_has_str(row, "about", "card payment"));
+    TL_SET(to, TL_TREE("about", tl_say_label(about.title)), TL_BOOL("safety", about.safety),
+           TL_BOOL("legal", about.legal),
+           TL_BOOL("portal", strcmp(tl_json_get_str(row, "channel"), "portal") == 0),
+           TL_BOOL("scrub", tl_json_has_str(row, "channel", "scrub")),
+           TL_BOOL("card", tl_json_has_str(row, "about", "card payment")));
     tl_desk_deadline(to, row, about.safety);
     tl_json_set_bool(to, "by_email", takes_email(row));
     tl_json_set(to, "files", files_of(tl_json_get(row, "files")));
@@ -116,10 +109,10 @@ static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl
     tl_desk_copy(to, row, "draft_answer");
     tl_desk_copy(to, row, "did");
     tl_desk_copy(to, row, "can_undo");
-    tl_json_set_bool(to, "acted", tl_json_count(tl_json_get(row, "did")) > 0);
-    tl_json_set(to, "suggestions", suggestions_of(tl_json_get(row, "suggestions")));
-    tl_json_set_bool(to, "suggests", tl_json_count(tl_json_get(row, "suggestions")) > 0);
-    tl_json_set(to, "answered", answers_of(tl_json_get(row, "answered")));
+    TL_SET(to, TL_BOOL("acted", tl_json_count(tl_json_get(row, "did")) > 0),
+           TL_TREE("suggestions", suggestions_of(tl_json_get(row, "suggestions"))),
+           TL_BOOL("suggests", tl_json_count(tl_json_get(row, "suggestions")) > 0),
+           TL_TREE("answered", answers_of(tl_json_get(row, "answered"))));
     if (tl_json_get(row, "answers") != NULL) {
         struct tl_json *ours = tl_json_object();
 

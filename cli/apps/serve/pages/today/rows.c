@@ -131,8 +131,7 @@ struct tl_json *tl_desk_rows(struct tl_page *page, const struct tl_json *rows, t
     if (personal && tl_json_count(rows) > 0 &&
         tl_case_names_add(page->ws, named, "work-list", &why) != TL_OK)
         tl_page_warn(page, "names are missing, because the node does not answer");
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
+    TL_EACH_ITEM (row, rows) {
         struct tl_json *to = tl_json_object();
 
         if (personal)
@@ -186,10 +185,9 @@ void tl_desk_pager(struct tl_page *page, const struct tl_desk_list *list)
 
     if (number == 1 && !more)
         return;
-    pager = tl_json_object();
-    tl_json_set(pager, "at",
-                number <= pages ? tl_say("Page %" PRId64 " of %" PRId64, number, pages)
-                                : tl_say("Page %" PRId64, number));
+    pager = TL_OBJECT(TL_TREE("at", number <= pages
+                                        ? tl_say("Page %" PRId64 " of %" PRId64, number, pages)
+                                        : tl_say("Page %" PRId64, number)));
     if (number > 1)
         tl_json_set(pager, "before", link_to(list, number - 1));
     if (more)

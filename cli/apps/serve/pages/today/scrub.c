@@ -66,17 +66,14 @@ static void add_rows(struct tl_page *page, struct tl_json *to, const struct tl_j
 
     for (size_t i = 0; i < tl_json_count(rows) && tl_json_count(to) < ROWS_SHOWN; i++) {
         const struct tl_json *row = tl_json_at(rows, i);
-        struct tl_json *shown;
 
         if (!tl_json_has_str(row, "outcome", o->word))
             continue;
-        shown = tl_json_object();
-        tl_json_set_int(shown, "line", tl_json_get_int(row, "line"));
-        tl_json_set_str(shown, "number", tl_json_get_str(row, "number"));
-        tl_json_set_str(shown, "detail", tl_json_get_str(row, "detail"));
-        tl_json_set_str(shown, "what", done ? o->after : o->before);
-        tl_json_set_str(shown, "look", o->look);
-        tl_json_add(to, shown);
+        tl_json_add(to, TL_OBJECT(TL_INT("line", tl_json_get_int(row, "line")),
+                                  TL_STR("number", tl_json_get_str(row, "number")),
+                                  TL_STR("detail", tl_json_get_str(row, "detail")),
+                                  TL_STR("what", done ? o->after : o->before),
+                                  TL_STR("look", o->look)));
         tl_page_saw(page, tl_json_get_chars(row, "case"));
     }
 }
@@ -89,21 +86,18 @@ static void fill(struct tl_page *page, const struct tl_json *result, const char 
     const bool preview = tl_json_get_bool(result, "preview");
     const bool news =
         tl_json_get_int(result, "recorded") + tl_json_get_int(result, "questions") > 0;
-    struct tl_json *answer = tl_json_object();
+    struct tl_json *answer = TL_OBJECT(TL_INT("read", tl_json_get_int(result, "read")));
     struct tl_json *rows = tl_json_array();
 
-    tl_json_set_int(answer, "read", tl_json_get_int(result, "read"));
     for (size_t i = 0; i < TL_COUNT(counts); i++)
         if (tl_json_get_int(result, counts[i]) > 0)
             tl_json_set_int(answer, counts[i], tl_json_get_int(result, counts[i]));
     for (size_t i = 0; i < TL_COUNT(outcomes); i++)
         add_rows(page, rows, result, &outcomes[i]);
-    tl_json_set_bool(answer, "preview", preview);
-    tl_json_set_bool(answer, "can_record", preview && news);
-    tl_json_set_bool(answer, "has_rows", tl_json_count(rows) > 0);
-    tl_json_set_bool(answer, "cut",
-                     tl_json_count(rows) < tl_json_count(tl_json_get(result, "rows")));
-    tl_json_set(answer, "rows", rows);
+    TL_SET(answer, TL_BOOL("preview", preview), TL_BOOL("can_record", preview && news),
+           TL_BOOL("has_rows", tl_json_count(rows) > 0),
+           TL_BOOL("cut", tl_json_count(rows) < tl_json_count(tl_json_get(result, "rows"))),
+           TL_TREE("rows", rows));
     if (preview && strlen(file) <= CARRIED_MAX)
         tl_json_set_str(answer, "carried", file);
     tl_json_set(page->data, "answer", answer);

@@ -29,12 +29,11 @@ static void fill_message(struct tl_page *page, struct tl_json *to, const struct 
         state++;
     tl_desk_copy(to, row, "id");
     tl_desk_date(to, row, "at");
-    tl_json_set(to, "channel", tl_say_label(tl_json_get_str(row, "channel")));
-    tl_json_set(to, "step", kind->kind[0] != '\0' ? tl_json_str(kind->one) : tl_say_label(step));
-    tl_json_set_str(to, "label", state->label);
-    tl_json_set_str(to, "tone", state->tone);
-    tl_json_set_bool(to, "unsettled", strcmp(tl_json_get_str(row, "state"), "unclear") == 0);
-    tl_json_set(to, "detail", tl_desk_cause(tl_json_get_str(row, "detail")));
+    TL_SET(to, TL_TREE("channel", tl_say_label(tl_json_get_str(row, "channel"))),
+           TL_TREE("step", kind->kind[0] != '\0' ? tl_json_str(kind->one) : tl_say_label(step)),
+           TL_STR("label", state->label), TL_STR("tone", state->tone),
+           TL_BOOL("unsettled", strcmp(tl_json_get_str(row, "state"), "unclear") == 0),
+           TL_TREE("detail", tl_desk_cause(tl_json_get_str(row, "detail"))));
 }
 
 static bool add_log(struct tl_page *page, const char *state)

@@ -23,25 +23,22 @@ static struct tl_json *figures_of(const struct tl_json *survey)
     struct tl_json *amounts = tl_json_array();
     int64_t payments = 0;
 
-    for (size_t i = 0; i < tl_json_count(collected); i++) {
-        const struct tl_json *sum = tl_json_at(collected, i);
-
+    TL_EACH_ITEM (sum, collected) {
         tl_json_add(amounts, tl_say_amount(tl_json_get(sum, "collected_minor"),
                                            tl_json_get(sum, "currency")));
         payments += tl_json_get_int(sum, "payments");
     }
-    tl_json_set(figures, "collected", amounts);
-    tl_json_set(figures, "payments", tl_desk_count(payments, "payment", "payments"));
-    tl_json_set(figures, "plans", tl_say_number(tl_json_get_int(survey, "plans")));
-    tl_json_set(figures, "promises",
-                tl_desk_count(tl_json_get_int(survey, "promises"), "promise", "promises"));
-    tl_json_set(figures, "violations", tl_say_number(tl_json_get_int(survey, "violations")));
-    tl_json_set_bool(figures, "violated", tl_json_get_int(survey, "violations") > 0);
-    tl_json_set(figures, "misfits",
-                tl_desk_count(tl_json_get_int(survey, "misfits"), "record did not fit",
-                              "records did not fit"));
-    tl_json_set(figures, "contacts",
-                tl_desk_count(tl_json_get_int(survey, "contacts"), "contact", "contacts"));
+    TL_SET(figures, TL_TREE("collected", amounts),
+           TL_TREE("payments", tl_desk_count(payments, "payment", "payments")),
+           TL_TREE("plans", tl_say_number(tl_json_get_int(survey, "plans"))),
+           TL_TREE("promises",
+                   tl_desk_count(tl_json_get_int(survey, "promises"), "promise", "promises")),
+           TL_TREE("violations", tl_say_number(tl_json_get_int(survey, "violations"))),
+           TL_BOOL("violated", tl_json_get_int(survey, "violations") > 0),
+           TL_TREE("misfits", tl_desk_count(tl_json_get_int(survey, "misfits"),
+                                            "record did not fit", "records did not fit")),
+           TL_TREE("contacts",
+                   tl_desk_count(tl_json_get_int(survey, "contacts"), "contact", "contacts")));
     return figures;
 }
 
@@ -60,10 +57,10 @@ static struct tl_json *others_of(struct tl_page *page, const struct tl_json *oth
     struct tl_json *seen = tl_json_object();
 
     tl_json_set_bool(seen, said, true);
-    for (size_t i = 0; i < tl_json_count(others); i++) {
+    TL_EACH_ITEM (each, others) {
         struct tl_json *item = tl_json_object();
 
-        fill_one(page, item, tl_json_at(others, i));
+        fill_one(page, item, each);
         if (tl_json_get(item, "open") != NULL ||
             tl_json_get(seen, tl_json_get_str(item, "label")) == NULL)
             tl_json_add(items, tl_json_keep(item));
@@ -108,9 +105,7 @@ static void add_overdue(struct tl_page *page)
         return;
     overdue = tl_json_object();
     amounts = tl_json_array();
-    for (size_t i = 0; i < tl_json_count(totals); i++) {
-        const struct tl_json *sum = tl_json_at(totals, i);
-
+    TL_EACH_ITEM (sum, totals) {
         customers += tl_json_get_int(sum, "overdue");
         if (tl_json_get_int(sum, "overdue") > 0)
             tl_json_add(amounts, tl_say_amount(tl_json_get(sum, "past_due_minor"),
@@ -145,21 +140,21 @@ static void add_troubles(struct tl_page *page, const struct tl_json *survey,
             continue;
         row = tl_json_object();
         tl_desk_copy(row, problem, "failed");
-        tl_json_set_bool(row, "cards", strncmp(tl_json_get_str(problem, "job"), "card ", 5) == 0);
-        tl_json_set_bool(row, "books", tl_json_has_str(problem, "job", "books"));
-        tl_json_set(row, "text", tl_say_sentence(tl_json_get_str(problem, "text")));
+        TL_SET(row, TL_BOOL("cards", strncmp(tl_json_get_str(problem, "job"), "card ", 5) == 0),
+               TL_BOOL("books", tl_json_has_str(problem, "job", "books")),
+               TL_TREE("text", tl_say_sentence(tl_json_get_str(problem, "text"))));
         if ((page->can & TL_CAN_ADMIN) != 0 && strcmp(mended, "/") != 0)
             tl_json_set_str(row, "mended", mended);
         tl_json_set(row, "at", tl_say_time(tl_json_get_int(problem, "at_s")));
         tl_desk_describe_dropped(page, row, problem);
         tl_json_add(shown, row);
     }
-    tl_json_set(page->data, "problems", shown);
-    tl_json_set(page->data, "more_problems",
-                tl_desk_count((int64_t)tl_json_count(problems) - (int64_t)NEEDS_SHOWN,
-                              "more problem", "more problems"));
-    tl_json_set(page->data, "clock_jump",
-                tl_desk_count(tl_json_get_int(needs, "clock_jump_days"), "day", "days"));
+    TL_SET(page->data, TL_TREE("problems", shown),
+           TL_TREE("more_problems",
+                   tl_desk_count((int64_t)tl_json_count(problems) - (int64_t)NEEDS_SHOWN,
+                                 "more problem", "more problems")),
+           TL_TREE("clock_jump",
+                   tl_desk_count(tl_json_get_int(needs, "clock_jump_days"), "day", "days")));
     if (tl_json_get(needs, "routine_stopped_s") != NULL)
         tl_json_set(page->data, "routine_stopped",
                     tl_say_time(tl_json_get_int(needs, "routine_stopped_s")));
@@ -178,8 +173,7 @@ static void add_unbooked(struct tl_page *page, const struct tl_json *needs)
     const int64_t count = tl_json_get_int(needs, "unbooked_count");
     struct tl_json *shown = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *from = tl_json_at(rows, i);
+    TL_EACH_ITEM (from, rows) {
         struct tl_json *row = tl_json_object();
 
         tl_desk_copy(row, from, "case");
@@ -189,10 +183,10 @@ static void add_unbooked(struct tl_page *page, const struct tl_json *needs)
             tl_say_amount(tl_json_get(from, "amount_minor"), tl_json_get(from, "currency")));
         tl_json_add(shown, row);
     }
-    tl_json_set(page->data, "unbooked", tl_desk_count(count, "loss is", "losses are"));
-    tl_json_set(page->data, "unbooked_cases", shown);
-    tl_json_set(page->data, "more_unbooked",
-                tl_desk_count(count - (int64_t)tl_json_count(rows), "more", "more"));
+    TL_SET(page->data, TL_TREE("unbooked", tl_desk_count(count, "loss is", "losses are")),
+           TL_TREE("unbooked_cases", shown),
+           TL_TREE("more_unbooked",
+                   tl_desk_count(count - (int64_t)tl_json_count(rows), "more", "more")));
 }
 
 static void fill_bounce(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
@@ -240,17 +234,16 @@ static struct tl_json *gaps_of(const struct tl_json *rows)
 {
     struct tl_json *gaps = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-        struct tl_json *gap = tl_json_object();
+    TL_EACH_ITEM (row, rows) {
+        struct tl_json *gap = TL_OBJECT(
+            TL_STR("client", tl_json_get_str(row, "client_name")),
+            TL_TREE("text", tl_say_sentence(tl_json_get_str(row, "text"))),
+            TL_TREE("debts",
+                    tl_say_count(tl_json_get_int(row, "debts"), "debt waits", "debts wait")),
+            TL_TREE("amount",
+                    tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency"))),
+            TL_BOOL("messages", tl_json_get_int(row, "messages_wait") > 0));
 
-        tl_json_set_str(gap, "client", tl_json_get_str(row, "client_name"));
-        tl_json_set(gap, "text", tl_say_sentence(tl_json_get_str(row, "text")));
-        tl_json_set(gap, "debts",
-                    tl_say_count(tl_json_get_int(row, "debts"), "debt waits", "debts wait"));
-        tl_json_set(gap, "amount",
-                    tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency")));
-        tl_json_set_bool(gap, "messages", tl_json_get_int(row, "messages_wait") > 0);
         tl_desk_date(gap, row, "deadline_on");
         tl_json_set(gap, "form", TL_LINK("/forms/facts", "client", tl_json_get_str(row, "client")));
         tl_json_add(gaps, gap);
@@ -267,18 +260,14 @@ static bool add_needs(struct tl_page *page, const struct tl_json *survey)
     if (!tl_desk_went_well(page, tl_today_needs(page->ws, survey, NEEDS_SHOWN, &needs, &why), &why))
         return false;
     total = tl_json_get_int(needs, "total");
-    tl_json_set(page->data, "needs", tl_desk_rows(page, tl_json_get(needs, "rows"), fill_need));
-    tl_json_set(page->data, "waiting",
-                tl_desk_count(total + tl_json_get_int(needs, "bounced_count") +
-                                  (int64_t)tl_json_count(tl_json_get(needs, "facts")),
-                              "item needs", "items need"));
-    tl_json_set(page->data, "more",
-                tl_desk_count(total - tl_json_get_int(needs, "shown"), "more", "more"));
-    tl_json_set(page->data, "replies",
-                tl_desk_count(tl_json_get_int(needs, "replies"), "reply", "replies"));
-    tl_json_set(page->data, "receipts",
-                tl_desk_count(tl_json_get_int(needs, "receipts"), "receipt matches no debt",
-                              "receipts match no debt"));
+    TL_SET(page->data, TL_TREE("needs", tl_desk_rows(page, tl_json_get(needs, "rows"), fill_need)),
+           TL_TREE("waiting", tl_desk_count(total + tl_json_get_int(needs, "bounced_count") +
+                                                (int64_t)tl_json_count(tl_json_get(needs, "facts")),
+                                            "item needs", "items need")),
+           TL_TREE("more", tl_desk_count(total - tl_json_get_int(needs, "shown"), "more", "more")),
+           TL_TREE("replies", tl_desk_count(tl_json_get_int(needs, "replies"), "reply", "replies")),
+           TL_TREE("receipts", tl_desk_count(tl_json_get_int(needs, "receipts"),
+                                             "receipt matches no debt", "receipts match no debt")));
     tl_desk_date(page->data, needs, "receipts_since");
     add_troubles(page, survey, needs);
     add_unbooked(page, needs);
@@ -298,14 +287,11 @@ static void add_older_rules(struct tl_page *page)
 {
     struct tl_rules_standing standing;
     struct tl_why ignored = {0};
-    struct tl_json *older;
 
     if ((page->can & TL_CAN_ADMIN) == 0 ||
         tl_rules_standing(page->ws, &standing, &ignored) != TL_OK || !standing.older)
         return;
-    older = tl_json_object();
-    tl_json_set_bool(older, "alone", standing.alone);
-    tl_json_set(page->data, "older_rules", older);
+    tl_json_set(page->data, "older_rules", TL_OBJECT(TL_BOOL("alone", standing.alone)));
 }
 
 /* As above, a failure hides these. */
@@ -316,8 +302,8 @@ static void add_licenses(struct tl_page *page)
 
     if (tl_license_warnings(page->ws, &licenses, &ignored) != TL_OK)
         return;
-    for (size_t i = 0; i < tl_json_count(licenses); i++) {
-        struct tl_json *row = tl_json_keep(tl_json_at(licenses, i));
+    TL_EACH_ITEM (license, licenses) {
+        struct tl_json *row = tl_json_keep(license);
 
         if (tl_json_get(row, "until_on") != NULL)
             tl_json_set(row, "until", tl_say_date(tl_json_get(row, "until_on")));

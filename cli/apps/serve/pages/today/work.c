@@ -5,17 +5,15 @@
 
 static void add_filter(struct tl_json *filters, const char *kind, int64_t count, const char *chosen)
 {
-    struct tl_json *filter;
-
     if (count == 0 && kind != NULL)
         return;
-    filter = tl_json_object();
-    tl_json_set_str(filter, "label", kind != NULL ? tl_desk_kind(kind)->many : "All");
-    tl_json_set(filter, "count", tl_say_number(count));
-    tl_json_set(filter, "link", TL_LINK("/work", "kind", kind));
-    tl_json_set_bool(filter, "current",
-                     kind == NULL ? chosen == NULL : chosen != NULL && strcmp(chosen, kind) == 0);
-    tl_json_add(filters, filter);
+    tl_json_add(
+        filters,
+        TL_OBJECT(TL_STR("label", kind != NULL ? tl_desk_kind(kind)->many : "All"),
+                  TL_TREE("count", tl_say_number(count)),
+                  TL_TREE("link", TL_LINK("/work", "kind", kind)),
+                  TL_BOOL("current", kind == NULL ? chosen == NULL
+                                                  : chosen != NULL && strcmp(chosen, kind) == 0)));
 }
 
 static void add_filters(struct tl_page *page, const struct tl_json *survey, int64_t complaints)
@@ -25,14 +23,13 @@ static void add_filters(struct tl_page *page, const struct tl_json *survey, int6
     struct tl_json *filters = tl_json_array();
     int64_t all = complaints;
 
-    for (size_t i = 0; i < tl_json_count(kinds); i++)
-        all += tl_json_get_int(tl_json_at(kinds, i), "count");
+    TL_EACH_ITEM (kind, kinds)
+        all += tl_json_get_int(kind, "count");
     if (all > 0)
         add_filter(filters, NULL, all, chosen);
     add_filter(filters, "complaint", complaints, chosen);
-    for (size_t i = 0; i < tl_json_count(kinds); i++)
-        add_filter(filters, tl_json_get_str(tl_json_at(kinds, i), "kind"),
-                   tl_json_get_int(tl_json_at(kinds, i), "count"), chosen);
+    TL_EACH_ITEM (item, kinds)
+        add_filter(filters, tl_json_get_str(item, "kind"), tl_json_get_int(item, "count"), chosen);
     tl_json_set(page->data, "filters", filters);
     tl_json_set_bool(page->data, "has_filters", all > 0);
 }
@@ -51,8 +48,8 @@ static bool add_rows(struct tl_page *page, struct tl_today_part part,
         tl_json_add(rows, tl_json_keep(tl_json_at(complaints, part.from)));
     part.from -= part.from < first ? part.from : first;
     went_well = tl_desk_went_well(page, tl_today_work(page->ws, &part, &work, &why), &why);
-    for (size_t i = 0; i < tl_json_count(tl_json_get(work, "rows")); i++)
-        tl_json_add(rows, tl_json_keep(tl_json_at(tl_json_get(work, "rows"), i)));
+    TL_EACH_ITEM (row, tl_json_get(work, "rows"))
+        tl_json_add(rows, tl_json_keep(row));
     tl_json_set(page->data, "rows", tl_desk_rows(page, rows, tl_desk_fill_work));
     tl_desk_pager(page,
                   &(struct tl_desk_list){.path = "/work",
