@@ -30,7 +30,7 @@ add_subdirectory(ledger)
 add_subdirectory(contracts)
 add_subdirectory(node)
 add_subdirectory(cli)
-add_subdirectory(docs/dist)
+add_subdirectory(cli/packaging)
 
 # What `make build` compiles: all that is installed, and the demo's clock.
 add_custom_target(programs)

@@ -183,15 +183,15 @@ browser: ## the staff's and the debtors' pages, in Chromium with axe
 
 demo: ## nine weeks of collections on made-up customers, and one debt's story; SERVE=1 leaves the pages running; DATA=FILE.csv[.gz] runs a fines log instead
 	$(call built,release,,,programs)
-	$(if $(DATA),build/release/cli/tally demo --data "$(DATA)",python3 -B cli/apps/send/demo/demo.py $(if $(filter-out 0,$(SERVE)),--serve,--story))
+	$(if $(DATA),build/release/cli/tally demo --data "$(DATA)",python3 -B cli/demo/demo.py $(if $(filter-out 0,$(SERVE)),--serve,--story))
 
 demo-stop: ## stop a demo that SERVE=1 left running
-	python3 -B cli/apps/send/demo/demo.py --stop
+	python3 -B cli/demo/demo.py --stop
 
 deb: ## Debian packages of the programs, for the Debian this runs on: build/deb/*.deb
 	@.ci/setup build deb
-	docs/dist/build_deb.sh
+	cli/packaging/build_deb.sh
 
 clean: ## remove everything built
-	@[ ! -d demo ] || python3 -B cli/apps/send/demo/demo.py --stop
+	@[ ! -d demo ] || python3 -B cli/demo/demo.py --stop
 	rm -rf build demo

@@ -1,7 +1,7 @@
 include(tl_module)
 
 # Lowest first.  docs/internals/architecture.md says what each module is for.
-foreach(module IN ITEMS common formats member reports accounts outreach payments desk)
+foreach(module IN ITEMS common formats member reports accounts outreach payments desk delivery)
     add_subdirectory(${module})
 endforeach()
 
@@ -11,4 +11,5 @@ target_include_directories(tl_library INTERFACE include)
 target_link_libraries(tl_library INTERFACE $<LINK_ONLY:tl_desk> tl_ledger tl_contracts tl_host)
 
 add_subdirectory(apps)
+add_subdirectory(demo)
 add_subdirectory(verify)

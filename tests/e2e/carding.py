@@ -10,7 +10,7 @@ from consortium import expect
 from debiting import STEPS_LEFT
 from machine import HEAD
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "cli/apps/send/demo"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "cli/demo"))
 from processor import Processor, Rejected, signature
 
 __all__ = ["Processor", "Rejected", "hosted", "page_for", "shop", "signature"]

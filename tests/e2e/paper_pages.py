@@ -1,4 +1,4 @@
-"""Page trees (cli/apps/send/paper/page.h) for the tests and the benchmark of the PDF renderer."""
+"""Page trees (cli/delivery/paper/page.h) for the tests and the benchmark of the PDF renderer."""
 
 SENDER = ["Northfield Recovery LLC", "PO Box 4100", "Dayton, OH 45401"]
 RECIPIENT = ["Pat Doe", "2 Elm Street", "Akron, OH 44301"]

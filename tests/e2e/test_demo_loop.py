@@ -12,7 +12,7 @@ import tempfile
 
 from consortium import COMMAND_SECONDS, expect, sized
 
-SCRIPT = pathlib.Path(__file__).resolve().parents[2] / "cli/apps/send/demo/demo.py"
+SCRIPT = pathlib.Path(__file__).resolve().parents[2] / "cli/demo/demo.py"
 
 
 def run_demo(build, home):

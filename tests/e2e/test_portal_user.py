@@ -16,7 +16,7 @@ from consortium import Skip, expect, free_ports, wait_until
 from receivables import same
 from serving import Client, today
 
-DIST = pathlib.Path(__file__).resolve().parents[2] / "docs/dist"
+DIST = pathlib.Path(__file__).resolve().parents[2] / "cli/packaging"
 DIR = "/var/lib/tallystick/acme"
 NODE, PORTAL = "tallystick", "tallystick-portal"
 LIST = ("Invoice,Customer No,Customer,Email,Street,City,State,ZIP,Due Date,Balance\n"

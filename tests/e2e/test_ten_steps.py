@@ -14,7 +14,7 @@ from receivables import same
 from test_pages_every_setting import save
 from test_pages_settings import settled
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "cli/apps/send/demo"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "cli/demo"))
 import old_debt
 from member import stop
 from old_debt import BUSINESS, CONSUMER, EVENTS

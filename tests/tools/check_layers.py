@@ -33,9 +33,10 @@ LAYERS = {
     "cli/outreach": ("intents", "brand", "wording", "editor", "settings", "work", "debtor", "messages", "requests", "dry_run", "outbox", "experiments", "states"),
     "cli/payments": ("debits", "cards", "bank", "reconcile", "uploads", "feeds", "connections"),
     "cli/desk": ("assistant", "phone", "today", "timeline", "scrub", "operations", "guests", "hosting", "events", "health"),
+    "cli/delivery": ("paper", "mail", "provider"),
     "cli/apps/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
                 "policy", "vault", "work", "send", "serve", "setup", "doctor", "join", "adopt", "actions", "bank", "demo", ""),
-    "cli/apps/send": ("paper", "mail", "provider", "settings", "deliver", "referral", "run", ""),
+    "cli/apps/send": ("settings", "deliver", "referral", "run", ""),
     "cli/apps/serve": ("threads", "charts", "http", "settings", "keys", "request", "events", "health", "api", "manual",
                        "web", "pages", "guest", ""),
     "cli/apps/portal": ("settings", "site", "pages", ""),
@@ -62,7 +63,7 @@ PANIC = "tl_panic"
 # Defines libpq's own names, as calls into the library that it loads.
 FORWARDER = "/db/libpq.c"
 # Linked into no program: `make demo` preloads it, and it defines the C library's own names.
-PRELOADED = "cli/apps/send/demo/clock/shift.c"
+PRELOADED = "cli/demo/clock/shift.c"
 
 TOKEN = re.compile(r'/\*.*?\*/|//[^\n]*|"(?:\\.|[^"\\\n])*"', re.S)
 

@@ -14,22 +14,22 @@ import sys
 from collections.abc import Iterator
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-MODULES = [f"cli/{name}" for name in ("common", "formats", "member", "reports", "accounts", "outreach", "payments", "desk")]
+MODULES = [f"cli/{name}" for name in ("common", "formats", "member", "reports", "accounts", "outreach", "payments", "desk", "delivery")]
 FORBIDDEN = re.compile(r"(__)?(stdin|stdout|stderr|v?printf|puts|putchar|perror|getchar|isatty|(secure_)?getenv|environ"
                        r"|setenv|exit|chdir|umask|signal|setlocale|strtok|localtime|gmtime)(_chk)?")
 # What sanitizers and coverage add.
 INSTRUMENTED = re.compile(r"__(asan|odr_asan|gcov|sancov|unnamed|tsan)|\.L|_*sancov")
-# libpq, libcurl, libzip and LIBLINEAR are loaded, and nng and SQLite are set up, once for the process.  What
+# libpq, libcurl, libzip and LIBLINEAR are loaded, and nng, SQLite and GMime are set up, once for the process.  What
 # servers say of the date is about the process's clock, whichever workspace asked them.
 MAY_KEEP_STATE = {"cli/common/db/libpq.c", "cli/common/http/curl_library.c", "cli/common/intake/zip_file.c",
                   "cli/member/client/nng_start.c", "cli/common/db/sqlite_start.c", "cli/common/db/page_pool.c",
-                  "cli/reports/learn/solver.c", "cli/common/http/outside_dates.c"}
+                  "cli/reports/learn/solver.c", "cli/common/http/outside_dates.c", "cli/delivery/mail/mime.c"}
 LITERAL = re.compile(r'/\*.*?\*/|\'(?:\\.|[^\'\\\n])*\'|"((?:\\.|[^"\\\n])*)"', re.DOTALL)
 COMMAND_LINE = re.compile(r"(?<![\w-])--[a-z]{2}|\btally [a-z]+|TALLY_[A-Z]")
 # Text that is not a message: frozen in dossiers, a comment in a file that a person edits, a released JSON value.
 # Or a remedy that only a command offers, which the pages must name too.
 MAY_NAME_COMMANDS = re.compile(
-    r"cli/\w+/(autopay/overtaken|cases/dossier_\w+|mapping/suggest_write|work/approvals|show/next_words|workspace/witness)\.c")
+    r"cli/\w+/(autopay/overtaken|cases/dossier_\w+|mapping/suggest_write|work/approvals|show/next_words|workspace/witness|mail/server)\.c")
 
 
 def objects(build: pathlib.Path, folder: str) -> dict[str, str]:

@@ -3,11 +3,10 @@ file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.c */*
 list(REMOVE_ITEM sources main.c)
 add_library(tl_serve STATIC ${sources})
 target_include_directories(tl_serve PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(tl_serve PUBLIC tl_commands PRIVATE tl_flags $<LINK_ONLY:tl_send> PkgConfig::MICROHTTPD Threads::Threads)
+target_link_libraries(tl_serve PUBLIC tl_commands tl_delivery PRIVATE tl_flags $<LINK_ONLY:tl_send> PkgConfig::MICROHTTPD Threads::Threads)
 target_compile_definitions(tl_serve PRIVATE TL_VERSION="${PROJECT_VERSION}")
 
 # A client statement is printed by the renderer of letters.
-set_property(SOURCE pages/money/client_statement.c PROPERTY INCLUDE_DIRECTORIES ${CMAKE_CURRENT_SOURCE_DIR}/../send/paper)
 
 tl_embed_folder(tl_serve templates web/templates.h tl_page_file tl_page_files)
 

@@ -47,7 +47,7 @@ struct tl_composed {
     char *stop_url; /* of an email; optional */
     char *own_text; /* of an email or letter: what the fact own_text would replace (own_words.h) */
     /* Of a letter, and of the statement that is attached to an email: see
-     * cli/apps/send/paper/page.h. An email lists at most 20 debts, and refers to the statement for
+     * cli/delivery/paper/page.h. An email lists at most 20 debts, and refers to the statement for
      * the rest. */
     struct tl_json *page;
 };

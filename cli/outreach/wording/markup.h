@@ -1,5 +1,5 @@
 /* markup.h -- renders a template, and reads the light markup in it into blocks
- * (cli/apps/send/paper/page.h).
+ * (cli/delivery/paper/page.h).
  *
  * docs/guides/templates.md describes the markup.  Only the template's own words can be markup;
  * values never are.  Every TEXT in the result is an array of spans. */

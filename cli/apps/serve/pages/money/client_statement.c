@@ -4,7 +4,7 @@
 #include "pages/areas.h"
 #include "workspace/inside.h"
 
-#include "pdf.h"
+#include "paper/pdf.h"
 
 #include "tl/case_names.h"
 #include "tl/remittance.h"

@@ -14,7 +14,7 @@ from member import Member, free_port, wait_for
 PLACES = ("Harbor", "Meadow", "Quarry", "Summit", "Valley", "Canal")
 TRADES = ("Freight", "Nursery", "Plumbing", "Signs")
 OLD = "OLD-"
-POLICY = pathlib.Path(__file__).resolve().parents[4] / "docs/examples/policies/us-commercial.yaml"
+POLICY = pathlib.Path(__file__).resolve().parents[2] / "docs/examples/policies/us-commercial.yaml"
 
 
 def old_debts(day: datetime.date) -> str:

@@ -47,7 +47,7 @@ mkdir -p "$out/source" "$out/debug"
 tracked | tar -cf - -T - | tar -xf - -C "$out/source"
 
 cd "$out/source"
-cp -r docs/dist/debian .
+cp -r cli/packaging/debian .
 cat >debian/changelog <<EOF
 tallystick ($version) unstable; urgency=medium
 

@@ -1,9 +1,18 @@
 # What is installed beside the programs, the same below any prefix: examples, the manual, man pages,
 # completions, and what runs members as services.
-install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs/examples/ DESTINATION share/tallystick/examples)
+# Some folders of examples are links to the data that the programs compile in.
+file(GLOB examples RELATIVE ${CMAKE_SOURCE_DIR}/docs/examples ${CMAKE_SOURCE_DIR}/docs/examples/*)
+foreach(name IN LISTS examples)
+    file(REAL_PATH ${CMAKE_SOURCE_DIR}/docs/examples/${name} source)
+    if(IS_DIRECTORY ${source})
+        install(DIRECTORY ${source}/ DESTINATION share/tallystick/examples/${name})
+    else()
+        install(FILES ${source} DESTINATION share/tallystick/examples)
+    endif()
+endforeach()
 install(FILES ${CMAKE_SOURCE_DIR}/README.md DESTINATION share/doc/tallystick)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs DESTINATION share/doc/tallystick
-    FILES_MATCHING PATTERN "*.md" PATTERN "*.png" PATTERN dist EXCLUDE PATTERN examples EXCLUDE PATTERN man EXCLUDE)
+    FILES_MATCHING PATTERN "*.md" PATTERN "*.png" PATTERN examples EXCLUDE PATTERN man EXCLUDE)
 # The manual links to the examples as they lie in the source tree.
 file(CREATE_LINK ../../../tallystick/examples ${CMAKE_CURRENT_BINARY_DIR}/examples SYMBOLIC)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/examples DESTINATION share/doc/tallystick/docs)
