@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-static struct tl_items all;
+static struct tl_bank_items all;
 
 static void customers(void)
 {
@@ -40,7 +40,7 @@ static void customers(void)
     (void)world_debt(&all, "INV-1021", "C11", "Northern Virginia Roofing LLC", 51500);
 }
 
-static const char *outcome_of(const struct tl_item *item)
+static const char *outcome_of(const struct tl_bank_item *item)
 {
     static char text[400];
     size_t len = 0;
@@ -54,7 +54,7 @@ static const char *outcome_of(const struct tl_item *item)
     return text;
 }
 
-static void check(const struct tl_item *item, const char *wanted)
+static void check(const struct tl_bank_item *item, const char *wanted)
 {
     if (strstr(outcome_of(item), wanted) == NULL ||
         (item->state == TL_ITEM_POSTING && strcmp(outcome_of(item), wanted) != 0))
@@ -145,7 +145,7 @@ static void each_line_posts_or_says_why_not(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        const struct tl_item *item;
+        const struct tl_bank_item *item;
 
         customers();
         item = world_line(&all, rows[i].text, rows[i].minor, 1);
@@ -174,7 +174,7 @@ static void a_text_that_is_not_read_in_full_says_so(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         size_t len = (size_t)snprintf(text, sizeof text, "%s", rows[i].start);
-        const struct tl_item *item;
+        const struct tl_bank_item *item;
 
         for (size_t k = 0; k < rows[i].count; k++)
             len += (size_t)snprintf(text + len, sizeof text - len, "%s", rows[i].piece);
@@ -190,7 +190,7 @@ static void a_text_that_is_not_read_in_full_says_so(void **state)
 static void a_reference_posts_any_amount_and_a_typo_none(void **state)
 {
     char reference[TL_PAY_REFERENCE_TEXT];
-    const struct tl_item *item[4];
+    const struct tl_bank_item *item[4];
 
     (void)state;
     customers();
@@ -211,7 +211,7 @@ static void a_reference_posts_any_amount_and_a_typo_none(void **state)
 static void an_installment_goes_to_every_debt_of_the_plan(void **state)
 {
     char reference[TL_PAY_REFERENCE_TEXT];
-    const struct tl_item *item;
+    const struct tl_bank_item *item;
 
     (void)state;
     customers();
@@ -237,7 +237,7 @@ static void listed(size_t debt, int64_t fall, int32_t days_ago)
 
 static void lists_confirm_and_contradict(void **state)
 {
-    const struct tl_item *item[8];
+    const struct tl_bank_item *item[8];
     bool paused[32] = {false};
 
     (void)state;
@@ -283,7 +283,7 @@ static void a_list_does_not_make_own_money_a_payment(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-        const struct tl_item *item;
+        const struct tl_bank_item *item;
 
         customers();
         listed(10, 31415, 3);
@@ -328,7 +328,7 @@ static void what_a_list_may_have_shown_waits(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        const struct tl_item *item;
+        const struct tl_bank_item *item;
 
         with_lists();
         listed(rows[i].debt, rows[i].fall, rows[i].list_ago);
@@ -348,7 +348,7 @@ static void what_a_list_may_have_shown_waits(void **state)
 
 static void a_return_finds_a_payment_where_the_list_has_it(void **state)
 {
-    struct tl_item *item;
+    struct tl_bank_item *item;
 
     (void)state;
     with_lists();
@@ -365,7 +365,7 @@ static void a_return_finds_a_payment_where_the_list_has_it(void **state)
 
 static void weekly_installments_post_beside_weekly_lists(void **state)
 {
-    const struct tl_item *item[4];
+    const struct tl_bank_item *item[4];
 
     (void)state;
     with_lists();
@@ -403,7 +403,7 @@ static void the_amount_alone_decides_nothing_else(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        const struct tl_item *item;
+        const struct tl_bank_item *item;
 
         with_lists();
         listed(10, 777, 3);
@@ -420,7 +420,7 @@ static void the_amount_alone_decides_nothing_else(void **state)
 
 static void each_decrease_is_one_payment_oldest_first(void **state)
 {
-    const struct tl_item *item[5];
+    const struct tl_bank_item *item[5];
 
     (void)state;
     with_lists();
@@ -442,7 +442,7 @@ static void an_old_payment_stays_while_a_newer_one_waits(void **state)
 {
     (void)state;
     for (int waits = 0; waits < 2; waits++) {
-        const struct tl_item *item;
+        const struct tl_bank_item *item;
 
         customers();
         all.first_on = TODAY - 40;
@@ -473,7 +473,7 @@ static void a_return_goes_by_its_check_number(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct tl_item *item;
+        struct tl_bank_item *item;
 
         customers();
         all.first_on = TODAY - 40;
@@ -490,7 +490,7 @@ static void a_return_goes_by_its_check_number(void **state)
 
 static void a_return_waits_with_its_payment(void **state)
 {
-    const struct tl_item *item[4];
+    const struct tl_bank_item *item[4];
 
     (void)state;
     with_lists();
@@ -512,7 +512,7 @@ static void a_deposit_pays_the_invoices_that_fell_together(void **state)
 {
     (void)state;
     for (int32_t ago = 1; ago <= 5; ago += 4) {
-        const struct tl_item *item;
+        const struct tl_bank_item *item;
 
         with_lists();
         listed(0, 120000, 3);
@@ -531,8 +531,8 @@ static void the_reversal_of_a_duplicate_spares_the_good_payment(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-        const struct tl_item *good;
-        const struct tl_item *back;
+        const struct tl_bank_item *good;
+        const struct tl_bank_item *back;
 
         customers();
         good = world_line(&all, "ELM PRINT PAYS INV-1012", 25000, 10);
@@ -547,7 +547,7 @@ static void the_reversal_of_a_duplicate_spares_the_good_payment(void **state)
 
 static void a_return_takes_back_the_whole_payment_once(void **state)
 {
-    struct tl_item *item[8];
+    struct tl_bank_item *item[8];
 
     (void)state;
     customers();
@@ -577,7 +577,7 @@ static void a_return_takes_back_the_whole_payment_once(void **state)
 
 static void a_payment_after_a_return_posts_although_the_list_came_first(void **state)
 {
-    const struct tl_item *item;
+    const struct tl_bank_item *item;
 
     (void)state;
     customers();
@@ -595,7 +595,7 @@ static void a_payment_after_a_return_posts_although_the_list_came_first(void **s
 
 static void the_first_candidate_is_the_likeliest(void **state)
 {
-    const struct tl_item *item[4];
+    const struct tl_bank_item *item[4];
 
     (void)state;
     customers();
@@ -622,7 +622,7 @@ static void a_typo_never_posts_to_another_customer(void **state)
     (void)state;
     for (uint64_t seed = 1; seed <= 10; seed++) {
         struct gen gen = gen_seed(seed);
-        const struct tl_item *item[DEBTS];
+        const struct tl_bank_item *item[DEBTS];
         char text[3][64];
 
         all = world_new();

@@ -291,7 +291,7 @@ static void the_page_is_for_people(void **state)
 static void text_of_the_ledger_is_no_markup(void **state)
 {
     struct tl_json *model = tl_json_object();
-    struct tl_page page;
+    struct tl_dossier_text page;
 
     (void)state;
     tl_json_set_str(model, "ledger", "<b onload=\"x\">&amp;");

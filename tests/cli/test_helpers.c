@@ -41,7 +41,7 @@ static void a_missing_member_and_one_of_another_kind_give_the_default(void **sta
 static void latin_letters_fold_as_stored_data_has_them(void **state)
 {
     static struct tl_tokens tokens;
-    static struct tl_terms terms;
+    static struct tl_search_terms terms;
     uint64_t payers = TL_FNV_START;
     uint64_t search = TL_FNV_START;
 

@@ -329,7 +329,7 @@ static void a_real_word_is_never_corrected(void **state)
 static void no_score_clears_a_phrase(void **state)
 {
     struct gen gen = gen_seed(4);
-    struct tl_phrases phrases;
+    struct tl_phrase_tables phrases;
 
     (void)state;
     tl_phrases_init(&phrases);

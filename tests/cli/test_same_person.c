@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 /* "name=Ann Able|born=1980-01-02".  `customer`, `client` and `business` are the debt's. */
-static struct tl_evidence evidence(const char *text)
+static struct tl_identity_evidence evidence(const char *text)
 {
     uint8_t bytes[2048];
     char copy[400];
@@ -86,7 +86,8 @@ static void two_records_get_their_grade(void **state)
 {
     (void)state;
     for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++) {
-        const struct tl_evidence both[] = {evidence(pairs[i].one), evidence(pairs[i].other)};
+        const struct tl_identity_evidence both[] = {evidence(pairs[i].one),
+                                                    evidence(pairs[i].other)};
         size_t same[2];
         size_t alike[2];
 
@@ -102,8 +103,9 @@ static void two_records_get_their_grade(void **state)
 
 static void records_are_joined_over_a_third(void **state)
 {
-    const struct tl_evidence all[] = {evidence("name=Bob Baker"), evidence(ANN SSN),
-                                      evidence(ANN BORN HOME), evidence(ANN SSN BORN HOME)};
+    const struct tl_identity_evidence all[] = {evidence("name=Bob Baker"), evidence(ANN SSN),
+                                               evidence(ANN BORN HOME),
+                                               evidence(ANN SSN BORN HOME)};
     size_t first[4];
 
     (void)state;
@@ -113,8 +115,8 @@ static void records_are_joined_over_a_third(void **state)
 
 static void a_third_never_joins_two_that_conflict(void **state)
 {
-    const struct tl_evidence all[] = {evidence(ANN SSN BORN HOME), evidence(ANN BORN HOME),
-                                      evidence(ANN OTHER_SSN BORN HOME)};
+    const struct tl_identity_evidence all[] = {evidence(ANN SSN BORN HOME), evidence(ANN BORN HOME),
+                                               evidence(ANN OTHER_SSN BORN HOME)};
     size_t first[3];
 
     (void)state;

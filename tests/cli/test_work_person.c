@@ -31,8 +31,8 @@ static enum tl_likeness grade(const char *const a[16], const char *const b[16],
 {
     const struct tl_work_person x = person_of(a);
     const struct tl_work_person y = person_of(b);
-    const struct tl_evidence both[] = {tl_evidence_of(&x, &of_a, TL_BYTES_NONE),
-                                       tl_evidence_of(&y, &of_b, TL_BYTES_NONE)};
+    const struct tl_identity_evidence both[] = {tl_evidence_of(&x, &of_a, TL_BYTES_NONE),
+                                                tl_evidence_of(&y, &of_b, TL_BYTES_NONE)};
 
     return tl_person_grade(&both[0], &both[1]);
 }

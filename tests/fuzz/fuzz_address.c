@@ -11,8 +11,8 @@ static uint8_t padded[FUZZ_BYTES_MAX + 2u];
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct tl_bytes text = tl_bytes(data, size);
-    struct tl_address plain;
-    struct tl_address spaced;
+    struct tl_address_region plain;
+    struct tl_address_region spaced;
 
     if (size == 0 || size > FUZZ_BYTES_MAX)
         return 0;

@@ -14,7 +14,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     char *text =
         tl_mem_copy(size > 0 ? (const char *)data : "", size < BYTES_MAX ? size : BYTES_MAX);
-    const struct tl_editing editing = {text, text, false};
+    const struct tl_edit_session editing = {text, text, false};
     struct tl_json *rows = tl_editor_rows(&editing);
 
     for (unsigned round = 0; round < 2; round++) {

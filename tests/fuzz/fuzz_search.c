@@ -9,7 +9,7 @@
 
 #define TEXT_MAX 30u /* its terms fit, also with every word split at an apostrophe */
 
-static bool is_indexed(const struct tl_term *typed, const struct tl_terms *person)
+static bool is_indexed(const struct tl_search_term *typed, const struct tl_search_terms *person)
 {
     static const struct tl_records records;
     char hash[2][TL_TERM_TEXT];
@@ -26,8 +26,8 @@ static bool is_indexed(const struct tl_term *typed, const struct tl_terms *perso
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static const char *const names[] = {"email", "phone", "name"};
-    static struct tl_terms query;
-    static struct tl_terms person;
+    static struct tl_search_terms query;
+    static struct tl_search_terms person;
     char text[TEXT_MAX + 1u] = "";
     uint8_t room[512];
     struct tl_buf buf = tl_buf(room, sizeof room);

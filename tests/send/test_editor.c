@@ -32,7 +32,7 @@ static void type(const struct tl_json *rows, size_t index, const char *text)
 /* NULL: it is refused. */
 static char *edited(const char *source, size_t index, const char *text)
 {
-    const struct tl_editing editing = {source, tl_wording_shipped("en/reminder_1.txt"), false};
+    const struct tl_edit_session editing = {source, tl_wording_shipped("en/reminder_1.txt"), false};
     struct tl_json *rows = tl_editor_rows(&editing);
     char *out = NULL;
     size_t wrong = 0;
@@ -46,7 +46,7 @@ static char *edited(const char *source, size_t index, const char *text)
 
 static void expect_box(const char *source, size_t index, const char *text)
 {
-    struct tl_json *rows = tl_editor_rows(&(struct tl_editing){source, source, false});
+    struct tl_json *rows = tl_editor_rows(&(struct tl_edit_session){source, source, false});
 
     assert_string_equal(text_at(rows, index), text);
     tl_json_free(rows);
@@ -55,7 +55,7 @@ static void expect_box(const char *source, size_t index, const char *text)
 /* Untouched, it keeps its bytes.  With a word more in each box, it shows the same boxes again. */
 static void retype(struct tl_json *texts, const struct tl_shipped_file *file)
 {
-    const struct tl_editing editing = {file->text, file->text, false};
+    const struct tl_edit_session editing = {file->text, file->text, false};
     struct tl_json *rows = tl_editor_rows(&editing);
     char *out;
     size_t wrong;

@@ -104,7 +104,7 @@ static void a_saved_secret_never_reaches_another_server(void **state)
     struct tl_setting_change change = {
         .setting = TL_SETTING_FORM, .subject = "provider", .values = tl_json_object()};
     struct tl_why why = {0};
-    struct tl_rewriting w = {.change = &change, .folder = "/nonexistent", .why = &why};
+    struct tl_settings_rewrite w = {.change = &change, .folder = "/nonexistent", .why = &why};
 
     (void)state;
     w.text = tl_mem_copy(text, strlen(text));

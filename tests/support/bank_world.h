@@ -10,17 +10,17 @@
 #define USD   840u
 #define TODAY 20000
 
-static inline struct tl_items world_new(void)
+static inline struct tl_bank_items world_new(void)
 {
-    return (struct tl_items){.today = TODAY,
-                             .first_on = TODAY - 100,
-                             .debts = {.first_list_on = TL_DATE_NONE,
-                                       .last_list_on = TL_DATE_NONE,
-                                       .complete_on = TL_DATE_NONE}};
+    return (struct tl_bank_items){.today = TODAY,
+                                  .first_on = TODAY - 100,
+                                  .debts = {.first_list_on = TL_DATE_NONE,
+                                            .last_list_on = TL_DATE_NONE,
+                                            .complete_on = TL_DATE_NONE}};
 }
 
 /* Debts keep the order in which they are added. */
-static inline struct tl_bank_debt *world_debt(struct tl_items *all, const char *number,
+static inline struct tl_bank_debt *world_debt(struct tl_bank_items *all, const char *number,
                                               const char *customer, const char *name, int64_t open)
 {
     const size_t place = all->debts.count;
@@ -36,10 +36,10 @@ static inline struct tl_bank_debt *world_debt(struct tl_items *all, const char *
     return debt;
 }
 
-static inline struct tl_item *world_line(struct tl_items *all, const char *text, int64_t minor,
-                                         int32_t days_ago)
+static inline struct tl_bank_item *world_line(struct tl_bank_items *all, const char *text,
+                                              int64_t minor, int32_t days_ago)
 {
-    struct tl_item *item = tl_item_add(all);
+    struct tl_bank_item *item = tl_item_add(all);
 
     (void)snprintf(item->id, sizeof item->id, "%020zu", all->count);
     item->line.text = tl_pool_text(&all->debts.pool, tl_bytes_str(text));
@@ -50,7 +50,7 @@ static inline struct tl_item *world_line(struct tl_items *all, const char *text,
     return item;
 }
 
-static inline void world_match(struct tl_items *all)
+static inline void world_match(struct tl_bank_items *all)
 {
     tl_bank_debts_index(&all->debts);
     tl_items_index(all);

@@ -150,7 +150,7 @@ static void add_message(struct trainer *t, const struct tl_reading *reading, uin
     keep_example(t, &t->whole, labels, 1.0f);
 }
 
-static void read_own_text(struct tl_reading *reading, const struct tl_phrases *phrases,
+static void read_own_text(struct tl_reading *reading, const struct tl_phrase_tables *phrases,
                           const char *text)
 {
     char *own = tl_own_text_new(text);
@@ -171,7 +171,7 @@ static bool drop_hints(struct tl_reading *reading)
 static void add_messages(struct trainer *t, const struct replies *replies)
 {
     struct tl_reading *reading = tl_mem_new(replies->count, sizeof *reading);
-    struct tl_phrases phrases;
+    struct tl_phrase_tables phrases;
 
     tl_phrases_init(&phrases);
     for (size_t i = 0; i < replies->count; i++) {

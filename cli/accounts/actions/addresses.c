@@ -308,7 +308,7 @@ enum tl_status tl_addresses(struct tl_workspace *ws, const struct tl_case_name *
 /* ---- changes ---- */
 
 /* The debtor of each of the target's debts. */
-struct changing {
+struct address_change {
     struct tl_action_session a;
     struct debtor *debtor;
     struct tl_facets *facets;
@@ -325,13 +325,13 @@ static void check_address(struct tl_action_session *a, const char *address)
 }
 
 /* A customer's ended debts need no address, and an agency may no longer read them. */
-static bool is_meant(const struct changing *c, size_t debt)
+static bool is_meant(const struct address_change *c, size_t debt)
 {
     return !c->a.whole || !tl_case_ended(&c->a.debt[debt].c);
 }
 
-static void begin(struct changing *c, struct tl_workspace *ws, const struct tl_consumer_target *who,
-                  const char *address, struct tl_why *why)
+static void begin(struct address_change *c, struct tl_workspace *ws,
+                  const struct tl_consumer_target *who, const char *address, struct tl_why *why)
 {
     struct tl_action_session *a = &c->a;
     size_t meant = 0;
@@ -358,7 +358,7 @@ static void begin(struct changing *c, struct tl_workspace *ws, const struct tl_c
         a->status = tl_address_tables_need(a->records, why);
 }
 
-static void forget(struct changing *c)
+static void forget(struct address_change *c)
 {
     tl_wipe(c->debtor, c->a.debts * sizeof *c->debtor);
     tl_mem_free(c->debtor);
@@ -430,7 +430,7 @@ static bool becomes_main(const struct debtor *d, const struct tl_address_request
            (request->main || (usable && d->main[is_email(request->address)][0] == '\0'));
 }
 
-static void add_address_entry(struct changing *c, size_t debt, uint8_t channel, uint8_t basis)
+static void add_address_entry(struct address_change *c, size_t debt, uint8_t channel, uint8_t basis)
 {
     struct tl_act_step step = {.debt = debt, .type = TL_ENTRY_ADDRESS};
 
@@ -440,7 +440,8 @@ static void add_address_entry(struct changing *c, size_t debt, uint8_t channel, 
 
 /* The ledger knows only the main address.  It must hear of a wrong one, for other members and for
  * records that are restored. */
-static void plan_address(struct changing *c, size_t debt, const struct tl_address_request *request)
+static void plan_address(struct address_change *c, size_t debt,
+                         const struct tl_address_request *request)
 {
     const struct debtor *d = &c->debtor[debt];
     const struct tl_consent_query q = query_of(d, request->address);
@@ -491,7 +492,7 @@ static enum tl_status make_main(struct tl_workspace *ws, const struct tl_json *c
     return tl_why_wrap(why, status, "the address is on the list, but is not the main one");
 }
 
-static void check_request(struct changing *c, const struct tl_address_request *request)
+static void check_request(struct address_change *c, const struct tl_address_request *request)
 {
     if (request->has_status && (unsigned)request->status > TL_STATUS_AT_WORK)
         tl_act_fail(&c->a, TL_ERR_USAGE, "status", "that status is not known");
@@ -509,7 +510,7 @@ static void check_request(struct changing *c, const struct tl_address_request *r
 enum tl_status tl_address_record(struct tl_workspace *ws, const struct tl_address_request *request,
                                  struct tl_sink *sink, struct tl_why *why)
 {
-    struct changing c;
+    struct address_change c;
     struct tl_json *changed = tl_json_array(); /* the cases that get it as their main address */
     struct tl_json *row = tl_json_object();
     bool main = true;
@@ -579,7 +580,8 @@ static void check_consent(struct tl_action_session *a, const struct tl_consent_r
 
 /* Only the records know of a withdrawal for another address than the main one, so the ledger gets
  * a note. */
-static void plan_consent(struct changing *c, size_t debt, const struct tl_consent_request *request)
+static void plan_consent(struct address_change *c, size_t debt,
+                         const struct tl_consent_request *request)
 {
     const struct tl_consent_query q = query_of(&c->debtor[debt], request->address);
     const uint8_t status = tl_address_status_of(q.records, &q.key);
@@ -605,7 +607,7 @@ static void plan_consent(struct changing *c, size_t debt, const struct tl_consen
     tl_act_add(&c->a, step, &body);
 }
 
-static void store_consent(struct changing *c, const struct tl_act_step *step,
+static void store_consent(struct address_change *c, const struct tl_act_step *step,
                           const struct tl_consent_request *request)
 {
     const struct debtor *d = &c->debtor[step->debt];
@@ -631,7 +633,7 @@ static void store_consent(struct changing *c, const struct tl_act_step *step,
 enum tl_status tl_consent_record(struct tl_workspace *ws, const struct tl_consent_request *request,
                                  struct tl_sink *sink, struct tl_why *why)
 {
-    struct changing c;
+    struct address_change c;
 
     if (request->use == TL_USE_PUSH)
         return tl_device_consent_record(ws, request, sink, why);

@@ -28,7 +28,7 @@ const struct tl_shape tl_campaign_start_shape = {
     "Debts for a campaign",
     {{.list = true, .empty = "No debt is charged off.", .columns = start_columns}}};
 
-struct picking {
+struct campaign_pick {
     struct tl_action_session a;
     const struct tl_campaign_request *request;
     struct tl_outlook *outlook;
@@ -54,7 +54,7 @@ static bool is_given(const struct tl_amount *amount)
     return amount->text != NULL || amount->minor != 0;
 }
 
-static void read_bounds(struct picking *p)
+static void read_bounds(struct campaign_pick *p)
 {
     const struct tl_campaign_request *r = p->request;
     uint16_t usual = p->a.debts > 0 ? p->a.debt[0].c.currency : 0;
@@ -75,7 +75,7 @@ static void read_bounds(struct picking *p)
                     "the largest balance is below the smallest");
 }
 
-static const char *unwanted(const struct picking *p, const struct tl_case *c)
+static const char *unwanted(const struct campaign_pick *p, const struct tl_case *c)
 {
     const struct tl_campaign_request *r = p->request;
     const int64_t days = p->today - (int64_t)c->charged_off_on;
@@ -110,7 +110,7 @@ static const char *busy(const struct tl_case *c, struct tl_outlook_case law)
 }
 
 /* A campaign that was stopped before its first offer has bothered nobody. */
-static bool had_recent_campaign(struct picking *p, const struct tl_act_debt *debt)
+static bool had_recent_campaign(struct campaign_pick *p, const struct tl_act_debt *debt)
 {
     return tl_db_number(p->a.book->db,
                         "SELECT 1 FROM campaign m WHERE m.case_id = ? AND m.day > ? AND m.offers >"
@@ -121,7 +121,7 @@ static bool had_recent_campaign(struct picking *p, const struct tl_act_debt *deb
                         0) != 0;
 }
 
-static const char *too_old(struct picking *p, const struct tl_case *c)
+static const char *too_old(struct campaign_pick *p, const struct tl_case *c)
 {
     const struct tl_time_bar bar = tl_time_bar_of(p->a.book, p->outlook, c, TL_FACTS_MESSAGE);
 
@@ -133,7 +133,7 @@ static const char *too_old(struct picking *p, const struct tl_case *c)
     return bar.barred && !p->request->time_barred ? "left out: time-barred" : NULL;
 }
 
-static const char *outcome_of(struct picking *p, const struct tl_act_debt *debt)
+static const char *outcome_of(struct campaign_pick *p, const struct tl_act_debt *debt)
 {
     const struct tl_case *c = &debt->c;
     const struct tl_outlook_case law = tl_outlook_of(p->outlook, c);
@@ -153,7 +153,7 @@ static const char *outcome_of(struct picking *p, const struct tl_act_debt *debt)
     return reason != NULL ? reason : PICKED;
 }
 
-static void plan(struct picking *p, size_t debt)
+static void plan(struct campaign_pick *p, size_t debt)
 {
     const struct tl_case *c = &p->a.debt[debt].c;
     char note[48];
@@ -186,7 +186,7 @@ static void count(struct tl_json *rows, const char *outcome, const struct tl_cas
     tl_json_free(row);
 }
 
-static struct tl_json *rows_of(struct picking *p)
+static struct tl_json *rows_of(struct campaign_pick *p)
 {
     struct tl_json *rows = tl_json_array();
 
@@ -200,7 +200,7 @@ static struct tl_json *rows_of(struct picking *p)
     return rows;
 }
 
-static void pick(struct picking *p)
+static void pick(struct campaign_pick *p)
 {
     p->today = p->a.book->closed_on + 1;
     p->outcome = tl_mem_new(p->a.debts + 1u, sizeof *p->outcome);
@@ -222,7 +222,7 @@ enum tl_status tl_campaign_start(struct tl_workspace *ws, const struct tl_campai
                                  struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_target nobody = {.currency = request->currency};
-    struct picking p = {.request = request};
+    struct campaign_pick p = {.request = request};
 
     tl_act_open(&p.a, ws, &nobody, why);
     check(&p.a, request);

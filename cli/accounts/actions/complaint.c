@@ -30,7 +30,7 @@ static const struct tl_column columns[] = {
 const struct tl_shape tl_complaint_shape = {
     "complaints", "Complaints", {{.list = true, .columns = columns}}};
 
-struct complaining {
+struct complaint {
     struct tl_workspace *ws;
     const struct tl_complaint_request *request;
     struct tl_records *records;
@@ -41,7 +41,7 @@ struct complaining {
     struct tl_why *why;
 };
 
-static enum tl_status check(const struct complaining *c)
+static enum tl_status check(const struct complaint *c)
 {
     const struct tl_complaint_request *request = c->request;
     const char *ref = request->target.ref;
@@ -63,7 +63,7 @@ static enum tl_status check(const struct complaining *c)
     return TL_OK;
 }
 
-static enum tl_status make_new(struct complaining *c)
+static enum tl_status make_new(struct complaint *c)
 {
     const struct tl_complaint_request *request = c->request;
     struct tl_complaint *one = &c->one;
@@ -97,7 +97,7 @@ static enum tl_status make_new(struct complaining *c)
     return c->doubts.status;
 }
 
-static enum tl_status find_open(struct complaining *c)
+static enum tl_status find_open(struct complaint *c)
 {
     const char *ref = c->request->target.ref;
     size_t count = 0;
@@ -121,7 +121,7 @@ static enum tl_status find_open(struct complaining *c)
     return TL_OK;
 }
 
-static enum tl_status post(const struct complaining *c)
+static enum tl_status post(const struct complaint *c)
 {
     const bool answer = c->request->answer;
     struct tl_sink *unseen = tl_sink_tree();
@@ -148,7 +148,7 @@ static enum tl_status post(const struct complaining *c)
     return status;
 }
 
-static enum tl_status report(const struct complaining *c, struct tl_sink *sink)
+static enum tl_status report(const struct complaint *c, struct tl_sink *sink)
 {
     struct tl_complaints all = tl_complaints_read(c->records, &c->one.case_id);
     struct tl_json *rows = tl_json_array();
@@ -171,11 +171,11 @@ static enum tl_status report(const struct complaining *c, struct tl_sink *sink)
 enum tl_status tl_complaint(struct tl_workspace *ws, const struct tl_complaint_request *request,
                             struct tl_sink *sink, struct tl_why *why)
 {
-    struct complaining c = {.ws = ws,
-                            .request = request,
-                            .doubts = {.ws = ws, .target = &request->target, .why = why},
-                            .on = request->target.on.given ? request->target.on.days : tl_today(),
-                            .why = why};
+    struct complaint c = {.ws = ws,
+                          .request = request,
+                          .doubts = {.ws = ws, .target = &request->target, .why = why},
+                          .on = request->target.on.given ? request->target.on.days : tl_today(),
+                          .why = why};
     enum tl_status status = check(&c);
 
     if (status == TL_OK)

@@ -17,19 +17,19 @@
 
 #include <string.h>
 
-struct recording {
+struct consumer_recorder {
     struct tl_action_session a;
     uint8_t debtor;
     struct tl_facets *facets; /* of the debt that was looked at last */
 };
 
-static const struct tl_debtor_facts *debtor_on(struct recording *r, const struct tl_case *c)
+static const struct tl_debtor_facts *debtor_on(struct consumer_recorder *r, const struct tl_case *c)
 {
     tl_facets_read(r->facets, c->facets);
     return &r->facets->debtor[r->debtor];
 }
 
-static void begin(struct recording *r, struct tl_workspace *ws,
+static void begin(struct consumer_recorder *r, struct tl_workspace *ws,
                   const struct tl_consumer_target *who, enum tl_target_kind need,
                   struct tl_why *why)
 {
@@ -52,14 +52,14 @@ static void begin(struct recording *r, struct tl_workspace *ws,
         r->debtor = (uint8_t)who->debtor;
 }
 
-static enum tl_status end(struct recording *r, struct tl_sink *sink)
+static enum tl_status end(struct consumer_recorder *r, struct tl_sink *sink)
 {
     tl_mem_free(r->facets);
     return tl_act_end(&r->a, sink);
 }
 
 /* The entry may raise or end a question about somebody who is alike. */
-static enum tl_status end_and_notice(struct recording *r, struct tl_sink *sink)
+static enum tl_status end_and_notice(struct consumer_recorder *r, struct tl_sink *sink)
 {
     struct tl_workspace *ws = r->a.ws;
     const enum tl_status status = end(r, sink);
@@ -81,7 +81,8 @@ static bool is_meant(const struct tl_action_session *a, size_t debt)
     return !any_open && debt + 1u == a->debts;
 }
 
-static bool are_tied(struct recording *r, const struct tl_case *one, const struct tl_case *other)
+static bool are_tied(struct consumer_recorder *r, const struct tl_case *one,
+                     const struct tl_case *other)
 {
     const struct tl_ties ties = tl_ties_of(debtor_on(r, one));
     const struct tl_ties others = tl_ties_of(debtor_on(r, other));
@@ -90,7 +91,7 @@ static bool are_tied(struct recording *r, const struct tl_case *one, const struc
 }
 
 /* The contract brings the fact to this debt from one that has an entry already. */
-static bool is_covered(struct recording *r, size_t debt)
+static bool is_covered(struct consumer_recorder *r, size_t debt)
 {
     const struct tl_ties ties = tl_ties_of(debtor_on(r, &r->a.debt[debt].c));
 
@@ -105,7 +106,7 @@ static bool is_covered(struct recording *r, size_t debt)
 
 /* The debts of the customer whose invoice is the target, if the first debtor is meant.  The caller
  * gives the result to tl_act_free. */
-static struct tl_action_session customers_debts(const struct recording *r)
+static struct tl_action_session customers_debts(const struct consumer_recorder *r)
 {
     const struct tl_action_session *a = &r->a;
     struct tl_action_session all = {
@@ -117,7 +118,7 @@ static struct tl_action_session customers_debts(const struct recording *r)
 }
 
 /* Says so if the customer has open debts that the entry on one invoice does not reach. */
-static void warn_of_others(struct recording *r, bool by_contract)
+static void warn_of_others(struct consumer_recorder *r, bool by_contract)
 {
     struct tl_action_session *a = &r->a;
     struct tl_action_session all = customers_debts(r);
@@ -173,7 +174,7 @@ enum tl_status tl_consumer_report(struct tl_workspace *ws,
                                   struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_act_step step = {.what = tl_name_of(&tl_consumer_fact_names, request->fact)};
-    struct recording r;
+    struct consumer_recorder r;
     union tl_body body;
 
     if ((unsigned)request->fact >= TL_CONSUMER_FACTS)
@@ -252,7 +253,8 @@ static bool undo_spreads(const struct tl_consumer_undo_request *request)
 }
 
 /* STOP by text closes recorded calls too.  They stay closed if the consumer refused all calls. */
-static void undo_recorded_calls(struct recording *r, struct tl_act_step step, union tl_body body)
+static void undo_recorded_calls(struct consumer_recorder *r, struct tl_act_step step,
+                                union tl_body body)
 {
     const uint32_t closed = debtor_on(r, &r->a.debt[step.debt].c)->d.closed;
 
@@ -266,7 +268,8 @@ static void undo_recorded_calls(struct recording *r, struct tl_act_step step, un
 
 /* The contract reopens recorded calls along with all calls.  While a STOP by text stands, it covers
  * them too: 47 CFR 64.1200(a)(10). */
-static void keep_recorded_calls_closed(struct recording *r, struct tl_act_step step, uint8_t debtor)
+static void keep_recorded_calls_closed(struct consumer_recorder *r, struct tl_act_step step,
+                                       uint8_t debtor)
 {
     if ((debtor_on(r, &r->a.debt[step.debt].c)->d.closed >> TL_CHANNEL_SMS & 1u) == 0)
         return;
@@ -277,7 +280,8 @@ static void keep_recorded_calls_closed(struct recording *r, struct tl_act_step s
 }
 
 /* Otherwise the same fact, recorded later for one invoice, would spread to all. */
-static enum tl_status end_for_customer(struct recording *r, uint32_t carry, struct tl_sink *sink)
+static enum tl_status end_for_customer(struct consumer_recorder *r, uint32_t carry,
+                                       struct tl_sink *sink)
 {
     struct tl_records *records = r->a.records;
     struct tl_why *why = r->a.why;
@@ -291,8 +295,9 @@ static enum tl_status end_for_customer(struct recording *r, uint32_t carry, stru
     return status;
 }
 
-static void undo_on_debt(struct recording *r, const struct tl_consumer_undo_request *request,
-                         struct tl_act_step step, const union tl_body *body)
+static void undo_on_debt(struct consumer_recorder *r,
+                         const struct tl_consumer_undo_request *request, struct tl_act_step step,
+                         const union tl_body *body)
 {
     const struct tl_case *c = &r->a.debt[step.debt].c;
     const bool recorded = tl_consumer_fact_stands(c, &debtor_on(r, c)->d, request->fact) ||
@@ -312,7 +317,7 @@ enum tl_status tl_consumer_undo(struct tl_workspace *ws,
                                 struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_act_step step = {0};
-    struct recording r;
+    struct consumer_recorder r;
     union tl_body body;
     char what[32];
 
@@ -375,7 +380,7 @@ enum tl_status tl_consumer_hours(struct tl_workspace *ws,
                                          .until_on = request->until.given ? request->until.days
                                                                           : TL_DATE_NONE};
     struct tl_act_step step = {.type = TL_ENTRY_HOURS_CONSENT, .due = request->until};
-    struct recording r;
+    struct consumer_recorder r;
 
     if (request->hours == NULL || !hours_read(request->hours, &body))
         return tl_why_field(why, TL_ERR_USAGE, "hours",
@@ -413,7 +418,7 @@ static bool has_zone(const struct tl_buf *zones, const uint8_t code[2])
 }
 
 /* The vault notes the zones of all debtors on the first. */
-static void add_zones_of(struct recording *r, const struct tl_case *c, struct tl_buf *zones)
+static void add_zones_of(struct consumer_recorder *r, const struct tl_case *c, struct tl_buf *zones)
 {
     struct tl_bytes found = debtor_on(r, c)->d.found;
 
@@ -427,7 +432,7 @@ static void add_zones_of(struct recording *r, const struct tl_case *c, struct tl
 /* The zones of a move replace those that were found, also on the debts that the contract brings it
  * to.  But the person may still be where the phone number leads (comment 6(b)(1)(i)-2 of 12 CFR
  * 1006), so they have to include those. */
-static void add_found_zones(struct recording *r, struct tl_buf *zones)
+static void add_found_zones(struct consumer_recorder *r, struct tl_buf *zones)
 {
     struct tl_action_session all = customers_debts(r);
 
@@ -472,7 +477,7 @@ enum tl_status tl_consumer_move(struct tl_workspace *ws,
     struct tl_buf zones = tl_buf(room, sizeof room);
     const char *code;
     char place[9];
-    struct recording r;
+    struct consumer_recorder r;
 
     if (!place_of(state, place, &code))
         return tl_why_field(why, TL_ERR_USAGE, "state", "'%.40s' is not a US state, like NY",
@@ -519,7 +524,7 @@ enum tl_status tl_consumer_locate(struct tl_workspace *ws,
                                          .marks = request->asked_back ? TL_MARK_ASKED_BACK : 0u};
     const struct tl_when *when = &request->when;
     struct tl_consumer_target who = request->who;
-    struct recording r;
+    struct consumer_recorder r;
 
     if (!is_label(request->party))
         return tl_why_field(why, TL_ERR_USAGE, "party",
@@ -545,7 +550,7 @@ enum tl_status tl_consumer_separate(struct tl_workspace *ws, const struct tl_con
                                     struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_body_person_match body = {.debtor = (uint8_t)who->debtor, .separate = true};
-    struct recording r;
+    struct consumer_recorder r;
 
     begin(&r, ws, who, TL_TARGET_INVOICE, why);
     tl_act_name(&r.a, "separate", 0);

@@ -23,7 +23,7 @@ static const struct tl_column columns[] = {
 const struct tl_shape tl_consumer_match_shape = {
     "person.match", "Matched debts", {{.columns = columns}}};
 
-struct matching {
+struct consumer_matcher {
     struct tl_action_session a;
     bool shared;
     struct tl_hash key;   /* the consortium's */
@@ -49,7 +49,7 @@ enum tl_status tl_consumer_key_create(const char *path, struct tl_why *why)
     return status;
 }
 
-static void key_read(struct matching *m, const char *path)
+static void key_read(struct consumer_matcher *m, const char *path)
 {
     const size_t head = strlen(KEY_HEAD);
     char hex[2u * TL_HASH_BYTES + 1u] = "";
@@ -75,7 +75,7 @@ static void key_read(struct matching *m, const char *path)
 /* The birth date makes guessing harder, and keeps a mistyped number from tying two people. */
 static void see_person(void *host, const struct tl_id *debt, const struct tl_work_person *person)
 {
-    const struct matching *m = host;
+    const struct consumer_matcher *m = host;
     const struct tl_identity *who = &person->identity;
     uint8_t both[TL_HASH_BYTES + 4u];
     struct tl_hash key;
@@ -91,13 +91,13 @@ static void see_person(void *host, const struct tl_id *debt, const struct tl_wor
     tl_wipe(both, sizeof both);
 }
 
-static void tie_shared(struct matching *m, size_t debt, struct tl_facets *facets)
+static void tie_shared(struct consumer_matcher *m, size_t debt, struct tl_facets *facets)
 {
     const struct tl_case *c = &m->a.debt[debt].c;
     const char *key = tl_json_get_chars(m->keys, TL_ID_TEXT(&m->a.debt[debt].c.id));
     struct tl_act_step step = {.debt = debt, .type = TL_ENTRY_PERSON_MATCH};
     struct tl_body_person_match body = {.debtor = 0};
-    struct tl_question doubt;
+    struct tl_identity_question doubt;
     struct tl_ties ties;
 
     m->unidentified += key == NULL;
@@ -116,7 +116,7 @@ static void tie_shared(struct matching *m, size_t debt, struct tl_facets *facets
 
 /* ---- the operation ---- */
 
-static void report(struct matching *m, struct tl_sink *sink)
+static void report(struct consumer_matcher *m, struct tl_sink *sink)
 {
     struct tl_json *row;
     int64_t denied = 0;
@@ -142,7 +142,7 @@ enum tl_status tl_consumer_match(struct tl_workspace *ws, const char *key_file,
                                  struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_target everything = {.name = NULL};
-    struct matching m = {.keys = tl_json_object()};
+    struct consumer_matcher m = {.keys = tl_json_object()};
     struct tl_people_review review = {see_person, &m, 0};
     struct tl_facets *facets = tl_mem_new(1, sizeof *facets);
 

@@ -113,7 +113,7 @@ static const char *record_text(char out[TEXT_MAX], struct tl_action_session *a,
 
 /* By the index, so that nobody needs to see a Social Security number. */
 static void add_likeness(struct tl_json *row, struct tl_records *records,
-                         const struct tl_question *q)
+                         const struct tl_identity_question *q)
 {
     static const char *const traits[TL_TRAITS] = {[TL_TRAIT_NUMBER] = "SSN",
                                                   [TL_TRAIT_BORN] = "birth date",
@@ -177,7 +177,7 @@ static void add_line(struct tl_json *row)
     tl_wipe(line, sizeof line);
 }
 
-static struct tl_json *row_of(struct tl_action_session *a, const struct tl_question *q,
+static struct tl_json *row_of(struct tl_action_session *a, const struct tl_identity_question *q,
                               const char *purpose)
 {
     static const char *const asks[TL_QUESTION_KINDS] = {
@@ -226,7 +226,8 @@ enum tl_status tl_person_questions(struct tl_workspace *ws, const char *purpose,
 
 /* ---- an answer ---- */
 
-static bool is_meant(const struct tl_question *q, const struct tl_person_answer_request *request)
+static bool is_meant(const struct tl_identity_question *q,
+                     const struct tl_person_answer_request *request)
 {
     return (request->question == NULL || strcmp(request->question, kind_words[q->kind]) == 0) &&
            (!request->has_debtor || q->who.number == request->debtor);
@@ -234,7 +235,7 @@ static bool is_meant(const struct tl_question *q, const struct tl_person_answer_
 
 static enum tl_status choose(struct tl_records *records, const struct tl_id *debt,
                              const struct tl_person_answer_request *request,
-                             struct tl_question *out, struct tl_why *why)
+                             struct tl_identity_question *out, struct tl_why *why)
 {
     struct tl_questions all = {NULL, 0, 0};
     size_t count = 0;
@@ -269,7 +270,7 @@ static void note_same(struct tl_records *records, const struct tl_indexed *one,
 }
 
 /* A question that pauses the debt ends only once the ledger has what follows from the answer. */
-static enum tl_status note(struct tl_records *records, struct tl_question q, bool yes,
+static enum tl_status note(struct tl_records *records, struct tl_identity_question q, bool yes,
                            struct tl_why *why)
 {
     struct tl_indexed_list debtors = {.count = 0};
@@ -295,7 +296,8 @@ static enum tl_status note(struct tl_records *records, struct tl_question q, boo
 }
 
 /* Only its owner can undo anything on a debt that has left the member. */
-static enum tl_status undo(struct tl_workspace *ws, const struct tl_question *q, struct tl_why *why)
+static enum tl_status undo(struct tl_workspace *ws, const struct tl_identity_question *q,
+                           struct tl_why *why)
 {
     char hex[TL_ACT_HEX];
     struct tl_consumer_undo_request request = {
@@ -329,7 +331,7 @@ enum tl_status tl_person_answer(struct tl_workspace *ws,
                                 const struct tl_person_answer_request *request, struct tl_why *why)
 {
     struct tl_records *records;
-    struct tl_question q = {.facts = 0};
+    struct tl_identity_question q = {.facts = 0};
     struct tl_id debt;
     enum tl_status status = tl_workspace_case(ws, &request->debt, &debt, why);
 

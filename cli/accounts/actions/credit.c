@@ -42,7 +42,7 @@ static bool take_source(void *host, const struct tl_label *label)
 
 static void label(struct tl_action_session *a, const struct tl_act_debt *debt, const char *source)
 {
-    struct tl_labeling labeling;
+    struct tl_label_writer labeling;
 
     if (a->status != TL_OK)
         return;

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-struct reading {
+struct earlier_entry_reader {
     struct tl_action_session *a;
     struct tl_act_entries entries;
     size_t debt;
@@ -23,7 +23,7 @@ static void text_of(char out[TL_ACT_REF], const struct tl_cell *cell)
                    cell->kind == TL_CELL_TEXT ? (const char *)cell->bytes.ptr : "");
 }
 
-static void keep(struct reading *r, const struct tl_act_entry *entry)
+static void keep(struct earlier_entry_reader *r, const struct tl_act_entry *entry)
 {
     struct tl_act_entries *all = &r->entries;
     size_t at = r->first;
@@ -42,7 +42,7 @@ static void keep(struct reading *r, const struct tl_act_entry *entry)
     all->count += at == all->count;
 }
 
-static void take(struct reading *r, const struct tl_db_row *row)
+static void take(struct earlier_entry_reader *r, const struct tl_db_row *row)
 {
     struct tl_json *body =
         tl_book_body(r->a->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
@@ -78,7 +78,7 @@ static void take(struct reading *r, const struct tl_db_row *row)
     tl_json_free(body);
 }
 
-static void read_type(struct reading *r, uint16_t type)
+static void read_type(struct earlier_entry_reader *r, uint16_t type)
 {
     const struct tl_act_debt *debt = &r->a->debt[r->debt];
 
@@ -94,7 +94,7 @@ static void read_type(struct reading *r, uint16_t type)
 
 struct tl_act_entries tl_act_entries(struct tl_action_session *a, uint16_t type)
 {
-    struct reading r = {.a = a};
+    struct earlier_entry_reader r = {.a = a};
 
     tl_date_text(r.today, tl_today());
     for (; a->status == TL_OK && r.debt < a->debts; r.debt++) {

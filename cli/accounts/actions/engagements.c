@@ -69,7 +69,7 @@ const struct tl_shape tl_engagements_shape = {
       .empty = "No other member is a processor, gateway or administrator.",
       .columns = columns}}};
 
-struct listing {
+struct engagement_lister {
     struct tl_casebook *book;
     const struct tl_genesis *names;
     uint32_t self;
@@ -77,7 +77,7 @@ struct listing {
     char since[TL_MEMBERS_MAX][TL_MEMBERS_MAX][TL_DATE_TEXT];
 };
 
-static bool see_engagement(struct listing *l, const struct tl_db_row *row)
+static bool see_engagement(struct engagement_lister *l, const struct tl_db_row *row)
 {
     struct tl_json *body = tl_book_body(l->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
     const uint32_t service = place_of(l->names, tl_json_chars(tl_json_get(body, "member")));
@@ -96,7 +96,8 @@ static bool see_engagement(struct listing *l, const struct tl_db_row *row)
 }
 
 /* What the service recorded as neither owner nor holder. */
-static int64_t entries_of(const struct listing *l, struct tl_bytes self, struct tl_bytes service)
+static int64_t entries_of(const struct engagement_lister *l, struct tl_bytes self,
+                          struct tl_bytes service)
 {
     return tl_db_number(l->book->db,
                         "SELECT count(*) FROM leaf l JOIN case_now c ON c.case_id = l.case_id WHERE"
@@ -107,7 +108,7 @@ static int64_t entries_of(const struct listing *l, struct tl_bytes self, struct 
 }
 
 /* NULL: there is nothing to say of that pair. */
-static struct tl_json *row_of(const struct listing *l, uint32_t client, uint32_t service)
+static struct tl_json *row_of(const struct engagement_lister *l, uint32_t client, uint32_t service)
 {
     const char *since = l->since[client][service];
     struct tl_member giver;
@@ -137,7 +138,7 @@ static void row_add(struct tl_json *rows, struct tl_json *row)
 
 enum tl_status tl_engagements(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {0};
+    struct engagement_lister l = {0};
     struct tl_client *client;
     struct tl_json *rows;
     enum tl_status status = tl_workspace_client(ws, &client, why);

@@ -122,7 +122,7 @@ static enum tl_status each_vault(struct tl_client *client, const struct tl_id *o
     return status;
 }
 
-struct listing {
+struct erasure_state_lister {
     struct tl_workspace *ws;
     struct tl_casebook *book; /* NULL if it cannot be opened */
     const struct tl_genesis *genesis;
@@ -130,7 +130,8 @@ struct listing {
 };
 
 /* The last day on which one of those that have not attested must keep its file. */
-static void set_kept_until(const struct listing *l, const struct tl_id *id, struct tl_json *row)
+static void set_kept_until(const struct erasure_state_lister *l, const struct tl_id *id,
+                           struct tl_json *row)
 {
     const struct tl_json *missing = tl_json_get(row, "missing");
     int32_t until = 0;
@@ -160,7 +161,7 @@ static bool has_agency(const struct tl_genesis *genesis)
 
 static enum tl_status list_one(void *context, const struct tl_vault *vault)
 {
-    struct listing *listing = context;
+    struct erasure_state_lister *listing = context;
     struct tl_json *row = vault_json(listing->genesis, vault);
 
     if (vault->stage == TL_VAULT_ORDERED)
@@ -180,13 +181,13 @@ enum tl_status tl_erasures(struct tl_workspace *ws, const struct tl_id *only, st
         status = tl_workspace_book_if_any(ws, &book, &(struct tl_why){0}, why);
     if (status != TL_OK)
         return status;
-    return each_vault(client, only, list_one, &(struct listing){ws, book, tl_names(client), rows},
-                      why);
+    return each_vault(client, only, list_one,
+                      &(struct erasure_state_lister){ws, book, tl_names(client), rows}, why);
 }
 
 /* ---- attesting ---- */
 
-struct attesting {
+struct erasure_state_attestation {
     struct tl_client *client;
     uint32_t member;
     struct tl_id *id;
@@ -194,7 +195,7 @@ struct attesting {
     size_t cap;
 };
 
-static void add_case(struct attesting *a, const struct tl_id *id)
+static void add_case(struct erasure_state_attestation *a, const struct tl_id *id)
 {
     a->id = tl_mem_grow(a->id, &a->cap, a->count + 1u, sizeof *a->id);
     a->id[a->count++] = *id;
@@ -202,7 +203,7 @@ static void add_case(struct attesting *a, const struct tl_id *id)
 
 static enum tl_status add_waiting(void *context, const struct tl_vault *vault)
 {
-    struct attesting *a = context;
+    struct erasure_state_attestation *a = context;
 
     if ((tl_vault_missing(vault) >> a->member & 1u) != 0)
         add_case(a, &vault->case_id);
@@ -244,7 +245,8 @@ static enum tl_status attest_one(struct tl_client *client, const struct tl_id *i
 }
 
 /* Only cases whose erasure is ordered get onto the list, since their labels go for good. */
-static enum tl_status find_cases(struct attesting *a, const struct tl_id *only, struct tl_why *why)
+static enum tl_status find_cases(struct erasure_state_attestation *a, const struct tl_id *only,
+                                 struct tl_why *why)
 {
     struct tl_body_attestation body;
     enum tl_status status;
@@ -258,7 +260,8 @@ static enum tl_status find_cases(struct attesting *a, const struct tl_id *only, 
 }
 
 /* Takes the cases whose file must be kept off the list, and notes that a person has confirmed. */
-static enum tl_status spare_kept(struct tl_workspace *ws, struct attesting *a, struct tl_why *why)
+static enum tl_status spare_kept(struct tl_workspace *ws, struct erasure_state_attestation *a,
+                                 struct tl_why *why)
 {
     struct tl_casebook *book;
     struct tl_records *records;
@@ -297,7 +300,7 @@ static enum tl_status spare_kept(struct tl_workspace *ws, struct attesting *a, s
 enum tl_status tl_erasures_attest(struct tl_workspace *ws, const struct tl_id *only, bool give_up,
                                   struct tl_json *rows, struct tl_why *why)
 {
-    struct attesting a = {0};
+    struct erasure_state_attestation a = {0};
     enum tl_status status = tl_workspace_client(ws, &a.client, why);
 
     if (status == TL_OK)
@@ -316,7 +319,7 @@ enum tl_status tl_erasures_attest(struct tl_workspace *ws, const struct tl_id *o
 static enum tl_status complete_one(struct tl_workspace *ws, const struct tl_id *id, bool give_up,
                                    struct tl_json *rows, struct tl_why *why)
 {
-    struct attesting waiting = {.client = ws->client};
+    struct erasure_state_attestation waiting = {.client = ws->client};
     const size_t before = tl_json_count(rows);
     enum tl_status status = tl_client_place(ws->client, &waiting.member, why);
 

@@ -39,7 +39,7 @@ const struct tl_shape tl_facts_answer_shape = {"facts.answer",
 #define HOLDS_AT_ONCE 200u
 #define CREDITOR_MAX  199u
 
-struct answering {
+struct fact_answer {
     struct tl_workspace *ws;
     const struct tl_facts_answer *answer;
     struct tl_why *why;
@@ -107,7 +107,7 @@ static struct tl_fact_answers answers_in(const struct tl_facts_answer *q)
     return given;
 }
 
-static enum tl_status find_debt(struct answering *w)
+static enum tl_status find_debt(struct fact_answer *w)
 {
     const struct tl_target target = {.name = w->answer->case_name.name, .kind = TL_TARGET_INVOICE};
     struct tl_action_session a;
@@ -129,7 +129,7 @@ static enum tl_status find_debt(struct answering *w)
 /* ---- the debts ---- */
 
 /* The one debt; or those of the client that have this gap, with these bits of what it stops. */
-static struct tl_id_list debts_with(struct answering *w, const char *fact, unsigned stops)
+static struct tl_id_list debts_with(struct fact_answer *w, const char *fact, unsigned stops)
 {
     struct tl_id_list list = {.count = 0};
     char sql[160];
@@ -154,7 +154,7 @@ static struct tl_id_list debts_with(struct answering *w, const char *fact, unsig
     return list;
 }
 
-static void add_field(struct answering *w, enum tl_blocker fact, const char *name,
+static void add_field(struct fact_answer *w, enum tl_blocker fact, const char *name,
                       const char *value)
 {
     const enum tl_intake_field field = tl_intake_field_named(tl_bytes_str(name));
@@ -172,7 +172,7 @@ static void add_field(struct answering *w, enum tl_blocker fact, const char *nam
     tl_mem_free(debts.id);
 }
 
-static void add_day(struct answering *w, enum tl_intake_field field, struct tl_day day)
+static void add_day(struct fact_answer *w, enum tl_intake_field field, struct tl_day day)
 {
     if (!day.given)
         return;
@@ -180,7 +180,7 @@ static void add_day(struct answering *w, enum tl_intake_field field, struct tl_d
 }
 
 /* The check is of the status that the debt has now, so another one holds it again. */
-static void add_status_checks(struct answering *w)
+static void add_status_checks(struct fact_answer *w)
 {
     const struct tl_id_list debts = debts_with(w, tl_blocker_code(TL_BLOCKER_STATUS), 0);
 
@@ -194,7 +194,7 @@ static void add_status_checks(struct answering *w)
     tl_mem_free(debts.id);
 }
 
-static enum tl_status write_fields(struct answering *w)
+static enum tl_status write_fields(struct fact_answer *w)
 {
     const struct tl_facts_answer *q = w->answer;
     enum tl_status status;
@@ -215,7 +215,7 @@ static enum tl_status write_fields(struct answering *w)
                : status;
 }
 
-static enum tl_status hold_some(struct answering *w, const struct tl_id *id, size_t count)
+static enum tl_status hold_some(struct fact_answer *w, const struct tl_id *id, size_t count)
 {
     const struct tl_target target = {.doubts = TL_DOUBTS_CONFIRMED};
     struct tl_act_step step = {.type = TL_ENTRY_HOLD_SET, .what = "hold"};
@@ -239,7 +239,7 @@ static enum tl_status hold_some(struct answering *w, const struct tl_id *id, siz
     return tl_act_free(&a);
 }
 
-static enum tl_status treat_as_barred(struct answering *w)
+static enum tl_status treat_as_barred(struct fact_answer *w)
 {
     const struct tl_id_list debts = debts_with(w, "%", TL_STOPS_BY_TIME_BAR);
     enum tl_status status = tl_db_status(w->ws->records.db, w->why);
@@ -253,7 +253,7 @@ static enum tl_status treat_as_barred(struct answering *w)
 
 /* Reading a debt again fills its blanks.  "No" also reaches the bills whose due date counted, and
  * a provider's first word the debts of a vague kind. */
-static enum tl_status remember(struct answering *w)
+static enum tl_status remember(struct fact_answer *w)
 {
     struct tl_records *records = &w->ws->records;
     const enum tl_debt_kind kind = w->remembered.kind;
@@ -277,7 +277,7 @@ static enum tl_status remember(struct answering *w)
 }
 
 /* The other answers come first, because they may settle the time bar. */
-static enum tl_status record(struct answering *w)
+static enum tl_status record(struct fact_answer *w)
 {
     enum tl_status status = tl_fact_tables_need(&w->ws->records, w->why);
 
@@ -298,7 +298,7 @@ static enum tl_status record(struct answering *w)
 enum tl_status tl_facts_answer(struct tl_workspace *ws, const struct tl_facts_answer *answer,
                                struct tl_sink *sink, struct tl_why *why)
 {
-    struct answering w = {
+    struct fact_answer w = {
         .ws = ws, .answer = answer, .why = why, .one = answer->case_name.name != NULL};
     struct tl_json *head;
     enum tl_status status = check(answer, why);

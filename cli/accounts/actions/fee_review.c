@@ -29,7 +29,7 @@ static const char *const steps[] = {
     "CREATE TABLE fee_review (leaf INTEGER NOT NULL); INSERT INTO fee_review (leaf) VALUES (0);"};
 static const struct tl_records_part part = {"fee review", steps, TL_COUNT(steps)};
 
-struct finding {
+struct fee_review_search {
     char hex[HEX_TEXT];
     char number[80];
     uint16_t currency;
@@ -47,7 +47,7 @@ struct review {
     int64_t next_leaf;
     struct tl_json *seen;
     bool listed;
-    struct finding *item;
+    struct fee_review_search *item;
     size_t count;
     size_t cap;
 };
@@ -63,7 +63,7 @@ enum { CASE, RECORD, NUMBER };
 static bool take_debt(void *host, const struct tl_db_row *row)
 {
     struct review *r = host;
-    struct finding found = {.listed = r->listed};
+    struct fee_review_search found = {.listed = r->listed};
     struct tl_case c;
 
     tl_cell_copy(found.hex, sizeof found.hex, &row->cell[CASE]);
@@ -137,7 +137,8 @@ static enum tl_status begin(struct review *r, bool *idle, struct tl_why *why)
 
 /* ---- waiving ---- */
 
-static enum tl_status take_back(struct tl_workspace *ws, struct finding *f, struct tl_why *why)
+static enum tl_status take_back(struct tl_workspace *ws, struct fee_review_search *f,
+                                struct tl_why *why)
 {
     char ref[40];
     const struct tl_target target = {.name = f->hex,
@@ -173,7 +174,7 @@ static enum tl_status keep(struct review *r, struct tl_why *why)
     struct tl_json *texts = tl_json_object();
     enum tl_status status;
 
-    for (const struct finding *f = r->item; f != NULL && f < r->item + r->count; f++) {
+    for (const struct fee_review_search *f = r->item; f != NULL && f < r->item + r->count; f++) {
         char text[TL_HOLD_TEXT];
 
         if (f->fee.reason == NULL)
@@ -207,7 +208,7 @@ static void review_free(struct review *r)
     tl_mem_free(r);
 }
 
-static void waive_if_plain(struct review *r, struct finding *f)
+static void waive_if_plain(struct review *r, struct fee_review_search *f)
 {
     const char *reason = f->fee.reason;
     struct tl_gate_verdict verdict;
@@ -262,7 +263,7 @@ const struct tl_shape tl_wrong_fees_shape = {
     "Wrong fees",
     {{.list = true, .empty = "No late fee is wrong.", .columns = columns}}};
 
-static struct tl_json *row_of(const struct finding *f)
+static struct tl_json *row_of(const struct fee_review_search *f)
 {
     return TL_OBJECT(TL_STR("case", f->hex), TL_STR("number", f->number),
                      TL_INT("currency", f->currency), TL_INT("waived_minor", f->fee.owed_minor),
@@ -276,7 +277,8 @@ enum tl_status tl_wrong_fees_waive(struct tl_workspace *ws, bool dry_run, struct
     struct tl_json *rows = tl_json_array();
     enum tl_status status = begin(r, NULL, why);
 
-    for (struct finding *f = r->item; f != NULL && f < r->item + r->count && status == TL_OK; f++) {
+    for (struct fee_review_search *f = r->item;
+         f != NULL && f < r->item + r->count && status == TL_OK; f++) {
         if (f->overridden)
             continue;
         tl_json_add(rows, row_of(f));

@@ -14,7 +14,7 @@
 
 #include <string.h>
 
-struct moving {
+struct payment_move {
     struct tl_action_session a; /* a debt's share is what it gets */
     const char *name;
     struct tl_known_payment whole;
@@ -34,7 +34,7 @@ static size_t place_of(const struct tl_action_session *a, const struct tl_id *id
 }
 
 /* False: there is no such payment that may move. */
-static bool load(struct moving *m, const struct tl_id *case_id)
+static bool load(struct payment_move *m, const struct tl_id *case_id)
 {
     struct tl_action_session *a = &m->a;
     struct tl_paid_parts parts = {.count = 0};
@@ -69,7 +69,7 @@ static bool load(struct moving *m, const struct tl_id *case_id)
 }
 
 /* It lies on no invoice, and that debt was written off. */
-static bool recovers(const struct moving *m, size_t to)
+static bool recovers(const struct payment_move *m, size_t to)
 {
     const struct tl_case *c = &m->a.debt[to].c;
 
@@ -80,7 +80,7 @@ static bool recovers(const struct moving *m, size_t to)
 }
 
 /* Gives what the invoices cannot take. */
-static int64_t divide(struct moving *m, const struct tl_id *invoice, size_t invoices)
+static int64_t divide(struct payment_move *m, const struct tl_id *invoice, size_t invoices)
 {
     struct tl_action_session *a = &m->a;
     int64_t left = m->whole.minor;
@@ -99,7 +99,7 @@ static int64_t divide(struct moving *m, const struct tl_id *invoice, size_t invo
 }
 
 /* The payment is on no other invoice than these. */
-static bool is_in_place(const struct moving *m, const struct tl_id *invoice, size_t invoices)
+static bool is_in_place(const struct payment_move *m, const struct tl_id *invoice, size_t invoices)
 {
     for (size_t at = 0; at < m->a.debts; at++) {
         bool named = m->had[at] == 0;
@@ -113,7 +113,7 @@ static bool is_in_place(const struct moving *m, const struct tl_id *invoice, siz
 }
 
 /* Why it must stay; or NULL. */
-static const char *obstacle_of(const struct moving *m)
+static const char *obstacle_of(const struct payment_move *m)
 {
     /* The books can only leave a recovery unapplied, and lists allow for that. */
     for (size_t i = 0; i < m->a.debts; i++)
@@ -137,7 +137,7 @@ static const char *obstacle_of(const struct moving *m)
 /* Keeps one row of each route, with all of its fee. */
 static void take_row(void *host, const struct tl_sighting *s)
 {
-    struct moving *m = host;
+    struct payment_move *m = host;
     struct tl_sighting *row = m->row;
 
     while (row < m->row + m->rows && row->route != s->route)
@@ -152,7 +152,7 @@ static void take_row(void *host, const struct tl_sighting *s)
     row->deposit = tl_mem_copy(s->deposit, strlen(s->deposit));
 }
 
-static void put_rows(const struct moving *m, struct tl_sighting row)
+static void put_rows(const struct payment_move *m, struct tl_sighting row)
 {
     const struct tl_action_session *a = &m->a;
 
@@ -169,7 +169,7 @@ static void put_rows(const struct moving *m, struct tl_sighting row)
 }
 
 /* The new rows come before the entries, so that no route can take the payment for one it lacks. */
-static void copy_sightings(struct moving *m)
+static void copy_sightings(struct payment_move *m)
 {
     struct tl_action_session *a = &m->a;
 
@@ -184,7 +184,7 @@ static void copy_sightings(struct moving *m)
     a->status = tl_records_commit(a->records->db, a->why);
 }
 
-static void drop_old(struct moving *m)
+static void drop_old(struct payment_move *m)
 {
     struct tl_action_session *a = &m->a;
     const char *entry = NULL;
@@ -207,7 +207,7 @@ static void drop_old(struct moving *m)
 
 /* ---- the ledger ---- */
 
-static void add_steps(struct moving *m)
+static void add_steps(struct payment_move *m)
 {
     struct tl_action_session *a = &m->a;
 
@@ -233,7 +233,7 @@ static void add_steps(struct moving *m)
             tl_act_fail(a, TL_ERR_CONFLICT, NULL, "one of its references is taken");
 }
 
-static void move(struct moving *m)
+static void move(struct payment_move *m)
 {
     struct tl_action_session *a = &m->a;
 
@@ -256,7 +256,7 @@ static void move(struct moving *m)
     tl_customer_holds_extend(a->ws); /* a paid invoice may be open again */
 }
 
-static void finish(struct moving *m)
+static void finish(struct payment_move *m)
 {
     struct tl_workspace *ws = m->a.ws;
     const struct tl_why *why = m->a.why;
@@ -277,7 +277,7 @@ void tl_move_payment(struct tl_workspace *ws, const struct tl_id *case_id, const
                      const struct tl_id *invoice, size_t invoices)
 {
     static const struct tl_target target = {.name = ""};
-    struct moving m = {.name = payment};
+    struct payment_move m = {.name = payment};
     struct tl_why why = {0};
 
     tl_act_open(&m.a, ws, &target, &why);
@@ -298,7 +298,7 @@ void tl_move_payment(struct tl_workspace *ws, const struct tl_id *case_id, const
 /* ---- making room ---- */
 
 /* It keeps what its invoices still need, and the rest goes to the oldest undisputed ones. */
-static bool divide_again(struct moving *m, const struct tl_id *case_id)
+static bool divide_again(struct payment_move *m, const struct tl_id *case_id)
 {
     struct tl_action_session *a = &m->a;
     const size_t at = place_of(a, case_id);
@@ -323,7 +323,7 @@ void tl_move_payment_aside(struct tl_workspace *ws, const struct tl_id *case_id)
 {
     static const struct tl_target target = {.name = ""};
     char name[TL_ACT_REF] = "";
-    struct moving m = {.name = name, .aside = true};
+    struct payment_move m = {.name = name, .aside = true};
     struct tl_why why = {0};
 
     if (tl_sightings_exist(ws->records.db))

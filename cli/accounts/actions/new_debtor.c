@@ -20,7 +20,7 @@
 #define HOLD(NAME) (1u << TL_HOLD_##NAME)
 #define REASON     tl_bytes_str("another customer")
 
-struct moving {
+struct new_debtor_move {
     struct tl_action_session a;
     const struct tl_new_debtor *move;
     const struct tl_case *c;
@@ -28,7 +28,7 @@ struct moving {
     const struct tl_debtor *d; /* the first */
 };
 
-static void add(struct moving *m, uint16_t type, union tl_body body)
+static void add(struct new_debtor_move *m, uint16_t type, union tl_body body)
 {
     struct tl_act_step step = {.type = type};
 
@@ -37,7 +37,8 @@ static void add(struct moving *m, uint16_t type, union tl_body body)
         tl_act_add(&m->a, step, &body);
 }
 
-static void end_if(struct moving *m, bool stands, enum tl_protection protection, uint8_t channel)
+static void end_if(struct new_debtor_move *m, bool stands, enum tl_protection protection,
+                   uint8_t channel)
 {
     if (stands)
         add(m, TL_ENTRY_PROTECTION_ENDED,
@@ -46,7 +47,7 @@ static void end_if(struct moving *m, bool stands, enum tl_protection protection,
                                                .channel = channel}});
 }
 
-static void end_protections(struct moving *m)
+static void end_protections(struct new_debtor_move *m)
 {
     const union tl_body person = {.person = {.reason = REASON}};
     const struct tl_debtor *d = m->d;
@@ -72,7 +73,7 @@ static void end_protections(struct moving *m)
 }
 
 /* A hold that staff put on this invoice alone is about the invoice. */
-static void release_holds(struct moving *m)
+static void release_holds(struct new_debtor_move *m)
 {
     const uint32_t former = m->move->former_holds;
     const uint32_t personal = HOLD(CEASE) | HOLD(BANKRUPTCY_STAY) | HOLD(DECEASED) | HOLD(SCRA) |
@@ -86,7 +87,7 @@ static void release_holds(struct moving *m)
 
 /* Consent to email or texts is for one address already (people/consents.h), and a revocation would
  * close that channel to the new customer. */
-static void end_consents(struct moving *m)
+static void end_consents(struct new_debtor_move *m)
 {
     const struct tl_dealing *with = tl_dealing_of(&m->facets->debtor[0], m->a.self);
     const uint32_t given =
@@ -102,7 +103,7 @@ static void end_consents(struct moving *m)
             (union tl_body){.hours_consent = {.until_on = TL_DATE_NONE}});
 }
 
-static void end_preferences(struct moving *m)
+static void end_preferences(struct new_debtor_move *m)
 {
     const struct tl_debtor *d = m->d;
     const struct tl_bytes place = tl_bytes_str(m->move->jurisdiction);
@@ -117,13 +118,13 @@ static void end_preferences(struct moving *m)
         add(m, TL_ENTRY_MOVED, (union tl_body){.moved = {.jurisdiction = place}});
 }
 
-static void end_deal(struct moving *m, uint16_t type, const char *reason)
+static void end_deal(struct new_debtor_move *m, uint16_t type, const char *reason)
 {
     add(m, type, (union tl_body){.answer = {tl_bytes_str(reason)}});
 }
 
 /* An agency must start anew, with a validation notice to the new customer. */
-static void end_agreements(struct moving *m)
+static void end_agreements(struct new_debtor_move *m)
 {
     const struct tl_case *c = m->c;
     const bool can_end_all =
@@ -143,14 +144,14 @@ static void end_agreements(struct moving *m)
         end_deal(m, TL_ENTRY_PLACEMENT_RECALL, "another customer");
 }
 
-static void warn_if(const struct moving *m, bool holds, const char *what)
+static void warn_if(const struct new_debtor_move *m, bool holds, const char *what)
 {
     if (holds)
         tl_warn(tl_workspace_listener(m->a.ws), NULL, "'%s' has a new customer, but %s",
                 m->a.debt[0].number, what);
 }
 
-static void warn_of_rest(const struct moving *m)
+static void warn_of_rest(const struct new_debtor_move *m)
 {
     char text[TL_WHY_MAX];
 
@@ -172,7 +173,7 @@ static void warn_of_rest(const struct moving *m)
     }
 }
 
-static void record(struct moving *m)
+static void record(struct new_debtor_move *m)
 {
     m->c = &m->a.debt[0].c;
     tl_facets_read(m->facets, m->c->facets);
@@ -195,7 +196,7 @@ enum tl_status tl_new_debtor_record(struct tl_workspace *ws, const struct tl_new
                                     struct tl_why *why)
 {
     const struct tl_target everything = {.name = NULL};
-    struct moving m = {.move = move, .facets = tl_mem_new(1, sizeof *m.facets)};
+    struct new_debtor_move m = {.move = move, .facets = tl_mem_new(1, sizeof *m.facets)};
     char hex[TL_ACT_HEX];
     bool has_documents = false;
     bool changed;

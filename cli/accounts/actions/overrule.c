@@ -28,14 +28,14 @@ void tl_act_accept(struct tl_action_session *a, size_t debt, int64_t leaf)
     tl_act_add(a, step, tl_act_has_ref(a, debt, step.type, step.ref) ? NULL : &body);
 }
 
-struct planning {
+struct overrule_planner {
     struct tl_action_session *a;
     struct tl_act_step step;
     const char *reason;
     bool found;
 };
 
-static void take_entry(struct planning *p, const struct tl_db_row *row)
+static void take_entry(struct overrule_planner *p, const struct tl_db_row *row)
 {
     const struct tl_type_info *type = tl_type_named(tl_row_bytes(row, "type"));
     struct tl_json *said =
@@ -65,7 +65,7 @@ static void take_entry(struct planning *p, const struct tl_db_row *row)
     tl_json_free(said);
 }
 
-static void overrule(struct planning *p, int64_t leaf)
+static void overrule(struct overrule_planner *p, int64_t leaf)
 {
     p->step.type = TL_ENTRY_OVERRULE;
     name_answer(&p->step, "undo", leaf);
@@ -83,7 +83,7 @@ static void overrule(struct planning *p, int64_t leaf)
 
 void tl_act_overrule(struct tl_action_session *a, size_t debt, int64_t leaf, const char *reason)
 {
-    overrule(&(struct planning){a, {.debt = debt, .what = "undo"}, reason, false}, leaf);
+    overrule(&(struct overrule_planner){a, {.debt = debt, .what = "undo"}, reason, false}, leaf);
 }
 
 /* ---- discharges ---- */
@@ -123,8 +123,9 @@ static void discharges_plan(struct tl_action_session *a, size_t debt, uint8_t de
             break;
     }
     for (size_t i = 0; i < count; i++)
-        overrule(&(struct planning){a, {.debt = debt, .what = "undo discharge"}, reason, false},
-                 leaf[i]);
+        overrule(
+            &(struct overrule_planner){a, {.debt = debt, .what = "undo discharge"}, reason, false},
+            leaf[i]);
 }
 
 static void read_again(struct tl_action_session *a, struct tl_act_debt *debt)

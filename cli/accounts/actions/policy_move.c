@@ -38,14 +38,14 @@ struct version {
     int64_t moved;
 };
 
-struct moving {
+struct policy_move {
     struct tl_action_session a;
     struct tl_catalog catalog;
     struct version *version; /* as in the catalog */
     size_t count;
 };
 
-static void read_versions(struct moving *m)
+static void read_versions(struct policy_move *m)
 {
     if (m->a.status == TL_OK)
         m->a.status = tl_catalog_read(&m->catalog, m->a.ws->client, m->a.ws->key.member, m->a.why);
@@ -55,7 +55,7 @@ static void read_versions(struct moving *m)
         m->version[i].listed = &m->catalog.at[i];
 }
 
-static struct version *version_of(struct moving *m, const struct tl_act_debt *debt)
+static struct version *version_of(struct policy_move *m, const struct tl_act_debt *debt)
 {
     for (size_t i = 0; i < m->count; i++)
         if (tl_hash_eq(&m->version[i].listed->hash, &debt->c.policy))
@@ -66,7 +66,7 @@ static struct version *version_of(struct moving *m, const struct tl_act_debt *de
 }
 
 /* A copy does not follow its publisher, which whoever asks for a move may not expect. */
-static void warn_of_copies(const struct moving *m, const char *name)
+static void warn_of_copies(const struct policy_move *m, const char *name)
 {
     for (size_t i = 0; i + 1u < m->count; i++) {
         const struct tl_catalog_version *copy = &m->catalog.at[i];
@@ -85,7 +85,7 @@ static void warn_of_copies(const struct moving *m, const char *name)
     }
 }
 
-static void plan(struct moving *m, const char *name)
+static void plan(struct policy_move *m, const char *name)
 {
     bool known = name == NULL;
 
@@ -179,7 +179,7 @@ static struct tl_json *changes(const struct tl_policy *from, const struct tl_pol
 
 /* ---- the result ---- */
 
-static struct tl_json *version_rows(const struct moving *m)
+static struct tl_json *version_rows(const struct policy_move *m)
 {
     struct tl_policy *policy = tl_mem_new(2, sizeof *policy);
     struct tl_json *rows = tl_json_array();
@@ -202,7 +202,7 @@ static struct tl_json *version_rows(const struct moving *m)
 }
 
 /* Returns how many were denied. */
-static size_t count_outcomes(struct moving *m, struct tl_json *denials)
+static size_t count_outcomes(struct policy_move *m, struct tl_json *denials)
 {
     struct tl_json *by_reason = tl_json_object();
     size_t denied = 0;
@@ -232,7 +232,7 @@ static size_t count_outcomes(struct moving *m, struct tl_json *denials)
     return denied;
 }
 
-static void carry_out(struct moving *m, const struct tl_policy_move_request *request,
+static void carry_out(struct policy_move *m, const struct tl_policy_move_request *request,
                       struct tl_sink *sink)
 {
     struct tl_json *take[] = {version_rows(m), NULL};
@@ -263,7 +263,7 @@ enum tl_status tl_policy_move(struct tl_workspace *ws, const struct tl_policy_mo
                               struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_target nobody = {.name = NULL};
-    struct moving m = {.count = 0};
+    struct policy_move m = {.count = 0};
 
     tl_act_open(&m.a, ws, &nobody, why);
     tl_act_load(&m.a, "c.ended = 0 AND c.owner = ?", ws->key.member);

@@ -131,7 +131,7 @@ void tl_act_add(struct tl_action_session *a, struct tl_act_step step, const void
 
 /* ---- outcomes ---- */
 
-struct judging {
+struct action_judgment {
     struct tl_action_session *a;
     struct tl_act_step *step;
     bool found;
@@ -144,7 +144,7 @@ static bool alert_voids(const char *reason)
            tl_contract_says(reason, TL_SAYS_TOO_MANY_DISPUTES);
 }
 
-static void take_finding(struct judging *j, const struct tl_db_row *row)
+static void take_finding(struct action_judgment *j, const struct tl_db_row *row)
 {
     const char *type = (const char *)tl_row_bytes(row, "type").ptr;
     const bool alert = strcmp(type, "ALERT") == 0;
@@ -174,7 +174,7 @@ static void take_finding(struct judging *j, const struct tl_db_row *row)
 static void judge(struct tl_action_session *a, struct tl_act_step *step, const uint64_t span[2])
 {
     static const char unknown[] = "the ledger does not show it on this case";
-    struct judging j = {a, step, false};
+    struct action_judgment j = {a, step, false};
 
     /* An entry's decisions follow it at once. */
     TL_FEW_ROWS (

@@ -21,7 +21,7 @@ struct span {
     size_t to;
 };
 
-struct asking {
+struct sighting_query {
     struct tl_known_payment known[TL_KNOWN_MAX];
     struct span span[TL_KNOWN_MAX];
     size_t count;
@@ -103,7 +103,7 @@ static void load(struct tl_act_sighted *s)
     qsort((void *)s->order, s->count, sizeof(struct tl_paid_part *), tl_paid_part_order);
 }
 
-static void add_known(const struct tl_act_sighted *s, struct asking *q, struct span span,
+static void add_known(const struct tl_act_sighted *s, struct sighting_query *q, struct span span,
                       bool divided)
 {
     struct tl_known_payment known = tl_paid_parts_whole(s->order + span.from, span.to - span.from);
@@ -125,7 +125,7 @@ static void add_known(const struct tl_act_sighted *s, struct asking *q, struct s
 
 /* One check for several invoices may be typed whole, or for each.  The newest come first, in case
  * there are too many. */
-static void ask(const struct tl_act_sighted *s, struct asking *q)
+static void ask(const struct tl_act_sighted *s, struct sighting_query *q)
 {
     const int64_t owed = owed_of(s->a);
 
@@ -177,7 +177,7 @@ static const char *source_of(const char *name, const struct tl_known_payment *kn
     return route < TL_ROUTES ? sources[route] : "";
 }
 
-static struct tl_json *candidate_of(const struct tl_act_sighted *s, const struct asking *q,
+static struct tl_json *candidate_of(const struct tl_act_sighted *s, const struct sighting_query *q,
                                     const struct tl_payment_fit *fit)
 {
     struct tl_json *one = tl_json_object();
@@ -210,7 +210,7 @@ static struct tl_json *candidate_of(const struct tl_act_sighted *s, const struct
     return one;
 }
 
-static void refuse(const struct tl_act_sighted *s, const struct asking *q)
+static void refuse(const struct tl_act_sighted *s, const struct sighting_query *q)
 {
     char text[TL_WHY_MAX - 100u] = "";
 
@@ -244,7 +244,7 @@ static void check_first_amounts(const struct tl_act_sighted *s)
 
 static void link_or_refuse(struct tl_act_sighted *s)
 {
-    struct asking *q = tl_mem_new(1, sizeof *q);
+    struct sighting_query *q = tl_mem_new(1, sizeof *q);
     char money[TL_MONEY_TEXT];
 
     ask(s, q);

@@ -26,14 +26,14 @@ static const char *const step_words[] = {
     "costs",    "judgment",  "garnishment", "renewed", "satisfied", "dismissed"};
 const struct tl_names tl_suit_step_names = {step_words, TL_SUIT_STEPS};
 
-struct recording {
+struct suit_recorder {
     struct tl_action_session a;
     const struct tl_suit_request *request;
     struct tl_suit_standing standing;
     const struct tl_case *c;
 };
 
-static void add(struct recording *r, uint16_t type, const char *what, int64_t amount_minor,
+static void add(struct suit_recorder *r, uint16_t type, const char *what, int64_t amount_minor,
                 const void *body)
 {
     tl_act_add(&r->a,
@@ -41,7 +41,7 @@ static void add(struct recording *r, uint16_t type, const char *what, int64_t am
                body);
 }
 
-static void add_day(struct recording *r, const char *act, const char *what)
+static void add_day(struct suit_recorder *r, const char *act, const char *what)
 {
     if (r->request->day.days < r->a.on)
         tl_act_fail(&r->a, TL_ERR_USAGE, "day", "give a day that is not past");
@@ -51,7 +51,7 @@ static void add_day(struct recording *r, const char *act, const char *what)
 }
 
 /* Zero is an amount too: a court may award none. */
-static int64_t amount_of(struct recording *r, const struct tl_amount *amount, const char *field)
+static int64_t amount_of(struct suit_recorder *r, const struct tl_amount *amount, const char *field)
 {
     int64_t minor = amount->minor;
 
@@ -64,7 +64,7 @@ static int64_t amount_of(struct recording *r, const struct tl_amount *amount, co
 }
 
 /* Only a state goes on the ledger: a county could help to identify the debtor. */
-static void state_of(struct recording *r, char out[TL_VENUE_MAX + 1u], const char *typed)
+static void state_of(struct suit_recorder *r, char out[TL_VENUE_MAX + 1u], const char *typed)
 {
     const size_t len = strlen(typed);
     const char *code = len == 5 && typed[2] == '-' ? typed + 3 : typed;
@@ -78,12 +78,12 @@ static void state_of(struct recording *r, char out[TL_VENUE_MAX + 1u], const cha
 
 /* ---- before a suit ---- */
 
-static void military(struct recording *r)
+static void military(struct suit_recorder *r)
 {
     add(r, TL_ENTRY_SCRA_CHECK, "military status", 0, &(struct tl_body_scra){r->request->result});
 }
 
-static void residence(struct recording *r)
+static void residence(struct suit_recorder *r)
 {
     char state[TL_VENUE_MAX + 1u];
 
@@ -96,7 +96,7 @@ static void residence(struct recording *r)
         &(struct tl_body_preferences){.residence = tl_bytes_str(state)});
 }
 
-static void venue_of(struct recording *r, char out[TL_VENUE_MAX + 1u])
+static void venue_of(struct suit_recorder *r, char out[TL_VENUE_MAX + 1u])
 {
     const struct tl_suit_standing *s = &r->standing;
 
@@ -106,7 +106,7 @@ static void venue_of(struct recording *r, char out[TL_VENUE_MAX + 1u])
         (void)memcpy(out, s->approved_in[0] != '\0' ? s->approved_in : s->venue, sizeof s->venue);
 }
 
-static bool is_too_far(const struct recording *r, const char *venue)
+static bool is_too_far(const struct suit_recorder *r, const char *venue)
 {
     return r->c->debt_class == TL_DEBT_CONSUMER && strcmp(venue, r->standing.residence) != 0 &&
            strcmp(venue, r->standing.signed_in) != 0;
@@ -121,7 +121,7 @@ struct tl_body_forwarded tl_forwarding_to(const struct tl_workspace *ws, const c
                : (struct tl_body_forwarded){.firm = name};
 }
 
-static void approve(struct recording *r)
+static void approve(struct suit_recorder *r)
 {
     const struct tl_suit_request *request = r->request;
     const int32_t last_on = request->day.given ? request->day.days : r->standing.last_on;
@@ -158,7 +158,7 @@ static void approve(struct recording *r)
 
 /* ---- in court ---- */
 
-static void filed(struct recording *r)
+static void filed(struct suit_recorder *r)
 {
     const char *fault = tl_suit_fault(r->c, &r->standing.facts, r->a.on);
     int64_t claim = amount_of(r, &r->request->amount, "amount");
@@ -177,23 +177,23 @@ static void filed(struct recording *r)
         &(struct tl_body_suit){tl_bytes_str(venue), claim});
 }
 
-static void served(struct recording *r)
+static void served(struct suit_recorder *r)
 {
     add(r, TL_ENTRY_SERVED, "suit served", 0, &(struct tl_body_answer){TL_BYTES_NONE});
 }
 
-static void answered(struct recording *r)
+static void answered(struct suit_recorder *r)
 {
     add(r, TL_ENTRY_ANSWERED, "suit answered", 0, &(struct tl_body_answer){TL_BYTES_NONE});
 }
 
-static void hearing(struct recording *r)
+static void hearing(struct suit_recorder *r)
 {
     add_day(r, TL_HEARING_ACT, "hearing");
 }
 
 /* Nobody may ask for costs that a court has not awarded: 15 USC 1692f(1). */
-static void costs(struct recording *r)
+static void costs(struct suit_recorder *r)
 {
     const int64_t minor = tl_act_amount(&r->a, &r->request->amount, true);
 
@@ -211,7 +211,7 @@ static void costs(struct recording *r)
                                      .clause = tl_bytes_str("judgment")});
 }
 
-static uint32_t rate_of(struct recording *r)
+static uint32_t rate_of(struct suit_recorder *r)
 {
     char text[24];
     int64_t bp = 0;
@@ -225,7 +225,7 @@ static uint32_t rate_of(struct recording *r)
     return 0;
 }
 
-static void judgment(struct recording *r)
+static void judgment(struct suit_recorder *r)
 {
     const struct tl_suit_request *request = r->request;
     const int64_t owed = tl_case_owed(r->c, r->a.book->closed_on);
@@ -254,12 +254,12 @@ static void judgment(struct recording *r)
         add_day(r, TL_EXPIRY_ACT, "expiry");
 }
 
-static void renewed(struct recording *r)
+static void renewed(struct suit_recorder *r)
 {
     add_day(r, TL_EXPIRY_ACT, "expiry");
 }
 
-static void satisfied(struct recording *r)
+static void satisfied(struct suit_recorder *r)
 {
     char money[TL_MONEY_TEXT];
 
@@ -270,7 +270,7 @@ static void satisfied(struct recording *r)
     add(r, TL_ENTRY_SATISFIED, "judgment satisfied", 0, &(struct tl_body_answer){TL_BYTES_NONE});
 }
 
-static void dismissed(struct recording *r)
+static void dismissed(struct suit_recorder *r)
 {
     add(r, TL_ENTRY_DISMISSED, "suit dismissed", 0,
         &(struct tl_body_dismissal){r->request->with_prejudice});
@@ -306,8 +306,8 @@ static const char *const field_names[] = {"result", "state",          "approver"
 #define THE_AWARDS (F(INTEREST) | F(FEES) | F(COSTS) | F(RATE))
 
 static const struct step {
-    void (*plan)(struct recording *r); /* NULL: a payment */
-    uint16_t type;                     /* of the entry that shows a repeat */
+    void (*plan)(struct suit_recorder *r); /* NULL: a payment */
+    uint16_t type;                         /* of the entry that shows a repeat */
     uint32_t needs;
     uint32_t takes; /* besides */
     uint32_t from;  /* bits of enum tl_legal */
@@ -354,7 +354,7 @@ static enum tl_status check_fields(const struct tl_suit_request *q, struct tl_wh
     return TL_OK;
 }
 
-static void check_state(struct recording *r, const struct step *step)
+static void check_state(struct suit_recorder *r, const struct step *step)
 {
     static const char *const stands[] = {[TL_LEGAL_NONE] = "no suit is approved or filed",
                                          [TL_LEGAL_RELEASED] = "a suit is approved, and not filed",
@@ -378,7 +378,7 @@ static void check_state(struct recording *r, const struct step *step)
 }
 
 /* False: it has failed, or the step is a repeat and has its row. */
-static bool begin(struct recording *r, struct tl_workspace *ws, struct tl_why *why)
+static bool begin(struct suit_recorder *r, struct tl_workspace *ws, struct tl_why *why)
 {
     const struct step *step = &steps[r->request->step];
 
@@ -400,8 +400,8 @@ static bool begin(struct recording *r, struct tl_workspace *ws, struct tl_why *w
 
 /* The money takes the way of every payment, so that the bank's record of it is not a second one.
  * The GARNISHMENT only adds up what came that way, and a law firm may have lost the paid debt. */
-static enum tl_status garnish(struct recording *r, struct tl_workspace *ws, struct tl_sink *sink,
-                              struct tl_why *why)
+static enum tl_status garnish(struct suit_recorder *r, struct tl_workspace *ws,
+                              struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_suit_request *request = r->request;
     const struct tl_pay_request payment = {
@@ -431,7 +431,7 @@ static enum tl_status garnish(struct recording *r, struct tl_workspace *ws, stru
 enum tl_status tl_suit_record(struct tl_workspace *ws, const struct tl_suit_request *request,
                               struct tl_sink *sink, struct tl_why *why)
 {
-    struct recording r = {.request = request};
+    struct suit_recorder r = {.request = request};
     enum tl_status status = check_fields(request, why);
 
     if (status == TL_OK && request->step == TL_SUIT_APPROVE)

@@ -183,7 +183,7 @@ enum tl_status tl_promise_to_pay(struct tl_workspace *ws,
 
 /* ---- plans ---- */
 
-struct planning {
+struct term_planner {
     struct tl_body_plan_interest body;
     uint32_t periods;
     int64_t sum[TL_DEAL_PARTS_MAX];
@@ -231,7 +231,7 @@ static int64_t principal_of(struct tl_action_session *a, size_t debt)
 }
 
 /* A share that is rounded down has its rest in the last installment, which needs rules 17. */
-static bool rounds_down(const struct tl_action_session *a, struct planning *p)
+static bool rounds_down(const struct tl_action_session *a, struct term_planner *p)
 {
     const int64_t minor = p->body.principal_minor;
 
@@ -242,7 +242,7 @@ static bool rounds_down(const struct tl_action_session *a, struct planning *p)
 }
 
 static void add_rounded_down(struct tl_action_session *a, struct tl_act_step step,
-                             struct planning *p)
+                             struct term_planner *p)
 {
     const struct tl_body_plan_interest *terms = &p->body;
     const struct tl_body_plan body = {terms->principal_minor / terms->parts,
@@ -259,7 +259,7 @@ static void add_rounded_down(struct tl_action_session *a, struct tl_act_step ste
     tl_act_add(a, step, &body);
 }
 
-static void plan_debt(struct tl_action_session *a, size_t debt, struct planning *p)
+static void plan_debt(struct tl_action_session *a, size_t debt, struct term_planner *p)
 {
     const struct tl_case *c = &a->debt[debt].c;
     struct tl_act_step step = {debt, TL_ENTRY_PLAN_OFFER_INTEREST, "plan",
@@ -297,7 +297,7 @@ static void plan_debt(struct tl_action_session *a, size_t debt, struct planning 
         accept_plan(a, debt);
 }
 
-static void list_installments(struct tl_action_session *a, const struct planning *p)
+static void list_installments(struct tl_action_session *a, const struct term_planner *p)
 {
     a->installments = tl_json_array();
     for (uint32_t i = 0; a->status == TL_OK && i < p->body.parts; i++) {
@@ -330,7 +330,7 @@ static int64_t count_round_ups(struct tl_action_session *a, uint32_t parts)
     return parts > 0 ? (rests + parts - 1) / parts : 0;
 }
 
-static void plan_debts(struct tl_action_session *a, struct planning *p)
+static void plan_debts(struct tl_action_session *a, struct term_planner *p)
 {
     p->round_ups = count_round_ups(a, p->body.parts);
     for (size_t i = 0; a->status == TL_OK && i < a->debts; i++) {
@@ -373,11 +373,11 @@ enum tl_status tl_payment_plan(struct tl_workspace *ws,
                                const struct tl_payment_plan_request *request, struct tl_sink *sink,
                                struct tl_why *why)
 {
-    struct planning p = {.body = {.parts = (uint16_t)request->installments,
-                                  .step = TL_STEP_MONTH,
-                                  .grace_days = request->grace_days,
-                                  .first_on = request->first_on.days,
-                                  .expires_on = TL_DATE_NONE}};
+    struct term_planner p = {.body = {.parts = (uint16_t)request->installments,
+                                      .step = TL_STEP_MONTH,
+                                      .grace_days = request->grace_days,
+                                      .first_on = request->first_on.days,
+                                      .expires_on = TL_DATE_NONE}};
     struct tl_action_session a;
 
     if (request->every != TL_PLAN_MONTHLY)

@@ -24,7 +24,7 @@ enum tl_status tl_creditor_request(struct tl_workspace *ws, const struct tl_targ
 }
 
 /* The entry that opened a dispute: the case's record has only a hash of its name. */
-struct opening {
+struct action_opener {
     bool request; /* for the original creditor */
     char name[TL_ACT_REF];
 };
@@ -38,9 +38,9 @@ static uint64_t hash_of(const char *name)
 }
 
 /* By hash and not by leaf: a verification that came back opens its dispute under a new one. */
-static struct opening opening_of(struct tl_action_session *a, size_t debt, uint64_t hash)
+static struct action_opener opening_of(struct tl_action_session *a, size_t debt, uint64_t hash)
 {
-    struct opening opening = {.request = hash == hash_of("original creditor")};
+    struct action_opener opening = {.request = hash == hash_of("original creditor")};
 
     if (!opening.request)
         TL_EACH_ROW (row, a->book->db, "SELECT name FROM dispute WHERE case_id = ?",
@@ -58,7 +58,7 @@ static struct opening opening_of(struct tl_action_session *a, size_t debt, uint6
 /* Each answer of one operation needs a reference of its own. */
 static void answer(struct tl_action_session *a, size_t debt, uint64_t hash, uint32_t earlier)
 {
-    const struct opening opening = opening_of(a, debt, hash);
+    const struct action_opener opening = opening_of(a, debt, hash);
     struct tl_act_step step = {
         .debt = debt,
         .type = opening.request ? TL_ENTRY_CREDITOR_RESPONSE : TL_ENTRY_VERIFICATION_SENT,

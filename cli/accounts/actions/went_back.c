@@ -47,7 +47,7 @@ void tl_act_note_went_back(struct tl_action_session *a, uint16_t type)
 
 /* ---- payments ---- */
 
-struct seeing {
+struct return_view {
     const char *ref;
     enum tl_route own;
     bool by_ref;   /* a route knows it by that reference */
@@ -57,7 +57,7 @@ struct seeing {
 
 static void see(void *host, const struct tl_sighting *s)
 {
-    struct seeing *seeing = host;
+    struct return_view *seeing = host;
 
     seeing->by_ref = seeing->by_ref ||
                      (seeing->ref != NULL &&
@@ -66,10 +66,10 @@ static void see(void *host, const struct tl_sighting *s)
     seeing->by_other = seeing->by_other || s->route != seeing->own;
 }
 
-static struct seeing seen(const struct tl_action_session *a, const struct tl_act_entry *one,
-                          const char *kind)
+static struct return_view seen(const struct tl_action_session *a, const struct tl_act_entry *one,
+                               const char *kind)
 {
-    struct seeing seeing = {.ref = a->target->ref, .own = own_route(a)};
+    struct return_view seeing = {.ref = a->target->ref, .own = own_route(a)};
 
     tl_sightings_where(a->records->db, "case_id = ? AND payment = ? AND kind = ?",
                        TL_VALUES(TL_ID_TEXT(&a->debt[one->debt].c.id), one->name, kind),
@@ -180,7 +180,7 @@ static const struct tl_act_entry *refund_like(const struct tl_action_session *a,
 
     for (; at < refunds->count; at++) {
         const struct tl_act_entry *one = &refunds->item[at];
-        const struct seeing seeing = seen(a, one, "refund");
+        const struct return_view seeing = seen(a, one, "refund");
         const bool others = seeing.by_other || tl_route_of_name(one->name) == TL_ROUTE_CARD;
 
         if (a->target->ref != NULL && strcmp(one->name, a->target->ref) == 0)

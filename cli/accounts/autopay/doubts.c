@@ -26,7 +26,7 @@
     " AND" NO_DEBITS " AND NOT EXISTS (SELECT 1 FROM bank_share s WHERE s.entry = e.id AND"        \
     " s.named <> 0)"
 
-struct tl_json *tl_debits_in_doubt(struct tl_debiting *d)
+struct tl_json *tl_debits_in_doubt(struct tl_debit_session *d)
 {
     struct tl_json *named = tl_json_array();
     struct tl_json *all = tl_json_object();

@@ -13,7 +13,7 @@
 #define KEPT_DAYS 30
 #define DAY_S     INT64_C(86400)
 
-struct finding {
+struct failure_search {
     struct tl_failed_payment failed;
     int64_t at_s;
 };
@@ -55,7 +55,7 @@ static enum tl_failure reason_of(struct tl_bytes code)
                                                               : TL_FAILURE_RETURNED;
 }
 
-static void take_debit(struct finding *f, const struct tl_db_row *row)
+static void take_debit(struct failure_search *f, const struct tl_db_row *row)
 {
     const int32_t on = (int32_t)tl_row_int(row, "returned_on");
 
@@ -70,7 +70,7 @@ static void take_debit(struct finding *f, const struct tl_db_row *row)
 
 /* Card payments come from the records, which know the time of day and what is pending. */
 static int64_t paid_since(struct tl_db *db, struct tl_casebook *book, struct tl_cell debt,
-                          const struct finding *f)
+                          const struct failure_search *f)
 {
     int64_t sum = tl_db_number(
         book->db,
@@ -98,7 +98,7 @@ struct tl_failed_payment tl_failed_payment_of(struct tl_db *records, struct tl_c
 {
     const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(case_id));
     const bool cards = tl_db_has(records, "card_failure");
-    struct finding f = {.at_s = 0};
+    struct failure_search f = {.at_s = 0};
 
     if (cards)
         TL_FIRST_ROW (row, records,

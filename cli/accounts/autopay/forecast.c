@@ -26,8 +26,8 @@
 #define RETRY_WAIT_DAYS 5   /* after the return */
 #define RETRY_DAYS      180 /* Nacha: from the settlement of the first try */
 
-struct forecasting {
-    struct tl_debiting *d;
+struct forecaster {
+    struct tl_debit_session *d;
     const struct tl_next_debit_visitor *visitor;
     struct tl_originator originator[TL_SCHEMES];
     struct tl_facets facets;
@@ -63,7 +63,7 @@ struct term {
     uint32_t most;
 };
 
-static int32_t business_after(const struct forecasting *f, int32_t day, uint32_t days)
+static int32_t business_after(const struct forecaster *f, int32_t day, uint32_t days)
 {
     const struct tl_business_days week = tl_law_business(f->policy, false);
     int32_t after;
@@ -72,7 +72,7 @@ static int32_t business_after(const struct forecasting *f, int32_t day, uint32_t
 }
 
 /* A policy without the rule's row still gets the federal figure. */
-static uint32_t figure(const struct forecasting *f, enum tl_law rule, uint32_t at, uint32_t federal)
+static uint32_t figure(const struct forecaster *f, enum tl_law rule, uint32_t at, uint32_t federal)
 {
     const int64_t number = tl_law_number(f->policy, &f->debt.c, rule, at, f->d->today);
 
@@ -80,7 +80,7 @@ static uint32_t figure(const struct forecasting *f, enum tl_law rule, uint32_t a
 }
 
 /* The SEPA rulebook's pre-notification; 12 CFR 1005.10(d); 15 USC 1692f(2). */
-static struct term term_of(const struct forecasting *f, int64_t amount, int32_t day)
+static struct term term_of(const struct forecaster *f, int64_t amount, int32_t day)
 {
     const struct tl_case *c = &f->debt.c;
     struct term term = {0};
@@ -97,7 +97,7 @@ static struct term term_of(const struct forecasting *f, int64_t amount, int32_t 
     return term;
 }
 
-static int32_t lawful_from(const struct forecasting *f, const struct term *term, int32_t sent_on,
+static int32_t lawful_from(const struct forecaster *f, const struct term *term, int32_t sent_on,
                            int32_t day)
 {
     day = later(day, later(sent_on + term->days, business_after(f, sent_on, term->least)));
@@ -105,7 +105,7 @@ static int32_t lawful_from(const struct forecasting *f, const struct term *term,
 }
 
 /* A notice of a later day than a new one would name is another installment's. */
-static bool use_notice(const struct forecasting *f, const struct term *term, int32_t from_on,
+static bool use_notice(const struct forecaster *f, const struct term *term, int32_t from_on,
                        struct tl_debit *debit)
 {
     const int32_t anew = lawful_from(f, term, f->d->today, (int32_t)debit->settle_on);
@@ -130,7 +130,7 @@ static bool use_notice(const struct forecasting *f, const struct term *term, int
 }
 
 /* A collector's notice must not come too early.  It leaves two days for a late file if it can. */
-static bool is_notice_due(const struct forecasting *f, const struct term *term, int64_t day)
+static bool is_notice_due(const struct forecaster *f, const struct term *term, int64_t day)
 {
     const uint32_t spare = term->days == 0 && term->most > term->least + 2u ? 2u : 0u;
 
@@ -142,7 +142,7 @@ static bool is_notice_due(const struct forecasting *f, const struct term *term, 
 
 /* ---- one debit ---- */
 
-static void tell(const struct forecasting *f, struct tl_next_debit *coming)
+static void tell(const struct forecaster *f, struct tl_next_debit *coming)
 {
     coming->debit.case_id = f->debt.c.id;
     coming->debit.scheme = f->o->scheme;
@@ -152,7 +152,7 @@ static void tell(const struct forecasting *f, struct tl_next_debit *coming)
     f->visitor->visit(f->visitor->host, &f->debt, coming);
 }
 
-static void refuse(const struct forecasting *f, struct tl_debit debit, const char *reason)
+static void refuse(const struct forecaster *f, struct tl_debit debit, const char *reason)
 {
     debit.settle_on = TL_DATE_NONE;
     if (debit.due_on <= f->first_day)
@@ -161,14 +161,14 @@ static void refuse(const struct forecasting *f, struct tl_debit debit, const cha
 }
 
 /* Later debits are judged as if this one stood. */
-static void assume(struct forecasting *f, const struct tl_debit *debit)
+static void assume(struct forecaster *f, const struct tl_debit *debit)
 {
     f->pending_minor += debit->amount_minor;
     f->facets.f.debited_minor = debit->amount_minor;
     f->facets.f.debited_on = (int32_t)debit->settle_on;
 }
 
-static void follow(struct forecasting *f, const struct tl_debit *debit)
+static void follow(struct forecaster *f, const struct tl_debit *debit)
 {
     f->free_on = later(f->free_on,
                        tl_scheme_days_after(f->o->scheme, (int32_t)debit->settle_on, APART_DAYS));
@@ -176,7 +176,7 @@ static void follow(struct forecasting *f, const struct tl_debit *debit)
 }
 
 /* The last debit of an installment that the bank executed or may execute. */
-static const struct tl_debit *last_try(const struct forecasting *f, int64_t due_on)
+static const struct tl_debit *last_try(const struct forecaster *f, int64_t due_on)
 {
     for (size_t i = f->rows.count; i-- > 0;)
         if (f->rows.item[i].due_on == due_on && f->rows.item[i].state != TL_DEBIT_CANCELED)
@@ -185,7 +185,7 @@ static const struct tl_debit *last_try(const struct forecasting *f, int64_t due_
 }
 
 /* What is unpaid of the installments up to that one.  Debits of later ones do not pay it. */
-static int64_t missing_of(const struct forecasting *f, int64_t due_on)
+static int64_t missing_of(const struct forecaster *f, int64_t due_on)
 {
     int64_t missing = 0;
 
@@ -203,7 +203,7 @@ static int64_t missing_of(const struct forecasting *f, int64_t due_on)
 
 /* Why money that the ledger does not count as paid may leave less than the debit to pay; or NULL.
  */
-static const char *doubt_of(const struct forecasting *f, const struct tl_debit *debit)
+static const char *doubt_of(const struct forecaster *f, const struct tl_debit *debit)
 {
     const int64_t missing = missing_of(f, debit->due_on);
     const enum tl_taking_doubt doubt = tl_position_doubts(
@@ -225,7 +225,7 @@ static const char *doubt_of(const struct forecasting *f, const struct tl_debit *
 }
 
 /* Arrears that were authorized after their day are not late through a notice. */
-static bool is_delayed(const struct forecasting *f, const struct tl_next_debit *coming)
+static bool is_delayed(const struct forecaster *f, const struct tl_next_debit *coming)
 {
     const struct tl_debit *debit = &coming->debit;
 
@@ -234,8 +234,7 @@ static bool is_delayed(const struct forecasting *f, const struct tl_next_debit *
            debit->settle_on > tl_scheme_day_from(f->o->scheme, (int32_t)debit->due_on);
 }
 
-static void schedule(struct forecasting *f, struct tl_debit debit, int32_t from_on,
-                     int32_t until_on)
+static void schedule(struct forecaster *f, struct tl_debit debit, int32_t from_on, int32_t until_on)
 {
     const int32_t day =
         tl_scheme_day_from(f->o->scheme, later(from_on, later(f->first_day, f->free_on)));
@@ -276,7 +275,7 @@ int32_t tl_debit_retry_on(const struct tl_originator *o, int32_t due_on)
         o->scheme, returned_on + later(RETRY_WAIT_DAYS, tl_originator_number(o->notice_days)));
 }
 
-static int32_t first_try_on(const struct forecasting *f, const struct tl_debit *debit)
+static int32_t first_try_on(const struct forecaster *f, const struct tl_debit *debit)
 {
     const struct tl_debit *first = debit;
 
@@ -286,7 +285,7 @@ static int32_t first_try_on(const struct forecasting *f, const struct tl_debit *
 }
 
 /* After its plan has ended, any other payment since may have been meant for the installment. */
-static bool is_still_missing(const struct forecasting *f, const struct tl_debit *debit)
+static bool is_still_missing(const struct forecaster *f, const struct tl_debit *debit)
 {
     int64_t missing = 0;
     int64_t others = 0; /* later returns, whose own codes decide whether they are tried again */
@@ -312,7 +311,7 @@ static bool is_still_missing(const struct forecasting *f, const struct tl_debit 
 }
 
 /* It is an installment of the running plan, and no later one is to be tried again. */
-static bool is_last_returned(const struct forecasting *f, int64_t due_on)
+static bool is_last_returned(const struct forecaster *f, int64_t due_on)
 {
     for (size_t i = f->parts.count; i-- > 0;) {
         const struct tl_debit *last = last_try(f, f->parts.item[i].due_on);
@@ -324,7 +323,7 @@ static bool is_last_returned(const struct forecasting *f, int64_t due_on)
 }
 
 /* Nacha allows a retry only for the same amount. */
-static void tell_rest(const struct forecasting *f, struct tl_debit debit)
+static void tell_rest(const struct forecaster *f, struct tl_debit debit)
 {
     const int64_t rest =
         tl_lesser(missing_of(f, debit.due_on), tl_case_net(&f->debt.c) - f->pending_minor);
@@ -335,7 +334,7 @@ static void tell_rest(const struct forecasting *f, struct tl_debit debit)
     refuse(f, debit, "it was returned and then paid in part; ask the debtor for the rest");
 }
 
-static void retry(struct forecasting *f, const struct tl_debit *old)
+static void retry(struct forecaster *f, const struct tl_debit *old)
 {
     const struct tl_debit debit = {
         .due_on = old->due_on, .retry = old->retry + 1, .amount_minor = old->amount_minor};
@@ -361,7 +360,7 @@ static void retry(struct forecasting *f, const struct tl_debit *old)
 /* ---- installments ---- */
 
 /* A new authorization lets a returned installment be debited again. */
-static bool is_open(const struct forecasting *f, int64_t due_on)
+static bool is_open(const struct forecaster *f, int64_t due_on)
 {
     const struct tl_debit *last = last_try(f, due_on);
     const int32_t from_on = f->facets.f.autopay_from_on;
@@ -371,7 +370,7 @@ static bool is_open(const struct forecasting *f, int64_t due_on)
             (last->state == TL_DEBIT_RETURNED && last->authority != f->authority.leaf));
 }
 
-static void first_try(struct forecasting *f, int64_t due_on, int64_t amount)
+static void first_try(struct forecaster *f, int64_t due_on, int64_t amount)
 {
     const struct tl_facet *terms = &f->facets.f;
     const struct tl_debit debit = {
@@ -388,7 +387,7 @@ static void first_try(struct forecasting *f, int64_t due_on, int64_t amount)
                      (int32_t)tl_originator_number(f->o->notice_days));
 }
 
-static void installments(struct forecasting *f)
+static void installments(struct forecaster *f)
 {
     int64_t owed = tl_case_net(&f->debt.c) + tl_case_pending(&f->debt.c, f->d->today);
 
@@ -407,7 +406,7 @@ static void installments(struct forecasting *f)
 
 /* A reversal does not bring back the plan that its payment completed, so only the records still
  * know that installment. */
-static void leftovers(struct forecasting *f)
+static void leftovers(struct forecaster *f)
 {
     for (size_t i = 0; i < f->rows.count; i++) {
         const struct tl_debit *old = &f->rows.item[i];
@@ -420,7 +419,7 @@ static void leftovers(struct forecasting *f)
     }
 }
 
-static void tell_broken(const struct forecasting *f)
+static void tell_broken(const struct forecaster *f)
 {
     const struct tl_case *c = &f->debt.c;
 
@@ -433,7 +432,7 @@ static void tell_broken(const struct forecasting *f)
 /* ---- a case ---- */
 
 /* The permission check knows only the rules that the policy has rows for. */
-static const char *stop_of(const struct forecasting *f)
+static const char *stop_of(const struct forecaster *f)
 {
     struct tl_case held = f->debt.c;
 
@@ -454,7 +453,7 @@ static const char *stop_of(const struct forecasting *f)
 }
 
 /* The reporting database may be older than a colleague's last run. */
-static void take_rows(struct forecasting *f)
+static void take_rows(struct forecaster *f)
 {
     for (size_t i = 0; i < f->rows.count; i++) {
         const struct tl_debit *debit = &f->rows.item[i];
@@ -473,7 +472,7 @@ static void take_rows(struct forecasting *f)
     }
 }
 
-static void forecast_case(struct forecasting *f)
+static void forecast_case(struct forecaster *f)
 {
     const struct tl_case *c = &f->debt.c;
     char hex[TL_ID_TEXT_BYTES];
@@ -575,11 +574,11 @@ int64_t tl_authorization_most(const struct tl_authorization *given, const struct
     return f->autopay_varies ? INT64_MAX : f->autopay_minor;
 }
 
-void tl_debits_forecast_of(struct tl_debiting *d, const struct tl_id *only,
+void tl_debits_forecast_of(struct tl_debit_session *d, const struct tl_id *only,
                            struct tl_json **in_doubt, const struct tl_next_debit_visitor *visitor)
 {
     struct authorities all = {.count = 0};
-    struct forecasting *f;
+    struct forecaster *f;
 
     if (!tl_debiting_ok(d) || !tl_debits_in_use(d->db))
         return;
@@ -611,7 +610,7 @@ void tl_debits_forecast_of(struct tl_debiting *d, const struct tl_id *only,
     tl_mem_free(f);
 }
 
-void tl_debits_forecast(struct tl_debiting *d, const struct tl_next_debit_visitor *visitor)
+void tl_debits_forecast(struct tl_debit_session *d, const struct tl_next_debit_visitor *visitor)
 {
     struct tl_json *in_doubt = NULL;
 

@@ -30,10 +30,10 @@ struct tl_next_debit_visitor {
     void (*visit)(void *host, const struct tl_debit_case *debt, const struct tl_next_debit *coming);
     void *host;
 };
-void tl_debits_forecast(struct tl_debiting *d, const struct tl_next_debit_visitor *visitor);
+void tl_debits_forecast(struct tl_debit_session *d, const struct tl_next_debit_visitor *visitor);
 /* The same for `only`, unless that is NULL.  `*in_doubt` keeps what one debt after another would
  * read again: begin with NULL, and free it. */
-void tl_debits_forecast_of(struct tl_debiting *d, const struct tl_id *only,
+void tl_debits_forecast_of(struct tl_debit_session *d, const struct tl_id *only,
                            struct tl_json **in_doubt, const struct tl_next_debit_visitor *visitor);
 
 /* The day of the second try, if an installment's debit comes back for insufficient funds. */

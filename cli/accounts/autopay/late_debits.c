@@ -19,7 +19,7 @@ static void take_coming(void *host, const struct tl_debit_case *debt,
 }
 
 /* A debit's own start is the day of its file, which may be past the plan's deadline. */
-static void add_unsettled(struct tl_late_payments *late, struct tl_debiting *d)
+static void add_unsettled(struct tl_late_payments *late, struct tl_debit_session *d)
 {
     const struct tl_debits sent = tl_debits_where(d, "state = 0 AND posted = 0", NULL, 0);
 
@@ -43,7 +43,7 @@ void tl_late_debits_tell(struct tl_workspace *ws)
 {
     struct tl_late_payments late = {.count = 0};
     struct tl_why why = {0};
-    struct tl_debiting d;
+    struct tl_debit_session d;
 
     tl_debiting_open(&d, ws, &why);
     if (d.status != TL_OK || !tl_debits_in_use(d.db))

@@ -158,7 +158,7 @@ static enum tl_status check_complete(const struct tl_originator *o, struct tl_wh
                         tl_scheme_names[o->scheme], missing);
 }
 
-static void change(struct tl_debiting *d, const struct tl_debit_setup_request *request)
+static void change(struct tl_debit_session *d, const struct tl_debit_setup_request *request)
 {
     const enum tl_scheme scheme =
         strcmp(request->scheme, "sepa") == 0 ? TL_SCHEME_SEPA : TL_SCHEME_ACH;
@@ -209,7 +209,7 @@ static void show(struct tl_json *rows, struct tl_db *db, enum tl_scheme scheme)
 enum tl_status tl_debit_setup(struct tl_workspace *ws, const struct tl_debit_setup_request *request,
                               struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_debiting d;
+    struct tl_debit_session d;
     struct tl_json *rows;
 
     if (request->scheme == NULL && request->setting_count > 0)

@@ -25,7 +25,7 @@
 #define HEX_TEXT    (2u * TL_ID_BYTES + 1u)
 #define HOLD(name)  (1u << TL_HOLD_##name)
 
-struct taking {
+struct overtaken_intake {
     char id[TL_DEBIT_ID];
     int64_t minor;
     int64_t left_s;
@@ -38,7 +38,7 @@ struct taking {
 };
 
 struct takings {
-    struct taking *item;
+    struct overtaken_intake *item;
     size_t count;
     size_t cap;
 };
@@ -53,21 +53,21 @@ struct takings {
     " c.state IN (0, 1, 4) AND c.refunded_minor + c.charged_back_minor < s.amount_minor AND"       \
     " c.made_s / 86400 >= ?"
 
-static struct taking *add(struct takings *all, const struct tl_db_row *row)
+static struct overtaken_intake *add(struct takings *all, const struct tl_db_row *row)
 {
-    struct taking *one;
+    struct overtaken_intake *one;
 
     all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof *one);
     one = &all->item[all->count++];
-    *one = (struct taking){.minor = tl_row_int(row, "amount_minor"),
-                           .posted = row->cell[2].number != 0};
+    *one = (struct overtaken_intake){.minor = tl_row_int(row, "amount_minor"),
+                                     .posted = row->cell[2].number != 0};
     TL_ROW_COPY(one->id, row, "id");
     return one;
 }
 
 static void take_charge(struct takings *all, const struct tl_db_row *row)
 {
-    struct taking *one = add(all, row);
+    struct overtaken_intake *one = add(all, row);
 
     one->by_card = true;
     one->left_s = tl_row_int(row, "made_s");
@@ -76,7 +76,7 @@ static void take_charge(struct takings *all, const struct tl_db_row *row)
     one->cardholder = (uint8_t)tl_row_int(row, "debtor");
 }
 
-static struct takings takings_of(struct tl_debiting *d, const struct tl_id *case_id)
+static struct takings takings_of(struct tl_debit_session *d, const struct tl_id *case_id)
 {
     const struct tl_cell cells[] = {tl_cell_int(d->today - RECENT_DAYS),
                                     tl_cell_text(TL_ID_TEXT(case_id))};
@@ -89,7 +89,7 @@ static struct takings takings_of(struct tl_debiting *d, const struct tl_id *case
             " END, f.made_on, f.minute, s.settle_on, s.due_on, s.scheme" DEBITS
             " AND s.case_id = ? ORDER BY s.serial",
             cells, 2) {
-            struct taking *one = add(&all, row);
+            struct overtaken_intake *one = add(&all, row);
             const int64_t local_s =
                 tl_row_int(row, "made_on") * DAY_S + tl_row_int(row, "minute") * 60;
 
@@ -111,13 +111,13 @@ static struct takings takings_of(struct tl_debiting *d, const struct tl_id *case
 
 /* ---- what speaks against it ---- */
 
-struct judging {
-    struct tl_debiting *d;
+struct overtaken_judgment {
+    struct tl_debit_session *d;
     const struct tl_id *case_id;
     const struct tl_case *c; /* NULL: it has left the member, as it may at a bankruptcy */
     struct tl_facets facets;
     int64_t unposted_minor;
-    const struct taking *taking;
+    const struct overtaken_intake *taking;
 };
 
 #define FIRST_DAY(condition)                                                                       \
@@ -125,7 +125,7 @@ struct judging {
     " ORDER BY date"
 
 /* Of the entries that were recorded after it left; or TL_DATE_MAX. */
-static int32_t first_day(const struct judging *j, const char *sql)
+static int32_t first_day(const struct overtaken_judgment *j, const char *sql)
 {
     char since[TL_MOMENT_TEXT];
     int32_t day = TL_DATE_MAX;
@@ -137,14 +137,15 @@ static int32_t first_day(const struct judging *j, const char *sql)
     return day;
 }
 
-static uint32_t payer_holds(const struct judging *j)
+static uint32_t payer_holds(const struct overtaken_judgment *j)
 {
     return j->taking->by_card ? tl_payer_holds(j->c, &j->facets, j->taking->cardholder)
                               : tl_account_holds(j->d->ws->client, j->c, &j->facets);
 }
 
 /* A report on the person's other debt leaves no entry on this one, and perhaps no day. */
-static bool befell(const struct judging *j, uint32_t holds, int32_t known_on, const char *sql)
+static bool befell(const struct overtaken_judgment *j, uint32_t holds, int32_t known_on,
+                   const char *sql)
 {
     const int32_t on = j->taking->on;
 
@@ -155,20 +156,20 @@ static bool befell(const struct judging *j, uint32_t holds, int32_t known_on, co
            (payer_holds(j) & holds) != 0;
 }
 
-static bool is_bankrupt(const struct judging *j)
+static bool is_bankrupt(const struct overtaken_judgment *j)
 {
     return befell(j, TL_HOLDS_OF_BANKRUPTCY, j->c != NULL ? j->c->bankruptcy_on : TL_DATE_NONE,
                   FIRST_DAY("type IN ('BANKRUPTCY_FILED', 'BANKRUPTCY_DISCHARGED')"));
 }
 
-static bool has_died(const struct judging *j)
+static bool has_died(const struct overtaken_judgment *j)
 {
     return befell(j, HOLD(DECEASED), j->c != NULL ? j->c->deceased_on : TL_DATE_NONE,
                   FIRST_DAY("type = 'DECEASED'"));
 }
 
 /* Such a report stops no debit (ADR 91), so staff must answer it in time. */
-static bool is_reported(const struct judging *j)
+static bool is_reported(const struct overtaken_judgment *j)
 {
     for (uint32_t i = 0; j->c != NULL && i < tl_facets_debtors(&j->facets); i++) {
         const struct tl_debtor_facts *facts = &j->facets.debtor[i];
@@ -182,9 +183,9 @@ static bool is_reported(const struct judging *j)
 }
 
 /* A plan's last charge ends its own authorization on that day. */
-static bool is_revoked(const struct judging *j)
+static bool is_revoked(const struct overtaken_judgment *j)
 {
-    const struct taking *t = j->taking;
+    const struct overtaken_intake *t = j->taking;
     const int32_t on = j->c == NULL          ? first_day(j, FIRST_DAY("type = 'AUTOPAY_REVOKE'"))
                        : j->facets.f.autopay ? TL_DATE_NONE
                                              : j->facets.f.autopay_revoked_on;
@@ -192,13 +193,13 @@ static bool is_revoked(const struct judging *j)
     return on != TL_DATE_NONE && on <= t->on - (t->by_card && t->posted);
 }
 
-static bool is_disputed(const struct judging *j)
+static bool is_disputed(const struct overtaken_judgment *j)
 {
     return (j->c == NULL || j->c->disputes.count > 0) &&
            first_day(j, FIRST_DAY("type IN ('DISPUTE_OPENED', 'BILLING_ERROR')")) <= j->taking->on;
 }
 
-static bool is_on_hold(const struct judging *j)
+static bool is_on_hold(const struct overtaken_judgment *j)
 {
     return (j->c == NULL || (j->c->holds & ~TL_PERSONAL_HOLDS) != 0 || j->c->manual_holds != 0) &&
            first_day(j,
@@ -207,7 +208,7 @@ static bool is_on_hold(const struct judging *j)
 }
 
 /* With all that is on its way, more is paid than the debt or its installments so far. */
-static bool is_excess(const struct judging *j)
+static bool is_excess(const struct overtaken_judgment *j)
 {
     const int32_t until_on = j->taking->due_on > j->d->today ? j->taking->due_on : j->d->today;
     const struct tl_installments parts = tl_installments_of(j->d->book, j->c);
@@ -220,7 +221,7 @@ static bool is_excess(const struct judging *j)
     return (missing < owed ? missing : owed) < j->unposted_minor;
 }
 
-static bool is_paid(const struct judging *j)
+static bool is_paid(const struct overtaken_judgment *j)
 {
     return first_day(j,
                      FIRST_DAY("type IN ('PAYMENT', 'PAYMENT_SHARE') AND coalesce(ref, '') NOT LIKE"
@@ -231,7 +232,7 @@ static bool is_paid(const struct judging *j)
 
 static const struct cause {
     const char *code;
-    bool (*applies)(const struct judging *j);
+    bool (*applies)(const struct overtaken_judgment *j);
     const char *words;
 } causes[] = {{"bankruptcy", is_bankrupt, "the debtor is bankrupt"},
               {"death", has_died, "the debtor has died"},
@@ -243,10 +244,10 @@ static const struct cause {
 
 /* ---- what to do ---- */
 
-static void describe(char out[TL_WHY_MAX], const struct judging *j, const char *number,
+static void describe(char out[TL_WHY_MAX], const struct overtaken_judgment *j, const char *number,
                      const char *cause)
 {
-    const struct taking *t = j->taking;
+    const struct overtaken_intake *t = j->taking;
     char money[TL_MONEY_TEXT];
     char day[11];
 
@@ -274,7 +275,7 @@ static void describe(char out[TL_WHY_MAX], const struct judging *j, const char *
             t->id, number, money, day, cause, t->id);
 }
 
-static void judge(const struct judging *j, const char *number,
+static void judge(const struct overtaken_judgment *j, const char *number,
                   const struct tl_overtaken_visitor *visitor)
 {
     char text[TL_WHY_MAX];
@@ -290,12 +291,12 @@ static void judge(const struct judging *j, const char *number,
     }
 }
 
-void tl_overtaken_each(struct tl_debiting *d, const struct tl_id *case_id,
+void tl_overtaken_each(struct tl_debit_session *d, const struct tl_id *case_id,
                        const struct tl_overtaken_visitor *visitor)
 {
     const struct takings all = takings_of(d, case_id);
     struct tl_debit_case debt;
-    struct judging *j;
+    struct overtaken_judgment *j;
 
     if (all.count == 0)
         return;
@@ -323,7 +324,7 @@ void tl_overtaken_warn(struct tl_workspace *ws, struct tl_casebook *book,
                        const struct tl_id *case_id)
 {
     struct tl_why why = {0};
-    struct tl_debiting d;
+    struct tl_debit_session d;
 
     if (ws->guest != 0 || ws->records.db == NULL || !tl_takings_exist(ws->records.db))
         return;
@@ -348,7 +349,7 @@ static bool take_case(void *cases, const struct tl_db_row *row)
 }
 
 /* Whichever is shorter: the debts with news, or those with a debit or charge. */
-struct tl_json *tl_overtaken_candidates(struct tl_debiting *d, uint64_t from_leaf)
+struct tl_json *tl_overtaken_candidates(struct tl_debit_session *d, uint64_t from_leaf)
 {
     const struct tl_cell recent = tl_cell_int(d->today - RECENT_DAYS);
     struct tl_json *cases = tl_json_array();

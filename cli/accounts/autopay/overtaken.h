@@ -20,7 +20,7 @@ struct tl_overtaken_visitor {
     void *host;
 };
 /* Those of the last half year. */
-void tl_overtaken_each(struct tl_debiting *d, const struct tl_id *case_id,
+void tl_overtaken_each(struct tl_debit_session *d, const struct tl_id *case_id,
                        const struct tl_overtaken_visitor *visitor);
 /* Tells the workspace's listener of them.  A guest is told nothing, and a failure is a warning. */
 void tl_overtaken_warn(struct tl_workspace *ws, struct tl_casebook *book,
@@ -29,7 +29,7 @@ void tl_overtaken_warn(struct tl_workspace *ws, struct tl_casebook *book,
 /* The member has ever debited or taken cards. */
 bool tl_takings_exist(struct tl_db *records);
 /* The debts, in hex digits, that may have gained one from that record on, as the caller's array. */
-struct tl_json *tl_overtaken_candidates(struct tl_debiting *d, uint64_t from_leaf);
+struct tl_json *tl_overtaken_candidates(struct tl_debit_session *d, uint64_t from_leaf);
 /* The debt has a record from that one on. */
 bool tl_debt_has_news(struct tl_casebook *book, const struct tl_id *case_id, uint64_t from_leaf);
 

@@ -36,8 +36,8 @@ struct change {
     bool later; /* it does not matter yet, and gets no row */
 };
 
-struct telling {
-    struct tl_debiting d;
+struct payment_notice {
+    struct tl_debit_session d;
     int kind;                            /* an enum tl_on_way_kind or tl_late_kind */
     const struct tl_late_payments *late; /* with the second */
     const struct tl_id *only;            /* likewise, and optional */
@@ -51,7 +51,8 @@ struct telling {
 
 /* ---- what has changed ---- */
 
-static struct change *change_of(struct telling *t, const struct tl_id *case_id, const char *name)
+static struct change *change_of(struct payment_notice *t, const struct tl_id *case_id,
+                                const char *name)
 {
     char key[HEX + TL_EXT_REF_MAX];
 
@@ -68,7 +69,7 @@ static struct change *change_of(struct telling *t, const struct tl_id *case_id, 
 /* A card payment or a debit will have this name, and so ends its own wait. */
 static void take_item(void *host, const struct tl_on_way_item *item)
 {
-    struct telling *t = host;
+    struct payment_notice *t = host;
     char name[TL_EXT_REF_MAX + 1u];
     struct change *change;
 
@@ -83,7 +84,7 @@ static void take_item(void *host, const struct tl_on_way_item *item)
     change->on = item->started_on < t->d.today ? item->started_on : t->d.today;
 }
 
-static void take_late(struct telling *t)
+static void take_late(struct payment_notice *t)
 {
     for (size_t i = 0; i < t->late->count; i++) {
         const struct tl_late_payment *late = &t->late->item[i];
@@ -97,7 +98,7 @@ static void take_late(struct telling *t)
 
 #define ROWS "SELECT case_id, name, amount_minor FROM started_payment WHERE kind = ?"
 
-static void find_changes(struct telling *t)
+static void find_changes(struct payment_notice *t)
 {
     const struct tl_cell cells[] = {tl_cell_int(t->kind), t->only != NULL
                                                               ? tl_cell_text(TL_ID_TEXT(t->only))
@@ -141,7 +142,7 @@ static bool receipt_matters(const struct tl_case *c, const struct change *change
             change->minor >= tl_case_past_due(c));
 }
 
-static bool is_news(const struct telling *t, const struct tl_case *c, struct change *change)
+static bool is_news(const struct payment_notice *t, const struct tl_case *c, struct change *change)
 {
     struct tl_started told;
 
@@ -156,7 +157,7 @@ static bool is_news(const struct telling *t, const struct tl_case *c, struct cha
     return !change->later;
 }
 
-static void encode(struct telling *t, const struct change *change)
+static void encode(struct payment_notice *t, const struct change *change)
 {
     const struct tl_body_started body = {tl_bytes_str(change->name), change->minor,
                                          change->minor > 0 ? change->on + TL_STARTED_DAYS
@@ -177,7 +178,7 @@ static void encode(struct telling *t, const struct change *change)
             .quiet = true};
 }
 
-static void plan(struct telling *t)
+static void plan(struct payment_notice *t)
 {
     if (!tl_rules_have_type(tl_names(t->d.ws->client)->rules, TL_ENTRY_PAYMENT_STARTED))
         return;
@@ -192,7 +193,7 @@ static void plan(struct telling *t)
     }
 }
 
-static void send_all(struct telling *t)
+static void send_all(struct payment_notice *t)
 {
     union tl_body body;
     uint16_t type;
@@ -210,7 +211,7 @@ static void send_all(struct telling *t)
                                     &body, t->d.why);
 }
 
-static void keep_rows(struct telling *t, bool sent)
+static void keep_rows(struct payment_notice *t, bool sent)
 {
     if (!tl_debiting_ok(&t->d))
         return;
@@ -233,7 +234,7 @@ static void keep_rows(struct telling *t, bool sent)
     tl_debiting_commit(&t->d);
 }
 
-static void tell(struct telling *t)
+static void tell(struct payment_notice *t)
 {
     t->d.status = tl_records_need(t->d.records, &part, t->d.why);
     if (t->d.status == TL_OK) /* a node that is down must not make the caller wait */
@@ -248,7 +249,7 @@ static void tell(struct telling *t)
     keep_rows(t, true);
 }
 
-static enum tl_status run(struct tl_workspace *ws, struct telling t, struct tl_why *why)
+static enum tl_status run(struct tl_workspace *ws, struct payment_notice t, struct tl_why *why)
 {
     t.place = tl_json_object();
     tl_debiting_open(&t.d, ws, why);
@@ -267,14 +268,14 @@ static enum tl_status run(struct tl_workspace *ws, struct telling t, struct tl_w
 enum tl_status tl_started_payments_tell(struct tl_workspace *ws, enum tl_on_way_kind kind,
                                         struct tl_why *why)
 {
-    return run(ws, (struct telling){.kind = (int)kind}, why);
+    return run(ws, (struct payment_notice){.kind = (int)kind}, why);
 }
 
 enum tl_status tl_late_payments_tell(struct tl_workspace *ws, enum tl_late_kind kind,
                                      const struct tl_id *only, const struct tl_late_payments *late,
                                      struct tl_why *why)
 {
-    return run(ws, (struct telling){.kind = (int)kind, .late = late, .only = only}, why);
+    return run(ws, (struct payment_notice){.kind = (int)kind, .late = late, .only = only}, why);
 }
 
 void tl_started_payments_try(struct tl_workspace *ws, enum tl_on_way_kind kind)

@@ -42,9 +42,9 @@ bool tl_debits_in_use(struct tl_db *db)
     return tl_db_has(db, "debit_originator");
 }
 
-void tl_debiting_open(struct tl_debiting *d, struct tl_workspace *ws, struct tl_why *why)
+void tl_debiting_open(struct tl_debit_session *d, struct tl_workspace *ws, struct tl_why *why)
 {
-    *d = (struct tl_debiting){.ws = ws, .why = why, .today = tl_today()};
+    *d = (struct tl_debit_session){.ws = ws, .why = why, .today = tl_today()};
     d->status = tl_workspace_records(ws, &d->records, why);
     if (d->status != TL_OK)
         return;
@@ -53,7 +53,7 @@ void tl_debiting_open(struct tl_debiting *d, struct tl_workspace *ws, struct tl_
         d->status = tl_records_need(d->records, &part, why);
 }
 
-static void find_self(struct tl_debiting *d)
+static void find_self(struct tl_debit_session *d)
 {
     const struct tl_genesis *names = tl_names(d->ws->client);
     struct tl_party_name member;
@@ -64,7 +64,7 @@ static void find_self(struct tl_debiting *d)
     d->roles = member.roles;
 }
 
-void tl_debiting_book(struct tl_debiting *d)
+void tl_debiting_book(struct tl_debit_session *d)
 {
     if (tl_debiting_ok(d))
         d->status = tl_workspace_book(d->ws, &d->book, d->why);
@@ -72,19 +72,19 @@ void tl_debiting_book(struct tl_debiting *d)
         find_self(d);
 }
 
-void tl_debiting_join(struct tl_debiting *d, struct tl_workspace *ws, struct tl_casebook *book,
+void tl_debiting_join(struct tl_debit_session *d, struct tl_workspace *ws, struct tl_casebook *book,
                       struct tl_why *why)
 {
-    *d = (struct tl_debiting){.ws = ws,
-                              .records = &ws->records,
-                              .db = ws->records.db,
-                              .book = book,
-                              .why = why,
-                              .today = tl_today()};
+    *d = (struct tl_debit_session){.ws = ws,
+                                   .records = &ws->records,
+                                   .db = ws->records.db,
+                                   .book = book,
+                                   .why = why,
+                                   .today = tl_today()};
     find_self(d);
 }
 
-void tl_debiting_shared(struct tl_debiting *d)
+void tl_debiting_shared(struct tl_debit_session *d)
 {
     if (d->status == TL_OK && d->records->apart)
         d->status = tl_why_field(d->why, TL_ERR_REFUSED, "records",
@@ -94,7 +94,7 @@ void tl_debiting_shared(struct tl_debiting *d)
         d->status = tl_records_need(d->records, &part, d->why);
 }
 
-bool tl_debiting_ok(struct tl_debiting *d)
+bool tl_debiting_ok(struct tl_debit_session *d)
 {
     if (d->status == TL_OK)
         d->status = tl_db_status(d->db, d->why);
@@ -103,7 +103,7 @@ bool tl_debiting_ok(struct tl_debiting *d)
     return d->status == TL_OK;
 }
 
-void tl_debiting_commit(struct tl_debiting *d)
+void tl_debiting_commit(struct tl_debit_session *d)
 {
     if (tl_debiting_ok(d))
         d->status = tl_records_commit(d->db, d->why);
@@ -113,16 +113,17 @@ void tl_debiting_commit(struct tl_debiting *d)
 
 /* ---- cases ---- */
 
-struct finding {
+struct autopay_search {
     struct tl_debit_case *out;
     struct tl_casebook *book;
     bool found;
 };
 
-bool tl_debit_case_load(struct tl_debit_case *out, struct tl_debiting *d, const struct tl_id *id)
+bool tl_debit_case_load(struct tl_debit_case *out, struct tl_debit_session *d,
+                        const struct tl_id *id)
 {
     char hex[TL_ID_TEXT_BYTES];
-    struct finding f = {.out = out, .book = d->book};
+    struct autopay_search f = {.out = out, .book = d->book};
 
     *out = (struct tl_debit_case){.record = NULL};
     TL_FIRST_ROW (
@@ -149,7 +150,7 @@ void tl_debit_case_free(struct tl_debit_case *debt)
     tl_mem_free(debt->number);
 }
 
-bool tl_debit_on_ledger(const struct tl_debiting *d, const struct tl_case *c, uint16_t type,
+bool tl_debit_on_ledger(const struct tl_debit_session *d, const struct tl_case *c, uint16_t type,
                         const struct tl_debit *debit)
 {
     uint8_t mark[TL_CASE_REF_BYTES];
@@ -183,7 +184,7 @@ static void take_text(char *out, size_t cap, const struct tl_cell *cell)
         (void)snprintf(out, cap, "%.*s", (int)cell->bytes.len, (const char *)cell->bytes.ptr);
 }
 
-struct tl_debits tl_debits_where(struct tl_debiting *d, const char *condition,
+struct tl_debits tl_debits_where(struct tl_debit_session *d, const char *condition,
                                  const struct tl_cell *cells, size_t count)
 {
     static const char columns[] = "case_id" TEXTS(NAME) NUMBERS(NAME);
@@ -215,7 +216,7 @@ struct tl_debits tl_debits_where(struct tl_debiting *d, const char *condition,
     return list;
 }
 
-void tl_debit_insert(struct tl_debiting *d, const struct tl_debit *debit)
+void tl_debit_insert(struct tl_debit_session *d, const struct tl_debit *debit)
 {
     const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&debit->case_id)) TEXTS(TEXT_CELL)
                                         NUMBERS(NUMBER_CELL)};

@@ -59,7 +59,7 @@ struct tl_debits {
     size_t cap;
 };
 
-struct tl_debiting {
+struct tl_debit_session {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_db *db;
@@ -73,17 +73,17 @@ struct tl_debiting {
 
 /* tl_debiting_open opens the records.  tl_debiting_book brings the reporting database up to date.
  */
-void tl_debiting_open(struct tl_debiting *d, struct tl_workspace *ws, struct tl_why *why);
-void tl_debiting_book(struct tl_debiting *d);
+void tl_debiting_open(struct tl_debit_session *d, struct tl_workspace *ws, struct tl_why *why);
+void tl_debiting_book(struct tl_debit_session *d);
 /* tl_debiting_join is both, inside another operation that has opened them. */
-void tl_debiting_join(struct tl_debiting *d, struct tl_workspace *ws, struct tl_casebook *book,
+void tl_debiting_join(struct tl_debit_session *d, struct tl_workspace *ws, struct tl_casebook *book,
                       struct tl_why *why);
 /* tl_debiting_shared makes the tables, and fails if colleagues would not see what is written. */
-void tl_debiting_shared(struct tl_debiting *d);
+void tl_debiting_shared(struct tl_debit_session *d);
 /* tl_debiting_ok takes over a failure of either database. */
-bool tl_debiting_ok(struct tl_debiting *d);
+bool tl_debiting_ok(struct tl_debit_session *d);
 /* tl_debiting_commit rolls back instead after a failure. */
-void tl_debiting_commit(struct tl_debiting *d);
+void tl_debiting_commit(struct tl_debit_session *d);
 /* The tables exist. */
 bool tl_debits_in_use(struct tl_db *db);
 
@@ -94,16 +94,17 @@ struct tl_debit_case {
     char *number; /* or else its id */
 };
 /* False: the member sees no such case.  Free it either way. */
-bool tl_debit_case_load(struct tl_debit_case *out, struct tl_debiting *d, const struct tl_id *id);
+bool tl_debit_case_load(struct tl_debit_case *out, struct tl_debit_session *d,
+                        const struct tl_id *id);
 void tl_debit_case_free(struct tl_debit_case *debt);
 /* The case has this member's entry of that type for the debit. */
-bool tl_debit_on_ledger(const struct tl_debiting *d, const struct tl_case *c, uint16_t type,
+bool tl_debit_on_ledger(const struct tl_debit_session *d, const struct tl_case *c, uint16_t type,
                         const struct tl_debit *debit);
 
 /* Those that meet an SQL condition on the table debit, in the order in which they were made. */
-struct tl_debits tl_debits_where(struct tl_debiting *d, const char *condition,
+struct tl_debits tl_debits_where(struct tl_debit_session *d, const char *condition,
                                  const struct tl_cell *cells, size_t count);
-void tl_debit_insert(struct tl_debiting *d, const struct tl_debit *debit);
+void tl_debit_insert(struct tl_debit_session *d, const struct tl_debit *debit);
 void tl_debit_new_id(char out[TL_DEBIT_ID], const char *prefix);
 void tl_debit_set_day(struct tl_json *row, const char *key, int64_t day);
 

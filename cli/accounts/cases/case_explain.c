@@ -37,7 +37,7 @@ const struct tl_shape tl_case_explain_shape = {
     {{.in = TL_IN_TABLE | TL_IN_JSON, .columns = answer_columns},
      {.key = "facts", .list = true, .in = TL_IN_DATA, .columns = fact_columns}}};
 
-struct asking {
+struct explanation_query {
     struct tl_id id;
     uint64_t leaf;
     int64_t currency;
@@ -66,7 +66,7 @@ struct asking {
 
 static void on_rule(void *host, const struct tl_case *c, uint32_t rule, int32_t on)
 {
-    struct asking *asking = host;
+    struct explanation_query *asking = host;
 
     if (asking->found || memcmp(c->id.b, asking->id.b, TL_ID_BYTES) != 0)
         return;
@@ -78,11 +78,11 @@ static void on_rule(void *host, const struct tl_case *c, uint32_t rule, int32_t 
 
 static enum tl_status on_begin(void *host, const struct tl_genesis_file *genesis)
 {
-    ((struct asking *)host)->genesis = &genesis->genesis;
+    ((struct explanation_query *)host)->genesis = &genesis->genesis;
     return TL_OK;
 }
 
-static void keep_fact(struct asking *asking, const struct tl_past_leaf *leaf)
+static void keep_fact(struct explanation_query *asking, const struct tl_past_leaf *leaf)
 {
     struct tl_json *row = tl_show_leaf(asking->genesis, leaf->index, leaf->bytes);
 
@@ -105,7 +105,7 @@ static bool is_about_place(uint16_t type)
 
 static enum tl_status on_leaf(void *host, const struct tl_past_leaf *leaf)
 {
-    struct asking *asking = host;
+    struct explanation_query *asking = host;
     bool decided = leaf->leaf.kind == TL_LEAF_DECISION;
     const struct tl_id *id = decided ? &leaf->decision.case_id : &leaf->entry.case_id;
 
@@ -136,7 +136,7 @@ static enum tl_status on_leaf(void *host, const struct tl_past_leaf *leaf)
 
 /* ---- the answer -------------------------------------------------------- */
 
-static const struct tl_json *fact_at(const struct asking *asking, int64_t leaf)
+static const struct tl_json *fact_at(const struct explanation_query *asking, int64_t leaf)
 {
     for (size_t i = tl_json_count(asking->facts); i-- > 0;) {
         const struct tl_json *row = tl_json_at(asking->facts, i);
@@ -148,7 +148,7 @@ static const struct tl_json *fact_at(const struct asking *asking, int64_t leaf)
     return NULL;
 }
 
-static struct tl_json *facts_of(const struct asking *asking)
+static struct tl_json *facts_of(const struct explanation_query *asking)
 {
     const struct tl_json *inputs = tl_json_get(asking->row, "inputs");
     struct tl_json *rows = tl_json_array();
@@ -172,7 +172,7 @@ static void add_line(struct tl_json *lines, const char *text)
 }
 
 /* What the rule found, and what would have kept it from acting. */
-static void rule_lines(const struct asking *asking, const struct tl_policy *policy,
+static void rule_lines(const struct explanation_query *asking, const struct tl_policy *policy,
                        struct tl_json *found, struct tl_json *otherwise)
 {
     const struct tl_rule *rule = &policy->rule[asking->rule];
@@ -212,7 +212,7 @@ static void policy_set(struct tl_json *answer, const struct tl_policy *policy,
                           TL_TREE("hash", tl_json_hex(tl_bytes(hash->b, TL_HASH_BYTES)))));
 }
 
-static void answer_make(struct asking *asking, const struct tl_policy *policy)
+static void answer_make(struct explanation_query *asking, const struct tl_policy *policy)
 {
     struct tl_json *found = tl_json_array();
     struct tl_json *otherwise = tl_json_array();
@@ -233,8 +233,8 @@ static void answer_make(struct asking *asking, const struct tl_policy *policy)
 }
 
 /* What the rule of law saw that a contact broke. */
-static void figures_add(struct asking *asking, const struct tl_policy *policy, uint32_t rules,
-                        struct tl_overlay *state)
+static void figures_add(struct explanation_query *asking, const struct tl_policy *policy,
+                        uint32_t rules, struct tl_overlay *state)
 {
     struct tl_case_law *law = tl_mem_new(1, sizeof *law);
     const char *rule = tl_json_chars(tl_json_get(asking->row, "rule"));
@@ -261,7 +261,7 @@ static void figures_add(struct asking *asking, const struct tl_policy *policy, u
 static enum tl_status on_arrive(void *host, const struct tl_past_point *point,
                                 struct tl_overlay *state)
 {
-    struct asking *asking = host;
+    struct explanation_query *asking = host;
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     enum tl_status status = TL_ERR_NOT_FOUND;
 
@@ -304,7 +304,8 @@ static void write_details(FILE *to, const char *before, const struct tl_json *ro
     tl_json_free(copy);
 }
 
-static void write_words(FILE *to, const struct asking *asking, const struct tl_json *facts)
+static void write_words(FILE *to, const struct explanation_query *asking,
+                        const struct tl_json *facts)
 {
     const struct tl_json *answer = asking->answer;
     const struct tl_json *row = tl_json_get(answer, "decision");
@@ -337,7 +338,7 @@ static void write_words(FILE *to, const struct asking *asking, const struct tl_j
     print_list(to, "It would not have been decided", tl_json_get(answer, "otherwise"));
 }
 
-static void words_set(const struct asking *asking, const struct tl_json *facts)
+static void words_set(const struct explanation_query *asking, const struct tl_json *facts)
 {
     char *text = NULL;
     size_t len = 0;
@@ -355,7 +356,7 @@ static void words_set(const struct asking *asking, const struct tl_json *facts)
 enum tl_status tl_cases_explain(struct tl_workspace *ws, const struct tl_explain_request *request,
                                 struct tl_sink *sink, struct tl_why *why)
 {
-    struct asking asking = {.leaf = request->leaf, .facts = tl_json_array()};
+    struct explanation_query asking = {.leaf = request->leaf, .facts = tl_json_array()};
     const struct tl_contract_watch watch = {on_rule, NULL, &asking};
     const struct tl_past_visitor visitor = {on_begin, on_leaf, on_arrive, &asking, &watch};
     struct tl_past_source past;

@@ -39,7 +39,7 @@ const struct tl_shape tl_case_list_shape = {
     {{.key = "cases", .list = true, .empty = "No case matches.", .columns = columns},
      {.in = TL_IN_JSON, .columns = end_columns}}};
 
-struct listing {
+struct case_lister {
     struct tl_workspace *ws;
     const struct tl_case_list_request *request;
     struct tl_casebook *book;
@@ -61,7 +61,7 @@ struct listing {
     enum tl_status status;
 };
 
-static void say(struct listing *l, const char *sql)
+static void say(struct case_lister *l, const char *sql)
 {
     const size_t len = strlen(l->sql);
 
@@ -69,7 +69,7 @@ static void say(struct listing *l, const char *sql)
 }
 
 /* A cell without a value adds nothing. */
-static void filter(struct listing *l, const char *sql, struct tl_cell cell)
+static void filter(struct case_lister *l, const char *sql, struct tl_cell cell)
 {
     if (cell.kind == TL_CELL_NONE)
         return;
@@ -77,14 +77,14 @@ static void filter(struct listing *l, const char *sql, struct tl_cell cell)
     l->cell[l->cells++] = cell;
 }
 
-static void refuse(struct listing *l, const char *field, const char *text, const char *what)
+static void refuse(struct case_lister *l, const char *field, const char *text, const char *what)
 {
     if (l->status == TL_OK)
         l->status = tl_why_field(l->why, TL_ERR_USAGE, field, "'%.60s' is not %s", text, what);
 }
 
 /* NULL: there is no such filter. */
-static const char *party_id(struct listing *l, const char *field, const char *text,
+static const char *party_id(struct case_lister *l, const char *field, const char *text,
                             struct tl_named_party *party)
 {
     if (text == NULL)
@@ -95,14 +95,14 @@ static const char *party_id(struct listing *l, const char *field, const char *te
 }
 
 /* The second condition chooses the index of clients' debts, since a client has few of all. */
-static void filter_creditor(struct listing *l, const char *text)
+static void filter_creditor(struct case_lister *l, const char *text)
 {
     filter(l, " AND c.owner = ?", tl_cell_text(party_id(l, "creditor", text, &l->creditor)));
     if (tl_is_guest(l->creditor.number))
         say(l, " AND " TL_BOOK_IS_GUEST("c.owner"));
 }
 
-static void filter_stage(struct listing *l, const char *stage)
+static void filter_stage(struct case_lister *l, const char *stage)
 {
     uint8_t known;
 
@@ -118,7 +118,7 @@ static void filter_stage(struct listing *l, const char *stage)
         refuse(l, "stage", stage, "a stage");
 }
 
-static void filter_placed(struct listing *l, const char *month, const char *agency)
+static void filter_placed(struct case_lister *l, const char *month, const char *agency)
 {
     char first[16];
     int32_t day = 0;
@@ -140,7 +140,7 @@ static void filter_placed(struct listing *l, const char *month, const char *agen
     say(l, ")");
 }
 
-static void filter_after(struct listing *l, const char *after)
+static void filter_after(struct case_lister *l, const char *after)
 {
     struct tl_id id;
     long long value;
@@ -162,7 +162,7 @@ static void filter_after(struct listing *l, const char *after)
 }
 
 /* The stored count is 0 for a case that fell late after the last closed day: its date decides. */
-static void filter_days(struct listing *l, const struct tl_query_range *days)
+static void filter_days(struct case_lister *l, const struct tl_query_range *days)
 {
     if (days->has_min && days->min > l->lag) {
         filter(l, l->by_days ? " AND c.days_past_due >= ?" : " AND c.days_past_due + 0 >= ?",
@@ -186,7 +186,7 @@ static void filter_days(struct listing *l, const struct tl_query_range *days)
 
 /* `party = 1` chooses the indexes that are made for this list.  A filter on an expression makes
  * the database walk the order's index, instead of sorting all that passes the filter. */
-static void plan(struct listing *l, const struct tl_case_list_request *r)
+static void plan(struct case_lister *l, const struct tl_case_list_request *r)
 {
     const struct tl_currency *currency =
         r->currency != NULL ? tl_currency_find(tl_bytes_str(r->currency)) : NULL;
@@ -240,7 +240,7 @@ void tl_case_list_add_written_off(struct tl_workspace *ws, const struct tl_json 
     }
 }
 
-static struct tl_json *row_of_today(const struct listing *l, const struct tl_db_row *row)
+static struct tl_json *row_of_today(const struct case_lister *l, const struct tl_db_row *row)
 {
     enum { OWED = 1, DAYS = 2, DUE = 6 };
     struct tl_json *json = tl_db_json(row);
@@ -258,7 +258,7 @@ static struct tl_json *row_of_today(const struct listing *l, const struct tl_db_
 enum tl_status tl_case_list(struct tl_workspace *ws, const struct tl_case_list_request *request,
                             struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.ws = ws, .request = request, .sink = sink, .why = why};
+    struct case_lister l = {.ws = ws, .request = request, .sink = sink, .why = why};
     struct tl_casebook *book = NULL;
 
     l.status = tl_workspace_book(ws, &book, why);

@@ -31,7 +31,7 @@ static const struct tl_column count_columns[] = {
 const struct tl_shape tl_decision_count_shape = {
     "decisions.count", "Decisions by type and rule", {{.list = true, .columns = count_columns}}};
 
-struct listing {
+struct decision_lister {
     const struct tl_decisions_request *request;
     uint16_t type; /* 0: any */
     const struct tl_genesis *names;
@@ -39,7 +39,7 @@ struct listing {
     struct tl_json *rows;
 };
 
-static bool is_wanted(const struct listing *list, const struct tl_decision *decision)
+static bool is_wanted(const struct decision_lister *list, const struct tl_decision *decision)
 {
     const struct tl_decisions_request *request = list->request;
 
@@ -49,14 +49,14 @@ static bool is_wanted(const struct listing *list, const struct tl_decision *deci
            (!request->until.given || decision->date <= request->until.days);
 }
 
-static bool is_full(const struct listing *list)
+static bool is_full(const struct decision_lister *list)
 {
     return list->request->limited && tl_json_count(list->rows) >= list->request->limit;
 }
 
 static bool see(void *context, uint64_t height, const struct tl_decision *decision)
 {
-    struct listing *list = context;
+    struct decision_lister *list = context;
 
     if (!is_wanted(list, decision))
         return true;
@@ -70,7 +70,7 @@ static bool see(void *context, uint64_t height, const struct tl_decision *decisi
 }
 
 /* The most frequent kinds, up to the limit. */
-static void add_counts(struct listing *list)
+static void add_counts(struct decision_lister *list)
 {
     struct tl_json *all = tl_json_array();
 
@@ -94,7 +94,7 @@ enum tl_status tl_cases_decisions(struct tl_workspace *ws,
                                   const struct tl_decisions_request *request, struct tl_sink *sink,
                                   struct tl_why *why)
 {
-    struct listing list = {.request = request};
+    struct decision_lister list = {.request = request};
     struct tl_client *client;
     enum tl_status status = type_find(request->type, &list.type, why);
 

@@ -40,7 +40,7 @@ struct tl_json *tl_dossier_model(const struct tl_case_facts *facts, const struct
                                  const struct tl_genesis_file *genesis, enum tl_edition edition);
 
 /* A page, to be freed with free(). */
-struct tl_page {
+struct tl_dossier_text {
     char *text;
     size_t len;
 };
@@ -50,16 +50,16 @@ struct tl_page {
 #define TL_DOSSIER_SEAL_BYTES    (sizeof "<!-- sha256  -->\n" - 1u + 2u * TL_HASH_BYTES)
 void tl_dossier_seal(char out[TL_DOSSIER_SEAL_BYTES + 1u], const struct tl_hash *hash);
 /* tl_dossier_page renders a model with the evidence it was made of. */
-struct tl_page tl_dossier_page(const struct tl_json *model, struct tl_bytes evidence,
-                               enum tl_edition edition);
+struct tl_dossier_text tl_dossier_page(const struct tl_json *model, struct tl_bytes evidence,
+                                       enum tl_edition edition);
 /* tl_dossier_json writes a model as JSON, with the fields that the edition knows. */
-struct tl_page tl_dossier_json(const struct tl_json *model, enum tl_edition edition);
+struct tl_dossier_text tl_dossier_json(const struct tl_json *model, enum tl_edition edition);
 
 /* All that is made of one piece of evidence. */
 struct tl_dossier {
     struct tl_json *model;
-    struct tl_page page;
-    struct tl_page json;
+    struct tl_dossier_text page;
+    struct tl_dossier_text json;
 };
 /* tl_dossier_make verifies evidence and makes a dossier of it; on failure *why
  * says what does not hold (static text) and there is nothing to free. */

@@ -93,10 +93,10 @@ static void model_member(void *context, const char *key, const struct tl_json *v
         tl_json_set(copy->to, key, tl_json_keep(value));
 }
 
-struct tl_page tl_dossier_json(const struct tl_json *model, enum tl_edition edition)
+struct tl_dossier_text tl_dossier_json(const struct tl_json *model, enum tl_edition edition)
 {
     struct tl_json *written = copy_of(model, model_member, NULL, edition);
-    struct tl_page page = {NULL, 0};
+    struct tl_dossier_text page = {NULL, 0};
     FILE *to = open_memstream(&page.text, &page.len);
 
     if (to == NULL)

@@ -690,7 +690,7 @@ void tl_dossier_seal(char out[TL_DOSSIER_SEAL_BYTES + 1u], const struct tl_hash 
     (void)snprintf(out, TL_DOSSIER_SEAL_BYTES + 1u, "<!-- sha256 %s -->\n", hex);
 }
 
-static void seal(struct tl_page *page)
+static void seal(struct tl_dossier_text *page)
 {
     struct tl_hash hash;
     char *text;
@@ -704,11 +704,11 @@ static void seal(struct tl_page *page)
     page->len += TL_DOSSIER_SEAL_BYTES;
 }
 
-struct tl_page tl_dossier_page(const struct tl_json *model, struct tl_bytes evidence,
-                               enum tl_edition edition)
+struct tl_dossier_text tl_dossier_page(const struct tl_json *model, struct tl_bytes evidence,
+                                       enum tl_edition edition)
 {
     const struct tl_json *statement = tl_json_get(model, "statement");
-    struct tl_page page = {NULL, 0};
+    struct tl_dossier_text page = {NULL, 0};
     struct page p = {.edition = edition,
                      .model = model,
                      .currency = tl_json_get_str(statement, "currency_code"),

@@ -53,7 +53,7 @@ const struct tl_shape tl_feed_shape = {
       .record = &tl_case_record},
      {.in = TL_IN_JSON, .columns = page_columns}}};
 
-struct following {
+struct feed_follower {
     struct tl_client *client;
     const struct tl_genesis *names;
     uint64_t from;
@@ -71,7 +71,7 @@ struct following {
 /* ---- asking ---- */
 
 /* What a page has, or passes over; a node may look at many leaves of others for one answer. */
-static enum tl_status ask_once(struct following *f)
+static enum tl_status ask_once(struct feed_follower *f)
 {
     uint32_t part_ms = tl_client_config(f->client)->timeout_ms / WAIT_PART;
     uint64_t wait_ms = f->goes_on || f->wait_ms > part_ms ? part_ms : f->wait_ms;
@@ -90,7 +90,7 @@ static enum tl_status ask_once(struct following *f)
 }
 
 /* Moves the mark to the node's newest block; *behind: the node has not reached it yet. */
-static enum tl_status confirm(struct following *f, bool *behind)
+static enum tl_status confirm(struct feed_follower *f, bool *behind)
 {
     struct tl_history node;
     enum tl_status status = tl_history_find(f->client, &f->mark, &node, f->why);
@@ -117,7 +117,7 @@ static enum tl_status confirm(struct following *f, bool *behind)
 
 /* ---- showing ---- */
 
-static bool set_stood(const struct following *f, struct tl_json *row, struct tl_bytes bytes)
+static bool set_stood(const struct feed_follower *f, struct tl_json *row, struct tl_bytes bytes)
 {
     struct tl_case_stood stood;
     struct tl_json *shown;
@@ -134,7 +134,7 @@ static bool set_stood(const struct following *f, struct tl_json *row, struct tl_
 
 /* Receivers store these ids, so the recipe must never change.  The block's height and time tell a
  * record from an equal one that got the same number after a restore. */
-static void set_event(const struct following *f, struct tl_json *row,
+static void set_event(const struct feed_follower *f, struct tl_json *row,
                       const struct tl_feed_leaf *leaf)
 {
     const struct tl_hash *ledger = &tl_client_config(f->client)->genesis->chain_id;
@@ -155,7 +155,7 @@ static void set_event(const struct following *f, struct tl_json *row,
 }
 
 /* NULL: it does not decode. */
-static struct tl_json *leaf_row(const struct following *f, const struct tl_feed_leaf *leaf)
+static struct tl_json *leaf_row(const struct feed_follower *f, const struct tl_feed_leaf *leaf)
 {
     struct tl_json *row = tl_show_leaf(f->names, leaf->index, leaf->leaf);
     char time[TL_MOMENT_TEXT];
@@ -178,7 +178,7 @@ static struct tl_json *leaf_row(const struct following *f, const struct tl_feed_
     return NULL;
 }
 
-static enum tl_status unreadable(const struct following *f, const char *what)
+static enum tl_status unreadable(const struct feed_follower *f, const char *what)
 {
     return tl_why_set(f->why, TL_ERR_ENCODING,
                       "cannot decode a %s in the page that ends before record %" PRIu64
@@ -186,7 +186,7 @@ static enum tl_status unreadable(const struct following *f, const char *what)
                       what, f->page.next);
 }
 
-static enum tl_status add_leaves(struct following *f)
+static enum tl_status add_leaves(struct feed_follower *f)
 {
     struct tl_list leaves = f->page.leaves;
     struct tl_feed_leaf leaf;
@@ -202,7 +202,7 @@ static enum tl_status add_leaves(struct following *f)
 }
 
 /* Whose case it is not any more has its number and `party` alone. */
-static enum tl_status add_cases(struct following *f)
+static enum tl_status add_cases(struct feed_follower *f)
 {
     struct tl_list cases = f->page.cases;
     struct tl_case_item item;
@@ -221,7 +221,7 @@ static enum tl_status add_cases(struct following *f)
     return TL_OK;
 }
 
-static enum tl_status emit(const struct following *f, struct tl_feed_position *position,
+static enum tl_status emit(const struct feed_follower *f, struct tl_feed_position *position,
                            struct tl_sink *sink)
 {
     struct tl_json *const sections[] = {tl_json_keep(f->leaves), tl_json_keep(f->cases),
@@ -248,7 +248,7 @@ static enum tl_status emit(const struct following *f, struct tl_feed_position *p
 /* ---- a page ---- */
 
 /* A page lives until the next request, and counts only once the history after it is the same. */
-static enum tl_status read_page(struct following *f, bool *behind)
+static enum tl_status read_page(struct feed_follower *f, bool *behind)
 {
     uint64_t from = f->from;
     enum tl_status status = confirm(f, behind);
@@ -267,7 +267,7 @@ static enum tl_status read_page(struct following *f, bool *behind)
     return status;
 }
 
-static enum tl_status next_page(struct following *f, struct tl_feed_position *position,
+static enum tl_status next_page(struct feed_follower *f, struct tl_feed_position *position,
                                 struct tl_sink *sink)
 {
     enum tl_status status = TL_OK;
@@ -306,11 +306,11 @@ enum tl_status tl_feed_read(struct tl_workspace *ws, const struct tl_feed_reques
                             struct tl_feed_position *position, struct tl_sink *sink,
                             struct tl_why *why)
 {
-    struct following f = {.from = position->next,
-                          .wait_ms = request->wait_ms,
-                          .limit = request->limit != 0 ? request->limit : LIMIT_DEFAULT,
-                          .goes_on = request->wait_ms == TL_FEED_WAIT_FOREVER,
-                          .why = why};
+    struct feed_follower f = {.from = position->next,
+                              .wait_ms = request->wait_ms,
+                              .limit = request->limit != 0 ? request->limit : LIMIT_DEFAULT,
+                              .goes_on = request->wait_ms == TL_FEED_WAIT_FOREVER,
+                              .why = why};
     enum tl_status status =
         position->block[0] != '\0' ? block_read(&f.mark, position->block, why) : TL_OK;
 

@@ -99,7 +99,7 @@ size_t tl_inventory_list_rows(const struct tl_inventory_list *list, size_t from,
 
 /* ---- out of a file ----------------------------------------------------- */
 
-struct reading {
+struct inventory_reader {
     struct tl_inventory_list *list;
     const struct tl_map *map; /* or NULL */
     const struct tl_inventory_file *file;
@@ -111,7 +111,7 @@ struct reading {
     struct tl_why *why;
 };
 
-static enum tl_status header_read(struct reading *r, const struct tl_csv_row *row)
+static enum tl_status header_read(struct inventory_reader *r, const struct tl_csv_row *row)
 {
     r->columns = row->count;
     r->case_at = tl_column_find(row, tl_bytes_str("case"));
@@ -131,7 +131,7 @@ static enum tl_status header_read(struct reading *r, const struct tl_csv_row *ro
 
 static enum tl_status look_row(void *context, const struct tl_csv_row *row)
 {
-    struct reading *r = context;
+    struct inventory_reader *r = context;
     struct tl_map_place place = {r->balance_at, tl_bytes_str("balance"), row->line};
     enum tl_status status = TL_OK;
 
@@ -158,7 +158,7 @@ static enum tl_status look_bad(void *context, const struct tl_csv_row *row, cons
 
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 {
-    struct reading *r = context;
+    struct inventory_reader *r = context;
     struct tl_inventory_item item = {.line = row->line};
     enum tl_status status;
 
@@ -180,12 +180,12 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 
 static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const char *reason)
 {
-    return tl_why_set(((struct reading *)context)->why, TL_ERR_ENCODING, "line %zu: %s", row->line,
-                      reason);
+    return tl_why_set(((struct inventory_reader *)context)->why, TL_ERR_ENCODING, "line %zu: %s",
+                      row->line, reason);
 }
 
-static enum tl_status pass(struct reading *r, const char *path, const struct tl_csv_sink *sink,
-                           bool quiet)
+static enum tl_status pass(struct inventory_reader *r, const char *path,
+                           const struct tl_csv_sink *sink, bool quiet)
 {
     const char *names[] = {"case", "balance", "owed_minor", NULL};
     const struct tl_table_wants wants = {.listener = r->file->listener,
@@ -201,7 +201,7 @@ static enum tl_status pass(struct reading *r, const char *path, const struct tl_
                                               : status;
 }
 
-static enum tl_status point_settle(struct reading *r)
+static enum tl_status point_settle(struct inventory_reader *r)
 {
     char *points = tl_mem_new(r->amounts.count + 1u, 1);
     enum tl_status status = tl_columns_settle(&r->amounts, points, NULL, r->why);
@@ -211,7 +211,7 @@ static enum tl_status point_settle(struct reading *r)
     return status;
 }
 
-static enum tl_status rows_read(struct reading *r, const char *path)
+static enum tl_status rows_read(struct inventory_reader *r, const char *path)
 {
     const struct tl_csv_sink first = {look_row, look_bad, r};
     const struct tl_csv_sink rows = {on_row, on_bad, r};
@@ -244,10 +244,10 @@ static enum tl_status put_in_order(struct tl_inventory_list *list, struct tl_why
 enum tl_status tl_inventory_list_read(struct tl_inventory_list *list,
                                       const struct tl_inventory_file *file, struct tl_why *why)
 {
-    struct reading r = {.list = list,
-                        .file = file,
-                        .style = {.group = TL_GROUP_ANY, .exponent = file->decimals},
-                        .why = why};
+    struct inventory_reader r = {.list = list,
+                                 .file = file,
+                                 .style = {.group = TL_GROUP_ANY, .exponent = file->decimals},
+                                 .why = why};
     struct tl_map *map = tl_mem_new(1, sizeof *map);
     enum tl_status status =
         file->map != NULL ? tl_workspace_map(file->ws, map, file->map, why) : TL_OK;

@@ -30,7 +30,7 @@ static const struct tl_column columns[] = {
 const struct tl_shape tl_invoice_pdfs_shape = {
     "invoice.pdfs", "PDFs of invoices", {{.list = true, .columns = columns}}};
 
-struct matching {
+struct invoice_pdf_matcher {
     struct tl_records *records;
     char stem[NAME_MAX_BYTES + 1u]; /* the name without ".pdf" */
     struct tl_json *row;
@@ -88,7 +88,7 @@ static const char *invoice_word(const char *stem)
 
 static bool take_label(void *host, const struct tl_label *label)
 {
-    struct matching *m = host;
+    struct invoice_pdf_matcher *m = host;
 
     if (label->erased)
         return true;
@@ -99,7 +99,7 @@ static bool take_label(void *host, const struct tl_label *label)
     return ++m->found < 2;
 }
 
-static void look_up(struct matching *m, const char *from, const char *to)
+static void look_up(struct invoice_pdf_matcher *m, const char *from, const char *to)
 {
     tl_labels_numbered(m->records, tl_bytes(from, (size_t)(to - from)),
                        &(struct tl_label_visitor){take_label, m});
@@ -114,7 +114,7 @@ static bool may_end(const char *at)
 }
 
 /* Tries the runs of whole words around the number, the longest first. */
-static void match(struct matching *m)
+static void match(struct invoice_pdf_matcher *m)
 {
     const char *end = m->stem + strlen(m->stem);
     const char *word = invoice_word(m->stem);
@@ -136,7 +136,8 @@ static void match(struct matching *m)
     }
 }
 
-static enum tl_status find_invoice(struct matching *m, const char *name, struct tl_why *why)
+static enum tl_status find_invoice(struct invoice_pdf_matcher *m, const char *name,
+                                   struct tl_why *why)
 {
     size_t len = strlen(name);
 
@@ -157,7 +158,7 @@ static enum tl_status find_invoice(struct matching *m, const char *name, struct 
 static enum tl_status put_one(struct tl_workspace *ws, const struct tl_named_pdf *file,
                               struct tl_json *taken, struct tl_json *row, struct tl_why *why)
 {
-    struct matching m = {.records = &ws->records, .row = row};
+    struct invoice_pdf_matcher m = {.records = &ws->records, .row = row};
     char hex[TL_ID_TEXT_BYTES];
     bool changed = false;
     enum tl_status status = tl_invoice_pdf_check(file->bytes, why);

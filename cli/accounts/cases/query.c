@@ -122,7 +122,7 @@ static enum tl_status check(const struct tl_query_request *request, struct tl_wh
     return TL_OK;
 }
 
-struct listing {
+struct query_lister {
     struct tl_workspace *ws;
     const struct tl_query_request *request;
     struct tl_casebook *book;
@@ -138,7 +138,7 @@ struct listing {
     char day[2][11];
 };
 
-static enum tl_status holder_find(struct listing *l)
+static enum tl_status holder_find(struct query_lister *l)
 {
     const char *id = l->request->holder;
 
@@ -151,7 +151,7 @@ static enum tl_status holder_find(struct listing *l)
 
 /* ---- the filter as SQL ---- */
 
-static void require(struct listing *l, const char *column, const char *relation,
+static void require(struct query_lister *l, const char *column, const char *relation,
                     struct tl_cell value)
 {
     size_t len = strlen(l->where);
@@ -160,7 +160,8 @@ static void require(struct listing *l, const char *column, const char *relation,
     l->cell[l->cells++] = value;
 }
 
-static void require_range(struct listing *l, const char *column, const struct tl_query_range *range)
+static void require_range(struct query_lister *l, const char *column,
+                          const struct tl_query_range *range)
 {
     if (range->has_min)
         require(l, column, ">=", tl_cell_int(range->min));
@@ -174,7 +175,7 @@ static struct tl_cell day_cell(char room[11], int64_t day)
     return tl_cell_text(room);
 }
 
-static void where_make(struct listing *l)
+static void where_make(struct query_lister *l)
 {
     const struct tl_query_request *request = l->request;
     char stages[STAGE_LIST];
@@ -214,7 +215,7 @@ static struct tl_json *short_row(const struct tl_casebook *book, const struct tl
     return row;
 }
 
-static bool send_case(struct listing *l, const struct tl_db_row *found)
+static bool send_case(struct query_lister *l, const struct tl_db_row *found)
 {
     struct tl_casebook *book = l->book;
     struct tl_bytes record = found->cell[0].bytes;
@@ -238,7 +239,7 @@ static bool send_case(struct listing *l, const struct tl_db_row *found)
 }
 
 /* Records are long, so the sort reads only the keys. */
-static void send_cases(struct listing *l)
+static void send_cases(struct query_lister *l)
 {
     const struct tl_query_request *request = l->request;
     const char *way = request->reverse ? " DESC" : "";
@@ -261,7 +262,7 @@ static void send_cases(struct listing *l)
             break;
 }
 
-static enum tl_status list(struct listing *l)
+static enum tl_status list(struct query_lister *l)
 {
     char count[sizeof l->where + 32];
     int64_t found;
@@ -323,7 +324,7 @@ static int32_t narrow(int64_t value)
     return value < INT32_MIN ? INT32_MIN : value > INT32_MAX ? INT32_MAX : (int32_t)value;
 }
 
-static void scan_filter(const struct listing *l, struct tl_scan_query *filter)
+static void scan_filter(const struct query_lister *l, struct tl_scan_query *filter)
 {
     const struct tl_query_request *request = l->request;
 
@@ -344,7 +345,7 @@ static void scan_filter(const struct listing *l, struct tl_scan_query *filter)
         filter->opened_to = narrow(request->opened.max);
 }
 
-static enum tl_status fill(struct listing *l, struct tl_client *client)
+static enum tl_status fill(struct query_lister *l, struct tl_client *client)
 {
     struct tl_scan_query filter;
     struct tl_case_page page = {.more = true};
@@ -368,7 +369,7 @@ static enum tl_status fill(struct listing *l, struct tl_client *client)
     return tl_book_scratch_commit(l->book, l->why);
 }
 
-static enum tl_status from_node(struct listing *l, struct tl_client *client)
+static enum tl_status from_node(struct query_lister *l, struct tl_client *client)
 {
     struct tl_casebook scratch;
     enum tl_status status = tl_book_scratch(&scratch, l->ws->config.temp_dir, l->why);
@@ -388,7 +389,7 @@ static enum tl_status from_node(struct listing *l, struct tl_client *client)
 enum tl_status tl_query_cases(struct tl_workspace *ws, const struct tl_query_request *request,
                               struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.ws = ws, .request = request, .sink = sink, .why = why};
+    struct query_lister l = {.ws = ws, .request = request, .sink = sink, .why = why};
     struct tl_why absent = {0};
     struct tl_client *client = NULL;
     enum tl_status status = check(request, why);

@@ -31,7 +31,7 @@ static void cursor_set(struct tl_records *records, enum cursor which, int64_t pl
 
 /* ---- filing debts under their customers ---- */
 
-struct filing {
+struct catch_up_filer {
     struct tl_records *records;
     size_t count;
     int64_t place;
@@ -39,7 +39,7 @@ struct filing {
 
 static bool file_label(void *host, const struct tl_label *label)
 {
-    struct filing *f = host;
+    struct catch_up_filer *f = host;
     const struct tl_customer_id customer = tl_customer_id_of_label(f->records, label);
     const struct tl_customer_id was = tl_customer_copy_of(f->records, &label->case_id).customer;
 
@@ -54,7 +54,7 @@ static bool file_label(void *host, const struct tl_label *label)
 
 static enum tl_status file_some(struct tl_records *records, bool *more, struct tl_why *why)
 {
-    struct filing f = {.records = records};
+    struct catch_up_filer f = {.records = records};
 
     *more = false;
     if (cursor_of(records, LABEL_PLACE) >= tl_labels_last(records))
@@ -115,7 +115,7 @@ static void find_behind(struct behind *b, bool all)
                    TL_VALUES(from), &(struct tl_db_visitor){take_if_behind, b});
 }
 
-static void add_copy(struct tl_customer_copying *c, const struct tl_id *id)
+static void add_copy(struct tl_customer_copier *c, const struct tl_id *id)
 {
     const struct tl_customer_copy copy = tl_customer_copy_of(c->work->records, id);
     struct tl_customer_draft draft;
@@ -130,7 +130,7 @@ static void add_copy(struct tl_customer_copying *c, const struct tl_id *id)
 
 static enum tl_status bring_up(const struct tl_customer_work *w, bool all, struct tl_why *why)
 {
-    struct tl_customer_copying copying = {.work = w};
+    struct tl_customer_copier copying = {.work = w};
     struct behind b = {.w = w};
     enum tl_status status;
 

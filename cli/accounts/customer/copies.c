@@ -72,7 +72,7 @@ void tl_customer_label_of(struct tl_records *records, const struct tl_id *id,
         (void)visitor->visit(visitor->host, &(struct tl_label){.case_id = *id});
 }
 
-struct finding {
+struct copy_search {
     const struct tl_customer_work *w;
     const struct tl_customer_id *customer;
     struct tl_case_ids *out;
@@ -81,7 +81,7 @@ struct finding {
 
 static bool take_label(void *host, const struct tl_label *label)
 {
-    const struct finding *f = host;
+    const struct copy_search *f = host;
 
     if (strcmp(tl_customer_id_of_label(f->w->records, label).text, f->customer->text) == 0)
         tl_case_ids_add(f->out, &label->case_id);
@@ -90,7 +90,7 @@ static bool take_label(void *host, const struct tl_label *label)
 
 static bool take_case(void *host, const struct tl_db_row *row)
 {
-    struct finding *f = host;
+    struct copy_search *f = host;
     char hex[TL_ID_TEXT_BYTES];
     struct tl_id id;
 
@@ -109,7 +109,7 @@ void tl_customer_cases(const struct tl_customer_work *w, const struct tl_custome
 {
     const char *number = tl_json_get_chars(record->about, "number");
     char *linked = number != NULL ? tl_link_of(w->records, tl_bytes_str(number), NULL) : NULL;
-    struct finding f = {w, &record->id, out, tl_json_object()};
+    struct copy_search f = {w, &record->id, out, tl_json_object()};
     const struct tl_db_visitor visitor = {take_case, &f};
 
     tl_db_each(w->records->db, "SELECT case_id FROM customer_debt WHERE customer = ?",
@@ -140,7 +140,7 @@ static void unbill(struct tl_people *people, const struct tl_id *id, uint32_t co
             blank(people, id, f->name);
 }
 
-void tl_customer_copying_add(struct tl_customer_copying *c, const struct tl_customer_draft *d,
+void tl_customer_copying_add(struct tl_customer_copier *c, const struct tl_customer_draft *d,
                              const struct tl_customer_copy *copy, uint32_t also)
 {
     const uint32_t parts = tl_draft_parts_since(d, copy->revision) | also;
@@ -171,7 +171,7 @@ void tl_customer_copying_add(struct tl_customer_copying *c, const struct tl_cust
     c->copy[c->count++] = next;
 }
 
-static enum tl_status note_copies(struct tl_customer_copying *c, struct tl_why *why)
+static enum tl_status note_copies(struct tl_customer_copier *c, struct tl_why *why)
 {
     struct tl_records *records = c->work->records;
     struct tl_history now;
@@ -189,7 +189,7 @@ static enum tl_status note_copies(struct tl_customer_copying *c, struct tl_why *
     return tl_records_commit(records->db, why);
 }
 
-enum tl_status tl_customer_copying_send(struct tl_customer_copying *c, struct tl_why *why)
+enum tl_status tl_customer_copying_send(struct tl_customer_copier *c, struct tl_why *why)
 {
     uint64_t put = 0;
     enum tl_status status = tl_db_status(c->work->records->db, why);
@@ -200,17 +200,17 @@ enum tl_status tl_customer_copying_send(struct tl_customer_copying *c, struct tl
         status = note_copies(c, why);
     tl_people_free(&c->people);
     tl_mem_free(c->copy);
-    *c = (struct tl_customer_copying){.work = c->work, .put = c->put + put};
+    *c = (struct tl_customer_copier){.work = c->work, .put = c->put + put};
     return status;
 }
 
-struct spreading {
-    struct tl_customer_copying copying;
+struct copy_spread {
+    struct tl_customer_copier copying;
     struct tl_customer_draft draft;
     const struct tl_id *also;
 };
 
-static void add_behind(struct spreading *s, const char *customer)
+static void add_behind(struct copy_spread *s, const char *customer)
 {
     struct tl_records *records = s->copying.work->records;
     struct tl_customer_id id;
@@ -236,7 +236,7 @@ static void add_behind(struct spreading *s, const char *customer)
 enum tl_status tl_customer_spread(const struct tl_customer_work *w, const struct tl_customer_id *id,
                                   const struct tl_id *also, uint64_t *put, struct tl_why *why)
 {
-    struct spreading s = {.copying = {.work = w}, .also = also};
+    struct copy_spread s = {.copying = {.work = w}, .also = also};
     struct tl_json *jobs = tl_customer_jobs(w->records, id);
     enum tl_status status;
 

@@ -53,7 +53,7 @@ TL_MUST_USE enum tl_status tl_customer_read_back(const struct tl_customer_work *
 /* ---- copies.c ---- */
 
 /* Begin with `work`. */
-struct tl_customer_copying {
+struct tl_customer_copier {
     const struct tl_customer_work *work;
     struct tl_people people;
     struct tl_customer_copy *copy; /* as they will be */
@@ -63,10 +63,10 @@ struct tl_customer_copying {
 };
 /* Adds what the debt lacks of the record, and the parts `also`.  Further texts may go to `people`
  * before it. */
-void tl_customer_copying_add(struct tl_customer_copying *c, const struct tl_customer_draft *d,
+void tl_customer_copying_add(struct tl_customer_copier *c, const struct tl_customer_draft *d,
                              const struct tl_customer_copy *copy, uint32_t also);
 /* Stores what was added, and frees it in any case.  More may be added afterward. */
-TL_MUST_USE enum tl_status tl_customer_copying_send(struct tl_customer_copying *c,
+TL_MUST_USE enum tl_status tl_customer_copying_send(struct tl_customer_copier *c,
                                                     struct tl_why *why);
 /* Brings the open debts of a customer and its jobs up to date, and `also`, which may be NULL.  Read
  * them back before the record changes.  *put counts those that changed. */

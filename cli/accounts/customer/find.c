@@ -22,7 +22,7 @@ static const char *text_of(const struct tl_cell *cell)
 
 /* ---- the cases ---- */
 
-struct reading {
+struct customer_reader {
     struct tl_customer *customer;
     uint32_t creditor;
     uint32_t keeper;
@@ -30,7 +30,7 @@ struct reading {
 
 static bool keep(void *host, const struct tl_receivable *item)
 {
-    const struct reading *r = host;
+    const struct customer_reader *r = host;
     struct tl_customer *customer = r->customer;
     struct tl_receivable *kept;
 
@@ -50,7 +50,7 @@ static bool keep(void *host, const struct tl_receivable *item)
 static void read_cases(struct tl_casebook *book, struct tl_customer *customer,
                        struct tl_receivables_query query)
 {
-    struct reading r = {.customer = customer};
+    struct customer_reader r = {.customer = customer};
 
     if (!tl_party_find(book->names, tl_bytes_str(customer->creditor), &r.creditor) ||
         !tl_party_find(book->names, tl_bytes_str(customer->keeper), &r.keeper))

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 /* The debts that the vault must speak for. */
-struct asking {
+struct gap_query {
     struct tl_casebook *book;
     struct tl_gaps *gaps;
     struct tl_id *id;
@@ -19,7 +19,7 @@ struct asking {
 
 static void take_answer(void *host, size_t index, const struct tl_answer *answer)
 {
-    struct asking *a = host;
+    struct gap_query *a = host;
     struct tl_gap *gap = &a->gaps->gap[a->place[index]];
     struct tl_work_person person = {0};
     struct tl_personal data;
@@ -52,7 +52,7 @@ enum tl_status tl_gaps_read(struct tl_gaps *out, struct tl_casebook *book,
                             const struct tl_customer *customer, const char *purpose,
                             struct tl_why *why)
 {
-    struct asking a = {.book = book, .gaps = out};
+    struct gap_query a = {.book = book, .gaps = out};
     enum tl_status status = TL_OK;
 
     *out = (struct tl_gaps){.gap = tl_mem_new(customer->count + 1u, sizeof *out->gap)};

@@ -40,7 +40,7 @@ void tl_customer_set_sums(struct tl_json *row, const struct tl_receivable_sums *
 /* The row shows the last of these that applies to any case. */
 enum standing { PLAIN, PLACED, PROMISED, HELD };
 
-struct listing {
+struct customer_lister {
     bool all;
     struct tl_sink *sink;
     struct tl_why *why;
@@ -66,7 +66,7 @@ static enum standing standing_of(const struct tl_case *c)
     return c->placement == TL_PLACEMENT_PLACED && !tl_case_ended(c) ? PLACED : PLAIN;
 }
 
-static void send_row(struct listing *l, uint32_t creditor, const struct account *account)
+static void send_row(struct customer_lister *l, uint32_t creditor, const struct account *account)
 {
     static const char *const words[] = {"", "placed", "promised", "hold"};
     struct tl_party_name member;
@@ -84,7 +84,7 @@ static void send_row(struct listing *l, uint32_t creditor, const struct account 
     l->status = tl_emit_row(l->sink, 0, row, l->why);
 }
 
-static void end_rows(struct listing *l)
+static void end_rows(struct customer_lister *l)
 {
     for (size_t i = 0; i < l->accounts.count; i++)
         send_row(l, l->accounts.item[i].key, l->accounts.item[i].record);
@@ -94,7 +94,7 @@ static void end_rows(struct listing *l)
 
 static bool see(void *host, const struct tl_receivable *item)
 {
-    struct listing *l = host;
+    struct customer_lister *l = host;
     struct account *account;
 
     if (l->customer == NULL || l->currency != item->c.currency || l->alone != item->alone ||
@@ -126,7 +126,7 @@ enum tl_status tl_customer_list(struct tl_workspace *ws,
                                 const struct tl_customer_list_request *request,
                                 struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.all = request->all, .sink = sink, .why = why};
+    struct customer_lister l = {.all = request->all, .sink = sink, .why = why};
     struct tl_casebook *book;
     enum tl_status status = tl_workspace_book(ws, &book, why);
 

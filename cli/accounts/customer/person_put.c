@@ -13,14 +13,14 @@
 #include <inttypes.h>
 #include <string.h>
 
-struct putting {
+struct person_writer {
     struct tl_customer_work w;
     struct tl_found_record found;
     uint32_t parts;     /* that the request names */
     const char *number; /* the customer number, if it names one */
 };
 
-static void note_field(struct putting *p, const char *name, const char *value)
+static void note_field(struct person_writer *p, const char *name, const char *value)
 {
     const char *field = name != NULL ? tl_work_person_field(name) : "";
 
@@ -41,7 +41,8 @@ static void note_member(void *host, const char *key, const struct tl_json *value
 /* One customer number may stand for whoever buys once, so the case must have had the customer's
  * name, unless a person enters its `first` details.  If it is behind the record, it catches up
  * first. */
-static enum tl_status prepare(struct putting *p, bool first, bool *is_customers, struct tl_why *why)
+static enum tl_status prepare(struct person_writer *p, bool first, bool *is_customers,
+                              struct tl_why *why)
 {
     struct tl_customer_draft draft;
     struct tl_customer_copy copy;
@@ -65,7 +66,7 @@ static enum tl_status prepare(struct putting *p, bool first, bool *is_customers,
     return status;
 }
 
-static void keep(struct putting *p, const struct tl_json *details)
+static void keep(struct person_writer *p, const struct tl_json *details)
 {
     struct tl_customer_copy copy = tl_customer_copy_of(p->w.records, &p->found.case_id);
     struct tl_customer_draft draft;
@@ -85,7 +86,7 @@ static void keep(struct putting *p, const struct tl_json *details)
     tl_draft_fini(&draft);
 }
 
-static enum tl_status pass_on(struct putting *p, struct tl_why *why)
+static enum tl_status pass_on(struct person_writer *p, struct tl_why *why)
 {
     const struct tl_vault_query query = {p->found.case_id, tl_bytes_str("customer-record")};
     const bool business = tl_debt_standing_of(&p->w, &p->found.case_id).business;
@@ -119,7 +120,7 @@ static enum tl_status pass_on(struct putting *p, struct tl_why *why)
 }
 
 /* The result must not appear before the whole change is made. */
-static enum tl_status put_for_customer(struct putting *p,
+static enum tl_status put_for_customer(struct person_writer *p,
                                        const struct tl_personal_put_request *request,
                                        struct tl_sink *sink, struct tl_why *why)
 {
@@ -142,7 +143,7 @@ enum tl_status tl_customer_person_put(struct tl_workspace *ws,
                                       const struct tl_personal_put_request *request,
                                       struct tl_sink *sink, struct tl_why *why)
 {
-    struct putting p = {.found.has_case = true};
+    struct person_writer p = {.found.has_case = true};
     struct tl_casebook *book = NULL;
     struct tl_why absent = {0};
     bool is_customers = false;

@@ -40,7 +40,7 @@ struct debt {
     int64_t born;
 };
 
-struct reading {
+struct returned_file_reader {
     const struct tl_customer_work *w;
     struct debt *debt;
     size_t count;
@@ -64,7 +64,7 @@ static bool others_wrote(const struct tl_customer_work *w, struct tl_cell id)
 
 static bool take_label(void *host, const struct tl_label *label)
 {
-    struct reading *r = host;
+    struct returned_file_reader *r = host;
     const struct tl_customer_id customer = tl_customer_id_of_label(r->w->records, label);
     struct debt d = {.copy = tl_customer_copy_of(r->w->records, &label->case_id)};
     const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&label->case_id));
@@ -104,7 +104,7 @@ static int by_customer(const void *a, const void *b)
     return (x->put_leaf > y->put_leaf) - (x->put_leaf < y->put_leaf);
 }
 
-static size_t customer_end(const struct reading *r, size_t from)
+static size_t customer_end(const struct returned_file_reader *r, size_t from)
 {
     size_t to = from + 1u;
 
@@ -157,7 +157,7 @@ static uint32_t parts_of_billed(struct tl_list fields, const struct tl_json *det
 
 static void take_answer(void *host, size_t index, const struct tl_answer *answer)
 {
-    struct reading *r = host;
+    struct returned_file_reader *r = host;
     struct debt *d = &r->debt[r->first + index];
     struct tl_work_person person;
     struct tl_personal data;
@@ -393,7 +393,7 @@ static void take_customer(const struct tl_customer_work *w, struct debt *debt, s
     tl_draft_fini(&draft);
 }
 
-static enum tl_status read_page(struct reading *r, size_t to, struct tl_why *why)
+static enum tl_status read_page(struct returned_file_reader *r, size_t to, struct tl_why *why)
 {
     struct tl_db *db = r->w->records->db;
     struct tl_id *ids = tl_mem_new(to - r->first, sizeof *ids);
@@ -421,7 +421,7 @@ static enum tl_status read_page(struct reading *r, size_t to, struct tl_why *why
 enum tl_status tl_customer_read_back(const struct tl_customer_work *w,
                                      const struct tl_case_ids *debts, struct tl_why *why)
 {
-    struct reading r = {.w = w};
+    struct returned_file_reader r = {.w = w};
     enum tl_status status = TL_OK;
 
     if (debts->count == 0 || !tl_workspace_may(w->ws, TL_RIGHT_VAULT) ||

@@ -19,7 +19,7 @@
 #define OF_CONTACTS (TL_DETAIL(EMAIL) | TL_DETAIL(PHONE) | TL_DETAIL(GREETING) | TL_DETAIL(OTHERS))
 
 /* One change of one customer.  The first failure stays. */
-struct changing {
+struct customer_change {
     struct tl_customer_work w;
     struct tl_found_record found;
     struct tl_case_ids cases;
@@ -29,14 +29,15 @@ struct changing {
     struct tl_why *why;
 };
 
-static void refuse(struct changing *c, const char *field, const char *text)
+static void refuse(struct customer_change *c, const char *field, const char *text)
 {
     if (c->status == TL_OK)
         c->status = tl_why_field(c->why, TL_ERR_USAGE, field, "%s", text);
 }
 
 /* Writes the text in the form that a list's cell gets.  NULL leaves `out` as it is. */
-static void clean(struct changing *c, char *out, size_t cap, const char *text, const char *field)
+static void clean(struct customer_change *c, char *out, size_t cap, const char *text,
+                  const char *field)
 {
     uint8_t memory[TL_VAULT_VALUE_MAX];
     struct tl_buf buf = tl_buf(memory, sizeof memory);
@@ -54,7 +55,7 @@ static void clean(struct changing *c, char *out, size_t cap, const char *text, c
     tl_wipe(memory, buf.len);
 }
 
-static void open_work(struct changing *c, struct tl_workspace *ws, uint16_t rights)
+static void open_work(struct customer_change *c, struct tl_workspace *ws, uint16_t rights)
 {
     c->status = tl_customer_work_open(&c->w, ws, c->why);
     if (c->status == TL_OK && !tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT | rights))
@@ -64,7 +65,7 @@ static void open_work(struct changing *c, struct tl_workspace *ws, uint16_t righ
         tl_workspace_warn_apart(ws, "colleagues will not see this change");
 }
 
-static void find(struct changing *c, const struct tl_customer_ref *ref)
+static void find(struct customer_change *c, const struct tl_customer_ref *ref)
 {
     if (c->status == TL_OK)
         c->status = tl_customer_record_find(&c->w, ref, false, &c->found, c->why);
@@ -73,7 +74,7 @@ static void find(struct changing *c, const struct tl_customer_ref *ref)
 }
 
 /* False: it has failed before, and there is no draft. */
-static bool begin(struct changing *c)
+static bool begin(struct customer_change *c)
 {
     if (c->status != TL_OK)
         return false;
@@ -84,7 +85,7 @@ static bool begin(struct changing *c)
     return true;
 }
 
-static void commit(struct changing *c)
+static void commit(struct customer_change *c)
 {
     if (c->status == TL_OK) {
         tl_draft_save(&c->draft);
@@ -99,7 +100,7 @@ static void commit(struct changing *c)
                         "it again");
 }
 
-static void warn_of_cases(const struct changing *c, bool moved, bool several)
+static void warn_of_cases(const struct customer_change *c, bool moved, bool several)
 {
     const struct tl_listener *listener = tl_workspace_listener(c->w.ws);
     size_t consumers = 0;
@@ -125,7 +126,8 @@ static void warn_of_cases(const struct changing *c, bool moved, bool several)
                 apart);
 }
 
-static enum tl_status finish(struct changing *c, bool moved, bool several, struct tl_sink *sink)
+static enum tl_status finish(struct customer_change *c, bool moved, bool several,
+                             struct tl_sink *sink)
 {
     if (c->status == TL_OK) {
         warn_of_cases(c, moved, several);
@@ -137,13 +139,13 @@ static enum tl_status finish(struct changing *c, bool moved, bool several, struc
 
 /* ---- contacts ---- */
 
-static void check_email(struct changing *c, const char *email)
+static void check_email(struct customer_change *c, const char *email)
 {
     if (email[0] != '\0' && !tl_email_is_address(email))
         refuse(c, "email", "enter an email address such as name@example.com");
 }
 
-static void store_contacts(struct changing *c, struct tl_json *details,
+static void store_contacts(struct customer_change *c, struct tl_json *details,
                            const struct tl_contact_list *list)
 {
     tl_details_set_contacts(details, list);
@@ -152,7 +154,7 @@ static void store_contacts(struct changing *c, struct tl_json *details,
 }
 
 /* The first contact with the role "to" becomes the main one. */
-static void put_main_first(struct changing *c, struct tl_contact_list *list)
+static void put_main_first(struct customer_change *c, struct tl_contact_list *list)
 {
     struct tl_contact_list kept = {.cut = list->cut};
     size_t main = 0;
@@ -171,7 +173,7 @@ static void put_main_first(struct changing *c, struct tl_contact_list *list)
     tl_wipe(&kept, sizeof kept);
 }
 
-static void edit_contact(struct changing *c, struct tl_contact_list *list,
+static void edit_contact(struct customer_change *c, struct tl_contact_list *list,
                          const struct tl_contact_change *change)
 {
     const size_t place = change->contact != 0 ? change->contact - 1u : list->count;
@@ -207,7 +209,7 @@ static void edit_contact(struct changing *c, struct tl_contact_list *list,
 enum tl_status tl_customer_contact(struct tl_workspace *ws, const struct tl_contact_change *change,
                                    struct tl_sink *sink, struct tl_why *why)
 {
-    struct changing c = {.why = why};
+    struct customer_change c = {.why = why};
     struct tl_contact_list list = {.count = 0};
     bool several;
 
@@ -232,7 +234,7 @@ enum tl_status tl_customer_contact(struct tl_workspace *ws, const struct tl_cont
 /* ---- details ---- */
 
 /* Further addresses in the main contact's field become contacts of their own. */
-static void take_emails(struct changing *c, struct tl_json *details, const char *cell)
+static void take_emails(struct customer_change *c, struct tl_json *details, const char *cell)
 {
     struct tl_contact_list lists[2] = {{.count = 0}};
     struct tl_contact_list *list = &lists[0];
@@ -257,7 +259,7 @@ static void take_emails(struct changing *c, struct tl_json *details, const char 
     tl_wipe(lists, sizeof lists);
 }
 
-static void check_language(struct changing *c, const char *language)
+static void check_language(struct customer_change *c, const char *language)
 {
     struct tl_work_person person = {.name = ""};
 
@@ -266,7 +268,7 @@ static void check_language(struct changing *c, const char *language)
         refuse(c, "language", "messages are written in English (en) or Spanish (es)");
 }
 
-static void take_details(struct changing *c, const struct tl_json *given)
+static void take_details(struct customer_change *c, const struct tl_json *given)
 {
     const char *email = tl_json_get_chars(given, "email");
     struct tl_json *details = tl_json_object();
@@ -306,7 +308,8 @@ static void spell_group(struct tl_records *records, char group[TL_CUSTOMER_GROUP
     tl_json_free(groups);
 }
 
-static struct tl_customer_care care_of(struct changing *c, const char *group, const char *staff)
+static struct tl_customer_care care_of(struct customer_change *c, const char *group,
+                                       const char *staff)
 {
     struct tl_customer_care care = {.staff = 0};
 
@@ -334,7 +337,7 @@ static void take_care(struct tl_customer_draft *d, const struct tl_customer_care
         d->record.care.staff = care->staff;
 }
 
-static struct tl_found_record find_parent(struct changing *c,
+static struct tl_found_record find_parent(struct customer_change *c,
                                           const struct tl_customer_change *change)
 {
     struct tl_found_record parent = {.has_case = false};
@@ -353,7 +356,7 @@ static struct tl_found_record find_parent(struct changing *c,
     return parent;
 }
 
-static void take_parent(struct changing *c, const struct tl_found_record *found)
+static void take_parent(struct customer_change *c, const struct tl_found_record *found)
 {
     struct tl_json *jobs;
     struct tl_customer_draft parent;
@@ -382,7 +385,8 @@ static void take_parent(struct changing *c, const struct tl_found_record *found)
 
 /* ---- the whole ---- */
 
-static void find_new(struct changing *c, const struct tl_customer_change *change, char *number)
+static void find_new(struct customer_change *c, const struct tl_customer_change *change,
+                     char *number)
 {
     const char *source = change->customer.source != NULL ? change->customer.source : "";
     const char *name = tl_json_get_chars(change->details, "name");
@@ -416,7 +420,7 @@ static bool is_other_state(const char *before, const char *now)
     return codes[0] != NULL && codes[1] != NULL && strcmp(codes[0], codes[1]) != 0;
 }
 
-static void take_number(struct changing *c, const char *number, const char *source)
+static void take_number(struct customer_change *c, const char *number, const char *source)
 {
     if (c->draft.record.stored)
         c->status =
@@ -428,7 +432,7 @@ static void take_number(struct changing *c, const char *number, const char *sour
 enum tl_status tl_customer_change(struct tl_workspace *ws, const struct tl_customer_change *change,
                                   struct tl_sink *sink, struct tl_why *why)
 {
-    struct changing c = {.why = why};
+    struct customer_change c = {.why = why};
     struct tl_customer_care care;
     struct tl_found_record parent;
     char number[NUMBER_MAX + 1u] = "";
@@ -480,7 +484,7 @@ enum tl_status tl_customers_assign(struct tl_workspace *ws,
                                    struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_found_record *found = tl_mem_new(request->count + 1u, sizeof *found);
-    struct changing c = {.why = why};
+    struct customer_change c = {.why = why};
     struct tl_customer_care care;
 
     open_work(&c, ws, 0);
@@ -513,7 +517,7 @@ enum tl_status tl_customers_assign(struct tl_workspace *ws,
 enum tl_status tl_customer_remove(struct tl_workspace *ws, const struct tl_customer_ref *customer,
                                   struct tl_sink *sink, struct tl_why *why)
 {
-    struct changing c = {.why = why};
+    struct customer_change c = {.why = why};
     struct tl_json *jobs;
 
     open_work(&c, ws, TL_RIGHT_VAULT);

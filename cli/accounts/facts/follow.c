@@ -24,7 +24,7 @@
     " 'DEBT_BUYBACK_ACCEPT', 'AGREEMENT', 'PAYMENT_REVERSAL', 'UNDO')"
 
 /* A minor comes of age, and data that was missing may have come. */
-static void queue(struct tl_following *f, uint64_t from, bool new_day)
+static void queue(struct tl_person_follower *f, uint64_t from, bool new_day)
 {
     struct tl_id_list unread = {.count = 0};
 
@@ -40,7 +40,7 @@ static void queue(struct tl_following *f, uint64_t from, bool new_day)
     tl_mem_free(unread.id);
 }
 
-static void note_done(struct tl_following *f, const struct tl_followed *followed, int32_t day)
+static void note_done(struct tl_person_follower *f, const struct tl_followed *followed, int32_t day)
 {
     if (!tl_following_is_ok(f))
         return;
@@ -55,7 +55,7 @@ static void note_done(struct tl_following *f, const struct tl_followed *followed
     tl_db_rollback(f->records->db);
 }
 
-static bool has_new_law(struct tl_following *f, uint64_t from)
+static bool has_new_law(struct tl_person_follower *f, uint64_t from)
 {
     return tl_db_number(f->records->db, "SELECT rules FROM fact_day", NULL, 0, 0) !=
                f->reader.book->names->rules ||
@@ -64,7 +64,7 @@ static bool has_new_law(struct tl_following *f, uint64_t from)
                         TL_VALUES((int64_t)from), 0) != 0;
 }
 
-static bool take_news(struct tl_following *f, const struct tl_followed *followed)
+static bool take_news(struct tl_person_follower *f, const struct tl_followed *followed)
 {
     const int32_t day = f->reader.book->closed_on + 1;
     const bool new_day = tl_db_number(f->records->db, "SELECT judged_on FROM fact_day", NULL, 0,
@@ -93,7 +93,7 @@ static bool take_news(struct tl_following *f, const struct tl_followed *followed
 }
 
 /* False: there is nothing more to do now. */
-static bool run_round(struct tl_following *f, bool patient)
+static bool run_round(struct tl_person_follower *f, bool patient)
 {
     const bool begun = tl_fact_tables_exist(f->records);
     struct tl_followed followed;
@@ -120,7 +120,7 @@ static bool run_round(struct tl_following *f, bool patient)
     return f->status == TL_OK && take_news(f, &followed) && tl_following_is_ok(f);
 }
 
-static void follow_facts(struct tl_following *f, bool patient)
+static void follow_facts(struct tl_person_follower *f, bool patient)
 {
     struct tl_workspace *ws = f->ws;
 
@@ -141,7 +141,7 @@ static void follow_facts(struct tl_following *f, bool patient)
  * questions. */
 static enum tl_status follow(struct tl_workspace *ws, bool patient, struct tl_why *why)
 {
-    struct tl_following facts = {.ws = ws, .why = why};
+    struct tl_person_follower facts = {.ws = ws, .why = why};
 
     facts.status = tl_people_follow(ws, patient, why);
     if (facts.status == TL_OK)

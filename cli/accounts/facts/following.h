@@ -34,7 +34,7 @@ void tl_id_list_add(struct tl_id_list *list, struct tl_db *db, const char *sql,
 #define TL_FACTS_UNREAD " FROM debt_fact WHERE unread > 0 AND unread <= 20"
 
 /* read.c: reads the vaults of the debts that are unread, and adds those debts to `changed`. */
-void tl_facts_read(struct tl_following *f, struct tl_id_list *changed);
+void tl_facts_read(struct tl_person_follower *f, struct tl_id_list *changed);
 /* Has that debt's vault read again. */
 void tl_facts_unread(struct tl_records *records, const struct tl_id *id);
 void tl_facts_add_text(struct tl_people *people, const struct tl_id *id, const char *name,
@@ -52,10 +52,12 @@ extern const struct tl_column tl_fact_gap_columns[];
 
 /* judge.c: stores these debts' gaps and holds, and sends their DEBT_FACTS.  The copies know the
  * vaults as they were before leaf `read_until`. */
-void tl_facts_judge(struct tl_following *f, const struct tl_id_list *debts, uint64_t read_until);
+void tl_facts_judge(struct tl_person_follower *f, const struct tl_id_list *debts,
+                    uint64_t read_until);
 /* record.c: plans that entry, if the case lacks a fact or has another. */
 struct tl_outlook;
-void tl_facts_record(struct tl_following *f, struct tl_outlook *outlook, const struct tl_case *c,
-                     const struct tl_copied_facts *copy, uint64_t read_until);
+void tl_facts_record(struct tl_person_follower *f, struct tl_outlook *outlook,
+                     const struct tl_case *c, const struct tl_copied_facts *copy,
+                     uint64_t read_until);
 
 #endif

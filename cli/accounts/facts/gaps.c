@@ -39,13 +39,13 @@ const struct tl_shape tl_fact_gaps_shape = {
 #define BY_DEBT " GROUP BY client, fact, currency, case_id ORDER BY 1, 2, 9"
 enum { CLIENT, FACT, CURRENCY, DEBTS, OWED, MESSAGES, REPORTS, DEADLINE, DEBT };
 
-struct listing {
+struct gap_lister {
     struct tl_workspace *ws;
     struct tl_json *rows;
     bool each;
 };
 
-static void take_row(const struct listing *l, const struct tl_db_row *from)
+static void take_row(const struct gap_lister *l, const struct tl_db_row *from)
 {
     struct tl_json *row = tl_json_object();
     char client[TL_FACTS_CLIENT];
@@ -74,7 +74,7 @@ static void take_row(const struct listing *l, const struct tl_db_row *from)
     tl_json_add(l->rows, row);
 }
 
-static struct tl_json *list(struct listing l, const char *sql, const char *client)
+static struct tl_json *list(struct gap_lister l, const char *sql, const char *client)
 {
     l.rows = tl_json_array();
     if (tl_fact_tables_exist(&l.ws->records))
@@ -86,8 +86,8 @@ static struct tl_json *list(struct listing l, const char *sql, const char *clien
 
 struct tl_json *tl_fact_gaps(struct tl_workspace *ws, const char *client, bool waiting)
 {
-    return list((struct listing){.ws = ws}, waiting ? SUMS " AND stops > 0" BY_FACT : SUMS BY_FACT,
-                client);
+    return list((struct gap_lister){.ws = ws},
+                waiting ? SUMS " AND stops > 0" BY_FACT : SUMS BY_FACT, client);
 }
 
 enum tl_status tl_facts_client(struct tl_workspace *ws, const char *typed,
@@ -139,7 +139,7 @@ enum tl_status tl_fact_gaps_show(struct tl_workspace *ws, const char *client, bo
         status = tl_facts_client(ws, client, key, why);
     if (status != TL_OK)
         return status;
-    rows = list((struct listing){.ws = ws, .each = each}, each ? SUMS BY_DEBT : SUMS BY_FACT,
+    rows = list((struct gap_lister){.ws = ws, .each = each}, each ? SUMS BY_DEBT : SUMS BY_FACT,
                 client != NULL || ws->guest != 0 ? key : NULL);
     status = tl_db_status(ws->records.db, why);
     if (status == TL_OK)

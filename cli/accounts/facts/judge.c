@@ -22,8 +22,8 @@ struct gaps {
     char deadline_on[TL_DATE_TEXT];
 };
 
-struct judging {
-    struct tl_following *f;
+struct fact_judgment {
+    struct tl_person_follower *f;
     struct tl_outlook *outlook;
     bool reports; /* the routine makes Metro 2 files */
     uint64_t read_until;
@@ -62,7 +62,7 @@ static bool is_to_be_reported(const struct tl_case *c)
     return false;
 }
 
-static void judge(struct judging *j, const struct tl_facts_debt *debt, struct gaps *gaps)
+static void judge(struct fact_judgment *j, const struct tl_facts_debt *debt, struct gaps *gaps)
 {
     struct tl_casebook *book = j->f->reader.book;
     const struct tl_case *c = &debt->c;
@@ -99,7 +99,7 @@ static void judge(struct judging *j, const struct tl_facts_debt *debt, struct ga
 
 /* ---- writing what has changed ---- */
 
-struct comparing {
+struct fact_comparison {
     const struct gaps *gaps;
     uint32_t same;
     uint32_t stored;
@@ -110,7 +110,7 @@ static const char *deadline_of(const struct gaps *gaps, enum tl_blocker fact)
     return (gaps->stops[fact] & TL_STOPS_MESSAGES) != 0 ? gaps->deadline_on : "";
 }
 
-static void compare(struct comparing *k, const struct tl_db_row *row)
+static void compare(struct fact_comparison *k, const struct tl_db_row *row)
 {
     for (enum tl_blocker fact = 0; fact < TL_BLOCKERS; fact++) {
         if (!tl_bytes_eq(tl_row_bytes(row, "fact"), tl_bytes_str(tl_blocker_code(fact))))
@@ -136,7 +136,7 @@ static void hold(struct tl_records *records, const struct tl_id *id, enum tl_cau
 
 static void store(struct tl_records *records, const struct tl_id *id, const struct gaps *gaps)
 {
-    struct comparing k = {.gaps = gaps};
+    struct fact_comparison k = {.gaps = gaps};
     const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(id));
 
     TL_FEW_ROWS (
@@ -158,9 +158,9 @@ static void store(struct tl_records *records, const struct tl_id *id, const stru
 }
 
 /* The judge may ask the node, so no transaction is open meanwhile. */
-static void judge_page(struct judging *j, const struct tl_id *id, size_t count)
+static void judge_page(struct fact_judgment *j, const struct tl_id *id, size_t count)
 {
-    struct tl_following *f = j->f;
+    struct tl_person_follower *f = j->f;
 
     for (size_t i = 0; i < count; i++) {
         const struct tl_facts_debt debt = tl_facts_debt_read(f->ws, &id[i]);
@@ -191,9 +191,10 @@ static bool routine_reports(struct tl_records *records)
     return notices.period == 1 || files.period > 0;
 }
 
-void tl_facts_judge(struct tl_following *f, const struct tl_id_list *debts, uint64_t read_until)
+void tl_facts_judge(struct tl_person_follower *f, const struct tl_id_list *debts,
+                    uint64_t read_until)
 {
-    struct judging *j;
+    struct fact_judgment *j;
 
     if (debts->count == 0 || !tl_following_is_ok(f))
         return;

@@ -32,7 +32,7 @@ struct read_debt {
 };
 
 struct page {
-    struct tl_following *f;
+    struct tl_person_follower *f;
     int32_t today;
     struct tl_json *own_name;
     struct read_debt debt[PAGE];
@@ -133,7 +133,7 @@ static void take_answer(void *host, size_t index, const struct tl_answer *answer
 
 static void ask_vault(struct page *page)
 {
-    struct tl_following *f = page->f;
+    struct tl_person_follower *f = page->f;
     size_t asks = 0;
 
     for (struct read_debt *debt = page->debt; debt < page->debt + page->count; debt++) {
@@ -298,7 +298,7 @@ static void store(const struct page *page, const struct read_debt *debt)
 /* The entries come first: a debt that counts as read gets messages. */
 static void read_page(struct page *page)
 {
-    struct tl_following *f = page->f;
+    struct tl_person_follower *f = page->f;
 
     ask_vault(page);
     for (size_t i = 0; i < page->count && tl_following_is_ok(f); i++)
@@ -332,7 +332,7 @@ static void add_debt(struct page *page, const struct tl_id *id)
         .copy.stated = tl_stated_facts_none()};
 }
 
-void tl_facts_read(struct tl_following *f, struct tl_id_list *changed)
+void tl_facts_read(struct tl_person_follower *f, struct tl_id_list *changed)
 {
     struct page *page = tl_mem_new(1, sizeof *page);
 

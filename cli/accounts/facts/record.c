@@ -13,33 +13,33 @@
 #define OF_CASE   " FROM leaf WHERE case_id = ? AND "
 #define OWN_ENTRY "coalesce(ref, '') LIKE '" TL_MATCH_REF "facts-%'"
 
-struct recording {
-    struct tl_following *f;
+struct fact_recorder {
+    struct tl_person_follower *f;
     struct tl_outlook *outlook;
     const struct tl_case *c;
     const struct tl_copied_facts *copy;
     int32_t on; /* the entry's day */
 };
 
-static int64_t of_case(const struct recording *r, struct tl_db *db, const char *sql)
+static int64_t of_case(const struct fact_recorder *r, struct tl_db *db, const char *sql)
 {
     return tl_db_number(db, sql, TL_VALUES(TL_ID_TEXT(&r->c->id)), -1);
 }
 
 /* ---- what the case should say ---- */
 
-static uint8_t source_of(const struct recording *r, enum tl_intake_field field)
+static uint8_t source_of(const struct fact_recorder *r, enum tl_intake_field field)
 {
     return (r->copy->answered >> field & 1u) != 0 ? TL_GIVEN_BY_ANSWER : TL_GIVEN_BY_ROW;
 }
 
 /* The contract denies a day that the ledger has not reached, so that waits. */
-static uint8_t source_of_day(const struct recording *r, enum tl_intake_field field, int32_t day)
+static uint8_t source_of_day(const struct fact_recorder *r, enum tl_intake_field field, int32_t day)
 {
     return day == TL_DATE_NONE || day > r->on ? TL_GIVEN_BY_NONE : source_of(r, field);
 }
 
-static void state_delinquency(const struct recording *r, struct tl_case *c,
+static void state_delinquency(const struct fact_recorder *r, struct tl_case *c,
                               const struct tl_debt_facts *facts)
 {
     const struct tl_stated_facts *stated = &r->copy->stated;
@@ -58,7 +58,7 @@ static void state_delinquency(const struct recording *r, struct tl_case *c,
 }
 
 /* The law takes the opening for that day anyway, unless a suit needs it stated. */
-static bool adds_incurred(const struct recording *r, const struct tl_case *c, int32_t day)
+static bool adds_incurred(const struct fact_recorder *r, const struct tl_case *c, int32_t day)
 {
     const struct tl_policy *policy;
 
@@ -74,7 +74,7 @@ static bool adds_incurred(const struct recording *r, const struct tl_case *c, in
         (c.stated_##fact##_by == TL_GIVEN_BY_NONE || c.stated_##fact##_on != (day)))               \
     c.stated_##fact##_on = (day), c.stated_##fact##_by = source_of(r, field)
 
-static struct tl_case with_statements(const struct recording *r, struct tl_case c)
+static struct tl_case with_statements(const struct fact_recorder *r, struct tl_case c)
 {
     const struct tl_debt_facts facts = tl_known_facts_of(&c, &r->copy->stated, r->on);
     const int32_t paid_on = tl_stated_paid_on(&r->copy->stated);
@@ -119,7 +119,7 @@ static bool differs(struct tl_body_debt_facts *body, const struct tl_case *c,
 
 /* What a follower stated is judged again from the vault, so that no presumption outlives its
  * grounds.  What a person or a seller stated stays, unless the vault says otherwise. */
-static bool entry_of(struct tl_body_debt_facts *body, const struct recording *r)
+static bool entry_of(struct tl_body_debt_facts *body, const struct fact_recorder *r)
 {
     struct tl_case want = *r->c;
 
@@ -137,7 +137,7 @@ static bool entry_of(struct tl_body_debt_facts *body, const struct recording *r)
 
 /* An import stores its people after its entries, and the follower its answers after a read.  A fact
  * that was stated in between could let the contract raise a report. */
-static bool is_copy_final(const struct recording *r, uint64_t read_until)
+static bool is_copy_final(const struct fact_recorder *r, uint64_t read_until)
 {
     const struct tl_casebook *book = r->f->reader.book;
     const int64_t stored = of_case(r, book->db, "SELECT max(leaf)" OF_CASE "type = 'VAULT_PUT'");
@@ -149,7 +149,7 @@ static bool is_copy_final(const struct recording *r, uint64_t read_until)
 
 /* The same statement is made again only after its grounds have changed, so a denial is final until
  * then, and two members cannot contradict each other forever. */
-static void plan(const struct recording *r, const struct tl_body_debt_facts *body)
+static void plan(const struct fact_recorder *r, const struct tl_body_debt_facts *body)
 {
     const int64_t grounds =
         of_case(r, r->f->reader.book->db,
@@ -167,13 +167,14 @@ static void plan(const struct recording *r, const struct tl_body_debt_facts *bod
         body, (struct tl_entry_name){"facts", tl_buf_bytes(&salt)});
 }
 
-void tl_facts_record(struct tl_following *f, struct tl_outlook *outlook, const struct tl_case *c,
-                     const struct tl_copied_facts *copy, uint64_t read_until)
+void tl_facts_record(struct tl_person_follower *f, struct tl_outlook *outlook,
+                     const struct tl_case *c, const struct tl_copied_facts *copy,
+                     uint64_t read_until)
 {
     const int32_t closed_on = f->reader.book->closed_on;
-    const struct recording r = {f, outlook, c, copy,
-                                closed_on != TL_DATE_NONE && closed_on < tl_today() ? closed_on + 1
-                                                                                    : tl_today()};
+    const struct fact_recorder r = {
+        f, outlook, c, copy,
+        closed_on != TL_DATE_NONE && closed_on < tl_today() ? closed_on + 1 : tl_today()};
     struct tl_body_debt_facts body;
 
     if (tl_rules_have_debt_facts(f->reader.book->names->rules) && entry_of(&body, &r) &&

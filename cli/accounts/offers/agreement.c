@@ -19,7 +19,7 @@ static const struct tl_target *target_of(const struct tl_agreement *agreement)
 /* ---- trying ---- */
 
 /* Gives whether the ledger would deny it.  Failures stay in o->a. */
-static bool is_denied(struct tl_offering *o, uint16_t type, const union tl_body *body,
+static bool is_denied(struct tl_offer_session *o, uint16_t type, const union tl_body *body,
                       char denial[TL_FAULT_WHY_BYTES])
 {
     const struct tl_entry entry = {.type = type, .case_id = o->c->id, .value_date = o->a.on};
@@ -34,10 +34,10 @@ enum tl_status tl_offers_of(struct tl_workspace *ws, const struct tl_id *case_id
 {
     char denial[TL_FAULT_WHY_BYTES];
     union tl_body body = {0};
-    struct tl_offering o;
+    struct tl_offer_session o;
 
-    if (!tl_offering_by_id(&o, ws, case_id, why))
-        return tl_offering_free(&o);
+    if (!tl_offer_session_by_id(&o, ws, case_id, why))
+        return tl_offer_session_free(&o);
     tl_offers_draw(offers, &o.law, o.c, o.today);
     offers->custom =
         !offers->change && tl_rules_have_type(o.a.book->names->rules, TL_ENTRY_PLAN_CUSTOM);
@@ -45,10 +45,10 @@ enum tl_status tl_offers_of(struct tl_workspace *ws, const struct tl_id *case_id
         is_denied(&o, tl_offer_entry(&offers->offer[offers->count - 1u], false, &body), &body,
                   denial))
         offers->count--;
-    return tl_offering_free(&o);
+    return tl_offer_session_free(&o);
 }
 
-static uint16_t entry_of(struct tl_offering *o, const struct tl_agreement *agreement,
+static uint16_t entry_of(struct tl_offer_session *o, const struct tl_agreement *agreement,
                          union tl_body *body)
 {
     const struct tl_offer_request *offer = agreement->offer;
@@ -70,7 +70,7 @@ static uint16_t entry_of(struct tl_offering *o, const struct tl_agreement *agree
     return TL_ENTRY_PLAN_MOVE;
 }
 
-static void try_terms(struct tl_offering *o, const struct tl_agreement *agreement)
+static void try_terms(struct tl_offer_session *o, const struct tl_agreement *agreement)
 {
     struct tl_stored_hold found = {TL_CAUSE_ENTRY_DENIED, &o->c->id, TL_DENIED_AGREEMENT, NULL, 0};
     struct tl_records *records = &o->a.ws->records;
@@ -96,11 +96,11 @@ static void try_terms(struct tl_offering *o, const struct tl_agreement *agreemen
 enum tl_status tl_agreement_try(struct tl_workspace *ws, const struct tl_agreement *agreement,
                                 struct tl_why *why)
 {
-    struct tl_offering o;
+    struct tl_offer_session o;
 
-    if (tl_offering_begin(&o, ws, target_of(agreement), why))
+    if (tl_offer_session_begin(&o, ws, target_of(agreement), why))
         try_terms(&o, agreement);
-    return tl_offering_free(&o);
+    return tl_offer_session_free(&o);
 }
 
 /* ---- recording ---- */

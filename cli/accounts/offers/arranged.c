@@ -122,7 +122,7 @@ static void take_sums(struct tl_arranged *out, const struct tl_shared_agreement 
         out->paid_minor -= all->share[i].covered_minor;
 }
 
-static void take_deal(struct tl_offering *o, struct tl_arranged *out,
+static void take_deal(struct tl_offer_session *o, struct tl_arranged *out,
                       const struct tl_shared_agreement *all)
 {
     const struct tl_menu *menu = &o->law.policy->menu;
@@ -147,7 +147,7 @@ static void take_deal(struct tl_offering *o, struct tl_arranged *out,
 }
 
 /* A card's authorization ends with its arrangement. */
-static void take_autopay(struct tl_offering *o, struct tl_arranged *out)
+static void take_autopay(struct tl_offer_session *o, struct tl_arranged *out)
 {
     const struct tl_authorization given = tl_authorization_of(o->a.book, &o->c->id);
 
@@ -160,7 +160,7 @@ static void take_autopay(struct tl_offering *o, struct tl_arranged *out)
         o->a.status = tl_casebook_status(o->a.book, o->a.why);
 }
 
-static void read_shares(struct tl_offering *o, struct tl_arranged *arranged,
+static void read_shares(struct tl_offer_session *o, struct tl_arranged *arranged,
                         const struct tl_shared_agreement *all)
 {
     const struct tl_policy *policy = o->law.policy;
@@ -188,12 +188,12 @@ static void read_shares(struct tl_offering *o, struct tl_arranged *arranged,
         take_autopay(o, arranged);
 }
 
-void tl_arranged_read(struct tl_offering *o, struct tl_arranged *arranged)
+void tl_arranged_read(struct tl_offer_session *o, struct tl_arranged *arranged)
 {
     read_shares(o, arranged, &(struct tl_shared_agreement){.share = NULL});
 }
 
-struct tl_json *tl_arranged_read_whole(struct tl_offering *o, struct tl_arranged *arranged)
+struct tl_json *tl_arranged_read_whole(struct tl_offer_session *o, struct tl_arranged *arranged)
 {
     struct tl_shared_agreement all = {.share = NULL};
     struct tl_json *rows = tl_json_array();
@@ -226,19 +226,19 @@ enum tl_status tl_arranged_whole_of(struct tl_workspace *ws, const struct tl_id 
                                     struct tl_arranged *arranged, struct tl_json **shares,
                                     struct tl_why *why)
 {
-    struct tl_offering o;
+    struct tl_offer_session o;
 
-    *shares = tl_offering_by_id(&o, ws, case_id, why) ? tl_arranged_read_whole(&o, arranged)
-                                                      : tl_json_array();
-    return tl_offering_free(&o);
+    *shares = tl_offer_session_by_id(&o, ws, case_id, why) ? tl_arranged_read_whole(&o, arranged)
+                                                           : tl_json_array();
+    return tl_offer_session_free(&o);
 }
 
 enum tl_status tl_arranged_of(struct tl_workspace *ws, const struct tl_id *case_id,
                               struct tl_arranged *arranged, struct tl_why *why)
 {
-    struct tl_offering o;
+    struct tl_offer_session o;
 
-    if (tl_offering_by_id(&o, ws, case_id, why))
+    if (tl_offer_session_by_id(&o, ws, case_id, why))
         tl_arranged_read(&o, arranged);
-    return tl_offering_free(&o);
+    return tl_offer_session_free(&o);
 }

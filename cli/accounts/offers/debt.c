@@ -1,8 +1,8 @@
 /* Reads one debt with its policy and the law of its place. */
 #include "offers.h"
 
-bool tl_offering_begin(struct tl_offering *o, struct tl_workspace *ws,
-                       const struct tl_target *target, struct tl_why *why)
+bool tl_offer_session_begin(struct tl_offer_session *o, struct tl_workspace *ws,
+                            const struct tl_target *target, struct tl_why *why)
 {
     struct tl_action_session *a = &o->a;
 
@@ -21,15 +21,15 @@ bool tl_offering_begin(struct tl_offering *o, struct tl_workspace *ws,
     return a->status == TL_OK;
 }
 
-bool tl_offering_by_id(struct tl_offering *o, struct tl_workspace *ws, const struct tl_id *case_id,
-                       struct tl_why *why)
+bool tl_offer_session_by_id(struct tl_offer_session *o, struct tl_workspace *ws,
+                            const struct tl_id *case_id, struct tl_why *why)
 {
     tl_hex(o->hex, tl_bytes(case_id->b, TL_ID_BYTES));
     o->target = (struct tl_target){.name = o->hex};
-    return tl_offering_begin(o, ws, &o->target, why);
+    return tl_offer_session_begin(o, ws, &o->target, why);
 }
 
-enum tl_status tl_offering_free(struct tl_offering *o)
+enum tl_status tl_offer_session_free(struct tl_offer_session *o)
 {
     tl_outlook_free(o->outlook);
     return tl_act_free(&o->a);

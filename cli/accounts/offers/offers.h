@@ -19,7 +19,7 @@ uint16_t tl_offer_entry(const struct tl_offer *offer, bool change, union tl_body
 /* ---- debt.c ---- */
 
 /* One debt with its policy.  Failures stay in a.status, as in actions/act.h. */
-struct tl_offering {
+struct tl_offer_session {
     struct tl_action_session a;
     struct tl_outlook *outlook;
     struct tl_outlook_case law;
@@ -28,12 +28,12 @@ struct tl_offering {
     struct tl_target target;
     char hex[TL_ACT_HEX];
 };
-/* False: it failed.  tl_offering_free is due either way, and returns the status. */
-bool tl_offering_begin(struct tl_offering *o, struct tl_workspace *ws,
-                       const struct tl_target *target, struct tl_why *why);
-bool tl_offering_by_id(struct tl_offering *o, struct tl_workspace *ws, const struct tl_id *case_id,
-                       struct tl_why *why);
-enum tl_status tl_offering_free(struct tl_offering *o);
+/* False: it failed.  tl_offer_session_free is due either way, and returns the status. */
+bool tl_offer_session_begin(struct tl_offer_session *o, struct tl_workspace *ws,
+                            const struct tl_target *target, struct tl_why *why);
+bool tl_offer_session_by_id(struct tl_offer_session *o, struct tl_workspace *ws,
+                            const struct tl_id *case_id, struct tl_why *why);
+enum tl_status tl_offer_session_free(struct tl_offer_session *o);
 
 /* ---- take.c ---- */
 
@@ -44,8 +44,8 @@ TL_MUST_USE enum tl_status tl_offer_promise(struct tl_workspace *ws,
 
 /* ---- arranged.c ---- */
 
-void tl_arranged_read(struct tl_offering *o, struct tl_arranged *arranged);
+void tl_arranged_read(struct tl_offer_session *o, struct tl_arranged *arranged);
 /* As tl_arranged_whole_of; it returns the shares. */
-struct tl_json *tl_arranged_read_whole(struct tl_offering *o, struct tl_arranged *arranged);
+struct tl_json *tl_arranged_read_whole(struct tl_offer_session *o, struct tl_arranged *arranged);
 
 #endif

@@ -86,7 +86,7 @@ static struct tl_json *offer_rows(const struct tl_offers *offers)
     return rows;
 }
 
-static void emit(struct tl_offering *o, struct tl_sink *sink)
+static void emit(struct tl_offer_session *o, struct tl_sink *sink)
 {
     const struct tl_listener *listener = tl_workspace_listener(o->a.ws);
     struct tl_arranged arranged;
@@ -118,9 +118,9 @@ static void emit(struct tl_offering *o, struct tl_sink *sink)
 enum tl_status tl_plan_show(struct tl_workspace *ws, const struct tl_target *target,
                             struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_offering o;
+    struct tl_offer_session o;
 
-    if (tl_offering_begin(&o, ws, target, why))
+    if (tl_offer_session_begin(&o, ws, target, why))
         emit(&o, sink);
-    return tl_offering_free(&o);
+    return tl_offer_session_free(&o);
 }

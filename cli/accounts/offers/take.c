@@ -7,11 +7,11 @@
 
 #include <string.h>
 
-static enum tl_status finish(struct tl_offering *o, struct tl_sink *sink)
+static enum tl_status finish(struct tl_offer_session *o, struct tl_sink *sink)
 {
     tl_act_send(&o->a);
     tl_act_report(&o->a, sink);
-    return tl_offering_free(o);
+    return tl_offer_session_free(o);
 }
 
 /* ---- repeats ---- */
@@ -60,7 +60,7 @@ static void check_repeat(struct tl_action_session *a, uint16_t type, const struc
 }
 
 /* The first time changed the debt, so a repeat cannot be checked against the menu again. */
-static bool is_repeat(struct tl_offering *o, struct tl_act_step step, struct terms terms)
+static bool is_repeat(struct tl_offer_session *o, struct tl_act_step step, struct terms terms)
 {
     const char *ref = o->a.target->ref;
 
@@ -98,7 +98,7 @@ static void check_request(struct tl_action_session *a, const struct tl_offer_req
                     "the policy sets a settlement's amount, and it replaces no plan");
 }
 
-static void choose(struct tl_offering *o, const struct tl_offer_request *request,
+static void choose(struct tl_offer_session *o, const struct tl_offer_request *request,
                    struct tl_act_step step)
 {
     const struct tl_menu_limits limits =
@@ -176,9 +176,9 @@ enum tl_status tl_offer_take(struct tl_workspace *ws, const struct tl_offer_requ
 {
     const struct tl_act_step step = step_of(request);
     struct tl_offer_request read = *request; /* with its amounts in minor units */
-    struct tl_offering o;
+    struct tl_offer_session o;
 
-    if (tl_offering_begin(&o, ws, &request->target, why)) {
+    if (tl_offer_session_begin(&o, ws, &request->target, why)) {
         check_request(&o.a, request);
         check_extras(&o.a, request);
     }
@@ -213,7 +213,7 @@ static void move_shares(struct tl_action_session *a, struct tl_act_step step,
     }
 }
 
-static void move(struct tl_offering *o, struct tl_act_step step)
+static void move(struct tl_offer_session *o, struct tl_act_step step)
 {
     struct tl_arranged plan;
     struct tl_json *shares = tl_arranged_read_whole(o, &plan);
@@ -241,9 +241,9 @@ enum tl_status tl_plan_move(struct tl_workspace *ws, const struct tl_plan_move_r
 {
     const struct tl_act_step step = {
         .type = TL_ENTRY_PLAN_MOVE, .what = "move", .due = request->due_on};
-    struct tl_offering o;
+    struct tl_offer_session o;
 
-    if (tl_offering_begin(&o, ws, &request->target, why) && !request->due_on.given)
+    if (tl_offer_session_begin(&o, ws, &request->target, why) && !request->due_on.given)
         tl_act_fail(&o.a, TL_ERR_USAGE, "due_on", "the payment needs a new date");
     if (o.a.status == TL_OK &&
         !is_repeat(&o, step, (struct terms){.day_key = "due_on", .day = step.due.days}))
@@ -255,9 +255,9 @@ enum tl_status tl_plan_end(struct tl_workspace *ws, const struct tl_target *targ
                            struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_act_step step = {.type = TL_ENTRY_PLAN_END, .what = "plan end"};
-    struct tl_offering o;
+    struct tl_offer_session o;
 
-    if (tl_offering_begin(&o, ws, target, why) && !is_repeat(&o, step, (struct terms){0})) {
+    if (tl_offer_session_begin(&o, ws, target, why) && !is_repeat(&o, step, (struct terms){0})) {
         if (o.c->deal != TL_DEAL_PLAN)
             tl_act_fail(&o.a, TL_ERR_REFUSED, NULL, "%s", tl_menu_closed_text(TL_MENU_NO_PLAN));
         tl_act_name(&o.a, "end", 0);
@@ -276,10 +276,10 @@ enum tl_status tl_offer_promise(struct tl_workspace *ws,
     struct terms terms = {
         .day_key = "pay_by_on", .day = request->pay_by.days, .amount_key = "amount_minor"};
     struct tl_arranged now;
-    struct tl_offering o;
+    struct tl_offer_session o;
     enum tl_status status;
 
-    if (tl_offering_begin(&o, ws, &request->target, why))
+    if (tl_offer_session_begin(&o, ws, &request->target, why))
         terms.amount_minor = tl_act_amount(&o.a, &request->amount, true);
     if (o.a.status != TL_OK || is_repeat(&o, step, terms))
         return finish(&o, sink);
@@ -288,6 +288,6 @@ enum tl_status tl_offer_promise(struct tl_workspace *ws,
         tl_act_fail(&o.a, TL_ERR_REFUSED, NULL, "%s", tl_menu_closed_text(now.barrier));
     if (now.kind != TL_ARRANGED_NONE || request->pay_by.days > now.promise_until_on)
         tl_act_fail(&o.a, TL_ERR_REFUSED, "pay_by", "the debtor may not promise that day");
-    status = tl_offering_free(&o);
+    status = tl_offer_session_free(&o);
     return status == TL_OK ? tl_promise_to_pay(ws, request, sink, why) : status;
 }

@@ -131,7 +131,8 @@ static uint64_t name_order(struct words *out, const struct words *written)
     return generation;
 }
 
-static void take_name(struct tl_evidence *e, const struct words *written, struct tl_bytes key)
+static void take_name(struct tl_identity_evidence *e, const struct words *written,
+                      struct tl_bytes key)
 {
     struct words name;
     const uint64_t generation = name_order(&name, written);
@@ -230,7 +231,7 @@ static bool is_number(const char *customer, const struct words *name)
     return words.count > 0 && sum_of(&words) != sum_of(name);
 }
 
-static void take_business(struct tl_evidence *e, const struct tl_work_person *person,
+static void take_business(struct tl_identity_evidence *e, const struct tl_work_person *person,
                           const struct words *name, struct tl_bytes key)
 {
     if (name->count == 0)
@@ -240,11 +241,11 @@ static void take_business(struct tl_evidence *e, const struct tl_work_person *pe
     e->of[TL_TRAIT_WORDS] = keyed(key, TL_TRAIT_WORDS, sum_of(name), TL_BYTES_NONE);
 }
 
-struct tl_evidence tl_evidence_of(const struct tl_work_person *person,
-                                  const struct tl_debt_of *debt, struct tl_bytes key)
+struct tl_identity_evidence tl_evidence_of(const struct tl_work_person *person,
+                                           const struct tl_debt_of *debt, struct tl_bytes key)
 {
     const struct tl_identity *who = &person->identity;
-    struct tl_evidence e = {{0}};
+    struct tl_identity_evidence e = {{0}};
     struct words name;
 
     words_of(&name, person->name);

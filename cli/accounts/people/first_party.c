@@ -3,7 +3,7 @@
 
 #include "records/labels.h"
 
-struct asking {
+struct first_party_query {
     struct tl_records *records;
     const char *customer;
     bool yes;
@@ -12,7 +12,7 @@ struct asking {
 
 static bool see_label(void *host, const struct tl_label *label)
 {
-    struct asking *a = host;
+    struct first_party_query *a = host;
 
     a->yes = !label->erased && !tl_bytes_eq(label->customer, tl_bytes_str(a->customer));
     return false;
@@ -20,7 +20,7 @@ static bool see_label(void *host, const struct tl_label *label)
 
 bool tl_is_linked(struct tl_records *records, const struct tl_id *id, const char *customer)
 {
-    struct asking a = {.customer = customer};
+    struct first_party_query a = {.customer = customer};
 
     if (customer != NULL)
         tl_label_of(records, id, &(struct tl_label_visitor){see_label, &a});
@@ -30,7 +30,7 @@ bool tl_is_linked(struct tl_records *records, const struct tl_id *id, const char
 bool tl_first_party(struct tl_records *records, struct tl_casebook *book, const char *customer,
                     const struct tl_id *linked, struct tl_id *out)
 {
-    struct asking a = {.records = records, .customer = customer, .id = out};
+    struct first_party_query a = {.records = records, .customer = customer, .id = out};
 
     TL_EACH_ROW (row, book->db,
                  "SELECT c.case_id FROM name n JOIN case_now c ON c.case_id = n.case_id"

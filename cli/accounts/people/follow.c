@@ -26,8 +26,8 @@ struct unsettled {
     int64_t stamp;
 };
 
-struct settling {
-    struct tl_following *f;
+struct people_settler {
+    struct tl_person_follower *f;
     struct unsettled *item;
     size_t count;
     size_t cap;
@@ -35,7 +35,7 @@ struct settling {
     struct tl_json *asked; /* those, and whoever may be one of the guarded among them */
 };
 
-static void separate_all(struct settling *s)
+static void separate_all(struct people_settler *s)
 {
     struct tl_indexed_list debtors = {.count = 0};
     struct tl_json *seen = tl_json_object();
@@ -50,7 +50,7 @@ static void separate_all(struct settling *s)
     tl_json_free(seen);
 }
 
-static void find_persons(struct settling *s)
+static void find_persons(struct people_settler *s)
 {
     struct tl_indexed_list debtors = {.count = 0};
 
@@ -65,7 +65,7 @@ static void find_persons(struct settling *s)
 
 static void tie_person(void *host, const char *person, const struct tl_json *unused)
 {
-    const struct settling *s = host;
+    const struct people_settler *s = host;
 
     (void)unused;
     tl_following_tie(s->f, person);
@@ -73,7 +73,7 @@ static void tie_person(void *host, const char *person, const struct tl_json *unu
 
 static void guard_person(void *host, const char *person, const struct tl_json *unused)
 {
-    const struct settling *s = host;
+    const struct people_settler *s = host;
     const struct tl_protected_list debts = tl_following_debts(s->f, person);
     uint32_t facts = 0;
 
@@ -89,14 +89,14 @@ static void guard_person(void *host, const char *person, const struct tl_json *u
 
 static void ask_person(void *host, const char *person, const struct tl_json *unused)
 {
-    const struct settling *s = host;
+    const struct people_settler *s = host;
 
     (void)unused;
     tl_following_ask(s->f, person);
 }
 
 /* A debt that was queued again meanwhile has another stamp, and stays. */
-static void dequeue(const struct settling *s)
+static void dequeue(const struct people_settler *s)
 {
     struct tl_db *db = s->f->records->db;
 
@@ -110,9 +110,9 @@ static void dequeue(const struct settling *s)
 }
 
 /* Each step judges by what the ledger has made of the one before. */
-static void settle(struct tl_following *f)
+static void settle(struct tl_person_follower *f)
 {
-    struct settling s = {.f = f};
+    struct people_settler s = {.f = f};
 
     TL_EACH_ROW (row, f->records->db,
                  "SELECT case_id, stamp FROM person_unsettled ORDER BY case_id", NULL, 0) {
@@ -142,7 +142,7 @@ static void settle(struct tl_following *f)
 
 /* ---- a run ---- */
 
-static int64_t queued(struct tl_following *f)
+static int64_t queued(struct tl_person_follower *f)
 {
     return tl_db_number(f->records->db,
                         "SELECT (SELECT count(*) FROM person_unread) + (SELECT count(*) FROM"
@@ -150,7 +150,7 @@ static int64_t queued(struct tl_following *f)
                         NULL, 0, 0);
 }
 
-static void take_news(struct tl_following *f, const struct tl_followed *followed)
+static void take_news(struct tl_person_follower *f, const struct tl_followed *followed)
 {
     tl_db_begin(f->records->db);
     tl_following_queue(f, followed->from);
@@ -164,7 +164,7 @@ static void take_news(struct tl_following *f, const struct tl_followed *followed
 }
 
 /* False: there is nothing more to do now. */
-static bool run_round(struct tl_following *f, bool patient)
+static bool run_round(struct tl_person_follower *f, bool patient)
 {
     const uint64_t sent = f->sent;
     struct tl_followed followed;
@@ -197,7 +197,7 @@ static bool can_follow(struct tl_workspace *ws)
            tl_rules_have_type(tl_names(ws->client)->rules, TL_ENTRY_PERSON_MATCH);
 }
 
-static enum tl_status run(struct tl_following f, bool patient)
+static enum tl_status run(struct tl_person_follower f, bool patient)
 {
     struct tl_why behind = {0};
 
@@ -220,7 +220,7 @@ static enum tl_status run(struct tl_following f, bool patient)
 
 enum tl_status tl_people_follow(struct tl_workspace *ws, bool patient, struct tl_why *why)
 {
-    return run((struct tl_following){.ws = ws, .why = why}, patient);
+    return run((struct tl_person_follower){.ws = ws, .why = why}, patient);
 }
 
 enum tl_status tl_people_review(struct tl_workspace *ws, struct tl_people_review *review,
@@ -232,7 +232,7 @@ enum tl_status tl_people_review(struct tl_workspace *ws, struct tl_people_review
     if (status == TL_OK && !tl_workspace_may(ws, TL_RIGHT_SUBMIT | TL_RIGHT_VAULT))
         return tl_why_set(why, TL_ERR_DENIED, "matching people needs the rights vault and submit");
     if (status == TL_OK)
-        status = run((struct tl_following){.ws = ws, .review = &own, .why = why}, true);
+        status = run((struct tl_person_follower){.ws = ws, .review = &own, .why = why}, true);
     review->tied = own.tied;
     return status;
 }

@@ -16,7 +16,7 @@
 #define BATCH        200u /* a tie can bring several records, and a block has its limit */
 #define CODE_LETTERS 10u
 
-bool tl_following_is_ok(struct tl_following *f)
+bool tl_following_is_ok(struct tl_person_follower *f)
 {
     if (f->status == TL_OK)
         f->status = tl_db_status(f->records->db, f->why);
@@ -39,7 +39,7 @@ static void name_entry(char out[TL_EXT_REF_MAX + 1u], struct tl_entry_name name)
 }
 
 /* An entry that a full block deferred has had no effect yet. */
-static bool has_had(const struct tl_following *f, const struct tl_id *debt, const char *ref)
+static bool has_had(const struct tl_person_follower *f, const struct tl_id *debt, const char *ref)
 {
     return tl_db_number(f->reader.book->db,
                         "SELECT 1 FROM leaf l WHERE l.case_id = ? AND l.ref = ? AND NOT EXISTS"
@@ -47,7 +47,7 @@ static bool has_had(const struct tl_following *f, const struct tl_id *debt, cons
                         TL_VALUES(TL_ID_TEXT(debt), ref), 0) != 0;
 }
 
-bool tl_following_plan(struct tl_following *f, struct tl_entry entry, const void *body,
+bool tl_following_plan(struct tl_person_follower *f, struct tl_entry entry, const void *body,
                        struct tl_entry_name name)
 {
     const int32_t closed_on = f->reader.book->closed_on;
@@ -78,7 +78,8 @@ bool tl_following_plan(struct tl_following *f, struct tl_entry entry, const void
 }
 
 /* Returns how many of them the ledger has taken.  It defers only those at the end. */
-static size_t send_batch(struct tl_following *f, const struct tl_planned_entry *entry, size_t count)
+static size_t send_batch(struct tl_person_follower *f, const struct tl_planned_entry *entry,
+                         size_t count)
 {
     struct tl_submitter *submitter = NULL;
     uint64_t deferred;
@@ -104,7 +105,7 @@ static size_t send_batch(struct tl_following *f, const struct tl_planned_entry *
     return f->status == TL_OK ? count - (size_t)deferred : 0;
 }
 
-void tl_following_send(struct tl_following *f)
+void tl_following_send(struct tl_person_follower *f)
 {
     const size_t count = f->entries;
 

@@ -9,15 +9,15 @@
 
 #include <string.h>
 
-struct asking {
-    struct tl_following *f;
+struct question_query {
+    struct tl_person_follower *f;
     const char *person;
     struct tl_protected *source; /* the protected debts of the person, and of those alike */
     size_t sources;
     size_t cap;
 };
 
-static void add_sources(struct asking *a, struct tl_protected_list debts)
+static void add_sources(struct question_query *a, struct tl_protected_list debts)
 {
     for (size_t i = 0; i < debts.count; i++) {
         if (debts.item[i].has == 0)
@@ -29,7 +29,7 @@ static void add_sources(struct asking *a, struct tl_protected_list debts)
 
 static void add_alike(void *host, const char *person, const struct tl_json *unused)
 {
-    struct asking *a = host;
+    struct question_query *a = host;
     const struct tl_protected_list debts = tl_following_debts(a->f, person);
 
     (void)unused;
@@ -37,7 +37,7 @@ static void add_alike(void *host, const char *person, const struct tl_json *unus
     tl_mem_free(debts.item);
 }
 
-static void repeat_fact(struct tl_following *f, struct tl_protected *to,
+static void repeat_fact(struct tl_person_follower *f, struct tl_protected *to,
                         const struct tl_protected *from, enum tl_consumer_fact fact)
 {
     struct tl_consumer_report_request report = tl_protected_report(from, fact);
@@ -56,8 +56,8 @@ static void repeat_fact(struct tl_following *f, struct tl_protected *to,
     to->has |= 1u << fact;
 }
 
-static void repeat(struct tl_following *f, struct tl_protected *to, const struct tl_protected *from,
-                   uint32_t facts)
+static void repeat(struct tl_person_follower *f, struct tl_protected *to,
+                   const struct tl_protected *from, uint32_t facts)
 {
     for (enum tl_consumer_fact fact = 0; fact < TL_CONSUMER_FACTS; fact++)
         if ((facts >> fact & 1u) != 0)
@@ -65,7 +65,7 @@ static void repeat(struct tl_following *f, struct tl_protected *to, const struct
 }
 
 /* The first question of a kind is the one that staff see. */
-static void want(struct tl_question *q, const struct tl_protected *from, uint32_t facts)
+static void want(struct tl_identity_question *q, const struct tl_protected *from, uint32_t facts)
 {
     if (q->facts == 0 && facts != 0) {
         q->other = from->is.who;
@@ -75,8 +75,8 @@ static void want(struct tl_question *q, const struct tl_protected *from, uint32_
 
 /* The contract has judged whatever is under a common key.  Otherwise the member repeats what it has
  * recorded itself, and staff check another's word. */
-static void weigh_facts(const struct asking *a, struct tl_protected *debt,
-                        const struct tl_protected *from, struct tl_question *same)
+static void weigh_facts(const struct question_query *a, struct tl_protected *debt,
+                        const struct tl_protected *from, struct tl_identity_question *same)
 {
     const uint32_t lacks = tl_protected_lacks(debt, from);
     char hex[TL_ID_TEXT_BYTES];
@@ -95,8 +95,8 @@ static void weigh_facts(const struct asking *a, struct tl_protected *debt,
 }
 
 /* The law ties a cease request and an attorney to one debt, so only staff can extend them. */
-static void weigh_requests(const struct asking *a, struct tl_protected *debt,
-                           const struct tl_protected *from, struct tl_question *covers)
+static void weigh_requests(const struct question_query *a, struct tl_protected *debt,
+                           const struct tl_protected *from, struct tl_identity_question *covers)
 {
     const uint32_t lacks = tl_protected_lacks(debt, from) & TL_FACTS_OF_DEBT;
 
@@ -117,9 +117,9 @@ static void weigh_requests(const struct asking *a, struct tl_protected *debt,
 }
 
 /* A review is over when its protections are. */
-static void end_review(struct tl_following *f, const struct tl_indexed *debtor)
+static void end_review(struct tl_person_follower *f, const struct tl_indexed *debtor)
 {
-    struct tl_question q;
+    struct tl_identity_question q;
 
     if (!tl_question_find(f->records, debtor->who, TL_ASKS_WHOSE, &q))
         return;
@@ -128,10 +128,10 @@ static void end_review(struct tl_following *f, const struct tl_indexed *debtor)
         tl_question_put(f->records, &q);
 }
 
-static void ask_about(const struct asking *a, struct tl_protected *debt)
+static void ask_about(const struct question_query *a, struct tl_protected *debt)
 {
-    struct tl_question same = {.kind = TL_ASKS_SAME, .who = debt->is.who};
-    struct tl_question covers = {.kind = TL_ASKS_COVERS, .who = debt->is.who};
+    struct tl_identity_question same = {.kind = TL_ASKS_SAME, .who = debt->is.who};
+    struct tl_identity_question covers = {.kind = TL_ASKS_COVERS, .who = debt->is.who};
 
     for (size_t i = 0; i < a->sources && debt->open; i++) {
         weigh_facts(a, debt, &a->source[i], &same);
@@ -145,11 +145,11 @@ static void ask_about(const struct asking *a, struct tl_protected *debt)
     end_review(a->f, &debt->is);
 }
 
-void tl_following_ask(struct tl_following *f, const char *person)
+void tl_following_ask(struct tl_person_follower *f, const char *person)
 {
     const struct tl_protected_list debts = tl_following_debts(f, person);
     struct tl_json *alike = tl_json_object();
-    struct asking a = {.f = f, .person = person};
+    struct question_query a = {.f = f, .person = person};
 
     add_sources(&a, debts);
     tl_people_alike(f->records, person, true, alike);

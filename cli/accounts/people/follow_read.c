@@ -53,7 +53,7 @@ void tl_following_unsettle(struct tl_records *records, const struct tl_id *debt)
     (void)queue_unsettled(records, &(struct tl_db_row){.count = 1, .cell = &cell});
 }
 
-static bool has_news(struct tl_following *f, const struct tl_id *debt, uint64_t from)
+static bool has_news(struct tl_person_follower *f, const struct tl_id *debt, uint64_t from)
 {
     return tl_db_number(f->reader.book->db,
                         "SELECT 1 FROM leaf WHERE case_id = ? AND leaf >= ? LIMIT 1",
@@ -61,12 +61,12 @@ static bool has_news(struct tl_following *f, const struct tl_id *debt, uint64_t 
 }
 
 /* Whatever happens to one of its two debts may end a question. */
-static void queue_questions(struct tl_following *f, uint64_t from)
+static void queue_questions(struct tl_person_follower *f, uint64_t from)
 {
     const struct tl_questions all = tl_questions_of(f->records, NULL);
 
     for (size_t i = 0; i < all.count; i++) {
-        const struct tl_question *q = &all.item[i];
+        const struct tl_identity_question *q = &all.item[i];
 
         if (has_news(f, &q->who.debt, from) || has_news(f, &q->other.debt, from))
             tl_following_unsettle(f->records, &q->who.debt);
@@ -84,7 +84,7 @@ static void queue_questions(struct tl_following *f, uint64_t from)
     " l.case_id AND c.debt_class = 'commercial' AND NOT EXISTS (SELECT 1 FROM leaf m WHERE"        \
     " m.case_id = c.case_id AND m.type IN ('PERSON_MATCH', 'JOINT_DEBTOR')))"
 
-void tl_following_queue(struct tl_following *f, uint64_t from)
+void tl_following_queue(struct tl_person_follower *f, uint64_t from)
 {
     const struct tl_cell leaf = tl_cell_int((int64_t)from);
 
@@ -99,7 +99,7 @@ void tl_following_queue(struct tl_following *f, uint64_t from)
     queue_questions(f, from);
 }
 
-void tl_following_queue_open(struct tl_following *f)
+void tl_following_queue_open(struct tl_person_follower *f)
 {
     tl_db_each(f->reader.book->db, "SELECT case_id FROM case_now WHERE party <> 0 AND ended = 0",
                NULL, 0, &(struct tl_db_visitor){queue_unread, f->records});
@@ -107,14 +107,14 @@ void tl_following_queue_open(struct tl_following *f)
 
 /* ---- a closed file ---- */
 
-struct listing {
+struct people_lister {
     struct tl_list fields;
     struct tl_buf buf;
 };
 
 static void list_field(void *host, const char *name, const struct tl_json *value)
 {
-    struct listing *l = host;
+    struct people_lister *l = host;
 
     if (tl_json_chars(value) != NULL && l->fields.count < TL_VAULT_FIELDS_MAX)
         tl_list_add(&l->fields, &l->buf, &tl_personal_field_record,
@@ -135,7 +135,7 @@ bool tl_people_closed_file(struct tl_records *records, const struct tl_id *debt,
     struct tl_json *versions =
         tl_kept_exist(records) ? tl_kept_items(records, debt, TL_KEPT_PERSON) : NULL;
     const struct tl_json *fields = tl_json_get(tl_json_at(versions, 0), "value");
-    struct listing l = {.fields.count = 0};
+    struct people_lister l = {.fields.count = 0};
     size_t size = 0;
 
     if (fields != NULL)
@@ -172,13 +172,13 @@ struct debt {
     bool waits;       /* for the data */
     uint8_t debtors;
     uint8_t read; /* of the debtors, so many have evidence */
-    struct tl_evidence evidence[TL_DEBTORS_MAX];
+    struct tl_identity_evidence evidence[TL_DEBTORS_MAX];
     int64_t apart_leaf[TL_DEBTORS_MAX];
     int64_t moved_leaf; /* to another customer */
 };
 
 struct page {
-    struct tl_following *f;
+    struct tl_person_follower *f;
     struct debt debt[PAGE];
     size_t count;
     struct debt *at;
@@ -262,7 +262,7 @@ static void describe(struct page *page, struct debt *debt)
     }
 }
 
-static void take_data(const struct tl_following *f, struct debt *debt,
+static void take_data(const struct tl_person_follower *f, struct debt *debt,
                       const struct tl_personal *data)
 {
     const struct tl_bytes key = tl_bytes(f->records->key.b, sizeof f->records->key.b);
@@ -376,7 +376,7 @@ static void store(struct tl_records *records, const struct debt *debt)
 
 static void read_page(struct page *page)
 {
-    struct tl_following *f = page->f;
+    struct tl_person_follower *f = page->f;
 
     page->asks = 0;
     for (size_t i = 0; i < page->count; i++)
@@ -396,7 +396,7 @@ static void read_page(struct page *page)
         tl_mem_free(page->debt[i].customer);
 }
 
-void tl_following_read(struct tl_following *f)
+void tl_following_read(struct tl_person_follower *f)
 {
     struct page *page = tl_mem_new(1, sizeof *page);
     struct tl_progress progress;

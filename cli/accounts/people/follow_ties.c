@@ -16,7 +16,7 @@
 /* The contract takes these from one debt to the others of its key. */
 #define FACTS_THAT_SPREAD (TL_FACTS_OF_PERSON | TL_FACTS_OF_CHANNEL | TL_FACT_BIT(WRONG_NUMBER))
 
-static struct tl_protected_list read_all(struct tl_following *f, struct tl_indexed_list take)
+static struct tl_protected_list read_all(struct tl_person_follower *f, struct tl_indexed_list take)
 {
     const struct tl_protected_list all = {tl_mem_new(take.count + 1u, sizeof *all.item),
                                           take.count};
@@ -27,7 +27,7 @@ static struct tl_protected_list read_all(struct tl_following *f, struct tl_index
     return all;
 }
 
-static struct tl_protected_list debts_of(struct tl_following *f, const char *person)
+static struct tl_protected_list debts_of(struct tl_person_follower *f, const char *person)
 {
     struct tl_indexed_list debtors = {.count = 0};
 
@@ -37,16 +37,16 @@ static struct tl_protected_list debts_of(struct tl_following *f, const char *per
 }
 
 /* The facts of which staff have yet to say whether they are this person's. */
-static uint32_t in_review(struct tl_following *f, const struct tl_protected *debt)
+static uint32_t in_review(struct tl_person_follower *f, const struct tl_protected *debt)
 {
-    struct tl_question q;
+    struct tl_identity_question q;
 
     return debt->has != 0 && tl_question_find(f->records, debt->is.who, TL_ASKS_WHOSE, &q)
                ? q.facts & debt->has
                : 0;
 }
 
-struct tl_protected_list tl_following_debts(struct tl_following *f, const char *person)
+struct tl_protected_list tl_following_debts(struct tl_person_follower *f, const char *person)
 {
     const struct tl_protected_list all = debts_of(f, person);
 
@@ -59,7 +59,7 @@ struct tl_protected_list tl_following_debts(struct tl_following *f, const char *
 }
 
 /* A key may be needed again after a separation, so each has the count of those in its name. */
-static bool plan_match(struct tl_following *f, const struct tl_protected *debt,
+static bool plan_match(struct tl_person_follower *f, const struct tl_protected *debt,
                        struct tl_body_person_match body)
 {
     uint8_t salt[TL_HASH_BYTES + 9u];
@@ -95,7 +95,7 @@ static struct tl_ties ties_in_both(const struct tl_ties *a, const struct tl_ties
 
 /* A new key spreads what the debt has, so that must be its own.  One that has left the member
  * counts if it has the person's key already. */
-static bool takes_part(struct tl_following *f, const struct tl_protected *debt,
+static bool takes_part(struct tl_person_follower *f, const struct tl_protected *debt,
                        const struct tl_hash *key)
 {
     if (!debt->writable)
@@ -103,7 +103,7 @@ static bool takes_part(struct tl_following *f, const struct tl_protected *debt,
     return (debt->open || (debt->has & FACTS_THAT_SPREAD) != 0) && in_review(f, debt) == 0;
 }
 
-void tl_following_tie(struct tl_following *f, const char *person)
+void tl_following_tie(struct tl_person_follower *f, const char *person)
 {
     struct tl_protected_list all = debts_of(f, person);
     struct tl_body_person_match body = {.separate = false};
@@ -135,11 +135,11 @@ void tl_following_tie(struct tl_following *f, const char *person)
 /* ---- separations ---- */
 
 /* Asks whose the protections are that no debt of this person has an entry for. */
-static void review(struct tl_following *f, const struct tl_protected *debt,
+static void review(struct tl_person_follower *f, const struct tl_protected *debt,
                    struct tl_debtor_id other)
 {
-    struct tl_question q = {TL_ASKS_WHOSE, debt->is.who, other,
-                            debt->has & ~debt->entered & FACTS_THAT_SPREAD};
+    struct tl_identity_question q = {TL_ASKS_WHOSE, debt->is.who, other,
+                                     debt->has & ~debt->entered & FACTS_THAT_SPREAD};
     struct tl_protected_list all = {NULL, 0};
 
     if (q.facts != 0)
@@ -152,7 +152,7 @@ static void review(struct tl_following *f, const struct tl_protected *debt,
 }
 
 /* True: this is news.  One that is tied again after a separation stays so. */
-static bool part(struct tl_following *f, const struct tl_protected *debt)
+static bool part(struct tl_person_follower *f, const struct tl_protected *debt)
 {
     if (debt->is.state == TL_INDEXED_PARTED)
         return false;
@@ -181,11 +181,11 @@ static int by_claim(const void *left, const void *right)
     return memcmp(a->is.who.debt.b, b->is.who.debt.b, TL_ID_BYTES);
 }
 
-static void divide(struct tl_following *f, struct tl_protected_list all)
+static void divide(struct tl_person_follower *f, struct tl_protected_list all)
 {
     const struct tl_protected *keeper = all.item;
     const struct tl_protected *parted = NULL;
-    struct tl_evidence known = {{0}};
+    struct tl_identity_evidence known = {{0}};
     bool *stays = tl_mem_new(all.count, sizeof *stays);
 
     qsort(all.item, all.count, sizeof *all.item, by_claim);
@@ -209,10 +209,10 @@ static void divide(struct tl_following *f, struct tl_protected_list all)
 }
 
 struct group {
-    struct tl_following *f;
+    struct tl_person_follower *f;
     struct tl_json *seen;
     struct tl_indexed_list debtors;
-    struct tl_evidence known;
+    struct tl_identity_evidence known;
     bool conflicts;
 };
 
@@ -269,7 +269,7 @@ static void take_key(const struct group *all, const struct tl_db_row *row)
 }
 
 /* A debtor whose data were changed gives up the key of the person that it was taken for. */
-static void leave_person(struct tl_following *f, const struct tl_indexed *debtor)
+static void leave_person(struct tl_person_follower *f, const struct tl_indexed *debtor)
 {
     const struct tl_protected debt = tl_protected_read(&f->reader, debtor);
     bool has_key = false;
@@ -282,15 +282,15 @@ static void leave_person(struct tl_following *f, const struct tl_indexed *debtor
                               tl_people_has_person(f->records, &debt.ties.key[i]));
     }
     if (debtor->state == TL_INDEXED_REPLACED && debt.has != 0 && debt.writable)
-        tl_question_put(f->records,
-                        &(struct tl_question){TL_ASKS_WHOSE, debtor->who, debtor->who, debt.has});
+        tl_question_put(f->records, &(struct tl_identity_question){TL_ASKS_WHOSE, debtor->who,
+                                                                   debtor->who, debt.has});
     else if (has_key)
         review(f, &debt, debtor->who);
     if ((!has_key || !part(f, &debt)) && tl_following_is_ok(f))
         tl_people_set_state(f->records, debtor->who, TL_INDEXED_PLAIN);
 }
 
-void tl_following_separate(struct tl_following *f, const struct tl_indexed *debtor,
+void tl_following_separate(struct tl_person_follower *f, const struct tl_indexed *debtor,
                            struct tl_json *seen)
 {
     if (debtor->state == TL_INDEXED_CORRECTED || debtor->state == TL_INDEXED_REPLACED)

@@ -14,7 +14,7 @@ struct tl_planned_entry {
     size_t len;
 };
 
-struct tl_following {
+struct tl_person_follower {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_protected_reader reader;
@@ -31,26 +31,26 @@ struct tl_following {
 /* ---- follow_read.c ---- */
 
 /* Queues the debts that the records from that leaf on are about.  In a transaction. */
-void tl_following_queue(struct tl_following *f, uint64_t from);
-void tl_following_queue_open(struct tl_following *f);
+void tl_following_queue(struct tl_person_follower *f, uint64_t from);
+void tl_following_queue_open(struct tl_person_follower *f);
 void tl_following_unsettle(struct tl_records *records, const struct tl_id *debt);
 /* Takes the queued debtors from the vault or the closed files into the index. */
-void tl_following_read(struct tl_following *f);
+void tl_following_read(struct tl_person_follower *f);
 
 /* ---- follow_entries.c ---- */
 
 /* Takes over a failure of either database. */
-bool tl_following_is_ok(struct tl_following *f);
+bool tl_following_is_ok(struct tl_person_follower *f);
 /* `what` and `salt` name the entry.  One that the debt has had is not written again: it was denied,
  * or undone on purpose.  False: that is so. */
 struct tl_entry_name {
     const char *what;
     struct tl_bytes salt;
 };
-bool tl_following_plan(struct tl_following *f, struct tl_entry entry, const void *body,
+bool tl_following_plan(struct tl_person_follower *f, struct tl_entry entry, const void *body,
                        struct tl_entry_name name);
 /* Sends what is planned, and brings the reporting database up to date. */
-void tl_following_send(struct tl_following *f);
+void tl_following_send(struct tl_person_follower *f);
 
 /* ---- follow_ties.c ---- */
 
@@ -59,17 +59,17 @@ struct tl_protected_list {
     size_t count;
 };
 /* A debt's `has` lacks what may be another person's, or came from a debt that tells it better. */
-struct tl_protected_list tl_following_debts(struct tl_following *f, const char *person);
+struct tl_protected_list tl_following_debts(struct tl_person_follower *f, const char *person);
 /* Separates the conflicting debts that share a key with this one, and may join the persons of
  * others.  `seen` has the keys that are done.
  */
-void tl_following_separate(struct tl_following *f, const struct tl_indexed *debtor,
+void tl_following_separate(struct tl_person_follower *f, const struct tl_indexed *debtor,
                            struct tl_json *seen);
-void tl_following_tie(struct tl_following *f, const char *person);
+void tl_following_tie(struct tl_person_follower *f, const char *person);
 
 /* ---- follow_questions.c ---- */
 
 /* Brings to the person's debts the protections that no key brings, or asks about them. */
-void tl_following_ask(struct tl_following *f, const char *person);
+void tl_following_ask(struct tl_person_follower *f, const char *person);
 
 #endif

@@ -15,16 +15,17 @@
 #define PERSONS_MAX    8u /* that one record is the same as; more is no evidence */
 #define RECORDS_MAX    64u
 
-static struct tl_evidence evidence_in(const struct tl_cell *cell)
+static struct tl_identity_evidence evidence_in(const struct tl_cell *cell)
 {
-    struct tl_evidence e = {{0}};
+    struct tl_identity_evidence e = {{0}};
 
     for (size_t i = 0; i < TL_TRAITS && 8u * (i + 1u) <= cell->bytes.len; i++)
         e.of[i] = tl_get_u64be(cell->bytes.ptr + 8u * i);
     return e;
 }
 
-static struct tl_cell evidence_cell(uint8_t room[EVIDENCE_BYTES], const struct tl_evidence *e)
+static struct tl_cell evidence_cell(uint8_t room[EVIDENCE_BYTES],
+                                    const struct tl_identity_evidence *e)
 {
     for (size_t i = 0; i < TL_TRAITS; i++)
         tl_put_u64be(room + 8u * i, e->of[i]);
@@ -136,20 +137,20 @@ void tl_people_join(struct tl_records *records, const char *kept, const char *go
 struct candidate {
     struct tl_person_key person;
     bool sure; /* it has the record's number, or the debtor is that person already */
-    struct tl_evidence record[RECORDS_MAX];
+    struct tl_identity_evidence record[RECORDS_MAX];
     size_t records;
 };
 
 struct lookup {
     struct tl_records *records;
-    const struct tl_evidence *evidence;
+    const struct tl_identity_evidence *evidence;
     struct candidate one[PERSONS_MAX];
     size_t count;
 };
 
 /* Sets the flags if one of the person's records has the trait alike, or otherwise. */
-static void compare(const struct candidate *c, const struct tl_evidence *e, enum tl_trait trait,
-                    bool *agrees, bool *differs)
+static void compare(const struct candidate *c, const struct tl_identity_evidence *e,
+                    enum tl_trait trait, bool *agrees, bool *differs)
 {
     for (size_t i = 0; i < c->records; i++) {
         *agrees = *agrees || tl_trait_agrees(&c->record[i], e, trait);
@@ -158,7 +159,7 @@ static void compare(const struct candidate *c, const struct tl_evidence *e, enum
 }
 
 /* Staff may have joined records that conflict, and then either value is the person's. */
-static bool conflicts_with(const struct candidate *c, const struct tl_evidence *e)
+static bool conflicts_with(const struct candidate *c, const struct tl_identity_evidence *e)
 {
     for (enum tl_trait trait = 0; trait < TL_TRAITS_THAT_CONFLICT; trait++) {
         bool agrees = false;
@@ -208,7 +209,7 @@ static void find_same(struct lookup *l)
                      "SELECT r.person, r.evidence FROM person_mark m JOIN person_record r ON r.id ="
                      " m.record WHERE m.mark = ? LIMIT 64",
                      TL_VALUES((int64_t)(mark[--i] >> 1))) {
-            const struct tl_evidence theirs = evidence_in(tl_row_cell(row, "evidence"));
+            const struct tl_identity_evidence theirs = evidence_in(tl_row_cell(row, "evidence"));
             struct tl_person_key person;
 
             TL_ROW_COPY(person.hex, row, "person");
@@ -262,7 +263,7 @@ static struct tl_person_key person_of(const struct lookup *l)
 
 /* Returns the id of the person's record with that evidence, which is made if there is none. */
 static int64_t record_of(struct tl_records *records, const struct tl_person_key *person,
-                         const struct tl_evidence *evidence)
+                         const struct tl_identity_evidence *evidence)
 {
     uint8_t room[EVIDENCE_BYTES];
     uint64_t mark[TL_EVIDENCE_MARKS];
@@ -299,7 +300,8 @@ static void debtor_drop(struct tl_records *records, const struct tl_indexed *one
 }
 
 /* Whether the new data correct the old, rather than put another debtor in their place. */
-static bool is_correction(const struct tl_evidence *old, const struct tl_evidence *now)
+static bool is_correction(const struct tl_identity_evidence *old,
+                          const struct tl_identity_evidence *now)
 {
     const bool renamed = tl_trait_differs(old, now, TL_TRAIT_NAME);
     const bool renumbered = tl_trait_differs(old, now, TL_TRAIT_CUSTOMER);
@@ -312,7 +314,7 @@ static bool is_correction(const struct tl_evidence *old, const struct tl_evidenc
 }
 
 bool tl_people_put(struct tl_records *records, struct tl_debtor_id who,
-                   const struct tl_evidence *evidence)
+                   const struct tl_identity_evidence *evidence)
 {
     struct tl_indexed one;
     const bool known = tl_people_find(records, who, &one);
@@ -347,7 +349,7 @@ bool tl_people_put(struct tl_records *records, struct tl_debtor_id who,
 }
 
 void tl_people_restart(struct tl_records *records, struct tl_debtor_id who,
-                       const struct tl_evidence *evidence, int64_t leaf)
+                       const struct tl_identity_evidence *evidence, int64_t leaf)
 {
     struct tl_indexed one;
 
@@ -429,8 +431,8 @@ void tl_people_alike(struct tl_records *records, const char *person, bool guarde
     /* person, their evidence, ours */
     TL_FEW_ROWS (row, records->db, guarded ? ALIKE " AND n.guarded = 1" : ALIKE,
                  TL_VALUES(person)) {
-        const struct tl_evidence theirs = evidence_in(&row->cell[1]);
-        const struct tl_evidence ours = evidence_in(&row->cell[2]);
+        const struct tl_identity_evidence theirs = evidence_in(&row->cell[1]);
+        const struct tl_identity_evidence ours = evidence_in(&row->cell[2]);
         struct tl_person_key other;
 
         tl_cell_copy(other.hex, sizeof other.hex, &row->cell[0]);

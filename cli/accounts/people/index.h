@@ -31,7 +31,7 @@ enum tl_indexed_state {
 struct tl_indexed {
     struct tl_debtor_id who;
     struct tl_person_key person;
-    struct tl_evidence evidence;
+    struct tl_identity_evidence evidence;
     int64_t record;
     enum tl_indexed_state state;
     int64_t apart_leaf;
@@ -54,11 +54,11 @@ bool tl_people_has_person(struct tl_records *records, const struct tl_hash *key)
 /* Adds a debtor or takes its new data.  Persons whom it shows to be one are joined.  True: the
  * debtor has left the person that it was. */
 bool tl_people_put(struct tl_records *records, struct tl_debtor_id who,
-                   const struct tl_evidence *evidence);
+                   const struct tl_identity_evidence *evidence);
 /* That entry has moved the debt to another customer.  Without `evidence`, the debtor is only
  * forgotten. */
 void tl_people_restart(struct tl_records *records, struct tl_debtor_id who,
-                       const struct tl_evidence *evidence, int64_t leaf);
+                       const struct tl_identity_evidence *evidence, int64_t leaf);
 void tl_people_set_state(struct tl_records *records, struct tl_debtor_id who,
                          enum tl_indexed_state state);
 

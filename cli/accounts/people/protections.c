@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-struct reading {
+struct protection_reader {
     const struct tl_protected_reader *reader;
     struct tl_protected *p;
     bool current; /* the record is */
@@ -37,7 +37,7 @@ static void take_facts(struct tl_protected *p, const struct tl_case *c, const st
     p->chapter = d->chapter;
 }
 
-static void take_case(struct reading *r, const struct tl_db_row *row)
+static void take_case(struct protection_reader *r, const struct tl_db_row *row)
 {
     struct tl_protected *p = r->p;
     struct tl_facets *facets = r->reader->facets;
@@ -157,7 +157,7 @@ static void take_details(struct tl_protected *p, uint32_t fact, const struct tl_
     }
 }
 
-static void take_entry(const struct reading *r, const struct tl_db_row *row)
+static void take_entry(const struct protection_reader *r, const struct tl_db_row *row)
 {
     struct tl_protected *p = r->p;
     struct tl_json *body =
@@ -186,7 +186,7 @@ struct tl_protected tl_protected_read(const struct tl_protected_reader *reader,
 {
     struct tl_protected p = {
         .is = *debtor, .consumer = true, .died_on = TL_DATE_NONE, .service_until_on = TL_DATE_NONE};
-    struct reading r = {reader, &p, false};
+    struct protection_reader r = {reader, &p, false};
     const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debtor->who.debt));
 
     TL_FIRST_ROW (row, reader->book->db,

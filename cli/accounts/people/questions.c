@@ -18,7 +18,7 @@ static enum tl_cause cause_of(enum tl_question_kind kind)
     return kind == TL_ASKS_SAME ? TL_CAUSE_PERSON_IN_DOUBT : TL_CAUSE_PERSON_QUESTION;
 }
 
-static const char *subject_of(char out[SUBJECT_TEXT], const struct tl_question *q)
+static const char *subject_of(char out[SUBJECT_TEXT], const struct tl_identity_question *q)
 {
     uint8_t bytes[SUBJECT_BYTES] = {(uint8_t)q->kind, q->who.number, q->other.number};
 
@@ -32,15 +32,15 @@ static void take_hold(void *host, const struct tl_stored_hold *hold)
 {
     struct tl_questions *all = host;
     uint8_t bytes[SUBJECT_BYTES];
-    struct tl_question q;
+    struct tl_identity_question q;
 
     if (hold->debt == NULL || !tl_unhex(bytes, sizeof bytes, hold->subject) ||
         bytes[0] >= TL_QUESTION_KINDS || hold->cause != cause_of((enum tl_question_kind)bytes[0]))
         return;
-    q = (struct tl_question){.kind = (enum tl_question_kind)bytes[0],
-                             .who = {*hold->debt, bytes[1] % TL_DEBTORS_MAX},
-                             .other.number = bytes[2] % TL_DEBTORS_MAX,
-                             .facts = tl_get_u32be(bytes + 3)};
+    q = (struct tl_identity_question){.kind = (enum tl_question_kind)bytes[0],
+                                      .who = {*hold->debt, bytes[1] % TL_DEBTORS_MAX},
+                                      .other.number = bytes[2] % TL_DEBTORS_MAX,
+                                      .facts = tl_get_u32be(bytes + 3)};
     (void)memcpy(q.other.debt.b, bytes + HEAD_BYTES, TL_ID_BYTES);
     all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof q);
     all->item[all->count++] = q;
@@ -61,7 +61,7 @@ struct tl_questions tl_questions_of(struct tl_records *records, const struct tl_
 }
 
 bool tl_question_find(struct tl_records *records, struct tl_debtor_id who,
-                      enum tl_question_kind kind, struct tl_question *out)
+                      enum tl_question_kind kind, struct tl_identity_question *out)
 {
     const struct tl_questions all = tl_questions_of(records, &who.debt);
     bool found = false;
@@ -96,7 +96,7 @@ bool tl_question_pauses(struct tl_records *records, const struct tl_id *debt)
 }
 
 /* The new one comes first, so that the debt is never without its hold. */
-void tl_question_put(struct tl_records *records, const struct tl_question *question)
+void tl_question_put(struct tl_records *records, const struct tl_identity_question *question)
 {
     static const char *const texts[TL_QUESTION_KINDS] = {
         [TL_ASKS_WHOSE] = "the debt was taken for another person's, and has protections that may "
@@ -106,7 +106,7 @@ void tl_question_put(struct tl_records *records, const struct tl_question *quest
     const enum tl_cause cause = cause_of(question->kind);
     char subject[SUBJECT_TEXT] = "";
     char before[SUBJECT_TEXT] = "";
-    struct tl_question old;
+    struct tl_identity_question old;
 
     if (tl_question_find(records, question->who, question->kind, &old))
         (void)subject_of(before, &old);

@@ -16,7 +16,7 @@ enum tl_question_kind {
     TL_QUESTION_KINDS
 };
 
-struct tl_question {
+struct tl_identity_question {
     enum tl_question_kind kind;
     struct tl_debtor_id who;
     struct tl_debtor_id other; /* `who` if there is none */
@@ -24,18 +24,18 @@ struct tl_question {
 };
 
 struct tl_questions {
-    struct tl_question *item; /* tl_mem_free */
+    struct tl_identity_question *item; /* tl_mem_free */
     size_t count;
     size_t cap;
 };
 /* Of one debt, or of all if it is NULL. */
 struct tl_questions tl_questions_of(struct tl_records *records, const struct tl_id *debt);
 bool tl_question_find(struct tl_records *records, struct tl_debtor_id who,
-                      enum tl_question_kind kind, struct tl_question *out);
+                      enum tl_question_kind kind, struct tl_identity_question *out);
 bool tl_question_is_open(struct tl_records *records, const struct tl_id *debt);
 /* One of its questions pauses the debt.  This needs no tables. */
 bool tl_question_pauses(struct tl_records *records, const struct tl_id *debt);
 /* Replaces the debtor's question of that kind.  Without facts, it only ends it. */
-void tl_question_put(struct tl_records *records, const struct tl_question *question);
+void tl_question_put(struct tl_records *records, const struct tl_identity_question *question);
 
 #endif

@@ -10,17 +10,20 @@
 
 /* ---- two records ---- */
 
-bool tl_trait_agrees(const struct tl_evidence *a, const struct tl_evidence *b, enum tl_trait trait)
+bool tl_trait_agrees(const struct tl_identity_evidence *a, const struct tl_identity_evidence *b,
+                     enum tl_trait trait)
 {
     return a->of[trait] != 0 && a->of[trait] == b->of[trait];
 }
 
-bool tl_trait_differs(const struct tl_evidence *a, const struct tl_evidence *b, enum tl_trait trait)
+bool tl_trait_differs(const struct tl_identity_evidence *a, const struct tl_identity_evidence *b,
+                      enum tl_trait trait)
 {
     return a->of[trait] != 0 && b->of[trait] != 0 && a->of[trait] != b->of[trait];
 }
 
-unsigned tl_evidence_conflicts(const struct tl_evidence *a, const struct tl_evidence *b)
+unsigned tl_evidence_conflicts(const struct tl_identity_evidence *a,
+                               const struct tl_identity_evidence *b)
 {
     unsigned count = 0;
 
@@ -29,7 +32,7 @@ unsigned tl_evidence_conflicts(const struct tl_evidence *a, const struct tl_evid
     return count;
 }
 
-void tl_evidence_learn(struct tl_evidence *known, const struct tl_evidence *more)
+void tl_evidence_learn(struct tl_identity_evidence *known, const struct tl_identity_evidence *more)
 {
     for (enum tl_trait trait = 0; trait < TL_TRAITS_THAT_CONFLICT; trait++)
         if (known->of[trait] == 0)
@@ -37,7 +40,7 @@ void tl_evidence_learn(struct tl_evidence *known, const struct tl_evidence *more
 }
 
 /* A middle name may be left out, but twins can differ in nothing else. */
-static bool names_agree(const struct tl_evidence *a, const struct tl_evidence *b)
+static bool names_agree(const struct tl_identity_evidence *a, const struct tl_identity_evidence *b)
 {
     return tl_trait_agrees(a, b, TL_TRAIT_WORDS) ||
            (tl_trait_agrees(a, b, TL_TRAIT_NAME) && !tl_trait_differs(a, b, TL_TRAIT_INITIAL) &&
@@ -45,20 +48,23 @@ static bool names_agree(const struct tl_evidence *a, const struct tl_evidence *b
 }
 
 /* One number may stand for whoever buys once, so the names must not contradict it. */
-static bool is_one_customer(const struct tl_evidence *a, const struct tl_evidence *b)
+static bool is_one_customer(const struct tl_identity_evidence *a,
+                            const struct tl_identity_evidence *b)
 {
     return tl_trait_agrees(a, b, TL_TRAIT_CUSTOMER) &&
            (names_agree(a, b) || (a->of[TL_TRAIT_NAME] == 0 && b->of[TL_TRAIT_NAME] == 0));
 }
 
-static bool share_an_address(const struct tl_evidence *a, const struct tl_evidence *b)
+static bool share_an_address(const struct tl_identity_evidence *a,
+                             const struct tl_identity_evidence *b)
 {
     return tl_trait_agrees(a, b, TL_TRAIT_PLACE) || tl_trait_agrees(a, b, TL_TRAIT_EMAIL) ||
            tl_trait_agrees(a, b, TL_TRAIT_PHONE);
 }
 
 /* Books can have one business under two numbers, but then its name is not enough. */
-static bool is_one_business(const struct tl_evidence *a, const struct tl_evidence *b)
+static bool is_one_business(const struct tl_identity_evidence *a,
+                            const struct tl_identity_evidence *b)
 {
     return is_one_customer(a, b) ||
            (tl_trait_agrees(a, b, TL_TRAIT_BUSINESS) && tl_trait_agrees(a, b, TL_TRAIT_NAME) &&
@@ -68,7 +74,8 @@ static bool is_one_business(const struct tl_evidence *a, const struct tl_evidenc
 
 /* The grade if nothing conflicts.  A spouse's account can carry the other's number, so that needs a
  * birth date or a name; the given name will do, as surnames change. */
-static enum tl_likeness grade_consumers(const struct tl_evidence *a, const struct tl_evidence *b)
+static enum tl_likeness grade_consumers(const struct tl_identity_evidence *a,
+                                        const struct tl_identity_evidence *b)
 {
     const bool named = names_agree(a, b);
     const bool born = tl_trait_agrees(a, b, TL_TRAIT_BORN);
@@ -86,7 +93,8 @@ static enum tl_likeness grade_consumers(const struct tl_evidence *a, const struc
     return named && (born || reached) ? TL_PERSON_MAYBE : TL_PERSON_DIFFERENT;
 }
 
-enum tl_likeness tl_person_grade(const struct tl_evidence *a, const struct tl_evidence *b)
+enum tl_likeness tl_person_grade(const struct tl_identity_evidence *a,
+                                 const struct tl_identity_evidence *b)
 {
     const unsigned conflicts = tl_evidence_conflicts(a, b);
     enum tl_likeness grade;
@@ -97,14 +105,15 @@ enum tl_likeness tl_person_grade(const struct tl_evidence *a, const struct tl_ev
     return conflicts == 1 && grade == TL_PERSON_SAME ? TL_PERSON_MAYBE : grade;
 }
 
-bool tl_evidence_suffices(const struct tl_evidence *evidence)
+bool tl_evidence_suffices(const struct tl_identity_evidence *evidence)
 {
     return tl_person_grade(evidence, evidence) == TL_PERSON_SAME;
 }
 
 /* ---- marks ---- */
 
-size_t tl_evidence_marks(uint64_t out[TL_EVIDENCE_MARKS], const struct tl_evidence *evidence)
+size_t tl_evidence_marks(uint64_t out[TL_EVIDENCE_MARKS],
+                         const struct tl_identity_evidence *evidence)
 {
     static const enum tl_trait with_name[] = {TL_TRAIT_BORN, TL_TRAIT_PLACE, TL_TRAIT_EMAIL,
                                               TL_TRAIT_PHONE};
@@ -139,8 +148,8 @@ struct marked {
 
 struct forest {
     size_t *first;
-    const struct tl_evidence *evidence;
-    struct tl_evidence *known; /* of each root: all that its records say */
+    const struct tl_identity_evidence *evidence;
+    struct tl_identity_evidence *known; /* of each root: all that its records say */
     enum tl_likeness least;
 };
 
@@ -177,7 +186,7 @@ static void join(struct forest *f, size_t one, size_t other)
 /* The traits in which the records of a run conflict, as bits. */
 static unsigned disputed_in(const struct forest *f, const struct marked *run, size_t count)
 {
-    struct tl_evidence known = {{0}};
+    struct tl_identity_evidence known = {{0}};
     unsigned traits = 0;
 
     for (size_t i = 0; i < count && f->least == TL_PERSON_SAME; i++) {
@@ -190,8 +199,8 @@ static unsigned disputed_in(const struct forest *f, const struct marked *run, si
 }
 
 /* A record without a number could be the father's or the son's. */
-static bool take_one_side(const struct tl_evidence *a, const struct tl_evidence *b,
-                          unsigned disputed)
+static bool take_one_side(const struct tl_identity_evidence *a,
+                          const struct tl_identity_evidence *b, unsigned disputed)
 {
     for (enum tl_trait trait = 0; trait < TL_TRAITS_THAT_CONFLICT; trait++)
         if ((disputed >> trait & 1u) != 0 && a->of[trait] != b->of[trait])
@@ -206,7 +215,7 @@ static void join_run(struct forest *f, const struct marked *run, size_t count)
     size_t rivals = 0;
 
     for (const struct marked *one = run; one < run + count; one++) {
-        const struct tl_evidence *its = &f->evidence[one->record];
+        const struct tl_identity_evidence *its = &f->evidence[one->record];
         bool seen = false;
 
         for (size_t i = 0; i < rivals && i < RIVALS_MAX; i++) {
@@ -219,7 +228,7 @@ static void join_run(struct forest *f, const struct marked *run, size_t count)
     }
 }
 
-void tl_people_group(size_t *first, const struct tl_evidence *evidence, size_t count,
+void tl_people_group(size_t *first, const struct tl_identity_evidence *evidence, size_t count,
                      enum tl_likeness least)
 {
     struct forest f = {first, evidence, tl_mem_new(count + 1u, sizeof *f.known), least};

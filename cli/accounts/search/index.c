@@ -101,7 +101,7 @@ struct page {
     size_t count;
     struct tl_id id[PAGE];
     struct person person[PAGE];
-    struct tl_terms terms;
+    struct tl_search_terms terms;
 };
 
 static void take_answer(void *host, size_t index, const struct tl_answer *answer)

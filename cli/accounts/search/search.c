@@ -62,8 +62,8 @@ struct search {
     bool confirmed[TL_SEARCH_HITS_MAX];
     size_t candidates;
     bool more;
-    struct tl_terms query;
-    struct tl_terms person;
+    struct tl_search_terms query;
+    struct tl_search_terms person;
 };
 
 /* ---- the reporting database ---- */
@@ -305,7 +305,7 @@ static void add_detail(void *terms, const char *key, const struct tl_json *value
         tl_terms_add_field(terms, tl_bytes_str(key), tl_bytes_str(tl_json_chars(value)));
 }
 
-static void terms_of_record(struct tl_terms *out, const struct tl_customer_record *record)
+static void terms_of_record(struct tl_search_terms *out, const struct tl_customer_record *record)
 {
     const char *contacts = tl_json_get_str(record->details, TL_FIELD_CONTACTS);
     struct tl_contact_list others = {.count = 0};

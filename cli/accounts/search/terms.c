@@ -12,13 +12,13 @@
 #define PHONE_DIGITS   7u /* a local number: with or without an area or country code, it ends so */
 #define FIRST_CJK      0x2e80u
 
-static void add_letter(struct tl_term *term, uint32_t letter)
+static void add_letter(struct tl_search_term *term, uint32_t letter)
 {
     if (term->count < TL_TERM_LETTERS)
         term->letter[term->count++] = letter;
 }
 
-static void add_plain(struct tl_term *term, uint32_t letter)
+static void add_plain(struct tl_search_term *term, uint32_t letter)
 {
     const char *spelling;
 
@@ -32,7 +32,7 @@ static void add_plain(struct tl_term *term, uint32_t letter)
         add_letter(term, (uint32_t)*spelling);
 }
 
-static void end_term(struct tl_terms *terms, struct tl_term *term)
+static void end_term(struct tl_search_terms *terms, struct tl_search_term *term)
 {
     if (term->count > 0 && terms->count < TL_TERMS_OF_PERSON)
         terms->term[terms->count++] = *term;
@@ -40,9 +40,9 @@ static void end_term(struct tl_terms *terms, struct tl_term *term)
 }
 
 /* O'Brien is one word, as people type it with and without the apostrophe.  `apart` makes it two. */
-static void add_words(struct tl_terms *terms, struct tl_bytes text, bool apart)
+static void add_words(struct tl_search_terms *terms, struct tl_bytes text, bool apart)
 {
-    struct tl_term term = {.kind = TL_TERM_WORD};
+    struct tl_search_term term = {.kind = TL_TERM_WORD};
 
     while (text.len > 0) {
         const uint32_t letter = tl_word_next(&text);
@@ -63,7 +63,7 @@ static void add_words(struct tl_terms *terms, struct tl_bytes text, bool apart)
     tl_wipe(&term, sizeof term);
 }
 
-static void end_phone(struct tl_terms *terms, struct tl_term *term)
+static void end_phone(struct tl_search_terms *terms, struct tl_search_term *term)
 {
     if (term->count >= PHONE_DIGITS)
         end_term(terms, term);
@@ -71,9 +71,9 @@ static void end_phone(struct tl_terms *terms, struct tl_term *term)
 }
 
 /* A letter begins an extension, and a comma or semicolon another number. */
-static void add_phones(struct tl_terms *terms, struct tl_bytes text)
+static void add_phones(struct tl_search_terms *terms, struct tl_bytes text)
 {
-    struct tl_term term = {.kind = TL_TERM_PHONE};
+    struct tl_search_term term = {.kind = TL_TERM_PHONE};
 
     for (size_t i = 0; i < text.len; i++) {
         const uint8_t c = text.ptr[i];
@@ -88,9 +88,9 @@ static void add_phones(struct tl_terms *terms, struct tl_bytes text)
     tl_wipe(&term, sizeof term);
 }
 
-static void add_emails(struct tl_terms *terms, struct tl_bytes text)
+static void add_emails(struct tl_search_terms *terms, struct tl_bytes text)
 {
-    struct tl_term term = {.kind = TL_TERM_EMAIL};
+    struct tl_search_term term = {.kind = TL_TERM_EMAIL};
     bool has_at = false;
 
     for (bool last = false; !last;) {
@@ -127,7 +127,7 @@ static bool names_somebody(struct tl_bytes field)
             !is_named(field, "employer") && !is_named(field, "street"));
 }
 
-void tl_terms_add_field(struct tl_terms *out, struct tl_bytes name, struct tl_bytes value)
+void tl_terms_add_field(struct tl_search_terms *out, struct tl_bytes name, struct tl_bytes value)
 {
     if (is_named(name, "mail")) {
         add_emails(out, value);
@@ -140,7 +140,7 @@ void tl_terms_add_field(struct tl_terms *out, struct tl_bytes name, struct tl_by
     }
 }
 
-void tl_terms_of_person(struct tl_terms *out, const struct tl_personal *data)
+void tl_terms_of_person(struct tl_search_terms *out, const struct tl_personal *data)
 {
     struct tl_list fields = data->fields;
     struct tl_personal_field field;
@@ -150,7 +150,7 @@ void tl_terms_of_person(struct tl_terms *out, const struct tl_personal *data)
         tl_terms_add_field(out, field.name, field.value);
 }
 
-void tl_terms_of_query(struct tl_terms *out, const char *text)
+void tl_terms_of_query(struct tl_search_terms *out, const char *text)
 {
     const size_t number = strspn(text, "0123456789+-()./ ");
 
@@ -163,7 +163,7 @@ void tl_terms_of_query(struct tl_terms *out, const char *text)
         add_words(out, tl_bytes_str(text), false);
 }
 
-static bool fits(const struct tl_term *typed, const struct tl_term *stored)
+static bool fits(const struct tl_search_term *typed, const struct tl_search_term *stored)
 {
     const size_t shorter = typed->count < stored->count ? typed->count : stored->count;
     const size_t bytes = shorter * sizeof typed->letter[0];
@@ -178,7 +178,7 @@ static bool fits(const struct tl_term *typed, const struct tl_term *stored)
            memcmp(typed->letter, stored->letter, bytes) == 0;
 }
 
-bool tl_terms_match(const struct tl_terms *query, const struct tl_terms *person)
+bool tl_terms_match(const struct tl_search_terms *query, const struct tl_search_terms *person)
 {
     for (size_t i = 0; i < query->count; i++) {
         size_t k = 0;
@@ -210,7 +210,7 @@ static void append(char *out, const struct tl_records *records, const char *purp
 }
 
 void tl_term_hash(char out[TL_TERM_TEXT], const struct tl_records *records,
-                  const struct tl_term *term)
+                  const struct tl_search_term *term)
 {
     out[0] = '\0';
     if (term->kind == TL_TERM_PHONE) {

@@ -304,9 +304,9 @@ static bool shaped(const char *word, const char *shape)
 }
 
 /* `digits`: how many of the word are the ZIP code; a spreadsheet drops its leading zeros. */
-static struct tl_address of_zip(const char *word, size_t digits)
+static struct tl_address_region of_zip(const char *word, size_t digits)
 {
-    struct tl_address out = {0};
+    struct tl_address_region out = {0};
     uint32_t zip = 0;
     size_t row = 0;
 
@@ -345,7 +345,7 @@ static const struct tl_region *of_postal_code(const struct words *w, size_t at)
     "PKWY|CIR|TER|TRL|BOX|"
 
 /* A code with its state or province before it, wherever that stands in the text. */
-static bool by_region_and_code(struct tl_address *out, const struct words *w, size_t at)
+static bool by_region_and_code(struct tl_address_region *out, const struct words *w, size_t at)
 {
     const char *word = w->word[at];
     size_t end = at;
@@ -353,7 +353,7 @@ static bool by_region_and_code(struct tl_address *out, const struct words *w, si
     const struct tl_region *state;
 
     if (province != NULL) {
-        *out = (struct tl_address){.named = take(&canada, w, &end), .by_code = province};
+        *out = (struct tl_address_region){.named = take(&canada, w, &end), .by_code = province};
         return true;
     }
     if (!is_zip(word) && !shaped(word, "9999"))
@@ -383,9 +383,9 @@ static bool follows_town(const struct words *w, size_t at)
 }
 
 /* The address ends in a region alone, or in a ZIP code alone. */
-static struct tl_address by_last_words(const struct words *w, size_t end)
+static struct tl_address_region by_last_words(const struct words *w, size_t end)
 {
-    struct tl_address out = {0};
+    struct tl_address_region out = {0};
     const struct tl_region *region;
 
     if (end > 2 && listed(UNITS, w->word[end - 2u]) && w->opens[end - 2u])
@@ -423,9 +423,9 @@ static const char *take_country(const struct words *w, size_t *end)
     return country == NULL ? NULL : country->code;
 }
 
-struct tl_address tl_address_read(struct tl_bytes text)
+struct tl_address_region tl_address_read(struct tl_bytes text)
 {
-    struct tl_address out = {0};
+    struct tl_address_region out = {0};
     struct words w = {.count = 0};
     const char *country;
     size_t end;
@@ -446,18 +446,18 @@ struct tl_address tl_address_read(struct tl_bytes text)
     return out;
 }
 
-struct tl_address tl_address_code(struct tl_bytes text)
+struct tl_address_region tl_address_code(struct tl_bytes text)
 {
     struct words w;
 
     words_read(&w, text);
     if (w.count == 0 || w.count > 2)
-        return (struct tl_address){0};
+        return (struct tl_address_region){0};
     if (is_zip(w.word[0]))
         return of_zip(w.word[0], 5);
     if (shaped(w.word[0], "9999") || shaped(w.word[0], "999"))
         return of_zip(w.word[0], strlen(w.word[0]));
-    return (struct tl_address){.by_code = of_postal_code(&w, 0)};
+    return (struct tl_address_region){.by_code = of_postal_code(&w, 0)};
 }
 
 static const struct tl_region *whole(const struct table *table, struct tl_bytes text)

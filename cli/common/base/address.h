@@ -15,7 +15,7 @@ struct tl_region {
 };
 
 /* NULL where the text does not say. */
-struct tl_address {
+struct tl_address_region {
     const struct tl_region *named;
     const struct tl_region *by_code; /* of the ZIP or postal code */
     const char *country;             /* ISO 3166 */
@@ -23,9 +23,9 @@ struct tl_address {
 };
 
 /* A whole address, or its last line. */
-struct tl_address tl_address_read(struct tl_bytes text);
+struct tl_address_region tl_address_read(struct tl_bytes text);
 /* A field that holds only a ZIP code or a Canadian postal code. */
-struct tl_address tl_address_code(struct tl_bytes text);
+struct tl_address_region tl_address_code(struct tl_bytes text);
 /* A field that holds only a region, or only a country, by code or name; NULL: it is none. */
 const struct tl_region *tl_address_region(struct tl_bytes text);
 const char *tl_address_country(struct tl_bytes text);

@@ -30,13 +30,13 @@ struct tl_json *tl_db_json_rows(struct tl_db *db, const char *sql, const struct 
     return rows;
 }
 
-struct sending {
+struct db_json_sender {
     const struct tl_db_emit *emit;
     enum tl_status status;
     struct tl_why *why;
 };
 
-static bool send_row(struct sending *sending, const struct tl_db_row *row)
+static bool send_row(struct db_json_sender *sending, const struct tl_db_row *row)
 {
     const struct tl_db_emit *emit = sending->emit;
     struct tl_json *object = tl_db_json(row);
@@ -53,7 +53,7 @@ static bool send_row(struct sending *sending, const struct tl_db_row *row)
 
 enum tl_status tl_db_emit(struct tl_db *db, const struct tl_db_emit *emit, struct tl_why *why)
 {
-    struct sending sending = {emit, TL_OK, why};
+    struct db_json_sender sending = {emit, TL_OK, why};
 
     TL_EACH_ROW (row, db, emit->sql, emit->cells, emit->count)
         if (!send_row(&sending, row))

@@ -133,7 +133,7 @@ static const char *example_of(const char *at, const char *key, size_t indent)
 
 /* ---- one edit ---- */
 
-struct editing {
+struct field_edit {
     const struct tl_fields_edit *edit;
     const char *text;
     const char *kept; /* the text before this is written */
@@ -141,7 +141,7 @@ struct editing {
 };
 
 /* Copies up to `from`, and leaves out the text from there to `end`. */
-static void cut(struct editing *e, const char *from, const char *end)
+static void cut(struct field_edit *e, const char *from, const char *end)
 {
     (void)fwrite(e->kept, 1, (size_t)(from - e->kept), e->to);
     if (from > e->kept && from[-1] != '\n')
@@ -167,7 +167,7 @@ static void entry_write(FILE *to, size_t indent, const struct tl_fields_edit *en
     (void)fprintf(to, "%.*s\n", (int)remark.len, remark.len > 0 ? (const char *)remark.ptr : "");
 }
 
-static void replace(struct editing *e, const struct tl_yaml_node *node)
+static void replace(struct field_edit *e, const struct tl_yaml_node *node)
 {
     const char *from = line_at(e->text, node->key_line);
     const char *end = entry_end(e->text, node);
@@ -176,7 +176,8 @@ static void replace(struct editing *e, const struct tl_yaml_node *node)
     entry_write(e->to, node->key_column - 1u, e->edit, remark_of(e->text, node));
 }
 
-static void insert(struct editing *e, const char *search_from, const char *otherwise, size_t indent)
+static void insert(struct field_edit *e, const char *search_from, const char *otherwise,
+                   size_t indent)
 {
     const char *example = example_of(search_from, e->edit->key, indent);
 
@@ -185,7 +186,7 @@ static void insert(struct editing *e, const char *search_from, const char *other
     entry_write(e->to, indent, e->edit, TL_BYTES_NONE);
 }
 
-static void section_add(struct editing *e)
+static void section_add(struct field_edit *e)
 {
     const char *example = example_of(e->text, e->edit->section, 0);
     const char *end = example != NULL ? line_after(example) : e->text + strlen(e->text);
@@ -196,7 +197,7 @@ static void section_add(struct editing *e)
 }
 
 /* A section in braces becomes one with a line for each key. */
-static void section_unfold(struct editing *e, const struct tl_yaml_node *map)
+static void section_unfold(struct field_edit *e, const struct tl_yaml_node *map)
 {
     cut(e, line_at(e->text, map->key_line), entry_end(e->text, map));
     (void)fprintf(e->to, "%s:\n", e->edit->section);
@@ -216,7 +217,7 @@ static const struct tl_yaml_node *map_of(const struct tl_yaml_node *root,
     return edit->section != NULL ? tl_fields_at(root, edit->section) : root;
 }
 
-static void change(struct editing *e, const struct tl_yaml_node *root)
+static void change(struct field_edit *e, const struct tl_yaml_node *root)
 {
     const struct tl_yaml_node *map = map_of(root, e->edit);
     const struct tl_yaml_node *node = map != NULL ? tl_yaml_get(map, e->edit->key) : NULL;
@@ -324,7 +325,7 @@ static bool has_plain_line_ends(const char *text)
 
 static enum tl_status lines_edit(char **text, const struct tl_fields_edit *edit, struct tl_why *why)
 {
-    struct editing e = {edit, *text, *text, NULL};
+    struct field_edit e = {edit, *text, *text, NULL};
     const struct tl_yaml_node *map;
     struct tl_yaml doc;
     char *out = NULL;

@@ -14,7 +14,7 @@
 #define DAY_S INT64_C(86400)
 
 /* What the response's headers say of the time. */
-struct hearing {
+struct response_reader {
     const struct tl_http_request *request;
     int64_t date_s; /* 0 or less: nothing */
     bool cached;
@@ -99,7 +99,7 @@ static bool set_progress(CURL *handle, const struct tl_http_request *request)
             TL_CURL_SET(NOPROGRESS, 0L));
 }
 
-static void time_hear(struct hearing *hearing, struct tl_bytes name, struct tl_bytes value)
+static void time_hear(struct response_reader *hearing, struct tl_bytes name, struct tl_bytes value)
 {
     char text[64];
 
@@ -114,7 +114,7 @@ static void time_hear(struct hearing *hearing, struct tl_bytes name, struct tl_b
 
 static size_t on_header(char *line, size_t size, size_t count, void *host)
 {
-    struct hearing *hearing = host;
+    struct response_reader *hearing = host;
     const struct tl_http_request *request = hearing->request;
     const char *colon = memchr(line, ':', size * count);
     const char *end = line + size * count;
@@ -135,7 +135,7 @@ static size_t on_header(char *line, size_t size, size_t count, void *host)
     return size * count;
 }
 
-static bool set_extras(CURL *handle, struct hearing *hearing)
+static bool set_extras(CURL *handle, struct response_reader *hearing)
 {
     const char *method = hearing->request->method;
 
@@ -152,7 +152,8 @@ static uint32_t retry_after_s(CURL *handle)
     return seconds < INT32_MAX ? (uint32_t)seconds : INT32_MAX;
 }
 
-static CURLcode exchange(CURL *handle, struct hearing *hearing, struct tl_http_response *response)
+static CURLcode exchange(CURL *handle, struct response_reader *hearing,
+                         struct tl_http_response *response)
 {
     const struct tl_http_request *request = hearing->request;
     struct curl_slist *headers = headers_of(request);
@@ -226,7 +227,7 @@ static enum tl_status failed(CURLcode result, const char *url,
 }
 
 /* A server on this machine shares our clock, and a cache repeats an old date. */
-static void date_pass_on(CURL *handle, const struct hearing *hearing)
+static void date_pass_on(CURL *handle, const struct response_reader *hearing)
 {
     const char *url = hearing->request->url;
     const struct tl_bytes host = host_of(url);
@@ -248,7 +249,7 @@ static void date_pass_on(CURL *handle, const struct hearing *hearing)
 enum tl_status tl_http_send(const struct tl_http_request *request,
                             struct tl_http_response *response, struct tl_why *why)
 {
-    struct hearing hearing = {.request = request};
+    struct response_reader hearing = {.request = request};
     enum tl_status status = check(request, why);
     CURLcode result;
     CURL *handle;

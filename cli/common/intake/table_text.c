@@ -5,13 +5,13 @@
 #include <string.h>
 #include <sys/stat.h>
 
-struct beginning {
+struct text_start {
     struct tl_bytes text;
 };
 
 static enum tl_status beginning_read(void *context, void *into, size_t *len)
 {
-    struct beginning *b = context;
+    struct text_start *b = context;
 
     *len = *len < b->text.len ? *len : b->text.len;
     if (*len > 0)
@@ -40,7 +40,7 @@ static void find_beginning(struct tl_bytes text, const struct tl_table_wants *wa
     found->delimiter = likely;
     for (size_t i = 0; i < sizeof delimiters; i++) {
         struct tl_table_search search = {.wants = wants};
-        struct beginning b = {text};
+        struct text_start b = {text};
         const struct tl_csv_source source = {beginning_read, &b};
         const struct tl_csv_sink sink = {tl_table_search_row, tl_table_search_bad, &search};
         enum tl_status status = tl_csv_stream(&source, delimiters[i], &sink);

@@ -71,7 +71,7 @@ bool tl_book_hidden(const struct tl_book *book, size_t sheet)
 
 #define KIND_MAX 16u
 
-struct reading {
+struct workbook_reader {
     const struct tl_book *book;
     const struct tl_book_style *style;
     const struct tl_csv_sink *sink;
@@ -97,7 +97,7 @@ struct reading {
     uint8_t raw[2u * TL_CSV_ROW_MAX + 4u * TL_CSV_FIELDS_MAX];
 };
 
-static void put(struct reading *r, struct tl_bytes text)
+static void put(struct workbook_reader *r, struct tl_bytes text)
 {
     if (text.len > TL_CSV_ROW_MAX - r->len) {
         r->fault = tl_csv_too_long;
@@ -109,7 +109,7 @@ static void put(struct reading *r, struct tl_bytes text)
     r->expanded += text.len;
 }
 
-static enum tl_status expansion_check(const struct reading *r)
+static enum tl_status expansion_check(const struct workbook_reader *r)
 {
     return tl_expansion_check(r->book->data_len, r->expanded,
                               "its cells repeat long texts or are far apart: remove those columns, "
@@ -117,7 +117,7 @@ static enum tl_status expansion_check(const struct reading *r)
                               r->why);
 }
 
-static void row_begin(struct reading *r, const char *const *attributes)
+static void row_begin(struct workbook_reader *r, const char *const *attributes)
 {
     const char *line = tl_xml_get(attributes, "r");
 
@@ -129,7 +129,7 @@ static void row_begin(struct reading *r, const char *const *attributes)
 }
 
 /* "BC12" is column 54, counted from 0; without a place a cell stands behind the last. */
-static size_t column_of(const struct reading *r, const char *place)
+static size_t column_of(const struct workbook_reader *r, const char *place)
 {
     size_t column = 0;
 
@@ -140,7 +140,7 @@ static size_t column_of(const struct reading *r, const char *place)
     return column > 0 ? column - 1u : r->column + 1u;
 }
 
-static void cell_begin(struct reading *r, const char *const *attributes)
+static void cell_begin(struct workbook_reader *r, const char *const *attributes)
 {
     const char *kind = tl_xml_get(attributes, "t");
     const char *style = tl_xml_get(attributes, "s");
@@ -155,7 +155,7 @@ static void cell_begin(struct reading *r, const char *const *attributes)
     r->value_at = r->len;
 }
 
-static bool is_kind(const struct reading *r, const char *kind)
+static bool is_kind(const struct workbook_reader *r, const char *kind)
 {
     return strcmp(r->kind, kind) == 0;
 }
@@ -168,7 +168,7 @@ static struct tl_bytes shared_text(const struct tl_book *book, const char *index
     return i < book->texts ? tl_bytes(book->text + from, book->text_end[i] - from) : TL_BYTES_NONE;
 }
 
-static void number_put(struct reading *r, const char *value)
+static void number_put(struct workbook_reader *r, const char *value)
 {
     char out[TL_BOOK_NUMBER_MAX];
     struct tl_book_style style = *r->style;
@@ -183,7 +183,7 @@ static void number_put(struct reading *r, const char *value)
 
 /* Programs that write formulas compute none, and store 0 for each.  Some write even a plain number
  * as a formula.  False: the cell has a value of its own. */
-static bool formula_settle(struct reading *r)
+static bool formula_settle(struct workbook_reader *r)
 {
     const char *text = r->formula_text;
     struct tl_bytes value = tl_bytes(r->text + r->value_at, r->len - r->value_at);
@@ -202,7 +202,7 @@ static bool formula_settle(struct reading *r)
 }
 
 /* What stands in <v> becomes what the cell says; texts in place stay as they are. */
-static void value_settle(struct reading *r)
+static void value_settle(struct workbook_reader *r)
 {
     char value[TL_BOOK_NUMBER_MAX];
     size_t len = r->len - r->value_at;
@@ -223,7 +223,7 @@ static void value_settle(struct reading *r)
 }
 
 /* A text has _x000D_ for a character that XML cannot hold (ST_Xstring). */
-static void text_unescape(struct reading *r)
+static void text_unescape(struct workbook_reader *r)
 {
     size_t to = r->value_at;
 
@@ -245,7 +245,7 @@ static void text_unescape(struct reading *r)
 }
 
 /* Cells that are not in the file are empty. */
-static void cell_end(struct reading *r)
+static void cell_end(struct workbook_reader *r)
 {
     if (!formula_settle(r))
         value_settle(r);
@@ -266,7 +266,7 @@ static void cell_end(struct reading *r)
     r->end[r->count++] = r->len;
 }
 
-static void row_end(struct reading *r)
+static void row_end(struct workbook_reader *r)
 {
     struct tl_bytes field[TL_CSV_FIELDS_MAX];
     struct tl_buf raw = tl_buf(r->raw, sizeof r->raw);
@@ -294,7 +294,7 @@ static void row_end(struct reading *r)
 
 static void on_open(void *context, const char *name, const char *const *attributes)
 {
-    struct reading *r = context;
+    struct workbook_reader *r = context;
 
     if (strcmp(name, "row") == 0)
         row_begin(r, attributes);
@@ -308,7 +308,7 @@ static void on_open(void *context, const char *name, const char *const *attribut
 
 static void on_close(void *context, const char *name)
 {
-    struct reading *r = context;
+    struct workbook_reader *r = context;
 
     if (strcmp(name, "row") == 0)
         row_end(r);
@@ -322,7 +322,7 @@ static void on_close(void *context, const char *name)
 
 static void on_text(void *context, struct tl_bytes text)
 {
-    struct reading *r = context;
+    struct workbook_reader *r = context;
     size_t len = strlen(r->formula_text);
 
     if (r->in_value)
@@ -335,7 +335,7 @@ static void on_text(void *context, struct tl_bytes text)
 enum tl_status tl_book_rows(struct tl_book *book, size_t sheet, const struct tl_book_style *style,
                             const struct tl_csv_sink *sink, struct tl_why *why)
 {
-    struct reading *r = tl_mem_new(1, sizeof *r);
+    struct workbook_reader *r = tl_mem_new(1, sizeof *r);
     struct tl_xml_sink xml = {.open = on_open, .close = on_close, .text = on_text, .context = r};
     enum tl_status status;
 

@@ -7,7 +7,7 @@
 #include <expat.h>
 #include <string.h>
 
-struct parsing {
+struct xml_part_parser {
     XML_Parser parser;
     struct tl_xml_sink *sink;
     struct tl_why *why;
@@ -17,7 +17,7 @@ struct parsing {
     size_t skipped; /* blank lines above the XML of a text */
 };
 
-static size_t line_of(const struct parsing *p)
+static size_t line_of(const struct xml_part_parser *p)
 {
 #if XML_MAJOR_VERSION * 100 + XML_MINOR_VERSION >= 209 /* which deprecates the other */
     return p->skipped + (size_t)XML_GetCurrentLineNumber64(p->parser);
@@ -26,12 +26,12 @@ static size_t line_of(const struct parsing *p)
 #endif
 }
 
-static const char *subject(const struct parsing *p)
+static const char *subject(const struct xml_part_parser *p)
 {
     return p->is_text ? "the file" : "the workbook";
 }
 
-static const char *advice(const struct parsing *p)
+static const char *advice(const struct xml_part_parser *p)
 {
     return p->is_text ? "check that it is the right file" : "save the sheet as CSV";
 }
@@ -44,7 +44,7 @@ static const char *plain(const char *name)
 }
 
 /* The sink, or NULL once it has ended the reading. */
-static struct tl_xml_sink *on_event(struct parsing *p)
+static struct tl_xml_sink *on_event(struct xml_part_parser *p)
 {
     p->pending = 0;
     return p->sink->status == TL_OK ? p->sink : NULL;
@@ -52,7 +52,7 @@ static struct tl_xml_sink *on_event(struct parsing *p)
 
 static void XMLCALL on_open(void *context, const XML_Char *name, const XML_Char **attributes)
 {
-    struct parsing *p = context;
+    struct xml_part_parser *p = context;
     struct tl_xml_sink *sink = on_event(p);
 
     p->depth++;
@@ -68,7 +68,7 @@ static void XMLCALL on_open(void *context, const XML_Char *name, const XML_Char 
 
 static void XMLCALL on_close(void *context, const XML_Char *name)
 {
-    struct parsing *p = context;
+    struct xml_part_parser *p = context;
     struct tl_xml_sink *sink = on_event(p);
 
     p->depth--;
@@ -87,7 +87,7 @@ static void XMLCALL on_text(void *context, const XML_Char *text, int len)
 static void XMLCALL on_doctype(void *context, const XML_Char *name, const XML_Char *system_id,
                                const XML_Char *public_id, int internal)
 {
-    struct parsing *p = context;
+    struct xml_part_parser *p = context;
 
     (void)name;
     (void)system_id;
@@ -100,7 +100,7 @@ static void XMLCALL on_doctype(void *context, const XML_Char *name, const XML_Ch
     (void)XML_StopParser(p->parser, XML_FALSE);
 }
 
-static enum tl_status feed(struct parsing *p, struct tl_bytes piece, bool last)
+static enum tl_status feed(struct xml_part_parser *p, struct tl_bytes piece, bool last)
 {
     enum XML_Status result =
         XML_Parse(p->parser, (const char *)piece.ptr, (int)piece.len, last ? 1 : 0);
@@ -119,7 +119,7 @@ static enum tl_status feed(struct parsing *p, struct tl_bytes piece, bool last)
 /* expat holds an unfinished tag in memory, and scans it again with every piece. */
 static enum tl_status take(void *context, struct tl_bytes piece)
 {
-    struct parsing *p = context;
+    struct xml_part_parser *p = context;
 
     if (p->pending > TL_XML_TAG_MAX)
         return tl_why_set(p->why, TL_ERR_LIMIT,
@@ -129,7 +129,7 @@ static enum tl_status take(void *context, struct tl_bytes piece)
     return feed(p, piece, false);
 }
 
-static void start(struct parsing *p)
+static void start(struct xml_part_parser *p)
 {
     p->parser = XML_ParserCreate(p->is_text ? "UTF-8" : NULL);
     if (p->parser == NULL)
@@ -140,7 +140,7 @@ static void start(struct parsing *p)
     XML_SetStartDoctypeDeclHandler(p->parser, on_doctype);
 }
 
-static enum tl_status finish(struct parsing *p, enum tl_status status)
+static enum tl_status finish(struct xml_part_parser *p, enum tl_status status)
 {
     if (status == TL_OK)
         status = feed(p, TL_BYTES_NONE, true);
@@ -151,14 +151,14 @@ static enum tl_status finish(struct parsing *p, enum tl_status status)
 enum tl_status tl_xml_read(struct tl_zip *zip, const char *part, struct tl_xml_sink *sink,
                            struct tl_why *why)
 {
-    struct parsing p = {.sink = sink, .why = why};
+    struct xml_part_parser p = {.sink = sink, .why = why};
 
     start(&p);
     return finish(&p, tl_zip_read(zip, part, take, &p, why));
 }
 
 /* XML allows nothing above its declaration; mail programs and editors put blank lines there. */
-static struct tl_bytes from_first_tag(struct parsing *p, struct tl_bytes piece)
+static struct tl_bytes from_first_tag(struct xml_part_parser *p, struct tl_bytes piece)
 {
     struct tl_bytes rest = tl_trimmed(piece, TL_WHITESPACE, "");
 
@@ -170,7 +170,7 @@ static struct tl_bytes from_first_tag(struct parsing *p, struct tl_bytes piece)
 enum tl_status tl_xml_text(struct tl_text *text, size_t max, struct tl_xml_sink *sink,
                            struct tl_why *why)
 {
-    struct parsing p = {.sink = sink, .why = why, .is_text = true};
+    struct xml_part_parser p = {.sink = sink, .why = why, .is_text = true};
     uint8_t piece[65536];
     enum tl_status status = TL_OK;
 

@@ -19,7 +19,7 @@
 /* Browsers open connections that they never use, so several are read at once. */
 enum { LISTENER, PASTED, BROWSER, SOURCES = BROWSER + 8 };
 
-struct waiting {
+struct redirect_waits {
     const struct tl_oauth_app *app;
     struct pollfd source[SOURCES];
     char text[SOURCES][TEXT_MAX + 1u];
@@ -51,7 +51,7 @@ void tl_redirect_close(struct tl_redirect *redirect)
     redirect->listener = -1;
 }
 
-static void hang_up(struct waiting *w, size_t i)
+static void hang_up(struct redirect_waits *w, size_t i)
 {
     if (w->source[i].fd >= 0)
         (void)close(w->source[i].fd);
@@ -59,7 +59,7 @@ static void hang_up(struct waiting *w, size_t i)
     w->len[i] = 0;
 }
 
-static void browser_accept(struct waiting *w)
+static void browser_accept(struct redirect_waits *w)
 {
     const size_t i = BROWSER + w->accepted++ % (SOURCES - BROWSER);
 
@@ -67,14 +67,14 @@ static void browser_accept(struct waiting *w)
     w->source[i] = (struct pollfd){accept(w->source[LISTENER].fd, NULL, NULL), POLLIN, 0};
 }
 
-static void finish(struct waiting *w, char *address)
+static void finish(struct redirect_waits *w, char *address)
 {
     address[strcspn(address, TL_WHITESPACE)] = '\0';
     w->answered = true;
     w->status = tl_oauth_finish(w->app, address, w->why);
 }
 
-static void browser_answer(struct waiting *w, size_t i)
+static void browser_answer(struct redirect_waits *w, size_t i)
 {
     char *request = w->text[i];
     char page[300];
@@ -95,7 +95,7 @@ static void browser_answer(struct waiting *w, size_t i)
     hang_up(w, i);
 }
 
-static void source_read(struct waiting *w, size_t i)
+static void source_read(struct redirect_waits *w, size_t i)
 {
     const ssize_t got = read(w->source[i].fd, w->text[i] + w->len[i], TEXT_MAX - w->len[i]);
     char *start;
@@ -115,7 +115,7 @@ static void source_read(struct waiting *w, size_t i)
         hang_up(w, i);
 }
 
-static void sources_read(struct waiting *w, uint64_t wait_ms)
+static void sources_read(struct redirect_waits *w, uint64_t wait_ms)
 {
     if (poll(w->source, SOURCES, (int)wait_ms) <= 0)
         return;
@@ -130,7 +130,7 @@ enum tl_status tl_redirect_finish(const struct tl_redirect *redirect,
                                   const struct tl_oauth_app *app, int pasted, struct tl_why *why)
 {
     const uint64_t until_ms = tl_clock_mono_ms() + (uint64_t)WAIT_MINUTES * 60000u;
-    struct waiting *w = tl_mem_new(1, sizeof *w);
+    struct redirect_waits *w = tl_mem_new(1, sizeof *w);
     enum tl_status status;
 
     w->app = app;

@@ -36,14 +36,14 @@ bool tl_column_is_figure(const struct tl_column *column)
            column->kind == TL_COLUMN_RATE || column->kind == TL_COLUMN_LEAF;
 }
 
-struct lacking {
+struct missing_columns {
     const struct tl_section *section;
     const char *key;
 };
 
 static void look_up(void *context, const char *key, const struct tl_json *value)
 {
-    struct lacking *lacking = context;
+    struct missing_columns *lacking = context;
     const struct tl_column *column = lacking->section->columns;
     const struct tl_record *record = lacking->section->record;
 
@@ -57,7 +57,7 @@ static void look_up(void *context, const char *key, const struct tl_json *value)
 
 const char *tl_section_lacks(const struct tl_section *section, const struct tl_json *row)
 {
-    struct lacking lacking = {section, NULL};
+    struct missing_columns lacking = {section, NULL};
 
     tl_json_each(row, look_up, &lacking);
     return lacking.key;

@@ -22,14 +22,14 @@ static const struct tl_section *bare_list(const struct tl_shape *shape)
     return NULL;
 }
 
-struct copying {
+struct json_copier {
     const struct tl_column *columns;
     struct tl_json *to;
 };
 
 static void copy_member(void *context, const char *key, const struct tl_json *value)
 {
-    const struct copying *copying = context;
+    const struct json_copier *copying = context;
     const struct tl_column *column = copying->columns;
 
     while (column->key != NULL && strcmp(column->key, key) != 0)
@@ -40,7 +40,7 @@ static void copy_member(void *context, const char *key, const struct tl_json *va
 
 struct tl_json *tl_section_json(const struct tl_section *section, const struct tl_json *row)
 {
-    struct copying copying = {section->columns, NULL};
+    struct json_copier copying = {section->columns, NULL};
     const struct tl_column *c = section->columns;
 
     while (c->key != NULL && tl_column_in(c, TL_IN_JSON))
@@ -100,7 +100,7 @@ static enum tl_status put_row(struct tl_sink *sink, size_t index, const struct t
     else if (section->key != NULL)
         tl_json_set(json->value, section->key, tl_section_json(section, row));
     else
-        tl_json_each(row, copy_member, &(struct copying){section->columns, json->value});
+        tl_json_each(row, copy_member, &(struct json_copier){section->columns, json->value});
     return TL_OK;
 }
 

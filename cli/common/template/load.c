@@ -16,7 +16,7 @@ struct section {
     struct tl_html_place place;
 };
 
-struct loading {
+struct template_loader {
     struct tl_template *t;
     const struct tl_template_config *config;
     struct tl_why *why;
@@ -32,10 +32,11 @@ struct loading {
     size_t line;
 };
 
-static enum tl_status fail(const struct loading *l, enum tl_status status, const char *format, ...)
-    TL_PRINTF(3, 4);
+static enum tl_status fail(const struct template_loader *l, enum tl_status status,
+                           const char *format, ...) TL_PRINTF(3, 4);
 
-static enum tl_status fail(const struct loading *l, enum tl_status status, const char *format, ...)
+static enum tl_status fail(const struct template_loader *l, enum tl_status status,
+                           const char *format, ...)
 {
     char text[TL_WHY_MAX];
     va_list values;
@@ -54,7 +55,7 @@ static size_t keep(struct tl_template *t, const void *text, size_t len)
     return t->pool_len - len;
 }
 
-static struct tl_template_op *add_op(struct loading *l, enum tl_template_op_kind kind)
+static struct tl_template_op *add_op(struct template_loader *l, enum tl_template_op_kind kind)
 {
     struct tl_template *t = l->t;
 
@@ -64,7 +65,7 @@ static struct tl_template_op *add_op(struct loading *l, enum tl_template_op_kind
     return &t->op[t->count++];
 }
 
-static void add_words(struct loading *l, struct tl_bytes words)
+static void add_words(struct template_loader *l, struct tl_bytes words)
 {
     if (!l->in_words)
         (void)add_op(l, TL_TEMPLATE_WORDS);
@@ -74,7 +75,7 @@ static void add_words(struct loading *l, struct tl_bytes words)
     l->in_words = true;
 }
 
-static size_t scope_of(const struct loading *l, const char *key)
+static size_t scope_of(const struct template_loader *l, const char *key)
 {
     size_t scope = l->depth;
 
@@ -85,7 +86,8 @@ static size_t scope_of(const struct loading *l, const char *key)
 }
 
 /* Gives the shape of the name's value, or NULL. */
-static const struct tl_json *bind(struct loading *l, struct tl_template_op *op, const char *name)
+static const struct tl_json *bind(struct template_loader *l, struct tl_template_op *op,
+                                  const char *name)
 {
     const size_t size = strlen(name) + 1u;
     const struct tl_json *shape;
@@ -106,7 +108,7 @@ static const struct tl_json *bind(struct loading *l, struct tl_template_op *op, 
     return shape;
 }
 
-static enum tl_status add_value(struct loading *l, const char *name)
+static enum tl_status add_value(struct template_loader *l, const char *name)
 {
     struct tl_template_op *op = add_op(l, TL_TEMPLATE_VALUE);
     const struct tl_json *shape = bind(l, op, name);
@@ -123,7 +125,7 @@ static enum tl_status add_value(struct loading *l, const char *name)
     return where == NULL ? TL_OK : fail(l, TL_ERR_ENCODING, "\"%s\" cannot stand %s", name, where);
 }
 
-static enum tl_status open_section(struct loading *l, const char *name, bool inverted)
+static enum tl_status open_section(struct template_loader *l, const char *name, bool inverted)
 {
     const struct tl_json *shape =
         bind(l, add_op(l, inverted ? TL_TEMPLATE_INVERTED : TL_TEMPLATE_SECTION), name);
@@ -141,7 +143,7 @@ static enum tl_status open_section(struct loading *l, const char *name, bool inv
 }
 
 /* `floor` is the number of sections that other files opened. */
-static enum tl_status close_section(struct loading *l, const char *name, size_t floor)
+static enum tl_status close_section(struct template_loader *l, const char *name, size_t floor)
 {
     struct tl_template_op *op;
 
@@ -159,10 +161,11 @@ static enum tl_status close_section(struct loading *l, const char *name, size_t 
     return TL_OK;
 }
 
-static enum tl_status load_source(struct loading *l, const struct tl_template_source *source);
+static enum tl_status load_source(struct template_loader *l,
+                                  const struct tl_template_source *source);
 
 /* NOLINTNEXTLINE(misc-no-recursion): at most TL_TEMPLATE_DEPTH_MAX deep */
-static enum tl_status add_partial(struct loading *l, const char *name, bool in_line)
+static enum tl_status add_partial(struct template_loader *l, const char *name, bool in_line)
 {
     struct tl_template_source source = {0};
     const size_t file = l->file;
@@ -200,7 +203,7 @@ static bool read_name(char name[NAME_BYTES + 1u], const struct tl_tag *tag)
 }
 
 /* {{"#"}} prints a sign as a value, so that it is never markup.  HTML has its entities. */
-static bool add_sign(struct loading *l, const struct tl_tag *tag)
+static bool add_sign(struct template_loader *l, const struct tl_tag *tag)
 {
     const uint8_t *text = tag->text.ptr;
 
@@ -213,7 +216,7 @@ static bool add_sign(struct loading *l, const struct tl_tag *tag)
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): at most TL_TEMPLATE_DEPTH_MAX deep */
-static enum tl_status add_tag(struct loading *l, const struct tl_tag *tag, size_t floor)
+static enum tl_status add_tag(struct template_loader *l, const struct tl_tag *tag, size_t floor)
 {
     char name[NAME_BYTES + 1u];
 
@@ -244,7 +247,8 @@ static bool is_text(struct tl_bytes words)
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): at most TL_TEMPLATE_DEPTH_MAX deep */
-static enum tl_status load_source(struct loading *l, const struct tl_template_source *source)
+static enum tl_status load_source(struct template_loader *l,
+                                  const struct tl_template_source *source)
 {
     struct tl_tags tags = {.source = source->text};
     const size_t floor = l->depth;
@@ -276,7 +280,7 @@ static enum tl_status load_source(struct loading *l, const struct tl_template_so
 enum tl_status tl_template_open(struct tl_template **out, const struct tl_template_source *source,
                                 const struct tl_template_config *config, struct tl_why *why)
 {
-    struct loading l = {
+    struct template_loader l = {
         .t = tl_mem_new(1, sizeof *l.t), .config = config, .why = why, .scope = {config->shape}};
     const enum tl_status status = load_source(&l, source);
 

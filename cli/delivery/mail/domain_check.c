@@ -14,14 +14,14 @@
 #define SELECTOR_MAX    63u
 #define SPF_LOOKUPS_MAX 10u
 
-struct checking {
+struct domain_check {
     const struct tl_email_settings *settings;
     const struct tl_finding_taker *taker;
     bool unanswered; /* the resolver has failed, and is not asked again */
 };
 
-static void report(const struct checking *c, const char *format, ...) TL_PRINTF(2, 3);
-static void report(const struct checking *c, const char *format, ...)
+static void report(const struct domain_check *c, const char *format, ...) TL_PRINTF(2, 3);
+static void report(const struct domain_check *c, const char *format, ...)
 {
     char text[800];
     va_list args;
@@ -40,7 +40,7 @@ static bool begins(const char *text, const char *start)
 }
 
 /* The caller's array of the records at PREFIXDOMAIN that `fits` accepts. */
-static struct tl_json *look_up(struct checking *c, const char *prefix, const char *domain,
+static struct tl_json *look_up(struct domain_check *c, const char *prefix, const char *domain,
                                bool (*fits)(const char *record))
 {
     struct tl_json *found = tl_json_array();
@@ -154,7 +154,7 @@ const char *tl_spf_flaw(const char *record)
     return allows ? NULL : "allows no server to send";
 }
 
-static void check_spf(struct checking *c, const char *domain)
+static void check_spf(struct domain_check *c, const char *domain)
 {
     struct tl_json *found = look_up(c, "", domain, is_spf);
     const size_t count = tl_json_count(found);
@@ -177,7 +177,7 @@ static bool is_dmarc(const char *record)
 }
 
 /* A parent's policy covers its subdomains.  Gives the domain that has the record, or NULL. */
-static const char *check_dmarc(struct checking *c, const char *domain)
+static const char *check_dmarc(struct domain_check *c, const char *domain)
 {
     for (const char *at = domain; at != NULL; at = parent_of(at)) {
         struct tl_json *found = look_up(c, "_dmarc.", at, is_dmarc);
@@ -211,7 +211,7 @@ static bool is_key(const char *record)
     return (version == NULL || is_value(version, "DKIM1")) && key != NULL && strcspn(key, "; ") > 0;
 }
 
-static bool has_key(struct checking *c, const char *selector, const char *domain)
+static bool has_key(struct domain_check *c, const char *selector, const char *domain)
 {
     char prefix[SELECTOR_MAX + sizeof "._domainkey."];
     struct tl_json *found;
@@ -225,7 +225,7 @@ static bool has_key(struct checking *c, const char *selector, const char *domain
 }
 
 /* DNS cannot list a domain's selectors.  The domain of the DMARC policy may sign too. */
-static void check_dkim(struct checking *c, const char *domain, const char *policy_domain)
+static void check_dkim(struct domain_check *c, const char *domain, const char *policy_domain)
 {
     static const char *const usual[] = {"selector1", "selector2", "google", "default", "dkim",
                                         "mail",      "k1",        "s1",     "s2",      "fm1"};
@@ -278,7 +278,7 @@ static const char *domain_of(const struct tl_email_settings *settings, const cha
 enum tl_domain_checked tl_domain_check(const struct tl_email_settings *settings,
                                        const struct tl_finding_taker *taker)
 {
-    struct checking c = {.settings = settings, .taker = taker};
+    struct domain_check c = {.settings = settings, .taker = taker};
     const char *domain = domain_of(settings, settings->from);
     const char *envelope =
         settings->return_path != NULL ? domain_of(settings, settings->return_path) : domain;

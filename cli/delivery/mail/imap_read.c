@@ -21,7 +21,7 @@ enum { VALIDITY, LAST_UID, READ_S, FIRST_WITHHELD };
 
 /* The reading of one folder. */
 struct scan {
-    struct tl_visit *visit;
+    struct tl_mailbox_visit *visit;
     struct tl_imap *imap;
     const struct tl_mail_folder *folder;
     const char *place;
@@ -100,15 +100,16 @@ static enum tl_status take_message(struct scan *scan, struct tl_why *why)
     /* Records that were restored may lack what an earlier release marked after their last pass. */
     if (message->has_keyword && message->arrival_s <= scan->visit->keeper->start.connected_s)
         return TL_OK;
-    return tl_visit_take(scan->visit,
-                         &(struct tl_arrival){.folder = scan->folder,
-                                              .first_reading = scan->afresh,
-                                              .delivered = !scan->afresh && !scan->folder->aside,
-                                              .time_s = message->arrival_s,
-                                              .size = message->size,
-                                              .fetch = fetch,
-                                              .host = scan},
-                         why);
+    return tl_visit_take(
+        scan->visit,
+        &(struct tl_mail_arrival){.folder = scan->folder,
+                                  .first_reading = scan->afresh,
+                                  .delivered = !scan->afresh && !scan->folder->aside,
+                                  .time_s = message->arrival_s,
+                                  .size = message->size,
+                                  .fetch = fetch,
+                                  .host = scan},
+        why);
 }
 
 /* A message that the server does not hand out must not hide the opt-outs behind it. */
@@ -249,7 +250,7 @@ static enum tl_status read_open_folder(struct scan *scan, int64_t began_s, struc
     return status != TL_OK ? status : stored;
 }
 
-static enum tl_status read_folder(struct tl_visit *visit, struct tl_imap *imap,
+static enum tl_status read_folder(struct tl_mailbox_visit *visit, struct tl_imap *imap,
                                   const struct tl_mail_folder *folder, struct tl_why *why)
 {
     const struct tl_bytes server = tl_server_of(visit->settings->mailbox);
@@ -304,7 +305,7 @@ static bool is_refusal(enum tl_status status)
     return status == TL_ERR_ENCODING || status == TL_ERR_LIMIT || status == TL_ERR_CONFLICT;
 }
 
-static enum tl_status read_folders(struct tl_visit *visit, struct tl_imap *imap,
+static enum tl_status read_folders(struct tl_mailbox_visit *visit, struct tl_imap *imap,
                                    struct tl_mail_folders *folders, struct tl_why *why)
 {
     enum tl_status status = tl_imap_list(imap, folders, why);
@@ -329,7 +330,7 @@ static enum tl_status read_folders(struct tl_visit *visit, struct tl_imap *imap,
     return status;
 }
 
-enum tl_status tl_imap_read(struct tl_visit *visit, struct tl_why *why)
+enum tl_status tl_imap_read(struct tl_mailbox_visit *visit, struct tl_why *why)
 {
     const struct tl_bytes server = tl_server_of(visit->settings->mailbox);
     struct tl_mail_folders folders = {0};

@@ -17,7 +17,7 @@
 #define NOTE_MAX       1000u
 #define REFERENCES_MAX 4000u
 
-struct reading {
+struct mail_reader {
     const struct tl_email_settings *settings;
     const struct tl_inbound_taker *taker;
     struct tl_mime mime;
@@ -47,7 +47,7 @@ static bool take_id(struct tl_bytes text, char out[TL_MESSAGE_ID_TEXT])
 }
 
 /* The last <ID@our domain>, which in References is the latest. */
-static bool find_message_id(struct reading *reading, struct tl_bytes text)
+static bool find_message_id(struct mail_reader *reading, struct tl_bytes text)
 {
     char domain[260];
 
@@ -59,20 +59,20 @@ static bool find_message_id(struct reading *reading, struct tl_bytes text)
     return false;
 }
 
-static bool find_id_after(struct reading *reading, struct tl_bytes text, const char *mark)
+static bool find_id_after(struct mail_reader *reading, struct tl_bytes text, const char *mark)
 {
     return take_id(tl_mail_after(text, tl_mail_find(text, mark) + strlen(mark)), reading->id);
 }
 
 /* A relay may replace the Message-ID, but it leaves List-Unsubscribe. */
-static bool find_returned_id(struct reading *reading, struct tl_bytes headers)
+static bool find_returned_id(struct mail_reader *reading, struct tl_bytes headers)
 {
     return find_message_id(reading, tl_mail_field(headers, "Message-ID")) ||
            find_id_after(reading, tl_mail_field(headers, "List-Unsubscribe"), "=unsubscribe%20");
 }
 
 /* Staff answer in our threads, and the bounce of such an answer repeats its references. */
-static void find_bounced_id(struct reading *reading)
+static void find_bounced_id(struct mail_reader *reading)
 {
     const struct tl_mime *mime = &reading->mime;
     const struct tl_bytes headers = tl_mail_bytes(&mime->headers);
@@ -88,7 +88,7 @@ static void find_bounced_id(struct reading *reading)
     (void)find_message_id(reading, parent.len > 0 ? parent : tl_mail_field(headers, "References"));
 }
 
-static void find_id(struct reading *reading)
+static void find_id(struct mail_reader *reading)
 {
     const struct tl_mime *mime = &reading->mime;
     const struct tl_bytes headers = tl_mail_bytes(&mime->headers);
@@ -108,7 +108,7 @@ static void find_id(struct reading *reading)
 }
 
 /* The subject of the mailto link in List-Unsubscribe. */
-static bool is_unsubscribe(struct reading *reading)
+static bool is_unsubscribe(struct mail_reader *reading)
 {
     static const char *const marks[] = {"unsubscribe ", "unsubscribe%20", "unsubscribe+"};
     const struct tl_bytes subject = tl_subject_untagged(tl_mail_bytes(&reading->mime.subject));
@@ -142,7 +142,7 @@ static void put_visible(struct tl_mail_text *out, struct tl_bytes text)
 }
 
 /* Servers add headers, tag subjects and encode anew.  Some programs repeat a Message-ID. */
-static void identify(struct reading *reading)
+static void identify(struct mail_reader *reading)
 {
     const struct tl_mime *mime = &reading->mime;
     const struct tl_bytes headers = tl_mail_bytes(&mime->headers);
@@ -171,7 +171,7 @@ static const char *or_null(const char *text)
     return text != NULL && text[0] != '\0' ? text : NULL;
 }
 
-static enum tl_status show(struct reading *reading, struct tl_inbound event, struct tl_why *why)
+static enum tl_status show(struct mail_reader *reading, struct tl_inbound event, struct tl_why *why)
 {
     struct tl_mail_text subject = {0};
     char hex[33];
@@ -199,8 +199,9 @@ static enum tl_status show(struct reading *reading, struct tl_inbound event, str
     return status;
 }
 
-static enum tl_status show_findings(struct reading *reading, const struct tl_mail_finding *findings,
-                                    size_t count, struct tl_why *why)
+static enum tl_status show_findings(struct mail_reader *reading,
+                                    const struct tl_mail_finding *findings, size_t count,
+                                    struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -298,7 +299,7 @@ static char *address_in(const struct tl_mime *mime, const char *header)
 
 /* A group or a web form sends in our own name, and names the writer elsewhere.  NULL: we wrote it.
  */
-static char *writer_of(const struct reading *reading)
+static char *writer_of(const struct mail_reader *reading)
 {
     static const char *const headers[] = {"X-Original-Sender", "Reply-To"};
     const struct tl_mime *mime = &reading->mime;
@@ -317,7 +318,7 @@ static char *writer_of(const struct reading *reading)
 }
 
 /* What a colleague sends to this mailbox alone may be a customer's letter, passed on. */
-static bool is_between_others(const struct reading *reading, const char *writer)
+static bool is_between_others(const struct mail_reader *reading, const char *writer)
 {
     const struct tl_bytes to = tl_mail_field(tl_mail_bytes(&reading->mime.headers), "To");
     char *last = address_in(&reading->mime, "To");
@@ -328,7 +329,8 @@ static bool is_between_others(const struct reading *reading, const char *writer)
     return to.len > 0 && !only_us && tl_email_same_organization(writer, reading->settings->from);
 }
 
-static enum tl_mail_source source_of(const struct reading *reading, const char *writer, bool whole)
+static enum tl_mail_source source_of(const struct mail_reader *reading, const char *writer,
+                                     bool whole)
 {
     const struct tl_mime *mime = &reading->mime;
     const struct tl_bytes headers = tl_mail_bytes(&mime->headers);
@@ -350,7 +352,7 @@ static enum tl_mail_source source_of(const struct reading *reading, const char *
     return is_by_machine(mime) ? TL_MAIL_PROGRAM : TL_MAIL_PERSON;
 }
 
-static const char *damage_of(const struct reading *reading)
+static const char *damage_of(const struct mail_reader *reading)
 {
     if (reading->too_large)
         return "[This email is larger than 10 MiB. Read it in the mailbox.]\n";
@@ -361,7 +363,8 @@ static const char *damage_of(const struct reading *reading)
                : "";
 }
 
-static enum tl_status show_written(struct reading *reading, const char *writer, struct tl_why *why)
+static enum tl_status show_written(struct mail_reader *reading, const char *writer,
+                                   struct tl_why *why)
 {
     const struct tl_mime *mime = &reading->mime;
     const char *damage = damage_of(reading);
@@ -397,7 +400,7 @@ static enum tl_status show_written(struct reading *reading, const char *writer, 
     return status;
 }
 
-static enum tl_status show_unless_ours(struct reading *reading, struct tl_why *why)
+static enum tl_status show_unless_ours(struct mail_reader *reading, struct tl_why *why)
 {
     char *writer = writer_of(reading);
     enum tl_status status;
@@ -413,7 +416,7 @@ static enum tl_status show_unless_ours(struct reading *reading, struct tl_why *w
 }
 
 /* Without a subject to compare, another Message-ID in our own domain shows that staff wrote it. */
-static void ignore_staffs_own(const struct reading *reading, struct tl_mail_finding *findings,
+static void ignore_staffs_own(const struct mail_reader *reading, struct tl_mail_finding *findings,
                               size_t count)
 {
     const struct tl_bytes id = tl_trimmed(tl_prose_returned(&reading->mime, "Message-ID"), "", ">");
@@ -425,8 +428,8 @@ static void ignore_staffs_own(const struct reading *reading, struct tl_mail_find
             findings[i].kind = TL_INBOUND_AUTOMATIC;
 }
 
-static bool names_recipients(const struct reading *reading, const struct tl_mail_finding *findings,
-                             size_t count)
+static bool names_recipients(const struct mail_reader *reading,
+                             const struct tl_mail_finding *findings, size_t count)
 {
     for (size_t i = 0; i < count; i++)
         if (findings[i].address[0] == '\0' && findings[i].kind != TL_INBOUND_AUTOMATIC &&
@@ -439,11 +442,11 @@ enum tl_status tl_email_take(const struct tl_email_settings *settings, struct tl
                              int64_t time_s, bool only_if_ours,
                              const struct tl_inbound_taker *taker, struct tl_why *why)
 {
-    struct reading reading = {.settings = settings,
-                              .taker = taker,
-                              .time_s = time_s,
-                              .only_if_ours = only_if_ours,
-                              .too_large = raw.len > TL_EMAIL_BYTES_MAX};
+    struct mail_reader reading = {.settings = settings,
+                                  .taker = taker,
+                                  .time_s = time_s,
+                                  .only_if_ours = only_if_ours,
+                                  .too_large = raw.len > TL_EMAIL_BYTES_MAX};
     struct tl_mail_finding findings[TL_REPORT_RECIPIENTS_MAX];
     enum tl_status status;
     size_t count;

@@ -10,7 +10,7 @@ enum tl_status tl_mailbox_read(const struct tl_email_settings *settings,
                                const struct tl_mailbox_keeper *keeper,
                                struct tl_mailbox_folders *folders, struct tl_why *why)
 {
-    struct tl_visit visit = {.settings = settings, .keeper = keeper, .folders = folders};
+    struct tl_mailbox_visit visit = {.settings = settings, .keeper = keeper, .folders = folders};
     enum tl_status status;
 
     folders->text[0] = '\0';

@@ -21,7 +21,7 @@ enum { STAMP, SETTLED, FIRST_FILE };
 
 /* The reading of one directory. */
 struct scan {
-    struct tl_visit *visit;
+    struct tl_mailbox_visit *visit;
     const struct tl_mail_folder *folder;
     char directory[LONG_PATH];
     char file[LONG_PATH + 300u];
@@ -90,10 +90,10 @@ static enum tl_status fetch(void *host, size_t most, struct tl_bytes *out, struc
 
 static enum tl_status read_file(struct scan *scan, const char *name, struct tl_why *why)
 {
-    struct tl_arrival arrival = {.folder = scan->folder,
-                                 .first_reading = scan->before.count == 0,
-                                 .fetch = fetch,
-                                 .host = scan};
+    struct tl_mail_arrival arrival = {.folder = scan->folder,
+                                      .first_reading = scan->before.count == 0,
+                                      .fetch = fetch,
+                                      .host = scan};
     struct stat about;
 
     TL_FORMAT(scan->file, "%s/%s", scan->directory, name);
@@ -171,7 +171,7 @@ static enum tl_status read_entries(struct scan *scan, uint64_t stamp, struct tl_
     return status != TL_OK ? status : stored;
 }
 
-static enum tl_status read_part(struct tl_visit *visit, const struct tl_mail_folder *folder,
+static enum tl_status read_part(struct tl_mailbox_visit *visit, const struct tl_mail_folder *folder,
                                 const char *part, struct tl_why *why)
 {
     struct scan scan = {
@@ -221,7 +221,7 @@ static enum tl_status list_folders(const char *root, struct tl_mail_folders *fol
     return TL_OK;
 }
 
-enum tl_status tl_maildir_read(struct tl_visit *visit, struct tl_why *why)
+enum tl_status tl_maildir_read(struct tl_mailbox_visit *visit, struct tl_why *why)
 {
     struct tl_mail_folders folders = {0};
     enum tl_status status = list_folders(tl_maildir_of(visit->settings->mailbox), &folders, why);

@@ -71,7 +71,7 @@ static bool is_outgoing(const struct tl_email_settings *settings, struct tl_byte
 
 /* ---- taking a message ---- */
 
-int64_t tl_visit_start_s(const struct tl_visit *visit)
+int64_t tl_visit_start_s(const struct tl_mailbox_visit *visit)
 {
     const struct tl_mail_start *start = &visit->keeper->start;
 
@@ -110,7 +110,7 @@ static enum tl_status probe(void *host, const struct tl_inbound *inbound, struct
     return sieve->keeper->is_ours(sieve->keeper->taker.host, inbound, &sieve->ours, why);
 }
 
-static enum tl_status kept(struct tl_visit *visit, enum tl_status status)
+static enum tl_status kept(struct tl_mailbox_visit *visit, enum tl_status status)
 {
     visit->keeper_failed = visit->keeper_failed || status != TL_OK;
     return status;
@@ -124,7 +124,7 @@ enum age {
 };
 
 /* When it came, as far as that is known: 0 is just now.  `stamp_s` is what its headers say. */
-static int64_t time_of(const struct tl_visit *visit, const struct tl_arrival *arrival,
+static int64_t time_of(const struct tl_mailbox_visit *visit, const struct tl_mail_arrival *arrival,
                        int64_t stamp_s)
 {
     const int64_t start_s = tl_visit_start_s(visit);
@@ -137,7 +137,7 @@ static int64_t time_of(const struct tl_visit *visit, const struct tl_arrival *ar
     return stamp_s == 0 && arrival->delivered ? 0 : arrival->time_s;
 }
 
-static enum age age_of(const struct tl_visit *visit, const struct tl_arrival *arrival,
+static enum age age_of(const struct tl_mailbox_visit *visit, const struct tl_mail_arrival *arrival,
                        int64_t stamp_s)
 {
     const int64_t start_s = tl_visit_start_s(visit);
@@ -154,8 +154,8 @@ static enum age age_of(const struct tl_visit *visit, const struct tl_arrival *ar
 }
 
 /* Says whether the beginning of a message shows that the rest is not needed. */
-static enum tl_status is_settled(struct tl_visit *visit, struct sieve *sieve, struct tl_bytes head,
-                                 bool *out, struct tl_why *why)
+static enum tl_status is_settled(struct tl_mailbox_visit *visit, struct sieve *sieve,
+                                 struct tl_bytes head, bool *out, struct tl_why *why)
 {
     const enum tl_status status = tl_email_take(visit->settings, head, 0, true,
                                                 &(struct tl_inbound_taker){probe, sieve}, why);
@@ -164,7 +164,7 @@ static enum tl_status is_settled(struct tl_visit *visit, struct sieve *sieve, st
     return kept(visit, status);
 }
 
-enum tl_status tl_visit_take(struct tl_visit *visit, const struct tl_arrival *arrival,
+enum tl_status tl_visit_take(struct tl_mailbox_visit *visit, const struct tl_mail_arrival *arrival,
                              struct tl_why *why)
 {
     const bool aside = arrival->folder->aside;
@@ -197,13 +197,13 @@ enum tl_status tl_visit_take(struct tl_visit *visit, const struct tl_arrival *ar
 
 /* ---- positions and notes ---- */
 
-enum tl_status tl_visit_load(struct tl_visit *visit, const char *place,
+enum tl_status tl_visit_load(struct tl_mailbox_visit *visit, const char *place,
                              struct tl_mail_position *out, struct tl_why *why)
 {
     return kept(visit, visit->keeper->load(visit->keeper->taker.host, place, out, why));
 }
 
-enum tl_status tl_visit_store(struct tl_visit *visit, const char *place,
+enum tl_status tl_visit_store(struct tl_mailbox_visit *visit, const char *place,
                               const struct tl_mail_position *position, struct tl_why *why)
 {
     return kept(visit, visit->keeper->store(visit->keeper->taker.host, place, position, why));
@@ -216,7 +216,7 @@ void tl_mail_position_add(struct tl_mail_position *position, uint64_t number)
     position->number[position->count++] = number;
 }
 
-void tl_visit_note_folder(struct tl_visit *visit, const struct tl_mail_folder *folder)
+void tl_visit_note_folder(struct tl_mailbox_visit *visit, const struct tl_mail_folder *folder)
 {
     char *text = visit->folders->text;
     const size_t len = strlen(text);
@@ -227,7 +227,8 @@ void tl_visit_note_folder(struct tl_visit *visit, const struct tl_mail_folder *f
                    folder->label);
 }
 
-void tl_visit_note_trouble(struct tl_visit *visit, enum tl_status status, const char *format, ...)
+void tl_visit_note_trouble(struct tl_mailbox_visit *visit, enum tl_status status,
+                           const char *format, ...)
 {
     va_list args;
 

@@ -12,7 +12,7 @@
 /* So much of a message has its headers and the beginning of its text. */
 #define TL_VISIT_HEAD_BYTES (128u << 10)
 
-struct tl_visit {
+struct tl_mailbox_visit {
     const struct tl_email_settings *settings;
     const struct tl_mailbox_keeper *keeper;
     struct tl_mailbox_folders *folders;
@@ -24,7 +24,7 @@ struct tl_visit {
 };
 
 /* A message in a folder. */
-struct tl_arrival {
+struct tl_mail_arrival {
     const struct tl_mail_folder *folder;
     bool first_reading; /* of that folder */
     bool delivered; /* since the last reading, and not moved here: only its headers can make it old
@@ -37,27 +37,27 @@ struct tl_arrival {
 };
 
 /* Mail that arrived before this Unix time is old. */
-int64_t tl_visit_start_s(const struct tl_visit *visit);
+int64_t tl_visit_start_s(const struct tl_mailbox_visit *visit);
 /* tl_visit_take shows the message to the keeper, as far as its age and folder let it count.  It
  * fails as `fetch` or the keeper does. */
-TL_MUST_USE enum tl_status tl_visit_take(struct tl_visit *visit, const struct tl_arrival *arrival,
-                                         struct tl_why *why);
+TL_MUST_USE enum tl_status tl_visit_take(struct tl_mailbox_visit *visit,
+                                         const struct tl_mail_arrival *arrival, struct tl_why *why);
 
-TL_MUST_USE enum tl_status tl_visit_load(struct tl_visit *visit, const char *place,
+TL_MUST_USE enum tl_status tl_visit_load(struct tl_mailbox_visit *visit, const char *place,
                                          struct tl_mail_position *out, struct tl_why *why);
-TL_MUST_USE enum tl_status tl_visit_store(struct tl_visit *visit, const char *place,
+TL_MUST_USE enum tl_status tl_visit_store(struct tl_mailbox_visit *visit, const char *place,
                                           const struct tl_mail_position *position,
                                           struct tl_why *why);
 void tl_mail_position_add(struct tl_mail_position *position, uint64_t number);
 
 /* Adds a folder to those that were read. */
-void tl_visit_note_folder(struct tl_visit *visit, const struct tl_mail_folder *folder);
+void tl_visit_note_folder(struct tl_mailbox_visit *visit, const struct tl_mail_folder *folder);
 /* Keeps a failure for the end of the reading, which goes on. */
-void tl_visit_note_trouble(struct tl_visit *visit, enum tl_status status, const char *format, ...)
-    TL_PRINTF(3, 4);
+void tl_visit_note_trouble(struct tl_mailbox_visit *visit, enum tl_status status,
+                           const char *format, ...) TL_PRINTF(3, 4);
 
 /* The two readers. */
-TL_MUST_USE enum tl_status tl_imap_read(struct tl_visit *visit, struct tl_why *why);
-TL_MUST_USE enum tl_status tl_maildir_read(struct tl_visit *visit, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_imap_read(struct tl_mailbox_visit *visit, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_maildir_read(struct tl_mailbox_visit *visit, struct tl_why *why);
 
 #endif

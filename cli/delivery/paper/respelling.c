@@ -11,7 +11,7 @@
 /* A name that has lost characters still tells who is meant if so many of its words are whole. */
 #define WHOLE_WORDS_LEAST 2u
 
-struct respelling {
+struct paper_respeller {
     struct tl_pdf_maker *maker;
     const struct tl_json *facts;
     struct tl_json *object; /* the copy that is being filled */
@@ -87,7 +87,7 @@ static struct tl_json *by_number(const struct tl_json *facts)
     return tl_json_str(name);
 }
 
-static struct tl_json *copy_text(struct respelling *r, const char *key, const char *text)
+static struct tl_json *copy_text(struct paper_respeller *r, const char *key, const char *text)
 {
     char *spelled = respelled(r->maker, text);
     const bool changed = strcmp(spelled, text) != 0;
@@ -110,7 +110,7 @@ static struct tl_json *copy_text(struct respelling *r, const char *key, const ch
 static void copy_member(void *host, const char *key, const struct tl_json *value);
 
 /* NOLINTNEXTLINE(misc-no-recursion): facts are a few levels deep */
-static struct tl_json *copy_value(struct respelling *r, const char *key,
+static struct tl_json *copy_value(struct paper_respeller *r, const char *key,
                                   const struct tl_json *value)
 {
     static const char *const others[] = {"contact", "description", "po_number", NULL};
@@ -135,7 +135,7 @@ static struct tl_json *copy_value(struct respelling *r, const char *key,
 
 static void copy_member(void *host, const char *key, const struct tl_json *value)
 {
-    struct respelling *r = host;
+    struct paper_respeller *r = host;
     struct tl_json *copy = copy_value(r, key, value);
 
     tl_json_set(r->object, key, copy);
@@ -143,7 +143,7 @@ static void copy_member(void *host, const char *key, const struct tl_json *value
 
 struct tl_json *tl_facts_respell(struct tl_pdf_maker *maker, const struct tl_json *facts)
 {
-    struct respelling r = {.maker = maker, .facts = facts};
+    struct paper_respeller r = {.maker = maker, .facts = facts};
     struct tl_json *copy = copy_value(&r, "", facts);
 
     if (r.changed && !(r.illegible && tl_json_get_bool(facts, "consumer")))

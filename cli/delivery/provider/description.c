@@ -11,7 +11,7 @@
 #define ERROR_MEANINGS                                                                             \
     "opted_out", "bad_number", "down", "unregistered", "account", "limit", "region"
 
-struct reading {
+struct description_reader {
     struct tl_fields *fields;
     const struct tl_api_use *use;
 };
@@ -29,7 +29,7 @@ static const struct tl_yaml_node *child(const struct tl_yaml_node *map, const ch
     return map != NULL ? tl_yaml_get(map, key) : NULL;
 }
 
-const struct tl_api_channel *tl_api_channel_of(const struct tl_api *api, enum tl_way way)
+const struct tl_api_channel *tl_api_channel_of(const struct tl_provider_api *api, enum tl_way way)
 {
     return way == TL_WAY_TEXTS ? &api->texts : way == TL_WAY_PUSH ? &api->push : &api->calls;
 }
@@ -48,7 +48,7 @@ bool tl_api_means(const struct tl_yaml_node *map, const char *word, const char *
     return tl_api_lists(child(map, meaning), word);
 }
 
-struct tl_api_fault tl_api_fault_of(const struct tl_api *api, const char *code)
+struct tl_api_fault tl_api_fault_of(const struct tl_provider_api *api, const char *code)
 {
     static const struct {
         const char *meaning;
@@ -124,11 +124,11 @@ static void check_meanings(struct tl_fields *fields, const struct tl_yaml_node *
 }
 
 /* Fills the request once with samples, so that a wrong field fails now and not at sending. */
-static void try_request(const struct reading *reading, const struct tl_api_request *request,
-                        const struct offer *offer)
+static void try_request(const struct description_reader *reading,
+                        const struct tl_provider_request *request, const struct offer *offer)
 {
     struct tl_json *samples = tl_json_object();
-    struct tl_filling filling = {
+    struct tl_request_values filling = {
         .values = reading->use->values, .more = samples, .used = tl_json_object()};
     struct tl_filled filled;
 
@@ -152,7 +152,7 @@ static void check_url(struct tl_fields *fields, const struct tl_yaml_node *node,
                        "a URL here continues 'base_url': begin it with /, and use no space or #");
 }
 
-static void check_body(struct tl_fields *fields, const struct tl_api_request *request)
+static void check_body(struct tl_fields *fields, const struct tl_provider_request *request)
 {
     const struct tl_yaml_node *body = request->form != NULL ? request->form : request->json;
 
@@ -169,8 +169,8 @@ static void check_body(struct tl_fields *fields, const struct tl_api_request *re
             tl_fields_fail(fields, at, "a form's value must be text; put a {field} in quotes");
 }
 
-static void read_request(const struct reading *reading, const struct tl_yaml_node *map,
-                         const struct offer *offer, struct tl_api_request *out)
+static void read_request(const struct description_reader *reading, const struct tl_yaml_node *map,
+                         const struct offer *offer, struct tl_provider_request *out)
 {
     struct tl_fields *fields = reading->fields;
     uint32_t method = offer->posts ? 1 : 0;
@@ -178,7 +178,7 @@ static void read_request(const struct reading *reading, const struct tl_yaml_nod
     if (map == NULL)
         return;
     tl_fields_word(fields, map, "method", WORDS("GET", "POST"), &method);
-    *out = (struct tl_api_request){
+    *out = (struct tl_provider_request){
         .node = map, .get = method == 0, .form = child(map, "form"), .json = child(map, "json")};
     need_text(fields, map, "url", &out->url);
     check_url(fields, child(map, "url"), out->url);
@@ -187,12 +187,12 @@ static void read_request(const struct reading *reading, const struct tl_yaml_nod
         try_request(reading, out, offer);
 }
 
-static void read_list(const struct reading *reading, const struct tl_yaml_node *map,
+static void read_list(const struct description_reader *reading, const struct tl_yaml_node *map,
                       const struct offer *offer, struct tl_api_list *out)
 {
     struct tl_fields *fields = reading->fields;
     struct offer paging = {.names = {"next", offer->names[0], offer->names[1]}, .needed = 1};
-    struct tl_api_request next = {.node = child(map, "next_url"), .get = true};
+    struct tl_provider_request next = {.node = child(map, "next_url"), .get = true};
 
     read_request(reading, map, offer, &out->request);
     tl_fields_text(fields, map, "list", &out->items);
@@ -206,7 +206,7 @@ static void read_list(const struct reading *reading, const struct tl_yaml_node *
     try_request(reading, &next, &paging);
 }
 
-static void read_send(const struct reading *reading, const struct tl_yaml_node *map,
+static void read_send(const struct description_reader *reading, const struct tl_yaml_node *map,
                       const struct offer *offer, struct tl_api_channel *out)
 {
     const struct tl_yaml_node *send =
@@ -216,7 +216,7 @@ static void read_send(const struct reading *reading, const struct tl_yaml_node *
     need_text(reading->fields, send, "id", &out->id);
 }
 
-static void read_result(const struct reading *reading, const struct tl_yaml_node *map,
+static void read_result(const struct description_reader *reading, const struct tl_yaml_node *map,
                         const char *const meanings[], struct tl_api_channel *out)
 {
     const struct offer asking = {.names = {"tracking"}, .needed = 1};
@@ -232,16 +232,16 @@ static void read_result(const struct reading *reading, const struct tl_yaml_node
     check_meanings(fields, out->statuses, meanings);
 }
 
-static void read_channel(const struct reading *reading, const struct tl_yaml_node *map, bool used,
-                         const char *const meanings[], struct tl_api_channel *out)
+static void read_channel(const struct description_reader *reading, const struct tl_yaml_node *map,
+                         bool used, const char *const meanings[], struct tl_api_channel *out)
 {
     read_send(reading, map, &(struct offer){{"to", "text", "id", "language"}, 2, true, !used}, out);
     read_result(reading, map, meanings, out);
 }
 
 /* {link} is required, because it leads to the message and to the opt-out. */
-static void read_push(const struct reading *reading, const struct tl_yaml_node *root,
-                      struct tl_api *out)
+static void read_push(const struct description_reader *reading, const struct tl_yaml_node *root,
+                      struct tl_provider_api *out)
 {
     const struct offer offer = {
         {"to", "text", "link", "id", "language"}, 3, true, !reading->use->push};
@@ -254,8 +254,8 @@ static void read_push(const struct reading *reading, const struct tl_yaml_node *
 }
 
 /* `replies` is required: without it, nobody would see a STOP. */
-static void read_texts(const struct reading *reading, const struct tl_yaml_node *root,
-                       struct tl_api *out)
+static void read_texts(const struct description_reader *reading, const struct tl_yaml_node *root,
+                       struct tl_provider_api *out)
 {
     const struct offer offer = {.names = {"since_date", "since_time"}};
     struct tl_fields *fields = reading->fields;
@@ -282,8 +282,8 @@ static void read_texts(const struct reading *reading, const struct tl_yaml_node 
 }
 
 /* `keys` is required, because a call offers a key to opt out. */
-static void read_calls(const struct reading *reading, const struct tl_yaml_node *root,
-                       struct tl_api *out)
+static void read_calls(const struct description_reader *reading, const struct tl_yaml_node *root,
+                       struct tl_provider_api *out)
 {
     const struct offer offer = {.names = {"tracking"}, .needed = 1};
     struct tl_fields *fields = reading->fields;
@@ -302,13 +302,13 @@ static void read_calls(const struct reading *reading, const struct tl_yaml_node 
 }
 
 void tl_api_read(struct tl_fields *fields, const struct tl_yaml_node *map,
-                 const struct tl_api_use *use, struct tl_api *out)
+                 const struct tl_api_use *use, struct tl_provider_api *out)
 {
-    const struct reading reading = {fields, use};
+    const struct description_reader reading = {fields, use};
     const struct tl_yaml_node *languages;
     uint32_t login = 0;
 
-    *out = (struct tl_api){.english = "en", .spanish = "es"};
+    *out = (struct tl_provider_api){.english = "en", .spanish = "es"};
     if (fields->status == TL_OK)
         fields->status = tl_yaml_only(
             &fields->doc, map, WORDS("login", "languages", "errors", "texts", "calls", "push"),

@@ -10,7 +10,7 @@
 
 #include "tl/messages.h"
 
-struct tl_api_request {
+struct tl_provider_request {
     const struct tl_yaml_node *node; /* NULL: not described */
     bool get;
     const char *url; /* a template, after the base URL */
@@ -19,16 +19,16 @@ struct tl_api_request {
 };
 
 struct tl_api_list {
-    struct tl_api_request request;
+    struct tl_provider_request request;
     const char *items;    /* path; NULL: the answer is the list */
     const char *next;     /* path of the next page's link or token */
     const char *next_url; /* a template with {next}, if that is a token */
 };
 
 struct tl_api_channel {
-    struct tl_api_request send;
+    struct tl_provider_request send;
     const char *id;
-    struct tl_api_request result;
+    struct tl_provider_request result;
     const char *status;
     const char *code;
     const char *time;
@@ -52,7 +52,7 @@ struct tl_api_keys {
     bool never_empty;      /* an empty list is one that is not ready */
 };
 
-struct tl_api {
+struct tl_provider_api {
     bool bearer;
     const char *english;
     const char *spanish;
@@ -73,9 +73,9 @@ struct tl_api_use {
     bool push;
 };
 void tl_api_read(struct tl_fields *fields, const struct tl_yaml_node *map,
-                 const struct tl_api_use *use, struct tl_api *out);
+                 const struct tl_api_use *use, struct tl_provider_api *out);
 
-const struct tl_api_channel *tl_api_channel_of(const struct tl_api *api, enum tl_way way);
+const struct tl_api_channel *tl_api_channel_of(const struct tl_provider_api *api, enum tl_way way);
 
 /* Whether the list, which may be NULL, has the word. */
 bool tl_api_lists(const struct tl_yaml_node *list, const char *word);
@@ -87,6 +87,6 @@ struct tl_api_fault {
     const char *words; /* static; NULL: none */
     struct tl_blame blame;
 };
-struct tl_api_fault tl_api_fault_of(const struct tl_api *api, const char *code);
+struct tl_api_fault tl_api_fault_of(const struct tl_provider_api *api, const char *code);
 
 #endif

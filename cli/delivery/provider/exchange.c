@@ -62,7 +62,7 @@ static char *joined(const char *start, const char *rest)
 }
 
 static enum tl_status perform(struct tl_provider *provider, bool get,
-                              const struct tl_filled *filled, struct tl_exchange *out,
+                              const struct tl_filled *filled, struct tl_provider_exchange *out,
                               struct tl_why *why)
 {
     char login[LOGIN_BYTES] = "";
@@ -87,19 +87,20 @@ static enum tl_status perform(struct tl_provider *provider, bool get,
         status = provider->http(&request, &response, why);
     tl_wipe(login, sizeof login);
     tl_mem_free(url);
-    *out = (struct tl_exchange){response.sent, response.code,
-                                status == TL_OK ? tl_answer_parse(&response.body) : NULL};
+    *out = (struct tl_provider_exchange){response.sent, response.code,
+                                         status == TL_OK ? tl_answer_parse(&response.body) : NULL};
     return status;
 }
 
-enum tl_status tl_exchange(struct tl_provider *provider, const struct tl_api_request *request,
-                           const struct tl_json *more, struct tl_exchange *out, struct tl_why *why)
+enum tl_status tl_exchange(struct tl_provider *provider, const struct tl_provider_request *request,
+                           const struct tl_json *more, struct tl_provider_exchange *out,
+                           struct tl_why *why)
 {
-    struct tl_filling filling = {.values = provider->values, .more = more};
+    struct tl_request_values filling = {.values = provider->values, .more = more};
     struct tl_filled filled;
     enum tl_status status;
 
-    *out = (struct tl_exchange){0};
+    *out = (struct tl_provider_exchange){0};
     status = tl_template_fill(&filling, request, &filled)
                  ? perform(provider, request->get, &filled, out, why)
                  : tl_why_set(why, TL_ERR_USAGE, "%s", filling.why.text);
@@ -109,7 +110,7 @@ enum tl_status tl_exchange(struct tl_provider *provider, const struct tl_api_req
 
 /* The provider's own sentence is left out, because it often quotes the phone number. */
 enum tl_status tl_exchange_refusal(const struct tl_provider *provider,
-                                   const struct tl_exchange *exchange, struct tl_why *why)
+                                   const struct tl_provider_exchange *exchange, struct tl_why *why)
 {
     const struct tl_answer_word code = tl_answer_word(exchange->answer, provider->api.error_code);
     const bool denied = exchange->code == 401 || exchange->code == 403;
@@ -121,8 +122,8 @@ enum tl_status tl_exchange_refusal(const struct tl_provider *provider,
 }
 
 static enum tl_status accept_answer(const struct tl_provider *provider,
-                                    const struct tl_exchange *exchange, struct tl_json **out,
-                                    struct tl_why *why)
+                                    const struct tl_provider_exchange *exchange,
+                                    struct tl_json **out, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -137,10 +138,11 @@ static enum tl_status accept_answer(const struct tl_provider *provider,
     return status;
 }
 
-enum tl_status tl_exchange_get(struct tl_provider *provider, const struct tl_api_request *request,
+enum tl_status tl_exchange_get(struct tl_provider *provider,
+                               const struct tl_provider_request *request,
                                const struct tl_json *more, struct tl_json **out, struct tl_why *why)
 {
-    struct tl_exchange exchange;
+    struct tl_provider_exchange exchange;
     const enum tl_status status = tl_exchange(provider, request, more, &exchange, why);
 
     return status == TL_OK ? accept_answer(provider, &exchange, out, why) : status;
@@ -165,10 +167,10 @@ static enum tl_status next_page(struct tl_provider *provider, const struct tl_ap
                                 const struct tl_json *more, struct tl_json **out,
                                 struct tl_why *why)
 {
-    const struct tl_api_request by_token = {.get = true, .url = list->next_url};
+    const struct tl_provider_request by_token = {.get = true, .url = list->next_url};
     const char *rest;
     struct tl_filled filled = {0};
-    struct tl_exchange exchange;
+    struct tl_provider_exchange exchange;
     enum tl_status status;
 
     if (list->next_url != NULL)

@@ -12,7 +12,7 @@
 #include "http/http_client.h"
 
 struct tl_provider {
-    struct tl_api api;
+    struct tl_provider_api api;
     struct tl_fields file; /* of the description, if it has its own */
     struct tl_api_use use;
     struct tl_json *values;
@@ -27,22 +27,22 @@ struct tl_provider {
                            struct tl_why *why);
 };
 
-struct tl_exchange {
+struct tl_provider_exchange {
     bool sent; /* false: the server cannot have seen the request */
     uint16_t code;
     struct tl_json *answer; /* the caller's to free; NULL if the body is not JSON */
 };
 /* TL_OK for any complete response.  `more` has the fields of this one request. */
 TL_MUST_USE enum tl_status tl_exchange(struct tl_provider *provider,
-                                       const struct tl_api_request *request,
-                                       const struct tl_json *more, struct tl_exchange *out,
+                                       const struct tl_provider_request *request,
+                                       const struct tl_json *more, struct tl_provider_exchange *out,
                                        struct tl_why *why);
 /* Describes a failed response.  TL_ERR_DENIED, TL_ERR_NOT_FOUND or TL_ERR_UNREACHABLE. */
 enum tl_status tl_exchange_refusal(const struct tl_provider *provider,
-                                   const struct tl_exchange *exchange, struct tl_why *why);
+                                   const struct tl_provider_exchange *exchange, struct tl_why *why);
 /* The JSON of a successful response, the caller's to free. */
 TL_MUST_USE enum tl_status tl_exchange_get(struct tl_provider *provider,
-                                           const struct tl_api_request *request,
+                                           const struct tl_provider_request *request,
                                            const struct tl_json *more, struct tl_json **out,
                                            struct tl_why *why);
 

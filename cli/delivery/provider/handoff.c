@@ -16,8 +16,8 @@ static bool is_utf8(const char *text)
 /* The verdict on a failed response.  A 4xx says that the server did nothing, but 409
  * may mean that it has the message already.  302 and 303 can follow a request that was performed.
  */
-static enum tl_handoff_kind refusal_kind(const struct tl_api *api,
-                                         const struct tl_exchange *exchange)
+static enum tl_handoff_kind refusal_kind(const struct tl_provider_api *api,
+                                         const struct tl_provider_exchange *exchange)
 {
     const struct tl_answer_word code = tl_answer_word(exchange->answer, api->error_code);
     const uint16_t http = exchange->code / 100 == 2 ? 400 : exchange->code;
@@ -39,7 +39,7 @@ static enum tl_handoff_kind refusal_kind(const struct tl_api *api,
 }
 
 /* A wrong login needs no hold, and 429 only asks us to slow down. */
-static void blame(const struct tl_api *api, const struct tl_exchange *exchange,
+static void blame(const struct tl_provider_api *api, const struct tl_provider_exchange *exchange,
                   struct tl_handoff *out, struct tl_why *why)
 {
     const struct tl_api_fault fault =
@@ -56,7 +56,8 @@ static void blame(const struct tl_api *api, const struct tl_exchange *exchange,
 }
 
 static void judge(const struct tl_provider *provider, const struct tl_api_channel *channel,
-                  const struct tl_exchange *exchange, struct tl_handoff *out, struct tl_why *why)
+                  const struct tl_provider_exchange *exchange, struct tl_handoff *out,
+                  struct tl_why *why)
 {
     const struct tl_answer_word id = tl_answer_word(exchange->answer, channel->id);
     /* Push services report a refusal for one device within a successful answer. */
@@ -80,11 +81,11 @@ static void judge(const struct tl_provider *provider, const struct tl_api_channe
 static void hand_over(struct tl_provider *provider, const struct tl_provider_message *message,
                       struct tl_handoff *out, struct tl_why *why)
 {
-    const struct tl_api *api = &provider->api;
+    const struct tl_provider_api *api = &provider->api;
     const struct tl_api_channel *channel = tl_api_channel_of(api, message->way);
     const bool spanish = message->language != NULL && strcmp(message->language, "es") == 0;
     struct tl_json *more = TL_OBJECT(TL_STR("to", message->to), TL_STR("text", message->text));
-    struct tl_exchange exchange;
+    struct tl_provider_exchange exchange;
 
     if (channel == &api->push)
         tl_json_set_str(more, "link", message->link);

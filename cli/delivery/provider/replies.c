@@ -12,7 +12,7 @@
 #define OPEN_QUOTE  "\u201c"
 #define CLOSE_QUOTE "\u201d"
 
-struct fetching {
+struct reply_fetcher {
     const struct tl_api_replies *replies;
     const struct tl_inbound_taker *taker;
     size_t unreadable;
@@ -79,7 +79,7 @@ static struct tl_answer_word address_of(struct tl_answer_word from)
  * picture without words has an empty or null text, and is a reply. */
 static enum tl_status take_text(void *host, const struct tl_json *item, struct tl_why *why)
 {
-    struct fetching *fetching = host;
+    struct reply_fetcher *fetching = host;
     const struct tl_api_replies *replies = fetching->replies;
     const struct tl_answer_word direction = tl_answer_word(item, replies->direction);
     const struct tl_answer_word id = tl_answer_word(item, replies->id);
@@ -126,7 +126,7 @@ static struct tl_json *since_fields(int64_t since_s)
 enum tl_status tl_provider_replies(struct tl_provider *provider, int64_t since_s,
                                    const struct tl_inbound_taker *taker, struct tl_why *why)
 {
-    struct fetching fetching = {.replies = &provider->api.replies, .taker = taker};
+    struct reply_fetcher fetching = {.replies = &provider->api.replies, .taker = taker};
     const struct tl_item_taker items = {take_text, &fetching};
     struct tl_json *more;
     enum tl_status status;

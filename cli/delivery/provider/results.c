@@ -5,7 +5,7 @@
 #include <string.h>
 #include <time.h>
 
-struct asking {
+struct result_query {
     struct tl_provider *provider;
     const struct tl_provider_sent *sent;
     const struct tl_inbound_taker *taker;
@@ -19,8 +19,8 @@ struct asking {
 };
 
 /* `what` tells the events of one message apart. */
-static enum tl_status show(const struct asking *asking, const char *what, struct tl_inbound event,
-                           struct tl_why *why)
+static enum tl_status show(const struct result_query *asking, const char *what,
+                           struct tl_inbound event, struct tl_why *why)
 {
     char key[TL_MESSAGE_TRACKING + 16u];
 
@@ -32,7 +32,7 @@ static enum tl_status show(const struct asking *asking, const char *what, struct
     return asking->taker->take(asking->taker->host, &event, why);
 }
 
-static enum tl_status unknown_status(const struct asking *asking, struct tl_why *why)
+static enum tl_status unknown_status(const struct result_query *asking, struct tl_why *why)
 {
     return tl_why_set(why, TL_ERR_ENCODING,
                       "%s reports the status '%s', which the description's 'statuses' lacks",
@@ -40,7 +40,7 @@ static enum tl_status unknown_status(const struct asking *asking, struct tl_why 
 }
 
 /* A failure, which is a refusal if its code stands for a fault of ours. */
-static struct tl_inbound failure_of(const struct asking *asking)
+static struct tl_inbound failure_of(const struct result_query *asking)
 {
     return (struct tl_inbound){.kind = asking->fault.words != NULL ? TL_INBOUND_REFUSED
                                                                    : TL_INBOUND_FAILED,
@@ -48,9 +48,9 @@ static struct tl_inbound failure_of(const struct asking *asking)
                                .blame = asking->fault.blame};
 }
 
-static enum tl_status show_text(const struct asking *asking, struct tl_why *why)
+static enum tl_status show_text(const struct result_query *asking, struct tl_why *why)
 {
-    const struct tl_api *api = &asking->provider->api;
+    const struct tl_provider_api *api = &asking->provider->api;
     const struct tl_yaml_node *statuses = tl_api_channel_of(api, asking->sent->way)->statuses;
     struct tl_inbound event = failure_of(asking);
 
@@ -67,7 +67,7 @@ static enum tl_status show_text(const struct asking *asking, struct tl_why *why)
 
 static enum tl_status take_key(void *host, const struct tl_json *item, struct tl_why *why)
 {
-    struct asking *asking = host;
+    struct result_query *asking = host;
     const struct tl_answer_word keys = tl_answer_word(item, asking->provider->api.keys.key);
     const struct tl_inbound stop = {.kind = TL_INBOUND_OPT_OUT,
                                     .text = "Pressed 9 during an automated call, to opt out."};
@@ -85,7 +85,7 @@ static enum tl_status take_key(void *host, const struct tl_json *item, struct tl
 }
 
 /* Keys are read at every asking, so that an opt-out counts as early as it can be seen. */
-static enum tl_status show_keys(struct asking *asking, bool *final, struct tl_why *why)
+static enum tl_status show_keys(struct result_query *asking, bool *final, struct tl_why *why)
 {
     const struct tl_api_keys *keys = &asking->provider->api.keys;
     const struct tl_item_taker taker = {take_key, asking};
@@ -99,7 +99,7 @@ static enum tl_status show_keys(struct asking *asking, bool *final, struct tl_wh
     return status == TL_ERR_NOT_FOUND && !due && asking->events == 0 ? TL_OK : status;
 }
 
-static enum tl_status show_call(struct asking *asking, bool *final, struct tl_why *why)
+static enum tl_status show_call(struct result_query *asking, bool *final, struct tl_why *why)
 {
     /* A recording is not a conversation, even if a person picked up. */
     static const struct {
@@ -127,7 +127,7 @@ static enum tl_status show_call(struct asking *asking, bool *final, struct tl_wh
     return unknown_status(asking, why);
 }
 
-static enum tl_status fetch(struct asking *asking, const struct tl_api_channel *channel,
+static enum tl_status fetch(struct result_query *asking, const struct tl_api_channel *channel,
                             struct tl_why *why)
 {
     struct tl_json *answer = NULL;
@@ -152,7 +152,7 @@ enum tl_status tl_provider_ask(struct tl_provider *provider, const struct tl_pro
 {
     const bool push = sent->way == TL_WAY_PUSH;
     const struct tl_api_channel *channel = tl_api_channel_of(&provider->api, sent->way);
-    struct asking asking = {.provider = provider, .sent = sent, .taker = taker};
+    struct result_query asking = {.provider = provider, .sent = sent, .taker = taker};
     enum tl_status status;
     bool ended;
 

@@ -55,7 +55,7 @@ static void put_xml(struct text *out, struct tl_bytes value)
     }
 }
 
-static const char *fail(struct tl_filling *filling, const char *name)
+static const char *fail(struct tl_request_values *filling, const char *name)
 {
     if (!filling->failed && name == NULL)
         (void)tl_why_set(&filling->why, TL_ERR_ENCODING,
@@ -69,7 +69,7 @@ static const char *fail(struct tl_filling *filling, const char *name)
     return "";
 }
 
-static const char *value_of(struct tl_filling *filling, const char *start, size_t len)
+static const char *value_of(struct tl_request_values *filling, const char *start, size_t len)
 {
     char *name = tl_mem_copy(start, len);
     const char *value = tl_json_chars(tl_json_get(filling->more, name));
@@ -84,7 +84,7 @@ static const char *value_of(struct tl_filling *filling, const char *start, size_
     return value;
 }
 
-static char *fill(struct tl_filling *filling, const char *at,
+static char *fill(struct tl_request_values *filling, const char *at,
                   void (*escape)(struct text *, struct tl_bytes))
 {
     struct text out = {0};
@@ -106,14 +106,14 @@ static char *fill(struct tl_filling *filling, const char *at,
     return out.chars;
 }
 
-static char *fill_value(struct tl_filling *filling, const struct tl_yaml_node *node)
+static char *fill_value(struct tl_request_values *filling, const struct tl_yaml_node *node)
 {
     const char *text = node->text.len > 0 ? (const char *)node->text.ptr : "";
 
     return fill(filling, text, text[strspn(text, TL_WHITESPACE)] == '<' ? put_xml : put_plain);
 }
 
-static char *form_of(struct tl_filling *filling, const struct tl_yaml_node *form)
+static char *form_of(struct tl_request_values *filling, const struct tl_yaml_node *form)
 {
     struct text out = {0};
 
@@ -131,7 +131,7 @@ static char *form_of(struct tl_filling *filling, const struct tl_yaml_node *form
 }
 
 /* Only the description's own unquoted words become numbers or booleans, never a field's text. */
-static struct tl_json *scalar_of(struct tl_filling *filling, const struct tl_yaml_node *node)
+static struct tl_json *scalar_of(struct tl_request_values *filling, const struct tl_yaml_node *node)
 {
     char *text = fill_value(filling, node);
     const bool bare = !node->quoted && tl_bytes_eq(node->text, tl_bytes_str(text));
@@ -150,7 +150,7 @@ static struct tl_json *scalar_of(struct tl_filling *filling, const struct tl_yam
 }
 
 /* The YAML reader bounds the depth.  NOLINTNEXTLINE(misc-no-recursion) */
-static struct tl_json *json_of(struct tl_filling *filling, const struct tl_yaml_node *node)
+static struct tl_json *json_of(struct tl_request_values *filling, const struct tl_yaml_node *node)
 {
     struct tl_json *out;
 
@@ -170,7 +170,7 @@ static struct tl_json *json_of(struct tl_filling *filling, const struct tl_yaml_
     return out;
 }
 
-bool tl_template_fill(struct tl_filling *filling, const struct tl_api_request *request,
+bool tl_template_fill(struct tl_request_values *filling, const struct tl_provider_request *request,
                       struct tl_filled *out)
 {
     *out = (struct tl_filled){.url = fill(filling, request->url, put_percent)};

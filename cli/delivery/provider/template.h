@@ -7,7 +7,7 @@
 
 #include "description.h"
 
-struct tl_filling {
+struct tl_request_values {
     const struct tl_json *values; /* name: text */
     const struct tl_json *more;   /* likewise */
     struct tl_json *used;         /* gets the name of each field that was filled; optional */
@@ -22,8 +22,8 @@ struct tl_filled {
 };
 
 /* False, with the cause in `filling`, for a field without a value.  Free *out in either case. */
-TL_MUST_USE bool tl_template_fill(struct tl_filling *filling, const struct tl_api_request *request,
-                                  struct tl_filled *out);
+TL_MUST_USE bool tl_template_fill(struct tl_request_values *filling,
+                                  const struct tl_provider_request *request, struct tl_filled *out);
 void tl_template_free(struct tl_filled *filled);
 
 #endif

@@ -59,7 +59,7 @@ static enum standing standing_of(struct tl_casebook *book, const struct tl_id *i
 
 /* ---- planning ---- */
 
-struct planning {
+struct act_planner {
     struct tl_reply_analysis *h;
     struct tl_casebook *book;
     struct tl_json *did;
@@ -74,7 +74,7 @@ static const char *name_of(char out[REF_TEXT], const char *act, const char *case
 }
 
 /* Lends the new act.  NULL: the reply has had it before. */
-static struct tl_json *add(struct planning *p, const char *act, const char *case_hex,
+static struct tl_json *add(struct act_planner *p, const char *act, const char *case_hex,
                            const char *state)
 {
     char name[REF_TEXT];
@@ -95,7 +95,7 @@ static struct tl_json *add(struct planning *p, const char *act, const char *case
 }
 
 /* Lends the new act, like `add`.  Staff read the debt's number. */
-static struct tl_json *add_for(struct planning *p, const char *act, const struct tl_json *debt)
+static struct tl_json *add_for(struct act_planner *p, const char *act, const struct tl_json *debt)
 {
     struct tl_json *one = add(p, act, tl_json_get_str(debt, "case"), TL_ACT_PLANNED);
 
@@ -104,14 +104,14 @@ static struct tl_json *add_for(struct planning *p, const char *act, const struct
     return one;
 }
 
-static void add_for_each(struct planning *p, const char *act, const struct tl_json *debts)
+static void add_for_each(struct act_planner *p, const char *act, const struct tl_json *debts)
 {
     TL_EACH_ITEM (debt, debts)
         if (tl_json_has_str(debt, "state", "open"))
             (void)add_for(p, act, debt);
 }
 
-static void add_hold(struct planning *p, const char *hex)
+static void add_hold(struct act_planner *p, const char *hex)
 {
     enum standing standing;
     struct tl_id id;
@@ -125,7 +125,7 @@ static void add_hold(struct planning *p, const char *hex)
 
 static bool take_case(void *host, const struct tl_db_row *row)
 {
-    struct planning p = *(struct planning *)host;
+    struct act_planner p = *(struct act_planner *)host;
     char hex[TL_ID_TEXT_BYTES];
 
     TL_ROW_COPY(hex, row, "case_id");
@@ -135,7 +135,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
 }
 
 /* The same name at the same address also has the debts of other creditors. */
-static void add_holds(struct planning *p)
+static void add_holds(struct act_planner *p)
 {
     const struct tl_reply_analysis *h = p->h;
 
@@ -149,7 +149,7 @@ static void add_holds(struct planning *p)
                TL_VALUES(h->reply.customer.text), &(struct tl_db_visitor){take_case, p});
 }
 
-static void add_stop(struct planning *p, const char *act)
+static void add_stop(struct act_planner *p, const char *act)
 {
     const struct tl_journal_row *origin = &p->h->origin;
 
@@ -162,7 +162,7 @@ static void add_stop(struct planning *p, const char *act)
 }
 
 /* Another pause would also put off the call that is due if the first payment never comes. */
-static bool awaits_payment(const struct planning *p)
+static bool awaits_payment(const struct act_planner *p)
 {
     TL_EACH_ITEM (item, p->h->meant)
         if (tl_db_number(
@@ -206,7 +206,7 @@ bool tl_act_follows(const struct tl_reply_analysis *h, const struct tl_json *act
     return hex[0] == '\0' && (intents & (BIT(WRONG_PERSON) | BIT(STOP))) != 0;
 }
 
-static void add_promises(struct planning *p)
+static void add_promises(struct act_planner *p)
 {
     const struct tl_reply_analysis *h = p->h;
     const int64_t cents = tl_json_count(h->meant) == 1 ? tl_promised_cents(h) : 0;
@@ -224,7 +224,7 @@ static void add_promises(struct planning *p)
     }
 }
 
-static void add_requests(struct planning *p, uint32_t intents)
+static void add_requests(struct act_planner *p, uint32_t intents)
 {
     const struct tl_reply_analysis *h = p->h;
     const bool form = tl_json_get(h->reply.ask.notes, "topic") != NULL;
@@ -247,7 +247,7 @@ static void add_requests(struct planning *p, uint32_t intents)
 enum tl_status tl_acts_plan(struct tl_reply_analysis *h, uint32_t intents, struct tl_why *why)
 {
     const struct tl_json *earlier = tl_json_get(h->reply.ask.notes, "did");
-    struct planning p = {.h = h, .debtor = h->reply.ask.debtor};
+    struct act_planner p = {.h = h, .debtor = h->reply.ask.debtor};
     enum tl_status status = tl_workspace_book(h->ws, &p.book, why);
     char name[REF_TEXT];
 
@@ -277,7 +277,7 @@ enum tl_status tl_acts_plan(struct tl_reply_analysis *h, uint32_t intents, struc
 
 /* ---- doing ---- */
 
-struct doing {
+struct act_step {
     struct tl_reply_analysis *h;
     const struct tl_json *act;
     struct tl_id case_id;
@@ -286,7 +286,7 @@ struct doing {
 };
 
 /* A dispute's words become a document that other members can read, so private news stays out. */
-static enum tl_status request(struct doing *d, enum tl_request_kind kind,
+static enum tl_status request(struct act_step *d, enum tl_request_kind kind,
                               struct tl_request_outcome *out, struct tl_why *why)
 {
     const struct tl_stored_reply *reply = &d->h->reply;
@@ -314,7 +314,7 @@ static enum tl_status request(struct doing *d, enum tl_request_kind kind,
 }
 
 /* One request holds all of a customer's debts, so most acts find their hold set. */
-static enum tl_status hold(struct doing *d, struct tl_why *why)
+static enum tl_status hold(struct act_step *d, struct tl_why *why)
 {
     struct tl_request_outcome outcome;
     struct tl_casebook *book;
@@ -331,7 +331,7 @@ static enum tl_status hold(struct doing *d, struct tl_why *why)
 }
 
 /* The debtor keeps a receipt for each debt, as from the form. */
-static enum tl_status give_receipt(const struct doing *d, uint64_t leaf, struct tl_why *why)
+static enum tl_status give_receipt(const struct act_step *d, uint64_t leaf, struct tl_why *why)
 {
     const struct tl_stored_reply *reply = &d->h->reply;
     struct tl_json *result = tl_json_object();
@@ -355,7 +355,7 @@ static enum tl_status give_receipt(const struct doing *d, uint64_t leaf, struct 
     return status;
 }
 
-static enum tl_status dispute(struct doing *d, enum tl_request_kind kind, struct tl_why *why)
+static enum tl_status dispute(struct act_step *d, enum tl_request_kind kind, struct tl_why *why)
 {
     struct tl_request_outcome outcome;
     struct tl_casebook *book;
@@ -384,7 +384,7 @@ static enum tl_status dispute(struct doing *d, enum tl_request_kind kind, struct
     return status == TL_OK ? give_receipt(d, outcome.leaf[0], why) : status;
 }
 
-static enum tl_status opt_out(const struct doing *d, struct tl_why *why)
+static enum tl_status opt_out(const struct act_step *d, struct tl_why *why)
 {
     const struct tl_reply_analysis *h = d->h;
     char key[TL_OPT_OUT_KEY];
@@ -402,7 +402,7 @@ static enum tl_status opt_out(const struct doing *d, struct tl_why *why)
 }
 
 /* The debtor has refused nothing, so the ledger keeps the channel open for the right address. */
-static enum tl_status close_address(const struct doing *d, struct tl_why *why)
+static enum tl_status close_address(const struct act_step *d, struct tl_why *why)
 {
     const struct tl_journal_row *origin = &d->h->origin;
     struct tl_records *records = d->h->records;
@@ -412,7 +412,7 @@ static enum tl_status close_address(const struct doing *d, struct tl_why *why)
     return tl_records_commit(records->db, why);
 }
 
-static enum tl_status stop_autopay(struct doing *d, struct tl_why *why)
+static enum tl_status stop_autopay(struct act_step *d, struct tl_why *why)
 {
     struct tl_autopay_stopped stopped;
     const enum tl_status status = tl_autopay_stop(d->h->ws, &d->case_id, d->ref, &stopped, why);
@@ -424,7 +424,7 @@ static enum tl_status stop_autopay(struct doing *d, struct tl_why *why)
     return status;
 }
 
-static enum tl_status says_paid(const struct doing *d, struct tl_why *why)
+static enum tl_status says_paid(const struct act_step *d, struct tl_why *why)
 {
     struct tl_sink *unseen = tl_sink_tree();
     char ref[TL_EXT_REF_MAX + 1u];
@@ -445,7 +445,7 @@ static enum tl_status says_paid(const struct doing *d, struct tl_why *why)
     return status;
 }
 
-static enum tl_status promise(const struct doing *d, struct tl_why *why)
+static enum tl_status promise(const struct act_step *d, struct tl_why *why)
 {
     char ref[TL_EXT_REF_MAX + 1u];
     struct tl_promise_to_pay_request request = {
@@ -466,7 +466,7 @@ static enum tl_status promise(const struct doing *d, struct tl_why *why)
         why);
 }
 
-static enum tl_status do_one(struct doing *d, struct tl_why *why)
+static enum tl_status do_one(struct act_step *d, struct tl_why *why)
 {
     const char *act = tl_json_get_str(d->act, "act");
 
@@ -510,7 +510,7 @@ enum tl_status tl_acts_do(struct tl_reply_analysis *h, struct tl_why *why)
     const struct tl_json *did = tl_json_get(h->reply.ask.notes, "did");
 
     TL_EACH_ITEM (item, did) {
-        struct doing d = {.h = h, .act = item, .state = TL_ACT_DONE};
+        struct act_step d = {.h = h, .act = item, .state = TL_ACT_DONE};
         enum tl_status status;
 
         if (!tl_json_has_str(d.act, "state", TL_ACT_PLANNED) || is_senders(h, d.act))

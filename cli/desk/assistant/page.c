@@ -122,14 +122,14 @@ struct request {
     enum tl_intent asks;
 };
 
-struct gathering {
+struct page_collector {
     struct tl_records *records;
     struct request *item;
     size_t count;
     size_t cap;
 };
 
-static void take_request(struct gathering *g, const struct tl_db_row *row)
+static void take_request(struct page_collector *g, const struct tl_db_row *row)
 {
     struct request one = {.turn = NULL};
     struct tl_json *words;
@@ -197,7 +197,7 @@ static void add_turns(struct tl_json *turns, struct tl_records *records, const s
 enum tl_status tl_conversation(struct tl_workspace *ws, const struct tl_debtor_visitor *who,
                                uint32_t most, struct tl_json **out, struct tl_why *why)
 {
-    struct gathering g = {.item = NULL};
+    struct page_collector g = {.item = NULL};
     struct tl_given given;
     struct tl_json *turns;
     enum tl_status status = tl_messages_open(ws, &given, &g.records, why);

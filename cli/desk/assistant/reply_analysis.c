@@ -19,7 +19,7 @@
 
 /* ---- what came before ---- */
 
-struct recalling {
+struct analysis_history {
     struct tl_reply_analysis *h;
     struct tl_reply_reader *reader;
     bool seen_on_page;
@@ -50,7 +50,7 @@ static bool is_in_danger(const struct tl_stored_reply *reply)
 /* The newest come first. */
 static bool recall(void *host, const struct tl_db_row *row)
 {
-    struct recalling *r = host;
+    struct analysis_history *r = host;
     struct tl_reply_analysis *h = r->h;
     struct tl_stored_reply earlier;
 
@@ -78,7 +78,7 @@ static void recall_earlier(struct tl_reply_analysis *h, struct tl_reply_reader *
                                " i.handled_s IS NULL) ORDER BY i.time_s DESC LIMIT " EARLIER_MAX,
                TL_VALUES(h->reply.customer.text, h->reply.id, TL_INBOUND_REPLY,
                          h->reply.time_s - WITH_PERSON_S),
-               &(struct tl_db_visitor){recall, &(struct recalling){h, reader, false}});
+               &(struct tl_db_visitor){recall, &(struct analysis_history){h, reader, false}});
 }
 
 /* ---- the steps ---- */

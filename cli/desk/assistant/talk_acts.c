@@ -11,7 +11,7 @@
 /* Notes what the ledger cannot take back, such as the change of a plan. */
 #define WITHDRAWN_ACT "agreement_withdrawn"
 
-struct recording {
+struct talk_act_recorder {
     struct tl_reply_analysis *h;
     struct tl_terms terms;
     struct tl_target target;
@@ -20,17 +20,17 @@ struct recording {
     char ref[TL_EXT_REF_MAX + 1u];
 };
 
-static void begin(struct recording *r, struct tl_reply_analysis *h, const struct tl_json *terms,
-                  const char *reply, const char *what)
+static void begin(struct talk_act_recorder *r, struct tl_reply_analysis *h,
+                  const struct tl_json *terms, const char *reply, const char *what)
 {
-    *r = (struct recording){.h = h,
-                            .terms = tl_terms_of_json(terms),
-                            .target = {.name = tl_json_get_str(terms, "case"),
-                                       .kind = TL_TARGET_INVOICE,
-                                       .ref = r->ref,
-                                       .not_personal = true},
-                            .case_id = tl_heard_case(terms),
-                            .unseen = tl_sink_tree()};
+    *r = (struct talk_act_recorder){.h = h,
+                                    .terms = tl_terms_of_json(terms),
+                                    .target = {.name = tl_json_get_str(terms, "case"),
+                                               .kind = TL_TARGET_INVOICE,
+                                               .ref = r->ref,
+                                               .not_personal = true},
+                                    .case_id = tl_heard_case(terms),
+                                    .unseen = tl_sink_tree()};
     TL_FORMAT(r->ref, "in-%.24s-%.10s", reply, what);
 }
 
@@ -42,7 +42,7 @@ static struct tl_promise_to_pay_request promise_of(const struct tl_target *targe
                                               .pay_by = {.given = true, .days = terms->on}};
 }
 
-static struct tl_offer_request request_of(const struct recording *r, bool replaces)
+static struct tl_offer_request request_of(const struct talk_act_recorder *r, bool replaces)
 {
     const struct tl_terms *terms = &r->terms;
     const bool plan = terms->kind == TL_TERMS_PLAN;
@@ -56,10 +56,9 @@ static struct tl_offer_request request_of(const struct recording *r, bool replac
     return tl_offer_request_of(r->target, &offer, replaces);
 }
 
-static enum tl_status with_terms(enum tl_status (*step)(struct tl_workspace *,
-                                                        const struct tl_agreement *,
-                                                        struct tl_why *),
-                                 const struct recording *r, bool replaces, struct tl_why *why)
+static enum tl_status with_terms(
+    enum tl_status (*step)(struct tl_workspace *, const struct tl_agreement *, struct tl_why *),
+    const struct talk_act_recorder *r, bool replaces, struct tl_why *why)
 {
     const struct tl_promise_to_pay_request promise = promise_of(&r->target, &r->terms);
     const struct tl_offer_request offer = request_of(r, replaces);
@@ -72,9 +71,10 @@ static enum tl_status with_terms(enum tl_status (*step)(struct tl_workspace *,
 
 enum tl_status tl_talk_try(struct tl_reply_analysis *h, bool replaces, struct tl_why *why)
 {
-    const struct recording r = {.h = h,
-                                .terms = h->talk.reply.terms,
-                                .target = {.name = h->talk.debt, .kind = TL_TARGET_INVOICE}};
+    const struct talk_act_recorder r = {
+        .h = h,
+        .terms = h->talk.reply.terms,
+        .target = {.name = h->talk.debt, .kind = TL_TARGET_INVOICE}};
 
     return with_terms(tl_agreement_try, &r, replaces, why);
 }
@@ -82,7 +82,7 @@ enum tl_status tl_talk_try(struct tl_reply_analysis *h, bool replaces, struct tl
 /* ---- the debtor's acts ---- */
 
 /* The portal shows it as if the debtor had used its forms. */
-static enum tl_status give_receipt(const struct recording *r, const struct tl_offers *menu,
+static enum tl_status give_receipt(const struct talk_act_recorder *r, const struct tl_offers *menu,
                                    bool change, struct tl_why *why)
 {
     static const char *const kinds[] = {"", "plan", "promise", "settlement"};
@@ -109,7 +109,7 @@ static enum tl_status give_receipt(const struct recording *r, const struct tl_of
     return status;
 }
 
-static enum tl_status agree(const struct recording *r, bool replaces, struct tl_why *why)
+static enum tl_status agree(const struct talk_act_recorder *r, bool replaces, struct tl_why *why)
 {
     struct tl_offers menu;
     enum tl_status status = tl_offers_of(r->h->ws, &r->case_id, &menu, why);
@@ -119,8 +119,8 @@ static enum tl_status agree(const struct recording *r, bool replaces, struct tl_
     return status == TL_OK ? give_receipt(r, &menu, replaces, why) : status;
 }
 
-static enum tl_status post(const struct recording *r, const char *type, struct tl_named_value field,
-                           struct tl_why *why)
+static enum tl_status post(const struct talk_act_recorder *r, const char *type,
+                           struct tl_named_value field, struct tl_why *why)
 {
     return tl_post(
         r->h->ws,
@@ -134,7 +134,7 @@ static enum tl_status post(const struct recording *r, const char *type, struct t
         r->unseen, why);
 }
 
-static enum tl_status end(const struct recording *r, struct tl_why *why)
+static enum tl_status end(const struct talk_act_recorder *r, struct tl_why *why)
 {
     struct tl_arranged *now;
     enum tl_status status;
@@ -164,7 +164,7 @@ bool tl_act_is_talks(const struct tl_json *act)
 enum tl_status tl_talk_act(struct tl_reply_analysis *h, const struct tl_json *act,
                            struct tl_why *why)
 {
-    struct recording r;
+    struct talk_act_recorder r;
     enum tl_status status;
 
     begin(&r, h, act, tl_json_get_str(act, "answers"), tl_json_get_str(act, "act"));
@@ -180,7 +180,7 @@ enum tl_status tl_talk_act(struct tl_reply_analysis *h, const struct tl_json *ac
 
 /* ---- a proposal ---- */
 
-static enum tl_status check_current(const struct recording *r, struct tl_why *why)
+static enum tl_status check_current(const struct talk_act_recorder *r, struct tl_why *why)
 {
     struct tl_reply_analysis *h = r->h;
     const struct tl_json *debt = tl_talk_debt(h);
@@ -198,7 +198,7 @@ static enum tl_status check_current(const struct recording *r, struct tl_why *wh
     return tl_db_status(h->records->db, why);
 }
 
-static enum tl_status record_proposal(const struct recording *r, struct tl_why *why)
+static enum tl_status record_proposal(const struct talk_act_recorder *r, struct tl_why *why)
 {
     const struct tl_day day = {.given = true, .days = r->terms.on};
     const struct tl_promise_to_pay_request promise = promise_of(&r->target, &r->terms);
@@ -223,7 +223,7 @@ static enum tl_status record_proposal(const struct recording *r, struct tl_why *
 enum tl_status tl_proposal_accept(struct tl_reply_analysis *h, struct tl_why *why)
 {
     struct tl_json *notes = h->reply.ask.notes;
-    struct recording r;
+    struct talk_act_recorder r;
     enum tl_status status;
 
     if (tl_json_get_bool(notes, TL_NOTE_GRANTED))

@@ -12,7 +12,7 @@
 #define DEBTS_MAX    10u
 #define PAYMENTS_MAX 12u /* the latest */
 
-struct answering {
+struct talk_answer {
     const struct tl_reply_analysis *h;
     const struct tl_talk_memory *talk;
     const struct tl_json *debt;
@@ -32,7 +32,7 @@ static void set_amount(struct tl_json *object, const char *key, int64_t minor)
         tl_json_set_int(object, key, minor);
 }
 
-static struct tl_json *add_link(const struct answering *a, const char *to)
+static struct tl_json *add_link(const struct talk_answer *a, const char *to)
 {
     struct tl_json *links = tl_json_keep(tl_json_get(a->facts, "links"));
     struct tl_json *link = TL_OBJECT(TL_STR("to", to), TL_SHARED("case", a->debt));
@@ -45,7 +45,7 @@ static struct tl_json *add_link(const struct answering *a, const char *to)
 /* ---- terms ---- */
 
 /* Where it must be discreet, an answer only repeats what the writer said. */
-static void set_own_terms(const struct answering *a)
+static void set_own_terms(const struct talk_answer *a)
 {
     const struct tl_wish *wish = &a->talk->state.wish;
 
@@ -54,7 +54,7 @@ static void set_own_terms(const struct answering *a)
     tl_json_set_flag(a->facts, "down_payment", wish->down_minor != 0);
 }
 
-static void set_month_days(const struct answering *a, const struct tl_terms *terms)
+static void set_month_days(const struct talk_answer *a, const struct tl_terms *terms)
 {
     const struct tl_plan_extras x = terms->extras;
     const int32_t day = tl_date_to_civil(x.down_minor != 0 ? x.then_on : terms->on).day;
@@ -63,7 +63,7 @@ static void set_month_days(const struct answering *a, const struct tl_terms *ter
     tl_json_set_int(a->facts, "late_day", day < x.second_day ? x.second_day : day);
 }
 
-static void set_terms(const struct answering *a)
+static void set_terms(const struct talk_answer *a)
 {
     static const char *const kinds[] = {"", "plan", "promise", "settles"};
     static const char *const periods[] = {
@@ -95,7 +95,7 @@ static void set_terms(const struct answering *a)
 }
 
 /* The portal's review has the terms filled in, and explains where they differ from the wish. */
-static void lead_to_review(const struct answering *a)
+static void lead_to_review(const struct talk_answer *a)
 {
     static const char *const pages[] = {"", "own_plan", "promise", "settlement"};
     const struct tl_terms *terms = &a->talk->reply.terms;
@@ -122,7 +122,7 @@ static void lead_to_review(const struct answering *a)
     tl_json_set_flag(link, "leads", true);
 }
 
-static void set_ways_to_pay(const struct answering *a)
+static void set_ways_to_pay(const struct talk_answer *a)
 {
     struct tl_json *sender = tl_wording_as_sent(a->h->records);
     const char *url = tl_json_get_str(sender, "pay_url");
@@ -135,7 +135,7 @@ static void set_ways_to_pay(const struct answering *a)
 }
 
 /* A debit needs a signed authorization (12 CFR 1005.10(b)), which only the portal takes. */
-static void set_agreed(const struct answering *a)
+static void set_agreed(const struct talk_answer *a)
 {
     const enum tl_terms_kind kind = a->talk->reply.terms.kind;
     const bool autopay = kind == TL_TERMS_PLAN && a->talk->state.wish.autopay;
@@ -148,7 +148,7 @@ static void set_agreed(const struct answering *a)
         (void)add_link(a, "arranged");
 }
 
-static void set_limits(const struct answering *a)
+static void set_limits(const struct talk_answer *a)
 {
     const enum tl_move move = a->talk->reply.move;
     struct tl_offer least;
@@ -168,7 +168,7 @@ static void set_limits(const struct answering *a)
 
 /* ---- questions ---- */
 
-static struct tl_json *payments_of(const struct answering *a, const struct tl_json *debt,
+static struct tl_json *payments_of(const struct talk_answer *a, const struct tl_json *debt,
                                    bool *failed)
 {
     struct tl_json *lines = NULL;
@@ -192,7 +192,7 @@ static struct tl_json *payments_of(const struct answering *a, const struct tl_js
 }
 
 /* A collector's portal does not show the creditor's description either. */
-static void set_debts(const struct answering *a, unsigned questions)
+static void set_debts(const struct talk_answer *a, unsigned questions)
 {
     static const char *const keys[] = {"case",       "number", "creditor", "currency",
                                        "owed_minor", "due_on", "consumer", "growth"};
@@ -224,7 +224,7 @@ static void set_debts(const struct answering *a, unsigned questions)
     }
 }
 
-static void set_answers(const struct answering *a)
+static void set_answers(const struct talk_answer *a)
 {
     const unsigned questions = a->talk->reply.questions;
 
@@ -255,7 +255,7 @@ bool tl_talk_answers(const struct tl_reply_analysis *h)
 }
 
 /* The writer of an email or text may never confirm a promise, and staff would not learn of it. */
-static void set_course(const struct answering *a)
+static void set_course(const struct talk_answer *a)
 {
     const struct tl_talk_reply *reply = &a->talk->reply;
     const bool unconfirmed = !a->h->page && reply->terms.kind == TL_TERMS_PROMISE &&
@@ -271,7 +271,7 @@ static void set_course(const struct answering *a)
 
 void tl_talk_answer(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
-    struct answering a = {.h = h, .talk = &h->talk, .debt = tl_talk_debt(h), .facts = answer};
+    struct talk_answer a = {.h = h, .talk = &h->talk, .debt = tl_talk_debt(h), .facts = answer};
     const struct tl_talk_reply *reply = &h->talk.reply;
     const struct tl_id id = tl_heard_case(a.debt);
 

@@ -24,7 +24,7 @@ static const char *const trait_words[TRAITS] = {
     [OTHER] = "other|otra",
     [UNCLEAR] = "first|second|third|last|primera|segunda|tercera|ultima"};
 
-struct choosing {
+struct talk_choice {
     const struct tl_json *debts;
     const struct tl_json *current;
     struct tl_atoms atoms;
@@ -58,7 +58,7 @@ static bool is_number(const struct tl_atom *atom, const char *number)
 }
 
 /* Sets *count to how many debts the text names by number, and gives the first. */
-static const struct tl_json *by_number(const struct choosing *c, size_t *count)
+static const struct tl_json *by_number(const struct talk_choice *c, size_t *count)
 {
     const struct tl_json *named = NULL;
 
@@ -85,8 +85,8 @@ static int compare(const struct tl_json *a, const struct tl_json *b, enum trait 
     return trait == LARGEST || trait == NEWEST ? order : -order;
 }
 
-static bool fits(const struct choosing *c, const struct tl_json *debt, const struct tl_atom *atom,
-                 enum trait trait)
+static bool fits(const struct talk_choice *c, const struct tl_json *debt,
+                 const struct tl_atom *atom, enum trait trait)
 {
     /* A collector's text must not confirm a balance. */
     if (atom->kind == TL_ATOM_AMOUNT)
@@ -99,7 +99,7 @@ static bool fits(const struct choosing *c, const struct tl_json *debt, const str
     return true;
 }
 
-static enum trait trait_at(const struct choosing *c, size_t at)
+static enum trait trait_at(const struct talk_choice *c, size_t at)
 {
     unsigned trait = 0;
 
@@ -109,7 +109,7 @@ static enum trait trait_at(const struct choosing *c, size_t at)
 }
 
 /* NULL unless exactly one fits. */
-static const struct tl_json *by_description(const struct choosing *c, size_t at)
+static const struct tl_json *by_description(const struct talk_choice *c, size_t at)
 {
     const struct tl_json *found = NULL;
     size_t count = 0;
@@ -128,7 +128,7 @@ static bool is_one(const struct tl_atoms *atoms, size_t at)
 }
 
 /* "The other one" and "the 240 one" do, but neither "every other week" nor "50 one time". */
-static bool describes(const struct choosing *c, size_t at, bool alone)
+static bool describes(const struct talk_choice *c, size_t at, bool alone)
 {
     const struct tl_atoms *atoms = &c->atoms;
     const enum trait trait = trait_at(c, at);
@@ -148,13 +148,13 @@ static bool describes(const struct choosing *c, size_t at, bool alone)
             !tl_atom_is(atoms, at + 1, "semana|quincena|vez|cuota|fecha|parte|mitad|cantidad"));
 }
 
-static bool is_filler(const struct choosing *c, size_t at)
+static bool is_filler(const struct talk_choice *c, size_t at)
 {
     return c->atoms.item[at].kind == TL_ATOM_BREAK || tl_atom_is(&c->atoms, at, FILLERS) ||
            is_one(&c->atoms, at);
 }
 
-static struct tl_debt_choice choose(const struct choosing *c)
+static struct tl_debt_choice choose(const struct talk_choice *c)
 {
     struct tl_debt_choice choice = {.debt = NULL};
     size_t words = 0;
@@ -177,7 +177,7 @@ static struct tl_debt_choice choose(const struct choosing *c)
 struct tl_debt_choice tl_talk_choice(const struct tl_reply_analysis *h,
                                      const struct tl_json *current, bool asked)
 {
-    const struct choosing c = {
+    const struct talk_choice c = {
         .debts = h->about,
         .current = current,
         .atoms = tl_atoms_read(tl_bytes(h->own, strnlen(h->own, TL_QUESTION_TEXT_MAX)),

@@ -75,7 +75,7 @@ bool tl_talk_memory_read(struct tl_talk_memory *out, const struct tl_json *notes
 
 /* ---- what came before ---- */
 
-struct recalling {
+struct talk_memory_history {
     const struct tl_reply_analysis *h;
     struct tl_talk_past *past;
     int64_t last_s;
@@ -103,7 +103,7 @@ static bool is_same_writer(const struct tl_reply_analysis *h, const struct tl_db
 }
 
 /* The newest come first. */
-static void recall(struct recalling *r, const struct tl_db_row *row)
+static void recall(struct talk_memory_history *r, const struct tl_db_row *row)
 {
     const int64_t time_s = tl_row_int(row, "time_s");
     struct tl_talk_memory memory;
@@ -149,7 +149,7 @@ static bool answers_last(const struct tl_reply_analysis *h, const char *last)
 struct tl_talk_past tl_talk_recall(const struct tl_reply_analysis *h)
 {
     struct tl_talk_past past = {.id = ""};
-    struct recalling r = {.h = h, .past = &past};
+    struct talk_memory_history r = {.h = h, .past = &past};
 
     TL_EACH_ROW (
         row, h->records->db,

@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-struct undoing {
+struct assistant_undo {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_stored_reply reply;
@@ -40,7 +40,7 @@ static const char *act_need(char out[NEED_TEXT], const struct tl_json *act, cons
 }
 
 /* A dispute that is done has a name of its own on the ledger. */
-static void add_acts(struct undoing *u, const struct tl_json *did, const char *address)
+static void add_acts(struct assistant_undo *u, const struct tl_json *did, const char *address)
 {
     char need[NEED_TEXT];
 
@@ -51,7 +51,7 @@ static void add_acts(struct undoing *u, const struct tl_json *did, const char *a
             tl_json_set_int(u->relied, act_need(need, act, address), 1);
 }
 
-static void add_form(struct undoing *u, const struct tl_ask_row *form)
+static void add_form(struct assistant_undo *u, const struct tl_ask_row *form)
 {
     const char *act = tl_json_has_str(form->notes, "topic", "dispute")             ? TL_DID_DISPUTE
                       : tl_json_has_str(form->notes, "topic", "original creditor") ? TL_DID_CREDITOR
@@ -74,7 +74,7 @@ static int64_t acted_ms(const struct tl_json *notes, int64_t time_s)
 }
 
 /* Of any customer, because holds and stops reach all of a person's. */
-static void find_relied(struct undoing *u)
+static void find_relied(struct assistant_undo *u)
 {
     TL_EACH_ROW (row, u->records->db,
                  "SELECT i.id, i.address, i.time_s FROM inbound i JOIN ask a ON a.id = i.id WHERE"
@@ -97,7 +97,7 @@ static void find_relied(struct undoing *u)
 }
 
 /* NULL: no later request needs the act. */
-static const char *needed(const struct undoing *u, const struct tl_json *act)
+static const char *needed(const struct assistant_undo *u, const struct tl_json *act)
 {
     char need[NEED_TEXT];
 
@@ -116,7 +116,7 @@ static const char *needed(const struct undoing *u, const struct tl_json *act)
 
 /* ---- undoing ---- */
 
-static enum tl_status undo_opt_out(struct undoing *u, const struct tl_journal_row *origin,
+static enum tl_status undo_opt_out(struct assistant_undo *u, const struct tl_journal_row *origin,
                                    struct tl_why *why)
 {
     static const enum tl_consumer_fact facts[] = {TL_FACT_STOP_EMAIL, TL_FACT_STOP_TEXTS};
@@ -138,7 +138,8 @@ static enum tl_status undo_opt_out(struct undoing *u, const struct tl_journal_ro
 }
 
 /* An opt-out that came by itself, earlier or since, stays. */
-static enum tl_status lift_stop(struct undoing *u, bool on_ledger, bool *stays, struct tl_why *why)
+static enum tl_status lift_stop(struct assistant_undo *u, bool on_ledger, bool *stays,
+                                struct tl_why *why)
 {
     char key[TL_OPT_OUT_KEY];
     const struct tl_alias own =
@@ -169,8 +170,8 @@ static enum tl_status lift_stop(struct undoing *u, bool on_ledger, bool *stays, 
 }
 
 /* *stays: why the act is not undone, or NULL. */
-static enum tl_status undo_one(struct undoing *u, const struct tl_json *act, const char **stays,
-                               struct tl_why *why)
+static enum tl_status undo_one(struct assistant_undo *u, const struct tl_json *act,
+                               const char **stays, struct tl_why *why)
 {
     const struct tl_target target = {.name = tl_json_get_str(act, "case"),
                                      .kind = TL_TARGET_INVOICE};
@@ -204,7 +205,7 @@ static enum tl_status undo_one(struct undoing *u, const struct tl_json *act, con
     return status == TL_ERR_NOT_FOUND ? TL_OK : status;
 }
 
-static enum tl_status keep(struct undoing *u, struct tl_why *why)
+static enum tl_status keep(struct assistant_undo *u, struct tl_why *why)
 {
     u->reply.ask.unread = false;
     tl_db_begin(u->records->db);
@@ -215,7 +216,7 @@ static enum tl_status keep(struct undoing *u, struct tl_why *why)
     return tl_records_commit(u->records->db, why);
 }
 
-static enum tl_status undo_all(struct undoing *u, struct tl_why *why)
+static enum tl_status undo_all(struct assistant_undo *u, struct tl_why *why)
 {
     const struct tl_json *did = tl_json_get(u->reply.ask.notes, "did");
     const char *told = NULL;
@@ -250,7 +251,7 @@ static enum tl_status undo_all(struct undoing *u, struct tl_why *why)
 enum tl_status tl_acts_undo(struct tl_workspace *ws, const char *id, bool guesses,
                             struct tl_why *why)
 {
-    struct undoing u = {.ws = ws, .guesses = guesses};
+    struct assistant_undo u = {.ws = ws, .guesses = guesses};
     struct tl_reply_reader reader = {.records = NULL};
     struct tl_given given;
     bool is_reply = false;

@@ -45,7 +45,7 @@ static const struct tl_shape shape = {
 
 /* ---- progress ---- */
 
-struct telling {
+struct account_notice {
     uint16_t currency;
     struct tl_json *rows;
 };
@@ -64,7 +64,7 @@ static const char *own_sentence(const char *type)
 
 static bool tell(void *host, const struct tl_guest_record *record)
 {
-    const struct telling *t = host;
+    const struct account_notice *t = host;
     const struct tl_sentence *sentence = tl_sentence_of(record->type, record->body);
     const char *own = own_sentence(record->type);
     const struct tl_json *values = record->figures ? record->body : NULL;
@@ -91,7 +91,7 @@ static bool tell(void *host, const struct tl_guest_record *record)
 static struct tl_json *progress_of(const struct tl_guest_view *v,
                                    const struct tl_guest_account *account)
 {
-    struct telling t = {account->currency, tl_json_array()};
+    struct account_notice t = {account->currency, tl_json_array()};
     struct tl_json *newest_first = tl_json_array();
 
     tl_guest_records_each(v, account->id, &(struct tl_guest_record_visitor){tell, &t});

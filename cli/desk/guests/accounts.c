@@ -30,7 +30,7 @@ struct filter {
     const struct tl_guest_view *v;
     const char *text; /* "": any */
     const char *state;
-    struct tl_terms *terms; /* NULL: the member has no index of people */
+    struct tl_search_terms *terms; /* NULL: the member has no index of people */
 };
 
 /* The index has the people of all parties, so it is asked only about the guest's own accounts. */

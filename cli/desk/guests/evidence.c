@@ -12,7 +12,7 @@
 /* Of a guest's earlier checkpoints, a file proves so many without being asked. */
 #define CHECKPOINTS_PROVEN 120u
 
-struct choosing {
+struct evidence_choice {
     uint64_t entry; /* of a statement's line; UINT64_MAX: take all of the case */
     uint64_t end;   /* the case's next entry */
     uint64_t *leaf;
@@ -22,7 +22,7 @@ struct choosing {
 
 static bool choose(void *host, const struct tl_guest_record *record)
 {
-    struct choosing *c = host;
+    struct evidence_choice *c = host;
     const bool of_line =
         record->leaf == c->entry || (record->leaf > c->entry && record->leaf < c->end &&
                                      strcmp(record->type, "COMMISSION_DUE") == 0);
@@ -38,7 +38,7 @@ static bool choose(void *host, const struct tl_guest_record *record)
 static enum tl_status add_records(const struct tl_guest_view *v, struct tl_guest_file *file,
                                   const char *account, uint64_t entry)
 {
-    struct choosing c = {.entry = entry};
+    struct evidence_choice c = {.entry = entry};
     enum tl_status status;
 
     if (entry != UINT64_MAX)

@@ -11,7 +11,7 @@
 #define ACCOUNTS_AT_ONCE "200"
 #define LICENSE_RULE     "US-11"
 
-struct offering {
+struct offer {
     const struct tl_guest_view *v;
     const char *account;
     struct tl_json *problems;
@@ -19,7 +19,7 @@ struct offering {
     bool more;
 };
 
-static void add_problem(const struct offering *o, const struct tl_act_debt *debt,
+static void add_problem(const struct offer *o, const struct tl_act_debt *debt,
                         const struct tl_act_step *step)
 {
     const char *reason = step->reason != NULL ? step->reason : "it was denied";
@@ -40,7 +40,7 @@ static void add_problem(const struct offering *o, const struct tl_act_debt *debt
 }
 
 /* A failure can have left accounts that are offered already, so both steps select by the state. */
-static void load(struct tl_action_session *a, struct offering *o, bool accepts)
+static void load(struct tl_action_session *a, struct offer *o, bool accepts)
 {
     char condition[400];
     char hex[TL_ACT_HEX];
@@ -61,7 +61,7 @@ static void load(struct tl_action_session *a, struct offering *o, bool accepts)
             (void)memcpy(o->after, hex, sizeof hex);
 }
 
-static enum tl_status send_some(struct offering *o, bool accepts)
+static enum tl_status send_some(struct offer *o, bool accepts)
 {
     const struct tl_target target = {.doubts = TL_DOUBTS_CONFIRMED};
     struct tl_act_step step = {.type =
@@ -85,7 +85,7 @@ static enum tl_status send_some(struct offering *o, bool accepts)
     return tl_act_free(&a);
 }
 
-static enum tl_status send_all(struct offering o, bool accepts)
+static enum tl_status send_all(struct offer o, bool accepts)
 {
     enum tl_status status = TL_OK;
 
@@ -116,7 +116,7 @@ static void look_up_debtors(struct tl_workspace *ws)
 enum tl_status tl_guest_offer(const struct tl_guest_view *v, const char *account,
                               struct tl_json *problems, int64_t *placed)
 {
-    const struct offering o = {.v = v, .account = account, .problems = problems};
+    const struct offer o = {.v = v, .account = account, .problems = problems};
     const int64_t before = count_placed(v);
     enum tl_status status = send_all(o, false);
 

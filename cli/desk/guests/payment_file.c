@@ -47,7 +47,7 @@ struct row {
     char *cell[ROLES];
 };
 
-struct reading {
+struct payment_file_reader {
     struct tl_guest_upload u;
     int column[ROLES]; /* -1: none */
     bool has_header;
@@ -80,7 +80,7 @@ static size_t names(void *host, const struct tl_csv_row *row)
     return known;
 }
 
-static enum tl_status take_header(struct reading *r, const struct tl_csv_row *row)
+static enum tl_status take_header(struct payment_file_reader *r, const struct tl_csv_row *row)
 {
     r->has_header = true;
     for (size_t i = 0; i < row->count; i++) {
@@ -114,7 +114,7 @@ static char *cell_of(const struct tl_csv_row *row, int column)
 
 static enum tl_status take_row(void *host, const struct tl_csv_row *row)
 {
-    struct reading *r = host;
+    struct payment_file_reader *r = host;
 
     if (!r->has_header)
         return take_header(r, row);
@@ -131,14 +131,14 @@ static enum tl_status take_row(void *host, const struct tl_csv_row *row)
 
 static enum tl_status take_bad(void *host, const struct tl_csv_row *row, const char *reason)
 {
-    struct reading *r = host;
+    struct payment_file_reader *r = host;
 
     r->unreadable++;
     tl_guest_upload_problem(&r->u, row->line, NULL, "%s", reason);
     return TL_OK;
 }
 
-static enum tl_status file_read(struct reading *r)
+static enum tl_status file_read(struct payment_file_reader *r)
 {
     const struct tl_table_wants wants = {
         .sheet = r->u.sheet, .listener = &r->u.listener, .names = names};
@@ -221,7 +221,7 @@ static enum tl_status amount_read(struct money *m, const struct row *row, uint16
     return TL_OK;
 }
 
-static enum tl_status money_read(struct reading *r, const struct row *row,
+static enum tl_status money_read(struct payment_file_reader *r, const struct row *row,
                                  const struct tl_guest_account *account, struct money *m)
 {
     struct tl_result_when when = {.date = TL_DATE_NONE};
@@ -292,8 +292,9 @@ static enum tl_status reversed_find(const struct tl_json *payments, const struct
                             m->ref != NULL ? " and reference" : "");
 }
 
-static enum tl_status send_money(const struct reading *r, const struct tl_guest_account *account,
-                                 const struct money *m, const struct tl_guest_payment *reversed)
+static enum tl_status send_money(const struct payment_file_reader *r,
+                                 const struct tl_guest_account *account, const struct money *m,
+                                 const struct tl_guest_payment *reversed)
 {
     const struct tl_target target = {.name = account->id, .on = {true, m->on}, .ref = m->ref};
     struct tl_sink *tree = tl_sink_tree();
@@ -319,7 +320,7 @@ static enum tl_status send_money(const struct reading *r, const struct tl_guest_
     return status;
 }
 
-static void add_to_total(struct reading *r, uint16_t currency, const struct money *m)
+static void add_to_total(struct payment_file_reader *r, uint16_t currency, const struct money *m)
 {
     struct tl_json *head = r->u.head;
 
@@ -335,7 +336,7 @@ static void add_to_total(struct reading *r, uint16_t currency, const struct mone
 }
 
 /* A preview has not recorded the file's earlier payments, which a later row may reverse. */
-static bool reverses_own_row(struct reading *r, const struct tl_guest_account *account,
+static bool reverses_own_row(struct payment_file_reader *r, const struct tl_guest_account *account,
                              const struct money *m, bool known)
 {
     char key[80];
@@ -349,7 +350,7 @@ static bool reverses_own_row(struct reading *r, const struct tl_guest_account *a
     return m->reversal;
 }
 
-static void warn_of_excess(struct reading *r, const struct row *row,
+static void warn_of_excess(struct payment_file_reader *r, const struct row *row,
                            const struct tl_guest_account *account, const struct money *m)
 {
     char excess[TL_WHY_MAX];
@@ -361,7 +362,7 @@ static void warn_of_excess(struct reading *r, const struct row *row,
     tl_guest_warn(r->u.warnings, text);
 }
 
-static enum tl_status row_record(struct reading *r, const struct row *row)
+static enum tl_status row_record(struct payment_file_reader *r, const struct row *row)
 {
     const struct tl_guest_view *v = &r->u.v;
     struct tl_guest_payment reversed = {.name = NULL};
@@ -393,7 +394,7 @@ static enum tl_status row_record(struct reading *r, const struct row *row)
     return status;
 }
 
-static enum tl_status record_all(struct reading *r)
+static enum tl_status record_all(struct payment_file_reader *r)
 {
     struct tl_why *why = r->u.v.why;
 
@@ -417,7 +418,7 @@ static enum tl_status record_all(struct reading *r)
 static enum tl_status upload(struct tl_workspace *ws, const struct tl_arguments *in,
                              struct tl_sink *sink, struct tl_why *why)
 {
-    struct reading r = {.seen = tl_json_object()};
+    struct payment_file_reader r = {.seen = tl_json_object()};
     enum tl_status status = tl_guest_upload_begin(&r.u, ws, in, why);
 
     for (size_t role = 0; role < ROLES; role++)

@@ -20,7 +20,7 @@ static const struct tl_column head_columns[] = {TL_GUEST_UPLOAD_COLUMNS("placed"
 static const struct tl_shape shape = {"guest.place", "Placements",
                                       TL_GUEST_UPLOAD_SECTIONS(head_columns)};
 
-struct placing {
+struct placement {
     struct tl_guest_upload u;
     struct tl_suggest suggest;
     char folder[TL_PATH_MAX];
@@ -47,7 +47,7 @@ static const char *key_of(char out[24], size_t line)
 }
 
 /* A row gets its first problem only.  False: it has one. */
-static bool add_problem(struct placing *p, size_t line, const char *column, const char *text)
+static bool add_problem(struct placement *p, size_t line, const char *column, const char *text)
 {
     char key[24];
 
@@ -71,7 +71,7 @@ static void cell_copy(char out[80], const struct tl_csv_row *row, size_t column)
 }
 
 /* With four decimals.  Accounting formats print zero as a dash. */
-static int64_t amount_in(const struct placing *p, const struct tl_csv_row *row,
+static int64_t amount_in(const struct placement *p, const struct tl_csv_row *row,
                          enum tl_list_role role)
 {
     char text[80];
@@ -86,7 +86,7 @@ static int64_t amount_in(const struct placing *p, const struct tl_csv_row *row,
     return amount != 0 ? amount : UNREAD;
 }
 
-static int64_t owed_in(const struct placing *p, const struct tl_csv_row *row)
+static int64_t owed_in(const struct placement *p, const struct tl_csv_row *row)
 {
     const bool open = p->suggest.of[TL_LIST_OPEN_AMOUNT] >= 0;
     const int64_t amount = amount_in(p, row, open ? TL_LIST_OPEN_AMOUNT : TL_LIST_AMOUNT);
@@ -97,7 +97,7 @@ static int64_t owed_in(const struct placing *p, const struct tl_csv_row *row)
 
 static enum tl_status take_number(void *host, const struct tl_csv_row *row)
 {
-    struct placing *p = host;
+    struct placement *p = host;
     const size_t column = (size_t)p->suggest.of[TL_LIST_REFERENCE];
     uint8_t room[4u * TL_NAME_MAX + 1u] = {0};
     struct tl_buf buf = tl_buf(room, sizeof room - 1u);
@@ -131,7 +131,7 @@ static enum tl_status pass_over(void *host, const struct tl_csv_row *row, const 
 }
 
 /* The status that holds the debt.  It keeps the file's own, and each new figure is checked anew. */
-static void hold(struct placing *p, const struct tl_id *id, const char *number, int64_t owed)
+static void hold(struct placement *p, const struct tl_id *id, const char *number, int64_t owed)
 {
     const char *said = tl_json_get_str(p->said, number);
     char figure[64] = "nothing owed";
@@ -163,7 +163,7 @@ static bool is_lower(int64_t owed, const struct tl_json *row)
 /* No file changes a balance, but nobody may go on collecting what its creditor shows as paid. */
 static bool take_state(void *host, struct tl_json *row)
 {
-    struct placing *p = host;
+    struct placement *p = host;
     const char *number = tl_json_get_str(row, "number");
     const int64_t line = tl_json_get_int(p->lines, number);
     const int64_t owed = tl_json_get_int(p->owed, number);
@@ -187,7 +187,7 @@ static bool take_state(void *host, struct tl_json *row)
 
 static void tell_lower(void *host, const char *number, const struct tl_json *line)
 {
-    struct placing *p = host;
+    struct placement *p = host;
 
     (void)line;
     p->changed += add_problem(
@@ -196,7 +196,7 @@ static void tell_lower(void *host, const char *number, const struct tl_json *lin
         "so it is held: report the payment on its page");
 }
 
-static enum tl_status numbers_read(struct placing *p)
+static enum tl_status numbers_read(struct placement *p)
 {
     const char *heading[] = {tl_suggest_column(&p->suggest, TL_LIST_REFERENCE)->name, NULL};
     const struct tl_table_wants wants = {.sheet = p->u.sheet,
@@ -214,7 +214,7 @@ static enum tl_status numbers_read(struct placing *p)
 
 /* ---- the importer's findings ---- */
 
-static bool is_column(const struct placing *p, enum tl_list_role role, const char *name)
+static bool is_column(const struct placement *p, enum tl_list_role role, const char *name)
 {
     return p->suggest.of[role] >= 0 &&
            strcmp(tl_suggest_column(&p->suggest, role)->name, name) == 0;
@@ -244,7 +244,7 @@ static enum tl_status read_stream(void *file, void *into, size_t *len)
     return ferror(file) ? TL_ERR_IO : TL_OK;
 }
 
-static enum tl_status add_rejected(struct placing *p)
+static enum tl_status add_rejected(struct placement *p)
 {
     FILE *file = fopen(p->quarantine, "r");
     const enum tl_status status =
@@ -258,7 +258,7 @@ static enum tl_status add_rejected(struct placing *p)
                            : tl_why_errno(p->u.v.why, TL_ERR_IO, "cannot read '%s'", p->quarantine);
 }
 
-static enum tl_status add_findings(struct placing *p, const struct tl_json *result)
+static enum tl_status add_findings(struct placement *p, const struct tl_json *result)
 {
     const struct tl_json *faults = tl_json_get(result, "faults");
     const struct tl_json *differences = tl_json_get(result, "differences");
@@ -278,7 +278,7 @@ static enum tl_status add_findings(struct placing *p, const struct tl_json *resu
     return tl_json_get_int(result, "rejected") > 0 ? add_rejected(p) : TL_OK;
 }
 
-static void set_totals(struct placing *p, const struct tl_json *result)
+static void set_totals(struct placement *p, const struct tl_json *result)
 {
     const struct tl_json *sums = tl_json_get(result, "sums");
     const struct tl_json *skipped = tl_json_get(result, "skipped_rows");
@@ -299,7 +299,7 @@ static void set_totals(struct placing *p, const struct tl_json *result)
     }
 }
 
-static struct tl_import_request request_of(const struct placing *p)
+static struct tl_import_request request_of(const struct placement *p)
 {
     return (struct tl_import_request){
         .file = p->u.path, .map = p->map, .quarantine = p->quarantine};
@@ -311,7 +311,7 @@ static bool is_verdict(enum tl_status status, const struct tl_why *why)
 }
 
 /* A workspace without a ledger knows only the file, so the guest may hear all that it says. */
-static enum tl_status check(struct placing *p, int64_t *mapped)
+static enum tl_status check(struct placement *p, int64_t *mapped)
 {
     const struct tl_import_request request = request_of(p);
     struct tl_workspace *bare = tl_workspace_new(&(struct tl_workspace_config){
@@ -333,7 +333,7 @@ static enum tl_status check(struct placing *p, int64_t *mapped)
     return status;
 }
 
-static enum tl_status record(struct placing *p)
+static enum tl_status record(struct placement *p)
 {
     const struct tl_import_request request = request_of(p);
     struct tl_sink *tree = tl_sink_tree();
@@ -365,15 +365,15 @@ static enum tl_status record(struct placing *p)
 
 /* ---- rows that are known ---- */
 
-struct counting {
-    struct placing *p;
+struct place_counter {
+    struct placement *p;
     int64_t known;
     int64_t faulty; /* and mapped */
 };
 
 static void count_row(void *host, const char *key, const struct tl_json *value)
 {
-    struct counting *c = host;
+    struct place_counter *c = host;
     const char *number = tl_json_chars(value);
     const char *state = tl_json_get_str(c->p->states, number);
     const size_t line = strtoul(key, NULL, 10);
@@ -393,7 +393,7 @@ static void count_row(void *host, const char *key, const struct tl_json *value)
 
 /* ---- the file's three questions ---- */
 
-static void ask(struct placing *p, const struct tl_facts_answer *given)
+static void ask(struct placement *p, const struct tl_facts_answer *given)
 {
     const struct tl_fact_answers known = tl_fact_answers_of(&p->u.v.ws->records, p->u.v.name.id);
     const struct tl_intake_columns columns = tl_suggest_facts(&p->suggest);
@@ -413,7 +413,7 @@ static void ask(struct placing *p, const struct tl_facts_answer *given)
 }
 
 /* The answers are remembered first, so that new accounts open with their kind. */
-static enum tl_status take_answers(struct placing *p, const struct tl_arguments *in)
+static enum tl_status take_answers(struct placement *p, const struct tl_arguments *in)
 {
     const struct tl_facts_answer given = {.kind = tl_in_text(in, "kind"),
                                           .due_is_first = tl_in_text(in, "due_is_first"),
@@ -436,9 +436,9 @@ static enum tl_status take_answers(struct placing *p, const struct tl_arguments 
     return status;
 }
 
-static enum tl_status place_file(struct placing *p, const struct tl_arguments *in)
+static enum tl_status place_file(struct placement *p, const struct tl_arguments *in)
 {
-    struct counting c = {.p = p};
+    struct place_counter c = {.p = p};
     int64_t mapped = 0;
     enum tl_status status = tl_guest_mapping_write(&p->u, in, &p->suggest, p->map);
 
@@ -460,7 +460,7 @@ static enum tl_status place_file(struct placing *p, const struct tl_arguments *i
     return status;
 }
 
-static enum tl_status folder_make(struct placing *p)
+static enum tl_status folder_make(struct placement *p)
 {
     const char *temp_dir = p->u.v.ws->config.temp_dir;
 
@@ -475,7 +475,7 @@ static enum tl_status folder_make(struct placing *p)
 static enum tl_status place(struct tl_workspace *ws, const struct tl_arguments *in,
                             struct tl_sink *sink, struct tl_why *why)
 {
-    struct placing *p = tl_mem_new(1, sizeof *p);
+    struct placement *p = tl_mem_new(1, sizeof *p);
     struct tl_json **const maps[] = {&p->numbers, &p->lines, &p->faulty, &p->states,
                                      &p->owed,    &p->said,  &p->lower};
     enum tl_status status = tl_guest_upload_begin(&p->u, ws, in, why);

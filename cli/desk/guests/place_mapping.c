@@ -184,7 +184,7 @@ static enum tl_status columns_find(struct tl_guest_upload *u, struct tl_suggest 
 
 /* ---- accounts that an earlier release numbered ---- */
 
-struct numbering {
+struct place_numberer {
     const struct tl_guest_view *v;
     const struct tl_suggest *s;
     bool swapped;
@@ -192,7 +192,7 @@ struct numbering {
 
 static enum tl_status see_numbers(void *host, const struct tl_csv_row *row)
 {
-    struct numbering *n = host;
+    struct place_numberer *n = host;
     const size_t account = (size_t)n->s->of[TL_LIST_REFERENCE];
     const size_t customer = (size_t)n->s->of[TL_LIST_CUSTOMER_NUMBER];
 
@@ -226,7 +226,7 @@ static bool is_renumbered(const struct tl_guest_upload *u, const struct tl_sugge
                                          .quiet = true,
                                          .names = tl_table_names_any,
                                          .context = (void *)heading};
-    struct numbering n = {&u->v, s, false};
+    struct place_numberer n = {&u->v, s, false};
 
     return has(s, TL_LIST_CUSTOMER_NUMBER) &&
            tl_table_read(u->path, &wants, &(struct tl_csv_sink){see_numbers, pass_over, &n}, NULL,

@@ -113,7 +113,7 @@ struct tl_json *tl_guest_totals(const struct tl_guest_view *v)
 
 /* ---- one account ---- */
 
-struct finding {
+struct view_search {
     const struct tl_guest_view *v;
     struct tl_json *rows;
 };
@@ -124,7 +124,7 @@ static bool keep_row(void *host, struct tl_json *row)
     return true;
 }
 
-static void add_own(struct finding *f, const char *id)
+static void add_own(struct view_search *f, const char *id)
 {
     TL_FEW_ROWS (found, f->v->book->db,
                  f->v->client ? OF_CLIENT " AND c.case_id = ?" : OF_AGENCY " AND p.case_id = ?",
@@ -173,7 +173,7 @@ enum tl_status tl_guest_account_load(const struct tl_guest_view *v, const struct
 enum tl_status tl_guest_account_find(const struct tl_guest_view *v, const char *name,
                                      struct tl_guest_account *out)
 {
-    struct finding f = {v, tl_json_array()};
+    struct view_search f = {v, tl_json_array()};
     enum tl_status status;
 
     *out = (struct tl_guest_account){.row = NULL};

@@ -277,7 +277,7 @@ const struct tl_operation tl_op_host_invite = {
 
 /* ---- changing ---- */
 
-struct changing {
+struct invite_change {
     struct tl_workspace *ws;
     const struct tl_arguments *in;
 };
@@ -285,7 +285,7 @@ struct changing {
 static enum tl_status offer(struct tl_records *records, struct tl_guest_row *row, const void *how,
                             struct tl_why *why)
 {
-    const struct changing *c = how;
+    const struct invite_change *c = how;
     const struct tl_guest_row_terms before = row->offer != 0 ? row->offered : row->terms;
     struct tl_guest_row_terms terms = before;
     enum tl_status status = read_names(c->ws, c->in, row, why);
@@ -323,7 +323,7 @@ static enum tl_status change(struct tl_workspace *ws, const struct tl_arguments 
     if (status == TL_OK && tl_in(in, "settle_percent") != NULL)
         status = tl_hosted_check_no_mandate(ws, row.number, why);
     if (status == TL_OK)
-        status = tl_hosted_store(ws, &row, offer, &(struct changing){ws, in}, why);
+        status = tl_hosted_store(ws, &row, offer, &(struct invite_change){ws, in}, why);
     if (status == TL_OK && row.offer != 0 && row.offered.share != 0)
         tl_placements_warn(ws);
     return status == TL_OK ? tl_hosted_emit(&row, sink, why) : status;

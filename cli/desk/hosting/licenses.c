@@ -21,7 +21,7 @@ static const struct tl_shape shape = {
     "Licenses",
     {{.list = true, .empty = "You have entered no license.", .columns = columns}}};
 
-struct listing {
+struct license_lister {
     struct tl_casebook *book;
     struct tl_party_name guest;
     struct tl_json *terms; /* by place, the last entry's body */
@@ -31,7 +31,7 @@ struct listing {
 
 static void add_row(void *host, const char *area, const struct tl_json *body)
 {
-    const struct listing *l = host;
+    const struct license_lister *l = host;
     struct tl_json *row = tl_json_object();
     char item[ITEM_TEXT];
 
@@ -49,7 +49,7 @@ static void add_row(void *host, const char *area, const struct tl_json *body)
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.book = NULL};
+    struct license_lister l = {.book = NULL};
     struct tl_records *records;
     enum tl_status status = tl_workspace_book(ws, &l.book, why);
 

@@ -76,7 +76,7 @@ enum tl_status tl_hosted_emit(const struct tl_guest_row *row, struct tl_sink *si
 
 /* ---- the list ---- */
 
-struct listing {
+struct hosting_lister {
     const char *search;
     int64_t skip;
     size_t limit;
@@ -93,7 +93,7 @@ static bool has_text(const char *name, const char *text)
 
 static bool add_row(void *host, const struct tl_guest_row *row)
 {
-    struct listing *l = host;
+    struct hosting_lister *l = host;
 
     if ((l->search == NULL || has_text(row->name, l->search)) && l->skip-- <= 0)
         tl_json_add(l->rows, tl_hosted_json(row));
@@ -103,8 +103,8 @@ static bool add_row(void *host, const struct tl_guest_row *row)
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {tl_in_text(in, "search"), tl_in_number(in, "offset"),
-                        (size_t)tl_in_number(in, "limit"), NULL};
+    struct hosting_lister l = {tl_in_text(in, "search"), tl_in_number(in, "offset"),
+                               (size_t)tl_in_number(in, "limit"), NULL};
     struct tl_records *records;
     enum tl_status status = tl_hosted_recover(ws, why);
 

@@ -14,7 +14,7 @@
 
 #define WORDS_TEXT 380u
 
-struct checking {
+struct operation_check {
     const struct tl_param *param; /* the members of an object, or the element of a map */
     const char *top;              /* the parameter that they are part of, or NULL */
     struct tl_why *why;
@@ -22,7 +22,7 @@ struct checking {
     bool typed; /* as in struct tl_arguments; never inside an object */
 };
 
-static enum tl_status must_be(const struct checking *c, const struct tl_param *param,
+static enum tl_status must_be(const struct operation_check *c, const struct tl_param *param,
                               const char *what)
 {
     if (param->name == c->top)
@@ -31,7 +31,7 @@ static enum tl_status must_be(const struct checking *c, const struct tl_param *p
                         c->top, what);
 }
 
-static enum tl_status check_text(const struct checking *c, const struct tl_param *param,
+static enum tl_status check_text(const struct operation_check *c, const struct tl_param *param,
                                  const char *text)
 {
     const int64_t max = param->max != 0 ? param->max : TL_PARAM_TEXT_MAX;
@@ -57,7 +57,7 @@ static enum tl_status check_text(const struct checking *c, const struct tl_param
     return must_be(c, param, what);
 }
 
-static enum tl_status check_number(const struct checking *c, const struct tl_param *param,
+static enum tl_status check_number(const struct operation_check *c, const struct tl_param *param,
                                    const struct tl_json *value)
 {
     int64_t number;
@@ -70,7 +70,7 @@ static enum tl_status check_number(const struct checking *c, const struct tl_par
     return must_be(c, param, what);
 }
 
-static enum tl_status check_word(const struct checking *c, const struct tl_param *param,
+static enum tl_status check_word(const struct operation_check *c, const struct tl_param *param,
                                  const char *word)
 {
     char what[WORDS_TEXT] = "one of:";
@@ -85,11 +85,11 @@ static enum tl_status check_word(const struct checking *c, const struct tl_param
     return must_be(c, param, what);
 }
 
-static enum tl_status check_value(const struct checking *c, const struct tl_param *param,
+static enum tl_status check_value(const struct operation_check *c, const struct tl_param *param,
                                   const struct tl_json *value);
 
 /* NOLINTNEXTLINE(misc-no-recursion): as deep as the descriptions, which are fixed */
-static enum tl_status check_list(const struct checking *c, const struct tl_param *param,
+static enum tl_status check_list(const struct operation_check *c, const struct tl_param *param,
                                  const struct tl_json *list)
 {
     enum tl_status status = TL_OK;
@@ -105,7 +105,7 @@ static enum tl_status check_list(const struct checking *c, const struct tl_param
 
 static void check_element(void *context, const char *key, const struct tl_json *value)
 {
-    struct checking *c = context;
+    struct operation_check *c = context;
 
     (void)key;
     if (c->status == TL_OK)
@@ -114,7 +114,7 @@ static void check_element(void *context, const char *key, const struct tl_json *
 
 static void check_known(void *context, const char *key, const struct tl_json *value)
 {
-    struct checking *c = context;
+    struct operation_check *c = context;
     char known[WORDS_TEXT] = "";
 
     (void)value;
@@ -127,7 +127,7 @@ static void check_known(void *context, const char *key, const struct tl_json *va
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): as deep as the descriptions, which are fixed */
-static enum tl_status check_members(struct checking c, const struct tl_json *object)
+static enum tl_status check_members(struct operation_check c, const struct tl_json *object)
 {
     const char *top = c.top;
 
@@ -146,22 +146,22 @@ static enum tl_status check_members(struct checking c, const struct tl_json *obj
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): as deep as the descriptions, which are fixed */
-static enum tl_status check_object(const struct checking *c, const struct tl_param *param,
+static enum tl_status check_object(const struct operation_check *c, const struct tl_param *param,
                                    const struct tl_json *value)
 {
-    struct checking inner = {.param = param->element, .top = c->top, .why = c->why};
+    struct operation_check inner = {.param = param->element, .top = c->top, .why = c->why};
 
     if (!tl_json_is_object(value))
         return must_be(c, param, "an object");
     if (param->kind == TL_PARAM_OBJECT)
         return check_members(
-            (struct checking){.param = param->members, .top = c->top, .why = c->why}, value);
+            (struct operation_check){.param = param->members, .top = c->top, .why = c->why}, value);
     tl_json_each(value, check_element, &inner);
     return inner.status;
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): as deep as the descriptions, which are fixed */
-static enum tl_status check_value(const struct checking *c, const struct tl_param *param,
+static enum tl_status check_value(const struct operation_check *c, const struct tl_param *param,
                                   const struct tl_json *value)
 {
     const char *text = tl_json_chars(value);
@@ -221,7 +221,8 @@ static enum tl_status check_common(const struct tl_arguments *in, struct tl_why 
 
 enum tl_status tl_operation_check(const struct tl_arguments *in, struct tl_why *why)
 {
-    const struct checking c = {.param = in->operation->params, .why = why, .typed = in->typed};
+    const struct operation_check c = {
+        .param = in->operation->params, .why = why, .typed = in->typed};
     enum tl_status status;
 
     if (!tl_json_is_object(in->args))

@@ -21,7 +21,7 @@ struct entry {
     uint16_t name[SORTED_BY];
 };
 
-struct counting {
+struct counter {
     struct tl_records *records;
     bool any_holds;
     struct entry *entry;
@@ -93,7 +93,7 @@ struct tl_json *tl_roll_totals_end(struct tl_roll_totals *totals)
 
 /* ---- debts ---- */
 
-static struct entry *entry_new(struct counting *c, const struct tl_id *id)
+static struct entry *entry_new(struct counter *c, const struct tl_id *id)
 {
     struct entry *entry;
 
@@ -106,7 +106,7 @@ static struct entry *entry_new(struct counting *c, const struct tl_id *id)
 }
 
 /* Several sources or creditors can use one number, each for a customer of its own. */
-static struct entry *entry_of(struct counting *c, const struct tl_receivable *item)
+static struct entry *entry_of(struct counter *c, const struct tl_receivable *item)
 {
     struct entry *entry;
     struct tl_id id;
@@ -178,7 +178,7 @@ static void describe(struct entry *entry, const struct tl_customer_record *recor
 }
 
 /* The first entry with debts whose id is not below this one. */
-static size_t place_of(const struct counting *c, const struct tl_id *id)
+static size_t place_of(const struct counter *c, const struct tl_id *id)
 {
     size_t low = 0;
 
@@ -195,7 +195,7 @@ static size_t place_of(const struct counting *c, const struct tl_id *id)
 
 static bool take_record(void *host, const struct tl_customer_record *record)
 {
-    struct counting *c = host;
+    struct counter *c = host;
     const char *number = tl_json_get_chars(record->about, "number");
     char *linked;
     struct entry *entry;
@@ -223,7 +223,7 @@ static bool take_record(void *host, const struct tl_customer_record *record)
 
 /* ---- all of it ---- */
 
-static void sort(struct counting *c, int (*order)(const void *, const void *))
+static void sort(struct counter *c, int (*order)(const void *, const void *))
 {
     if (c->count > 0)
         qsort(c->entry, c->count, sizeof *c->entry, order);
@@ -241,7 +241,7 @@ static int by_overdue(const void *a, const void *b)
     return x->rank < y->rank ? -1 : x->rank > y->rank;
 }
 
-static struct tl_json *roll_of(struct counting *c, int64_t lag)
+static struct tl_json *roll_of(struct counter *c, int64_t lag)
 {
     struct tl_json *roll = tl_json_object();
     struct tl_roll_totals totals = {.count = 0};
@@ -271,7 +271,7 @@ static struct tl_json *roll_of(struct counting *c, int64_t lag)
 
 enum tl_status tl_roll_count(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
 {
-    struct counting c = {.entry = NULL};
+    struct counter c = {.entry = NULL};
     struct tl_casebook *book;
     enum tl_status status = tl_workspace_book(ws, &book, why);
 

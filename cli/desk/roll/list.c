@@ -53,7 +53,7 @@ struct match {
     size_t at;
 };
 
-struct listing {
+struct roll_lister {
     const struct tl_roll_request *r;
     struct tl_casebook *book;
     struct tl_records *records;
@@ -105,7 +105,7 @@ static bool mentions(const struct tl_customer_record *record, struct tl_bytes wo
 
 static bool take_record(void *host, const struct tl_customer_record *record)
 {
-    struct listing *l = host;
+    struct roll_lister *l = host;
 
     for (const char *at = l->r->text; at != NULL && *at != '\0'; at += strspn(at, " ")) {
         const size_t len = strcspn(at, " ");
@@ -118,7 +118,7 @@ static bool take_record(void *host, const struct tl_customer_record *record)
     return true;
 }
 
-static void find_ids(struct listing *l, const struct tl_roll_request *r)
+static void find_ids(struct roll_lister *l, const struct tl_roll_request *r)
 {
     if (r->only != NULL)
         l->only = tl_json_object();
@@ -159,7 +159,7 @@ static int in_order(const void *a, const void *b)
 
 /* A page needs only the first `wanted`, so it does not sort the others.  After a cut, the last of
  * those is a bar for the lines to come. */
-static void keep_match(struct listing *l, struct match match, size_t wanted)
+static void keep_match(struct roll_lister *l, struct match match, size_t wanted)
 {
     if (l->count++ >= 2u * wanted && in_order(&match, &l->match[wanted - 1u]) > 0)
         return;
@@ -170,7 +170,7 @@ static void keep_match(struct listing *l, struct match match, size_t wanted)
     l->kept = wanted;
 }
 
-static void choose(struct listing *l, const struct tl_roll_request *r)
+static void choose(struct roll_lister *l, const struct tl_roll_request *r)
 {
     const size_t lines = tl_roll_lines(r->roll);
     const size_t wanted =
@@ -216,7 +216,8 @@ static struct tl_json *staff_of(struct tl_records *records)
 }
 
 /* The reporting database has the number that a linked customer is filed under. */
-static void add_debt(const struct listing *l, struct tl_json *row, const struct tl_roll_line *line)
+static void add_debt(const struct roll_lister *l, struct tl_json *row,
+                     const struct tl_roll_line *line)
 {
     struct tl_json *names = tl_json_array();
     char hex[ID_TEXT];
@@ -233,7 +234,7 @@ static void add_debt(const struct listing *l, struct tl_json *row, const struct 
     tl_json_free(names);
 }
 
-static void add_record(const struct listing *l, struct tl_json *row,
+static void add_record(const struct roll_lister *l, struct tl_json *row,
                        const struct tl_customer_id *id)
 {
     static const char *const details[] = {"name", "email", "phone"};
@@ -252,7 +253,7 @@ static void add_record(const struct listing *l, struct tl_json *row,
     tl_customer_record_free(&record);
 }
 
-static struct tl_json *row_of(const struct listing *l, size_t at)
+static struct tl_json *row_of(const struct roll_lister *l, size_t at)
 {
     static const char *const flags[] = {"on_hold", "disputed", "promised", "no_email"};
     const struct tl_roll_line line = tl_roll_line_at(l->lines, at);
@@ -272,7 +273,7 @@ static struct tl_json *row_of(const struct listing *l, size_t at)
     return row;
 }
 
-static enum tl_status emit(const struct listing *l, struct tl_sink *sink, struct tl_why *why)
+static enum tl_status emit(const struct roll_lister *l, struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_roll_request *r = l->r;
     enum tl_status status = tl_emit_begin(sink, &tl_roll_shape, why);
@@ -298,7 +299,7 @@ static enum tl_status emit(const struct listing *l, struct tl_sink *sink, struct
 enum tl_status tl_roll_list(struct tl_workspace *ws, const struct tl_roll_request *request,
                             struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.r = request, .lines = tl_json_get_str(request->roll, "lines")};
+    struct roll_lister l = {.r = request, .lines = tl_json_get_str(request->roll, "lines")};
     enum tl_status status;
 
     if (request->anonymous && (request->text != NULL || request->order == TL_ROLL_BY_NAME ||

@@ -33,7 +33,7 @@ const struct tl_shape tl_scrub_shape = {"scrub.answer",
                                         {{.columns = count_columns, .in = TL_IN_JSON | TL_IN_TABLE},
                                          {.key = "rows", .list = true, .columns = row_columns}}};
 
-struct scrubbing {
+struct answer_scrub {
     struct tl_workspace *ws;
     const struct tl_scrub_request *request;
     struct tl_why *why;
@@ -45,13 +45,13 @@ struct scrubbing {
     size_t findings;
 };
 
-static void count(struct scrubbing *s, const char *what)
+static void count(struct answer_scrub *s, const char *what)
 {
     tl_json_set_int(s->counts, what, tl_json_get_int(s->counts, what) + 1);
 }
 
 /* `debt` and `f` may be NULL. */
-static void tell(struct scrubbing *s, const struct tl_act_debt *debt,
+static void tell(struct answer_scrub *s, const struct tl_act_debt *debt,
                  const struct tl_scrub_finding *f, const char *outcome, const char *more)
 {
     struct tl_json *line = TL_OBJECT(TL_INT("line", tl_json_get_int(s->row, "line")));
@@ -71,7 +71,7 @@ static void tell(struct scrubbing *s, const struct tl_act_debt *debt,
 }
 
 /* Names the row, with each finding that is lost. */
-static void pass_over(struct scrubbing *s, const struct tl_act_debt *debt, const char *outcome,
+static void pass_over(struct answer_scrub *s, const struct tl_act_debt *debt, const char *outcome,
                       const char *reason)
 {
     count(s, strcmp(outcome, "not_held") == 0 ? "not_held" : "faults");
@@ -79,7 +79,7 @@ static void pass_over(struct scrubbing *s, const struct tl_act_debt *debt, const
         tell(s, debt, i < s->findings ? &s->found[i] : NULL, outcome, reason);
 }
 
-static void take_finding(struct scrubbing *s, const struct tl_scrub_match *m,
+static void take_finding(struct answer_scrub *s, const struct tl_scrub_match *m,
                          struct tl_scrub_finding f, bool mismatch)
 {
     struct tl_why refusal = {0};
@@ -113,7 +113,7 @@ static void take_finding(struct scrubbing *s, const struct tl_scrub_match *m,
     }
 }
 
-static void take_debtor(struct scrubbing *s, struct tl_action_session *a, uint8_t debtor)
+static void take_debtor(struct answer_scrub *s, struct tl_action_session *a, uint8_t debtor)
 {
     struct tl_scrub_debtor ours;
     const struct tl_scrub_match m = {a, s->row, &a->debt[0], debtor, &ours};
@@ -137,7 +137,8 @@ static void take_debtor(struct scrubbing *s, struct tl_action_session *a, uint8_
 }
 
 /* Each row sees what the earlier ones did. */
-static enum tl_status take_account(struct scrubbing *s, const char *reference, const char *account)
+static enum tl_status take_account(struct answer_scrub *s, const char *reference,
+                                   const char *account)
 {
     const struct tl_target none = {.name = NULL};
     struct tl_action_session a;
@@ -162,7 +163,7 @@ static enum tl_status take_account(struct scrubbing *s, const char *reference, c
 }
 
 /* A row with only a number is about everybody who has it. */
-static enum tl_status take_phone(struct scrubbing *s, const char *phone)
+static enum tl_status take_phone(struct answer_scrub *s, const char *phone)
 {
     const struct tl_json *references;
     enum tl_status status = TL_OK;
@@ -180,7 +181,7 @@ static enum tl_status take_phone(struct scrubbing *s, const char *phone)
     return status;
 }
 
-static enum tl_status take_row(struct scrubbing *s)
+static enum tl_status take_row(struct answer_scrub *s)
 {
     const char *reference = tl_json_get_str(s->row, "reference");
     const char *account = tl_json_get_str(s->row, "account");
@@ -213,7 +214,7 @@ static enum tl_status take_row(struct scrubbing *s)
     return status;
 }
 
-static enum tl_status report(const struct scrubbing *s, struct tl_sink *sink)
+static enum tl_status report(const struct answer_scrub *s, struct tl_sink *sink)
 {
     const int64_t faults = tl_json_get_int(s->counts, "faults");
     enum tl_status status = tl_emit_begin(sink, &tl_scrub_shape, s->why);
@@ -236,11 +237,11 @@ static enum tl_status report(const struct scrubbing *s, struct tl_sink *sink)
 enum tl_status tl_scrub_answer(struct tl_workspace *ws, const struct tl_scrub_request *request,
                                struct tl_sink *sink, struct tl_why *why)
 {
-    struct scrubbing s = {.ws = ws,
-                          .request = request,
-                          .why = why,
-                          .counts = tl_json_object(),
-                          .lines = tl_json_array()};
+    struct answer_scrub s = {.ws = ws,
+                             .request = request,
+                             .why = why,
+                             .counts = tl_json_object(),
+                             .lines = tl_json_array()};
     struct tl_progress progress;
     struct tl_json *rows;
     enum tl_status status = tl_scrub_file_read(ws, request, &rows, why);

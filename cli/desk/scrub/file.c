@@ -61,7 +61,7 @@ static const struct column {
     {"reassigned", FINDING, "disconnected isreassigned reassignedflag rndresult rndresponse"}};
 #define COLUMNS TL_COUNT(columns)
 
-struct reading {
+struct file_reader {
     const struct tl_listener *listener;
     struct tl_why *why;
     char named[COLUMNS][TL_SCRUB_WORD]; /* the heading that the request gives; or "" */
@@ -82,7 +82,7 @@ static size_t column_named(const char *name)
     return c;
 }
 
-static enum tl_status read_named(struct reading *r, const char *text)
+static enum tl_status read_named(struct file_reader *r, const char *text)
 {
     while (text != NULL && *text != '\0') {
         const size_t len = strcspn(text, ",");
@@ -101,7 +101,7 @@ static enum tl_status read_named(struct reading *r, const char *text)
 }
 
 /* Vendors often echo our columns as "Input Last Name". */
-static size_t column_of(const struct reading *r, struct tl_bytes heading)
+static size_t column_of(const struct file_reader *r, struct tl_bytes heading)
 {
     char room[TL_SCRUB_WORD];
     const char *word = tl_scrub_word(room, heading);
@@ -137,7 +137,7 @@ static size_t count_names(void *context, const struct tl_csv_row *row)
     return count == 0 && is_bare_answer(row) ? 1 : count;
 }
 
-static enum tl_status check_columns(const struct reading *r)
+static enum tl_status check_columns(const struct file_reader *r)
 {
     bool has[FINDING + 1] = {false};
 
@@ -158,7 +158,7 @@ static enum tl_status check_columns(const struct reading *r)
     return TL_OK;
 }
 
-static enum tl_status take_headings(struct reading *r, const struct tl_csv_row *row)
+static enum tl_status take_headings(struct file_reader *r, const struct tl_csv_row *row)
 {
     char unused[300] = "";
 
@@ -184,7 +184,7 @@ static enum tl_status take_headings(struct reading *r, const struct tl_csv_row *
     return TL_OK;
 }
 
-static struct tl_json *add_row(struct reading *r, size_t line)
+static struct tl_json *add_row(struct file_reader *r, size_t line)
 {
     struct tl_json *row = TL_OBJECT(TL_INT("line", (int64_t)line));
 
@@ -194,7 +194,7 @@ static struct tl_json *add_row(struct reading *r, size_t line)
 
 static enum tl_status take_row(void *context, const struct tl_csv_row *row)
 {
-    struct reading *r = context;
+    struct file_reader *r = context;
     struct tl_json *cells;
 
     if (!r->headed) {
@@ -239,7 +239,8 @@ static void drop_path(struct tl_why *why, const char *path)
 enum tl_status tl_scrub_file_read(struct tl_workspace *ws, const struct tl_scrub_request *request,
                                   struct tl_json **rows, struct tl_why *why)
 {
-    struct reading r = {.listener = tl_workspace_listener(ws), .why = why, .rows = tl_json_array()};
+    struct file_reader r = {
+        .listener = tl_workspace_listener(ws), .why = why, .rows = tl_json_array()};
     const struct tl_table_wants wants = {
         .sheet = request->sheet, .listener = r.listener, .names = count_names, .context = &r};
     FILE *file = tl_spool_file(ws->config.temp_dir);

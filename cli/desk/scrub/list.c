@@ -39,7 +39,7 @@ const struct tl_shape tl_scrub_list_shapes[TL_SCRUB_LISTS] = {
      "Phone numbers to check",
      {{.key = "rows", .list = true, .columns = phone_columns}}}};
 
-struct listing {
+struct scrub_lister {
     struct tl_action_session a;
     const char *purpose;
     enum tl_scrub_list list;
@@ -48,7 +48,8 @@ struct listing {
     size_t lacking;
 };
 
-static void each_debt(struct listing *l, void (*take)(struct listing *, const struct tl_act_debt *))
+static void each_debt(struct scrub_lister *l,
+                      void (*take)(struct scrub_lister *, const struct tl_act_debt *))
 {
     struct tl_progress progress;
 
@@ -64,7 +65,7 @@ static void each_debt(struct listing *l, void (*take)(struct listing *, const st
 
 /* ---- people and addresses ---- */
 
-static struct tl_json *row_of(const struct listing *l, const struct tl_scrub_debtor *d,
+static struct tl_json *row_of(const struct scrub_lister *l, const struct tl_scrub_debtor *d,
                               const char *reference)
 {
     struct tl_json *row =
@@ -82,7 +83,7 @@ static struct tl_json *row_of(const struct listing *l, const struct tl_scrub_deb
     return row;
 }
 
-static void list_debtors(struct listing *l, const struct tl_act_debt *debt)
+static void list_debtors(struct scrub_lister *l, const struct tl_act_debt *debt)
 {
     struct tl_scrub_debtor d = {.debtors = 1};
     char reference[TL_SCRUB_REFERENCE];
@@ -139,7 +140,7 @@ static const char *since_of(const struct tl_json *address, const char *opened)
     return since != NULL ? since : opened;
 }
 
-static void gather_phones(struct listing *l, const struct tl_act_debt *debt)
+static void gather_phones(struct scrub_lister *l, const struct tl_act_debt *debt)
 {
     struct tl_sink *sink = tl_sink_tree();
     char opened[TL_DATE_TEXT];
@@ -165,7 +166,7 @@ enum tl_status tl_scrub_phones(struct tl_workspace *ws, const char *purpose, str
                                struct tl_why *why)
 {
     const struct tl_target none = {.name = NULL};
-    struct listing l = {.purpose = purpose, .phones = tl_json_object()};
+    struct scrub_lister l = {.purpose = purpose, .phones = tl_json_object()};
 
     *out = l.phones;
     tl_act_open(&l.a, ws, &none, why);
@@ -175,7 +176,7 @@ enum tl_status tl_scrub_phones(struct tl_workspace *ws, const char *purpose, str
 
 static void list_phone(void *host, const char *phone, const struct tl_json *known)
 {
-    struct listing *l = host;
+    struct scrub_lister *l = host;
     struct tl_json *row;
 
     if (l->a.status != TL_OK || !tl_json_get_bool(known, "in_use"))
@@ -188,7 +189,7 @@ enum tl_status tl_scrub_list(struct tl_workspace *ws, enum tl_scrub_list list, c
                              struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_target none = {.name = NULL};
-    struct listing l = {.purpose = purpose, .list = list, .sink = sink};
+    struct scrub_lister l = {.purpose = purpose, .list = list, .sink = sink};
 
     if ((unsigned)list >= TL_SCRUB_LISTS)
         return tl_why_field(why, TL_ERR_USAGE, "list", "choose people, addresses or phones");

@@ -12,7 +12,7 @@
 
 #define DEEDS_MAX "500" /* of a case, the newest */
 
-struct adding {
+struct activity_addition {
     const char *case_id;
     struct tl_json *events;
 };
@@ -32,7 +32,7 @@ static void add_title(struct tl_line *line, const char *kind, int64_t amount_min
 }
 
 /* kind, time_s, amount_minor, currency, debtor; the message's way, day and offset_min, or -1 */
-static void take_deed(const struct adding *a, const struct tl_db_row *row)
+static void take_deed(const struct activity_addition *a, const struct tl_db_row *row)
 {
     const bool linked = row->cell[5].number >= 0;
     const struct tl_moment moment =
@@ -73,7 +73,7 @@ static void take_deed(const struct adding *a, const struct tl_db_row *row)
 
 void tl_story_deeds(struct tl_timeline *t, const struct tl_json *cases, struct tl_json *events)
 {
-    struct adding a = {.events = events};
+    struct activity_addition a = {.events = events};
     const char *sql;
 
     if (!tl_debtor_tables_exist(t->records))

@@ -22,7 +22,7 @@
 
 #define WEEK 7
 
-struct asking {
+struct channel_query {
     struct tl_timeline *t;
     const struct tl_due *due;
     const struct tl_work_person *person;
@@ -41,7 +41,7 @@ static struct tl_json *add_reason(struct tl_json *reasons, struct tl_line *text)
     return row;
 }
 
-static void add_cause(const struct asking *a, struct tl_line *line, uint8_t law)
+static void add_cause(const struct channel_query *a, struct tl_line *line, uint8_t law)
 {
     const char *before = ": ";
 
@@ -61,7 +61,7 @@ static void add_cause(const struct asking *a, struct tl_line *line, uint8_t law)
     }
 }
 
-static void add_rule(const struct asking *a, struct tl_json *reasons,
+static void add_rule(const struct channel_query *a, struct tl_json *reasons,
                      const struct tl_broken_rule *rule, const struct tl_entry *entry,
                      const union tl_body *body)
 {
@@ -87,8 +87,8 @@ static void add_rule(const struct asking *a, struct tl_json *reasons,
     tl_json_set(row, "citation", tl_json_text(rule->citation));
 }
 
-static enum tl_status ask_node(const struct asking *a, enum tl_way way, struct tl_json *reasons,
-                               struct tl_why *why)
+static enum tl_status ask_node(const struct channel_query *a, enum tl_way way,
+                               struct tl_json *reasons, struct tl_why *why)
 {
     const union tl_body body = {.act = {.act = TL_ACT_CONTACT,
                                         .channel = tl_ways[way].channel,
@@ -118,7 +118,7 @@ static enum tl_status ask_node(const struct asking *a, enum tl_way way, struct t
 }
 
 /* What the ledger cannot know, or does not judge.  NULL: nothing stands in the way. */
-static const char *own_reason(const struct asking *a, enum tl_way way)
+static const char *own_reason(const struct channel_query *a, enum tl_way way)
 {
     const char *address = tl_way_address(way, a->person);
     struct tl_alias alias;
@@ -148,8 +148,8 @@ static const char *own_reason(const struct asking *a, enum tl_way way)
         .sentence;
 }
 
-static enum tl_status add_channel(const struct asking *a, enum tl_way way, struct tl_json *channels,
-                                  struct tl_why *why)
+static enum tl_status add_channel(const struct channel_query *a, enum tl_way way,
+                                  struct tl_json *channels, struct tl_why *why)
 {
     struct tl_json *row = tl_json_object();
     struct tl_json *reasons = tl_json_array();
@@ -175,7 +175,7 @@ static enum tl_status add_channel(const struct asking *a, enum tl_way way, struc
 }
 
 /* As 12 CFR 1006.14(b) counts them: a busy line is no call.  Other debts keep no such list. */
-static void count_calls(const struct asking *a, struct tl_json *row)
+static void count_calls(const struct channel_query *a, struct tl_json *row)
 {
     const struct tl_case_law *law = a->law;
     const struct tl_debtor_facts *debtor = &law->facets.debtor[0];
@@ -211,7 +211,8 @@ enum tl_status tl_standing_channels(struct tl_timeline *t, const struct tl_work_
 {
     static const enum tl_way ways[] = {TL_WAY_CALLS, TL_WAY_TEXTS, TL_WAY_EMAIL, TL_WAY_LETTERS};
     struct tl_due_list list = {.outlook = NULL};
-    struct asking a = {.t = t, .person = person, .due = tl_due_add_case(&list, t->book, &t->c.id)};
+    struct channel_query a = {
+        .t = t, .person = person, .due = tl_due_add_case(&list, t->book, &t->c.id)};
     enum tl_status status = TL_OK;
     char text[TL_MOMENT_TEXT];
 

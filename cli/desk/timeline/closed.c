@@ -63,14 +63,14 @@ const struct tl_shape tl_closed_file_shape = {
 
 /* ---- sections ---- */
 
-struct encoding {
+struct closed_encoder {
     struct tl_personal data;
     struct tl_buf buf;
 };
 
 static void encode_field(void *host, const char *name, const struct tl_json *value)
 {
-    struct encoding *e = host;
+    struct closed_encoder *e = host;
 
     tl_list_add(&e->data.fields, &e->buf, &tl_personal_field_record,
                 &(struct tl_personal_field){.name = tl_bytes_str(name),
@@ -79,8 +79,8 @@ static void encode_field(void *host, const char *name, const struct tl_json *val
 
 static void set_name(struct tl_json *row, const struct tl_timeline *t)
 {
-    struct encoding e = {.buf =
-                             tl_buf(tl_mem_new(TL_VAULT_RECORD_BYTES, 1), TL_VAULT_RECORD_BYTES)};
+    struct closed_encoder e = {
+        .buf = tl_buf(tl_mem_new(TL_VAULT_RECORD_BYTES, 1), TL_VAULT_RECORD_BYTES)};
     struct tl_json *versions = tl_closed_versions(t);
     struct tl_work_person person = {.name = ""};
 
@@ -241,7 +241,7 @@ enum tl_status tl_closed_file(struct tl_workspace *ws, const struct tl_closed_fi
 
 /* ---- the list ---- */
 
-struct listing {
+struct closed_lister {
     struct tl_timeline t; /* of one case after another */
     const struct tl_closed_files_request *request;
     struct tl_json *rows;
@@ -249,7 +249,7 @@ struct listing {
     bool more;
 };
 
-static bool add_file(struct listing *l, const struct tl_id *id)
+static bool add_file(struct closed_lister *l, const struct tl_id *id)
 {
     l->t.c.id = *id;
     tl_hex(l->t.hex, tl_bytes(id->b, TL_ID_BYTES));
@@ -270,7 +270,7 @@ static bool take_numbered(void *host, const struct tl_label *label)
     return add_file(host, &label->case_id);
 }
 
-static void search(struct listing *l)
+static void search(struct closed_lister *l)
 {
     struct tl_records *records = l->t.records;
     struct tl_json *ids = l->request->purpose != NULL && tl_kept_exist(records)
@@ -293,7 +293,7 @@ enum tl_status tl_closed_files(struct tl_workspace *ws,
                                const struct tl_closed_files_request *request, struct tl_sink *sink,
                                struct tl_why *why)
 {
-    struct listing l = {.t.ws = ws, .request = request, .rows = tl_json_array()};
+    struct closed_lister l = {.t.ws = ws, .request = request, .rows = tl_json_array()};
     struct tl_json *end;
     enum tl_status status = tl_workspace_book(ws, &l.t.book, why);
 

@@ -19,13 +19,13 @@ static struct tl_json *event_new(const char *case_id, const char *topic)
 
 /* ---- notes ---- */
 
-struct noting {
+struct extra_notes {
     struct tl_timeline *t;
     const struct tl_id *id;
     struct tl_json *events;
 };
 
-static void add_note(const struct noting *n, const char *case_id, const struct tl_json *note)
+static void add_note(const struct extra_notes *n, const char *case_id, const struct tl_json *note)
 {
     struct tl_json *event = event_new(case_id, "note");
     char pattern[48];
@@ -47,7 +47,7 @@ static void add_note(const struct noting *n, const char *case_id, const struct t
 
 static void take_notes(void *host, size_t index, const struct tl_answer *answer)
 {
-    const struct noting *n = host;
+    const struct extra_notes *n = host;
     char hex[TL_ID_TEXT_BYTES];
     struct tl_personal data;
     struct tl_json *notes;
@@ -75,17 +75,17 @@ enum tl_status tl_story_notes(struct tl_timeline *t, const struct tl_json *cases
         if (tl_json_get_int(item, "stored") != 0 &&
             tl_unhex(id[count].b, TL_ID_BYTES, tl_json_get_str(item, "case")))
             count++;
-    status = tl_vault_read_each(
-        t->ws->client,
-        &(struct tl_vault_reading){id, count, purpose, take_notes, &(struct noting){t, id, events}},
-        why);
+    status = tl_vault_read_each(t->ws->client,
+                                &(struct tl_vault_reading){id, count, purpose, take_notes,
+                                                           &(struct extra_notes){t, id, events}},
+                                why);
     tl_mem_free(id);
     return status;
 }
 
 /* ---- messages ---- */
 
-struct listing {
+struct extra_lister {
     struct tl_timeline *t;
     const char *case_id;
     struct tl_json *events;
@@ -93,7 +93,7 @@ struct listing {
     const struct tl_journal_row *message;
 };
 
-static void add_message(const struct listing *l, const char *id, struct tl_moment moment,
+static void add_message(const struct extra_lister *l, const char *id, struct tl_moment moment,
                         struct tl_line *title)
 {
     struct tl_json *event = event_new(l->case_id, "message");
@@ -123,7 +123,7 @@ static const char *state_words(const struct tl_journal_row *m)
     return NULL;
 }
 
-static void take_reply(const struct listing *l, const struct tl_db_row *row)
+static void take_reply(const struct extra_lister *l, const struct tl_db_row *row)
 {
     struct tl_line title = {.currency = 0};
     char ref[32];
@@ -139,7 +139,7 @@ static void take_reply(const struct listing *l, const struct tl_db_row *row)
 
 static bool take_message(void *host, const struct tl_db_row *row)
 {
-    struct listing l = *(const struct listing *)host;
+    struct extra_lister l = *(const struct extra_lister *)host;
     struct tl_db *db = l.t->records->db;
     struct tl_line title = {.currency = 0};
     struct tl_journal_row m;
@@ -177,7 +177,7 @@ static bool take_message(void *host, const struct tl_db_row *row)
 void tl_story_messages(struct tl_timeline *t, const struct tl_json *cases, struct tl_json *events,
                        struct tl_json *by_ref)
 {
-    struct listing l = {.t = t, .events = events, .by_ref = by_ref};
+    struct extra_lister l = {.t = t, .events = events, .by_ref = by_ref};
     char sql[512];
 
     if (!tl_message_tables_exist(t->records))

@@ -202,12 +202,12 @@ void tl_standing_next(struct tl_timeline *t, struct tl_json *row)
 
 /* ---- flags ---- */
 
-struct flagging {
+struct step_flags {
     struct tl_json *rows;
     struct tl_line line;
 };
 
-static void flag(struct flagging *f, const char *kind, const char *key)
+static void flag(struct step_flags *f, const char *kind, const char *key)
 {
     struct tl_json *row = TL_OBJECT(TL_STR("kind", kind));
 
@@ -217,7 +217,7 @@ static void flag(struct flagging *f, const char *kind, const char *key)
     tl_json_add(f->rows, row);
 }
 
-static void flag_dated(struct flagging *f, const char *kind, const char *text, int32_t day)
+static void flag_dated(struct step_flags *f, const char *kind, const char *text, int32_t day)
 {
     tl_line_add(&f->line, text);
     tl_line_day(&f->line, day);
@@ -225,7 +225,7 @@ static void flag_dated(struct flagging *f, const char *kind, const char *text, i
 }
 
 /* A hold that follows from a fact, such as a bankruptcy, ends only with that fact. */
-static void flag_holds(struct flagging *f, const struct tl_case *c)
+static void flag_holds(struct step_flags *f, const struct tl_case *c)
 {
     const uint32_t holds = tl_receivable_holds(c);
 
@@ -243,7 +243,7 @@ static void flag_holds(struct flagging *f, const struct tl_case *c)
 
 static void flag_report(void *host, const struct tl_waiting_report *one)
 {
-    struct flagging *f = host;
+    struct step_flags *f = host;
     char text[TL_WAITING_TEXT];
 
     tl_line_add(&f->line, "Another owner's report waits under Approvals: ");
@@ -264,7 +264,7 @@ static void say_shared(struct tl_line *line, struct tl_casebook *book,
     tl_json_free(numbers);
 }
 
-static void flag_terms(struct flagging *f, struct tl_casebook *book, const struct tl_case *c,
+static void flag_terms(struct step_flags *f, struct tl_casebook *book, const struct tl_case *c,
                        const struct tl_shared_agreement *all)
 {
     const bool shared_plan = all->count > 1 && c->deal == TL_DEAL_PLAN;
@@ -296,7 +296,7 @@ static void flag_terms(struct flagging *f, struct tl_casebook *book, const struc
     flag(f, plan ? "plan" : "settlement", NULL);
 }
 
-static void flag_deals(struct flagging *f, const struct tl_timeline *t)
+static void flag_deals(struct step_flags *f, const struct tl_timeline *t)
 {
     const struct tl_shared_agreement all = tl_shared_agreement_of(t->book, &t->c);
 
@@ -305,7 +305,7 @@ static void flag_deals(struct flagging *f, const struct tl_timeline *t)
 }
 
 /* The next step names one thing to do, and the law may want several. */
-static void flag_deadlines(struct flagging *f, const struct tl_timeline *t)
+static void flag_deadlines(struct step_flags *f, const struct tl_timeline *t)
 {
     static const char *const duties[][2] = {
         {"dispute_answer", "Answer the dispute by {deadline_on}"},
@@ -336,7 +336,7 @@ static void flag_deadlines(struct flagging *f, const struct tl_timeline *t)
 }
 
 /* An erasure takes the account number with it. */
-static void flag_erasure(struct flagging *f, const struct tl_timeline *t)
+static void flag_erasure(struct step_flags *f, const struct tl_timeline *t)
 {
     if ((t->number != NULL && t->number[0] != '\0') ||
         tl_db_number(t->book->db,
@@ -348,7 +348,7 @@ static void flag_erasure(struct flagging *f, const struct tl_timeline *t)
     flag(f, "erased", NULL);
 }
 
-static void flag_callback(struct flagging *f, const struct tl_timeline *t)
+static void flag_callback(struct step_flags *f, const struct tl_timeline *t)
 {
     struct tl_stored_callback callback;
     struct tl_moment moment;
@@ -367,7 +367,7 @@ static void flag_callback(struct flagging *f, const struct tl_timeline *t)
     flag(f, "callback", NULL);
 }
 
-static void flag_autopay(struct flagging *f, const struct tl_case *c)
+static void flag_autopay(struct step_flags *f, const struct tl_case *c)
 {
     struct tl_list facets = c->facets;
     struct tl_facet first;
@@ -380,7 +380,7 @@ static void flag_autopay(struct flagging *f, const struct tl_case *c)
 
 struct tl_json *tl_standing_flags(struct tl_timeline *t)
 {
-    struct flagging f = {.rows = tl_json_array(), .line.currency = t->c.currency};
+    struct step_flags f = {.rows = tl_json_array(), .line.currency = t->c.currency};
     struct tl_complaints complaints = tl_complaints_read(t->records, &t->c.id);
     struct tl_list disputes = t->c.disputes;
     struct tl_open_dispute dispute;

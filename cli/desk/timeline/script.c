@@ -37,7 +37,7 @@ static void set_voicemail(struct tl_json *script, struct tl_records *records,
 
 /* A call cannot wait, so a fact that is missing shows in brackets. */
 static void set_state_words(struct tl_json *script, const struct tl_json *wording,
-                            struct tl_state_occasion o, const struct tl_call *call)
+                            struct tl_state_occasion o, const struct tl_call_context *call)
 {
     struct tl_json *debt = tl_state_debt(call->due, call->person, call->creditor);
     struct tl_state_lack lacks;
@@ -54,7 +54,7 @@ static void set_state_words(struct tl_json *script, const struct tl_json *wordin
 }
 
 /* NULL: the consumer's state allows a call. */
-static struct tl_json *forbidden(const struct tl_json *wording, const struct tl_call *call)
+static struct tl_json *forbidden(const struct tl_json *wording, const struct tl_call_context *call)
 {
     const struct tl_state_question question = {.book = call->book,
                                                .states = tl_json_get(wording, "states"),
@@ -70,7 +70,7 @@ static struct tl_json *forbidden(const struct tl_json *wording, const struct tl_
     return TL_OBJECT(TL_STR("forbidden", tl_reason_words(&permission.code, permission.reason)));
 }
 
-struct tl_json *tl_call_script(struct tl_records *records, const struct tl_call *call)
+struct tl_json *tl_call_script(struct tl_records *records, const struct tl_call_context *call)
 {
     const struct tl_due *due = call->due;
     struct tl_state_occasion o = tl_state_occasion_of(due);

@@ -6,7 +6,7 @@
 #include "records/records.h"
 #include "work/due.h"
 
-struct tl_call {
+struct tl_call_context {
     struct tl_casebook *book;
     const char *member;
     const struct tl_due *due;
@@ -26,6 +26,6 @@ struct tl_call {
  *   growth          that the balance grows
  *
  * Failures stay in records->db. */
-struct tl_json *tl_call_script(struct tl_records *records, const struct tl_call *call);
+struct tl_json *tl_call_script(struct tl_records *records, const struct tl_call_context *call);
 
 #endif

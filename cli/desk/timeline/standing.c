@@ -289,10 +289,10 @@ static void add_script(struct tl_timeline *t, struct tl_json *row,
                                    : tl_due_add_case(&list, t->book, &t->c.id);
 
     if (due != NULL)
-        tl_json_set(
-            row, "script",
-            tl_call_script(t->records, &(struct tl_call){t->book, t->ws->key.member, due, person,
-                                                         tl_json_get_chars(row, "creditor")}));
+        tl_json_set(row, "script",
+                    tl_call_script(t->records, &(struct tl_call_context){
+                                                   t->book, t->ws->key.member, due, person,
+                                                   tl_json_get_chars(row, "creditor")}));
     tl_due_free(&list);
 }
 

@@ -246,7 +246,7 @@ struct tl_json *tl_event_of(const struct tl_timeline *t, const struct tl_db_row 
 
 /* ---- its reason ---- */
 
-struct explaining {
+struct timeline_explanation {
     struct tl_timeline *t;
     struct tl_json *event;
 };
@@ -263,7 +263,7 @@ static bool came_late(const struct tl_json *event, const struct tl_rule *rule,
 
 /* The query leaves out a case that has moved to another policy since: its rule of that name is not
  * the one that decided. */
-static void take_conditions(const struct explaining *e, const struct tl_db_row *row)
+static void take_conditions(const struct timeline_explanation *e, const struct tl_db_row *row)
 {
     const struct tl_policy *policy;
     struct tl_case c;
@@ -321,7 +321,7 @@ static void explain_decision(struct tl_timeline *t, struct tl_json *event)
         "SELECT c.record FROM case_now c WHERE c.case_id = ? AND NOT EXISTS (SELECT 1 FROM"
         " leaf l WHERE l.case_id = c.case_id AND l.leaf > ? AND l.type LIKE 'POLICY%')",
         cells, 2)
-        take_conditions(&(struct explaining){t, event}, row);
+        take_conditions(&(struct timeline_explanation){t, event}, row);
 }
 
 /* ---- its author ---- */

@@ -13,7 +13,7 @@
 
 #include <string.h>
 
-struct answering {
+struct approval_answer {
     struct tl_workspace *ws;
     const struct tl_approval_request *request;
     struct tl_target target;
@@ -22,7 +22,7 @@ struct answering {
     struct tl_why *why;
 };
 
-static enum tl_status post(const struct answering *a, const char *type,
+static enum tl_status post(const struct approval_answer *a, const char *type,
                            const struct tl_named_value *fields, size_t count)
 {
     const struct tl_post_request request = {.type = type,
@@ -35,19 +35,19 @@ static enum tl_status post(const struct answering *a, const char *type,
     return tl_post(a->ws, &request, a->sink, a->why);
 }
 
-static enum tl_status accept_sale(const struct answering *a)
+static enum tl_status accept_sale(const struct approval_answer *a)
 {
     return post(a, a->word, NULL, 0);
 }
 
 /* The contract has no entry for a refusal: the step counts as handled. */
-static enum tl_status decline(const struct answering *a)
+static enum tl_status decline(const struct approval_answer *a)
 {
     return post(a, "RECORD", (const struct tl_named_value[]){{"act", a->word}, {"note", "refused"}},
                 2);
 }
 
-static enum tl_status release_suit(const struct answering *a)
+static enum tl_status release_suit(const struct approval_answer *a)
 {
     const struct tl_approval_request *request = a->request;
     const struct tl_suit_request approval = {.target = a->target,
@@ -68,7 +68,7 @@ static enum tl_status release_suit(const struct answering *a)
     return status;
 }
 
-static enum tl_status settle(const struct answering *a)
+static enum tl_status settle(const struct approval_answer *a)
 {
     const struct tl_settle_request request = {
         .target = a->target, .amount.minor = a->request->amount_minor, .pay_by = a->request->until};
@@ -76,7 +76,7 @@ static enum tl_status settle(const struct answering *a)
     return tl_settle(a->ws, &request, a->sink, a->why);
 }
 
-static enum tl_status place(const struct answering *a)
+static enum tl_status place(const struct approval_answer *a)
 {
     const struct tl_placement_request request = {.target = a->target,
                                                  .step = a->word != NULL       ? TL_PLACE_KEEP
@@ -86,7 +86,7 @@ static enum tl_status place(const struct answering *a)
     return tl_placement(a->ws, &request, a->sink, a->why);
 }
 
-static enum tl_status answer_report(const struct answering *a)
+static enum tl_status answer_report(const struct approval_answer *a)
 {
     const struct tl_consumer_answer_request request = {
         {a->target, a->request->debtor}, a->request->report, a->request->approve};
@@ -96,8 +96,8 @@ static enum tl_status answer_report(const struct answering *a)
 
 static const struct answer {
     const char *what;
-    enum tl_status (*approve)(const struct answering *a);
-    enum tl_status (*refuse)(const struct answering *a);
+    enum tl_status (*approve)(const struct approval_answer *a);
+    enum tl_status (*refuse)(const struct approval_answer *a);
     const char *word;
 } answers[] = {{TL_WAITS_SUIT, release_suit, decline, "legal_review"},
                {TL_WAITS_OFFER, settle, decline, "review"},
@@ -135,7 +135,7 @@ enum tl_status tl_approvals_of(struct tl_workspace *ws, const struct tl_id *id,
     return tl_survey_give(rows, status, out);
 }
 
-static enum tl_status still_waits(const struct answering *a)
+static enum tl_status still_waits(const struct approval_answer *a)
 {
     const struct tl_approval_request *request = a->request;
     struct tl_json *rows;
@@ -168,14 +168,15 @@ enum tl_status tl_approval_answer(struct tl_workspace *ws,
                                   const struct tl_approval_request *request, struct tl_why *why)
 {
     const struct answer answer = answer_to(request->what);
-    enum tl_status (*const give)(const struct answering *) =
+    enum tl_status (*const give)(const struct approval_answer *) =
         request->approve ? answer.approve : answer.refuse;
     char hex[TL_ID_TEXT_BYTES];
-    struct answering a = {.ws = ws,
-                          .request = request,
-                          .target = {.name = hex, .kind = TL_TARGET_INVOICE, .ref = request->ref},
-                          .word = answer.word,
-                          .why = why};
+    struct approval_answer a = {
+        .ws = ws,
+        .request = request,
+        .target = {.name = hex, .kind = TL_TARGET_INVOICE, .ref = request->ref},
+        .word = answer.word,
+        .why = why};
     enum tl_status status;
 
     if (give == NULL || request->ref == NULL)

@@ -12,7 +12,7 @@
 #define LEAF_CHARS 12u
 #define NO_PLACE   0x8000u
 
-void tl_items_add(struct tl_items *items, const struct tl_item *item)
+void tl_items_add(struct tl_today_items *items, const struct tl_today_item *item)
 {
     char *at;
 
@@ -25,12 +25,12 @@ void tl_items_add(struct tl_items *items, const struct tl_item *item)
                    item->has_place ? (unsigned)(uint16_t)item->place : NO_PLACE);
 }
 
-void tl_items_put(struct tl_items *take, struct tl_json *object)
+void tl_items_put(struct tl_today_items *take, struct tl_json *object)
 {
     tl_json_set_int(object, "count", (int64_t)take->count);
     tl_json_set_str(object, "items", take->count > 0 ? take->text : "");
     tl_mem_free(take->text);
-    *take = (struct tl_items){.text = NULL};
+    *take = (struct tl_today_items){.text = NULL};
 }
 
 uint64_t tl_items_count(const struct tl_json *object)
@@ -47,10 +47,10 @@ static uint64_t number_at(const char *at, size_t digits)
     return number;
 }
 
-struct tl_item tl_items_at(const struct tl_json *object, uint64_t at)
+struct tl_today_item tl_items_at(const struct tl_json *object, uint64_t at)
 {
     const char *text = tl_json_get_str(object, "items");
-    struct tl_item item;
+    struct tl_today_item item;
     uint64_t place;
 
     TL_CHECK(at < tl_items_count(object));

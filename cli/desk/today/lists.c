@@ -16,7 +16,7 @@ uint64_t tl_survey_still_due(const struct tl_survey_reading *reading, const stru
     uint64_t gone = 0;
 
     for (uint64_t at = from; at < from + count && at < tl_items_count(kind); at++) {
-        const struct tl_item item = tl_items_at(kind, at);
+        const struct tl_today_item item = tl_items_at(kind, at);
         struct tl_json *row = tl_work_item(reading->book, reading->outlook, &item.case_id,
                                            broken ? "call" : word, item.leaf);
 
@@ -100,7 +100,7 @@ enum tl_status tl_today_approvals(struct tl_workspace *ws, const struct tl_today
     total += tl_json_count(rows);
     for (uint64_t at = part->from;
          at < part->from + part->count && at < tl_items_count(list) && status == TL_OK; at++) {
-        const struct tl_item item = tl_items_at(list, at);
+        const struct tl_today_item item = tl_items_at(list, at);
         const size_t before = tl_json_count(rows);
 
         status = tl_work_approvals_of(book, &item.case_id, rows, why);
@@ -123,7 +123,7 @@ enum tl_status tl_today_blocked(struct tl_workspace *ws, const struct tl_today_p
         status = tl_why_set(why, TL_ERR_NOT_FOUND, "nothing is blocked for this cause now");
     for (uint64_t at = part->from;
          at < part->from + part->count && at < tl_items_count(cause) && status == TL_OK; at++) {
-        const struct tl_item item = tl_items_at(cause, at);
+        const struct tl_today_item item = tl_items_at(cause, at);
 
         TL_FIRST_ROW (
             row, book->db,

@@ -50,7 +50,7 @@ struct need {
     bool shown;
 };
 
-struct ranking {
+struct need_ranker {
     struct tl_survey_reading reading;
     struct tl_records *records;
     struct need *need;
@@ -69,7 +69,7 @@ static bool is_near(const struct tl_json *row)
 }
 
 /* The caller gets {owner, currency, customer, case_id}, or NULL if there is no such case. */
-static struct tl_json *customer_of(const struct ranking *r, const char *case_id)
+static struct tl_json *customer_of(const struct need_ranker *r, const char *case_id)
 {
     struct tl_json *customer = NULL;
 
@@ -92,7 +92,7 @@ static bool is_same(const struct tl_json *a, const struct tl_json *b)
 }
 
 /* Among the needs from `from` up to `end`; NULL: there is none. */
-static struct need *need_of(const struct ranking *r, size_t from, size_t end,
+static struct need *need_of(const struct need_ranker *r, size_t from, size_t end,
                             const struct tl_json *customer)
 {
     for (size_t i = from; i < end; i++)
@@ -102,7 +102,7 @@ static struct need *need_of(const struct ranking *r, size_t from, size_t end,
 }
 
 /* True: a need from `first` on is that customer's, and now stands for this item too. */
-static bool joins(struct ranking *r, size_t first, const char *case_id)
+static bool joins(struct need_ranker *r, size_t first, const char *case_id)
 {
     struct tl_json *customer = customer_of(r, case_id);
     struct need *need = need_of(r, first, r->count, customer);
@@ -113,7 +113,7 @@ static bool joins(struct ranking *r, size_t first, const char *case_id)
     return need != NULL;
 }
 
-static void add(struct ranking *r, const struct tl_json *row, enum rank rank)
+static void add(struct need_ranker *r, const struct tl_json *row, enum rank rank)
 {
     struct need need = {.row = tl_json_keep(row),
                         .customer = customer_of(r, tl_json_get_str(row, "case")),
@@ -143,7 +143,7 @@ static int by_rank(const void *a, const void *b)
     return x->place < y->place ? -1 : x->place > y->place;
 }
 
-static void add_kind(struct ranking *r, const struct tl_json *kind, enum rank rank)
+static void add_kind(struct need_ranker *r, const struct tl_json *kind, enum rank rank)
 {
     /* Routine work of one kind must not hide the next kind. */
     const uint64_t wanted = rank > DEADLINE && r->wanted > ROUTINE_ROWS ? ROUTINE_ROWS : r->wanted;
@@ -153,7 +153,7 @@ static void add_kind(struct ranking *r, const struct tl_json *kind, enum rank ra
     r->total += (int64_t)tl_items_count(kind);
     for (uint64_t at = 0; at < tl_items_count(kind) && at < ITEMS_MAX; at++) {
         const bool enough = r->count - first >= wanted || checked >= r->wanted * LOOK_AHEAD;
-        const struct tl_item item = tl_items_at(kind, at);
+        const struct tl_today_item item = tl_items_at(kind, at);
         char hex[TL_ID_TEXT_BYTES];
 
         if (enough && at >= ITEMS_MIN)
@@ -172,7 +172,7 @@ static void add_kind(struct ranking *r, const struct tl_json *kind, enum rank ra
 }
 
 /* The survey has those with a deadline first. */
-static void add_notices(struct ranking *r, const struct tl_json *kind)
+static void add_notices(struct need_ranker *r, const struct tl_json *kind)
 {
     struct tl_json *near = TL_OBJECT(TL_STR("kind", "notice"), TL_SHARED("items", kind),
                                      TL_INT("count", tl_json_get_int(kind, "near")));
@@ -181,7 +181,7 @@ static void add_notices(struct ranking *r, const struct tl_json *kind)
     tl_json_free(near);
 }
 
-static enum tl_status add_work(struct tl_workspace *ws, struct ranking *r,
+static enum tl_status add_work(struct tl_workspace *ws, struct need_ranker *r,
                                const struct tl_json *survey, struct tl_why *why)
 {
     const struct tl_json *all = tl_json_get(survey, "kinds");
@@ -200,8 +200,8 @@ static enum tl_status add_work(struct tl_workspace *ws, struct ranking *r,
     return status;
 }
 
-static enum tl_status add_replies(struct tl_workspace *ws, struct ranking *r, struct tl_json *needs,
-                                  struct tl_why *why)
+static enum tl_status add_replies(struct tl_workspace *ws, struct need_ranker *r,
+                                  struct tl_json *needs, struct tl_why *why)
 {
     struct tl_json *replies;
     const enum tl_status status = tl_replies_ranked(ws, &replies, why);
@@ -223,7 +223,7 @@ static enum tl_status add_replies(struct tl_workspace *ws, struct ranking *r, st
     return status;
 }
 
-static enum tl_status add_complaints(struct tl_workspace *ws, struct ranking *r,
+static enum tl_status add_complaints(struct tl_workspace *ws, struct need_ranker *r,
                                      struct tl_json *needs, struct tl_why *why)
 {
     struct tl_json *complaints;
@@ -261,7 +261,7 @@ static enum tl_status add_records(struct tl_workspace *ws, struct tl_json *needs
 
 /* ---- one row for each customer ---- */
 
-static void add_balance(const struct ranking *r, const struct need *need)
+static void add_balance(const struct need_ranker *r, const struct need *need)
 {
     struct tl_positions positions = {.records = r->records, .book = r->reading.book};
     struct tl_payer_position payer;
@@ -290,7 +290,7 @@ static void add_other(struct need *to, const struct need *other)
 }
 
 /* A customer's most urgent need gets the row. */
-static void add_rows(struct ranking *r, struct tl_json *needs)
+static void add_rows(struct need_ranker *r, struct tl_json *needs)
 {
     struct tl_json *rows = tl_json_array();
     int64_t shown = 0;
@@ -317,7 +317,7 @@ static void add_rows(struct ranking *r, struct tl_json *needs)
 enum tl_status tl_today_needs(struct tl_workspace *ws, const struct tl_json *survey, uint32_t count,
                               struct tl_json **out, struct tl_why *why)
 {
-    struct ranking r = {.records = &ws->records, .wanted = count};
+    struct need_ranker r = {.records = &ws->records, .wanted = count};
     struct tl_json *needs = tl_json_object();
     enum tl_status status = tl_workspace_book(ws, &r.reading.book, why);
 

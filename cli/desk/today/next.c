@@ -207,7 +207,7 @@ static enum verdict check(struct search *s, const struct tl_id *id)
 
 /* ---- the list ---- */
 
-static bool is_night(struct search *s, const struct tl_item *item)
+static bool is_night(struct search *s, const struct tl_today_item *item)
 {
     const int64_t now_s = s->claim.now_s;
     int32_t minute;
@@ -223,7 +223,7 @@ static bool is_night(struct search *s, const struct tl_item *item)
     return true;
 }
 
-static enum verdict verdict_of(struct search *s, const struct tl_item *item)
+static enum verdict verdict_of(struct search *s, const struct tl_today_item *item)
 {
     char hex[TL_ID_TEXT_BYTES];
     int64_t known;
@@ -271,7 +271,7 @@ static void look_through(struct search *s, const struct tl_json *kind, bool own)
     struct tl_next_account *out = s->out;
 
     for (uint64_t at = 0; at < tl_items_count(kind) && !out->found && s->status == TL_OK; at++) {
-        const struct tl_item item = tl_items_at(kind, at);
+        const struct tl_today_item item = tl_items_at(kind, at);
         int64_t in_charge;
 
         if ((tl_json_get(s->own, TL_ID_TEXT(&item.case_id)) != NULL) != own)

@@ -20,13 +20,13 @@
 struct cause {
     char text[TL_REASON_TEXT];
     struct tl_reason code;
-    struct tl_items items;
+    struct tl_today_items items;
     struct tl_json *cases; /* that it has */
     struct tl_json *sums;  /* by currency */
     bool by_policy;
 };
 
-struct counting {
+struct today_counter {
     struct tl_db *book;
     struct tl_json *survey;
     struct tl_json *sent;
@@ -37,7 +37,7 @@ struct counting {
     int64_t now_s;
 };
 
-static void count_at(struct counting *c, int64_t time_s, const char *key, int64_t count)
+static void count_at(struct today_counter *c, int64_t time_s, const char *key, int64_t count)
 {
     const struct tl_moment moment = tl_moment_of(time_s, tl_local_offset_min(time_s));
     const int32_t hour = moment.date < tl_today()   ? 0
@@ -52,7 +52,8 @@ static void count_at(struct counting *c, int64_t time_s, const char *key, int64_
 
 /* ---- causes ---- */
 
-static struct cause *cause_of(struct counting *c, const struct tl_reason *code, const char *text)
+static struct cause *cause_of(struct today_counter *c, const struct tl_reason *code,
+                              const char *text)
 {
     struct cause *cause = c->cause;
 
@@ -72,10 +73,10 @@ static struct cause *cause_of(struct counting *c, const struct tl_reason *code, 
     return cause;
 }
 
-static void add_debt(struct counting *c, struct cause *cause, const struct tl_cell *id)
+static void add_debt(struct today_counter *c, struct cause *cause, const struct tl_cell *id)
 {
     char hex[TL_ID_TEXT_BYTES];
-    struct tl_item item = {.leaf = 0};
+    struct tl_today_item item = {.leaf = 0};
 
     tl_cell_copy(hex, sizeof hex, id);
     if (!tl_cell_to_case(&item.case_id, id) || tl_json_get(cause->cases, hex) != NULL)
@@ -107,7 +108,7 @@ static bool is_shown_elsewhere(const struct tl_reason *code)
            code->is == TL_DELAY_STAFF_CALL;
 }
 
-static void block(struct counting *c, const struct tl_cell *id, struct tl_reason code,
+static void block(struct today_counter *c, const struct tl_cell *id, struct tl_reason code,
                   const char *text)
 {
     const char *common = tl_reasons[code.is].sentence;
@@ -129,7 +130,7 @@ static char *after_channel(char *text)
 }
 
 /* The sender's reason has a part for each channel that it tried: "email: RF-12: ...; text: ...". */
-static void block_by_parts(struct counting *c, const struct tl_cell *id, char *part,
+static void block_by_parts(struct today_counter *c, const struct tl_cell *id, char *part,
                            const char *codes)
 {
     while (part != NULL) {
@@ -145,7 +146,7 @@ static void block_by_parts(struct counting *c, const struct tl_cell *id, char *p
     }
 }
 
-static void take_wait(struct counting *c, const struct tl_db_row *row)
+static void take_wait(struct today_counter *c, const struct tl_db_row *row)
 {
     const int64_t retry_s = tl_row_int(row, "retry_s");
     char reason[TL_REASON_TEXT];
@@ -184,7 +185,7 @@ static struct tl_reason code_of_held(struct tl_bytes rule, const char *says)
 }
 
 /* case_id, law, why, whether its owner holds it */
-static void take_held(struct counting *host, const struct tl_db_row *row)
+static void take_held(struct today_counter *host, const struct tl_db_row *row)
 {
     char reason[TL_REASON_TEXT];
     char text[TL_REASON_TEXT];
@@ -227,7 +228,7 @@ static void count_key(void *count, const char *key, const struct tl_json *value)
     ++*(int64_t *)count;
 }
 
-static struct tl_json *blocked_of(struct counting *c)
+static struct tl_json *blocked_of(struct today_counter *c)
 {
     struct tl_json *blocked = tl_json_object();
     struct tl_json *causes = tl_json_array();
@@ -264,7 +265,7 @@ static struct tl_json *blocked_of(struct counting *c)
 void tl_survey_sending(struct tl_json *survey, struct tl_casebook *book, struct tl_records *records)
 {
     const struct tl_cell today = tl_cell_int(tl_today());
-    struct counting *c = tl_mem_new(1, sizeof *c);
+    struct today_counter *c = tl_mem_new(1, sizeof *c);
     struct tl_json *hours = tl_json_array();
 
     c->book = book->db;

@@ -18,7 +18,7 @@
 
 /* ---- figures ---- */
 
-struct summing {
+struct survey_sums {
     struct tl_sink sink;
     struct tl_json *survey;
     struct tl_json *collected;
@@ -27,7 +27,7 @@ struct summing {
 static enum tl_status sum_collected(struct tl_sink *sink, size_t section, const struct tl_json *row,
                                     struct tl_why *why)
 {
-    const struct summing *s = (const struct summing *)sink;
+    const struct survey_sums *s = (const struct survey_sums *)sink;
     struct tl_json *sum;
     char code[12];
 
@@ -48,7 +48,7 @@ static enum tl_status sum_collected(struct tl_sink *sink, size_t section, const 
 static enum tl_status sum_promises(struct tl_sink *sink, size_t section, const struct tl_json *row,
                                    struct tl_why *why)
 {
-    const struct summing *s = (const struct summing *)sink;
+    const struct survey_sums *s = (const struct survey_sums *)sink;
     const char *kind = tl_json_get_str(row, "kind");
 
     (void)section;
@@ -89,7 +89,7 @@ static enum tl_status add_figures(struct tl_workspace *ws, struct tl_casebook *b
     } figures[] = {{TL_REPORT_COLLECTED, {.row = sum_collected}},
                    {TL_REPORT_PROMISES, {.row = sum_promises}}};
     const struct tl_listener listener = ws->config.listener;
-    struct summing s = {.survey = survey, .collected = tl_json_array()};
+    struct survey_sums s = {.survey = survey, .collected = tl_json_array()};
     enum tl_status status;
 
     tl_json_set_int(survey, "plans", 0);
@@ -128,10 +128,10 @@ struct kind {
     int64_t near;      /* deadlines */
     int64_t unwritten; /* items whose debt is in no letter that waits to be mailed */
     char oldest_unwritten[TL_DATE_TEXT];
-    struct tl_items items;
+    struct tl_today_items items;
 };
 
-struct sorting {
+struct survey_sorter {
     struct kind kind[KINDS_MAX];
     struct tl_due_list calls; /* by leaf */
     struct tl_json *written;  /* the debts in letters that wait to be mailed */
@@ -146,7 +146,7 @@ static int by_leaf(const void *a, const void *b)
     return x->leaf < y->leaf ? -1 : x->leaf > y->leaf;
 }
 
-static const struct tl_due *call_of(const struct sorting *s, uint64_t leaf)
+static const struct tl_due *call_of(const struct survey_sorter *s, uint64_t leaf)
 {
     return s->calls.count == 0 ? NULL
                                : bsearch(&(struct tl_due){.leaf = leaf}, s->calls.item,
@@ -162,9 +162,9 @@ static bool take_written(void *host, const struct tl_db_row *row)
     return true;
 }
 
-static void take_work(struct sorting *s, const struct tl_db_row *row)
+static void take_work(struct survey_sorter *s, const struct tl_db_row *row)
 {
-    struct tl_item item = {.leaf = (uint64_t)tl_row_int(row, "leaf")};
+    struct tl_today_item item = {.leaf = (uint64_t)tl_row_int(row, "leaf")};
     const struct tl_due *call;
     struct kind *kind = s->kind;
     char day[TL_DATE_TEXT];
@@ -195,7 +195,7 @@ static void take_work(struct sorting *s, const struct tl_db_row *row)
 }
 
 /* What an export of that way would look at. */
-static struct tl_json *due_by(const struct sorting *s, enum tl_way way)
+static struct tl_json *due_by(const struct survey_sorter *s, enum tl_way way)
 {
     struct tl_json *due = tl_json_object();
     const char *oldest = NULL;
@@ -220,14 +220,15 @@ static struct tl_json *due_by(const struct sorting *s, enum tl_way way)
 }
 
 /* `kind` is a list of the survey. */
-static void calls_order(struct tl_json *kind, const struct sorting *s, struct tl_records *records)
+static void calls_order(struct tl_json *kind, const struct survey_sorter *s,
+                        struct tl_records *records)
 {
     const size_t count = (size_t)tl_items_count(kind);
     struct tl_call_turn *turns = tl_mem_new(count + 1u, sizeof *turns);
-    struct tl_items items = {.count = 0};
+    struct tl_today_items items = {.count = 0};
 
     for (size_t i = 0; i < count; i++) {
-        const struct tl_item item = tl_items_at(kind, i);
+        const struct tl_today_item item = tl_items_at(kind, i);
         const struct tl_due *call = call_of(s, item.leaf);
 
         turns[i] = (struct tl_call_turn){.case_id = item.case_id,
@@ -236,7 +237,7 @@ static void calls_order(struct tl_json *kind, const struct sorting *s, struct tl
     }
     if (tl_calls_order(records, turns, count)) {
         for (size_t i = 0; i < count; i++) {
-            const struct tl_item item = tl_items_at(kind, turns[i].item);
+            const struct tl_today_item item = tl_items_at(kind, turns[i].item);
 
             tl_items_add(&items, &item);
         }
@@ -253,7 +254,7 @@ static bool is_call(const char *word)
 
 static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl_records *records)
 {
-    struct sorting *s = tl_mem_new(1, sizeof *s);
+    struct survey_sorter *s = tl_mem_new(1, sizeof *s);
     struct tl_json *kinds = tl_json_array();
 
     for (size_t i = 0; i < URGENT; i++)
@@ -299,19 +300,19 @@ static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl
 
 /* ---- approvals ---- */
 
-struct noting {
+struct survey_notes {
     struct tl_sink sink;
-    struct tl_items items;
+    struct tl_today_items items;
     struct tl_json *seen;
 };
 
 static enum tl_status note_approval(struct tl_sink *sink, size_t section, const struct tl_json *row,
                                     struct tl_why *why)
 {
-    struct noting *n = (struct noting *)sink;
+    struct survey_notes *n = (struct survey_notes *)sink;
     const char *id = tl_json_get_str(row, "case");
     const struct tl_cell cell = tl_cell_text(id);
-    struct tl_item item = {.leaf = 0};
+    struct tl_today_item item = {.leaf = 0};
 
     (void)section;
     (void)why;
@@ -324,7 +325,7 @@ static enum tl_status note_approval(struct tl_sink *sink, size_t section, const 
 static enum tl_status add_approvals(struct tl_workspace *ws, struct tl_json *survey,
                                     struct tl_why *why)
 {
-    struct noting n = {.sink = {.row = note_approval}, .seen = tl_json_object()};
+    struct survey_notes n = {.sink = {.row = note_approval}, .seen = tl_json_object()};
     const enum tl_status status = tl_work_approvals(ws, &n.sink, why);
     struct tl_json *approvals = tl_json_object();
 

@@ -14,24 +14,24 @@
 #define TL_BROKEN_PROMISE "broken_promise"
 #define TL_ITEM_CHARS     48u
 
-struct tl_item {
+struct tl_today_item {
     struct tl_id case_id;
     uint64_t leaf;
     bool has_place;
     int16_t place; /* tl/zones.h */
 };
 
-struct tl_items {
+struct tl_today_items {
     char *text;
     size_t count;
     size_t cap;
 };
-void tl_items_add(struct tl_items *items, const struct tl_item *item);
+void tl_items_add(struct tl_today_items *items, const struct tl_today_item *item);
 /* Sets the object's "count" and "items", and frees the list. */
-void tl_items_put(struct tl_items *take, struct tl_json *object);
+void tl_items_put(struct tl_today_items *take, struct tl_json *object);
 /* Of such an object; NULL has none. */
 uint64_t tl_items_count(const struct tl_json *object);
-struct tl_item tl_items_at(const struct tl_json *object, uint64_t at);
+struct tl_today_item tl_items_at(const struct tl_json *object, uint64_t at);
 
 void tl_survey_add(struct tl_json *object, const char *key, int64_t more);
 /* The first row of an array with that text under the key, or NULL. */

@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "intake/xml_part.h"
 
-struct gathering {
+struct element_collector {
     struct tl_bank_reading *r;
     const struct tl_element_sink *sink;
     struct tl_xml_sink xml;
@@ -17,7 +17,7 @@ struct gathering {
     struct tl_texts *texts;
 };
 
-static const char *copy(struct gathering *g, struct tl_bytes text)
+static const char *copy(struct element_collector *g, struct tl_bytes text)
 {
     text = tl_bank_trim(text);
     return tl_texts_copy(&g->texts, (const char *)text.ptr, text.len);
@@ -25,7 +25,7 @@ static const char *copy(struct gathering *g, struct tl_bytes text)
 
 static void on_open(void *context, const char *name, const char *const *attributes)
 {
-    struct gathering *g = context;
+    struct element_collector *g = context;
     const char *currency = tl_xml_get(attributes, "Ccy");
 
     g->r->at = g->xml.line;
@@ -44,14 +44,14 @@ static void on_open(void *context, const char *name, const char *const *attribut
 
 static void on_text(void *context, struct tl_bytes text)
 {
-    struct gathering *g = context;
+    struct element_collector *g = context;
 
     if (g->depth > 0 && tl_bank_text_fits(g->r, g->text.len + text.len))
         tl_bank_buffer_put(&g->text, text);
     g->xml.status = g->r->status;
 }
 
-static void element_close(struct gathering *g)
+static void element_close(struct element_collector *g)
 {
     const size_t index = g->open[--g->depth];
 
@@ -69,7 +69,7 @@ static void element_close(struct gathering *g)
 
 static void on_close(void *context, const char *name)
 {
-    struct gathering *g = context;
+    struct element_collector *g = context;
 
     if (g->depth > 0)
         element_close(g);
@@ -81,7 +81,7 @@ static void on_close(void *context, const char *name)
 void tl_elements_read(struct tl_bank_reading *r, struct tl_text *text,
                       const struct tl_element_sink *sink)
 {
-    struct gathering g = {.r = r, .sink = sink};
+    struct element_collector g = {.r = r, .sink = sink};
 
     g.xml =
         (struct tl_xml_sink){.open = on_open, .close = on_close, .text = on_text, .context = &g};

@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "intake/table.h"
 
-struct loading {
+struct cell_loader {
     struct tl_bank_table *t;
     struct tl_table_found found;
     size_t bytes;
@@ -13,7 +13,7 @@ struct loading {
 
 static size_t names(void *context, const struct tl_csv_row *row)
 {
-    struct loading *l = context;
+    struct cell_loader *l = context;
 
     return tl_bank_columns_named(&l->t->r->folded, row);
 }
@@ -31,7 +31,7 @@ static struct tl_bytes bare(struct tl_bytes cell)
 
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 {
-    struct loading *l = context;
+    struct cell_loader *l = context;
     struct tl_bank_table *t = l->t;
     const char **cell = tl_texts_room(&t->texts, row->count * sizeof *cell);
 
@@ -73,7 +73,7 @@ static size_t split_loosely(struct tl_bytes raw, char delimiter, struct tl_bytes
 
 static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const char *why)
 {
-    struct loading *l = context;
+    struct cell_loader *l = context;
     struct tl_bank_table *t = l->t;
     struct tl_bytes field[TL_CSV_FIELDS_MAX];
     struct tl_csv_row mended = {.line = row->line, .field = field, .raw = row->raw};
@@ -87,7 +87,7 @@ static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const 
     return t->r->status;
 }
 
-static void load(struct loading *l, const char *path, bool headless)
+static void load(struct cell_loader *l, const char *path, bool headless)
 {
     struct tl_bank_reading *r = l->t->r;
     const struct tl_table_wants wants = {.sheet = r->request->sheet,
@@ -118,7 +118,7 @@ static void load(struct loading *l, const char *path, bool headless)
 
 void tl_bank_cells_load(struct tl_bank_table *t, const char *path)
 {
-    struct loading l = {.t = t};
+    struct cell_loader l = {.t = t};
     bool is_text;
 
     load(&l, path, false);

@@ -129,7 +129,7 @@ static int by_group(const void *a, const void *b)
 
 static size_t groups_form(struct tl_bank_table *t)
 {
-    struct tl_index index = {0};
+    struct tl_text_index index = {0};
     size_t groups = 0;
 
     for (size_t i = 0; i < t->entries; i++) {

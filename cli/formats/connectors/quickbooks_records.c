@@ -582,7 +582,7 @@ static enum tl_status payments_recall(const struct tl_quickbooks_reader *r, cons
     return status;
 }
 
-struct settling {
+struct record_settler {
     const struct tl_quickbooks_reader *reader;
     struct tl_books_record record;
     struct spending spent;
@@ -591,7 +591,7 @@ struct settling {
 
 static void payment_apply(void *host, const char *id, const struct tl_json *payment)
 {
-    struct settling *s = host;
+    struct record_settler *s = host;
     struct links links = {0};
     int64_t skip = 0;
 
@@ -624,7 +624,7 @@ static enum tl_status part_give(const struct tl_quickbooks_reader *r, const char
     const char *customer = tl_json_get_str(part, "customer");
     const struct tl_json *members = tl_json_get(part, "members");
     char id[TEXT];
-    struct settling s = {
+    struct record_settler s = {
         r, tl_books_record_of(part_kind(entity, part), id), {tl_json_object(), 0}, TL_OK};
 
     for (size_t i = 0; s.status == TL_OK && i < tl_json_count(members); i++)

@@ -275,7 +275,7 @@ void tl_stripe_credit_note(struct tl_stripe_job *job, const struct tl_json *note
 /* ---- payments ---- */
 
 /* Sums over one invoice's payments, in Stripe's units. */
-struct paying {
+struct record_payment {
     struct tl_stripe_job *job;
     const struct tl_json *invoice;
     int64_t attached;
@@ -291,7 +291,7 @@ bool tl_stripe_is_ours(const struct tl_json *payment_record)
     return tl_json_get_chars(tl_json_get(payment_record, "metadata"), TL_STRIPE_DAY) != NULL;
 }
 
-static struct tl_books_record payment_of(const struct paying *p, const char *id,
+static struct tl_books_record payment_of(const struct record_payment *p, const char *id,
                                          const struct tl_json *source)
 {
     const struct tl_json *method = tl_json_get(source, "payment_method_details");
@@ -312,8 +312,8 @@ static struct tl_books_record payment_of(const struct paying *p, const char *id,
     return record;
 }
 
-static void payment_found(const struct paying *p, struct tl_books_record record, int64_t kept,
-                          int64_t applied)
+static void payment_found(const struct record_payment *p, struct tl_books_record record,
+                          int64_t kept, int64_t applied)
 {
     const struct tl_books_share share = {tl_json_get_str(p->invoice, "id"),
                                          minor_of(applied, record.currency)};
@@ -364,7 +364,7 @@ static const struct tl_json *source_of(const struct tl_json *row)
 }
 
 /* An overpayment is in the customer's balance, so the payment has nothing unapplied. */
-static void attached_read(struct paying *p, const struct tl_json *row)
+static void attached_read(struct record_payment *p, const struct tl_json *row)
 {
     const struct tl_json *source = source_of(row);
     struct tl_books_record record = payment_of(p, tl_json_get_str(row, "id"), source);
@@ -381,14 +381,14 @@ static void attached_read(struct paying *p, const struct tl_json *row)
     payment_found(p, record, kept, tl_lesser(kept, paid - over));
 }
 
-static void processing_read(struct paying *p, const struct tl_json *row)
+static void processing_read(struct record_payment *p, const struct tl_json *row)
 {
     p->processing = true;
     p->on_way += tl_stripe_amount(p->job, row, "amount_requested");
 }
 
 /* The newest comes first, and is the one that overpaid. */
-static void attached_all_read(struct paying *p)
+static void attached_all_read(struct record_payment *p)
 {
     const struct tl_query_pair filter[] = {
         {"invoice", tl_json_get_str(p->invoice, "id")},
@@ -415,7 +415,7 @@ static void attached_all_read(struct paying *p)
 /* A copy of an invoice has its metadata too, so the record must name this one. */
 static void linked_read(void *host, const char *key, const struct tl_json *value)
 {
-    struct paying *p = host;
+    struct record_payment *p = host;
     struct tl_json *source;
     char id[TL_STRIPE_TEXT];
 
@@ -436,7 +436,7 @@ static void linked_read(void *host, const char *key, const struct tl_json *value
 }
 
 /* An invoice can be marked as paid out of band without a payment object. */
-static void outside_read(const struct paying *p, int64_t units)
+static void outside_read(const struct record_payment *p, int64_t units)
 {
     char id[TL_STRIPE_TEXT] = "";
     struct tl_books_record record = payment_of(p, id, NULL);
@@ -450,7 +450,7 @@ static void outside_read(const struct paying *p, int64_t units)
 /* ---- invoices ---- */
 
 /* What credit notes give up of money that went back; other parts of them go to the customer. */
-static int64_t forgiven_of(const struct paying *p)
+static int64_t forgiven_of(const struct record_payment *p)
 {
     const struct tl_query_pair filter[] = {{"invoice", tl_json_get_str(p->invoice, "id")},
                                            {NULL, NULL}};
@@ -484,7 +484,7 @@ int64_t tl_stripe_remaining(struct tl_stripe_job *job, const struct tl_json *inv
 
 /* An invoice that is marked as paid out of band may show nothing as paid.  So does one that is too
  * small to charge, but Stripe moves that one to the customer's balance. */
-static int64_t paid_of(const struct paying *p, int64_t due)
+static int64_t paid_of(const struct record_payment *p, int64_t due)
 {
     const int64_t paid = tl_stripe_amount(p->job, p->invoice, "amount_paid");
 
@@ -494,7 +494,7 @@ static int64_t paid_of(const struct paying *p, int64_t due)
                : paid;
 }
 
-static int64_t owed_read(struct paying *p, bool may_be_paying)
+static int64_t owed_read(struct record_payment *p, bool may_be_paying)
 {
     const int64_t due = tl_stripe_amount(p->job, p->invoice, "amount_due");
     const int64_t paid = paid_of(p, due);
@@ -553,7 +553,7 @@ int64_t tl_stripe_invoice(struct tl_stripe_job *job, const struct tl_json *invoi
     const bool retries =
         charging && (tl_json_get_int(invoice, "next_payment_attempt") != 0 || is_signup(invoice));
     struct tl_books_record record = record_of(TL_BOOKS_INVOICE, invoice);
-    struct paying p = {.job = job, .invoice = invoice};
+    struct record_payment p = {.job = job, .invoice = invoice};
     int64_t owed = 0;
 
     if (invoice == NULL)

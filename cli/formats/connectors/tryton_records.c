@@ -156,7 +156,7 @@ static void group_share(struct group *group, share_visit *visit, void *host)
         }
 }
 
-struct settling {
+struct record_settler {
     int64_t line;    /* whose shares are wanted, or 0 */
     int64_t invoice; /* or whose shares and write-offs */
     struct tl_json *shares;
@@ -173,7 +173,7 @@ static bool takes_back(const struct line *debit, const struct line *credit)
 static void share_take(void *host, const struct line *credit, const struct line *debit,
                        int64_t amount_minor)
 {
-    struct settling *settling = host;
+    struct record_settler *settling = host;
     char id[ID_TEXT];
 
     if (settling->invoice > 0 && credit->is_write_off && debit->of_invoice == settling->invoice)
@@ -332,7 +332,7 @@ static void lent_line_take(const struct tl_json *row, struct tl_books_record *re
 
 /* An invoice in installments is due with the last one, so that nothing is asked for early. */
 static void invoice_lines_take(const struct batch *batch, const struct tl_json *row,
-                               struct tl_books_record *record, struct settling *settling)
+                               struct tl_books_record *record, struct record_settler *settling)
 {
     const struct tl_json *lines = tl_json_get(row, "lines_to_pay.");
     int64_t written_off_minor = 0;
@@ -378,7 +378,7 @@ static enum tl_status invoice_take(struct batch *batch, const struct tl_json *ro
 {
     char id[ID_TEXT];
     char party[ID_TEXT];
-    struct settling settling = {.invoice = tl_tryton_number(row, "id")};
+    struct record_settler settling = {.invoice = tl_tryton_number(row, "id")};
     struct tl_books_record record =
         tl_books_record_of(TL_BOOKS_INVOICE, id_text(id, "", settling.invoice));
     enum tl_status status;
@@ -435,7 +435,8 @@ static void line_settle(const struct batch *batch, const struct tl_json *row,
     if (group_cancels(&group, line->id))
         record->state = TL_BOOKS_VOID;
     else if (reconciliation > 0 && group.usable)
-        group_share(&group, share_take, &(struct settling){.line = line->id, .shares = shares});
+        group_share(&group, share_take,
+                    &(struct record_settler){.line = line->id, .shares = shares});
     else if (reconciliation == 0 && line->paid_on_invoice == 0)
         record->open_minor = record->total_minor;
     else if (line->lowers_minor > 0 && tl_exact_currency(tl_tryton_text(

@@ -184,7 +184,7 @@ static bool is_only_supplier(const struct tl_json *contact)
 /* What a listing adds to its clauses, from tl_books_page.money_from. */
 enum recent { ANY, DATED, CHANGED };
 
-struct listing {
+struct xero_lister {
     enum tl_xero_table table;
     enum recent recent;
     const char *where; /* only clauses that Xero has optimized, so none with OR */
@@ -196,23 +196,24 @@ struct listing {
 #define OPEN     "Status==\"AUTHORISED\""
 
 /* Without the invoices paid lately, each payment would cost a request for its invoice. */
-static const struct listing full[] = {{TL_XERO_CONTACTS, ANY, ""},
-                                      {TL_XERO_INVOICES, ANY, (SALES " AND " OPEN)},
-                                      {TL_XERO_INVOICES, CHANGED, (SALES " AND Status==\"PAID\"")},
-                                      {TL_XERO_CREDIT_NOTES, ANY, (CREDITS " AND " OPEN)},
-                                      {TL_XERO_CREDIT_NOTES, DATED, CREDITS},
-                                      {TL_XERO_OVERPAYMENTS, ANY, OPEN},
-                                      {TL_XERO_OVERPAYMENTS, DATED, ""},
-                                      {TL_XERO_PREPAYMENTS, ANY, OPEN},
-                                      {TL_XERO_PREPAYMENTS, DATED, ""},
-                                      {TL_XERO_PAYMENTS, DATED, RECEIPTS}};
-static const struct listing changes[] = {
+static const struct xero_lister full[] = {
+    {TL_XERO_CONTACTS, ANY, ""},
+    {TL_XERO_INVOICES, ANY, (SALES " AND " OPEN)},
+    {TL_XERO_INVOICES, CHANGED, (SALES " AND Status==\"PAID\"")},
+    {TL_XERO_CREDIT_NOTES, ANY, (CREDITS " AND " OPEN)},
+    {TL_XERO_CREDIT_NOTES, DATED, CREDITS},
+    {TL_XERO_OVERPAYMENTS, ANY, OPEN},
+    {TL_XERO_OVERPAYMENTS, DATED, ""},
+    {TL_XERO_PREPAYMENTS, ANY, OPEN},
+    {TL_XERO_PREPAYMENTS, DATED, ""},
+    {TL_XERO_PAYMENTS, DATED, RECEIPTS}};
+static const struct xero_lister changes[] = {
     {TL_XERO_CONTACTS, ANY, ""},          {TL_XERO_INVOICES, ANY, SALES},
     {TL_XERO_CREDIT_NOTES, ANY, CREDITS}, {TL_XERO_OVERPAYMENTS, ANY, ""},
     {TL_XERO_PREPAYMENTS, ANY, ""},       {TL_XERO_PAYMENTS, ANY, RECEIPTS}};
 
 /* NULL: it has no clause. */
-static const char *where_text(char out[TEXT], const struct listing *listing, int32_t money_from)
+static const char *where_text(char out[TEXT], const struct xero_lister *listing, int32_t money_from)
 {
     char day[11];
 
@@ -265,7 +266,7 @@ static const char *order_of(enum tl_xero_table table, const struct tl_books_page
 static enum tl_status page(struct tl_books_session *session, struct tl_books_page *page,
                            struct tl_why *why)
 {
-    const struct listing *listing =
+    const struct xero_lister *listing =
         page->since_s != 0 ? &changes[page->listing] : &full[page->listing];
     const char *name = tl_xero_table_name(listing->table);
     const bool contacts = listing->table == TL_XERO_CONTACTS;

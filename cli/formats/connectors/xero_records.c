@@ -36,7 +36,7 @@ static const struct {
       "APPREPAYMENTPAYMENT APOVERPAYMENTPAYMENT")}};
 
 /* One row on its way to a record. */
-struct taking {
+struct xero_record_intake {
     const struct tl_json *row;
     struct tl_books_record record;
     struct tl_json *shares;
@@ -109,7 +109,7 @@ bool tl_xero_account_is_noncash(const struct tl_json *account)
 
 /* ---- contacts ---- */
 
-static const char *joined(struct taking *t, const char *first, const char *between,
+static const char *joined(struct xero_record_intake *t, const char *first, const char *between,
                           const char *second)
 {
     if (first[0] == '\0' || second[0] == '\0')
@@ -127,7 +127,7 @@ static const struct tl_json *typed(const struct tl_json *rows, const char *key, 
 }
 
 /* True: it says enough to be used. */
-static bool address_read(struct taking *t, const char *type)
+static bool address_read(struct xero_record_intake *t, const char *type)
 {
     static const char *const lines[] = {"AddressLine1", "AddressLine2", "AddressLine3",
                                         "AddressLine4"};
@@ -145,7 +145,7 @@ static bool address_read(struct taking *t, const char *type)
            record->postcode[0] != '\0';
 }
 
-static bool phone_read(struct taking *t, const char *type)
+static bool phone_read(struct xero_record_intake *t, const char *type)
 {
     const struct tl_json *phone = typed(tl_json_get(t->row, "Phones"), "PhoneType", type);
     const char *number = tl_json_get_str(phone, "PhoneNumber");
@@ -161,7 +161,7 @@ static bool phone_read(struct taking *t, const char *type)
 }
 
 /* An archived contact may still owe, so it stays posted. */
-static void contact_read(struct taking *t)
+static void contact_read(struct xero_record_intake *t)
 {
     const struct tl_json *persons = tl_json_get(t->row, "ContactPersons");
     struct tl_books_record *record = &t->record;
@@ -187,13 +187,13 @@ static void contact_read(struct taking *t)
 
 /* ---- money; each gives the field that it cannot read, or NULL ---- */
 
-static bool amount_read(const struct taking *t, const struct tl_json *row, const char *key,
-                        int64_t *minor)
+static bool amount_read(const struct xero_record_intake *t, const struct tl_json *row,
+                        const char *key, int64_t *minor)
 {
     return tl_exact_amount(tl_json_get(row, key), t->record.currency, minor) && *minor >= 0;
 }
 
-static const char *invoice_read(struct taking *t)
+static const char *invoice_read(struct xero_record_intake *t)
 {
     struct tl_books_record *record = &t->record;
     record->po_number = tl_json_get_str(t->row, "Reference");
@@ -216,7 +216,7 @@ static void share_add(void *shares, const char *invoice_id, const struct tl_json
 }
 
 /* One invoice can have several allocations. */
-static bool allocations_read(struct taking *t)
+static bool allocations_read(struct xero_record_intake *t)
 {
     const struct tl_json *rows = tl_json_get(t->row, "Allocations");
     struct tl_json *sums = tl_json_object();
@@ -242,7 +242,7 @@ static bool allocations_read(struct taking *t)
 }
 
 /* A credit note, an overpayment or a prepayment. */
-static const char *credit_read(struct taking *t)
+static const char *credit_read(struct xero_record_intake *t)
 {
     if (!amount_read(t, t->row, "Total", &t->record.total_minor))
         return "Total";
@@ -252,7 +252,7 @@ static const char *credit_read(struct taking *t)
 }
 
 /* Amount is in the invoice's currency.  A batch deposit has one such row for each invoice. */
-static const char *payment_read(struct taking *t)
+static const char *payment_read(struct xero_record_intake *t)
 {
     const char *reference = tl_json_get_str(t->row, "Reference");
     struct tl_books_record *record = &t->record;
@@ -272,12 +272,13 @@ static const char *payment_read(struct taking *t)
     return NULL;
 }
 
-static const struct tl_json *document_of(const struct taking *t, enum tl_xero_table table)
+static const struct tl_json *document_of(const struct xero_record_intake *t,
+                                         enum tl_xero_table table)
 {
     return table == TL_XERO_PAYMENTS ? tl_json_get(t->row, "Invoice") : t->row;
 }
 
-static void names_read(struct taking *t, enum tl_xero_table table)
+static void names_read(struct xero_record_intake *t, enum tl_xero_table table)
 {
     t->record.number =
         tl_json_get_str(t->row, table == TL_XERO_INVOICES ? "InvoiceNumber" : "CreditNoteNumber");
@@ -285,7 +286,7 @@ static void names_read(struct taking *t, enum tl_xero_table table)
         tl_json_get_str(tl_json_get(document_of(t, table), "Contact"), "ContactID");
 }
 
-static void invoice_name(struct taking *t, const struct tl_json *holder)
+static void invoice_name(struct xero_record_intake *t, const struct tl_json *holder)
 {
     const char *id = tl_json_get_str(tl_json_get(holder, "Invoice"), "InvoiceID");
 
@@ -293,7 +294,7 @@ static void invoice_name(struct taking *t, const struct tl_json *holder)
         tl_books_share_add(t->shares, (struct tl_books_share){id, 0});
 }
 
-static void set_aside(struct taking *t, enum tl_xero_table table, const char *field)
+static void set_aside(struct xero_record_intake *t, enum tl_xero_table table, const char *field)
 {
     const struct tl_json *allocations = tl_json_get(t->row, "Allocations");
 
@@ -307,7 +308,7 @@ static void set_aside(struct taking *t, enum tl_xero_table table, const char *fi
         invoice_name(t, allocation);
 }
 
-static const char *money_read(struct taking *t, enum tl_xero_table table)
+static const char *money_read(struct xero_record_intake *t, enum tl_xero_table table)
 {
     const struct tl_json *document = document_of(t, table);
     const char *status = tl_json_get_str(t->row, "Status");
@@ -341,7 +342,7 @@ enum tl_status tl_xero_row_take(struct tl_books_session *session, enum tl_xero_t
     const bool noncash = table == TL_XERO_PAYMENTS &&
                          tl_xero_account_is_noncash(tl_json_get(
                              accounts, tl_json_get_str(tl_json_get(row, "Account"), "AccountID")));
-    struct taking t = {.row = row};
+    struct xero_record_intake t = {.row = row};
     const char *unread = NULL;
     enum tl_status status;
 

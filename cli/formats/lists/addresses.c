@@ -202,7 +202,7 @@ static bool same_contact(const struct tl_cells *cells, size_t a, size_t b)
     return true;
 }
 
-static void index_add(struct tl_index *index, const struct tl_cells *cells, size_t row,
+static void index_add(struct tl_text_index *index, const struct tl_cells *cells, size_t row,
                       enum tl_list_role role)
 {
     size_t *at;
@@ -217,7 +217,7 @@ static void index_add(struct tl_index *index, const struct tl_cells *cells, size
 }
 
 /* The row plus 1, 0 or SEVERAL.  Where both files have numbers, a name proves nothing. */
-static size_t row_of(const struct tl_index *index, const struct tl_cells *cells,
+static size_t row_of(const struct tl_text_index *index, const struct tl_cells *cells,
                      const struct tl_open_customer *customer)
 {
     const char *by_name = tl_role_key(TL_LIST_CUSTOMER_NAME);
@@ -242,9 +242,9 @@ static struct tl_digest key_of(const struct tl_open_customer *customer)
 
 /* A customer who owes nothing today needs the address with the next invoice. */
 static void add_unlisted(struct tl_open_list *list, const struct tl_cells *cells,
-                         const struct tl_index *index, bool business)
+                         const struct tl_text_index *index, bool business)
 {
-    struct tl_index known = {0};
+    struct tl_text_index known = {0};
     bool numbered = list->customer_count == 0;
     size_t cap = 0;
 
@@ -287,7 +287,7 @@ static bool has_billed_email(const struct tl_cells *cells)
 static void join(struct tl_open_reader *r, const struct tl_cells *cells)
 {
     const struct tl_identity_columns identity = tl_identities_find(cells, r->request->of_consumers);
-    struct tl_index index = {0};
+    struct tl_text_index index = {0};
     size_t missing = 0;
     size_t doubtful = 0;
     const char *first[2] = {"", ""};

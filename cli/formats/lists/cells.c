@@ -12,7 +12,7 @@
 /* A line break in a cell becomes two bytes, and a composed letter may be three times as long. */
 #define GROWTH 3u
 
-struct loading {
+struct cell_loader {
     struct tl_cells *cells;
     struct tl_table_found found;
     struct tl_why *why;
@@ -99,7 +99,7 @@ static size_t header_names(void *context, const struct tl_csv_row *row)
     return known;
 }
 
-static struct tl_cells_row row_pack(struct loading *l, const struct tl_csv_row *row)
+static struct tl_cells_row row_pack(struct cell_loader *l, const struct tl_csv_row *row)
 {
     struct tl_cells_row packed = {.line = (uint32_t)row->line, .width = (uint16_t)row->count};
     uint32_t start[TL_CSV_FIELDS_MAX];
@@ -133,7 +133,7 @@ static struct tl_cells_row row_pack(struct loading *l, const struct tl_csv_row *
 
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 {
-    struct loading *l = context;
+    struct cell_loader *l = context;
     struct tl_cells *cells = l->cells;
 
     cells->all = tl_mem_grow(cells->all, &l->cap, l->count + 1u, sizeof *cells->all);
@@ -147,7 +147,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 
 static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const char *reason)
 {
-    struct loading *l = context;
+    struct cell_loader *l = context;
 
     return tl_why_set(l->why, TL_ERR_ENCODING, "line %zu: %s", row->line, reason);
 }
@@ -230,7 +230,7 @@ enum tl_status tl_cells_read(struct tl_cells *cells, const char *path, const cha
                                          .whole = true,
                                          .quiet = true,
                                          .names = header_names};
-    struct loading l = {.cells = cells, .why = why};
+    struct cell_loader l = {.cells = cells, .why = why};
     const struct tl_csv_sink sink = {on_row, on_bad, &l};
     enum tl_status status = tl_table_read(path, &wants, &sink, &l.found, why);
 

@@ -160,7 +160,7 @@ static bool may_be_number(const struct tl_cells *cells, size_t c)
 
 static bool numbers_each_row(const struct tl_cells *cells, size_t c)
 {
-    struct tl_index seen = {0};
+    struct tl_text_index seen = {0};
     bool each = cells->dated > 0;
 
     for (size_t i = 0; i < cells->count && each; i++) {
@@ -231,7 +231,7 @@ static enum tl_status number_check(struct tl_open_reader *r)
 /* A column called "Account" may be the general ledger's, which several customers share. */
 static bool number_is_shared(const struct tl_open_reader *r)
 {
-    struct tl_index first = {0};
+    struct tl_text_index first = {0};
     bool shared = false;
 
     if (!tl_open_has(r, TL_LIST_CUSTOMER_NAME)) {

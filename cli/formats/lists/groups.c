@@ -19,7 +19,7 @@ enum { TOTALED = 1, WITH_SUBS = 2 };
 
 struct walk {
     struct tl_open_reader *r;
-    struct tl_index totals; /* the names that subtotals have, with TOTALED and WITH_SUBS */
+    struct tl_text_index totals; /* the names that subtotals have, with TOTALED and WITH_SUBS */
     struct group group[TL_GROUPS_MAX];
     size_t depth;
     size_t last_item; /* of all; SIZE_MAX: none */

@@ -5,9 +5,9 @@
 
 #include <inttypes.h>
 
-struct writing {
+struct item_writer {
     struct tl_open_reader *r;
-    struct tl_index keys; /* how often each was made */
+    struct tl_text_index keys; /* how often each was made */
     size_t skipped_cap;
     size_t closed_cap;
 };
@@ -31,7 +31,7 @@ static const char *made_key(struct tl_open_reader *r, const struct tl_open_item 
         digest >> 32);
 }
 
-static const char *key_of(struct writing *w, const struct tl_entry_row *entry,
+static const char *key_of(struct item_writer *w, const struct tl_entry_row *entry,
                           const struct tl_open_item *item)
 {
     struct tl_texts **texts = &w->r->list->texts;
@@ -57,7 +57,7 @@ static bool has_one_amount(const struct tl_open_reader *r)
     return !tl_open_has(r, TL_LIST_PAID_AMOUNT) && !tl_open_has(r, TL_LIST_DEBIT);
 }
 
-static void item_add(struct writing *w, size_t row)
+static void item_add(struct item_writer *w, size_t row)
 {
     const struct tl_entry_row *entry = &w->r->entries[row];
     struct tl_open_item *item = &w->r->list->items[w->r->list->item_count++];
@@ -90,7 +90,7 @@ static int64_t skipped_minor(const struct tl_entry_row *entry)
     return entry->open_minor != 0 ? entry->open_minor : entry->original_minor;
 }
 
-static void skipped_add(struct writing *w, size_t row)
+static void skipped_add(struct item_writer *w, size_t row)
 {
     struct tl_open_list *list = w->r->list;
     const struct tl_entry_row *entry = &w->r->entries[row];
@@ -113,7 +113,7 @@ static void skipped_add(struct writing *w, size_t row)
     list->skipped[at].sum_minor += currency != 0 ? skipped_minor(entry) : 0;
 }
 
-static void closed_add(struct writing *w, size_t row)
+static void closed_add(struct item_writer *w, size_t row)
 {
     struct tl_open_list *list = w->r->list;
     const struct tl_entry_row *entry = &w->r->entries[row];
@@ -132,7 +132,7 @@ static void closed_add(struct writing *w, size_t row)
 
 void tl_items_write(struct tl_open_reader *r)
 {
-    struct writing w = {.r = r};
+    struct item_writer w = {.r = r};
 
     r->list->rows = r->cells.count;
     r->list->items = tl_mem_new(r->cells.count, sizeof *r->list->items);

@@ -8,7 +8,7 @@
 /* What a word of the file means, found once: lists repeat a few words a million times. */
 struct meanings {
     struct tl_open_reader *r;
-    struct tl_index known;
+    struct tl_text_index known;
     size_t status_fact; /* the columns of a consumer debt's status and kind, or TL_NO_COLUMN */
     size_t kind_fact;
     bool signs; /* the file writes some open amounts below zero */

@@ -25,14 +25,14 @@ const char *tl_layout_key(size_t role)
     return role == TL_LIST_REFERENCE ? "number" : tl_role_key((enum tl_list_role)role);
 }
 
-static struct tl_setting *find(const struct tl_open_reader *r, const char *key)
+static struct tl_list_setting *find(const struct tl_open_reader *r, const char *key)
 {
     size_t at = tl_index_get(&r->setting_index, tl_digest_of(key, ""));
 
     return at > 0 ? &r->settings[at - 1u] : NULL;
 }
 
-static void set(struct tl_open_reader *r, struct tl_setting setting)
+static void set(struct tl_open_reader *r, struct tl_list_setting setting)
 {
     size_t *at = tl_index_at(&r->setting_index, tl_digest_of(setting.key, ""));
 
@@ -45,7 +45,7 @@ static void set(struct tl_open_reader *r, struct tl_setting setting)
 
 const char *tl_layout_get(const struct tl_open_reader *r, const char *key)
 {
-    const struct tl_setting *setting = find(r, key);
+    const struct tl_list_setting *setting = find(r, key);
 
     return setting != NULL ? setting->value : NULL;
 }
@@ -59,7 +59,7 @@ bool tl_layout_is(const struct tl_open_reader *r, const char *key, const char *v
 
 bool tl_layout_answered(const struct tl_open_reader *r, const char *key)
 {
-    const struct tl_setting *setting = find(r, key);
+    const struct tl_list_setting *setting = find(r, key);
 
     return setting != NULL && setting->answered;
 }
@@ -67,7 +67,7 @@ bool tl_layout_answered(const struct tl_open_reader *r, const char *key)
 void tl_layout_found(struct tl_open_reader *r, const char *key, const char *value)
 {
     if (!tl_layout_answered(r, key))
-        set(r, (struct tl_setting){key, value, false});
+        set(r, (struct tl_list_setting){key, value, false});
 }
 
 /* ---- columns by name ---- */
@@ -124,7 +124,8 @@ static size_t role_of(const char *key)
     return role;
 }
 
-static enum tl_status check(const struct tl_open_reader *r, struct tl_setting s, struct tl_why *why)
+static enum tl_status check(const struct tl_open_reader *r, struct tl_list_setting s,
+                            struct tl_why *why)
 {
     size_t role = role_of(s.key);
 
@@ -170,8 +171,8 @@ static enum tl_status lines_read(struct tl_open_reader *r, const char *text, boo
         const char *line = trimmed(r, text, end);
         const char *stop = line + strlen(line);
         const char *sign = strrchr(line, '=');
-        struct tl_setting s = {trimmed(r, line, sign != NULL ? sign : stop),
-                               sign != NULL ? trimmed(r, sign + 1, stop) : "", answered};
+        struct tl_list_setting s = {trimmed(r, line, sign != NULL ? sign : stop),
+                                    sign != NULL ? trimmed(r, sign + 1, stop) : "", answered};
 
         text = *end != '\0' ? end + 1 : end;
         if (line[0] == '\0')
@@ -254,7 +255,7 @@ void tl_layout_fix_columns(struct tl_open_reader *r, bool fixed[TL_LIST_ALL_ROLE
 {
     for (int answered = 1; answered >= 0; answered--)
         for (size_t role = 0; role < TL_LIST_ALL_ROLES; role++) {
-            const struct tl_setting *s = find(r, tl_layout_key(role));
+            const struct tl_list_setting *s = find(r, tl_layout_key(role));
             size_t column = s != NULL ? tl_layout_column(r, s->value) : TL_NO_COLUMN;
             const bool shared = role == TL_LIST_CUSTOMER_NUMBER &&
                                 column == r->cells.of[TL_LIST_REFERENCE] &&

@@ -7,10 +7,11 @@
 #include <stdio.h>
 #include <string.h>
 
-struct merging {
+struct merge {
     struct tl_open_reader *r;
-    size_t *first;            /* for each row: the first row of its document */
-    struct tl_index invoices; /* by number: the row of the installment that is due last, plus 1 */
+    size_t *first; /* for each row: the first row of its document */
+    struct tl_text_index
+        invoices; /* by number: the row of the installment that is due last, plus 1 */
 };
 
 static const char *number_of(const struct tl_open_reader *r, size_t row)
@@ -35,10 +36,10 @@ static bool only_lines(const struct tl_open_reader *r)
 }
 
 /* Rows are one document when number, customer, type, currency and dates are the same. */
-static void documents_find(struct merging *m)
+static void documents_find(struct merge *m)
 {
     const struct tl_open_reader *r = m->r;
-    struct tl_index seen = {0};
+    struct tl_text_index seen = {0};
 
     for (size_t i = 0; i < r->cells.count; i++) {
         const struct tl_entry_row *e = &r->entries[i];
@@ -57,14 +58,14 @@ static void documents_find(struct merging *m)
     tl_index_free(&seen);
 }
 
-static bool is_repeat(const struct merging *m, size_t row)
+static bool is_repeat(const struct merge *m, size_t row)
 {
     return m->first[row] != row && is_live(&m->r->entries[row]) &&
            m->r->entries[row].open_minor != 0;
 }
 
 /* Each row of an invoice may repeat the invoice's amount, or have its own share of it. */
-static enum tl_status repeats_decide(struct merging *m)
+static enum tl_status repeats_decide(struct merge *m)
 {
     struct tl_open_reader *r = m->r;
     bool of_invoice = tl_open_states_open(r) ||
@@ -103,7 +104,7 @@ static enum tl_status refuse_pair(struct tl_open_reader *r, size_t a, size_t b, 
                       r->cells.rows[a].line, r->cells.rows[b].line, fault);
 }
 
-static enum tl_status lines_join(struct merging *m)
+static enum tl_status lines_join(struct merge *m)
 {
     struct tl_open_reader *r = m->r;
     bool add = tl_layout_is(r, "repeated_rows", "add");
@@ -130,7 +131,7 @@ static enum tl_status lines_join(struct merging *m)
 }
 
 /* The last installment keeps the plain number as its key, because it stays open longest. */
-static enum tl_status invoices_index(struct merging *m)
+static enum tl_status invoices_index(struct merge *m)
 {
     struct tl_open_reader *r = m->r;
 
@@ -159,7 +160,7 @@ static enum tl_status invoices_index(struct merging *m)
 
 /* A check's number may equal an invoice's by chance, so a row's own number counts only in a list
  * without types. */
-static void credits_apply(struct merging *m)
+static void credits_apply(struct merge *m)
 {
     struct tl_open_reader *r = m->r;
 
@@ -186,7 +187,7 @@ static void credits_apply(struct merging *m)
 
 enum tl_status tl_merge_rows(struct tl_open_reader *r)
 {
-    struct merging m = {.r = r, .first = tl_mem_new(r->cells.count, sizeof *m.first)};
+    struct merge m = {.r = r, .first = tl_mem_new(r->cells.count, sizeof *m.first)};
     enum tl_status status;
 
     documents_find(&m);

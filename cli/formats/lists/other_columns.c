@@ -94,7 +94,7 @@ struct consumer_columns {
 static void texts_take(struct tl_open_reader *r, size_t po_number, size_t description,
                        const struct consumer_columns *more)
 {
-    struct tl_index last = {0}; /* by number: its latest item, from 1 */
+    struct tl_text_index last = {0}; /* by number: its latest item, from 1 */
     size_t items = 0;
 
     for (size_t i = 0; i < r->cells.count; i++) {

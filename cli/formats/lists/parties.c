@@ -83,13 +83,13 @@ static bool company_is_creditor(const struct tl_cells *cells)
 
 /* ---- one party's address ---- */
 
-struct choosing {
+struct party_choice {
     const struct tl_cells *cells;
     bool own_company;
 };
 
 /* 0 for the creditor's columns and for those that have another role. */
-static uint32_t free_score(const struct choosing *ch, enum tl_list_role role, size_t c)
+static uint32_t free_score(const struct party_choice *ch, enum tl_list_role role, size_t c)
 {
     const struct tl_cells *cells = ch->cells;
 
@@ -100,7 +100,7 @@ static uint32_t free_score(const struct choosing *ch, enum tl_list_role role, si
 }
 
 /* How many cells the party's fullest column of that role has. */
-static size_t party_fills(const struct choosing *ch, enum party party, enum tl_list_role role)
+static size_t party_fills(const struct party_choice *ch, enum party party, enum tl_list_role role)
 {
     size_t most = 0;
 
@@ -112,7 +112,7 @@ static size_t party_fills(const struct choosing *ch, enum party party, enum tl_l
 }
 
 /* A billing address goes before a plain one if it is as complete, and is not another person's. */
-static bool is_billing_street(const struct choosing *ch, size_t c)
+static bool is_billing_street(const struct party_choice *ch, size_t c)
 {
     const struct tl_cells *cells = ch->cells;
 
@@ -123,7 +123,7 @@ static bool is_billing_street(const struct choosing *ch, size_t c)
 }
 
 /* 0: the column belongs to another address than the street does. */
-static uint32_t rank_of(const struct choosing *ch, enum tl_list_role role, size_t c)
+static uint32_t rank_of(const struct party_choice *ch, enum tl_list_role role, size_t c)
 {
     const size_t street = ch->cells->of[TL_LIST_STREET];
     const enum party party = party_of(ch->cells, c);
@@ -139,7 +139,7 @@ static uint32_t rank_of(const struct choosing *ch, enum tl_list_role role, size_
     return party_fills(ch, party, TL_LIST_STREET) > 0 ? 0 : 1;
 }
 
-static size_t best_column(const struct choosing *ch, enum tl_list_role role)
+static size_t best_column(const struct party_choice *ch, enum tl_list_role role)
 {
     size_t best = TL_NO_COLUMN;
     uint32_t most = 0;
@@ -158,7 +158,7 @@ static size_t best_column(const struct choosing *ch, enum tl_list_role role)
 
 void tl_parties_choose_contact(struct tl_cells *cells, const bool fixed[TL_LIST_ALL_ROLES])
 {
-    const struct choosing ch = {cells, company_is_creditor(cells)};
+    const struct party_choice ch = {cells, company_is_creditor(cells)};
 
     for (size_t i = 0; i < CONTACT_ROLES; i++)
         if (!fixed[contact_roles[i]])

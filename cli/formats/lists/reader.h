@@ -148,7 +148,7 @@ const struct tl_currency *tl_says_currency(const char *text);
 
 /* ---- the reader ---- */
 
-struct tl_setting {
+struct tl_list_setting {
     const char *key;
     const char *value;
     bool answered; /* in this request; else remembered, or found in the file */
@@ -185,10 +185,10 @@ struct tl_open_reader {
     struct tl_open_list *list;
     struct tl_why *why;
     struct tl_cells cells;
-    struct tl_setting *settings;
+    struct tl_list_setting *settings;
     size_t setting_count;
     size_t setting_cap;
-    struct tl_index setting_index;
+    struct tl_text_index setting_index;
     bool by_bands;                 /* the open amount is spread over the aging bands */
     bool fixed[TL_LIST_ALL_ROLES]; /* by the layout */
     bool subtract_paid;
@@ -196,7 +196,7 @@ struct tl_open_reader {
     char point;
     const struct tl_currency *currency; /* where a row states none; may be NULL */
     struct tl_entry_row *entries;       /* one for each of cells.rows */
-    struct tl_index customer_index;
+    struct tl_text_index customer_index;
     size_t customer_cap;
 };
 

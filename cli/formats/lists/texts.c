@@ -102,7 +102,7 @@ struct tl_index_slot {
     size_t value;
 };
 
-static struct tl_index_slot *slot_of(const struct tl_index *index, struct tl_digest key)
+static struct tl_index_slot *slot_of(const struct tl_text_index *index, struct tl_digest key)
 {
     for (size_t at = (size_t)key.high;; at++) {
         struct tl_index_slot *slot = &index->slots[at & (index->cap - 1u)];
@@ -112,9 +112,9 @@ static struct tl_index_slot *slot_of(const struct tl_index *index, struct tl_dig
     }
 }
 
-static void grow(struct tl_index *index)
+static void grow(struct tl_text_index *index)
 {
-    struct tl_index old = *index;
+    struct tl_text_index old = *index;
 
     index->cap = old.cap > 0 ? old.cap * 2u : 64u;
     index->slots = tl_mem_new(index->cap, sizeof *index->slots);
@@ -124,7 +124,7 @@ static void grow(struct tl_index *index)
     tl_mem_free(old.slots);
 }
 
-size_t *tl_index_at(struct tl_index *index, struct tl_digest key)
+size_t *tl_index_at(struct tl_text_index *index, struct tl_digest key)
 {
     struct tl_index_slot *slot;
 
@@ -136,13 +136,13 @@ size_t *tl_index_at(struct tl_index *index, struct tl_digest key)
     return &slot->value;
 }
 
-size_t tl_index_get(const struct tl_index *index, struct tl_digest key)
+size_t tl_index_get(const struct tl_text_index *index, struct tl_digest key)
 {
     return index->cap > 0 ? slot_of(index, key)->value : 0;
 }
 
-void tl_index_free(struct tl_index *index)
+void tl_index_free(struct tl_text_index *index)
 {
     tl_mem_free(index->slots);
-    *index = (struct tl_index){0};
+    *index = (struct tl_text_index){0};
 }

@@ -22,15 +22,15 @@ struct tl_digest {
 struct tl_digest tl_digest_of(const char *text, const char *more);
 
 /* Zero at first. */
-struct tl_index {
+struct tl_text_index {
     struct tl_index_slot *slots;
     size_t cap;
     size_t count;
 };
 /* The value of the key, which the caller may set; 0 while it has none.  Valid until the next
  * tl_index_at. */
-size_t *tl_index_at(struct tl_index *index, struct tl_digest key);
-size_t tl_index_get(const struct tl_index *index, struct tl_digest key);
-void tl_index_free(struct tl_index *index);
+size_t *tl_index_at(struct tl_text_index *index, struct tl_digest key);
+size_t tl_index_get(const struct tl_text_index *index, struct tl_digest key);
+void tl_index_free(struct tl_text_index *index);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-struct gathering {
+struct event_collector {
     struct tl_suggest *suggest;
     size_t column;
     bool header;
@@ -21,7 +21,7 @@ static bool has_word(const struct tl_suggest *s, struct tl_bytes word)
 
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 {
-    struct gathering *g = context;
+    struct event_collector *g = context;
     struct tl_suggest *s = g->suggest;
 
     if (g->header || g->column >= row->count) {
@@ -60,7 +60,7 @@ enum tl_status tl_suggest_events(struct tl_suggest *suggest, const char *path,
                                  const struct tl_table_wants *wants, struct tl_why *why)
 {
     int reference = suggest->of[TL_LIST_REFERENCE];
-    struct gathering g = {suggest, 0, !suggest->headless};
+    struct event_collector g = {suggest, 0, !suggest->headless};
     const struct tl_csv_sink sink = {on_row, on_bad, &g};
     enum tl_status status;
 

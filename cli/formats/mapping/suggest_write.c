@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-struct writing {
+struct mapping_writer {
     const struct tl_suggest *s;
     const struct tl_suggest_told *told;
     FILE *to;
@@ -22,7 +22,7 @@ struct writing {
 /* ---- pieces ---- */
 
 /* What stands between double quotes, as YAML has it. */
-static void escaped(const struct writing *w, const char *text)
+static void escaped(const struct mapping_writer *w, const char *text)
 {
     for (const char *at = text; *at != '\0'; at++) {
         if (*at == '"' || *at == '\\')
@@ -34,14 +34,14 @@ static void escaped(const struct writing *w, const char *text)
     }
 }
 
-static void quoted(const struct writing *w, const char *text)
+static void quoted(const struct mapping_writer *w, const char *text)
 {
     (void)fputc('"', w->to);
     escaped(w, text);
     (void)fputc('"', w->to);
 }
 
-static void column(const struct writing *w, const struct tl_list_column *c)
+static void column(const struct mapping_writer *w, const struct tl_list_column *c)
 {
     (void)fputs("{column: ", w->to);
     quoted(w, c->name);
@@ -49,13 +49,13 @@ static void column(const struct writing *w, const struct tl_list_column *c)
 }
 
 /* A line that a person has to fill in. */
-static void ask(struct writing *w, const char *wanted)
+static void ask(struct mapping_writer *w, const char *wanted)
 {
     (void)fprintf(w->to, "\"%s%s\"\n", TL_MAP_OPEN, wanted);
     w->open++;
 }
 
-static void known_or_ask(struct writing *w, const char *known, const char *wanted)
+static void known_or_ask(struct mapping_writer *w, const char *known, const char *wanted)
 {
     if (known[0] == '\0') {
         ask(w, wanted);
@@ -65,18 +65,18 @@ static void known_or_ask(struct writing *w, const char *known, const char *wante
     (void)fputc('\n', w->to);
 }
 
-static const struct tl_list_column *of(const struct writing *w, enum tl_list_role role)
+static const struct tl_list_column *of(const struct mapping_writer *w, enum tl_list_role role)
 {
     return tl_suggest_column(w->s, role);
 }
 
-static bool is_joined(const struct writing *w, enum tl_list_role role)
+static bool is_joined(const struct mapping_writer *w, enum tl_list_role role)
 {
     return role == TL_LIST_CUSTOMER_NAME &&
            w->s->name.parts > (w->s->name.whole == TL_NAME_NO_COLUMN ? 1u : 0u);
 }
 
-static void name_parts(const struct writing *w)
+static void name_parts(const struct mapping_writer *w)
 {
     for (size_t i = 0; i < w->s->name.parts; i++) {
         (void)fputs(i > 0 ? ", " : "", w->to);
@@ -85,7 +85,7 @@ static void name_parts(const struct writing *w)
 }
 
 /* The value of a role that has a column. */
-static void value(const struct writing *w, enum tl_list_role role)
+static void value(const struct mapping_writer *w, enum tl_list_role role)
 {
     if (!is_joined(w, role)) {
         column(w, of(w, role));
@@ -104,7 +104,7 @@ static void value(const struct writing *w, enum tl_list_role role)
 
 /* ---- what was found ---- */
 
-static void found(const struct writing *w, enum tl_list_role role)
+static void found(const struct mapping_writer *w, enum tl_list_role role)
 {
     const bool joined = is_joined(w, role);
 
@@ -116,7 +116,7 @@ static void found(const struct writing *w, enum tl_list_role role)
         name_parts(w);
 }
 
-static bool is_field(const struct writing *w, size_t column)
+static bool is_field(const struct mapping_writer *w, size_t column)
 {
     for (size_t i = 0; i < w->told->fields; i++)
         if (w->told->field[i].column == column)
@@ -125,7 +125,7 @@ static bool is_field(const struct writing *w, size_t column)
 }
 
 /* What nobody reads may be what matters: it is said. */
-static void left_out(const struct writing *w)
+static void left_out(const struct mapping_writer *w)
 {
     size_t said = 0;
 
@@ -139,7 +139,7 @@ static void left_out(const struct writing *w)
         (void)fputc('\n', w->to);
 }
 
-static void head(struct writing *w)
+static void head(struct mapping_writer *w)
 {
     (void)fputs("# How ", w->to);
     quoted(w, w->told->file);
@@ -165,7 +165,7 @@ static void head(struct writing *w)
     (void)fputc('\n', w->to);
 }
 
-static void table(const struct writing *w)
+static void table(const struct mapping_writer *w)
 {
     char delimiter = w->s->found.delimiter;
     bool workbook = delimiter == '\0';
@@ -188,7 +188,7 @@ static void table(const struct writing *w)
 }
 
 /* What the file says wins.  Where it has several currencies, the user's is the one to take. */
-static const struct tl_currency *currency_of(const struct writing *w)
+static const struct tl_currency *currency_of(const struct mapping_writer *w)
 {
     const struct tl_list_column *c = of(w, TL_LIST_CURRENCY);
     bool several = c != NULL && (c->values.kinds > 1 || c->values.filled < w->s->rows);
@@ -204,7 +204,7 @@ static bool is_minor(const struct tl_list_column *c)
            tl_name_has_word(tl_bytes_str(c->name), "cents|cent|minor|pence|centimes|centavos");
 }
 
-static void money(struct writing *w, const struct tl_list_column *amount)
+static void money(struct mapping_writer *w, const struct tl_list_column *amount)
 {
     const struct tl_currency *currency = currency_of(w);
 
@@ -223,7 +223,7 @@ static void money(struct writing *w, const struct tl_list_column *amount)
     w->open++;
 }
 
-static void format(struct writing *w, const struct tl_list_column *day)
+static void format(struct mapping_writer *w, const struct tl_list_column *day)
 {
     char text[32];
 
@@ -238,7 +238,7 @@ static void format(struct writing *w, const struct tl_list_column *day)
 }
 
 /* A date of an entry's body; its format only where it is not the file's. */
-static void day_field(struct writing *w, const struct tl_list_column *day,
+static void day_field(struct mapping_writer *w, const struct tl_list_column *day,
                       const struct tl_list_column *first)
 {
     char own[32];
@@ -258,7 +258,8 @@ static void day_field(struct writing *w, const struct tl_list_column *day,
 
 /* ---- people ---- */
 
-static void person(const struct writing *w, const char *field, enum tl_list_role role, bool *begun)
+static void person(const struct mapping_writer *w, const char *field, enum tl_list_role role,
+                   bool *begun)
 {
     const struct tl_list_column *c = of(w, role);
 
@@ -272,7 +273,7 @@ static void person(const struct writing *w, const char *field, enum tl_list_role
     (void)fputc('\n', w->to);
 }
 
-static void one_field(const struct writing *w, struct tl_suggest_field field)
+static void one_field(const struct mapping_writer *w, struct tl_suggest_field field)
 {
     if (field.column == TL_NAME_NO_COLUMN)
         return;
@@ -284,7 +285,8 @@ static void one_field(const struct writing *w, struct tl_suggest_field field)
 }
 
 /* Gives how many columns the field has. */
-static size_t told_field(const struct writing *w, const struct tl_suggest_field *field, size_t left)
+static size_t told_field(const struct mapping_writer *w, const struct tl_suggest_field *field,
+                         size_t left)
 {
     size_t count = 1;
 
@@ -302,7 +304,7 @@ static size_t told_field(const struct writing *w, const struct tl_suggest_field 
     return count;
 }
 
-static void more_fields(const struct writing *w)
+static void more_fields(const struct mapping_writer *w)
 {
     const struct tl_identity_columns identity = tl_suggest_identity(w->s);
 
@@ -313,7 +315,7 @@ static void more_fields(const struct writing *w)
         i += told_field(w, &w->told->field[i], w->told->fields - i);
 }
 
-static void people(const struct writing *w)
+static void people(const struct mapping_writer *w)
 {
     bool begun = false;
 
@@ -335,7 +337,8 @@ static void people(const struct writing *w)
 
 /* Columns whose values stand on the ledger although they sound like people's: numbers of
  * invoices, amounts and days name nobody. */
-static void not_personal(const struct writing *w, const enum tl_list_role *roles, size_t count)
+static void not_personal(const struct mapping_writer *w, const enum tl_list_role *roles,
+                         size_t count)
 {
     size_t said = 0;
 
@@ -353,7 +356,7 @@ static void not_personal(const struct writing *w, const enum tl_list_role *roles
 
 /* ---- debts ---- */
 
-static void case_line(struct writing *w, const struct tl_list_column *c, const char *wanted)
+static void case_line(struct mapping_writer *w, const struct tl_list_column *c, const char *wanted)
 {
     (void)fputs("case:\n  column: ", w->to);
     if (c == NULL) {
@@ -364,7 +367,7 @@ static void case_line(struct writing *w, const struct tl_list_column *c, const c
     (void)fputc('\n', w->to);
 }
 
-static void ref_line(struct writing *w, const struct tl_list_column *c, const char *wanted)
+static void ref_line(struct mapping_writer *w, const struct tl_list_column *c, const char *wanted)
 {
     (void)fputs("ref: ", w->to);
     if (c == NULL) {
@@ -375,14 +378,14 @@ static void ref_line(struct writing *w, const struct tl_list_column *c, const ch
     (void)fputc('\n', w->to);
 }
 
-static void hide_line(const struct writing *w)
+static void hide_line(const struct mapping_writer *w)
 {
     (void)fputs("hide_number: true # the shared ledger gets # in place of the account number\n",
                 w->to);
 }
 
 /* Without a column for it, a person says the day. */
-static void date_line(struct writing *w, const struct tl_list_column *day)
+static void date_line(struct mapping_writer *w, const struct tl_list_column *day)
 {
     const struct tl_list_column *due = of(w, TL_LIST_DUE_ON);
 
@@ -408,7 +411,7 @@ static void date_line(struct writing *w, const struct tl_list_column *day)
 }
 
 /* Amounts in another currency are refused. */
-static void currency_map(const struct writing *w, const struct tl_list_column *c,
+static void currency_map(const struct mapping_writer *w, const struct tl_list_column *c,
                          const struct tl_currency *currency)
 {
     (void)fputs("{column: ", w->to);
@@ -422,7 +425,7 @@ static void currency_map(const struct writing *w, const struct tl_list_column *c
     (void)fputs("}} # rows in other currencies are rejected\n", w->to);
 }
 
-static void currency_line(struct writing *w)
+static void currency_line(struct mapping_writer *w)
 {
     const struct tl_list_column *c = of(w, TL_LIST_CURRENCY);
     const struct tl_currency *currency = currency_of(w);
@@ -436,7 +439,7 @@ static void currency_line(struct writing *w)
         (void)fprintf(w->to, "%u # %s\n", currency->number, currency->code);
 }
 
-static void due_line(struct writing *w, const struct tl_list_column *first)
+static void due_line(struct mapping_writer *w, const struct tl_list_column *first)
 {
     const struct tl_list_column *due = of(w, TL_LIST_DUE_ON);
 
@@ -448,13 +451,13 @@ static void due_line(struct writing *w, const struct tl_list_column *first)
 }
 
 /* Only the policy's name can tell.  In doubt, the class with the most protection is taken. */
-static bool is_commercial(const struct writing *w)
+static bool is_commercial(const struct mapping_writer *w)
 {
     return w->told->policy != NULL && strstr(w->told->policy, "commercial") != NULL;
 }
 
 /* Consumers share names, and what is reported of one reaches all debts with that subject. */
-static void subject_line(const struct writing *w)
+static void subject_line(const struct mapping_writer *w)
 {
     const enum tl_list_role who = of(w, TL_LIST_CUSTOMER_NUMBER) != NULL || !is_commercial(w)
                                       ? TL_LIST_CUSTOMER_NUMBER
@@ -468,7 +471,7 @@ static void subject_line(const struct writing *w)
 }
 
 /* Without these lines a mapping uses the member's salt and numbers. */
-static void salt_line(const struct writing *w)
+static void salt_line(const struct mapping_writer *w)
 {
     if (w->told->salt[0] != '\0') {
         (void)fputs("  salt: ", w->to);
@@ -482,7 +485,7 @@ static void salt_line(const struct writing *w)
     }
 }
 
-static void above_zero(const struct writing *w, const struct tl_list_column *amount)
+static void above_zero(const struct mapping_writer *w, const struct tl_list_column *amount)
 {
     if (amount == NULL)
         return;
@@ -492,7 +495,7 @@ static void above_zero(const struct writing *w, const struct tl_list_column *amo
 }
 
 /* The word of a new debt; NULL: the file tells what happened to debts, and begins none. */
-static const char *opening(const struct writing *w)
+static const char *opening(const struct mapping_writer *w)
 {
     for (size_t i = 0; i < w->s->events; i++)
         if (tl_name_has_word(tl_bytes_str(w->s->event[i]),
@@ -503,7 +506,7 @@ static const char *opening(const struct writing *w)
 }
 
 /* What else happened is for a person to say. */
-static void other_events(struct writing *w)
+static void other_events(struct mapping_writer *w)
 {
     const char *first = opening(w);
 
@@ -517,7 +520,7 @@ static void other_events(struct writing *w)
     }
 }
 
-static void state_map(const struct writing *w, const struct tl_list_column *state)
+static void state_map(const struct mapping_writer *w, const struct tl_list_column *state)
 {
     const char *comma = "";
 
@@ -538,7 +541,7 @@ static void state_map(const struct writing *w, const struct tl_list_column *stat
 
 /* A debt that has no place is one that no rule of law allows anything on (JU-01), so American ones
  * get theirs; which laws apply elsewhere a person says. */
-static void place_line(const struct writing *w)
+static void place_line(const struct mapping_writer *w)
 {
     const struct tl_list_column *state = of(w, TL_LIST_STATE);
     const char *policy = w->told->policy;
@@ -560,7 +563,7 @@ static void place_line(const struct writing *w)
     }
 }
 
-static void class_line(struct writing *w)
+static void class_line(struct mapping_writer *w)
 {
     (void)fputs("      body:\n        debt_class: ", w->to);
     if (is_commercial(w))
@@ -569,7 +572,7 @@ static void class_line(struct writing *w)
         (void)fputs("consumer # or commercial, public; consumers are protected most\n", w->to);
 }
 
-static void agreement(struct writing *w, const struct tl_list_column *amount)
+static void agreement(struct mapping_writer *w, const struct tl_list_column *amount)
 {
     const struct tl_list_column *day = of(w, TL_LIST_ISSUED_ON);
 
@@ -610,7 +613,7 @@ static void agreement(struct writing *w, const struct tl_list_column *amount)
 
 /* A list that says what was paid, or how often the customer was reminded, is of debts that have
  * a past. */
-static bool has_past(const struct writing *w)
+static bool has_past(const struct mapping_writer *w)
 {
     return w->s->event_column < 0 &&
            (of(w, TL_LIST_REMINDED_ON) != NULL || of(w, TL_LIST_REMINDER_LEVEL) != NULL ||
@@ -618,7 +621,7 @@ static bool has_past(const struct writing *w)
 }
 
 /* The step a debt stands at, by how often the customer was reminded or when he was last. */
-static void past_stage(const struct writing *w)
+static void past_stage(const struct mapping_writer *w)
 {
     const struct tl_list_column *level = of(w, TL_LIST_REMINDER_LEVEL);
     const struct tl_list_column *last = of(w, TL_LIST_REMINDED_ON);
@@ -640,7 +643,7 @@ static void past_stage(const struct writing *w)
     (void)fputs(", empty: \"0\"}\n", w->to);
 }
 
-static void past(struct writing *w, const struct tl_list_column *amount)
+static void past(struct mapping_writer *w, const struct tl_list_column *amount)
 {
     const struct tl_list_column *open = of(w, TL_LIST_OPEN_AMOUNT);
     const struct tl_list_column *paid = of(w, TL_LIST_PAID_AMOUNT);
@@ -668,7 +671,7 @@ static void past(struct writing *w, const struct tl_list_column *amount)
     }
 }
 
-static void debts(struct writing *w)
+static void debts(struct mapping_writer *w)
 {
     static const enum tl_list_role shown[] = {TL_LIST_REFERENCE,   TL_LIST_ISSUED_ON,
                                               TL_LIST_DUE_ON,      TL_LIST_OPEN_AMOUNT,
@@ -711,7 +714,7 @@ static void debts(struct writing *w)
 
 /* A movement's own number; else what tells it from others of one case.  It is hashed, because the
  * bank's text and the account's balance are not for other members. */
-static void payment_ref(const struct writing *w, const struct tl_list_column *amount)
+static void payment_ref(const struct mapping_writer *w, const struct tl_list_column *amount)
 {
     static const enum tl_list_role parts[] = {TL_LIST_ISSUED_ON, TL_LIST_BALANCE};
     const struct tl_list_column *id = of(w, TL_LIST_REFERENCE);
@@ -734,7 +737,7 @@ static void payment_ref(const struct writing *w, const struct tl_list_column *am
     (void)fputs("}\", hashed: true}", w->to);
 }
 
-static void payments(struct writing *w)
+static void payments(struct mapping_writer *w)
 {
     static const enum tl_list_role shown[] = {TL_LIST_REFERENCE, TL_LIST_ISSUED_ON, TL_LIST_BALANCE,
                                               TL_LIST_CREDIT, TL_LIST_AMOUNT};
@@ -781,7 +784,7 @@ static void payments(struct writing *w)
 size_t tl_suggest_write(const struct tl_suggest *suggest, const struct tl_suggest_told *told,
                         FILE *to)
 {
-    struct writing w = {.s = suggest, .told = told, .to = to};
+    struct mapping_writer w = {.s = suggest, .told = told, .to = to};
 
     head(&w);
     table(&w);

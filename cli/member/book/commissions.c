@@ -3,12 +3,12 @@
 
 #include "table.h"
 
-struct reading {
+struct commission_reader {
     struct tl_casebook *book;
     struct tl_commissions found;
 };
 
-static bool take(struct reading *r, const struct tl_db_row *row)
+static bool take(struct commission_reader *r, const struct tl_db_row *row)
 {
     struct tl_json *body = tl_book_body(r->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
 
@@ -24,7 +24,7 @@ static bool take(struct reading *r, const struct tl_db_row *row)
 
 struct tl_commissions tl_commissions_of_case(struct tl_casebook *book, const struct tl_id *case_id)
 {
-    struct reading r = {.book = book};
+    struct commission_reader r = {.book = book};
 
     TL_FEW_ROWS (
         row, book->db,
@@ -38,7 +38,7 @@ struct tl_commissions tl_commissions_of_case(struct tl_casebook *book, const str
 
 int64_t tl_commission_of_payment(struct tl_casebook *book, int64_t payment_leaf)
 {
-    struct reading r = {.book = book};
+    struct commission_reader r = {.book = book};
 
     TL_FEW_ROWS (
         row, book->db,

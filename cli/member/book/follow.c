@@ -15,7 +15,7 @@
 /* So many leaves to read make an update a large one. */
 #define MUCH (8u * TL_FEED_LEAVES_MAX)
 
-struct following {
+struct book_follower {
     struct tl_casebook *book;
     struct tl_feed_page page; /* current; its lists are owned */
     struct tl_book_stop stop;
@@ -31,7 +31,7 @@ struct following {
 /* ---- storing a page ---- */
 
 /* Cases come first: a leaf would leave a short row for its case, which the record then outgrows. */
-static void put_page(struct following *f)
+static void put_page(struct book_follower *f)
 {
     struct tl_casebook *book = f->book;
     struct tl_book_anew *anew = tl_mem_new(1, sizeof *anew);
@@ -50,7 +50,7 @@ static void put_page(struct following *f)
     tl_mem_free(anew);
 }
 
-static enum tl_status end_pages(const struct following *f, struct tl_why *why)
+static enum tl_status end_pages(const struct book_follower *f, struct tl_why *why)
 {
     struct tl_casebook *book = f->book;
     const struct tl_cell cells[] = {
@@ -83,7 +83,7 @@ static void keep_page(struct tl_feed_page *page, const struct tl_feed_page *answ
 }
 
 /* `limit` 0: as many leaves as a page has. */
-static enum tl_status ask(struct following *f, uint32_t limit, struct tl_why *why)
+static enum tl_status ask(struct book_follower *f, uint32_t limit, struct tl_why *why)
 {
     const struct tl_feed_query query = {.from = f->book->next, .limit = (uint16_t)limit};
     struct tl_feed_page answer;
@@ -98,7 +98,7 @@ static enum tl_status ask(struct following *f, uint32_t limit, struct tl_why *wh
 }
 
 /* A page that is cut is asked for again, so that it has only the cases of its own leaves. */
-static enum tl_status prepare_page(struct following *f, struct tl_why *why)
+static enum tl_status prepare_page(struct book_follower *f, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
     uint32_t leaves;
@@ -123,7 +123,7 @@ static enum tl_status prepare_page(struct following *f, struct tl_why *why)
 
 /* The request for the next page.  After a page that passed over no leaf, the one after the next
  * likely begins a full page later.  Asking for it now hides the node's sync of its read log. */
-static struct tl_early ask_early(struct following *f)
+static struct tl_early ask_early(struct book_follower *f)
 {
     struct tl_feed_query query = {.from = f->page.next};
     const struct tl_exchange exchange = feed_exchange(&query, NULL);
@@ -142,7 +142,7 @@ static struct tl_early ask_early(struct following *f)
 }
 
 /* The node makes the next page while this one is stored; that one then takes its place. */
-static enum tl_status turn_page(struct following *f, struct tl_why *why)
+static enum tl_status turn_page(struct book_follower *f, struct tl_why *why)
 {
     struct tl_casebook *book = f->book;
     const struct tl_feed_query query = {.from = f->page.next};
@@ -166,7 +166,7 @@ static enum tl_status turn_page(struct following *f, struct tl_why *why)
 
 /* ---- up to date ---- */
 
-static enum tl_status end_early(const struct following *f, enum tl_status status)
+static enum tl_status end_early(const struct book_follower *f, enum tl_status status)
 {
     struct tl_why why = {0}; /* the first failure is said */
 
@@ -174,14 +174,14 @@ static enum tl_status end_early(const struct following *f, enum tl_status status
     return status;
 }
 
-static bool is_much(const struct following *f)
+static bool is_much(const struct book_follower *f)
 {
     return f->page.log_size > f->book->next && f->page.log_size - f->book->next > MUCH;
 }
 
 /* The node looks at everybody's cases to list the member's, so that pays only if the first page
  * passed over few leaves.  Nor is such a page the last, so a newer one follows those cases. */
-static enum tl_status begin_build(struct following *f, struct tl_why *why)
+static enum tl_status begin_build(struct book_follower *f, struct tl_why *why)
 {
     tl_book_indexes_drop(f->book->db);
     f->book->unindexed = true;
@@ -192,7 +192,7 @@ static enum tl_status begin_build(struct following *f, struct tl_why *why)
  * else may have taken meanwhile.  A file takes many pages in it, so that each place of an index is
  * written once; a server takes one, as it must not wait for the node.  Pages before a failure of
  * the node stay. */
-static enum tl_status take_pages(struct following *f, bool *over, struct tl_why *why)
+static enum tl_status take_pages(struct book_follower *f, bool *over, struct tl_why *why)
 {
     struct tl_casebook *book = f->book;
     uint64_t first = book->next;
@@ -218,7 +218,7 @@ static enum tl_status take_pages(struct following *f, bool *over, struct tl_why 
 
 /* The first page of a transaction.  Records that another run has stored may include any leaf that
  * the ledger has now. */
-static enum tl_status first_page(struct following *f, struct tl_why *why)
+static enum tl_status first_page(struct book_follower *f, struct tl_why *why)
 {
     struct tl_casebook *book = f->book;
     enum tl_status status;
@@ -240,7 +240,7 @@ static enum tl_status first_page(struct following *f, struct tl_why *why)
     return status == TL_OK ? prepare_page(f, why) : status;
 }
 
-static enum tl_status follow(struct following *f, struct tl_why *why)
+static enum tl_status follow(struct book_follower *f, struct tl_why *why)
 {
     struct tl_casebook *book = f->book;
     bool over = false;
@@ -263,7 +263,7 @@ static enum tl_status follow(struct following *f, struct tl_why *why)
 }
 
 /* While much is written the accounts may stay as of an earlier leaf, until the next time. */
-static enum tl_status follow_accounts(struct following *f, struct tl_why *why)
+static enum tl_status follow_accounts(struct book_follower *f, struct tl_why *why)
 {
     bool level = false;
     enum tl_status status = follow(f, why);
@@ -280,7 +280,7 @@ static enum tl_status follow_accounts(struct following *f, struct tl_why *why)
 
 /* The node says only which day is closed now.  If that has changed, it is not known for an earlier
  * block, and the update cannot stop there. */
-static enum tl_status follow_days(struct following *f, struct tl_why *why)
+static enum tl_status follow_days(struct book_follower *f, struct tl_why *why)
 {
     const int32_t closed_on = f->book->closed_on;
     enum tl_status status = follow_accounts(f, why);
@@ -293,7 +293,7 @@ static enum tl_status follow_days(struct following *f, struct tl_why *why)
 
 enum tl_status tl_book_follow(struct tl_casebook *book, struct tl_why *why)
 {
-    struct following f = {.book = book, .next = UINT64_MAX};
+    struct book_follower f = {.book = book, .next = UINT64_MAX};
     uint64_t needed = 0;
     enum tl_status status = follow_days(&f, why);
 

@@ -11,7 +11,7 @@
 #define LONG_MS 5000u
 /* Each transaction writes most pages of the indexes again.  Well below the minute that others wait.
  */
-#define LONG_MUCH_MS 20000u
+#define LONG_BULK_WRITE_MS 20000u
 
 void tl_book_read_progress(struct tl_casebook *book)
 {
@@ -81,7 +81,8 @@ enum tl_status tl_book_begin(struct tl_casebook *book, struct tl_why *why)
 
 bool tl_book_long(const struct tl_casebook *book)
 {
-    return tl_clock_mono_ms() - book->began_ms > (book->records != NULL ? LONG_MUCH_MS : LONG_MS);
+    return tl_clock_mono_ms() - book->began_ms >
+           (book->records != NULL ? LONG_BULK_WRITE_MS : LONG_MS);
 }
 
 enum tl_status tl_book_commit(struct tl_casebook *book, struct tl_why *why)

@@ -5,7 +5,7 @@
  * it, or else to a row of the kind `other`. */
 #include "posting.h"
 
-struct settling {
+struct book_settler {
     struct tl_casebook *book;
     const struct tl_cell *case_id;
     bool accrues; /* a day's balance includes interest that is not posted yet */
@@ -15,7 +15,7 @@ struct settling {
     bool pending;  /* no day has settled it */
 };
 
-static void give(struct settling *s, int64_t rest, bool to_loose, int64_t leaf, int32_t on)
+static void give(struct book_settler *s, int64_t rest, bool to_loose, int64_t leaf, int32_t on)
 {
     const struct tl_cell cells[] = {tl_cell_int(rest), tl_cell_int(s->loose)};
     char text[11];
@@ -37,7 +37,7 @@ static void give(struct settling *s, int64_t rest, bool to_loose, int64_t leaf, 
 }
 
 /* Within a day, a row that states no amount needs the rest more than a later one that does. */
-static void note_loose(struct settling *s, int64_t leaf, int64_t stated)
+static void note_loose(struct book_settler *s, int64_t leaf, int64_t stated)
 {
     if (s->pending && s->blank && stated != 0)
         return;
@@ -49,7 +49,7 @@ static void note_loose(struct settling *s, int64_t leaf, int64_t stated)
 void tl_book_postings_settle(struct tl_casebook *book, const struct tl_cell *case_id,
                              const struct tl_case *c)
 {
-    struct settling s = {
+    struct book_settler s = {
         .book = book, .case_id = case_id, .accrues = c->segments.count != 0, .loose = -1};
 
     if (tl_db_number(book->db,

@@ -12,7 +12,7 @@
 
 #define HEX_BYTES (2u * TL_HASH_BYTES + 1u)
 
-struct finding {
+struct reliance_search {
     struct tl_casebook *book;
     struct tl_json *versions; /* by hash: policy, version and the first publisher */
     struct tl_json *own;      /* by hash and member: it published that version too */
@@ -23,7 +23,7 @@ struct finding {
 };
 
 /* False: the body is not a sound policy's. */
-static bool body_read(struct finding *f, struct tl_bytes text, char hash_hex[HEX_BYTES])
+static bool body_read(struct reliance_search *f, struct tl_bytes text, char hash_hex[HEX_BYTES])
 {
     char ignored[80];
     struct tl_json *body = tl_json_parse(text, ignored, sizeof ignored);
@@ -41,7 +41,7 @@ static bool body_read(struct finding *f, struct tl_bytes text, char hash_hex[HEX
     return sound;
 }
 
-static bool publication_take(struct finding *f, const struct tl_db_row *row)
+static bool publication_take(struct reliance_search *f, const struct tl_db_row *row)
 {
     char author[TL_MEMBER_ID_MAX + 1];
     char key[HEX_BYTES + sizeof author];
@@ -72,7 +72,7 @@ static struct tl_json *row_new(struct tl_bytes owner, const struct tl_json *vers
                      TL_INT("debts", 0));
 }
 
-static bool debt_take(struct finding *f, const struct tl_db_row *from)
+static bool debt_take(struct reliance_search *f, const struct tl_db_row *from)
 {
     const struct tl_bytes owner = tl_row_bytes(from, "owner");
     char key[HEX_BYTES + TL_MEMBER_ID_MAX + 1];
@@ -103,13 +103,13 @@ static bool debt_take(struct finding *f, const struct tl_db_row *from)
 
 struct tl_json *tl_book_reliance(struct tl_casebook *book)
 {
-    struct finding f = {.book = book,
-                        .versions = tl_json_object(),
-                        .own = tl_json_object(),
-                        .places = tl_json_object(),
-                        .rows = tl_json_array(),
-                        .policy = tl_mem_new(1, sizeof *f.policy),
-                        .bytes = tl_mem_new(TL_POLICY_BYTES_MAX, 1)};
+    struct reliance_search f = {.book = book,
+                                .versions = tl_json_object(),
+                                .own = tl_json_object(),
+                                .places = tl_json_object(),
+                                .rows = tl_json_array(),
+                                .policy = tl_mem_new(1, sizeof *f.policy),
+                                .bytes = tl_mem_new(TL_POLICY_BYTES_MAX, 1)};
 
     TL_EACH_ROW (row, book->db,
                  "SELECT author, body FROM leaf WHERE case_id IS NULL AND type = 'POLICY_PUBLISH'"

@@ -44,7 +44,7 @@ void tl_figure_store(struct tl_db *book, int64_t reserved, const struct tl_store
     tl_db_rollback(book);
 }
 
-struct finding {
+struct figure_search {
     struct tl_stored_figure figure;
     void (*take)(void *host, const struct tl_stored_figure *figure);
     void *host;
@@ -53,7 +53,7 @@ struct finding {
 void tl_figure_find(struct tl_db *book, const char *name, int32_t day,
                     void (*take)(void *host, const struct tl_stored_figure *figure), void *host)
 {
-    struct finding f = {{.name = name, .day = day}, take, host};
+    struct figure_search f = {{.name = name, .day = day}, take, host};
 
     TL_FIRST_ROW (
         row, book,

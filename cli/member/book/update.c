@@ -13,7 +13,7 @@
 /* Once for the history that changed, and once more for a program that was still on the old one. */
 #define TRIES 3
 
-struct moving {
+struct book_move {
     struct tl_db *from; /* has the book's tables and no others */
     struct tl_db *to;
 };
@@ -21,7 +21,7 @@ struct moving {
 /* Client account numbers do not come from the ledger, and may be from another clerk's machine. */
 static bool replace_table(void *host, const struct tl_db_row *row)
 {
-    const struct moving *moving = host;
+    const struct book_move *moving = host;
     const char *name = (const char *)row->cell[0].bytes.ptr;
 
     if (strcmp(name, "name") == 0 || (!tl_db_is_far(moving->to) && strcmp(name, "progress") == 0))
@@ -36,7 +36,7 @@ static bool replace_table(void *host, const struct tl_db_row *row)
 static enum tl_status replace(struct tl_casebook *book, struct tl_casebook *made,
                               struct tl_why *why)
 {
-    struct moving moving = {made->db, book->db};
+    struct book_move moving = {made->db, book->db};
     const struct tl_block_mark was = book->stored;
     uint64_t next = book->next;
     enum tl_status status;

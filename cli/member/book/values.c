@@ -74,7 +74,7 @@ void tl_book_drop(struct tl_bytes kept)
 
 /* ---- the entry behind a decision ---- */
 
-struct reading {
+struct value_reader {
     struct tl_casebook *book;
     struct tl_book_entry *entry;
 };
@@ -93,7 +93,7 @@ void tl_book_entry_of(struct tl_casebook *book, const struct tl_book_leaf *decis
                       struct tl_book_entry *entry)
 {
     const struct tl_book_leaf *from = decision->from;
-    struct reading reading = {book, entry};
+    struct value_reader reading = {book, entry};
 
     *entry = (struct tl_book_entry){.on = TL_DATE_NONE};
     if (from == NULL) {

@@ -15,7 +15,7 @@
 #include <string.h>
 
 /* The node's answer, in order of key. */
-struct listing {
+struct catalog_lister {
     struct tl_pair *pair;
     size_t count;
     bool has_names; /* it says which versions are in force, as from rules 16 on */
@@ -33,7 +33,7 @@ static int by_key(const void *wanted, const void *pair)
 
 static enum tl_status listing_get(void *host, struct tl_bytes key, struct tl_bytes *value)
 {
-    const struct listing *l = host;
+    const struct catalog_lister *l = host;
     const struct tl_pair *found = bsearch(&key, l->pair, l->count, sizeof *l->pair, by_key);
 
     if (found == NULL)
@@ -42,7 +42,7 @@ static enum tl_status listing_get(void *host, struct tl_bytes key, struct tl_byt
     return TL_OK;
 }
 
-static bool listing_has(struct listing *l, struct tl_state_key key)
+static bool listing_has(struct catalog_lister *l, struct tl_state_key key)
 {
     struct tl_bytes value;
 
@@ -54,9 +54,9 @@ static bool is_of(const struct tl_pair *pair, enum tl_state_prefix prefix)
     return pair->key.len > 0 && pair->key.ptr[0] == prefix;
 }
 
-static struct listing listing_of(struct tl_list pairs)
+static struct catalog_lister listing_of(struct tl_list pairs)
 {
-    struct listing l = {tl_mem_new(pairs.count + 1u, sizeof *l.pair), 0, false};
+    struct catalog_lister l = {tl_mem_new(pairs.count + 1u, sizeof *l.pair), 0, false};
 
     for (; tl_list_next(&pairs, &tl_pair_record, &l.pair[l.count]); l.count++)
         l.has_names = l.has_names || !(is_of(&l.pair[l.count], TL_STATE_POLICY) ||
@@ -64,8 +64,8 @@ static struct listing listing_of(struct tl_list pairs)
     return l;
 }
 
-static enum tl_status version_read(struct tl_catalog_version *v, struct listing *l, uint32_t member,
-                                   const struct tl_policy *policy)
+static enum tl_status version_read(struct tl_catalog_version *v, struct catalog_lister *l,
+                                   uint32_t member, const struct tl_policy *policy)
 {
     const struct tl_policy_records records = {listing_get, l};
     const struct tl_bytes name = tl_bytes_str(policy->name);
@@ -98,7 +98,7 @@ static int by_name(const void *one, const void *other)
     return memcmp(a->hash.b, b->hash.b, sizeof a->hash.b);
 }
 
-static enum tl_status versions_read(struct tl_catalog *catalog, struct listing *l)
+static enum tl_status versions_read(struct tl_catalog *catalog, struct catalog_lister *l)
 {
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     enum tl_status status = TL_OK;
@@ -135,7 +135,7 @@ enum tl_status tl_catalog_read(struct tl_catalog *catalog, struct tl_client *cli
     struct tl_member found;
     const int place = tl_genesis_find(tl_names(client), tl_bytes_str(member), &found);
     struct tl_pair_list list;
-    struct listing l;
+    struct catalog_lister l;
     enum tl_status status = tl_ask_policies(client, &list, why);
 
     *catalog = (struct tl_catalog){.member = place >= 0 ? (uint32_t)place : TL_PUBLISHER_NONE};

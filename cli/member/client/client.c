@@ -41,7 +41,7 @@ struct redial {
     struct tl_member member; /* whose certificate is pinned; borrows from the genesis or epochs */
     atomic_bool lost;
     bool was_lost; /* at the last look */
-    struct tl_errand errand;
+    struct tl_background_call errand;
 };
 
 struct tl_client {
@@ -136,23 +136,23 @@ static enum tl_status dial_failed(const struct tl_client *client, int error, str
 }
 
 /* Ends a connection that neither comes about nor fails, as behind a firewall that drops. */
-struct dialing {
+struct client_dialer {
     nng_dialer dialer;
     nng_aio *timer;
     atomic_bool late;
-    struct tl_errand errand;
+    struct tl_background_call errand;
 };
 
 static void give_up(void *context)
 {
-    const struct dialing *d = context;
+    const struct client_dialer *d = context;
 
     (void)nng_dialer_close(d->dialer);
 }
 
 static void on_late(void *context)
 {
-    struct dialing *d = context;
+    struct client_dialer *d = context;
 
     if (nng_aio_result(d->timer) != 0)
         return; /* it was there in time */
@@ -163,7 +163,7 @@ static void on_late(void *context)
 /* nng waits as long as the kernel does, which is minutes. */
 static int dial_in_time(nng_dialer dialer, uint32_t timeout_ms)
 {
-    struct dialing d = {.dialer = dialer};
+    struct client_dialer d = {.dialer = dialer};
     int error = nng_aio_alloc(&d.timer, on_late, &d);
 
     if (error != 0)

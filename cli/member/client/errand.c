@@ -5,14 +5,14 @@
 
 static void *run(void *context)
 {
-    struct tl_errand *errand = context;
+    struct tl_background_call *errand = context;
 
     errand->work(errand->host);
     atomic_store(&errand->running, false);
     return NULL;
 }
 
-void tl_errand_start(struct tl_errand *errand, void (*work)(void *host), void *host)
+void tl_errand_start(struct tl_background_call *errand, void (*work)(void *host), void *host)
 {
     if (atomic_load(&errand->running))
         return;
@@ -25,7 +25,7 @@ void tl_errand_start(struct tl_errand *errand, void (*work)(void *host), void *h
         tl_mem_out();
 }
 
-void tl_errand_wait(struct tl_errand *errand)
+void tl_errand_wait(struct tl_background_call *errand)
 {
     if (errand->started)
         (void)pthread_join(errand->thread, NULL);

@@ -10,7 +10,7 @@
 #include <stdatomic.h>
 #include <stdbool.h>
 
-struct tl_errand {
+struct tl_background_call {
     pthread_t thread;
     bool started;
     atomic_bool running;
@@ -19,7 +19,7 @@ struct tl_errand {
 };
 
 /* It does nothing while the last errand is still running. */
-void tl_errand_start(struct tl_errand *errand, void (*work)(void *host), void *host);
-void tl_errand_wait(struct tl_errand *errand);
+void tl_errand_start(struct tl_background_call *errand, void (*work)(void *host), void *host);
+void tl_errand_wait(struct tl_background_call *errand);
 
 #endif

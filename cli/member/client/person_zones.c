@@ -117,7 +117,7 @@ static bool is_abroad(const char *country)
 }
 
 /* Where the state and the ZIP code disagree, the person may be in either. */
-static void by_address(struct tl_address address, struct tl_buf *out)
+static void by_address(struct tl_address_region address, struct tl_buf *out)
 {
     const struct tl_zone *zone;
 
@@ -161,13 +161,13 @@ static const char *country_of(struct tl_list fields)
 }
 
 /* Five digits are a ZIP code in a field of that name, or where the country is known. */
-struct tl_address tl_person_place(const struct tl_vault_text *text, const char *country)
+struct tl_address_region tl_person_place(const struct tl_vault_text *text, const char *country)
 {
     const bool zip = has(text->name, "zip");
-    struct tl_address found = {0};
+    struct tl_address_region found = {0};
 
     if (is_region(text->name))
-        return (struct tl_address){.named = tl_address_region(text->value)};
+        return (struct tl_address_region){.named = tl_address_region(text->value)};
     if (zip || has(text->name, "postal") || has(text->name, "postcode"))
         found = tl_address_code(text->value);
     if (found.by_code != NULL &&
@@ -177,7 +177,7 @@ struct tl_address tl_person_place(const struct tl_vault_text *text, const char *
          has(text->name, "street") || has(text->name, "city")) &&
         !has(text->value, "@"))
         return tl_address_read(text->value);
-    return (struct tl_address){0};
+    return (struct tl_address_region){0};
 }
 
 void tl_person_zones(struct tl_list fields, struct tl_buf *out)
@@ -185,7 +185,7 @@ void tl_person_zones(struct tl_list fields, struct tl_buf *out)
     const char *country = country_of(fields);
     struct tl_vault_text text;
 
-    by_address((struct tl_address){.country = country}, out);
+    by_address((struct tl_address_region){.country = country}, out);
     while (tl_list_next(&fields, &tl_vault_text_record, &text)) {
         if (has(text.name, "phone") || has(text.name, "mobile") || has(text.name, "cell") ||
             has(text.name, "tel"))

@@ -14,6 +14,6 @@
  * to, each once, as many as ZONES_FOUND takes.  Nothing: they lead nowhere. */
 void tl_person_zones(struct tl_list fields, struct tl_buf *out);
 /* tl_person_place reads one such field.  `country`: US or CA; NULL where it is not known. */
-struct tl_address tl_person_place(const struct tl_vault_text *text, const char *country);
+struct tl_address_region tl_person_place(const struct tl_vault_text *text, const char *country);
 
 #endif

@@ -24,7 +24,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("next_close_s", "next close from", NUMBER, .in = TL_IN_JSON), TL_COLUMN_END};
 const struct tl_shape tl_day_close_shape = {"day.close", "Closed days", {{.columns = columns}}};
 
-struct closing {
+struct day_closure {
     struct tl_day_limit limit;
     int32_t closed_on;
     int32_t wanted_on; /* the last day that the request means */
@@ -40,7 +40,7 @@ static int32_t last_wanted(const struct tl_day_close_request *request, int32_t c
     return closed_on < tl_today() ? closed_on + 1 : closed_on; /* never tomorrow: it is for good */
 }
 
-static bool must_wait(const struct closing *c)
+static bool must_wait(const struct day_closure *c)
 {
     return c->wanted_on > c->closed_on && c->wanted_on > c->limit.over_on;
 }
@@ -52,7 +52,7 @@ static bool came_too_early(enum tl_status status, const struct tl_why *why)
 }
 
 static enum tl_status close_days(struct tl_client *client,
-                                 const struct tl_day_close_request *request, struct closing *c,
+                                 const struct tl_day_close_request *request, struct day_closure *c,
                                  bool left, struct tl_why *why)
 {
     const int32_t until = c->wanted_on < c->limit.over_on ? c->wanted_on : c->limit.over_on;
@@ -74,8 +74,8 @@ static enum tl_status close_days(struct tl_client *client,
 }
 
 static enum tl_status close_as_asked(struct tl_workspace *ws,
-                                     const struct tl_day_close_request *request, struct closing *c,
-                                     struct tl_why *why)
+                                     const struct tl_day_close_request *request,
+                                     struct day_closure *c, struct tl_why *why)
 {
     struct tl_client *client = ws->client;
     char text[TL_DAY_LIMIT_TEXT];
@@ -95,8 +95,8 @@ static enum tl_status close_as_asked(struct tl_workspace *ws,
     return status == TL_OK ? close_days(client, request, c, left, why) : status;
 }
 
-static enum tl_status tell(struct tl_workspace *ws, const struct closing *c, struct tl_sink *sink,
-                           struct tl_why *why)
+static enum tl_status tell(struct tl_workspace *ws, const struct day_closure *c,
+                           struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_json *row = tl_json_object();
     char text[TL_DAY_LIMIT_TEXT];
@@ -122,7 +122,7 @@ enum tl_status tl_day_close(struct tl_workspace *ws, const struct tl_day_close_r
                             struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_client *client;
-    struct closing closing = {0};
+    struct day_closure closing = {0};
     enum tl_status status;
 
     if (request->until.given

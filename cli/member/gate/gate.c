@@ -86,7 +86,7 @@ enum tl_status tl_gate_open(struct tl_gate *gate, struct tl_workspace *ws,
 
 /* ---- one act ---- */
 
-struct asking {
+struct gate_query {
     struct tl_gate *gate;
     uint32_t acts;
     const struct tl_id *debt;
@@ -104,14 +104,14 @@ static void hold_by(struct tl_gate_verdict *verdict, enum tl_cause cause, const 
     verdict->causes |= 1u << cause;
 }
 
-static bool is_of_source(const struct asking *a, const char *source)
+static bool is_of_source(const struct gate_query *a, const char *source)
 {
     return a->debt != NULL && tl_db_number(a->gate->records->db,
                                            "SELECT 1 FROM label WHERE case_id = ? AND source = ?",
                                            TL_VALUES(TL_ID_TEXT(a->debt), source), 0) != 0;
 }
 
-static void ask_member(const struct asking *a)
+static void ask_member(const struct gate_query *a)
 {
     for (const struct tl_gate_hold *hold = a->gate->hold; hold < a->gate->hold + a->gate->count;
          hold++)
@@ -122,7 +122,7 @@ static void ask_member(const struct asking *a)
 
 static void take_own(void *host, const struct tl_stored_hold *hold)
 {
-    const struct asking *a = host;
+    const struct gate_query *a = host;
 
     if ((tl_causes[hold->cause].acts & a->acts) != 0 &&
         !tl_gate_is_overridden(a->gate, hold->cause, a->debt))
@@ -133,7 +133,7 @@ static void take_own(void *host, const struct tl_stored_hold *hold)
  * database, any debt may be theirs. */
 static void take_related(void *host, const struct tl_stored_hold *hold)
 {
-    const struct asking *a = host;
+    const struct gate_query *a = host;
     struct tl_cell cells[4];
 
     if (hold->debt == NULL)
@@ -149,7 +149,7 @@ static void take_related(void *host, const struct tl_stored_hold *hold)
         take_own(host, hold);
 }
 
-static void ask_debt(struct asking *a)
+static void ask_debt(struct gate_query *a)
 {
     struct tl_records *records = a->gate->records;
 
@@ -160,7 +160,7 @@ static void ask_debt(struct asking *a)
                                      &(struct tl_stored_hold_visitor){take_related, a});
 }
 
-static bool ask(struct asking a)
+static bool ask(struct gate_query a)
 {
     a.verdict->causes = 0;
     a.verdict->first = TL_CAUSES;
@@ -174,13 +174,13 @@ static bool ask(struct asking a)
 bool tl_gate_check(struct tl_gate *gate, uint32_t acts, const struct tl_id *debt,
                    struct tl_gate_verdict *out)
 {
-    return ask((struct asking){gate, acts, debt, out, false});
+    return ask((struct gate_query){gate, acts, debt, out, false});
 }
 
 bool tl_gate_check_debt(struct tl_gate *gate, uint32_t acts, const struct tl_id *debt,
                         struct tl_gate_verdict *out)
 {
-    return ask((struct asking){gate, acts, debt, out, true});
+    return ask((struct gate_query){gate, acts, debt, out, true});
 }
 
 /* ---- the proof and the clearance ---- */
@@ -267,7 +267,7 @@ enum tl_status tl_gate_pass(struct tl_workspace *ws, uint32_t acts, const struct
 
 /* ---- since when ---- */
 
-struct noting {
+struct gate_notes {
     const struct tl_gate *gate;
     bool found;
     struct tl_json *ended; /* subjects */
@@ -275,7 +275,7 @@ struct noting {
 
 static void take_ended(void *host, const struct tl_stored_hold *stored)
 {
-    const struct noting *n = host;
+    const struct gate_notes *n = host;
 
     for (const struct tl_gate_hold *hold = n->gate->hold; hold < n->gate->hold + n->gate->count;
          hold++)
@@ -287,7 +287,7 @@ static void take_ended(void *host, const struct tl_stored_hold *stored)
 
 static void forget_ended(struct tl_gate *gate, enum tl_cause cause, bool found)
 {
-    struct noting n = {gate, found, tl_json_array()};
+    struct gate_notes n = {gate, found, tl_json_array()};
 
     tl_stored_holds_of_cause(gate->records, cause,
                              &(struct tl_stored_hold_visitor){take_ended, &n});

@@ -104,7 +104,7 @@ static const char *line_of(char out[LINE_TEXT], const struct tl_json *row, struc
     return out;
 }
 
-struct listing {
+struct hold_lister {
     struct tl_gate gate;
     struct tl_db *book; /* NULL: the node is out of reach, and the rows lack their debts */
     struct tl_json *rows;
@@ -114,7 +114,7 @@ struct listing {
 
 /* The hold that the next sums belong to. */
 struct found {
-    struct listing *l;
+    struct hold_lister *l;
     struct tl_stored_hold hold;
     const char *page;
     bool summed;
@@ -155,7 +155,7 @@ static struct tl_json *row_new(const struct found *f, const char *text)
 /* The caller gets the row that the hold counts in.  Holds come oldest first. */
 static struct tl_json *row_of(const struct found *f, int64_t currency, const char *until)
 {
-    struct listing *l = f->l;
+    struct hold_lister *l = f->l;
     const char *sentence = tl_causes[f->hold.cause].sentence;
     const char *text = f->hold.text[0] != '\0' ? f->hold.text : sentence;
     const bool crowded = !l->each && tl_json_count(l->rows) - l->first >= GROUPS_MAX;
@@ -230,7 +230,7 @@ static void take_since(void *found, const struct tl_stored_hold *stored)
         hold->since_s = stored->since_s;
 }
 
-static void add_of_member(struct listing *l, const struct tl_gate_hold *hold)
+static void add_of_member(struct hold_lister *l, const struct tl_gate_hold *hold)
 {
     struct found f = {
         l, {hold->cause, NULL, hold->subject, hold->text, tl_now_s()}, hold->page, false};
@@ -250,7 +250,7 @@ static void add_of_member(struct listing *l, const struct tl_gate_hold *hold)
 
 static void take_debt(void *listing, const struct tl_stored_hold *stored)
 {
-    struct listing *l = listing;
+    struct hold_lister *l = listing;
 
     if (l->each && tl_json_count(l->rows) >= TL_HELD_DEBTS_MAX)
         return;
@@ -259,7 +259,7 @@ static void take_debt(void *listing, const struct tl_stored_hold *stored)
         stored->debt != NULL ? tl_cell_text(TL_ID_TEXT(stored->debt)) : tl_cell_text(NULL));
 }
 
-static void add_channels(struct listing *l)
+static void add_channels(struct hold_lister *l)
 {
     struct tl_json *channels = tl_channel_holds(l->gate.records);
 
@@ -272,7 +272,7 @@ static void add_channels(struct listing *l)
     tl_json_free(channels);
 }
 
-static void add_cause(struct listing *l, enum tl_cause cause)
+static void add_cause(struct hold_lister *l, enum tl_cause cause)
 {
     const enum tl_cause_scope scope = tl_causes[cause].scope;
 
@@ -288,7 +288,7 @@ static void add_cause(struct listing *l, enum tl_cause cause)
 }
 
 /* Without a hold, or without the node, the reporting database is not brought up to date. */
-static enum tl_status book_open(struct listing *l, struct tl_why *why)
+static enum tl_status book_open(struct hold_lister *l, struct tl_why *why)
 {
     struct tl_workspace *ws = l->gate.ws;
     struct tl_casebook *book = NULL;
@@ -303,7 +303,7 @@ static enum tl_status book_open(struct listing *l, struct tl_why *why)
 static enum tl_status list(struct tl_workspace *ws, bool each, struct tl_json **rows,
                            struct tl_why *why)
 {
-    struct listing l = {.rows = tl_json_array(), .each = each};
+    struct hold_lister l = {.rows = tl_json_array(), .each = each};
     enum tl_status status = tl_gate_open(&l.gate, ws, NULL, why);
 
     for (enum tl_cause cause = 0; cause < TL_CAUSES && status == TL_OK; cause++)

@@ -8,14 +8,14 @@
 #include <stdio.h>
 #include <string.h>
 
-struct comparing {
+struct own_hold_comparison {
     const struct tl_stored_hold *found;
     bool news;
 };
 
 static void compare(void *host, const struct tl_stored_hold *stored)
 {
-    struct comparing *c = host;
+    struct own_hold_comparison *c = host;
 
     if (stored->cause == c->found->cause && strcmp(stored->subject, c->found->subject) == 0)
         c->news = c->found->text == NULL || strcmp(stored->text, c->found->text) != 0;
@@ -23,7 +23,7 @@ static void compare(void *host, const struct tl_stored_hold *stored)
 
 bool tl_own_hold_is_news(struct tl_records *records, const struct tl_stored_hold *found)
 {
-    struct comparing c = {found, found->text != NULL};
+    struct own_hold_comparison c = {found, found->text != NULL};
 
     if (tl_gate_holds_exist(records))
         tl_stored_holds_of_debt(records, found->debt,
@@ -39,7 +39,7 @@ void tl_own_hold_keep(struct tl_records *records, const struct tl_stored_hold *f
         tl_stored_hold_put(records, found);
 }
 
-struct replacing {
+struct own_hold_replacement {
     struct tl_records *records;
     enum tl_cause cause;
     const char *subject;
@@ -51,7 +51,7 @@ struct replacing {
 
 static void compare_text(void *host, const struct tl_stored_hold *stored)
 {
-    struct replacing *r = host;
+    struct own_hold_replacement *r = host;
     char hex[TL_ID_TEXT_BYTES];
 
     if (strcmp(stored->subject, r->subject) != 0)
@@ -67,7 +67,7 @@ static void compare_text(void *host, const struct tl_stored_hold *stored)
 
 static void note_new(void *host, const char *hex, const struct tl_json *text)
 {
-    struct replacing *r = host;
+    struct own_hold_replacement *r = host;
 
     if (tl_json_get(r->same, hex) != NULL)
         return;
@@ -77,7 +77,7 @@ static void note_new(void *host, const char *hex, const struct tl_json *text)
 
 static void write_change(void *host, const char *hex, const struct tl_json *text)
 {
-    const struct replacing *r = host;
+    const struct own_hold_replacement *r = host;
     struct tl_id debt;
 
     if (!tl_unhex(debt.b, TL_ID_BYTES, hex))
@@ -99,7 +99,8 @@ enum tl_status tl_own_holds_set_of(struct tl_records *records, enum tl_cause cau
                                    const char *subject, const struct tl_json *texts,
                                    struct tl_why *why)
 {
-    struct replacing r = {records, cause, subject, texts, tl_json_object(), tl_json_object(), 0};
+    struct own_hold_replacement r = {records,          cause, subject, texts, tl_json_object(),
+                                     tl_json_object(), 0};
     enum tl_status status;
 
     if (tl_gate_holds_exist(records))

@@ -20,7 +20,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-struct reading {
+struct batch_reader {
     struct tl_batch *batch;
     struct tl_map *map;
     const struct tl_batch_source *source;
@@ -70,7 +70,7 @@ static void forget_old(const char *path)
 
 /* The file is made when the first row is refused, so that none is left behind
  * by an import without trouble. */
-static enum tl_status quarantine(struct reading *r, const struct tl_csv_row *row,
+static enum tl_status quarantine(struct batch_reader *r, const struct tl_csv_row *row,
                                  const char *column, const char *reason)
 {
     struct tl_batch *batch = r->batch;
@@ -203,7 +203,7 @@ bool tl_batch_rename(struct tl_batch *batch, size_t index, struct tl_bytes ref)
 }
 
 /* The first row, where it names the columns, is done with. */
-static enum tl_status bind(struct reading *r, const struct tl_csv_row *row, bool *header)
+static enum tl_status bind(struct batch_reader *r, const struct tl_csv_row *row, bool *header)
 {
     enum tl_status status;
 
@@ -218,7 +218,7 @@ static enum tl_status bind(struct reading *r, const struct tl_csv_row *row, bool
     return status;
 }
 
-static enum tl_status bad_header(const struct reading *r, const char *reason)
+static enum tl_status bad_header(const struct batch_reader *r, const char *reason)
 {
     return tl_why_set(r->why, TL_ERR_ENCODING, "the header row is malformed: %s", reason);
 }
@@ -227,7 +227,7 @@ static enum tl_status bad_header(const struct reading *r, const char *reason)
 
 static enum tl_status look_row(void *context, const struct tl_csv_row *row)
 {
-    struct reading *r = context;
+    struct batch_reader *r = context;
     bool header;
     enum tl_status status = bind(r, row, &header);
 
@@ -249,7 +249,7 @@ static enum tl_status look_row(void *context, const struct tl_csv_row *row)
 
 static enum tl_status look_bad(void *context, const struct tl_csv_row *row, const char *reason)
 {
-    const struct reading *r = context;
+    const struct batch_reader *r = context;
 
     (void)row;
     return r->bound ? TL_OK : bad_header(r, reason);
@@ -285,7 +285,7 @@ static void add_consents(struct tl_batch *batch, const struct tl_map_result *res
 
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 {
-    struct reading *r = context;
+    struct batch_reader *r = context;
     struct tl_row_sighted *sighted = r->source->sighted;
     bool header;
     enum tl_status status = bind(r, row, &header);
@@ -326,7 +326,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 
 static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const char *reason)
 {
-    struct reading *r = context;
+    struct batch_reader *r = context;
 
     if (!r->bound)
         return bad_header(r, reason);
@@ -335,8 +335,8 @@ static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const 
 }
 
 /* Hands every row to the sink, from the one that names the columns on. */
-static enum tl_status read_rows(struct reading *r, const char *path, const struct tl_csv_sink *sink,
-                                bool quiet)
+static enum tl_status read_rows(struct batch_reader *r, const char *path,
+                                const struct tl_csv_sink *sink, bool quiet)
 {
     const struct tl_table_wants wants = {
         .sheet = r->map->sheet,
@@ -468,7 +468,7 @@ void tl_batch_group(struct tl_batch *batch)
     tl_mem_free(by_case);
 }
 
-static enum tl_status read_all(struct reading *r)
+static enum tl_status read_all(struct batch_reader *r)
 {
     const struct tl_csv_sink first = {look_row, look_bad, r};
     const struct tl_csv_sink rows = {on_row, on_bad, r};
@@ -491,7 +491,7 @@ static enum tl_status read_all(struct reading *r)
 enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map,
                              const struct tl_batch_source *source, struct tl_why *why)
 {
-    struct reading *r = tl_mem_new(1, sizeof *r);
+    struct batch_reader *r = tl_mem_new(1, sizeof *r);
     enum tl_status status;
 
     *batch = (struct tl_batch){.quarantine_path = source->quarantine,

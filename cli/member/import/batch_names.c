@@ -130,7 +130,7 @@ static const struct tl_label *by_map(const struct tl_map *map, struct tl_label *
 enum tl_status tl_batch_names_keep(struct tl_batch_names *names, struct tl_records *records,
                                    const struct tl_map *map, struct tl_why *why)
 {
-    struct tl_labeling labeling;
+    struct tl_label_writer labeling;
     struct one one;
 
     tl_labels_begin(&labeling, records);
@@ -177,9 +177,9 @@ enum tl_status tl_batch_names_of_cases(struct tl_batch_names *names, struct tl_c
 
 /* ---- around an import ---- */
 
-struct claiming {
+struct batch_name_claim {
     const struct tl_batch_claim *claim;
-    struct tl_labeling labeling;
+    struct tl_label_writer labeling;
     int64_t time_ms;
     struct one one;
     bool alone; /* no label has changed since the file's numbers were looked up */
@@ -189,7 +189,7 @@ struct claiming {
 
 static bool look(void *host, const struct tl_label *label)
 {
-    struct claiming *c = host;
+    struct batch_name_claim *c = host;
 
     if (memcmp(label->case_id.b, c->one.label.case_id.b, TL_ID_BYTES) == 0)
         c->known = true;
@@ -212,7 +212,7 @@ static void add_person(struct tl_people *people, const struct one *one)
 
 static bool claim_over(void *host, const struct tl_label *known)
 {
-    struct claiming *c = host;
+    struct batch_name_claim *c = host;
     struct one one = c->one;
 
     c->known = known != NULL;
@@ -228,7 +228,7 @@ static bool claim_over(void *host, const struct tl_label *known)
 }
 
 /* False: the case has no label yet. */
-static bool claim_known(struct claiming *c)
+static bool claim_known(struct batch_name_claim *c)
 {
     struct tl_records *records = c->claim->records;
 
@@ -249,7 +249,7 @@ static bool claim_known(struct claiming *c)
 enum tl_status tl_batch_names_claim(struct tl_batch_names *names,
                                     const struct tl_batch_claim *claim, struct tl_why *why)
 {
-    struct claiming c = {.claim = claim};
+    struct batch_name_claim c = {.claim = claim};
     bool *known = tl_mem_new(names->count + 1u, sizeof *known);
     struct tl_progress progress;
     struct tl_db_load load;

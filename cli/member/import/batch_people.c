@@ -345,7 +345,7 @@ static enum tl_status submit(void *context, struct tl_bytes entry, struct tl_why
     return tl_submitter_add(context, entry, why);
 }
 
-struct sending {
+struct batch_people_sender {
     struct tl_client *client;
     struct tl_submitter *submitter;
     struct tl_vault_batch batch[BATCHES]; /* the node stores one while the other is filled */
@@ -363,7 +363,7 @@ struct sending {
 };
 
 /* Starts the batch that was filled, and completes the other, which is filled next. */
-static enum tl_status turn(struct sending *s, struct tl_why *why)
+static enum tl_status turn(struct batch_people_sender *s, struct tl_why *why)
 {
     const struct tl_vault_each each = {submit, s->submitter};
 
@@ -372,7 +372,7 @@ static enum tl_status turn(struct sending *s, struct tl_why *why)
     return tl_vault_batch_send(&s->batch[s->filling], s->client, s->date, &each, why);
 }
 
-static enum tl_status flush(struct sending *s, struct tl_why *why)
+static enum tl_status flush(struct batch_people_sender *s, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -381,7 +381,7 @@ static enum tl_status flush(struct sending *s, struct tl_why *why)
     return status;
 }
 
-static enum tl_status send_one(struct sending *s, const struct tl_id *id,
+static enum tl_status send_one(struct batch_people_sender *s, const struct tl_id *id,
                                const struct person *person, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
@@ -395,7 +395,7 @@ static enum tl_status send_one(struct sending *s, const struct tl_id *id,
     return status;
 }
 
-static void add_waiting(struct sending *s, uint32_t from)
+static void add_waiting(struct batch_people_sender *s, uint32_t from)
 {
     s->waiting = tl_mem_grow(s->waiting, &s->waiting_cap, s->waiting_count + 1u, sizeof from);
     s->waiting[s->waiting_count++] = from;
@@ -403,7 +403,7 @@ static void add_waiting(struct sending *s, uint32_t from)
 
 /* Sends case `i` of the page.  If its data is missing and one of the members `awaited` may have it,
  * the case joins those that wait. */
-static enum tl_status send_case(struct sending *s, const struct kept *kept, size_t i,
+static enum tl_status send_case(struct batch_people_sender *s, const struct kept *kept, size_t i,
                                 uint32_t awaited, struct tl_why *why)
 {
     const uint32_t from = kept->first[i];
@@ -426,7 +426,7 @@ static enum tl_status send_case(struct sending *s, const struct kept *kept, size
     return TL_OK;
 }
 
-static enum tl_status send_page(struct sending *s, struct kept *kept, uint32_t awaited,
+static enum tl_status send_page(struct batch_people_sender *s, struct kept *kept, uint32_t awaited,
                                 struct tl_why *why)
 {
     enum tl_status status = tl_asks_send(&kept->data, s->client, why);
@@ -438,7 +438,7 @@ static enum tl_status send_page(struct sending *s, struct kept *kept, uint32_t a
 }
 
 /* The node looks at the vaults of some pages, and at the data of others, while one is compared. */
-static enum tl_status send_cases(struct sending *s, const uint32_t *first, size_t count,
+static enum tl_status send_cases(struct batch_people_sender *s, const uint32_t *first, size_t count,
                                  uint32_t awaited, struct tl_why *why)
 {
     struct kept *page = tl_mem_new(PAGES, sizeof *page);
@@ -466,7 +466,8 @@ static enum tl_status send_cases(struct sending *s, const uint32_t *first, size_
     return status;
 }
 
-static enum tl_status send_waiting(struct sending *s, uint32_t awaited, struct tl_why *why)
+static enum tl_status send_waiting(struct batch_people_sender *s, uint32_t awaited,
+                                   struct tl_why *why)
 {
     uint32_t *first = s->waiting;
     const size_t count = s->waiting_count;
@@ -481,7 +482,7 @@ static enum tl_status send_waiting(struct sending *s, uint32_t awaited, struct t
 
 /* Each failed read makes the node ask the others.  A reachable member that stays silent has no
  * copy. */
-static enum tl_status await_deliveries(struct sending *s, struct tl_why *why)
+static enum tl_status await_deliveries(struct batch_people_sender *s, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
     uint32_t pause_ms = PAUSE_FIRST_MS;
@@ -499,7 +500,7 @@ static enum tl_status await_deliveries(struct sending *s, struct tl_why *why)
     return status == TL_OK ? send_waiting(s, ~s->holders.reachable, why) : status;
 }
 
-static enum tl_status send_all(struct sending *s, const uint32_t *first, size_t count,
+static enum tl_status send_all(struct batch_people_sender *s, const uint32_t *first, size_t count,
                                struct tl_why *why)
 {
     uint8_t *memory = tl_mem_new(TL_VAULT_RECORD_BYTES, 1);
@@ -517,7 +518,7 @@ static enum tl_status send_all(struct sending *s, const uint32_t *first, size_t 
 }
 
 /* A person whose VAULT_PUT was denied is in no vault. */
-static enum tl_status count_misses(struct sending *s, struct tl_why *why)
+static enum tl_status count_misses(struct batch_people_sender *s, struct tl_why *why)
 {
     struct tl_people_misses *misses = &s->misses;
     struct tl_faults faults;
@@ -539,7 +540,7 @@ static enum tl_status count_misses(struct sending *s, struct tl_why *why)
     return status;
 }
 
-static enum tl_status attempt(struct sending *s, const uint32_t *first, size_t count,
+static enum tl_status attempt(struct batch_people_sender *s, const uint32_t *first, size_t count,
                               struct tl_why *why)
 {
     bool behind = false;
@@ -585,7 +586,7 @@ enum tl_status tl_people_send_part(struct tl_people_parts *parts, const uint32_t
                                    size_t count, struct tl_why *why)
 {
     for (uint32_t tried = 1; count > 0; tried++) {
-        struct sending s = {.client = parts->client, .people = parts->people};
+        struct batch_people_sender s = {.client = parts->client, .people = parts->people};
         const enum tl_status status = attempt(&s, first, count, why);
 
         if (status != TL_OK)

@@ -23,7 +23,7 @@
  */
 #define STRETCH_ENVELOPES 16u
 
-struct sending {
+struct import_sender {
     struct tl_batch *batch;
     const struct tl_import_plan *plan;
     struct tl_submitter *submitter;
@@ -67,7 +67,7 @@ static enum tl_status days_until(struct tl_submitter *s, int32_t until,
 
 /* Personal data changes what a case's later entries and days do, so it must not overtake them.
  * After a deferral, some entry is still to come. */
-static enum tl_status end_stretch(struct sending *sending, size_t items, struct tl_why *why)
+static enum tl_status end_stretch(struct import_sender *sending, size_t items, struct tl_why *why)
 {
     const struct tl_import_plan *plan = sending->plan;
     enum tl_status status;
@@ -81,7 +81,7 @@ static enum tl_status end_stretch(struct sending *sending, size_t items, struct 
     return status;
 }
 
-static enum tl_status send_all(struct sending *sending, struct tl_import_result *result,
+static enum tl_status send_all(struct import_sender *sending, struct tl_import_result *result,
                                struct tl_why *why)
 {
     struct tl_submitter *s = sending->submitter;
@@ -115,7 +115,7 @@ static enum tl_status send_all(struct sending *sending, struct tl_import_result 
 }
 
 /* Once, after the first comparison with the ledger and before anything is sent. */
-static enum tl_status prepare(struct sending *sending, struct tl_why *why)
+static enum tl_status prepare(struct import_sender *sending, struct tl_why *why)
 {
     const struct tl_import_plan *plan = sending->plan;
     enum tl_status status = tl_reopened_look(sending->batch, plan->client, why);
@@ -129,7 +129,7 @@ static enum tl_status prepare(struct sending *sending, struct tl_why *why)
     return plan->run != NULL ? tl_run_note(plan->run, sending->batch, why) : TL_OK;
 }
 
-static enum tl_status last_close_find(struct sending *sending, int32_t closed_on,
+static enum tl_status last_close_find(struct import_sender *sending, int32_t closed_on,
                                       struct tl_why *why)
 {
     const struct tl_import_plan *plan = sending->plan;
@@ -146,7 +146,7 @@ static enum tl_status last_close_find(struct sending *sending, int32_t closed_on
 }
 
 /* One pass: what the ledger does not have yet. */
-static enum tl_status pass(struct sending *sending, struct tl_import_result *result,
+static enum tl_status pass(struct import_sender *sending, struct tl_import_result *result,
                            struct tl_entry_notes *notes, struct tl_why *why)
 {
     struct tl_batch *batch = sending->batch;
@@ -333,7 +333,7 @@ static enum tl_status judge(struct tl_import_result *result, const struct tl_sub
 
 /* Where there is no case there is no vault.  What the contract said of its entries failed
  * first, and is told by line; this is said beside it. */
-static enum tl_status people_send(struct sending *sending, struct tl_import_result *result,
+static enum tl_status people_send(struct import_sender *sending, struct tl_import_result *result,
                                   struct tl_why *why)
 {
     const enum tl_status status = tl_people_behind_end(&sending->people, why);
@@ -349,7 +349,7 @@ static enum tl_status people_send(struct sending *sending, struct tl_import_resu
 enum tl_status tl_import_run(struct tl_import_result *result, struct tl_batch *batch,
                              const struct tl_import_plan *plan, struct tl_why *why)
 {
-    struct sending s = {.batch = batch, .plan = plan};
+    struct import_sender s = {.batch = batch, .plan = plan};
     uint64_t start_ms = tl_clock_mono_ms();
     struct tl_entry_notes notes = {0};
     uint64_t known = 0;

@@ -35,7 +35,7 @@ static bool posts(const struct tl_map_result *result, bool opens)
     return false;
 }
 
-static size_t *currency_at(struct tl_index *cases, const struct tl_id *id)
+static size_t *currency_at(struct tl_text_index *cases, const struct tl_id *id)
 {
     return tl_index_at(cases,
                        (struct tl_digest){tl_get_u64be(id->b), tl_get_u64be(id->b + 8) | 1u});

@@ -13,10 +13,10 @@ struct tl_row_currency {
     struct tl_client *client; /* NULL: only the cases of this file are known */
     const struct tl_listener *listener;
     bool warned;
-    bool blind;               /* the key may not read cases */
-    int column;               /* of currencies; -1: none */
-    struct tl_index cases;    /* the currency of each that was seen */
-    struct tl_opened *opened; /* borrowed */
+    bool blind;                 /* the key may not read cases */
+    int column;                 /* of currencies; -1: none */
+    struct tl_text_index cases; /* the currency of each that was seen */
+    struct tl_opened *opened;   /* borrowed */
 };
 
 /* `header` is NULL where the file has none. */

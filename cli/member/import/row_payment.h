@@ -13,8 +13,8 @@ struct tl_row_payment {
     const struct tl_map *map;
     struct tl_client *client; /* NULL: no debt is known to be taken over */
     const struct tl_listener *listener;
-    struct tl_index cases;    /* each that was seen, with its take-over day */
-    struct tl_opened *opened; /* borrowed */
+    struct tl_text_index cases; /* each that was seen, with its take-over day */
+    struct tl_opened *opened;   /* borrowed */
     size_t returns;
     bool blind; /* the key may not read cases */
 };

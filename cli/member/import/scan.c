@@ -33,7 +33,7 @@ enum tl_status tl_scan_each(struct tl_client *client, struct tl_scan_query *filt
     return tl_why_wrap(why, status, "cannot list the cases");
 }
 
-struct showing {
+struct scan_view {
     tl_scan_visit *visit;
     void *context;
     bool failed;
@@ -41,7 +41,7 @@ struct showing {
 
 static void show_one(void *context, const struct tl_scanned *found)
 {
-    struct showing *showing = context;
+    struct scan_view *showing = context;
     struct tl_json *row = tl_show_case(found->names, found->value, found->today);
 
     if (row != NULL)
@@ -53,7 +53,7 @@ static void show_one(void *context, const struct tl_scanned *found)
 enum tl_status tl_scan_cases(struct tl_client *client, struct tl_scan_query *filter,
                              tl_scan_visit *visit, void *context, struct tl_why *why)
 {
-    struct showing showing = {visit, context, false};
+    struct scan_view showing = {visit, context, false};
     enum tl_status status = tl_scan_each(client, filter, show_one, &showing, why);
 
     return status == TL_OK && showing.failed ? tl_undecodable("SCAN", why) : status;

@@ -24,7 +24,7 @@ static const char *const steps[] = {
     "CREATE TABLE shared_name (case_id TEXT PRIMARY KEY, name TEXT NOT NULL);"};
 static const struct tl_records_part part = {"shared_name", steps, TL_COUNT(steps)};
 
-struct sharing {
+struct share {
     struct tl_workspace *ws;
     const char *name; /* the member's; or NULL */
     char what[64];    /* for tl_followed: a new name starts again from the first case */
@@ -36,14 +36,14 @@ struct sharing {
     size_t cap;
 };
 
-static void add_text(struct sharing *s, const struct tl_id *id, const char *name,
+static void add_text(struct share *s, const struct tl_id *id, const char *name,
                      struct tl_bytes value)
 {
     if (value.len > 0)
         tl_people_add(&s->people, id, &(struct tl_vault_text){tl_bytes_str(name), value});
 }
 
-static bool lacks_name(const struct sharing *s, const struct tl_label *label)
+static bool lacks_name(const struct share *s, const struct tl_label *label)
 {
     return s->name != NULL && !tl_case_ended(&s->c) &&
            (label->creditor.len == 0 ||
@@ -55,7 +55,7 @@ static bool lacks_name(const struct sharing *s, const struct tl_label *label)
 
 static bool take_label(void *host, const struct tl_label *label)
 {
-    struct sharing *s = host;
+    struct share *s = host;
 
     if (label->erased || (label->shared && !lacks_name(s, label)))
         return false;
@@ -70,7 +70,7 @@ static bool take_label(void *host, const struct tl_label *label)
     return false;
 }
 
-static enum tl_status send_page(struct sharing *s, struct tl_list cases, struct tl_why *why)
+static enum tl_status send_page(struct share *s, struct tl_list cases, struct tl_why *why)
 {
     struct tl_db *db = s->ws->records.db;
     struct tl_case_item item;
@@ -100,7 +100,7 @@ static enum tl_status send_page(struct sharing *s, struct tl_list cases, struct 
     return tl_records_commit(db, why);
 }
 
-static enum tl_status share_all(struct sharing *s, struct tl_why *why)
+static enum tl_status share_all(struct share *s, struct tl_why *why)
 {
     struct tl_scan_query query;
     struct tl_case_page page = {.more = true};
@@ -116,7 +116,7 @@ static enum tl_status share_all(struct sharing *s, struct tl_why *why)
     return status;
 }
 
-static enum tl_status share_changed(struct sharing *s, const struct tl_followed *followed,
+static enum tl_status share_changed(struct share *s, const struct tl_followed *followed,
                                     struct tl_why *why)
 {
     struct tl_feed_query query = {.from = followed->from};
@@ -135,7 +135,7 @@ static enum tl_status share_changed(struct sharing *s, const struct tl_followed 
 /* Leaves cost more than cases, of which there are fewer. */
 #define FEED_LEAVES_MAX 100000u
 
-static enum tl_status share(struct sharing *s, struct tl_why *why)
+static enum tl_status share(struct share *s, struct tl_why *why)
 {
     struct tl_workspace *ws = s->ws;
     struct tl_followed followed;
@@ -162,12 +162,12 @@ static enum tl_status share(struct sharing *s, struct tl_why *why)
 
 static enum tl_status share_named(struct tl_workspace *ws, struct tl_why *why)
 {
-    struct sharing *s = tl_mem_new(1, sizeof *s);
+    struct share *s = tl_mem_new(1, sizeof *s);
     struct tl_json *name = tl_own_name(ws);
     enum tl_status status;
     struct tl_hash hash;
 
-    *s = (struct sharing){.ws = ws, .name = tl_json_chars(name), .what = "sharing"};
+    *s = (struct share){.ws = ws, .name = tl_json_chars(name), .what = "sharing"};
     if (s->name != NULL) {
         tl_hash_plain(&hash, tl_bytes_str(s->name));
         tl_hex(s->what + strlen(s->what), tl_bytes(hash.b, TL_ID_BYTES));

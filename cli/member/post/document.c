@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-struct reading {
+struct document_reader {
     struct tl_post_request *request;
     struct tl_why *why;
     enum tl_status status;
@@ -89,7 +89,7 @@ static enum tl_status read_key(struct tl_post_request *request, const char *key,
 
 static void visit(void *context, const char *key, const struct tl_json *value)
 {
-    struct reading *r = context;
+    struct document_reader *r = context;
 
     if (r->status == TL_OK)
         r->status = read_key(r->request, key, value, r->why);
@@ -98,7 +98,7 @@ static void visit(void *context, const char *key, const struct tl_json *value)
 enum tl_status tl_post_request_read(struct tl_post_request *request, const struct tl_json *document,
                                     struct tl_why *why)
 {
-    struct reading r = {request, why, TL_OK};
+    struct document_reader r = {request, why, TL_OK};
 
     if (!tl_json_is_object(document))
         return tl_why_set(why, TL_ERR_USAGE, "an entry must be a JSON object");

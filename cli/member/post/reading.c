@@ -14,7 +14,7 @@
 
 #include <string.h>
 
-struct reading {
+struct post_reader {
     struct tl_client *client;
     struct tl_write *const *writes;
     size_t count;
@@ -24,7 +24,7 @@ struct reading {
     struct tl_entry head;  /* of that entry */
 };
 
-static enum tl_status see_entry(struct reading *r, uint64_t index, const struct tl_leaf *leaf,
+static enum tl_status see_entry(struct post_reader *r, uint64_t index, const struct tl_leaf *leaf,
                                 struct tl_why *why)
 {
     if (leaf->position >= r->count ||
@@ -38,7 +38,7 @@ static enum tl_status see_entry(struct reading *r, uint64_t index, const struct 
     return TL_OK;
 }
 
-static bool follows_from_last(const struct reading *r, struct tl_decision decision)
+static bool follows_from_last(const struct post_reader *r, struct tl_decision decision)
 {
     struct tl_input input;
 
@@ -51,7 +51,7 @@ static bool follows_from_last(const struct reading *r, struct tl_decision decisi
     return false;
 }
 
-static enum tl_status see(struct reading *r, uint64_t index, struct tl_bytes bytes,
+static enum tl_status see(struct post_reader *r, uint64_t index, struct tl_bytes bytes,
                           struct tl_why *why)
 {
     struct tl_write_found *found;
@@ -83,7 +83,7 @@ static enum tl_status see(struct reading *r, uint64_t index, struct tl_bytes byt
 }
 
 /* The feed has what was written while the member was a party, such as the return of a case. */
-static enum tl_status read_page(struct reading *r, struct tl_why *why)
+static enum tl_status read_page(struct post_reader *r, struct tl_why *why)
 {
     const uint64_t left = r->end - r->next;
     const struct tl_feed_query query = {
@@ -103,7 +103,7 @@ static enum tl_status read_page(struct reading *r, struct tl_why *why)
 }
 
 /* For a node without a feed. */
-static enum tl_status read_leaf(struct reading *r, struct tl_why *why)
+static enum tl_status read_leaf(struct post_reader *r, struct tl_why *why)
 {
     const struct tl_leaf_query query = {r->next};
     struct tl_leaf_item item;
@@ -119,8 +119,8 @@ static enum tl_status read_leaf(struct reading *r, struct tl_why *why)
 }
 
 /* A node answers that a block is final a moment before it shows it. */
-static enum tl_status read_all(struct reading *r,
-                               enum tl_status (*read)(struct reading *, struct tl_why *),
+static enum tl_status read_all(struct post_reader *r,
+                               enum tl_status (*read)(struct post_reader *, struct tl_why *),
                                struct tl_why *why)
 {
     const uint64_t end_ms = tl_clock_mono_ms() + tl_client_config(r->client)->timeout_ms;
@@ -141,7 +141,7 @@ static enum tl_status read_all(struct reading *r,
 
 /* Between two entries whose records are known, the others have known ones if there is no decision.
  */
-static void fill_gaps(const struct reading *r)
+static void fill_gaps(const struct post_reader *r)
 {
     uint64_t next_leaf = r->end;
     size_t next = r->count;
@@ -166,11 +166,11 @@ static void fill_gaps(const struct reading *r)
 enum tl_status tl_writes_read(struct tl_client *client, const struct tl_submitted_counts *done,
                               struct tl_write *const *writes, size_t count, struct tl_why *why)
 {
-    struct reading r = {.client = client,
-                        .writes = writes,
-                        .count = count,
-                        .next = done->first_leaf,
-                        .end = done->first_leaf + done->leaves};
+    struct post_reader r = {.client = client,
+                            .writes = writes,
+                            .count = count,
+                            .next = done->first_leaf,
+                            .end = done->first_leaf + done->leaves};
     enum tl_status status = TL_OK;
     bool fed = false;
 

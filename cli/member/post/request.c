@@ -74,7 +74,7 @@ enum tl_status tl_post_set_fields(struct tl_entry_text *text, const struct tl_na
     return status;
 }
 
-struct building {
+struct request_builder {
     struct tl_entry_text text;
     struct tl_json *made; /* texts made of numbers and lists, which the entry borrows */
     struct tl_why *why;
@@ -83,7 +83,7 @@ struct building {
     uint8_t bytes[TL_ENTRY_BYTES_MAX];
 };
 
-static const char *keep(struct building *b, const char *text)
+static const char *keep(struct request_builder *b, const char *text)
 {
     struct tl_json *kept = tl_json_str(text);
 
@@ -115,7 +115,7 @@ static void count_member(void *context, const char *key, const struct tl_json *v
 }
 
 /* NULL: an element lacks a field, has an unknown one, or has a separator in a value. */
-static const char *list_text(struct building *b, const struct tl_record *element,
+static const char *list_text(struct request_builder *b, const struct tl_record *element,
                              const struct tl_json *list)
 {
     size_t cap = 1;
@@ -150,7 +150,7 @@ static const char *list_text(struct building *b, const struct tl_record *element
 
 static void set_member(void *context, const char *key, const struct tl_json *value)
 {
-    struct building *b = context;
+    struct request_builder *b = context;
     const struct tl_field *field = tl_record_field(b->text.type->body, tl_bytes_str(key));
     char room[NUMBER_TEXT];
     const char *text = scalar_text(room, value);
@@ -168,7 +168,7 @@ static void set_member(void *context, const char *key, const struct tl_json *val
                                             key);
 }
 
-static enum tl_status set_body(struct building *b, const struct tl_post_request *request)
+static enum tl_status set_body(struct request_builder *b, const struct tl_post_request *request)
 {
     if (request->body == NULL)
         return tl_post_set_fields(&b->text, request->fields, request->field_count, b->why);
@@ -182,7 +182,7 @@ static enum tl_status set_body(struct building *b, const struct tl_post_request 
 
 /* ---- the head ---- */
 
-static enum tl_status set_case(struct tl_workspace *ws, struct building *b,
+static enum tl_status set_case(struct tl_workspace *ws, struct request_builder *b,
                                const struct tl_case_name *name, struct tl_why *why)
 {
     struct tl_entry_text *text = &b->text;
@@ -212,7 +212,7 @@ static enum tl_status set_when(struct tl_entry *entry, const struct tl_when *whe
     return tl_moment_set(entry, &moment, why);
 }
 
-static enum tl_status build(struct tl_workspace *ws, struct building *b,
+static enum tl_status build(struct tl_workspace *ws, struct request_builder *b,
                             const struct tl_post_request *request, struct tl_why *why)
 {
     enum tl_status status =
@@ -232,7 +232,8 @@ static enum tl_status build(struct tl_workspace *ws, struct building *b,
 
 /* ---- a batch ---- */
 
-static enum tl_status encode(struct tl_workspace *ws, struct building *b, struct tl_write *write)
+static enum tl_status encode(struct tl_workspace *ws, struct request_builder *b,
+                             struct tl_write *write)
 {
     struct tl_buf bytes = tl_buf(b->bytes, sizeof b->bytes);
     enum tl_status status;
@@ -281,7 +282,7 @@ static void check_online(struct tl_workspace *ws, struct tl_write *const *writes
 
 void tl_writes_encode(struct tl_workspace *ws, struct tl_write *const *writes, size_t count)
 {
-    struct building *b = tl_mem_new(1, sizeof *b);
+    struct request_builder *b = tl_mem_new(1, sizeof *b);
 
     for (size_t i = 0; i < count; i++)
         if (writes[i]->request != NULL)

@@ -23,7 +23,7 @@
 /* A node that has just started does not know yet that the ledger is stalled. */
 #define PATIENCE_MS 3000u
 
-struct resending {
+struct resend {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_casebook *book;
@@ -55,7 +55,7 @@ static int64_t paid_minor(const struct fact *fact)
                                                        : 0;
 }
 
-static void refer(struct resending *r, const struct fact *fact, const char *reason)
+static void refer(struct resend *r, const struct fact *fact, const char *reason)
 {
     if (r->reason[0] == '\0')
         TL_FORMAT(r->reason, "the stored %s of %s is not recorded: %.300s", fact->type->name,
@@ -65,7 +65,7 @@ static void refer(struct resending *r, const struct fact *fact, const char *reas
 /* ---- what the ledger has ---- */
 
 struct search {
-    struct resending *r;
+    struct resend *r;
     const struct fact *ours;
     bool ordered; /* it is known which records came after it was stored */
     bool recorded;
@@ -123,7 +123,7 @@ static bool has_name(const struct fact *fact)
 }
 
 /* If it is not, and is a payment that might count twice, it goes to a person. */
-static bool is_recorded(struct resending *r, const struct fact *fact, uint64_t from_leaf)
+static bool is_recorded(struct resend *r, const struct fact *fact, uint64_t from_leaf)
 {
     const int64_t paid = paid_minor(fact);
     struct search s = {.r = r, .ours = fact, .ordered = from_leaf != 0};
@@ -153,7 +153,7 @@ static bool is_recorded(struct resending *r, const struct fact *fact, uint64_t f
 
 /* ---- sending ---- */
 
-static void client_open(struct resending *r)
+static void client_open(struct resend *r)
 {
     struct tl_client_config config = *tl_client_config(r->ws->client);
 
@@ -181,7 +181,7 @@ static const char *denial_of(const struct tl_write *write)
                : NULL;
 }
 
-static void judge(struct resending *r, const struct tl_write *write)
+static void judge(struct resend *r, const struct tl_write *write)
 {
     const char *denial = denial_of(write);
     struct fact fact;
@@ -194,7 +194,7 @@ static void judge(struct resending *r, const struct tl_write *write)
 }
 
 /* The next row is compared with these entries, so the reporting database must have them. */
-static void send(struct resending *r, struct tl_write **writes, size_t count)
+static void send(struct resend *r, struct tl_write **writes, size_t count)
 {
     union tl_body body;
     uint16_t type;
@@ -216,7 +216,7 @@ static void send(struct resending *r, struct tl_write **writes, size_t count)
 /* ---- a row ---- */
 
 /* Gives how many writes are left to send; 0: the ledger has every fact. */
-static size_t missing_of(struct resending *r, const struct tl_waiting_row *row,
+static size_t missing_of(struct resend *r, const struct tl_waiting_row *row,
                          struct tl_write **missing)
 {
     size_t count = 0;
@@ -238,7 +238,7 @@ static size_t missing_of(struct resending *r, const struct tl_waiting_row *row,
     return any ? count : 0;
 }
 
-static bool may_send(struct resending *r, const struct tl_waiting_row *row)
+static bool may_send(struct resend *r, const struct tl_waiting_row *row)
 {
     for (size_t i = 0; i < row->count; i++)
         if (!tl_key_may_send(r->ws, row->write[i].entry))
@@ -246,7 +246,7 @@ static bool may_send(struct resending *r, const struct tl_waiting_row *row)
     return !row->busy && !row->for_person;
 }
 
-static void conclude(struct resending *r, const struct tl_waiting_row *row, bool done)
+static void conclude(struct resend *r, const struct tl_waiting_row *row, bool done)
 {
     tl_db_begin(r->records->db);
     if (done)
@@ -256,7 +256,7 @@ static void conclude(struct resending *r, const struct tl_waiting_row *row, bool
     r->status = tl_records_commit(r->records->db, r->why);
 }
 
-static void resend(struct resending *r, const struct tl_waiting_row *row)
+static void resend(struct resend *r, const struct tl_waiting_row *row)
 {
     struct tl_write **missing = tl_mem_new(row->count, sizeof(struct tl_write *));
     size_t count;
@@ -273,7 +273,7 @@ static void resend(struct resending *r, const struct tl_waiting_row *row)
     tl_mem_free(missing);
 }
 
-static enum tl_status node_reach(struct resending *r)
+static enum tl_status node_reach(struct resend *r)
 {
     struct tl_node_status node;
     enum tl_status status = tl_workspace_reach(r->ws, r->why);
@@ -288,7 +288,7 @@ static enum tl_status node_reach(struct resending *r)
 
 enum tl_status tl_waiting_entries_resend(struct tl_workspace *ws, struct tl_why *why)
 {
-    struct resending r = {.ws = ws, .records = tl_waiting_records(ws), .why = why};
+    struct resend r = {.ws = ws, .records = tl_waiting_records(ws), .why = why};
     struct tl_json *ids;
 
     if (r.records == NULL)

@@ -30,7 +30,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN_END};
 const struct tl_shape tl_post_shape = {"post", "Posted entry", {{.columns = columns}}};
 
-struct reading {
+struct verdict_reader {
     struct tl_client *client;
     struct tl_listener listener; /* keeps the messages for the caller's thread */
     struct tl_json *decisions;
@@ -48,13 +48,13 @@ static void keep_message(void *host, const struct tl_message *message)
     tl_json_add(write->messages, kept);
 }
 
-static bool has_table(const struct reading *r)
+static bool has_table(const struct verdict_reader *r)
 {
     return tl_rules_have_type(tl_names(r->client)->rules, TL_ENTRY_ENGAGEMENT);
 }
 
 /* The denial cannot say what the author lacks, but the table can say who may. */
-static void tell_who_may(const struct reading *r, const struct tl_type_info *type)
+static void tell_who_may(const struct verdict_reader *r, const struct tl_type_info *type)
 {
     char text[400] = "";
     size_t len = 0;
@@ -66,7 +66,7 @@ static void tell_who_may(const struct reading *r, const struct tl_type_info *typ
     tl_inform(&r->listener, NULL, "who can record %s on a debt: %s", type->name, text);
 }
 
-static enum tl_status judge_seen(const struct reading *r, const struct tl_type_info *type)
+static enum tl_status judge_seen(const struct verdict_reader *r, const struct tl_type_info *type)
 {
     static const struct {
         const char *type;
@@ -95,7 +95,7 @@ static enum tl_status judge_seen(const struct reading *r, const struct tl_type_i
 
 /* Before rules 16, an entry that needs a relation to its case has no effect from an outsider: the
  * contract denies an action and flags a fact.  Later rules show the author such a denial. */
-static enum tl_status judge_hidden(const struct reading *r, const struct tl_type_info *type)
+static enum tl_status judge_hidden(const struct verdict_reader *r, const struct tl_type_info *type)
 {
     const struct tl_listener *listener = &r->listener;
 
@@ -128,7 +128,7 @@ static void set_types(struct tl_json *row, const struct tl_json *decisions)
 }
 
 /* For a contact: the facts of the case that the broken rules looked at. */
-static struct tl_json *findings_of(const struct reading *r, const struct tl_entry *entry,
+static struct tl_json *findings_of(const struct verdict_reader *r, const struct tl_entry *entry,
                                    const union tl_body *body)
 {
     struct tl_json *findings = tl_json_array();
@@ -167,10 +167,10 @@ static void set_place(struct tl_json *row, const struct tl_write_found *found, u
 static void judge(struct tl_client *client, struct tl_write *write)
 {
     struct tl_write_found *found = &write->found;
-    const struct reading r = {client,
-                              {.message = keep_message, .host = write},
-                              found->decisions != NULL ? found->decisions : tl_json_array(),
-                              found->outsider};
+    const struct verdict_reader r = {client,
+                                     {.message = keep_message, .host = write},
+                                     found->decisions != NULL ? found->decisions : tl_json_array(),
+                                     found->outsider};
     const struct tl_type_info *type;
     struct tl_entry entry;
     union tl_body body;

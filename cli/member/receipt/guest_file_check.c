@@ -67,7 +67,7 @@ void tl_guest_file_hash(struct tl_hasher *stated, const struct tl_json *line)
     tl_mem_free(text);
 }
 
-struct checking {
+struct guest_file_check {
     const struct tl_genesis_file *genesis;
     struct tl_genesis_file own;
     struct tl_why *why;
@@ -91,19 +91,19 @@ struct checking {
 static const char *const sums[SUMS] = {"collected_minor", "direct_minor", "commission_minor",
                                        "costs_minor"};
 
-static enum tl_status invalid(const struct checking *c, const char *reason)
+static enum tl_status invalid(const struct guest_file_check *c, const char *reason)
 {
     return tl_why_set(c->why, TL_ERR_PROOF, "%s", reason);
 }
 
-static void count(struct checking *c, const char *key)
+static void count(struct guest_file_check *c, const char *key)
 {
     tl_json_set_int(c->row, key, tl_json_get_int(c->row, key) + 1);
 }
 
 /* The caller frees out->text with tl_mem_free, also after a failure. */
-static enum tl_status decode(const struct checking *c, const struct tl_json *line, const char *key,
-                             struct tl_file_bytes *out)
+static enum tl_status decode(const struct guest_file_check *c, const struct tl_json *line,
+                             const char *key, struct tl_file_bytes *out)
 {
     const struct tl_bytes text = tl_bytes_str(tl_json_get_str(line, key));
 
@@ -113,7 +113,7 @@ static enum tl_status decode(const struct checking *c, const struct tl_json *lin
                : tl_why_set(c->why, TL_ERR_ENCODING, "its %s is not base64", key);
 }
 
-static void point_add(struct checking *c, struct tl_log_point point)
+static void point_add(struct guest_file_check *c, struct tl_log_point point)
 {
     for (size_t i = c->points; i-- > 0;)
         if (c->point[i].size == point.size && tl_hash_eq(&c->point[i].root, &point.root))
@@ -124,7 +124,7 @@ static void point_add(struct checking *c, struct tl_log_point point)
 
 /* ---- the kinds of lines ---- */
 
-static enum tl_status take_head(struct checking *c, const struct tl_json *line)
+static enum tl_status take_head(struct guest_file_check *c, const struct tl_json *line)
 {
     const char *rule = "";
     struct tl_bytes bytes;
@@ -154,7 +154,7 @@ static enum tl_status take_head(struct checking *c, const struct tl_json *line)
 }
 
 /* A line comes before the receipt of its payment.  A payment's first line has all of it. */
-static void take_line(struct checking *c, const struct tl_json *row)
+static void take_line(struct guest_file_check *c, const struct tl_json *row)
 {
     char key[64];
 
@@ -170,7 +170,7 @@ static void take_line(struct checking *c, const struct tl_json *row)
                       (uint64_t)tl_json_get_int(row, "trust_minor")));
 }
 
-static enum tl_status take_statement(struct checking *c, const struct tl_json *row)
+static enum tl_status take_statement(struct guest_file_check *c, const struct tl_json *row)
 {
     const int64_t collected = tl_json_get_int(row, "collected_minor");
     const uint64_t kept = (uint64_t)collected - (uint64_t)tl_json_get_int(row, "remitted_minor");
@@ -196,7 +196,7 @@ static bool is_same(const struct tl_json *a, const struct tl_json *b)
     return same;
 }
 
-static enum tl_status hold_to_lines(struct checking *c, const struct tl_json *record)
+static enum tl_status hold_to_lines(struct guest_file_check *c, const struct tl_json *record)
 {
     const struct tl_json *body = tl_json_get(record, "body");
     const int64_t amount = tl_json_get_int(body, "amount_minor");
@@ -214,7 +214,7 @@ static enum tl_status hold_to_lines(struct checking *c, const struct tl_json *re
                : TL_OK;
 }
 
-static enum tl_status take_record(struct checking *c, const struct tl_json *line)
+static enum tl_status take_record(struct guest_file_check *c, const struct tl_json *line)
 {
     struct tl_file_bytes receipt = {0};
     struct tl_log_point point;
@@ -237,7 +237,7 @@ static enum tl_status take_record(struct checking *c, const struct tl_json *line
 }
 
 /* A proof from a size that this reader does not know is for another earlier file. */
-static enum tl_status take_growth(struct checking *c, const char *text)
+static enum tl_status take_growth(struct guest_file_check *c, const char *text)
 {
     struct tl_add_checkpoint growth;
     struct tl_checkpoint to;
@@ -260,7 +260,7 @@ static enum tl_status take_growth(struct checking *c, const char *text)
     return TL_OK;
 }
 
-static enum tl_status check_sums(const struct checking *c, const struct tl_json *line)
+static enum tl_status check_sums(const struct guest_file_check *c, const struct tl_json *line)
 {
     if (tl_json_get_int(line, "records") != tl_json_get_int(c->row, "records"))
         return invalid(c, "records were added or removed");
@@ -273,7 +273,7 @@ static enum tl_status check_sums(const struct checking *c, const struct tl_json 
 }
 
 /* `names`: the members as of the checkpoint. */
-static enum tl_status check_signature(struct checking *c, const struct tl_json *line,
+static enum tl_status check_signature(struct guest_file_check *c, const struct tl_json *line,
                                       const struct tl_genesis *names)
 {
     struct tl_author author;
@@ -298,7 +298,7 @@ static enum tl_status check_signature(struct checking *c, const struct tl_json *
                : invalid(c, "no member of the ledger has the key that signed it");
 }
 
-static enum tl_status take_checkpoint(struct checking *c, const struct tl_json *line)
+static enum tl_status take_checkpoint(struct guest_file_check *c, const struct tl_json *line)
 {
     struct tl_epoch_policy policy = {.epoch = 0};
     struct tl_file_bytes epochs = {0};
@@ -329,7 +329,7 @@ static enum tl_status take_checkpoint(struct checking *c, const struct tl_json *
     return status;
 }
 
-static enum tl_status take(struct checking *c, const struct tl_json *line)
+static enum tl_status take(struct guest_file_check *c, const struct tl_json *line)
 {
     if (c->ended)
         return tl_why_set(c->why, TL_ERR_ENCODING, "it follows the checkpoint");
@@ -353,7 +353,7 @@ static enum tl_status take(struct checking *c, const struct tl_json *line)
 
 /* ---- the file ---- */
 
-static enum tl_status take_text(struct checking *c, const char *text, bool first)
+static enum tl_status take_text(struct guest_file_check *c, const char *text, bool first)
 {
     char fault[160];
     struct tl_json *line = tl_json_parse(tl_bytes_str(text), fault, sizeof fault);
@@ -365,7 +365,7 @@ static enum tl_status take_text(struct checking *c, const char *text, bool first
     return status;
 }
 
-static enum tl_status read_all(struct checking *c, FILE *from)
+static enum tl_status read_all(struct guest_file_check *c, FILE *from)
 {
     char *text = tl_mem_new(LINE_MAX_BYTES, 1);
     enum tl_status status = TL_OK;
@@ -382,7 +382,7 @@ static enum tl_status read_all(struct checking *c, FILE *from)
                : status;
 }
 
-static void checking_free(struct checking *c)
+static void checking_free(struct guest_file_check *c)
 {
     tl_mem_free(c->own.bytes.text);
     tl_mem_free(c->point);
@@ -393,8 +393,8 @@ static void checking_free(struct checking *c)
 enum tl_status tl_guest_file_check(FILE *from, const struct tl_guest_file_trust *trust,
                                    struct tl_json **row, struct tl_why *why)
 {
-    struct checking earlier = {.genesis = trust->genesis, .why = why};
-    struct checking c = earlier;
+    struct guest_file_check earlier = {.genesis = trust->genesis, .why = why};
+    struct guest_file_check c = earlier;
     enum tl_status status = TL_OK;
 
     if (trust->earlier != NULL) {

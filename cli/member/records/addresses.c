@@ -90,7 +90,7 @@ void tl_address_keep(struct tl_records *records, const struct tl_address_key *ke
     tl_mem_free((void *)sealed.ptr);
 }
 
-struct reading {
+struct address_reader {
     struct tl_records *records;
     const char *alias;
     struct tl_json *words;
@@ -100,7 +100,7 @@ struct reading {
 struct tl_json *tl_addresses_kept(struct tl_records *records, const struct tl_id *id,
                                   uint8_t debtor)
 {
-    struct reading r = {.records = records, .words = tl_json_array()};
+    struct address_reader r = {.records = records, .words = tl_json_array()};
 
     if (exist(records))
         TL_FEW_ROWS (row, records->db,
@@ -165,7 +165,8 @@ struct tl_address_pin tl_address_pin_of(struct tl_records *records,
                                         const struct tl_address_key *key, enum tl_use use,
                                         struct tl_json **words)
 {
-    struct reading r = {.records = records, .alias = words != NULL ? key->address.text : NULL};
+    struct address_reader r = {.records = records,
+                               .alias = words != NULL ? key->address.text : NULL};
     char hex[HEX];
 
     if (exist(records))

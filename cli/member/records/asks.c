@@ -15,13 +15,13 @@ static const char *notes_id(char out[NOTES_ID], const char *id)
     return out;
 }
 
-struct reading {
+struct question_reader {
     struct tl_records *records;
     struct tl_ask_row *row;
     struct tl_json *list;
 };
 
-static void take_ask(const struct reading *r, const struct tl_db_row *found)
+static void take_ask(const struct question_reader *r, const struct tl_db_row *found)
 {
     char id[NOTES_ID];
 
@@ -40,7 +40,7 @@ bool tl_ask_row_read(struct tl_records *records, const char *id, struct tl_ask_r
     TL_FIRST_ROW (found, records->db,
                   "SELECT id, case_id, debtor, due_on, unread, sealed FROM ask WHERE id = ?",
                   TL_VALUES(id))
-        take_ask(&(struct reading){.records = records, .row = out}, found);
+        take_ask(&(struct question_reader){.records = records, .row = out}, found);
     return out->id[0] != '\0';
 }
 
@@ -127,7 +127,7 @@ void tl_answer_row_set(struct tl_records *records, const char *id, const struct 
 
 struct tl_json *tl_answer_rows(struct tl_records *records, const char *reply)
 {
-    struct reading r = {.records = records, .list = tl_json_array()};
+    struct question_reader r = {.records = records, .list = tl_json_array()};
 
     TL_FEW_ROWS (found, records->db,
                  "SELECT id, time_ms, sealed FROM ask_answer WHERE ask = ? ORDER BY time_ms, id",

@@ -182,7 +182,7 @@ enum tl_status tl_books_erase(struct tl_records *records, const char *folder, bo
 
 /* ---- copying ---- */
 
-struct copying {
+struct book_copier {
     struct tl_db *book;
     const char *source;
     bool deleted;
@@ -191,7 +191,7 @@ struct copying {
 
 static bool take_label(void *host, const struct tl_label *label)
 {
-    struct copying *c = host;
+    struct book_copier *c = host;
     char *linked = c->links != NULL ? tl_link_of(c->links, label->customer, &label->case_id) : NULL;
     const struct tl_cell cells[] = {
         tl_cell_text(TL_ID_TEXT(&label->case_id)), tl_cell_bytes(label->number),
@@ -230,7 +230,7 @@ static int64_t enlist(struct tl_records *records, const char *named, struct list
     return erased < 0 ? 0 : erased;
 }
 
-static void copy_after(struct tl_records *records, struct copying *c, int64_t place)
+static void copy_after(struct tl_records *records, struct book_copier *c, int64_t place)
 {
     const int64_t rows = tl_db_number(records->db, "SELECT count(*) FROM label WHERE place > ?",
                                       TL_VALUES(place), 0);
@@ -249,7 +249,7 @@ static void copy_after(struct tl_records *records, struct copying *c, int64_t pl
         tl_db_much(c->book, false);
 }
 
-static enum tl_status copy(struct tl_records *records, struct copying *c, struct tl_why *why)
+static enum tl_status copy(struct tl_records *records, struct book_copier *c, struct tl_why *why)
 {
     const int64_t place = tl_db_number(c->book, "SELECT max(place) FROM name WHERE source = ?",
                                        TL_VALUES(c->source), 0);
@@ -264,7 +264,7 @@ static enum tl_status copy(struct tl_records *records, struct copying *c, struct
 enum tl_status tl_books_copy(struct tl_records *records, struct tl_db *book, const char *named,
                              struct tl_why *why)
 {
-    struct copying c = {book, records->id, false, NULL};
+    struct book_copier c = {book, records->id, false, NULL};
     const int64_t erased = last_erased(records);
     struct listed listed;
     const bool behind = named != NULL && enlist(records, named, &listed) < erased;

@@ -40,7 +40,7 @@ void tl_records_copy_rows(struct tl_db *to, const char *table, struct tl_db *fro
     }
 }
 
-struct copying {
+struct record_copier {
     struct tl_db *to;
     struct tl_db *from;
     bool merging;
@@ -58,7 +58,7 @@ static bool is_merged(const char *table)
 /* A table that no step made is somebody else's. */
 static bool take_table(void *host, const struct tl_db_row *row)
 {
-    const struct copying *c = host;
+    const struct record_copier *c = host;
     char table[NAME_MAX_BYTES];
     char query[NAME_MAX_BYTES + 32u];
 
@@ -71,7 +71,7 @@ static bool take_table(void *host, const struct tl_db_row *row)
 }
 
 /* A failure to read must not commit half of the rows. */
-static enum tl_status end(const struct copying *c, struct tl_why *why)
+static enum tl_status end(const struct record_copier *c, struct tl_why *why)
 {
     const enum tl_status status = tl_db_status(c->from, why);
 
@@ -83,7 +83,7 @@ static enum tl_status end(const struct copying *c, struct tl_why *why)
 
 enum tl_status tl_records_copy(const char *location, const char *path, struct tl_why *why)
 {
-    struct copying c = {0};
+    struct record_copier c = {0};
     enum tl_status status = tl_records_connect(&c.from, location, why);
 
     if (status == TL_OK && !tl_db_has(c.from, "step") && tl_db_status(c.from, NULL) == TL_OK)
@@ -127,7 +127,7 @@ enum tl_status tl_records_check(const char *path, struct tl_why *why)
 
 static bool take_label(void *host, const struct tl_label *label)
 {
-    struct tl_labeling *labeling = host;
+    struct tl_label_writer *labeling = host;
 
     if (label->erased)
         tl_label_erase(labeling, &label->case_id);
@@ -138,8 +138,8 @@ static bool take_label(void *host, const struct tl_label *label)
 
 enum tl_status tl_records_merge(struct tl_records *to, struct tl_records *from, struct tl_why *why)
 {
-    struct copying c = {to->db, from->db, true};
-    struct tl_labeling labeling;
+    struct record_copier c = {to->db, from->db, true};
+    struct tl_label_writer labeling;
 
     tl_records_follow(from->db, to->db);
     tl_records_follow(to->db, from->db);

@@ -74,7 +74,7 @@ static int64_t hash_of(const struct inquiry *q, const char *number, const char *
     return tl_person_hash(q->records, (const char *[]){number, name}, 2);
 }
 
-struct filing {
+struct customer_key_filer {
     const char *key;
     bool own;
 };
@@ -82,7 +82,7 @@ struct filing {
 /* A linked case is filed under another customer's key, and says nothing about it. */
 static bool take_label(void *host, const struct tl_label *label)
 {
-    struct filing *f = host;
+    struct customer_key_filer *f = host;
 
     f->own = !label->learned && tl_bytes_eq(label->customer, tl_bytes_str(f->key));
     return false;
@@ -105,7 +105,7 @@ static void ask_case(struct inquiry *q, const struct tl_cell *case_id)
 {
     const int64_t listed = stored_hash(q, "list_case", case_id);
     const int64_t hash = listed != 0 ? listed : stored_hash(q, "list_single", case_id);
-    struct filing filing = {q->key, false};
+    struct customer_key_filer filing = {q->key, false};
     struct tl_id id;
 
     if (hash == hash_of(q, "", q->key) || hash == hash_of(q, q->key, q->key))

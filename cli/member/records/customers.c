@@ -225,13 +225,13 @@ static struct tl_json *object_in(const struct tl_json *tree, const char *key)
     return tl_json_is_object(found) ? tl_json_keep(found) : tl_json_object();
 }
 
-struct reading {
+struct customer_reader {
     struct tl_records *records;
     struct tl_customer_record *record;
     const struct tl_customer_visitor *visitor; /* NULL: the caller keeps the record */
 };
 
-static bool take_record(const struct reading *r, const struct tl_db_row *row)
+static bool take_record(const struct customer_reader *r, const struct tl_db_row *row)
 {
     struct tl_customer_record *record = r->record;
     struct tl_json *tree;
@@ -260,7 +260,7 @@ void tl_customer_record_get(struct tl_records *records, const struct tl_customer
 
     if (tl_customer_tables_exist(records))
         TL_FEW_ROWS (row, records->db, SELECT "id = ?", TL_VALUES(id->text))
-            if (!take_record(&(struct reading){records, &record, NULL}, row))
+            if (!take_record(&(struct customer_reader){records, &record, NULL}, row))
                 break;
     if (!record.stored) {
         record.details = tl_json_object();
@@ -320,7 +320,7 @@ void tl_customer_records_each(struct tl_records *records, const struct tl_custom
                   ? " AND NOT EXISTS (SELECT 1 FROM customer_debt d WHERE d.customer = r.id)"
                   : "");
     TL_EACH_ROW (row, records->db, sql, cells, count)
-        if (!take_record(&(struct reading){records, &record, visitor}, row))
+        if (!take_record(&(struct customer_reader){records, &record, visitor}, row))
             break;
 }
 

@@ -94,13 +94,13 @@ static char *body_of(const struct tl_experiment_row *row)
     return text;
 }
 
-struct reading {
+struct experiment_reader {
     struct tl_db *db;
     struct tl_experiment_row *row;
 };
 
 /* id, state, body */
-static void take_row(struct reading *r, const struct tl_db_row *row)
+static void take_row(struct experiment_reader *r, const struct tl_db_row *row)
 {
     char fault[200];
     struct tl_json *body = tl_json_parse(row->cell[2].bytes, fault, sizeof fault);
@@ -128,7 +128,7 @@ static void take_row(struct reading *r, const struct tl_db_row *row)
 static struct tl_experiment_row *row_where(struct tl_records *records, const char *sql,
                                            int64_t value)
 {
-    struct reading r = {records->db, NULL};
+    struct experiment_reader r = {records->db, NULL};
 
     if (tl_db_has(records->db, "experiment"))
         TL_FIRST_ROW (row, records->db, sql, TL_VALUES(value))

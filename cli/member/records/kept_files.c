@@ -66,21 +66,21 @@ static bool next_term(const struct tl_records *records, struct tl_bytes *rest, s
     return len > 0;
 }
 
-struct keeping {
+struct kept_file_keeper {
     struct tl_records *records;
     char hex[HEX];
     uint32_t version;
     struct tl_json *person;
 };
 
-static void term_put(const struct keeping *k, const struct tl_alias *term)
+static void term_put(const struct kept_file_keeper *k, const struct tl_alias *term)
 {
     if (term->text[0] != '\0')
         tl_db_put(k->records->db, "INSERT INTO kept_term VALUES (?, ?) ON CONFLICT DO NOTHING",
                   TL_VALUES(term->text, k->hex));
 }
 
-static void terms_put(const struct keeping *k, const char *name, const char *value)
+static void terms_put(const struct kept_file_keeper *k, const char *name, const char *value)
 {
     struct tl_bytes rest = tl_bytes_str(value);
     struct tl_alias term = {""};
@@ -134,7 +134,7 @@ static const char *label_of(char out[LABEL_TEXT], const char *hex, const char *m
     return out;
 }
 
-static void item_put(const struct keeping *k, enum tl_kept_kind kind, const char *mark,
+static void item_put(const struct kept_file_keeper *k, enum tl_kept_kind kind, const char *mark,
                      const struct tl_json *value, struct tl_cell content)
 {
     char label[LABEL_TEXT];
@@ -148,11 +148,11 @@ static void item_put(const struct keeping *k, enum tl_kept_kind kind, const char
 }
 
 /* Each version has all earlier notes, so a note is stored once, under the version that added it. */
-static void notes_put(struct keeping k, const struct tl_json *notes)
+static void notes_put(struct kept_file_keeper k, const struct tl_json *notes)
 {
     TL_EACH_ITEM (note, notes) {
         char *text = tl_json_dump(note);
-        struct keeping own = k;
+        struct kept_file_keeper own = k;
         int64_t version;
 
         if (tl_json_number(tl_json_at(note, 2), &version))
@@ -167,7 +167,7 @@ static void notes_put(struct keeping k, const struct tl_json *notes)
 
 static void field_put(void *host, const char *name, const struct tl_json *value)
 {
-    const struct keeping *k = host;
+    const struct kept_file_keeper *k = host;
     const char *text = tl_json_chars(value);
     struct tl_json *notes = NULL;
     char fault[80];
@@ -188,7 +188,8 @@ static void field_put(void *host, const char *name, const struct tl_json *value)
 void tl_kept_person_put(struct tl_records *records, const struct tl_id *id, uint32_t version,
                         const struct tl_json *fields)
 {
-    struct keeping k = {.records = records, .version = version, .person = tl_json_object()};
+    struct kept_file_keeper k = {
+        .records = records, .version = version, .person = tl_json_object()};
     char mark[16];
 
     tl_hex(k.hex, tl_bytes(id->b, TL_ID_BYTES));
@@ -205,7 +206,7 @@ bool tl_kept_person_has(struct tl_records *records, const struct tl_id *id, uint
                         TL_VALUES(TL_ID_TEXT(id), TL_KEPT_PERSON, version), 0) == 1;
 }
 
-struct opening {
+struct kept_file_opener {
     struct tl_records *records;
     char hex[HEX];
     int kind;
@@ -217,7 +218,7 @@ struct opening {
 struct tl_json *tl_kept_items(struct tl_records *records, const struct tl_id *id,
                               enum tl_kept_kind kind)
 {
-    struct opening o = {.records = records, .kind = (int)kind, .items = tl_json_array()};
+    struct kept_file_opener o = {.records = records, .kind = (int)kind, .items = tl_json_array()};
 
     TL_EACH_ROW (row, records->db,
                  "SELECT mark, version, sealed FROM kept_item WHERE case_id = ? AND kind = ?"
@@ -256,7 +257,7 @@ void tl_kept_document_put(struct tl_records *records, const struct tl_id *id,
 {
     const size_t cap = content.len + TL_VAULT_OVERHEAD;
     struct tl_buf sealed = tl_buf(tl_mem_new(cap, 1), cap);
-    struct keeping k = {.records = records};
+    struct kept_file_keeper k = {.records = records};
     char label[LABEL_TEXT];
     char mark[MARK_TEXT];
 
@@ -268,7 +269,7 @@ void tl_kept_document_put(struct tl_records *records, const struct tl_id *id,
     tl_mem_free(sealed.ptr);
 }
 
-static void take_content(struct opening *o, const struct tl_db_row *row)
+static void take_content(struct kept_file_opener *o, const struct tl_db_row *row)
 {
     const struct tl_bytes sealed = tl_row_bytes(row, "content");
     struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
@@ -287,7 +288,7 @@ static void take_content(struct opening *o, const struct tl_db_row *row)
 bool tl_kept_document_get(struct tl_records *records, const struct tl_id *id,
                           const char *commitment, struct tl_bytes *out)
 {
-    struct opening o = {.records = records, .mark = commitment};
+    struct kept_file_opener o = {.records = records, .mark = commitment};
 
     TL_FIRST_ROW (row, records->db,
                   "SELECT content FROM kept_item WHERE case_id = ? AND kind = ? AND mark = ?",

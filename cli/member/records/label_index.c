@@ -17,12 +17,12 @@ struct tl_label_pair {
     uint64_t id;
 };
 
-struct loading {
+struct label_index_loader {
     struct tl_label_index *index;
     struct tl_db *db;
 };
 
-static bool take_pair(const struct loading *l, const struct tl_db_row *row)
+static bool take_pair(const struct label_index_loader *l, const struct tl_db_row *row)
 {
     struct tl_label_index *index = l->index;
     struct tl_id id;
@@ -49,7 +49,7 @@ static int by_mark(const void *left, const void *right)
 static void load(struct tl_label_index *index, struct tl_db *db)
 {
     TL_EACH_ROW (row, db, "SELECT mark, case_id FROM label WHERE mark IS NOT NULL", NULL, 0)
-        if (!take_pair(&(struct loading){index, db}, row))
+        if (!take_pair(&(struct label_index_loader){index, db}, row))
             break;
     if (index->count > 1)
         qsort(index->pair, index->count, sizeof *index->pair, by_mark);

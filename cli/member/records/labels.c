@@ -47,7 +47,7 @@ struct tl_cell tl_label_mark(struct tl_hash *mark, const struct tl_records *reco
 
 /* ---- reading ---- */
 
-struct reading {
+struct label_reader {
     struct tl_records *records;
     const struct tl_label_visitor *visitor;
 };
@@ -69,7 +69,7 @@ static bool unseal(struct tl_label *label, struct tl_buf *plain, const struct tl
     return true;
 }
 
-static bool take(const struct reading *r, const struct tl_db_row *row)
+static bool take(const struct label_reader *r, const struct tl_db_row *row)
 {
     uint8_t memory[PLAIN_BYTES + TL_VAULT_OVERHEAD];
     struct tl_buf plain = tl_buf(memory, sizeof memory);
@@ -95,7 +95,7 @@ void tl_label_of(struct tl_records *records, const struct tl_id *id,
                  const struct tl_label_visitor *visitor)
 {
     TL_FEW_ROWS (row, records->db, SELECT "case_id = ?", TL_VALUES(TL_ID_TEXT(id)))
-        if (!take(&(struct reading){records, visitor}, row))
+        if (!take(&(struct label_reader){records, visitor}, row))
             break;
 }
 
@@ -120,7 +120,7 @@ void tl_labels_numbered(struct tl_records *records, struct tl_bytes number,
 
     TL_FEW_ROWS (row, records->db, SELECT "mark = ? ORDER BY case_id",
                  TL_VALUES(tl_label_mark(&mark, records, number)))
-        if (!take(&(struct reading){records, visitor}, row))
+        if (!take(&(struct label_reader){records, visitor}, row))
             break;
 }
 
@@ -128,7 +128,7 @@ void tl_labels_after(struct tl_records *records, int64_t place,
                      const struct tl_label_visitor *visitor)
 {
     TL_EACH_ROW (row, records->db, SELECT "place > ? ORDER BY place", TL_VALUES(place))
-        if (!take(&(struct reading){records, visitor}, row))
+        if (!take(&(struct label_reader){records, visitor}, row))
             break;
 }
 
@@ -152,14 +152,14 @@ bool tl_label_is_claimed(const struct tl_label *label)
 
 /* Places grow with the clock, so that records restored from a backup go on behind every place that
  * a reporting database has copied since. */
-void tl_labels_begin(struct tl_labeling *labeling, struct tl_records *records)
+void tl_labels_begin(struct tl_label_writer *labeling, struct tl_records *records)
 {
     const int64_t now = (int64_t)tl_clock_wall_ms() * 1000;
     int64_t last;
 
     tl_db_begin(records->db);
     last = tl_labels_last(records);
-    *labeling = (struct tl_labeling){.records = records, .place = last > now ? last : now};
+    *labeling = (struct tl_label_writer){.records = records, .place = last > now ? last : now};
 }
 
 /* A label as it is to be stored. */
@@ -220,7 +220,7 @@ static void merge(struct draft *d, const struct tl_label *known)
         seal(d, &both);
 }
 
-static void store(struct tl_labeling *labeling, const struct draft *d)
+static void store(struct tl_label_writer *labeling, const struct draft *d)
 {
     const struct tl_label *label = &d->label;
     struct tl_hash mark;
@@ -240,7 +240,7 @@ static void store(struct tl_labeling *labeling, const struct draft *d)
                         ++labeling->place));
 }
 
-void tl_label_keep_over(struct tl_labeling *labeling, const struct tl_label *label,
+void tl_label_keep_over(struct tl_label_writer *labeling, const struct tl_label *label,
                         const struct tl_label *known)
 {
     struct draft d;
@@ -258,31 +258,31 @@ void tl_label_keep_over(struct tl_labeling *labeling, const struct tl_label *lab
     labeling->changed += d.changed ? 1u : 0u;
 }
 
-struct keeping {
-    struct tl_labeling *labeling;
+struct label_keeper {
+    struct tl_label_writer *labeling;
     const struct tl_label *label;
     bool done;
 };
 
 static bool keep_over(void *host, const struct tl_label *known)
 {
-    struct keeping *k = host;
+    struct label_keeper *k = host;
 
     tl_label_keep_over(k->labeling, k->label, known);
     k->done = true;
     return false;
 }
 
-void tl_label_keep(struct tl_labeling *labeling, const struct tl_label *label)
+void tl_label_keep(struct tl_label_writer *labeling, const struct tl_label *label)
 {
-    struct keeping k = {labeling, label, false};
+    struct label_keeper k = {labeling, label, false};
 
     tl_label_of(labeling->records, &label->case_id, &(struct tl_label_visitor){keep_over, &k});
     if (!k.done)
         tl_label_keep_over(labeling, label, NULL);
 }
 
-void tl_label_erase(struct tl_labeling *labeling, const struct tl_id *id)
+void tl_label_erase(struct tl_label_writer *labeling, const struct tl_id *id)
 {
     const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(id)), tl_cell_int(++labeling->place)};
 

@@ -52,19 +52,19 @@ bool tl_label_is_there(struct tl_records *records, const struct tl_id *id);
 bool tl_label_is_claimed(const struct tl_label *label);
 
 /* Writing: tl_labels_begin begins a transaction, and tl_records_commit ends it. */
-struct tl_labeling {
+struct tl_label_writer {
     struct tl_records *records;
     int64_t place;
     uint64_t changed; /* labels whose texts are new or different */
     uint64_t erased;
 };
-void tl_labels_begin(struct tl_labeling *labeling, struct tl_records *records);
+void tl_labels_begin(struct tl_label_writer *labeling, struct tl_records *records);
 /* tl_label_keep stores a label.  Where one of its texts is empty, what is known stays. */
-void tl_label_keep(struct tl_labeling *labeling, const struct tl_label *label);
+void tl_label_keep(struct tl_label_writer *labeling, const struct tl_label *label);
 /* The same after tl_label_of gave `known` in this transaction; NULL: it gave none. */
-void tl_label_keep_over(struct tl_labeling *labeling, const struct tl_label *label,
+void tl_label_keep_over(struct tl_label_writer *labeling, const struct tl_label *label,
                         const struct tl_label *known);
-void tl_label_erase(struct tl_labeling *labeling, const struct tl_id *id);
+void tl_label_erase(struct tl_label_writer *labeling, const struct tl_id *id);
 
 /* A case id as the records and reporting databases store it.  The cell borrows `hex`. */
 struct tl_cell tl_cell_case(char hex[2u * TL_ID_BYTES + 1u], const struct tl_id *id);

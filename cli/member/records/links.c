@@ -27,7 +27,7 @@ static struct tl_cell mark_of(struct tl_hash *mark, const struct tl_records *rec
 
 /* ---- links ---- */
 
-struct following {
+struct link_follower {
     struct tl_records *records;
     struct tl_bytes to_mark;
     char *found;
@@ -35,7 +35,7 @@ struct following {
 
 static bool take_label(void *host, const struct tl_label *label)
 {
-    struct following *f = host;
+    struct link_follower *f = host;
     struct tl_hash mark;
 
     if (!label->erased &&
@@ -44,7 +44,7 @@ static bool take_label(void *host, const struct tl_label *label)
     return false;
 }
 
-static bool take_link(struct following *f, const struct tl_db_row *row)
+static bool take_link(struct link_follower *f, const struct tl_db_row *row)
 {
     struct tl_id id;
 
@@ -65,7 +65,7 @@ char *tl_link_of(struct tl_records *records, struct tl_bytes customer, const str
     char *last = NULL;
 
     for (uint32_t i = tl_db_has(records->db, "customer_link") ? 0 : CHAIN_MAX; i < CHAIN_MAX; i++) {
-        struct following f = {.records = records};
+        struct link_follower f = {.records = records};
         struct tl_hash mark;
 
         TL_FEW_ROWS (
@@ -89,7 +89,7 @@ enum tl_status tl_link_set(struct tl_records *records, const struct tl_link_chan
     struct tl_cell cells[] = {
         mark_of(&marks[0], records, link->customer, link->id), tl_cell_text(NULL),
         mark_of(&marks[1], records, tl_bytes_str(link->to != NULL ? link->to : ""), NULL)};
-    struct tl_labeling labeling;
+    struct tl_label_writer labeling;
     const enum tl_status status = tl_records_need(records, &part, why);
 
     if (status != TL_OK)

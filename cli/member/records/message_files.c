@@ -36,7 +36,7 @@ void tl_message_file_put(struct tl_records *records, const char *owner, size_t p
     tl_mem_free(sealed.ptr);
 }
 
-struct opening {
+struct message_file_opener {
     struct tl_records *records;
     struct tl_bytes label;
     struct tl_bytes plain;
@@ -46,7 +46,7 @@ bool tl_message_file_get(struct tl_records *records, const char *owner, size_t p
                          struct tl_bytes *out)
 {
     char label[LABEL_TEXT];
-    struct opening o = {.records = records, .label = label_of(label, owner, place)};
+    struct message_file_opener o = {.records = records, .label = label_of(label, owner, place)};
 
     TL_FIRST_ROW (row, records->db, "SELECT sealed FROM message_file WHERE owner = ? AND place = ?",
                   TL_VALUES(owner, (int64_t)place)) {

@@ -100,14 +100,14 @@ void tl_mirror_rows_free(struct tl_mirror_rows *rows)
     *rows = (struct tl_mirror_rows){.count = 0};
 }
 
-struct loading {
+struct mirror_loader {
     const struct tl_mirror *mirror;
     struct tl_mirror_rows *rows;
 };
 
 static bool row_take(void *host, const struct tl_db_row *from)
 {
-    const struct loading *l = host;
+    const struct mirror_loader *l = host;
     struct tl_mirror_row row = {.digest = from->cell[3].number,
                                 .dirty = from->cell[4].number != 0,
                                 .erased = from->cell[5].number != 0};
@@ -142,9 +142,9 @@ void tl_mirror_load(const struct tl_mirror *mirror, const char *condition,
               "SELECT kind, id, case_id, digest, dirty, erased, sealed FROM books_mirror WHERE"
               " name = ? AND %s",
               condition);
-    (count > 0 ? tl_db_few
-               : tl_db_each)(mirror->records->db, sql, all, count + 1u,
-                             &(struct tl_db_visitor){row_take, &(struct loading){mirror, rows}});
+    (count > 0 ? tl_db_few : tl_db_each)(
+        mirror->records->db, sql, all, count + 1u,
+        &(struct tl_db_visitor){row_take, &(struct mirror_loader){mirror, rows}});
 }
 
 static bool first_take(struct tl_mirror_rows *rows, struct tl_mirror_row *out)

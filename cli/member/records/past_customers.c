@@ -76,13 +76,13 @@ enum tl_past_match tl_past_customer_find(struct tl_records *records,
 
 /* ---- later ---- */
 
-struct refiling {
+struct customer_refile {
     struct tl_records *records;
     struct tl_json *moves; /* by the id that the invoices have: their customer, or "" for several */
     const char *candidate;
 };
 
-static void take_move(const struct refiling *r, const struct tl_db_row *row)
+static void take_move(const struct customer_refile *r, const struct tl_db_row *row)
 {
     const char *from = (const char *)tl_row_bytes(row, "customer").ptr;
     const char *to = r->candidate != NULL ? r->candidate : (const char *)row->cell[1].bytes.ptr;
@@ -93,7 +93,7 @@ static void take_move(const struct refiling *r, const struct tl_db_row *row)
 /* Invoices that were loaded without a source wait under the unnamed one. */
 static bool see_record(void *host, const struct tl_customer_record *record)
 {
-    struct refiling *r = host;
+    struct customer_refile *r = host;
     const struct tl_customer_id numbered =
         tl_customer_id(r->records, "", tl_json_get_str(record->about, "number"));
     const struct tl_customer_id called =
@@ -124,7 +124,7 @@ static void move(void *records, const char *from, const struct tl_json *to)
 
 void tl_past_invoices_refile(struct tl_records *records)
 {
-    struct refiling r = {.records = records};
+    struct customer_refile r = {.records = records};
     struct tl_json *sources;
 
     if (tl_past_invoices_revision(records) == 0)

@@ -113,7 +113,7 @@ struct tl_json *tl_payer_others(const struct tl_json *payers, const char *custom
 
 /* ---- by their cases ---- */
 
-struct finding {
+struct payer_search {
     struct tl_db *book;
     struct tl_json *customers;
     struct tl_json *seen;
@@ -121,7 +121,7 @@ struct finding {
 
 static bool take_case(void *host, const struct tl_db_row *row)
 {
-    const struct finding *f = host;
+    const struct payer_search *f = host;
 
     TL_FEW_ROWS (found, f->book,
                  "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL", row->cell,
@@ -162,7 +162,7 @@ bool tl_jobs_head(struct tl_records *records, const struct tl_id *case_id,
 struct tl_json *tl_jobs_numbers(struct tl_records *records, struct tl_db *book,
                                 const struct tl_id *case_id)
 {
-    struct finding f = {.book = book};
+    struct payer_search f = {.book = book};
     struct tl_customer_id head;
     struct tl_cell cell;
 

@@ -106,14 +106,14 @@ static void sign(struct tl_db *db, const struct tl_records_owner *owner)
     tl_wipe(own, sizeof own);
 }
 
-struct checking {
+struct record_check {
     struct tl_records *records;
     const struct tl_records_owner *owner;
 };
 
 static bool take_about(void *host, const struct tl_db_row *row)
 {
-    const struct checking *c = host;
+    const struct record_check *c = host;
     struct tl_db *db = c->records->db;
     const struct tl_bytes key =
         row->cell[4].kind == TL_CELL_BLOB ? row->cell[4].bytes : c->owner->key;
@@ -142,7 +142,7 @@ enum tl_status tl_records_prepare(struct tl_records *records, const struct tl_re
                                   struct tl_why *why)
 {
     struct tl_db *db = records->db;
-    const struct tl_db_visitor check = {take_about, &(struct checking){records, owner}};
+    const struct tl_db_visitor check = {take_about, &(struct record_check){records, owner}};
     enum tl_status status;
 
     if (tl_db_is_empty(db))

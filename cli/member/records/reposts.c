@@ -9,20 +9,20 @@ static const char *const steps[] = {
     "CREATE TABLE repost (message TEXT PRIMARY KEY, result INTEGER NOT NULL)"};
 static const struct tl_records_part part = {"reposts", steps, TL_COUNT(steps)};
 
-struct comparing {
+struct repost_comparison {
     struct tl_db *db;
     struct tl_db *other;
     bool has_journal;
 };
 
-static void add(const struct comparing *c, const struct tl_cell *message, bool result)
+static void add(const struct repost_comparison *c, const struct tl_cell *message, bool result)
 {
     tl_db_put(c->db, "INSERT INTO repost VALUES (?, ?) ON CONFLICT DO NOTHING",
               TL_VALUES(*message, result));
 }
 
 /* A failure to read must not commit half of the rows. */
-static enum tl_status end(const struct comparing *c, struct tl_why *why)
+static enum tl_status end(const struct repost_comparison *c, struct tl_why *why)
 {
     struct tl_why cause = {0};
     const enum tl_status status = tl_db_status(c->other, &cause);
@@ -34,7 +34,7 @@ static enum tl_status end(const struct comparing *c, struct tl_why *why)
 
 enum tl_status tl_reposts_note(struct tl_records *records, const char *path, struct tl_why *why)
 {
-    struct comparing c = {.db = records->db};
+    struct repost_comparison c = {.db = records->db};
     enum tl_status status;
 
     if (!tl_message_tables_exist(records))
@@ -72,7 +72,7 @@ bool tl_reposts_wait(struct tl_records *records)
 enum tl_status tl_reposts_release(struct tl_records *records, struct tl_db *book,
                                   struct tl_why *why)
 {
-    struct comparing c = {.db = records->db, .other = book};
+    struct repost_comparison c = {.db = records->db, .other = book};
 
     tl_db_begin(c.db);
     TL_EACH_ROW (

@@ -94,7 +94,7 @@ static bool prefer_known(void *host, const struct tl_label *known)
 
 static enum tl_status take_names(struct tl_records *records, const char *path, struct tl_why *why)
 {
-    struct tl_labeling labeling;
+    struct tl_label_writer labeling;
     struct tl_db *old = NULL;
     enum tl_status status = tl_exported_need(records, why);
 

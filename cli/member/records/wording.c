@@ -60,14 +60,14 @@ enum tl_status tl_wording_keep(struct tl_records *records, const struct tl_json 
     return tl_records_commit(records->db, why);
 }
 
-struct noting {
+struct record_notes {
     const struct tl_json *stored;
     struct tl_json *changes; /* NULL: none */
 };
 
 static void note_change(void *host, const char *name, const struct tl_json *text)
 {
-    struct noting *n = host;
+    struct record_notes *n = host;
     const char *stored = tl_json_chars(tl_json_get(n->stored, name));
     char key[32];
 
@@ -82,7 +82,7 @@ enum tl_status tl_wording_note_sender(struct tl_records *records, const struct t
                                       struct tl_why *why)
 {
     struct tl_json *stored = add_texts(tl_json_object(), records, OF_SENDER);
-    struct noting n = {.stored = stored};
+    struct record_notes n = {.stored = stored};
     enum tl_status status;
 
     tl_json_each(texts, note_change, &n);

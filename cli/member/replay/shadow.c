@@ -19,7 +19,7 @@
 
 /* ---- what people wrote ------------------------------------------------- */
 
-struct gathering {
+struct shadow_collector {
     struct tl_shadow_history *history;
     struct tl_why *why;
     const struct tl_genesis *epoch; /* that the walk is in */
@@ -27,7 +27,7 @@ struct gathering {
 
 static enum tl_status gather_begin(void *host, const struct tl_genesis_file *genesis)
 {
-    struct gathering *gathering = host;
+    struct shadow_collector *gathering = host;
     struct tl_genesis_file *own = &gathering->history->genesis;
     const char *rule = "";
     enum tl_status status;
@@ -42,7 +42,7 @@ static enum tl_status gather_begin(void *host, const struct tl_genesis_file *gen
     return TL_OK;
 }
 
-static void gather_entry(const struct gathering *gathering, const struct tl_past_leaf *leaf)
+static void gather_entry(const struct shadow_collector *gathering, const struct tl_past_leaf *leaf)
 {
     struct tl_shadow_history *history = gathering->history;
     const bool own = leaf->entry.type == TL_ENTRY_POLICY_PUBLISH && leaf->member < TL_MEMBERS_MAX &&
@@ -123,7 +123,7 @@ static void gather_decision(struct tl_shadow_history *history, const struct tl_p
 
 static enum tl_status gather_leaf(void *host, const struct tl_past_leaf *leaf)
 {
-    const struct gathering *gathering = host;
+    const struct shadow_collector *gathering = host;
 
     if (leaf->leaf.kind == TL_LEAF_ENTRY)
         gather_entry(gathering, leaf);
@@ -135,7 +135,7 @@ static enum tl_status gather_leaf(void *host, const struct tl_past_leaf *leaf)
 static enum tl_status gather_end(void *host, const struct tl_past_point *point,
                                  struct tl_overlay *state)
 {
-    const struct gathering *gathering = host;
+    const struct shadow_collector *gathering = host;
     struct tl_shadow_history *history = gathering->history;
     enum tl_status status =
         tl_past_names(&history->names, &history->plan, point, &history->genesis.genesis);
@@ -149,7 +149,7 @@ static enum tl_status gather_end(void *host, const struct tl_past_point *point,
 enum tl_status tl_shadow_gather(struct tl_shadow_history *history,
                                 const struct tl_past_source *source, struct tl_why *why)
 {
-    struct gathering gathering = {history, why, NULL};
+    struct shadow_collector gathering = {history, why, NULL};
     const struct tl_past_visitor visitor = {gather_begin, gather_leaf, gather_end, &gathering,
                                             NULL};
     enum tl_status status;

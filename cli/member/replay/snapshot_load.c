@@ -24,7 +24,7 @@ struct row {
     uint8_t *bytes; /* key, then value */
 };
 
-struct loading {
+struct snapshot_loader {
     struct tl_store *scratch;
     const struct tl_genesis_file *genesis;
     struct tl_snapshot *snapshot;
@@ -88,7 +88,8 @@ static enum tl_status take_links(struct tl_chain *chain, struct tl_list *links, 
     return list->full ? TL_ERR_LIMIT : status;
 }
 
-static enum tl_status write_head(struct loading *l, struct tl_chain *chain, struct tl_buf *out)
+static enum tl_status write_head(struct snapshot_loader *l, struct tl_chain *chain,
+                                 struct tl_buf *out)
 {
     uint32_t bits = tl_snapshot_bits(l->genesis->genesis.state_bits);
     struct pieces p = {.tree = tl_mem_new((size_t)1 << bits, sizeof *p.tree),
@@ -121,7 +122,8 @@ static enum tl_status write_head(struct loading *l, struct tl_chain *chain, stru
     return status;
 }
 
-static enum tl_status open_head(struct loading *l, struct tl_chain *chain, struct tl_why *why)
+static enum tl_status open_head(struct snapshot_loader *l, struct tl_chain *chain,
+                                struct tl_why *why)
 {
     struct tl_buf out = tl_buf(l->head, HEAD_BYTES);
     enum tl_status status = write_head(l, chain, &out);
@@ -140,7 +142,7 @@ static enum tl_status open_head(struct loading *l, struct tl_chain *chain, struc
 
 static bool take_pair(void *context, struct tl_bytes key, struct tl_bytes value)
 {
-    struct loading *l = context;
+    struct snapshot_loader *l = context;
     struct row *row;
 
     l->row = tl_mem_grow(l->row, &l->cap, l->count + 1, sizeof *l->row);
@@ -164,7 +166,7 @@ static int by_chunk(const void *a, const void *b)
     return x->number < y->number ? -1 : x->number > y->number;
 }
 
-static enum tl_status load_chunk(struct loading *l, uint32_t number, const struct row *row,
+static enum tl_status load_chunk(struct snapshot_loader *l, uint32_t number, const struct row *row,
                                  size_t count)
 {
     const struct tl_store_sink sink = tl_store_sink(l->scratch);
@@ -194,7 +196,8 @@ static enum tl_status load_chunk(struct loading *l, uint32_t number, const struc
     return status;
 }
 
-static enum tl_status load_state(struct loading *l, struct tl_store *store, struct tl_why *why)
+static enum tl_status load_state(struct snapshot_loader *l, struct tl_store *store,
+                                 struct tl_why *why)
 {
     static const uint8_t end = TL_STATE_KEY_PLAIN;
     const struct tl_store_sink sink = tl_store_sink(l->scratch);
@@ -220,7 +223,7 @@ static enum tl_status load_state(struct loading *l, struct tl_store *store, stru
                             tl_status_text(status));
 }
 
-static enum tl_status load(struct loading *l, struct tl_store *store, struct tl_why *why)
+static enum tl_status load(struct snapshot_loader *l, struct tl_store *store, struct tl_why *why)
 {
     struct tl_replica replica = {0};
     enum tl_status status = tl_replica_open(&replica, l->genesis, store, why);
@@ -235,10 +238,10 @@ enum tl_status tl_snapshot_load(struct tl_store *scratch, const char *dir,
                                 const struct tl_genesis_file *genesis, uint64_t *height,
                                 struct tl_why *why)
 {
-    struct loading l = {.scratch = scratch,
-                        .genesis = genesis,
-                        .snapshot = tl_mem_new(1, sizeof *l.snapshot),
-                        .head = tl_mem_new(HEAD_BYTES, 1)};
+    struct snapshot_loader l = {.scratch = scratch,
+                                .genesis = genesis,
+                                .snapshot = tl_mem_new(1, sizeof *l.snapshot),
+                                .head = tl_mem_new(HEAD_BYTES, 1)};
     char path[TL_PATH_MAX];
     struct tl_store *store = NULL;
     enum tl_status status = tl_config_ledger(path, dir, why);

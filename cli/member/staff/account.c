@@ -47,7 +47,7 @@ static const char *const guest_steps[] = {
 static const struct tl_records_part guest_part = {"guest_staff", guest_steps,
                                                   TL_COUNT(guest_steps)};
 
-static enum tl_status open_for_guest(struct tl_roster *roster, struct tl_why *why)
+static enum tl_status open_for_guest(struct tl_staff_directory *roster, struct tl_why *why)
 {
     struct tl_party_name name;
 
@@ -56,11 +56,13 @@ static enum tl_status open_for_guest(struct tl_roster *roster, struct tl_why *wh
     return tl_records_need(roster->records, &guest_part, why);
 }
 
-enum tl_status tl_roster_open(struct tl_roster *roster, struct tl_workspace *ws, struct tl_why *why)
+enum tl_status tl_roster_open(struct tl_staff_directory *roster, struct tl_workspace *ws,
+                              struct tl_why *why)
 {
     enum tl_status status;
 
-    *roster = (struct tl_roster){.ws = ws, .now_s = tl_now_s(), .guest = tl_workspace_guest(ws)};
+    *roster =
+        (struct tl_staff_directory){.ws = ws, .now_s = tl_now_s(), .guest = tl_workspace_guest(ws)};
     status = tl_workspace_records(ws, &roster->records, why);
     roster->db = roster->records->db;
     if (status == TL_OK)
@@ -70,7 +72,7 @@ enum tl_status tl_roster_open(struct tl_roster *roster, struct tl_workspace *ws,
     return status == TL_OK ? tl_restores_last(roster->records, &roster->restored_s, why) : status;
 }
 
-enum tl_status tl_roster_end(const struct tl_roster *roster, enum tl_status status,
+enum tl_status tl_roster_end(const struct tl_staff_directory *roster, enum tl_status status,
                              struct tl_why *why)
 {
     /* A failure of the database comes first: it makes rows seem to be missing. */
@@ -128,7 +130,7 @@ bool tl_proof_is(const struct tl_hash *proof, const struct tl_cell *cell)
     return differ == 0;
 }
 
-static void prove(struct tl_hash *proof, const struct tl_roster *roster,
+static void prove(struct tl_hash *proof, const struct tl_staff_directory *roster,
                   const struct tl_staff_account *a)
 {
     const char *const texts[] = {a->is.login, a->is.name, a->password};
@@ -166,7 +168,8 @@ static bool load_server_key(const char *own, const char *keys, struct tl_staff_a
 }
 
 /* The path does not come from the records, or their writer could name a key of its own. */
-bool tl_staff_account_load_key(const struct tl_roster *roster, struct tl_staff_account *account)
+bool tl_staff_account_load_key(const struct tl_staff_directory *roster,
+                               struct tl_staff_account *account)
 {
     const struct tl_workspace_config *config = &roster->ws->config;
     const char *own = config->book_key != NULL ? config->book_key : config->key;
@@ -218,7 +221,7 @@ static bool copy_blob(uint8_t *out, size_t len, const struct tl_cell *cell)
 }
 
 struct walk {
-    const struct tl_roster *roster;
+    const struct tl_staff_directory *roster;
     const struct tl_staff_account_visitor *visitor;
 };
 
@@ -253,7 +256,7 @@ static void take_account(const struct walk *walk, const struct tl_db_row *row)
 #define QUERY_TEXT 640u
 
 /* Whatever `where` says, it selects only among the roster's accounts. */
-static const char *query_of(char sql[QUERY_TEXT], const struct tl_roster *roster,
+static const char *query_of(char sql[QUERY_TEXT], const struct tl_staff_directory *roster,
                             const char *columns, const char *where)
 {
     if (roster->guest == 0)
@@ -267,7 +270,7 @@ static const char *query_of(char sql[QUERY_TEXT], const struct tl_roster *roster
 
 #define QUERY_CELLS 4u
 
-static size_t cells_of(struct tl_cell all[QUERY_CELLS], const struct tl_roster *roster,
+static size_t cells_of(struct tl_cell all[QUERY_CELLS], const struct tl_staff_directory *roster,
                        const struct tl_cell *cells, size_t count)
 {
     size_t len = 0;
@@ -280,7 +283,7 @@ static size_t cells_of(struct tl_cell all[QUERY_CELLS], const struct tl_roster *
     return len;
 }
 
-int64_t tl_staff_accounts_count(const struct tl_roster *roster, const char *where,
+int64_t tl_staff_accounts_count(const struct tl_staff_directory *roster, const char *where,
                                 const struct tl_cell *cells, size_t count)
 {
     struct tl_cell all[QUERY_CELLS];
@@ -290,7 +293,7 @@ int64_t tl_staff_accounts_count(const struct tl_roster *roster, const char *wher
     return tl_db_number(roster->db, query_of(sql, roster, "count(*)", where), all, len, 0);
 }
 
-void tl_staff_accounts_each(const struct tl_roster *roster, const char *where,
+void tl_staff_accounts_each(const struct tl_staff_directory *roster, const char *where,
                             const struct tl_cell *cell,
                             const struct tl_staff_account_visitor *visitor)
 {
@@ -310,8 +313,8 @@ static void keep_first(void *host, const struct tl_staff_account *account)
         *out = *account;
 }
 
-bool tl_staff_account_find(const struct tl_roster *roster, const char *where, struct tl_cell cell,
-                           struct tl_staff_account *out)
+bool tl_staff_account_find(const struct tl_staff_directory *roster, const char *where,
+                           struct tl_cell cell, struct tl_staff_account *out)
 {
     *out = (struct tl_staff_account){.is.id = 0};
     tl_staff_accounts_each(roster, where, &cell,
@@ -319,13 +322,13 @@ bool tl_staff_account_find(const struct tl_roster *roster, const char *where, st
     return out->is.id != 0;
 }
 
-bool tl_staff_account_is_open(const struct tl_roster *roster,
+bool tl_staff_account_is_open(const struct tl_staff_directory *roster,
                               const struct tl_staff_account *account)
 {
     return account->proven && account->removed_s == 0 && account->restored_s == roster->restored_s;
 }
 
-void tl_staff_account_save(const struct tl_roster *roster, struct tl_staff_account *a)
+void tl_staff_account_save(const struct tl_staff_directory *roster, struct tl_staff_account *a)
 {
     struct tl_hash proof;
     const struct tl_cell cells[COLUMN_COUNT] = {
@@ -356,7 +359,7 @@ void tl_staff_account_save(const struct tl_roster *roster, struct tl_staff_accou
               cells, COLUMN_COUNT);
 }
 
-void tl_staff_account_end_sessions(const struct tl_roster *roster,
+void tl_staff_account_end_sessions(const struct tl_staff_directory *roster,
                                    const struct tl_staff_account *account)
 {
     tl_db_put(roster->db, TL_ROSTER_SQL(roster, "DELETE FROM", "staff_session WHERE staff = ?"),
@@ -407,7 +410,7 @@ enum tl_status tl_staff_name_read(char out[TL_STAFF_NAME_TEXT], const char *type
                               TL_STAFF_NAME_TEXT - 1u);
 }
 
-enum tl_status tl_login_is_free(const struct tl_roster *roster, const char *login,
+enum tl_status tl_login_is_free(const struct tl_staff_directory *roster, const char *login,
                                 struct tl_why *why)
 {
     if (tl_staff_accounts_count(roster, "WHERE login = ? AND removed_s = 0", TL_VALUES(login)) == 0)

@@ -14,7 +14,7 @@
  *
  * All guests' accounts are in tables of their own, so that no query for the member's staff finds
  * one.  They have the guest's id for a seat, and the server's key makes their proofs. */
-struct tl_roster {
+struct tl_staff_directory {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_db *db;
@@ -26,11 +26,11 @@ struct tl_roster {
 /* A statement whose first table is the roster's. */
 #define TL_ROSTER_SQL(ROSTER, VERB, REST)                                                          \
     ((ROSTER)->guest != 0 ? VERB " guest_" REST : VERB " " REST)
-TL_MUST_USE enum tl_status tl_roster_open(struct tl_roster *roster, struct tl_workspace *ws,
-                                          struct tl_why *why);
+TL_MUST_USE enum tl_status tl_roster_open(struct tl_staff_directory *roster,
+                                          struct tl_workspace *ws, struct tl_why *why);
 /* Commits the transaction if `status` is TL_OK, and else rolls it back. */
-TL_MUST_USE enum tl_status tl_roster_end(const struct tl_roster *roster, enum tl_status status,
-                                         struct tl_why *why);
+TL_MUST_USE enum tl_status tl_roster_end(const struct tl_staff_directory *roster,
+                                         enum tl_status status, struct tl_why *why);
 
 /* Wipe it when done. */
 struct tl_staff_account {
@@ -55,29 +55,31 @@ struct tl_staff_account_visitor {
     void (*visit)(void *host, const struct tl_staff_account *account);
     void *host;
 };
-void tl_staff_accounts_each(const struct tl_roster *roster, const char *where,
+void tl_staff_accounts_each(const struct tl_staff_directory *roster, const char *where,
                             const struct tl_cell *cell,
                             const struct tl_staff_account_visitor *visitor);
 /* The number of accounts that `where` selects. */
-int64_t tl_staff_accounts_count(const struct tl_roster *roster, const char *where,
+int64_t tl_staff_accounts_count(const struct tl_staff_directory *roster, const char *where,
                                 const struct tl_cell *cells, size_t count);
 /* tl_staff_accounts_each for one account; false: there is none, or the database has failed. */
-bool tl_staff_account_find(const struct tl_roster *roster, const char *where, struct tl_cell cell,
-                           struct tl_staff_account *out);
+bool tl_staff_account_find(const struct tl_staff_directory *roster, const char *where,
+                           struct tl_cell cell, struct tl_staff_account *out);
 /* It is proven, not removed, and not from before a restore. */
-bool tl_staff_account_is_open(const struct tl_roster *roster,
+bool tl_staff_account_is_open(const struct tl_staff_directory *roster,
                               const struct tl_staff_account *account);
 /* What removes an account at a time.  Without its proof, the row cannot be opened again by clearing
  * that time. */
 #define TL_STAFF_REMOVED                                                                           \
     "removed_s = ?, password = '', totp = NULL, link_ends_s = 0, proof = public_key"
 /* Inserts or updates it, with a new proof.  It must have its key. */
-void tl_staff_account_save(const struct tl_roster *roster, struct tl_staff_account *account);
-void tl_staff_account_end_sessions(const struct tl_roster *roster,
+void tl_staff_account_save(const struct tl_staff_directory *roster,
+                           struct tl_staff_account *account);
+void tl_staff_account_end_sessions(const struct tl_staff_directory *roster,
                                    const struct tl_staff_account *account);
 
 /* Loads the key of account->seat; false: the file is missing, or is not account->is.key. */
-bool tl_staff_account_load_key(const struct tl_roster *roster, struct tl_staff_account *account);
+bool tl_staff_account_load_key(const struct tl_staff_directory *roster,
+                               struct tl_staff_account *account);
 /* A secret that only the holder of the seat's key can derive. */
 void tl_staff_account_derive(struct tl_hash *out, const struct tl_staff_account *account,
                              const char *purpose, struct tl_bytes value);
@@ -94,7 +96,7 @@ enum tl_status tl_login_read(char out[TL_STAFF_LOGIN_TEXT], const char *typed, s
 TL_MUST_USE enum tl_status tl_staff_name_read(char out[TL_STAFF_NAME_TEXT], const char *typed,
                                               struct tl_why *why);
 /* TL_ERR_CONFLICT: an account that is not removed has it. */
-TL_MUST_USE enum tl_status tl_login_is_free(const struct tl_roster *roster, const char *login,
-                                            struct tl_why *why);
+TL_MUST_USE enum tl_status tl_login_is_free(const struct tl_staff_directory *roster,
+                                            const char *login, struct tl_why *why);
 
 #endif

@@ -42,7 +42,7 @@ enum tl_status tl_guest_of_link(struct tl_workspace *ws, const char *secret, uin
 
 enum tl_status tl_guest_staff_close(struct tl_workspace *ws, struct tl_why *why)
 {
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     const enum tl_status status = tl_roster_open(&roster, ws, why);
     const struct tl_cell cells[] = {tl_cell_int(roster.now_s), tl_cell_text(roster.guest_id)};
 

@@ -67,7 +67,7 @@ static bool is_unused(const struct tl_workspace *ws, const struct tl_staff_accou
 }
 
 /* Puts the next free seat of `keys` into the account. */
-static bool next_free(const struct tl_roster *roster, struct tl_list *keys, bool ask,
+static bool next_free(const struct tl_staff_directory *roster, struct tl_list *keys, bool ask,
                       struct tl_staff_account *account)
 {
     struct tl_member_key key;
@@ -87,7 +87,7 @@ static bool next_free(const struct tl_roster *roster, struct tl_list *keys, bool
     return false;
 }
 
-static enum tl_status take_own_seat(const struct tl_roster *roster,
+static enum tl_status take_own_seat(const struct tl_staff_directory *roster,
                                     struct tl_staff_account *account, struct tl_why *why)
 {
     bool current;
@@ -111,15 +111,15 @@ static enum tl_status take_own_seat(const struct tl_roster *roster,
     return TL_OK;
 }
 
-static uint32_t room_of_guest(const struct tl_roster *roster)
+static uint32_t room_of_guest(const struct tl_staff_directory *roster)
 {
     const int64_t taken = tl_staff_accounts_count(roster, "WHERE removed_s = 0", NULL, 0);
 
     return taken < TL_GUEST_STAFF_MAX ? (uint32_t)(TL_GUEST_STAFF_MAX - taken) : 0;
 }
 
-enum tl_status tl_seat_take(const struct tl_roster *roster, struct tl_staff_account *account,
-                            struct tl_why *why)
+enum tl_status tl_seat_take(const struct tl_staff_directory *roster,
+                            struct tl_staff_account *account, struct tl_why *why)
 {
     if (roster->guest == 0)
         return take_own_seat(roster, account, why);
@@ -137,7 +137,7 @@ enum tl_status tl_seat_take(const struct tl_roster *roster, struct tl_staff_acco
 enum tl_status tl_staff_free_seats(struct tl_workspace *ws, uint32_t *count, struct tl_why *why)
 {
     struct tl_staff_account account = {.is.id = 0};
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     struct tl_list keys;
     bool current;
     const enum tl_status status = tl_roster_open(&roster, ws, why);
@@ -202,7 +202,7 @@ enum tl_status tl_staff_seat_check(struct tl_workspace *ws, struct tl_why *why)
 enum tl_status tl_staff_of_key(struct tl_workspace *ws, const struct tl_pubkey *key,
                                char name[TL_STAFF_NAME_TEXT], struct tl_why *why)
 {
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     enum tl_status status = tl_roster_open(&roster, ws, why);
 
     name[0] = '\0';

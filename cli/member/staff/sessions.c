@@ -21,7 +21,7 @@ static void prove(struct tl_hash *proof, const struct tl_staff_account *account,
     tl_staff_account_derive(proof, account, "session", tl_bytes(content.b, TL_HASH_BYTES));
 }
 
-void tl_session_open(const struct tl_roster *roster, struct tl_staff_account *account,
+void tl_session_open(const struct tl_staff_directory *roster, struct tl_staff_account *account,
                      const char *secret)
 {
     const struct tl_cell now = tl_cell_int(roster->now_s);
@@ -39,7 +39,7 @@ void tl_session_open(const struct tl_roster *roster, struct tl_staff_account *ac
               TL_VALUES(tl_cell_hash(&hash), account->is.id, now, now, tl_cell_hash(&proof)));
 }
 
-void tl_session_begin(const struct tl_roster *roster, struct tl_staff_account *account,
+void tl_session_begin(const struct tl_staff_directory *roster, struct tl_staff_account *account,
                       char secret[TL_SESSION_TEXT])
 {
     tl_staff_secret_new(secret);
@@ -49,7 +49,7 @@ void tl_session_begin(const struct tl_roster *roster, struct tl_staff_account *a
 enum tl_status tl_session_find(struct tl_workspace *ws, const char *secret,
                                struct tl_staff_member *out, struct tl_why *why)
 {
-    struct tl_roster roster = {0};
+    struct tl_staff_directory roster = {0};
     struct tl_hash hash = {0};
     struct tl_staff_account account = {0};
     int64_t seen_s = 0;
@@ -95,7 +95,7 @@ enum tl_status tl_session_find(struct tl_workspace *ws, const char *secret,
 
 enum tl_status tl_session_end(struct tl_workspace *ws, const char *secret, struct tl_why *why)
 {
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     struct tl_hash hash;
     const enum tl_status status = tl_roster_open(&roster, ws, why);
 
@@ -113,7 +113,7 @@ enum tl_status tl_staff_log_read(struct tl_workspace *ws, const struct tl_staff_
 {
     const int64_t now_ms = (int64_t)tl_clock_wall_ms();
     char case_id[2u * sizeof(struct tl_id) + 1u];
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     uint8_t id[16];
     const enum tl_status status = tl_roster_open(&roster, ws, why);
 

@@ -5,10 +5,10 @@
 #include "account.h"
 
 /* It also saves the account.  In a transaction. */
-void tl_session_begin(const struct tl_roster *roster, struct tl_staff_account *account,
+void tl_session_begin(const struct tl_staff_directory *roster, struct tl_staff_account *account,
                       char secret[TL_SESSION_TEXT]);
 /* The same with a secret that the browser has already. */
-void tl_session_open(const struct tl_roster *roster, struct tl_staff_account *account,
+void tl_session_open(const struct tl_staff_directory *roster, struct tl_staff_account *account,
                      const char *secret);
 
 #endif

@@ -14,14 +14,14 @@
 /* ---- tries ---- */
 
 /* People type their password into the wrong field, so the login is not stored. */
-static void try_id(struct tl_hash *id, const struct tl_roster *roster, const char *login)
+static void try_id(struct tl_hash *id, const struct tl_staff_directory *roster, const char *login)
 {
     tl_records_derive(id, tl_bytes(roster->records->key.b, sizeof roster->records->key.b),
                       roster->guest != 0 ? roster->guest_id : "login", tl_bytes_str(login));
 }
 
 /* A try counts as failed before it is checked, so that parallel ones get no more. */
-static enum tl_status count_try(const struct tl_roster *roster, const char *login,
+static enum tl_status count_try(const struct tl_staff_directory *roster, const char *login,
                                 struct tl_why *why)
 {
     struct tl_cell cells[2];
@@ -57,7 +57,7 @@ static enum tl_status count_try(const struct tl_roster *roster, const char *logi
                          why);
 }
 
-static void forget_tries(const struct tl_roster *roster, const char *login)
+static void forget_tries(const struct tl_staff_directory *roster, const char *login)
 {
     struct tl_hash id;
 
@@ -66,8 +66,8 @@ static void forget_tries(const struct tl_roster *roster, const char *login)
 }
 
 /* Begins a transaction, and reads the account again. */
-static bool password_holds(const struct tl_roster *roster, struct tl_staff_account *account,
-                           const char *password)
+static bool password_holds(const struct tl_staff_directory *roster,
+                           struct tl_staff_account *account, const char *password)
 {
     char checked[TL_PASSWORD_HASH_TEXT] = "";
     bool matches;
@@ -91,7 +91,7 @@ static void totp_lock(struct tl_vault_data_key *lock, const struct tl_staff_acco
     tl_wipe(&derived, sizeof derived);
 }
 
-static bool code_holds(const struct tl_roster *roster, struct tl_staff_account *account,
+static bool code_holds(const struct tl_staff_directory *roster, struct tl_staff_account *account,
                        const char *code)
 {
     uint8_t key[TL_TOTP_KEY_BYTES];
@@ -110,7 +110,8 @@ static bool code_holds(const struct tl_roster *roster, struct tl_staff_account *
     return holds;
 }
 
-static enum tl_status codes_on(const struct tl_roster *roster, struct tl_staff_account *account,
+static enum tl_status codes_on(const struct tl_staff_directory *roster,
+                               struct tl_staff_account *account,
                                const struct tl_staff_change *change, struct tl_why *why)
 {
     struct tl_buf sealed = tl_buf(account->totp, sizeof account->totp);
@@ -137,7 +138,7 @@ enum tl_status tl_staff_sign_in(struct tl_workspace *ws, const struct tl_staff_c
 {
     char login[TL_STAFF_LOGIN_TEXT];
     struct tl_staff_account account = {.is.id = 0};
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     enum tl_status status = tl_roster_open(&roster, ws, why);
 
     /* One that cannot be a login is as unknown as any other. */
@@ -162,7 +163,7 @@ enum tl_status tl_staff_sign_in(struct tl_workspace *ws, const struct tl_staff_c
 
 /* ---- links ---- */
 
-static enum tl_status by_link(const struct tl_roster *roster, const char *secret,
+static enum tl_status by_link(const struct tl_staff_directory *roster, const char *secret,
                               struct tl_staff_account *account, struct tl_why *why)
 {
     struct tl_hash hash;
@@ -183,7 +184,7 @@ enum tl_status tl_staff_link_find(struct tl_workspace *ws, const char *secret,
                                   struct tl_staff_member *out, struct tl_why *why)
 {
     struct tl_staff_account account = {.is.id = 0};
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     enum tl_status status = tl_roster_open(&roster, ws, why);
 
     if (status == TL_OK)
@@ -194,7 +195,8 @@ enum tl_status tl_staff_link_find(struct tl_workspace *ws, const char *secret,
     return status;
 }
 
-static enum tl_status name_account(const struct tl_roster *roster, struct tl_staff_member *person,
+static enum tl_status name_account(const struct tl_staff_directory *roster,
+                                   struct tl_staff_member *person,
                                    const struct tl_staff_credentials *chosen, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
@@ -213,7 +215,7 @@ enum tl_status tl_staff_welcome(struct tl_workspace *ws, const char *secret,
 {
     char hash[TL_PASSWORD_HASH_TEXT];
     struct tl_staff_account account = {.is.id = 0};
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     enum tl_status status = tl_staff_link_find(ws, secret, &account.is, why);
 
     if (status == TL_OK)
@@ -241,9 +243,9 @@ enum tl_status tl_staff_welcome(struct tl_workspace *ws, const char *secret,
 /* ---- a person's own account ---- */
 
 /* `hash` is that of the new password, if there is one. */
-static enum tl_status apply(const struct tl_roster *roster, struct tl_staff_account *account,
-                            const struct tl_staff_change *change, const char *hash,
-                            struct tl_why *why)
+static enum tl_status apply(const struct tl_staff_directory *roster,
+                            struct tl_staff_account *account, const struct tl_staff_change *change,
+                            const char *hash, struct tl_why *why)
 {
     if (change->kind == TL_STAFF_CODES_ON)
         return codes_on(roster, account, change, why);
@@ -261,7 +263,7 @@ enum tl_status tl_staff_change(struct tl_workspace *ws, const struct tl_staff_ch
 {
     char hash[TL_PASSWORD_HASH_TEXT] = "";
     struct tl_staff_account account = {.is.id = 0};
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     enum tl_status status = tl_roster_open(&roster, ws, why);
 
     if (status == TL_OK && change->kind == TL_STAFF_NEW_PASSWORD)

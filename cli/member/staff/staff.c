@@ -30,7 +30,8 @@ const struct tl_shape tl_staff_account_shape = {
 const struct tl_shape tl_staff_list_shape = {
     "staff.list", "Staff", {{.list = true, .empty = "No accounts.", .columns = columns}}};
 
-static const char *state_of(const struct tl_roster *roster, const struct tl_staff_account *a)
+static const char *state_of(const struct tl_staff_directory *roster,
+                            const struct tl_staff_account *a)
 {
     if (a->removed_s != 0)
         return "removed";
@@ -43,7 +44,8 @@ static const char *state_of(const struct tl_roster *roster, const struct tl_staf
     return a->link_ends_s > roster->now_s ? "invited" : "expired";
 }
 
-static struct tl_json *row_of(const struct tl_roster *roster, const struct tl_staff_account *a)
+static struct tl_json *row_of(const struct tl_staff_directory *roster,
+                              const struct tl_staff_account *a)
 {
     struct tl_json *row = TL_OBJECT(TL_INT("id", a->is.id), TL_FILLED("login", a->is.login),
                                     TL_FILLED("name", a->is.name),
@@ -62,7 +64,7 @@ static struct tl_json *row_of(const struct tl_roster *roster, const struct tl_st
 }
 
 /* Accounts in a user's separate records would be unknown to the server. */
-static enum tl_status open_shared(struct tl_roster *roster, struct tl_workspace *ws,
+static enum tl_status open_shared(struct tl_staff_directory *roster, struct tl_workspace *ws,
                                   struct tl_why *why)
 {
     const enum tl_status status = tl_roster_open(roster, ws, why);
@@ -74,21 +76,21 @@ static enum tl_status open_shared(struct tl_roster *roster, struct tl_workspace 
                         "reach");
 }
 
-struct listing {
-    struct tl_roster roster;
+struct staff_lister {
+    struct tl_staff_directory roster;
     struct tl_json *rows;
 };
 
 static void add_row(void *host, const struct tl_staff_account *account)
 {
-    struct listing *l = host;
+    struct staff_lister *l = host;
 
     tl_json_add(l->rows, row_of(&l->roster, account));
 }
 
 enum tl_status tl_staff_list(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.rows = NULL};
+    struct staff_lister l = {.rows = NULL};
     enum tl_status status = open_shared(&l.roster, ws, why);
 
     if (status != TL_OK)
@@ -170,8 +172,9 @@ static enum tl_status base_of(struct tl_workspace *ws, const char *given,
 }
 
 /* Ends the transaction. */
-static enum tl_status invite(const struct tl_roster *roster, struct tl_staff_account *account,
-                             const char *url, struct tl_sink *sink, struct tl_why *why)
+static enum tl_status invite(const struct tl_staff_directory *roster,
+                             struct tl_staff_account *account, const char *url,
+                             struct tl_sink *sink, struct tl_why *why)
 {
     char link[TL_STAFF_URL_TEXT + TL_SESSION_TEXT + 24u];
     char secret[TL_SESSION_TEXT];
@@ -217,7 +220,7 @@ enum tl_status tl_staff_add(struct tl_workspace *ws, const struct tl_staff_reque
 {
     struct tl_staff_account account = {.is = {.id = new_id(), .role = request->role}};
     char url[TL_STAFF_URL_TEXT];
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     enum tl_status status = base_of(ws, request->url, url, why);
 
     if (status == TL_OK && request->login != NULL)
@@ -243,8 +246,8 @@ enum tl_status tl_staff_add(struct tl_workspace *ws, const struct tl_staff_reque
 #define PRESENT_FIRST " ORDER BY removed_s <> 0, removed_s DESC"
 
 /* Begins a transaction, and ends it if it fails. */
-static enum tl_status find(struct tl_roster *roster, struct tl_workspace *ws, const char *who,
-                           struct tl_staff_account *out, struct tl_why *why)
+static enum tl_status find(struct tl_staff_directory *roster, struct tl_workspace *ws,
+                           const char *who, struct tl_staff_account *out, struct tl_why *why)
 {
     char login[TL_STAFF_LOGIN_TEXT];
     const enum tl_status status = open_shared(roster, ws, why);
@@ -284,7 +287,7 @@ enum tl_status tl_staff_link(struct tl_workspace *ws, const char *who, const cha
 {
     char base[TL_STAFF_URL_TEXT];
     struct tl_staff_account account = {.is.id = 0};
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     enum tl_status status = base_of(ws, url, base, why);
 
     if (status == TL_OK)
@@ -299,7 +302,7 @@ enum tl_status tl_staff_link(struct tl_workspace *ws, const char *who, const cha
 }
 
 /* An admin who has never signed in cannot stand in for one who has. */
-static enum tl_status keep_an_admin(const struct tl_roster *roster,
+static enum tl_status keep_an_admin(const struct tl_staff_directory *roster,
                                     const struct tl_staff_account *a, struct tl_why *why)
 {
     if (a->is.role != TL_STAFF_ADMIN || !tl_staff_account_is_open(roster, a) ||
@@ -314,8 +317,9 @@ static enum tl_status keep_an_admin(const struct tl_roster *roster,
                       "'%s' is the last admin; first have another admin sign in", a->is.login);
 }
 
-static enum tl_status answer(const struct tl_roster *roster, struct tl_staff_account *account,
-                             enum tl_status status, struct tl_sink *sink, struct tl_why *why)
+static enum tl_status answer(const struct tl_staff_directory *roster,
+                             struct tl_staff_account *account, enum tl_status status,
+                             struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_json *row = status == TL_OK ? row_of(roster, account) : NULL;
 
@@ -327,7 +331,7 @@ enum tl_status tl_staff_set_role(struct tl_workspace *ws, const char *who, enum 
                                  struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_staff_account account = {.is.id = 0};
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     enum tl_status status = find(&roster, ws, who, &account, why);
 
     if (status != TL_OK)
@@ -345,7 +349,7 @@ enum tl_status tl_staff_remove(struct tl_workspace *ws, const char *who, struct 
                                struct tl_why *why)
 {
     struct tl_staff_account account = {.is.id = 0};
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     enum tl_status status = find(&roster, ws, who, &account, why);
 
     if (status != TL_OK)

@@ -98,7 +98,7 @@ static struct tl_json *row_of(const struct tl_token *token, const char *key_name
 enum { HASH, NAME, RIGHTS, ENDS, PUBLIC_KEY, KEY_PATH, PROOF, REVOKED, RESTORED, MADE, KEY_NAME };
 enum state { ACTIVE, WAS_REVOKED, EXPIRED, BEFORE_RESTORE, UNKNOWN };
 
-struct reading {
+struct token_reader {
     struct tl_records *records;
     uint32_t guest;
     int64_t restored_s;
@@ -107,7 +107,8 @@ struct reading {
     struct tl_json *rows; /* NULL: none are wanted */
 };
 
-static enum tl_status reading_begin(struct reading *r, struct tl_workspace *ws, struct tl_why *why)
+static enum tl_status reading_begin(struct token_reader *r, struct tl_workspace *ws,
+                                    struct tl_why *why)
 {
     const enum tl_status status = tl_token_tables(ws, &r->records, why);
 
@@ -123,7 +124,7 @@ static void copy_32(uint8_t out[32], const struct tl_cell *cell)
         (void)memcpy(out, cell->bytes.ptr, 32);
 }
 
-static void add_row(struct reading *r, const struct tl_cell *cell)
+static void add_row(struct token_reader *r, const struct tl_cell *cell)
 {
     static const char *const words[] = {"active", "revoked", "expired", "restored"};
     char key_name[TL_MEMBER_ID_MAX + 1];
@@ -137,7 +138,7 @@ static void add_row(struct reading *r, const struct tl_cell *cell)
     tl_json_add(r->rows, row);
 }
 
-static void take_token(struct reading *r, const struct tl_db_row *row)
+static void take_token(struct token_reader *r, const struct tl_db_row *row)
 {
     struct tl_token *token = &r->token;
     const struct tl_cell *cell = row->cell;
@@ -157,7 +158,7 @@ static void take_token(struct reading *r, const struct tl_db_row *row)
         add_row(r, cell);
 }
 
-static bool is_locked_out(const struct reading *r)
+static bool is_locked_out(const struct token_reader *r)
 {
     struct tl_guest_row row;
 
@@ -169,7 +170,7 @@ static bool is_locked_out(const struct reading *r)
 enum tl_status tl_token_find(struct tl_workspace *ws, const char *secret, struct tl_token *out,
                              struct tl_why *why)
 {
-    struct reading r = {.rows = NULL};
+    struct token_reader r = {.rows = NULL};
     struct tl_hash hash;
     struct tl_cell cell;
     enum tl_status status = reading_begin(&r, ws, why);
@@ -212,7 +213,7 @@ static struct tl_cell whose_names(char room[NAME_TEXT], uint32_t guest)
     return tl_cell_text(guest != 0 ? stored_name(room, guest, "%") : "%/%");
 }
 
-static enum tl_status list(struct reading *r, const char *name, struct tl_sink *sink,
+static enum tl_status list(struct token_reader *r, const char *name, struct tl_sink *sink,
                            struct tl_why *why)
 {
     const char *all = r->guest != 0 ? SELECT_TOKEN " WHERE" OF_GUEST BY_NAME
@@ -239,7 +240,7 @@ static enum tl_status list(struct reading *r, const char *name, struct tl_sink *
 
 enum tl_status tl_token_list(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
-    struct reading r = {.rows = NULL};
+    struct token_reader r = {.rows = NULL};
     const enum tl_status status = reading_begin(&r, ws, why);
 
     return status == TL_OK ? list(&r, NULL, sink, why) : status;
@@ -250,7 +251,7 @@ enum tl_status tl_token_list(struct tl_workspace *ws, struct tl_sink *sink, stru
 enum tl_status tl_token_revoke(struct tl_workspace *ws, const char *name, struct tl_sink *sink,
                                struct tl_why *why)
 {
-    struct reading r = {.rows = NULL};
+    struct token_reader r = {.rows = NULL};
     char room[NAME_TEXT];
     enum tl_status status = reading_begin(&r, ws, why);
 
@@ -265,7 +266,7 @@ enum tl_status tl_token_revoke(struct tl_workspace *ws, const char *name, struct
 
 enum tl_status tl_guest_tokens_close(struct tl_workspace *ws, struct tl_why *why)
 {
-    struct reading r = {.rows = NULL};
+    struct token_reader r = {.rows = NULL};
     char room[NAME_TEXT];
     const enum tl_status status = reading_begin(&r, ws, why);
 
@@ -320,7 +321,7 @@ static enum tl_status describe(struct tl_token *token, const struct tl_token_req
     "SELECT count(*) FROM token WHERE revoked_s = 0 AND restored_s = ? AND (ends_s = 0 OR"         \
     " ends_s > ?)"
 
-static enum tl_status store(const struct reading *r, const char *key_name, struct tl_why *why)
+static enum tl_status store(const struct token_reader *r, const char *key_name, struct tl_why *why)
 {
     const struct tl_token *token = &r->token;
     struct tl_db *db = r->records->db;
@@ -353,8 +354,8 @@ static enum tl_status store(const struct reading *r, const char *key_name, struc
     return tl_records_commit(db, why);
 }
 
-static enum tl_status issue(struct reading *r, const struct tl_keyfile *key, struct tl_sink *sink,
-                            struct tl_why *why)
+static enum tl_status issue(struct token_reader *r, const struct tl_keyfile *key,
+                            struct tl_sink *sink, struct tl_why *why)
 {
     char secret[sizeof PREFIX + (size_t)2 * SECRET_BYTES] = PREFIX;
     uint8_t random[SECRET_BYTES];
@@ -380,7 +381,7 @@ enum tl_status tl_token_add(struct tl_workspace *ws, const struct tl_token_reque
                             struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_token_signer signer = {.rights = 0};
-    struct reading r = {.rows = NULL};
+    struct token_reader r = {.rows = NULL};
     enum tl_status status = tl_token_signer_find(ws, &signer, why);
 
     if (status == TL_OK)

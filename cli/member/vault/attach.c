@@ -24,7 +24,7 @@ static const struct tl_column columns[] = {
 const struct tl_shape tl_attach_shape = {
     "document.attach", "Attached documents", {{.list = true, .columns = columns}}};
 
-struct attaching {
+struct attacher {
     struct tl_client *client;
     struct tl_records *records; /* of an agency that keeps a copy for its file; or NULL */
     struct tl_id id;
@@ -65,7 +65,7 @@ static enum tl_status file_check(const char *path, const struct tl_bytes *conten
     return TL_OK;
 }
 
-static enum tl_status upload(const struct attaching *a, struct tl_bytes name,
+static enum tl_status upload(const struct attacher *a, struct tl_bytes name,
                              struct tl_bytes content, struct tl_document_id *id)
 {
     struct tl_document_put put = {.case_id = a->id, .name = name, .bytes = (uint32_t)content.len};
@@ -87,7 +87,7 @@ static enum tl_status upload(const struct attaching *a, struct tl_bytes name,
     return status;
 }
 
-static enum tl_status record(const struct attaching *a, uint32_t bytes, struct tl_document_id *id)
+static enum tl_status record(const struct attacher *a, uint32_t bytes, struct tl_document_id *id)
 {
     const struct tl_entry entry = {
         .type = TL_ENTRY_DOCUMENT_ATTACHED, .case_id = a->id, .value_date = a->closed_on + 1};
@@ -118,7 +118,7 @@ static enum tl_status record(const struct attaching *a, uint32_t bytes, struct t
     return status;
 }
 
-static enum tl_status keep_copy(const struct attaching *a, struct tl_bytes name,
+static enum tl_status keep_copy(const struct attacher *a, struct tl_bytes name,
                                 struct tl_bytes content, const struct tl_hash *commitment)
 {
     struct tl_json *about = TL_OBJECT(TL_BYTES("name", name));
@@ -129,7 +129,7 @@ static enum tl_status keep_copy(const struct attaching *a, struct tl_bytes name,
     return tl_records_commit(a->records->db, a->why);
 }
 
-static enum tl_status attach_one(const struct attaching *a, const char *path,
+static enum tl_status attach_one(const struct attacher *a, const char *path,
                                  const struct tl_bytes *given, struct tl_json *rows)
 {
     struct tl_file_bytes file = {NULL, 0};
@@ -172,7 +172,7 @@ static const struct tl_bytes *content_of(const struct tl_attach_request *request
 enum tl_status tl_attach(struct tl_workspace *ws, const struct tl_attach_request *request,
                          struct tl_sink *sink, struct tl_why *why)
 {
-    struct attaching a = {.why = why};
+    struct attacher a = {.why = why};
     struct tl_json *rows;
     enum tl_status status = TL_OK;
 

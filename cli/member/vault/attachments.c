@@ -59,14 +59,14 @@ static enum tl_status open_case(struct tl_workspace *ws,
 
 /* ---- list and withdraw ---- */
 
-struct listing {
+struct attachment_lister {
     struct tl_client *client;
     struct tl_id id;
     struct tl_document_page page;
 };
 
 static enum tl_status list_ask(struct tl_workspace *ws, const struct tl_attachment_request *request,
-                               const char *purpose, struct listing *l, struct tl_why *why)
+                               const char *purpose, struct attachment_lister *l, struct tl_why *why)
 {
     struct tl_vault_query query = {.purpose = tl_bytes_str(purpose)};
     enum tl_status status;
@@ -88,7 +88,7 @@ static enum tl_status list_ask(struct tl_workspace *ws, const struct tl_attachme
 enum tl_status tl_attachments(struct tl_workspace *ws, const struct tl_attachment_request *request,
                               struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.client = NULL};
+    struct attachment_lister l = {.client = NULL};
     struct tl_document_held held;
     struct tl_document document;
     struct tl_json *rows;
@@ -135,7 +135,7 @@ enum tl_status tl_attachment_withdraw(struct tl_workspace *ws,
                                       const struct tl_attachment_request *request,
                                       struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.client = NULL};
+    struct attachment_lister l = {.client = NULL};
     struct tl_document_held held = {.here = false};
     struct tl_document document;
     struct tl_body_document_ref body;

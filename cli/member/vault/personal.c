@@ -45,7 +45,7 @@ static enum tl_status fetch(struct tl_client *client, const struct tl_id *id, co
 
 /* ---- put ---- */
 
-struct putting {
+struct personal_writer {
     struct tl_client *client;
     struct tl_id id;
     struct tl_list fields;
@@ -62,7 +62,7 @@ struct putting {
     enum tl_status status;
 };
 
-static void gather(struct putting *p, struct tl_bytes name, struct tl_bytes value)
+static void gather(struct personal_writer *p, struct tl_bytes name, struct tl_bytes value)
 {
     const struct tl_vault_text text = {name, value};
 
@@ -83,7 +83,7 @@ static void gather(struct putting *p, struct tl_bytes name, struct tl_bytes valu
         tl_list_add(&p->fields, &p->buf, &tl_vault_text_record, &text);
 }
 
-static void gather_given(struct putting *p, const char *name, struct tl_bytes value)
+static void gather_given(struct personal_writer *p, const char *name, struct tl_bytes value)
 {
     if (strcmp(name, TL_LABEL_NUMBER) == 0)
         p->given.number = value;
@@ -94,7 +94,7 @@ static void gather_given(struct putting *p, const char *name, struct tl_bytes va
     gather(p, tl_bytes_str(name), value);
 }
 
-static void gather_text(struct putting *p, const char *name, const char *value)
+static void gather_text(struct personal_writer *p, const char *name, const char *value)
 {
     if (name != NULL && value != NULL)
         gather_given(p, name, tl_bytes_str(value));
@@ -108,7 +108,7 @@ static void gather_member(void *context, const char *key, const struct tl_json *
     gather_text(context, key, tl_json_chars(value));
 }
 
-static void mark_addresses(struct putting *p, const struct tl_personal *before)
+static void mark_addresses(struct personal_writer *p, const struct tl_personal *before)
 {
     (void)tl_address_mark_make(&p->mark, &(struct tl_address_comparison){.before = before->fields,
                                                                          .version = before->version,
@@ -116,7 +116,7 @@ static void mark_addresses(struct putting *p, const struct tl_personal *before)
 }
 
 /* If the old data cannot be read, its addresses count as changed. */
-static void mark_replaced(struct putting *p)
+static void mark_replaced(struct personal_writer *p)
 {
     struct tl_personal before;
 
@@ -134,7 +134,7 @@ static bool is_replaced(struct tl_list given, struct tl_bytes name)
            (stronger != NULL && tl_vault_text_has(given, tl_bytes_str(stronger)));
 }
 
-static void gather_stored(struct putting *p)
+static void gather_stored(struct personal_writer *p)
 {
     struct tl_personal now;
     struct tl_list stored;
@@ -156,7 +156,8 @@ static void gather_stored(struct putting *p)
     mark_addresses(p, &now);
 }
 
-static enum tl_status gather_all(struct putting *p, const struct tl_personal_put_request *request)
+static enum tl_status gather_all(struct personal_writer *p,
+                                 const struct tl_personal_put_request *request)
 {
     if (request->object != NULL && !tl_json_is_object(request->object))
         return tl_why_set(p->why, TL_ERR_USAGE,
@@ -176,7 +177,7 @@ static enum tl_status gather_all(struct putting *p, const struct tl_personal_put
 
 static enum tl_status submit_each(void *context, struct tl_bytes entry, struct tl_why *why)
 {
-    struct putting *p = context;
+    struct personal_writer *p = context;
     struct tl_entry head;
     union tl_body body;
     enum tl_status status = tl_submit_one(p->client, entry, NULL, &p->counts, why);
@@ -186,7 +187,7 @@ static enum tl_status submit_each(void *context, struct tl_bytes entry, struct t
     return status == TL_OK ? tl_outcome_denied(p->client, &p->counts, why) : status;
 }
 
-static enum tl_status store(struct putting *p, struct tl_why *why)
+static enum tl_status store(struct personal_writer *p, struct tl_why *why)
 {
     const struct tl_vault_each each = {submit_each, p};
     struct tl_vault_batch batch;
@@ -203,7 +204,7 @@ static enum tl_status store(struct putting *p, struct tl_why *why)
     return status;
 }
 
-static void copy_fields(const struct putting *p)
+static void copy_fields(const struct personal_writer *p)
 {
     struct tl_list fields = p->fields;
     struct tl_vault_text text;
@@ -215,7 +216,7 @@ static void copy_fields(const struct putting *p)
     }
 }
 
-static enum tl_status put(struct putting *p, const struct tl_personal_put_request *request)
+static enum tl_status put(struct personal_writer *p, const struct tl_personal_put_request *request)
 {
     enum tl_status status;
 
@@ -235,12 +236,12 @@ enum tl_status tl_personal_add(struct tl_client *client, const struct tl_id *id,
                                struct tl_why *why)
 {
     return put(
-        &(struct putting){.client = client, .id = *id, .first = true, .why = why},
+        &(struct personal_writer){.client = client, .id = *id, .first = true, .why = why},
         &(struct tl_personal_put_request){.fields = fields, .field_count = count, .add = true});
 }
 
 /* An address can be a second home or a mailbox, so it moves no debt by itself. */
-static void warn_of_move(const struct putting *p, const struct tl_listener *listener)
+static void warn_of_move(const struct personal_writer *p, const struct tl_listener *listener)
 {
     struct tl_case_reply reply;
     struct tl_why cause = {0};
@@ -261,7 +262,7 @@ static void warn_of_move(const struct putting *p, const struct tl_listener *list
 }
 
 /* The ledger says so, which spares the person a logged read. */
-static bool has_data(const struct putting *p)
+static bool has_data(const struct personal_writer *p)
 {
     struct tl_why cause = {0};
     struct tl_case_page page;
@@ -274,15 +275,15 @@ static bool has_data(const struct putting *p)
            tl_record_decode(&tl_vault_record, &vault, item.value) == TL_OK && vault.version != 0;
 }
 
-struct relabeling {
-    struct tl_labeling labeling;
+struct personal_relabel {
+    struct tl_label_writer labeling;
     const struct tl_label *given;
     bool renumbered;
 };
 
 static bool relabel_over(void *host, const struct tl_label *known)
 {
-    struct relabeling *r = host;
+    struct personal_relabel *r = host;
     const struct tl_label *given = r->given;
 
     r->renumbered = (given->number.len > 0 && !tl_bytes_eq(given->number, known->number)) ||
@@ -297,9 +298,10 @@ static bool relabel_over(void *host, const struct tl_label *known)
 
 /* Letters take these texts from the member's records, which do not follow its own writes.  The
  * numbers stay, because lists and payments find the debt by them. */
-static enum tl_status relabel(struct tl_workspace *ws, const struct putting *p, struct tl_why *why)
+static enum tl_status relabel(struct tl_workspace *ws, const struct personal_writer *p,
+                              struct tl_why *why)
 {
-    struct relabeling r = {.given = &p->given};
+    struct personal_relabel r = {.given = &p->given};
     struct tl_records *records;
     enum tl_status status;
 
@@ -317,7 +319,7 @@ static enum tl_status relabel(struct tl_workspace *ws, const struct putting *p, 
 }
 
 /* The next entry can end custody, and the vault then destroys what nobody has copied. */
-static enum tl_status put_and_keep(struct tl_workspace *ws, struct putting *p,
+static enum tl_status put_and_keep(struct tl_workspace *ws, struct personal_writer *p,
                                    const struct tl_personal_put_request *request)
 {
     struct tl_records *records;
@@ -345,7 +347,7 @@ enum tl_status tl_personal_put(struct tl_workspace *ws,
                                const struct tl_personal_put_request *request, struct tl_sink *sink,
                                struct tl_why *why)
 {
-    struct putting p = {.first = request->first, .why = why};
+    struct personal_writer p = {.first = request->first, .why = why};
     struct tl_json *row;
     enum tl_status status = tl_workspace_case(ws, &request->case_name, &p.id, why);
 

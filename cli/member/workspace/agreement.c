@@ -13,7 +13,7 @@
 
 #define NAMED_MAX 5u
 
-struct reading {
+struct agreement_reader {
     struct tl_casebook *book;
     const struct tl_case *asked;
     struct tl_shared_agreement all;
@@ -36,7 +36,7 @@ static bool is_automatic(const struct tl_case *c)
 }
 
 /* A share whose installment was moved alone has left the others. */
-static bool plan_share(const struct reading *r, const struct tl_case *c, int64_t leaf,
+static bool plan_share(const struct agreement_reader *r, const struct tl_case *c, int64_t leaf,
                        struct tl_agreement_share *out)
 {
     out->open = !tl_case_ended(c) && has_plan(c) && c->deal == r->asked->deal &&
@@ -48,7 +48,7 @@ static bool plan_share(const struct reading *r, const struct tl_case *c, int64_t
            c->deal_parts == r->asked->deal_parts && (out->open || c->stage == TL_STAGE_PAID);
 }
 
-static bool promise_share(const struct reading *r, const struct tl_case *c, int64_t leaf,
+static bool promise_share(const struct agreement_reader *r, const struct tl_case *c, int64_t leaf,
                           struct tl_agreement_share *out)
 {
     out->open = !tl_case_ended(c) && c->promise_on == r->asked->promise_on;
@@ -57,7 +57,7 @@ static bool promise_share(const struct reading *r, const struct tl_case *c, int6
     return c->promise_leaf == (uint64_t)leaf && (out->open || c->promise_kept_on != TL_DATE_NONE);
 }
 
-static bool take_share(struct reading *r, const struct tl_db_row *row)
+static bool take_share(struct agreement_reader *r, const struct tl_db_row *row)
 {
     struct tl_agreement_share share;
     struct tl_case c;
@@ -82,7 +82,7 @@ static bool take_share(struct reading *r, const struct tl_db_row *row)
 
 /* Books that divide a payment otherwise lower some shares and raise others.  The contract counts
  * only the decreases, so the rises count here, as far as those go.  A larger rise is a charge. */
-static void offset_rises(struct reading *r)
+static void offset_rises(struct agreement_reader *r)
 {
     int64_t fallen = 0;
 
@@ -102,7 +102,8 @@ static void offset_rises(struct reading *r)
 struct tl_shared_agreement tl_shared_agreement_of(struct tl_casebook *book, const struct tl_case *c)
 {
     const bool promised = c->promise_on != TL_DATE_NONE && c->deal != TL_DEAL_PLAN;
-    struct reading r = {book, c, {.parts = promised ? 1u : c->deal_parts}, !promised, NULL, 0};
+    struct agreement_reader r = {book,      c,    {.parts = promised ? 1u : c->deal_parts},
+                                 !promised, NULL, 0};
 
     if (promised || has_plan(c))
         TL_FEW_ROWS (
@@ -224,7 +225,7 @@ int64_t tl_shared_difference(const struct tl_shared_agreement *all, const struct
 {
     const uint32_t number = c->deal == TL_DEAL_PLAN ? c->deal_done + 1u : 1u;
     const bool kept = tl_shared_met(all) >= tl_shared_due(all, number);
-    struct reading r = {.asked = c};
+    struct agreement_reader r = {.asked = c};
     struct tl_agreement_share own; /* as the contract sees it, which ignores a rise */
     int64_t lack;
 

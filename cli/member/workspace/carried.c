@@ -49,8 +49,8 @@ struct debt {
     char ref[TL_EXT_REF_MAX + 1u];
 };
 
-struct planning {
-    const struct tl_carrying *k;
+struct carryover_planner {
+    const struct tl_carried_holds *k;
     const struct protection *what;
     struct tl_facets *facets;
     struct debt *debt;
@@ -72,7 +72,8 @@ static bool take_pause(struct tl_body_hardship *body, const struct tl_case *c,
            (body->until_on == TL_DATE_NONE || body->until_on >= body->from_on);
 }
 
-static bool take_standing(const struct planning *p, struct debt *debt, const struct tl_case *c)
+static bool take_standing(const struct carryover_planner *p, struct debt *debt,
+                          const struct tl_case *c)
 {
     const struct tl_debtor *d = &p->facets->debtor[0].d;
 
@@ -117,7 +118,7 @@ static bool take_entry(void *host, const struct tl_db_row *row)
 
 #define ENTRIES " FROM leaf WHERE case_id = ? AND kind = 'entry' AND void = 0 AND type LIKE ? AND "
 
-static void load(struct planning *p)
+static void load(struct carryover_planner *p)
 {
     struct tl_db *db = p->k->book->db;
     char body[64] = "%";
@@ -162,7 +163,7 @@ static bool ref_begins(const struct debt *debt, const char *prefix)
 }
 
 /* A hold that staff put on one invoice is about that invoice. */
-static bool is_original(const struct planning *p, const struct debt *debt)
+static bool is_original(const struct carryover_planner *p, const struct debt *debt)
 {
     return p->what->type == TL_ENTRY_HOLD_SET
                ? ref_begins(debt, ASKED)
@@ -170,7 +171,7 @@ static bool is_original(const struct planning *p, const struct debt *debt)
 }
 
 /* The latest word counts for hours and days; anything else counts while any debt has it. */
-static const struct debt *source_of(const struct planning *p)
+static const struct debt *source_of(const struct carryover_planner *p)
 {
     const bool latest = p->what->carries == TL_CARRIES_HOURS;
     const struct debt *best = NULL;
@@ -188,7 +189,7 @@ static const struct debt *source_of(const struct planning *p)
 }
 
 /* A debt that has had this very protection lost it on purpose. */
-static void carry(const struct planning *p, const struct debt *from, const struct debt *to)
+static void carry(const struct carryover_planner *p, const struct debt *from, const struct debt *to)
 {
     char ref[TL_EXT_REF_MAX + 1u];
 
@@ -204,7 +205,7 @@ static void carry(const struct planning *p, const struct debt *from, const struc
 }
 
 /* Only a hold is released: ending a cease or an attorney needs a reason that a person gives. */
-static void release(const struct planning *p, const struct debt *debt)
+static void release(const struct carryover_planner *p, const struct debt *debt)
 {
     if (p->what->type == TL_ENTRY_HOLD_SET && ref_begins(debt, CARRIED) &&
         (p->k->holds >> p->what->hold & 1u) == 0)
@@ -215,7 +216,7 @@ static void release(const struct planning *p, const struct debt *debt)
             &(struct tl_body_hold){p->what->hold, tl_bytes_str("released on the other debts")});
 }
 
-static void plan_one(struct planning *p)
+static void plan_one(struct carryover_planner *p)
 {
     const struct debt *source;
 
@@ -233,9 +234,9 @@ static void plan_one(struct planning *p)
     }
 }
 
-void tl_carried_plan(const struct tl_carrying *carrying)
+void tl_carried_plan(const struct tl_carried_holds *carrying)
 {
-    struct planning p = {.k = carrying};
+    struct carryover_planner p = {.k = carrying};
 
     p.facets = tl_mem_new(1, sizeof *p.facets);
     for (size_t i = 0; i < TL_COUNT(protections); i++) {

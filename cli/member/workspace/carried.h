@@ -9,7 +9,7 @@
 
 #include "tl/entry.h"
 
-struct tl_carrying {
+struct tl_carried_holds {
     struct tl_casebook *book; /* keeps any failure */
     const char *member;
     const char *creditor; /* a member's id: a customer number is one creditor's */
@@ -20,6 +20,6 @@ struct tl_carrying {
     void *host;
 };
 
-void tl_carried_plan(const struct tl_carrying *carrying);
+void tl_carried_plan(const struct tl_carried_holds *carrying);
 
 #endif

@@ -54,14 +54,14 @@ struct tl_json *tl_own_name(struct tl_workspace *ws)
     return name != NULL ? name : given_by_staff(&ws->records, tl_bytes_str(ws->key.member));
 }
 
-struct naming {
+struct creditor_namer {
     const struct tl_genesis *members;
     struct tl_json *name;
 };
 
 static bool take_label(void *host, const struct tl_label *label)
 {
-    struct naming *n = host;
+    struct creditor_namer *n = host;
     uint32_t party;
 
     if (label->creditor.len > 0 && !tl_party_find(n->members, label->creditor, &party))
@@ -72,7 +72,7 @@ static bool take_label(void *host, const struct tl_label *label)
 struct tl_json *tl_creditor_name(struct tl_workspace *ws, const struct tl_id *id, uint32_t owner,
                                  const struct tl_json *own)
 {
-    struct naming n = {.members = tl_names(ws->client)};
+    struct creditor_namer n = {.members = tl_names(ws->client)};
     struct tl_party_name member;
     struct tl_guest_row guest;
 

@@ -71,25 +71,25 @@ enum tl_status tl_held_customer_set(struct tl_records *records, struct tl_held_c
 
 /* ---- what debts lack ---- */
 
-struct lacking {
+struct hold_gaps {
     uint8_t entry[256];
     size_t len; /* 0: it could not be encoded */
 };
 
-struct extending {
+struct hold_extension {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_casebook *book;
     const struct tl_id *of; /* only this case's customer; NULL: all */
     size_t carried;         /* of the items */
-    struct lacking *item;
+    struct hold_gaps *item;
     size_t count;
     size_t cap;
 };
 
 static void add(void *host, const struct tl_entry *entry, const void *body)
 {
-    struct extending *e = host;
+    struct hold_extension *e = host;
     struct tl_buf bytes;
 
     e->item = tl_mem_grow(e->item, &e->cap, e->count + 1u, sizeof *e->item);
@@ -97,7 +97,7 @@ static void add(void *host, const struct tl_entry *entry, const void *body)
     e->item[e->count++].len = tl_entry_encode(&bytes, entry, body) ? tl_buf_bytes(&bytes).len : 0;
 }
 
-static bool take_case(const struct tl_carrying *k, const struct tl_db_row *row)
+static bool take_case(const struct tl_carried_holds *k, const struct tl_db_row *row)
 {
     struct tl_case c;
 
@@ -117,7 +117,7 @@ static bool take_case(const struct tl_carrying *k, const struct tl_db_row *row)
 }
 
 /* Like tl_carried_plan, for the holds that staff put on the whole customer. */
-static void plan_holds(const struct tl_carrying *k)
+static void plan_holds(const struct tl_carried_holds *k)
 {
     if ((k->holds & ~TL_CARRIES_ANY) != 0)
         TL_FEW_ROWS (row, k->book->db,
@@ -129,21 +129,21 @@ static void plan_holds(const struct tl_carrying *k)
                 break;
 }
 
-struct planning {
-    const struct tl_carrying *k;
+struct hold_planner {
+    const struct tl_carried_holds *k;
     struct tl_records *records;
-    void (*plan)(const struct tl_carrying *k);
+    void (*plan)(const struct tl_carried_holds *k);
 };
 
 /* Runs `plan` for each creditor that has an open debt with the customer number. */
-static void plan_each(struct planning p)
+static void plan_each(struct hold_planner p)
 {
     TL_FEW_ROWS (
         row, p.k->book->db,
         "SELECT DISTINCT c.owner FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
         " n.customer = ? AND c.party <> 0 AND c.ended = 0",
         TL_VALUES(p.k->customer)) {
-        struct tl_carrying k = *p.k;
+        struct tl_carried_holds k = *p.k;
         char creditor[TL_MEMBER_ID_MAX + 1u];
 
         TL_ROW_COPY(creditor, row, "owner");
@@ -158,25 +158,25 @@ static void plan_each(struct planning p)
 
 static bool take_customer(void *host, const struct tl_db_row *row)
 {
-    struct extending *e = host;
+    struct hold_extension *e = host;
     const char *customer = (const char *)row->cell[0].bytes.ptr;
     const size_t before = e->count;
-    struct tl_carrying k = {.book = e->book,
-                            .member = e->ws->key.member,
-                            .customer = customer,
-                            .holds = tl_customer_holds(e->records, customer),
-                            .add = add,
-                            .host = e};
+    struct tl_carried_holds k = {.book = e->book,
+                                 .member = e->ws->key.member,
+                                 .customer = customer,
+                                 .holds = tl_customer_holds(e->records, customer),
+                                 .add = add,
+                                 .host = e};
 
     if ((k.holds & TL_CARRIES_ANY) != 0)
-        plan_each((struct planning){&k, e->records, tl_carried_plan});
+        plan_each((struct hold_planner){&k, e->records, tl_carried_plan});
     e->carried += e->count - before;
     if ((k.holds & ~TL_CARRIES_ANY) != 0)
-        plan_each((struct planning){&k, e->records, plan_holds});
+        plan_each((struct hold_planner){&k, e->records, plan_holds});
     return true;
 }
 
-static enum tl_status send_holds(struct extending *e, struct tl_why *why)
+static enum tl_status send_holds(struct hold_extension *e, struct tl_why *why)
 {
     struct tl_submitter *submitter = NULL;
     enum tl_status status = tl_submitter_open(&submitter, e->ws->client, BATCH, why);
@@ -184,7 +184,7 @@ static enum tl_status send_holds(struct extending *e, struct tl_why *why)
     if (status != TL_OK)
         return status;
     for (size_t i = 0; i < e->count && status == TL_OK; i++) {
-        const struct lacking *one = &e->item[i];
+        const struct hold_gaps *one = &e->item[i];
 
         status = one->len > 0 ? tl_submitter_add(submitter, tl_bytes(one->entry, one->len), why)
                               : TL_ERR_LIMIT;
@@ -198,7 +198,7 @@ static enum tl_status send_holds(struct extending *e, struct tl_why *why)
     return status;
 }
 
-static void customers_each(struct extending *e)
+static void customers_each(struct hold_extension *e)
 {
     const struct tl_db_visitor visitor = {take_customer, e};
 
@@ -213,7 +213,7 @@ static void customers_each(struct extending *e)
                    NULL, 0, &visitor);
 }
 
-static enum tl_status extend(struct extending *e, struct tl_why *why)
+static enum tl_status extend(struct hold_extension *e, struct tl_why *why)
 {
     enum tl_status status = tl_workspace_records(e->ws, &e->records, why);
 
@@ -231,7 +231,7 @@ static enum tl_status extend(struct extending *e, struct tl_why *why)
 
 void tl_customer_holds_extend_to(struct tl_workspace *ws, const struct tl_id *id)
 {
-    struct extending e = {.ws = ws, .of = id};
+    struct hold_extension e = {.ws = ws, .of = id};
     struct tl_why why = {0};
     const bool done = extend(&e, &why) == TL_OK;
 
@@ -265,7 +265,7 @@ static void note_gap(void *host, const struct tl_entry *entry, const void *body)
 /* Returns the customer's cases that lack something, or NULL if the customer is not protected. */
 static const struct tl_json *gaps_of(struct tl_hold_gaps *gaps, const char *customer)
 {
-    struct tl_carrying k = {
+    struct tl_carried_holds k = {
         .book = gaps->book, .member = gaps->member, .customer = customer, .add = note_gap};
     const struct tl_json *known = tl_json_get(gaps->by_customer, customer);
 
@@ -276,9 +276,9 @@ static const struct tl_json *gaps_of(struct tl_hold_gaps *gaps, const char *cust
         return NULL;
     k.host = tl_json_object();
     if ((k.holds & TL_CARRIES_ANY) != 0)
-        plan_each((struct planning){&k, gaps->records, tl_carried_plan});
+        plan_each((struct hold_planner){&k, gaps->records, tl_carried_plan});
     if ((k.holds & ~TL_CARRIES_ANY) != 0)
-        plan_each((struct planning){&k, gaps->records, plan_holds});
+        plan_each((struct hold_planner){&k, gaps->records, plan_holds});
     tl_json_set(gaps->by_customer, customer, k.host);
     return k.host;
 }

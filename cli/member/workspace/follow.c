@@ -121,7 +121,7 @@ static void replies_erase(struct tl_db *db)
                   NULL, 0);
 }
 
-static void erase(struct tl_labeling *labeling, const struct tl_id *id)
+static void erase(struct tl_label_writer *labeling, const struct tl_id *id)
 {
     hashes_erase(labeling->records->db, id);
     tl_customer_tables_erase(labeling->records, id);
@@ -145,7 +145,7 @@ static void erase(struct tl_labeling *labeling, const struct tl_id *id)
         tl_kept_drop(labeling->records, id);
 }
 
-struct following {
+struct workspace_follower {
     struct tl_workspace *ws;
     const struct tl_genesis *names;
     uint32_t self;
@@ -165,7 +165,7 @@ static bool take_owner(void *owner, const struct tl_label *label)
 }
 
 /* Records that were lost have no label that tells a client's debt from the member's own. */
-static uint32_t owner_of(struct following *f, const struct tl_vault *vault)
+static uint32_t owner_of(struct workspace_follower *f, const struct tl_vault *vault)
 {
     const struct tl_case_query query = {.case_id = vault->case_id};
     struct tl_case_reply reply;
@@ -190,7 +190,8 @@ static uint32_t owner_of(struct following *f, const struct tl_vault *vault)
 }
 
 /* What the member put there itself came from these records, unless they lack the case. */
-static bool is_known(struct following *f, const struct tl_vault *vault, const struct tl_cell *id)
+static bool is_known(struct workspace_follower *f, const struct tl_vault *vault,
+                     const struct tl_cell *id)
 {
     struct tl_records *records = &f->ws->records;
 
@@ -203,7 +204,7 @@ static bool is_known(struct following *f, const struct tl_vault *vault, const st
            (int64_t)vault->version;
 }
 
-static void want(struct following *f, const struct tl_vault *vault)
+static void want(struct workspace_follower *f, const struct tl_vault *vault)
 {
     struct tl_db *db = f->ws->records.db;
     struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(&vault->case_id)), tl_cell_text("")};
@@ -220,7 +221,8 @@ static void want(struct following *f, const struct tl_vault *vault)
 }
 
 /* Only the reporting database knows how long the file must be kept, so this asks for a review. */
-static void review_file(struct following *f, const struct tl_id *id, enum tl_kept_erasure erasure)
+static void review_file(struct workspace_follower *f, const struct tl_id *id,
+                        enum tl_kept_erasure erasure)
 {
     struct tl_kept_review review;
 
@@ -231,12 +233,12 @@ static void review_file(struct following *f, const struct tl_id *id, enum tl_kep
         &(struct tl_kept_review){.case_id = *id, .after_leaf = f->last_leaf, .erasure = erasure});
 }
 
-static bool had_custody(const struct following *f, const struct tl_vault *vault)
+static bool had_custody(const struct workspace_follower *f, const struct tl_vault *vault)
 {
     return f->keeps && f->owner != f->self && (vault->reached >> f->self & 1u) != 0;
 }
 
-static void follow_erasure(struct following *f, struct tl_labeling *labeling,
+static void follow_erasure(struct workspace_follower *f, struct tl_label_writer *labeling,
                            const struct tl_vault *vault)
 {
     struct tl_records *records = labeling->records;
@@ -251,7 +253,8 @@ static void follow_erasure(struct following *f, struct tl_labeling *labeling,
     review_file(f, &vault->case_id, TL_KEPT_ORDERED);
 }
 
-static void follow_custody(struct following *f, const struct tl_vault *vault, bool has_customers)
+static void follow_custody(struct workspace_follower *f, const struct tl_vault *vault,
+                           bool has_customers)
 {
     struct tl_records *records = &f->ws->records;
 
@@ -265,10 +268,11 @@ static void follow_custody(struct following *f, const struct tl_vault *vault, bo
     }
 }
 
-static enum tl_status take_page(struct following *f, struct tl_list cases, struct tl_why *why)
+static enum tl_status take_page(struct workspace_follower *f, struct tl_list cases,
+                                struct tl_why *why)
 {
     struct tl_records *records = &f->ws->records;
-    struct tl_labeling labeling;
+    struct tl_label_writer labeling;
     struct tl_case_item item;
     struct tl_vault vault = {.stage = TL_VAULT_OPEN};
     bool has_customers;
@@ -297,7 +301,7 @@ static enum tl_status take_page(struct following *f, struct tl_list cases, struc
 }
 
 /* Replaces the page with the next one, which the node makes while this one is taken. */
-static enum tl_status turn_page(struct following *f, struct tl_vaults_page *page,
+static enum tl_status turn_page(struct workspace_follower *f, struct tl_vaults_page *page,
                                 struct tl_why *why)
 {
     const struct tl_vaults_query query = {page->from, page->after};
@@ -318,7 +322,7 @@ static enum tl_status turn_page(struct following *f, struct tl_vaults_page *page
     return status;
 }
 
-static enum tl_status follow_vaults(struct following *f, struct tl_why *why)
+static enum tl_status follow_vaults(struct workspace_follower *f, struct tl_why *why)
 {
     struct tl_followed followed;
     struct tl_vaults_page page;
@@ -354,13 +358,14 @@ struct wanted {
 struct wanted_page {
     struct wanted item[WANTED_A_PAGE];
     struct tl_id id[WANTED_A_PAGE];
-    struct tl_labeling labeling;
+    struct tl_label_writer labeling;
     bool keeps;
     size_t count;
     char after[TL_ID_TEXT_BYTES];
 };
 
-static void keep(struct tl_labeling *labeling, const struct wanted *one, struct tl_personal *person)
+static void keep(struct tl_label_writer *labeling, const struct wanted *one,
+                 struct tl_personal *person)
 {
     struct tl_label label = {.case_id = one->id,
                              .source = tl_bytes_str(one->owner),
@@ -406,7 +411,7 @@ static void copy_person(struct tl_records *records, const struct tl_id *id,
 static void take_answer(void *host, size_t index, const struct tl_answer *answer)
 {
     struct wanted_page *page = host;
-    struct tl_labeling *labeling = &page->labeling;
+    struct tl_label_writer *labeling = &page->labeling;
     const struct wanted *one = &page->item[index];
     const int64_t late = one->tries - EAGER_TRIES;
     const int64_t wait_ms =
@@ -482,7 +487,7 @@ static bool may_read_vault(struct tl_workspace *ws)
            (author.rights & TL_RIGHT_VAULT) != 0;
 }
 
-static bool can_have_clients(const struct following *f)
+static bool can_have_clients(const struct workspace_follower *f)
 {
     struct tl_party_name self;
 
@@ -493,7 +498,7 @@ static bool can_have_clients(const struct following *f)
 
 enum tl_status tl_workspace_learn(struct tl_workspace *ws, struct tl_why *why)
 {
-    struct following f = {.ws = ws};
+    struct workspace_follower f = {.ws = ws};
     struct tl_records *records;
     struct tl_why cause = {0};
     enum tl_status status = tl_workspace_connect(ws, why);
@@ -539,7 +544,7 @@ enum tl_status tl_workspace_level(struct tl_workspace *ws, struct tl_why *why)
 /* ---- closed files ---- */
 
 static void judge_file(struct tl_workspace *ws, struct tl_casebook *book,
-                       struct tl_labeling *labeling, struct tl_kept_review *review)
+                       struct tl_label_writer *labeling, struct tl_kept_review *review)
 {
     const struct tl_retention retention =
         tl_retention_of(book, &ws->records, &review->case_id, tl_client_member(ws->client));
@@ -575,7 +580,7 @@ enum tl_status tl_workspace_review_files(struct tl_workspace *ws, struct tl_case
     if (!tl_workspace_keeps_files(ws) || !tl_kept_exist(&ws->records))
         return TL_OK;
     do {
-        struct tl_labeling labeling;
+        struct tl_label_writer labeling;
 
         tl_kept_reviews_due(&ws->records, tl_today(), book->next, &due);
         if (due.count == 0)
@@ -598,7 +603,7 @@ enum tl_status tl_workspace_review_files(struct tl_workspace *ws, struct tl_case
 enum tl_status tl_workspace_erase(struct tl_workspace *ws, const struct tl_id *ids, size_t count,
                                   bool give_up, struct tl_why *why)
 {
-    struct tl_labeling labeling;
+    struct tl_label_writer labeling;
     struct tl_records *records;
     const char *folder;
     enum tl_status status = tl_workspace_records(ws, &records, why);

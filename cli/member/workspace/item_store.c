@@ -15,7 +15,7 @@
 struct tl_item_store {
     pthread_mutex_t lock;
     struct tl_workspace *ws;
-    struct tl_turns *turns;
+    struct tl_customer_turns *turns;
 };
 
 struct tl_item_store *tl_item_store_new(const struct tl_workspace_config *config)
@@ -79,7 +79,7 @@ enum tl_status tl_item_store_end(struct tl_item_store *store, struct tl_why *why
     return status;
 }
 
-enum tl_status tl_item_store_turn(struct tl_item_store *store, struct tl_turn *out,
+enum tl_status tl_item_store_turn(struct tl_item_store *store, struct tl_customer_turn *out,
                                   struct tl_turn_name name, uint32_t wait_ms, struct tl_why *why)
 {
     const uint64_t until_ms = tl_clock_mono_ms() + wait_ms;

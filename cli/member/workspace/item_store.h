@@ -24,7 +24,8 @@ TL_MUST_USE enum tl_status tl_item_store_begin(struct tl_item_store *store,
 TL_MUST_USE enum tl_status tl_item_store_end(struct tl_item_store *store, struct tl_why *why);
 
 /* As tl_turn_take.  Not between those two. */
-TL_MUST_USE enum tl_status tl_item_store_turn(struct tl_item_store *store, struct tl_turn *out,
+TL_MUST_USE enum tl_status tl_item_store_turn(struct tl_item_store *store,
+                                              struct tl_customer_turn *out,
                                               struct tl_turn_name name, uint32_t wait_ms,
                                               struct tl_why *why);
 

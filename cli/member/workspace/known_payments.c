@@ -32,7 +32,7 @@
     " m.customer = ? AND o.case_id = m.case_id AND o.owner = (SELECT owner FROM case_now WHERE"    \
     " case_id = ?))"
 
-struct loading {
+struct payment_loader {
     struct tl_paid_parts *out;
     struct tl_workspace *ws;
     const struct tl_paid_query *query;
@@ -53,7 +53,7 @@ static int64_t collections_from(const struct tl_paid_query *query)
     return (int64_t)query->from_on - (TL_REMIT_DAYS - TL_FAR_DAYS);
 }
 
-static void as_collection(struct loading *l, struct tl_known_payment *known)
+static void as_collection(struct payment_loader *l, struct tl_known_payment *known)
 {
     struct tl_casebook *book = &l->ws->book;
 
@@ -69,7 +69,7 @@ static void as_collection(struct loading *l, struct tl_known_payment *known)
 
 static bool take_payment(void *host, const struct tl_db_row *row)
 {
-    struct loading *l = host;
+    struct payment_loader *l = host;
     const struct tl_cell *cell = row->cell;
     const bool mine = tl_bytes_eq(cell[7].bytes, tl_bytes_str(tl_workspace_self(l->ws)));
     struct tl_paid_part part = {.currency = (uint32_t)cell[8].number,
@@ -112,7 +112,7 @@ static bool take_payment(void *host, const struct tl_db_row *row)
 
 static bool take_started(void *host, const struct tl_db_row *row)
 {
-    const struct loading *l = host;
+    const struct payment_loader *l = host;
     const bool debit = l->method == TL_PAY_DIRECT_DEBIT;
     struct tl_paid_part part = {.case_id = l->case_id,
                                 .currency = l->query->currency,
@@ -137,7 +137,7 @@ static bool take_started(void *host, const struct tl_db_row *row)
 
 /* Their routes post them, because returns and refunds need those entries.  A debit whose day has
  * come counts as if it were posted, whenever the next run is. */
-static void load_started(struct loading *l, const struct tl_db_row *row)
+static void load_started(struct payment_loader *l, const struct tl_db_row *row)
 {
     struct tl_db *db = l->ws->records.db;
     const struct tl_db_visitor visitor = {take_started, l};
@@ -214,7 +214,7 @@ static struct tl_paid_part *part_of(const struct tl_paid_parts *parts, const str
 
 static void take_sighting(void *host, const struct tl_sighting *s)
 {
-    const struct loading *l = host;
+    const struct payment_loader *l = host;
     struct tl_paid_part *part = part_of(l->out, s);
 
     if (part == NULL)
@@ -233,7 +233,7 @@ static void take_sighting(void *host, const struct tl_sighting *s)
     part->known.own_on = s->day;
 }
 
-static void load_sightings(struct loading *l, const struct tl_paid_query *query)
+static void load_sightings(struct payment_loader *l, const struct tl_paid_query *query)
 {
     const struct tl_sighting_visitor visitor = {take_sighting, l};
     const struct tl_paid_part *part = l->out->part;
@@ -252,7 +252,7 @@ static void load_sightings(struct loading *l, const struct tl_paid_query *query)
 }
 
 /* `alone`: the query's debt counts, whatever its customer. */
-static void load_customer(struct loading *l, const char *customer, bool alone)
+static void load_customer(struct payment_loader *l, const char *customer, bool alone)
 {
     const struct tl_cell id = tl_cell_text(TL_ID_TEXT(l->query->case_id));
     struct tl_cell cells[] = {tl_cell_int(collections_from(l->query)),
@@ -270,7 +270,7 @@ static void load_customer(struct loading *l, const char *customer, bool alone)
             load_started(l, row);
 }
 
-static void load_payer(struct loading *l)
+static void load_payer(struct payment_loader *l)
 {
     const char *customer = l->query->customer != NULL ? l->query->customer : "";
     struct tl_json *others = tl_payer_others(l->payers, customer);
@@ -284,11 +284,11 @@ static void load_payer(struct loading *l)
 void tl_paid_parts_load(struct tl_paid_parts *out, struct tl_workspace *ws,
                         const struct tl_paid_query *query)
 {
-    struct loading l = {.out = out,
-                        .ws = ws,
-                        .query = query,
-                        .payers = tl_payers_load(&ws->records, query->case_id),
-                        .remitted_leaf = -1};
+    struct payment_loader l = {.out = out,
+                               .ws = ws,
+                               .query = query,
+                               .payers = tl_payers_load(&ws->records, query->case_id),
+                               .remitted_leaf = -1};
     const struct tl_db_visitor visitor = {take_payment, &l};
 
     if (query->case_id == NULL) {

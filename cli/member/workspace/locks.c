@@ -22,16 +22,16 @@ struct waiter {
 
 struct slot {
     bool held;
-    uint64_t released;    /* the value of `releases` after its last holder */
-    struct waiter *first; /* in order of arrival, so that none starves */
-    struct tl_turn turn;  /* its holder's, against other servers */
+    uint64_t released;            /* the value of `releases` after its last holder */
+    struct waiter *first;         /* in order of arrival, so that none starves */
+    struct tl_customer_turn turn; /* its holder's, against other servers */
 };
 
 struct tl_customer_locks {
     pthread_mutex_t lock;
     pthread_cond_t changed;
     uint64_t releases;
-    struct tl_turns *turns;
+    struct tl_customer_turns *turns;
     struct slot slot[SLOTS];
 };
 

@@ -34,7 +34,7 @@ enum tl_status tl_workspace_records_examine(struct tl_workspace *ws, struct tl_w
 
 /* ---- a loss from before the witness ---- */
 
-struct looking {
+struct guard_lookup {
     struct tl_client *client;
     enum tl_status status;
     struct tl_why *why;
@@ -52,7 +52,7 @@ static enum tl_status compare_with_ledger(struct tl_workspace *ws, struct tl_why
 {
     const struct tl_records_mark unknown = {TL_RECORDS_MARK_UNKNOWN, 1};
     const struct tl_cell member = tl_cell_text(ws->key.member);
-    struct looking l = {.why = why};
+    struct guard_lookup l = {.why = why};
     struct tl_casebook *book = NULL;
 
     if (explain_the_ledger(&ws->records))

@@ -18,7 +18,7 @@
 #define HEX_TEXT       (2u * TL_ID_BYTES + 1u)
 #define NEXT_LIST_DAYS 14 /* a week, and the time that a payment takes into the books */
 
-struct reading {
+struct payer_debt_reader {
     struct tl_casebook *book;
     struct tl_payer_debts *payer;
     int32_t day; /* TL_DATE_NONE: now */
@@ -151,7 +151,7 @@ static struct tl_payer_debt debt_on(struct tl_casebook *book, const struct tl_ca
 /* record, case_id, whether another member holds it */
 static bool take_case(void *host, const struct tl_db_row *row)
 {
-    struct reading *r = host;
+    struct payer_debt_reader *r = host;
     struct tl_payer_debts *payer = r->payer;
     struct tl_payer_debt *debt;
     struct tl_case c;
@@ -296,7 +296,7 @@ struct tl_payer_debts *tl_payer_debts_read(const struct tl_positions *from,
     struct tl_records *records =
         from->records != NULL && from->records->db != NULL ? from->records : NULL;
     struct tl_payer_debts *payer = tl_mem_new(1, sizeof *payer);
-    struct reading r = {.book = from->book, .payer = payer, .day = day};
+    struct payer_debt_reader r = {.book = from->book, .payer = payer, .day = day};
     const struct tl_db_visitor visitor = {take_case, &r};
 
     payer->customers = customers_of(records, r.book, case_id);

@@ -16,7 +16,7 @@
 
 enum grade { APART, DOUBTFUL, SAME };
 
-struct weighing {
+struct same_payment_weights {
     const struct tl_payment_report *r;
     /* Another report of this route has taken the payment with this check's number. */
     bool swapped;
@@ -44,7 +44,7 @@ static bool has_same_id(const struct tl_payment_report *r, const struct tl_known
     return k->tie == TL_TIED_BY_REFERENCE || (r->check != 0 && k->check == r->check);
 }
 
-static bool has_other_check(const struct weighing *w, const struct tl_known_payment *k)
+static bool has_other_check(const struct same_payment_weights *w, const struct tl_known_payment *k)
 {
     return w->r->check != 0 && k->check != 0 && k->check != w->r->check && !w->swapped;
 }
@@ -84,7 +84,7 @@ static int32_t lag_of(const struct tl_payment_report *r, const struct tl_known_p
 /* What is dated well after the bank's day may be next week's, and a return must find the right
  * one.  Staff and programs may each miss the payment that the other has, and without a bank nothing
  * would tell, not even the day.  The books have both, unless it is one of a series. */
-static int32_t sure_lag_of(const struct weighing *w, const struct tl_known_payment *k)
+static int32_t sure_lag_of(const struct same_payment_weights *w, const struct tl_known_payment *k)
 {
     const struct tl_payment_report *r = w->r;
 
@@ -110,7 +110,8 @@ static enum grade grade_elsewhere(const struct tl_payment_report *r,
     return believed || gap_of(r, k) > (r->owed ? TL_LAG_DAYS : MONTH_DAYS) ? APART : DOUBTFUL;
 }
 
-static enum grade grade_exact(const struct weighing *w, const struct tl_known_payment *k)
+static enum grade grade_exact(const struct same_payment_weights *w,
+                              const struct tl_known_payment *k)
 {
     const struct tl_payment_report *r = w->r;
     const int32_t gap = gap_of(r, k);
@@ -162,7 +163,7 @@ static int64_t fee_between(const struct tl_payment_report *r, const struct tl_kn
     return tl_payment_is_fee(gross, net) ? gross - net : 0;
 }
 
-static enum grade grade_near(const struct weighing *w, const struct tl_known_payment *k)
+static enum grade grade_near(const struct same_payment_weights *w, const struct tl_known_payment *k)
 {
     const struct tl_payment_report *r = w->r;
     const int64_t fee = fee_between(r, k);
@@ -218,7 +219,7 @@ static bool cannot_be_banked(const struct tl_payment_report *r, const struct tl_
            (is_of(k, TL_ROUTE_CARD) || (k->returned_on != 0 && k->returned_on < r->on));
 }
 
-static enum grade grade_of(const struct weighing *w, const struct tl_known_payment *k)
+static enum grade grade_of(const struct same_payment_weights *w, const struct tl_known_payment *k)
 {
     const struct tl_payment_report *r = w->r;
 
@@ -318,7 +319,7 @@ static void add_doubts(struct tl_payment_verdict *out, const struct tl_known_pay
 static void weigh(struct tl_payment_verdict *out, const struct tl_payment_report *report,
                   const struct tl_known_payment *known, size_t count)
 {
-    struct weighing w = {.r = report};
+    struct same_payment_weights w = {.r = report};
     struct ranked best[TL_FITS_MAX];
     size_t found = 0;
     bool exact;

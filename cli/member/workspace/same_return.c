@@ -7,7 +7,7 @@
 
 #include <stdlib.h>
 
-struct weighing {
+struct same_return_weights {
     const struct tl_return_report *r;
     enum tl_sign sign; /* the strongest */
     size_t standing;   /* of that sign */
@@ -44,7 +44,7 @@ static bool is_prompt(const struct tl_return_report *r, const struct tl_returnab
 
 /* Routes may have linked equal payments crosswise, and then name one return differently.  So a
  * fresh one counts even against a check's number. */
-static bool is_rival(const struct weighing *w, const struct tl_returnable *k)
+static bool is_rival(const struct same_return_weights *w, const struct tl_returnable *k)
 {
     return is_open(w->r, k) &&
            (k->sign == w->sign || (k->sign >= TL_SIGN_AMOUNT && is_fresh(w->r, k)));
@@ -75,7 +75,7 @@ static void rank_in(struct tl_return_verdict *out, const struct tl_return_report
 }
 
 /* A customer who pays one amount every month has several, but only one that can still bounce. */
-static bool is_certain(const struct weighing *w, const struct tl_returnable *best)
+static bool is_certain(const struct same_return_weights *w, const struct tl_returnable *best)
 {
     const bool named = w->sign > TL_SIGN_AMOUNT;
 
@@ -89,7 +89,7 @@ static bool is_certain(const struct weighing *w, const struct tl_returnable *bes
 void tl_same_return(struct tl_return_verdict *out, const struct tl_return_report *report,
                     const struct tl_returnable *known, size_t count)
 {
-    struct weighing w = {.r = report};
+    struct same_return_weights w = {.r = report};
 
     for (size_t i = 0; i < count; i++)
         if (known[i].sign > w.sign && is_open(report, &known[i]))

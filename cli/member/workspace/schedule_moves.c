@@ -19,7 +19,7 @@
 
 #define BATCH 256u
 
-struct planning {
+struct move_planner {
     struct tl_schedule_moves *moves;
     struct tl_records *records;
     struct tl_casebook *book;
@@ -29,7 +29,7 @@ struct planning {
 };
 
 /* NULL: the customer is erased, so the debt stays where it is. */
-static const char *schedule_of(const struct planning *p, const struct tl_id *case_id)
+static const char *schedule_of(const struct move_planner *p, const struct tl_id *case_id)
 {
     const struct tl_customer_id id = tl_customer_id_of_case(p->records, case_id);
 
@@ -43,7 +43,7 @@ static const char *schedule_of(const struct planning *p, const struct tl_id *cas
     return tl_json_get_str(p->known, id.text);
 }
 
-static void plan_case(const struct planning *p, const struct tl_case *c, const char *schedule)
+static void plan_case(const struct move_planner *p, const struct tl_case *c, const char *schedule)
 {
     struct tl_schedule_moves *moves = p->moves;
     char wanted[TL_POLICY_NAME_MAX + 1];
@@ -78,7 +78,7 @@ static bool may_be_in_trial(const struct tl_experiment_row *trial, const struct 
 }
 
 /* The trial arm of an experiment has its own schedule in the place of the standard one. */
-static const char *schedule_in_arm(const struct planning *p, const struct tl_case *c,
+static const char *schedule_in_arm(const struct move_planner *p, const struct tl_case *c,
                                    const char *schedule)
 {
     const bool varies =
@@ -95,8 +95,8 @@ void tl_schedule_moves_plan(struct tl_schedule_moves *moves, struct tl_records *
                             struct tl_casebook *book, const struct tl_catalog *catalog,
                             const char *member)
 {
-    struct planning p = {moves,   records,          book,
-                         catalog, tl_json_object(), tl_experiment_in_force(records)};
+    struct move_planner p = {moves,   records,          book,
+                             catalog, tl_json_object(), tl_experiment_in_force(records)};
 
     TL_EACH_ROW (
         row, book->db,

@@ -19,7 +19,7 @@ struct held {
     bool lost; /* another program took it while the connection was gone */
 };
 
-struct tl_turns {
+struct tl_customer_turns {
     pthread_mutex_t lock;
     char location[TL_PATH_MAX];
     struct tl_db_locks *locks; /* NULL: not open */
@@ -28,21 +28,21 @@ struct tl_turns {
     size_t cap;
 };
 
-struct tl_turns *tl_turns_new(void)
+struct tl_customer_turns *tl_turns_new(void)
 {
-    struct tl_turns *turns = tl_mem_new(1, sizeof *turns);
+    struct tl_customer_turns *turns = tl_mem_new(1, sizeof *turns);
 
     TL_CHECK(pthread_mutex_init(&turns->lock, NULL) == 0);
     return turns;
 }
 
-static void disconnect(struct tl_turns *turns)
+static void disconnect(struct tl_customer_turns *turns)
 {
     tl_db_locks_close(turns->locks);
     turns->locks = NULL;
 }
 
-void tl_turns_free(struct tl_turns *turns)
+void tl_turns_free(struct tl_customer_turns *turns)
 {
     if (turns == NULL)
         return;
@@ -72,7 +72,7 @@ static int64_t number_of(const struct tl_workspace *ws, struct tl_turn_name name
     return (int64_t)(tl_get_u64be(hash.b) >> 2) + 1;
 }
 
-static struct held *find(const struct tl_turns *turns, int64_t number)
+static struct held *find(const struct tl_customer_turns *turns, int64_t number)
 {
     for (size_t i = 0; i < turns->count; i++)
         if (turns->held[i].number == number)
@@ -80,7 +80,8 @@ static struct held *find(const struct tl_turns *turns, int64_t number)
     return NULL;
 }
 
-static enum tl_status connect_to(struct tl_turns *turns, const char *location, struct tl_why *why)
+static enum tl_status connect_to(struct tl_customer_turns *turns, const char *location,
+                                 struct tl_why *why)
 {
     enum tl_status status;
 
@@ -97,8 +98,8 @@ static enum tl_status connect_to(struct tl_turns *turns, const char *location, s
 }
 
 /* A connection that fails may only be older than the server's last start. */
-static enum tl_status try_once(struct tl_turns *turns, const char *location, int64_t number,
-                               bool *got, struct tl_why *why)
+static enum tl_status try_once(struct tl_customer_turns *turns, const char *location,
+                               int64_t number, bool *got, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -120,15 +121,16 @@ static enum tl_status try_once(struct tl_turns *turns, const char *location, int
     return status;
 }
 
-enum tl_status tl_turn_take(struct tl_turn *out, struct tl_turns *turns, struct tl_workspace *ws,
-                            struct tl_turn_name name, uint32_t wait_ms, struct tl_why *why)
+enum tl_status tl_turn_take(struct tl_customer_turn *out, struct tl_customer_turns *turns,
+                            struct tl_workspace *ws, struct tl_turn_name name, uint32_t wait_ms,
+                            struct tl_why *why)
 {
     const uint64_t until_ms = tl_clock_mono_ms() + wait_ms;
     char location[TL_PATH_MAX];
     enum tl_status status = tl_workspace_location(ws, location, why);
     bool got = false;
 
-    *out = (struct tl_turn){.number = number_of(ws, name)};
+    *out = (struct tl_customer_turn){.number = number_of(ws, name)};
     while (status == TL_OK) {
         (void)pthread_mutex_lock(&turns->lock);
         status = try_once(turns, location, out->number, &got, why);
@@ -143,9 +145,9 @@ enum tl_status tl_turn_take(struct tl_turn *out, struct tl_turns *turns, struct 
     return tl_why_wrap(why, status, "cannot reach the member's records");
 }
 
-void tl_turn_end(struct tl_turn *turn)
+void tl_turn_end(struct tl_customer_turn *turn)
 {
-    struct tl_turns *turns = turn->turns;
+    struct tl_customer_turns *turns = turn->turns;
     struct held *held;
 
     if (turns == NULL)

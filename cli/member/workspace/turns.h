@@ -9,12 +9,12 @@
 
 #include "tl/workspace.h"
 
-struct tl_turns;
+struct tl_customer_turns;
 
 /* It opens nothing yet. */
-struct tl_turns *tl_turns_new(void);
+struct tl_customer_turns *tl_turns_new(void);
 /* It ends all its turns.  Accepts NULL. */
-void tl_turns_free(struct tl_turns *turns);
+void tl_turns_free(struct tl_customer_turns *turns);
 
 /* Whether the member's records are in PostgreSQL, so that other machines may be at work. */
 bool tl_workspace_has_server(struct tl_workspace *ws);
@@ -23,16 +23,17 @@ struct tl_turn_name {
     const char *kind;
     const char *which; /* optional */
 };
-struct tl_turn {
-    struct tl_turns *turns; /* NULL: it is not held */
+struct tl_customer_turn {
+    struct tl_customer_turns *turns; /* NULL: it is not held */
     int64_t number;
 };
 /* tl_turn_take leaves the workspace's transaction alone.  TL_ERR_CONFLICT, without a sentence:
  * another program or thread still has the turn after `wait_ms`. */
-TL_MUST_USE enum tl_status tl_turn_take(struct tl_turn *out, struct tl_turns *turns,
-                                        struct tl_workspace *ws, struct tl_turn_name name,
-                                        uint32_t wait_ms, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_turn_take(struct tl_customer_turn *out,
+                                        struct tl_customer_turns *turns, struct tl_workspace *ws,
+                                        struct tl_turn_name name, uint32_t wait_ms,
+                                        struct tl_why *why);
 /* It does nothing with one that is not held. */
-void tl_turn_end(struct tl_turn *turn);
+void tl_turn_end(struct tl_customer_turn *turn);
 
 #endif

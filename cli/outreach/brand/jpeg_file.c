@@ -14,7 +14,7 @@
 #define SIDE_ENOUGH 2400u /* pixels that leave a sharp logo after its margins are cut */
 #define SCANS_MAX   200
 
-struct reading {
+struct jpeg_file_reader {
     struct jpeg_decompress_struct jpeg; /* first: the callbacks get its address */
     struct jpeg_error_mgr errors;
     struct jpeg_progress_mgr progress;
@@ -25,7 +25,7 @@ struct reading {
 
 static void give_up(j_common_ptr jpeg)
 {
-    longjmp(((struct reading *)jpeg)->escape, 1);
+    longjmp(((struct jpeg_file_reader *)jpeg)->escape, 1);
 }
 
 /* The library would fill the rest of a cut file with gray. */
@@ -38,7 +38,7 @@ static void hear(j_common_ptr jpeg, int level)
 
 static void watch(j_common_ptr jpeg)
 {
-    if (((struct reading *)jpeg)->jpeg.input_scan_number > SCANS_MAX)
+    if (((struct jpeg_file_reader *)jpeg)->jpeg.input_scan_number > SCANS_MAX)
         give_up(jpeg);
 }
 
@@ -95,7 +95,7 @@ static void put_pixel(uint8_t *to, const uint8_t *from, const struct jpeg_decomp
     to[3] = 255;
 }
 
-static enum tl_status decode(struct reading *r, struct tl_bytes file)
+static enum tl_status decode(struct jpeg_file_reader *r, struct tl_bytes file)
 {
     struct jpeg_decompress_struct *jpeg = &r->jpeg;
     unsigned orientation;
@@ -126,7 +126,7 @@ static enum tl_status decode(struct reading *r, struct tl_bytes file)
     return TL_OK;
 }
 
-static enum tl_status guarded(struct reading *r, struct tl_bytes file)
+static enum tl_status guarded(struct jpeg_file_reader *r, struct tl_bytes file)
 {
     if (setjmp(r->escape) != 0)
         return TL_ERR_ENCODING;
@@ -135,7 +135,7 @@ static enum tl_status guarded(struct reading *r, struct tl_bytes file)
 
 enum tl_status tl_jpeg_read(struct tl_picture *out, struct tl_bytes file)
 {
-    struct reading *r = tl_mem_new(1, sizeof *r);
+    struct jpeg_file_reader *r = tl_mem_new(1, sizeof *r);
     enum tl_status status;
 
     r->jpeg.err = jpeg_std_error(&r->errors);

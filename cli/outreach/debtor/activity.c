@@ -87,7 +87,7 @@ struct found {
     int64_t time_s;
 };
 
-struct listing {
+struct activity_lister {
     struct tl_records *records;
     struct found *at;
     size_t count;
@@ -97,7 +97,7 @@ struct listing {
 
 enum { ID, KIND, CASE, TIME, AMOUNT, CURRENCY, ENTRIES, SEALED };
 
-static void take_deed(struct listing *l, const struct tl_db_row *row)
+static void take_deed(struct activity_lister *l, const struct tl_db_row *row)
 {
     struct tl_json *deed;
     struct tl_id of;
@@ -166,7 +166,7 @@ static enum tl_status add_records(struct tl_workspace *ws, const struct tl_json 
 enum tl_status tl_debtor_deeds(struct tl_workspace *ws, const struct tl_debtor_visitor *who,
                                const char *id, struct tl_json **out, struct tl_why *why)
 {
-    struct listing l = {.at = NULL};
+    struct activity_lister l = {.at = NULL};
     enum tl_status status = tl_debtor_records(ws, &l.records, why);
 
     *out = tl_json_array();

@@ -31,7 +31,7 @@ struct candidate {
     bool right;
 };
 
-struct checking {
+struct caller_check {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_casebook *book;
@@ -43,7 +43,7 @@ struct checking {
 
 /* ---- whose number it is ---- */
 
-static void add(struct checking *c, struct tl_debtor_link link)
+static void add(struct caller_check *c, struct tl_debtor_link link)
 {
     for (size_t i = 0; i < c->count; i++)
         if (c->one[i].link.debtor == link.debtor &&
@@ -57,7 +57,7 @@ static void add(struct checking *c, struct tl_debtor_link link)
 /* case_id, debtor, message */
 static bool take_candidate(void *host, const struct tl_db_row *row)
 {
-    struct checking *c = host;
+    struct caller_check *c = host;
     struct tl_debtor_link link = {.debtor = (uint8_t)(row->cell[1].number % TL_DEBTORS_MAX)};
 
     tl_cell_copy(link.message, sizeof link.message, &row->cell[2]);
@@ -68,10 +68,10 @@ static bool take_candidate(void *host, const struct tl_db_row *row)
 }
 
 /* The search index also knows the numbers of those who got only letters or email. */
-static void find_candidates(struct checking *c)
+static void find_candidates(struct caller_check *c)
 {
     const struct tl_db_visitor visitor = {take_candidate, c};
-    struct tl_terms terms;
+    struct tl_search_terms terms;
     char term[TL_TERM_TEXT];
 
     tl_db_few(c->records->db,
@@ -91,7 +91,7 @@ static void find_candidates(struct checking *c)
 
 /* ---- whether the answer is theirs ---- */
 
-struct matching {
+struct caller_matcher {
     const char *digits;
     bool found;
 };
@@ -99,7 +99,7 @@ struct matching {
 /* A keypad has no letters. */
 static void match_digits(void *host, const char *number, const struct tl_json *unused)
 {
-    struct matching *m = host;
+    struct caller_matcher *m = host;
     const char *typed = m->digits;
 
     (void)unused;
@@ -109,10 +109,10 @@ static void match_digits(void *host, const char *number, const struct tl_json *u
     m->found = m->found || (*typed == '\0' && strlen(m->digits) >= NUMBER_DIGITS_MIN);
 }
 
-static enum tl_status check_answer(const struct checking *c, struct candidate *one,
-                                   const struct tl_known *known, struct tl_why *why)
+static enum tl_status check_answer(const struct caller_check *c, struct candidate *one,
+                                   const struct tl_known_identity *known, struct tl_why *why)
 {
-    struct matching m = {c->answer->digits, false};
+    struct caller_matcher m = {c->answer->digits, false};
     struct tl_json *numbers = tl_json_object();
     enum tl_status status = TL_OK;
     char date[11] = "";
@@ -133,7 +133,7 @@ static enum tl_status check_answer(const struct checking *c, struct candidate *o
 
 /* A collector's first words about a debt start the term for its validation notice, so a machine
  * does not say them. */
-static void read_debt(const struct checking *c, struct candidate *one)
+static void read_debt(const struct caller_check *c, struct candidate *one)
 {
     struct tl_due_list list = {.outlook = NULL};
     const struct tl_due *due = tl_due_add_case(&list, c->book, &one->link.case_id);
@@ -143,7 +143,8 @@ static void read_debt(const struct checking *c, struct candidate *one)
     tl_due_free(&list);
 }
 
-static enum tl_status read_candidate(struct checking *c, struct candidate *one, struct tl_why *why)
+static enum tl_status read_candidate(struct caller_check *c, struct candidate *one,
+                                     struct tl_why *why)
 {
     struct tl_work_person person = {.name = ""};
     enum tl_status status =
@@ -154,7 +155,7 @@ static enum tl_status read_candidate(struct checking *c, struct candidate *one, 
     one->has_number = status == TL_OK &&
                       strcmp(tl_address_alias(c->records, person.phone).text, c->number.text) == 0;
     if (one->has_number) {
-        const struct tl_known known = tl_known_of(c->records, &person);
+        const struct tl_known_identity known = tl_known_of(c->records, &person);
 
         one->family = person.family;
         tl_link_address(&one->link, c->records, &person, &c->number);
@@ -172,7 +173,7 @@ static enum tl_status read_candidate(struct checking *c, struct candidate *one, 
 
 /* NULL: the answer does not single out one person.  People who share a phone know each other's ZIP
  * code. */
-static const struct candidate *choose(const struct checking *c)
+static const struct candidate *choose(const struct caller_check *c)
 {
     const struct candidate *end = c->one + c->count;
     const struct candidate *chosen = NULL;
@@ -194,7 +195,7 @@ static const struct candidate *choose(const struct checking *c)
 
 /* The time at which this answer first came, or 0 if it is new.  It is stored as an event that
  * nobody need read. */
-static int64_t note_answer(const struct checking *c)
+static int64_t note_answer(const struct caller_check *c)
 {
     const struct tl_alias id = tl_alias_of(c->records, "keyed answer", c->answer->key);
     const struct tl_cell cells[] = {tl_cell_text(id.text), tl_cell_int(TL_INBOUND_AUTOMATIC),
@@ -211,7 +212,7 @@ static int64_t note_answer(const struct checking *c)
 
 /* One transaction judges and counts, so guesses in parallel gain nothing.  A signed request has no
  * time, so an old one that is played again must not sign in. */
-static const struct candidate *judge(const struct checking *c)
+static const struct candidate *judge(const struct caller_check *c)
 {
     const int64_t first_s = note_answer(c);
     const struct candidate *chosen = choose(c);
@@ -229,12 +230,12 @@ static const struct candidate *judge(const struct checking *c)
     return chosen;
 }
 
-static enum tl_status begin(const struct checking *c, const struct tl_debtor_link *link,
+static enum tl_status begin(const struct caller_check *c, const struct tl_debtor_link *link,
                             const char *session, struct tl_why *why)
 {
     struct tl_admission by = {.link = *link};
     struct tl_debtor_visitor who;
-    struct tl_known known;
+    struct tl_known_identity known;
     enum tl_status status = tl_link_follow(c->ws, &by.link, &known, why);
 
     if (status == TL_OK)
@@ -249,7 +250,7 @@ static enum tl_status begin(const struct checking *c, const struct tl_debtor_lin
 }
 
 /* The node is asked first, so that an outage sounds the same from every number. */
-static enum tl_status prepare(struct checking *c, struct tl_why *why)
+static enum tl_status prepare(struct caller_check *c, struct tl_why *why)
 {
     enum tl_status status = tl_workspace_reach(c->ws, why);
     bool more;
@@ -268,7 +269,7 @@ enum tl_status tl_debtor_sign_in_by_phone(struct tl_workspace *ws,
                                           const struct tl_keyed_answer *answer, const char *session,
                                           struct tl_why *why)
 {
-    struct checking c = {.ws = ws, .answer = answer};
+    struct caller_check c = {.ws = ws, .answer = answer};
     const struct candidate *chosen;
     enum tl_status status = prepare(&c, why);
 

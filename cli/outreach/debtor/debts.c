@@ -27,7 +27,7 @@
 
 #define HOLD(NAME) (1u << TL_HOLD_##NAME)
 
-struct telling {
+struct debt_notice {
     struct tl_workspace *ws;
     struct tl_casebook *book;
     struct tl_records *records;
@@ -48,7 +48,7 @@ static void set_amount(struct tl_json *row, const char *key, int64_t minor)
         tl_json_set_int(row, key, minor);
 }
 
-static void set_creditor(const struct telling *t, struct tl_json *row, const struct tl_case *c)
+static void set_creditor(const struct debt_notice *t, struct tl_json *row, const struct tl_case *c)
 {
     struct tl_json *name = tl_creditor_name(t->ws, &c->id, c->owner, NULL);
 
@@ -61,7 +61,7 @@ static void set_creditor(const struct telling *t, struct tl_json *row, const str
 
 /* A debt that is paid leaves its agency, whose copy of the case then stays as it was before.  The
  * last records that the agency saw tell how it ended. */
-static const char *last_state_of(const struct telling *t, const struct tl_case *c)
+static const char *last_state_of(const struct debt_notice *t, const struct tl_case *c)
 {
     struct tl_json *last = tl_db_json_rows(
         t->book->db,
@@ -83,7 +83,7 @@ static const char *last_state_of(const struct telling *t, const struct tl_case *
                                                                                   : state;
 }
 
-static const char *state_of(const struct telling *t, const struct tl_case *c)
+static const char *state_of(const struct debt_notice *t, const struct tl_case *c)
 {
     const enum tl_debt_end end = tl_debt_end_of(c);
 
@@ -124,8 +124,8 @@ static const char *quiet_of(const struct tl_due *due, uint32_t holds, bool dispu
 
 /* Unlike a notice, the page has every payment, and from the opening on a line for what raised the
  * balance.  Without a known date, its first line has none. */
-static void set_itemization(const struct telling *t, struct tl_json *row, const struct tl_case *c,
-                            const struct tl_due *due)
+static void set_itemization(const struct debt_notice *t, struct tl_json *row,
+                            const struct tl_case *c, const struct tl_due *due)
 {
     static const struct tl_stated_itemization doubt = {.part[TL_STATED_TYPE] = TL_OPENING_UNKNOWN};
     const struct tl_itemization found = tl_itemize(t->book, c, t->opening_doubted ? &doubt : NULL);
@@ -154,7 +154,7 @@ static void set_itemization(const struct telling *t, struct tl_json *row, const 
            TL_INT("paid_minor", sums.paid_minor), TL_INT("credits_minor", sums.credits_minor));
 }
 
-static void set_sums(const struct telling *t, struct tl_json *row, const struct tl_case *c,
+static void set_sums(const struct debt_notice *t, struct tl_json *row, const struct tl_case *c,
                      const struct tl_due *due)
 {
     const int32_t closed_on = t->book->closed_on;
@@ -178,7 +178,8 @@ static void set_sums(const struct telling *t, struct tl_json *row, const struct 
     set_itemization(t, row, c, due);
 }
 
-static void set_disclosure(const struct telling *t, struct tl_json *row, const struct tl_due *due)
+static void set_disclosure(const struct debt_notice *t, struct tl_json *row,
+                           const struct tl_due *due)
 {
     const char *name = tl_json_chars(tl_json_get(t->wording, "name"));
     const char *creditor = tl_json_chars(tl_json_get(row, "creditor"));
@@ -192,7 +193,8 @@ static void set_disclosure(const struct telling *t, struct tl_json *row, const s
 }
 
 /* A page cannot wait, so it does without a row whose facts are missing. */
-static void set_state_words(const struct telling *t, struct tl_json *row, const struct tl_due *due)
+static void set_state_words(const struct debt_notice *t, struct tl_json *row,
+                            const struct tl_due *due)
 {
     struct tl_state_occasion occasion = tl_state_occasion_of(due);
     struct tl_json *both = tl_json_object();
@@ -240,7 +242,7 @@ static void set_offer(struct tl_json *row, const struct tl_policy *policy, const
 }
 
 /* The pages of a plan are closed for a time-barred debt, so its own page has the terms. */
-static void set_agreed(const struct telling *t, struct tl_json *row, const struct tl_case *c)
+static void set_agreed(const struct debt_notice *t, struct tl_json *row, const struct tl_case *c)
 {
     const struct tl_installments parts = tl_installments_of(t->book, c);
     int64_t total = 0;
@@ -253,7 +255,7 @@ static void set_agreed(const struct telling *t, struct tl_json *row, const struc
     tl_mem_free(parts.item);
 }
 
-static void set_course(const struct telling *t, struct tl_json *row, const struct tl_case *c,
+static void set_course(const struct debt_notice *t, struct tl_json *row, const struct tl_case *c,
                        const struct tl_due *due)
 {
     const struct tl_facets *facets = tl_outlook_of(t->list.outlook, c).facets;
@@ -288,7 +290,7 @@ static void set_course(const struct telling *t, struct tl_json *row, const struc
         set_disclosure(t, row, due);
 }
 
-static struct tl_json *row_of(const struct telling *t, const struct tl_case *c,
+static struct tl_json *row_of(const struct debt_notice *t, const struct tl_case *c,
                               const struct tl_due *due, bool has_left)
 {
     const char *state = has_left ? last_state_of(t, c) : state_of(t, c);
@@ -322,7 +324,7 @@ static struct tl_json *row_of(const struct telling *t, const struct tl_case *c,
     return row;
 }
 
-static void take_debt(struct telling *t, const struct tl_db_row *row)
+static void take_debt(struct debt_notice *t, const struct tl_db_row *row)
 {
     const struct tl_due *due;
     struct tl_case c;
@@ -340,12 +342,12 @@ enum tl_status tl_debtor_debts(struct tl_workspace *ws, const struct tl_debtor_v
                                struct tl_json **out, struct tl_why *why)
 {
     struct tl_positions positions = {.payer = NULL};
-    struct telling t = {.ws = ws,
-                        .positions = &positions,
-                        .debtor = who->debtor,
-                        .name = who->name,
-                        .area = who->area,
-                        .rows = tl_json_array()};
+    struct debt_notice t = {.ws = ws,
+                            .positions = &positions,
+                            .debtor = who->debtor,
+                            .name = who->name,
+                            .area = who->area,
+                            .rows = tl_json_array()};
     enum tl_status status = tl_workspace_book(ws, &t.book, why);
 
     *out = t.rows;

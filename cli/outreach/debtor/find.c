@@ -24,25 +24,25 @@ struct candidate {
     bool opening_doubted;
 };
 
-struct finding {
+struct debtor_search {
     struct tl_workspace *ws;
     struct tl_casebook *book;
     struct tl_debtor_visitor *who;
     struct tl_due_list list; /* the first debt, and then those that may be the same recipient's */
     struct candidate one[TL_DEBTOR_DEBTS_MAX];
-    struct tl_evidence evidence[TL_DEBTOR_DEBTS_MAX];
+    struct tl_identity_evidence evidence[TL_DEBTOR_DEBTS_MAX];
     size_t first[TL_DEBTOR_DEBTS_MAX];
     struct tl_records *records;
     size_t named;                 /* the first so many were named together in the message */
     size_t guide;                 /* the first named debt that is not gone; or SIZE_MAX */
     struct tl_work_person person; /* the guide's */
-    struct tl_known known;
+    struct tl_known_identity known;
     enum tl_way way; /* these two are the message's */
     struct tl_alias address;
     struct tl_json *parent; /* the name of the guide's business */
 };
 
-static bool is_listed(const struct finding *f, const struct tl_id *id)
+static bool is_listed(const struct debtor_search *f, const struct tl_id *id)
 {
     for (size_t i = 0; i < f->list.count; i++)
         if (memcmp(f->list.item[i].case_id.b, id->b, TL_ID_BYTES) == 0)
@@ -53,7 +53,7 @@ static bool is_listed(const struct finding *f, const struct tl_id *id)
 /* Its cells are the case, and whether it is open. */
 static bool take_candidate(void *host, const struct tl_db_row *row)
 {
-    struct finding *f = host;
+    struct debtor_search *f = host;
     char hex[TL_ID_TEXT_BYTES];
     struct tl_id id;
 
@@ -68,7 +68,7 @@ static bool take_candidate(void *host, const struct tl_db_row *row)
     return true;
 }
 
-static bool went_to(const struct finding *f, const char *email)
+static bool went_to(const struct debtor_search *f, const char *email)
 {
     return f->way == TL_WAY_EMAIL && email[0] != '\0' && f->address.text[0] != '\0' &&
            strcmp(tl_address_alias(f->records, email).text, f->address.text) == 0;
@@ -77,7 +77,7 @@ static bool went_to(const struct finding *f, const char *email)
 /* A job at another address takes no room in the list, and its vault is not read. */
 static bool take_if_reached(void *host, const struct tl_db_row *row)
 {
-    struct finding *f = host;
+    struct debtor_search *f = host;
     struct tl_customer_record record;
     struct tl_id id;
     bool reached;
@@ -90,7 +90,7 @@ static bool take_if_reached(void *host, const struct tl_db_row *row)
     return !reached || take_candidate(host, row);
 }
 
-static bool is_named(const struct finding *f, const char *customer)
+static bool is_named(const struct debtor_search *f, const char *customer)
 {
     for (size_t i = 0; i < f->named; i++)
         if (f->list.item[i].customer != NULL && strcmp(f->list.item[i].customer, customer) == 0)
@@ -98,7 +98,7 @@ static bool is_named(const struct finding *f, const char *customer)
     return false;
 }
 
-static void add_of_customer(struct finding *f, const char *customer, bool open)
+static void add_of_customer(struct debtor_search *f, const char *customer, bool open)
 {
     if (customer == NULL)
         return;
@@ -116,7 +116,7 @@ static void add_of_customer(struct finding *f, const char *customer, bool open)
 
 /* Open debts come first.  Closed ones follow, the latest first, because they have receipts.  Only a
  * message leads to other jobs, because only it shows whose address the visitor has. */
-static enum tl_status add_candidates(struct finding *f, struct tl_why *why)
+static enum tl_status add_candidates(struct debtor_search *f, struct tl_why *why)
 {
     const struct tl_db_visitor visitor = {take_candidate, f};
     /* The customer number is the first debtor's. */
@@ -148,7 +148,7 @@ static enum tl_status add_candidates(struct finding *f, struct tl_why *why)
     return status == TL_OK ? tl_casebook_status(f->book, why) : status;
 }
 
-static void take_guide(struct finding *f, size_t place, const struct tl_work_person *person)
+static void take_guide(struct debtor_search *f, size_t place, const struct tl_work_person *person)
 {
     const struct tl_due *due = &f->list.item[place];
     const char *language = tl_work_person_language(person);
@@ -164,7 +164,7 @@ static void take_guide(struct finding *f, size_t place, const struct tl_work_per
     TL_COPY(f->who->language, language != NULL ? language : "");
 }
 
-static bool has_guides_customer(const struct finding *f, size_t place)
+static bool has_guides_customer(const struct debtor_search *f, size_t place)
 {
     const char *customer = f->list.item[place].customer;
     const char *guides = f->list.item[f->guide].customer;
@@ -172,7 +172,7 @@ static bool has_guides_customer(const struct finding *f, size_t place)
     return customer != NULL && guides != NULL && strcmp(customer, guides) == 0;
 }
 
-static bool has_guides_address(const struct finding *f, const struct tl_work_person *person)
+static bool has_guides_address(const struct debtor_search *f, const struct tl_work_person *person)
 {
     const struct tl_alias address = tl_way_alias(f->records, f->way, person);
 
@@ -182,7 +182,8 @@ static bool has_guides_address(const struct finding *f, const struct tl_work_per
 }
 
 /* The reporting database files linked customers under one number, so they count as one. */
-static bool is_addressed(const struct finding *f, size_t place, const struct tl_work_person *person)
+static bool is_addressed(const struct debtor_search *f, size_t place,
+                         const struct tl_work_person *person)
 {
     const struct tl_due *guide = &f->list.item[f->guide];
     const struct tl_hash payer = tl_debt_payer(f->list.item[place].owner, guide->business, person);
@@ -193,7 +194,7 @@ static bool is_addressed(const struct finding *f, size_t place, const struct tl_
             went_to(f, person->email) || (place < f->named && has_guides_address(f, person)));
 }
 
-static bool are_apart(const struct tl_evidence *a, const struct tl_evidence *b)
+static bool are_apart(const struct tl_identity_evidence *a, const struct tl_identity_evidence *b)
 {
     bool differs = false;
 
@@ -206,11 +207,12 @@ static bool are_apart(const struct tl_evidence *a, const struct tl_evidence *b)
 }
 
 /* Where customers have only names, one name is one customer unless all of its addresses differ. */
-static void take_evidence(struct finding *f, size_t place, const struct tl_work_person *person)
+static void take_evidence(struct debtor_search *f, size_t place,
+                          const struct tl_work_person *person)
 {
     const struct tl_due *due = &f->list.item[place];
     const struct tl_debt_of debt = {due->customer, due->owner, !f->list.item[f->guide].business};
-    struct tl_evidence *e = &f->evidence[place];
+    struct tl_identity_evidence *e = &f->evidence[place];
 
     *e = tl_evidence_of(person, &debt, TL_BYTES_NONE);
     if (e->of[TL_TRAIT_CUSTOMER] == 0 && has_guides_customer(f, place) &&
@@ -218,7 +220,7 @@ static void take_evidence(struct finding *f, size_t place, const struct tl_work_
         e->of[TL_TRAIT_CUSTOMER] = 1;
 }
 
-static void take_person(struct finding *f, size_t place, const struct tl_work_person *person)
+static void take_person(struct debtor_search *f, size_t place, const struct tl_work_person *person)
 {
     const struct tl_due *due = &f->list.item[place];
     struct candidate *one = &f->one[place];
@@ -234,7 +236,7 @@ static void take_person(struct finding *f, size_t place, const struct tl_work_pe
         take_evidence(f, place, person);
 }
 
-static enum tl_status read_people(struct finding *f, struct tl_why *why)
+static enum tl_status read_people(struct debtor_search *f, struct tl_why *why)
 {
     struct tl_work_person person;
     enum tl_status status = TL_OK;
@@ -259,9 +261,9 @@ static enum tl_status read_people(struct finding *f, struct tl_why *why)
 }
 
 /* Only an earlier sign-in shows whose it was. */
-static bool was_theirs(struct finding *f, size_t place)
+static bool was_theirs(struct debtor_search *f, size_t place)
 {
-    struct tl_known then;
+    struct tl_known_identity then;
 
     if (f->who->debtor != 0) /* on another debt, that number may be another person's */
         return place == 0;
@@ -273,7 +275,7 @@ static bool was_theirs(struct finding *f, size_t place)
 }
 
 /* A business's jobs are one payer.  One customer number or mailbox can be several consumers'. */
-static bool is_theirs(struct finding *f, size_t place)
+static bool is_theirs(struct debtor_search *f, size_t place)
 {
     if (f->one[place].gone)
         return was_theirs(f, place) &&
@@ -284,7 +286,7 @@ static bool is_theirs(struct finding *f, size_t place)
                 : f->first[place] == f->first[f->guide]);
 }
 
-static void show(struct finding *f, size_t place)
+static void show(struct debtor_search *f, size_t place)
 {
     f->who->opening_doubted[f->who->debts] = f->one[place].opening_doubted;
     f->who->debt[f->who->debts++] = f->list.item[place].case_id;
@@ -294,7 +296,7 @@ static void show(struct finding *f, size_t place)
 
 /* Another contact of the business may hold the link, and must not be called by the main one's name.
  */
-static void greet(const struct finding *f)
+static void greet(const struct debtor_search *f)
 {
     const bool business = f->guide != SIZE_MAX && f->list.item[f->guide].business;
     const bool by_contact = business && f->person.contact[0] != '\0' && went_to(f, f->person.email);
@@ -307,7 +309,7 @@ static void greet(const struct finding *f)
 enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_debtor_visitor *who,
                               struct tl_why *why)
 {
-    struct finding *f = tl_mem_new(1, sizeof *f);
+    struct debtor_search *f = tl_mem_new(1, sizeof *f);
     enum tl_status status = tl_workspace_book(ws, &f->book, why);
 
     f->ws = ws;

@@ -27,7 +27,7 @@
 /* Each costs a read of the vault, before the visitor has proved anything. */
 #define OTHERS_MAX "16"
 
-struct holding {
+struct holds {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_casebook *book;
@@ -38,7 +38,7 @@ struct holding {
 };
 
 /* way, address, person, time_s.  An earlier release's link has only what its message has. */
-static void take_message(struct holding *h, const struct tl_db_row *row)
+static void take_message(struct holds *h, const struct tl_db_row *row)
 {
     h->sent_s = tl_row_int(row, "time_s");
     if (h->link.recipient[0] != '\0')
@@ -50,12 +50,12 @@ static void take_message(struct holding *h, const struct tl_db_row *row)
         TL_ROW_COPY(h->link.address, row, "address");
 }
 
-static enum tl_status begin(struct holding *h, struct tl_workspace *ws,
+static enum tl_status begin(struct holds *h, struct tl_workspace *ws,
                             const struct tl_debtor_link *link, struct tl_why *why)
 {
     enum tl_status status;
 
-    *h = (struct holding){.ws = ws, .link = *link};
+    *h = (struct holds){.ws = ws, .link = *link};
     status = tl_workspace_book(ws, &h->book, why);
     if (status == TL_OK)
         status = tl_debtor_records(ws, &h->records, why);
@@ -67,7 +67,7 @@ static enum tl_status begin(struct holding *h, struct tl_workspace *ws,
     return status;
 }
 
-static enum tl_status end(const struct holding *h, struct tl_why *why)
+static enum tl_status end(const struct holds *h, struct tl_why *why)
 {
     const enum tl_status status = tl_db_status(h->records->db, why);
 
@@ -76,7 +76,7 @@ static enum tl_status end(const struct holding *h, struct tl_why *why)
 
 /* ---- whether the address is marked wrong ---- */
 
-static bool was_disowned(const struct holding *h)
+static bool was_disowned(const struct holds *h)
 {
     return h->sent_s != 0 &&
            tl_db_number(
@@ -87,7 +87,7 @@ static bool was_disowned(const struct holding *h)
                0) != 0;
 }
 
-static bool is_marked_wrong(const struct holding *h, const struct tl_id *id)
+static bool is_marked_wrong(const struct holds *h, const struct tl_id *id)
 {
     const enum tl_address_kind kind = tl_ways[h->link.way].address;
     struct tl_address_key key = {.case_id = *id, .debtor = h->link.debtor};
@@ -127,13 +127,13 @@ static bool is_marked_wrong(const struct holding *h, const struct tl_id *id)
 
 /* ---- whether the debt has the address ---- */
 
-static bool is_links(const struct holding *h, struct tl_alias address)
+static bool is_links(const struct holds *h, struct tl_alias address)
 {
     return strcmp(address.text, h->link.address) == 0;
 }
 
 /* The journal of earlier releases has a letter's address only together with the name. */
-static bool is_older_letters(const struct holding *h, const struct tl_work_person *person,
+static bool is_older_letters(const struct holds *h, const struct tl_work_person *person,
                              const char *street)
 {
     const struct tl_alias where = tl_address_alias(h->records, street);
@@ -144,7 +144,7 @@ static bool is_older_letters(const struct holding *h, const struct tl_work_perso
     return strcmp(tl_alias_of(h->records, "person", key).text, h->letter.text) == 0;
 }
 
-static bool has_email(const struct holding *h, const struct tl_json *details)
+static bool has_email(const struct holds *h, const struct tl_json *details)
 {
     struct tl_contact_list *list = tl_mem_new(1, sizeof *list);
     bool found = false;
@@ -159,7 +159,7 @@ static bool has_email(const struct holding *h, const struct tl_json *details)
 }
 
 /* A closed debt gets no more copies of its customer's record, so its vault may be outdated. */
-static struct tl_json *details_now(const struct holding *h, const struct tl_id *id,
+static struct tl_json *details_now(const struct holds *h, const struct tl_id *id,
                                    const struct tl_personal *data,
                                    const struct tl_work_person *person)
 {
@@ -185,7 +185,7 @@ static struct tl_json *details_now(const struct holding *h, const struct tl_id *
     return details;
 }
 
-static bool has_address(const struct holding *h, const struct tl_id *id,
+static bool has_address(const struct holds *h, const struct tl_id *id,
                         const struct tl_personal *data, const struct tl_work_person *person)
 {
     const enum tl_address_kind kind = tl_ways[h->link.way].address;
@@ -215,8 +215,8 @@ static bool has_address(const struct holding *h, const struct tl_id *id,
 enum kinship { OF_RECIPIENT, NAMED };
 
 /* TL_ERR_NOT_FOUND: it is not the holder's, or cannot be read. */
-static enum tl_status try_debt(struct holding *h, const struct tl_id *id, enum kinship kinship,
-                               struct tl_known *known, struct tl_why *why)
+static enum tl_status try_debt(struct holds *h, const struct tl_id *id, enum kinship kinship,
+                               struct tl_known_identity *known, struct tl_why *why)
 {
     const struct tl_vault_query query = {*id, tl_bytes_str("portal")};
     struct tl_work_person person;
@@ -242,8 +242,8 @@ static enum tl_status try_debt(struct holding *h, const struct tl_id *id, enum k
 }
 
 /* It takes the rows. */
-static enum tl_status try_debts(struct holding *h, struct tl_json *rows, enum kinship kinship,
-                                struct tl_known *known, struct tl_why *why)
+static enum tl_status try_debts(struct holds *h, struct tl_json *rows, enum kinship kinship,
+                                struct tl_known_identity *known, struct tl_why *why)
 {
     enum tl_status status = TL_ERR_NOT_FOUND;
     struct tl_id id;
@@ -255,7 +255,7 @@ static enum tl_status try_debts(struct holding *h, struct tl_json *rows, enum ki
     return status;
 }
 
-static struct tl_json *others(const struct holding *h, const char *sql, const char *of)
+static struct tl_json *others(const struct holds *h, const char *sql, const char *of)
 {
     return of[0] == '\0'
                ? NULL
@@ -263,8 +263,8 @@ static struct tl_json *others(const struct holding *h, const char *sql, const ch
 }
 
 /* On another debt, a joint debtor's number may be another person's. */
-static enum tl_status try_others(struct holding *h, const struct tl_customer_id *former,
-                                 struct tl_known *known, struct tl_why *why)
+static enum tl_status try_others(struct holds *h, const struct tl_customer_id *former,
+                                 struct tl_known_identity *known, struct tl_why *why)
 {
     enum tl_status status = TL_ERR_NOT_FOUND;
 
@@ -288,10 +288,10 @@ static enum tl_status try_others(struct holding *h, const struct tl_customer_id 
 }
 
 enum tl_status tl_link_follow(struct tl_workspace *ws, struct tl_debtor_link *link,
-                              struct tl_known *known, struct tl_why *why)
+                              struct tl_known_identity *known, struct tl_why *why)
 {
     struct tl_customer_id former = {""};
-    struct holding h;
+    struct holds h;
     enum tl_status status = begin(&h, ws, link, why);
     bool moved;
 
@@ -325,7 +325,7 @@ enum tl_status tl_link_stamp(struct tl_workspace *ws, const struct tl_debtor_lin
     struct tl_customer_record record;
     struct tl_hasher hasher;
     struct tl_hash hash;
-    struct holding h;
+    struct holds h;
     const enum tl_status status = begin(&h, ws, link, why);
 
     if (status != TL_OK)

@@ -10,7 +10,7 @@
  * its debtor must know.  It reads the vault.  TL_ERR_EXPIRED: the address is no longer theirs, so a
  * new link may help.  TL_ERR_NOT_FOUND: the member has no such debt or data now. */
 TL_MUST_USE enum tl_status tl_link_follow(struct tl_workspace *ws, struct tl_debtor_link *link,
-                                          struct tl_known *known, struct tl_why *why);
+                                          struct tl_known_identity *known, struct tl_why *why);
 
 /* A number that changes with whatever tl_link_follow and tl_debtor_find would see anew.  It does
  * not read the vault. */

@@ -57,15 +57,16 @@ static struct tl_alias born_alias(const struct tl_records *records, int32_t born
     return tl_alias_of(records, "debtor's birth", date);
 }
 
-struct tl_known tl_known_of(const struct tl_records *records, const struct tl_work_person *person)
+struct tl_known_identity tl_known_of(const struct tl_records *records,
+                                     const struct tl_work_person *person)
 {
     char name[2u * TL_HASH_BYTES + 1u] = "";
 
     if (person->name[0] != '\0')
         tl_hex(name, tl_bytes(person->called.b, TL_HASH_BYTES));
-    return (struct tl_known){tl_alias_of(records, "debtor's name", name),
-                             born_alias(records, person->identity.born_on),
-                             postcode_alias(records, person->postcode)};
+    return (struct tl_known_identity){tl_alias_of(records, "debtor's name", name),
+                                      born_alias(records, person->identity.born_on),
+                                      postcode_alias(records, person->postcode)};
 }
 
 static bool is_same(const char *ours, const char *theirs)
@@ -74,7 +75,8 @@ static bool is_same(const char *ours, const char *theirs)
 }
 
 bool tl_known_answers(struct tl_records *records, const struct tl_debtor_link *link,
-                      const struct tl_known *known, const struct tl_json *numbers, const char *fact)
+                      const struct tl_known_identity *known, const struct tl_json *numbers,
+                      const char *fact)
 {
     char theirs[FACT_TEXT];
     int32_t born_on;
@@ -174,7 +176,7 @@ enum tl_status tl_known_numbers(struct tl_workspace *ws, const struct tl_debtor_
 
 static bool take_known(void *host, const struct tl_db_row *row)
 {
-    struct tl_known **out = host;
+    struct tl_known_identity **out = host;
 
     tl_cell_copy((*out)->name.text, sizeof(*out)->name.text, tl_row_cell(row, "name"));
     tl_cell_copy((*out)->born.text, sizeof(*out)->born.text, tl_row_cell(row, "born"));
@@ -184,7 +186,7 @@ static bool take_known(void *host, const struct tl_db_row *row)
 }
 
 bool tl_known_kept(struct tl_records *records, const struct tl_id *id, uint8_t debtor,
-                   struct tl_known *out)
+                   struct tl_known_identity *out)
 {
     tl_db_few(records->db,
               "SELECT name, born, postcode FROM debtor_known WHERE case_id = ? AND debtor = ?",
@@ -193,7 +195,7 @@ bool tl_known_kept(struct tl_records *records, const struct tl_id *id, uint8_t d
 }
 
 void tl_known_keep(struct tl_records *records, const struct tl_debtor_visitor *who,
-                   const struct tl_known *known)
+                   const struct tl_known_identity *known)
 {
     for (uint32_t i = 0; i < who->debts; i++)
         tl_db_put(records->db,

@@ -8,19 +8,20 @@
 
 #include "links.h"
 
-struct tl_known {
+struct tl_known_identity {
     struct tl_alias name;
     struct tl_alias born;
     struct tl_alias postcode;
 };
 
-struct tl_known tl_known_of(const struct tl_records *records, const struct tl_work_person *person);
+struct tl_known_identity tl_known_of(const struct tl_records *records,
+                                     const struct tl_work_person *person);
 /* False: that debtor has not signed in with that debt. */
 bool tl_known_kept(struct tl_records *records, const struct tl_id *id, uint8_t debtor,
-                   struct tl_known *out);
+                   struct tl_known_identity *out);
 /* For each of the visitor's debts, in the caller's transaction. */
 void tl_known_keep(struct tl_records *records, const struct tl_debtor_visitor *who,
-                   const struct tl_known *known);
+                   const struct tl_known_identity *known);
 
 /* Adds to an object the numbers that answer TL_QUESTION_NUMBER: those of the debts that the link's
  * message named.  Each further one would help a guesser, so only a business can also give that of
@@ -32,7 +33,7 @@ void tl_known_add_number(struct tl_json *numbers, struct tl_records *records,
                          const struct tl_id *id);
 /* `fact` is the answer to the link's question. */
 bool tl_known_answers(struct tl_records *records, const struct tl_debtor_link *link,
-                      const struct tl_known *known, const struct tl_json *numbers,
+                      const struct tl_known_identity *known, const struct tl_json *numbers,
                       const char *fact);
 
 #endif

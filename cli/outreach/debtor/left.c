@@ -5,7 +5,7 @@
 #include "book/table.h"
 #include "records/labels.h"
 
-struct following {
+struct departure_follower {
     struct tl_casebook *book;
     int64_t minor;
     int64_t reversal; /* the last such entry */
@@ -29,7 +29,7 @@ static int64_t applied_by(const struct tl_json *allocation)
 
 int64_t tl_left_credit(struct tl_casebook *book, const struct tl_id *case_id)
 {
-    struct following f = {.book = book};
+    struct departure_follower f = {.book = book};
 
     /* body, leaf, type, rule, cause.  REFUND_DUE has the whole credit, each time it grows.  A
      * reversal uses up credit by its whole amount, directly or by the allocation that follows it.
@@ -59,7 +59,7 @@ int64_t tl_left_credit(struct tl_casebook *book, const struct tl_id *case_id)
 
 int64_t tl_left_applied(struct tl_casebook *book, const struct tl_id *case_id, uint64_t entry)
 {
-    struct following f = {.book = book};
+    struct departure_follower f = {.book = book};
 
     TL_EACH_ROW (
         row, book->db,

@@ -33,12 +33,12 @@ static bool is_a_letters_code(struct tl_records *records, const struct tl_debtor
 
 #define OF_LINK " WHERE case_id = ? AND debtor = ? AND way = ?"
 
-struct trying {
+struct session_trial {
     char hex[TL_ID_TEXT_BYTES];
     struct tl_cell cell[5];
 };
 
-static void name_link(struct trying *t, const struct tl_debtor_link *link)
+static void name_link(struct session_trial *t, const struct tl_debtor_link *link)
 {
     t->cell[0] = tl_cell_case(t->hex, &link->case_id);
     t->cell[1] = tl_cell_int(link->debtor);
@@ -49,7 +49,7 @@ static void name_link(struct trying *t, const struct tl_debtor_link *link)
  * a stranger who got the emails cannot pause the code of a letter. */
 bool tl_tries_add(struct tl_records *records, const struct tl_debtor_link *link)
 {
-    struct trying t;
+    struct session_trial t;
     int64_t tries;
     int64_t doublings;
 
@@ -71,7 +71,7 @@ bool tl_tries_add(struct tl_records *records, const struct tl_debtor_link *link)
 
 bool tl_tries_are_paused(struct tl_records *records, const struct tl_debtor_link *link)
 {
-    struct trying t;
+    struct session_trial t;
 
     name_link(&t, link);
     return tl_db_number(records->db, "SELECT paused_until_s FROM debtor_try" OF_LINK, t.cell, 3,
@@ -80,7 +80,7 @@ bool tl_tries_are_paused(struct tl_records *records, const struct tl_debtor_link
 
 void tl_tries_clear(struct tl_records *records, const struct tl_debtor_link *link)
 {
-    struct trying t;
+    struct session_trial t;
 
     name_link(&t, link);
     tl_db_put(records->db, "DELETE FROM debtor_try" OF_LINK, t.cell, 3);
@@ -103,7 +103,7 @@ static void welcome(struct tl_records *records, const struct tl_debtor_link *lin
 
 /* One transaction judges and counts, so guesses in parallel gain nothing. */
 static enum tl_status judge(struct tl_workspace *ws, const struct tl_debtor_answer *answer,
-                            const struct tl_known *known, const struct tl_json *numbers,
+                            const struct tl_known_identity *known, const struct tl_json *numbers,
                             struct tl_why *why)
 {
     struct tl_debtor_link link;
@@ -217,8 +217,8 @@ void tl_debtor_session_put(struct tl_records *records, const struct tl_admission
 
 static enum tl_status begin_session(struct tl_workspace *ws, const struct tl_admission *by,
                                     const struct tl_debtor_visitor *who,
-                                    const struct tl_known *known, char session[TL_DEBTOR_SESSION],
-                                    struct tl_why *why)
+                                    const struct tl_known_identity *known,
+                                    char session[TL_DEBTOR_SESSION], struct tl_why *why)
 {
     uint8_t random[(TL_DEBTOR_SESSION - 1u) / 2u];
     char deed[TL_DEED_ID_TEXT];
@@ -246,7 +246,7 @@ static enum tl_status begin_session(struct tl_workspace *ws, const struct tl_adm
 
 /* An ended link's page offers a new one. */
 static enum tl_status follow(struct tl_workspace *ws, struct tl_debtor_link *link,
-                             struct tl_known *known, struct tl_why *why)
+                             struct tl_known_identity *known, struct tl_why *why)
 {
     const enum tl_status status = tl_link_follow(ws, link, known, why);
     enum tl_status stored;
@@ -263,7 +263,7 @@ static enum tl_status follow(struct tl_workspace *ws, struct tl_debtor_link *lin
 /* `first` is the debt that the message was about, whose number its reader has. */
 static enum tl_status check_answer(struct tl_workspace *ws, const struct tl_debtor_answer *answer,
                                    const struct tl_debtor_link *link, const struct tl_id *first,
-                                   const struct tl_known *known, struct tl_why *why)
+                                   const struct tl_known_identity *known, struct tl_why *why)
 {
     struct tl_json *numbers = tl_json_object();
     enum tl_status status = TL_OK;
@@ -283,7 +283,7 @@ enum tl_status tl_debtor_sign_in(struct tl_workspace *ws, const struct tl_debtor
 {
     struct tl_debtor_visitor who;
     struct tl_admission by;
-    struct tl_known known;
+    struct tl_known_identity known;
     struct tl_id first;
     enum tl_status status = tl_debtor_link_find(ws, answer->secret, &by.link, why);
 
@@ -305,7 +305,7 @@ enum tl_status tl_debtor_sign_in(struct tl_workspace *ws, const struct tl_debtor
 
 /* ---- each request ---- */
 
-struct finding {
+struct session_search {
     struct tl_records *records;
     struct tl_alias id;
     struct tl_debtor_visitor *who;
@@ -325,7 +325,7 @@ static void drop_debt(struct tl_debtor_visitor *who, uint32_t place)
     who->case_id = who->debt[0];
 }
 
-static enum tl_status find(struct finding *f, struct tl_workspace *ws, const char *session,
+static enum tl_status find(struct session_search *f, struct tl_workspace *ws, const char *session,
                            struct tl_why *why)
 {
     const int64_t now_s = tl_now_s();
@@ -363,11 +363,11 @@ static enum tl_status find(struct finding *f, struct tl_workspace *ws, const cha
 enum tl_status tl_debtor_session(struct tl_workspace *ws, const char *session,
                                  struct tl_debtor_visitor *out, struct tl_why *why)
 {
-    return find(&(struct finding){.who = out}, ws, session, why);
+    return find(&(struct session_search){.who = out}, ws, session, why);
 }
 
 /* Who gave a new address during this visit stays until its end. */
-static bool gave_address(const struct finding *f)
+static bool gave_address(const struct session_search *f)
 {
     static const char *const kinds[] = {[TL_AT_STREET] = "address",
                                         [TL_AT_PHONE] = "phone",
@@ -391,11 +391,12 @@ static bool has_debt(const struct tl_debtor_visitor *who, const struct tl_id *id
 }
 
 /* A session gains no debt this way, because its second fact was for those that it has. */
-static enum tl_status admit_again(struct finding *f, struct tl_workspace *ws, struct tl_why *why)
+static enum tl_status admit_again(struct session_search *f, struct tl_workspace *ws,
+                                  struct tl_why *why)
 {
     struct tl_debtor_visitor *now = tl_mem_new(1, sizeof *now);
     struct tl_admission by = f->by;
-    struct tl_known known;
+    struct tl_known_identity known;
     enum tl_status status;
 
     status = tl_link_follow(ws, &by.link, &known, why);
@@ -416,7 +417,7 @@ static enum tl_status admit_again(struct finding *f, struct tl_workspace *ws, st
     return status == TL_OK ? tl_link_stamp(ws, &f->by.link, f->who, &f->by.stamp, why) : status;
 }
 
-static enum tl_status store_again(const struct finding *f, struct tl_why *why)
+static enum tl_status store_again(const struct session_search *f, struct tl_why *why)
 {
     struct tl_json *tree = tree_of(&f->by, f->who);
     const struct tl_bytes sealed = tl_sealed_new(f->records, f->id.text, tree);
@@ -432,7 +433,7 @@ static enum tl_status store_again(const struct finding *f, struct tl_why *why)
 enum tl_status tl_debtor_session_check(struct tl_workspace *ws, const char *session,
                                        struct tl_debtor_visitor *who, struct tl_why *why)
 {
-    struct finding f = {.who = who};
+    struct session_search f = {.who = who};
     int64_t stamp = 0;
     enum tl_status status = find(&f, ws, session, why);
 

@@ -128,7 +128,7 @@ static struct tl_json *row_of(const struct tl_passage *passage, size_t index)
     return row;
 }
 
-struct tl_json *tl_editor_rows(const struct tl_editing *editing)
+struct tl_json *tl_editor_rows(const struct tl_edit_session *editing)
 {
     const struct tl_passages all = tl_passages_of(editing->source);
     struct tl_json *rows = tl_json_array();
@@ -147,7 +147,7 @@ static void add_unknown(struct tl_json *known, const struct tl_json *more)
 }
 
 /* A value that stands inside an "if" may be missing outside it.  An "unless" brings none. */
-static struct tl_json *common_merge_fields(const struct tl_editing *editing)
+static struct tl_json *common_merge_fields(const struct tl_edit_session *editing)
 {
     const struct tl_passages shipped = tl_passages_of(editing->shipped);
     struct tl_json *known = tl_standard_merge_fields(editing->discreet);
@@ -162,7 +162,7 @@ static struct tl_json *common_merge_fields(const struct tl_editing *editing)
     return known;
 }
 
-struct tl_json *tl_editor_merge_fields(const struct tl_editing *editing)
+struct tl_json *tl_editor_merge_fields(const struct tl_edit_session *editing)
 {
     struct tl_json *known = common_merge_fields(editing);
     struct tl_json *labels = tl_json_array();
@@ -175,7 +175,7 @@ struct tl_json *tl_editor_merge_fields(const struct tl_editing *editing)
 
 /* ---- putting back ---- */
 
-struct writing {
+struct editor_writer {
     struct tl_draft *to;
     enum tl_passage_kind kind;
     const struct tl_json *known;
@@ -184,7 +184,7 @@ struct writing {
     bool worded; /* it has more than merge fields, which may be empty */
 };
 
-static enum tl_status check_bold(const struct writing *w, struct tl_why *why)
+static enum tl_status check_bold(const struct editor_writer *w, struct tl_why *why)
 {
     return w->bold ? tl_why_set(why, TL_ERR_USAGE,
                                 "two stars begin bold words; put two more after those words, in "
@@ -192,7 +192,8 @@ static enum tl_status check_bold(const struct writing *w, struct tl_why *why)
                    : TL_OK;
 }
 
-static enum tl_status write_merge_field(struct writing *w, const char **at, struct tl_why *why)
+static enum tl_status write_merge_field(struct editor_writer *w, const char **at,
+                                        struct tl_why *why)
 {
     const size_t len = strcspn(*at + 1, "[]\n");
     char *label = tl_one_line(tl_mem_copy(*at + 1, len));
@@ -215,7 +216,7 @@ static enum tl_status write_merge_field(struct writing *w, const char **at, stru
     return status;
 }
 
-static enum tl_status write_gap(struct writing *w, const char **at, struct tl_why *why)
+static enum tl_status write_gap(struct editor_writer *w, const char **at, struct tl_why *why)
 {
     size_t ends = 0;
 
@@ -231,7 +232,7 @@ static enum tl_status write_gap(struct writing *w, const char **at, struct tl_wh
     return w->begins_line && ends > 1 ? check_bold(w, why) : TL_OK;
 }
 
-static void write_byte(struct writing *w, const char **at, bool begins_line)
+static void write_byte(struct editor_writer *w, const char **at, bool begins_line)
 {
     const char c = *(*at)++;
 
@@ -251,7 +252,7 @@ static void write_byte(struct writing *w, const char **at, bool begins_line)
     }
 }
 
-static enum tl_status write_text(struct writing *w, const char *at, struct tl_why *why)
+static enum tl_status write_text(struct editor_writer *w, const char *at, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -297,15 +298,15 @@ static enum tl_status write_passage(struct tl_draft *to, const struct tl_passage
     if (strcmp(was, typed) == 0)
         tl_draft_put(to, passage->text.ptr, passage->text.len);
     else
-        status =
-            write_text(&(struct writing){to, passage->kind, known, true, false, false}, typed, why);
+        status = write_text(&(struct editor_writer){to, passage->kind, known, true, false, false},
+                            typed, why);
     tl_mem_free(typed);
     tl_mem_free(was);
     tl_json_free(known);
     return status;
 }
 
-enum tl_status tl_editor_apply(const struct tl_editing *editing, const struct tl_json *rows,
+enum tl_status tl_editor_apply(const struct tl_edit_session *editing, const struct tl_json *rows,
                                char **out, size_t *wrong, struct tl_why *why)
 {
     const struct tl_passages all = tl_passages_of(editing->source);

@@ -5,14 +5,14 @@
 
 #include "tl/template.h"
 
-struct finding {
+struct passage_search {
     struct tl_passages found;
     struct tl_piece open[TL_TEMPLATE_DEPTH_MAX];
     size_t depth;
     bool goes_on; /* the next line may join the last passage */
 };
 
-static void add(struct finding *f, enum tl_passage_kind kind, struct tl_bytes text)
+static void add(struct passage_search *f, enum tl_passage_kind kind, struct tl_bytes text)
 {
     struct tl_passages *all = &f->found;
     struct tl_passage passage = {.kind = kind, .text = text};
@@ -62,7 +62,7 @@ static bool is_passage(struct tl_bytes text)
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): at most TL_TEMPLATE_DEPTH_MAX deep */
-static void add_phrases(struct finding *f, enum tl_passage_kind kind, struct tl_bytes text)
+static void add_phrases(struct passage_search *f, enum tl_passage_kind kind, struct tl_bytes text)
 {
     for (struct tl_piece piece; tl_piece_take(&text, &piece);) {
         if (piece.kind != TL_PIECE_SECTION || f->depth == TL_TEMPLATE_DEPTH_MAX)
@@ -93,7 +93,7 @@ static bool mentions(struct tl_bytes line, const char *names)
 }
 
 /* False: every section of the line also ends in it. */
-static bool follow_sections(struct finding *f, struct tl_bytes line)
+static bool follow_sections(struct passage_search *f, struct tl_bytes line)
 {
     bool any = false;
 
@@ -130,7 +130,7 @@ static bool take_kind(struct tl_bytes *line, enum tl_passage_kind *kind)
 }
 
 /* True: the next line may join it. */
-static bool add_words(struct finding *f, struct tl_bytes line)
+static bool add_words(struct passage_search *f, struct tl_bytes line)
 {
     struct tl_passage *last = f->goes_on ? &f->found.at[f->found.count - 1u] : NULL;
     enum tl_passage_kind kind;
@@ -149,7 +149,7 @@ static bool add_words(struct finding *f, struct tl_bytes line)
     return kind == TL_PASSAGE_TEXT || kind == TL_PASSAGE_BOX;
 }
 
-static bool read_line(struct finding *f, struct tl_bytes line)
+static bool read_line(struct passage_search *f, struct tl_bytes line)
 {
     const struct tl_passage *last = f->found.count > 0 ? &f->found.at[f->found.count - 1u] : NULL;
     struct tl_bytes rest = line;
@@ -175,7 +175,7 @@ static bool read_line(struct finding *f, struct tl_bytes line)
 
 struct tl_passages tl_passages_of(const char *source)
 {
-    struct finding f = {.depth = 0};
+    struct passage_search f = {.depth = 0};
     struct tl_bytes rest = tl_bytes_str(source);
 
     while (rest.len > 0) {

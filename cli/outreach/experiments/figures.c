@@ -8,7 +8,7 @@
 
 /* ---- payments ---- */
 
-struct measuring {
+struct figure_measure {
     struct tl_casebook *book;
     const struct tl_experiment_row *row;
     struct tl_arm_sums *sums;
@@ -26,7 +26,7 @@ struct measuring {
 
 /* A reversal has the day of its payment, so it counts whenever it came.  Where only lists show
  * money, a later list that shows more owed is such a reversal. */
-static int64_t paid_on(const struct measuring *m, const struct tl_cell *case_id)
+static int64_t paid_on(const struct figure_measure *m, const struct tl_cell *case_id)
 {
     const struct tl_cell cells[] = {*case_id, tl_cell_int(m->row->first_leaf),
                                     tl_cell_int(tl_experiment_ends_on(m->row))};
@@ -41,7 +41,7 @@ static int64_t paid_on(const struct measuring *m, const struct tl_cell *case_id)
     return paid - listed - (later > 0 ? later : 0);
 }
 
-static void currency_end(struct measuring *m)
+static void currency_end(struct figure_measure *m)
 {
     if (m->owed > 0) {
         m->shares += m->paid / m->owed;
@@ -51,7 +51,7 @@ static void currency_end(struct measuring *m)
 }
 
 /* No rate of exchange is known, so each of a customer's currencies counts alike. */
-static void customer_end(struct measuring *m)
+static void customer_end(struct figure_measure *m)
 {
     currency_end(m);
     if (m->currencies > 0)
@@ -62,7 +62,7 @@ static void customer_end(struct measuring *m)
 void tl_arms_measure(struct tl_records *records, struct tl_casebook *book,
                      const struct tl_experiment_row *row, struct tl_arm_sums sums[TL_ARMS])
 {
-    struct measuring m = {.book = book, .row = row, .sums = sums};
+    struct figure_measure m = {.book = book, .row = row, .sums = sums};
 
     TL_EACH_ROW (found, records->db,
                  "SELECT subject, arm, currency, case_id, owed_minor FROM experiment_debt WHERE"
@@ -86,7 +86,7 @@ void tl_arms_measure(struct tl_records *records, struct tl_casebook *book,
 
 /* ---- contacts ---- */
 
-struct counting {
+struct figure_counter {
     struct tl_records *records;
     int64_t experiment;
     struct tl_json *seen; /* subjects */
@@ -94,11 +94,12 @@ struct counting {
 };
 
 /* The customers of the cases that a query with two values gives. */
-static struct counting customers_of(struct tl_records *records, int64_t experiment,
-                                    struct tl_db *db, const char *sql,
-                                    const struct tl_cell cells[2])
+static struct figure_counter customers_of(struct tl_records *records, int64_t experiment,
+                                          struct tl_db *db, const char *sql,
+                                          const struct tl_cell cells[2])
 {
-    struct counting c = {.records = records, .experiment = experiment, .seen = tl_json_object()};
+    struct figure_counter c = {
+        .records = records, .experiment = experiment, .seen = tl_json_object()};
 
     TL_EACH_ROW (row, db, sql, cells, 2) {
         struct tl_enrolled enrolled;
@@ -125,16 +126,16 @@ void tl_arms_count_contacts(struct tl_records *records, struct tl_casebook *book
     const int32_t ends_on = tl_experiment_ends_on(row);
     const struct tl_cell since[] = {tl_cell_int(row->started_on),
                                     tl_cell_int(ends_on + TL_VERDICT_WAIT_DAYS)};
-    struct counting reminded = {.count = {0}};
-    struct counting complaints = {.count = {0}};
+    struct figure_counter reminded = {.count = {0}};
+    struct figure_counter complaints = {.count = {0}};
     const struct tl_cell during[] = {tl_cell_int(row->leaf), tl_cell_int(ends_on)};
-    const struct counting called =
+    const struct figure_counter called =
         customers_of(records, row->id, book->db,
                      CONTACTED "kind = 'attempt' AND channel IN ('call', 'voice')", during);
-    const struct counting demands = customers_of(
+    const struct figure_counter demands = customers_of(
         records, row->id, book->db,
         CONTACTED "(kind = 'demand letter' OR (kind = 'notice' AND about = 'demand'))", during);
-    struct counting opt_outs;
+    struct figure_counter opt_outs;
 
     if (tl_message_tables_exist(records))
         reminded = customers_of(

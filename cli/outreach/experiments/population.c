@@ -36,7 +36,7 @@ struct key {
     size_t debt;
 };
 
-struct reading {
+struct population_reader {
     struct tl_population *out;
     size_t cap;
     const struct tl_experiment_row *row;
@@ -48,7 +48,7 @@ struct reading {
     size_t keys_cap;
 };
 
-static void key_add(struct reading *r, struct tl_bytes bytes)
+static void key_add(struct population_reader *r, struct tl_bytes bytes)
 {
     r->key = tl_mem_grow(r->key, &r->keys_cap, r->keys + 1u, sizeof *r->key);
     r->key[r->keys++] = (struct key){tl_fnv(TL_FNV_START, bytes), r->out->debts};
@@ -63,7 +63,7 @@ static bool can_vary(const struct tl_experiment_row *row, const struct tl_case *
             tl_bytes_eq(c->policy_name, tl_bytes_str(row->subject)));
 }
 
-static void debt_add(struct reading *r, const struct tl_case *c, int64_t owed_minor)
+static void debt_add(struct population_reader *r, const struct tl_case *c, int64_t owed_minor)
 {
     struct tl_population *out = r->out;
     struct tl_enrolled_debt debt = {.case_id = c->id,
@@ -121,7 +121,7 @@ static void join(struct tl_enrolled_debt *debt, size_t one, size_t other)
     debt[keeps_a ? b : a].first = keeps_a ? a : b;
 }
 
-static void customers_find(struct reading *r)
+static void customers_find(struct population_reader *r)
 {
     struct tl_population *out = r->out;
     struct tl_hash *subjects = tl_mem_new(out->debts, sizeof *subjects);
@@ -155,7 +155,7 @@ enum tl_status tl_population_read(struct tl_workspace *ws, const struct tl_exper
                                   struct tl_population *out, struct tl_why *why)
 {
     const struct tl_cell until = tl_cell_int(last_due_day(row));
-    struct reading r = {.out = out, .row = row, .records = &ws->records};
+    struct population_reader r = {.out = out, .row = row, .records = &ws->records};
     enum tl_status status = tl_workspace_book(ws, &r.book, why);
 
     *out = (struct tl_population){.debt = NULL};

@@ -22,14 +22,14 @@ static const char *const templates[] = {"reminder_1",      "reminder_2",    "rem
                                         "predue_reminder", "text_reminder", "text_predue_reminder"};
 const struct tl_names tl_trial_template_names = {templates, TL_COUNT(templates)};
 
-struct drafting {
+struct trial_drafter {
     struct tl_workspace *ws;
     const struct tl_experiment_request *request;
     struct tl_experiment_row *row;
     struct tl_send_rules rules;
 };
 
-static enum tl_status standing_take(const struct drafting *d, struct tl_why *why)
+static enum tl_status standing_take(const struct trial_drafter *d, struct tl_why *why)
 {
     struct tl_compared now;
     const enum tl_status status = tl_compared_read(d->ws, d->row, &now, why);
@@ -41,7 +41,7 @@ static enum tl_status standing_take(const struct drafting *d, struct tl_why *why
 
 /* ---- hour and channel ---- */
 
-static enum tl_status hour_draft(const struct drafting *d, struct tl_why *why)
+static enum tl_status hour_draft(const struct trial_drafter *d, struct tl_why *why)
 {
     const char *text = d->row->asked;
     const size_t digits = strspn(text, "0123456789");
@@ -60,7 +60,7 @@ static enum tl_status hour_draft(const struct drafting *d, struct tl_why *why)
     return standing_take(d, why);
 }
 
-static enum tl_status channel_draft(const struct drafting *d, struct tl_why *why)
+static enum tl_status channel_draft(const struct trial_drafter *d, struct tl_why *why)
 {
     struct tl_experiment_row *row = d->row;
     const enum tl_way first = tl_way_named(row->asked);
@@ -132,7 +132,7 @@ static enum tl_status text_clean(char **text, struct tl_why *why)
     return status;
 }
 
-static enum tl_status text_edit(const struct drafting *d, char **text, struct tl_why *why)
+static enum tl_status text_edit(const struct trial_drafter *d, char **text, struct tl_why *why)
 {
     const char *sentence = d->request->sentence;
     const enum tl_status status = text_clean(text, why);
@@ -162,7 +162,7 @@ static bool is_sent(const struct tl_send_rules *rules, const char *template)
     return false;
 }
 
-static enum tl_status file_find(const struct drafting *d, struct tl_why *why)
+static enum tl_status file_find(const struct trial_drafter *d, struct tl_why *why)
 {
     const char *template = d->request->template != NULL ? d->request->template : templates[0];
     const char *language = d->request->language != NULL ? d->request->language : "en";
@@ -179,7 +179,7 @@ static enum tl_status file_find(const struct drafting *d, struct tl_why *why)
     return standing_take(d, why);
 }
 
-static enum tl_status wording_draft(const struct drafting *d, struct tl_why *why)
+static enum tl_status wording_draft(const struct trial_drafter *d, struct tl_why *why)
 {
     const char *given = d->request->text;
     enum tl_status status = file_find(d, why);
@@ -225,7 +225,7 @@ enum tl_status tl_trial_try_wording(struct tl_workspace *ws, const struct tl_exp
 
 /* ---- timing and calls ---- */
 
-static enum tl_status family_find(const struct drafting *d, struct tl_why *why)
+static enum tl_status family_find(const struct trial_drafter *d, struct tl_why *why)
 {
     const char *policy = d->request->policy;
     struct tl_json *all = NULL;
@@ -279,7 +279,7 @@ static enum tl_status first_word_check(const struct tl_experiment_row *row,
 }
 
 /* It spells `trial` as the schedule does, so that it compares with `usual`. */
-static enum tl_status schedule_try(const struct drafting *d, struct tl_why *why)
+static enum tl_status schedule_try(const struct trial_drafter *d, struct tl_why *why)
 {
     struct tl_experiment_row *row = d->row;
     struct tl_setting_request change = {.subject = NULL};
@@ -307,7 +307,7 @@ static enum tl_status schedule_try(const struct drafting *d, struct tl_why *why)
     return status;
 }
 
-static enum tl_status schedule_draft(const struct drafting *d, struct tl_why *why)
+static enum tl_status schedule_draft(const struct trial_drafter *d, struct tl_why *why)
 {
     struct tl_experiment_row *row = d->row;
     const enum tl_status status = family_find(d, why);
@@ -376,7 +376,7 @@ static enum tl_status fields_check(const struct tl_experiment_request *r, struct
     return TL_OK;
 }
 
-static enum tl_status value_take(const struct drafting *d, struct tl_why *why)
+static enum tl_status value_take(const struct trial_drafter *d, struct tl_why *why)
 {
     struct tl_json *typed = tl_json_object();
     const char *given = d->request->value != NULL ? d->request->value : "";
@@ -393,7 +393,7 @@ static enum tl_status value_take(const struct drafting *d, struct tl_why *why)
 }
 
 /* Staff make calls without the sender. */
-static enum tl_status member_check(struct drafting *d, struct tl_why *why)
+static enum tl_status member_check(struct trial_drafter *d, struct tl_why *why)
 {
     const enum tl_status status = tl_workspace_connect(d->ws, why);
     struct tl_json *copy;
@@ -420,13 +420,13 @@ static enum tl_status member_check(struct drafting *d, struct tl_why *why)
 enum tl_status tl_trial_draft(struct tl_workspace *ws, const struct tl_experiment_request *request,
                               struct tl_experiment_row *row, struct tl_why *why)
 {
-    static enum tl_status (*const drafts[])(const struct drafting *,
+    static enum tl_status (*const drafts[])(const struct trial_drafter *,
                                             struct tl_why *) = {[TL_VARIES_HOUR] = hour_draft,
                                                                 [TL_VARIES_CHANNEL] = channel_draft,
                                                                 [TL_VARIES_WORDING] = wording_draft,
                                                                 [TL_VARIES_TIMING] = schedule_draft,
                                                                 [TL_VARIES_CALLS] = schedule_draft};
-    struct drafting d = {.ws = ws, .request = request, .row = row};
+    struct trial_drafter d = {.ws = ws, .request = request, .row = row};
     enum tl_status status = fields_check(request, why);
 
     if (status == TL_OK)

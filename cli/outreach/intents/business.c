@@ -57,7 +57,7 @@ uint32_t tl_business_topics_of(const char *words)
     return topics;
 }
 
-struct judging {
+struct business_judgment {
     const struct tl_business_request *request;
     struct tl_business_reply *out;
     struct tl_clauses *clauses;
@@ -167,7 +167,7 @@ static void cut_signature(char *typed, struct tl_open_debts debts)
 }
 
 /* The caller frees it. */
-static char *own_words(struct judging *j, bool *has_file)
+static char *own_words(struct business_judgment *j, bool *has_file)
 {
     const struct tl_business_request *r = j->request;
     const size_t len = r->text != NULL ? strnlen(r->text, TL_INTENTS_TEXT_MAX) : 0;
@@ -192,20 +192,20 @@ static char *own_words(struct judging *j, bool *has_file)
 
 /* ---- topics ---- */
 
-static bool has(const struct judging *j, uint64_t marks)
+static bool has(const struct business_judgment *j, uint64_t marks)
 {
     return (j->marks & marks) != 0;
 }
 
 /* An address for the time of an absence, or in a signature, is no new contact. */
-static void find_address(struct judging *j)
+static void find_address(struct business_judgment *j)
 {
     struct tl_business_reply *out = j->out;
 
     if (has(j, M(AWAY)) && !has(j, M(MOVED)))
         return;
     for (size_t i = 0; i < j->clauses->count; i++) {
-        const struct tl_clause *c = &j->clauses->item[i];
+        const struct tl_reply_clause *c = &j->clauses->item[i];
         const bool in_passing = (c->marks & M(BARE)) != 0 && (c->marks & CONTACTS) == 0;
 
         if (c->addresses > 0 && (c->marks & M(FORMER)) != 0) {
@@ -225,7 +225,7 @@ static void find_address(struct judging *j)
     j->doubt |= (out->topics & TL_ABOUT(CONTACT)) != 0 && out->address[0] == '\0';
 }
 
-static void find_po(struct judging *j)
+static void find_po(struct business_judgment *j)
 {
     struct tl_business_reply *out = j->out;
 
@@ -240,7 +240,7 @@ static void find_po(struct judging *j)
     out->wants_reissue = has(j, M(REISSUE));
 }
 
-static void find_topics(struct judging *j, const char *own)
+static void find_topics(struct business_judgment *j, const char *own)
 {
     static const struct {
         uint64_t marks;
@@ -262,7 +262,7 @@ static void find_topics(struct judging *j, const char *own)
 /* ---- doubts ---- */
 
 /* "We will pay once we have the W-9" promises nothing yet, and is no refusal either. */
-static void drop_conditional(struct judging *j, struct tl_clause *c)
+static void drop_conditional(struct business_judgment *j, struct tl_reply_clause *c)
 {
     if ((c->marks & (M(PROMISE) | M(DATED) | M(ARRIVAL))) == 0 ||
         (tl_clauses_marks(j->clauses, c->sentence) & M(CONDITION)) == 0)
@@ -273,7 +273,7 @@ static void drop_conditional(struct judging *j, struct tl_clause *c)
     c->marks = (c->marks & ~PAYING) | M(ABOUT);
 }
 
-static bool is_question(const struct judging *j, const struct tl_clause *c)
+static bool is_question(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
     const uint64_t asked_for = DOCUMENTS | M(PLEASE_SEND) | CONTACTS;
 
@@ -286,7 +286,7 @@ static bool is_question(const struct judging *j, const struct tl_clause *c)
 }
 
 /* A negation is harmless where it is about the writer's own office, and in words that we know. */
-static bool is_negated(const struct judging *j, const struct tl_clause *c)
+static bool is_negated(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
     /* One who does not pay may be giving the reason. */
     const size_t strange_max = has(j, PAYING | CONTACTS | M(AWAY)) ? 1 : 0;
@@ -298,7 +298,7 @@ static bool is_negated(const struct judging *j, const struct tl_clause *c)
 }
 
 /* Without a day, a reason beside a promise may be a refusal in other words. */
-static bool is_hedged(const struct judging *j, const struct tl_clause *c)
+static bool is_hedged(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
     if ((c->marks & (M(PAID) | M(PROMISE))) == M(PAID) ||
         ((c->marks & PAYING) == M(ARRIVAL) && has(j, M(PAID)) && !has(j, M(PROMISE))))
@@ -308,7 +308,7 @@ static bool is_hedged(const struct judging *j, const struct tl_clause *c)
 }
 
 /* An amount that only says which invoice is meant. */
-static bool is_price(const struct judging *j, const struct tl_clause *c)
+static bool is_price(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
     for (size_t i = 0; i < j->request->debts.count; i++)
         if (c->named.has[i] && j->request->debts.item[i].owed_cents == c->cents[0])
@@ -317,7 +317,7 @@ static bool is_price(const struct judging *j, const struct tl_clause *c)
 }
 
 /* One who asks for an invoice, and tells of the work, may doubt it. */
-static bool doubts_copy(const struct judging *j, const struct tl_clause *c)
+static bool doubts_copy(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
     const uint64_t denial = M(WARY) | M(PAST);
 
@@ -325,7 +325,7 @@ static bool doubts_copy(const struct judging *j, const struct tl_clause *c)
            ((c->marks & denial) == denial || ((c->marks & M(UNEASY)) != 0 && c->strange > 0));
 }
 
-static bool is_doubtful(const struct judging *j, const struct tl_clause *c)
+static bool is_doubtful(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
     const bool named = tl_invoice_set_count(&c->named) > 0;
 
@@ -348,7 +348,7 @@ static bool is_doubtful(const struct judging *j, const struct tl_clause *c)
 #define OWN_TOPICS (PAYING | CONTACTS | DOCUMENTS | M(CHECKING))
 
 /* Some topics mean nothing together, or without another. */
-static bool topics_fit(const struct judging *j, const struct tl_clause *c)
+static bool topics_fit(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
     if ((c->marks & (OWN_TOPICS | M(NOT_THEIRS))) == (M(CHECKING) | M(NOT_THEIRS)))
         return false;
@@ -368,7 +368,7 @@ static bool topics_fit(const struct judging *j, const struct tl_clause *c)
 
 /* The absence of a warning word is no understanding: each clause needs a topic or a reason, and
  * nearly all of its words must belong to that. */
-static bool is_explained(const struct judging *j, const struct tl_clause *c)
+static bool is_explained(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
     if (!topics_fit(j, c) || (c->names > NAMES_MAX && (c->marks & (M(EMPTY) | M(BARE))) == 0))
         return false;
@@ -383,7 +383,7 @@ static bool is_explained(const struct judging *j, const struct tl_clause *c)
 }
 
 /* A remark is a clause without a topic. */
-static void note_remark(struct judging *j, const struct tl_clause *c)
+static void note_remark(struct business_judgment *j, const struct tl_reply_clause *c)
 {
     if ((c->marks & (ROUTINE | M(EMPTY) | M(BARE))) != 0)
         return;
@@ -405,7 +405,7 @@ static void note_remark(struct judging *j, const struct tl_clause *c)
 
 /* Where some invoices are to be paid and others are not, any remark may be the reason.  So may a
  * remark about one invoice, unless the writer goes on to ask for it or to pay it alone. */
-static bool leaves_some_out(const struct judging *j)
+static bool leaves_some_out(const struct business_judgment *j)
 {
     const struct tl_business_reply *out = j->out;
     const struct tl_open_debts debts = j->request->debts;
@@ -426,7 +426,7 @@ static bool leaves_some_out(const struct judging *j)
 }
 
 /* A later day in a remark may be the one that is promised. */
-static bool has_stray_day(const struct judging *j)
+static bool has_stray_day(const struct business_judgment *j)
 {
     if (j->remarked_on == TL_DATE_NONE || (j->out->topics & TL_ABOUT(ABSENCE)) != 0)
         return false;
@@ -437,7 +437,7 @@ static bool has_stray_day(const struct judging *j)
 }
 
 /* "Checking" and "away" have the widest phrases, and so may hide a payment or a request. */
-static bool hides_more(const struct judging *j)
+static bool hides_more(const struct business_judgment *j)
 {
     const uint64_t request = M(PAPER) | M(ASKS) | M(FETCH);
     const uint64_t deed = M(FUTURE) | M(IT);
@@ -445,7 +445,7 @@ static bool hides_more(const struct judging *j)
     if ((j->out->topics & ~(TL_ABOUT(CHECKING) | TL_ABOUT(ABSENCE))) != 0)
         return false;
     for (size_t i = 0; i < j->clauses->count; i++) {
-        const struct tl_clause *c = &j->clauses->item[i];
+        const struct tl_reply_clause *c = &j->clauses->item[i];
 
         if ((c->marks & (M(HABIT) | M(MEANWHILE) | M(AWAY) | M(EMPTY))) != 0)
             continue;
@@ -459,7 +459,7 @@ static bool hides_more(const struct judging *j)
 }
 
 /* A note of absence names whom to call, and about what.  It does not tell of what went wrong. */
-static bool is_only_away(const struct judging *j)
+static bool is_only_away(const struct business_judgment *j)
 {
     for (size_t i = 0; i < j->clauses->count; i++) {
         const uint64_t marks = j->clauses->item[i].marks;
@@ -471,7 +471,7 @@ static bool is_only_away(const struct judging *j)
     return j->out->topics == TL_ABOUT(ABSENCE) && !has(j, PAYING | M(GRAVE) | M(POINTED));
 }
 
-static bool is_courteous(const struct tl_clause *c)
+static bool is_courteous(const struct tl_reply_clause *c)
 {
     if ((c->marks & (M(EMPTY) | M(BARE) | M(ABOUT))) != 0)
         return c->days + c->windows == 0 || (c->marks & M(EMPTY)) != 0;
@@ -481,7 +481,7 @@ static bool is_courteous(const struct tl_clause *c)
            c->days + c->windows + c->amounts == 0 && c->strange <= 1;
 }
 
-static void find_doubts(struct judging *j)
+static void find_doubts(struct business_judgment *j)
 {
     const bool only_thanks = !has(j, ROUTINE & ~(M(ABOUT) | M(HABIT) | M(MEANWHILE)));
     bool doubt = false;
@@ -489,7 +489,7 @@ static void find_doubts(struct judging *j)
     for (size_t i = 0; i < j->clauses->count; i++)
         j->has_day |= j->clauses->item[i].days > 0;
     for (size_t i = 0; i < j->clauses->count; i++) {
-        struct tl_clause *c = &j->clauses->item[i];
+        struct tl_reply_clause *c = &j->clauses->item[i];
 
         drop_conditional(j, c);
         note_remark(j, c);
@@ -506,14 +506,15 @@ static void find_doubts(struct judging *j)
 }
 
 /* Without a request, "we never got it" may be said of the goods. */
-static bool lacks_something_else(const struct judging *j, const char *folded)
+static bool lacks_something_else(const struct business_judgment *j, const char *folded)
 {
     return has(j, M(LACKS)) && !has(j, DOCUMENTS | M(PLEASE_SEND)) &&
            !tl_cue_found(folded, "invoice|factura|attachment|pdf|system");
 }
 
 /* What the recognizer finds by mistake where no remark tells of anything. */
-static uint32_t harmless_if_bland(const struct judging *j, const struct tl_intents *intents)
+static uint32_t harmless_if_bland(const struct business_judgment *j,
+                                  const struct tl_intents *intents)
 {
     uint32_t harmless = 0;
 
@@ -532,7 +533,7 @@ static uint32_t harmless_if_bland(const struct judging *j, const struct tl_inten
 
 /* The recognizer knows more ways to say what is protected.  But it learned from consumers, for whom
  * "paid already" and "never got it" are disputes. */
-static bool is_protected(const struct judging *j, const char *own)
+static bool is_protected(const struct business_judgment *j, const char *own)
 {
     const uint32_t topics = j->out->topics;
     const bool pays = (topics & (TL_ABOUT(PAID) | TL_ABOUT(PROMISE))) != 0;
@@ -561,7 +562,7 @@ static bool is_protected(const struct judging *j, const char *own)
 }
 
 /* Nothing shows whether the member's instructions answer a question about one way to pay. */
-static bool is_general(const struct judging *j, const char *folded)
+static bool is_general(const struct business_judgment *j, const char *folded)
 {
     const struct tl_intents *intents = j->request->intents;
 
@@ -577,7 +578,7 @@ static bool is_general(const struct judging *j, const char *folded)
 
 void tl_business_read(struct tl_business_reply *out, const struct tl_business_request *request)
 {
-    struct judging j = {.request = request, .out = out, .remarked_on = TL_DATE_NONE};
+    struct business_judgment j = {.request = request, .out = out, .remarked_on = TL_DATE_NONE};
     bool has_file;
     char *own = own_words(&j, &has_file);
     char *folded = tl_cues_fold(tl_bytes_str(own));

@@ -196,7 +196,7 @@ static struct marked_text mark_invoices(const char *text, struct tl_open_debts d
 
 /* ---- where a clause ends ---- */
 
-struct cutting {
+struct clause_cutter {
     const struct tl_business_tables *tables;
     struct tl_open_debts debts;
     struct marked_text text;
@@ -206,18 +206,18 @@ struct cutting {
     size_t sentence;
 };
 
-static bool is(const struct cutting *c, size_t at, const char *choices)
+static bool is(const struct clause_cutter *c, size_t at, const char *choices)
 {
     return tl_atom_is(&c->atoms, at, choices);
 }
 
-static bool is_invoice_ahead(const struct cutting *c, size_t at)
+static bool is_invoice_ahead(const struct clause_cutter *c, size_t at)
 {
     return tl_atoms_take(&c->atoms, &at, "and|y? invoice|inv? #? invref");
 }
 
 /* A sign that the scanner takes for the end of something, and that ends nothing here. */
-static bool is_silent(const struct cutting *c, size_t at)
+static bool is_silent(const struct clause_cutter *c, size_t at)
 {
     const struct tl_atom *atom = &c->atoms.item[at];
 
@@ -232,13 +232,13 @@ static bool is_silent(const struct cutting *c, size_t at)
             (is(c, at - 1u, "no|nos") && is(c, at + 1u, "invref|<amount>|<code>")));
 }
 
-static bool is_payment_ahead(const struct cutting *c, size_t at)
+static bool is_payment_ahead(const struct clause_cutter *c, size_t at)
 {
     return tl_atoms_take(&c->atoms, &at,
                          "the|our? check|checks|payment|payments is|are|will|go|goes|went|was");
 }
 
-static bool begins_clause(const struct cutting *c, size_t at)
+static bool begins_clause(const struct clause_cutter *c, size_t at)
 {
     if (is(c, at, "so") && is(c, at + 1u, "kind|much|sorry|nice"))
         return false;
@@ -264,7 +264,7 @@ static void copy_text(char *out, size_t cap, struct tl_bytes text)
 }
 
 /* The place of the word that says what a number is. */
-static size_t label_of(const struct cutting *c, size_t at)
+static size_t label_of(const struct clause_cutter *c, size_t at)
 {
     do
         at--;
@@ -272,7 +272,7 @@ static size_t label_of(const struct cutting *c, size_t at)
     return at;
 }
 
-static bool follows_po(const struct cutting *c, size_t at)
+static bool follows_po(const struct clause_cutter *c, size_t at)
 {
     size_t label = label_of(c, at);
 
@@ -284,7 +284,7 @@ static bool follows_po(const struct cutting *c, size_t at)
 }
 
 /* "The three invoices", if we asked for three. */
-static bool counts_all(const struct cutting *c, size_t at)
+static bool counts_all(const struct clause_cutter *c, size_t at)
 {
     int64_t asked = 0;
 
@@ -296,7 +296,7 @@ static bool counts_all(const struct cutting *c, size_t at)
 }
 
 /* "The $980 invoice", if only one is that. */
-static void name_by_price(const struct cutting *c, size_t at, struct tl_clause *out)
+static void name_by_price(const struct clause_cutter *c, size_t at, struct tl_reply_clause *out)
 {
     size_t place = 0;
     size_t fits = 0;
@@ -308,7 +308,8 @@ static void name_by_price(const struct cutting *c, size_t at, struct tl_clause *
         out->named.has[place] = true;
 }
 
-static const char *take_amount(const struct cutting *c, size_t at, struct tl_clause *out)
+static const char *take_amount(const struct clause_cutter *c, size_t at,
+                               struct tl_reply_clause *out)
 {
     const struct tl_atom *atom = &c->atoms.item[at];
     const bool labeled =
@@ -336,7 +337,7 @@ static const char *take_amount(const struct cutting *c, size_t at, struct tl_cla
     return "sumref";
 }
 
-static void take_day(const struct tl_atom *atom, struct tl_clause *out)
+static void take_day(const struct tl_atom *atom, struct tl_reply_clause *out)
 {
     if (atom->unsure) {
         out->marks |= TL_MARKED(UNREAD);
@@ -350,7 +351,7 @@ static void take_day(const struct tl_atom *atom, struct tl_clause *out)
     }
 }
 
-static const char *take_code(const struct cutting *c, size_t at, struct tl_clause *out)
+static const char *take_code(const struct clause_cutter *c, size_t at, struct tl_reply_clause *out)
 {
     if (!is(c, at, "<email>"))
         return "coderef";
@@ -366,7 +367,7 @@ static const char *take_code(const struct cutting *c, size_t at, struct tl_claus
     return "emailref";
 }
 
-static bool continues_list(const struct cutting *c, size_t at)
+static bool continues_list(const struct clause_cutter *c, size_t at)
 {
     do
         at--;
@@ -374,7 +375,7 @@ static bool continues_list(const struct cutting *c, size_t at)
     return is(c, at, "invref");
 }
 
-static const char *take_word(const struct cutting *c, size_t at, struct tl_clause *out)
+static const char *take_word(const struct clause_cutter *c, size_t at, struct tl_reply_clause *out)
 {
     const struct tl_atom *atom = &c->atoms.item[at];
     const uint8_t debt = c->text.debt_at[atom->text.ptr - c->text.buf.ptr];
@@ -394,7 +395,7 @@ static const char *take_word(const struct cutting *c, size_t at, struct tl_claus
 }
 
 /* Gives the word that stands for the atom in the tables. */
-static const char *take_atom(const struct cutting *c, size_t at, struct tl_clause *out)
+static const char *take_atom(const struct clause_cutter *c, size_t at, struct tl_reply_clause *out)
 {
     const struct tl_atom *atom = &c->atoms.item[at];
 
@@ -429,8 +430,8 @@ static const char *take_atom(const struct cutting *c, size_t at, struct tl_claus
 
 /* ---- phrases ---- */
 
-static uint64_t find(const struct cutting *c, enum tl_clause_mark mark, uint64_t visible,
-                     struct tl_clause *out)
+static uint64_t find(const struct clause_cutter *c, enum tl_clause_mark mark, uint64_t visible,
+                     struct tl_reply_clause *out)
 {
     struct tl_window w = c->window;
     uint64_t words;
@@ -448,7 +449,8 @@ static bool is_capitalized(const struct tl_atom *atom)
 }
 
 /* A capital shows a name, except at the start of a sentence and in shouting. */
-static bool is_name(const struct cutting *c, const struct tl_lexeme *lexeme, size_t from, size_t to)
+static bool is_name(const struct clause_cutter *c, const struct tl_lexeme *lexeme, size_t from,
+                    size_t to)
 {
     size_t capitals = 0;
     size_t words = 0;
@@ -468,7 +470,8 @@ static bool is_name(const struct cutting *c, const struct tl_lexeme *lexeme, siz
 }
 
 /* Counts the strange words, and gives the places of the names. */
-static uint64_t find_names(const struct cutting *c, size_t from, size_t to, struct tl_clause *out)
+static uint64_t find_names(const struct clause_cutter *c, size_t from, size_t to,
+                           struct tl_reply_clause *out)
 {
     uint64_t names = 0;
 
@@ -485,7 +488,7 @@ static uint64_t find_names(const struct cutting *c, size_t from, size_t to, stru
     return names;
 }
 
-static void find_phrases(const struct cutting *c, uint64_t names, struct tl_clause *out)
+static void find_phrases(const struct clause_cutter *c, uint64_t names, struct tl_reply_clause *out)
 {
     const uint64_t all = c->window.words & ~(names & c->window.slips);
     const uint64_t thanks = find(c, TL_CLAUSE_THANKS, all, out);
@@ -515,7 +518,7 @@ static void find_phrases(const struct cutting *c, uint64_t names, struct tl_clau
 }
 
 /* "We squared up on Monday" looks back, whatever the verb means. */
-static bool has_past_verb(const struct cutting *c, size_t from, size_t to)
+static bool has_past_verb(const struct clause_cutter *c, size_t from, size_t to)
 {
     for (size_t at = from; at + 1u < to; at++) {
         const char *verb = c->atoms.item[at + 1u].word;
@@ -528,9 +531,9 @@ static bool has_past_verb(const struct cutting *c, size_t from, size_t to)
     return false;
 }
 
-static void add_clause(struct cutting *c, size_t from, size_t to)
+static void add_clause(struct clause_cutter *c, size_t from, size_t to)
 {
-    struct tl_clause clause = {.sentence = c->sentence};
+    struct tl_reply_clause clause = {.sentence = c->sentence};
     struct tl_lexemes lexemes = {.item = NULL};
     char text[WORDS_TEXT];
     struct tl_buf words = tl_buf(text, sizeof text);
@@ -552,7 +555,7 @@ static void add_clause(struct cutting *c, size_t from, size_t to)
     tl_mem_free(lexemes.item);
 }
 
-static void end_sentence(struct cutting *c, bool question)
+static void end_sentence(struct clause_cutter *c, bool question)
 {
     for (size_t i = c->out->count; question && i-- > 0;)
         if (c->out->item[i].sentence == c->sentence)
@@ -561,7 +564,7 @@ static void end_sentence(struct cutting *c, bool question)
 }
 
 /* "Ask Bill" names no invoice. */
-static void rename_bills(struct cutting *c)
+static void rename_bills(struct clause_cutter *c)
 {
     for (size_t at = 0; at < c->atoms.count; at++) {
         struct tl_atom *atom = &c->atoms.item[at];
@@ -576,10 +579,10 @@ static void rename_bills(struct cutting *c)
 struct tl_clauses *tl_clauses_read(const struct tl_business_tables *tables, const char *text,
                                    struct tl_open_debts debts, int32_t today)
 {
-    struct cutting c = {.tables = tables,
-                        .debts = debts,
-                        .text = mark_invoices(text, debts),
-                        .out = tl_mem_new(1, sizeof *c.out)};
+    struct clause_cutter c = {.tables = tables,
+                              .debts = debts,
+                              .text = mark_invoices(text, debts),
+                              .out = tl_mem_new(1, sizeof *c.out)};
     size_t from = 0;
 
     c.atoms = tl_atoms_read(tl_buf_bytes(&c.text.buf), today);

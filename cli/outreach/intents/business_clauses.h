@@ -44,7 +44,7 @@ struct tl_business_tables {
 };
 
 #define TL_CLAUSE_VALUES 12u
-struct tl_clause {
+struct tl_reply_clause {
     uint64_t marks;
     size_t sentence;
     size_t strange; /* words that no table has, other than names */
@@ -65,7 +65,7 @@ struct tl_clause {
 
 #define TL_CLAUSES_MAX 80u
 struct tl_clauses {
-    struct tl_clause item[TL_CLAUSES_MAX];
+    struct tl_reply_clause item[TL_CLAUSES_MAX];
     size_t count;
     bool cut;
 };

@@ -18,18 +18,18 @@ uint64_t tl_clauses_marks(const struct tl_clauses *clauses, size_t sentence)
     return marks;
 }
 
-static bool is_ahead(const struct tl_clause *c, int32_t today)
+static bool is_ahead(const struct tl_reply_clause *c, int32_t today)
 {
     return c->days == 1 && c->on >= today && c->on <= today + RECENT_DAYS;
 }
 
-static bool is_behind(const struct tl_clause *c, int32_t today)
+static bool is_behind(const struct tl_reply_clause *c, int32_t today)
 {
     return c->days == 1 && c->past_on <= today && c->past_on >= today - RECENT_DAYS;
 }
 
 /* "5001 is paid.  The others follow on Friday." */
-static bool promises_rest(const struct tl_clause *c, uint64_t message, int32_t today)
+static bool promises_rest(const struct tl_reply_clause *c, uint64_t message, int32_t today)
 {
     return (message & PAYING) == M(PAID) && is_ahead(c, today) &&
            (c->marks & (M(OTHERS) | M(FUTURE) | M(PAST) | M(BUSY))) == (M(OTHERS) | M(FUTURE));
@@ -41,8 +41,8 @@ static bool is_only_absence(uint64_t message)
 }
 
 /* A day is no promise by itself, unless it answers our question for one. */
-static uint64_t gist_of_day(const struct tl_clauses *all, const struct tl_clause *c, int32_t today,
-                            bool day_asked)
+static uint64_t gist_of_day(const struct tl_clauses *all, const struct tl_reply_clause *c,
+                            int32_t today, bool day_asked)
 {
     const uint64_t message = tl_clauses_marks(all, TL_EVERY_SENTENCE);
 
@@ -58,7 +58,7 @@ static uint64_t gist_of_day(const struct tl_clauses *all, const struct tl_clause
 static void read_days(struct tl_clauses *all, int32_t today, bool day_asked)
 {
     for (size_t i = 0; i < all->count; i++) {
-        struct tl_clause *c = &all->item[i];
+        struct tl_reply_clause *c = &all->item[i];
 
         if ((c->marks & (M(PAID) | M(PROMISE))) == M(PAID) && is_ahead(c, today) &&
             !is_behind(c, today))
@@ -71,7 +71,7 @@ static void read_days(struct tl_clauses *all, int32_t today, bool day_asked)
     }
 }
 
-static bool is_request(const struct tl_clause *c)
+static bool is_request(const struct tl_reply_clause *c)
 {
     return (c->marks & M(FETCH)) != 0 && (c->marks & (M(ASKS) | M(QUESTION))) != 0 &&
            (c->marks & (PAYING | M(CHECKING) | M(MONEY) | M(PO) | M(AWAY))) == 0;
@@ -81,7 +81,7 @@ static bool is_request(const struct tl_clause *c)
 static void read_requests(struct tl_clauses *all)
 {
     for (size_t i = 0; i < all->count; i++) {
-        struct tl_clause *c = &all->item[i];
+        struct tl_reply_clause *c = &all->item[i];
         const uint64_t message = tl_clauses_marks(all, TL_EVERY_SENTENCE);
         const bool listed = (c->marks & M(PAPER)) != 0 && i + 1u < all->count && is_request(c) &&
                             (c[1].marks & (M(STATEMENT) | M(W9))) != 0;
@@ -97,7 +97,7 @@ static void read_requests(struct tl_clauses *all)
     }
     /* "Please send the W-9 and invoice 5003." */
     for (size_t i = 0; i < all->count; i++) {
-        struct tl_clause *c = &all->item[i];
+        struct tl_reply_clause *c = &all->item[i];
 
         if ((c->marks & (M(PAPER) | TOPICS | M(WARY) | M(ABOUT))) == M(PAPER) &&
             (tl_clauses_marks(all, c->sentence) & (M(STATEMENT) | M(W9))) != 0 &&
@@ -110,7 +110,7 @@ static void read_requests(struct tl_clauses *all)
 static void read_addresses(struct tl_clauses *all)
 {
     for (size_t i = 0; i < all->count; i++) {
-        struct tl_clause *c = &all->item[i];
+        struct tl_reply_clause *c = &all->item[i];
         const uint64_t near =
             tl_clauses_marks(all, c->sentence) |
             ((c->marks & M(BARE)) == 0 ? tl_clauses_marks(all, c->sentence + 1u) : 0);
@@ -139,7 +139,7 @@ static bool tells_of_all(const struct tl_clauses *all)
 static void read_rest(struct tl_clauses *all)
 {
     for (size_t i = 0; i < all->count; i++) {
-        struct tl_clause *c = &all->item[i];
+        struct tl_reply_clause *c = &all->item[i];
 
         if ((c->marks & (M(MONEY) | TOPICS | M(HABIT))) == M(MONEY) && !tells_of_all(all) &&
             (c->marks & (M(PAST) | M(FUTURE))) == M(PAST))

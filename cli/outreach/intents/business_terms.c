@@ -12,7 +12,7 @@
 #define RECENT_DAYS 120
 
 struct terms {
-    struct tl_clause *item;
+    struct tl_reply_clause *item;
     size_t count;
     struct tl_open_debts debts;
     int32_t today;
@@ -30,7 +30,7 @@ size_t tl_invoice_set_count(const struct tl_invoice_set *set)
     return count;
 }
 
-static bool names(const struct tl_clause *c)
+static bool names(const struct tl_reply_clause *c)
 {
     return tl_invoice_set_count(&c->named) > 0;
 }
@@ -83,7 +83,7 @@ static bool add_by_amount(const struct terms *t, int64_t cents, struct tl_invoic
 
 /* ---- joining clauses ---- */
 
-static void take_days(struct tl_clause *host, const struct tl_clause *part)
+static void take_days(struct tl_reply_clause *host, const struct tl_reply_clause *part)
 {
     if (part->days > 0 && (host->days == 0 || (host->on != part->on))) {
         host->days += part->days;
@@ -96,7 +96,7 @@ static void take_days(struct tl_clause *host, const struct tl_clause *part)
 }
 
 /* The part then says nothing of its own. */
-static void join(struct terms *t, struct tl_clause *host, struct tl_clause *part)
+static void join(struct terms *t, struct tl_reply_clause *host, struct tl_reply_clause *part)
 {
     unite(&host->named, &part->named);
     take_days(host, part);
@@ -106,11 +106,11 @@ static void join(struct terms *t, struct tl_clause *host, struct tl_clause *part
             host->cents[host->amounts++] = part->cents[i];
     }
     host->marks |= part->marks & CHOOSING;
-    *part = (struct tl_clause){.marks = M(EMPTY), .sentence = part->sentence};
+    *part = (struct tl_reply_clause){.marks = M(EMPTY), .sentence = part->sentence};
 }
 
 /* The nearest clause in a direction that has one of the marks; or NULL. */
-static struct tl_clause *nearest(const struct terms *t, size_t at, bool ahead, uint64_t marks)
+static struct tl_reply_clause *nearest(const struct terms *t, size_t at, bool ahead, uint64_t marks)
 {
     for (at += ahead ? 1u : SIZE_MAX; at < t->count; at += ahead ? 1u : SIZE_MAX)
         if ((t->item[at].marks & marks) != 0)
@@ -118,15 +118,15 @@ static struct tl_clause *nearest(const struct terms *t, size_t at, bool ahead, u
     return NULL;
 }
 
-static bool is_beside(const struct tl_clause *c, const struct tl_clause *other)
+static bool is_beside(const struct tl_reply_clause *c, const struct tl_reply_clause *other)
 {
     return other != NULL && other->sentence == c->sentence;
 }
 
 /* "5001 on Friday, 5002 on the 15th" has two promises.  "Sent 5001 already.  The rest on Friday"
  * has one. */
-static bool promises_more(const struct terms *t, const struct tl_clause *before,
-                          const struct tl_clause *c)
+static bool promises_more(const struct terms *t, const struct tl_reply_clause *before,
+                          const struct tl_reply_clause *c)
 {
     if ((before->marks & M(PROMISE)) != 0)
         return before->days > 0;
@@ -139,11 +139,11 @@ static bool promises_more(const struct terms *t, const struct tl_clause *before,
 
 static void place_bare(struct terms *t, size_t at)
 {
-    struct tl_clause *c = &t->item[at];
-    struct tl_clause *before = nearest(t, at, false, TOPICS);
-    struct tl_clause *after = nearest(t, at, true, TOPICS);
+    struct tl_reply_clause *c = &t->item[at];
+    struct tl_reply_clause *before = nearest(t, at, false, TOPICS);
+    struct tl_reply_clause *after = nearest(t, at, true, TOPICS);
     const bool chooses = names(c) || (c->marks & M(OTHERS)) != 0;
-    struct tl_clause *host = before != NULL ? before : after;
+    struct tl_reply_clause *host = before != NULL ? before : after;
 
     if (chooses && c->days + c->windows > 0 && before != NULL && promises_more(t, before, c)) {
         c->marks |= M(PROMISE);
@@ -160,7 +160,7 @@ static void place_bare(struct terms *t, size_t at)
         join(t, host, c);
 }
 
-static void place_dated(const struct terms *t, struct tl_clause *c)
+static void place_dated(const struct terms *t, struct tl_reply_clause *c)
 {
     const bool ahead = c->on >= t->today && c->on - t->today <= RECENT_DAYS;
     const bool others_paid = nearest(t, SIZE_MAX, true, M(PAID)) != NULL;
@@ -177,7 +177,7 @@ static void place_dated(const struct terms *t, struct tl_clause *c)
 }
 
 /* "You should have it by Friday" follows a payment as well as a promise. */
-static void place_arrival(const struct terms *t, struct tl_clause *c)
+static void place_arrival(const struct terms *t, struct tl_reply_clause *c)
 {
     bool told = false;
 
@@ -191,12 +191,12 @@ static void place_arrival(const struct terms *t, struct tl_clause *c)
 }
 
 /* All clauses with the marks become one, which it gives; or NULL. */
-static struct tl_clause *gather(struct terms *t, uint64_t marks)
+static struct tl_reply_clause *gather(struct terms *t, uint64_t marks)
 {
-    struct tl_clause *first = nearest(t, SIZE_MAX, true, marks);
+    struct tl_reply_clause *first = nearest(t, SIZE_MAX, true, marks);
 
     for (size_t i = 0; i < t->count && first != NULL; i++) {
-        struct tl_clause *c = &t->item[i];
+        struct tl_reply_clause *c = &t->item[i];
 
         if (c == first || (c->marks & marks) == 0)
             continue;
@@ -210,7 +210,7 @@ static struct tl_clause *gather(struct terms *t, uint64_t marks)
 
 /* ---- invoices ---- */
 
-static bool has_amount(const struct tl_clause *c, int64_t cents)
+static bool has_amount(const struct tl_reply_clause *c, int64_t cents)
 {
     for (size_t i = 0; i < c->amounts; i++)
         if (c->cents[i] == cents)
@@ -219,7 +219,7 @@ static bool has_amount(const struct tl_clause *c, int64_t cents)
 }
 
 /* Any other amount is a short payment, or a plan. */
-static bool is_in_full(const struct terms *t, const struct tl_clause *c)
+static bool is_in_full(const struct terms *t, const struct tl_reply_clause *c)
 {
     const int64_t total = total_of(t, &c->named);
     bool each = true;
@@ -237,7 +237,7 @@ static bool is_in_full(const struct terms *t, const struct tl_clause *c)
     return c->amounts == 0 || each || has_amount(c, total);
 }
 
-static void name_by_amounts(struct terms *t, struct tl_clause *c)
+static void name_by_amounts(struct terms *t, struct tl_reply_clause *c)
 {
     const bool named = names(c);
 
@@ -256,7 +256,7 @@ static struct tl_invoice_set named_elsewhere(const struct terms *t, uint64_t mar
 }
 
 /* "The big one", if only one is that. */
-static void name_by_size(const struct terms *t, struct tl_clause *c)
+static void name_by_size(const struct terms *t, struct tl_reply_clause *c)
 {
     const int64_t sign = (c->marks & M(LARGEST)) != 0 ? 1 : -1;
     int64_t best = INT64_MIN;
@@ -278,11 +278,11 @@ static void name_by_size(const struct terms *t, struct tl_clause *c)
 }
 
 /* A clause without numbers means those that were named last, or else all. */
-static struct tl_invoice_set implied_by(struct terms *t, const struct tl_clause *c)
+static struct tl_invoice_set implied_by(struct terms *t, const struct tl_reply_clause *c)
 {
     const struct tl_invoice_set others = named_elsewhere(t, UINT64_MAX);
     const struct tl_invoice_set paid = named_elsewhere(t, M(PAID));
-    const struct tl_clause *last = c;
+    const struct tl_reply_clause *last = c;
 
     t->unclear |= (c->marks & M(SOME)) != 0;
     if ((c->marks & M(OTHERS)) != 0) {
@@ -310,7 +310,7 @@ static void settle_invoices(struct terms *t)
                          ? t->item[i].named
                          : implied_by(t, &t->item[i]);
     for (size_t i = 0; i < t->count; i++) {
-        struct tl_clause *c = &t->item[i];
+        struct tl_reply_clause *c = &t->item[i];
 
         c->named = implied[i];
         if ((c->marks & HOSTS) == 0)
@@ -322,15 +322,15 @@ static void settle_invoices(struct terms *t)
 
 /* ---- days ---- */
 
-static bool is_loose_day(const struct terms *t, const struct tl_clause *c)
+static bool is_loose_day(const struct terms *t, const struct tl_reply_clause *c)
 {
     return c->days > 0 && c->on >= t->today && (c->marks & (TOPICS | M(EMPTY))) == 0;
 }
 
 /* "She signs on the 9th.  The check goes out that day." */
-static void repeat_day(const struct terms *t, struct tl_clause *promise)
+static void repeat_day(const struct terms *t, struct tl_reply_clause *promise)
 {
-    const struct tl_clause *c = promise;
+    const struct tl_reply_clause *c = promise;
 
     while (c > t->item && c->days + c->windows == 0)
         c--;
@@ -339,10 +339,10 @@ static void repeat_day(const struct terms *t, struct tl_clause *promise)
 }
 
 /* "We cut checks on Thursdays, so these go out then." */
-static void borrow_day(struct terms *t, struct tl_clause *promise)
+static void borrow_day(struct terms *t, struct tl_reply_clause *promise)
 {
     for (size_t i = 0; i < t->count; i++) {
-        const struct tl_clause *c = &t->item[i];
+        const struct tl_reply_clause *c = &t->item[i];
 
         if (c == promise || !(is_loose_day(t, c) || ((c->marks & M(AWAY)) != 0 && c->days > 0)))
             continue;
@@ -353,7 +353,7 @@ static void borrow_day(struct terms *t, struct tl_clause *promise)
 }
 
 /* "5002 is open, will pay on Friday": each row of such a list has its own promise. */
-static void name_by_row(struct tl_clause *c, const struct tl_clause *before)
+static void name_by_row(struct tl_reply_clause *c, const struct tl_reply_clause *before)
 {
     if ((c->marks & (HOSTS | M(ALL) | M(BOTH) | M(OTHERS) | M(SOME))) == M(PROMISE) && !names(c) &&
         c->amounts == 0 && is_beside(c, before) && (before->marks & TOPICS) == 0)
@@ -363,10 +363,10 @@ static void name_by_row(struct tl_clause *c, const struct tl_clause *before)
 /* Two promises are one if they do not differ in their invoices or days. */
 static void join_promises(struct terms *t)
 {
-    struct tl_clause *last = NULL;
+    struct tl_reply_clause *last = NULL;
 
     for (size_t i = 0; i < t->count; i++) {
-        struct tl_clause *c = &t->item[i];
+        struct tl_reply_clause *c = &t->item[i];
         /* An amount without a day is the total of the promise before it, or else is unclear. */
         const bool chooses =
             names(c) || (c->amounts > 0 && c->days + c->windows > 0) || (c->marks & M(OTHERS)) != 0;
@@ -382,7 +382,7 @@ static void join_promises(struct terms *t)
 }
 
 /* For "next week", its last business day. */
-static int32_t day_promised(struct terms *t, struct tl_clause *c)
+static int32_t day_promised(struct terms *t, struct tl_reply_clause *c)
 {
     int32_t day;
 
@@ -401,7 +401,7 @@ static int32_t day_promised(struct terms *t, struct tl_clause *c)
 static void take_promises(struct terms *t, struct tl_business_reply *out)
 {
     for (size_t at = 0; at < t->count; at++) {
-        struct tl_clause *c = &t->item[at];
+        struct tl_reply_clause *c = &t->item[at];
         int32_t day;
 
         if ((c->marks & M(PROMISE)) == 0)
@@ -420,7 +420,8 @@ static void take_promises(struct terms *t, struct tl_business_reply *out)
     }
 }
 
-static void take_payment(struct terms *t, const struct tl_clause *c, struct tl_business_reply *out)
+static void take_payment(struct terms *t, const struct tl_reply_clause *c,
+                         struct tl_business_reply *out)
 {
     const int32_t oldest = t->today - TL_BUSINESS_TRANSIT_DAYS;
 
@@ -441,9 +442,9 @@ bool tl_business_terms(struct tl_business_reply *out, struct tl_clauses *clauses
                        struct tl_open_debts debts, int32_t today)
 {
     struct terms t = {clauses->item, clauses->count, debts, today, false};
-    const struct tl_clause *paid;
-    const struct tl_clause *copy;
-    const struct tl_clause *po;
+    const struct tl_reply_clause *paid;
+    const struct tl_reply_clause *copy;
+    const struct tl_reply_clause *po;
 
     for (size_t i = 0; i < t.count; i++) {
         name_by_size(&t, &t.item[i]);

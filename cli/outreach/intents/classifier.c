@@ -116,7 +116,7 @@ struct sum {
     uint64_t seen[SLOTS / 64u];
 };
 
-struct scoring {
+struct classifier_scorer {
     const struct tl_classifier *classifier;
     struct sum whole, clause;
 };
@@ -134,7 +134,7 @@ static void count(struct sum *sum, const struct tl_classifier *c, size_t place)
 
 static void take(void *context, struct tl_bytes feature)
 {
-    struct scoring *s = context;
+    struct classifier_scorer *s = context;
     const size_t place = place_of(s->classifier, hash_of(feature));
 
     count(&s->whole, s->classifier, place);
@@ -143,7 +143,7 @@ static void take(void *context, struct tl_bytes feature)
 
 static bool is_familiar(void *context, struct tl_bytes word)
 {
-    const struct scoring *s = context;
+    const struct classifier_scorer *s = context;
 
     return s->classifier->slot[place_of(s->classifier, hash_of(word))].familiar;
 }
@@ -152,7 +152,7 @@ static bool is_familiar(void *context, struct tl_bytes word)
 struct tl_scores tl_classifier_score(const struct tl_classifier *classifier,
                                      const struct tl_reading *reading)
 {
-    struct scoring s = {.classifier = classifier};
+    struct classifier_scorer s = {.classifier = classifier};
     const struct tl_feature_sink sink = {.take = take, .is_familiar = is_familiar, .context = &s};
     struct tl_scores out = {0};
 

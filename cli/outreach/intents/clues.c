@@ -31,7 +31,7 @@ static struct tl_bytes meant(const struct tl_lexeme *lexeme)
 }
 
 static void give_words(const struct tl_feature_sink *sink, const struct tl_lexeme *lexeme,
-                       const struct tl_note *note)
+                       const struct tl_clause_note *note)
 {
     struct tl_bytes before = tl_bytes_str("^");
 
@@ -49,7 +49,7 @@ static void give_words(const struct tl_feature_sink *sink, const struct tl_lexem
 
 /* The clause again, with slips mended and each run of a class as one word. */
 static void give_kinds(const struct tl_feature_sink *sink, const struct tl_lexeme *lexeme,
-                       const struct tl_note *note)
+                       const struct tl_clause_note *note)
 {
     struct tl_bytes before[BEHIND] = {tl_bytes_str("^")};
 
@@ -71,7 +71,7 @@ static void give_kinds(const struct tl_feature_sink *sink, const struct tl_lexem
     give(sink, before[0], "_", tl_bytes_str("$"));
 }
 
-static void give_findings(const struct tl_feature_sink *sink, const struct tl_note *clause)
+static void give_findings(const struct tl_feature_sink *sink, const struct tl_clause_note *clause)
 {
     for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++) {
         const struct tl_bytes name = tl_bytes_str(tl_intent_names[intent].word);
@@ -88,7 +88,7 @@ static void give_findings(const struct tl_feature_sink *sink, const struct tl_no
 }
 
 static bool is_strange(const struct tl_feature_sink *sink, const struct tl_lexeme *lexeme,
-                       const struct tl_note *note)
+                       const struct tl_clause_note *note)
 {
     return !note->signature && note->kind == NULL &&
            !sink->is_familiar(sink->context, tl_bytes_str(lexeme->word)) &&

@@ -40,10 +40,10 @@ static struct digits digits_of(struct tl_bytes text)
     return d;
 }
 
-static struct tl_figure amount_of(const struct digits *d)
+static struct tl_reply_figure amount_of(const struct digits *d)
 {
     const bool cents = d->groups > 1 && d->last < 3;
-    struct tl_figure out = {.len = d->len, .kind = "<number>"};
+    struct tl_reply_figure out = {.len = d->len, .kind = "<number>"};
 
     if (d->value == 0)
         out.kind = "<zero>";
@@ -68,14 +68,14 @@ static const char *kind_of(const struct digits *d)
     return d->sign == '-' ? "<range>" : NULL;
 }
 
-struct tl_figure tl_figure_number(struct tl_bytes text)
+struct tl_reply_figure tl_figure_number(struct tl_bytes text)
 {
     struct digits d;
 
     if (!tl_is_digit(text.ptr[0]))
-        return (struct tl_figure){0};
+        return (struct tl_reply_figure){0};
     d = digits_of(text);
-    return kind_of(&d) != NULL ? (struct tl_figure){.len = d.len, .kind = kind_of(&d)}
+    return kind_of(&d) != NULL ? (struct tl_reply_figure){.len = d.len, .kind = kind_of(&d)}
                                : amount_of(&d);
 }
 
@@ -84,7 +84,7 @@ static bool is_in_address(uint8_t c)
     return ((c | 0x20u) >= 'a' && (c | 0x20u) <= 'z') || tl_is_digit(c) || tl_is_one_of(c, "@._+-");
 }
 
-struct tl_figure tl_figure_address(struct tl_bytes text)
+struct tl_reply_figure tl_figure_address(struct tl_bytes text)
 {
     const uint8_t *at;
     size_t len = 0;
@@ -94,6 +94,6 @@ struct tl_figure tl_figure_address(struct tl_bytes text)
     text = tl_trimmed(tl_bytes(text.ptr, len), "", ".-");
     at = text.len > 0 ? memchr(text.ptr, '@', text.len) : NULL;
     if (at == NULL || at == text.ptr || memchr(at, '.', text.len - (size_t)(at - text.ptr)) == NULL)
-        return (struct tl_figure){0};
-    return (struct tl_figure){.len = text.len, .kind = "<email>"};
+        return (struct tl_reply_figure){0};
+    return (struct tl_reply_figure){.len = text.len, .kind = "<email>"};
 }

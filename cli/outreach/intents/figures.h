@@ -4,7 +4,7 @@
 
 #include "tl/bytes.h"
 
-struct tl_figure {
+struct tl_reply_figure {
     size_t len;       /* in the text; 0: there is none */
     const char *kind; /* its name in the tables, such as "<number>" */
     const char *also; /* a second one, or NULL */
@@ -12,7 +12,7 @@ struct tl_figure {
 };
 
 /* Each reads what stands at the start of `text`, which is not empty. */
-struct tl_figure tl_figure_number(struct tl_bytes text);
-struct tl_figure tl_figure_address(struct tl_bytes text);
+struct tl_reply_figure tl_figure_number(struct tl_bytes text);
+struct tl_reply_figure tl_figure_address(struct tl_bytes text);
 
 #endif

@@ -9,7 +9,7 @@
 #define BIT(name) TL_INTENT_BIT(TL_INTENT_##name)
 
 struct tl_recognizer {
-    struct tl_phrases phrases;
+    struct tl_phrase_tables phrases;
     struct tl_classifier *classifier;
 };
 

@@ -200,7 +200,7 @@ static void scan_word(struct scanner *s, const struct word *word)
 
 /* ---- everything else ---- */
 
-static void scan_figure(struct scanner *s, const struct tl_figure *figure)
+static void scan_figure(struct scanner *s, const struct tl_reply_figure *figure)
 {
     struct tl_lexeme lexeme = {.hundredths = figure->hundredths};
 
@@ -239,7 +239,7 @@ static void scan_sign(struct scanner *s)
 
 static void scan(struct scanner *s)
 {
-    struct tl_figure figure = tl_figure_address(s->rest);
+    struct tl_reply_figure figure = tl_figure_address(s->rest);
     struct tl_bytes after = s->rest;
     struct word word = {.len = 0};
 

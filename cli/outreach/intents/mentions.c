@@ -43,7 +43,7 @@ struct clause {
     bool mixed; /* it both objects and approves */
 };
 
-struct reading {
+struct mention_reader {
     const struct tl_recognizer *recognizer;
     struct tl_open_debts debts;
     struct tl_text_words words;
@@ -54,25 +54,25 @@ struct reading {
     size_t topic_age; /* in sentences */
 };
 
-static bool is(const struct reading *r, size_t at, const char *choices)
+static bool is(const struct mention_reader *r, size_t at, const char *choices)
 {
     return tl_text_word_is(&r->words, at, choices);
 }
 
-static bool is_debt(const struct reading *r, size_t at)
+static bool is_debt(const struct mention_reader *r, size_t at)
 {
     return at < r->words.count && r->words.item[at].debt >= 0;
 }
 
 /* The place of the debt that begins there, perhaps after "and invoice"; or SIZE_MAX. */
-static size_t debt_from(const struct reading *r, size_t at)
+static size_t debt_from(const struct mention_reader *r, size_t at)
 {
     for (size_t end = at + GLUE_MAX; at < end && !is_debt(r, at) && is(r, at, glue);)
         at++;
     return is_debt(r, at) ? at : SIZE_MAX;
 }
 
-static bool has(const struct reading *r, const struct clause *c, const char *choices)
+static bool has(const struct mention_reader *r, const struct clause *c, const char *choices)
 {
     for (size_t at = c->from; at < c->to; at++)
         if (is(r, at, choices))
@@ -82,7 +82,7 @@ static bool has(const struct reading *r, const struct clause *c, const char *cho
 
 /* ---- clauses ---- */
 
-static bool opens_exception(const struct reading *r, size_t at)
+static bool opens_exception(const struct mention_reader *r, size_t at)
 {
     static const char every[] = "all|everything|invoices|them|these";
 
@@ -93,7 +93,7 @@ static bool opens_exception(const struct reading *r, size_t at)
 }
 
 /* `judged`: the clause so far says something of its debts. */
-static bool opens_clause(const struct reading *r, size_t at, bool judged)
+static bool opens_clause(const struct mention_reader *r, size_t at, bool judged)
 {
     const enum tl_gap gap = r->words.item[at].gap;
     const size_t next = debt_from(r, at);
@@ -109,7 +109,7 @@ static bool opens_clause(const struct reading *r, size_t at, bool judged)
            (is(r, at, "we|i") && is(r, at - 1u, "fine|ok|okay|paid"));
 }
 
-static struct clause clause_at(const struct reading *r, size_t from)
+static struct clause clause_at(const struct mention_reader *r, size_t from)
 {
     struct clause c = {.from = from, .to = from, .except_at = SIZE_MAX};
     bool judged = false;
@@ -125,7 +125,7 @@ static struct clause clause_at(const struct reading *r, size_t from)
     return c;
 }
 
-static bool is_negated(const struct reading *r, const struct clause *c, size_t at)
+static bool is_negated(const struct mention_reader *r, const struct clause *c, size_t at)
 {
     for (size_t back = 1; back <= NEGATION_REACH && back <= at - c->from; back++)
         if (is(r, at - back, negations) && !is_debt(r, at - back + 1u))
@@ -133,7 +133,7 @@ static bool is_negated(const struct reading *r, const struct clause *c, size_t a
     return false;
 }
 
-static bool has_dispute_phrase(const struct reading *r, const struct clause *c)
+static bool has_dispute_phrase(const struct mention_reader *r, const struct clause *c)
 {
     const struct tl_bytes first = r->words.item[c->from].text;
     const struct tl_bytes last = r->words.item[c->to - 1u].text;
@@ -144,7 +144,7 @@ static bool has_dispute_phrase(const struct reading *r, const struct clause *c)
     return (intents.found & ~intents.guessed & TL_INTENT_BIT(TL_INTENT_DISPUTE)) != 0;
 }
 
-static void judge(const struct reading *r, struct clause *c, bool ask_recognizer)
+static void judge(const struct mention_reader *r, struct clause *c, bool ask_recognizer)
 {
     bool objects = false;
     bool clears = false;
@@ -165,7 +165,7 @@ static void judge(const struct reading *r, struct clause *c, bool ask_recognizer
 }
 
 /* "5003 is a duplicate of 5001" and "5001 through 5003" are no lists. */
-static bool is_one_list(const struct reading *r, const struct clause *c)
+static bool is_one_list(const struct mention_reader *r, const struct clause *c)
 {
     size_t last = SIZE_MAX;
 
@@ -180,7 +180,7 @@ static bool is_one_list(const struct reading *r, const struct clause *c)
     return true;
 }
 
-static bool speaks_of_others(const struct reading *r, const struct clause *c)
+static bool speaks_of_others(const struct mention_reader *r, const struct clause *c)
 {
     for (size_t at = c->from; at < c->except_at; at++)
         if (is(r, at, "others|rest|otras|dem\u00e1s") ||
@@ -189,7 +189,7 @@ static bool speaks_of_others(const struct reading *r, const struct clause *c)
     return false;
 }
 
-static bool speaks_of_all(const struct reading *r, const struct clause *c)
+static bool speaks_of_all(const struct mention_reader *r, const struct clause *c)
 {
     if (has(r, c, "some|several|one|part|most|few|alguna*|una") ||
         (has(r, c, "two|three") && !has(r, c, "all")))
@@ -208,7 +208,7 @@ static bool speaks_of_all(const struct reading *r, const struct clause *c)
 /* ---- marks ---- */
 
 /* Gives the debts that have a mark of `from` the marks `add`, and says whether there were any. */
-static bool mark_each(struct reading *r, unsigned from, unsigned add, unsigned remove)
+static bool mark_each(struct mention_reader *r, unsigned from, unsigned add, unsigned remove)
 {
     bool any = false;
 
@@ -232,7 +232,7 @@ static unsigned marks_of(const struct clause *c, const struct tl_text_word *word
                                                       : TOPIC);
 }
 
-static void mark_named(struct reading *r, const struct clause *c)
+static void mark_named(struct mention_reader *r, const struct clause *c)
 {
     bool first = true;
 
@@ -250,7 +250,7 @@ static void mark_named(struct reading *r, const struct clause *c)
 }
 
 /* A clause that objects, and has no debt's number or amount. */
-static void object_unnamed(struct reading *r, const struct clause *c)
+static void object_unnamed(struct mention_reader *r, const struct clause *c)
 {
     const bool refers =
         r->topic_age == 0 || (r->topic_age == 1 && has(r, c, "it|this|that|them|these|both|la|lo"));
@@ -270,7 +270,7 @@ static void object_unnamed(struct reading *r, const struct clause *c)
         r->out.vague |= !r->any_named;
 }
 
-static void read_clause(struct reading *r, struct clause *c)
+static void read_clause(struct mention_reader *r, struct clause *c)
 {
     r->topic_age += r->words.item[c->from].gap == TL_GAP_SENTENCE;
     judge(r, c, c->named > 0 || !r->out.objects);
@@ -285,7 +285,7 @@ static void read_clause(struct reading *r, struct clause *c)
     mark_named(r, c);
 }
 
-static void conclude(struct reading *r)
+static void conclude(struct mention_reader *r)
 {
     const unsigned settled = TL_MENTION_CLEARED | TL_MENTION_PAID;
     const bool numbered = mark_each(r, TL_MENTION_DISPUTED, 0, 0);
@@ -308,7 +308,7 @@ static void conclude(struct reading *r)
 struct tl_mentions tl_mentions_read(const struct tl_recognizer *recognizer, const char *own,
                                     struct tl_open_debts debts)
 {
-    struct reading r = {.recognizer = recognizer, .debts = debts};
+    struct mention_reader r = {.recognizer = recognizer, .debts = debts};
 
     TL_CHECK(debts.count <= TL_MENTIONS_DEBTS_MAX);
     r.words = tl_references_find(own, debts);

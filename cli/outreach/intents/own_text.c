@@ -74,7 +74,7 @@ static struct tl_bytes take_reaction(struct text *out, struct tl_bytes text)
 
 /* ---- splitting ---- */
 
-struct splitting {
+struct own_text_split {
     struct text unquoted;
     struct text quoted;
     struct text quoted_words; /* the same without headings */
@@ -94,7 +94,7 @@ static bool is_residue(struct tl_bytes line)
            (tl_text_begins(line, "http://|https://") > 0 && !tl_text_has(line, " "));
 }
 
-static void sort_lines(struct splitting *s, const struct tl_reply_lines *lines, bool echoed)
+static void sort_lines(struct own_text_split *s, const struct tl_reply_lines *lines, bool echoed)
 {
     for (size_t i = 0; i < lines->count; i++) {
         const struct tl_reply_line *line = &lines->item[i];
@@ -121,7 +121,7 @@ static void end_run(struct text *out)
 
 static void take_unquoted(void *host, struct tl_bytes sentence, enum tl_role role)
 {
-    struct splitting *s = host;
+    struct own_text_split *s = host;
     const size_t mark = tl_text_begins(sentence, TL_MARK_SIGNATURE "|" TL_MARK_ASIDE "|--\n");
 
     sentence = mark > 0 ? tl_trimmed(tl_text_after(sentence, mark), TL_WHITESPACE, "") : sentence;
@@ -135,13 +135,13 @@ static void take_unquoted(void *host, struct tl_bytes sentence, enum tl_role rol
 static void take_quoted(void *host, struct tl_bytes sentence, enum tl_role role)
 {
     (void)sentence;
-    ((struct splitting *)host)->quote_says_more |=
+    ((struct own_text_split *)host)->quote_says_more |=
         role == TL_ROLE_TYPED || role == TL_ROLE_DOUBTFUL;
 }
 
 void tl_reply_split(struct tl_reply_parts *out, struct tl_bytes text, const char *ours)
 {
-    struct splitting s = {.by_phone = false};
+    struct own_text_split s = {.by_phone = false};
     struct text copy = {NULL, 0, 0};
     struct tl_reply_lines lines;
 

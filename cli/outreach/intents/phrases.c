@@ -19,16 +19,16 @@ static const char *const kinds[TL_PHRASE_KINDS] = {
     "@papeles",   "@debt",     "@deuda",    "@paying",   "@money",  "@chat"};
 
 struct reader {
-    const struct tl_phrases *phrases;
+    const struct tl_phrase_tables *phrases;
     struct tl_window window;
-    struct tl_note *note; /* of the window's first lexeme */
+    struct tl_clause_note *note; /* of the window's first lexeme */
     struct tl_reading *out;
     /* What is plain if the whole text turns out to be on the subject. */
     uint32_t implied, of_collection, anchored;
     uint64_t firm; /* the window's places at which a phrase without a subject may begin */
 };
 
-void tl_phrases_init(struct tl_phrases *phrases)
+void tl_phrases_init(struct tl_phrase_tables *phrases)
 {
     tl_grammar_init(&phrases->grammar);
     for (const struct tl_grammar_table *table = tl_grammar_tables; table->name != NULL; table++) {
@@ -56,7 +56,7 @@ void tl_phrases_init(struct tl_phrases *phrases)
         phrases->kind[i] = tl_grammar_class(&phrases->grammar, kinds[i]);
 }
 
-void tl_phrases_fini(struct tl_phrases *phrases)
+void tl_phrases_fini(struct tl_phrase_tables *phrases)
 {
     tl_grammar_fini(&phrases->grammar);
 }
@@ -111,13 +111,13 @@ static uint64_t covered_clauses(const struct reader *r)
 /* ---- intents ---- */
 
 /* Notes an intent, or a hint of it, for the clauses in which the places lie. */
-static void note(struct reader *r, uint64_t places, struct tl_note what)
+static void note(struct reader *r, uint64_t places, struct tl_clause_note what)
 {
     uint64_t ends = tl_window_clauses(&r->window, places);
 
     r->out->found |= places != 0 ? what.found : 0;
     r->out->hinted |= places != 0 ? what.hinted : 0;
-    for (struct tl_note *clause = r->note; ends != 0; ends >>= 1, clause++) {
+    for (struct tl_clause_note *clause = r->note; ends != 0; ends >>= 1, clause++) {
         if ((ends & 1u) != 0) {
             clause->found |= what.found;
             clause->hinted |= what.hinted;
@@ -145,7 +145,7 @@ static uint64_t apply(struct reader *r, enum tl_strength strength, unsigned firs
     for (unsigned intent = first; intent < end; intent++) {
         const uint64_t words = tl_window_matched(w, w->grammar->rule[strength][intent]);
 
-        note(r, words, (struct tl_note){.found = TL_INTENT_BIT(intent)});
+        note(r, words, (struct tl_clause_note){.found = TL_INTENT_BIT(intent)});
         if (words != 0 && is_exact(*w, strength, intent, TL_EVERYWHERE))
             r->out->exact |= TL_INTENT_BIT(intent);
         if (words != 0 && is_exact(*w, strength, intent, r->firm))
@@ -206,7 +206,7 @@ static void apply_statements(struct reader *r)
     r->firm = ~(unsaid | clauses_with(w, r->phrases->hedged));
     apply_vetoes(r);
     note(r, match(w, TL_RULE_SURE, TL_INTENT_SELF_HARM, TL_EVERYWHERE),
-         (struct tl_note){.found = harm});
+         (struct tl_clause_note){.found = harm});
     apply_plain(r, harm, negated);
     w->words &= ~tl_window_matched(w, r->phrases->denied);
     apply_plain(r, autopay, unsaid);
@@ -223,7 +223,7 @@ static void apply_hints(struct reader *r)
     for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++) {
         const uint64_t ends = match(&w, TL_RULE_HINT, intent, TL_EVERYWHERE);
 
-        note(r, ends, (struct tl_note){.hinted = TL_INTENT_BIT(intent)});
+        note(r, ends, (struct tl_clause_note){.hinted = TL_INTENT_BIT(intent)});
         if (ends != 0 && is_exact(w, TL_RULE_HINT, intent, r->firm))
             r->out->firmly_hinted |= TL_INTENT_BIT(intent);
     }
@@ -234,7 +234,7 @@ static void note_kinds(struct reader *r)
     for (size_t i = 0; i < TL_PHRASE_KINDS; i++) {
         uint64_t words = tl_window_matched(&r->window, r->phrases->kind[i]);
 
-        for (struct tl_note *word = r->note; words != 0; words >>= 1, word++) {
+        for (struct tl_clause_note *word = r->note; words != 0; words >>= 1, word++) {
             word->denied |= (words & 1u) != 0 && r->phrases->kind[i] == r->phrases->denied;
             if ((words & 1u) != 0 && word->kind == NULL)
                 word->kind = kinds[i];
@@ -254,7 +254,7 @@ static void apply_routine(struct reader *r)
         const uint64_t clauses =
             tl_window_clauses(w, match(w, TL_RULE_WEAK, intent, TL_EVERYWHERE));
 
-        note(r, clauses & ~paying, (struct tl_note){.found = TL_INTENT_BIT(intent)});
+        note(r, clauses & ~paying, (struct tl_clause_note){.found = TL_INTENT_BIT(intent)});
         paying |= clauses;
     }
 }
@@ -267,9 +267,10 @@ static void read_window(struct reader *r)
 
     note_kinds(r);
     note(r, w->ends & tl_window_match(w, r->phrases->sign_off, TL_EVERYWHERE),
-         (struct tl_note){.signs_off = true});
-    note(r, tl_window_match(w, r->phrases->request, TL_EVERYWHERE), (struct tl_note){.asks = true});
-    note(r, covered, (struct tl_note){.covered = true});
+         (struct tl_clause_note){.signs_off = true});
+    note(r, tl_window_match(w, r->phrases->request, TL_EVERYWHERE),
+         (struct tl_clause_note){.asks = true});
+    note(r, covered, (struct tl_clause_note){.covered = true});
     out->uncovered |= (w->ends & ~covered) != 0;
     out->polite |= match(w, TL_RULE_SURE, TL_INTENT_OTHER, TL_EVERYWHERE) != 0;
     out->more |= (w->ends & ~match_asides(w, r->phrases->courtesy)) != 0;
@@ -350,7 +351,7 @@ static void conclude(const struct reader *r)
     out->found |= out->plain;
 }
 
-void tl_reading_init(struct tl_reading *reading, const struct tl_phrases *phrases,
+void tl_reading_init(struct tl_reading *reading, const struct tl_phrase_tables *phrases,
                      struct tl_bytes text)
 {
     struct reader r = {.phrases = phrases, .out = reading};

@@ -11,7 +11,7 @@
     ((TL_INTENT_BIT(TL_INTENT_HARDSHIP) - 1u) & ~TL_INTENT_BIT(TL_INTENT_CONTACT_LIMIT))
 
 #define TL_PHRASE_KINDS 20u
-struct tl_phrases {
+struct tl_phrase_tables {
     struct tl_grammar grammar;
     uint32_t harmless; /* phrases that may stand beside a routine one */
     uint32_t courtesy; /* names, sign-offs and small words, which may stand beside small talk */
@@ -31,11 +31,11 @@ struct tl_phrases {
     uint32_t kind[TL_PHRASE_KINDS];
 };
 
-void tl_phrases_init(struct tl_phrases *phrases);
-void tl_phrases_fini(struct tl_phrases *phrases);
+void tl_phrases_init(struct tl_phrase_tables *phrases);
+void tl_phrases_fini(struct tl_phrase_tables *phrases);
 
 /* What was found about a lexeme.  Sets of intents are of TL_INTENT_BIT. */
-struct tl_note {
+struct tl_clause_note {
     const char *kind; /* of a word: a class such as "@when", or NULL */
     bool denied;      /* of a word: it is in a mention that asks for nothing */
     bool signature;   /* of a word: it is one of a few between a sign-off and the end */
@@ -49,7 +49,7 @@ struct tl_note {
 
 struct tl_reading {
     struct tl_lexemes lexemes;
-    struct tl_note *note; /* one for each lexeme */
+    struct tl_clause_note *note; /* one for each lexeme */
     uint32_t found;
     uint32_t exact; /* those of `found` that need no mended slip */
     uint32_t plain; /* those of `found` that the writer states in so many words */
@@ -70,7 +70,7 @@ struct tl_reading {
 };
 
 /* The reading borrows from `phrases`, but not from `text`. */
-void tl_reading_init(struct tl_reading *reading, const struct tl_phrases *phrases,
+void tl_reading_init(struct tl_reading *reading, const struct tl_phrase_tables *phrases,
                      struct tl_bytes text);
 void tl_reading_fini(struct tl_reading *reading);
 

@@ -157,7 +157,7 @@ static bool is_short_form(struct tl_bytes word, const struct tl_open_debt *debt)
 
 static bool is_amount(struct tl_bytes word, int64_t cents)
 {
-    const struct tl_figure figure = tl_figure_number(word);
+    const struct tl_reply_figure figure = tl_figure_number(word);
 
     return cents > 0 && figure.len == word.len && figure.hundredths == cents;
 }

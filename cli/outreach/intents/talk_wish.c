@@ -23,7 +23,7 @@ struct values {
     bool stale; /* a correction follows, so the next one replaces these */
 };
 
-struct gathering {
+struct talk_wish_collector {
     struct tl_wish *wish;
     const struct tl_utterance *u;
     const struct tl_wish_setting *in;
@@ -39,7 +39,7 @@ struct gathering {
     struct tl_wish_news news;
 };
 
-static bool has(const struct gathering *g, uint64_t cues)
+static bool has(const struct talk_wish_collector *g, uint64_t cues)
 {
     return (g->u->cues & cues) != 0;
 }
@@ -88,7 +88,7 @@ static bool is_like(const struct tl_atom *atom, int32_t day)
 }
 
 /* "Monday" or "the 5th" can be in the window, or near the day that it corrects. */
-static int32_t place(const struct gathering *g, const struct tl_atom *atom)
+static int32_t place(const struct talk_wish_collector *g, const struct tl_atom *atom)
 {
     const struct tl_wish *wish = g->wish;
     const int32_t from = g->window != NULL ? g->window->on : wish->from_on;
@@ -125,7 +125,7 @@ static bool is_shifted(const struct tl_atoms *atoms, size_t day)
            !tl_atom_is(atoms, day + 2u, "work|lunch|dinner|breakfast|school|class|church|noon");
 }
 
-static int32_t day_of(const struct gathering *g, size_t at)
+static int32_t day_of(const struct talk_wish_collector *g, size_t at)
 {
     const struct tl_atom *atom = &g->u->atoms.item[at];
     const enum tl_cue before = cue_before(g->u, at);
@@ -141,7 +141,7 @@ static int32_t day_of(const struct gathering *g, size_t at)
 }
 
 /* "Every Friday, from March 12" names one day. */
-static bool only_recurs(const struct gathering *g, size_t at)
+static bool only_recurs(const struct talk_wish_collector *g, size_t at)
 {
     const struct tl_atoms *atoms = &g->u->atoms;
     const struct tl_atom *atom = &atoms->item[at];
@@ -183,7 +183,7 @@ static bool is_in_passing(const struct tl_utterance *u, size_t value)
     return strange;
 }
 
-static void take_day(struct gathering *g, size_t at)
+static void take_day(struct talk_wish_collector *g, size_t at)
 {
     const struct tl_atom *atom = &g->u->atoms.item[at];
 
@@ -199,7 +199,7 @@ static void take_day(struct gathering *g, size_t at)
 }
 
 /* "A week later" moves the day before it, and "over six months" counts installments. */
-static void take_span(struct gathering *g, size_t at)
+static void take_span(struct talk_wish_collector *g, size_t at)
 {
     const struct tl_utterance *u = g->u;
     const struct tl_atom *atom = &u->atoms.item[at];
@@ -228,7 +228,7 @@ static void take_span(struct gathering *g, size_t at)
 
 /* ---- amounts ---- */
 
-static bool is_day_number(const struct gathering *g, size_t at)
+static bool is_day_number(const struct talk_wish_collector *g, size_t at)
 {
     const struct tl_atoms *atoms = &g->u->atoms;
     const struct tl_atom *atom = &atoms->item[at];
@@ -238,7 +238,7 @@ static bool is_day_number(const struct gathering *g, size_t at)
            (g->in->asked_day || tl_atom_is(atoms, at - 1u, "on|starting|start|beginning"));
 }
 
-static void take_day_number(struct gathering *g, int32_t number)
+static void take_day_number(struct talk_wish_collector *g, int32_t number)
 {
     struct tl_atom day = {.kind = TL_ATOM_DAY, .form = TL_DAY_OF_MONTH, .on = g->in->today};
 
@@ -265,7 +265,7 @@ static bool is_discount(const struct tl_atoms *atoms, size_t at)
              !tl_atom_is(atoms, at - 1u, "pay|the|all|whole|paying")));
 }
 
-static int64_t amount_of(const struct gathering *g, size_t at)
+static int64_t amount_of(const struct talk_wish_collector *g, size_t at)
 {
     const struct tl_atom *atom = &g->u->atoms.item[at];
     const bool relative =
@@ -281,7 +281,7 @@ static int64_t amount_of(const struct gathering *g, size_t at)
     return atom->unsure || relative || cents <= 0 ? UNCLEAR : cents;
 }
 
-static void take_unit(struct gathering *g, const struct tl_atom *atom)
+static void take_unit(struct talk_wish_collector *g, const struct tl_atom *atom)
 {
     char *words = tl_cues_fold(atom->text);
     const bool by_payday = tl_cue_found(words, "pay|check|cheque|time|vez");
@@ -295,7 +295,7 @@ static void take_unit(struct gathering *g, const struct tl_atom *atom)
 /* ---- gathering ---- */
 
 /* The whole balance "a week from Friday" is paid once. */
-static bool is_distance(const struct gathering *g, size_t at)
+static bool is_distance(const struct talk_wish_collector *g, size_t at)
 {
     const struct tl_atoms *atoms = &g->u->atoms;
     size_t next = at - 1u;
@@ -304,7 +304,7 @@ static bool is_distance(const struct gathering *g, size_t at)
            atoms->item[at - 1u].cents >= g->in->owed_minor;
 }
 
-static void take_offered(struct gathering *g, size_t at)
+static void take_offered(struct talk_wish_collector *g, size_t at)
 {
     const struct tl_atom *atom = &g->u->atoms.item[at];
 
@@ -339,7 +339,7 @@ static void forget_amount(struct tl_wish *wish)
     wish->all = wish->least = wish->typed = false;
 }
 
-static void take_rejected(struct gathering *g, const struct tl_atom *atom)
+static void take_rejected(struct talk_wish_collector *g, const struct tl_atom *atom)
 {
     struct tl_wish *wish = g->wish;
 
@@ -366,7 +366,7 @@ static bool means_today(const struct tl_utterance *u, size_t at)
             tl_atom_is(&u->atoms, at - 1u, "<amount>|<share>"));
 }
 
-static void look_ahead(struct gathering *g)
+static void look_ahead(struct talk_wish_collector *g)
 {
     for (size_t at = 0; at < g->u->atoms.count; at++) {
         const struct tl_atom *atom = &g->u->atoms.item[at];
@@ -379,7 +379,7 @@ static void look_ahead(struct gathering *g)
     }
 }
 
-static void gather(struct gathering *g)
+static void gather(struct talk_wish_collector *g)
 {
     const struct tl_utterance *u = g->u;
 
@@ -403,7 +403,7 @@ static void gather(struct gathering *g)
 }
 
 /* What was said in passing counts only where nothing else was said. */
-static void fall_back(struct gathering *g)
+static void fall_back(struct talk_wish_collector *g)
 {
     if (g->days.count == 0)
         g->days = g->other_days;
@@ -415,12 +415,12 @@ static void fall_back(struct gathering *g)
 
 /* ---- several payments ---- */
 
-static bool says_at(const struct gathering *g, size_t at, const char *pattern)
+static bool says_at(const struct talk_wish_collector *g, size_t at, const char *pattern)
 {
     return tl_atoms_take(&g->u->atoms, &at, pattern);
 }
 
-static bool is_named_down(const struct gathering *g, size_t at)
+static bool is_named_down(const struct talk_wish_collector *g, size_t at)
 {
     return says_at(g, at + 1u, "as? a? de? down|downpayment|upfront|enganche|entrada|inicial") ||
            says_at(g, at + 1u, "up front") || says_at(g, at - 2u, "down payment") ||
@@ -429,7 +429,7 @@ static bool is_named_down(const struct gathering *g, size_t at)
 }
 
 /* The place of the amount that is paid once, ahead of smaller installments; UNCLEAR if none is. */
-static int down_place(const struct gathering *g)
+static int down_place(const struct talk_wish_collector *g)
 {
     const struct values *sums = &g->amounts;
     const int place = sums->count == 2 && sums->item[1] > sums->item[0];
@@ -447,7 +447,7 @@ static int down_place(const struct gathering *g)
 }
 
 /* "200 on Friday, then 50 a month from the 1st" leaves the 50 and Friday to be read as usual. */
-static void take_down_payment(struct gathering *g)
+static void take_down_payment(struct talk_wish_collector *g)
 {
     const int place = down_place(g);
     const struct values sums = g->amounts;
@@ -477,7 +477,7 @@ static void take_down_payment(struct gathering *g)
 }
 
 /* "The 1st and the 15th" are one period.  Of the days gathered, only the first payment's stays. */
-static void take_month_days(struct gathering *g, size_t at, size_t other)
+static void take_month_days(struct talk_wish_collector *g, size_t at, size_t other)
 {
     const struct tl_atom *one = &g->u->atoms.item[at];
     const struct tl_atom *two = &g->u->atoms.item[other];
@@ -507,7 +507,7 @@ static void take_month_days(struct gathering *g, size_t at, size_t other)
     add(&g->units, TL_UNIT_HALF_MONTH);
 }
 
-static void find_month_days(struct gathering *g)
+static void find_month_days(struct talk_wish_collector *g)
 {
     const struct tl_atoms *atoms = &g->u->atoms;
 
@@ -532,7 +532,7 @@ static bool is_spaced(const struct values *days, enum tl_time_unit unit)
 }
 
 /* "Half today and half in two weeks" is a plan. */
-static void join_payments(struct gathering *g)
+static void join_payments(struct talk_wish_collector *g)
 {
     const int64_t owed = g->in->owed_minor;
     const int64_t amount = only(&g->amounts, owed);
@@ -566,7 +566,7 @@ static void join_payments(struct gathering *g)
 /* ---- the wish ---- */
 
 /* Not in "I hate payments.  Put me down for the full amount." */
-static bool asks_for_plan(const struct gathering *g)
+static bool asks_for_plan(const struct talk_wish_collector *g)
 {
     bool plan = false;
     bool in_clause = false;
@@ -582,7 +582,7 @@ static bool asks_for_plan(const struct gathering *g)
 }
 
 /* Of less than the balance: a settlement goes on, or one is offered as a single payment. */
-static bool means_settlement(const struct gathering *g)
+static bool means_settlement(const struct talk_wish_collector *g)
 {
     if (g->wish->kind == TL_TERMS_SETTLEMENT && !has(g, TL_CUE(PART)) &&
         (g->u->negated & (TL_CUE(SETTLE) | TL_CUE(LESS))) == 0 &&
@@ -591,7 +591,7 @@ static bool means_settlement(const struct gathering *g)
     return (g->in->intents & INTENT(SETTLE)) != 0 && has(g, TL_CUE(ONCE)) && !has(g, TL_CUE(ALL));
 }
 
-static enum tl_terms_kind kind_without_cue(const struct gathering *g, int64_t amount)
+static enum tl_terms_kind kind_without_cue(const struct talk_wish_collector *g, int64_t amount)
 {
     const enum tl_terms_kind before = g->wish->kind;
 
@@ -603,19 +603,19 @@ static enum tl_terms_kind kind_without_cue(const struct gathering *g, int64_t am
 }
 
 /* An amount below the balance that is to end the debt. */
-static enum tl_terms_kind kind_of_payoff(const struct gathering *g)
+static enum tl_terms_kind kind_of_payoff(const struct talk_wish_collector *g)
 {
     return g->wish->kind == TL_TERMS_PLAN && !has(g, TL_CUE(SETTLE) | TL_CUE(ONCE))
                ? TL_TERMS_PLAN
                : TL_TERMS_SETTLEMENT;
 }
 
-static enum tl_terms_kind kind_of_parts(const struct gathering *g, bool partial)
+static enum tl_terms_kind kind_of_parts(const struct talk_wish_collector *g, bool partial)
 {
     return partial && !has(g, TL_CUE(PLAN)) ? g->wish->kind : TL_TERMS_PLAN;
 }
 
-static enum tl_terms_kind kind_of(const struct gathering *g, int64_t amount)
+static enum tl_terms_kind kind_of(const struct talk_wish_collector *g, int64_t amount)
 {
     const bool whole = amount == 0 || amount >= g->in->owed_minor;
     const bool partial = amount > 0 && !whole;
@@ -638,7 +638,7 @@ static enum tl_terms_kind kind_of(const struct gathering *g, int64_t amount)
     return kind_without_cue(g, amount);
 }
 
-static void set_kind(const struct gathering *g, enum tl_terms_kind kind)
+static void set_kind(const struct talk_wish_collector *g, enum tl_terms_kind kind)
 {
     struct tl_wish *wish = g->wish;
     const bool keeps = wish->kind == TL_TERMS_NONE || wish->needs_purpose ||
@@ -653,7 +653,7 @@ static void set_kind(const struct gathering *g, enum tl_terms_kind kind)
     wish->kind = kind;
 }
 
-static void set_amount(struct gathering *g, int64_t amount)
+static void set_amount(struct talk_wish_collector *g, int64_t amount)
 {
     struct tl_wish *wish = g->wish;
     const int64_t count = only(&g->counts, 0);
@@ -678,7 +678,7 @@ static void set_amount(struct gathering *g, int64_t amount)
         g->news.loose = (g->in->owed_minor - wish->down_minor - 1) / amount + 1 != count;
 }
 
-static void set_unit(const struct gathering *g)
+static void set_unit(const struct talk_wish_collector *g)
 {
     struct tl_wish *wish = g->wish;
     const int64_t unit = only(&g->units, 0);
@@ -691,7 +691,7 @@ static void set_unit(const struct gathering *g)
     }
 }
 
-static int64_t day_meant(const struct gathering *g)
+static int64_t day_meant(const struct talk_wish_collector *g)
 {
     const int64_t day = only(&g->days, 0);
     const int64_t payday = only(&g->paydays, 0);
@@ -708,7 +708,7 @@ static int64_t day_meant(const struct gathering *g)
                : 0;
 }
 
-static void set_day(const struct gathering *g, int64_t day)
+static void set_day(const struct talk_wish_collector *g, int64_t day)
 {
     struct tl_wish *wish = g->wish;
 
@@ -721,7 +721,7 @@ static void set_day(const struct gathering *g, int64_t day)
 }
 
 /* A word that we could not place may have made the payment the first of several. */
-static bool hints_at_more(const struct gathering *g)
+static bool hints_at_more(const struct talk_wish_collector *g)
 {
     for (size_t at = 0; at < g->u->atoms.count && !has(g, TL_CUE(ONCE) | TL_CUE(PART)); at++)
         if (g->u->role[at] == TL_USE_OFFERED &&
@@ -734,7 +734,7 @@ static bool hints_at_more(const struct gathering *g)
 }
 
 /* One payment, where nothing says otherwise: "200 on Friday", "I will pay on Friday". */
-static void assume_promise(const struct gathering *g, int64_t amount)
+static void assume_promise(const struct talk_wish_collector *g, int64_t amount)
 {
     struct tl_wish *wish = g->wish;
     const bool pays =
@@ -761,7 +761,7 @@ struct tl_wish_news tl_wish_update(struct tl_wish *wish, const struct tl_utteran
                                    const struct tl_wish_setting *setting)
 {
     const uint64_t offering = TL_CUE(PAY) | TL_CUE(OFFER) | TL_CUE(TAKE) | TL_CUE(WILL);
-    struct gathering g = {.wish = wish, .u = u, .in = setting};
+    struct talk_wish_collector g = {.wish = wish, .u = u, .in = setting};
     int64_t amount;
     int64_t day;
 

@@ -34,7 +34,7 @@ static const struct tl_column columns[] = {
 const struct tl_shape tl_intents_try_shape = {
     "assistant.try", "Messages", {{.list = true, .columns = columns}}};
 
-struct reading {
+struct intent_reader {
     struct tl_json *texts;
     struct tl_json *talks; /* the name of each text's conversation, if there is such a column */
     int talk_at;
@@ -45,7 +45,7 @@ struct reading {
     struct tl_why *why;
 };
 
-static enum tl_status take_header(struct reading *r, const struct tl_csv_row *row)
+static enum tl_status take_header(struct intent_reader *r, const struct tl_csv_row *row)
 {
     const int at = tl_column_find(row, tl_bytes_str("text"));
 
@@ -58,7 +58,7 @@ static enum tl_status take_header(struct reading *r, const struct tl_csv_row *ro
     return TL_OK;
 }
 
-static enum tl_status take_text(struct reading *r, size_t line, struct tl_bytes text)
+static enum tl_status take_text(struct intent_reader *r, size_t line, struct tl_bytes text)
 {
     r->bytes += text.len;
     if (r->bytes > TL_INTENTS_FILE_MAX)
@@ -72,7 +72,7 @@ static enum tl_status take_text(struct reading *r, size_t line, struct tl_bytes 
 
 static enum tl_status take_row(void *context, const struct tl_csv_row *row)
 {
-    struct reading *r = context;
+    struct intent_reader *r = context;
 
     if (row->line < r->found->header_line)
         return TL_OK;
@@ -94,7 +94,7 @@ static enum tl_status take_row(void *context, const struct tl_csv_row *row)
 
 static enum tl_status take_bad(void *context, const struct tl_csv_row *row, const char *reason)
 {
-    struct reading *r = context;
+    struct intent_reader *r = context;
 
     /* So is a quotation mark in a line that does not begin with one. */
     if (r->columns == 1 && reason != tl_csv_too_long && reason != tl_csv_too_wide &&
@@ -133,7 +133,7 @@ struct setting {
 static bool read_invoice(struct tl_open_debt *out, char *item)
 {
     char *amount = strchr(item, '=');
-    struct tl_figure figure;
+    struct tl_reply_figure figure;
 
     *out = (struct tl_open_debt){.number = item, .asked = true};
     if (amount == NULL)
@@ -264,7 +264,7 @@ static enum tl_status read_balance(struct setting *s, struct tl_why *why)
     return TL_OK;
 }
 
-static enum tl_status emit(const struct tl_intents_file *file, const struct reading *r,
+static enum tl_status emit(const struct tl_intents_file *file, const struct intent_reader *r,
                            struct tl_sink *sink, struct tl_why *why)
 {
     struct setting s = {.file = file,
@@ -300,7 +300,7 @@ enum tl_status tl_intents_try(const struct tl_intents_file *file, struct tl_sink
                                          .context = names};
     struct tl_table_found found;
     struct tl_why cause = {0};
-    struct reading r = {
+    struct intent_reader r = {
         .texts = tl_json_array(), .talks = tl_json_array(), .found = &found, .why = &cause};
     enum tl_status status = tl_table_read(
         file->path, &wants, &(struct tl_csv_sink){take_row, take_bad, &r}, &found, &cause);

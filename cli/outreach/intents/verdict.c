@@ -217,7 +217,7 @@ static bool is_small_talk(const struct tl_reading *reading, const struct tl_scor
 static bool asks_for_more(const struct tl_reading *reading, uint32_t routine)
 {
     for (size_t i = 0; i < reading->lexemes.count; i++) {
-        const struct tl_note *clause = &reading->note[i];
+        const struct tl_clause_note *clause = &reading->note[i];
 
         if (clause->asks && !clause->covered && ((clause->found | clause->hinted) & routine) == 0)
             return true;

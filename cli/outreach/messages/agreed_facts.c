@@ -92,7 +92,7 @@ static void set_card(struct tl_json *facts, struct tl_outgoing *o, const struct 
 
 static void set_terms(struct tl_json *facts, struct tl_outgoing *o, const struct tl_due *due)
 {
-    struct tl_debiting d = {.book = o->book};
+    struct tl_debit_session d = {.book = o->book};
     struct tl_debit_case debt;
 
     if (tl_debit_case_load(&debt, &d, &due->case_id)) {

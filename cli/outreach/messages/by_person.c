@@ -27,7 +27,7 @@ static struct marks marks_of(const struct tl_told_debt *about)
     return m;
 }
 
-static void evidence_write(char out[EVIDENCE_TEXT], const struct tl_evidence *evidence)
+static void evidence_write(char out[EVIDENCE_TEXT], const struct tl_identity_evidence *evidence)
 {
     for (size_t i = 0; i < TL_TRAITS; i++)
         (void)snprintf(out + 16u * i, 17, "%016" PRIx64, evidence->of[i]);
@@ -36,7 +36,7 @@ static void evidence_write(char out[EVIDENCE_TEXT], const struct tl_evidence *ev
 static bool is_like(const struct tl_told_debt *about, const char *text)
 {
     uint8_t bytes[8u * TL_TRAITS];
-    struct tl_evidence other;
+    struct tl_identity_evidence other;
 
     if (!tl_unhex(bytes, sizeof bytes, text))
         return true;

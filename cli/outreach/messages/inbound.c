@@ -25,7 +25,7 @@
 #define GIVE_UP_S       (2 * 86400)
 #define AWAITED_AT_ONCE "1000"
 
-struct receiving {
+struct inbound_receiver {
     const struct tl_inbound *in;
     struct tl_records *records;
     struct tl_given given;
@@ -43,14 +43,15 @@ struct receiving {
     enum tl_inbound_kind kind;
 };
 
-static void each_debt(struct receiving *r, bool (*take)(void *host, const struct tl_label *label))
+static void each_debt(struct inbound_receiver *r,
+                      bool (*take)(void *host, const struct tl_label *label))
 {
     for (size_t i = 0; i < r->debts->count; i++)
         tl_label_of(r->records, &r->debts->item[i], &(struct tl_label_visitor){take, r});
 }
 
 /* An earlier message to the same address stands in for one that a restore has lost. */
-static void find_lost(struct receiving *r)
+static void find_lost(struct inbound_receiver *r)
 {
     char id[TL_MESSAGE_ID_TEXT];
 
@@ -60,12 +61,12 @@ static void find_lost(struct receiving *r)
 }
 
 /* Whether it answers a message of ours, which the records may have lost. */
-static bool is_answer(const struct receiving *r)
+static bool is_answer(const struct inbound_receiver *r)
 {
     return r->named || r->lost.address.text[0] != '\0';
 }
 
-static void find_message(struct receiving *r)
+static void find_message(struct inbound_receiver *r)
 {
     r->named = tl_journal_find(r->records, TL_JOURNAL_SELECT "id = ?", r->in->id, &r->message) ||
                tl_journal_find(r->records, TL_JOURNAL_SELECT "tracking <> '' AND tracking = ?",
@@ -84,14 +85,14 @@ static void find_message(struct receiving *r)
 }
 
 /* A stranger's words prove nothing, so this only pauses until a person has read them. */
-static void find_by_number(struct receiving *r)
+static void find_by_number(struct inbound_receiver *r)
 {
     r->by_number = r->kind == TL_INBOUND_REPLY && r->message.id[0] == '\0';
     for (size_t i = 0; r->by_number && i < r->debts->count && r->message.id[0] == '\0'; i++)
         (void)tl_last_message_of(r->records, &r->debts->item[i], &r->message);
 }
 
-static bool is_from_recipient(const struct receiving *r)
+static bool is_from_recipient(const struct inbound_receiver *r)
 {
     return r->message.id[0] != '\0' &&
            (r->address.text[0] == '\0' || strcmp(r->address.text, r->message.address.text) == 0);
@@ -103,7 +104,7 @@ static bool is_failure(enum tl_inbound_kind kind)
 }
 
 /* What cannot be acted on as it is goes to a person. */
-static void settle_kind(struct receiving *r)
+static void settle_kind(struct inbound_receiver *r)
 {
     const bool failure = is_failure(r->kind);
 
@@ -155,12 +156,12 @@ struct tl_json *tl_words_received(const char *address, const char *subject, cons
 }
 
 /* Copies for further customers do without them. */
-static size_t count_files(const struct receiving *r)
+static size_t count_files(const struct inbound_receiver *r)
 {
     return r->kind == TL_INBOUND_REPLY && r->customers == NULL ? r->in->file_count : 0;
 }
 
-static struct tl_json *words_of(const struct receiving *r, bool from_debtor)
+static struct tl_json *words_of(const struct inbound_receiver *r, bool from_debtor)
 {
     const struct tl_inbound *in = r->in;
     struct tl_json *names = tl_json_array();
@@ -187,7 +188,7 @@ static struct tl_json *words_of(const struct receiving *r, bool from_debtor)
 }
 
 /* The ledger knows channels and no addresses, and must not take the debtor's new one for wrong. */
-static bool is_superseded(const struct receiving *r)
+static bool is_superseded(const struct inbound_receiver *r)
 {
     const struct tl_journal_row *m = &r->message;
 
@@ -201,7 +202,7 @@ static bool is_superseded(const struct receiving *r)
 }
 
 /* For the same reason, one contact's stop goes there only if no other contact is left. */
-static bool ends_channel(const struct receiving *r)
+static bool ends_channel(const struct inbound_receiver *r)
 {
     return (r->kind == TL_INBOUND_OPT_OUT ||
             (r->kind == TL_INBOUND_WRONG_PERSON && !is_superseded(r))) &&
@@ -209,7 +210,7 @@ static bool ends_channel(const struct receiving *r)
 }
 
 /* Only the recipient's own words count as the debtor's contact.  False: the event is known. */
-static bool keep(struct receiving *r)
+static bool keep(struct inbound_receiver *r)
 {
     const bool reply = r->kind == TL_INBOUND_REPLY;
     const bool for_ledger =
@@ -253,8 +254,8 @@ static struct tl_alias customer_of(const struct tl_records *records, const struc
 /* An attorney may write about several customers.  Each gets a copy, and waits for an answer. */
 static bool keep_for_further(void *host, const struct tl_label *label)
 {
-    const struct receiving *first = host;
-    struct receiving r = *first;
+    const struct inbound_receiver *first = host;
+    struct inbound_receiver r = *first;
 
     if (!tl_last_message_of(r.records, &label->case_id, &r.message))
         return true;
@@ -285,9 +286,9 @@ static void note_debt(struct tl_records *records, const char *id, const struct t
 /* Without a message, only the reporting database knows the customer: see tl_replies_assign. */
 static bool keep_for_unwritten(void *host, const struct tl_label *label)
 {
-    struct receiving *first = host;
+    struct inbound_receiver *first = host;
     const struct tl_alias customer = customer_of(first->records, label);
-    struct receiving r = *first;
+    struct inbound_receiver r = *first;
 
     if (label->erased || tl_json_get(first->customers, customer.text) != NULL)
         return true;
@@ -302,7 +303,7 @@ static bool keep_for_unwritten(void *host, const struct tl_label *label)
     return true;
 }
 
-static void keep_for_all_named(struct receiving *r)
+static void keep_for_all_named(struct inbound_receiver *r)
 {
     r->customers = tl_json_object();
     each_debt(r, keep_for_further);
@@ -311,7 +312,7 @@ static void keep_for_all_named(struct receiving *r)
     r->customers = NULL;
 }
 
-static void stop(struct receiving *r, const struct tl_alias *address)
+static void stop(struct inbound_receiver *r, const struct tl_alias *address)
 {
     const struct tl_way_info *way = &tl_ways[r->in->way];
 
@@ -320,7 +321,7 @@ static void stop(struct receiving *r, const struct tl_alias *address)
                                                             : way->stops);
 }
 
-static void come_back(struct receiving *r)
+static void come_back(struct inbound_receiver *r)
 {
     struct tl_journal_row *m = &r->message;
 
@@ -337,7 +338,7 @@ static void come_back(struct receiving *r)
     tl_copies_came_back(r->records, m);
 }
 
-static void disown(struct receiving *r)
+static void disown(struct inbound_receiver *r)
 {
     struct tl_journal_row *m = &r->message;
 
@@ -349,7 +350,7 @@ static void disown(struct receiving *r)
     tl_journal_move(&r->given, m, TL_BOUNCED);
 }
 
-static void opt_out(struct receiving *r)
+static void opt_out(struct inbound_receiver *r)
 {
     const struct tl_journal_row *m = &r->message;
 
@@ -360,7 +361,7 @@ static void opt_out(struct receiving *r)
         come_back(r);
 }
 
-static void apply(struct receiving *r)
+static void apply(struct inbound_receiver *r)
 {
     struct tl_journal_row *m = &r->message;
 
@@ -396,7 +397,7 @@ static void apply(struct receiving *r)
 
 /* It stops only the address that it came from, and our messages may reach that person through
  * another.  One without words comes with a reply of its own. */
-static void pass_on_stray_stop(struct receiving *r)
+static void pass_on_stray_stop(struct inbound_receiver *r)
 {
     if (r->in->text == NULL && r->in->detail == NULL)
         return;
@@ -408,7 +409,8 @@ static void pass_on_stray_stop(struct receiving *r)
 }
 
 /* False: the event is known. */
-static bool take_event(struct receiving *r, bool by_staff, const struct tl_listener *listener)
+static bool take_event(struct inbound_receiver *r, bool by_staff,
+                       const struct tl_listener *listener)
 {
     find_by_number(r);
     /* A sender's clock can be wrong, but nothing answers a message before it leaves. */
@@ -430,15 +432,15 @@ static bool take_event(struct receiving *r, bool by_staff, const struct tl_liste
 }
 
 /* An opt-out that says more is stored without words, and again as a reply with them. */
-static void take_sorted(const struct receiving *found, bool by_staff,
+static void take_sorted(const struct inbound_receiver *found, bool by_staff,
                         const struct tl_listener *listener)
 {
-    struct tl_sorting s = {.message = found->message, .named = is_answer(found)};
-    struct receiving r = *found;
-    struct receiving more;
+    struct tl_sorted_mail s = {.message = found->message, .named = is_answer(found)};
+    struct inbound_receiver r = *found;
+    struct inbound_receiver more;
     struct tl_inbound stop;
 
-    tl_sorting_read(&s, r.records, r.in);
+    tl_sorted_mail_read(&s, r.records, r.in);
     r.in = &s.event;
     r.message = s.message;
     r.debts = &s.debts;
@@ -454,7 +456,7 @@ static void take_sorted(const struct receiving *found, bool by_staff,
     }
     if (!s.dropped && take_event(&r, by_staff, listener) && s.says_more)
         (void)take_event(&more, by_staff, listener);
-    tl_sorting_fini(&s);
+    tl_sorted_mail_fini(&s);
 }
 
 static bool is_known(struct tl_records *records, const char *key)
@@ -465,7 +467,7 @@ static bool is_known(struct tl_records *records, const char *key)
                                        TL_VALUES(id.text), 0) != 0;
 }
 
-static void take_new(struct receiving *r, bool by_staff, const struct tl_listener *listener)
+static void take_new(struct inbound_receiver *r, bool by_staff, const struct tl_listener *listener)
 {
     /* Its new key is stored too, so that it stays known when a move changes its bytes. */
     if (is_known(r->records, r->in->former_key))
@@ -478,25 +480,25 @@ static void take_new(struct receiving *r, bool by_staff, const struct tl_listene
         take_sorted(r, by_staff, listener);
 }
 
-/* The caller frees the result with tl_sorting_fini. */
-static struct tl_sorting sorting_of(struct receiving r)
+/* The caller frees the result with tl_sorted_mail_fini. */
+static struct tl_sorted_mail sorting_of(struct inbound_receiver r)
 {
-    struct tl_sorting sorting;
+    struct tl_sorted_mail sorting;
 
     find_message(&r);
-    sorting = (struct tl_sorting){.message = r.message, .named = is_answer(&r)};
-    tl_sorting_read(&sorting, r.records, r.in);
+    sorting = (struct tl_sorted_mail){.message = r.message, .named = is_answer(&r)};
+    tl_sorted_mail_read(&sorting, r.records, r.in);
     return sorting;
 }
 
 /* Only the search index knows an address to which nothing has gone yet.  While it is behind, email
  * that would be dropped as a stranger's fails, so that it is read again. */
-static enum tl_status prepare_for_stranger(struct tl_workspace *ws, const struct receiving *r,
-                                           struct tl_why *why)
+static enum tl_status prepare_for_stranger(struct tl_workspace *ws,
+                                           const struct inbound_receiver *r, struct tl_why *why)
 {
     struct tl_journal_row message;
     struct tl_why cause = {0};
-    struct tl_sorting sorting;
+    struct tl_sorted_mail sorting;
     enum tl_status status;
     bool undecided;
 
@@ -510,7 +512,7 @@ static enum tl_status prepare_for_stranger(struct tl_workspace *ws, const struct
         return TL_OK;
     sorting = sorting_of(*r);
     undecided = sorting.unless_customer;
-    tl_sorting_fini(&sorting);
+    tl_sorted_mail_fini(&sorting);
     return undecided
                ? tl_why_set(
                      why, status,
@@ -522,7 +524,7 @@ static enum tl_status prepare_for_stranger(struct tl_workspace *ws, const struct
 static enum tl_status receive(struct tl_workspace *ws, const struct tl_inbound *inbound,
                               bool by_staff, struct tl_why *why)
 {
-    struct receiving r = {.in = inbound, .kind = inbound->kind, .time_s = tl_now_s()};
+    struct inbound_receiver r = {.in = inbound, .kind = inbound->kind, .time_s = tl_now_s()};
     const bool misdirected_letter =
         inbound->kind == TL_INBOUND_WRONG_PERSON && inbound->way == TL_WAY_LETTERS;
     enum tl_status status;
@@ -557,8 +559,8 @@ enum tl_status tl_message_receive(struct tl_workspace *ws, const struct tl_inbou
 enum tl_status tl_message_is_ours(struct tl_workspace *ws, const struct tl_inbound *inbound,
                                   bool *out, struct tl_why *why)
 {
-    struct receiving r = {.in = inbound, .kind = inbound->kind};
-    struct tl_sorting sorting;
+    struct inbound_receiver r = {.in = inbound, .kind = inbound->kind};
+    struct tl_sorted_mail sorting;
     enum tl_status status = tl_messages_open(ws, &r.given, &r.records, why);
 
     if (status != TL_OK)
@@ -569,7 +571,7 @@ enum tl_status tl_message_is_ours(struct tl_workspace *ws, const struct tl_inbou
         return status;
     sorting = sorting_of(r);
     *out = !sorting.dropped;
-    tl_sorting_fini(&sorting);
+    tl_sorted_mail_fini(&sorting);
     return tl_db_status(r.records->db, why);
 }
 

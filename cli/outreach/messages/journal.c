@@ -89,7 +89,7 @@ bool tl_journal_is(const struct tl_journal_row *row, const char *state)
     return strcmp(row->state, state) == 0;
 }
 
-struct naming {
+struct journal_namer {
     char *id;
     bool reply;
     size_t found;
@@ -98,7 +98,7 @@ struct naming {
 enum tl_status tl_journal_name(struct tl_records *records, const char *start, char id[33],
                                bool *reply, struct tl_why *why)
 {
-    struct naming n = {.id = id};
+    struct journal_namer n = {.id = id};
     const size_t len = start != NULL ? strspn(start, "0123456789abcdefghijklmnopqrstuvwxyz") : 0;
     char end[80];
 

@@ -212,13 +212,13 @@ static enum tl_status record_all(struct tl_workspace *ws, bool answers, uint64_t
 
 /* ---- replies and opt-outs ---- */
 
-struct answering {
+struct ledger_answer {
     struct tl_records *records;
     struct tl_batch batch;
     struct tl_json *ids;
 };
 
-static void add_entry(struct answering *a, struct tl_entry entry, const union tl_body *body,
+static void add_entry(struct ledger_answer *a, struct tl_entry entry, const union tl_body *body,
                       const char *suffix)
 {
     char ref[TL_EXT_REF_MAX + 1u];
@@ -230,7 +230,7 @@ static void add_entry(struct answering *a, struct tl_entry entry, const union tl
 }
 
 /* The contract closes recorded calls along with all calls, so one entry serves for both. */
-static void add_opt_outs(struct answering *a, struct tl_entry entry, uint8_t debtor,
+static void add_opt_outs(struct ledger_answer *a, struct tl_entry entry, uint8_t debtor,
                          const struct tl_way_info *way)
 {
     const uint32_t stops =
@@ -244,7 +244,7 @@ static void add_opt_outs(struct answering *a, struct tl_entry entry, uint8_t deb
                           spoken ? "-calls" : "");
 }
 
-static void add_wrong_address(struct answering *a, struct tl_entry entry, uint8_t debtor,
+static void add_wrong_address(struct ledger_answer *a, struct tl_entry entry, uint8_t debtor,
                               const struct tl_way_info *way)
 {
     entry.type = TL_ENTRY_ADDRESS;
@@ -256,7 +256,7 @@ static void add_wrong_address(struct answering *a, struct tl_entry entry, uint8_
 }
 
 /* id, kind, way, time_s, sealed; the message's case_id, debtor, offset_min, id */
-static void take_inbound(struct answering *a, const struct tl_db_row *row)
+static void take_inbound(struct ledger_answer *a, const struct tl_db_row *row)
 {
     const struct tl_moment moment =
         tl_moment_of(tl_row_int(row, "time_s"), (int32_t)tl_row_int(row, "offset_min"));
@@ -306,7 +306,7 @@ static void take_inbound(struct answering *a, const struct tl_db_row *row)
 static enum tl_status record_inbound(struct tl_workspace *ws, struct tl_records *records,
                                      bool *more, struct tl_why *why)
 {
-    struct answering a = {.records = records, .ids = tl_json_array()};
+    struct ledger_answer a = {.records = records, .ids = tl_json_array()};
     struct tl_import_result done = {0};
     struct tl_client *client;
     enum tl_status status;

@@ -201,7 +201,7 @@ void tl_letter_note(const struct tl_outgoing *o, const struct tl_outgoing_row *r
 
 /* ---- outdated letters ---- */
 
-struct comparing {
+struct letter_comparison {
     struct tl_records *records;
     struct tl_casebook *book;
     const struct tl_journal_row *letter;
@@ -209,7 +209,7 @@ struct comparing {
     bool replied; /* about one of its debts */
 };
 
-static bool compare_debt(struct comparing *c, const struct tl_db_row *row)
+static bool compare_debt(struct letter_comparison *c, const struct tl_db_row *row)
 {
     static const char *const words[] = {
         "a debt has ended or left your member",   "a debt is disputed",
@@ -255,7 +255,7 @@ static const char *news_of(struct tl_records *records, struct tl_casebook *book,
                         strstr("validation validation_copy correction balance verification "
                                "agreement authorization paid_in_full",
                                letter->step) != NULL;
-    struct comparing c = {.records = records, .book = book, .letter = letter};
+    struct letter_comparison c = {.records = records, .book = book, .letter = letter};
 
     TL_FEW_ROWS (row, records->db,
                  "SELECT case_id, owed_minor, paid_minor, marks FROM letter_debt WHERE message = ?"

@@ -106,7 +106,7 @@ const struct tl_shape tl_message_shape = {
     "Message",
     {{.columns = word_columns}, {.columns = proof_columns}, {.columns = sequel_columns}}};
 
-struct listing {
+struct message_lister {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_sink *sink;
@@ -114,7 +114,7 @@ struct listing {
     enum tl_status status;
 };
 
-static enum tl_status begin(struct listing *l, const struct tl_shape *shape)
+static enum tl_status begin(struct message_lister *l, const struct tl_shape *shape)
 {
     struct tl_given given;
 
@@ -124,14 +124,14 @@ static enum tl_status begin(struct listing *l, const struct tl_shape *shape)
     return l->status;
 }
 
-static enum tl_status end(struct listing *l)
+static enum tl_status end(struct message_lister *l)
 {
     if (l->status == TL_OK)
         l->status = tl_db_status(l->records->db, l->why);
     return l->status == TL_OK ? tl_emit_end(l->sink, l->why) : l->status;
 }
 
-static bool emit(struct listing *l, struct tl_json *row)
+static bool emit(struct message_lister *l, struct tl_json *row)
 {
     l->status = tl_emit_row(l->sink, 0, row, l->why);
     return l->status == TL_OK;
@@ -146,14 +146,14 @@ static bool take_label(void *host, const struct tl_label *label)
     return false;
 }
 
-static void set_case(struct listing *l, struct tl_json *row, const struct tl_id *id)
+static void set_case(struct message_lister *l, struct tl_json *row, const struct tl_id *id)
 {
     tl_json_set(row, "case", tl_json_hex(tl_bytes(id->b, TL_ID_BYTES)));
     tl_label_of(l->records, id, &(struct tl_label_visitor){take_label, row});
 }
 
 /* A message or reply stays the former customer's when its debt moves. */
-static void set_case_then(struct listing *l, struct tl_json *row, const char *item,
+static void set_case_then(struct message_lister *l, struct tl_json *row, const char *item,
                           const struct tl_id *id)
 {
     struct tl_customer_id former;
@@ -184,7 +184,7 @@ static struct tl_json *row_of(const char *id, enum tl_way way, struct tl_moment 
 
 /* ---- messages ---- */
 
-static bool emit_message(struct listing *l, const struct tl_db_row *found)
+static bool emit_message(struct message_lister *l, const struct tl_db_row *found)
 {
     struct tl_journal_row m;
     struct tl_json *row;
@@ -240,7 +240,7 @@ enum tl_status tl_message_log(struct tl_workspace *ws, const struct tl_message_f
     const bool of_case = filter->case_name.name != NULL;
     const bool crossed = filter->state != NULL && strcmp(filter->state, TL_CROSSED) == 0;
     const char *state = filter->state != NULL && !crossed ? filter->state : "";
-    struct listing l = {.ws = ws, .sink = sink, .why = why};
+    struct message_lister l = {.ws = ws, .sink = sink, .why = why};
     size_t count = of_case ? 4 : 3;
     char sql[768];
     struct tl_cell cells[6] = {
@@ -326,8 +326,8 @@ static struct tl_json *excerpt_of(const struct tl_json *words)
     return tl_json_text(tl_bytes(text, len));
 }
 
-struct ranking {
-    struct listing *listing;
+struct message_ranker {
+    struct message_lister *listing;
     struct tl_reply_reader reader;
     struct tl_json *rows[TL_URGENCY_COUNT];
 };
@@ -345,7 +345,7 @@ static void set_unsent(struct tl_json *row, struct tl_records *records, const ch
     tl_drafts_free(&all);
 }
 
-static void take_reply(struct ranking *r, const struct tl_db_row *found)
+static void take_reply(struct message_ranker *r, const struct tl_db_row *found)
 {
     struct tl_stored_reply reply;
     struct tl_json *row;
@@ -377,8 +377,8 @@ static void take_reply(struct ranking *r, const struct tl_db_row *found)
 
 enum tl_status tl_replies(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.ws = ws, .sink = sink, .why = why};
-    struct ranking r = {.listing = &l};
+    struct message_lister l = {.ws = ws, .sink = sink, .why = why};
+    struct message_ranker r = {.listing = &l};
 
     if (begin(&l, &tl_replies_shape) != TL_OK)
         return l.status;
@@ -397,7 +397,7 @@ enum tl_status tl_replies(struct tl_workspace *ws, struct tl_sink *sink, struct 
 
 /* ---- letters to take out ---- */
 
-static bool emit_pulled(struct listing *l, const struct tl_db_row *found)
+static bool emit_pulled(struct message_lister *l, const struct tl_db_row *found)
 {
     struct tl_json *row = tl_json_object();
     char detail[TL_MESSAGE_DETAIL];
@@ -431,7 +431,7 @@ enum tl_status tl_letters_pull(struct tl_workspace *ws, const char *batch, struc
 enum tl_status tl_letters_pulled(struct tl_workspace *ws, const char *batch, struct tl_sink *sink,
                                  struct tl_why *why)
 {
-    struct listing l = {.ws = ws, .sink = sink, .why = why};
+    struct message_lister l = {.ws = ws, .sink = sink, .why = why};
 
     if (begin(&l, &tl_letters_pull_shape) != TL_OK)
         return l.status;
@@ -447,7 +447,7 @@ enum tl_status tl_letters_pulled(struct tl_workspace *ws, const char *batch, str
 
 /* ---- words ---- */
 
-struct opening {
+struct message_opener {
     struct tl_records *records;
     const char *id;
     struct tl_json *words;
@@ -465,7 +465,7 @@ static struct tl_json *draft_answer_of(struct tl_records *records, const char *i
     return draft;
 }
 
-static enum tl_status show(const struct opening *o, const char *out, struct tl_sink *sink,
+static enum tl_status show(const struct message_opener *o, const char *out, struct tl_sink *sink,
                            struct tl_why *why)
 {
     struct tl_hash commitment;
@@ -492,7 +492,7 @@ enum tl_status tl_message_show(struct tl_workspace *ws, const char *id, const ch
                                struct tl_sink *sink, struct tl_why *why)
 {
     char full[33];
-    struct opening o = {.id = full};
+    struct message_opener o = {.id = full};
     struct tl_given given;
     bool reply = false;
     enum tl_status status = tl_messages_open(ws, &given, &o.records, why);
@@ -516,7 +516,7 @@ enum tl_status tl_message_show(struct tl_workspace *ws, const char *id, const ch
 
 /* ---- steps that wait ---- */
 
-static bool emit_waiting_draft(struct listing *l, const struct tl_db_row *found)
+static bool emit_waiting_draft(struct message_lister *l, const struct tl_db_row *found)
 {
     struct tl_json *row = TL_OBJECT(TL_STR("kind", "outbox"));
     struct tl_id id;
@@ -530,7 +530,7 @@ static bool emit_waiting_draft(struct listing *l, const struct tl_db_row *found)
 
 enum tl_status tl_send_waiting(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.ws = ws, .sink = sink, .why = why};
+    struct message_lister l = {.ws = ws, .sink = sink, .why = why};
 
     if (begin(&l, &tl_send_waiting_shape) != TL_OK)
         return l.status;

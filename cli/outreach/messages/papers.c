@@ -18,7 +18,7 @@
 
 /* ---- messages ---- */
 
-struct choosing {
+struct paper_choice {
     struct tl_records *records;
     const struct tl_debtor_visitor *who;
     bool foreign; /* the message names a debt that the visitor may not see */
@@ -39,7 +39,7 @@ static bool is_addressed_to(const struct tl_json *words, const char *name)
 }
 
 /* A business's email may greet a contact, or one of its jobs.  The journal knows whose it was. */
-static bool is_filed_under(const struct choosing *c, const struct tl_journal_row *m)
+static bool is_filed_under(const struct paper_choice *c, const struct tl_journal_row *m)
 {
     const struct tl_work_person visitor = {.family = tl_work_person_called(c->who->name)};
     const struct tl_alias alias =
@@ -49,11 +49,11 @@ static bool is_filed_under(const struct choosing *c, const struct tl_journal_row
 }
 
 /* NULL: it is not for this visitor. */
-static struct tl_json *message_of(struct choosing *c, const struct tl_journal_row *m)
+static struct tl_json *message_of(struct paper_choice *c, const struct tl_journal_row *m)
 {
     struct tl_json *row = NULL;
 
-    *c = (struct choosing){.records = c->records, .who = c->who, .foreign = true, .id = m->id};
+    *c = (struct paper_choice){.records = c->records, .who = c->who, .foreign = true, .id = m->id};
     if (m->debtor != c->who->debtor || (m->way != TL_WAY_LETTERS && m->way != TL_WAY_EMAIL))
         return NULL;
     TL_EACH_ROW (found, c->records->db, "SELECT case_id FROM message_case WHERE message = ?",
@@ -122,7 +122,7 @@ static struct tl_journal_rows sent_to(struct tl_records *records,
 enum tl_status tl_papers_messages(struct tl_workspace *ws, const struct tl_debtor_visitor *who,
                                   const char *id, struct tl_json **out, struct tl_why *why)
 {
-    struct choosing c = {.who = who};
+    struct paper_choice c = {.who = who};
     struct tl_journal_rows rows;
     struct tl_json *list;
     struct tl_given given;

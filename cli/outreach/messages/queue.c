@@ -25,7 +25,7 @@ struct key {
     uint32_t step;
 };
 
-struct loading {
+struct queue_loader {
     struct tl_pass *p;
     struct tl_casebook *book;
     struct tl_facets *facets;
@@ -92,14 +92,14 @@ struct tl_delay tl_queue_lacks_channel(const struct tl_send_rules *rules, uint8_
     return rules->letters ? none : tl_delay_for(TL_DELAY_NO_LETTERS, 0, true);
 }
 
-static void add_key(struct loading *l, struct tl_bytes bytes)
+static void add_key(struct queue_loader *l, struct tl_bytes bytes)
 {
     l->key = tl_mem_grow(l->key, &l->keys_cap, l->keys + 1u, sizeof *l->key);
     l->key[l->keys++] = (struct key){tl_fnv(TL_FNV_START, bytes), (uint32_t)l->p->queued};
 }
 
 /* It keeps the demand's `person`, so that both are on one page. */
-static void add_first_reminder(struct loading *l, struct tl_queued demand)
+static void add_first_reminder(struct queue_loader *l, struct tl_queued demand)
 {
     struct tl_pass *p = l->p;
 
@@ -111,7 +111,7 @@ static void add_first_reminder(struct loading *l, struct tl_queued demand)
 /* kind, customer, case_id, record */
 static bool take_step(void *host, const struct tl_db_row *row)
 {
-    struct loading *l = host;
+    struct queue_loader *l = host;
     struct tl_pass *p = l->p;
     const uint32_t kinds = tl_ways[TL_WAY_LETTERS].kinds | tl_ways[TL_WAY_VOICE].kinds;
     struct tl_queued step = {.person = (uint32_t)p->queued, .rank = (uint32_t)p->queued};
@@ -167,7 +167,7 @@ static uint32_t root_of(struct tl_queued *queue, uint32_t at)
 }
 
 /* A person is known by the first of their steps, so the most urgent people come first. */
-static void join_people(struct loading *l)
+static void join_people(struct queue_loader *l)
 {
     struct tl_queued *queue = l->p->queue;
 
@@ -218,7 +218,7 @@ static void drop_repeats(struct tl_pass *p)
 /* case_id, kind, day, retry_s, stamp, lasting */
 static bool take_wait(void *host, const struct tl_db_row *row)
 {
-    struct loading *l = host;
+    struct queue_loader *l = host;
     struct tl_queued key = {.kind = (uint8_t)row->cell[1].number};
     const int64_t retry_s = row->cell[3].number;
     struct tl_queued *step = NULL;
@@ -239,7 +239,7 @@ static bool take_wait(void *host, const struct tl_db_row *row)
 }
 
 #define WAITS "SELECT case_id, kind, day, retry_s, stamp, lasting FROM message_wait"
-static void read_waits(struct loading *l)
+static void read_waits(struct queue_loader *l)
 {
     const struct tl_db_visitor visitor = {take_wait, l};
 
@@ -250,7 +250,7 @@ static void read_waits(struct loading *l)
                   &visitor);
 }
 
-static void forget_gone(struct loading *l)
+static void forget_gone(struct queue_loader *l)
 {
     struct tl_db *db = l->p->records->db;
 
@@ -267,7 +267,7 @@ static void forget_gone(struct loading *l)
     tl_db_script(db, "COMMIT");
 }
 
-static void add_notices(struct loading *l, const struct tl_due_list *list, uint8_t kind)
+static void add_notices(struct queue_loader *l, const struct tl_due_list *list, uint8_t kind)
 {
     struct tl_pass *p = l->p;
 
@@ -287,7 +287,7 @@ static void add_notices(struct loading *l, const struct tl_due_list *list, uint8
 }
 
 /* Those about a plan send the debtor to the portal, and a letter would come too late for them. */
-static void add_plan_notices(struct loading *l, const struct tl_id *only)
+static void add_plan_notices(struct queue_loader *l, const struct tl_id *only)
 {
     struct tl_pass *p = l->p;
     struct tl_outgoing o = {.ws = p->ws, .book = l->book, .records = p->records, .given = p->given};
@@ -302,7 +302,7 @@ static void add_plan_notices(struct loading *l, const struct tl_id *only)
 }
 
 /* Debit notices come from the forecast, and not from the work list. */
-static enum tl_status add_debit_notices(struct loading *l, struct tl_why *why)
+static enum tl_status add_debit_notices(struct queue_loader *l, struct tl_why *why)
 {
     struct tl_pass *p = l->p;
     struct tl_outgoing o = {.ws = p->ws, .book = l->book};
@@ -314,7 +314,7 @@ static enum tl_status add_debit_notices(struct loading *l, struct tl_why *why)
     return status;
 }
 
-static void add_joint_notices(struct loading *l)
+static void add_joint_notices(struct queue_loader *l)
 {
     struct tl_outgoing o = {.book = l->book, .given = l->p->given};
 
@@ -323,7 +323,7 @@ static void add_joint_notices(struct loading *l)
     tl_due_free(&o.due);
 }
 
-static enum tl_status add_report_notices(struct loading *l, struct tl_why *why)
+static enum tl_status add_report_notices(struct queue_loader *l, struct tl_why *why)
 {
     struct tl_outgoing o = {.ws = l->p->ws, .book = l->book, .records = l->p->records};
     const enum tl_status status = tl_outgoing_report_notices(&o, l->only, why);
@@ -333,7 +333,7 @@ static enum tl_status add_report_notices(struct loading *l, struct tl_why *why)
     return status;
 }
 
-static enum tl_status add_writings(struct loading *l, struct tl_why *why)
+static enum tl_status add_writings(struct queue_loader *l, struct tl_why *why)
 {
     struct tl_pass *p = l->p;
     struct tl_outgoing o = {.ws = p->ws, .book = l->book, .records = p->records, .given = p->given};
@@ -350,7 +350,7 @@ static enum tl_status add_writings(struct loading *l, struct tl_why *why)
     return status;
 }
 
-static void arrange(struct loading *l)
+static void arrange(struct queue_loader *l)
 {
     struct tl_pass *p = l->p;
 
@@ -368,7 +368,7 @@ static void arrange(struct loading *l)
         qsort(p->queue, p->queued, sizeof *p->queue, by_person);
 }
 
-static void add_everyones_steps(struct loading *l)
+static void add_everyones_steps(struct queue_loader *l)
 {
     add_plan_notices(l, NULL);
     tl_db_each(l->book->db,
@@ -377,7 +377,7 @@ static void add_everyones_steps(struct loading *l)
                NULL, 0, &(struct tl_db_visitor){take_step, l});
 }
 
-static void add_related_steps(struct loading *l)
+static void add_related_steps(struct queue_loader *l)
 {
     struct tl_id id;
 
@@ -388,7 +388,7 @@ static void add_related_steps(struct loading *l)
     tl_steps_of_cases(l->book, l->related, &(struct tl_db_visitor){take_step, l});
 }
 
-static enum tl_status add_all(struct loading *l, struct tl_why *why)
+static enum tl_status add_all(struct queue_loader *l, struct tl_why *why)
 {
     /* The law sets the day of a notice, so those come first under the daily cap. */
     enum tl_status status = add_debit_notices(l, why);
@@ -409,7 +409,7 @@ const struct tl_id *tl_queue_only(const struct tl_pass *p)
 
 enum tl_status tl_queue_load(struct tl_pass *p, struct tl_why *why)
 {
-    struct loading l = {.p = p, .now_s = tl_now_s(), .only = tl_queue_only(p)};
+    struct queue_loader l = {.p = p, .now_s = tl_now_s(), .only = tl_queue_only(p)};
     enum tl_status status;
 
     if (!p->request->dry_run) {

@@ -20,7 +20,7 @@ static void set_time(struct tl_json *row, const char *key, int64_t time_s)
     tl_json_set_str(row, key, text);
 }
 
-struct reading {
+struct reply_reader {
     struct tl_records *records;
     struct tl_json *row;
 };
@@ -39,7 +39,7 @@ static struct tl_json *words_row(const char *id, int64_t time_s, const struct tl
     return row;
 }
 
-static void take_message(struct reading *r, const struct tl_db_row *found)
+static void take_message(struct reply_reader *r, const struct tl_db_row *found)
 {
     struct tl_json *words;
     char detail[2u * TL_MESSAGE_DETAIL];
@@ -61,7 +61,7 @@ static void take_message(struct reading *r, const struct tl_db_row *found)
 
 static struct tl_json *message_of(struct tl_records *records, const char *id)
 {
-    struct reading r = {.records = records};
+    struct reply_reader r = {.records = records};
 
     TL_FIRST_ROW (found, records->db,
                   "SELECT id, way, time_s, sealed, case_id, step, state, detail FROM message"

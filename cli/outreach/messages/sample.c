@@ -13,7 +13,7 @@
     " ORDER BY case_id LIMIT ?) AS asked UNION ALL SELECT case_id FROM (SELECT case_id FROM"       \
     " next_step WHERE ready_leaf IS NOT NULL ORDER BY case_id LIMIT ?) AS ready"
 
-struct sampling {
+struct sampler {
     struct tl_records *records;
     struct tl_casebook *book;
     const struct tl_db_visitor *visitor;
@@ -23,13 +23,13 @@ struct sampling {
 
 static bool take_step(void *host, const struct tl_db_row *row)
 {
-    struct sampling *s = host;
+    struct sampler *s = host;
 
     s->steps++;
     return s->visitor->visit(s->visitor->host, row);
 }
 
-static void add_customer(struct sampling *s, const char *hex)
+static void add_customer(struct sampler *s, const char *hex)
 {
     struct tl_json *cases;
     struct tl_id id;
@@ -47,7 +47,7 @@ void tl_sample_steps(struct tl_records *records, struct tl_casebook *book, uint3
                      const struct tl_db_visitor *visitor)
 {
     const struct tl_cell most = tl_cell_int((int64_t)customers * TRIES_EACH);
-    struct sampling s = {
+    struct sampler s = {
         .records = records, .book = book, .visitor = visitor, .seen = tl_json_object()};
     struct tl_json *cases = tl_json_array();
 

@@ -111,7 +111,7 @@ static bool is_automatic(const struct letter *l)
                                      "please send|pagar|pagad"));
 }
 
-static void settle_kind(struct tl_sorting *s, const struct letter *l)
+static void settle_kind(struct tl_sorted_mail *s, const struct letter *l)
 {
     if (l->in->kind == TL_INBOUND_OPT_OUT || is_unsubscribe(l)) {
         s->event.kind = TL_INBOUND_OPT_OUT;
@@ -142,7 +142,7 @@ static bool may_concern_debt(const struct letter *l)
                                    "statement|disput|attorney|lawyer|factura|pago|deuda");
 }
 
-static bool is_foreign(const struct tl_sorting *s, const struct letter *l, bool answers)
+static bool is_foreign(const struct tl_sorted_mail *s, const struct letter *l, bool answers)
 {
     const enum tl_mail_source source = l->in->source;
 
@@ -162,7 +162,7 @@ static bool is_foreign(const struct tl_sorting *s, const struct letter *l, bool 
 }
 
 /* Says whether the text shows which message it answers. */
-static bool find_quoted(struct tl_sorting *s, struct tl_records *records, const char *text)
+static bool find_quoted(struct tl_sorted_mail *s, struct tl_records *records, const char *text)
 {
     const bool known = s->message.id[0] != '\0';
     struct tl_journal_row quoted;
@@ -186,7 +186,7 @@ static bool was_written_to(struct tl_records *records, const char *address)
                         TL_VALUES(alias.text), 0) != 0;
 }
 
-static void sort_email(struct tl_sorting *s, struct tl_records *records,
+static void sort_email(struct tl_sorted_mail *s, struct tl_records *records,
                        const struct tl_inbound *in)
 {
     const bool answers = s->named || (in->text != NULL && find_quoted(s, records, in->text));
@@ -209,8 +209,8 @@ static void sort_email(struct tl_sorting *s, struct tl_records *records,
     tl_mem_free(ours);
 }
 
-void tl_sorting_read(struct tl_sorting *sorting, struct tl_records *records,
-                     const struct tl_inbound *in)
+void tl_sorted_mail_read(struct tl_sorted_mail *sorting, struct tl_records *records,
+                         const struct tl_inbound *in)
 {
     const bool written = in->kind == TL_INBOUND_REPLY || in->kind == TL_INBOUND_OPT_OUT;
     struct letter l;
@@ -230,7 +230,7 @@ void tl_sorting_read(struct tl_sorting *sorting, struct tl_records *records,
     }
 }
 
-void tl_sorting_fini(struct tl_sorting *sorting)
+void tl_sorted_mail_fini(struct tl_sorted_mail *sorting)
 {
     tl_mem_free(sorting->debts.item);
     tl_mem_free(sorting->text);

@@ -5,7 +5,7 @@
 
 #include "writer.h"
 
-struct tl_sorting {
+struct tl_sorted_mail {
     /* The caller sets these two from the event's id and address.  Sorting may find a message. */
     struct tl_journal_row message;
     bool named;
@@ -19,9 +19,9 @@ struct tl_sorting {
     char *text;
 };
 
-/* `in` must outlive the result.  Call tl_sorting_fini afterward. */
-void tl_sorting_read(struct tl_sorting *sorting, struct tl_records *records,
-                     const struct tl_inbound *in);
-void tl_sorting_fini(struct tl_sorting *sorting);
+/* `in` must outlive the result.  Call tl_sorted_mail_fini afterward. */
+void tl_sorted_mail_read(struct tl_sorted_mail *sorting, struct tl_records *records,
+                         const struct tl_inbound *in);
+void tl_sorted_mail_fini(struct tl_sorted_mail *sorting);
 
 #endif

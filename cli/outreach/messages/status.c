@@ -30,16 +30,16 @@ static const struct tl_column columns[] = {TL_COLUMN("topic", "topic", WORD, .ra
 const struct tl_shape tl_send_status_shape = {
     "send.status", "Sending", {{.list = true, .columns = columns}}};
 
-struct telling {
+struct status_notice {
     struct tl_records *records;
     struct tl_json *rows;
     struct tl_json *last;
     bool needs_person; /* of the rows that follow */
 };
 
-static void add(struct telling *t, const char *topic, int64_t count, const char *format, ...)
+static void add(struct status_notice *t, const char *topic, int64_t count, const char *format, ...)
     TL_PRINTF(4, 5);
-static void add(struct telling *t, const char *topic, int64_t count, const char *format, ...)
+static void add(struct status_notice *t, const char *topic, int64_t count, const char *format, ...)
 {
     char text[700];
     va_list args;
@@ -62,7 +62,7 @@ struct counted {
     const char *several;
 };
 
-static void add_count(struct telling *t, const struct counted *c, int64_t value)
+static void add_count(struct status_notice *t, const struct counted *c, int64_t value)
 {
     const struct tl_cell cell = tl_cell_int(value);
     const int64_t count =
@@ -72,7 +72,7 @@ static void add_count(struct telling *t, const struct counted *c, int64_t value)
         add(t, c->topic, count, "%" PRId64 " %s", count, count == 1 ? c->one : c->several);
 }
 
-static void add_holds(struct telling *t)
+static void add_holds(struct status_notice *t)
 {
     const int64_t stopped_s = tl_sender_number(t->records, "stopped");
     char text[512];
@@ -87,7 +87,7 @@ static void add_holds(struct telling *t)
 }
 
 /* Refusals that hold no channel show until their recipient has got a message. */
-static void add_faults(struct telling *t)
+static void add_faults(struct status_notice *t)
 {
     const struct tl_cell since = tl_cell_int(tl_today() - TL_FAULT_RECENT_DAYS);
     struct tl_json *holds = tl_channel_holds(t->records);
@@ -120,7 +120,7 @@ static void add_faults(struct telling *t)
 }
 
 /* tracking, count, day, how many are outdated */
-static void add_batch(struct telling *t, const struct tl_db_row *row)
+static void add_batch(struct status_notice *t, const struct tl_db_row *row)
 {
     const int64_t count = tl_row_int(row, "letters");
     const int64_t outdated = tl_row_int(row, "outdated");
@@ -139,7 +139,7 @@ static void add_batch(struct telling *t, const struct tl_db_row *row)
     tl_json_set_str(t->last, "batch", name);
 }
 
-static void add_waits(struct telling *t)
+static void add_waits(struct status_notice *t)
 {
     /* The staff's own calls are on the work list.  A message that waits for its result has a row of
      * its own, and a manual export has none. */
@@ -159,7 +159,7 @@ static void add_waits(struct telling *t)
 }
 
 /* Only counts, because the daily summary goes out by email. */
-static void add_urgent(struct telling *t, const int64_t count[TL_INTENT_COUNT])
+static void add_urgent(struct status_notice *t, const int64_t count[TL_INTENT_COUNT])
 {
     int64_t urgent = 0;
     char kinds[500] = "";
@@ -181,7 +181,7 @@ static void add_urgent(struct telling *t, const int64_t count[TL_INTENT_COUNT])
         add(t, "protected", urgent, "Replies to read first: %s.", kinds);
 }
 
-static void add_deadlines(struct telling *t, struct tl_reply_counts counts)
+static void add_deadlines(struct status_notice *t, struct tl_reply_counts counts)
 {
     if (counts.overdue > 0)
         add(t, "overdue", counts.overdue, "%" PRId64 " %s past the deadline for an answer.",
@@ -191,7 +191,7 @@ static void add_deadlines(struct telling *t, struct tl_reply_counts counts)
             counts.due_today == 1 ? "reply needs" : "replies need");
 }
 
-static void add_guesses(struct telling *t)
+static void add_guesses(struct status_notice *t)
 {
     const int64_t count = tl_sender_number(t->records, TL_GUESSED_ACTS);
 
@@ -202,7 +202,7 @@ static void add_guesses(struct telling *t)
 }
 
 /* The log keeps the list, so the row need not stay. */
-static void add_crossed(struct telling *t)
+static void add_crossed(struct status_notice *t)
 {
     const int64_t count = tl_sender_number(t->records, TL_CROSSED_COUNT);
 
@@ -215,7 +215,7 @@ static void add_crossed(struct telling *t)
 }
 
 /* A message that no step asks for has no row in `message_wait`. */
-static void add_own_messages(struct telling *t)
+static void add_own_messages(struct status_notice *t)
 {
     const int64_t count =
         !tl_db_has(t->records->db, "draft")
@@ -232,7 +232,7 @@ static void add_own_messages(struct telling *t)
             count == 1 ? "message waits" : "messages wait");
 }
 
-static void add_needs(struct telling *t)
+static void add_needs(struct status_notice *t)
 {
     static const struct counted needs[] = {
         {"replies", "SELECT count(*) FROM inbound WHERE handled_s IS NULL AND customer <> ''",
@@ -269,7 +269,7 @@ _Static_assert(TL_WAY_LETTERS == 0 && TL_WAY_EMAIL == 2 && TL_WAY_TEXTS == 3 && 
                    TL_WAY_PUSH == 5 && TL_INBOUND_OPT_OUT == 2,
                "the records store these numbers");
 
-static void add_day(struct telling *t)
+static void add_day(struct status_notice *t)
 {
     static const struct counted today[] = {
         {"emails", TODAY(2), "email went out today.", "emails went out today."},
@@ -303,7 +303,7 @@ static void add_day(struct telling *t)
     add_count(t, &unrecorded, 0);
 }
 
-static void add_mode(struct telling *t)
+static void add_mode(struct status_notice *t)
 {
     const int64_t pass_s = tl_sender_number(t->records, "pass");
     char when[TL_MOMENT_TEXT];
@@ -323,7 +323,7 @@ static void add_mode(struct telling *t)
 
 enum tl_status tl_send_status(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
-    struct telling t = {.rows = NULL};
+    struct status_notice t = {.rows = NULL};
     struct tl_given given;
     enum tl_status status = tl_messages_open(ws, &given, &t.records, why);
 

@@ -10,7 +10,7 @@
 #include "work/ways.h"
 #include "workspace/inside.h"
 
-struct rebuilding {
+struct stops_rebuild {
     struct tl_workspace *ws;
     struct tl_casebook *book;
     struct tl_facets *facets;
@@ -19,7 +19,7 @@ struct rebuilding {
     struct tl_why *why;
 };
 
-static void stop_ways(struct rebuilding *r, const struct tl_work_person *person, uint32_t closed)
+static void stop_ways(struct stops_rebuild *r, const struct tl_work_person *person, uint32_t closed)
 {
     struct tl_records *records = &r->ws->records;
 
@@ -35,7 +35,7 @@ static void stop_ways(struct rebuilding *r, const struct tl_work_person *person,
 }
 
 /* Without personal data there is no address to stop. */
-static void stop_debtor(struct rebuilding *r, const struct tl_id *id, uint8_t debtor)
+static void stop_debtor(struct stops_rebuild *r, const struct tl_id *id, uint8_t debtor)
 {
     const struct tl_vault_query query = {*id, tl_bytes_str("stop-list")};
     struct tl_work_person person;
@@ -52,7 +52,7 @@ static void stop_debtor(struct rebuilding *r, const struct tl_id *id, uint8_t de
 
 enum tl_status tl_stops_rebuild(struct tl_workspace *ws, uint64_t *stopped, struct tl_why *why)
 {
-    struct rebuilding r = {.ws = ws, .why = why};
+    struct stops_rebuild r = {.ws = ws, .why = why};
     struct tl_records *records;
     struct tl_given given;
     struct tl_why absent = {0};

@@ -51,7 +51,7 @@ void tl_thanks_switch(struct tl_records *records, const struct tl_casebook *book
 
 /* ---- new payments ---- */
 
-struct collecting {
+struct thanks_collector {
     struct tl_pass *p;
     struct tl_json *payers;  /* by payer, the new rows: [{case, day, new}] */
     struct tl_json *waiting; /* by payer, the place of its draft in `drafts` */
@@ -72,7 +72,7 @@ static struct tl_alias payer_of(struct tl_records *records, const struct tl_id *
 }
 
 /* case_id, paid_day, currency, whether it is news */
-static void take_payment(struct collecting *c, const struct tl_db_row *row)
+static void take_payment(struct thanks_collector *c, const struct tl_db_row *row)
 {
     struct tl_json *parts;
     struct tl_json *part;
@@ -95,7 +95,7 @@ static void take_payment(struct collecting *c, const struct tl_db_row *row)
 
 /* A payment is no news if it is older than the debt's first record, as in an import of history.
  * Nor is it if the customer had one on that day already: then it was moved or entered again. */
-static void find_payments(struct collecting *c, struct tl_casebook *book, int64_t from)
+static void find_payments(struct thanks_collector *c, struct tl_casebook *book, int64_t from)
 {
     TL_EACH_ROW (
         row, book->db,
@@ -168,7 +168,7 @@ static void keep_draft(struct tl_pass *p, struct tl_stored_draft *draft)
 
 static void thank_payer(void *host, const char *payer, const struct tl_json *parts)
 {
-    struct collecting *c = host;
+    struct thanks_collector *c = host;
     const int64_t place = tl_json_get_int_or(c->waiting, payer, -1);
     struct tl_stored_draft fresh = {.kind = TL_DRAFT_OWN, .body = tl_json_object()};
     struct tl_stored_draft *draft = place >= 0 ? &c->drafts.item[place] : &fresh;
@@ -189,7 +189,7 @@ static void thank_payer(void *host, const char *payer, const struct tl_json *par
     tl_json_free(fresh.body);
 }
 
-static void make_drafts(struct collecting *c)
+static void make_drafts(struct thanks_collector *c)
 {
     c->drafts = own_drafts(c->p->records);
     c->waiting = tl_json_object();
@@ -205,7 +205,7 @@ static void make_drafts(struct collecting *c)
 enum tl_status tl_thanks_collect(struct tl_pass *p, struct tl_why *why)
 {
     const int64_t stored = tl_sender_number(p->records, NEXT_LEAF);
-    struct collecting c = {.p = p};
+    struct thanks_collector c = {.p = p};
     struct tl_casebook *book;
     enum tl_status status;
 

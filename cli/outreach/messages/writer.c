@@ -24,12 +24,12 @@
 
 /* ---- our words ---- */
 
-struct recalling {
+struct writer_history {
     struct tl_records *records;
     struct tl_json *words; /* of each message */
 };
 
-static void take_words(const struct recalling *r, const struct tl_db_row *row)
+static void take_words(const struct writer_history *r, const struct tl_db_row *row)
 {
     char id[TL_MESSAGE_ID_TEXT];
     struct tl_json *words;
@@ -42,7 +42,7 @@ static void take_words(const struct recalling *r, const struct tl_db_row *row)
 
 static struct tl_json *words_of(struct tl_records *records, const char *id)
 {
-    struct recalling r = {records, tl_json_array()};
+    struct writer_history r = {records, tl_json_array()};
 
     TL_FEW_ROWS (row, records->db, "SELECT id, sealed FROM message WHERE id = ?", TL_VALUES(id))
         take_words(&r, row);
@@ -51,7 +51,7 @@ static struct tl_json *words_of(struct tl_records *records, const char *id)
 
 char *tl_our_words(struct tl_records *records, const struct tl_journal_row *message)
 {
-    struct recalling r = {records, words_of(records, message->id)};
+    struct writer_history r = {records, words_of(records, message->id)};
     char *all = NULL;
     size_t len = 0;
     size_t cap = 0;
@@ -109,7 +109,7 @@ bool tl_message_by_link(struct tl_records *records, const char *text, struct tl_
 
 /* ---- numbers ---- */
 
-struct numbering {
+struct writer_numberer {
     struct tl_records *records;
     bool (*take)(void *host, const struct tl_label *label);
     bool labeled; /* the number in hand has letters, or follows a word such as "invoice" */
@@ -125,7 +125,7 @@ static bool is_among(struct tl_bytes word, const char *choices)
 }
 
 /* Shows `take` the debts of each word that may be an account number.  Its host begins with `n`. */
-static void each_numbered(struct numbering *n, const char *text)
+static void each_numbered(struct writer_numberer *n, const char *text)
 {
     static const char breaks[] = " \t\r\n,;:!?#()<>[]\"'*|";
     static const char labels[] = "invoice|inv |account|acct |bill |bills |ref |reference|re |file |"
@@ -164,15 +164,15 @@ static bool add_debt(struct tl_writers_debts *debts, const struct tl_id *id)
 
 /* ---- quotes ---- */
 
-struct quoting {
-    struct numbering numbering;
+struct writer_quote {
+    struct writer_numberer numbering;
     struct tl_writers_debts debts;
     char reference[TL_PAY_REFERENCE_DIGITS + 1u];
 };
 
 static bool take_candidate(void *host, const struct tl_label *label)
 {
-    struct quoting *q = host;
+    struct writer_quote *q = host;
 
     (void)add_debt(&q->debts, &label->case_id);
     return true;
@@ -199,7 +199,7 @@ static bool find_reference(const char *text, char out[TL_PAY_REFERENCE_DIGITS + 
  * whose words match best counts. */
 bool tl_message_by_quote(struct tl_records *records, const char *text, struct tl_journal_row *out)
 {
-    struct quoting q = {.numbering = {.records = records, .take = take_candidate}};
+    struct writer_quote q = {.numbering = {.records = records, .take = take_candidate}};
     size_t best = ECHO_MIN - 1u;
     bool found;
 
@@ -237,8 +237,8 @@ bool tl_message_by_quote(struct tl_records *records, const char *text, struct tl
 
 /* ---- strangers ---- */
 
-struct naming {
-    struct numbering numbering;
+struct writer_namer {
+    struct writer_numberer numbering;
     const struct tl_inbound *in;
     char *folded;    /* the subject and the text */
     bool about_debt; /* they read like a person's letter about one of our debts */
@@ -298,7 +298,7 @@ static struct tl_bytes name_in(const char *message)
 
 static bool take_named(void *host, const struct tl_label *label)
 {
-    const struct naming *n = host;
+    const struct writer_namer *n = host;
     const bool labeled = n->numbering.labeled;
     struct tl_journal_row message;
     bool clear = labeled && n->about_debt;
@@ -324,7 +324,7 @@ void tl_debts_named(struct tl_records *records, const struct tl_inbound *in,
     const char *text = in->text != NULL ? in->text : "";
     const size_t cap = strlen(subject) + strlen(text) + 2u;
     char *both = tl_mem_new(cap, 1);
-    struct naming n = {
+    struct writer_namer n = {
         .numbering = {.records = records, .take = take_named}, .in = in, .debts = debts};
 
     (void)snprintf(both, cap, "%s\n%s", subject, text);
@@ -340,7 +340,7 @@ void tl_debts_named(struct tl_records *records, const struct tl_inbound *in,
 void tl_debts_of_address(struct tl_records *records, const char *address,
                          struct tl_writers_debts *debts)
 {
-    struct tl_terms terms;
+    struct tl_search_terms terms;
     char term[TL_TERM_TEXT];
 
     if (address == NULL || !tl_db_has(records->db, "search_term"))

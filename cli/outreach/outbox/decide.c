@@ -99,7 +99,7 @@ enum tl_status tl_outbox_commit(struct tl_workspace *ws, bool kept, struct tl_wh
 
 /* ---- decisions ---- */
 
-struct deciding {
+struct outbox_decision {
     struct tl_workspace *ws;
     const struct tl_outbox_decision *asked;
     struct tl_rehearsal r;
@@ -108,7 +108,7 @@ struct deciding {
     int32_t today;
 };
 
-static void begin_draft(struct deciding *d)
+static void begin_draft(struct outbox_decision *d)
 {
     if (d->draft->id[0] != '\0')
         return;
@@ -117,13 +117,13 @@ static void begin_draft(struct deciding *d)
     d->draft->body = tl_json_object();
 }
 
-static enum tl_status keep(struct deciding *d, struct tl_why *why)
+static enum tl_status keep(struct outbox_decision *d, struct tl_why *why)
 {
     tl_db_begin(d->ws->records.db);
     return tl_outbox_commit(d->ws, tl_outbox_keep(d->ws, &d->item), why);
 }
 
-static enum tl_status drop(struct deciding *d, struct tl_why *why)
+static enum tl_status drop(struct outbox_decision *d, struct tl_why *why)
 {
     tl_db_begin(d->ws->records.db);
     wake_steps(&d->ws->records, &d->item);
@@ -139,7 +139,7 @@ static void warn_of_demand(struct tl_workspace *ws, const struct tl_step_name *s
 }
 
 /* A step that is due is recorded at once, under the key of the person who skips it. */
-static enum tl_status skip(struct deciding *d, struct tl_why *why)
+static enum tl_status skip(struct outbox_decision *d, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -159,7 +159,7 @@ static enum tl_status skip(struct deciding *d, struct tl_why *why)
 }
 
 /* Words that are the wording's own are no edit, so they need no second look after a payment. */
-static enum tl_status edit(struct deciding *d, struct tl_why *why)
+static enum tl_status edit(struct outbox_decision *d, struct tl_why *why)
 {
     const char *subject = d->asked->subject;
     const char *text = d->asked->text;
@@ -186,7 +186,7 @@ static enum tl_status edit(struct deciding *d, struct tl_why *why)
 }
 
 /* Today's wording may differ from that of its own day, so the draft is about that. */
-static enum tl_status bring_forward(struct deciding *d, struct tl_why *why)
+static enum tl_status bring_forward(struct outbox_decision *d, struct tl_why *why)
 {
     struct tl_outbox_item early;
     enum tl_status status;
@@ -203,7 +203,7 @@ static enum tl_status bring_forward(struct deciding *d, struct tl_why *why)
     return status;
 }
 
-static enum tl_status change(struct deciding *d, struct tl_why *why)
+static enum tl_status change(struct outbox_decision *d, struct tl_why *why)
 {
     const enum tl_outbox_act act = d->asked->act;
     enum tl_status status = TL_OK;
@@ -225,7 +225,7 @@ static enum tl_status change(struct deciding *d, struct tl_why *why)
     return act == TL_OUTBOX_NOW && d->item.coming ? bring_forward(d, why) : keep(d, why);
 }
 
-static enum tl_status decide(struct deciding *d, struct tl_why *why)
+static enum tl_status decide(struct outbox_decision *d, struct tl_why *why)
 {
     const struct tl_outbox_decision *asked = d->asked;
 
@@ -247,7 +247,7 @@ static enum tl_status decide(struct deciding *d, struct tl_why *why)
 }
 
 /* The message as it is now, or as it was if it has left the outbox. */
-static enum tl_status report(struct deciding *d, struct tl_sink *sink, struct tl_why *why)
+static enum tl_status report(struct outbox_decision *d, struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_outbox_item now;
     struct tl_why cause = {0};
@@ -266,7 +266,7 @@ static enum tl_status report(struct deciding *d, struct tl_sink *sink, struct tl
 enum tl_status tl_outbox_decide(struct tl_workspace *ws, const struct tl_outbox_decision *decision,
                                 struct tl_sink *sink, struct tl_why *why)
 {
-    struct deciding d = {.ws = ws, .asked = decision, .today = tl_today()};
+    struct outbox_decision d = {.ws = ws, .asked = decision, .today = tl_today()};
     enum tl_status status = tl_rehearsal_open(&d.r, ws, why);
 
     d.draft = &d.item.judged.draft;

@@ -23,7 +23,7 @@
 #define FILE_NAME_MAX 200u
 #define CASES_MAX     30u /* whose documents are offered */
 
-struct writing {
+struct outbox_writer {
     struct tl_workspace *ws;
     const struct tl_own_message *asked;
     struct tl_stored_draft draft;
@@ -37,7 +37,7 @@ struct writing {
 /* ---- whom it is for ---- */
 
 /* A message is recorded on one debt: the oldest that is open, if possible an undisputed one. */
-static enum tl_status find_debt(struct writing *w, bool of_jobs, struct tl_why *why)
+static enum tl_status find_debt(struct outbox_writer *w, bool of_jobs, struct tl_why *why)
 {
     struct tl_action_session a;
     int best = -1;
@@ -66,7 +66,7 @@ static enum tl_status find_debt(struct writing *w, bool of_jobs, struct tl_why *
 }
 
 /* A parent without an invoice of its own is reached through a job at its address. */
-static enum tl_status find_customer(struct writing *w, struct tl_why *why)
+static enum tl_status find_customer(struct outbox_writer *w, struct tl_why *why)
 {
     const enum tl_status status = find_debt(w, false, why);
 
@@ -100,7 +100,7 @@ static const char *unanswerable(const struct tl_stored_reply *reply)
                                                                : NULL;
 }
 
-static enum tl_status find_reply(struct writing *w, bool *portal, struct tl_why *why)
+static enum tl_status find_reply(struct outbox_writer *w, bool *portal, struct tl_why *why)
 {
     struct tl_reply_reader reader = {.records = &w->ws->records};
     struct tl_stored_reply reply;
@@ -127,7 +127,7 @@ static enum tl_status find_reply(struct writing *w, bool *portal, struct tl_why 
 
 /* ---- files ---- */
 
-static enum tl_status add_file(struct writing *w, const struct tl_message_file *file,
+static enum tl_status add_file(struct outbox_writer *w, const struct tl_message_file *file,
                                const struct tl_id *from, struct tl_why *why)
 {
     struct tl_json *names;
@@ -164,7 +164,8 @@ static bool is_same_customer(struct tl_workspace *ws, struct tl_casebook *book,
 }
 
 /* The person who mails a letter gets its documents from their cases. */
-static void note_document(struct writing *w, const char *hex, uint32_t number, const char *name)
+static void note_document(struct outbox_writer *w, const char *hex, uint32_t number,
+                          const char *name)
 {
     struct tl_json *all = tl_json_keep(tl_json_get(w->draft.body, "documents"));
     struct tl_json *one = tl_json_object();
@@ -176,8 +177,8 @@ static void note_document(struct writing *w, const char *hex, uint32_t number, c
     tl_json_set(w->draft.body, "documents", all);
 }
 
-static enum tl_status read_document(struct writing *w, const struct tl_id *id, uint32_t number,
-                                    struct tl_why *why)
+static enum tl_status read_document(struct outbox_writer *w, const struct tl_id *id,
+                                    uint32_t number, struct tl_why *why)
 {
     char hex[TL_ACT_HEX];
     char **bytes = &w->read[w->files];
@@ -211,7 +212,7 @@ static enum tl_status read_document(struct writing *w, const struct tl_id *id, u
     return status;
 }
 
-static enum tl_status add_document(struct writing *w, const char *text, struct tl_why *why)
+static enum tl_status add_document(struct outbox_writer *w, const char *text, struct tl_why *why)
 {
     const char *colon = strrchr(text, ':');
     char *end = NULL;
@@ -235,7 +236,7 @@ static enum tl_status add_document(struct writing *w, const char *text, struct t
     return status == TL_OK ? read_document(w, &id, (uint32_t)number, why) : status;
 }
 
-static enum tl_status add_files(struct writing *w, struct tl_why *why)
+static enum tl_status add_files(struct outbox_writer *w, struct tl_why *why)
 {
     const struct tl_own_message *asked = w->asked;
     enum tl_status status = TL_OK;
@@ -253,7 +254,8 @@ static enum tl_status add_files(struct writing *w, struct tl_why *why)
 
 /* ---- the draft ---- */
 
-static enum tl_status store(struct writing *w, struct tl_outbox_item *item, struct tl_why *why)
+static enum tl_status store(struct outbox_writer *w, struct tl_outbox_item *item,
+                            struct tl_why *why)
 {
     struct tl_records *records = &w->ws->records;
     bool kept;
@@ -268,7 +270,7 @@ static enum tl_status store(struct writing *w, struct tl_outbox_item *item, stru
 }
 
 /* The sender would say so only after its next pass. */
-static enum tl_status emit_written(const struct writing *w, struct tl_rehearsal *r,
+static enum tl_status emit_written(const struct outbox_writer *w, struct tl_rehearsal *r,
                                    struct tl_outbox_item *item, struct tl_sink *sink,
                                    struct tl_why *why)
 {
@@ -278,7 +280,8 @@ static enum tl_status emit_written(const struct writing *w, struct tl_rehearsal 
     return tl_outbox_emit(r, item, sink, why);
 }
 
-static enum tl_status write_message(struct writing *w, struct tl_sink *sink, struct tl_why *why)
+static enum tl_status write_message(struct outbox_writer *w, struct tl_sink *sink,
+                                    struct tl_why *why)
 {
     struct tl_rehearsal r = {.copy = NULL};
     struct tl_outbox_item item = {.row = NULL};
@@ -324,7 +327,7 @@ static enum tl_status emit_state(const char *id, const char *channel, const char
     return tl_emit(sink, &tl_outbox_message_shape, sections, why);
 }
 
-static enum tl_status answer_on_portal(const struct writing *w, struct tl_sink *sink,
+static enum tl_status answer_on_portal(const struct outbox_writer *w, struct tl_sink *sink,
                                        struct tl_why *why)
 {
     const struct tl_own_message *asked = w->asked;
@@ -338,7 +341,7 @@ static enum tl_status answer_on_portal(const struct writing *w, struct tl_sink *
     return status == TL_OK ? emit_state(w->draft.reply, "portal", "sent", sink, why) : status;
 }
 
-static enum tl_status set_standard(struct writing *w, struct tl_why *why)
+static enum tl_status set_standard(struct outbox_writer *w, struct tl_why *why)
 {
     const struct tl_own_message *asked = w->asked;
 
@@ -353,7 +356,7 @@ static enum tl_status set_standard(struct writing *w, struct tl_why *why)
 }
 
 /* One form can write to many customers under one reference. */
-static void name_draft(struct writing *w, const struct tl_records *records)
+static void name_draft(struct outbox_writer *w, const struct tl_records *records)
 {
     const struct tl_own_message *asked = w->asked;
     struct tl_draft key = {0};
@@ -367,7 +370,7 @@ static void name_draft(struct writing *w, const struct tl_records *records)
     tl_mem_free(key.text);
 }
 
-static enum tl_status write_new(struct writing *w, struct tl_sink *sink, struct tl_why *why)
+static enum tl_status write_new(struct outbox_writer *w, struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_own_message *asked = w->asked;
     bool portal = false;
@@ -386,7 +389,8 @@ static enum tl_status write_new(struct writing *w, struct tl_sink *sink, struct 
     return status == TL_OK ? write_message(w, sink, why) : status;
 }
 
-static enum tl_status write_on_request(struct writing *w, struct tl_sink *sink, struct tl_why *why)
+static enum tl_status write_on_request(struct outbox_writer *w, struct tl_sink *sink,
+                                       struct tl_why *why)
 {
     enum tl_status status = tl_outbox_on_request(w->ws, w->asked, &w->draft, why);
 
@@ -398,7 +402,7 @@ static enum tl_status write_on_request(struct writing *w, struct tl_sink *sink, 
 enum tl_status tl_outbox_write(struct tl_workspace *ws, const struct tl_own_message *message,
                                struct tl_sink *sink, struct tl_why *why)
 {
-    struct writing w = {
+    struct outbox_writer w = {
         .ws = ws,
         .asked = message,
         .draft = {.kind = TL_DRAFT_OWN, .now_on = tl_today(), .changed_s = tl_now_s()}};

@@ -126,13 +126,13 @@ void tl_request_add_leaf(struct tl_request_outcome *out, uint64_t leaf)
         out->leaf[out->leaves++] = leaf;
 }
 
-struct finding {
+struct request_search {
     struct tl_request_outcome *out;
     struct tl_alias content;
     int64_t time_s;
 };
 
-static bool find(struct tl_records *records, const char *name, struct finding *f)
+static bool find(struct tl_records *records, const char *name, struct request_search *f)
 {
     TL_FIRST_ROW (
         row, records->db,
@@ -183,7 +183,7 @@ enum tl_status tl_request_store(struct tl_records *records, const struct tl_requ
     struct tl_json *tree = tree_of(r->request);
     char *text = tl_json_dump_sorted(tree);
     const struct tl_alias content = tl_alias_of(records, "request", text);
-    struct finding f = {.out = r->out};
+    struct request_search f = {.out = r->out};
     bool stored;
     enum tl_status status;
 

@@ -14,7 +14,7 @@
 
 #define POLL_MS 50u
 
-static enum tl_status check(const struct tl_checking *c, struct tl_why *why)
+static enum tl_status check(const struct tl_settings_check *c, struct tl_why *why)
 {
     switch (c->change->setting) {
     case TL_SETTING_TEMPLATE:
@@ -100,9 +100,9 @@ static enum tl_status store(struct tl_workspace *ws, struct tl_records *records,
     change.values = tl_json_object();
     if (status == TL_OK)
         status = check(
-            &(struct tl_checking){ws, records,
-                                  request->setting == TL_SETTING_FORM ? request->values : typed,
-                                  &change},
+            &(struct tl_settings_check){
+                ws, records, request->setting == TL_SETTING_FORM ? request->values : typed,
+                &change},
             why);
     if (status == TL_OK && change.what[0] != '\0')
         status = experiment_check(records, &change, why);

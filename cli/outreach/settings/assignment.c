@@ -16,7 +16,7 @@
 
 #include <string.h>
 
-struct assigning {
+struct assignment {
     struct tl_customer_work w;
     struct tl_catalog catalog;
     const struct tl_schedule_assignment *request;
@@ -25,14 +25,14 @@ struct assigning {
     struct tl_customer_id *customer;
 };
 
-static enum tl_status begin(struct assigning *a, struct tl_workspace *ws, struct tl_why *why)
+static enum tl_status begin(struct assignment *a, struct tl_workspace *ws, struct tl_why *why)
 {
     const enum tl_status status = tl_customer_work_open(&a->w, ws, why);
 
     return status == TL_OK ? tl_catalog_read(&a->catalog, ws->client, ws->key.member, why) : status;
 }
 
-static enum tl_status end(struct assigning *a, enum tl_status status)
+static enum tl_status end(struct assignment *a, enum tl_status status)
 {
     tl_catalog_free(&a->catalog);
     tl_mem_free(a->customer);
@@ -138,7 +138,7 @@ static struct tl_json *customer_rows(struct tl_records *records)
 
 enum tl_status tl_schedules_show(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
-    struct assigning a = {.request = NULL};
+    struct assignment a = {.request = NULL};
     struct tl_json *take[3];
     enum tl_status status = begin(&a, ws, why);
 
@@ -157,7 +157,7 @@ enum tl_status tl_schedules_show(struct tl_workspace *ws, struct tl_sink *sink, 
 
 /* ---- an assignment ---- */
 
-static enum tl_status schedule_find(struct assigning *a, struct tl_why *why)
+static enum tl_status schedule_find(struct assignment *a, struct tl_why *why)
 {
     const char *wanted = a->request->schedule;
     const struct tl_catalog_version *version;
@@ -175,7 +175,7 @@ static enum tl_status schedule_find(struct assigning *a, struct tl_why *why)
 }
 
 /* The exact name goes before one in another letter case. */
-static enum tl_status group_find(struct assigning *a, struct tl_why *why)
+static enum tl_status group_find(struct assignment *a, struct tl_why *why)
 {
     struct tl_json *groups = group_rows(a->w.records);
     const char *wanted = a->request->group;
@@ -192,7 +192,7 @@ static enum tl_status group_find(struct assigning *a, struct tl_why *why)
                : tl_why_field(why, TL_ERR_NOT_FOUND, "group", "no customer is in that group");
 }
 
-static enum tl_status customers_find(struct assigning *a, struct tl_why *why)
+static enum tl_status customers_find(struct assignment *a, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -209,7 +209,7 @@ static enum tl_status customers_find(struct assigning *a, struct tl_why *why)
     return status;
 }
 
-static enum tl_status prepare(struct assigning *a, struct tl_workspace *ws, struct tl_why *why)
+static enum tl_status prepare(struct assignment *a, struct tl_workspace *ws, struct tl_why *why)
 {
     enum tl_status status;
 
@@ -231,7 +231,7 @@ static enum tl_status prepare(struct assigning *a, struct tl_workspace *ws, stru
 }
 
 /* It leaves the transaction open. */
-static void store(const struct assigning *a)
+static void store(const struct assignment *a)
 {
     tl_db_begin(a->w.records->db);
     if (a->request->group != NULL)
@@ -242,7 +242,7 @@ static void store(const struct assigning *a)
 }
 
 /* Of the group, or of the first customer. */
-static struct tl_assigned followed(const struct assigning *a)
+static struct tl_assigned followed(const struct assignment *a)
 {
     return a->request->group != NULL ? tl_schedule_of_group(a->w.records, a->group)
                                      : tl_schedule_of_customer(a->w.records, &a->customer[0]);
@@ -272,7 +272,7 @@ enum tl_status tl_schedule_assign(struct tl_workspace *ws,
                                   const struct tl_schedule_assignment *request,
                                   struct tl_sink *sink, struct tl_why *why)
 {
-    struct assigning a = {.request = request};
+    struct assignment a = {.request = request};
     struct tl_schedule_moves moves;
     struct tl_assigned now;
     struct tl_json *row;
@@ -296,7 +296,7 @@ enum tl_status tl_schedule_assign(struct tl_workspace *ws,
 
 /* ---- its preview ---- */
 
-static void effect_set(struct tl_json *out, const struct assigning *a,
+static void effect_set(struct tl_json *out, const struct assignment *a,
                        const struct tl_schedule_moves *moves, const struct tl_assigned change[2])
 {
     const struct tl_catalog_version *to =
@@ -328,7 +328,7 @@ enum tl_status tl_schedule_assign_preview(struct tl_workspace *ws,
                                           const struct tl_schedule_assignment *request,
                                           struct tl_json **out, struct tl_why *why)
 {
-    struct assigning a = {.request = request};
+    struct assignment a = {.request = request};
     struct tl_schedule_moves moves = {.count = 0};
     struct tl_assigned change[2];
     struct tl_json *shown;

@@ -93,7 +93,7 @@ enum tl_status tl_change_add(struct tl_workspace *ws, const struct tl_setting_ch
     return tl_records_commit(records->db, why);
 }
 
-struct waiting {
+struct pending_changes {
     struct tl_setting_change change;
     char *sealed;
     size_t len;
@@ -117,7 +117,7 @@ static void signer_take(struct tl_setting_change *change, struct tl_bytes sealed
         change->signer = key;
 }
 
-static void waiting_take(struct waiting *w, const struct tl_db_row *row)
+static void waiting_take(struct pending_changes *w, const struct tl_db_row *row)
 {
     const struct tl_bytes sealed = tl_row_bytes(row, "sealed");
 
@@ -136,7 +136,7 @@ void tl_changes_waiting(struct tl_records *records,
                         void (*visit)(void *host, const struct tl_setting_change *change),
                         void *host)
 {
-    for (struct waiting w = {.number = 0};;) {
+    for (struct pending_changes w = {.number = 0};;) {
         const struct tl_cell after = tl_cell_int(w.number);
         char name[SEAL_TEXT];
         struct tl_cell sealed;

@@ -6,7 +6,7 @@
 
 #include "changes.h"
 
-struct tl_checking {
+struct tl_settings_check {
     struct tl_workspace *ws;
     struct tl_records *records;
     const struct tl_json *typed; /* every key of the setting, trimmed, with \n alone */
@@ -14,14 +14,15 @@ struct tl_checking {
 };
 
 /* form_check.c.  The subject is set, and a form's `typed` is not cleaned yet. */
-TL_MUST_USE enum tl_status tl_form_change_check(const struct tl_checking *c, struct tl_why *why);
-TL_MUST_USE enum tl_status tl_task_check(const struct tl_checking *c, struct tl_why *why);
-TL_MUST_USE enum tl_status tl_joining_check(const struct tl_checking *c, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_form_change_check(const struct tl_settings_check *c,
+                                                struct tl_why *why);
+TL_MUST_USE enum tl_status tl_task_check(const struct tl_settings_check *c, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_joining_check(const struct tl_settings_check *c, struct tl_why *why);
 /* MAIL, MODE, TEST_EMAIL, and what live sending needs of the form `sender`. */
-TL_MUST_USE enum tl_status tl_sending_check(const struct tl_checking *c, struct tl_why *why);
-TL_MUST_USE enum tl_status tl_template_check(const struct tl_checking *c, struct tl_why *why);
-TL_MUST_USE enum tl_status tl_schedule_check(const struct tl_checking *c, struct tl_why *why);
-TL_MUST_USE enum tl_status tl_rules_check(const struct tl_checking *c, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_sending_check(const struct tl_settings_check *c, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_template_check(const struct tl_settings_check *c, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_schedule_check(const struct tl_settings_check *c, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_rules_check(const struct tl_settings_check *c, struct tl_why *why);
 
 /* typed.c.  tl_typed_values gives the caller `typed`.  TL_ERR_USAGE: a value is too long or has
  * control characters. */

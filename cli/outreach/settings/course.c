@@ -227,7 +227,7 @@ static const char *const steps[][2] = {{"predue", "Reminder before the due date"
                                        {"charge-off", "Charge-off"}};
 #define STEPS TL_COUNT(steps)
 
-struct counting {
+struct course_counter {
     int32_t today;
     const struct tl_rule *rule[STEPS][2]; /* in the old and the new version */
     int64_t least_minor[STEPS][2];
@@ -267,7 +267,8 @@ static int64_t least_for(const struct tl_policy *policy, const struct tl_rule *r
     return larger(tl_schedule_minimum(rule), tl_schedule_smallest(policy));
 }
 
-static void step_add(struct counting *c, size_t step, const struct tl_policy *const versions[2])
+static void step_add(struct course_counter *c, size_t step,
+                     const struct tl_policy *const versions[2])
 {
     const struct tl_rule *now;
     size_t at;
@@ -286,18 +287,19 @@ static void step_add(struct counting *c, size_t step, const struct tl_policy *co
         c->last_day = now->days;
 }
 
-static bool applies(const struct counting *c, size_t step, size_t version, const struct debt *d)
+static bool applies(const struct course_counter *c, size_t step, size_t version,
+                    const struct debt *d)
 {
     return c->rule[step][version] != NULL && d->owed_minor >= c->least_minor[step][version];
 }
 
 /* A step whose day is past in the old version counts as taken on that day. */
-static bool was_taken(const struct counting *c, size_t step, const struct debt *d)
+static bool was_taken(const struct course_counter *c, size_t step, const struct debt *d)
 {
     return applies(c, step, 0, d) && c->rule[step][0]->days <= d->late_days;
 }
 
-static void old_count(struct counting *c, size_t step, struct debt *d)
+static void old_count(struct course_counter *c, size_t step, struct debt *d)
 {
     if (!was_taken(c, step, d))
         c->soon[step][0] +=
@@ -322,7 +324,7 @@ static void take(struct debt *d, const struct tl_rule *rule, int64_t day)
         d->delay[rule->action != TL_ACTION_SET_STAGE] = larger(day - rule->days, 0);
 }
 
-static void new_count(struct counting *c, size_t step, struct debt *d)
+static void new_count(struct course_counter *c, size_t step, struct debt *d)
 {
     const struct tl_rule *now = c->rule[step][1];
     const int64_t day = larger(due_day(now, d), d->late_days);
@@ -337,7 +339,7 @@ static void new_count(struct counting *c, size_t step, struct debt *d)
     }
 }
 
-static void debt_count(struct counting *c, const struct tl_db_row *row)
+static void debt_count(struct course_counter *c, const struct tl_db_row *row)
 {
     struct debt d = {.late_days = c->today - tl_row_int(row, "due_day"),
                      .owed_minor = tl_row_int(row, "owed_minor")};
@@ -355,7 +357,7 @@ static void debt_count(struct counting *c, const struct tl_db_row *row)
         new_count(c, c->order[i], &d);
 }
 
-static struct tl_json *effect_row(const struct counting *c, size_t step)
+static struct tl_json *effect_row(const struct course_counter *c, size_t step)
 {
     const struct tl_rule *was = c->rule[step][0];
     const struct tl_rule *now = c->rule[step][1];
@@ -378,11 +380,11 @@ static struct tl_json *effect_row(const struct counting *c, size_t step)
 void tl_effect_set(struct tl_json *out, struct tl_casebook *book, const char *member,
                    const struct tl_policy *const versions[2], const struct tl_json *only)
 {
-    struct counting c = {.only = only,
-                         .fee = tl_schedule_rule(versions[1], "late-fee-1"),
-                         .today = book->closed_on + 1,
-                         .last_day = INT64_MAX,
-                         .minimum_minor = tl_schedule_smallest(versions[1])};
+    struct course_counter c = {.only = only,
+                               .fee = tl_schedule_rule(versions[1], "late-fee-1"),
+                               .today = book->closed_on + 1,
+                               .last_day = INT64_MAX,
+                               .minimum_minor = tl_schedule_smallest(versions[1])};
     struct tl_json *rows = tl_json_array();
     char prefix[TL_POLICY_NAME_MAX + 2];
     const int len = snprintf(prefix, sizeof prefix, "%s@", versions[0]->name);

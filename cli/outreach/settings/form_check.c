@@ -138,14 +138,14 @@ static enum tl_status typed_take(struct tl_json *typed, const struct tl_setting_
     return TL_OK;
 }
 
-struct asking {
+struct form_query {
     const struct tl_setting_form *form;
     const struct tl_json *was;
     struct tl_json *typed;
     struct tl_setting_change *change;
 };
 
-static void what_add(struct asking *a, const struct tl_setting_field *field)
+static void what_add(struct form_query *a, const struct tl_setting_field *field)
 {
     char *what = a->change->what;
     const size_t len = strlen(what);
@@ -159,7 +159,7 @@ static void what_add(struct asking *a, const struct tl_setting_field *field)
 }
 
 /* Only what differs is asked for, so that an operator's recent edit of another key stays. */
-static enum tl_status difference_take(struct asking *a, const struct tl_setting_field *field,
+static enum tl_status difference_take(struct form_query *a, const struct tl_setting_field *field,
                                       struct tl_why *why)
 {
     const struct tl_setting_field *above = tl_setting_field_switch(a->form, field);
@@ -184,7 +184,7 @@ static enum tl_status difference_take(struct asking *a, const struct tl_setting_
     return tl_setting_field_check(field, now, why);
 }
 
-static enum tl_status secrets_check(const struct asking *a, struct tl_why *why)
+static enum tl_status secrets_check(const struct form_query *a, struct tl_why *why)
 {
     for (const struct tl_setting_field *field = a->form->fields; field->key != NULL; field++)
         if (tl_setting_field_moves(a->form, field, a->change->values) &&
@@ -193,7 +193,7 @@ static enum tl_status secrets_check(const struct asking *a, struct tl_why *why)
     return TL_OK;
 }
 
-static enum tl_status fields_check(struct asking *a, const struct tl_json *given,
+static enum tl_status fields_check(struct form_query *a, const struct tl_json *given,
                                    struct tl_why *why)
 {
     enum tl_status status = TL_OK;
@@ -209,9 +209,9 @@ static enum tl_status fields_check(struct asking *a, const struct tl_json *given
     return status == TL_OK ? secrets_check(a, why) : status;
 }
 
-enum tl_status tl_form_change_check(const struct tl_checking *c, struct tl_why *why)
+enum tl_status tl_form_change_check(const struct tl_settings_check *c, struct tl_why *why)
 {
-    struct asking a = {.form = tl_change_form(c->change), .change = c->change};
+    struct form_query a = {.form = tl_change_form(c->change), .change = c->change};
     struct tl_json *was = NULL;
     enum tl_status status;
 
@@ -233,7 +233,7 @@ enum tl_status tl_form_change_check(const struct tl_checking *c, struct tl_why *
     return status;
 }
 
-enum tl_status tl_task_check(const struct tl_checking *c, struct tl_why *why)
+enum tl_status tl_task_check(const struct tl_settings_check *c, struct tl_why *why)
 {
     const struct tl_setting_task *task = tl_setting_task_named(c->change->subject);
 
@@ -245,7 +245,7 @@ enum tl_status tl_task_check(const struct tl_checking *c, struct tl_why *why)
 }
 
 /* Only the routine can check the rest. */
-enum tl_status tl_joining_check(const struct tl_checking *c, struct tl_why *why)
+enum tl_status tl_joining_check(const struct tl_settings_check *c, struct tl_why *why)
 {
     static const char *const steps[][2] = {
         {"invite", "Invited"}, {"approve", "Approved"}, {"withdraw", "Withdrew from admitting"}};

@@ -88,7 +88,7 @@ bool tl_policy_uptake_read(const char *word, enum tl_policy_uptake *out)
     return false;
 }
 
-enum tl_status tl_rules_check(const struct tl_checking *c, struct tl_why *why)
+enum tl_status tl_rules_check(const struct tl_settings_check *c, struct tl_why *why)
 {
     static const char *const takes[] = {
         [TL_UPTAKE_NEW_DEBTS] = "new debts", [TL_UPTAKE_ALL_DEBTS] = "new and open debts"};

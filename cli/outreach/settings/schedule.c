@@ -258,7 +258,7 @@ static enum tl_status offer_check(struct tl_workspace *ws, const struct tl_polic
                         "choose an agency, or leave the day of the offer empty");
 }
 
-struct drafting {
+struct schedule_drafter {
     struct versions v;
     struct tl_policy next;
     bool published;
@@ -295,8 +295,8 @@ static enum tl_status name_check(struct tl_workspace *ws, const char *family, co
 }
 
 /* Makes the next version the first of a further schedule. */
-static enum tl_status draft_new(struct tl_workspace *ws, const char *name, struct drafting *d,
-                                struct tl_why *why)
+static enum tl_status draft_new(struct tl_workspace *ws, const char *name,
+                                struct schedule_drafter *d, struct tl_why *why)
 {
     struct tl_catalog catalog = {.count = 0};
     enum tl_status status = name_check(ws, d->v.name, name, why);
@@ -331,7 +331,7 @@ static enum tl_status draft_new(struct tl_workspace *ws, const char *name, struc
 }
 
 static enum tl_status draft(struct tl_workspace *ws, const struct tl_json *values,
-                            struct drafting *d, struct tl_why *why)
+                            struct schedule_drafter *d, struct tl_why *why)
 {
     static const char overtaken[] = "the schedule was changed meanwhile; open it again";
     struct tl_json *old_values;
@@ -372,7 +372,7 @@ static enum tl_status draft(struct tl_workspace *ws, const struct tl_json *value
 enum tl_status tl_schedule_next(struct tl_workspace *ws, const struct tl_json *values,
                                 struct tl_policy *out, bool *published, struct tl_why *why)
 {
-    struct drafting *d = tl_mem_new(1, sizeof *d);
+    struct schedule_drafter *d = tl_mem_new(1, sizeof *d);
     const enum tl_status status = draft(ws, values, d, why);
 
     *out = d->next;
@@ -384,7 +384,7 @@ enum tl_status tl_schedule_next(struct tl_workspace *ws, const struct tl_json *v
 enum tl_status tl_schedule_preview(struct tl_workspace *ws, const struct tl_json *values,
                                    struct tl_json **out, struct tl_why *why)
 {
-    struct drafting *d = tl_mem_new(1, sizeof *d);
+    struct schedule_drafter *d = tl_mem_new(1, sizeof *d);
     struct tl_json *shown = tl_json_object();
     struct tl_json *typed = NULL;
     struct tl_casebook *book = NULL;
@@ -409,9 +409,9 @@ enum tl_status tl_schedule_preview(struct tl_workspace *ws, const struct tl_json
     return status;
 }
 
-enum tl_status tl_schedule_check(const struct tl_checking *c, struct tl_why *why)
+enum tl_status tl_schedule_check(const struct tl_settings_check *c, struct tl_why *why)
 {
-    struct drafting *d = tl_mem_new(1, sizeof *d);
+    struct schedule_drafter *d = tl_mem_new(1, sizeof *d);
     const enum tl_status status = draft(c->ws, c->typed, d, why);
 
     if (status == TL_OK && !d->same && !d->published) {

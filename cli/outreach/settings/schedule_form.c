@@ -64,13 +64,13 @@ bool tl_schedule_is_gentle(const struct tl_policy *policy)
 
 /* ---- from values to a policy ---- */
 
-struct reading {
+struct schedule_form_reader {
     const struct tl_json *values;
     enum tl_status status;
     struct tl_why *why;
 };
 
-static void refuse(struct reading *r, const char *key, const char *text)
+static void refuse(struct schedule_form_reader *r, const char *key, const char *text)
 {
     if (r->status == TL_OK)
         r->status = tl_why_field(r->why, TL_ERR_USAGE, key, "%s", text);
@@ -86,7 +86,8 @@ static int32_t day_at(const char **at, int32_t most)
     return day <= most ? (int32_t)day : 0;
 }
 
-static int32_t days_read(struct reading *r, const char *key, int32_t most, bool optional)
+static int32_t days_read(struct schedule_form_reader *r, const char *key, int32_t most,
+                         bool optional)
 {
     const char *at = tl_json_get_str(r->values, key);
     const bool none = optional && *at == '\0';
@@ -113,7 +114,7 @@ static int64_t hundredths_at(const char **at)
                                                                                          : -1;
 }
 
-static int64_t amount_read(struct reading *r, const char *key)
+static int64_t amount_read(struct schedule_form_reader *r, const char *key)
 {
     const char *at = tl_json_get_str(r->values, key);
     int64_t minor;
@@ -131,7 +132,7 @@ static bool needs_sign(int64_t rate_bp)
     return rate_bp > 0 && rate_bp < 100;
 }
 
-static uint32_t rate_read(struct reading *r, const char *key)
+static uint32_t rate_read(struct schedule_form_reader *r, const char *key)
 {
     const char *at = tl_json_get_str(r->values, key);
     const int64_t rate_bp = hundredths_at(&at);
@@ -143,7 +144,7 @@ static uint32_t rate_read(struct reading *r, const char *key)
     return (uint32_t)rate_bp;
 }
 
-static void reminders_read(struct reading *r, struct schedule *s)
+static void reminders_read(struct schedule_form_reader *r, struct schedule *s)
 {
     for (const char *at = tl_json_get_str(r->values, "reminders");
          *at != '\0' && r->status == TL_OK; at += strspn(at, ", ")) {
@@ -157,7 +158,7 @@ static void reminders_read(struct reading *r, struct schedule *s)
     }
 }
 
-static void after(struct reading *r, const char *key, int32_t day, const char *other,
+static void after(struct schedule_form_reader *r, const char *key, int32_t day, const char *other,
                   int32_t other_day)
 {
     if (day != SCHEDULE_NONE && day <= other_day && r->status == TL_OK)
@@ -166,7 +167,7 @@ static void after(struct reading *r, const char *key, int32_t day, const char *o
                                  (int)other_day, (int)other_day + 1);
 }
 
-static void fee_read(struct reading *r, struct schedule *s)
+static void fee_read(struct schedule_form_reader *r, struct schedule *s)
 {
     const char *kind = tl_json_get_str(r->values, "fee_kind");
     const char *grace = tl_json_get_str(r->values, "fee_grace");
@@ -195,7 +196,7 @@ static void fee_read(struct reading *r, struct schedule *s)
 }
 
 /* Without a demand its deadline means nothing, and nothing may follow it. */
-static void demand_read(struct reading *r, struct schedule *s)
+static void demand_read(struct schedule_form_reader *r, struct schedule *s)
 {
     s->demand = days_read(r, "demand", DAYS_MAX, true);
     if (s->demand != SCHEDULE_NONE)
@@ -211,7 +212,7 @@ static void demand_read(struct reading *r, struct schedule *s)
 }
 
 /* With all four values empty, the campaign is the shipped one. */
-static void campaign_read(struct reading *r, struct schedule *s)
+static void campaign_read(struct schedule_form_reader *r, struct schedule *s)
 {
     const char *who = tl_json_get_str(r->values, "campaign");
     const bool has_minimum = tl_json_get_str(r->values, "campaign_minimum")[0] != '\0';
@@ -235,7 +236,7 @@ static void campaign_read(struct reading *r, struct schedule *s)
         s->campaign_days = CAMPAIGN_DAYS;
 }
 
-static void risk_read(struct reading *r, struct schedule *s)
+static void risk_read(struct schedule_form_reader *r, struct schedule *s)
 {
     const char *spares = tl_json_get_str(r->values, "spare_reliable");
     const char *fault;
@@ -251,7 +252,7 @@ static void risk_read(struct reading *r, struct schedule *s)
         refuse(r, key, fault);
 }
 
-static void schedule_read(struct reading *r, struct schedule *s)
+static void schedule_read(struct schedule_form_reader *r, struct schedule *s)
 {
     s->before_due_days = days_read(r, "remind_before_due", PERIOD_DAYS_MAX, true);
     reminders_read(r, s);
@@ -374,7 +375,7 @@ static bool is_flat(const struct tl_commission_terms *terms)
 }
 
 /* The number of the terms with the typed rate, which it adds if need be; 0 without a rate. */
-static uint8_t terms_read(struct reading *r, struct tl_policy *out)
+static uint8_t terms_read(struct schedule_form_reader *r, struct tl_policy *out)
 {
     struct tl_commission_terms *terms = out->commission;
     uint32_t rate_bp;
@@ -415,7 +416,8 @@ static bool is_listed(const struct tl_policy *policy, const char *id)
     return false;
 }
 
-static void agencies_read(struct reading *r, struct tl_policy *out, const struct tl_policy *old)
+static void agencies_read(struct schedule_form_reader *r, struct tl_policy *out,
+                          const struct tl_policy *old)
 {
     const uint8_t terms = terms_read(r, out);
 
@@ -442,7 +444,7 @@ enum tl_status tl_schedule_agency_put(struct tl_policy *policy, const char *id,
                                       const char *commission, uint32_t weight, struct tl_why *why)
 {
     struct tl_json *values = tl_json_object();
-    struct reading r = {values, TL_OK, why};
+    struct schedule_form_reader r = {values, TL_OK, why};
     struct tl_policy_agency agency = agency_in(policy, tl_bytes_str(id));
     uint8_t at = 0;
 
@@ -465,7 +467,7 @@ enum tl_status tl_schedule_agency_put(struct tl_policy *policy, const char *id,
 enum tl_status tl_schedule_build(struct tl_policy *out, const struct tl_policy *old,
                                  const struct tl_json *values, struct tl_why *why)
 {
-    struct reading r = {values, TL_OK, why};
+    struct schedule_form_reader r = {values, TL_OK, why};
     struct schedule s = {.consumer = is_consumer(old)};
 
     schedule_read(&r, &s);

@@ -151,7 +151,7 @@ static bool is_empty(const struct tl_json *values, const char *key)
     return tl_json_get_str(values, key)[0] == '\0';
 }
 
-static bool changes(const struct tl_checking *c, const char *key)
+static bool changes(const struct tl_settings_check *c, const char *key)
 {
     return tl_json_get(c->change->values, key) != NULL;
 }
@@ -171,7 +171,7 @@ static const char *noun_of(const char *key)
 }
 
 /* Only what differs is asked for, so that an operator's recent edit of another key stays. */
-static void differences_take(const struct tl_checking *c, const struct tl_json *asked)
+static void differences_take(const struct tl_settings_check *c, const struct tl_json *asked)
 {
     char *what = c->change->what;
 
@@ -191,7 +191,8 @@ static void differences_take(const struct tl_checking *c, const struct tl_json *
     }
 }
 
-static enum tl_status need_address(const struct tl_checking *c, const char *key, struct tl_why *why)
+static enum tl_status need_address(const struct tl_settings_check *c, const char *key,
+                                   struct tl_why *why)
 {
     if (tl_email_is_address(tl_json_get_str(c->typed, key)))
         return TL_OK;
@@ -199,7 +200,7 @@ static enum tl_status need_address(const struct tl_checking *c, const char *key,
                         "enter one email address without a name, such as billing@example.com");
 }
 
-static enum tl_status mailbox_login_check(const struct tl_checking *c, struct tl_why *why)
+static enum tl_status mailbox_login_check(const struct tl_settings_check *c, struct tl_why *why)
 {
     const struct tl_json *typed = c->typed;
     const bool own_login = !is_empty(typed, "mailbox_user");
@@ -217,7 +218,7 @@ static enum tl_status mailbox_login_check(const struct tl_checking *c, struct tl
     return TL_OK;
 }
 
-static enum tl_status mail_check(const struct tl_checking *c, struct tl_why *why)
+static enum tl_status mail_check(const struct tl_settings_check *c, struct tl_why *why)
 {
     const struct tl_json *typed = c->typed;
 
@@ -242,7 +243,7 @@ static enum tl_status mail_check(const struct tl_checking *c, struct tl_why *why
 }
 
 /* All of it is asked for, also if nothing differs, because it begins a new sign-in. */
-static enum tl_status login_check(const struct tl_checking *c, const struct tl_json *asked,
+static enum tl_status login_check(const struct tl_settings_check *c, const struct tl_json *asked,
                                   struct tl_why *why)
 {
     const struct tl_json *typed = c->typed;
@@ -268,7 +269,7 @@ static enum tl_status login_check(const struct tl_checking *c, const struct tl_j
     return TL_OK;
 }
 
-static enum tl_status sign_in_check(const struct tl_checking *c, struct tl_why *why)
+static enum tl_status sign_in_check(const struct tl_settings_check *c, struct tl_why *why)
 {
     const char *address = tl_json_get_str(c->typed, "ended_on");
 
@@ -289,7 +290,7 @@ static enum tl_status sender_need(const struct tl_json *asked, struct tl_why *wh
     return TL_OK;
 }
 
-static enum tl_status mode_check(const struct tl_checking *c, const struct tl_json *asked,
+static enum tl_status mode_check(const struct tl_settings_check *c, const struct tl_json *asked,
                                  struct tl_why *why)
 {
     const char *mode = tl_json_get_str(c->typed, "mode");
@@ -316,7 +317,7 @@ static enum tl_status mode_check(const struct tl_checking *c, const struct tl_js
     return TL_OK;
 }
 
-static enum tl_status test_check(const struct tl_checking *c, const struct tl_json *asked,
+static enum tl_status test_check(const struct tl_settings_check *c, const struct tl_json *asked,
                                  struct tl_why *why)
 {
     const char *to = tl_json_get_str(c->typed, "to");
@@ -328,7 +329,7 @@ static enum tl_status test_check(const struct tl_checking *c, const struct tl_js
     return need_address(c, "to", why);
 }
 
-static enum tl_status check_against(const struct tl_checking *c, const struct tl_json *asked,
+static enum tl_status check_against(const struct tl_settings_check *c, const struct tl_json *asked,
                                     struct tl_why *why)
 {
     const enum tl_setting setting = c->change->setting;
@@ -356,7 +357,7 @@ static enum tl_status check_against(const struct tl_checking *c, const struct tl
     return TL_OK;
 }
 
-enum tl_status tl_sending_check(const struct tl_checking *c, struct tl_why *why)
+enum tl_status tl_sending_check(const struct tl_settings_check *c, struct tl_why *why)
 {
     struct tl_json *copy = tl_settings_copy(c->records, TL_COPY_SENDING);
     struct tl_json *asked = asked_of(c->records, copy);

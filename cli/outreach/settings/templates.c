@@ -356,7 +356,7 @@ enum tl_status tl_template_preview(struct tl_workspace *ws, const struct tl_temp
 }
 
 /* The shipped text is never stored, so that it follows new releases. */
-enum tl_status tl_template_check(const struct tl_checking *c, struct tl_why *why)
+enum tl_status tl_template_check(const struct tl_settings_check *c, struct tl_why *why)
 {
     const char *text = tl_json_get_str(c->typed, "text");
     struct trial t;

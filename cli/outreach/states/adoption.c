@@ -23,7 +23,7 @@ const struct tl_shape tl_state_adoption_shape = {
 
 /* ---- proposals ---- */
 
-static struct tl_json *proposal_of(const struct tl_shelf *shelf,
+static struct tl_json *proposal_of(const struct tl_state_tables *shelf,
                                    const struct tl_body_law_propose *body)
 {
     struct tl_json *row = tl_json_object();
@@ -47,7 +47,7 @@ static struct tl_json *proposal_of(const struct tl_shelf *shelf,
     return row;
 }
 
-enum tl_status tl_state_proposals(struct tl_workspace *ws, const struct tl_shelf *shelf,
+enum tl_status tl_state_proposals(struct tl_workspace *ws, const struct tl_state_tables *shelf,
                                   struct tl_json *rows, struct tl_why *why)
 {
     struct tl_list list = shelf->motions;
@@ -81,7 +81,7 @@ static enum tl_status proposal_find(struct tl_workspace *ws, const struct tl_has
                                     struct tl_json **out, struct tl_why *why)
 {
     struct tl_json *rows = tl_json_array();
-    struct tl_shelf shelf;
+    struct tl_state_tables shelf;
     char hex[2u * TL_HASH_BYTES + 1u];
     enum tl_status status = tl_shelf_open(&shelf, ws, why);
 
@@ -138,7 +138,7 @@ enum tl_status tl_state_tables_approve(struct tl_workspace *ws, const char *chan
 /* ---- adopting ---- */
 
 /* A state's table without its city's would let debts in the city go to unlicensed agencies. */
-static bool is_chosen(const struct tl_shelf *shelf, const struct tl_shelf_place *place,
+static bool is_chosen(const struct tl_state_tables *shelf, const struct tl_shelf_place *place,
                       const char *area)
 {
     const enum tl_shelf_offer offer = tl_shelf_offer(shelf, place);
@@ -149,7 +149,7 @@ static bool is_chosen(const struct tl_shelf *shelf, const struct tl_shelf_place 
                                       tl_law_lies_in(tl_bytes_str(area), place->area));
 }
 
-struct publishing {
+struct adoption_publisher {
     struct tl_submitter *submitter;
     struct tl_entry entry;
     struct tl_hash *hash;
@@ -157,7 +157,7 @@ struct publishing {
 };
 
 /* The ledger takes only a higher version, also where just the unreviewed rows begin to count. */
-static enum tl_status publish(struct publishing *p, const struct tl_shelf *shelf,
+static enum tl_status publish(struct adoption_publisher *p, const struct tl_state_tables *shelf,
                               const struct tl_shelf_place *place, struct tl_why *why)
 {
     uint8_t *memory = tl_mem_new(TL_POLICY_BYTES_MAX + TL_ENTRY_BYTES_MAX, 1);
@@ -181,8 +181,8 @@ static enum tl_status publish(struct publishing *p, const struct tl_shelf *shelf
     return status;
 }
 
-static enum tl_status publish_chosen(struct publishing *p, struct tl_client *client,
-                                     const struct tl_shelf *shelf, const char *area,
+static enum tl_status publish_chosen(struct adoption_publisher *p, struct tl_client *client,
+                                     const struct tl_state_tables *shelf, const char *area,
                                      struct tl_why *why)
 {
     int32_t closed_on = 0;
@@ -202,10 +202,10 @@ static enum tl_status publish_chosen(struct publishing *p, struct tl_client *cli
     return status;
 }
 
-static enum tl_status propose(struct tl_workspace *ws, const struct tl_shelf *shelf,
+static enum tl_status propose(struct tl_workspace *ws, const struct tl_state_tables *shelf,
                               const char *area, struct tl_sink *sink, struct tl_why *why)
 {
-    struct publishing p = {.hash = tl_mem_new(shelf->count, sizeof *p.hash)};
+    struct adoption_publisher p = {.hash = tl_mem_new(shelf->count, sizeof *p.hash)};
     enum tl_status status = publish_chosen(&p, ws->client, shelf, area, why);
     const struct tl_body_law_propose body = {tl_bytes(p.hash, p.count * TL_HASH_BYTES), true};
     struct tl_hash change;
@@ -224,7 +224,7 @@ enum tl_status tl_state_tables_adopt(struct tl_workspace *ws,
                                      struct tl_why *why)
 {
     char area[TL_AREA_TEXT] = "US";
-    struct tl_shelf shelf;
+    struct tl_state_tables shelf;
     enum tl_status status =
         request->state != NULL ? tl_area_typed(area, request->state, why) : TL_OK;
 

@@ -42,8 +42,8 @@ const struct tl_shape tl_state_tables_shape = {
     {{.key = "places", .list = true, .columns = place_columns},
      {.key = "proposals", .title = "Proposed", .list = true, .columns = proposal_columns}}};
 
-struct looking {
-    struct tl_shelf shelf;
+struct place_lookup {
+    struct tl_state_tables shelf;
     struct tl_states states;
     const char *self;
     struct tl_json *licenses; /* by area, then by member */
@@ -52,7 +52,7 @@ struct looking {
 
 /* ---- the reporting database ---- */
 
-static enum tl_status read_book(struct tl_workspace *ws, const struct looking *l,
+static enum tl_status read_book(struct tl_workspace *ws, const struct place_lookup *l,
                                 struct tl_why *why)
 {
     struct tl_casebook *book;
@@ -104,7 +104,7 @@ static enum need need_of_row(const struct tl_shelf_place *place, const struct tl
 
 /* Of a debt without a product.  A city's debts fall under its state's rows too, and a creditor only
  * under those that say so. */
-static enum need need_in(const struct tl_shelf *shelf, const char *area, bool collector)
+static enum need need_in(const struct tl_state_tables *shelf, const char *area, bool collector)
 {
     enum need worst = FREE;
     bool any = false;
@@ -140,7 +140,7 @@ static void note_licensed(void *host, const char *member, const struct tl_json *
         tl_json_add(l->others, tl_json_str(member));
 }
 
-static void set_standing(struct tl_json *row, const struct looking *l, const char *area)
+static void set_standing(struct tl_json *row, const struct place_lookup *l, const char *area)
 {
     const struct tl_json *licenses = tl_json_get(l->licenses, area);
     const enum need own = need_in(&l->shelf, area, l->states.collector);
@@ -190,7 +190,7 @@ static void set_rows(struct tl_json *out, const struct tl_law_table *table)
            TL_TREE("rows", rows));
 }
 
-static struct tl_json *place_of(const struct looking *l, const struct tl_shelf_place *place)
+static struct tl_json *place_of(const struct place_lookup *l, const struct tl_shelf_place *place)
 {
     const enum tl_shelf_offer offer = tl_shelf_offer(&l->shelf, place);
     char name[TL_AREA_NAME_TEXT];
@@ -209,7 +209,7 @@ static struct tl_json *place_of(const struct looking *l, const struct tl_shelf_p
 enum tl_status tl_state_tables_show(struct tl_workspace *ws, struct tl_sink *sink,
                                     struct tl_why *why)
 {
-    struct looking l = {.licenses = tl_json_object(), .blocked = tl_json_object()};
+    struct place_lookup l = {.licenses = tl_json_object(), .blocked = tl_json_object()};
     struct tl_json *sections[] = {tl_json_array(), tl_json_array()};
     enum tl_status status = tl_shelf_open(&l.shelf, ws, why);
 

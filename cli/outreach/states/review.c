@@ -20,7 +20,7 @@ enum variant { PLAIN, MEDICAL, BARRED, OBSOLETE, VARIANTS };
 static const char *const variant_names[VARIANTS] = {"", "hospital debt", "time-barred debt",
                                                     "debt too old to report"};
 
-struct reviewing {
+struct review {
     struct tl_states states;
     struct tl_json *copy; /* lends the sender's texts */
     struct tl_sender sender;
@@ -29,12 +29,11 @@ struct reviewing {
     struct tl_wording *wording; /* opened when a message needs it */
 };
 
-static enum tl_status reviewing_open(struct reviewing *r, struct tl_workspace *ws,
-                                     struct tl_why *why)
+static enum tl_status reviewing_open(struct review *r, struct tl_workspace *ws, struct tl_why *why)
 {
     enum tl_status status;
 
-    *r = (struct reviewing){.copy = NULL};
+    *r = (struct review){.copy = NULL};
     status = tl_states_open(&r->states, ws, why);
     if (status == TL_OK)
         status = tl_settings_records(ws, &r->states.records, why);
@@ -50,7 +49,7 @@ static enum tl_status reviewing_open(struct reviewing *r, struct tl_workspace *w
     return TL_OK;
 }
 
-static void reviewing_close(struct reviewing *r)
+static void reviewing_close(struct review *r)
 {
     tl_wording_close(r->wording);
     tl_json_free(r->own);
@@ -59,7 +58,7 @@ static void reviewing_close(struct reviewing *r)
     tl_json_free(r->states.tree);
 }
 
-static struct tl_state_occasion occasion_of(const struct reviewing *r, const char *area)
+static struct tl_state_occasion occasion_of(const struct review *r, const char *area)
 {
     struct tl_state_occasion o = {.channel = "letter",
                                   .day = tl_today(),
@@ -77,8 +76,7 @@ static struct tl_state_occasion occasion_of(const struct reviewing *r, const cha
 
 /* ---- the messages ---- */
 
-static void set_time_bar(const struct reviewing *r, struct tl_json *facts,
-                         struct tl_state_occasion *o)
+static void set_time_bar(const struct review *r, struct tl_json *facts, struct tl_state_occasion *o)
 {
     struct tl_due due = {.consumer = true,
                          .collector = o->collector,
@@ -95,7 +93,7 @@ static void set_time_bar(const struct reviewing *r, struct tl_json *facts,
     o->barred = !tl_has_own_time_bar(r->own, o->area);
 }
 
-static struct tl_json *facts_of(const struct reviewing *r, const char *area,
+static struct tl_json *facts_of(const struct review *r, const char *area,
                                 const struct tl_sample *sample, enum variant variant)
 {
     struct tl_json *facts = tl_sample_facts(sample);
@@ -116,7 +114,7 @@ static struct tl_json *facts_of(const struct reviewing *r, const char *area,
     return facts;
 }
 
-static struct tl_json *message_of(const struct reviewing *r, const char *area,
+static struct tl_json *message_of(const struct review *r, const char *area,
                                   const struct tl_sample *sample, enum variant variant)
 {
     struct tl_json *facts = facts_of(r, area, sample, variant);
@@ -141,7 +139,7 @@ static struct tl_json *message_of(const struct reviewing *r, const char *area,
 }
 
 /* The first letter shows what each kind of debt adds. */
-static void add_sample(const struct reviewing *r, const char *area, const struct tl_sample *sample,
+static void add_sample(const struct review *r, const char *area, const struct tl_sample *sample,
                        struct tl_json *messages)
 {
     const bool varies =
@@ -159,7 +157,7 @@ static void add_sample(const struct reviewing *r, const char *area, const struct
     }
 }
 
-static void add_portal(const struct reviewing *r, const char *area, struct tl_json *messages)
+static void add_portal(const struct review *r, const char *area, struct tl_json *messages)
 {
     struct tl_state_occasion o = occasion_of(r, area);
     struct tl_state_lack lacks;
@@ -177,7 +175,7 @@ static void add_portal(const struct reviewing *r, const char *area, struct tl_js
 }
 
 /* *out gets what an approval covers: {messages, rows, state_rows}. */
-static enum tl_status wording_of(struct reviewing *r, const char *area, struct tl_json **out,
+static enum tl_status wording_of(struct review *r, const char *area, struct tl_json **out,
                                  struct tl_why *why)
 {
     const struct tl_json *rows = tl_json_get(r->states.tree, "rows");
@@ -235,7 +233,7 @@ static void see_approval(void *host, const char *name, const struct tl_json *app
     h->count++;
 }
 
-static struct history history_of(const struct reviewing *r, const char *area)
+static struct history history_of(const struct review *r, const char *area)
 {
     struct history h = {NULL, 0};
     char prefix[TL_AREA_TEXT + 1u];
@@ -295,7 +293,7 @@ static void blame_routine(struct tl_state_lack *lacks, struct tl_records *record
 }
 
 /* Without `whole`, only a place with an approval gets its messages. */
-static enum tl_status fill_place(struct reviewing *r, struct tl_json *place, const char *area,
+static enum tl_status fill_place(struct review *r, struct tl_json *place, const char *area,
                                  bool whole, struct tl_why *why)
 {
     const struct tl_state_occasion o = occasion_of(r, area);
@@ -340,7 +338,7 @@ static enum tl_status give(struct tl_json *take, enum tl_status status, struct t
 enum tl_status tl_state_review(struct tl_workspace *ws, const char *state, struct tl_json **out,
                                struct tl_why *why)
 {
-    struct reviewing r = {.copy = NULL};
+    struct review r = {.copy = NULL};
     struct tl_json *place = tl_json_object();
     char area[TL_AREA_TEXT];
     enum tl_status status = tl_area_typed(area, state, why);
@@ -356,7 +354,7 @@ enum tl_status tl_state_review(struct tl_workspace *ws, const char *state, struc
 enum tl_status tl_state_approve(struct tl_workspace *ws, const struct tl_state_approval *approval,
                                 struct tl_why *why)
 {
-    struct reviewing r = {.copy = NULL};
+    struct review r = {.copy = NULL};
     struct tl_json *body = tl_json_object();
     struct tl_json *wording = NULL;
     char area[TL_AREA_TEXT];
@@ -422,7 +420,7 @@ enum tl_status tl_states_overview(struct tl_workspace *ws, struct tl_json **out,
 {
     struct tl_json *rows = tl_json_array();
     struct places p = {.count = 0};
-    struct reviewing r;
+    struct review r;
     enum tl_status status = reviewing_open(&r, ws, why);
 
     if (status == TL_OK) {

@@ -45,14 +45,14 @@ static const struct {
     {"bilingual", "yes no", false},
     {"off", "yes no", false}};
 
-struct listing {
+struct state_lister {
     const char *area; /* empty: all */
     struct tl_json *rows;
 };
 
 static void list_row(void *host, const char *id, const struct tl_json *row)
 {
-    const struct listing *l = host;
+    const struct state_lister *l = host;
 
     (void)id;
     if (l->area[0] == '\0' || tl_json_has_str(row, "area", l->area))
@@ -70,7 +70,7 @@ enum tl_status tl_state_rows_show(struct tl_workspace *ws, const char *state, st
         status = tl_states_open(&states, ws, why);
     if (status == TL_OK) {
         struct tl_json *all = tl_state_rows_read(states.records);
-        struct listing l = {area, tl_json_array()};
+        struct state_lister l = {area, tl_json_array()};
 
         tl_json_each(all, list_row, &l);
         tl_json_free(all);

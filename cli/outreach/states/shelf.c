@@ -15,7 +15,7 @@
 
 #define UNDECODABLE "cannot decode a state rule table: check that client and node versions match"
 
-struct tl_shelf_place *tl_shelf_find(const struct tl_shelf *shelf, const char *area)
+struct tl_shelf_place *tl_shelf_find(const struct tl_state_tables *shelf, const char *area)
 {
     for (size_t i = 0; i < shelf->count; i++)
         if (strcmp(shelf->place[i].area, area) == 0)
@@ -23,7 +23,8 @@ struct tl_shelf_place *tl_shelf_find(const struct tl_shelf *shelf, const char *a
     return NULL;
 }
 
-static struct tl_shelf_place *place_for(struct tl_shelf *shelf, const struct tl_law_table *table)
+static struct tl_shelf_place *place_for(struct tl_state_tables *shelf,
+                                        const struct tl_law_table *table)
 {
     struct tl_shelf_place *place = tl_shelf_find(shelf, table->area);
 
@@ -36,7 +37,7 @@ static struct tl_shelf_place *place_for(struct tl_shelf *shelf, const struct tl_
     return place;
 }
 
-static enum tl_status add_shipped(struct tl_shelf *shelf, uint32_t rules, struct tl_why *why)
+static enum tl_status add_shipped(struct tl_state_tables *shelf, uint32_t rules, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -66,7 +67,7 @@ static struct tl_list copy_of(struct tl_list list)
     return (struct tl_list){tl_bytes(tl_mem_copy(bytes, list.raw.len), list.raw.len), list.count};
 }
 
-static struct tl_bytes value_of(const struct tl_shelf *shelf, struct tl_state_key key)
+static struct tl_bytes value_of(const struct tl_state_tables *shelf, struct tl_state_key key)
 {
     struct tl_list list = shelf->published;
     struct tl_pair pair;
@@ -77,7 +78,8 @@ static struct tl_bytes value_of(const struct tl_shelf *shelf, struct tl_state_ke
     return TL_BYTES_NONE;
 }
 
-struct tl_law_table *tl_shelf_published(const struct tl_shelf *shelf, const struct tl_hash *hash)
+struct tl_law_table *tl_shelf_published(const struct tl_state_tables *shelf,
+                                        const struct tl_hash *hash)
 {
     const struct tl_bytes value = value_of(shelf, tl_key_law_table(hash));
     struct tl_law_table *table = tl_mem_new(1, sizeof *table);
@@ -88,7 +90,7 @@ struct tl_law_table *tl_shelf_published(const struct tl_shelf *shelf, const stru
     return NULL;
 }
 
-static enum tl_status add_in_force(struct tl_shelf *shelf, struct tl_why *why)
+static enum tl_status add_in_force(struct tl_state_tables *shelf, struct tl_why *why)
 {
     const struct tl_bytes value = value_of(shelf, tl_key_law_book());
     struct tl_law_book book = {{TL_BYTES_NONE, 0}};
@@ -117,12 +119,13 @@ static int by_area(const void *a, const void *b)
 }
 
 /* The proposals come first, so that every table which they name is among the published ones. */
-enum tl_status tl_shelf_open(struct tl_shelf *out, struct tl_workspace *ws, struct tl_why *why)
+enum tl_status tl_shelf_open(struct tl_state_tables *out, struct tl_workspace *ws,
+                             struct tl_why *why)
 {
     struct tl_pair_list list;
     enum tl_status status = tl_workspace_connect(ws, why);
 
-    *out = (struct tl_shelf){.place = NULL};
+    *out = (struct tl_state_tables){.place = NULL};
     if (status == TL_OK)
         status = tl_ask_motions(ws->client, &list, why);
     if (status == TL_OK) {
@@ -140,7 +143,7 @@ enum tl_status tl_shelf_open(struct tl_shelf *out, struct tl_workspace *ws, stru
     return tl_why_wrap(why, status, "cannot get the state rule tables");
 }
 
-void tl_shelf_close(struct tl_shelf *shelf)
+void tl_shelf_close(struct tl_state_tables *shelf)
 {
     for (size_t i = 0; i < shelf->count; i++) {
         tl_mem_free(shelf->place[i].shipped);
@@ -182,7 +185,7 @@ static bool has_all_of(const struct tl_law_table *table, const struct tl_law_tab
     return true;
 }
 
-bool tl_shelf_is_shipped(const struct tl_shelf *shelf, const struct tl_law_table *table)
+bool tl_shelf_is_shipped(const struct tl_state_tables *shelf, const struct tl_law_table *table)
 {
     const struct tl_shelf_place *place = tl_shelf_find(shelf, table->area);
     const struct tl_law_table *shipped = place != NULL ? place->shipped : NULL;
@@ -196,7 +199,8 @@ bool tl_shelf_is_shipped(const struct tl_shelf *shelf, const struct tl_law_table
     return same;
 }
 
-enum tl_shelf_offer tl_shelf_offer(const struct tl_shelf *shelf, const struct tl_shelf_place *place)
+enum tl_shelf_offer tl_shelf_offer(const struct tl_state_tables *shelf,
+                                   const struct tl_shelf_place *place)
 {
     if (place->shipped == NULL)
         return TL_OFFER_OF_NOTHING;

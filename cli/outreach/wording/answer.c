@@ -73,7 +73,7 @@ static enum form form_named(const char *name)
 
 /* ---- the view ---- */
 
-struct filling {
+struct answer_filler {
     const struct tl_answer_occasion *o;
     enum form form;
     enum tl_language language;
@@ -81,14 +81,15 @@ struct filling {
     struct tl_json *view;
 };
 
-static bool is_by(const struct filling *f, const char *channel)
+static bool is_by(const struct answer_filler *f, const char *channel)
 {
     const char *own = tl_fact_text(f->o->facts, "channel");
 
     return own != NULL && strcmp(own, channel) == 0;
 }
 
-static struct tl_json *day_of(const struct filling *f, const struct tl_json *from, const char *key)
+static struct tl_json *day_of(const struct answer_filler *f, const struct tl_json *from,
+                              const char *key)
 {
     const char *date = tl_fact_text(from, key);
     char words[TL_DATE_WORDS];
@@ -112,7 +113,7 @@ static struct tl_json *money_of(const struct tl_json *from, const char *key,
     return tl_json_str(text + (currency != 840));
 }
 
-static struct tl_json *offer_view(const struct filling *f, const struct tl_json *offer,
+static struct tl_json *offer_view(const struct answer_filler *f, const struct tl_json *offer,
                                   const struct tl_json *debt)
 {
     struct tl_json *view = tl_json_object();
@@ -126,7 +127,7 @@ static struct tl_json *offer_view(const struct filling *f, const struct tl_json 
     return view;
 }
 
-static struct tl_json *debt_view(const struct filling *f, const struct tl_json *debt)
+static struct tl_json *debt_view(const struct answer_filler *f, const struct tl_json *debt)
 {
     const struct tl_json *offers = tl_json_get(debt, "offers");
     struct tl_json *view =
@@ -145,7 +146,7 @@ static struct tl_json *debt_view(const struct filling *f, const struct tl_json *
 }
 
 /* Whoever holds the mailbox has not given the second fact, so only the page gets the debts. */
-static void set_parts(const struct filling *f)
+static void set_parts(const struct answer_filler *f)
 {
     const struct tl_json *facts = f->o->facts;
     const struct tl_json *debts = is_by(f, "page") ? tl_json_get(facts, "debts") : NULL;
@@ -175,7 +176,7 @@ static const char *const talk_parts[] = {
     "history",     "cost",        "writing",     "miss",       "semimonthly", "down_payment"};
 #define TALK_PARTS TL_COUNT(talk_parts)
 
-static struct tl_json *talk_debt_view(const struct filling *f, const struct tl_json *debt)
+static struct tl_json *talk_debt_view(const struct answer_filler *f, const struct tl_json *debt)
 {
     const struct tl_json *payments = tl_json_get(debt, "payments");
     struct tl_json *view =
@@ -197,7 +198,7 @@ static struct tl_json *talk_debt_view(const struct filling *f, const struct tl_j
     return view;
 }
 
-static void set_talk(const struct filling *f)
+static void set_talk(const struct answer_filler *f)
 {
     const struct tl_json *facts = f->o->facts;
     const struct tl_json *debts = is_by(f, "page") ? tl_json_get(facts, "debts") : NULL;
@@ -220,7 +221,7 @@ static void set_talk(const struct filling *f)
            TL_TREE("pay_url", tl_typed_line(tl_fact_text(facts, "pay_url"))));
 }
 
-static void set_statements(const struct filling *f)
+static void set_statements(const struct answer_filler *f)
 {
     const struct tl_occasion o = {.ways = f->o->ways,
                                   .portal = f->portal,
@@ -242,7 +243,7 @@ static bool is_bare(enum form form)
     return form == SAFETY || form == STOP || form == UNKNOWN;
 }
 
-static void fill(struct filling *f)
+static void fill(struct answer_filler *f)
 {
     f->view = TL_OBJECT(TL_TREE("sender", tl_view_sender(f->o->sender)));
     /* The page says it above each answer. */
@@ -259,7 +260,7 @@ static void fill(struct filling *f)
 
 /* ---- what it must say ---- */
 
-static const char *lacking(const struct filling *f, const char *line)
+static const char *lacking(const struct answer_filler *f, const char *line)
 {
     static const char *const needed[] = {
         "automated",      "collector_statement", "opt_out", "link", "answer_by",
@@ -282,7 +283,7 @@ static const char *lacking(const struct filling *f, const char *line)
 }
 
 /* The sender's name may have any word in it. */
-static const char *forbidden(const struct filling *f, char *line)
+static const char *forbidden(const struct answer_filler *f, char *line)
 {
     const char *name = tl_fact_text(tl_json_get(f->view, "sender"), "name");
 
@@ -291,7 +292,7 @@ static const char *forbidden(const struct filling *f, char *line)
     return strstr(line, "STOP") != NULL ? "STOP" : tl_word_of_debt(line);
 }
 
-static enum tl_status check(const struct filling *f, const struct tl_composed *words,
+static enum tl_status check(const struct answer_filler *f, const struct tl_composed *words,
                             const char *file, struct tl_why *why)
 {
     struct tl_draft all = {0};
@@ -324,7 +325,7 @@ static enum tl_status check(const struct filling *f, const struct tl_composed *w
     return TL_OK;
 }
 
-static void take_words(struct tl_composed *out, const struct filling *f,
+static void take_words(struct tl_composed *out, const struct answer_filler *f,
                        const struct tl_markup *markup)
 {
     const char *subject = tl_fact_text(f->o->facts, "subject");
@@ -344,7 +345,8 @@ enum tl_status tl_answer_compose(const struct tl_answer_forms *forms,
                                  struct tl_why *why)
 {
     const char *language = tl_fact_text(occasion->facts, "in");
-    struct filling f = {.o = occasion, .form = form_named(tl_fact_text(occasion->facts, "form"))};
+    struct answer_filler f = {.o = occasion,
+                              .form = form_named(tl_fact_text(occasion->facts, "form"))};
     const struct tl_loaded *loaded;
     struct tl_markup markup;
     enum tl_status status;
@@ -433,8 +435,8 @@ struct tl_json *tl_answer_shape(const char *name)
 {
     const enum form form = form_named(name);
     struct tl_json *facts = sample(form, TL_ENGLISH, "page", true);
-    struct filling f = {.o = &(struct tl_answer_occasion){.sender = &any_sender, .facts = facts},
-                        .form = form};
+    struct answer_filler f = {
+        .o = &(struct tl_answer_occasion){.sender = &any_sender, .facts = facts}, .form = form};
 
     fill(&f);
     if (!is_bare(form)) {

@@ -95,14 +95,14 @@ enum tl_status tl_wording_files_read(struct tl_wording_files *files, const char 
     return read_folder(files, folder, 0, why);
 }
 
-struct taking {
+struct file_intake {
     struct tl_wording_files *files;
     bool fits;
 };
 
 static void take_text(void *host, const char *name, const struct tl_json *value)
 {
-    struct taking *t = host;
+    struct file_intake *t = host;
     struct tl_wording_files *files = t->files;
     const char *text = tl_json_chars(value);
     struct tl_wording_file *file;
@@ -119,7 +119,7 @@ static void take_text(void *host, const char *name, const struct tl_json *value)
 enum tl_status tl_wording_files_take(struct tl_wording_files *files, const struct tl_json *texts,
                                      struct tl_why *why)
 {
-    struct taking t = {files, true};
+    struct file_intake t = {files, true};
 
     tl_json_each(texts, take_text, &t);
     return t.fits ? TL_OK

@@ -140,13 +140,13 @@ static struct tl_json *view_of(const struct tl_html_email *email)
     return view;
 }
 
-struct painting {
+struct html_painter {
     const struct tl_palette *palette;
     struct tl_draft html;
 };
 
 /* Gives how many bytes it has replaced. */
-static size_t paint(struct painting *p, struct tl_bytes rest)
+static size_t paint(struct html_painter *p, struct tl_bytes rest)
 {
     const struct {
         const char *before;
@@ -178,7 +178,7 @@ static size_t paint(struct painting *p, struct tl_bytes rest)
  */
 static void write_piece(void *host, struct tl_bytes piece, bool is_data)
 {
-    struct painting *p = host;
+    struct html_painter *p = host;
 
     if (is_data)
         tl_draft_put(&p->html, piece.ptr, piece.len);
@@ -190,7 +190,7 @@ static void write_piece(void *host, struct tl_bytes piece, bool is_data)
 enum tl_status tl_html_render(const struct tl_template *template, const struct tl_html_email *email,
                               char **out, struct tl_why *why)
 {
-    struct painting p = {
+    struct html_painter p = {
         .palette = email->brand != NULL && email->brand->has_color ? &email->brand->palette : NULL};
     struct tl_json *view = view_of(email);
     const enum tl_status status =

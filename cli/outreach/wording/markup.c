@@ -5,7 +5,7 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 
-struct reading {
+struct markup_reader {
     const struct tl_markup_request *request;
     struct tl_markup *out;
     struct tl_bytes rest;
@@ -40,7 +40,7 @@ static struct tl_bytes after(struct tl_bytes line, size_t count)
 }
 
 /* The sign that begins the next line: ' ' for plain words, and 0 for an empty line. */
-static uint8_t next_sign(const struct reading *r)
+static uint8_t next_sign(const struct markup_reader *r)
 {
     struct tl_bytes rest = r->rest;
     const struct tl_bytes line = take_until(&rest, '\n');
@@ -53,7 +53,7 @@ static uint8_t next_sign(const struct reading *r)
     return ' ';
 }
 
-static struct tl_json *spans(struct reading *r, struct tl_bytes marked)
+static struct tl_json *spans(struct markup_reader *r, struct tl_bytes marked)
 {
     struct tl_json *text = tl_spans_read(marked);
 
@@ -62,7 +62,7 @@ static struct tl_json *spans(struct reading *r, struct tl_bytes marked)
     return text != NULL ? text : tl_json_array();
 }
 
-static struct tl_json *plain(struct reading *r, struct tl_bytes marked)
+static struct tl_json *plain(struct markup_reader *r, struct tl_bytes marked)
 {
     struct tl_json *text = spans(r, marked);
     struct tl_draft words = {0};
@@ -76,7 +76,7 @@ static struct tl_json *plain(struct reading *r, struct tl_bytes marked)
 
 /* ---- blocks ---- */
 
-static struct tl_json *add_block(struct reading *r, const char *type)
+static struct tl_json *add_block(struct markup_reader *r, const char *type)
 {
     struct tl_json *block = TL_OBJECT(TL_STR("type", type));
 
@@ -85,7 +85,7 @@ static struct tl_json *add_block(struct reading *r, const char *type)
 }
 
 /* A line and those that continue it, with its sign or without one. */
-static struct tl_json *take_text(struct reading *r, uint8_t sign)
+static struct tl_json *take_text(struct markup_reader *r, uint8_t sign)
 {
     struct tl_draft joined = {0};
     struct tl_json *text;
@@ -103,7 +103,7 @@ static struct tl_json *take_text(struct reading *r, uint8_t sign)
     return text;
 }
 
-static void add_text(struct reading *r, const char *type, uint8_t sign)
+static void add_text(struct markup_reader *r, const char *type, uint8_t sign)
 {
     struct tl_json *text = take_text(r, sign);
 
@@ -113,7 +113,7 @@ static void add_text(struct reading *r, const char *type, uint8_t sign)
         tl_json_free(text);
 }
 
-static void add_list(struct reading *r)
+static void add_list(struct markup_reader *r)
 {
     struct tl_json *items = tl_json_array();
 
@@ -122,7 +122,7 @@ static void add_list(struct reading *r)
     tl_json_set(add_block(r, "list"), "items", items);
 }
 
-static struct tl_json *take_row(struct reading *r, size_t *width)
+static struct tl_json *take_row(struct markup_reader *r, size_t *width)
 {
     struct tl_bytes line = after(take_until(&r->rest, '\n'), 1);
     struct tl_json *cells = tl_json_array();
@@ -136,14 +136,14 @@ static struct tl_json *take_row(struct reading *r, size_t *width)
     return cells;
 }
 
-static bool next_is_header(const struct reading *r)
+static bool next_is_header(const struct markup_reader *r)
 {
     const struct tl_bytes line = tl_trimmed(r->rest, " ", "");
 
     return line.len > 1 && line.ptr[0] == '|' && line.ptr[1] == '|';
 }
 
-static void add_table(struct reading *r)
+static void add_table(struct markup_reader *r)
 {
     struct tl_json *table = add_block(r, "table");
     struct tl_json *rows = tl_json_array();
@@ -162,7 +162,7 @@ static void add_table(struct reading *r)
 
 /* ---- directives ---- */
 
-static void set_subject(struct reading *r, struct tl_bytes words)
+static void set_subject(struct markup_reader *r, struct tl_bytes words)
 {
     struct tl_json *subject = plain(r, words);
 
@@ -173,12 +173,12 @@ static void set_subject(struct reading *r, struct tl_bytes words)
     tl_json_free(subject);
 }
 
-static void add_contact(struct reading *r, struct tl_bytes words)
+static void add_contact(struct markup_reader *r, struct tl_bytes words)
 {
     tl_json_add(r->out->contact, plain(r, words));
 }
 
-static void add_reference(struct reading *r, struct tl_bytes words)
+static void add_reference(struct markup_reader *r, struct tl_bytes words)
 {
     struct tl_json *reference = TL_OBJECT(TL_TREE("label", plain(r, take_until(&words, '|'))));
 
@@ -186,7 +186,7 @@ static void add_reference(struct reading *r, struct tl_bytes words)
     tl_json_add(r->out->references, reference);
 }
 
-static void add_button(struct reading *r, struct tl_bytes words)
+static void add_button(struct markup_reader *r, struct tl_bytes words)
 {
     struct tl_json *text = spans(r, take_until(&words, '|'));
     struct tl_json *url = plain(r, words);
@@ -205,7 +205,7 @@ static void add_button(struct reading *r, struct tl_bytes words)
 }
 
 /* The lines below it continue its words. */
-static void add_qr(struct reading *r, struct tl_bytes words)
+static void add_qr(struct markup_reader *r, struct tl_bytes words)
 {
     struct tl_draft joined = {0};
     struct tl_json *block = add_block(r, r->request->qr != NULL ? "qr" : "paragraph");
@@ -222,7 +222,7 @@ static void add_qr(struct reading *r, struct tl_bytes words)
     tl_mem_free(joined.text);
 }
 
-static void begin_left(struct reading *r, struct tl_bytes words)
+static void begin_left(struct markup_reader *r, struct tl_bytes words)
 {
     if (r->columns != NULL || words.len > 0 || r->request->buttons) {
         r->fault = "@left stands alone on its line, outside other columns, and not in an email";
@@ -233,7 +233,7 @@ static void begin_left(struct reading *r, struct tl_bytes words)
     tl_json_set(r->columns, "left", r->into);
 }
 
-static void begin_right(struct reading *r, struct tl_bytes words)
+static void begin_right(struct markup_reader *r, struct tl_bytes words)
 {
     if (r->columns == NULL || tl_json_get(r->columns, "right") != NULL || words.len > 0) {
         r->fault = "@right stands alone on its line, once after @left";
@@ -243,7 +243,7 @@ static void begin_right(struct reading *r, struct tl_bytes words)
     tl_json_set(r->columns, "right", r->into);
 }
 
-static void end_columns(struct reading *r, struct tl_bytes words)
+static void end_columns(struct markup_reader *r, struct tl_bytes words)
 {
     if (tl_json_get(r->columns, "right") == NULL || words.len > 0)
         r->fault = "@end stands alone on its line, after @left and @right";
@@ -251,7 +251,7 @@ static void end_columns(struct reading *r, struct tl_bytes words)
     r->into = r->out->blocks;
 }
 
-static void add_form(struct reading *r, struct tl_bytes words)
+static void add_form(struct markup_reader *r, struct tl_bytes words)
 {
     if (r->request->form == NULL || r->columns != NULL || words.len > 0)
         r->fault = "@form stands alone on its line, outside columns, in a validation notice";
@@ -259,11 +259,11 @@ static void add_form(struct reading *r, struct tl_bytes words)
         tl_json_add(r->into, tl_json_keep(r->request->form));
 }
 
-static void obey(struct reading *r)
+static void obey(struct markup_reader *r)
 {
     static const struct {
         const char *name;
-        void (*obey)(struct reading *r, struct tl_bytes words);
+        void (*obey)(struct markup_reader *r, struct tl_bytes words);
     } directives[] = {
         {"@subject", set_subject}, {"@contact", add_contact}, {"@reference", add_reference},
         {"@button", add_button},   {"@left", begin_left},     {"@right", begin_right},
@@ -280,7 +280,7 @@ static void obey(struct reading *r)
                " @right, @end, @form or @qr";
 }
 
-static void read_block(struct reading *r)
+static void read_block(struct markup_reader *r)
 {
     const uint8_t sign = next_sign(r);
 
@@ -305,7 +305,8 @@ enum tl_status tl_markup_render(struct tl_markup *out, const struct tl_markup_re
     const enum tl_status status =
         tl_template_stream(request->template, request->view,
                            &(struct tl_template_writer){tl_spans_write, &marked}, why);
-    struct reading r = {.request = request, .out = out, .rest = tl_bytes(marked.text, marked.len)};
+    struct markup_reader r = {
+        .request = request, .out = out, .rest = tl_bytes(marked.text, marked.len)};
 
     *out = (struct tl_markup){NULL, tl_json_array(), tl_json_array(), tl_json_array()};
     r.into = out->blocks;

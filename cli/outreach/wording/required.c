@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-struct checking {
+struct required_check {
     const struct tl_json *view;
     const char *words;
     const char *tag; /* of the first thing that is missing */
@@ -63,7 +63,7 @@ static char *printed(const char *value)
     return tl_one_line(words.text);
 }
 
-static void need_value(struct checking *c, const char *value, const char *tag)
+static void need_value(struct required_check *c, const char *value, const char *tag)
 {
     char *wanted;
 
@@ -75,12 +75,12 @@ static void need_value(struct checking *c, const char *value, const char *tag)
     tl_mem_free(wanted);
 }
 
-static void need(struct checking *c, const char *name)
+static void need(struct required_check *c, const char *name)
 {
     need_value(c, tl_fact_text(c->view, name), name);
 }
 
-static void need_amount(struct checking *c, const struct tl_occasion *o)
+static void need_amount(struct required_check *c, const struct tl_occasion *o)
 {
     const char *name = tl_forms[o->form].amount;
     const char *lines = tl_fact_text(c->view, "total_lines");
@@ -102,7 +102,7 @@ static void need_amount(struct checking *c, const struct tl_occasion *o)
 }
 
 /* 12 CFR 1006.34(c)(2) and (3).  The form has both names and addresses. */
-static void need_validation(struct checking *c)
+static void need_validation(struct required_check *c)
 {
     const struct tl_json *rights = tl_json_get(c->view, "rights");
 
@@ -115,7 +115,7 @@ static void need_validation(struct checking *c)
 }
 
 /* The copy of 12 CFR 1005.10(b), and the terms of 23 NYCRR 1.5. */
-static void need_terms(struct checking *c)
+static void need_terms(struct required_check *c)
 {
     const struct tl_json *payments = tl_json_get(c->view, "payments");
     const struct tl_json *words = tl_json_get(c->view, "authorization");
@@ -131,7 +131,7 @@ static void need_terms(struct checking *c)
 }
 
 /* 47 CFR 64.1200(b) and 12 CFR 1006.2(j)(1). */
-static void need_caller(struct checking *c, const struct tl_occasion *o)
+static void need_caller(struct required_check *c, const struct tl_occasion *o)
 {
     const struct tl_json *sender = tl_json_get(c->view, "sender");
 
@@ -145,7 +145,7 @@ enum tl_status tl_required_words(const struct tl_finished *message, const char *
 {
     const struct tl_occasion *o = message->o;
     char *line = tl_one_line(tl_mem_copy(words, strlen(words)));
-    struct checking c = {.view = message->view, .words = line};
+    struct required_check c = {.view = message->view, .words = line};
 
     need(&c, "opt_out");
     need(&c, "collector_statement");

@@ -30,7 +30,7 @@ void tl_spans_write(void *host, struct tl_bytes piece, bool is_data)
         tl_draft_put(draft, &(char){VALUE_END}, 1);
 }
 
-struct reading {
+struct span_reader {
     struct tl_json *spans;
     char *text; /* of the span that is being read */
     size_t len;
@@ -39,7 +39,7 @@ struct reading {
     bool space; /* one is owed before the next word */
 };
 
-static void end_span(struct reading *r)
+static void end_span(struct span_reader *r)
 {
     struct tl_json *span;
 
@@ -55,7 +55,7 @@ static void end_span(struct reading *r)
     r->len = 0;
 }
 
-static void put(struct reading *r, char c)
+static void put(struct span_reader *r, char c)
 {
     if (r->space && c != '\n' && r->last != '\n')
         r->text[r->len++] = ' ';
@@ -65,13 +65,13 @@ static void put(struct reading *r, char c)
 }
 
 /* As in "Acme Inc." at the end of a sentence.  An ellipsis stays. */
-static bool doubles_period(const struct reading *r, struct tl_bytes marked, size_t i)
+static bool doubles_period(const struct span_reader *r, struct tl_bytes marked, size_t i)
 {
     return marked.ptr[i] == '.' && r->last == '.' && i > 0 && marked.ptr[i - 1u] == VALUE_END &&
            (i + 1u == marked.len || marked.ptr[i + 1u] != '.');
 }
 
-static void read_byte(struct reading *r, struct tl_bytes marked, size_t i)
+static void read_byte(struct span_reader *r, struct tl_bytes marked, size_t i)
 {
     const char c = (char)marked.ptr[i];
 
@@ -89,7 +89,7 @@ static void read_byte(struct reading *r, struct tl_bytes marked, size_t i)
 
 struct tl_json *tl_spans_read(struct tl_bytes marked)
 {
-    struct reading r = {
+    struct span_reader r = {
         .spans = tl_json_array(), .text = tl_mem_new(marked.len + 1u, 1), .last = '\n'};
 
     marked = tl_trimmed(marked, " ", " \\");

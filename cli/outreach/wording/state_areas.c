@@ -54,7 +54,7 @@ void tl_area_of_address(char out[TL_AREA_TEXT], const struct tl_postal_place *pl
 {
     const char *country =
         place->country[0] != '\0' ? tl_address_country(tl_bytes_str(place->country)) : NULL;
-    const struct tl_address zip = tl_address_code(tl_bytes_str(place->postcode));
+    const struct tl_address_region zip = tl_address_code(tl_bytes_str(place->postcode));
     const char *code = tl_state_code(tl_bytes_str(place->state));
 
     if (code == NULL && zip.by_code != NULL)

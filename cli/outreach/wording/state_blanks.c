@@ -56,7 +56,7 @@ bool tl_blanks_name_debt(const char *text)
 }
 
 /* The person to ask for answers for an agreement that no employee made. */
-static const char *value_of(const struct tl_blank *blank, const struct tl_filling *filling)
+static const char *value_of(const struct tl_blank *blank, const struct tl_blank_values *filling)
 {
     for (size_t i = 0; i < TL_SENDERS_VALUES + blank->of_sender; i++)
         if (tl_json_get_str(filling->values[i], blank->key)[0] != '\0')
@@ -79,7 +79,8 @@ static void add_value(struct tl_draft *to, const char *value)
     }
 }
 
-static void add_blank(struct tl_draft *to, const struct tl_blank *blank, struct tl_filling *filling)
+static void add_blank(struct tl_draft *to, const struct tl_blank *blank,
+                      struct tl_blank_values *filling)
 {
     const char *value = value_of(blank, filling);
 
@@ -95,7 +96,7 @@ static void add_blank(struct tl_draft *to, const struct tl_blank *blank, struct 
     }
 }
 
-struct tl_json *tl_blanks_fill(const char *text, struct tl_filling *filling)
+struct tl_json *tl_blanks_fill(const char *text, struct tl_blank_values *filling)
 {
     struct tl_draft filled = {0};
     struct tl_json *value;

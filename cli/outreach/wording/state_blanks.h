@@ -20,13 +20,13 @@ extern const struct tl_blank tl_blanks[];
 const struct tl_blank *tl_blank_at(const char *text);
 
 #define TL_SENDERS_VALUES 3u /* their place in `values` */
-struct tl_filling {
+struct tl_blank_values {
     const struct tl_json *values[4]; /* by the blanks' keys; the first that has one counts */
     bool keeps_senders;              /* those without a value stay, for a later filling */
     const struct tl_blank *missing;  /* the first without a value; it prints as [what] */
 };
 /* The caller gets the text, or NULL for an empty one. */
-struct tl_json *tl_blanks_fill(const char *text, struct tl_filling *filling);
+struct tl_json *tl_blanks_fill(const char *text, struct tl_blank_values *filling);
 
 /* Whether the text has a blank for a fact of the debt. */
 bool tl_blanks_name_debt(const char *text);

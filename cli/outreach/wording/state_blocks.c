@@ -17,7 +17,7 @@ static const char *const see_reverse[TL_LANGUAGES] = {
     "Notice: See reverse side for important information.",
     "Aviso: Consulte el reverso para obtener información importante."};
 
-struct placing {
+struct state_block_placement {
     const struct tl_occasion *o;
     struct tl_json *blocks; /* the template's */
     size_t form;            /* the place of a validation notice's tear-off; or their count */
@@ -64,7 +64,8 @@ static struct tl_json *block_of(const char *type, const char *text, const struct
 }
 
 /* A template prints the time-barred disclosure itself, and it only gets the state's type. */
-static bool restyle(const struct placing *p, const char *text, const struct tl_json *word)
+static bool restyle(const struct state_block_placement *p, const char *text,
+                    const struct tl_json *word)
 {
     char *wanted = tl_one_line(tl_mem_copy(text, strlen(text)));
     bool found = false;
@@ -89,13 +90,13 @@ static bool restyle(const struct placing *p, const char *text, const struct tl_j
 
 /* The front of a validation notice may have no other state disclosure than that of a time bar:
  * 12 CFR 1006.34(d)(3)(iv). */
-static void add_text(struct placing *p, const struct tl_json *word, const char *key)
+static void add_text(struct state_block_placement *p, const struct tl_json *word, const char *key)
 {
     const bool barred = tl_json_get_bool(word, "barred");
     const bool validation = p->form < tl_json_count(p->blocks);
     const bool front =
         p->o->medium == TL_BY_LETTER && tl_json_get_bool(word, "front") && (barred || !validation);
-    struct tl_filling filling = {.values[TL_SENDERS_VALUES] = p->sender};
+    struct tl_blank_values filling = {.values[TL_SENDERS_VALUES] = p->sender};
     struct tl_json *text = tl_blanks_fill(tl_json_get_str(word, key), &filling);
 
     if (filling.missing != NULL)
@@ -107,7 +108,7 @@ static void add_text(struct placing *p, const struct tl_json *word, const char *
 }
 
 /* A translation is not the state's, so its words follow, unless an English notice does. */
-static void add_word(struct placing *p, const struct tl_json *word)
+static void add_word(struct state_block_placement *p, const struct tl_json *word)
 {
     const bool spanish = p->o->language == TL_SPANISH && tl_json_get(word, "text_es") != NULL;
     const bool alone = p->form < tl_json_count(p->blocks) || p->o->medium == TL_BY_TEXT;
@@ -126,7 +127,7 @@ static void add_range(struct tl_json *to, const struct tl_json *from, size_t fir
         tl_json_add(to, tl_json_keep(tl_json_at(from, i)));
 }
 
-static struct tl_json *joined(const struct placing *p)
+static struct tl_json *joined(const struct state_block_placement *p)
 {
     const size_t count = tl_json_count(p->blocks);
     const size_t at = p->form < count || count < OPENING_BLOCKS ? p->form : OPENING_BLOCKS;
@@ -156,7 +157,7 @@ enum tl_status tl_state_blocks_add(struct tl_markup *markup, const struct tl_occ
                                    struct tl_why *why)
 {
     const struct tl_json *words = tl_json_get(o->facts, "state_words");
-    struct placing p = {.o = o, .blocks = markup->blocks};
+    struct state_block_placement p = {.o = o, .blocks = markup->blocks};
 
     TL_COPY(p.lacks.text, tl_json_get_str(o->facts, "state_lacks"));
     TL_COPY(p.lacks.area, tl_json_get_str(o->facts, "state_lacks_in"));

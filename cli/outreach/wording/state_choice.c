@@ -114,7 +114,7 @@ bool tl_state_has_rows(const struct tl_json *states, const char *area, const cha
 
 /* ---- the words ---- */
 
-struct choosing {
+struct state_choice {
     const struct tl_json *states;
     const struct tl_state_occasion *o;
     struct tl_json *names;
@@ -123,7 +123,7 @@ struct choosing {
 };
 
 static struct tl_json *word_of(const struct tl_json *row, const struct tl_state_occasion *o,
-                               struct tl_filling *filling)
+                               struct tl_blank_values *filling)
 {
     struct tl_json *word = TL_OBJECT(
         TL_STR("id", tl_json_get_str(row, "id")), TL_STR("area", tl_json_get_str(row, "area")),
@@ -138,15 +138,17 @@ static struct tl_json *word_of(const struct tl_json *row, const struct tl_state_
     return word;
 }
 
-static void add_row(struct choosing *c, const struct tl_json *row, const struct tl_json *license)
+static void add_row(struct state_choice *c, const struct tl_json *row,
+                    const struct tl_json *license)
 {
     const char *area = tl_json_get_str(row, "area");
     const bool in_force = tl_license_in_force(license, c->o->day);
     const bool unlicensed =
         !in_force &&
         (says_yes(row, "licensed") || strstr(tl_json_get_str(row, "text"), "{license}") != NULL);
-    struct tl_filling filling = {{c->names, c->o->debt, license, tl_json_get(c->states, "sender")},
-                                 .keeps_senders = c->o->keeps_senders};
+    struct tl_blank_values filling = {
+        {c->names, c->o->debt, license, tl_json_get(c->states, "sender")},
+        .keeps_senders = c->o->keeps_senders};
     struct tl_json *word;
     char what[100];
 
@@ -190,7 +192,7 @@ static void lack_kind(struct tl_state_lack *lacks, const char *area)
     lacks->of_kind = true;
 }
 
-static void add_area(struct choosing *c, const char *area)
+static void add_area(struct state_choice *c, const char *area)
 {
     const struct tl_json *rows = tl_json_get(tl_json_get(c->states, "rows"), area);
     const struct tl_json *license = tl_json_get(tl_json_get(c->states, "licenses"), area);
@@ -207,7 +209,7 @@ static void add_area(struct choosing *c, const char *area)
 struct tl_json *tl_state_words(const struct tl_json *states, const struct tl_state_occasion *o,
                                struct tl_state_lack *lacks)
 {
-    struct choosing c = {states, o, tl_json_object(), NULL, lacks};
+    struct state_choice c = {states, o, tl_json_object(), NULL, lacks};
     char state[TL_AREA_TEXT];
 
     *lacks = (struct tl_state_lack){.blank = NULL};

@@ -18,7 +18,7 @@ struct total {
     int64_t minor;
 };
 
-struct summing {
+struct sum_sums {
     const struct tl_occasion *o;
     struct tl_json *view;
     const struct tl_json *debts;
@@ -29,7 +29,7 @@ struct summing {
     const char *fault;
 };
 
-static int64_t currency_of(const struct summing *s, const struct tl_json *debt)
+static int64_t currency_of(const struct sum_sums *s, const struct tl_json *debt)
 {
     const int64_t currency = tl_json_get_int(debt, "currency");
 
@@ -37,7 +37,7 @@ static int64_t currency_of(const struct summing *s, const struct tl_json *debt)
 }
 
 /* Readers of English and of Spanish in the US both write $1,500.00. */
-static void add_money(struct summing *s, struct tl_draft *to, int64_t minor, int64_t currency)
+static void add_money(struct sum_sums *s, struct tl_draft *to, int64_t minor, int64_t currency)
 {
     const bool dollars = currency == 840 && !s->coded;
     char text[TL_MONEY_TEXT];
@@ -57,7 +57,7 @@ static void set_draft(struct tl_json *object, const char *key, struct tl_draft *
 }
 
 /* NULL if the fact is absent. */
-static struct tl_json *money(struct summing *s, const struct tl_json *from, const char *key)
+static struct tl_json *money(struct sum_sums *s, const struct tl_json *from, const char *key)
 {
     struct tl_draft text = {0};
     struct tl_json *value;
@@ -71,7 +71,7 @@ static struct tl_json *money(struct summing *s, const struct tl_json *from, cons
     return value;
 }
 
-static void set_debt(struct summing *s, struct tl_json *to, const struct tl_json *debt, bool brief)
+static void set_debt(struct sum_sums *s, struct tl_json *to, const struct tl_json *debt, bool brief)
 {
     const char *due_on = tl_fact_text(debt, "due_on");
     struct tl_json *number = tl_figures_number(tl_fact_text(debt, "number"), s->o->consumer);
@@ -89,7 +89,7 @@ static void set_debt(struct summing *s, struct tl_json *to, const struct tl_json
         s->fault = "lack a debt's amount";
 }
 
-static const char *creditor_of(const struct summing *s, const struct tl_json *debt)
+static const char *creditor_of(const struct sum_sums *s, const struct tl_json *debt)
 {
     const char *creditor = tl_fact_text(debt, "creditor");
 
@@ -98,7 +98,7 @@ static const char *creditor_of(const struct summing *s, const struct tl_json *de
     return creditor != NULL ? creditor : "";
 }
 
-static bool is_coming(const struct summing *s, const struct tl_json *debt)
+static bool is_coming(const struct sum_sums *s, const struct tl_json *debt)
 {
     return !s->asks_coming && tl_json_get_bool(debt, "coming");
 }
@@ -134,7 +134,7 @@ static struct dated *sorted(const struct tl_json *debts)
 enum list { ASKED, COMING, OTHERS };
 
 /* Only a demand leaves a late debt out of its total. */
-static enum list list_of(const struct summing *s, const struct tl_json *debt)
+static enum list list_of(const struct sum_sums *s, const struct tl_json *debt)
 {
     if (!is_coming(s, debt))
         return ASKED;
@@ -142,7 +142,7 @@ static enum list list_of(const struct summing *s, const struct tl_json *debt)
                                                                                       : COMING;
 }
 
-static void set_fee(struct summing *s, struct tl_json *to, const struct tl_json *debt)
+static void set_fee(struct sum_sums *s, struct tl_json *to, const struct tl_json *debt)
 {
     tl_json_set(to, "fee", money(s, debt, "fee_minor"));
     TL_SET(to, TL_TREE("waiting_fee", money(s, debt, "waiting_fee_minor")),
@@ -150,7 +150,7 @@ static void set_fee(struct summing *s, struct tl_json *to, const struct tl_json 
            TL_BOOL("paid_but_fees", tl_json_get_bool(debt, "only_fees")));
 }
 
-static void set_next_fee(struct summing *s, struct tl_json *to, const struct tl_json *debt)
+static void set_next_fee(struct sum_sums *s, struct tl_json *to, const struct tl_json *debt)
 {
     const char *on = tl_fact_text(debt, "next_fee_on");
     char date[TL_DATE_WORDS];
@@ -166,7 +166,7 @@ static void set_next_fee(struct summing *s, struct tl_json *to, const struct tl_
 }
 
 /* The first debt is the one whose step is due, which can be any in the table. */
-static void set_oldest(struct summing *s)
+static void set_oldest(struct sum_sums *s)
 {
     static const char *const keys[][2] = {{"number", "oldest_number"},
                                           {"due_on", "oldest_due_on"},
@@ -184,7 +184,7 @@ static void set_oldest(struct summing *s)
     tl_mem_free(order);
 }
 
-static size_t set_list(struct summing *s, enum list which)
+static size_t set_list(struct sum_sums *s, enum list which)
 {
     static const char *const keys[][2] = {
         {"debts", "more_debts"}, {"coming", "more_coming"}, {"others", NULL}};
@@ -217,7 +217,7 @@ static size_t set_list(struct summing *s, enum list which)
     return count;
 }
 
-static void add_to_total(struct summing *s, int64_t currency, int64_t minor)
+static void add_to_total(struct sum_sums *s, int64_t currency, int64_t minor)
 {
     size_t i = 0;
 
@@ -233,7 +233,7 @@ static void add_to_total(struct summing *s, int64_t currency, int64_t minor)
         s->fault = "have a total that is too large";
 }
 
-static bool is_late(const struct summing *s, const struct tl_json *debt)
+static bool is_late(const struct sum_sums *s, const struct tl_json *debt)
 {
     const char *due_on = tl_fact_text(debt, "due_on");
     const char *date = tl_fact_text(s->o->facts, "date");
@@ -243,7 +243,7 @@ static bool is_late(const struct summing *s, const struct tl_json *debt)
            (due_on != NULL && date != NULL && strcmp(due_on, date) < 0);
 }
 
-static void add_up(struct summing *s)
+static void add_up(struct sum_sums *s)
 {
     size_t late = 0;
     size_t asked = 0;
@@ -265,7 +265,7 @@ static void add_up(struct summing *s)
            TL_BOOL("partly_past_due", late > 0 && late < asked));
 }
 
-static void set_totals(struct summing *s, const char *key, const char *between)
+static void set_totals(struct sum_sums *s, const char *key, const char *between)
 {
     struct tl_draft text = {0};
 
@@ -278,7 +278,7 @@ static void set_totals(struct summing *s, const char *key, const char *between)
     set_draft(s->view, key, &text);
 }
 
-static int64_t covered_in(const struct summing *s, int64_t currency)
+static int64_t covered_in(const struct sum_sums *s, int64_t currency)
 {
     int64_t covered = 0;
 
@@ -289,7 +289,7 @@ static int64_t covered_in(const struct summing *s, int64_t currency)
 }
 
 /* Templates put a minus sign before the credit, so only further currencies get their own. */
-static void deduct_credit(struct summing *s)
+static void deduct_credit(struct sum_sums *s)
 {
     struct tl_draft text = {0};
 
@@ -309,7 +309,7 @@ static void deduct_credit(struct summing *s)
 }
 
 /* A table whose rows do not give its total must never go out. */
-static void set_total(struct summing *s)
+static void set_total(struct sum_sums *s)
 {
     const bool shown =
         strcmp(tl_forms[s->o->form].amount != NULL ? tl_forms[s->o->form].amount : "", "total") ==
@@ -325,7 +325,7 @@ static void set_total(struct summing *s)
     set_totals(s, "total_lines", "\n");
 }
 
-static void set_creditors(struct summing *s)
+static void set_creditors(struct sum_sums *s)
 {
     const char **seen = tl_mem_new(tl_json_count(s->debts), sizeof *seen);
     struct tl_draft all = {0};
@@ -353,7 +353,7 @@ static void set_creditors(struct summing *s)
 }
 
 /* The disclosure speaks of "this debt", so a message about several says which it means. */
-static void set_barred(struct summing *s)
+static void set_barred(struct sum_sums *s)
 {
     struct tl_draft numbers = {0};
 
@@ -372,7 +372,7 @@ static void set_barred(struct summing *s)
 }
 
 /* 12 CFR 1006.34(c)(2)(vi) to (ix).  An itemization that does not give the balance is left out. */
-static void set_itemized(struct summing *s)
+static void set_itemized(struct sum_sums *s)
 {
     static const char *const parts[][2] = {{"itemized", "itemized_minor"},
                                            {"interest", "interest_minor"},
@@ -404,12 +404,12 @@ static void set_itemized(struct summing *s)
 
 enum tl_status tl_sums_view(struct tl_json *view, const struct tl_occasion *o, struct tl_why *why)
 {
-    struct summing s = {.o = o,
-                        .view = view,
-                        .debts = tl_json_get(o->facts, "debts"),
-                        .total = {{tl_json_get_int(o->facts, "currency"), 0}},
-                        .totals = 1,
-                        .asks_coming = true};
+    struct sum_sums s = {.o = o,
+                         .view = view,
+                         .debts = tl_json_get(o->facts, "debts"),
+                         .total = {{tl_json_get_int(o->facts, "currency"), 0}},
+                         .totals = 1,
+                         .asks_coming = true};
     size_t count;
 
     if (tl_json_count(s.debts) == 0 || tl_json_count(s.debts) > TL_MESSAGE_DEBTS_MAX)

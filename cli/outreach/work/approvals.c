@@ -37,7 +37,7 @@ const struct tl_shape tl_approvals_shape = {
     "Approvals",
     {{.list = true, .empty = "Nothing waits for your approval.", .columns = columns}}};
 
-struct waiting {
+struct approval_waits {
     struct tl_client *client;
     struct tl_casebook *book;
     struct tl_json *rows;
@@ -46,8 +46,8 @@ struct waiting {
 };
 
 /* The released value of `answer` is a command line. */
-static void add_row(struct waiting *w, struct tl_json *row, const char *what, const char *about,
-                    const char *command)
+static void add_row(struct approval_waits *w, struct tl_json *row, const char *what,
+                    const char *about, const char *command)
 {
     char answer[160];
 
@@ -79,7 +79,8 @@ static bool is_law(const struct tl_motion *motion, char about[100])
     return true;
 }
 
-static void add_motion(struct waiting *w, const struct tl_motion *motion, struct tl_policy *policy)
+static void add_motion(struct approval_waits *w, const struct tl_motion *motion,
+                       struct tl_policy *policy)
 {
     const char *what = "change of members";
     const char *command = "members approve";
@@ -111,7 +112,7 @@ static void add_motion(struct waiting *w, const struct tl_motion *motion, struct
     add_row(w, row, what, about, text);
 }
 
-static enum tl_status add_motions(struct waiting *w, struct tl_why *why)
+static enum tl_status add_motions(struct approval_waits *w, struct tl_why *why)
 {
     struct tl_client *client = w->client;
     struct tl_pair_list list;
@@ -150,7 +151,7 @@ struct about_case {
 };
 
 /* Cells: since, number, customer, case_id.  The list owns the row. */
-static struct tl_json *add_case(struct waiting *w, const struct about_case *about,
+static struct tl_json *add_case(struct approval_waits *w, const struct about_case *about,
                                 const struct tl_cell *cell)
 {
     char *since = text_of(&cell[0]);
@@ -181,7 +182,7 @@ static struct tl_json *add_case(struct waiting *w, const struct about_case *abou
 }
 
 /* due_on, number, customer, case_id, kind, currency, owed, asked */
-static void take_step(struct waiting *host, const struct tl_db_row *row)
+static void take_step(struct approval_waits *host, const struct tl_db_row *row)
 {
     bool suit = tl_bytes_eq(row->cell[4].bytes, tl_bytes_str("legal_review"));
     const struct about_case about = {suit ? TL_WAITS_SUIT : TL_WAITS_OFFER,
@@ -194,7 +195,7 @@ static void take_step(struct waiting *host, const struct tl_db_row *row)
 }
 
 /* the day of the last offer to sell or buy back, number, customer, case_id, record */
-static bool take_offer(struct waiting *w, const struct tl_db_row *row)
+static bool take_offer(struct approval_waits *w, const struct tl_db_row *row)
 {
     struct about_case about = {.what = NULL};
     struct tl_cell cell[] = {*tl_row_cell(row, "since"), *tl_row_cell(row, "number"),
@@ -230,7 +231,7 @@ static bool take_offer(struct waiting *w, const struct tl_db_row *row)
 
 static void take_report(void *host, const struct tl_waiting_report *one)
 {
-    struct waiting *w = host;
+    struct approval_waits *w = host;
     char command[64];
     char text[TL_WAITING_TEXT];
     const struct about_case about = {.what = TL_WAITS_REPORT,
@@ -264,7 +265,7 @@ static void take_report(void *host, const struct tl_waiting_report *one)
     " (c.owner <> p.member AND EXISTS (SELECT 1 FROM leaf l WHERE l.case_id = c.case_id"           \
     " AND l.type IN ('RECALL_NOTICE', 'RECALL_ANNOUNCED'))))"
 
-static void add_cases(struct waiting *w)
+static void add_cases(struct approval_waits *w)
 {
     struct tl_db *db = w->book->db;
 
@@ -279,7 +280,7 @@ static void add_cases(struct waiting *w)
 enum tl_status tl_work_approvals_of(struct tl_casebook *book, const struct tl_id *id,
                                     struct tl_json *rows, struct tl_why *why)
 {
-    struct waiting w = {.client = book->client, .book = book, .rows = rows, .more = true};
+    struct approval_waits w = {.client = book->client, .book = book, .rows = rows, .more = true};
     const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
     const enum tl_status status = tl_client_place(w.client, &w.place, why);
     char sql[8192];
@@ -298,7 +299,7 @@ enum tl_status tl_work_approvals_of(struct tl_casebook *book, const struct tl_id
 
 enum tl_status tl_work_proposals(struct tl_casebook *book, struct tl_json *rows, struct tl_why *why)
 {
-    struct waiting w = {.client = book->client, .book = book, .rows = rows};
+    struct approval_waits w = {.client = book->client, .book = book, .rows = rows};
     const enum tl_status status = tl_client_place(w.client, &w.place, why);
 
     return status == TL_OK ? add_motions(&w, why) : status;
@@ -306,7 +307,7 @@ enum tl_status tl_work_proposals(struct tl_casebook *book, struct tl_json *rows,
 
 enum tl_status tl_work_approvals(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
-    struct waiting w = {0};
+    struct approval_waits w = {0};
     enum tl_status status = tl_workspace_client(ws, &w.client, why);
 
     if (status == TL_OK)

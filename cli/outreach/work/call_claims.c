@@ -34,9 +34,9 @@ static size_t aliases_of(const struct tl_outgoing *o, size_t step, struct tl_ali
 {
     const struct tl_due *due = tl_outgoing_due(o, step);
     const struct tl_debt_of debt = {due->customer, due->owner, !due->business};
-    const struct tl_evidence evidence =
+    const struct tl_identity_evidence evidence =
         o->read ? tl_evidence_of(&tl_outgoing_to(o, step)->person, &debt, TL_BYTES_NONE)
-                : (struct tl_evidence){{0}};
+                : (struct tl_identity_evidence){{0}};
     uint64_t mark[TL_EVIDENCE_MARKS];
     const size_t marks = tl_evidence_marks(mark, &evidence);
     size_t count = 0;

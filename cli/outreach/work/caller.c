@@ -101,7 +101,7 @@ const struct tl_shape tl_call_queue_shape = {
     "Queue",
     {{.list = true, .columns = columns, .empty = "No callback is set, and no call is due."}}};
 
-struct listing {
+struct caller_lister {
     struct tl_casebook *book;
     struct tl_json *rows;
     struct tl_json *listed; /* by case */
@@ -114,7 +114,7 @@ static struct tl_json *row_of(const struct tl_due *due, const char *kind, bool i
                      TL_INT("currency", due->currency), TL_INT("owed_minor", due->sums.owed_minor));
 }
 
-static void add_callback(struct listing *l, const struct tl_stored_callback *callback)
+static void add_callback(struct caller_lister *l, const struct tl_stored_callback *callback)
 {
     struct tl_due_list list = {.outlook = NULL};
     const struct tl_due *due = tl_due_add_case(&list, l->book, &callback->case_id);
@@ -133,7 +133,7 @@ static void add_callback(struct listing *l, const struct tl_stored_callback *cal
 
 static void add_call(void *host, const char *hex, const struct tl_json *unused)
 {
-    struct listing *l = host;
+    struct caller_lister *l = host;
     struct tl_due_list list = {.outlook = NULL};
     struct tl_id id;
 
@@ -150,7 +150,7 @@ static void add_call(void *host, const char *hex, const struct tl_json *unused)
 enum tl_status tl_call_queue(struct tl_workspace *ws, const struct tl_call_queue_request *request,
                              struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.rows = NULL};
+    struct caller_lister l = {.rows = NULL};
     struct tl_stored_callbacks callbacks;
     struct tl_records *records;
     struct tl_json *cases;

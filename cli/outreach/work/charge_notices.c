@@ -22,8 +22,8 @@
 /* About so long before its charge, a notice is due. */
 #define NOTICE_DAYS 9
 
-struct judging {
-    struct tl_debiting *d;
+struct notice_judgment {
+    struct tl_debit_session *d;
     const struct tl_case *c;
     const struct tl_policy *policy;
     uint8_t debtor;
@@ -41,7 +41,7 @@ static int32_t sooner(int32_t a, int32_t b)
     return a < b ? a : b;
 }
 
-static int32_t business_after(const struct judging *j, int32_t day, uint32_t days)
+static int32_t business_after(const struct notice_judgment *j, int32_t day, uint32_t days)
 {
     const struct tl_business_days week = tl_law_business(j->policy, false);
     int32_t after;
@@ -50,14 +50,14 @@ static int32_t business_after(const struct judging *j, int32_t day, uint32_t day
 }
 
 /* A policy without the rule's row still gets the federal figure. */
-static uint32_t figure(const struct judging *j, uint32_t at, uint32_t federal)
+static uint32_t figure(const struct notice_judgment *j, uint32_t at, uint32_t federal)
 {
     const int64_t number = tl_law_number(j->policy, j->c, TL_LAW_RF_17, at, j->d->today);
 
     return number > 0 && number < FIGURE_MAX ? (uint32_t)number : federal;
 }
 
-static int32_t sent_on(const struct judging *j, const struct tl_hash *step)
+static int32_t sent_on(const struct notice_judgment *j, const struct tl_hash *step)
 {
     const struct tl_due key = {.case_id = j->c->id, .step = *step};
 
@@ -67,7 +67,7 @@ static int32_t sent_on(const struct judging *j, const struct tl_hash *step)
 }
 
 /* Without the ledger's wait, a later notice would collect arrears, such as those of a pause. */
-static enum tl_charge_state unsent_state(const struct judging *j,
+static enum tl_charge_state unsent_state(const struct notice_judgment *j,
                                          const struct tl_noticed_charge *charge)
 {
     const int32_t today = j->d->today;
@@ -81,7 +81,8 @@ static enum tl_charge_state unsent_state(const struct judging *j,
     return TL_CHARGE_UNANNOUNCED;
 }
 
-static struct tl_noticed_charge judge(const struct judging *j, int32_t due_on, int64_t minor)
+static struct tl_noticed_charge judge(const struct notice_judgment *j, int32_t due_on,
+                                      int64_t minor)
 {
     struct tl_noticed_charge charge = {.due_on = due_on, .minor = minor, .until_on = TL_DATE_NONE};
     struct tl_hasher hasher;
@@ -106,8 +107,8 @@ static struct tl_noticed_charge judge(const struct judging *j, int32_t due_on, i
     return charge;
 }
 
-static void add_installments(struct tl_noticed_charges *all, struct judging *j, int32_t after_on,
-                             int64_t most_minor)
+static void add_installments(struct tl_noticed_charges *all, struct notice_judgment *j,
+                             int32_t after_on, int64_t most_minor)
 {
     const struct tl_installments parts = tl_installments_of(j->d->book, j->c);
 
@@ -127,12 +128,12 @@ static void add_installments(struct tl_noticed_charges *all, struct judging *j, 
     tl_mem_free(parts.item);
 }
 
-static void read_case(struct tl_noticed_charges *all, struct tl_debiting *d,
+static void read_case(struct tl_noticed_charges *all, struct tl_debit_session *d,
                       const struct tl_case *c)
 {
     const struct tl_authorization given = tl_authorization_of(d->book, &c->id);
     struct tl_facets *facets = tl_mem_new(1, sizeof *facets);
-    struct judging j = {.d = d, .c = c, .debtor = tl_cardholder_of(d->db, &c->id)};
+    struct notice_judgment j = {.d = d, .c = c, .debtor = tl_cardholder_of(d->db, &c->id)};
     int64_t most_minor;
 
     tl_facets_read(facets, c->facets);
@@ -152,7 +153,8 @@ static void read_case(struct tl_noticed_charges *all, struct tl_debiting *d,
         d->status = tl_why_set(d->why, TL_ERR_NOT_FOUND, "a debt's policy is not known yet");
 }
 
-struct tl_noticed_charges tl_noticed_charges_of(struct tl_debiting *d, const struct tl_id *case_id)
+struct tl_noticed_charges tl_noticed_charges_of(struct tl_debit_session *d,
+                                                const struct tl_id *case_id)
 {
     struct tl_noticed_charges all = {.count = 0};
     struct tl_debit_case debt;
@@ -182,7 +184,7 @@ const struct tl_noticed_charge *tl_noticed_charge_on(const struct tl_noticed_cha
 typedef void charges_visitor(void *host, const struct tl_id *case_id,
                              const struct tl_noticed_charges *charges);
 
-static void each_debt(struct tl_debiting *d, const struct tl_id *only, charges_visitor *visit,
+static void each_debt(struct tl_debit_session *d, const struct tl_id *only, charges_visitor *visit,
                       void *host)
 {
     struct tl_json *ids = tl_json_array();
@@ -238,7 +240,7 @@ static void add_notices(void *host, const struct tl_id *case_id,
 enum tl_status tl_outgoing_charge_notices(struct tl_outgoing *o, const struct tl_id *only,
                                           struct tl_why *why)
 {
-    struct tl_debiting d;
+    struct tl_debit_session d;
 
     tl_debiting_join(&d, o->ws, o->book, why);
     d.today = later(d.today, o->book->closed_on + 1);
@@ -263,7 +265,7 @@ void tl_late_charges_tell(struct tl_workspace *ws, const struct tl_id *only)
 {
     struct tl_late_payments late = {.count = 0};
     struct tl_why why = {0};
-    struct tl_debiting d;
+    struct tl_debit_session d;
 
     tl_debiting_open(&d, ws, &why);
     if (d.status != TL_OK || !tl_db_has(d.db, "card_mandate"))

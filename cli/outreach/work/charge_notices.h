@@ -39,7 +39,8 @@ struct tl_noticed_charges {
 };
 
 /* The debt's unpaid installments that need a notice, as of d->today. */
-struct tl_noticed_charges tl_noticed_charges_of(struct tl_debiting *d, const struct tl_id *case_id);
+struct tl_noticed_charges tl_noticed_charges_of(struct tl_debit_session *d,
+                                                const struct tl_id *case_id);
 /* NULL: that installment needs none. */
 const struct tl_noticed_charge *tl_noticed_charge_on(const struct tl_noticed_charges *all,
                                                      int32_t due_on);

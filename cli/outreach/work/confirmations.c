@@ -28,9 +28,9 @@
 
 #define COLLECTORS (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM | TL_ROLE_DEBT_BUYER)
 
-struct finding {
+struct confirmation_search {
     struct tl_outgoing *o;
-    struct tl_debiting d;
+    struct tl_debit_session d;
     struct tl_facets *facets;
     int32_t since_on;
     int32_t restored_on; /* TL_DATE_NONE: never */
@@ -60,7 +60,7 @@ void tl_confirmations_begin(struct tl_records *records, int32_t day)
     " void = 0 AND " CONDITION " ORDER BY leaf"
 
 /* What happened while an agency had the debt is that agency's to confirm. */
-static struct event last_of(const struct finding *f, const char *sql)
+static struct event last_of(const struct confirmation_search *f, const char *sql)
 {
     struct event e = {.on = TL_DATE_NONE};
 
@@ -77,7 +77,7 @@ static struct event last_of(const struct finding *f, const char *sql)
 }
 
 /* Restored records lack later messages, but the ledger has them, unless they got no entry. */
-static bool may_be_lost(const struct finding *f, const struct tl_due *due)
+static bool may_be_lost(const struct confirmation_search *f, const struct tl_due *due)
 {
     char prefix[40];
 
@@ -117,7 +117,7 @@ static struct tl_hash step_of(const struct subject *s, uint8_t debtor)
     return step;
 }
 
-static void add(const struct finding *f, const struct subject *s, uint8_t debtor)
+static void add(const struct confirmation_search *f, const struct subject *s, uint8_t debtor)
 {
     struct tl_due key = {.case_id = f->c->id,
                          .leaf = (uint64_t)s->event.leaf,
@@ -153,7 +153,7 @@ static void add(const struct finding *f, const struct subject *s, uint8_t debtor
 }
 
 /* Nobody may write to a debtor who has died, is in bankruptcy, has a lawyer or asked to cease. */
-static void add_for_all(const struct finding *f, const struct subject *s)
+static void add_for_all(const struct confirmation_search *f, const struct subject *s)
 {
     const uint32_t protects = 1u << TL_HOLD_BANKRUPTCY_STAY | 1u << TL_HOLD_DISCHARGED |
                               1u << TL_HOLD_DECEASED | 1u << TL_HOLD_CEASE | 1u << TL_HOLD_ATTORNEY;
@@ -168,7 +168,7 @@ static void add_for_all(const struct finding *f, const struct subject *s)
     }
 }
 
-static struct subject arrangement_of(const struct finding *f)
+static struct subject arrangement_of(const struct confirmation_search *f)
 {
     const struct event e =
         last_of(f, EVENTS("type IN ('PLAN_ACCEPT', 'PLAN_CHOSEN', 'PLAN_CHANGE', 'PLAN_MOVE',"
@@ -179,10 +179,10 @@ static struct subject arrangement_of(const struct finding *f)
 
 /* Whether any of the debts has had the confirmation of that day's terms: its own, or the whole's.
  */
-static bool was_confirmed(const struct finding *f, const struct tl_shared_agreement *all,
-                          int32_t on, bool as_one)
+static bool was_confirmed(const struct confirmation_search *f,
+                          const struct tl_shared_agreement *all, int32_t on, bool as_one)
 {
-    struct finding share = *f;
+    struct confirmation_search share = *f;
 
     for (size_t i = 0; i < all->count; i++) {
         struct tl_due key = {.case_id = all->share[i].case_id};
@@ -199,7 +199,7 @@ static bool was_confirmed(const struct finding *f, const struct tl_shared_agreem
 }
 
 /* False: another debt's confirmation covers this one. */
-static bool join_plan(const struct finding *f, const struct tl_shared_agreement *all,
+static bool join_plan(const struct confirmation_search *f, const struct tl_shared_agreement *all,
                       struct subject *s)
 {
     if (all->count < 2 || was_confirmed(f, all, s->event.on, false))
@@ -212,7 +212,7 @@ static bool join_plan(const struct finding *f, const struct tl_shared_agreement 
     return tl_shared_is_first(all, &f->c->id);
 }
 
-static void find_arrangement(const struct finding *f)
+static void find_arrangement(const struct confirmation_search *f)
 {
     struct tl_shared_agreement all = {.share = NULL};
     struct subject s = arrangement_of(f);
@@ -235,7 +235,7 @@ static void find_arrangement(const struct finding *f)
     tl_mem_free(all.share);
 }
 
-static void find_authorization(const struct finding *f)
+static void find_authorization(const struct confirmation_search *f)
 {
     const struct tl_authorization given = tl_authorization_of(f->o->book, &f->c->id);
     const struct event e = last_of(f, EVENTS("type = 'AUTOPAY_AUTHORISE'"));
@@ -253,14 +253,14 @@ static void find_authorization(const struct finding *f)
         add(f, &s, tl_cardholder_of(f->d.db, &f->c->id));
 }
 
-static bool has_stage(const struct finding *f, int64_t leaf, const char *pattern)
+static bool has_stage(const struct confirmation_search *f, int64_t leaf, const char *pattern)
 {
     return tl_db_number(f->o->book->db, "SELECT count(*) FROM leaf WHERE leaf = ? AND body LIKE ?",
                         TL_VALUES(leaf, pattern), 0) > 0;
 }
 
 /* The last payment must have ended the debt, unlike a later credit, and must not be reversed. */
-static bool was_paid_off(const struct finding *f, const struct event *end)
+static bool was_paid_off(const struct confirmation_search *f, const struct event *end)
 {
     return tl_db_number(
                f->o->book->db,
@@ -272,7 +272,7 @@ static bool was_paid_off(const struct finding *f, const struct event *end)
 }
 
 /* A creditor confirms only the end of an arrangement, and not on top of its thanks. */
-static bool is_expected(const struct finding *f, const struct subject *s)
+static bool is_expected(const struct confirmation_search *f, const struct subject *s)
 {
     if ((f->d.roles & COLLECTORS) != 0 || s->writing == TL_WRITING_SETTLED)
         return true;
@@ -287,7 +287,7 @@ static bool is_expected(const struct finding *f, const struct subject *s)
                         TL_VALUES(f->id, s->event.on), 0) == 0;
 }
 
-static void find_payoff(const struct finding *f)
+static void find_payoff(const struct confirmation_search *f)
 {
     const struct event e = last_of(f, EVENTS("type = 'STAGE_CHANGED'"));
     struct subject s = {TL_WRITING_PAID, e, e.on + CLEARING_DAYS, 0, 0};
@@ -304,7 +304,7 @@ static void find_payoff(const struct finding *f)
 }
 
 /* record, case_id, whether the member collects it */
-static bool take_case(struct finding *f, const struct tl_db_row *row)
+static bool take_case(struct confirmation_search *f, const struct tl_db_row *row)
 {
     struct tl_case c;
 
@@ -340,7 +340,7 @@ static bool take_case(struct finding *f, const struct tl_db_row *row)
     " UNION SELECT case_id FROM leaf WHERE ? <> 0 AND type = 'AUTOPAY_AUTHORISE' AND date >= ?)"   \
     " ORDER BY c.case_id"
 
-static void find_all(struct finding *f)
+static void find_all(struct confirmation_search *f)
 {
     char since[11];
 
@@ -357,7 +357,7 @@ enum tl_status tl_outgoing_confirmations(struct tl_outgoing *o, const struct tl_
 {
     const int32_t today = o->book->closed_on + 1;
     const int64_t since = tl_sender_number(o->records, SINCE);
-    struct finding f = {.o = o, .since_on = since != 0 ? (int32_t)since : today};
+    struct confirmation_search f = {.o = o, .since_on = since != 0 ? (int32_t)since : today};
     int64_t restored_s = 0;
 
     tl_debiting_join(&f.d, o->ws, o->book, why);

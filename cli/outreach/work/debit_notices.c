@@ -5,16 +5,16 @@
 
 #include "autopay/forecast.h"
 
-struct adding {
+struct debit_notice_addition {
     struct tl_due_list *list;
     struct tl_client *client; /* NULL: the addressee does not matter */
-    struct tl_debiting d;
+    struct tl_debit_session d;
 };
 
 /* The step leaves out the day of the debit, which moves while the letter has no result. */
 static void add(void *host, const struct tl_debit_case *debt, const struct tl_next_debit *coming)
 {
-    struct adding *a = host;
+    struct debit_notice_addition *a = host;
     const struct tl_debit *debit = &coming->debit;
     struct tl_hasher hasher;
     struct tl_due *due;
@@ -41,7 +41,7 @@ static void add(void *host, const struct tl_debit_case *debt, const struct tl_ne
 enum tl_status tl_outgoing_debit_notices(struct tl_outgoing *o, const struct tl_id *only,
                                          struct tl_why *why)
 {
-    struct adding a = {.list = &o->due, .client = o->client};
+    struct debit_notice_addition a = {.list = &o->due, .client = o->client};
 
     tl_debiting_join(&a.d, o->ws, o->book, why);
     tl_debits_forecast_of(&a.d, only, &o->in_doubt, &(struct tl_next_debit_visitor){add, &a});

@@ -25,7 +25,7 @@
 struct sharer {
     struct tl_id case_id;
     struct tl_alias customer;
-    struct tl_evidence evidence;
+    struct tl_identity_evidence evidence;
     char name[sizeof((struct tl_work_person *)0)->name];
     size_t household;
 };
@@ -59,7 +59,7 @@ static void take_consumer(struct sharers *s, const struct tl_db_row *row)
 static void find_sharers(struct sharers *s, const char *email)
 {
     struct tl_records *records = s->doubter->records;
-    struct tl_terms terms;
+    struct tl_search_terms terms;
     char term[TL_TERM_TEXT];
 
     tl_terms_of_query(&terms, email);

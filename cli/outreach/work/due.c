@@ -27,7 +27,7 @@
 #include <string.h>
 #include <strings.h>
 
-struct loading {
+struct due_loader {
     struct tl_due_list *list;
     struct tl_casebook *book;
     struct tl_facets *facets;
@@ -107,7 +107,7 @@ static uint8_t debtor_of(const struct tl_due *due, const struct tl_facets *facet
     return 0;
 }
 
-static void take_cap(const struct loading *l, struct tl_due *due, const struct tl_case *c)
+static void take_cap(const struct due_loader *l, struct tl_due *due, const struct tl_case *c)
 {
     const struct tl_debtor_facts *debtor = &l->facets->debtor[due->debtor];
     const struct tl_policy *policy = l->list->outlook != NULL && due->consumer
@@ -134,7 +134,7 @@ static void take_cap(const struct loading *l, struct tl_due *due, const struct t
     }
 }
 
-static bool has_role(struct loading *l, uint32_t party, uint16_t roles)
+static bool has_role(struct due_loader *l, uint32_t party, uint16_t roles)
 {
     if ((l->named.id[0] == '\0' || l->party != party) &&
         !tl_party_name(l->book->names, party, &l->named))
@@ -144,7 +144,7 @@ static bool has_role(struct loading *l, uint32_t party, uint16_t roles)
 }
 
 /* Rounded up, so that an offer at the policy's limit is within it. */
-static int64_t offer_of(const struct loading *l, const struct tl_due *due,
+static int64_t offer_of(const struct due_loader *l, const struct tl_due *due,
                         const struct tl_policy *policy, const struct tl_cell *rule)
 {
     const int64_t owed = due->sums.owed_minor;
@@ -156,7 +156,7 @@ static int64_t offer_of(const struct loading *l, const struct tl_due *due,
     return owed / 10000 * share_bp + (owed % 10000 * share_bp + 9999) / 10000;
 }
 
-static void take_law(struct loading *l, struct tl_due *due, const struct tl_case *c,
+static void take_law(struct due_loader *l, struct tl_due *due, const struct tl_case *c,
                      const struct tl_cell *rule)
 {
     const int32_t day = l->closed_on + 1;
@@ -189,7 +189,7 @@ static bool names_hospital(struct tl_bytes product)
     return false;
 }
 
-static void take_parties(struct loading *l, struct tl_due *due, const struct tl_case *c,
+static void take_parties(struct due_loader *l, struct tl_due *due, const struct tl_case *c,
                          const struct tl_cell *rule)
 {
     const bool of_engine = rule->kind == TL_CELL_TEXT && rule->bytes.len > 7 &&
@@ -210,7 +210,7 @@ static void take_parties(struct loading *l, struct tl_due *due, const struct tl_
 }
 
 /* Carriers require consent for texts, and 47 USC 227(b) for recordings, whatever the debt is. */
-static void take_consents(const struct loading *l, struct tl_due *due, const struct tl_case *c)
+static void take_consents(const struct due_loader *l, struct tl_due *due, const struct tl_case *c)
 {
     const struct tl_debtor_facts *debtor = &l->facets->debtor[due->debtor];
     const int32_t day = l->closed_on + 1;
@@ -277,7 +277,7 @@ void tl_due_cover_fees(struct tl_due *due, struct tl_casebook *book, int64_t cov
         }
 }
 
-static void take_policy(const struct loading *l, struct tl_due *due, const struct tl_case *c)
+static void take_policy(const struct due_loader *l, struct tl_due *due, const struct tl_case *c)
 {
     const struct tl_policy *policy =
         l->list->outlook != NULL ? tl_outlook_of(l->list->outlook, c).policy : NULL;
@@ -290,7 +290,7 @@ static void take_policy(const struct loading *l, struct tl_due *due, const struc
     take_next_fee(due, policy, c, l->closed_on + 1);
 }
 
-static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_row *row)
+static bool take_case(struct due_loader *l, struct tl_due *due, const struct tl_db_row *row)
 {
     struct tl_case c;
 
@@ -391,7 +391,7 @@ static void add_due(struct tl_due_list *list, struct tl_due due, const struct tl
 
 /* leaf, kind, rule, number, customer, case_id, record, came_back; of a step also due_on,
  * balance_minor, demand_days */
-static bool take_due(struct loading *l, const struct tl_db_row *row)
+static bool take_due(struct due_loader *l, const struct tl_db_row *row)
 {
     struct tl_due due = {.leaf = (uint64_t)row->cell[0].number};
 
@@ -429,7 +429,8 @@ static bool take_due(struct loading *l, const struct tl_db_row *row)
     " LEFT JOIN action a ON a.leaf = w.leaf LEFT JOIN next_step x ON x.case_id = w.case_id"        \
     " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf"
 
-static void load_all(struct loading *l, const char *sql, const struct tl_cell *cells, size_t count)
+static void load_all(struct due_loader *l, const char *sql, const struct tl_cell *cells,
+                     size_t count)
 {
     l->facets = tl_mem_new(1, sizeof *l->facets);
     l->closed_on = l->book->closed_on;
@@ -439,7 +440,7 @@ static void load_all(struct loading *l, const char *sql, const struct tl_cell *c
     tl_mem_free(l->facets);
 }
 
-static void load(struct loading *l, const char *sql, const char *first, const char *second)
+static void load(struct due_loader *l, const char *sql, const char *first, const char *second)
 {
     load_all(l, sql, (const struct tl_cell[]){tl_cell_text(first), tl_cell_text(second)},
              second != NULL ? 2 : 1);
@@ -451,10 +452,10 @@ void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way
     char sql[8192];
 
     TL_CHECK(snprintf(sql, sizeof sql, STEPS, tl_book_work) < (int)sizeof sql);
-    load(&(struct loading){.list = list,
-                           .book = book,
-                           .kinds = tl_ways[way].kinds & wanted,
-                           .itemizes = way == TL_WAY_LETTERS},
+    load(&(struct due_loader){.list = list,
+                              .book = book,
+                              .kinds = tl_ways[way].kinds & wanted,
+                              .itemizes = way == TL_WAY_LETTERS},
          sql, tl_ways[way].in_book, NULL);
 }
 
@@ -471,14 +472,14 @@ void tl_due_load_kinds(struct tl_due_list *list, struct tl_casebook *book, enum 
     char sql[8192];
 
     TL_CHECK(snprintf(sql, sizeof sql, STEPS, tl_book_work_of_case) < (int)sizeof sql);
-    load_all(&(struct loading){.list = list, .book = book, .kinds = kinds}, sql,
+    load_all(&(struct due_loader){.list = list, .book = book, .kinds = kinds}, sql,
              TL_VALUES(tl_ways[way].in_book, cell, cell, cell, cell));
 }
 
 void tl_due_as_if(struct tl_due_list *list, struct tl_casebook *book, const struct tl_id *id,
                   uint8_t kind)
 {
-    load(&(struct loading){.list = list, .book = book, .kinds = UINT32_MAX},
+    load(&(struct due_loader){.list = list, .book = book, .kinds = UINT32_MAX},
          "SELECT 1 AS leaf, CAST(? AS TEXT) AS kind, NULL AS rule, n.number, n.customer, c.case_id,"
          " c.record, 0 AS came_back, p.closed_on, c.owed_minor, coalesce(x.demand_days, 0) AS days"
          " FROM case_now c CROSS JOIN progress p LEFT JOIN name n ON n.case_id = c.case_id"
@@ -489,12 +490,13 @@ void tl_due_as_if(struct tl_due_list *list, struct tl_casebook *book, const stru
 void tl_due_add_notice(struct tl_due_list *list, struct tl_casebook *book, const struct tl_id *id,
                        uint8_t debtor, uint64_t leaf)
 {
-    load_all(&(struct loading){.list = list, .book = book, .kinds = UINT32_MAX, .debtor = debtor},
-             "SELECT l.leaf, 'notice' AS kind, NULL AS rule, n.number, n.customer, c.case_id,"
-             " c.record, 0 AS came_back, l.date, c.owed_minor, 0 AS days FROM leaf l CROSS JOIN"
-             " case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE l.leaf = ? AND"
-             " c.case_id = ?",
-             TL_VALUES((int64_t)leaf, TL_ID_TEXT(id)));
+    load_all(
+        &(struct due_loader){.list = list, .book = book, .kinds = UINT32_MAX, .debtor = debtor},
+        "SELECT l.leaf, 'notice' AS kind, NULL AS rule, n.number, n.customer, c.case_id,"
+        " c.record, 0 AS came_back, l.date, c.owed_minor, 0 AS days FROM leaf l CROSS JOIN"
+        " case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE l.leaf = ? AND"
+        " c.case_id = ?",
+        TL_VALUES((int64_t)leaf, TL_ID_TEXT(id)));
 }
 
 #define OF_CUSTOMER                                                                                \
@@ -506,7 +508,7 @@ void tl_due_add_notice(struct tl_due_list *list, struct tl_casebook *book, const
 void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer,
                    const struct tl_id *except)
 {
-    load(&(struct loading){.list = list, .book = book, .beside = true},
+    load(&(struct due_loader){.list = list, .book = book, .beside = true},
          OF_CUSTOMER " AND n.case_id <> ?"
                      " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
                      " (c.days_past_due > 0 OR c.due_on = p.closed_on)"
@@ -519,7 +521,7 @@ void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const cha
 
 void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book)
 {
-    load(&(struct loading){.list = list, .book = book, .capped = true},
+    load(&(struct due_loader){.list = list, .book = book, .capped = true},
          "SELECT 0 AS leaf, NULL AS kind, NULL AS rule, n.number, n.customer, c.case_id,"
          " c.record, 0 AS came_back FROM case_now c LEFT JOIN name n ON n.case_id ="
          " c.case_id WHERE c.party <> 0 AND c.case_id IN (SELECT case_id FROM answer"
@@ -530,7 +532,7 @@ void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book)
 /* Adds the customer's cases that hold credit. */
 static void add_credits(struct tl_due_list *list, struct tl_casebook *book, const char *customer)
 {
-    load(&(struct loading){.list = list, .book = book, .credits = true},
+    load(&(struct due_loader){.list = list, .book = book, .credits = true},
          OF_CUSTOMER " AND c.owed_minor <= 0 ORDER BY n.place", customer, NULL);
 }
 
@@ -565,7 +567,7 @@ int64_t tl_due_listed_credit(struct tl_casebook *book, const struct tl_case *c, 
 void tl_due_returned(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
                      const char *customer)
 {
-    load(&(struct loading){.list = list, .book = book},
+    load(&(struct due_loader){.list = list, .book = book},
          "SELECT 0 AS leaf, NULL AS kind, NULL AS rule, n.number, n.customer, n.case_id, c.record,"
          " CASE WHEN EXISTS (SELECT 1 FROM leaf v WHERE v.case_id = r.case_id AND v.leaf > r.leaf"
          " AND v.type = 'VAULT_PUT' AND v.void = 0) THEN 0 ELSE 1 END AS came_back FROM name n"
@@ -585,7 +587,7 @@ struct tl_due *tl_due_add_debtor(struct tl_due_list *list, struct tl_casebook *b
 {
     const size_t at = list->count;
 
-    load(&(struct loading){.list = list, .book = book, .debtor = debtor},
+    load(&(struct due_loader){.list = list, .book = book, .debtor = debtor},
          "SELECT 0 AS leaf, NULL AS kind, NULL AS rule, n.number, n.customer, c.case_id,"
          " c.record, 0 AS came_back FROM case_now c LEFT JOIN name n ON n.case_id ="
          " c.case_id WHERE c.case_id = ?",

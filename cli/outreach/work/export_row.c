@@ -207,7 +207,7 @@ static bool is_left_alone(const struct tl_due *due)
 }
 
 /* A reached debt, and the step whose addressee may be told of it. */
-struct naming {
+struct row_namer {
     size_t place;
     size_t step;
 };
@@ -215,7 +215,7 @@ struct naming {
 /* Names a debt to a person if it may be: it is his, and he may be told of it by that way; calls
  * keep to its hours. */
 static enum tl_status try_name(struct tl_outgoing *o, const struct tl_reached *reached,
-                               struct naming naming, struct beside *beside, bool *may,
+                               struct row_namer naming, struct beside *beside, bool *may,
                                struct tl_why *why)
 {
     const size_t place = naming.place;
@@ -422,7 +422,7 @@ static enum tl_status name_others(struct tl_outgoing *o, struct beside *beside,
 
         if (tl_outgoing_words_fit(o, beside->first, beside->disclosure, reached->debt[i].due))
             status =
-                try_name(o, reached, (struct naming){i, row->place[0].step}, beside, &may, why);
+                try_name(o, reached, (struct row_namer){i, row->place[0].step}, beside, &may, why);
         if (may)
             keep_named(o, row, reached->debt[i].due);
     }

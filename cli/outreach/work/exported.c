@@ -97,7 +97,7 @@ void tl_given_entry_ref(char out[TL_GIVEN_ENTRY_REF], uint64_t leaf, const char 
                    (int)date.year, (int)date.month, (int)date.day, suffix_of(reference));
 }
 
-struct counting {
+struct export_counter {
     const char *tag;
     uint32_t times;
 };
@@ -105,7 +105,7 @@ struct counting {
 /* By leaf alone: after a restore, another case's reference may begin with the same leaf. */
 uint32_t tl_given_times(struct tl_given *given, const struct tl_due *due, enum tl_way way)
 {
-    struct counting counting = {tl_ways[way].tag, 0};
+    struct export_counter counting = {tl_ways[way].tag, 0};
 
     TL_FEW_ROWS (row, given->db, "SELECT reference FROM given WHERE leaf = ? AND given_on = ?",
                  TL_VALUES((int64_t)due->leaf, given->today)) {
@@ -165,7 +165,7 @@ bool tl_given_came_back(struct tl_given *given, const struct tl_due *due,
                         TL_VALUES(case_of(due), mark_of(due, address, ADDRESS_BYTES)), 0) > 0;
 }
 
-struct matching {
+struct export_matcher {
     struct tl_given *given;
     const struct tl_due *due;
     struct tl_bytes ref; /* of a return on the ledger */
@@ -173,7 +173,7 @@ struct matching {
 };
 
 /* Rows of 0.2.0 have no claim, and their checksums may cover less of the address. */
-static bool match_return(struct matching *m, const struct tl_db_row *row)
+static bool match_return(struct export_matcher *m, const struct tl_db_row *row)
 {
     const struct tl_cell id = case_of(m->due);
 
@@ -204,7 +204,7 @@ static bool match_return(struct matching *m, const struct tl_db_row *row)
 
 bool tl_given_knows_returns(struct tl_given *given, const struct tl_due *due, enum tl_way way)
 {
-    struct matching m = {.given = given, .due = due};
+    struct export_matcher m = {.given = given, .due = due};
 
     TL_FEW_ROWS (
         row, given->book,
@@ -248,7 +248,7 @@ bool tl_given_named_since(struct tl_given *given, const struct tl_due *due, int3
 
 enum { WAY, GIVEN_ON, RESULT, WRITTEN, CLAIMED, CHANGED, HELD, TAKER, REFERENCE, LEAF };
 
-struct looking {
+struct export_lookup {
     const struct tl_given *given;
     const struct tl_due *due;
     enum tl_way way;
@@ -257,7 +257,7 @@ struct looking {
 };
 
 /* A restore can take the ledger back to before a result, and leave the records as they are. */
-static bool is_lost(const struct looking *l, const struct tl_cell *cell)
+static bool is_lost(const struct export_lookup *l, const struct tl_cell *cell)
 {
     char reference[TL_GIVEN_REFERENCE];
     char ref[TL_GIVEN_ENTRY_REF];
@@ -271,7 +271,7 @@ static bool is_lost(const struct looking *l, const struct tl_cell *cell)
                         TL_VALUES(TL_ID_TEXT(&l->due->case_id), ref), 0) == 0;
 }
 
-static enum tl_given_state state_of(const struct looking *l, const struct tl_cell *cell)
+static enum tl_given_state state_of(const struct export_lookup *l, const struct tl_cell *cell)
 {
     bool same_way = tl_cell_is(&cell[WAY], tl_ways[l->way].stored);
     bool today = tl_cell_is(&cell[GIVEN_ON], l->given->today);
@@ -295,7 +295,7 @@ static enum tl_given_state state_of(const struct looking *l, const struct tl_cel
                : TL_GIVEN_EXPORTED;
 }
 
-static void look(struct looking *l, const struct tl_db_row *row)
+static void look(struct export_lookup *l, const struct tl_db_row *row)
 {
     enum tl_given_state state = state_of(l, row->cell);
 
@@ -313,7 +313,7 @@ static void look(struct looking *l, const struct tl_db_row *row)
 struct tl_given_status tl_given_status(struct tl_given *given, const struct tl_due *due,
                                        enum tl_way way)
 {
-    struct looking looking = {.given = given, .due = due, .way = way};
+    struct export_lookup looking = {.given = given, .due = due, .way = way};
 
     TL_FEW_ROWS (
         row, given->db,

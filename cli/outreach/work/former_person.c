@@ -11,7 +11,7 @@
 /* More than a field needs beside its name and value. */
 #define FIELD_BYTES 64u
 
-struct listing {
+struct former_person_lister {
     struct tl_personal data;
     struct tl_buf buf;
     size_t bytes;
@@ -19,7 +19,7 @@ struct listing {
 
 static void measure(void *host, const char *name, const struct tl_json *value)
 {
-    struct listing *l = host;
+    struct former_person_lister *l = host;
     const char *text = tl_json_chars(value);
 
     l->bytes += FIELD_BYTES + strlen(name) + (text != NULL ? strlen(text) : 0);
@@ -27,7 +27,7 @@ static void measure(void *host, const char *name, const struct tl_json *value)
 
 static void add_field(void *host, const char *name, const struct tl_json *value)
 {
-    struct listing *l = host;
+    struct former_person_lister *l = host;
 
     if (tl_json_chars(value) != NULL)
         tl_list_add(&l->data.fields, &l->buf, &tl_personal_field_record,
@@ -39,7 +39,7 @@ static void add_field(void *host, const char *name, const struct tl_json *value)
 static bool take_fields(struct tl_work_person *out, const struct tl_json *fields,
                         const struct tl_due *due)
 {
-    struct listing l = {.data.case_id = due->case_id, .bytes = 1};
+    struct former_person_lister l = {.data.case_id = due->case_id, .bytes = 1};
 
     tl_json_each(fields, measure, &l);
     l.buf = tl_buf(tl_mem_new(l.bytes, 1), l.bytes);

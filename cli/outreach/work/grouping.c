@@ -59,22 +59,22 @@ bool tl_outgoing_may_share(const struct tl_outgoing *o, size_t step, const struc
 }
 
 /* Its key is the envelope, so nothing that two debts have in common joins them across envelopes. */
-static struct tl_evidence evidence_of(const struct tl_outgoing *o, size_t step)
+static struct tl_identity_evidence evidence_of(const struct tl_outgoing *o, size_t step)
 {
     static const struct tl_work_person unread = {.identity.born_on = TL_DATE_NONE};
     const struct tl_due *due = tl_outgoing_due(o, step);
     const struct tl_work_person *person = o->read ? &tl_outgoing_to(o, step)->person : &unread;
     const struct tl_hash envelope = envelope_of(o, due, person);
     const uint64_t mark = tl_get_u64be(envelope.b);
-    struct tl_evidence e =
+    struct tl_identity_evidence e =
         tl_evidence_of(person, &(struct tl_debt_of){due->customer, due->owner, !due->business},
                        tl_bytes(envelope.b, TL_HASH_BYTES));
 
     /* A business is one payer under whatever job or customer number. */
     if (due->business && person->name[0] != '\0')
-        return (struct tl_evidence){{[TL_TRAIT_NUMBER] = e.of[TL_TRAIT_NUMBER],
-                                     [TL_TRAIT_NAME] = 1,
-                                     [TL_TRAIT_BUSINESS] = mark | 1u}};
+        return (struct tl_identity_evidence){{[TL_TRAIT_NUMBER] = e.of[TL_TRAIT_NUMBER],
+                                              [TL_TRAIT_NAME] = 1,
+                                              [TL_TRAIT_BUSINESS] = mark | 1u}};
     /* In a list without numbers, the name is the creditor's own key for its customer. */
     if (due->customer != NULL && e.of[TL_TRAIT_CUSTOMER] == 0)
         e.of[TL_TRAIT_CUSTOMER] = tl_fnv(mark + due->owner, tl_bytes_str(due->customer)) | 1u;
@@ -83,7 +83,7 @@ static struct tl_evidence evidence_of(const struct tl_outgoing *o, size_t step)
 
 void tl_outgoing_persons(struct tl_outgoing *o)
 {
-    struct tl_evidence *evidence = tl_mem_new(o->due.count + 1u, sizeof *evidence);
+    struct tl_identity_evidence *evidence = tl_mem_new(o->due.count + 1u, sizeof *evidence);
 
     for (size_t i = 0; i < o->due.count; i++) {
         if (!o->step[i].out && !tl_outgoing_is_alone(tl_outgoing_due(o, i)))

@@ -29,7 +29,7 @@ static bool has_email_of(struct tl_records *records, const struct tl_customer_id
     return same;
 }
 
-struct gathering {
+struct job_collector {
     struct tl_outgoing *o;
     const struct tl_due *first;
     struct tl_customer_record record; /* of the first debt */
@@ -37,7 +37,7 @@ struct gathering {
     struct tl_due_list *list;
 };
 
-static void take_debt(struct gathering *g, const struct tl_db_row *row)
+static void take_debt(struct job_collector *g, const struct tl_db_row *row)
 {
     struct tl_customer_id customer;
     const struct tl_due *due;
@@ -52,7 +52,7 @@ static void take_debt(struct gathering *g, const struct tl_db_row *row)
         (void)tl_due_add_case(g->list, g->o->book, &id);
 }
 
-static void add_others(struct gathering *g, const struct tl_json *customers)
+static void add_others(struct job_collector *g, const struct tl_json *customers)
 {
     tl_customer_record_of_case(g->o->records, &g->first->case_id, &g->record);
     TL_EACH_ITEM (item, customers) {
@@ -74,7 +74,7 @@ static void add_others(struct gathering *g, const struct tl_json *customers)
 void tl_jobs_debts(struct tl_due_list *list, struct tl_outgoing *o, const struct tl_id *case_id)
 {
     struct tl_due_list own = {.outlook = NULL};
-    struct gathering g = {.o = o, .list = list};
+    struct job_collector g = {.o = o, .list = list};
     struct tl_json *customers;
 
     tl_customer_debts(list, o->book, case_id);

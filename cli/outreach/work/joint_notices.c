@@ -21,7 +21,7 @@ struct notices {
     uint32_t done;   /* told, or not to be contacted */
 };
 
-struct finding {
+struct joint_notice_search {
     struct tl_outgoing *o;
     struct tl_facets *facets;
     struct notices *item;
@@ -54,7 +54,7 @@ static bool has_own_step(struct tl_outgoing *o, const struct notices *n)
     return found;
 }
 
-static void take_case(struct finding *f, const struct tl_db_row *row)
+static void take_case(struct joint_notice_search *f, const struct tl_db_row *row)
 {
     const uint32_t protects = TL_PERSONAL_HOLDS & ~(1u << TL_HOLD_SCRA);
     struct notices n = {.joined = 1u, .done = 1u};
@@ -99,7 +99,7 @@ static void take_case(struct finding *f, const struct tl_db_row *row)
 
 void tl_outgoing_joint_notices(struct tl_outgoing *o, const struct tl_id *only)
 {
-    struct finding f = {.o = o, .facets = tl_mem_new(1, sizeof *f.facets)};
+    struct joint_notice_search f = {.o = o, .facets = tl_mem_new(1, sizeof *f.facets)};
     const struct tl_cell cell = only != NULL ? tl_cell_text(TL_ID_TEXT(only)) : tl_cell_text(NULL);
     char sql[sizeof JOINT + 20u];
 

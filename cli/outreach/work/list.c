@@ -47,7 +47,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN_END};
 const struct tl_shape tl_work_shape = {"work", "Work list", {{.list = true, .columns = columns}}};
 
-struct listing {
+struct work_lister {
     const struct tl_work_filter *filter;
     const struct tl_listener *listener;
     struct tl_casebook *book;
@@ -104,7 +104,7 @@ enum tl_status tl_work_filter_check(const struct tl_work_filter *filter, struct 
     return TL_OK;
 }
 
-static bool is_wanted(const struct listing *l, struct tl_bytes kind)
+static bool is_wanted(const struct work_lister *l, struct tl_bytes kind)
 {
     uint8_t bit;
 
@@ -115,7 +115,7 @@ static bool is_wanted(const struct listing *l, struct tl_bytes kind)
 /* ---- the summary ---- */
 
 /* `day` is empty if the item has none. */
-static void count_item(struct listing *l, const char *day)
+static void count_item(struct work_lister *l, const char *day)
 {
     l->count++;
     if (day[0] == '\0')
@@ -126,12 +126,12 @@ static void count_item(struct listing *l, const char *day)
 }
 
 /* For work that the member's records have, and the reporting database does not. */
-static void count_own(struct listing *l, int32_t on)
+static void count_own(struct work_lister *l, int32_t on)
 {
     count_item(l, TL_DATE(on));
 }
 
-static void name_kind(struct listing *l, size_t count, const char *kind)
+static void name_kind(struct work_lister *l, size_t count, const char *kind)
 {
     const size_t len = strlen(l->kinds);
     char words[64];
@@ -141,7 +141,7 @@ static void name_kind(struct listing *l, size_t count, const char *kind)
         (void)snprintf(l->kinds + len, sizeof l->kinds - len, "%s%s", len > 0 ? ", " : "", words);
 }
 
-static void count_records(struct listing *l)
+static void count_records(struct work_lister *l)
 {
     for (size_t i = 0; i < l->complaints.count; i++)
         count_own(l, l->complaints.item[i].received_on);
@@ -188,7 +188,7 @@ static const char *blocker(struct tl_outlook *outlook, const struct tl_case *c,
 }
 
 /* The last two columns take the record's place, which is ten times as large as all the rest. */
-static bool spool_row(struct listing *l, const struct tl_db_row *row)
+static bool spool_row(struct work_lister *l, const struct tl_db_row *row)
 {
     struct tl_cell cell[TL_COUNT(columns) - 1u];
     const char *name[TL_COUNT(cell)];
@@ -213,7 +213,7 @@ static bool spool_row(struct listing *l, const struct tl_db_row *row)
 }
 
 /* The rows come kind by kind. */
-static bool take_row(struct listing *l, const struct tl_db_row *row)
+static bool take_row(struct work_lister *l, const struct tl_db_row *row)
 {
     char day[TL_DATE_TEXT];
 
@@ -232,7 +232,7 @@ static bool take_row(struct listing *l, const struct tl_db_row *row)
 }
 
 /* The list is made once, for its summary and its rows. */
-static void read_list(struct listing *l)
+static void read_list(struct work_lister *l)
 {
     char sql[8192];
 
@@ -249,7 +249,7 @@ static void read_list(struct listing *l)
 }
 
 /* A list of hundreds of calls must not hide the three answers that are about to be late. */
-static void tell_deadlines(const struct listing *l)
+static void tell_deadlines(const struct work_lister *l)
 {
     enum { SOON_DAYS = 5 };
     char soon[TL_DATE_TEXT];
@@ -271,7 +271,7 @@ static void tell_deadlines(const struct listing *l)
 }
 
 /* So that an empty list does not look like a fault. */
-static void tell_next(struct listing *l)
+static void tell_next(struct work_lister *l)
 {
     TL_EACH_ROW (row, l->book->db,
                  "SELECT t.due_on, count(DISTINCT t.case_id) AS cases FROM timer t"
@@ -288,14 +288,14 @@ static void tell_next(struct listing *l)
     }
 }
 
-struct covering {
+struct work_cover {
     struct tl_positions positions;
     struct tl_json *debts;     /* that credit covers some of */
     struct tl_json *customers; /* that were looked at */
     int64_t count;
 };
 
-static void take_covered(struct covering *c, const struct tl_db_row *row)
+static void take_covered(struct work_cover *c, const struct tl_db_row *row)
 {
     struct tl_json *customer = tl_json_text(tl_row_bytes(row, "customer"));
     char hex[TL_ID_TEXT_BYTES];
@@ -313,10 +313,10 @@ static void take_covered(struct covering *c, const struct tl_db_row *row)
 }
 
 /* Few customers have credit, and without one the list is not made again. */
-static int64_t count_covered(const struct listing *l)
+static int64_t count_covered(const struct work_lister *l)
 {
-    struct covering c = {.positions = {.records = l->records, .book = l->book},
-                         .customers = tl_json_object()};
+    struct work_cover c = {.positions = {.records = l->records, .book = l->book},
+                           .customers = tl_json_object()};
 
     c.debts = tl_positions_covered(&c.positions);
     if (c.positions.payer != NULL)
@@ -330,7 +330,7 @@ static int64_t count_covered(const struct listing *l)
 }
 
 /* Exports skip these, so they would stay on the list without a word. */
-static void tell_covered(const struct listing *l)
+static void tell_covered(const struct work_lister *l)
 {
     const int64_t covered = count_covered(l);
 
@@ -339,7 +339,7 @@ static void tell_covered(const struct listing *l)
                   "credit covers all that is past due for %" PRId64 " of these customers", covered);
 }
 
-static void tell_inbox(const struct listing *l)
+static void tell_inbox(const struct work_lister *l)
 {
     const struct tl_register_waiting waiting =
         l->records->db != NULL ? tl_register_waiting(l->records) : (struct tl_register_waiting){0};
@@ -384,7 +384,7 @@ void tl_work_tell_day(const struct tl_listener *listener, const struct tl_casebo
         tell_open_days(listener, book, day);
 }
 
-static enum tl_status summarize(struct listing *l, struct tl_why *why)
+static enum tl_status summarize(struct work_lister *l, struct tl_why *why)
 {
     read_list(l);
     if (tl_db_status(l->book->db, NULL) != TL_OK)
@@ -452,7 +452,7 @@ struct tl_json *tl_work_case_row(struct tl_casebook *book, struct tl_outlook *ou
     return object;
 }
 
-struct finding {
+struct work_search {
     struct tl_casebook *book;
     struct tl_outlook *outlook;
     struct tl_json *row;
@@ -462,7 +462,7 @@ struct tl_json *tl_work_item(struct tl_casebook *book, struct tl_outlook *outloo
                              const struct tl_id *id, const char *kind, uint64_t leaf)
 {
     const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-    struct finding f = {.book = book, .outlook = outlook};
+    struct work_search f = {.book = book, .outlook = outlook};
     char sql[8192];
 
     TL_CHECK(snprintf(sql, sizeof sql, ITEMS " WHERE w.kind = ? AND w.leaf = ?",
@@ -480,14 +480,14 @@ struct tl_json *tl_work_item(struct tl_casebook *book, struct tl_outlook *outloo
     return f.row;
 }
 
-static bool has_room(const struct listing *l)
+static bool has_room(const struct work_lister *l)
 {
     return l->status == TL_OK && (!l->filter->limited || l->shown < l->filter->limit);
 }
 
 static bool emit_row(void *host, const struct tl_db_row *row)
 {
-    struct listing *l = host;
+    struct work_lister *l = host;
 
     if (!has_room(l))
         return false;
@@ -514,7 +514,7 @@ struct tl_json *tl_work_complaint(struct tl_workspace *ws, const struct tl_compl
     return row;
 }
 
-static void emit_reply(struct listing *l, struct tl_workspace *ws,
+static void emit_reply(struct work_lister *l, struct tl_workspace *ws,
                        const struct tl_open_reply *reply)
 {
     struct tl_json *row =
@@ -529,7 +529,7 @@ static void emit_reply(struct listing *l, struct tl_workspace *ws,
     l->status = tl_emit_row(l->sink, 0, row, l->why);
 }
 
-static enum tl_status emit_all(struct listing *l, struct tl_workspace *ws)
+static enum tl_status emit_all(struct work_lister *l, struct tl_workspace *ws)
 {
     enum tl_status status;
 
@@ -549,7 +549,7 @@ static enum tl_status emit_all(struct listing *l, struct tl_workspace *ws)
 }
 
 /* Without the records the rest of the list is still of use. */
-static void read_records(struct listing *l, struct tl_workspace *ws)
+static void read_records(struct work_lister *l, struct tl_workspace *ws)
 {
     struct tl_records *records;
     struct tl_why why = {0};
@@ -570,11 +570,11 @@ static void read_records(struct listing *l, struct tl_workspace *ws)
 enum tl_status tl_work_list(struct tl_workspace *ws, const struct tl_work_filter *filter,
                             struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.filter = filter,
-                        .records = &ws->records,
-                        .listener = tl_workspace_listener(ws),
-                        .sink = sink,
-                        .why = why};
+    struct work_lister l = {.filter = filter,
+                            .records = &ws->records,
+                            .listener = tl_workspace_listener(ws),
+                            .sink = sink,
+                            .why = why};
     enum tl_status status = tl_work_filter_check(filter, why);
 
     if (status == TL_OK)

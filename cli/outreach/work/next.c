@@ -42,7 +42,7 @@ const struct tl_shape tl_work_next_shape = {
     "coalesce(x.waits_for, 'task') IN ('task', 'payment_on_way') AND " TL_BOOK_MONEY_WAITS(        \
         "x.case_id", "n.customer")
 
-struct listing {
+struct next_step_lister {
     struct tl_casebook *book;
     struct tl_outlook *outlook;
     struct tl_hold_gaps gaps;
@@ -70,7 +70,7 @@ static void tell_gaps(const struct tl_listener *listener, struct tl_casebook *bo
 
 enum tl_status tl_work_next(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
-    struct listing l = {.sink = sink, .why = why};
+    struct next_step_lister l = {.sink = sink, .why = why};
     struct tl_casebook *book;
     enum tl_status status = tl_workspace_book(ws, &book, why);
 

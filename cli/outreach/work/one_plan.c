@@ -22,18 +22,18 @@ static bool is_plain_case(const struct tl_case *c)
 }
 
 /* What is known of the debts so far. */
-struct joining {
+struct person_join {
     struct tl_outgoing *o;
     struct tl_due_list debts;
     struct tl_hash payer; /* of the first */
-    struct tl_evidence person;
+    struct tl_identity_evidence person;
 };
 
 /* One customer number can stand for several people, and for debts of several clients. */
-static bool is_same_consumer(struct joining *j, const struct tl_due *due)
+static bool is_same_consumer(struct person_join *j, const struct tl_due *due)
 {
     struct tl_work_person person;
-    struct tl_evidence evidence;
+    struct tl_identity_evidence evidence;
     struct tl_hash payer;
 
     if (tl_work_person_read(&person, j->o->book->client, &due->case_id, "letter",
@@ -52,9 +52,9 @@ static bool is_same_consumer(struct joining *j, const struct tl_due *due)
            tl_person_grade(&evidence, &j->person) == TL_PERSON_SAME;
 }
 
-static bool joins(struct joining *j, const struct tl_id *case_id)
+static bool joins(struct person_join *j, const struct tl_id *case_id)
 {
-    struct tl_debiting d = {.book = j->o->book};
+    struct tl_debit_session d = {.book = j->o->book};
     struct tl_debit_case debt;
     const bool plain = tl_debit_case_load(&debt, &d, case_id) && is_plain_case(&debt.c);
     const struct tl_due *due = plain ? tl_due_add_case(&j->debts, j->o->book, case_id) : NULL;
@@ -67,7 +67,7 @@ static bool joins(struct joining *j, const struct tl_id *case_id)
 enum tl_plan_telling tl_one_plan_telling(struct tl_outgoing *o,
                                          const struct tl_shared_agreement *all)
 {
-    struct joining j = {.o = o, .debts = {.outlook = tl_outlook_with_facts(o->ws)}};
+    struct person_join j = {.o = o, .debts = {.outlook = tl_outlook_with_facts(o->ws)}};
     enum tl_plan_telling telling = TL_TELL_AS_ONE;
     struct tl_gate_verdict verdict;
 

@@ -134,7 +134,7 @@ static bool deny(struct tl_permission *permission, enum tl_reason_code is)
 
 /* ---- a joint debtor in another state ---- */
 
-struct judging {
+struct own_state_judgment {
     const struct tl_state_question *q;
     struct tl_due due; /* with the debtor's own area */
     struct tl_permission *permission;
@@ -145,7 +145,7 @@ struct judging {
 };
 
 /* Rules before 17 count contacts only where the debt's jurisdiction has a limit. */
-static void count_contacts(struct judging *j)
+static void count_contacts(struct own_state_judgment *j)
 {
     const struct history h = history_since(j->q, j->act.on - (int32_t)TL_CAP_DAYS_MAX);
 
@@ -158,7 +158,7 @@ static void count_contacts(struct judging *j)
 }
 
 /* By the rules on licenses, hours and frequency.  The node has judged all others. */
-static bool is_denied_at(struct judging *j, int64_t time_s, struct tl_permission *denial)
+static bool is_denied_at(struct own_state_judgment *j, int64_t time_s, struct tl_permission *denial)
 {
     static const enum tl_law by_state[] = {TL_LAW_US_11, TL_LAW_RF_01, TL_LAW_RF_02, TL_LAW_RF_06,
                                            TL_LAW_PM_02, TL_LAW_ST_01, TL_LAW_ST_02};
@@ -175,12 +175,12 @@ static bool is_denied_at(struct judging *j, int64_t time_s, struct tl_permission
     return false;
 }
 
-static int64_t time_of(const struct judging *j, int32_t minute)
+static int64_t time_of(const struct own_state_judgment *j, int32_t minute)
 {
     return (int64_t)j->act.on * 86400 + (int64_t)(minute - j->permission->offset_min) * 60;
 }
 
-static void narrow_hours(struct judging *j)
+static void narrow_hours(struct own_state_judgment *j)
 {
     struct tl_permission *p = j->permission;
     struct tl_permission unused;
@@ -192,7 +192,7 @@ static void narrow_hours(struct judging *j)
     (void)is_denied_at(j, time_of(j, p->from_min), p);
 }
 
-static bool is_extinguished(const struct judging *j)
+static bool is_extinguished(const struct own_state_judgment *j)
 {
     const enum tl_barred barred = tl_law_barred(j->policy, &j->c, &j->facets, j->act.on);
 
@@ -201,7 +201,7 @@ static bool is_extinguished(const struct judging *j)
 }
 
 /* The contract's own judge gets the debt as if it were in that state. */
-static void judge_there(struct judging *j, const struct tl_db_row *row)
+static void judge_there(struct own_state_judgment *j, const struct tl_db_row *row)
 {
     const struct tl_state_question *q = j->q;
     struct tl_outlook_case law;
@@ -230,7 +230,7 @@ static bool allows_joint_debtor(const struct tl_state_question *q, const char *a
                                 struct tl_permission *permission)
 {
     const int32_t day = q->book->closed_on + 1;
-    struct judging *j = tl_mem_new(1, sizeof *j);
+    struct own_state_judgment *j = tl_mem_new(1, sizeof *j);
 
     j->q = q;
     j->due = *q->due;

@@ -77,12 +77,12 @@ void tl_outgoing_release(struct tl_outgoing *o)
 /* A packed row has each key with its terminator, then a kind, then a text or an integer. */
 enum { TEXT = 't', INTEGER = 'i' };
 
-struct packing {
+struct work_packer {
     uint8_t *to; /* NULL: it only counts */
     size_t len;
 };
 
-static void put(struct packing *p, const void *bytes, size_t len)
+static void put(struct work_packer *p, const void *bytes, size_t len)
 {
     if (p->to != NULL)
         (void)memcpy(p->to + p->len, bytes, len);
@@ -106,12 +106,12 @@ static void put_member(void *context, const char *key, const struct tl_json *val
 
 void tl_outgoing_row_pack(struct tl_outgoing *o, struct tl_outgoing_row *row)
 {
-    struct packing p = {NULL, 0};
+    struct work_packer p = {NULL, 0};
 
     if (!o->packs || row->json == NULL)
         return;
     tl_json_each(row->json, put_member, &p);
-    p = (struct packing){tl_mem_new(p.len, 1), 0};
+    p = (struct work_packer){tl_mem_new(p.len, 1), 0};
     tl_json_each(row->json, put_member, &p);
     row->packed = tl_stash_put(&o->packed, tl_bytes(p.to, p.len));
     row->leaf = tl_outgoing_due(o, row->place[0].step)->leaf;

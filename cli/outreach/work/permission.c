@@ -168,7 +168,7 @@ struct trail {
     bool over;
 };
 
-struct asking {
+struct permission_query {
     struct tl_permission *out;
     const struct tl_due *due;
     const struct tl_permission_when *when;
@@ -180,7 +180,7 @@ struct asking {
     enum tl_status status;
 };
 
-static void add_question(struct asking *a, const struct tl_moment *moment)
+static void add_question(struct permission_query *a, const struct tl_moment *moment)
 {
     uint8_t bytes[1024];
     struct tl_buf buf = tl_buf(bytes, sizeof bytes);
@@ -201,7 +201,7 @@ static void add_question(struct asking *a, const struct tl_moment *moment)
     a->waits = true;
 }
 
-static void ask(struct asking *a, const struct tl_moment *moment)
+static void ask(struct permission_query *a, const struct tl_moment *moment)
 {
     struct tl_permit_reply reply;
     size_t number;
@@ -275,7 +275,7 @@ static struct span everywhere(struct span span, const struct tl_due *due, int64_
     return span;
 }
 
-static bool good_at(struct asking *a, int32_t minute)
+static bool good_at(struct permission_query *a, int32_t minute)
 {
     struct tl_clock_time time = {.hour = minute / 60, .minute = minute % 60};
     struct tl_moment moment;
@@ -291,7 +291,7 @@ static bool good_at(struct asking *a, int32_t minute)
 
 /* Each question is on the node's log, so as few as possible: the last good step from `good`
  * towards `end`, found by halves. */
-static int32_t reach(struct asking *a, int32_t good, int32_t end)
+static int32_t reach(struct permission_query *a, int32_t good, int32_t end)
 {
     int32_t bad = end;
 
@@ -308,7 +308,7 @@ static int32_t reach(struct asking *a, int32_t good, int32_t end)
     return good;
 }
 
-static void hours(struct asking *a)
+static void hours(struct permission_query *a)
 {
     const int64_t noon_s = (int64_t)a->when->day * 86400 + 43200;
     const struct span own = awake(a->due);
@@ -328,7 +328,7 @@ static void hours(struct asking *a)
     a->out->allowed = good;
 }
 
-static void deny_at_night(struct asking *a, const struct tl_moment *moment)
+static void deny_at_night(struct permission_query *a, const struct tl_moment *moment)
 {
     const struct span span =
         everywhere((struct span){TL_CALLS_FROM_MIN, TL_CALLS_TO_MIN}, a->due, moment->time_s);
@@ -340,7 +340,7 @@ static void deny_at_night(struct asking *a, const struct tl_moment *moment)
     TL_FORMAT(a->out->reason, "it is night in one of the debtor's time zones");
 }
 
-static void search(struct asking *a)
+static void search(struct permission_query *a)
 {
     const struct tl_permission_when *when = a->when;
     struct tl_moment moment = {.time_s = (int64_t)when->day * 86400 + 43200, .date = when->day};
@@ -388,12 +388,12 @@ struct tl_permission_round {
 static void search_all(struct tl_permission_round *r)
 {
     for (size_t i = 0; i < r->count && r->status == TL_OK; i++) {
-        struct asking a = {.out = &r->debts[i].permission,
-                           .due = r->debts[i].due,
-                           .when = &r->when,
-                           .asks = &r->asks,
-                           .trail = &r->trail[i],
-                           .why = &r->why};
+        struct permission_query a = {.out = &r->debts[i].permission,
+                                     .due = r->debts[i].due,
+                                     .when = &r->when,
+                                     .asks = &r->asks,
+                                     .trail = &r->trail[i],
+                                     .why = &r->why};
 
         if (a.trail->over)
             continue;

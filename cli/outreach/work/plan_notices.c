@@ -31,7 +31,7 @@
 /* After that, a miss or an end is old news. */
 #define NEWS_DAYS 7
 
-struct finding {
+struct notice_search {
     struct tl_outgoing *o;
     struct tl_facets *facets;
     int32_t today;
@@ -52,7 +52,7 @@ struct notice {
     char failed[sizeof((struct tl_failed_payment){0}).id]; /* tells it from an earlier failure */
 };
 
-struct running {
+struct notice_run {
     struct notice missed;
     struct notice coming;
     int64_t noticed_minor; /* of `coming`: charges that have notices of their own */
@@ -64,7 +64,7 @@ static int64_t within(int64_t amount, int64_t most)
 }
 
 /* The debtor must not be told to send nothing, unless the payment will be taken. */
-static int64_t automatic_most(const struct finding *f, const struct tl_case *c)
+static int64_t automatic_most(const struct notice_search *f, const struct tl_case *c)
 {
     struct tl_authorization given;
 
@@ -75,13 +75,13 @@ static int64_t automatic_most(const struct finding *f, const struct tl_case *c)
 }
 
 /* Why the charge of an installment failed, if it did. */
-static enum tl_failure charge_failure(const struct finding *f, int32_t due_on)
+static enum tl_failure charge_failure(const struct notice_search *f, int32_t due_on)
 {
     return f->failed.charge && f->failed.made_s >= (int64_t)due_on * 86400 ? f->failed.reason
                                                                            : TL_FAILURE_NONE;
 }
 
-static bool was_declined(const struct finding *f, int32_t due_on)
+static bool was_declined(const struct notice_search *f, int32_t due_on)
 {
     return charge_failure(f, due_on) != TL_FAILURE_NONE && !tl_failure_is_ours(f->failed.reason);
 }
@@ -95,7 +95,8 @@ static bool was_declined(const struct finding *f, int32_t due_on)
     " = 3 AND x.reason < ?"
 
 /* A debtor who entered another card must hear that it was declined too. */
-static bool is_declined_again(const struct finding *f, const struct tl_case *c, int32_t due_on)
+static bool is_declined_again(const struct notice_search *f, const struct tl_case *c,
+                              int32_t due_on)
 {
     return tl_db_number(f->o->records->db, DECLINES,
                         TL_VALUES(TL_ID_TEXT(&c->id), (int64_t)due_on * 86400, TL_FAILURE_ACCOUNT),
@@ -103,7 +104,8 @@ static bool is_declined_again(const struct finding *f, const struct tl_case *c, 
 }
 
 /* Of a payment whose day has come. */
-static enum tl_plan_news news_of(const struct finding *f, const struct tl_case *c, int32_t due_on)
+static enum tl_plan_news news_of(const struct notice_search *f, const struct tl_case *c,
+                                 int32_t due_on)
 {
     const bool awaited = tl_late_is_awaited(c, due_on);
     const bool automatic = f->shared.automatic || automatic_most(f, c) > 0;
@@ -117,7 +119,7 @@ static enum tl_plan_news news_of(const struct finding *f, const struct tl_case *
     return due_on + (automatic ? CHARGE_DAYS : 0) < f->today ? TL_PLAN_MISSED : TL_PLAN_NO_NEWS;
 }
 
-static enum tl_failure failure_of(const struct finding *f, struct notice notice)
+static enum tl_failure failure_of(const struct notice_search *f, struct notice notice)
 {
     if (notice.news == TL_PAYMENT_FAILED)
         return f->failed.reason;
@@ -126,7 +128,7 @@ static enum tl_failure failure_of(const struct finding *f, struct notice notice)
     return charge_failure(f, notice.on - (notice.news == TL_PLAN_ENDED ? NEWS_DAYS : 0));
 }
 
-static struct notice notice_of(const struct finding *f, const struct tl_case *c,
+static struct notice notice_of(const struct notice_search *f, const struct tl_case *c,
                                enum tl_plan_news news, int32_t on, int64_t minor)
 {
     struct notice notice = {.news = news, .on = on, .minor = minor};
@@ -157,14 +159,14 @@ static struct tl_hash step_of(const struct notice *notice, bool whole)
     return step;
 }
 
-static bool is_news(const struct finding *f, const struct notice *notice)
+static bool is_news(const struct notice_search *f, const struct notice *notice)
 {
     return notice->news != TL_PLAN_NO_NEWS && notice->minor > 0 &&
            (!f->failures_only || notice->news == TL_PAYMENT_FAILED);
 }
 
 /* False: there is nothing to tell, or it was told.  `others` is 0 for the debt's own notice. */
-static bool add(const struct finding *f, const struct tl_case *c, struct notice notice,
+static bool add(const struct notice_search *f, const struct tl_case *c, struct notice notice,
                 size_t others)
 {
     const bool alone = notice.news == TL_PAYMENT_FAILED;
@@ -192,7 +194,7 @@ static bool add(const struct finding *f, const struct tl_case *c, struct notice 
 }
 
 /* A charge that was declined has the notice of its installment, or of the plan's end. */
-static struct notice failed_notice(const struct finding *f, const struct tl_case *c)
+static struct notice failed_notice(const struct notice_search *f, const struct tl_case *c)
 {
     const struct tl_failed_payment *failed = &f->failed;
 
@@ -204,11 +206,12 @@ static struct notice failed_notice(const struct finding *f, const struct tl_case
 }
 
 /* A charge that must be announced has a notice of its own. */
-static bool has_own_notice(const struct finding *f, const struct tl_case *c, struct notice coming)
+static bool has_own_notice(const struct notice_search *f, const struct tl_case *c,
+                           struct notice coming)
 {
     struct tl_noticed_charges charges;
     struct tl_why ignored = {0}; /* the databases keep their failures */
-    struct tl_debiting d;
+    struct tl_debit_session d;
     bool has;
 
     if (coming.minor == 0 || coming.automatic_minor < coming.minor)
@@ -222,12 +225,12 @@ static bool has_own_notice(const struct finding *f, const struct tl_case *c, str
 
 /* ---- the payments of one debt, or of all in f->shared ---- */
 
-static int64_t owed_of(const struct finding *f, const struct tl_case *c)
+static int64_t owed_of(const struct notice_search *f, const struct tl_case *c)
 {
     return f->shared.count > 0 ? tl_shared_owed(&f->shared) : tl_case_owed(c, f->today - 1);
 }
 
-static int64_t on_way_of(const struct finding *f, const struct tl_case *c)
+static int64_t on_way_of(const struct notice_search *f, const struct tl_case *c)
 {
     int64_t sum = f->shared.count > 0 ? 0 : tl_on_way_minor(f->o->records, &c->id, TL_ON_WAY_ANY);
 
@@ -236,7 +239,7 @@ static int64_t on_way_of(const struct finding *f, const struct tl_case *c)
     return sum;
 }
 
-static int64_t uncovered_of(const struct finding *f, const struct tl_case *c)
+static int64_t uncovered_of(const struct notice_search *f, const struct tl_case *c)
 {
     struct tl_positions positions = {.records = f->o->records, .book = f->o->book};
     int64_t covered = f->shared.count > 0 ? 0 : tl_position_of(&positions, &c->id).covered_minor;
@@ -248,7 +251,7 @@ static int64_t uncovered_of(const struct finding *f, const struct tl_case *c)
 }
 
 /* The books may have its payment, until they have reached its day. */
-static bool is_known(const struct finding *f, const struct tl_case *c, int32_t day)
+static bool is_known(const struct notice_search *f, const struct tl_case *c, int32_t day)
 {
     struct tl_positions positions = {.records = f->o->records, .book = f->o->book};
     const bool known = tl_position_known_through(&positions, &c->id) >= day;
@@ -257,12 +260,12 @@ static bool is_known(const struct finding *f, const struct tl_case *c, int32_t d
     return known;
 }
 
-static struct running running_of(const struct finding *f, const struct tl_case *c)
+static struct notice_run running_of(const struct notice_search *f, const struct tl_case *c)
 {
     const struct tl_installments list = tl_installments_shared(f->o->book, c, &f->shared);
     int64_t left = uncovered_of(f, c);
     int64_t on_way = on_way_of(f, c);
-    struct running r = {.missed.news = TL_PLAN_NO_NEWS, .coming.news = TL_PLAN_NO_NEWS};
+    struct notice_run r = {.missed.news = TL_PLAN_NO_NEWS, .coming.news = TL_PLAN_NO_NEWS};
 
     for (uint32_t i = 0; i < list.count && r.coming.minor == 0; i++) {
         const struct tl_installment *part = &list.item[i];
@@ -296,7 +299,7 @@ static struct running running_of(const struct finding *f, const struct tl_case *
 /* ---- an agreement on several debts ---- */
 
 /* Each debt is charged or debited by itself, whatever was paid on the others. */
-static void join_takings(struct running *whole, const struct running *own)
+static void join_takings(struct notice_run *whole, const struct notice_run *own)
 {
     if (own->coming.automatic_minor > 0) {
         whole->coming.news = TL_PLAN_COMING;
@@ -317,15 +320,16 @@ static void join_takings(struct running *whole, const struct running *own)
     }
 }
 
-static void join_share(struct running *whole, const struct finding *f, const struct tl_id *case_id)
+static void join_share(struct notice_run *whole, const struct notice_search *f,
+                       const struct tl_id *case_id)
 {
-    struct finding one = {
+    struct notice_search one = {
         .o = f->o, .facets = tl_mem_new(1, sizeof *one.facets), .today = f->today};
-    struct tl_debiting d = {.book = f->o->book};
+    struct tl_debit_session d = {.book = f->o->book};
     struct tl_debit_case debt;
 
     if (tl_debit_case_load(&debt, &d, case_id)) {
-        struct running own;
+        struct notice_run own;
 
         tl_facets_read(one.facets, debt.c.facets);
         one.failed = tl_failed_payment_of(f->o->records->db, f->o->book, case_id);
@@ -338,9 +342,9 @@ static void join_share(struct running *whole, const struct finding *f, const str
     tl_mem_free(one.facets);
 }
 
-static struct running whole_running_of(const struct finding *all, const struct tl_case *c)
+static struct notice_run whole_running_of(const struct notice_search *all, const struct tl_case *c)
 {
-    struct running whole = running_of(all, c);
+    struct notice_run whole = running_of(all, c);
 
     for (size_t i = 0; i < all->shared.count && all->shared.automatic; i++)
         if (all->shared.share[i].open)
@@ -352,7 +356,7 @@ static struct running whole_running_of(const struct finding *all, const struct t
 
 /* Adds the notice of the whole agreement, or else the debt's own.  A share that seems late is no
  * news while the whole is kept. */
-static bool tell(const struct finding *all, const struct tl_case *c, struct notice whole,
+static bool tell(const struct notice_search *all, const struct tl_case *c, struct notice whole,
                  struct notice own)
 {
     const struct tl_shared_agreement *shared = &all->shared;
@@ -376,10 +380,11 @@ static bool tell(const struct finding *all, const struct tl_case *c, struct noti
 /* ---- one debt ---- */
 
 /* A miss goes before the next payment, which then waits for another pass. */
-static void add_running(const struct finding *f, const struct finding *all, const struct tl_case *c)
+static void add_running(const struct notice_search *f, const struct notice_search *all,
+                        const struct tl_case *c)
 {
-    const struct running own = running_of(f, c);
-    const struct running whole = all->shared.count > 0 ? whole_running_of(all, c) : own;
+    const struct notice_run own = running_of(f, c);
+    const struct notice_run whole = all->shared.count > 0 ? whole_running_of(all, c) : own;
     const struct notice failed = failed_notice(f, c);
 
     /* The notice of a failure may wait for staff, and that of an automatic payment must not. */
@@ -391,9 +396,9 @@ static void add_running(const struct finding *f, const struct finding *all, cons
         (void)tell(all, c, whole.coming, own.coming);
 }
 
-static void add_all(const struct finding *f, const struct tl_case *c, int32_t ended_on)
+static void add_all(const struct notice_search *f, const struct tl_case *c, int32_t ended_on)
 {
-    struct finding all = *f;
+    struct notice_search all = *f;
 
     if (c->deal == TL_DEAL_PLAN || c->promise_on == TL_DATE_NONE)
         all.shared = tl_shared_agreement_of(f->o->book, c);
@@ -409,7 +414,7 @@ static void add_all(const struct finding *f, const struct tl_case *c, int32_t en
 }
 
 /* record, case_id, the day on which its last agreement broke */
-static bool take_case(struct finding *f, const struct tl_db_row *row)
+static bool take_case(struct notice_search *f, const struct tl_db_row *row)
 {
     const int32_t ended_on = tl_book_date(row->cell[2], TL_DATE_NONE);
     char hex[TL_ID_TEXT_BYTES];
@@ -444,7 +449,7 @@ static bool take_case(struct finding *f, const struct tl_db_row *row)
 /* A debt without an agreement.  Its member of `unseen` changes, but no member comes or goes. */
 static void take_unseen(void *host, const char *hex, const struct tl_json *value)
 {
-    struct finding *f = host;
+    struct notice_search *f = host;
 
     (void)value;
     if (tl_json_get_bool(f->unseen, hex))
@@ -460,12 +465,12 @@ static void take_unseen(void *host, const char *hex, const struct tl_json *value
 
 void tl_outgoing_plan_notices(struct tl_outgoing *o, const struct tl_id *only, bool failures_only)
 {
-    struct finding f = {.o = o,
-                        .facets = tl_mem_new(1, sizeof *f.facets),
-                        .today = o->book->closed_on + 1,
-                        .unseen = only != NULL ? tl_json_object()
-                                               : tl_failed_payment_cases(o->records->db),
-                        .failures_only = failures_only};
+    struct notice_search f = {.o = o,
+                              .facets = tl_mem_new(1, sizeof *f.facets),
+                              .today = o->book->closed_on + 1,
+                              .unseen = only != NULL ? tl_json_object()
+                                                     : tl_failed_payment_cases(o->records->db),
+                              .failures_only = failures_only};
 
     if (only != NULL)
         tl_json_set_bool(f.unseen, TL_ID_TEXT(only), true);

@@ -281,7 +281,7 @@ static struct tl_leaf_turn *vault_order(const struct tl_outgoing *o)
 }
 
 /* How far the steps are read, and how many customers get something. */
-struct reading {
+struct recipient_reader {
     struct tl_leaf_turn *order; /* NULL: that of the list */
     size_t at;
     size_t planned; /* steps in pages that are not read yet */
@@ -292,7 +292,7 @@ struct reading {
 
 /* Nobody's data are read for a letter that is not made: beyond the limit only those of a customer
  * who gets one already.  So a page ends where its steps could reach the limit. */
-static void plan_page(struct tl_outgoing *o, struct reading *r, struct page *page)
+static void plan_page(struct tl_outgoing *o, struct recipient_reader *r, struct page *page)
 {
     uint64_t most = r->count;
 
@@ -313,8 +313,8 @@ static void plan_page(struct tl_outgoing *o, struct reading *r, struct page *pag
     }
 }
 
-static enum tl_status turn_pages(struct tl_outgoing *o, struct reading *r, struct page *newest,
-                                 struct page *judged, struct tl_why *why)
+static enum tl_status turn_pages(struct tl_outgoing *o, struct recipient_reader *r,
+                                 struct page *newest, struct page *judged, struct tl_why *why)
 {
     enum tl_status status = judged != newest ? ask_page(o, judged, why) : TL_OK;
 
@@ -326,8 +326,8 @@ static enum tl_status turn_pages(struct tl_outgoing *o, struct reading *r, struc
     return judged == newest ? ask_page(o, judged, why) : TL_OK;
 }
 
-static enum tl_status read_page(struct tl_outgoing *o, struct reading *r, struct page *page,
-                                struct tl_why *why)
+static enum tl_status read_page(struct tl_outgoing *o, struct recipient_reader *r,
+                                struct page *page, struct tl_why *why)
 {
     enum tl_status status = tl_reached_wait(&page->reached, o, why);
 
@@ -350,8 +350,8 @@ static enum tl_status read_page(struct tl_outgoing *o, struct reading *r, struct
  * though, the next page depends on what this one gives. */
 enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why)
 {
-    struct reading r = {.served = tl_mem_new(o->due.count + 1u, sizeof *r.served),
-                        .returned = tl_returned_mail_new(o)};
+    struct recipient_reader r = {.served = tl_mem_new(o->due.count + 1u, sizeof *r.served),
+                                 .returned = tl_returned_mail_new(o)};
     const size_t pages = o->limit == UINT64_MAX && o->due.count > TL_ASKS_PAGE ? 3u : 1u;
     struct page *page = tl_mem_new(pages, sizeof *page);
     enum tl_status status = TL_OK;

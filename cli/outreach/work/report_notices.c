@@ -14,16 +14,16 @@
     " CROSS JOIN progress p WHERE d.kind IN ('negative_notice', ?) AND d.member = p.member AND"    \
     " c.holder = p.member AND c.party <> 0"
 
-struct waiting {
+struct notice_waits {
     struct tl_id case_id;
     uint64_t leaf;
     bool reported;
 };
 
-struct finding {
+struct notice_search {
     struct tl_casebook *book;
     struct tl_outlook *outlook;
-    struct waiting *item;
+    struct notice_waits *item;
     size_t count;
     size_t cap;
 };
@@ -38,7 +38,7 @@ static bool is_disputed_card(const struct tl_case *c)
 
 /* To announce a report that the law bars is a false threat (15 USC 1692e(5)).  A collector's wait
  * after its first letter also keeps this one from overshadowing that. */
-static bool may_be_reported(const struct finding *f, const struct tl_case *on_ledger)
+static bool may_be_reported(const struct notice_search *f, const struct tl_case *on_ledger)
 {
     static const enum tl_law bars[] = {TL_LAW_RF_20, TL_LAW_FC_06, TL_LAW_FC_10, TL_LAW_FC_14,
                                        TL_LAW_FC_15, TL_LAW_FC_17, TL_LAW_DF_02};
@@ -68,7 +68,7 @@ static bool may_be_reported(const struct finding *f, const struct tl_case *on_le
     return true;
 }
 
-static void add(struct tl_outgoing *o, const struct waiting *one)
+static void add(struct tl_outgoing *o, const struct notice_waits *one)
 {
     struct tl_due *due = tl_due_add_case(&o->due, o->book, &one->case_id);
     struct tl_hasher hasher;
@@ -89,7 +89,7 @@ enum tl_status tl_outgoing_report_notices(struct tl_outgoing *o, const struct tl
                                           struct tl_why *why)
 {
     struct tl_outlook *own = o->due.outlook == NULL ? tl_outlook_with_facts(o->ws) : NULL;
-    struct finding f = {.book = o->book, .outlook = own != NULL ? own : o->due.outlook};
+    struct notice_search f = {.book = o->book, .outlook = own != NULL ? own : o->due.outlook};
     char hex[TL_ID_TEXT_BYTES];
     struct tl_routine_job first;
     struct tl_cell cells[2];
@@ -109,7 +109,7 @@ enum tl_status tl_outgoing_report_notices(struct tl_outgoing *o, const struct tl
             !(reported || may_be_reported(&f, &c)))
             continue;
         f.item = tl_mem_grow(f.item, &f.cap, f.count + 1u, sizeof *f.item);
-        f.item[f.count++] = (struct waiting){c.id, (uint64_t)row->cell[1].number, reported};
+        f.item[f.count++] = (struct notice_waits){c.id, (uint64_t)row->cell[1].number, reported};
     }
     for (size_t i = 0; i < f.count; i++)
         add(o, &f.item[i]);

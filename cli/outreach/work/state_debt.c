@@ -76,7 +76,7 @@ bool tl_state_debt_charge_off(struct tl_json *debt, struct tl_casebook *book,
                               const struct tl_due *due, const struct tl_work_person *person)
 {
     struct tl_itemization since = {.state = TL_ITEMIZATION_UNKNOWN};
-    struct tl_debiting d = {.book = book};
+    struct tl_debit_session d = {.book = book};
     struct tl_debit_case found;
     const bool charged_off =
         tl_debit_case_load(&found, &d, &due->case_id) &&

@@ -27,7 +27,7 @@ struct protected_debt {
     struct tl_ties ties;
     int32_t covers_until; /* debts opened by that day; none: only the number is wrong */
     bool closes;          /* its address for this way is refused or wrong */
-    struct tl_evidence evidence;
+    struct tl_identity_evidence evidence;
 };
 
 struct marked {
@@ -216,7 +216,8 @@ static bool are_kept_apart(struct tl_records *records, const struct tl_id *a, co
 }
 
 static enum verdict weigh(const struct tl_outgoing *o, const struct tl_due *due,
-                          const struct tl_evidence *evidence, const struct protected_debt *debt)
+                          const struct tl_identity_evidence *evidence,
+                          const struct protected_debt *debt)
 {
     static const enum tl_trait traits[TL_ADDRESS_KINDS] = {[TL_AT_STREET] = TL_TRAIT_PLACE,
                                                            [TL_AT_PHONE] = TL_TRAIT_PHONE,
@@ -258,7 +259,7 @@ static enum verdict verdict_of(const struct tl_outgoing *o, size_t step, const s
     const struct tl_outgoing_guard *g = o->guard;
     const struct tl_debt_of of = {
         .customer = due->customer, .owner = due->owner, .consumer = !due->business};
-    const struct tl_evidence evidence =
+    const struct tl_identity_evidence evidence =
         tl_evidence_of(&tl_outgoing_to(o, step)->person, &of, TL_BYTES_NONE);
     uint64_t mark[TL_EVIDENCE_MARKS];
     enum verdict worst = FREE;

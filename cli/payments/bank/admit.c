@@ -24,15 +24,15 @@ struct entry {
     size_t lines;
     const char *account;
     const char *format;
-    struct tl_item *item; /* NULL: of the file */
+    struct tl_bank_item *item; /* NULL: of the file */
     struct tl_hash hash;
-    uint64_t alike;        /* entries before it in the file that have its hash */
-    struct tl_item *known; /* the register's item for it; or NULL */
+    uint64_t alike;             /* entries before it in the file that have its hash */
+    struct tl_bank_item *known; /* the register's item for it; or NULL */
     bool by_count;
     bool doubtful;
 };
 
-struct admitting {
+struct admission {
     struct tl_bank_session *b;
     struct tl_bank_input *input;
     struct entry *entry; /* the file's come first */
@@ -63,10 +63,10 @@ static const char *format_of(const struct tl_bank_file *file, const struct tl_ba
                : tl_bank_format_name(file->format);
 }
 
-static void entries_list(struct admitting *a)
+static void entries_list(struct admission *a)
 {
     const struct tl_bank_file *file = &a->input->file;
-    const struct tl_items *all = &a->b->all;
+    const struct tl_bank_items *all = &a->b->all;
 
     a->entry = tl_mem_new(file->lines + all->count + 1u, sizeof *a->entry);
     for (size_t i = 0; i < file->lines; i++) {
@@ -90,13 +90,13 @@ static void entries_list(struct admitting *a)
             a->entry[i].alike = a->entry[i - 1u].alike + 1u;
 }
 
-static void id_of(char out[TL_ITEM_ID + 1u], const struct admitting *a, const struct entry *e,
+static void id_of(char out[TL_ITEM_ID + 1u], const struct admission *a, const struct entry *e,
                   size_t line)
 {
     tl_bank_line_id(out, &a->b->records->key, &e->hash, e->alike, e->line[line].detail);
 }
 
-static struct tl_item *item_of(const struct admitting *a, const struct entry *e)
+static struct tl_bank_item *item_of(const struct admission *a, const struct entry *e)
 {
     char id[TL_ITEM_ID + 1u];
 
@@ -112,7 +112,7 @@ static bool is_other_check(const struct entry *e)
 
 /* The identity leaves out the check number.  An entry whose identity another check has takes a free
  * one, past those of the file's like entries, and may then still find its twin. */
-static void identify(const struct admitting *a, struct entry *alike, size_t count)
+static void identify(const struct admission *a, struct entry *alike, size_t count)
 {
     uint64_t next = count;
 
@@ -128,13 +128,13 @@ static void identify(const struct admitting *a, struct entry *alike, size_t coun
 }
 
 /* A row that has failed is the first entry of its identity that the file does not have as money. */
-static void failed_find(const struct admitting *a)
+static void failed_find(const struct admission *a)
 {
     const struct tl_bank_file *file = &a->input->file;
 
     for (size_t i = 0; i < file->failures; i++) {
         struct entry e = {.line = &file->failed[i]};
-        struct tl_item *item;
+        struct tl_bank_item *item;
 
         tl_bank_line_hash(&e.hash, file->statement[e.line->statement].account, e.line);
         while ((item = item_of(a, &e)) != NULL && item->in_file)
@@ -146,9 +146,9 @@ static void failed_find(const struct admitting *a)
 }
 
 /* Lists the register's entries that the file does not have as they are. */
-static void known_list(struct admitting *a)
+static void known_list(struct admission *a)
 {
-    const struct tl_items *all = &a->b->all;
+    const struct tl_bank_items *all = &a->b->all;
 
     tl_bank_session_order_ids(a->b);
     for (size_t i = 0; i < all->count; i++)
@@ -160,7 +160,7 @@ static void known_list(struct admitting *a)
     }
     failed_find(a);
     for (size_t i = 0; i < all->count; i++) {
-        struct tl_item *item = all->item[i];
+        struct tl_bank_item *item = all->item[i];
 
         if (!item->in_file && item->line.detail <= 1)
             a->entry[a->count++] = (struct entry){.line = &item->line,
@@ -207,7 +207,7 @@ struct group {
     size_t count;
 };
 
-static struct group group_at(const struct admitting *a, size_t at)
+static struct group group_at(const struct admission *a, size_t at)
 {
     struct group g = {.fresh = &a->entry[at]};
 
@@ -295,7 +295,7 @@ static void pair_by_words(const struct group *g)
 }
 
 /* The old entry went to debts of which the new one names none, though it names some. */
-static bool points_elsewhere(const struct admitting *a, const struct tl_item *old)
+static bool points_elsewhere(const struct admission *a, const struct tl_bank_item *old)
 {
     const struct tl_bank_debts *d = &a->b->all.debts;
 
@@ -319,7 +319,7 @@ static bool is_countable(const struct entry *a, const struct entry *b)
 }
 
 /* Prefers one that has no twin yet.  Among too many, any one stands for all. */
-static struct entry *old_for(const struct admitting *a, const struct group *g,
+static struct entry *old_for(const struct admission *a, const struct group *g,
                              const struct entry *fresh, size_t *from)
 {
     const bool few = g->freshes * g->olds <= COMPARED_MOST;
@@ -350,7 +350,7 @@ static bool use_one_wording(const struct entry *a, const struct entry *b)
 }
 
 /* If more are new than known, nothing tells which of them are the known ones. */
-static void pair_by_count(const struct admitting *a, const struct group *g)
+static void pair_by_count(const struct admission *a, const struct group *g)
 {
     size_t from = 0;
     bool more = false;
@@ -370,7 +370,7 @@ static void pair_by_count(const struct admitting *a, const struct group *g)
         g->fresh[i].doubtful = g->fresh[i].doubtful || g->fresh[i].by_count;
 }
 
-static void twins_find(struct admitting *a)
+static void twins_find(struct admission *a)
 {
     size_t common = 0;
     struct group g;
@@ -394,7 +394,7 @@ static void twins_find(struct admitting *a)
 /* ---- holding ---- */
 
 /* The first and last day of a download may be incomplete. */
-static bool is_inside(const struct tl_bank_file *file, const struct tl_item *item)
+static bool is_inside(const struct tl_bank_file *file, const struct tl_bank_item *item)
 {
     if (file->format == TL_BANK_CAMT052 || file->format == TL_BANK_CAMT054 ||
         file->format == TL_BANK_NACHA || file->format == TL_BANK_PAIN002 ||
@@ -412,7 +412,7 @@ static bool is_inside(const struct tl_bank_file *file, const struct tl_item *ite
     return false;
 }
 
-static const char *why_held(const struct admitting *a)
+static const char *why_held(const struct admission *a)
 {
     const struct tl_bank_file *file = &a->input->file;
     const char *account = tl_bank_session_new_account(a->b, file);
@@ -425,7 +425,7 @@ static const char *why_held(const struct admitting *a)
         TL_FORMAT(text, "the account %s is new to the register",
                   tl_bank_account_words((char[TL_ACCOUNT_WORDS]){0}, tl_bytes_str(account)));
     for (size_t i = 0; i < a->count && text[0] == '\0'; i++) {
-        const struct tl_item *item = a->entry[i].item;
+        const struct tl_bank_item *item = a->entry[i].item;
 
         if (item == NULL || a->entry[i].known != NULL || item->line.entry_minor <= 0 ||
             item->state == TL_ITEM_ASIDE || item->state == TL_ITEM_RECORDED ||
@@ -443,12 +443,12 @@ static const char *why_held(const struct admitting *a)
 
 /* ---- taking ---- */
 
-static void add_lines(const struct admitting *a, const struct entry *e)
+static void add_lines(const struct admission *a, const struct entry *e)
 {
-    struct tl_items *all = &a->b->all;
+    struct tl_bank_items *all = &a->b->all;
 
     for (size_t i = 0; i < e->lines; i++) {
-        struct tl_item *item = tl_item_add(all);
+        struct tl_bank_item *item = tl_item_add(all);
 
         id_of(item->id, a, e, i);
         item->line = e->line[i];
@@ -465,7 +465,7 @@ static void add_lines(const struct admitting *a, const struct entry *e)
     }
 }
 
-static void count_known(const struct admitting *a, const struct entry *e)
+static void count_known(const struct admission *a, const struct entry *e)
 {
     const struct tl_bank_file *file = &a->input->file;
 
@@ -482,7 +482,7 @@ static void count_known(const struct admitting *a, const struct entry *e)
         e->known->echoed = true;
     for (size_t i = 0; i < e->lines; i++) {
         char id[TL_ITEM_ID + 1u];
-        struct tl_item *item;
+        struct tl_bank_item *item;
 
         id_of(id, a, e, i);
         item = i > 0 ? tl_bank_session_item(a->b, id) : e->known;
@@ -491,7 +491,7 @@ static void count_known(const struct admitting *a, const struct entry *e)
     }
 }
 
-static void take(const struct admitting *a, const struct entry *e)
+static void take(const struct admission *a, const struct entry *e)
 {
     /* A notification may itemize a statement's lump sum. */
     const bool itemizes = e->known != NULL && !e->doubtful && e->lines > 1 &&
@@ -509,13 +509,14 @@ static void take(const struct admitting *a, const struct entry *e)
 
 void tl_bank_session_admit(struct tl_bank_session *b, struct tl_bank_input *input, bool accept)
 {
-    struct admitting a = {.b = b, .input = input, .clues = tl_mem_new(1, sizeof *a.clues)};
+    struct admission a = {.b = b, .input = input, .clues = tl_mem_new(1, sizeof *a.clues)};
     const size_t before = b->all.count;
 
     input->known_minor =
         tl_pool_new(&b->all.debts.pool, input->file.totals, sizeof *input->known_minor);
-    input->item = (struct tl_item **)tl_pool_new(
-        &b->all.debts.pool, input->file.lines + input->file.failures, sizeof(struct tl_item *));
+    input->item = (struct tl_bank_item **)tl_pool_new(&b->all.debts.pool,
+                                                      input->file.lines + input->file.failures,
+                                                      sizeof(struct tl_bank_item *));
     entries_list(&a);
     known_list(&a);
     twins_find(&a);

@@ -21,19 +21,20 @@ struct target {
     struct tl_bank_key entry; /* instead of the rest, for a return */
 };
 
-struct assigning {
-    struct tl_deciding d;
+struct assignment {
+    struct tl_bank_decision_session d;
     const struct tl_bank_assign_request *request;
     struct target *target;
     size_t debts; /* of all targets */
-    struct tl_terms terms;
+    struct tl_payout_terms terms;
     struct tl_bank_line worth; /* the entry's line, in the currency of the terms */
     bool all_known;            /* the targets only repeat the named payments */
 };
 
 /* ---- targets ---- */
 
-static void target_find(struct assigning *a, const struct tl_bank_target *typed, struct target *out)
+static void target_find(struct assignment *a, const struct tl_bank_target *typed,
+                        struct target *out)
 {
     const struct tl_target target = {.name = typed->name,
                                      .currency = tl_terms_currency(&a->d, a->request, typed)};
@@ -63,7 +64,7 @@ static void target_find(struct assigning *a, const struct tl_bank_target *typed,
         a->d.why->field = "rate";
 }
 
-static void request_check(struct assigning *a)
+static void request_check(struct assignment *a)
 {
     const struct tl_bank_assign_request *r = a->request;
 
@@ -84,9 +85,9 @@ static void request_check(struct assigning *a)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "a payer is either remembered or not");
 }
 
-static struct tl_fit fit_of(struct assigning *a, const struct target *target)
+static struct tl_fit fit_of(struct assignment *a, const struct target *target)
 {
-    struct tl_items *all = &a->d.b.all;
+    struct tl_bank_items *all = &a->d.b.all;
     struct tl_fit fit = {.all = all, .on = a->d.item->line.booked_on, .reason = ""};
 
     fit.debt = (struct tl_bank_debt **)tl_pool_new(&all->debts.pool, target->count,
@@ -114,7 +115,7 @@ static int64_t owed_by(const struct tl_fit *fit)
 }
 
 /* A customer's share is spread over what was open before the other shares. */
-static void check_apart(struct assigning *a, size_t customer)
+static void check_apart(struct assignment *a, size_t customer)
 {
     const struct target *whole = &a->target[customer];
 
@@ -151,7 +152,7 @@ static void give(struct tl_choice *choice, const struct tl_fit *fit, bool custom
                        found[0].share[i].minor);
 }
 
-static void check_rest(struct assigning *a, int64_t left)
+static void check_rest(struct assignment *a, int64_t left)
 {
     char money[TL_MONEY_TEXT];
 
@@ -166,7 +167,7 @@ static void check_rest(struct assigning *a, int64_t left)
 }
 
 /* What a rate is checked against; 0: nothing, as when recorded payments take a part. */
-static int64_t owed_for_rate(struct assigning *a, const struct tl_choice *known)
+static int64_t owed_for_rate(struct assignment *a, const struct tl_choice *known)
 {
     int64_t owed = 0;
 
@@ -180,7 +181,7 @@ static int64_t owed_for_rate(struct assigning *a, const struct tl_choice *known)
     return owed;
 }
 
-static void terms_find(struct assigning *a, const struct tl_choice *known)
+static void terms_find(struct assignment *a, const struct tl_choice *known)
 {
     const bool targets = a->request->target_count > 0;
     const uint32_t currency = targets            ? a->target[0].currency
@@ -214,7 +215,7 @@ static void terms_find(struct assigning *a, const struct tl_choice *known)
 }
 
 /* A currency also keeps a fee of 0 from being taken for the line's. */
-static void terms_apply(const struct assigning *a, struct tl_choice *choice)
+static void terms_apply(const struct assignment *a, struct tl_choice *choice)
 {
     const struct tl_bank_line *line = &a->d.item->line;
 
@@ -223,7 +224,7 @@ static void terms_apply(const struct assigning *a, struct tl_choice *choice)
         choice->currency = a->terms.currency;
 }
 
-static struct tl_choice divide(struct assigning *a, int64_t known_minor)
+static struct tl_choice divide(struct assignment *a, int64_t known_minor)
 {
     const struct tl_bank_assign_request *r = a->request;
     struct tl_choice choice = tl_choice_new(&a->d.b.all, a->debts, "a person's choice", true);
@@ -267,7 +268,7 @@ static bool is_one_party(const struct tl_bank_debts *d, const struct tl_choice *
     return true;
 }
 
-static void check_words(struct assigning *a)
+static void check_words(struct assignment *a)
 {
     struct tl_tokens text;
     struct tl_tokens words;
@@ -284,10 +285,10 @@ static void check_words(struct assigning *a)
                          a->request->payer);
 }
 
-static void remember(struct assigning *a)
+static void remember(struct assignment *a)
 {
     struct tl_bank_session *b = &a->d.b;
-    const struct tl_item *item = a->d.item;
+    const struct tl_bank_item *item = a->d.item;
     const char *words = a->request->payer != NULL ? a->request->payer : item->line.payer;
     const bool one = is_one_party(&b->all.debts, &item->chosen);
     struct tl_clues *clues;
@@ -310,9 +311,9 @@ static void remember(struct assigning *a)
 
 /* ---- candidates ---- */
 
-static const struct tl_choice *candidate_of(struct assigning *a)
+static const struct tl_choice *candidate_of(struct assignment *a)
 {
-    const struct tl_item *item = a->d.item;
+    const struct tl_bank_item *item = a->d.item;
     const uint32_t number = a->request->candidate;
     const struct tl_choice *choice =
         number <= item->candidates ? &item->candidate[number - 1u] : NULL;
@@ -336,9 +337,9 @@ static const struct tl_choice *candidate_of(struct assigning *a)
 /* ---- lists ---- */
 
 /* A candidate is the answer if the inbox has offered both. */
-static void heed_lists(struct assigning *a, struct tl_choice *choice)
+static void heed_lists(struct assignment *a, struct tl_choice *choice)
 {
-    const struct tl_item *item = a->d.item;
+    const struct tl_bank_item *item = a->d.item;
     const enum tl_pay_listed answer = a->request->listed;
     struct tl_choice listed;
     const enum tl_listed found = tl_listed_find(&a->d.b.all, item, choice, &listed);
@@ -363,7 +364,7 @@ static void heed_lists(struct assigning *a, struct tl_choice *choice)
 }
 
 /* The contract reads lists by amounts and days, whatever a person knows. */
-static void warn_of_lists(const struct assigning *a, const struct tl_choice *choice)
+static void warn_of_lists(const struct assignment *a, const struct tl_choice *choice)
 {
     const struct tl_listener *listener = tl_workspace_listener(a->d.b.ws);
     const struct tl_bank_debts *d = &a->d.b.all.debts;
@@ -394,7 +395,7 @@ static void warn_of_lists(const struct assigning *a, const struct tl_choice *cho
 }
 
 /* No set of the payer's decreases has just the amount, but together they could hold it. */
-static void warn_of_other_falls(const struct assigning *a, const struct tl_choice *choice)
+static void warn_of_other_falls(const struct assignment *a, const struct tl_choice *choice)
 {
     const struct tl_bank_debts *d = &a->d.b.all.debts;
     const int32_t on = a->d.item->line.booked_on;
@@ -428,7 +429,7 @@ static void warn_of_other_falls(const struct assigning *a, const struct tl_choic
 
 /* ---- assigning a credit ---- */
 
-static bool names_invoices(const struct assigning *a)
+static bool names_invoices(const struct assignment *a)
 {
     for (size_t i = 0; i < a->request->target_count; i++)
         if (a->target[i].customer)
@@ -446,7 +447,7 @@ static bool has_share_of(const struct target *target, const struct tl_choice *kn
 }
 
 /* A converted entry never equals its payments, and what a rate leaves over is no new money. */
-static bool is_all_known(const struct assigning *a, const struct tl_choice *known)
+static bool is_all_known(const struct assignment *a, const struct tl_choice *known)
 {
     if (known->count == 0 || a->worth.currency == a->d.key.currency)
         return false;
@@ -458,7 +459,7 @@ static bool is_all_known(const struct assigning *a, const struct tl_choice *know
 }
 
 /* What the targets take and the ledger lacks.  An entry that was undone has lost its link. */
-static struct tl_choice new_money(struct assigning *a, struct tl_choice *known)
+static struct tl_choice new_money(struct assignment *a, struct tl_choice *known)
 {
     struct tl_choice choice = tl_choice_new(&a->d.b.all, 0, "a person's choice", true);
 
@@ -478,9 +479,9 @@ static struct tl_choice new_money(struct assigning *a, struct tl_choice *known)
     return choice;
 }
 
-static void assign_credit(struct assigning *a)
+static void assign_credit(struct assignment *a)
 {
-    struct tl_items *all = &a->d.b.all;
+    struct tl_bank_items *all = &a->d.b.all;
     const struct tl_choice *candidate = a->request->candidate != 0 ? candidate_of(a) : NULL;
     struct tl_choice known;
     struct tl_choice choice;
@@ -515,7 +516,7 @@ static void assign_credit(struct assigning *a)
 
 /* ---- returns ---- */
 
-static void assign_return(struct assigning *a)
+static void assign_return(struct assignment *a)
 {
     const struct tl_bank_assign_request *r = a->request;
     const struct tl_choice *candidate = r->candidate != 0 ? candidate_of(a) : NULL;
@@ -533,7 +534,7 @@ static void assign_return(struct assigning *a)
 enum tl_status tl_bank_assign(struct tl_workspace *ws, const struct tl_bank_assign_request *request,
                               struct tl_sink *sink, struct tl_why *why)
 {
-    struct assigning a = {.request = request};
+    struct assignment a = {.request = request};
 
     tl_deciding_open(&a.d, ws, request->entry, why);
     a.d.b.told_listed = request->listed == TL_PAY_LISTED_YES;

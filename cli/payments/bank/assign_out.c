@@ -13,20 +13,20 @@
 #include <string.h>
 
 struct meaning {
-    struct tl_deciding *d;
+    struct tl_bank_decision_session *d;
     const struct tl_bank_assign_request *request;
     const struct tl_choice *candidate;
 };
 
-static int64_t out_of(const struct tl_deciding *d)
+static int64_t out_of(const struct tl_bank_decision_session *d)
 {
     return -d->item->line.amount_minor;
 }
 
 /* ---- the payment on a target ---- */
 
-struct looking {
-    const struct tl_deciding *d;
+struct money_out_lookup {
+    const struct tl_bank_decision_session *d;
     const struct tl_bank_debtor *target;
     int64_t minor;
     struct tl_returnables found;
@@ -41,7 +41,7 @@ static bool is_targets(const struct tl_bank_debtor *target, const struct tl_shar
 }
 
 /* It paid the target, and is no deposit with other customers' payments. */
-static bool is_on(const struct looking *l, const struct tl_inflow *r)
+static bool is_on(const struct money_out_lookup *l, const struct tl_inflow *r)
 {
     const struct tl_bank_debt *debt = l->d->b.all.debts.debt;
     const struct tl_share *share = r->paid.share;
@@ -58,7 +58,7 @@ static bool is_on(const struct looking *l, const struct tl_inflow *r)
 
 /* A share counts only if it has the amount.  Any other amount counts least, and only if it stands.
  */
-static enum tl_sign sign_of(const struct looking *l, const struct tl_inflow *r)
+static enum tl_sign sign_of(const struct money_out_lookup *l, const struct tl_inflow *r)
 {
     if (!is_on(l, r))
         return TL_SIGN_NONE;
@@ -74,7 +74,7 @@ static enum tl_sign sign_of(const struct looking *l, const struct tl_inflow *r)
 
 static void look_at(void *host, const struct tl_inflow *r)
 {
-    struct looking *l = host;
+    struct money_out_lookup *l = host;
     const enum tl_sign sign = sign_of(l, r);
 
     if (sign != TL_SIGN_NONE)
@@ -103,7 +103,8 @@ static bool payment_on(const struct meaning *m, const struct tl_bank_debtor *tar
                        struct tl_inflow *out)
 {
     const struct tl_bank_line *line = &m->d->item->line;
-    struct looking l = {m->d, target, .minor = target->minor != 0 ? target->minor : out_of(m->d)};
+    struct money_out_lookup l = {m->d, target,
+                                 .minor = target->minor != 0 ? target->minor : out_of(m->d)};
     struct tl_return_fits fits;
     struct tl_inflow_query query = {
         line->currency, 1, TL_AMOUNT_MAX, line->booked_on - TL_SOON_DAYS, line->booked_on,
@@ -127,7 +128,7 @@ static bool payment_on(const struct meaning *m, const struct tl_bank_debtor *tar
 
 /* ---- payments by their names ---- */
 
-struct naming {
+struct money_out_namer {
     const struct meaning *m;
     const struct tl_bank_debtor *targets;
     const char *name;
@@ -135,7 +136,7 @@ struct naming {
     uint32_t party; /* that has a payment of this name; or TL_NO_DEBT */
 };
 
-static bool is_meant(const struct naming *n, const struct tl_share *share)
+static bool is_meant(const struct money_out_namer *n, const struct tl_share *share)
 {
     bool on = n->m->request->target_count == 0;
 
@@ -146,8 +147,8 @@ static bool is_meant(const struct naming *n, const struct tl_share *share)
 
 static void take_named(void *host, const struct tl_inflow *r)
 {
-    struct naming *n = host;
-    struct tl_deciding *d = n->m->d;
+    struct money_out_namer *n = host;
+    struct tl_bank_decision_session *d = n->m->d;
 
     /* A later deposit may have been linked to an earlier payment. */
     if (r->on > d->item->line.booked_on && r->credit->state != TL_ITEM_RECORDED)
@@ -179,7 +180,7 @@ static bool payments_named(const struct meaning *m, const struct tl_bank_debtor 
                            struct tl_inflow *out)
 {
     const struct tl_bank_line *line = &m->d->item->line;
-    struct naming n = {.m = m, .targets = targets};
+    struct money_out_namer n = {.m = m, .targets = targets};
 
     for (const char *at = m->request->same_as; at != NULL && m->d->status == TL_OK;) {
         const size_t len = strcspn(at, ",");
@@ -206,7 +207,7 @@ static bool payments_named(const struct meaning *m, const struct tl_bank_debtor 
 static bool entry_named(const struct meaning *m, const char *id, struct tl_inflow *out)
 {
     const struct tl_bank_line *line = &m->d->item->line;
-    struct tl_item *credit = tl_bank_session_item(&m->d->b, id);
+    struct tl_bank_item *credit = tl_bank_session_item(&m->d->b, id);
 
     if (credit != NULL && credit->state == TL_ITEM_RECORDED && credit->chosen.count == 0)
         *out = (struct tl_inflow){credit, credit->chosen, tl_bank_line_gross(&credit->line),
@@ -276,8 +277,8 @@ static bool targets_named(const struct meaning *m, const struct tl_bank_debtor *
 static void post_if_listed(const struct meaning *m, struct tl_inflow *receipt)
 {
     const struct tl_bank_assign_request *r = m->request;
-    struct tl_deciding *d = m->d;
-    struct tl_item *credit = receipt->credit;
+    struct tl_bank_decision_session *d = m->d;
+    struct tl_bank_item *credit = receipt->credit;
     const struct tl_choice *offered = tl_listed_offered(credit);
     const struct tl_bank_debts *debts = &d->b.all.debts;
 
@@ -308,7 +309,7 @@ static void post_if_listed(const struct meaning *m, struct tl_inflow *receipt)
 /* A person has chosen a deposit's share that is more than the return: it was several checks. */
 static void take_from_bundle(const struct meaning *m, struct tl_inflow *receipt, int64_t fee)
 {
-    struct tl_deciding *d = m->d;
+    struct tl_bank_decision_session *d = m->d;
     const int64_t minor = fee != 0 ? out_of(d) - fee : -tl_bank_line_gross(&d->item->line);
     const struct tl_share *bundle =
         receipt->paid.count == 1 ? tl_bundle_of(&d->b.all, receipt->credit, receipt->paid.share)
@@ -338,7 +339,7 @@ static void take_from_bundle(const struct meaning *m, struct tl_inflow *receipt,
 
 static void check(const struct meaning *m, const struct tl_inflow *receipt)
 {
-    struct tl_deciding *d = m->d;
+    struct tl_bank_decision_session *d = m->d;
     const struct tl_bank_line *line = &d->item->line;
     const int64_t least = receipt->extent == TL_EXTENT_WHOLE && receipt->credit != NULL
                               ? receipt->credit->line.amount_minor
@@ -360,7 +361,7 @@ static void check(const struct meaning *m, const struct tl_inflow *receipt)
 /* The rest of the entry is the bank's fee, unless it is too much for one or a person says no. */
 static void settle_rest(const struct meaning *m, const struct tl_inflow *receipt, int64_t fee)
 {
-    struct tl_item *item = m->d->item;
+    struct tl_bank_item *item = m->d->item;
     const int64_t rest = out_of(m->d) - receipt->minor;
     char money[TL_MONEY_TEXT];
 
@@ -378,7 +379,8 @@ static void settle_rest(const struct meaning *m, const struct tl_inflow *receipt
     }
 }
 
-void tl_deciding_take_back(struct tl_deciding *d, const struct tl_bank_assign_request *request,
+void tl_deciding_take_back(struct tl_bank_decision_session *d,
+                           const struct tl_bank_assign_request *request,
                            const struct tl_choice *candidate, const struct tl_bank_debtor *targets,
                            int64_t fee_minor)
 {

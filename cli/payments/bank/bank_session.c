@@ -92,7 +92,7 @@ enum tl_status tl_bank_session_begin(struct tl_bank_session *b, int32_t from_on,
 static void move_payments(const struct tl_bank_session *b)
 {
     for (size_t i = 0; i < b->all.count; i++) {
-        const struct tl_item *item = b->all.item[i];
+        const struct tl_bank_item *item = b->all.item[i];
 
         if (item->invoices > 0 && item->state == TL_ITEM_RECORDED && item->chosen.count > 0)
             tl_move_payment(b->ws, &item->chosen.share[0].id, item->chosen.share[0].payment,
@@ -114,7 +114,7 @@ enum tl_status tl_bank_session_finish(struct tl_bank_session *b, struct tl_why *
     if (status != TL_OK)
         return status;
     for (size_t i = 0; i < b->all.count; i++) {
-        const struct tl_item *item = b->all.item[i];
+        const struct tl_bank_item *item = b->all.item[i];
 
         if (item->dirty && item->state < TL_ITEM_OUT)
             tl_bank_session_write_item(b, item);

@@ -20,8 +20,8 @@ struct tl_bank_session {
     struct tl_casebook *book;
     uint32_t self;
     int32_t from_on; /* the oldest booking day that the operation decides about */
-    struct tl_items all;
-    struct tl_item **by_id;
+    struct tl_bank_items all;
+    struct tl_bank_item **by_id;
     size_t ids;
     size_t flagged; /* entries that the contract denied or flagged */
     struct tl_settled debits;
@@ -34,11 +34,11 @@ struct tl_bank_session {
 struct tl_bank_input {
     const char *path;
     struct tl_bank_file file;
-    const char *held;      /* why it does not post; or NULL */
-    bool new_account;      /* is the reason */
-    bool accepted;         /* it posts all the same */
-    int64_t *known_minor;  /* of each of the file's totals: credits that the register had */
-    struct tl_item **item; /* of each line, and then of each failed row; or NULL */
+    const char *held;           /* why it does not post; or NULL */
+    bool new_account;           /* is the reason */
+    bool accepted;              /* it posts all the same */
+    int64_t *known_minor;       /* of each of the file's totals: credits that the register had */
+    struct tl_bank_item **item; /* of each line, and then of each failed row; or NULL */
 };
 
 /* ---- banking.c ---- */
@@ -65,7 +65,7 @@ void tl_bank_session_load_debts(struct tl_bank_session *b);
 TL_MUST_USE enum tl_status tl_bank_session_name_debts(struct tl_bank_session *b,
                                                       struct tl_why *why);
 void tl_bank_session_load_payers(struct tl_bank_session *b);
-void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_item *item,
+void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_bank_item *item,
                                 const char *words);
 
 /* ---- register.c ---- */
@@ -83,9 +83,9 @@ void tl_bank_session_load_items(struct tl_bank_session *b, int32_t from_on, int3
 /* The items that a clause such as " WHERE e.id = ?" selects. */
 void tl_bank_session_load_where(struct tl_bank_session *b, const char *where,
                                 const struct tl_cell *cells, size_t count);
-void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_item *item);
+void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_bank_item *item);
 /* sighted.c; tl_bank_session_write_item calls it. */
-void tl_bank_session_write_sightings(struct tl_bank_session *b, const struct tl_item *item);
+void tl_bank_session_write_sightings(struct tl_bank_session *b, const struct tl_bank_item *item);
 void tl_bank_session_write_pauses(struct tl_bank_session *b);
 
 /* The register's format for the entries of a payment processor's export. */
@@ -124,7 +124,7 @@ void tl_bank_session_join(struct tl_bank_session *b);
 void tl_bank_session_load_seen(struct tl_bank_session *b);
 void tl_bank_session_order_ids(struct tl_bank_session *b);
 /* Among the items that were there when the ids were ordered; or NULL. */
-struct tl_item *tl_bank_session_item(const struct tl_bank_session *b, const char *id);
+struct tl_bank_item *tl_bank_session_item(const struct tl_bank_session *b, const char *id);
 TL_MUST_USE enum tl_status tl_bank_session_post(struct tl_bank_session *b, struct tl_why *why);
 
 /* ---- follow_debits.c ---- */
@@ -136,7 +136,7 @@ bool tl_bank_is_report(const char *format);
 bool tl_bank_session_is_debit(const struct tl_bank_session *b, const struct tl_share *share);
 /* For the undo of an entry that confirmed or returned debits: they forget it.  True: it alone has
  * reversed a debit's payment, which is now its share, so that the reversal can be undone. */
-bool tl_bank_session_release_debits(struct tl_bank_session *b, struct tl_item *item,
+bool tl_bank_session_release_debits(struct tl_bank_session *b, struct tl_bank_item *item,
                                     struct tl_why *why);
 /* In the register's transaction, the debits follow the returns that were matched, assigned or
  * undone.  After it, tl_bank_session_settle_debits makes the ledger follow the debits. */
@@ -156,17 +156,18 @@ void tl_bank_session_recall_spending(struct tl_bank_session *b);
 
 extern const struct tl_column tl_bank_entry_columns[];
 /* The caller owns the row. */
-struct tl_json *tl_bank_session_row(const struct tl_bank_session *b, const struct tl_item *item);
+struct tl_json *tl_bank_session_row(const struct tl_bank_session *b,
+                                    const struct tl_bank_item *item);
 /* The same with its candidates. */
 struct tl_json *tl_bank_session_inbox_row(const struct tl_bank_session *b,
-                                          const struct tl_item *item);
+                                          const struct tl_bank_item *item);
 /* Changes when the choice would do something else. */
 struct tl_choice_stamp {
     char text[17];
 };
 struct tl_choice_stamp tl_choice_stamp(const struct tl_choice *choice);
 /* It was decided in this operation. */
-bool tl_item_is_news(const struct tl_item *item);
+bool tl_item_is_news(const struct tl_bank_item *item);
 
 /* ---- run.c ---- */
 

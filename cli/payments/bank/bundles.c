@@ -8,8 +8,8 @@
 
 #define SUFFIX_LEN 2u
 
-const struct tl_share *tl_bundle_of(const struct tl_items *all, const struct tl_item *credit,
-                                    const struct tl_share *share)
+const struct tl_share *tl_bundle_of(const struct tl_bank_items *all,
+                                    const struct tl_bank_item *credit, const struct tl_share *share)
 {
     const struct tl_share *own = NULL;
     struct tl_clues *clues;
@@ -29,7 +29,7 @@ const struct tl_share *tl_bundle_of(const struct tl_items *all, const struct tl_
     return own;
 }
 
-static struct tl_share part_of(struct tl_items *all, struct tl_share share, char letter,
+static struct tl_share part_of(struct tl_bank_items *all, struct tl_share share, char letter,
                                int64_t minor)
 {
     char name[TL_EXT_REF_MAX + 1u];
@@ -40,7 +40,7 @@ static struct tl_share part_of(struct tl_items *all, struct tl_share share, char
     return share;
 }
 
-struct tl_share *tl_bundle_divide(struct tl_items *all, struct tl_item *credit,
+struct tl_share *tl_bundle_divide(struct tl_bank_items *all, struct tl_bank_item *credit,
                                   const struct tl_share *bundle, int64_t minor)
 {
     const struct tl_share *old = credit->chosen.share;
@@ -70,7 +70,7 @@ bool tl_bundle_is_part(const char *payment)
            strncmp(payment, TL_ITEM_PREFIX, prefix) == 0 && payment[len - SUFFIX_LEN] == '-';
 }
 
-bool tl_bundle_step_back(struct tl_items *all, struct tl_share *share)
+bool tl_bundle_step_back(struct tl_bank_items *all, struct tl_share *share)
 {
     const size_t len = strlen(share->payment);
 

@@ -12,16 +12,17 @@
 #define TL_BUNDLED_MOST 4
 
 /* The credit's own record of a share that it has posted without knowing the payer; or NULL. */
-const struct tl_share *tl_bundle_of(const struct tl_items *all, const struct tl_item *credit,
+const struct tl_share *tl_bundle_of(const struct tl_bank_items *all,
+                                    const struct tl_bank_item *credit,
                                     const struct tl_share *share);
 /* Intends to replace such a share by a part of `minor`, which it gives, and the rest, which follows
  * it.  NULL: the names would be too long, and nothing has changed. */
-struct tl_share *tl_bundle_divide(struct tl_items *all, struct tl_item *credit,
+struct tl_share *tl_bundle_divide(struct tl_bank_items *all, struct tl_bank_item *credit,
                                   const struct tl_share *bundle, int64_t minor);
 /* The payment is a part of a divided one. */
 bool tl_bundle_is_part(const char *payment);
 /* If the share is the first part of a divided payment, it gets that payment's name.  Repeated for
  * each share of a credit, this finds once each payment that was divided. */
-bool tl_bundle_step_back(struct tl_items *all, struct tl_share *share);
+bool tl_bundle_step_back(struct tl_bank_items *all, struct tl_share *share);
 
 #endif

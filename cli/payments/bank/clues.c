@@ -60,7 +60,7 @@ static bool may_be_cut(const struct tl_tokens *t, size_t from, size_t last)
         " ACH AP BILL CCD CHECK CK CONF CTX DEPOSIT DES DESC DESCR EDI EFT FOR ID"
         " INV INVOICE INVOICES ON ORIG PAYABLES PAYMENT PAYMENTS PMT PPD REF RF"
         " TRANSFER VENDOR WIRE ";
-    const struct tl_token *token = &t->token[last];
+    const struct tl_memo_token *token = &t->token[last];
     const size_t width = (size_t)(token->to - t->token[from].from);
 
     if (width < CUT_NAME || token->ends_name)
@@ -78,7 +78,7 @@ static struct tl_places name_at(const struct tl_bank_debts *d, const struct tl_t
     struct tl_places best = {0, 0};
 
     for (size_t last = from; last < t->count && last < from + WINDOW; last++) {
-        const struct tl_token *token = &t->token[last];
+        const struct tl_memo_token *token = &t->token[last];
         const int len = token->at + token->len - t->token[from].at;
         char key[TL_TOKEN_KEY];
         struct tl_places span;
@@ -176,7 +176,7 @@ static struct tl_bytes word_at(const struct tl_tokens *t, size_t at)
 static struct initialed initialed_at(const struct tl_tokens *t, size_t at)
 {
     const bool turned = t->token[at + 1u].len > 1;
-    const struct tl_token *letter = &t->token[at + (turned ? 2u : 1u)];
+    const struct tl_memo_token *letter = &t->token[at + (turned ? 2u : 1u)];
 
     if (letter->digits || letter->len != 1 || letter->mark != ' ')
         return (struct initialed){.initial = '\0'};
@@ -220,7 +220,7 @@ struct scan {
     size_t list_len; /* the digits that mention ended with */
 };
 
-static void options_add(struct tl_mention *mention, const struct tl_index *index,
+static void options_add(struct tl_mention *mention, const struct tl_bank_index *index,
                         struct tl_places span)
 {
     for (size_t i = span.from; i < span.to && mention->options < TL_CLUE_OPTIONS; i++)
@@ -244,7 +244,7 @@ static size_t mention_add(struct scan *s, struct tl_mention mention, struct tl_p
                           size_t next)
 {
     struct tl_clues *clues = s->clues;
-    const struct tl_index *index = &s->d->index;
+    const struct tl_bank_index *index = &s->d->index;
 
     if (span.to - span.from <= TL_CLUE_OPTIONS)
         options_add(&mention, index, span);
@@ -266,7 +266,7 @@ static size_t mention_add(struct scan *s, struct tl_mention mention, struct tl_p
 static size_t reference_at(struct scan *s, size_t at)
 {
     const struct tl_tokens *t = s->t;
-    const struct tl_token *first = &t->token[at];
+    const struct tl_memo_token *first = &t->token[at];
     const size_t start = (size_t)first->at + first->len;
     char key[TL_TOKEN_KEY];
     size_t next = at + 1u;
@@ -346,7 +346,7 @@ static bool is_announced(const struct scan *s, size_t at)
 
 static bool is_masked(const struct tl_tokens *t, size_t at)
 {
-    const struct tl_token *before = &t->token[at > 0 ? at - 1u : 0];
+    const struct tl_memo_token *before = &t->token[at > 0 ? at - 1u : 0];
 
     return before->len > 1 && memcmp(t->folded + before->at + before->len - 2u, "XX", 2) == 0;
 }
@@ -357,7 +357,7 @@ static bool is_year(const struct tl_tokens *t, size_t at)
     static const char months[] = " JAN FEB MAR APR MAY JUN JUL AUG SEP SEPT OCT NOV DEC JANUARY"
                                  " FEBRUARY MARCH APRIL JUNE JULY AUGUST SEPTEMBER OCTOBER NOVEMBER"
                                  " DECEMBER FY YEAR ";
-    const struct tl_token *token = &t->token[at];
+    const struct tl_memo_token *token = &t->token[at];
 
     if (at == 0 || token->len != 4 || memcmp(t->folded + token->at, "20", 2) != 0)
         return false;
@@ -387,8 +387,8 @@ static bool is_something_else(const struct tl_tokens *t, size_t at)
     static const char words[] = " CHECK CHK CK CHEQUE CHQ SCHECK SERIAL TRACE ID CARD SAV SAVINGS"
                                 " CHECKING ENDING PO ORDER BOX BATCH DEPOSIT DEP SLIP DATE DATED"
                                 " EED TRN TRANSACTION CONF CONFIRMATION SUITE STE APT SER ";
-    const struct tl_token *token = &t->token[at];
-    const struct tl_token *after = at + 1u < t->count ? token + 1 : NULL;
+    const struct tl_memo_token *token = &t->token[at];
+    const struct tl_memo_token *after = at + 1u < t->count ? token + 1 : NULL;
 
     if (token->gap == 0 || (token->mark == '.' && token->gap > 1) || token->mark == '*' ||
         tl_token_is_among(t, word_before(t, at), words) || is_masked(t, at) || is_year(t, at) ||
@@ -434,7 +434,7 @@ uint64_t tl_clues_check_number(const struct tl_bank_line *line)
         return number_of(tl_bytes_str(line->check));
     tl_tokens_read(&t, line->text);
     for (size_t at = 1; at < t.count; at++) {
-        const struct tl_token *token = &t.token[at];
+        const struct tl_memo_token *token = &t.token[at];
         const bool goes_on = at + 1u < t.count && token[1].digits && token[1].gap == 1 &&
                              token[1].mark != ' '; /* as an amount or a date */
 
@@ -446,7 +446,7 @@ uint64_t tl_clues_check_number(const struct tl_bank_line *line)
 
 static struct tl_places without_zeros(const struct scan *s, size_t at)
 {
-    const struct tl_token *token = &s->t->token[at];
+    const struct tl_memo_token *token = &s->t->token[at];
     const char *digits = s->t->folded + token->at;
     size_t len = token->len < TL_TOKEN_KEY - 2u ? token->len : TL_TOKEN_KEY - 2u;
     char key[TL_TOKEN_KEY];
@@ -459,7 +459,7 @@ static struct tl_places without_zeros(const struct scan *s, size_t at)
 
 static size_t digits_at(struct scan *s, size_t at)
 {
-    const struct tl_token *token = &s->t->token[at];
+    const struct tl_memo_token *token = &s->t->token[at];
     const bool announced = is_announced(s, at);
     size_t next = at + 1u;
     struct tl_places span = longest(s, TL_KEY_NUMBER, at, &next);
@@ -481,7 +481,7 @@ static size_t digits_at(struct scan *s, size_t at)
  * form counts only among the debts of a payer whom the line names. */
 static void masked_at(struct scan *s, size_t at)
 {
-    const struct tl_index *index = &s->d->index;
+    const struct tl_bank_index *index = &s->d->index;
     struct tl_clues *clues = s->clues;
     struct tl_mention mention = {.strong = false};
     char key[TL_TOKEN_KEY];
@@ -531,7 +531,7 @@ static bool says_refund(const struct tl_tokens *t, size_t at)
 {
     static const char *const stems[] = {"REFUND", "REFND",      "RFND",
                                         "REBATE", "ERSTATTUNG", "REEMBOLSO"};
-    const struct tl_token *token = &t->token[at];
+    const struct tl_memo_token *token = &t->token[at];
     char word[TL_TOKEN_KEY];
 
     TL_FORMAT(word, "%.*s", (int)token->len, t->folded + token->at);

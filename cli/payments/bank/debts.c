@@ -286,7 +286,7 @@ static void number_keys(struct tl_bank_debts *d, struct tl_tokens *t, uint32_t d
 {
     char key[TL_TOKEN_KEY] = TL_KEY_REFERENCE;
     char room[TL_SHORT_NUMBER_TEXT];
-    const struct tl_token *last;
+    const struct tl_memo_token *last;
 
     tl_pay_reference_digits(key + 1, &d->debt[debt].id);
     (void)key_add(d, key, debt);

@@ -104,8 +104,8 @@ struct tl_bank_debts {
     uint32_t *credit; /* the debts that money out may refund */
     size_t credits;
     size_t credit_cap;
-    struct tl_index index;
-    struct tl_pool pool;
+    struct tl_bank_index index;
+    struct tl_text_pool pool;
     /* Of the member's lists of open items; none without lists. */
     int32_t first_list_on;
     int32_t last_list_on;

@@ -19,7 +19,7 @@
 #define RULE_MIN  4u
 #define RULE_MAX  100u
 
-void tl_deciding_fail(struct tl_deciding *d, enum tl_status status, const char *field,
+void tl_deciding_fail(struct tl_bank_decision_session *d, enum tl_status status, const char *field,
                       const char *format, ...)
 {
     va_list args;
@@ -33,7 +33,7 @@ void tl_deciding_fail(struct tl_deciding *d, enum tl_status status, const char *
     d->status = status;
 }
 
-void tl_deciding_ask_about_list(struct tl_deciding *d, int32_t list_on)
+void tl_deciding_ask_about_list(struct tl_bank_decision_session *d, int32_t list_on)
 {
     tl_deciding_fail(d, TL_ERR_CONFLICT, "listed",
                      "the list of %s lowered this customer's balance without explanation; was "
@@ -41,7 +41,8 @@ void tl_deciding_ask_about_list(struct tl_deciding *d, int32_t list_on)
                      TL_DATE(list_on));
 }
 
-size_t tl_deciding_find(struct tl_deciding *d, const char *entry, struct tl_bank_key *key)
+size_t tl_deciding_find(struct tl_bank_decision_session *d, const char *entry,
+                        struct tl_bank_key *key)
 {
     const size_t len = entry != NULL ? strlen(entry) : 0;
     size_t count = 0;
@@ -66,12 +67,12 @@ size_t tl_deciding_find(struct tl_deciding *d, const char *entry, struct tl_bank
     return count;
 }
 
-void tl_deciding_open(struct tl_deciding *d, struct tl_workspace *ws, const char *entry,
-                      struct tl_why *why)
+void tl_deciding_open(struct tl_bank_decision_session *d, struct tl_workspace *ws,
+                      const char *entry, struct tl_why *why)
 {
     size_t found;
 
-    *d = (struct tl_deciding){.why = why};
+    *d = (struct tl_bank_decision_session){.why = why};
     d->status = tl_bank_session_connect(&d->b, ws, why);
     if (d->status != TL_OK)
         return;
@@ -85,7 +86,7 @@ void tl_deciding_open(struct tl_deciding *d, struct tl_workspace *ws, const char
                          d->key.id);
 }
 
-void tl_deciding_begin(struct tl_deciding *d, bool waiting)
+void tl_deciding_begin(struct tl_bank_decision_session *d, bool waiting)
 {
     if (d->status == TL_OK)
         d->status = tl_bank_session_begin(&d->b, d->key.booked_on, d->why);
@@ -104,7 +105,7 @@ void tl_deciding_begin(struct tl_deciding *d, bool waiting)
         d->item->decided_by = tl_bank_session_who(&d->b);
 }
 
-enum tl_status tl_deciding_end(struct tl_deciding *d, struct tl_sink *sink)
+enum tl_status tl_deciding_end(struct tl_bank_decision_session *d, struct tl_sink *sink)
 {
     struct tl_bank_session *b = &d->b;
     enum tl_status status = d->status;
@@ -140,7 +141,7 @@ const struct tl_names tl_bank_aside_words = {aside_words, 3};
 enum tl_status tl_bank_set_aside(struct tl_workspace *ws, const char *entry, enum tl_bank_aside as,
                                  struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_deciding d;
+    struct tl_bank_decision_session d;
 
     tl_deciding_open(&d, ws, entry, why);
     tl_deciding_begin(&d, true);
@@ -154,7 +155,7 @@ enum tl_status tl_bank_set_aside(struct tl_workspace *ws, const char *entry, enu
 
 /* ---- undoing ---- */
 
-static void reopen(struct tl_item *item)
+static void reopen(struct tl_bank_item *item)
 {
     item->manual = true;
     item->chosen.count = 0;
@@ -163,11 +164,11 @@ static void reopen(struct tl_item *item)
 }
 
 /* Several payments of one deposit may have come back.  Gives an entry that has one, or "". */
-static const char *return_of(const struct tl_items *all, const struct tl_item *credit,
-                             const struct tl_item *except)
+static const char *return_of(const struct tl_bank_items *all, const struct tl_bank_item *credit,
+                             const struct tl_bank_item *except)
 {
     for (size_t i = 0; i < all->count; i++) {
-        const struct tl_item *item = all->item[i];
+        const struct tl_bank_item *item = all->item[i];
 
         if (item != except && item->line.amount_minor < 0 && item->state == TL_ITEM_POSTED &&
             tl_choices_overlap(&item->chosen, &credit->chosen))
@@ -176,10 +177,10 @@ static const char *return_of(const struct tl_items *all, const struct tl_item *c
     return "";
 }
 
-static void undo_return(struct tl_deciding *d)
+static void undo_return(struct tl_bank_decision_session *d)
 {
-    struct tl_item *item = d->item;
-    struct tl_item *credit =
+    struct tl_bank_item *item = d->item;
+    struct tl_bank_item *credit =
         item->chosen.other[0] != '\0' ? tl_bank_session_item(&d->b, item->chosen.other) : NULL;
 
     if (item->chosen.count > 0 && item->state != TL_ITEM_RECORDED &&
@@ -193,9 +194,9 @@ static void undo_return(struct tl_deciding *d)
         reopen(credit);
 }
 
-static void undo(struct tl_deciding *d)
+static void undo(struct tl_bank_decision_session *d)
 {
-    struct tl_item *item = d->item;
+    struct tl_bank_item *item = d->item;
     const bool posted = item->state == TL_ITEM_POSTED || item->state == TL_ITEM_POSTING;
     const struct tl_cell id = tl_cell_text(item->id);
     const char *back = item->chosen.other[0] != '\0' || !posted ? item->chosen.other
@@ -224,7 +225,7 @@ static void undo(struct tl_deciding *d)
 enum tl_status tl_bank_undo(struct tl_workspace *ws, const char *entry, struct tl_sink *sink,
                             struct tl_why *why)
 {
-    struct tl_deciding d;
+    struct tl_bank_decision_session d;
 
     tl_deciding_open(&d, ws, entry, why);
     tl_deciding_begin(&d, false);

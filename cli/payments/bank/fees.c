@@ -77,7 +77,7 @@ static int64_t worth_of(const struct tl_bank_debt *debt, int32_t on)
     return fall > 0 ? fall : debt->open_minor;
 }
 
-static int64_t owed_on(const struct tl_items *all, const struct tl_choice *choice, int32_t on)
+static int64_t owed_on(const struct tl_bank_items *all, const struct tl_choice *choice, int32_t on)
 {
     int64_t owed = 0;
 
@@ -99,7 +99,7 @@ static bool is_a_decrease(const struct tl_bank_debt *debt, int64_t minor, int32_
     return false;
 }
 
-bool tl_fee_is_likely(const struct tl_items *all, const struct tl_item *item,
+bool tl_fee_is_likely(const struct tl_bank_items *all, const struct tl_bank_item *item,
                       const struct tl_choice *choice)
 {
     const struct tl_bank_line *line = &item->line;
@@ -118,7 +118,7 @@ bool tl_fee_is_likely(const struct tl_items *all, const struct tl_item *item,
     return line->fee_minor == 0 && owed > 0 && owed != line->amount_minor && is_wire(line);
 }
 
-static struct tl_choice in_full(struct tl_items *all, const struct tl_item *item,
+static struct tl_choice in_full(struct tl_bank_items *all, const struct tl_bank_item *item,
                                 const struct tl_choice *of)
 {
     struct tl_choice choice = tl_choice_new(all, of->count, "", true);
@@ -137,7 +137,7 @@ static struct tl_choice in_full(struct tl_items *all, const struct tl_item *item
 }
 
 /* The customer's one debt of which the credit is a little short; or TL_NO_DEBT. */
-static uint32_t nearly_paid(const struct tl_items *all, const struct tl_bank_line *line,
+static uint32_t nearly_paid(const struct tl_bank_items *all, const struct tl_bank_line *line,
                             uint32_t party)
 {
     const struct tl_bank_debts *d = &all->debts;
@@ -156,7 +156,7 @@ static uint32_t nearly_paid(const struct tl_items *all, const struct tl_bank_lin
     return found;
 }
 
-void tl_fee_offer(struct tl_items *all, struct tl_item *item)
+void tl_fee_offer(struct tl_bank_items *all, struct tl_bank_item *item)
 {
     const struct tl_bank_line *line = &item->line;
     const struct tl_choice *first = &item->candidate[0];

@@ -15,9 +15,9 @@ int64_t tl_fee_convert(int64_t minor, uint32_t from, uint32_t to, int64_t rate);
 int64_t tl_fee_part(int64_t minor, int64_t part, int64_t whole);
 
 /* The credit is a wire that leaves about a bank's fee open on the debts of `choice`. */
-bool tl_fee_is_likely(const struct tl_items *all, const struct tl_item *item,
+bool tl_fee_is_likely(const struct tl_bank_items *all, const struct tl_bank_item *item,
                       const struct tl_choice *choice);
 /* Offers to pay the debts in full, if a named customer's waiting credit is short by so little. */
-void tl_fee_offer(struct tl_items *all, struct tl_item *item);
+void tl_fee_offer(struct tl_bank_items *all, struct tl_bank_item *item);
 
 #endif

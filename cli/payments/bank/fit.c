@@ -190,16 +190,16 @@ size_t tl_fit_sets(const struct tl_fit *fit, struct tl_choice out[TL_CANDIDATES]
 
 /* ---- any amount ---- */
 
-struct spreading {
+struct fit_spread {
     const struct tl_fit *fit;
     struct tl_choice choice;
     int64_t left;
 };
 
 /* Raises the debt's share toward `most`. */
-static void give(struct spreading *s, const struct tl_bank_debt *debt, int64_t most)
+static void give(struct fit_spread *s, const struct tl_bank_debt *debt, int64_t most)
 {
-    const struct tl_items *all = s->fit->all;
+    const struct tl_bank_items *all = s->fit->all;
 
     for (size_t i = 0; i < s->choice.count && s->left > 0; i++)
         if (&all->debts.debt[s->choice.share[i].debt] == debt)
@@ -213,8 +213,8 @@ static void give(struct spreading *s, const struct tl_bank_debt *debt, int64_t m
 
 struct tl_choice tl_fit_spread(const struct tl_fit *fit, const struct tl_bank_debt *first)
 {
-    struct spreading s = {fit, tl_choice_new(fit->all, fit->count + 1u, fit->reason, true),
-                          fit->minor};
+    struct fit_spread s = {fit, tl_choice_new(fit->all, fit->count + 1u, fit->reason, true),
+                           fit->minor};
     int64_t fallen = 0;
     bool shown;
 

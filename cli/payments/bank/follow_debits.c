@@ -19,7 +19,8 @@ bool tl_bank_session_is_debit(const struct tl_bank_session *b, const struct tl_s
                         TL_VALUES(share->payment), 0) == 1;
 }
 
-static void follow(struct tl_answering *a, const struct tl_item *item, const struct tl_share *share)
+static void follow(struct tl_debit_answers *a, const struct tl_bank_item *item,
+                   const struct tl_share *share)
 {
     const struct tl_cell cells[] = {tl_cell_int(TL_DEBIT_SENT), tl_cell_int(TL_DATE_NONE),
                                     tl_cell_text(share->payment)};
@@ -38,13 +39,13 @@ static void follow(struct tl_answering *a, const struct tl_item *item, const str
 
 enum tl_status tl_bank_session_follow_returns(struct tl_bank_session *b, struct tl_why *why)
 {
-    struct tl_answering a = {.dry_run = false};
+    struct tl_debit_answers a = {.dry_run = false};
 
     if (!tl_debits_in_use(b->records->db))
         return tl_db_status(b->records->db, why);
     tl_debiting_join(&a.d, b->ws, b->book, why);
     for (size_t i = 0; i < b->all.count; i++) {
-        const struct tl_item *item = b->all.item[i];
+        const struct tl_bank_item *item = b->all.item[i];
 
         if (item->line.amount_minor >= 0 || item->state == item->was ||
             item->state == TL_ITEM_WAITING || item->state == TL_ITEM_ASIDE)
@@ -56,7 +57,7 @@ enum tl_status tl_bank_session_follow_returns(struct tl_bank_session *b, struct 
     return a.d.status;
 }
 
-static void give_share(struct tl_bank_session *b, struct tl_item *item,
+static void give_share(struct tl_bank_session *b, struct tl_bank_item *item,
                        const struct tl_debit *debit)
 {
     item->chosen = tl_choice_new(&b->all, 1, item->chosen.reason, true);
@@ -67,11 +68,11 @@ static void give_share(struct tl_bank_session *b, struct tl_item *item,
                           .payment = tl_pool_text(&b->all.debts.pool, tl_bytes_str(debit->id))};
 }
 
-bool tl_bank_session_release_debits(struct tl_bank_session *b, struct tl_item *item,
+bool tl_bank_session_release_debits(struct tl_bank_session *b, struct tl_bank_item *item,
                                     struct tl_why *why)
 {
     const struct tl_cell id = tl_cell_text(item->id);
-    struct tl_debiting d;
+    struct tl_debit_session d;
     struct tl_debits list;
     bool reversed;
 
@@ -91,7 +92,7 @@ bool tl_bank_session_release_debits(struct tl_bank_session *b, struct tl_item *i
 
 enum tl_status tl_bank_session_settle_debits(struct tl_bank_session *b, struct tl_why *why)
 {
-    struct tl_debiting d;
+    struct tl_debit_session d;
 
     if (b->dry_run)
         return TL_OK;

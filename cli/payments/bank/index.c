@@ -18,7 +18,7 @@ struct tl_pool_block {
     uint64_t word[];
 };
 
-void *tl_pool_new(struct tl_pool *pool, size_t count, size_t size)
+void *tl_pool_new(struct tl_text_pool *pool, size_t count, size_t size)
 {
     const size_t words = count * size / sizeof(uint64_t) + 1u;
     struct tl_pool_block *block = pool->block;
@@ -35,12 +35,12 @@ void *tl_pool_new(struct tl_pool *pool, size_t count, size_t size)
     return block->word + block->used - words;
 }
 
-const char *tl_pool_text(struct tl_pool *pool, struct tl_bytes text)
+const char *tl_pool_text(struct tl_text_pool *pool, struct tl_bytes text)
 {
     return text.len > 0 ? memcpy(tl_pool_new(pool, text.len, 1), text.ptr, text.len) : "";
 }
 
-void tl_pool_free(struct tl_pool *pool)
+void tl_pool_free(struct tl_text_pool *pool)
 {
     while (pool->block != NULL) {
         struct tl_pool_block *block = pool->block;
@@ -73,7 +73,7 @@ size_t tl_first_from(const void *key, const void *array, size_t count, size_t si
     return from;
 }
 
-void tl_index_add(struct tl_index *index, struct tl_index_key key)
+void tl_index_add(struct tl_bank_index *index, struct tl_index_key key)
 {
     index->key = tl_mem_grow(index->key, &index->cap, index->count + 1u, sizeof key);
     index->key[index->count++] = key;
@@ -90,7 +90,7 @@ static int by_key(const void *left, const void *right)
     return a->party != b->party ? TL_ORDER(a->party, b->party) : TL_ORDER(a->debt, b->debt);
 }
 
-void tl_index_sort(struct tl_index *index)
+void tl_index_sort(struct tl_bank_index *index)
 {
     size_t kept = 0;
 
@@ -101,7 +101,7 @@ void tl_index_sort(struct tl_index *index)
     index->count = kept;
 }
 
-static size_t place_of(const struct tl_index *index, struct tl_index_key key)
+static size_t place_of(const struct tl_bank_index *index, struct tl_index_key key)
 {
     return tl_first_from(&key, index->key, index->count, sizeof key, by_key);
 }
@@ -112,7 +112,7 @@ static int past_prefix(const void *element, const void *text)
     return strncmp(((const struct tl_index_key *)element)->text, text, strlen(text)) <= 0 ? -1 : 1;
 }
 
-struct tl_places tl_index_find(const struct tl_index *index, const char *text, bool prefix)
+struct tl_places tl_index_find(const struct tl_bank_index *index, const char *text, bool prefix)
 {
     const size_t from = place_of(index, (struct tl_index_key){.text = text});
 
@@ -125,7 +125,7 @@ struct tl_places tl_index_find(const struct tl_index *index, const char *text, b
                               place_of(index, (struct tl_index_key){text, UINT32_MAX, UINT32_MAX})};
 }
 
-struct tl_places tl_index_of_party(const struct tl_index *index, struct tl_places span,
+struct tl_places tl_index_of_party(const struct tl_bank_index *index, struct tl_places span,
                                    uint32_t party)
 {
     if (span.from == span.to)

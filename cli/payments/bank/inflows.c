@@ -18,8 +18,8 @@ struct facts {
     struct tl_share share;
     uint64_t check;
     bool debit;
-    int32_t reversed_on;         /* or TL_DATE_NONE */
-    const struct tl_item *by[2]; /* a statement and a return file may both have the reversal */
+    int32_t reversed_on;              /* or TL_DATE_NONE */
+    const struct tl_bank_item *by[2]; /* a statement and a return file may both have the reversal */
 };
 
 struct part {
@@ -30,7 +30,7 @@ struct part {
 
 struct holder {
     struct holder *next;
-    const struct tl_item *credit;
+    const struct tl_bank_item *credit;
 };
 
 struct tl_inflows {
@@ -44,7 +44,7 @@ struct tl_inflows {
     bool sorted;
 };
 
-static struct tl_inflows *store_of(struct tl_items *all)
+static struct tl_inflows *store_of(struct tl_bank_items *all)
 {
     if (all->inflows == NULL)
         all->inflows = tl_pool_new(&all->debts.pool, 1, sizeof *all->inflows);
@@ -63,7 +63,7 @@ static size_t chain_of(const struct tl_share *share)
     return (size_t)(share->id.b[0] << 8 | share->id.b[1]) % CHAINS;
 }
 
-static struct facts *facts_of(const struct tl_items *all, const struct tl_share *share)
+static struct facts *facts_of(const struct tl_bank_items *all, const struct tl_share *share)
 {
     struct facts *facts = all->inflows != NULL ? all->inflows->facts[chain_of(share)] : NULL;
 
@@ -72,7 +72,7 @@ static struct facts *facts_of(const struct tl_items *all, const struct tl_share 
     return facts;
 }
 
-static struct facts *facts_for(struct tl_items *all, const struct tl_share *share)
+static struct facts *facts_for(struct tl_bank_items *all, const struct tl_share *share)
 {
     struct facts **chain = &store_of(all)->facts[chain_of(share)];
     struct facts *facts = facts_of(all, share);
@@ -85,8 +85,8 @@ static struct facts *facts_for(struct tl_items *all, const struct tl_share *shar
     return facts;
 }
 
-void tl_inflows_reversed(struct tl_items *all, const struct tl_share *share, int32_t on,
-                         const struct tl_item *by)
+void tl_inflows_reversed(struct tl_bank_items *all, const struct tl_share *share, int32_t on,
+                         const struct tl_bank_item *by)
 {
     struct facts *facts = facts_for(all, share);
 
@@ -96,7 +96,7 @@ void tl_inflows_reversed(struct tl_items *all, const struct tl_share *share, int
         facts->by[facts->by[0] != NULL] = by;
 }
 
-void tl_inflows_reference(struct tl_items *all, const struct tl_share *share, const char *text)
+void tl_inflows_reference(struct tl_bank_items *all, const struct tl_share *share, const char *text)
 {
     const uint64_t check = tl_check_number_of(text, TL_PAY_CHECK);
 
@@ -104,7 +104,7 @@ void tl_inflows_reference(struct tl_items *all, const struct tl_share *share, co
         facts_for(all, share)->check = check;
 }
 
-bool tl_inflow_has_check(const struct tl_items *all, const struct tl_inflow *receipt,
+bool tl_inflow_has_check(const struct tl_bank_items *all, const struct tl_inflow *receipt,
                          uint64_t check)
 {
     for (size_t i = 0; i < receipt->paid.count; i++) {
@@ -117,7 +117,7 @@ bool tl_inflow_has_check(const struct tl_items *all, const struct tl_inflow *rec
     return false;
 }
 
-bool tl_inflow_is_awaited(const struct tl_items *all, const struct tl_inflow *receipt)
+bool tl_inflow_is_awaited(const struct tl_bank_items *all, const struct tl_inflow *receipt)
 {
     const struct facts *facts = receipt->paid.count > 0 ? facts_of(all, receipt->paid.share) : NULL;
 
@@ -126,7 +126,7 @@ bool tl_inflow_is_awaited(const struct tl_items *all, const struct tl_inflow *re
 
 /* ---- credits and their parts ---- */
 
-bool tl_inflow_of(struct tl_item *credit, struct tl_inflow *out)
+bool tl_inflow_of(struct tl_bank_item *credit, struct tl_inflow *out)
 {
     *out = (struct tl_inflow){.credit = credit,
                               .paid = credit->chosen,
@@ -141,7 +141,7 @@ bool tl_inflow_of(struct tl_item *credit, struct tl_inflow *out)
            (credit->state != TL_ITEM_RECORDED || credit->chosen.count > 0);
 }
 
-static void part_add(struct tl_items *all, struct tl_inflow receipt)
+static void part_add(struct tl_bank_items *all, struct tl_inflow receipt)
 {
     struct tl_inflows *store = store_of(all);
     struct part **chain = &store->part[(uint64_t)receipt.minor % CHAINS];
@@ -151,7 +151,7 @@ static void part_add(struct tl_items *all, struct tl_inflow receipt)
     *chain = store->parts = part;
 }
 
-static void shares_add(struct tl_items *all, struct tl_inflow part, struct tl_share *share,
+static void shares_add(struct tl_bank_items *all, struct tl_inflow part, struct tl_share *share,
                        size_t count, enum tl_extent extent)
 {
     part.paid.share = share;
@@ -175,14 +175,14 @@ static int by_payment(const void *left, const void *right)
                                 : strcmp(a->share.payment, b->share.payment);
 }
 
-static uint32_t party_of(const struct tl_items *all, const struct tl_share *share)
+static uint32_t party_of(const struct tl_bank_items *all, const struct tl_share *share)
 {
     return share->debt != TL_NO_DEBT ? all->debts.debt[share->debt].party : TL_NO_DEBT;
 }
 
 /* A deposit that posted by itself has one name, so only the customer tells its payments apart.
  * And one check may have been typed as a payment for each of its invoices. */
-static void divide(struct tl_items *all, const struct tl_inflow *whole)
+static void divide(struct tl_bank_items *all, const struct tl_inflow *whole)
 {
     const size_t count = whole->paid.count;
     struct placed *placed = tl_mem_new(count, sizeof *placed);
@@ -211,7 +211,7 @@ static void divide(struct tl_items *all, const struct tl_inflow *whole)
 }
 
 /* A credit goes by its gross amount, but may also come back as it was credited or posted. */
-static void parts_add(struct tl_items *all, struct tl_item *credit)
+static void parts_add(struct tl_bank_items *all, struct tl_bank_item *credit)
 {
     struct tl_inflow whole;
 
@@ -232,7 +232,8 @@ static void parts_add(struct tl_items *all, struct tl_item *credit)
         divide(all, &whole);
 }
 
-void tl_inflows_note(struct tl_items *all, struct tl_item *credit, const struct tl_clues *clues)
+void tl_inflows_note(struct tl_bank_items *all, struct tl_bank_item *credit,
+                     const struct tl_clues *clues)
 {
     struct tl_inflows *store = store_of(all);
     struct holder *holder;
@@ -245,28 +246,28 @@ void tl_inflows_note(struct tl_items *all, struct tl_item *credit, const struct 
     store->holders = holder;
 }
 
-bool tl_item_is_known_refund(const struct tl_item *item)
+bool tl_item_is_known_refund(const struct tl_bank_item *item)
 {
     return item->state == TL_ITEM_RECORDED &&
            strcmp(item->chosen.reason, tl_item_known_refund) == 0;
 }
 
 /* A refund that the bank has posted has the entry's own name, which no returned payment has. */
-bool tl_item_is_refund(const struct tl_item *item)
+bool tl_item_is_refund(const struct tl_bank_item *item)
 {
     return item->line.amount_minor < 0 &&
            (tl_item_is_known_refund(item) ||
             (item->chosen.count > 0 && tl_item_owns(item, item->chosen.share)));
 }
 
-static bool is_return(const struct tl_item *item)
+static bool is_return(const struct tl_bank_item *item)
 {
     return item->line.amount_minor < 0 && !tl_item_is_refund(item) &&
            (item->state == TL_ITEM_POSTING || item->state == TL_ITEM_POSTED ||
             item->state == TL_ITEM_RECORDED);
 }
 
-void tl_inflows_index(struct tl_items *all)
+void tl_inflows_index(struct tl_bank_items *all)
 {
     struct tl_inflows *store = store_of(all);
 
@@ -274,7 +275,7 @@ void tl_inflows_index(struct tl_items *all)
     store->parts = NULL;
     store->holders = NULL;
     for (size_t i = 0; i < all->count; i++) {
-        struct tl_item *item = all->item[i];
+        struct tl_bank_item *item = all->item[i];
 
         if (item->state != TL_ITEM_WAITING)
             parts_add(all, item);
@@ -290,7 +291,7 @@ static void show(const struct tl_inflow_query *q, const struct tl_inflow *r)
         q->visit(q->host, r);
 }
 
-void tl_inflows_each(const struct tl_items *all, const struct tl_inflow_query *q)
+void tl_inflows_each(const struct tl_bank_items *all, const struct tl_inflow_query *q)
 {
     const struct tl_bank_line like = {.currency = q->currency};
     const bool exact = q->least_minor == q->most_minor;
@@ -308,7 +309,8 @@ void tl_inflows_each(const struct tl_items *all, const struct tl_inflow_query *q
         show(q, &part->receipt);
 }
 
-static bool is_among(const struct tl_item *credit, const struct tl_inflow *receipt, size_t count)
+static bool is_among(const struct tl_bank_item *credit, const struct tl_inflow *receipt,
+                     size_t count)
 {
     for (size_t i = 0; i < count; i++)
         if (receipt[i].credit == credit)
@@ -316,8 +318,9 @@ static bool is_among(const struct tl_item *credit, const struct tl_inflow *recei
     return false;
 }
 
-const struct tl_item *tl_inflows_holder(const struct tl_items *all, const struct tl_bank_line *line,
-                                        const struct tl_inflow *except, size_t count)
+const struct tl_bank_item *tl_inflows_holder(const struct tl_bank_items *all,
+                                             const struct tl_bank_line *line,
+                                             const struct tl_inflow *except, size_t count)
 {
     const int32_t days = TL_SOON_DAYS;
     const int64_t minor = -tl_bank_line_gross(line);
@@ -341,7 +344,7 @@ const struct tl_item *tl_inflows_holder(const struct tl_items *all, const struct
 
 /* ---- several payments ---- */
 
-void tl_inflows_debit(struct tl_items *all, const struct tl_share *share, int32_t on)
+void tl_inflows_debit(struct tl_bank_items *all, const struct tl_share *share, int32_t on)
 {
     struct tl_inflows *store = store_of(all);
     struct tl_choice paid = tl_choice_new(all, 1, "", true);
@@ -372,7 +375,7 @@ static int by_day(const void *left, const void *right)
                           : strcmp(a->paid.share->payment, b->paid.share->payment);
 }
 
-const struct tl_inflow *tl_inflows_debits(struct tl_items *all, size_t *count)
+const struct tl_inflow *tl_inflows_debits(struct tl_bank_items *all, size_t *count)
 {
     struct tl_inflows *store = store_of(all);
 
@@ -383,7 +386,7 @@ const struct tl_inflow *tl_inflows_debits(struct tl_items *all, size_t *count)
     return store->debit;
 }
 
-void tl_inflow_join(struct tl_items *all, struct tl_inflow *to, const struct tl_inflow *more)
+void tl_inflow_join(struct tl_bank_items *all, struct tl_inflow *to, const struct tl_inflow *more)
 {
     struct tl_choice both = tl_choice_new(all, to->paid.count + more->paid.count, "", true);
 
@@ -433,15 +436,15 @@ static bool is_near(int32_t a, int32_t b, int32_t days)
 }
 
 /* Each kind of file reports a reversal once. */
-static bool has_reported(const struct tl_item *by, const struct tl_item *back)
+static bool has_reported(const struct tl_bank_item *by, const struct tl_bank_item *back)
 {
     return by != NULL && (strcmp(by->format, back->format) == 0 ||
                           !is_near(by->line.booked_on, back->line.booked_on, TL_SOON_DAYS));
 }
 
 /* A credit that was never posted has only the entry that returned it. */
-static enum tl_inflow_state unposted_state(const struct tl_item *credit, const struct tl_item *back,
-                                           int32_t *reversed_on)
+static enum tl_inflow_state unposted_state(const struct tl_bank_item *credit,
+                                           const struct tl_bank_item *back, int32_t *reversed_on)
 {
     if (credit->chosen.other[0] == '\0')
         return TL_INFLOW_STANDS;
@@ -451,8 +454,9 @@ static enum tl_inflow_state unposted_state(const struct tl_item *credit, const s
     return TL_INFLOW_REPORTED;
 }
 
-enum tl_inflow_state tl_inflow_state(const struct tl_items *all, const struct tl_inflow *receipt,
-                                     const struct tl_item *back, int32_t *reversed_on)
+enum tl_inflow_state tl_inflow_state(const struct tl_bank_items *all,
+                                     const struct tl_inflow *receipt,
+                                     const struct tl_bank_item *back, int32_t *reversed_on)
 {
     int32_t unwanted;
     size_t standing = 0;
@@ -478,7 +482,7 @@ enum tl_inflow_state tl_inflow_state(const struct tl_items *all, const struct tl
     return reported ? TL_INFLOW_GONE : TL_INFLOW_REPORTED;
 }
 
-static struct tl_choice standing_of(struct tl_items *all, const struct tl_choice *paid)
+static struct tl_choice standing_of(struct tl_bank_items *all, const struct tl_choice *paid)
 {
     struct tl_choice standing = tl_choice_new(all, paid->count, "", paid->named);
 
@@ -492,7 +496,7 @@ static struct tl_choice standing_of(struct tl_items *all, const struct tl_choice
 }
 
 /* What left the account beyond the payments.  Below zero, the bank gave its own fee back. */
-static int64_t fee_of(const struct tl_item *back, const struct tl_inflow *receipt)
+static int64_t fee_of(const struct tl_bank_item *back, const struct tl_inflow *receipt)
 {
     const struct tl_choice *paid = &receipt->paid;
     const int64_t sum = tl_choice_sum(paid);
@@ -504,8 +508,8 @@ static int64_t fee_of(const struct tl_item *back, const struct tl_inflow *receip
     return more > 0 ? tl_fee_part(more, sum, receipt->minor) : 0;
 }
 
-static void reverse(struct tl_items *all, struct tl_item *back, const struct tl_choice *standing,
-                    const char *reason)
+static void reverse(struct tl_bank_items *all, struct tl_bank_item *back,
+                    const struct tl_choice *standing, const char *reason)
 {
     back->chosen.share = standing->share;
     back->chosen.count = standing->count;
@@ -524,11 +528,11 @@ static void reverse(struct tl_items *all, struct tl_item *back, const struct tl_
     }
 }
 
-void tl_inflow_take(struct tl_items *all, struct tl_item *back, const struct tl_inflow *receipt,
-                    const char *reason)
+void tl_inflow_take(struct tl_bank_items *all, struct tl_bank_item *back,
+                    const struct tl_inflow *receipt, const char *reason)
 {
     const struct tl_choice standing = standing_of(all, &receipt->paid);
-    struct tl_item *credit = receipt->credit;
+    struct tl_bank_item *credit = receipt->credit;
     const bool first = credit != NULL && credit->chosen.other[0] == '\0';
 
     back->chosen = receipt->paid;
@@ -554,8 +558,8 @@ void tl_inflow_take(struct tl_items *all, struct tl_item *back, const struct tl_
     }
 }
 
-static bool may_be_recorded(const struct tl_items *all, const struct tl_item *credit,
-                            const struct tl_item *back)
+static bool may_be_recorded(const struct tl_bank_items *all, const struct tl_bank_item *credit,
+                            const struct tl_bank_item *back)
 {
     const struct tl_places span =
         tl_items_credits(all, &credit->line, tl_bank_line_gross(&credit->line),
@@ -567,11 +571,11 @@ static bool may_be_recorded(const struct tl_items *all, const struct tl_item *cr
     return false;
 }
 
-void tl_inflows_reopen(struct tl_items *all)
+void tl_inflows_reopen(struct tl_bank_items *all)
 {
     for (size_t i = 0; i < all->count; i++) {
-        struct tl_item *credit = all->item[i];
-        struct tl_item *back = credit->returned_by;
+        struct tl_bank_item *credit = all->item[i];
+        struct tl_bank_item *back = credit->returned_by;
 
         if (back == NULL || credit->state != TL_ITEM_ASIDE || back->state != TL_ITEM_ASIDE ||
             strcmp(credit->chosen.reason, tl_item_was_returned) != 0 ||

@@ -9,9 +9,9 @@
 const char *const tl_item_state_names[TL_ITEM_OUT] = {"waiting", "posting",  "posted",
                                                       "undoing", "recorded", "aside"};
 
-struct tl_item *tl_item_add(struct tl_items *all)
+struct tl_bank_item *tl_item_add(struct tl_bank_items *all)
 {
-    struct tl_item *item = tl_pool_new(&all->debts.pool, 1, sizeof *item);
+    struct tl_bank_item *item = tl_pool_new(&all->debts.pool, 1, sizeof *item);
     struct tl_bank_line *line = &item->line;
 
     line->bank_ref = line->our_ref = line->batch_ref = line->trace = line->reference = "";
@@ -20,13 +20,13 @@ struct tl_item *tl_item_add(struct tl_items *all)
     line->value_on = TL_DATE_NONE;
     item->account = item->format = item->decided_by = "";
     item->chosen.reason = item->chosen.other = "";
-    all->item = (struct tl_item **)tl_mem_grow((void *)all->item, &all->cap, all->count + 1u,
-                                               sizeof(struct tl_item *));
+    all->item = (struct tl_bank_item **)tl_mem_grow((void *)all->item, &all->cap, all->count + 1u,
+                                                    sizeof(struct tl_bank_item *));
     all->item[all->count++] = item;
     return item;
 }
 
-void tl_items_free(struct tl_items *all)
+void tl_items_free(struct tl_bank_items *all)
 {
     tl_mem_free((void *)all->item);
     tl_bank_debts_free(&all->debts);
@@ -34,12 +34,12 @@ void tl_items_free(struct tl_items *all)
 
 /* ---- order ---- */
 
-#define ITEM(pointer) (*(struct tl_item *const *)(pointer))
+#define ITEM(pointer) (*(struct tl_bank_item *const *)(pointer))
 
 static int by_day(const void *left, const void *right)
 {
-    const struct tl_item *a = ITEM(left);
-    const struct tl_item *b = ITEM(right);
+    const struct tl_bank_item *a = ITEM(left);
+    const struct tl_bank_item *b = ITEM(right);
 
     if (a->line.booked_on != b->line.booked_on)
         return TL_ORDER(a->line.booked_on, b->line.booked_on);
@@ -60,21 +60,21 @@ static int by_amount(const void *left, const void *right)
     return TL_ORDER(a->booked_on, b->booked_on);
 }
 
-static void shares_find(const struct tl_items *all, const struct tl_choice *choice)
+static void shares_find(const struct tl_bank_items *all, const struct tl_choice *choice)
 {
     for (size_t i = 0; i < choice->count; i++)
         choice->share[i].debt = tl_bank_debt_find(&all->debts, &choice->share[i].id);
 }
 
-void tl_items_index(struct tl_items *all)
+void tl_items_index(struct tl_bank_items *all)
 {
-    const size_t size = sizeof(struct tl_item *);
+    const size_t size = sizeof(struct tl_bank_item *);
 
     tl_sort((void *)all->item, all->count, size, by_day);
-    all->credit = (struct tl_item **)tl_pool_new(&all->debts.pool, all->count, size);
+    all->credit = (struct tl_bank_item **)tl_pool_new(&all->debts.pool, all->count, size);
     all->credits = 0;
     for (size_t i = 0; i < all->count; i++) {
-        struct tl_item *item = all->item[i];
+        struct tl_bank_item *item = all->item[i];
 
         shares_find(all, &item->chosen);
         for (size_t k = 0; k < item->candidates; k++)
@@ -85,13 +85,13 @@ void tl_items_index(struct tl_items *all)
     tl_sort((void *)all->credit, all->credits, size, by_amount);
 }
 
-struct tl_places tl_items_credits(const struct tl_items *all, const struct tl_bank_line *line,
+struct tl_places tl_items_credits(const struct tl_bank_items *all, const struct tl_bank_line *line,
                                   int64_t minor, int32_t from, int32_t to)
 {
-    struct tl_item edge = {
+    struct tl_bank_item edge = {
         .line = {.currency = line->currency, .amount_minor = minor, .booked_on = from}};
-    const struct tl_item *key = &edge;
-    const size_t size = sizeof(struct tl_item *);
+    const struct tl_bank_item *key = &edge;
+    const size_t size = sizeof(struct tl_bank_item *);
     const void *credits = (const void *)all->credit;
     struct tl_places span;
 
@@ -103,7 +103,8 @@ struct tl_places tl_items_credits(const struct tl_items *all, const struct tl_ba
 
 /* ---- choices ---- */
 
-struct tl_choice tl_choice_new(struct tl_items *all, size_t shares, const char *reason, bool named)
+struct tl_choice tl_choice_new(struct tl_bank_items *all, size_t shares, const char *reason,
+                               bool named)
 {
     return (struct tl_choice){.share =
                                   tl_pool_new(&all->debts.pool, shares, sizeof(struct tl_share)),
@@ -112,7 +113,7 @@ struct tl_choice tl_choice_new(struct tl_items *all, size_t shares, const char *
                               .named = named};
 }
 
-void tl_choice_give(struct tl_choice *choice, const struct tl_items *all,
+void tl_choice_give(struct tl_choice *choice, const struct tl_bank_items *all,
                     const struct tl_bank_debt *debt, int64_t minor)
 {
     const uint32_t place = (uint32_t)(debt - all->debts.debt);
@@ -127,7 +128,8 @@ void tl_choice_give(struct tl_choice *choice, const struct tl_items *all,
     choice->share[at].minor += minor;
 }
 
-bool tl_share_is_called(const struct tl_items *all, const struct tl_share *share, const char *name)
+bool tl_share_is_called(const struct tl_bank_items *all, const struct tl_share *share,
+                        const char *name)
 {
     const struct tl_bank_debt *debt = &all->debts.debt[share->debt];
     const char *colon = strchr(name, ':');
@@ -159,7 +161,7 @@ int64_t tl_choice_sum(const struct tl_choice *choice)
     return sum;
 }
 
-void tl_item_suggest(struct tl_item *item, struct tl_choice choice)
+void tl_item_suggest(struct tl_bank_item *item, struct tl_choice choice)
 {
     for (size_t i = 0; i < item->candidates; i++)
         if (tl_choice_same(&item->candidate[i], &choice))
@@ -168,7 +170,7 @@ void tl_item_suggest(struct tl_item *item, struct tl_choice choice)
         item->candidate[item->candidates++] = choice;
 }
 
-void tl_item_end(struct tl_item *item, enum tl_item_state state, const char *reason)
+void tl_item_end(struct tl_bank_item *item, enum tl_item_state state, const char *reason)
 {
     item->state = state;
     item->chosen.reason = reason;
@@ -176,7 +178,7 @@ void tl_item_end(struct tl_item *item, enum tl_item_state state, const char *rea
 }
 
 /* A name stays taken on a case after its payment is reversed. */
-const char *tl_item_payment(struct tl_items *all, const struct tl_item *item)
+const char *tl_item_payment(struct tl_bank_items *all, const struct tl_bank_item *item)
 {
     char name[TL_ITEM_PAYMENT];
 
@@ -187,7 +189,7 @@ const char *tl_item_payment(struct tl_items *all, const struct tl_item *item)
     return tl_pool_text(&all->debts.pool, tl_bytes_str(name));
 }
 
-bool tl_item_owns(const struct tl_item *item, const struct tl_share *share)
+bool tl_item_owns(const struct tl_bank_item *item, const struct tl_share *share)
 {
     const size_t prefix = strlen(TL_ITEM_PREFIX);
 
@@ -195,14 +197,15 @@ bool tl_item_owns(const struct tl_item *item, const struct tl_share *share)
            strncmp(share->payment + prefix, item->id, TL_ITEM_ID) == 0;
 }
 
-int32_t tl_item_paid_on(const struct tl_item *item)
+int32_t tl_item_paid_on(const struct tl_bank_item *item)
 {
     const int32_t listed_on = item->line.amount_minor > 0 ? item->chosen.listed_on : 0;
 
     return listed_on != 0 && listed_on < item->line.booked_on ? listed_on : item->line.booked_on;
 }
 
-bool tl_item_stands_for(const struct tl_items *all, const struct tl_item *item, uint32_t party)
+bool tl_item_stands_for(const struct tl_bank_items *all, const struct tl_bank_item *item,
+                        uint32_t party)
 {
     const uint32_t debt = item->chosen.count > 0 ? item->chosen.share[0].debt : TL_NO_DEBT;
 
@@ -210,12 +213,12 @@ bool tl_item_stands_for(const struct tl_items *all, const struct tl_item *item, 
            debt != TL_NO_DEBT && all->debts.debt[debt].party == party;
 }
 
-bool tl_item_is_by_amount(const struct tl_item *item)
+bool tl_item_is_by_amount(const struct tl_bank_item *item)
 {
     return strcmp(item->chosen.reason, tl_item_by_amount) == 0;
 }
 
-void tl_item_post(struct tl_items *all, struct tl_item *item, struct tl_choice choice)
+void tl_item_post(struct tl_bank_items *all, struct tl_bank_item *item, struct tl_choice choice)
 {
     const char *name = tl_item_payment(all, item);
 

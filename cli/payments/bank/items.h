@@ -50,7 +50,7 @@ struct tl_choice {
     uint32_t currency; /* of the shares, if a person has converted the credit; else 0 */
 };
 
-struct tl_item {
+struct tl_bank_item {
     char id[TL_ITEM_ID + 1u];
     struct tl_bank_line line;
     const char *account;
@@ -60,13 +60,13 @@ struct tl_item {
     struct tl_choice chosen; /* its reason also says why it waits or is set aside */
     struct tl_choice candidate[TL_CANDIDATES];
     size_t candidates;
-    uint32_t attempt;            /* undos so far */
-    size_t denials;              /* of its entries, by the contract */
-    bool manual;                 /* only a person may decide it */
-    const char *decided_by;      /* that person's key; or "" */
-    bool reversed;               /* on the ledger, or about to be */
-    struct tl_item *returned_by; /* the item that `chosen.other` names, if it is here */
-    bool stored;                 /* the register had it, in this state: */
+    uint32_t attempt;                 /* undos so far */
+    size_t denials;                   /* of its entries, by the contract */
+    bool manual;                      /* only a person may decide it */
+    const char *decided_by;           /* that person's key; or "" */
+    bool reversed;                    /* on the ledger, or about to be */
+    struct tl_bank_item *returned_by; /* the item that `chosen.other` names, if it is here */
+    bool stored;                      /* the register had it, in this state: */
     enum tl_item_state was;
     bool seen;          /* a file of this run has it */
     bool in_file;       /* the file at hand has it */
@@ -80,9 +80,9 @@ struct tl_item {
     bool dirty; /* to be written */
 };
 
-struct tl_items {
+struct tl_bank_items {
     struct tl_bank_debts debts;
-    struct tl_item **item;
+    struct tl_bank_item **item;
     size_t count;
     size_t cap;
     const char **rule; /* words of standing rules */
@@ -90,9 +90,9 @@ struct tl_items {
     int32_t today;
     int32_t first_on; /* of the register */
     /* Made by tl_items_index. */
-    struct tl_item **credit; /* by currency, gross amount and day */
+    struct tl_bank_item **credit; /* by currency, gross amount and day */
     size_t credits;
-    struct tl_seen *seen; /* seen.h; NULL at first */
+    struct tl_seen_payments *seen; /* seen.h; NULL at first */
     /* Of money_out.h; NULL at first. */
     struct tl_inflows *inflows;
     struct tl_refund *refunds;
@@ -102,43 +102,46 @@ struct tl_items {
 
 extern const char *const tl_item_state_names[TL_ITEM_OUT];
 /* A waiting item with empty texts. */
-struct tl_item *tl_item_add(struct tl_items *all);
-void tl_items_free(struct tl_items *all);
+struct tl_bank_item *tl_item_add(struct tl_bank_items *all);
+void tl_items_free(struct tl_bank_items *all);
 /* Finds each share's debt, and orders the items by day, money in first. */
-void tl_items_index(struct tl_items *all);
+void tl_items_index(struct tl_bank_items *all);
 /* The credits of a gross amount between two days. */
-struct tl_places tl_items_credits(const struct tl_items *all, const struct tl_bank_line *line,
+struct tl_places tl_items_credits(const struct tl_bank_items *all, const struct tl_bank_line *line,
                                   int64_t minor, int32_t from, int32_t to);
 /* The name of its payments on the ledger. */
-const char *tl_item_payment(struct tl_items *all, const struct tl_item *item);
+const char *tl_item_payment(struct tl_bank_items *all, const struct tl_bank_item *item);
 /* The credit has posted this share.  A deposit's other shares are payments that it only confirms.
  */
-bool tl_item_owns(const struct tl_item *item, const struct tl_share *share);
+bool tl_item_owns(const struct tl_bank_item *item, const struct tl_share *share);
 /* The date of a credit's payments.  A list shows only what is dated up to its own day. */
-int32_t tl_item_paid_on(const struct tl_item *item);
+int32_t tl_item_paid_on(const struct tl_bank_item *item);
 /* It is a credit that was posted to the party, and has not been reversed. */
-bool tl_item_stands_for(const struct tl_items *all, const struct tl_item *item, uint32_t party);
+bool tl_item_stands_for(const struct tl_bank_items *all, const struct tl_bank_item *item,
+                        uint32_t party);
 /* No person and no word of the bank's ties the credit to the debt that it was posted to. */
-bool tl_item_is_by_amount(const struct tl_item *item);
+bool tl_item_is_by_amount(const struct tl_bank_item *item);
 /* A choice with room for `shares`, and none yet. */
-struct tl_choice tl_choice_new(struct tl_items *all, size_t shares, const char *reason, bool named);
+struct tl_choice tl_choice_new(struct tl_bank_items *all, size_t shares, const char *reason,
+                               bool named);
 /* It adds to the debt's share if it has one, and ignores 0. */
-void tl_choice_give(struct tl_choice *choice, const struct tl_items *all,
+void tl_choice_give(struct tl_choice *choice, const struct tl_bank_items *all,
                     const struct tl_bank_debt *debt, int64_t minor);
 /* `name` is that of its payment, perhaps after its invoice or customer and a colon. */
-bool tl_share_is_called(const struct tl_items *all, const struct tl_share *share, const char *name);
+bool tl_share_is_called(const struct tl_bank_items *all, const struct tl_share *share,
+                        const char *name);
 bool tl_choice_same(const struct tl_choice *a, const struct tl_choice *b);
 int64_t tl_choice_sum(const struct tl_choice *choice);
-void tl_item_suggest(struct tl_item *item, struct tl_choice choice);
-void tl_item_end(struct tl_item *item, enum tl_item_state state, const char *reason);
+void tl_item_suggest(struct tl_bank_item *item, struct tl_choice choice);
+void tl_item_end(struct tl_bank_item *item, enum tl_item_state state, const char *reason);
 /* tl_item_post intends a credit's payments, and counts them on the debts. */
-void tl_item_post(struct tl_items *all, struct tl_item *item, struct tl_choice choice);
+void tl_item_post(struct tl_bank_items *all, struct tl_bank_item *item, struct tl_choice choice);
 
 /* ---- fit.c ---- */
 
 /* Debts of one customer, and an amount that was paid on a day. */
 struct tl_fit {
-    struct tl_items *all;
+    struct tl_bank_items *all;
     struct tl_bank_debt **debt; /* oldest first */
     size_t count;
     int64_t minor;
@@ -164,31 +167,32 @@ enum tl_listed {
 };
 /* Looks for the oldest decrease that may be this credit, and that `choice` would not explain.
  * `out` is the choice that explains it, and so leaves the balance as it is. */
-enum tl_listed tl_listed_find(struct tl_items *all, const struct tl_item *item,
+enum tl_listed tl_listed_find(struct tl_bank_items *all, const struct tl_bank_item *item,
                               const struct tl_choice *choice, struct tl_choice *out);
 /* The same when a person says that a list has shown it: any decrease that can hold it will do. */
-bool tl_listed_find_told(struct tl_items *all, const struct tl_item *item,
+bool tl_listed_find_told(struct tl_bank_items *all, const struct tl_bank_item *item,
                          const struct tl_choice *choice, struct tl_choice *out);
 /* A payment of that day would be taken for a decrease that a list has moved there from another
  * debt, and would not lower the balance.  Gives that debt, or NULL. */
 const struct tl_bank_debt *tl_listed_absorber(const struct tl_bank_debts *d,
                                               const struct tl_share *share, int32_t on);
 /* tl_listed_offer makes such a choice the first candidate. */
-void tl_listed_offer(struct tl_item *item, struct tl_choice listed);
+void tl_listed_offer(struct tl_bank_item *item, struct tl_choice listed);
 /* The first such candidate, or NULL. */
-const struct tl_choice *tl_listed_offered(const struct tl_item *item);
+const struct tl_choice *tl_listed_offered(const struct tl_bank_item *item);
 /* Intends the undo of each credit that would have waited if this list had come before it. */
-size_t tl_listed_recall(struct tl_items *all, int32_t list_on);
+size_t tl_listed_recall(struct tl_bank_items *all, int32_t list_on);
 
 /* ---- ladder.c, seen.c, returns.c ---- */
 
-void tl_ladder_climb(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues);
+void tl_ladder_climb(struct tl_bank_items *all, struct tl_bank_item *item,
+                     const struct tl_clues *clues);
 
 /* ---- match.c ---- */
 
 /* After tl_items_index, it tries every waiting item, oldest first. */
-void tl_items_match(struct tl_items *all);
+void tl_items_match(struct tl_bank_items *all);
 /* Sets the flag of each debt whose customer must not be reminded. */
-void tl_items_pauses(const struct tl_items *all, bool *paused);
+void tl_items_pauses(const struct tl_bank_items *all, bool *paused);
 
 #endif

@@ -25,7 +25,7 @@ struct paid {
     bool claimed;
 };
 
-struct joining {
+struct join {
     struct tl_bank_session *b;
     struct paid *paid;
     size_t count;
@@ -35,15 +35,15 @@ struct joining {
 
 static int by_id(const void *a, const void *b)
 {
-    return strcmp((*(struct tl_item *const *)a)->id, (*(struct tl_item *const *)b)->id);
+    return strcmp((*(struct tl_bank_item *const *)a)->id, (*(struct tl_bank_item *const *)b)->id);
 }
 
 void tl_bank_session_order_ids(struct tl_bank_session *b)
 {
-    const size_t size = sizeof(struct tl_item *);
+    const size_t size = sizeof(struct tl_bank_item *);
 
     b->ids = b->all.count;
-    b->by_id = (struct tl_item **)tl_pool_new(&b->all.debts.pool, b->ids, size);
+    b->by_id = (struct tl_bank_item **)tl_pool_new(&b->all.debts.pool, b->ids, size);
     for (size_t i = 0; i < b->ids; i++)
         b->by_id[i] = b->all.item[i];
     tl_sort((void *)b->by_id, b->ids, size, by_id);
@@ -51,20 +51,20 @@ void tl_bank_session_order_ids(struct tl_bank_session *b)
 
 static int before_id(const void *element, const void *id)
 {
-    return strncmp((*(struct tl_item *const *)element)->id, id, TL_ITEM_ID);
+    return strncmp((*(struct tl_bank_item *const *)element)->id, id, TL_ITEM_ID);
 }
 
-struct tl_item *tl_bank_session_item(const struct tl_bank_session *b, const char *id)
+struct tl_bank_item *tl_bank_session_item(const struct tl_bank_session *b, const char *id)
 {
     const size_t at =
-        tl_first_from(id, (const void *)b->by_id, b->ids, sizeof(struct tl_item *), before_id);
+        tl_first_from(id, (const void *)b->by_id, b->ids, sizeof(struct tl_bank_item *), before_id);
 
     return at < b->ids && before_id((const void *)&b->by_id[at], id) == 0 ? b->by_id[at] : NULL;
 }
 
 /* ---- the ledger's payments ---- */
 
-static void take_paid(struct joining *j, const struct tl_db_row *row)
+static void take_paid(struct join *j, const struct tl_db_row *row)
 {
     struct tl_bank_debts *d = &j->b->all.debts;
     struct paid paid = {.share = {.minor = tl_row_int(row, "paid")},
@@ -108,9 +108,9 @@ static int by_payment(const void *left, const void *right)
     return a->party != b->party ? TL_ORDER(a->party, b->party) : TL_ORDER(a->on, b->on);
 }
 
-static void payments_load(struct joining *j)
+static void payments_load(struct join *j)
 {
-    const struct tl_items *all = &j->b->all;
+    const struct tl_bank_items *all = &j->b->all;
     int32_t from_on = j->b->from_on;
     struct tl_cell cells[2] = {tl_cell_text(j->b->ws->key.member)};
 
@@ -128,7 +128,7 @@ static void payments_load(struct joining *j)
     tl_sort(j->paid, j->count, sizeof *j->paid, by_name);
 }
 
-static struct paid *paid_of(const struct joining *j, const struct tl_share *share)
+static struct paid *paid_of(const struct join *j, const struct tl_share *share)
 {
     const struct paid key = {.share = *share};
 
@@ -143,7 +143,7 @@ static struct paid *paid_of(const struct joining *j, const struct tl_share *shar
 /* ---- items that have shares ---- */
 
 /* Counts on the debts what is intended and not on the ledger.  False: there is some. */
-static bool is_recorded(struct joining *j, struct tl_item *item)
+static bool is_recorded(struct join *j, struct tl_bank_item *item)
 {
     struct tl_bank_debts *d = &j->b->all.debts;
     const bool credit = item->line.amount_minor > 0;
@@ -171,7 +171,7 @@ static bool is_recorded(struct joining *j, struct tl_item *item)
 }
 
 /* A payment that was divided is still the item's, though it has only the parts. */
-static void claim_divided(struct joining *j, const struct tl_item *item)
+static void claim_divided(struct join *j, const struct tl_bank_item *item)
 {
     for (size_t i = 0; i < item->chosen.count; i++)
         for (struct tl_share share = item->chosen.share[i];
@@ -183,7 +183,7 @@ static void claim_divided(struct joining *j, const struct tl_item *item)
         }
 }
 
-static void item_check(struct joining *j, struct tl_item *item)
+static void item_check(struct join *j, struct tl_bank_item *item)
 {
     claim_divided(j, item);
     if (item->line.amount_minor > 0 && item->chosen.other[0] != '\0')
@@ -197,7 +197,7 @@ static void item_check(struct joining *j, struct tl_item *item)
 
 /* ---- payments that no item has ---- */
 
-static struct tl_choice choice_of(struct joining *j, size_t from, size_t to)
+static struct tl_choice choice_of(struct join *j, size_t from, size_t to)
 {
     struct tl_choice choice = tl_choice_new(&j->b->all, to - from, "", true);
 
@@ -207,7 +207,7 @@ static struct tl_choice choice_of(struct joining *j, size_t from, size_t to)
 }
 
 /* A part that the register does not know of stands by itself, like a typed payment. */
-static struct tl_item *owner_of(const struct joining *j, const char *name)
+static struct tl_bank_item *owner_of(const struct join *j, const char *name)
 {
     const size_t prefix = strlen(TL_ITEM_PREFIX);
 
@@ -218,7 +218,7 @@ static struct tl_item *owner_of(const struct joining *j, const char *name)
 }
 
 /* The register is older than the ledger. */
-static void adopt(struct joining *j, struct tl_item *item, size_t from, size_t to)
+static void adopt(struct join *j, struct tl_bank_item *item, size_t from, size_t to)
 {
     const struct paid *paid = &j->paid[from];
     const char *suffix = paid->share.payment + strlen(TL_ITEM_PREFIX) + TL_ITEM_ID;
@@ -241,10 +241,10 @@ static void adopt(struct joining *j, struct tl_item *item, size_t from, size_t t
     tl_item_end(item, TL_ITEM_POSTED, "the ledger has it already");
 }
 
-static void add_foreign(struct joining *j, size_t from, size_t to)
+static void add_foreign(struct join *j, size_t from, size_t to)
 {
     const struct paid *paid = &j->paid[from];
-    struct tl_item *item;
+    struct tl_bank_item *item;
 
     if (paid->party == TL_NO_DEBT)
         return;
@@ -262,12 +262,12 @@ static void add_foreign(struct joining *j, size_t from, size_t to)
 }
 
 /* A payment that was moved keeps its name, so the part that it left must not join the others. */
-static bool is_mistake(const struct joining *j, const struct paid *paid)
+static bool is_mistake(const struct join *j, const struct paid *paid)
 {
     return paid->reversed && !paid->returned && owner_of(j, paid->share.payment) == NULL;
 }
 
-static void take_unclaimed(struct joining *j)
+static void take_unclaimed(struct join *j)
 {
     size_t kept = 0;
 
@@ -277,7 +277,7 @@ static void take_unclaimed(struct joining *j)
     tl_sort(j->paid, kept, sizeof *j->paid, by_payment);
     for (size_t from = 0, to = 1; from < kept; from = to++) {
         const char *name = j->paid[from].share.payment;
-        struct tl_item *owner = owner_of(j, name);
+        struct tl_bank_item *owner = owner_of(j, name);
 
         while (to < kept && name[0] != '\0' &&
                (owner != NULL ? strcmp(name, j->paid[to].share.payment)
@@ -292,7 +292,7 @@ static void take_unclaimed(struct joining *j)
 
 void tl_bank_session_join(struct tl_bank_session *b)
 {
-    struct joining j = {.b = b};
+    struct join j = {.b = b};
 
     tl_bank_session_order_ids(b);
     payments_load(&j);

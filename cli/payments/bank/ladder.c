@@ -29,9 +29,9 @@ static const char nothing_fits[] = "no open invoice fits the amount";
 static const char another_fits[] = "the amount is that of another invoice of the customer";
 
 struct climb {
-    struct tl_items *all;
+    struct tl_bank_items *all;
     struct tl_bank_debts *d;
-    struct tl_item *item;
+    struct tl_bank_item *item;
     const struct tl_clues *clues;
     int64_t minor;
     int32_t on;
@@ -215,7 +215,7 @@ static bool settle(struct climb *c, struct tl_choice choice)
 /* ---- numbers and references ---- */
 
 /* What the numbers say if the money is one party's. */
-struct reading {
+struct ladder_reader {
     struct tl_choice choice;
     const char *doubt; /* NULL: it is certain */
     bool strong;
@@ -230,7 +230,7 @@ static bool is_of(const struct climb *c, uint32_t party, const struct tl_bank_de
 }
 
 static struct tl_bank_debt *option_of(const struct climb *c, const struct tl_mention *mention,
-                                      uint32_t party, struct reading *r)
+                                      uint32_t party, struct ladder_reader *r)
 {
     struct tl_bank_debt *found = NULL;
 
@@ -248,7 +248,7 @@ static struct tl_bank_debt *option_of(const struct climb *c, const struct tl_men
     return found;
 }
 
-static void gather(struct climb *c, uint32_t party, bool weak_too, struct reading *r)
+static void gather(struct climb *c, uint32_t party, bool weak_too, struct ladder_reader *r)
 {
     c->names = 0;
     for (size_t i = 0; i < c->clues->mentions; i++) {
@@ -288,7 +288,7 @@ static bool fits_with_others(struct climb *c, int64_t whole, struct tl_choice *o
 }
 
 /* A letter asks for all that is late under one reference, and payers use an old one again. */
-static void by_reference(struct climb *c, int64_t whole, struct reading *r)
+static void by_reference(struct climb *c, int64_t whole, struct ladder_reader *r)
 {
     const struct tl_bank_debt *debt = c->named[0];
     struct tl_choice found[TL_CANDIDATES];
@@ -335,7 +335,7 @@ static const char *misfit_of(struct climb *c, int64_t whole)
 
 /* It names one invoice, and pays some of what was written off of it.  Payers also use an old
  * number again, so the amount must fit none of the open ones. */
-static bool recovers(struct climb *c, int64_t whole, const struct reading *r, bool named)
+static bool recovers(struct climb *c, int64_t whole, const struct ladder_reader *r, bool named)
 {
     const bool confirmed = named || r->reference;
     const struct tl_bank_debt *debt = c->named[0];
@@ -356,7 +356,7 @@ static int64_t whole_of_named(const struct climb *c)
     return whole;
 }
 
-static void weigh(struct climb *c, struct reading *r)
+static void weigh(struct climb *c, struct ladder_reader *r)
 {
     const bool named = tl_clues_name(c->clues, c->named[0]);
     struct tl_fit fit = {c->all, c->named, c->names, c->minor, c->on, "invoice number and amount"};
@@ -387,9 +387,9 @@ static void weigh(struct climb *c, struct reading *r)
 }
 
 /* A bare number may be anything, so it does not spoil what the others say, unless money is over. */
-static struct reading read_as(struct climb *c, uint32_t party)
+static struct ladder_reader read_as(struct climb *c, uint32_t party)
 {
-    struct reading r[2] = {{.doubt = NULL}, {.doubt = NULL}};
+    struct ladder_reader r[2] = {{.doubt = NULL}, {.doubt = NULL}};
 
     for (size_t i = 0; i < 2; i++) {
         gather(c, party, i == 0, &r[i]);
@@ -462,7 +462,7 @@ static bool by_numbers(struct climb *c)
     if (parties > 1)
         suggest_all_named(c);
     for (size_t i = 0; i < parties; i++) {
-        const struct reading r = read_as(c, party[i]);
+        const struct ladder_reader r = read_as(c, party[i]);
 
         if (r.doubt != NULL && (r.strong || c->clues->payers == 0))
             wait_for(c, r.doubt);
@@ -739,7 +739,8 @@ static bool is_before_lists(const struct climb *c)
             (c->clues->strangers && !c->clues->too_long && !c->clues->strong));
 }
 
-void tl_ladder_climb(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues)
+void tl_ladder_climb(struct tl_bank_items *all, struct tl_bank_item *item,
+                     const struct tl_clues *clues)
 {
     struct climb c;
 

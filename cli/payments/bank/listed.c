@@ -22,8 +22,8 @@ struct fall {
 };
 
 struct search {
-    struct tl_items *all;
-    const struct tl_item *item;
+    struct tl_bank_items *all;
+    const struct tl_bank_item *item;
     const struct tl_choice *choice;
     int64_t minor;
     int32_t on;
@@ -261,7 +261,7 @@ static bool has_same_shares(const struct tl_choice *a, const struct tl_choice *b
     return same == a->count && same == b->count;
 }
 
-static struct search search_of(struct tl_items *all, const struct tl_item *item,
+static struct search search_of(struct tl_bank_items *all, const struct tl_bank_item *item,
                                const struct tl_choice *choice, int32_t days)
 {
     return (struct search){.all = all,
@@ -314,7 +314,7 @@ struct deposit {
 
 static void add_shares(struct deposit *d, const struct tl_choice *more)
 {
-    struct tl_items *all = d->whole->all;
+    struct tl_bank_items *all = d->whole->all;
 
     if (d->choice.count + more->count > d->room) {
         const struct tl_share *old = d->choice.share;
@@ -401,7 +401,7 @@ static enum tl_listed find(struct search *s, struct tl_choice *out)
     return found == TL_LISTED_NOWHERE && s->choice->count > 1 ? find_deposit(s, out) : found;
 }
 
-enum tl_listed tl_listed_find(struct tl_items *all, const struct tl_item *item,
+enum tl_listed tl_listed_find(struct tl_bank_items *all, const struct tl_bank_item *item,
                               const struct tl_choice *choice, struct tl_choice *out)
 {
     struct search s = search_of(all, item, choice, TL_LAG_DAYS);
@@ -423,7 +423,7 @@ static bool is_taken_off(const struct search *s)
     return true;
 }
 
-bool tl_listed_find_told(struct tl_items *all, const struct tl_item *item,
+bool tl_listed_find_told(struct tl_bank_items *all, const struct tl_bank_item *item,
                          const struct tl_choice *choice, struct tl_choice *out)
 {
     struct search s = search_of(all, item, choice, TL_FAR_DAYS);
@@ -456,7 +456,7 @@ const struct tl_bank_debt *tl_listed_absorber(const struct tl_bank_debts *d,
 
 /* ---- the inbox ---- */
 
-const struct tl_choice *tl_listed_offered(const struct tl_item *item)
+const struct tl_choice *tl_listed_offered(const struct tl_bank_item *item)
 {
     for (size_t i = 0; i < item->candidates; i++)
         if (item->candidate[i].listed_on != 0)
@@ -464,7 +464,7 @@ const struct tl_choice *tl_listed_offered(const struct tl_item *item)
     return NULL;
 }
 
-void tl_listed_offer(struct tl_item *item, struct tl_choice listed)
+void tl_listed_offer(struct tl_bank_item *item, struct tl_choice listed)
 {
     const size_t count = item->candidates;
     struct tl_choice other[TL_CANDIDATES];
@@ -480,12 +480,12 @@ void tl_listed_offer(struct tl_item *item, struct tl_choice listed)
             tl_item_suggest(item, other[i]);
 }
 
-size_t tl_listed_recall(struct tl_items *all, int32_t list_on)
+size_t tl_listed_recall(struct tl_bank_items *all, int32_t list_on)
 {
     size_t count = 0;
 
     for (size_t i = all->count; i-- > 0 && all->item[i]->line.booked_on > list_on;) {
-        struct tl_item *item = all->item[i];
+        struct tl_bank_item *item = all->item[i];
         struct search s = search_of(all, item, &item->chosen, TL_LAG_DAYS);
         struct tl_choice listed;
 

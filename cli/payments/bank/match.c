@@ -14,7 +14,7 @@
 static const char may_be_remitted[] =
     "it may be an agency's remittance of payments that the ledger has already";
 
-static bool has_rule(const struct tl_items *all, const struct tl_item *item)
+static bool has_rule(const struct tl_bank_items *all, const struct tl_bank_item *item)
 {
     struct tl_tokens text;
     struct tl_tokens words;
@@ -31,7 +31,7 @@ static bool has_rule(const struct tl_items *all, const struct tl_item *item)
     return false;
 }
 
-static void clues_find(const struct tl_items *all, const struct tl_item *item,
+static void clues_find(const struct tl_bank_items *all, const struct tl_bank_item *item,
                        struct tl_clues *clues)
 {
     tl_clues_find(clues, &all->debts, &item->line);
@@ -39,10 +39,10 @@ static void clues_find(const struct tl_items *all, const struct tl_item *item,
 }
 
 /* Lets the ladder add its candidates, but post nothing. */
-static void only_suggest(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues,
-                         const char *reason)
+static void only_suggest(struct tl_bank_items *all, struct tl_bank_item *item,
+                         const struct tl_clues *clues, const char *reason)
 {
-    struct tl_item trial = *item;
+    struct tl_bank_item trial = *item;
 
     trial.manual = true;
     trial.candidates = 0;
@@ -53,7 +53,8 @@ static void only_suggest(struct tl_items *all, struct tl_item *item, const struc
         item->chosen.reason = reason;
 }
 
-static void match_credit(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues)
+static void match_credit(struct tl_bank_items *all, struct tl_bank_item *item,
+                         const struct tl_clues *clues)
 {
     const bool ruled = has_rule(all, item);
 
@@ -84,10 +85,10 @@ static void match_credit(struct tl_items *all, struct tl_item *item, const struc
 }
 
 /* A credit that names its payment has it before a deposit can, which knows only amounts. */
-static void link_named(struct tl_items *all, struct tl_clues *clues)
+static void link_named(struct tl_bank_items *all, struct tl_clues *clues)
 {
     for (size_t i = 0; i < all->count && all->seen->recorded; i++) {
-        struct tl_item *item = all->item[i];
+        struct tl_bank_item *item = all->item[i];
 
         if (item->state != TL_ITEM_WAITING || item->line.amount_minor <= 0)
             continue;
@@ -98,14 +99,14 @@ static void link_named(struct tl_items *all, struct tl_clues *clues)
 }
 
 /* True: an entry has ended after one that waits, and may have taken a candidate of it. */
-static bool match_each(struct tl_items *all, struct tl_clues *clues)
+static bool match_each(struct tl_bank_items *all, struct tl_clues *clues)
 {
     bool doubted = false;
     bool again = false;
 
     tl_money_out_index(all);
     for (size_t i = 0; i < all->count; i++) {
-        struct tl_item *item = all->item[i];
+        struct tl_bank_item *item = all->item[i];
 
         if (item->state != TL_ITEM_WAITING && !tl_money_out_rests(item))
             continue;
@@ -127,7 +128,7 @@ static bool match_each(struct tl_items *all, struct tl_clues *clues)
     return again;
 }
 
-void tl_items_match(struct tl_items *all)
+void tl_items_match(struct tl_bank_items *all)
 {
     struct tl_clues *clues = tl_mem_new(1, sizeof *clues);
 
@@ -165,10 +166,10 @@ static void pause_choice(const struct tl_bank_debts *d, const struct tl_choice *
 }
 
 /* A list that is complete through the day has the money, so its balances can be asked for. */
-void tl_items_pauses(const struct tl_items *all, bool *paused)
+void tl_items_pauses(const struct tl_bank_items *all, bool *paused)
 {
     for (size_t i = 0; i < all->count; i++) {
-        const struct tl_item *item = all->item[i];
+        const struct tl_bank_item *item = all->item[i];
         const bool covered = tl_bank_lists_cover(&all->debts, item->line.booked_on) &&
                              strcmp(item->chosen.reason, tl_item_not_shown) != 0;
 

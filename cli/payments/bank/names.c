@@ -17,7 +17,7 @@
 /* Names that are written in one transaction. */
 #define PAGE 2048u
 
-struct naming {
+struct namer {
     struct tl_bank_session *b;
     bool *fresh; /* of each debt: the register has its name as the vault does */
     bool *paid;  /* lately, so that money may still go back */
@@ -37,7 +37,7 @@ static struct tl_bank_debt *debt_of(const struct tl_bank_session *b, const struc
 
 static void take_person(struct tl_bank_session *b, struct tl_bank_debt *debt, struct tl_bytes body)
 {
-    struct tl_pool *pool = &b->all.debts.pool;
+    struct tl_text_pool *pool = &b->all.debts.pool;
     struct tl_work_person person;
     struct tl_personal data;
     struct tl_hash address;
@@ -107,7 +107,7 @@ static enum tl_status page_read(struct page *page, struct tl_why *why)
     return tl_records_commit(b->records->db, why);
 }
 
-static bool is_wanted(const struct naming *n, size_t place)
+static bool is_wanted(const struct namer *n, size_t place)
 {
     const struct tl_bank_debt *debt = &n->b->all.debts.debt[place];
 
@@ -115,7 +115,7 @@ static bool is_wanted(const struct naming *n, size_t place)
            (tl_bank_debt_is_live(debt) || n->paid[place]);
 }
 
-static void take_paid(struct naming *n, const struct tl_db_row *row)
+static void take_paid(struct namer *n, const struct tl_db_row *row)
 {
     const struct tl_bank_debt *debt = debt_of(n->b, tl_row_cell(row, "case_id"));
 
@@ -123,7 +123,7 @@ static void take_paid(struct naming *n, const struct tl_db_row *row)
         n->paid[debt - n->b->all.debts.debt] = true;
 }
 
-static enum tl_status names_read(struct naming *n, struct tl_why *why)
+static enum tl_status names_read(struct namer *n, struct tl_why *why)
 {
     struct tl_bank_debts *d = &n->b->all.debts;
     struct page *page = tl_mem_new(1, sizeof *page);
@@ -149,7 +149,7 @@ static enum tl_status names_read(struct naming *n, struct tl_why *why)
 
 enum tl_status tl_bank_session_name_debts(struct tl_bank_session *b, struct tl_why *why)
 {
-    struct naming n = {.b = b, .fresh = tl_mem_new(b->all.debts.count + 1u, sizeof *n.fresh)};
+    struct namer n = {.b = b, .fresh = tl_mem_new(b->all.debts.count + 1u, sizeof *n.fresh)};
     const struct tl_cell from = tl_cell_int((int64_t)b->from_on - TL_RETURN_DAYS);
     enum tl_status status;
 
@@ -203,7 +203,7 @@ void tl_bank_session_load_payers(struct tl_bank_session *b)
     }
 }
 
-void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_item *item,
+void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_bank_item *item,
                                 const char *words)
 {
     const struct tl_bytes sealed =

@@ -5,7 +5,7 @@
 #include "debits/answers.h"
 
 /* A later file may tell which debit a doubtful return takes back. */
-static bool is_open(const struct tl_item *item)
+static bool is_open(const struct tl_bank_item *item)
 {
     const bool retried = item->line.amount_minor < 0 ? item->decided_by[0] == '\0'
                                                      : !item->manual && item->line.amount_minor > 0;
@@ -13,7 +13,7 @@ static bool is_open(const struct tl_item *item)
     return item->state == TL_ITEM_WAITING && (!item->stored || retried);
 }
 
-static void settle_item(struct tl_answering *a, struct tl_item *item)
+static void settle_item(struct tl_debit_answers *a, struct tl_bank_item *item)
 {
     struct tl_debit_answer answer;
 
@@ -31,7 +31,7 @@ static void settle_item(struct tl_answering *a, struct tl_item *item)
 
 /* The register may take a report's line for one it has: the statement's, which lacks the return
  * code. */
-static void read_reports(struct tl_answering *a, const struct tl_bank_run *run)
+static void read_reports(struct tl_debit_answers *a, const struct tl_bank_run *run)
 {
     for (size_t i = 0; i < run->inputs; i++) {
         const struct tl_bank_input *in = &run->input[i];
@@ -54,7 +54,7 @@ static void read_reports(struct tl_answering *a, const struct tl_bank_run *run)
  * before the returns that take them back, and a return that names nobody gets what is left. */
 enum turn { REPORTS, CREDITS, NAMED, NAMELESS, TURNS };
 
-static enum turn turn_of(const struct tl_bank_session *b, const struct tl_item *item,
+static enum turn turn_of(const struct tl_bank_session *b, const struct tl_bank_item *item,
                          struct tl_clues *clues)
 {
     char id[TL_DEBIT_ID];
@@ -69,10 +69,10 @@ static enum turn turn_of(const struct tl_bank_session *b, const struct tl_item *
 }
 
 /* The statement's line for it is no item, and no other line may be taken for that one. */
-static void note_echoes(struct tl_answering *a, const struct tl_bank_session *b)
+static void note_echoes(struct tl_debit_answers *a, const struct tl_bank_session *b)
 {
     for (size_t i = 0; i < b->all.count; i++) {
-        const struct tl_item *item = b->all.item[i];
+        const struct tl_bank_item *item = b->all.item[i];
         struct tl_debit debit;
 
         if (item->echoed && item->line.amount_minor < 0 &&
@@ -81,14 +81,14 @@ static void note_echoes(struct tl_answering *a, const struct tl_bank_session *b)
     }
 }
 
-struct naming {
+struct own_debit_namer {
     const struct tl_bank_debts *debts;
     const struct tl_clues *clues;
 };
 
 static enum tl_answer_tie tie(const void *host, const struct tl_id *case_id)
 {
-    const struct naming *n = host;
+    const struct own_debit_namer *n = host;
     const uint32_t debt = tl_bank_debt_find(n->debts, case_id);
 
     if (debt != TL_NO_DEBT && tl_clues_mention(n->clues, debt))
@@ -100,11 +100,11 @@ static enum tl_answer_tie tie(const void *host, const struct tl_id *case_id)
     return n->clues->named ? TL_TIE_OTHER_CUSTOMER : TL_TIE_NONE;
 }
 
-static void settle_items(struct tl_answering *a, const struct tl_bank_session *b)
+static void settle_items(struct tl_debit_answers *a, const struct tl_bank_session *b)
 {
     struct tl_clues *clues = tl_mem_new(1, sizeof *clues);
     enum turn *turns = tl_mem_new(b->all.count + 1u, sizeof *turns);
-    const struct naming naming = {&b->all.debts, clues};
+    const struct own_debit_namer naming = {&b->all.debts, clues};
 
     a->host = &naming;
     for (size_t i = 0; i < b->all.count; i++)
@@ -129,10 +129,10 @@ static void settle_items(struct tl_answering *a, const struct tl_bank_session *b
 enum tl_status tl_bank_run_own_debits(struct tl_bank_run *run, struct tl_why *why)
 {
     struct tl_bank_session *b = &run->b;
-    struct tl_answering a = {.dry_run = b->dry_run};
+    struct tl_debit_answers a = {.dry_run = b->dry_run};
 
     for (size_t i = 0; i < b->all.count; i++) {
-        struct tl_item *item = b->all.item[i];
+        struct tl_bank_item *item = b->all.item[i];
 
         if (is_open(item) &&
             (item->line.kind == TL_LINE_CHANGE || item->line.kind == TL_LINE_REJECTED))

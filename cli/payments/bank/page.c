@@ -72,7 +72,7 @@ static void names_set(const struct tl_bank_session *b, const struct tl_json *hol
     }
 }
 
-static const char *effect_of(const struct tl_item *item, const struct tl_choice *choice)
+static const char *effect_of(const struct tl_bank_item *item, const struct tl_choice *choice)
 {
     if (strcmp(choice->reason, tl_item_no_payment) == 0)
         return "none";
@@ -83,7 +83,7 @@ static const char *effect_of(const struct tl_item *item, const struct tl_choice 
     return tl_seen_is_known(choice) || choice->listed_on != 0 ? "known" : "post";
 }
 
-static struct tl_json *row_of(const struct tl_bank_session *b, const struct tl_item *item)
+static struct tl_json *row_of(const struct tl_bank_session *b, const struct tl_bank_item *item)
 {
     struct tl_json *row = tl_bank_session_inbox_row(b, item);
 
@@ -132,7 +132,7 @@ static struct tl_json *page_of(struct tl_bank_session *b, const struct ids *ids,
 enum tl_status tl_bank_page(struct tl_workspace *ws, const struct tl_bank_page_request *request,
                             struct tl_json **out, struct tl_why *why)
 {
-    struct tl_deciding d = {.why = why};
+    struct tl_bank_decision_session d = {.why = why};
     struct tl_json *page = NULL;
     struct ids ids = {.count = 0};
 

@@ -20,21 +20,22 @@
 #define BATCH    1024u
 #define CODE_MAX 4u
 
-struct sending {
+struct post_sender {
     struct tl_bank_session *b;
     struct tl_batch batch;
     size_t item;
     bool fits;
 };
 
-static void add(struct sending *s, const struct tl_share *share, struct tl_entry entry,
+static void add(struct post_sender *s, const struct tl_share *share, struct tl_entry entry,
                 const void *body)
 {
     entry.case_id = share->id;
     s->fits = s->fits && tl_batch_add_entry(&s->batch, &entry, body, s->item + 1u);
 }
 
-static void add_return(struct sending *s, const struct tl_item *item, const struct tl_share *share)
+static void add_return(struct post_sender *s, const struct tl_bank_item *item,
+                       const struct tl_share *share)
 {
     const struct tl_bytes name = tl_bytes_str(share->payment);
     const struct tl_bytes code = tl_bytes_str(item->line.code);
@@ -51,7 +52,8 @@ static void add_return(struct sending *s, const struct tl_item *item, const stru
         add(s, share, entry, &(struct tl_body_return_code){.payment = name, .code = code});
 }
 
-static void add_undo(struct sending *s, const struct tl_item *item, const struct tl_share *share)
+static void add_undo(struct post_sender *s, const struct tl_bank_item *item,
+                     const struct tl_share *share)
 {
     const struct tl_bytes name = tl_bytes_str(share->payment);
     const int32_t today = tl_today();
@@ -83,7 +85,8 @@ static void add_undo(struct sending *s, const struct tl_item *item, const struct
 }
 
 /* The parts of a divided payment take its place, on its own day. */
-static void add_divisions(struct sending *s, const struct tl_item *item, struct tl_share share)
+static void add_divisions(struct post_sender *s, const struct tl_bank_item *item,
+                          struct tl_share share)
 {
     while (tl_bundle_step_back(&s->b->all, &share))
         add(s, &share,
@@ -94,7 +97,8 @@ static void add_divisions(struct sending *s, const struct tl_item *item, struct 
                                        .reason = TL_REVERSAL_ERROR});
 }
 
-static void add_share(struct sending *s, const struct tl_item *item, const struct tl_share *share)
+static void add_share(struct post_sender *s, const struct tl_bank_item *item,
+                      const struct tl_share *share)
 {
     if (item->line.amount_minor > 0 && !tl_item_owns(item, share))
         return;
@@ -119,14 +123,14 @@ static void add_share(struct sending *s, const struct tl_item *item, const struc
                                       .method = (uint8_t)item->line.method});
 }
 
-static bool is_intended(const struct tl_item *item)
+static bool is_intended(const struct tl_bank_item *item)
 {
     return item->state == TL_ITEM_POSTING || item->state == TL_ITEM_UNDOING;
 }
 
 /* ---- afterward ---- */
 
-static void to_inbox(struct tl_item *item, const char *reason)
+static void to_inbox(struct tl_bank_item *item, const char *reason)
 {
     item->attempt++;
     item->manual = true;
@@ -136,7 +140,7 @@ static void to_inbox(struct tl_item *item, const char *reason)
 }
 
 /* Another program may have finished it, and a person undone it since. */
-static bool is_unchanged(const struct tl_bank_session *b, const struct tl_item *item)
+static bool is_unchanged(const struct tl_bank_session *b, const struct tl_bank_item *item)
 {
     return tl_db_number(b->records->db,
                         "SELECT 1 FROM bank_entry WHERE id = ? AND state = ? AND attempt = ?",
@@ -144,7 +148,7 @@ static bool is_unchanged(const struct tl_bank_session *b, const struct tl_item *
                         0) == 1;
 }
 
-static void mark(struct tl_bank_session *b, struct tl_item *item)
+static void mark(struct tl_bank_session *b, struct tl_bank_item *item)
 {
     bool unchanged;
 
@@ -175,7 +179,7 @@ static void take_faults(struct tl_bank_session *b, const struct tl_faults *fault
 {
     for (size_t i = 0; i < faults->count; i++) {
         const struct tl_entry_fault *fault = &faults->item[i];
-        struct tl_item *item = fault->line > 0 ? b->all.item[fault->line - 1u] : NULL;
+        struct tl_bank_item *item = fault->line > 0 ? b->all.item[fault->line - 1u] : NULL;
 
         if (item == NULL)
             continue;
@@ -189,12 +193,12 @@ static void take_faults(struct tl_bank_session *b, const struct tl_faults *fault
 enum tl_status tl_bank_session_post(struct tl_bank_session *b, struct tl_why *why)
 {
     const struct tl_import_plan plan = {.client = b->ws->client, .batch = BATCH};
-    struct sending s = {.b = b, .fits = true};
+    struct post_sender s = {.b = b, .fits = true};
     struct tl_import_result result = {0};
     enum tl_status status = TL_OK;
 
     for (; s.item < b->all.count; s.item++) {
-        const struct tl_item *item = b->all.item[s.item];
+        const struct tl_bank_item *item = b->all.item[s.item];
 
         for (size_t i = 0; is_intended(item) && i < item->chosen.count; i++)
             add_share(&s, item, &item->chosen.share[i]);

@@ -89,7 +89,7 @@ static void add_file(struct sums *s, const struct tl_bank_input *input)
             sum_of(s, file->line[i].currency)->part[ASIDE] += file->line[i].amount_minor;
 }
 
-static int part_of(const struct tl_item *item)
+static int part_of(const struct tl_bank_item *item)
 {
     if (item->state == TL_ITEM_RECORDED || (item->was == TL_ITEM_POSTED && !item->reposted))
         return KNOWN;
@@ -98,7 +98,7 @@ static int part_of(const struct tl_item *item)
     return item->state == TL_ITEM_WAITING ? WAITING : ASIDE;
 }
 
-static void add_item(struct sums *s, const struct tl_item *item)
+static void add_item(struct sums *s, const struct tl_bank_item *item)
 {
     const struct tl_bank_line *line = &item->line;
     const int part = part_of(item);
@@ -126,7 +126,7 @@ static struct sums sums_of(const struct tl_bank_run *run)
     return s;
 }
 
-static bool shares_add_up(const struct tl_item *item)
+static bool shares_add_up(const struct tl_bank_item *item)
 {
     return item->state != TL_ITEM_POSTING || item->was == TL_ITEM_POSTING ||
            item->was == TL_ITEM_POSTED || item->line.amount_minor < 0 ||
@@ -223,7 +223,7 @@ static enum tl_status entries_show(const struct tl_bank_run *run, struct tl_sink
     enum tl_status status = TL_OK;
 
     for (size_t i = 0; i < run->b.all.count && status == TL_OK; i++) {
-        struct tl_item shown = *run->b.all.item[i];
+        struct tl_bank_item shown = *run->b.all.item[i];
 
         if (!tl_item_is_news(&shown))
             continue;

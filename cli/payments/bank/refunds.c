@@ -11,12 +11,13 @@ struct tl_refund {
     bool seen; /* an entry of the bank is it */
 };
 
-static const struct tl_bank_debt *debt_of(const struct tl_items *all, const struct tl_choice *paid)
+static const struct tl_bank_debt *debt_of(const struct tl_bank_items *all,
+                                          const struct tl_choice *paid)
 {
     return &all->debts.debt[paid->share[0].debt];
 }
 
-void tl_refunds_note(struct tl_items *all, const struct tl_share *share, int32_t on)
+void tl_refunds_note(struct tl_bank_items *all, const struct tl_share *share, int32_t on)
 {
     const struct tl_bank_debt *debt = &all->debts.debt[share->debt];
     struct tl_share own = *share;
@@ -37,7 +38,7 @@ void tl_refunds_note(struct tl_items *all, const struct tl_share *share, int32_t
                                        .on = on});
 }
 
-static struct tl_refund *refund_of(const struct tl_items *all, const struct tl_choice *choice)
+static struct tl_refund *refund_of(const struct tl_bank_items *all, const struct tl_choice *choice)
 {
     struct tl_refund *refund = all->refunds;
 
@@ -48,7 +49,7 @@ static struct tl_refund *refund_of(const struct tl_items *all, const struct tl_c
     return refund;
 }
 
-void tl_money_out_index(struct tl_items *all)
+void tl_money_out_index(struct tl_bank_items *all)
 {
     tl_inflows_index(all);
     for (size_t i = 0; i < all->count; i++) {
@@ -74,14 +75,15 @@ bool tl_choice_is_refund(const struct tl_choice *candidate)
 
 /* ---- taking ---- */
 
-int32_t tl_refund_day(const struct tl_item *item)
+int32_t tl_refund_day(const struct tl_bank_item *item)
 {
     const int32_t listed_on = item->chosen.listed_on;
 
     return listed_on != 0 && listed_on < item->line.booked_on ? listed_on : item->line.booked_on;
 }
 
-static bool link_refund(struct tl_items *all, struct tl_item *item, const struct tl_choice *choice)
+static bool link_refund(struct tl_bank_items *all, struct tl_bank_item *item,
+                        const struct tl_choice *choice)
 {
     struct tl_refund *refund = refund_of(all, choice);
 
@@ -93,14 +95,15 @@ static bool link_refund(struct tl_items *all, struct tl_item *item, const struct
     return true;
 }
 
-static int64_t *credit_of(struct tl_items *all, const struct tl_choice *choice, size_t share)
+static int64_t *credit_of(struct tl_bank_items *all, const struct tl_choice *choice, size_t share)
 {
     struct tl_bank_debt *debt = &all->debts.debt[choice->share[share].debt];
 
     return choice->listed_on != 0 ? &debt->taken.minor : &debt->credit_minor;
 }
 
-static bool post_refund(struct tl_items *all, struct tl_item *item, const struct tl_choice *choice)
+static bool post_refund(struct tl_bank_items *all, struct tl_bank_item *item,
+                        const struct tl_choice *choice)
 {
     for (size_t i = 0; i < choice->count; i++)
         if (*credit_of(all, choice, i) < choice->share[i].minor)
@@ -114,7 +117,8 @@ static bool post_refund(struct tl_items *all, struct tl_item *item, const struct
     return true;
 }
 
-bool tl_refund_take(struct tl_items *all, struct tl_item *item, const struct tl_choice *candidate)
+bool tl_refund_take(struct tl_bank_items *all, struct tl_bank_item *item,
+                    const struct tl_choice *candidate)
 {
     if (!(tl_choice_is_known_refund(candidate) ? link_refund : post_refund)(all, item, candidate))
         return false;
@@ -125,7 +129,7 @@ bool tl_refund_take(struct tl_items *all, struct tl_item *item, const struct tl_
 
 /* ---- finding ---- */
 
-static bool names_it(const struct tl_items *all, const struct tl_clues *clues,
+static bool names_it(const struct tl_bank_items *all, const struct tl_clues *clues,
                      const struct tl_choice *paid)
 {
     for (size_t i = 0; i < paid->count; i++)
@@ -134,7 +138,7 @@ static bool names_it(const struct tl_items *all, const struct tl_clues *clues,
     return tl_clues_name(clues, debt_of(all, paid));
 }
 
-static enum tl_sign sign_of(const struct tl_items *all, const struct tl_bank_line *line,
+static enum tl_sign sign_of(const struct tl_bank_items *all, const struct tl_bank_line *line,
                             const struct tl_clues *clues, const struct tl_inflow *refund)
 {
     if (refund->currency != line->currency || refund->minor != -tl_bank_line_gross(line))
@@ -144,7 +148,8 @@ static enum tl_sign sign_of(const struct tl_items *all, const struct tl_bank_lin
     return clues->named || clues->strong ? TL_SIGN_NONE : TL_SIGN_AMOUNT;
 }
 
-static void suggest_known(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues)
+static void suggest_known(struct tl_bank_items *all, struct tl_bank_item *item,
+                          const struct tl_clues *clues)
 {
     struct tl_returnable *known = NULL;
     struct tl_choice *paid = NULL;
@@ -187,7 +192,7 @@ static uint32_t party_named(const struct tl_bank_debts *d, const struct tl_clues
 }
 
 /* True: the debt's credit is just the line's amount, or was until a list dropped it. */
-static bool suggest_whole(struct tl_items *all, struct tl_item *item,
+static bool suggest_whole(struct tl_bank_items *all, struct tl_bank_item *item,
                           const struct tl_bank_debt *debt, bool named)
 {
     const int64_t minor = -tl_bank_line_gross(&item->line);
@@ -204,14 +209,15 @@ static bool suggest_whole(struct tl_items *all, struct tl_item *item,
     return true;
 }
 
-void tl_refund_suggest_any(struct tl_items *all, struct tl_item *item)
+void tl_refund_suggest_any(struct tl_bank_items *all, struct tl_bank_item *item)
 {
     for (size_t i = 0; i < all->debts.credits; i++)
         (void)suggest_whole(all, item, &all->debts.debt[all->debts.credit[i]], false);
 }
 
 /* A customer may be a supplier too, so a part of the credit needs the word.  True: it has both. */
-static bool suggest_credit(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues)
+static bool suggest_credit(struct tl_bank_items *all, struct tl_bank_item *item,
+                           const struct tl_clues *clues)
 {
     const struct tl_bank_debts *d = &all->debts;
     const uint32_t party = party_named(d, clues);
@@ -244,8 +250,8 @@ static bool suggest_credit(struct tl_items *all, struct tl_item *item, const str
 }
 
 /* If spending is taken for a known refund, nothing posts, and the real one is looked at in turn. */
-bool tl_refund_match(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues,
-                     const struct tl_return_fits *fits)
+bool tl_refund_match(struct tl_bank_items *all, struct tl_bank_item *item,
+                     const struct tl_clues *clues, const struct tl_return_fits *fits)
 {
     const struct tl_bank_line *line = &item->line;
     const bool returned = line->kind == TL_LINE_RETURN;

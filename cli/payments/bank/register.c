@@ -58,16 +58,16 @@ void tl_bank_session_unseal(struct tl_bank_session *b, const char *row, const st
 
 /* ---- reading ---- */
 
-struct reading {
+struct register_reader {
     struct tl_bank_session *b;
 };
 
-static const char *text_of(const struct reading *r, const struct tl_cell *cell)
+static const char *text_of(const struct register_reader *r, const struct tl_cell *cell)
 {
     return tl_pool_text(&r->b->all.debts.pool, cell->bytes);
 }
 
-static enum tl_item_state state_of(const struct reading *r, const struct tl_cell *cell)
+static enum tl_item_state state_of(const struct register_reader *r, const struct tl_cell *cell)
 {
     for (int state = 0; state < TL_ITEM_OUT; state++)
         if (tl_bytes_eq(cell->bytes, tl_bytes_str(tl_item_state_names[state])))
@@ -80,9 +80,9 @@ static enum tl_item_state state_of(const struct reading *r, const struct tl_cell
     "id, account, format, booked_on, currency, amount_minor, entry_minor, detail, original_minor," \
     " kind, method, place, state, reason, attempt, manual, other, decided_by, sealed, fee_minor"
 
-static void take_item(const struct reading *r, const struct tl_db_row *row)
+static void take_item(const struct register_reader *r, const struct tl_db_row *row)
 {
-    struct tl_item *item = tl_item_add(&r->b->all);
+    struct tl_bank_item *item = tl_item_add(&r->b->all);
     const char **const texts[TL_SEALED_TEXTS] = TEXTS(&, item->line);
 
     TL_COPY(item->id, (const char *)row->cell[0].bytes.ptr);
@@ -109,7 +109,7 @@ static void take_item(const struct reading *r, const struct tl_db_row *row)
 }
 
 /* Its shares come last first, so the first row tells how many there are. */
-static void share_take(const struct reading *r, struct tl_choice *choice,
+static void share_take(const struct register_reader *r, struct tl_choice *choice,
                        const struct tl_cell *cell)
 {
     const size_t place = (size_t)cell[2].number;
@@ -128,10 +128,10 @@ static void share_take(const struct reading *r, struct tl_choice *choice,
             (struct tl_share){id, TL_NO_DEBT, cell[4].number, text_of(r, &cell[5])};
 }
 
-static void take_share(const struct reading *r, const struct tl_db_row *row)
+static void take_share(const struct register_reader *r, const struct tl_db_row *row)
 {
     const struct tl_cell *cell = row->cell;
-    struct tl_item *item = tl_bank_session_item(r->b, (const char *)cell[0].bytes.ptr);
+    struct tl_bank_item *item = tl_bank_session_item(r->b, (const char *)cell[0].bytes.ptr);
     const size_t number = (size_t)cell[1].number;
     struct tl_choice *choice;
 
@@ -153,7 +153,7 @@ static void take_share(const struct reading *r, const struct tl_db_row *row)
 void tl_bank_session_load_where(struct tl_bank_session *b, const char *where,
                                 const struct tl_cell *cells, size_t count)
 {
-    struct reading r = {.b = b};
+    struct register_reader r = {.b = b};
     char sql[1024];
 
     TL_FORMAT(sql, "SELECT " ENTRY_COLUMNS " FROM bank_entry e%s", where);
@@ -184,7 +184,7 @@ void tl_bank_session_load_items(struct tl_bank_session *b, int32_t from_on, int3
 /* ---- writing ---- */
 
 /* A candidate without shares is a row without a case. */
-static void write_choice(struct tl_db *db, const struct tl_item *item, size_t number)
+static void write_choice(struct tl_db *db, const struct tl_bank_item *item, size_t number)
 {
     const struct tl_choice *choice = number == 0 ? &item->chosen : &item->candidate[number - 1u];
 
@@ -202,7 +202,7 @@ static void write_choice(struct tl_db *db, const struct tl_item *item, size_t nu
 }
 
 /* The texts of a row that is there stay, so an erasure is not undone. */
-void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_item *item)
+void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_bank_item *item)
 {
     struct tl_db *db = b->records->db;
     const struct tl_bank_line *line = &item->line;

@@ -42,7 +42,7 @@ static void collection_add(struct tl_bank_session *b, struct tl_remittance_month
 static struct tl_remittance_month month_of(struct tl_bank_session *b,
                                            const struct tl_incoming_month *from)
 {
-    struct tl_pool *pool = &b->all.debts.pool;
+    struct tl_text_pool *pool = &b->all.debts.pool;
     struct tl_remittance_month month = {
         .name = {tl_pool_text(pool, tl_bytes_str(from->agency)), ""},
         .currency = from->currency,
@@ -62,8 +62,8 @@ static struct tl_remittance_month month_of(struct tl_bank_session *b,
 
 enum tl_status tl_remittances_load(struct tl_bank_session *b, struct tl_why *why)
 {
-    struct tl_seen *seen = b->all.seen;
-    struct tl_incoming incoming;
+    struct tl_seen_payments *seen = b->all.seen;
+    struct tl_incoming_statement incoming;
     const enum tl_status status =
         tl_incoming_read(&incoming, b->ws, b->book, b->from_on - TL_REMIT_DAYS, why);
 
@@ -77,7 +77,7 @@ enum tl_status tl_remittances_load(struct tl_bank_session *b, struct tl_why *why
 /* ---- the agency's name ---- */
 
 /* A member's id may be a common word. */
-static bool is_in_payers_name(const struct tl_items *all, const struct tl_clues *clues,
+static bool is_in_payers_name(const struct tl_bank_items *all, const struct tl_clues *clues,
                               const struct tl_tokens *words)
 {
     struct tl_tokens name;
@@ -90,7 +90,7 @@ static bool is_in_payers_name(const struct tl_items *all, const struct tl_clues 
     return false;
 }
 
-static bool names(const struct tl_items *all, const struct tl_item *item,
+static bool names(const struct tl_bank_items *all, const struct tl_bank_item *item,
                   const struct tl_clues *clues, const struct tl_remittance_month *month)
 {
     struct tl_tokens text;
@@ -107,7 +107,7 @@ static bool names(const struct tl_items *all, const struct tl_item *item,
     return false;
 }
 
-bool tl_remittances_name(const struct tl_items *all, const struct tl_item *item,
+bool tl_remittances_name(const struct tl_bank_items *all, const struct tl_bank_item *item,
                          const struct tl_clues *clues)
 {
     const struct tl_remittance_month *month = all->seen->month;
@@ -122,7 +122,7 @@ bool tl_remittances_name(const struct tl_items *all, const struct tl_item *item,
 /* ---- the statement's amount ---- */
 
 /* False: the bank has shown a part of them already, or the ledger has none of them any more. */
-static bool collections_find(struct tl_items *all, const struct tl_item *item,
+static bool collections_find(struct tl_bank_items *all, const struct tl_bank_item *item,
                              const struct tl_remittance_month *month, struct tl_choice *out)
 {
     *out = tl_choice_new(all, month->collected.count, tl_item_is_earlier, false);
@@ -139,7 +139,7 @@ static bool collections_find(struct tl_items *all, const struct tl_item *item,
     return out->count > 0;
 }
 
-static bool names_other_customer(const struct tl_items *all, const struct tl_clues *clues,
+static bool names_other_customer(const struct tl_bank_items *all, const struct tl_clues *clues,
                                  const struct tl_choice *collected)
 {
     for (size_t i = 0; i < collected->count; i++)
@@ -149,13 +149,14 @@ static bool names_other_customer(const struct tl_items *all, const struct tl_clu
     return clues->strong || clues->named;
 }
 
-static bool may_link(const struct tl_items *all, const struct tl_item *item)
+static bool may_link(const struct tl_bank_items *all, const struct tl_bank_item *item)
 {
     return !item->manual && item->line.doubt[0] == '\0' && item->line.kind == TL_LINE_MONEY &&
            item->line.booked_on <= all->today;
 }
 
-bool tl_remittances_check(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues)
+bool tl_remittances_check(struct tl_bank_items *all, struct tl_bank_item *item,
+                          const struct tl_clues *clues)
 {
     for (size_t i = 0; i < all->seen->months; i++) {
         const struct tl_remittance_month *month = &all->seen->month[i];

@@ -14,12 +14,13 @@
 #define NEIGHBORS 16u
 
 struct receipt {
-    struct tl_item *item;
+    struct tl_bank_item *item;
     const char *reference;
     bool fresh;
 };
 
-void tl_repeat_doubt(struct tl_items *all, struct tl_item *item, const struct tl_item *known)
+void tl_repeat_doubt(struct tl_bank_items *all, struct tl_bank_item *item,
+                     const struct tl_bank_item *known)
 {
     char doubt[96];
 
@@ -57,7 +58,7 @@ static int by_kind_and_day(const void *left, const void *right)
 }
 
 /* A payer may use one reference for all payments, which the bank's own then tell apart. */
-static bool are_told_apart(const struct tl_item *a, const struct tl_item *b)
+static bool are_told_apart(const struct tl_bank_item *a, const struct tl_bank_item *b)
 {
     return strcmp(a->format, b->format) == 0 && a->line.bank_ref[0] != '\0' &&
            b->line.bank_ref[0] != '\0' && strcmp(a->line.bank_ref, b->line.bank_ref) != 0;
@@ -66,8 +67,8 @@ static bool are_told_apart(const struct tl_item *a, const struct tl_item *b)
 /* Within one file, each day's statement is taken at its word. */
 static bool may_repeat(const struct receipt *fresh, const struct receipt *other)
 {
-    const struct tl_item *a = fresh->item;
-    const struct tl_item *b = other->item;
+    const struct tl_bank_item *a = fresh->item;
+    const struct tl_bank_item *b = other->item;
 
     if (by_kind(fresh, other) != 0 || are_told_apart(a, b) ||
         (a->account[0] != '\0' && b->account[0] != '\0' &&
@@ -79,9 +80,9 @@ static bool may_repeat(const struct receipt *fresh, const struct receipt *other)
            b->line.booked_on - a->line.booked_on <= NEAR_DAYS;
 }
 
-static void judge(struct tl_items *all, const struct receipt *list, size_t count, size_t at)
+static void judge(struct tl_bank_items *all, const struct receipt *list, size_t count, size_t at)
 {
-    struct tl_item *item = list[at].item;
+    struct tl_bank_item *item = list[at].item;
 
     for (size_t i = at > NEIGHBORS ? at - NEIGHBORS : 0;
          i < count && i <= at + NEIGHBORS && item->line.doubt[0] == '\0'; i++)
@@ -89,13 +90,13 @@ static void judge(struct tl_items *all, const struct receipt *list, size_t count
             tl_repeat_doubt(all, item, list[i].item);
 }
 
-void tl_repeats_find(struct tl_items *all, size_t first_new)
+void tl_repeats_find(struct tl_bank_items *all, size_t first_new)
 {
     struct receipt *list = tl_mem_new(2u * all->count + 1u, sizeof *list);
     size_t count = 0;
 
     for (size_t i = 0; i < all->count; i++) {
-        struct tl_item *item = all->item[i];
+        struct tl_bank_item *item = all->item[i];
         const char *const references[] = {item->line.bank_ref, item->line.our_ref};
 
         for (size_t k = 0; k < 2 && item->line.amount_minor > 0 && !item->in_file; k++)

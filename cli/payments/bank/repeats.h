@@ -5,9 +5,10 @@
 #include "items.h"
 
 /* Makes `item` wait, because it may be `known`. */
-void tl_repeat_doubt(struct tl_items *all, struct tl_item *item, const struct tl_item *known);
+void tl_repeat_doubt(struct tl_bank_items *all, struct tl_bank_item *item,
+                     const struct tl_bank_item *known);
 /* The items from `first_new` on are the new ones of one file.  Such a receipt waits if another
  * statement has its payer, amount and a reference within a few days. */
-void tl_repeats_find(struct tl_items *all, size_t first_new);
+void tl_repeats_find(struct tl_bank_items *all, size_t first_new);
 
 #endif

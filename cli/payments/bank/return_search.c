@@ -22,8 +22,8 @@
 #define EQUALS_MOST 256u
 
 struct search {
-    struct tl_items *all;
-    const struct tl_item *item;
+    struct tl_bank_items *all;
+    const struct tl_bank_item *item;
     const struct tl_clues *clues;
     struct tl_return_fits *fits;
     struct tl_returnables found;
@@ -41,7 +41,7 @@ enum tl_reversal_reason tl_bank_return_reason(const struct tl_bank_line *line)
     return tl_return_reason(tl_return_class(tl_bytes_str(line->code)));
 }
 
-bool tl_item_may_be_spending(const struct tl_item *item)
+bool tl_item_may_be_spending(const struct tl_bank_item *item)
 {
     return item->line.amount_minor < 0 && item->line.kind != TL_LINE_RETURN &&
            item->line.doubt[0] == '\0';
@@ -54,7 +54,7 @@ static bool is_same(const char *a, const char *b)
     return a[0] != '\0' && strcmp(a, b) == 0;
 }
 
-static bool has_words_of(struct search *s, const struct tl_item *credit)
+static bool has_words_of(struct search *s, const struct tl_bank_item *credit)
 {
     struct tl_tokens its;
 
@@ -65,7 +65,7 @@ static bool has_words_of(struct search *s, const struct tl_item *credit)
 }
 
 /* A debt that has left the agency has no name, so the payment's own words stand in. */
-static bool names_payer(struct search *s, const struct tl_item *credit,
+static bool names_payer(struct search *s, const struct tl_bank_item *credit,
                         const struct tl_bank_debt *debt)
 {
     return debt->former ? has_words_of(s, credit) : tl_clues_name(s->clues, debt);
@@ -92,7 +92,7 @@ static bool has_telling_debts(const struct search *s, const struct tl_choice *ch
            (chosen->share->debt == TL_NO_DEBT || !s->all->debts.debt[chosen->share->debt].former);
 }
 
-static enum tl_sign sign_of_text(struct search *s, const struct tl_item *credit)
+static enum tl_sign sign_of_text(struct search *s, const struct tl_bank_item *credit)
 {
     struct tl_clues *paid;
     enum tl_sign sign;
@@ -173,8 +173,8 @@ static enum tl_sign sign_of(struct search *s, const struct tl_inflow *r)
 
 /* ---- gathering ---- */
 
-void tl_returnables_add(struct tl_returnables *list, const struct tl_items *all,
-                        const struct tl_item *back, const struct tl_inflow *receipt,
+void tl_returnables_add(struct tl_returnables *list, const struct tl_bank_items *all,
+                        const struct tl_bank_item *back, const struct tl_inflow *receipt,
                         enum tl_sign sign)
 {
     struct tl_returnable known = {sign, receipt->on, .awaited = tl_inflow_is_awaited(all, receipt)};
@@ -456,7 +456,7 @@ static void add_reversed(const struct search *s, struct tl_return_fits *out)
 }
 
 /* A later way of looking wins only by a stronger sign. */
-void tl_return_search(struct tl_items *all, const struct tl_item *item,
+void tl_return_search(struct tl_bank_items *all, const struct tl_bank_item *item,
                       const struct tl_clues *clues, struct tl_return_fits *out)
 {
     static void (*const ways[])(struct search *) = {look_for_amount, look_for_debits,
@@ -491,8 +491,8 @@ void tl_return_search(struct tl_items *all, const struct tl_item *item,
 /* ---- a second try ---- */
 
 struct retry {
-    const struct tl_items *all;
-    const struct tl_item *credit;
+    const struct tl_bank_items *all;
+    const struct tl_bank_item *credit;
     uint64_t check;
     struct tl_inflow found;
     bool unsure;
@@ -531,7 +531,8 @@ static void look_at_check(void *host, const struct tl_inflow *r)
         t->found = *r;
 }
 
-bool tl_redeposit_post(struct tl_items *all, struct tl_item *credit, const struct tl_clues *clues)
+bool tl_redeposit_post(struct tl_bank_items *all, struct tl_bank_item *credit,
+                       const struct tl_clues *clues)
 {
     const struct tl_bank_line *line = &credit->line;
     struct retry t = {all, credit, .check = tl_clues_check_number(line)};

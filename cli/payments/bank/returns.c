@@ -11,24 +11,24 @@
 static const char may_wait[] =
     "a receipt or deposit that waits may have its payment; leave it until that is assigned";
 
-struct judging {
-    struct tl_items *all;
-    struct tl_item *item;
+struct return_judgment {
+    struct tl_bank_items *all;
+    struct tl_bank_item *item;
     const struct tl_clues *clues;
     struct tl_return_fits fits;
-    const struct tl_item *holder; /* a waiting credit that may have its payment; or NULL */
+    const struct tl_bank_item *holder; /* a waiting credit that may have its payment; or NULL */
 };
 
 /* ---- objections ---- */
 
-static bool names_debt(const struct judging *j, const struct tl_share *share)
+static bool names_debt(const struct return_judgment *j, const struct tl_share *share)
 {
     return share->debt != TL_NO_DEBT && (tl_clues_mention(j->clues, share->debt) ||
                                          tl_clues_name(j->clues, &j->all->debts.debt[share->debt]));
 }
 
 /* It only waits, because some banks list a deposit under the number of its slip. */
-static bool is_other_check(const struct judging *j, const struct tl_inflow *r)
+static bool is_other_check(const struct return_judgment *j, const struct tl_inflow *r)
 {
     const uint64_t its = r->extent == TL_EXTENT_WHOLE ? tl_clues_check_number(&r->credit->line) : 0;
 
@@ -36,7 +36,7 @@ static bool is_other_check(const struct judging *j, const struct tl_inflow *r)
 }
 
 /* Two customers can use the same check number. */
-static bool names_another(const struct judging *j, const struct tl_inflow *r)
+static bool names_another(const struct return_judgment *j, const struct tl_inflow *r)
 {
     for (size_t i = 0; i < r->paid.count; i++)
         if (r->paid.share[i].debt == TL_NO_DEBT || names_debt(j, &r->paid.share[i]))
@@ -44,13 +44,13 @@ static bool names_another(const struct judging *j, const struct tl_inflow *r)
     return r->paid.count > 0 && (j->clues->named || j->clues->strong);
 }
 
-static int32_t age_of(const struct judging *j, const struct tl_inflow *r)
+static int32_t age_of(const struct return_judgment *j, const struct tl_inflow *r)
 {
     return j->item->line.booked_on - r->on;
 }
 
 /* Why the return may be of another payment; or NULL. */
-static const char *rival_of(const struct judging *j, const struct tl_inflow *r)
+static const char *rival_of(const struct return_judgment *j, const struct tl_inflow *r)
 {
     const enum tl_sign sign = j->fits.sign;
 
@@ -66,20 +66,20 @@ static const char *rival_of(const struct judging *j, const struct tl_inflow *r)
 }
 
 /* A customer's name or invoice is also that of the next equal payment. */
-static bool may_be_waiting(const struct judging *j)
+static bool may_be_waiting(const struct return_judgment *j)
 {
     return j->holder != NULL && j->fits.sign != TL_SIGN_ID;
 }
 
 /* A check that has yet to be deposited cannot come back. */
-static bool is_unbanked(const struct judging *j, const struct tl_inflow *r)
+static bool is_unbanked(const struct return_judgment *j, const struct tl_inflow *r)
 {
     return r->credit != NULL && r->credit->state == TL_ITEM_FOREIGN &&
            !tl_inflow_is_awaited(j->all, r);
 }
 
 /* Why the one receipt that fits is not certain; or NULL. */
-static const char *doubt_of(const struct judging *j, const struct tl_inflow *r)
+static const char *doubt_of(const struct return_judgment *j, const struct tl_inflow *r)
 {
     const enum tl_sign sign = j->fits.sign;
 
@@ -103,7 +103,7 @@ static const char *doubt_of(const struct judging *j, const struct tl_inflow *r)
 }
 
 /* The ledger may have that money from a list, and then follows only a later one. */
-static bool may_be_listed(const struct judging *j, const struct tl_inflow *r)
+static bool may_be_listed(const struct return_judgment *j, const struct tl_inflow *r)
 {
     const struct tl_bank_debts *d = &j->all->debts;
 
@@ -114,7 +114,7 @@ static bool may_be_listed(const struct judging *j, const struct tl_inflow *r)
 }
 
 /* Money out that a person has explained by a reversal needs no words. */
-static bool is_reported(const struct judging *j)
+static bool is_reported(const struct return_judgment *j)
 {
     const struct tl_inflow *r = j->fits.best;
 
@@ -123,7 +123,7 @@ static bool is_reported(const struct judging *j)
            tl_inflow_state(j->all, r, j->item, NULL) == TL_INFLOW_REPORTED;
 }
 
-static const char *plain_objection(const struct judging *j)
+static const char *plain_objection(const struct return_judgment *j)
 {
     if (j->item->candidates > 0 && !j->item->candidate[0].named)
         return "money went out that may be a customer's refund; set it aside if you spent it";
@@ -132,7 +132,7 @@ static const char *plain_objection(const struct judging *j)
                : "money went out that equals a recent receipt; set it aside if you spent it";
 }
 
-static const char *objection_to(const struct judging *j)
+static const char *objection_to(const struct return_judgment *j)
 {
     const struct tl_bank_line *line = &j->item->line;
     const struct tl_inflow *r = j->fits.best;
@@ -167,7 +167,7 @@ static const char *objection_to(const struct judging *j)
 /* ---- candidates ---- */
 
 /* The customer's balance is in doubt, though there is nothing to reverse. */
-static void suggest_customers(const struct judging *j)
+static void suggest_customers(const struct return_judgment *j)
 {
     const struct tl_clues *clues = j->clues;
     const struct tl_bank_debts *d = &j->all->debts;
@@ -188,7 +188,7 @@ static void suggest_customers(const struct judging *j)
 }
 
 /* Only its day tells one installment from the next. */
-static struct tl_choice choice_for(const struct judging *j, const struct tl_inflow *r,
+static struct tl_choice choice_for(const struct return_judgment *j, const struct tl_inflow *r,
                                    const char *more)
 {
     static const char *const what[] = {[TL_EXTENT_WHOLE] = "the payment",
@@ -216,7 +216,7 @@ static struct tl_choice choice_for(const struct judging *j, const struct tl_infl
 }
 
 /* A payment that waits for a list's decrease has a candidate for each answer. */
-static void suggest_payment(const struct judging *j, const struct tl_inflow *r)
+static void suggest_payment(const struct return_judgment *j, const struct tl_inflow *r)
 {
     const struct tl_choice *listed = r->credit != NULL && r->credit->state == TL_ITEM_WAITING
                                          ? tl_listed_offered(r->credit)
@@ -235,7 +235,7 @@ static void suggest_payment(const struct judging *j, const struct tl_inflow *r)
     tl_item_suggest(j->item, choice_for(j, r, ", which no list shows; the balance stays"));
 }
 
-static void suggest_bundle(const struct judging *j, const struct tl_inflow *r)
+static void suggest_bundle(const struct return_judgment *j, const struct tl_inflow *r)
 {
     struct tl_choice choice = tl_choice_new(j->all, 1, "", j->fits.bundle_named);
     char text[80u + TL_MONEY_TEXT];
@@ -249,7 +249,7 @@ static void suggest_bundle(const struct judging *j, const struct tl_inflow *r)
     tl_item_suggest(j->item, choice);
 }
 
-static bool is_before_lists(const struct judging *j)
+static bool is_before_lists(const struct return_judgment *j)
 {
     const struct tl_bank_debts *d = &j->all->debts;
     const bool named = j->clues->payers > 0 || j->clues->strong || j->clues->strangers;
@@ -259,9 +259,9 @@ static bool is_before_lists(const struct judging *j)
            j->holder == NULL;
 }
 
-static void leave(const struct judging *j, const char *objection)
+static void leave(const struct return_judgment *j, const char *objection)
 {
-    struct tl_item *item = j->item;
+    struct tl_bank_item *item = j->item;
     const bool fits = j->fits.count + j->fits.bundles + item->candidates > 0;
 
     for (size_t i = 0; i < j->fits.count; i++)
@@ -280,16 +280,16 @@ static void leave(const struct judging *j, const char *objection)
 
 /* ---- deciding ---- */
 
-bool tl_money_out_rests(const struct tl_item *item)
+bool tl_money_out_rests(const struct tl_bank_item *item)
 {
     return item->state == TL_ITEM_ASIDE && (strcmp(item->chosen.reason, tl_item_returns_old) == 0 ||
                                             strcmp(item->chosen.reason, tl_item_returns_none) == 0);
 }
 
 /* True: nothing says that the money went back to a customer. */
-static bool spend(const struct judging *j, bool ruled)
+static bool spend(const struct return_judgment *j, bool ruled)
 {
-    struct tl_item *item = j->item;
+    struct tl_bank_item *item = j->item;
 
     if (!tl_item_may_be_spending(item) || item->manual || item->candidates > 0 ||
         j->fits.sign > TL_SIGN_AMOUNT)
@@ -303,10 +303,10 @@ static bool spend(const struct judging *j, bool ruled)
     return j->fits.count == 0 || ruled;
 }
 
-void tl_money_out_match(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues,
-                        bool ruled)
+void tl_money_out_match(struct tl_bank_items *all, struct tl_bank_item *item,
+                        const struct tl_clues *clues, bool ruled)
 {
-    struct judging j = {.all = all, .item = item, .clues = clues};
+    struct return_judgment j = {.all = all, .item = item, .clues = clues};
     const char *objection;
 
     tl_return_search(all, item, clues, &j.fits);

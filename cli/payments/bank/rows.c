@@ -154,7 +154,7 @@ static void set_id(struct tl_json *row, const char *key, const char *id)
 }
 
 static void set_result(struct tl_json *row, const struct tl_bank_session *b,
-                       const struct tl_item *item)
+                       const struct tl_bank_item *item)
 {
     struct text t = {.len = 0};
 
@@ -171,7 +171,7 @@ static void set_result(struct tl_json *row, const struct tl_bank_session *b,
 }
 
 /* In the entry's currency. */
-static int64_t fee_of(const struct tl_item *item)
+static int64_t fee_of(const struct tl_bank_item *item)
 {
     const struct tl_choice *chosen = &item->chosen;
     const struct tl_bank_line *line = &item->line;
@@ -186,7 +186,8 @@ static int64_t fee_of(const struct tl_item *item)
                : tl_fee_part(line->amount_minor, chosen->fee_minor, arrived);
 }
 
-struct tl_json *tl_bank_session_row(const struct tl_bank_session *b, const struct tl_item *item)
+struct tl_json *tl_bank_session_row(const struct tl_bank_session *b,
+                                    const struct tl_bank_item *item)
 {
     const struct tl_bank_line *line = &item->line;
     const struct tl_currency *currency = tl_currency_numbered(line->currency);
@@ -209,7 +210,7 @@ struct tl_json *tl_bank_session_row(const struct tl_bank_session *b, const struc
     return row;
 }
 
-bool tl_item_is_news(const struct tl_item *item)
+bool tl_item_is_news(const struct tl_bank_item *item)
 {
     return item->state < TL_ITEM_OUT && (item->state != item->was || item->reposted ||
                                          (!item->stored && item->state == TL_ITEM_WAITING));
@@ -300,7 +301,7 @@ static void put_client(struct text *t, const struct tl_bank_session *b,
 }
 
 static void put_candidate(struct text *t, const struct tl_bank_session *b,
-                          const struct tl_item *item, size_t index)
+                          const struct tl_bank_item *item, size_t index)
 {
     const struct tl_choice *choice = &item->candidate[index];
     const bool one = has_one_customer(b, choice);
@@ -322,7 +323,7 @@ static void put_candidate(struct text *t, const struct tl_bank_session *b,
 }
 
 struct tl_json *tl_bank_session_inbox_row(const struct tl_bank_session *b,
-                                          const struct tl_item *item)
+                                          const struct tl_bank_item *item)
 {
     const struct tl_bank_line *line = &item->line;
     const int64_t age = (int64_t)tl_today() - line->booked_on;

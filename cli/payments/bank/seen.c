@@ -15,9 +15,9 @@
 
 static const char is_payout[] = "the card processor's payout";
 
-struct asking {
-    struct tl_items *all;
-    struct tl_item *item;
+struct seen_query {
+    struct tl_bank_items *all;
+    struct tl_bank_item *item;
     const struct tl_clues *clues;
     struct tl_payment_report report;
     bool unsure; /* of whose money it is */
@@ -29,7 +29,7 @@ struct asking {
 
 /* ---- what the line says ---- */
 
-static bool says(struct asking *a, const char *words)
+static bool says(struct seen_query *a, const char *words)
 {
     const struct tl_bank_line *line = &a->item->line;
     struct tl_tokens part;
@@ -47,7 +47,7 @@ static bool says(struct asking *a, const char *words)
 }
 
 /* People also give the invoice's number as a reference. */
-static bool says_reference(struct asking *a, const struct tl_share *share)
+static bool says_reference(struct seen_query *a, const struct tl_share *share)
 {
     size_t digits = 0;
 
@@ -59,7 +59,7 @@ static bool says_reference(struct asking *a, const struct tl_share *share)
 }
 
 /* A payer may cite the number that an invoice had before it was issued again. */
-static bool cites(const struct asking *a, uint32_t place)
+static bool cites(const struct seen_query *a, uint32_t place)
 {
     const struct tl_bank_debt *debt = a->all->debts.debt;
 
@@ -70,7 +70,7 @@ static bool cites(const struct asking *a, uint32_t place)
     return tl_clues_mention(a->clues, place);
 }
 
-bool tl_seen_may_recover(const struct tl_items *all, const struct tl_seen_payment *p,
+bool tl_seen_may_recover(const struct tl_bank_items *all, const struct tl_seen_payment *p,
                          uint32_t place)
 {
     const struct tl_bank_debt *debt = all->debts.debt;
@@ -82,7 +82,7 @@ bool tl_seen_may_recover(const struct tl_items *all, const struct tl_seen_paymen
 }
 
 /* The line names one invoice, which the payment may recover. */
-static bool recovers(const struct asking *a, const struct tl_seen_payment *p)
+static bool recovers(const struct seen_query *a, const struct tl_seen_payment *p)
 {
     size_t strong = 0;
     bool may = false;
@@ -97,7 +97,7 @@ static bool recovers(const struct asking *a, const struct tl_seen_payment *p)
     return may && strong == 1;
 }
 
-static enum tl_known_tie tie_of(struct asking *a, const struct tl_known_payment *known)
+static enum tl_known_tie tie_of(struct seen_query *a, const struct tl_known_payment *known)
 {
     const struct tl_seen_payment *p = known->host;
 
@@ -119,10 +119,10 @@ static int64_t asked_by(const struct tl_bank_debt *debt, int32_t on)
     return debt->open_minor + tl_bank_debt_fall(debt, on - TL_LAG_DAYS);
 }
 
-static void add_open(struct asking *a, size_t at, uint32_t place)
+static void add_open(struct seen_query *a, size_t at, uint32_t place)
 {
     const struct tl_bank_debt *debt = &a->all->debts.debt[place];
-    struct tl_seen *seen = a->all->seen;
+    struct tl_seen_payments *seen = a->all->seen;
 
     if (at >= OPEN_MOST || debt->open_minor == 0 || seen->knowns == TL_KNOWN_MAX ||
         debt->currency != a->item->line.currency)
@@ -133,7 +133,7 @@ static void add_open(struct asking *a, size_t at, uint32_t place)
         .kind = TL_KNOWN_OPEN, .minor = debt->open_minor, .on = a->report.on, .host = &a->open[at]};
 }
 
-static void read_invoices(struct asking *a)
+static void read_invoices(struct seen_query *a)
 {
     const struct tl_bank_debts *d = &a->all->debts;
     struct tl_payment_report *r = &a->report;
@@ -160,7 +160,7 @@ static void read_invoices(struct asking *a)
     r->settles = r->settles || open == r->minor || booked == r->minor;
 }
 
-static bool owes(const struct asking *a, uint32_t party)
+static bool owes(const struct seen_query *a, uint32_t party)
 {
     const struct tl_bank_debts *d = &a->all->debts;
     int64_t asked = 0;
@@ -179,7 +179,7 @@ static void note_party(uint32_t party[PARTIES_MOST], size_t *count, uint32_t one
         party[(*count)++] = one;
 }
 
-static void gather_named(struct asking *a)
+static void gather_named(struct seen_query *a)
 {
     const struct tl_clues *clues = a->clues;
     uint32_t party[PARTIES_MOST];
@@ -201,15 +201,15 @@ static void gather_named(struct asking *a)
 
 /* An earlier credit waits because it may be this payment.  If a later one took it by its amount,
  * the earlier one would post as new money, and its question would never be answered. */
-static void keep_turns(const struct asking *a)
+static void keep_turns(const struct seen_query *a)
 {
-    struct tl_seen *seen = a->all->seen;
+    struct tl_seen_payments *seen = a->all->seen;
     struct tl_payment_verdict *verdict = &seen->verdict;
 
     for (size_t i = 0; i < seen->knowns; i++) {
         const struct tl_known_payment *known = &seen->known[i];
         struct tl_seen_payment *p = known->host;
-        const struct tl_item **asker = &p->asker[a->report.nameless];
+        const struct tl_bank_item **asker = &p->asker[a->report.nameless];
         const bool asked = *asker != NULL && (*asker)->state == TL_ITEM_WAITING;
 
         if (known->kind != TL_KNOWN_RECORDED || verdict->fits == 0 ||
@@ -224,11 +224,11 @@ static void keep_turns(const struct asking *a)
     }
 }
 
-static void ask(struct asking *a, bool named_only)
+static void ask(struct seen_query *a, bool named_only)
 {
     const struct tl_bank_line *line = &a->item->line;
     const struct tl_clues *clues = a->clues;
-    struct tl_seen *seen = a->all->seen;
+    struct tl_seen_payments *seen = a->all->seen;
 
     a->report = (struct tl_payment_report){
         .route = TL_ROUTE_BANK,
@@ -270,8 +270,8 @@ void tl_seen_add_shares(struct tl_choice *choice, const struct tl_seen_payment *
         choice->share[choice->count++] = payment->share[i];
 }
 
-static const char *reason_of(struct tl_items *all, const struct tl_item *item, size_t recorded,
-                             const struct tl_choice *choice)
+static const char *reason_of(struct tl_bank_items *all, const struct tl_bank_item *item,
+                             size_t recorded, const struct tl_choice *choice)
 {
     const char *what = recorded > 1 ? "these payments" : "this payment";
     char text[160];
@@ -296,10 +296,10 @@ static bool is_recorded(const struct tl_known_payment *known)
 }
 
 /* What is to be posted: decreases, open amounts, and what the line has beyond the fit. */
-static struct tl_choice rest_of(struct tl_items *all, const struct tl_item *item,
+static struct tl_choice rest_of(struct tl_bank_items *all, const struct tl_bank_item *item,
                                 const struct tl_payment_fit *fit)
 {
-    const struct tl_seen *seen = all->seen;
+    const struct tl_seen_payments *seen = all->seen;
     const int64_t more =
         fit->minor == item->line.amount_minor ? 0 : tl_bank_line_gross(&item->line) - fit->minor;
     struct tl_choice rest = tl_choice_new(all, fit->count, "", true);
@@ -322,10 +322,10 @@ static struct tl_choice rest_of(struct tl_items *all, const struct tl_item *item
 }
 
 /* It has no shares if the fit is for the ladder to weigh: one customer's decreases, or just one. */
-static struct tl_choice choice_of(struct tl_items *all, const struct tl_item *item,
+static struct tl_choice choice_of(struct tl_bank_items *all, const struct tl_bank_item *item,
                                   const struct tl_payment_fit *fit, bool nameless)
 {
-    const struct tl_seen *seen = all->seen;
+    const struct tl_seen_payments *seen = all->seen;
     const struct tl_choice rest = rest_of(all, item, fit);
     struct tl_choice choice;
     size_t shares = rest.count;
@@ -369,7 +369,7 @@ bool tl_seen_is_known(const struct tl_choice *choice)
 }
 
 /* The entry had the payments only by their amounts, and a better one has come for one of them. */
-static void release(struct tl_items *all, struct tl_item *holder)
+static void release(struct tl_bank_items *all, struct tl_bank_item *holder)
 {
     for (size_t i = 0; i < holder->chosen.count; i++) {
         struct tl_seen_payment *p = tl_seen_find(all, &holder->line, &holder->chosen.share[i]);
@@ -387,7 +387,7 @@ static void release(struct tl_items *all, struct tl_item *holder)
     tl_item_end(holder, TL_ITEM_WAITING, "another entry names the payment that it was taken for");
 }
 
-static void claim(struct tl_items *all, struct tl_seen_payment *p)
+static void claim(struct tl_bank_items *all, struct tl_seen_payment *p)
 {
     if (p->holder != NULL)
         release(all, p->holder);
@@ -396,7 +396,7 @@ static void claim(struct tl_items *all, struct tl_seen_payment *p)
         p->foreign->state = TL_ITEM_OUT;
 }
 
-bool tl_seen_take(struct tl_items *all, struct tl_item *item, struct tl_choice choice)
+bool tl_seen_take(struct tl_bank_items *all, struct tl_bank_item *item, struct tl_choice choice)
 {
     struct tl_choice own = choice;
     size_t linked = 0;
@@ -431,9 +431,9 @@ bool tl_seen_take(struct tl_items *all, struct tl_item *item, struct tl_choice c
     return true;
 }
 
-static void hold_loosely(struct tl_items *all, struct tl_item *item)
+static void hold_loosely(struct tl_bank_items *all, struct tl_bank_item *item)
 {
-    const struct tl_seen *seen = all->seen;
+    const struct tl_seen_payments *seen = all->seen;
 
     item->chosen.reason = tl_item_known_by_amount;
     for (size_t i = 0; i < seen->knowns; i++) {
@@ -447,9 +447,9 @@ static void hold_loosely(struct tl_items *all, struct tl_item *item)
 }
 
 /* False: the records do not tell which card payments are in it. */
-static bool take_card_payments(struct asking *a)
+static bool take_card_payments(struct seen_query *a)
 {
-    struct tl_seen *seen = a->all->seen;
+    struct tl_seen_payments *seen = a->all->seen;
     struct tl_choice choice;
 
     a->report.payout = a->report.nameless = true;
@@ -464,9 +464,9 @@ static bool take_card_payments(struct asking *a)
 }
 
 /* The payout's own payments are on the ledger, so it posts nothing in any case. */
-static bool take_payout(struct asking *a)
+static bool take_payout(struct seen_query *a)
 {
-    const struct tl_seen *seen = a->all->seen;
+    const struct tl_seen_payments *seen = a->all->seen;
 
     for (size_t i = 0; i < seen->knowns && seen->known[i].kind == TL_KNOWN_PAYOUT; i++) {
         const struct tl_seen_payment *payout = seen->known[i].host;
@@ -485,10 +485,10 @@ static bool take_payout(struct asking *a)
 }
 
 /* The payment moves to the invoices that the line names, unless a route has named its own. */
-static void note_invoices(struct asking *a)
+static void note_invoices(struct seen_query *a)
 {
-    const struct tl_seen *seen = a->all->seen;
-    struct tl_item *item = a->item;
+    const struct tl_seen_payments *seen = a->all->seen;
+    struct tl_bank_item *item = a->item;
 
     if (item->state != TL_ITEM_RECORDED || !a->clues->strong)
         return;
@@ -510,7 +510,7 @@ static void note_invoices(struct asking *a)
 }
 
 /* The ladder would offer a decrease of just the amount too, but only after the sums. */
-static void suggest_singles(struct tl_items *all, struct tl_item *item)
+static void suggest_singles(struct tl_bank_items *all, struct tl_bank_item *item)
 {
     const struct tl_payment_verdict *verdict = &all->seen->verdict;
     bool sums = false;
@@ -534,7 +534,8 @@ static void suggest_singles(struct tl_items *all, struct tl_item *item)
     }
 }
 
-static void suggest_fits(struct tl_items *all, struct tl_item *item, bool nameless, size_t most)
+static void suggest_fits(struct tl_bank_items *all, struct tl_bank_item *item, bool nameless,
+                         size_t most)
 {
     const struct tl_payment_verdict *verdict = &all->seen->verdict;
 
@@ -546,11 +547,11 @@ static void suggest_fits(struct tl_items *all, struct tl_item *item, bool namele
     }
 }
 
-bool tl_seen_check(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues,
-                   bool named_only)
+bool tl_seen_check(struct tl_bank_items *all, struct tl_bank_item *item,
+                   const struct tl_clues *clues, bool named_only)
 {
     struct tl_payment_verdict *verdict = &all->seen->verdict;
-    struct asking a;
+    struct seen_query a;
     struct tl_choice choice;
 
     verdict->fits = 0;
@@ -586,7 +587,7 @@ bool tl_seen_check(struct tl_items *all, struct tl_item *item, const struct tl_c
     return item->candidates > 0;
 }
 
-void tl_seen_hint(struct tl_items *all, struct tl_item *item)
+void tl_seen_hint(struct tl_bank_items *all, struct tl_bank_item *item)
 {
     if (item->state == TL_ITEM_WAITING)
         suggest_fits(all, item, true, TL_CANDIDATES);

@@ -14,7 +14,7 @@
 
 #define HOLDER_LEAD_DAYS 4 /* more than deposits of one day's checks lie apart */
 
-static void append(struct tl_items *all, struct tl_choice *to, const struct tl_share *share,
+static void append(struct tl_bank_items *all, struct tl_choice *to, const struct tl_share *share,
                    size_t count)
 {
     struct tl_share *room = tl_pool_new(&all->debts.pool, to->count + count, sizeof *room);
@@ -36,7 +36,8 @@ static bool is_among(const struct tl_choice *choice, const struct tl_seen_paymen
 
 /* ---- by name ---- */
 
-static bool is_called(const struct tl_items *all, const struct tl_seen_payment *p, const char *name)
+static bool is_called(const struct tl_bank_items *all, const struct tl_seen_payment *p,
+                      const char *name)
 {
     for (size_t i = 0; i < p->shares; i++)
         if (tl_share_is_called(all, &p->share[i], name))
@@ -45,9 +46,9 @@ static bool is_called(const struct tl_items *all, const struct tl_seen_payment *
 }
 
 /* One check may have been entered for several invoices, and on several days. */
-static void add_named(struct tl_deciding *d, const char *name, struct tl_choice *known)
+static void add_named(struct tl_bank_decision_session *d, const char *name, struct tl_choice *known)
 {
-    struct tl_items *all = &d->b.all;
+    struct tl_bank_items *all = &d->b.all;
     const struct tl_bank_line *line = &d->item->line;
     const struct tl_seen_payment *first = NULL;
 
@@ -74,7 +75,7 @@ static void add_named(struct tl_deciding *d, const char *name, struct tl_choice 
                          "no recent payment '%.64s' is still without its bank entry", name);
 }
 
-struct tl_choice tl_seen_named(struct tl_deciding *d, const char *names)
+struct tl_choice tl_seen_named(struct tl_bank_decision_session *d, const char *names)
 {
     struct tl_choice known = tl_choice_new(&d->b.all, 0, "a person's choice", true);
 
@@ -91,7 +92,7 @@ struct tl_choice tl_seen_named(struct tl_deciding *d, const char *names)
 
 /* ---- among the targets ---- */
 
-static bool recovers(const struct tl_items *all, const struct tl_seen_payment *p,
+static bool recovers(const struct tl_bank_items *all, const struct tl_seen_payment *p,
                      const struct tl_choice *part)
 {
     return part->count == 1 && tl_seen_may_recover(all, p, part->share[0].debt);
@@ -114,11 +115,11 @@ static bool has_nearer_holder(const struct tl_seen_payment *p, int32_t on)
            abs(p->holder->line.booked_on - p->known.on) + HOLDER_LEAD_DAYS <= abs(on - p->known.on);
 }
 
-static void ask(struct tl_deciding *d, const struct tl_bank_line *worth,
+static void ask(struct tl_bank_decision_session *d, const struct tl_bank_line *worth,
                 const struct tl_choice *part, const struct tl_choice *known, bool invoices)
 {
-    struct tl_items *all = &d->b.all;
-    struct tl_seen *seen = all->seen;
+    struct tl_bank_items *all = &d->b.all;
+    struct tl_seen_payments *seen = all->seen;
     struct tl_payment_report report = {.route = TL_ROUTE_BANK,
                                        .minor = tl_choice_sum(part),
                                        .check = tl_clues_check_number(&d->item->line),
@@ -149,7 +150,7 @@ static void ask(struct tl_deciding *d, const struct tl_bank_line *worth,
     tl_same_payment(&seen->verdict, &report, seen->known, kept);
 }
 
-static void doubt(struct tl_deciding *d, const struct tl_seen_payment *p)
+static void doubt(struct tl_bank_decision_session *d, const struct tl_seen_payment *p)
 {
     tl_deciding_fail(d, TL_ERR_CONFLICT, "same_as",
                      "'%s' has the payment '%s' of %s on %s, %s; is it in this one?",
@@ -159,9 +160,9 @@ static void doubt(struct tl_deciding *d, const struct tl_seen_payment *p)
 }
 
 /* A deposit's share may be several equal checks, of which only one was entered. */
-static void doubt_equal_checks(struct tl_deciding *d, const struct tl_choice *part)
+static void doubt_equal_checks(struct tl_bank_decision_session *d, const struct tl_choice *part)
 {
-    const struct tl_seen *seen = d->b.all.seen;
+    const struct tl_seen_payments *seen = d->b.all.seen;
     const struct tl_bank_line *line = &d->item->line;
 
     for (size_t i = 0; i < seen->knowns && line->method != TL_PAY_TRANSFER; i++) {
@@ -178,11 +179,11 @@ static void doubt_equal_checks(struct tl_deciding *d, const struct tl_choice *pa
 }
 
 /* True: the part is known, and `known` has it now.  A doubt counts only if it is the `last` try. */
-static bool is_known(struct tl_deciding *d, const struct tl_bank_line *worth,
+static bool is_known(struct tl_bank_decision_session *d, const struct tl_bank_line *worth,
                      const struct tl_choice *part, struct tl_choice *known, bool invoices,
                      bool last)
 {
-    const struct tl_seen *seen = d->b.all.seen;
+    const struct tl_seen_payments *seen = d->b.all.seen;
     const struct tl_payment_fit *fit = &seen->verdict.fit[0];
     bool same;
 
@@ -214,10 +215,10 @@ static bool is_known(struct tl_deciding *d, const struct tl_bank_line *worth,
 }
 
 /* A customer's shares may be one payment, or one each. */
-void tl_seen_sort_out(struct tl_deciding *d, const struct tl_bank_line *worth,
+void tl_seen_sort_out(struct tl_bank_decision_session *d, const struct tl_bank_line *worth,
                       struct tl_choice *choice, struct tl_choice *known, bool invoices)
 {
-    struct tl_items *all = &d->b.all;
+    struct tl_bank_items *all = &d->b.all;
     struct tl_choice rest = {.count = 0};
 
     for (size_t from = 0, to = 1; from < choice->count; from = to++) {
@@ -241,8 +242,8 @@ void tl_seen_sort_out(struct tl_deciding *d, const struct tl_bank_line *worth,
 
 /* ---- the end ---- */
 
-static void check_difference(struct tl_deciding *d, const struct tl_bank_line *line, int64_t sum,
-                             const struct tl_bank_assign_request *request)
+static void check_difference(struct tl_bank_decision_session *d, const struct tl_bank_line *line,
+                             int64_t sum, const struct tl_bank_assign_request *request)
 {
     char money[TL_MONEY_TEXT];
 
@@ -259,8 +260,9 @@ static void check_difference(struct tl_deciding *d, const struct tl_bank_line *l
         tl_inform(tl_workspace_listener(d->b.ws), NULL, "the difference of %s is a fee", money);
 }
 
-void tl_seen_assign(struct tl_deciding *d, const struct tl_bank_line *worth, struct tl_choice known,
-                    struct tl_choice own, const struct tl_bank_assign_request *request)
+void tl_seen_assign(struct tl_bank_decision_session *d, const struct tl_bank_line *worth,
+                    struct tl_choice known, struct tl_choice own,
+                    const struct tl_bank_assign_request *request)
 {
     const int64_t over = tl_choice_sum(&known) - worth->amount_minor;
     struct tl_choice both = own;

@@ -9,13 +9,14 @@
 
 /* The payments that a list with commas names, each as REFERENCE or NUMBER:REFERENCE.  The choice
  * has their currency. */
-struct tl_choice tl_seen_named(struct tl_deciding *d, const char *names);
+struct tl_choice tl_seen_named(struct tl_bank_decision_session *d, const char *names);
 /* Moves to `known` those shares of `choice` that are recorded payments, and fails where one may be.
  * `invoices`: the person has named them, and not only their customers. */
-void tl_seen_sort_out(struct tl_deciding *d, const struct tl_bank_line *worth,
+void tl_seen_sort_out(struct tl_bank_decision_session *d, const struct tl_bank_line *worth,
                       struct tl_choice *choice, struct tl_choice *known, bool invoices);
 /* Ends the entry with both.  Without shares in `own`, what `known` has beyond it is a fee. */
-void tl_seen_assign(struct tl_deciding *d, const struct tl_bank_line *worth, struct tl_choice known,
-                    struct tl_choice own, const struct tl_bank_assign_request *request);
+void tl_seen_assign(struct tl_bank_decision_session *d, const struct tl_bank_line *worth,
+                    struct tl_choice known, struct tl_choice own,
+                    const struct tl_bank_assign_request *request);
 
 #endif

@@ -41,7 +41,7 @@ static uint32_t party_of(const struct tl_paid_part *part)
     return ((const struct tl_bank_debt *)part->known.host)->party;
 }
 
-static void add_payment(struct tl_items *all, struct tl_paid_part *const *part, size_t count)
+static void add_payment(struct tl_bank_items *all, struct tl_paid_part *const *part, size_t count)
 {
     struct tl_bank_debts *d = &all->debts;
     struct tl_seen_payment *p = &all->seen->payment[all->seen->count++];
@@ -57,7 +57,7 @@ static void add_payment(struct tl_items *all, struct tl_paid_part *const *part, 
             part[i]->known.minor, tl_pool_text(&d->pool, tl_bytes_str(part[i]->name))};
 }
 
-static void add_payments(struct tl_items *all, struct tl_paid_parts *parts)
+static void add_payments(struct tl_bank_items *all, struct tl_paid_parts *parts)
 {
     struct tl_paid_part **part =
         (struct tl_paid_part **)tl_mem_new(parts->count + 1u, sizeof(struct tl_paid_part *));
@@ -145,7 +145,7 @@ static bool is_replaced(const struct tl_bank_debts *d, const struct tl_bank_debt
 
 /* A first list has all that ever came, a decrease that was moved is another payment's, and a new
  * number or a credit memo is no payment. */
-static void add_decrease(struct tl_items *all, uint32_t place, size_t fall)
+static void add_decrease(struct tl_bank_items *all, uint32_t place, size_t fall)
 {
     struct tl_bank_debts *d = &all->debts;
     const struct tl_bank_debt *debt = &d->debt[place];
@@ -175,7 +175,7 @@ static void add_decrease(struct tl_items *all, uint32_t place, size_t fall)
                                  .applied_minor = applied};
 }
 
-void tl_seen_fill(struct tl_items *all, struct tl_paid_parts *parts, size_t payouts)
+void tl_seen_fill(struct tl_bank_items *all, struct tl_paid_parts *parts, size_t payouts)
 {
     struct tl_bank_debts *d = &all->debts;
     size_t room = payouts + (parts != NULL ? parts->count : 0);
@@ -212,7 +212,8 @@ static int by_key_and_place(const void *left, const void *right)
 }
 
 /* The keys like `key`, within some days of its own. */
-static struct tl_places around(const struct tl_seen *seen, struct tl_seen_key key, int32_t days)
+static struct tl_places around(const struct tl_seen_payments *seen, struct tl_seen_key key,
+                               int32_t days)
 {
     struct tl_places span;
 
@@ -223,8 +224,9 @@ static struct tl_places around(const struct tl_seen *seen, struct tl_seen_key ke
     return span;
 }
 
-static struct tl_seen_payment *with_share(const struct tl_items *all, const struct tl_share *share,
-                                          struct tl_seen_key key, int32_t days,
+static struct tl_seen_payment *with_share(const struct tl_bank_items *all,
+                                          const struct tl_share *share, struct tl_seen_key key,
+                                          int32_t days,
                                           bool (*wanted)(const struct tl_seen_payment *))
 {
     struct tl_places span;
@@ -260,7 +262,7 @@ static bool is_held(const struct tl_seen_payment *p)
 }
 
 /* The register decides what the bank has seen: an older release may have written it since. */
-static void note_item(struct tl_items *all, struct tl_item *item)
+static void note_item(struct tl_bank_items *all, struct tl_bank_item *item)
 {
     const struct tl_seen_key key = {.on = item->line.booked_on};
     const bool linked = item->state == TL_ITEM_RECORDED && item->line.amount_minor > 0 &&
@@ -287,7 +289,7 @@ static void note_routes(struct tl_seen_payment *p)
         p->known.routes |= BANK_BIT;
 }
 
-static void add_keys(struct tl_seen *seen, struct tl_seen_payment *p, uint32_t party)
+static void add_keys(struct tl_seen_payments *seen, struct tl_seen_payment *p, uint32_t party)
 {
     seen->key[seen->keys++] = (struct tl_seen_key){party, p->known.on, p->known.minor, p};
     seen->key[seen->keys++] = (struct tl_seen_key){party, p->known.on, 0, p};
@@ -298,9 +300,9 @@ static bool is_posted_by_bank(const struct tl_seen_payment *p)
     return p->shares > 0 && tl_route_of_name(p->share[0].payment) == TL_ROUTE_BANK;
 }
 
-void tl_seen_index(struct tl_items *all)
+void tl_seen_index(struct tl_bank_items *all)
 {
-    struct tl_seen *seen = all->seen;
+    struct tl_seen_payments *seen = all->seen;
 
     seen->key = tl_pool_new(&all->debts.pool, 4u * seen->count, sizeof *seen->key);
     for (struct tl_seen_payment *p = seen->payment; p < seen->payment + seen->count; p++)
@@ -327,10 +329,10 @@ void tl_seen_index(struct tl_items *all)
 
 /* ---- for one credit ---- */
 
-static void add_known(struct tl_items *all, const struct tl_bank_line *line,
+static void add_known(struct tl_bank_items *all, const struct tl_bank_line *line,
                       const struct tl_seen_payment *p)
 {
-    struct tl_seen *seen = all->seen;
+    struct tl_seen_payments *seen = all->seen;
 
     if (p->currency != line->currency || seen->knowns == TL_KNOWN_MAX ||
         (!is_open(p) && p->known.check == 0))
@@ -343,8 +345,8 @@ static void add_known(struct tl_items *all, const struct tl_bank_line *line,
 }
 
 /* It leaves out those of the last `but_days`. */
-static void add_collections(struct tl_items *all, const struct tl_bank_line *line, uint32_t party,
-                            int32_t but_days)
+static void add_collections(struct tl_bank_items *all, const struct tl_bank_line *line,
+                            uint32_t party, int32_t but_days)
 {
     const struct tl_places span =
         around(all->seen, (struct tl_seen_key){party, line->booked_on, 0, NULL}, TL_REMIT_DAYS);
@@ -356,10 +358,10 @@ static void add_collections(struct tl_items *all, const struct tl_bank_line *lin
 }
 
 /* All of the amount come first.  Of the others it takes fewer days where there are too many. */
-void tl_seen_gather(struct tl_items *all, const struct tl_bank_line *line, uint32_t party,
+void tl_seen_gather(struct tl_bank_items *all, const struct tl_bank_line *line, uint32_t party,
                     int64_t minor)
 {
-    const struct tl_seen *seen = all->seen;
+    const struct tl_seen_payments *seen = all->seen;
     struct tl_seen_key key = {party, line->booked_on, minor, NULL};
     struct tl_places span = around(seen, key, TL_FAR_DAYS);
     const size_t room = seen->knowns + TL_KNOWN_MAX / 4u;
@@ -378,12 +380,12 @@ void tl_seen_gather(struct tl_items *all, const struct tl_bank_line *line, uint3
         add_collections(all, line, party, TL_FAR_DAYS + 1);
 }
 
-void tl_seen_gather_collections(struct tl_items *all, const struct tl_bank_line *line)
+void tl_seen_gather_collections(struct tl_bank_items *all, const struct tl_bank_line *line)
 {
     add_collections(all, line, COLLECTIONS, 0);
 }
 
-void tl_seen_gather_payouts(struct tl_items *all, const struct tl_bank_line *line)
+void tl_seen_gather_payouts(struct tl_bank_items *all, const struct tl_bank_line *line)
 {
     const struct tl_places span =
         around(all->seen, (struct tl_seen_key){PAYOUTS, line->booked_on, line->amount_minor, NULL},
@@ -393,8 +395,8 @@ void tl_seen_gather_payouts(struct tl_items *all, const struct tl_bank_line *lin
         add_known(all, line, all->seen->key[i].payment);
 }
 
-struct tl_seen_payment *tl_seen_find(const struct tl_items *all, const struct tl_bank_line *line,
-                                     const struct tl_share *share)
+struct tl_seen_payment *tl_seen_find(const struct tl_bank_items *all,
+                                     const struct tl_bank_line *line, const struct tl_share *share)
 {
     const struct tl_seen_key key = {.on = line->booked_on, .minor = share->minor};
     struct tl_seen_payment *p = with_share(all, share, key, TL_RETURN_DAYS, is_open);

@@ -10,7 +10,7 @@
 #define NETTED_DAYS 7
 
 struct payouts {
-    struct tl_pool *pool;
+    struct tl_text_pool *pool;
     struct tl_seen_payment *payment;
     size_t count;
     size_t cap;

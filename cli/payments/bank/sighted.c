@@ -16,12 +16,13 @@ static bool stands(enum tl_item_state state)
     return state == TL_ITEM_POSTING || state == TL_ITEM_POSTED || state == TL_ITEM_RECORDED;
 }
 
-static const struct tl_bank_debt *debt_of(const struct tl_items *all, const struct tl_share *share)
+static const struct tl_bank_debt *debt_of(const struct tl_bank_items *all,
+                                          const struct tl_share *share)
 {
     return share->debt != TL_NO_DEBT ? &all->debts.debt[share->debt] : NULL;
 }
 
-static bool is_deposit(const struct tl_items *all, const struct tl_choice *choice)
+static bool is_deposit(const struct tl_bank_items *all, const struct tl_choice *choice)
 {
     for (size_t i = 1; i < choice->count; i++) {
         const struct tl_bank_debt *first = debt_of(all, &choice->share[0]);
@@ -45,7 +46,7 @@ static int64_t part_of(int64_t *left, int64_t share, int64_t shares_left)
     return part;
 }
 
-static void put_shares(struct tl_bank_session *b, const struct tl_item *item,
+static void put_shares(struct tl_bank_session *b, const struct tl_bank_item *item,
                        struct tl_sighting row)
 {
     const struct tl_choice *choice = &item->chosen;
@@ -78,7 +79,7 @@ static void put_shares(struct tl_bank_session *b, const struct tl_item *item,
     }
 }
 
-void tl_bank_session_write_sightings(struct tl_bank_session *b, const struct tl_item *item)
+void tl_bank_session_write_sightings(struct tl_bank_session *b, const struct tl_bank_item *item)
 {
     const bool credit = item->line.amount_minor > 0;
     const bool deposit = credit && is_deposit(&b->all, &item->chosen);

@@ -38,9 +38,9 @@ static int by_day(const void *left, const void *right)
 }
 
 /* Leaves them in `known`, oldest first. */
-static size_t gather_checks(struct tl_items *all, const struct tl_bank_line *line)
+static size_t gather_checks(struct tl_bank_items *all, const struct tl_bank_line *line)
 {
-    struct tl_seen *seen = all->seen;
+    struct tl_seen_payments *seen = all->seen;
     size_t count = 0;
 
     seen->knowns = 0;
@@ -59,8 +59,8 @@ static size_t gather_checks(struct tl_items *all, const struct tl_bank_line *lin
 }
 
 /* `off` is what the deposit has beyond the checks.  False: no slip explains that. */
-static bool hint(struct tl_items *all, struct tl_item *item, const struct tl_known_payment *check,
-                 size_t count, int64_t off)
+static bool hint(struct tl_bank_items *all, struct tl_bank_item *item,
+                 const struct tl_known_payment *check, size_t count, int64_t off)
 {
     const uint32_t currency = item->line.currency;
     char money[2][TL_MONEY_TEXT];
@@ -86,7 +86,7 @@ static bool hint(struct tl_items *all, struct tl_item *item, const struct tl_kno
     return text[0] != '\0';
 }
 
-static bool has_other_lead(const struct tl_item *item)
+static bool has_other_lead(const struct tl_bank_item *item)
 {
     for (size_t i = 0; i < item->candidates; i++)
         if (!tl_seen_is_known(&item->candidate[i]))
@@ -94,7 +94,8 @@ static bool has_other_lead(const struct tl_item *item)
     return false;
 }
 
-void tl_slip_hint(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues)
+void tl_slip_hint(struct tl_bank_items *all, struct tl_bank_item *item,
+                  const struct tl_clues *clues)
 {
     const struct tl_known_payment *check = all->seen->known;
     size_t count;

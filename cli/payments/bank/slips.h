@@ -5,6 +5,7 @@
 #include "items.h"
 
 /* It changes only the reason of a waiting credit that names nobody. */
-void tl_slip_hint(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues);
+void tl_slip_hint(struct tl_bank_items *all, struct tl_bank_item *item,
+                  const struct tl_clues *clues);
 
 #endif

@@ -10,14 +10,14 @@
 
 #include <string.h>
 
-struct following {
+struct standing_follower {
     struct tl_bank_session *b;
     const struct tl_bank_file *file;
 };
 
 /* The same news has the same identity in every file. */
-static void back_id(char out[TL_ITEM_ID + 1u], const struct following *f,
-                    const struct tl_item *credit, uint64_t place)
+static void back_id(char out[TL_ITEM_ID + 1u], const struct standing_follower *f,
+                    const struct tl_bank_item *credit, uint64_t place)
 {
     struct tl_hasher hasher;
     struct tl_hash hash;
@@ -29,8 +29,8 @@ static void back_id(char out[TL_ITEM_ID + 1u], const struct following *f,
 }
 
 /* Place 0 is for the whole payment, and the others for disputes and parts. */
-static struct tl_item *back_find(const struct following *f, const struct tl_item *credit,
-                                 uint64_t place)
+static struct tl_bank_item *back_find(const struct standing_follower *f,
+                                      const struct tl_bank_item *credit, uint64_t place)
 {
     char id[TL_ITEM_ID + 1u];
 
@@ -38,11 +38,12 @@ static struct tl_item *back_find(const struct following *f, const struct tl_item
     return tl_bank_session_item(f->b, id);
 }
 
-static struct tl_item *back_add(const struct following *f, const struct tl_item *credit,
-                                uint64_t place, int64_t minor, const char *doubt)
+static struct tl_bank_item *back_add(const struct standing_follower *f,
+                                     const struct tl_bank_item *credit, uint64_t place,
+                                     int64_t minor, const char *doubt)
 {
-    struct tl_items *all = &f->b->all;
-    struct tl_item *item = tl_item_add(all);
+    struct tl_bank_items *all = &f->b->all;
+    struct tl_bank_item *item = tl_item_add(all);
 
     back_id(item->id, f, credit, place);
     item->account = credit->account;
@@ -60,7 +61,7 @@ static struct tl_item *back_add(const struct following *f, const struct tl_item 
 }
 
 /* Some exports mark the payment and have a row for its refund as well. */
-static bool has_own_row(const struct following *f, const struct tl_bank_line *line)
+static bool has_own_row(const struct standing_follower *f, const struct tl_bank_line *line)
 {
     const struct tl_bank_file *file = f->file;
 
@@ -73,25 +74,25 @@ static bool has_own_row(const struct following *f, const struct tl_bank_line *li
     return false;
 }
 
-static bool is_standing(const struct tl_item *credit)
+static bool is_standing(const struct tl_bank_item *credit)
 {
     return (credit->state == TL_ITEM_POSTED || credit->state == TL_ITEM_POSTING ||
             credit->state == TL_ITEM_RECORDED) &&
            !credit->reversed && credit->chosen.other[0] == '\0';
 }
 
-static void set_aside(struct tl_item *item, const char *reason)
+static void set_aside(struct tl_bank_item *item, const char *reason)
 {
     item->candidates = 0;
     tl_item_end(item, TL_ITEM_ASIDE, reason);
 }
 
-static void take_back(const struct following *f, struct tl_item *credit, bool certain,
+static void take_back(const struct standing_follower *f, struct tl_bank_item *credit, bool certain,
                       bool refunded)
 {
     static const char doubt[] = "a later file says that its payment failed or was reversed";
     struct tl_inflow whole;
-    struct tl_item *item;
+    struct tl_bank_item *item;
 
     if (back_find(f, credit, 0) != NULL)
         return;
@@ -105,11 +106,11 @@ static void take_back(const struct following *f, struct tl_item *credit, bool ce
                                 : "a later file says that it failed or went back");
 }
 
-static void contest(const struct following *f, const struct tl_item *credit,
+static void contest(const struct standing_follower *f, const struct tl_bank_item *credit,
                     const struct tl_bank_line *line)
 {
     int64_t minor = line->refunded_minor > 0 ? line->refunded_minor : tl_bank_line_gross(line);
-    const struct tl_item *item;
+    const struct tl_bank_item *item;
     uint64_t place = 1;
 
     for (; (item = back_find(f, credit, place)) != NULL; place++)
@@ -119,12 +120,12 @@ static void contest(const struct following *f, const struct tl_item *credit,
                        "a later file says that its payment is disputed or partly refunded");
 }
 
-static bool has_unknown_status(const struct tl_item *item)
+static bool has_unknown_status(const struct tl_bank_item *item)
 {
     return strncmp(item->line.doubt, TL_BANK_UNKNOWN_STATUS, strlen(TL_BANK_UNKNOWN_STATUS)) == 0;
 }
 
-static void follow_waiting(struct tl_item *item, const struct tl_bank_line *line)
+static void follow_waiting(struct tl_bank_item *item, const struct tl_bank_line *line)
 {
     const bool in = line->amount_minor > 0;
 
@@ -142,7 +143,8 @@ static void follow_waiting(struct tl_item *item, const struct tl_bank_line *line
         item->line.doubt = line->doubt;
 }
 
-static void follow(const struct following *f, struct tl_item *item, const struct tl_bank_line *line)
+static void follow(const struct standing_follower *f, struct tl_bank_item *item,
+                   const struct tl_bank_line *line)
 {
     const bool failed = line->standing == TL_ROW_FAILED;
 
@@ -162,7 +164,7 @@ static void follow(const struct following *f, struct tl_item *item, const struct
 }
 
 /* Without the processor's reference, another attempt on the same day would have that identity. */
-static void keep_failures(const struct following *f)
+static void keep_failures(const struct standing_follower *f)
 {
     for (size_t i = 0; i < f->file->failures; i++) {
         const struct tl_bank_line *line = &f->file->failed[i];
@@ -185,7 +187,7 @@ static void doubt_failed(const struct tl_bank_session *b)
     const bool any = tl_db_number(db, "SELECT 1 FROM bank_failed LIMIT 1", NULL, 0, 0) != 0;
 
     for (size_t i = 0; i < b->all.count && any; i++) {
-        struct tl_item *item = b->all.item[i];
+        struct tl_bank_item *item = b->all.item[i];
 
         if (item->stored || item->state != TL_ITEM_WAITING || item->line.amount_minor <= 0 ||
             tl_db_number(db, "SELECT 1 FROM bank_failed WHERE id = ?", TL_VALUES(item->id), 0) == 0)
@@ -202,7 +204,7 @@ void tl_bank_run_standings(struct tl_bank_run *run)
     for (size_t k = 0; k < run->inputs; k++) {
         const struct tl_bank_input *input = &run->input[k];
         const struct tl_bank_file *file = &input->file;
-        const struct following f = {b, file};
+        const struct standing_follower f = {b, file};
         const size_t before = b->all.count;
 
         if (input->held != NULL && !input->accepted)

@@ -20,7 +20,7 @@ bool tl_terms_given(const struct tl_bank_assign_request *request)
            request->currency != NULL;
 }
 
-const char *tl_terms_currency(const struct tl_deciding *d,
+const char *tl_terms_currency(const struct tl_bank_decision_session *d,
                               const struct tl_bank_assign_request *request,
                               const struct tl_bank_target *target)
 {
@@ -36,7 +36,7 @@ const char *tl_terms_currency(const struct tl_deciding *d,
     return currency->code;
 }
 
-int64_t tl_terms_fee(struct tl_deciding *d, const struct tl_amount *fee)
+int64_t tl_terms_fee(struct tl_bank_decision_session *d, const struct tl_amount *fee)
 {
     const struct tl_bank_line *line = &d->item->line;
     const struct tl_currency *currency = tl_currency_numbered(line->currency);
@@ -87,7 +87,7 @@ static void take_earlier(void *host, const struct tl_sighting *s)
 }
 
 /* What the last such conversion gave for one minor unit; or 0. */
-static double last_conversion(struct tl_deciding *d, uint32_t to)
+static double last_conversion(struct tl_bank_decision_session *d, uint32_t to)
 {
     double unit = 0;
 
@@ -100,8 +100,8 @@ static double last_conversion(struct tl_deciding *d, uint32_t to)
 }
 
 /* The earlier conversion may have been the wrong one, so that only warns. */
-static void check_direction(struct tl_deciding *d, const char *text, int64_t minor,
-                            struct tl_terms terms, int64_t owed_minor)
+static void check_direction(struct tl_bank_decision_session *d, const char *text, int64_t minor,
+                            struct tl_payout_terms terms, int64_t owed_minor)
 {
     const char *from = code_of(d->item->line.currency);
     const double rate = strtod(text, NULL);
@@ -126,7 +126,8 @@ static void check_direction(struct tl_deciding *d, const char *text, int64_t min
 
 /* ---- the terms ---- */
 
-static int64_t converted(struct tl_deciding *d, const char *text, int64_t minor, uint32_t to)
+static int64_t converted(struct tl_bank_decision_session *d, const char *text, int64_t minor,
+                         uint32_t to)
 {
     const struct tl_decimal_style style = {.point = '.', .exponent = TL_RATE_DECIMALS};
     const uint32_t from = d->item->line.currency;
@@ -154,13 +155,14 @@ static int64_t converted(struct tl_deciding *d, const char *text, int64_t minor,
     return result;
 }
 
-struct tl_terms tl_terms_of(struct tl_deciding *d, const struct tl_bank_assign_request *request,
-                            uint32_t currency, int64_t stated_minor, int64_t owed_minor)
+struct tl_payout_terms tl_terms_of(struct tl_bank_decision_session *d,
+                                   const struct tl_bank_assign_request *request, uint32_t currency,
+                                   int64_t stated_minor, int64_t owed_minor)
 {
     const struct tl_bank_line *line = &d->item->line;
     const int64_t fee = tl_terms_fee(d, &request->fee);
     const int64_t gross = line->amount_minor + fee;
-    struct tl_terms terms = {currency, gross, fee};
+    struct tl_payout_terms terms = {currency, gross, fee};
 
     if (currency == line->currency) {
         if (request->rate != NULL)

@@ -25,9 +25,9 @@ static size_t fold(char out[4], uint32_t c, struct tl_bytes bytes)
     return bytes.len;
 }
 
-static bool append(struct tl_tokens *t, struct tl_token next, const char *letter)
+static bool append(struct tl_tokens *t, struct tl_memo_token next, const char *letter)
 {
-    struct tl_token *last = t->count > 0 ? &t->token[t->count - 1u] : NULL;
+    struct tl_memo_token *last = t->count > 0 ? &t->token[t->count - 1u] : NULL;
 
     if (t->count == TL_TOKENS_MAX || t->len + next.len > sizeof t->folded || t->read >= UINT16_MAX)
         return false;
@@ -45,7 +45,7 @@ static bool append(struct tl_tokens *t, struct tl_token next, const char *letter
 void tl_tokens_add(struct tl_tokens *t, const char *text)
 {
     struct tl_bytes rest = tl_bytes_str(text);
-    struct tl_token next = {.gap = UINT8_MAX};
+    struct tl_memo_token next = {.gap = UINT8_MAX};
 
     while (rest.len > 0 && !t->cut) {
         const uint8_t *start = rest.ptr;
@@ -65,7 +65,7 @@ void tl_tokens_add(struct tl_tokens *t, const char *text)
         next.to = (uint16_t)t->read;
         next.digits = c >= '0' && c <= '9';
         t->cut = !append(t, next, letter);
-        next = (struct tl_token){.gap = 0};
+        next = (struct tl_memo_token){.gap = 0};
     }
 }
 
@@ -78,7 +78,7 @@ void tl_tokens_read(struct tl_tokens *t, const char *text)
 
 bool tl_token_is_among(const struct tl_tokens *t, size_t index, const char *words)
 {
-    const struct tl_token *token = &t->token[index];
+    const struct tl_memo_token *token = &t->token[index];
     char word[20] = " ";
 
     if (token->digits || token->len + 3u > sizeof word)
@@ -89,7 +89,7 @@ bool tl_token_is_among(const struct tl_tokens *t, size_t index, const char *word
 }
 
 /* Moves a token's letters forward, and writes AE, OE and UE as the umlaut folds. */
-static void move_folded(struct tl_tokens *t, struct tl_token *token, size_t to)
+static void move_folded(struct tl_tokens *t, struct tl_memo_token *token, size_t to)
 {
     size_t len = 0;
 
@@ -111,8 +111,8 @@ void tl_tokens_of_name(struct tl_tokens *t)
 
     t->count = t->len = 0;
     for (size_t i = 0; i < count; i++) {
-        struct tl_token token = t->token[i];
-        struct tl_token *last = t->count > 0 ? &t->token[t->count - 1u] : NULL;
+        struct tl_memo_token token = t->token[i];
+        struct tl_memo_token *last = t->count > 0 ? &t->token[t->count - 1u] : NULL;
         const bool form = tl_token_is_among(t, i, forms);
         const bool initial = !token.digits && token.len == 1 && last != NULL && last->len > 1 &&
                              i + 1u < count && t->token[i + 1u].len > 1;
@@ -134,7 +134,7 @@ bool tl_tokens_key(char out[TL_TOKEN_KEY], const char *prefix, const struct tl_t
 
     (void)memcpy(out, prefix, len);
     for (size_t i = from; i < to; i++) {
-        const struct tl_token *token = &t->token[i];
+        const struct tl_memo_token *token = &t->token[i];
 
         if (len + token->len + 2u > TL_TOKEN_KEY)
             return false;

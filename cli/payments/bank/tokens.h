@@ -10,7 +10,7 @@
 #define TL_TOKENS_BYTES 8192u
 #define TL_TOKEN_KEY    160u
 
-struct tl_token {
+struct tl_memo_token {
     uint16_t at; /* in `folded` */
     uint16_t len;
     uint16_t from; /* characters of the text before it, and before its end */
@@ -23,7 +23,7 @@ struct tl_token {
 
 struct tl_tokens {
     char folded[TL_TOKENS_BYTES]; /* all tokens, with nothing between them */
-    struct tl_token token[TL_TOKENS_MAX];
+    struct tl_memo_token token[TL_TOKENS_MAX];
     size_t count;
     size_t len;
     size_t read;

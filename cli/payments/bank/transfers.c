@@ -10,13 +10,13 @@
 static const char arrived[] = "the processor's transfer, which your bank has booked";
 static const char is_payout[] = "a processor's transfer of payments that its export has";
 
-static bool is_processors(const struct tl_item *item)
+static bool is_processors(const struct tl_bank_item *item)
 {
     return strcmp(item->format, TL_BANK_PROCESSOR) == 0;
 }
 
 /* An instant transfer arrives less its fee, whichever amount the export calls its own. */
-static bool is_transfer_of(const struct tl_item *item, const struct tl_bank_line *line)
+static bool is_transfer_of(const struct tl_bank_item *item, const struct tl_bank_line *line)
 {
     const int64_t gross = -tl_bank_line_gross(&item->line);
 
@@ -39,13 +39,14 @@ static bool is_sum_of_days(const int64_t *day, int64_t minor)
 }
 
 /* The items are in the order of their days, and `last` is the last one of the credit's. */
-static bool is_explained(const struct tl_items *all, const struct tl_bank_line *line, size_t last)
+static bool is_explained(const struct tl_bank_items *all, const struct tl_bank_line *line,
+                         size_t last)
 {
     int64_t day[GATHER_DAYS + 1] = {0};
 
     for (size_t i = last + 1u;
          i-- > 0 && all->item[i]->line.booked_on >= line->booked_on - GATHER_DAYS;) {
-        struct tl_item *item = all->item[i];
+        struct tl_bank_item *item = all->item[i];
         int64_t *sum = &day[line->booked_on - item->line.booked_on];
 
         if (!is_processors(item) || item->line.currency != line->currency)
@@ -62,13 +63,13 @@ static bool is_explained(const struct tl_items *all, const struct tl_bank_line *
 
 void tl_bank_run_transfers(struct tl_bank_run *run)
 {
-    const struct tl_items *all = &run->b.all;
+    const struct tl_bank_items *all = &run->b.all;
     bool any = false;
 
     for (size_t i = 0; i < all->count && !any; i++)
         any = is_processors(all->item[i]);
     for (size_t i = 0, last = 0; i < all->count && any; i++) {
-        struct tl_item *item = all->item[i];
+        struct tl_bank_item *item = all->item[i];
 
         while (last + 1u < all->count &&
                all->item[last + 1u]->line.booked_on <= item->line.booked_on)

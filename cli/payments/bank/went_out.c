@@ -15,7 +15,8 @@
 #define KEPT_DAYS   400
 
 /* The row has a case, a name and an amount. */
-static bool share_read(struct tl_items *all, const struct tl_db_row *row, struct tl_share *share)
+static bool share_read(struct tl_bank_items *all, const struct tl_db_row *row,
+                       struct tl_share *share)
 {
     if (!tl_cell_to_case(&share->id, &row->cell[0]))
         return false;
@@ -50,7 +51,7 @@ static void take_debit(struct tl_bank_session *b, const struct tl_db_row *row)
 
 static void take_reference(void *host, const struct tl_sighting *s)
 {
-    struct tl_items *all = host;
+    struct tl_bank_items *all = host;
 
     tl_inflows_reference(
         all,
@@ -101,7 +102,7 @@ void tl_bank_session_load_returns(struct tl_bank_session *b)
 
 #define SAME_MONEY " booked_on = ? AND currency = ? AND amount_minor = ?"
 
-static void change(struct tl_bank_session *b, const struct tl_item *item, bool keep)
+static void change(struct tl_bank_session *b, const struct tl_bank_item *item, bool keep)
 {
     const struct tl_cell cells[] = {
         tl_cell_int(item->line.booked_on),    tl_cell_int(item->line.currency),
@@ -116,7 +117,7 @@ static void change(struct tl_bank_session *b, const struct tl_item *item, bool k
         tl_db_put(b->records->db, "DELETE FROM bank_spent WHERE" SAME_MONEY, cells, 3);
 }
 
-static bool is_new_money_out(const struct tl_item *item)
+static bool is_new_money_out(const struct tl_bank_item *item)
 {
     return !item->stored && item->line.amount_minor < 0 && item->line.standing != TL_ROW_INTERNAL;
 }
@@ -139,7 +140,7 @@ void tl_bank_session_recall_spending(struct tl_bank_session *b)
         "SELECT id, account, format, booked_on, currency, amount_minor FROM bank_spent WHERE"
         " booked_on >= ? ORDER BY booked_on, id",
         &from, 1) {
-        struct tl_item *item = tl_item_add(&b->all);
+        struct tl_bank_item *item = tl_item_add(&b->all);
 
         TL_ROW_COPY(item->id, row, "id");
         item->account = tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "account"));

@@ -38,7 +38,7 @@
 /* `charges` and what is on its way are read before the debt.  So a payment that is posted meanwhile
  * counts twice rather than not at all, and a charge that another program makes meanwhile is
  * noticed. */
-struct charging {
+struct charge {
     const struct tl_mandate *m;
     int64_t charges;
     int64_t unposted;
@@ -85,7 +85,7 @@ static int64_t charges_of(struct tl_card_session *k, const struct tl_mandate *m)
 }
 
 /* It has its result, and was made under another authorization or other terms. */
-static bool is_past(struct tl_card_session *k, const struct charging *ch, const char *id)
+static bool is_past(struct tl_card_session *k, const struct charge *ch, const char *id)
 {
     return tl_db_number(
                k->db,
@@ -110,7 +110,7 @@ static bool was_not_tried(struct tl_card_session *k, const char *id, unsigned nt
                         0) > 0;
 }
 
-static void find_try(struct tl_card_session *k, const struct charging *ch, int32_t due_on,
+static void find_try(struct tl_card_session *k, const struct charge *ch, int32_t due_on,
                      char id[TL_CARD_ID])
 {
     const struct tl_bytes debt = tl_bytes(ch->m->case_id.b, TL_ID_BYTES);
@@ -125,7 +125,7 @@ static void find_try(struct tl_card_session *k, const struct charging *ch, int32
 }
 
 /* A stop or a page that was stored before this transaction wins. */
-static void intend(struct tl_card_session *k, struct charging *ch, const char *id, int64_t amount)
+static void intend(struct tl_card_session *k, struct charge *ch, const char *id, int64_t amount)
 {
     const struct tl_mandate *m = ch->m;
     struct tl_checkout checkout = {.debtor = m->debtor, .automatic = true, .live = m->live};
@@ -215,7 +215,7 @@ static bool may_be_lost(struct tl_card_session *k, const struct tl_mandate *m, c
                         TL_VALUES(id), 0) > 0;
 }
 
-static enum tl_taking_doubt doubt_of(const struct charging *ch,
+static enum tl_taking_doubt doubt_of(const struct charge *ch,
                                      const struct tl_arranged_payment *part, int64_t amount)
 {
     struct tl_taking_plan taking = {.amount_minor = amount, .coming_minor = ch->unposted};
@@ -267,7 +267,7 @@ static void tell_once(struct tl_card_session *k, const struct tl_mandate *m, con
 }
 
 /* A receipt may be another debt's, so it never makes a charge smaller. */
-static bool may_be_received(const struct charging *ch, int64_t amount)
+static bool may_be_received(const struct charge *ch, int64_t amount)
 {
     return ch->in_inbox > 0 && (ch->in_inbox >= amount ||
                                 amount > ch->debt->plan.owed_minor - ch->unposted - ch->in_inbox);
@@ -289,7 +289,7 @@ static void tell_held(struct tl_card_session *k, const struct tl_mandate *m, int
 
 /* NULL: the charge waits.  A stored fact loses its hold only once it is final, so the ledger is
  * read after the holds. */
-static const struct tl_clearance *clear(struct tl_card_session *k, struct charging *ch,
+static const struct tl_clearance *clear(struct tl_card_session *k, struct charge *ch,
                                         int32_t due_on)
 {
     const struct tl_id *debt = &ch->m->case_id;
@@ -318,7 +318,7 @@ static const struct tl_clearance *clear(struct tl_card_session *k, struct chargi
 }
 
 /* `checkout` is stored, and may have been sent before unless there is a clearance already. */
-static void send_part(struct tl_card_session *k, struct charging *ch,
+static void send_part(struct tl_card_session *k, struct charge *ch,
                       const struct tl_checkout *checkout, int32_t due_on,
                       const struct tl_clearance *clearance)
 {
@@ -330,7 +330,7 @@ static void send_part(struct tl_card_session *k, struct charging *ch,
         tell_once(k, ch->m, "fault", due_on, not_tried);
 }
 
-static void charge_part(struct tl_card_session *k, struct charging *ch,
+static void charge_part(struct tl_card_session *k, struct charge *ch,
                         const struct tl_arranged_payment *part, int64_t today)
 {
     const struct tl_mandate *m = ch->m;
@@ -379,11 +379,11 @@ static void charge_part(struct tl_card_session *k, struct charging *ch,
 
 /* The next installment may have fallen due during the wait for a notice.  Each look makes at most
  * one charge, because the next depends on its result. */
-static void charge(struct tl_card_session *k, struct charging *ch)
+static void charge(struct tl_card_session *k, struct charge *ch)
 {
     const int64_t today = day_begun(k->now_s, ch->m->currency);
     const struct tl_arranged_payment *latest = due_of(ch->m, &ch->debt->plan, today);
-    struct tl_debiting d;
+    struct tl_debit_session d;
 
     if (latest == NULL)
         return;
@@ -449,9 +449,9 @@ static void end(struct tl_card_session *k, const struct tl_mandate *m,
 }
 
 /* Of the result, only the flags last. */
-static struct charging look(struct tl_card_session *k, const struct tl_mandate *m)
+static struct charge look(struct tl_card_session *k, const struct tl_mandate *m)
 {
-    struct charging ch = {.m = m, .from_leaf = k->ws->book.db != NULL ? k->ws->book.next : 0};
+    struct charge ch = {.m = m, .from_leaf = k->ws->book.db != NULL ? k->ws->book.next : 0};
     bool live = false;
 
     k->status = k->processor->kind->is_live(k->processor, &live, k->why);
@@ -477,7 +477,7 @@ static struct charging look(struct tl_card_session *k, const struct tl_mandate *
 void tl_mandate_charge(struct tl_card_session *k, const char *id)
 {
     struct tl_mandate m;
-    struct charging ch;
+    struct charge ch;
 
     if (!tl_mandate_load(k, id, &m) || m.state != TL_MANDATE_ACTIVE)
         return;

@@ -146,14 +146,14 @@ void tl_checkout_show(struct tl_card_session *k, const char *id, struct tl_sink 
 
 /* ---- the tie-out ---- */
 
-struct tying {
+struct card_tie_out {
     struct tl_action_session *a;
     struct tl_json *rows;
     int64_t ledger[1000]; /* by currency */
     bool differs;
 };
 
-static void take_total(struct tying *t, const struct tl_db_row *row)
+static void take_total(struct card_tie_out *t, const struct tl_db_row *row)
 {
     static const char *const keys[] = {"currency", "paid_minor", "refunded_minor",
                                        "charged_back_minor"};
@@ -172,7 +172,7 @@ static void take_total(struct tying *t, const struct tl_db_row *row)
     tl_json_add(t->rows, total);
 }
 
-static void tie_out(struct tl_card_session *k, struct tying *t)
+static void tie_out(struct tl_card_session *k, struct card_tie_out *t)
 {
     /* A debt that has left the member no longer shows its balances, so its entries count as sent.
      */
@@ -284,7 +284,7 @@ enum tl_status tl_card_list(struct tl_workspace *ws, const struct tl_card_list_r
 {
     struct tl_json *take[] = {tl_json_array(), tl_json_array(), tl_json_array()};
     struct tl_action_session a;
-    struct tying t = {.a = &a, .rows = take[2]};
+    struct card_tie_out t = {.a = &a, .rows = take[2]};
     struct tl_json *overpaid;
     struct tl_json *ids;
     struct tl_card_session k;

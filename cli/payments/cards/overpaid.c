@@ -44,7 +44,7 @@ const struct tl_shape tl_overpayment_shape = {
 #define SINCE                                                                                      \
     OVERPAID("EXISTS (SELECT 1 FROM payment y WHERE y.case_id = c.case_id AND paid_day >= ?)")
 
-struct finding {
+struct overpaid_search {
     const struct tl_overpayments_request *request;
     struct tl_positions *positions;
     struct tl_json *rows;
@@ -74,7 +74,7 @@ static int64_t within_trust(const struct tl_cell *record, int64_t minor)
     return c.in_trust_minor < minor ? c.in_trust_minor : minor;
 }
 
-static void take_debt(struct finding *f, const struct tl_db_row *row)
+static void take_debt(struct overpaid_search *f, const struct tl_db_row *row)
 {
     static const char *const texts[] = {"case", "number", "customer"};
     const int64_t minor =
@@ -165,7 +165,7 @@ static void complete(struct tl_card_session *k, struct tl_positions *positions, 
 struct tl_json *tl_overpayments_find(struct tl_card_session *k, const char *debt,
                                      const struct tl_overpayments_request *request)
 {
-    struct finding f = {.request = request, .rows = tl_json_array()};
+    struct overpaid_search f = {.request = request, .rows = tl_json_array()};
     struct tl_positions positions = {.records = &k->ws->records};
     struct tl_casebook *book;
 

@@ -20,7 +20,7 @@ static int64_t unposted_of(const struct tl_course *c)
     return left < excess ? left : excess;
 }
 
-struct finding {
+struct typed_refund_search {
     struct tl_card_session *k;
     const struct tl_id *case_id;
     struct tl_returnable known[REFUNDS_MOST];
@@ -37,7 +37,7 @@ static void see(void *host, const struct tl_sighting *sighting)
 }
 
 /* One that the bank has paid did not go to the card. */
-static bool take_refund(struct finding *f, const struct tl_db_row *row)
+static bool take_refund(struct typed_refund_search *f, const struct tl_db_row *row)
 {
     struct typed_refund *refund = &f->refund[f->count];
     const int32_t on = (int32_t)tl_row_int(row, "day");
@@ -53,7 +53,7 @@ static bool take_refund(struct finding *f, const struct tl_db_row *row)
     return f->count < REFUNDS_MOST;
 }
 
-static void adopt(const struct finding *f, const struct typed_refund *refund,
+static void adopt(const struct typed_refund_search *f, const struct typed_refund *refund,
                   struct tl_checkout *checkout, size_t share, int64_t minor)
 {
     struct tl_course *c = &checkout->course;
@@ -105,7 +105,7 @@ void tl_checkout_adopt_refund(struct tl_card_session *k, struct tl_action_sessio
     if (minor <= 0 || (credit >= minor && has_ordered(k, checkout, minor)))
         return;
     for (size_t i = 0; i < c->shares && a->status == TL_OK; i++) {
-        struct finding f = {.k = k, .case_id = &c->share[i].case_id};
+        struct typed_refund_search f = {.k = k, .case_id = &c->share[i].case_id};
         struct tl_return_verdict verdict;
 
         TL_FEW_ROWS (

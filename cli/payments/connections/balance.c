@@ -35,7 +35,7 @@ const struct tl_column tl_balance_difference_columns[] = {
     TL_COLUMN("reason", "reason", TEXT, .rank = 4),
     TL_COLUMN_END};
 
-struct comparing {
+struct balance_comparison {
     struct tl_connection *connection;
     struct tl_db *db;
     struct tl_casebook *book;
@@ -54,7 +54,7 @@ struct side {
 
 /* ---- one case ---- */
 
-static const char *reason_of(const struct comparing *k, const struct side *books,
+static const char *reason_of(const struct balance_comparison *k, const struct side *books,
                              const struct tl_case *c)
 {
     const struct tl_listing_sums sums = tl_listing_sums(c);
@@ -84,7 +84,7 @@ static const char *reason_of(const struct comparing *k, const struct side *books
 }
 
 /* Without a source's name, other imported debts are none of the books' business. */
-static bool is_stray(const struct comparing *k, const struct tl_cell *id)
+static bool is_stray(const struct balance_comparison *k, const struct tl_cell *id)
 {
     const bool listed = k->source[0] == '\0';
 
@@ -96,7 +96,7 @@ static bool is_stray(const struct comparing *k, const struct tl_cell *id)
                         TL_VALUES(*id, k->source), 0) != 0;
 }
 
-static bool has_aside(const struct comparing *k, const struct tl_cell *case_id)
+static bool has_aside(const struct balance_comparison *k, const struct tl_cell *case_id)
 {
     const struct tl_mirror mirror = {k->connection->records, k->connection->name};
     struct tl_mirror_row row;
@@ -116,7 +116,7 @@ static void unreadable_take(void *found, const struct tl_stored_hold *hold)
 }
 
 /* The mirror then has an old figure, or none, and the hold tells of it. */
-static bool is_unreadable(const struct comparing *k, const struct tl_id *id)
+static bool is_unreadable(const struct balance_comparison *k, const struct tl_id *id)
 {
     bool found = false;
 
@@ -126,7 +126,7 @@ static bool is_unreadable(const struct comparing *k, const struct tl_id *id)
     return found;
 }
 
-static void difference_put(const struct comparing *k, const struct tl_cell key[2],
+static void difference_put(const struct balance_comparison *k, const struct tl_cell key[2],
                            const struct side *books, const struct tl_poll_case *found)
 {
     const struct tl_case *c = &found->c;
@@ -150,7 +150,7 @@ static void difference_put(const struct comparing *k, const struct tl_cell key[2
 
 static void case_compare(void *host, const char *hex, const struct tl_json *value)
 {
-    const struct comparing *k = host;
+    const struct balance_comparison *k = host;
     const struct tl_cell key[] = {tl_cell_text(k->connection->name), tl_cell_text(hex)};
     struct side books = {.known = false};
     struct tl_poll_case found;
@@ -183,7 +183,7 @@ static bool case_take(void *host, const struct tl_db_row *row)
     return true;
 }
 
-static void cases_compare(struct comparing *k, int64_t from_leaf)
+static void cases_compare(struct balance_comparison *k, int64_t from_leaf)
 {
     const struct tl_cell name = tl_cell_text(k->connection->name);
     struct tl_json *cases = tl_json_object();
@@ -204,7 +204,7 @@ static void cases_compare(struct comparing *k, int64_t from_leaf)
     tl_json_free(cases);
 }
 
-static void state_update(struct comparing *k, const struct tl_json *before, bool all)
+static void state_update(struct balance_comparison *k, const struct tl_json *before, bool all)
 {
     const struct tl_cell name = tl_cell_text(k->connection->name);
     const int64_t next = (int64_t)k->book->next;
@@ -234,7 +234,7 @@ static void state_update(struct comparing *k, const struct tl_json *before, bool
     tl_json_free(state);
 }
 
-static enum tl_status update(struct comparing *k, bool all, struct tl_why *why)
+static enum tl_status update(struct balance_comparison *k, bool all, struct tl_why *why)
 {
     struct tl_connection *connection = k->connection;
     struct tl_json *reading;
@@ -262,7 +262,7 @@ static enum tl_status update(struct comparing *k, bool all, struct tl_why *why)
 
 enum tl_status tl_balance_update(struct tl_connection *connection, bool all, struct tl_why *why)
 {
-    struct comparing k = {
+    struct balance_comparison k = {
         .connection = connection, .db = connection->records->db, .recorded = true};
 
     return update(&k, all, why);
@@ -281,14 +281,14 @@ static struct tl_json *row_of(const struct tl_connection *connection, int64_t cu
         TL_INT("books_minor", books_minor), TL_INT("ours_minor", ours_minor));
 }
 
-struct showing {
+struct balance_view {
     struct tl_connection *connection;
     const struct tl_json *books; /* their totals */
     struct tl_json *shown;       /* the currencies that have their row */
     struct tl_json *rows;
 };
 
-static void total_add(const struct showing *s, int64_t currency, int64_t more, int64_t count)
+static void total_add(const struct balance_view *s, int64_t currency, int64_t more, int64_t count)
 {
     char key[24];
     int64_t books = 0;
@@ -313,7 +313,7 @@ static bool number_take(void *host, const struct tl_label *label)
     return false;
 }
 
-static void difference_take(const struct showing *s, const struct tl_db_row *from)
+static void difference_take(const struct balance_view *s, const struct tl_db_row *from)
 {
     const struct tl_mirror mirror = {s->connection->records, s->connection->name};
     struct tl_json *row = row_of(s->connection, tl_row_int(from, "currency"),
@@ -347,11 +347,11 @@ static void difference_take(const struct showing *s, const struct tl_db_row *fro
 enum tl_status tl_balance_show(struct tl_connection *connection, struct tl_json *totals,
                                struct tl_json *differences, struct tl_why *why)
 {
-    struct comparing k = {.connection = connection, .db = connection->records->db};
+    struct balance_comparison k = {.connection = connection, .db = connection->records->db};
     const struct tl_cell cells[] = {tl_cell_text(connection->name),
                                     tl_cell_int(TL_BALANCE_DIFFERENCES_MAX)};
     const enum tl_status status = update(&k, false, why);
-    struct showing s = {.connection = connection, .rows = totals};
+    struct balance_view s = {.connection = connection, .rows = totals};
     struct tl_json *state;
 
     if (status != TL_OK)

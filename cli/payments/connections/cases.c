@@ -209,7 +209,7 @@ static void rows_bind(struct binding *b)
 
 /* ---- the source ---- */
 
-struct choosing {
+struct case_choice {
     struct tl_poll *p;
     const char *source;
     int64_t adopted;
@@ -237,7 +237,7 @@ static bool is_anothers(const struct tl_poll *p, const char *source)
 /* Lists that had these books' invoices, and not only a few of the same numbers. */
 static void source_weigh(void *host, const char *source, const struct tl_json *value)
 {
-    struct choosing *c = host;
+    struct case_choice *c = host;
     struct tl_db *db = c->p->mirror.records->db;
     int64_t adopted = 0;
 
@@ -269,7 +269,7 @@ static void source_weigh(void *host, const char *source, const struct tl_json *v
  * was paid since the last of them closes. */
 static enum tl_status source_choose(struct binding *b, struct tl_why *why)
 {
-    struct choosing c = {.p = b->p, .source = b->p->mirror.name};
+    struct case_choice c = {.p = b->p, .source = b->p->mirror.name};
 
     if (tl_json_get(b->p->reading, "source") != NULL)
         return TL_OK;

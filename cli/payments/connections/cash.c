@@ -30,7 +30,7 @@ struct part {
     size_t names;  /* that the payment has had on this case */
 };
 
-struct cashing {
+struct cash_receipts {
     struct tl_poll *p;
     struct tl_db *db;
     struct tl_batch batch;
@@ -40,7 +40,7 @@ struct cashing {
 };
 
 struct payment {
-    struct cashing *k;
+    struct cash_receipts *k;
     struct tl_mirror_row *row;
     char stem[TL_POLL_STEM_TEXT];
     char dated[TL_POLL_STEM_TEXT + 12u]; /* how the names of the right parts begin */
@@ -331,7 +331,7 @@ static void missing_parts_record(struct payment *y)
 
 /* ---- payments that another route has ---- */
 
-struct asking {
+struct cash_query {
     struct tl_payment_report report;
     struct tl_paid_parts parts;
     struct tl_paid_part **order;
@@ -345,7 +345,7 @@ struct asking {
     struct tl_payment_verdict verdict;
 };
 
-static void report_make(const struct payment *y, struct asking *q)
+static void report_make(const struct payment *y, struct cash_query *q)
 {
     int64_t asked = 0;
 
@@ -381,7 +381,7 @@ static bool may_be(const struct payment *y, const struct tl_paid_part *paid)
            !tl_written_is_apart(connection, &paid->case_id, paid->name);
 }
 
-static void parts_load(const struct payment *y, const struct part *first, struct asking *q)
+static void parts_load(const struct payment *y, const struct part *first, struct cash_query *q)
 {
     char customer[TL_WHY_MAX] = "";
     const uint32_t currency = y->row->record.currency;
@@ -412,7 +412,7 @@ static bool pays(const struct payment *y, const struct tl_paid_part *paid)
     return false;
 }
 
-static void known_add(const struct payment *y, struct asking *q, size_t from, size_t to)
+static void known_add(const struct payment *y, struct cash_query *q, size_t from, size_t to)
 {
     struct tl_known_payment known = tl_paid_parts_whole(q->order + from, to - from);
 
@@ -429,7 +429,7 @@ static void known_add(const struct payment *y, struct asking *q, size_t from, si
 }
 
 /* Some books have one check for several invoices as a payment for each. */
-static void known_gather(const struct payment *y, struct asking *q)
+static void known_gather(const struct payment *y, struct cash_query *q)
 {
     for (size_t to = q->ordered, from; to > 0; to = from) {
         for (from = to - 1u; from > 0 && tl_paid_parts_belong(q->order[from - 1u], q->order[from]);)
@@ -441,7 +441,7 @@ static void known_gather(const struct payment *y, struct asking *q)
     }
 }
 
-static void fit_link(struct payment *y, const struct asking *q)
+static void fit_link(struct payment *y, const struct cash_query *q)
 {
     for (size_t i = 0; i < q->count; i++)
         for (size_t at = q->span[i].from;
@@ -456,7 +456,7 @@ static void fit_link(struct payment *y, const struct asking *q)
 /* False: it is a recorded payment, or may be one.  In doubt only the balance follows the books. */
 static bool is_new(struct payment *y, const struct part *first, bool *doubt)
 {
-    struct asking *q = tl_mem_new(1, sizeof *q);
+    struct cash_query *q = tl_mem_new(1, sizeof *q);
     bool fresh;
 
     parts_load(y, first, q);
@@ -537,7 +537,7 @@ static void taken_back_note(const struct payment *y)
     tl_mem_free(found.record);
 }
 
-static void payment_follow(struct cashing *k, size_t place)
+static void payment_follow(struct cash_receipts *k, size_t place)
 {
     struct tl_mirror_row *row = &k->p->items.rows.at[place];
     const int32_t day = row->record.dated_on != TL_DATE_NONE ? row->record.dated_on : k->p->today;
@@ -562,7 +562,7 @@ static void payment_follow(struct cashing *k, size_t place)
 }
 
 /* Those that are gone come first, so that one that was entered again finds its link free. */
-static void payments_follow(struct cashing *k)
+static void payments_follow(struct cash_receipts *k)
 {
     struct tl_poll *p = k->p;
 
@@ -581,7 +581,7 @@ static void payments_follow(struct cashing *k)
     }
 }
 
-static enum tl_status batch_send(struct cashing *k, struct tl_why *why)
+static enum tl_status batch_send(struct cash_receipts *k, struct tl_why *why)
 {
     struct tl_workspace *ws = k->p->connection->ws;
     struct tl_import_result result;
@@ -600,7 +600,7 @@ static enum tl_status batch_send(struct cashing *k, struct tl_why *why)
 
 enum tl_status tl_poll_cash_record(struct tl_poll *p, bool *deferred, struct tl_why *why)
 {
-    struct cashing k = {
+    struct cash_receipts k = {
         .p = p, .db = p->mirror.records->db, .recorded = tl_json_object(), .fits = true};
     enum tl_status status;
 

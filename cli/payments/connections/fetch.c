@@ -12,7 +12,7 @@
 #define ROUNDS   4u
 #define KEY_TEXT 110u
 
-struct fetching {
+struct fetcher {
     struct tl_poll *p;
     struct tl_db *db;
     struct tl_mirror_arrival arrival;
@@ -31,7 +31,7 @@ static const char *key_of(char out[KEY_TEXT], enum tl_books_kind kind, const cha
     return out;
 }
 
-static void record_take(struct fetching *f, const struct tl_json *stored)
+static void record_take(struct fetcher *f, const struct tl_json *stored)
 {
     const struct tl_books_record record = tl_books_record_read(stored);
     char key[KEY_TEXT];
@@ -47,7 +47,7 @@ static void record_take(struct fetching *f, const struct tl_json *stored)
 
 static enum tl_status page_take(void *host, const struct tl_json *records, struct tl_why *why)
 {
-    struct fetching *f = host;
+    struct fetcher *f = host;
 
     if (tl_json_count(records) == 0)
         return TL_OK;
@@ -57,7 +57,7 @@ static enum tl_status page_take(void *host, const struct tl_json *records, struc
     return tl_records_commit(f->db, why);
 }
 
-static struct tl_books_reading pages_read(struct fetching *f, int64_t cursor_s)
+static struct tl_books_reading pages_read(struct fetcher *f, int64_t cursor_s)
 {
     struct tl_books_reading reading = {
         .cursor_s = cursor_s, .money_from = f->money_from, .take = page_take, .host = f};
@@ -68,7 +68,7 @@ static struct tl_books_reading pages_read(struct fetching *f, int64_t cursor_s)
 }
 
 /* At most once in a poll. */
-static void ask(struct fetching *f, enum tl_books_kind kind, const char *id)
+static void ask(struct fetcher *f, enum tl_books_kind kind, const char *id)
 {
     struct tl_json *record = NULL;
     struct tl_json *page;
@@ -88,7 +88,7 @@ static void ask(struct fetching *f, enum tl_books_kind kind, const char *id)
 }
 
 /* `sql` selects kinds and ids. */
-static void ask_each(struct fetching *f, const char *sql, const struct tl_cell *cells, size_t count)
+static void ask_each(struct fetcher *f, const char *sql, const struct tl_cell *cells, size_t count)
 {
     struct tl_json *keys = tl_json_array();
 
@@ -106,7 +106,7 @@ static void ask_each(struct fetching *f, const char *sql, const struct tl_cell *
 }
 
 /* A record that a full read lacks may have moved between two pages. */
-static void vanished_confirm(struct fetching *f)
+static void vanished_confirm(struct fetcher *f)
 {
     const struct tl_cell cells[] = {tl_cell_text(f->p->mirror.name), tl_cell_int(f->arrival.stamp),
                                     tl_cell_int(f->money_from)};
@@ -123,7 +123,7 @@ static void vanished_confirm(struct fetching *f)
 }
 
 /* One that a full read lacks is old and closed, or gone.  It matters only if it has a debt. */
-static void unreadable_confirm(struct fetching *f)
+static void unreadable_confirm(struct fetcher *f)
 {
     struct tl_json *all = tl_poll_unreadable_all(f->p);
 
@@ -145,13 +145,13 @@ static void unreadable_confirm(struct fetching *f)
 
 /* ---- partners ---- */
 
-static bool is_known(const struct fetching *f, enum tl_books_kind kind, const char *id)
+static bool is_known(const struct fetcher *f, enum tl_books_kind kind, const char *id)
 {
     return tl_db_number(f->db, "SELECT 1 FROM books_mirror WHERE name = ? AND kind = ? AND id = ?",
                         TL_VALUES(f->p->mirror.name, kind, id), 0) != 0;
 }
 
-static void need(struct fetching *f, enum tl_books_kind kind, const char *id)
+static void need(struct fetcher *f, enum tl_books_kind kind, const char *id)
 {
     if (id[0] != '\0' && !is_known(f, kind, id))
         ask(f, kind, id);
@@ -167,7 +167,7 @@ int64_t tl_poll_rest_of(const struct tl_poll *p, const struct tl_books_record *i
 }
 
 /* An invoice and its shares are in step while its rest stays as it was. */
-static void invoice_check(struct fetching *f, const struct tl_mirror_row *row)
+static void invoice_check(struct fetcher *f, const struct tl_mirror_row *row)
 {
     const struct tl_cell cells[] = {tl_cell_text(f->p->mirror.name), tl_cell_text(row->record.id)};
     const int64_t rest = tl_poll_rest_of(f->p, &row->record);
@@ -181,7 +181,7 @@ static void invoice_check(struct fetching *f, const struct tl_mirror_row *row)
     ask(f, TL_BOOKS_INVOICE, row->record.id);
 }
 
-static void shares_check(struct fetching *f, const struct tl_mirror_row *row)
+static void shares_check(struct fetcher *f, const struct tl_mirror_row *row)
 {
     if (row->record.kind == TL_BOOKS_CREDIT
             ? !f->p->first || row->record.dated_on < f->adopting_from
@@ -192,7 +192,7 @@ static void shares_check(struct fetching *f, const struct tl_mirror_row *row)
 }
 
 /* Some vendors show a merge only by moving the records and retiring the old customer. */
-static void move_check(struct fetching *f, const struct tl_mirror_row *row)
+static void move_check(struct fetcher *f, const struct tl_mirror_row *row)
 {
     const char *was = tl_json_get_str(row->notes, "customer");
     const struct tl_cell cells[] = {tl_cell_text(f->p->mirror.name), tl_cell_text(was)};
@@ -215,7 +215,7 @@ static void move_check(struct fetching *f, const struct tl_mirror_row *row)
 }
 
 /* An erased customer comes back only with a new debt. */
-static void customer_check(struct fetching *f, const struct tl_mirror_row *row)
+static void customer_check(struct fetcher *f, const struct tl_mirror_row *row)
 {
     const char *id = row->record.customer_id;
     const struct tl_cell cells[] = {tl_cell_text(f->p->mirror.name), tl_cell_text(id)};
@@ -232,7 +232,7 @@ static void customer_check(struct fetching *f, const struct tl_mirror_row *row)
     move_check(f, row);
 }
 
-static void row_check(struct fetching *f, const struct tl_mirror_row *row)
+static void row_check(struct fetcher *f, const struct tl_mirror_row *row)
 {
     if (row->record.kind == TL_BOOKS_CUSTOMER) {
         need(f, TL_BOOKS_CUSTOMER, row->record.parent_id);
@@ -247,7 +247,7 @@ static void row_check(struct fetching *f, const struct tl_mirror_row *row)
 }
 
 /* What one round reads may have partners of its own. */
-static void partners_read(struct fetching *f)
+static void partners_read(struct fetcher *f)
 {
     f->requests = 1;
     for (unsigned round = 0; round < ROUNDS && f->requests > 0 && f->status == TL_OK; round++) {
@@ -281,7 +281,7 @@ static int32_t adopting_from(const struct tl_poll *p, int32_t connected_on)
                                                               : connected_on - TL_FAR_DAYS;
 }
 
-static void days_choose(struct fetching *f)
+static void days_choose(struct fetcher *f)
 {
     const struct tl_poll *p = f->p;
     const int32_t connected_on =
@@ -299,8 +299,7 @@ static void days_choose(struct fetching *f)
 
 enum tl_status tl_poll_fetch(struct tl_poll *p, bool full, struct tl_why *why)
 {
-    struct fetching f = {
-        .p = p, .db = p->mirror.records->db, .asked = tl_json_object(), .why = why};
+    struct fetcher f = {.p = p, .db = p->mirror.records->db, .asked = tl_json_object(), .why = why};
     struct tl_books_reading reading;
 
     days_choose(&f);

@@ -14,7 +14,7 @@
 #define LINES_MAX  500u
 #define LEVELS_MAX 8u
 
-struct listing {
+struct item_lister {
     struct tl_poll *p;
     struct tl_live_list live;
     struct tl_live_row *item;
@@ -77,7 +77,7 @@ static const struct tl_open_customer *billed_of(struct tl_poll *p,
                : NULL;
 }
 
-static size_t customer_add(struct listing *l, const struct tl_mirror_row *row)
+static size_t customer_add(struct item_lister *l, const struct tl_mirror_row *row)
 {
     struct tl_poll *p = l->p;
     struct tl_open_list *list = &l->live.list;
@@ -93,7 +93,7 @@ static size_t customer_add(struct listing *l, const struct tl_mirror_row *row)
     return place - 1u;
 }
 
-static void unlisted_add(struct listing *l)
+static void unlisted_add(struct item_lister *l)
 {
     struct tl_poll *p = l->p;
     struct tl_open_list *list = &l->live.list;
@@ -130,7 +130,7 @@ static const char *key_of(struct tl_poll *p, const struct tl_mirror_row *row, co
                           number[0] != '\0' ? number : day, hex);
 }
 
-static void item_add(struct listing *l, const struct tl_mirror_row *row, int64_t open_minor)
+static void item_add(struct item_lister *l, const struct tl_mirror_row *row, int64_t open_minor)
 {
     static const enum tl_open_kind kinds[] = {[TL_BOOKS_INVOICE] = TL_OPEN_INVOICE,
                                               [TL_BOOKS_CREDIT] = TL_OPEN_CREDIT_MEMO,
@@ -161,7 +161,7 @@ static void item_add(struct listing *l, const struct tl_mirror_row *row, int64_t
 }
 
 /* A draft may be posted again, which a void would rule out. */
-static void closed_add(struct listing *l, const struct tl_mirror_row *row)
+static void closed_add(struct item_lister *l, const struct tl_mirror_row *row)
 {
     static const enum tl_open_skip reasons[TL_BOOKS_STATES] = {
         [TL_BOOKS_POSTED] = TL_SKIP_PAID,
@@ -179,7 +179,7 @@ static void closed_add(struct listing *l, const struct tl_mirror_row *row)
     l->closed[at] = (struct tl_live_row){row->case_id, true};
 }
 
-static void rows_add(struct listing *l)
+static void rows_add(struct item_lister *l)
 {
     const struct tl_poll *p = l->p;
 
@@ -199,13 +199,13 @@ static void rows_add(struct listing *l)
 
 /* ---- what the books have ---- */
 
-struct seeing {
+struct item_view {
     struct tl_listing listing;
     bool seen[TL_MOVEMENTS_MAX + 1u];
 };
 
 /* False: no movement is left for it. */
-static bool see(struct seeing *s, int64_t minor, int32_t day, int32_t within)
+static bool see(struct item_view *s, int64_t minor, int32_t day, int32_t within)
 {
     for (uint32_t i = 0; i < s->listing.movements; i++) {
         const struct tl_movement *m = &s->listing.movement[i];
@@ -233,14 +233,14 @@ static bool waits(void *host, const struct tl_case *c)
     return tl_written_waits_since(((struct tl_poll *)host)->connection, &c->id) != TL_DATE_NONE;
 }
 
-struct lacking {
+struct item_gaps {
     struct tl_db *book;
     bool found;
 };
 
 static void removed_take(void *host, const struct tl_sighting *sighting)
 {
-    struct lacking *l = host;
+    struct item_gaps *l = host;
 
     l->found = l->found ||
                tl_db_number(l->book,
@@ -252,7 +252,7 @@ static void removed_take(void *host, const struct tl_sighting *sighting)
 static bool lacks_payment(void *host, const struct tl_case *c, int32_t since_on)
 {
     const struct tl_poll *p = host;
-    struct lacking l = {p->book->db, false};
+    struct item_gaps l = {p->book->db, false};
 
     tl_sightings_where(p->mirror.records->db,
                        "case_id = ? AND route || '' = 'books' AND kind = 'reversal' AND linked = 1"
@@ -263,7 +263,7 @@ static bool lacks_payment(void *host, const struct tl_case *c, int32_t since_on)
 }
 
 /* The last day up to which every movement is either older than the lag or the books' own. */
-static int32_t seen_until(const struct tl_poll *p, const struct seeing *s, int32_t lagged)
+static int32_t seen_until(const struct tl_poll *p, const struct item_view *s, int32_t lagged)
 {
     int32_t until = lagged;
 
@@ -285,7 +285,7 @@ static int32_t complete_on(void *host, const struct tl_case *c, int32_t on,
 {
     const struct tl_poll *p = host;
     struct tl_body_listed sure = row;
-    struct seeing s = {.seen = {false}};
+    struct item_view s = {.seen = {false}};
     int32_t waiting_on;
     uint32_t ours;
 
@@ -332,7 +332,7 @@ static enum tl_status plan_apply(struct tl_poll *p, struct tl_reconcile *plan, s
     return status == TL_ERR_PARTIAL ? TL_OK : status;
 }
 
-static enum tl_status list_record(struct listing *l, struct tl_why *why)
+static enum tl_status list_record(struct item_lister *l, struct tl_why *why)
 {
     struct tl_poll *p = l->p;
     const struct tl_poll_request *asked = p->request;
@@ -363,9 +363,9 @@ enum tl_status tl_poll_items_record(struct tl_poll *p, struct tl_why *why)
 {
     const size_t room = p->items.rows.count + 1u;
     struct tl_json *unreadable = tl_poll_unreadable_cases(p);
-    struct listing l = {.p = p,
-                        .item = tl_mem_new(room, sizeof *l.item),
-                        .closed = tl_mem_new(room, sizeof *l.closed)};
+    struct item_lister l = {.p = p,
+                            .item = tl_mem_new(room, sizeof *l.item),
+                            .closed = tl_mem_new(room, sizeof *l.closed)};
     enum tl_status status;
 
     l.live = (struct tl_live_list){

@@ -148,14 +148,14 @@ static bool sets_terms(const struct tl_poll_request *request)
            request->debt_class != NULL || request->jurisdiction != NULL || request->lag_days != 0;
 }
 
-struct waiting {
+struct poll_waits {
     const struct tl_poll *p;
     struct tl_json *cases;
 };
 
 static void moved_take(void *host, const struct tl_stored_hold *hold)
 {
-    const struct waiting *w = host;
+    const struct poll_waits *w = host;
     char hex[TL_POLL_HEX];
 
     if (hold->debt != NULL &&
@@ -170,7 +170,7 @@ static void moved_take(void *host, const struct tl_stored_hold *hold)
 static void waiting_touch(const struct tl_poll *p)
 {
     struct tl_records *records = p->mirror.records;
-    struct waiting w = {p, tl_json_array()};
+    struct poll_waits w = {p, tl_json_array()};
 
     if (tl_json_get_int(p->reading, "waits_next") != (int64_t)p->book->next &&
         tl_gate_holds_exist(records))

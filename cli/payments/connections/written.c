@@ -190,13 +190,13 @@ int64_t tl_written_open(struct tl_connection *connection, const struct tl_id *ca
     return open > 0 ? open : 0;
 }
 
-struct showing {
+struct written_view {
     const struct tl_listing *listing;
     uint32_t shown;
 };
 
 /* A row has an amount and the payment's day; a reversal's own day is not known. */
-static void movement_take(struct showing *s, const struct tl_db_row *row)
+static void movement_take(struct written_view *s, const struct tl_db_row *row)
 {
     for (uint32_t i = 0; i < s->listing->movements; i++) {
         const struct tl_movement *m = &s->listing->movement[i];
@@ -216,7 +216,7 @@ uint32_t tl_written_shown(struct tl_connection *connection, struct tl_casebook *
 {
     const struct tl_mirror mirror = tl_outbox_mirror(connection);
     struct tl_outbox_rows rows = {0};
-    struct showing s = {.listing = listing};
+    struct written_view s = {.listing = listing};
     const struct tl_cell id = tl_cell_text(TL_ID_TEXT(case_id));
 
     tl_books_outbox_load(&mirror,

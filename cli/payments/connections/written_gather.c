@@ -25,7 +25,7 @@ struct paid {
     int64_t most;
 };
 
-struct gathering {
+struct charge_collector {
     struct tl_connection *connection;
     struct tl_mirror mirror;
     struct tl_casebook *book;
@@ -46,7 +46,7 @@ static bool is_named_well(enum tl_route route)
  * refund or what is left after one, has the payment's name with a suffix. */
 static bool movement_take(void *host, const struct tl_db_row *row)
 {
-    struct gathering *g = host;
+    struct charge_collector *g = host;
     struct paid one = {.first = row->cell[1].number, .day = row->cell[2].number};
     struct paid *at = NULL;
 
@@ -78,7 +78,7 @@ static void route_take(void *host, const struct tl_sighting *sighting)
 }
 
 /* A typed payment that a processor or the bank has since confirmed is theirs. */
-static const char *account_of(const struct gathering *g, const struct tl_cell *id,
+static const char *account_of(const struct charge_collector *g, const struct tl_cell *id,
                               const struct paid *paid)
 {
     unsigned routes = 1u << paid->route;
@@ -100,7 +100,7 @@ static const char *account_of(const struct gathering *g, const struct tl_cell *i
 }
 
 /* It has no number of a record, because a ledger that continues from a backup uses those again. */
-static void stem_of(const struct gathering *g, const char *hex, const struct paid *paid,
+static void stem_of(const struct charge_collector *g, const char *hex, const struct paid *paid,
                     char out[TL_OUTBOX_STEM_TEXT])
 {
     const bool well = is_named_well(paid->route);
@@ -111,7 +111,7 @@ static void stem_of(const struct gathering *g, const char *hex, const struct pai
     tl_mark_stem(g->mirror.records, identity, out);
 }
 
-static void row_update(const struct gathering *g, const struct tl_mirror_row *invoice,
+static void row_update(const struct charge_collector *g, const struct tl_mirror_row *invoice,
                        const struct paid *paid)
 {
     char hex[TL_OUTBOX_HEX];
@@ -147,7 +147,7 @@ static void row_update(const struct gathering *g, const struct tl_mirror_row *in
         tl_marked_touch(&g->mirror, &row);
 }
 
-static void case_gather(struct gathering *g, const char *hex)
+static void case_gather(struct charge_collector *g, const char *hex)
 {
     const struct tl_cell cell = tl_cell_text(hex);
     const struct tl_db_visitor visitor = {movement_take, g};
@@ -171,7 +171,7 @@ static void case_gather(struct gathering *g, const char *hex)
     tl_mirror_row_free(&invoice);
 }
 
-static void cases_gather(struct gathering *g, int64_t from_leaf)
+static void cases_gather(struct charge_collector *g, int64_t from_leaf)
 {
     struct tl_json *cases = tl_json_array();
 
@@ -192,10 +192,10 @@ enum tl_status tl_written_gather(struct tl_connection *connection, bool all, str
     struct tl_records *records = connection->records;
     struct tl_json *writing = tl_connection_slot_read(records, connection->name, TL_SLOT_WRITING);
     const int64_t from = tl_json_get_int(writing, "next");
-    struct gathering g = {.connection = connection,
-                          .mirror = tl_outbox_mirror(connection),
-                          .writing = writing,
-                          .from_on = tl_json_get_int(connection->settings, "connected_on")};
+    struct charge_collector g = {.connection = connection,
+                                 .mirror = tl_outbox_mirror(connection),
+                                 .writing = writing,
+                                 .from_on = tl_json_get_int(connection->settings, "connected_on")};
     enum tl_status status = tl_db_status(records->db, why);
 
     if (status == TL_OK && writing != NULL)

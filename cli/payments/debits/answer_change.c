@@ -46,10 +46,10 @@ static bool correct(struct tl_debit_account *account, const struct tl_bank_line 
     return false;
 }
 
-static struct tl_debit_answer change(struct tl_answering *a, const struct tl_case *c,
+static struct tl_debit_answer change(struct tl_debit_answers *a, const struct tl_case *c,
                                      const struct tl_bank_line *line)
 {
-    struct tl_debiting *d = &a->d;
+    struct tl_debit_session *d = &a->d;
     struct tl_debit_account account;
     bool done;
 
@@ -62,7 +62,7 @@ static struct tl_debit_answer change(struct tl_answering *a, const struct tl_cas
                 : TL_DOUBT("the notice of change cannot be applied to the account in the vault");
 }
 
-struct tl_debit_answer tl_answer_change(struct tl_answering *a, const struct tl_bank_line *line)
+struct tl_debit_answer tl_answer_change(struct tl_debit_answers *a, const struct tl_bank_line *line)
 {
     struct tl_debit_answer answer =
         TL_DOUBT("the notice of change is about an earlier authorization");

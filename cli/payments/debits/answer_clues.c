@@ -128,7 +128,7 @@ bool tl_answer_begins_word(const struct tl_bank_line *line, const char *words)
     return has_any(line, words, AT_WORD);
 }
 
-static void read_holder(struct tl_answering *a, const struct tl_id *id, const char *key)
+static void read_holder(struct tl_debit_answers *a, const struct tl_id *id, const char *key)
 {
     struct tl_debit_account account = {.holder = ""};
     struct tl_debit_case debt;
@@ -141,7 +141,7 @@ static void read_holder(struct tl_answering *a, const struct tl_id *id, const ch
     tl_wipe(&account, sizeof account);
 }
 
-bool tl_answer_names(struct tl_answering *a, const struct tl_bank_line *line,
+bool tl_answer_names(struct tl_debit_answers *a, const struct tl_bank_line *line,
                      const struct tl_debit *debit)
 {
     char key[TL_ID_TEXT_BYTES];
@@ -158,7 +158,7 @@ bool tl_answer_names(struct tl_answering *a, const struct tl_bank_line *line,
            has(line, name.text, strlen(holder) < NAME_MOST ? WHOLE_WORDS : AT_WORD);
 }
 
-enum tl_answer_tie tl_answer_tie(const struct tl_answering *a, const struct tl_debit *debit)
+enum tl_answer_tie tl_answer_tie(const struct tl_debit_answers *a, const struct tl_debit *debit)
 {
     return a->tie != NULL ? a->tie(a->host, &debit->case_id) : TL_TIE_NONE;
 }
@@ -172,7 +172,8 @@ static bool take_last(struct tl_debit *out, struct tl_debits list)
 }
 
 /* Another program may use the same trace numbers, so the rest of the line must agree. */
-static bool by_trace(struct tl_debit *out, struct tl_answering *a, const struct tl_bank_line *line)
+static bool by_trace(struct tl_debit *out, struct tl_debit_answers *a,
+                     const struct tl_bank_line *line)
 {
     const char *trace = line->trace;
     struct tl_cell serial;
@@ -187,7 +188,8 @@ static bool by_trace(struct tl_debit *out, struct tl_answering *a, const struct 
            (line->payer[0] == '\0' ? line->amount_minor != 0 : tl_answer_names(a, line, out));
 }
 
-bool tl_answer_debit(struct tl_debit *out, struct tl_answering *a, const struct tl_bank_line *line)
+bool tl_answer_debit(struct tl_debit *out, struct tl_debit_answers *a,
+                     const struct tl_bank_line *line)
 {
     char id[TL_DEBIT_ID];
     struct tl_cell cell;
@@ -198,7 +200,7 @@ bool tl_answer_debit(struct tl_debit *out, struct tl_answering *a, const struct 
     return take_last(out, tl_debits_where(&a->d, "id = ?", &cell, 1));
 }
 
-void tl_answer_proves(struct tl_answering *a, const struct tl_debit *debit)
+void tl_answer_proves(struct tl_debit_answers *a, const struct tl_debit *debit)
 {
     if (!debit->written)
         tl_db_put(a->d.db, "UPDATE debit_file SET written = 1 WHERE name = ?",

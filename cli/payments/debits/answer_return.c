@@ -50,7 +50,8 @@ static void code_of(char out[8], const struct tl_bank_line *line)
             (void)snprintf(out, 8, "%.3s", at);
 }
 
-static void warn_of(const struct tl_answering *a, const struct tl_debit *debit, const char *code)
+static void warn_of(const struct tl_debit_answers *a, const struct tl_debit *debit,
+                    const char *code)
 {
     const enum tl_return_class kind = tl_return_class(tl_bytes_str(code));
 
@@ -65,7 +66,7 @@ static void warn_of(const struct tl_answering *a, const struct tl_debit *debit, 
 }
 
 /* A second line about the same return can only add the code. */
-static void note_return(struct tl_answering *a, const struct tl_debit *debit, const char *code,
+static void note_return(struct tl_debit_answers *a, const struct tl_debit *debit, const char *code,
                         int32_t on)
 {
     const int64_t day = debit->state == TL_DEBIT_RETURNED ? debit->returned_on
@@ -88,7 +89,7 @@ static void note_return(struct tl_answering *a, const struct tl_debit *debit, co
 
 /* A return file may be made days after the bank took the money.  The earlier day counts, unless the
  * ledger has the reversal already. */
-static void note_charged(struct tl_answering *a, const struct tl_debit *debit,
+static void note_charged(struct tl_debit_answers *a, const struct tl_debit *debit,
                          const struct tl_bank_line *line, const char *entry)
 {
     const struct tl_cell day = tl_cell_int(line->booked_on);
@@ -101,7 +102,7 @@ static void note_charged(struct tl_answering *a, const struct tl_debit *debit,
               TL_VALUES(day, id, day));
 }
 
-void tl_debit_returned_by(struct tl_answering *a, const struct tl_debit *debit,
+void tl_debit_returned_by(struct tl_debit_answers *a, const struct tl_debit *debit,
                           const struct tl_bank_line *line, const char *entry)
 {
     char code[8];
@@ -121,7 +122,7 @@ bool tl_debit_returned_only_by(const struct tl_debit *debit, const struct tl_ban
     return strcmp(reason, tl_item_debit_return) == 0 && strcmp(code, debit->code) == 0;
 }
 
-static void note_doubt(struct tl_answering *a, const struct tl_debit *debit)
+static void note_doubt(struct tl_debit_answers *a, const struct tl_debit *debit)
 {
     if (a->item != NULL)
         tl_db_put(a->d.db, "INSERT INTO debit_doubt VALUES (?, ?) ON CONFLICT DO NOTHING",
@@ -129,7 +130,7 @@ static void note_doubt(struct tl_answering *a, const struct tl_debit *debit)
 }
 
 /* A statement's entry fitted this debit and another, and a person chose the other. */
-static bool went_to_another(struct tl_answering *a, const struct tl_debit *debit, int32_t on)
+static bool went_to_another(struct tl_debit_answers *a, const struct tl_debit *debit, int32_t on)
 {
     return debit->state == TL_DEBIT_SENT &&
            tl_db_number(a->d.db,
@@ -140,7 +141,8 @@ static bool went_to_another(struct tl_answering *a, const struct tl_debit *debit
 }
 
 /* A statement's entry with neither id nor code was taken for the latest of equal debits. */
-static bool was_taken_for_another(struct tl_answering *a, const struct tl_debit *debit, int32_t on)
+static bool was_taken_for_another(struct tl_debit_answers *a, const struct tl_debit *debit,
+                                  int32_t on)
 {
     return debit->state == TL_DEBIT_SENT &&
            tl_db_number(a->d.db,
@@ -152,7 +154,7 @@ static bool was_taken_for_another(struct tl_answering *a, const struct tl_debit 
 }
 
 /* The line may include the bank's fee, which is not the debtor's cost. */
-static struct tl_debit_answer judge(struct tl_answering *a, const struct tl_debit *debit,
+static struct tl_debit_answer judge(struct tl_debit_answers *a, const struct tl_debit *debit,
                                     const struct tl_bank_line *line, const char *entry)
 {
     char code[8];
@@ -177,7 +179,7 @@ static struct tl_debit_answer judge(struct tl_answering *a, const struct tl_debi
                                                                        : tl_item_debit_return);
 }
 
-static struct tl_debit_answer take(struct tl_answering *a, const struct tl_debit *debit,
+static struct tl_debit_answer take(struct tl_debit_answers *a, const struct tl_debit *debit,
                                    const struct tl_bank_line *line, const char *entry)
 {
     const struct tl_debit_answer answer = judge(a, debit, line, entry);
@@ -192,8 +194,9 @@ static struct tl_debit_answer take(struct tl_answering *a, const struct tl_debit
 /* ---- without an id ---- */
 
 /* The account's holder need not be the customer, whose other payments the register weighs. */
-static struct tl_returnable returnable_of(struct tl_answering *a, const struct tl_bank_line *line,
-                                          const char *entry, const struct tl_debit *debit)
+static struct tl_returnable returnable_of(struct tl_debit_answers *a,
+                                          const struct tl_bank_line *line, const char *entry,
+                                          const struct tl_debit *debit)
 {
     const bool returned = debit->state == TL_DEBIT_RETURNED;
     const enum tl_answer_tie tie = tl_answer_tie(a, debit);
@@ -219,7 +222,7 @@ static struct tl_return_report report_of(const struct tl_bank_line *line)
 }
 
 /* An old debit is certain only if the bank says that it returns a debit. */
-static bool is_certain(const struct tl_answering *a, const struct tl_bank_line *line,
+static bool is_certain(const struct tl_debit_answers *a, const struct tl_bank_line *line,
                        const struct tl_debit *debit)
 {
     const int32_t days = report_of(line).prompt_days;
@@ -229,7 +232,7 @@ static bool is_certain(const struct tl_answering *a, const struct tl_bank_line *
             (days > 0 && line->booked_on - debit->settle_on <= days));
 }
 
-static struct tl_debit_answer by_name(struct tl_answering *a, const struct tl_bank_line *line,
+static struct tl_debit_answer by_name(struct tl_debit_answers *a, const struct tl_bank_line *line,
                                       const char *entry, enum tl_scheme scheme)
 {
     struct tl_debits list = tl_debits_where(
@@ -271,7 +274,7 @@ static int64_t sum_of(const struct tl_debits *list, int64_t day)
 }
 
 /* The returns of one day, or all that no entry has charged yet.  It reverses nothing itself. */
-static struct tl_debit_answer by_lump(struct tl_answering *a, const struct tl_bank_line *line,
+static struct tl_debit_answer by_lump(struct tl_debit_answers *a, const struct tl_bank_line *line,
                                       const char *entry, enum tl_scheme scheme)
 {
     struct tl_debits list =
@@ -305,7 +308,7 @@ static struct tl_debit_answer by_lump(struct tl_answering *a, const struct tl_ba
                 : TL_NO_ANSWER;
 }
 
-struct tl_debit_answer tl_answer_return(struct tl_answering *a, const struct tl_bank_line *line,
+struct tl_debit_answer tl_answer_return(struct tl_debit_answers *a, const struct tl_bank_line *line,
                                         const char *entry)
 {
     struct tl_debit_answer answer;
@@ -326,7 +329,7 @@ struct tl_debit_answer tl_answer_return(struct tl_answering *a, const struct tl_
 
 /* ---- rejections ---- */
 
-static struct tl_debit_answer reject(struct tl_answering *a, const struct tl_debit *debit,
+static struct tl_debit_answer reject(struct tl_debit_answers *a, const struct tl_debit *debit,
                                      const struct tl_bank_line *line, bool alone)
 {
     const struct tl_cell cells[] = {tl_cell_int(TL_DEBIT_CANCELED), tl_cell_int(a->d.today),
@@ -348,7 +351,8 @@ static struct tl_debit_answer reject(struct tl_answering *a, const struct tl_deb
     return TL_TAKEN("the bank has rejected the debit or its file");
 }
 
-struct tl_debit_answer tl_answer_rejection(struct tl_answering *a, const struct tl_bank_line *line)
+struct tl_debit_answer tl_answer_rejection(struct tl_debit_answers *a,
+                                           const struct tl_bank_line *line)
 {
     const struct tl_cell name = tl_cell_text(line->batch_ref);
     struct tl_debit_answer answer = TL_NO_ANSWER;

@@ -22,7 +22,7 @@ struct tl_lump {
     int64_t sum_minor[SUMS]; /* of all; less the canceled; less the rejected too */
 };
 
-static void take_lump(struct tl_answering *a, const struct tl_db_row *row)
+static void take_lump(struct tl_debit_answers *a, const struct tl_db_row *row)
 {
     struct tl_lump lump = {.scheme = row->cell[1].number, .settle_on = row->cell[2].number};
 
@@ -43,7 +43,7 @@ static void take_lump(struct tl_answering *a, const struct tl_db_row *row)
 #define LUMPS(name, by)                                                                            \
     "SELECT " name ", scheme, settle_on" SUMMED " FROM debit WHERE settle_on >= ? GROUP BY " by
 
-void tl_answering_begin(struct tl_answering *a, int32_t from_on)
+void tl_answering_begin(struct tl_debit_answers *a, int32_t from_on)
 {
     static const char *const kinds[] = {LUMPS("batch", "1, 2, 3"), LUMPS("file", "1, 2, 3"),
                                         LUMPS("''", "2, 3")};
@@ -56,13 +56,13 @@ void tl_answering_begin(struct tl_answering *a, int32_t from_on)
             take_lump(a, row);
 }
 
-void tl_answering_end(struct tl_answering *a)
+void tl_answering_end(struct tl_debit_answers *a)
 {
     tl_mem_free(a->lump);
     tl_json_free(a->holders);
 }
 
-static void confirm(struct tl_answering *a, const struct tl_debit *debit, const char *entry,
+static void confirm(struct tl_debit_answers *a, const struct tl_debit *debit, const char *entry,
                     bool deposit)
 {
     tl_answer_proves(a, debit);
@@ -82,7 +82,7 @@ static void confirm(struct tl_answering *a, const struct tl_debit *debit, const 
 
 /* ---- what the line says ---- */
 
-static struct tl_debits debits_of(struct tl_answering *a, const struct tl_lump *lump)
+static struct tl_debits debits_of(struct tl_debit_answers *a, const struct tl_lump *lump)
 {
     const struct tl_cell name = tl_cell_text(lump->name);
     const struct tl_cell cells[] = {tl_cell_int(lump->settle_on), tl_cell_int(lump->scheme), name,
@@ -94,7 +94,7 @@ static struct tl_debits debits_of(struct tl_answering *a, const struct tl_lump *
                            4);
 }
 
-static bool is_collection(const struct tl_answering *a, const struct tl_bank_line *line,
+static bool is_collection(const struct tl_debit_answers *a, const struct tl_bank_line *line,
                           int64_t scheme)
 {
     const struct tl_originator *o = &a->originator[scheme];
@@ -104,7 +104,7 @@ static bool is_collection(const struct tl_answering *a, const struct tl_bank_lin
 }
 
 /* It says who paid, or how, and so is somebody's own payment. */
-static bool is_another(const struct tl_answering *a, const struct tl_bank_line *line,
+static bool is_another(const struct tl_debit_answers *a, const struct tl_bank_line *line,
                        int64_t scheme)
 {
     const struct tl_bank_line payer = {.payer = line->payer, .text = ""};
@@ -117,8 +117,8 @@ static bool is_another(const struct tl_answering *a, const struct tl_bank_line *
 /* ---- what it may be ---- */
 
 /* A known payment's `host` is the list of its debits. */
-struct asking {
-    struct tl_answering *a;
+struct answer_query {
+    struct tl_debit_answers *a;
     const struct tl_bank_line *line;
     struct tl_payment_report report;
     struct tl_known_payment known[TL_KNOWN_MAX];
@@ -133,7 +133,7 @@ static bool has_amount(const struct tl_bank_line *line, int64_t scheme, int64_t 
 }
 
 /* It takes over the list.  The debits have come back, or were canceled, only if all have. */
-static void add_known(struct asking *q, struct tl_known_payment known, struct tl_debits list)
+static void add_known(struct answer_query *q, struct tl_known_payment known, struct tl_debits list)
 {
     bool stands = false;
 
@@ -160,7 +160,7 @@ static void add_known(struct asking *q, struct tl_known_payment known, struct tl
     q->known[q->count++] = known;
 }
 
-static void add_debit(struct asking *q, const struct tl_debit *debit, enum tl_known_tie tie)
+static void add_debit(struct answer_query *q, const struct tl_debit *debit, enum tl_known_tie tie)
 {
     const struct tl_debits list = {.item = tl_mem_new(1, sizeof *debit), .count = 1};
     const bool equal = has_amount(q->line, debit->scheme, debit->amount_minor);
@@ -172,7 +172,7 @@ static void add_debit(struct asking *q, const struct tl_debit *debit, enum tl_kn
               list);
 }
 
-static void add_payers_debits(struct asking *q, enum tl_scheme scheme)
+static void add_payers_debits(struct answer_query *q, enum tl_scheme scheme)
 {
     const struct tl_bank_line *line = q->line;
     struct tl_debits list = tl_debits_where(
@@ -190,7 +190,7 @@ static void add_payers_debits(struct asking *q, enum tl_scheme scheme)
     tl_mem_free(list.item);
 }
 
-static enum tl_known_tie tie_of_sum(const struct tl_answering *a, const struct tl_debits *list)
+static enum tl_known_tie tie_of_sum(const struct tl_debit_answers *a, const struct tl_debits *list)
 {
     for (size_t i = 0; i < list->count; i++)
         if (tl_answer_tie(a, &list->item[i]) <= TL_TIE_ITS)
@@ -199,7 +199,7 @@ static enum tl_known_tie tie_of_sum(const struct tl_answering *a, const struct t
 }
 
 /* The sums of the line's amount; with a `name`, only those of that file or batch. */
-static void add_sums(struct asking *q, const char *name)
+static void add_sums(struct answer_query *q, const char *name)
 {
     for (size_t at = 0; at < q->a->lumps; at++) {
         const struct tl_lump *lump = &q->a->lump[at];
@@ -222,7 +222,7 @@ static void add_sums(struct asking *q, const char *name)
 }
 
 /* Gives a doubt that no debit can lift; or NULL. */
-static const char *gather(struct asking *q)
+static const char *gather(struct answer_query *q)
 {
     const struct tl_bank_line *line = q->line;
     char name[TL_DEBIT_ID];
@@ -254,7 +254,7 @@ static const char *gather(struct asking *q)
 
 /* ---- the answer ---- */
 
-static const char *doubt_of(const struct asking *q, const struct tl_known_payment *k)
+static const char *doubt_of(const struct answer_query *q, const struct tl_known_payment *k)
 {
     const bool sum = k->kind == TL_KNOWN_BATCH;
 
@@ -274,7 +274,7 @@ static const char *doubt_of(const struct asking *q, const struct tl_known_paymen
     return "it fits a returned debit, but may be the debtor's own payment";
 }
 
-static struct tl_debit_answer take(const struct asking *q, const struct tl_known_payment *k,
+static struct tl_debit_answer take(const struct answer_query *q, const struct tl_known_payment *k,
                                    const char *entry)
 {
     const struct tl_debits *list = k->host;
@@ -287,12 +287,12 @@ static struct tl_debit_answer take(const struct asking *q, const struct tl_known
                         : "it confirms a debit");
 }
 
-static struct tl_debit_answer credit(struct tl_answering *a, const struct tl_bank_line *line,
+static struct tl_debit_answer credit(struct tl_debit_answers *a, const struct tl_bank_line *line,
                                      const char *entry)
 {
     struct tl_payment_verdict verdict = {.fits = 0};
     struct tl_debit_answer answer;
-    struct asking q;
+    struct answer_query q;
     const char *doubt;
 
     q.a = a;
@@ -313,7 +313,7 @@ static struct tl_debit_answer credit(struct tl_answering *a, const struct tl_ban
     return answer;
 }
 
-struct tl_debit_answer tl_debits_answer(struct tl_answering *a, const struct tl_bank_line *line,
+struct tl_debit_answer tl_debits_answer(struct tl_debit_answers *a, const struct tl_bank_line *line,
                                         const char *entry)
 {
     if (!tl_debiting_ok(&a->d) || line->kind == TL_LINE_ORDER)

@@ -28,8 +28,8 @@ enum tl_answer_tie {
     TL_TIE_OTHER_INVOICE
 };
 
-struct tl_answering {
-    struct tl_debiting d;
+struct tl_debit_answers {
+    struct tl_debit_session d;
     bool dry_run;
     const char *item; /* the register's entry for the line at hand; or NULL */
     bool nameless;    /* that line names no customer and no invoice */
@@ -44,15 +44,15 @@ struct tl_answering {
 };
 
 /* Set `d`, with its reporting database, and `dry_run` first.  No line is older than `from_on`. */
-void tl_answering_begin(struct tl_answering *a, int32_t from_on);
+void tl_answering_begin(struct tl_debit_answers *a, int32_t from_on);
 /* `entry` is the line's identity on a statement.  It is NULL for a line of a return file or a
  * status report, which moves no money itself; such a return or rejection may come twice. */
-struct tl_debit_answer tl_debits_answer(struct tl_answering *a, const struct tl_bank_line *line,
+struct tl_debit_answer tl_debits_answer(struct tl_debit_answers *a, const struct tl_bank_line *line,
                                         const char *entry);
-void tl_answering_end(struct tl_answering *a);
+void tl_answering_end(struct tl_debit_answers *a);
 /* tl_debit_returned_by notes that the register has taken the line as the debit's return.  It needs
  * only `d`. */
-void tl_debit_returned_by(struct tl_answering *a, const struct tl_debit *debit,
+void tl_debit_returned_by(struct tl_debit_answers *a, const struct tl_debit *debit,
                           const struct tl_bank_line *line, const char *entry);
 
 /* Only this line's entry says that the debit came back: no report has added a code. */
@@ -67,19 +67,22 @@ bool tl_answer_id(char out[TL_DEBIT_ID], const struct tl_bank_line *line, const 
 bool tl_answer_says(const struct tl_bank_line *line, const char *words);
 /* The same, where a word of the line begins with it: RTN is in "Courtney" too. */
 bool tl_answer_begins_word(const struct tl_bank_line *line, const char *words);
-enum tl_answer_tie tl_answer_tie(const struct tl_answering *a, const struct tl_debit *debit);
+enum tl_answer_tie tl_answer_tie(const struct tl_debit_answers *a, const struct tl_debit *debit);
 /* It names the debit's account holder.  This reads the vault. */
-bool tl_answer_names(struct tl_answering *a, const struct tl_bank_line *line,
+bool tl_answer_names(struct tl_debit_answers *a, const struct tl_bank_line *line,
                      const struct tl_debit *debit);
 /* The debit that the line's id, or else its trace number, names. */
-bool tl_answer_debit(struct tl_debit *out, struct tl_answering *a, const struct tl_bank_line *line);
+bool tl_answer_debit(struct tl_debit *out, struct tl_debit_answers *a,
+                     const struct tl_bank_line *line);
 /* Notes that the bank got the debit's file. */
-void tl_answer_proves(struct tl_answering *a, const struct tl_debit *debit);
+void tl_answer_proves(struct tl_debit_answers *a, const struct tl_debit *debit);
 
-struct tl_debit_answer tl_answer_return(struct tl_answering *a, const struct tl_bank_line *line,
+struct tl_debit_answer tl_answer_return(struct tl_debit_answers *a, const struct tl_bank_line *line,
                                         const char *entry);
-struct tl_debit_answer tl_answer_rejection(struct tl_answering *a, const struct tl_bank_line *line);
-struct tl_debit_answer tl_answer_change(struct tl_answering *a, const struct tl_bank_line *line);
+struct tl_debit_answer tl_answer_rejection(struct tl_debit_answers *a,
+                                           const struct tl_bank_line *line);
+struct tl_debit_answer tl_answer_change(struct tl_debit_answers *a,
+                                        const struct tl_bank_line *line);
 
 #define TL_NO_ANSWER     ((struct tl_debit_answer){TL_ANSWER_NONE, ""})
 #define TL_TAKEN(reason) ((struct tl_debit_answer){TL_ANSWER_TAKEN, reason})

@@ -19,9 +19,9 @@
 
 #define SEPARATORS " \t\r\n,;/"
 
-struct authorizing {
+struct authorization {
     struct tl_action_session a;
-    struct tl_debiting d;
+    struct tl_debit_session d;
     const struct tl_debit_authorize_request *request;
     enum tl_scheme scheme;
     struct tl_originator originator;
@@ -42,7 +42,7 @@ static struct tl_facet facet_of(const struct tl_case *c)
 static int32_t warn_sent(struct tl_action_session *a, const struct tl_act_debt *debt,
                          int32_t from_on)
 {
-    struct tl_debiting d;
+    struct tl_debit_session d;
     struct tl_debits list = {.item = NULL};
     int32_t first_on;
 
@@ -72,7 +72,7 @@ static void take_number(char *out, size_t cap, const char *text, size_t len)
         (void)snprintf(out, cap, "?");
 }
 
-static void take_typed(struct tl_debit_account *account, const struct authorizing *z)
+static void take_typed(struct tl_debit_account *account, const struct authorization *z)
 {
     const char *text = z->request->account + strspn(z->request->account, SEPARATORS);
     char number[sizeof account->number];
@@ -92,7 +92,7 @@ static void take_typed(struct tl_debit_account *account, const struct authorizin
 }
 
 /* A mandate keeps its day of signing until it gets another reference. */
-static void take_request(struct tl_debit_account *account, const struct authorizing *z)
+static void take_request(struct tl_debit_account *account, const struct authorization *z)
 {
     const struct tl_debit_authorize_request *request = z->request;
     const bool renamed =
@@ -124,7 +124,7 @@ static bool is_same(const struct tl_debit_account *a, const struct tl_debit_acco
            strcmp(a->signed_on, b->signed_on) == 0 && strcmp(a->recording, b->recording) == 0;
 }
 
-static void note_former(struct authorizing *z, const struct tl_act_debt *debt)
+static void note_former(struct authorization *z, const struct tl_act_debt *debt)
 {
     tl_db_begin(z->d.db);
     tl_db_put(z->d.db, "UPDATE debit SET former = 1 WHERE case_id = ?",
@@ -135,7 +135,7 @@ static void note_former(struct authorizing *z, const struct tl_act_debt *debt)
 
 /* Returns whether the vault had something else.  It changes before the ledger does, so that no
  * authorization is ever for the old account. */
-static bool store_account(struct authorizing *z, const struct tl_act_debt *debt)
+static bool store_account(struct authorization *z, const struct tl_act_debt *debt)
 {
     struct tl_action_session *a = &z->a;
     struct tl_debit_account account[2];
@@ -165,7 +165,7 @@ static bool store_account(struct authorizing *z, const struct tl_act_debt *debt)
 /* ---- authorizing ---- */
 
 /* The next installment; or, after its plan has ended, a debit that did not stand; or 0. */
-static int64_t next_amount(const struct authorizing *z, const struct tl_case *c)
+static int64_t next_amount(const struct authorization *z, const struct tl_case *c)
 {
     struct tl_installments list = tl_installments_of(z->a.book, c);
     int64_t amount = 0;
@@ -183,7 +183,7 @@ static int64_t next_amount(const struct authorizing *z, const struct tl_case *c)
         TL_VALUES(TL_ID_TEXT(&c->id), z->first_on), 0);
 }
 
-static bool holds_already(struct authorizing *z, const struct tl_case *c,
+static bool holds_already(struct authorization *z, const struct tl_case *c,
                           const struct tl_body_autopay *body)
 {
     const struct tl_facet f = facet_of(c);
@@ -195,7 +195,7 @@ static bool holds_already(struct authorizing *z, const struct tl_case *c,
            !last.by_card && !last.plan_ended;
 }
 
-static void warn_of_grace(const struct authorizing *z, const struct tl_act_debt *debt)
+static void warn_of_grace(const struct authorization *z, const struct tl_act_debt *debt)
 {
     struct tl_installments list;
     int32_t needed = 0;
@@ -220,7 +220,7 @@ static void warn_of_grace(const struct authorizing *z, const struct tl_act_debt 
 }
 
 /* The contract knows only the latest authorization, and would flag a debit before its first day. */
-static void check_sent(struct authorizing *z, const struct tl_act_debt *debt)
+static void check_sent(struct authorization *z, const struct tl_act_debt *debt)
 {
     const int32_t settle_on = warn_sent(&z->a, debt, z->d.today + 1);
 
@@ -234,7 +234,7 @@ static void check_sent(struct authorizing *z, const struct tl_act_debt *debt)
 
 /* The contract takes the entry that comes last, whatever its date.  A return such as R07 revokes
  * without an entry of that type. */
-static void check_revoked(struct authorizing *z, const struct tl_act_debt *debt)
+static void check_revoked(struct authorization *z, const struct tl_act_debt *debt)
 {
     const int32_t revoked_on = facet_of(&debt->c).autopay_revoked_on;
     char day[11];
@@ -252,7 +252,7 @@ static void check_revoked(struct authorizing *z, const struct tl_act_debt *debt)
                     debt->number, day);
 }
 
-static void authorize(struct authorizing *z, size_t at)
+static void authorize(struct authorization *z, size_t at)
 {
     const struct tl_act_debt *debt = &z->a.debt[at];
     const struct tl_body_autopay body = {.amount_minor = z->amount != 0 ? z->amount : debt->share,
@@ -270,7 +270,7 @@ static void authorize(struct authorizing *z, size_t at)
                !changed && holds_already(z, &debt->c, &body) ? NULL : &body);
 }
 
-static void check_scheme(struct authorizing *z)
+static void check_scheme(struct authorization *z)
 {
     struct tl_action_session *a = &z->a;
 
@@ -288,7 +288,7 @@ static void check_scheme(struct authorizing *z)
 }
 
 /* A debit card's number looks much like an account's, and people read out the wrong one. */
-static void check_oral(struct authorizing *z)
+static void check_oral(struct authorization *z)
 {
     const struct tl_debit_authorize_request *request = z->request;
     const bool oral = request->type != NULL && strcasecmp(request->type, "tel") == 0;
@@ -312,7 +312,7 @@ static void check_oral(struct authorizing *z)
 }
 
 /* Leaves each debt's next installment in its share. */
-static void choose_debts(struct authorizing *z)
+static void choose_debts(struct authorization *z)
 {
     struct tl_action_session *a = &z->a;
     size_t count = 0;
@@ -334,7 +334,7 @@ enum tl_status tl_debit_authorize(struct tl_workspace *ws,
                                   const struct tl_debit_authorize_request *request,
                                   struct tl_sink *sink, struct tl_why *why)
 {
-    struct authorizing z = {.request = request};
+    struct authorization z = {.request = request};
     struct tl_action_session *a = &z.a;
     struct tl_settled settled = {0};
 

@@ -62,7 +62,7 @@ const struct tl_shape tl_debit_collect_shape = {
      {.key = "waiting", .list = true, .columns = waiting_columns}}};
 enum { DEBITS, FILES, WAITING, SECTIONS };
 
-struct gathering {
+struct debit_collector {
     struct tl_order order;
     size_t cap;
     size_t *earlier; /* of each item: tl_next_debit.earlier */
@@ -71,12 +71,12 @@ struct gathering {
 };
 
 struct collecting {
-    struct tl_debiting d;
+    struct tl_debit_session d;
     const struct tl_debit_collect_request *request;
     char *folder; /* absolute; free() */
     struct tl_gate gate;
     int32_t doubt_until_on;
-    struct gathering of[TL_SCHEMES];
+    struct debit_collector of[TL_SCHEMES];
     struct tl_json *section[SECTIONS];
     struct tl_json *fresh; /* the ids of the files that this run wrote */
     struct tl_settled settled;
@@ -145,7 +145,7 @@ static bool has_no_page(struct collecting *c, const struct tl_debit *debit)
     return false;
 }
 
-static const char *fault_of(const struct gathering *g, const struct tl_order_item *item,
+static const char *fault_of(const struct debit_collector *g, const struct tl_order_item *item,
                             int32_t used_on)
 {
     const enum tl_scheme scheme = g->order.originator.scheme;
@@ -167,7 +167,7 @@ static const char *fault_of(const struct gathering *g, const struct tl_order_ite
 static void gather(struct collecting *c, const struct tl_case *debt,
                    const struct tl_next_debit *coming)
 {
-    struct gathering *g = &c->of[coming->debit.scheme];
+    struct debit_collector *g = &c->of[coming->debit.scheme];
     struct tl_order_item item = {.debit = coming->debit};
     const char *fault;
 
@@ -240,7 +240,7 @@ static bool is_proven(struct collecting *c)
     return !is_held(c);
 }
 
-static void forget(struct gathering *g, size_t at)
+static void forget(struct debit_collector *g, size_t at)
 {
     g->order.count--;
     g->order.item[at] = g->order.item[g->order.count];
@@ -248,7 +248,7 @@ static void forget(struct gathering *g, size_t at)
     tl_wipe(&g->order.item[g->order.count], sizeof *g->order.item);
 }
 
-static void clear_each(struct collecting *c, struct gathering *g)
+static void clear_each(struct collecting *c, struct debit_collector *g)
 {
     struct tl_gate_verdict verdict;
 
@@ -263,7 +263,7 @@ static void clear_each(struct collecting *c, struct gathering *g)
     }
 }
 
-static bool drop_changed(struct collecting *c, struct gathering *g, uint64_t from_leaf)
+static bool drop_changed(struct collecting *c, struct debit_collector *g, uint64_t from_leaf)
 {
     const size_t before = g->order.count;
 
@@ -308,7 +308,7 @@ static void gather_anew(struct collecting *c)
 /* ---- new files ---- */
 
 /* Another run may have made a debit for the case while this one asked the node. */
-static void drop_taken(struct collecting *c, struct gathering *g)
+static void drop_taken(struct collecting *c, struct debit_collector *g)
 {
     size_t kept = 0;
 
@@ -322,7 +322,7 @@ static void drop_taken(struct collecting *c, struct gathering *g)
     g->order.count = kept;
 }
 
-static void make_file(struct collecting *c, struct gathering *g)
+static void make_file(struct collecting *c, struct debit_collector *g)
 {
     if (g->order.count == 0 || !tl_debiting_ok(&c->d))
         return;
@@ -385,14 +385,14 @@ static void make_files(struct collecting *c)
 
 #define LIVE "EXISTS (SELECT 1 FROM debit WHERE file = name AND state <> 2)"
 
-struct finishing {
+struct debit_finish {
     const struct tl_debit *debit;
     bool overtaken;
 };
 
 static void take_overtaken(void *host, const struct tl_overtaken *one)
 {
-    struct finishing *f = host;
+    struct debit_finish *f = host;
 
     f->overtaken = f->overtaken || strcmp(one->id, f->debit->id) == 0;
 }
@@ -405,7 +405,7 @@ static const struct tl_clearance *clear_file(struct collecting *c, const struct 
     const struct tl_debits debits = tl_debits_where(&c->d, "file = ?", TL_VALUES(file->order.id));
     const struct tl_clearance *clearance = NULL;
     struct tl_gate_verdict verdict = {.text = "it has no debits"};
-    struct finishing f = {.overtaken = false};
+    struct debit_finish f = {.overtaken = false};
 
     for (size_t i = 0; i < debits.count && (i > 0 ? clearance != NULL : is_proven(c)); i++)
         clearance = tl_gate_clear(&c->gate, TL_GATE_TAKE, &debits.item[i].case_id, &verdict);
@@ -492,7 +492,7 @@ static void show_today(struct collecting *c)
 
 static void write_again(struct collecting *c)
 {
-    struct tl_debiting *d = &c->d;
+    struct tl_debit_session *d = &c->d;
     struct tl_debit_files list =
         tl_debit_files_where(d, "name = ?", tl_cell_text(c->request->file));
     struct tl_debit_file *file = list.item;
@@ -526,7 +526,7 @@ static void write_again(struct collecting *c)
 static void begin(struct collecting *c)
 {
     const char *folder = c->request->folder != NULL ? c->request->folder : ".";
-    struct tl_debiting *d = &c->d;
+    struct tl_debit_session *d = &c->d;
 
     tl_debiting_shared(d);
     if (d->status == TL_OK && !c->request->dry_run)

@@ -23,8 +23,8 @@ bool tl_debit_file_is_named(const char *name)
 }
 
 /* One file, or none and a failure. */
-static struct tl_debit_files find(struct tl_debiting *d, struct tl_workspace *ws, const char *name,
-                                  struct tl_why *why)
+static struct tl_debit_files find(struct tl_debit_session *d, struct tl_workspace *ws,
+                                  const char *name, struct tl_why *why)
 {
     struct tl_debit_files list;
     char id[NAME_BYTES] = "";
@@ -43,7 +43,7 @@ static struct tl_debit_files find(struct tl_debiting *d, struct tl_workspace *ws
 enum tl_status tl_debit_file_describe(struct tl_workspace *ws, const char *name,
                                       struct tl_debit_file_facts *out, struct tl_why *why)
 {
-    struct tl_debiting d;
+    struct tl_debit_session d;
     struct tl_debit_files list = find(&d, ws, name, why);
 
     if (d.status == TL_OK) {
@@ -64,7 +64,7 @@ enum tl_status tl_debit_file_describe(struct tl_workspace *ws, const char *name,
 enum tl_status tl_debit_file_copy(struct tl_workspace *ws, const char *name, FILE *to,
                                   struct tl_json *cases, struct tl_why *why)
 {
-    struct tl_debiting d;
+    struct tl_debit_session d;
     struct tl_debit_files list = find(&d, ws, name, why);
 
     tl_debiting_book(&d);

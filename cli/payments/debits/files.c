@@ -51,7 +51,7 @@ void tl_order_free(struct tl_order *order)
     order->count = 0;
 }
 
-void tl_debit_file_path(char out[TL_PATH_MAX], struct tl_debiting *d, const char *folder,
+void tl_debit_file_path(char out[TL_PATH_MAX], struct tl_debit_session *d, const char *folder,
                         const struct tl_order *order)
 {
     char name[64];
@@ -86,7 +86,7 @@ static void take_file(struct tl_debit_files *list, const struct tl_db_row *row)
         (void)memcpy(file->digest.b, tl_row_bytes(row, "digest").ptr, TL_HASH_BYTES);
 }
 
-struct tl_debit_files tl_debit_files_where(struct tl_debiting *d, const char *condition,
+struct tl_debit_files tl_debit_files_where(struct tl_debit_session *d, const char *condition,
                                            struct tl_cell value)
 {
     struct tl_debit_files list = {.item = NULL};
@@ -104,14 +104,14 @@ struct tl_debit_files tl_debit_files_where(struct tl_debiting *d, const char *co
     return list;
 }
 
-static void note_written(struct tl_debiting *d, const char *id)
+static void note_written(struct tl_debit_session *d, const char *id)
 {
     tl_db_begin(d->db);
     tl_db_put(d->db, "UPDATE debit_file SET written = 1 WHERE name = ?", TL_VALUES(id));
     tl_debiting_commit(d);
 }
 
-void tl_debit_files_find(struct tl_debiting *d)
+void tl_debit_files_find(struct tl_debit_session *d)
 {
     struct tl_debit_files list = tl_debit_files_where(d, "written = ?", tl_cell_int(0));
 
@@ -148,7 +148,7 @@ static int in_order(const void *left, const void *right)
 }
 
 /* Trace numbers must rise within a batch, so a file does not span the point where they wrap. */
-static void number_items(struct tl_debiting *d, struct tl_order *order)
+static void number_items(struct tl_debit_session *d, struct tl_order *order)
 {
     int64_t serial = tl_db_number(d->db, "SELECT coalesce(max(serial), 0) FROM debit", NULL, 0, 0);
     unsigned batches = 0;
@@ -178,7 +178,7 @@ static uint32_t minute_now(void)
     return localtime_r(&now, &here) != NULL ? (uint32_t)(here.tm_hour * 60 + here.tm_min) : 0;
 }
 
-static void insert_file(struct tl_debiting *d, const struct tl_order *order, const char *path)
+static void insert_file(struct tl_debit_session *d, const struct tl_order *order, const char *path)
 {
     struct tl_buf bytes = bytes_of(order);
     const struct tl_hash digest = digest_of(tl_buf_bytes(&bytes));
@@ -192,7 +192,7 @@ static void insert_file(struct tl_debiting *d, const struct tl_order *order, con
     free_bytes(&bytes);
 }
 
-void tl_debit_file_store(struct tl_debiting *d, struct tl_order *order, const char *folder)
+void tl_debit_file_store(struct tl_debit_session *d, struct tl_order *order, const char *folder)
 {
     const struct tl_cell today[] = {tl_cell_int(d->today), tl_cell_int(order->originator.scheme)};
     char path[TL_PATH_MAX];
@@ -218,8 +218,8 @@ void tl_debit_file_store(struct tl_debiting *d, struct tl_order *order, const ch
 
 /* ---- writing ---- */
 
-static void write_bytes(struct tl_debiting *d, const struct tl_order *order, const char *folder,
-                        const struct tl_hash *expected)
+static void write_bytes(struct tl_debit_session *d, const struct tl_order *order,
+                        const char *folder, const struct tl_hash *expected)
 {
     struct tl_buf bytes = bytes_of(order);
     const struct tl_hash digest = digest_of(tl_buf_bytes(&bytes));
@@ -235,13 +235,14 @@ static void write_bytes(struct tl_debiting *d, const struct tl_order *order, con
     free_bytes(&bytes);
 }
 
-void tl_debit_file_write(struct tl_debiting *d, const struct tl_order *order, const char *folder)
+void tl_debit_file_write(struct tl_debit_session *d, const struct tl_order *order,
+                         const char *folder)
 {
     if (d->status == TL_OK)
         write_bytes(d, order, folder, NULL);
 }
 
-static void read_item(struct tl_debiting *d, struct tl_order_item *item)
+static void read_item(struct tl_debit_session *d, struct tl_order_item *item)
 {
     struct tl_debit_case debt;
 
@@ -254,7 +255,7 @@ static void read_item(struct tl_debiting *d, struct tl_order_item *item)
         d->status = TL_ERR_CONFLICT;
 }
 
-static struct tl_order order_again(struct tl_debiting *d, const struct tl_debit_file *file)
+static struct tl_order order_again(struct tl_debit_session *d, const struct tl_debit_file *file)
 {
     struct tl_debits debits = tl_debits_where(d, "file = ?", TL_VALUES(file->order.id));
     struct tl_order order = file->order;
@@ -268,7 +269,7 @@ static struct tl_order order_again(struct tl_debiting *d, const struct tl_debit_
     return order;
 }
 
-static void again_end(struct tl_debiting *d, struct tl_order *order)
+static void again_end(struct tl_debit_session *d, struct tl_order *order)
 {
     if (d->status == TL_ERR_CONFLICT)
         (void)tl_why_field(d->why, d->status, "unwritten",
@@ -278,7 +279,7 @@ static void again_end(struct tl_debiting *d, struct tl_order *order)
     tl_order_free(order);
 }
 
-void tl_debit_file_again(struct tl_debiting *d, const struct tl_debit_file *file,
+void tl_debit_file_again(struct tl_debit_session *d, const struct tl_debit_file *file,
                          const char *folder, const struct tl_clearance *clearance)
 {
     struct tl_order order = order_again(d, file);
@@ -290,7 +291,7 @@ void tl_debit_file_again(struct tl_debiting *d, const struct tl_debit_file *file
     again_end(d, &order);
 }
 
-void tl_debit_file_stream(struct tl_debiting *d, const struct tl_debit_file *file, FILE *to,
+void tl_debit_file_stream(struct tl_debit_session *d, const struct tl_debit_file *file, FILE *to,
                           struct tl_json *cases)
 {
     struct tl_order order = order_again(d, file);

@@ -55,7 +55,7 @@ static const char *state_of(const struct tl_debit *debit)
     return debit->credit[0] != '\0' ? "confirmed" : "posted";
 }
 
-struct tl_json *tl_debit_row_begin(struct tl_debiting *d, const struct tl_debit *debit)
+struct tl_json *tl_debit_row_begin(struct tl_debit_session *d, const struct tl_debit *debit)
 {
     struct tl_json *row = tl_json_object();
     struct tl_debit_case debt;
@@ -72,7 +72,7 @@ struct tl_json *tl_debit_row_begin(struct tl_debiting *d, const struct tl_debit 
     return row;
 }
 
-struct tl_json *tl_debit_row(struct tl_debiting *d, const struct tl_debit *debit)
+struct tl_json *tl_debit_row(struct tl_debit_session *d, const struct tl_debit *debit)
 {
     struct tl_json *row = tl_debit_row_begin(d, debit);
     const char *const texts[][2] = {{"id", debit->id},       {"state", state_of(debit)},
@@ -89,7 +89,7 @@ struct tl_json *tl_debit_row(struct tl_debiting *d, const struct tl_debit *debit
     return row;
 }
 
-static void add_rows(struct tl_json *rows, struct tl_debiting *d, const char *condition,
+static void add_rows(struct tl_json *rows, struct tl_debit_session *d, const char *condition,
                      const struct tl_cell *cells, size_t count)
 {
     struct tl_debits list = tl_debits_where(d, condition, cells, count);
@@ -99,7 +99,8 @@ static void add_rows(struct tl_json *rows, struct tl_debiting *d, const char *co
     tl_mem_free(list.item);
 }
 
-static enum tl_status emit(struct tl_debiting *d, struct tl_sink *sink, struct tl_json *take[2])
+static enum tl_status emit(struct tl_debit_session *d, struct tl_sink *sink,
+                           struct tl_json *take[2])
 {
     if (tl_debiting_ok(d))
         return tl_emit(sink, &tl_debit_list_shape, take, d->why);
@@ -122,7 +123,7 @@ static void count_return(int64_t returns[RATES], const char *code)
 }
 
 /* The returns of the last 60 days, over the debits of the same days. */
-static void add_rates(struct tl_json *rows, struct tl_debiting *d)
+static void add_rates(struct tl_json *rows, struct tl_debit_session *d)
 {
     static const char *const names[RATES] = {"unauthorized", "administrative", "overall"};
     static const int64_t limit_bp[RATES] = {50, 300, 1500};
@@ -154,7 +155,8 @@ static void add_rates(struct tl_json *rows, struct tl_debiting *d)
 
 /* ---- listing ---- */
 
-static void add_named(struct tl_json *rows, struct tl_debiting *d, const char *name, int32_t since)
+static void add_named(struct tl_json *rows, struct tl_debit_session *d, const char *name,
+                      int32_t since)
 {
     const struct tl_target target = {.name = name};
     struct tl_action_session a;
@@ -171,7 +173,7 @@ enum tl_status tl_debit_list(struct tl_workspace *ws, const struct tl_debit_list
                              struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_json *take[] = {tl_json_array(), tl_json_array()};
-    struct tl_debiting d;
+    struct tl_debit_session d;
     struct tl_cell since;
 
     tl_debiting_open(&d, ws, why);
@@ -191,7 +193,7 @@ enum tl_status tl_debit_list(struct tl_workspace *ws, const struct tl_debit_list
 
 #define NAMED "(id = ? OR batch = ? OR file = ?)"
 
-static void check_cancel(struct tl_debiting *d, const struct tl_cell names[3])
+static void check_cancel(struct tl_debit_session *d, const struct tl_cell names[3])
 {
     struct tl_debits list = tl_debits_where(d, NAMED, names, 3);
 
@@ -214,7 +216,7 @@ enum tl_status tl_debit_cancel(struct tl_workspace *ws, const char *id, struct t
     struct tl_cell cells[] = {tl_cell_int(TL_DEBIT_CANCELED), name, name, name, name};
     struct tl_json *take[] = {tl_json_array(), NULL};
     struct tl_settled settled = {0};
-    struct tl_debiting d;
+    struct tl_debit_session d;
 
     tl_debiting_open(&d, ws, why);
     tl_debiting_shared(&d);

@@ -31,7 +31,7 @@ static enum tl_status note(struct tl_workspace *ws, struct tl_ask ask, struct tl
 
 static void note_overtaken(void *host, const struct tl_overtaken *one)
 {
-    struct tl_debiting *d = host;
+    struct tl_debit_session *d = host;
     char key[64];
     char text[TL_WHY_MAX + 1u];
 
@@ -46,7 +46,7 @@ static void note_overtaken(void *host, const struct tl_overtaken *one)
                          d->why);
 }
 
-static void follow(struct tl_debiting *d)
+static void follow(struct tl_debit_session *d)
 {
     struct tl_followed followed = {.from = 0};
     struct tl_json *cases;
@@ -74,7 +74,7 @@ void tl_overtaken_note(struct tl_workspace *ws)
 {
     const uint32_t guest = ws->guest;
     struct tl_why why = {0};
-    struct tl_debiting d;
+    struct tl_debit_session d;
 
     tl_debiting_open(&d, ws, &why);
     if (d.status != TL_OK || d.records->apart || !tl_takings_exist(d.db))
@@ -150,7 +150,7 @@ void tl_held_debits_note(struct tl_workspace *ws)
     struct tl_debits ready = {.item = NULL};
     struct tl_gate_verdict verdict;
     struct tl_why why = {0};
-    struct tl_debiting d;
+    struct tl_debit_session d;
     struct tl_gate gate;
 
     tl_debiting_open(&d, ws, &why);

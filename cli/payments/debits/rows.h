@@ -8,8 +8,8 @@
 
 extern const struct tl_column tl_debit_columns[];
 /* A debit without an id is a planned one. */
-struct tl_json *tl_debit_row(struct tl_debiting *d, const struct tl_debit *debit);
+struct tl_json *tl_debit_row(struct tl_debit_session *d, const struct tl_debit *debit);
 /* Only the case, the installment and the amount. */
-struct tl_json *tl_debit_row_begin(struct tl_debiting *d, const struct tl_debit *debit);
+struct tl_json *tl_debit_row_begin(struct tl_debit_session *d, const struct tl_debit *debit);
 
 #endif

@@ -23,8 +23,8 @@
  * person may have reversed one. */
 #define RECENT_DAYS 14
 
-struct settling {
-    struct tl_debiting *d;
+struct debit_settler {
+    struct tl_debit_session *d;
     struct tl_submitter *submitter;
     size_t posted;
     size_t reversed;
@@ -34,9 +34,9 @@ struct settling {
     size_t at;
 };
 
-static bool send(struct settling *s, uint16_t type, int64_t on, const void *body)
+static bool send(struct debit_settler *s, uint16_t type, int64_t on, const void *body)
 {
-    struct tl_debiting *d = s->d;
+    struct tl_debit_session *d = s->d;
     const struct tl_typed_entry typed = {.entry = {.type = type,
                                                    .case_id = s->debit->case_id,
                                                    .value_date = (int32_t)on,
@@ -71,7 +71,7 @@ bool tl_debit_code_is_past(const struct tl_debit *debit, const char *code)
 }
 
 /* The payment cannot take the list's day: the contract judges a debit by its date. */
-static void note_posted(struct settling *s)
+static void note_posted(struct debit_settler *s)
 {
     s->posted++;
     if (s->c != NULL && s->debit->state == TL_DEBIT_SENT && tl_debit_listed_early(s->c, s->debit))
@@ -84,7 +84,7 @@ static void note_posted(struct settling *s)
 /* Staff and programs know a debit that is due (known_payments.h), so this finds only what was
  * entered before its day, or imported.  That may well be the debtor's own payment, and the debit
  * must post in any case, for its return's sake. */
-static void warn_of_twin(struct settling *s)
+static void warn_of_twin(struct debit_settler *s)
 {
     const struct tl_debit *debit = s->debit;
     const int64_t made_on = tl_db_number(s->d->db, "SELECT made_on FROM debit_file WHERE name = ?",
@@ -101,7 +101,7 @@ static void warn_of_twin(struct settling *s)
                 debit->id);
 }
 
-static void send_entries(struct settling *s)
+static void send_entries(struct debit_settler *s)
 {
     const struct tl_debit *debit = s->debit;
     const struct tl_bytes name = debit->posted ? tl_bytes_str(debit->id) : TL_BYTES_NONE;
@@ -129,7 +129,7 @@ static void send_entries(struct settling *s)
 }
 
 /* The bank's entry for the return is looked for around this day. */
-static int32_t reversed_on(const struct settling *s)
+static int32_t reversed_on(const struct debit_settler *s)
 {
     int32_t day = s->d->today;
 
@@ -142,7 +142,7 @@ static int32_t reversed_on(const struct settling *s)
     return day;
 }
 
-static void note_reversed_by_hand(struct settling *s)
+static void note_reversed_by_hand(struct debit_settler *s)
 {
     if (s->debit->state == TL_DEBIT_SENT &&
         tl_debit_on_ledger(s->d, s->c, TL_ENTRY_PAYMENT_REVERSAL, s->debit))
@@ -151,7 +151,7 @@ static void note_reversed_by_hand(struct settling *s)
                   TL_VALUES(TL_DEBIT_RETURNED, reversed_on(s), s->debit->id, TL_DEBIT_SENT));
 }
 
-static void send_all(struct settling *s, const struct tl_debits *list)
+static void send_all(struct debit_settler *s, const struct tl_debits *list)
 {
     for (s->at = 0; s->at < list->count && tl_debiting_ok(s->d); s->at++) {
         struct tl_debit_case debt;
@@ -167,9 +167,9 @@ static void send_all(struct settling *s, const struct tl_debits *list)
     }
 }
 
-static void flush(struct settling *s)
+static void flush(struct debit_settler *s)
 {
-    struct tl_debiting *d = s->d;
+    struct tl_debit_session *d = s->d;
     struct tl_submitted_counts done;
     union tl_body body;
     uint16_t type;
@@ -188,7 +188,7 @@ static void flush(struct settling *s)
 }
 
 /* The money has moved either way, so the entry stands and a person must look at it. */
-static bool warn_flagged(struct tl_debiting *d, const struct tl_debit *debit, uint64_t since)
+static bool warn_flagged(struct tl_debit_session *d, const struct tl_debit *debit, uint64_t since)
 {
     char hex[TL_ID_TEXT_BYTES];
 
@@ -203,7 +203,7 @@ static bool warn_flagged(struct tl_debiting *d, const struct tl_debit *debit, ui
     return true;
 }
 
-static void note_synced(struct tl_debiting *d, const struct tl_debits *list)
+static void note_synced(struct tl_debit_session *d, const struct tl_debits *list)
 {
     tl_db_begin(d->db);
     for (const struct tl_debit *debit = list->item; debit < list->item + list->count; debit++)
@@ -213,7 +213,7 @@ static void note_synced(struct tl_debiting *d, const struct tl_debits *list)
     tl_debiting_commit(d);
 }
 
-static void note_due(struct tl_debiting *d)
+static void note_due(struct tl_debit_session *d)
 {
     tl_db_begin(d->db);
     tl_db_put(
@@ -224,10 +224,10 @@ static void note_due(struct tl_debiting *d)
     tl_debiting_commit(d);
 }
 
-void tl_debits_settle(struct tl_debiting *d, struct tl_settled *sum)
+void tl_debits_settle(struct tl_debit_session *d, struct tl_settled *sum)
 {
     const struct tl_cell recent = tl_cell_int(d->today - RECENT_DAYS);
-    struct settling s = {.d = d};
+    struct debit_settler s = {.d = d};
     struct tl_debits list;
     uint64_t since;
 

@@ -15,7 +15,7 @@ struct tl_settled {
 
 /* tl_debits_settle posts the debits whose settlement day has come, and reverses those that were
  * returned or canceled.  It leaves d->book up to date, and adds to `sum`. */
-void tl_debits_settle(struct tl_debiting *d, struct tl_settled *sum);
+void tl_debits_settle(struct tl_debit_session *d, struct tl_settled *sum);
 /* tl_settled_tell says what a command has settled, once at its end.  It turns TL_OK into
  * TL_ERR_PARTIAL if the contract flagged a debit. */
 enum tl_status tl_settled_tell(struct tl_workspace *ws, const struct tl_settled *sum,

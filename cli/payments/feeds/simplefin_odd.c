@@ -65,7 +65,7 @@ bool tl_simplefin_odd_add(struct tl_bank_feed *feed, struct tl_json *odd,
     return went_out || tl_json_count(debts) > 0;
 }
 
-struct carrying {
+struct odd_record_carryover {
     struct tl_json *odd;
     int64_t since_on;
     int64_t before_on;
@@ -73,7 +73,7 @@ struct carrying {
 
 static void odd_carry(void *host, const char *key, const struct tl_json *record)
 {
-    const struct carrying *c = host;
+    const struct odd_record_carryover *c = host;
     const int64_t day = tl_json_get_int(record, "day");
 
     if (day >= c->since_on && day < c->before_on && tl_json_count(tl_json_get(record, "debts")) > 0)
@@ -83,6 +83,7 @@ static void odd_carry(void *host, const char *key, const struct tl_json *record)
 void tl_simplefin_odd_keep(struct tl_bank_feed *feed, struct tl_json *odd, int32_t before_on)
 {
     tl_json_each(tl_json_get(feed->taken, "unreadable"), odd_carry,
-                 &(struct carrying){odd, tl_json_get_int(feed->settings, "since_on"), before_on});
+                 &(struct odd_record_carryover){odd, tl_json_get_int(feed->settings, "since_on"),
+                                                before_on});
     tl_json_set(feed->taken, "unreadable", tl_json_keep(odd));
 }

@@ -29,7 +29,7 @@
 #define QUIET_DAYS     5 /* where the date may be that of the last movement */
 #define USD            840u
 
-struct reading {
+struct simplefin_reader {
     struct tl_bank_feed *feed;
     struct tl_json *sets; /* one for each window, oldest first */
     int32_t from_on;
@@ -44,7 +44,7 @@ struct reading {
 };
 
 struct account {
-    struct reading *r;
+    struct simplefin_reader *r;
     const char *number;
     const struct tl_currency *currency;
     const struct tl_json *known;
@@ -77,7 +77,7 @@ static int32_t first_day(const struct tl_bank_feed *feed, int32_t today)
 }
 
 /* It begins a day early, so that the first day is whole in any time zone. */
-static enum tl_status sets_read(struct reading *r, struct tl_why *why)
+static enum tl_status sets_read(struct simplefin_reader *r, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -252,7 +252,7 @@ static void windows_read(struct account *a, const char *id)
 /* ---- the bank's own date ---- */
 
 /* 0: the server does not say. */
-static int32_t balance_day(const struct reading *r, const struct tl_json *account)
+static int32_t balance_day(const struct simplefin_reader *r, const struct tl_json *account)
 {
     const int64_t time_s = tl_json_get_int(account, "balance-date");
 
@@ -274,7 +274,7 @@ static bool is_same_bank(const struct tl_json *a, const struct tl_json *b)
 static int32_t bank_day(const struct account *a, const char *id, const struct tl_json *before,
                         struct tl_json *after)
 {
-    const struct reading *r = a->r;
+    const struct simplefin_reader *r = a->r;
     const struct tl_json *set = tl_json_at(r->sets, tl_json_count(r->sets) - 1u);
     const struct tl_json *all = tl_json_get(set, "accounts");
     const struct tl_json *account = tl_simplefin_account(set, id);
@@ -319,7 +319,7 @@ static int32_t current_day(const struct account *a, int32_t bank_on, bool redate
 
 /* ---- the whole ---- */
 
-static void account_read(struct reading *r, const struct tl_json *chosen)
+static void account_read(struct simplefin_reader *r, const struct tl_json *chosen)
 {
     const char *id = tl_json_get_str(chosen, "id");
     const char *number = tl_json_get_str(chosen, "number");
@@ -353,7 +353,7 @@ static void account_read(struct reading *r, const struct tl_json *chosen)
     tl_mem_free(a.entry);
 }
 
-static enum tl_status file_deliver(struct reading *r, struct tl_why *why)
+static enum tl_status file_deliver(struct simplefin_reader *r, struct tl_why *why)
 {
     const struct tl_json *chosen = tl_json_get(r->feed->settings, "accounts");
     enum tl_status status = TL_OK;
@@ -378,7 +378,7 @@ static enum tl_status file_deliver(struct reading *r, struct tl_why *why)
     return status;
 }
 
-static enum tl_status verdict(const struct reading *r, struct tl_why *why)
+static enum tl_status verdict(const struct simplefin_reader *r, struct tl_why *why)
 {
     struct tl_bank_feed *feed = r->feed;
     char errors[TL_SIMPLEFIN_ERRORS_TEXT] = "";
@@ -414,11 +414,11 @@ static enum tl_status verdict(const struct reading *r, struct tl_why *why)
 
 enum tl_status tl_simplefin_feed_read(struct tl_bank_feed *feed, struct tl_why *why)
 {
-    struct reading r = {.feed = feed,
-                        .sets = tl_json_array(),
-                        .today = tl_today(),
-                        .accounts = tl_json_object(),
-                        .odd = tl_json_object()};
+    struct simplefin_reader r = {.feed = feed,
+                                 .sets = tl_json_array(),
+                                 .today = tl_today(),
+                                 .accounts = tl_json_object(),
+                                 .odd = tl_json_object()};
     enum tl_status status;
 
     feed->pause_s = POLL_S;

@@ -58,7 +58,7 @@ static void note_month(struct tl_reconcile *r, const struct tl_incoming_month *m
 
 enum tl_status tl_list_unremitted_find(struct tl_reconcile *r, struct tl_why *why)
 {
-    struct tl_incoming incoming;
+    struct tl_incoming_statement incoming;
     const enum tl_status status =
         tl_incoming_read(&incoming, r->ws, r->book, r->as_of - (int32_t)r->terms.lag_days + 1, why);
 
@@ -136,13 +136,13 @@ struct tl_agency_part tl_list_agency_part(struct tl_records *records, const stru
     return stored;
 }
 
-struct weighing {
+struct agency_weights {
     const struct tl_reconcile *r;
     const struct tl_case *c;
     struct tl_body_listed row;
 };
 
-static struct tl_listing_plan plan_less(const struct weighing *w, int64_t minor)
+static struct tl_listing_plan plan_less(const struct agency_weights *w, int64_t minor)
 {
     struct tl_body_listed row = w->row;
 
@@ -153,7 +153,7 @@ static struct tl_listing_plan plan_less(const struct weighing *w, int64_t minor)
 
 /* The collections that no list has shown and that the agency has not sent, if the contract would
  * take the row, less `minor`, to show one of them; or 0. */
-static int64_t taken_for_shown(const struct weighing *w, int64_t minor)
+static int64_t taken_for_shown(const struct agency_weights *w, int64_t minor)
 {
     const struct tl_listing_sums before = tl_listing_sums(w->c);
     const struct tl_listing_sums after = plan_less(w, minor).after;
@@ -174,8 +174,8 @@ static int64_t taken_for_shown(const struct weighing *w, int64_t minor)
 }
 
 /* The row, less `commission`, is explained, and shows the collections from `newest` back. */
-static bool is_booked_net(const struct weighing *w, const struct tl_commissions *all, size_t newest,
-                          int64_t commission)
+static bool is_booked_net(const struct agency_weights *w, const struct tl_commissions *all,
+                          size_t newest, int64_t commission)
 {
     const struct tl_listing_plan plan = plan_less(w, commission);
     int64_t shown = w->c->paid_minor + plan.after.ahead_minor;
@@ -187,7 +187,7 @@ static bool is_booked_net(const struct weighing *w, const struct tl_commissions 
 
 /* Remittances are booked in turn, and so are their commissions.  Those between are left.  False: no
  * such amount explains the row. */
-static bool commission_find(const struct weighing *w, int64_t *commission)
+static bool commission_find(const struct agency_weights *w, int64_t *commission)
 {
     struct tl_commissions all;
 
@@ -212,7 +212,7 @@ static bool commission_find(const struct weighing *w, int64_t *commission)
 }
 
 /* Connected books say whether they have a collection as a payment. */
-static bool is_booked(const struct weighing *w)
+static bool is_booked(const struct agency_weights *w)
 {
     return w->r->live != NULL &&
            tl_db_number(w->r->records->db,
@@ -222,7 +222,7 @@ static bool is_booked(const struct weighing *w)
 }
 
 /* The row less `minor`, or an earlier one, is taken to show money that the agency has not sent. */
-static bool rests_on_unsent(const struct weighing *w, int64_t minor)
+static bool rests_on_unsent(const struct agency_weights *w, int64_t minor)
 {
     struct tl_listing listing;
     int64_t unsent = 0;
@@ -243,7 +243,7 @@ static int64_t within(int64_t minor, int64_t most)
 
 /* The contract takes any decrease that is near a payment for it.  Where that would be money which
  * the books cannot have, the row goes to the contract as if they had it too. */
-static struct tl_agency_part part_of(const struct weighing *w, struct tl_agency_part last)
+static struct tl_agency_part part_of(const struct agency_weights *w, struct tl_agency_part last)
 {
     struct tl_agency_part now = {last.commission_minor,
                                  within(last.held_minor, noted(w->r, &w->c->id, TL_DATE_NONE))};
@@ -264,7 +264,7 @@ static struct tl_agency_part part_of(const struct weighing *w, struct tl_agency_
 void tl_list_agency_part_find(const struct tl_reconcile *r, struct tl_list_debt *debt,
                               const struct tl_case *c, struct tl_body_listed row)
 {
-    const struct weighing w = {r, c, row};
+    const struct agency_weights w = {r, c, row};
     struct tl_difference *d = &debt->difference;
     struct tl_agency_part last;
 

@@ -26,7 +26,7 @@
 
 /* ---- entries ---- */
 
-struct making {
+struct entry_builder {
     const struct tl_reconcile *r;
     struct tl_batch batch;
     size_t debt;
@@ -46,7 +46,7 @@ static bool is_as_billed(const struct tl_reconcile *r, const struct tl_open_item
 }
 
 /* The reference follows from the case's state, so two programs that saw the same send the same. */
-static void add_on(struct making *m, int32_t on, uint16_t type, const void *body)
+static void add_on(struct entry_builder *m, int32_t on, uint16_t type, const void *body)
 {
     char ref[TL_EXT_REF_MAX];
     const struct tl_list_debt *debt = &m->r->debt[m->debt];
@@ -64,7 +64,7 @@ static void add_on(struct making *m, int32_t on, uint16_t type, const void *body
     m->fits = m->fits && tl_batch_add_entry(&m->batch, &entry, body, m->debt + 1u);
 }
 
-static void add(struct making *m, uint16_t type, const void *body)
+static void add(struct entry_builder *m, uint16_t type, const void *body)
 {
     add_on(m, m->r->run.list_on + m->r->debt[m->debt].difference.later_by, type, body);
 }
@@ -75,7 +75,8 @@ static int32_t first_of(int32_t a, int32_t b)
 }
 
 /* It explains a part of what a new invoice lacks of its original amount. */
-static void add_earlier_write_off(struct making *m, const struct tl_open_item *item, int64_t lacks)
+static void add_earlier_write_off(struct entry_builder *m, const struct tl_open_item *item,
+                                  int64_t lacks)
 {
     const int64_t amount = item->written_off_minor < lacks ? item->written_off_minor : lacks;
     const struct tl_body_adjustment body = tl_write_off_body(amount);
@@ -85,7 +86,7 @@ static void add_earlier_write_off(struct making *m, const struct tl_open_item *i
         add(m, TL_ENTRY_ADJUSTMENT, &body);
 }
 
-static void add_opening(struct making *m, const struct tl_list_debt *debt,
+static void add_opening(struct entry_builder *m, const struct tl_list_debt *debt,
                         struct tl_body_agreement *body)
 {
     const struct tl_stated_facts row = tl_list_stated_facts(m->r, debt->item);
@@ -103,7 +104,7 @@ static void add_opening(struct making *m, const struct tl_list_debt *debt,
                                          .charged_off_on = TL_DATE_NONE});
 }
 
-static void add_new(struct making *m, const struct tl_list_debt *debt)
+static void add_new(struct entry_builder *m, const struct tl_list_debt *debt)
 {
     const struct tl_reconcile *r = m->r;
     const struct tl_open_item *item = debt->item;
@@ -135,7 +136,7 @@ static void add_new(struct making *m, const struct tl_list_debt *debt)
     add_earlier_write_off(m, item, body.principal_minor - item->open_minor);
 }
 
-static void add_debt(struct making *m, const struct tl_list_debt *debt)
+static void add_debt(struct entry_builder *m, const struct tl_list_debt *debt)
 {
     const struct tl_difference *d = &debt->difference;
     const struct tl_body_adjustment write_off = tl_write_off_body(d->write_off_minor);
@@ -153,7 +154,7 @@ static void add_debt(struct making *m, const struct tl_list_debt *debt)
         add(m, TL_ENTRY_LISTED, &d->body);
 }
 
-static enum tl_status entries_make(struct making *m, struct tl_why *why)
+static enum tl_status entries_make(struct entry_builder *m, struct tl_why *why)
 {
     m->usual_kind = tl_fact_answers_of(m->r->records, m->r->run.source).kind;
     for (m->debt = 0; m->debt < m->r->debts; m->debt++) {
@@ -202,7 +203,7 @@ static enum tl_status entries_send(struct tl_reconcile *r, struct tl_batch *batc
 
 enum tl_status tl_list_entries_send(struct tl_reconcile *r, struct tl_why *why)
 {
-    struct making m = {.r = r, .fits = true};
+    struct entry_builder m = {.r = r, .fits = true};
     enum tl_status status = entries_make(&m, why);
 
     if (status == TL_OK)
@@ -213,7 +214,7 @@ enum tl_status tl_list_entries_send(struct tl_reconcile *r, struct tl_why *why)
 
 /* ---- the member's records ---- */
 
-void tl_list_label_keep(struct tl_reconcile *r, struct tl_labeling *labeling,
+void tl_list_label_keep(struct tl_reconcile *r, struct tl_label_writer *labeling,
                         const struct tl_list_debt *debt)
 {
     const char *customer = tl_list_customer_of(r, debt)->key;
@@ -233,7 +234,7 @@ void tl_list_label_keep(struct tl_reconcile *r, struct tl_labeling *labeling,
 
 static enum tl_status records_write(struct tl_reconcile *r, struct tl_why *why)
 {
-    struct tl_labeling labeling;
+    struct tl_label_writer labeling;
     enum tl_status status = tl_list_reassigned_prepare(r, why);
 
     if (status == TL_OK)
@@ -341,7 +342,7 @@ static enum tl_status record(struct tl_reconcile *r, struct tl_batch *batch, str
 enum tl_status tl_reconcile_apply(struct tl_reconcile *plan, struct tl_why *why)
 {
     const struct tl_reconcile_counts counts = tl_reconcile_counts(plan);
-    struct making m = {.r = plan, .fits = true};
+    struct entry_builder m = {.r = plan, .fits = true};
     enum tl_status status;
 
     if (plan->customer == NULL || plan->run.number != 0)

@@ -256,7 +256,7 @@ struct numbered {
     size_t debt;
 };
 
-struct matching {
+struct debt_matcher {
     struct tl_reconcile *r;
     size_t known; /* debts before the first that a row added */
     struct numbered *index;
@@ -274,7 +274,7 @@ static int by_number(const void *a, const void *b)
     return order != 0 ? order : (x->debt > y->debt) - (x->debt < y->debt);
 }
 
-static void index_make(struct matching *m)
+static void index_make(struct debt_matcher *m)
 {
     m->index = tl_mem_new(m->known + 1u, sizeof *m->index);
     for (size_t i = 0; i < m->known; i++) {
@@ -291,7 +291,7 @@ struct range {
     size_t to;
 };
 
-static struct range range_of(const struct matching *m, const char *number)
+static struct range range_of(const struct debt_matcher *m, const char *number)
 {
     char *clean = text_new(tl_bytes_str(number));
     struct range range = {0, m->count};
@@ -310,7 +310,7 @@ static struct range range_of(const struct matching *m, const char *number)
     return range;
 }
 
-static struct tl_list_debt *in_source(const struct matching *m, struct range range)
+static struct tl_list_debt *in_source(const struct debt_matcher *m, struct range range)
 {
     struct tl_list_debt *found = NULL;
 
@@ -326,7 +326,7 @@ static struct tl_list_debt *in_source(const struct matching *m, struct range ran
 }
 
 /* An invoice that was imported without a source joins the first source that lists it. */
-static struct tl_list_debt *in_other_source(const struct matching *m, struct range range,
+static struct tl_list_debt *in_other_source(const struct debt_matcher *m, struct range range,
                                             const struct tl_open_item *item)
 {
     const char *customer = tl_list_customer_key(&m->r->list.customers[item->customer]);
@@ -352,7 +352,7 @@ static struct tl_list_debt *in_other_source(const struct matching *m, struct ran
 }
 
 /* A credit memo that was entered by hand has the row's number, but not its key. */
-static struct tl_list_debt *entered_by_hand(const struct matching *m,
+static struct tl_list_debt *entered_by_hand(const struct debt_matcher *m,
                                             const struct tl_open_item *item)
 {
     const char *customer = tl_list_customer_key(&m->r->list.customers[item->customer]);
@@ -371,7 +371,7 @@ static struct tl_list_debt *entered_by_hand(const struct matching *m,
 
 static bool take_erased(void *host, const struct tl_label *label)
 {
-    struct matching *m = host;
+    struct debt_matcher *m = host;
 
     if (label->erased && tl_bytes_eq(label->source, tl_bytes_str(m->r->run.source)))
         m->erased = debt_find(m->r, m->known, &label->case_id);
@@ -379,7 +379,7 @@ static bool take_erased(void *host, const struct tl_label *label)
 }
 
 /* Only the records can find the number of a person who was erased. */
-static struct tl_list_debt *of_erased(struct matching *m, const char *number)
+static struct tl_list_debt *of_erased(struct debt_matcher *m, const char *number)
 {
     m->erased = NULL;
     if (m->any_erased)
@@ -388,7 +388,8 @@ static struct tl_list_debt *of_erased(struct matching *m, const char *number)
     return m->erased;
 }
 
-static enum tl_status match(struct matching *m, const struct tl_open_item *item, struct tl_why *why)
+static enum tl_status match(struct debt_matcher *m, const struct tl_open_item *item,
+                            struct tl_why *why)
 {
     const struct range range = range_of(m, item->key);
     struct tl_list_debt *debt = in_source(m, range);
@@ -413,7 +414,7 @@ static enum tl_status match(struct matching *m, const struct tl_open_item *item,
     return TL_OK;
 }
 
-static struct tl_list_debt *live_debt(const struct matching *m, const struct tl_live_row *row)
+static struct tl_list_debt *live_debt(const struct debt_matcher *m, const struct tl_live_row *row)
 {
     struct tl_list_debt *debt = debt_find(m->r, m->known, &row->case_id);
 
@@ -424,7 +425,7 @@ static struct tl_list_debt *live_debt(const struct matching *m, const struct tl_
     return debt;
 }
 
-static void match_live(const struct matching *m)
+static void match_live(const struct debt_matcher *m)
 {
     const struct tl_live_list *live = m->r->live;
 
@@ -443,7 +444,7 @@ static void match_live(const struct matching *m)
     }
 }
 
-static enum tl_status match_all(struct matching *m, struct tl_why *why)
+static enum tl_status match_all(struct debt_matcher *m, struct tl_why *why)
 {
     const struct tl_open_list *list = &m->r->list;
     enum tl_status status = TL_OK;
@@ -463,7 +464,7 @@ static enum tl_status match_all(struct matching *m, struct tl_why *why)
 
 enum tl_status tl_list_debts_find(struct tl_reconcile *r, struct tl_why *why)
 {
-    struct matching m = {.r = r};
+    struct debt_matcher m = {.r = r};
     enum tl_status status = load(r, why);
 
     if (status != TL_OK)

@@ -22,7 +22,7 @@
 /* Composing letters can make a text three times as long. */
 #define CLEAN_BYTES (3u * TL_INVOICE_TEXT_MAX)
 
-struct invoicing {
+struct invoicer {
     const struct tl_invoice_request *request;
     struct tl_reconcile_request terms;
     struct tl_target target;
@@ -39,7 +39,7 @@ struct invoicing {
 /* ---- the row ---- */
 
 /* In the form that a list's cell gets. */
-static const char *cell(struct invoicing *v, const char *text, const char *field)
+static const char *cell(struct invoicer *v, const char *text, const char *field)
 {
     uint8_t memory[CLEAN_BYTES];
     struct tl_buf buf = tl_buf(memory, sizeof memory);
@@ -56,7 +56,7 @@ static const char *cell(struct invoicing *v, const char *text, const char *field
     return clean.len > 0 ? tl_texts_copy(&v->texts, (const char *)clean.ptr, clean.len) : "";
 }
 
-static void customer_read(struct invoicing *v)
+static void customer_read(struct invoicer *v)
 {
     const struct tl_invoice_customer *from = &v->request->customer;
     struct tl_open_customer *to = &v->customer;
@@ -81,14 +81,14 @@ static void customer_read(struct invoicing *v)
         tl_act_fail(&v->a, TL_ERR_USAGE, "email", "the email address has no @");
 }
 
-static int32_t day_read(struct invoicing *v, struct tl_day day, const char *field)
+static int32_t day_read(struct invoicer *v, struct tl_day day, const char *field)
 {
     if (day.given && (day.days < TL_DATE_MIN || day.days > TL_DATE_MAX))
         tl_act_fail(&v->a, TL_ERR_USAGE, field, "the date is out of range");
     return day.given ? day.days : TL_DATE_NONE;
 }
 
-static void item_read(struct invoicing *v)
+static void item_read(struct invoicer *v)
 {
     struct tl_open_item *item = &v->item;
 
@@ -111,7 +111,7 @@ static void item_read(struct invoicing *v)
 }
 
 /* What depends on the source's terms. */
-static void row_finish(struct invoicing *v)
+static void row_finish(struct invoicer *v)
 {
     const struct tl_open_customer *customer = &v->customer;
     const bool american = tl_list_is_american(v->r, customer->country);
@@ -132,7 +132,7 @@ static void row_finish(struct invoicing *v)
 
 /* ---- the plan ---- */
 
-static void plan_free(struct invoicing *v)
+static void plan_free(struct invoicer *v)
 {
     if (v->r != NULL)
         v->r->list = (struct tl_open_list){.items = NULL}; /* it was only lent */
@@ -141,7 +141,7 @@ static void plan_free(struct invoicing *v)
 }
 
 /* Two invoices of one customer at once would each miss the other's address. */
-static void lock(struct invoicing *v)
+static void lock(struct invoicer *v)
 {
     struct tl_action_session *a = &v->a;
     const char *customer = tl_list_customer_key(&v->customer);
@@ -157,7 +157,7 @@ static void lock(struct invoicing *v)
     tl_mem_free(linked);
 }
 
-static void plan(struct invoicing *v)
+static void plan(struct invoicer *v)
 {
     struct tl_action_session *a = &v->a;
     struct tl_reconcile *r;
@@ -186,7 +186,7 @@ static void plan(struct invoicing *v)
                     v->r->twin_source, v->r->twin_source[0] != '\0' ? "\"" : "");
 }
 
-static bool is_new(const struct invoicing *v)
+static bool is_new(const struct invoicer *v)
 {
     return v->a.status == TL_OK && v->debt->difference.kind == TL_CHANGE_NEW;
 }
@@ -194,7 +194,7 @@ static bool is_new(const struct invoicing *v)
 /* ---- recording ---- */
 
 /* Another program may have been first, and only the ledger can tell that from a denial. */
-static void plan_again(struct invoicing *v)
+static void plan_again(struct invoicer *v)
 {
     char *fault = v->debt->fault;
 
@@ -206,7 +206,7 @@ static void plan_again(struct invoicing *v)
     tl_mem_free(fault);
 }
 
-static void warn_of_address(const struct invoicing *v)
+static void warn_of_address(const struct invoicer *v)
 {
     const struct tl_list_customer *customer = tl_list_customer_of(v->r, v->debt);
 
@@ -218,7 +218,7 @@ static void warn_of_address(const struct invoicing *v)
                 "the invoice has no email, phone or postal address, so no reminder can go out");
 }
 
-static enum tl_status fields_store(struct invoicing *v, struct tl_why *why)
+static enum tl_status fields_store(struct invoicer *v, struct tl_why *why)
 {
     enum tl_status status = tl_list_fields_send(v->r, why);
 
@@ -229,7 +229,7 @@ static enum tl_status fields_store(struct invoicing *v, struct tl_why *why)
 }
 
 /* True: this call opened the case. */
-static bool record(struct invoicing *v)
+static bool record(struct invoicer *v)
 {
     struct tl_action_session *a = &v->a;
     bool opened = false;
@@ -257,7 +257,7 @@ static bool record(struct invoicing *v)
     return opened;
 }
 
-static void report(struct invoicing *v, bool opened, struct tl_sink *sink)
+static void report(struct invoicer *v, bool opened, struct tl_sink *sink)
 {
     struct tl_action_session *a = &v->a;
     const struct tl_list_debt *debt = v->debt;
@@ -292,12 +292,12 @@ static void report(struct invoicing *v, bool opened, struct tl_sink *sink)
 enum tl_status tl_invoice(struct tl_workspace *ws, const struct tl_invoice_request *request,
                           struct tl_sink *sink, struct tl_why *why)
 {
-    struct invoicing v = {.request = request,
-                          .terms = {.source = request->source,
-                                    .policy = request->policy,
-                                    .debt_class = request->debt_class,
-                                    .jurisdiction = request->jurisdiction},
-                          .target = {.currency = request->currency}};
+    struct invoicer v = {.request = request,
+                         .terms = {.source = request->source,
+                                   .policy = request->policy,
+                                   .debt_class = request->debt_class,
+                                   .jurisdiction = request->jurisdiction},
+                         .target = {.currency = request->currency}};
     bool opened;
 
     v.a = (struct tl_action_session){.ws = ws, .target = &v.target, .why = why, .on = tl_today()};

@@ -76,14 +76,14 @@ static void take_ended(struct tl_reconcile *r, struct tl_list_credit credit,
         keep(r, credit);
 }
 
-struct reducing {
+struct overpaid_reduction {
     struct tl_reconcile *r;
     struct tl_list_credit credit;
 };
 
 static bool take_reduction(void *host, const struct tl_db_row *row)
 {
-    struct reducing *reducing = host;
+    struct overpaid_reduction *reducing = host;
 
     reducing->credit.minor[0] = tl_row_int(row, "amount_minor");
     keep(reducing->r, reducing->credit);
@@ -107,7 +107,7 @@ static void take_reductions(struct tl_reconcile *r, struct tl_list_credit credit
                   " p.case_id = ? AND p.amount_minor < 0 AND l.void = 0 AND l.type IN"
                   " ('ADJUSTMENT', 'DISPUTE_RESOLVED') ORDER BY p.leaf",
                   TL_VALUES(TL_ID_TEXT(&c->id)),
-                  &(struct tl_db_visitor){take_reduction, &(struct reducing){r, credit}});
+                  &(struct tl_db_visitor){take_reduction, &(struct overpaid_reduction){r, credit}});
 }
 
 /* The debt was voided, settled or disputed in full, and the books still have its row. */

@@ -426,8 +426,8 @@ void tl_list_reassigned_warn(const struct tl_reconcile *r);
 /* Before the transaction of tl_list_reassigned_keep. */
 TL_MUST_USE enum tl_status tl_list_reassigned_prepare(struct tl_reconcile *r, struct tl_why *why);
 /* After tl_list_label_keep, in its transaction. */
-struct tl_labeling;
-void tl_list_reassigned_keep(struct tl_reconcile *r, struct tl_labeling *labeling,
+struct tl_label_writer;
+void tl_list_reassigned_keep(struct tl_reconcile *r, struct tl_label_writer *labeling,
                              struct tl_list_debt *debt);
 /* These record the moves on the ledger, and end their holds once the vault has the new customer. */
 TL_MUST_USE enum tl_status tl_list_reassigned_send(struct tl_reconcile *r, struct tl_why *why);
@@ -475,7 +475,7 @@ const struct tl_list_mark *tl_list_marks_of(const struct tl_reconcile *r, struct
 void tl_list_receipts_warn(const struct tl_reconcile *r);
 
 /* apply.c */
-void tl_list_label_keep(struct tl_reconcile *r, struct tl_labeling *labeling,
+void tl_list_label_keep(struct tl_reconcile *r, struct tl_label_writer *labeling,
                         const struct tl_list_debt *debt);
 /* tl_list_entries_send makes the plan's entries and sends them, outside any run. */
 TL_MUST_USE enum tl_status tl_list_entries_send(struct tl_reconcile *r, struct tl_why *why);

@@ -112,7 +112,7 @@ static bool is_moving(const struct tl_list_debt *debt)
            tl_list_debt_is_named(debt);
 }
 
-struct waiting {
+struct reassigned_waits {
     int32_t paid_on;
     bool began_before;
 };
@@ -124,7 +124,7 @@ static int32_t day_of(const struct tl_stored_hold *hold)
 
 static void take_wait(void *host, const struct tl_stored_hold *hold)
 {
-    struct waiting *w = host;
+    struct reassigned_waits *w = host;
 
     w->began_before =
         w->began_before || (hold->cause == TL_CAUSE_CHANGE_WAITS && day_of(hold) <= w->paid_on);
@@ -134,7 +134,7 @@ static void take_wait(void *host, const struct tl_stored_hold *hold)
  * it again. */
 static void hold_if_paid_meanwhile(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
-    struct waiting w = {debt->paid_on, false};
+    struct reassigned_waits w = {debt->paid_on, false};
 
     if (debt->difference.leaves_money)
         tl_stored_holds_of_debt(r->records, &debt->id,
@@ -150,7 +150,7 @@ static void hold_if_paid_meanwhile(const struct tl_reconcile *r, const struct tl
 }
 
 /* The label changes before the vault does, so the records must say what is left after a crash. */
-void tl_list_reassigned_keep(struct tl_reconcile *r, struct tl_labeling *labeling,
+void tl_list_reassigned_keep(struct tl_reconcile *r, struct tl_label_writer *labeling,
                              struct tl_list_debt *debt)
 {
     const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debt->id));
@@ -207,7 +207,7 @@ enum tl_status tl_list_reassigned_send(struct tl_reconcile *r, struct tl_why *wh
     return status;
 }
 
-struct settling {
+struct reassigned_settler {
     const struct tl_reconcile *r;
     bool *settled; /* by the debts' places */
 };
@@ -215,7 +215,7 @@ struct settling {
 /* The row has fallen, or the books have had their time to show the payment. */
 static void take_doubt(void *host, const struct tl_stored_hold *hold)
 {
-    const struct settling *s = host;
+    const struct reassigned_settler *s = host;
     const struct tl_list_debt *debt =
         hold->debt != NULL && strcmp(hold->subject, TL_MOVE_MONEY) == 0
             ? tl_list_debt_find(s->r, hold->debt)
@@ -228,7 +228,7 @@ static void take_doubt(void *host, const struct tl_stored_hold *hold)
 
 enum tl_status tl_list_reassigned_finish(struct tl_reconcile *r, struct tl_why *why)
 {
-    struct settling s = {r, tl_mem_new(r->debts + 1u, sizeof *s.settled)};
+    struct reassigned_settler s = {r, tl_mem_new(r->debts + 1u, sizeof *s.settled)};
 
     if (tl_gate_holds_exist(r->records))
         tl_stored_holds_of_cause(r->records, TL_CAUSE_CHANGE_WAITS,

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-struct counting {
+struct receipt_counter {
     const struct tl_reconcile *r;
     char last[TL_ITEM_ID + 1u]; /* the entry that was counted last */
     const char *number;         /* of the first one's debt */
@@ -37,7 +37,7 @@ static bool may_show(const struct tl_reconcile *r, struct tl_list_debt *debt, in
     return sum == (uint64_t)entry_minor;
 }
 
-static void take_share(struct counting *c, const struct tl_db_row *row)
+static void take_share(struct receipt_counter *c, const struct tl_db_row *row)
 {
     const struct tl_reconcile *r = c->r;
     struct tl_list_debt *debt = NULL;
@@ -55,7 +55,7 @@ static void take_share(struct counting *c, const struct tl_db_row *row)
 
 void tl_list_receipts_warn(const struct tl_reconcile *r)
 {
-    struct counting c = {.r = r};
+    struct receipt_counter c = {.r = r};
 
     if (r->marks == 0 || r->records->apart || !tl_register_posted_after(r->records, r->run.list_on))
         return;

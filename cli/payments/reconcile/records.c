@@ -426,7 +426,7 @@ static uint32_t parts_stated(const struct tl_open_customer *row)
     return parts != 0 ? parts : OF_ADDRESS;
 }
 
-static void add_debt(const struct tl_reconcile *r, struct tl_customer_copying *c,
+static void add_debt(const struct tl_reconcile *r, struct tl_customer_copier *c,
                      const struct tl_customer_draft *d, const struct turn *turn)
 {
     const struct tl_list_debt *debt = turn->debt;
@@ -465,7 +465,7 @@ static enum tl_status send_turns(struct tl_reconcile *r, const struct turn *turn
                                  struct tl_why *why)
 {
     const struct tl_customer_work w = work_of(r);
-    struct tl_customer_copying copying = {.work = &w};
+    struct tl_customer_copier copying = {.work = &w};
     enum tl_status status = TL_OK;
 
     for (size_t i = 0; i < count && status == TL_OK;) {

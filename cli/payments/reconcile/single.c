@@ -33,7 +33,7 @@ static void single_keep(const struct tl_reconcile *r, const struct tl_list_debt 
 static enum tl_status label_first(struct tl_reconcile *r, const struct tl_list_debt *debt,
                                   struct tl_why *why)
 {
-    struct tl_labeling labeling;
+    struct tl_label_writer labeling;
 
     tl_labels_begin(&labeling, r->records);
     if (!tl_label_is_there(r->records, &debt->id))
@@ -44,7 +44,7 @@ static enum tl_status label_first(struct tl_reconcile *r, const struct tl_list_d
 static enum tl_status label_final(struct tl_reconcile *r, struct tl_list_debt *debt, bool opener,
                                   bool details, struct tl_why *why)
 {
-    struct tl_labeling labeling;
+    struct tl_label_writer labeling;
     const enum tl_status status = tl_list_reassigned_prepare(r, why);
 
     if (status != TL_OK)
@@ -96,7 +96,7 @@ enum tl_status tl_list_single_finish(struct tl_reconcile *r, struct tl_list_debt
 
 /* ---- comparing ---- */
 
-struct comparing {
+struct invoice_comparison {
     const struct tl_reconcile *r;
     const struct tl_list_debt *debt;
     bool by_invoice;   /* a single invoice opened the case */
@@ -105,7 +105,7 @@ struct comparing {
 };
 
 TL_PRINTF(3, 4)
-static void differs(struct comparing *k, const char *field, const char *format, ...)
+static void differs(struct invoice_comparison *k, const char *field, const char *format, ...)
 {
     size_t len = strlen(k->text);
     va_list args;
@@ -133,7 +133,7 @@ static bool is_day(const char *text, int32_t day)
     return tl_date_parse(tl_bytes_str(text), &read) && read == day;
 }
 
-static void compare_money(struct comparing *k, const struct tl_json *agreement)
+static void compare_money(struct invoice_comparison *k, const struct tl_json *agreement)
 {
     const struct tl_open_item *item = k->debt->item;
     char money[TL_MONEY_TEXT];
@@ -148,7 +148,7 @@ static void compare_money(struct comparing *k, const struct tl_json *agreement)
 }
 
 /* Terms that the request leaves open may have had another default then. */
-static void compare_terms(struct comparing *k, const struct tl_json *agreement)
+static void compare_terms(struct invoice_comparison *k, const struct tl_json *agreement)
 {
     const struct tl_reconcile_request *asked = k->r->request;
     const struct tl_open_item *item = k->debt->item;
@@ -176,7 +176,8 @@ static bool is_other(int64_t given, int64_t first, int64_t now)
     return given != first && given != now && (first != 0 || now != 0);
 }
 
-static bool is_customer(const struct comparing *k, const struct tl_json *agreement, const char *key)
+static bool is_customer(const struct invoice_comparison *k, const struct tl_json *agreement,
+                        const char *key)
 {
     const struct tl_map *map = k->r->map;
     const char *known = k->debt->customer;
@@ -191,7 +192,7 @@ static bool is_customer(const struct comparing *k, const struct tl_json *agreeme
 }
 
 /* The message may be logged, so it shows no personal data. */
-static void compare_customer(struct comparing *k, const struct tl_json *agreement)
+static void compare_customer(struct invoice_comparison *k, const struct tl_json *agreement)
 {
     const struct tl_list_debt *debt = k->debt;
     const struct tl_list_customer *customer = tl_list_customer_of(k->r, debt);
@@ -214,7 +215,7 @@ enum tl_status tl_list_single_check(const struct tl_reconcile *r, struct tl_list
                                     struct tl_why *why)
 {
     const struct tl_cell leaf = tl_cell_int((int64_t)debt->opened_leaf);
-    struct comparing k = {.r = r, .debt = debt};
+    struct invoice_comparison k = {.r = r, .debt = debt};
     enum tl_status status;
 
     if (!debt->exists ||

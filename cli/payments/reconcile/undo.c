@@ -173,7 +173,7 @@ static enum tl_status run_read(struct tl_undo *undo, struct tl_why *why)
 /* ---- the plan ---- */
 
 /* The run's entries, a case at a time. */
-struct reading {
+struct reconcile_reader {
     struct tl_undo *undo;
     struct tl_id id;
     struct tl_hash *hash;
@@ -183,14 +183,14 @@ struct reading {
     struct tl_why *why;
 };
 
-static void case_end(struct reading *r)
+static void case_end(struct reconcile_reader *r)
 {
     if (r->count > 0 && r->status == TL_OK)
         r->status = tl_undo_case(r->undo, &r->id, r->hash, r->count, r->why);
     r->count = 0;
 }
 
-static bool take_entry(struct reading *r, const struct tl_db_row *row)
+static bool take_entry(struct reconcile_reader *r, const struct tl_db_row *row)
 {
     struct tl_id id;
 
@@ -250,7 +250,7 @@ static void warn_of_plan(const struct tl_undo *undo)
 static enum tl_status steps_find(struct tl_undo *undo, struct tl_why *why)
 {
     const struct tl_cell number = tl_cell_int(undo->request.run);
-    struct reading r = {.undo = undo, .why = why};
+    struct reconcile_reader r = {.undo = undo, .why = why};
 
     TL_EACH_ROW (row, undo->records->db,
                  "SELECT case_id, hash, type FROM run_entry WHERE run = ? ORDER BY case_id",

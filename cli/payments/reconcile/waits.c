@@ -72,7 +72,7 @@ struct held {
     char subject[TL_CONNECTION_SUBJECT];
 };
 
-struct finding {
+struct wait_search {
     const struct tl_reconcile *r;
     const char *subject; /* of new holds */
     struct held *held;
@@ -80,7 +80,7 @@ struct finding {
     size_t cap;
 };
 
-static bool is_ours(const struct finding *f, const char *subject)
+static bool is_ours(const struct wait_search *f, const char *subject)
 {
     if (strncmp(subject, RUN, strlen(RUN)) != 0)
         return strcmp(subject, f->subject) == 0;
@@ -91,7 +91,7 @@ static bool is_ours(const struct finding *f, const char *subject)
 
 static void held_take(void *host, const struct tl_stored_hold *hold)
 {
-    struct finding *f = host;
+    struct wait_search *f = host;
 
     if (hold->debt == NULL || !is_ours(f, hold->subject))
         return;
@@ -109,7 +109,7 @@ static void put(const struct tl_reconcile *r, const struct tl_id *debt, const ch
                                                             .text = text});
 }
 
-static void holds_follow(const struct finding *f)
+static void holds_follow(const struct wait_search *f)
 {
     const struct tl_reconcile *r = f->r;
     bool *has = tl_mem_new(r->debts + 1u, sizeof *has);
@@ -140,10 +140,10 @@ static const char *run_subject(char out[TL_CONNECTION_SUBJECT], int64_t run)
 enum tl_status tl_list_waits_keep(const struct tl_reconcile *r, struct tl_why *why)
 {
     char subject[TL_CONNECTION_SUBJECT];
-    struct finding f = {.r = r,
-                        .subject = r->live != NULL
-                                       ? tl_connection_subject(subject, r->live->connection, NULL)
-                                       : run_subject(subject, r->run.number)};
+    struct wait_search f = {
+        .r = r,
+        .subject = r->live != NULL ? tl_connection_subject(subject, r->live->connection, NULL)
+                                   : run_subject(subject, r->run.number)};
     char text[TL_HOLD_TEXT];
     bool any = false;
     enum tl_status status = TL_OK;

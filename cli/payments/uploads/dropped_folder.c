@@ -78,12 +78,12 @@ static enum tl_status add_tree(struct folder *f, const char *tree, const struct 
     return status;
 }
 
-struct reviewing {
+struct folder_review {
     struct tl_json *notices;
     int32_t first_on;
 };
 
-static void take_event(struct reviewing *r, const struct tl_db_row *row)
+static void take_event(struct folder_review *r, const struct tl_db_row *row)
 {
     const int32_t day = (int32_t)(tl_row_int(row, "at_s") / 86400);
     char event[TL_INBOX_EVENT_TEXT];
@@ -96,7 +96,7 @@ static void take_event(struct reviewing *r, const struct tl_db_row *row)
 /* A file lies under the day of its event in the member's zone, which is within a day of UTC's. */
 static enum tl_status add_reviews(struct folder *f, struct tl_why *why)
 {
-    struct reviewing r = {tl_json_object(), TL_DATE_MAX};
+    struct folder_review r = {tl_json_object(), TL_DATE_MAX};
     enum tl_status status;
 
     if (tl_db_has(f->records->db, "routine_event"))

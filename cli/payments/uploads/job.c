@@ -22,7 +22,7 @@
 #define MESSAGES_MAX     200u
 #define WORKBOOK_MAX     (128u << 20)
 
-struct doing {
+struct job_step {
     const struct tl_upload_job *job;
     const struct tl_hash *confirmed;
     struct tl_workspace *ws;
@@ -34,7 +34,7 @@ struct doing {
 
 /* ---- options ---- */
 
-struct checking {
+struct job_check {
     enum tl_upload_kind kind;
     bool valid;
 };
@@ -60,7 +60,7 @@ static void option_check(void *host, const char *key, const struct tl_json *valu
                             "allow_duplicates", "allow_protected"},
         [TL_UPLOAD_BANK] = {"account", "currency", "sheet", "date_order", "accept"},
         [TL_UPLOAD_UNDO] = {"allow_later"}};
-    struct checking *c = host;
+    struct job_check *c = host;
     bool found = (c->kind == TL_UPLOAD_LIST && is_layout(key)) ||
                  (c->kind != TL_UPLOAD_UNDO && strcmp(key, TL_UPLOAD_DROPPED) == 0);
 
@@ -73,7 +73,7 @@ static void option_check(void *host, const char *key, const struct tl_json *valu
 enum tl_status tl_upload_options_check(enum tl_upload_kind kind, const struct tl_json *options,
                                        struct tl_why *why)
 {
-    struct checking c = {.kind = kind, .valid = true};
+    struct job_check c = {.kind = kind, .valid = true};
 
     tl_json_each(options, option_check, &c);
     return c.valid ? TL_OK
@@ -83,7 +83,7 @@ enum tl_status tl_upload_options_check(enum tl_upload_kind kind, const struct tl
                                   OPTION_BYTES_MAX);
 }
 
-static const char *option(const struct doing *d, const char *key)
+static const char *option(const struct job_step *d, const char *key)
 {
     const char *text = tl_json_chars(tl_json_get(d->job->options, key));
 
@@ -93,7 +93,7 @@ static const char *option(const struct doing *d, const char *key)
 /* ---- what people are told ---- */
 
 /* A sentence names a file by its path, which means nothing to its owner. */
-static struct tl_json *named(const struct doing *d, const char *text)
+static struct tl_json *named(const struct job_step *d, const char *text)
 {
     const struct tl_kept_file *const files[] = {&d->job->work->file, &d->job->work->customers};
     char out[4u * TL_WHY_MAX];
@@ -119,7 +119,7 @@ static struct tl_json *named(const struct doing *d, const char *text)
     return tl_json_text(tl_bytes(out, len));
 }
 
-static void message_add(struct doing *d, const struct tl_message *message)
+static void message_add(struct job_step *d, const struct tl_message *message)
 {
     struct tl_json *row =
         TL_OBJECT(TL_TREE("text", named(d, message->text)), TL_BOOL("warning", message->warning));
@@ -131,7 +131,7 @@ static void message_add(struct doing *d, const struct tl_message *message)
 
 static void hear(void *host, const struct tl_message *message)
 {
-    struct doing *d = host;
+    struct job_step *d = host;
 
     if (tl_json_count(d->messages) < MESSAGES_MAX || message->field != NULL)
         message_add(d, message);
@@ -141,7 +141,7 @@ static void hear(void *host, const struct tl_message *message)
 
 static void hear_progress(void *host, const char *label, uint64_t done, uint64_t total)
 {
-    const struct doing *d = host;
+    const struct job_step *d = host;
 
     d->job->progress(d->job->host, label, done, total);
 }
@@ -149,7 +149,7 @@ static void hear_progress(void *host, const char *label, uint64_t done, uint64_t
 /* ---- questions ---- */
 
 /* Gives the list of choices, which the outcome owns. */
-static struct tl_json *ask(struct doing *d, const char *key, const char *text)
+static struct tl_json *ask(struct job_step *d, const char *key, const char *text)
 {
     struct tl_json *choices = tl_json_array();
 
@@ -164,7 +164,7 @@ static void offer(struct tl_json *choices, const char *value, const char *exampl
     tl_json_add(choices, TL_OBJECT(TL_STR("value", value), TL_STR("example", example)));
 }
 
-static void offer_sheets(const struct doing *d, struct tl_json *choices)
+static void offer_sheets(const struct job_step *d, struct tl_json *choices)
 {
     struct tl_file_bytes file = {NULL, 0};
     struct tl_book *book = NULL;
@@ -180,7 +180,7 @@ static void offer_sheets(const struct doing *d, struct tl_json *choices)
     tl_file_bytes_free(&file);
 }
 
-static void ask_of_list(struct doing *d, const struct tl_reconcile_question *question)
+static void ask_of_list(struct job_step *d, const struct tl_reconcile_question *question)
 {
     const bool layout = strcmp(question->field, "answers") == 0;
     char key[TL_WHY_MAX];
@@ -194,7 +194,7 @@ static void ask_of_list(struct doing *d, const struct tl_reconcile_question *que
 }
 
 /* The failures that one option mends. */
-static void ask_of_field(struct doing *d)
+static void ask_of_field(struct job_step *d)
 {
     static const char *const fields[] = {"as_of",   "currency",     "sheet",    "date_order",
                                          "account", "jurisdiction", "lag_days", "source"};
@@ -231,7 +231,7 @@ static void answer_add(void *host, const char *key, const struct tl_json *value)
                                key + strlen(TL_UPLOAD_LAYOUT), text);
 }
 
-static unsigned allowed(const struct doing *d)
+static unsigned allowed(const struct job_step *d)
 {
     return (option(d, "allow_closing") != NULL ? TL_RECONCILE_CLOSING : 0u) |
            (option(d, "allow_older") != NULL ? TL_RECONCILE_OLDER : 0u) |
@@ -240,7 +240,7 @@ static unsigned allowed(const struct doing *d)
            (option(d, "allow_protected") != NULL ? TL_RECONCILE_PROTECTED : 0u);
 }
 
-static enum tl_status list_request(struct doing *d, struct tl_reconcile_request *request)
+static enum tl_status list_request(struct job_step *d, struct tl_reconcile_request *request)
 {
     const struct tl_upload_work *work = d->job->work;
     const char *day = option(d, "as_of");
@@ -270,7 +270,7 @@ static enum tl_status list_request(struct doing *d, struct tl_reconcile_request 
     return TL_OK;
 }
 
-static enum tl_status list_do(struct doing *d)
+static enum tl_status list_do(struct job_step *d)
 {
     struct tl_reconcile_request request;
     struct tl_reconcile *plan = NULL;
@@ -301,7 +301,7 @@ static enum tl_status list_do(struct doing *d)
 
 /* ---- bank files ---- */
 
-static enum tl_status bank_do(struct doing *d)
+static enum tl_status bank_do(struct job_step *d)
 {
     const char *const files[] = {d->job->work->file.path};
     const char *order = option(d, "date_order");
@@ -330,7 +330,7 @@ static enum tl_status bank_do(struct doing *d)
 
 /* ---- undoing ---- */
 
-static enum tl_status undo_do(struct doing *d)
+static enum tl_status undo_do(struct job_step *d)
 {
     const struct tl_undo_request request = {.run = d->job->work->run,
                                             .allow_later = option(d, "allow_later") != NULL};
@@ -354,7 +354,7 @@ static enum tl_status undo_do(struct doing *d)
 
 /* ---- the job ---- */
 
-static void begin(struct doing *d)
+static void begin(struct job_step *d)
 {
     tl_upload_outcome_free(d->outcome);
     d->outcome = tl_upload_outcome_new(d->job->work->config->temp_dir);
@@ -364,7 +364,7 @@ static void begin(struct doing *d)
     tl_json_set(d->outcome->view, "messages", d->messages);
 }
 
-static enum tl_status kind_do(struct doing *d)
+static enum tl_status kind_do(struct job_step *d)
 {
     const enum tl_status status = tl_workspace_connect(d->ws, &d->why);
 
@@ -376,7 +376,7 @@ static enum tl_status kind_do(struct doing *d)
 }
 
 /* *before, if not NULL, gets what the note was. */
-static enum tl_status note(struct doing *d, bool loading, bool *before, struct tl_why *why)
+static enum tl_status note(struct job_step *d, bool loading, bool *before, struct tl_why *why)
 {
     struct tl_records *records;
     enum tl_status status = tl_workspace_records(d->ws, &records, why);
@@ -391,7 +391,7 @@ static enum tl_status note(struct doing *d, bool loading, bool *before, struct t
     return tl_db_status(records->db, why);
 }
 
-static void dropped_close(const struct doing *d)
+static void dropped_close(const struct job_step *d)
 {
     const char *key = option(d, TL_UPLOAD_DROPPED);
     struct tl_why why = {0};
@@ -402,7 +402,7 @@ static void dropped_close(const struct doing *d)
         tl_warn(tl_workspace_listener(d->ws), NULL, "the dropped file still waits: %s", why.text);
 }
 
-static enum tl_status record(struct doing *d)
+static enum tl_status record(struct job_step *d)
 {
     struct tl_why after = {0};
     bool before = false;
@@ -425,7 +425,7 @@ static enum tl_status record(struct doing *d)
     return kind_do(d);
 }
 
-static void fail(struct doing *d, enum tl_status status)
+static void fail(struct job_step *d, enum tl_status status)
 {
     struct tl_json *error = tl_json_object();
 
@@ -445,7 +445,7 @@ static void fail(struct doing *d, enum tl_status status)
 
 struct tl_upload_outcome *tl_upload_job_do(const struct tl_upload_job *job, bool *recorded)
 {
-    struct doing d = {.job = job, .confirmed = job->confirmed};
+    struct job_step d = {.job = job, .confirmed = job->confirmed};
     struct tl_workspace_config config = *job->work->config;
     enum tl_status status;
     char more[64];

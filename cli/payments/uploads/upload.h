@@ -32,10 +32,10 @@ struct upload {
     char label[80];
     uint64_t done;
     uint64_t total;
-    int64_t version;     /* of the copy that it last read or wrote; 0: it has none */
-    bool unsaved;        /* the copy lacks its outcome */
-    bool elsewhere;      /* another server reads or records it */
-    struct tl_turn turn; /* while this one does */
+    int64_t version;              /* of the copy that it last read or wrote; 0: it has none */
+    bool unsaved;                 /* the copy lacks its outcome */
+    bool elsewhere;               /* another server reads or records it */
+    struct tl_customer_turn turn; /* while this one does */
     struct upload *next;
 };
 

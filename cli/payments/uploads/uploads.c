@@ -124,13 +124,13 @@ static time_t sweep(struct tl_uploads *uploads)
 /* ---- other servers ---- */
 
 /* The turn stays empty without other servers.  It takes the lock also after a failure. */
-static enum tl_status turn_and_lock(struct tl_uploads *uploads, struct tl_turn *turn,
+static enum tl_status turn_and_lock(struct tl_uploads *uploads, struct tl_customer_turn *turn,
                                     struct tl_why *why)
 {
     struct tl_item_store *store = uploads->shared.store;
     enum tl_status status = TL_OK;
 
-    *turn = (struct tl_turn){.turns = NULL};
+    *turn = (struct tl_customer_turn){.turns = NULL};
     if (tl_item_store_is_shared(store))
         status = tl_item_store_turn(store, turn, TL_UPLOADS_TURN, TURN_WAIT_MS, why);
     lock(uploads);
@@ -140,9 +140,9 @@ static enum tl_status turn_and_lock(struct tl_uploads *uploads, struct tl_turn *
 }
 
 /* Without the turn after a failure, the recording fails too, or stands on its own checks. */
-static struct tl_turn recording_wait(const struct tl_uploads *uploads)
+static struct tl_customer_turn recording_wait(const struct tl_uploads *uploads)
 {
-    struct tl_turn turn = {.turns = NULL};
+    struct tl_customer_turn turn = {.turns = NULL};
 
     if (tl_item_store_is_shared(uploads->shared.store))
         (void)(tl_item_store_turn(uploads->shared.store, &turn, RECORDING_TURN, UINT32_MAX,
@@ -173,7 +173,7 @@ static void work_on(struct worker *w, struct upload *u)
                                       .progress = progress,
                                       .host = w};
     struct tl_upload_outcome *outcome;
-    struct tl_turn turn = {.turns = NULL};
+    struct tl_customer_turn turn = {.turns = NULL};
     bool recorded = false;
 
     w->upload = u;
@@ -300,7 +300,7 @@ static void append(struct tl_uploads *uploads, struct upload *take)
 /* One upload, under the lock and, with other servers, the turn. */
 struct access {
     struct tl_uploads *uploads;
-    struct tl_turn turn;
+    struct tl_customer_turn turn;
     struct upload *u; /* NULL: there is none */
 };
 
@@ -434,7 +434,7 @@ enum tl_status tl_upload_add(struct tl_uploads *uploads, const struct tl_upload_
 
 /* ---- deciding ---- */
 
-struct merging {
+struct upload_merge {
     struct tl_json *into;
     bool apply;
     bool differs;
@@ -442,7 +442,7 @@ struct merging {
 
 static void merge(void *host, const char *key, const struct tl_json *value)
 {
-    struct merging *m = host;
+    struct upload_merge *m = host;
     const char *before = tl_json_chars(tl_json_get(m->into, key));
 
     m->differs = m->differs || strcmp(before != NULL ? before : "", tl_json_chars(value)) != 0;
@@ -452,7 +452,7 @@ static void merge(void *host, const char *key, const struct tl_json *value)
 
 static enum tl_status answer(struct upload *u, const struct tl_json *options, struct tl_why *why)
 {
-    struct merging m = {.into = u->options, .apply = u->state != READING};
+    struct upload_merge m = {.into = u->options, .apply = u->state != READING};
     const enum tl_status status = tl_upload_options_check(u->work.kind, options, why);
 
     if (status != TL_OK)
@@ -635,7 +635,7 @@ enum tl_status tl_uploads_hold(struct tl_uploads *uploads, struct tl_workspace *
                                bool *held, struct tl_why *why)
 {
     struct tl_item_store *store = uploads->shared.store;
-    struct tl_turn turn = {.turns = NULL};
+    struct tl_customer_turn turn = {.turns = NULL};
     enum tl_status status = tl_item_store_is_shared(store)
                                 ? tl_item_store_turn(store, &turn, RECORDING_TURN, LOOK_MS, why)
                                 : TL_OK;

@@ -93,14 +93,14 @@ static struct tl_json *row_of(const struct tl_db_row *from)
     return row;
 }
 
-struct listing {
+struct duty_lister {
     struct tl_sink *sink;
     const struct tl_shape *shape;
     struct tl_why *why;
     enum tl_status status;
 };
 
-static enum tl_status list(struct tl_workspace *ws, struct listing *l, const char *sql,
+static enum tl_status list(struct tl_workspace *ws, struct duty_lister *l, const char *sql,
                            const struct tl_cell *cells, size_t count)
 {
     struct tl_casebook *book;
@@ -148,7 +148,7 @@ enum tl_status tl_violations(struct tl_workspace *ws, const struct tl_violations
     char since[TL_DATE_TEXT];
     char until[TL_DATE_TEXT];
 
-    return list(ws, &(struct listing){sink, &tl_violations_shape, why, TL_OK},
+    return list(ws, &(struct duty_lister){sink, &tl_violations_shape, why, TL_OK},
                 request->rule != NULL ? VIOLATIONS("=") : VIOLATIONS("<>"),
                 TL_VALUES(request->rule != NULL ? request->rule : TL_RULE_OF_MISFITS,
                           request->since.given ? date_cell(since, request->since.days)
@@ -171,7 +171,7 @@ enum tl_status tl_deadlines(struct tl_workspace *ws, const struct tl_duties_requ
 {
     char last[TL_DATE_TEXT];
 
-    return list(ws, &(struct listing){sink, &tl_deadlines_shape, why, TL_OK},
+    return list(ws, &(struct duty_lister){sink, &tl_deadlines_shape, why, TL_OK},
                 "SELECT d.deadline_on, d.case_id AS \"case\", n.number, d.kind, d.rule" DEADLINES
                 " ORDER BY d.deadline_on, d.case_id, d.kind, d.leaf LIMIT ? OFFSET ?",
                 TL_VALUES(date_cell(last, tl_today() + TL_DEADLINE_DAYS),

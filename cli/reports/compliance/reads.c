@@ -210,7 +210,7 @@ enum tl_status tl_reads(struct tl_workspace *ws, const struct tl_reads_request *
     struct query q = {.request = &bounded};
     struct tl_json *rows = tl_json_array();
     struct tl_records *records;
-    struct tl_roster roster;
+    struct tl_staff_directory roster;
     enum tl_status status = read_request(&q, ws, why);
 
     if (bounded.limit == 0)

@@ -40,7 +40,7 @@ void tl_closed_forget(struct tl_records *records, int32_t after)
     "SELECT place, day, dated, leaf, case_id, posting, is_offset, kind, change, currency,"         \
     " amount_minor, fee_minor, method, member, reference, deposit, routes FROM closed_line WHERE "
 
-struct reading {
+struct closed_reader {
     struct tl_db *db;
     tl_closed_visit *visit;
     void *host;
@@ -51,7 +51,7 @@ static const char *text_of(const struct tl_cell *cell)
     return cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "";
 }
 
-static bool take_line(const struct reading *reading, const struct tl_db_row *row)
+static bool take_line(const struct closed_reader *reading, const struct tl_db_row *row)
 {
     const struct tl_daybook_line line = {.day = (int32_t)row->cell[1].number,
                                          .dated = (int32_t)row->cell[2].number,
@@ -89,14 +89,14 @@ void tl_closed_each(struct tl_records *records, const struct tl_daybook_query *q
                  query->money ? LINES "day BETWEEN ? AND ? AND posting IN " TL_POSTINGS_OF_MONEY
                               : LINES "day BETWEEN ? AND ?",
                  TL_VALUES(query->since, query->until))
-        if (!take_line(&(struct reading){records->db, visit, host}, row))
+        if (!take_line(&(struct closed_reader){records->db, visit, host}, row))
             break;
 }
 
 void tl_closed_at(struct tl_records *records, int64_t place, tl_closed_visit *visit, void *host)
 {
     TL_FEW_ROWS (row, records->db, LINES "place = ?", TL_VALUES(place))
-        if (!take_line(&(struct reading){records->db, visit, host}, row))
+        if (!take_line(&(struct closed_reader){records->db, visit, host}, row))
             break;
 }
 

@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "records/messages.h"
 
-struct closing {
+struct closed_term_closure {
     const struct tl_daybook *daybook;
     int32_t since;
     struct tl_json *changed;   /* the ids of the cases that have lines, as keys */
@@ -24,7 +24,7 @@ static void note_line(void *host, const struct tl_daybook_line *line, int64_t pl
 
 static bool note_last(void *host, const struct tl_receivable *item)
 {
-    const struct closing *c = host;
+    const struct closed_term_closure *c = host;
     struct tl_json *terms;
 
     if (item->net_minor == 0 && tl_json_get(c->changed, item->case_id) == NULL)
@@ -39,7 +39,7 @@ static bool note_last(void *host, const struct tl_receivable *item)
 
 static bool note_first(void *host, const struct tl_receivable *item)
 {
-    const struct closing *c = host;
+    const struct closed_term_closure *c = host;
 
     if (tl_json_get(c->terms, item->case_id) != NULL)
         tl_json_set_int(c->due_first, item->case_id, item->due_on);
@@ -52,7 +52,7 @@ static bool take_due(void *due_on, const struct tl_receivable *item)
     return false;
 }
 
-static int32_t due_of(const struct closing *c, const char *case_id, int32_t day)
+static int32_t due_of(const struct closed_term_closure *c, const char *case_id, int32_t day)
 {
     const int32_t last = (int32_t)tl_json_get_int(c->due_last, case_id);
     int32_t due_on = last;
@@ -69,7 +69,7 @@ static int32_t due_of(const struct closing *c, const char *case_id, int32_t day)
 
 /* The last day on which the due date is still that of `from`.  Only a new due date can bring an
  * earlier one back, so up to the next of those the days can be halved. */
-static int32_t last_day_of(const struct closing *c, const char *case_id, int32_t from,
+static int32_t last_day_of(const struct closed_term_closure *c, const char *case_id, int32_t from,
                            int32_t due_on)
 {
     const int32_t last = c->daybook->closed_through;
@@ -93,7 +93,7 @@ static int32_t last_day_of(const struct closing *c, const char *case_id, int32_t
 
 static void keep_case(void *host, const char *case_id, const struct tl_json *terms)
 {
-    const struct closing *c = host;
+    const struct closed_term_closure *c = host;
     struct tl_records *records = c->daybook->records;
     const struct tl_bytes sealed = tl_sealed_new(records, case_id, terms);
 
@@ -111,8 +111,8 @@ static void keep_case(void *host, const char *case_id, const struct tl_json *ter
 void tl_closed_terms_keep(const struct tl_daybook *daybook, int32_t since)
 {
     const int32_t last = daybook->closed_through;
-    struct closing c = {daybook,          since,           tl_json_object(), tl_json_object(),
-                        tl_json_object(), tl_json_object()};
+    struct closed_term_closure c = {
+        daybook, since, tl_json_object(), tl_json_object(), tl_json_object(), tl_json_object()};
 
     tl_closed_each(daybook->records, &(struct tl_daybook_query){since, last, false}, note_line,
                    c.changed);

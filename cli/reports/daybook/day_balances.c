@@ -14,7 +14,7 @@ struct moved {
     bool by_currency;
 };
 
-struct shifting {
+struct day_balance_shift {
     const struct tl_receivables_query *query;
     struct tl_json *by_case; /* what to add to each net balance */
     struct tl_json *terms;   /* tl_closed_terms_on; or NULL */
@@ -29,7 +29,7 @@ struct shifting {
     size_t shown;
 };
 
-static void add(struct shifting *s, const char *case_id, int64_t amount_minor)
+static void add(struct day_balance_shift *s, const char *case_id, int64_t amount_minor)
 {
     tl_json_set_int(s->by_case, case_id, tl_json_get_int(s->by_case, case_id) + amount_minor);
     s->any = true;
@@ -37,7 +37,7 @@ static void add(struct shifting *s, const char *case_id, int64_t amount_minor)
 
 static void take_line(void *host, const struct tl_daybook_line *line)
 {
-    struct shifting *s = host;
+    struct day_balance_shift *s = host;
 
     if (line->dated <= s->query->day)
         add(s, line->case_id, -line->amount_minor);
@@ -48,7 +48,8 @@ static void take_interest(void *host, const struct tl_daybook_interest *interest
     add(host, interest->case_id, interest->amount_minor);
 }
 
-static struct tl_receivable shifted(const struct shifting *s, const struct tl_receivable *found)
+static struct tl_receivable shifted(const struct day_balance_shift *s,
+                                    const struct tl_receivable *found)
 {
     const struct tl_json *terms = tl_json_get(s->terms, found->case_id);
     const int32_t day = s->query->day;
@@ -83,7 +84,7 @@ static const char *copy_of(const char *text)
 
 static bool keep_moved(void *host, const struct tl_receivable *found)
 {
-    struct shifting *s = host;
+    struct day_balance_shift *s = host;
     struct tl_receivable item = shifted(s, found);
 
     if (!has_moved(&item, found))
@@ -99,7 +100,7 @@ static bool keep_moved(void *host, const struct tl_receivable *found)
     return tl_case_decode(&s->moved[s->moves++].item.c, item.record) == TL_OK;
 }
 
-static void moved_free(struct shifting *s)
+static void moved_free(struct day_balance_shift *s)
 {
     for (size_t i = 0; i < s->moves; i++) {
         const struct tl_receivable *item = &s->moved[i].item;
@@ -139,7 +140,7 @@ static int in_order(const void *left, const void *right)
 
 /* ---- the walk ---- */
 
-static void show(struct shifting *s, const struct tl_receivable *item)
+static void show(struct day_balance_shift *s, const struct tl_receivable *item)
 {
     if (!s->ended && (!s->query->nonzero || item->net_minor != 0))
         s->ended = !s->visit(s->host, item);
@@ -147,7 +148,7 @@ static void show(struct shifting *s, const struct tl_receivable *item)
 
 static bool shift(void *host, const struct tl_receivable *found)
 {
-    struct shifting *s = host;
+    struct day_balance_shift *s = host;
     const struct tl_receivable item = shifted(s, found);
 
     if (has_moved(&item, found))
@@ -159,7 +160,7 @@ static bool shift(void *host, const struct tl_receivable *found)
     return !s->ended;
 }
 
-static void walk(struct shifting *s, struct tl_casebook *book)
+static void walk(struct day_balance_shift *s, struct tl_casebook *book)
 {
     struct tl_receivables_query all = *s->query;
 
@@ -179,11 +180,11 @@ void tl_daybook_receivables(const struct tl_daybook *daybook,
                             void *host)
 {
     const int32_t day = query->day;
-    struct shifting s = {.query = query,
-                         .interest_is_stored =
-                             day <= daybook->closed_through && day == tl_month_last(day),
-                         .visit = visit,
-                         .host = host};
+    struct day_balance_shift s = {.query = query,
+                                  .interest_is_stored =
+                                      day <= daybook->closed_through && day == tl_month_last(day),
+                                  .visit = visit,
+                                  .host = host};
 
     if (!tl_daybook_has_closed(daybook)) {
         tl_receivables_each(daybook->book, query, visit, host);

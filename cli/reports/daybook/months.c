@@ -89,7 +89,7 @@ static enum tl_status end(const struct tl_daybook *daybook, struct tl_sink *sink
     return status == TL_OK ? send(daybook, sink, why) : status;
 }
 
-struct closing {
+struct month_closure {
     struct tl_records *records;
     int64_t place;
     int32_t first; /* the first day with a line */
@@ -98,7 +98,7 @@ struct closing {
 
 static void keep_line(void *host, const struct tl_daybook_line *line)
 {
-    struct closing *c = host;
+    struct month_closure *c = host;
 
     tl_closed_put(c->records, line, ++c->place);
     c->first = line->day < c->first ? line->day : c->first;
@@ -106,7 +106,7 @@ static void keep_line(void *host, const struct tl_daybook_line *line)
 
 static void keep_interest(void *host, const struct tl_daybook_interest *interest)
 {
-    const struct closing *c = host;
+    const struct month_closure *c = host;
 
     tl_closed_interest_put(c->records, c->days[interest->index], interest);
 }
@@ -114,7 +114,7 @@ static void keep_interest(void *host, const struct tl_daybook_interest *interest
 static void close_through(struct tl_daybook *daybook, int32_t last)
 {
     const int32_t since = daybook->closed_through + 1;
-    struct closing c = {daybook->records, tl_closed_last_place(daybook->records), last, NULL};
+    struct month_closure c = {daybook->records, tl_closed_last_place(daybook->records), last, NULL};
     size_t count;
     int32_t *days;
     int32_t first;

@@ -91,13 +91,13 @@ static const char *text_of(const struct tl_cell *cell)
     return cell->kind == TL_CELL_TEXT && cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "";
 }
 
-struct reading {
+struct posting_reader {
     struct tl_daybook_routes *seen;
     tl_postings_visit *visit;
     void *host;
 };
 
-static void show_offset(const struct reading *r, struct tl_daybook_line line)
+static void show_offset(const struct posting_reader *r, struct tl_daybook_line line)
 {
     line.offset = true;
     line.kind = TL_DAYBOOK_TRANSFER;
@@ -108,7 +108,7 @@ static void show_offset(const struct reading *r, struct tl_daybook_line line)
     r->visit(r->host, &line, TL_DATE_NONE);
 }
 
-static void take(const struct reading *r, const struct tl_db_row *row)
+static void take(const struct posting_reader *r, const struct tl_db_row *row)
 {
     struct tl_daybook_line line = {.day = (int32_t)row->cell[DAY].number,
                                    .dated = (int32_t)row->cell[DAY].number,
@@ -143,7 +143,7 @@ static void take(const struct reading *r, const struct tl_db_row *row)
 void tl_postings_each(const struct tl_daybook *daybook, const struct tl_daybook_query *query,
                       tl_postings_visit *visit, void *host)
 {
-    struct reading reading = {tl_daybook_routes_load(daybook->records), visit, host};
+    struct posting_reader reading = {tl_daybook_routes_load(daybook->records), visit, host};
 
     TL_EACH_ROW (row, daybook->book->db, query->money ? POSTINGS(" AND " OF_MONEY) : POSTINGS(""),
                  TL_VALUES(daybook->closed_through, query->since, query->until))

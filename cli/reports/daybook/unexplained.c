@@ -5,13 +5,13 @@
 
 #include <stdio.h>
 
-struct reading {
+struct unexplained_reader {
     int64_t sign;
     tl_unexplained_visit *visit;
     void *host;
 };
 
-static void take_row(const struct reading *r, const struct tl_db_row *row)
+static void take_row(const struct unexplained_reader *r, const struct tl_db_row *row)
 {
     struct tl_unexplained one = {.member = (const char *)row->cell[1].bytes.ptr,
                                  .currency = (uint16_t)tl_row_int(row, "currency"),
@@ -42,13 +42,13 @@ static void each_difference(const struct tl_daybook *daybook, int32_t last,
                  "SELECT month, member, currency, decrease_minor, increase_minor FROM"
                  " closed_unexplained",
                  NULL, 0)
-        take_row(&(struct reading){1, visit, host}, row);
+        take_row(&(struct unexplained_reader){1, visit, host}, row);
     TL_EACH_ROW (row, daybook->book->db,
                  "SELECT month, received_by, currency, unexplained_decrease_minor,"
                  " unexplained_increase_minor FROM collected WHERE month <= ? AND"
                  " (unexplained_decrease_minor <> 0 OR unexplained_increase_minor <> 0)",
                  &month, 1)
-        take_row(&(struct reading){-1, visit, host}, row);
+        take_row(&(struct unexplained_reader){-1, visit, host}, row);
 }
 
 /* ---- closing ---- */

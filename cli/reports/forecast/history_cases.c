@@ -43,7 +43,7 @@ struct found {
     int64_t first_leaf;
 };
 
-struct finding {
+struct history_case_search {
     struct tl_member_history *history;
     struct found *at;
     size_t count;
@@ -57,7 +57,7 @@ static int32_t day_or(const struct tl_cell *text, int32_t otherwise)
     return text->kind == TL_CELL_TEXT && tl_date_parse(text->bytes, &day) ? day : otherwise;
 }
 
-static void take_debt(struct finding *f, const struct tl_db_row *row)
+static void take_debt(struct history_case_search *f, const struct tl_db_row *row)
 {
     const int32_t came = tl_member_history_day(f->history, &row->cell[CAME]);
     const int32_t issued = day_or(tl_row_cell(row, "opened_on"), came);
@@ -100,7 +100,7 @@ static int by_facts(const void *left, const void *right)
 
 static void read_debts(struct tl_member_history *history)
 {
-    struct finding f = {.history = history};
+    struct history_case_search f = {.history = history};
 
     TL_EACH_ROW (row, history->book->db, debts_sql, NULL, 0)
         take_debt(&f, row);
@@ -114,7 +114,7 @@ static void read_debts(struct tl_member_history *history)
 
 /* ---- customers ---- */
 
-struct labeling {
+struct history_case_labeler {
     struct tl_member_history *history;
     bool linked; /* some customer is */
 };
@@ -138,7 +138,7 @@ static void follow_link(struct tl_member_history *history, const struct tl_label
 
 static bool take_label(void *host, const struct tl_label *label)
 {
-    const struct labeling *l = host;
+    const struct history_case_labeler *l = host;
     const uint32_t debt = tl_member_history_find(l->history, &label->case_id);
     struct tl_debt_origin *origin;
 
@@ -165,7 +165,7 @@ static bool take_excluded(void *host, const struct tl_db_row *row)
 
 static void read_customers(struct tl_member_history *history)
 {
-    struct labeling l = {history, tl_links_any(history->records)};
+    struct history_case_labeler l = {history, tl_links_any(history->records)};
 
     tl_labels_after(history->records, 0, &(struct tl_label_visitor){take_label, &l});
     for (size_t i = 0; i < history->count; i++) {

@@ -29,7 +29,7 @@ struct list_day {
     int32_t day;
 };
 
-struct reading {
+struct history_money_reader {
     struct tl_member_history *history;
     uint32_t debt;
     struct change *change;
@@ -44,7 +44,7 @@ struct reading {
 /* ---- payments that only lists show ---- */
 
 /* Without an earlier list, it is the day of the list that shows the payment. */
-static int32_t middle_day(const struct reading *r, int32_t day)
+static int32_t middle_day(const struct history_money_reader *r, int32_t day)
 {
     const uint32_t source = r->history->origin[r->debt].source;
     size_t low = 0;
@@ -67,7 +67,7 @@ static int32_t middle_day(const struct reading *r, int32_t day)
 }
 
 /* Connected books state their payments, so any other decrease is a credit or an edit. */
-static void date_listed(struct reading *r)
+static void date_listed(struct history_money_reader *r)
 {
     const struct tl_id *id = &r->history->origin[r->debt].case_id;
 
@@ -87,7 +87,7 @@ static void date_listed(struct reading *r)
 /* ---- what was reversed ---- */
 
 /* Returns the newest change that it canceled any of, or NULL. */
-static const struct change *cancel(struct reading *r, size_t at, bool exact)
+static const struct change *cancel(struct history_money_reader *r, size_t at, bool exact)
 {
     struct change *back = &r->change[at];
     const struct change *newest = NULL;
@@ -109,7 +109,7 @@ static const struct change *cancel(struct reading *r, size_t at, bool exact)
 
 /* A payment takes the place of the list's decrease that it explains, and was known since that list.
  */
-static void explain_decrease(struct reading *r, size_t at)
+static void explain_decrease(struct history_money_reader *r, size_t at)
 {
     struct change *back = &r->change[at];
     struct change *payment = at + 1u < r->count ? back + 1 : NULL;
@@ -129,7 +129,7 @@ static void explain_decrease(struct reading *r, size_t at)
 }
 
 /* A return that explains a list's increase brings a decrease of that day, which is no money. */
-static void explain_increase(struct reading *r, size_t at)
+static void explain_increase(struct history_money_reader *r, size_t at)
 {
     struct change *back = &r->change[at];
 
@@ -147,7 +147,7 @@ static void explain_increase(struct reading *r, size_t at)
 
 /* A returned payment never was one.  Nor was a list's decrease that a payment has explained, or
  * that a later list took back. */
-static void cancel_reversed(struct reading *r)
+static void cancel_reversed(struct history_money_reader *r)
 {
     for (size_t i = 0; i < r->count; i++) {
         if (r->change[i].kind == LISTED && r->change[i].amount_minor > 0)
@@ -168,7 +168,7 @@ static void cancel_reversed(struct reading *r)
 /* ---- earlier forecasts ---- */
 
 /* A forecast covered the balance as it knew it, so not a payment that was returned afterward. */
-static void add_received(const struct reading *r, struct tl_forecast *forecast)
+static void add_received(const struct history_money_reader *r, struct tl_forecast *forecast)
 {
     const struct tl_learn_debt *debt = &r->history->debt[r->debt];
     int64_t covered = 0;
@@ -193,7 +193,7 @@ static void add_received(const struct reading *r, struct tl_forecast *forecast)
 /* ---- the end ---- */
 
 /* The number of changes up to the one that cleared the balance for good; 0: it is not cleared. */
-static size_t clearing_of(const struct reading *r)
+static size_t clearing_of(const struct history_money_reader *r)
 {
     int64_t balance = 0;
     size_t end = 0;
@@ -211,7 +211,7 @@ static size_t clearing_of(const struct reading *r)
 }
 
 /* Returns the change that is the closing payment, or NULL. */
-static const struct change *clear(struct reading *r, size_t end)
+static const struct change *clear(struct history_money_reader *r, size_t end)
 {
     struct tl_learn_debt *debt = &r->history->debt[r->debt];
     const struct change *last = NULL;
@@ -239,7 +239,7 @@ static const struct change *clear(struct reading *r, size_t end)
 }
 
 /* It ended with a balance, as when it is uncollectible, or it left the member. */
-static void end_unpaid(struct reading *r)
+static void end_unpaid(struct history_money_reader *r)
 {
     struct tl_learn_debt *debt = &r->history->debt[r->debt];
     struct tl_debt_origin *origin = &r->history->origin[r->debt];
@@ -260,7 +260,7 @@ static void end_unpaid(struct reading *r)
 }
 
 /* What came with the debt is part of its first amount. */
-static void note_changes(struct reading *r, size_t end, const struct change *closing)
+static void note_changes(struct history_money_reader *r, size_t end, const struct change *closing)
 {
     struct tl_learn_debt *debt = &r->history->debt[r->debt];
 
@@ -286,7 +286,7 @@ static void note_changes(struct reading *r, size_t end, const struct change *clo
     }
 }
 
-static void finish(struct reading *r)
+static void finish(struct history_money_reader *r)
 {
     struct tl_learn_debt *debt = &r->history->debt[r->debt];
     const struct change *closing = NULL;
@@ -316,7 +316,7 @@ static enum kind kind_of(struct tl_bytes name)
                : OTHER;
 }
 
-static void take_posting(struct reading *r, const struct tl_db_row *row)
+static void take_posting(struct history_money_reader *r, const struct tl_db_row *row)
 {
     const uint32_t debt = tl_member_history_find_cell(r->history, tl_row_cell(row, "case_id"));
     const struct change change = {
@@ -363,7 +363,8 @@ static void close_the_rest(struct tl_member_history *history)
 void tl_member_history_read_money(struct tl_member_history *history)
 {
     struct tl_db *records = history->records->db;
-    struct reading r = {.history = history, .connected = tl_db_has(records, "books_mirror")};
+    struct history_money_reader r = {.history = history,
+                                     .connected = tl_db_has(records, "books_mirror")};
 
     if (tl_db_has(records, "run"))
         TL_EACH_ROW (

@@ -77,14 +77,14 @@ static int by_key_and_side(const void *left, const void *right)
     return a->debt < b->debt ? -1 : 1;
 }
 
-struct matching {
+struct past_invoice_matcher {
     struct tl_member_history *history;
     bool *matched;
     struct candidate *at;
     size_t count;
 };
 
-static void list_candidates(struct matching *m, enum way way)
+static void list_candidates(struct past_invoice_matcher *m, enum way way)
 {
     const struct tl_member_history *history = m->history;
 
@@ -107,7 +107,7 @@ static void list_candidates(struct matching *m, enum way way)
 
 /* The ledger's debt stays.  The past invoice adds the days before it came, and an exact pay date.
  */
-static void merge(struct matching *m, uint32_t ours, uint32_t theirs)
+static void merge(struct past_invoice_matcher *m, uint32_t ours, uint32_t theirs)
 {
     struct tl_learn_debt *debt = &m->history->debt[ours];
     const struct tl_learn_debt *past = &m->history->debt[theirs];
@@ -125,7 +125,7 @@ static void merge(struct matching *m, uint32_t ours, uint32_t theirs)
 }
 
 /* Where the match is loose, an invoice that was paid long before the debt came is another one. */
-static bool may_be(const struct matching *m, const struct candidate *ours,
+static bool may_be(const struct past_invoice_matcher *m, const struct candidate *ours,
                    const struct candidate *theirs, enum way way)
 {
     const struct tl_learn_debt *debt = &m->history->debt[ours->debt];
@@ -134,7 +134,7 @@ static bool may_be(const struct matching *m, const struct candidate *ours,
            theirs->closed >= debt->recorded - LIST_AGE_DAYS;
 }
 
-static void match_run(struct matching *m, size_t first, size_t end, enum way way)
+static void match_run(struct past_invoice_matcher *m, size_t first, size_t end, enum way way)
 {
     size_t theirs = first;
 
@@ -145,7 +145,7 @@ static void match_run(struct matching *m, size_t first, size_t end, enum way way
             merge(m, m->at[ours].debt, m->at[theirs++].debt);
 }
 
-static void match(struct matching *m, enum way way)
+static void match(struct past_invoice_matcher *m, enum way way)
 {
     list_candidates(m, way);
     for (size_t first = 0, end = 0; first < m->count; first = end) {
@@ -157,8 +157,8 @@ static void match(struct matching *m, enum way way)
 
 static void drop_matched(struct tl_member_history *history)
 {
-    struct matching m = {history, tl_mem_new(history->count, sizeof *m.matched),
-                         tl_mem_new(history->count, sizeof *m.at), 0};
+    struct past_invoice_matcher m = {history, tl_mem_new(history->count, sizeof *m.matched),
+                                     tl_mem_new(history->count, sizeof *m.at), 0};
     size_t kept = history->ledger_count;
 
     for (unsigned way = 0; way < WAYS; way++)

@@ -47,13 +47,13 @@ static enum tl_status currency_find(struct tl_casebook *book, const char *given,
 /* ---- the file ---- */
 
 /* The reader names the file by the path of our copy, which means nothing to the user. */
-struct renaming {
+struct past_file_rename {
     const struct tl_listener *listener;
     char path[32];
     char text[512];
 };
 
-static const char *renamed(struct renaming *r, const char *text)
+static const char *renamed(struct past_file_rename *r, const char *text)
 {
     const char *from = strstr(text, r->path);
     const char *to;
@@ -71,7 +71,7 @@ static const char *renamed(struct renaming *r, const char *text)
 
 static void pass_on(void *host, const struct tl_message *message)
 {
-    struct renaming *r = host;
+    struct past_file_rename *r = host;
     struct tl_message plain = *message;
 
     plain.text = renamed(r, message->text);
@@ -84,7 +84,7 @@ static enum tl_status file_read(struct tl_workspace *ws, struct tl_bytes content
 {
     FILE *kept = tl_spool_file(ws->config.temp_dir);
     struct tl_why fault = {0};
-    struct renaming renaming = {.listener = tl_workspace_listener(ws)};
+    struct past_file_rename renaming = {.listener = tl_workspace_listener(ws)};
     const struct tl_listener listener = {.message = pass_on, .host = &renaming};
     enum tl_status status;
 

@@ -11,7 +11,7 @@
 /* Rows in one transaction.  They are computed before it begins, so the sender never waits long. */
 #define BATCH 256u
 
-struct predicting {
+struct predictor {
     const struct tl_member_history *history;
     const struct tl_learn_history *copy;
     const struct tl_learn_model *model;
@@ -23,7 +23,7 @@ struct predicting {
     size_t habits;
 };
 
-static void flush(struct predicting *p)
+static void flush(struct predictor *p)
 {
     struct tl_records *records = p->history->records;
 
@@ -48,7 +48,7 @@ static int32_t day_of(const struct tl_learn_outlook *outlook, int32_t day)
 }
 
 /* Returns its risk. */
-static uint16_t predict(struct predicting *p, uint32_t debt)
+static uint16_t predict(struct predictor *p, uint32_t debt)
 {
     const struct tl_debt_origin *origin = &p->history->origin[debt];
     struct tl_prediction *one;
@@ -74,7 +74,7 @@ static uint16_t predict(struct predicting *p, uint32_t debt)
     return one->risk_permille;
 }
 
-static void add_habit(struct predicting *p, struct tl_pay_habit habit, uint32_t debt)
+static void add_habit(struct predictor *p, struct tl_pay_habit habit, uint32_t debt)
 {
     struct tl_learn_record record;
 
@@ -97,7 +97,7 @@ static void add_habit(struct predicting *p, struct tl_pay_habit habit, uint32_t 
 }
 
 /* Its newest open debt stands for a customer, or else its newest of the ledger. */
-static void add_customer(struct predicting *p, const uint32_t *debts, size_t count)
+static void add_customer(struct predictor *p, const uint32_t *debts, size_t count)
 {
     const struct tl_member_history *history = p->history;
     struct tl_pay_habit habit = {.open = 0};
@@ -121,7 +121,7 @@ static void add_customer(struct predicting *p, const uint32_t *debts, size_t cou
 void tl_forecast_predict(const struct tl_member_history *history,
                          const struct tl_learn_history *copy, const struct tl_learn_model *model)
 {
-    struct predicting *p = tl_mem_new(1, sizeof *p);
+    struct predictor *p = tl_mem_new(1, sizeof *p);
     uint32_t *order = tl_member_history_by_customer(history);
 
     p->history = history;

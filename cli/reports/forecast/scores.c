@@ -54,7 +54,7 @@ const struct tl_shape tl_forecast_habits_shape = {
     "How customers pay",
     {{.list = true, .empty = "no customer has a record yet", .columns = habit_columns}}};
 
-struct listing {
+struct score_lister {
     struct tl_casebook *book;
     struct tl_records *records;
     struct tl_sink *sink;
@@ -64,7 +64,7 @@ struct listing {
     struct tl_id case_id;
 };
 
-static struct tl_json *row_of(const struct listing *l, const struct tl_id *id)
+static struct tl_json *row_of(const struct score_lister *l, const struct tl_id *id)
 {
     struct tl_json *row = TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(id->b, sizeof id->b))));
 
@@ -74,7 +74,7 @@ static struct tl_json *row_of(const struct listing *l, const struct tl_id *id)
 
 static bool send_score(void *host, const struct tl_prediction *prediction)
 {
-    struct listing *l = host;
+    struct score_lister *l = host;
     struct tl_json *row = row_of(l, &prediction->case_id);
     char reasons[TL_PREDICTION_REASONS * (TL_PREDICTION_REASON_TEXT + 2u) + 32u] = "";
     size_t len = 0;
@@ -99,7 +99,7 @@ static bool send_score(void *host, const struct tl_prediction *prediction)
 static bool send_habit(void *host, const struct tl_pay_habit *habit)
 {
     static const struct tl_id none = {{0}};
-    struct listing *l = host;
+    struct score_lister *l = host;
     struct tl_json *row;
 
     if (memcmp(&habit->case_id, &none, sizeof none) == 0)
@@ -125,7 +125,7 @@ static bool send_habit(void *host, const struct tl_pay_habit *habit)
 
 static bool take_case(void *host, const struct tl_db_row *row)
 {
-    struct listing *l = host;
+    struct score_lister *l = host;
 
     l->one = tl_cell_to_case(&l->case_id, &row->cell[0]);
     return false;
@@ -134,7 +134,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
 #define OF_CUSTOMER " FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE n.customer = ?"
 
 /* False: several creditors have that number. */
-static bool find_customer(struct listing *l, struct tl_workspace *ws, const char *text)
+static bool find_customer(struct score_lister *l, struct tl_workspace *ws, const char *text)
 {
     struct tl_number_reading reading[TL_NUMBER_READINGS];
     const size_t readings = tl_number_readings(ws, text, reading);
@@ -152,7 +152,7 @@ static bool find_customer(struct listing *l, struct tl_workspace *ws, const char
                         TL_VALUES(text), 0) < 2;
 }
 
-static enum tl_status find_subject(struct listing *l, struct tl_workspace *ws,
+static enum tl_status find_subject(struct score_lister *l, struct tl_workspace *ws,
                                    const struct tl_forecast_subject *subject)
 {
     if (subject->case_name != NULL && subject->customer != NULL)
@@ -173,7 +173,7 @@ static enum tl_status find_subject(struct listing *l, struct tl_workspace *ws,
     return tl_casebook_status(l->book, l->why);
 }
 
-static void begin(struct listing *l, struct tl_workspace *ws,
+static void begin(struct score_lister *l, struct tl_workspace *ws,
                   const struct tl_forecast_subject *subject, const struct tl_shape *shape)
 {
     l->status = tl_forecast_records(ws, &l->records, l->why);
@@ -187,7 +187,7 @@ static void begin(struct listing *l, struct tl_workspace *ws,
         l->status = tl_emit_begin(l->sink, shape, l->why);
 }
 
-static enum tl_status end(struct listing *l)
+static enum tl_status end(struct score_lister *l)
 {
     if (l->status == TL_OK)
         l->status = tl_db_status(l->records->db, l->why);
@@ -200,7 +200,7 @@ enum tl_status tl_forecast_scores(struct tl_workspace *ws,
                                   const struct tl_forecast_subject *subject, struct tl_sink *sink,
                                   struct tl_why *why)
 {
-    struct listing l = {.sink = sink, .why = why};
+    struct score_lister l = {.sink = sink, .why = why};
     struct tl_customer_id customer = {""};
     struct tl_prediction prediction;
 
@@ -221,7 +221,7 @@ enum tl_status tl_forecast_habits(struct tl_workspace *ws,
                                   const struct tl_forecast_subject *subject, struct tl_sink *sink,
                                   struct tl_why *why)
 {
-    struct listing l = {.sink = sink, .why = why};
+    struct score_lister l = {.sink = sink, .why = why};
     struct tl_customer_id customer;
     struct tl_pay_habit habit;
 

@@ -30,7 +30,7 @@ struct episode {
     bool paid;   /* on the day before `end` */
 };
 
-struct fitting {
+struct fit {
     const struct tl_learn_history *history;
     int32_t cutoff;
     int32_t since;
@@ -68,7 +68,7 @@ static int32_t observed_until(const struct tl_past_debt *debt, int32_t cutoff)
 }
 
 /* Returns the day on which its curve ends. */
-static int32_t add_episode(struct fitting *f, uint32_t index, int32_t day)
+static int32_t add_episode(struct fit *f, uint32_t index, int32_t day)
 {
     const struct tl_past_debt *debt = &f->history->debt[index];
     const int32_t horizon = tl_horizon_of(day, tl_debt_state_on(f->history, debt, day).due);
@@ -84,7 +84,7 @@ static int32_t add_episode(struct fitting *f, uint32_t index, int32_t day)
     return horizon;
 }
 
-static void add_episodes(struct fitting *f, uint32_t index)
+static void add_episodes(struct fit *f, uint32_t index)
 {
     const struct tl_past_debt *debt = &f->history->debt[index];
     const struct tl_learn_fact *fact = &f->history->fact[debt->first_fact];
@@ -101,7 +101,7 @@ static void add_episodes(struct fitting *f, uint32_t index)
         }
 }
 
-static bool in_window(const struct fitting *f, size_t place, int32_t since)
+static bool in_window(const struct fit *f, size_t place, int32_t since)
 {
     const struct tl_past_debt *debt = &f->history->debt[f->history->training.item[place].debt];
 
@@ -109,7 +109,7 @@ static bool in_window(const struct fitting *f, size_t place, int32_t since)
            observed_until(debt, f->cutoff) > tl_later(debt->start, since);
 }
 
-static size_t count_window(const struct fitting *f, size_t end, int32_t since)
+static size_t count_window(const struct fit *f, size_t end, int32_t since)
 {
     size_t count = 0;
 
@@ -128,7 +128,7 @@ static int by_day(const void *left, const void *right)
     return (a->order > b->order) - (a->order < b->order);
 }
 
-static void choose_episodes(struct fitting *f)
+static void choose_episodes(struct fit *f)
 {
     const size_t end = tl_debt_list_before(&f->history->training, 0, f->cutoff);
     size_t count = count_window(f, end, f->cutoff - SHORT_WINDOW_DAYS);
@@ -145,7 +145,7 @@ static void choose_episodes(struct fitting *f)
         qsort(f->episode, f->episodes, sizeof *f->episode, by_day);
 }
 
-static double share_to_keep(const struct fitting *f)
+static double share_to_keep(const struct fit *f)
 {
     double paid = 0;
     double days = 0;
@@ -159,7 +159,7 @@ static double share_to_keep(const struct fitting *f)
     return fmin(1, fmin(UNPAID_ROWS_MAX, UNPAID_ROWS_PER_PAID * paid) / days);
 }
 
-static void count_part_payments(struct fitting *f, const struct episode *episode)
+static void count_part_payments(struct fit *f, const struct episode *episode)
 {
     const struct tl_situation *s = &f->situation;
     const struct tl_learn_fact *fact = &f->history->fact[s->debt->first_fact];
@@ -180,7 +180,7 @@ static void count_part_payments(struct fitting *f, const struct episode *episode
     }
 }
 
-static void count_day(struct fitting *f, int32_t day, bool paid)
+static void count_day(struct fit *f, int32_t day, bool paid)
 {
     for (enum tl_learn_method baseline = TL_BY_MEDIAN; baseline < TL_BY_MODEL; baseline++) {
         uint32_t bin = tl_baseline_bin(baseline, &f->situation, day);
@@ -193,7 +193,7 @@ static void count_day(struct fitting *f, int32_t day, bool paid)
 }
 
 /* Reads the situation of an episode.  They must come in order. */
-static void begin_episode(struct fitting *f, size_t place)
+static void begin_episode(struct fit *f, size_t place)
 {
     const struct episode *episode = &f->episode[place];
     const struct tl_vantage at = {f->history, &f->history->debt[episode->debt], episode->day, true};
@@ -205,14 +205,14 @@ static void begin_episode(struct fitting *f, size_t place)
     tl_situation_read(&at, &f->crowd, episode->end - episode->day, &f->situation);
 }
 
-static void count_episode(struct fitting *f, const struct episode *episode)
+static void count_episode(struct fit *f, const struct episode *episode)
 {
     count_part_payments(f, episode);
     for (int32_t day = f->situation.first; day < episode->end; day++)
         count_day(f, day, episode->paid && day == episode->end - 1);
 }
 
-static void add_rows(struct fitting *f, const struct episode *episode, const double *aging)
+static void add_rows(struct fit *f, const struct episode *episode, const double *aging)
 {
     struct tl_learn_feature_row row;
 
@@ -237,7 +237,7 @@ static double guessed_hazard(uint32_t bin)
     return bin <= tl_days_bin(14) ? 0.06 : bin <= tl_days_bin(90) ? 0.02 : 0.003;
 }
 
-static void make_tables(const struct fitting *f, struct tl_learn_fit *out)
+static void make_tables(const struct fit *f, struct tl_learn_fit *out)
 {
     for (size_t baseline = 0; baseline < TL_BY_MODEL; baseline++)
         for (uint32_t bin = 0; bin < TL_LEARN_FEATURE_BINS; bin++)
@@ -270,7 +270,7 @@ static void temper(struct tl_learn_fit *fit, double payments)
 void tl_learn_fit_make(const struct tl_learn_history *history, int32_t cutoff,
                        struct tl_learn_fit *out)
 {
-    struct fitting *f = tl_mem_new(1, sizeof *f);
+    struct fit *f = tl_mem_new(1, sizeof *f);
 
     (void)memset(out, 0, sizeof *out);
     f->history = history;

@@ -17,7 +17,7 @@ struct ranked {
 };
 
 struct sample {
-    const struct tl_gate *gate;
+    const struct tl_hazard_gate *gate;
     bool ranking;
     uint32_t *group; /* of each case, numbered in the order of first appearance */
     uint32_t groups;
@@ -25,13 +25,13 @@ struct sample {
     struct ranked *order[TL_METHODS]; /* by period and value */
 };
 
-void tl_gate_add(struct tl_gate *gate, const struct tl_gate_case *item)
+void tl_gate_add(struct tl_hazard_gate *gate, const struct tl_gate_case *item)
 {
     gate->item = tl_mem_grow(gate->item, &gate->cap, gate->count + 1, sizeof *gate->item);
     gate->item[gate->count++] = *item;
 }
 
-void tl_gate_fini(struct tl_gate *gate)
+void tl_gate_fini(struct tl_hazard_gate *gate)
 {
     tl_mem_free(gate->item);
 }
@@ -74,7 +74,7 @@ static void number_groups(struct sample *s)
     tl_mem_free(order);
 }
 
-static void sample_init(struct sample *s, const struct tl_gate *gate, bool ranking)
+static void sample_init(struct sample *s, const struct tl_hazard_gate *gate, bool ranking)
 {
     *s = (struct sample){
         .gate = gate, .ranking = ranking, .group = tl_mem_new(gate->count, sizeof *s->group)};
@@ -178,7 +178,7 @@ static void set_interval(struct sample *s, enum tl_learn_method baseline,
     score->gain_high = gain + stretch * fmax(again[RESAMPLES - 1 - RESAMPLES / 40].value - gain, 0);
 }
 
-void tl_gate_judge(const struct tl_gate *gate, enum tl_learn_output output, bool eligible,
+void tl_gate_judge(const struct tl_hazard_gate *gate, enum tl_learn_output output, bool eligible,
                    struct tl_learn_score *score)
 {
     struct sample s;

@@ -14,18 +14,18 @@ struct tl_gate_case {
 };
 
 /* Start with a zeroed struct. */
-struct tl_gate {
+struct tl_hazard_gate {
     struct tl_gate_case *item;
     size_t count;
     size_t cap;
 };
 
-void tl_gate_add(struct tl_gate *gate, const struct tl_gate_case *item);
+void tl_gate_add(struct tl_hazard_gate *gate, const struct tl_gate_case *item);
 
 /* Sets all of `score` but `held`.  Without `eligible`, the verdict is TL_LEARN_TOO_FEW. */
-void tl_gate_judge(const struct tl_gate *gate, enum tl_learn_output output, bool eligible,
+void tl_gate_judge(const struct tl_hazard_gate *gate, enum tl_learn_output output, bool eligible,
                    struct tl_learn_score *score);
-void tl_gate_fini(struct tl_gate *gate);
+void tl_gate_fini(struct tl_hazard_gate *gate);
 
 /* The method that a score puts in use. */
 enum tl_learn_method tl_gate_method(const struct tl_learn_score *score);

@@ -40,7 +40,7 @@ struct draft {
     int64_t value[CUSTOMER][WAYS];
 };
 
-struct reading {
+struct invoice_file_reader {
     int place[COLUMNS];
     int currency_place; /* -1: none */
     size_t cells;       /* 0: the header is still to come */
@@ -123,8 +123,8 @@ static unsigned read_amount(struct tl_bytes text, int64_t value[WAYS])
     return ways;
 }
 
-static enum tl_status read_value(struct reading *r, enum column column, struct tl_bytes text,
-                                 struct draft *draft)
+static enum tl_status read_value(struct invoice_file_reader *r, enum column column,
+                                 struct tl_bytes text, struct draft *draft)
 {
     static const char *const remedies[] = {
         "write a date such as 2026-03-31", "write a date such as 2026-03-31",
@@ -153,7 +153,7 @@ static enum tl_status read_value(struct reading *r, enum column column, struct t
     return TL_OK;
 }
 
-static size_t keep_text(struct reading *r, struct tl_bytes text)
+static size_t keep_text(struct invoice_file_reader *r, struct tl_bytes text)
 {
     const size_t at = r->texts_used;
 
@@ -165,8 +165,8 @@ static size_t keep_text(struct reading *r, struct tl_bytes text)
     return at;
 }
 
-static enum tl_status read_cell(struct reading *r, const struct tl_csv_row *row, enum column column,
-                                struct draft *draft)
+static enum tl_status read_cell(struct invoice_file_reader *r, const struct tl_csv_row *row,
+                                enum column column, struct draft *draft)
 {
     /* Some programs leave out the empty cells at the end of a row. */
     const struct tl_bytes cell =
@@ -208,7 +208,7 @@ static size_t count_names(void *context, const struct tl_csv_row *row)
     return count;
 }
 
-static uint32_t currency_of(const struct reading *r, const struct tl_csv_row *row)
+static uint32_t currency_of(const struct invoice_file_reader *r, const struct tl_csv_row *row)
 {
     const struct tl_currency *currency =
         r->currency_place >= 0 && (size_t)r->currency_place < row->count
@@ -218,7 +218,7 @@ static uint32_t currency_of(const struct reading *r, const struct tl_csv_row *ro
     return currency != NULL ? currency->number : 0;
 }
 
-static enum tl_status read_header(struct reading *r, const struct tl_csv_row *row)
+static enum tl_status read_header(struct invoice_file_reader *r, const struct tl_csv_row *row)
 {
     r->cells = row->count;
     r->currency_place = tl_column_find(row, tl_bytes_str("currency"));
@@ -235,7 +235,7 @@ static enum tl_status read_header(struct reading *r, const struct tl_csv_row *ro
 
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 {
-    struct reading *r = context;
+    struct invoice_file_reader *r = context;
     struct draft draft = {.line = row->line};
     enum tl_status status = TL_OK;
 
@@ -257,11 +257,11 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 
 static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const char *reason)
 {
-    return tl_why_set(((struct reading *)context)->why, TL_ERR_ENCODING, "line %zu: %s", row->line,
-                      reason);
+    return tl_why_set(((struct invoice_file_reader *)context)->why, TL_ERR_ENCODING, "line %zu: %s",
+                      row->line, reason);
 }
 
-static enum tl_status settle(const struct reading *r)
+static enum tl_status settle(const struct invoice_file_reader *r)
 {
     if (r->drafts == 0)
         return tl_why_set(r->why, TL_ERR_ENCODING,
@@ -311,7 +311,7 @@ static int64_t minor_units(int64_t millionths, uint32_t exponent)
     return millionths / unit + millionths % unit * 2 / unit;
 }
 
-static void take_rows(struct reading *r, uint32_t exponent, struct tl_invoice_file *out)
+static void take_rows(struct invoice_file_reader *r, uint32_t exponent, struct tl_invoice_file *out)
 {
     const size_t order = (r->dates.ways & 1u) == 0;
     const size_t mark = (r->amounts.ways & 1u) == 0;
@@ -370,7 +370,7 @@ enum tl_status tl_invoice_file_read(const char *path, uint32_t exponent,
                                     const struct tl_listener *listener, struct tl_invoice_file *out,
                                     struct tl_why *why)
 {
-    struct reading r = {.dates.ways = BOTH_WAYS, .amounts.ways = BOTH_WAYS, .why = why};
+    struct invoice_file_reader r = {.dates.ways = BOTH_WAYS, .amounts.ways = BOTH_WAYS, .why = why};
     const struct tl_table_wants wants = {.listener = listener, .names = count_names};
     const struct tl_csv_sink sink = {on_row, on_bad, &r};
     enum tl_status status = tl_table_read(path, &wants, &sink, NULL, why);

@@ -19,7 +19,7 @@ struct replay {
     int32_t first_monday;
     uint32_t currency; /* the cash is tested in this one */
     double new_share;
-    struct tl_gate gate[TL_LEARN_OUTPUTS];
+    struct tl_hazard_gate gate[TL_LEARN_OUTPUTS];
     double held[TL_METHODS]; /* pay dates within their range */
     struct tl_cash_trial cash[TL_LEARN_TESTED_WEEKS];
     size_t weeks; /* of `cash` */

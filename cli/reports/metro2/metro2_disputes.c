@@ -59,13 +59,13 @@ static void set_due(struct tl_json *row, const struct tl_case *c, const struct t
 
 /* ---- from the reporting database --------------------------------------- */
 
-struct listing {
+struct dispute_lister {
     struct tl_casebook *book;
     struct tl_past_point point;
     struct tl_json *rows;
 };
 
-static void see_dispute(const struct listing *l, const struct tl_db_row *row)
+static void see_dispute(const struct dispute_lister *l, const struct tl_db_row *row)
 {
     enum { TEXTS = 5, LEAF = TEXTS, RECORD };
     struct tl_json *shown = tl_json_object();
@@ -89,9 +89,10 @@ static void see_dispute(const struct listing *l, const struct tl_db_row *row)
 
 static enum tl_status from_book(struct tl_casebook *book, struct tl_json *rows, struct tl_why *why)
 {
-    struct listing l = {.book = book,
-                        .point = {.genesis = tl_names(book->client), .closed_on = book->closed_on},
-                        .rows = rows};
+    struct dispute_lister l = {
+        .book = book,
+        .point = {.genesis = tl_names(book->client), .closed_on = book->closed_on},
+        .rows = rows};
     enum tl_status status = tl_book_policies_read(book, why);
 
     if (status != TL_OK)
@@ -114,7 +115,7 @@ struct request {
     struct tl_json *row;
 };
 
-struct replaying {
+struct dispute_replay {
     struct request *item;
     size_t count;
     size_t cap;
@@ -124,13 +125,13 @@ struct replaying {
 
 static enum tl_status begin(void *host, const struct tl_genesis_file *genesis)
 {
-    ((struct replaying *)host)->genesis = &genesis->genesis;
+    ((struct dispute_replay *)host)->genesis = &genesis->genesis;
     return TL_OK;
 }
 
 static enum tl_status see_leaf(void *host, const struct tl_past_leaf *leaf)
 {
-    struct replaying *r = host;
+    struct dispute_replay *r = host;
     struct tl_json *row;
 
     if (leaf->leaf.kind == TL_LEAF_DECISION || leaf->entry.type != TL_ENTRY_ACDV_REQUEST)
@@ -161,7 +162,7 @@ static bool is_open(const struct tl_case *c, uint64_t leaf)
 static enum tl_status arrive(void *host, const struct tl_past_point *point,
                              struct tl_overlay *state)
 {
-    struct replaying *r = host;
+    struct dispute_replay *r = host;
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
 
     for (size_t i = 0; i < r->count; i++) {
@@ -185,7 +186,7 @@ static enum tl_status arrive(void *host, const struct tl_past_point *point,
 static enum tl_status from_replay(struct tl_workspace *ws, const struct tl_ledger_source *source,
                                   struct tl_json *rows, struct tl_why *why)
 {
-    struct replaying r = {.rows = rows};
+    struct dispute_replay r = {.rows = rows};
     const struct tl_past_visitor visitor = {
         .begin = begin, .leaf = see_leaf, .arrive = arrive, .host = &r};
     struct tl_past_source past;

@@ -236,7 +236,7 @@ void tl_metro2_tell_zip(struct tl_metro2_line *line, uint8_t *segment, enum tl_m
 
 /* ---- the file ---------------------------------------------------------- */
 
-struct writing {
+struct metro2_writer {
     struct tl_metro2_export *export;
     struct tl_metro2_totals totals;
     struct tl_metro2_record record;
@@ -249,7 +249,7 @@ struct writing {
     uint8_t out[TL_METRO2_RECORD_MAX];
 };
 
-static enum tl_status put_record(struct writing *w, bool counted, struct tl_hash *salted)
+static enum tl_status put_record(struct metro2_writer *w, bool counted, struct tl_hash *salted)
 {
     enum tl_metro2_form form = w->export->form;
     struct tl_buf out = tl_buf(w->out, sizeof w->out);
@@ -285,7 +285,7 @@ static int32_t created_on(const struct tl_metro2_export *export)
     return export->has_created ? export->created_on : date;
 }
 
-static enum tl_status put_header(struct writing *w)
+static enum tl_status put_header(struct metro2_writer *w)
 {
     const struct tl_metro2_export *export = w->export;
     uint8_t *header = w->record.first;
@@ -322,7 +322,7 @@ static const struct tl_metro2_side_row *row_below(const struct tl_metro2_export 
     return tl_metro2_side_row(&export->people, &row->case_id, row->kind);
 }
 
-static enum tl_status put_row(struct writing *w, const struct tl_metro2_side *side,
+static enum tl_status put_row(struct metro2_writer *w, const struct tl_metro2_side *side,
                               const struct tl_metro2_side_row *row)
 {
     const char *field = "";
@@ -349,7 +349,7 @@ static bool gives_creditor(const struct tl_metro2_export *export, const struct t
 }
 
 /* The profile has one creditor for all accounts, which would be wrong for a host's clients. */
-static enum tl_status name_client(const struct writing *w, uint8_t *segment)
+static enum tl_status name_client(const struct metro2_writer *w, uint8_t *segment)
 {
     struct tl_workspace *ws = w->export->ws;
     const uint32_t client = w->line->owner;
@@ -374,7 +374,7 @@ static enum tl_status name_client(const struct writing *w, uint8_t *segment)
 }
 
 /* A segment behind a base: the profile's fields, then the vault's, then those of a side row. */
-static enum tl_status add_segment(struct writing *w, enum tl_metro2_kind kind,
+static enum tl_status add_segment(struct metro2_writer *w, enum tl_metro2_kind kind,
                                   const struct tl_yaml_node *node,
                                   const struct tl_metro2_side *side,
                                   const struct tl_metro2_side_row *row)
@@ -404,7 +404,7 @@ static enum tl_status add_segment(struct writing *w, enum tl_metro2_kind kind,
     return status;
 }
 
-static enum tl_status add_rows(struct writing *w, const struct tl_metro2_line *line,
+static enum tl_status add_rows(struct metro2_writer *w, const struct tl_metro2_line *line,
                                enum tl_metro2_kind kind, const struct tl_yaml_node *node,
                                const struct tl_metro2_side *side)
 {
@@ -430,7 +430,7 @@ static bool by_profile_alone(const struct tl_metro2_export *export, enum tl_metr
 }
 
 /* Segments of one kind: those of the side file, else the vault's, else the profile's. */
-static enum tl_status add_kind(struct writing *w, const struct tl_metro2_line *line,
+static enum tl_status add_kind(struct metro2_writer *w, const struct tl_metro2_line *line,
                                enum tl_metro2_kind kind)
 {
     const struct tl_metro2_export *export = w->export;
@@ -458,7 +458,7 @@ static bool has_kind(const struct tl_metro2_record *record, enum tl_metro2_kind 
 }
 
 /* A debt that was sold names its buyer, whoever wrote the side file. */
-static enum tl_status add_buyer(struct writing *w, const struct tl_metro2_line *line)
+static enum tl_status add_buyer(struct metro2_writer *w, const struct tl_metro2_line *line)
 {
     const char *member = line->buyer;
     const struct tl_metro2_export *export = w->export;
@@ -477,7 +477,7 @@ static enum tl_status add_buyer(struct writing *w, const struct tl_metro2_line *
     return TL_OK;
 }
 
-static enum tl_status mark_debtors(struct writing *w)
+static enum tl_status mark_debtors(struct metro2_writer *w)
 {
     struct tl_metro2_person person[TL_METRO2_SEGMENTS_MAX + 1u] = {
         {TL_METRO2_BASE, w->record.first, true}};
@@ -494,7 +494,7 @@ static enum tl_status mark_debtors(struct writing *w)
     return wrong != NULL ? tl_why_set(w->why, TL_ERR_RANGE, "%s", wrong) : TL_OK;
 }
 
-static enum tl_status put_line(struct writing *w, struct tl_metro2_line *line)
+static enum tl_status put_line(struct metro2_writer *w, struct tl_metro2_line *line)
 {
     enum tl_status status = TL_OK;
 
@@ -520,7 +520,7 @@ static enum tl_status put_line(struct writing *w, struct tl_metro2_line *line)
 enum tl_status tl_metro2_export_write(struct tl_metro2_export *export,
                                       const struct tl_metro2_sink *sink, struct tl_why *why)
 {
-    struct writing *w = tl_mem_new(1, sizeof *w);
+    struct metro2_writer *w = tl_mem_new(1, sizeof *w);
     enum tl_status status;
 
     w->export = export;

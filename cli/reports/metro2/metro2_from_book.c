@@ -13,7 +13,7 @@
 
 #include <string.h>
 
-struct reading {
+struct account_reader {
     struct tl_metro2_export *export;
     struct tl_casebook *book;
     enum tl_status status;
@@ -32,7 +32,7 @@ struct reading {
 static enum tl_status ask(void *host, const struct tl_entry *entry, const struct tl_body_act *plan,
                           struct tl_metro2_verdict *verdict)
 {
-    const struct reading *r = host;
+    const struct account_reader *r = host;
     uint8_t room[512];
     struct tl_buf out = tl_buf(room, sizeof room);
     struct tl_permit_reply reply;
@@ -50,7 +50,7 @@ static enum tl_status ask(void *host, const struct tl_entry *entry, const struct
     return TL_OK;
 }
 
-static enum tl_status add_leaf(struct reading *r, uint64_t index, struct tl_bytes bytes)
+static enum tl_status add_leaf(struct account_reader *r, uint64_t index, struct tl_bytes bytes)
 {
     struct tl_past_leaf leaf = {.index = index, .bytes = bytes};
     enum tl_status status = tl_record_decode(&tl_leaf_record, &leaf.leaf, bytes);
@@ -66,7 +66,7 @@ static enum tl_status add_leaf(struct reading *r, uint64_t index, struct tl_byte
 }
 
 /* Up to the case's last leaf in the database: the node may be further. */
-static enum tl_status add_history(struct reading *r, const struct tl_case *c)
+static enum tl_status add_history(struct account_reader *r, const struct tl_case *c)
 {
     struct tl_history_query query = {.case_id = c->id, .from = c->last_leaf, .limit = 512};
     struct tl_leaf_page page = {.more = true};
@@ -86,7 +86,7 @@ static enum tl_status add_history(struct reading *r, const struct tl_case *c)
 /* The feed still gives a leaf that the member saw while it was a party. */
 static bool add_fed(void *host, const struct tl_db_row *row)
 {
-    struct reading *r = host;
+    struct account_reader *r = host;
     const struct tl_feed_query query = {.from = (uint64_t)row->cell[0].number, .limit = 1};
     struct tl_feed_page page;
     struct tl_feed_leaf item;
@@ -109,7 +109,7 @@ static bool add_fed(void *host, const struct tl_db_row *row)
             " 'FURNISH_CORRECT', 'FURNISH_DELETE', 'IDTHEFT_REPORT', 'IDTHEFT_BLOCK',"             \
             " 'IDTHEFT_RESCIND', 'PROTECTION_ENDED', 'ACDV_RESPONSE', 'ALERT') ORDER BY leaf"
 
-static void add_leaves(struct reading *r, const struct tl_cell *id)
+static void add_leaves(struct account_reader *r, const struct tl_cell *id)
 {
     const struct tl_db_visitor fed = {add_fed, r};
     const size_t first = r->export->leaves;
@@ -131,7 +131,8 @@ static void add_leaves(struct reading *r, const struct tl_cell *id)
 
 /* ---- a case that has left the member ----------------------------------- */
 
-static void see_report(struct reading *r, const struct tl_cell *type, const struct tl_json *body)
+static void see_report(struct account_reader *r, const struct tl_cell *type,
+                       const struct tl_json *body)
 {
     r->one.recorded = true;
     r->one.owes_report =
@@ -142,7 +143,8 @@ static void see_report(struct reading *r, const struct tl_cell *type, const stru
 }
 
 /* Only a bureau lifts its block. */
-static void see_theft(struct reading *r, const struct tl_cell *type, const struct tl_json *body)
+static void see_theft(struct account_reader *r, const struct tl_cell *type,
+                      const struct tl_json *body)
 {
     const char *ended = tl_json_chars(tl_json_get(body, "protection"));
 
@@ -157,7 +159,7 @@ static void see_theft(struct reading *r, const struct tl_cell *type, const struc
         r->one.fraud = r->blocked;
 }
 
-static bool see_record(struct reading *r, const struct tl_db_row *row)
+static bool see_record(struct account_reader *r, const struct tl_db_row *row)
 {
     const struct tl_cell *type = tl_row_cell(row, "type");
     struct tl_json *body = tl_book_body(r->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
@@ -178,7 +180,7 @@ static bool see_record(struct reading *r, const struct tl_db_row *row)
     return true;
 }
 
-static void read_former(struct reading *r, const struct tl_cell *id)
+static void read_former(struct account_reader *r, const struct tl_cell *id)
 {
     r->one.placed_on = r->offered_on = TL_DATE_NONE;
     r->blocked = false;
@@ -202,7 +204,7 @@ static bool id_read(struct tl_id *id, struct tl_bytes text)
     return tl_unhex(id->b, sizeof id->b, hex);
 }
 
-static bool see_case(struct reading *r, const struct tl_db_row *row)
+static bool see_case(struct account_reader *r, const struct tl_db_row *row)
 {
     const struct tl_cell *id = tl_row_cell(row, "case_id");
     const bool party = tl_row_int(row, "party") != 0;
@@ -225,7 +227,7 @@ static bool see_case(struct reading *r, const struct tl_db_row *row)
     return r->status == TL_OK;
 }
 
-static enum tl_status find_point(struct reading *r)
+static enum tl_status find_point(struct account_reader *r)
 {
     struct tl_past_point point = {.genesis = tl_names(r->book->client),
                                   .closed_on = r->book->closed_on};
@@ -243,7 +245,7 @@ static enum tl_status find_point(struct reading *r)
 enum tl_status tl_metro2_from_book(struct tl_metro2_export *export, struct tl_casebook *book)
 {
     const struct tl_listener *listener = tl_client_listener(book->client);
-    struct reading r = {.export = export, .book = book};
+    struct account_reader r = {.export = export, .book = book};
 
     r.status = find_point(&r);
     if (r.status != TL_OK)

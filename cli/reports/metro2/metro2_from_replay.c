@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-struct replaying {
+struct account_replay {
     struct tl_metro2_export *export;
     const struct tl_genesis_file *genesis;
     struct tl_contract *contract;
@@ -17,19 +17,19 @@ struct replaying {
 
 static enum tl_status begin(void *host, const struct tl_genesis_file *genesis)
 {
-    ((struct replaying *)host)->genesis = genesis;
+    ((struct account_replay *)host)->genesis = genesis;
     return TL_OK;
 }
 
 static enum tl_status see(void *host, const struct tl_past_leaf *leaf)
 {
-    tl_metro2_leaf_add(((struct replaying *)host)->export, leaf);
+    tl_metro2_leaf_add(((struct account_replay *)host)->export, leaf);
     return TL_OK;
 }
 
 static bool choose(void *host, const struct tl_case *c)
 {
-    struct replaying *r = host;
+    struct account_replay *r = host;
 
     if (!tl_metro2_wants(r->export, &(struct tl_metro2_case){.id = c->id, .c = c}))
         return true;
@@ -41,7 +41,7 @@ static bool choose(void *host, const struct tl_case *c)
 static enum tl_status ask(void *host, const struct tl_entry *entry, const struct tl_body_act *plan,
                           struct tl_metro2_verdict *verdict)
 {
-    const struct replaying *r = host;
+    const struct account_replay *r = host;
     const struct tl_permit_plan asked = {.entry = entry, .plan = plan, .member = r->export->member};
     struct tl_judgment judgment;
     struct tl_act act;
@@ -61,7 +61,7 @@ static enum tl_status ask(void *host, const struct tl_entry *entry, const struct
 }
 
 /* The record is copied, because the judge reads the same state. */
-static enum tl_status offer(struct replaying *r, const struct tl_id *id)
+static enum tl_status offer(struct account_replay *r, const struct tl_id *id)
 {
     const struct tl_state_key key = tl_key_case(id);
     struct tl_bytes value;
@@ -85,7 +85,7 @@ static enum tl_status offer(struct replaying *r, const struct tl_id *id)
 static enum tl_status arrive(void *host, const struct tl_past_point *point,
                              struct tl_overlay *state)
 {
-    struct replaying *r = host;
+    struct account_replay *r = host;
     const struct tl_contract_config config = {.genesis = &r->genesis->genesis};
     enum tl_status status = tl_metro2_export_at(r->export, point);
     void *memory = tl_mem_new(tl_contract_bytes(), 1);
@@ -105,7 +105,7 @@ static enum tl_status arrive(void *host, const struct tl_past_point *point,
 enum tl_status tl_metro2_from_replay(struct tl_metro2_export *export,
                                      const struct tl_past_source *past)
 {
-    struct replaying r = {.export = export};
+    struct account_replay r = {.export = export};
     const struct tl_past_visitor visitor = {
         .begin = begin, .leaf = see, .arrive = arrive, .host = &r};
     enum tl_status status = tl_past_walk(past, &visitor, export->why);

@@ -21,7 +21,7 @@
     "blocked: a death or bankruptcy is on hold but not confirmed; record it, or release the hold"
 
 /* One case on its way to a line. */
-struct making {
+struct metro2_line_builder {
     const struct tl_metro2_export *export;
     const struct tl_metro2_case *one;
     const struct tl_case *c;
@@ -93,31 +93,31 @@ bool tl_metro2_is_open(const struct tl_metro2_summary *before)
     return before != NULL && before->owes && !status_in(before->status, "DA DF " PAID);
 }
 
-static bool was_deleted(const struct making *m)
+static bool was_deleted(const struct metro2_line_builder *m)
 {
     return m->before != NULL && status_in(m->before->status, "DA DF");
 }
 
-static bool has_bit(const struct making *m, uint32_t members)
+static bool has_bit(const struct metro2_line_builder *m, uint32_t members)
 {
     return (members >> m->export->member & 1u) != 0;
 }
 
 /* Rules before 15 record only the last furnisher. */
-static bool stands_on_ledger(const struct making *m)
+static bool stands_on_ledger(const struct metro2_line_builder *m)
 {
     if (m->c == NULL)
         return m->one->owes_report;
     return has_bit(m, m->c->tradelines) || m->furnisher == m->export->member;
 }
 
-static bool stands(const struct making *m)
+static bool stands(const struct metro2_line_builder *m)
 {
     return !was_deleted(m) && (m->before != NULL || stands_on_ledger(m));
 }
 
 /* After custody, an agency reports a case only until the bureaus have its end. */
-static bool owes_report(const struct making *m)
+static bool owes_report(const struct metro2_line_builder *m)
 {
     const struct tl_case *c = m->c;
 
@@ -141,7 +141,7 @@ bool tl_metro2_is_agency(const struct tl_metro2_export *export)
     return tl_metro2_is_collector(type.ptr) && !tl_bytes_eq(type, tl_bytes_str("0C"));
 }
 
-static bool has_custody(const struct making *m)
+static bool has_custody(const struct metro2_line_builder *m)
 {
     if (m->c == NULL)
         return false;
@@ -169,7 +169,7 @@ static uint8_t furnisher_of(const struct tl_case *c)
     return tl_list_next(&list, &tl_facet_record, &facet) ? facet.furnisher : UINT8_MAX;
 }
 
-static void begin(struct making *m, const struct tl_metro2_export *export,
+static void begin(struct metro2_line_builder *m, const struct tl_metro2_export *export,
                   const struct tl_metro2_case *one)
 {
     m->one = one;
@@ -184,7 +184,7 @@ static void begin(struct making *m, const struct tl_metro2_export *export,
 
 bool tl_metro2_wants(const struct tl_metro2_export *export, const struct tl_metro2_case *one)
 {
-    struct making m = {.export = export};
+    struct metro2_line_builder m = {.export = export};
 
     if (!asked_for(export, &one->id))
         return false;
@@ -197,7 +197,7 @@ bool tl_metro2_wants(const struct tl_metro2_export *export, const struct tl_metr
 
 /* ---- what the case's leaves say ---------------------------------------- */
 
-static const struct tl_metro2_leaf *last_of(const struct making *m, uint16_t type)
+static const struct tl_metro2_leaf *last_of(const struct metro2_line_builder *m, uint16_t type)
 {
     size_t count;
     const struct tl_metro2_leaf *leaf = tl_metro2_export_leaves(m->export, &m->one->id, &count);
@@ -210,7 +210,7 @@ static const struct tl_metro2_leaf *last_of(const struct making *m, uint16_t typ
     return NULL;
 }
 
-static bool is_fraud(const struct making *m)
+static bool is_fraud(const struct metro2_line_builder *m)
 {
     const struct tl_metro2_leaf *answer = tl_metro2_delete_answer(m->export, &m->one->id);
 
@@ -228,7 +228,7 @@ static bool follows(const struct tl_metro2_leaf *leaf, const struct tl_metro2_le
 
 /* The answer `delete` only ends eligibility on the ledger.  `report: all` ignores that, and a
  * policy may grant it again before the deletion has gone out. */
-static bool answered_delete(const struct making *m)
+static bool answered_delete(const struct metro2_line_builder *m)
 {
     const struct tl_metro2_leaf *answer = tl_metro2_delete_answer(m->export, &m->one->id);
 
@@ -240,7 +240,7 @@ static bool answered_delete(const struct making *m)
 
 /* The last report of an account that the previous file still shows as open, or NULL.  Recording it
  * ended the agency's access, so a second export of the cycle cannot write it again. */
-static const struct tl_metro2_leaf *final_report(const struct making *m)
+static const struct tl_metro2_leaf *final_report(const struct metro2_line_builder *m)
 {
     const struct tl_metro2_leaf *last = tl_metro2_last_report(m->export, &m->one->id);
 
@@ -251,7 +251,7 @@ static const struct tl_metro2_leaf *final_report(const struct making *m)
                : NULL;
 }
 
-static void note_account(struct making *m)
+static void note_account(struct metro2_line_builder *m)
 {
     struct tl_metro2_account *account = &m->line.account;
 
@@ -261,7 +261,7 @@ static void note_account(struct making *m)
 }
 
 /* The first of the month, or the day after an earlier report, so that no payment is missed. */
-static int32_t period_start(const struct making *m)
+static int32_t period_start(const struct metro2_line_builder *m)
 {
     struct tl_civil month = tl_date_to_civil(m->export->point.closed_on);
     int32_t first;
@@ -321,7 +321,7 @@ static const char *theft_of(const struct tl_case *c)
 /* A hold alone says that somebody reported a death or bankruptcy, as a debtor can on the portal.  A
  * deletion is final, and the code for a death locks a living person out of credit.  A creditor's
  * bankruptcy indicator waits for the chapter anyway. */
-static void drop_unconfirmed(struct making *m, struct tl_case *copy)
+static void drop_unconfirmed(struct metro2_line_builder *m, struct tl_case *copy)
 {
     uint32_t holds = 1u << TL_HOLD_DECEASED;
 
@@ -339,7 +339,7 @@ static void drop_unconfirmed(struct making *m, struct tl_case *copy)
     m->unconfirmed = true;
 }
 
-static void note_debtors(struct making *m)
+static void note_debtors(struct metro2_line_builder *m)
 {
     size_t count;
     const struct tl_metro2_leaf *leaf = tl_metro2_export_leaves(m->export, &m->one->id, &count);
@@ -355,7 +355,7 @@ static void note_debtors(struct making *m)
 }
 
 /* A case includes money that moved after the last closed day, so its tradeline bears that date. */
-static int32_t information_date(const struct making *m)
+static int32_t information_date(const struct metro2_line_builder *m)
 {
     const int32_t closed_on = m->export->point.closed_on;
     int32_t date = m->c->paid_on > closed_on ? m->c->paid_on : closed_on;
@@ -371,7 +371,7 @@ static int32_t information_date(const struct making *m)
 
 /* ---- a deletion -------------------------------------------------------- */
 
-static void opening_of(const struct making *m, struct tl_metro2_deletion *deletion)
+static void opening_of(const struct metro2_line_builder *m, struct tl_metro2_deletion *deletion)
 {
     const struct tl_metro2_leaf *placed = last_of(m, TL_DECISION_PLACEMENT_ACCEPTED);
 
@@ -390,7 +390,7 @@ static void opening_of(const struct making *m, struct tl_metro2_deletion *deleti
     }
 }
 
-static void delete_line(struct making *m, const char *reason)
+static void delete_line(struct metro2_line_builder *m, const char *reason)
 {
     struct tl_metro2_line *line = &m->line;
     struct tl_metro2_deletion deletion = {
@@ -411,7 +411,7 @@ static void delete_line(struct making *m, const char *reason)
 }
 
 /* Why the reporter has nothing more to say about the case; NULL: it has. */
-static const char *withdrawn(const struct making *m)
+static const char *withdrawn(const struct metro2_line_builder *m)
 {
     const struct tl_case *c = m->c;
 
@@ -428,13 +428,13 @@ static const char *withdrawn(const struct making *m)
 /* ---- the compliance rules ---------------------------------------------- */
 
 /* An account that has recovered from an old delinquency harms nobody, and stays. */
-static bool stands_as_late(const struct making *m)
+static bool stands_as_late(const struct metro2_line_builder *m)
 {
     return stands(m) && (m->before == NULL || m->before->dofd != TL_DATE_NONE);
 }
 
 /* A deletion is final, so an obstacle that passes only delays the update. */
-static bool must_go(const struct making *m, const struct tl_metro2_verdict *verdict)
+static bool must_go(const struct metro2_line_builder *m, const struct tl_metro2_verdict *verdict)
 {
     static const enum tl_law lasting[] = {TL_LAW_RF_20, TL_LAW_FC_06, TL_LAW_FC_08, TL_LAW_FC_09,
                                           TL_LAW_FC_14, TL_LAW_FC_15, TL_LAW_FC_17, TL_LAW_DF_02};
@@ -453,7 +453,7 @@ static bool must_go(const struct making *m, const struct tl_metro2_verdict *verd
 
 /* `report: all` reports accounts that no rule made eligible, also under a creditor's policy that
  * has no law in it. */
-static bool is_waived(const struct making *m, const struct tl_metro2_verdict *verdict)
+static bool is_waived(const struct metro2_line_builder *m, const struct tl_metro2_verdict *verdict)
 {
     const bool own = !tl_metro2_is_collector(m->account.account_type.ptr);
 
@@ -464,8 +464,8 @@ static bool is_waived(const struct making *m, const struct tl_metro2_verdict *ve
             theft_of(m->c) == NULL);
 }
 
-static enum tl_status ask(const struct making *m, const struct tl_metro2_judge *judge, int32_t on,
-                          struct tl_metro2_verdict *verdict)
+static enum tl_status ask(const struct metro2_line_builder *m, const struct tl_metro2_judge *judge,
+                          int32_t on, struct tl_metro2_verdict *verdict)
 {
     const struct tl_entry entry = {
         .type = TL_ENTRY_PERMIT_REQUEST, .case_id = m->one->id, .value_date = on};
@@ -482,7 +482,7 @@ static enum tl_status ask(const struct making *m, const struct tl_metro2_judge *
 
 /* The file leaves on the first open day, and its record on the ledger bears the tradeline's date.
  * Both days must be lawful, so a tradeline that only the open day allows is dated then. */
-static enum tl_status permit(struct making *m, const struct tl_metro2_judge *judge,
+static enum tl_status permit(struct metro2_line_builder *m, const struct tl_metro2_judge *judge,
                              struct tl_metro2_verdict *verdict)
 {
     const int32_t today = m->export->point.closed_on + 1;
@@ -499,7 +499,7 @@ static enum tl_status permit(struct making *m, const struct tl_metro2_judge *jud
 
 /* ---- a tradeline ------------------------------------------------------- */
 
-static void name_buyer(struct making *m)
+static void name_buyer(struct metro2_line_builder *m)
 {
     struct tl_member buyer;
 
@@ -509,13 +509,13 @@ static void name_buyer(struct making *m)
 }
 
 /* A sold debt keeps its last status.  Without one it would be current, because nothing is owed. */
-static bool lacks_status(const struct making *m)
+static bool lacks_status(const struct metro2_line_builder *m)
 {
     return m->c->stage == TL_STAGE_SOLD && m->before == NULL && !m->c->charged_off;
 }
 
 /* The status of the last recorded report, without a history. */
-static struct tl_metro2_summary recorded_report(const struct making *m)
+static struct tl_metro2_summary recorded_report(const struct metro2_line_builder *m)
 {
     const uint8_t status = m->c->account_status;
     struct tl_metro2_summary summary = {
@@ -529,7 +529,7 @@ static struct tl_metro2_summary recorded_report(const struct making *m)
 
 /* A debt that a credit or a correction brought to zero closed on that day.  On the day of its last
  * payment it was still owed, and the bureaus may have later reports that say so. */
-static enum tl_status date_by_credit(struct making *m)
+static enum tl_status date_by_credit(struct metro2_line_builder *m)
 {
     static const enum tl_metro2_field dated[] = {TL_METRO2_BASE_DATE_ACCOUNT_INFORMATION,
                                                  TL_METRO2_BASE_DATE_CLOSED,
@@ -553,7 +553,7 @@ static enum tl_status date_by_credit(struct making *m)
 }
 
 /* 15 USC 1681s-2(a)(4).  The closure shares its field with the dispute codes. */
-static void mark_closed(struct making *m)
+static void mark_closed(struct metro2_line_builder *m)
 {
     const enum tl_metro2_field field = TL_METRO2_BASE_COMPLIANCE_CONDITION_CODE;
     const uint8_t dispute = tl_metro2_text(m->line.base, field).ptr[1];
@@ -569,7 +569,7 @@ static void mark_closed(struct making *m)
 }
 
 /* The contract counts what was paid before a take-over from the day the debt began. */
-static void date_earlier_payment(struct making *m)
+static void date_earlier_payment(struct metro2_line_builder *m)
 {
     if (m->c->taken_over && m->c->paid_on != TL_DATE_NONE &&
         !tl_metro2_has_dated_payment(m->export, &m->one->id)) {
@@ -580,7 +580,7 @@ static void date_earlier_payment(struct making *m)
     }
 }
 
-static enum tl_status fill_base(struct making *m)
+static enum tl_status fill_base(struct metro2_line_builder *m)
 {
     const struct tl_metro2_summary recorded = recorded_report(m);
     enum tl_status status = tl_metro2_from_case(
@@ -593,7 +593,7 @@ static enum tl_status fill_base(struct making *m)
     return date_by_credit(m);
 }
 
-static void report_line(struct making *m)
+static void report_line(struct metro2_line_builder *m)
 {
     const struct tl_metro2_export *export = m->export;
     struct tl_metro2_line *line = &m->line;
@@ -616,7 +616,7 @@ static void report_line(struct making *m)
         line->left_out = "it has changed since the file's creation date";
 }
 
-static bool awaits_notice(const struct making *m)
+static bool awaits_notice(const struct metro2_line_builder *m)
 {
     struct tl_list facets = m->c->facets;
     struct tl_facet facet;
@@ -626,7 +626,7 @@ static bool awaits_notice(const struct making *m)
             facet.negative_notice_on == TL_DATE_NONE);
 }
 
-static void deny(struct making *m, const struct tl_metro2_verdict *verdict)
+static void deny(struct metro2_line_builder *m, const struct tl_metro2_verdict *verdict)
 {
     m->line.banned = stands(m) && verdict->broken[TL_LAW_FC_17];
     if (stands(m) && must_go(m, verdict))
@@ -638,7 +638,7 @@ static void deny(struct making *m, const struct tl_metro2_verdict *verdict)
                             stands(m) ? "; the bureaus keep its last report" : "");
 }
 
-static enum tl_status judge_line(struct making *m, const struct tl_metro2_judge *judge)
+static enum tl_status judge_line(struct metro2_line_builder *m, const struct tl_metro2_judge *judge)
 {
     struct tl_metro2_verdict verdict;
     enum tl_status status;
@@ -674,7 +674,7 @@ static enum tl_status judge_line(struct making *m, const struct tl_metro2_judge 
 enum tl_status tl_metro2_offer(struct tl_metro2_export *export, const struct tl_metro2_case *one,
                                const struct tl_metro2_judge *judge)
 {
-    struct making m = {.export = export, .line = {.case_id = one->id}};
+    struct metro2_line_builder m = {.export = export, .line = {.case_id = one->id}};
     enum tl_status status = TL_OK;
     const struct tl_metro2_leaf *final;
     struct tl_case confirmed;
@@ -708,7 +708,7 @@ enum tl_status tl_metro2_offer(struct tl_metro2_export *export, const struct tl_
 
 /* ---- the debt's facts -------------------------------------------------- */
 
-static void forbid(struct making *m, const char *reason)
+static void forbid(struct metro2_line_builder *m, const char *reason)
 {
     if (stands(m))
         delete_line(m, reason);
@@ -716,14 +716,14 @@ static void forbid(struct making *m, const char *reason)
         tl_metro2_leave_out(&m->line, "blocked: %s", reason);
 }
 
-static uint32_t approved_of(const struct making *m)
+static uint32_t approved_of(const struct metro2_line_builder *m)
 {
     return (uint32_t)tl_json_get_int(m->export->approved, TL_ID_TEXT(&m->one->id));
 }
 
 /* A collector reports the day on which it got the debt.  A creditor's account was open by the time
  * it was late, though a file may have given only a later date. */
-static void report_with(struct making *m, struct tl_metro2_known *known)
+static void report_with(struct metro2_line_builder *m, struct tl_metro2_known *known)
 {
     if (tl_metro2_is_collector(m->account.account_type.ptr))
         known->c.opened_on = m->c->opened_on;
@@ -739,7 +739,7 @@ static void report_with(struct making *m, struct tl_metro2_known *known)
 
 /* To skip a tradeline would leave its last report standing, so one with an unknown fact is updated
  * until a person approves its deletion. */
-static void obey(struct making *m, struct tl_metro2_known *known)
+static void obey(struct metro2_line_builder *m, struct tl_metro2_known *known)
 {
     const uint32_t unknown = known->unknown & (stands(m) ? approved_of(m) : UINT32_MAX);
 
@@ -761,7 +761,7 @@ static void obey(struct making *m, struct tl_metro2_known *known)
 void tl_metro2_apply_facts(const struct tl_metro2_export *export, struct tl_metro2_line *line,
                            const struct tl_personal *data)
 {
-    struct making m = {.export = export, .line = *line};
+    struct metro2_line_builder m = {.export = export, .line = *line};
     struct tl_metro2_known known;
     struct tl_case confirmed;
     struct tl_case c;

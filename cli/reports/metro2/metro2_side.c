@@ -298,7 +298,7 @@ const char *tl_metro2_side_put(struct tl_metro2_side *side, enum tl_metro2_field
 
 /* ---- the side file ----------------------------------------------------- */
 
-struct reading {
+struct metro2_side_reader {
     struct tl_metro2_side *side;
     const struct tl_map *map; /* or NULL */
     char **column;            /* names, from the header row */
@@ -309,7 +309,7 @@ struct reading {
     struct tl_why *why;
 };
 
-static enum tl_status header_read(struct reading *r, const struct tl_csv_row *row)
+static enum tl_status header_read(struct metro2_side_reader *r, const struct tl_csv_row *row)
 {
     int case_at = tl_column_find(row, tl_bytes_str("case"));
     int segment_at = tl_column_find(row, tl_bytes_str("segment"));
@@ -340,8 +340,8 @@ static void row_is_wrong(struct tl_metro2_side *side, size_t line, const char *c
     row->wrong = keep_text(side, tl_bytes_str(said));
 }
 
-static enum tl_status cell_add(struct reading *r, const struct tl_csv_row *row, size_t index,
-                               enum tl_metro2_kind kind)
+static enum tl_status cell_add(struct metro2_side_reader *r, const struct tl_csv_row *row,
+                               size_t index, enum tl_metro2_kind kind)
 {
     enum tl_metro2_field field = field_named(kind, tl_bytes_str(r->column[index]));
     const char *misfit;
@@ -361,7 +361,7 @@ static enum tl_status cell_add(struct reading *r, const struct tl_csv_row *row, 
     return TL_OK;
 }
 
-static enum tl_status row_add(struct reading *r, const struct tl_csv_row *row)
+static enum tl_status row_add(struct metro2_side_reader *r, const struct tl_csv_row *row)
 {
     enum tl_metro2_kind kind;
     struct tl_id id;
@@ -385,15 +385,15 @@ static enum tl_status row_add(struct reading *r, const struct tl_csv_row *row)
 
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 {
-    struct reading *r = context;
+    struct metro2_side_reader *r = context;
 
     return r->column == NULL ? header_read(r, row) : row_add(r, row);
 }
 
 static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const char *reason)
 {
-    return tl_why_set(((struct reading *)context)->why, TL_ERR_ENCODING, "line %zu: %s", row->line,
-                      reason);
+    return tl_why_set(((struct metro2_side_reader *)context)->why, TL_ERR_ENCODING, "line %zu: %s",
+                      row->line, reason);
 }
 
 static int by_case(const void *a, const void *b)
@@ -409,7 +409,7 @@ static int by_case(const void *a, const void *b)
     return x->order < y->order ? -1 : x->order > y->order ? 1 : 0;
 }
 
-static enum tl_status file_read(struct reading *r, const char *path)
+static enum tl_status file_read(struct metro2_side_reader *r, const char *path)
 {
     const struct tl_csv_sink sink = {on_row, on_bad, r};
     const char *names[] = {"case", "segment", NULL};
@@ -427,7 +427,7 @@ static enum tl_status file_read(struct reading *r, const char *path)
 enum tl_status tl_metro2_side_load(struct tl_metro2_side *side, struct tl_workspace *ws,
                                    const char *path, const char *map, struct tl_why *why)
 {
-    struct reading r = {.side = side, .why = why};
+    struct metro2_side_reader r = {.side = side, .why = why};
     struct tl_map mapping;
     enum tl_status status = map != NULL ? tl_workspace_map(ws, &mapping, map, why) : TL_OK;
 

@@ -43,13 +43,13 @@ enum tl_status tl_metro2_unknown_read(struct tl_metro2_export *export, struct tl
     return tl_db_status(records->db, why);
 }
 
-struct keeping {
+struct unknown_fact_keeper {
     const struct tl_metro2_export *export;
     struct tl_db *db;
     struct tl_json *lines; /* the `unknown` of each, by case */
 };
 
-static void note_line(struct keeping *k, const struct tl_metro2_line *line)
+static void note_line(struct unknown_fact_keeper *k, const struct tl_metro2_line *line)
 {
     char hex[HEX_TEXT];
     const struct tl_cell cells[] = {tl_cell_case(hex, &line->case_id), tl_cell_int(line->unknown),
@@ -65,7 +65,7 @@ static void note_line(struct keeping *k, const struct tl_metro2_line *line)
 
 static void forget_settled(void *host, const char *hex, const struct tl_json *approved)
 {
-    const struct keeping *k = host;
+    const struct unknown_fact_keeper *k = host;
 
     (void)approved;
     if (tl_json_get_int(k->lines, hex) == 0 &&
@@ -76,7 +76,7 @@ static void forget_settled(void *host, const char *hex, const struct tl_json *ap
 enum tl_status tl_metro2_unknown_keep(const struct tl_metro2_export *export,
                                       struct tl_records *records, struct tl_why *why)
 {
-    struct keeping k = {export, records->db, NULL};
+    struct unknown_fact_keeper k = {export, records->db, NULL};
     bool any = tl_json_count(export->approved) > 0;
     enum tl_status status;
 
@@ -96,7 +96,7 @@ enum tl_status tl_metro2_unknown_keep(const struct tl_metro2_export *export,
 
 /* ---- those that have waited long enough ---- */
 
-struct waiting {
+struct unknown_fact_waits {
     char hex[HEX_TEXT];
     struct tl_id id;
     uint32_t unknown;
@@ -107,12 +107,12 @@ struct review {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_casebook *book;
-    struct waiting *item;
+    struct unknown_fact_waits *item;
     size_t count;
     size_t cap;
 };
 
-struct checking {
+struct unknown_fact_check {
     const struct review *r;
     const struct tl_personal *data;
     uint32_t unknown;
@@ -120,13 +120,13 @@ struct checking {
 };
 
 /* The next file deletes the tradeline of a debt that has left the member anyway. */
-static enum tl_status check(const struct review *r, struct waiting *one, const struct tl_asks *asks,
-                            size_t number, struct tl_why *why)
+static enum tl_status check(const struct review *r, struct unknown_fact_waits *one,
+                            const struct tl_asks *asks, size_t number, struct tl_why *why)
 {
     struct tl_personal data;
     struct tl_why said = {0};
     const enum tl_status status = tl_asks_take(asks, number, &tl_personal_record, &data, &said);
-    struct checking k = {r, status == TL_OK ? &data : NULL, one->unknown, 0};
+    struct unknown_fact_check k = {r, status == TL_OK ? &data : NULL, one->unknown, 0};
 
     if (status != TL_OK && status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED)
         return tl_why_set(why, status, "%s", said.text);
@@ -173,8 +173,8 @@ static enum tl_status find(struct review *r, struct tl_why *why)
                  "SELECT case_id, facts, since_day FROM unknown_tradeline WHERE since_day <= ? AND"
                  " (facts & approved) = 0 ORDER BY since_day, case_id",
                  TL_VALUES(tl_today() - WAIT_DAYS)) {
-        struct waiting one = {.unknown = (uint32_t)tl_row_int(row, "facts"),
-                              .since_on = (int32_t)tl_row_int(row, "since_day")};
+        struct unknown_fact_waits one = {.unknown = (uint32_t)tl_row_int(row, "facts"),
+                                         .since_on = (int32_t)tl_row_int(row, "since_day")};
 
         TL_ROW_COPY(one.hex, row, "case_id");
         if (tl_unhex(one.id.b, TL_ID_BYTES, one.hex)) {
@@ -198,7 +198,7 @@ static enum tl_status keep(const struct review *r, bool approve, struct tl_why *
 
     tl_db_begin(db);
     for (size_t i = 0; i < r->count; i++) {
-        const struct waiting *one = &r->item[i];
+        const struct unknown_fact_waits *one = &r->item[i];
         const struct tl_cell cells[] = {tl_cell_int(one->unknown), tl_cell_text(one->hex)};
 
         if (one->unknown == 0)
@@ -242,7 +242,7 @@ const struct tl_shape tl_bureau_unknown_shape = {
     "Tradelines to delete",
     {{.list = true, .empty = "No tradeline has lacked a fact for 30 days.", .columns = columns}}};
 
-static struct tl_json *row_of(const struct review *r, const struct waiting *one)
+static struct tl_json *row_of(const struct review *r, const struct unknown_fact_waits *one)
 {
     struct tl_json *row = TL_OBJECT(
         TL_STR("case", one->hex), TL_STR("fact", tl_blocker_code(tl_blocker_first(one->unknown))),

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-struct reading {
+struct remittance_reader {
     struct tl_casebook *book;
     struct tl_json *received;        /* days, by key_of */
     struct tl_incoming_month *month; /* that takes the lines */
@@ -26,7 +26,7 @@ static const char *key_of(char out[KEY_TEXT], const char *agency, int64_t period
 /* A line is dated no later than the open business day, but lists go by its entry's own date. */
 static enum tl_status take_line(void *host, const struct tl_statement_line *line)
 {
-    const struct reading *r = host;
+    const struct remittance_reader *r = host;
     struct tl_incoming_month *month = r->month;
     int32_t on = line->on;
 
@@ -43,7 +43,8 @@ static enum tl_status take_line(void *host, const struct tl_statement_line *line
 }
 
 /* A month has a statement for each mode, and one transfer pays them all. */
-static struct tl_incoming_month *month_for(struct tl_incoming *all, struct tl_incoming_month one)
+static struct tl_incoming_month *month_for(struct tl_incoming_statement *all,
+                                           struct tl_incoming_month one)
 {
     for (struct tl_incoming_month *m = all->month; m != NULL && m < all->month + all->count; m++) {
         if (m->period != one.period || m->currency != one.currency ||
@@ -58,7 +59,7 @@ static struct tl_incoming_month *month_for(struct tl_incoming *all, struct tl_in
     return &all->month[all->count++];
 }
 
-static struct tl_incoming_month month_of(const struct reading *r,
+static struct tl_incoming_month month_of(const struct remittance_reader *r,
                                          const struct tl_balances *balances,
                                          const struct tl_month *at)
 {
@@ -75,7 +76,7 @@ static struct tl_incoming_month month_of(const struct reading *r,
     return month;
 }
 
-static enum tl_status statement_add(struct reading *r, struct tl_client *client,
+static enum tl_status statement_add(struct remittance_reader *r, struct tl_client *client,
                                     const struct tl_month *at, struct tl_why *why)
 {
     struct tl_remittance_due due;
@@ -96,15 +97,15 @@ static bool has_placed(struct tl_casebook *book)
                         NULL, 0, 0) != 0;
 }
 
-enum tl_status tl_incoming_read(struct tl_incoming *out, struct tl_workspace *ws,
+enum tl_status tl_incoming_read(struct tl_incoming_statement *out, struct tl_workspace *ws,
                                 struct tl_casebook *book, int32_t since_on, struct tl_why *why)
 {
     struct tl_balances balances = {0};
-    struct reading r = {.book = book};
+    struct remittance_reader r = {.book = book};
     uint32_t self = 0;
     enum tl_status status;
 
-    *out = (struct tl_incoming){.count = 0};
+    *out = (struct tl_incoming_statement){.count = 0};
     if (!has_placed(book))
         return tl_casebook_status(book, why);
     r.received = tl_json_object();
@@ -142,10 +143,10 @@ enum tl_status tl_incoming_read(struct tl_incoming *out, struct tl_workspace *ws
     return status == TL_OK ? tl_casebook_status(book, why) : status;
 }
 
-void tl_incoming_free(struct tl_incoming *incoming)
+void tl_incoming_free(struct tl_incoming_statement *incoming)
 {
     for (size_t i = 0; i < incoming->count; i++)
         tl_mem_free(incoming->month[i].line);
     tl_mem_free(incoming->month);
-    *incoming = (struct tl_incoming){.count = 0};
+    *incoming = (struct tl_incoming_statement){.count = 0};
 }

@@ -29,16 +29,16 @@ struct tl_incoming_month {
     size_t line_cap;
 };
 
-struct tl_incoming {
+struct tl_incoming_statement {
     struct tl_incoming_month *month;
     size_t count;
     size_t cap;
 };
 
 /* Leaves out the months that were confirmed before `since_on`. */
-TL_MUST_USE enum tl_status tl_incoming_read(struct tl_incoming *out, struct tl_workspace *ws,
-                                            struct tl_casebook *book, int32_t since_on,
-                                            struct tl_why *why);
-void tl_incoming_free(struct tl_incoming *incoming);
+TL_MUST_USE enum tl_status tl_incoming_read(struct tl_incoming_statement *out,
+                                            struct tl_workspace *ws, struct tl_casebook *book,
+                                            int32_t since_on, struct tl_why *why);
+void tl_incoming_free(struct tl_incoming_statement *incoming);
 
 #endif

@@ -78,7 +78,7 @@ struct amounts {
     int64_t costs;
 };
 
-struct listing {
+struct statement_lister {
     const struct tl_month_end *m;
     const struct tl_month *month;
     struct tl_casebook *book; /* NULL: there are no account numbers */
@@ -104,7 +104,7 @@ static void set_guest(const struct tl_month_end *m, const struct tl_month *at, s
         tl_json_set_str(row, "guest_name", guest.name);
 }
 
-static struct tl_json *payment_row(const struct listing *l, const char *kind,
+static struct tl_json *payment_row(const struct statement_lister *l, const char *kind,
                                    struct amounts amounts)
 {
     struct tl_json *row = tl_json_object();
@@ -131,7 +131,7 @@ static bool take_off(int64_t *from, int64_t amount)
 
 static enum tl_status send_line(void *host, const struct tl_statement_line *line)
 {
-    struct listing *l = host;
+    struct statement_lister *l = host;
     struct amounts a;
     struct tl_json *row;
 
@@ -191,7 +191,7 @@ enum tl_status tl_month_lines(struct tl_client *client, const struct tl_month *a
     return status;
 }
 
-static enum tl_status send_payments(struct listing *l)
+static enum tl_status send_payments(struct statement_lister *l)
 {
     const struct tl_statement *s = &l->month->sums;
     struct tl_remittance_due due;
@@ -252,7 +252,7 @@ enum tl_status tl_month_end_send(const struct tl_month_end *m, struct tl_sink *s
     for (size_t i = 0; status == TL_OK && i < b->statements; i++)
         status = send_statement(m, &b->statement[i], sink);
     for (size_t i = 0; status == TL_OK && i < b->statements; i++)
-        status = send_payments(
-            &(struct listing){.m = m, .month = &b->statement[i], .book = book, .sink = sink});
+        status = send_payments(&(struct statement_lister){
+            .m = m, .month = &b->statement[i], .book = book, .sink = sink});
     return status == TL_OK ? tl_emit_end(sink, m->why) : status;
 }

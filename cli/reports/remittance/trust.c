@@ -203,12 +203,12 @@ static int32_t settled_on(const struct tl_month *at, const struct tl_json *days,
                : tl_date_month_end(first_day(at->period)) + 1;
 }
 
-struct settling {
+struct trust_settler {
     const char *self;
     struct tl_json *days; /* by statement_key */
 };
 
-static void take_entry(const struct settling *s, const struct tl_db_row *row)
+static void take_entry(const struct trust_settler *s, const struct tl_db_row *row)
 {
     char author[TL_MEMBER_ID_MAX + 1];
     char key[STATEMENT_KEY];
@@ -319,7 +319,7 @@ static void add_client(const struct tl_trust *t, uint32_t client, const struct s
 
 static enum tl_status add_ledger(struct tl_trust *t)
 {
-    struct settling settling = {tl_client_member(t->ws->client), tl_json_object()};
+    struct trust_settler settling = {tl_client_member(t->ws->client), tl_json_object()};
     struct tl_keyed shares = {0};
     struct sums s = {.t = t};
     enum tl_status status = TL_OK;

@@ -143,7 +143,7 @@ static const char last_changes[] =
         "d.holder") ")"
                     " AND " TL_BOOK_OF_THIS_DEBT("d");
 
-struct copying {
+struct as_of_copier {
     struct tl_casebook *book;
     struct tl_db *to;
     int64_t accruing;
@@ -152,7 +152,7 @@ struct copying {
 enum tl_status tl_stood_copy(struct tl_casebook *stood, struct tl_casebook *book, int32_t day,
                              bool sees_all, int64_t *accruing, struct tl_why *why)
 {
-    struct copying copying = {book, stood->db, 0};
+    struct as_of_copier copying = {book, stood->db, 0};
     struct tl_cell cells[3];
 
     cells[0] = tl_cell_text(TL_DATE(day));

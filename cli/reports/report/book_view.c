@@ -11,7 +11,7 @@
 
 #define NAME_BYTES 128u
 
-struct listing {
+struct book_view_lister {
     const char *view;
     struct tl_casebook *book;
     struct tl_sink *sink;
@@ -90,7 +90,7 @@ static enum tl_column_kind kind_of(const struct tl_db_row *row, size_t i)
     return row->cell[i].kind == TL_CELL_INT ? TL_COLUMN_NUMBER : TL_COLUMN_TEXT;
 }
 
-static void describe(struct listing *l, const struct tl_db_row *row, size_t i)
+static void describe(struct book_view_lister *l, const struct tl_db_row *row, size_t i)
 {
     const char *name = row->name[i];
     enum tl_column_kind kind = kind_of(row, i);
@@ -114,7 +114,7 @@ static void describe(struct listing *l, const struct tl_db_row *row, size_t i)
 
 static bool begin(void *host, const struct tl_db_row *row)
 {
-    struct listing *l = host;
+    struct book_view_lister *l = host;
 
     for (size_t i = 0; i < row->count; i++)
         describe(l, row, i);
@@ -141,7 +141,7 @@ static void add_currency(struct tl_casebook *book, struct tl_json *row)
         tl_json_set_int(row, "currency", currency);
 }
 
-static enum tl_status list(struct listing *l)
+static enum tl_status list(struct book_view_lister *l)
 {
     char sql[NAME_BYTES + 128];
     enum tl_status status;
@@ -194,7 +194,7 @@ enum tl_status tl_book_view(struct tl_workspace *ws, const struct tl_book_view_r
 {
     struct views views = {.asked = request->view};
     struct tl_casebook *book;
-    struct listing *l;
+    struct book_view_lister *l;
     enum tl_status status;
 
     if (views.asked == NULL || strlen(views.asked) >= NAME_BYTES ||
@@ -215,7 +215,7 @@ enum tl_status tl_book_view(struct tl_workspace *ws, const struct tl_book_view_r
         return tl_why_field(why, TL_ERR_USAGE, "view", "there is no view '%s': use %s", views.asked,
                             views.names);
     l = tl_mem_new(1, sizeof *l);
-    *l = (struct listing){.view = views.asked, .book = book, .sink = sink, .why = why};
+    *l = (struct book_view_lister){.view = views.asked, .book = book, .sink = sink, .why = why};
     status = list(l);
     tl_mem_free(l);
     return status;

@@ -22,7 +22,7 @@ struct month_row {
     struct tl_json *row;
 };
 
-struct collecting {
+struct collector {
     struct tl_sink sink;
     const struct tl_report_job *job;
     struct tl_daybook daybook;
@@ -33,7 +33,7 @@ struct collecting {
 };
 
 /* Gives the row with the same month, member and currency, which is `row` if there was none. */
-static struct tl_json *row_like(struct collecting *c, const struct tl_json *row)
+static struct tl_json *row_like(struct collector *c, const struct tl_json *row)
 {
     struct month_row one;
     size_t from = 0;
@@ -63,7 +63,7 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
 {
     (void)section;
     (void)why;
-    (void)row_like((struct collecting *)sink, row);
+    (void)row_like((struct collector *)sink, row);
     return TL_OK;
 }
 
@@ -72,7 +72,7 @@ static void add_to(struct tl_json *row, const char *key, int64_t more)
     tl_json_set_int(row, key, tl_json_get_int(row, key) + more);
 }
 
-static struct tl_json *row_of(struct collecting *c, int32_t day, const char *member,
+static struct tl_json *row_of(struct collector *c, int32_t day, const char *member,
                               uint16_t currency)
 {
     struct tl_json *blank = tl_json_object();
@@ -99,7 +99,7 @@ static void add_unexplained(void *host, const struct tl_unexplained *more)
     add_to(row, "unexplained_increase_minor", more->increase_minor);
 }
 
-static void count(struct collecting *c, const struct tl_daybook_line *line, int32_t day,
+static void count(struct collector *c, const struct tl_daybook_line *line, int32_t day,
                   int64_t sign)
 {
     const int64_t minor = sign * line->amount_minor;
@@ -115,7 +115,7 @@ static void count(struct collecting *c, const struct tl_daybook_line *line, int3
         add_to(row, "reversed_minor", minor);
 }
 
-static bool is_money(const struct collecting *c, const struct tl_daybook_line *line)
+static bool is_money(const struct collector *c, const struct tl_daybook_line *line)
 {
     TL_EACH_ITEM (rival, c->job->rivals)
         if (tl_json_has_str(rival, "agency", line->member))
@@ -126,7 +126,7 @@ static bool is_money(const struct collecting *c, const struct tl_daybook_line *l
 }
 
 /* The view counts what came back on the day of its payment. */
-static int32_t day_in_view(const struct collecting *c, const struct tl_daybook_line *line)
+static int32_t day_in_view(const struct collector *c, const struct tl_daybook_line *line)
 {
     if (line->kind == TL_DAYBOOK_PAYMENT || strcmp(line->posting, "refund") == 0)
         return line->dated;
@@ -136,7 +136,7 @@ static int32_t day_in_view(const struct collecting *c, const struct tl_daybook_l
 
 static void take_out(void *host, const struct tl_daybook_line *line, int32_t seen_on)
 {
-    struct collecting *c = host;
+    struct collector *c = host;
     const int32_t day = is_money(c, line) ? day_in_view(c, line) : TL_DATE_MAX;
 
     (void)seen_on;
@@ -146,7 +146,7 @@ static void take_out(void *host, const struct tl_daybook_line *line, int32_t see
 
 static void put_in(void *host, const struct tl_daybook_line *line)
 {
-    struct collecting *c = host;
+    struct collector *c = host;
 
     if (is_money(c, line) && (line->dated <= c->daybook.closed_through ||
                               day_in_view(c, line) <= c->daybook.closed_through))
@@ -161,7 +161,7 @@ static bool is_empty(const struct tl_json *row)
     return true;
 }
 
-static enum tl_status send(struct collecting *c)
+static enum tl_status send(struct collector *c)
 {
     const struct tl_report_job *job = c->job;
     enum tl_status status;
@@ -183,10 +183,10 @@ static enum tl_status send(struct collecting *c)
 enum tl_status tl_collected_ask(const struct tl_report_job *job, struct tl_casebook *book)
 {
     const struct tl_report_request *request = job->request;
-    struct collecting c = {.sink = {.row = take_row},
-                           .job = job,
-                           .period = {request->has_since ? request->since : TL_DATE_MIN,
-                                      request->has_until ? request->until : TL_DATE_MAX, true}};
+    struct collector c = {.sink = {.row = take_row},
+                          .job = job,
+                          .period = {request->has_since ? request->since : TL_DATE_MIN,
+                                     request->has_until ? request->until : TL_DATE_MAX, true}};
     struct tl_report_job view = *job;
     enum tl_status status = tl_daybook_open_on(&c.daybook, job->ws, book, job->why);
 

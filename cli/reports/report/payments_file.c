@@ -162,7 +162,7 @@ static struct tl_json *line_of(const struct tl_payments_file_request *request,
 /* ---- the file ---- */
 
 /* A sink for the report.  It keeps only the lines of the file that was asked for. */
-struct filing {
+struct payments_filer {
     struct tl_sink sink;
     const struct tl_payments_file_request *request;
     size_t currency; /* 0: the first that comes */
@@ -171,7 +171,7 @@ struct filing {
     struct tl_json *kept; /* {case, row, fee, minor} of each line */
 };
 
-static void add_line(struct filing *f, const struct tl_json *row, bool fee)
+static void add_line(struct payments_filer *f, const struct tl_json *row, bool fee)
 {
     const int64_t minor =
         fee ? -tl_json_get_int(row, "fee_minor") : tl_json_get_int(row, "gross_minor");
@@ -192,7 +192,7 @@ static void add_line(struct filing *f, const struct tl_json *row, bool fee)
 static enum tl_status take_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
                                struct tl_why *why)
 {
-    struct filing *f = (struct filing *)sink;
+    struct payments_filer *f = (struct payments_filer *)sink;
 
     (void)section;
     if (currency_of(row) == 0)
@@ -205,7 +205,7 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
     return TL_OK;
 }
 
-static enum tl_status check_whole(const struct filing *f, struct tl_why *why)
+static enum tl_status check_whole(const struct payments_filer *f, struct tl_why *why)
 {
     const size_t parts = parts_of(f->lines[f->currency], f->request->accounting);
 
@@ -223,7 +223,7 @@ static enum tl_status check_whole(const struct filing *f, struct tl_why *why)
     return TL_OK;
 }
 
-static struct tl_json *lines_of(const struct filing *f)
+static struct tl_json *lines_of(const struct payments_filer *f)
 {
     struct tl_json *lines = tl_json_array();
 
@@ -239,7 +239,7 @@ static struct tl_json *lines_of(const struct filing *f)
     return lines;
 }
 
-static enum tl_status write_kept(struct filing *f, FILE *to, struct tl_why *why)
+static enum tl_status write_kept(struct payments_filer *f, FILE *to, struct tl_why *why)
 {
     struct tl_sink *csv = tl_sink_csv(to, false);
     const enum tl_status status = tl_emit(csv, &layouts[f->request->accounting].shape,
@@ -268,7 +268,7 @@ enum tl_status tl_payments_file(struct tl_workspace *ws,
                                              .until = request->until.days};
     const struct tl_currency *currency =
         request->currency != NULL ? tl_currency_find(tl_bytes_str(request->currency)) : NULL;
-    struct filing f = {.sink = {.row = take_row}, .request = request};
+    struct payments_filer f = {.sink = {.row = take_row}, .request = request};
     enum tl_status status;
 
     if ((unsigned)request->accounting > TL_ACCOUNTING_XERO)

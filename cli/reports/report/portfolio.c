@@ -54,7 +54,7 @@ static int32_t default_since(enum tl_figure_days days, int32_t until)
     return since > TL_DATE_MIN ? since : TL_DATE_MIN;
 }
 
-static bool is_over_time(const struct tl_figure *figure)
+static bool is_over_time(const struct tl_report_figure *figure)
 {
     return figure->by == TL_REPORT_BY_WEEK || figure->by == TL_REPORT_BY_MONTH;
 }

@@ -33,23 +33,23 @@ enum tl_figure_days {
 };
 
 #define TL_FIGURE_FACTS 4u
-struct tl_figure {
+struct tl_report_figure {
     enum tl_report_by by;
-    struct tl_question question; /* only its shape, whose first column has `grp` */
+    struct tl_report_query question; /* only its shape, whose first column has `grp` */
     enum tl_figure_days days;
     struct tl_figure_facts facts[TL_FIGURE_FACTS];
     const struct tl_figure_rate *rates; /* ends with a NULL key; optional */
 };
 
 /* portfolio_figures.c.  NULL: there is no such figure. */
-const struct tl_figure *tl_figure_by(enum tl_report_by by);
+const struct tl_report_figure *tl_figure_by(enum tl_report_by by);
 /* The pieces of a WITH clause, up to NULL.  Its values are those of tl_figure_run's `cell`. */
 extern const char *const tl_figure_prelude[];
 
 /* portfolio.c: one figure, for dates that are settled. */
 #define TL_FIGURE_CELLS 4u
 struct tl_figure_run {
-    const struct tl_figure *figure;
+    const struct tl_report_figure *figure;
     struct tl_casebook *book;
     int32_t since;
     int32_t until;

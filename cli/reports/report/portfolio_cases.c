@@ -35,7 +35,7 @@ const struct tl_shape tl_portfolio_cases_shape = {
     {{.key = "cases", .list = true, .columns = case_columns},
      {.key = "sums", .columns = sum_columns}}};
 
-struct listing {
+struct case_lister {
     struct tl_figure_run run;
     const struct tl_portfolio_cases_request *request;
     const struct tl_report_job *job;
@@ -45,7 +45,8 @@ struct listing {
     int64_t sum[2];
 };
 
-static const struct tl_figure_facts *facts_with(const struct tl_figure *figure, const char *column)
+static const struct tl_figure_facts *facts_with(const struct tl_report_figure *figure,
+                                                const char *column)
 {
     for (size_t i = 0; column != NULL && i < TL_FIGURE_FACTS; i++)
         if (tl_figure_facts_have(&figure->facts[i], column))
@@ -54,7 +55,7 @@ static const struct tl_figure_facts *facts_with(const struct tl_figure *figure, 
 }
 
 /* The column's name is the figure's own by now, so it is safe in SQL. */
-static void walk(struct listing *l, const struct tl_figure_facts *facts)
+static void walk(struct case_lister *l, const struct tl_figure_facts *facts)
 {
     const char *column = l->request->column;
     const bool one_row = l->request->row != NULL;
@@ -89,7 +90,7 @@ static void walk(struct listing *l, const struct tl_figure_facts *facts)
     }
 }
 
-static struct tl_json *sums_of(const struct listing *l)
+static struct tl_json *sums_of(const struct case_lister *l)
 {
     struct tl_json *sums = tl_json_object();
 
@@ -101,7 +102,7 @@ static struct tl_json *sums_of(const struct listing *l)
     return sums;
 }
 
-static enum tl_status list(struct listing *l, const struct tl_figure_facts *facts)
+static enum tl_status list(struct case_lister *l, const struct tl_figure_facts *facts)
 {
     const struct tl_report_job *job = l->job;
 
@@ -119,12 +120,12 @@ enum tl_status tl_portfolio_cases(struct tl_workspace *ws,
                                   const struct tl_portfolio_cases_request *request,
                                   struct tl_sink *sink, struct tl_why *why)
 {
-    const struct tl_figure *figure = tl_figure_by(request->report.by);
+    const struct tl_report_figure *figure = tl_figure_by(request->report.by);
     const struct tl_report_job job = {
         ws, &request->report, figure != NULL ? &figure->question : NULL, sink, why, NULL};
     const struct tl_figure_facts *facts =
         figure != NULL ? facts_with(figure, request->column) : NULL;
-    struct listing l = {.request = request, .job = &job};
+    struct case_lister l = {.request = request, .job = &job};
     enum tl_status status;
 
     if (request->report.report != TL_REPORT_PORTFOLIO || facts == NULL)

@@ -108,7 +108,7 @@ static const struct tl_column age_columns[] = {
     TL_COLUMN("past_due_minor", "past due", MONEY),
     TL_COLUMN("charged_off_minor", "charged off", MONEY), LAST_COLUMNS};
 
-static const struct tl_figure by_age = {
+static const struct tl_report_figure by_age = {
     .by = TL_REPORT_BY_AGE,
     .question = SHAPE("age", "Owed, by days past due", age_columns),
     .days = TL_FIGURE_NOW,
@@ -139,7 +139,7 @@ static const struct tl_column move_columns[] = {
     TL_COLUMN("roll_bp", "roll rate", RATE, .rank = 3), LAST_COLUMNS};
 
 /* `later` is 8 for charged off, 9 for paid or settled, and 10 for any other end. */
-static const struct tl_figure by_move = {
+static const struct tl_report_figure by_move = {
     .by = TL_REPORT_BY_MOVE,
     .question = SHAPE("move", "Roll rates", move_columns),
     .days = TL_FIGURE_30_DAYS,
@@ -184,14 +184,14 @@ static const struct tl_column time_columns[] = {
     TL_COLUMN("by_agencies_minor", "by agencies", MONEY), RESOLVED_COLUMNS, LAST_COLUMNS};
 static const struct tl_figure_rate time_rates[] = {RESOLVED_RATE, {NULL, NULL, NULL, NULL}};
 
-static const struct tl_figure by_week = {
+static const struct tl_report_figure by_week = {
     .by = TL_REPORT_BY_WEEK,
     .question = SHAPE("week", "Collected each week", time_columns),
     .days = TL_FIGURE_12_WEEKS,
     .facts = {{PAID_BY("CAST(nth_week AS TEXT)", "nth_week"), PAID_NUMBERS}},
     .rates = time_rates};
 
-static const struct tl_figure by_month = {
+static const struct tl_report_figure by_month = {
     .by = TL_REPORT_BY_MONTH,
     .question = SHAPE("month", "Collected each month", time_columns),
     .days = TL_FIGURE_12_MONTHS,
@@ -205,7 +205,7 @@ static const struct tl_column strategy_columns[] = {
     TL_COLUMN("collected_minor", "collected", MONEY, .rank = 2),
     TL_COLUMN("collected_bp", "rate", RATE, .rank = 5), RESOLVED_COLUMNS, LAST_COLUMNS};
 
-static const struct tl_figure by_strategy = {
+static const struct tl_report_figure by_strategy = {
     .by = TL_REPORT_BY_STRATEGY,
     .question = SHAPE("strategy", "Strategies", strategy_columns),
     .days = TL_FIGURE_12_WEEKS,
@@ -244,7 +244,7 @@ static const struct tl_column placement_columns[] = {
     TL_COLUMN("recovered_minor", "recovered", MONEY, .rank = 4),
     TL_COLUMN("recovery_bp", "so far", RATE, .rank = 2), LAST_COLUMNS};
 
-static const struct tl_figure by_placement = {
+static const struct tl_report_figure by_placement = {
     .by = TL_REPORT_BY_PLACEMENT,
     .question = SHAPE("placement", "Recovery by month of placement", placement_columns),
     .days = TL_FIGURE_12_MONTHS,
@@ -288,14 +288,14 @@ static const struct tl_column agency_columns[] = {
 static const struct tl_column creditor_columns[] = {
     TL_COLUMN("creditor", "creditor", TEXT, .rank = 1), PARTNER_COLUMNS};
 
-static const struct tl_figure by_agency = {
+static const struct tl_report_figure by_agency = {
     .by = TL_REPORT_BY_AGENCY,
     .question = SHAPE("agency", "Agencies", agency_columns),
     .days = TL_FIGURE_12_WEEKS,
     .facts = PARTNER_FACTS("l.agency", "l.agency <> l.me"),
     .rates = partner_rates};
 
-static const struct tl_figure by_creditor = {
+static const struct tl_report_figure by_creditor = {
     .by = TL_REPORT_BY_CREDITOR,
     .question = SHAPE("creditor", "Creditors", creditor_columns),
     .days = TL_FIGURE_12_WEEKS,
@@ -326,7 +326,7 @@ static const struct tl_column collector_columns[] = {
     TL_COLUMN("kept_bp", "kept rate", RATE, .rank = 5),
     TL_COLUMN("collected_minor", "collected", MONEY, .rank = 2), LAST_COLUMNS};
 
-static const struct tl_figure by_collector = {
+static const struct tl_report_figure by_collector = {
     .by = TL_REPORT_BY_COLLECTOR,
     .question = SHAPE("collector", "Collectors", collector_columns),
     .days = TL_FIGURE_12_WEEKS,
@@ -347,11 +347,11 @@ static const struct tl_figure by_collector = {
     .rates = (const struct tl_figure_rate[]){{"kept_bp", "kept", "kept", "broken"}, {NULL, NULL, NULL, NULL}}};
 /* clang-format on */
 
-const struct tl_figure *tl_figure_by(enum tl_report_by by)
+const struct tl_report_figure *tl_figure_by(enum tl_report_by by)
 {
-    static const struct tl_figure *const figures[] = {&by_age,    &by_move,     &by_week,
-                                                      &by_month,  &by_strategy, &by_placement,
-                                                      &by_agency, &by_creditor, &by_collector};
+    static const struct tl_report_figure *const figures[] = {
+        &by_age,       &by_move,   &by_week,     &by_month,    &by_strategy,
+        &by_placement, &by_agency, &by_creditor, &by_collector};
 
     for (size_t i = 0; i < TL_COUNT(figures); i++)
         if (figures[i]->by == (by == TL_REPORT_BY_DEFAULT ? TL_REPORT_BY_WEEK : by))

@@ -42,7 +42,7 @@ const struct tl_report_info *tl_report_info(enum tl_report_kind report)
     return (unsigned)report < TL_REPORT_KINDS ? &reports[report]->info : NULL;
 }
 
-static const struct tl_question *question_of(enum tl_report_kind report, enum tl_report_by by)
+static const struct tl_report_query *question_of(enum tl_report_kind report, enum tl_report_by by)
 {
     const struct tl_report_info *info = tl_report_info(report);
 
@@ -63,7 +63,7 @@ static const struct tl_question *question_of(enum tl_report_kind report, enum tl
 
 const struct tl_shape *tl_report_shape(enum tl_report_kind report, enum tl_report_by by)
 {
-    const struct tl_question *question = question_of(report, by);
+    const struct tl_report_query *question = question_of(report, by);
 
     return question != NULL ? question->shape : NULL;
 }

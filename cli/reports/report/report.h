@@ -10,7 +10,7 @@
 
 #include "tl/reports.h"
 
-struct tl_question {
+struct tl_report_query {
     const char *sql; /* its columns have the keys of the shape's */
     const struct tl_shape *shape;
 };
@@ -19,7 +19,7 @@ struct tl_question {
 struct tl_report_job {
     struct tl_workspace *ws;
     const struct tl_report_request *request;
-    const struct tl_question *question;
+    const struct tl_report_query *question;
     struct tl_sink *sink;
     struct tl_why *why;
     const struct tl_json *rivals; /* rows with "agency": their figures are left out; or NULL */
@@ -27,7 +27,7 @@ struct tl_report_job {
 
 struct tl_report {
     struct tl_report_info info;
-    const struct tl_question *questions; /* one, or one for each grouping from ACTOR on */
+    const struct tl_report_query *questions; /* one, or one for each grouping from ACTOR on */
     enum tl_status (*run)(const struct tl_report_job *job);
 };
 extern const struct tl_report tl_report_aging;
@@ -98,7 +98,7 @@ TL_MUST_USE enum tl_status tl_report_ask(const struct tl_report_job *job, struct
 void tl_report_set_currency(struct tl_json *row, int64_t currency);
 
 /* report_month_end.c: aging by customer, by invoice, or in the request's bands. */
-extern const struct tl_question tl_report_aged[2];
+extern const struct tl_report_query tl_report_aged[2];
 TL_MUST_USE enum tl_status tl_report_run_aged(const struct tl_report_job *job);
 /* tl_report_receivables updates the member's database, and refuses any other source. */
 TL_MUST_USE enum tl_status tl_report_receivables(const struct tl_report_job *job,

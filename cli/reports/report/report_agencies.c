@@ -75,7 +75,7 @@ static const char sql[] =
 /* clang-format on */
 
 static const struct tl_shape shape = TL_REPORT_SHAPE("agencies", "Agencies", columns);
-static const struct tl_question question = {sql, &shape};
+static const struct tl_report_query question = {sql, &shape};
 
 const struct tl_report tl_report_agencies = {
     {"agencies", "activity, recoveries and violations of each agency",

@@ -14,7 +14,7 @@ static const struct tl_column aging_columns[] = {
     TL_COLUMN_END};
 
 static const struct tl_shape aging_shape = TL_REPORT_SHAPE("aging", "Aging", aging_columns);
-static const struct tl_question aging = {"SELECT * FROM ageing", &aging_shape};
+static const struct tl_report_query aging = {"SELECT * FROM ageing", &aging_shape};
 const struct tl_report tl_report_aging = {
     {"aging", "balances by days past due",
      TL_REPORT_TAKES_UNTIL | TL_REPORT_TAKES_BOOK | TL_REPORT_TAKES_BY | TL_REPORT_TAKES_BANDS},
@@ -35,7 +35,7 @@ static const struct tl_column collected_columns[] = {
 
 static const struct tl_shape collected_shape =
     TL_REPORT_SHAPE("collected", "Money collected", collected_columns);
-static const struct tl_question collected = {"SELECT * FROM collected", &collected_shape};
+static const struct tl_report_query collected = {"SELECT * FROM collected", &collected_shape};
 const struct tl_report tl_report_collected = {
     {"collected", "money collected by month and by who received it", DAYS},
     &collected,
@@ -59,7 +59,7 @@ static const struct tl_column vintage_columns[] = {
 
 static const struct tl_shape vintage_shape =
     TL_REPORT_SHAPE("vintage", "Recovery by placement month", vintage_columns);
-static const struct tl_question vintage = {"SELECT * FROM vintage", &vintage_shape};
+static const struct tl_report_query vintage = {"SELECT * FROM vintage", &vintage_shape};
 const struct tl_report tl_report_vintage = {
     {"vintage", "agency recoveries by placement month", DAYS}, &vintage, tl_report_from_book};
 
@@ -76,8 +76,8 @@ static const struct tl_column collection_time_columns[] = {
 
 static const struct tl_shape collection_time_shape =
     TL_REPORT_SHAPE("collection-time", "Collection time", collection_time_columns);
-static const struct tl_question collection_time = {"SELECT * FROM collection_time",
-                                                   &collection_time_shape};
+static const struct tl_report_query collection_time = {"SELECT * FROM collection_time",
+                                                       &collection_time_shape};
 const struct tl_report tl_report_collection_time = {
     {"collection-time", "days from due date to payment", DAYS},
     &collection_time,
@@ -98,7 +98,7 @@ static const struct tl_column promises_columns[] = {
 
 static const struct tl_shape promises_shape =
     TL_REPORT_SHAPE("promises", "Promises and arrangements", promises_columns);
-static const struct tl_question promises = {"SELECT * FROM promises", &promises_shape};
+static const struct tl_report_query promises = {"SELECT * FROM promises", &promises_shape};
 const struct tl_report tl_report_promises = {
     {"promises", "promises, settlements and plans: made, kept, broken", DAYS},
     &promises,
@@ -123,7 +123,7 @@ static const struct tl_column disputes_columns[] = {
 
 static const struct tl_shape disputes_shape =
     TL_REPORT_SHAPE("disputes", "Disputes", disputes_columns);
-static const struct tl_question disputes = {"SELECT * FROM disputes", &disputes_shape};
+static const struct tl_report_query disputes = {"SELECT * FROM disputes", &disputes_shape};
 const struct tl_report tl_report_disputes = {
     {"disputes", "open disputes by age, and outcomes", DAYS}, &disputes, tl_report_from_book};
 
@@ -141,7 +141,7 @@ static const struct tl_column violations_columns[] = {
 
 static const struct tl_shape violations_shape =
     TL_REPORT_SHAPE("violations", "Violations", violations_columns);
-static const struct tl_question violations = {"SELECT * FROM violations", &violations_shape};
+static const struct tl_report_query violations = {"SELECT * FROM violations", &violations_shape};
 const struct tl_report tl_report_violations = {
     {"violations", "violations by rule and party", DAYS}, &violations, tl_report_from_book};
 
@@ -156,7 +156,7 @@ static const struct tl_column timers_columns[] = {
     TL_COLUMN_END};
 
 static const struct tl_shape timers_shape = TL_REPORT_SHAPE("timers", "Timers", timers_columns);
-static const struct tl_question timers = {
+static const struct tl_report_query timers = {
     "SELECT due_on, in_days, case_id AS \"case\", what, citation FROM timers WHERE due_on BETWEEN"
     " (SELECT since FROM asked) AND (SELECT until FROM asked) ORDER BY due_on, case_id, what",
     &timers_shape};
@@ -179,7 +179,7 @@ static const struct tl_column held_columns[] = {
     TL_COLUMN_END};
 
 static const struct tl_shape held_shape = TL_REPORT_SHAPE("held", "Blocked steps", held_columns);
-static const struct tl_question held = {
+static const struct tl_report_query held = {
     "SELECT since, case_id AS \"case\", place, what, law, why, tried, state FROM held",
     &held_shape};
 const struct tl_report tl_report_held = {
@@ -226,7 +226,7 @@ static const struct tl_shape productivity_shapes[] = {
     TL_REPORT_SHAPE("productivity.segment", "Productivity by segment", segment_columns),
 };
 
-static const struct tl_question productivity[] = {
+static const struct tl_report_query productivity[] = {
     {"SELECT * FROM productivity", &productivity_shapes[0]},
     {"SELECT * FROM productivity_by_agency", &productivity_shapes[1]},
     {"SELECT * FROM productivity_by_strategy", &productivity_shapes[2]},

@@ -35,7 +35,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("reason", "reason", TEXT, .rank = 4),
     TL_COLUMN_END};
 static const struct tl_shape shape = TL_REPORT_SHAPE("call-first", "Whom to call first", columns);
-static const struct tl_question question = {NULL, &shape};
+static const struct tl_report_query question = {NULL, &shape};
 
 /* What counts for all of a customer's currencies. */
 struct conduct {

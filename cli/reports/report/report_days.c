@@ -249,7 +249,7 @@ static const struct tl_column roll_columns[] = {
 static const struct tl_shape roll_shape = TL_REPORT_SHAPE("roll-rates", "Roll rates", roll_columns);
 
 /* Above 9e14 minor units the product overflows, and SQLite continues in floating point. */
-static const struct tl_question roll_rates = {
+static const struct tl_report_query roll_rates = {
     "SELECT since, until, currency, f.name AS \"from\", t.name AS \"to\", cases,"
     " cases * 10000 / sum(cases) OVER start AS cases_bp, owed_minor,"
     " coalesce(CAST(owed_minor * 10000 / sum(owed_minor) OVER start AS INTEGER), 0) AS owed_bp"
@@ -280,7 +280,7 @@ static const struct tl_column cure_columns[] = {
 
 static const struct tl_shape cure_shape = TL_REPORT_SHAPE("cure", "Cure rates", cure_columns);
 
-static const struct tl_question cure = {
+static const struct tl_report_query cure = {
     "SELECT since, until, currency, name AS \"from\", count(*) AS cases,"
     " sum(now = 0) AS \"current\", sum(now IN (9, 10)) AS paid,"
     " sum(now > 0 AND now < was) AS better, sum(now = was) AS same,"

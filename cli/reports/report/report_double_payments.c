@@ -34,7 +34,7 @@ static const struct tl_shape shape = {
     "report.double-payments",
     "Payments that may count twice",
     {{.list = true, .empty = "No payment seems to count twice.", .columns = columns}}};
-static const struct tl_question question = {
+static const struct tl_report_query question = {
     "SELECT coalesce(nullif(n.customer, ''), p.case_id) AS payer, c.currency, p.payment,"
     " p.paid_day, p.case_id, CAST(sum(p.amount_minor) AS BIGINT) AS stands, max(n.number) AS"
     " invoice, max(n.customer) AS known, c.owner, max(p.method) AS how FROM payment p JOIN "

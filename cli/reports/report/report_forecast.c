@@ -20,7 +20,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("received_minor", "received", MONEY, .rank = 4, .sparse = true),
     TL_COLUMN_END};
 static const struct tl_shape shape = TL_REPORT_SHAPE("forecast", "Cash forecast", columns);
-static const struct tl_question question = {NULL, &shape};
+static const struct tl_report_query question = {NULL, &shape};
 
 static struct tl_json *row_of(const struct tl_forecast *forecast, uint32_t week)
 {

@@ -32,7 +32,7 @@ static const struct tl_shape shape = TL_REPORT_SHAPE("forgiven", "Forgiven amoun
     "SELECT u.case_id, 'uncollectible', (SELECT max(l.date) FROM leaf l WHERE l.case_id ="         \
     " u.case_id AND l.type = 'STAGE_CHANGED'), u.owed_minor FROM case_now u WHERE u.stage ="       \
     " 'uncollectible'"
-static const struct tl_question question = {
+static const struct tl_report_query question = {
     "SELECT f.date, c.owner, f.case_id AS \"case\", f.event, c.currency, f.forgiven_minor FROM"
     " (" POSTED " UNION ALL " GIVEN_UP ") f JOIN case_now c ON c.case_id = f.case_id CROSS JOIN"
     " asked a WHERE f.forgiven_minor > 0 AND f.date BETWEEN a.since AND a.until AND"

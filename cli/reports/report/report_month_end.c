@@ -57,7 +57,7 @@ static const struct tl_shape aged_shapes[] = {
     TL_REPORT_SHAPE("aging.customer", "Aging by customer", customer_columns),
     TL_REPORT_SHAPE("aging.invoice", "Aging by invoice", invoice_columns),
     TL_REPORT_SHAPE("aging.currency", "Aging", currency_columns)};
-const struct tl_question tl_report_aged[] = {{NULL, &aged_shapes[0]}, {NULL, &aged_shapes[1]}};
+const struct tl_report_query tl_report_aged[] = {{NULL, &aged_shapes[0]}, {NULL, &aged_shapes[1]}};
 
 struct aging {
     const struct tl_report_job *job;
@@ -197,7 +197,7 @@ static const struct tl_shape dso_shape =
 #define OURS     "c.party <> 0 AND " TL_RECEIVABLE_OURS
 #define OF_SALES "('invoice', 'tax', 'credit_note', 'void', 'correction')"
 
-static const struct tl_question dso = {
+static const struct tl_report_query dso = {
     "SELECT c.currency, CAST(sum(p.amount_minor) AS BIGINT) FROM posting p JOIN case_now c ON"
     " c.case_id = p.case_id WHERE " OURS " AND p.day BETWEEN ? AND ? AND p.kind IN " OF_SALES
     " GROUP BY c.currency",

@@ -32,7 +32,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("record", "record", LEAF, .in = TL_IN_DATA),
     TL_COLUMN_END};
 static const struct tl_shape shape = TL_REPORT_SHAPE("payments", "Payments", columns);
-static const struct tl_question question = {NULL, &shape};
+static const struct tl_report_query question = {NULL, &shape};
 
 /* NULL: the report leaves it out. */
 static const char *const kind_words[TL_DAYBOOK_KINDS] = {

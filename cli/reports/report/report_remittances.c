@@ -140,7 +140,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN_END};
 
 static const struct tl_shape shape = TL_REPORT_SHAPE("remittances", "Remittances", columns);
-static const struct tl_question question = {NULL, &shape};
+static const struct tl_report_query question = {NULL, &shape};
 
 const struct tl_report tl_report_remittances = {
     {"remittances", "monthly amounts due, remitted and invoiced", 0}, &question, run};

@@ -26,7 +26,7 @@ static const struct tl_column columns[] = {TL_COLUMN("since", "from", DATE),
                                            TL_COLUMN("closed", "closed", FLAG),
                                            TL_COLUMN_END};
 static const struct tl_shape shape = TL_REPORT_SHAPE("roll-forward", "Roll-forward", columns);
-static const struct tl_question question = {NULL, &shape};
+static const struct tl_report_query question = {NULL, &shape};
 
 #define KIND(NAME) (1u << TL_DAYBOOK_##NAME)
 static const struct movement {
@@ -49,13 +49,13 @@ struct sums {
     int64_t interest_minor; /* that is not posted on that day */
 };
 
-struct rolling {
+struct roll_forward {
     int32_t *days; /* the first is the day before the period */
     size_t count;
     struct sums *currency[CURRENCIES];
 };
 
-static struct sums *sums_of(struct rolling *r, uint16_t currency, size_t index)
+static struct sums *sums_of(struct roll_forward *r, uint16_t currency, size_t index)
 {
     struct sums **all = &r->currency[currency % CURRENCIES];
 
@@ -66,7 +66,7 @@ static struct sums *sums_of(struct rolling *r, uint16_t currency, size_t index)
 
 static void add_line(void *host, const struct tl_daybook_line *line)
 {
-    struct rolling *r = host;
+    struct roll_forward *r = host;
     /* No month has more than 31 days, so the search need not start at the first. */
     size_t index = line->day > r->days[0] ? (size_t)(line->day - r->days[0]) / 31u : 0;
 
@@ -90,7 +90,7 @@ static int64_t sum_of(const struct sums *sums, unsigned kinds)
 }
 
 /* NULL: nothing was owed, and nothing happened.  It moves the balance on. */
-static struct tl_json *row_of(const struct rolling *r, uint16_t currency, size_t index,
+static struct tl_json *row_of(const struct roll_forward *r, uint16_t currency, size_t index,
                               int64_t *balance)
 {
     struct sums month = r->currency[currency][index];
@@ -117,7 +117,7 @@ static struct tl_json *row_of(const struct rolling *r, uint16_t currency, size_t
     return NULL;
 }
 
-static struct tl_json *rows_of(const struct rolling *r, int32_t closed_through)
+static struct tl_json *rows_of(const struct roll_forward *r, int32_t closed_through)
 {
     struct tl_json *rows = tl_json_array();
 
@@ -149,7 +149,7 @@ static int32_t default_since(int32_t until)
 static enum tl_status roll(const struct tl_report_job *job, const struct tl_daybook *daybook,
                            int32_t since, int32_t until)
 {
-    struct rolling *r = tl_mem_new(1, sizeof *r);
+    struct roll_forward *r = tl_mem_new(1, sizeof *r);
     enum tl_status status;
 
     r->days = tl_month_ends(since, until, &r->count);

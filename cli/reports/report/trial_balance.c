@@ -173,7 +173,7 @@ static enum tl_status run(const struct tl_report_job *job)
                               : from_node(job->ws, &report_shape, job->sink, job->why);
 }
 
-static const struct tl_question question = {"SELECT * FROM trial_balance", &report_shape};
+static const struct tl_report_query question = {"SELECT * FROM trial_balance", &report_shape};
 
 const struct tl_report tl_report_trial_balance = {
     {"trial-balance", "debits and credits by account and member", TL_REPORT_TAKES_BOOK},

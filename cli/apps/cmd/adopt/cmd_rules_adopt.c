@@ -59,7 +59,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN_END};
 static const struct tl_shape shape = {"rules.adopt", "Rules", {{.columns = columns}}};
 
-struct adopting {
+struct rules_adoption {
     struct tl_workspace *ws;
     struct tl_rules_standing before;
     struct tl_policy_offers offers;
@@ -71,8 +71,8 @@ struct adopting {
     char *text; /* for people: a line for each step, of the plan or of what was done */
 };
 
-static void say(struct adopting *a, const char *format, ...) TL_PRINTF(2, 3);
-static void say(struct adopting *a, const char *format, ...)
+static void say(struct rules_adoption *a, const char *format, ...) TL_PRINTF(2, 3);
+static void say(struct rules_adoption *a, const char *format, ...)
 {
     const size_t had = a->text != NULL ? strlen(a->text) : 0;
     char *text = tl_mem_new(had + SENTENCE_MAX + 1u, 1);
@@ -87,24 +87,24 @@ static void say(struct adopting *a, const char *format, ...)
     a->text = text;
 }
 
-static void unsay(struct adopting *a)
+static void unsay(struct rules_adoption *a)
 {
     tl_mem_free(a->text);
     a->text = NULL;
 }
 
-static bool is_newer(const struct adopting *a, const struct tl_policy_offer *offer)
+static bool is_newer(const struct rules_adoption *a, const struct tl_policy_offer *offer)
 {
     return offer->state == TL_OFFER_AS_SENT ||
            (offer->state == TL_OFFER_EDITED && a->replace_edits);
 }
 
-static bool publishes(const struct adopting *a, const struct tl_policy_offer *offer)
+static bool publishes(const struct rules_adoption *a, const struct tl_policy_offer *offer)
 {
     return a->uptake != TL_UPTAKE_NONE && is_newer(a, offer);
 }
 
-static bool moves(const struct adopting *a, const struct tl_policy_offer *offer)
+static bool moves(const struct rules_adoption *a, const struct tl_policy_offer *offer)
 {
     return a->uptake == TL_UPTAKE_ALL_DEBTS &&
            (offer->state == TL_OFFER_TAKEN || is_newer(a, offer));
@@ -112,7 +112,7 @@ static bool moves(const struct adopting *a, const struct tl_policy_offer *offer)
 
 /* ---- before anything changes ---- */
 
-static enum tl_status options_read(struct adopting *a, const struct tl_args *args,
+static enum tl_status options_read(struct rules_adoption *a, const struct tl_args *args,
                                    struct tl_why *why)
 {
     const char *word = tl_opt_value(args, "shipped-policy");
@@ -157,7 +157,8 @@ static enum tl_status node_knows(struct tl_workspace *ws, struct tl_why *why)
     return tl_why_set(why, TL_ERR_REFUSED, "restart the node with this release first: %s", lack);
 }
 
-static enum tl_status survey(struct adopting *a, const struct tl_args *args, struct tl_why *why)
+static enum tl_status survey(struct rules_adoption *a, const struct tl_args *args,
+                             struct tl_why *why)
 {
     const char *key = tl_opt_value(args, "backup-key");
     const char *folder = tl_opt_value(args, "backup-folder");
@@ -183,7 +184,7 @@ static enum tl_status survey(struct adopting *a, const struct tl_args *args, str
     return status == TL_OK ? tl_policy_offers_find(a->ws, &a->offers, why) : status;
 }
 
-static void say_untaken(struct adopting *a, const struct tl_policy_offer *offer)
+static void say_untaken(struct rules_adoption *a, const struct tl_policy_offer *offer)
 {
     if (offer->state == TL_OFFER_TAKEN || publishes(a, offer))
         return;
@@ -201,7 +202,7 @@ static void say_untaken(struct adopting *a, const struct tl_policy_offer *offer)
 }
 
 /* False: there is nothing to do. */
-static bool say_plan(struct adopting *a)
+static bool say_plan(struct rules_adoption *a)
 {
     bool any = a->before.older;
 
@@ -233,7 +234,7 @@ static bool say_plan(struct adopting *a)
     return any;
 }
 
-static void uptake_ask(struct adopting *a)
+static void uptake_ask(struct rules_adoption *a)
 {
     bool offered = false;
 
@@ -291,7 +292,7 @@ static enum tl_status in_force(struct tl_workspace *ws, struct tl_why *why)
     return status == TL_OK ? tl_names_renew(ws->client, why) : status;
 }
 
-static enum tl_status rules_raise(struct adopting *a, struct tl_why *why)
+static enum tl_status rules_raise(struct rules_adoption *a, struct tl_why *why)
 {
     enum tl_status status = tl_safeguard_make(&a->guard, a->ws, why);
 
@@ -330,7 +331,7 @@ static int64_t sum(const struct tl_json *rows, const char *key)
     return total;
 }
 
-static enum tl_status debts_move(struct adopting *a, const char *policy, struct tl_json *row,
+static enum tl_status debts_move(struct rules_adoption *a, const char *policy, struct tl_json *row,
                                  struct tl_why *why)
 {
     struct tl_sink *tree = tl_sink_tree();
@@ -354,7 +355,7 @@ static enum tl_status debts_move(struct adopting *a, const char *policy, struct 
     return tl_why_wrap(why, status, "cannot move the open debts of %s", policy);
 }
 
-static struct tl_json *policy_row(struct adopting *a, const struct tl_policy_offer *offer)
+static struct tl_json *policy_row(struct rules_adoption *a, const struct tl_policy_offer *offer)
 {
     static const char *const states[] = {
         [TL_OFFER_TAKEN] = "current", [TL_OFFER_AS_SENT] = "older", [TL_OFFER_EDITED] = "edited"};
@@ -366,7 +367,7 @@ static struct tl_json *policy_row(struct adopting *a, const struct tl_policy_off
     return row;
 }
 
-static enum tl_status policy_take(struct adopting *a, const struct tl_policy_offer *offer,
+static enum tl_status policy_take(struct rules_adoption *a, const struct tl_policy_offer *offer,
                                   struct tl_why *why)
 {
     struct tl_json *row = policy_row(a, offer);
@@ -387,7 +388,7 @@ static enum tl_status policy_take(struct adopting *a, const struct tl_policy_off
 }
 
 /* The shipped policy is an offer, which the member may decline. */
-static bool is_as_sent(const struct adopting *a, const char *name)
+static bool is_as_sent(const struct rules_adoption *a, const char *name)
 {
     for (size_t i = 0; i < a->offers.count; i++)
         if (strcmp(a->offers.at[i].name, name) == 0 && a->offers.at[i].state != TL_OFFER_EDITED)
@@ -410,8 +411,8 @@ static void law_renew(struct tl_policy *policy, const struct tl_json *values)
 
 /* A schedule says nothing of confirm_days or DF-01, and so gets them with the rules that know them.
  */
-static enum tl_status schedule_renew(struct adopting *a, const char *name, struct tl_policy *policy,
-                                     struct tl_why *why)
+static enum tl_status schedule_renew(struct rules_adoption *a, const char *name,
+                                     struct tl_policy *policy, struct tl_why *why)
 {
     struct tl_submitted_counts counts;
     struct tl_json *values;
@@ -435,7 +436,7 @@ static enum tl_status schedule_renew(struct adopting *a, const char *name, struc
     return status;
 }
 
-static enum tl_status schedules_renew(struct adopting *a, struct tl_why *why)
+static enum tl_status schedules_renew(struct rules_adoption *a, struct tl_why *why)
 {
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     struct tl_json *all = NULL;
@@ -450,7 +451,7 @@ static enum tl_status schedules_renew(struct adopting *a, struct tl_why *why)
 
 /* ---- the command ---- */
 
-static enum tl_status carry_out(struct adopting *a, struct tl_why *why)
+static enum tl_status carry_out(struct rules_adoption *a, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -468,7 +469,8 @@ static enum tl_status carry_out(struct adopting *a, struct tl_why *why)
     return tl_why_wrap(why, status, "the new rules are in force, but repeat this for the rest");
 }
 
-static enum tl_status show(struct adopting *a, bool done, struct tl_sink *sink, struct tl_why *why)
+static enum tl_status show(struct rules_adoption *a, bool done, struct tl_sink *sink,
+                           struct tl_why *why)
 {
     struct tl_json *row = tl_json_object();
 
@@ -483,7 +485,7 @@ static enum tl_status show(struct adopting *a, bool done, struct tl_sink *sink, 
     return tl_emit(sink, &shape, &row, why);
 }
 
-static enum tl_status adopt(struct adopting *a, struct tl_call *call, enum tl_consent consent,
+static enum tl_status adopt(struct rules_adoption *a, struct tl_call *call, enum tl_consent consent,
                             struct tl_why *why)
 {
     enum tl_status status;
@@ -509,7 +511,7 @@ static enum tl_status adopt(struct adopting *a, struct tl_call *call, enum tl_co
 
 static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
-    struct adopting *a = tl_mem_new(1, sizeof *a);
+    struct rules_adoption *a = tl_mem_new(1, sizeof *a);
     const enum tl_consent consent = tl_call_consent(call);
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 

@@ -70,13 +70,13 @@ static void renumber(struct tl_policy_offer *offer, uint32_t version)
     offer->next = version;
 }
 
-struct comparing {
+struct offer_comparison {
     struct tl_policy own;
     struct tl_policy shipped; /* for a member alone */
     struct tl_policy whole;   /* with its agencies */
 };
 
-static enum tl_status shipped_read(struct comparing *c, struct tl_policy_offer *offer,
+static enum tl_status shipped_read(struct offer_comparison *c, struct tl_policy_offer *offer,
                                    const char *path, struct tl_why *why)
 {
     char *text;
@@ -94,7 +94,7 @@ static enum tl_status shipped_read(struct comparing *c, struct tl_policy_offer *
 }
 
 /* False: there is nothing to offer. */
-static bool judge(struct comparing *c, struct tl_policy_offer *offer,
+static bool judge(struct offer_comparison *c, struct tl_policy_offer *offer,
                   const struct tl_catalog_version *own)
 {
     if (strcmp(c->shipped.name, own->name) != 0)
@@ -120,7 +120,7 @@ static enum tl_status offer_add(struct tl_policy_offers *offers,
 {
     struct tl_policy_offer offer = {.version = own->version};
     char path[TL_PATH_MAX];
-    struct comparing *c;
+    struct offer_comparison *c;
     enum tl_status status;
 
     if (own->source == TL_POLICY_MISSING || own->together || !tl_examples_policy(path, own->name))

@@ -152,17 +152,17 @@ static enum tl_status prepare(const struct tl_safeguard *guard, struct tl_pubkey
 enum tl_status tl_safeguard_make(struct tl_safeguard *guard, struct tl_workspace *ws,
                                  struct tl_why *why)
 {
-    struct tl_whole_plan plan = {.dir = guard->dir,
-                                 .target = guard->folder,
-                                 .key = ws->config.key,
-                                 .keep = KEEP,
-                                 .timeout_ms = NODE_MS,
-                                 .home = ws->config.data_dir};
-    struct tl_whole_made made;
+    struct tl_backup_request plan = {.dir = guard->dir,
+                                     .target = guard->folder,
+                                     .key = ws->config.key,
+                                     .keep = KEEP,
+                                     .timeout_ms = NODE_MS,
+                                     .home = ws->config.data_dir};
+    struct tl_backup_made made;
     enum tl_status status = prepare(guard, &plan.to, why);
 
     if (status == TL_OK)
-        status = tl_whole_make(&plan, &made, why);
+        status = tl_full_backup_make(&plan, &made, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "the rules stay as they are, because the backup failed");
     if (made.incomplete)

@@ -15,7 +15,7 @@
 
 #define COPY_NAME "backup.db"
 
-bool tl_whole_is_book(const char *entry)
+bool tl_backup_is_book(const char *entry)
 {
     return fnmatch(TL_RECORDS_FOLDER "/book-*.db", entry, FNM_PATHNAME) == 0;
 }
@@ -76,7 +76,7 @@ static enum tl_status add_if_book(struct tl_backup_writer *writer, const char *f
     char copy[TL_PATH_MAX];
     enum tl_status status;
 
-    if (!tl_path_join(entry, sizeof entry, TL_RECORDS_FOLDER, name) || !tl_whole_is_book(entry))
+    if (!tl_path_join(entry, sizeof entry, TL_RECORDS_FOLDER, name) || !tl_backup_is_book(entry))
         return TL_OK;
     if (!tl_path_join(book, sizeof book, folder, name) ||
         !tl_path_join(copy, sizeof copy, folder, COPY_NAME))
@@ -100,8 +100,8 @@ static enum tl_status add_if_book(struct tl_backup_writer *writer, const char *f
     return tl_why_wrap(why, status, "cannot copy \"%s\"", book);
 }
 
-enum tl_status tl_whole_books_add(struct tl_backup_writer *writer, const char *dir,
-                                  const char *data, uint64_t *files, struct tl_why *why)
+enum tl_status tl_backup_books_add(struct tl_backup_writer *writer, const char *dir,
+                                   const char *data, uint64_t *files, struct tl_why *why)
 {
     char folder[TL_PATH_MAX];
     const struct dirent *entry;

@@ -9,12 +9,12 @@
 #include "tl/backup_file.h"
 
 /* Whether an entry of a backup is such a database. */
-TL_MUST_USE bool tl_whole_is_book(const char *entry);
-/* tl_whole_books_add adds those of the member in `dir`, if the store in `data` lacks its first
+TL_MUST_USE bool tl_backup_is_book(const char *entry);
+/* tl_backup_books_add adds those of the member in `dir`, if the store in `data` lacks its first
  * records.  No node may have that store open.  It warns of a damaged database, and leaves it out.
  */
-TL_MUST_USE enum tl_status tl_whole_books_add(struct tl_backup_writer *writer, const char *dir,
-                                              const char *data, uint64_t *files,
-                                              struct tl_why *why);
+TL_MUST_USE enum tl_status tl_backup_books_add(struct tl_backup_writer *writer, const char *dir,
+                                               const char *data, uint64_t *files,
+                                               struct tl_why *why);
 
 #endif

@@ -42,7 +42,7 @@ static enum tl_status damaged(const char *cause, struct tl_why *why)
                       cause);
 }
 
-enum tl_status tl_whole_check(const struct tl_stopped *ledger, struct tl_why *why)
+enum tl_status tl_full_backup_check(const struct tl_stopped *ledger, struct tl_why *why)
 {
     struct tl_store *store = ledger->store;
     struct tl_hash rest = {{0}};

@@ -7,8 +7,9 @@
 
 #include "replay/stopped.h"
 
-/* tl_whole_check reads the whole store, which verifies its checksums, and compares the state with
- * the state tree.  It executes no block.  TL_ERR_CORRUPT: either check failed. */
-TL_MUST_USE enum tl_status tl_whole_check(const struct tl_stopped *ledger, struct tl_why *why);
+/* tl_full_backup_check reads the whole store, which verifies its checksums, and compares the state
+ * with the state tree.  It executes no block.  TL_ERR_CORRUPT: either check failed. */
+TL_MUST_USE enum tl_status tl_full_backup_check(const struct tl_stopped *ledger,
+                                                struct tl_why *why);
 
 #endif

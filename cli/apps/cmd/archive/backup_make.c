@@ -34,18 +34,18 @@
 /* For the node to note a finished backup; it would within a minute anyway. */
 #define NOTICE_MS 5000u
 
-struct making {
-    const struct tl_whole_plan *plan;
-    struct tl_whole_made *made;
+struct backup_builder {
+    const struct tl_backup_request *plan;
+    struct tl_backup_made *made;
     struct tl_config config;
     struct tl_backup_places places;
     struct tl_backup_writer *writer;
-    struct tl_whole_target target;
+    struct tl_backup_target target;
     struct tl_genesis_file genesis;
     struct tl_owner owner;
     struct tl_backup_query request;
-    struct tl_whole_vault vault;
-    struct tl_whole_records records;
+    struct tl_backup_vault vault;
+    struct tl_backup_records records;
     char member[TL_MEMBER_ID_MAX + 1];
     char when[TL_MOMENT_TEXT];
 };
@@ -57,7 +57,8 @@ static enum tl_status too_long(const char *path, struct tl_why *why)
 
 /* ---- a quiet copy ---- */
 
-static enum tl_status load_key(const struct making *m, struct tl_keyfile *key, struct tl_why *why)
+static enum tl_status load_key(const struct backup_builder *m, struct tl_keyfile *key,
+                               struct tl_why *why)
 {
     char path[TL_PATH_MAX];
 
@@ -68,8 +69,8 @@ static enum tl_status load_key(const struct making *m, struct tl_keyfile *key, s
                : too_long(m->config.keys.text, why);
 }
 
-static enum tl_status ask_node(struct making *m,
-                               enum tl_status (*ask)(struct making *, struct tl_client *,
+static enum tl_status ask_node(struct backup_builder *m,
+                               enum tl_status (*ask)(struct backup_builder *, struct tl_client *,
                                                      struct tl_why *),
                                uint32_t timeout_ms, struct tl_why *why)
 {
@@ -91,12 +92,14 @@ static enum tl_status ask_node(struct making *m,
     return status;
 }
 
-static enum tl_status ask_backup(struct making *m, struct tl_client *client, struct tl_why *why)
+static enum tl_status ask_backup(struct backup_builder *m, struct tl_client *client,
+                                 struct tl_why *why)
 {
     return tl_ask_backup(client, &m->request, why);
 }
 
-static enum tl_status ask_log_size(struct making *m, struct tl_client *client, struct tl_why *why)
+static enum tl_status ask_log_size(struct backup_builder *m, struct tl_client *client,
+                                   struct tl_why *why)
 {
     struct tl_node_status node;
     const enum tl_status status = tl_ask_status(client, &node, why);
@@ -107,7 +110,7 @@ static enum tl_status ask_log_size(struct making *m, struct tl_client *client, s
 }
 
 /* The keys are read before the vault is put aside, so that none is newer than its blobs. */
-static enum tl_status open_running_vault(struct making *m, struct tl_why *why)
+static enum tl_status open_running_vault(struct backup_builder *m, struct tl_why *why)
 {
     char stage[TL_PATH_MAX];
     enum tl_status status;
@@ -116,11 +119,11 @@ static enum tl_status open_running_vault(struct making *m, struct tl_why *why)
         return too_long(m->places.vault, why);
     status = ask_node(m, ask_log_size, m->plan->timeout_ms, why);
     if (status == TL_OK)
-        tl_whole_vault_open(&m->vault, &m->config, stage);
+        tl_backup_vault_open(&m->vault, &m->config, stage);
     return status;
 }
 
-static enum tl_status stage_running(struct making *m, struct tl_why *why)
+static enum tl_status stage_running(struct backup_builder *m, struct tl_why *why)
 {
     memcpy(m->request.to.b, m->plan->to.b, sizeof m->request.to.b);
     tl_random(&m->request.id, sizeof m->request.id);
@@ -141,16 +144,17 @@ static enum tl_status open_staged(struct tl_stopped *ledger, const char *dir, co
                       "earlier backups, and see docs/operate/repair.md");
 }
 
-static enum tl_status check(struct making *m, const struct tl_stopped *ledger, struct tl_why *why)
+static enum tl_status check(struct backup_builder *m, const struct tl_stopped *ledger,
+                            struct tl_why *why)
 {
-    const enum tl_status status = tl_whole_check(ledger, why);
+    const enum tl_status status = tl_full_backup_check(ledger, why);
 
     if (status == TL_OK)
-        tl_whole_vault_check(&m->vault, ledger, m->member);
+        tl_backup_vault_check(&m->vault, ledger, m->member);
     return status;
 }
 
-static enum tl_status check_staged(struct making *m, const char *stage, struct tl_why *why)
+static enum tl_status check_staged(struct backup_builder *m, const char *stage, struct tl_why *why)
 {
     struct tl_stopped ledger;
     enum tl_status status = tl_owner_begin(&m->owner, why);
@@ -177,7 +181,7 @@ static bool was_emptied(const struct tl_stopped *ledger, const char *vault_dir)
 
 /* A disk that is not mounted looks like an empty directory.  A backup of that would verify, and
  * retention would remove good ones for it. */
-static enum tl_status check_stopped(struct making *m, struct tl_why *why)
+static enum tl_status check_stopped(struct backup_builder *m, struct tl_why *why)
 {
     const struct tl_config *c = &m->config;
     const struct tl_vault_places vault = {c->dir, c->vault.text, c->vault_keys_a.text,
@@ -190,7 +194,7 @@ static enum tl_status check_stopped(struct making *m, struct tl_why *why)
         return status;
     emptied = was_emptied(&ledger, vault.dir);
     m->vault.log_size = UINT64_MAX;
-    tl_whole_vault_open(&m->vault, c, vault.dir);
+    tl_backup_vault_open(&m->vault, c, vault.dir);
     status = check(m, &ledger, why);
     tl_stopped_close(&ledger);
     if (emptied)
@@ -200,7 +204,7 @@ static enum tl_status check_stopped(struct making *m, struct tl_why *why)
     return status == TL_OK && vault.dir[0] != '\0' ? tl_vault_parts_present(&vault, why) : status;
 }
 
-static enum tl_status stage_stopped(struct making *m, struct tl_why *why)
+static enum tl_status stage_stopped(struct backup_builder *m, struct tl_why *why)
 {
     enum tl_status status = tl_owner_begin(&m->owner, why);
 
@@ -216,19 +220,20 @@ static enum tl_status stage_stopped(struct making *m, struct tl_why *why)
 
 /* ---- entries ---- */
 
-static enum tl_status add(struct making *m, const char *name, const char *path, struct tl_why *why)
+static enum tl_status add(struct backup_builder *m, const char *name, const char *path,
+                          struct tl_why *why)
 {
     m->made->files++;
     return tl_backup_add(m->writer, name, path, why);
 }
 
-static enum tl_status add_if_there(struct making *m, const char *name, const char *path,
+static enum tl_status add_if_there(struct backup_builder *m, const char *name, const char *path,
                                    struct tl_why *why)
 {
     return path[0] != '\0' && tl_file_exists(path) ? add(m, name, path, why) : TL_OK;
 }
 
-static enum tl_status add_one_of(struct making *m, const char *prefix, const char *dir,
+static enum tl_status add_one_of(struct backup_builder *m, const char *prefix, const char *dir,
                                  const char *name, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
@@ -244,7 +249,7 @@ static enum tl_status add_one_of(struct making *m, const char *prefix, const cha
 }
 
 /* The plain files of a directory; locks say who works there now. */
-static enum tl_status add_all(struct making *m, const char *prefix, const char *dir_path,
+static enum tl_status add_all(struct backup_builder *m, const char *prefix, const char *dir_path,
                               struct tl_why *why)
 {
     DIR *dir = opendir(dir_path);
@@ -262,7 +267,7 @@ static enum tl_status add_all(struct making *m, const char *prefix, const char *
     return status;
 }
 
-static enum tl_status add_keys(struct making *m, struct tl_why *why)
+static enum tl_status add_keys(struct backup_builder *m, struct tl_why *why)
 {
     const char *keys = m->config.keys.text;
     const enum tl_status status = add_all(m, "keys", keys, why);
@@ -273,7 +278,7 @@ static enum tl_status add_keys(struct making *m, struct tl_why *why)
     return status == TL_OK ? add_all(m, "keys/" TL_MEMBERDIR_SEATS, seats, why) : status;
 }
 
-static enum tl_status add_about(struct making *m, struct tl_why *why)
+static enum tl_status add_about(struct backup_builder *m, struct tl_why *why)
 {
     char text[256];
 
@@ -283,7 +288,7 @@ static enum tl_status add_about(struct making *m, struct tl_why *why)
 }
 
 /* What lies in the directory itself, and where the configuration has it. */
-static enum tl_status add_small(struct making *m, struct tl_why *why)
+static enum tl_status add_small(struct backup_builder *m, struct tl_why *why)
 {
     const struct tl_config *c = &m->config;
     char conf[TL_PATH_MAX];
@@ -310,7 +315,7 @@ static enum tl_status add_small(struct making *m, struct tl_why *why)
 
 /* A reporting database must not be ahead of the ledger beside it, so a running node puts the ledger
  * aside again after one was copied. */
-static enum tl_status add_ledger(struct making *m, struct tl_why *why)
+static enum tl_status add_ledger(struct backup_builder *m, struct tl_why *why)
 {
     const uint64_t files = m->made->files;
     char stage[TL_PATH_MAX];
@@ -319,7 +324,7 @@ static enum tl_status add_ledger(struct making *m, struct tl_why *why)
 
     if (!tl_path_join(stage, sizeof stage, m->places.data, TL_BACKUP_STAGE))
         return too_long(m->places.data, why);
-    status = tl_whole_books_add(m->writer, m->config.dir, data, &m->made->files, why);
+    status = tl_backup_books_add(m->writer, m->config.dir, data, &m->made->files, why);
     if (status == TL_OK && m->made->running && m->made->files != files)
         status = stage_running(m, why);
     if (status == TL_OK && m->made->running)
@@ -327,7 +332,7 @@ static enum tl_status add_ledger(struct making *m, struct tl_why *why)
     return status == TL_OK ? add_all(m, "data", data, why) : status;
 }
 
-static enum tl_status add_people(struct making *m, const char *stage, struct tl_why *why)
+static enum tl_status add_people(struct backup_builder *m, const char *stage, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -343,7 +348,7 @@ static enum tl_status add_people(struct making *m, const char *stage, struct tl_
     return status;
 }
 
-static enum tl_status add_vault(struct making *m, struct tl_why *why)
+static enum tl_status add_vault(struct backup_builder *m, struct tl_why *why)
 {
     char stage[TL_PATH_MAX];
     char keys[TL_PATH_MAX];
@@ -363,8 +368,8 @@ static enum tl_status add_vault(struct making *m, struct tl_why *why)
 }
 
 /* A file that is left over beside a server's records has not been taken over yet. */
-static enum tl_status add_records_at(struct making *m, const char *folder, const char *location,
-                                     const char *name, struct tl_why *why)
+static enum tl_status add_records_at(struct backup_builder *m, const char *folder,
+                                     const char *location, const char *name, struct tl_why *why)
 {
     char copy[TL_PATH_MAX];
     enum tl_status status;
@@ -377,7 +382,7 @@ static enum tl_status add_records_at(struct making *m, const char *folder, const
     if (status == TL_OK)
         status = tl_records_copy(location, copy, why);
     if (status == TL_OK)
-        status = tl_whole_records_name(&m->records, copy, tl_db_is_server(location), why);
+        status = tl_backup_records_name(&m->records, copy, tl_db_is_server(location), why);
     if (status == TL_OK)
         status = add(m, name, copy, why);
     else if (status == TL_ERR_NOT_FOUND) { /* unused or lost: judge() tells which */
@@ -391,7 +396,7 @@ static enum tl_status add_records_at(struct making *m, const char *folder, const
 }
 
 /* They are copied after the ledger, so they know of every letter that it has. */
-static enum tl_status add_records(struct making *m, struct tl_why *why)
+static enum tl_status add_records(struct backup_builder *m, struct tl_why *why)
 {
     const char *server = m->config.records.text;
     char folder[TL_PATH_MAX];
@@ -413,9 +418,9 @@ static enum tl_status add_records(struct making *m, struct tl_why *why)
 
 /* Where the member's owner can write, root creates the file as that user, whose own backups must
  * read its label later.  Elsewhere it stays root's. */
-static enum tl_status create(struct making *m, struct tl_why *why)
+static enum tl_status create(struct backup_builder *m, struct tl_why *why)
 {
-    const struct tl_whole_target *t = &m->target;
+    const struct tl_backup_target *t = &m->target;
     enum tl_status status = tl_owner_begin(&m->owner, why);
 
     if (status == TL_OK)
@@ -428,12 +433,12 @@ static enum tl_status create(struct making *m, struct tl_why *why)
 
 /* An earlier backup may have the last copy of what this one lacks.  The mark is a second "about",
  * because earlier releases refuse a backup with a name that they do not know. */
-static enum tl_status judge(struct making *m, struct tl_why *why)
+static enum tl_status judge(struct backup_builder *m, struct tl_why *why)
 {
-    struct tl_whole_made *made = m->made;
+    struct tl_backup_made *made = m->made;
 
     made->lost = m->vault.lost;
-    made->lost_records = tl_whole_records_lost(&m->records, m->config.dir);
+    made->lost_records = tl_backup_records_lost(&m->records, m->config.dir);
     made->incomplete = made->lost_records || made->lost.cases > 0 || made->lost.documents > 0 ||
                        made->lost.unchecked.text[0] != '\0';
     m->target.incomplete = made->incomplete;
@@ -447,7 +452,7 @@ static enum tl_status judge(struct making *m, struct tl_why *why)
                          why);
 }
 
-static enum tl_status write_all(struct making *m, struct tl_why *why)
+static enum tl_status write_all(struct backup_builder *m, struct tl_why *why)
 {
     enum tl_status status = create(m, why);
 
@@ -460,7 +465,7 @@ static enum tl_status write_all(struct making *m, struct tl_why *why)
     if (status == TL_OK)
         status = add_records(m, why);
     if (status == TL_OK)
-        status = tl_whole_settings_add(m->writer, m->config.genesis.text, &m->made->files, why);
+        status = tl_backup_settings_add(m->writer, m->config.genesis.text, &m->made->files, why);
     if (status == TL_OK)
         status = judge(m, why);
     if (status == TL_OK)
@@ -468,7 +473,7 @@ static enum tl_status write_all(struct making *m, struct tl_why *why)
     if (status == TL_OK)
         status = tl_backup_complete(m->writer, &m->made->bytes, why);
     if (status == TL_OK)
-        status = tl_whole_publish(&m->target, m->writer, why);
+        status = tl_full_backup_publish(&m->target, m->writer, why);
     tl_backup_drop(m->writer);
     m->made->written = status == TL_OK;
     m->made->in_dir = m->target.is_dir;
@@ -479,7 +484,7 @@ static enum tl_status write_all(struct making *m, struct tl_why *why)
 
 /* ---- all of it ---- */
 
-static enum tl_status know_member(struct making *m, struct tl_why *why)
+static enum tl_status know_member(struct backup_builder *m, struct tl_why *why)
 {
     struct tl_keyfile key;
     char path[TL_PATH_MAX];
@@ -495,7 +500,8 @@ static enum tl_status know_member(struct making *m, struct tl_why *why)
 }
 
 /* A node that runs has the ledger locked; one that is stopped must stay so until the end. */
-static enum tl_status quiet_copy(struct making *m, struct tl_dirlock *ledger, struct tl_why *why)
+static enum tl_status quiet_copy(struct backup_builder *m, struct tl_dirlock *ledger,
+                                 struct tl_why *why)
 {
     enum tl_status status;
 
@@ -510,7 +516,7 @@ static enum tl_status quiet_copy(struct making *m, struct tl_dirlock *ledger, st
 }
 
 /* For the node to tell, and whoever watches it. */
-static enum tl_status note_made(const struct making *m, struct tl_why *why)
+static enum tl_status note_made(const struct backup_builder *m, struct tl_why *why)
 {
     char mark[TL_PATH_MAX];
     char line[TL_PATH_MAX + 1];
@@ -523,13 +529,13 @@ static enum tl_status note_made(const struct making *m, struct tl_why *why)
     if (status == TL_OK)
         status = tl_file_write(mark, tl_bytes_str(line), TL_FILE_SECRET, why);
     if (status == TL_OK && !m->made->lost_records)
-        status = tl_whole_records_note(&m->records, m->config.dir, why);
+        status = tl_backup_records_note(&m->records, m->config.dir, why);
     tl_owner_end(&m->owner);
     return status;
 }
 
 /* What release 0.2.0 left in this user's folder belongs in the backup. */
-static enum tl_status take_over(const struct making *m, struct tl_why *why)
+static enum tl_status take_over(const struct backup_builder *m, struct tl_why *why)
 {
     char node[TL_PATH_MAX + 8];
     char key[TL_PATH_MAX];
@@ -554,13 +560,13 @@ static enum tl_status take_over(const struct making *m, struct tl_why *why)
     return status;
 }
 
-static enum tl_status make(struct making *m, struct tl_why *why)
+static enum tl_status make(struct backup_builder *m, struct tl_why *why)
 {
     struct tl_dirlock ledger = {-1};
     struct tl_why ignored = {0};
     const uint64_t now_ms = tl_clock_wall_ms();
-    enum tl_status status = tl_whole_target_init(&m->target, m->plan->target, &m->genesis.chain_id,
-                                                 m->member, now_ms, why);
+    enum tl_status status = tl_backup_target_init(&m->target, m->plan->target, &m->genesis.chain_id,
+                                                  m->member, now_ms, why);
 
     tl_moment_text(m->when, (int64_t)(now_ms / 1000u), 0);
     if (status == TL_OK && take_over(m, &ignored) != TL_OK)
@@ -594,14 +600,14 @@ static enum tl_status lock_out(const char *dir, struct tl_dirlock *lock, struct 
     return tl_why_set(why, TL_ERR_CONFLICT, "another backup of it is being made");
 }
 
-enum tl_status tl_whole_make(const struct tl_whole_plan *plan, struct tl_whole_made *made,
-                             struct tl_why *why)
+enum tl_status tl_full_backup_make(const struct tl_backup_request *plan,
+                                   struct tl_backup_made *made, struct tl_why *why)
 {
-    struct making m = {.plan = plan, .made = made};
+    struct backup_builder m = {.plan = plan, .made = made};
     struct tl_dirlock alone = {-1};
     enum tl_status status = tl_config_load(&m.config, plan->dir, NULL, why);
 
-    *made = (struct tl_whole_made){0};
+    *made = (struct tl_backup_made){0};
     m.places = (struct tl_backup_places){m.config.data.text, m.config.vault.text,
                                          m.config.vault_keys_a.text};
     tl_owner_of(&m.owner, plan->dir);
@@ -614,8 +620,8 @@ enum tl_status tl_whole_make(const struct tl_whole_plan *plan, struct tl_whole_m
     if (status == TL_OK)
         status = make(&m, why);
     if (status == TL_OK)
-        status = tl_whole_retain(&m.target, plan->keep, &made->old, why);
-    tl_whole_vault_close(&m.vault);
+        status = tl_backup_retain(&m.target, plan->keep, &made->old, why);
+    tl_backup_vault_close(&m.vault);
     tl_dir_unlock(&alone);
     tl_genesis_file_free(&m.genesis);
     return status;

@@ -24,7 +24,7 @@
 #include "tl/sign.h"
 #include "tl/why.h"
 
-struct tl_whole_plan {
+struct tl_backup_request {
     const char *dir;    /* the member's */
     const char *target; /* a file, or a directory in which a new one gets member and time as name */
     const char *key;    /* that asks the node; NULL: author-main.key */
@@ -33,20 +33,20 @@ struct tl_whole_plan {
     uint32_t timeout_ms; /* of the node's answer */
     const char *home;    /* this user's folder for data, or NULL */
 };
-struct tl_whole_made {
+struct tl_backup_made {
     char path[TL_PATH_MAX];
     uint64_t bytes;
     uint64_t files;
-    struct tl_whole_retention old;
+    struct tl_backup_retention old;
     char aside[TL_PATH_MAX]; /* where the earlier backup of that name went, or empty */
     bool in_dir;             /* the target is a directory */
     bool written;            /* set also when a later step fails */
     bool running;
-    struct tl_whole_losses lost;
+    struct tl_backup_losses lost;
     bool lost_records;
     bool incomplete; /* by either of those two, so every earlier backup stays */
 };
-TL_MUST_USE enum tl_status tl_whole_make(const struct tl_whole_plan *plan,
-                                         struct tl_whole_made *made, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_full_backup_make(const struct tl_backup_request *plan,
+                                               struct tl_backup_made *made, struct tl_why *why);
 
 #endif

@@ -27,7 +27,7 @@ static enum tl_status fits(int len, const char *path, struct tl_why *why)
 
 enum origin { OURS, FOREIGN, UNKNOWN, NO_BACKUP };
 
-static enum origin origin_of(const struct tl_whole_target *t, const char *path, uint64_t *sequence)
+static enum origin origin_of(const struct tl_backup_target *t, const char *path, uint64_t *sequence)
 {
     struct tl_backup_label label;
     bool labeled;
@@ -65,7 +65,7 @@ struct found {
     char name[NAME_MAX + 1];
 };
 
-struct listing {
+struct old_backup_lister {
     struct found *item; /* newest first */
     size_t count;
     size_t cap;
@@ -82,7 +82,8 @@ static int newest_first(const void *a, const void *b)
     return strcmp(x->name, y->name);
 }
 
-static void list_one(struct listing *l, const struct tl_whole_target *t, const char *name)
+static void list_one(struct old_backup_lister *l, const struct tl_backup_target *t,
+                     const char *name)
 {
     char path[TL_PATH_MAX];
     struct found found = {0};
@@ -101,12 +102,13 @@ static void list_one(struct listing *l, const struct tl_whole_target *t, const c
     l->item[l->count++] = found;
 }
 
-static enum tl_status list(struct listing *l, const struct tl_whole_target *t, struct tl_why *why)
+static enum tl_status list(struct old_backup_lister *l, const struct tl_backup_target *t,
+                           struct tl_why *why)
 {
     DIR *dir = opendir(t->dir);
     const struct dirent *entry;
 
-    *l = (struct listing){0};
+    *l = (struct old_backup_lister){0};
     if (dir == NULL)
         return tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", t->dir);
     while ((entry = readdir(dir)) != NULL) /* NOLINT: its own stream */
@@ -122,7 +124,7 @@ static enum tl_status list(struct listing *l, const struct tl_whole_target *t, s
 enum occupant { NONE, REPLACEABLE, TO_KEEP };
 
 /* An empty file is what mktemp leaves. */
-static enum tl_status occupant_of(const struct tl_whole_target *t, enum occupant *out,
+static enum tl_status occupant_of(const struct tl_backup_target *t, enum occupant *out,
                                   struct tl_why *why)
 {
     enum origin origin = NO_BACKUP;
@@ -142,7 +144,7 @@ static enum tl_status occupant_of(const struct tl_whole_target *t, enum occupant
     return TL_OK;
 }
 
-static enum tl_status init_file(struct tl_whole_target *t, struct tl_why *why)
+static enum tl_status init_file(struct tl_backup_target *t, struct tl_why *why)
 {
     const char *slash = strrchr(t->given, '/');
     enum occupant occupant;
@@ -154,7 +156,7 @@ static enum tl_status init_file(struct tl_whole_target *t, struct tl_why *why)
     return status == TL_OK ? occupant_of(t, &occupant, why) : status;
 }
 
-static enum tl_status move_aside(struct tl_whole_target *t, struct tl_why *why)
+static enum tl_status move_aside(struct tl_backup_target *t, struct tl_why *why)
 {
     struct stat info;
 
@@ -171,7 +173,7 @@ static enum tl_status move_aside(struct tl_whole_target *t, struct tl_why *why)
 }
 
 /* Looks again: writing took time. */
-static enum tl_status publish_file(struct tl_whole_target *t, struct tl_backup_writer *writer,
+static enum tl_status publish_file(struct tl_backup_target *t, struct tl_backup_writer *writer,
                                    struct tl_why *why)
 {
     enum occupant occupant;
@@ -185,11 +187,11 @@ static enum tl_status publish_file(struct tl_whole_target *t, struct tl_backup_w
 
 /* ---- a target that is a directory ---- */
 
-static enum tl_status init_dir(struct tl_whole_target *t, uint64_t now_ms, struct tl_why *why)
+static enum tl_status init_dir(struct tl_backup_target *t, uint64_t now_ms, struct tl_why *why)
 {
     char when[TL_MOMENT_TEXT];
     char name[TL_PATH_MAX];
-    struct listing l;
+    struct old_backup_lister l;
     enum tl_status status;
 
     tl_moment_text(when, (int64_t)(now_ms / 1000u), 0);
@@ -220,7 +222,7 @@ static unsigned last_number(const char *path, size_t stem)
     return n;
 }
 
-static enum tl_status publish_in_dir(struct tl_whole_target *t, struct tl_backup_writer *writer,
+static enum tl_status publish_in_dir(struct tl_backup_target *t, struct tl_backup_writer *writer,
                                      struct tl_why *why)
 {
     const size_t stem = strlen(t->path) - strlen(ENDING);
@@ -240,7 +242,7 @@ static enum tl_status publish_in_dir(struct tl_whole_target *t, struct tl_backup
 }
 
 /* The name warns the operator at a restore, and --keep does not count such a backup. */
-static enum tl_status name_incomplete(struct tl_whole_target *t, struct tl_why *why)
+static enum tl_status name_incomplete(struct tl_backup_target *t, struct tl_why *why)
 {
     const size_t stem = strlen(t->path) - strlen(ENDING);
     const int len = snprintf(t->path + stem, sizeof t->path - stem, "-incomplete" ENDING);
@@ -250,26 +252,26 @@ static enum tl_status name_incomplete(struct tl_whole_target *t, struct tl_why *
 
 /* ---- both ---- */
 
-enum tl_status tl_whole_target_init(struct tl_whole_target *t, const char *given,
-                                    const struct tl_hash *ledger, const char *member,
-                                    uint64_t now_ms, struct tl_why *why)
+enum tl_status tl_backup_target_init(struct tl_backup_target *t, const char *given,
+                                     const struct tl_hash *ledger, const char *member,
+                                     uint64_t now_ms, struct tl_why *why)
 {
     struct tl_hasher hasher;
     struct stat info;
 
-    *t = (struct tl_whole_target){.given = given,
-                                  .member = member,
-                                  .label = {.ledger = *ledger, .sequence = now_ms},
-                                  .is_dir = stat(given, &info) == 0 && S_ISDIR(info.st_mode),
-                                  .dir = "."};
+    *t = (struct tl_backup_target){.given = given,
+                                   .member = member,
+                                   .label = {.ledger = *ledger, .sequence = now_ms},
+                                   .is_dir = stat(given, &info) == 0 && S_ISDIR(info.st_mode),
+                                   .dir = "."};
     tl_hasher_init(&hasher);
     tl_hasher_put(&hasher, tl_bytes_str(member));
     tl_hasher_done(&hasher, &t->label.member);
     return t->is_dir ? init_dir(t, now_ms, why) : init_file(t, why);
 }
 
-enum tl_status tl_whole_publish(struct tl_whole_target *t, struct tl_backup_writer *writer,
-                                struct tl_why *why)
+enum tl_status tl_full_backup_publish(struct tl_backup_target *t, struct tl_backup_writer *writer,
+                                      struct tl_why *why)
 {
     const enum tl_status status = t->is_dir && t->incomplete ? name_incomplete(t, why) : TL_OK;
 
@@ -280,8 +282,8 @@ enum tl_status tl_whole_publish(struct tl_whole_target *t, struct tl_backup_writ
 
 /* ---- retention ---- */
 
-static enum tl_status retain(const struct tl_whole_target *t, const struct listing *l,
-                             uint32_t keep, struct tl_whole_retention *done, struct tl_why *why)
+static enum tl_status retain(const struct tl_backup_target *t, const struct old_backup_lister *l,
+                             uint32_t keep, struct tl_backup_retention *done, struct tl_why *why)
 {
     uint64_t oldest_kept = t->label.sequence;
     uint32_t kept = 1;
@@ -312,13 +314,13 @@ static enum tl_status retain(const struct tl_whole_target *t, const struct listi
     return TL_OK;
 }
 
-enum tl_status tl_whole_retain(const struct tl_whole_target *t, uint32_t keep,
-                               struct tl_whole_retention *done, struct tl_why *why)
+enum tl_status tl_backup_retain(const struct tl_backup_target *t, uint32_t keep,
+                                struct tl_backup_retention *done, struct tl_why *why)
 {
-    struct listing l;
+    struct old_backup_lister l;
     enum tl_status status;
 
-    *done = (struct tl_whole_retention){0};
+    *done = (struct tl_backup_retention){0};
     if (keep == 0 || !t->is_dir || t->incomplete)
         return TL_OK;
     status = list(&l, t, why);

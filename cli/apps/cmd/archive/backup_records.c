@@ -9,8 +9,8 @@
 
 #define MARK_PATH (TL_PATH_MAX + 32u)
 
-enum tl_status tl_whole_records_name(struct tl_whole_records *out, const char *copy, bool of_server,
-                                     struct tl_why *why)
+enum tl_status tl_backup_records_name(struct tl_backup_records *out, const char *copy,
+                                      bool of_server, struct tl_why *why)
 {
     struct tl_db *db;
     enum tl_status status = tl_db_open(&db, copy, why);
@@ -39,7 +39,7 @@ static bool continues(const char *now, const char *before)
            (strncmp(before, "file ", 5) == 0 && strncmp(now, "server ", 7) == 0);
 }
 
-bool tl_whole_records_lost(const struct tl_whole_records *now, const char *dir)
+bool tl_backup_records_lost(const struct tl_backup_records *now, const char *dir)
 {
     struct tl_file_bytes before = {0};
     char path[MARK_PATH];
@@ -56,8 +56,8 @@ bool tl_whole_records_lost(const struct tl_whole_records *now, const char *dir)
     return lost;
 }
 
-enum tl_status tl_whole_records_note(const struct tl_whole_records *now, const char *dir,
-                                     struct tl_why *why)
+enum tl_status tl_backup_records_note(const struct tl_backup_records *now, const char *dir,
+                                      struct tl_why *why)
 {
     char path[MARK_PATH];
 

@@ -9,18 +9,18 @@
 #include "tl/file.h"
 #include "tl/records_witness.h"
 
-struct tl_whole_records {
+struct tl_backup_records {
     char line[64];                /* empty: there are no records */
     struct tl_records_mark known; /* the witness, read before they were copied */
     bool current;                 /* a copy has all that it knows */
 };
 
-/* tl_whole_records_name reads the id in an SQLite copy of the records. */
-TL_MUST_USE enum tl_status tl_whole_records_name(struct tl_whole_records *out, const char *copy,
-                                                 bool of_server, struct tl_why *why);
-/* tl_whole_records_lost: the member had other records than `now`, or the mark is unreadable. */
-bool tl_whole_records_lost(const struct tl_whole_records *now, const char *dir);
-TL_MUST_USE enum tl_status tl_whole_records_note(const struct tl_whole_records *now,
-                                                 const char *dir, struct tl_why *why);
+/* tl_backup_records_name reads the id in an SQLite copy of the records. */
+TL_MUST_USE enum tl_status tl_backup_records_name(struct tl_backup_records *out, const char *copy,
+                                                  bool of_server, struct tl_why *why);
+/* tl_backup_records_lost: the member had other records than `now`, or the mark is unreadable. */
+bool tl_backup_records_lost(const struct tl_backup_records *now, const char *dir);
+TL_MUST_USE enum tl_status tl_backup_records_note(const struct tl_backup_records *now,
+                                                  const char *dir, struct tl_why *why);
 
 #endif

@@ -27,9 +27,9 @@
 
 #define SMALL_BYTES_MAX ((size_t)1 << 20)
 
-struct restoring {
-    const struct tl_whole_restore *plan;
-    struct tl_whole_restored *done;
+struct restore {
+    const struct tl_backup_restore *plan;
+    struct tl_backup_restored *done;
     struct tl_backup_reader *reader;
     struct tl_config config;
     char genesis[TL_PATH_MAX]; /* its name until all is there; empty: it has not come yet */
@@ -77,12 +77,12 @@ static bool is_records(const char *name)
 }
 
 /* The place of a single file; NULL: it is none. */
-static const char *file_place(const struct restoring *r, const char *name, char room[TL_PATH_MAX])
+static const char *file_place(const struct restore *r, const char *name, char room[TL_PATH_MAX])
 {
     if (strcmp(name, "member.txt") == 0)
         return tl_memberdir_path(room, TL_PATH_MAX, r->config.dir, TL_MEMBERDIR_PUBLIC) ? room
                                                                                         : NULL;
-    if (is_records(name) || tl_whole_is_book(name))
+    if (is_records(name) || tl_backup_is_book(name))
         return tl_path_join(room, TL_PATH_MAX, r->config.dir, name) ? room : NULL;
     if (strcmp(name, "tls.crt") == 0)
         return r->config.tls_cert.text;
@@ -94,7 +94,7 @@ static const char *file_place(const struct restoring *r, const char *name, char 
 }
 
 /* The place of a file in one of the folders; NULL: none of them. */
-static const char *folder_place(const struct restoring *r, const char *name, char room[TL_PATH_MAX])
+static const char *folder_place(const struct restore *r, const char *name, char room[TL_PATH_MAX])
 {
     const char *dir = NULL;
     const char *rest = strchr(name, '/');
@@ -123,7 +123,7 @@ static enum tl_status make_above(const char *path, struct tl_why *why)
     return tl_file_exists(dir) ? TL_OK : tl_dir_make(dir, TL_FILE_SECRET, why);
 }
 
-static enum tl_status save(struct restoring *r, const char *path, struct tl_why *why)
+static enum tl_status save(struct restore *r, const char *path, struct tl_why *why)
 {
     const enum tl_status status = make_above(path, why);
 
@@ -132,7 +132,7 @@ static enum tl_status save(struct restoring *r, const char *path, struct tl_why 
 
 /* ---- what is more than a file ---- */
 
-static enum tl_status take_about(struct tl_backup_reader *reader, struct tl_whole_restored *done,
+static enum tl_status take_about(struct tl_backup_reader *reader, struct tl_backup_restored *done,
                                  struct tl_why *why)
 {
     struct tl_file_bytes text;
@@ -155,7 +155,7 @@ static enum tl_status take_about(struct tl_backup_reader *reader, struct tl_whol
 }
 
 /* It says where all the rest goes, so it comes before that. */
-static enum tl_status take_config(struct restoring *r, struct tl_why *why)
+static enum tl_status take_config(struct restore *r, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
     enum tl_status status;
@@ -167,7 +167,7 @@ static enum tl_status take_config(struct restoring *r, struct tl_why *why)
 }
 
 /* Sealed once more inside: the node does not let them out otherwise. */
-static enum tl_status open_keys(const struct restoring *r, const char *sealed, const char *to,
+static enum tl_status open_keys(const struct restore *r, const char *sealed, const char *to,
                                 struct tl_why *why)
 {
     struct tl_backup_reader *inner;
@@ -189,7 +189,7 @@ static enum tl_status open_keys(const struct restoring *r, const char *sealed, c
 }
 
 /* Keys may be left on the disks of the machine that was lost (vault_parts.h: begun-anew). */
-static enum tl_status take_vault_keys(struct restoring *r, struct tl_why *why)
+static enum tl_status take_vault_keys(struct restore *r, struct tl_why *why)
 {
     char sealed[TL_PATH_MAX];
     char a[TL_PATH_MAX];
@@ -218,7 +218,7 @@ static enum tl_status take_vault_keys(struct restoring *r, struct tl_why *why)
     return status == TL_OK ? tl_file_remove(sealed, why) : status;
 }
 
-static enum tl_status take_genesis(struct restoring *r, struct tl_why *why)
+static enum tl_status take_genesis(struct restore *r, struct tl_why *why)
 {
     if (snprintf(r->genesis, sizeof r->genesis, "%s.restoring", r->config.genesis.text) >=
         (int)sizeof r->genesis)
@@ -226,23 +226,23 @@ static enum tl_status take_genesis(struct restoring *r, struct tl_why *why)
     return save(r, r->genesis, why);
 }
 
-static enum tl_status take_records(struct restoring *r, const char *path, struct tl_why *why)
+static enum tl_status take_records(struct restore *r, const char *path, struct tl_why *why)
 {
-    struct tl_whole_records records = {.line = ""};
+    struct tl_backup_records records = {.line = ""};
     enum tl_status status = save(r, path, why);
 
     r->has_records = true;
     /* A server's records also come back as a file, and move from there. */
     if (status == TL_OK)
-        status = tl_whole_records_name(&records, path, false, why);
+        status = tl_backup_records_name(&records, path, false, why);
     if (status == TL_OK)
-        status = tl_whole_records_note(&records, r->plan->dir, why);
+        status = tl_backup_records_note(&records, r->plan->dir, why);
     return status == TL_OK ? tl_restores_note(path, why) : status;
 }
 
 /* ---- all of it ---- */
 
-static enum tl_status take(struct restoring *r, const char *name, struct tl_why *why)
+static enum tl_status take(struct restore *r, const char *name, struct tl_why *why)
 {
     char room[TL_PATH_MAX];
     const char *place;
@@ -257,7 +257,7 @@ static enum tl_status take(struct restoring *r, const char *name, struct tl_why 
     if (strcmp(name, TL_BACKUP_KEYS) == 0 && r->config.vault.text[0] != '\0')
         return take_vault_keys(r, why);
     /* Two settings can name one file, or one of the member's keys. */
-    if (tl_whole_settings_place(room, r->config.genesis.text, name))
+    if (tl_backup_settings_place(room, r->config.genesis.text, name))
         return tl_file_exists(room) ? TL_OK : save(r, room, why);
     place = file_place(r, name, room);
     if (place == NULL)
@@ -267,7 +267,7 @@ static enum tl_status take(struct restoring *r, const char *name, struct tl_why 
     return is_records(name) ? take_records(r, place, why) : save(r, place, why);
 }
 
-static enum tl_status take_all(struct restoring *r, struct tl_why *why)
+static enum tl_status take_all(struct restore *r, struct tl_why *why)
 {
     char name[TL_BACKUP_NAME_MAX + 1];
     uint64_t len;
@@ -304,7 +304,7 @@ static enum tl_status refuse_full(const char *path, struct tl_why *why)
     return status;
 }
 
-static enum tl_status know_height(const char *dir, struct tl_whole_restored *done,
+static enum tl_status know_height(const char *dir, struct tl_backup_restored *done,
                                   struct tl_why *why)
 {
     struct tl_stopped ledger;
@@ -318,7 +318,7 @@ static enum tl_status know_height(const char *dir, struct tl_whole_restored *don
 }
 
 /* The backup may have been made after the loss, and new records must not hide that. */
-static enum tl_status note_lost_records(const struct restoring *r, struct tl_why *why)
+static enum tl_status note_lost_records(const struct restore *r, struct tl_why *why)
 {
     char text[TL_RECORDS_MARK_TEXT];
     char path[TL_PATH_MAX];
@@ -332,7 +332,7 @@ static enum tl_status note_lost_records(const struct restoring *r, struct tl_why
 }
 
 /* Files are many: all are made durable at once, before the one that makes them a member. */
-static enum tl_status complete(struct restoring *r, struct tl_why *why)
+static enum tl_status complete(struct restore *r, struct tl_why *why)
 {
     enum tl_status status = tl_afresh_folders(&r->config, why);
 
@@ -340,7 +340,7 @@ static enum tl_status complete(struct restoring *r, struct tl_why *why)
         status = note_lost_records(r, why);
     if (status != TL_OK)
         return status;
-    tl_whole_settings_open_up(r->config.genesis.text);
+    tl_backup_settings_open_up(r->config.genesis.text);
     if (chmod(r->genesis, 0644) != 0) /* it is public, and every clerk's context reads it */
         return tl_why_errno(why, TL_ERR_IO, "cannot set the mode of \"%s\"", r->genesis);
     sync();
@@ -348,7 +348,7 @@ static enum tl_status complete(struct restoring *r, struct tl_why *why)
     return status == TL_OK ? know_height(r->plan->dir, r->done, why) : status;
 }
 
-static enum tl_status fill(struct restoring *r, struct tl_why *why)
+static enum tl_status fill(struct restore *r, struct tl_why *why)
 {
     enum tl_status status = tl_dir_make(r->plan->dir, TL_FILE_SECRET, why);
 
@@ -361,18 +361,18 @@ static enum tl_status fill(struct restoring *r, struct tl_why *why)
     if (status == TL_OK)
         status = complete(r, why);
     if (status == TL_OK)
-        r->done->missing = tl_whole_settings_missing(r->config.genesis.text);
+        r->done->missing = tl_backup_settings_missing(r->config.genesis.text);
     return status;
 }
 
-enum tl_status tl_whole_restore(const struct tl_whole_restore *plan, struct tl_whole_restored *done,
-                                struct tl_why *why)
+enum tl_status tl_backup_restore(const struct tl_backup_restore *plan,
+                                 struct tl_backup_restored *done, struct tl_why *why)
 {
-    struct restoring r = {.plan = plan, .done = done};
+    struct restore r = {.plan = plan, .done = done};
     struct tl_pubkey to;
     enum tl_status status = refuse_full(plan->dir, why);
 
-    *done = (struct tl_whole_restored){0};
+    *done = (struct tl_backup_restored){0};
     if (status == TL_OK)
         status = tl_backup_check(plan->file, &to, why);
     if (status == TL_OK)
@@ -402,15 +402,15 @@ static enum tl_status check_records(struct tl_backup_reader *reader, struct tl_w
     return tl_why_wrap(why, status, "cannot check the member's records in it");
 }
 
-enum tl_status tl_whole_read(const char *file, const struct tl_keyfile *key,
-                             struct tl_whole_restored *done, struct tl_why *why)
+enum tl_status tl_full_backup_read(const char *file, const struct tl_keyfile *key,
+                                   struct tl_backup_restored *done, struct tl_why *why)
 {
     struct tl_backup_reader *reader;
     char name[TL_BACKUP_NAME_MAX + 1];
     uint64_t len;
     enum tl_status status = tl_backup_open(&reader, file, key, why);
 
-    *done = (struct tl_whole_restored){0};
+    *done = (struct tl_backup_restored){0};
     if (status != TL_OK)
         return status;
     while ((status = tl_backup_next(reader, name, &len, why)) == TL_OK) {
@@ -424,8 +424,9 @@ enum tl_status tl_whole_read(const char *file, const struct tl_keyfile *key,
     return status == TL_ERR_NOT_FOUND ? TL_OK : status;
 }
 
-enum tl_status tl_whole_records_save(const char *file, const struct tl_keyfile *key, const char *to,
-                                     struct tl_whole_restored *done, struct tl_why *why)
+enum tl_status tl_backup_records_save(const char *file, const struct tl_keyfile *key,
+                                      const char *to, struct tl_backup_restored *done,
+                                      struct tl_why *why)
 {
     struct tl_backup_reader *reader = NULL;
     char name[TL_BACKUP_NAME_MAX + 1];
@@ -434,7 +435,7 @@ enum tl_status tl_whole_records_save(const char *file, const struct tl_keyfile *
     bool found = false;
     enum tl_status status = tl_backup_check(file, &sealed_for, why);
 
-    *done = (struct tl_whole_restored){0};
+    *done = (struct tl_backup_restored){0};
     if (status == TL_OK)
         status = tl_backup_open(&reader, file, key, why);
     if (status != TL_OK)
@@ -453,7 +454,7 @@ enum tl_status tl_whole_records_save(const char *file, const struct tl_keyfile *
     return found ? TL_OK : tl_why_set(why, status, "the backup has no records; try an earlier one");
 }
 
-void tl_whole_tell_incomplete(const struct tl_whole_restored *read, struct tl_json *row)
+void tl_backup_tell_incomplete(const struct tl_backup_restored *read, struct tl_json *row)
 {
     static const char text[] = "the member had lost personal data or its records, or its vault "
                                "could not be checked; keep the earlier backups, see "

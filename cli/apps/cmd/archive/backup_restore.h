@@ -10,13 +10,13 @@
 #include "tl/json.h"
 #include "tl/keyfile.h"
 
-struct tl_whole_restore {
+struct tl_backup_restore {
     const char *file;
     const char *dir; /* empty, or not there */
     const struct tl_keyfile *key;
     bool alone; /* somebody says that no other member has a vote */
 };
-struct tl_whole_restored {
+struct tl_backup_restored {
     char member[TL_MEMBER_ID_MAX + 1];
     char made[32];
     uint64_t files;
@@ -27,16 +27,18 @@ struct tl_whole_restored {
      */
     struct tl_json *missing;
 };
-TL_MUST_USE enum tl_status tl_whole_restore(const struct tl_whole_restore *plan,
-                                            struct tl_whole_restored *restored, struct tl_why *why);
-/* tl_whole_read opens and reads all of a backup and checks the records in a temporary file. */
-TL_MUST_USE enum tl_status tl_whole_read(const char *file, const struct tl_keyfile *key,
-                                         struct tl_whole_restored *read, struct tl_why *why);
-/* tl_whole_records_save writes only the member's records, to a new SQLite file. */
-TL_MUST_USE enum tl_status tl_whole_records_save(const char *file, const struct tl_keyfile *key,
-                                                 const char *to, struct tl_whole_restored *read,
-                                                 struct tl_why *why);
+TL_MUST_USE enum tl_status tl_backup_restore(const struct tl_backup_restore *plan,
+                                             struct tl_backup_restored *restored,
+                                             struct tl_why *why);
+/* tl_full_backup_read opens and reads all of a backup and checks the records in a temporary file.
+ */
+TL_MUST_USE enum tl_status tl_full_backup_read(const char *file, const struct tl_keyfile *key,
+                                               struct tl_backup_restored *read, struct tl_why *why);
+/* tl_backup_records_save writes only the member's records, to a new SQLite file. */
+TL_MUST_USE enum tl_status tl_backup_records_save(const char *file, const struct tl_keyfile *key,
+                                                  const char *to, struct tl_backup_restored *read,
+                                                  struct tl_why *why);
 /* Warns of an incomplete backup, and says so in the result's row too. */
-void tl_whole_tell_incomplete(const struct tl_whole_restored *read, struct tl_json *row);
+void tl_backup_tell_incomplete(const struct tl_backup_restored *read, struct tl_json *row);
 
 #endif

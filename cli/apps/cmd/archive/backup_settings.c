@@ -19,7 +19,7 @@
 #define PREFIX      "send/"
 #define FOLDER_DEEP 2u /* templates, and those of a language */
 
-struct adding {
+struct setting_addition {
     struct tl_backup_writer *writer;
     char folder[TL_PATH_MAX]; /* without links */
     struct tl_json *seen;     /* the paths so far */
@@ -48,7 +48,7 @@ static bool stays_inside(const char *name)
     }
 }
 
-bool tl_whole_settings_place(char out[TL_PATH_MAX], const char *genesis, const char *entry)
+bool tl_backup_settings_place(char out[TL_PATH_MAX], const char *genesis, const char *entry)
 {
     char folder[TL_PATH_MAX];
 
@@ -58,14 +58,14 @@ bool tl_whole_settings_place(char out[TL_PATH_MAX], const char *genesis, const c
 }
 
 /* NULL: the path is not below the folder. */
-static const char *below(const struct adding *a, const char *path)
+static const char *below(const struct setting_addition *a, const char *path)
 {
     const size_t len = strlen(a->folder);
 
     return strncmp(path, a->folder, len) == 0 && path[len] == '/' ? path + len + 1 : NULL;
 }
 
-static bool is_new(const struct adding *a, const char *path)
+static bool is_new(const struct setting_addition *a, const char *path)
 {
     const bool known = tl_json_get(a->seen, path) != NULL;
 
@@ -74,7 +74,7 @@ static bool is_new(const struct adding *a, const char *path)
 }
 
 /* Only the portal's user and root can read its secrets, so nobody can mend that for the routine. */
-static bool is_portals_alone(const struct adding *a, const char *path)
+static bool is_portals_alone(const struct setting_addition *a, const char *path)
 {
     const char *name = below(a, path);
 
@@ -89,10 +89,10 @@ static void leave_out(const char *path, const char *cause)
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): FOLDER_DEEP levels */
-static void add_path(struct adding *a, const char *path, unsigned depth);
+static void add_path(struct setting_addition *a, const char *path, unsigned depth);
 
 /* NOLINTNEXTLINE(misc-no-recursion) */
-static void add_folder(struct adding *a, const char *folder, unsigned depth)
+static void add_folder(struct setting_addition *a, const char *folder, unsigned depth)
 {
     DIR *dir = opendir(folder);
     const struct dirent *entry;
@@ -110,7 +110,7 @@ static void add_folder(struct adding *a, const char *folder, unsigned depth)
 
 /* A link comes back as a file under the link's name. */
 /* NOLINTNEXTLINE(misc-no-recursion) */
-static void add_path(struct adding *a, const char *path, unsigned depth)
+static void add_path(struct setting_addition *a, const char *path, unsigned depth)
 {
     char entry[TL_BACKUP_NAME_MAX + 1];
     const char *name = below(a, path);
@@ -143,9 +143,9 @@ static void add_path(struct adding *a, const char *path, unsigned depth)
     free(real);
 }
 
-static bool add_setting(void *host, const struct tl_setting *setting)
+static bool add_setting(void *host, const struct tl_backup_setting *setting)
 {
-    struct adding *a = host;
+    struct setting_addition *a = host;
 
     if (setting->kind == TL_SETTING_FILE)
         add_path(a, setting->path, 0);
@@ -168,10 +168,10 @@ static bool real_folder(char out[TL_PATH_MAX], const char *genesis)
     return true;
 }
 
-enum tl_status tl_whole_settings_add(struct tl_backup_writer *writer, const char *genesis,
-                                     uint64_t *files, struct tl_why *why)
+enum tl_status tl_backup_settings_add(struct tl_backup_writer *writer, const char *genesis,
+                                      uint64_t *files, struct tl_why *why)
 {
-    struct adding a = {.writer = writer, .why = why};
+    struct setting_addition a = {.writer = writer, .why = why};
 
     if (!real_folder(a.folder, genesis))
         return tl_why_errno(why, TL_ERR_IO, "cannot examine \"%s\"", a.folder);
@@ -184,22 +184,22 @@ enum tl_status tl_whole_settings_add(struct tl_backup_writer *writer, const char
 
 /* ---- after a restore ---- */
 
-void tl_whole_settings_open_up(const char *genesis)
+void tl_backup_settings_open_up(const char *genesis)
 {
     char path[TL_PATH_MAX];
 
     /* The portal runs as a user of its own, and the file has no secret. */
-    if (tl_whole_settings_place(path, genesis, PREFIX TL_PORTAL_SETTINGS))
+    if (tl_backup_settings_place(path, genesis, PREFIX TL_PORTAL_SETTINGS))
         (void)chmod(path, 0644);
 }
 
 struct missing {
-    struct adding at;
+    struct setting_addition at;
     struct tl_json *list;
 };
 
 /* NULL: it is back. */
-static const char *remedy_of(const struct missing *m, const struct tl_setting *setting)
+static const char *remedy_of(const struct missing *m, const struct tl_backup_setting *setting)
 {
     const char *name = below(&m->at, setting->path);
 
@@ -216,7 +216,7 @@ static const char *remedy_of(const struct missing *m, const struct tl_setting *s
                : "the backup lacks it, so put it back";
 }
 
-static bool name_missing(void *host, const struct tl_setting *setting)
+static bool name_missing(void *host, const struct tl_backup_setting *setting)
 {
     const struct missing *m = host;
     const char *remedy = remedy_of(m, setting);
@@ -249,7 +249,7 @@ static bool lacks_portal(const char *folder)
     return links;
 }
 
-struct tl_json *tl_whole_settings_missing(const char *genesis)
+struct tl_json *tl_backup_settings_missing(const char *genesis)
 {
     struct missing m = {.at = {.seen = tl_json_object()}, .list = tl_json_array()};
 

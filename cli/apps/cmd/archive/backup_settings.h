@@ -11,19 +11,19 @@
 #include "tl/file.h"
 #include "tl/json.h"
 
-/* tl_whole_settings_add counts its entries in *files.  It warns of a file that lies outside the
+/* tl_backup_settings_add counts its entries in *files.  It warns of a file that lies outside the
  * folder or cannot be read, and leaves it out: the ledger's backup must not fail for that. */
-TL_MUST_USE enum tl_status tl_whole_settings_add(struct tl_backup_writer *writer,
-                                                 const char *genesis, uint64_t *files,
-                                                 struct tl_why *why);
-/* tl_whole_settings_place gives where an entry belongs.  False: it is not one of these, or its name
- * would lead out of the folder. */
-TL_MUST_USE bool tl_whole_settings_place(char out[TL_PATH_MAX], const char *genesis,
-                                         const char *entry);
-/* tl_whole_settings_open_up gives restored settings the modes that other users' services need. */
-void tl_whole_settings_open_up(const char *genesis);
-/* tl_whole_settings_missing gives a new array with a sentence for each thing that the restored
+TL_MUST_USE enum tl_status tl_backup_settings_add(struct tl_backup_writer *writer,
+                                                  const char *genesis, uint64_t *files,
+                                                  struct tl_why *why);
+/* tl_backup_settings_place gives where an entry belongs.  False: it is not one of these, or its
+ * name would lead out of the folder. */
+TL_MUST_USE bool tl_backup_settings_place(char out[TL_PATH_MAX], const char *genesis,
+                                          const char *entry);
+/* tl_backup_settings_open_up gives restored settings the modes that other users' services need. */
+void tl_backup_settings_open_up(const char *genesis);
+/* tl_backup_settings_missing gives a new array with a sentence for each thing that the restored
  * settings need, and that the backup did not bring. */
-struct tl_json *tl_whole_settings_missing(const char *genesis);
+struct tl_json *tl_backup_settings_missing(const char *genesis);
 
 #endif

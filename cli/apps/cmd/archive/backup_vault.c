@@ -11,7 +11,7 @@
 #include <string.h>
 
 struct walk {
-    struct tl_whole_vault *vault;
+    struct tl_backup_vault *vault;
     struct tl_overlay *state;
     uint32_t self; /* the member's bit; 0: it is not, or not yet, on this ledger */
     enum tl_status status;
@@ -128,8 +128,8 @@ static enum tl_status scan(struct walk *w, struct tl_store *store, uint8_t kind,
     return status == TL_OK ? w->status : status;
 }
 
-void tl_whole_vault_check(struct tl_whole_vault *vault, const struct tl_stopped *ledger,
-                          const char *member)
+void tl_backup_vault_check(struct tl_backup_vault *vault, const struct tl_stopped *ledger,
+                           const char *member)
 {
     struct walk w = {.vault = vault, .state = tl_chain_state(ledger->replica.chain)};
     enum tl_status status;
@@ -145,8 +145,8 @@ void tl_whole_vault_check(struct tl_whole_vault *vault, const struct tl_stopped 
         (void)tl_why_set(&vault->lost.unchecked, status, "%s", tl_status_text(status));
 }
 
-void tl_whole_vault_open(struct tl_whole_vault *vault, const struct tl_config *config,
-                         const char *dir)
+void tl_backup_vault_open(struct tl_backup_vault *vault, const struct tl_config *config,
+                          const char *dir)
 {
     struct tl_keyfile key = {0};
     const struct tl_vault_store_plan plan = {
@@ -163,7 +163,7 @@ void tl_whole_vault_open(struct tl_whole_vault *vault, const struct tl_config *c
     tl_keyfile_wipe(&key);
 }
 
-void tl_whole_vault_close(struct tl_whole_vault *vault)
+void tl_backup_vault_close(struct tl_backup_vault *vault)
 {
     tl_vault_store_close(vault->store);
     vault->store = NULL;

@@ -10,7 +10,7 @@
 
 #include "tl/config.h"
 
-struct tl_whole_losses {
+struct tl_backup_losses {
     uint64_t cases; /* whose personal data is lost */
     uint64_t documents;
     struct tl_id example;    /* a case of either kind */
@@ -18,17 +18,17 @@ struct tl_whole_losses {
 };
 
 /* Begins as zeros. */
-struct tl_whole_vault {
+struct tl_backup_vault {
     struct tl_vault_store *store;
-    uint64_t log_size; /* set by the caller: these records were final before tl_whole_vault_open */
-    struct tl_whole_losses lost;
+    uint64_t log_size; /* set by the caller: these records were final before tl_backup_vault_open */
+    struct tl_backup_losses lost;
 };
 
-/* tl_whole_vault_open reads the keys now.  The blobs will be in `dir`. */
-void tl_whole_vault_open(struct tl_whole_vault *vault, const struct tl_config *config,
-                         const char *dir);
-void tl_whole_vault_check(struct tl_whole_vault *vault, const struct tl_stopped *ledger,
-                          const char *member);
-void tl_whole_vault_close(struct tl_whole_vault *vault);
+/* tl_backup_vault_open reads the keys now.  The blobs will be in `dir`. */
+void tl_backup_vault_open(struct tl_backup_vault *vault, const struct tl_config *config,
+                          const char *dir);
+void tl_backup_vault_check(struct tl_backup_vault *vault, const struct tl_stopped *ledger,
+                           const char *member);
+void tl_backup_vault_close(struct tl_backup_vault *vault);
 
 #endif

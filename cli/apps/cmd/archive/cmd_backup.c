@@ -328,7 +328,7 @@ static enum tl_status plan_restore(struct trip *t, const char *to, struct tl_why
     return status == TL_OK ? refuse_taken(t->config.data.text, why) : status;
 }
 
-static void print_restored(const struct tl_call *call, const struct tl_whole_restored *done)
+static void print_restored(const struct tl_call *call, const struct tl_backup_restored *done)
 {
     static const struct tl_column columns[] = {TL_COLUMN("member", "member", MEMBER),
                                                TL_COLUMN("made", "backup made", TIME),
@@ -338,7 +338,7 @@ static void print_restored(const struct tl_call *call, const struct tl_whole_res
         TL_OBJECT(TL_STR("member", done->member), TL_STR("made", done->made),
                   TL_INT("height", (int64_t)done->height), TL_INT("files", (int64_t)done->files));
 
-    tl_whole_tell_incomplete(done, row);
+    tl_backup_tell_incomplete(done, row);
     TL_EACH_ITEM (item, done->missing)
         tl_warning("not restored: %s", tl_json_chars(item));
     tl_json_set(row, "not_restored", done->missing);
@@ -350,17 +350,17 @@ static void print_restored(const struct tl_call *call, const struct tl_whole_res
 static enum tl_status restore_whole(struct tl_call *call, struct tl_why *why)
 {
     const char *secret = tl_opt_value(&call->args, "secret");
-    struct tl_whole_restored done;
+    struct tl_backup_restored done;
     struct tl_keyfile key = {0};
-    const struct tl_whole_restore plan = {call->args.word[0], call->args.word[1], &key,
-                                          tl_opt_given(&call->args, "alone")};
+    const struct tl_backup_restore plan = {call->args.word[0], call->args.word[1], &key,
+                                           tl_opt_given(&call->args, "alone")};
     enum tl_status status;
 
     if (secret == NULL || tl_opt_given(&call->args, "keys"))
         return tl_why_field(why, TL_ERR_USAGE, "secret", "it is an encrypted backup");
     status = tl_keyfile_load(&key, secret, TL_KEY_BACKUP, why);
     if (status == TL_OK)
-        status = tl_whole_restore(&plan, &done, why);
+        status = tl_backup_restore(&plan, &done, why);
     tl_keyfile_wipe(&key);
     if (status == TL_OK)
         print_restored(call, &done);

@@ -21,7 +21,7 @@
 #define CONFIG_BYTES_MAX (1u << 20)
 #define LOOK_MS          50u
 
-struct moving {
+struct record_move {
     struct tl_workspace *ws;
     const char *url;
     char dir[TL_PATH_MAX];
@@ -32,7 +32,7 @@ struct moving {
     int sender_lock; /* or -1 */
 };
 
-static enum tl_status find(struct moving *m, struct tl_why *why)
+static enum tl_status find(struct record_move *m, struct tl_why *why)
 {
     const struct tl_workspace_place *place = &m->ws->place;
     char folder[TL_PATH_MAX];
@@ -76,7 +76,7 @@ static char *with_setting(const char *text, const char *url)
 }
 
 /* The node's own reader judges the address. */
-static enum tl_status draft_write(struct moving *m, struct tl_why *why)
+static enum tl_status draft_write(struct record_move *m, struct tl_why *why)
 {
     struct tl_file_bytes file = {0};
     struct stat about;
@@ -96,7 +96,7 @@ static enum tl_status draft_write(struct moving *m, struct tl_why *why)
 }
 
 /* The node answers from the file `place`, so it needs no restart. */
-static enum tl_status announce(struct moving *m, struct tl_why *why)
+static enum tl_status announce(struct record_move *m, struct tl_why *why)
 {
     const enum tl_status status = tl_file_rename(m->draft, m->path, why);
 
@@ -105,8 +105,8 @@ static enum tl_status announce(struct moving *m, struct tl_why *why)
                : status;
 }
 
-static enum tl_status as_owner(struct moving *m,
-                               enum tl_status (*step)(struct moving *m, struct tl_why *why),
+static enum tl_status as_owner(struct record_move *m,
+                               enum tl_status (*step)(struct record_move *m, struct tl_why *why),
                                struct tl_why *why)
 {
     enum tl_status status = tl_owner_begin(&m->owner, why);
@@ -119,7 +119,7 @@ static enum tl_status as_owner(struct moving *m,
 }
 
 /* Whatever can refuse the move does so before any program hears of it. */
-static enum tl_status server_try(const struct moving *m, struct tl_why *why)
+static enum tl_status server_try(const struct record_move *m, struct tl_why *why)
 {
     struct tl_db *db;
     enum tl_status status = tl_records_connect(&db, m->url, why);
@@ -136,7 +136,7 @@ static enum tl_status server_try(const struct moving *m, struct tl_why *why)
 }
 
 /* A pass could not store the results of its emails in flight.  It locks its settings' folder. */
-static enum tl_status sender_keep_out(struct moving *m, struct tl_why *why)
+static enum tl_status sender_keep_out(struct record_move *m, struct tl_why *why)
 {
     const uint64_t until_ms = tl_clock_mono_ms() + m->ws->config.timeout_ms;
 
@@ -152,7 +152,7 @@ static enum tl_status sender_keep_out(struct moving *m, struct tl_why *why)
     return TL_OK;
 }
 
-static enum tl_status move(struct moving *m, struct tl_why *why)
+static enum tl_status move(struct record_move *m, struct tl_why *why)
 {
     struct tl_workspace *ws = m->ws;
     struct tl_records *records;
@@ -181,7 +181,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column columns[] = {TL_COLUMN("records", "records", TEXT),
                                                TL_COLUMN_END};
-    struct moving m = {.ws = call->ws, .url = call->args.word[0], .sender_lock = -1};
+    struct record_move m = {.ws = call->ws, .url = call->args.word[0], .sender_lock = -1};
     struct tl_json *row;
     enum tl_status status = tl_cmd_words(call, 1, 1, "a database, as postgresql://USER@HOST/NAME");
 

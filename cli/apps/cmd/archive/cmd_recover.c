@@ -18,14 +18,14 @@ static const struct tl_opt options[] = {
 static const struct tl_hint hints[] = {{"from", "give a newer backup, or leave out --from"},
                                        {NULL, NULL}};
 
-struct recovering {
+struct recovery {
     struct tl_recovery recovery;
-    struct tl_whole_restored backup;
+    struct tl_backup_restored backup;
     char copy[TL_PATH_MAX]; /* of the backup's records; empty: none */
     uint64_t stopped;
 };
 
-static enum tl_status unpack(struct recovering *r, const struct tl_args *args, struct tl_why *why)
+static enum tl_status unpack(struct recovery *r, const struct tl_args *args, struct tl_why *why)
 {
     struct tl_keyfile key = {0};
     enum tl_status status = tl_keyfile_load(&key, tl_opt_value(args, "secret"), TL_KEY_BACKUP, why);
@@ -36,12 +36,12 @@ static enum tl_status unpack(struct recovering *r, const struct tl_args *args, s
     if (status == TL_OK)
         status = tl_records_remove(r->copy, why);
     if (status == TL_OK)
-        status = tl_whole_records_save(tl_opt_value(args, "from"), &key, r->copy, &r->backup, why);
+        status = tl_backup_records_save(tl_opt_value(args, "from"), &key, r->copy, &r->backup, why);
     tl_keyfile_wipe(&key);
     return status;
 }
 
-static enum tl_status carry_out(struct recovering *r, struct tl_why *why)
+static enum tl_status carry_out(struct recovery *r, struct tl_why *why)
 {
     struct tl_workspace *ws = r->recovery.ws;
     enum tl_status status = tl_recovery_begin(&r->recovery, why);
@@ -53,7 +53,7 @@ static enum tl_status carry_out(struct recovering *r, struct tl_why *why)
     return status == TL_OK ? tl_recovery_finish(&r->recovery, why) : status;
 }
 
-static void print(const struct tl_call *call, const struct recovering *r, bool done)
+static void print(const struct tl_call *call, const struct recovery *r, bool done)
 {
     static const struct tl_column columns[] = {
         TL_COLUMN("records", "goes on with", WORD),
@@ -79,7 +79,7 @@ static void print(const struct tl_call *call, const struct recovering *r, bool d
     tl_json_free(row);
 }
 
-static void tell(const struct recovering *r, bool done)
+static void tell(const struct recovery *r, bool done)
 {
     tl_note("%.*s", (int)tl_records_loss_len(&r->recovery.loss), r->recovery.loss.text);
     tl_warning("%s lost%s: opt-outs that are not on the ledger, replies, the texts of messages, "
@@ -101,7 +101,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     const bool from = tl_opt_given(&call->args, "from");
     const bool yes = tl_opt_given(&call->args, "yes");
-    struct recovering r = {.copy = ""};
+    struct recovery r = {.copy = ""};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status != TL_OK)

@@ -57,7 +57,7 @@ static enum tl_status read_public(const char *path, struct tl_pubkey *to, struct
     return tl_why_wrap(why, status, "cannot encrypt to '%s'", path);
 }
 
-static void tell_what_stays(const struct tl_whole_plan *plan, const struct tl_whole_made *made)
+static void tell_what_stays(const struct tl_backup_request *plan, const struct tl_backup_made *made)
 {
     if (plan->keep != 0 && !made->in_dir)
         tl_warning("--keep has no effect: '%s' is not a directory", plan->target);
@@ -78,9 +78,9 @@ static void tell_what_stays(const struct tl_whole_plan *plan, const struct tl_wh
                    made->old.damaged, made->old.a_damaged);
 }
 
-static void tell_what_lacks(const struct tl_whole_made *made, struct tl_json *row)
+static void tell_what_lacks(const struct tl_backup_made *made, struct tl_json *row)
 {
-    const struct tl_whole_losses *lost = &made->lost;
+    const struct tl_backup_losses *lost = &made->lost;
     char vault[TL_WHY_MAX + 64] = "";
     char text[sizeof vault + 128];
 
@@ -109,8 +109,8 @@ static enum tl_status make(struct tl_call *call, struct tl_why *why)
         TL_COLUMN("file", "backup", TEXT), TL_COLUMN("bytes", "bytes", NUMBER),
         TL_COLUMN("files", "files in it", NUMBER), TL_COLUMN("removed", "old ones removed", NUMBER),
         TL_COLUMN_END};
-    struct tl_whole_plan plan = {.timeout_ms = NODE_MS};
-    struct tl_whole_made made;
+    struct tl_backup_request plan = {.timeout_ms = NODE_MS};
+    struct tl_backup_made made;
     struct tl_json *row;
     int64_t keep = 0;
     enum tl_status status = tl_cmd_words(call, 2, 2, "the member's directory and the backup");
@@ -126,7 +126,7 @@ static enum tl_status make(struct tl_call *call, struct tl_why *why)
     plan.key = tl_opt_value(&call->args, "key");
     plan.home = call->ws->config.data_dir;
     plan.keep = (uint32_t)keep;
-    status = tl_whole_make(&plan, &made, why);
+    status = tl_full_backup_make(&plan, &made, why);
     if (status != TL_OK && made.written)
         return tl_why_wrap(why, status, "the backup '%s' is %s, but", made.path,
                            made.incomplete ? "written with data missing" : "complete");
@@ -144,14 +144,14 @@ static enum tl_status make(struct tl_call *call, struct tl_why *why)
     return made.incomplete ? TL_ERR_PARTIAL : TL_OK;
 }
 
-static enum tl_status open_too(const char *file, const char *secret, struct tl_whole_restored *read,
-                               struct tl_why *why)
+static enum tl_status open_too(const char *file, const char *secret,
+                               struct tl_backup_restored *read, struct tl_why *why)
 {
     struct tl_keyfile key = {0};
     enum tl_status status = tl_keyfile_load(&key, secret, TL_KEY_BACKUP, why);
 
     if (status == TL_OK)
-        status = tl_whole_read(file, &key, read, why);
+        status = tl_full_backup_read(file, &key, read, why);
     tl_keyfile_wipe(&key);
     return status;
 }
@@ -162,7 +162,7 @@ static enum tl_status verify(struct tl_call *call, struct tl_why *why)
         TL_COLUMN("key", "opens with the key", TEXT), TL_COLUMN("member", "member", TEXT),
         TL_COLUMN("made", "made", TEXT), TL_COLUMN("files", "files in it", NUMBER), TL_COLUMN_END};
     const char *secret = tl_opt_value(&call->args, "secret");
-    struct tl_whole_restored read = {0};
+    struct tl_backup_restored read = {0};
     struct tl_pubkey to;
     char hex[2 * TL_PUBKEY_BYTES + 1];
     struct tl_json *row;
@@ -181,7 +181,7 @@ static enum tl_status verify(struct tl_call *call, struct tl_why *why)
     if (secret != NULL) {
         TL_SET(row, TL_STR("member", read.member), TL_STR("made", read.made),
                TL_INT("files", (int64_t)read.files));
-        tl_whole_tell_incomplete(&read, row);
+        tl_backup_tell_incomplete(&read, row);
     }
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);

@@ -47,7 +47,7 @@ struct place {
     char key[KEY_TEXT];
 };
 
-static void show(struct walk *w, struct tl_setting setting)
+static void show(struct walk *w, struct tl_backup_setting setting)
 {
     w->going = w->going && w->visitor->visit(w->visitor->host, &setting);
 }
@@ -62,7 +62,7 @@ static void read_file(struct walk *w, const char *path, unsigned depth);
 
 static void take_value(struct walk *w, const struct place *at, const char *value)
 {
-    struct tl_setting setting = {.file = at->file, .key = at->key};
+    struct tl_backup_setting setting = {.file = at->file, .key = at->key};
     char path[TL_PATH_MAX];
     size_t i = 0;
 
@@ -103,7 +103,7 @@ static void read_file(struct walk *w, const char *path, unsigned depth)
     struct tl_yaml doc;
 
     if (tl_yaml_file(&doc, path, &(struct tl_why){0}) != TL_OK) {
-        show(w, (struct tl_setting){.kind = TL_SETTING_UNREAD, .path = path});
+        show(w, (struct tl_backup_setting){.kind = TL_SETTING_UNREAD, .path = path});
         return;
     }
     if (doc.root != NULL)
@@ -120,18 +120,18 @@ void tl_member_settings_each(const char *dir, const struct tl_setting_visitor *v
     char path[TL_PATH_MAX];
 
     if (list == NULL) {
-        show(&w, (struct tl_setting){.kind = TL_SETTING_UNREAD, .path = dir});
+        show(&w, (struct tl_backup_setting){.kind = TL_SETTING_UNREAD, .path = dir});
         return;
     }
     while (w.going && (entry = readdir(list)) != NULL) { /* NOLINT: its own stream */
         if (entry->d_name[0] == '.' || !is_yaml(entry->d_name) ||
             !tl_path_join(path, sizeof path, dir, entry->d_name))
             continue;
-        show(&w, (struct tl_setting){.kind = TL_SETTING_FILE, .path = path});
+        show(&w, (struct tl_backup_setting){.kind = TL_SETTING_FILE, .path = path});
         read_file(&w, path, 0);
     }
     (void)closedir(list);
     for (size_t i = 0; i < TL_COUNT(folders); i++)
         if (tl_path_join(path, sizeof path, dir, folders[i]) && tl_file_exists(path))
-            show(&w, (struct tl_setting){.kind = TL_SETTING_FILE, .path = path});
+            show(&w, (struct tl_backup_setting){.kind = TL_SETTING_FILE, .path = path});
 }

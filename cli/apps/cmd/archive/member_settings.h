@@ -14,14 +14,14 @@ enum tl_setting_kind {
     TL_SETTING_SIGN_IN, /* an OAuth login; `path` is the provider.  No backup has it (ADR 86) */
     TL_SETTING_UNREAD   /* a YAML file whose keys cannot be read */
 };
-struct tl_setting {
+struct tl_backup_setting {
     enum tl_setting_kind kind;
     const char *path;
     const char *file; /* that names it; NULL: it counts by its place */
     const char *key;
 };
 struct tl_setting_visitor {
-    bool (*visit)(void *host, const struct tl_setting *setting); /* false ends the walk */
+    bool (*visit)(void *host, const struct tl_backup_setting *setting); /* false ends the walk */
     void *host;
 };
 

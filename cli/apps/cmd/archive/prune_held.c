@@ -12,7 +12,7 @@
 
 /* Cases that may have to stay are found in scans and looked at after them: a store
  * lends nothing across calls. */
-struct finding {
+struct held_block_search {
     struct tl_overlay *state;
     struct tl_id *id;
     size_t count;
@@ -21,7 +21,7 @@ struct finding {
     bool damaged; /* a record did not decode, so it may be one that must stay */
 };
 
-static void add_case(struct finding *f, const struct tl_id *id)
+static void add_case(struct held_block_search *f, const struct tl_id *id)
 {
     f->id = tl_mem_grow(f->id, &f->cap, f->count + 1, sizeof *f->id);
     f->id[f->count++] = *id;
@@ -29,7 +29,7 @@ static void add_case(struct finding *f, const struct tl_id *id)
 
 static bool visit_case(void *context, struct tl_bytes key, struct tl_bytes value)
 {
-    struct finding *f = context;
+    struct held_block_search *f = context;
     struct tl_case c;
 
     (void)key;
@@ -41,7 +41,7 @@ static bool visit_case(void *context, struct tl_bytes key, struct tl_bytes value
 
 static bool visit_vault(void *context, struct tl_bytes key, struct tl_bytes value)
 {
-    struct finding *f = context;
+    struct held_block_search *f = context;
     struct tl_vault vault;
 
     (void)key;
@@ -51,7 +51,8 @@ static bool visit_vault(void *context, struct tl_bytes key, struct tl_bytes valu
     return !f->damaged;
 }
 
-static enum tl_status scan_class(struct finding *f, uint8_t class_byte, tl_store_visit *visit)
+static enum tl_status scan_class(struct held_block_search *f, uint8_t class_byte,
+                                 tl_store_visit *visit)
 {
     uint8_t to = (uint8_t)(class_byte + 1u);
     enum tl_status status =
@@ -61,7 +62,7 @@ static enum tl_status scan_class(struct finding *f, uint8_t class_byte, tl_store
 }
 
 /* The last leaf of a case under a legal hold; TL_LEAF_NONE of any other. */
-static enum tl_status held_from(struct finding *f, const struct tl_id *id, bool erased,
+static enum tl_status held_from(struct held_block_search *f, const struct tl_id *id, bool erased,
                                 uint64_t *last)
 {
     struct tl_hash hash;
@@ -105,8 +106,8 @@ static enum tl_status add_history(struct tl_prune_held *held, struct tl_overlay 
     return TL_OK;
 }
 
-static enum tl_status add_cases(struct tl_prune_held *held, struct finding *f, bool erased,
-                                uint64_t below)
+static enum tl_status add_cases(struct tl_prune_held *held, struct held_block_search *f,
+                                bool erased, uint64_t below)
 {
     enum tl_status status = TL_OK;
 
@@ -160,8 +161,8 @@ static enum tl_status add_heights(struct tl_prune_held *held, struct tl_chain *c
 enum tl_status tl_prune_held_find(struct tl_prune_held *held, struct tl_chain *chain, uint64_t leaf,
                                   struct tl_why *why)
 {
-    struct finding f = {.state = tl_chain_state(chain),
-                        .policy = tl_mem_new(1, sizeof(struct tl_policy))};
+    struct held_block_search f = {.state = tl_chain_state(chain),
+                                  .policy = tl_mem_new(1, sizeof(struct tl_policy))};
     enum tl_status status = scan_class(&f, TL_STATE_CASE, visit_case);
 
     *held = (struct tl_prune_held){0};

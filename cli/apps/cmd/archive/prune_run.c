@@ -18,7 +18,7 @@
 #define BLOCKS_PER_BATCH 2000u
 #define RANGES_PER_BATCH 1000u
 
-struct pruning {
+struct pruner {
     const struct tl_prune_request *request;
     struct tl_prune_outcome *outcome;
     char data[TL_PATH_MAX];
@@ -49,7 +49,7 @@ static uint64_t bytes_of(const char *path)
     return bytes;
 }
 
-static enum tl_status open_ledger(struct pruning *p, struct tl_why *why)
+static enum tl_status open_ledger(struct pruner *p, struct tl_why *why)
 {
     enum tl_status status = tl_config_ledger(p->data, p->request->dir, why);
 
@@ -60,7 +60,7 @@ static enum tl_status open_ledger(struct pruning *p, struct tl_why *why)
                            p->request->dry ? TL_STORE_READ_ONLY : TL_STORE_OPEN, why);
 }
 
-static void close_ledger(struct pruning *p)
+static void close_ledger(struct pruner *p)
 {
     tl_prune_held_free(&p->held);
     tl_stopped_close(&p->ledger);
@@ -68,7 +68,7 @@ static void close_ledger(struct pruning *p)
 
 /* ---- how far ---- */
 
-static enum tl_status make_plan(struct pruning *p, struct tl_why *why)
+static enum tl_status make_plan(struct pruner *p, struct tl_why *why)
 {
     uint64_t tip = tl_chain_tip(p->ledger.replica.chain)->height;
     uint64_t height = tip > p->request->keep ? tip - p->request->keep + 1 : 1;
@@ -85,7 +85,7 @@ static enum tl_status make_plan(struct pruning *p, struct tl_why *why)
     return status;
 }
 
-static enum tl_status check_copy(struct pruning *p, struct tl_why *why)
+static enum tl_status check_copy(struct pruner *p, struct tl_why *why)
 {
     struct tl_why reason = {0};
     enum tl_status status;
@@ -101,7 +101,7 @@ static enum tl_status check_copy(struct pruning *p, struct tl_why *why)
 
 /* ---- the mark ---- */
 
-static enum tl_status move_mark(struct pruning *p, struct tl_why *why)
+static enum tl_status move_mark(struct pruner *p, struct tl_why *why)
 {
     struct tl_store_sink sink = tl_store_sink(p->ledger.store);
     struct tl_key key = tl_key_single(TL_KEY_ELSEWHERE);
@@ -122,16 +122,16 @@ static enum tl_status move_mark(struct pruning *p, struct tl_why *why)
 /* ---- dropping ---- */
 
 /* One class of keys, in batches of ranges. */
-struct dropping {
+struct block_removal {
     struct tl_store_range range[RANGES_PER_BATCH];
     struct tl_key from[RANGES_PER_BATCH];
     struct tl_key to[RANGES_PER_BATCH];
 };
 
-static enum tl_status drop_class(struct pruning *p, uint8_t class_byte, struct tl_prune_walk walk,
+static enum tl_status drop_class(struct pruner *p, uint8_t class_byte, struct tl_prune_walk walk,
                                  struct tl_why *why)
 {
-    struct dropping *d = tl_mem_new(1, sizeof *d);
+    struct block_removal *d = tl_mem_new(1, sizeof *d);
     enum tl_status status = TL_OK;
     size_t count = 1;
 
@@ -152,7 +152,7 @@ static enum tl_status drop_class(struct pruning *p, uint8_t class_byte, struct t
     return status;
 }
 
-static enum tl_status shrink_class(struct pruning *p, uint8_t class_byte, struct tl_why *why)
+static enum tl_status shrink_class(struct pruner *p, uint8_t class_byte, struct tl_why *why)
 {
     uint8_t to = (uint8_t)(class_byte + 1u);
     struct tl_store_range range = {tl_bytes(&class_byte, 1), tl_bytes(&to, 1)};
@@ -162,7 +162,7 @@ static enum tl_status shrink_class(struct pruning *p, uint8_t class_byte, struct
 
 /* Bodies and what is kept beside them, then leaves, how cases stood behind them, then the notes on
  * them: those of a block lie under the size of the log after it. */
-static enum tl_status drop_all(struct pruning *p, struct tl_why *why)
+static enum tl_status drop_all(struct pruner *p, struct tl_why *why)
 {
     static const uint8_t classes[] = {TL_KEY_BLOCK, TL_KEY_TWIGS, TL_KEY_LEAF, TL_KEY_STOOD,
                                       TL_KEY_NOTES};
@@ -183,7 +183,7 @@ static enum tl_status drop_all(struct pruning *p, struct tl_why *why)
     return status;
 }
 
-static enum tl_status prune(struct pruning *p, struct tl_why *why)
+static enum tl_status prune(struct pruner *p, struct tl_why *why)
 {
     enum tl_status status = make_plan(p, why);
     bool nothing_new = status == TL_ERR_STALE;
@@ -206,7 +206,7 @@ static enum tl_status prune(struct pruning *p, struct tl_why *why)
 enum tl_status tl_prune_run(const struct tl_prune_request *request,
                             struct tl_prune_outcome *outcome, struct tl_why *why)
 {
-    struct pruning p = {.request = request, .outcome = outcome};
+    struct pruner p = {.request = request, .outcome = outcome};
     enum tl_status status;
 
     *outcome = (struct tl_prune_outcome){0};

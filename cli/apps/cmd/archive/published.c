@@ -19,7 +19,7 @@
 #define SUM_TEXT (2u * TL_HASH_BYTES)
 #define LEVELS   8u /* of tiles below 2^64 leaves */
 
-struct reading {
+struct published_reader {
     const char *dir;
     const struct tl_genesis_file *genesis;
     struct tl_checkpoint checkpoint;
@@ -27,8 +27,8 @@ struct reading {
     uint64_t files;
 };
 
-static enum tl_status path_of(const struct reading *r, const char *name, char out[TL_PATH_MAX],
-                              struct tl_why *why)
+static enum tl_status path_of(const struct published_reader *r, const char *name,
+                              char out[TL_PATH_MAX], struct tl_why *why)
 {
     if (tl_path_join(out, TL_PATH_MAX, r->dir, name))
         return TL_OK;
@@ -72,7 +72,7 @@ static bool name_ok(const char *name)
            name[strspn(name, letters)] == '\0';
 }
 
-static enum tl_status check_line(struct reading *r, char *line, struct tl_why *why)
+static enum tl_status check_line(struct published_reader *r, char *line, struct tl_why *why)
 {
     const char *name = strlen(line) > SUM_TEXT + 2 ? line + SUM_TEXT + 2 : "";
     char hex[SUM_TEXT + 1];
@@ -95,7 +95,7 @@ static enum tl_status check_line(struct reading *r, char *line, struct tl_why *w
     return TL_OK;
 }
 
-static enum tl_status check_sums(struct reading *r, struct tl_why *why)
+static enum tl_status check_sums(struct published_reader *r, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
     struct tl_file_bytes text;
@@ -122,7 +122,7 @@ static enum tl_status check_sums(struct reading *r, struct tl_why *why)
 
 /* ---- checkpoint ---- */
 
-static enum tl_status read_named(const struct reading *r, const char *name, size_t max,
+static enum tl_status read_named(const struct published_reader *r, const char *name, size_t max,
                                  struct tl_file_bytes *out, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
@@ -132,8 +132,9 @@ static enum tl_status read_named(const struct reading *r, const char *name, size
 }
 
 /* The policy follows from genesis and epochs, byte for byte, and these end with it. */
-static enum tl_status check_policy(const struct reading *r, const struct tl_epoch_policy *policy,
-                                   struct tl_bytes epochs, struct tl_why *why)
+static enum tl_status check_policy(const struct published_reader *r,
+                                   const struct tl_epoch_policy *policy, struct tl_bytes epochs,
+                                   struct tl_why *why)
 {
     struct tl_epoch_chain chain;
     struct tl_file_bytes kept;
@@ -151,8 +152,8 @@ static enum tl_status check_policy(const struct reading *r, const struct tl_epoc
 }
 
 /* Beside the quorum others may have signed, an auditor for one. */
-static enum tl_status check_note(struct reading *r, struct tl_bytes epochs, struct tl_bytes note,
-                                 struct tl_why *why)
+static enum tl_status check_note(struct published_reader *r, struct tl_bytes epochs,
+                                 struct tl_bytes note, struct tl_why *why)
 {
     struct tl_epoch_policy policy;
     enum tl_status status = tl_epoch_policy_find(&policy, r->genesis, epochs, note, why);
@@ -166,7 +167,7 @@ static enum tl_status check_note(struct reading *r, struct tl_bytes epochs, stru
     return status;
 }
 
-static enum tl_status check_checkpoint(struct reading *r, struct tl_why *why)
+static enum tl_status check_checkpoint(struct published_reader *r, struct tl_why *why)
 {
     struct tl_file_bytes epochs = {0};
     struct tl_file_bytes note = {0};
@@ -193,7 +194,7 @@ struct level {
 };
 
 struct tower {
-    struct reading *r;
+    struct published_reader *r;
     struct level level[LEVELS];
     struct tl_frontier log;
 };
@@ -272,7 +273,7 @@ static enum tl_status read_bundle(struct tower *tower, const struct tl_tile *til
 }
 
 /* Bundles come first in the walk; what they leave partial is compared at the end. */
-static enum tl_status check_tiles(struct reading *r, struct tl_why *why)
+static enum tl_status check_tiles(struct published_reader *r, struct tl_why *why)
 {
     struct tower *tower = tl_mem_new(1, sizeof *tower);
     struct tl_tile_walk walk = {.size = r->checkpoint.size};
@@ -300,7 +301,7 @@ enum tl_status tl_published_audit(const char *dir, const struct tl_genesis_file 
                                   struct tl_checkpoint *checkpoint, struct tl_published *found,
                                   struct tl_why *why)
 {
-    struct reading r = {.dir = dir, .genesis = genesis};
+    struct published_reader r = {.dir = dir, .genesis = genesis};
     enum tl_status status = check_sums(&r, why);
 
     if (status == TL_OK)

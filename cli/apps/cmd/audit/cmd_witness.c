@@ -38,7 +38,7 @@ static void on_signal(int number)
     stop_asked = 1;
 }
 
-static void on_post(void *host, struct tl_bytes body, struct tl_http_answer *answer)
+static void on_post(void *host, struct tl_bytes body, struct tl_audit_answer *answer)
 {
     struct tl_why why = {0};
 
@@ -142,7 +142,7 @@ static const struct tl_opt ask_options[] = {
 
 #define BEHIND_TRIES 30u /* of 100 ms */
 
-struct asking {
+struct witness_query {
     const char *witness; /* its URL, for people */
     char url[URL_MAX];
     struct tl_note_key key;
@@ -158,7 +158,7 @@ struct asking {
 
 /* The node's checkpoint with the proof that it continues `old` leaves.  Another member may
  * just have brought the witness a newer one than this node's last. */
-static enum tl_status fetch(struct asking *a, struct tl_why *why)
+static enum tl_status fetch(struct witness_query *a, struct tl_why *why)
 {
     struct tl_growth_query query = {a->old};
     struct tl_blob blob;
@@ -195,7 +195,7 @@ static enum tl_status fetch(struct asking *a, struct tl_why *why)
 }
 
 /* The witness's lines under the checkpoint make a note its key must stand under. */
-static enum tl_status take_lines(struct asking *a, struct tl_why *why)
+static enum tl_status take_lines(struct witness_query *a, struct tl_why *why)
 {
     struct tl_bytes lines = tl_buf_bytes(&a->answer.body);
     struct tl_note note;
@@ -216,7 +216,7 @@ static enum tl_status take_lines(struct asking *a, struct tl_why *why)
 
 /* 409: another size than we said was cosigned last, which the body is.  Witnesses of before
  * July 2026 say it too, and may leave the body out, for this size with another root. */
-static enum tl_status conflict(struct asking *a, bool *again, struct tl_why *why)
+static enum tl_status conflict(struct witness_query *a, bool *again, struct tl_why *why)
 {
     struct tl_bytes body = tl_buf_bytes(&a->answer.body);
     uint64_t size = 0;
@@ -239,7 +239,7 @@ static enum tl_status conflict(struct asking *a, bool *again, struct tl_why *why
     return TL_OK;
 }
 
-static enum tl_status judge(struct asking *a, bool *again, struct tl_why *why)
+static enum tl_status judge(struct witness_query *a, bool *again, struct tl_why *why)
 {
     switch (a->answer.code) {
     case TL_WITNESS_OK:
@@ -262,7 +262,7 @@ static enum tl_status judge(struct asking *a, bool *again, struct tl_why *why)
     }
 }
 
-static enum tl_status ask(struct asking *a, struct tl_why *why)
+static enum tl_status ask(struct witness_query *a, struct tl_why *why)
 {
     bool again = true;
     enum tl_status status = TL_OK;
@@ -281,7 +281,8 @@ static enum tl_status ask(struct asking *a, struct tl_why *why)
     return status;
 }
 
-static enum tl_status give(const struct tl_call *call, const struct asking *a, struct tl_why *why)
+static enum tl_status give(const struct tl_call *call, const struct witness_query *a,
+                           struct tl_why *why)
 {
     static const struct tl_column columns[] = {
         TL_COLUMN("witness", "witness", TEXT), TL_COLUMN("leaves", "records", NUMBER),
@@ -310,7 +311,8 @@ static enum tl_status give(const struct tl_call *call, const struct asking *a, s
 }
 
 /* The URL a witness is known by ends before add-checkpoint. */
-static enum tl_status prepare(struct asking *a, const struct tl_args *args, struct tl_why *why)
+static enum tl_status prepare(struct witness_query *a, const struct tl_args *args,
+                              struct tl_why *why)
 {
     const char *vkey = tl_opt_value(args, "witness");
     size_t len = strlen(args->word[0]);
@@ -340,7 +342,7 @@ static enum tl_status prepare(struct asking *a, const struct tl_args *args, stru
 
 static enum tl_status run_ask(struct tl_call *call, struct tl_why *why)
 {
-    struct asking a = {.body = tl_mem_new(TL_WITNESS_BYTES_MAX, 1)};
+    struct witness_query a = {.body = tl_mem_new(TL_WITNESS_BYTES_MAX, 1)};
     uint8_t *memory = tl_mem_new(TL_NOTE_BYTES_MAX + ANSWER_MAX, 1);
     enum tl_status status = tl_cmd_words(call, 1, 1, "the witness's URL");
 

@@ -29,7 +29,7 @@ struct tl_http_server {
     nng_mtx *one; /* the handler is called once at a time */
 };
 
-static int fill(nng_http_res *res, const struct tl_http_answer *answer)
+static int fill(nng_http_res *res, const struct tl_audit_answer *answer)
 {
     int error = nng_http_res_set_status(res, answer->code);
 
@@ -46,7 +46,7 @@ static void on_post(nng_aio *aio)
     nng_http_req *req = nng_aio_get_input(aio, 0);
     nng_http_handler *handler = nng_aio_get_input(aio, 1);
     struct tl_http_server *s = nng_http_handler_get_data(handler);
-    struct tl_http_answer answer = {.code = 500, .type = "text/plain; charset=utf-8"};
+    struct tl_audit_answer answer = {.code = 500, .type = "text/plain; charset=utf-8"};
     nng_http_res *res = NULL;
     void *data = NULL;
     size_t len = 0;

@@ -11,7 +11,7 @@
 #include "tl/why.h"
 
 /* An answer; `type` is its media type, a static text. */
-struct tl_http_answer {
+struct tl_audit_answer {
     uint16_t code;
     const char *type;
     struct tl_buf body; /* room is given */
@@ -24,7 +24,7 @@ struct tl_http_service {
     const char *path; /* the one that is answered; all others are 404 */
     size_t body_max;  /* longer requests are refused with 413 */
     size_t answer_max;
-    void (*post)(void *host, struct tl_bytes body, struct tl_http_answer *answer);
+    void (*post)(void *host, struct tl_bytes body, struct tl_audit_answer *answer);
     void *host;
 };
 /* tl_http_serve starts to answer; `service` is copied, what it names outlives the

@@ -139,7 +139,7 @@ const struct tl_opt *tl_cmd_options(const struct tl_cmd *cmd, struct tl_derived_
 
 /* ---- arguments ---- */
 
-struct reading {
+struct operation_reader {
     const struct tl_cmd *cmd;
     const struct tl_args *given;
     struct tl_derived_options options;
@@ -159,7 +159,7 @@ static struct tl_json *value_of(const struct tl_param *param, const char *text)
     return tl_param_from_text(param, text);
 }
 
-static void read_word(struct reading *r, const struct tl_param *param, size_t *at)
+static void read_word(struct operation_reader *r, const struct tl_param *param, size_t *at)
 {
     struct tl_json *list;
 
@@ -176,7 +176,7 @@ static void read_word(struct reading *r, const struct tl_param *param, size_t *a
 }
 
 /* Returns how many words it took. */
-static size_t read_words(struct reading *r)
+static size_t read_words(struct operation_reader *r)
 {
     const char *names = r->cmd->words != NULL ? r->cmd->words : "";
     size_t at = 0;
@@ -197,7 +197,7 @@ static size_t read_words(struct reading *r)
 }
 
 /* An option that would have no effect stays unread, and so is refused. */
-static void read_option(struct reading *r, const struct tl_opt *opt,
+static void read_option(struct operation_reader *r, const struct tl_opt *opt,
                         const struct tl_derived_option *one)
 {
     const bool is_mute = opt->value == NULL && one->value == NULL;
@@ -211,7 +211,7 @@ static void read_option(struct reading *r, const struct tl_opt *opt,
                              opt->value != NULL ? tl_opt_value(r->given, opt->name) : one->value));
 }
 
-static void read_options(struct reading *r)
+static void read_options(struct operation_reader *r)
 {
     for (size_t i = 0; i < r->options.count; i++)
         read_option(r, &r->options.opt[i], &r->options.of[i]);
@@ -221,7 +221,7 @@ static void read_options(struct reading *r)
 }
 
 /* Replaces each path with its file. */
-static enum tl_status read_files(struct reading *r, struct tl_why *why)
+static enum tl_status read_files(struct operation_reader *r, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -258,7 +258,7 @@ static struct tl_json *stand_in(const struct tl_param *param, const struct tl_js
 /* The library alone judges what a command's texts contain.  Scripts rely on that: it finds a number
  * that ends in a carriage return, and it has its own exit codes for what it cannot find or store.
  */
-static enum tl_status check_all_but_texts(const struct reading *r, struct tl_why *why)
+static enum tl_status check_all_but_texts(const struct operation_reader *r, struct tl_why *why)
 {
     struct tl_json *args = tl_json_object();
     struct tl_arguments in = r->in;
@@ -273,7 +273,7 @@ static enum tl_status check_all_but_texts(const struct reading *r, struct tl_why
     return status;
 }
 
-static enum tl_status check(const struct reading *r)
+static enum tl_status check(const struct operation_reader *r)
 {
     struct tl_why why = {0};
     const enum tl_status status = check_all_but_texts(r, &why);
@@ -296,7 +296,7 @@ static enum tl_status check(const struct reading *r)
  * workspace ends with the command. */
 enum tl_status tl_cmd_operate(const struct tl_cmd *cmd, struct tl_call *call, struct tl_why *why)
 {
-    struct reading r = {.cmd = cmd, .given = &call->args, .args = tl_json_object()};
+    struct operation_reader r = {.cmd = cmd, .given = &call->args, .args = tl_json_object()};
     enum tl_status status;
 
     r.in = (struct tl_arguments){.operation = cmd->operation, .args = r.args, .typed = true};

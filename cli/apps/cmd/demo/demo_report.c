@@ -16,7 +16,7 @@
  * hand-off after a later one is nothing the records could confirm. */
 #define LAST_PENALTY "2012-05-30"
 
-struct looking {
+struct demo_report_lookup {
     struct tl_demo_report *report;
     char (*recorded)[33]; /* cases with a recorded hand-off, sorted */
     size_t count;
@@ -37,7 +37,7 @@ static bool is_handoff(const struct tl_batch *batch, size_t index)
            tl_bytes_eq(body.record.act, tl_bytes_str("handoff"));
 }
 
-static void recorded_gather(struct looking *looking, const struct tl_batch *batch)
+static void recorded_gather(struct demo_report_lookup *looking, const struct tl_batch *batch)
 {
     size_t cap = 0;
 
@@ -91,7 +91,7 @@ static void see_penalty(struct tl_demo_report *report, const struct tl_json *row
         report->penalties_on_day_60++;
 }
 
-static void see_matrix(struct looking *looking, const struct tl_json *row, bool placed)
+static void see_matrix(struct demo_report_lookup *looking, const struct tl_json *row, bool placed)
 {
     struct tl_demo_matrix *m = &looking->report->matrix;
     const char *penalty = tl_json_get_str(row, "penalty_on");
@@ -134,7 +134,7 @@ static void see_currency(struct tl_demo_report *report, const struct tl_json *ro
 
 static void see(void *context, struct tl_json *row)
 {
-    struct looking *looking = context;
+    struct demo_report_lookup *looking = context;
     struct tl_demo_report *report = looking->report;
     bool placed = strcmp(tl_json_get_str(row, "placement"), "placed") == 0;
     const char *reporting = tl_json_get_str(row, "reporting");
@@ -199,7 +199,7 @@ static struct tl_json *stages_in_order(const struct tl_demo_report *report)
 enum tl_status tl_demo_look(struct tl_demo_report *report, struct tl_workspace *ws,
                             const struct tl_batch *batch, struct tl_why *why)
 {
-    struct looking looking = {report, NULL, 0};
+    struct demo_report_lookup looking = {report, NULL, 0};
     struct tl_scan_query filter;
     struct tl_json *ordered;
     enum tl_status status;

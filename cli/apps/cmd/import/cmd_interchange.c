@@ -55,15 +55,15 @@ static bool is_blank(struct tl_bytes line)
     return true;
 }
 
-struct reading {
+struct interchange_reader {
     const char *kind; /* wanted; NULL: that of the first known record */
     const struct tl_interchange_field *of;
     struct tl_json *rows;
     uint64_t others;
 };
 
-static enum tl_status record_take(struct reading *r, struct tl_bytes line, uint64_t number,
-                                  struct tl_why *why)
+static enum tl_status record_take(struct interchange_reader *r, struct tl_bytes line,
+                                  uint64_t number, struct tl_why *why)
 {
     const struct tl_interchange_field *found = tl_interchange_record(line);
 
@@ -78,7 +78,8 @@ static enum tl_status record_take(struct reading *r, struct tl_bytes line, uint6
     return TL_OK;
 }
 
-static enum tl_status records_read(struct reading *r, struct tl_bytes text, struct tl_why *why)
+static enum tl_status records_read(struct interchange_reader *r, struct tl_bytes text,
+                                   struct tl_why *why)
 {
     struct tl_interchange_rest rest;
     struct tl_bytes line;
@@ -118,7 +119,8 @@ static enum tl_status none_found(const char *kind, const char *path, struct tl_w
 }
 
 /* The columns depend on the record type.  All are text, as the file has them, for a mapping. */
-static enum tl_status print(struct tl_call *call, const struct reading *r, struct tl_why *why)
+static enum tl_status print(struct tl_call *call, const struct interchange_reader *r,
+                            struct tl_why *why)
 {
     struct tl_column columns[64];
     const struct tl_shape shape = {.name = "interchange",
@@ -136,7 +138,7 @@ static enum tl_status print(struct tl_call *call, const struct reading *r, struc
 
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
-    struct reading r = {.kind = tl_opt_value(&call->args, "record")};
+    struct interchange_reader r = {.kind = tl_opt_value(&call->args, "record")};
     char *data = NULL;
     size_t len = 0;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the file");

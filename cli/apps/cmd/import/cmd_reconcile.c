@@ -58,7 +58,7 @@ static const struct tl_hint hints[] = {
 
 #define ANSWER_MAX 256u
 
-struct asking {
+struct reconcile_query {
     struct tl_reconcile_request request;
     char *answers;
     size_t cap;
@@ -67,7 +67,7 @@ struct asking {
 };
 
 /* Adds the line "KEY = VALUE"; without a value, `key` is the whole line. */
-static void answer_add(struct asking *a, const char *key, const char *value)
+static void answer_add(struct reconcile_query *a, const char *key, const char *value)
 {
     const size_t len = a->answers != NULL ? strlen(a->answers) : 0;
 
@@ -87,7 +87,7 @@ static unsigned allowed(const struct tl_args *args)
            (tl_opt_given(args, "allow-protected") ? TL_RECONCILE_PROTECTED : 0u);
 }
 
-static enum tl_status request_read(const struct tl_args *args, struct asking *a)
+static enum tl_status request_read(const struct tl_args *args, struct reconcile_query *a)
 {
     int64_t lag_days = 0;
     enum tl_status status = TL_OK;
@@ -149,7 +149,7 @@ static void question_print(const struct tl_reconcile_question *question)
     }
 }
 
-static bool ask(struct asking *a, const struct tl_reconcile_question *question)
+static bool ask(struct reconcile_query *a, const struct tl_reconcile_question *question)
 {
     char typed[ANSWER_MAX];
     const char *value = typed;
@@ -174,8 +174,8 @@ static bool ask(struct asking *a, const struct tl_reconcile_question *question)
     return true;
 }
 
-static enum tl_status plan_make(struct tl_call *call, struct asking *a, struct tl_reconcile **plan,
-                                struct tl_why *why)
+static enum tl_status plan_make(struct tl_call *call, struct reconcile_query *a,
+                                struct tl_reconcile **plan, struct tl_why *why)
 {
     const bool may_ask = tl_ask_can() && tl_call_consent(call) != TL_CONSENT_GIVEN;
 
@@ -235,7 +235,7 @@ static enum tl_status decide(struct tl_call *call, struct tl_reconcile *plan, st
 
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
-    struct asking asking = {.answers = NULL};
+    struct reconcile_query asking = {.answers = NULL};
     struct tl_reconcile *plan = NULL;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the list of open items");
 

@@ -28,7 +28,7 @@ static const struct tl_opt options[] = {
 static const struct tl_hint hints[] = {
     {"address", "give --address HOST:PORT"}, {"dir", "give --dir DIR"}, {NULL, NULL}};
 
-struct joining {
+struct join {
     struct tl_arrival arrival;
     struct tl_routine_setup routine;
     struct tl_first first; /* for its pages and link */
@@ -69,8 +69,7 @@ static enum tl_status dir_choose(struct tl_arrival *a, const char *given, struct
     return status;
 }
 
-static enum tl_status arguments_read(struct joining *j, const struct tl_call *call,
-                                     struct tl_why *why)
+static enum tl_status arguments_read(struct join *j, const struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_opt routine_options[] = {TL_ROUTINE_OPTIONS, TL_OPT_END};
     const struct tl_args *args = &call->args;
@@ -105,7 +104,7 @@ static bool has_file(const struct tl_arrival *a, const char *name)
     return tl_path_join(path, sizeof path, a->dir, name) && tl_file_exists(path);
 }
 
-static enum tl_status pages_prepare(struct joining *j, struct tl_workspace *ws, struct tl_why *why)
+static enum tl_status pages_prepare(struct join *j, struct tl_workspace *ws, struct tl_why *why)
 {
     const struct tl_arrival *a = &j->arrival;
     enum tl_status status = tl_owner_begin(&a->owner, why);
@@ -118,7 +117,7 @@ static enum tl_status pages_prepare(struct joining *j, struct tl_workspace *ws, 
     return status;
 }
 
-static enum tl_status equip(struct joining *j, struct tl_workspace *ws, struct tl_why *why)
+static enum tl_status equip(struct join *j, struct tl_workspace *ws, struct tl_why *why)
 {
     const struct tl_arrival *a = &j->arrival;
     struct tl_why fault = {0};
@@ -143,7 +142,7 @@ static enum tl_status equip(struct joining *j, struct tl_workspace *ws, struct t
 
 /* ---- what is told ---- */
 
-static void next_steps(const struct joining *j)
+static void next_steps(const struct join *j)
 {
     const struct tl_arrival *a = &j->arrival;
 
@@ -159,8 +158,7 @@ static void next_steps(const struct joining *j)
                      TL_STAFF_LINK_DAYS, j->first.link);
 }
 
-static void tell(const struct joining *j, const struct tl_call *call,
-                 const struct tl_roster *roster)
+static void tell(const struct join *j, const struct tl_call *call, const struct tl_roster *roster)
 {
     static const struct tl_column columns[] = {
         TL_COLUMN("member", "member", TEXT),
@@ -202,7 +200,7 @@ static enum tl_status finish_note(const struct tl_arrival *a, struct tl_why *why
 
 static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
-    struct joining j = {.named = false};
+    struct join j = {.named = false};
     struct tl_workspace *ws = NULL;
     struct tl_roster *roster = NULL;
     enum tl_status status = arguments_read(&j, call, why);

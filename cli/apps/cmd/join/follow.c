@@ -22,7 +22,7 @@
 #define RETRY_MS_MAX 1800000
 #define READY_S      15 /* how long the newcomer's word counts that it has caught up */
 
-struct following {
+struct join_follower {
     struct tl_workspace *ws;
     struct tl_admissions all;
     struct tl_reception reception;
@@ -41,7 +41,7 @@ static bool is_invited_here(const struct tl_json *admission)
 
 /* Each try is a record on the ledger, also one that is denied, so the pause before the same plan is
  * sent again doubles.  Until then the last answer holds. */
-static enum tl_status entry_send(struct following *f, enum tl_type type, const void *body,
+static enum tl_status entry_send(struct join_follower *f, enum tl_type type, const void *body,
                                  const char *key, struct tl_why *why)
 {
     const int64_t now_ms = (int64_t)tl_clock_mono_ms();
@@ -66,7 +66,7 @@ static enum tl_status entry_send(struct following *f, enum tl_type type, const v
 
 /* A member has one proposal at a time.  If a later one has displaced this plan, it waits its turn.
  */
-static enum tl_status plan_send(struct following *f, const struct tl_json *admission,
+static enum tl_status plan_send(struct join_follower *f, const struct tl_json *admission,
                                 const struct tl_buf *plan, struct tl_why *why)
 {
     char key[2u * TL_HASH_BYTES + 1u];
@@ -90,7 +90,7 @@ static enum tl_status plan_send(struct following *f, const struct tl_json *admis
     return tl_admission_update(&f->all, admission, changes, why);
 }
 
-static enum tl_status invited_propose(struct following *f, const struct tl_json *admission,
+static enum tl_status invited_propose(struct join_follower *f, const struct tl_json *admission,
                                       struct tl_buf *plan, struct tl_why *why)
 {
     const bool alone = tl_roster_is_alone(f->roster);
@@ -113,7 +113,7 @@ static enum tl_status invited_propose(struct following *f, const struct tl_json 
 }
 
 /* Only the inviter proposes a plan; the others second it. */
-static enum tl_status place_give(struct following *f, const struct tl_json *admission,
+static enum tl_status place_give(struct join_follower *f, const struct tl_json *admission,
                                  const struct tl_candidate *candidate, struct tl_buf *plan,
                                  struct tl_why *why)
 {
@@ -128,7 +128,7 @@ static enum tl_status place_give(struct following *f, const struct tl_json *admi
     return status == TL_OK ? plan_send(f, admission, plan, why) : status;
 }
 
-static enum tl_status vote_give(struct following *f, const struct tl_json *admission,
+static enum tl_status vote_give(struct join_follower *f, const struct tl_json *admission,
                                 uint32_t place, struct tl_buf *plan, struct tl_why *why)
 {
     bool runs = false;
@@ -141,7 +141,7 @@ static enum tl_status vote_give(struct following *f, const struct tl_json *admis
 }
 
 /* Or a later change of keys would bring the old address back. */
-static enum tl_status own_file_update(const struct following *f, struct tl_why *why)
+static enum tl_status own_file_update(const struct join_follower *f, struct tl_why *why)
 {
     void *memory = tl_mem_new(TL_MEMBERFILE_BYTES_MAX, 1);
     char path[TL_PATH_MAX];
@@ -163,7 +163,7 @@ static enum tl_status own_file_update(const struct following *f, struct tl_why *
     return status;
 }
 
-static enum tl_status plan_offer(struct following *f, const struct tl_json *admission,
+static enum tl_status plan_offer(struct join_follower *f, const struct tl_json *admission,
                                  struct tl_why *why)
 {
     struct tl_json *changes = TL_OBJECT(TL_TREE("plan", tl_json_hex(f->roster->plan)));
@@ -186,12 +186,13 @@ static bool may_pass(enum tl_status status)
     return status == TL_ERR_UNREACHABLE || status == TL_ERR_TIMEOUT || status == TL_ERR_FULL;
 }
 
-static enum tl_status joined_note(struct following *f, const struct tl_json *admission,
+static enum tl_status joined_note(struct join_follower *f, const struct tl_json *admission,
                                   struct tl_why *why)
 {
-    const struct tl_placing placing = {.agency = tl_json_get_str(admission, "member"),
-                                       .commission = tl_json_get_str(admission, "commission"),
-                                       .share = (uint32_t)tl_json_get_int(admission, "share")};
+    const struct tl_policy_placement placing = {
+        .agency = tl_json_get_str(admission, "member"),
+        .commission = tl_json_get_str(admission, "commission"),
+        .share = (uint32_t)tl_json_get_int(admission, "share")};
     char outcome[TL_PLACING_TEXT + TL_WHY_MAX + 128u];
     char policies[TL_PLACING_TEXT] = "";
     struct tl_why fault = {0};
@@ -209,7 +210,7 @@ static enum tl_status joined_note(struct following *f, const struct tl_json *adm
                                why);
 }
 
-static enum tl_status advance(struct following *f, const struct tl_json *admission,
+static enum tl_status advance(struct join_follower *f, const struct tl_json *admission,
                               struct tl_buf *plan, struct tl_why *why)
 {
     const char *name = tl_json_get_str(admission, "member");
@@ -238,7 +239,7 @@ static enum tl_status advance(struct following *f, const struct tl_json *admissi
 
 /* ---- a round ---- */
 
-static void trouble_keep(struct following *f, const struct tl_json *admission, const char *text)
+static void trouble_keep(struct join_follower *f, const struct tl_json *admission, const char *text)
 {
     struct tl_json *changes;
     struct tl_why why = {0};
@@ -252,7 +253,7 @@ static void trouble_keep(struct following *f, const struct tl_json *admission, c
         tl_warning("%s", why.text);
 }
 
-static enum tl_status approved_follow(struct following *f, const struct tl_json *admission,
+static enum tl_status approved_follow(struct join_follower *f, const struct tl_json *admission,
                                       struct tl_why *why)
 {
     struct tl_buf plan = tl_buf(tl_mem_new(TL_EPOCH_PLAN_MAX, 1), TL_EPOCH_PLAN_MAX);
@@ -266,7 +267,7 @@ static enum tl_status approved_follow(struct following *f, const struct tl_json 
     return status;
 }
 
-static void admission_follow(struct following *f, const struct tl_json *admission)
+static void admission_follow(struct join_follower *f, const struct tl_json *admission)
 {
     struct tl_why why = {0};
     enum tl_status status = TL_OK;
@@ -278,7 +279,7 @@ static void admission_follow(struct following *f, const struct tl_json *admissio
     trouble_keep(f, admission, status == TL_OK ? "" : why.text);
 }
 
-static void news_tell(const struct following *f, const struct tl_json *admission)
+static void news_tell(const struct join_follower *f, const struct tl_json *admission)
 {
     const char *name = tl_json_get_str(admission, "member");
     const char *fingerprint = tl_json_get_str(admission, "fingerprint");
@@ -296,7 +297,7 @@ static void news_tell(const struct following *f, const struct tl_json *admission
 }
 
 /* Takes the admissions. */
-static void changes_note(struct following *f, struct tl_json *admissions)
+static void changes_note(struct join_follower *f, struct tl_json *admissions)
 {
     char *now = tl_json_dump_sorted(admissions);
     char *before = f->before != NULL ? tl_json_dump_sorted(f->before) : NULL;
@@ -314,7 +315,7 @@ static void changes_note(struct following *f, struct tl_json *admissions)
     f->before = admissions;
 }
 
-static void round_do(struct following *f)
+static void round_do(struct join_follower *f)
 {
     bool listens = false;
 
@@ -331,7 +332,7 @@ static void round_do(struct following *f)
 
 enum tl_status tl_admissions_follow(struct tl_workspace *ws, struct tl_why *why)
 {
-    struct following f = {.ws = ws, .tries = tl_json_object()};
+    struct join_follower f = {.ws = ws, .tries = tl_json_object()};
     struct tl_dirlock lock = {-1};
     enum tl_status status = tl_admissions_find(&f.all, ws, why);
 

@@ -30,7 +30,7 @@
 
 /* ---- the draft ---- */
 
-struct drafting {
+struct invite_drafter {
     const struct tl_json *values;
     const struct tl_roster *roster;
     struct tl_member self;
@@ -39,13 +39,13 @@ struct drafting {
     struct tl_why *why;
 };
 
-static const char *typed(const struct drafting *d, const char *key)
+static const char *typed(const struct invite_drafter *d, const char *key)
 {
     return tl_json_get_str(d->values, key);
 }
 
 /* *number stays if nothing was typed. */
-static enum tl_status number_read(const struct drafting *d, const char *key, long most,
+static enum tl_status number_read(const struct invite_drafter *d, const char *key, long most,
                                   long *number)
 {
     const char *text = typed(d, key);
@@ -59,7 +59,7 @@ static enum tl_status number_read(const struct drafting *d, const char *key, lon
                         key, most);
 }
 
-static enum tl_status who_read(struct drafting *d)
+static enum tl_status who_read(struct invite_drafter *d)
 {
     const char *name = typed(d, "member");
     const char *roles = typed(d, "roles");
@@ -82,10 +82,10 @@ static enum tl_status who_read(struct drafting *d)
     return TL_OK;
 }
 
-static enum tl_status terms_read(struct drafting *d)
+static enum tl_status terms_read(struct invite_drafter *d)
 {
     const bool places = (d->roles & COLLECTORS) != 0 && (d->self.roles & OWNERS) != 0;
-    struct tl_placing placing;
+    struct tl_policy_placement placing;
     enum tl_status status;
 
     if (!places && (typed(d, "commission")[0] != '\0' || typed(d, "share")[0] != '\0'))
@@ -103,7 +103,7 @@ static enum tl_status terms_read(struct drafting *d)
     return status;
 }
 
-static enum tl_status address_read(struct drafting *d, char address[TL_ADDRESS_MAX + 1u])
+static enum tl_status address_read(struct invite_drafter *d, char address[TL_ADDRESS_MAX + 1u])
 {
     const char *given = typed(d, "address");
     const bool alone = tl_roster_is_alone(d->roster);
@@ -128,7 +128,7 @@ static enum tl_status address_read(struct drafting *d, char address[TL_ADDRESS_M
     return TL_OK;
 }
 
-static enum tl_status contact_read(struct drafting *d)
+static enum tl_status contact_read(struct invite_drafter *d)
 {
     char address[TL_ADDRESS_MAX + 1u];
     char contact[TL_ADDRESS_MAX + 24u];
@@ -149,7 +149,7 @@ static enum tl_status contact_read(struct drafting *d)
     return TL_OK;
 }
 
-static enum tl_status ledger_check(struct drafting *d)
+static enum tl_status ledger_check(struct invite_drafter *d)
 {
     const struct tl_epoch *now = &d->roster->now;
 
@@ -167,7 +167,7 @@ static enum tl_status ledger_check(struct drafting *d)
     return TL_OK;
 }
 
-static enum tl_status draft(struct drafting *d)
+static enum tl_status draft(struct invite_drafter *d)
 {
     uint8_t secret[TL_JOIN_SECRET_BYTES];
     long days = DAYS;
@@ -196,7 +196,7 @@ static enum tl_status draft(struct drafting *d)
 enum tl_status tl_invitation_draft(struct tl_workspace *ws, const struct tl_json *values,
                                    struct tl_json **out, struct tl_why *why)
 {
-    struct drafting d = {.values = values, .admission = tl_json_object(), .why = why};
+    struct invite_drafter d = {.values = values, .admission = tl_json_object(), .why = why};
     struct tl_roster *roster;
     enum tl_status status = tl_roster_read(&roster, ws, why);
 
@@ -224,14 +224,14 @@ void tl_invitation_code(char out[TL_JOIN_CODE_TEXT], const struct tl_workspace *
 
 /* ---- decisions ---- */
 
-struct deciding {
+struct invite_decision {
     struct tl_workspace *ws;
     struct tl_admissions all;
     struct tl_json *admissions;
     struct tl_roster *roster;
 };
 
-static enum tl_status deciding_begin(struct deciding *d, struct tl_why *why)
+static enum tl_status deciding_begin(struct invite_decision *d, struct tl_why *why)
 {
     struct tl_author author;
     enum tl_status status = tl_roster_read(&d->roster, d->ws, why);
@@ -245,7 +245,8 @@ static enum tl_status deciding_begin(struct deciding *d, struct tl_why *why)
     return status == TL_OK ? tl_admissions_read(&d->all, &d->admissions, why) : status;
 }
 
-static enum tl_status deciding_end(struct deciding *d, enum tl_status status, struct tl_why *why)
+static enum tl_status deciding_end(struct invite_decision *d, enum tl_status status,
+                                   struct tl_why *why)
 {
     tl_json_free(d->admissions);
     tl_roster_free(d->roster);
@@ -262,7 +263,7 @@ static bool same_port(const char *one, struct tl_bytes other)
 }
 
 /* A node stops if it cannot listen where a new epoch says, so that is found out beforehand. */
-static enum tl_status own_address_check(const struct deciding *d, const char *address,
+static enum tl_status own_address_check(const struct invite_decision *d, const char *address,
                                         struct tl_json *admission, struct tl_why *why)
 {
     struct tl_config *config = tl_mem_new(1, sizeof *config);
@@ -289,7 +290,7 @@ static enum tl_status own_address_check(const struct deciding *d, const char *ad
 }
 
 /* One listener serves all invitations. */
-static enum tl_status contact_check(const struct deciding *d, struct tl_json *admission,
+static enum tl_status contact_check(const struct invite_decision *d, struct tl_json *admission,
                                     struct tl_why *why)
 {
     const char *contact = tl_json_get_str(admission, "contact");
@@ -317,7 +318,7 @@ static enum tl_status contact_check(const struct deciding *d, struct tl_json *ad
     return TL_OK;
 }
 
-static enum tl_status invitation_store(const struct deciding *d, struct tl_json *admission,
+static enum tl_status invitation_store(const struct invite_decision *d, struct tl_json *admission,
                                        struct tl_why *why)
 {
     const char *name = tl_json_get_str(admission, "member");
@@ -339,7 +340,7 @@ static enum tl_status invitation_store(const struct deciding *d, struct tl_json 
 enum tl_status tl_invitation_make(struct tl_workspace *ws, const struct tl_json *values,
                                   struct tl_json **out, struct tl_why *why)
 {
-    struct deciding d = {.ws = ws};
+    struct invite_decision d = {.ws = ws};
     struct tl_json *admission = NULL;
     enum tl_status status = deciding_begin(&d, why);
 
@@ -363,7 +364,7 @@ static struct tl_json *approval_new(void)
     return approval;
 }
 
-static enum tl_status candidate_approve(const struct deciding *d,
+static enum tl_status candidate_approve(const struct invite_decision *d,
                                         const struct tl_candidate *candidate, struct tl_why *why)
 {
     struct tl_json *admission = approval_new();
@@ -379,8 +380,8 @@ static enum tl_status candidate_approve(const struct deciding *d,
     return status;
 }
 
-static enum tl_status approve(const struct deciding *d, const char *name, const char *fingerprint,
-                              struct tl_why *why)
+static enum tl_status approve(const struct invite_decision *d, const char *name,
+                              const char *fingerprint, struct tl_why *why)
 {
     const struct tl_json *own = tl_admission_named(d->admissions, name);
     const struct tl_candidate *candidate = tl_roster_candidate(d->roster, name, fingerprint);
@@ -398,7 +399,7 @@ static enum tl_status approve(const struct deciding *d, const char *name, const 
 enum tl_status tl_newcomer_approve(struct tl_workspace *ws, const char *name,
                                    const char *fingerprint, struct tl_why *why)
 {
-    struct deciding d = {.ws = ws};
+    struct invite_decision d = {.ws = ws};
     const enum tl_status status = deciding_begin(&d, why);
 
     return deciding_end(&d, status == TL_OK ? approve(&d, name, fingerprint, why) : status, why);
@@ -406,7 +407,7 @@ enum tl_status tl_newcomer_approve(struct tl_workspace *ws, const char *name,
 
 enum tl_status tl_newcomer_withdraw(struct tl_workspace *ws, const char *name, struct tl_why *why)
 {
-    struct deciding d = {.ws = ws};
+    struct invite_decision d = {.ws = ws};
     enum tl_status status = deciding_begin(&d, why);
     const struct tl_json *own = tl_admission_named(d.admissions, name);
 

@@ -119,7 +119,7 @@ static bool claim_fits(const struct tl_json *admission, const struct tl_json *re
 
 /* False: the request is not for this invitation. */
 static bool admission_answer(const struct tl_reception *r, const struct tl_json *admission,
-                             struct tl_bytes body, struct tl_http_answer *out)
+                             struct tl_bytes body, struct tl_audit_answer *out)
 {
     uint8_t secret[TL_JOIN_SECRET_BYTES];
     struct tl_json *request = NULL;
@@ -153,7 +153,7 @@ static bool admission_answer(const struct tl_reception *r, const struct tl_json 
     return true;
 }
 
-static void on_post(void *host, struct tl_bytes body, struct tl_http_answer *out)
+static void on_post(void *host, struct tl_bytes body, struct tl_audit_answer *out)
 {
     const struct tl_reception *r = host;
     struct tl_json *admissions = NULL;

@@ -17,7 +17,7 @@
 
 #define MEMBER_FILE_BYTES 65536u
 
-struct making {
+struct member_builder {
     const struct tl_args *args;
     struct tl_genesis genesis; /* members are filled in at the end */
     struct tl_member member[TL_MEMBERS_MAX];
@@ -31,7 +31,8 @@ struct making {
     struct tl_why *why;
 };
 
-static enum tl_status read_member(struct making *m, const char *given, struct tl_member *member)
+static enum tl_status read_member(struct member_builder *m, const char *given,
+                                  struct tl_member *member)
 {
     char path[TL_PATH_MAX];
     struct tl_arena arena;
@@ -48,7 +49,7 @@ static enum tl_status read_member(struct making *m, const char *given, struct tl
     return tl_address_check(member->address, m->why);
 }
 
-static bool find(const struct making *m, struct tl_bytes id, uint32_t *place)
+static bool find(const struct member_builder *m, struct tl_bytes id, uint32_t *place)
 {
     for (*place = 0; *place < m->count; ++*place) {
         if (tl_bytes_eq(m->member[*place].id, id))
@@ -57,7 +58,7 @@ static bool find(const struct making *m, struct tl_bytes id, uint32_t *place)
     return false;
 }
 
-static enum tl_status space_check(const struct making *m)
+static enum tl_status space_check(const struct member_builder *m)
 {
     if (m->count < TL_MEMBERS_MAX)
         return TL_OK;
@@ -66,7 +67,7 @@ static enum tl_status space_check(const struct making *m)
                       TL_MEMBERS_MAX);
 }
 
-static enum tl_status add_members(struct making *m)
+static enum tl_status add_members(struct member_builder *m)
 {
     const char *given;
     enum tl_status status = TL_OK;
@@ -80,7 +81,7 @@ static enum tl_status add_members(struct making *m)
     return status;
 }
 
-static enum tl_status replace_members(struct making *m)
+static enum tl_status replace_members(struct member_builder *m)
 {
     const char *given;
     enum tl_status status = TL_OK;
@@ -100,7 +101,7 @@ static enum tl_status replace_members(struct making *m)
     return status;
 }
 
-static enum tl_status mark(struct making *m, const char *option, uint32_t *bits, bool set)
+static enum tl_status mark(struct member_builder *m, const char *option, uint32_t *bits, bool set)
 {
     const char *id;
 
@@ -117,7 +118,7 @@ static enum tl_status mark(struct making *m, const char *option, uint32_t *bits,
     return TL_OK;
 }
 
-static enum tl_status number(struct making *m, const char *option, uint32_t *value)
+static enum tl_status number(struct member_builder *m, const char *option, uint32_t *value)
 {
     int64_t given = 0;
     enum tl_status status =
@@ -127,7 +128,7 @@ static enum tl_status number(struct making *m, const char *option, uint32_t *val
     return status;
 }
 
-static enum tl_status member_day(struct making *m)
+static enum tl_status member_day(struct member_builder *m)
 {
     int64_t given = m->genesis.member_day_mib;
     enum tl_status status =
@@ -145,7 +146,7 @@ static enum tl_status member_day(struct making *m)
     return TL_OK;
 }
 
-static enum tl_status utc_offset(struct making *m)
+static enum tl_status utc_offset(struct member_builder *m)
 {
     const char *given = tl_opt_value(m->args, "utc-offset");
 
@@ -165,7 +166,7 @@ uint32_t tl_plan_quorum(uint32_t voters)
 }
 
 /* Unless it is given the quorum follows the number of those that vote. */
-static enum tl_status set_numbers(struct making *m)
+static enum tl_status set_numbers(struct member_builder *m)
 {
     struct tl_genesis *g = &m->genesis;
     uint32_t n = m->count - tl_popcount32(m->suspended | m->removed);
@@ -190,7 +191,7 @@ static enum tl_status set_numbers(struct making *m)
     return status == TL_OK ? number(m, "drift-ms", &g->drift_ms) : status;
 }
 
-static enum tl_status change(struct making *m)
+static enum tl_status change(struct member_builder *m)
 {
     enum tl_status status = add_members(m);
 
@@ -209,7 +210,8 @@ static enum tl_status change(struct making *m)
     return status == TL_OK ? set_numbers(m) : status;
 }
 
-static enum tl_status write(struct making *m, const struct tl_epoch *now, struct tl_buf *out)
+static enum tl_status write(struct member_builder *m, const struct tl_epoch *now,
+                            struct tl_buf *out)
 {
     uint8_t *memory = tl_mem_new(2u * TL_EPOCH_PLAN_MAX, 1);
     struct tl_buf list = tl_buf(memory, TL_EPOCH_PLAN_MAX);
@@ -250,24 +252,24 @@ static enum tl_status check(const struct tl_buf *out, const struct tl_epoch *now
     return status == TL_OK ? TL_OK : tl_why_set(why, status, "%s", rule);
 }
 
-static struct making *making_new(const struct tl_epoch *now, struct tl_why *why)
+static struct member_builder *making_new(const struct tl_epoch *now, struct tl_why *why)
 {
-    struct making *m = tl_mem_new(1, sizeof *m);
+    struct member_builder *m = tl_mem_new(1, sizeof *m);
     struct tl_member member;
 
-    *m = (struct making){.genesis = now->genesis,
-                         .suspended = now->suspended,
-                         .removed = now->removed,
-                         .rules = now->genesis.rules,
-                         .why = why};
+    *m = (struct member_builder){.genesis = now->genesis,
+                                 .suspended = now->suspended,
+                                 .removed = now->removed,
+                                 .rules = now->genesis.rules,
+                                 .why = why};
     for (; tl_genesis_member(&now->genesis, m->count, &member); m->count++)
         m->member[m->count] = member;
     return m;
 }
 
 /* Frees `m`, and writes the plan unless the changes have failed. */
-static enum tl_status finish(struct making *m, enum tl_status status, const struct tl_epoch *now,
-                             struct tl_buf *out)
+static enum tl_status finish(struct member_builder *m, enum tl_status status,
+                             const struct tl_epoch *now, struct tl_buf *out)
 {
     if (status == TL_OK)
         status = write(m, now, out);
@@ -281,7 +283,7 @@ static enum tl_status finish(struct making *m, enum tl_status status, const stru
 enum tl_status tl_plan_make(struct tl_buf *out, const struct tl_epoch *now,
                             const struct tl_args *args, struct tl_why *why)
 {
-    struct making *m = making_new(now, why);
+    struct member_builder *m = making_new(now, why);
 
     m->args = args;
     m->memory = tl_mem_new(TL_ARGS_MAX, MEMBER_FILE_BYTES);
@@ -291,7 +293,7 @@ enum tl_status tl_plan_make(struct tl_buf *out, const struct tl_epoch *now,
 enum tl_status tl_plan_raise(struct tl_buf *out, const struct tl_epoch *now, uint32_t rules,
                              struct tl_why *why)
 {
-    struct making *m = making_new(now, why);
+    struct member_builder *m = making_new(now, why);
 
     m->genesis.rules = rules;
     return finish(m, TL_OK, now, out);
@@ -300,7 +302,7 @@ enum tl_status tl_plan_raise(struct tl_buf *out, const struct tl_epoch *now, uin
 enum tl_status tl_plan_admit(struct tl_buf *out, const struct tl_epoch *now,
                              const struct tl_plan_newcomer *newcomer, struct tl_why *why)
 {
-    struct making *m = making_new(now, why);
+    struct member_builder *m = making_new(now, why);
     const enum tl_status status = space_check(m);
 
     for (uint32_t i = 0; i < m->count && newcomer->own_address != NULL; i++)
@@ -318,7 +320,7 @@ enum tl_status tl_plan_admit(struct tl_buf *out, const struct tl_epoch *now,
 enum tl_status tl_plan_give_vote(struct tl_buf *out, const struct tl_epoch *now, uint32_t place,
                                  struct tl_why *why)
 {
-    struct making *m = making_new(now, why);
+    struct member_builder *m = making_new(now, why);
     const bool waits = (m->suspended >> place & 1u) != 0;
 
     m->suspended &= ~(1u << place);

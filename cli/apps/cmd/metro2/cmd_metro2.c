@@ -26,7 +26,7 @@ static const struct tl_column check_columns[] = {
     TL_COLUMN("text", "meaning", TEXT),
     TL_COLUMN_END};
 
-struct checking {
+struct metro2_check {
     struct tl_metro2_check check;
     struct tl_metro2_index before;
     struct tl_metro2_index now;
@@ -48,7 +48,7 @@ static struct tl_json *printable(struct tl_bytes bytes)
 
 static void report(void *context, const struct tl_metro2_finding *finding)
 {
-    struct checking *checking = context;
+    struct metro2_check *checking = context;
     struct tl_json *row;
 
     if (tl_json_count(checking->rows) == LIST_MAX)
@@ -66,7 +66,8 @@ static void report(void *context, const struct tl_metro2_finding *finding)
     tl_json_add(checking->rows, row);
 }
 
-static enum tl_status read_before(struct checking *checking, const char *path, struct tl_why *why)
+static enum tl_status read_before(struct metro2_check *checking, const char *path,
+                                  struct tl_why *why)
 {
     struct tl_metro2_file file;
     struct tl_metro2_summary summary;
@@ -86,7 +87,7 @@ static enum tl_status read_before(struct checking *checking, const char *path, s
     return status == TL_ERR_NOT_FOUND ? TL_OK : status;
 }
 
-static void check_account(struct checking *checking)
+static void check_account(struct metro2_check *checking)
 {
     const struct tl_metro2_summary *before;
     struct tl_metro2_summary now;
@@ -100,7 +101,8 @@ static void check_account(struct checking *checking)
         tl_metro2_check_cycle(&checking->check, before, &now);
 }
 
-static enum tl_status check_file(struct checking *checking, const char *path, struct tl_why *why)
+static enum tl_status check_file(struct metro2_check *checking, const char *path,
+                                 struct tl_why *why)
 {
     struct tl_metro2_file file;
     enum tl_status status = tl_metro2_file_open(&file, path, &tl_say_listener, why);
@@ -123,7 +125,7 @@ static enum tl_status check_file(struct checking *checking, const char *path, st
     return TL_OK;
 }
 
-static void tell(const struct tl_call *call, const struct checking *checking)
+static void tell(const struct tl_call *call, const struct metro2_check *checking)
 {
     uint64_t findings = checking->check.findings;
 
@@ -137,7 +139,7 @@ static void tell(const struct tl_call *call, const struct checking *checking)
 static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
 {
     const char *previous = tl_opt_value(&call->args, "previous");
-    struct checking *checking;
+    struct metro2_check *checking;
     enum tl_status status = tl_cmd_words(call, 1, 1, "a Metro 2 file");
 
     if (status != TL_OK)
@@ -175,7 +177,7 @@ static const struct tl_column show_columns[] = {TL_COLUMN("line", "line", NUMBER
                                                 TL_COLUMN("value", "value", TEXT, .personal = true),
                                                 TL_COLUMN_END};
 
-struct showing {
+struct metro2_view {
     struct tl_json *rows;
     int64_t line;
     int64_t limit;
@@ -190,7 +192,7 @@ static bool says_something(struct tl_bytes value)
     return false;
 }
 
-static void show_segment(struct showing *showing, uint64_t number, enum tl_metro2_kind kind,
+static void show_segment(struct metro2_view *showing, uint64_t number, enum tl_metro2_kind kind,
                          const uint8_t *segment)
 {
     for (enum tl_metro2_field f = tl_metro2_first(kind); f < tl_metro2_end(kind); f++) {
@@ -209,7 +211,7 @@ static void show_segment(struct showing *showing, uint64_t number, enum tl_metro
     }
 }
 
-static void show_record(struct showing *showing, const struct tl_metro2_record *record)
+static void show_record(struct metro2_view *showing, const struct tl_metro2_record *record)
 {
     if (showing->line != 0 && (uint64_t)showing->line != record->number)
         return;
@@ -219,7 +221,7 @@ static void show_record(struct showing *showing, const struct tl_metro2_record *
         show_segment(showing, record->number, record->behind[i].kind, record->behind[i].ptr);
 }
 
-static enum tl_status show_file(struct showing *showing, const char *path, struct tl_why *why)
+static enum tl_status show_file(struct metro2_view *showing, const char *path, struct tl_why *why)
 {
     struct tl_metro2_record *record;
     struct tl_metro2_file file;
@@ -245,7 +247,7 @@ static enum tl_status show_file(struct showing *showing, const char *path, struc
 
 static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
 {
-    struct showing showing = {.all = tl_opt_given(&call->args, "all")};
+    struct metro2_view showing = {.all = tl_opt_given(&call->args, "all")};
     enum tl_status status = tl_cmd_words(call, 1, 1, "a Metro 2 file");
 
     if (status == TL_OK)

@@ -15,7 +15,7 @@ static const char *text_of(const struct tl_args *args, const char *name)
     return tl_opt_given(args, name) ? tl_opt_value(args, name) : "";
 }
 
-static enum tl_status agency_read(struct tl_placing *placing, struct tl_call *call,
+static enum tl_status agency_read(struct tl_policy_placement *placing, struct tl_call *call,
                                   struct tl_why *why)
 {
     const struct tl_args *args = &call->args;
@@ -36,7 +36,7 @@ static enum tl_status agency_read(struct tl_placing *placing, struct tl_call *ca
 static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column columns[] = {TL_COLUMN("text", "outcome", PROSE), TL_COLUMN_END};
-    struct tl_placing placing = {.agency = NULL};
+    struct tl_policy_placement placing = {.agency = NULL};
     char said[TL_PLACING_TEXT] = "";
     struct tl_json *row;
     enum tl_status status = tl_cmd_words(call, 0, 1, "");

@@ -20,8 +20,8 @@
 
 #define SHARE_MAX 10000
 
-enum tl_status tl_placing_read(struct tl_placing *out, const char *agency, const char *commission,
-                               const char *share, struct tl_why *why)
+enum tl_status tl_placing_read(struct tl_policy_placement *out, const char *agency,
+                               const char *commission, const char *share, struct tl_why *why)
 {
     const size_t len = strlen(share);
     const long weight = len == 0 ? 1 : len < 6 ? strtol(share, NULL, 10) : -1;
@@ -31,7 +31,7 @@ enum tl_status tl_placing_read(struct tl_placing *out, const char *agency, const
     if (strspn(share, "0123456789") != len || weight < 0 || weight > SHARE_MAX)
         return tl_why_field(why, TL_ERR_USAGE, "share",
                             "for the share, enter a whole number from 0 to %d", SHARE_MAX);
-    *out = (struct tl_placing){agency, commission, (uint32_t)weight};
+    *out = (struct tl_policy_placement){agency, commission, (uint32_t)weight};
     if ((weight == 0) != (commission[0] == '\0'))
         return tl_why_field(why, TL_ERR_USAGE, "commission",
                             weight == 0
@@ -127,17 +127,17 @@ static enum tl_status offers_add(struct tl_policy *policy, struct tl_why *why)
 
 /* ---- one policy ---- */
 
-struct placing {
+struct policy_placement {
     struct tl_workspace *ws;
-    const struct tl_placing *asked;
+    const struct tl_policy_placement *asked;
     struct tl_policy now;
     struct tl_policy next;
     char *said;
     size_t placing; /* policies that do */
 };
 
-static void say(struct placing *p, const char *format, ...) TL_PRINTF(2, 3);
-static void say(struct placing *p, const char *format, ...)
+static void say(struct policy_placement *p, const char *format, ...) TL_PRINTF(2, 3);
+static void say(struct policy_placement *p, const char *format, ...)
 {
     const size_t had = strlen(p->said);
     char sentence[TL_PLACING_TEXT];
@@ -166,7 +166,7 @@ static int64_t sum(const struct tl_json *rows, const char *key)
     return total;
 }
 
-static enum tl_status cases_move(struct placing *p, struct tl_why *why)
+static enum tl_status cases_move(struct policy_placement *p, struct tl_why *why)
 {
     struct tl_sink *tree = tl_sink_tree();
     enum tl_status status = tl_policy_move(
@@ -187,9 +187,9 @@ static enum tl_status cases_move(struct placing *p, struct tl_why *why)
 }
 
 /* TL_ERR_USAGE: this policy cannot be changed so. */
-static enum tl_status next_make(struct placing *p, const char *name, struct tl_why *why)
+static enum tl_status next_make(struct policy_placement *p, const char *name, struct tl_why *why)
 {
-    const struct tl_placing *asked = p->asked;
+    const struct tl_policy_placement *asked = p->asked;
     enum tl_status status = tl_schedule_newest(p->ws, name, &p->now, why);
 
     p->next = p->now;
@@ -204,7 +204,7 @@ static enum tl_status next_make(struct placing *p, const char *name, struct tl_w
     return status;
 }
 
-static enum tl_status policy_place(struct placing *p, const char *name, struct tl_why *why)
+static enum tl_status policy_place(struct policy_placement *p, const char *name, struct tl_why *why)
 {
     struct tl_submitted_counts counts;
     enum tl_status status = next_make(p, name, why);
@@ -230,10 +230,10 @@ static enum tl_status policy_place(struct placing *p, const char *name, struct t
     return cases_move(p, why);
 }
 
-enum tl_status tl_policies_place(struct tl_workspace *ws, const struct tl_placing *placing,
+enum tl_status tl_policies_place(struct tl_workspace *ws, const struct tl_policy_placement *placing,
                                  char said[TL_PLACING_TEXT], struct tl_why *why)
 {
-    struct placing *p = tl_mem_new(1, sizeof *p);
+    struct policy_placement *p = tl_mem_new(1, sizeof *p);
     struct tl_json *policies = NULL;
     enum tl_status status = tl_schedules_list(ws, &policies, why);
 

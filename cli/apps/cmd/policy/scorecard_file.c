@@ -8,13 +8,13 @@
 
 #include <string.h>
 
-struct loading {
+struct file_loader {
     struct tl_yaml doc;
     struct tl_scorecard *card;
     struct tl_why *why;
 };
 
-static enum tl_status whole(const struct loading *l, const struct tl_yaml_node *map,
+static enum tl_status whole(const struct file_loader *l, const struct tl_yaml_node *map,
                             const char *key, int64_t limit, int64_t *out)
 {
     const struct tl_yaml_node *node;
@@ -23,8 +23,8 @@ static enum tl_status whole(const struct loading *l, const struct tl_yaml_node *
     return status == TL_OK ? tl_yaml_int(&l->doc, node, -limit, limit, out, l->why) : status;
 }
 
-static enum tl_status word(const struct loading *l, const struct tl_yaml_node *map, const char *key,
-                           char out[TL_SCORE_NAME_MAX + 1])
+static enum tl_status word(const struct file_loader *l, const struct tl_yaml_node *map,
+                           const char *key, char out[TL_SCORE_NAME_MAX + 1])
 {
     const struct tl_yaml_node *node;
     struct tl_bytes text;
@@ -37,7 +37,7 @@ static enum tl_status word(const struct loading *l, const struct tl_yaml_node *m
     return status;
 }
 
-static enum tl_status bin_read(const struct loading *l, const struct tl_yaml_node *node,
+static enum tl_status bin_read(const struct file_loader *l, const struct tl_yaml_node *node,
                                struct tl_score_feature *feature)
 {
     static const char *const keys[] = {"up_to", "points", NULL};
@@ -60,7 +60,7 @@ static enum tl_status bin_read(const struct loading *l, const struct tl_yaml_nod
     return status;
 }
 
-static enum tl_status feature_read(const struct loading *l, const struct tl_yaml_node *node)
+static enum tl_status feature_read(const struct file_loader *l, const struct tl_yaml_node *node)
 {
     static const char *const keys[] = {"name", "bins", NULL};
     const struct tl_yaml_node *bins;
@@ -83,7 +83,7 @@ static enum tl_status feature_read(const struct loading *l, const struct tl_yaml
     return status;
 }
 
-static enum tl_status band_read(const struct loading *l, const struct tl_yaml_node *node)
+static enum tl_status band_read(const struct file_loader *l, const struct tl_yaml_node *node)
 {
     static const char *const keys[] = {"from", "rate_ppm", NULL};
     uint8_t at = l->card->bands;
@@ -105,8 +105,8 @@ static enum tl_status band_read(const struct loading *l, const struct tl_yaml_no
     return status;
 }
 
-static enum tl_status list_read(const struct loading *l, const char *key,
-                                enum tl_status (*read)(const struct loading *,
+static enum tl_status list_read(const struct file_loader *l, const char *key,
+                                enum tl_status (*read)(const struct file_loader *,
                                                        const struct tl_yaml_node *))
 {
     const struct tl_yaml_node *list;
@@ -130,7 +130,7 @@ static int nibble(uint8_t c)
     return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
 }
 
-static enum tl_status validation_read(const struct loading *l)
+static enum tl_status validation_read(const struct file_loader *l)
 {
     const struct tl_yaml_node *node = tl_yaml_get(l->doc.root, "validation");
 
@@ -148,7 +148,7 @@ static enum tl_status validation_read(const struct loading *l)
     return TL_OK;
 }
 
-static enum tl_status features_known(const struct loading *l)
+static enum tl_status features_known(const struct file_loader *l)
 {
     for (uint32_t i = 0; i < l->card->features; i++) {
         uint8_t feature;
@@ -163,7 +163,7 @@ static enum tl_status features_known(const struct loading *l)
     return TL_OK;
 }
 
-static enum tl_status card_read(const struct loading *l)
+static enum tl_status card_read(const struct file_loader *l)
 {
     static const char *const keys[] = {"scorecard", "version", "base", "validation",
                                        "features",  "bands",   NULL};
@@ -197,7 +197,7 @@ static enum tl_status card_read(const struct loading *l)
 
 enum tl_status tl_scorecard_load(struct tl_scorecard *card, const char *path, struct tl_why *why)
 {
-    struct loading l = {.card = card, .why = why};
+    struct file_loader l = {.card = card, .why = why};
     enum tl_status status = tl_yaml_file(&l.doc, path, why);
 
     memset(card, 0, sizeof *card);

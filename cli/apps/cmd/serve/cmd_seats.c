@@ -18,7 +18,7 @@ static const struct tl_opt options[] = {
     {"dir", "DIR", "with --add: the member's directory (default: that of your own key)"},
     TL_OPT_END};
 
-struct adding {
+struct seat_addition {
     char dir[TL_PATH_MAX];
     char path[TL_PATH_MAX]; /* member.txt */
     struct tl_member file;
@@ -28,7 +28,7 @@ struct adding {
     uint8_t keys[TL_MEMBER_KEYS_BYTES];
 };
 
-static bool is_retired(const struct adding *a, const struct tl_member_key *key)
+static bool is_retired(const struct seat_addition *a, const struct tl_member_key *key)
 {
     const struct tl_json *rows = tl_sink_tree_value(a->accounts);
     char hex[2u * TL_PUBKEY_BYTES + 1u];
@@ -60,7 +60,7 @@ static bool is_for_pages(const struct tl_member_key *key)
 }
 
 /* The plan takes all of member.txt, and must not carry another change along. */
-static bool differs_only_in_seats(const struct adding *a)
+static bool differs_only_in_seats(const struct seat_addition *a)
 {
     const struct tl_member *x = &a->file;
     const struct tl_member *y = &a->ledger;
@@ -79,7 +79,8 @@ static bool differs_only_in_seats(const struct adding *a)
     return same;
 }
 
-static enum tl_status read_both(struct adding *a, struct tl_workspace *ws, struct tl_why *why)
+static enum tl_status read_both(struct seat_addition *a, struct tl_workspace *ws,
+                                struct tl_why *why)
 {
     struct tl_arena arena;
     enum tl_status status = tl_staff_list(ws, a->accounts, why);
@@ -102,7 +103,7 @@ static enum tl_status read_both(struct adding *a, struct tl_workspace *ws, struc
 }
 
 /* The seats of removed accounts leave the ledger, which makes room. */
-static enum tl_status write_seats(struct adding *a, uint32_t count, struct tl_why *why)
+static enum tl_status write_seats(struct seat_addition *a, uint32_t count, struct tl_why *why)
 {
     struct tl_buf room = tl_buf(a->keys, sizeof a->keys);
     struct tl_list keys = a->file.keys;
@@ -156,7 +157,7 @@ static enum tl_status await(struct tl_workspace *ws, uint32_t before, struct tl_
 
 static enum tl_status add(struct tl_call *call, uint32_t count, uint32_t before, struct tl_why *why)
 {
-    struct adding *a = tl_mem_new(1, sizeof *a);
+    struct seat_addition *a = tl_mem_new(1, sizeof *a);
     enum tl_status status = TL_OK;
 
     a->accounts = tl_sink_tree();

@@ -39,7 +39,7 @@ static const struct tl_opt options[] = {
     TL_OPT_END};
 
 /* What is asked, made and told. */
-struct making {
+struct init_builder {
     const struct tl_call *call;
     struct tl_owner owner; /* other: a member of the machine's */
     struct tl_first first;
@@ -76,7 +76,7 @@ static bool member_ok(const char *id)
 }
 
 /* Asks until there is a name. */
-static bool member_ask(struct making *m)
+static bool member_ask(struct init_builder *m)
 {
     const char *question = "Your name on the ledger, as others will see it:";
 
@@ -90,7 +90,7 @@ static bool member_ask(struct making *m)
     return false;
 }
 
-static enum tl_status member_read(struct making *m)
+static enum tl_status member_read(struct init_builder *m)
 {
     const struct tl_args *args = &m->call->args;
     enum tl_status status = tl_cmd_words(m->call, 0, 1, "");
@@ -110,7 +110,7 @@ static enum tl_status member_read(struct making *m)
     return TL_ERR_USAGE;
 }
 
-static enum tl_status policy_add(struct making *m, const char *name, struct tl_why *why)
+static enum tl_status policy_add(struct init_builder *m, const char *name, struct tl_why *why)
 {
     enum tl_status status = tl_first_policy_add(&m->first, name, why);
 
@@ -122,7 +122,7 @@ static enum tl_status policy_add(struct making *m, const char *name, struct tl_w
     return TL_OK;
 }
 
-static enum tl_status policies_read(struct making *m, struct tl_why *why)
+static enum tl_status policies_read(struct init_builder *m, struct tl_why *why)
 {
     char answer[TL_PATH_MAX];
     const char *name;
@@ -138,7 +138,7 @@ static enum tl_status policies_read(struct making *m, struct tl_why *why)
     return policy_add(m, answer, why);
 }
 
-static enum tl_status roles_read(struct making *m)
+static enum tl_status roles_read(struct init_builder *m)
 {
     const char *roles = tl_opt_value(&m->call->args, "roles");
 
@@ -149,7 +149,7 @@ static enum tl_status roles_read(struct making *m)
     return TL_ERR_USAGE;
 }
 
-static enum tl_status address_read(struct making *m, struct tl_why *why)
+static enum tl_status address_read(struct init_builder *m, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -164,7 +164,7 @@ static enum tl_status address_read(struct making *m, struct tl_why *why)
     return TL_OK;
 }
 
-static enum tl_status answers_read(struct making *m, struct tl_why *why)
+static enum tl_status answers_read(struct init_builder *m, struct tl_why *why)
 {
     const struct tl_args *args = &m->call->args;
     bool dated = false;
@@ -194,7 +194,7 @@ static enum tl_status answers_read(struct making *m, struct tl_why *why)
 
 /* The service would at once close the days since an earlier first day, which are meant for
  * history. */
-static enum tl_status routine_read(struct making *m, struct tl_why *why)
+static enum tl_status routine_read(struct init_builder *m, struct tl_why *why)
 {
     if (!tl_opt_given(&m->call->args, "dir"))
         tl_owner_system(&m->owner);
@@ -207,7 +207,7 @@ static enum tl_status routine_read(struct making *m, struct tl_why *why)
 
 /* ---- making it ---- */
 
-static enum tl_status dir_choose(struct making *m, struct tl_why *why)
+static enum tl_status dir_choose(struct init_builder *m, struct tl_why *why)
 {
     const char *given = tl_opt_value(&m->call->args, "dir");
 
@@ -221,7 +221,7 @@ static enum tl_status dir_choose(struct making *m, struct tl_why *why)
 }
 
 /* A ledger that did not come to be leaves nothing behind: nobody knows its keys. */
-static enum tl_status member_make(struct making *m, struct tl_why *why)
+static enum tl_status member_make(struct init_builder *m, struct tl_why *why)
 {
     enum tl_status status = tl_owner_begin(&m->owner, why);
 
@@ -237,7 +237,7 @@ static enum tl_status member_make(struct making *m, struct tl_why *why)
     return status;
 }
 
-static enum tl_status node_start(struct making *m, struct tl_why *why)
+static enum tl_status node_start(struct init_builder *m, struct tl_why *why)
 {
     struct tl_node_child node = {.dir = m->dir}; /* systemd's, not ours */
     enum tl_status status;
@@ -279,7 +279,7 @@ static const char *program_typed(const char *program)
     return program;
 }
 
-static void start_text(const struct making *m, char *out, size_t cap)
+static void start_text(const struct init_builder *m, char *out, size_t cap)
 {
     const char *given = tl_opt_value(&m->call->args, "dir");
 
@@ -292,7 +292,7 @@ static void start_text(const struct making *m, char *out, size_t cap)
                        given != NULL ? given : m->member);
 }
 
-static struct tl_json *told(const struct making *m)
+static struct tl_json *told(const struct init_builder *m)
 {
     struct tl_json *row = tl_json_object();
     struct tl_json *policies = tl_json_array();
@@ -319,7 +319,7 @@ static struct tl_json *told(const struct making *m)
 }
 
 /* Commands as this person types them. */
-static void next_steps(const struct making *m, const char *start)
+static void next_steps(const struct init_builder *m, const char *start)
 {
     const char *sudo = m->owner.other && getenv("SUDO_USER") != NULL ? "sudo " : "";
 
@@ -346,7 +346,7 @@ static void next_steps(const struct making *m, const char *start)
                      m->dir);
 }
 
-static void tell(const struct making *m)
+static void tell(const struct init_builder *m)
 {
     static const struct tl_column columns[] = {
         TL_COLUMN("member", "member", MEMBER),
@@ -385,7 +385,7 @@ static void tell(const struct making *m)
     tl_json_free(row);
 }
 
-static enum tl_status run_made(struct making *m, struct tl_why *why)
+static enum tl_status run_made(struct init_builder *m, struct tl_why *why)
 {
     enum tl_status status = dir_choose(m, why);
 
@@ -409,7 +409,7 @@ static enum tl_status run_made(struct making *m, struct tl_why *why)
 
 static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
-    struct making *m = tl_mem_new(1, sizeof *m);
+    struct init_builder *m = tl_mem_new(1, sizeof *m);
     enum tl_status status;
 
     m->call = call;

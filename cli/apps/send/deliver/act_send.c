@@ -50,10 +50,10 @@ static enum tl_status take_letters_turn(const struct tl_send_settings *settings,
 }
 
 /* A pass takes what another has under way for the remains of a crash, also on another machine. */
-static enum tl_status take_machines_turn(struct tl_workspace *ws, struct tl_turns *turns,
+static enum tl_status take_machines_turn(struct tl_workspace *ws, struct tl_customer_turns *turns,
                                          struct tl_why *why)
 {
-    struct tl_turn turn;
+    struct tl_customer_turn turn;
     const enum tl_status status =
         tl_workspace_has_server(ws)
             ? tl_turn_take(&turn, turns, ws, (struct tl_turn_name){"send", NULL},
@@ -143,7 +143,7 @@ static enum tl_status pass(struct tl_office *office, struct tl_send_request *req
     struct tl_send_settings *settings = &office->settings;
     struct findings found = {0};
     enum tl_status status = TL_OK;
-    struct tl_turns *turns = tl_turns_new();
+    struct tl_customer_turns *turns = tl_turns_new();
     int turn = -1;
     int letters_turn = -1;
 

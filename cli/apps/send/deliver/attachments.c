@@ -16,7 +16,7 @@
 #define LISTED_DEBTS_MAX   20u /* wording/compose.h */
 #define LINE_TEXT          1024u
 
-struct attaching {
+struct attacher {
     struct tl_email_file file[INVOICES_MAX + 1u];
     size_t count;
     struct tl_file_bytes invoice[INVOICES_MAX];
@@ -29,7 +29,7 @@ struct attaching {
 
 /* An account number is the user's text, and must not lead out of the folder.  Each source and each
  * creditor has its own numbers, so a shared one may name another customer's file. */
-static bool add_invoice(struct attaching *a, struct tl_office *office, const char *number)
+static bool add_invoice(struct attacher *a, struct tl_office *office, const char *number)
 {
     struct tl_file_bytes *invoice = &a->invoice[a->invoices];
     char *name = a->name[a->invoices];
@@ -57,7 +57,7 @@ static void name_pdf(char out[80], const char *number)
 }
 
 /* The PDF that is kept with the invoice.  A reminder goes out without one that cannot be read. */
-static bool add_stored(struct attaching *a, struct tl_office *office, const struct tl_json *debt)
+static bool add_stored(struct attacher *a, struct tl_office *office, const struct tl_json *debt)
 {
     struct tl_file_bytes *invoice = &a->invoice[a->invoices];
     struct tl_invoice_pdf pdf;
@@ -97,7 +97,7 @@ static void shorten_name(char name[80])
 }
 
 /* False: an invoice is left out. */
-static bool add_invoices(struct attaching *a, struct tl_office *office, const struct tl_json *facts)
+static bool add_invoices(struct attacher *a, struct tl_office *office, const struct tl_json *facts)
 {
     const struct tl_json *debts = tl_json_get(facts, "debts");
     const bool asks = strstr(tl_json_get_str(facts, "step"), "reminder") != NULL ||
@@ -130,7 +130,7 @@ static const char *type_of(const char *name)
 /* An email of staff's own has only what they chose.  A verification is nothing without its
  * documents (12 CFR 1006.38(d)(2)). */
 static enum tl_status attach_own(struct tl_office *office, const struct tl_json *facts,
-                                 struct attaching *a, struct tl_why *why)
+                                 struct attacher *a, struct tl_why *why)
 {
     const struct tl_json *names = tl_json_get(facts, "files");
 
@@ -155,7 +155,7 @@ static enum tl_status attach_own(struct tl_office *office, const struct tl_json 
 /* Plain text needs no font and no room on a page, and has every word.  The tester of a letter must
  * see what would be printed, or why it would not. */
 static enum tl_status attach_page(struct tl_office *office, const struct tl_outbound *message,
-                                  struct attaching *a, struct tl_why *why)
+                                  struct attacher *a, struct tl_why *why)
 {
     const bool spanish = strcmp(office->composed.language, "es") == 0;
     struct tl_email_file *file = &a->file[a->count++];
@@ -180,7 +180,7 @@ static enum tl_status attach_page(struct tl_office *office, const struct tl_outb
 /* The statement stands in for invoices that are missing, and has debts that the email has no room
  * to list. */
 static enum tl_status attach(struct tl_office *office, const struct tl_outbound *message,
-                             struct attaching *a, struct tl_why *why)
+                             struct attacher *a, struct tl_why *why)
 {
     const struct tl_send_settings *settings = &office->settings;
     const struct tl_json *debts = tl_json_get(message->facts, "debts");
@@ -216,7 +216,7 @@ enum tl_status tl_office_write_email(struct tl_office *office, const struct tl_o
     const struct tl_composed *words = &office->composed;
     const bool redirected = to != message->to;
     const bool automated = tl_json_get_bool(message->facts, "automated");
-    struct attaching a = {.count = 0};
+    struct attacher a = {.count = 0};
     char subject[LINE_TEXT];
     struct tl_email email = {.id = message->id,
                              .to = to,
@@ -257,7 +257,7 @@ enum tl_status tl_office_write_email(struct tl_office *office, const struct tl_o
 bool tl_office_document(void *host, const char *invoice, struct tl_bytes *out)
 {
     struct tl_office *office = host;
-    struct attaching a = {.count = 0};
+    struct attacher a = {.count = 0};
     struct tl_file_bytes *file = &a.invoice[0];
     const bool found =
         invoice != NULL

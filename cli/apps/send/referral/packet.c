@@ -14,7 +14,7 @@
 #define BLANK        "______________________________"
 #define DOSSIER_FILE "dossier.html"
 
-struct writing {
+struct packet_writer {
     const struct tl_case_file *file;
     const struct tl_json *statement;
     const char *number;
@@ -37,7 +37,7 @@ static struct tl_json *text_of(const char *format, ...)
     return tl_json_str(text);
 }
 
-static struct tl_json *add_block(struct writing *w, const char *type)
+static struct tl_json *add_block(struct packet_writer *w, const char *type)
 {
     struct tl_json *block = TL_OBJECT(TL_STR("type", type));
 
@@ -45,12 +45,12 @@ static struct tl_json *add_block(struct writing *w, const char *type)
     return block;
 }
 
-static void add_text(struct writing *w, const char *type, struct tl_json *text)
+static void add_text(struct packet_writer *w, const char *type, struct tl_json *text)
 {
     tl_json_set(add_block(w, type), "text", text);
 }
 
-static void begin_part(struct writing *w, const char *title)
+static void begin_part(struct packet_writer *w, const char *title)
 {
     if (tl_json_count(w->blocks) > 0)
         (void)add_block(w, "break");
@@ -70,8 +70,8 @@ static struct tl_json *words_of(const char *const *words, size_t count)
              sizeof((const char *const[]){__VA_ARGS__}) / sizeof(const char *))
 
 /* It takes all three; `header` may be NULL. */
-static struct tl_json *add_table(struct writing *w, struct tl_json *header, struct tl_json *align,
-                                 struct tl_json *rows)
+static struct tl_json *add_table(struct packet_writer *w, struct tl_json *header,
+                                 struct tl_json *align, struct tl_json *rows)
 {
     struct tl_json *table = add_block(w, "table");
 
@@ -87,12 +87,12 @@ static const char *day_of(char out[TL_DATE_WORDS], const struct tl_json *row, co
     return tl_date_words(out, tl_json_get_str(row, key), TL_ENGLISH, false) ? out : "";
 }
 
-static const char *money_of(char out[TL_MONEY_TEXT], const struct writing *w, int64_t minor)
+static const char *money_of(char out[TL_MONEY_TEXT], const struct packet_writer *w, int64_t minor)
 {
     return tl_money_text(out, minor, tl_json_get_int(w->statement, "currency"), TL_MONEY_FULL);
 }
 
-static int64_t owed(const struct writing *w)
+static int64_t owed(const struct packet_writer *w)
 {
     return tl_json_get_int(w->file->suit, "owed_minor");
 }
@@ -105,7 +105,7 @@ static void add_fact(struct tl_json *rows, const char *label, const char *value)
         tl_json_add(rows, CELLS(label, value));
 }
 
-static void add_facts(struct writing *w)
+static void add_facts(struct packet_writer *w)
 {
     static const char *const fields[][2] = {
         {"street", "Street"}, {"street2", ""},    {"city", "City"},  {"state", "State"},
@@ -144,7 +144,7 @@ static struct tl_json *exhibit_line(const struct tl_exhibit *exhibit)
                : text_of("Document %" PRId64 ", %s: a file attached to this PDF", number, name);
 }
 
-static void add_cover(struct writing *w)
+static void add_cover(struct packet_writer *w)
 {
     struct tl_json *items = CELLS("Statement of account", "Draft affidavit", "Notices and messages",
                                   "History and proof");
@@ -163,7 +163,7 @@ static void add_cover(struct writing *w)
 
 /* ---- the statement ---- */
 
-static void add_posting(const struct writing *w, struct tl_json *rows, const char *day,
+static void add_posting(const struct packet_writer *w, struct tl_json *rows, const char *day,
                         const char *what, const int64_t minor[2])
 {
     char money[2][TL_MONEY_TEXT];
@@ -172,7 +172,7 @@ static void add_posting(const struct writing *w, struct tl_json *rows, const cha
                 CELLS(day, what, money_of(money[0], w, minor[0]), money_of(money[1], w, minor[1])));
 }
 
-static void add_statement(struct writing *w)
+static void add_statement(struct packet_writer *w)
 {
     const struct tl_json *postings = tl_json_get(w->statement, "postings");
     const int64_t booked = tl_json_get_int(w->statement, "owed_minor");
@@ -197,7 +197,7 @@ static void add_statement(struct writing *w)
 
 /* ---- the affidavit ---- */
 
-static void add_affidavit(struct writing *w, const char *today)
+static void add_affidavit(struct packet_writer *w, const char *today)
 {
     char money[TL_MONEY_TEXT];
     char day[TL_DATE_WORDS];
@@ -246,7 +246,7 @@ static struct tl_json *printable(const char *text)
     return tl_json_str(copy);
 }
 
-static void add_messages(struct writing *w)
+static void add_messages(struct packet_writer *w)
 {
     const struct tl_json *messages = w->file->messages;
     char day[TL_DATE_WORDS];
@@ -266,7 +266,7 @@ static void add_messages(struct writing *w)
     }
 }
 
-static void add_history(struct writing *w)
+static void add_history(struct packet_writer *w)
 {
     const struct tl_json *model = w->file->dossier.model;
     const struct tl_json *leaves = tl_json_get(model, "leaves");
@@ -307,12 +307,13 @@ static struct tl_json *reference_of(const char *label, const char *value)
 
 static struct tl_json *page_of(const struct tl_case_file *file, const char *number)
 {
-    struct writing w = {.file = file,
-                        .statement = tl_json_get(file->dossier.model, "statement"),
-                        .number = number,
-                        .creditor = file->creditor != NULL ? tl_json_chars(file->creditor) : BLANK,
-                        .debtor = tl_json_get_str(file->person, "name"),
-                        .blocks = tl_json_array()};
+    struct packet_writer w = {.file = file,
+                              .statement = tl_json_get(file->dossier.model, "statement"),
+                              .number = number,
+                              .creditor =
+                                  file->creditor != NULL ? tl_json_chars(file->creditor) : BLANK,
+                              .debtor = tl_json_get_str(file->person, "name"),
+                              .blocks = tl_json_array()};
     struct tl_json *page = tl_json_object();
     struct tl_json *references = tl_json_array();
     char today[TL_DATE_WORDS] = "";

@@ -37,14 +37,14 @@ bool tl_referrals_wait(struct tl_workspace *ws)
 
 /* ---- one packet ---- */
 
-struct packing {
+struct referral_packer {
     struct tl_workspace *ws;
     const char *id;
     const char *number;
     const char *out; /* a new file; NULL: it becomes a document of the case */
 };
 
-static enum tl_status keep(const struct packing *p, struct tl_bytes pdf, struct tl_why *why)
+static enum tl_status keep(const struct referral_packer *p, struct tl_bytes pdf, struct tl_why *why)
 {
     const struct tl_attach_request request = {.case_name.name = p->id,
                                               .kind = "other",
@@ -63,7 +63,7 @@ static enum tl_status keep(const struct packing *p, struct tl_bytes pdf, struct 
 }
 
 /* Any later holder can read a document of the case, and a guest must not learn a rival's rate. */
-static bool shows_commission(const struct packing *p, const struct tl_case_file *file)
+static bool shows_commission(const struct referral_packer *p, const struct tl_case_file *file)
 {
     const struct tl_json *leaves = tl_json_get(file->dossier.model, "leaves");
     struct tl_records *records;
@@ -75,7 +75,7 @@ static bool shows_commission(const struct packing *p, const struct tl_case_file 
            (tl_workspace_records(p->ws, &records, NULL) != TL_OK || tl_guest_rows_any(records));
 }
 
-static enum tl_status pack(const struct packing *p, struct tl_why *why)
+static enum tl_status pack(const struct referral_packer *p, struct tl_why *why)
 {
     struct tl_binder *binder = tl_binder_new();
     struct tl_case_file file;
@@ -103,7 +103,7 @@ enum tl_status tl_suit_packet_act(struct tl_call *call, struct tl_why *why)
 {
     struct tl_sink *sink = tl_sink_tree();
     enum tl_status status = tl_cmd_words(call, 2, 2, "an account number and a file");
-    struct packing p = {.ws = call->ws};
+    struct referral_packer p = {.ws = call->ws};
     struct tl_json *row;
 
     if (status == TL_OK)
@@ -220,8 +220,8 @@ static struct tl_json *refer(struct tl_gate *gate, const struct tl_json *due,
                              const struct attorneys *attorneys)
 {
     struct tl_workspace *ws = gate->ws;
-    const struct packing p = {ws, tl_json_get_str(due, "case"), tl_json_get_str(due, "number"),
-                              NULL};
+    const struct referral_packer p = {ws, tl_json_get_str(due, "case"),
+                                      tl_json_get_str(due, "number"), NULL};
     struct tl_json *row = tl_json_keep(due);
     struct tl_why why = {0};
     bool packed = false;

@@ -28,7 +28,7 @@
 #define ANSWER_WITHIN_S 600
 #define FREE_PORTS_FROM 49152u
 
-struct changing {
+struct run_change {
     const struct tl_changes_host *host;
     const struct tl_round *round;
     enum tl_status loaded;
@@ -135,7 +135,7 @@ static struct tl_json *sending_copy(const struct tl_round *round)
 }
 
 /* While the settings have an error, the last sound copy stays, with the error. */
-static void copies_keep(const struct changing *c)
+static void copies_keep(const struct run_change *c)
 {
     const struct tl_round *round = c->round;
     const bool sound = c->loaded == TL_OK;
@@ -163,7 +163,7 @@ static void copies_keep(const struct changing *c)
     tl_json_free(copy);
 }
 
-static void reload(struct changing *c)
+static void reload(struct run_change *c)
 {
     c->broken = (struct tl_why){0};
     c->loaded = c->host->load(c->host->host, &c->broken);
@@ -174,10 +174,10 @@ static void reload(struct changing *c)
 
 static void finding_add(void *host, const char *finding)
 {
-    tl_run_append(((struct changing *)host)->outcome, " Warning: %s.", finding);
+    tl_run_append(((struct run_change *)host)->outcome, " Warning: %s.", finding);
 }
 
-static enum tl_status test_send(struct changing *c, const char *to, struct tl_why *why)
+static enum tl_status test_send(struct run_change *c, const char *to, struct tl_why *why)
 {
     const struct tl_email words = {
         .to = to,
@@ -210,7 +210,7 @@ static enum tl_status test_send(struct changing *c, const char *to, struct tl_wh
 
 /* The browser is on another machine, where this port most likely has no server that could lead it
  * away from the address that the person must copy. */
-static enum tl_status sign_in_begin(const struct changing *c, struct tl_why *why)
+static enum tl_status sign_in_begin(const struct run_change *c, struct tl_why *why)
 {
     uint16_t chance;
     enum tl_status status;
@@ -222,7 +222,7 @@ static enum tl_status sign_in_begin(const struct changing *c, struct tl_why *why
     return status;
 }
 
-static enum tl_status sign_in_finish(const struct changing *c, const char *address,
+static enum tl_status sign_in_finish(const struct run_change *c, const char *address,
                                      struct tl_why *why)
 {
     const struct tl_email_settings *email = &c->round->settings->email;
@@ -244,7 +244,7 @@ static enum tl_status child_failed(const struct tl_run_result *result, struct tl
     return tl_why_set(why, TL_ERR_IO, "%s", error != NULL ? error : cause);
 }
 
-static void count_say(struct changing *c, const struct tl_json *counts)
+static void count_say(struct run_change *c, const struct tl_json *counts)
 {
     const int64_t waiting = tl_json_get_int(counts, "waiting");
     size_t said = 0;
@@ -266,7 +266,7 @@ static void count_say(struct changing *c, const struct tl_json *counts)
                       tl_json_get_str(counts, "held"));
 }
 
-static enum tl_status count(struct changing *c, struct tl_why *why)
+static enum tl_status count(struct run_change *c, struct tl_why *why)
 {
     struct tl_run_words words = tl_run_words_of("send --dry-run");
     struct tl_run_result *result;
@@ -302,7 +302,7 @@ static void move_see(void *host, const char *list, const struct tl_json *row)
     }
 }
 
-static enum tl_status cases_move(struct changing *c, const char *policy, struct tl_why *why)
+static enum tl_status cases_move(struct run_change *c, const char *policy, struct tl_why *why)
 {
     struct tl_run_words words = tl_run_words_of("policy move --yes");
     const char *whose = strchr(policy, ':') != NULL ? "of its customers " : "";
@@ -330,7 +330,7 @@ static enum tl_status cases_move(struct changing *c, const char *policy, struct 
     return status;
 }
 
-static enum tl_status schedule_change(struct changing *c, const struct tl_setting_change *change,
+static enum tl_status schedule_change(struct run_change *c, const struct tl_setting_change *change,
                                       struct tl_why *why)
 {
     struct tl_workspace *ws = c->host->ws;
@@ -372,7 +372,7 @@ static void policy_see(void *host, const char *list, const struct tl_json *row)
                       tl_json_get_int(row, "denied"));
 }
 
-static void adoption_say(struct changing *c, const struct tl_json *done, const char *policies)
+static void adoption_say(struct run_change *c, const struct tl_json *done, const char *policies)
 {
     tl_run_append(c->outcome, "The ledger has rules %" PRId64 ".%s", tl_json_get_int(done, "rules"),
                   policies);
@@ -385,7 +385,7 @@ static void adoption_say(struct changing *c, const struct tl_json *done, const c
 }
 
 /* TL_ERR_UNREACHABLE: it was interrupted, and the next round goes on with it. */
-static enum tl_status rules_adopt(struct changing *c, const struct tl_json *values,
+static enum tl_status rules_adopt(struct run_change *c, const struct tl_json *values,
                                   struct tl_why *why)
 {
     const char *uptake = tl_json_get_str(values, "shipped_policy");
@@ -439,7 +439,7 @@ static bool is_in_files(const struct tl_setting_change *change)
            setting == TL_SETTING_MODE || setting == TL_SETTING_TEMPLATE;
 }
 
-static enum tl_status settings_begin(struct changing *c, struct tl_why *why)
+static enum tl_status settings_begin(struct run_change *c, struct tl_why *why)
 {
     char dir[TL_PATH_MAX];
     enum tl_status status;
@@ -452,10 +452,10 @@ static enum tl_status settings_begin(struct changing *c, struct tl_why *why)
 }
 
 /* What changes no file of settings, and needs sound ones. */
-static enum tl_status act(struct changing *c, const struct tl_setting_change *change,
+static enum tl_status act(struct run_change *c, const struct tl_setting_change *change,
                           struct tl_why *why)
 {
-    const struct tl_task task = {c->host, change, c->outcome};
+    const struct tl_routine_task task = {c->host, change, c->outcome};
 
     if (is_schedule(change))
         return schedule_change(c, change, why);
@@ -474,7 +474,7 @@ static enum tl_status act(struct changing *c, const struct tl_setting_change *ch
                : test_send(c, tl_json_get_str(change->values, "to"), why);
 }
 
-static enum tl_status carry_out(struct changing *c, const struct tl_setting_change *change,
+static enum tl_status carry_out(struct run_change *c, const struct tl_setting_change *change,
                                 struct tl_why *why)
 {
     enum tl_status status = TL_OK;
@@ -505,7 +505,7 @@ static enum tl_status carry_out(struct changing *c, const struct tl_setting_chan
  */
 static void take(void *host, const struct tl_setting_change *change)
 {
-    struct changing *c = host;
+    struct run_change *c = host;
     struct tl_why why = {0};
     enum tl_status status;
 
@@ -537,7 +537,7 @@ static void take(void *host, const struct tl_setting_change *change)
 
 enum tl_status tl_job_changes(const struct tl_changes_host *host, struct tl_why *why)
 {
-    struct changing c = {.host = host, .round = host->round};
+    struct run_change c = {.host = host, .round = host->round};
 
     reload(&c);
     tl_changes_waiting(c.round->records, take, &c);

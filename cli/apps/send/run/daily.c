@@ -218,7 +218,7 @@ void tl_job_send(const struct tl_round *round, const char *hold)
 
 /* ---- debits ---- */
 
-struct debiting {
+struct daily_debit {
     const struct tl_round *round;
     int64_t waiting;
     bool held; /* one of them, at the gate */
@@ -226,7 +226,7 @@ struct debiting {
 
 static void see_debit(void *host, const char *list, const struct tl_json *row)
 {
-    struct debiting *d = host;
+    struct daily_debit *d = host;
     const int64_t count = tl_json_get_int(row, "debits");
     char key[TL_ROUTINE_TEXT] = "";
     char text[TL_ROUTINE_TEXT] = "";
@@ -247,7 +247,7 @@ static void see_debit(void *host, const char *list, const struct tl_json *row)
 }
 
 /* It is the job's state and no event, so that the next run takes it back. */
-static void waiting_tell(const struct debiting *d)
+static void waiting_tell(const struct daily_debit *d)
 {
     struct tl_routine_job job;
 
@@ -291,7 +291,7 @@ void tl_job_payment_notes(const struct tl_round *round)
 /* The command itself knows what is due, what a missed day left, and what is in a file already. */
 void tl_job_debits(const struct tl_round *round)
 {
-    struct debiting d = {.round = round};
+    struct daily_debit d = {.round = round};
     struct tl_run_words words;
     struct tl_why why = {0};
     char folder[TL_PATH_MAX];

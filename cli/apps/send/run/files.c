@@ -16,7 +16,7 @@
 
 #define PAUSED "reminders, charges, debits and credit reports wait"
 
-struct taking {
+struct file_intake {
     const struct tl_round *round;
     const char *top;
     char done[32]; /* today's tree */
@@ -40,7 +40,7 @@ static bool same_group(const struct tl_inbox_file *a, const struct tl_inbox_file
     return strcmp(a->group, b->group) == 0;
 }
 
-static enum tl_status move(struct taking *t, struct tl_inbox_file *file, const char *from,
+static enum tl_status move(struct file_intake *t, struct tl_inbox_file *file, const char *from,
                            const char *to, const char *note)
 {
     return tl_inbox_move(t->top, file, &(struct tl_inbox_move){from, to, note}, &t->why);
@@ -48,8 +48,8 @@ static enum tl_status move(struct taking *t, struct tl_inbox_file *file, const c
 
 /* Call it before the file moves.  After a crash between the two the key is the same, so the
  * summary has the file once. */
-static void tell(const struct taking *t, const struct tl_inbox_file *file, enum tl_inbox_told told,
-                 const char *words)
+static void tell(const struct file_intake *t, const struct tl_inbox_file *file,
+                 enum tl_inbox_told told, const char *words)
 {
     char key[TL_INBOX_EVENT_TEXT];
     char name[TL_ROUTINE_TEXT];
@@ -94,7 +94,7 @@ static bool replaces(const struct tl_inbox_file *file, const struct tl_inbox_fil
 }
 
 /* A list of an earlier day lacks the payments of the failed one, whenever it was saved. */
-static bool is_older_list(const struct taking *t, const struct tl_inbox_file *file,
+static bool is_older_list(const struct file_intake *t, const struct tl_inbox_file *file,
                           const struct tl_inbox_file *failed)
 {
     const int32_t day =
@@ -103,7 +103,7 @@ static bool is_older_list(const struct taking *t, const struct tl_inbox_file *fi
     return day != 0 && tl_take_list_day(t->round, TL_INBOX_TAKING, file) < day;
 }
 
-static enum tl_status replaced_clear(struct taking *t, const struct tl_inbox_file *file)
+static enum tl_status replaced_clear(struct file_intake *t, const struct tl_inbox_file *file)
 {
     static const char other[] = "it had failed, and a file of the same name replaced it; if that "
                                 "one lacks some of its rows, load them";
@@ -123,7 +123,7 @@ static enum tl_status replaced_clear(struct taking *t, const struct tl_inbox_fil
     return status;
 }
 
-static void note_remove_if_alone(const struct taking *t, const struct tl_inbox_file *note)
+static void note_remove_if_alone(const struct file_intake *t, const struct tl_inbox_file *note)
 {
     char path[TL_PATH_MAX];
     char file[TL_PATH_MAX];
@@ -134,7 +134,7 @@ static void note_remove_if_alone(const struct taking *t, const struct tl_inbox_f
         (void)unlink(path);
 }
 
-static enum tl_status failed_report(struct taking *t)
+static enum tl_status failed_report(struct file_intake *t)
 {
     enum tl_status status = tl_inbox_list(&t->files, t->top, TL_INBOX_FAILED, &t->why);
     const struct tl_inbox_file *first = NULL;
@@ -165,7 +165,7 @@ static enum tl_status failed_report(struct taking *t)
 
 /* ---- taking ---- */
 
-static void wait_for(struct taking *t, enum tl_routine_state state,
+static void wait_for(struct file_intake *t, enum tl_routine_state state,
                      const struct tl_inbox_file *file, const char *cause)
 {
     char path[TL_PATH_MAX];
@@ -177,7 +177,7 @@ static void wait_for(struct taking *t, enum tl_routine_state state,
     tl_run_append(t->job.text, "'%s' is not taken yet, so " PAUSED ": %s", path, cause);
 }
 
-static enum tl_status finish(struct taking *t, struct tl_inbox_file *file,
+static enum tl_status finish(struct file_intake *t, struct tl_inbox_file *file,
                              const struct tl_taken *taken)
 {
     char text[TL_ROUTINE_TEXT] = "";
@@ -202,7 +202,7 @@ static bool goes_with(const struct tl_inbox_file *customers, const struct tl_inb
            !customers->gone && same_group(customers, list);
 }
 
-static bool is_last_list(const struct taking *t, const struct tl_inbox_file *list)
+static bool is_last_list(const struct file_intake *t, const struct tl_inbox_file *list)
 {
     for (const struct tl_inbox_file *at = list + 1; at < t->files.file + t->files.count; at++)
         if (at->kind == TL_INBOX_LIST && same_group(at, list))
@@ -213,7 +213,7 @@ static bool is_last_list(const struct taking *t, const struct tl_inbox_file *lis
 /* A list is read with each customers file of its source, oldest first; the first reading says what
  * it changed.  Those files stay for the source's last list, and for the correction of a failed one.
  */
-static enum tl_status read_with_customers(struct taking *t, struct tl_inbox_file *file,
+static enum tl_status read_with_customers(struct file_intake *t, struct tl_inbox_file *file,
                                           struct tl_taken *taken)
 {
     enum tl_status status = TL_OK;
@@ -247,7 +247,7 @@ static enum tl_status read_with_customers(struct taking *t, struct tl_inbox_file
 }
 
 /* New debts may belong to people whom the ledger knows. */
-static void match_again(const struct taking *t)
+static void match_again(const struct file_intake *t)
 {
     struct tl_routine_job job;
 
@@ -256,7 +256,7 @@ static void match_again(const struct taking *t)
     tl_routine_job_write(t->round->records, TL_JOB_MATCH, &job);
 }
 
-static enum tl_status take_one(struct taking *t, struct tl_inbox_file *file)
+static enum tl_status take_one(struct file_intake *t, struct tl_inbox_file *file)
 {
     struct tl_taken taken = {.as = TL_TAKEN_WHOLE};
     enum tl_status status = move(t, file, "", TL_INBOX_TAKING, NULL);
@@ -276,14 +276,14 @@ static enum tl_status take_one(struct taking *t, struct tl_inbox_file *file)
     return status;
 }
 
-static bool is_stray(const struct taking *t, const struct tl_inbox_file *file)
+static bool is_stray(const struct file_intake *t, const struct tl_inbox_file *file)
 {
     return file->kind == TL_INBOX_STRAY ||
            (file->kind == TL_INBOX_IMPORT && tl_take_import(t->round->plan, file) < 0);
 }
 
 /* Imports go in the order of the settings, and lists in that of their days. */
-static void put_in_order(struct taking *t)
+static void put_in_order(struct file_intake *t)
 {
     size_t lists = 0;
 
@@ -300,7 +300,7 @@ static void put_in_order(struct taking *t)
     tl_inbox_sort(&t->files);
 }
 
-static enum tl_status take_all(struct taking *t)
+static enum tl_status take_all(struct file_intake *t)
 {
     enum tl_status status = TL_OK;
 
@@ -323,7 +323,8 @@ static enum tl_status take_all(struct taking *t)
 
 /* Gives a file that is still being written, or NULL, and the time that it must yet stay as it is.
  * A time in the future comes from a clock that was set back. */
-static const struct tl_inbox_file *unsettled(const struct taking *t, int64_t now_s, int64_t *left_s)
+static const struct tl_inbox_file *unsettled(const struct file_intake *t, int64_t now_s,
+                                             int64_t *left_s)
 {
     const int64_t settle_s = t->round->plan->settle_s;
     const struct tl_inbox_file *found = NULL;
@@ -343,7 +344,7 @@ static const struct tl_inbox_file *unsettled(const struct taking *t, int64_t now
 }
 
 /* One unfinished file keeps all waiting, because it may have to go first. */
-static enum tl_status settle(struct taking *t, bool *settled)
+static enum tl_status settle(struct file_intake *t, bool *settled)
 {
     const struct tl_inbox_file *file = NULL;
     int64_t left_s = 0;
@@ -367,7 +368,7 @@ static enum tl_status settle(struct taking *t, bool *settled)
 }
 
 /* Root's copy of a private file is the usual cause, and chmod mends it where it lies. */
-static bool all_readable(struct taking *t)
+static bool all_readable(struct file_intake *t)
 {
     char path[TL_PATH_MAX];
 
@@ -383,7 +384,7 @@ static bool all_readable(struct taking *t)
     return true;
 }
 
-static enum tl_status prepare(struct taking *t)
+static enum tl_status prepare(struct file_intake *t)
 {
     const struct tl_run_plan *plan = t->round->plan;
     enum tl_status status = tl_drop_folders_make(t->top, &t->why);
@@ -397,7 +398,7 @@ static enum tl_status prepare(struct taking *t)
 
 bool tl_job_files(const struct tl_round *round)
 {
-    struct taking t = {.round = round, .top = round->plan->in, .done = "done/"};
+    struct file_intake t = {.round = round, .top = round->plan->in, .done = "done/"};
     bool settled = false;
     bool elsewhere;
     enum tl_status status;

@@ -34,7 +34,7 @@ const struct tl_yaml_node *tl_setting_node(const struct tl_yaml_node *root, cons
 
 /* ---- the two texts ---- */
 
-static void portal_read(struct tl_rewriting *w)
+static void portal_read(struct tl_settings_rewrite *w)
 {
     static const char first[] = "language: en\n";
     char path[TL_PATH_MAX];
@@ -48,7 +48,7 @@ static void portal_read(struct tl_rewriting *w)
         w->portal = tl_mem_copy(first, strlen(first));
 }
 
-static char **text_of(struct tl_rewriting *w, const char *key)
+static char **text_of(struct tl_settings_rewrite *w, const char *key)
 {
     if (tl_portal_key_of(key) != NULL && w->portal == NULL && w->status == TL_OK)
         portal_read(w);
@@ -56,7 +56,7 @@ static char **text_of(struct tl_rewriting *w, const char *key)
 }
 
 /* The caller's copy of the value after the edits so far: "" of a section, NULL without the key. */
-static char *value_now(struct tl_rewriting *w, const char *key)
+static char *value_now(struct tl_settings_rewrite *w, const char *key)
 {
     char *const *text = text_of(w, key);
     const struct tl_yaml_node *node;
@@ -74,7 +74,7 @@ static char *value_now(struct tl_rewriting *w, const char *key)
     return value;
 }
 
-static bool has(struct tl_rewriting *w, const char *key)
+static bool has(struct tl_settings_rewrite *w, const char *key)
 {
     char *value = value_now(w, key);
     const bool there = value != NULL;
@@ -84,7 +84,7 @@ static bool has(struct tl_rewriting *w, const char *key)
 }
 
 /* An empty value removes the key. */
-static void put(struct tl_rewriting *w, const char *key, const char *value, bool bare)
+static void put(struct tl_settings_rewrite *w, const char *key, const char *value, bool bare)
 {
     char **text = text_of(w, key);
     char section[KEY_TEXT];
@@ -102,7 +102,7 @@ static void put(struct tl_rewriting *w, const char *key, const char *value, bool
                                    w->why);
 }
 
-static void list_put(struct tl_rewriting *w, const char *key, const char *parts)
+static void list_put(struct tl_settings_rewrite *w, const char *key, const char *parts)
 {
     char *list = NULL;
     size_t len = 0;
@@ -124,7 +124,7 @@ static void list_put(struct tl_rewriting *w, const char *key, const char *parts)
     free(list);
 }
 
-static void file_add(struct tl_rewriting *w, struct tl_rewritten_file file)
+static void file_add(struct tl_settings_rewrite *w, struct tl_rewritten_file file)
 {
     size_t at = 0;
 
@@ -136,19 +136,20 @@ static void file_add(struct tl_rewriting *w, struct tl_rewritten_file file)
 
 /* ---- fields ---- */
 
-static const char *asked(const struct tl_rewriting *w, const struct tl_setting_field *field)
+static const char *asked(const struct tl_settings_rewrite *w, const struct tl_setting_field *field)
 {
     return tl_json_get_chars(w->change->values, tl_setting_field_name(field));
 }
 
-static void refuse(struct tl_rewriting *w, const struct tl_setting_field *field, const char *cause)
+static void refuse(struct tl_settings_rewrite *w, const struct tl_setting_field *field,
+                   const char *cause)
 {
     if (w->status == TL_OK)
         w->status = tl_setting_field_refuse(field, cause, w->why);
 }
 
 /* A value that is the default leaves the file, as if nobody had set it. */
-static void field_put(struct tl_rewriting *w, const struct tl_setting_field *field,
+static void field_put(struct tl_settings_rewrite *w, const struct tl_setting_field *field,
                       const char *text)
 {
     if (field->kind == TL_ENTER_SECRET) {
@@ -167,7 +168,7 @@ static void field_put(struct tl_rewriting *w, const struct tl_setting_field *fie
 }
 
 /* The sender reads a provider's description, so a shipped one is written before the check. */
-static void fixed_put(struct tl_rewriting *w, const struct tl_setting_field *field)
+static void fixed_put(struct tl_settings_rewrite *w, const struct tl_setting_field *field)
 {
     char path[TL_PATH_MAX];
 
@@ -180,14 +181,14 @@ static void fixed_put(struct tl_rewriting *w, const struct tl_setting_field *fie
             w->status = tl_file_write(path, tl_bytes_str(file->text), TL_FILE_PUBLIC, w->why);
 }
 
-static bool is_on(struct tl_rewriting *w, const struct tl_setting_field *switch_field)
+static bool is_on(struct tl_settings_rewrite *w, const struct tl_setting_field *switch_field)
 {
     const char *text = asked(w, switch_field);
 
     return text != NULL ? strcmp(text, "true") == 0 : has(w, switch_field->key);
 }
 
-static void field_edit(struct tl_rewriting *w, const struct tl_setting_form *form,
+static void field_edit(struct tl_settings_rewrite *w, const struct tl_setting_form *form,
                        const struct tl_setting_field *field)
 {
     const struct tl_setting_field *above = tl_setting_field_switch(form, field);
@@ -208,7 +209,7 @@ static void field_edit(struct tl_rewriting *w, const struct tl_setting_form *for
         field_put(w, field, text);
 }
 
-static void switch_edit(struct tl_rewriting *w, const struct tl_setting_field *field)
+static void switch_edit(struct tl_settings_rewrite *w, const struct tl_setting_field *field)
 {
     char *value;
 
@@ -235,8 +236,8 @@ static const char *quote_of(const struct tl_setting_field *field, const char *se
     return NULL;
 }
 
-static void reword(struct tl_rewriting *w, const struct tl_setting_field *field, const char *cause,
-                   const char *quote)
+static void reword(struct tl_settings_rewrite *w, const struct tl_setting_field *field,
+                   const char *cause, const char *quote)
 {
     char plain[TL_WHY_MAX];
 
@@ -260,7 +261,7 @@ static const struct tl_setting_field *field_at(const struct tl_setting_form *for
 }
 
 /* A reader's sentence begins with the file, line and column. */
-void tl_form_blame(struct tl_rewriting *w, const struct tl_yaml *doc)
+void tl_form_blame(struct tl_settings_rewrite *w, const struct tl_yaml *doc)
 {
     const struct tl_setting_form *form = tl_change_form(w->change);
     const char *place = strchr(w->why->text, ':');
@@ -286,7 +287,7 @@ void tl_form_blame(struct tl_rewriting *w, const struct tl_yaml *doc)
 
 /* ---- what the sender's reader does not check ---- */
 
-static void cards_check(struct tl_rewriting *w, const struct tl_setting_form *form,
+static void cards_check(struct tl_settings_rewrite *w, const struct tl_setting_form *form,
                         struct tl_fields *portal)
 {
     struct tl_processor *processor = tl_processor_parse(portal, portal->doc.root);
@@ -307,7 +308,7 @@ static void cards_check(struct tl_rewriting *w, const struct tl_setting_form *fo
     tl_processor_free(processor);
 }
 
-static void portal_check(struct tl_rewriting *w, const struct tl_setting_form *form)
+static void portal_check(struct tl_settings_rewrite *w, const struct tl_setting_form *form)
 {
     struct tl_fields portal;
 
@@ -328,7 +329,7 @@ static void portal_check(struct tl_rewriting *w, const struct tl_setting_form *f
     file_add(w, (struct tl_rewritten_file){TL_PORTAL_SETTINGS, w->portal, TL_FILE_PUBLIC});
 }
 
-static void debits_check(struct tl_rewriting *w, const struct tl_setting_field *field)
+static void debits_check(struct tl_settings_rewrite *w, const struct tl_setting_field *field)
 {
     struct tl_originator originator = {.set = false};
 
@@ -338,7 +339,7 @@ static void debits_check(struct tl_rewriting *w, const struct tl_setting_field *
         refuse(w, field, "first save your details for ACH or SEPA");
 }
 
-void tl_form_edit(struct tl_rewriting *w)
+void tl_form_edit(struct tl_settings_rewrite *w)
 {
     const struct tl_setting_form *form = tl_change_form(w->change);
 
@@ -362,7 +363,7 @@ void tl_form_edit(struct tl_rewriting *w)
 
 /* A backup has all of the member's keys and passwords, so no page can replace the key that opens
  * it. */
-void tl_backup_key_edit(struct tl_rewriting *w)
+void tl_backup_key_edit(struct tl_settings_rewrite *w)
 {
     static const char machine[] = TL_MACHINE_MEMBERS "/";
     char folder[TL_PATH_MAX + sizeof TL_MACHINE_BACKUPS] = "backups";

@@ -10,7 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum tl_status tl_joining_change(const struct tl_task *t, struct tl_why *why)
+enum tl_status tl_joining_change(const struct tl_routine_task *t, struct tl_why *why)
 {
     const struct tl_json *values = t->change->values;
     const char *name = tl_json_get_str(values, "member");
@@ -34,12 +34,12 @@ enum tl_status tl_joining_change(const struct tl_task *t, struct tl_why *why)
     return status;
 }
 
-enum tl_status tl_placing_task(const struct tl_task *t, struct tl_why *why)
+enum tl_status tl_placing_task(const struct tl_routine_task *t, struct tl_why *why)
 {
     char said[TL_PLACING_TEXT];
     struct tl_why fault = {0};
     const enum tl_status status =
-        tl_policies_place(t->host->ws, &(struct tl_placing){.agency = NULL}, said, &fault);
+        tl_policies_place(t->host->ws, &(struct tl_policy_placement){.agency = NULL}, said, &fault);
 
     tl_run_append(t->outcome, "%s", said);
     return status == TL_OK

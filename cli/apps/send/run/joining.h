@@ -7,9 +7,9 @@
 #include <sys/types.h>
 
 /* Carries out TL_SETTING_JOINING. */
-TL_MUST_USE enum tl_status tl_joining_change(const struct tl_task *t, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_joining_change(const struct tl_routine_task *t, struct tl_why *why);
 /* The task `placing`. */
-TL_MUST_USE enum tl_status tl_placing_task(const struct tl_task *t, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_placing_task(const struct tl_routine_task *t, struct tl_why *why);
 
 /* While an invitation or approval is open, this keeps a child running that follows it, because a
  * round can be too long for a machine that waits.  *child is 0 without one.  It ends with the

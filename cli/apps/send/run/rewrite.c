@@ -20,20 +20,21 @@
 
 enum { SMTP, MAILBOX, CLIENT }; /* the slots of their passwords */
 
-static void refuse(struct tl_rewriting *w, const char *text)
+static void refuse(struct tl_settings_rewrite *w, const char *text)
 {
     if (w->status == TL_OK)
         w->status = tl_why_set(w->why, TL_ERR_USAGE, "%s", text);
 }
 
 /* NULL: the change leaves it. */
-static const char *asked(const struct tl_rewriting *w, const char *key)
+static const char *asked(const struct tl_settings_rewrite *w, const char *key)
 {
     return tl_json_chars(tl_json_get(w->change->values, key));
 }
 
 /* As the file has it, or "". */
-static const char *written(const struct tl_rewriting *w, const char *section, const char *key)
+static const char *written(const struct tl_settings_rewrite *w, const char *section,
+                           const char *key)
 {
     const struct tl_yaml_node *root = w->old.doc.root;
     const struct tl_yaml_node *map = section != NULL ? tl_yaml_get(root, section) : root;
@@ -44,7 +45,8 @@ static const char *written(const struct tl_rewriting *w, const char *section, co
 }
 
 /* An empty value removes the key; NULL leaves it. */
-static void put(struct tl_rewriting *w, const char *section, const char *key, const char *value)
+static void put(struct tl_settings_rewrite *w, const char *section, const char *key,
+                const char *value)
 {
     if (w->status == TL_OK && value != NULL && strcmp(value, written(w, section, key)) != 0)
         w->status =
@@ -56,12 +58,12 @@ static void put(struct tl_rewriting *w, const char *section, const char *key, co
 
 /* ---- the mail server ---- */
 
-static const char *email_now(const struct tl_rewriting *w, const char *key)
+static const char *email_now(const struct tl_settings_rewrite *w, const char *key)
 {
     return asked(w, key) != NULL ? asked(w, key) : written(w, "email", key);
 }
 
-static bool email_differs(const struct tl_rewriting *w, const char *key)
+static bool email_differs(const struct tl_settings_rewrite *w, const char *key)
 {
     return strcmp(email_now(w, key), written(w, "email", key)) != 0;
 }
@@ -78,7 +80,7 @@ static bool is_folder(const char *url)
 
 /* A saved password goes only to the server and user for which it was typed.  Otherwise whoever can
  * ask for a change could have it sent to a server of their own. */
-static void smtp_edit(struct tl_rewriting *w)
+static void smtp_edit(struct tl_settings_rewrite *w)
 {
     const char *user = email_now(w, "user");
 
@@ -96,7 +98,7 @@ static void smtp_edit(struct tl_rewriting *w)
 }
 
 /* Without a user of its own, the mailbox has that of the mail server. */
-static const char *mailbox_user(const struct tl_rewriting *w)
+static const char *mailbox_user(const struct tl_settings_rewrite *w)
 {
     const bool shared =
         asked(w, "mailbox_user") == NULL &&
@@ -106,7 +108,7 @@ static const char *mailbox_user(const struct tl_rewriting *w)
                                                              : email_now(w, "mailbox_user");
 }
 
-static void mailbox_edit(struct tl_rewriting *w)
+static void mailbox_edit(struct tl_settings_rewrite *w)
 {
     const char *mailbox = email_now(w, "mailbox");
     const char *file = written(w, "email", "mailbox_password_file");
@@ -133,7 +135,7 @@ static void mailbox_edit(struct tl_rewriting *w)
 
 /* Removes all that names a server or logs in to one, so that neither a password nor a token meets a
  * server that it was not meant for.  What follows sees the file as it is then. */
-static void servers_forget(struct tl_rewriting *w)
+static void servers_forget(struct tl_settings_rewrite *w)
 {
     static const char *const keys[] = {"login",
                                        "client_id",
@@ -163,7 +165,7 @@ static void servers_forget(struct tl_rewriting *w)
 }
 
 /* With the same provider, what an operator has overridden stays. */
-static void login_edit(struct tl_rewriting *w)
+static void login_edit(struct tl_settings_rewrite *w)
 {
     const char *secret = asked(w, "client_password");
 
@@ -183,7 +185,7 @@ static void login_edit(struct tl_rewriting *w)
     }
 }
 
-static void mail_edit(struct tl_rewriting *w)
+static void mail_edit(struct tl_settings_rewrite *w)
 {
     const char *login = written(w, "email", "login");
 
@@ -198,7 +200,7 @@ static void mail_edit(struct tl_rewriting *w)
     mailbox_edit(w);
 }
 
-static void edit(struct tl_rewriting *w)
+static void edit(struct tl_settings_rewrite *w)
 {
     const enum tl_setting setting = w->change->setting;
     const char *mode = tl_json_get_str(w->change->values, "mode");
@@ -225,7 +227,7 @@ static void edit(struct tl_rewriting *w)
 
 /* ---- the checks of the sender ---- */
 
-static void live_check(struct tl_rewriting *w, const struct tl_send_settings *settings,
+static void live_check(struct tl_settings_rewrite *w, const struct tl_send_settings *settings,
                        const struct tl_sender *sender)
 {
     if (!settings->live || (w->change->setting != TL_SETTING_MODE && asked(w, "address") == NULL &&
@@ -237,7 +239,7 @@ static void live_check(struct tl_rewriting *w, const struct tl_send_settings *se
         refuse(w, "messages need a mail server; set it up first");
 }
 
-static void wording_check(struct tl_rewriting *w, const char *folder,
+static void wording_check(struct tl_settings_rewrite *w, const char *folder,
                           const struct tl_sender *sender)
 {
     const char *file = w->change->subject;
@@ -257,7 +259,7 @@ static void wording_check(struct tl_rewriting *w, const char *folder,
     tl_json_free(texts);
 }
 
-static void check(struct tl_rewriting *w, struct tl_send_settings *settings)
+static void check(struct tl_settings_rewrite *w, struct tl_send_settings *settings)
 {
     struct tl_json *letterhead = tl_wording_read(w->round->records);
     struct tl_run_plan *plan = tl_mem_new(1, sizeof *plan);
@@ -280,7 +282,7 @@ static void check(struct tl_rewriting *w, struct tl_send_settings *settings)
 
 /* ---- writing ---- */
 
-static bool path_make(struct tl_rewriting *w, char out[TL_PATH_MAX], const char *folder,
+static bool path_make(struct tl_settings_rewrite *w, char out[TL_PATH_MAX], const char *folder,
                       const char *name)
 {
     if (w->status == TL_OK && !tl_path_join(out, TL_PATH_MAX, folder, name))
@@ -288,7 +290,7 @@ static bool path_make(struct tl_rewriting *w, char out[TL_PATH_MAX], const char 
     return w->status == TL_OK;
 }
 
-static void template_write(struct tl_rewriting *w, const char *folder)
+static void template_write(struct tl_settings_rewrite *w, const char *folder)
 {
     const char *text = asked(w, "text");
     char path[TL_PATH_MAX];
@@ -309,7 +311,7 @@ static void template_write(struct tl_rewriting *w, const char *folder)
 }
 
 /* A link stays a link. */
-static void settings_write(struct tl_rewriting *w)
+static void settings_write(struct tl_settings_rewrite *w)
 {
     char *real = realpath(w->round->config, NULL);
 
@@ -321,7 +323,7 @@ static void settings_write(struct tl_rewriting *w)
 
 /* Passwords come first, so that a new server never meets an old one, and go back after a failure.
  * After a crash, the change is made again before anything is sent. */
-static void files_write(struct tl_rewriting *w, bool edited)
+static void files_write(struct tl_settings_rewrite *w, bool edited)
 {
     struct tl_file_bytes before[TL_REWRITE_FILES] = {{NULL, 0}};
     char path[TL_REWRITE_FILES][TL_PATH_MAX];
@@ -346,7 +348,7 @@ static void files_write(struct tl_rewriting *w, bool edited)
     }
 }
 
-static void rewrite(struct tl_rewriting *w, const char *was)
+static void rewrite(struct tl_settings_rewrite *w, const char *was)
 {
     struct tl_send_settings settings = {.live = false};
 
@@ -365,7 +367,7 @@ static void rewrite(struct tl_rewriting *w, const char *was)
 enum tl_status tl_settings_rewrite(const struct tl_round *round,
                                    const struct tl_setting_change *change, struct tl_why *why)
 {
-    struct tl_rewriting w = {.round = round, .change = change, .why = why};
+    struct tl_settings_rewrite w = {.round = round, .change = change, .why = why};
     char *was = NULL;
     size_t len = 0;
 

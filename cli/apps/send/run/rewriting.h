@@ -10,7 +10,7 @@
 
 #define TL_REWRITE_FILES 6u
 
-struct tl_rewriting {
+struct tl_settings_rewrite {
     const struct tl_round *round;
     const struct tl_setting_change *change;
     char folder[TL_PATH_MAX]; /* of the settings */
@@ -29,10 +29,10 @@ struct tl_rewriting {
 };
 
 /* form_edit.c.  tl_form_edit makes the edits of a declared form (settings/forms.h). */
-void tl_form_edit(struct tl_rewriting *w);
+void tl_form_edit(struct tl_settings_rewrite *w);
 /* After the sender has refused `doc`: rewords the failure so that it names the form's field. */
-void tl_form_blame(struct tl_rewriting *w, const struct tl_yaml *doc);
-void tl_backup_key_edit(struct tl_rewriting *w);
+void tl_form_blame(struct tl_settings_rewrite *w, const struct tl_yaml *doc);
+void tl_backup_key_edit(struct tl_settings_rewrite *w);
 
 /* The node of a key such as run.backup.keep, or NULL.  The root may be NULL. */
 const struct tl_yaml_node *tl_setting_node(const struct tl_yaml_node *root, const char *key);

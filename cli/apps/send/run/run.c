@@ -422,10 +422,11 @@ static enum tl_status lead(struct routine *r, struct tl_why *broken)
 }
 
 /* While it waits, the other machine must know of the files that this one has yet to take. */
-static enum tl_status turn_take(struct routine *r, struct tl_turns *turns, struct tl_why *why)
+static enum tl_status turn_take(struct routine *r, struct tl_customer_turns *turns,
+                                struct tl_why *why)
 {
     const uint64_t until_ms = tl_clock_mono_ms() + r->ws->config.timeout_ms;
-    struct tl_turn turn;
+    struct tl_customer_turn turn;
     enum tl_status status;
 
     if (r->loaded != NULL || load(r, &(struct tl_why){0}) == TL_OK)
@@ -449,7 +450,7 @@ static bool has_shared_hold(const struct routine *r)
 static enum tl_status round_do(struct routine *r, struct tl_why *why)
 {
     struct tl_round *round = &r->round;
-    struct tl_turns *turns = tl_turns_new();
+    struct tl_customer_turns *turns = tl_turns_new();
     struct tl_why broken = {0};
     enum tl_status status = r->shared ? turn_take(r, turns, why) : TL_OK;
     enum tl_status loaded = TL_OK;

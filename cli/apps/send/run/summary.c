@@ -27,7 +27,7 @@
 
 enum section { SAFETY, FAILED, PERSON, CAME_IN, WENT_OUT, BLOCKED, PASSED, AHEAD, TRIED, SECTIONS };
 
-struct writing {
+struct summary_writer {
     const struct tl_round *round;
     struct tl_json *lines[SECTIONS]; /* arrays of {text, page} */
     bool node_up;
@@ -35,7 +35,7 @@ struct writing {
     int64_t steps_waiting; /* for their day or hour, which needs nobody */
 };
 
-static void add(struct writing *w, enum section section, const char *text, const char *page)
+static void add(struct summary_writer *w, enum section section, const char *text, const char *page)
 {
     struct tl_json *line = tl_json_object();
     char *plain = tl_mem_copy(text, strlen(text));
@@ -49,7 +49,7 @@ static void add(struct writing *w, enum section section, const char *text, const
 
 /* ---- from the records ---- */
 
-static bool fails_now(const struct writing *w, const char *name)
+static bool fails_now(const struct summary_writer *w, const char *name)
 {
     struct tl_routine_job job;
 
@@ -57,7 +57,7 @@ static bool fails_now(const struct writing *w, const char *name)
     return job.state == TL_ROUTINE_FAILED;
 }
 
-static void events_add(struct writing *w, enum tl_routine_topic topic, enum section section)
+static void events_add(struct summary_writer *w, enum tl_routine_topic topic, enum section section)
 {
     struct tl_json *rows = tl_routine_events(w->round->records, topic);
 
@@ -76,7 +76,7 @@ static void events_add(struct writing *w, enum tl_routine_topic topic, enum sect
     tl_json_free(rows);
 }
 
-static void sent_add(struct writing *w)
+static void sent_add(struct summary_writer *w)
 {
     char text[TL_ROUTINE_TEXT] = "since the last summary:";
     bool any = false;
@@ -96,7 +96,7 @@ static void sent_add(struct writing *w)
 }
 
 /* `tally send status` says better what sending needs. */
-static void problems_add(struct writing *w)
+static void problems_add(struct summary_writer *w)
 {
     struct tl_json *rows = tl_routine_problems(w->round->records);
 
@@ -111,7 +111,7 @@ static void problems_add(struct writing *w)
 /* ---- from the commands ---- */
 
 /* Gives the rest of the result, or NULL after a failure, which it reports. */
-static struct tl_json *ask(struct writing *w, struct tl_run_words words,
+static struct tl_json *ask(struct summary_writer *w, struct tl_run_words words,
                            struct tl_rows_visitor visitor)
 {
     struct tl_run_result *result = tl_round_call(w->round, &words, visitor);
@@ -137,7 +137,8 @@ static void count_row(void *count, const char *list, const struct tl_json *row)
     ++*(int64_t *)count;
 }
 
-static void count_add(struct writing *w, const char *command, const char *what, const char *page)
+static void count_add(struct summary_writer *w, const char *command, const char *what,
+                      const char *page)
 {
     char text[TL_ROUTINE_TEXT] = "";
     int64_t count = 0;
@@ -148,7 +149,8 @@ static void count_add(struct writing *w, const char *command, const char *what, 
         add(w, PERSON, text, page);
 }
 
-static void report_ask(struct writing *w, const char *command, struct tl_rows_visitor visitor)
+static void report_ask(struct summary_writer *w, const char *command,
+                       struct tl_rows_visitor visitor)
 {
     struct tl_run_words words = tl_run_words_of(command);
 
@@ -156,7 +158,7 @@ static void report_ask(struct writing *w, const char *command, struct tl_rows_vi
     tl_json_free(ask(w, words, visitor));
 }
 
-static void money_add(struct writing *w)
+static void money_add(struct summary_writer *w)
 {
     struct tl_json *sums = tl_json_array();
     struct tl_json *lines;
@@ -203,7 +205,7 @@ static bool is_told_elsewhere(const struct tl_round *round, const char *kind)
     return strcmp(kind, "debit") == 0 && round->plan->debits;
 }
 
-static void work_add(struct writing *w)
+static void work_add(struct summary_writer *w)
 {
     struct kinds kinds = {.count = {0}};
     char text[TL_ROUTINE_TEXT] = "on the work list:";
@@ -256,7 +258,7 @@ static const char *page_of(const char *topic)
 }
 
 /* A stop that has begun is in the status. */
-static void stops_add(struct writing *w)
+static void stops_add(struct summary_writer *w)
 {
     struct tl_json *stops = tl_stops_ahead(w->round->records, w->round->today);
 
@@ -278,11 +280,11 @@ static void see_sending(void *host, const char *list, const struct tl_json *row)
         strcmp(topic, "calls") == 0 || strcmp(topic, "push") == 0 ||
         strcmp(topic, "letters_written") == 0)
         return;
-    if (((struct writing *)host)->messages_held &&
+    if (((struct summary_writer *)host)->messages_held &&
         (strcmp(topic, "held") == 0 || strcmp(topic, "stopped") == 0))
         return;
     if (strcmp(topic, "waiting") == 0) {
-        ((struct writing *)host)->steps_waiting += tl_json_get_int(row, "count");
+        ((struct summary_writer *)host)->steps_waiting += tl_json_get_int(row, "count");
         return;
     }
     add(host,
@@ -294,7 +296,7 @@ static void see_sending(void *host, const char *list, const struct tl_json *row)
 }
 
 /* The sender's status tells of a channel. */
-static void holds_add(struct writing *w)
+static void holds_add(struct summary_writer *w)
 {
     struct tl_why why = {0};
     struct tl_json *rows;
@@ -315,7 +317,7 @@ static void holds_add(struct writing *w)
     tl_json_free(rows);
 }
 
-static void sending_add(struct writing *w)
+static void sending_add(struct summary_writer *w)
 {
     char text[TL_ROUTINE_TEXT] = "";
 
@@ -330,7 +332,7 @@ static void sending_add(struct writing *w)
         add(w, WENT_OUT, text, "/outbox");
 }
 
-static void node_add(struct writing *w)
+static void node_add(struct summary_writer *w)
 {
     struct tl_json *status = ask(w, tl_run_words_of("status"), TL_RUN_NO_ROWS);
     const int64_t backup_s = tl_json_get_int(tl_json_get(status, "counters"), "backup_made_s");
@@ -360,7 +362,7 @@ static void node_add(struct writing *w)
     tl_json_free(status);
 }
 
-static void debit_files_add(struct writing *w)
+static void debit_files_add(struct summary_writer *w)
 {
     char folder[TL_PATH_MAX];
     char text[TL_ROUTINE_TEXT] = "";
@@ -381,7 +383,7 @@ static void debit_files_add(struct writing *w)
         add(w, PERSON, text, "/money/debit-files");
 }
 
-static void customers_add(struct writing *w)
+static void customers_add(struct summary_writer *w)
 {
     struct tl_inbox_files files = {0};
     struct tl_why ignored = {0}; /* the job that takes files reports it */
@@ -399,7 +401,7 @@ static void customers_add(struct writing *w)
     tl_mem_free(files.file);
 }
 
-static void experiments_add(struct writing *w)
+static void experiments_add(struct summary_writer *w)
 {
     struct tl_json *news = NULL;
     struct tl_why why = {0};
@@ -452,7 +454,7 @@ static void section_print(FILE *to, const char *pages, const char *title,
         (void)fprintf(to, "- and %zu more\n", count - LINES_MAX);
 }
 
-static void print(struct tl_summary *summary, const struct writing *w)
+static void print(struct tl_summary *summary, const struct summary_writer *w)
 {
     static const char *const titles[] = {"READ NOW",
                                          "FAILED",
@@ -489,7 +491,7 @@ static void print(struct tl_summary *summary, const struct writing *w)
 
 void tl_summary_write(struct tl_summary *summary, const struct tl_round *round)
 {
-    struct writing w = {.round = round};
+    struct summary_writer w = {.round = round};
 
     for (size_t i = 0; i < SECTIONS; i++)
         w.lines[i] = tl_json_array();

@@ -31,7 +31,7 @@
 
 /* ---- servers ---- */
 
-static enum tl_status provider_try(const struct tl_task *t, struct tl_why *why)
+static enum tl_status provider_try(const struct tl_routine_task *t, struct tl_why *why)
 {
     struct tl_provider *provider = t->host->round->settings->provider;
 
@@ -43,7 +43,7 @@ static enum tl_status provider_try(const struct tl_task *t, struct tl_why *why)
     return tl_provider_try(provider, why);
 }
 
-static enum tl_status portal_open(const struct tl_task *t, struct tl_fields *fields,
+static enum tl_status portal_open(const struct tl_routine_task *t, struct tl_fields *fields,
                                   struct tl_why *why)
 {
     char path[TL_PATH_MAX];
@@ -53,7 +53,7 @@ static enum tl_status portal_open(const struct tl_task *t, struct tl_fields *fie
     return tl_fields_open(fields, path, why);
 }
 
-static enum tl_status portal_try(const struct tl_task *t, struct tl_why *why)
+static enum tl_status portal_try(const struct tl_routine_task *t, struct tl_why *why)
 {
     struct tl_site_answer answer;
     struct tl_site site;
@@ -75,7 +75,7 @@ static enum tl_status portal_try(const struct tl_task *t, struct tl_why *why)
         answer.end == TL_PROBE_ANSWERED ? "something else is at that address" : answer.cause);
 }
 
-static enum tl_status doctor_probe(const struct tl_task *t, struct tl_why *why)
+static enum tl_status doctor_probe(const struct tl_routine_task *t, struct tl_why *why)
 {
     struct tl_doctor doctor;
     enum tl_status status = tl_doctor_init(&doctor, t->host->ws, why);
@@ -88,7 +88,7 @@ static enum tl_status doctor_probe(const struct tl_task *t, struct tl_why *why)
     return status;
 }
 
-static enum tl_status cards_try(const struct tl_task *t, struct tl_why *why)
+static enum tl_status cards_try(const struct tl_routine_task *t, struct tl_why *why)
 {
     struct tl_fields fields = {.status = TL_OK};
     struct tl_processor *processor;
@@ -113,7 +113,7 @@ static enum tl_status cards_try(const struct tl_task *t, struct tl_why *why)
     return status;
 }
 
-static enum tl_status bureaus_try(const struct tl_task *t, struct tl_why *why)
+static enum tl_status bureaus_try(const struct tl_routine_task *t, struct tl_why *why)
 {
     tl_run_append(t->outcome, "Each server has its host key, and accepts your login.");
     return tl_metro2_servers_try(&t->host->round->plan->metro2, why);
@@ -177,7 +177,8 @@ static bool handout_copy(int from, const char *path)
     return close(to) == 0 && got == 0;
 }
 
-static enum tl_status hand_out(const struct tl_task *t, const char *backup, struct tl_why *why)
+static enum tl_status hand_out(const struct tl_routine_task *t, const char *backup,
+                               struct tl_why *why)
 {
     const int from = open(backup, O_RDONLY | O_CLOEXEC);
     const char *slash = strrchr(backup, '/');
@@ -201,7 +202,7 @@ static enum tl_status hand_out(const struct tl_task *t, const char *backup, stru
     return status;
 }
 
-static enum tl_status back_up(const struct tl_task *t, struct tl_why *why)
+static enum tl_status back_up(const struct tl_routine_task *t, struct tl_why *why)
 {
     struct tl_round round = *t->host->round;
     struct tl_routine_job job;
@@ -220,7 +221,7 @@ static enum tl_status back_up(const struct tl_task *t, struct tl_why *why)
 
 /* ---- state rule tables ---- */
 
-static enum tl_status tables_decide(const struct tl_task *t, struct tl_why *why)
+static enum tl_status tables_decide(const struct tl_routine_task *t, struct tl_why *why)
 {
     const char *value = tl_json_get_str(t->change->values, "value");
     const struct tl_state_adoption adoption = {strcmp(value, "all") != 0 ? value : NULL, true};
@@ -240,7 +241,7 @@ static enum tl_status tables_decide(const struct tl_task *t, struct tl_why *why)
 
 /* ---- debits ---- */
 
-static enum tl_status debit_file_delete(const struct tl_task *t, struct tl_why *why)
+static enum tl_status debit_file_delete(const struct tl_routine_task *t, struct tl_why *why)
 {
     const char *name = tl_json_get_str(t->change->values, "value");
     char path[TL_PATH_MAX];
@@ -255,7 +256,7 @@ static enum tl_status debit_file_delete(const struct tl_task *t, struct tl_why *
 }
 
 /* The library's sentence begins with the setting's name in quotes. */
-enum tl_status tl_originator_change(const struct tl_task *t, struct tl_why *why)
+enum tl_status tl_originator_change(const struct tl_routine_task *t, struct tl_why *why)
 {
     const struct tl_setting_form *form = tl_change_form(t->change);
     struct tl_named_value values[DEBIT_FIELDS];
@@ -282,16 +283,16 @@ enum tl_status tl_originator_change(const struct tl_task *t, struct tl_why *why)
 
 /* ---- all tasks ---- */
 
-static enum tl_status dropped_file_resolve(const struct tl_task *t, struct tl_why *why)
+static enum tl_status dropped_file_resolve(const struct tl_routine_task *t, struct tl_why *why)
 {
     return tl_dropped_relay_task(t->host->ws, t->host->round->plan->in, t->change, why);
 }
 
-enum tl_status tl_task_do(const struct tl_task *t, struct tl_why *why)
+enum tl_status tl_task_do(const struct tl_routine_task *t, struct tl_why *why)
 {
     static const struct {
         const char *name;
-        enum tl_status (*act)(const struct tl_task *t, struct tl_why *why);
+        enum tl_status (*act)(const struct tl_routine_task *t, struct tl_why *why);
     } tasks[] = {{"provider-test", provider_try},
                  {"portal-test", portal_try},
                  {"cards-test", cards_try},

@@ -8,12 +8,12 @@
 #include <string.h>
 #include <strings.h>
 
-struct gathering {
+struct argument_collector {
     struct tl_api_request *r;
     bool sound;
 };
 
-static bool is_free(struct gathering *g, const char *name)
+static bool is_free(struct argument_collector *g, const char *name)
 {
     if (g->sound && tl_route_has(g->r->route, name))
         g->sound = tl_api_refuse(g->r, TL_PROBLEM_INVALID, "\"%s\" is in the path already", name);
@@ -37,7 +37,7 @@ static struct tl_json *value_of(const struct tl_param *param, const struct tl_js
 
 static void take_from_query(void *context, const char *name, const struct tl_json *texts)
 {
-    struct gathering *g = context;
+    struct argument_collector *g = context;
     struct tl_api_request *r = g->r;
     const struct tl_param *paging =
         (r->route->flags & TL_ROUTE_PAGED) != 0 ? tl_param_named(tl_page_params, name) : NULL;
@@ -56,7 +56,7 @@ static void take_from_query(void *context, const char *name, const struct tl_jso
 
 static void take_from_body(void *context, const char *name, const struct tl_json *value)
 {
-    struct gathering *g = context;
+    struct argument_collector *g = context;
 
     if (is_free(g, name))
         tl_json_set(g->r->args, name, tl_json_keep(value));
@@ -146,7 +146,7 @@ const char *tl_api_purpose(const struct tl_api_request *r)
 bool tl_api_arguments(struct tl_api_request *r)
 {
     static const struct tl_operation paging = {.params = tl_page_params};
-    struct gathering g = {r, read_body(r)};
+    struct argument_collector g = {r, read_body(r)};
     struct tl_why why = {0};
     enum tl_status status;
 

@@ -25,7 +25,7 @@ const struct tl_param tl_page_params[] = {
     TL_PARAM("limit", "rows on a page; default: 100", NUMBER, .min = 1, .max = TL_LISTING_ROWS_MAX),
     TL_PARAM("cursor", "`next_cursor` of the page before", TEXT, .max = 64), TL_PARAM_END};
 
-struct listing {
+struct lister {
     char id[ID_DIGITS + 1u];
     struct tl_hash token;
     const struct tl_route *route;
@@ -39,16 +39,16 @@ struct listing {
 struct tl_listings {
     const char *temp_dir;
     pthread_mutex_t lock;
-    struct listing listing[LISTINGS_MAX];
+    struct lister listing[LISTINGS_MAX];
 };
 
-static void drop(struct listing *one)
+static void drop(struct lister *one)
 {
     if (one->rows != NULL)
         (void)fclose(one->rows);
     tl_mem_free(one->args);
     tl_mem_free(one->head);
-    *one = (struct listing){.rows = NULL};
+    *one = (struct lister){.rows = NULL};
 }
 
 struct tl_listings *tl_listings_new(const char *temp_dir)
@@ -80,15 +80,15 @@ static void drop_old(struct tl_listings *all)
 }
 
 /* A token that asks only for first pages displaces its own listings, not others'. */
-static void keep(struct tl_listings *all, const struct listing *take)
+static void keep(struct tl_listings *all, const struct lister *take)
 {
-    struct listing *oldest = &all->listing[0];
-    struct listing *own = NULL;
+    struct lister *oldest = &all->listing[0];
+    struct lister *own = NULL;
     size_t owned = 0;
 
     (void)pthread_mutex_lock(&all->lock);
     drop_old(all);
-    for (struct listing *one = all->listing; one < all->listing + LISTINGS_MAX; one++) {
+    for (struct lister *one = all->listing; one < all->listing + LISTINGS_MAX; one++) {
         const bool is_own = one->rows != NULL && tl_hash_eq(&one->token, &take->token);
 
         owned += is_own;
@@ -146,7 +146,7 @@ static void set_next(struct tl_json *body, const struct tl_api_request *r, const
 
 /* ---- the first page ---- */
 
-struct paging {
+struct listing_pager {
     struct tl_sink sink;
     struct tl_api_request *r;
     struct tl_sink *tree;
@@ -158,7 +158,7 @@ struct paging {
 
 static enum tl_status begin(struct tl_sink *sink, struct tl_why *why)
 {
-    struct paging *p = (struct paging *)sink;
+    struct listing_pager *p = (struct listing_pager *)sink;
     const struct tl_section *s = sink->shape->section;
 
     while (s->columns != NULL && !(s->list && tl_section_in(s, TL_IN_JSON)))
@@ -171,7 +171,7 @@ static enum tl_status begin(struct tl_sink *sink, struct tl_why *why)
 static enum tl_status put_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
                               struct tl_why *why)
 {
-    struct paging *p = (struct paging *)sink;
+    struct listing_pager *p = (struct listing_pager *)sink;
     struct tl_json *part;
 
     if (section != p->section || p->room-- > 0)
@@ -188,7 +188,7 @@ static enum tl_status put_row(struct tl_sink *sink, size_t section, const struct
 
 static enum tl_status end(struct tl_sink *sink, struct tl_why *why)
 {
-    struct paging *p = (struct paging *)sink;
+    struct listing_pager *p = (struct listing_pager *)sink;
     const enum tl_status status = p->rest != NULL ? tl_emit_flush(p->rest, why) : TL_OK;
 
     return status == TL_OK ? tl_emit_end(p->tree, why) : status;
@@ -196,7 +196,7 @@ static enum tl_status end(struct tl_sink *sink, struct tl_why *why)
 
 static void release(struct tl_sink *sink)
 {
-    struct paging *p = (struct paging *)sink;
+    struct listing_pager *p = (struct listing_pager *)sink;
 
     if (p->rest != NULL)
         (void)fclose(p->rest);
@@ -206,20 +206,20 @@ static void release(struct tl_sink *sink)
 
 struct tl_sink *tl_listing_sink(struct tl_api_request *r)
 {
-    struct paging *p = tl_mem_new(1, sizeof *p);
+    struct listing_pager *p = tl_mem_new(1, sizeof *p);
 
-    *p = (struct paging){.sink = {begin, put_row, end, release, NULL},
-                         .r = r,
-                         .tree = tl_sink_tree(),
-                         .room = page_rows(r)};
+    *p = (struct listing_pager){.sink = {begin, put_row, end, release, NULL},
+                                .r = r,
+                                .tree = tl_sink_tree(),
+                                .room = page_rows(r)};
     return &p->sink;
 }
 
-static void keep_rest(struct paging *p, struct tl_json *body)
+static void keep_rest(struct listing_pager *p, struct tl_json *body)
 {
     struct tl_api_request *r = p->r;
     struct tl_json *rows = tl_json_keep(tl_json_get(body, p->key));
-    struct listing one = {.token = r->token.hash, .route = r->route, .rows = p->rest};
+    struct lister one = {.token = r->token.hash, .route = r->route, .rows = p->rest};
     uint8_t id[LISTING_BYTES];
 
     tl_random(id, sizeof id);
@@ -237,7 +237,7 @@ static void keep_rest(struct paging *p, struct tl_json *body)
 
 void tl_listing_first(struct tl_sink *sink, enum tl_status status, const struct tl_why *why)
 {
-    struct paging *p = (struct paging *)sink;
+    struct listing_pager *p = (struct listing_pager *)sink;
     const struct tl_json *result = tl_sink_tree_value(p->tree);
     struct tl_json *body;
 
@@ -258,10 +258,10 @@ void tl_listing_first(struct tl_sink *sink, enum tl_status status, const struct 
 
 /* ---- later pages ---- */
 
-static struct listing *find(struct tl_listings *all, const struct tl_api_request *r,
-                            const char *cursor)
+static struct lister *find(struct tl_listings *all, const struct tl_api_request *r,
+                           const char *cursor)
 {
-    for (struct listing *one = all->listing; one < all->listing + LISTINGS_MAX; one++)
+    for (struct lister *one = all->listing; one < all->listing + LISTINGS_MAX; one++)
         if (one->rows != NULL && strncmp(one->id, cursor, ID_DIGITS) == 0 &&
             tl_hash_eq(&one->token, &r->token.hash))
             return one;
@@ -294,7 +294,7 @@ static bool read_rows(FILE *file, uint64_t offset, int64_t count, struct tl_json
     return sound && ferror(file) == 0 && tl_json_count(rows) > 0;
 }
 
-static void read_page(struct tl_api_request *r, struct listing *one, uint64_t offset)
+static void read_page(struct tl_api_request *r, struct lister *one, uint64_t offset)
 {
     struct tl_json *rows = tl_json_array();
     struct tl_json *body;
@@ -313,7 +313,7 @@ static void read_page(struct tl_api_request *r, struct listing *one, uint64_t of
     tl_api_send_json(r, 200, body);
 }
 
-static bool is_same_request(const struct listing *one, const struct tl_api_request *r)
+static bool is_same_request(const struct lister *one, const struct tl_api_request *r)
 {
     char *args = tl_json_dump_sorted(r->args);
     const bool same =
@@ -328,7 +328,7 @@ void tl_listing_next(struct tl_api_request *r)
     struct tl_listings *all = r->api->listings;
     const char *cursor = tl_json_chars(tl_json_get(r->page, "cursor"));
     const size_t digits = strspn(cursor, "0123456789abcdef");
-    struct listing *one;
+    struct lister *one;
 
     if (cursor[digits] != '\0' || digits <= ID_DIGITS || digits > ID_DIGITS + 12u) {
         tl_api_refuse(r, TL_PROBLEM_INVALID, "the cursor is not one that this server gave out");

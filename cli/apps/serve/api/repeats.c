@@ -73,7 +73,7 @@ void tl_api_once(struct tl_api_request *r, void (*perform)(struct tl_api_request
 {
     const char *header = r->ask->header(r->ask, "Idempotency-Key");
     char key[KEY_BYTES_MAX + 1u];
-    struct tl_turn turn;
+    struct tl_customer_turn turn;
     struct tl_request_note note = {.what = TL_NOTE_CLAIM, .token = r->token.name, .key = key};
     struct tl_why why = {0};
     enum tl_status status;

@@ -124,7 +124,7 @@ enum tl_status tl_veil_run(struct tl_api_request *r, struct tl_lease *lease, str
 
 /* ---- answers ---- */
 
-struct veiling {
+struct redaction {
     struct tl_api_request *r;
     struct tl_json *personal; /* an object with the keys of the columns to leave out */
     struct tl_json *shown;    /* by customer key */
@@ -155,7 +155,8 @@ static struct tl_json *personal_columns(const struct tl_operation *operation)
 }
 
 /* Borrowed.  NULL: the databases cannot say what the key is. */
-static const struct tl_json *customer_shown(struct veiling *v, const char *key, const char *case_id)
+static const struct tl_json *customer_shown(struct redaction *v, const char *key,
+                                            const char *case_id)
 {
     struct tl_why why = {0};
 
@@ -169,10 +170,10 @@ static const struct tl_json *customer_shown(struct veiling *v, const char *key, 
     return tl_json_get(v->shown, key);
 }
 
-static struct tl_json *veiled(struct veiling *v, const struct tl_json *value);
+static struct tl_json *veiled(struct redaction *v, const struct tl_json *value);
 
-struct copying {
-    struct veiling *v;
+struct redacted_copier {
+    struct redaction *v;
     const struct tl_json *from;
     struct tl_json *to;
 };
@@ -180,7 +181,7 @@ struct copying {
 /* NOLINTNEXTLINE(misc-no-recursion): the parser bounds the depth */
 static void veil_member(void *context, const char *key, const struct tl_json *value)
 {
-    const struct copying *c = context;
+    const struct redacted_copier *c = context;
     const bool customer = strcmp(key, CUSTOMER) == 0;
 
     if (customer && tl_json_chars(value) != NULL) {
@@ -193,9 +194,9 @@ static void veil_member(void *context, const char *key, const struct tl_json *va
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): the parser bounds the depth */
-static struct tl_json *veiled(struct veiling *v, const struct tl_json *value)
+static struct tl_json *veiled(struct redaction *v, const struct tl_json *value)
 {
-    struct copying c = {v, value, NULL};
+    struct redacted_copier c = {v, value, NULL};
 
     if (tl_json_is_object(value)) {
         c.to = tl_json_object();
@@ -222,7 +223,7 @@ static void replace_body(struct tl_http_answer *answer, struct tl_json *take)
 
 void tl_veil_answer(struct tl_api_request *r)
 {
-    struct veiling v = {.r = r};
+    struct redaction v = {.r = r};
     struct tl_json *body;
     char cause[160];
 

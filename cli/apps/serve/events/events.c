@@ -96,7 +96,7 @@ const struct tl_operation tl_op_events = {
     .needs = TL_MAY_READ,
     .media = "application/cloudevents-batch+json"};
 
-struct asking {
+struct event_query {
     struct tl_api_request *r;
     struct tl_event_cursor cursor;
     int64_t limit;
@@ -119,7 +119,7 @@ static bool fail(struct tl_api_request *r, enum tl_status status, struct tl_why 
 }
 
 /* It holds a workspace only this long.  Here and below, false means that it has answered. */
-static bool read_once(struct asking *a)
+static bool read_once(struct event_query *a)
 {
     struct tl_why why = {0};
     struct tl_lease *lease;
@@ -139,7 +139,7 @@ static bool read_once(struct asking *a)
 }
 
 /* A token can be revoked while its request waits. */
-static bool wait_for_events(struct asking *a, uint64_t until_ms)
+static bool wait_for_events(struct event_query *a, uint64_t until_ms)
 {
     struct tl_watch *watch = a->r->api->followers->watch;
 
@@ -156,7 +156,7 @@ static bool wait_for_events(struct asking *a, uint64_t until_ms)
     return true;
 }
 
-static bool wait_in_place(struct asking *a, uint64_t until_ms)
+static bool wait_in_place(struct event_query *a, uint64_t until_ms)
 {
     struct tl_followers *followers = a->r->api->followers;
     const bool go_on =
@@ -169,7 +169,7 @@ static bool wait_in_place(struct asking *a, uint64_t until_ms)
     return go_on;
 }
 
-static void answer(const struct asking *a)
+static void answer(const struct event_query *a)
 {
     char *text = tl_json_dump(a->events);
     const size_t len = strlen(text);
@@ -184,7 +184,7 @@ static void answer(const struct asking *a)
 void tl_events_handle(struct tl_api_request *r)
 {
     const uint64_t began_ms = tl_clock_mono_ms();
-    struct asking a = {.r = r, .limit = TL_EVENTS_DEFAULT};
+    struct event_query a = {.r = r, .limit = TL_EVENTS_DEFAULT};
     struct tl_why why = {0};
     const enum tl_status status =
         tl_event_cursor_read(&a.cursor, tl_json_chars(tl_json_get(r->args, "lastEventId")), &why);

@@ -128,7 +128,7 @@ static enum tl_status act_for_claimed(struct tl_page *page, struct tl_workspace 
 static void run(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;
-    struct tl_pool *pool =
+    struct tl_workspace_pool *pool =
         tl_keys_own(visit->signed_in ? visit->web->config.keys : visit->web->lobby);
     struct tl_lease *lease = NULL;
     struct tl_why why = {0};

@@ -14,9 +14,9 @@
 #define SWEEP_MS     200u
 #define DRAIN_MS     70000u /* a write can wait for its key, and then twice for the node */
 
-struct tl_connection {
+struct tl_http_connection {
     struct tl_connections *all;
-    struct tl_connection *next;
+    struct tl_http_connection *next;
     int fd;
     enum tl_connection_state state;
     uint64_t since_us;
@@ -28,26 +28,26 @@ struct tl_connections {
     struct tl_http_options options;
     pthread_mutex_t lock;
     pthread_t sweeper;
-    struct tl_connection *first;
+    struct tl_http_connection *first;
     uint32_t open; /* that are not ended */
     uint32_t working;
     bool draining;
     bool closing;
 };
 
-static void end(struct tl_connection *one)
+static void end(struct tl_http_connection *one)
 {
     (void)shutdown(one->fd, SHUT_RDWR);
     one->ended = true;
     one->all->open--;
 }
 
-static bool can_end(const struct tl_connection *one)
+static bool can_end(const struct tl_http_connection *one)
 {
     return !one->ended && one->state != TL_CONNECTION_WORKING;
 }
 
-static bool is_late(const struct tl_connection *one, uint64_t now_us)
+static bool is_late(const struct tl_http_connection *one, uint64_t now_us)
 {
     const struct tl_http_options *options = &one->all->options;
     const bool resting = one->state == TL_CONNECTION_IDLE && one->trusted;
@@ -66,7 +66,7 @@ static void *sweep(void *host)
 
         (void)pthread_mutex_lock(&all->lock);
         now_us = tl_clock_mono_us();
-        for (struct tl_connection *one = all->first; one != NULL; one = one->next)
+        for (struct tl_http_connection *one = all->first; one != NULL; one = one->next)
             if (can_end(one) && is_late(one, now_us))
                 end(one);
         closing = all->closing;
@@ -92,7 +92,7 @@ static bool is_answering(struct tl_connections *all)
 
     (void)pthread_mutex_lock(&all->lock);
     all->draining = true;
-    for (const struct tl_connection *one = all->first; one != NULL; one = one->next)
+    for (const struct tl_http_connection *one = all->first; one != NULL; one = one->next)
         any = any || (!one->ended && one->state >= TL_CONNECTION_WORKING);
     (void)pthread_mutex_unlock(&all->lock);
     return any;
@@ -118,7 +118,8 @@ void tl_connections_free(struct tl_connections *all)
 
 /* A stranger's goes first, then the one that has been in its state longest.  One that is getting
  * its answer goes last. */
-static bool goes_before(const struct tl_connection *one, const struct tl_connection *other)
+static bool goes_before(const struct tl_http_connection *one,
+                        const struct tl_http_connection *other)
 {
     const int rank = one->trusted + (one->trusted && one->state == TL_CONNECTION_WRITING);
     const int others = other->trusted + (other->trusted && other->state == TL_CONNECTION_WRITING);
@@ -128,23 +129,23 @@ static bool goes_before(const struct tl_connection *one, const struct tl_connect
 
 static void make_room(struct tl_connections *all)
 {
-    struct tl_connection *worst = NULL;
+    struct tl_http_connection *worst = NULL;
 
-    for (struct tl_connection *one = all->first; one != NULL; one = one->next)
+    for (struct tl_http_connection *one = all->first; one != NULL; one = one->next)
         if (can_end(one) && (worst == NULL || goes_before(one, worst)))
             worst = one;
     if (worst != NULL)
         end(worst);
 }
 
-struct tl_connection *tl_connection_add(struct tl_connections *all, int fd)
+struct tl_http_connection *tl_connection_add(struct tl_connections *all, int fd)
 {
-    struct tl_connection *one = tl_mem_new(1, sizeof *one);
+    struct tl_http_connection *one = tl_mem_new(1, sizeof *one);
 
     (void)pthread_mutex_lock(&all->lock);
     if (all->open >= all->options.connections)
         make_room(all);
-    *one = (struct tl_connection){
+    *one = (struct tl_http_connection){
         .all = all, .next = all->first, .fd = fd, .since_us = tl_clock_mono_us()};
     all->first = one;
     all->open++;
@@ -152,10 +153,10 @@ struct tl_connection *tl_connection_add(struct tl_connections *all, int fd)
     return one;
 }
 
-void tl_connection_remove(struct tl_connection *one)
+void tl_connection_remove(struct tl_http_connection *one)
 {
     struct tl_connections *all = one->all;
-    struct tl_connection **at = &all->first;
+    struct tl_http_connection **at = &all->first;
 
     (void)pthread_mutex_lock(&all->lock);
     while (*at != one)
@@ -167,7 +168,7 @@ void tl_connection_remove(struct tl_connection *one)
 }
 
 /* A quarter of the connections never work, so that a new one always finds one to replace. */
-bool tl_connection_enter(struct tl_connection *one, enum tl_connection_state state)
+bool tl_connection_enter(struct tl_http_connection *one, enum tl_connection_state state)
 {
     struct tl_connections *all = one->all;
     const uint32_t places = all->options.connections - all->options.connections / 4u;
@@ -184,7 +185,7 @@ bool tl_connection_enter(struct tl_connection *one, enum tl_connection_state sta
     return entered;
 }
 
-void tl_connection_trust(struct tl_connection *one)
+void tl_connection_trust(struct tl_http_connection *one)
 {
     (void)pthread_mutex_lock(&one->all->lock);
     one->trusted = true;

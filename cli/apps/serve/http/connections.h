@@ -16,17 +16,17 @@ enum tl_connection_state {
 };
 
 struct tl_connections;
-struct tl_connection;
+struct tl_http_connection;
 
 struct tl_connections *tl_connections_new(const struct tl_http_options *options);
 /* Waits, for a while, until no request is at work or being answered. */
 void tl_connections_drain(struct tl_connections *all);
 void tl_connections_free(struct tl_connections *all);
 
-struct tl_connection *tl_connection_add(struct tl_connections *all, int fd);
-void tl_connection_remove(struct tl_connection *one);
+struct tl_http_connection *tl_connection_add(struct tl_connections *all, int fd);
+void tl_connection_remove(struct tl_http_connection *one);
 /* False: it was ended.  Or the state is WORKING, and there is no place for more work. */
-bool tl_connection_enter(struct tl_connection *one, enum tl_connection_state state);
-void tl_connection_trust(struct tl_connection *one);
+bool tl_connection_enter(struct tl_http_connection *one, enum tl_connection_state state);
+void tl_connection_trust(struct tl_http_connection *one);
 
 #endif

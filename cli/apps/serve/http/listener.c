@@ -28,7 +28,7 @@ struct tl_httpd {
 /* A connection's request.  It lives with the connection, because the library reports the end only
  * of requests that got as far as on_request. */
 struct exchange {
-    struct tl_connection *connection;
+    struct tl_http_connection *connection;
     char *target;
     bool begun;
     bool answered;
@@ -47,7 +47,7 @@ static const char *const single[] = {"Content-Length", "Transfer-Encoding", "Hos
                                      "Authorization",  "Idempotency-Key",   "Content-Type"};
 #define SINGLES TL_COUNT(single)
 
-struct counting {
+struct listener_counter {
     size_t bytes;
     unsigned seen[SINGLES];
 };
@@ -55,7 +55,7 @@ struct counting {
 static enum MHD_Result count_header(void *host, enum MHD_ValueKind kind, const char *name,
                                     const char *value)
 {
-    struct counting *counting = host;
+    struct listener_counter *counting = host;
 
     (void)kind;
     counting->bytes += strlen(name) + (value != NULL ? strlen(value) : 0) + 4u;
@@ -165,7 +165,7 @@ static bool check_headers(const struct tl_httpd *server, struct exchange *x,
     const char *length = header_of(mhd, "Content-Length");
     const char *coding = header_of(mhd, "Transfer-Encoding");
     const unsigned long long stated = length != NULL ? strtoull(length, NULL, 10) : 0;
-    struct counting counting = {.bytes = strlen(x->target)};
+    struct listener_counter counting = {.bytes = strlen(x->target)};
     bool ambiguous = coding != NULL && (length != NULL || strcasecmp(coding, "chunked") != 0);
 
     (void)MHD_get_connection_values(mhd, MHD_HEADER_KIND, count_header, &counting);

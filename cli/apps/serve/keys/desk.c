@@ -31,7 +31,7 @@ struct tl_desk {
     pthread_mutex_t reader_lock;
     struct tl_workspace *reader;
     struct tl_workspace *writer; /* of the thread that has set `writing` */
-    struct tl_turns *turns;
+    struct tl_customer_turns *turns;
 
     pthread_mutex_t lock; /* for the rest */
     pthread_cond_t written;
@@ -168,7 +168,7 @@ enum tl_status tl_desk_note(struct tl_desk *desk, struct tl_request_note *note, 
 }
 
 enum tl_status tl_desk_turn(struct tl_desk *desk, const struct tl_request_note *claim,
-                            struct tl_turn *out, struct tl_why *why)
+                            struct tl_customer_turn *out, struct tl_why *why)
 {
     char kind[sizeof "request " + sizeof((struct tl_token *)NULL)->name];
     enum tl_status status;

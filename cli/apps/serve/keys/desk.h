@@ -28,6 +28,6 @@ TL_MUST_USE enum tl_status tl_desk_note(struct tl_desk *desk, struct tl_request_
 /* One request at a time has a token's idempotency key, at whichever server.  TL_ERR_CONFLICT:
  * another has it. */
 TL_MUST_USE enum tl_status tl_desk_turn(struct tl_desk *desk, const struct tl_request_note *claim,
-                                        struct tl_turn *out, struct tl_why *why);
+                                        struct tl_customer_turn *out, struct tl_why *why);
 
 #endif

@@ -14,8 +14,8 @@
 /* One person rarely has more pages under way. */
 #define SEAT_WORKERS 3u
 
-struct tl_pool {
-    struct tl_pool *next;
+struct tl_workspace_pool {
+    struct tl_workspace_pool *next;
     struct tl_keyfile key;
     char key_path[TL_PATH_MAX];
     struct tl_workspace_config config;
@@ -31,13 +31,13 @@ struct tl_keys {
     uint32_t workers;
     struct tl_customer_locks *locks; /* for all keys */
     pthread_mutex_t lock;
-    struct tl_pool *own; /* the others follow it */
+    struct tl_workspace_pool *own; /* the others follow it */
 };
 
 static enum tl_status pool_open(const struct tl_keys *keys, const char *key_path, bool seat,
-                                struct tl_pool **out, struct tl_why *why)
+                                struct tl_workspace_pool **out, struct tl_why *why)
 {
-    struct tl_pool *pool = tl_mem_new(1, sizeof *pool);
+    struct tl_workspace_pool *pool = tl_mem_new(1, sizeof *pool);
     const enum tl_status status = tl_keyfile_load(&pool->key, key_path, TL_KEY_AUTHOR, why);
     pthread_condattr_t steady;
 
@@ -64,7 +64,7 @@ static enum tl_status pool_open(const struct tl_keys *keys, const char *key_path
     return TL_OK;
 }
 
-static void pool_close(struct tl_pool *pool)
+static void pool_close(struct tl_workspace_pool *pool)
 {
     while (pool->free != NULL) {
         struct tl_lease *lease = pool->free;
@@ -97,7 +97,7 @@ void tl_keys_close(struct tl_keys *keys)
     if (keys == NULL)
         return;
     while (keys->own != NULL) {
-        struct tl_pool *pool = keys->own;
+        struct tl_workspace_pool *pool = keys->own;
 
         keys->own = pool->next;
         pool_close(pool);
@@ -107,7 +107,7 @@ void tl_keys_close(struct tl_keys *keys)
     tl_mem_free(keys);
 }
 
-static bool has_key(const struct tl_pool *pool, const struct tl_pubkey *key)
+static bool has_key(const struct tl_workspace_pool *pool, const struct tl_pubkey *key)
 {
     return memcmp(pool->key.pub.b, key->b, sizeof key->b) == 0;
 }
@@ -127,7 +127,7 @@ static const char *key_path_of(const struct tl_keys *keys, const struct tl_token
 }
 
 static enum tl_status add_pool(struct tl_keys *keys, const struct tl_token *token,
-                               struct tl_pool **out, struct tl_why *why)
+                               struct tl_workspace_pool **out, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
     const enum tl_status status = pool_open(keys, key_path_of(keys, token, path), false, out, why);
@@ -144,9 +144,9 @@ static enum tl_status add_pool(struct tl_keys *keys, const struct tl_token *toke
 }
 
 enum tl_status tl_keys_find(struct tl_keys *keys, const struct tl_token *token,
-                            struct tl_pool **out, struct tl_why *why)
+                            struct tl_workspace_pool **out, struct tl_why *why)
 {
-    struct tl_pool *pool = keys->own;
+    struct tl_workspace_pool *pool = keys->own;
     enum tl_status status = TL_OK;
 
     (void)pthread_mutex_lock(&keys->lock);
@@ -162,7 +162,7 @@ enum tl_status tl_keys_find(struct tl_keys *keys, const struct tl_token *token,
 }
 
 static enum tl_status add_seat(struct tl_keys *keys, const struct tl_staff_member *person,
-                               struct tl_pool **out, struct tl_why *why)
+                               struct tl_workspace_pool **out, struct tl_why *why)
 {
     const enum tl_status status = pool_open(keys, person->key_path, true, out, why);
 
@@ -178,7 +178,8 @@ static enum tl_status add_seat(struct tl_keys *keys, const struct tl_staff_membe
 }
 
 /* While the node is down a seat can do nothing with it, and the pages must say that it is down. */
-static enum tl_status check_seat(struct tl_keys *keys, struct tl_pool *pool, struct tl_why *why)
+static enum tl_status check_seat(struct tl_keys *keys, struct tl_workspace_pool *pool,
+                                 struct tl_why *why)
 {
     struct tl_lease *lease;
     enum tl_status status = tl_pool_take(pool, NULL, &lease, why);
@@ -197,9 +198,9 @@ static enum tl_status check_seat(struct tl_keys *keys, struct tl_pool *pool, str
 }
 
 enum tl_status tl_keys_seat(struct tl_keys *keys, const struct tl_staff_member *person,
-                            struct tl_pool **out, struct tl_why *why)
+                            struct tl_workspace_pool **out, struct tl_why *why)
 {
-    struct tl_pool *pool = keys->own;
+    struct tl_workspace_pool *pool = keys->own;
     enum tl_status status = TL_OK;
     bool checked;
 
@@ -216,12 +217,12 @@ enum tl_status tl_keys_seat(struct tl_keys *keys, const struct tl_staff_member *
     return status;
 }
 
-struct tl_pool *tl_keys_own(struct tl_keys *keys)
+struct tl_workspace_pool *tl_keys_own(struct tl_keys *keys)
 {
     return keys->own;
 }
 
-const struct tl_workspace_config *tl_pool_config(const struct tl_pool *pool)
+const struct tl_workspace_config *tl_pool_config(const struct tl_workspace_pool *pool)
 {
     return &pool->config;
 }
@@ -244,7 +245,7 @@ static void hear_progress(void *host, const char *label, uint64_t done, uint64_t
         lease->progress->progress(lease->progress->host, label, done, total);
 }
 
-static struct tl_lease *lease_new(struct tl_pool *pool)
+static struct tl_lease *lease_new(struct tl_workspace_pool *pool)
 {
     struct tl_lease *lease = tl_mem_new(1, sizeof *lease);
     struct tl_workspace_config config = pool->config;
@@ -255,8 +256,8 @@ static struct tl_lease *lease_new(struct tl_pool *pool)
     return lease;
 }
 
-enum tl_status tl_pool_take(struct tl_pool *pool, struct tl_json *warnings, struct tl_lease **out,
-                            struct tl_why *why)
+enum tl_status tl_pool_take(struct tl_workspace_pool *pool, struct tl_json *warnings,
+                            struct tl_lease **out, struct tl_why *why)
 {
     struct timespec end;
     bool late = false;
@@ -282,7 +283,7 @@ enum tl_status tl_pool_take(struct tl_pool *pool, struct tl_json *warnings, stru
 
 void tl_pool_give_back(struct tl_lease *lease)
 {
-    struct tl_pool *pool = lease->pool;
+    struct tl_workspace_pool *pool = lease->pool;
 
     lease->warnings = NULL;
     lease->progress = NULL;

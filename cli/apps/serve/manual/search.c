@@ -201,14 +201,14 @@ struct hit {
     unsigned points;
 };
 
-struct ranking {
+struct search_ranker {
     struct hit best[TL_MANUAL_RESULTS_MAX + 1u]; /* the last is the one that drops out */
     size_t count;
     size_t total;
 };
 
 /* Of equal hits, the earlier stays ahead. */
-static void rank(struct ranking *ranking, struct hit hit)
+static void rank(struct search_ranker *ranking, struct hit hit)
 {
     size_t at = ranking->count;
 
@@ -220,7 +220,7 @@ static void rank(struct ranking *ranking, struct hit hit)
         ranking->count++;
 }
 
-static void rank_page(struct ranking *ranking, const struct query *query,
+static void rank_page(struct search_ranker *ranking, const struct query *query,
                       const struct tl_manual_page *page)
 {
     const struct match title = match_of_title(query, page);
@@ -332,7 +332,7 @@ struct tl_json *tl_manual_search(const struct tl_manual_page *pages, const char 
     struct tl_json *answer = tl_json_object();
     struct tl_json *results = tl_json_array();
     struct query words = {0};
-    struct ranking ranking = {0};
+    struct search_ranker ranking = {0};
     const bool too_long = !read_query(&words, query);
 
     for (const struct tl_manual_page *page = pages;

@@ -51,10 +51,10 @@ struct tl_api_request {
     struct tl_http_target target;
     const struct tl_route *route; /* NULL: none fits */
     struct tl_token token;
-    struct tl_pool *pool; /* of the token's key */
-    struct tl_json *body; /* NULL: a GET */
-    struct tl_json *args; /* from the path, and the query or body */
-    struct tl_json *page; /* "limit" and "cursor" */
+    struct tl_workspace_pool *pool; /* of the token's key */
+    struct tl_json *body;           /* NULL: a GET */
+    struct tl_json *args;           /* from the path, and the query or body */
+    struct tl_json *page;           /* "limit" and "cursor" */
     struct tl_arguments in;
     struct tl_json *warnings;           /* an array of texts, which the answer carries */
     char case_id[2u * TL_ID_BYTES + 1]; /* for the log of reads, if it is known */

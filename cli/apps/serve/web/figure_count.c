@@ -105,14 +105,14 @@ struct tl_figure_count tl_figure_count_now(struct tl_workspace *ws,
     return count;
 }
 
-struct finding {
+struct count_search {
     struct tl_figure_count count;
     bool shares;
 };
 
 static void take_stored(void *host, const struct tl_stored_figure *figure)
 {
-    struct finding *f = host;
+    struct count_search *f = host;
     struct tl_json *result = tl_json_unpack(figure->value);
 
     if (!tl_json_is_object(result)) {
@@ -132,7 +132,7 @@ static void take_stored(void *host, const struct tl_stored_figure *figure)
 struct tl_figure_count tl_figure_count_find(struct tl_workspace *ws,
                                             const struct tl_figure_order *order)
 {
-    struct finding f = {.shares = order->shares};
+    struct count_search f = {.shares = order->shares};
     struct tl_json *name = name_of(order);
     struct tl_casebook *book;
 

@@ -17,7 +17,7 @@ const struct tl_json *tl_visit_lend(struct tl_visit *visit, struct tl_json *take
 
 /* ---- reading ---- */
 
-struct gathering {
+struct form_collector {
     struct tl_visit *visit;
     struct tl_visit_file text; /* the field that is being read, unless it is a file */
     struct tl_visit_file *to;
@@ -38,7 +38,7 @@ static bool is_utf8(const struct tl_json *value, struct tl_bytes text)
     return tl_bytes_eq(tl_bytes_str(tl_json_chars(value)), text);
 }
 
-static bool end_text(struct gathering *g)
+static bool end_text(struct form_collector *g)
 {
     const struct tl_bytes text = tl_bytes(g->text.bytes != NULL ? g->text.bytes : "", g->text.len);
     const struct tl_json *earlier;
@@ -82,7 +82,7 @@ static char *file_name_of(const char *path)
     return copy;
 }
 
-static bool begin_field(struct gathering *g, const struct tl_http_piece *piece)
+static bool begin_field(struct form_collector *g, const struct tl_http_piece *piece)
 {
     const size_t most = (g->visit->route->flags & TL_PAGE_MANY_FILES) != 0 ? TL_PAGE_MANY_FILES_MAX
                                                                            : TL_PAGE_FILES_MAX;
@@ -99,7 +99,7 @@ static bool begin_field(struct gathering *g, const struct tl_http_piece *piece)
 
 static bool take_piece(void *host, const struct tl_http_piece *piece)
 {
-    struct gathering *g = host;
+    struct form_collector *g = host;
 
     if ((piece->first || g->to == NULL) && !begin_field(g, piece))
         return false;
@@ -113,7 +113,7 @@ static bool take_piece(void *host, const struct tl_http_piece *piece)
 
 static bool read_parts(struct tl_page *page)
 {
-    struct gathering g = {.visit = page->visit};
+    struct form_collector g = {.visit = page->visit};
     const bool sound = page->ask->pieces(page->ask, (struct tl_http_piece_taker){take_piece, &g});
 
     return end_text(&g) && sound;

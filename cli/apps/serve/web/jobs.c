@@ -33,7 +33,7 @@ static const char *const copied_headers[] = {"Host", "Origin", "Cookie", "Conten
                                              "Sec-Fetch-Site"};
 #define HEADERS TL_COUNT(copied_headers)
 
-struct tl_job {
+struct tl_page_job {
     struct tl_http_ask ask; /* first: the two are one */
     char *header[HEADERS];
     struct tl_listener listener;
@@ -54,7 +54,7 @@ struct tl_jobs {
     tl_job_serve *serve;
     char mark[MARK_CHARS + 1u];
     struct tl_monitor monitor; /* guards what follows */
-    struct tl_job *job[JOBS_MAX];
+    struct tl_page_job *job[JOBS_MAX];
     uint64_t took_ms[DURATIONS]; /* the last time, and 1 more; 0: not known */
 };
 
@@ -72,7 +72,7 @@ static const char *header_of(const struct tl_http_ask *ask, const char *name)
 {
     for (size_t i = 0; i < HEADERS; i++)
         if (strcasecmp(copied_headers[i], name) == 0)
-            return ((const struct tl_job *)ask)->header[i];
+            return ((const struct tl_page_job *)ask)->header[i];
     return NULL;
 }
 
@@ -89,7 +89,7 @@ static bool has_no_pieces(const struct tl_http_ask *ask, struct tl_http_piece_ta
     return false;
 }
 
-static void copy_request(struct tl_job *job, const struct tl_http_ask *ask, bool post)
+static void copy_request(struct tl_page_job *job, const struct tl_http_ask *ask, bool post)
 {
     const char *body = ask->body.len > 0 ? (const char *)ask->body.ptr : "";
 
@@ -109,7 +109,7 @@ static void copy_request(struct tl_job *job, const struct tl_http_ask *ask, bool
 
 static void hear_progress(void *host, const char *label, uint64_t done, uint64_t total)
 {
-    struct tl_job *job = host;
+    struct tl_page_job *job = host;
 
     tl_monitor_enter(&job->jobs->monitor);
     job->progress.done = done;
@@ -119,7 +119,7 @@ static void hear_progress(void *host, const char *label, uint64_t done, uint64_t
 
 static void *work(void *host)
 {
-    struct tl_job *job = host;
+    struct tl_page_job *job = host;
     struct tl_jobs *jobs = job->jobs;
     struct tl_http_answer answer = {.code = 0};
 
@@ -134,9 +134,9 @@ static void *work(void *host)
 }
 
 /* Inside the monitor only if the job has ended. */
-static void drop(struct tl_job **place)
+static void drop(struct tl_page_job **place)
 {
-    struct tl_job *job = *place;
+    struct tl_page_job *job = *place;
 
     *place = NULL;
     (void)pthread_join(job->thread, NULL);
@@ -174,15 +174,16 @@ static void drop_old(struct tl_jobs *jobs)
 {
     const uint64_t now_ms = tl_clock_mono_ms();
 
-    for (struct tl_job **at = jobs->job; at < jobs->job + JOBS_MAX; at++)
+    for (struct tl_page_job **at = jobs->job; at < jobs->job + JOBS_MAX; at++)
         if (*at != NULL && (*at)->ended_ms != 0 &&
             now_ms - (*at)->ended_ms > ((*at)->id[0] == 'G' ? GET_LIFE_MS : POST_LIFE_MS))
             drop(at);
 }
 
-static struct tl_job **place_of(struct tl_jobs *jobs, const struct tl_page *page, const char *id)
+static struct tl_page_job **place_of(struct tl_jobs *jobs, const struct tl_page *page,
+                                     const char *id)
 {
-    for (struct tl_job **at = jobs->job; at < jobs->job + JOBS_MAX; at++)
+    for (struct tl_page_job **at = jobs->job; at < jobs->job + JOBS_MAX; at++)
         if (*at != NULL && strcmp((*at)->id, id) == 0 && ((*at)->can & ~page->can) == 0 &&
             strcmp((*at)->session, page->visit->session) == 0)
             return at;
@@ -198,10 +199,10 @@ static size_t kind_of(const struct tl_page *page)
 }
 
 /* NULL: there is no room. */
-static const struct tl_job *start(struct tl_jobs *jobs, struct tl_page *page, const char *id)
+static const struct tl_page_job *start(struct tl_jobs *jobs, struct tl_page *page, const char *id)
 {
-    struct tl_job **place = jobs->job;
-    struct tl_job *job;
+    struct tl_page_job **place = jobs->job;
+    struct tl_page_job *job;
 
     while (place < jobs->job + JOBS_MAX && *place != NULL)
         place++;
@@ -238,7 +239,7 @@ static enum state await_job(struct tl_jobs *jobs, struct tl_page *page, const ch
                             uint64_t wait_ms)
 {
     const uint64_t until_ms = tl_clock_mono_ms() + wait_ms;
-    struct tl_job **place;
+    struct tl_page_job **place;
 
     while ((place = place_of(jobs, page, id)) != NULL && (*place)->ended_ms == 0 && wait_ms > 0 &&
            tl_monitor_wait(&jobs->monitor, until_ms))
@@ -324,7 +325,7 @@ static bool become_job(struct tl_page *page)
 {
     struct tl_jobs *jobs = page->visit->web->jobs;
     const char *asked = id_asked(page);
-    const struct tl_job *job;
+    const struct tl_page_job *job;
     enum state state = GONE;
     char id[ID_TEXT];
 

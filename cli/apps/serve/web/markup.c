@@ -14,7 +14,7 @@
 
 /* ---- words ---- */
 
-struct rendering {
+struct markup_renderer {
     bool reworded;
     struct tl_draft html;
     enum { IN_TEXT, IN_TAG, IN_LABEL } place; /* a label is an attribute that people read */
@@ -29,7 +29,7 @@ static bool ends_with(const struct tl_draft *html, const char *end)
            memcmp(html->text + html->len - strlen(end), end, strlen(end)) == 0;
 }
 
-static void put_sign(struct rendering *r, char sign)
+static void put_sign(struct markup_renderer *r, char sign)
 {
     tl_draft_put(&r->html, &sign, 1);
     if (r->place != IN_TAG)
@@ -42,7 +42,7 @@ static void put_sign(struct rendering *r, char sign)
         r->in_code = ends_with(&r->html, "<code");
 }
 
-static void put_words(struct rendering *r, const char *at, const char *end)
+static void put_words(struct markup_renderer *r, const char *at, const char *end)
 {
     while (at < end) {
         const char *stop = r->place == IN_TAG
@@ -60,7 +60,7 @@ static void put_words(struct rendering *r, const char *at, const char *end)
     }
 }
 
-static void end_value(struct rendering *r)
+static void end_value(struct markup_renderer *r)
 {
     char *text = r->value.len > 0 ? tl_draft_take(&r->value) : NULL;
 
@@ -71,7 +71,7 @@ static void end_value(struct rendering *r)
 
 static void write_piece(void *host, struct tl_bytes piece, bool is_data)
 {
-    struct rendering *r = host;
+    struct markup_renderer *r = host;
     const char *text = (const char *)piece.ptr;
 
     if (piece.len == 0)
@@ -171,7 +171,7 @@ static char *with_amounts_marked(const char *html)
 enum tl_status tl_page_render(const struct tl_template *template, const struct tl_json *data,
                               bool reworded, char **out, struct tl_why *why)
 {
-    struct rendering r = {.reworded = reworded};
+    struct markup_renderer r = {.reworded = reworded};
     const enum tl_status status =
         tl_template_stream(template, data, &(struct tl_template_writer){write_piece, &r}, why);
     char *html;

@@ -16,7 +16,7 @@ struct outcome {
     struct tl_hash key; /* of a form or a session */
     char *text;         /* NULL: the form is at work */
     uint64_t ends_ms;
-    struct tl_turn turn; /* of a form at work */
+    struct tl_customer_turn turn; /* of a form at work */
 };
 
 struct tl_outcomes {
@@ -131,7 +131,7 @@ static char *fetch(const struct tl_outcomes *outcomes, const struct tl_hash *key
 
 static void finish(struct tl_outcomes *outcomes, const struct tl_hash *form, const char *location)
 {
-    struct tl_turn turn;
+    struct tl_customer_turn turn;
 
     tl_monitor_enter(&outcomes->monitor);
     turn = find(outcomes, form)->turn;
@@ -149,7 +149,7 @@ static void finish(struct tl_outcomes *outcomes, const struct tl_hash *form, con
 /* Waits while another server has the form at work, and answers as tl_outcomes_begin. */
 static bool ask_others(struct tl_outcomes *outcomes, const struct tl_hash *form, char **location)
 {
-    struct tl_turn turn;
+    struct tl_customer_turn turn;
     char hex[KEY_TEXT];
     enum tl_status status;
 

@@ -18,14 +18,14 @@ enum { OBJECT = 'o', ARRAY = 'a', TEXT = 's', NUMBER = 'i', YES = 't', NO = 'f',
 
 /* ---- packing ---- */
 
-struct packing {
+struct packed_json_packer {
     struct tl_json *containers; /* an array, in the order of writing */
     char *bytes;
     size_t len;
     size_t cap;
 };
 
-static void put(struct packing *p, const char *bytes, size_t len)
+static void put(struct packed_json_packer *p, const char *bytes, size_t len)
 {
     p->bytes = tl_mem_grow(p->bytes, &p->cap, p->len + len, 1);
     (void)memcpy(p->bytes + p->len, bytes, len);
@@ -49,7 +49,7 @@ static char type_of(const struct tl_json *value)
 
 static void put_member(void *host, const char *key, const struct tl_json *value)
 {
-    struct packing *p = host;
+    struct packed_json_packer *p = host;
     const char type = type_of(value);
     char digits[24];
     int64_t number;
@@ -67,7 +67,7 @@ static void put_member(void *host, const char *key, const struct tl_json *value)
 
 struct tl_bytes tl_json_pack(const struct tl_json *tree)
 {
-    struct packing p = {.containers = tl_json_array()};
+    struct packed_json_packer p = {.containers = tl_json_array()};
 
     put_member(&p, NULL, tree);
     put(&p, &(char){END}, 1);
@@ -84,13 +84,13 @@ struct tl_bytes tl_json_pack(const struct tl_json *tree)
 
 /* ---- unpacking ---- */
 
-struct unpacking {
+struct packed_json_unpacker {
     struct tl_json *containers;
     struct tl_bytes rest;
 };
 
 /* NULL: it has no end. */
-static const char *take_text(struct unpacking *u)
+static const char *take_text(struct packed_json_unpacker *u)
 {
     const char *text = (const char *)u->rest.ptr;
     const size_t len = strnlen(text, u->rest.len);
@@ -101,7 +101,7 @@ static const char *take_text(struct unpacking *u)
     return text;
 }
 
-static struct tl_json *take_value(struct unpacking *u, uint8_t type)
+static struct tl_json *take_value(struct packed_json_unpacker *u, uint8_t type)
 {
     const char *text = type == TEXT || type == NUMBER ? take_text(u) : NULL;
     struct tl_json *container;
@@ -117,7 +117,7 @@ static struct tl_json *take_value(struct unpacking *u, uint8_t type)
     return container;
 }
 
-static bool take_members(struct unpacking *u, struct tl_json *container)
+static bool take_members(struct packed_json_unpacker *u, struct tl_json *container)
 {
     while (u->rest.len > 0) {
         const uint8_t type = u->rest.ptr[0];
@@ -142,7 +142,7 @@ static bool take_members(struct unpacking *u, struct tl_json *container)
 
 struct tl_json *tl_json_unpack(struct tl_bytes packed)
 {
-    struct unpacking u = {tl_json_array(), packed};
+    struct packed_json_unpacker u = {tl_json_array(), packed};
     struct tl_json *tree;
     bool sound = true;
 

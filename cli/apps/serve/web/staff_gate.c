@@ -144,7 +144,7 @@ void tl_visit_log_reads(struct tl_page *page)
 static void handle(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;
-    struct tl_pool *pool = tl_keys_own(visit->web->lobby);
+    struct tl_workspace_pool *pool = tl_keys_own(visit->web->lobby);
     struct tl_lease *lease = NULL;
     struct tl_why why = {0};
     enum tl_status status =

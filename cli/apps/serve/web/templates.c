@@ -50,7 +50,7 @@ static bool ends_with(const char *name, const char *ending)
 
 /* ---- examples ---- */
 
-struct reading {
+struct template_reader {
     const struct tl_page_looks *looks;
     unsigned language;
     struct tl_json *texts; /* an array of the sources in that language */
@@ -59,10 +59,10 @@ struct reading {
     struct tl_json *to;
 };
 
-static struct tl_json *expanded(struct reading *r, const struct tl_json *value);
+static struct tl_json *expanded(struct template_reader *r, const struct tl_json *value);
 
 /* NOLINTNEXTLINE(misc-no-recursion): as deep as our own examples */
-static struct tl_json *example_named(struct reading *r, const char *name)
+static struct tl_json *example_named(struct template_reader *r, const char *name)
 {
     const struct tl_page_file *file = file_named(r->looks, name, ".json");
     char cause[200] = "the file is missing";
@@ -79,7 +79,7 @@ static struct tl_json *example_named(struct reading *r, const char *name)
 /* NOLINTNEXTLINE(misc-no-recursion): likewise */
 static void expand_member(void *host, const char *key, const struct tl_json *value)
 {
-    struct reading *r = host;
+    struct template_reader *r = host;
     struct tl_json *to = r->to;
 
     tl_json_set(to, key, expanded(r, value));
@@ -88,7 +88,7 @@ static void expand_member(void *host, const char *key, const struct tl_json *val
 
 /* The text "@NAME" stands for the example NAME.json.
  * NOLINTNEXTLINE(misc-no-recursion): likewise */
-static struct tl_json *expanded(struct reading *r, const struct tl_json *value)
+static struct tl_json *expanded(struct template_reader *r, const struct tl_json *value)
 {
     const char *text = tl_json_chars(value);
     struct tl_json *copy;
@@ -105,7 +105,7 @@ static struct tl_json *expanded(struct reading *r, const struct tl_json *value)
 }
 
 /* "fields" lists the names of the page's form, for page.typed and page.invalid. */
-static void add_layout(struct reading *r, struct tl_json *example)
+static void add_layout(struct template_reader *r, struct tl_json *example)
 {
     const struct tl_json *fields = tl_json_get(example, "fields");
     struct tl_json *layout = example_named(r, "layout/page");
@@ -128,7 +128,7 @@ static void put_part(struct tl_draft *text, const char *from, const char *end, b
             tl_draft_put(text, at, 1);
 }
 
-static char *in_language(struct reading *r, const struct tl_page_file *file)
+static char *in_language(struct template_reader *r, const struct tl_page_file *file)
 {
     struct tl_draft text = {0};
     const char *at = file->text;
@@ -155,7 +155,7 @@ static char *in_language(struct reading *r, const struct tl_page_file *file)
 
 static bool find_partial(void *host, const char *name, struct tl_template_source *out)
 {
-    struct reading *r = host;
+    struct template_reader *r = host;
     const struct tl_page_file *file = file_named(r->looks, name, ".html");
     char *text;
 
@@ -174,7 +174,7 @@ static bool find_partial(void *host, const char *name, struct tl_template_source
 static enum tl_status open_page(struct page_template *page, const struct tl_page_looks *looks,
                                 struct tl_why *why)
 {
-    struct reading r = {.looks = looks, .texts = tl_json_array(), .why = why};
+    struct template_reader r = {.looks = looks, .texts = tl_json_array(), .why = why};
     struct tl_json *example = example_named(&r, page->name);
     const struct tl_template_config config = {
         .kind = TL_TEMPLATE_HTML, .shape = example, .partial = find_partial, .host = &r};

@@ -4,7 +4,7 @@
 #include "tl/menu.h"
 #include "tl/portal_key.h"
 
-struct reading {
+struct menu_reader {
     const struct compile *c;
     enum tl_status status; /* the first failure stays */
 };
@@ -15,7 +15,7 @@ struct range {
     int64_t usual;
 };
 
-static int64_t number(struct reading *r, const struct tl_yaml_node *map, const char *key,
+static int64_t number(struct menu_reader *r, const struct tl_yaml_node *map, const char *key,
                       struct range range)
 {
     const struct tl_yaml_node *node = r->status == TL_OK ? tl_yaml_get(map, key) : NULL;
@@ -47,7 +47,7 @@ static enum tl_status read_step(const struct compile *c, const struct tl_yaml_no
     return status;
 }
 
-static void read_lists(struct reading *r, const struct tl_yaml_node *node, struct tl_menu *menu)
+static void read_lists(struct menu_reader *r, const struct tl_yaml_node *node, struct tl_menu *menu)
 {
     static const struct compile_list counts = {"numbers of installments", TL_MENU_PLANS_MAX,
                                                read_count};
@@ -70,7 +70,7 @@ enum tl_status tl_compile_menu(const struct compile *c, const struct tl_yaml_nod
         "misses",       "moves",      "move_days", "settle_percent",    "settle_after_days",
         "tries",        "pause_days", NULL};
     struct tl_menu *menu = &c->policy->menu;
-    struct reading r = {c, TL_OK};
+    struct menu_reader r = {c, TL_OK};
 
     if (node == NULL)
         return TL_OK;

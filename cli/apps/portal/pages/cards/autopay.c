@@ -87,7 +87,7 @@ static void start(struct tl_page *page)
 {
     const struct tl_autopay_request request = request_of(page);
     struct tl_card_page hosted;
-    struct tl_leaving leaving;
+    struct tl_checkout_start leaving;
     struct tl_why why = {0};
     enum tl_status status = TL_ERR_REFUSED;
 

@@ -541,7 +541,7 @@ static void confirm(struct tl_page *page)
     const struct tl_json *shares = tl_page_values(page, "share");
     enum tl_status status = TL_OK;
     struct tl_card_page hosted;
-    struct tl_leaving leaving;
+    struct tl_checkout_start leaving;
     char key[KEY_TEXT];
     struct tl_why why = {0};
     struct choice c;

@@ -7,13 +7,13 @@
 #include "tl/cards.h"
 
 /* A visit to the processor's page, with the addresses that it borrows. */
-struct tl_leaving {
+struct tl_checkout_start {
     struct tl_card_visit visit;
     char back_url[400];
     char quit_url[400];
 };
 /* The debtor who gives up returns to `path`. */
-void tl_paying_leave_for(struct tl_leaving *out, struct tl_page *page, const char *path);
+void tl_paying_leave_for(struct tl_checkout_start *out, struct tl_page *page, const char *path);
 /* Redirects to the hosted page, or past it if it has been used. */
 void tl_paying_go(struct tl_page *page, const struct tl_card_page *hosted);
 /* Whether the signed-in debtor has the debt with these hex digits.  It needs no node. */

@@ -13,7 +13,7 @@
 
 /* ---- there ---- */
 
-void tl_paying_leave_for(struct tl_leaving *out, struct tl_page *page, const char *path)
+void tl_paying_leave_for(struct tl_checkout_start *out, struct tl_page *page, const char *path)
 {
     const struct tl_debtor_visitor *who = tl_portal_visitor(page);
     const char *url = tl_portal_settings(page)->url;

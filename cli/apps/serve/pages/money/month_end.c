@@ -29,7 +29,7 @@ static struct tl_report_request request_of(enum tl_report_kind report, int32_t s
 
 /* ---- counting ---- */
 
-struct listing {
+struct month_end_lister {
     struct tl_sink sink;
     struct tl_json *rows;
     int64_t count;
@@ -43,7 +43,7 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
     static const char *const keys[] = {"day",      "dated",  "invoice",          "case",
                                        "kind",     "method", "gross_minor",      "fee_minor",
                                        "currency", "routes", "written_off_minor"};
-    struct listing *l = (struct listing *)sink;
+    struct month_end_lister *l = (struct month_end_lister *)sink;
     struct tl_json *kept;
 
     (void)section;
@@ -64,7 +64,7 @@ static enum tl_status count(struct tl_workspace *ws, const struct tl_json *args,
     struct tl_report_request request =
         request_of(TL_REPORT_PAYMENTS, (int32_t)tl_json_get_int(args, "since"),
                    (int32_t)tl_json_get_int(args, "until"));
-    struct listing l = {.sink = {.row = take_row}, .rows = tl_json_array()};
+    struct month_end_lister l = {.sink = {.row = take_row}, .rows = tl_json_array()};
     struct tl_sink *tree = tl_sink_tree();
     enum tl_status status = tl_report(ws, &request, &l.sink, why);
 

@@ -271,15 +271,15 @@ struct tl_json *tl_card_recovery(const struct tl_counts *counts)
 
 /* ---- which agency recovers more ---- */
 
-struct ranking {
+struct card_ranker {
     const struct tl_json *row[RANKED_MAX + 1];
     size_t count;
 };
 
 /* The rows that have the rate, best first. */
-static struct ranking ranked(const struct tl_shown *shown, const char *key)
+static struct card_ranker ranked(const struct tl_shown *shown, const char *key)
 {
-    struct ranking r = {.count = 0};
+    struct card_ranker r = {.count = 0};
 
     for (size_t i = 0; i < shown->count; i++) {
         const struct tl_json *row = tl_shown_row(shown, i);
@@ -296,13 +296,13 @@ static struct ranking ranked(const struct tl_shown *shown, const char *key)
 }
 
 /* Two rates that the page shows alike are a tie. */
-static bool is_tie(const struct ranking *r, const char *key)
+static bool is_tie(const struct card_ranker *r, const char *key)
 {
     return tl_json_get_int(r->row[0], key) / 10 == tl_json_get_int(r->row[1], key) / 10;
 }
 
-static struct tl_json *verdict_of(const struct tl_shown *shown, const struct ranking *r,
-                                  const struct ranking *early, struct tl_json *texts)
+static struct tl_json *verdict_of(const struct tl_shown *shown, const struct card_ranker *r,
+                                  const struct card_ranker *early, struct tl_json *texts)
 {
     const char *leader = hold(texts, tl_shown_name(shown, r->row[0]));
 
@@ -320,10 +320,10 @@ static struct tl_json *verdict_of(const struct tl_shown *shown, const struct ran
                   leader, hold(texts, tl_shown_name(shown, early->row[0])));
 }
 
-static void set_verdict(struct tl_json *card, const struct tl_shown *shown, const struct ranking *r,
-                        struct tl_json *texts)
+static void set_verdict(struct tl_json *card, const struct tl_shown *shown,
+                        const struct card_ranker *r, struct tl_json *texts)
 {
-    const struct ranking early = ranked(shown, "recovery_90_bp");
+    const struct card_ranker early = ranked(shown, "recovery_90_bp");
 
     if (r->count > 1) {
         tl_json_set_str(card, "heading", "Which agency recovers more?");
@@ -351,7 +351,7 @@ struct tl_json *tl_card_ranking(const struct tl_counts *counts)
     const bool agencies = tl_counts_last(counts, "agency") != NULL;
     const struct tl_shown shown =
         tl_counts_figure(counts, agencies ? TL_REPORT_BY_AGENCY : TL_REPORT_BY_CREDITOR);
-    const struct ranking r = ranked(&shown, "recovery_bp");
+    const struct card_ranker r = ranked(&shown, "recovery_bp");
     struct tl_json *card;
     struct tl_json *bars;
     struct tl_json *texts;

@@ -24,7 +24,7 @@ static enum tl_report_by step_of(const struct tl_period *period)
 
 /* ---- counting ---- */
 
-struct counting {
+struct counter {
     struct tl_workspace *ws;
     struct tl_report_request request;
     struct tl_json *out;
@@ -32,7 +32,7 @@ struct counting {
     enum tl_status status;
 };
 
-static void add_report(struct counting *c, const char *name, enum tl_report_kind report,
+static void add_report(struct counter *c, const char *name, enum tl_report_kind report,
                        enum tl_report_by by)
 {
     struct tl_sink *sink = tl_sink_tree();
@@ -46,12 +46,12 @@ static void add_report(struct counting *c, const char *name, enum tl_report_kind
     tl_sink_free(sink);
 }
 
-static void add_figure(struct counting *c, enum tl_report_by by)
+static void add_figure(struct counter *c, enum tl_report_by by)
 {
     add_report(c, tl_name_of(&tl_report_by_words, by), TL_REPORT_PORTFOLIO, by);
 }
 
-static void add_funnel(struct counting *c)
+static void add_funnel(struct counter *c)
 {
     const struct tl_funnel_request request = {.since = {.given = true, .days = c->request.since},
                                               .until = {.given = true, .days = c->request.until}};
@@ -66,7 +66,7 @@ static void add_funnel(struct counting *c)
 static enum tl_status count_now(struct tl_workspace *ws, const struct tl_json *args,
                                 struct tl_json **out, struct tl_why *why)
 {
-    struct counting c = {.ws = ws, .out = tl_json_object(), .why = why};
+    struct counter c = {.ws = ws, .out = tl_json_object(), .why = why};
 
     (void)args;
     add_figure(&c, TL_REPORT_BY_AGE);
@@ -89,7 +89,7 @@ static enum tl_status count_period(struct tl_workspace *ws, const struct tl_json
                                    struct tl_json **out, struct tl_why *why)
 {
     const struct tl_period *period = period_named(tl_json_chars(tl_json_get(args, "period")));
-    struct counting c = {.ws = ws, .out = tl_json_object(), .why = why};
+    struct counter c = {.ws = ws, .out = tl_json_object(), .why = why};
     int32_t until = 0;
     int32_t since;
 

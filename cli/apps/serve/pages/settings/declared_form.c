@@ -5,7 +5,7 @@
 
 #define LIST_TEXT 400u
 
-struct showing {
+struct declared_form_view {
     struct tl_page *page;
     const struct tl_setting_form *form;
     const struct tl_json *values;
@@ -54,7 +54,8 @@ static struct tl_json *choices_of(const struct tl_setting_field *field, const ch
 }
 
 /* No secret is ever shown, not even one that was just typed. */
-static struct tl_json *value_of(const struct showing *s, const struct tl_setting_field *field)
+static struct tl_json *value_of(const struct declared_form_view *s,
+                                const struct tl_setting_field *field)
 {
     const struct tl_setting_field *above = tl_setting_field_switch(s->form, field);
     const char *value = tl_json_get_str(s->values, tl_setting_field_name(field));
@@ -82,7 +83,8 @@ static void look_set(struct tl_json *tree, enum tl_entry_form kind)
            TL_BOOL("select", kind == TL_ENTER_CHOICE), TL_BOOL("secret", kind == TL_ENTER_SECRET));
 }
 
-static struct tl_json *field_tree(const struct showing *s, const struct tl_setting_field *field)
+static struct tl_json *field_tree(const struct declared_form_view *s,
+                                  const struct tl_setting_field *field)
 {
     const char *name = tl_setting_field_name(field);
     const bool concerned = s->sent || tl_json_get(s->page->data, "sent") == NULL;
@@ -105,7 +107,7 @@ static struct tl_json *field_tree(const struct showing *s, const struct tl_setti
     return tree;
 }
 
-static struct tl_json *fields_tree(const struct showing *s)
+static struct tl_json *fields_tree(const struct declared_form_view *s)
 {
     struct tl_json *tree = tl_json_object();
     struct tl_json *lists[] = {tl_json_array(), tl_json_array()};
@@ -139,7 +141,8 @@ static enum tl_status last_add(struct tl_page *page, struct tl_json *lasts, enum
     return status;
 }
 
-static enum tl_status body_set(struct tl_json *tree, struct showing *s, struct tl_why *why)
+static enum tl_status body_set(struct tl_json *tree, struct declared_form_view *s,
+                               struct tl_why *why)
 {
     const char *policy = tl_json_get_str(s->page->data, "policy");
     struct tl_json *values = NULL;
@@ -162,7 +165,8 @@ static enum tl_status body_set(struct tl_json *tree, struct showing *s, struct t
 static enum tl_status form_add(struct tl_page *page, struct tl_json *forms,
                                const struct tl_setting_form *form, struct tl_why *why)
 {
-    struct showing s = {page, form, NULL, tl_json_has_str(page->data, "sent", form->name)};
+    struct declared_form_view s = {page, form, NULL,
+                                   tl_json_has_str(page->data, "sent", form->name)};
     struct tl_json *tree = tl_json_object();
     struct tl_json *lasts = tl_json_array();
     enum tl_status status = body_set(tree, &s, why);

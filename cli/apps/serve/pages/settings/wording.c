@@ -14,7 +14,7 @@ struct form {
     struct tl_json *item; /* as tl_template_preview gives it */
     /* The boxes are those of the source that the form was made from, whatever was saved since. */
     char *source;
-    struct tl_editing editing;
+    struct tl_edit_session editing;
     struct tl_json *rows;
 };
 
@@ -57,8 +57,8 @@ static bool form_open(struct tl_page *page, struct form *f, const char *source)
     if (strlen(f->source) > SOURCE_BYTES_MAX)
         return tl_page_refuse(page, 413, "the wording is too long");
     f->editing =
-        (struct tl_editing){f->source, tl_wording_shipped(tl_json_get_str(f->item, "file")),
-                            tl_json_get_bool(f->item, "discreet")};
+        (struct tl_edit_session){f->source, tl_wording_shipped(tl_json_get_str(f->item, "file")),
+                                 tl_json_get_bool(f->item, "discreet")};
     f->rows =
         tl_json_get_bool(f->item, "prescribed") ? tl_json_array() : tl_editor_rows(&f->editing);
     return true;

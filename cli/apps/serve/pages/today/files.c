@@ -46,7 +46,7 @@ void tl_desk_files(struct tl_page *page)
 /* ---- a list ---- */
 
 /* Passes the rows on, and keeps why others were left out. */
-struct listing {
+struct file_lister {
     struct tl_sink sink;
     struct tl_sink *csv;
     struct tl_json *left_out;
@@ -55,7 +55,7 @@ struct listing {
 
 static enum tl_status begin_list(struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_sink *csv = ((struct listing *)sink)->csv;
+    struct tl_sink *csv = ((struct file_lister *)sink)->csv;
 
     csv->shape = sink->shape;
     return csv->begin != NULL ? csv->begin(csv, why) : TL_OK;
@@ -64,7 +64,7 @@ static enum tl_status begin_list(struct tl_sink *sink, struct tl_why *why)
 static enum tl_status take_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
                                struct tl_why *why)
 {
-    struct listing *l = (struct listing *)sink;
+    struct file_lister *l = (struct file_lister *)sink;
 
     l->rows += section == 0;
     if (section != 0)
@@ -77,7 +77,7 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
 
 static enum tl_status end_list(struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_sink *csv = ((struct listing *)sink)->csv;
+    struct tl_sink *csv = ((struct file_lister *)sink)->csv;
 
     return csv->end != NULL ? csv->end(csv, why) : TL_OK;
 }
@@ -93,7 +93,7 @@ static void tell_left_out(struct tl_page *page, const char *name, const struct t
 
 void tl_desk_export(struct tl_page *page)
 {
-    struct listing l = {.sink = {.begin = begin_list, .row = take_row, .end = end_list}};
+    struct file_lister l = {.sink = {.begin = begin_list, .row = take_row, .end = end_list}};
     struct tl_export_request request = {.again = tl_page_value(page, "again") != NULL,
                                         .requester = tl_page_ref(page)};
     const struct way *way = ways;
