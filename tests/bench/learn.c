@@ -8,8 +8,8 @@
 
 #include "base/date_read.h"
 #include "base/mem.h"
-#include "learn/cash.h"
 #include "learn/invoice_file.h"
+#include "learn/private.h"
 
 #include <math.h>
 #include <stdio.h>

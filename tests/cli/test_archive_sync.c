@@ -1,5 +1,5 @@
 /* An archive is believed when it is on its disk: every file, every directory, its own name. */
-#include "archive/archive_sync.h"
+#include "archive/private.h"
 
 #include "tl/file.h"
 

@@ -1,5 +1,5 @@
 /* Whom a failed sign-in counts against, and how many one client gets. */
-#include "web/attempts.h"
+#include "web/private.h"
 
 #include <arpa/inet.h>
 #include <netinet/in.h>

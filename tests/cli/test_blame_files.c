@@ -1,6 +1,6 @@
 /* Two exports or receipts that contradict each other name who signed both;
  * two that do not name nobody; a forged signature is not believed. */
-#include "audit/blame.h"
+#include "audit/private.h"
 #include "case_world.h"
 #include "chain_world.h"
 

@@ -1,6 +1,5 @@
 /* Card payments: signatures, events, and the entries that follow from facts in any order. */
-#include "cards/course.h"
-#include "cards/stripe.h"
+#include "cards/private.h"
 
 #include "base/mem.h"
 

@@ -1,5 +1,5 @@
 /* The number of an invoice in the text of a payment: the one that is there, or none. */
-#include "mapping/case_find.h"
+#include "mapping/private.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -2,9 +2,9 @@
  * that do not decode; one handle for many reports. */
 #include "base/mem.h"
 #include "book/policies.h"
+#include "book/private.h"
 #include "book/rows.h"
 #include "book/schema.h"
-#include "book/stop.h"
 #include "report/report.h"
 
 #include <setjmp.h>

@@ -1,5 +1,5 @@
 /* The verdict of an experiment: its false winners, its power, and its sentence. */
-#include "experiments/comparison.h"
+#include "experiments/private.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -2,10 +2,8 @@
 #include "base/mem.h"
 #include "call/process_title.h"
 #include "db/db.h"
-#include "db/db_bundle.h"
 #include "db/db_load.h"
-#include "db/db_schema_name.h"
-#include "db/page_pool.h"
+#include "db/private.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

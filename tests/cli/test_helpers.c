@@ -1,6 +1,6 @@
 /* Helpers that many modules share: JSON getters, folded letters and federal holidays. */
 #include "autopay/scheme.h"
-#include "bank/tokens.h"
+#include "bank/private.h"
 #include "base/fnv.h"
 #include "base/holidays.h"
 #include "search/terms.h"

@@ -2,9 +2,8 @@
  * the future. */
 #include "payers.h"
 
-#include "learn/curve.h"
-#include "learn/history.h"
 #include "learn/numbers.h"
+#include "learn/private.h"
 #include "learn/trial.h"
 #include "tl/entry.h"
 

@@ -1,6 +1,6 @@
 /* docs/reference/limits.md states the limits that the code has, and all of tl/input_limits.h. */
 #include "bank/clues.h"
-#include "bank/tokens.h"
+#include "bank/private.h"
 #include "mapping/map.h"
 
 #include "tl/case_receipt.h"

@@ -1,8 +1,8 @@
 /* Metro 2 files on disk: streamed in windows, accounts found again. */
 #include "metro2/metro2_file.h"
-#include "metro2/metro2_months.h"
 #include "metro2/metro2_side.h"
 #include "metro2/metro2_words.h"
+#include "metro2/private.h"
 
 #include "shared.h"
 

@@ -1,7 +1,7 @@
 /* The judge of date order and decimal mark, and the readers that must agree with it. */
 #include "mapping/notation.h"
 #include "mapping/suggest.h"
-#include "work/reply.h"
+#include "work/private.h"
 #include "work/result_when.h"
 
 #include <setjmp.h>

@@ -5,7 +5,7 @@
 #include "shared.h"
 
 #include "base/mem.h"
-#include "intents/verdict.h"
+#include "intents/private.h"
 
 #include "tl/intents.h"
 

@@ -2,8 +2,8 @@
  * that it last read back. */
 #include "gen.h"
 
+#include "intents/private.h"
 #include "intents/ruling.h"
-#include "intents/try_talks.h"
 
 #include "tl/policy_yaml.h"
 

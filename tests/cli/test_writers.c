@@ -1,6 +1,6 @@
 /* One shape, every format: what each writer makes of the same rows. */
 #include "base/money_text.h"
-#include "call/table.h"
+#include "call/private.h"
 #include "result/emit.h"
 
 #include <setjmp.h>

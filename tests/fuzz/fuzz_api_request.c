@@ -2,7 +2,7 @@
  * Arguments that pass the check can be read, and a refusal has a sentence. */
 #include "fuzz.h"
 
-#include "api/steps.h"
+#include "api/private.h"
 
 #include "base/mem.h"
 #include "operations/input.h"

@@ -4,7 +4,7 @@
 
 #include "bank_files/statement.h"
 #include "bank_samples.h"
-#include "feeds/sftp.h"
+#include "feeds/private.h"
 
 #include "tl/check.h"
 

@@ -7,7 +7,7 @@
 
 #define LINES_MAX 40u
 
-static void take(struct tl_items *all, size_t index, const char *text)
+static void take(struct tl_bank_items *all, size_t index, const char *text)
 {
     const int64_t minor = 100 * (int64_t)(1u + strlen(text) % 5u);
 
@@ -21,7 +21,7 @@ static void take(struct tl_items *all, size_t index, const char *text)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct tl_items all = world_new();
+    struct tl_bank_items all = world_new();
 
     for (size_t at = 0, index = 0; at < size && index < LINES_MAX; index++) {
         const uint8_t *end = memchr(data + at, '\n', size - at);
@@ -32,7 +32,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     }
     world_match(&all);
     for (size_t i = 0; i < all.count; i++) {
-        const struct tl_item *item = all.item[i];
+        const struct tl_bank_item *item = all.item[i];
 
         TL_CHECK(item->chosen.reason != NULL && item->chosen.reason[0] != '\0');
         TL_CHECK(item->state != TL_ITEM_POSTING || item->line.amount_minor < 0 ||

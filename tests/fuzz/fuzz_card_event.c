@@ -2,7 +2,7 @@
  * the secret, and a fact has only ids that are safe in a URL. */
 #include "fuzz.h"
 
-#include "cards/stripe.h"
+#include "cards/private.h"
 
 #include "base/mem.h"
 

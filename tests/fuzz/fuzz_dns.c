@@ -1,8 +1,8 @@
 /* Any bytes can be read as a resolver's answer, and any record as SPF. */
 #include "fuzz.h"
 
-#include "mail/dns.h"
 #include "mail/domain_check.h"
+#include "mail/private.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "base/words.h"
 #include "intents/own_text.h"
-#include "mail/incoming.h"
+#include "mail/private.h"
 #include "tl/check.h"
 
 #include <string.h>

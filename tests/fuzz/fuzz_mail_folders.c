@@ -1,7 +1,7 @@
 /* Any answer to LIST keeps the inbox first, and adds only junk, archive and trash folders. */
 #include "fuzz.h"
 
-#include "mail/folders.h"
+#include "mail/private.h"
 #include "tl/check.h"
 
 #include <string.h>

@@ -2,7 +2,7 @@
  * a second time. */
 #include "fuzz.h"
 
-#include "metro2/metro2_months.h"
+#include "metro2/private.h"
 #include "tl/check.h"
 
 #include <stdio.h>

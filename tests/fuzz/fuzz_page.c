@@ -2,8 +2,8 @@
 #include "fuzz.h"
 
 #include "base/mem.h"
-#include "paper/layout.h"
 #include "paper/page.h"
+#include "paper/private.h"
 #include "tl/check.h"
 
 #include <string.h>

@@ -2,7 +2,7 @@
 #include "fuzz.h"
 
 #include "base/mem.h"
-#include "learn/model.h"
+#include "learn/private.h"
 #include "tl/check.h"
 
 #include <string.h>

@@ -2,7 +2,7 @@
  * connection is made.  Requests stay below the base URL, and only a good answer takes a message. */
 #include "fuzz.h"
 
-#include "provider/exchange.h"
+#include "provider/private.h"
 
 #include "tl/check.h"
 

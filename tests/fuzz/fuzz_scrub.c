@@ -2,7 +2,7 @@
  */
 #include "fuzz.h"
 
-#include "scrub/findings.h"
+#include "scrub/private.h"
 #include "tl/check.h"
 
 #include <string.h>

@@ -4,9 +4,8 @@
 
 #include "base/mem.h"
 #include "tl/check.h"
-#include "wording/html.h"
 #include "wording/markup.h"
-#include "wording/plain.h"
+#include "wording/private.h"
 
 #include <string.h>
 

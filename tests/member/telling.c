@@ -2,7 +2,7 @@
 #include "telling.h"
 
 #include "call/say.h"
-#include "cards/stripe.h"
+#include "cards/private.h"
 #include "records/sightings.h"
 
 #include <stdio.h>

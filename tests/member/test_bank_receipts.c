@@ -1,7 +1,7 @@
 /* Each receipt posts once, in whatever shape the bank reports it and whatever the lists show. */
 #include "receivables.h"
 
-#include "db/sqlite_start.h"
+#include "db/private.h"
 
 #include <sqlite3.h>
 #include <stdatomic.h>

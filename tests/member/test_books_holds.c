@@ -4,7 +4,7 @@
 #include "sending.h"
 
 #include "base/today.h"
-#include "feeds/bank_date.h"
+#include "feeds/private.h"
 #include "gate/gate.h"
 #include "http/outside_dates.h"
 #include "records/books_reading.h"

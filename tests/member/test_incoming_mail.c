@@ -1,7 +1,7 @@
 /* Which email becomes a reply, and of which customer. */
 #include "sending.h"
 
-#include "mail/incoming.h"
+#include "mail/private.h"
 #include "messages/allowance.h"
 #include "workspace/inside.h"
 

@@ -11,7 +11,7 @@
 #include "records/customers.h"
 #include "records/mirror.h"
 #include "records/restores.h"
-#include "run/money_week.h"
+#include "run/private.h"
 #include "workspace/inside.h"
 
 #include "tl/today.h"

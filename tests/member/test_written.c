@@ -4,7 +4,7 @@
 #include "receivables.h"
 
 #include "base/today.h"
-#include "connections/outbox.h"
+#include "connections/private.h"
 #include "gen.h"
 #include "import/import.h"
 #include "records/restores.h"

@@ -1,6 +1,6 @@
 /* Bounces are told from people's email, and their causes from each other. */
 #include "mail/cause.h"
-#include "mail/incoming.h"
+#include "mail/private.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "brand/picture.h"
-#include "paper/layout.h"
+#include "paper/private.h"
 #include "tiny_jpeg.h"
 #include "wording/samples.h"
 

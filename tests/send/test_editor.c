@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "wording/files.h"
 #include "wording/markup.h"
-#include "wording/plain.h"
+#include "wording/private.h"
 #include "wording/required.h"
 #include "wording/samples.h"
 

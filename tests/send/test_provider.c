@@ -1,7 +1,6 @@
 /* An API that is shaped unlike the shipped example (JSON, a bearer token, page tokens), against
  * scripted answers.  tests/e2e/test_provider.py tests the example over HTTP. */
-#include "provider/answer.h"
-#include "provider/exchange.h"
+#include "provider/private.h"
 
 #include "gen.h"
 

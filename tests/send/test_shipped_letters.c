@@ -1,7 +1,7 @@
 /* Every shipped letter and statement can be printed, and a validation notice takes one page for
  * each language.  With a file name as its argument it also writes the pages there, for
  * print_pages. */
-#include "paper/layout.h"
+#include "paper/private.h"
 #include "wording/samples.h"
 
 #include <setjmp.h>

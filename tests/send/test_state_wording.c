@@ -1,10 +1,9 @@
 /* Every shipped row of state wording reaches the letter and the email, in the type and the place
  * that it asks for, and reaches nobody else. */
-#include "paper/layout.h"
 #include "paper/page.h"
+#include "paper/private.h"
 #include "wording/draft.h"
-#include "wording/html.h"
-#include "wording/plain.h"
+#include "wording/private.h"
 #include "wording/samples.h"
 #include "wording/state_choice.h"
 #include "work/state_table.h"

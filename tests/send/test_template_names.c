@@ -1,9 +1,8 @@
 /* names.def declares exactly the names that messages and answers set, each with its kind. */
-#include "wording/names.h"
+#include "wording/private.h"
 
 #include "wording/answer.h"
 #include "wording/samples.h"
-#include "wording/view.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -5,7 +5,7 @@
 #include "gen.h"
 #include "paper/pdf.h"
 #include "wording/files.h"
-#include "wording/postal.h"
+#include "wording/private.h"
 #include "wording/samples.h"
 
 #include <setjmp.h>

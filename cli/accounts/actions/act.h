@@ -154,7 +154,7 @@ int64_t tl_act_entries_sum(const struct tl_act_entries *entries, const struct tl
 /* What the customer has put into the debts and not taken out again: payments and credit. */
 int64_t tl_act_put_in(struct tl_action_session *a);
 /* tl_act_is_new is false for a repeat, which gets its rows; and for a conflict, which fails.  An
- * amount of 0 equals any.  A payment is compared only by its reference (sighted.h).  For a new
+ * amount of 0 equals any.  A payment is compared only by its reference.  For a new
  * entry, it drops the debts that have left the member, unless it is a payment on one invoice; and
  * notes a doubt if an earlier entry may be the same one. */
 bool tl_act_is_new(struct tl_action_session *a, struct tl_act_step step, bool again);

@@ -1,8 +1,6 @@
 /* Lists a debt's phone numbers and email addresses, and records their status and consent. */
-#include "tl/addresses.h"
 
-#include "act.h"
-#include "devices.h"
+#include "private.h"
 
 #include "base/email_address.h"
 #include "base/fillers.h"
@@ -18,9 +16,6 @@
 #include "tl/customer_records.h"
 #include "tl/facets.h"
 #include "tl/file.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define ADDRESS_TEXT 200u /* as in tl_work_person */
 

@@ -7,8 +7,6 @@
 
 #include "tl/listing.h"
 
-#include <string.h>
-
 const char *tl_act_money(char out[TL_MONEY_TEXT], const struct tl_action_session *a, int64_t minor)
 {
     return tl_money_text(out, minor, a->currency, TL_MONEY_FULL);

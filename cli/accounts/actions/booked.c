@@ -6,8 +6,6 @@
 
 #include "tl/listing.h"
 
-#include <string.h>
-
 /* ---- a parent and its jobs ---- */
 
 static void load_others(struct tl_action_session *a, const struct tl_json *payers,

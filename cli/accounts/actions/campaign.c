@@ -11,8 +11,6 @@
 #include "tl/facets.h"
 #include "tl/law.h"
 
-#include <string.h>
-
 #define PICKED "picked"
 #define OWN    "c.ended = 0 AND c.owner = (SELECT member FROM progress) AND "
 

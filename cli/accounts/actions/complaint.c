@@ -12,8 +12,6 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 static const char *const sources[] = {"consumer", "cfpb", "state", "creditor", "other"};
 const struct tl_names tl_complainant_names = {sources, TL_COUNT(sources)};
 

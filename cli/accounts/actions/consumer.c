@@ -15,8 +15,6 @@
 #include "tl/vault_record.h"
 #include "tl/zones.h"
 
-#include <string.h>
-
 struct consumer_recorder {
     struct tl_action_session a;
     uint8_t debtor;

@@ -12,8 +12,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 #define KEY_HEAD "tallystick-person-key-1 "
 
 static const struct tl_column columns[] = {

@@ -16,9 +16,6 @@
 #include "tl/file.h"
 #include "tl/person_questions.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define TEXT_MAX 1000u
 
 static const char *const kind_words[TL_QUESTION_KINDS] = {"same", "whose", "covers"};

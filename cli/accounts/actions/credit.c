@@ -9,8 +9,6 @@
 #include "workspace/find_case.h"
 #include "workspace/taken_credit.h"
 
-#include <string.h>
-
 /* ---- a case for credit that belongs to no invoice ---- */
 
 struct sibling {

@@ -1,14 +1,10 @@
 /* Records a device for push notifications along with its consent, and ends that consent. */
-#include "devices.h"
-
-#include "act.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "records/address_token.h"
 
 #include "tl/facets.h"
-
-#include <string.h>
 
 #define ADDRESS_TEXT 200u /* as in tl_work_person */
 

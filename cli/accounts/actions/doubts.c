@@ -4,7 +4,6 @@
 #include "base/tell.h"
 
 #include <stdarg.h>
-#include <string.h>
 
 void tl_act_doubt(struct tl_action_session *a, const char *format, ...)
 {

@@ -6,8 +6,6 @@
 #include "book/rows.h"
 #include "book/table.h"
 
-#include <string.h>
-
 struct earlier_entry_reader {
     struct tl_action_session *a;
     struct tl_act_entries entries;

@@ -12,9 +12,6 @@
 #include "tl/contract.h"
 #include "tl/engagement.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* TL_MEMBERS_MAX: no member has that id. */
 static uint32_t place_of(const struct tl_genesis *names, const char *id)
 {

@@ -8,8 +8,6 @@
 #include "client/submit_today.h"
 #include "result/emit.h"
 
-#include <string.h>
-
 static const struct tl_column columns[] = {TL_COLUMN("case", "case", TEXT),
                                            TL_COLUMN("erased", "erased", FLAG),
                                            TL_COLUMN("reason", "why not", TEXT), TL_COLUMN_END};

@@ -15,8 +15,6 @@
 
 #include "tl/vault.h"
 
-#include <string.h>
-
 static const struct tl_column state_columns[] = {
     TL_COLUMN("case", "case", TEXT),
     TL_COLUMN("stage", "erasure", WORD),

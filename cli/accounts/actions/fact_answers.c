@@ -10,9 +10,6 @@
 #include "records/labels.h"
 #include "result/emit.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define WORDS(...)                                                                                 \
     {                                                                                              \
         (const char *const[]){__VA_ARGS__},                                                        \

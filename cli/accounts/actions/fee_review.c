@@ -20,9 +20,6 @@
 
 #include "tl/loss.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-
 #define HEX_TEXT (2u * TL_ID_BYTES + 1u)
 
 static const char *const steps[] = {

@@ -12,8 +12,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 static const struct tl_column columns[] = {
     TL_COLUMN("customer", "customer", TEXT, .personal = true),
     TL_COLUMN("other", "other", TEXT, .personal = true), TL_COLUMN("outcome", "result", WORD),

@@ -8,8 +8,6 @@
 
 #include "tl/listing.h"
 
-#include <string.h>
-
 /* What the lists from a day on took off a debt without explanation. */
 struct fall {
     int64_t minor;

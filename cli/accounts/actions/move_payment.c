@@ -12,8 +12,6 @@
 
 #include "tl/listing.h"
 
-#include <string.h>
-
 struct payment_move {
     struct tl_action_session a; /* a debt's share is what it gets */
     const char *name;

@@ -15,8 +15,6 @@
 
 #include "tl/facets.h"
 
-#include <string.h>
-
 #define HOLD(NAME) (1u << TL_HOLD_##NAME)
 #define REASON     tl_bytes_str("another customer")
 

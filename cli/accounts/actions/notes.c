@@ -10,8 +10,6 @@
 #include "tl/file.h"
 #include "tl/personal.h"
 
-#include <string.h>
-
 static const struct tl_column columns[] = {
     TL_COLUMN("date", "date", DATE, .rank = 1), TL_COLUMN("case", "invoice", CASE, .rank = 2),
     TL_COLUMN("number", "number", TEXT, .personal = true, .in = TL_IN_DATA),

@@ -4,9 +4,6 @@
 #include "base/mem.h"
 #include "book/table.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 /* In letters, since a long number looks like personal data. */
 static void name_answer(struct tl_act_step *step, const char *prefix, int64_t leaf)
 {

@@ -1,9 +1,8 @@
 /* Records a payment, and reverses one. */
-#include "sighted.h"
+#include "private.h"
 
 #include "booked.h"
 #include "move_payment.h"
-#include "retyped.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -13,8 +12,6 @@
 #include "workspace/customer_holds.h"
 
 #include "tl/contract.h"
-
-#include <string.h>
 
 /* ---- paying ---- */
 

@@ -15,8 +15,6 @@
 #include "tl/permit.h"
 #include "tl/policy.h"
 
-#include <string.h>
-
 static const struct {
     uint16_t type;
     const char *what;

@@ -8,9 +8,6 @@
 
 #include "tl/policy.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 static const struct tl_column version_columns[] = {
     TL_COLUMN("policy", "policy", TEXT, .rank = 1),
     TL_COLUMN("from", "from version", NUMBER, .rank = 1),

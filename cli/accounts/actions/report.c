@@ -6,8 +6,6 @@
 #include "post/waiting.h"
 #include "result/emit.h"
 
-#include <string.h>
-
 static const struct tl_column entry_columns[] = {
     TL_COLUMN("case", "invoice", CASE, .rank = 1),
     TL_COLUMN("number", "number", TEXT, .personal = true, .in = TL_IN_DATA),

@@ -1,13 +1,11 @@
 /* Hands a bank entry from a payment that was a mistake to the one that replaces it. */
-#include "retyped.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "records/labels.h"
 #include "records/register.h"
 #include "workspace/same_payment.h"
-
-#include <string.h>
 
 /* The bank's rows of reversed payments that their entries still hold. */
 #define HELD                                                                                       \

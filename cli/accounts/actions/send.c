@@ -13,8 +13,6 @@
 
 #include "tl/contract.h"
 
-#include <string.h>
-
 #define ENTRY_BYTES  1024u /* no entry here has a list */
 #define CODE_LETTERS 7u
 

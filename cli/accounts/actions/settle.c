@@ -6,8 +6,6 @@
 
 #include "tl/agency.h"
 
-#include <string.h>
-
 static bool is_denied(const struct tl_action_session *a)
 {
     return a->steps > 0 && a->step[0].outcome == TL_STEP_DENIED;

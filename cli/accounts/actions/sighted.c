@@ -1,17 +1,13 @@
 /* Compares a typed payment with those that its route has yet to see, and records the sighting. */
-#include "sighted.h"
+#include "private.h"
 
 #include "move_payment.h"
-#include "weak_link.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "records/paid_before.h"
 #include "records/register.h"
 #include "workspace/payment_sums.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define TL_UNNAMED "unnamed" /* stands for a payment without a reference */
 

@@ -11,10 +11,6 @@
 
 #include "tl/file.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 static const struct tl_column columns[] = {
     TL_COLUMN("customer", "customer", TEXT, .personal = true, .rank = 1),
     TL_COLUMN("name", "name", TEXT, .rank = 2, .personal = true),

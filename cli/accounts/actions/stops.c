@@ -9,8 +9,6 @@
 #include "records/links.h"
 #include "workspace/customer_holds.h"
 
-#include <string.h>
-
 /* ---- disputes ---- */
 
 uint8_t tl_act_regime(const struct tl_action_session *a, const struct tl_case *c)

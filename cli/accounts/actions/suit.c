@@ -1,7 +1,7 @@
 /* Records the steps of a suit. */
 #include "tl/suits.h"
 
-#include "suit_standing.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "base/tell.h"
@@ -15,7 +15,6 @@
 #include "tl/party.h"
 
 #include <ctype.h>
-#include <string.h>
 
 #define USD         840 /* has two decimals, so a percentage reads as basis points */
 #define RATE_BP_MAX 10000

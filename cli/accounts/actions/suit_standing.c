@@ -1,5 +1,5 @@
 /* Gathers the reasons for or against a suit, and shows how far one has come. */
-#include "suit_standing.h"
+#include "private.h"
 
 #include "collectible.h"
 

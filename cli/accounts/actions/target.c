@@ -14,8 +14,6 @@
 #include "tl/mandate.h"
 
 #include <stdarg.h>
-#include <stdlib.h>
-#include <string.h>
 
 void tl_act_fail(struct tl_action_session *a, enum tl_status status, const char *field,
                  const char *format, ...)

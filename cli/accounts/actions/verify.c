@@ -5,8 +5,6 @@
 
 #include "tl/agency.h"
 
-#include <string.h>
-
 enum tl_status tl_creditor_request(struct tl_workspace *ws, const struct tl_target *target,
                                    struct tl_sink *sink, struct tl_why *why)
 {

@@ -1,9 +1,7 @@
 /* Finds the links that no later report would mend if they were wrong. */
-#include "weak_link.h"
+#include "private.h"
 
 #include "booked.h"
-
-#include <string.h>
 
 static bool is_on(const struct tl_paid_part *part, const struct tl_act_debt *debt)
 {

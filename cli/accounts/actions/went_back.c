@@ -9,8 +9,6 @@
 #include "workspace/known_payments.h"
 #include "workspace/same_return.h"
 
-#include <string.h>
-
 static enum tl_route own_route(const struct tl_action_session *a)
 {
     return a->target->by_program ? TL_ROUTE_API : TL_ROUTE_STAFF;

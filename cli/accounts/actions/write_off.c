@@ -10,8 +10,6 @@
 #include "tl/loss.h"
 #include "tl/write_off.h"
 
-#include <string.h>
-
 /* A write-off that stands. */
 struct written {
     struct tl_action_session *a;

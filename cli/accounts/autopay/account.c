@@ -12,8 +12,6 @@
 #include "tl/file.h"
 #include "tl/law.h"
 
-#include <string.h>
-
 enum form { NUMBER, TEXT, AS_IS };
 #define FIELD(name, member, form)                                                                  \
     {                                                                                              \

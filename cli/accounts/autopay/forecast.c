@@ -15,9 +15,6 @@
 #include "tl/return_codes.h"
 #include "tl/stored_values.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define LATE_DAYS       30  /* after which an installment is left to collection */
 #define AHEAD_DAYS      70  /* more than any notice needs */
 #define MAILING_DAYS    5   /* a notice is due this much before its last day */

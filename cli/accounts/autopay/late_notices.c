@@ -5,8 +5,6 @@
 
 #include "tl/started.h"
 
-#include <stdio.h>
-
 void tl_late_payments_add(struct tl_late_payments *all, struct tl_late_payment one)
 {
     all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof one);

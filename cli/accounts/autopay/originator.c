@@ -8,9 +8,6 @@
 
 #include "tl/originator.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define ACH  (1u << TL_SCHEME_ACH)
 #define SEPA (1u << TL_SCHEME_SEPA)
 

@@ -16,8 +16,6 @@
 #include "tl/person.h"
 #include "tl/stored_values.h"
 
-#include <string.h>
-
 #define DAY_S       86400
 #define RECENT_DAYS 183 /* notice of a bankruptcy can take months */
 #define SKEW_S      600 /* between this machine's clock and a block's time */
@@ -47,7 +45,7 @@ struct takings {
 
 #define DEBITS                                                                                     \
     " FROM debit s JOIN debit_file f ON f.name = s.file WHERE s.state = 0 AND s.settle_on >= ?"
-/* Those that did not fail, and have not gone back (cards/course.h). */
+/* Those that did not fail, and have not gone back (cards/course.c). */
 #define CHARGES                                                                                    \
     " FROM card_share s JOIN card_checkout c ON c.id = s.checkout WHERE c.automatic = 1 AND"       \
     " c.state IN (0, 1, 4) AND c.refunded_minor + c.charged_back_minor < s.amount_minor AND"       \

@@ -9,8 +9,6 @@
 #include "tl/basics.h"
 #include "tl/reg_f.h"
 
-#include <string.h>
-
 #define DIGITS   "0123456789"
 #define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define LATIN    DIGITS CAPITALS "abcdefghijklmnopqrstuvwxyz/-?:().,'+ "

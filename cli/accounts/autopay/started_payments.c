@@ -15,9 +15,6 @@
 #include "tl/started.h"
 #include "tl/stored_values.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define HEX (2u * TL_ID_BYTES + 1u)
 
 /* A row is written before its entry, without an amount, and gets that afterward.  If rows are lost,

@@ -9,8 +9,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 /* debit_file.digest: of its bytes, so that a second copy is the same or is not written.
  * debit_doubt: an entry of the bank register may be the return of that debit. */
 static const char *const steps[] = {

@@ -1,5 +1,5 @@
 /* Walks a ledger up to one decision, keeps what the rule saw there, and puts it into words. */
-#include "columns.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "base/mem.h"
@@ -11,10 +11,6 @@
 #include "workspace/inside.h"
 
 #include "tl/cases.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 static const struct tl_column answer_columns[] = {
     TL_COLUMN("words", "explanation", PROSE, .in = TL_IN_TABLE),

@@ -14,9 +14,6 @@
 #include "tl/case.h"
 
 #include <errno.h>
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 static const struct tl_column columns[] = {
     TL_COLUMN("case", "case", CASE, .rank = 1),

@@ -1,5 +1,5 @@
 /* Reads one case from the node: its state, its history, and what its rules wait for. */
-#include "columns.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "client/business_date.h"
@@ -15,8 +15,6 @@
 
 #include "tl/cases.h"
 #include "tl/policy.h"
-
-#include <inttypes.h>
 
 #define HISTORY_PAGE      512u
 #define EXPLANATION_BYTES 8192u

@@ -1,12 +1,9 @@
 /* Walks a ledger and writes down each posting of one case; what no entry or decision explains is
  * the difference of the balances before and after it. */
-#include "case_statement.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "show/show.h"
-
-#include <stdio.h>
-#include <string.h>
 
 static const char *const sum_keys[TL_STATEMENT_SUMS] = {
     "principal_minor", "interest_minor",  "fee_minor",   "cost_minor",

@@ -1,5 +1,5 @@
 /* Lists or counts the decisions on all cases. */
-#include "columns.h"
+#include "private.h"
 
 #include "base/decision_counts.h"
 #include "client/decisions.h"

@@ -10,10 +10,6 @@
 #include "receipt/receipt_check.h"
 #include "show/show.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 /* Who signed an entry: the member whose key it is at genesis or in the epoch of the
  * evidence or, of another, the key. */
 static void add_author(struct tl_json *row, struct tl_list list, const struct tl_genesis *genesis,

@@ -1,9 +1,7 @@
 /* A sorted array of leaf numbers with their rows. */
-#include "dossier_index.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <stdlib.h>
 
 void tl_dossier_index_add(struct tl_dossier_index *index, int64_t leaf, const struct tl_json *row)
 {

@@ -4,9 +4,6 @@
 
 #include "base/mem.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* An object in the making, from the members of another. */
 struct copy {
     enum tl_edition edition;

@@ -5,9 +5,7 @@
  * off more than was owed) is shown as one line of its own, never folded into another. */
 #include "dossier.h"
 
-#include "dossier_index.h"
-
-#include <string.h>
+#include "private.h"
 
 struct statement {
     struct tl_dossier_index leaves;   /* by their own number */

@@ -8,11 +8,6 @@
 #include "base/mem.h"
 #include "base/shown.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 struct page {
     FILE *to;
     enum tl_edition edition;

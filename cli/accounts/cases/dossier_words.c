@@ -3,10 +3,6 @@
 
 #include "base/currency.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 static const struct {
     const char *type;
     const char *title;

@@ -1,5 +1,5 @@
 /* Reads one page of the feed, and checks that the ledger's history is still the one followed. */
-#include "columns.h"
+#include "private.h"
 
 #include "base/moment.h"
 #include "base/tell.h"
@@ -13,10 +13,6 @@
 
 #include "tl/feed.h"
 #include "tl/hash.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 /* Of the time a client waits for an answer, the part in which a node may wait for leaves. */
 #define WAIT_PART     2u

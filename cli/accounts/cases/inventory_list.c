@@ -15,9 +15,6 @@
 #include "mapping/map.h"
 #include "mapping/map_column.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 /* ---- a list ------------------------------------------------------------ */
 
 enum tl_status tl_inventory_list_add(struct tl_inventory_list *list,

@@ -7,8 +7,6 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 static const struct tl_column change_columns[] = {
     TL_COLUMN("case", "case", CASE), TL_COLUMN("outcome", "outcome", WORD), TL_COLUMN_END};
 const struct tl_shape tl_invoice_change_shape = {

@@ -11,7 +11,6 @@
 #include "vault/invoice_fields.h"
 #include "workspace/follow.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define NAME_MAX_BYTES 255u

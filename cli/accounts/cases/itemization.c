@@ -11,8 +11,6 @@
 #include "tl/json.h"
 #include "tl/loss.h"
 
-#include <string.h>
-
 /* In so many days a policy catches up with a debt that came late. */
 #define CATCH_UP_DAYS 7
 #define STATED_MAX    INT64_C(999999999999999)

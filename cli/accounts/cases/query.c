@@ -17,10 +17,6 @@
 
 #include "tl/policy.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 static const struct tl_column columns[] = {
     TL_COLUMN("case", "case", CASE, .rank = 1),
     TL_COLUMN("stage", "stage", WORD, .rank = 3),

@@ -1,6 +1,5 @@
 /* The account statement of one case, as a result. */
-#include "case_statement.h"
-#include "columns.h"
+#include "private.h"
 
 #include "base/pay_reference.h"
 #include "result/emit.h"

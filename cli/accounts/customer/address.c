@@ -1,6 +1,6 @@
 /* A customer's one name and address, from the vault. */
 #include "details.h"
-#include "find.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -9,9 +9,6 @@
 #include "workspace/inside.h"
 
 #include "tl/file.h"
-
-#include <stdio.h>
-#include <stdlib.h>
 
 /* Each try is a logged read. */
 #define TRIES 8u

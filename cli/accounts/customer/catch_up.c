@@ -5,9 +5,6 @@
 #include "base/tell.h"
 #include "workspace/follow.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define LABELS_A_STEP 8192u
 #define LEAVES_MAX    20000 /* more take longer than a look at every debt that is behind */
 #define COPIES_A_STEP 16384u

@@ -6,9 +6,6 @@
 #include "records/billed_to.h"
 #include "records/links.h"
 
-#include <stdio.h>
-#include <string.h>
-
 enum tl_status tl_customer_work_open(struct tl_customer_work *w, struct tl_workspace *ws,
                                      struct tl_why *why)
 {

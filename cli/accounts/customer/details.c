@@ -8,9 +8,6 @@
 
 #include "tl/file.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define ROOM(member) (sizeof((struct tl_work_person *)0)->member - 1u)
 
 const struct tl_detail_field tl_detail_fields[] = {

@@ -1,5 +1,5 @@
 /* Finds a customer by its number, by one of its cases, or by name. */
-#include "find.h"
+#include "private.h"
 
 #include "match.h"
 
@@ -11,9 +11,6 @@
 #include "workspace/parties.h"
 
 #include "tl/file.h"
-
-#include <stdio.h>
-#include <string.h>
 
 static const char *text_of(const struct tl_cell *cell)
 {

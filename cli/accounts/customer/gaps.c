@@ -1,12 +1,10 @@
 /* Asks for each of a customer's debts since when its balance is known. */
-#include "gaps.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "cases/itemization.h"
 #include "client/vault_read.h"
 #include "people/person.h"
-
-#include <stdlib.h>
 
 /* The debts that the vault must speak for. */
 struct gap_query {

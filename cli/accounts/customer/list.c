@@ -9,8 +9,6 @@
 
 #include "tl/customers.h"
 
-#include <string.h>
-
 #define COLUMNS                                                                                    \
     TL_COLUMN("customer", "customer", TEXT, .rank = 1, .personal = true), TL_SUMS_COLUMNS,         \
         TL_COLUMN("status", "status", WORD, .rank = 5)

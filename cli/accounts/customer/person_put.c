@@ -10,9 +10,6 @@
 
 #include "tl/file.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 struct person_writer {
     struct tl_customer_work w;
     struct tl_found_record found;

@@ -15,9 +15,6 @@
 
 #include "tl/file.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define PAGE 256u /* debts in one transaction, unless one customer has more */
 #define LISTED_ADDRESS                                                                             \
     (TL_DETAIL(POSTAL) | TL_DETAIL(EMAIL) | TL_DETAIL(PHONE) | TL_DETAIL(LANGUAGE) |               \

@@ -12,9 +12,6 @@
 
 #include "tl/file.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define NUMBER_MAX  200u
 #define OF_CONTACTS (TL_DETAIL(EMAIL) | TL_DETAIL(PHONE) | TL_DETAIL(GREETING) | TL_DETAIL(OTHERS))
 

@@ -1,7 +1,7 @@
 /* Finds the record that a request means, and shows it. */
 #include "record.h"
 
-#include "find.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "client/requests.h"
@@ -13,9 +13,6 @@
 #include "workspace/follow.h"
 
 #include "tl/file.h"
-
-#include <stdio.h>
-#include <string.h>
 
 /* ---- finding ---- */
 

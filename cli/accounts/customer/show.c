@@ -1,6 +1,6 @@
 /* One customer: address, balances, invoices, credits, arrangements and contacts. */
 #include "columns.h"
-#include "find.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "db/db_json.h"
@@ -11,8 +11,6 @@
 #include "workspace/agreement.h"
 #include "workspace/inside.h"
 #include "workspace/position.h"
-
-#include <stdio.h>
 
 static const struct tl_column head[] = {
     TL_ADDRESS_COLUMNS, TL_COLUMN("closed_on", "last closed day", DATE), TL_COLUMN_END};

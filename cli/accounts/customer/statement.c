@@ -1,7 +1,6 @@
 /* A statement of account: the postings of a customer's cases between two days, by their dates. */
 #include "columns.h"
-#include "find.h"
-#include "gaps.h"
+#include "private.h"
 
 #include "base/filed_number.h"
 #include "base/mem.h"
@@ -14,8 +13,6 @@
 #include "show/next_words.h"
 #include "vault/invoice_fields.h"
 #include "workspace/creditor.h"
-
-#include <string.h>
 
 static const struct tl_column head[] = {TL_COLUMN("sender", "from", TEXT),
                                         TL_ADDRESS_COLUMNS,

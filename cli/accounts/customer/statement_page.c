@@ -6,8 +6,6 @@
 
 #include "tl/customers.h"
 
-#include <string.h>
-
 static const char top[] =
     "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
     "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"

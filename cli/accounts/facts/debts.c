@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "records/labels.h"
 
-#include <string.h>
-
 void tl_id_list_add(struct tl_id_list *list, struct tl_db *db, const char *sql,
                     struct tl_cell value)
 {

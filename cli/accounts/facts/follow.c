@@ -7,8 +7,6 @@
 #include "gate/current.h"
 #include "workspace/follow.h"
 
-#include <string.h>
-
 #define FOLLOWED "debt facts"
 /* An answer is written in the first round, recorded in the second, and judged in the third. */
 #define ROUNDS_MAX         3u

@@ -8,8 +8,6 @@
 
 #include "tl/fact_answers.h"
 
-#include <string.h>
-
 const struct tl_column tl_fact_gap_columns[] = {
     TL_COLUMN("client", "client", TEXT, .in = TL_IN_DATA),
     TL_COLUMN("client_name", "client", TEXT, .rank = 1),

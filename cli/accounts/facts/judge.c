@@ -9,8 +9,6 @@
 #include "records/labels.h"
 #include "records/routine.h"
 
-#include <string.h>
-
 #define PAGE 256u
 
 struct gaps {

@@ -8,8 +8,6 @@
 #include "tl/contract.h"
 #include "tl/outlook.h"
 
-#include <string.h>
-
 #define OF_CASE   " FROM leaf WHERE case_id = ? AND "
 #define OWN_ENTRY "coalesce(ref, '') LIKE '" TL_MATCH_REF "facts-%'"
 

@@ -6,9 +6,6 @@
 #include "gate/own_holds.h"
 #include "records/labels.h"
 
-#include <stdio.h>
-#include <string.h>
-
 static const struct tl_target *target_of(const struct tl_agreement *agreement)
 {
     return agreement->offer != NULL  ? &agreement->offer->target

@@ -3,8 +3,6 @@
 
 #include "tl/arrangement.h"
 
-#include <stdlib.h>
-
 /* Card processors refuse smaller amounts. */
 #define LAST_LEAST_MINOR 100
 

@@ -5,8 +5,6 @@
 #include "book/rows.h"
 #include "book/table.h"
 
-#include <string.h>
-
 static enum tl_status finish(struct tl_offer_session *o, struct tl_sink *sink)
 {
     tl_act_send(&o->a);

@@ -10,9 +10,6 @@
 
 #include "tl/addresses.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define TEXT_DAYS    60 /* 12 CFR 1006.6(d)(5) */
 #define OPT_OUT_DAYS 35 /* 12 CFR 1006.6(d)(4)(ii)(C)(5) */
 /* A message has the sender's clock, and an entry the ledger's, to the minute. */

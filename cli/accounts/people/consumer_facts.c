@@ -3,8 +3,6 @@
 
 #include "tl/contract.h"
 
-#include <string.h>
-
 static const char *const fact_words[TL_CONSUMER_FACTS] = {
     "deceased",   "bankrupt",     "military",     "identity-theft", "stop-calling", "stop-email",
     "stop-texts", "stop-letters", "wrong-number", "cease",          "attorney"};

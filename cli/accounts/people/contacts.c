@@ -5,9 +5,6 @@
 #include "base/mem.h"
 #include "base/words.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define GAPS " \t\r\n,;"
 
 static const char *const roles[] = {

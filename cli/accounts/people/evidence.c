@@ -8,9 +8,6 @@
 #include "tl/file.h"
 #include "tl/hash.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define WORDS_MAX  16u
 #define DIGITS_MAX 32u
 

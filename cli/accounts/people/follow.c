@@ -10,8 +10,6 @@
 
 #include "tl/json.h"
 
-#include <string.h>
-
 #define FOLLOWED "people"
 /* A tie brings protections, which raise questions, whose debts may need a tie. */
 #define ROUNDS_MAX 4u

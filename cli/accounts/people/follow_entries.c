@@ -10,9 +10,6 @@
 #include "tl/hash.h"
 #include "tl/json.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define BATCH        200u /* a tie can bring several records, and a block has its limit */
 #define CODE_LETTERS 10u
 

@@ -7,8 +7,6 @@
 
 #include "tl/json.h"
 
-#include <string.h>
-
 struct question_query {
     struct tl_person_follower *f;
     const char *person;

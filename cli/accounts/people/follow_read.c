@@ -18,8 +18,6 @@
 #include "tl/json.h"
 #include "tl/party.h"
 
-#include <string.h>
-
 #define HEX  (2u * TL_ID_BYTES + 1u)
 #define PAGE 512u
 /* Data can be on its way from another member.  Each try is a logged read, so later ones pause. */

@@ -7,11 +7,6 @@
 
 #include "tl/json.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define HEX (2u * TL_ID_BYTES + 1u)
 /* The contract takes these from one debt to the others of its key. */
 #define FACTS_THAT_SPREAD (TL_FACTS_OF_PERSON | TL_FACTS_OF_CHANNEL | TL_FACT_BIT(WRONG_NUMBER))

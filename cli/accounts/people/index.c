@@ -8,8 +8,6 @@
 #include "tl/hash.h"
 #include "tl/json.h"
 
-#include <string.h>
-
 #define HEX            (2u * TL_ID_BYTES + 1u)
 #define EVIDENCE_BYTES (TL_TRAITS * sizeof(uint64_t))
 #define PERSONS_MAX    8u /* that one record is the same as; more is no evidence */

@@ -8,9 +8,6 @@
 
 #include "tl/hash.h"
 
-#include <stdio.h>
-#include <string.h>
-
 static const char *const prefixes[TL_DEBTORS_MAX] = {"", "joint_", "joint2_", "joint3_"};
 
 const char *tl_work_debtor_prefix(uint8_t debtor)

@@ -15,11 +15,6 @@
 #include "records/labels.h"
 #include "vault/invoice_fields.h"
 
-#include <stddef.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define FIELD(member)                                                                              \
     offsetof(struct tl_work_person, member), sizeof((struct tl_work_person *)0)->member
 

@@ -6,8 +6,6 @@
 
 #include "tl/json.h"
 
-#include <string.h>
-
 struct protection_reader {
     const struct tl_protected_reader *reader;
     struct tl_protected *p;

@@ -6,8 +6,6 @@
 
 #include "tl/hash.h"
 
-#include <string.h>
-
 /* The kind, the two debtors' numbers, the facts and the other debt. */
 #define HEAD_BYTES    7u
 #define SUBJECT_BYTES (HEAD_BYTES + TL_ID_BYTES)

@@ -5,8 +5,6 @@
 
 #include "records/customers.h"
 
-#include <stdio.h>
-
 struct tl_alias tl_debt_recipient(struct tl_records *records, const struct tl_id *case_id,
                                   uint32_t owner, const struct tl_work_person *person)
 {

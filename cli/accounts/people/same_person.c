@@ -5,9 +5,6 @@
 
 #include "tl/file.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 /* ---- two records ---- */
 
 bool tl_trait_agrees(const struct tl_identity_evidence *a, const struct tl_identity_evidence *b,

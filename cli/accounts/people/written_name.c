@@ -5,9 +5,6 @@
 
 #include "tl/basics.h"
 
-#include <stdio.h>
-#include <string.h>
-
 static const char titles[] = " jr sr ii iii iv md esq phd dds dmd dvm cpa rn ";
 static const char of_firms[] =
     " inc llc llp lp ltd co corp corporation company pc pa pllc plc gmbh ag sa the and "

@@ -19,8 +19,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 #define STEP_PEOPLE    64u    /* that a search adds to the index itself */
 #define CANDIDATES     "2000" /* cases */
 #define CANDIDATES_MAX 2000u

@@ -6,8 +6,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 #define HASHED_LETTERS 12u
 #define PHONE_DIGITS   7u /* a local number: with or without an area or country code, it ends so */
 #define FIRST_CJK      0x2e80u

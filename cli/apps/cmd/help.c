@@ -5,9 +5,6 @@
 #include "exit_codes.h"
 #include "tl/json.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define COLUMNS       80u
 #define OPTION_COLUMN 25u
 

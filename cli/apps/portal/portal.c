@@ -14,7 +14,6 @@
 #include "tl/debtor.h"
 
 #include <libgen.h>
-#include <string.h>
 
 #define SETTINGS_FILE "portal.yaml"
 

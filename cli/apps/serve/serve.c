@@ -13,7 +13,6 @@
 #include "web/site.h"
 #include "workspace/inside.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define SETTINGS_FILE "serve.yaml"

@@ -6,8 +6,6 @@
 
 #include "tl/basics.h"
 
-#include <string.h>
-
 #define EAST     "America/New_York"
 #define CENTRAL  "America/Chicago"
 #define MOUNTAIN "America/Denver"

@@ -3,8 +3,6 @@
 
 #include "tl/basics.h"
 
-#include <stdbool.h>
-#include <string.h>
 #include <strings.h>
 
 #define DIGITS       "0123456789"

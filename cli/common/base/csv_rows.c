@@ -5,7 +5,6 @@
 #include "mem.h"
 
 #include <csv.h>
-#include <string.h>
 
 #define READ_BYTES 131072u
 

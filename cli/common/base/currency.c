@@ -6,8 +6,6 @@
 
 #include "tl/basics.h"
 
-#include <string.h>
-
 /* ISO 4217 with its minor units.  Metals and accounting units have none and are left out. */
 static const struct tl_currency currencies[] = {
     {"AED", 784, 2, false},

@@ -3,9 +3,6 @@
 
 #include "mem.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 static void copy(char *out, size_t size, struct tl_bytes text)
 {
     size_t len = text.len < size ? text.len : size - 1u;

@@ -2,7 +2,6 @@
 
 #include "tl/basics.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define ALPHANUMERIC "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"

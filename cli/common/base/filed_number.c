@@ -3,8 +3,6 @@
 
 #include "tl/basics.h"
 
-#include <string.h>
-
 #define DIGEST 9u /* a dash and eight hex digits */
 
 static bool is_digest(const uint8_t *at)

@@ -8,9 +8,6 @@
 #include "tl/basics.h"
 #include "tl/file.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define TEXT_MAX 256u
 
 /* Each table has a blank before and after each entry.  Entries have only small letters, so that

@@ -5,7 +5,6 @@
 #include "mem.h"
 
 #include <errno.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <zlib.h>
 

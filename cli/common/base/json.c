@@ -8,7 +8,6 @@
 #include "tl/input_limits.h"
 
 #include <jansson.h>
-#include <string.h>
 
 /* struct tl_json is jansson's json_t under a name of ours. */
 static struct tl_json *ours(json_t *value)

@@ -3,8 +3,6 @@
 
 #include "mem.h"
 
-#include <string.h>
-
 static size_t place_of(const struct tl_keyed *all, uint32_t key)
 {
     size_t low = 0;

@@ -3,8 +3,6 @@
 
 #include "tl/basics.h"
 
-#include <stddef.h>
-
 #define FIRST 0xc0u
 #define LAST  0x17fu
 

@@ -6,8 +6,6 @@
 
 #include "date_read.h"
 
-#include <stdio.h>
-
 enum { DATE_CHARS = 10, DAY_MIN = 1440 };
 
 static void moment_at(struct tl_moment *out, int32_t date, const struct tl_clock_time *time,

@@ -4,10 +4,6 @@
 #include "tl/basics.h"
 #include "tl/check.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 #define DIGITS_MAX 48u
 
 void tl_money_digits(char out[TL_MONEY_TEXT], const char *minor, const struct tl_currency *currency,

@@ -7,9 +7,6 @@
 #include "tl/basics.h"
 #include "tl/file.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 enum tl_edit tl_edit_between(struct tl_bytes a, struct tl_bytes b)
 {
     while (a.len > 0 && b.len > 0 && a.ptr[a.len - 1u] == b.ptr[b.len - 1u]) {

@@ -6,9 +6,6 @@
 
 #include "tl/basics.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* In the order of the bits of enum tl_mark. */
 static const char *const marks[] = {
     "opt_out",    "disclosed",   "autodialled", "reply",      "public",   "debt_named",

@@ -6,8 +6,6 @@
 
 #include "tl/basics.h"
 
-#include <string.h>
-
 /* Words of column names, in the languages our sources speak.  A word stands
  * alone: "name" is in "last_name" and "lastName", not in "tournament". */
 static const struct {

@@ -4,7 +4,6 @@
 #include "mem.h"
 
 #include <qrencode.h>
-#include <stdlib.h>
 
 #define QUIET_MODULES 4
 

@@ -5,8 +5,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 #define WORD_BYTES sizeof(uint64_t)
 
 struct tl_shelf_slot {

@@ -3,9 +3,6 @@
 
 #include "mem.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define ESCAPED 6u /* \u202e */
 
 static bool is_unseen(uint32_t c)

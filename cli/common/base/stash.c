@@ -11,7 +11,6 @@
 
 #include <errno.h>
 #include <sodium.h>
-#include <string.h>
 #include <unistd.h>
 
 #define BLOCK_BYTES ((size_t)256 << 10)

@@ -5,8 +5,6 @@
 
 #include "tl/clock.h"
 
-#include <stdio.h>
-
 #define SILENT_MS 1000u
 #define EVERY_MS  200u
 

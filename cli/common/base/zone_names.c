@@ -5,9 +5,6 @@
 
 #include "words.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* Places whose clocks have gone like another's since 2007, and what people call a zone. */
 static const struct {
     const char *name;

@@ -1,12 +1,11 @@
 /* Runs a checkpoint after a commit: at once, or on a thread with connections of its own. */
-#include "checkpointer.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include <pthread.h>
 #include <sqlite3.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 
 #define USUAL_PAGES 1000 /* SQLite's default */
 #define WORTH_PAGES 8192

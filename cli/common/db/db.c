@@ -1,13 +1,11 @@
 /* What SQLite and PostgreSQL have in common behind db.h. */
-#include "db_inside.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/check.h"
 
 #include <stdarg.h>
-#include <stdio.h>
-#include <string.h>
 
 struct tl_cell tl_cell_int(int64_t number)
 {

@@ -1,9 +1,7 @@
-/* Repeats the row of an INSERT, and gathers values for it.  See db_bundle.h. */
-#include "db_bundle.h"
+/* Repeats the row of an INSERT, and gathers values for it.  See private.h. */
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 /* Rows in a statement.  Each size takes a place among the compiled statements. */
 #define MANY 16u

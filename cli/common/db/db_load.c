@@ -3,9 +3,6 @@
 
 #include "base/mem.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-
 struct tl_db_load_index {
     char *drop;
     char *create;

@@ -3,7 +3,7 @@
 
 #include "db_locks.h"
 
-#include "db_inside.h"
+#include "private.h"
 
 #include "base/mem.h"
 

@@ -1,9 +1,7 @@
 /* Stands in for db_postgres.c in a program that was built without libpq. */
-#include "db_inside.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <stdio.h>
 
 static void close_none(struct tl_db *db)
 {

@@ -1,8 +1,5 @@
 /* Which library a book is opened with. */
-#include "db_inside.h"
-
-#include <stdio.h>
-#include <string.h>
+#include "private.h"
 
 /* libpq's own form begins with a word and "="; a file called so is ./word=... */
 bool tl_db_is_server(const char *path)

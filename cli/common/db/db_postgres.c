@@ -6,22 +6,16 @@
  * A pooler may give each transaction another server connection, which other programs share.  So
  * each transaction makes its own settings, and there are no session settings, session locks,
  * temporary tables or named statements. */
-#include "db_inside.h"
-#include "db_postgres_text.h"
-#include "db_schema_name.h"
 #include "db_spool.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/check.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <libpq-fe.h>
 #include <poll.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 /* Answers that nobody has read stay small, so that neither side waits for the other. */
 #define UNREAD_MAX 256u

@@ -1,11 +1,7 @@
 /* Writes statements and rows as PostgreSQL reads them. */
-#include "db_postgres_text.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
 
 /* ---- the same SQL ---- */
 

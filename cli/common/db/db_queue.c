@@ -1,12 +1,9 @@
 /* A ring of chunks of statements: the caller fills them, and a thread runs them. */
-#include "db_queue.h"
-
-#include "db_bundle.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include <pthread.h>
-#include <string.h>
 
 #define CHUNKS      64u
 #define CHUNK_BYTES (128u << 10)

@@ -1,9 +1,8 @@
 /* Reads search_path out of libpq's `options`, by the server's rules. */
-#include "db_schema_name.h"
+#include "private.h"
 
 #include "base/mem.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define BLANKS " \t\n\r\f\v"

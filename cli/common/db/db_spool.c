@@ -1,12 +1,9 @@
 /* Keeps rows in a table of a temporary SQLite database. */
 #include "db_spool.h"
 
-#include "db_inside.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <stdio.h>
-#include <string.h>
 
 static bool is_good(struct tl_db_spool *spool)
 {

@@ -1,9 +1,5 @@
 /* SQLite behind db.h. */
-#include "checkpointer.h"
-#include "db_inside.h"
-#include "db_queue.h"
-#include "page_pool.h"
-#include "sqlite_start.h"
+#include "private.h"
 
 #include "base/mem.h"
 
@@ -13,8 +9,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <sqlite3.h>
-#include <stdio.h>
-#include <string.h>
 #include <unistd.h>
 
 /* For another program that is writing, to end its transaction. */

@@ -1,5 +1,5 @@
 /* Loads libpq on first use, and defines its functions as calls into the loaded library. */
-#include "db_inside.h"
+#include "private.h"
 
 #include "tl/check.h"
 #include "tl/shared_library.h"

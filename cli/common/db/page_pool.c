@@ -1,12 +1,10 @@
-/* Cuts huge pages into slots of one size each.  See page_pool.h. */
-#include "page_pool.h"
+/* Cuts huge pages into slots of one size each.  See private.h. */
+#include "private.h"
 
 #include "tl/pages.h"
 
 #include <pthread.h>
 #include <stdatomic.h>
-#include <stdbool.h>
-#include <stdint.h>
 
 #define SLAB_BYTES ((size_t)2 << 20)
 #define SLABS      192u

@@ -1,8 +1,6 @@
-/* SQLite's settings for the whole process.  See sqlite_start.h. */
+/* SQLite's settings for the whole process.  See private.h. */
 #define _GNU_SOURCE /* sync_file_range */
-#include "sqlite_start.h"
-
-#include "page_pool.h"
+#include "private.h"
 
 #include "tl/check.h"
 #include "tl/clock.h"

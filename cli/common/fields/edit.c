@@ -8,9 +8,6 @@
 
 #include "tl/yaml.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 void tl_fields_quote(FILE *to, const char *text)
 {
     (void)fputc('"', to);

@@ -7,8 +7,6 @@
 
 #include "tl/entry.h"
 
-#include <stdio.h>
-#include <string.h>
 #include <strings.h>
 
 #define DAY_S INT64_C(86400)

@@ -3,9 +3,6 @@
 
 #include "base/mem.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define TOO_LARGE 100 /* CURLE_TOO_LARGE, since libcurl 8.6 */
 
 static size_t on_data(char *data, size_t size, size_t count, void *host)

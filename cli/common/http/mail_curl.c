@@ -5,7 +5,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
 #include <sys/socket.h>
 
 enum tl_status tl_mail_client_new(struct tl_mail_client **out, const struct tl_mail_server *server,

@@ -6,7 +6,6 @@
 #include "tl/file.h"
 
 #include <ctype.h>
-#include <string.h>
 
 /* Without the option, libcurl would try an empty password where XOAUTH2 is not offered. */
 static bool token_set(struct tl_mail_client *client)

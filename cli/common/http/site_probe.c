@@ -6,8 +6,6 @@
 
 #include "tl/bytes.h"
 
-#include <stdio.h>
-#include <string.h>
 #include <strings.h>
 
 #define PAGE_BYTES ((size_t)256 << 10)

@@ -6,9 +6,6 @@
 #include "base/mem.h"
 #include "mail_curl.h"
 
-#include <stdio.h>
-#include <string.h>
-
 struct dialogue {
     struct tl_smtp_attempt *attempt;
     struct tl_bytes rest; /* of the message */

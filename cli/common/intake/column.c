@@ -5,8 +5,6 @@
 
 #include "tl/basics.h"
 
-#include <string.h>
-
 #define NAME_MAX_BYTES 200u
 
 /* The name without what parts its words. */

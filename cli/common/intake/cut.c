@@ -1,5 +1,5 @@
 /* Compares a last row that has no line end with the rows above it. */
-#include "cut.h"
+#include "private.h"
 
 /* One row sets no pattern. */
 #define PATTERN_ROWS 2u

@@ -1,11 +1,9 @@
 /* Which format a file is in, by how it begins. */
-#include "format.h"
+#include "private.h"
 
 #include "base/ascii.h"
 
 #include "tl/basics.h"
-
-#include <string.h>
 
 #define UNPACK "; unpack it first"
 

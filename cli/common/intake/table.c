@@ -1,8 +1,7 @@
 /* The one way in for tables: text or workbook, and what is said about it. */
-#include "table.h"
 
 #include "base/tell.h"
-#include "table_parts.h"
+#include "private.h"
 
 /* ---- what was decided ---- */
 

@@ -1,8 +1,7 @@
 /* Rows on their way to the reader: which of them is the header, and which are none. */
 #include "base/fnv.h"
 #include "column.h"
-#include "table_parts.h"
-#include "total.h"
+#include "private.h"
 
 #include "tl/codec.h"
 

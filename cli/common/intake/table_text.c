@@ -1,6 +1,5 @@
 /* A table in text: what parts its cells, and where it begins. */
-#include "format.h"
-#include "table_parts.h"
+#include "private.h"
 
 #include <string.h>
 #include <sys/stat.h>

@@ -1,10 +1,7 @@
 /* A table in a workbook: which sheet has it. */
-#include "table_parts.h"
+#include "private.h"
 
 #include "tl/basics.h"
-
-#include <stdio.h>
-#include <string.h>
 
 struct choice {
     size_t sheet;

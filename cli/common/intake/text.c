@@ -3,13 +3,12 @@
 
 #include "base/gz.h"
 #include "base/mem.h"
-#include "format.h"
+#include "private.h"
 #include "utf8.h"
 
 #include "tl/check.h"
 
 #include <errno.h>
-#include <string.h>
 
 #define RAW_BYTES  65536u
 #define PEEK_BYTES 65536u

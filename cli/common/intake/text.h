@@ -3,7 +3,7 @@
  * People's files come out of spreadsheets, banks and mail programs.  This is the one place
  * that undoes what those do to the bytes, for every reader of such files:
  * - gzip is unpacked;
- * - what is no text at all is named by its first bytes, with what to do (format.h);
+ * - what is no text at all is named by its first bytes, with what to do;
  * - a byte order mark is taken off; UTF-16 is read with or without one;
  * - what is not UTF-8 is Windows-1252, and stays so to the end of the file;
  * - carriage returns end lines where a file has nothing else to end them (CRLF stays);

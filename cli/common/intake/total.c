@@ -1,5 +1,5 @@
 /* Telling rows of a table from totals, notes and blanks. */
-#include "total.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/decimal.h"
@@ -7,8 +7,6 @@
 #include "column.h"
 
 #include "tl/basics.h"
-
-#include <string.h>
 
 /* Below this many columns a total may fill them all. */
 #define NARROW 3u

@@ -1,15 +1,10 @@
 /* A workbook and the rows of its sheets. */
-#include "workbook.h"
 
 #include "base/expansion.h"
 #include "base/mem.h"
 #include "column.h"
-#include "workbook_parts.h"
+#include "private.h"
 #include "xml_part.h"
-
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 enum tl_status tl_book_open(struct tl_book **out, uint8_t *data, size_t len, struct tl_why *why)
 {

@@ -1,14 +1,11 @@
 /* Numbers and dates of cells, as text.  Excel keeps both as binary fractions. */
-#include "workbook_parts.h"
+#include "private.h"
 
 #include "base/date_read.h"
 
 #include "tl/basics.h"
 
 #include <math.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define DAYS_TO_1970_FROM_1900 25569
 #define DAYS_TO_1970_FROM_1904 24107

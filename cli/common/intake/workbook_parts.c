@@ -1,10 +1,7 @@
 /* workbook.xml, its relations and styles.xml. */
-#include "workbook_parts.h"
 #include "base/mem.h"
+#include "private.h"
 #include "xml_part.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 struct parts {
     struct tl_book *book;

@@ -1,9 +1,7 @@
 /* sharedStrings.xml: texts that cells name by their number. */
 #include "base/mem.h"
-#include "workbook_parts.h"
+#include "private.h"
 #include "xml_part.h"
-
-#include <string.h>
 
 struct texts {
     struct tl_book *book;

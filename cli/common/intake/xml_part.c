@@ -5,7 +5,6 @@
 #include "base/mem.h"
 
 #include <expat.h>
-#include <string.h>
 
 struct xml_part_parser {
     XML_Parser parser;

@@ -8,9 +8,6 @@
 
 #include "tl/clock.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 
 #define ANSWER_MAX (64u << 10)

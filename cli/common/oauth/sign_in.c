@@ -8,7 +8,6 @@
 #include "tl/file.h"
 #include "tl/hash.h"
 
-#include <string.h>
 #include <unistd.h>
 
 #define WORD_TEXT 45u

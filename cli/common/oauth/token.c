@@ -4,7 +4,6 @@
 #include "base/mem.h"
 #include "base/today.h"
 
-#include <string.h>
 #include <unistd.h>
 
 #define MARGIN_S 300

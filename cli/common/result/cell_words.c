@@ -5,9 +5,6 @@
 #include "base/decimal.h"
 #include "base/money_text.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 const char *tl_cell_raw(char room[TL_CELL_WORDS], const struct tl_json *value)
 {
     int64_t number;

@@ -6,7 +6,6 @@
 #include "tl/record.h"
 
 #include <errno.h>
-#include <string.h>
 #include <unistd.h>
 
 size_t tl_shape_sections(const struct tl_shape *shape)

@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 /* Each server that has an upload reads it through another descriptor, so its number is left out. */
 void tl_result_hash_add(struct tl_result_hash *hash, size_t section, const char *row)
 {

@@ -5,8 +5,6 @@
 #include "base/mem.h"
 #include "base/shown.h"
 
-#include <string.h>
-
 struct csv {
     struct tl_sink sink;
     FILE *to;

@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 struct json {
     struct tl_sink sink;
     FILE *to; /* NULL: the value is only kept */

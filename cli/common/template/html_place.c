@@ -1,4 +1,4 @@
-#include "html_place.h"
+#include "private.h"
 
 #include "base/ascii.h"
 

@@ -1,7 +1,5 @@
 /* Turns a template and its partials into operations, and binds every name to the data's shape. */
-#include "html_place.h"
-#include "program.h"
-#include "tags.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"

@@ -1,10 +1,9 @@
 /* Runs a loaded template over data. */
-#include "program.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
 
-#include <inttypes.h>
 #include <strings.h>
 
 struct run {

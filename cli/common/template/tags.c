@@ -1,4 +1,4 @@
-#include "tags.h"
+#include "private.h"
 
 #include "base/ascii.h"
 

@@ -1,7 +1,5 @@
 /* Reads the header Authentication-Results. */
-#include "authentication.h"
-
-#include "text.h"
+#include "private.h"
 
 #include "base/ascii.h"
 

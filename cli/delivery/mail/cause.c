@@ -1,14 +1,9 @@
 /* Judges a mail server's text by the first rule of cause_rules.c that fits it. */
-#include "cause.h"
 
 #include "base/ascii.h"
-#include "cause_rules.h"
-#include "text.h"
+#include "private.h"
 
 #include "tl/basics.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define READ_MAX  4096u
 #define WORDS_MAX (2u * READ_MAX)

@@ -3,7 +3,7 @@
  *
  * A dead address is not written to again, so each sign of another cause comes before it.  A fault
  * of ours stops all email, so a filter that only this recipient has comes before that. */
-#include "cause_rules.h"
+#include "private.h"
 
 #define DEAD        .cause = TL_CAUSE_NO_ADDRESS
 #define FULL        .cause = TL_CAUSE_FULL

@@ -1,7 +1,7 @@
 /* Asks a resolver for TXT records. */
 #define _DEFAULT_SOURCE /* resolv.h */
 
-#include "dns.h"
+#include "private.h"
 
 #include "base/mem.h"
 

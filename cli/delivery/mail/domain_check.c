@@ -1,13 +1,11 @@
 /* Reads the DNS records by which other servers judge our email. */
 #include "domain_check.h"
 
-#include "dns.h"
+#include "private.h"
 #include "server.h"
 
 #include <arpa/inet.h>
 #include <stdarg.h>
-#include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 
 #define NAME_TEXT       400u

@@ -5,8 +5,6 @@
 
 #include "email_keys.def"
 
-#include <string.h>
-
 #define ALPHANUMERIC "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 #define CONNECTIONS  8u
 #define LINK_MAX     800u /* a header line holds 998 bytes, and a link cannot be folded */

@@ -1,7 +1,5 @@
 /* Turns the cause of a failure into a finding. */
-#include "finding.h"
-
-#include <stdio.h>
+#include "private.h"
 
 void tl_mail_finding_fail(struct tl_mail_finding *out, const struct tl_mail_failure *failure)
 {

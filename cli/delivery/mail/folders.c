@@ -1,12 +1,9 @@
 /* Reads the names of folders, and knows those for junk, archived and deleted mail. */
-#include "folders.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
-#include "text.h"
 
-#include <stdio.h>
-#include <string.h>
 #include <strings.h>
 
 #define LABEL_MAX 100u

@@ -1,6 +1,6 @@
 /* Writes headers.  GMime's encoder leaves a typed "=?utf-8?...?=" as it is, so readers would decode
  * it; that is why names and subjects are encoded here. */
-#include "headers.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"

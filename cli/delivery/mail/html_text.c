@@ -1,12 +1,9 @@
 /* Reduces HTML to lines.  What it does not understand stays in the text. */
-#include "html_text.h"
+#include "private.h"
 
 #include "base/ascii.h"
 
 #include "tl/basics.h"
-
-#include <stdio.h>
-#include <stdlib.h>
 
 struct page {
     struct tl_mail_text *out;

@@ -1,13 +1,9 @@
 /* Words IMAP commands, and reads their answers. */
-#include "imap.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
-#include "mime.h"
 #include "server.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define ANSWER_MAX (16u << 20) /* a list of 100,000 folders fits */
 

@@ -2,13 +2,9 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/today.h"
-#include "imap.h"
+#include "private.h"
 #include "server.h"
-#include "text.h"
-#include "visit.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <time.h>
 
 /* When a folder is renumbered, mail from so long before its last reading is read again. */

@@ -1,12 +1,9 @@
-/* Reads what the headers of an email say.  The library judges the words (messages/sorting.h). */
-#include "incoming.h"
+/* Reads what the headers of an email say.  The library judges the words (messages/sorting.c). */
+#include "private.h"
 
-#include "authentication.h"
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "intents/own_text.h"
-#include "prose.h"
-#include "reports.h"
 
 #include "tl/hash.h"
 

@@ -3,8 +3,6 @@
 
 #include "server.h"
 
-#include <string.h>
-
 #define TOKEN_FILE   "email.token"
 #define TENANT_BYTES "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-"
 

@@ -1,10 +1,8 @@
 /* Reads the mailbox by the protocol that its address names. */
-#include "mailbox.h"
 
 #include "base/mem.h"
-#include "incoming.h"
+#include "private.h"
 #include "server.h"
-#include "visit.h"
 
 enum tl_status tl_mailbox_read(const struct tl_email_settings *settings,
                                const struct tl_mailbox_keeper *keeper,

@@ -1,16 +1,14 @@
 /* Reads a Maildir and its Maildir++ subfolders.  The position of `new` or `cur` is the set of its
  * files that were dealt with, so it depends on no clock. */
 #include "base/mem.h"
+#include "private.h"
 #include "server.h"
-#include "visit.h"
 
 #include "tl/file.h"
 #include "tl/hash.h"
 
 #include <dirent.h>
 #include <errno.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 
 #define LONG_PATH (TL_PATH_MAX + 600u)

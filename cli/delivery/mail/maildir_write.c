@@ -1,8 +1,7 @@
 /* Delivers into a Maildir. */
-#include "maildir.h"
+#include "private.h"
 
 #include "base/mem.h"
-#include "text.h"
 
 #include "tl/file.h"
 

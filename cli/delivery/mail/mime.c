@@ -1,10 +1,8 @@
 /* The adapter to GMime: writes the parts of a message, and takes those of another apart. */
-#include "mime.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "brand/brand.h"
-#include "headers.h"
-#include "html_text.h"
 
 #include <gmime/gmime.h>
 #include <pthread.h>

@@ -1,11 +1,9 @@
 /* Reads the prose of a bounce.  Who wrote an email is settled before its words are judged, because
  * people quote bounces too. */
-#include "prose.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
-
-#include <string.h>
 
 #define PROSE_MAX  32768u /* Microsoft puts pages of advice before the server's answer */
 #define ANSWER_MAX 1500u

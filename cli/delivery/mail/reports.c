@@ -1,10 +1,8 @@
 /* Reads what mail systems report. */
-#include "reports.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
-#include "prose.h"
-#include "ses_reports.h"
 
 #include <strings.h>
 

@@ -2,7 +2,6 @@
 #include "server.h"
 
 #include <arpa/inet.h>
-#include <string.h>
 #include <strings.h>
 
 #define TIMEOUT_DEFAULT_S 120u

@@ -1,13 +1,8 @@
 /* Reads the bounces, complaints and deliveries that Amazon SES publishes through SNS. */
-#include "ses_reports.h"
+#include "private.h"
 
 #include "base/email_address.h"
 #include "base/mem.h"
-#include "mime.h"
-
-#include "tl/json.h"
-
-#include <string.h>
 
 /* A footer follows the JSON, and Sendmail breaks its long line with "!\n ". */
 static struct tl_json *parse(struct tl_bytes body)

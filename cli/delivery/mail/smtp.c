@@ -1,11 +1,8 @@
 /* Hands messages to the mail server, and judges what became of each. */
 #include "base/mem.h"
 #include "blame.h"
-#include "maildir.h"
+#include "private.h"
 #include "server.h"
-#include "text.h"
-
-#include <string.h>
 
 /* A server that falls silent on this many messages in a row is down, whatever they were. */
 #define SILENCES_MAX 3u

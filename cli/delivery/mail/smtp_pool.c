@@ -6,7 +6,6 @@
 #include "tl/check.h"
 
 #include <pthread.h>
-#include <string.h>
 
 /* After so many emails without a refusal, one more connection is tried again. */
 #define TAKEN_TO_RETRY 1000u

@@ -1,10 +1,9 @@
 /* Small tools for the text of email. */
-#include "text.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
 
-#include <string.h>
 #include <strings.h>
 
 void tl_mail_put(struct tl_mail_text *text, const void *bytes, size_t len)

@@ -1,13 +1,10 @@
 /* Decides which of the messages in a mailbox count, by their age and their folder. */
-#include "visit.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
-#include "incoming.h"
-#include "mime.h"
 
 #include <stdarg.h>
-#include <string.h>
 #include <strings.h>
 
 /* ---- what the headers say ---- */

@@ -4,11 +4,10 @@
 
 #include "letters_keys.def"
 #include "page.h"
-#include "vendor.h"
+#include "private.h"
 
 #include "base/mem.h"
 
-#include <string.h>
 #include <unistd.h>
 
 static const char *const formats[] = {[TL_LETTERS_PDF] = "pdf", [TL_LETTERS_CSV] = "csv", NULL};

@@ -1,6 +1,6 @@
 /* Headings, paragraphs, lists, notes and columns. */
-#include "flow.h"
 #include "page.h"
+#include "private.h"
 
 #include <math.h>
 

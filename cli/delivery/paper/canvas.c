@@ -1,6 +1,6 @@
 /* The adapter to Pango, which turns text into glyphs, and to cairo, which writes them as PDF.  It
  * also calls HarfBuzz and FreeType, which lie below those two, to make the embedded fonts small. */
-#include "canvas.h"
+#include "private.h"
 
 #include "page.h"
 
@@ -12,7 +12,6 @@
 #include <hb-subset.h>
 #include <math.h>
 #include <pango/pangocairo.h>
-#include <string.h>
 
 #define USUAL_FAMILY "Liberation Sans"
 #define FAMILY       USUAL_FAMILY ", Arial, Helvetica, sans-serif"

@@ -1,5 +1,5 @@
 /* Moves down the pages and places lines of text. */
-#include "flow.h"
+#include "private.h"
 
 #include "base/mem.h"
 

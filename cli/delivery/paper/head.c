@@ -1,11 +1,10 @@
 /* The head of a letter: the addresses behind the windows, and the references beside them. */
-#include "flow.h"
 #include "page.h"
+#include "private.h"
 
 #include "brand/brand.h"
 
 #include <math.h>
-#include <string.h>
 
 #define HEAD_TOP  54.0
 #define BAR_TOP   24.0 /* above all that a window can show */

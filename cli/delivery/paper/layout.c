@@ -1,13 +1,11 @@
 /* Divides a letter into parts that each begin a sheet, picks their type, and numbers the pages. */
-#include "layout.h"
+#include "private.h"
 
-#include "flow.h"
 #include "page.h"
 
 #include "base/mem.h"
 
 #include <math.h>
-#include <string.h>
 
 #define BODY_SIZE      10.5
 #define FOLD_ROOM      7.0

@@ -1,6 +1,6 @@
 /* Writes the marks of a layout as PDF 1.4.  The objects are the fixed ones below, and then each
  * page with its content. */
-#include "light_pdf.h"
+#include "private.h"
 
 #include "base/gz.h"
 #include "base/mem.h"
@@ -10,7 +10,6 @@
 
 #include <math.h>
 #include <stdarg.h>
-#include <string.h>
 
 enum { CATALOG = 1, PAGES, INFO, REGULAR, BOLD, PICTURE, FIRST_PAGE };
 

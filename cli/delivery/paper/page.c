@@ -3,8 +3,6 @@
 
 #include "wording/markup.h"
 
-#include <string.h>
-
 _Static_assert(TL_MARKUP_COLUMNS_MAX == TL_PAGE_TABLE_COLUMNS, "a page takes every table");
 
 enum form {

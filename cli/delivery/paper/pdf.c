@@ -1,13 +1,10 @@
 /* Documents: many letters in a stream, or one statement in memory. */
-#include "pdf.h"
 
-#include "layout.h"
-#include "light_pdf.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include <errno.h>
-#include <string.h>
 
 struct tl_pdf {
     struct tl_layout layout;

@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "base/words.h"
 
-#include <string.h>
-
 #define WIDE_FIRST 0xff01u /* the wide forms of ASCII */
 #define WIDE_LAST  0xff5eu
 /* A name that has lost characters still tells who is meant if so many of its words are whole. */

@@ -1,5 +1,5 @@
 /* Where the windows of an envelope fall on the sheet. */
-#include "sheet.h"
+#include "private.h"
 
 #define MM (72 / 25.4)
 

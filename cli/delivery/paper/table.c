@@ -1,9 +1,8 @@
 /* Tables: the widths of their columns, and their rows over any number of pages. */
-#include "flow.h"
 #include "page.h"
+#include "private.h"
 
 #include <math.h>
-#include <string.h>
 
 #define SIZE_MIN      7.0
 #define EDGE          5.0  /* between the ends of the rules and the text */

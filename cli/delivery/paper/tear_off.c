@@ -1,6 +1,6 @@
 /* The form at the foot of a validation notice, arranged as in Model Form B-1 of Regulation F. */
-#include "flow.h"
 #include "page.h"
+#include "private.h"
 
 #include <math.h>
 

@@ -1,5 +1,5 @@
 /* One letter as a row: its address, its figures and its finished text. */
-#include "vendor.h"
+#include "private.h"
 
 #include "page.h"
 

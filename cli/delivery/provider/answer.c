@@ -1,13 +1,10 @@
 /* Finds values in a provider's answer. */
-#include "answer.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "base/moment.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
 
 #define DIGITS     "0123456789"
 #define ESCAPE_LEN 6u

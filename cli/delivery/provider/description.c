@@ -1,9 +1,5 @@
 /* Reads the description of an API, and refuses one that could not work. */
-#include "description.h"
-
-#include "template.h"
-
-#include <string.h>
+#include "private.h"
 
 #define WORDS(...)   ((const char *const[]){__VA_ARGS__, NULL})
 #define REQUEST_KEYS "method", "url", "form", "json"

@@ -1,14 +1,9 @@
 /* Makes requests with the account's login, and pages through lists. */
-#include "exchange.h"
-
-#include "answer.h"
-#include "template.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/base64.h"
-
-#include <string.h>
 
 #define ANSWER_BYTES_MAX (8u << 20)
 #define PAGES_MAX        2000u

@@ -1,10 +1,7 @@
 /* Hands one message to the provider, and judges whether it left. */
-#include "answer.h"
-#include "exchange.h"
+#include "private.h"
 
 #include "intake/utf8.h"
-
-#include <string.h>
 
 static bool is_utf8(const char *text)
 {

@@ -1,11 +1,9 @@
 /* Reads the section `provider`: the user's account, and the description of its API. */
-#include "exchange.h"
+#include "private.h"
 
 #include "provider_keys.def"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 static bool among(const char *word, const char *const words[])
 {

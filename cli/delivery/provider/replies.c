@@ -1,6 +1,5 @@
 /* Fetches incoming texts, and tells opt-outs and reactions from replies. */
-#include "answer.h"
-#include "exchange.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/date_read.h"

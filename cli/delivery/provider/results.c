@@ -1,8 +1,6 @@
 /* Fetches what became of a message. */
-#include "answer.h"
-#include "exchange.h"
+#include "private.h"
 
-#include <string.h>
 #include <time.h>
 
 struct result_query {

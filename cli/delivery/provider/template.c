@@ -1,10 +1,8 @@
 /* Makes a request's URL and body from its templates. */
-#include "template.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
-
-#include <stdlib.h>
 
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 

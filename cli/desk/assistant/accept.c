@@ -1,10 +1,8 @@
 /* Acts on a suggestion that staff accept. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "result/emit.h"
-
-#include <string.h>
 
 static const struct tl_json *debt_named(const struct tl_json *debts, const char *name)
 {

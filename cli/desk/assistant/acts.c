@@ -3,7 +3,7 @@
  * Even plain words can be misread, so each act is one that staff can take back.  In particular,
  * news of a death, a bankruptcy or a lawyer sets the neutral hold `manual`: the ledger could never
  * forget a wrong word for it. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "book/says_paid.h"
@@ -15,8 +15,6 @@
 #include "tl/offers.h"
 #include "tl/post.h"
 #include "tl/requests.h"
-
-#include <string.h>
 
 #define BIT(intent) TL_INTENTS_OF(intent)
 #define REF_TEXT    64u

@@ -1,5 +1,5 @@
-/* Stores what the assistant has made of a reply so far (reply_analysis.h). */
-#include "reply_analysis.h"
+/* Stores what the assistant has made of a reply so far. */
+#include "private.h"
 
 static void raise_alarm(struct tl_reply_analysis *h)
 {

@@ -1,5 +1,5 @@
 /* Takes a business's email through its steps. */
-#include "business.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -8,8 +8,6 @@
 #include "intents/own_text.h"
 #include "messages/drafts.h"
 #include "wording/draft.h"
-
-#include <string.h>
 
 #define DAY_S         86400
 #define RECALL_S      (30 * DAY_S)

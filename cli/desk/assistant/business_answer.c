@@ -1,6 +1,6 @@
 /* Puts the answer to a business into the outbox.  The sender then checks it like an email of
  * staff's own, and the reply is done once it has gone out. */
-#include "business.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -8,7 +8,6 @@
 #include "records/message_files.h"
 #include "wording/reply_text.h"
 
-#include <string.h>
 #include <strings.h>
 
 static void count_value(void *count, const char *key, const struct tl_json *value)

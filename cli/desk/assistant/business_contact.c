@@ -1,12 +1,11 @@
 /* Adds the address that a business names to its contacts, or leaves that to one click. */
-#include "business.h"
+#include "private.h"
 
 #include "base/email_address.h"
 #include "work/outgoing.h"
 
 #include "tl/customer_records.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define CASE_TEXT (2u * TL_ID_BYTES + 1u)

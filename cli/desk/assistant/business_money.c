@@ -1,5 +1,5 @@
 /* Records a business's promises, and looks for the payments that it reports. */
-#include "business.h"
+#include "private.h"
 
 #include "bank_files/statement.h"
 #include "base/mem.h"
@@ -7,8 +7,6 @@
 #include "workspace/inside.h"
 
 #include "tl/offers.h"
-
-#include <string.h>
 
 #define UNDATED_DAYS 30 /* in which a payment without a day is looked for */
 #define EARLY_DAYS   3  /* by which a customer may be wrong about the day */

@@ -1,12 +1,10 @@
-/* Collects what the steps of business.h tell staff and the customer. */
-#include "business.h"
+/* Collects what the steps of private.h tell staff and the customer. */
+#include "private.h"
 
 #include "base/mem.h"
 #include "wording/draft.h"
 
 #include <stdarg.h>
-#include <stdlib.h>
-#include <string.h>
 
 void tl_business_tell(struct tl_reply_analysis *h, const char *format, ...)
 {

@@ -1,14 +1,11 @@
 /* Gathers the documents that a business asks for, and tells or records PO numbers. */
-#include "business.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "vault/invoice_fields.h"
 #include "workspace/inside.h"
 
 #include "tl/invoice_details.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define DOCUMENTS (TL_ABOUT(COPY) | TL_ABOUT(STATEMENT) | TL_ABOUT(W9) | TL_ABOUT(PO))
 

@@ -1,5 +1,5 @@
 /* Chooses what an answer says, and whether a person is needed.  It changes nothing. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "base/mem.h"
@@ -8,8 +8,6 @@
 
 #include "tl/offers.h"
 #include "tl/requests.h"
-
-#include <string.h>
 
 #define BIT(intent) TL_INTENT_BIT(TL_INTENT_##intent)
 #define PROMPTING   (BIT(PAY) | BIT(PLAN) | BIT(SETTLE) | BIT(PROMISE))

@@ -1,5 +1,5 @@
 /* Finds the debts of a reply, and applies the rule (intents/ruling.h) to them. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/moment.h"
@@ -9,7 +9,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
 #include <strings.h>
 
 _Static_assert(TL_DEBTOR_DEBTS_MAX <= TL_MENTIONS_DEBTS_MAX, "the rule takes all of them");

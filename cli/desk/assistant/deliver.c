@@ -2,7 +2,7 @@
  *
  * An answer leaves the list of those to send in the transaction that puts it into the journal.  A
  * crash after that makes it unclear, like any message, and its reply still waits for a person. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -17,8 +17,6 @@
 #include "workspace/inside.h"
 
 #include "tl/file.h"
-
-#include <string.h>
 
 #define SUBJECT_TEXT 400u
 /* We do not know an unknown number's time zone, but its writer is awake for this long. */

@@ -1,13 +1,10 @@
 /* Takes a question on the portal, and gives the conversation there. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/moves.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 static enum tl_status check(const struct tl_question *q, struct tl_why *why)
 {

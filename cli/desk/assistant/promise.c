@@ -1,12 +1,10 @@
 /* Reads the day and amount of a promise, and says whether the ledger or the portal would take it.
  */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/offers.h"
-
-#include <string.h>
 
 int32_t tl_promised_on(const struct tl_reply_analysis *h)
 {

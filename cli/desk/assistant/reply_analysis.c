@@ -1,5 +1,5 @@
-/* Takes one reply through the assistant's steps (reply_analysis.h). */
-#include "reply_analysis.h"
+/* Takes one reply through the assistant's steps. */
+#include "private.h"
 
 #include "base/tell.h"
 #include "base/today.h"
@@ -7,8 +7,6 @@
 #include "settings/changes.h"
 #include "wording/answer.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define UNKNOWN_NUMBER_REST_S (30 * 86400)
 

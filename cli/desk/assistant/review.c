@@ -2,15 +2,13 @@
  *
  * Each older reply is judged once by today's rule, which marks such acts in its notes.  Whether
  * they are still in effect is looked up each time. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "result/emit.h"
 #include "work/due.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define JUDGED_ALL "acts_judged" /* in the sender's table */
 

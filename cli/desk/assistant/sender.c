@@ -1,5 +1,5 @@
 /* Gives the assistant the replies that a pass finds. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/tell.h"
 #include "base/today.h"

@@ -1,12 +1,10 @@
 /* Records what a conversation has agreed or withdrawn, and a proposal that staff accept. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/agency.h"
 #include "tl/post.h"
-
-#include <string.h>
 
 /* Notes what the ledger cannot take back, such as the change of a plan. */
 #define WITHDRAWN_ACT "agreement_withdrawn"

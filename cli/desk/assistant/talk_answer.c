@@ -1,13 +1,11 @@
 /* Gathers the facts of a conversation's answer (wording/answer.h).  It changes nothing. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "base/money_text.h"
 #include "records/wording.h"
 #include "vault/invoice_fields.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define DEBTS_MAX    10u
 #define PAYMENTS_MAX 12u /* the latest */

@@ -1,10 +1,9 @@
 /* Finds which of several debts a consumer means. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "intents/atoms.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define NUMBER_END 4u

@@ -1,9 +1,7 @@
 /* Keeps a conversation's state in the notes of its replies, and finds the latest. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 #define DAY_S       86400
 #define EARLIER_MAX "60"

@@ -1,13 +1,11 @@
 /* Takes a consumer's reply as a turn of a conversation. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "client/names.h"
 #include "workspace/inside.h"
 
 #include "tl/contract.h"
-
-#include <string.h>
 
 #define DAY_S        86400
 #define TURNS_A_DAY  15u /* by email or text, so that two programs cannot talk forever */

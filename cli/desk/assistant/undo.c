@@ -1,13 +1,11 @@
 /* Takes back what the assistant did because of a reply. */
-#include "reply_analysis.h"
+#include "private.h"
 
 #include "base/tell.h"
 #include "records/moves.h"
 #include "workspace/inside.h"
 
 #include "tl/consumer.h"
-
-#include <string.h>
 
 struct assistant_undo {
     struct tl_workspace *ws;

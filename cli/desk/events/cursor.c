@@ -2,14 +2,10 @@
  *
  * An event's id is RECORD-HASH.  A place between events is at-RECORD-HEIGHT-HASH, with the block
  * in whose history that record number counts. */
-#include "cursor.h"
+#include "private.h"
 
 #include "client/history.h"
 #include "workspace/inside.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define PLACE      "at-"
 #define DIGITS_MAX 18u

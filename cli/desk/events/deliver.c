@@ -3,8 +3,7 @@
  * A program takes its turn by marking the row busy, and writes the row at least every second until
  * it is done.  A busy row that does not change was left by a crash, and anyone may take it.  Each
  * program measures that with its own clock.  One whose write fails has lost its turn, and stops. */
-#include "cursor.h"
-#include "signature.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/moment.h"
@@ -16,8 +15,6 @@
 #include "workspace/outgoing_guard.h"
 
 #include "tl/clock.h"
-
-#include <string.h>
 
 #define BEAT_MS        1000u
 #define ABANDONED_MS   8000u

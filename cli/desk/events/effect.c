@@ -1,11 +1,9 @@
 /* An entry's decisions follow it at once, in the same block. */
-#include "effect.h"
+#include "private.h"
 
 #include "client/findings.h"
 
 #include "tl/entry.h"
-
-#include <string.h>
 
 #define AHEAD_RECORDS 32u
 

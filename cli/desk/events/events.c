@@ -1,6 +1,5 @@
 /* Turns pages of the feed into CloudEvents. */
-#include "cursor.h"
-#include "effect.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "client/requests.h"
@@ -9,7 +8,6 @@
 #include "workspace/follow.h"
 
 #include <ctype.h>
-#include <string.h>
 #include <time.h>
 
 #define TYPE_TEXT    80u

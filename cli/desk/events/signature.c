@@ -1,13 +1,11 @@
 /* Secrets and signatures of Standard Webhooks, scheme v1.  The adapter to libsodium's HMAC. */
-#include "signature.h"
+#include "private.h"
 
 #include "fields/fields.h"
 
 #include "tl/base64.h"
 
-#include <inttypes.h>
 #include <sodium.h>
-#include <string.h>
 
 #define PREFIX    "whsec_"
 #define BYTES_MIN 24u

@@ -1,7 +1,6 @@
 /* Shows webhooks to staff, and moves one to another event. */
-#include "tl/webhooks.h"
 
-#include "cursor.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/moment.h"

@@ -1,11 +1,8 @@
 /* One account of a guest, with its progress in plain words. */
-#include "parts.h"
-#include "sight.h"
+#include "private.h"
 
 #include "result/emit.h"
 #include "timeline/line.h"
-
-#include <string.h>
 
 enum { ACCOUNT, DEBTOR, PROGRESS, PAYMENTS, REQUESTS, SECTIONS };
 

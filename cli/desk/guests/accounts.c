@@ -1,13 +1,11 @@
 /* Lists, searches and exports a guest's accounts. */
-#include "parts.h"
-#include "sight.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "result/emit.h"
 #include "search/index.h"
 #include "search/terms.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define LIMIT_DEFAULT 50

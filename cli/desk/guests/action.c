@@ -1,10 +1,8 @@
 /* Runs one of the host's operations for a guest, and gives the guest its own part of the result. */
-#include "parts.h"
+#include "private.h"
 
 #include "actions/act.h"
 #include "result/emit.h"
-
-#include <string.h>
 
 const struct tl_column tl_guest_warning_columns[] = {TL_COLUMN("text", "warning", TEXT),
                                                      TL_COLUMN_END};

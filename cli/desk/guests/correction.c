@@ -1,5 +1,5 @@
 /* A client, or an agency with a mandate, lowers a balance that is wrong. */
-#include "parts.h"
+#include "private.h"
 
 #include "tl/operations.h"
 

@@ -1,6 +1,5 @@
 /* The documents of a guest's account. */
-#include "parts.h"
-#include "sight.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "result/emit.h"

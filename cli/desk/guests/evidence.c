@@ -1,13 +1,9 @@
 /* Chooses what goes into a guest's file: a month's statement, or all of its cases. */
-#include "parts.h"
-#include "sight.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "db/db_json.h"
 #include "receipt/guest_file.h"
-#include "records/guest_requests.h"
-
-#include <string.h>
 
 /* Of a guest's earlier checkpoints, a file proves so many without being asked. */
 #define CHECKPOINTS_PROVEN 120u

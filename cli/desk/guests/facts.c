@@ -1,5 +1,5 @@
 /* A client sees the facts that its accounts lack, and answers for them. */
-#include "parts.h"
+#include "private.h"
 
 #include "operations/debt_facts.h"
 

@@ -1,11 +1,9 @@
 /* Places a client's accounts: the client offers them, and its host accepts them. */
-#include "parts.h"
+#include "private.h"
 
 #include "actions/act.h"
 #include "facts/follow.h"
 #include "workspace/customer_holds.h"
-
-#include <string.h>
 
 /* In one envelope.  Many more would cause more records than a block takes. */
 #define ACCOUNTS_AT_ONCE "200"

@@ -1,5 +1,5 @@
 /* An agency uploads the payments that it received, and their reversals. */
-#include "upload.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "base/decimal.h"
@@ -9,9 +9,6 @@
 #include "intake/table.h"
 #include "mapping/column_role.h"
 #include "work/result_when.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 /* Each waits for its own block, while a person waits for all. */
 #define ROWS_MAX 2000u

@@ -2,16 +2,13 @@
  *
  * The host's checks for a double compare a payment with those of every party.  Money that came to
  * a guest came to nobody else, so here it is compared only with the guest's own. */
-#include "parts.h"
-#include "sight.h"
+#include "private.h"
 
 #include "base/money_text.h"
 #include "base/today.h"
 #include "db/db_json.h"
 
 #include "tl/entry.h"
-
-#include <string.h>
 
 /* The date is that of the entry, which the ledger's own day may lag.  The name of a payment is its
  * receiver's word. */

@@ -1,5 +1,5 @@
 /* A client uploads placements, which the importer reads and records. */
-#include "place_mapping.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tree.h"
@@ -12,8 +12,6 @@
 
 #include "tl/import.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 static const struct tl_column head_columns[] = {TL_GUEST_UPLOAD_COLUMNS("placed")};

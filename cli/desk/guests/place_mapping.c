@@ -1,12 +1,10 @@
 /* Completes the suggested mapping for a client's file. */
-#include "place_mapping.h"
+#include "private.h"
 
 #include "client/catalog.h"
 #include "import/suggest_check.h"
 #include "mapping/suggest_write.h"
 #include "records/guests.h"
-
-#include <string.h>
 
 /* ---- the policy ---- */
 

@@ -3,11 +3,9 @@
  * A payment's name is unique on its case.  So an agency that gave a predecessor's or successor's
  * reference would be refused, and would learn of that payment.  On the ledger, each agency's
  * references therefore end in a mark of its own, which its results leave out. */
-#include "parts.h"
+#include "private.h"
 
 #include "base/personal_lint.h"
-
-#include <string.h>
 
 #define MARK_LEN 9u
 

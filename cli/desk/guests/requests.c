@@ -1,17 +1,14 @@
 /* A collector asks the owner to approve a settlement or a suit, or to verify a debt. */
-#include "requests.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "base/today.h"
 #include "book/policies.h"
 #include "db/db_json.h"
-#include "records/guest_requests.h"
 #include "timeline/line.h"
 
 #include "tl/agency.h"
 #include "tl/suits.h"
-
-#include <string.h>
 
 static const char *const kinds[] = {"settlement", "suit", "verification"};
 const struct tl_names tl_asking_kind_words = {kinds, TL_COUNT(kinds)};

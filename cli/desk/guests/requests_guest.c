@@ -1,5 +1,5 @@
 /* The guest's side of requests: an agency asks, and a client answers. */
-#include "requests.h"
+#include "private.h"
 
 #include "result/emit.h"
 

@@ -1,9 +1,8 @@
 /* A member's requests: it asks its creditors and answers its agencies, be they guests or members.
  */
-#include "requests.h"
+#include "private.h"
 
 #include "db/db_json.h"
-#include "records/guest_requests.h"
 #include "records/guests.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"

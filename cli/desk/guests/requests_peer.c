@@ -1,12 +1,10 @@
 /* Carries requests between two members, who share no records, as RECORD entries of the case. */
-#include "requests.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "db/db_json.h"
 #include "post/checked.h"
 #include "records/labels.h"
-
-#include <string.h>
 
 /* An entry's `act` begins so, and goes on with the kind, or with the answer.  A request's note is
  * "ID|UNTIL|VENUE|FIRM", and an answer's is the id. */

@@ -1,13 +1,9 @@
 /* Puts the entries that wait for a client's review into its queue of requests. */
-#include "requests.h"
+#include "private.h"
 
-#include "sight.h"
 #include "timeline/line.h"
 
 #include "tl/reviews.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define PREFIX "r" /* and the record's number; other ids have no digits */
 

@@ -1,7 +1,5 @@
 /* Lists the guest operations, and keeps the host's own words from a guest. */
-#include "view.h"
-
-#include <string.h>
+#include "private.h"
 
 enum {
     CLIENT = 1,

@@ -1,5 +1,5 @@
 /* Decides what a guest may see of its own account. */
-#include "sight.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "book/rows.h"
@@ -11,8 +11,6 @@
 
 #include "tl/case_timeline.h"
 #include "tl/vault_record.h"
-
-#include <string.h>
 
 /* ---- records ---- */
 

@@ -1,14 +1,10 @@
 /* The monthly statements between a guest and its host. */
-#include "parts.h"
-#include "sight.h"
+#include "private.h"
 
 #include "report/balances.h"
 #include "result/emit.h"
 
 #include "tl/remittance.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define STATEMENT_KEYS                                                                             \
     "currency mode payments collected_minor direct_minor commission_minor costs_minor "            \

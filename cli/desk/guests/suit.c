@@ -1,5 +1,5 @@
 /* A law firm, or a client, records what the court did. */
-#include "parts.h"
+#include "private.h"
 
 #include "tl/suits.h"
 

@@ -1,6 +1,5 @@
 /* A guest's figures, and what waits for it. */
-#include "parts.h"
-#include "sight.h"
+#include "private.h"
 
 #include "base/money_text.h"
 #include "facts/gaps.h"

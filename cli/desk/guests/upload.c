@@ -1,13 +1,11 @@
 /* Keeps a guest's table in a temporary file, and gathers what there is to say about it. */
-#include "upload.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/spool.h"
 #include "result/emit.h"
 
 #include <stdarg.h>
-#include <stdlib.h>
-#include <string.h>
 
 static const char *const orders[] = {"mdy", "dmy"};
 const struct tl_names tl_guest_order_words = {orders, 2};

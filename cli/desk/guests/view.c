@@ -1,12 +1,10 @@
 /* Selects a guest's accounts. */
-#include "view.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "db/db_json.h"
 #include "records/labels.h"
-
-#include <string.h>
 
 /* A condition repeats that of its index (book/indexes.c). */
 #define OWNER_IS  "c.owner = ? AND substr(c.owner, 1, 6) = 'guest_'"

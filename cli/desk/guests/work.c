@@ -1,5 +1,5 @@
 /* What a guest records on one account, other than money. */
-#include "parts.h"
+#include "private.h"
 
 #include "actions/act.h"
 #include "work/call.h"

@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "workspace/outgoing_guard.h"
 
-#include <stdlib.h>
-
 const char *tl_health_check_name(enum tl_health_check check)
 {
     static const char *const names[TL_HEALTH_CHECKS] = {"node", "quorum", "voting", "current",

@@ -1,8 +1,6 @@
 /* Writes Prometheus's text format, version 0.0.4. */
 #include "tl/health.h"
 
-#include <string.h>
-
 void tl_metric_begin(FILE *to, const char *name, const char *help)
 {
     const char *last = strrchr(name, '_');

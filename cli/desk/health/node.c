@@ -4,8 +4,6 @@
 #include "client/names.h"
 #include "client/requests.h"
 
-#include <string.h>
-
 struct tl_node_health tl_node_health(struct tl_workspace *ws)
 {
     struct tl_node_health node = {.up = false};

@@ -8,8 +8,6 @@
 
 #include "tl/memberdir.h"
 
-#include <string.h>
-
 static const struct tl_column node_columns[] = {
     TL_COLUMN("member", "member", MEMBER), TL_COLUMN("ledger", "ledger", TEXT),
     /* up, down, slow, no_quorum, stopped or behind */

@@ -10,8 +10,6 @@
 #include "records/routine.h"
 #include "records/webhooks.h"
 
-#include <string.h>
-
 #define DAY_S 86400
 
 /* ---- the routine ---- */

@@ -1,5 +1,5 @@
 /* A guest reads its terms, and accepts those that its host offers. */
-#include "inside.h"
+#include "private.h"
 
 #include "workspace/creditor.h"
 

@@ -1,6 +1,6 @@
 /* Ends a guest: first its placements, and after some days its access and its place on the ledger.
  */
-#include "inside.h"
+#include "private.h"
 
 #include "actions/act.h"
 #include "base/tell.h"
@@ -10,8 +10,6 @@
 #include "tokens/guest_tokens.h"
 
 #include "tl/guest_work.h"
-
-#include <string.h>
 
 #define DAY_S    86400
 #define PER_TURN 1000u /* debts; their entries must fit one batch */

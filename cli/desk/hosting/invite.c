@@ -1,5 +1,5 @@
 /* The host invites a guest, sends it a new link, and offers it other terms. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "client/catalog.h"
@@ -11,7 +11,6 @@
 #include "tl/contract.h"
 #include "tl/genesis.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define OWNERS (TL_ROLE_CREDITOR | TL_ROLE_SERVICER | TL_ROLE_DEBT_BUYER)

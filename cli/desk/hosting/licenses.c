@@ -1,13 +1,11 @@
 /* A guest agency's licenses.  Their dates are on the ledger, and their numbers in the records. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "book/table.h"
 #include "records/states.h"
 #include "result/emit.h"
 #include "wording/state_areas.h"
-
-#include <string.h>
 
 #define NUMBERS   "guest_license"
 #define ITEM_TEXT (TL_MEMBER_ID_MAX + TL_AREA_TEXT + 2u)

@@ -1,5 +1,5 @@
 /* Shows guests to their host. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "result/emit.h"
@@ -7,7 +7,6 @@
 
 #include "tl/staff.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define DAY_S 86400

@@ -1,12 +1,10 @@
 /* Follows the MANDATE entries of one party, as the contract does. */
-#include "mandate_reading.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "book/table.h"
 #include "client/names.h"
 #include "workspace/parties.h"
-
-#include <string.h>
 
 struct mandate *tl_mandate_with(struct mandates *all, const char *other, bool collects)
 {

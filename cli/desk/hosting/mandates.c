@@ -1,6 +1,6 @@
 /* Lists, proposes, accepts and ends the terms between an owner and its collector, for a member and
  * for a guest alike.  A guest's commission is in its GUEST entry, and a member's in the policy. */
-#include "mandate_reading.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "cases/itemization.h"
@@ -9,8 +9,6 @@
 #include "timeline/line.h"
 
 #include "tl/contract.h"
-
-#include <string.h>
 
 #define USD    840
 #define OWNERS (TL_ROLE_CREDITOR | TL_ROLE_SERVICER | TL_ROLE_DEBT_BUYER)

@@ -1,12 +1,10 @@
 /* Reads what the ledger has of a guest, and writes what it lacks. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "book/table.h"
 #include "post/checked.h"
 #include "workspace/locks.h"
-
-#include <inttypes.h>
 
 static struct tl_hosted_entry entry_of(const struct tl_json *body)
 {

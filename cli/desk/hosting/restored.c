@@ -1,12 +1,10 @@
 /* Brings restored records up to the guests and terms that the ledger has. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/restores.h"
 #include "records/states.h"
-
-#include <inttypes.h>
 
 #define MARK "guests_recovered" /* for each restore after which this was done */
 

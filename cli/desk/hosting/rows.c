@@ -1,5 +1,5 @@
 /* Finds and changes a guest's row. */
-#include "inside.h"
+#include "private.h"
 
 enum tl_status tl_hosted_find(struct tl_workspace *ws, const struct tl_arguments *in,
                               struct tl_guest_row *row, struct tl_why *why)

@@ -1,5 +1,5 @@
 /* Decides what a guest may run, and runs it. */
-#include "inside.h"
+#include "private.h"
 
 #include "tl/guest_work.h"
 

@@ -1,7 +1,5 @@
 /* Reads, compares and shows a guest's terms. */
-#include "inside.h"
-
-#include <string.h>
+#include "private.h"
 
 /* 22.5 and 22.5% are 2,250 basis points. */
 static bool read_percent(const char *text, uint16_t *basis_points)

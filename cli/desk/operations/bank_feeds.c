@@ -6,8 +6,6 @@
 #include "tl/bank_feeds.h"
 #include "tl/file.h"
 
-#include <string.h>
-
 #define SECRET_MAX 2000
 #define NAME_PARAM                                                                                 \
     TL_PARAM("name", "your name for it: lowercase letters, digits and dashes", TEXT,               \

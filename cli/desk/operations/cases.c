@@ -7,8 +7,6 @@
 #include "tl/permit.h"
 #include "tl/query.h"
 
-#include <inttypes.h>
-
 #define DAYS_MAX 100000
 
 static const char *stage_word(size_t index)

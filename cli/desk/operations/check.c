@@ -8,9 +8,6 @@
 #include "tl/access_log.h"
 
 #include <errno.h>
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define WORDS_TEXT 380u
 

@@ -6,8 +6,6 @@
 #include "tl/connections.h"
 #include "tl/file.h"
 
-#include <string.h>
-
 #define VENDORS    4
 #define SECRET_MAX 1000
 #define URL_MAX    2000

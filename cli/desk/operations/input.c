@@ -5,8 +5,6 @@
 
 #include "tl/check.h"
 
-#include <string.h>
-
 const struct tl_param tl_no_params[] = {TL_PARAM_END};
 
 const struct tl_param *tl_param_named(const struct tl_param *params, const char *name)

@@ -7,8 +7,6 @@
 #include "tl/base64.h"
 #include "tl/outbox.h"
 
-#include <string.h>
-
 #define CHANGE(NAME, RUN, PARAMS, SHAPE)                                                           \
     .name = (NAME), .run = (RUN), .params = (PARAMS), .needs = TL_MAY_READ | TL_MAY_SUBMIT,        \
     .writes = true, .shape = (SHAPE)

@@ -9,8 +9,6 @@
 
 #include "tl/law.h"
 
-#include <string.h>
-
 unsigned tl_operation_needs(const struct tl_operation *operation, const struct tl_json *args)
 {
     return operation->needs | (tl_json_is_null(tl_json_get(args, TL_PURPOSE)) ? 0u : TL_MAY_VAULT);

@@ -3,8 +3,6 @@
 
 #include "result/emit.h"
 
-#include <string.h>
-
 static struct tl_json *of_type(const char *type)
 {
     return TL_OBJECT(TL_STR("type", type));

@@ -7,8 +7,6 @@
 #include "tl/consumer.h"
 #include "tl/messages.h"
 
-#include <string.h>
-
 static const struct tl_column done_columns[] = {TL_COLUMN("done", "done", FLAG), TL_COLUMN_END};
 const struct tl_shape tl_done_shape = {"send.done", "Done", {{.columns = done_columns}}};
 

@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "work/result_when.h"
 
-#include <string.h>
-
 static enum tl_status read_day(const char *text, struct tl_json **out, struct tl_why *why)
 {
     struct tl_result_when when = {.date = TL_DATE_NONE};

@@ -6,8 +6,6 @@
 #include "base/today.h"
 #include "wording/phrases.h"
 
-#include <string.h>
-
 #define NAMED_MAX 5u
 
 static bool is_owed(const struct tl_json *debt)

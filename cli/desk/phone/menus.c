@@ -8,8 +8,6 @@
 #include "wording/phrases.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 #define TURNS_MAX 60u
 
 static const struct {

@@ -7,9 +7,6 @@
 
 #include "tl/offers.h"
 
-#include <stdio.h>
-#include <string.h>
-
 struct promisable {
     const struct tl_json *debt[TL_PHONE_DEBTS_MAX]; /* that lack the promise */
     size_t count;

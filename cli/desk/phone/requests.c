@@ -7,8 +7,6 @@
 
 #include "tl/requests.h"
 
-#include <string.h>
-
 #define CHOICES_MAX 7u /* 8 is all, 9 stops, and 0 is a person */
 
 /* False: it failed, or staff must do it. */

@@ -5,9 +5,6 @@
 #include "base/money_text.h"
 #include "wording/phrases.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define DOLLARS 840
 #define ENDING  4u
 

@@ -9,9 +9,6 @@
 #include "records/links.h"
 #include "workspace/inside.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define LINE_CHARS (2u * sizeof(struct tl_roll_line))
 #define SORTED_BY  24u /* letters of a name */
 

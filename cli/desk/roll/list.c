@@ -9,9 +9,6 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define ID_TEXT (2u * TL_ID_BYTES + 1u)
 
 static const struct tl_column columns[] = {

@@ -1,13 +1,9 @@
 /* Takes a vendor's answer row by row, and accounts for each. */
-#include "effect.h"
-#include "file.h"
+#include "private.h"
 
 #include "base/tell.h"
 #include "base/today.h"
 #include "result/emit.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 static const struct tl_column count_columns[] = {
     TL_COLUMN("preview", "only a preview", FLAG),

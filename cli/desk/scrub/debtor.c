@@ -1,7 +1,5 @@
 /* Finds the debtor of a row, and compares the two. */
-#include "debtor.h"
-
-#include "findings.h"
+#include "private.h"
 
 #include "base/fillers.h"
 #include "base/mem.h"
@@ -11,8 +9,6 @@
 #include "workspace/parties.h"
 
 #include "tl/facets.h"
-
-#include <string.h>
 
 const char *tl_scrub_reference(char out[TL_SCRUB_REFERENCE], const struct tl_act_debt *debt,
                                uint8_t debtor)

@@ -1,5 +1,5 @@
 /* Records a finding by the operations that staff use, and asks a person about the rest. */
-#include "effect.h"
+#include "private.h"
 
 #include "base/address.h"
 #include "messages/asks.h"
@@ -7,9 +7,6 @@
 
 #include "tl/addresses.h"
 #include "tl/customer_records.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 static const char *const topics[TL_SCRUB_KINDS] = {"scrub: reassigned number", "scrub: move",
                                                    "scrub: death", "scrub: bankruptcy"};

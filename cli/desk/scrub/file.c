@@ -1,7 +1,5 @@
 /* Finds the columns of a vendor's answer, and reads its rows. */
-#include "file.h"
-
-#include "findings.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
@@ -9,8 +7,6 @@
 #include "base/tell.h"
 #include "intake/table.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 enum role { OTHER, KEY, FINDING };
 static const struct column {

@@ -1,13 +1,9 @@
 /* Reads vendors' flags, codes and dates. */
-#include "findings.h"
+#include "private.h"
 
 #include "base/address.h"
 #include "base/ascii.h"
 #include "base/date_read.h"
-
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define DIGITS "0123456789"
 #define YES    "y yes true t 1 x hit match found "

@@ -1,15 +1,11 @@
 /* Lists the member's consumers for a vendor. */
-#include "debtor.h"
-#include "findings.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "base/tell.h"
 #include "result/emit.h"
 
 #include "tl/addresses.h"
-#include "tl/scrub.h"
-
-#include <string.h>
 
 static const char *const list_words[TL_SCRUB_LISTS] = {"people", "addresses", "phones"};
 const struct tl_names tl_scrub_list_names = {list_words, TL_SCRUB_LISTS};

@@ -1,5 +1,5 @@
 /* Adds to a story what the debtor did on the portal. */
-#include "timeline.h"
+#include "private.h"
 
 #include "base/moment.h"
 #include "base/today.h"
@@ -7,8 +7,6 @@
 #include "records/debtors.h"
 #include "records/messages.h"
 #include "work/ways.h"
-
-#include <string.h>
 
 #define DEEDS_MAX "500" /* of a case, the newest */
 

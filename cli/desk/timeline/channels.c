@@ -1,5 +1,5 @@
 /* Asks, for each channel, whether the member may contact the debtor at this minute. */
-#include "timeline.h"
+#include "private.h"
 
 #include "show/next_words.h"
 
@@ -8,7 +8,6 @@
 #include "client/names.h"
 #include "client/requests.h"
 #include "messages/journal.h"
-#include "people/person.h"
 #include "show/case_law.h"
 #include "work/consent.h"
 #include "work/doubts.h"
@@ -17,8 +16,6 @@
 #include "workspace/customer_holds.h"
 
 #include "tl/reg_f.h"
-
-#include <string.h>
 
 #define WEEK 7
 

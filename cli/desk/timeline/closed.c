@@ -1,18 +1,15 @@
 /* Gives one closed file, or a list of them. */
 #include "tl/closed_files.h"
 
-#include "closed_parts.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "db/db_json.h"
-#include "people/person.h"
 #include "records/complaints.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
 
 #include "tl/vault_record.h"
-
-#include <string.h>
 
 #define HEAD_COLUMNS                                                                               \
     TL_COLUMN("case", "case", CASE, .rank = 1),                                                    \

@@ -6,8 +6,6 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 /* Each line is indented, so that a person's words cannot pass for a record. */
 static void write_value(FILE *to, const char *title, const char *text)
 {

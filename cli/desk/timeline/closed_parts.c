@@ -1,5 +1,5 @@
 /* Selects what belongs to a closed file. */
-#include "closed_parts.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "db/db_json.h"

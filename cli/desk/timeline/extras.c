@@ -1,5 +1,5 @@
 /* Adds to a story what the ledger does not have: notes, and the words of messages. */
-#include "timeline.h"
+#include "private.h"
 
 #include "actions/act.h"
 #include "base/mem.h"
@@ -9,8 +9,6 @@
 #include "messages/journal.h"
 #include "records/moves.h"
 #include "work/ways.h"
-
-#include <string.h>
 
 static struct tl_json *event_new(const char *case_id, const char *topic)
 {

@@ -6,8 +6,6 @@
 #include "tl/case_timeline.h"
 
 #include <ctype.h>
-#include <inttypes.h>
-#include <string.h>
 
 #define USD 840
 

@@ -1,12 +1,9 @@
 /* Merges the records, messages and notes of a case or customer into one timeline. */
-#include "timeline.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "db/db_json.h"
 #include "result/emit.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 static const char *const parts[] = {"main", "messages", "money", "decisions", "everything"};
 const struct tl_names tl_story_part_words = {parts, TL_COUNT(parts)};

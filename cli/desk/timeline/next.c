@@ -1,5 +1,5 @@
 /* Says what happens next with a case, and what staff must know before they touch it. */
-#include "timeline.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/moment.h"
@@ -16,8 +16,6 @@
 
 #include "tl/facets.h"
 #include "tl/law.h"
-
-#include <string.h>
 
 static const char *pattern_of(const char *const table[][2], const char *word, const char *unless)
 {

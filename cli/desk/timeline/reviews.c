@@ -10,7 +10,6 @@
 #include "tl/reviews.h"
 
 #include <ctype.h>
-#include <string.h>
 
 static const struct tl_column columns[] = {
     TL_COLUMN("record", "record", LEAF, .rank = 1),

@@ -1,8 +1,6 @@
 /* Says in a sentence when a policy's rule acts. */
 #include "line.h"
 
-#include <string.h>
-
 /* A date's phrase follows "after"; a count's or flag's says that it is 0. */
 static const struct {
     const char *feature;

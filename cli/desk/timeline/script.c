@@ -1,4 +1,4 @@
-#include "script.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "cases/growth.h"

@@ -3,9 +3,6 @@
 
 #include "tl/entry.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define DATES                                                                                      \
     "[Incurred on {incurred_on}. ][First delinquent on {delinquent_on}. ][Last paid on "           \
     "{paid_on}. ][Charged off on {charged_off_on}.]"

@@ -1,14 +1,11 @@
 /* How one case stands: its figures, its person, and why it is with an agency. */
-#include "timeline.h"
-
-#include "script.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "client/requests.h"
 #include "customer/columns.h"
 #include "db/db_json.h"
 #include "people/joint.h"
-#include "people/person.h"
 #include "records/labels.h"
 #include "report/report.h"
 #include "result/emit.h"
@@ -16,8 +13,6 @@
 #include "workspace/parties.h"
 
 #include "tl/file.h"
-
-#include <string.h>
 
 #define PERSONAL(KEY, TITLE) TL_COLUMN(KEY, TITLE, TEXT, .personal = true)
 static const struct tl_column case_columns[] = {

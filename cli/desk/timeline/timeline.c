@@ -1,5 +1,5 @@
 /* Finds the case, and tells one record with its reason or its author. */
-#include "timeline.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "client/names.h"
@@ -15,7 +15,6 @@
 #include "tl/staff.h"
 
 #include <ctype.h>
-#include <string.h>
 
 /* ---- the case ---- */
 

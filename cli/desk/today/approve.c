@@ -11,8 +11,6 @@
 #include "tl/post.h"
 #include "tl/suits.h"
 
-#include <string.h>
-
 struct approval_answer {
     struct tl_workspace *ws;
     const struct tl_approval_request *request;

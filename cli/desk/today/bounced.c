@@ -10,8 +10,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 #define SHOWN_MAX 8u
 /* After that, only a customer who owes something needs a new address. */
 #define NEWS_S (30 * 86400)

@@ -5,9 +5,6 @@
 
 #include "tl/check.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define ID_CHARS   (2u * (size_t)TL_ID_BYTES)
 #define LEAF_CHARS 12u
 #define NO_PLACE   0x8000u

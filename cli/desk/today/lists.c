@@ -6,8 +6,6 @@
 #include "work/list.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 uint64_t tl_survey_still_due(const struct tl_survey_reading *reading, const struct tl_json *kind,
                              uint64_t from, uint64_t count)
 {

@@ -15,9 +15,6 @@
 
 #include "tl/intents.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define ROUTINE_ROWS 3u
 #define LOOK_AHEAD   10u /* times the rows wanted, for items that are done by now */
 /* Items of a kind that are looked at for their customer: always, and to find enough customers. */

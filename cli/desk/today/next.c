@@ -10,8 +10,6 @@
 #include "work/callback.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 #define CHECKS_MAX  200u /* in one request */
 #define LONG_SEARCH 25u  /* from this many checks on, the next search does not repeat them */
 #define PASSED_S    900

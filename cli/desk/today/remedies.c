@@ -3,8 +3,6 @@
 
 #include "work/reasons.h"
 
-#include <stdio.h>
-
 #define OTHER_WAY "add another address or the consumer's consent to the case, or send a letter"
 
 static const char *const by_rule[TL_LAW_COUNT] = {

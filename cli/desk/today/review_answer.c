@@ -6,9 +6,6 @@
 
 #include "tl/reviews.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define PAYMENT_WAITS "v.answer IS NULL AND v.type IN ('PAYMENT', 'PAYMENT_SHARE') AND v.member = ?"
 
 static void check(struct tl_action_session *a, const struct tl_review_answer *request)

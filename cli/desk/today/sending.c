@@ -10,10 +10,6 @@
 
 #include "tl/law.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define HOURS      24
 #define CAUSES_MAX 64u /* the last one takes all the rest */
 

@@ -13,9 +13,6 @@
 #include "tl/compliance.h"
 #include "tl/reports.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 /* ---- figures ---- */
 
 struct survey_sums {

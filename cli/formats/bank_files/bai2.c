@@ -4,8 +4,6 @@
 
 #include "tl/basics.h"
 
-#include <inttypes.h>
-
 #define USD 840u
 
 enum level { IN_NOTHING, IN_FILE, IN_GROUP, IN_ACCOUNT, LEVELS };

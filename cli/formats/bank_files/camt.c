@@ -1,6 +1,6 @@
 /* camt.052, .053 and .054 (ISO 20022): statements, their balances and their summaries.
  * All versions are read by local names. */
-#include "camt.h"
+#include "private.h"
 
 #include "base/money_text.h"
 

@@ -1,6 +1,6 @@
 /* An entry of a camt file and its details.  The entry is the money: it is split only if its
  * details add up to it. */
-#include "camt.h"
+#include "private.h"
 
 #include "tl/basics.h"
 

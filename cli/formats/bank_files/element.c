@@ -1,5 +1,5 @@
 /* Gathers the events of the XML adapter into trees. */
-#include "element.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "intake/xml_part.h"

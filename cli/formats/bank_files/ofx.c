@@ -6,8 +6,6 @@
 
 #include "tl/basics.h"
 
-#include <stdlib.h>
-
 #define STATEMENTS "STMTRS|CCSTMTRS|INVSTMTRS"
 #define TAG_MAX    32u
 

@@ -1,7 +1,7 @@
 /* pain.002 (ISO 20022): the bank's answer to a file of ours.  It rejects the file, a batch or
  * single debits.  A rejection that has others inside is doubtful, because it may mean only those.
  */
-#include "element.h"
+#include "private.h"
 
 #define REASON "StsRsnInf/Rsn/Cd|StsRsnInf/Rsn/Prtry|StsRsnInf/StsRsn/Cd"
 

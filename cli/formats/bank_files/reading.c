@@ -5,7 +5,6 @@
 #include "base/money_text.h"
 
 #include <stdarg.h>
-#include <stdio.h>
 
 void tl_bank_refuse(struct tl_bank_reading *r, const char *format, ...)
 {

@@ -1,5 +1,5 @@
 /* Loads all rows of a bank's table, with the titles above its header. */
-#include "table_reader.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "intake/table.h"

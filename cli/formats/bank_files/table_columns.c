@@ -1,6 +1,6 @@
 /* What each column of a bank's table is: by its name in English, German, French, Spanish or Dutch,
  * or by its values where the file has no header. */
-#include "table_reader.h"
+#include "private.h"
 
 #include "mapping/column_values.h"
 #include "mapping/notation.h"

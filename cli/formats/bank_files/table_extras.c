@@ -2,7 +2,7 @@
  *
  * They are found by names of their own, and keep their roles: a role decides whether a cell is
  * part of the entry's text, and the text is part of its identity. */
-#include "table_reader.h"
+#include "private.h"
 
 static const char *const names[TL_BANK_EXTRAS] = {
     [TL_BANK_FEE] = "fee|fees|fee amount|amount fee|total fee|total fees|processing fee|processing "

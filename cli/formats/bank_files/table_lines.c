@@ -1,10 +1,8 @@
 /* Reads a bank's table step by step, and writes a statement for each account and currency. */
-#include "table_reader.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
-
-#include <stdlib.h>
 
 /* ---- one line ---- */
 

@@ -1,5 +1,5 @@
 /* Puts the entries of a bank's table oldest first and follows their running balance. */
-#include "table_reader.h"
+#include "private.h"
 
 #include "base/tell.h"
 

@@ -1,5 +1,5 @@
 /* Tells the entries of a bank's table from titles, balances and notes. */
-#include "table_reader.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"

@@ -1,5 +1,5 @@
 /* Which entries of a bank's table are money in: by their sign, their column or their type. */
-#include "table_reader.h"
+#include "private.h"
 
 int tl_bank_side_word(const char *words)
 {

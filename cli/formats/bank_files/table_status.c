@@ -1,5 +1,5 @@
 /* What a table's statuses and a processor's types say of a row.  Only a known status is money. */
-#include "table_reader.h"
+#include "private.h"
 
 #include "base/tell.h"
 

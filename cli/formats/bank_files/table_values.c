@@ -1,6 +1,6 @@
 /* How a bank's table writes days, amounts and currencies, and reading them that way.  The whole
  * file decides; where it leaves two readings, the reader asks. */
-#include "table_reader.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "mapping/notation.h"

@@ -3,8 +3,6 @@
 
 #include "tl/check.h"
 
-#include <string.h>
-
 #define ID_MAX 100u
 
 struct tl_books_record tl_books_record_of(enum tl_books_kind kind, const char *id)

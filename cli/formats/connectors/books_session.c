@@ -13,7 +13,6 @@
 #include "tl/clock.h"
 #include "tl/hash.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define ANSWER_MAX    (64u << 20)

@@ -1,8 +1,6 @@
 /* The list of connectors. */
 #include "connector.h"
 
-#include <string.h>
-
 static const struct tl_connector *const connectors[] = {
     &tl_connector_quickbooks, &tl_connector_stripe, &tl_connector_tryton, &tl_connector_xero};
 

@@ -4,9 +4,6 @@
 #include "base/currency.h"
 #include "base/mem.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define INTEGER_CHARS_MAX 18u
 #define DIGITS            "0123456789"
 

@@ -1,11 +1,9 @@
 /* The connector for QuickBooks Online. */
 #include "exact_json.h"
-#include "quickbooks_records.h"
+#include "private.h"
 
 #include "base/money_text.h"
 #include "base/today.h"
-
-#include <string.h>
 
 #define TEXT   TL_QUICKBOOKS_TEXT
 #define HOUR_S 3600

@@ -1,11 +1,9 @@
 /* Makes requests to QuickBooks Online, reads its faults, and pages through its queries. */
-#include "quickbooks_api.h"
+#include "private.h"
 
 #include "exact_json.h"
 
 #include <ctype.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define ID_MAX    30u
 #define TIME_MAX  35u

@@ -1,7 +1,5 @@
 /* Reads QuickBooks Online's customers, and finds who is billed for a sub-customer. */
-#include "quickbooks_records.h"
-
-#include <string.h>
+#include "private.h"
 
 #define NAME_TEXT 2600u /* five levels, or five lines, of 500 */
 

@@ -1,12 +1,9 @@
 /* Reads QuickBooks Online's transactions, and tells cash from credit. */
-#include "quickbooks_records.h"
+#include "private.h"
 
 #include "exact_json.h"
 
 #include "base/mem.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define TEXT         TL_QUICKBOOKS_TEXT
 #define LEVELS_MAX   TL_QUICKBOOKS_LEVELS

@@ -1,12 +1,10 @@
 /* Compares a full read with the receivable accounts.  The API has no query for statement charges,
  * so only a difference can show them.  A change during the read makes one too, so it only warns. */
 #include "exact_json.h"
-#include "quickbooks_records.h"
+#include "private.h"
 
 #include "base/money_text.h"
 #include "base/tell.h"
-
-#include <stdlib.h>
 
 /* Under each currency, the open amount of each record, since pages overlap. */
 static struct tl_json *amounts_in(struct tl_books_session *session, uint32_t currency)

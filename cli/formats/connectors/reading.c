@@ -3,8 +3,6 @@
 
 #include "base/today.h"
 
-#include <string.h>
-
 /* A change can show some time after the moment that it is stamped with. */
 #define OVERLAP_S 600
 #define DAY_S     86400

@@ -1,12 +1,9 @@
 /* The connector for Stripe Billing.  It never moves money: a payment and its reversal are only
  * reported, as a payment record. */
 #include "exact_json.h"
-#include "stripe_records.h"
+#include "private.h"
 
 #include "base/today.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define DAY_S       INT64_C(86400)
 #define NUMBER_TEXT 24u

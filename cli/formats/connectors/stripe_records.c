@@ -1,5 +1,5 @@
 /* Asks Stripe for its objects, and translates them. */
-#include "stripe_records.h"
+#include "private.h"
 
 #include "exact_json.h"
 
@@ -7,8 +7,6 @@
 
 #include "tl/check.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 
 /* `make stripe` installs the stripe-mock of this version. */

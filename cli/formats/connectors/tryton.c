@@ -1,15 +1,11 @@
 /* The connector for Tryton 6.0. */
 #include "exact_json.h"
-#include "tryton_records.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
 
 #include "tl/base64.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 static int64_t number_of(const char *id)
 {

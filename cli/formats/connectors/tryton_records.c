@@ -1,13 +1,9 @@
 /* Reads Tryton's parties, invoices and receivable lines. */
-#include "tryton_records.h"
+#include "private.h"
 
 #include "exact_json.h"
 
 #include "base/mem.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define PAGE       200u
 #define ID_TEXT    32u

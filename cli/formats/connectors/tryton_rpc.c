@@ -1,5 +1,5 @@
 /* Signs in to Tryton, calls its methods, and reads its kinds of values. */
-#include "tryton_rpc.h"
+#include "private.h"
 
 #include "exact_json.h"
 
@@ -7,10 +7,6 @@
 
 #include "tl/base64.h"
 #include "tl/check.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define DAY_S 86400
 

@@ -1,12 +1,8 @@
 /* The connector for Xero's Accounting API. */
 #include "exact_json.h"
-#include "xero_records.h"
+#include "private.h"
 
 #include "base/money_text.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define DAY_S      86400
 #define GUID_CHARS 36u

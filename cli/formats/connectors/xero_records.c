@@ -2,14 +2,11 @@
  *
  * An overpayment or prepayment is cash on its own day, and its allocations are its shares.  A
  * refund needs no record, because it lowers the RemainingCredit of what it refunds. */
-#include "xero_records.h"
+#include "private.h"
 
 #include "exact_json.h"
 
 #include "lists/texts.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define DAY_MS           INT64_C(86400000)
 #define NONCASH_PREFIX   "noncash:"

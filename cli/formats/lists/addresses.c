@@ -6,9 +6,6 @@
 #include "base/words.h"
 #include "intake/column.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define SEVERAL SIZE_MAX
 
 static const char *cell(const struct tl_cells *cells, size_t row, enum tl_list_role role)

@@ -4,7 +4,6 @@
 #include "base/mem.h"
 #include "base/words.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define BILLED "bill|billed|billing"

@@ -5,9 +5,6 @@
 #include "base/words.h"
 #include "intake/table.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define SAMPLE_ROWS 2000u
 /* A line break in a cell becomes two bytes, and a composed letter may be three times as long. */
 #define GROWTH 3u

@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 uint32_t tl_columns_score(const struct tl_cells *cells, enum tl_list_role role, size_t column)
 {
     const uint32_t score = tl_columns_fit(cells, role, column);

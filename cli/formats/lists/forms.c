@@ -5,7 +5,6 @@
 
 #include "tl/basics.h"
 
-#include <string.h>
 #include <strings.h>
 
 /* A million rows of this many minor units still add up in 64 bits. */

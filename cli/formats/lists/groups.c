@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "base/words.h"
 
-#include <string.h>
-
 struct group {
     const char *label;  /* as a subtotal would name it */
     const char *name;   /* of the customer, "Parent:Job" inside another; NULL: it is no customer */

@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <inttypes.h>
-
 struct item_writer {
     struct tl_open_reader *r;
     struct tl_text_index keys; /* how often each was made */

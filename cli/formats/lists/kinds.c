@@ -3,8 +3,6 @@
 
 #include "tl/basics.h"
 
-#include <string.h>
-
 /* What a word of the file means, found once: lists repeat a few words a million times. */
 struct meanings {
     struct tl_open_reader *r;

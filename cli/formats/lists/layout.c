@@ -4,11 +4,6 @@
 #include "base/mem.h"
 #include "base/words.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 /* The keys that name no column.  One that ends in a blank is followed by a value of the file. */
 static const struct {
     const char *key;

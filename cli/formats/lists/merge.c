@@ -4,9 +4,6 @@
 
 #include "base/mem.h"
 
-#include <stdio.h>
-#include <string.h>
-
 struct merge {
     struct tl_open_reader *r;
     size_t *first; /* for each row: the first row of its document */

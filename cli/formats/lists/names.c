@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "intake/column.h"
 
-#include <string.h>
-
 static const struct tl_cells_row *sample_row(const struct tl_cells *cells)
 {
     size_t first = cells->count;

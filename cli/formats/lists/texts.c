@@ -6,8 +6,6 @@
 #include "tl/hash.h"
 
 #include <stdarg.h>
-#include <stdio.h>
-#include <string.h>
 
 #define BLOCK_BYTES 65536u
 

@@ -4,9 +4,6 @@
 #include "base/mem.h"
 #include "base/money_text.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define CURRENCIES_MAX 1000u /* their numbers have three digits */
 #define LEVELS         3u    /* sums of sums, where no heading tells what they cover */
 

@@ -3,8 +3,6 @@
 
 #include "tl/basics.h"
 
-#include <stdio.h>
-#include <string.h>
 #include <strings.h>
 
 bool tl_says(const char *text, const char *words)

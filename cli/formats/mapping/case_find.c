@@ -1,5 +1,5 @@
 /* Finding the number of a case in a text. */
-#include "case_find.h"
+#include "private.h"
 
 #include "base/ascii.h"
 

@@ -5,9 +5,6 @@
 
 #include "tl/basics.h"
 
-#include <stdio.h>
-#include <string.h>
-
 enum tl_status tl_case_named(struct tl_id *id, const char *word, struct tl_why *why)
 {
     return strlen(word) == 2u * TL_ID_BYTES && tl_unhex(id->b, TL_ID_BYTES, word)

@@ -6,9 +6,6 @@
 
 #include "tl/basics.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* ---- a name as words ---- */
 
 #define WORDS_MAX 24u

@@ -6,9 +6,6 @@
 
 #include "tl/basics.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* A form is a date format and what follows it: nothing, or a time. */
 static const char *const tails[] = {"", " %*", "T%*"};
 #define TAILS TL_COUNT(tails)

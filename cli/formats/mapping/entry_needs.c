@@ -3,8 +3,6 @@
 
 #include "tl/basics.h"
 
-#include <string.h>
-
 static const struct {
     uint16_t type;
     const char *field;

@@ -3,8 +3,6 @@
 
 #include "tl/basics.h"
 
-#include <string.h>
-
 #define NONE TL_NAME_NO_COLUMN
 /* Words that say no more than that it is the debtor's. */
 #define PLAIN "customer|cust|client|debtor|consumer|account|holder|primary|legal|s|of|the|de|del|"

@@ -12,9 +12,6 @@
 #include "tl/product.h"
 
 #include <ctype.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define ADULT_YEARS 18
 #define HOSPITAL    "hosp|hospital|hospitals"

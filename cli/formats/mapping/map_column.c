@@ -7,9 +7,6 @@
 #include "base/mem.h"
 #include "base/tell.h"
 
-#include <stdio.h>
-#include <string.h>
-
 struct tl_map_column {
     struct tl_bytes name;
     char stated; /* the point by the mapping; 0: it says none */

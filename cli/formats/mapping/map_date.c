@@ -1,11 +1,9 @@
 /* Reads the date that a row gives for a value of a mapping. */
-#include "map_date.h"
+#include "private.h"
 
 #include "base/date_read.h"
 
 #include "tl/basics.h"
-
-#include <string.h>
 
 /* 45694 is how a spreadsheet keeps 2025-02-06. */
 static bool is_day_number(struct tl_bytes text)

@@ -1,16 +1,11 @@
 /* The fields and conditions of a mapping, read from one row. */
-#include "map_field.h"
+#include "private.h"
 
 #include "base/number_words.h"
 #include "base/personal_lint.h"
 #include "base/words.h"
 #include "base/zone_names.h"
 #include "intake/column.h"
-#include "map_date.h"
-#include "number_hide.h"
-
-#include <stdio.h>
-#include <string.h>
 
 /* The column a value is read from, where it is one column as it stands. */
 static int column_of(const struct work *w, const struct tl_map_value *value)

@@ -1,5 +1,4 @@
 /* Reading a mapping file. */
-#include "map.h"
 
 #include "tl/file.h"
 
@@ -8,10 +7,7 @@
 #include "base/zone_names.h"
 #include "entry_needs.h"
 #include "intake/yaml_file.h"
-#include "map_open.h"
-
-#include <stdio.h>
-#include <string.h>
+#include "private.h"
 
 static bool text_is(const struct tl_yaml_node *node, const char *word)
 {

@@ -1,5 +1,5 @@
 /* Looking for lines that wait for a person. */
-#include "map_open.h"
+#include "private.h"
 
 #include <string.h>
 

@@ -1,19 +1,13 @@
 /* Making a row's entries. */
-#include "map.h"
 
 #include "base/address.h"
 #include "base/date_read.h"
 #include "base/moment.h"
 #include "base/words.h"
 #include "base/zone_names.h"
-#include "case_find.h"
 #include "column_role.h"
-#include "map_field.h"
-#include "number_hide.h"
 #include "opening_mark.h"
-
-#include <stdio.h>
-#include <string.h>
+#include "private.h"
 
 /* Dates a mapping does not set are "none", not 1970. */
 static void body_init(void *body, const struct tl_record *record)

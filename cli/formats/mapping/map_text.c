@@ -1,5 +1,5 @@
 /* Reading a value's text from a row. */
-#include "map_text.h"
+#include "private.h"
 
 #include "base/words.h"
 #include "intake/column.h"

@@ -7,9 +7,6 @@
 #include "tl/check.h"
 #include "tl/entry.h"
 
-#include <stdio.h>
-#include <string.h>
-
 enum tl_clue tl_date_clue(struct tl_date_readings readings)
 {
     if (readings.day_first == readings.month_first)

@@ -1,5 +1,5 @@
 /* Replaces an account number in a text. */
-#include "number_hide.h"
+#include "private.h"
 
 static uint8_t lower(uint8_t c)
 {

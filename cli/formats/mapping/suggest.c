@@ -5,9 +5,6 @@
 #include "base/spool.h"
 #include "base/words.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* ---- the rows ---- */
 
 /* A name hints at least at one role. */

@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 struct event_collector {
     struct tl_suggest *suggest;
     size_t column;

@@ -6,11 +6,9 @@
 #include "base/personal_lint.h"
 #include "base/today.h"
 #include "base/words.h"
-#include "map_open.h"
+#include "private.h"
 
 #include "tl/basics.h"
-
-#include <string.h>
 
 struct mapping_writer {
     const struct tl_suggest *s;

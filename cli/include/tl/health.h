@@ -10,8 +10,6 @@
 #include "tl/result.h"
 #include "tl/workspace.h"
 
-#include <stdio.h>
-
 enum tl_health_check {
     TL_HEALTH_NODE,    /* it answers */
     TL_HEALTH_QUORUM,  /* it reaches enough members */

@@ -13,9 +13,6 @@
 #include "tl/json.h"
 #include "tl/why.h"
 
-#include <stdbool.h>
-#include <stdio.h>
-
 enum tl_column_kind {
     TL_COLUMN_TEXT,
     TL_COLUMN_NUMBER,

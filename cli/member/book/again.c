@@ -2,8 +2,7 @@
  *
  * A rule whose day has come and that finds nothing to do writes nothing: it only notes in the
  * case's record when it looks again.  So a record whose next day is over is an old one. */
-#include "lineage.h"
-#include "rows.h"
+#include "private.h"
 #include "table.h"
 
 #include "tl/entry.h"

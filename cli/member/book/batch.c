@@ -1,17 +1,13 @@
 /* A batch first reads all that it needs, and then only writes: the database can store the rows of
  * one case while those of the next are worked out. */
-#include "batch.h"
+#include "private.h"
 
-#include "lineage.h"
-#include "pending.h"
 #include "policies.h"
 #include "schema.h"
 
 #include "tl/authority.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 /* Of the records in memory at a time. */
 #define BATCH_BYTES (16u << 20)

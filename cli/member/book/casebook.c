@@ -8,8 +8,6 @@
 #include "base/mem.h"
 #include "base/today.h"
 
-#include <string.h>
-
 /* Keys of one member may see more or less than each other, so a book is one key's. */
 static void owner_of(const struct tl_casebook *book, struct tl_cell cells[3])
 {

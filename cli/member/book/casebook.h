@@ -6,7 +6,7 @@
  * programs may follow at the same time.  A case that comes to its member later brings its past.
  *
  * All of it follows from the ledger: a book that is lost is made again, and so is one that follows
- * another history than the ledger's (lineage.h).  On a server no transaction is open while the node
+ * another history than the ledger's.  On a server no transaction is open while the node
  * is asked.  A record that does not decode fails the operation; a failure does not affect the next
  * operation on the same handle.  One thread. */
 #ifndef TL_CASEBOOK_H
@@ -63,7 +63,7 @@ TL_MUST_USE enum tl_status tl_casebook_open(struct tl_casebook *book, const char
                                             struct tl_why *why);
 void tl_casebook_close(struct tl_casebook *book);
 /* tl_casebook_update follows at least to the ledger's present end, and stops after a whole block
- * (stop.h).  A node that is behind changes nothing.  TL_ERR_PRUNED: the node lacks leaves that are
+ *.  A node that is behind changes nothing.  TL_ERR_PRUNED: the node lacks leaves that are
  * needed.  TL_ERR_STALE: it is behind a book that is not complete.  TL_ERR_FORK: programs write the
  * book from nodes with different histories. */
 TL_MUST_USE enum tl_status tl_casebook_update(struct tl_casebook *book, struct tl_why *why);

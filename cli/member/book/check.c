@@ -11,8 +11,6 @@
 #include "client/any_case.h"
 #include "client/requests.h"
 
-#include <string.h>
-
 static void put_seen(struct tl_casebook *book, struct tl_db *both, const struct tl_case_item *item)
 {
     char hex[2 * TL_ID_BYTES + 1];

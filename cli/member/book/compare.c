@@ -1,10 +1,7 @@
 /* Compares a book's history with a node's, at the start of an update. */
-#include "lineage.h"
-#include "rows.h"
+#include "private.h"
 
 #include "client/requests.h"
-
-#include <inttypes.h>
 
 /* ---- where hashes cannot tell ---- */
 

@@ -3,16 +3,12 @@
  *
  * A case whose past or policy the book lacks is put off until the transaction is over and the node
  * has been asked. */
-#include "batch.h"
-#include "lineage.h"
-#include "pending.h"
 #include "policies.h"
+#include "private.h"
 #include "schema.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
-
-#include <string.h>
 
 /* From here on the database gets the memory for a bulk update. */
 #define MANY_CASES 4096u

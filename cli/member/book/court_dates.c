@@ -5,8 +5,6 @@
 
 #include "tl/json.h"
 
-#include <string.h>
-
 #define SERVICE_DAYS      90 /* Fed. R. Civ. P. 4(m); many states allow the same or more */
 #define HEARING_LEAD_DAYS 14
 #define FILING_LEAD_DAYS  60

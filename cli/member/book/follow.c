@@ -1,10 +1,7 @@
 /* Stores the feed's pages in a book whose history the node has. */
-#include "lineage.h"
-#include "pending.h"
 #include "policies.h"
-#include "rows.h"
+#include "private.h"
 #include "schema.h"
-#include "stop.h"
 
 #include "base/mem.h"
 #include "base/tell.h"

@@ -3,8 +3,7 @@
  * Rows lie in the file as they came, and the feed has cases in the order of their imports.  But
  * counting, the work list and each day's close go by id, and would read and write a page of the
  * file for every case. */
-#include "lineage.h"
-#include "rows.h"
+#include "private.h"
 
 #include "client/any_case.h"
 #include "client/early.h"

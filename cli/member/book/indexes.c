@@ -6,8 +6,6 @@
 #include "posting.h"
 #include "schema.h"
 
-#include <stdio.h>
-
 /* For tl/case_list.h.  Each order has the columns of the filters, so that a rare match costs no
  * visit to the table.  Only that list says `party = 1`, so no other query's plan changes.
  * table_case.c names these columns too. */

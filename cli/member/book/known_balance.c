@@ -3,8 +3,6 @@
 
 #include "tl/json.h"
 
-#include <string.h>
-
 /* A debt that fell due, or came to the ledger, later than this after it was made may be a running
  * account, whose first amount is a later balance however it was entered. */
 #define BILLED_WITHIN_DAYS 120

@@ -1,12 +1,9 @@
 /* Keeps the book's transactions within one history. */
-#include "lineage.h"
+#include "private.h"
 
 #include "table.h"
 
 #include "tl/clock.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define LONG_MS 5000u
 /* Each transaction writes most pages of the indexes again.  Well below the minute that others wait.

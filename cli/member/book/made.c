@@ -8,9 +8,6 @@
 #include "base/mem.h"
 
 #include <errno.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 /* ---- a nameless file ---- */

@@ -8,8 +8,6 @@
 
 #include "tl/policy_choice.h"
 
-#include <string.h>
-
 struct tl_book_policy {
     struct tl_book_policy *next;
     struct tl_hash hash;

@@ -3,8 +3,6 @@
 
 #include "table.h"
 
-#include <stdio.h>
-
 #define CUSTOMER "coalesce(n.customer, n.number, c.case_id)"
 
 enum { KEY, ALONE, CASE_ID, NUMBER, RECORD, CONTACTED, LATER, ACCRUED_LATER, DUE, COUNTS };

@@ -7,9 +7,6 @@
 
 #include "tl/policy.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define HEX_BYTES (2u * TL_HASH_BYTES + 1u)
 
 struct reliance_search {

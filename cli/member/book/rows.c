@@ -12,9 +12,6 @@
 #include "client/findings.h"
 #include "show/show.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* ---- one leaf ---- */
 
 static void show_entry(const struct tl_casebook *book, struct tl_book_leaf *out,

@@ -4,7 +4,7 @@
 #include "stored_figures.h"
 
 /* What the book is of, and how far it has come: one row.  `entry`, `author`: struct tl_book_last.
- * `block_height`, `block_hash`: its mark (lineage.h).
+ * `block_height`, `block_hash`: its mark.
  */
 static const struct tl_table progress = {
     .tables =

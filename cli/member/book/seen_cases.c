@@ -6,8 +6,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 #define PLACES_MIN (1u << 12)
 #define PLACES_MAX (1u << 21) /* 48 MiB */
 #define PROBES     8u

@@ -1,5 +1,5 @@
 /* Finds the end of a block at which the book is as of one height. */
-#include "stop.h"
+#include "private.h"
 
 bool tl_book_stop_find(struct tl_book_stop *stop, const struct tl_feed_page *page, uint32_t *leaves)
 {

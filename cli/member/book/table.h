@@ -14,8 +14,6 @@
 
 #include "casebook.h"
 
-#include <string.h>
-
 /* A leaf as the tables take it. */
 struct tl_book_leaf {
     uint64_t index;

@@ -2,8 +2,7 @@
  *
  * No leaf says what it posts, so the node is asked for the sums, each time the ledger has grown.
  * `progress` says as of which leaf and height they are: accounts_next, accounts_height. */
-#include "lineage.h"
-#include "rows.h"
+#include "private.h"
 #include "schema.h"
 
 #include "tl/books.h"

@@ -19,8 +19,6 @@
 #include "tl/entry.h"
 #include "tl/facets.h"
 
-#include <string.h>
-
 /* ---- what answers ---- */
 
 #define REMINDS "reminder", "predue_reminder", "campaign"

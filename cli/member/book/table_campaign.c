@@ -6,9 +6,6 @@
 #include "tl/facets.h"
 #include "tl/law.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-
 /* An offer is open for 30 days, and a late payment for it may still be in the mail. */
 #define GAP_DAYS 45
 /* Another message may answer the policy's step first.  Long after that, nobody expects an offer. */

@@ -2,16 +2,13 @@
  *
  * A row is large, so it is written whole when its record comes.  Only if the book lacks the case's
  * policy does the record come alone: counted_on is NULL then, until batch.c writes the rest. */
-#include "pending.h"
 #include "policies.h"
-#include "rows.h"
+#include "private.h"
 #include "schema.h"
 
 #include "tl/mandate.h"
 #include "tl/policy.h"
 #include "tl/tradeline.h"
-
-#include <stdio.h>
 
 static int64_t charged(const struct tl_case *c, int32_t closed_on)
 {

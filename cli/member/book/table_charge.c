@@ -1,8 +1,6 @@
 /* Table charge: what was asked of the debtor, and when each part of it was due. */
 #include "table.h"
 
-#include <string.h>
-
 /* An agreement may bring the first charge with it. */
 static void put_charge(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {

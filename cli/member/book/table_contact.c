@@ -1,8 +1,6 @@
 /* Table contact: every attempt to reach a debtor, every call of theirs, every notice and letter. */
 #include "table.h"
 
-#include <string.h>
-
 static const struct {
     const char *type;
     const char *kind;

@@ -1,8 +1,6 @@
 /* Table dispute: what debtors dispute, and how it was answered. */
 #include "table.h"
 
-#include <string.h>
-
 static void put_dispute(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                         const char *regime)
 {

@@ -6,8 +6,6 @@
 
 #include "client/findings.h"
 
-#include <string.h>
-
 static struct tl_cell day_of(const struct tl_book_leaf *leaf, const char *key)
 {
     const struct tl_cell date = tl_book_word(leaf->body, key);

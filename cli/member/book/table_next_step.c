@@ -9,9 +9,6 @@
 
 #include "tl/entry.h"
 
-#include <stdio.h>
-#include <string.h>
-
 static struct tl_cell day(char room[11], int32_t date)
 {
     tl_date_text(room, date);

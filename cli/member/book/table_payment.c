@@ -8,8 +8,6 @@
 
 #include "tl/stored_values.h"
 
-#include <string.h>
-
 #define PARTS 5u
 
 /* What a payment's reversal and its restoration have in common with it.  The texts are owned. */

@@ -1,5 +1,5 @@
-/* Table case_pending: see pending.h. */
-#include "pending.h"
+/* Table case_pending: see private.h. */
+#include "private.h"
 #include "table.h"
 
 void tl_book_pend(struct tl_casebook *book, enum tl_book_task task, const struct tl_id *id)

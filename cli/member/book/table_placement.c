@@ -3,8 +3,6 @@
 
 #include "tl/mandate.h"
 
-#include <string.h>
-
 static void put_begun(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     const struct tl_cell begun[] = {leaf->leaf,

@@ -9,8 +9,6 @@
 
 #include "tl/loss.h"
 
-#include <string.h>
-
 #define INSERT                                                                                     \
     "INSERT INTO posting (leaf, case_id, kind, date, day, ref, amount_minor, stated_minor)"
 

@@ -3,8 +3,6 @@
 
 #include "tl/policy.h"
 
-#include <string.h>
-
 enum what { MADE, ACCEPTED, KEPT, BROKEN, ENDED };
 
 static const struct event {

@@ -8,9 +8,6 @@
 #include "tl/receipt.h"
 #include "tl/stored_values.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define STEP 512u /* also in the query */
 
 struct envelope {

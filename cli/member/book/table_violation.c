@@ -3,8 +3,6 @@
 
 #include "client/findings.h"
 
-#include <string.h>
-
 /* Rules before 15 name nobody.  The author of an entry broke the rule; whoever closed the day on
  * which a deadline passed did not. */
 static struct tl_cell party_of(const struct tl_book_leaf *leaf, bool of_entry)

@@ -2,13 +2,10 @@
  *
  * On a server, leaf by leaf, every statement is a round trip.  So a whole ledger is first put into
  * a temporary file, and then moved over in one transaction: readers see the old book or the new. */
-#include "lineage.h"
-#include "rows.h"
+#include "private.h"
 #include "schema.h"
 
 #include "client/names.h"
-
-#include <string.h>
 
 /* Once for the history that changed, and once more for a program that was still on the old one. */
 #define TRIES 3

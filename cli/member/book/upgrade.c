@@ -1,15 +1,11 @@
 /* Takes a book of an older format to this one, from the leaves and records that it has. */
 #include "money_waits.h"
-#include "pending.h"
 #include "posting.h"
-#include "rows.h"
+#include "private.h"
 #include "schema.h"
 #include "stored_figures.h"
 
 #include "base/mem.h"
-
-#include <stdio.h>
-#include <string.h>
 
 /* A server keeps each view's grants, and users' views that read it.  New columns must come last. */
 static void replace_views(struct tl_db *db, const char *views)

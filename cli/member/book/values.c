@@ -4,10 +4,6 @@
 
 #include "base/mem.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 struct tl_cell tl_book_word(const struct tl_json *object, const char *key)
 {
     return tl_cell_text(tl_json_chars(tl_json_get(object, key)));

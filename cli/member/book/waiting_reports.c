@@ -9,9 +9,6 @@
 
 #include "tl/person.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define SELECT_DEBTS                                                                               \
     "SELECT n.number, n.customer, c.case_id, c.record FROM case_now c CROSS JOIN progress p"       \
     " LEFT JOIN name n ON n.case_id = c.case_id WHERE c.party <> 0 AND p.member IN (c.owner,"      \

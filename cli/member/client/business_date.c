@@ -10,8 +10,6 @@
 #include "tl/days.h"
 #include "tl/entry.h"
 
-#include <stdio.h>
-
 enum tl_status tl_business_work(struct tl_client *client, int32_t *closed_on, bool *left,
                                 struct tl_why *why)
 {

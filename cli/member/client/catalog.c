@@ -10,10 +10,6 @@
 
 #include "tl/check.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 /* The node's answer, in order of key. */
 struct catalog_lister {
     struct tl_pair *pair;

@@ -1,7 +1,6 @@
 /* Opens the socket to a node, signs requests, matches answers to them, and repeats what is worth
  * repeating. */
-#include "client.h"
-#include "joined.h"
+#include "private.h"
 
 #include "tl/check.h"
 #include "tl/tls_pin.h"
@@ -10,15 +9,11 @@
 #include "base/url.h"
 #include "early.h"
 #include "epoch_walk.h"
-#include "errand.h"
 #include "nng_start.h"
 #include "tl/clock.h"
 
 #include <nng/nng.h>
 #include <nng/protocol/reqrep0/req.h>
-#include <stdatomic.h>
-#include <stdio.h>
-#include <string.h>
 
 /* Those of early.h follow the slots that callers name. */
 #define ALL_SLOTS (TL_CLIENT_SLOTS + 12u)

@@ -7,8 +7,6 @@
 #include "tl/epoch.h"
 #include "tl/file.h"
 
-#include <string.h>
-
 #define LINK_BYTES_MAX (TL_EPOCH_PLAN_MAX + TL_CERT_BYTES_MAX + 2048u)
 
 /* ---- as they are written down ---- */

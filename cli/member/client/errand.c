@@ -1,5 +1,5 @@
 /* Runs one function on a short-lived thread. */
-#include "errand.h"
+#include "private.h"
 
 #include "base/mem.h"
 

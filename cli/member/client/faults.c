@@ -9,10 +9,6 @@
 #include "repeats.h"
 #include "requests.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 struct search {
     struct tl_faults *faults;
     const struct tl_submitted_span *span; /* by leaf */

@@ -8,8 +8,6 @@
 #include "tl/days.h"
 #include "tl/law.h"
 
-#include <string.h>
-
 bool tl_finding_voids(struct tl_bytes why)
 {
     static const char *const voiding[] = {

@@ -8,8 +8,6 @@
 #include "base/words.h"
 #include "base/zone_names.h"
 
-#include <string.h>
-
 #define EAST     "America/New_York"
 #define CENTRAL  "America/Chicago"
 #define MOUNTAIN "America/Denver"

@@ -6,10 +6,6 @@
 #include "base/mem.h"
 #include "requests.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 #define VALUE_TEXT 48u
 
 struct decoded {

@@ -1,7 +1,7 @@
 /* Pairs each request with its method and records. */
 #include "requests.h"
 
-#include "joined.h"
+#include "private.h"
 
 #include <string.h>
 

@@ -13,8 +13,6 @@
 #include "promises.h"
 #include "tl/clock.h"
 
-#include <string.h>
-
 #define WINDOW     12u /* envelopes under way; slot 0 stays free for questions */
 #define BODY_BYTES (TL_ENVELOPE_BYTES_MAX + 1024u)
 /* The first answer may come before that of the envelope ahead of it, without a promise. */

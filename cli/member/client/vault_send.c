@@ -10,9 +10,6 @@
 #include "names.h"
 #include "person_zones.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define BATCH_BYTES ((size_t)4 << 20)
 
 void tl_vault_batch_init(struct tl_vault_batch *batch)

@@ -15,9 +15,6 @@
 
 #include "tl/days.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 static const struct tl_column columns[] = {
     TL_COLUMN("days_closed", "days closed", NUMBER),
     TL_COLUMN("business_date", "closed until", DATE),

@@ -24,9 +24,6 @@
 #include "tl/deadlines.h"
 #include "tl/menu.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-
 #define BATCH 256u
 /* Where others close the days, the ledger must know in time that a deadline has to wait. */
 #define SHARED_DAYS     45

@@ -14,8 +14,6 @@
 
 #include "tl/check.h"
 
-#include <string.h>
-
 #define HEX_TEXT (2u * TL_ID_BYTES + 1u)
 
 /* Its place among these is its acts. */

@@ -10,9 +10,6 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define DAY_S      86400
 #define NAME_TEXT  80u
 #define LINE_TEXT  1000u

@@ -5,9 +5,6 @@
 #include "base/today.h"
 #include "records/labels.h"
 
-#include <stdio.h>
-#include <string.h>
-
 struct own_hold_comparison {
     const struct tl_stored_hold *found;
     bool news;

@@ -4,9 +4,6 @@
 #include "base/today.h"
 #include "records/messages.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* After so long without a pass, the member is taken to have given the sender up. */
 #define LIVE_S (2 * 86400)
 

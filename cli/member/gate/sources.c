@@ -15,8 +15,6 @@
 #include "workspace/machines.h"
 #include "workspace/place.h"
 
-#include <inttypes.h>
-#include <string.h>
 #include <unistd.h>
 
 /* ---- files that are not recorded ---- */

@@ -1,5 +1,5 @@
 /* Plays the days after a take-over and counts what the policy does on each. */
-#include "ahead.h"
+#include "private.h"
 
 #include "tl/genesis.h"
 
@@ -7,10 +7,6 @@
 #include "base/tell.h"
 #include "replay/shadow.h"
 #include "workspace/inside.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define DAYS   7
 #define DAY_MS UINT64_C(86400000)

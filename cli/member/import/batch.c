@@ -1,6 +1,5 @@
 /* Maps the rows of a file to entries, quarantines the others, marks repeats, and puts the entries
  * in order of their dates. */
-#include "batch.h"
 
 #include "tl/file.h"
 #include "tl/file_stream.h"
@@ -10,13 +9,8 @@
 #include "base/spool.h"
 #include "base/tell.h"
 #include "intake/table.h"
-#include "row_currency.h"
-#include "row_paid.h"
-#include "row_payment.h"
-#include "row_sighted.h"
+#include "private.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 

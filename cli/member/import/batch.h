@@ -16,11 +16,9 @@
 #include "mapping/map.h"
 #include "skips.h"
 
-#include <stdio.h>
-
 enum tl_batch_known { TL_BATCH_NEW, TL_BATCH_IN_FILE, TL_BATCH_ON_LEDGER };
 
-/* Whether the entry is known to have taken effect with this content (entry_notes.h). */
+/* Whether the entry is known to have taken effect with this content. */
 enum tl_batch_effect { TL_BATCH_UNSURE, TL_BATCH_SEEN, TL_BATCH_NOTED };
 
 #define TL_BATCH_REF_BYTES 16u

@@ -11,9 +11,6 @@
 #include "tl/file.h"
 #include "tl/party.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 static struct tl_bytes text_of(const struct tl_map_result *row, const char *name)
 {
     for (uint32_t i = 0; i < row->texts; i++)

@@ -17,7 +17,7 @@ struct tl_batch_name {
     uint32_t creditor_len;
     bool opens;    /* the row has the agreement */
     bool personal; /* it has data for the vault */
-    bool doubtful; /* only its number counts (other_debtors.h) */
+    bool doubtful; /* only its number counts */
     size_t at;     /* number, customer, creditor */
 };
 

@@ -13,14 +13,12 @@
 #include "client/business_date.h"
 #include "client/findings.h"
 #include "client/vault_send.h"
-#include "holders.h"
 #include "own_data.h"
+#include "private.h"
 #include "records/address_marks.h"
 #include "records/billed_to.h"
 #include "records/labels.h"
 #include "workspace/creditor.h"
-
-#include <string.h>
 
 /* Pauses between looks for a delivery.  They double while nothing arrives: 8 seconds in all. */
 #define PAUSE_FIRST_MS 250u

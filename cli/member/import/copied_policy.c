@@ -1,12 +1,8 @@
 /* Looks up the policies that a file's new debts name, before they are sent. */
-#include "copied_policy.h"
+#include "private.h"
 
 #include "client/catalog.h"
 #include "client/names.h"
-
-#include "tl/json.h"
-
-#include <stdio.h>
 
 static bool opens_under(const struct tl_batch *batch, size_t at, struct tl_bytes *policy)
 {

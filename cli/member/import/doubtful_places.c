@@ -7,9 +7,6 @@
 
 #include "tl/basics.h"
 
-#include <stdio.h>
-#include <string.h>
-
 static bool misses_city(const struct tl_map_result *result, const struct tl_body_agreement *debt)
 {
     bool in_city = false;

@@ -1,9 +1,7 @@
 /* Stores and finds the notes of entries that took effect. */
-#include "entry_notes.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 /* `entry` begins with a part of the case's id, so that a batch is looked up in the index's order.
  */

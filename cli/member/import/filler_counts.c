@@ -6,8 +6,6 @@
 
 #include "tl/basics.h"
 
-#include <stdio.h>
-#include <string.h>
 #include <strings.h>
 
 /* A cell can have several addresses. */

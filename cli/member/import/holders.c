@@ -1,5 +1,5 @@
-/* The node's peers, without removed members.  See holders.h. */
-#include "holders.h"
+/* The node's peers, without removed members.  See private.h. */
+#include "private.h"
 
 #include "client/epoch_walk.h"
 #include "client/names.h"

@@ -1,23 +1,16 @@
 /* Sends a batch in order of its dates, closes the days in between, and sends again what was
  * deferred. */
-#include "import.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/business_date.h"
 #include "client/outcome.h"
 #include "client/requests.h"
-#include "known.h"
-#include "other_debtors.h"
-#include "people_behind.h"
-#include "reopened.h"
+#include "private.h"
 
 #include "tl/check.h"
 #include "tl/clock.h"
 #include "tl/receipt.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 /* Personal data follows the entries after so many envelopes, whose cases fit in the node's cache.
  */

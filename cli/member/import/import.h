@@ -7,7 +7,7 @@
  * all days up to `until`, and what falls due on them is done.  Entries dated before the ledger's
  * business date are recorded in their order: facts are never refused for being late.
  *
- * Personal data follows the entries of its case (people_behind.h).
+ * Personal data follows the entries of its case.
  *
  * What the contract denied or found fault with is told by the line of the file.
  *

@@ -1,25 +1,18 @@
 /* Checks an import request, reads its file by its mapping, and sends or previews the entries. */
 #include "tl/import.h"
 
-#include "ahead.h"
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
-#include "copied_policy.h"
-#include "import_result.h"
+#include "private.h"
 #include "records/debt_facts.h"
 #include "records/label_index.h"
 #include "records/links.h"
 #include "records/strays.h"
-#include "row_paid.h"
-#include "row_sighted.h"
 #include "workspace/customer_holds.h"
 #include "workspace/inside.h"
 #include "workspace/map.h"
 #include "workspace/schedule_moves.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define BATCH_DEFAULT 1024u
 

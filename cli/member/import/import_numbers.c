@@ -8,8 +8,6 @@
 #include "workspace/inside.h"
 #include "workspace/map.h"
 
-#include <inttypes.h>
-
 static const struct tl_column columns[] = {
     TL_COLUMN("rows", "rows read", NUMBER), TL_COLUMN("rejected", "  rejected", NUMBER),
     TL_COLUMN("learnt", "numbers learned", NUMBER),

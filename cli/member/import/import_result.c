@@ -1,16 +1,12 @@
 /* Describes the result of an import or a dry run, and groups the lines that were not recorded. */
-#include "import_result.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "changes.h"
 #include "result/emit.h"
-#include "understood.h"
 
 #include "tl/import.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
 
 static const struct tl_column summary[] = {
     TL_COLUMN("rows", "rows read", NUMBER), TL_COLUMN("mapped", "  made into entries", NUMBER),

@@ -4,18 +4,13 @@
 #include "base/mem.h"
 #include "base/spool.h"
 #include "base/tell.h"
-#include "mapping/map.h"
 #include "mapping/suggest_write.h"
-#include "number_form.h"
+#include "private.h"
 #include "result/emit.h"
 #include "suggest_check.h"
 #include "workspace/inside.h"
 
 #include "tl/file.h"
-
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 static const struct tl_column found[] = {TL_COLUMN("kind", "rows are", WORD),
                                          TL_COLUMN("delimiter", "delimiter", WORD),

@@ -6,9 +6,6 @@
 #include "tl/basics.h"
 #include "tl/entry.h"
 
-#include <stdio.h>
-#include <string.h>
-
 static const struct tl_interchange_field fields[] = {
 #define X(format, record, name, start, end, type)                                                  \
     {TL_INTERCHANGE_##format, #record, #name, start, end, TL_INTERCHANGE_##type},

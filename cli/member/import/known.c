@@ -1,5 +1,5 @@
 /* Asks a node for the references of each case in a batch, and compares entries that are there. */
-#include "known.h"
+#include "private.h"
 
 #include "tl/case.h"
 
@@ -7,8 +7,6 @@
 #include "base/tell.h"
 #include "client/early.h"
 #include "counterparts.h"
-
-#include <string.h>
 
 #define CASES_PER_QUESTION 512u
 #define UNDO_ATTEMPTS      8u /* that are looked for */

@@ -1,10 +1,8 @@
 /* Compares the member's own numbers with each other. */
-#include "number_form.h"
+#include "private.h"
 
 #include "records/labels.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define DIGITS_LEAST 6u /* where there are no letters: a year has four, a short date too */
 

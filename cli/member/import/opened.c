@@ -1,10 +1,7 @@
 /* Lists the agreements of a file, and finds them by case. */
-#include "opened.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 uint32_t tl_opened_in(const struct tl_map_result *row)
 {

@@ -1,10 +1,7 @@
 /* Finds those cases among a batch's conflicts, and goes through its names and people once. */
-#include "other_debtors.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 struct cases {
     struct tl_id *id; /* in order */

@@ -5,8 +5,6 @@
 
 #include "tl/basics.h"
 
-#include <string.h>
-
 static bool ends_with(struct tl_bytes text, const char *end)
 {
     const size_t len = strlen(end);

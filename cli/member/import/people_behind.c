@@ -1,5 +1,5 @@
 /* Orders a batch's people by their cases' last entries, and sends them in parts. */
-#include "people_behind.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "client/requests.h"
@@ -8,7 +8,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <string.h>
 #include <sys/file.h>
 #include <unistd.h>
 

@@ -7,9 +7,6 @@
 #include "tl/check.h"
 #include "tl/file.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define RUN_BYTES 16384u
 
 /* It follows a name and its value, because texts are read from the last to the first. */

@@ -1,5 +1,5 @@
 /* Reads the cases for which a batch has new agreements, a page at a time. */
-#include "reopened.h"
+#include "private.h"
 
 #include "client/requests.h"
 

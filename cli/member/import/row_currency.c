@@ -1,5 +1,5 @@
 /* Compares the currency that a row states with that of its debt. */
-#include "row_currency.h"
+#include "private.h"
 
 #include "base/tell.h"
 #include "client/requests.h"

@@ -1,12 +1,9 @@
 /* Finds what had been paid on a debt whose mapping takes only the open amount. */
-#include "row_paid.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
 #include "mapping/column_role.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 static const struct tl_map_value *principal_of(const struct tl_map_entry *entry)
 {

@@ -1,5 +1,5 @@
 /* Checks payments against the day their debts were taken over, and points out returns. */
-#include "row_payment.h"
+#include "private.h"
 
 #include "bank_files/statement.h"
 #include "base/tell.h"

@@ -1,15 +1,11 @@
 /* Keeps an imported row from posting a payment that the ledger has from another route. */
-#include "row_sighted.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "records/labels.h"
-#include "records/paid_before.h"
 #include "records/payers.h"
 
 #include "tl/replay.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define IMPORT_BIT (1u << TL_ROUTE_IMPORT)
 #define ID_TEXT    (2u * TL_ID_BYTES + 1u)

@@ -6,8 +6,6 @@
 #include "db/db_load.h"
 #include "records/labels.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 
 static const char *const steps[] = {

@@ -17,8 +17,6 @@
 
 #include "tl/case.h"
 
-#include <string.h>
-
 /* The member's name that each case's vault was last given. */
 static const char *const steps[] = {
     "CREATE TABLE shared_name (case_id TEXT PRIMARY KEY, name TEXT NOT NULL);"};

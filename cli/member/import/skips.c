@@ -3,10 +3,6 @@
 
 #include "base/tell.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 /* The first amount that an entry takes from a column. */
 static const struct tl_map_value *entry_amount(const struct tl_map_entry *entry)
 {

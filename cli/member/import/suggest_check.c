@@ -6,9 +6,6 @@
 
 #include "tl/basics.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define TRIES 8u
 #define USD   840u /* any currency with cents will do to compare sums */
 

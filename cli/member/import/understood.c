@@ -1,15 +1,11 @@
 /* Sums a batch by type of entry and currency, with examples, for a person to look over. */
-#include "understood.h"
+#include "private.h"
 
 #include "tl/replay.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "show/show.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define EXAMPLES 3u
 

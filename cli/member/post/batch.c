@@ -4,8 +4,6 @@
 #include "client/for_guest.h"
 #include "workspace/follow.h"
 
-#include <inttypes.h>
-
 struct batch {
     struct tl_client *client;
     struct tl_write **next; /* the first that is not final and has not failed */

@@ -8,8 +8,6 @@
 
 #include "tl/law.h"
 
-#include <string.h>
-
 static struct tl_bytes text_at(const struct tl_field *field, const void *body)
 {
     struct tl_bytes text;

@@ -1,8 +1,6 @@
 /* Reads an entry in JSON into a request. */
 #include "request.h"
 
-#include <string.h>
-
 struct document_reader {
     struct tl_post_request *request;
     struct tl_why *why;

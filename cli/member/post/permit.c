@@ -13,8 +13,6 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 #define SHOWN(text) (int)(text).len, (const char *)(text).ptr
 
 static const struct tl_column columns[] = {

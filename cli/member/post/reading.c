@@ -12,8 +12,6 @@
 #include "tl/clock.h"
 #include "tl/replay.h"
 
-#include <string.h>
-
 struct post_reader {
     struct tl_client *client;
     struct tl_write *const *writes;

@@ -8,9 +8,6 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define DAY_S          86400
 #define OFFSET_MIN_MAX (15 * 60)
 

@@ -18,8 +18,6 @@
 
 #include "tl/check.h"
 
-#include <string.h>
-
 /* A node that has just started does not know yet that the ledger is stalled. */
 #define PATIENCE_MS 3000u
 

@@ -18,9 +18,6 @@
 #include "tl/allocation.h"
 #include "tl/case.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 static const struct tl_column columns[] = {
     TL_COLUMN("case", "case", CASE, .rank = 1),
     TL_COLUMN("owed_minor", "owed", MONEY, .rank = 3),

@@ -14,9 +14,6 @@
 #include "tl/contract.h"
 #include "tl/law.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 static const struct tl_column columns[] = {
     TL_COLUMN("leaf", "record", LEAF),
     TL_COLUMN("height", "final at height", NUMBER),

@@ -18,8 +18,6 @@
 #include "tl/clock.h"
 #include "tl/portal_key.h"
 
-#include <string.h>
-
 #define DAY_S      86400
 #define BUSY_S_MAX 600
 

@@ -12,7 +12,6 @@
 #include "tl/sign.h"
 #include "tl/witness.h"
 
-#include <string.h>
 #include <sys/stat.h>
 
 #define LINE_MAX_BYTES ((size_t)8 << 20)

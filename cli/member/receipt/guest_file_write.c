@@ -14,7 +14,6 @@
 #include "tl/sign.h"
 #include "tl/witness.h"
 
-#include <string.h>
 #include <time.h>
 
 #define ROUNDS 100u /* of 100 ms: members cosign soon after finality, not at once */

@@ -7,8 +7,6 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-#include <inttypes.h>
-
 struct tl_bytes tl_proven_copy(struct tl_bytes bytes)
 {
     return tl_bytes(tl_mem_copy(bytes.len > 0 ? (const char *)bytes.ptr : "", bytes.len),

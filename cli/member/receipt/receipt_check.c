@@ -10,10 +10,6 @@
 #include "client/names.h"
 #include "show/show.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 const struct tl_column tl_receipt_columns[] = {
     TL_COLUMN("verdict", "receipt", WORD),
     TL_COLUMN("says", "proves", TEXT),

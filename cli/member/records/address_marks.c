@@ -8,10 +8,6 @@
 
 #include "tl/file.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define PREFIX       "addr-"
 #define CONSENT_TEXT "use"
 #define CHANGES      (TL_DEBTORS_MAX * TL_USES)

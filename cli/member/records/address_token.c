@@ -3,10 +3,6 @@
 
 #include "tl/file.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define ROUNDS     10u
 #define ALIAS_BITS (4u * TL_ALIAS_START)
 

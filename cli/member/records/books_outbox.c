@@ -5,8 +5,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 #define COLUMN(name) ", " #name
 #define PLACE(name)  ", ?"
 #define COLUMNS      "stem, case_id, payment, account" TL_OUTBOX_NUMBERS(COLUMN)

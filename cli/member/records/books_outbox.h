@@ -5,7 +5,7 @@
  *
  * books_marked says which payments of the books stand for a row: those with its mark, and with the
  * turn -1 one that a person took for it.  Lower turns are for what may repeat the row
- * (connections/outbox.h).  An empty stem: it is ours no longer.  Neither table has
+ * (connections/private.h).  An empty stem: it is ours no longer.  Neither table has
  * personal data.  tl_mirror_need makes both.  Failures stay in records->db.  One thread. */
 #ifndef TL_RECORDS_BOOKS_OUTBOX_H
 #define TL_RECORDS_BOOKS_OUTBOX_H

@@ -4,8 +4,6 @@
 #include "base/today.h"
 #include "connectors/connector.h"
 
-#include <string.h>
-
 #define SETTINGS "settings"
 
 const char *tl_books_reading_advice(const struct tl_json *reading)

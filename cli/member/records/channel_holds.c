@@ -1,8 +1,6 @@
 /* Stores the holds of channels. */
 #include "channel_holds.h"
 
-#include <stdio.h>
-
 /* channel_hold: see struct tl_channel_hold.
  * message_failure: a message that failed for a cause that is or may be ours.  `ours`: it does not
  * count against the recipient.  `trial`: its number among the trials of a hold, or 0.  `spent`: a

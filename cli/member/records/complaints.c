@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <stdio.h>
-
 /* An answer is a row of its own, because a copy of the records keeps rows that are there. */
 static const char *const steps[] = {
     "CREATE TABLE complaint (case_id TEXT NOT NULL, ref TEXT NOT NULL, source TEXT NOT NULL,"

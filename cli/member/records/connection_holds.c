@@ -3,9 +3,6 @@
 
 #include "labels.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define HEX_TEXT (2u * TL_ID_BYTES + 1u)
 
 struct setting {

@@ -5,8 +5,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 #define BOUND_MAX 200u
 
 static const char *const steps[] = {

@@ -4,9 +4,6 @@
 #include "items.h"
 #include "labels.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define NAME_MAX_BYTES 64u
 
 struct rows {

@@ -5,8 +5,6 @@
 
 #include "tl/records_place.h"
 
-#include <string.h>
-
 int64_t tl_person_hash(const struct tl_records *records, const char *const *texts, size_t count)
 {
     struct tl_hash hash = {{0}};

@@ -9,9 +9,6 @@
 #include "base/mem.h"
 #include "base/words.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* customer_record: `sealed` is NULL once it is erased; `called` is a keyed hash of the name.
  * customer_debt: struct tl_customer_copy; `behind` is 1 while its revision is below the record's.
  * customer_filed: how far customer/catch_up.c has come. */

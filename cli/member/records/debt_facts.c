@@ -4,8 +4,6 @@
 #include "gate_holds.h"
 #include "labels.h"
 
-#include <string.h>
-
 static const char *const steps[] = {
     /* unread: 0, or the number of the next try to read the vault.  stamp counts the changes. */
     "CREATE TABLE debt_fact (case_id TEXT PRIMARY KEY, stated BLOB, minor INTEGER NOT NULL,"

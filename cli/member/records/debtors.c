@@ -13,7 +13,7 @@ static const char *const steps[] = {
     "CREATE INDEX debtor_link_case ON debtor_link (case_id);"
     "CREATE TABLE debtor_try (case_id TEXT NOT NULL, debtor INTEGER NOT NULL, way INTEGER NOT NULL,"
     " tries INTEGER NOT NULL, paused_until_s INTEGER NOT NULL, PRIMARY KEY (case_id, debtor, way));"
-    /* Aliases of what the vault said at the last sign-in (debtor/known.h). */
+    /* Aliases of what the vault said at the last sign-in (debtor/known.c). */
     "CREATE TABLE debtor_known (case_id TEXT NOT NULL, debtor INTEGER NOT NULL, name TEXT NOT NULL,"
     " born TEXT NOT NULL, postcode TEXT NOT NULL, PRIMARY KEY (case_id, debtor));"
     "CREATE TABLE debtor_session (id TEXT PRIMARY KEY, case_id TEXT NOT NULL,"

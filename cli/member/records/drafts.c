@@ -7,8 +7,6 @@
 #include "base/mem.h"
 #include "base/today.h"
 
-#include <string.h>
-
 /* draft: see struct tl_stored_draft; the sender leaves it alone until `retry_s`.
  * draft_case: `step` is '' for a debt that is only named; `done` is 1 once the ledger has its skip.
  */

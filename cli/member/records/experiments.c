@@ -6,11 +6,6 @@
 
 #include "tl/experiment.h"
 
-#include <stddef.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 static const char *const steps[] = {
     "CREATE TABLE experiment (id INTEGER PRIMARY KEY, state INTEGER NOT NULL, body TEXT NOT NULL);"
     "CREATE TABLE experiment_debt (experiment INTEGER NOT NULL, case_id TEXT NOT NULL, customer"

@@ -5,8 +5,6 @@
 
 #include "tl/entry.h"
 
-#include <string.h>
-
 /* cash_forecast has a row for each week from 0, and the total as week 13. */
 static const char *const steps[] = {
     "CREATE TABLE learned_model (hash BLOB PRIMARY KEY, place INTEGER NOT NULL, trained_on INTEGER"

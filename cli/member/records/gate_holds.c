@@ -7,8 +7,6 @@
 
 #include "tl/entry.h"
 
-#include <string.h>
-
 enum {
     ASK = TL_GATE_ASK,
     TAKE = TL_GATE_TAKE,

@@ -3,8 +3,6 @@
 
 #include "base/today.h"
 
-#include <stdio.h>
-
 /* `folded` is the name as it is compared. */
 static const char *const steps[] = {
     "CREATE TABLE guest (number INTEGER PRIMARY KEY, name TEXT NOT NULL, contact TEXT NOT NULL,"

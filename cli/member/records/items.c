@@ -6,7 +6,6 @@
 #include "base/mem.h"
 #include "base/today.h"
 
-#include <string.h>
 #include <unistd.h>
 
 #define PIECE_BYTES (256u << 10)

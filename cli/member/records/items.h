@@ -10,8 +10,6 @@
 #include "tl/file.h"
 #include "tl/json.h"
 
-#include <stdio.h>
-
 #define TL_ITEMS_TABLE "item"
 
 struct tl_item_name {

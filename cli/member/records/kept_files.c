@@ -9,9 +9,6 @@
 
 #include "tl/file.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define HEX        (2u * TL_ID_BYTES + 1u)
 #define MARK_TEXT  (2u * TL_HASH_BYTES + 1u)
 #define LABEL_TEXT (HEX + MARK_TEXT + 16u)

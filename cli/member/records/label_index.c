@@ -5,9 +5,6 @@
 
 #include "tl/pages.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define LOOKUPS_MIN 2048u
 /* A lookup costs about as much as loading this many labels. */
 #define LABELS_A_LOOKUP 16u

@@ -8,8 +8,6 @@
 #include "tl/records_place.h"
 #include "tl/vault_record.h"
 
-#include <string.h>
-
 #define MARK_BYTES  16u
 #define CLAIM_MS    3600000
 #define PLAIN_BYTES (4u * (TL_VAULT_VALUE_MAX + 8u))

@@ -25,7 +25,7 @@ TL_MUST_USE enum tl_status tl_link_set(struct tl_records *records,
                                        const struct tl_link_change *link, struct tl_why *why);
 
 /* Holds are bits of enum tl_hold.  The bits above them name the protections that were recorded for
- * all of the customer's debts, and that later ones get too (workspace/carried.h). */
+ * all of the customer's debts, and that later ones get too (workspace/carried.c). */
 #define TL_CARRIES_CEASE    (1u << 24)
 #define TL_CARRIES_ATTORNEY (1u << 25)
 #define TL_CARRIES_PAUSE    (1u << 26)

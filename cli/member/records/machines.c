@@ -3,8 +3,6 @@
 
 #include "base/today.h"
 
-#include <string.h>
-
 #define HOME_SILENT_S (3 * 86400)
 
 static const char *const steps[] = {

@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <stdio.h>
-
 #define LABEL_TEXT 64u
 
 static const char *const steps[] = {

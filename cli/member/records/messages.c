@@ -11,8 +11,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 /* message: `state` is one of messages/journal.h; `day` is the business day; `offset_min` is that of
  * the person's clock; `recorded` is the state that the ledger has.
  * inbound: `handled_s` is NULL while it waits for a person; `recorded` is 0 until the ledger has
@@ -67,7 +65,7 @@ static const char *const steps[] = {
      " WHEN 'it went to the test address' THEN 'to_tester'"
      " WHEN 'a call, which your staff make; later reminders can wait until it is recorded'"
      " THEN 'staff_call' ELSE '' END;"),
-    /* Keyed hashes of whom the last days' messages reached (messages/by_person.h). */
+    /* Keyed hashes of whom the last days' messages reached (messages/by_person.c). */
     ("CREATE TABLE message_mark (mark TEXT NOT NULL, message TEXT NOT NULL, day INTEGER NOT NULL,"
      " case_id TEXT NOT NULL, evidence TEXT NOT NULL, billed INTEGER NOT NULL,"
      " owner INTEGER NOT NULL, PRIMARY KEY (mark, message));"

@@ -8,8 +8,6 @@
 #include "base/mem.h"
 #include "base/today.h"
 
-#include <string.h>
-
 #define BOUND_MAX 200u
 #define SQL_MAX   600u
 #define NAME_TEXT 64u

@@ -4,9 +4,6 @@
 #include "base/mem.h"
 #include "predictions.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 int64_t tl_money_at_risk(struct tl_records *records, const struct tl_id *id, int64_t owed_minor)
 {
     struct tl_prediction prediction;

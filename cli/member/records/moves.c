@@ -10,8 +10,6 @@
 #include "messages.h"
 #include "register.h"
 
-#include <string.h>
-
 #define HEX (2u * TL_ID_BYTES + 1u)
 
 /* `customer` is the former one's id in customer_debt, or ''. */

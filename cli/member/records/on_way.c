@@ -231,7 +231,7 @@ static void take_id(void *host, const struct tl_on_way_item *item)
     tl_json_add(host, tl_json_text(tl_bytes_str(item->id)));
 }
 
-/* One of the states of cards/course.h: 0 is open, and 2 expired. */
+/* One of the states of cards/course.c: 0 is open, and 2 expired. */
 static int64_t state_after_asking(struct tl_db *db, const struct tl_cell *id, int32_t *patience_ms)
 {
     int64_t state;

@@ -9,9 +9,6 @@
 #include "tl/entry.h"
 #include "tl/json.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 #define HOUR_S       3600

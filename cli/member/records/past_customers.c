@@ -1,8 +1,6 @@
 /* Finds the customer of a past invoice, when it is loaded or later. */
 #include "past_invoices.h"
 
-#include <stdio.h>
-
 struct tl_json *tl_past_sources(struct tl_records *records)
 {
     struct tl_json *sources = tl_json_array();

@@ -5,8 +5,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 /* The caller frees it.  NULL: the customer has no number, or is another creditor's. */
 static char *number_of(struct tl_records *records, const struct tl_customer_record *record)
 {

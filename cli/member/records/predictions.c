@@ -1,9 +1,6 @@
 /* Stores the predictions and the customers' payment habits. */
 #include "predictions.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* `refresh` is the number of the refresh that wrote the row.  prediction_refresh has one row: the
  * last number assigned, and the day of the last refresh that ended. */
 static const char *const steps[] = {

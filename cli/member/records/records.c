@@ -7,9 +7,6 @@
 
 #include "tl/file.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* label, wanted: labels.h.  followed: workspace/follow.h.  book: books.h. */
 static const char *const steps[] = {
     "CREATE TABLE about (id TEXT PRIMARY KEY, ledger BLOB NOT NULL, member TEXT NOT NULL,"

@@ -3,8 +3,6 @@
 
 #include "tl/basics.h"
 
-#include <string.h>
-
 const char tl_item_by_amount[] = "amount, and your list has taken it off";
 const char tl_item_debit_return[] = "it is the return of a debit";
 const char tl_item_is_earlier[] = "this payment on the ledger; posts nothing";

@@ -3,8 +3,6 @@
 
 #include "base/today.h"
 
-#include <stdio.h>
-
 static const char *const steps[] = {
     "CREATE TABLE routine_job (job TEXT PRIMARY KEY, at_s INTEGER NOT NULL,"
     " period INTEGER NOT NULL, state INTEGER NOT NULL, words TEXT NOT NULL, command TEXT NOT NULL);"

@@ -1,9 +1,6 @@
 /* Stores assignments of schedules, and finds the one that counts. */
 #include "schedules.h"
 
-#include <stdio.h>
-#include <string.h>
-
 static const char *const steps[] = {
     "CREATE TABLE schedule_follower (kind INTEGER NOT NULL, who TEXT NOT NULL, schedule TEXT NOT"
     " NULL, PRIMARY KEY (kind, who));"};

@@ -5,9 +5,6 @@
 
 #include "tl/stored_values.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define COLUMNS                                                                                    \
     "route, id, kind, case_id, payment, day, currency, gross_minor, fee_minor, reference,"         \
     " deposit, named, linked, received_minor, received_currency"

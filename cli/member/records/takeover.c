@@ -8,8 +8,6 @@
 #include "tl/records_place.h"
 
 #include <dirent.h>
-#include <stdio.h>
-#include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 

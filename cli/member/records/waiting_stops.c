@@ -7,8 +7,6 @@
 #include "tl/records_witness.h"
 
 #include <dirent.h>
-#include <inttypes.h>
-#include <string.h>
 
 #define PREFIX    TL_RECORDS_STOP_FILE
 #define NAME_TEXT 64u

@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 #define SENDER "sender."
 
 static const char *const steps[] = {

@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 static enum tl_status read_genesis(struct tl_export_file *e, struct tl_why *why)
 {
     struct tl_genesis_file *genesis = &e->genesis;

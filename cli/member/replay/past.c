@@ -16,9 +16,6 @@
 #include "stopped.h"
 
 #include <errno.h>
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
 #include <sys/stat.h>
 
 #define ARRIVAL_BYTES (1u << 20)

@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <inttypes.h>
-
 enum tl_status tl_replica_open(struct tl_replica *replica, const struct tl_genesis_file *genesis,
                                struct tl_store *store, struct tl_why *why)
 {

@@ -9,10 +9,6 @@
 #include "base/tell.h"
 #include "client/requests.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 #define LINKS_BYTES (TL_DESCENT_MAX * 512u)
 
 static enum tl_status begin(struct tl_rewind *rewind, const struct tl_genesis_file *genesis,

@@ -10,9 +10,6 @@
 #include "base/mem.h"
 #include "base/tell.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define CHUNK_ENTRIES  64u
 #define OVERLAY_BYTES  (64u << 20)
 #define ENVELOPE_EXTRA 256u

@@ -10,9 +10,6 @@
 #include "tl/snapshot.h"
 #include "tl/store_rocksdb.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define HEAD_BYTES (TL_FRAME_BYTES_MAX + (1u << 20))
 
 /* One pair of the state, in memory of its own. */

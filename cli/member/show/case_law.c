@@ -5,9 +5,6 @@
 #include "client/names.h"
 #include "client/requests.h"
 
-#include <stdio.h>
-#include <string.h>
-
 static enum tl_status policy_of(struct tl_client *client, const struct tl_hash *hash,
                                 struct tl_policy *policy, struct tl_why *why)
 {

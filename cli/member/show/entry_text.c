@@ -6,8 +6,6 @@
 #include "base/zone_names.h"
 #include "mapping/entry_needs.h"
 
-#include <string.h>
-
 enum { LIST_BYTES = 32768 }; /* more than an entry holds in lists */
 
 /* Dates nobody states are unset, everything else is zero. */

@@ -5,8 +5,6 @@
 #include "tl/entry.h"
 #include "tl/law.h"
 
-#include <stdio.h>
-
 const char *tl_hold_word(uint32_t hold)
 {
     return hold == TL_HOLDS ? TL_UNCONFIRMED_WORD : tl_name_of(&tl_hold_names, hold);

@@ -9,8 +9,6 @@
 
 #include "tl/contract.h"
 
-#include <string.h>
-
 /* No place has a shorter time to sue, so most cases need no answer from the node. */
 #define SHORTEST_DAYS 365
 #define LONGEST_DAYS  (30 * 365)

@@ -5,10 +5,6 @@
 
 #include "tl/basics.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 static void add(char out[TL_PLAIN_MAX], const char *text)
 {
     size_t at = strlen(out);

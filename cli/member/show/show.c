@@ -8,9 +8,6 @@
 #include "base/zone_names.h"
 #include "tl/books.h"
 
-#include <stdio.h>
-#include <string.h>
-
 static struct tl_json *show_date(int32_t date)
 {
     if (date == TL_DATE_NONE)

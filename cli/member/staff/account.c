@@ -9,8 +9,6 @@
 #include "tl/memberdir.h"
 #include "tl/party.h"
 
-#include <string.h>
-
 #define SECRET_BYTES 24u
 
 /* staff_read has a row for each case of a view; `place` counts them from 0. */

@@ -7,7 +7,6 @@
 #include "tl/staff.h"
 
 #include <sodium.h>
-#include <string.h>
 
 /* The OWASP Password Storage Cheat Sheet's values.  Each hash names its own, so they can rise. */
 #define PASSES       2u

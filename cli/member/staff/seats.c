@@ -1,5 +1,5 @@
 /* Finds free seats, revokes seats, and names their holders. */
-#include "seats.h"
+#include "private.h"
 
 #include "client/key_turn.h"
 #include "client/names.h"
@@ -7,8 +7,6 @@
 #include "tokens/key.h"
 
 #include "tl/memberdir.h"
-
-#include <string.h>
 
 /* If the node is down, the genesis file must do. */
 static const struct tl_genesis *members_of(struct tl_workspace *ws, bool *current)

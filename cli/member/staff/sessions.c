@@ -1,5 +1,5 @@
 /* Begins, finds and ends sessions, and logs what they read. */
-#include "sessions.h"
+#include "private.h"
 
 #include "tl/clock.h"
 

@@ -2,9 +2,7 @@
  *
  * Hashing a password takes too long for a transaction.  So each operation reads the account twice,
  * and goes on only if the password is still the one it checked. */
-#include "sessions.h"
-
-#include <string.h>
+#include "private.h"
 
 #define PAUSE_FIRST_S 60
 #define PAUSE_MAX_S   3600

@@ -1,12 +1,9 @@
 /* Adds, lists, changes and removes accounts. */
-#include "seats.h"
+#include "private.h"
 
 #include "fields/fields.h"
 #include "result/emit.h"
 #include "tokens/tables.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define DAY_S 86400
 

@@ -5,8 +5,6 @@
 
 #include "tl/staff.h"
 
-#include <string.h>
-
 #define STEP_S     30
 #define DIGITS     6u
 #define MODULUS    1000000u

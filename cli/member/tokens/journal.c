@@ -10,8 +10,6 @@
 #include "tl/clock.h"
 #include "tl/tokens.h"
 
-#include <string.h>
-
 #define DAY_S 86400
 
 struct keyed {

@@ -6,7 +6,6 @@
 
 #include "tl/memberdir.h"
 
-#include <string.h>
 #include <unistd.h>
 
 #define API_KEY_FILE "author-" TL_MEMBERDIR_API_KEY ".key"

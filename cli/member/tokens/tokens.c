@@ -12,10 +12,6 @@
 #include "tl/memberdir.h"
 #include "tl/party.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 /* The prefix lets scanners of source code find a token that was left there. */
 #define PREFIX       "tally_"
 #define SECRET_BYTES 32u

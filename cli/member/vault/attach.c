@@ -11,7 +11,6 @@
 
 #include "tl/api_documents.h"
 
-#include <string.h>
 #include <sys/stat.h>
 
 static const struct tl_column columns[] = {

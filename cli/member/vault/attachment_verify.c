@@ -7,8 +7,6 @@
 #include "tl/document_box.h"
 #include "tl/receipt.h"
 
-#include <string.h>
-
 static const struct tl_column columns[] = {TL_COLUMN("verdict", "verdict", WORD),
                                            TL_COLUMN("case", "case", TEXT),
                                            TL_COLUMN("kind", "kind", WORD),

@@ -9,8 +9,6 @@
 #include "tl/api_documents.h"
 #include "tl/attachments.h"
 
-#include <string.h>
-
 #define KIND            "statement"
 #define PDF_MARK        "%PDF-"
 #define PDF_MARK_WITHIN 1024u /* bytes; readers allow others before it */

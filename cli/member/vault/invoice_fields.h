@@ -13,8 +13,6 @@
 #include "tl/json.h"
 #include "tl/workspace.h"
 
-#include <stdio.h>
-
 struct tl_casebook;
 struct tl_client;
 

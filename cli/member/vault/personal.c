@@ -21,8 +21,6 @@
 #include "tl/case.h"
 #include "tl/vault.h"
 
-#include <string.h>
-
 static const struct tl_column put_columns[] = {
     TL_COLUMN("fields", "fields", NUMBER), TL_COLUMN("leaf", "record", LEAF),
     TL_COLUMN("height", "final at height", NUMBER), TL_COLUMN_END};

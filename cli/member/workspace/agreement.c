@@ -8,9 +8,6 @@
 #include "tl/deadlines.h"
 #include "tl/facets.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define NAMED_MAX 5u
 
 struct agreement_reader {

@@ -7,8 +7,6 @@
 #include "records/on_way.h"
 #include "records/register.h"
 
-#include <stdio.h>
-
 /* Enough of the ledger's and the key's hash to tell files apart; the database holds all of both. */
 #define NAME_BYTES 8u
 

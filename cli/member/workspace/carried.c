@@ -1,5 +1,5 @@
 /* Repeats a customer's protections on debts that came later, and releases such holds again. */
-#include "carried.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -9,9 +9,6 @@
 
 #include "tl/case.h"
 #include "tl/facets.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define CARRIED "carried-"
 #define ASKED   "asked-" /* a debtor's request: requests/make.c */

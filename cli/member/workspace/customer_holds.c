@@ -1,8 +1,8 @@
 /* Sets the holds and protections that open debts lack and their customer has. */
 #include "customer_holds.h"
 
-#include "carried.h"
 #include "inside.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -13,10 +13,6 @@
 
 #include "tl/case.h"
 #include "tl/json.h"
-
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
 
 #define BATCH 256u
 #define LACKS "the debt lacks its customer's hold or protection, which the next import or list sets"

@@ -10,7 +10,7 @@ struct tl_cell;
 struct tl_records;
 
 /* Each creditor's customer with a number has holds of its own.  The marks of protections belong to
- * the number, because each creditor's debts say whether one stands (carried.h). */
+ * the number, because each creditor's debts say whether one stands. */
 struct tl_held_customer {
     const char *number;
     struct tl_bytes creditor; /* a member's id; empty: the member itself */

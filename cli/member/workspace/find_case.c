@@ -14,9 +14,6 @@
 
 #include "tl/genesis.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* Two are enough to say that there are several. */
 struct found {
     char id[2][TL_ID_TEXT_BYTES];

@@ -34,9 +34,6 @@
 #include "tl/clock.h"
 #include "tl/vault.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* Cases read from the vault in one transaction. */
 #define WANTED_A_PAGE 512u
 /* From so many pages of changes on, the records get more memory. */

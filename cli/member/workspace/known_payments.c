@@ -9,9 +9,6 @@
 
 #include "tl/stored_values.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define COLLECTED "c.owner = g.member AND p.received_by <> g.member"
 /* What was paid on an invoice that is void now belongs to no invoice in particular.  It takes the
  * first day of an agency's collections, and that of other payments. */

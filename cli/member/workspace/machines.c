@@ -5,7 +5,6 @@
 #include "drop_folder/drop_folder.h"
 #include "records/machines.h"
 
-#include <string.h>
 #include <unistd.h>
 
 #define ID_BYTES 8u

@@ -9,8 +9,6 @@
 #include "records/label_salts.h"
 #include "records/on_ledger.h"
 
-#include <string.h>
-
 /* More cases than this with one number are "several" in any event. */
 #define RIVALS_MAX 8u
 /* So many labels can be newer than the stored salts. */

@@ -1,12 +1,10 @@
 /* Finds the credit memos that are meant for one invoice. */
 #include "memo_credit.h"
 
-#include "payer_debts.h"
+#include "private.h"
 
 #include "book/table.h"
 #include "records/labels.h"
-
-#include <string.h>
 
 #define HEX_TEXT (2u * TL_ID_BYTES + 1u)
 #define SUM      "SELECT CAST(coalesce(sum(p.amount_minor), 0) AS BIGINT) FROM posting p"

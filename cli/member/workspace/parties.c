@@ -4,9 +4,6 @@
 #include "base/tell.h"
 #include "client/names.h"
 
-#include <stdio.h>
-#include <string.h>
-
 static bool has_records(struct tl_workspace *ws)
 {
     struct tl_records *records;

@@ -1,5 +1,5 @@
 /* Reads a payer's cases, and who each belongs to. */
-#include "payer_debts.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "book/posting.h"
@@ -13,7 +13,6 @@
 #include "tl/listing.h"
 
 #include <ctype.h>
-#include <string.h>
 
 #define HEX_TEXT       (2u * TL_ID_BYTES + 1u)
 #define NEXT_LIST_DAYS 14 /* a week, and the time that a payment takes into the books */

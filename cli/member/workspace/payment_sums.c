@@ -4,8 +4,6 @@
  * only if it is the only one and chance is unlikely to have made it. */
 #include "payment_sums.h"
 
-#include <stdlib.h>
-
 #define FEW        8u  /* so few pieces fit by chance too rarely to matter */
 #define WINDOW     16u /* the most pieces that are tried in all combinations */
 #define STEPS_MAX  200000u

@@ -4,8 +4,6 @@
  * nobody has recorded.  That a common tariff leaves just the payout does. */
 #include "payment_sums.h"
 
-#include <stdlib.h>
-
 #define ODDS       20u /* against chance, for a fit to be certain */
 #define PAIRS_MOST 64u /* among more pieces, pairs would fit by chance */
 

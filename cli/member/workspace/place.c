@@ -3,9 +3,6 @@
 
 #include "records/takeover.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define PLACE_BYTES 4096u
 
 static void text_copy(char out[TL_PATH_MAX], struct tl_bytes text)

@@ -1,15 +1,11 @@
 /* Sets a payer's credit against its debts, the oldest first. */
-#include "position.h"
 
-#include "payer_debts.h"
+#include "private.h"
 #include "same_payment.h"
 
 #include "records/labels.h"
 #include "records/on_way.h"
 #include "records/source_days.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 /* ---- credit ---- */
 

@@ -7,8 +7,6 @@
 #include "base/moment.h"
 #include "records/labels.h"
 
-#include <string.h>
-
 static bool take_text(void *host, const struct tl_db_row *row)
 {
     if (tl_row_bytes(row, "customer").len > 0)

@@ -12,8 +12,6 @@
 #include "records/waiting_stops.h"
 
 #include <fcntl.h>
-#include <stdio.h>
-#include <string.h>
 #include <sys/file.h>
 #include <unistd.h>
 

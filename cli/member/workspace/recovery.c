@@ -10,8 +10,6 @@
 #include "records/restores.h"
 #include "records/takeover.h"
 
-#include <inttypes.h>
-#include <string.h>
 #include <unistd.h>
 
 #define NAME_ROOM 48u /* in a path, for the names that are made here */

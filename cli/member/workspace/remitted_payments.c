@@ -3,8 +3,6 @@
  * An agency hands over all that it has collected in some time, so only unbroken runs are tried. */
 #include "payment_sums.h"
 
-#include <stdlib.h>
-
 /* Equal installments are common, so a sum without the commission says less, and for less long. */
 #define GROSS_DAYS (31 + TL_FAR_DAYS)
 

@@ -4,8 +4,6 @@
  * the other's report finds the one that is left. */
 #include "payment_sums.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 
 #define WEEK_DAYS  7

@@ -13,10 +13,6 @@
 
 #include "tl/case.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 #define BATCH 256u
 
 struct move_planner {

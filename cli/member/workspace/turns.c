@@ -10,7 +10,6 @@
 #include "tl/clock.h"
 
 #include <pthread.h>
-#include <string.h>
 
 #define LOOK_MS 20u
 

@@ -5,9 +5,7 @@
 #include "base/mem.h"
 #include "records/lineage.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
-#include <string.h>
 
 static const char remedy[] =
     ", so nothing goes out; put the latest ones back, or run `tally records "

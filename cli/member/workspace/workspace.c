@@ -6,9 +6,6 @@
 
 #include "tl/vault_box.h"
 
-#include <stdint.h>
-#include <string.h>
-
 #define TIMEOUT_MS 30000u
 #define MEMORY_MIB 2048u
 

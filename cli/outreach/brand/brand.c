@@ -6,9 +6,6 @@
 #include "tl/base64.h"
 #include "tl/hash.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* One row for the logo, and one for the color, whose `mark` is the color. */
 static const char *const steps[] = {
     "CREATE TABLE brand (name TEXT PRIMARY KEY, mark INTEGER NOT NULL, width INTEGER NOT NULL,"

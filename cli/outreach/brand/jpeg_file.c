@@ -4,8 +4,6 @@
 #include "base/mem.h"
 
 #include <setjmp.h>
-#include <stdio.h>
-#include <string.h>
 
 #include <jpeglib.h>
 /* It needs the one above. */

@@ -4,8 +4,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 #define LIGHT      235u /* what cannot be seen on white */
 #define DARK_PLATE 0x24u
 

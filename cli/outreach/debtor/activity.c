@@ -9,9 +9,6 @@
 #include "records/moves.h"
 #include "workspace/inside.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 /* ---- noting ---- */
 
 static void add_reference(struct tl_json *entries, const char *case_id, const char *ref)

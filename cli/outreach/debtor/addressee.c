@@ -4,8 +4,6 @@
 #include "people/recipient.h"
 #include "work/ways.h"
 
-#include <string.h>
-
 /* A case keeps its owner, and a customer is one creditor's, so the owner adds nothing here. */
 struct tl_alias tl_link_recipient(struct tl_records *records, const struct tl_id *id,
                                   const struct tl_work_person *person)

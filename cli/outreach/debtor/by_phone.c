@@ -2,8 +2,7 @@
 #include "by_phone.h"
 
 #include "addressee.h"
-#include "holder.h"
-#include "sessions.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
@@ -15,8 +14,6 @@
 #include "workspace/inside.h"
 
 #include "tl/search.h"
-
-#include <string.h>
 
 #define CANDIDATES_MAX    32u /* each costs a read of the vault, and the caller waits */
 #define INDEX_STEP        100u

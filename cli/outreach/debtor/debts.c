@@ -23,8 +23,6 @@
 
 #include "tl/case.h"
 
-#include <string.h>
-
 #define HOLD(NAME) (1u << TL_HOLD_##NAME)
 
 struct debt_notice {

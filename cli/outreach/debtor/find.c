@@ -1,7 +1,7 @@
 /* Finds the debts that one debtor may see together: those of one recipient, and those of its payer
  * at the message's address. */
 #include "addressee.h"
-#include "known.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "people/recipient.h"
@@ -14,8 +14,6 @@
 #include "work/jobs.h"
 #include "work/ways.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 struct candidate {
     bool gone;       /* the member no longer has its personal data */

@@ -1,6 +1,6 @@
 /* Holds a link's recipient and address against what its debts have now. */
-#include "holder.h"
 #include "addressee.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "client/requests.h"
@@ -20,8 +20,6 @@
 
 #include "tl/addresses.h"
 #include "tl/facets.h"
-
-#include <string.h>
 
 #define HEX (2u * TL_ID_BYTES + 1u)
 /* Each costs a read of the vault, before the visitor has proved anything. */

@@ -1,13 +1,11 @@
 /* Compares a debtor's answer with what the vault says, or once said. */
-#include "known.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "db/db_json.h"
 #include "records/labels.h"
 #include "work/customer_debts.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define FACT_TEXT           128u
 #define CUSTOMER_DIGITS_MIN 3u

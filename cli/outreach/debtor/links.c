@@ -14,8 +14,6 @@
 
 #include "tl/check.h"
 
-#include <string.h>
-
 #define SECRET_LEN (TL_DEBTOR_SECRET_TEXT - 1u)
 #define DAY_S      86400
 

@@ -6,9 +6,6 @@
 
 #include "tl/memberdir.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define KEY_FILE "author-" TL_MEMBERDIR_PORTAL_KEY ".key"
 #define SEE      "; see \"Add the key\" in docs/operate/portal.md"
 

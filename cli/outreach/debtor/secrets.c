@@ -1,7 +1,5 @@
 #include "secrets.h"
 
-#include <string.h>
-
 #define SECRET_LEN (TL_DEBTOR_SECRET_TEXT - 1u)
 _Static_assert(sizeof TL_SECRET_NONE == TL_DEBTOR_SECRET_TEXT, "it takes a secret's place");
 

@@ -1,8 +1,7 @@
 /* Checks the second fact, slows guessing, and keeps debtors' sessions. */
-#include "sessions.h"
+#include "private.h"
 
 #include "activity.h"
-#include "holder.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -10,8 +9,6 @@
 #include "records/moves.h"
 #include "work/ways.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define SEEN_EVERY_S  60 /* noting every request would cost each page a write */
 #define DOUBLINGS_MAX 12

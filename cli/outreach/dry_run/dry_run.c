@@ -13,8 +13,6 @@
 #include "work/ways.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 #define EVERY_DAY 0x7fu
 
 /* ---- the first steps ---- */

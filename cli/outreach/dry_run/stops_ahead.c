@@ -13,7 +13,6 @@
 
 #include "tl/entry.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
 
 #define WORKING_DAYS 2

@@ -1,7 +1,6 @@
 #include "editor.h"
 
-#include "labels.h"
-#include "passages.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"

@@ -1,4 +1,4 @@
-#include "labels.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"

@@ -1,4 +1,4 @@
-#include "pieces.h"
+#include "private.h"
 
 #include "base/ascii.h"
 

@@ -1,9 +1,7 @@
 /* A t interval that stays honest for small and lopsided arms. */
-#include "comparison.h"
+#include "private.h"
 
 #include <math.h>
-#include <stdio.h>
-#include <stdlib.h>
 
 #define WHOLE_BP 10000
 #define Z_95     1.959964 /* two-sided */

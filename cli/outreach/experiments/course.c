@@ -1,5 +1,5 @@
 /* Takes a running experiment to its stop, or to its verdict and adoption. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -8,9 +8,6 @@
 #include "post/checked.h"
 #include "settings/changes.h"
 #include "workspace/schedule_moves.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define START_S       600 /* after which a start counts as interrupted */
 #define FILE_WAIT_MAX 21  /* further days that a verdict waits for a list or bank file */

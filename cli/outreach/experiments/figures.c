@@ -1,10 +1,8 @@
 /* Counts what each arm's customers paid, how they were contacted, and who complained or opted out.
  */
-#include "inside.h"
+#include "private.h"
 
 #include "messages/journal.h"
-
-#include <string.h>
 
 /* ---- payments ---- */
 

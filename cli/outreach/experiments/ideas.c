@@ -1,9 +1,7 @@
 /* The shipped list of experiments, and the next one that this member can try. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 /* The cheap and harmless ones come first.  None is a subject, which a collector cannot vary. */
 static const struct tl_experiment_request ideas[] = {

@@ -1,14 +1,11 @@
 /* Finds the debts that take part, joins those of one customer, and draws each customer's arm. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/fnv.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "book/table.h"
 #include "people/consumer_facts.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define OPEN_AMONG(cases)                                                                          \
     " FROM " cases " c CROSS JOIN progress p LEFT JOIN name n ON n.case_id = c.case_id WHERE"      \

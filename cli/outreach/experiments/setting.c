@@ -1,5 +1,5 @@
 /* Reads the setting that an experiment varies, and words the change that adopts the trial. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "dry_run/rules.h"
@@ -7,9 +7,6 @@
 #include "settings/forms.h"
 #include "wording/files.h"
 #include "work/ways.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 enum tl_status tl_experiments_open(struct tl_workspace *ws, struct tl_why *why)
 {

@@ -1,13 +1,10 @@
 /* Experiments as results, and as sentences of the daily summary. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
 #include "result/emit.h"
 #include "wording/draft.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define NEWS_DAYS 7
 #define LINE_TEXT 1000u

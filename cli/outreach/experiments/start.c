@@ -1,5 +1,5 @@
 /* Plans an experiment, stores who takes part, and has the ledger fix the plan and draw the arms. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -10,9 +10,6 @@
 #include "workspace/schedule_moves.h"
 
 #include "tl/clock.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define POSTS_MAX  12u
 #define HEADER_MS  5000u

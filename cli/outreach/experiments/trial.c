@@ -1,5 +1,5 @@
 /* Turns a request into what the trial arm gets, and refuses what this member cannot try. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "client/names.h"
@@ -11,9 +11,6 @@
 #include "settings/schedule_form.h"
 #include "wording/draft.h"
 #include "work/ways.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define NUMBER_MAX_DIGITS 3u
 

@@ -1,8 +1,5 @@
 /* Says what an experiment tries, and what it can detect. */
-#include "inside.h"
-
-#include <inttypes.h>
-#include <string.h>
+#include "private.h"
 
 #define VAGUE_BP 2000 /* few changes do that much */
 

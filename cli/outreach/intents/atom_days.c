@@ -1,5 +1,5 @@
 /* Reads days, and the weeks and months that stand in for one. */
-#include "atom_passes.h"
+#include "private.h"
 
 #include "base/ascii.h"
 

@@ -1,7 +1,5 @@
 /* Matches words among atoms. */
-#include "atom_passes.h"
-
-#include <string.h>
+#include "private.h"
 
 static bool is_among(const char *word, const char *choices, size_t len)
 {

@@ -1,9 +1,7 @@
 /* Reads numbers in words, money and shares. */
-#include "atom_passes.h"
+#include "private.h"
 
 #include "tl/basics.h"
-
-#include <string.h>
 
 #define DOLLARS "$|dollar*|buck|bucks|usd|dolar*|dlls|dls|dllrs"
 #define FOREIGN "euro|euros|eur|peso|pesos|pounds|gbp|cad|mxn"

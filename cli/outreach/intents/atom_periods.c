@@ -1,5 +1,5 @@
 /* Reads how often, how long and how many times. */
-#include "atom_passes.h"
+#include "private.h"
 
 #include "tl/basics.h"
 

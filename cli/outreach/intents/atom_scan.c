@@ -1,13 +1,10 @@
 /* Cuts a text into words, signs and figures. */
-#include "atom_passes.h"
-#include "figures.h"
 #include "letters.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/words.h"
-
-#include <stdio.h>
 
 #define DIGITS_MAX 9u
 #define GROUPS_MAX 5u

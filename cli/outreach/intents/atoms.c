@@ -1,10 +1,8 @@
 /* Runs the passes that turn words into values. */
-#include "atom_passes.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
-
-#include <stdio.h>
 
 static const char *const kind_words[] = {
     [TL_ATOM_AMOUNT] = "<amount>", [TL_ATOM_SHARE] = "<share>",   [TL_ATOM_DAY] = "<day>",

@@ -1,11 +1,10 @@
 /* Cuts a text into sentences, and gives each a role by its words and its neighbors. */
-#include "boilerplate.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/words.h"
 #include "cues.h"
-#include "layout.h"
 #include "notices.h"
 
 #include "tl/intents.h"
@@ -280,15 +279,15 @@ static bool opens_signature(const struct sentence *s, size_t left, bool after_wo
            (s->cards == 1 && (s[-1].stop || (s->words > 1 && is_blank_between(s - 1))));
 }
 
-static enum tl_role role_below(const struct sentence *s, bool in_notice)
+static enum tl_passage_role role_below(const struct sentence *s, bool in_notice)
 {
     if (s->kind == TL_SENTENCE_PERSONAL || s->stop)
-        return s->stop && !s->opens_line ? TL_ROLE_DOUBTFUL : TL_ROLE_TYPED;
+        return s->stop && !s->opens_line ? TL_PASSAGE_DOUBTFUL : TL_PASSAGE_TYPED;
     if (s->kind == TL_SENTENCE_TOPICAL)
-        return TL_ROLE_DOUBTFUL;
+        return TL_PASSAGE_DOUBTFUL;
     if (s->kind == TL_SENTENCE_FORMAL && in_notice && !tl_text_has(s->text, " us|?"))
-        return TL_ROLE_NOTICE;
-    return s->card || s->closing ? TL_ROLE_SIGNATURE : TL_ROLE_DOUBTFUL;
+        return TL_PASSAGE_NOTICE;
+    return s->card || s->closing ? TL_PASSAGE_SIGNATURE : TL_PASSAGE_DOUBTFUL;
 }
 
 struct position {
@@ -298,30 +297,31 @@ struct position {
     bool in_postscript;
 };
 
-static enum tl_role role_of(const struct sentence *s, size_t left, bool quoted, struct position *at)
+static enum tl_passage_role role_of(const struct sentence *s, size_t left, bool quoted,
+                                    struct position *at)
 {
-    enum tl_role role;
+    enum tl_passage_role role;
 
     /* What our reader of mail says about attachments and damage. */
     if (tl_text_begins(s->text, "[Attachment: |[This email is ") > 0)
-        return TL_ROLE_DOUBTFUL;
+        return TL_PASSAGE_DOUBTFUL;
     if (s->kind >= TL_SENTENCE_NOTICE) {
         at->below |= at->after_words;
         at->in_notice = true;
         at->in_postscript = false;
-        return s->kind == TL_SENTENCE_NOTICE ? TL_ROLE_NOTICE : TL_ROLE_BY_PHONE;
+        return s->kind == TL_SENTENCE_NOTICE ? TL_PASSAGE_NOTICE : TL_PASSAGE_BY_PHONE;
     }
     if (is_delimiter(s) || (!quoted && !at->below && opens_signature(s, left, at->after_words))) {
         at->below = true;
-        return TL_ROLE_SIGNATURE;
+        return TL_PASSAGE_SIGNATURE;
     }
     if (!at->below && s->words == 0 &&
         (at->in_notice || (left > 0 && s[1].kind == TL_SENTENCE_NOTICE)))
-        return TL_ROLE_NOTICE;
-    role = !at->below || at->in_postscript ? TL_ROLE_TYPED : role_below(s, at->in_notice);
-    at->after_words |= role == TL_ROLE_TYPED && s->words > 0;
-    at->in_notice &= role != TL_ROLE_TYPED;
-    at->in_postscript = at->below && role == TL_ROLE_TYPED && !is_blank_between(s);
+        return TL_PASSAGE_NOTICE;
+    role = !at->below || at->in_postscript ? TL_PASSAGE_TYPED : role_below(s, at->in_notice);
+    at->after_words |= role == TL_PASSAGE_TYPED && s->words > 0;
+    at->in_notice &= role != TL_PASSAGE_TYPED;
+    at->in_postscript = at->below && role == TL_PASSAGE_TYPED && !is_blank_between(s);
     return role;
 }
 

@@ -1,20 +1,15 @@
 /* Finds the topics of a business's reply, and decides whether all of it is routine. */
 #include "business_clauses.h"
 
-#include "atoms.h"
 #include "cues.h"
-#include "layout.h"
 #include "notices.h"
 #include "own_text.h"
-#include "references.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
 
 #include "tl/entry.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define M(name)   TL_MARKED(name)
 #define BIT(name) TL_INTENTS_OF(name)

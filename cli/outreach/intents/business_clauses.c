@@ -1,18 +1,14 @@
 /* Cuts a business's words into clauses, and finds the phrases of the tables in each. */
 #include "business_clauses.h"
 
-#include "atoms.h"
-#include "layout.h"
 #include "match.h"
-#include "references.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
 
 #include "tl/check.h"
 #include "tl/entry.h"
-
-#include <stdio.h>
 
 #define WRAPPED_LINE_MIN 55u /* an email program may have ended so long a line */
 #define WORDS_TEXT       (TL_WINDOW_LEXEMES * 32u)
@@ -544,7 +540,7 @@ static void add_clause(struct clause_cutter *c, size_t from, size_t to)
     }
     tl_lexemes_add(&lexemes, &c->tables->grammar.vocabulary, tl_buf_bytes(&words));
     if (lexemes.count > TL_WINDOW_LEXEMES || to - from > TL_WINDOW_LEXEMES ||
-        c->out->count == TL_CLAUSES_MAX) {
+        c->out->count == TL_REPLY_CLAUSES_MAX) {
         c->out->cut = true;
     } else if (lexemes.count > 0) {
         tl_window_load(&c->window, &lexemes, 0, lexemes.count);

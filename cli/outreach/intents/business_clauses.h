@@ -63,9 +63,9 @@ struct tl_reply_clause {
     char po_number[41];
 };
 
-#define TL_CLAUSES_MAX 80u
+#define TL_REPLY_CLAUSES_MAX 80u
 struct tl_clauses {
-    struct tl_reply_clause item[TL_CLAUSES_MAX];
+    struct tl_reply_clause item[TL_REPLY_CLAUSES_MAX];
     size_t count;
     bool cut;
 };

@@ -300,7 +300,7 @@ static struct tl_invoice_set implied_by(struct terms *t, const struct tl_reply_c
 
 static void settle_invoices(struct terms *t)
 {
-    struct tl_invoice_set implied[TL_CLAUSES_MAX];
+    struct tl_invoice_set implied[TL_REPLY_CLAUSES_MAX];
 
     for (size_t i = 0; i < t->count; i++)
         if ((t->item[i].marks & HOSTS) != 0)

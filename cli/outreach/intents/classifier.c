@@ -6,9 +6,6 @@
 
 #include "tl/check.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define SLOTS    65536u
 #define FAMILIAR TL_SCORES /* the section of the file that lists words */
 

@@ -1,8 +1,6 @@
 /* Turns a clause into features. */
 #include "clues.h"
 
-#include <string.h>
-
 #define STEM_LETTERS 4u
 #define BEHIND       3u /* words before a word that make a feature with it */
 

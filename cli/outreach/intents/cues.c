@@ -5,8 +5,6 @@
 #include "base/words.h"
 #include "letters.h"
 
-#include <string.h>
-
 #define CHOICE_MAX 80u
 
 char *tl_cues_fold(struct tl_bytes text)

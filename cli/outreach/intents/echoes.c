@@ -1,5 +1,5 @@
 /* Compares word by word, because mail programs and gateways change everything else. */
-#include "echoes.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/fnv.h"
@@ -8,8 +8,6 @@
 #include "letters.h"
 
 #include "tl/intents.h"
-
-#include <stdlib.h>
 
 /* So many words in a row are no coincidence: in a quote, outside one, and beyond any doubt. */
 #define RUN_QUOTED 4u

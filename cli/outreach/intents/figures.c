@@ -1,5 +1,5 @@
 /* Tells amounts from dates, times, phone numbers and addresses. */
-#include "figures.h"
+#include "private.h"
 
 #include "base/ascii.h"
 

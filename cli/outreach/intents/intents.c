@@ -1,10 +1,8 @@
 /* Sets aside what is not the debtor's own, and judges the rest. */
 #include "own_text.h"
-#include "verdict.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 #define BIT(name) TL_INTENT_BIT(TL_INTENT_##name)
 

@@ -1,8 +1,8 @@
 /* Normalizes a text: case, accents, apostrophes, held letters, slang and slips. */
 #include "lexemes.h"
 
-#include "figures.h"
 #include "letters.h"
+#include "private.h"
 #include "real_words.h"
 
 #include "base/ascii.h"

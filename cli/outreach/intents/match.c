@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 void tl_window_init(struct tl_window *window, const struct tl_grammar *grammar)
 {
     *window = (struct tl_window){.grammar = grammar,

@@ -1,13 +1,10 @@
 /* Divides a message into clauses, and gives each named debt what its clause says. */
-#include "mentions.h"
 
-#include "references.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/check.h"
-
-#include <string.h>
 
 #define NEGATION_REACH 4u /* words */
 #define GLUE_MAX       3u /* words between two debts of one list */

@@ -1,8 +1,6 @@
 /* What the intents are called. */
 #include "tl/intents.h"
 
-#include <string.h>
-
 const struct tl_intent_name tl_intent_names[TL_INTENT_COUNT] = {
     [TL_INTENT_SELF_HARM] = {"self_harm", "safety concern"},
     [TL_INTENT_DEATH] = {"death", "death"},

@@ -4,9 +4,8 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
-#include "boilerplate.h"
 #include "cues.h"
-#include "echoes.h"
+#include "private.h"
 
 #include "tl/intents.h"
 
@@ -119,24 +118,24 @@ static void end_run(struct text *out)
         put(out, tl_bytes_str("\n"));
 }
 
-static void take_unquoted(void *host, struct tl_bytes sentence, enum tl_role role)
+static void take_unquoted(void *host, struct tl_bytes sentence, enum tl_passage_role role)
 {
     struct own_text_split *s = host;
     const size_t mark = tl_text_begins(sentence, TL_MARK_SIGNATURE "|" TL_MARK_ASIDE "|--\n");
 
     sentence = mark > 0 ? tl_trimmed(tl_text_after(sentence, mark), TL_WHITESPACE, "") : sentence;
-    put(role == TL_ROLE_TYPED ? &s->typed : &s->aside, sentence);
-    end_run(role == TL_ROLE_TYPED ? &s->aside : &s->typed);
-    if (role == TL_ROLE_SIGNATURE || role == TL_ROLE_DOUBTFUL)
-        put(role == TL_ROLE_SIGNATURE ? &s->signature : &s->doubtful, sentence);
-    s->by_phone |= role == TL_ROLE_BY_PHONE;
+    put(role == TL_PASSAGE_TYPED ? &s->typed : &s->aside, sentence);
+    end_run(role == TL_PASSAGE_TYPED ? &s->aside : &s->typed);
+    if (role == TL_PASSAGE_SIGNATURE || role == TL_PASSAGE_DOUBTFUL)
+        put(role == TL_PASSAGE_SIGNATURE ? &s->signature : &s->doubtful, sentence);
+    s->by_phone |= role == TL_PASSAGE_BY_PHONE;
 }
 
-static void take_quoted(void *host, struct tl_bytes sentence, enum tl_role role)
+static void take_quoted(void *host, struct tl_bytes sentence, enum tl_passage_role role)
 {
     (void)sentence;
     ((struct own_text_split *)host)->quote_says_more |=
-        role == TL_ROLE_TYPED || role == TL_ROLE_DOUBTFUL;
+        role == TL_PASSAGE_TYPED || role == TL_PASSAGE_DOUBTFUL;
 }
 
 void tl_reply_split(struct tl_reply_parts *out, struct tl_bytes text, const char *ours)

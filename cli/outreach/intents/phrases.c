@@ -5,8 +5,6 @@
 
 #include "tl/check.h"
 
-#include <string.h>
-
 #define SIGNATURE_MAX 12u /* lexemes */
 #define BRIEF_MAX     50u /* lexemes */
 #define NOTE_MAX      90u /* lexemes of a message in which an anchor needs no word about a debt */

@@ -1,8 +1,6 @@
 /* Searches the sorted list of real words as it is embedded. */
 #include "real_words.h"
 
-#include <string.h>
-
 bool tl_is_real_word(struct tl_bytes word)
 {
     /* The first line has the credit. */

@@ -1,7 +1,5 @@
 /* Finds "#5019", "inv 5019" and "$340.50" among the words of a message. */
-#include "references.h"
-
-#include "figures.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"

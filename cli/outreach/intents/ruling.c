@@ -3,7 +3,7 @@
 
 #include "cues.h"
 #include "own_text.h"
-#include "references.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"

@@ -6,8 +6,6 @@
 
 #include "tl/intents.h"
 
-#include <string.h>
-
 #define LETTERS_MAX 64u
 
 /* Without spaces, so that "opt out", "opt-out" and "S T O P" need no entries. */

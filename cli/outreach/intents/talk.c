@@ -1,8 +1,7 @@
 /* Takes one step of a conversation (talk.h). */
-#include "talk.h"
 
+#include "private.h"
 #include "ruling.h"
-#include "utterance.h"
 
 #define BIT(name) TL_INTENTS_OF(name)
 /* After these, only a person goes on. */

@@ -1,11 +1,9 @@
 /* Finds the phrases of talk/phrases.txt. */
 #include "talk_phrases.h"
 
-#include "utterance.h"
+#include "private.h"
 
 #include "tl/check.h"
-
-#include <string.h>
 
 #define LINE_TEXT 200u
 

@@ -1,14 +1,11 @@
 /* Changes what a writer wants by one message.  What could mean two things is forgotten, and so is
  * asked for. */
 #include "cues.h"
-#include "utterance.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/reg_f.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define VALUES_MAX   6u
 #define UNCLEAR      (-1)

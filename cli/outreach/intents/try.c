@@ -1,8 +1,6 @@
 /* Shows what the recognizer makes of each message in a table. */
-#include "figures.h"
+#include "private.h"
 #include "ruling.h"
-#include "try_business.h"
-#include "try_talks.h"
 
 #include "base/mem.h"
 #include "intake/column.h"
@@ -11,9 +9,6 @@
 
 #include "tl/codec.h"
 #include "tl/entry.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 static const struct tl_column columns[] = {
     TL_COLUMN("text", "text", TEXT, .personal = true),

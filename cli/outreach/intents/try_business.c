@@ -1,9 +1,7 @@
 /* Shows what the assistant makes of a business's reply. */
-#include "try_business.h"
+#include "private.h"
 
 #include "tl/entry.h"
-
-#include <inttypes.h>
 
 #define BIT(name) TL_INTENTS_OF(name)
 

@@ -1,12 +1,9 @@
 /* Plays conversations about a made-up debt. */
-#include "try_talks.h"
+#include "private.h"
 
 #include "ruling.h"
 
 #include "base/mem.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 const struct tl_menu tl_trial_menu = {.installments = {3, 6, 12, 24},
                                       .installment_count = 4,

@@ -1,12 +1,10 @@
 /* Reads a message of a conversation: its phrases, what each value is for, and whether it is a yes.
  */
-#include "utterance.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/words.h"
-
-#include <string.h>
 
 #define TEXT_MAX      2000u
 #define IF_REACH      7u /* atoms from "if" to the terms that it gives */

@@ -1,8 +1,6 @@
 /* The tables propose an answer.  The classifier can refuse it, and can add protected intents. */
-#include "verdict.h"
 #include "base/ascii.h"
-
-#include <string.h>
+#include "private.h"
 
 #define BIT(name) TL_INTENT_BIT(TL_INTENT_##name)
 #define ROUTINE   ((BIT(OTHER) - 1u) & ~TL_INTENTS_FOR_PERSON)

@@ -1,5 +1,5 @@
 /* Reads the end of an absence from an automatic answer. */
-#include "absence.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/moment.h"

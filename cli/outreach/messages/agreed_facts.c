@@ -8,8 +8,6 @@
 
 #include "tl/facets.h"
 
-#include <string.h>
-
 #define SHOWN_DIGITS 4u
 
 const char *tl_writing_step(enum tl_writing writing)

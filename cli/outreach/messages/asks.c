@@ -11,8 +11,6 @@
 
 #include "tl/clock.h"
 
-#include <string.h>
-
 struct asker {
     uint8_t debtor;
     struct tl_alias customer;

@@ -1,10 +1,5 @@
 /* Files each message under the marks of its reader, and finds it there. */
-#include "by_person.h"
-
-#include "journal.h"
-
-#include <inttypes.h>
-#include <stdio.h>
+#include "private.h"
 
 #define EVIDENCE_TEXT (16u * TL_TRAITS + 1u)
 

@@ -1,18 +1,15 @@
 /* Sends the copies of an email, and tells whether any of them got through. */
-#include "copies.h"
+#include "private.h"
 
 #include "faults.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "debtor/links.h"
 #include "people/written_name.h"
 #include "work/contacts.h"
 #include "workspace/inside.h"
 
 #include "tl/file.h"
-
-#include <string.h>
 
 #define LAST_LEVEL 3
 

@@ -1,15 +1,10 @@
 /* Finds past messages that named two owners' debts, or went to another owner's email address. */
-#include "crossed.h"
-
-#include "journal.h"
-#include "writer.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/labels.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 static const char *const steps[] = {"CREATE TABLE message_crossed (message TEXT PRIMARY KEY);"};
 static const struct tl_records_part part = {"crossed", steps, TL_COUNT(steps)};

@@ -12,8 +12,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 /* ---- single messages and replies ---- */
 
 enum tl_status tl_message_resolve(struct tl_workspace *ws, const char *id, bool sent,

@@ -1,5 +1,5 @@
 /* Keeps a demand from being the first word, or from asking for a late fee alone. */
-#include "demands.h"
+#include "private.h"
 
 #include "book/policies.h"
 

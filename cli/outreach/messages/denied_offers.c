@@ -1,14 +1,10 @@
 /* Skips an offer that has been denied for two weeks, because a debt's later steps wait for it. */
-#include "denied_offers.h"
-
-#include "drafts.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "gate/own_holds.h"
 #include "work/step_holds.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 /* The hold has raised the alarm for half of that time. */
 #define DENIED_DAYS (2 * tl_causes[TL_CAUSE_ENTRY_DENIED].patience_days)

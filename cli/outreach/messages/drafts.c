@@ -12,8 +12,6 @@
 
 #include "tl/outbox.h"
 
-#include <string.h>
-
 /* Staff's words may no longer be meant after so many days' delay.  A long weekend is none. */
 #define DELAY_DAYS_MAX 3
 

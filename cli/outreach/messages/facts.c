@@ -16,8 +16,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 #define LEVELS 3
 /* After that, a payment that came back is old news. */
 #define RETURNED_DAYS 60

@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "base/today.h"
 
-#include <string.h>
-
 /* So many recipients in a row must fail alike, if nothing says whose fault it is. */
 #define RUN_LEAST 5u
 /* A refusal that one recipient's server could cause counts from this share of the messages on.  Two

@@ -6,11 +6,9 @@
  * connection is free for it, so news can stop it until then, and a crash leaves it due.  Each turn
  * has one round of requests to the node, and one transaction for the results and the new claims.
  * Every other kind of message takes the same turns alone. */
-#include "handing.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 #define WIDTH_MAX 32u
 /* So many emails in a row must be taken for each further connection.  A wrong password or a refused

@@ -6,7 +6,6 @@
 #include "gate/sources.h"
 #include "workspace/inside.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
 
 #define USUAL_DAYS  35

@@ -1,8 +1,6 @@
 /* Takes one message from its row to the carrier: at most once, and only if it is still right. */
-#include "handing.h"
+#include "private.h"
 
-#include "by_person.h"
-#include "copies.h"
 #include "faults.h"
 #include "thanks.h"
 #include "trial.h"
@@ -10,14 +8,11 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "book/answer_ref.h"
-#include "debtor/links.h"
 #include "result/emit.h"
 #include "work/state_words.h"
 #include "workspace/inside.h"
 
 #include "tl/file.h"
-
-#include <string.h>
 
 #define LATER_S      900
 #define REFUSALS_MAX 20u

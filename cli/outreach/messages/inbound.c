@@ -1,10 +1,6 @@
 /* Stores what comes back: replies, opt-outs, bounces and the results of calls. */
-#include "absence.h"
-#include "copies.h"
 #include "faults.h"
-#include "reply_intents.h"
-#include "returned.h"
-#include "sorting.h"
+#include "private.h"
 
 #include "base/card_numbers.h"
 #include "base/mem.h"
@@ -18,8 +14,6 @@
 #include "workspace/inside.h"
 
 #include "tl/mail_positions.h"
-
-#include <string.h>
 
 #define CUT_NOTE        "\n[cut: the rest is in the mailbox]"
 #define GIVE_UP_S       (2 * 86400)

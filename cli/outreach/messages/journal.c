@@ -11,8 +11,6 @@
 #include "tl/document_box.h"
 #include "tl/file.h"
 
-#include <string.h>
-
 #define NAME_LEAST 6u
 
 /* Records of one user alone would lack the opt-outs and messages of the others. */

@@ -29,7 +29,7 @@
 #define TL_UNDELIVERED "undelivered"
 #define TL_UNSENT      "unsent"
 #define TL_TESTED      "test"
-/* The step of an email to a further contact (copies.h). */
+/* The step of an email to a further contact. */
 #define TL_STEP_COPY "copy"
 /* For a WHERE clause: it reached the person, or may have, and is no copy. */
 #define TL_COUNTS " state NOT IN ('unsent', 'test', 'bounced', 'undelivered') AND step <> 'copy'"

@@ -1,11 +1,8 @@
 /* Names a message that is about to go out, and stores it with its debts and its link. */
-#include "by_person.h"
-#include "pass.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "debtor/addressee.h"
-
-#include <string.h>
 
 /* A tester's answer must never stop the debtor's address. */
 void tl_message_id_new(struct tl_journal_row *m, const struct tl_pass *p)

@@ -1,7 +1,7 @@
 /* Posts the results of messages, and replies and opt-outs.  References follow from the journal, so
  * a repeat after a crash adds nothing. */
-#include "copies.h"
 #include "on_request.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -12,8 +12,6 @@
 #include "workspace/inside.h"
 
 #include "tl/check.h"
-
-#include <string.h>
 
 static enum tl_status post(struct tl_client *client, struct tl_batch *batch,
                            struct tl_import_result *done, struct tl_why *why)

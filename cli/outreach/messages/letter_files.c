@@ -6,8 +6,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 enum tl_status tl_letters_keep(struct tl_workspace *ws, const char *batch, const char *path,
                                struct tl_why *why)
 {

@@ -12,8 +12,6 @@
 #include "workspace/inside.h"
 #include "workspace/position.h"
 
-#include <string.h>
-
 #define OPEN_LETTERS                                                                               \
     "state <> recorded AND state IN ('" TL_BATCHED "', '" TL_PRINTED "', '" TL_UNCLEAR "')"
 #define OF_BATCH "tracking <> '' AND tracking = ? AND way = 0 AND "

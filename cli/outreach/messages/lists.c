@@ -1,9 +1,6 @@
 /* Shows the journal: messages, replies, their words, and the steps that wait. */
-#include "crossed.h"
-#include "pass.h"
+#include "private.h"
 #include "reply_acts.h"
-#include "reply_draft.h"
-#include "reply_intents.h"
 #include "suggestions.h"
 
 #include "base/ascii.h"
@@ -17,8 +14,6 @@
 #include "workspace/inside.h"
 
 #include "tl/file.h"
-
-#include <string.h>
 
 #define SHORT_ID 8
 #define EXCERPT  60u

@@ -4,9 +4,6 @@
 #include "tl/json.h"
 #include "tl/messages.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* A marker comes before one that it begins with. */
 static const char *const words[][2] = {
     {TL_FLAGGED, "the ledger: "},

@@ -6,8 +6,6 @@
 
 #include "tl/agency.h"
 
-#include <string.h>
-
 static const char *lacks_channel(const struct tl_send_rules *rules, enum tl_way way)
 {
     bool texts = false;

@@ -5,8 +5,6 @@
 
 #include "base/today.h"
 
-#include <string.h>
-
 /* Each try reads the vault, so a lasting cause is not looked at in every pass. */
 #define LATER_S        900
 #define THANKS_LATER_S 3600

@@ -1,15 +1,12 @@
 /* Takes the queue through the stages of an export, a page at a time, so that memory stays flat. */
-#include "pass.h"
 
-#include "demands.h"
+#include "private.h"
 #include "trial.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define PAGE_STEPS 500u
 /* For so long a confirmation or the notice of a charge waits for a mail server that is down. */

@@ -12,8 +12,6 @@
 
 #include "tl/attachments.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 
 /* ---- messages ---- */

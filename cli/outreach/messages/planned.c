@@ -11,8 +11,6 @@
 #include "work/state_words.h"
 #include "work/time_bar.h"
 
-#include <string.h>
-
 /* ---- steps that are not due ---- */
 
 static bool has_installments(struct tl_casebook *book, const struct tl_id *case_id)

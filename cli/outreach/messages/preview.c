@@ -6,8 +6,6 @@
 #include "base/tell.h"
 #include "workspace/find_case.h"
 
-#include <string.h>
-
 #define EXAMPLE_OFFER_PERCENT 80
 
 struct step {

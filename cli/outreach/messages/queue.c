@@ -1,8 +1,6 @@
 /* Lists the due steps of a pass, person by person, and remembers why some did not go out. */
-#include "pass.h"
 
-#include "demands.h"
-#include "drafts.h"
+#include "private.h"
 #include "related.h"
 #include "sample.h"
 
@@ -15,9 +13,6 @@
 #include "work/charge_notices.h"
 #include "work/jobs.h"
 #include "workspace/inside.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 /* Something that two steps of one person share.  A collision only puts two people on one page. */
 struct key {

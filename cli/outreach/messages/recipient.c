@@ -8,9 +8,6 @@
 #include "pass.h"
 #include "renewal.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 struct holder {
     struct tl_records *records;
     struct tl_journal_row message;

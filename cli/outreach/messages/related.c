@@ -7,8 +7,6 @@
 
 #include "tl/check.h"
 
-#include <stdlib.h>
-
 struct tl_bytes tl_customer_without_job(struct tl_bytes customer)
 {
     const uint8_t *colon = customer.len > 0 ? memchr(customer.ptr, ':', customer.len) : NULL;

@@ -1,16 +1,12 @@
 /* Gives staff the replies that wait, and one reply with the message that it answers. */
-#include "drafts.h"
+#include "private.h"
 #include "reply_acts.h"
-#include "reply_draft.h"
-#include "reply_intents.h"
 #include "suggestions.h"
 
 #include "base/moment.h"
 #include "base/today.h"
 #include "records/message_files.h"
 #include "workspace/find_case.h"
-
-#include <string.h>
 
 static void set_time(struct tl_json *row, const char *key, int64_t time_s)
 {

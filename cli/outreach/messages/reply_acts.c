@@ -8,8 +8,6 @@
 #include "base/today.h"
 #include "wording/draft.h"
 
-#include <string.h>
-
 #define NUMBERS_TEXT 200u
 
 /* ---- trees ---- */

@@ -1,5 +1,5 @@
 /* Chooses the parts of a draft answer by what a reply is about. */
-#include "reply_draft.h"
+#include "private.h"
 
 #include "suggestions.h"
 
@@ -8,8 +8,6 @@
 #include "intents/business.h"
 #include "settings/changes.h"
 #include "wording/reply_text.h"
-
-#include <string.h>
 
 #define BIT(name) TL_INTENTS_OF(name)
 #define PARTS_MAX 3u

@@ -7,8 +7,6 @@
 #include "base/today.h"
 #include "records/moves.h"
 
-#include <string.h>
-
 /* Our own subject may name a law firm or a hospital, which says nothing about the debtor. */
 static void blank_our_subject(char *subject, const struct tl_json *words)
 {

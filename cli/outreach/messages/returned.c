@@ -1,9 +1,7 @@
 /* Matches a bounce with an email of ours by recipient, subject and time. */
-#include "returned.h"
+#include "private.h"
 
 #include "base/today.h"
-
-#include <string.h>
 
 #define RETRIES_S         (8 * 86400) /* servers give up after five to seven days */
 #define WITHOUT_SUBJECT_S 86400

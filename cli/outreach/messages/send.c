@@ -1,8 +1,6 @@
 /* Runs one pass (pass.h), and reports it. */
-#include "crossed.h"
-#include "denied_offers.h"
-#include "drafts.h"
 #include "faults.h"
+#include "private.h"
 #include "trial.h"
 
 #include "base/mem.h"
@@ -18,9 +16,6 @@
 #include "workspace/inside.h"
 #include "workspace/outgoing_guard.h"
 #include "workspace/schedule_moves.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define HELD_TEXT 2400u
 

@@ -6,8 +6,6 @@
 #include "post/checked.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 /* A hold or a promise can keep a step off the list for a while, and its draft waits with it. */
 #define KEPT_DAYS 60
 

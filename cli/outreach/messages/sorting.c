@@ -1,5 +1,5 @@
 /* Decides between opt-out, reply, machine mail and nothing.  Whatever is in doubt is a reply. */
-#include "sorting.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "intents/cues.h"
@@ -8,8 +8,6 @@
 #include "intents/own_text.h"
 
 #include "tl/intents.h"
-
-#include <string.h>
 
 #define GENERATED_MAX 300u
 

@@ -1,16 +1,12 @@
 /* Says how sending stands, and what needs a person. */
-#include "crossed.h"
-#include "drafts.h"
 #include "faults.h"
-#include "reply_intents.h"
+#include "private.h"
 
 #include "base/moment.h"
 #include "base/today.h"
 #include "result/emit.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
-#include <string.h>
 
 #define REASONS_MAX  "20"
 #define RECENT_DAYS  7

@@ -7,8 +7,6 @@
 #include "records/waiting_stops.h"
 #include "workspace/witness.h"
 
-#include <string.h>
-
 _Static_assert(TL_STORED_EMAIL == TL_WAY_EMAIL && TL_STORED_TEXTS == TL_WAY_TEXTS &&
                    TL_STORED_VOICE == TL_WAY_VOICE && TL_STORED_PUSH == TL_WAY_PUSH &&
                    TL_STORED_OPT_OUT == TL_INBOUND_OPT_OUT,

@@ -7,8 +7,6 @@
 #include "intents/talk.h"
 #include "wording/draft.h"
 
-#include <inttypes.h>
-
 uint32_t tl_noted_intents(const struct tl_json *notes, const char *key)
 {
     return tl_intents_of_words(tl_json_get_str(notes, key));

@@ -9,8 +9,6 @@
 
 #include "tl/stored_values.h"
 
-#include <string.h>
-
 /* In the sender's table: 1 + the first leaf that was not looked at; 0: thanks are off. */
 #define NEXT_LEAF "thanks_from"
 /* Later thanks would only puzzle. */

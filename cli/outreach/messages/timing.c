@@ -1,8 +1,7 @@
 /* Decides whether a person may get a message at this time. */
-#include "drafts.h"
 
-#include "by_person.h"
 #include "on_request.h"
+#include "private.h"
 #include "thanks.h"
 #include "trial.h"
 
@@ -13,8 +12,6 @@
 #include "workspace/inside.h"
 
 #include "tl/reg_f.h"
-
-#include <string.h>
 
 #define DEMAND_DAYS 14 /* without a figure in the policy */
 #define WEEK_DAYS   7

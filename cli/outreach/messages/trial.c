@@ -3,8 +3,6 @@
 
 #include "records/experiments.h"
 
-#include <stdlib.h>
-
 void tl_trial_load(struct tl_pass *p)
 {
     p->trial = tl_experiment_in_force(p->records);

@@ -1,11 +1,10 @@
 /* Looks for links, references, numbers and addresses that lead to a customer. */
-#include "writer.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/email_address.h"
 #include "base/mem.h"
 #include "base/pay_reference.h"
-#include "debtor/links.h"
 #include "intents/cues.h"
 #include "intents/layout.h"
 #include "intents/own_text.h"

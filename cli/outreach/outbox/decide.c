@@ -14,8 +14,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 static const char *const approval_words[] = {"none", "demands", "all"};
 const struct tl_names tl_outbox_approval_words = {approval_words, 3};
 

@@ -7,8 +7,6 @@
 
 #include "tl/facets.h"
 
-#include <string.h>
-
 static enum tl_status check(const struct tl_own_message *asked, struct tl_why *why)
 {
     const bool verifies = strcmp(asked->on_request, TL_STEP_VERIFICATION) == 0;

@@ -5,8 +5,6 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 #define ROW_COLUMNS                                                                                \
     TL_COLUMN("id", "id", TEXT, .in = TL_IN_DATA), TL_COLUMN("on", "day", DATE, .rank = 2),        \
         TL_COLUMN("case", "case", CASE, .rank = 1),                                                \

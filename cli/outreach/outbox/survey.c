@@ -12,9 +12,6 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define HEX_LEN (2u * TL_ID_BYTES)
 
 struct survey {

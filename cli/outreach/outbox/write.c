@@ -16,8 +16,6 @@
 
 #include "tl/attachments.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 
 #define FILE_NAME_MAX 200u

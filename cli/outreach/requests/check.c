@@ -6,8 +6,6 @@
 #include "client/person_zones.h"
 #include "records/messages.h"
 
-#include <string.h>
-
 #define LINE_MAX_BYTES 90u
 #define EMAIL_BYTES    190u
 #define LEAST_MINUTES  60u

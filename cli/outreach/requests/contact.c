@@ -11,8 +11,6 @@
 #include "tl/file.h"
 #include "tl/messages.h"
 
-#include <string.h>
-
 #define FIELDS_MAX 6u
 
 static struct tl_alias address_on(struct tl_request_run *r, size_t debt, bool email)

@@ -4,8 +4,6 @@
 #include "client/names.h"
 #include "people/consumer_facts.h"
 
-#include <string.h>
-
 static void refer(struct tl_request_run *r, const char *note)
 {
     r->referred = true;

@@ -14,8 +14,6 @@
 #include "tl/clock.h"
 #include "tl/file.h"
 
-#include <string.h>
-
 #define NAME_LETTERS   13u
 #define CLAIM_TRIES    100u
 #define CLAIM_PAUSE_MS 100u

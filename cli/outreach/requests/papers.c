@@ -7,7 +7,6 @@
 #include "tl/file.h"
 
 #include <stdarg.h>
-#include <string.h>
 
 #define HEAD_BYTES    2048u
 #define DOCUMENTS_MAX 64u /* half of what a case can have */

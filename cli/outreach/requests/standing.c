@@ -7,8 +7,6 @@
 #include "tl/menu.h"
 #include "tl/portal_key.h"
 
-#include <string.h>
-
 #define PAUSE_AGAIN_DAYS 365 /* a second pause within this time needs a person */
 
 static bool is_named(const struct tl_request_run *r, const struct tl_id *id)

@@ -10,9 +10,6 @@
 
 #include "tl/file.h"
 
-#include <stddef.h>
-#include <string.h>
-
 #define CLAIM_S 120 /* after a crash, another program takes over */
 
 /* `content` is a keyed hash; `result` is an enum tl_request_result; `leaves` has 8 bytes for each.

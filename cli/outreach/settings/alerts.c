@@ -5,8 +5,6 @@
 
 #include "tl/staff.h"
 
-#include <string.h>
-
 bool tl_alerts_default(struct tl_workspace *ws, char address[TL_ALERT_ADDRESS])
 {
     struct tl_sink *sink = tl_sink_tree();

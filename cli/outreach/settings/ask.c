@@ -9,9 +9,6 @@
 
 #include "tl/clock.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define POLL_MS 50u
 
 static enum tl_status check(const struct tl_settings_check *c, struct tl_why *why)

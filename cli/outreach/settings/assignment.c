@@ -14,8 +14,6 @@
 #include "workspace/follow.h"
 #include "workspace/schedule_moves.h"
 
-#include <string.h>
-
 struct assignment {
     struct tl_customer_work w;
     struct tl_catalog catalog;

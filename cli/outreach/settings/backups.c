@@ -11,7 +11,6 @@
 #include "tl/vault_box.h"
 
 #include <fcntl.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 

@@ -11,8 +11,6 @@
 #include "wording/samples.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 static const struct tl_column columns[] = {
     TL_COLUMN("color", "color", TEXT), TL_COLUMN("logo_width", "logo's width", NUMBER),
     TL_COLUMN("logo_height", "logo's height", NUMBER),

@@ -8,9 +8,6 @@
 #include "records/messages.h"
 #include "workspace/inside.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 /* The numbers are stored. */
 enum state { WAITING, DONE, FAILED };
 

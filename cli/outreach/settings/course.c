@@ -7,9 +7,6 @@
 
 #include "tl/entry.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define WEEKS     4
 #define WHEN_TEXT 160u
 

@@ -7,8 +7,6 @@
 
 #include "tl/originator.h"
 
-#include <string.h>
-
 /* ---- what is in force ---- */
 
 static enum tl_status originator_take(struct tl_workspace *ws, const char *scheme,

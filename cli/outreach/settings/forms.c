@@ -4,9 +4,6 @@
 #include "base/email_address.h"
 #include "base/mem.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define BETWEEN ", "
 
 const struct tl_setting_form *tl_setting_form_named(const char *name)

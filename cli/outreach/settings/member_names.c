@@ -8,7 +8,6 @@
 #include "result/emit.h"
 #include "workspace/parties.h"
 
-#include <string.h>
 #include <strings.h>
 
 static const char *const steps[] = {

@@ -12,9 +12,6 @@
 #include "tl/menu.h"
 #include "tl/policy_yaml.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define LIST_TEXT 64u
 
 static const char *const steps[] = {

@@ -8,8 +8,6 @@
 #include "base/tell.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 /* A policy that other members have a say in is not this member's to change. */
 static enum tl_status any_lacks(struct tl_workspace *ws, bool *lacks, struct tl_why *why)
 {

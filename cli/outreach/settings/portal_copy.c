@@ -7,8 +7,6 @@
 
 #include "tl/vault_box.h"
 
-#include <string.h>
-
 #define COPY "portal"
 
 static struct tl_vault_data_key key_of(const struct tl_keyfile *portal)

@@ -7,8 +7,6 @@
 #include "tl/file.h"
 #include "tl/settings.h"
 
-#include <string.h>
-
 #define ANSWER_WAIT_MS 10000u
 
 static const char *const words[] = {"standard", "gentle", "no-reminders"};

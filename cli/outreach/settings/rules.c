@@ -10,8 +10,6 @@
 #include "tl/contract.h"
 #include "tl/policy_choice.h"
 
-#include <string.h>
-
 struct tl_rules_standing tl_rules_standing_of(const struct tl_epoch *epoch)
 {
     return (struct tl_rules_standing){

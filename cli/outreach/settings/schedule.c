@@ -17,10 +17,6 @@
 #include "tl/contract.h"
 #include "tl/policy_yaml.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define OWNERS (TL_ROLE_CREDITOR | TL_ROLE_DEBT_BUYER)
 
 /* Free the catalog whether or not this fails. */

@@ -9,10 +9,6 @@
 
 #include "tl/policy_yaml.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define DAYS_MAX                3650
 #define PERIOD_DAYS_MAX         365
 #define CONSUMER_CHARGE_OFF_DAY 180

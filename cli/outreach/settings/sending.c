@@ -4,9 +4,6 @@
 
 #include "base/email_address.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define URL_TEXT   520u
 #define HOST_BYTES "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_:[]"
 

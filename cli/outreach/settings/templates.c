@@ -5,8 +5,6 @@
 #include "wording/files.h"
 #include "wording/samples.h"
 
-#include <string.h>
-
 enum group { WRITTEN, LETTERS, SHORT, PARTS };
 /* Which made-up debt shows a part. */
 enum needs { ANY, CONSUMER, COLLECTOR };

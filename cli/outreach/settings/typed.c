@@ -8,8 +8,6 @@
 #include "records/routine.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 #define LINE_BYTES     500u
 #define LINES_BYTES    2000u
 #define TEMPLATE_BYTES (64u << 10)

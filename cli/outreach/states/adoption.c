@@ -1,5 +1,5 @@
 /* Proposes the shipped state rule tables, lists proposals, and approves one. */
-#include "adoption.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "client/business_date.h"
@@ -12,8 +12,6 @@
 #include "tl/case.h"
 #include "tl/check.h"
 #include "tl/state_tables.h"
-
-#include <string.h>
 
 static const struct tl_column columns[] = {
     TL_COLUMN("tables", "tables", NUMBER), TL_COLUMN("in_force", "in force", FLAG),

@@ -1,12 +1,10 @@
-#include "inside.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "client/names.h"
 #include "records/messages.h"
 #include "work/reasons.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define LINE_MAX_BYTES 500u
 

@@ -1,12 +1,10 @@
 /* Shows and changes the member's licenses, and warns of those that need attention. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "post/checked.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define MORE(KEY) TL_COLUMN(KEY, KEY, TEXT, .sparse = true)
 static const struct tl_column columns[] = {TL_COLUMN("state", "state", TEXT, .rank = 1),

@@ -1,6 +1,5 @@
 /* Says for each state whether the member may collect there, and which agencies may. */
-#include "adoption.h"
-#include "inside.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "result/emit.h"
@@ -8,8 +7,6 @@
 #include "workspace/inside.h"
 
 #include "tl/state_tables.h"
-
-#include <string.h>
 
 static const struct tl_column place_columns[] = {
     TL_COLUMN("state", "state", TEXT, .rank = 1), TL_COLUMN("name", "name", TEXT, .in = TL_IN_DATA),

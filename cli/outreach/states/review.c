@@ -1,5 +1,5 @@
 /* Writes every message for one state, and keeps counsel's approvals of them. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -11,10 +11,6 @@
 #include "wording/state_blanks.h"
 #include "work/disclosures.h"
 #include "work/state_words.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 enum variant { PLAIN, MEDICAL, BARRED, OBSOLETE, VARIANTS };
 static const char *const variant_names[VARIANTS] = {"", "hospital debt", "time-barred debt",

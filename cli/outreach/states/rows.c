@@ -1,13 +1,11 @@
 /* Lists the rows of wording, and takes the member's own. */
-#include "inside.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "result/emit.h"
 
 #include "base/ascii.h"
 #include "tl/entry.h"
-
-#include <string.h>
 
 #define ID_MAX 40u
 

@@ -10,9 +10,6 @@
 #include "tl/case.h"
 #include "tl/law_yaml.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define UNDECODABLE "cannot decode a state rule table: check that client and node versions match"
 
 struct tl_shelf_place *tl_shelf_find(const struct tl_state_tables *shelf, const char *area)

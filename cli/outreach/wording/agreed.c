@@ -1,12 +1,9 @@
 /* Puts the terms of an agreement into words. */
-#include "agreed.h"
+#include "private.h"
 
 #include "phrases.h"
-#include "postal.h"
 
 #include "base/money_text.h"
-
-#include <string.h>
 
 #define USD 840
 

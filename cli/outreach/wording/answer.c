@@ -1,23 +1,13 @@
 /* Loads the templates of answers, fills them in, and checks what they say. */
-#include "answer.h"
 
-#include "draft.h"
-#include "figures.h"
-#include "markup.h"
 #include "online.h"
 #include "phrases.h"
-#include "plain.h"
-#include "postal.h"
-#include "state_blocks.h"
-#include "view.h"
-#include "wording.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
 
 #include "tl/check.h"
-
-#include <string.h>
 
 enum form { ANSWER, SAFETY, STOP, WAITS, NEW_LINK, TALK, UNKNOWN, FORMS };
 static const char *const form_names[FORMS] = {"answer",        "answer_safety", "answer_stop",

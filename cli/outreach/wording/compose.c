@@ -1,23 +1,10 @@
 /* Writes one message for its channel, and checks it. */
 #include "compose.h"
 
-#include "draft.h"
-#include "figures.h"
-#include "html.h"
-#include "markup.h"
-#include "own_words.h"
 #include "phrases.h"
-#include "plain.h"
-#include "postal.h"
-#include "required.h"
-#include "state_blocks.h"
-#include "variant.h"
-#include "view.h"
-#include "wording.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 /* One template, filled in. */
 struct part {

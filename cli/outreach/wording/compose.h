@@ -45,7 +45,7 @@ struct tl_composed {
     char *text;
     char *html;     /* of an email */
     char *stop_url; /* of an email; optional */
-    char *own_text; /* of an email or letter: what the fact own_text would replace (own_words.h) */
+    char *own_text; /* of an email or letter: what the fact own_text would replace */
     /* Of a letter, and of the statement that is attached to an email: see
      * cli/delivery/paper/page.h. An email lists at most 20 debts, and refers to the statement for
      * the rest. */

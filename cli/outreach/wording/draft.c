@@ -2,8 +2,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 void tl_draft_put(struct tl_draft *draft, const void *bytes, size_t len)
 {
     if (draft->len + len >= draft->cap)

@@ -1,16 +1,10 @@
-#include "figures.h"
+#include "private.h"
 
-#include "draft.h"
 #include "phrases.h"
-#include "plain.h"
-#include "postal.h"
-#include "sums.h"
 
 #include "base/mem.h"
 #include "base/short_number.h"
 #include "cases/growth.h"
-
-#include <string.h>
 
 struct tl_json *tl_figures_number(const char *number, bool consumer)
 {

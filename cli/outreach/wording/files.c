@@ -7,7 +7,6 @@
 #include "tl/file.h"
 
 #include <dirent.h>
-#include <string.h>
 
 #define FILES_MAX  200u
 #define FILE_BYTES (64u << 10)

@@ -1,13 +1,9 @@
-#include "html.h"
-
-#include "draft.h"
-#include "plain.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "brand/brand.h"
 #include "tl/check.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define BODY_POINTS 12 /* 16 pixels */

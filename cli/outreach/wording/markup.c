@@ -1,6 +1,5 @@
-#include "markup.h"
 
-#include "spans.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"

@@ -1,5 +1,5 @@
 /* Builds a template's shape from the table of names. */
-#include "names.h"
+#include "private.h"
 
 static const struct name {
     const char *text;

@@ -2,8 +2,6 @@
 
 #include "phrases.h"
 
-#include <string.h>
-
 #define LETTER  (1u << TL_BY_LETTER)
 #define WRITTEN (LETTER | 1u << TL_BY_EMAIL)
 #define TEXT    (1u << TL_BY_TEXT)

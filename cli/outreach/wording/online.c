@@ -1,14 +1,12 @@
 /* Makes a message's links, and finds them a place. */
 #include "online.h"
 
-#include "plain.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "debtor/secrets.h"
 
 #include "tl/check.h"
-
-#include <string.h>
 
 void tl_debtor_code(char out[TL_DEBTOR_CODE_TEXT], const char *secret)
 {

@@ -1,13 +1,7 @@
-#include "own_words.h"
-
-#include "occasion.h"
-#include "plain.h"
-#include "spans.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
-
-#include <string.h>
 
 static size_t count_leading(const struct tl_json *blocks)
 {

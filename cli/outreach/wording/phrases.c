@@ -5,7 +5,6 @@
 #include "base/mem.h"
 #include "tl/entry.h"
 
-#include <string.h>
 #include <strings.h>
 
 /* Any message may be the first that a consumer gets, so each has the statement of 12 CFR

@@ -1,11 +1,6 @@
-#include "plain.h"
-
-#include "markup.h"
-#include "spans.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 /* One long cell must not push all other rows apart. */
 #define COLUMN_WIDTH_MAX 40u

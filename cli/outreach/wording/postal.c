@@ -1,7 +1,4 @@
-#include "postal.h"
-
-#include "draft.h"
-#include "occasion.h"
+#include "private.h"
 
 #include "base/address.h"
 #include "base/ascii.h"

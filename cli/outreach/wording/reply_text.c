@@ -1,16 +1,11 @@
 /* Fills in the templates answer_business and answer_draft. */
 #include "reply_text.h"
 
-#include "answer.h"
-#include "markup.h"
-#include "names.h"
-#include "plain.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/check.h"
-
-#include <string.h>
 
 static const struct {
     const char *name;

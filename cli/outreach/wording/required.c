@@ -1,13 +1,8 @@
-#include "required.h"
 
-#include "draft.h"
 #include "phrases.h"
-#include "plain.h"
-#include "spans.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 struct required_check {
     const struct tl_json *view;

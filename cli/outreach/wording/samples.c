@@ -1,8 +1,6 @@
 #include "samples.h"
 
-#include "agreed.h"
-
-#include <string.h>
+#include "private.h"
 
 #define CREDITOR "Maple Supply Co."
 

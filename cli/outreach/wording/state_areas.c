@@ -5,9 +5,6 @@
 
 #include "tl/basics.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define CITY "US-NY-NY"
 
 enum tl_status tl_area_typed(char out[TL_AREA_TEXT], const char *typed, struct tl_why *why)

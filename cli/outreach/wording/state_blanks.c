@@ -5,8 +5,6 @@
 #include "base/mem.h"
 #include "draft.h"
 
-#include <string.h>
-
 #define OF_DEBT(KEY, WHAT, REMEDY)                                                                 \
     {                                                                                              \
         "{" KEY "}", KEY, WHAT, false, REMEDY                                                      \

@@ -1,13 +1,7 @@
-#include "state_blocks.h"
-
-#include "draft.h"
-#include "plain.h"
-#include "spans.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "state_blanks.h"
-
-#include <string.h>
 
 #define TEXT_CHARS_MAX 1600u /* what providers take */
 #define OPENING_BLOCKS 2u    /* the greeting, and what the message is about */

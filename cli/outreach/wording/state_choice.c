@@ -6,9 +6,6 @@
 #include "base/ascii.h"
 #include "tl/entry.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 static bool says_yes(const struct tl_json *row, const char *key)
 {
     return tl_json_has_str(row, key, "yes");

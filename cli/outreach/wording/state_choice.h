@@ -6,8 +6,6 @@
 #include "state_areas.h"
 #include "state_blanks.h"
 
-#include <stdint.h>
-
 struct tl_state_occasion {
     char area[TL_AREA_TEXT]; /* of the recipient */
     const char *channel;     /* letter, email, text, portal or call; any other gets no words */

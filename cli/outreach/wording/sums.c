@@ -1,15 +1,9 @@
-#include "sums.h"
+#include "private.h"
 
-#include "draft.h"
-#include "figures.h"
 #include "phrases.h"
-#include "postal.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define CURRENCIES_MAX 32u
 

@@ -1,10 +1,5 @@
 /* Loads a trial's template with the member's own partials. */
-#include "variant.h"
-
-#include "files.h"
-#include "view.h"
-
-#include <stdio.h>
+#include "private.h"
 
 #define FILE_TEXT 160u
 

@@ -1,13 +1,7 @@
-#include "view.h"
+#include "private.h"
 
-#include "agreed.h"
 #include "autopay/failures.h"
-#include "draft.h"
-#include "figures.h"
-#include "names.h"
 #include "phrases.h"
-#include "postal.h"
-#include "sums.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"

@@ -1,17 +1,11 @@
 /* Loads the templates, and tries a user's with sample facts. */
-#include "wording.h"
+#include "private.h"
 
-#include "files.h"
-#include "html.h"
-#include "postal.h"
 #include "reply_text.h"
 #include "samples.h"
-#include "view.h"
 
 #include "base/mem.h"
 #include "tl/check.h"
-
-#include <string.h>
 
 /* Partials are in the folder of their template, and have its ending. */
 struct shelf {

@@ -18,8 +18,6 @@
 #include "tl/epoch.h"
 #include "tl/policy.h"
 
-#include <string.h>
-
 static const struct tl_column columns[] = {
     TL_COLUMN("what", "what", WORD, .rank = 1),
     TL_COLUMN("about", "about", TEXT, .rank = 2),

@@ -2,19 +2,16 @@
 #include "actions/act.h"
 
 #include "base/mem.h"
-#include "base/tell.h"
 #include "base/today.h"
 #include "book/says_paid.h"
 #include "call.h"
 #include "callback.h"
 #include "client/names.h"
 #include "permission.h"
-#include "reply.h"
+#include "private.h"
 #include "result_when.h"
 
 #include "tl/calls.h"
-
-#include <string.h>
 
 #define CLOCK_SLACK_S 120
 

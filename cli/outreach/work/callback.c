@@ -13,8 +13,6 @@
 
 #include "tl/calls.h"
 
-#include <string.h>
-
 #define AHEAD_DAYS 366
 /* A conversation that is recorded so soon after a callback was set is the one that agreed on it. */
 #define SAME_CALL_S 3600

@@ -12,8 +12,6 @@
 
 #include "tl/calls.h"
 
-#include <string.h>
-
 static bool is_on_staff(struct tl_records *records, int64_t staff)
 {
     return staff != 0 && tl_db_has(records->db, "staff") &&

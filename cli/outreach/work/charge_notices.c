@@ -1,14 +1,12 @@
 /* Decides when a card charge is announced, and on which days it may then be made. */
 #include "charge_notices.h"
 
-#include "outgoing.h"
-#include "payer.h"
+#include "private.h"
 
 #include "autopay/forecast.h"
 #include "autopay/installments.h"
 #include "autopay/started_payments.h"
 #include "base/mem.h"
-#include "base/tell.h"
 #include "book/policies.h"
 #include "records/labels.h"
 

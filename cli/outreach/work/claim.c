@@ -1,14 +1,10 @@
 /* Gives each row its reference, and claims it against other exports. */
 #include "call_claims.h"
-#include "leaf_order.h"
-#include "outgoing.h"
+#include "private.h"
 
 #include "base/mem.h"
-#include "base/tell.h"
 #include "base/today.h"
 #include "workspace/position.h"
-
-#include <inttypes.h>
 
 #define COLLECTOR_RETRY_S 1800
 

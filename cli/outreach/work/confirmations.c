@@ -1,10 +1,8 @@
 /* Finds what a consumer has agreed to or paid off, and has yet to get in writing (ADR 116).
  *
  * Each follows from the ledger, so the route by which it was agreed does not matter. */
-#include "outgoing.h"
 
-#include "one_plan.h"
-#include "payer.h"
+#include "private.h"
 
 #include "autopay/forecast.h"
 #include "autopay/installments.h"
@@ -16,8 +14,6 @@
 #include "workspace/position.h"
 
 #include "tl/facets.h"
-
-#include <string.h>
 
 /* In the sender's table: what is older than this day gets no confirmation. */
 #define SINCE "confirmations_since"

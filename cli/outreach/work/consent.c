@@ -5,8 +5,6 @@
 
 #include "wording/state_areas.h"
 
-#include <string.h>
-
 #define WRITING_FROM 20819 /* 2027-01-01: 6 RCNY 5-77(b)(5)(i) */
 
 static bool is_in_new_york_city(const struct tl_due *due, const struct tl_work_person *person)

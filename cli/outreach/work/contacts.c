@@ -10,8 +10,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 static bool has_several(const struct tl_outgoing *o, const struct tl_due *due,
                         const struct tl_work_person *person)
 {

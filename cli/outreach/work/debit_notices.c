@@ -1,7 +1,6 @@
 /* Turns the notices that debits wait for into letters. */
-#include "outgoing.h"
 
-#include "payer.h"
+#include "private.h"
 
 #include "autopay/forecast.h"
 

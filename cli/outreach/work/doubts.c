@@ -14,9 +14,6 @@
 
 #include "tl/file.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* Two can be a couple with two names and two homes. */
 #define STRANGERS 3u
 /* Each is a logged read. */

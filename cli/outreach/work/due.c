@@ -24,7 +24,6 @@
 #include "settings/schedule_form.h"
 #include "workspace/debt_state.h"
 
-#include <string.h>
 #include <strings.h>
 
 struct due_loader {

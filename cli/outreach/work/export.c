@@ -1,11 +1,9 @@
 /* Runs the stages of an export (outgoing.h), and ends its claim. */
-#include "leaf_order.h"
 #include "list.h"
-#include "outgoing.h"
+#include "private.h"
 #include "step_holds.h"
 
 #include "base/mem.h"
-#include "base/tell.h"
 #include "customer/copies.h"
 #include "facts/follow.h"
 #include "records/money_at_risk.h"
@@ -14,8 +12,6 @@
 #include "workspace/inside.h"
 #include "workspace/outgoing_guard.h"
 #include "workspace/schedule_moves.h"
-
-#include <string.h>
 
 #define DEADLINE_DAYS_MAX 365u
 /* From here on the rows outgrow the usual cache of the records. */

@@ -1,13 +1,11 @@
 /* Writes what one letter, call or email says. */
-#include "outgoing.h"
 
 #include "cases/growth.h"
 #include "contacts.h"
 #include "disclosures.h"
 #include "jobs.h"
 #include "own_state.h"
-#include "row_credit.h"
-#include "row_index.h"
+#include "private.h"
 #include "step_holds.h"
 #include "work_words.h"
 
@@ -18,8 +16,6 @@
 #include "people/written_name.h"
 #include "records/labels.h"
 #include "workspace/position.h"
-
-#include <string.h>
 
 #define DEADLINE_DAYS 14u
 #define OFFER_DAYS    30u

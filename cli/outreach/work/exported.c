@@ -6,10 +6,6 @@
 
 #include "tl/hash.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 static int64_t last_tick(struct tl_db *db)
 {
     return tl_db_number(db, "SELECT coalesce(max(changed), 0) FROM given_claim", NULL, 0, 0);

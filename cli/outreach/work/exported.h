@@ -104,7 +104,7 @@ void tl_given_excuse(struct tl_given *given, const char *reference);
 void tl_given_result(struct tl_given *given, const char *reference, const char *result,
                      int32_t sent_on);
 
-/* The leaf that a reference begins with; for leaf_order.h. */
+/* The leaf that a reference begins with; for private.h. */
 uint64_t tl_given_leaf(const char *reference);
 
 #endif

@@ -4,8 +4,6 @@
 
 #include "tl/check.h"
 
-#include <string.h>
-
 static void notice_of(struct tl_entry *entry, union tl_body *body, enum tl_notice_kind kind)
 {
     entry->type = TL_ENTRY_NOTICE;

@@ -1,12 +1,10 @@
 /* Reads a closed file or a customer's record as if the vault had given it. */
-#include "former_person.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "customer/details.h"
 #include "people/joint.h"
 #include "records/kept_files.h"
-
-#include <string.h>
 
 /* More than a field needs beside its name and value. */
 #define FIELD_BYTES 64u

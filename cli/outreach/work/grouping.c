@@ -9,8 +9,6 @@
 
 #include "tl/file.h"
 
-#include <stdlib.h>
-
 /* What the law wants said of one debt stands alone: others would overshadow it. */
 bool tl_outgoing_is_alone(const struct tl_due *due)
 {

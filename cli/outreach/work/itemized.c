@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "records/labels.h"
 
-#include <string.h>
-
 static struct tl_itemization itemization_of(struct tl_outgoing *o, size_t step)
 {
     const struct tl_stated_itemization *stated = &tl_outgoing_to(o, step)->person.itemization;

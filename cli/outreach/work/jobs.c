@@ -5,7 +5,6 @@
 
 #include "people/contacts.h"
 
-#include <string.h>
 #include <strings.h>
 
 struct tl_json *tl_jobs_customers(struct tl_records *records, struct tl_casebook *book,

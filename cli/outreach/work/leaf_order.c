@@ -1,7 +1,5 @@
-/* Sorts turns.  See leaf_order.h. */
-#include "leaf_order.h"
-
-#include <stdlib.h>
+/* Sorts turns.  See private.h. */
+#include "private.h"
 
 static int by_leaf(const void *left, const void *right)
 {

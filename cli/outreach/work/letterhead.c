@@ -6,8 +6,6 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 static const struct tl_column columns[] = {TL_COLUMN("what", "what", TEXT, .rank = 1),
                                            TL_COLUMN("text", "text", TEXT, .rank = 1),
                                            TL_COLUMN_END};

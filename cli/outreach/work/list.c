@@ -24,9 +24,6 @@
 
 #include "tl/check.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 /* In the order of the query. */
 static const struct tl_column columns[] = {
     TL_COLUMN("kind", "what", WORD, .rank = 2),

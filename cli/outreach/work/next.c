@@ -9,8 +9,6 @@
 #include "workspace/customer_holds.h"
 #include "workspace/inside.h"
 
-#include <inttypes.h>
-
 /* In the order of the query. */
 static const struct tl_column columns[] = {
     TL_COLUMN("case", "case", CASE, .rank = 1),

@@ -1,7 +1,6 @@
 /* Decides whether one message may tell of a plan that covers several debts. */
-#include "one_plan.h"
+#include "private.h"
 
-#include "autopay/store.h"
 #include "base/mem.h"
 #include "people/recipient.h"
 #include "show/outlook.h"

@@ -52,7 +52,7 @@ struct tl_told_debt {
     int64_t covered_minor;  /* no more than is asked for */
     struct tl_json *fields; /* its own: po_number and description; NULL: it shows none */
     /* Only the first debt has these two. */
-    struct tl_identity_evidence evidence; /* for limits (messages/by_person.h) */
+    struct tl_identity_evidence evidence; /* for limits (messages/by_person.c) */
     bool billed; /* to somebody else at a business than its customer's own address reaches */
 };
 

@@ -8,8 +8,6 @@
 #include "tl/contact_cap.h"
 #include "tl/law.h"
 
-#include <string.h>
-
 /* 940 CMR 7.04(1)(f) for creditors, and 209 CMR 18.16(1)(d) for collectors. */
 #define COUNTS_TEXTS "US-MA"
 #define PHONED_MOST  2

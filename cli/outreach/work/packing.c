@@ -7,8 +7,6 @@
 
 #include "tl/check.h"
 
-#include <string.h>
-
 /* Every stage reads the steps, so more of them stay in memory. */
 #define STEPS_MEMORY_BYTES ((size_t)80 << 20)
 

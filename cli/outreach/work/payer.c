@@ -1,5 +1,5 @@
 /* Finds the debtor who gets the notices of automatic payments. */
-#include "payer.h"
+#include "private.h"
 
 #include "records/labels.h"
 

@@ -13,9 +13,6 @@
 #include "base/zone_names.h"
 #include "client/asks.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define STEP_MIN 30
 #define DAY_MIN  1440
 /* Of one debt: the middle of the day, and the search for each end. */

@@ -1,11 +1,9 @@
 /* Finds what a debtor with a plan or settlement has yet to be told: a payment that is coming, one
  * that was missed or declined, and the end of the agreement.  Any debtor is told of a payment that
  * failed. */
-#include "outgoing.h"
 
 #include "charge_notices.h"
-#include "one_plan.h"
-#include "payer.h"
+#include "private.h"
 
 #include "autopay/failures.h"
 #include "autopay/forecast.h"
@@ -16,13 +14,10 @@
 #include "book/table.h"
 #include "records/labels.h"
 #include "records/on_way.h"
-#include "workspace/agreement.h"
 #include "workspace/position.h"
 
 #include "tl/facets.h"
 #include "tl/menu.h"
-
-#include <string.h>
 
 /* Then a weekend still leaves three business days before a charge. */
 #define AHEAD_DAYS 5

@@ -1,17 +1,14 @@
 /* Asks for the permissions of a page of debts, and then for their people. */
 #include "reached.h"
 
-#include "former_person.h"
-#include "outgoing.h"
 #include "people/first_party.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "people/joint.h"
 #include "records/devices.h"
 
 #include "tl/check.h"
-
-#include <string.h>
 
 struct tl_permission_when tl_outgoing_when(const struct tl_outgoing *o)
 {

@@ -3,9 +3,6 @@
 
 #include "gate/gate.h"
 
-#include <stdio.h>
-#include <string.h>
-
 const struct tl_reason_row tl_reasons[TL_DELAY_CODES] = {
 #define REASON(NAME, ...) {__VA_ARGS__},
 #include "reasons.def"

@@ -1,18 +1,13 @@
 /* Checks which due steps may go out, and reads their recipients from the vault. */
-#include "outgoing.h"
 
 #include "contacts.h"
-#include "leaf_order.h"
 #include "own_state.h"
 #include "people/first_party.h"
-#include "returned_mail.h"
+#include "private.h"
 #include "state_words.h"
 
 #include "base/mem.h"
-#include "base/tell.h"
 #include "people/joint.h"
-
-#include <string.h>
 
 static const char *missing(enum tl_way way, const struct tl_work_person *person)
 {

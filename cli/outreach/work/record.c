@@ -13,10 +13,6 @@
 
 #include "tl/genesis_schema.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 static const struct tl_column columns[] = {
     TL_COLUMN("rows", "rows read", NUMBER),
     TL_COLUMN("rejected", "  rejected", NUMBER),

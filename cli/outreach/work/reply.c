@@ -1,5 +1,5 @@
 /* Reads promises, disputes and "says paid", and makes their entries. */
-#include "reply.h"
+#include "private.h"
 
 #include "people/consumer_facts.h"
 #include "result_when.h"
@@ -8,9 +8,6 @@
 #include "base/decimal.h"
 #include "book/says_paid.h"
 #include "mapping/notation.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define SHOWN(text) (int)((text).len < 40 ? (text).len : 40), (const char *)(text).ptr
 

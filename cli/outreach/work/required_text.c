@@ -10,8 +10,6 @@
 #include "records/labels.h"
 #include "workspace/creditor.h"
 
-#include <string.h>
-
 /* 12 CFR 1006.18(e)(1) and (2). */
 #define FIRST_STATEMENT                                                                            \
     "{collector} is a debt collector. We are trying to collect a debt that you owe to {creditor}." \

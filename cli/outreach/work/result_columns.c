@@ -8,8 +8,6 @@
 
 #include "tl/worklist.h"
 
-#include <string.h>
-
 #define SHOWN(text) (int)((text).len < 40 ? (text).len : 40), (const char *)(text).ptr
 
 #define BACK    "returned undeliverable bounced"

@@ -3,8 +3,6 @@
 
 #include "base/date_formats.h"
 
-#include <string.h>
-
 #define SHOWN(text) (int)((text).len < 40 ? (text).len : 40), (const char *)(text).ptr
 
 static bool suits(const struct tl_date_format *date, enum tl_results_order order)

@@ -1,7 +1,6 @@
 /* Makes of each result the entries that say what was done. */
-#include "results_inside.h"
+#include "private.h"
 
-#include "leaf_order.h"
 #include "people/consumer_facts.h"
 #include "step_holds.h"
 
@@ -9,7 +8,6 @@
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/money_text.h"
-#include "base/tell.h"
 #include "base/today.h"
 #include "client/names.h"
 #include "client/requests.h"
@@ -19,9 +17,6 @@
 
 #include "tl/check.h"
 #include "tl/law.h"
-
-#include <stdio.h>
-#include <string.h>
 
 void tl_results_reject(struct tl_results *results, size_t line, const struct tl_why *reason)
 {

@@ -1,12 +1,9 @@
 /* Reads a file of results, row by row. */
-#include "results_inside.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/words.h"
 #include "intake/table.h"
-
-#include <stdio.h>
-#include <string.h>
 
 /* ---- words ---- */
 

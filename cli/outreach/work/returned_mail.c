@@ -1,5 +1,5 @@
-/* Compares an address with those that mail came back from.  See returned_mail.h. */
-#include "returned_mail.h"
+/* Compares an address with those that mail came back from.  See private.h. */
+#include "private.h"
 
 #include "people/first_party.h"
 

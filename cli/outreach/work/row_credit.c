@@ -1,5 +1,5 @@
 /* Keeps a row's creditors and currencies apart, because credit in one pays nothing in another. */
-#include "row_credit.h"
+#include "private.h"
 
 #include "base/mem.h"
 

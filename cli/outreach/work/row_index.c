@@ -1,10 +1,7 @@
-/* Two sorted lists of a row's steps.  See row_index.h. */
-#include "row_index.h"
+/* Two sorted lists of a row's steps.  See private.h. */
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 static int then_by_place(int order, const struct tl_row_step *x, const struct tl_row_step *y)
 {

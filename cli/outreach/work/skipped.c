@@ -3,8 +3,6 @@
 
 #include "base/tell.h"
 
-#include <string.h>
-
 void tl_outgoing_skip(struct tl_outgoing *o, size_t step, const char *reason)
 {
     struct tl_json *row = NULL;

@@ -7,8 +7,6 @@
 
 #include "tl/case.h"
 
-#include <string.h>
-
 #define LETTER_DAYS 7
 #define KEY_TEXT    160u
 

@@ -11,8 +11,6 @@
 
 #include "tl/receipt.h"
 
-#include <string.h>
-
 static void set_money(struct tl_json *debt, const char *key, int64_t minor, int64_t currency)
 {
     char text[TL_MONEY_TEXT + 1u];

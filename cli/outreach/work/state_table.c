@@ -8,8 +8,6 @@
 #include "tl/check.h"
 #include "tl/yaml.h"
 
-#include <string.h>
-
 void tl_state_merge(struct tl_json *to, const struct tl_json *from)
 {
     tl_json_merge(to, from);

@@ -3,8 +3,6 @@
 #include "state_debt.h"
 #include "workspace/creditor.h"
 
-#include <string.h>
-
 /* Only a collector's first message is known, so any of a creditor's may be the first. */
 struct tl_state_occasion tl_state_occasion_of(const struct tl_due *due)
 {

@@ -6,8 +6,6 @@
 #include "gate/own_holds.h"
 #include "records/labels.h"
 
-#include <stdio.h>
-
 /* A step of tl_due_as_if is an example, or a person's own choice. */
 static bool is_scheduled(const struct tl_due *due)
 {

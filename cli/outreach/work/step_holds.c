@@ -1,19 +1,13 @@
 /* Stores the offers that left and were denied, and ends the holds whose facts have changed. */
 #include "step_holds.h"
 
-#include "due.h"
-#include "results_inside.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "gate/own_holds.h"
 #include "records/labels.h"
 #include "workspace/fee_twin.h"
 #include "workspace/inside.h"
-
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 /* ---- an offer that has left ---- */
 

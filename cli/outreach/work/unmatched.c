@@ -15,9 +15,6 @@
 #include "tl/clock.h"
 #include "tl/file.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define KEEP_MS 3600000u
 
 struct protected_debt {

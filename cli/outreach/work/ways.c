@@ -5,8 +5,6 @@
 
 #include "tl/entry.h"
 
-#include <string.h>
-
 #define KIND(kind) (1u << TL_DUE_##kind)
 #define WAY(way)   (1u << TL_WAY_##way)
 #define REMINDERS  (KIND(REMINDER) | KIND(PREDUE_REMINDER))

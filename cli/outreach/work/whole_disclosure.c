@@ -6,8 +6,6 @@
 #include "base/mem.h"
 #include "wording/draft.h"
 
-#include <string.h>
-
 static void add_line(struct tl_draft *all, const char *text)
 {
     if (text[0] == '\0' || (all->len > 0 && strstr(all->text, text) != NULL))

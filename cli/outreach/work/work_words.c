@@ -5,10 +5,6 @@
 
 #include "tl/basics.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 void tl_work_count_text(char out[64], int64_t count, const char *kind)
 {
     static const struct {

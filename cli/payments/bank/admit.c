@@ -2,16 +2,11 @@
  *
  * An entry is known if its identity is, or if it has a twin: an entry of the same account, day and
  * amount that the file does not have otherwise.  A twin that is not certain waits for a person. */
-#include "bank_session.h"
 
-#include "repeats.h"
-#include "tokens.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
-
-#include <stdio.h>
-#include <string.h>
 
 /* The most entries of one day and amount whose words are compared, each with each. */
 #define COMPARED_MOST 40000u

@@ -1,16 +1,9 @@
 /* Posts an entry of the inbox where a person says. */
-#include "decide.h"
-
-#include "seen.h"
-#include "seen_assign.h"
-#include "terms.h"
-#include "tokens.h"
+#include "private.h"
 
 #include "actions/booked.h"
 #include "base/mem.h"
 #include "base/tell.h"
-
-#include <string.h>
 
 struct target {
     struct tl_id *id; /* the invoice's, or all of the customer's */

@@ -1,16 +1,10 @@
 /* Takes a person's word for what an entry of money out takes back. */
-#include "decide.h"
-
-#include "bundles.h"
-#include "money_out.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/tell.h"
 #include "records/sightings.h"
-
-#include <stdio.h>
-#include <string.h>
 
 struct meaning {
     struct tl_bank_decision_session *d;

@@ -1,10 +1,7 @@
 /* Divides a deposit's share, so that one of its checks can come back. */
-#include "bundles.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define SUFFIX_LEN 2u
 

@@ -1,12 +1,9 @@
 /* Finds names, invoice numbers and payment references in a bank line. */
 #include "clues.h"
 
-#include "tokens.h"
+#include "private.h"
 
 #include "base/pay_reference.h"
-
-#include <stdio.h>
-#include <string.h>
 
 /* The most tokens of one number or name. */
 #define WINDOW 8u

@@ -36,7 +36,7 @@ struct tl_clues {
     bool strong;      /* it has a strong mention */
     bool strangers;   /* it names an invoice that the member does not have, or is too long */
     bool too_long;    /* only the beginning of its text was read */
-    bool from_agency; /* the matching sets it afterward (remittances.h) */
+    bool from_agency; /* the matching sets it afterward */
 };
 
 void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,

@@ -1,14 +1,11 @@
 /* Groups debts by customer, and indexes them by number, name and amount. */
 #include "debts.h"
 
-#include "tokens.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/pay_reference.h"
 #include "base/short_number.h"
-
-#include <stdio.h>
-#include <string.h>
 
 /* The most debts of one customer that are searched for a decrease's source. */
 #define SOURCES_MOST 1000u

@@ -1,8 +1,5 @@
 /* Finds the entry that a person means, sets it aside or undoes it, and keeps standing rules. */
-#include "decide.h"
-
-#include "money_out.h"
-#include "tokens.h"
+#include "private.h"
 
 #include "base/tell.h"
 #include "base/today.h"
@@ -12,8 +9,6 @@
 #include "tl/contract.h"
 
 #include <stdarg.h>
-#include <stdio.h>
-#include <string.h>
 
 #define TYPED_MIN 6u
 #define RULE_MIN  4u

@@ -1,13 +1,9 @@
 /* Converts a credit at a rate, and suspects a bank's fee where a transfer is a little short. */
-#include "fees.h"
-
-#include "tokens.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "base/money_text.h"
 #include "workspace/payment_sums.h"
-
-#include <stdio.h>
 
 /* The banks on a wire's way keep up to about this many dollars or euros between them. */
 #define FEE_UNITS_MOST 60

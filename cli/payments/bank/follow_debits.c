@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "debits/answers.h"
 
-#include <string.h>
-
 bool tl_bank_is_report(const char *format)
 {
     return strcmp(format, tl_bank_format_name(TL_BANK_NACHA)) == 0 ||

@@ -1,7 +1,6 @@
 /* The identity of a bank entry (ADR 47). */
-#include "bank_session.h"
 
-#include "tokens.h"
+#include "private.h"
 
 static void put_folded(struct tl_hasher *hasher, const char *text)
 {

@@ -5,10 +5,6 @@
 
 #include "tl/file.h"
 
-#include <stddef.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define BLOCK_WORDS 32768u
 
 struct tl_pool_block {

@@ -1,12 +1,7 @@
 /* Keeps the receipts that can come back, and which of their shares have. */
-#include "money_out.h"
-
-#include "fees.h"
-#include "seen.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 #define CHAINS 4096u
 /* The most credits of a range of amounts that are looked at, newest first. */

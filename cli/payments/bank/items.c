@@ -3,9 +3,6 @@
 
 #include "base/mem.h"
 
-#include <stdio.h>
-#include <string.h>
-
 const char *const tl_item_state_names[TL_ITEM_OUT] = {"waiting", "posting",  "posted",
                                                       "undoing", "recorded", "aside"};
 

@@ -92,8 +92,8 @@ struct tl_bank_items {
     /* Made by tl_items_index. */
     struct tl_bank_item **credit; /* by currency, gross amount and day */
     size_t credits;
-    struct tl_seen_payments *seen; /* seen.h; NULL at first */
-    /* Of money_out.h; NULL at first. */
+    struct tl_seen_payments *seen; /* private.h; NULL at first */
+    /* Of private.h; NULL at first. */
     struct tl_inflows *inflows;
     struct tl_refund *refunds;
 };

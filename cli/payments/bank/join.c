@@ -1,19 +1,14 @@
 /* Ties the register's items to the payments that the ledger has.
  *
  * Either may have been restored from an older backup, and people record payments by hand. */
-#include "bank_session.h"
 
-#include "bundles.h"
-#include "money_out.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "records/labels.h"
 
 #include "tl/cards.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 struct paid {
     struct tl_share share;

@@ -1,11 +1,8 @@
 /* Decides whose money a credit is: by reference, by invoice number, by name, or by a list. */
-#include "items.h"
 
-#include "fees.h"
+#include "private.h"
 
 #include "workspace/payment_sums.h"
-
-#include <string.h>
 
 /* A customer with more live debts is matched only by number. */
 #define POOL_MAX    1000u

@@ -5,9 +5,6 @@
  * oldest is explained first, which leaves the newer ones for the credits that are still to come. */
 #include "items.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define DEBTS_MOST 1000u
 #define FALLS_MOST 64u
 /* The most decreases of one list that are tried in all combinations. */

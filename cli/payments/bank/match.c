@@ -1,15 +1,8 @@
 /* Tries each waiting item, and works out whose reminders must pause. */
-#include "items.h"
 
-#include "money_out.h"
-#include "remittances.h"
-#include "seen.h"
-#include "slips.h"
-#include "tokens.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 static const char may_be_remitted[] =
     "it may be an agency's remittance of payments that the ledger has already";

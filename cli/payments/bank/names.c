@@ -11,9 +11,6 @@
 
 #include "tl/file.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* Names that are written in one transaction. */
 #define PAGE 2048u
 

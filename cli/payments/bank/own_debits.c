@@ -1,5 +1,5 @@
 /* Settles the lines that answer the member's own debits, before matching sees them. */
-#include "run.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "debits/answers.h"

@@ -1,14 +1,9 @@
 /* Gives one page of the register, and reads only the debts that its entries name. */
-#include "decide.h"
-
-#include "money_out.h"
-#include "seen.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "records/labels.h"
 #include "records/register.h"
-
-#include <string.h>
 
 struct ids {
     char (*id)[TL_ITEM_ID + 1u];

@@ -6,9 +6,6 @@
 #include "base/tell.h"
 #include "base/today.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* A gap that nobody has filled by then is no news. */
 #define GAP_DAYS    90
 #define ACCOUNT_MAX 80u

@@ -1,10 +1,8 @@
 /* Sends what the register intends, and notes what became of it.
  *
  * Each entry's reference follows from its item, so sending one again has no effect. */
-#include "bank_session.h"
 
-#include "bundles.h"
-#include "money_out.h"
+#include "private.h"
 
 #include "base/tell.h"
 #include "base/today.h"
@@ -13,9 +11,6 @@
 
 #include "tl/contract.h"
 #include "tl/return_codes.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define BATCH    1024u
 #define CODE_MAX 4u

@@ -1,13 +1,9 @@
 /* Accounts for every credit of a run, and describes the run. */
-#include "run.h"
-
-#include "money_out.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "base/mem.h"
 #include "result/emit.h"
-
-#include <string.h>
 
 static const struct tl_column files[] = {TL_COLUMN("file", "file", TEXT, .rank = 1),
                                          TL_COLUMN("format", "format", WORD, .rank = 3),

@@ -1,9 +1,7 @@
 /* Finds the refund that money out is: one on the ledger, or one of a customer's credit. */
-#include "money_out.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 struct tl_refund {
     struct tl_refund *next;

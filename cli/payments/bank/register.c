@@ -6,9 +6,6 @@
 
 #include "tl/file.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* ---- texts ---- */
 
 struct tl_bytes tl_bank_session_seal(const struct tl_bank_session *b, const char *row,

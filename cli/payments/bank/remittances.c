@@ -1,14 +1,9 @@
 /* Knows an agency's remittance by the agency's name, and by the amount of its statement. */
-#include "remittances.h"
-
-#include "seen.h"
-#include "tokens.h"
+#include "private.h"
 
 #include "records/labels.h"
 #include "remittance/incoming.h"
 #include "workspace/parties.h"
-
-#include <string.h>
 
 struct tl_remittance_month {
     const char *name[2]; /* the agency's id, and a guest's name or "" */

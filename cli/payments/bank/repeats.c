@@ -1,12 +1,7 @@
 /* Finds receipts that come again with another day, inside a batch, or in a second report. */
-#include "repeats.h"
-
-#include "bank_session.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <stdio.h>
-#include <string.h>
 
 /* A long weekend, but not a week: a standing order keeps its reference. */
 #define NEAR_DAYS 4

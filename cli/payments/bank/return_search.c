@@ -1,16 +1,10 @@
 /* Looks for the receipts that a line of money out may take back. */
-#include "money_out.h"
-
-#include "bundles.h"
-#include "tokens.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/check.h"
 #include "tl/return_codes.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 /* The most credits whose words are compared. */
 #define WORDS_MOST 200u

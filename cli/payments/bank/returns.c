@@ -1,12 +1,9 @@
 /* Decides whether money out is a return, a question, or the member's own spending. */
-#include "money_out.h"
+#include "private.h"
 
 #include "base/money_text.h"
 
 #include "tl/return_codes.h"
-
-#include <stdio.h>
-#include <string.h>
 
 static const char may_wait[] =
     "a receipt or deposit that waits may have its payment; leave it until that is assigned";

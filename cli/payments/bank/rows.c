@@ -1,8 +1,6 @@
 /* Describes items for people and programs, and lists the register and its inbox. */
-#include "bank_session.h"
 
-#include "fees.h"
-#include "money_out.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
@@ -11,8 +9,6 @@
 #include "workspace/parties.h"
 
 #include <stdarg.h>
-#include <stdio.h>
-#include <string.h>
 
 /* The invoices of one entry that people see by number. */
 #define SHOWN_MOST 6u

@@ -1,8 +1,5 @@
 /* Reads a bank's files, matches their entries and those in the inbox, and posts what is certain. */
-#include "run.h"
-
-#include "money_out.h"
-#include "remittances.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "base/mem.h"
@@ -10,8 +7,6 @@
 #include "base/today.h"
 #include "records/register.h"
 #include "result/result_hash.h"
-
-#include <string.h>
 
 #define ACCOUNT_MAX 64u
 

@@ -1,12 +1,7 @@
 /* Asks whether a credit is money that is known already, and links it. */
-#include "seen.h"
-
-#include "tokens.h"
+#include "private.h"
 
 #include "base/money_text.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define PARTIES_MOST 16u
 #define OPEN_MOST    8u

@@ -1,16 +1,10 @@
 /* Keeps a person's assignment from posting a payment that the ledger has. */
-#include "seen_assign.h"
-
-#include "bundles.h"
-#include "seen.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/tell.h"
 #include "workspace/payment_sums.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define HOLDER_LEAD_DAYS 4 /* more than deposits of one day's checks lie apart */
 

@@ -1,10 +1,7 @@
 /* Keeps the payments that the bank has yet to see, by customer, amount and day. */
-#include "seen.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define BANK_BIT    (1u << TL_ROUTE_BANK)
 #define PAYOUTS     (TL_NO_DEBT - 1u) /* as a party */

@@ -1,7 +1,6 @@
 /* Reads the payments and payouts that a bank's credits may be. */
-#include "bank_session.h"
 
-#include "seen.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "cards/processor.h"

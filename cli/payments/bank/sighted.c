@@ -1,15 +1,8 @@
 /* Writes the bank's sightings, which follow from where each entry went. */
-#include "bank_session.h"
 
-#include "money_out.h"
-#include "seen.h"
+#include "private.h"
 
 #include "records/sightings.h"
-
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 static bool stands(enum tl_item_state state)
 {

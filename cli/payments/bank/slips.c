@@ -1,13 +1,8 @@
 /* Looks for whole days of typed checks that would be a deposit, if one amount were corrected. */
-#include "slips.h"
-
-#include "seen.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
-
-#include <stdio.h>
-#include <stdlib.h>
 
 #define CHECKS_MOST 64u /* among more, some slip fits by chance */
 #define CENTS_MOST  100

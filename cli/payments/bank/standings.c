@@ -2,13 +2,9 @@
  *
  * A receipt that was posted and has since been taken back gets an entry of money out, as if the
  * file had a row for that.  It is dated today, since the file does not say when it happened. */
-#include "run.h"
-
-#include "money_out.h"
+#include "private.h"
 
 #include "base/today.h"
-
-#include <string.h>
 
 struct standing_follower {
     struct tl_bank_session *b;

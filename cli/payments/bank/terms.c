@@ -1,16 +1,11 @@
 /* Reads the fee and the rate of an assignment. */
-#include "terms.h"
-
-#include "fees.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "base/decimal.h"
 #include "base/money_text.h"
 #include "base/tell.h"
 #include "records/sightings.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define FLAT_MOST 6000 /* a bank's flat fee may be most of a small wire */
 

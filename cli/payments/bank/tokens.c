@@ -1,11 +1,8 @@
 /* Splits a text into tokens, and folds their letters. */
-#include "tokens.h"
+#include "private.h"
 
 #include "base/latin.h"
 #include "base/words.h"
-
-#include <stdio.h>
-#include <string.h>
 
 /* Gives the length of a letter's or digit's folded form, and 0 for other characters. */
 static size_t fold(char out[4], uint32_t c, struct tl_bytes bytes)

@@ -1,7 +1,5 @@
 /* Sets aside a processor's transfer to the bank, when the processor's export has the payments. */
-#include "run.h"
-
-#include <string.h>
+#include "private.h"
 
 /* A transfer takes up to five business days, and is of payments of the days before it. */
 #define TRANSFER_DAYS 8

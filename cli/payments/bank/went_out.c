@@ -1,14 +1,11 @@
 /* Reads what other routes know of money that went back, and remembers the member's spending. */
-#include "bank_session.h"
 
-#include "money_out.h"
+#include "private.h"
 
 #include "autopay/store.h"
 #include "base/mem.h"
 #include "records/labels.h"
 #include "records/sightings.h"
-
-#include <stdio.h>
 
 /* How long before the oldest entry of an operation spending is compared with receipts again. */
 #define RECALL_DAYS 60

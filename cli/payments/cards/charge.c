@@ -5,8 +5,7 @@
  * card.  Only a new authorization or a changed plan gets a new try, once the last has its result;
  * and a try that failed through no fault of the debtor's.
  */
-#include "failure.h"
-#include "mandate.h"
+#include "private.h"
 
 #include "autopay/overtaken.h"
 #include "base/mem.h"
@@ -17,8 +16,6 @@
 #include "records/on_way.h"
 #include "records/restores.h"
 #include "workspace/position.h"
-
-#include <string.h>
 
 #define LOOK_S        3600
 #define DOUBLINGS_MAX 5u

@@ -1,11 +1,9 @@
 /* Opens the hosted page for a payment, and tells the debtor what became of it. */
-#include "mandate.h"
+#include "private.h"
 
 #include "records/on_way.h"
 #include "work/due.h"
 #include "workspace/debt_state.h"
-
-#include <string.h>
 
 /* ---- opening ---- */
 

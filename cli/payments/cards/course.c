@@ -1,11 +1,9 @@
 /* Derives a payment's entries from its facts. */
-#include "course.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/entry.h"
-
-#include <string.h>
 
 const char *const tl_course_states[] = {"open", "pending", "expired", "failed", "paid"};
 

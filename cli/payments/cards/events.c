@@ -1,6 +1,5 @@
 /* Takes the processor's events, as they are sent to us and by asking for them. */
-#include "failure.h"
-#include "mandate.h"
+#include "private.h"
 
 #include "autopay/started_payments.h"
 #include "base/moment.h"

@@ -1,7 +1,5 @@
 /* Stores why a payment failed, and ends the automatic payments that its payer has disowned. */
-#include "failure.h"
-
-#include "mandate.h"
+#include "private.h"
 
 #include "records/labels.h"
 

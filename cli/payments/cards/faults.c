@@ -1,9 +1,7 @@
 /* Tells staff of faults at the processor or on the way to it, which no debtor can mend. */
-#include "failure.h"
+#include "private.h"
 
 #include "records/routine.h"
-
-#include <string.h>
 
 #define AGAIN_S 3600
 #define KEPT_S  (INT64_C(7) * 86400)

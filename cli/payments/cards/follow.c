@@ -1,6 +1,5 @@
 /* The chore that does what is due, whatever failed before. */
-#include "failure.h"
-#include "mandate.h"
+#include "private.h"
 
 #include "autopay/started_payments.h"
 #include "base/today.h"

@@ -1,7 +1,5 @@
 /* Gets the address of a hosted page, for a payment or for a card to save. */
-#include "failure.h"
-
-#include <string.h>
+#include "private.h"
 
 void tl_card_page_ask(struct tl_card_session *k, const struct tl_card_order *order,
                       struct tl_card_page *page)

@@ -1,11 +1,9 @@
 /* Reads the debts of a card payment, and what became of its entries. */
-#include "card_session.h"
+#include "private.h"
 
 #include "records/labels.h"
 
 #include "tl/started.h"
-
-#include <string.h>
 
 void tl_card_debts_open(struct tl_card_session *k, struct tl_action_session *a)
 {

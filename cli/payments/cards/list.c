@@ -1,13 +1,11 @@
 /* Lists card payments for staff, and ties them out against the ledger. */
-#include "overpaid.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
 #include "records/labels.h"
 #include "result/emit.h"
-
-#include <string.h>
 
 #define SINCE_DAYS 60
 #define DAY_S      86400

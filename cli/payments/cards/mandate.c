@@ -1,13 +1,11 @@
 /* Offers, stores and records the authorization of automatic payments by card. */
-#include "mandate.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/labels.h"
 
 #include "tl/debtor.h"
-
-#include <string.h>
 
 /* ---- reading ---- */
 

@@ -2,13 +2,11 @@
  *
  * The portal's key cannot refund such credit.  It reverses the payment, and the credit then pays
  * what would be owed again.  If no refund follows, the customer still has the credit, once. */
-#include "card_session.h"
+#include "private.h"
 
 #include "base/today.h"
 
 #include "tl/listing.h"
-
-#include <string.h>
 
 struct source {
     struct tl_id holder;

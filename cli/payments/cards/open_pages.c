@@ -4,11 +4,9 @@
  * given one.  `left_minor` is what the page's debts needed when it was made.  `ending` is 1 once it
  * is to be expired, and 2 once the processor has refused: the payer was faster, and an event will
  * say what became of it. */
-#include "card_session.h"
+#include "private.h"
 
 #include "records/on_way.h"
-
-#include <string.h>
 
 /* What ends the debt, less the other money that is on its way. */
 static int64_t left_of(const struct tl_act_debt *debt, int64_t coming)

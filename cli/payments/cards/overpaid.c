@@ -1,13 +1,11 @@
 /* Finds the debts that were paid too much, and the way by which each refund would go. */
-#include "overpaid.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "book/former.h"
 #include "records/labels.h"
 #include "result/emit.h"
 #include "workspace/position.h"
-
-#include <string.h>
 
 static const struct tl_column columns[] = {
     TL_COLUMN("case", "debt", CASE, .rank = 1),

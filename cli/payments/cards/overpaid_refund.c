@@ -1,5 +1,5 @@
 /* Gives an overpayment back the way it came. */
-#include "overpaid.h"
+#include "private.h"
 
 #include "result/emit.h"
 

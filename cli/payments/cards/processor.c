@@ -1,13 +1,11 @@
 /* Reads the settings of a processor. */
-#include "stripe.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "cards_keys.def"
 #include "fields/fields.h"
-
-#include <string.h>
 
 #define HOST_MAX 200u
 #define LOCAL    "http://127.0.0.1:"

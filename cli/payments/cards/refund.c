@@ -1,12 +1,10 @@
 /* What a person decides: a refund to the card, or that nothing is left to do.
  *
  * Staff only note a refund.  The program that has the processor's key sends it. */
-#include "card_session.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
-
-#include <string.h>
 
 #define BEGIN_LEAST 6u
 

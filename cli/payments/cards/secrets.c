@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "fields/fields.h"
 
-#include <string.h>
-
 void tl_processor_hold(struct tl_processor *processor, const char *name, const char *secret)
 {
     char path[TL_PATH_MAX];

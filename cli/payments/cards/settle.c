@@ -2,7 +2,7 @@
  *
  * Each entry is in the records before it is sent, and its reference follows from its number there.
  * So after a crash the same entry is sent again, and has no second effect. */
-#include "failure.h"
+#include "private.h"
 
 #include "debtor/left.h"
 #include "work/due.h"
@@ -10,8 +10,6 @@
 
 #include "tl/debtor.h"
 #include "tl/listing.h"
-
-#include <string.h>
 
 #define BUSY_S    120
 #define HELD_S    3600 /* until a debt that holds money back is looked at again */

@@ -1,12 +1,10 @@
 /* Stops automatic payments: in the records at once, and on the ledger as soon as it answers. */
-#include "mandate.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "records/labels.h"
 #include "records/on_way.h"
-
-#include <string.h>
 
 struct stop {
     struct tl_id case_id;

@@ -1,15 +1,13 @@
 /* Keeps checkouts, facts and intended entries in the member's records. */
-#include "card_session.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/today.h"
 #include "records/labels.h"
 
-#include <string.h>
-
 /* In card_checkout, the columns from `state` to `closed_minor` repeat what facts and entries add up
- * to, for lists.  card_mandate, card_stop, card_basis: mandate.h.  card_failure repeats why a
+ * to, for lists.  card_mandate, card_stop, card_basis: private.h.  card_failure repeats why a
  * payment failed, for autopay/failures.h; `back_minor` is 0 unless it was paid first.
  * card_page: open_pages.c. */
 static const char *const steps[] = {

@@ -1,13 +1,10 @@
 /* Stripe's requests.  All go to the configured address, so the key reaches no other host. */
-#include "stripe.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "base/mem.h"
 #include "fields/fields.h"
 #include "http/http_client.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define VERSION      ("Stripe-Version: " TL_STRIPE_VERSION)
 #define TIMEOUT_MS   20000u

@@ -1,12 +1,11 @@
 /* Checks and reads Stripe's events.  It keeps only ids and amounts, never the payer's details. */
-#include "stripe.h"
+#include "private.h"
 
 #include "base/currency.h"
 
 #include "tl/entry.h"
 
 #include <sodium.h>
-#include <string.h>
 
 #define TOLERANCE_S 300
 #define TIME_DIGITS 12u

@@ -1,7 +1,5 @@
 /* Sorts Stripe's errors, decline codes and reasons for disputes by what must follow. */
-#include "stripe.h"
-
-#include <string.h>
+#include "private.h"
 
 struct meaning {
     const char *word;

@@ -1,9 +1,7 @@
 /* The words of an authorization (12 CFR 1005.10(b) to (d)).  Each authorization keeps its own. */
-#include "mandate.h"
+#include "private.h"
 
 #include "wording/phrases.h"
-
-#include <string.h>
 
 _Static_assert(TL_MANDATE_LATE_DAYS == 3, "the text says three days");
 

@@ -1,5 +1,5 @@
 /* Takes the processor's report of a refund for the one that staff have recorded (ADR 98). */
-#include "card_session.h"
+#include "private.h"
 
 #include "records/labels.h"
 #include "records/sightings.h"

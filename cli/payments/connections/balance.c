@@ -2,18 +2,13 @@
  *
  * A difference begins with a dirty row or a new record on the ledger, so only those are looked at.
  * The slot "balance" has the next such record, and the books' totals. */
-#include "balance.h"
-#include "poll.h"
-#include "written.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "base/mem.h"
 #include "reconcile/live.h"
 #include "records/gate_holds.h"
 #include "records/labels.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define SLOT      "balance"
 #define UNWRITTEN "a payment or its reversal waits to be written to the books"

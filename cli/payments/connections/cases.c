@@ -1,13 +1,11 @@
 /* Gives each row its case: the one that an earlier file or a person opened for it, or a new one.
  *
  * A new case's id follows from the vendor's, so restored records find it again. */
-#include "poll.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/words.h"
 #include "records/labels.h"
-
-#include <string.h>
 
 #define NUMBER_MAX 200u
 /* What a case with the row's number has in common with it. */

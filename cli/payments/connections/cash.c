@@ -4,8 +4,7 @@
  * applied.  The parts are named after the vendor's id and day, so the ledger itself says what is
  * left to do after a crash or a restore.  A payment that another route has recorded is linked, and
  * never changed from here. */
-#include "poll.h"
-#include "written.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -13,8 +12,6 @@
 #include "records/labels.h"
 #include "workspace/known_payments.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 
 #define BATCH     1024u

@@ -3,8 +3,6 @@
 
 #include "workspace/inside.h"
 
-#include <string.h>
-
 #define SLOT_MAX 32u
 
 static enum tl_status tokens_load(void *host, const char *suffix, struct tl_json **out,

@@ -1,6 +1,6 @@
 /* Stores what the books have beside the figures: each invoice's PDF and payment link, and what the
  * vendor's terms forbid. */
-#include "poll.h"
+#include "private.h"
 
 #include "base/tell.h"
 #include "base/today.h"
@@ -9,8 +9,6 @@
 #include "records/gate_holds.h"
 #include "records/labels.h"
 #include "vault/invoice_fields.h"
-
-#include <string.h>
 
 /* Xero allows 1,000 requests a day, and a document takes two. */
 #define BUSY_MAX  20

@@ -1,13 +1,10 @@
 /* Brings the mirror up to date, and reads again what the pages left in doubt. */
-#include "poll.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "import/runs.h"
 #include "records/labels.h"
-#include "workspace/inside.h"
 #include "workspace/same_payment.h"
-
-#include <string.h>
 
 #define ROUNDS   4u
 #define KEY_TEXT 110u

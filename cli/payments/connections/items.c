@@ -1,14 +1,10 @@
 /* Gives a poll's rows to reconcile as a list of open items. */
-#include "poll.h"
-#include "written.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "reconcile/plan.h"
 #include "records/labels.h"
 #include "workspace/same_payment.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define TEXT_MAX   200u
 #define LINES_MAX  500u

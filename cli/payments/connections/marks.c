@@ -2,12 +2,9 @@
  *
  * A mark is "T", twelve digits for the payment, two for the turn, and five that only the member's
  * key gives.  So we know our marks even when a restore has lost their payments. */
-#include "outbox.h"
+#include "private.h"
 
 #include "records/labels.h"
-#include "records/sightings.h"
-
-#include <string.h>
 
 #define STEM  (TL_OUTBOX_STEM_TEXT - 1u)
 #define BODY  (STEM + 2u)

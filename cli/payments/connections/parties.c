@@ -1,14 +1,12 @@
 /* Gives each customer of the books one key for good, and follows merges.
  *
  * Holds, links and the customer's record go by that key, so it outlasts a new name or number. */
-#include "poll.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "records/customers.h"
 #include "records/labels.h"
 #include "records/links.h"
-
-#include <string.h>
 
 #define NAME_MAX_BYTES 200u
 #define DEPTH_MAX      8u

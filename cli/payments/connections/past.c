@@ -10,8 +10,6 @@
 
 #include "tl/past_books.h"
 
-#include <string.h>
-
 #define PAST_DAYS 730
 
 /* Objects by the vendor's id.  A record may come again, and the later one counts. */

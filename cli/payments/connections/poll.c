@@ -1,8 +1,5 @@
 /* Polls one connection: reads its books, records what has changed, and notes how that went. */
-#include "poll.h"
-
-#include "balance.h"
-#include "written.h"
+#include "private.h"
 
 #include "autopay/started_payments.h"
 #include "base/tell.h"
@@ -11,13 +8,10 @@
 #include "records/gate_holds.h"
 #include "records/labels.h"
 #include "records/restores.h"
-#include "records/sightings.h"
 #include "workspace/follow.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <inttypes.h>
-#include <string.h>
 #include <sys/file.h>
 #include <unistd.h>
 

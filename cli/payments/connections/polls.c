@@ -1,6 +1,5 @@
 /* The operations that poll: one or all connections, and the invoices of a step that is near. */
-#include "balance.h"
-#include "poll.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -8,8 +7,6 @@
 #include "records/labels.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
-
-#include <string.h>
 
 /* A step can stay due for days, and each look is a request. */
 #define RECHECK_S 10800

@@ -1,11 +1,9 @@
 /* Loads the rows that a poll records, and finds them again. */
-#include "poll.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/words.h"
 #include "records/labels.h"
-
-#include <string.h>
 
 #define MERGES_MAX 16u
 #define CLEAN_MAX  4096u

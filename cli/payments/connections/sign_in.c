@@ -8,8 +8,6 @@
 
 #include "tl/connection_list.h"
 
-#include <string.h>
-
 #define REDIRECT "http://localhost:8765/"
 
 static const struct tl_column columns[] = {TL_COLUMN("next", "next", PROSE, .in = TL_IN_TABLE),

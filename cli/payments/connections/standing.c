@@ -1,7 +1,5 @@
 /* Lists, shows and removes connections, and leaves polls to the routine. */
-#include "balance.h"
-#include "outbox.h"
-#include "poll.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/moment.h"
@@ -13,8 +11,6 @@
 #include "tl/connection_list.h"
 
 #include <fcntl.h>
-#include <inttypes.h>
-#include <string.h>
 #include <sys/file.h>
 #include <unistd.h>
 

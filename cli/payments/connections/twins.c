@@ -1,16 +1,12 @@
 /* Sets aside the records of the books that may repeat a row of the outbox, until a person answers:
  * a bookkeeper's copy of its payment, or a charge that books its return.  The reading side treats
  * the books as if they lacked these, so the money counts once, whichever came first. */
-#include "outbox.h"
-#include "poll.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "gate/own_holds.h"
 #include "records/connection_holds.h"
 #include "records/labels.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 /* Ids are unique only within a kind, so books_marked has a charge under this prefix. */
 #define CHARGE   "charge "

@@ -2,16 +2,12 @@
  *
  * The mirror keeps such a record as it was last read, or lacks it.  The slot "unreadable" has each
  * in its stored form, under a key such as "invoice 17". */
-#include "poll.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "records/connection_holds.h"
 #include "records/labels.h"
-#include "workspace/inside.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define SLOT       "unreadable"
 #define KEY_TEXT   120u

@@ -1,14 +1,11 @@
 /* The operations on writing: which accounts take the payments, and a person's answers. */
-#include "outbox.h"
-#include "poll.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "base/mem.h"
 #include "records/labels.h"
-#include "records/sightings.h"
 #include "result/emit.h"
 
-#include <string.h>
 #include <strings.h>
 #include <unistd.h>
 

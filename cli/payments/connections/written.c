@@ -1,11 +1,8 @@
 /* Tells the reading side which payments of the books are ours, and which of ours they lack. */
-#include "outbox.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "records/labels.h"
-#include "workspace/inside.h"
-
-#include <string.h>
 
 /* A payment stays ours when the bookkeeper edits its reference.  "": it is not ours. */
 static void stem_find(const struct tl_mirror *mirror, const struct tl_books_record *payment,

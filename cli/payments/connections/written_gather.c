@@ -1,15 +1,10 @@
 /* Keeps a row of the outbox for each payment that the ledger has on a connection's invoice. */
-#include "outbox.h"
-#include "poll.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "records/labels.h"
-#include "records/sightings.h"
 
 #include "tl/stored_values.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define NAME_TEXT (TL_EXT_REF_MAX + 1u)
 

@@ -2,16 +2,13 @@
  *
  * A step compares what the ledger wants with what the mirror has, so it can be repeated after any
  * failure.  What a request shows goes into the mirror, and the next poll records it. */
-#include "outbox.h"
-#include "poll.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
 #include "gate/gate.h"
 #include "records/labels.h"
 #include "records/restores.h"
-
-#include <string.h>
 
 /* No vendor still works on a request after so long. */
 #define FLIGHT_S 3600

@@ -6,8 +6,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 /* Where Nacha's corrected data has each part, counted from 1; 0: it has none. */
 static const struct layout {
     const char *code;

@@ -7,9 +7,6 @@
 
 #include "tl/file.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define TEXT_BYTES 1024u
 #define NAME_LEAST 5u  /* letters that identify somebody */
 #define NAME_MOST  15u /* that every bank shows */

@@ -11,8 +11,6 @@
 
 #include "tl/return_codes.h"
 
-#include <string.h>
-
 #define RETURN_WORDS "RETURN|RETD|RTN|CHARGEBACK|REVERSAL|RUCKLAST|RUECKLAST|STORNO|IMPAYE|REJET"
 #define RETURN_DAYS  400            /* SEPA: 13 months for a debit without a mandate */
 #define PROMPT_DAYS  9              /* five banking days, within which all but refunds come */

@@ -6,9 +6,6 @@
 #include "base/mem.h"
 #include "workspace/same_payment.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define SUMS 3u
 #define OWN_WORDS                                                                                  \
     "ACH SETTLEMENT|ACH ORIGINATION|ACH BATCH|ACH OFFSET|ACH COLLECTION|DIRECT DEBIT|RETRY PYMT|"  \

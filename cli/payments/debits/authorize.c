@@ -14,7 +14,6 @@
 #include "tl/facets.h"
 #include "tl/file.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define SEPARATORS " \t\r\n,;/"

@@ -2,9 +2,8 @@
 #define _DEFAULT_SOURCE /* realpath */
 #include "autopay/forecast.h"
 #include "autopay/started_payments.h"
-#include "files.h"
 #include "notes.h"
-#include "rows.h"
+#include "private.h"
 #include "settle.h"
 
 #include "autopay/overtaken.h"

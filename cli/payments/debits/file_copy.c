@@ -1,12 +1,11 @@
 /* Gives a written debit file to someone who cannot reach its folder. */
-#include "files.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/debits.h"
 
 #include <fnmatch.h>
-#include <string.h>
 
 #define BEFORE_ID  "debits-0000-00-00-"
 #define NAME_BYTES 48u

@@ -1,5 +1,5 @@
 /* Stores a debit file's content, and then writes it. */
-#include "files.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "gate/gate.h"
@@ -8,8 +8,6 @@
 #include "tl/clock.h"
 #include "tl/file.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <time.h>
 
 #define FILE_BYTES_MAX (256u << 20)

@@ -1,5 +1,5 @@
 /* Lists debits and return rates, and cancels debits. */
-#include "rows.h"
+#include "private.h"
 #include "settle.h"
 
 #include "actions/act.h"
@@ -9,8 +9,6 @@
 
 #include "tl/debits.h"
 #include "tl/return_codes.h"
-
-#include <string.h>
 
 #define RATE_DAYS 60
 

@@ -1,11 +1,10 @@
 /* What the two formats of debit files share. */
-#include "order.h"
+#include "private.h"
 
 #include "tl/check.h"
 #include "tl/file.h"
 
 #include <stdarg.h>
-#include <string.h>
 
 size_t tl_order_batch(const struct tl_order *order, size_t from, int64_t *sum_minor)
 {

@@ -1,11 +1,7 @@
 /* Writes debits as a NACHA file: records of 94 characters, in blocks of ten. */
-#include "order.h"
+#include "private.h"
 
 #include "tl/check.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define LINE_BYTES 96u /* with CR LF */
 #define HASH_WRAP  INT64_C(10000000000)

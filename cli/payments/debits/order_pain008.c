@@ -1,6 +1,6 @@
 /* Writes debits as a SEPA file, ISO 20022 pain.008.001.08.  No text needs escaping: see
  * tl_scheme_text. */
-#include "order.h"
+#include "private.h"
 
 #include "base/money_text.h"
 

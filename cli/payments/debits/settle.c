@@ -3,7 +3,7 @@
 
 #include "autopay/doubts.h"
 #include "autopay/started_payments.h"
-#include "files.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -16,8 +16,6 @@
 
 #include "tl/contract.h"
 #include "tl/return_codes.h"
-
-#include <string.h>
 
 /* These are looked at again each time: a restore may have taken their entries off the ledger, or a
  * person may have reversed one. */

@@ -1,11 +1,9 @@
 /* Judges the bank's own date. */
-#include "bank_date.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "base/holidays.h"
 #include "base/today.h"
-
-#include <string.h>
 
 #define DAY_S      86400
 #define DAYS_MAX   400

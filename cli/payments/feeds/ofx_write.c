@@ -1,5 +1,5 @@
 /* Writes the OFX elements that the register reads. */
-#include "ofx_write.h"
+#include "private.h"
 
 #include "base/decimal.h"
 

@@ -1,11 +1,9 @@
 /* Sets up an SFTP feed: the key, the pinned host key, and a first sign-in. */
-#include "sftp.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "http/ssh_key.h"
 #include "result/emit.h"
-
-#include <string.h>
 
 #define SCHEME      "sftp://"
 #define PREFIX      "SHA256:"

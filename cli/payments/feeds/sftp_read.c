@@ -2,16 +2,13 @@
  *
  * feed->taken has `files`: {key of the name: {size, changed_s, seen_s, line, done}} for what the
  * server lists, `contents`: {key of the content: its day}, `ends_lines` and `file_days`. */
-#include "bank_date.h"
-#include "sftp.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
 #include "drop_folder/drop_folder.h"
 
 #include <fnmatch.h>
-#include <stdlib.h>
-#include <string.h>
 #include <time.h>
 
 #define FILE_MAX      (64u << 20)

@@ -1,5 +1,5 @@
 /* Claims a SimpleFIN token, and asks for accounts within the daily limit. */
-#include "simplefin.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -7,8 +7,6 @@
 #include "http/http_client.h"
 
 #include "tl/base64.h"
-
-#include <string.h>
 
 #define SLOT_REQUESTS "requests"
 #define REQUESTS_MAX  24u

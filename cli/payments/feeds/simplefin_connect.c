@@ -1,13 +1,11 @@
 /* Sets up a SimpleFIN feed: the access, and the accounts to read. */
-#include "simplefin.h"
+#include "private.h"
 
 #include "bank/bank_session.h"
 #include "base/mem.h"
 #include "base/tell.h"
 #include "connectors/exact_json.h"
 #include "result/emit.h"
-
-#include <string.h>
 
 #define NUMBER_MAX 34u
 

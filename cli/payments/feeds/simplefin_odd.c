@@ -3,15 +3,12 @@
  * Money that went out holds nothing, and a receipt holds the invoices that it names.  Any other
  * receipt may be anybody's, so the feed then fails after it has delivered the rest.  Each is kept
  * as {text, debts, day}, under a key of its id. */
-#include "simplefin.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/labels.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define DIGITS     "0123456789"
 #define WORD_MAX   40u

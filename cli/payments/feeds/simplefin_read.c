@@ -4,18 +4,12 @@
  * repeat.  feed->taken has `accounts`: {number: {read_on, ids: {key of the id: {day, amount}}}},
  * and `changed`, the last receipt that the bank altered, with `changed_on`.  An account also has
  * `dated_on` and `balance`, a key of it, as last read; and `redates`: its date moves without it. */
-#include "bank_date.h"
-#include "ofx_write.h"
-#include "simplefin.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/today.h"
 #include "connectors/exact_json.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define DAY_S        INT64_C(86400)
 #define POLL_S       7200 /* half of the day's requests stay for people */

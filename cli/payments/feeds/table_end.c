@@ -1,9 +1,7 @@
 /* Tells whether a table ends in the middle of a row. */
-#include "sftp.h"
+#include "private.h"
 
 #include "bank_files/reading.h"
-
-#include <string.h>
 
 #define HEAD_BYTES 4096u
 

@@ -12,9 +12,6 @@
 #include "records/labels.h"
 #include "remittance/incoming.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-
 #define NAMED_MAX 10u /* in warnings; one more counts the rest */
 
 /* What the last row had that the debtor has paid to an agency.  A row does not tell that any more,

@@ -19,9 +19,6 @@
 #include "tl/loss.h"
 #include "tl/write_off.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define BATCH 1024u
 
 /* ---- entries ---- */

@@ -8,9 +8,6 @@
 #include "import/people_texts.h"
 #include "records/billed_to.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define PARTS 2u /* TL_BILLED_EMAIL and TL_BILLED_POSTAL, by their bits */
 
 static const char *const steps[] = {

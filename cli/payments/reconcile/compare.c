@@ -8,8 +8,6 @@
 
 #include "tl/loss.h"
 
-#include <string.h>
-
 bool tl_list_debt_differs(const struct tl_list_debt *debt)
 {
     return debt->difference.kind <= TL_CHANGE_CAUGHT_UP;

@@ -8,9 +8,6 @@
 #include "base/mem.h"
 #include "base/tell.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define MOVES_NAMED 50u
 
 static struct tl_list_customer customer_from(const struct tl_reconcile *r,

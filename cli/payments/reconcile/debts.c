@@ -7,9 +7,6 @@
 #include "records/links.h"
 #include "records/schedules.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 static char *text_new(struct tl_bytes text)
 {
     uint8_t memory[TL_VAULT_VALUE_MAX];

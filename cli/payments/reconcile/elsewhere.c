@@ -7,9 +7,6 @@
 #include "base/mem.h"
 #include "records/payers.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 /* The most amounts of one customer that are tried in all combinations. */
 #define COMBINED_MAX 12u
 

@@ -6,8 +6,6 @@
 #include "gate/own_holds.h"
 #include "workspace/fee_twin.h"
 
-#include <stdio.h>
-
 static const char owed_twice[] = "the books bill the customer for just the amount of this debt's "
                                  "late fee, so it may be owed twice";
 

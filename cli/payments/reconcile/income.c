@@ -14,9 +14,6 @@
 #include "records/links.h"
 #include "records/payers.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 /* How far a row's date may be from the payment's, if the amounts are equal and if they are not. */
 #define EQUAL_DAYS 45
 #define OTHER_DAYS 3

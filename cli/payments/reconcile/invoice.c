@@ -17,8 +17,6 @@
 #include "workspace/locks.h"
 #include "workspace/schedule_moves.h"
 
-#include <string.h>
-
 /* Composing letters can make a text three times as long. */
 #define CLEAN_BYTES (3u * TL_INVOICE_TEXT_MAX)
 

@@ -12,9 +12,6 @@
 #include "records/payers.h"
 #include "records/sightings.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 /* The most combinations of a customer's overpayments that are tried for one row. */
 #define TRIES_MAX 4096u
 

@@ -12,7 +12,6 @@
 
 #include "tl/contract.h"
 
-#include <string.h>
 #include <sys/stat.h>
 #include <time.h>
 

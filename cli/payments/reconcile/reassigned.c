@@ -15,8 +15,6 @@
 #include "records/links.h"
 #include "records/moves.h"
 
-#include <string.h>
-
 #define MOVE "move" /* the subject of a hold */
 
 static bool is_same(const char *a, const char *b)

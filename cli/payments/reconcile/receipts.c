@@ -6,9 +6,6 @@
 #include "records/labels.h"
 #include "records/register.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 struct receipt_counter {
     const struct tl_reconcile *r;
     char last[TL_ITEM_ID + 1u]; /* the entry that was counted last */

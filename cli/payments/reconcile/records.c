@@ -10,10 +10,6 @@
 #include "people/recipient.h"
 #include "workspace/follow.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define COPIES_A_STEP 131072u
 #define OF_ADDRESS                                                                                 \
     (TL_DETAIL(POSTAL) | TL_DETAIL(EMAIL) | TL_DETAIL(PHONE) | TL_DETAIL(LANGUAGE) |               \

@@ -6,9 +6,6 @@
 #include "base/money_text.h"
 #include "result/emit.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define NOT_CSV (TL_IN_TABLE | TL_IN_JSON)
 
 static const struct tl_column summary_columns[] = {

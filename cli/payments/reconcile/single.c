@@ -14,7 +14,6 @@
 #include "workspace/customer_holds.h"
 
 #include <stdarg.h>
-#include <string.h>
 
 /* ---- opening ---- */
 

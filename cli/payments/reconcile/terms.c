@@ -10,8 +10,6 @@
 
 #include "tl/policy.h"
 
-#include <string.h>
-
 #define LAG_DAYS     7u
 #define LAG_DAYS_MAX 365u
 #define USD          840u

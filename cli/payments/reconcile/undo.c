@@ -16,10 +16,6 @@
 
 #include "tl/check.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define BATCH 1024u
 
 static const struct tl_column run_columns[] = {

@@ -10,9 +10,6 @@
 #include "tl/check.h"
 #include "tl/listing.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 /* An entry of the case.  Its body is decoded when it is needed. */
 struct past {
     uint64_t leaf;

@@ -8,11 +8,6 @@
 #include "records/connection_holds.h"
 #include "records/moves.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define RUN "run "
 
 /* A higher amount or an earlier due date leaves us asking for too little, which harms nobody. */

@@ -1,7 +1,7 @@
 /* Looks for a dropped file in this machine's folder, and then among those that the routine lists.
  */
-#include "dropped_folder.h"
 #include "dropped_relay.h"
+#include "private.h"
 
 #include "drop_folder/drop_folder.h"
 #include "records/routine.h"

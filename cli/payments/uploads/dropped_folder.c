@@ -1,5 +1,5 @@
 /* Finds the dropped files that need a person, reads their notes, and closes them. */
-#include "dropped_folder.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -10,8 +10,6 @@
 #include "tl/entry.h"
 
 #include <fcntl.h>
-#include <inttypes.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 

@@ -1,14 +1,12 @@
 /* Both ends of the tasks.  A task's value is the file's key, a space, and a note or a hash. */
 #include "dropped_relay.h"
 
-#include "dropped_folder.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "records/items.h"
 #include "settings/forms.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define LIST             ((struct tl_item_name){"dropped files", ""})
 #define COPY(key)        ((struct tl_item_name){"dropped file", key})

@@ -1,5 +1,5 @@
 /* Turns an upload's options into a request, and runs it as a plan or for good. */
-#include "job.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -9,14 +9,10 @@
 #include "workspace/inside.h"
 
 #include "tl/bank.h"
-#include "tl/dropped.h"
 #include "tl/entry.h"
 #include "tl/file.h"
 #include "tl/reconcile.h"
 #include "tl/runs.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define OPTION_BYTES_MAX 300u
 #define MESSAGES_MAX     200u

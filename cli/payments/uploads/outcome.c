@@ -1,10 +1,9 @@
 /* Keeps a result, with its long list on disk, and gives it back a page at a time. */
-#include "outcome.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/spool.h"
 
-#include <string.h>
 #include <unistd.h>
 
 static bool is_problem(const struct tl_json *row)

@@ -1,11 +1,9 @@
 /* Keeps the copies of uploads: one item lists them all, and each has items for its large parts. */
-#include "upload.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/spool.h"
 #include "base/today.h"
-
-#include <string.h>
 
 #define LIST ((struct tl_item_name){"uploads", ""})
 /* Another server may hold an upload's turn for a moment, to see whether it is free. */

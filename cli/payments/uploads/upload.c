@@ -1,5 +1,5 @@
 /* Frees and describes one upload. */
-#include "upload.h"
+#include "private.h"
 
 #include "base/mem.h"
 

@@ -1,6 +1,6 @@
 /* Keeps uploads for their owners.  One thread plans them and another records them, so a long plan
  * delays no confirmation, and no two uploads are recorded at once. */
-#include "upload.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/spool.h"
@@ -15,8 +15,6 @@
 
 #include <pthread.h>
 #include <signal.h>
-#include <string.h>
-#include <time.h>
 
 #define DAY_S          86400u
 #define TURN_WAIT_MS   30000u

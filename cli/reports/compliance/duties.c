@@ -11,8 +11,6 @@
 
 #include "tl/law.h"
 
-#include <string.h>
-
 #define SOON_DAYS 7
 #define YEAR_DAYS 365
 

@@ -8,9 +8,6 @@
 #include "tokens/tables.h"
 #include "workspace/find_case.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define DAY_S    86400
 #define ID_BYTES 16u
 

@@ -1,5 +1,5 @@
 /* Stores due dates and customers when a month closes. */
-#include "closed_terms.h"
+#include "private.h"
 
 #include "closed.h"
 #include "day_balances.h"

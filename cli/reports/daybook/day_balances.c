@@ -5,9 +5,6 @@
 
 #include "base/mem.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 /* A debt that has had another customer since.  It owns what `item` points to. */
 struct moved {
     struct tl_receivable item;

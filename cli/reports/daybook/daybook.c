@@ -10,9 +10,6 @@
 
 #include "tl/entry.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 enum tl_status tl_daybook_open_on(struct tl_daybook *daybook, struct tl_workspace *ws,
                                   struct tl_casebook *book, struct tl_why *why)
 {

@@ -1,7 +1,7 @@
 /* Closes and reopens months. */
 #include "closed.h"
 
-#include "closed_terms.h"
+#include "private.h"
 #include "unexplained.h"
 
 #include "base/mem.h"

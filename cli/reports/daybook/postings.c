@@ -1,13 +1,11 @@
 /* Reads the member's postings, and says what each is to an accountant. */
 #include "postings.h"
 
-#include "routes.h"
+#include "private.h"
 
 #include "book/posting.h"
 
 #include "tl/stored_values.h"
-
-#include <string.h>
 
 #define OURS "c.party <> 0 AND g.member IN (c.owner, c.holder)"
 /* A key with the audit right sees all cases, so it needs a sign that one was the member's. */

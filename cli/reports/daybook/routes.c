@@ -1,13 +1,9 @@
 /* Sums up the sightings of each payment. */
-#include "routes.h"
+#include "private.h"
 
 #include "base/fnv.h"
 #include "base/mem.h"
 #include "records/sightings.h"
-
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 /* One sighting, on one case. */
 struct row {

@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <stdio.h>
-
 struct unexplained_reader {
     int64_t sign;
     tl_unexplained_visit *visit;

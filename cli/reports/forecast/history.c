@@ -3,9 +3,6 @@
 
 #include "base/mem.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 struct tl_case_place {
     struct tl_id id;
     uint32_t debt;

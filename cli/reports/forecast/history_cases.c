@@ -9,9 +9,6 @@
 #include "records/links.h"
 #include "workspace/position.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define SELF "(SELECT member FROM progress)"
 
 /* ---- debts ---- */

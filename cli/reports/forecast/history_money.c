@@ -5,9 +5,6 @@
 #include "learn/numbers.h"
 #include "records/mirror.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 /* A debt counts as paid if no more than this share of what cleared it was not money. */
 #define REST_ONE_IN 20
 

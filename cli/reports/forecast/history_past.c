@@ -4,9 +4,6 @@
 #include "base/mem.h"
 #include "records/past_invoices.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 /* A list can be this much older than the day on which it is loaded. */
 #define LIST_AGE_DAYS 14
 

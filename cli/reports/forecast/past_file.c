@@ -11,9 +11,6 @@
 #include "records/predictions.h"
 #include "workspace/inside.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define NAMELESS_TEXT 40u
 #define DOLLARS       840
 

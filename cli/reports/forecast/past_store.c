@@ -6,10 +6,6 @@
 #include "base/tell.h"
 #include "workspace/inside.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 /* Rows in one transaction, so that other writers get their turn. */
 #define BATCH 2000u
 

@@ -5,8 +5,6 @@
 #include "records/predictions.h"
 
 #include <math.h>
-#include <stdio.h>
-#include <string.h>
 
 /* Rows in one transaction.  They are computed before it begins, so the sender never waits long. */
 #define BATCH 256u

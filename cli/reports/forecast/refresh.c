@@ -8,8 +8,6 @@
 #include "records/predictions.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 #define MODEL_DAYS 7
 /* A payment can be recorded, or returned, this long after its week. */
 #define SETTLING_DAYS 60

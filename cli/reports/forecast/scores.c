@@ -8,9 +8,6 @@
 #include "workspace/inside.h"
 #include "workspace/parties.h"
 
-#include <stdio.h>
-#include <string.h>
-
 static const struct tl_column score_columns[] = {
     TL_COLUMN("case", "account", CASE, .rank = 1),
     TL_COLUMN("number", "number", TEXT, .in = TL_IN_DATA),

@@ -6,7 +6,6 @@
 #include "result/emit.h"
 
 #include <math.h>
-#include <stdio.h>
 
 #define PAST_WEEKS 26
 

@@ -1,5 +1,5 @@
 /* The arithmetic of the cash forecast. */
-#include "cash.h"
+#include "private.h"
 
 #include <math.h>
 #include <stdlib.h>

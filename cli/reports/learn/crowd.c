@@ -1,5 +1,5 @@
 /* Summarizes everyone's latest payments. */
-#include "crowd.h"
+#include "private.h"
 
 #include "numbers.h"
 

@@ -1,5 +1,5 @@
 /* From daily hazards to days and chances. */
-#include "curve.h"
+#include "private.h"
 
 #include "numbers.h"
 

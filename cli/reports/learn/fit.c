@@ -1,14 +1,11 @@
 /* Fits on episodes.  An episode follows a debt from one day, with what was known on that day, as a
  * prediction does.  One begins when the debt is recorded, when its curve ends, and after a fact. */
-#include "fit.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "numbers.h"
-#include "solver.h"
 
 #include <math.h>
-#include <stdlib.h>
-#include <string.h>
 
 enum {
     WINDOW_DAYS = 728,

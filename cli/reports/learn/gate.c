@@ -1,12 +1,10 @@
 /* Measures each method, and the interval of the model's gain by resampling groups. */
-#include "gate.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "numbers.h"
 
 #include <math.h>
-#include <stdlib.h>
-#include <string.h>
 
 enum { RESAMPLES = 400, GROUPS_MIN = 4, CASES_MIN = 12 };
 

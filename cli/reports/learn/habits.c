@@ -1,5 +1,5 @@
 /* A customer's recent payments, its record, and whether its habits got worse. */
-#include "habits.h"
+#include "private.h"
 
 #include "numbers.h"
 

@@ -1,12 +1,10 @@
 /* Copies and indexes a history. */
-#include "history.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "numbers.h"
 
 #include "tl/check.h"
-
-#include <stdlib.h>
 
 struct sort_key {
     uint64_t major;

@@ -11,9 +11,6 @@
 #include "intake/column.h"
 #include "intake/table.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 enum column { ISSUED, DUE, PAID, AMOUNT, CUSTOMER, COLUMNS };
 /* A date's day or month comes first; an amount has a decimal point or comma. */
 enum { WAYS = 2, BOTH_WAYS = 3, DECIMALS = 6, CLEAN_SIZE = 1024 };

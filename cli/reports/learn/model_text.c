@@ -1,14 +1,11 @@
 /* A model as text: a first line with the version, then one named line of whole numbers for each
  * part.  Fractions are in billionths, so that no locale or rounding can change them. */
 #include "base/mem.h"
-#include "model.h"
+#include "private.h"
 
 #include "tl/hash.h"
 
 #include <math.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define FIRST_LINE "tallystick payment model 1"
 #define UNIT       1e9

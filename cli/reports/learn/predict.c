@@ -1,8 +1,6 @@
 /* Predictions, each by the method that the gate chose for it. */
-#include "gate.h"
-#include "model.h"
 #include "numbers.h"
-#include "reasons.h"
+#include "private.h"
 
 #include <math.h>
 

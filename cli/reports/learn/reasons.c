@@ -1,6 +1,6 @@
 /* Each reason is a true statement about the debt or its customer.  The model's are ordered by how
  * far their features move the odds, on the expected day, from those of a typical payment. */
-#include "reasons.h"
+#include "private.h"
 
 #include "numbers.h"
 

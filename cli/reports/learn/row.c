@@ -1,5 +1,5 @@
 /* Computes the features. */
-#include "row.h"
+#include "private.h"
 
 #include "numbers.h"
 
@@ -10,7 +10,7 @@
 #define STRAY_HAZARD 0.02
 /* Everyone's payments count as this many of the customer's own. */
 #define CROWD_WEIGHT 0.6
-/* The values of bins (row.h). */
+/* The values of bins. */
 #define TIMING_VALUE 0.4
 #define TRAIT_VALUE  0.3
 #define DETAIL_VALUE 0.2

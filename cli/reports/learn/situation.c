@@ -1,5 +1,5 @@
 /* Projects a customer's past payments onto one debt. */
-#include "situation.h"
+#include "private.h"
 
 #include "numbers.h"
 

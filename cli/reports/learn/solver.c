@@ -1,5 +1,5 @@
 /* The adapter to LIBLINEAR, which it loads on first use: it brings BLAS and the C++ library. */
-#include "solver.h"
+#include "private.h"
 
 #include "base/mem.h"
 
@@ -7,7 +7,6 @@
 
 #include <linear.h>
 #include <pthread.h>
-#include <string.h>
 
 static struct {
     __typeof__(train) *train;

@@ -1,5 +1,5 @@
 /* Smooths in two passes, so that the time does not depend on the kernel's width. */
-#include "spread.h"
+#include "private.h"
 
 #include <math.h>
 #include <string.h>

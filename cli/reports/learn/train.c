@@ -1,11 +1,9 @@
 /* Replays the last weeks with each method, lets the gate choose, and fits on everything. */
 #include "base/mem.h"
-#include "gate.h"
-#include "model.h"
 #include "numbers.h"
+#include "private.h"
 
 #include <math.h>
-#include <stdlib.h>
 
 enum {
     PERIOD_WEEKS = 4,      /* that share a fit, and are resampled together for cash */

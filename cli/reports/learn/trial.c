@@ -2,8 +2,8 @@
 #include "trial.h"
 
 #include "base/mem.h"
-#include "curve.h"
 #include "numbers.h"
+#include "private.h"
 
 enum { REFIT_DAYS = 28 };
 

@@ -1,10 +1,7 @@
 /* The export as an operation: reads its inputs, chooses the source, and answers. */
 #include "tl/bureaus.h"
 
-#include "metro2_lines.h"
-#include "metro2_people.h"
-#include "metro2_record.h"
-#include "metro2_unknown.h"
+#include "private.h"
 
 #include "tl/file.h"
 
@@ -19,10 +16,6 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 #include "workspace/outgoing_guard.h"
-
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
 
 static const struct tl_column columns[] = {
     TL_COLUMN("record", "record", NUMBER),

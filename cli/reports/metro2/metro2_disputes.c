@@ -12,9 +12,6 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-#include <stdio.h>
-#include <string.h>
-
 static const struct tl_column columns[] = {
     TL_COLUMN("control", "control", TEXT, .rank = 1),
     TL_COLUMN("case", "case", CASE, .rank = 1),

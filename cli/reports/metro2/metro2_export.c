@@ -1,8 +1,7 @@
 /* Keeps the leaves that tradelines rest on, and writes the file. */
-#include "metro2_export.h"
 #include "metro2_history.h"
-#include "metro2_months.h"
 #include "metro2_words.h"
+#include "private.h"
 
 #include "tl/hash.h"
 #include "tl/merkle.h"
@@ -12,9 +11,6 @@
 #include "workspace/creditor.h"
 
 #include <stdarg.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 /* ---- gathering --------------------------------------------------------- */
 

@@ -1,7 +1,7 @@
 /* metro2_export.h -- a cycle's file for the bureaus, while it is made.
  *
- * metro2_lines.h chooses the tradelines and fills in what the ledger knows.  The rest comes from
- * the profile and the side file (metro2_side.h), and people from the vault (metro2_people.h).
+ * private.h chooses the tradelines and fills in what the ledger knows.  The rest comes from
+ * the profile and the side file (metro2_side.h), and people from the vault.
  * A tradeline whose person is not known, or that does not fit, is left out and
  * told; nothing is guessed.
  *
@@ -78,7 +78,7 @@ struct tl_metro2_line {
     char changed[96]; /* fields that say what was given in other letters */
     uint64_t number;  /* of the record in the file, from 1 */
     struct tl_hash record_hash; /* salted */
-    /* From the facts (metro2_facts.h): */
+    /* From the facts: */
     char *case_record; /* until they are read; NULL: they change nothing.  Owned */
     size_t case_bytes;
     uint8_t kind;     /* enum tl_debt_kind */

@@ -1,14 +1,11 @@
 /* Joins a tradeline's case with the facts in the vault and the side file, and judges the result. */
-#include "metro2_facts.h"
-#include "metro2_standard.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "client/names.h"
 #include "facts/facts.h"
 #include "show/outlook.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 /* The side file may give these, and metro2_people.c says which field is missing. */
 #define OF_PEOPLE (1u << TL_BLOCKER_IDENTITY)

@@ -5,9 +5,6 @@
 #include "base/mem.h"
 #include "base/tell.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 enum tl_status tl_metro2_file_open(struct tl_metro2_file *file, const char *path,
                                    const struct tl_listener *listener, struct tl_why *why)
 {

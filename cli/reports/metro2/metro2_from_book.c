@@ -1,6 +1,6 @@
 /* A cycle's cases from the member's reporting database.  The node adds what the database does not
  * keep: the leaves' bytes, and the answers of the compliance rules. */
-#include "metro2_lines.h"
+#include "private.h"
 
 #include "tl/tradeline.h"
 
@@ -10,8 +10,6 @@
 #include "book/table.h"
 #include "client/names.h"
 #include "client/requests.h"
-
-#include <string.h>
 
 struct account_reader {
     struct tl_metro2_export *export;

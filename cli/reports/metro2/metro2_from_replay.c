@@ -1,9 +1,7 @@
 /* A cycle's cases from a replay of the whole ledger, which is audited on the way. */
-#include "metro2_lines.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 struct account_replay {
     struct tl_metro2_export *export;

@@ -12,10 +12,6 @@
 
 #include "tl/facets.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define DAYS_BACK  740
 #define CODE_MAX   32u
 #define CODE_CHARS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_."

@@ -1,8 +1,6 @@
 /* Reads payments, answers and reports out of a case's leaves. */
 #include "metro2_history.h"
 
-#include <string.h>
-
 const struct tl_metro2_leaf *tl_metro2_export_leaves(const struct tl_metro2_export *export,
                                                      const struct tl_id *id, size_t *count)
 {

@@ -1,8 +1,7 @@
 /* Decides for each case whether the file reports it, deletes it or skips it. */
-#include "metro2_lines.h"
-#include "metro2_facts.h"
 #include "metro2_history.h"
 #include "metro2_words.h"
+#include "private.h"
 
 #include "tl/bureaus.h"
 #include "tl/check.h"
@@ -11,9 +10,6 @@
 
 #include "base/mem.h"
 #include "facts/facts.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define SHOWN(text) (int)(text).len, (const char *)(text).ptr
 #define PAID        "13 61 62 63 64 65"

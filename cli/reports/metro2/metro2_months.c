@@ -1,9 +1,7 @@
 /* Reads corrections of the payment history, and applies them. */
-#include "metro2_months.h"
+#include "private.h"
 
 #include "tl/entry.h"
-
-#include <string.h>
 
 #define MONTHS ((int32_t)TL_METRO2_PHP_MONTHS)
 

@@ -1,10 +1,7 @@
 /* Skips tradelines whose account number would reach the wrong account at the bureaus. */
-#include "metro2_lines.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 size_t tl_metro2_dropped(const struct tl_metro2_export *export)
 {

@@ -1,8 +1,6 @@
 /* Fills in a tradeline's person from vault and side file, and says which fields are missing. */
-#include "metro2_people.h"
-#include "metro2_lines.h"
-#include "metro2_standard.h"
 #include "metro2_words.h"
+#include "private.h"
 
 #include "tl/bureaus.h"
 #include "tl/check.h"
@@ -16,9 +14,7 @@
 #include "workspace/creditor.h"
 #include "workspace/inside.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
-#include <string.h>
 
 #define SAID_MAX 512u
 

@@ -1,15 +1,11 @@
 /* Saves a cycle's file with its list of sources, and records its tradelines on the ledger. */
-#include "metro2_record.h"
+#include "private.h"
 
 #include "tl/file.h"
 #include "tl/file_stream.h"
 
 #include "base/tell.h"
 #include "client/faults.h"
-
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
 
 /* ---- files ------------------------------------------------------------- */
 

@@ -1,12 +1,11 @@
 /* Reads a furnisher's profile (YAML) and side file (CSV) by the table of Metro 2 fields. */
 #include "metro2_side.h"
-#include "metro2_months.h"
 #include "metro2_words.h"
+#include "private.h"
 #include "workspace/map.h"
 
 #include "tl/check.h"
 #include "tl/file.h"
-#include "tl/vault_record.h"
 
 #include "base/mem.h"
 #include "intake/column.h"
@@ -15,8 +14,6 @@
 #include "mapping/case_name.h"
 #include "mapping/map.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 
 /* ---- fields by name ---------------------------------------------------- */

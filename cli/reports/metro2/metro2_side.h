@@ -2,7 +2,7 @@
  *
  * Names, addresses, numbers and birthdays of people never stand on a ledger, and
  * some fields of an account are the furnisher's own.  People come from the
- * furnisher's vault (metro2_people.h); two documents give the rest:
+ * furnisher's vault; two documents give the rest:
  *
  *   profile    YAML, once per furnisher: who reports, the header, the account's
  *              fixed fields, segments every tradeline gets (K1), names of members,
@@ -13,7 +13,7 @@
  *
  * Both are driven by the table of fields.  What the ledger works out (status,
  * history, balances, dates, the dispute flag) cannot be set, but a base row can
- * correct months of the history (metro2_months.h).  Ownership: the
+ * correct months of the history.  Ownership: the
  * _free functions; one thread.  Failures are said in *why with line and column. */
 #ifndef TL_METRO2_SIDE_H
 #define TL_METRO2_SIDE_H
@@ -40,7 +40,7 @@ struct tl_metro2_profile_file {
     struct tl_yaml doc;
     struct tl_bytes reporter; /* member id */
     bool all;                 /* report what is not delinquent too */
-    bool standard;            /* people are read as metro2_standard.h says */
+    bool standard;            /* people are read as private.h says */
     bool notice_first;        /* no first report before the notice of negative information */
     struct tl_metro2_profile account;
     const struct tl_yaml_node *header;
@@ -66,7 +66,7 @@ struct tl_metro2_side_row {
     size_t order;
     size_t first; /* pair */
     size_t pairs;
-    struct tl_bytes corrections; /* of a base row: metro2_months.h */
+    struct tl_bytes corrections; /* of a base row: private.h */
     const char *wrong;           /* a cell of it cannot be written, and why; NULL: all can */
 };
 

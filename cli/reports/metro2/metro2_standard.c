@@ -1,5 +1,5 @@
 /* Reads a person's usual fields for a tradeline. */
-#include "metro2_standard.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/date_read.h"
@@ -9,8 +9,6 @@
 #include "mapping/intake_facts.h"
 
 #include "tl/basics.h"
-
-#include <string.h>
 
 #define BASE(field) TL_METRO2_BASE_##field
 #define WORDS_MAX   3u

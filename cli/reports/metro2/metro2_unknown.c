@@ -1,7 +1,5 @@
 /* Tradelines with an unknown fact: they wait for an answer, and then for one approval. */
-#include "metro2_unknown.h"
-#include "metro2_facts.h"
-#include "metro2_people.h"
+#include "private.h"
 
 #include "tl/bureaus.h"
 

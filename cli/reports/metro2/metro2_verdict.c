@@ -1,7 +1,5 @@
 /* Sums up the rules that deny a tradeline. */
-#include "metro2_lines.h"
-
-#include <stdio.h>
+#include "private.h"
 
 #define SHOWN(text) (int)(text).len, (const char *)(text).ptr
 

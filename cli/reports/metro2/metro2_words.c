@@ -4,8 +4,6 @@
 #include "tl/basics.h"
 #include "tl/codec.h"
 
-#include <string.h>
-
 /* ---- letters ----------------------------------------------------------- */
 
 /* What is left of a letter without its marks; '.' is none, or stands in `others`. */

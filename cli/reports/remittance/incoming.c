@@ -1,13 +1,10 @@
 /* Reads the statements of the member's agencies, with their lines. */
 #include "incoming.h"
 
-#include "remittance.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "book/table.h"
-
-#include <stdio.h>
-#include <string.h>
 
 struct remittance_reader {
     struct tl_casebook *book;

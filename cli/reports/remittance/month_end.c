@@ -1,13 +1,10 @@
 /* Selects the statements of one month that the key's member is a side of. */
-#include "remittance.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "base/tell.h"
 
 #include "workspace/parties.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define ANY UINT32_MAX
 

@@ -1,14 +1,11 @@
 /* Records a month's remittance, from either side, and payments of its invoice. */
-#include "remittance.h"
+#include "private.h"
 
 #include "base/decimal.h"
 #include "base/money_text.h"
 #include "base/tell.h"
 #include "client/outcome.h"
 #include "post/checked.h"
-#include "workspace/inside.h"
-
-#include <string.h>
 
 static enum tl_status post(const struct tl_month_end *m, uint16_t type, const void *body)
 {

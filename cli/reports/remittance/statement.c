@@ -1,17 +1,11 @@
 /* A month's remittance statements, with every payment behind them. */
-#include "remittance.h"
+#include "private.h"
 
 #include "base/tell.h"
 #include "client/requests.h"
 #include "report/report.h"
 #include "result/emit.h"
-#include "workspace/inside.h"
 #include "workspace/parties.h"
-
-#include "tl/statement_line.h"
-
-#include <stdio.h>
-#include <string.h>
 
 enum { STATEMENTS, PAYMENTS };
 

@@ -1,5 +1,5 @@
 /* Adds up an agency's trust register and what it owes, and compares both with the bank. */
-#include "trust.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "base/keyed.h"
@@ -10,8 +10,6 @@
 #include "workspace/parties.h"
 
 #include "tl/fcra.h"
-
-#include <string.h>
 
 static const struct tl_column head_columns[] = {
     TL_COLUMN("month", "month", TEXT),

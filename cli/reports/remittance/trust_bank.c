@@ -1,13 +1,10 @@
 /* Finds in the bank register the trust account's balance, and why it differs from the ledger. */
-#include "trust.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "db/db_json.h"
 #include "records/labels.h"
 #include "records/register.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define WEEKEND_DAYS 3 /* a statement may end so long before the month does */
 

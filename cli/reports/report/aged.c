@@ -5,9 +5,6 @@
 
 #include "tl/check.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define DEFAULT_LATE_COLUMNS 4u
 
 static enum tl_status check(const struct tl_bands *bands, struct tl_why *why)

@@ -1,5 +1,5 @@
 /* Fills the table `stood`, from a replayed ledger or from a reporting database. */
-#include "as_of.h"
+#include "private.h"
 
 #include "book/former.h"
 #include "book/made.h"

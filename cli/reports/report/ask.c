@@ -6,10 +6,6 @@
 #include "db/db_json.h"
 #include "result/emit.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define WITHIN_DAYS 30u
 
 /* Puts the views of figures.sql before a question, as common table expressions that hide them.

@@ -7,9 +7,6 @@
 
 #include "tl/statement_line.h"
 
-#include <stdio.h>
-#include <string.h>
-
 void tl_balances_member(const struct tl_balances *balances, uint32_t member,
                         char out[TL_MEMBER_ID_MAX + 1])
 {

@@ -6,9 +6,6 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define NAME_BYTES 128u
 
 struct book_view_lister {

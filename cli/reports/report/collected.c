@@ -1,13 +1,11 @@
 /* Takes the money of closed months out of the view `collected`, and puts the daybook's lines in. */
-#include "collected.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "daybook/daybook.h"
 #include "daybook/postings.h"
 #include "daybook/unexplained.h"
 #include "result/emit.h"
-
-#include <string.h>
 
 static const char *const figures[] = {"payments",
                                       "collected_minor",

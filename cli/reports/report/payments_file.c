@@ -14,8 +14,6 @@
 
 #include "tl/months.h"
 
-#include <string.h>
-
 #define TEXT_MAX   255u /* bytes of a cell; 999 such lines are below QuickBooks' 350 KB */
 #define CURRENCIES 1000u
 

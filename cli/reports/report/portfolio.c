@@ -1,5 +1,5 @@
 /* The portfolio report: adds up a figure's facts, and gives rates and totals. */
-#include "portfolio.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -11,9 +11,6 @@
 
 #include "tl/portfolio.h"
 #include "tl/staff.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define SPAN_DAYS_MAX 36600 /* by week or month, every period has a row */
 

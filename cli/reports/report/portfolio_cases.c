@@ -1,12 +1,10 @@
 /* The cases behind a figure of the portfolio report: the figure's own facts, added up by case. */
-#include "portfolio.h"
+#include "private.h"
 
 #include "db/db_json.h"
 #include "result/emit.h"
 
 #include "tl/portfolio.h"
-
-#include <string.h>
 
 static const struct tl_column case_columns[] = {
     TL_COLUMN("case", "case", CASE, .rank = 1),

@@ -1,6 +1,6 @@
 /* The figures of the portfolio report; docs/reference/reports.md says what they count.  The SQL is
  * for SQLite and PostgreSQL.  Each query reads one table in order and finds the rest by index. */
-#include "portfolio.h"
+#include "private.h"
 
 #include "book/signers.h"
 #include "book/table.h"

@@ -1,12 +1,8 @@
 /* The table of reports, and the check of a request against it. */
-#include "report.h"
 
-#include "portfolio.h"
+#include "private.h"
 
 #include "tl/entry.h"
-
-#include <stdio.h>
-#include <string.h>
 
 static const struct tl_report *const reports[TL_REPORT_KINDS] = {
     [TL_REPORT_AGING] = &tl_report_aging,

@@ -1,7 +1,7 @@
 /* report.h -- the parts of the reports (tl/reports.h).
  *
  * Most reports are a view of the reporting database (book/figures.sql).  What no such database has
- * comes from an audited ledger: the accounts (balances.h), and the cases as of past days (as_of.h).
+ * comes from an audited ledger: the accounts (balances.h), and the cases as of past days.
  */
 #ifndef TL_REPORT_H
 #define TL_REPORT_H

@@ -11,11 +11,6 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define DAYS_MAX    180
 #define BROKEN_MAX  4
 #define RECENT_DAYS 7

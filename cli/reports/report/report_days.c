@@ -1,12 +1,9 @@
 /* Reports on past days: aging as of one day, and roll rates and cure between two. */
-#include "as_of.h"
-#include "report.h"
+#include "private.h"
 
 #include "base/tell.h"
 #include "book/made.h"
 #include "workspace/inside.h"
-
-#include <inttypes.h>
 
 static enum tl_status gather(const struct tl_report_job *job, struct tl_shadow_history *history)
 {

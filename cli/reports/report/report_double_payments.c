@@ -7,10 +7,6 @@
 #include "workspace/inside.h"
 #include "workspace/same_payment.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define NAME_BYTES (TL_EXT_REF_MAX + 1u)
 #define CASE_BYTES (2u * TL_ID_BYTES + 1u)
 

@@ -11,8 +11,6 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 enum tl_status tl_report_receivables(const struct tl_report_job *job, struct tl_casebook **book)
 {
     enum tl_status status = tl_report_no_memory(job);

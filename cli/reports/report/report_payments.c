@@ -8,9 +8,6 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 static const struct tl_column columns[] = {
     TL_COLUMN("day", "day", DATE, .rank = 1),
     TL_COLUMN("invoice", "invoice", TEXT, .rank = 2),

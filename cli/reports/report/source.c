@@ -1,16 +1,11 @@
 /* Chooses what a report reads: the member's reporting database, or a whole ledger. */
 #include "balances.h"
-#include "collected.h"
-#include "report.h"
+#include "private.h"
 
 #include "base/tell.h"
 #include "book/made.h"
 #include "db/db_json.h"
 #include "workspace/inside.h"
-
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
 
 bool tl_report_is_of_past(const struct tl_report_job *job)
 {

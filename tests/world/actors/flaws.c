@@ -3,7 +3,7 @@
  * known_breaches.txt has a line for it. */
 #include "actors.h"
 
-#include "connections/written.h"
+#include "connections/private.h"
 #include "messages/pass.h"
 #include "replace.h"
 

@@ -3,8 +3,7 @@
 
 #include "db/db.h"
 #include "replace.h"
-#include "run/learning.h"
-#include "run/summary.h"
+#include "run/private.h"
 
 #include "tl/sign.h"
 

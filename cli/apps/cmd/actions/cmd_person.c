@@ -5,8 +5,6 @@
 
 #include "tl/consumer.h"
 
-#include <string.h>
-
 #define DEBTOR_OPTION                                                                              \
     {                                                                                              \
         "debtor", "N", "a joint debtor, counted from 1 (default: the first debtor)"                \

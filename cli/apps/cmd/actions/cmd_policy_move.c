@@ -4,7 +4,6 @@
 
 #include "tl/actions.h"
 
-#include <inttypes.h>
 #include <strings.h>
 
 static const struct tl_opt options[] = {{"yes", NULL, "move them without asking"},

@@ -3,8 +3,6 @@
 
 #include "tl/entry.h"
 
-#include <string.h>
-
 const struct tl_hint tl_target_hints[] = {
     {"again", "if this is a second one, add --again, or give it a reference with --ref"},
     {"agency", "for their names, run: tally members"},

@@ -23,10 +23,7 @@
 #include "tl/actions.h"
 #include "tl/settings.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
-#include <stdio.h>
-#include <string.h>
 
 #define POLL_MS      50u
 #define IN_FORCE_MS  60000u

@@ -15,10 +15,6 @@
 #include "tl/policy_yaml.h"
 #include "tl/yaml.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 #define VERSION_KEY "\nversion: "
 
 /* ---- finding ---- */

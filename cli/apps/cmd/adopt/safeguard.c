@@ -12,9 +12,6 @@
 
 #include "tl/keyfile.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define NODE_MS 600000u /* as for any backup */
 #define KEEP    2u      /* each try makes one */
 

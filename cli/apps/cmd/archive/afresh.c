@@ -1,5 +1,5 @@
-/* See afresh.h. */
-#include "afresh.h"
+/* See private.h. */
+#include "private.h"
 
 #include "tl/basics.h"
 #include "tl/memberdir.h"

@@ -1,6 +1,6 @@
 /* Has the disk write every file of an archive, and its directories. */
 #define _XOPEN_SOURCE 700 /* nftw */
-#include "archive_sync.h"
+#include "private.h"
 
 #include "tl/file.h"
 

@@ -1,5 +1,5 @@
-/* Copies each reporting database at one moment.  See backup_books.h. */
-#include "backup_books.h"
+/* Copies each reporting database at one moment.  See private.h. */
+#include "private.h"
 
 #include "call/say.h"
 #include "records/books.h"

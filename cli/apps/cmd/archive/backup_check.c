@@ -1,5 +1,5 @@
-/* Reads a whole store, and compares its state with its buckets.  See backup_check.h. */
-#include "backup_check.h"
+/* Reads a whole store, and compares its state with its buckets.  See private.h. */
+#include "private.h"
 
 #include "tl/hash.h"
 #include "tl/statemap.h"

@@ -1,10 +1,7 @@
 /* Asks for a quiet copy, then reads it file by file.  See backup_make.h. */
 #include "backup_make.h"
 
-#include "backup_books.h"
-#include "backup_check.h"
-#include "backup_records.h"
-#include "backup_settings.h"
+#include "private.h"
 
 #include "base/moment.h"
 #include "call/owner.h"
@@ -13,12 +10,9 @@
 #include "client/requests.h"
 #include "records/copy.h"
 #include "records/takeover.h"
-#include "replay/stopped.h"
 #include "workspace/inside.h"
 
-#include "tl/backup_file.h"
 #include "tl/backup_stage.h"
-#include "tl/config.h"
 #include "tl/memberdir.h"
 #include "tl/records_place.h"
 #include "tl/vault_parts.h"
@@ -26,8 +20,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <stdio.h>
-#include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 

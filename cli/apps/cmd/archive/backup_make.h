@@ -6,7 +6,7 @@
  *   data/NAME         the ledger's store
  *   vault/blobs/HH/NAME, vault/reads.log...
  *   vault-keys        a backup file of its own, to the same key (tl/backup_stage.h)
- *   send/PATH         the settings of the sender and the routine (backup_settings.h)
+ *   send/PATH         the settings of the sender and the routine
  *   genesis.tally     last: without it nothing starts, so what was put back in part does not
  *
  * Never the signer's journal: an old one has forgotten votes (PROTOCOL A.8).

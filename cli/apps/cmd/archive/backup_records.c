@@ -1,11 +1,8 @@
-/* Remembers which records a member had.  See backup_records.h. */
-#include "backup_records.h"
+/* Remembers which records a member had.  See private.h. */
+#include "private.h"
 
 #include "records/lineage.h"
 #include "workspace/recovery.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define MARK_PATH (TL_PATH_MAX + 32u)
 

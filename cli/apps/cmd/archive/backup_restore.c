@@ -1,13 +1,8 @@
-/* Entry by entry, each to its place.  See backup_restore.h. */
+/* Entry by entry, each to its place.  See private.h. */
 #define _DEFAULT_SOURCE /* sync */
-#include "backup_restore.h"
+#include "private.h"
 
-#include "afresh.h"
-#include "backup_books.h"
-#include "backup_records.h"
-#include "backup_settings.h"
 #include "call/say.h"
-#include "copy.h"
 #include "records/copy.h"
 #include "records/restores.h"
 #include "replay/stopped.h"

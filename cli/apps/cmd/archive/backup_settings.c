@@ -1,8 +1,6 @@
 /* Adds the settings to a backup, with the files that they name. */
 #define _DEFAULT_SOURCE /* realpath */
-#include "backup_settings.h"
-
-#include "member_settings.h"
+#include "private.h"
 
 #include "call/say.h"
 #include "intake/yaml_file.h"

@@ -7,9 +7,6 @@
 #include "tl/epoch.h"
 #include "tl/vault_inspect.h"
 
-#include <stdio.h>
-#include <string.h>
-
 struct walk {
     struct tl_backup_vault *vault;
     struct tl_overlay *state;

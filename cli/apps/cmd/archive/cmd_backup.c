@@ -7,17 +7,13 @@
  *
  * A member has its things where its tallyd.conf says, a backup by the names of
  * memberdir.h; the configuration goes along, so each comes back to its place. */
-#include "afresh.h"
-#include "backup_restore.h"
 #include "call/owner.h"
 #include "commands.h"
-#include "copy.h"
+#include "private.h"
 
-#include "tl/config.h"
 #include "tl/memberdir.h"
 #include "tl/tlscert.h"
 
-#include <string.h>
 #include <sys/stat.h>
 
 static const struct tl_opt backup_options[] = {

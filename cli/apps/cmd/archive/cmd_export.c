@@ -10,9 +10,6 @@
 #include "tl/file_stream.h"
 #include "tl/store_mem.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 static const struct tl_opt options[] = {
     {"tiles", "OUT", "write static tiles for a web server, like `tally tiles`"},
     {"archive", "OUT", "write an archive that can be verified without a node"},

@@ -1,9 +1,7 @@
 /* Old bodies of a stopped member's ledger, let go. */
 #include "call/owner.h"
 #include "commands.h"
-#include "prune_run.h"
-
-#include <stdint.h>
+#include "private.h"
 
 #define KEEP_BLOCKS 2000
 

@@ -13,7 +13,6 @@
 
 #include <fcntl.h>
 #include <libgen.h>
-#include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>

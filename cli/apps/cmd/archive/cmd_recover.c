@@ -1,13 +1,11 @@
 /* The operator decides how to go on after the member's records were lost. */
-#include "backup_restore.h"
 #include "commands.h"
+#include "private.h"
 
 #include "call/say.h"
 #include "messages/stop_link.h"
 #include "records/waiting_stops.h"
 #include "workspace/recovery.h"
-
-#include <string.h>
 
 static const struct tl_opt options[] = {
     {"from", "BACKUP", "take the records from this encrypted backup; the ledger stays as it is"},

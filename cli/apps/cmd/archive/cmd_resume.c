@@ -9,9 +9,6 @@
 #include "tl/config.h"
 #include "tl/memberdir.h"
 
-#include <stdio.h>
-#include <string.h>
-
 static const struct tl_opt options[] = {
     {"rebuild", NULL, "set the ledger aside and fetch it again from the other members"},
     TL_OPT_END};

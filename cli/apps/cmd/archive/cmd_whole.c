@@ -1,13 +1,8 @@
 /* Backups of a member that runs: its key, the backup, and whether it is whole. */
 #include "backup_make.h"
-#include "backup_restore.h"
 #include "commands.h"
+#include "private.h"
 #include "workspace/inside.h"
-
-#include "tl/backup_file.h"
-
-#include <inttypes.h>
-#include <stdio.h>
 
 /* So many people's data is linked, file by file, before the node answers. */
 #define NODE_MS 600000u

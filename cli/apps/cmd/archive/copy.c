@@ -1,13 +1,11 @@
 /* A file at a time, synced; the directory last. */
-#include "copy.h"
+#include "private.h"
 
 #include "base/write_all.h"
 
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 

@@ -1,14 +1,12 @@
 /* Walks the YAML files of a member's directory, and the files that they name. */
-#include "member_settings.h"
+#include "private.h"
 
 #include "intake/yaml_file.h"
 
 #include "tl/basics.h"
-#include "tl/file.h"
 
 #include <dirent.h>
 #include <fnmatch.h>
-#include <string.h>
 
 #define KEY_TEXT   160u
 #define FILES_DEEP 2u /* send.yaml names a mapping, and that names its salt */

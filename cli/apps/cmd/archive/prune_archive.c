@@ -1,7 +1,6 @@
 /* Holds an archive to its own sums, to a cosigned checkpoint, and to the log and headers of
  * the ledger that is to be pruned. */
-#include "prune_archive.h"
-#include "archive_sync.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "publish.h"
@@ -11,9 +10,6 @@
 #include "tl/log.h"
 
 #include <errno.h>
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
 
 /* The root of this ledger's log when it had so many leaves. */
 static enum tl_status root_at(struct tl_chain *chain, uint64_t size, struct tl_hash *root)

@@ -1,14 +1,11 @@
 /* Lists the leaves and heights that pruning spares: cases under a legal hold, and people whose
  * erasure was ordered. */
-#include "prune_held.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/contract.h"
 #include "tl/vault.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 /* Cases that may have to stay are found in scans and looked at after them: a store
  * lends nothing across calls. */

@@ -1,18 +1,11 @@
 /* Prunes a stopped member's ledger in an order that can be cut off at any moment. */
-#include "prune_run.h"
+#include "private.h"
 
 #include "base/mem.h"
-#include "prune_archive.h"
-#include "prune_held.h"
-#include "replay/stopped.h"
 
-#include "tl/config.h"
 #include "tl/keys.h"
-#include "tl/prune.h"
 
 #include <dirent.h>
-#include <inttypes.h>
-#include <string.h>
 #include <sys/stat.h>
 
 #define BLOCKS_PER_BATCH 2000u

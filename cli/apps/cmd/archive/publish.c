@@ -5,12 +5,11 @@
 #include "client/checkpoint_ask.h"
 #include "client/epoch_policy.h"
 #include "client/epochs.h"
+#include "private.h"
 #include "replay/fetch.h"
-#include "verify_source.h"
 #include "workspace/inside.h"
 
 #include "tl/check.h"
-#include "tl/config.h"
 #include "tl/export.h"
 #include "tl/file_stream.h"
 #include "tl/hash.h"
@@ -19,9 +18,6 @@
 #include "tl/tiles.h"
 
 #include <errno.h>
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
 #include <time.h>
 
 #define COSIGN_TRIES 50u /* of 100 ms: members cosign soon after finality, not at once */

@@ -12,8 +12,6 @@
 #include "tl/tiles.h"
 
 #include <errno.h>
-#include <stdio.h>
-#include <string.h>
 
 #define SUMS_MAX ((size_t)256 << 20)
 #define SUM_TEXT (2u * TL_HASH_BYTES)

@@ -1,19 +1,14 @@
 /* Reads two exports or receipts, verifies their signatures, and looks for members that signed
  * both sides of a contradiction. */
-#include "blame.h"
+#include "private.h"
 
 #include "tl/check.h"
 #include "tl/entry.h"
 #include "tl/export.h"
 #include "tl/file_stream.h"
-#include "tl/receipt.h"
 
 #include "base/mem.h"
 #include "call/say.h"
-
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 /* One block of a story, without its envelopes; bytes are owned. */
 struct step {

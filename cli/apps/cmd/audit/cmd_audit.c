@@ -1,10 +1,7 @@
 /* Is a ledger what it claims to be?  Answered from files alone. */
-#include "audit_run.h"
 #include "commands.h"
-#include "follow.h"
 #include "members/genesis_make.h"
-
-#include <inttypes.h>
+#include "private.h"
 
 static const struct tl_opt options[] = {
     {"memory", "MIB", "memory for the replayed state (default: 1024)"},

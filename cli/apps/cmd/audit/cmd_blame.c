@@ -1,6 +1,6 @@
 /* Who told two stories of one ledger, from files alone. */
-#include "blame.h"
 #include "commands.h"
+#include "private.h"
 #include "workspace/inside.h"
 
 static const struct tl_column columns[] = {TL_COLUMN("member", "member", MEMBER),

@@ -1,14 +1,12 @@
 /* Members that contradicted themselves: what is on record, and what waits for it. */
-#include "blame.h"
 #include "client/names.h"
 #include "client/requests.h"
 #include "commands.h"
+#include "private.h"
 #include "show/show.h"
 #include "workspace/inside.h"
 
 #include "tl/entry.h"
-
-#include <stdlib.h>
 
 static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 

@@ -2,8 +2,6 @@
 #include "audit_run.h"
 #include "commands.h"
 
-#include <string.h>
-
 static const struct tl_opt options[] = {
     {"from", "DIR", "start after the last block of this stopped node or replica"},
     {"memory", "MIB", "memory for the replayed state (default: 1024)"},

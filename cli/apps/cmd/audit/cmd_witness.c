@@ -4,13 +4,10 @@
 #include "commands.h"
 #include "http/http_client.h"
 #include "http_server.h"
-#include "witness_dir.h"
+#include "private.h"
 #include "workspace/inside.h"
 
-#include <inttypes.h>
 #include <signal.h>
-#include <stdio.h>
-#include <string.h>
 #include <strings.h>
 #include <time.h>
 

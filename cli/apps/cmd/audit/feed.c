@@ -1,6 +1,6 @@
 /* Fetches a node's blocks for an auditor's replica, and compares what the node shows with what it
  * showed before: forks and rollbacks are found here. */
-#include "feed.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "call/say.h"
@@ -11,9 +11,6 @@
 #include "tl/check.h"
 #include "tl/keys.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
 #include <time.h>
 
 #define PAGE_BLOCKS     256u

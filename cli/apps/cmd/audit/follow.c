@@ -1,24 +1,18 @@
 /* Runs an auditor's replica: replays what the feed brings, signs the position, and keeps evidence
  * when an alarm ends the run. */
-#include "follow.h"
+#include "private.h"
 
-#include "audit_run.h"
 #include "base/mem.h"
 #include "call/say.h"
 #include "client/promises.h"
 #include "client/requests.h"
-#include "feed.h"
-#include "follow_dir.h"
 #include "receipt/breach.h"
 #include "workspace/inside.h"
 
 #include "tl/books.h"
 #include "tl/contract.h"
 
-#include <inttypes.h>
 #include <signal.h>
-#include <stdio.h>
-#include <string.h>
 
 /* Set by SIGINT and SIGTERM; a signal handler can be told in no other way. */
 static volatile sig_atomic_t stop_asked;

@@ -1,14 +1,11 @@
 /* Opens, reads and writes the files of an auditor's replica. */
-#include "follow_dir.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "call/say.h"
 
 #include "tl/check.h"
 #include "tl/memberdir.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define AUDITOR "auditor"
 

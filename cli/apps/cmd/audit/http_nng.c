@@ -7,7 +7,6 @@
 #include <nng/nng.h>
 #include <nng/supplemental/http/http.h>
 #include <nng/supplemental/util/platform.h>
-#include <string.h>
 
 static enum tl_status failed(struct tl_why *why, int error, const char *url)
 {

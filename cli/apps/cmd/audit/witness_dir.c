@@ -1,13 +1,10 @@
 /* Keeps a witness's memory on disk, and cosigns a checkpoint when it continues the last one. */
-#include "witness_dir.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/check.h"
 #include "tl/hash.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #define MACHINE_FAILED 500u
 

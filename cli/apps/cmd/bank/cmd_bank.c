@@ -5,8 +5,6 @@
 
 #include "tl/bank.h"
 
-#include <string.h>
-
 static const struct tl_hint hints[] = {
     {"accept", "download the file again; if its entries are right, add --accept"},
     {"account", "give --account only with a file that names none"},

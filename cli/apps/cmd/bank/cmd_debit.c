@@ -5,7 +5,6 @@
 #include "tl/debits.h"
 #include "tl/file.h"
 
-#include <string.h>
 #include <unistd.h>
 
 static const struct tl_hint hints[] = {

@@ -4,9 +4,6 @@
 
 #include "workspace/inside.h"
 
-#include <stdio.h>
-#include <string.h>
-
 enum tl_status tl_cmd_words(const struct tl_call *call, size_t least, size_t most, const char *what)
 {
     if (call->args.words >= least && call->args.words <= most)

@@ -9,9 +9,6 @@
 #include "tl/yaml.h"
 
 #include <errno.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 #define MACHINE "/etc/tallystick"

@@ -7,8 +7,6 @@
 #include "tl/file.h"
 #include "tl/input_limits.h"
 
-#include <string.h>
-
 enum tl_status tl_opt_when(const struct tl_args *args, struct tl_when *when)
 {
     struct tl_moment moment;

@@ -5,8 +5,6 @@
 
 #include "tl/basics.h"
 
-#include <stdio.h>
-#include <string.h>
 #include <unistd.h>
 
 #define A_FILE "maps/road-traffic-fines.yaml"

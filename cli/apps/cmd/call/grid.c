@@ -2,15 +2,12 @@
 #include "grid.h"
 
 #include "base/mem.h"
+#include "private.h"
 #include "say.h"
-#include "screen.h"
 
 #include "tl/check.h"
 #include "workspace/find_case.h"
 
-#include <stdint.h>
-#include <stdio.h>
-#include <string.h>
 #include <unistd.h>
 
 #define GAP        2u

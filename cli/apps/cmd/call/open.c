@@ -3,11 +3,8 @@
 #include "context.h"
 
 #include "base/mem.h"
+#include "private.h"
 #include "say.h"
-#include "table.h"
-
-#include <stdio.h>
-#include <stdlib.h>
 
 /* By the XDG base directories, which ignore a relative path. */
 static const char *data_dir(char out[TL_PATH_MAX])

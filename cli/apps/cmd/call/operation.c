@@ -8,8 +8,6 @@
 #include "tl/file.h"
 #include <ctype.h>
 
-#include <string.h>
-
 #define SEE_HELP "see the command's --help"
 
 static const struct tl_param *param_of(const struct tl_cmd *cmd, const char *name)

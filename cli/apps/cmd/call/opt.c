@@ -8,10 +8,6 @@
 #include "tl/basics.h"
 
 #include <errno.h>
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 const struct tl_opt tl_opt_common[] = {
     {"help", NULL, "show this help and exit"},

@@ -1,8 +1,8 @@
 /* Chooses the writer for standard output. */
 #include "out.h"
 
+#include "private.h"
 #include "say.h"
-#include "table.h"
 
 static struct tl_sink *writer(const struct tl_out *out, const char *temp_dir)
 {

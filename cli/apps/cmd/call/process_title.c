@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 /* Where the part begins that may be secret, or NULL. */
 static char *secret_in(char *arg)
 {

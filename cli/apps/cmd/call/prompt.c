@@ -3,8 +3,6 @@
 
 #include "base/words.h"
 
-#include <stdio.h>
-#include <string.h>
 #include <unistd.h>
 
 bool tl_ask_can(void)

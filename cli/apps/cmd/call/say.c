@@ -3,13 +3,10 @@
 
 #include "base/mem.h"
 #include "base/shown.h"
-#include "screen.h"
+#include "private.h"
 #include "tl/json.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 static struct {

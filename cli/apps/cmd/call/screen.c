@@ -1,10 +1,6 @@
 /* Asks how wide the terminal is, and breaks talk between words. */
-#include "screen.h"
+#include "private.h"
 
-#include <stdint.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
 

@@ -1,5 +1,5 @@
 /* Prints the sections of a result as tables and pairs. */
-#include "table.h"
+#include "private.h"
 
 #include "grid.h"
 
@@ -12,7 +12,6 @@
 #include "tl/file_stream.h"
 
 #include <errno.h>
-#include <string.h>
 
 #define IN_MEMORY_BYTES (1u << 20)
 

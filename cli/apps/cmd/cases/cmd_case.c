@@ -5,7 +5,6 @@
 #include "tl/cases.h"
 
 #include <errno.h>
-#include <stdlib.h>
 
 static const struct tl_opt options[] = {TL_OPT_MAP, TL_OPT_TO, TL_OPT_END};
 static const struct tl_opt why_options[] = {TL_OPT_MAP, TL_PAST_OPTIONS, TL_OPT_END};

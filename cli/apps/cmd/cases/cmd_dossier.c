@@ -7,7 +7,6 @@
 #include "tl/file_stream.h"
 #include "tl/input_limits.h"
 
-#include <string.h>
 #include <sys/stat.h>
 
 static const struct tl_opt options[] = {

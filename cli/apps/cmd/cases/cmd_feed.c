@@ -4,9 +4,6 @@
 #include "tl/api.h"
 #include "tl/feed.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define WAIT_S_MAX 86400
 
 static const struct tl_opt options[] = {

@@ -5,8 +5,6 @@
 #include "tl/file.h"
 #include "tl/operations.h"
 
-#include <stdlib.h>
-
 const struct tl_cmd tl_cmd_file_list = {
     .name = "file list",
     .usage = "[--find TEXT] [--purpose WORD]",

@@ -11,8 +11,6 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-#include <stdio.h>
-
 /* The key's own member and others, or one of them: cases of the one in custody of the
  * other, whichever way. */
 struct between {

@@ -18,9 +18,6 @@
 #include "tl/store_mem.h"
 
 #include <errno.h>
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 static const struct tl_opt options[] = {

@@ -7,11 +7,6 @@
 #include "import/scan.h"
 #include "workspace/inside.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 /* The last recorded batch of the fines log took penalties up to 2012-05-30; a
  * hand-off after a later one is nothing the records could confirm. */
 #define LAST_PENALTY "2012-05-30"

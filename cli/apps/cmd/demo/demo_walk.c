@@ -4,11 +4,6 @@
 #include "base/mem.h"
 #include "client/decisions.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 /* The ten steps a debt can go; the ninth is no stage but a furnished tradeline. */
 static const struct {
     const char *name;

@@ -10,8 +10,6 @@
 #include <errno.h>
 #include <libgen.h>
 #include <stdarg.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 
 #define STATES     (TL_DOCTOR_FAILED + 1u)

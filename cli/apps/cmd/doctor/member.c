@@ -13,8 +13,6 @@
 #include "tl/connection_list.h"
 #include "tl/health.h"
 
-#include <inttypes.h>
-#include <string.h>
 #include <sys/statvfs.h>
 
 #define HOUR_S       3600

@@ -6,8 +6,6 @@
 #include "tl/import.h"
 #include "tl/limits.h"
 
-#include <string.h>
-
 static const struct tl_opt options[] = {
     {"map", "FILE", "the mapping that says what the rows mean (docs/reference/mapping.md)"},
     {"quarantine", "FILE",

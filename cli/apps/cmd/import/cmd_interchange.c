@@ -6,9 +6,6 @@
 
 #include "tl/input_limits.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 static const struct tl_opt options[] = {
     {"record", "KIND",
      "the record type, such as CPAY or 30 (default: the first known type in the file)"},

@@ -5,8 +5,6 @@
 #include "tl/entry.h"
 #include "tl/post.h"
 
-#include <string.h>
-
 static const struct tl_opt options[] = {
     {"amount", "CENTS", "the amount paid, in minor units"},
     {"date", "DATE", "the day it was received"},

@@ -7,9 +7,6 @@
 
 #include "tl/reconcile.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 static const struct tl_opt options[] = {
     {"yes", NULL, "record without asking"},
     {"dry-run", NULL, "show the differences, but record nothing"},

@@ -5,9 +5,6 @@
 
 #include "tl/runs.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 static const struct tl_opt list_options[] = {TL_OPT_END};
 static const struct tl_opt undo_options[] = {
     {"yes", NULL, "record without asking"},

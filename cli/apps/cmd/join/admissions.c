@@ -10,8 +10,6 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define COPY         "admissions"
 #define SUFFIX       ".json"

@@ -1,10 +1,7 @@
 /* A directory on its way to being a member's has a marker, which names the ledger and the member.
  * While it is MAKING, nobody else knows the keys, so they may be made again. */
-#include "arrival.h"
+#include "private.h"
 
-#include "caller.h"
-#include "reach.h"
-#include "reception.h"
 #include "roster.h"
 
 #include "base/mem.h"
@@ -19,7 +16,6 @@
 #include "tl/hash.h"
 #include "tl/keyfile.h"
 
-#include <string.h>
 #include <unistd.h>
 
 #define MAKING       "joining.new"

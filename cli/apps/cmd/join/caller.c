@@ -1,9 +1,7 @@
-#include "caller.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "http/http_client.h"
-
-#include <string.h>
 
 #define CALL_MS 10000u
 

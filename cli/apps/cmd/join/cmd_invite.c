@@ -1,16 +1,13 @@
 /* A member's side of joining: it invites, sees who waits, and approves. */
-#include "follow.h"
 #include "invite.h"
 #include "newcomers.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "base/today.h"
-#include "call/owner.h"
 #include "commands.h"
 #include "settings/checks.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define ROUTINE_TRIES   30
 #define ROUTINE_WAIT_MS 100u

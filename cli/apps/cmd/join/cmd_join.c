@@ -1,6 +1,5 @@
 /* A new machine becomes a member in one command. */
-#include "arrival.h"
-#include "reach.h"
+#include "private.h"
 #include "roster.h"
 
 #include "base/tree.h"
@@ -11,8 +10,6 @@
 #include "setup/member_context.h"
 #include "setup/node_child.h"
 #include "setup/routine.h"
-
-#include <string.h>
 
 #define FINISHED   "joined" /* a file: the first admin has a link */
 #define NAME_SPACE 64u      /* for the names of the files in the directory */

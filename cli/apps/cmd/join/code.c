@@ -9,7 +9,6 @@
 #include "tl/vault_box.h"
 
 #include <ctype.h>
-#include <string.h>
 
 #define SCHEME    "tally:"
 #define NAME_SET  "abcdefghijklmnopqrstuvwxyz0123456789-"

@@ -1,7 +1,5 @@
-#include "follow.h"
+#include "private.h"
 
-#include "reach.h"
-#include "reception.h"
 #include "roster.h"
 
 #include "base/mem.h"
@@ -12,8 +10,6 @@
 #include "members/plan_make.h"
 #include "policy/placing.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define QUICK_MS     200u
 #define SLOW_MS      3000u

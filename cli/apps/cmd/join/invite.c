@@ -1,6 +1,6 @@
 #include "invite.h"
 
-#include "reach.h"
+#include "private.h"
 #include "roster.h"
 
 #include "base/mem.h"
@@ -13,11 +13,7 @@
 #include "tl/address.h"
 #include "tl/check.h"
 #include "tl/config.h"
-#include "tl/memberdir.h"
 #include "tl/policy_choice.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define DAY_S         86400
 #define DAYS          7

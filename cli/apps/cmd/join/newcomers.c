@@ -7,9 +7,6 @@
 
 #include "tl/memberdir.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define TEXT  1024u
 #define DAY_S 86400
 

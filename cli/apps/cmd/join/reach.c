@@ -1,17 +1,15 @@
-#include "reach.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "fields/edit.h"
 #include "intake/text.h"
 
 #include "tl/address.h"
-#include "tl/memberdir.h"
 #include "tl/yaml.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
 #include <netdb.h>
-#include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 

@@ -1,13 +1,9 @@
-#include "reception.h"
-
-#include "code.h"
+#include "private.h"
 
 #include "audit/http_server.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "client/nng_start.h"
-
-#include <string.h>
 
 #define CLAIM_HEX 64u
 

@@ -9,8 +9,6 @@
 
 #include "tl/case.h"
 
-#include <string.h>
-
 #define BEHIND_BLOCKS 8u /* on a busy ledger, the news of a block comes before the block */
 
 static bool has_bit(uint32_t bits, uint32_t place)

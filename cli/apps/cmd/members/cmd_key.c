@@ -11,8 +11,6 @@
 #include "tl/memberdir.h"
 #include "tl/watchers.h"
 
-#include <stdio.h>
-#include <string.h>
 #include <unistd.h>
 
 static const struct tl_opt grant_options[] = {

@@ -5,8 +5,6 @@
 #include "tl/memberdir.h"
 #include "tl/watchers.h"
 
-#include <string.h>
-
 static const struct tl_opt options[] = {
     {"member", "ID", "the member's id: a-z 0-9 - . _"},
     {"address", "HOST:PORT", "the address at which other members reach the node"},

@@ -18,9 +18,6 @@
 #include "tl/memberdir.h"
 #include "tl/note.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define CHAIN_BYTES_MAX (16u << 20)
 
 static const struct tl_opt propose_options[] = {

@@ -4,10 +4,9 @@
 #include "client/names.h"
 #include "client/requests.h"
 #include "commands.h"
-#include "contract_status.h"
 #include "genesis_make.h"
+#include "private.h"
 #include "programs.h"
-#include "records_status.h"
 #include "routine_status.h"
 #include "rules_notes.h"
 #include "show/show.h"
@@ -16,9 +15,6 @@
 
 #include "tl/automation.h"
 #include "tl/memberdir.h"
-
-#include <stdio.h>
-#include <string.h>
 
 static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 static const struct tl_opt status_options[] = {

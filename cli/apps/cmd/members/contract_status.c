@@ -1,14 +1,11 @@
 /* Says when the ledger's day ends, and what in the contract needs a person. */
-#include "contract_status.h"
+#include "private.h"
 
 #include "tl/aside.h"
 #include "tl/days.h"
 
 #include "base/moment.h"
 #include "base/today.h"
-
-#include <inttypes.h>
-#include <stdio.h>
 
 static void problem_add(struct tl_json *problems, const char *text, const char *command)
 {

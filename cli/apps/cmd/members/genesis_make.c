@@ -15,7 +15,6 @@
 #include "intake/member_file.h"
 #include "intake/yaml_file.h"
 
-#include <string.h>
 #include <sys/stat.h>
 
 /* The preset dev has a smaller tree: .cmake/tl_test_speed.cmake. */

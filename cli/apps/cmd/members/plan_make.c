@@ -13,8 +13,6 @@
 #include "genesis_make.h"
 #include "intake/member_file.h"
 
-#include <string.h>
-
 #define MEMBER_FILE_BYTES 65536u
 
 struct member_builder {

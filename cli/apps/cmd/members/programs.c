@@ -5,9 +5,6 @@
 
 #include "tl/contract.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* The first release does not say what it is and knows. */
 #define FIRST_PROGRAM      "0.1.0"
 #define FIRST_RULES_OLDEST 12u

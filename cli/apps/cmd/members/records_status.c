@@ -1,5 +1,5 @@
 /* Reports lost records. */
-#include "records_status.h"
+#include "private.h"
 
 #include "workspace/outgoing_guard.h"
 #include "workspace/witness.h"

@@ -8,8 +8,6 @@
 #include "records/routine.h"
 #include "workspace/place.h"
 
-#include <string.h>
-
 static bool has_settings(const struct tl_workspace *ws)
 {
     char path[TL_PATH_MAX];

@@ -11,10 +11,6 @@
 #include "tl/engagements.h"
 #include "tl/policy_choice.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 #define SAFEGUARD "before-new-rules"
 
 /* ---- places ---- */

@@ -4,8 +4,6 @@
 
 #include "base/mem.h"
 
-#include <inttypes.h>
-
 /* Findings are counted to the end and listed up to here. */
 #define LIST_MAX    10000u
 #define RECORDS_MAX 100u

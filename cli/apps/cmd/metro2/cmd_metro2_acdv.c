@@ -16,10 +16,6 @@
 
 #include "tl/bureaus.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 /* With a terminator, cut to fit. */
 static void copy_text(char *out, size_t cap, struct tl_bytes text)
 {

@@ -1,5 +1,5 @@
 /* Reads a change's hash and approves it. */
-#include "approve.h"
+#include "private.h"
 
 #include "client/submit_today.h"
 #include "workspace/inside.h"

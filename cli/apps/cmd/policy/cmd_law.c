@@ -1,19 +1,16 @@
 /* Tables of law: checked, put on the ledger, adopted by the members together, shown. */
-#include "approve.h"
 #include "base/mem.h"
 #include "client/names.h"
 #include "client/requests.h"
 #include "client/submit_today.h"
-#include "commands.h"
 #include "intake/text.h"
+#include "private.h"
 #include "show/outlook.h"
 #include "workspace/inside.h"
 
 #include "tl/case.h"
 #include "tl/law_yaml.h"
 #include "tl/yaml.h"
-
-#include <string.h>
 
 static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 static const struct tl_opt propose_options[] = {

@@ -8,9 +8,6 @@
 
 #include "tl/policy_yaml.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-
 static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 
 static const struct tl_column columns[] = {TL_COLUMN("name", "policy", TEXT),

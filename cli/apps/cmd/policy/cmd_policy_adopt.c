@@ -1,11 +1,10 @@
 /* Policies that the members adopt together: proposing, approving, what is open. */
-#include "approve.h"
 #include "base/mem.h"
 #include "client/names.h"
 #include "client/requests.h"
 #include "client/submit_today.h"
-#include "commands.h"
 #include "policy_send.h"
+#include "private.h"
 #include "workspace/inside.h"
 
 #include "tl/case.h"

@@ -2,14 +2,9 @@
 #include "base/mem.h"
 #include "call/examples.h"
 #include "client/genesis_file.h"
-#include "commands.h"
-#include "policy_diff.h"
 #include "policy_send.h"
+#include "private.h"
 #include "workspace/inside.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 static const struct tl_opt options[] = {
     {"about", "ASPECT",

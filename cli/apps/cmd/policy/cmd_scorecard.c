@@ -3,13 +3,8 @@
 #include "client/business_date.h"
 #include "client/outcome.h"
 #include "client/submit.h"
-#include "commands.h"
-#include "scorecard_file.h"
+#include "private.h"
 #include "workspace/inside.h"
-
-#include "tl/entry.h"
-
-#include <stdio.h>
 
 static const struct tl_opt options[] = {
     {"policy", "NAME", "the policy whose cases it scores"},

@@ -13,10 +13,7 @@
 #include "tl/policy_yaml.h"
 #include "tl/settings.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define SHARE_MAX 10000
 

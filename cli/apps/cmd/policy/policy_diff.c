@@ -1,11 +1,9 @@
 /* Pairs the outcomes of two shadow runs, and lists the cases that differ in one aspect. */
-#include "policy_diff.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "show/show.h"
-
-#include <string.h>
 
 static const char *const aspect_words[] = {"placement", "agency",    "stage",      "charged",
                                            "owed",      "reporting", "charge-off", "decisions"};

@@ -1,12 +1,10 @@
 /* Reads a scorecard from YAML, with the line of whatever is wrong. */
-#include "scorecard_file.h"
+#include "private.h"
 
 #include "tl/case.h"
 #include "tl/yaml.h"
 
 #include "intake/yaml_file.h"
-
-#include <string.h>
 
 struct file_loader {
     struct tl_yaml doc;

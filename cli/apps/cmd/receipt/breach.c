@@ -8,7 +8,6 @@
 #include "tl/case.h"
 #include "tl/contract.h"
 
-#include <string.h>
 #include <time.h>
 
 #define PAGE  32u

@@ -6,9 +6,6 @@
 #include "show/show.h"
 #include "workspace/inside.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 static const struct tl_opt breach_options[] = {
     {"out", "FILE", "where to write the proof (default: PROMISE.breach)"},
     {"to", "MEMBER",

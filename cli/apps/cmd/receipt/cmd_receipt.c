@@ -15,8 +15,6 @@
 #include "tl/file_stream.h"
 #include "tl/note.h"
 
-#include <inttypes.h>
-#include <string.h>
 #include <time.h>
 
 #define SCRATCH_BYTES ((size_t)32 << 20)

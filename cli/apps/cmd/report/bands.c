@@ -1,9 +1,6 @@
 /* Reads the option --bands. */
 #include "bands.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 enum tl_status tl_opt_bands(const struct tl_args *args, struct tl_bands *bands, struct tl_why *why)
 {
     const char *text = tl_opt_value(args, "bands");

@@ -7,8 +7,6 @@
 #include "tl/customers.h"
 #include "tl/file.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 
 #define OPT_NAME                                                                                   \

@@ -7,8 +7,6 @@
 #include "learn/trial.h"
 #include "workspace/inside.h"
 
-#include <stdio.h>
-
 static const struct tl_opt options[] = {
     {"from", "DAY", "predict the invoices issued on or after this day"}, TL_OPT_END};
 

@@ -6,9 +6,6 @@
 
 #include "tl/assistant.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 static const struct tl_column columns[] = {TL_COLUMN("done", "done", PROSE), TL_COLUMN_END};
 static const struct tl_shape shape = {"send.done", "Done", {{.columns = columns}}};
 

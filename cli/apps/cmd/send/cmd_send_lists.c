@@ -5,8 +5,6 @@
 
 #include "tl/messages.h"
 
-#include <string.h>
-
 /* ---- status ---- */
 
 static const struct tl_column status_columns[] = {

@@ -9,8 +9,6 @@
 #include "tl/memberdir.h"
 #include "tl/staff.h"
 
-#include <string.h>
-
 #define MEMBER_BYTES ((size_t)64 << 10)
 
 static const struct tl_opt options[] = {

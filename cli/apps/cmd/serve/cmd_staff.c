@@ -4,8 +4,6 @@
 #include "tl/compliance.h"
 #include "tl/staff.h"
 
-#include <string.h>
-
 #define ROLES   "viewer, clerk, collector, compliance, manager or admin"
 #define THE_WHO "the login or the seat"
 #define OPT_URL                                                                                    \

@@ -3,11 +3,6 @@
 
 #include "base/mem.h"
 
-#include <stdbool.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define HOW                                                                                        \
     "# The agencies below and the offer_placement rules are commented out until agencies join.\n"  \
     "# An invitation adds them on the ledger only. Before you publish this file again,\n"          \

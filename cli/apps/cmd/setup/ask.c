@@ -6,9 +6,6 @@
 #include "call/examples.h"
 
 #include <dirent.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define NAME_MAX_SHOWN 64
 #define POLICIES_MAX   32

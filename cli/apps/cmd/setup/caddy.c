@@ -1,5 +1,5 @@
 /* Writes the sites' files, and takes them back if Caddy refuses them. */
-#include "caddy.h"
+#include "private.h"
 
 #include "machine.h"
 
@@ -10,7 +10,6 @@
 
 #include <fcntl.h>
 #include <libgen.h>
-#include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 

@@ -6,9 +6,6 @@
 #include "db/db.h"
 
 #include <dirent.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 static const struct tl_opt add_options[] = {
     {"dir", "DIR", "use the socket, genesis file and main key of this member directory"},

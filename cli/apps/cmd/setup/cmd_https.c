@@ -1,16 +1,15 @@
 /* tally https: puts the pages and the portal on their host names, behind Caddy. */
-#include "caddy.h"
 #include "commands.h"
 #include "first.h"
 #include "machine.h"
 #include "portal.h"
+#include "private.h"
 
 #include "base/tree.h"
 #include "debtor/portal_key.h"
 #include "workspace/inside.h"
 
 #include <libgen.h>
-#include <string.h>
 #include <unistd.h>
 
 #define PORTAL_PORT    7490u

@@ -16,9 +16,6 @@
 #include "tl/keyfile.h"
 #include "tl/memberdir.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 #include <time.h>
 #include <unistd.h>
 

@@ -7,7 +7,6 @@
 #include "workspace/inside.h"
 
 #include <libgen.h>
-#include <string.h>
 
 static const struct tl_opt options[] = {TL_ROUTINE_OPTIONS, TL_OPT_END};
 

@@ -5,8 +5,6 @@
 
 #include "tl/staff.h"
 
-#include <stdint.h>
-
 #define TL_FIRST_POLICIES_MAX 8u
 
 /* A policy as it will lie in the member's directory. */

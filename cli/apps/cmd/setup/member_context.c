@@ -3,8 +3,6 @@
 #include "base/mem.h"
 #include "call/context.h"
 
-#include <string.h>
-
 /* Of a member that lay here before, and is gone. */
 static enum tl_status context_forget(const struct tl_context *context,
                                      const struct tl_context_places *places,

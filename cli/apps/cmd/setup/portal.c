@@ -3,14 +3,12 @@
 
 #include "first.h"
 #include "machine.h"
-#include "portal_user.h"
+#include "private.h"
 #include "routine.h"
 #include "settings_text.h"
 
 #include "base/mem.h"
 #include "fields/edit.h"
-
-#include <string.h>
 
 #define SETTINGS_BYTES_MAX (1u << 20)
 #define PORT               7490u

@@ -1,6 +1,6 @@
 /* Root works in folders that other users can write to, so it follows no link there. */
 #define _DEFAULT_SOURCE /* getgrouplist */
-#include "portal_user.h"
+#include "private.h"
 
 #include "call/owner.h"
 

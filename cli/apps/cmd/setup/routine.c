@@ -12,8 +12,6 @@
 
 #include "tl/keyfile.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 

@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "fields/edit.h"
 
-#include <stdio.h>
-
 /* `key` has its indentation. */
 static void line(FILE *to, const char *key, const char *value, const char *example)
 {

@@ -11,9 +11,6 @@
 #include "tl/file.h"
 #include "tl/vault.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 static const struct tl_opt request_options[] = {
     {"ground", "WORD", "not_needed, consent, objection, unlawful, obligation or expired"},
     TL_OPT_MAP,

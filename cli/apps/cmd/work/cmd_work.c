@@ -3,7 +3,6 @@
 
 #include "tl/worklist.h"
 
-#include <string.h>
 #include <sys/utsname.h>
 #include <unistd.h>
 

@@ -3,8 +3,6 @@
 
 #include "tl/worklist.h"
 
-#include <string.h>
-
 static const struct tl_opt options[] = {
     {"result", "WORD", "for rows without a result: sent, returned, no_answer, conversation, ..."},
     {"date", "DATE", "for rows without a date (default: the day of their export)"},

@@ -8,8 +8,6 @@
 
 #include "tl/cards.h"
 
-#include <string.h>
-
 #define LISTEN "127.0.0.1:7490"
 
 const char *const tl_portal_languages[TL_PORTAL_LANGUAGES + 1] = {"en", "es", NULL};

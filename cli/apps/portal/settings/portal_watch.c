@@ -5,8 +5,6 @@
 #include "settings/portal_copy.h"
 #include "workspace/inside.h"
 
-#include <string.h>
-
 static bool are_same(const struct tl_json *one, const struct tl_json *other)
 {
     char *texts[] = {tl_json_dump_sorted(one), tl_json_dump_sorted(other)};

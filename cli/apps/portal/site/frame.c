@@ -7,7 +7,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define LANGUAGE_COOKIE "portal_language"

@@ -10,9 +10,6 @@
 
 #include "tl/clock.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define SLOW_MS 1000u
 
 static const struct tl_portal_settings *running;

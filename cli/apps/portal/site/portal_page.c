@@ -5,8 +5,6 @@
 #include "web/words.h"
 #include "wording/phrases.h"
 
-#include <string.h>
-
 #define NUMBER_END 4u
 
 const struct tl_portal_settings *tl_portal_settings(const struct tl_page *page)

@@ -6,8 +6,6 @@
 #include "base/mem.h"
 #include "result/emit.h"
 
-#include <string.h>
-
 static const struct tl_column head[] = {TL_COLUMN("channel", "by", WORD),
                                         TL_COLUMN("step", "what", WORD),
                                         TL_COLUMN("language", "language", WORD),

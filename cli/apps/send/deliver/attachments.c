@@ -8,7 +8,6 @@
 #include "records/messages.h"
 #include "vault/invoice_fields.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define INVOICES_MAX       20u

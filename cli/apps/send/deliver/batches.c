@@ -7,8 +7,6 @@
 
 #include <dirent.h>
 #include <fnmatch.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define BATCH_LETTERS 5000u
 

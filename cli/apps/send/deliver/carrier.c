@@ -9,8 +9,6 @@
 #include "records/devices.h"
 #include "wording/online.h"
 
-#include <string.h>
-
 #define WARNINGS_MAX 10u
 
 /* ---- writing ---- */

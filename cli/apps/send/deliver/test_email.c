@@ -10,8 +10,6 @@
 
 #include "tl/file.h"
 
-#include <inttypes.h>
-
 /* An address in another domain also shows whether the server relays for us. */
 static const char *recipient_of(const struct tl_send_settings *settings)
 {

@@ -1,10 +1,9 @@
 /* Reads a debt's dossier, person, messages and documents. */
-#include "case_file.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "client/names.h"
 #include "messages/journal.h"
-#include "paper/binder.h"
 #include "workspace/creditor.h"
 #include "workspace/inside.h"
 
@@ -12,9 +11,6 @@
 #include "tl/messages.h"
 #include "tl/personal.h"
 #include "tl/suits.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define PURPOSE "suit"
 

@@ -1,5 +1,5 @@
 /* Writes the pages of a referral packet. */
-#include "packet.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "base/money_text.h"
@@ -7,9 +7,7 @@
 #include "paper/pdf.h"
 #include "wording/phrases.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
-#include <string.h>
 
 #define BLANK        "______________________________"
 #define DOSSIER_FILE "dossier.html"

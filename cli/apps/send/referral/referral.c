@@ -1,7 +1,7 @@
 /* Attaches the packet to each debt that is due, and offers the debt to the member's attorney. */
 #include "referral.h"
 
-#include "packet.h"
+#include "private.h"
 
 #include "base/date_read.h"
 #include "base/tell.h"
@@ -18,8 +18,6 @@
 #include "tl/case.h"
 #include "tl/check.h"
 #include "tl/suits.h"
-
-#include <string.h>
 
 #define DUE                                                                                        \
     " FROM deadline d CROSS JOIN progress p JOIN case_now c ON c.case_id = d.case_id"              \

@@ -1,6 +1,5 @@
 /* The job that records risk bands after each refresh of the predictions. */
-#include "jobs.h"
-#include "learning.h"
+#include "private.h"
 
 #include "workspace/risk_bands.h"
 

@@ -1,13 +1,10 @@
 /* Polls each connection to the books when it is due, and reports those that need a person. */
-#include "jobs.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "records/books_outbox.h"
 #include "records/books_reading.h"
 #include "records/outside_clock.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 static void option_add(void *words, const char *name, const struct tl_json *value)
 {

@@ -1,9 +1,6 @@
 /* Takes the changes in their order, and answers each. */
-#include "changes.h"
 
-#include "jobs.h"
-#include "joining.h"
-#include "tasks.h"
+#include "private.h"
 
 #include "mail/domain_check.h"
 #include "mail/login.h"
@@ -21,9 +18,6 @@
 #include "setup/routine.h"
 #include "wording/compose.h"
 #include "workspace/inside.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define ANSWER_WITHIN_S 600
 #define FREE_PORTS_FROM 49152u

@@ -1,5 +1,5 @@
 /* The jobs that are one command each: closing days, matching people, sending, debits, backup. */
-#include "jobs.h"
+#include "private.h"
 
 #include "referral/referral.h"
 
@@ -10,9 +10,6 @@
 #include "workspace/machines.h"
 
 #include "tl/entry.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define REST_S 3600
 

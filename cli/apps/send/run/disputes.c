@@ -1,12 +1,10 @@
 /* Emails the staff before the deadline of a dispute passes. */
-#include "jobs.h"
+#include "private.h"
 
 #include "book/casebook.h"
 #include "workspace/inside.h"
 
 #include "tl/today.h"
-
-#include <inttypes.h>
 
 #define JOB "bureau disputes"
 

@@ -1,5 +1,5 @@
 /* The job that takes an experiment to its verdict. */
-#include "jobs.h"
+#include "private.h"
 
 #include "tl/experiments.h"
 

@@ -2,8 +2,7 @@
  *
  * Every command that reads a file records nothing twice.  So a file that is found claimed after a
  * crash is simply put back and read again. */
-#include "jobs.h"
-#include "take.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "setup/drop_folder.h"
@@ -11,7 +10,6 @@
 
 #include "tl/entry.h"
 
-#include <string.h>
 #include <unistd.h>
 
 #define PAUSED "reminders, charges, debits and credit reports wait"

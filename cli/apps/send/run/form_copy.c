@@ -13,7 +13,6 @@
 #include "tl/memberdir.h"
 
 #include <dirent.h>
-#include <string.h>
 
 #define DEBIT_FILES_MAX 200u
 

@@ -15,9 +15,6 @@
 #include "tl/check.h"
 #include "tl/memberdir.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define KEY_TEXT 80u
 
 const char *tl_portal_key_of(const char *key)

@@ -1,11 +1,10 @@
-#include "joining.h"
+#include "private.h"
 
 #include "join/invite.h"
 #include "policy/placing.h"
 
 #include <fcntl.h>
 #include <signal.h>
-#include <string.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>

@@ -1,9 +1,7 @@
 /* Runs `tally learn` beside the rounds, at a lower priority. */
 #define _DEFAULT_SOURCE /* nice */
 
-#include "learning.h"
-
-#include "jobs.h"
+#include "private.h"
 
 #include "forecast/refresh.h"
 

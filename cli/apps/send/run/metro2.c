@@ -5,16 +5,12 @@
  *
  * A run that was cut off may have recorded an account's last report, which no later run can write
  * again.  So its file is kept until a whole run shows whether the bureaus need it. */
-#include "jobs.h"
-#include "metro2_delivery.h"
+#include "private.h"
 
 #include "base/tree.h"
 
 #include "tl/bureaus.h"
 #include "tl/entry.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 /* Its period is the month of the last file that the routine wrote. */
 #define LAST_FILE "metro2 file"

@@ -1,15 +1,11 @@
 /* Uploads each month's credit reporting file to each bureau's server. */
-#include "metro2_delivery.h"
-
-#include "jobs.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "client/names.h"
 #include "http/sftp_client.h"
 #include "settings/changes.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define NAME_TEXT 120u
 

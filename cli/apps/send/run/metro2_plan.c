@@ -8,8 +8,6 @@
 
 #include "tl/file.h"
 
-#include <string.h>
-
 #define SCHEME      "sftp://"
 #define KEY_PREFIX  "SHA256:"
 #define KEY_DIGITS  43u

@@ -1,13 +1,8 @@
 /* Adds up a week's money by currency, and puts it into words. */
-#include "money_week.h"
-
-#include "round.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "records/books_reading.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
 
 static void add_to(struct tl_json *sums, int64_t currency, const char *key, int64_t more)
 {

@@ -6,8 +6,6 @@
 #include "drop_folder/drop_folder.h"
 #include "mail/email.h"
 
-#include <string.h>
-
 static const struct tl_field_range hours = {0, 23};
 
 static const struct tl_yaml_node *child(const struct tl_fields *fields,

@@ -4,8 +4,6 @@
 #include "mail/domain_check.h"
 #include "mail/server.h"
 
-#include <string.h>
-
 #define WAIT_S 10u
 
 static const char *login_remedy(const struct tl_email_settings *email)

@@ -5,9 +5,6 @@
 #include "setup/machine.h"
 #include "setup/portal.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define WAIT_MS      8000u
 #define DAY_S        86400
 #define RENEW_SOON_S ((int64_t)14 * DAY_S)

@@ -1,8 +1,8 @@
 /* Runs the probes, for the command `doctor` and for the routine. */
 #include "probes.h"
 
-#include "metro2_delivery.h"
 #include "plan.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"

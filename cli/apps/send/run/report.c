@@ -1,6 +1,5 @@
 /* Saves the daily summary and emails it to the staff. */
-#include "jobs.h"
-#include "summary.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -9,9 +8,6 @@
 #include "records/channel_holds.h"
 
 #include "tl/entry.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define UNREAD_S      (7 * 86400)
 #define ALARM_RETRY_S 3600

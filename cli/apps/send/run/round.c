@@ -12,7 +12,6 @@
 #include "tl/entry.h"
 
 #include <stdarg.h>
-#include <string.h>
 #include <time.h>
 
 #define PULSE_SLACK_S 600

@@ -4,10 +4,7 @@
 #include "run.h"
 
 #include "changes.h"
-#include "jobs.h"
-#include "joining.h"
-#include "learning.h"
-#include "summary.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tree.h"
@@ -58,7 +55,7 @@ struct routine {
     uint32_t room_s; /* until email that waits for the server's limit may go, or 0 */
     bool held;       /* by a file of this machine, when the last round ended */
     bool shared;     /* the records are on a server */
-    pid_t follower;  /* joining.h */
+    pid_t follower;  /* private.h */
     struct tl_learner learner;
     struct tl_call *call;
     struct tl_round round;

@@ -1,12 +1,10 @@
 /* Emails the staff once before sending stops, and once when it has. */
-#include "jobs.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "dry_run/stops_ahead.h"
 #include "records/messages.h"
 #include "settings/alerts.h"
-
-#include <string.h>
 
 #define RETRY_S   3600
 #define LASTING_S (2 * 3600)  /* most holds end by themselves within a round or two */

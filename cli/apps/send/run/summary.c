@@ -1,9 +1,5 @@
 /* Writes the daily summary: what failed, what needs a person, what came in and what went out. */
-#include "summary.h"
-
-#include "drop_folder/drop_folder.h"
-#include "jobs.h"
-#include "money_week.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -15,8 +11,6 @@
 #include "tl/experiments.h"
 
 #include <dirent.h>
-#include <inttypes.h>
-#include <string.h>
 #include <time.h>
 
 #define LINES_MAX     40u

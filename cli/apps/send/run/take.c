@@ -1,12 +1,9 @@
 /* Runs the command for a dropped file, and reads its result. */
-#include "take.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include "tl/entry.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 int tl_take_import(const struct tl_run_plan *plan, const struct tl_inbox_file *file)
 {

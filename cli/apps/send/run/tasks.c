@@ -1,9 +1,6 @@
 /* What staff ask the routine to do once: try a server, make a backup, adopt tables. */
-#include "tasks.h"
+#include "private.h"
 
-#include "jobs.h"
-#include "joining.h"
-#include "metro2_delivery.h"
 #include "probes.h"
 
 #include "base/mem.h"
@@ -22,7 +19,6 @@
 #include "tl/state_tables.h"
 
 #include <fcntl.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 

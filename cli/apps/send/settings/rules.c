@@ -7,8 +7,6 @@
 #include "base/words.h"
 #include "work/ways.h"
 
-#include <string.h>
-
 /* No setting widens the hours of 12 CFR 1006.6(b)(1)(i). */
 #define EARLIEST_MIN (8u * 60u)
 #define LATEST_MIN   (21u * 60u)

@@ -9,8 +9,6 @@
 #include "work/ways.h"
 #include "workspace/inside.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <time.h>
 
 #define FILE_BYTES_MAX (1u << 20)

@@ -1,11 +1,10 @@
 /* Gathers a request's arguments from its query or body, and checks them. */
 #include "listings.h"
-#include "steps.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "tokens/guest_tokens.h"
 
-#include <string.h>
 #include <strings.h>
 
 struct argument_collector {

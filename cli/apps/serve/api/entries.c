@@ -1,8 +1,5 @@
 /* Writes raw entries.  They wait in the key's queue, and hold no workspace. */
-#include "entries.h"
-
-#include "entry_schema.h"
-#include "veil.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "client/findings.h"
@@ -11,8 +8,6 @@
 
 #include "tl/limits.h"
 #include "tl/queue.h"
-
-#include <string.h>
 
 #define LIST_MAX 1000
 

@@ -1,5 +1,5 @@
 /* Describes the entries that the API takes, and holds requests to that description. */
-#include "entry_schema.h"
+#include "private.h"
 
 #include "base/number_words.h"
 #include "base/zone_names.h"
@@ -10,7 +10,6 @@
 #include "tl/entry.h"
 
 #include <ctype.h>
-#include <string.h>
 
 #define NAME_TEXT 96u
 

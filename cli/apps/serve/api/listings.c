@@ -8,10 +8,7 @@
 #include "tl/check.h"
 #include "tl/clock.h"
 
-#include <inttypes.h>
 #include <pthread.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define LISTINGS_MAX  256u
 #define OF_TOKEN_MAX  32u

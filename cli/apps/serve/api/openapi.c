@@ -2,7 +2,7 @@
 #include "openapi.h"
 
 #include "listings.h"
-#include "steps.h"
+#include "private.h"
 
 #include "request/describe.h"
 
@@ -10,7 +10,6 @@
 #include "tl/memberdir.h"
 
 #include <ctype.h>
-#include <string.h>
 
 #define NAME_TEXT  96u
 #define PARAMS_MAX 40u

@@ -1,13 +1,10 @@
 /* Runs a route's operation on a workspace of the token's key. */
 #include "listings.h"
-#include "steps.h"
-#include "veil.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "tokens/guest_tokens.h"
 #include "workspace/find_case.h"
-
-#include <stdlib.h>
 
 /* The log of reads names the case by its id: an account number would outlive an erasure. */
 static void note_case(struct tl_api_request *r, struct tl_workspace *ws)

@@ -2,11 +2,9 @@
  *
  * If the server dies between the claim and the reply, the repeat runs again, with the first day and
  * the same reference.  The ledger then drops what it has already. */
-#include "steps.h"
+#include "private.h"
 
 #include "base/mem.h"
-
-#include <string.h>
 
 #define KEY_BYTES_MAX 255u
 

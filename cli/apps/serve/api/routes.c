@@ -1,6 +1,5 @@
 /* The table of routes, and the search in it. */
-#include "entries.h"
-#include "steps.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "operations/input.h"
@@ -12,8 +11,6 @@
 #include "tl/forecast_operations.h"
 #include "tl/guest_work.h"
 #include "tl/hosting.h"
-
-#include <string.h>
 
 static const struct tl_operation openapi = {.name = "get_openapi",
                                             .summary = "Get this document",

@@ -1,8 +1,7 @@
 /* Takes a request through its checks, to its route. */
 #include "site.h"
 
-#include "steps.h"
-#include "veil.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "call/say.h"

@@ -1,5 +1,5 @@
 /* Makes stand-ins for names, and finds the customer of one. */
-#include "stand_ins.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "customer/match.h"
@@ -8,8 +8,6 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 #include "workspace/parties.h"
-
-#include <string.h>
 
 #define PREFIX     "unnamed-"
 #define MARK_BYTES 8u

@@ -1,14 +1,10 @@
 /* Checks the requests and answers of a token without the right `vault`. */
-#include "veil.h"
-
-#include "stand_ins.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "keys/run.h"
 
 #include "tl/entry.h"
-
-#include <string.h>
 
 #define CUSTOMER "customer"
 /* A message quotes at least so much of a name. */

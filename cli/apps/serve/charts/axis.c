@@ -4,8 +4,6 @@
 #include "tl/basics.h"
 
 #include <math.h>
-#include <stdio.h>
-#include <stdlib.h>
 
 static double ten_to(int32_t power)
 {

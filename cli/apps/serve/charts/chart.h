@@ -11,8 +11,6 @@
 
 #include "tl/json.h"
 
-#include <stddef.h>
-
 /* The style sheet's s1 to s4. */
 enum tl_chart_color { TL_CHART_GREEN, TL_CHART_BLUE, TL_CHART_AMBER, TL_CHART_GRAY };
 

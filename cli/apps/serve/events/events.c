@@ -1,16 +1,14 @@
 /* Answers GET /v1/events, as HTTP Feeds defines it. */
 #include "events.h"
 
-#include "senders.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "call/say.h"
 
 #include "tl/clock.h"
 
-#include <inttypes.h>
 #include <stdatomic.h>
-#include <string.h>
 
 #define WAIT_MAX_MS 60000
 #define LOOK_MS     1000u /* how soon a client that has left frees its place */

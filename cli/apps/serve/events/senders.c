@@ -1,13 +1,11 @@
 /* Runs the steps of each webhook until the server stops. */
-#include "senders.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "threads/monitor.h"
 
 #include "tl/file.h"
-
-#include <string.h>
 
 #define STEP_MS    1000u
 #define TIMEOUT_MS 10000u /* of the node; a shutdown may wait that long */

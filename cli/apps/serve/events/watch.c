@@ -1,5 +1,5 @@
 /* Waits for new records on a workspace of its own, and wakes those who wait for them. */
-#include "watch.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "threads/monitor.h"

@@ -5,8 +5,6 @@
 
 #include "tl/guest_work.h"
 
-#include <string.h>
-
 #define ACTIONS_SHOWN 3u /* the others stand under "More" */
 
 /* ---- the list ---- */

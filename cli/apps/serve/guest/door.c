@@ -11,8 +11,6 @@
 #include "tl/hosting.h"
 #include "tl/staff.h"
 
-#include <string.h>
-
 /* False: it has answered. */
 static bool add_terms(struct tl_page *page)
 {

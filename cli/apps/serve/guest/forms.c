@@ -6,8 +6,6 @@
 
 #include "tl/hosting.h"
 
-#include <string.h>
-
 /* These come from the path, the file or the button. */
 #define NOT_TYPED "case month request name preview"
 

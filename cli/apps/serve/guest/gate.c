@@ -11,9 +11,6 @@
 
 #include "tl/party.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 /* No guest has this number.  Acting for it, an unknown code or link fails as a wrong one does. */
 #define NOBODY      TL_PARTY_LAST
 #define REMEMBER_S  (400 * 86400)

@@ -5,8 +5,6 @@
 
 #include "tl/guest_work.h"
 
-#include <string.h>
-
 /* ---- uploads ---- */
 
 static void add_outcome(struct tl_page *page, const struct tl_guest_form *form,

@@ -7,8 +7,6 @@
 
 #include "tl/check.h"
 
-#include <string.h>
-
 struct tl_json *tl_guest_args(struct tl_page *page, const struct tl_operation *operation,
                               const char *names)
 {

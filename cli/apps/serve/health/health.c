@@ -12,9 +12,6 @@
 
 #include "tl/health.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define REQUESTS "tally_http_requests_total"
 #define DURATION "tally_http_request_duration_seconds"
 

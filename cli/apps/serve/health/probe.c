@@ -6,8 +6,6 @@
 
 #include "tl/clock.h"
 
-#include <stdlib.h>
-
 #define FRESH_MS   1000u
 #define TIMEOUT_MS 2000u /* of the node: two of them fit into TL_PROBE_WAIT_MS */
 

@@ -1,5 +1,5 @@
 /* Keeps the list of connections, and ends those that are late or one too many. */
-#include "connections.h"
+#include "private.h"
 
 #include "base/mem.h"
 

@@ -1,13 +1,10 @@
 /* Wraps libmicrohttpd: gathers each request, hands it to the site, and sends the answer. */
-#include "connections.h"
-#include "socket.h"
+#include "private.h"
 
 #include "base/mem.h"
 
 #include <errno.h>
 #include <microhttpd.h>
-#include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 #include <sys/socket.h>
 #include <unistd.h>

@@ -1,12 +1,9 @@
 /* Reads IP:PORT, and listens there. */
-#include "socket.h"
+#include "private.h"
 
 #include "tl/basics.h"
 
 #include <arpa/inet.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 

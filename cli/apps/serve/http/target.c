@@ -5,8 +5,6 @@
 
 #include "tl/hash.h"
 
-#include <string.h>
-
 /* NULL: it is not valid. */
 static struct tl_json *decode(const char *text, size_t len, bool plus_is_space)
 {

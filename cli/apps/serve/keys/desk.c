@@ -7,7 +7,6 @@
 #include "tl/clock.h"
 
 #include <pthread.h>
-#include <string.h>
 
 #define BURST_US  2000000u
 #define GROUP_MAX 512u

@@ -8,7 +8,6 @@
 #include "tl/staff.h"
 
 #include <pthread.h>
-#include <string.h>
 #include <time.h>
 
 /* One person rarely has more pages under way. */

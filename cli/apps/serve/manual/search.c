@@ -6,8 +6,6 @@
 #include "intents/letters.h"
 #include "wording/draft.h"
 
-#include <string.h>
-
 #define WORD_TEXT     40u /* longer words are compared by their beginning */
 #define STEM_MIN      3u
 #define BEGINNING_MIN 4u /* letters that also find the longer words that begin with them */

@@ -4,7 +4,6 @@
 #include "base/mem.h"
 
 #include <fnmatch.h>
-#include <string.h>
 
 const struct tl_help_topic tl_help_topics[] = {
     {"/", "/help/staff/today"},

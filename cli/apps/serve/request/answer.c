@@ -6,7 +6,6 @@
 #include "tl/check.h"
 
 #include <stdarg.h>
-#include <string.h>
 
 static const struct {
     unsigned code;

@@ -5,8 +5,6 @@
 
 #include "tl/check.h"
 
-#include <string.h>
-
 struct tl_json *tl_doc_literal(const char *text)
 {
     char *json = tl_mem_copy(text, strlen(text));

@@ -3,7 +3,6 @@
 
 #include "call/say.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define SECRET_TEXT 128u

@@ -5,7 +5,6 @@
 
 #include "tl/staff.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._"

@@ -3,8 +3,6 @@
 
 #include "serve_keys.def"
 
-#include <string.h>
-
 static void name_read(struct tl_fields *fields, const struct tl_yaml_node *map,
                       const struct tl_webhook_list *list, const char **name)
 {

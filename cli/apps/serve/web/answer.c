@@ -1,5 +1,5 @@
 /* The ways to answer a request for a page. */
-#include "markup.h"
+#include "private.h"
 #include "visit.h"
 #include "words.h"
 
@@ -7,13 +7,10 @@
 #include "base/mem.h"
 #include "call/say.h"
 #include "post/waiting.h"
-#include "wording/draft.h"
 
 #include "tl/check.h"
 
 #include <stdarg.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define HTML      "text/html; charset=utf-8"
 #define HTML_MARK "<!--html-->"

@@ -1,10 +1,8 @@
 /* Keeps, for each client, the time at which it will have all its attempts again. */
-#include "attempts.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "threads/monitor.h"
-
-#include <string.h>
 
 #define CLIENTS_MAX 4096u
 

@@ -8,8 +8,6 @@
 
 #include "tl/clock.h"
 
-#include <string.h>
-
 #define PAUSE_MS 5000u
 #define FIRST_MS 45000u /* longer than a node that is down takes to fail */
 #define AWAKE_MS (UINT64_C(4) * 24u * 60u * 60u * 1000u) /* over a long weekend */

@@ -3,8 +3,6 @@
 
 #include "result/emit.h"
 
-#include <string.h>
-
 struct tl_sink *tl_page_csv(struct tl_page *page, const char *name)
 {
     FILE *to = tl_page_file(page, "text/csv; charset=utf-8", name);

@@ -3,8 +3,6 @@
 
 #include "words.h"
 
-#include <string.h>
-
 static bool is_post(const struct tl_page *page)
 {
     return strcmp(page->ask->method, "POST") == 0;

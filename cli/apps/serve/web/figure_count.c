@@ -1,7 +1,6 @@
 /* Counts figures, and stores them in the book and finds them there. */
-#include "figure_count.h"
+#include "private.h"
 
-#include "packed_json.h"
 #include "words.h"
 
 #include "base/mem.h"

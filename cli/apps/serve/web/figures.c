@@ -1,7 +1,5 @@
 /* Counts figures at once where that is quick, and keeps them where it is slow. */
-#include "figure_count.h"
-#include "packed_json.h"
-#include "progress.h"
+#include "private.h"
 #include "visit.h"
 #include "words.h"
 
@@ -11,8 +9,6 @@
 #include "workspace/inside.h"
 
 #include "tl/clock.h"
-
-#include <string.h>
 
 #define KEPT_MAX 64u
 /* Only the first renews figures in the background, so that the other is free for a page. */

@@ -4,7 +4,6 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define FIELDS_MAX 2000u

@@ -1,7 +1,7 @@
 /* Runs long requests, and keeps their answers until the browser comes for them. */
 #include "jobs.h"
 
-#include "progress.h"
+#include "private.h"
 #include "visit.h"
 #include "words.h"
 
@@ -11,7 +11,6 @@
 #include "tl/check.h"
 #include "tl/clock.h"
 
-#include <string.h>
 #include <strings.h>
 
 #define JOBS_MAX     64u

@@ -2,8 +2,6 @@
 #include "visit.h"
 #include "words.h"
 
-#include <string.h>
-
 #define ONCE_BYTES 12u
 
 static void copy_first(void *to, const char *key, const struct tl_json *texts)

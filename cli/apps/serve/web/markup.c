@@ -1,12 +1,8 @@
 /* Rewords a page while it is rendered, and then marks its amounts. */
-#include "markup.h"
-
-#include "vocabulary.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
-
-#include <string.h>
 
 /* In bytes: $12,700.00 and $1,270,000.00.  Headline figures make room for these. */
 #define BIG_AMOUNT  10u

@@ -9,8 +9,6 @@
 
 #include "tl/check.h"
 
-#include <string.h>
-
 /* ---- fields ---- */
 
 static enum tl_input_look look_of(const struct tl_form_field *field, const struct tl_param *param)

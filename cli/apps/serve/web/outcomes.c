@@ -7,8 +7,6 @@
 
 #include "tl/clock.h"
 
-#include <string.h>
-
 #define FORM_LIFE_MS     (10u * 60u * 1000u)
 #define SENTENCE_LIFE_MS (60u * 1000u)
 

@@ -2,16 +2,12 @@
  *
  * A member is a letter for its type, its key if it is in an object, and its text if it has one.
  * Keys and texts end with a zero byte, and a container with END. */
-#include "packed_json.h"
+#include "private.h"
 
 #include "base/json_raw.h"
 #include "base/mem.h"
 
 #include "tl/codec.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 enum { OBJECT = 'o', ARRAY = 'a', TEXT = 's', NUMBER = 'i', YES = 't', NO = 'f', NONE = 'n' };
 #define END '.'

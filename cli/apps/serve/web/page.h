@@ -83,7 +83,7 @@ const char *tl_page_ref(const struct tl_page *page);
  * person who has TL_CAN_PERSONAL. */
 void tl_page_saw(struct tl_page *page, const char *case_id);
 
-/* The member is a business alone on its ledger, which reads other words (markup.h), and nothing of
+/* The member is a business alone on its ledger, which reads other words, and nothing of
  * members or agencies.  Templates have it as page.alone. */
 bool tl_page_is_alone(struct tl_page *page);
 /* False for such a business if none of its debts is a consumer's. */

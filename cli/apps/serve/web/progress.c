@@ -1,5 +1,5 @@
 /* Puts the progress of long work into words. */
-#include "progress.h"
+#include "private.h"
 
 #include "words.h"
 

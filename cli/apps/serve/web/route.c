@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include <string.h>
-
 const char *tl_visit_target(const struct tl_page *page)
 {
     const char *root = page->visit->web->config.pages->gate->root;

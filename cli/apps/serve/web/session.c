@@ -1,7 +1,6 @@
 /* Reads and sets the session's cookie, and finds out where a request comes from. */
 #include "visit.h"
 
-#include <string.h>
 #include <strings.h>
 
 /* ---- the cookie ---- */

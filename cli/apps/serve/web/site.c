@@ -1,5 +1,5 @@
 /* Takes a request for a page through its checks, to its handler. */
-#include "attempts.h"
+#include "private.h"
 #include "visit.h"
 
 #include "base/mem.h"
@@ -8,8 +8,6 @@
 #include "tl/check.h"
 #include "tl/clock.h"
 #include "tl/memberdir.h"
-
-#include <string.h>
 
 #define LOBBY_WORKERS   2u
 #define SESSION_WORKERS 4u

@@ -8,8 +8,6 @@
 
 #include "tl/uploads.h"
 
-#include <string.h>
-
 /* ---- coming in ---- */
 
 /* TL_ERR_NOT_FOUND: nobody is signed in. */

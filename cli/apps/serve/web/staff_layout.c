@@ -9,8 +9,6 @@
 #include "tl/member_names.h"
 #include "tl/today.h"
 
-#include <string.h>
-
 /* ---- the menu ---- */
 
 static const struct {

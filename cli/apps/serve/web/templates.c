@@ -7,8 +7,6 @@
 #include "tl/check.h"
 #include "tl/hash.h"
 
-#include <string.h>
-
 #define NAME_TEXT 128u
 
 struct page_template {

@@ -1,11 +1,9 @@
 /* Replaces our terms by those of a small business. */
-#include "vocabulary.h"
+#include "private.h"
 
 #include "base/ascii.h"
 
 #include "tl/basics.h"
-
-#include <string.h>
 
 /* The first that fits is taken.  One without a replacement has another meaning, and stays. */
 static const struct term {

@@ -9,9 +9,7 @@
 
 #include "tl/entry.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
-#include <string.h>
 
 #define USD 840u
 

@@ -8,8 +8,6 @@
 
 #include "tl/cards.h"
 
-#include <string.h>
-
 static bool is_open(const struct tl_json *debt)
 {
     return strcmp(tl_json_chars(tl_json_get(debt, "state")), "open") == 0;

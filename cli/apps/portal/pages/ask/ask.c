@@ -7,8 +7,6 @@
 
 #include "tl/assistant.h"
 
-#include <string.h>
-
 #define REQUESTS_SHOWN 20u
 
 /* ---- what to do next ---- */

@@ -10,10 +10,6 @@
 
 #include "tl/base64.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define PATH       "/calls"
 #define BODY_MAX   16384u
 #define FIELDS_MAX 200u

@@ -3,8 +3,6 @@
 
 #include "web/words.h"
 
-#include <string.h>
-
 static struct tl_json *paragraphs_of(const char *text)
 {
     struct tl_json *all = tl_json_array();

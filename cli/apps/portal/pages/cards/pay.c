@@ -12,10 +12,6 @@
 #include "tl/file.h"
 #include "tl/offers.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-
 #define HEX ((size_t)2 * TL_ID_BYTES)
 /* Of a debt's id in the review's address, which must hold 32 shares. */
 #define SHORT_HEX   12u

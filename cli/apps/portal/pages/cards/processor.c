@@ -6,8 +6,6 @@
 #include "call/say.h"
 #include "web/words.h"
 
-#include <string.h>
-
 /* For so long the address to which a payer returns shows the receipt without a session. */
 #define RECEIPT_S (INT64_C(7) * 86400)
 

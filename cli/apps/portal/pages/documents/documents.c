@@ -6,9 +6,6 @@
 
 #include "tl/papers.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 /* The node logs a read for each debt whose documents are listed. */
 #define LISTED_DEBTS_MAX 5u
 

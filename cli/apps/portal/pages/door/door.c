@@ -5,8 +5,6 @@
 #include "messages/stop_link.h"
 #include "web/words.h"
 
-#include <string.h>
-
 #define MINUTE_S 60
 #define HOUR_S   3600
 

@@ -1,8 +1,6 @@
 /* Words an offer, records the agreement, and confirms it. */
 #include "plan_pages.h"
 
-#include <string.h>
-
 static struct tl_json *payment_words(struct tl_page *page, const struct tl_offer *offer,
                                      uint16_t currency)
 {

@@ -3,8 +3,6 @@
 
 #include "base/money_text.h"
 
-#include <string.h>
-
 /* A plan gets half of what is left, so that one surprise does not break it. */
 #define SHARE_OF_LEFT 2
 #define ROUND_MINOR   100

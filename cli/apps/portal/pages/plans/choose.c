@@ -1,8 +1,6 @@
 /* Shows the menu, takes a debtor's own amount, and shows a choice for review. */
 #include "plan_pages.h"
 
-#include <string.h>
-
 #define HALF_MONTH "half_month"
 
 static bool is(const char *value, const char *word)

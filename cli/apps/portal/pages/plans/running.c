@@ -1,8 +1,6 @@
 /* Shows the running plan, moves a payment, and takes a promise; and lists the area's routes. */
 #include "plan_pages.h"
 
-#include <string.h>
-
 /* ---- the running plan ---- */
 
 static struct tl_json *payment_words(struct tl_page *page, const struct tl_arranged *plan)

@@ -7,8 +7,6 @@
 #include "tl/entry.h"
 #include "tl/requests.h"
 
-#include <stdio.h>
-
 static bool may_prompt(struct tl_page *page, struct tl_id *id)
 {
     const char *named = tl_page_value(page, "debt");

@@ -8,9 +8,6 @@
 
 #include "tl/proofs.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define FILE_TYPE "application/octet-stream"
 
 static const struct tl_deed_kind *kind_of(const struct tl_json *deed,

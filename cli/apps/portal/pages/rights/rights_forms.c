@@ -1,13 +1,11 @@
 /* Lists the forms, and turns what was typed into a request. */
-#include "rights_forms.h"
+#include "private.h"
 
 #include "base/card_numbers.h"
 #include "base/currency.h"
 #include "base/date_read.h"
 #include "base/decimal.h"
 #include "base/mem.h"
-
-#include <string.h>
 
 #define LINE_BYTES 800u
 #define FROM_MIN   (8u * 60u)

@@ -1,13 +1,11 @@
 /* Leads a debtor through a request: the form, the review, and the confirmation. */
-#include "rights_view.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "pages/portal_areas.h"
 #include "web/words.h"
 
 #include "tl/file.h"
-
-#include <string.h>
 
 #define WORDING_BYTES 2048u
 #define PATH_BYTES    96u

@@ -1,9 +1,7 @@
 /* Words a request for its form, its review and its confirmation. */
-#include "rights_view.h"
+#include "private.h"
 
 #include "web/words.h"
-
-#include <string.h>
 
 #define FIRST_HOUR 8u
 #define LAST_HOUR  21u

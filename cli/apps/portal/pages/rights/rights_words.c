@@ -1,9 +1,7 @@
 /* Says what is wrong with a field, and what a debtor agrees to. */
-#include "rights_forms.h"
+#include "private.h"
 
 #include "web/words.h"
-
-#include <string.h>
 
 void tl_rights_error(struct tl_page *page, const char *field)
 {

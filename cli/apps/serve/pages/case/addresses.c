@@ -1,9 +1,7 @@
 /* Shows a case's phone numbers and email addresses with their consent. */
-#include "addresses.h"
+#include "private.h"
 
 #include "tl/addresses.h"
-
-#include <string.h>
 
 /* The caller frees the sink. */
 static struct tl_sink *read_addresses(const struct tl_open_case *c, const struct tl_json **rows)

@@ -6,9 +6,6 @@
 #include "tl/closed_files.h"
 #include "tl/proofs.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define PURPOSE "closed-file"
 
 static struct tl_json *head_of(struct tl_page *page, const struct tl_json *row)

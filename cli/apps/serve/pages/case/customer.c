@@ -1,13 +1,9 @@
 /* The page of a customer. */
-#include "case.h"
-#include "prediction.h"
+#include "private.h"
 
 #include "tl/case_list.h"
 #include "tl/customers.h"
 #include "tl/offers.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 static struct tl_json *money_of(const struct tl_json *row, const char *key)
 {

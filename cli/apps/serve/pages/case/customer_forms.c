@@ -4,8 +4,6 @@
 #include "tl/customer_records.h"
 #include "tl/staff.h"
 
-#include <string.h>
-
 #define DETAIL_FIELDS                                                                              \
     {"street", .label = "Street"}, {"street2", "Apartment or suite", .look = TL_INPUT_SHORT},      \
         {"city", "City", .look = TL_INPUT_SHORT}, {"state", "State", .look = TL_INPUT_SHORT},      \

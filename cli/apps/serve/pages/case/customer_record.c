@@ -3,9 +3,6 @@
 
 #include "tl/customer_records.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 enum tl_status tl_customer_record_open(struct tl_page *page, struct tl_sink *sink,
                                        struct tl_why *why)
 {

@@ -1,12 +1,9 @@
 /* Shows and saves any form of a case. */
-#include "addresses.h"
+#include "private.h"
 
 #include "tl/attachments.h"
 #include "tl/permit.h"
 #include "workspace/parties.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 /* ---- which forms fit ---- */
 

@@ -3,9 +3,6 @@
 
 #include "base/moment.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define FIRST_PAGE 20u
 #define LONG_WORDS 280u /* bytes; longer words are folded */
 

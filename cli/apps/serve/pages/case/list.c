@@ -8,8 +8,6 @@
 #include "tl/case_names.h"
 #include "tl/search.h"
 
-#include <string.h>
-
 /* The first five have no control on the page: other pages link with them. */
 static const char *const filters[][2] = {{"holder", "Held by"},
                                          {"agency", "Placed with"},

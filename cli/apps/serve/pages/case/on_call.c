@@ -4,8 +4,6 @@
 #include "tl/debits.h"
 #include "tl/outbox.h"
 
-#include <string.h>
-
 static struct tl_json *lines_of(const char *text)
 {
     struct tl_json *lines = tl_json_array();

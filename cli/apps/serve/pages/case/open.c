@@ -5,8 +5,6 @@
 #include "base/filed_number.h"
 #include "base/short_number.h"
 
-#include <string.h>
-
 void tl_row_copy(struct tl_json *to, const struct tl_json *from, const char *key)
 {
     if (!tl_json_is_null(tl_json_get(from, key)))

@@ -8,8 +8,6 @@
 #include "tl/consumer.h"
 #include "tl/customer_records.h"
 
-#include <string.h>
-
 static const char *const names[] = {"name",    "phone", "email", "street",
                                     "street2", "city",  "state", "zip"};
 #define NAMES   TL_COUNT(names)

@@ -3,8 +3,6 @@
 
 #include "tl/debtor.h"
 
-#include <string.h>
-
 static const char *question_words(const char *question)
 {
     return strcmp(question, "birth_date") == 0    ? "date of birth"

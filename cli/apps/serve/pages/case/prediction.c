@@ -1,11 +1,9 @@
 /* Words a debt's prediction and its customer's habit. */
-#include "prediction.h"
+#include "private.h"
 
 #include "records/predictions.h"
 #include "web/words.h"
 #include "workspace/inside.h"
-
-#include <stdlib.h>
 
 static struct tl_records *records_of(struct tl_page *page, const char *hex, struct tl_id *id)
 {

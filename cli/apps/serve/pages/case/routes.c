@@ -11,8 +11,6 @@
 #include "tl/search.h"
 #include "tl/settings.h"
 
-#include <inttypes.h>
-
 #define INDEX_STEP 1024u
 
 static struct tl_json *own_name(struct tl_page *page)

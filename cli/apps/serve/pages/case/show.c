@@ -1,14 +1,10 @@
 /* The page of one case. */
-#include "addresses.h"
-#include "prediction.h"
+#include "private.h"
 
 #include "base/moment.h"
 #include "vault/invoice_fields.h"
 
 #include "tl/attachments.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 static void add_figure(struct tl_json *figures, const char *label, struct tl_json *value,
                        const char *before, const struct tl_json *date)

@@ -3,9 +3,6 @@
 
 #include "tl/case_names.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 static const char *const filters[] = {"find", "days", "status", "group", "staff", "sort"};
 #define FILTERS TL_COUNT(filters)
 

@@ -1,8 +1,6 @@
 /* The list of customers, and its file. */
 #include "customers.h"
 
-#include <inttypes.h>
-
 #define PAGES_MAX 1000000
 
 static struct tl_json *tags_of(const struct tl_json *row)

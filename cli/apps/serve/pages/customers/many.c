@@ -5,8 +5,6 @@
 
 #include "tl/settings.h"
 
-#include <string.h>
-
 /* ---- the actions ---- */
 
 #define HOLD_KINDS                                                                                 \

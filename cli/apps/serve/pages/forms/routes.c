@@ -6,8 +6,6 @@
 
 #include "tl/write_off.h"
 
-#include <string.h>
-
 /* Staff approve a list, so they must see it.  False: the page has failed. */
 static bool list_wrong_fees(struct tl_page *page)
 {

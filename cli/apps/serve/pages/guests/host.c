@@ -10,8 +10,6 @@
 #include "tl/member_names.h"
 #include "tl/staff.h"
 
-#include <string.h>
-
 #define PATH "/settings/guests"
 
 #define TERMS_FIELDS                                                                               \

@@ -3,8 +3,6 @@
 #include "pages/areas.h"
 #include "web/words.h"
 
-#include <string.h>
-
 /* Each tab has the pages whose links begin like its own.  The first has the rest. */
 static const struct {
     const char *title;

@@ -11,7 +11,6 @@
 #include "tl/settings.h"
 
 #include <pthread.h>
-#include <string.h>
 
 /* The renderer is made for one thread. */
 static pthread_mutex_t printing = PTHREAD_MUTEX_INITIALIZER;

@@ -6,8 +6,6 @@
 #include "tl/dropped.h"
 #include "tl/uploads.h"
 
-#include <string.h>
-
 #define PATH "/money/dropped"
 
 static bool is_checkable(const struct tl_json *file)

@@ -5,8 +5,6 @@
 
 #include "tl/bank.h"
 
-#include <string.h>
-
 #define TARGETS        4u
 #define REFERENCE_MOST 16u
 #define SHARES_MOST    8u /* of one entry in a list */

@@ -8,8 +8,6 @@
 #include "tl/months.h"
 #include "tl/reports.h"
 
-#include <string.h>
-
 #define PATH "/money/month-end"
 /* The figures stay in memory, so they have only the first rows.  The files have all. */
 #define KEPT_ROWS 1000u

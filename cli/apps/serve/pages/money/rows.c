@@ -1,8 +1,6 @@
 /* Reads the library's rows, and builds the lists of templates. */
 #include "money.h"
 
-#include <string.h>
-
 #define PAGE_MAX 1000000
 
 struct tl_json *tl_money_add(struct tl_json *holder, const char *list)

@@ -7,8 +7,6 @@
 #include "tl/dry_run.h"
 #include "tl/settings.h"
 
-#include <string.h>
-
 #define ANSWER_WITHIN_MS 15000u
 
 static const char *const channels[] = {"email", "Email", "letter", "Letter", "text",

@@ -6,8 +6,6 @@
 #include "tl/member_names.h"
 #include "tl/trust.h"
 
-#include <string.h>
-
 static void add_rows(struct tl_page *page, const struct tl_json *result, const char *key)
 {
     const struct tl_json *rows = tl_json_get(result, key);

@@ -3,8 +3,6 @@
 
 #include "tl/uploads.h"
 
-#include <string.h>
-
 #define LAYOUT TL_UPLOAD_LAYOUT
 
 static const char *const orders[] = {"mdy", "Month first: 03/31/2026", "dmy",

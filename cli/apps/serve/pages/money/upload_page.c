@@ -3,8 +3,6 @@
 
 #include "tl/uploads.h"
 
-#include <string.h>
-
 #define WAIT_MS 3000u /* most files are done by then, so most people never see the waiting page */
 
 static const struct {

@@ -5,8 +5,6 @@
 
 #include "tl/uploads.h"
 
-#include <string.h>
-
 static const char *const words[] = {
     /* of a list */
     "new", "New", "gone", "No longer open", "marked paid", "Marked paid", "void", "Void",

@@ -7,8 +7,6 @@
 #include "tl/campaigns.h"
 #include "tl/hash.h"
 
-#include <string.h>
-
 #define HERE "/portfolio/campaigns"
 
 static const struct tl_form_field wording[] = {

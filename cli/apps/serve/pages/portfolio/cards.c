@@ -5,9 +5,6 @@
 #include "charts/chart.h"
 #include "web/words.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define PERIODS_MAX 12u
 #define BAND_PIXELS 42u /* the chart is as tall as the list of bands beside it */
 #define RANKED_MAX  5u  /* the table has all */

@@ -8,9 +8,6 @@
 #include "tl/case_timeline.h"
 #include "tl/staff.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* The list stays in memory, so it has only the largest.  The CSV file has all. */
 #define LISTED_MAX 1000u
 #define ROW_MAX    200u /* bytes of a row's name */

@@ -3,8 +3,6 @@
 
 #include "tl/funnel.h"
 
-#include <string.h>
-
 const struct tl_period tl_periods[TL_PERIODS] = {
     {"4-weeks", "4 weeks", 28}, {"12-weeks", "12 weeks", 84}, {"year", "Year", 0}};
 #define USUAL_PERIOD (&tl_periods[1])

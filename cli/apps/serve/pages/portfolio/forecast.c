@@ -9,9 +9,6 @@
 #include "tl/forecast_operations.h"
 #include "tl/past_books.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #define HERE  "/portfolio/forecast"
 #define WEEKS 13u
 

@@ -7,8 +7,6 @@
 
 #include "tl/funnel.h"
 
-#include <string.h>
-
 static const struct {
     const char *key;
     const char *heading;

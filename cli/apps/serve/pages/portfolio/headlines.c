@@ -5,8 +5,6 @@
 #include "charts/chart.h"
 #include "web/words.h"
 
-#include <string.h>
-
 #define PERIODS_MAX 12u
 
 /* To the nearest; a half goes up. */

@@ -6,8 +6,6 @@
 #include "result/emit.h"
 #include "web/words.h"
 
-#include <stdio.h>
-
 #define CURRENCIES 1000
 #define CAMPAIGNS  6u
 

@@ -4,9 +4,6 @@
 #include "pages/areas.h"
 #include "web/words.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* clang-format off */
 #define SHOWN(KEY, LABEL)        {.key = (KEY), .label = (LABEL)}
 #define HIDDEN(KEY, LABEL)       {.key = (KEY), .label = (LABEL), .hidden = true}

@@ -1,5 +1,5 @@
 /* The key of backups, a backup now, and its download. */
-#include "shared.h"
+#include "private.h"
 
 #include "settings/backups.h"
 

@@ -1,5 +1,5 @@
 /* The logo and the color, beside a sample email. */
-#include "shared.h"
+#include "private.h"
 
 #include "base/mem.h"
 

@@ -1,11 +1,9 @@
 /* The form that connects to one vendor, or signs in again. */
-#include "connected.h"
+#include "private.h"
 
 #include "web/fields.h"
 
 #include "tl/staff.h"
-
-#include <string.h>
 
 #define NAME_FIELD                                                                                 \
     {                                                                                              \

@@ -1,10 +1,8 @@
 /* The end of a sign-in: the link, the address that it leads back to, and the company. */
-#include "connected.h"
+#include "private.h"
 
 #include "oauth/query.h"
 #include "settings/changes.h"
-
-#include <string.h>
 
 void tl_connect_done(struct tl_page *page, const char *name, const char *system)
 {

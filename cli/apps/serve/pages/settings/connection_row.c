@@ -1,5 +1,5 @@
 /* Finds the connection that a page is about. */
-#include "connected.h"
+#include "private.h"
 
 struct tl_json *tl_connection_rows(struct tl_page *page, enum tl_status *status, struct tl_why *why)
 {

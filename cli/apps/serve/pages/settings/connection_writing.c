@@ -1,10 +1,8 @@
 /* The accounts that take our payments in the books, and the answers for payments that wait. */
-#include "connected.h"
+#include "private.h"
 
 #include "settings/changes.h"
 #include "web/fields.h"
-
-#include <string.h>
 
 static const struct tl_form_field fields[] = {
     {"account", "Card payments and debits",

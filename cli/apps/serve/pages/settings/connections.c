@@ -1,9 +1,7 @@
 /* The connections to the books and the bank, how each stands, and its differences. */
-#include "connected.h"
+#include "private.h"
 
 #include "settings/changes.h"
-
-#include <string.h>
 
 /* ---- words ---- */
 

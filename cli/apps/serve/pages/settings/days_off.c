@@ -1,11 +1,9 @@
 /* The holidays and days off, on which no automatic messages go out. */
-#include "shared.h"
+#include "private.h"
 
 #include "web/fields.h"
 
 #include "tl/schedules.h"
-
-#include <string.h>
 
 static const struct tl_form_field wording[] = {
     {"from", .label = "First day"},

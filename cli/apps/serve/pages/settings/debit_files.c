@@ -1,11 +1,9 @@
 /* The debit files that wait to be given to the bank. */
-#include "shared.h"
+#include "private.h"
 
 #include "base/today.h"
 
 #include "tl/debits.h"
-
-#include <string.h>
 
 #define HERE "/money/debit-files"
 

@@ -1,10 +1,8 @@
 /* The pages of the declared forms (settings/forms.h), and what their buttons ask for. */
-#include "shared.h"
+#include "private.h"
 
 #include "settings/alerts.h"
 #include "settings/backups.h"
-
-#include <string.h>
 
 #define TOP "/settings/"
 

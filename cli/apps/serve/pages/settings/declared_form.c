@@ -1,7 +1,5 @@
 /* Turns a declared form into the tree of settings/parts/form. */
-#include "shared.h"
-
-#include <string.h>
+#include "private.h"
 
 #define LIST_TEXT 400u
 

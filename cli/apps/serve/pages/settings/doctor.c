@@ -1,9 +1,7 @@
 /* The checks of the installation, and the button that has the routine try the servers. */
-#include "shared.h"
+#include "private.h"
 
 #include "doctor/doctor.h"
-
-#include <string.h>
 
 static const struct {
     const char *state;

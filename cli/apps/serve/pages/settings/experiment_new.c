@@ -1,5 +1,5 @@
 /* The form that plans an experiment, and then starts it. */
-#include "experiments.h"
+#include "private.h"
 
 #include "web/fields.h"
 

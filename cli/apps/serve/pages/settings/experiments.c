@@ -1,9 +1,7 @@
 /* The list of experiments, with their verdicts and buttons. */
-#include "experiments.h"
+#include "private.h"
 
 #include "tl/experiments.h"
-
-#include <string.h>
 
 static enum tl_status outlook_count(struct tl_workspace *ws, const struct tl_json *args,
                                     struct tl_json **out, struct tl_why *why)

@@ -1,10 +1,8 @@
 /* Who follows which schedule, and the choice of one for a group or a customer. */
-#include "shared.h"
+#include "private.h"
 
 #include "tl/customer_records.h"
 #include "tl/schedules.h"
-
-#include <string.h>
 
 #define LIST   "/settings/schedule/customers"
 #define ASSIGN "/settings/schedule/assign"

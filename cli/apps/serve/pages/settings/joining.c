@@ -1,12 +1,10 @@
 /* New members: the invitation, and each member's approval (ADR 126). */
-#include "shared.h"
+#include "private.h"
 
 #include "join/invite.h"
 #include "join/newcomers.h"
 #include "pages/areas.h"
 #include "workspace/inside.h"
-
-#include <string.h>
 
 #define HERE "/settings/joining"
 

@@ -1,11 +1,9 @@
 /* The names of members: the page that sets them, and their use on other pages. */
-#include "shared.h"
+#include "private.h"
 
 #include "pages/areas.h"
 
 #include "tl/member_names.h"
-
-#include <string.h>
 
 /* The page's data keeps them, so that a page reads them once.  The caller gets a reference. */
 static struct tl_json *names_of(struct tl_page *page)

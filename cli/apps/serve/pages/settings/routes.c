@@ -1,6 +1,5 @@
 /* The routes under /settings, and its overview. */
-#include "connected.h"
-#include "experiments.h"
+#include "private.h"
 
 #include "pages/areas.h"
 

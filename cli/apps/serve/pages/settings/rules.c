@@ -1,5 +1,5 @@
 /* The ledger's rules: what older ones are open to, and the request to adopt the newest. */
-#include "shared.h"
+#include "private.h"
 
 #include "adopt/offers.h"
 #include "settings/rules.h"

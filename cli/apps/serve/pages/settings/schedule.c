@@ -1,11 +1,9 @@
 /* The schedule: its form, and the effect of a change before it is saved. */
-#include "shared.h"
+#include "private.h"
 
 #include "pages/areas.h"
 
 #include "tl/schedules.h"
-
-#include <string.h>
 
 #define HERE          "/settings/schedule"
 #define AGENCIES_TEXT 4096u

@@ -1,10 +1,7 @@
 /* The sender, the mail server, a test email and the mode. */
-#include "shared.h"
+#include "private.h"
 
 #include "base/email_address.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #define HERE "/settings/sending"
 

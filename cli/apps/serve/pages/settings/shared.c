@@ -1,6 +1,4 @@
-#include "shared.h"
-
-#include <string.h>
+#include "private.h"
 
 /* The routine answers within a second, unless it is in a long job or waits for a mail server. */
 #define ANSWER_WAIT_MS 10000u

@@ -1,11 +1,9 @@
 /* A state's rows of wording, and the form that adds or corrects one. */
-#include "shared.h"
+#include "private.h"
 
 #include "web/fields.h"
 
 #include "tl/states.h"
-
-#include <string.h>
 
 static const char *const occasions[] = {"first",
                                         "In the first notice",

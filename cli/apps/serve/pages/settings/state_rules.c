@@ -1,14 +1,11 @@
 /* Where the member may collect, what is blocked, and the decision to adopt state rule tables. */
-#include "shared.h"
+#include "private.h"
 
 #include "pages/areas.h"
 #include "pages/today/today.h"
 #include "wording/state_areas.h"
 
 #include "tl/state_tables.h"
-
-#include <inttypes.h>
-#include <string.h>
 
 #define HERE "/settings/state-rules"
 

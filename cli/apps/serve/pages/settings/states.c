@@ -1,12 +1,10 @@
 /* The states: licenses, and counsel's review of the messages. */
-#include "shared.h"
+#include "private.h"
 
 #include "web/fields.h"
 #include "wording/state_areas.h"
 
 #include "tl/states.h"
-
-#include <string.h>
 
 static const struct tl_form_field license_fields[] = {
     {"number", "License number", .look = TL_INPUT_SHORT},

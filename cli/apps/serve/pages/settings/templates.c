@@ -1,7 +1,5 @@
 /* The list of templates, and the editor of one's markup. */
-#include "shared.h"
-
-#include <string.h>
+#include "private.h"
 
 static void hide_consumer_law(const struct tl_json *groups)
 {

@@ -1,11 +1,9 @@
 /* Edits a template as boxes of plain text. */
-#include "shared.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "editor/editor.h"
 #include "wording/files.h"
-
-#include <string.h>
 
 #define SOURCE_BYTES_MAX (64u << 10)
 

@@ -6,8 +6,6 @@
 
 #include "tl/staff.h"
 
-#include <string.h>
-
 static void show_account(struct tl_page *page)
 {
     TL_SET(page->data, TL_STR("login", page->me.login), TL_BOOL("has_codes", page->me.has_codes),

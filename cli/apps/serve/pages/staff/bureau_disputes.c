@@ -12,9 +12,6 @@
 #include "tl/post.h"
 #include "tl/today.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define HERE "/compliance/bureaus/disputes"
 
 static bool is_bureau(struct tl_workspace *ws)

@@ -11,9 +11,6 @@
 
 #include "tl/bureaus.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define HERE   "/compliance/bureaus"
 #define MONTHS 24
 #define USD    840

@@ -6,8 +6,6 @@
 #include "tl/agency.h"
 #include "tl/compliance.h"
 
-#include <string.h>
-
 #define FEW       5u /* rows of each list in the overview */
 #define SOON_DAYS 7
 

@@ -6,8 +6,6 @@
 
 #include "tl/health.h"
 
-#include <string.h>
-
 #define DAY_S         86400
 #define BACKUP_OLD_S  ((int64_t)2 * DAY_S)
 #define WAIT_MS       10000u

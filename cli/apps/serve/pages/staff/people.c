@@ -5,8 +5,6 @@
 
 #include "tl/staff.h"
 
-#include <string.h>
-
 #define PATH "/settings/staff"
 
 static const char *const role_says[TL_STAFF_ROLES] = {

@@ -7,9 +7,6 @@
 #include "tl/staff.h"
 #include "tl/tokens.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #define PATH  "/compliance/reads"
 #define TOKEN "token:" /* a reader is this and a token's name, or an account's id */
 

@@ -3,8 +3,6 @@
 
 #include "tl/entry.h"
 
-#include <string.h>
-
 struct tl_json *tl_staff_row_copy(const struct tl_json *row)
 {
     struct tl_json *copy = tl_json_object();

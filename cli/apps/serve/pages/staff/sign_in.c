@@ -8,8 +8,6 @@
 
 #include "tl/staff.h"
 
-#include <string.h>
-
 /* The cause may name files, and this client has not shown who it is. */
 static void refuse(struct tl_page *page, enum tl_status status, const struct tl_why *why)
 {

@@ -5,8 +5,6 @@
 
 #include "tl/tokens.h"
 
-#include <string.h>
-
 #define PATH "/settings/tokens"
 
 /* In the order of their bits. */

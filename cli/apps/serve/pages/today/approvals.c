@@ -7,9 +7,6 @@
 
 #include "tl/agency.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 static const struct sort {
     const char *what;
     const char *flag; /* for the template */

@@ -5,8 +5,6 @@
 
 #include "tl/dropped.h"
 
-#include <string.h>
-
 #define INVOICES_NAMED 5u
 #define BOOKS          (TL_CAN_BOOKKEEP | TL_CAN_PERSONAL)
 

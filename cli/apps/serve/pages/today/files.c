@@ -5,9 +5,6 @@
 #include "base/spool.h"
 #include "base/today.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define FAULTS_SHOWN 200u
 
 static const struct way {

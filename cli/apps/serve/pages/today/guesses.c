@@ -3,9 +3,6 @@
 
 #include "tl/assistant.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 void tl_desk_add_guesses(struct tl_page *page)
 {
     tl_json_set(page->data, "guesses",

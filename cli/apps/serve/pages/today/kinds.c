@@ -9,8 +9,6 @@
 #include "tl/entry.h"
 #include "tl/intents.h"
 
-#include <string.h>
-
 static const struct tl_desk_kind kinds[] = {
     {"complaint", "Complaint", "Complaints", "warn", "Answer the complaint."},
     {"dispute_answer", "Dispute", "Disputes", "info", "Check the debt, and answer the dispute."},

@@ -6,8 +6,6 @@
 
 #include "tl/outbox.h"
 
-#include <string.h>
-
 static void fill_pulled(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     (void)page;

@@ -3,8 +3,6 @@
 
 #include "tl/entry.h"
 
-#include <inttypes.h>
-
 #define COLLECTOR_TEXT 32u
 
 static const char *collector_of(char out[COLLECTOR_TEXT], const struct tl_page *page)

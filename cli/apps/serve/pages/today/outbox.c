@@ -6,8 +6,6 @@
 #include "tl/entry.h"
 #include "tl/outbox.h"
 
-#include <string.h>
-
 static const struct state {
     const char *state;
     const char *label;

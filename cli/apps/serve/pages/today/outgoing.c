@@ -3,8 +3,6 @@
 
 #include "charts/chart.h"
 
-#include <string.h>
-
 #define HOURS       24
 #define HOURS_LEAST 8 /* in a chart, so that one bar does not fill it */
 

@@ -3,8 +3,6 @@
 
 #include "tl/assistant.h"
 
-#include <string.h>
-
 void tl_desk_replies(struct tl_page *page)
 {
     const uint64_t from = tl_desk_from(page);

@@ -4,8 +4,6 @@
 #include "pages/areas.h"
 #include "tl/reviews.h"
 
-#include <string.h>
-
 #define SHOWN_ON_TODAY 3u
 
 static void fill_review(struct tl_page *page, struct tl_json *to, const struct tl_json *row)

@@ -7,9 +7,6 @@
 #include "tl/law.h"
 #include "tl/outbox.h"
 
-#include <inttypes.h>
-#include <string.h>
-
 #define PAGES_MAX  1000000
 #define RULE_CHARS 5u
 

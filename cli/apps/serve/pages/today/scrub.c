@@ -7,8 +7,6 @@
 #include "tl/operations.h"
 #include "tl/scrub.h"
 
-#include <string.h>
-
 #define ROWS_SHOWN 1000u
 /* A preview carries the file in its form, whose texts have a limit. */
 #define CARRIED_MAX 900000u

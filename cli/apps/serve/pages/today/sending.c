@@ -1,8 +1,6 @@
 /* Today's messages, those that are unclear, and the switch. */
 #include "today.h"
 
-#include <string.h>
-
 static const struct state {
     const char *state;
     const char *label;

@@ -10,8 +10,6 @@
 #include "tl/entry.h"
 #include "tl/states.h"
 
-#include <string.h>
-
 #define NEEDS_SHOWN     8u
 #define CAUSES_SHOWN    4u
 #define APPROVALS_SHOWN 3u

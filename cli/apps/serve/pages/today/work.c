@@ -1,8 +1,6 @@
 /* The list of all that is due. */
 #include "today.h"
 
-#include <string.h>
-
 static void add_filter(struct tl_json *filters, const char *kind, int64_t count, const char *chosen)
 {
     if (count == 0 && kind != NULL)

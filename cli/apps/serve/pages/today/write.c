@@ -5,8 +5,6 @@
 
 #include "tl/outbox.h"
 
-#include <string.h>
-
 static const char *const file_fields[] = {"file", "file2", "file3"};
 #define FILE_FIELDS TL_COUNT(file_fields)
 

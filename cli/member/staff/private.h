@@ -1,0 +1,27 @@
+/* private.h -- what only the files of member/staff share. */
+#ifndef TL_MEMBER_STAFF_PRIVATE_H
+#define TL_MEMBER_STAFF_PRIVATE_H
+
+#include "account.h"
+
+/* seats.c: which seat an account gets. */
+
+/* tl_seat_take gives the account the first seat that nobody has had, unless it has one that the
+ * ledger still accepts.  In a transaction.  TL_ERR_LIMIT: none is free. */
+TL_MUST_USE enum tl_status tl_seat_take(const struct tl_staff_directory *roster,
+                                        struct tl_staff_account *account, struct tl_why *why);
+/* Does nothing unless the workspace's key may revoke keys.  A repeat changes nothing. */
+TL_MUST_USE enum tl_status tl_seat_revoke(struct tl_workspace *ws,
+                                          const struct tl_staff_account *account,
+                                          struct tl_why *why);
+
+/* sessions.c: begins a session (tl/sessions.h). */
+
+/* It also saves the account.  In a transaction. */
+void tl_session_begin(const struct tl_staff_directory *roster, struct tl_staff_account *account,
+                      char secret[TL_SESSION_TEXT]);
+/* The same with a secret that the browser has already. */
+void tl_session_open(const struct tl_staff_directory *roster, struct tl_staff_account *account,
+                     const char *secret);
+
+#endif
