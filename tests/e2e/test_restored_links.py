@@ -22,10 +22,11 @@ NO_SETTINGS = {"in", "out", "settle_seconds", "keep_days", "debits", "vault", "m
 
 def every_key_is_known():
     rules = (SOURCE / "cli/apps/cmd/archive/member_settings.c").read_text()
-    for path in SOURCE.glob("cli/**/*_keys.def"):
-        for key, words in re.findall(r'KEY\("(\w+)", (.*)', path.read_text()):
-            if re.search(r"\b(file|folder)s?\b", words) and not key.endswith("_file") and key not in NO_SETTINGS:
-                expect(re.search(rf'[".]{key}[".]', rules), f"backups do not know the setting {key} of {path.name}")
+    settings = re.findall(r"^\| `[\w.]*?(\w+)` \|(.*)", (SOURCE / "docs/reference/settings.md").read_text(), re.MULTILINE)
+    expect(len(settings) > 100, "the reference has no settings")
+    for key, words in settings:
+        if re.search(r"\b(file|folder)s?\b", words) and not key.endswith("_file") and key not in NO_SETTINGS:
+            expect(re.search(rf'[".]{key}[".]', rules), f"backups do not know the setting {key}")
 
 
 def restore(acme, backup, key):

@@ -56,7 +56,7 @@ int main(int argc, char **argv)
 
     if (argc != 2 || tl_fields_open(&fields, argv[1], &why) != TL_OK)
         return EXIT_FAILURE;
-    p = tl_processor_parse(&fields, fields.doc.root);
+    p = tl_processor_parse(&fields);
     if (p != NULL)
         send_all(p);
     else

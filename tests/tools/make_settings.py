@@ -1,112 +1,98 @@
 #!/usr/bin/env python3
-"""Writes docs/reference/settings.md from the tables in the files *_keys.def, which also give the readers their keys.
-
-It fails if a key is neither on a page nor among the exceptions below.
+"""Writes docs/reference/settings.md from the rows of cli/outreach/settings/setting_list.c.
 
 Usage: make_settings.py [--check] ROOT
 """
-import fnmatch
 import pathlib
 import re
 import sys
 from collections.abc import Iterator
 
-from generated_page import Fault, main, rows, source, table
+from generated_page import STRING, Fault, main, source, table, value
 
 INTRODUCTION = """\
 These files are in the member's directory, where relative paths start. `email.from` means `from` under `email`. A required
 key is required only if its section is present, and an unknown key is an error."""
 FILES = {
-    "send.yaml": ("TL_SEND_KEYS", """\
+    "send.yaml": ("", """\
 This file configures [sending](../guides/sending.md) and [the routine](../guides/routine.md). It needs no restart; check edits
 with `tally run --check`."""),
-    "serve.yaml": ("TL_SERVE_KEYS", "Restart [the server](../operate/server.md) after an edit."),
-    "portal.yaml": ("TL_PORTAL_KEYS", "The routine passes edits on to [the portal](../operate/portal.md); `listen` needs a restart."),
+    "serve.yaml": ("serve.yaml:", "Restart [the server](../operate/server.md) after an edit."),
+    "portal.yaml": ("portal.yaml:", "The routine passes edits on to [the portal](../operate/portal.md); `listen` needs a restart."),
 }
 
-FORMS = "cli/outreach/settings/form_list.c"
-# Keys of portal.yaml begin with its name.  serve.yaml is the operator's alone: it decides who reaches the pages.
-OWN_FORMS = {"live", "test_address", *(f"email.{key}" for key in (
-    "from", "smtp", "user", "password_file", "mailbox", "mailbox_user", "mailbox_password_file", "login", "client_id", "tenant",
-    "client_secret_file")), "templates", "run.backup.key", "run.backup.folder"}
-ON_NO_PAGE = {
-    "it names a file or folder of the machine": ("*ca_file", "invoices", "assistant.w9", "run.in", "run.out", "run.person_key"),
-    "it needs files that the operator writes": ("run.imports", "provider.values",
-                                                *(f"run.metro2.{key}" for key in ("profile", "side", "map", "previous", "vault"))),
-    "the mailbox's tokens would go there": ("email.authorize_url", "email.token_url", "email.scope"),
-    "it must fit the machine's network and proxy": ("email.resolver", "portal.yaml:listen", "portal.yaml:hosts", "portal.yaml:limits.*"),
+SECTIONS = {
+    "sender": "What messages say about you.",
+    "max_age": ("Messages are held when the newest file of a kind is more than this many days old; 0 never holds. While some list"
+        " is current, an old list holds only its own source's debts. A default applies after the first such file, and a "
+        "number that you set applies at once."),
+    "email": "Your [mail server and mailbox](../guides/email.md).",
+    "letters": "[Printed letters](../guides/printing.md).",
+    "provider": "Your provider of [texts and calls](../guides/texts.md).",
+    "push": "Your provider of [push notifications](../guides/push.md).",
+    "run": "[The routine](../guides/routine.md). Hours are 0 to 23, in `time_zone`.",
+    "run.metro2": "With this section, the routine writes monthly [Metro 2 files](metro2.md).",
+    "run.metro2.sftp": "A server that gets each file. `sftp2` and `sftp3` have the same keys.",
+    "run.backup": "With this section, the routine makes daily [backups](../operate/backup.md).",
+    "assistant": "[The assistant](../guides/assistant.md) answers with links, so it needs `portal`.",
+    "serve.yaml:limits": "Limits on clients.",
+    "serve.yaml:webhooks": "A list of up to 16 [webhooks](../integrate/events.md), each with these keys.",
+    "portal.yaml:limits": "Limits on clients, with the keys of [serve.yaml](#limits).",
+    "portal.yaml:cards": "Your processor of [card payments](../guides/cards.md). Its key and secrets are read at each use.",
+    "portal.yaml:calls": "[Calls that come in](../guides/phone-line.md). They need `url`.",
 }
+LIST = "cli/outreach/settings/setting_list.c"
+# These rows are not settings of the three files, or repeat those of run.metro2.sftp.
+ELSEWHERE = re.compile(r"(menu|ach|sepa):|run\.metro2\.sftp\d")
+SHARED_PRESETS = {"LANGUAGES": "en", "TLS": "auto"}
 
-Tables = dict[str, list[list[str]]]
-
-
-def read_tables(root: pathlib.Path) -> Tables:
-    return {name: rows(body, "KEY") for path in (root / "cli").rglob("*_keys.def")
-            for name, body in re.findall(r"^#define (\w+)\(KEY\)(.*)$", source(path), re.MULTILINE)}
-
-
-def check_use(root: pathlib.Path, tables: Tables) -> None:
-    """Each table belongs to a file of settings, and gives a reader its keys."""
-    shown = {name for name, _ in FILES.values()} | {default for keys in tables.values() for _, default, _ in keys}
-    read = {name for path in (root / "cli").rglob("*.c")
-            for name in re.findall(r"TL_FIELD_KEYS\((\w+)\)", path.read_text(encoding="utf-8"))}
-    for name in sorted(tables.keys() | read | {name for name in shown if name.startswith("TL_")}):
-        if name not in tables:
-            raise Fault(f"no file *_keys.def defines {name}")
-        if name not in shown:
-            raise Fault(f"{name} is not a section of any file of settings")
-        if name not in read:
-            raise Fault(f"no reader takes its keys from TL_FIELD_KEYS({name})")
+Rows = dict[str, tuple[str, str]]
 
 
-def defaults(tables: Tables, name: str, prefix: str) -> Iterator[tuple[str, str]]:
-    for key, default, _ in tables[name]:
-        if default in tables:
-            yield from defaults(tables, default, f"{prefix}{key}.")
-        else:
-            yield prefix + key, default
+def attribute(row: str, name: str) -> str | None:
+    found = re.search(rf"\.{name} = ((?:{STRING}\s*)+)", row)
+    return value(found[1]) if found else None
 
 
-def check_pages(root: pathlib.Path, tables: Tables) -> None:
-    """Each key has a field or a reason, each field has a key, and a field shows the declared default."""
-    declared = dict([*defaults(tables, "TL_SEND_KEYS", ""), *defaults(tables, "TL_PORTAL_KEYS", "portal.yaml:")])
-    originator = source(root / "cli/accounts/autopay/originator.c")
-    declared |= {f"{scheme}:{key}": "" for key, schemes in re.findall(r"\{AT\((\w+)\), ([A-Z |]+),", originator)
-                 for scheme in re.findall(r"\w+", schemes.lower())}
-    menu = source(root / "cli/formats/policy/yaml/read_menu.c")
-    declared |= {f"menu:{key}": "" for key in ("policy", *re.findall(r'node,\s+"(\w+)"', menu))}
-    fields = {key: (kind, rest) for key, kind, rest in re.findall(r'\{"([\w.:]+)", TL_ENTER_(\w+)(.*?)\},\n', source(root / FORMS), re.DOTALL)}
-    excused = [pattern for patterns in ON_NO_PAGE.values() for pattern in patterns]
-    for key in sorted(declared.keys() - fields.keys() - OWN_FORMS):
-        if not any(fnmatch.fnmatch(key, pattern) for pattern in excused):
-            raise Fault(f"the setting {key} is on no page: give it a row in {FORMS}")
-    for key, (kind, rest) in fields.items():
-        preset = re.search(r'\.preset = "([^"]*)"', rest)
-        if key not in declared and kind != "SWITCH":
-            raise Fault(f"{FORMS} has a field for {key}, which is no setting")
-        if preset and declared[key] and preset[1] != declared[key].strip("`[]"):
-            raise Fault(f"the field of {key} shows {preset[1]}, but its default is {declared[key]}")
+def default_of(row: str) -> str:
+    preset = attribute(row, "preset") or next((text for macro, text in SHARED_PRESETS.items() if re.search(rf", {macro}\b", row)), None)
+    if preset is None or preset.isdigit():
+        return attribute(row, "otherwise") or preset or "none"
+    return attribute(row, "otherwise") or (f"`[{preset}]`" if ".list = true" in row else f"`{preset}`")
 
 
-def section(tables: Tables, name: str, prefix: str) -> Iterator[str]:
+def read_rows(root: pathlib.Path) -> Rows:
+    """The default and the meaning of each key."""
+    rows = {}
+    for key, row in re.findall(r'\{"([\w.:]+)", TL_ENTER_(.*?)\},\n', source(root / LIST), re.DOTALL):
+        if key in SECTIONS or ELSEWHERE.match(key):
+            continue
+        if (meaning := attribute(row, "meaning")) is None:
+            raise Fault(f"the setting {key} needs a .meaning in {LIST}")
+        if "." in key.split(":")[-1] and key.rpartition(".")[0] not in SECTIONS:
+            raise Fault(f"the section of {key} needs a line in SECTIONS")
+        rows[key] = (default_of(row), meaning)
+    return rows
+
+
+def section(rows: Rows, prefix: str) -> Iterator[str]:
     """A table of the map's values with the required ones first, and then its sections."""
-    keys = sorted(tables[name], key=lambda key: key[1] != "required")
-    yield table(("key", "default", "meaning"),
-                [(f"`{prefix}{key}`", default, meaning) for key, default, meaning in keys if default not in tables])
-    for key, default, meaning in keys:
-        if default in tables:
-            yield f"### `{prefix}{key}`"
-            yield meaning
-            yield from section(tables, default, f"{prefix}{key}.")
+    def is_inside(key: str) -> bool:
+        return key.startswith(prefix) and re.fullmatch(r"\w+", key.removeprefix(prefix)) is not None
+
+    if keys := sorted(filter(is_inside, rows), key=lambda key: (rows[key][0] != "required", key)):
+        yield table(("key", "default", "meaning"), [(f"`{key.split(':')[-1]}`", *rows[key]) for key in keys])
+    for key in filter(is_inside, SECTIONS):
+        yield f"### `{key.split(':')[-1]}`"
+        yield SECTIONS[key]
+        yield from section(rows, f"{key}.")
 
 
 def page(root: pathlib.Path) -> list[str]:
-    tables = read_tables(root)
-    check_use(root, tables)
-    check_pages(root, tables)
+    rows = read_rows(root)
     out = ["# Settings files", INTRODUCTION]
-    for file, (name, introduction) in FILES.items():
-        out += [f"## {file}", introduction, *section(tables, name, "")]
+    for file, (prefix, introduction) in FILES.items():
+        out += [f"## {file}", introduction, *section(rows, prefix)]
     return out
 
 

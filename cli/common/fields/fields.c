@@ -71,8 +71,8 @@ void tl_fields_fail(struct tl_fields *fields, const struct tl_yaml_node *node, c
     fields->status = tl_yaml_fail(&fields->doc, node, TL_ERR_ENCODING, &fields->why, "%s", text);
 }
 
-static const struct tl_yaml_node *find(const struct tl_fields *fields,
-                                       const struct tl_yaml_node *map, const char *key)
+const struct tl_yaml_node *tl_fields_node(const struct tl_fields *fields,
+                                          const struct tl_yaml_node *map, const char *key)
 {
     return fields->status == TL_OK && map != NULL ? tl_yaml_get(map, key) : NULL;
 }
@@ -101,7 +101,7 @@ void tl_fields_need(struct tl_fields *fields, const struct tl_yaml_node *map, co
 const struct tl_yaml_node *tl_fields_map(struct tl_fields *fields, const struct tl_yaml_node *map,
                                          const char *key, const char *const keys[])
 {
-    const struct tl_yaml_node *node = find(fields, map, key);
+    const struct tl_yaml_node *node = tl_fields_node(fields, map, key);
 
     if (node == NULL)
         return NULL;
@@ -143,13 +143,13 @@ static void read_text(struct tl_fields *fields, const struct tl_yaml_node *node,
 void tl_fields_text(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,
                     const char **out)
 {
-    read_text(fields, find(fields, map, key), false, out);
+    read_text(fields, tl_fields_node(fields, map, key), false, out);
 }
 
 void tl_fields_lines(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,
                      const char **out)
 {
-    read_text(fields, find(fields, map, key), true, out);
+    read_text(fields, tl_fields_node(fields, map, key), true, out);
 }
 
 void tl_fields_path(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,
@@ -169,7 +169,7 @@ void tl_fields_path(struct tl_fields *fields, const struct tl_yaml_node *map, co
 void tl_fields_flag(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,
                     bool *out)
 {
-    const struct tl_yaml_node *node = find(fields, map, key);
+    const struct tl_yaml_node *node = tl_fields_node(fields, map, key);
 
     if (node != NULL)
         fields->status = tl_yaml_bool(&fields->doc, node, out, &fields->why);
@@ -178,7 +178,7 @@ void tl_fields_flag(struct tl_fields *fields, const struct tl_yaml_node *map, co
 void tl_fields_number(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,
                       struct tl_field_range range, uint32_t *out)
 {
-    const struct tl_yaml_node *node = find(fields, map, key);
+    const struct tl_yaml_node *node = tl_fields_node(fields, map, key);
     int64_t value = 0;
 
     if (node == NULL)

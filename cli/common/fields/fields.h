@@ -26,17 +26,9 @@ TL_MUST_USE enum tl_status tl_fields_parse(struct tl_fields *fields, struct tl_b
                                            const char *folder, struct tl_why *why);
 void tl_fields_close(struct tl_fields *fields);
 
-/* TL_FIELD_KEYS makes the NULL-ended list of a map's keys from its table in a file *_keys.def.  A
- * row is KEY(name, default, meaning) in Markdown, and a section has its own table as its default.
- * tests/tools/make_settings.py writes docs/reference/settings.md from the same tables.  The default
- * only describes what the reader does, so change both together.  A key also needs a row in
- * cli/outreach/settings/form_list.c, which puts it on a page. */
-#define TL_FIELD_KEYS(TABLE)                                                                       \
-    {                                                                                              \
-        TABLE(TL_FIELD_KEY) NULL                                                                   \
-    }
-#define TL_FIELD_KEY(name, fallback, meaning) name,
-
+/* The value under `key`; NULL if there is none, or after a failure. */
+const struct tl_yaml_node *tl_fields_node(const struct tl_fields *fields,
+                                          const struct tl_yaml_node *map, const char *key);
 /* The node at a path such as run.backup.keep, or NULL.  `root` may be NULL. */
 const struct tl_yaml_node *tl_fields_at(const struct tl_yaml_node *root, const char *path);
 /* The map under `key`, or NULL.  A key in it that is not among the NULL-ended `keys` fails. */

@@ -3,7 +3,7 @@
 #include "login.h"
 #include "server.h"
 
-#include "email_keys.def"
+#include "settings/values.h"
 
 #define ALPHANUMERIC "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 #define CONNECTIONS  8u
@@ -109,11 +109,10 @@ static void read_link(struct tl_fields *fields, const struct tl_yaml_node *map, 
 
 void tl_email_settings_read(struct tl_email_settings *out, struct tl_fields *fields)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_EMAIL_KEYS);
     static const char *const smtp[] = {"user", "password_file", "ca_file", "tls"};
     static const char *const mailbox[] = {"mailbox_user", "mailbox_password_file",
                                           "mailbox_ca_file", "mailbox_tls"};
-    const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "email", keys);
+    const struct tl_yaml_node *map = tl_setting_section(fields, "email");
 
     *out = (struct tl_email_settings){.attach = TL_ATTACH_STATEMENT, .connections = CONNECTIONS};
     tl_fields_need(fields, map, "from");
@@ -130,18 +129,15 @@ void tl_email_settings_read(struct tl_email_settings *out, struct tl_fields *fie
         tl_fields_need(fields, map, "smtp");
     check_access(fields, map, smtp, &out->smtp_access);
     check_access(fields, map, mailbox, &out->mailbox_access);
-    tl_fields_number(fields, map, "per_minute", (struct tl_field_range){0, 1000000},
-                     &out->limits.per_minute);
-    tl_fields_number(fields, map, "per_day", (struct tl_field_range){0, 100000000},
-                     &out->limits.per_day);
-    tl_fields_number(fields, map, "connections",
-                     (struct tl_field_range){1, TL_SMTP_CONNECTIONS_MAX}, &out->connections);
+    out->limits.per_minute =
+        tl_setting_number_or(fields, "email.per_minute", out->limits.per_minute);
+    out->limits.per_day = tl_setting_number_or(fields, "email.per_day", out->limits.per_day);
+    out->connections = tl_setting_number_or(fields, "email.connections", out->connections);
     read_link(fields, map, &out->unsubscribe_url);
     tl_domain_settings_read(out, fields, map);
     tl_fields_word(fields, map, "attach",
                    (const char *const[]){"statement", "invoices", "nothing", NULL}, &out->attach);
-    tl_fields_number(fields, map, "timeout_seconds", (struct tl_field_range){1, 1800},
-                     &out->timeout_s);
+    out->timeout_s = tl_setting_number(fields, "email.timeout_seconds");
     if (out->mailbox == NULL)
         return;
     if (tl_maildir_of(out->mailbox) == NULL && out->login == NULL)

@@ -2,11 +2,11 @@
  */
 #include "batch.h"
 
-#include "letters_keys.def"
 #include "page.h"
 #include "private.h"
 
 #include "base/mem.h"
+#include "settings/values.h"
 
 #include <unistd.h>
 
@@ -28,10 +28,9 @@ struct tl_letter_batch {
 
 void tl_letter_settings_read(struct tl_letter_settings *out, struct tl_fields *fields)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_LETTERS_KEYS);
     static const char *const papers[] = {[TL_PAPER_LETTER] = "letter", [TL_PAPER_A4] = "a4", NULL};
     static const char *const moments[] = {"confirm", "at-once", NULL};
-    const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "letters", keys);
+    const struct tl_yaml_node *map = tl_setting_section(fields, "letters");
     uint32_t format = TL_LETTERS_PDF;
     uint32_t paper = TL_PAPER_LETTER;
     uint32_t moment;
@@ -41,7 +40,7 @@ void tl_letter_settings_read(struct tl_letter_settings *out, struct tl_fields *f
     tl_fields_path(fields, map, "folder", &out->folder);
     tl_fields_word(fields, map, "format", formats, &format);
     tl_fields_word(fields, map, "paper", papers, &paper);
-    tl_fields_flag(fields, map, "duplex", &out->style.duplex);
+    out->style.duplex = tl_setting_flag(fields, "letters.duplex");
     moment = format == TL_LETTERS_PDF ? 0 : 1;
     tl_fields_word(fields, map, "mailed", moments, &moment);
     out->format = (enum tl_letter_format)format;

@@ -1,9 +1,8 @@
 /* Reads the section `provider`: the user's account, and the description of its API. */
 #include "private.h"
 
-#include "provider_keys.def"
-
 #include "base/mem.h"
+#include "settings/values.h"
 
 static bool among(const char *word, const char *const words[])
 {
@@ -110,8 +109,8 @@ static void read_account(struct tl_fields *fields, const struct tl_yaml_node *ma
     tl_fields_need(fields, map, "secret_file");
     tl_fields_path(fields, map, "secret_file", &provider->secret_file);
     tl_fields_path(fields, map, "ca_file", &provider->ca_file);
-    tl_fields_number(fields, map, "timeout_seconds", (struct tl_field_range){1, 600},
-                     &provider->timeout_s);
+    provider->timeout_s = tl_setting_number(
+        fields, provider->use.push ? "push.timeout_seconds" : "provider.timeout_seconds");
 }
 
 static void read_description(struct tl_fields *fields, const struct tl_yaml_node *map,
@@ -160,7 +159,6 @@ static struct tl_provider *read_section(struct tl_fields *fields, const struct t
     provider = tl_mem_new(1, sizeof *provider);
     use.values = provider->values = tl_json_object();
     provider->use = use;
-    provider->timeout_s = 30;
     provider->http = tl_http_send;
     read_account(fields, map, provider);
     read_description(fields, map, provider);
@@ -173,9 +171,8 @@ static struct tl_provider *read_section(struct tl_fields *fields, const struct t
 
 struct tl_provider *tl_provider_read(struct tl_fields *fields)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_PROVIDER_KEYS);
     static const char *const uses[] = {"all", "texts", "calls", NULL};
-    const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "provider", keys);
+    const struct tl_yaml_node *map = tl_setting_section(fields, "provider");
     uint32_t use = 0;
 
     tl_fields_word(fields, map, "use", uses, &use);
@@ -184,9 +181,7 @@ struct tl_provider *tl_provider_read(struct tl_fields *fields)
 
 struct tl_provider *tl_provider_read_push(struct tl_fields *fields)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_PUSH_KEYS);
-
-    return read_section(fields, tl_fields_map(fields, fields->doc.root, "push", keys),
+    return read_section(fields, tl_setting_section(fields, "push"),
                         (struct tl_api_use){.push = true});
 }
 

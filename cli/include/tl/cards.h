@@ -23,9 +23,9 @@ struct tl_yaml_node;
 /* Any number of threads may share one. */
 struct tl_processor;
 
-/* tl_processor_parse reads the map `cards` under `root` (docs/reference/settings.md), and no
- * secret. NULL: there is no such map, or `fields` has the failure. */
-struct tl_processor *tl_processor_parse(struct tl_fields *fields, const struct tl_yaml_node *root);
+/* tl_processor_parse reads the section `cards` (docs/reference/settings.md), and no secret.
+ * NULL: there is no such map, or `fields` has the failure. */
+struct tl_processor *tl_processor_parse(struct tl_fields *fields);
 /* tl_processor_hold copies a secret, which then stands for the file of that name beside the
  * settings.  Call it before other threads have the processor. */
 void tl_processor_hold(struct tl_processor *processor, const char *name, const char *secret);

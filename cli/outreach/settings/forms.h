@@ -1,8 +1,8 @@
 /* forms.h -- the forms of the settings pages, as declarations (ADR 107).
  *
- * A row of form_list.c gives a setting its field, its checks and its way into the file.  Only what
- * is declared there can be changed from a page.  The lists are static; tl/workspace.h has the rules
- * for errors, ownership and threads. */
+ * A row of setting_list.c gives a setting its field, its checks and its way into the file.  Only
+ * what is declared there can be changed from a page.  The lists are static; tl/workspace.h has the
+ * rules for errors, ownership and threads. */
 #ifndef TL_SETTINGS_FORMS_H
 #define TL_SETTINGS_FORMS_H
 
@@ -37,6 +37,8 @@ struct tl_setting_field {
     const char *note;
     const char *preset;         /* the default, which the field shows while the key is absent */
     const char *offer;          /* shown likewise, but it counts only once it is saved */
+    const char *meaning;        /* for the reference, in Markdown */
+    const char *otherwise;      /* and the default there, unless it is `preset` or none */
     const char *const *choices; /* values and their labels in turn, up to a NULL */
     const char *file;
     /* The fields that say who gets a secret, with blanks around them.  A saved one is never used
@@ -67,6 +69,7 @@ struct tl_setting_form {
     bool folded;
 };
 extern const struct tl_setting_form tl_setting_forms[];
+extern const struct tl_setting_field tl_settings_without_form[];
 
 /* What the routine does once, on request.  Its one value is `value`. */
 struct tl_setting_task {

@@ -4,8 +4,8 @@
 #include "base/currency.h"
 #include "base/mem.h"
 #include "base/today.h"
-#include "cards_keys.def"
 #include "fields/fields.h"
+#include "settings/values.h"
 
 #define HOST_MAX 200u
 #define LOCAL    "http://127.0.0.1:"
@@ -82,12 +82,11 @@ enum tl_status tl_processor_check(const struct tl_processor *p, struct tl_why *w
     return status;
 }
 
-struct tl_processor *tl_processor_parse(struct tl_fields *fields, const struct tl_yaml_node *root)
+struct tl_processor *tl_processor_parse(struct tl_fields *fields)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_CARDS_KEYS);
     static const struct tl_processor_kind *const kinds[] = {&tl_stripe};
     const char *const names[] = {tl_stripe.name, NULL};
-    const struct tl_yaml_node *map = tl_fields_map(fields, root, "cards", keys);
+    const struct tl_yaml_node *map = tl_setting_section(fields, "portal.yaml:cards");
     struct tl_processor *p;
     uint32_t kind = 0;
 

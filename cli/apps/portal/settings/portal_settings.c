@@ -1,10 +1,9 @@
 /* Reads portal.yaml. */
 #include "portal_settings.h"
 
-#include "portal_keys.def"
-
 #include "base/mem.h"
 #include "records/messages.h"
+#include "settings/values.h"
 
 #include "tl/cards.h"
 
@@ -39,16 +38,14 @@ static void read_url(struct tl_portal_settings *settings)
 
 static void read_calls(struct tl_portal_settings *settings)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_CALLS_KEYS);
     struct tl_fields *fields = &settings->server.fields;
-    const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "calls", keys);
+    const struct tl_yaml_node *map = tl_setting_section(fields, "portal.yaml:calls");
     struct tl_portal_calls *calls = &settings->calls;
     const char *phone = NULL;
 
-    calls->texts = true;
     tl_fields_need(fields, map, "secret_file");
     tl_fields_path(fields, map, "secret_file", &calls->secret_file);
-    tl_fields_flag(fields, map, "link_by_text", &calls->texts);
+    calls->texts = tl_setting_flag(fields, "portal.yaml:calls.link_by_text");
     tl_fields_text(fields, map, "staff_phone", &phone);
     if (phone != NULL && !tl_phone_dialable(calls->staff_phone, phone))
         tl_fields_fail(fields, tl_yaml_get(map, "staff_phone"),
@@ -59,17 +56,17 @@ static void read_calls(struct tl_portal_settings *settings)
 
 enum tl_status tl_portal_settings_read(struct tl_portal_settings *settings, struct tl_why *why)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_PORTAL_KEYS);
     struct tl_fields *fields = &settings->server.fields;
     const struct tl_yaml_node *root = fields->doc.root;
-    const enum tl_status status = tl_serve_settings_read_as(&settings->server, keys, LISTEN, why);
+    const enum tl_status status =
+        tl_serve_settings_read_as(&settings->server, "portal.yaml:", LISTEN, why);
 
     if (status != TL_OK || root == NULL)
         return status;
     read_url(settings);
-    tl_fields_text(fields, root, "name", &settings->name);
-    tl_fields_lines(fields, root, "address", &settings->address);
-    tl_fields_text(fields, root, "phone", &settings->phone);
+    settings->name = tl_setting_text(fields, "portal.yaml:name");
+    settings->address = tl_setting_text(fields, "portal.yaml:address");
+    settings->phone = tl_setting_text(fields, "portal.yaml:phone");
     tl_fields_text(fields, root, "hours", &settings->hours[TL_PORTAL_ENGLISH]);
     settings->hours[TL_PORTAL_SPANISH] = settings->hours[TL_PORTAL_ENGLISH];
     tl_fields_text(fields, root, "hours_es", &settings->hours[TL_PORTAL_SPANISH]);
@@ -107,7 +104,7 @@ enum tl_status tl_portal_settings_secrets(struct tl_portal_settings *settings,
     struct tl_fields *fields = &settings->server.fields;
     struct tl_why fault = {0};
 
-    settings->processor = tl_processor_parse(fields, fields->doc.root);
+    settings->processor = tl_processor_parse(fields);
     if (settings->processor != NULL)
         tl_json_each(held, secret_hold, settings->processor);
     if (settings->processor != NULL && tl_processor_check(settings->processor, &fault) != TL_OK)

@@ -287,7 +287,7 @@ void tl_form_blame(struct tl_settings_rewrite *w, const struct tl_yaml *doc)
 static void cards_check(struct tl_settings_rewrite *w, const struct tl_setting_form *form,
                         struct tl_fields *portal)
 {
-    struct tl_processor *processor = tl_processor_parse(portal, portal->doc.root);
+    struct tl_processor *processor = tl_processor_parse(portal);
     bool live;
 
     if (portal->status != TL_OK) {

@@ -1,10 +1,9 @@
 /* Reads the settings of credit reporting, and makes a furnisher's profile of them. */
 #include "metro2_plan.h"
 
-#include "run_keys.def"
-
 #include "fields/edit.h"
 #include "metro2/metro2_words.h"
+#include "settings/values.h"
 
 #include "tl/file.h"
 
@@ -84,11 +83,10 @@ static bool is_host_key(const char *text)
            strspn(text + strlen(KEY_PREFIX), ALPHANUMBER "+/") == KEY_DIGITS;
 }
 
-static void server_read(struct tl_run_server *server, struct tl_fields *fields,
-                        const struct tl_yaml_node *metro2, const char *name)
+static void server_read(struct tl_run_server *server, struct tl_fields *fields, const char *name)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_RUN_SFTP_KEYS);
-    const struct tl_yaml_node *map = tl_fields_map(fields, metro2, name, keys);
+    static const char *const keys[] = {"url", "host_key", "user", "password_file", NULL};
+    const struct tl_yaml_node *map = tl_setting_section(fields, name);
 
     for (size_t i = 0; keys[i] != NULL; i++)
         tl_fields_need(fields, map, keys[i]);
@@ -112,15 +110,16 @@ static void own_profile_check(struct tl_fields *fields, const struct tl_yaml_nod
                            "'%s' has no effect beside your operator's profile", texts[i].key);
 }
 
-void tl_run_metro2_read(struct tl_run_metro2 *plan, struct tl_fields *fields,
-                        const struct tl_yaml_node *run)
+void tl_run_metro2_read(struct tl_run_metro2 *plan, struct tl_fields *fields)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_RUN_METRO2_KEYS);
     static const char *const formats[] = {"lines", "blocks", "packed", NULL};
-    static const char *const servers[TL_RUN_SERVERS] = {"sftp", "sftp2", "sftp3"};
-    const struct tl_yaml_node *map = tl_fields_map(fields, run, "metro2", keys);
+    static const char *const servers[TL_RUN_SERVERS] = {"run.metro2.sftp", "run.metro2.sftp2",
+                                                        "run.metro2.sftp3"};
+    const struct tl_yaml_node *map = tl_setting_section(fields, "run.metro2");
 
-    *plan = (struct tl_run_metro2){.on = map != NULL, .vault = true, .day = 1};
+    *plan = (struct tl_run_metro2){.on = map != NULL,
+                                   .vault = tl_setting_flag(fields, "run.metro2.vault"),
+                                   .day = tl_setting_number(fields, "run.metro2.day")};
     if (map == NULL)
         return;
     if (tl_yaml_get(map, "profile") == NULL)
@@ -131,11 +130,9 @@ void tl_run_metro2_read(struct tl_run_metro2 *plan, struct tl_fields *fields,
     tl_fields_path(fields, map, "side", &plan->side);
     tl_fields_path(fields, map, "map", &plan->map);
     tl_fields_path(fields, map, "previous", &plan->previous);
-    tl_fields_flag(fields, map, "vault", &plan->vault);
-    tl_fields_number(fields, map, "day", (struct tl_field_range){1, 28}, &plan->day);
     tl_fields_word(fields, map, "format", formats, &plan->format);
     for (size_t i = 0; i < TL_RUN_SERVERS; i++)
-        server_read(&plan->server[i], fields, map, servers[i]);
+        server_read(&plan->server[i], fields, servers[i]);
     if (plan->side == NULL && (!plan->vault || plan->map != NULL))
         tl_fields_fail(fields, map, "'map' and 'vault: false' need a side file: add 'side'");
 }

@@ -32,8 +32,7 @@ struct tl_run_metro2 {
 };
 
 /* A failure stays in `fields`. */
-void tl_run_metro2_read(struct tl_run_metro2 *plan, struct tl_fields *fields,
-                        const struct tl_yaml_node *run);
+void tl_run_metro2_read(struct tl_run_metro2 *plan, struct tl_fields *fields);
 /* Writes the profile of a plan that names none. */
 TL_MUST_USE enum tl_status tl_run_metro2_profile(const struct tl_run_metro2 *plan,
                                                  const char *member, const char *path,

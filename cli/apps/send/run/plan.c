@@ -1,12 +1,9 @@
 /* Reads the routine's settings. */
 #include "plan.h"
 
-#include "run_keys.def"
-
 #include "drop_folder/drop_folder.h"
 #include "mail/email.h"
-
-static const struct tl_field_range hours = {0, 23};
+#include "settings/values.h"
 
 static const struct tl_yaml_node *child(const struct tl_fields *fields,
                                         const struct tl_yaml_node *map, const char *key)
@@ -65,58 +62,38 @@ static void staff_read(struct tl_run_plan *plan, struct tl_fields *fields,
             staff_add(plan, fields, node);
 }
 
-static void backup_read(struct tl_run_plan *plan, struct tl_fields *fields,
-                        const struct tl_yaml_node *run)
+static void backup_read(struct tl_run_plan *plan, struct tl_fields *fields)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_RUN_BACKUP_KEYS);
-    const struct tl_yaml_node *map = tl_fields_map(fields, run, "backup", keys);
+    const struct tl_yaml_node *map = tl_setting_section(fields, "run.backup");
 
     tl_fields_need(fields, map, "key");
     tl_fields_need(fields, map, "folder");
     tl_fields_path(fields, map, "key", &plan->backup.key);
     tl_fields_path(fields, map, "folder", &plan->backup.folder);
-    tl_fields_number(fields, map, "keep", (struct tl_field_range){1, 1000}, &plan->backup.keep);
-    tl_fields_number(fields, map, "hour", hours, &plan->backup.hour);
-}
-
-static void numbers_read(struct tl_run_plan *plan, struct tl_fields *fields,
-                         const struct tl_yaml_node *run)
-{
-    tl_fields_number(fields, run, "every_seconds", (struct tl_field_range){1, 3600},
-                     &plan->every_s);
-    tl_fields_number(fields, run, "settle_seconds", (struct tl_field_range){0, 600},
-                     &plan->settle_s);
-    tl_fields_number(fields, run, "limit_minutes", (struct tl_field_range){1, 1440},
-                     &plan->limit_minutes);
-    tl_fields_number(fields, run, "keep_days", (struct tl_field_range){0, 36500}, &plan->keep_days);
-    tl_fields_number(fields, run, "summary_hour", hours, &plan->summary_hour);
-    tl_fields_number(fields, run, "debit_hour", hours, &plan->debit_hour);
+    plan->backup.keep = tl_setting_number(fields, "run.backup.keep");
+    plan->backup.hour = tl_setting_number(fields, "run.backup.hour");
 }
 
 void tl_run_plan_read(struct tl_run_plan *plan, struct tl_fields *fields)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_RUN_KEYS);
     static const char *const matches[] = {"auto", "always", "never", NULL};
-    const struct tl_yaml_node *run = tl_fields_map(fields, fields->doc.root, "run", keys);
+    const struct tl_yaml_node *run = tl_setting_section(fields, "run");
 
     *plan = (struct tl_run_plan){.in = tl_inbox_top(fields),
                                  .out = "out",
-                                 .every_s = 300,
-                                 .settle_s = 30,
-                                 .limit_minutes = 240,
-                                 .keep_days = 90,
-                                 .close_days = true,
-                                 .summary_hour = 9,
-                                 .debit_hour = 8,
-                                 .backup = {.keep = 7, .hour = 2}};
+                                 .every_s = tl_setting_number(fields, "run.every_seconds"),
+                                 .settle_s = tl_setting_number(fields, "run.settle_seconds"),
+                                 .limit_minutes = tl_setting_number(fields, "run.limit_minutes"),
+                                 .keep_days = tl_setting_number(fields, "run.keep_days"),
+                                 .summary_hour = tl_setting_number(fields, "run.summary_hour"),
+                                 .debit_hour = tl_setting_number(fields, "run.debit_hour")};
     tl_fields_path(fields, run, "out", &plan->out);
     tl_fields_path(fields, run, "person_key", &plan->person_key);
-    tl_fields_flag(fields, run, "close_days", &plan->close_days);
-    tl_fields_flag(fields, run, "debits", &plan->debits);
+    plan->close_days = tl_setting_flag(fields, "run.close_days");
+    plan->debits = tl_setting_flag(fields, "run.debits");
     tl_fields_word(fields, run, "match", matches, &plan->match);
-    numbers_read(plan, fields, run);
     imports_read(plan, fields, child(fields, run, "imports"));
     staff_read(plan, fields, child(fields, run, "staff"));
-    tl_run_metro2_read(&plan->metro2, fields, run);
-    backup_read(plan, fields, run);
+    tl_run_metro2_read(&plan->metro2, fields);
+    backup_read(plan, fields);
 }

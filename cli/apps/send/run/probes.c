@@ -77,7 +77,7 @@ static void cards_check(struct tl_doctor *doctor)
         tl_fields_open(&fields, path, &(struct tl_why){0}) != TL_OK)
         return;
     doctor->check = "cards";
-    processor = tl_processor_parse(&fields, fields.doc.root);
+    processor = tl_processor_parse(&fields);
     if (processor != NULL)
         processor_check(doctor, processor);
     else if (fields.status != TL_OK)

@@ -93,7 +93,7 @@ static enum tl_status cards_try(const struct tl_routine_task *t, struct tl_why *
 
     if (status != TL_OK)
         return status;
-    processor = tl_processor_parse(&fields, fields.doc.root);
+    processor = tl_processor_parse(&fields);
     if (processor == NULL)
         status = tl_why_set(why, TL_ERR_USAGE, "%s",
                             fields.status != TL_OK ? fields.why.text : "first save the key");

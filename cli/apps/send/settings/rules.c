@@ -1,10 +1,9 @@
 /* Reads hours, days, channels, caps and age limits. */
 #include "rules.h"
 
-#include "send_keys.def"
-
 #include "base/date_read.h"
 #include "base/words.h"
+#include "settings/values.h"
 #include "work/ways.h"
 
 /* No setting widens the hours of 12 CFR 1006.6(b)(1)(i). */
@@ -23,18 +22,14 @@ static bool read_minute(struct tl_bytes text, uint32_t *minute)
 
 static void read_hours(struct tl_send_rules *rules, struct tl_fields *fields)
 {
-    const char *text = "09:00-19:00";
-    uint32_t hour = 0;
+    const char *text = tl_setting_text(fields, "hours");
 
-    tl_fields_text(fields, fields->doc.root, "hours", &text);
     if (strlen(text) != 11 || text[5] != '-' || !read_minute(tl_bytes(text, 5), &rules->from_min) ||
         !read_minute(tl_bytes(text + 6, 5), &rules->to_min) || rules->from_min < EARLIEST_MIN ||
         rules->to_min > LATEST_MIN || rules->from_min + 60u > rules->to_min)
         tl_fields_fail(fields, tl_yaml_get(fields->doc.root, "hours"),
                        "write 'hours' like 09:00-19:00: an hour or more, within 08:00-21:00");
-    tl_fields_number(fields, fields->doc.root, "reminder_hour", (struct tl_field_range){8, 20},
-                     &hour);
-    rules->reminder_min = hour * 60u;
+    rules->reminder_min = tl_setting_number(fields, "reminder_hour") * 60u;
 }
 
 /* Gives the index in `words` of each element of a list, and how many there are. */
@@ -105,33 +100,23 @@ static void read_reminders(struct tl_send_rules *rules, struct tl_fields *fields
 
 static void read_ages(struct tl_send_rules *rules, struct tl_fields *fields)
 {
-    static const char *const keys[TL_SOURCES + 1u] = TL_FIELD_KEYS(TL_MAX_AGE_KEYS);
-    static const uint32_t days[TL_SOURCES] = {10, 5, 0};
-    const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "max_age", keys);
+    static const char *const keys[TL_SOURCES] = {"max_age.list", "max_age.bank", "max_age.import"};
 
-    for (uint32_t i = 0; i < TL_SOURCES; i++) {
-        rules->max_age[i] =
-            (struct tl_max_age){days[i], map != NULL && tl_yaml_get(map, keys[i]) != NULL};
-        tl_fields_number(fields, map, keys[i], (struct tl_field_range){0, 366},
-                         &rules->max_age[i].days);
-    }
+    (void)tl_setting_section(fields, "max_age");
+    for (uint32_t i = 0; i < TL_SOURCES; i++)
+        rules->max_age[i] = (struct tl_max_age){tl_setting_number(fields, keys[i]),
+                                                tl_fields_at(fields->doc.root, keys[i]) != NULL};
 }
 
 void tl_send_rules_read(struct tl_send_rules *rules, struct tl_fields *fields, uint32_t ways)
 {
-    const struct tl_yaml_node *root = fields->doc.root;
-
     *rules = (struct tl_send_rules){.letters = (ways >> TL_WAY_LETTERS & 1u) != 0,
                                     .voice = (ways >> TL_WAY_VOICE & 1u) != 0,
-                                    .weekly_cap = 3,
-                                    .daily_cap = 1000,
-                                    .surge = 3};
+                                    .weekly_cap = tl_setting_number(fields, "weekly_cap"),
+                                    .daily_cap = tl_setting_number(fields, "daily_cap"),
+                                    .surge = tl_setting_number(fields, "surge")};
     read_hours(rules, fields);
     read_days(rules, fields);
     read_reminders(rules, fields, ways);
     read_ages(rules, fields);
-    tl_fields_number(fields, root, "weekly_cap", (struct tl_field_range){1, 7}, &rules->weekly_cap);
-    tl_fields_number(fields, root, "daily_cap", (struct tl_field_range){1, 10000000},
-                     &rules->daily_cap);
-    tl_fields_number(fields, root, "surge", (struct tl_field_range){0, 100}, &rules->surge);
 }

@@ -2,10 +2,10 @@
 #include "settings.h"
 
 #include "rules.h"
-#include "send_keys.def"
 
 #include "base/ascii.h"
 #include "base/fnv.h"
+#include "settings/values.h"
 #include "work/ways.h"
 #include "workspace/inside.h"
 
@@ -59,19 +59,18 @@ static void read_zone(struct tl_send_settings *settings)
 
 static void read_sender(struct tl_sender *sender, struct tl_fields *fields)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_SENDER_KEYS);
     static const char *const languages[] = {"en", "es", NULL};
-    const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "sender", keys);
+    const struct tl_yaml_node *map = tl_setting_section(fields, "sender");
     uint32_t language = 0;
 
-    tl_fields_text(fields, map, "name", &sender->name);
-    tl_fields_lines(fields, map, "address", &sender->address);
-    tl_fields_text(fields, map, "phone", &sender->phone);
-    tl_fields_text(fields, map, "email", &sender->email);
-    tl_fields_text(fields, map, "hours", &sender->hours);
-    tl_fields_text(fields, map, "contact", &sender->contact);
-    tl_fields_lines(fields, map, "pay", &sender->pay);
-    tl_fields_text(fields, map, "pay_url", &sender->pay_url);
+    sender->name = tl_setting_text(fields, "sender.name");
+    sender->address = tl_setting_text(fields, "sender.address");
+    sender->phone = tl_setting_text(fields, "sender.phone");
+    sender->email = tl_setting_text(fields, "sender.email");
+    sender->hours = tl_setting_text(fields, "sender.hours");
+    sender->contact = tl_setting_text(fields, "sender.contact");
+    sender->pay = tl_setting_text(fields, "sender.pay");
+    sender->pay_url = tl_setting_text(fields, "sender.pay_url");
     tl_fields_word(fields, map, "language", languages, &language);
     sender->language = languages[language];
     if (sender->pay_url != NULL &&
@@ -125,14 +124,11 @@ static void read_portal(struct tl_send_settings *settings)
 
 static void read_assistant(struct tl_send_settings *settings)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_ASSISTANT_KEYS);
     struct tl_fields *fields = &settings->fields;
-    const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "assistant", keys);
-    bool enabled = true;
-    bool at_once = true;
+    const struct tl_yaml_node *map = tl_setting_section(fields, "assistant");
+    const bool enabled = tl_setting_flag(fields, "assistant.enabled");
+    const bool at_once = tl_setting_flag(fields, "assistant.crisis_line_at_once");
 
-    tl_fields_flag(fields, map, "enabled", &enabled);
-    tl_fields_flag(fields, map, "crisis_line_at_once", &at_once);
     settings->rules.assistant = (struct tl_assistant_rules){
         .off = !enabled, .safety_waits = !at_once, .templates = settings->templates};
     tl_fields_path(fields, map, "w9", &settings->w9);
@@ -171,12 +167,11 @@ static uint32_t ways_of(const struct tl_send_settings *settings)
 
 enum tl_status tl_send_settings_read(struct tl_send_settings *settings, struct tl_why *why)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_SEND_KEYS);
     struct tl_fields *fields = &settings->fields;
     const struct tl_yaml_node *root = fields->doc.root;
 
-    fields->status = tl_yaml_only(&fields->doc, root, keys, &fields->why);
-    tl_fields_flag(fields, root, "live", &settings->live);
+    (void)tl_setting_section(fields, "");
+    settings->live = tl_setting_flag(fields, "live");
     read_zone(settings);
     tl_fields_path(fields, root, "templates", &settings->templates);
     tl_fields_path(fields, root, "invoices", &settings->invoices);

@@ -1,9 +1,9 @@
 /* Reads serve.yaml. */
 #include "settings.h"
 
-#include "serve_keys.def"
-
 #include "tl/staff.h"
+
+#include "settings/values.h"
 
 #include <strings.h>
 
@@ -66,22 +66,16 @@ static void read_hosts(struct tl_serve_settings *settings)
 
 static void read_limits(struct tl_serve_settings *settings)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_LIMITS_KEYS);
     struct tl_fields *fields = &settings->fields;
-    const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "limits", keys);
     struct tl_http_options *http = &settings->http;
-    uint32_t request_s = http->request_ms / 1000u;
-    uint32_t idle_s = http->idle_ms / 1000u;
 
-    tl_fields_number(fields, map, "connections", (struct tl_field_range){4, 4096},
-                     &http->connections);
-    tl_fields_number(fields, map, "requests_per_second", (struct tl_field_range){1, 1000000},
-                     &settings->requests_per_second);
-    tl_fields_number(fields, map, "request_seconds", (struct tl_field_range){1, 600}, &request_s);
-    tl_fields_number(fields, map, "idle_seconds", (struct tl_field_range){1, 3600}, &idle_s);
-    tl_fields_number(fields, map, "workers", (struct tl_field_range){1, 64}, &settings->workers);
-    http->request_ms = request_s * 1000u;
-    http->idle_ms = idle_s * 1000u;
+    (void)tl_setting_section(fields, "serve.yaml:limits");
+    http->connections = tl_setting_number(fields, "serve.yaml:limits.connections");
+    settings->requests_per_second =
+        tl_setting_number(fields, "serve.yaml:limits.requests_per_second");
+    http->request_ms = tl_setting_number(fields, "serve.yaml:limits.request_seconds") * 1000u;
+    http->idle_ms = tl_setting_number(fields, "serve.yaml:limits.idle_seconds") * 1000u;
+    settings->workers = tl_setting_number(fields, "serve.yaml:limits.workers");
 }
 
 enum tl_status tl_serve_settings_open(struct tl_serve_settings *settings, const char *named,
@@ -98,34 +92,21 @@ enum tl_status tl_serve_settings_open(struct tl_serve_settings *settings, const 
 
 enum tl_status tl_serve_settings_read(struct tl_serve_settings *settings, struct tl_why *why)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_SERVE_KEYS);
-
-    return tl_serve_settings_read_as(settings, keys, TL_STAFF_LISTEN, why);
+    return tl_serve_settings_read_as(settings, "serve.yaml:", TL_STAFF_LISTEN, why);
 }
 
-enum tl_status tl_serve_settings_read_as(struct tl_serve_settings *settings,
-                                         const char *const keys[], const char *listen,
-                                         struct tl_why *why)
+enum tl_status tl_serve_settings_read_as(struct tl_serve_settings *settings, const char *file,
+                                         const char *listen, struct tl_why *why)
 {
     struct tl_fields *fields = &settings->fields;
-    const struct tl_yaml_node *root = fields->doc.root;
+    const struct tl_yaml_node *root = tl_setting_section(fields, file);
 
-    settings->http = (struct tl_http_options){
-        .listen = listen, .connections = 256, .request_ms = 30000, .idle_ms = 75000};
-    settings->requests_per_second = 2000;
-    settings->workers = 8;
-    settings->large_from = 10000;
-    if (root == NULL)
-        return TL_OK;
-    fields->status = tl_yaml_kind_is(&fields->doc, root, TL_YAML_MAP, &fields->why);
-    if (fields->status == TL_OK)
-        fields->status = tl_yaml_only(&fields->doc, root, keys, &fields->why);
-    if (fields->status == TL_OK) {
+    settings->http = (struct tl_http_options){.listen = listen};
+    settings->large_from = tl_setting_number(fields, "serve.yaml:large_from");
+    read_limits(settings);
+    if (root != NULL) {
         tl_fields_text(fields, root, "listen", &settings->http.listen);
         read_hosts(settings);
-        read_limits(settings);
-        tl_fields_number(fields, root, "large_from", (struct tl_field_range){1, 100000000},
-                         &settings->large_from);
         tl_webhook_list_read(fields, &settings->webhooks);
     }
     return fields->status == TL_OK ? TL_OK : tl_why_set(why, TL_ERR_USAGE, "%s", fields->why.text);

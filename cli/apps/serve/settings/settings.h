@@ -24,9 +24,9 @@ struct tl_serve_settings {
 /* Reads settings->fields, which is open, or zeroed for the defaults. */
 TL_MUST_USE enum tl_status tl_serve_settings_read(struct tl_serve_settings *settings,
                                                   struct tl_why *why);
-/* The same for another program, whose file has these keys (up to a NULL) and this default. */
+/* The same for another program, whose keys begin with `file`, and with this default. */
 TL_MUST_USE enum tl_status tl_serve_settings_read_as(struct tl_serve_settings *settings,
-                                                     const char *const keys[], const char *listen,
+                                                     const char *file, const char *listen,
                                                      struct tl_why *why);
 /* Opens the file that is `named`, or else `usual` beside the genesis file, if that exists. */
 TL_MUST_USE enum tl_status tl_serve_settings_open(struct tl_serve_settings *settings,

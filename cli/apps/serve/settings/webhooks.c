@@ -1,7 +1,7 @@
 /* Reads the webhooks of serve.yaml.  No message repeats a URL, whose path can be a secret. */
 #include "webhooks.h"
 
-#include "serve_keys.def"
+#include "settings/values.h"
 
 static void name_read(struct tl_fields *fields, const struct tl_yaml_node *map,
                       const struct tl_webhook_list *list, const char **name)
@@ -78,14 +78,11 @@ static void types_read(struct tl_fields *fields, const struct tl_yaml_node *list
 static void webhook_read(struct tl_fields *fields, const struct tl_yaml_node *map,
                          struct tl_webhook_list *list)
 {
-    static const char *const keys[] = TL_FIELD_KEYS(TL_WEBHOOK_KEYS);
     struct tl_webhook *hook = &list->item[list->count];
     const char *start = TL_EVENTS_NOW;
     struct tl_why why = {0};
 
-    fields->status = tl_yaml_kind_is(&fields->doc, map, TL_YAML_MAP, &fields->why);
-    if (fields->status == TL_OK)
-        fields->status = tl_yaml_only(&fields->doc, map, keys, &fields->why);
+    tl_setting_item_check(fields, "serve.yaml:webhooks", map);
     name_read(fields, map, list, &hook->name);
     url_read(fields, map, &hook->url);
     tl_fields_need(fields, map, "secret_file");
