@@ -30,7 +30,11 @@ static void path_of(char *out, size_t cap, const char *file)
 {
     const char *source = getenv("TALLY_SOURCE");
 
-    (void)snprintf(out, cap, "%s/docs/examples/policies/%s", source == NULL ? "." : source, file);
+    /* The folder is a link, so ".." would lead elsewhere. */
+    const bool beside = strncmp(file, "../", 3) == 0;
+
+    (void)snprintf(out, cap, "%s/docs/examples/%s%s", source == NULL ? "." : source,
+                   beside ? "" : "policies/", beside ? file + 3 : file);
 }
 
 static void hash_text(char out[65], const struct tl_policy *of)

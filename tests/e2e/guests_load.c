@@ -44,8 +44,6 @@ static enum tl_status add_to_records(struct tl_workspace *ws, uint32_t guest, st
     struct tl_records *records;
     enum tl_status status = tl_workspace_records(ws, &records, why);
 
-    if (status == TL_OK)
-        status = tl_guest_rows_need(records, why);
     if (status != TL_OK)
         return status;
     (void)snprintf(row.name, sizeof row.name, "Clinic %04u", guest / TL_GUEST_FIRST);

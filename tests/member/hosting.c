@@ -23,9 +23,7 @@ uint32_t guest_add(struct guest_plan plan)
           "mode=net --set share=%u --set settle_percent=80",
           today(), row.number, plan.commission_bp, plan.share);
     (void)snprintf(row.name, sizeof row.name, "%s", plan.name);
-    expect(tl_workspace_records(member_workspace(), &records, &why) == TL_OK &&
-               tl_guest_rows_need(records, &why) == TL_OK,
-           "%s", why.text);
+    expect(tl_workspace_records(member_workspace(), &records, &why) == TL_OK, "%s", why.text);
     tl_db_begin(records->db);
     tl_guest_row_put(records, &row);
     expect(tl_records_commit(records->db, &why) == TL_OK, "%s", why.text);

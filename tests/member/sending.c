@@ -245,7 +245,6 @@ void report_notices_on(void)
     struct tl_records *records;
 
     assert_int_equal(tl_workspace_records(member_workspace(), &records, NULL), TL_OK);
-    assert_int_equal(tl_routine_need(records, NULL), TL_OK);
     tl_routine_job_write(records, TL_ROUTINE_REPORT_NOTICES,
                          &(struct tl_routine_job){.at_s = 1, .period = 1});
 }

@@ -27,7 +27,6 @@ static void start(bool links)
                                    "\"Acme Supply\", \"address\": \"12 Mill Road\"}}")));
     tl_json_set(copy, "rules", tl_send_rules_copy(&rules));
     assert_int_equal(tl_workspace_records(member_workspace(), &records, NULL), TL_OK);
-    assert_int_equal(tl_changes_need(records, NULL), TL_OK);
     tl_settings_copy_keep(records, TL_COPY_SENDING, copy);
     invoice(1);
     invoice(2);

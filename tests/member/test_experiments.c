@@ -277,7 +277,6 @@ static void calls_that_nobody_made_have_no_effect(void **state)
                                       .low_bp = -3000,
                                       .high_bp = -1000,
                                       .arm = {{.customers = 50}, {.customers = 50}}};
-    assert_int_equal(tl_experiment_tables_need(records, NULL), TL_OK);
     assert_true(tl_experiment_add(records, row));
     assert_false(tl_experiment_call_effect(records).measured);
     row->arm[TL_ARM_USUAL].called = 30;

@@ -33,7 +33,6 @@ static void store(enum tl_cause cause, const char *number, bool holds_it)
 
     assert_true(tl_unhex(debt.b, TL_ID_BYTES, text(case_of(number), "id")));
     assert_int_equal(tl_workspace_records(member_workspace(), &records, NULL), TL_OK);
-    assert_int_equal(tl_gate_holds_need(records, NULL), TL_OK);
     if (holds_it)
         tl_stored_hold_put(records, &(struct tl_stored_hold){.cause = cause, .debt = &debt});
     else

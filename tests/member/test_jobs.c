@@ -35,7 +35,6 @@ static void keep_settings(void)
 
     tl_json_set(copy, "rules", tl_send_rules_copy(&rules));
     assert_int_equal(tl_workspace_records(member_workspace(), &records, NULL), TL_OK);
-    assert_int_equal(tl_changes_need(records, NULL), TL_OK);
     tl_settings_copy_keep(records, TL_COPY_SENDING, copy);
 }
 

@@ -67,7 +67,6 @@ static void sight(const char *number, const char *payment, int64_t fee_minor, co
     assert_true(tl_date_parse(tl_bytes_str(today()), &s.day));
     assert_true(tl_unhex(s.case_id.b, TL_ID_BYTES, text(case_of(number), "case")));
     assert_int_equal(tl_workspace_records(member_workspace(), &records, &why), TL_OK);
-    assert_int_equal(tl_sightings_need(records, &why), TL_OK);
     tl_db_begin(records->db);
     tl_sighting_put(records->db, &s);
     assert_int_equal(tl_records_commit(records->db, &why), TL_OK);

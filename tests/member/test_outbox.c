@@ -37,7 +37,6 @@ static void start(const char *policy)
     copy = kept(tl_json_keep(parse("{\"from\": \"billing@example.com\", \"sender\": {\"name\": "
                                    "\"Acme Supply\", \"address\": \"12 Mill Road\"}}")));
     tl_json_set(copy, "rules", tl_send_rules_copy(&rules));
-    assert_int_equal(tl_changes_need(records(), NULL), TL_OK);
     tl_settings_copy_keep(records(), TL_COPY_SENDING, copy);
 }
 

@@ -39,7 +39,6 @@ static void predict(const struct guess *guesses, size_t count)
     int64_t refresh;
 
     assert_int_equal(tl_workspace_records(member_workspace(), &records, &why), TL_OK);
-    assert_int_equal(tl_predictions_need(records, &why), TL_OK);
     refresh = tl_predictions_begin(records);
     tl_db_begin(records->db);
     for (size_t i = 0; i < count; i++) {

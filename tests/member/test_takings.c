@@ -41,7 +41,6 @@ static struct tl_records *records(void)
     struct tl_records *found;
 
     assert_int_equal(tl_workspace_records(member_workspace(), &found, NULL), TL_OK);
-    assert_int_equal(tl_gate_holds_need(found, NULL), TL_OK);
     return found;
 }
 

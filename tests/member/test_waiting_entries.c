@@ -40,9 +40,8 @@ static const char *holds(void)
     struct tl_records *records;
 
     assert_int_equal(tl_workspace_records(member_workspace(), &records, NULL), TL_OK);
-    if (tl_gate_holds_exist(records))
-        tl_stored_holds_of_cause(records, TL_CAUSE_FACT_WAITS,
-                                 &(struct tl_stored_hold_visitor){take_hold, texts});
+    tl_stored_holds_of_cause(records, TL_CAUSE_FACT_WAITS,
+                             &(struct tl_stored_hold_visitor){take_hold, texts});
     return sorted(texts, "");
 }
 

@@ -26,10 +26,11 @@ MAY_KEEP_STATE = {"cli/common/db/libpq.c", "cli/common/http/curl_library.c", "cl
                   "cli/reports/learn/solver.c", "cli/common/http/outside_dates.c", "cli/delivery/mail/mime.c"}
 LITERAL = re.compile(r'/\*.*?\*/|\'(?:\\.|[^\'\\\n])*\'|"((?:\\.|[^"\\\n])*)"', re.DOTALL)
 COMMAND_LINE = re.compile(r"(?<![\w-])--[a-z]{2}|\btally [a-z]+|TALLY_[A-Z]")
-# Text that is not a message: frozen in dossiers, a comment in a file that a person edits, a released JSON value.
+# Text that is not a message: frozen in dossiers, a line of the manual, a comment in a file that a person edits, a released JSON value.
 # Or a remedy that only a command offers, which the pages must name too.
 MAY_NAME_COMMANDS = re.compile(
-    r"cli/\w+/(autopay/overtaken|cases/dossier_\w+|mapping/suggest_write|work/approvals|show/next_words|workspace/witness|mail/server)\.c")
+    r"cli/\w+/(autopay/overtaken|cases/dossier_\w+|mapping/suggest_write|work/approvals|show/next_words|workspace/witness|mail/server"
+    r"|settings/setting_list)\.c")
 
 
 def objects(build: pathlib.Path, folder: str) -> dict[str, str]:

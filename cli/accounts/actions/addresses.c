@@ -220,10 +220,8 @@ static void complete_row(struct tl_json *row, const struct debtor *d,
     const bool email = is_email(tl_json_get_str(row, "address"));
     const struct tl_consent_query q = query_of(d, tl_json_get_str(row, "address"));
     const uint8_t channel = email ? TL_CHANNEL_EMAIL : TL_CHANNEL_SMS;
-    const enum tl_stop stop = tl_message_tables_exist(q.records)
-                                  ? tl_address_stopped(q.records, &q.key.address,
-                                                       email ? TL_STORED_EMAIL : TL_STORED_TEXTS)
-                                  : TL_STOP_NONE;
+    const enum tl_stop stop =
+        tl_address_stopped(q.records, &q.key.address, email ? TL_STORED_EMAIL : TL_STORED_TEXTS);
     uint8_t status = tl_address_status_of(q.records, &q.key);
 
     if (status == TL_STATUS_GOOD && stop == TL_STOP_DEAD)
@@ -349,8 +347,6 @@ static void begin(struct address_change *c, struct tl_workspace *ws,
     }
     if (meant == 0)
         tl_act_fail(a, TL_ERR_NOT_FOUND, "name", "the customer has no open debt");
-    if (a->status == TL_OK)
-        a->status = tl_address_tables_need(a->records, why);
 }
 
 static void forget(struct address_change *c)

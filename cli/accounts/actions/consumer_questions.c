@@ -205,7 +205,7 @@ enum tl_status tl_person_questions(struct tl_workspace *ws, const char *purpose,
     struct tl_action_session a;
 
     tl_act_open(&a, ws, &nobody, why);
-    if (a.status == TL_OK && tl_people_tables_exist(a.records))
+    if (a.status == TL_OK)
         all = tl_questions_of(a.records, NULL);
     for (size_t i = 0; i < all.count && i < TL_PERSON_QUESTIONS_MAX && a.status == TL_OK; i++)
         tl_json_add(rows, row_of(&a, &all.item[i], purpose != NULL ? purpose : "person-question"));
@@ -237,8 +237,7 @@ static enum tl_status choose(struct tl_records *records, const struct tl_id *deb
     struct tl_questions all = {NULL, 0, 0};
     size_t count = 0;
 
-    if (tl_people_tables_exist(records))
-        all = tl_questions_of(records, debt);
+    all = tl_questions_of(records, debt);
     for (size_t i = 0; i < all.count; i++)
         if (is_meant(&all.item[i], request) && count++ == 0)
             *out = all.item[i];

@@ -10,8 +10,7 @@
 
 static enum tl_stop stop_of(struct tl_records *records, const struct tl_alias *device)
 {
-    return tl_message_tables_exist(records) ? tl_address_stopped(records, device, TL_STORED_PUSH)
-                                            : TL_STOP_NONE;
+    return tl_address_stopped(records, device, TL_STORED_PUSH);
 }
 
 void tl_device_describe(struct tl_json *row, struct tl_records *records,
@@ -170,8 +169,6 @@ enum tl_status tl_device_consent_record(struct tl_workspace *ws,
 
     tl_act_begin(&a, ws, &request->who.target, TL_TARGET_EITHER, why);
     check(&a, request);
-    if (a.status == TL_OK)
-        a.status = tl_address_tables_need(a.records, why);
     if (a.status == TL_OK)
         tl_act_name(&a, "consent", -1 - (int64_t)request->who.debtor);
     for (size_t i = 0; i < a.debts && a.status == TL_OK; i++)

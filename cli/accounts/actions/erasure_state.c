@@ -268,8 +268,6 @@ static enum tl_status spare_kept(struct tl_workspace *ws, struct erasure_state_a
 
     if (status == TL_OK)
         status = tl_workspace_records(ws, &records, why);
-    if (status == TL_OK)
-        status = tl_kept_need(records, why);
     if (status != TL_OK)
         return status;
     tl_db_begin(records->db);
@@ -342,7 +340,7 @@ enum tl_status tl_erasures_complete(struct tl_workspace *ws, bool give_up, struc
     struct tl_records *records;
     enum tl_status status = tl_workspace_records(ws, &records, why);
 
-    if (status != TL_OK || !tl_kept_exist(records))
+    if (status != TL_OK || !tl_db_any(records->db, "kept_review"))
         return status;
     status = tl_workspace_book(ws, &book, why); /* which reviews the files */
     if (status != TL_OK)

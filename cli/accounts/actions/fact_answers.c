@@ -276,10 +276,8 @@ static enum tl_status remember(struct fact_answer *w)
 /* The other answers come first, because they may settle the time bar. */
 static enum tl_status record(struct fact_answer *w)
 {
-    enum tl_status status = tl_fact_tables_need(&w->ws->records, w->why);
+    enum tl_status status = w->one ? find_debt(w) : TL_OK;
 
-    if (status == TL_OK && w->one)
-        status = find_debt(w);
     if (status == TL_OK)
         status = write_fields(w);
     if (status == TL_OK && !w->one)

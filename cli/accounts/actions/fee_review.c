@@ -22,10 +22,6 @@
 
 #define HEX_TEXT (2u * TL_ID_BYTES + 1u)
 
-static const char *const steps[] = {
-    "CREATE TABLE fee_review (leaf INTEGER NOT NULL); INSERT INTO fee_review (leaf) VALUES (0);"};
-static const struct tl_records_part part = {"fee review", steps, TL_COUNT(steps)};
-
 struct fee_review_search {
     char hex[HEX_TEXT];
     char number[80];
@@ -116,8 +112,6 @@ static enum tl_status begin(struct review *r, bool *idle, struct tl_why *why)
     enum tl_status status = tl_gate_open(&r->gate, r->ws, NULL, why);
 
     r->seen = tl_json_object();
-    if (status == TL_OK)
-        status = tl_records_need(r->gate.records, &part, why);
     if (status == TL_OK)
         status = tl_workspace_book(r->ws, &book, why);
     if (status != TL_OK)

@@ -324,15 +324,14 @@ void tl_move_payment_aside(struct tl_workspace *ws, const struct tl_id *case_id)
     struct payment_move m = {.name = name, .aside = true};
     struct tl_why why = {0};
 
-    if (tl_sightings_exist(ws->records.db))
-        TL_FIRST_ROW (
-            row, ws->records.db,
-            "SELECT payment FROM sighting WHERE case_id = ? AND kind = 'payment' GROUP BY payment"
-            " HAVING max(CASE WHEN route = 'bank' THEN 0 ELSE named END) = 0 AND"
-            " min(CASE WHEN route = 'bank' THEN 1 ELSE linked END) = 0 ORDER BY max(day) DESC, "
-            "payment",
-            TL_VALUES(TL_ID_TEXT(case_id)))
-            tl_cell_copy(name, TL_ACT_REF, tl_row_cell(row, "payment"));
+    TL_FIRST_ROW (
+        row, ws->records.db,
+        "SELECT payment FROM sighting WHERE case_id = ? AND kind = 'payment' GROUP BY payment"
+        " HAVING max(CASE WHEN route = 'bank' THEN 0 ELSE named END) = 0 AND"
+        " min(CASE WHEN route = 'bank' THEN 1 ELSE linked END) = 0 ORDER BY max(day) DESC, "
+        "payment",
+        TL_VALUES(TL_ID_TEXT(case_id)))
+        tl_cell_copy(name, TL_ACT_REF, tl_row_cell(row, "payment"));
     if (name[0] == '\0')
         return;
     tl_act_open(&m.a, ws, &target, &why);

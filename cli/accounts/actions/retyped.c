@@ -124,7 +124,7 @@ void tl_act_follow_retyped(struct tl_action_session *a, int64_t minor, uint64_t 
     struct mistakes m = {.a = a, .check = check};
     struct tl_why why = {0};
 
-    if (!is_new_money(a) || !tl_register_exists(a->records))
+    if (!is_new_money(a))
         return;
     tl_sightings_where(a->records->db, HELD, days, 2, &(struct tl_sighting_visitor){take_row, &m});
     for (size_t i = 0; i < m.count; i++) {

@@ -78,7 +78,6 @@ static void load(struct tl_act_sighted *s)
     struct tl_action_session *a = s->a;
     const bool far = s->request->same_as != NULL || a->target->ref != NULL;
 
-    a->status = tl_sightings_need(a->records, a->why);
     tl_paid_parts_load(&s->parts, a->ws,
                        &(struct tl_paid_query){.route = s->report.route,
                                                .from_on = far ? TL_DATE_MIN : a->on - TL_FAR_DAYS,
@@ -228,9 +227,8 @@ static void refuse(const struct tl_act_sighted *s, const struct sighting_query *
 static void check_first_amounts(const struct tl_act_sighted *s)
 {
     struct tl_action_session *a = s->a;
-    const bool any = tl_paid_before_exists(a->records->db);
 
-    for (size_t i = 0; i < a->debts && any; i++)
+    for (size_t i = 0; i < a->debts; i++)
         if (tl_paid_before_holds(a->records->db, &a->debt[i].c.id, a->on, s->report.minor))
             tl_act_fail(a, TL_ERR_CONFLICT, "paid_before",
                         "nothing was recorded, because '%s' was imported later and partly paid; "

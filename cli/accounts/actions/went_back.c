@@ -18,8 +18,6 @@ void tl_act_note_went_back(struct tl_action_session *a, uint16_t type)
 {
     const bool refund = type == TL_ENTRY_REFUND_PAID;
 
-    if (a->status == TL_OK)
-        a->status = tl_sightings_need(a->records, a->why);
     if (a->status != TL_OK)
         return;
     tl_db_begin(a->records->db);

@@ -31,10 +31,9 @@ struct tl_json *tl_debits_in_doubt(struct tl_debit_session *d)
     struct tl_json *named = tl_json_array();
     struct tl_json *all = tl_json_object();
 
-    if (tl_register_exists(d->records))
-        TL_EACH_ROW (row, d->db, BY_DEBIT " UNION " BY_CANDIDATE " UNION " BY_AMOUNT,
-                     TL_VALUES(TL_LINE_RETURN, UNNAMED_DAYS, TL_LINE_RETURN))
-            tl_json_add(named, tl_json_text(tl_row_bytes(row, "case_id")));
+    TL_EACH_ROW (row, d->db, BY_DEBIT " UNION " BY_CANDIDATE " UNION " BY_AMOUNT,
+                 TL_VALUES(TL_LINE_RETURN, UNNAMED_DAYS, TL_LINE_RETURN))
+        tl_json_add(named, tl_json_text(tl_row_bytes(row, "case_id")));
     TL_EACH_ITEM (item, named) {
         const char *hex = tl_json_chars(item);
 

@@ -83,13 +83,12 @@ static int64_t paid_since(struct tl_db *db, struct tl_casebook *book, struct tl_
                             "SELECT CAST(coalesce(sum(amount_minor), 0) AS INTEGER) FROM debit"
                             " WHERE case_id = ? AND settle_on >= ? AND state = 0 AND posted = 0",
                             TL_VALUES(debt, f->failed.on), 0);
-    if (tl_db_has(db, "card_share"))
-        sum += tl_db_number(
-            db,
-            "SELECT CAST(coalesce(sum(s.amount_minor), 0) AS INTEGER) FROM card_share s JOIN"
-            " card_checkout c ON c.id = s.checkout WHERE s.case_id = ? AND c.id <> ? AND c.state IN"
-            " (1, 4) AND c.charged_back_minor = 0 AND (c.made_s > ? OR c.paid_s > ?)",
-            TL_VALUES(debt, f->failed.id, f->at_s, f->at_s), 0);
+    sum += tl_db_number(
+        db,
+        "SELECT CAST(coalesce(sum(s.amount_minor), 0) AS INTEGER) FROM card_share s JOIN"
+        " card_checkout c ON c.id = s.checkout WHERE s.case_id = ? AND c.id <> ? AND c.state IN"
+        " (1, 4) AND c.charged_back_minor = 0 AND (c.made_s > ? OR c.paid_s > ?)",
+        TL_VALUES(debt, f->failed.id, f->at_s, f->at_s), 0);
     return sum;
 }
 
@@ -97,30 +96,28 @@ struct tl_failed_payment tl_failed_payment_of(struct tl_db *records, struct tl_c
                                               const struct tl_id *case_id)
 {
     const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(case_id));
-    const bool cards = tl_db_has(records, "card_failure");
     struct failure_search f = {.at_s = 0};
 
-    if (cards)
-        TL_FIRST_ROW (row, records,
-                      "SELECT c.id, f.reason, f.at_s, f.back_minor, s.amount_minor, c.debtor,"
-                      " c.automatic, c.made_s FROM card_share s JOIN card_checkout c ON c.id ="
-                      " s.checkout JOIN card_failure f ON f.checkout = c.id WHERE s.case_id = ? AND"
-                      " f.at_s >= ? ORDER BY f.at_s DESC, c.made_s DESC, c.id LIMIT 1",
-                      TL_VALUES(debt, since_s())) {
-            const int64_t amount = tl_row_int(row, "back_minor");
+    TL_FIRST_ROW (row, records,
+                  "SELECT c.id, f.reason, f.at_s, f.back_minor, s.amount_minor, c.debtor,"
+                  " c.automatic, c.made_s FROM card_share s JOIN card_checkout c ON c.id ="
+                  " s.checkout JOIN card_failure f ON f.checkout = c.id WHERE s.case_id = ? AND"
+                  " f.at_s >= ? ORDER BY f.at_s DESC, c.made_s DESC, c.id LIMIT 1",
+                  TL_VALUES(debt, since_s())) {
+        const int64_t amount = tl_row_int(row, "back_minor");
 
-            f.at_s = tl_row_int(row, "at_s");
-            f.failed = (struct tl_failed_payment){
-                .reason = (enum tl_failure)tl_row_int(row, "reason"),
-                .on = tl_moment_of(f.at_s, tl_local_offset_min(f.at_s)).date,
-                .amount_minor = amount > 0 && amount < tl_row_int(row, "amount_minor")
-                                    ? amount
-                                    : tl_row_int(row, "amount_minor"),
-                .debtor = (uint8_t)tl_row_int(row, "debtor"),
-                .charge = tl_row_int(row, "automatic") != 0 && amount == 0,
-                .made_s = tl_row_int(row, "made_s")};
-            TL_ROW_COPY(f.failed.id, row, "id");
-        }
+        f.at_s = tl_row_int(row, "at_s");
+        f.failed = (struct tl_failed_payment){
+            .reason = (enum tl_failure)tl_row_int(row, "reason"),
+            .on = tl_moment_of(f.at_s, tl_local_offset_min(f.at_s)).date,
+            .amount_minor = amount > 0 && amount < tl_row_int(row, "amount_minor")
+                                ? amount
+                                : tl_row_int(row, "amount_minor"),
+            .debtor = (uint8_t)tl_row_int(row, "debtor"),
+            .charge = tl_row_int(row, "automatic") != 0 && amount == 0,
+            .made_s = tl_row_int(row, "made_s")};
+        TL_ROW_COPY(f.failed.id, row, "id");
+    }
     if (tl_debits_in_use(records))
         TL_FIRST_ROW (
             row, records,
@@ -132,10 +129,10 @@ struct tl_failed_payment tl_failed_payment_of(struct tl_db *records, struct tl_c
         paid_since(records, book, debt, &f) >= f.failed.amount_minor)
         return (struct tl_failed_payment){.reason = TL_FAILURE_NONE};
     f.failed.new_card =
-        cards && tl_db_number(records,
-                              "SELECT count(*) FROM card_mandate WHERE case_id = ? AND state = 1"
-                              " AND made_s > ?",
-                              TL_VALUES(debt, f.at_s), 0) > 0;
+        tl_db_number(records,
+                     "SELECT count(*) FROM card_mandate WHERE case_id = ? AND state = 1"
+                     " AND made_s > ?",
+                     TL_VALUES(debt, f.at_s), 0) > 0;
     return f.failed;
 }
 
@@ -153,11 +150,10 @@ struct tl_json *tl_failed_payment_cases(struct tl_db *records)
     struct tl_json *cases = tl_json_object();
     const struct tl_db_visitor visitor = {take_case, cases};
 
-    if (tl_db_has(records, "card_failure"))
-        tl_db_each(records,
-                   "SELECT s.case_id FROM card_failure f JOIN card_share s ON s.checkout ="
-                   " f.checkout WHERE f.at_s >= ? ORDER BY s.case_id",
-                   TL_VALUES(since_s()), &visitor);
+    tl_db_each(records,
+               "SELECT s.case_id FROM card_failure f JOIN card_share s ON s.checkout ="
+               " f.checkout WHERE f.at_s >= ? ORDER BY s.case_id",
+               TL_VALUES(since_s()), &visitor);
     if (tl_debits_in_use(records))
         tl_db_each(
             records,

@@ -97,13 +97,12 @@ static struct takings takings_of(struct tl_debit_session *d, const struct tl_id 
             one->currency = tl_scheme_currency(
                 tl_row_int(row, "scheme") == TL_SCHEME_ACH ? TL_SCHEME_ACH : TL_SCHEME_SEPA);
         }
-    if (tl_db_has(d->db, "card_share"))
-        TL_FEW_ROWS (
-            row, d->db,
-            "SELECT c.id, s.amount_minor, c.posted_minor, c.made_s, c.currency, c.debtor" CHARGES
-            " AND s.case_id = ? ORDER BY c.made_s",
-            cells, 2)
-            take_charge(&all, row);
+    TL_FEW_ROWS (
+        row, d->db,
+        "SELECT c.id, s.amount_minor, c.posted_minor, c.made_s, c.currency, c.debtor" CHARGES
+        " AND s.case_id = ? ORDER BY c.made_s",
+        cells, 2)
+        take_charge(&all, row);
     return all;
 }
 
@@ -337,7 +336,8 @@ void tl_overtaken_warn(struct tl_workspace *ws, struct tl_casebook *book,
 
 bool tl_takings_exist(struct tl_db *records)
 {
-    return tl_debits_in_use(records) || tl_db_has(records, "card_share");
+    return tl_debits_in_use(records) || tl_db_any(records, "card_share") ||
+           tl_db_any(records, "card_mandate");
 }
 
 static bool take_case(void *cases, const struct tl_db_row *row)
@@ -362,8 +362,7 @@ struct tl_json *tl_overtaken_candidates(struct tl_debit_session *d, uint64_t fro
     }
     if (tl_debits_in_use(d->db))
         tl_db_each(d->db, "SELECT DISTINCT s.case_id" DEBITS, &recent, 1, &visitor);
-    if (tl_db_has(d->db, "card_share"))
-        tl_db_each(d->db, "SELECT DISTINCT s.case_id" CHARGES, &recent, 1, &visitor);
+    tl_db_each(d->db, "SELECT DISTINCT s.case_id" CHARGES, &recent, 1, &visitor);
     return cases;
 }
 

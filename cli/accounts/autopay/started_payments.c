@@ -17,13 +17,6 @@
 
 #define HEX (2u * TL_ID_BYTES + 1u)
 
-/* A row is written before its entry, without an amount, and gets that afterward.  If rows are lost,
- * the ledger gives their payments up on their last day. */
-static const char *const steps[] = {
-    "CREATE TABLE started_payment (kind INTEGER NOT NULL, case_id TEXT NOT NULL, name TEXT NOT"
-    " NULL, amount_minor INTEGER NOT NULL, PRIMARY KEY (kind, case_id, name));"};
-static const struct tl_records_part part = {"started", steps, TL_COUNT(steps)};
-
 struct change {
     struct tl_id case_id;
     char name[TL_EXT_REF_MAX + 1u];
@@ -107,19 +100,18 @@ static void find_changes(struct payment_notice *t)
     else
         tl_on_way_each(t->d.records, NULL, 1u << t->kind,
                        &(struct tl_on_way_visitor){take_item, t});
-    if (tl_db_has(t->d.db, "started_payment"))
-        TL_FEW_ROWS (row, t->d.db, t->only != NULL ? ROWS " AND case_id = ?" : ROWS, cells,
-                     t->only != NULL ? 2 : 1) {
-            char name[TL_EXT_REF_MAX + 1u];
-            struct change *change;
-            struct tl_id case_id;
+    TL_FEW_ROWS (row, t->d.db, t->only != NULL ? ROWS " AND case_id = ?" : ROWS, cells,
+                 t->only != NULL ? 2 : 1) {
+        char name[TL_EXT_REF_MAX + 1u];
+        struct change *change;
+        struct tl_id case_id;
 
-            if (!tl_cell_to_case(&case_id, &row->cell[0]))
-                continue;
-            tl_cell_copy(name, sizeof name, &row->cell[1]);
-            change = change_of(t, &case_id, name);
-            change->known = change->minor > 0 && change->minor == row->cell[2].number;
-        }
+        if (!tl_cell_to_case(&case_id, &row->cell[0]))
+            continue;
+        tl_cell_copy(name, sizeof name, &row->cell[1]);
+        change = change_of(t, &case_id, name);
+        change->known = change->minor > 0 && change->minor == row->cell[2].number;
+    }
     for (size_t i = 0; i < t->count; i++)
         if (!t->change[i].known)
             t->change[kept++] = t->change[i];
@@ -233,9 +225,8 @@ static void keep_rows(struct payment_notice *t, bool sent)
 
 static void tell(struct payment_notice *t)
 {
-    t->d.status = tl_records_need(t->d.records, &part, t->d.why);
-    if (t->d.status == TL_OK) /* a node that is down must not make the caller wait */
-        t->d.status = tl_workspace_reach(t->d.ws, t->d.why);
+    /* a node that is down must not make the caller wait */
+    t->d.status = tl_workspace_reach(t->d.ws, t->d.why);
     tl_debiting_book(&t->d);
     if (t->d.status == TL_OK)
         plan(t);

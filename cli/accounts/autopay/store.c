@@ -9,35 +9,11 @@
 
 #include "tl/file.h"
 
-/* debit_file.digest: of its bytes, so that a second copy is the same or is not written.
- * debit_doubt: an entry of the bank register may be the return of that debit. */
-static const char *const steps[] = {
-    "CREATE TABLE debit_originator (scheme TEXT PRIMARY KEY, settings TEXT NOT NULL);"
-    "CREATE TABLE debit_file (name TEXT PRIMARY KEY, kind INTEGER NOT NULL,"
-    " made_on INTEGER NOT NULL, minute INTEGER NOT NULL, nth INTEGER NOT NULL,"
-    " settings TEXT NOT NULL, path TEXT NOT NULL, digest BLOB NOT NULL, written INTEGER NOT NULL);"
-    "CREATE TABLE debit (case_id TEXT NOT NULL, id TEXT PRIMARY KEY, file TEXT NOT NULL,"
-    " batch TEXT NOT NULL, type TEXT NOT NULL, code TEXT NOT NULL, credit TEXT NOT NULL,"
-    " charged TEXT NOT NULL, scheme INTEGER NOT NULL, authority INTEGER NOT NULL,"
-    " due_on INTEGER NOT NULL, retry INTEGER NOT NULL, amount_minor INTEGER NOT NULL,"
-    " settle_on INTEGER NOT NULL, notice_on INTEGER NOT NULL, serial INTEGER NOT NULL,"
-    " state INTEGER NOT NULL, returned_on INTEGER NOT NULL, posted INTEGER NOT NULL,"
-    " version INTEGER NOT NULL, synced INTEGER NOT NULL, former INTEGER NOT NULL);"
-    "CREATE TABLE debit_doubt (entry TEXT NOT NULL, debit TEXT NOT NULL,"
-    " PRIMARY KEY (debit, entry));"
-    "CREATE INDEX debit_doubt_entry ON debit_doubt (entry);"
-    "CREATE INDEX debit_of_case ON debit (case_id);"
-    "CREATE INDEX debit_of_file ON debit (file);"
-    "CREATE INDEX debit_of_day ON debit (settle_on);"
-    "CREATE INDEX debit_of_amount ON debit (amount_minor, settle_on);"
-    "CREATE INDEX debit_serial ON debit (serial);"};
-static const struct tl_records_part part = {"debits", steps, TL_COUNT(steps)};
-
 /* ---- an operation ---- */
 
 bool tl_debits_in_use(struct tl_db *db)
 {
-    return tl_db_has(db, "debit_originator");
+    return tl_db_any(db, "debit_originator") || tl_db_any(db, "debit");
 }
 
 void tl_debiting_open(struct tl_debit_session *d, struct tl_workspace *ws, struct tl_why *why)
@@ -47,8 +23,6 @@ void tl_debiting_open(struct tl_debit_session *d, struct tl_workspace *ws, struc
     if (d->status != TL_OK)
         return;
     d->db = d->records->db;
-    if (tl_debits_in_use(d->db))
-        d->status = tl_records_need(d->records, &part, why);
 }
 
 static void find_self(struct tl_debit_session *d)
@@ -88,8 +62,6 @@ void tl_debiting_shared(struct tl_debit_session *d)
         d->status = tl_why_field(d->why, TL_ERR_REFUSED, "records",
                                  "the member's records are out of this user's reach, so a colleague"
                                  " could send the same debits");
-    if (d->status == TL_OK)
-        d->status = tl_records_need(d->records, &part, d->why);
 }
 
 bool tl_debiting_ok(struct tl_debit_session *d)

@@ -77,7 +77,7 @@ static int64_t listed_off(const struct review *r, int32_t day, int64_t fee_leaf)
     struct tl_db *book = r->all->book->db;
     int64_t list_on;
 
-    if (r->c->list_rows.count == 0 || !tl_db_has(records->db, "run") ||
+    if (r->c->list_rows.count == 0 || !tl_db_any(records->db, "run") ||
         tl_books_are_connected(records, true) ||
         tl_db_number(book,
                      "SELECT 1 FROM leaf l WHERE case_id = ? AND leaf < ? AND type = 'CONFIRMED' "

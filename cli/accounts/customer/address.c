@@ -53,8 +53,6 @@ static void catch_up(struct tl_records *records, const struct tl_id *id,
     struct tl_customer_copy copy;
     struct tl_customer_draft d;
 
-    if (!tl_customer_tables_exist(records))
-        return;
     copy = tl_customer_copy_of(records, id);
     tl_draft_open(&d, records, &copy.customer);
     if (copy.state == TL_COPY_KNOWN && d.record.stored && copy.revision < d.record.revision) {

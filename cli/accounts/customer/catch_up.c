@@ -187,7 +187,6 @@ static bool has_changes(struct tl_workspace *ws)
 
     return tl_workspace_connect(ws, &(struct tl_why){0}) == TL_OK && may_write(ws) &&
            tl_workspace_records(ws, &records, &(struct tl_why){0}) == TL_OK &&
-           tl_customer_tables_exist(records) &&
            tl_db_number(records->db,
                         "SELECT 1 FROM customer_debt WHERE behind = 1 OR (state = 1 AND seen > 0)"
                         " UNION ALL SELECT 1 FROM customer_record WHERE revision > 0 LIMIT 1",

@@ -15,7 +15,7 @@ enum tl_status tl_customer_work_open(struct tl_customer_work *w, struct tl_works
     status = tl_workspace_book(ws, &w->book, why);
     if (status == TL_OK)
         status = tl_workspace_records(ws, &w->records, why);
-    return status == TL_OK ? tl_customer_tables_need(w->records, why) : status;
+    return status;
 }
 
 /* ---- which debts ---- */

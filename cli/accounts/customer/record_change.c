@@ -315,7 +315,7 @@ static struct tl_customer_care care_of(struct customer_change *c, const char *gr
         spell_group(c->w.records, care.group);
     if (c->status != TL_OK || staff == NULL || staff[0] == '\0')
         return care;
-    if (tl_db_has(c->w.records->db, "staff") && tl_utf8_ok(tl_bytes_str(staff)))
+    if (tl_utf8_ok(tl_bytes_str(staff)))
         care.staff = tl_db_number(
             c->w.records->db,
             "SELECT id FROM staff WHERE removed_s = 0 AND (lower(login) = lower(?) OR seat = ?)",

@@ -264,7 +264,7 @@ static void set_care(struct tl_json *row, struct tl_records *records,
     struct tl_customer_record parent;
 
     tl_json_set_filled(row, "group", care->group);
-    if (care->staff != 0 && tl_db_has(records->db, "staff"))
+    if (care->staff != 0)
         TL_FIRST_ROW (
             found, records->db,
             "SELECT CASE WHEN login = '' THEN seat ELSE login END AS who, CASE WHEN name = ''"
@@ -302,7 +302,7 @@ static const char *stop_of(struct tl_records *records, const char *email)
         [TL_STOP_NONE] = "", [TL_STOP_DEAD] = "bounced", [TL_STOP_OPTED_OUT] = "opted_out"};
     const struct tl_alias alias = tl_address_alias(records, email);
 
-    return email[0] != '\0' && tl_message_tables_exist(records)
+    return email[0] != '\0'
                ? words[(size_t)tl_address_stopped(records, &alias, TL_STORED_EMAIL) % 3u]
                : "";
 }

@@ -93,7 +93,6 @@ static bool take_news(struct tl_person_follower *f, const struct tl_followed *fo
 /* False: there is nothing more to do now. */
 static bool run_round(struct tl_person_follower *f, bool patient)
 {
-    const bool begun = tl_fact_tables_exist(f->records);
     struct tl_followed followed;
 
     f->status = tl_followed_read(f->ws, FOLLOWED, &followed, f->why);
@@ -101,21 +100,12 @@ static bool run_round(struct tl_person_follower *f, bool patient)
         (!patient && followed.now.log_size - followed.from > NOTICED_LEAVES_MAX))
         return false;
     if (followed.from == followed.now.log_size &&
-        (!begun ||
-         tl_db_number(f->records->db, "SELECT 1" TL_FACTS_UNREAD " LIMIT 1", NULL, 0, 0) == 0))
+        (tl_db_number(f->records->db, "SELECT 1" TL_FACTS_UNREAD " LIMIT 1", NULL, 0, 0) == 0))
         return false;
     f->status = tl_workspace_book(f->ws, &f->reader.book, f->why);
     if (f->status != TL_OK)
         return false;
-    /* A member with only businesses for debtors gets no tables. */
-    if (!begun && tl_db_number(f->reader.book->db, "SELECT 1 FROM (" NEWS " LIMIT 1) n",
-                               TL_VALUES((int64_t)followed.from), 0) == 0) {
-        if (tl_following_is_ok(f))
-            f->status = tl_followed_write(f->ws, FOLLOWED, &followed, f->why);
-        return false;
-    }
-    f->status = tl_fact_tables_need(f->records, f->why);
-    return f->status == TL_OK && take_news(f, &followed) && tl_following_is_ok(f);
+    return take_news(f, &followed) && tl_following_is_ok(f);
 }
 
 static void follow_facts(struct tl_person_follower *f, bool patient)

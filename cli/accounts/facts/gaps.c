@@ -75,10 +75,9 @@ static void take_row(const struct gap_lister *l, const struct tl_db_row *from)
 static struct tl_json *list(struct gap_lister l, const char *sql, const char *client)
 {
     l.rows = tl_json_array();
-    if (tl_fact_tables_exist(&l.ws->records))
-        TL_EACH_ROW (from, l.ws->records.db, sql,
-                     TL_VALUES(client == NULL, client != NULL ? client : ""))
-            take_row(&l, from);
+    TL_EACH_ROW (from, l.ws->records.db, sql,
+                 TL_VALUES(client == NULL, client != NULL ? client : ""))
+        take_row(&l, from);
     return l.rows;
 }
 

@@ -161,7 +161,7 @@ static bool was_written_to(const struct history *h, size_t at, size_t end)
     const struct tl_address_key *key = &h->q->key;
     int64_t from_s = h->event[at].time_s;
 
-    if (from_s == 0 || !tl_message_tables_exist(h->q->records))
+    if (from_s == 0)
         return false;
     for (size_t i = 0; i < end; i++)
         if (h->event[i].kind == STORED && h->event[i].time_s + SKEW_S > from_s &&
@@ -178,8 +178,7 @@ static bool was_written_to(const struct history *h, size_t at, size_t end)
 /* A reply can come from an old address after the debt has a new one. */
 static bool came_from_there(const struct history *h, const char *id)
 {
-    return tl_message_tables_exist(h->q->records) &&
-           tl_db_number(h->q->records->db,
+    return tl_db_number(h->q->records->db,
                         "SELECT 1 FROM inbound WHERE address = ? AND substr(id, 1, 24) = ?",
                         TL_VALUES(h->q->key.address.text, id), 0) != 0;
 }

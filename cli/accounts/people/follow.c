@@ -203,8 +203,6 @@ static enum tl_status run(struct tl_person_follower f, bool patient)
     if ((f.review == NULL && tl_node_claims_current(f.ws, &behind) != TL_OK) || !can_follow(f.ws))
         return TL_OK;
     f.status = tl_workspace_records(f.ws, &f.records, f.why);
-    if (f.status == TL_OK)
-        f.status = tl_people_tables_need(f.records, f.why);
     if (f.status != TL_OK)
         return f.status;
     f.reader = (struct tl_protected_reader){.member = f.ws->key.member,

@@ -130,8 +130,7 @@ static void measure_field(void *size, const char *name, const struct tl_json *va
 bool tl_people_closed_file(struct tl_records *records, const struct tl_id *debt,
                            struct tl_personal *out)
 {
-    struct tl_json *versions =
-        tl_kept_exist(records) ? tl_kept_items(records, debt, TL_KEPT_PERSON) : NULL;
+    struct tl_json *versions = tl_kept_items(records, debt, TL_KEPT_PERSON);
     const struct tl_json *fields = tl_json_get(tl_json_at(versions, 0), "value");
     struct people_lister l = {.fields.count = 0};
     size_t size = 0;

@@ -85,8 +85,7 @@ bool tl_question_pauses(struct tl_records *records, const struct tl_id *debt)
     struct tl_questions all = {NULL, 0, 0};
     bool pauses = false;
 
-    if (tl_gate_holds_exist(records))
-        all = tl_questions_of(records, debt);
+    all = tl_questions_of(records, debt);
     for (size_t i = 0; i < all.count; i++)
         pauses = pauses || all.item[i].kind == TL_ASKS_SAME;
     tl_mem_free(all.item);

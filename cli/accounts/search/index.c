@@ -205,8 +205,6 @@ enum tl_status tl_search_step(struct tl_workspace *ws, size_t limit, struct tl_s
     if (status == TL_OK)
         status = tl_workspace_records(ws, &records, why);
     if (status == TL_OK)
-        status = tl_search_tables_need(records, why);
-    if (status == TL_OK)
         status = follow(ws, limit >= PAGE, lag, why);
     if (status == TL_OK)
         status = read_waiting(ws, limit, lag, why);

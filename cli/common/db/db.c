@@ -255,6 +255,14 @@ bool tl_db_has(struct tl_db *db, const char *name)
     return tl_db_number(db, db->library->is_there, &cell, 1, 0) != 0;
 }
 
+bool tl_db_any(struct tl_db *db, const char *table)
+{
+    char sql[96];
+
+    TL_FORMAT(sql, "SELECT 1 FROM %s LIMIT 1", table);
+    return tl_db_number(db, sql, NULL, 0, 0) != 0;
+}
+
 void tl_db_views(struct tl_db *db, const struct tl_db_visitor *visitor)
 {
     tl_db_each(db, db->library->views, NULL, 0, visitor);

@@ -162,6 +162,8 @@ int64_t tl_db_number(struct tl_db *db, const char *sql, const struct tl_cell *ce
 /* What is there: tables and views of this book, or of whoever else has the database. */
 bool tl_db_is_empty(struct tl_db *db);
 bool tl_db_has(struct tl_db *db, const char *name);
+/* Whether a table, which must exist, has a row. */
+bool tl_db_any(struct tl_db *db, const char *table);
 /* tl_db_views shows the name of each view. */
 void tl_db_views(struct tl_db *db, const struct tl_db_visitor *visitor);
 void tl_db_tables(struct tl_db *db, const struct tl_db_visitor *visitor);

@@ -184,14 +184,13 @@ struct search {
 /* An equal amount proves nothing, so a person decides. */
 static void search_inbox(struct search *s, int64_t currency)
 {
-    if (tl_register_exists(s->b->h->records))
-        TL_EACH_ROW (row, s->b->h->records->db,
-                     "SELECT id FROM bank_entry WHERE state = 'waiting' AND booked_on >= ? AND"
-                     " amount_minor = ? AND currency = ? AND kind = ?",
-                     TL_VALUES(s->from_on, s->minor, currency, TL_LINE_MONEY)) {
-            TL_ROW_COPY(s->entry, row, "id");
-            break;
-        }
+    TL_EACH_ROW (row, s->b->h->records->db,
+                 "SELECT id FROM bank_entry WHERE state = 'waiting' AND booked_on >= ? AND"
+                 " amount_minor = ? AND currency = ? AND kind = ?",
+                 TL_VALUES(s->from_on, s->minor, currency, TL_LINE_MONEY)) {
+        TL_ROW_COPY(s->entry, row, "id");
+        break;
+    }
 }
 
 /* Such money may be the payment, short or on the wrong invoice. */
@@ -209,7 +208,7 @@ static bool has_other_money(const struct search *s, struct tl_casebook *book)
                                            cells, 2, 0);
 
         found = (minor > 0 && (s->open.has[i] || (!b->said.paid.has[i] && minor == s->minor))) ||
-                (s->open.has[i] && tl_register_exists(b->h->records) &&
+                (s->open.has[i] &&
                  tl_db_number(b->h->records->db, "SELECT 1 FROM bank_pause WHERE case_id = ?",
                               cells, 1, 0) != 0);
     }

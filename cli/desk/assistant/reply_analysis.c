@@ -179,11 +179,10 @@ static enum tl_status word_for_page(const struct tl_reply_analysis *h, struct tl
         .hours = q->hours,
         .pay = tl_json_chars(tl_json_get(letterhead, "pay")),
         .language = q->language};
-    struct tl_json *texts = NULL;
+    struct tl_json *texts = tl_settings_copy(h->records, TL_COPY_TEMPLATES);
     struct tl_composed composed;
-    enum tl_status status = tl_changes_need(h->records, why);
+    enum tl_status status = TL_OK;
 
-    texts = status == TL_OK ? tl_settings_copy(h->records, TL_COPY_TEMPLATES) : NULL;
     tl_json_set_str(answer, "channel", "page");
     tl_json_set_bool(answer, "disclosed", tl_json_has_str(answer, "in", q->language));
     status = tl_answer_compose_alone(texts, &sender, answer, &composed, why);

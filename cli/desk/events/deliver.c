@@ -289,8 +289,6 @@ static enum tl_status row_add(struct step *s)
     struct tl_event_cursor start = s->hook->start;
     enum tl_status status = tl_cursor_find(s->ws, &start, true, &position, s->why);
 
-    if (status == TL_OK)
-        status = tl_webhook_rows_need(s->records, s->why);
     if (status != TL_OK)
         return status;
     if (start.text[0] != '\0')

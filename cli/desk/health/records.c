@@ -51,7 +51,7 @@ static void write_sender(struct tl_records *records, FILE *to)
                   {"tally_sender_letters_waiting", "Letters that wait to be printed and mailed.",
                    "SELECT count(*) FROM message WHERE state <> recorded AND state = '" TL_PRINTED
                    "'"}};
-    const int64_t pass_s = tl_message_tables_exist(records) ? tl_sender_number(records, "pass") : 0;
+    const int64_t pass_s = tl_sender_number(records, "pass");
     struct tl_json *holds;
     char text[16];
 

@@ -47,7 +47,7 @@ static enum tl_status record_address(struct tl_workspace *ws, const struct tl_ar
     const enum tl_status status = tl_address_record(ws, &request, sink, why);
 
     /* Steps may wait for this word, which the ledger does not hear of. */
-    if (status == TL_OK && request.has_status && tl_message_tables_exist(&ws->records))
+    if (status == TL_OK && request.has_status)
         tl_journal_wake(&ws->records, true);
     return status;
 }

@@ -202,13 +202,11 @@ static struct tl_json *staff_of(struct tl_records *records)
 {
     struct tl_json *staff = tl_json_array();
 
-    if (tl_db_has(records->db, "staff"))
-        TL_EACH_ROW (
-            row, records->db,
-            "SELECT id, login, name FROM staff WHERE removed_s = 0 AND login <> '' ORDER BY"
-            " name, id",
-            NULL, 0)
-            tl_json_add(staff, tl_db_json(row));
+    TL_EACH_ROW (row, records->db,
+                 "SELECT id, login, name FROM staff WHERE removed_s = 0 AND login <> '' ORDER BY"
+                 " name, id",
+                 NULL, 0)
+        tl_json_add(staff, tl_db_json(row));
     return staff;
 }
 

@@ -4,7 +4,6 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "debtor/activity.h"
-#include "records/debtors.h"
 #include "records/messages.h"
 #include "work/ways.h"
 
@@ -74,12 +73,8 @@ void tl_story_deeds(struct tl_timeline *t, const struct tl_json *cases, struct t
     struct activity_addition a = {.events = events};
     const char *sql;
 
-    if (!tl_debtor_tables_exist(t->records))
-        return;
-    sql = tl_message_tables_exist(t->records)
-              ? DEED "coalesce(m.way, -1) AS way, m.day, m.offset_min FROM debtor_deed d"
-                     " LEFT JOIN message m ON m.id = d.message" NEWEST
-              : DEED "-1 AS way, 0 AS day, 0 AS offset_min FROM debtor_deed d" NEWEST;
+    sql = DEED "coalesce(m.way, -1) AS way, m.day, m.offset_min FROM debtor_deed d"
+               " LEFT JOIN message m ON m.id = d.message" NEWEST;
     TL_EACH_ITEM (item, cases) {
         a.case_id = tl_json_get_str(item, "case");
         TL_EACH_ROW (row, t->records->db, sql, TL_VALUES(a.case_id))

@@ -127,7 +127,7 @@ static const char *own_reason(const struct channel_query *a, enum tl_way way)
     if (address[0] == '\0')
         return tl_address_lacks[tl_ways[way].address].for_staff;
     alias = tl_address_alias(a->t->records, address);
-    if (way != TL_WAY_LETTERS && tl_message_tables_exist(a->t->records))
+    if (way != TL_WAY_LETTERS)
         stop = tl_address_stopped(a->t->records, &alias, way);
     if (stop != TL_STOP_NONE)
         return stop == TL_STOP_DEAD ? "An earlier message to this address came back"

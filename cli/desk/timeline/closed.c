@@ -115,8 +115,7 @@ static struct tl_json *head_of(const struct tl_timeline *t, const char *purpose)
            TL_DAY("kept_until", retention.held ? TL_DATE_NONE : retention.until),
            TL_BOOL("held", retention.held));
     tl_json_set_bool(row, "erasure_waits",
-                     tl_kept_exist(t->records) &&
-                         tl_kept_review_of(t->records, &t->c.id, &review) &&
+                     tl_kept_review_of(t->records, &t->c.id, &review) &&
                          review.erasure == TL_KEPT_ORDERED);
     return row;
 }
@@ -270,9 +269,8 @@ static bool take_numbered(void *host, const struct tl_label *label)
 static void search(struct closed_lister *l)
 {
     struct tl_records *records = l->t.records;
-    struct tl_json *ids = l->request->purpose != NULL && tl_kept_exist(records)
-                              ? tl_kept_find(records, l->request->text)
-                              : NULL;
+    struct tl_json *ids =
+        l->request->purpose != NULL ? tl_kept_find(records, l->request->text) : NULL;
     struct tl_id id;
 
     tl_labels_numbered(records, tl_bytes_str(l->request->text),

@@ -49,7 +49,7 @@ struct tl_json *tl_closed_records(const struct tl_timeline *t, const char *type,
 
 struct tl_json *tl_closed_items(const struct tl_timeline *t, enum tl_kept_kind kind)
 {
-    return tl_kept_exist(t->records) ? tl_kept_items(t->records, &t->c.id, kind) : NULL;
+    return tl_kept_items(t->records, &t->c.id, kind);
 }
 
 void tl_closed_notes(struct tl_timeline *t, struct tl_json *events)

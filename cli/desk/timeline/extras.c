@@ -178,9 +178,7 @@ void tl_story_messages(struct tl_timeline *t, const struct tl_json *cases, struc
     struct extra_lister l = {.t = t, .events = events, .by_ref = by_ref};
     char sql[512];
 
-    if (!tl_message_tables_exist(t->records))
-        return;
-    TL_FORMAT(sql, TL_JOURNAL_SELECT "%s", tl_messages_ever_naming(t->records));
+    TL_FORMAT(sql, TL_JOURNAL_SELECT "%s", TL_MESSAGES_EVER_NAMING);
     TL_EACH_ITEM (item, cases) {
         l.case_id = tl_json_get_str(item, "case");
         tl_db_each(t->records->db, sql, TL_VALUES(l.case_id),

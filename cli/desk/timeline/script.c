@@ -20,8 +20,7 @@ static const char *or_else(const char *text, const char *blank)
 static void set_voicemail(struct tl_json *script, struct tl_records *records,
                           const struct tl_json *wording)
 {
-    struct tl_json *copy =
-        tl_db_has(records->db, "setting_copy") ? tl_settings_copy(records, TL_COPY_SENDING) : NULL;
+    struct tl_json *copy = tl_settings_copy(records, TL_COPY_SENDING);
     const char *name = or_else(tl_fact_text(wording, "name"), "[your business name]");
     char *words =
         tl_voicemail(TL_ENGLISH, name, or_else(tl_sender_of_copy(copy).contact, "[your name]"),

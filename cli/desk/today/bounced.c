@@ -78,7 +78,7 @@ enum tl_status tl_today_bounced(struct tl_workspace *ws, struct tl_json *needs, 
 
     if (status == TL_OK)
         status = tl_workspace_book(ws, &s.book, why);
-    if (status != TL_OK || !tl_message_tables_exist(s.records))
+    if (status != TL_OK)
         return status;
     stops = tl_json_array();
     s.rows = tl_json_array();

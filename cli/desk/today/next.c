@@ -38,7 +38,7 @@ static enum tl_status open_claims(struct tl_workspace *ws, const char *collector
 
     if (status == TL_OK && (collector == NULL || collector[0] == '\0'))
         return tl_why_field(why, TL_ERR_USAGE, "collector", "a collector is needed");
-    return status == TL_OK ? tl_call_claims_need(*records, why) : status;
+    return status;
 }
 
 /* `ref` NULL: any claim of the collector's. */

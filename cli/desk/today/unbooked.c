@@ -20,7 +20,7 @@ enum tl_status tl_today_unbooked(struct tl_workspace *ws, struct tl_json *needs,
 
     if (status == TL_OK)
         status = tl_workspace_book(ws, &book, why);
-    if (status != TL_OK || !tl_db_has(records->db, "list_case"))
+    if (status != TL_OK || !tl_db_any(records->db, "list_case"))
         return status;
     rows = tl_json_array();
     TL_EACH_ROW (row, book->db,

@@ -233,7 +233,7 @@ enum tl_status tl_book_count(struct tl_casebook *book, struct tl_why *why)
         tl_db_number(book->db, "SELECT 1 FROM progress WHERE closed_on = ?", &today, 1, 0) == 0;
     /* Most calls find nothing to do: they are to find it at once, and wait for nobody who writes.
      */
-    if (!new_day && tl_db_number(book->db, "SELECT 1 FROM case_pending LIMIT 1", NULL, 0, 0) == 0)
+    if (!new_day && !tl_db_any(book->db, "case_pending"))
         return tl_db_status(book->db, why);
     count = tl_mem_new(1, sizeof *count);
     count->book = count->batch.book = book;

@@ -389,8 +389,7 @@ bool tl_deadlines_are_followed(struct tl_workspace *ws)
 {
     struct tl_records *records = tl_workspace_own_records(ws);
 
-    return records != NULL && tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT) &&
-           (tl_db_has(records->db, "label") || tl_message_tables_exist(records));
+    return records != NULL && tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT);
 }
 
 static enum tl_status pass_make(struct tl_workspace *ws, int32_t until_on, bool retracts,

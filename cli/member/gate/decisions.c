@@ -10,8 +10,6 @@ static enum tl_status begin(struct tl_workspace *ws, struct tl_records **records
 {
     enum tl_status status = tl_workspace_records(ws, records, why);
 
-    if (status == TL_OK)
-        status = tl_gate_holds_need(*records, why);
     if (status != TL_OK)
         return status;
     tl_workspace_warn_apart(ws, "the routine and the portal will not learn of this");

@@ -36,21 +36,18 @@ static void raise_switches(struct tl_gate *gate)
 {
     bool all_stopped = false;
 
-    gate->has_tables = gate->has_tables || tl_gate_holds_exist(gate->records);
-    if (gate->has_tables)
-        tl_stored_holds_of_cause(gate->records, TL_CAUSE_ALL_STOPPED,
-                                 &(struct tl_stored_hold_visitor){take_first, &all_stopped});
+    tl_stored_holds_of_cause(gate->records, TL_CAUSE_ALL_STOPPED,
+                             &(struct tl_stored_hold_visitor){take_first, &all_stopped});
     if (all_stopped)
         (void)tl_gate_raise(gate, TL_CAUSE_ALL_STOPPED, "", NULL);
-    if (tl_message_tables_exist(gate->records) && tl_sender_number(gate->records, "stopped") != 0)
+    if (tl_sender_number(gate->records, "stopped") != 0)
         (void)tl_gate_raise(gate, TL_CAUSE_STOPPED, "", NULL);
 }
 
 static void raise_restore(struct tl_gate *gate)
 {
     struct tl_records *records = gate->records;
-    const int64_t known =
-        tl_message_tables_exist(records) ? tl_sender_number(records, "restores_known") : 0;
+    const int64_t known = tl_sender_number(records, "restores_known");
 
     if (tl_restores_count(records) != known)
         (void)tl_gate_raise(gate, TL_CAUSE_RECORDS_RESTORED, "", NULL);
@@ -64,7 +61,7 @@ enum tl_status tl_gate_open(struct tl_gate *gate, struct tl_workspace *ws,
 
     gate->ws = ws;
     gate->count = 0;
-    gate->has_tables = gate->has_debt_holds = gate->proven = false;
+    gate->has_debt_holds = gate->proven = false;
     status = tl_workspace_records(ws, &gate->records, why);
     if (status != TL_OK)
         return status;
@@ -76,7 +73,6 @@ enum tl_status tl_gate_open(struct tl_gate *gate, struct tl_workspace *ws,
     raise_restore(gate);
     tl_gate_raise_sources(gate, max_age);
     gate->has_debt_holds =
-        gate->has_tables &&
         tl_db_number(gate->records->db, "SELECT 1 FROM gate_hold WHERE case_id > '' LIMIT 1", NULL,
                      0, 0) != 0;
     return tl_db_status(gate->records->db, why);
@@ -224,7 +220,7 @@ const struct tl_clearance *tl_gate_clear(struct tl_gate *gate, uint32_t acts,
     TL_CHECK(acts != 0 && acts < TL_COUNT(clearances));
     raise_switches(gate);
     tl_gate_raise_upload(gate);
-    gate->has_debt_holds = gate->has_tables;
+    gate->has_debt_holds = true;
     if (tl_gate_check(gate, acts, debt, out))
         return NULL;
     /* Closing a day is an entry, and so its own proof. */
@@ -297,11 +293,6 @@ static void forget_ended(struct tl_gate *gate, enum tl_cause cause, bool found)
 /* The row of all_stopped is the switch itself, which only tl_automation_switch sets. */
 void tl_gate_note(struct tl_gate *gate, bool found)
 {
-    struct tl_why ignored = {0}; /* it stays in the handle */
-
-    if ((gate->count == 0 && !gate->has_tables) ||
-        tl_gate_holds_need(gate->records, &ignored) != TL_OK)
-        return;
     for (enum tl_cause cause = 0; cause < TL_CAUSES; cause++)
         if (cause != TL_CAUSE_ALL_STOPPED && tl_causes[cause].scope <= TL_SCOPE_SOURCE)
             forget_ended(gate, cause, found);

@@ -34,7 +34,6 @@ struct tl_gate_hold {
 struct tl_gate {
     struct tl_workspace *ws;
     struct tl_records *records;
-    bool has_tables;
     bool has_debt_holds; /* when it was opened */
     bool proven;
     size_t count;

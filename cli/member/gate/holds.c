@@ -182,7 +182,7 @@ static void count(struct found *f, int64_t currency, int64_t debts, int64_t owed
 {
     const struct tl_gate *gate = &f->l->gate;
     const int32_t until_on =
-        gate->has_tables && !tl_causes[f->hold.cause].fixed
+        !tl_causes[f->hold.cause].fixed
             ? tl_hold_override_until(gate->records, f->hold.cause, f->hold.debt)
             : TL_DATE_NONE;
     char until[11] = "";
@@ -232,9 +232,8 @@ static void add_of_member(struct hold_lister *l, const struct tl_gate_hold *hold
     struct found f = {
         l, {hold->cause, NULL, hold->subject, hold->text, tl_now_s()}, hold->page, false};
 
-    if (l->gate.has_tables)
-        tl_stored_holds_of_cause(l->gate.records, hold->cause,
-                                 &(struct tl_stored_hold_visitor){take_since, &f});
+    tl_stored_holds_of_cause(l->gate.records, hold->cause,
+                             &(struct tl_stored_hold_visitor){take_since, &f});
     l->first = tl_json_count(l->rows);
     if (hold->of_source && l->book != NULL)
         TL_EACH_ROW (row, l->gate.records->db, "SELECT case_id FROM label WHERE source = ?",
@@ -274,7 +273,7 @@ static void add_cause(struct hold_lister *l, enum tl_cause cause)
     const enum tl_cause_scope scope = tl_causes[cause].scope;
 
     l->first = tl_json_count(l->rows);
-    if (scope >= TL_SCOPE_CUSTOMER && l->gate.has_tables)
+    if (scope >= TL_SCOPE_CUSTOMER)
         tl_stored_holds_of_cause(l->gate.records, cause,
                                  &(struct tl_stored_hold_visitor){take_debt, l});
     if (scope == TL_SCOPE_CHANNEL && !l->each)

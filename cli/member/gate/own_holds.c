@@ -22,9 +22,7 @@ bool tl_own_hold_is_news(struct tl_records *records, const struct tl_stored_hold
 {
     struct own_hold_comparison c = {found, found->text != NULL};
 
-    if (tl_gate_holds_exist(records))
-        tl_stored_holds_of_debt(records, found->debt,
-                                &(struct tl_stored_hold_visitor){compare, &c});
+    tl_stored_holds_of_debt(records, found->debt, &(struct tl_stored_hold_visitor){compare, &c});
     return c.news;
 }
 
@@ -32,7 +30,7 @@ void tl_own_hold_keep(struct tl_records *records, const struct tl_stored_hold *f
 {
     if (found->text == NULL)
         tl_stored_hold_end(records, found->cause, found->debt, found->subject);
-    else if (tl_gate_holds_need(records, &(struct tl_why){0}) == TL_OK)
+    else
         tl_stored_hold_put(records, found);
 }
 
@@ -100,12 +98,10 @@ enum tl_status tl_own_holds_set_of(struct tl_records *records, enum tl_cause cau
                                      tl_json_object(), 0};
     enum tl_status status;
 
-    if (tl_gate_holds_exist(records))
-        tl_stored_holds_of_cause(records, cause,
-                                 &(struct tl_stored_hold_visitor){compare_text, &r});
+    tl_stored_holds_of_cause(records, cause, &(struct tl_stored_hold_visitor){compare_text, &r});
     tl_json_each(texts, note_new, &r);
     status = tl_db_status(records->db, why);
-    if (status == TL_OK && r.count > 0 && (status = tl_gate_holds_need(records, why)) == TL_OK) {
+    if (status == TL_OK && r.count > 0) {
         tl_db_begin(records->db);
         tl_json_each(r.changes, write_change, &r);
         status = tl_records_commit(records->db, why);
@@ -133,7 +129,6 @@ struct tl_debt_holds tl_debt_holds_of(struct tl_records *records, enum tl_cause 
 {
     struct tl_debt_holds all = {NULL, 0, 0};
 
-    if (tl_gate_holds_exist(records))
-        tl_stored_holds_of_cause(records, cause, &(struct tl_stored_hold_visitor){copy_hold, &all});
+    tl_stored_holds_of_cause(records, cause, &(struct tl_stored_hold_visitor){copy_hold, &all});
     return all;
 }

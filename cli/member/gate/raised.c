@@ -10,7 +10,7 @@
 bool tl_gate_is_overridden(const struct tl_gate *gate, enum tl_cause cause,
                            const struct tl_id *debt)
 {
-    return gate->has_tables && !tl_causes[cause].fixed &&
+    return !tl_causes[cause].fixed &&
            tl_hold_override_until(gate->records, cause, debt) >= tl_today();
 }
 
@@ -50,8 +50,6 @@ static bool sender_is_live(struct tl_records *records)
 {
     char mode[16];
 
-    if (!tl_message_tables_exist(records))
-        return false;
     tl_sender_text(records, "pass", mode, sizeof mode);
     return strcmp(mode, "list") != 0 && tl_now_s() - tl_sender_number(records, "pass") < LIVE_S;
 }
@@ -66,7 +64,6 @@ static void take_found(void *host, const struct tl_stored_hold *stored)
 
 void tl_gate_raise_found(struct tl_gate *gate, enum tl_cause cause)
 {
-    if (gate->has_tables)
-        tl_stored_holds_of_cause(gate->records, cause,
-                                 &(struct tl_stored_hold_visitor){take_found, gate});
+    tl_stored_holds_of_cause(gate->records, cause,
+                             &(struct tl_stored_hold_visitor){take_found, gate});
 }

@@ -21,7 +21,7 @@
 
 void tl_gate_raise_upload(struct tl_gate *gate)
 {
-    if (tl_message_tables_exist(gate->records) && tl_loading_holds(gate->records))
+    if (tl_loading_holds(gate->records))
         (void)tl_gate_raise(gate, TL_CAUSE_PAYMENTS_MISSING, "upload", TL_LOADING_HOLD);
 }
 

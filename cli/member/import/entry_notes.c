@@ -8,11 +8,6 @@
 #define CASE_BYTES 6u
 #define HASH_BYTES 18u
 
-static const char *const steps[] = {
-    "CREATE TABLE entry_note (entry BLOB PRIMARY KEY, block_height INTEGER NOT NULL,"
-    " block_hash BLOB NOT NULL);"};
-static const struct tl_records_part part = {"entry notes", steps, TL_COUNT(steps)};
-
 struct tl_noted_block {
     struct tl_block_mark mark;
     bool is_there;
@@ -29,16 +24,15 @@ static bool look_for(struct tl_client *client, const struct tl_block_mark *mark,
     return history->is == TL_HISTORY_SAME;
 }
 
-enum tl_status tl_entry_notes_open(struct tl_entry_notes *notes, struct tl_records *records,
-                                   struct tl_client *client, struct tl_why *why)
+void tl_entry_notes_open(struct tl_entry_notes *notes, struct tl_records *records,
+                         struct tl_client *client)
 {
     struct tl_history now;
 
     *notes = (struct tl_entry_notes){0};
     if (tl_db_is_far(records->db) || !look_for(client, &notes->began, &now) || now.rejoining)
-        return TL_OK;
+        return;
     *notes = (struct tl_entry_notes){.records = records, .client = client, .began = now.tip};
-    return tl_records_need(records, &part, why);
 }
 
 /* The cell borrows `key`.  Whether an entry is the same depends on its other reference too.

@@ -356,7 +356,7 @@ enum tl_status tl_import_run(struct tl_import_result *result, struct tl_batch *b
     if (status == TL_OK)
         status = tl_submitter_promises(s.submitter, plan->promises, why);
     if (status == TL_OK && plan->run != NULL && strcmp(plan->run->kind, TL_RUN_IMPORT) == 0)
-        status = tl_entry_notes_open(&notes, plan->run->records, plan->client, why);
+        tl_entry_notes_open(&notes, plan->run->records, plan->client);
     for (uint32_t i = 0; again && status == TL_OK; i++) {
         const uint64_t before = result->deferred;
 

@@ -232,7 +232,7 @@ static void excuse_erased(struct job *job)
 }
 
 /* A pipe cannot be read again, so its entries stand for it. */
-static enum tl_status run_prepare(struct job *job, struct tl_why *why)
+static void run_prepare(struct job *job)
 {
     const struct tl_bytes source = job->map.source;
 
@@ -244,7 +244,6 @@ static enum tl_status run_prepare(struct job *job, struct tl_why *why)
                                       .list_on = TL_DATE_NONE};
     if (!tl_run_hash_file(&job->run.file_hash, job->request->file))
         tl_hash_plain(&job->run.file_hash, tl_bytes(job->batch.bytes, job->batch.used));
-    return tl_runs_need(job->run.records, why);
 }
 
 static enum tl_status stopped(enum tl_status status, const char *file, uint64_t final,
@@ -291,11 +290,10 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
     if (status == TL_OK && plan.close_days)
         status = tl_schedules_follow(job->ws, NULL, why);
     if (status == TL_OK)
-        status = run_prepare(job, why);
-    if (status == TL_OK)
         status = tl_row_sighted_keep(&job->sighted, why);
     if (status != TL_OK)
         return status;
+    run_prepare(job);
     plan.run = own ? &job->run : NULL;
     plan.turns = job->ws->place.folder;
     /* The holds come first: without an address, nothing can be sent in between. */

@@ -61,11 +61,9 @@ struct tl_entry_notes {
     bool silent; /* the node did not say, so it is not asked again */
 };
 
-/* Call tl_entry_notes_open before the node is asked about any entry.  Errors are those of the
- * records. */
-TL_MUST_USE enum tl_status tl_entry_notes_open(struct tl_entry_notes *notes,
-                                               struct tl_records *records, struct tl_client *client,
-                                               struct tl_why *why);
+/* Call tl_entry_notes_open before the node is asked about any entry. */
+void tl_entry_notes_open(struct tl_entry_notes *notes, struct tl_records *records,
+                         struct tl_client *client);
 /* tl_entry_notes_find sets TL_BATCH_NOTED on the entries on the ledger that have a valid note. */
 TL_MUST_USE enum tl_status tl_entry_notes_find(struct tl_entry_notes *notes, struct tl_batch *batch,
                                                const uint32_t *by_case, struct tl_why *why);

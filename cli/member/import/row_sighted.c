@@ -21,9 +21,8 @@ static bool makes_payments(const struct tl_map *map)
 
 static bool has_other_routes(struct tl_db *db)
 {
-    return tl_db_has(db, "debit") || tl_db_has(db, "card_share") || tl_db_has(db, "bank_entry") ||
-           (tl_sightings_exist(db) &&
-            tl_db_number(db, "SELECT 1 FROM sighting LIMIT 1", NULL, 0, 0) != 0);
+    return tl_db_any(db, "debit") || tl_db_any(db, "card_share") || tl_db_any(db, "bank_entry") ||
+           tl_db_any(db, "sighting");
 }
 
 static int by_customer(const void *left, const void *right)
@@ -41,7 +40,7 @@ enum tl_status tl_row_sighted_open(struct tl_row_sighted *s, struct tl_workspace
     struct tl_why absent = {0};
     enum tl_status status;
 
-    s->paid_before = tl_paid_before_exists(ws->records.db);
+    s->paid_before = tl_db_any(ws->records.db, "paid_before");
     if (!makes_payments(map) || !(s->paid_before || has_other_routes(ws->records.db)))
         return TL_OK;
     status = tl_workspace_book_if_any(ws, &book, &absent, why);
@@ -238,10 +237,8 @@ enum tl_status tl_row_sighted_check(struct tl_row_sighted *s, struct tl_map_resu
 
 enum tl_status tl_row_sighted_keep(const struct tl_row_sighted *s, struct tl_why *why)
 {
-    const enum tl_status status = s->links > 0 ? tl_sightings_need(&s->ws->records, why) : TL_OK;
-
-    if (status != TL_OK || s->links == 0)
-        return status;
+    if (s->links == 0)
+        return TL_OK;
     tl_db_begin(s->ws->records.db);
     for (size_t i = 0; i < s->count; i++)
         if (s->taken[i])

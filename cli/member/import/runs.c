@@ -8,20 +8,6 @@
 
 #include <sys/stat.h>
 
-static const char *const steps[] = {
-    "CREATE TABLE run (number INTEGER PRIMARY KEY, kind TEXT NOT NULL, source TEXT NOT NULL,"
-    " file TEXT NOT NULL, file_hash BLOB NOT NULL, list_on INTEGER, began_s INTEGER NOT NULL,"
-    " state TEXT NOT NULL);"
-    "CREATE TABLE run_entry (hash BLOB PRIMARY KEY, run INTEGER NOT NULL, case_id TEXT NOT NULL,"
-    " type INTEGER NOT NULL);"
-    "CREATE INDEX run_entry_of ON run_entry (run, case_id);"};
-static const struct tl_records_part part = {"runs", steps, TL_COUNT(steps)};
-
-enum tl_status tl_runs_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
 bool tl_run_hash_file(struct tl_hash *out, const char *path)
 {
     uint8_t block[16384];
@@ -168,8 +154,6 @@ enum tl_status tl_run_end(const struct tl_import_run *run, struct tl_why *why)
 
 int64_t tl_runs_unfinished(struct tl_records *records)
 {
-    if (!tl_db_has(records->db, "run"))
-        return 0;
     return tl_db_number(records->db,
                         "SELECT coalesce(max(number), 0) FROM run WHERE state = '" TL_RUN_UNFINISHED
                         "' AND number IN"
@@ -186,8 +170,7 @@ enum tl_status tl_run_mark(struct tl_records *records, int64_t number, const cha
 
 bool tl_runs_have_listed(struct tl_records *records, const struct tl_cell *case_id)
 {
-    return tl_db_has(records->db, "list_case") && tl_db_has(records->db, "run") &&
-           tl_db_number(records->db,
+    return tl_db_number(records->db,
                         "SELECT 1 FROM list_case WHERE case_id = ? AND EXISTS (SELECT 1 FROM run"
                         " WHERE kind = '" TL_RUN_RECONCILE "' AND " TL_RUN_STANDS ")",
                         case_id, 1, 0) != 0;

@@ -22,7 +22,6 @@ struct tl_import_run {
     int64_t number;  /* 0: not begun */
 };
 
-TL_MUST_USE enum tl_status tl_runs_need(struct tl_records *records, struct tl_why *why);
 /* tl_run_hash_file is false for what is not a regular, readable file. */
 TL_MUST_USE bool tl_run_hash_file(struct tl_hash *out, const char *path);
 /* In a transaction, tl_run_begin gives the run its number: that of a run of the same file which it

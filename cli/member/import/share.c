@@ -17,11 +17,6 @@
 
 #include "tl/case.h"
 
-/* The member's name that each case's vault was last given. */
-static const char *const steps[] = {
-    "CREATE TABLE shared_name (case_id TEXT PRIMARY KEY, name TEXT NOT NULL);"};
-static const struct tl_records_part part = {"shared_name", steps, TL_COUNT(steps)};
-
 struct share {
     struct tl_workspace *ws;
     const char *name; /* the member's; or NULL */
@@ -144,8 +139,6 @@ static enum tl_status share(struct share *s, struct tl_why *why)
             0)
         return tl_db_status(ws->records.db, why);
     status = tl_client_place(ws->client, &s->self, why);
-    if (status == TL_OK && s->name != NULL)
-        status = tl_records_need(&ws->records, &part, why);
     if (status == TL_OK)
         status = tl_followed_read(ws, s->what, &followed, why);
     if (status != TL_OK || followed.behind)

@@ -21,13 +21,6 @@
 #define DAY_S      86400
 #define BUSY_S_MAX 600
 
-/* `mark` tells which batch stored a row first. */
-static const char *const steps[] = {
-    "CREATE TABLE waiting_entry (id TEXT PRIMARY KEY, mark INTEGER NOT NULL, stored_ms INTEGER NOT"
-    " NULL, place INTEGER NOT NULL, guest INTEGER NOT NULL, from_leaf INTEGER NOT NULL, busy_s"
-    " INTEGER NOT NULL, for_person INTEGER NOT NULL, sealed BLOB NOT NULL);"};
-static const struct tl_records_part part = {"waiting_entries", steps, TL_COUNT(steps)};
-
 /* ---- what is stored ---- */
 
 bool tl_type_protects(uint16_t type)
@@ -206,13 +199,8 @@ static uint64_t log_size(struct tl_workspace *ws)
 static enum tl_status store_all(struct tl_waiting_batch *b, struct operation op, struct tl_why *why)
 {
     const uint64_t from_leaf = log_size(b->ws);
-    enum tl_status status = tl_gate_holds_need(b->records, why);
     uint32_t mark;
 
-    if (status == TL_OK)
-        status = tl_records_need(b->records, &part, why);
-    if (status != TL_OK)
-        return status;
     tl_random((uint8_t *)&mark, sizeof mark);
     b->mark = mark;
     tl_db_begin(b->records->db);
@@ -305,10 +293,9 @@ struct tl_json *tl_waiting_ids(struct tl_records *records)
 {
     struct tl_json *ids = tl_json_array();
 
-    if (tl_db_has(records->db, "waiting_entry"))
-        TL_EACH_ROW (row, records->db,
-                     "SELECT id FROM waiting_entry ORDER BY stored_ms, mark, place", NULL, 0)
-            tl_json_add(ids, tl_json_text(tl_row_bytes(row, "id")));
+    TL_EACH_ROW (row, records->db, "SELECT id FROM waiting_entry ORDER BY stored_ms, mark, place",
+                 NULL, 0)
+        tl_json_add(ids, tl_json_text(tl_row_bytes(row, "id")));
     return ids;
 }
 
@@ -420,8 +407,7 @@ enum tl_status tl_waiting_entries_dismiss(struct tl_workspace *ws, const struct 
         return status;
     ids = tl_json_array();
     tl_db_begin(records->db);
-    if (tl_db_has(records->db, "waiting_entry"))
-        tl_stored_holds_of_debt(records, &id, &(struct tl_stored_hold_visitor){take_subject, ids});
+    tl_stored_holds_of_debt(records, &id, &(struct tl_stored_hold_visitor){take_subject, ids});
     *dismissed = dismiss(records, ids);
     status = tl_records_commit(records->db, why);
     if (status == TL_OK && tl_json_count(ids) == 0)

@@ -7,52 +7,17 @@
 
 #include "tl/clock.h"
 
-/* address: `status_ms` is 0 until staff give a status.  address_consent: `kind` is an enum tl_use.
- */
-static const char *const steps[] = {
-    "CREATE TABLE address (case_id TEXT NOT NULL, debtor INTEGER NOT NULL, address TEXT NOT NULL,"
-    " customer TEXT NOT NULL, added_ms INTEGER NOT NULL, status INTEGER NOT NULL,"
-    " status_ms INTEGER NOT NULL, sealed BLOB NOT NULL, PRIMARY KEY (case_id, debtor, address));"
-    "CREATE INDEX address_alias ON address (address);"
-    "CREATE TABLE address_consent (case_id TEXT NOT NULL, debtor INTEGER NOT NULL,"
-    " address TEXT NOT NULL, kind INTEGER NOT NULL, entry TEXT NOT NULL,"
-    " ended_leaf INTEGER NOT NULL, sealed BLOB, PRIMARY KEY (case_id, debtor, address, kind));",
-    "CREATE INDEX address_customer ON address (customer);"};
-static const struct tl_records_part part = {"addresses", steps, TL_COUNT(steps)};
-
 #define HEX    (2u * TL_ID_BYTES + 1u)
 #define OF_KEY " WHERE case_id = ? AND debtor = ? AND address = ?"
 #define KEY_CELLS(hex, key)                                                                        \
     tl_cell_case(hex, &(key)->case_id), tl_cell_int((key)->debtor),                                \
         tl_cell_text((key)->address.text)
 
-enum tl_status tl_address_tables_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
-static bool exist(struct tl_records *records)
-{
-    return tl_db_has(records->db, "address_consent");
-}
-
-void tl_address_tables_erase(struct tl_records *records, const struct tl_id *id)
-{
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-
-    if (!exist(records))
-        return;
-    tl_db_put(records->db, "DELETE FROM address WHERE case_id = ?", &cell, 1);
-    tl_db_put(records->db, "DELETE FROM address_consent WHERE case_id = ?", &cell, 1);
-}
-
 /* A status also counts for the customer's other debts, so its row stays, under no debtor. */
 void tl_addresses_leave(struct tl_records *records, const struct tl_id *id)
 {
     const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
-    if (!exist(records))
-        return;
     tl_db_put(records->db, "DELETE FROM address_consent WHERE case_id = ?", &cell, 1);
     tl_db_put(records->db, "DELETE FROM address WHERE case_id = ? AND (status = 0 OR debtor <> 0)",
               &cell, 1);
@@ -102,19 +67,18 @@ struct tl_json *tl_addresses_kept(struct tl_records *records, const struct tl_id
 {
     struct address_reader r = {.records = records, .words = tl_json_array()};
 
-    if (exist(records))
-        TL_FEW_ROWS (row, records->db,
-                     "SELECT address, sealed FROM address WHERE case_id = ? AND debtor = ?"
-                     " ORDER BY added_ms, address",
-                     TL_VALUES(TL_ID_TEXT(id), debtor)) {
-            struct tl_alias alias;
-            struct tl_json *words;
+    TL_FEW_ROWS (row, records->db,
+                 "SELECT address, sealed FROM address WHERE case_id = ? AND debtor = ?"
+                 " ORDER BY added_ms, address",
+                 TL_VALUES(TL_ID_TEXT(id), debtor)) {
+        struct tl_alias alias;
+        struct tl_json *words;
 
-            TL_ROW_COPY(alias.text, row, "address");
-            words = tl_sealed_open(r.records, alias.text, tl_row_cell(row, "sealed"));
-            if (words != NULL)
-                tl_json_add(r.words, words);
-        }
+        TL_ROW_COPY(alias.text, row, "address");
+        words = tl_sealed_open(r.records, alias.text, tl_row_cell(row, "sealed"));
+        if (words != NULL)
+            tl_json_add(r.words, words);
+    }
     return r.words;
 }
 
@@ -140,8 +104,6 @@ uint8_t tl_address_status_of(struct tl_records *records, const struct tl_address
     char hex[HEX];
     const struct tl_cell cells[] = {PERSON_CELLS(hex, key)};
 
-    if (!exist(records))
-        return 0;
     return (uint8_t)tl_db_number(records->db,
                                  "SELECT status FROM address WHERE" OF_PERSON
                                  " ORDER BY status_ms DESC LIMIT 1",
@@ -153,8 +115,7 @@ bool tl_address_is_checked(struct tl_records *records, const struct tl_address_k
     char hex[HEX];
     const struct tl_cell cells[] = {PERSON_CELLS(hex, key)};
 
-    return exist(records) &&
-           tl_db_number(records->db,
+    return tl_db_number(records->db,
                         "SELECT 1 FROM address WHERE" OF_PERSON " AND status_ms <> 0 LIMIT 1",
                         cells, 4, 0) != 0;
 }
@@ -169,16 +130,14 @@ struct tl_address_pin tl_address_pin_of(struct tl_records *records,
                                .alias = words != NULL ? key->address.text : NULL};
     char hex[HEX];
 
-    if (exist(records))
-        TL_FIRST_ROW (row, records->db,
-                      "SELECT entry, ended_leaf, sealed FROM address_consent" OF_KEY
-                      " AND kind = ?",
-                      (const struct tl_cell[]){KEY_CELLS(hex, key), tl_cell_int(use)}, 4) {
-            TL_ROW_COPY(r.pin.entry, row, "entry");
-            r.pin.ended_leaf = (uint64_t)tl_row_int(row, "ended_leaf");
-            if (r.alias != NULL)
-                r.words = tl_sealed_open(r.records, r.alias, tl_row_cell(row, "sealed"));
-        }
+    TL_FIRST_ROW (row, records->db,
+                  "SELECT entry, ended_leaf, sealed FROM address_consent" OF_KEY " AND kind = ?",
+                  (const struct tl_cell[]){KEY_CELLS(hex, key), tl_cell_int(use)}, 4) {
+        TL_ROW_COPY(r.pin.entry, row, "entry");
+        r.pin.ended_leaf = (uint64_t)tl_row_int(row, "ended_leaf");
+        if (r.alias != NULL)
+            r.words = tl_sealed_open(r.records, r.alias, tl_row_cell(row, "sealed"));
+    }
     if (words != NULL)
         *words = r.words;
     return r.pin;

@@ -18,9 +18,6 @@ struct tl_address_key {
 struct tl_alias tl_address_owner(const struct tl_records *records, uint32_t owner, uint8_t debtor,
                                  const char *customer);
 
-TL_MUST_USE enum tl_status tl_address_tables_need(struct tl_records *records, struct tl_why *why);
-/* In a transaction. */
-void tl_address_tables_erase(struct tl_records *records, const struct tl_id *id);
 /* Likewise, for a debt that goes to another customer. */
 void tl_addresses_leave(struct tl_records *records, const struct tl_id *id);
 

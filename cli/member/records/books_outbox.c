@@ -108,13 +108,11 @@ void tl_books_outbox_put(const struct tl_mirror *mirror, const struct tl_outbox_
 void tl_books_outbox_count(const struct tl_mirror *mirror, int64_t out[TL_WRITE_CAUSES])
 {
     memset(out, 0, TL_WRITE_CAUSES * sizeof *out);
-    if (tl_db_has(mirror->records->db, "books_outbox"))
-        TL_FEW_ROWS (
-            row, mirror->records->db,
-            "SELECT cause, count(*) FROM books_outbox WHERE name = ? AND pending = 1 GROUP BY"
-            " cause",
-            TL_VALUES(mirror->name)) {
-            if (tl_row_int(row, "cause") >= 0 && tl_row_int(row, "cause") < TL_WRITE_CAUSES)
-                out[tl_row_int(row, "cause")] = row->cell[1].number;
-        }
+    TL_FEW_ROWS (row, mirror->records->db,
+                 "SELECT cause, count(*) FROM books_outbox WHERE name = ? AND pending = 1 GROUP BY"
+                 " cause",
+                 TL_VALUES(mirror->name)) {
+        if (tl_row_int(row, "cause") >= 0 && tl_row_int(row, "cause") < TL_WRITE_CAUSES)
+            out[tl_row_int(row, "cause")] = row->cell[1].number;
+    }
 }

@@ -8,13 +8,6 @@
 /* No call completes the callback of a debt that has ended. */
 #define KEPT_S (INT64_C(90) * 86400)
 
-static const char *const steps[] = {
-    "CREATE TABLE callback (case_id TEXT PRIMARY KEY, customer TEXT NOT NULL, staff INTEGER NOT"
-    " NULL, at_s INTEGER NOT NULL, set_s INTEGER NOT NULL, offset_min INTEGER NOT NULL,"
-    " asked INTEGER NOT NULL);"
-    "CREATE INDEX callback_of ON callback (customer);"};
-static const struct tl_records_part part = {"callbacks", steps, TL_COUNT(steps)};
-
 #define SELECT                                                                                     \
     "SELECT case_id, customer, staff, at_s, set_s, offset_min, asked FROM callback WHERE "
 
@@ -38,9 +31,8 @@ static struct tl_stored_callbacks read_all(struct tl_records *records, const cha
 {
     struct tl_stored_callbacks all = {.count = 0};
 
-    if (tl_db_has(records->db, "callback"))
-        TL_EACH_ROW (row, records->db, sql, &cell, 1)
-            take_callback(&all, row);
+    TL_EACH_ROW (row, records->db, sql, &cell, 1)
+        take_callback(&all, row);
     return all;
 }
 
@@ -64,26 +56,20 @@ bool tl_callbacks_find(struct tl_records *records, const struct tl_id *case_id,
 bool tl_callbacks_reserve(struct tl_records *records, const struct tl_alias *customer,
                           int64_t from_s)
 {
-    return tl_db_has(records->db, "callback") &&
-           tl_db_number(records->db,
+    return tl_db_number(records->db,
                         "SELECT 1 FROM callback WHERE customer = ? AND at_s >= ? LIMIT 1",
                         TL_VALUES(customer->text, from_s), 0) != 0;
 }
 
 void tl_callbacks_drop(struct tl_records *records, const struct tl_id *case_id)
 {
-    if (tl_db_has(records->db, "callback"))
-        tl_db_put(records->db, "DELETE FROM callback WHERE case_id = ?",
-                  TL_VALUES(TL_ID_TEXT(case_id)));
+    tl_db_put(records->db, "DELETE FROM callback WHERE case_id = ?",
+              TL_VALUES(TL_ID_TEXT(case_id)));
 }
 
 enum tl_status tl_callbacks_put(struct tl_records *records,
                                 const struct tl_stored_callback *callback, struct tl_why *why)
 {
-    const enum tl_status status = tl_records_need(records, &part, why);
-
-    if (status != TL_OK)
-        return status;
     tl_db_begin(records->db);
     tl_callbacks_drop(records, &callback->case_id);
     tl_db_put(records->db, "DELETE FROM callback WHERE at_s < ?",

@@ -1,26 +1,6 @@
 /* Stores the holds of channels. */
 #include "channel_holds.h"
 
-/* channel_hold: see struct tl_channel_hold.
- * message_failure: a message that failed for a cause that is or may be ours.  `ours`: it does not
- * count against the recipient.  `trial`: its number among the trials of a hold, or 0.  `spent`: a
- * hold has ended since it was sent, so it is no reason for another. */
-static const char *const steps[] = {
-    "CREATE TABLE channel_hold (way INTEGER PRIMARY KEY, since_s INTEGER NOT NULL,"
-    " mended_s INTEGER NOT NULL, trial_s INTEGER NOT NULL, trials INTEGER NOT NULL,"
-    " waiting INTEGER NOT NULL, stamp INTEGER NOT NULL, late INTEGER NOT NULL,"
-    " trial TEXT NOT NULL, cause TEXT NOT NULL, remedy TEXT NOT NULL);"
-    "CREATE TABLE message_failure (message TEXT PRIMARY KEY, way INTEGER NOT NULL,"
-    " address TEXT NOT NULL, day INTEGER NOT NULL, ours INTEGER NOT NULL, late INTEGER NOT NULL,"
-    " trial INTEGER NOT NULL, spent INTEGER NOT NULL, cause TEXT NOT NULL, remedy TEXT NOT NULL);"
-    "CREATE INDEX message_failure_address ON message_failure (address, way);"};
-static const struct tl_records_part part = {"channel_holds", steps, TL_COUNT(steps)};
-
-enum tl_status tl_channel_holds_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
 #define HOLDS                                                                                      \
     "SELECT way, since_s, mended_s, trial_s, trials, waiting, stamp, late, trial, cause, remedy"   \
     " FROM channel_hold WHERE "
@@ -90,8 +70,7 @@ struct tl_json *tl_channel_holds(struct tl_records *records)
 {
     struct tl_json *holds = tl_json_array();
 
-    if (tl_db_has(records->db, "channel_hold"))
-        TL_FEW_ROWS (row, records->db, HOLDS "since_s <> 0 ORDER BY way", NULL, 0)
-            add_hold(holds, row);
+    TL_FEW_ROWS (row, records->db, HOLDS "since_s <> 0 ORDER BY way", NULL, 0)
+        add_hold(holds, row);
     return holds;
 }

@@ -22,7 +22,6 @@ struct tl_channel_hold {
     char remedy[200];
 };
 
-TL_MUST_USE enum tl_status tl_channel_holds_need(struct tl_records *records, struct tl_why *why);
 struct tl_channel_hold tl_channel_hold_read(struct tl_records *records, uint32_t way);
 void tl_channel_hold_write(struct tl_records *records, uint32_t way,
                            const struct tl_channel_hold *hold);

@@ -3,14 +3,6 @@
 
 #include "base/mem.h"
 
-/* An answer is a row of its own, because a copy of the records keeps rows that are there. */
-static const char *const steps[] = {
-    "CREATE TABLE complaint (case_id TEXT NOT NULL, ref TEXT NOT NULL, source TEXT NOT NULL,"
-    " received_day INTEGER NOT NULL, deadline_day INTEGER NOT NULL, PRIMARY KEY (case_id, ref));"
-    "CREATE TABLE complaint_answer (case_id TEXT NOT NULL, ref TEXT NOT NULL, answered_day INTEGER"
-    " NOT NULL, PRIMARY KEY (case_id, ref));"};
-static const struct tl_records_part part = {"complaints", steps, TL_COUNT(steps)};
-
 #define COMPLAINTS(WHERE)                                                                          \
     "SELECT case_id, ref, source, received_day, deadline_day, answered_day FROM complaint"         \
     " LEFT JOIN complaint_answer USING (case_id, ref) WHERE " WHERE                                \
@@ -21,25 +13,24 @@ struct tl_complaints tl_complaints_read(struct tl_records *records, const struct
     struct tl_complaints all = {NULL, 0, 0};
     const struct tl_cell cell = id != NULL ? tl_cell_text(TL_ID_TEXT(id)) : tl_cell_text(NULL);
 
-    if (tl_db_has(records->db, "complaint"))
-        TL_EACH_ROW (row, records->db,
-                     id != NULL ? COMPLAINTS("case_id = ?") : COMPLAINTS("answered_day IS NULL"),
-                     &cell, id != NULL) {
-            struct tl_complaint one = {.received_on = (int32_t)row->cell[3].number,
-                                       .deadline_on = (int32_t)row->cell[4].number,
-                                       .answered_on = row->cell[5].kind == TL_CELL_INT
-                                                          ? (int32_t)row->cell[5].number
-                                                          : TL_DATE_NONE};
+    TL_EACH_ROW (row, records->db,
+                 id != NULL ? COMPLAINTS("case_id = ?") : COMPLAINTS("answered_day IS NULL"), &cell,
+                 id != NULL) {
+        struct tl_complaint one = {.received_on = (int32_t)row->cell[3].number,
+                                   .deadline_on = (int32_t)row->cell[4].number,
+                                   .answered_on = row->cell[5].kind == TL_CELL_INT
+                                                      ? (int32_t)row->cell[5].number
+                                                      : TL_DATE_NONE};
 
-            if (!tl_cell_to_case(&one.case_id, &row->cell[0]))
-                continue;
-            TL_FORMAT(one.ref, "%.*s", (int)row->cell[1].bytes.len,
-                      (const char *)row->cell[1].bytes.ptr);
-            TL_FORMAT(one.source, "%.*s", (int)row->cell[2].bytes.len,
-                      (const char *)row->cell[2].bytes.ptr);
-            all.item = tl_mem_grow(all.item, &all.cap, all.count + 1u, sizeof *all.item);
-            all.item[all.count++] = one;
-        }
+        if (!tl_cell_to_case(&one.case_id, &row->cell[0]))
+            continue;
+        TL_FORMAT(one.ref, "%.*s", (int)row->cell[1].bytes.len,
+                  (const char *)row->cell[1].bytes.ptr);
+        TL_FORMAT(one.source, "%.*s", (int)row->cell[2].bytes.len,
+                  (const char *)row->cell[2].bytes.ptr);
+        all.item = tl_mem_grow(all.item, &all.cap, all.count + 1u, sizeof *all.item);
+        all.item[all.count++] = one;
+    }
     return all;
 }
 
@@ -50,10 +41,7 @@ enum tl_status tl_complaint_keep(struct tl_records *records, const struct tl_com
                                     tl_cell_text(complaint->ref), tl_cell_text(complaint->source),
                                     tl_cell_int(complaint->received_on),
                                     tl_cell_int(complaint->deadline_on)};
-    const enum tl_status status = tl_records_need(records, &part, why);
 
-    if (status != TL_OK)
-        return status;
     tl_db_begin(records->db);
     tl_db_put(records->db, "INSERT INTO complaint VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
               cells, 5);

@@ -76,9 +76,8 @@ void tl_unreadable_holds_set(struct tl_records *records, const char *name,
     struct setting s = {records, name, unreadable, tl_json_array()};
     struct tl_id id;
 
-    if (tl_gate_holds_exist(records))
-        tl_stored_holds_of_cause(records, TL_CAUSE_RECORD_UNREADABLE,
-                                 &(struct tl_stored_hold_visitor){ended_take, &s});
+    tl_stored_holds_of_cause(records, TL_CAUSE_RECORD_UNREADABLE,
+                             &(struct tl_stored_hold_visitor){ended_take, &s});
     for (size_t i = 0; i < tl_json_count(s.ended); i += 2u)
         tl_stored_hold_end(records, TL_CAUSE_RECORD_UNREADABLE,
                            id_of(&id, tl_json_at(s.ended, i + 1u)),

@@ -7,16 +7,6 @@
 
 #define BOUND_MAX 200u
 
-static const char *const steps[] = {
-    "CREATE TABLE connection_slot (name TEXT NOT NULL, slot TEXT NOT NULL, sealed BLOB NOT NULL,"
-    " PRIMARY KEY (name, slot));"};
-static const struct tl_records_part part = {"connections", steps, TL_COUNT(steps)};
-
-enum tl_status tl_connection_slots_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
 struct tl_buf tl_connection_seal(const struct tl_records *records, const char *bound,
                                  const struct tl_json *value)
 {
@@ -107,10 +97,8 @@ struct tl_json *tl_connection_names(struct tl_records *records, const char *slot
 {
     struct tl_json *names = tl_json_array();
 
-    if (tl_db_has(records->db, "connection_slot"))
-        TL_FEW_ROWS (row, records->db,
-                     "SELECT name FROM connection_slot WHERE slot = ? ORDER BY name",
-                     TL_VALUES(slot))
-            tl_json_add(names, tl_json_text(tl_row_bytes(row, "name")));
+    TL_FEW_ROWS (row, records->db, "SELECT name FROM connection_slot WHERE slot = ? ORDER BY name",
+                 TL_VALUES(slot))
+        tl_json_add(names, tl_json_text(tl_row_bytes(row, "name")));
     return names;
 }

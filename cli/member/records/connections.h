@@ -9,8 +9,6 @@
 
 #include "tl/json.h"
 
-/* Call it before the others. */
-TL_MUST_USE enum tl_status tl_connection_slots_need(struct tl_records *records, struct tl_why *why);
 /* The caller owns the value.  NULL: the slot is empty. */
 struct tl_json *tl_connection_slot_read(struct tl_records *records, const char *name,
                                         const char *slot);

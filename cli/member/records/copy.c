@@ -4,6 +4,8 @@
 #include "items.h"
 #include "labels.h"
 
+#include "tables/tables.h"
+
 #define NAME_MAX_BYTES 64u
 
 struct rows {
@@ -90,7 +92,7 @@ enum tl_status tl_records_copy(const char *location, const char *path, struct tl
     if (status == TL_OK) {
         tl_db_make(c.to);
         tl_db_begin(c.from);
-        tl_records_follow(c.to, c.from);
+        tl_tables_follow(c.to, c.from);
         tl_db_begin(c.to);
         tl_db_tables(c.from, &(struct tl_db_visitor){take_table, &c});
         status = end(&c, why);
@@ -138,8 +140,8 @@ enum tl_status tl_records_merge(struct tl_records *to, struct tl_records *from, 
     struct record_copier c = {to->db, from->db, true};
     struct tl_label_writer labeling;
 
-    tl_records_follow(from->db, to->db);
-    tl_records_follow(to->db, from->db);
+    tl_tables_follow(from->db, to->db);
+    tl_tables_follow(to->db, from->db);
     tl_db_begin(from->db);
     tl_labels_begin(&labeling, to);
     /* Under the same key the hash of an erased number still finds its case. */

@@ -34,9 +34,7 @@ int64_t tl_listed_address_hash(const struct tl_records *records,
 
 static int64_t listed_hash(struct tl_records *records, const char *sql, const struct tl_id *id)
 {
-    return tl_db_has(records->db, "list_case")
-               ? tl_db_number(records->db, sql, TL_VALUES(TL_ID_TEXT(id)), 0)
-               : 0;
+    return tl_db_number(records->db, sql, TL_VALUES(TL_ID_TEXT(id)), 0);
 }
 
 bool tl_listed_name_is(struct tl_records *records, const struct tl_id *id, const char *key,
@@ -91,8 +89,6 @@ static int64_t stored_hash(const struct inquiry *q, const char *table,
 {
     const bool single = strcmp(table, "list_single") == 0;
 
-    if (!tl_db_has(q->records->db, table))
-        return 0;
     return tl_db_number(q->records->db,
                         single ? "SELECT name_hash FROM list_single WHERE case_id = ?"
                                : "SELECT name_hash FROM list_case WHERE case_id = ?",

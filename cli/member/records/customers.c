@@ -9,46 +9,6 @@
 #include "base/mem.h"
 #include "base/words.h"
 
-/* customer_record: `sealed` is NULL once it is erased; `called` is a keyed hash of the name.
- * customer_debt: struct tl_customer_copy; `behind` is 1 while its revision is below the record's.
- * customer_filed: how far customer/catch_up.c has come. */
-static const char *const steps[] = {
-    "CREATE TABLE customer_record (id TEXT PRIMARY KEY, parent TEXT NOT NULL, group_name TEXT NOT"
-    " NULL, staff INTEGER NOT NULL, revision INTEGER NOT NULL, sealed BLOB, called TEXT NOT NULL);"
-    "CREATE INDEX customer_names ON customer_record (called);"
-    "CREATE INDEX customer_jobs ON customer_record (parent) WHERE parent <> '';"
-    "CREATE INDEX customer_groups ON customer_record (group_name) WHERE group_name <> '';"
-    "CREATE TABLE customer_debt (case_id TEXT PRIMARY KEY, customer TEXT NOT NULL, state INTEGER"
-    " NOT NULL, revision INTEGER NOT NULL, seen INTEGER NOT NULL, held BLOB NOT NULL,"
-    " behind INTEGER NOT NULL);"
-    "CREATE INDEX customer_debts ON customer_debt (customer);"
-    "CREATE INDEX customer_unread ON customer_debt (customer) WHERE state = 1;"
-    "CREATE INDEX customer_behind ON customer_debt (customer) WHERE behind = 1;"
-    "CREATE TABLE customer_filed (id INTEGER PRIMARY KEY, place INTEGER NOT NULL);",
-    /* customer_lone has every customer without debts, and can have others. */
-    ("CREATE INDEX customer_staff ON customer_record (staff) WHERE staff <> 0;"
-     "CREATE INDEX customer_changed ON customer_record (revision) WHERE revision > 0;"
-     "CREATE TABLE customer_lone (id TEXT PRIMARY KEY);"
-     "INSERT INTO customer_lone SELECT id FROM customer_record r WHERE NOT EXISTS (SELECT 1 FROM"
-     " customer_debt d WHERE d.customer = r.id);")};
-static const struct tl_records_part part = {"customer_records", steps, TL_COUNT(steps)};
-
-enum tl_status tl_customer_tables_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
-bool tl_customer_tables_exist(struct tl_records *records)
-{
-    return tl_db_has(records->db, "customer_filed");
-}
-
-/* Records of an earlier release lack it until something needs the tables. */
-static bool knows_lone(struct tl_records *records)
-{
-    return tl_db_has(records->db, "customer_lone");
-}
-
 /* ---- ids ---- */
 
 static struct tl_customer_id id_of(const struct tl_records *records, const char *kind,
@@ -177,9 +137,8 @@ struct tl_customer_care tl_customer_care(struct tl_records *records,
 {
     struct tl_customer_care care = {.staff = 0};
 
-    if (tl_customer_tables_exist(records))
-        tl_db_few(records->db, "SELECT parent, group_name, staff FROM customer_record WHERE id = ?",
-                  TL_VALUES(id->text), &(struct tl_db_visitor){take_care, &care});
+    tl_db_few(records->db, "SELECT parent, group_name, staff FROM customer_record WHERE id = ?",
+              TL_VALUES(id->text), &(struct tl_db_visitor){take_care, &care});
     return care;
 }
 
@@ -187,14 +146,13 @@ struct tl_json *tl_customer_groups(struct tl_records *records)
 {
     struct tl_json *groups = tl_json_array();
 
-    if (tl_customer_tables_exist(records))
-        TL_EACH_ROW (row, records->db,
-                     "SELECT group_name, count(*) FROM customer_record WHERE group_name <> ''"
-                     " GROUP BY group_name ORDER BY group_name",
-                     NULL, 0) {
-            tl_json_add(groups, TL_OBJECT(TL_BYTES("name", tl_row_bytes(row, "group_name")),
-                                          TL_INT("customers", row->cell[1].number)));
-        }
+    TL_EACH_ROW (row, records->db,
+                 "SELECT group_name, count(*) FROM customer_record WHERE group_name <> ''"
+                 " GROUP BY group_name ORDER BY group_name",
+                 NULL, 0) {
+        tl_json_add(groups, TL_OBJECT(TL_BYTES("name", tl_row_bytes(row, "group_name")),
+                                      TL_INT("customers", row->cell[1].number)));
+    }
     return groups;
 }
 
@@ -255,10 +213,9 @@ void tl_customer_record_get(struct tl_records *records, const struct tl_customer
 {
     struct tl_customer_record record = {.id = *id, .erased = id->text[0] == '\0'};
 
-    if (tl_customer_tables_exist(records))
-        TL_FEW_ROWS (row, records->db, SELECT "id = ?", TL_VALUES(id->text))
-            if (!take_record(&(struct customer_reader){records, &record, NULL}, row))
-                break;
+    TL_FEW_ROWS (row, records->db, SELECT "id = ?", TL_VALUES(id->text))
+        if (!take_record(&(struct customer_reader){records, &record, NULL}, row))
+            break;
     if (!record.stored) {
         record.details = tl_json_object();
         record.about = tl_json_object();
@@ -296,8 +253,6 @@ void tl_customer_records_each(struct tl_records *records, const struct tl_custom
     size_t count = 0;
     char sql[500];
 
-    if (!tl_customer_tables_exist(records))
-        return;
     if (filter->group != NULL)
         cells[count++] = tl_cell_text(filter->group);
     if (filter->staff != 0)
@@ -307,9 +262,7 @@ void tl_customer_records_each(struct tl_records *records, const struct tl_custom
     TL_FORMAT(sql, SELECT "sealed IS NOT NULL%s%s%s%s%s%s%s ORDER BY id",
               filter->group != NULL && filter->group[0] != '\0' ? " AND group_name <> ''" : "",
               filter->staff > 0 ? " AND staff <> 0" : "",
-              filter->without_debts && knows_lone(records)
-                  ? " AND id IN (SELECT id FROM customer_lone)"
-                  : "",
+              filter->without_debts ? " AND id IN (SELECT id FROM customer_lone)" : "",
               filter->group != NULL ? " AND group_name = ?" : "",
               filter->staff != 0 ? " AND staff = ?" : "",
               filter->parent != NULL ? " AND parent <> '' AND parent = ?" : "",
@@ -371,9 +324,8 @@ void tl_customer_record_erase(struct tl_records *records, const struct tl_custom
               "UPDATE customer_debt SET state = 1, revision = -1, seen = 0, behind = 0 WHERE"
               " customer = ?",
               TL_VALUES(id->text));
-    if (tl_db_has(records->db, "schedule_follower")) /* schedules.h */
-        tl_db_put(records->db, "DELETE FROM schedule_follower WHERE kind = 1 AND who = ?",
-                  TL_VALUES(id->text));
+    tl_db_put(records->db, "DELETE FROM schedule_follower WHERE kind = 1 AND who = ?",
+              TL_VALUES(id->text));
 }
 
 /* A debt that names another person, or nobody, must not keep an erased person's record. */
@@ -410,11 +362,10 @@ void tl_customer_record_leave(struct tl_records *records, const struct tl_custom
 
     tl_db_put(records->db,
               "UPDATE customer_record SET parent = ? WHERE parent <> '' AND parent = ?", cells, 2);
-    if (tl_db_has(records->db, "schedule_follower"))
-        tl_db_put(records->db,
-                  "INSERT INTO schedule_follower SELECT kind, CAST(? AS TEXT), schedule FROM"
-                  " schedule_follower WHERE kind = 1 AND who = ? ON CONFLICT DO NOTHING",
-                  cells, 2);
+    tl_db_put(records->db,
+              "INSERT INTO schedule_follower SELECT kind, CAST(? AS TEXT), schedule FROM"
+              " schedule_follower WHERE kind = 1 AND who = ? ON CONFLICT DO NOTHING",
+              cells, 2);
     tl_past_invoices_move(records, id, to);
     if (!tl_customer_has_debts(records, id))
         tl_db_put(records->db, "DELETE FROM customer_record WHERE id = ?", &cells[1], 1);
@@ -425,8 +376,6 @@ void tl_customer_tables_erase(struct tl_records *records, const struct tl_id *id
     struct tl_customer_record labeled;
     struct tl_customer_id filed;
 
-    if (!tl_customer_tables_exist(records))
-        return;
     filed = tl_customer_copy_of(records, id).customer;
     tl_customer_copy_drop(records, id);
     tl_customer_record_erase_unused(records, &filed);
@@ -500,8 +449,7 @@ void tl_customer_copy_drop(struct tl_records *records, const struct tl_id *id)
 {
     const struct tl_cell cells[] = {tl_cell_text(TL_ID_TEXT(id)), tl_cell_text("")};
 
-    if (knows_lone(records))
-        note_leaving(records, cells);
+    note_leaving(records, cells);
     tl_db_put(records->db, "DELETE FROM customer_debt WHERE case_id = ?", cells, 1);
 }
 

@@ -14,10 +14,6 @@
 
 #include "tl/json.h"
 
-/* Outside a transaction, before writing. */
-TL_MUST_USE enum tl_status tl_customer_tables_need(struct tl_records *records, struct tl_why *why);
-bool tl_customer_tables_exist(struct tl_records *records);
-
 /* 32 hex digits of a keyed hash, so it may stand in a URL: /customers/ID.  Empty: none. */
 struct tl_customer_id {
     char text[33];

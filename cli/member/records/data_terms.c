@@ -6,14 +6,6 @@
 
 #include "connectors/connector.h"
 
-static const char *const steps[] = {"CREATE TABLE no_training (case_id TEXT PRIMARY KEY);"};
-static const struct tl_records_part part = {"data_terms", steps, TL_COUNT(steps)};
-
-enum tl_status tl_data_terms_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
 void tl_data_terms_forbid(struct tl_records *records, const struct tl_id *id)
 {
     tl_db_put(records->db, "INSERT INTO no_training VALUES (?) ON CONFLICT DO NOTHING",
@@ -42,8 +34,6 @@ static void mirrored_each(struct tl_records *records, const struct tl_db_visitor
 
 void tl_data_terms_each(struct tl_records *records, const struct tl_db_visitor *visitor)
 {
-    if (tl_db_has(records->db, "no_training"))
-        tl_db_each(records->db, "SELECT case_id FROM no_training", NULL, 0, visitor);
-    if (tl_db_has(records->db, "books_mirror"))
-        mirrored_each(records, visitor);
+    tl_db_each(records->db, "SELECT case_id FROM no_training", NULL, 0, visitor);
+    mirrored_each(records, visitor);
 }

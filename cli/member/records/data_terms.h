@@ -9,8 +9,6 @@
 
 #include "tl/entry.h"
 
-/* Outside a transaction, before tl_data_terms_forbid. */
-TL_MUST_USE enum tl_status tl_data_terms_need(struct tl_records *records, struct tl_why *why);
 /* In a transaction.  The mark outlasts the connection. */
 void tl_data_terms_forbid(struct tl_records *records, const struct tl_id *id);
 /* Shows the id of each such case, perhaps twice.  It needs no tables. */

@@ -4,41 +4,11 @@
 #include "gate_holds.h"
 #include "labels.h"
 
-static const char *const steps[] = {
-    /* unread: 0, or the number of the next try to read the vault.  stamp counts the changes. */
-    "CREATE TABLE debt_fact (case_id TEXT PRIMARY KEY, stated BLOB, minor INTEGER NOT NULL,"
-    " unread INTEGER NOT NULL, stamp INTEGER NOT NULL);"
-    "CREATE INDEX debt_fact_unread ON debt_fact (case_id) WHERE unread > 0;"
-    "CREATE TABLE debt_gap (case_id TEXT NOT NULL, fact TEXT NOT NULL, client TEXT NOT NULL,"
-    " stops INTEGER NOT NULL, currency INTEGER NOT NULL, owed_minor INTEGER NOT NULL,"
-    " deadline_on TEXT NOT NULL, PRIMARY KEY (case_id, fact));"
-    "CREATE INDEX debt_gap_stops ON debt_gap (client, fact) WHERE stops > 0;"
-    "CREATE TABLE fact_answer (client TEXT PRIMARY KEY, kind INTEGER NOT NULL,"
-    " due_is_first INTEGER NOT NULL, balance_date INTEGER NOT NULL);"
-    "CREATE TABLE fact_day (one INTEGER PRIMARY KEY, judged_on INTEGER NOT NULL);",
-    "ALTER TABLE fact_day ADD COLUMN rules INTEGER NOT NULL DEFAULT 0;"};
-static const struct tl_records_part part = {"debt_facts", steps, TL_COUNT(steps)};
-
-enum tl_status tl_fact_tables_need(struct tl_records *records, struct tl_why *why)
-{
-    const enum tl_status status = tl_gate_holds_need(records, why);
-
-    return status == TL_OK ? tl_records_need(records, &part, why) : status;
-}
-
-bool tl_fact_tables_exist(struct tl_records *records)
-{
-    return tl_db_has(records->db, "fact_day");
-}
-
 void tl_fact_tables_erase(struct tl_records *records, const struct tl_id *id)
 {
     const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
-    if (!tl_fact_tables_exist(records))
-        return;
     tl_db_put(records->db, "DELETE FROM debt_fact WHERE case_id = ?", &cell, 1);
-    tl_db_put(records->db, "DELETE FROM debt_gap WHERE case_id = ?", &cell, 1);
     tl_stored_hold_end(records, TL_CAUSE_MINOR, id, NULL);
     tl_stored_hold_end(records, TL_CAUSE_STATUS_UNKNOWN, id, NULL);
 }
@@ -81,10 +51,8 @@ struct tl_copied_facts tl_copied_facts_of(struct tl_records *records, const stru
 {
     struct tl_copied_facts copy = {.stated = tl_stated_facts_none()};
 
-    if (tl_fact_tables_exist(records))
-        tl_db_few(records->db,
-                  "SELECT stated FROM debt_fact WHERE case_id = ? AND stated IS NOT NULL",
-                  TL_VALUES(TL_ID_TEXT(id)), &(struct tl_db_visitor){take_copy, &copy});
+    tl_db_few(records->db, "SELECT stated FROM debt_fact WHERE case_id = ? AND stated IS NOT NULL",
+              TL_VALUES(TL_ID_TEXT(id)), &(struct tl_db_visitor){take_copy, &copy});
     return copy;
 }
 
@@ -111,7 +79,7 @@ struct tl_fact_answers tl_fact_answers_of(struct tl_records *records, const char
 {
     struct tl_fact_answers answers = {.has_balance_date = false};
 
-    if (records->db != NULL && tl_fact_tables_exist(records))
+    if (records->db != NULL)
         TL_FIRST_ROW (row, records->db,
                       "SELECT kind, due_is_first, balance_date FROM fact_answer WHERE client = ?",
                       TL_VALUES(client != NULL ? client : ""))

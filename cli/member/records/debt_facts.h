@@ -12,9 +12,6 @@
 
 #define TL_FACTS_CLIENT 80u
 
-/* Call it before the functions that write, and outside a transaction. */
-TL_MUST_USE enum tl_status tl_fact_tables_need(struct tl_records *records, struct tl_why *why);
-bool tl_fact_tables_exist(struct tl_records *records);
 /* In a transaction. */
 void tl_fact_tables_erase(struct tl_records *records, const struct tl_id *id);
 

@@ -18,18 +18,15 @@ void tl_device_find(struct tl_records *records, const struct tl_address_key *key
 {
     struct tl_json *words = NULL;
 
-    if (tl_db_has(records->db, "address_consent"))
-        TL_FIRST_ROW (
-            row, records->db,
-            tl_message_tables_exist(records) ? CONSENTING
-                " AND NOT EXISTS (SELECT 1 FROM stopped s WHERE s.address = a.address)" NEWEST
-                                             : CONSENTING NEWEST,
-            TL_VALUES(TL_ID_TEXT(&key->case_id), key->debtor, key->customer.text, TL_USE_PUSH)) {
-            struct tl_alias alias;
+    TL_FIRST_ROW (
+        row, records->db,
+        CONSENTING " AND NOT EXISTS (SELECT 1 FROM stopped s WHERE s.address = a.address)" NEWEST,
+        TL_VALUES(TL_ID_TEXT(&key->case_id), key->debtor, key->customer.text, TL_USE_PUSH)) {
+        struct tl_alias alias;
 
-            tl_cell_copy(alias.text, sizeof alias.text, &row->cell[0]);
-            words = tl_sealed_open(records, alias.text, &row->cell[1]);
-        }
+        tl_cell_copy(alias.text, sizeof alias.text, &row->cell[0]);
+        words = tl_sealed_open(records, alias.text, &row->cell[1]);
+    }
     (void)snprintf(out, cap, "%s", tl_json_get_str(words, "address"));
     tl_json_free(words);
 }
@@ -50,12 +47,10 @@ void tl_device_claim(struct tl_records *records, const struct tl_address_key *ke
     cells[0] = tl_cell_int((int64_t)tl_clock_wall_ms());
     tl_db_put(records->db, "UPDATE address SET added_ms = ? WHERE address = ?", cells, 2);
     cells[0] = tl_cell_int(TL_STOP_DEAD);
-    if (tl_message_tables_exist(records))
-        tl_db_put(records->db, "DELETE FROM stopped WHERE cause = ? AND address = ?", cells, 2);
+    tl_db_put(records->db, "DELETE FROM stopped WHERE cause = ? AND address = ?", cells, 2);
 }
 
 bool tl_device_end(struct tl_records *records, const struct tl_alias *device)
 {
-    return tl_db_has(records->db, "address_consent") &&
-           tl_db_run(records->db, END_WHERE ")", TL_VALUES(TL_USE_PUSH, device->text)) > 0;
+    return tl_db_run(records->db, END_WHERE ")", TL_VALUES(TL_USE_PUSH, device->text)) > 0;
 }

@@ -7,36 +7,6 @@
 #include "base/mem.h"
 #include "base/today.h"
 
-/* draft: see struct tl_stored_draft; the sender leaves it alone until `retry_s`.
- * draft_case: `step` is '' for a debt that is only named; `done` is 1 once the ledger has its skip.
- */
-static const char *const steps[] = {
-    "CREATE TABLE draft (id TEXT PRIMARY KEY, kind INTEGER NOT NULL, case_id TEXT NOT NULL,"
-    " reply TEXT NOT NULL, version INTEGER NOT NULL, changed_s INTEGER NOT NULL,"
-    " now_on INTEGER NOT NULL, message TEXT NOT NULL, waits TEXT NOT NULL,"
-    " retry_s INTEGER NOT NULL, author BLOB NOT NULL, sealed BLOB NOT NULL);"
-    "CREATE INDEX draft_reply ON draft (reply);"
-    "CREATE INDEX draft_message ON draft (message);"
-    "CREATE TABLE draft_case (case_id TEXT NOT NULL, step TEXT NOT NULL, draft TEXT NOT NULL,"
-    " kind INTEGER NOT NULL, step_on INTEGER NOT NULL, done INTEGER NOT NULL,"
-    " PRIMARY KEY (case_id, step, draft));"
-    "CREATE INDEX draft_case_of ON draft_case (draft);",
-    /* The code of `waits` (work/reasons.def), which earlier releases knew by these words. */
-    "ALTER TABLE draft ADD COLUMN code TEXT NOT NULL DEFAULT '';"
-    "UPDATE draft SET code = CASE waits"
-    " WHEN 'it waits an hour, in case the payment is corrected' THEN 'thanks_paused'"
-    " WHEN 'it waits for approval in the outbox' THEN 'unapproved'"
-    " WHEN 'your words may be out of date, so it waits in the outbox' THEN 'words_old'"
-    " ELSE '' END;"};
-static const struct tl_records_part part = {"drafts", steps, TL_COUNT(steps)};
-
-enum tl_status tl_drafts_need(struct tl_records *records, struct tl_why *why)
-{
-    const enum tl_status status = tl_message_files_need(records, why);
-
-    return status == TL_OK ? tl_records_need(records, &part, why) : status;
-}
-
 const char *tl_step_key(char out[TL_STEP_KEY], const struct tl_step_name *step)
 {
     const struct tl_civil date = tl_date_to_civil(step->on);
@@ -154,7 +124,7 @@ bool tl_drafts_author(struct tl_records *records, const char *case_id, const cha
     struct author author = {.found = false};
     const struct tl_db_visitor visitor = {take_author, &author};
 
-    if (key == NULL || !tl_db_has(records->db, "draft_case"))
+    if (key == NULL)
         return false;
     if (of_step)
         tl_db_few(records->db,
@@ -240,8 +210,6 @@ void tl_drafts_erase(struct tl_records *records, const struct tl_id *case_id)
 {
     struct tl_stored_drafts all;
 
-    if (!tl_db_has(records->db, "draft_case"))
-        return;
     all = tl_drafts_read(records,
                          TL_DRAFT_SELECT "d.id IN (SELECT draft FROM draft_case WHERE case_id = ?)",
                          TL_VALUES(TL_ID_TEXT(case_id)));

@@ -53,8 +53,6 @@ struct tl_step_name {
 };
 const char *tl_step_key(char out[TL_STEP_KEY], const struct tl_step_name *step);
 
-TL_MUST_USE enum tl_status tl_drafts_need(struct tl_records *records, struct tl_why *why);
-
 #define TL_DRAFT_SELECT                                                                            \
     "SELECT d.id, d.kind, d.case_id, d.reply, d.version, d.changed_s, d.now_on, d.message,"        \
     " d.waits, d.sealed FROM draft d WHERE "

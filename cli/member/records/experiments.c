@@ -6,20 +6,6 @@
 
 #include "tl/experiment.h"
 
-static const char *const steps[] = {
-    "CREATE TABLE experiment (id INTEGER PRIMARY KEY, state INTEGER NOT NULL, body TEXT NOT NULL);"
-    "CREATE TABLE experiment_debt (experiment INTEGER NOT NULL, case_id TEXT NOT NULL, customer"
-    " TEXT NOT NULL, subject TEXT NOT NULL, arm INTEGER NOT NULL, currency INTEGER NOT NULL,"
-    " owed_minor INTEGER NOT NULL, PRIMARY KEY (experiment, case_id));"
-    "CREATE INDEX experiment_debt_customer ON experiment_debt (experiment, customer);"
-    "CREATE INDEX experiment_debt_subject ON experiment_debt (experiment, subject);"};
-static const struct tl_records_part part = {"experiments", steps, TL_COUNT(steps)};
-
-enum tl_status tl_experiment_tables_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
 /* ---- rows ---- */
 
 struct field {
@@ -125,9 +111,8 @@ static struct tl_experiment_row *row_where(struct tl_records *records, const cha
 {
     struct experiment_reader r = {records->db, NULL};
 
-    if (tl_db_has(records->db, "experiment"))
-        TL_FIRST_ROW (row, records->db, sql, TL_VALUES(value))
-            take_row(&r, row);
+    TL_FIRST_ROW (row, records->db, sql, TL_VALUES(value))
+        take_row(&r, row);
     return r.row;
 }
 

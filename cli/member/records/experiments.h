@@ -74,10 +74,6 @@ static inline int32_t tl_experiment_ends_on(const struct tl_experiment_row *row)
  * count it as late, and so move the demand and all that follows. */
 int32_t tl_experiment_due_after(const struct tl_experiment_row *row);
 
-/* Outside a transaction, before writing. */
-TL_MUST_USE enum tl_status tl_experiment_tables_need(struct tl_records *records,
-                                                     struct tl_why *why);
-
 /* These give the caller a row (tl_mem_free), or NULL.  tl_experiment_before gives the newest below
  * that id, and tl_experiment_in_force the one whose arms differ today. */
 struct tl_experiment_row *tl_experiment_numbered(struct tl_records *records, int64_t id);

@@ -3,32 +3,6 @@
 
 #include "copy.h"
 
-/* Days count from 1970; `made_day` is by the machine's clock.
- *
- * given_claim has a row for each row of `given`, except those of release 0.2.0.  `claimed` and
- * `changed` are ticks: when the row was last claimed, and last written.  `held`: its export has not
- * ended.  `taker`: whose export last finished with it. */
-static const char *const steps[] = {
-    "CREATE TABLE IF NOT EXISTS given (reference TEXT NOT NULL, leaf INTEGER NOT NULL,"
-    " way TEXT NOT NULL, given_on TEXT NOT NULL, place INTEGER, entry BLOB NOT NULL, result TEXT,"
-    " PRIMARY KEY (reference, leaf));"
-    "CREATE INDEX IF NOT EXISTS given_leaf ON given (leaf);"
-    "CREATE TABLE IF NOT EXISTS given_mark (reference TEXT NOT NULL, leaf INTEGER NOT NULL,"
-    " case_id BLOB NOT NULL, said INTEGER NOT NULL, address INTEGER NOT NULL,"
-    " made_day INTEGER NOT NULL, written INTEGER NOT NULL, PRIMARY KEY (reference, leaf));"
-    "CREATE INDEX IF NOT EXISTS given_mark_case ON given_mark (case_id);"
-    "CREATE TABLE IF NOT EXISTS given_sent (reference TEXT PRIMARY KEY, day INTEGER NOT NULL);"
-    "CREATE TABLE given_claim (reference TEXT NOT NULL, leaf INTEGER NOT NULL,"
-    " step INTEGER NOT NULL, claimed INTEGER NOT NULL, changed INTEGER NOT NULL,"
-    " held INTEGER NOT NULL, taker INTEGER NOT NULL, PRIMARY KEY (reference, leaf));"
-    "CREATE INDEX given_claim_changed ON given_claim (changed);"};
-static const struct tl_records_part part = {"exports", steps, TL_COUNT(steps)};
-
-enum tl_status tl_exported_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
 /* Two users may have exported the same letter; the one who has its result knows more. */
 void tl_exported_take(struct tl_records *records, struct tl_db *old)
 {

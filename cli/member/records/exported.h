@@ -6,7 +6,6 @@
 
 #include "records.h"
 
-TL_MUST_USE enum tl_status tl_exported_need(struct tl_records *records, struct tl_why *why);
 /* These two run in the caller's transaction; failures stay in the handles.  `old` is a file of
  * release 0.2.0. */
 void tl_exported_take(struct tl_records *records, struct tl_db *old);

@@ -5,30 +5,6 @@
 
 #include "tl/entry.h"
 
-/* cash_forecast has a row for each week from 0, and the total as week 13. */
-static const char *const steps[] = {
-    "CREATE TABLE learned_model (hash BLOB PRIMARY KEY, place INTEGER NOT NULL, trained_on INTEGER"
-    " NOT NULL, past_revision INTEGER NOT NULL, model TEXT NOT NULL);"
-    "CREATE INDEX learned_model_place ON learned_model (place);"
-    "CREATE TABLE cash_forecast (made_on INTEGER NOT NULL, currency INTEGER NOT NULL, week INTEGER"
-    " NOT NULL, scaled INTEGER NOT NULL, debts INTEGER NOT NULL, open_minor INTEGER NOT NULL,"
-    " expected_minor INTEGER NOT NULL, low_minor INTEGER NOT NULL, high_minor INTEGER NOT NULL,"
-    " received_minor INTEGER, leaf INTEGER NOT NULL, PRIMARY KEY (made_on, currency, week));"
-    "CREATE TABLE forecast_inputs (id INTEGER PRIMARY KEY, day INTEGER NOT NULL, at_s INTEGER NOT"
-    " NULL, labels INTEGER NOT NULL, past_revision INTEGER NOT NULL, debts INTEGER NOT NULL, past"
-    " INTEGER NOT NULL, estimated INTEGER NOT NULL, excluded_debts INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"forecasts", steps, TL_COUNT(steps)};
-
-enum tl_status tl_forecasts_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
-static bool exist(struct tl_records *records)
-{
-    return tl_db_has(records->db, "forecast_inputs");
-}
-
 /* ---- models ---- */
 
 void tl_stored_models_each(struct tl_records *records, int64_t most,
@@ -36,21 +12,19 @@ void tl_stored_models_each(struct tl_records *records, int64_t most,
 {
     struct tl_stored_model_visitor copy = *visitor;
 
-    if (exist(records))
-        TL_EACH_ROW (
-            row, records->db,
-            "SELECT hash, trained_on, past_revision, model FROM learned_model ORDER BY place"
-            " DESC LIMIT ?",
-            TL_VALUES(most)) {
-            struct tl_stored_model model = {.trained_on = (int32_t)tl_row_int(row, "trained_on"),
-                                            .past_revision = tl_row_int(row, "past_revision"),
-                                            .text = (const char *)tl_row_bytes(row, "model").ptr};
+    TL_EACH_ROW (row, records->db,
+                 "SELECT hash, trained_on, past_revision, model FROM learned_model ORDER BY place"
+                 " DESC LIMIT ?",
+                 TL_VALUES(most)) {
+        struct tl_stored_model model = {.trained_on = (int32_t)tl_row_int(row, "trained_on"),
+                                        .past_revision = tl_row_int(row, "past_revision"),
+                                        .text = (const char *)tl_row_bytes(row, "model").ptr};
 
-            if (tl_row_bytes(row, "hash").len == sizeof model.hash.b)
-                memcpy(model.hash.b, tl_row_bytes(row, "hash").ptr, sizeof model.hash.b);
-            if (!(copy.visit(copy.host, &model)))
-                break;
-        }
+        if (tl_row_bytes(row, "hash").len == sizeof model.hash.b)
+            memcpy(model.hash.b, tl_row_bytes(row, "hash").ptr, sizeof model.hash.b);
+        if (!(copy.visit(copy.host, &model)))
+            break;
+    }
 }
 
 void tl_stored_model_put(struct tl_records *records, const struct tl_stored_model *model)
@@ -108,13 +82,12 @@ static void take_week(struct tl_forecasts *all, const struct tl_db_row *row)
 void tl_forecasts_load(struct tl_records *records, int32_t since, int32_t until,
                        struct tl_forecasts *out)
 {
-    if (exist(records))
-        TL_EACH_ROW (row, records->db,
-                     "SELECT made_on, currency, week, scaled, debts, open_minor, expected_minor,"
-                     " low_minor, high_minor, received_minor, leaf FROM cash_forecast WHERE made_on"
-                     " BETWEEN ? AND ? ORDER BY made_on, currency, week",
-                     TL_VALUES(since, until))
-            take_week(out, row);
+    TL_EACH_ROW (row, records->db,
+                 "SELECT made_on, currency, week, scaled, debts, open_minor, expected_minor,"
+                 " low_minor, high_minor, received_minor, leaf FROM cash_forecast WHERE made_on"
+                 " BETWEEN ? AND ? ORDER BY made_on, currency, week",
+                 TL_VALUES(since, until))
+        take_week(out, row);
 }
 
 void tl_forecasts_drop_day(struct tl_records *records, int32_t made_on)
@@ -148,13 +121,12 @@ struct tl_forecast_inputs tl_forecast_inputs_read(struct tl_records *records)
 {
     struct tl_forecast_inputs inputs = {.day = TL_DATE_NONE};
 
-    if (exist(records))
-        TL_FIRST_ROW (row, records->db, "SELECT * FROM forecast_inputs", NULL, 0) {
-            inputs = (struct tl_forecast_inputs){(int32_t)row->cell[1].number, row->cell[2].number,
-                                                 row->cell[3].number,          row->cell[4].number,
-                                                 row->cell[5].number,          row->cell[6].number,
-                                                 row->cell[7].number,          row->cell[8].number};
-        }
+    TL_FIRST_ROW (row, records->db, "SELECT * FROM forecast_inputs", NULL, 0) {
+        inputs = (struct tl_forecast_inputs){(int32_t)row->cell[1].number, row->cell[2].number,
+                                             row->cell[3].number,          row->cell[4].number,
+                                             row->cell[5].number,          row->cell[6].number,
+                                             row->cell[7].number,          row->cell[8].number};
+    }
     return inputs;
 }
 

@@ -66,8 +66,6 @@ struct tl_forecast_inputs {
 };
 struct tl_forecast_inputs tl_forecast_inputs_read(struct tl_records *records);
 
-/* Outside a transaction, before writing. */
-TL_MUST_USE enum tl_status tl_forecasts_need(struct tl_records *records, struct tl_why *why);
 /* These run in a transaction.  A new model ends the keeping of old models and forecasts. */
 void tl_stored_model_put(struct tl_records *records, const struct tl_stored_model *model);
 void tl_forecasts_drop_day(struct tl_records *records, int32_t made_on);

@@ -29,14 +29,6 @@ const struct tl_cause_row tl_causes[TL_CAUSES] = {
 #undef CAUSE
 };
 
-static const char *const steps[] = {
-    "CREATE TABLE gate_hold (cause TEXT NOT NULL, case_id TEXT NOT NULL, subject TEXT NOT NULL,"
-    " words TEXT NOT NULL, since_s INTEGER NOT NULL, PRIMARY KEY (cause, case_id, subject));"
-    "CREATE INDEX gate_hold_case ON gate_hold (case_id);"
-    "CREATE TABLE gate_override (number INTEGER PRIMARY KEY, cause TEXT NOT NULL, case_id TEXT NOT"
-    " NULL, until_on INTEGER NOT NULL, author TEXT NOT NULL, at_s INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"gate", steps, TL_COUNT(steps)};
-
 #define HEX_TEXT (2u * TL_ID_BYTES + 1u)
 
 enum tl_cause tl_cause_coded(struct tl_bytes code)
@@ -46,16 +38,6 @@ enum tl_cause tl_cause_coded(struct tl_bytes code)
     while (cause < TL_CAUSES && !tl_bytes_eq(code, tl_bytes_str(tl_causes[cause].code)))
         cause++;
     return (enum tl_cause)cause;
-}
-
-enum tl_status tl_gate_holds_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
-bool tl_gate_holds_exist(struct tl_records *records)
-{
-    return tl_db_has(records->db, "gate_hold");
 }
 
 static struct tl_cell debt_cell(char hex[HEX_TEXT], const struct tl_id *debt)
@@ -97,8 +79,6 @@ void tl_stored_hold_end(struct tl_records *records, enum tl_cause cause, const s
     const struct tl_cell cells[] = {tl_cell_text(tl_causes[cause].code), debt_cell(hex, debt),
                                     tl_cell_text(subject)};
 
-    if (!tl_gate_holds_exist(records))
-        return;
     if (subject == NULL)
         tl_db_put(records->db, "DELETE FROM gate_hold WHERE cause = ? AND case_id = ?", cells, 2);
     else
@@ -109,9 +89,8 @@ void tl_stored_hold_end(struct tl_records *records, enum tl_cause cause, const s
 
 void tl_stored_holds_end(struct tl_records *records, enum tl_cause cause, const char *subject)
 {
-    if (tl_gate_holds_exist(records))
-        tl_db_put(records->db, "DELETE FROM gate_hold WHERE cause = ? AND subject = ?",
-                  TL_VALUES(tl_causes[cause].code, subject));
+    tl_db_put(records->db, "DELETE FROM gate_hold WHERE cause = ? AND subject = ?",
+              TL_VALUES(tl_causes[cause].code, subject));
 }
 
 #define HOLDS "SELECT cause, case_id, subject, words, since_s FROM gate_hold WHERE "

@@ -52,10 +52,6 @@ extern const struct tl_cause_row tl_causes[TL_CAUSES];
 /* TL_CAUSES: no cause has that code. */
 enum tl_cause tl_cause_coded(struct tl_bytes code);
 
-/* Call it before the functions that write, and outside a transaction. */
-TL_MUST_USE enum tl_status tl_gate_holds_need(struct tl_records *records, struct tl_why *why);
-bool tl_gate_holds_exist(struct tl_records *records);
-
 #define TL_HOLD_TEXT 400u
 
 /* Its cause, debt and subject name it.  Those that are read live until the visitor returns. */

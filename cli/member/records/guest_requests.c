@@ -3,27 +3,9 @@
 
 #include "db/db_json.h"
 
-/* An answer is a row of its own, because a copy of the records keeps rows that are there. */
-static const char *const steps[] = {
-    "CREATE TABLE guest_request (id TEXT PRIMARY KEY, guest INTEGER NOT NULL, case_id TEXT NOT"
-    " NULL, placement INTEGER NOT NULL, kind TEXT NOT NULL, amount_minor INTEGER NOT NULL, until_on"
-    " TEXT NOT NULL, venue TEXT NOT NULL, asked_on TEXT NOT NULL, place INTEGER NOT NULL);"
-    "CREATE INDEX guest_request_of_guest ON guest_request (guest, place);"
-    "CREATE TABLE guest_answer (id TEXT PRIMARY KEY, approved INTEGER NOT NULL, answered_on TEXT"
-    " NOT NULL);"
-    "CREATE TABLE guest_answer_seen (id TEXT PRIMARY KEY);"
-    "CREATE TABLE guest_checkpoint (guest INTEGER NOT NULL, size INTEGER NOT NULL,"
-    " PRIMARY KEY (guest, size));",
-    "ALTER TABLE guest_request ADD COLUMN firm TEXT NOT NULL DEFAULT '';"};
-static const struct tl_records_part part = {"guest_requests", steps, TL_COUNT(steps)};
-
 static enum tl_status put(struct tl_records *records, const char *sql, const struct tl_cell *cells,
                           size_t count, struct tl_why *why)
 {
-    const enum tl_status status = tl_records_need(records, &part, why);
-
-    if (status != TL_OK)
-        return status;
     tl_db_begin(records->db);
     tl_db_put(records->db, sql, cells, count);
     return tl_records_commit(records->db, why);
@@ -56,8 +38,7 @@ enum tl_status tl_guest_answer_seen(struct tl_records *records, const char *id, 
 
 bool tl_guest_answer_is_seen(struct tl_records *records, const char *id)
 {
-    return tl_db_has(records->db, "guest_answer_seen") &&
-           tl_db_number(records->db, "SELECT 1 FROM guest_answer_seen WHERE id = ?", TL_VALUES(id),
+    return tl_db_number(records->db, "SELECT 1 FROM guest_answer_seen WHERE id = ?", TL_VALUES(id),
                         0) != 0;
 }
 
@@ -73,9 +54,6 @@ struct tl_json *tl_guest_request_rows(struct tl_records *records, uint32_t guest
 {
     const struct tl_cell cell = tl_cell_int(guest);
 
-    if (!tl_db_has(records->db, "guest_request") ||
-        tl_records_need(records, &part, &(struct tl_why){0}) != TL_OK)
-        return tl_json_array();
     return tl_db_json_rows(records->db, guest != 0 ? REQUESTS(" WHERE r.guest = ?") : REQUESTS(""),
                            &cell, guest != 0);
 }
@@ -89,8 +67,6 @@ enum tl_status tl_guest_checkpoint_keep(struct tl_records *records, uint32_t gue
 
 struct tl_json *tl_guest_checkpoint_rows(struct tl_records *records, uint32_t guest, uint32_t count)
 {
-    if (!tl_db_has(records->db, "guest_checkpoint"))
-        return tl_json_array();
     return tl_db_json_rows(
         records->db, "SELECT size FROM guest_checkpoint WHERE guest = ? ORDER BY size DESC LIMIT ?",
         TL_VALUES(guest, count));

@@ -3,20 +3,6 @@
 
 #include "base/today.h"
 
-/* `folded` is the name as it is compared. */
-static const char *const steps[] = {
-    "CREATE TABLE guest (number INTEGER PRIMARY KEY, name TEXT NOT NULL, contact TEXT NOT NULL,"
-    " state INTEGER NOT NULL, commission_bp INTEGER NOT NULL, mode INTEGER NOT NULL,"
-    " tail_days INTEGER NOT NULL, share INTEGER NOT NULL, settle_percent INTEGER NOT NULL,"
-    " offered_commission_bp INTEGER NOT NULL, offered_mode INTEGER NOT NULL,"
-    " offered_tail_days INTEGER NOT NULL, offered_share INTEGER NOT NULL,"
-    " offered_settle_percent INTEGER NOT NULL, offer INTEGER NOT NULL, invited_s INTEGER NOT NULL,"
-    " accepted_s INTEGER NOT NULL, ends_s INTEGER NOT NULL, folded TEXT NOT NULL);"
-    "CREATE INDEX guest_folded ON guest (folded);"
-    "CREATE INDEX guest_state ON guest (state, accepted_s);",
-    "CREATE TABLE guest_policy (number INTEGER PRIMARY KEY, policy TEXT NOT NULL);"};
-static const struct tl_records_part part = {"guests", steps, TL_COUNT(steps)};
-
 #define SELECT                                                                                     \
     "SELECT number, name, contact, state, commission_bp, mode, tail_days, share, settle_percent,"  \
     " offered_commission_bp, offered_mode, offered_tail_days, offered_share,"                      \
@@ -81,9 +67,7 @@ static void each(struct tl_records *records, const char *rest, const struct tl_c
 {
     char sql[512];
 
-    if (!tl_db_has(records->db, "guest"))
-        return;
-    TL_FORMAT(sql, SELECT, tl_db_has(records->db, "guest_policy") ? POLICY_OF : "''", rest);
+    TL_FORMAT(sql, SELECT, POLICY_OF, rest);
     TL_EACH_ROW (from, records->db, sql, cell, cell != NULL)
         if (!take_row(&visitor, from))
             break;
@@ -138,15 +122,9 @@ void tl_guest_rows_in(struct tl_records *records, enum tl_guest_state state,
 
 bool tl_guest_rows_any(struct tl_records *records)
 {
-    return tl_db_has(records->db, "guest") &&
-           tl_db_number(records->db,
+    return tl_db_number(records->db,
                         "SELECT 1 FROM guest WHERE state > 0 AND accepted_s > 0 LIMIT 1", NULL, 0,
                         0) != 0;
-}
-
-enum tl_status tl_guest_rows_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
 }
 
 static void terms_put(struct tl_cell *cell, const struct tl_guest_row_terms *terms)

@@ -65,8 +65,6 @@ void tl_guest_rows_in(struct tl_records *records, enum tl_guest_state state,
 /* Some guest has joined, now or earlier. */
 bool tl_guest_rows_any(struct tl_records *records);
 
-/* Call it before tl_guest_row_put, outside a transaction. */
-TL_MUST_USE enum tl_status tl_guest_rows_need(struct tl_records *records, struct tl_why *why);
 /* Inserts or replaces the row.  In a transaction. */
 void tl_guest_row_put(struct tl_records *records, const struct tl_guest_row *row);
 

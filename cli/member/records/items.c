@@ -10,13 +10,6 @@
 
 #define PIECE_BYTES (256u << 10)
 
-/* The last piece is short, if need be empty. */
-static const char *const steps[] = {
-    "CREATE TABLE item (name TEXT NOT NULL, piece INTEGER NOT NULL, ends_s INTEGER NOT NULL,"
-    " sealed BLOB NOT NULL, PRIMARY KEY (name, piece));"
-    "CREATE INDEX item_ends ON item (ends_s);"};
-static const struct tl_records_part part = {"items", steps, TL_COUNT(steps)};
-
 struct cursor {
     struct tl_records *records;
     struct tl_alias name;
@@ -26,11 +19,6 @@ struct cursor {
     bool found;
     bool whole;
 };
-
-enum tl_status tl_items_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
 
 static struct cursor cursor_of(struct tl_records *records, struct tl_item_name name)
 {
@@ -57,14 +45,7 @@ void tl_item_drop(struct tl_records *records, struct tl_item_name name)
 
 void tl_items_expire(struct tl_records *records)
 {
-    if (tl_db_has(records->db, TL_ITEMS_TABLE))
-        tl_db_put(records->db, "DELETE FROM item WHERE ends_s <= ?", TL_VALUES(tl_now_s()));
-}
-
-void tl_items_erase(struct tl_records *records)
-{
-    if (tl_db_has(records->db, TL_ITEMS_TABLE))
-        tl_db_put(records->db, "DELETE FROM item", NULL, 0);
+    tl_db_put(records->db, "DELETE FROM item WHERE ends_s <= ?", TL_VALUES(tl_now_s()));
 }
 
 static struct cursor begin(struct tl_records *records, struct tl_item_name name, int64_t life_s)

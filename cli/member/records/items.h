@@ -17,9 +17,6 @@ struct tl_item_name {
     const char *which;
 };
 
-/* Call it before the others, outside a transaction. */
-TL_MUST_USE enum tl_status tl_items_need(struct tl_records *records, struct tl_why *why);
-
 /* These write, in a transaction.  An item replaces one of its name, and ends after `life_s`. */
 void tl_item_put(struct tl_records *records, struct tl_item_name name, const struct tl_json *tree,
                  int64_t life_s);
@@ -30,7 +27,6 @@ void tl_item_put_file(struct tl_records *records, struct tl_item_name name, int 
 void tl_item_drop(struct tl_records *records, struct tl_item_name name);
 /* The table need not exist for these two. */
 void tl_items_expire(struct tl_records *records);
-void tl_items_erase(struct tl_records *records);
 
 /* The caller frees the tree.  NULL: there is none. */
 struct tl_json *tl_item_get(struct tl_records *records, struct tl_item_name name);

@@ -15,30 +15,6 @@
 #define WORD_TEXT  160u
 #define WORDS_MAX  8u /* of a name */
 
-/* Following the vaults again copies the people of the debts that are already with the agency. */
-static const char *const steps[] = {
-    "CREATE TABLE kept_item (case_id TEXT NOT NULL, kind INTEGER NOT NULL, mark TEXT NOT NULL,"
-    " version INTEGER NOT NULL, sealed BLOB NOT NULL, content BLOB,"
-    " PRIMARY KEY (case_id, kind, mark));"
-    "CREATE TABLE kept_term (term TEXT NOT NULL, case_id TEXT NOT NULL,"
-    " PRIMARY KEY (term, case_id));"
-    "CREATE INDEX kept_term_case ON kept_term (case_id);"
-    "CREATE TABLE kept_review (case_id TEXT PRIMARY KEY, after_leaf INTEGER NOT NULL,"
-    " due_day INTEGER NOT NULL, erasure INTEGER NOT NULL, confirmed INTEGER NOT NULL);"
-    "CREATE INDEX kept_review_due ON kept_review (erasure, due_day);"
-    "DELETE FROM followed WHERE what = 'vaults';"};
-static const struct tl_records_part part = {"kept_files", steps, TL_COUNT(steps)};
-
-enum tl_status tl_kept_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
-bool tl_kept_exist(struct tl_records *records)
-{
-    return tl_db_has(records->db, "kept_item");
-}
-
 /* ---- terms ---- */
 
 /* Takes the next word off `rest`, without case and accents.  False: none is left. */
@@ -356,8 +332,7 @@ void tl_kept_reviews_due(struct tl_records *records, int32_t today, uint64_t nex
 
 bool tl_kept_review_is_due(struct tl_records *records, int32_t today)
 {
-    return tl_kept_exist(records) &&
-           tl_db_number(records->db,
+    return tl_db_number(records->db,
                         "SELECT 1 FROM kept_review WHERE erasure IN (0, 1, 2) AND due_day <= ? AND"
                         " (erasure <> 2 OR confirmed <> 0) LIMIT 1",
                         TL_VALUES(today), 0) == 1;

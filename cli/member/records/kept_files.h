@@ -10,9 +10,6 @@
 #include "tl/entry.h"
 #include "tl/json.h"
 
-TL_MUST_USE enum tl_status tl_kept_need(struct tl_records *records, struct tl_why *why);
-bool tl_kept_exist(struct tl_records *records);
-
 /* `fields` is an object of texts: one version of the vault's data. */
 void tl_kept_person_put(struct tl_records *records, const struct tl_id *id, uint32_t version,
                         const struct tl_json *fields);

@@ -7,33 +7,25 @@
 
 #define SEALED_FOR "label salts"
 
-static const char *const steps[] = {"CREATE TABLE label_salts (id INTEGER PRIMARY KEY, place"
-                                    " INTEGER NOT NULL, sealed BLOB NOT NULL);"};
-static const struct tl_records_part part = {"label_salts", steps, TL_COUNT(steps)};
-
 void tl_label_salts_put(struct tl_records *records, int64_t place, const struct tl_json *salts)
 {
     struct tl_json *tree = TL_OBJECT(TL_TREE("salts", tl_json_keep(salts)));
     struct tl_bytes sealed;
 
     sealed = tl_sealed_new(records, SEALED_FOR, tree);
-    if (tl_records_need(records, &part, &(struct tl_why){0}) == TL_OK) {
-        tl_db_begin(records->db);
-        tl_db_put(records->db,
-                  "INSERT INTO label_salts VALUES (1, ?, ?) ON CONFLICT (id) DO UPDATE SET place ="
-                  " excluded.place, sealed = excluded.sealed",
-                  TL_VALUES(place, tl_cell_blob(sealed)));
-        (void)!tl_records_commit(records->db, &(struct tl_why){0});
-    }
+    tl_db_begin(records->db);
+    tl_db_put(records->db,
+              "INSERT INTO label_salts VALUES (1, ?, ?) ON CONFLICT (id) DO UPDATE SET place ="
+              " excluded.place, sealed = excluded.sealed",
+              TL_VALUES(place, tl_cell_blob(sealed)));
+    (void)!tl_records_commit(records->db, &(struct tl_why){0});
     tl_mem_free((void *)sealed.ptr);
     tl_json_free(tree);
 }
 
 int64_t tl_label_salts_place(struct tl_records *records)
 {
-    return tl_db_has(records->db, "label_salts")
-               ? tl_db_number(records->db, "SELECT place FROM label_salts", NULL, 0, 0)
-               : 0;
+    return tl_db_number(records->db, "SELECT place FROM label_salts", NULL, 0, 0);
 }
 
 struct tl_json *tl_label_salts_get(struct tl_records *records, int64_t place)

@@ -1,11 +1,6 @@
 /* Keeps the id and the count that a witness compares. */
 #include "lineage.h"
 
-static const char *const steps[] = {
-    "CREATE TABLE lineage (id TEXT PRIMARY KEY, writes INTEGER NOT NULL, anchor INTEGER NOT NULL);"
-    "CREATE TABLE lineage_anchor (id TEXT PRIMARY KEY, anchor INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"lineage", steps, TL_COUNT(steps)};
-
 struct tl_lineage tl_lineage_read(struct tl_db *db, const char *id)
 {
     struct tl_lineage found = {.anchor = 0};
@@ -26,7 +21,7 @@ struct tl_lineage tl_lineage_read(struct tl_db *db, const char *id)
 
 bool tl_lineage_exists(struct tl_db *db)
 {
-    return tl_db_has(db, "lineage");
+    return tl_db_has(db, "lineage") && tl_db_any(db, "lineage");
 }
 
 enum tl_status tl_lineage_begin(struct tl_records *records, bool anew, struct tl_why *why)
@@ -34,10 +29,9 @@ enum tl_status tl_lineage_begin(struct tl_records *records, bool anew, struct tl
     struct tl_db *db = records->db;
     uint8_t random[8];
     char id[2u * sizeof random + 1u];
-    const enum tl_status status = tl_records_need(records, &part, why);
 
-    if (status != TL_OK || (!anew && tl_lineage_read(db, "").mark.id[0] != '\0'))
-        return status;
+    if ((!anew && tl_lineage_read(db, "").mark.id[0] != '\0'))
+        return TL_OK;
     tl_random(random, sizeof random);
     tl_hex(id, tl_bytes(random, sizeof random));
     tl_db_begin(db);

@@ -6,13 +6,6 @@
 #define MARK_BYTES 16u
 #define CHAIN_MAX  64u
 
-/* A link has a row for each case of the customer it leads to.  Their labels have the number. */
-static const char *const steps[] = {
-    "CREATE TABLE customer_link (mark BLOB NOT NULL, case_id TEXT NOT NULL, to_mark BLOB NOT NULL,"
-    " PRIMARY KEY (mark, case_id));"
-    "CREATE TABLE customer_hold (mark BLOB PRIMARY KEY, holds INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"customers", steps, TL_COUNT(steps)};
-
 /* The cell borrows `mark`. */
 static struct tl_cell mark_of(struct tl_hash *mark, const struct tl_records *records,
                               struct tl_bytes customer, const struct tl_id *id)
@@ -56,15 +49,14 @@ static bool take_link(struct link_follower *f, const struct tl_db_row *row)
 
 bool tl_links_any(struct tl_records *records)
 {
-    return tl_db_has(records->db, "customer_link") &&
-           tl_db_number(records->db, "SELECT 1 FROM customer_link LIMIT 1", NULL, 0, 0) == 1;
+    return tl_db_any(records->db, "customer_link");
 }
 
 char *tl_link_of(struct tl_records *records, struct tl_bytes customer, const struct tl_id *id)
 {
     char *last = NULL;
 
-    for (uint32_t i = tl_db_has(records->db, "customer_link") ? 0 : CHAIN_MAX; i < CHAIN_MAX; i++) {
+    for (uint32_t i = 0; i < CHAIN_MAX; i++) {
         struct link_follower f = {.records = records};
         struct tl_hash mark;
 
@@ -90,10 +82,7 @@ enum tl_status tl_link_set(struct tl_records *records, const struct tl_link_chan
         mark_of(&marks[0], records, link->customer, link->id), tl_cell_text(NULL),
         mark_of(&marks[1], records, tl_bytes_str(link->to != NULL ? link->to : ""), NULL)};
     struct tl_label_writer labeling;
-    const enum tl_status status = tl_records_need(records, &part, why);
 
-    if (status != TL_OK)
-        return status;
     tl_labels_begin(&labeling, records);
     tl_db_put(records->db, "DELETE FROM customer_link WHERE mark = ?", cells, 1);
     for (size_t i = 0; i < link->count; i++) {
@@ -112,8 +101,7 @@ enum tl_status tl_link_set(struct tl_records *records, const struct tl_link_chan
 
 bool tl_customer_holds_any(struct tl_records *records)
 {
-    return tl_db_has(records->db, "customer_hold") &&
-           tl_db_number(records->db, "SELECT max(holds) FROM customer_hold", NULL, 0, 0) != 0;
+    return tl_db_number(records->db, "SELECT max(holds) FROM customer_hold", NULL, 0, 0) != 0;
 }
 
 uint32_t tl_customer_holds(struct tl_records *records, const char *customer)
@@ -121,8 +109,6 @@ uint32_t tl_customer_holds(struct tl_records *records, const char *customer)
     struct tl_hash mark;
     const struct tl_cell cell = mark_of(&mark, records, tl_bytes_str(customer), NULL);
 
-    if (!tl_db_has(records->db, "customer_hold"))
-        return 0;
     return (uint32_t)tl_db_number(records->db, "SELECT holds FROM customer_hold WHERE mark = ?",
                                   &cell, 1, 0);
 }
@@ -133,10 +119,7 @@ enum tl_status tl_customer_holds_set(struct tl_records *records, const char *cus
     struct tl_hash mark;
     const struct tl_cell cells[] = {mark_of(&mark, records, tl_bytes_str(customer), NULL),
                                     tl_cell_int(holds)};
-    const enum tl_status status = tl_records_need(records, &part, why);
 
-    if (status != TL_OK)
-        return status;
     tl_db_begin(records->db);
     tl_db_put(records->db,
               "INSERT INTO customer_hold VALUES (?, ?) ON CONFLICT (mark) DO UPDATE SET holds ="

@@ -5,30 +5,8 @@
 
 #define HOME_SILENT_S (3 * 86400)
 
-static const char *const steps[] = {
-    "CREATE TABLE folder_hold (folder TEXT PRIMARY KEY, at_s INTEGER NOT NULL, words TEXT NOT "
-    "NULL);"
-    "CREATE TABLE home_routine (id INTEGER PRIMARY KEY, at_s INTEGER NOT NULL,"
-    " settings BLOB NOT NULL);"};
-static const struct tl_records_part part = {"machines", steps, TL_COUNT(steps)};
-
-static void need(struct tl_records *records)
-{
-    struct tl_why why = {0};
-    const enum tl_status status = tl_records_need(records, &part, &why);
-
-    if (status != TL_OK)
-        tl_db_fail(records->db, status, "%s", why.text);
-}
-
-static bool exist(struct tl_records *records)
-{
-    return tl_db_has(records->db, "folder_hold");
-}
-
 void tl_folder_hold_set(struct tl_records *records, const char *folder, const char *words)
 {
-    need(records);
     tl_db_put(records->db,
               "INSERT INTO folder_hold VALUES (?, ?, ?) ON CONFLICT (folder) DO UPDATE SET"
               " at_s = excluded.at_s, words = excluded.words",
@@ -38,32 +16,29 @@ void tl_folder_hold_set(struct tl_records *records, const char *folder, const ch
 /* A colleague who only reads must not try to write. */
 void tl_folder_hold_end(struct tl_records *records, const char *folder)
 {
-    if (exist(records) && tl_db_number(records->db, "SELECT 1 FROM folder_hold WHERE folder = ?",
-                                       TL_VALUES(folder), 0) != 0)
+    if (tl_db_number(records->db, "SELECT 1 FROM folder_hold WHERE folder = ?", TL_VALUES(folder),
+                     0) != 0)
         tl_db_put(records->db, "DELETE FROM folder_hold WHERE folder = ?", TL_VALUES(folder));
 }
 
 bool tl_folder_hold_other(struct tl_records *records, const char *folder, char out[TL_WHY_MAX])
 {
     out[0] = '\0';
-    if (exist(records))
-        TL_FIRST_ROW (row, records->db,
-                      "SELECT words FROM folder_hold WHERE folder <> ? ORDER BY folder",
-                      TL_VALUES(folder))
-            tl_cell_copy(out, TL_WHY_MAX, tl_row_cell(row, "words"));
+    TL_FIRST_ROW (row, records->db,
+                  "SELECT words FROM folder_hold WHERE folder <> ? ORDER BY folder",
+                  TL_VALUES(folder))
+        tl_cell_copy(out, TL_WHY_MAX, tl_row_cell(row, "words"));
     return out[0] != '\0';
 }
 
 void tl_folder_holds_end_silent(struct tl_records *records)
 {
-    if (exist(records))
-        tl_db_put(records->db, "DELETE FROM folder_hold WHERE at_s < ?",
-                  TL_VALUES(tl_now_s() - (int64_t)TL_FOLDER_HOLD_SILENT_MIN * 60));
+    tl_db_put(records->db, "DELETE FROM folder_hold WHERE at_s < ?",
+              TL_VALUES(tl_now_s() - (int64_t)TL_FOLDER_HOLD_SILENT_MIN * 60));
 }
 
 void tl_home_routine_set(struct tl_records *records, const struct tl_hash *settings)
 {
-    need(records);
     tl_db_put(records->db,
               "INSERT INTO home_routine VALUES (0, ?, ?) ON CONFLICT (id) DO UPDATE SET at_s ="
               " excluded.at_s, settings = excluded.settings",
@@ -72,20 +47,18 @@ void tl_home_routine_set(struct tl_records *records, const struct tl_hash *setti
 
 void tl_home_routine_end_silent(struct tl_records *records)
 {
-    if (exist(records))
-        tl_db_put(records->db, "DELETE FROM home_routine WHERE at_s < ?",
-                  TL_VALUES(tl_now_s() - HOME_SILENT_S));
+    tl_db_put(records->db, "DELETE FROM home_routine WHERE at_s < ?",
+              TL_VALUES(tl_now_s() - HOME_SILENT_S));
 }
 
 struct tl_home_routine tl_home_routine_get(struct tl_records *records)
 {
     struct tl_home_routine home = {.known = false};
 
-    if (exist(records))
-        TL_FIRST_ROW (row, records->db, "SELECT settings FROM home_routine", NULL, 0) {
-            home.known = true;
-            if (tl_row_bytes(row, "settings").len == TL_HASH_BYTES)
-                (void)memcpy(home.settings.b, tl_row_bytes(row, "settings").ptr, TL_HASH_BYTES);
-        }
+    TL_FIRST_ROW (row, records->db, "SELECT settings FROM home_routine", NULL, 0) {
+        home.known = true;
+        if (tl_row_bytes(row, "settings").len == TL_HASH_BYTES)
+            (void)memcpy(home.settings.b, tl_row_bytes(row, "settings").ptr, TL_HASH_BYTES);
+    }
     return home;
 }

@@ -5,16 +5,6 @@
 
 #define LABEL_TEXT 64u
 
-static const char *const steps[] = {
-    "CREATE TABLE message_file (owner TEXT NOT NULL, place INTEGER NOT NULL, sealed BLOB NOT NULL,"
-    " PRIMARY KEY (owner, place));"};
-static const struct tl_records_part part = {"message_files", steps, TL_COUNT(steps)};
-
-enum tl_status tl_message_files_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
 static struct tl_bytes label_of(char out[LABEL_TEXT], const char *owner, size_t place)
 {
     (void)snprintf(out, LABEL_TEXT, "%s/%zu", owner, place);

@@ -7,7 +7,6 @@
 
 #include "records.h"
 
-TL_MUST_USE enum tl_status tl_message_files_need(struct tl_records *records, struct tl_why *why);
 /* In a transaction.  `place` counts from 0. */
 void tl_message_file_put(struct tl_records *records, const char *owner, size_t place,
                          struct tl_bytes bytes);

@@ -10,12 +10,6 @@
 #include "tl/entry.h"
 #include "tl/json.h"
 
-TL_MUST_USE enum tl_status tl_message_tables_need(struct tl_records *records, struct tl_why *why);
-bool tl_message_tables_exist(struct tl_records *records);
-/* In a transaction, removes the words of every message that named the case, and of the replies.
- * The stop list stays, or an erasure would lift an opt-out. */
-void tl_message_tables_erase(struct tl_records *records, const struct tl_id *id);
-
 /* 32 hex digits; empty: none. */
 struct tl_alias {
     char text[33];

@@ -13,48 +13,6 @@
 #define NAME_TEXT 64u
 #define KEY       " name = ? AND kind = ? AND id = ?"
 
-static const char *const steps[] = {
-    "CREATE TABLE books_mirror (name TEXT NOT NULL, kind INTEGER NOT NULL, id TEXT NOT NULL,"
-    " customer TEXT NOT NULL, case_id TEXT NOT NULL, mark INTEGER NOT NULL,"
-    " currency INTEGER NOT NULL, open_minor INTEGER NOT NULL, listed_on INTEGER NOT NULL,"
-    " digest INTEGER NOT NULL, seen INTEGER NOT NULL, dirty INTEGER NOT NULL,"
-    " erased INTEGER NOT NULL, document_s INTEGER NOT NULL, sealed BLOB NOT NULL,"
-    " PRIMARY KEY (name, kind, id));"
-    "CREATE INDEX books_mirror_customer ON books_mirror (name, customer);"
-    "CREATE INDEX books_mirror_case ON books_mirror (case_id, name);"
-    "CREATE INDEX books_mirror_mark ON books_mirror (name, mark);"
-    "CREATE INDEX books_mirror_dirty ON books_mirror (name, dirty);"
-    "CREATE INDEX books_mirror_document ON books_mirror (name, document_s);"
-    "CREATE INDEX books_mirror_open ON books_mirror (name, currency, open_minor, case_id);"
-    "CREATE TABLE books_share (name TEXT NOT NULL, kind INTEGER NOT NULL, id TEXT NOT NULL,"
-    " invoice TEXT NOT NULL, minor INTEGER NOT NULL, PRIMARY KEY (name, kind, id, invoice));"
-    "CREATE INDEX books_share_invoice ON books_share (name, invoice, kind, id, minor);"
-    "CREATE TABLE books_difference (name TEXT NOT NULL, case_id TEXT NOT NULL,"
-    " currency INTEGER NOT NULL, books_minor INTEGER NOT NULL, ours_minor INTEGER NOT NULL,"
-    " reason TEXT NOT NULL, PRIMARY KEY (name, case_id));",
-    /* books_outbox.h */
-    "CREATE TABLE books_outbox (name TEXT NOT NULL, stem TEXT NOT NULL, case_id TEXT NOT NULL,"
-    " payment TEXT NOT NULL, account TEXT NOT NULL, day INTEGER NOT NULL,"
-    " currency INTEGER NOT NULL, want INTEGER NOT NULL, most INTEGER NOT NULL,"
-    " written INTEGER NOT NULL, turn INTEGER NOT NULL, sending INTEGER NOT NULL,"
-    " accepted INTEGER NOT NULL, tried_s INTEGER NOT NULL, pending INTEGER NOT NULL,"
-    " cause INTEGER NOT NULL, sure INTEGER NOT NULL, again INTEGER NOT NULL,"
-    " late INTEGER NOT NULL, agreed INTEGER NOT NULL, PRIMARY KEY (name, stem));"
-    "CREATE INDEX books_outbox_case ON books_outbox (case_id, name);"
-    "CREATE INDEX books_outbox_pending ON books_outbox (name, pending, want);"
-    "CREATE TABLE books_marked (name TEXT NOT NULL, id TEXT NOT NULL, stem TEXT NOT NULL,"
-    " turn INTEGER NOT NULL, PRIMARY KEY (name, id));"
-    "CREATE INDEX books_marked_stem ON books_marked (name, stem, id, turn);",
-    /* on_way.h */
-    ("CREATE TABLE books_on_way (name TEXT NOT NULL, kind INTEGER NOT NULL, id TEXT NOT NULL,"
-     " minor INTEGER NOT NULL, PRIMARY KEY (name, kind, id));")};
-static const struct tl_records_part part = {"mirror", steps, TL_COUNT(steps)};
-
-enum tl_status tl_mirror_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
 int64_t tl_mirror_open(const struct tl_books_record *record)
 {
     if (record->state != TL_BOOKS_POSTED || record->kind == TL_BOOKS_CUSTOMER)
@@ -336,15 +294,12 @@ void tl_mirror_drop(const struct tl_mirror *mirror)
     struct tl_db *db = mirror->records->db;
     const struct tl_cell name = tl_cell_text(mirror->name);
 
-    if (!tl_db_has(db, "books_mirror"))
-        return;
     tl_db_put(db, "DELETE FROM books_mirror WHERE name = ?", &name, 1);
     tl_db_put(db, "DELETE FROM books_share WHERE name = ?", &name, 1);
     tl_db_put(db, "DELETE FROM books_difference WHERE name = ?", &name, 1);
     tl_db_put(db, "DELETE FROM books_outbox WHERE name = ?", &name, 1);
     tl_db_put(db, "DELETE FROM books_marked WHERE name = ?", &name, 1);
-    if (tl_db_has(db, "books_on_way"))
-        tl_db_put(db, "DELETE FROM books_on_way WHERE name = ?", &name, 1);
+    tl_db_put(db, "DELETE FROM books_on_way WHERE name = ?", &name, 1);
 }
 
 /* ---- by case ---- */
@@ -354,10 +309,9 @@ static bool case_find(struct tl_records *records, const struct tl_id *case_id, c
                       struct tl_mirror_row *out)
 {
     name[0] = '\0';
-    if (tl_db_has(records->db, "books_mirror"))
-        TL_FIRST_ROW (row, records->db, "SELECT name FROM books_mirror WHERE case_id = ?",
-                      TL_VALUES(TL_ID_TEXT(case_id)))
-            tl_cell_copy(name, NAME_TEXT, tl_row_cell(row, "name"));
+    TL_FIRST_ROW (row, records->db, "SELECT name FROM books_mirror WHERE case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(case_id)))
+        tl_cell_copy(name, NAME_TEXT, tl_row_cell(row, "name"));
     return name[0] != '\0' && tl_mirror_of_case(&(struct tl_mirror){records, name}, case_id, out);
 }
 

@@ -27,9 +27,6 @@ struct tl_mirror {
     const char *name; /* the connection's */
 };
 
-/* Before the others, and outside a transaction. */
-TL_MUST_USE enum tl_status tl_mirror_need(struct tl_records *records, struct tl_why *why);
-
 struct tl_mirror_row {
     struct tl_books_record record; /* borrows from `stored` */
     struct tl_json *stored;

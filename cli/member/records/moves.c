@@ -12,56 +12,22 @@
 
 #define HEX (2u * TL_ID_BYTES + 1u)
 
-/* `customer` is the former one's id in customer_debt, or ''. */
-static const char *const steps[] = {
-    "CREATE TABLE moved_item (case_id TEXT NOT NULL, item TEXT NOT NULL, customer TEXT NOT NULL,"
-    " PRIMARY KEY (case_id, item));"};
-static const struct tl_records_part part = {"moves", steps, TL_COUNT(steps)};
-
-enum tl_status tl_moves_need(struct tl_records *records, struct tl_why *why)
-{
-    const enum tl_status status = tl_customer_tables_need(records, why);
-
-    return status == TL_OK ? tl_records_need(records, &part, why) : status;
-}
-
-static bool exist(struct tl_records *records)
-{
-    return tl_db_has(records->db, "moved_item");
-}
-
 /* ---- moving ---- */
 
-struct statement {
-    const char *table; /* without which it is left out */
-    const char *sql;
-};
-
 #define KEEP(TABLE, ITEM)                                                                          \
-    {                                                                                              \
-        TABLE, "INSERT INTO moved_item SELECT case_id, " ITEM ", CAST(? AS TEXT) FROM " TABLE      \
-               " WHERE case_id = ? ON CONFLICT DO NOTHING"                                         \
-    }
-static const struct statement kept[] = {
-    KEEP("message_case", "message"),
-    KEEP("ask", "id"),
-    KEEP("debtor_link", "id"),
+    "INSERT INTO moved_item SELECT case_id, " ITEM ", CAST(? AS TEXT) FROM " TABLE                 \
+    " WHERE case_id = ? ON CONFLICT DO NOTHING"
+static const char *const kept[] = {
+    KEEP("message_case", "message"), KEEP("ask", "id"), KEEP("debtor_link", "id"),
     KEEP("debtor_deed", "id"),
     /* Which sessions show the debt is sealed. */
-    {"debtor_session",
-     "INSERT INTO moved_item (customer, case_id, item) SELECT CAST(? AS TEXT), CAST(? AS TEXT), id "
-     "FROM debtor_session WHERE 1 = 1 ON CONFLICT DO NOTHING"}};
+    ("INSERT INTO moved_item (customer, case_id, item) SELECT CAST(? AS TEXT), CAST(? AS TEXT), id "
+     "FROM debtor_session WHERE 1 = 1 ON CONFLICT DO NOTHING")};
 
-#define DROP(TABLE)                                                                                \
-    {                                                                                              \
-        TABLE, "DELETE FROM " TABLE " WHERE case_id = ?"                                           \
-    }
-static const struct statement dropped[] = {
-    DROP("message_case"),
-    DROP("message_wait"),
-    DROP("debtor_known"),
-    DROP("debtor_try"),
-    {"card_mandate", "UPDATE card_mandate SET state = 2 WHERE case_id = ? AND state < 2"}};
+#define DROP(TABLE) "DELETE FROM " TABLE " WHERE case_id = ?"
+static const char *const dropped[] = {
+    DROP("message_case"), DROP("message_wait"), DROP("debtor_known"), DROP("debtor_try"),
+    ("UPDATE card_mandate SET state = 2 WHERE case_id = ? AND state < 2")};
 
 void tl_move_keep(struct tl_records *records, const struct tl_id *id)
 {
@@ -69,27 +35,23 @@ void tl_move_keep(struct tl_records *records, const struct tl_id *id)
     const struct tl_cell cells[] = {tl_cell_text(former.text), tl_cell_text(TL_ID_TEXT(id))};
 
     for (size_t i = 0; i < TL_COUNT(kept); i++)
-        if (tl_db_has(records->db, kept[i].table))
-            tl_db_put(records->db, kept[i].sql, cells, 2);
+        tl_db_put(records->db, kept[i], cells, 2);
     for (size_t i = 0; i < TL_COUNT(dropped); i++)
-        if (tl_db_has(records->db, dropped[i].table))
-            tl_db_put(records->db, dropped[i].sql, &cells[1], 1);
+        tl_db_put(records->db, dropped[i], &cells[1], 1);
     tl_addresses_leave(records, id);
     tl_drafts_erase(records, id);
     tl_callbacks_drop(records, id);
-    if (tl_register_exists(records))
-        tl_register_forget(records, &cells[1]);
+    tl_register_forget(records, &cells[1]);
 }
 
 #define FORMER_MESSAGES "SELECT v.case_id, v.item FROM moved_item v JOIN message m ON m.id = v.item"
 
 void tl_moves_erase(struct tl_records *records, const struct tl_id *id)
 {
-    if (exist(records) && tl_message_tables_exist(records))
-        tl_db_put(records->db,
-                  "INSERT INTO message_case " FORMER_MESSAGES
-                  " WHERE v.case_id = ? ON CONFLICT DO NOTHING",
-                  TL_VALUES(TL_ID_TEXT(id)));
+    tl_db_put(records->db,
+              "INSERT INTO message_case " FORMER_MESSAGES
+              " WHERE v.case_id = ? ON CONFLICT DO NOTHING",
+              TL_VALUES(TL_ID_TEXT(id)));
 }
 
 /* ---- reading ---- */
@@ -106,7 +68,7 @@ static bool take_customer(void *host, const struct tl_db_row *row)
 bool tl_moved_from(struct tl_records *records, const char *item, const struct tl_id *id,
                    struct tl_customer_id *former)
 {
-    if (item[0] != '\0' && exist(records))
+    if (item[0] != '\0')
         tl_db_few(records->db, "SELECT customer FROM moved_item WHERE case_id = ? AND item = ?",
                   TL_VALUES(TL_ID_TEXT(id), item),
                   &(struct tl_db_visitor){take_customer, (void *)&former});
@@ -135,11 +97,10 @@ bool tl_move_stand_in(struct tl_records *records, const char *item, struct tl_id
 
     if (!tl_moved_since(records, item, id))
         return true;
-    if (tl_message_tables_exist(records))
-        tl_db_few(records->db,
-                  "SELECT case_id FROM message_case WHERE message = ? AND case_id <> ? ORDER BY 1"
-                  " LIMIT 1",
-                  cells, 2, &visitor);
+    tl_db_few(records->db,
+              "SELECT case_id FROM message_case WHERE message = ? AND case_id <> ? ORDER BY 1"
+              " LIMIT 1",
+              cells, 2, &visitor);
     if (wanted != NULL)
         tl_db_few(records->db,
                   "SELECT d.case_id FROM moved_item v JOIN customer_debt d ON d.customer ="
@@ -147,13 +108,6 @@ bool tl_move_stand_in(struct tl_records *records, const char *item, struct tl_id
                   " LIMIT 1",
                   cells, 2, &visitor);
     return wanted == NULL;
-}
-
-const char *tl_messages_ever_naming(struct tl_records *records)
-{
-    return exist(records) ? "id IN (SELECT message FROM (SELECT case_id, message FROM message_case"
-                            " UNION ALL SELECT case_id, item FROM moved_item) n WHERE case_id = ?)"
-                          : "id IN (SELECT message FROM message_case WHERE case_id = ?)";
 }
 
 static void note_move(void *awaited, const struct tl_stored_hold *hold)
@@ -166,8 +120,7 @@ bool tl_move_is_awaited(struct tl_records *records, const struct tl_id *id)
 {
     bool awaited = false;
 
-    if (tl_gate_holds_exist(records))
-        tl_stored_holds_of_debt(records, id, &(struct tl_stored_hold_visitor){note_move, &awaited});
+    tl_stored_holds_of_debt(records, id, &(struct tl_stored_hold_visitor){note_move, &awaited});
     return awaited;
 }
 

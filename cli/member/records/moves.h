@@ -15,8 +15,6 @@
 #define TL_MOVE_WAITS                                                                              \
     "the list or the books have another customer, and the change waits for consent"
 
-/* Outside a transaction, before tl_move_keep. */
-TL_MUST_USE enum tl_status tl_moves_need(struct tl_records *records, struct tl_why *why);
 /* In a transaction, while the debt is still filed under its former customer.  Its messages no
  * longer name it, and it loses that customer's addresses, cards, bank accounts and drafts. */
 void tl_move_keep(struct tl_records *records, const struct tl_id *id);
@@ -33,7 +31,9 @@ bool tl_moved_since(struct tl_records *records, const char *item, const struct t
  * of the former customer's.  False: there is none. */
 bool tl_move_stand_in(struct tl_records *records, const char *item, struct tl_id *id);
 /* For staff: an SQL condition on the messages that ever named a case, which is its parameter. */
-const char *tl_messages_ever_naming(struct tl_records *records);
+#define TL_MESSAGES_EVER_NAMING                                                                    \
+    "id IN (SELECT message FROM (SELECT case_id, message FROM message_case UNION ALL SELECT "      \
+    "case_id, item FROM moved_item) n WHERE case_id = ?)"
 /* The leaf with which the reporting database's case last moved, or 0. */
 int64_t tl_move_leaf(struct tl_db *book, const struct tl_id *id);
 

@@ -1,5 +1,4 @@
-/* Finds the money that is on its way.  The tables are those of cards/store.c, autopay/store.c,
- * register.c and mirror.c. */
+/* Finds the money that is on its way. */
 #define _POSIX_C_SOURCE 200809L /* nanosleep */
 #include "on_way.h"
 
@@ -44,37 +43,31 @@
 _Static_assert(TL_ENTRY_PAYMENT == 3010, "ROOM has this number");
 
 static const struct source {
-    const char *table;
     const char *sql;
     const char *end;
     int64_t recent_s; /* not 0: the query takes the time so long ago */
 } sources[TL_ON_WAY_KINDS] = {
-    [TL_ON_WAY_PAGE] = {"card_page",
-                        SHARES "c.state = 0 AND c.due = c.done AND c.made_s > ? AND c.id IN (SELECT"
+    [TL_ON_WAY_PAGE] = {SHARES "c.state = 0 AND c.due = c.done AND c.made_s > ? AND c.id IN (SELECT"
                                " checkout FROM card_page WHERE session <> '')",
                         "", PAGE_S},
-    [TL_ON_WAY_PENDING] = {"card_share", SHARES "c.state = 1", "", 0},
-    [TL_ON_WAY_CHARGE] = {"card_share",
-                          SHARES "c.state = 0 AND (c.due <> c.done OR (c.automatic = 1 AND"
+    [TL_ON_WAY_PENDING] = {SHARES "c.state = 1", "", 0},
+    [TL_ON_WAY_CHARGE] = {SHARES "c.state = 0 AND (c.due <> c.done OR (c.automatic = 1 AND"
                                  " c.made_s > ?))",
                           "", CHARGE_S},
-    [TL_ON_WAY_HELD] = {"card_share", HELD, ") t", 0},
-    [TL_ON_WAY_DEBIT] = {"debit",
-                         "SELECT s.case_id, s.id, s.amount_minor, f.made_on FROM debit s JOIN"
+    [TL_ON_WAY_HELD] = {HELD, ") t", 0},
+    [TL_ON_WAY_DEBIT] = {"SELECT s.case_id, s.id, s.amount_minor, f.made_on FROM debit s JOIN"
                          " debit_file f ON f.name = s.file WHERE s.state = 0 AND (s.posted = 0 OR"
                          " s.synced <> s.version)",
                          "", 0},
     /* One that may be a payment on the ledger, or a decrease in a list, is most likely in the
      * balance already. */
-    [TL_ON_WAY_RECEIPT] = {"bank_entry",
-                           "SELECT s.case_id, e.id, max(s.amount_minor), e.booked_on FROM"
+    [TL_ON_WAY_RECEIPT] = {"SELECT s.case_id, e.id, max(s.amount_minor), e.booked_on FROM"
                            " bank_entry e JOIN bank_share s ON s.entry = e.id WHERE e.state ="
                            " 'waiting' AND e.amount_minor > 0 AND s.named <> 0 AND NOT EXISTS"
                            " (SELECT 1 FROM bank_share o WHERE o.entry = e.id AND (o.payment <> ''"
                            " OR o.listed_on <> 0))",
                            " GROUP BY s.case_id, e.id, e.booked_on", 0},
-    [TL_ON_WAY_BOOKS] = {"books_on_way",
-                         "SELECT s.case_id, w.id, w.minor, 0 FROM books_on_way w CROSS JOIN"
+    [TL_ON_WAY_BOOKS] = {"SELECT s.case_id, w.id, w.minor, 0 FROM books_on_way w CROSS JOIN"
                          " books_mirror s WHERE s.name = w.name AND s.kind = w.kind AND s.id = w.id"
                          " AND s.open_minor > 0",
                          "", 0}};
@@ -98,8 +91,7 @@ void tl_on_way_each(struct tl_records *records, const struct tl_id *case_id, uin
         size_t count = 0;
         char sql[1536];
 
-        if ((kinds >> kind & 1u) == 0 || records->db == NULL ||
-            !tl_db_has(records->db, from->table))
+        if ((kinds >> kind & 1u) == 0 || records->db == NULL)
             continue;
         if (from->recent_s != 0)
             cells[count++] = tl_cell_int(tl_now_s() - from->recent_s);
@@ -200,8 +192,7 @@ void tl_on_way_copy(struct tl_records *records, struct tl_db *book)
     struct tl_json *covered;
     int64_t known = 0;
 
-    if (records->apart ||
-        (!tl_db_has(records->db, "card_share") && !tl_db_has(records->db, "books_on_way")))
+    if (records->apart)
         return;
     sums = (struct sums){tl_json_object(), tl_json_object(), tl_json_array()};
     tl_on_way_each(records, NULL, TL_ON_WAY_CARDS | TL_ON_WAY(BOOKS),

@@ -18,13 +18,6 @@
 #define TIMEOUT_MS   10000u
 #define MACHINE_TEXT 256u
 
-/* `used_s` is the server's time at the last request that had a purpose of its own. */
-static const char *const steps[] = {
-    "CREATE TABLE outside_date (machine TEXT NOT NULL, server TEXT NOT NULL, their_s INTEGER NOT"
-    " NULL, our_s INTEGER NOT NULL, used_s INTEGER NOT NULL, asked_s INTEGER NOT NULL,"
-    " PRIMARY KEY (machine, server));"};
-static const struct tl_records_part part = {"outside clock", steps, TL_COUNT(steps)};
-
 static struct tl_cell machine_cell(char name[MACHINE_TEXT])
 {
     memset(name, 0, MACHINE_TEXT);
@@ -84,8 +77,6 @@ static void all_keep(struct tl_records *records, bool used)
     if (records->db == NULL || records->apart || !tl_outside_date_take(&date))
         return;
     tl_db_reset(records->db);
-    if (tl_records_need(records, &part, &(struct tl_why){0}) != TL_OK)
-        return;
     do
         date_keep(records->db, &date, used);
     while (tl_outside_date_take(&date));
@@ -127,13 +118,11 @@ static struct votes votes_of(struct tl_records *records)
     char machine[MACHINE_TEXT];
 
     tl_outside_clock_keep(records);
-    if (tl_db_has(records->db, "outside_date"))
-        TL_FEW_ROWS (
-            row, records->db,
-            "SELECT server, their_s, our_s, used_s, asked_s FROM outside_date WHERE machine"
-            " = ? ORDER BY their_s",
-            TL_VALUES(machine_cell(machine)))
-            vote_take(&v, row);
+    TL_FEW_ROWS (row, records->db,
+                 "SELECT server, their_s, our_s, used_s, asked_s FROM outside_date WHERE machine"
+                 " = ? ORDER BY their_s",
+                 TL_VALUES(machine_cell(machine)))
+        vote_take(&v, row);
     return v;
 }
 

@@ -3,17 +3,11 @@
 
 #include "labels.h"
 
-static const char *const steps[] = {"CREATE TABLE paid_before (case_id TEXT PRIMARY KEY,"
-                                    " day INTEGER NOT NULL, paid_minor INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"paid_before", steps, TL_COUNT(steps)};
-
 enum tl_status tl_paid_before_keep(struct tl_records *records, const struct tl_paid_before *debts,
                                    size_t count, struct tl_why *why)
 {
-    const enum tl_status status = count > 0 ? tl_records_need(records, &part, why) : TL_OK;
-
-    if (status != TL_OK || count == 0)
-        return status;
+    if (count == 0)
+        return TL_OK;
     tl_db_begin(records->db);
     for (size_t i = 0; i < count; i++)
         tl_db_put(records->db,
@@ -21,11 +15,6 @@ enum tl_status tl_paid_before_keep(struct tl_records *records, const struct tl_p
                   " = excluded.day, paid_minor = excluded.paid_minor",
                   TL_VALUES(TL_ID_TEXT(&debts[i].case_id), debts[i].on, debts[i].minor));
     return tl_records_commit(records->db, why);
-}
-
-bool tl_paid_before_exists(struct tl_db *db)
-{
-    return tl_db_has(db, "paid_before");
 }
 
 bool tl_paid_before_holds(struct tl_db *db, const struct tl_id *case_id, int32_t on, int64_t minor)
@@ -37,7 +26,6 @@ bool tl_paid_before_holds(struct tl_db *db, const struct tl_id *case_id, int32_t
 
 void tl_paid_before_since(struct tl_db *db, int32_t from_on, const struct tl_db_visitor *visitor)
 {
-    if (tl_paid_before_exists(db))
-        tl_db_each(db, "SELECT case_id, day FROM paid_before WHERE day > ?", TL_VALUES(from_on),
-                   visitor);
+    tl_db_each(db, "SELECT case_id, day FROM paid_before WHERE day > ?", TL_VALUES(from_on),
+               visitor);
 }

@@ -19,7 +19,6 @@ struct tl_paid_before {
 TL_MUST_USE enum tl_status tl_paid_before_keep(struct tl_records *records,
                                                const struct tl_paid_before *debts, size_t count,
                                                struct tl_why *why);
-bool tl_paid_before_exists(struct tl_db *db);
 /* Only if it exists.  The debt's first amount may already allow for this payment. */
 bool tl_paid_before_holds(struct tl_db *db, const struct tl_id *case_id, int32_t on, int64_t minor);
 /* Shows the case and the day of each debt that was imported from a day on. */

@@ -131,7 +131,7 @@ void tl_past_invoices_refile(struct tl_records *records)
                     "DELETE FROM past_name WHERE EXISTS (SELECT 1 FROM customer_record r WHERE r.id"
                     " = past_name.customer)",
                     NULL, 0);
-    if (tl_db_number(records->db, "SELECT 1 FROM past_name LIMIT 1", NULL, 0, 0) == 0)
+    if (!tl_db_any(records->db, "past_name"))
         return;
     r.moves = tl_json_object();
     sources = tl_past_sources(records);

@@ -1,43 +1,17 @@
 /* Stores past invoices. */
 #include "past_invoices.h"
 
-/* past_name: a customer without a record, with the hash of its name (customer_record.called).
- * past_erased: that hash of erased customers.  past_load: one row. */
-static const char *const steps[] = {
-    "CREATE TABLE past_invoice (customer TEXT NOT NULL, issued_on INTEGER NOT NULL, amount_minor"
-    " INTEGER NOT NULL, nth INTEGER NOT NULL, due_on INTEGER NOT NULL, closed_on INTEGER NOT NULL,"
-    " ended INTEGER NOT NULL, currency INTEGER NOT NULL, place INTEGER NOT NULL, PRIMARY KEY"
-    " (customer, issued_on, amount_minor, nth));"
-    "CREATE TABLE past_name (customer TEXT PRIMARY KEY, called TEXT NOT NULL);"
-    "CREATE INDEX past_name_called ON past_name (called);"
-    "CREATE TABLE past_erased (called TEXT PRIMARY KEY);"
-    "CREATE TABLE past_load (id INTEGER PRIMARY KEY, revision INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"past_invoices", steps, TL_COUNT(steps)};
-
 #define FIELDS "issued_on, amount_minor, nth, due_on, closed_on, ended, currency"
 #define CALLED "(SELECT called FROM customer_record WHERE id = ?)"
 
-enum tl_status tl_past_invoices_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
-static bool exist(struct tl_records *records)
-{
-    return tl_db_has(records->db, "past_load");
-}
-
 int64_t tl_past_invoices_revision(struct tl_records *records)
 {
-    return exist(records) ? tl_db_number(records->db, "SELECT revision FROM past_load", NULL, 0, 0)
-                          : 0;
+    return tl_db_number(records->db, "SELECT revision FROM past_load", NULL, 0, 0);
 }
 
 int64_t tl_past_invoices_count(struct tl_records *records)
 {
-    return exist(records)
-               ? tl_db_number(records->db, "SELECT count(*) FROM past_invoice", NULL, 0, 0)
-               : 0;
+    return tl_db_number(records->db, "SELECT count(*) FROM past_invoice", NULL, 0, 0);
 }
 
 void tl_past_invoices_each(struct tl_records *records,
@@ -45,20 +19,19 @@ void tl_past_invoices_each(struct tl_records *records,
 {
     struct tl_past_invoice_visitor copy = *visitor;
 
-    if (exist(records))
-        TL_EACH_ROW (row, records->db,
-                     "SELECT customer, " FIELDS " FROM past_invoice ORDER BY place", NULL, 0) {
-            struct tl_past_invoice one = {.issued_on = (int32_t)tl_row_int(row, "issued_on"),
-                                          .amount_minor = tl_row_int(row, "amount_minor"),
-                                          .nth = (uint32_t)tl_row_int(row, "nth"),
-                                          .due_on = (int32_t)tl_row_int(row, "due_on"),
-                                          .closed_on = (int32_t)tl_row_int(row, "closed_on"),
-                                          .end = (enum tl_past_end)tl_row_int(row, "ended"),
-                                          .currency = (uint16_t)tl_row_int(row, "currency")};
+    TL_EACH_ROW (row, records->db, "SELECT customer, " FIELDS " FROM past_invoice ORDER BY place",
+                 NULL, 0) {
+        struct tl_past_invoice one = {.issued_on = (int32_t)tl_row_int(row, "issued_on"),
+                                      .amount_minor = tl_row_int(row, "amount_minor"),
+                                      .nth = (uint32_t)tl_row_int(row, "nth"),
+                                      .due_on = (int32_t)tl_row_int(row, "due_on"),
+                                      .closed_on = (int32_t)tl_row_int(row, "closed_on"),
+                                      .end = (enum tl_past_end)tl_row_int(row, "ended"),
+                                      .currency = (uint16_t)tl_row_int(row, "currency")};
 
-            TL_ROW_COPY(one.customer.text, row, "customer");
-            copy.visit(copy.host, &one);
-        }
+        TL_ROW_COPY(one.customer.text, row, "customer");
+        copy.visit(copy.host, &one);
+    }
 }
 
 /* ---- changes ---- */
@@ -102,8 +75,6 @@ int64_t tl_past_invoices_delete(struct tl_records *records, const struct tl_cust
     const struct tl_cell id = tl_cell_text(customer != NULL ? customer->text : NULL);
     int64_t deleted;
 
-    if (!exist(records))
-        return 0;
     if (customer == NULL) {
         deleted = tl_db_run(db, "DELETE FROM past_invoice", NULL, 0);
         tl_db_put(db, "DELETE FROM past_name", NULL, 0);
@@ -118,8 +89,6 @@ int64_t tl_past_invoices_delete(struct tl_records *records, const struct tl_cust
 
 void tl_past_invoices_erase(struct tl_records *records, const struct tl_customer_id *customer)
 {
-    if (!exist(records))
-        return;
     (void)tl_past_invoices_delete(records, customer);
     tl_db_put(records->db,
               "DELETE FROM past_invoice WHERE customer IN (SELECT customer FROM past_name WHERE"
@@ -138,7 +107,7 @@ void tl_past_invoices_move(struct tl_records *records, const struct tl_customer_
 {
     const struct tl_cell cells[] = {tl_cell_text(to->text), tl_cell_text(from->text)};
 
-    if (!exist(records) || tl_bytes_eq(cells[0].bytes, cells[1].bytes))
+    if (tl_bytes_eq(cells[0].bytes, cells[1].bytes))
         return;
     tl_db_put(records->db,
               "INSERT INTO past_invoice SELECT CAST(? AS TEXT), " FIELDS ", place FROM past_invoice"

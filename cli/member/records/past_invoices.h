@@ -48,8 +48,6 @@ void tl_past_invoices_move(struct tl_records *records, const struct tl_customer_
  * number or name, unless there are several. */
 void tl_past_invoices_refile(struct tl_records *records);
 
-/* Outside a transaction, after tl_customer_tables_need. */
-TL_MUST_USE enum tl_status tl_past_invoices_need(struct tl_records *records, struct tl_why *why);
 /* Outside a transaction.  It reserves that many places, and returns the first. */
 int64_t tl_past_invoices_reserve(struct tl_records *records, size_t count);
 /* In a transaction.  News replaces what is stored, but an older file does not reopen an invoice. */

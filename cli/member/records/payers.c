@@ -63,8 +63,7 @@ struct tl_json *tl_payers_load(struct tl_records *records, const struct tl_id *c
 {
     struct family f = {records, tl_json_object(), NULL};
 
-    if (!tl_customer_tables_exist(records) ||
-        tl_db_number(records->db, "SELECT 1 FROM customer_record WHERE parent <> '' LIMIT 1", NULL,
+    if (tl_db_number(records->db, "SELECT 1 FROM customer_record WHERE parent <> '' LIMIT 1", NULL,
                      0, 0) == 0)
         return f.payers;
     if (case_id != NULL) {
@@ -137,8 +136,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
 
 bool tl_jobs_exist(struct tl_records *records)
 {
-    return tl_customer_tables_exist(records) &&
-           tl_db_number(records->db, "SELECT 1 FROM customer_record WHERE parent <> '' LIMIT 1",
+    return tl_db_number(records->db, "SELECT 1 FROM customer_record WHERE parent <> '' LIMIT 1",
                         NULL, 0, 0) != 0;
 }
 

@@ -7,10 +7,6 @@
 
 #include "records.h"
 
-/* Outside a transaction. */
-TL_MUST_USE enum tl_status tl_people_tables_need(struct tl_records *records, struct tl_why *why);
-bool tl_people_tables_exist(struct tl_records *records);
-
 /* These two are for a transaction.  The first drops a record that no debtor has any more. */
 void tl_people_record_prune(struct tl_records *records, int64_t record);
 void tl_people_tables_erase(struct tl_records *records, const struct tl_id *id);

@@ -1,27 +1,6 @@
 /* Stores the predictions and the customers' payment habits. */
 #include "predictions.h"
 
-/* `refresh` is the number of the refresh that wrote the row.  prediction_refresh has one row: the
- * last number assigned, and the day of the last refresh that ended. */
-static const char *const steps[] = {
-    "CREATE TABLE prediction (case_id TEXT PRIMARY KEY, customer TEXT NOT NULL, made_on INTEGER NOT"
-    " NULL, model BLOB NOT NULL, currency INTEGER NOT NULL, owed_minor INTEGER NOT NULL, risk"
-    " INTEGER NOT NULL, unpaid INTEGER NOT NULL, expected_on INTEGER NOT NULL, earliest_on INTEGER"
-    " NOT NULL, latest_on INTEGER NOT NULL, reason1 TEXT NOT NULL, reason2 TEXT NOT NULL, reason3"
-    " TEXT NOT NULL, refresh INTEGER NOT NULL);"
-    "CREATE INDEX prediction_of_customer ON prediction (customer, case_id);"
-    "CREATE INDEX prediction_by_refresh ON prediction (refresh);"
-    "CREATE TABLE pay_habit (customer TEXT PRIMARY KEY, case_id TEXT NOT NULL, open INTEGER NOT"
-    " NULL, paid INTEGER NOT NULL, on_time INTEGER NOT NULL, estimated INTEGER NOT NULL, usual"
-    " INTEGER NOT NULL, earliest INTEGER NOT NULL, last_paid_on INTEGER NOT NULL, worse_on INTEGER,"
-    " earlier INTEGER NOT NULL, recent INTEGER NOT NULL, risk INTEGER NOT NULL, latest INTEGER NOT"
-    " NULL, counted INTEGER NOT NULL, refresh INTEGER NOT NULL);"
-    "CREATE INDEX pay_habit_worse ON pay_habit (worse_on, customer) WHERE worse_on IS NOT NULL;"
-    "CREATE INDEX pay_habit_by_refresh ON pay_habit (refresh);"
-    "CREATE TABLE prediction_refresh (id INTEGER PRIMARY KEY, refresh INTEGER NOT NULL, day"
-    " INTEGER);"};
-static const struct tl_records_part part = {"predictions", steps, TL_COUNT(steps)};
-
 #define PREDICTIONS                                                                                \
     "SELECT case_id, customer, made_on, model, currency, owed_minor, risk, unpaid, expected_on,"   \
     " earliest_on, latest_on, reason1, reason2, reason3 FROM prediction "
@@ -29,20 +8,8 @@ static const struct tl_records_part part = {"predictions", steps, TL_COUNT(steps
     "SELECT customer, case_id, open, paid, on_time, estimated, usual, earliest, last_paid_on,"     \
     " worse_on, earlier, recent, risk, latest, counted FROM pay_habit "
 
-enum tl_status tl_predictions_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
-static bool exist(struct tl_records *records)
-{
-    return tl_db_has(records->db, "prediction_refresh");
-}
-
 int32_t tl_predictions_day(struct tl_records *records)
 {
-    if (!exist(records))
-        return TL_DATE_NONE;
     return (int32_t)tl_db_number(records->db,
                                  "SELECT day FROM prediction_refresh WHERE day IS NOT NULL", NULL,
                                  0, TL_DATE_NONE);
@@ -83,9 +50,8 @@ bool tl_prediction_of(struct tl_records *records, const struct tl_id *id, struct
     struct tl_prediction_visitor visitor = {take_prediction, out};
 
     *out = (struct tl_prediction){.made_on = TL_DATE_NONE};
-    if (exist(records))
-        tl_db_few(records->db, PREDICTIONS "WHERE case_id = ?", TL_VALUES(TL_ID_TEXT(id)),
-                  &(struct tl_db_visitor){show_prediction, &visitor});
+    tl_db_few(records->db, PREDICTIONS "WHERE case_id = ?", TL_VALUES(TL_ID_TEXT(id)),
+              &(struct tl_db_visitor){show_prediction, &visitor});
     return out->made_on != TL_DATE_NONE;
 }
 
@@ -95,8 +61,6 @@ void tl_predictions_each(struct tl_records *records, const struct tl_customer_id
     struct tl_prediction_visitor copy = *visitor;
     const struct tl_db_visitor rows = {show_prediction, &copy};
 
-    if (!exist(records))
-        return;
     if (customer == NULL)
         tl_db_each(records->db, PREDICTIONS "ORDER BY customer, case_id", NULL, 0, &rows);
     else
@@ -123,13 +87,6 @@ void tl_prediction_put(struct tl_records *records, const struct tl_prediction *p
                         prediction->unpaid_permille, prediction->expected_on,
                         prediction->earliest_on, prediction->latest_on, prediction->reason[0],
                         prediction->reason[1], prediction->reason[2], refresh));
-}
-
-void tl_prediction_erase(struct tl_records *records, const struct tl_id *id)
-{
-    if (exist(records))
-        tl_db_put(records->db, "DELETE FROM prediction WHERE case_id = ?",
-                  TL_VALUES(TL_ID_TEXT(id)));
 }
 
 /* ---- habits ---- */
@@ -169,10 +126,9 @@ bool tl_pay_habit_of(struct tl_records *records, const struct tl_customer_id *cu
     struct tl_pay_habit_visitor visitor = {take_habit, out};
 
     *out = (struct tl_pay_habit){.last_paid_on = TL_DATE_NONE, .worse_on = TL_DATE_NONE};
-    if (exist(records))
-        TL_FEW_ROWS (row, records->db, HABITS "WHERE customer = ?", TL_VALUES(customer->text))
-            if (!show_habit(&visitor, row))
-                break;
+    TL_FEW_ROWS (row, records->db, HABITS "WHERE customer = ?", TL_VALUES(customer->text))
+        if (!show_habit(&visitor, row))
+            break;
     return out->customer.text[0] != '\0';
 }
 
@@ -180,24 +136,21 @@ void tl_pay_habits_worse(struct tl_records *records, const struct tl_pay_habit_v
 {
     struct tl_pay_habit_visitor copy = *visitor;
 
-    if (exist(records))
-        TL_EACH_ROW (row, records->db,
-                     HABITS
-                     "WHERE worse_on IS NOT NULL AND open > 0 ORDER BY worse_on DESC, customer"
-                     " DESC",
-                     NULL, 0)
-            if (!show_habit(&copy, row))
-                break;
+    TL_EACH_ROW (row, records->db,
+                 HABITS "WHERE worse_on IS NOT NULL AND open > 0 ORDER BY worse_on DESC, customer"
+                        " DESC",
+                 NULL, 0)
+        if (!show_habit(&copy, row))
+            break;
 }
 
 void tl_pay_habits_each(struct tl_records *records, const struct tl_pay_habit_visitor *visitor)
 {
     struct tl_pay_habit_visitor copy = *visitor;
 
-    if (exist(records))
-        TL_EACH_ROW (row, records->db, HABITS "ORDER BY customer", NULL, 0)
-            if (!show_habit(&copy, row))
-                break;
+    TL_EACH_ROW (row, records->db, HABITS "ORDER BY customer", NULL, 0)
+        if (!show_habit(&copy, row))
+            break;
 }
 
 void tl_pay_habit_put(struct tl_records *records, const struct tl_pay_habit *habit, int64_t refresh)
@@ -224,9 +177,7 @@ void tl_pay_habit_put(struct tl_records *records, const struct tl_pay_habit *hab
 
 void tl_pay_habit_erase(struct tl_records *records, const struct tl_customer_id *customer)
 {
-    if (exist(records))
-        tl_db_put(records->db, "DELETE FROM pay_habit WHERE customer = ?",
-                  TL_VALUES(customer->text));
+    tl_db_put(records->db, "DELETE FROM pay_habit WHERE customer = ?", TL_VALUES(customer->text));
 }
 
 /* ---- a refresh ---- */

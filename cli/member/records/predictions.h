@@ -76,8 +76,6 @@ void tl_pay_habits_each(struct tl_records *records, const struct tl_pay_habit_vi
 
 /* ---- writing ---- */
 
-/* Outside a transaction, before the others. */
-TL_MUST_USE enum tl_status tl_predictions_need(struct tl_records *records, struct tl_why *why);
 /* In a transaction.  A habit that was already worse keeps its `worse_on`. */
 void tl_prediction_put(struct tl_records *records, const struct tl_prediction *prediction,
                        int64_t refresh);
@@ -87,8 +85,6 @@ void tl_pay_habit_put(struct tl_records *records, const struct tl_pay_habit *hab
  * wrote. */
 int64_t tl_predictions_begin(struct tl_records *records);
 void tl_predictions_end(struct tl_records *records, int64_t refresh, int32_t day);
-/* In a transaction.  The tables need not exist. */
-void tl_prediction_erase(struct tl_records *records, const struct tl_id *id);
 void tl_pay_habit_erase(struct tl_records *records, const struct tl_customer_id *customer);
 
 #endif

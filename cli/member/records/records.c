@@ -4,28 +4,9 @@
 #include "lineage.h"
 
 #include "db/db_watch.h"
+#include "tables/tables.h"
 
 #include "tl/file.h"
-
-/* label, wanted: labels.h.  followed: workspace/follow.h.  book: books.h. */
-static const char *const steps[] = {
-    "CREATE TABLE about (id TEXT PRIMARY KEY, ledger BLOB NOT NULL, member TEXT NOT NULL,"
-    " key_check BLOB NOT NULL, own_key BLOB);"
-    "CREATE TABLE label (case_id TEXT PRIMARY KEY, mark BLOB, sealed BLOB, source TEXT NOT NULL,"
-    " learned INTEGER NOT NULL, shared INTEGER NOT NULL, version INTEGER NOT NULL,"
-    " claim INTEGER NOT NULL, place INTEGER NOT NULL);"
-    "CREATE INDEX label_mark ON label (mark);"
-    "CREATE INDEX label_place ON label (place);"
-    "CREATE INDEX label_unshared ON label (shared) WHERE shared = 0;"
-    "CREATE INDEX label_claim ON label (claim) WHERE claim > 0;"
-    "CREATE INDEX label_erased ON label (place) WHERE sealed IS NULL;"
-    "CREATE TABLE wanted (case_id TEXT PRIMARY KEY, owner TEXT NOT NULL, tries INTEGER NOT NULL,"
-    " due_ms INTEGER NOT NULL);"
-    "CREATE TABLE followed (what TEXT PRIMARY KEY, next INTEGER NOT NULL,"
-    " block_height INTEGER NOT NULL, block_hash BLOB NOT NULL);"
-    "CREATE TABLE book (location TEXT NOT NULL, host TEXT NOT NULL, erased INTEGER NOT NULL,"
-    " PRIMARY KEY (location, host));"};
-static const struct tl_records_part core = {"core", steps, TL_COUNT(steps)};
 
 void tl_records_derive(struct tl_hash *out, struct tl_bytes key, const char *purpose,
                        struct tl_bytes value)
@@ -146,7 +127,7 @@ enum tl_status tl_records_prepare(struct tl_records *records, const struct tl_re
         tl_db_make(db);
     else if (!tl_db_has(db, "step") && tl_db_status(db, NULL) == TL_OK)
         return tl_why_set(why, TL_ERR_ENCODING, "that database holds something else");
-    status = tl_records_need(records, &core, why);
+    status = tl_tables_upgrade(db, why);
     if (status != TL_OK)
         return status;
     if (tl_db_number(db, "SELECT count(*) FROM about", NULL, 0, 0) == 0)

@@ -1,9 +1,7 @@
 /* records.h -- a member's working records: one database for all its people and programs (ADR 42).
  *
- * It is SQLite or PostgreSQL, so write SQL that both take (db/db.h).  A module that adds tables
- * describes them as a tl_records_part and calls tl_records_need before it uses them.  Use only
- * INTEGER, TEXT and BLOB columns, and give each table a primary key: backups and moves copy every
- * table, and keep the row that is already there.  One thread. */
+ * It is SQLite or PostgreSQL, so write SQL that both take (db/db.h).  Its tables are declared
+ * in tables/tables.h.  One thread. */
 #ifndef TL_RECORDS_H
 #define TL_RECORDS_H
 
@@ -48,20 +46,5 @@ TL_MUST_USE enum tl_status tl_records_commit(struct tl_db *db, struct tl_why *wh
 TL_MUST_USE enum tl_status tl_records_scrub(struct tl_db *db, struct tl_why *why);
 /* tl_records_remove removes an SQLite file with those beside it. */
 TL_MUST_USE enum tl_status tl_records_remove(const char *path, struct tl_why *why);
-
-/* Step N is the script that takes the part from version N to N + 1.  Never change a released step;
- * add one. */
-struct tl_records_part {
-    const char *name;
-    const char *const *step;
-    size_t steps;
-};
-
-/* tl_records_need runs the steps that the database lacks, each in a transaction of its own.
- * TL_ERR_ENCODING: a later release has changed the part. */
-TL_MUST_USE enum tl_status tl_records_need(struct tl_records *records,
-                                           const struct tl_records_part *part, struct tl_why *why);
-/* tl_records_follow gives `to` every step that `from` has had.  Failures stay in the handles. */
-void tl_records_follow(struct tl_db *to, struct tl_db *from);
 
 #endif

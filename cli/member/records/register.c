@@ -1,84 +1,9 @@
 /* Makes the tables of the bank register, erases in them, and copies its pauses. */
 #include "register.h"
 
-#include "closed_months.h"
 #include "labels.h"
 
 #define ENTRY_ID 32u
-
-/* Days count from 1970.  `sealed` is encrypted with the records' key.
- *
- * bank_share: choice 0 is where the entry went, 1 to 3 are its candidates; `listed_on` is the day
- * of a list that has shown the money, or 0.  bank_name: the name that the vault had after record
- * `leaf`.  bank_pause: all rows have one stamp, which changes with them. */
-static const char *const steps[] = {
-    "CREATE TABLE bank_entry (id TEXT PRIMARY KEY, account TEXT NOT NULL, format TEXT NOT NULL,"
-    " booked_on INTEGER NOT NULL, currency INTEGER NOT NULL, amount_minor INTEGER NOT NULL,"
-    " entry_minor INTEGER NOT NULL, detail INTEGER NOT NULL, original_minor INTEGER NOT NULL,"
-    " kind INTEGER NOT NULL, method INTEGER NOT NULL, place INTEGER NOT NULL, state TEXT NOT NULL,"
-    " reason TEXT NOT NULL, attempt INTEGER NOT NULL, manual INTEGER NOT NULL, other TEXT NOT NULL,"
-    " decided_by TEXT NOT NULL, sealed BLOB);"
-    "CREATE INDEX bank_entry_day ON bank_entry (booked_on);"
-    "CREATE INDEX bank_entry_state ON bank_entry (state);"
-    "CREATE TABLE bank_share (entry TEXT NOT NULL, choice INTEGER NOT NULL, place INTEGER NOT NULL,"
-    " case_id TEXT NOT NULL, amount_minor INTEGER NOT NULL, payment TEXT NOT NULL,"
-    " reason TEXT NOT NULL, named INTEGER NOT NULL, other TEXT NOT NULL,"
-    " PRIMARY KEY (entry, choice, place));"
-    "CREATE INDEX bank_share_case ON bank_share (case_id);"
-    "CREATE TABLE bank_name (case_id TEXT PRIMARY KEY, leaf INTEGER NOT NULL,"
-    " sealed BLOB NOT NULL);"
-    "CREATE TABLE bank_payer (case_id TEXT NOT NULL, entry TEXT NOT NULL, sealed BLOB NOT NULL,"
-    " PRIMARY KEY (case_id, entry));"
-    "CREATE TABLE bank_rule (words TEXT PRIMARY KEY, made_on INTEGER NOT NULL);"
-    "CREATE TABLE bank_period (account TEXT NOT NULL, currency INTEGER NOT NULL,"
-    " from_on INTEGER NOT NULL, to_on INTEGER NOT NULL, balanced INTEGER NOT NULL,"
-    " opening_minor INTEGER NOT NULL, closing_minor INTEGER NOT NULL,"
-    " PRIMARY KEY (account, currency, from_on, to_on, opening_minor, closing_minor));"
-    "CREATE TABLE bank_accepted (file_hash BLOB PRIMARY KEY, held TEXT NOT NULL,"
-    " accepted_by TEXT NOT NULL, accepted_s INTEGER NOT NULL);"
-    "CREATE TABLE bank_pause (case_id TEXT PRIMARY KEY, stamp INTEGER NOT NULL);",
-    ("DROP INDEX bank_entry_state;"
-     "CREATE INDEX bank_entry_state ON bank_entry (state, booked_on, id);"),
-    "ALTER TABLE bank_share ADD COLUMN listed_on INTEGER NOT NULL DEFAULT 0;",
-
-    ("ALTER TABLE bank_entry ADD COLUMN fee_minor INTEGER NOT NULL DEFAULT 0;"
-     "ALTER TABLE bank_share ADD COLUMN fee_minor INTEGER NOT NULL DEFAULT 0;"
-     "ALTER TABLE bank_share ADD COLUMN share_currency INTEGER NOT NULL DEFAULT 0;")};
-static const struct tl_records_part part = {"bank", steps, TL_COUNT(steps)};
-
-/* Money out that is no entry of the register, in case a receipt of its amount turns up. */
-static const char *const spent_steps[] = {
-    "CREATE TABLE bank_spent (booked_on INTEGER NOT NULL, currency INTEGER NOT NULL,"
-    " amount_minor INTEGER NOT NULL, id TEXT NOT NULL, account TEXT NOT NULL, format TEXT NOT NULL,"
-    " PRIMARY KEY (booked_on, currency, amount_minor));"};
-static const struct tl_records_part spent = {"bank_spent", spent_steps, 1};
-
-/* The identities of rows that a file has shown as failed, in case an older file says otherwise. */
-static const char *const failed_steps[] = {"CREATE TABLE bank_failed (id TEXT PRIMARY KEY);"};
-static const struct tl_records_part failed = {"bank_failed", failed_steps, 1};
-
-/* Finds the statement before another.  As a part of its own, it locks no older release out. */
-static const char *const end_steps[] = {
-    "CREATE INDEX bank_period_end ON bank_period (account, currency, to_on, from_on);"};
-static const struct tl_records_part ends = {"bank_period_end", end_steps, 1};
-
-enum tl_status tl_register_need(struct tl_records *records, struct tl_why *why)
-{
-    enum tl_status status = tl_records_need(records, &part, why);
-
-    if (status == TL_OK)
-        status = tl_records_need(records, &spent, why);
-    if (status == TL_OK)
-        status = tl_records_need(records, &failed, why);
-    if (status == TL_OK)
-        status = tl_records_need(records, &ends, why);
-    return status == TL_OK ? tl_sightings_need(records, why) : status;
-}
-
-bool tl_register_exists(struct tl_records *records)
-{
-    return tl_db_has(records->db, "bank_entry");
-}
 
 void tl_register_forget(struct tl_records *records, const struct tl_cell *id)
 {
@@ -86,32 +11,10 @@ void tl_register_forget(struct tl_records *records, const struct tl_cell *id)
     tl_db_put(records->db, "DELETE FROM bank_payer WHERE case_id = ?", id, 1);
 }
 
-#define OF_CASE                                                                                    \
-    " IN (SELECT entry FROM bank_share WHERE case_id = ? AND (choice = 0 OR named <> 0))"
-
-/* Amounts, days and identities stay, or the entries would be posted again. */
-void tl_register_erase(struct tl_records *records, const struct tl_id *id)
-{
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-
-    tl_sightings_erase(records->db, id);
-    tl_closed_months_erase(records->db, id);
-    if (!tl_register_exists(records))
-        return;
-    tl_db_put(records->db, "UPDATE bank_entry SET sealed = NULL WHERE id" OF_CASE, &cell, 1);
-    /* The return of a receipt that never posted has no shares of its own. */
-    tl_db_put(records->db,
-              "UPDATE bank_entry SET sealed = NULL WHERE id IN (SELECT other FROM bank_entry WHERE"
-              " id" OF_CASE ")",
-              &cell, 1);
-    tl_register_forget(records, &cell);
-}
-
 void tl_register_copy_pauses(struct tl_records *records, struct tl_db *book)
 {
-    if (!tl_register_exists(records) ||
-        tl_db_number(records->db, "SELECT stamp FROM bank_pause LIMIT 1", NULL, 0, 0) ==
-            tl_db_number(book, "SELECT stamp FROM money_waits LIMIT 1", NULL, 0, 0))
+    if (tl_db_number(records->db, "SELECT stamp FROM bank_pause LIMIT 1", NULL, 0, 0) ==
+        tl_db_number(book, "SELECT stamp FROM money_waits LIMIT 1", NULL, 0, 0))
         return;
     tl_db_begin(book);
     tl_db_script(book, "DELETE FROM money_waits");
@@ -124,15 +27,13 @@ void tl_register_copy_pauses(struct tl_records *records, struct tl_db *book)
 
 bool tl_register_reaches(struct tl_records *records, int32_t on)
 {
-    return tl_register_exists(records) &&
-           tl_db_number(records->db, "SELECT 1 FROM bank_entry WHERE booked_on >= ? LIMIT 1",
+    return tl_db_number(records->db, "SELECT 1 FROM bank_entry WHERE booked_on >= ? LIMIT 1",
                         TL_VALUES(on), 0) != 0;
 }
 
 bool tl_register_posted_after(struct tl_records *records, int32_t on)
 {
-    return tl_register_exists(records) &&
-           tl_db_number(records->db,
+    return tl_db_number(records->db,
                         "SELECT 1 FROM bank_entry WHERE state = 'posted' AND booked_on > ? LIMIT 1",
                         TL_VALUES(on), 0) != 0;
 }
@@ -146,13 +47,11 @@ void tl_register_add_fee(struct tl_records *records, const struct tl_id *case_id
     struct tl_cell cells[] = {tl_cell_case(hex[0], case_id), tl_cell_text(payment),
                               tl_cell_int(fee->gross_minor), tl_cell_int(0)};
 
-    if (tl_register_exists(records))
-        TL_FIRST_ROW (
-            found, records->db,
-            "SELECT entry FROM bank_share s JOIN bank_entry e ON e.id = s.entry WHERE case_id"
-            " = ? AND payment = ? AND choice = 0 AND e.amount_minor > 0",
-            cells, 2)
-            tl_cell_copy(entry, ENTRY_ID, tl_row_cell(found, "entry"));
+    TL_FIRST_ROW (found, records->db,
+                  "SELECT entry FROM bank_share s JOIN bank_entry e ON e.id = s.entry WHERE case_id"
+                  " = ? AND payment = ? AND choice = 0 AND e.amount_minor > 0",
+                  cells, 2)
+        tl_cell_copy(entry, ENTRY_ID, tl_row_cell(found, "entry"));
     if (entry[0] == '\0')
         return;
     cells[0] = tl_cell_case(hex[1], &fee->case_id);
@@ -214,8 +113,7 @@ void tl_register_drop_link(struct tl_records *records, const char *entry,
 
 bool tl_register_awaits(struct tl_records *records, int32_t on, int32_t days)
 {
-    return tl_register_exists(records) && tl_sightings_exist(records->db) &&
-           tl_db_number(records->db,
+    return tl_db_number(records->db,
                         "SELECT 1 FROM bank_entry e CROSS JOIN sighting s WHERE e.state = 'waiting'"
                         " AND e.booked_on BETWEEN ? AND ? AND s.day = ? AND s.route <> 'bank' AND"
                         " s.linked = 0 AND 2 * e.amount_minor >= s.gross_minor AND NOT EXISTS"
@@ -226,8 +124,7 @@ bool tl_register_awaits(struct tl_records *records, int32_t on, int32_t days)
 
 bool tl_register_went_out(struct tl_records *records, int32_t on, int32_t days, int64_t fee_minor)
 {
-    return tl_db_has(records->db, "bank_spent") && tl_sightings_exist(records->db) &&
-           tl_db_number(
+    return tl_db_number(
                records->db,
                "SELECT 1 FROM (SELECT sum(gross_minor) AS paid FROM sighting WHERE day = ?"
                " AND route <> 'bank' AND kind = 'payment' AND linked = 0 GROUP BY id) s"
@@ -241,8 +138,7 @@ bool tl_register_went_out(struct tl_records *records, int32_t on, int32_t days, 
 
 bool tl_register_has_waiting_out(struct tl_records *records)
 {
-    return tl_register_exists(records) &&
-           tl_db_number(
+    return tl_db_number(
                records->db,
                "SELECT 1 FROM bank_entry WHERE state = 'waiting' AND amount_minor < 0 LIMIT 1",
                NULL, 0, 0) != 0;
@@ -252,11 +148,9 @@ struct tl_register_waiting tl_register_waiting(struct tl_records *records)
 {
     struct tl_register_waiting waiting = {0};
 
-    if (tl_register_exists(records))
-        TL_FIRST_ROW (row, records->db,
-                      "SELECT count(*), min(booked_on) FROM bank_entry WHERE state = 'waiting'",
-                      NULL, 0)
-            waiting =
-                (struct tl_register_waiting){row->cell[0].number, (int32_t)row->cell[1].number};
+    TL_FIRST_ROW (row, records->db,
+                  "SELECT count(*), min(booked_on) FROM bank_entry WHERE state = 'waiting'", NULL,
+                  0)
+        waiting = (struct tl_register_waiting){row->cell[0].number, (int32_t)row->cell[1].number};
     return waiting;
 }

@@ -8,11 +8,6 @@
 
 #include "tl/entry.h"
 
-TL_MUST_USE enum tl_status tl_register_need(struct tl_records *records, struct tl_why *why);
-bool tl_register_exists(struct tl_records *records);
-/* In a transaction, tl_register_erase removes a case's names, and the bank's text of its entries.
- */
-void tl_register_erase(struct tl_records *records, const struct tl_id *id);
 /* The same for the names alone, when the member no longer has the case. */
 void tl_register_forget(struct tl_records *records, const struct tl_cell *id);
 /* tl_register_copy_pauses tells a reporting database for which cases money is waiting. */

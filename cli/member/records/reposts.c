@@ -4,11 +4,6 @@
 #include "address_token.h"
 #include "messages.h"
 
-/* `result` is 0 if only an opt-out about the message is newer than the backup. */
-static const char *const steps[] = {
-    "CREATE TABLE repost (message TEXT PRIMARY KEY, result INTEGER NOT NULL)"};
-static const struct tl_records_part part = {"reposts", steps, TL_COUNT(steps)};
-
 struct repost_comparison {
     struct tl_db *db;
     struct tl_db *other;
@@ -37,11 +32,7 @@ enum tl_status tl_reposts_note(struct tl_records *records, const char *path, str
     struct repost_comparison c = {.db = records->db};
     enum tl_status status;
 
-    if (!tl_message_tables_exist(records))
-        return tl_db_status(c.db, why);
-    status = tl_records_need(records, &part, why);
-    if (status == TL_OK)
-        status = tl_db_open(&c.other, path, why);
+    status = tl_db_open(&c.other, path, why);
     if (status != TL_OK)
         return status;
     c.has_journal = tl_db_has(c.other, "message");
@@ -65,8 +56,7 @@ enum tl_status tl_reposts_note(struct tl_records *records, const char *path, str
 
 bool tl_reposts_wait(struct tl_records *records)
 {
-    return tl_db_has(records->db, "repost") &&
-           tl_db_number(records->db, "SELECT 1 FROM repost LIMIT 1", NULL, 0, 0) == 1;
+    return tl_db_any(records->db, "repost");
 }
 
 enum tl_status tl_reposts_release(struct tl_records *records, struct tl_db *book,

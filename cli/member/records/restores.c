@@ -5,15 +5,8 @@
 
 #define UNKNOWN_DAYS 30
 
-static const char *const steps[] = {"CREATE TABLE given_restore (time_s INTEGER PRIMARY KEY)"};
-static const struct tl_records_part part = {"restores", steps, TL_COUNT(steps)};
-
 enum tl_status tl_restores_add(struct tl_records *records, struct tl_why *why)
 {
-    const enum tl_status status = tl_records_need(records, &part, why);
-
-    if (status != TL_OK)
-        return status;
     tl_db_put(records->db, "INSERT INTO given_restore VALUES (?) ON CONFLICT DO NOTHING",
               TL_VALUES(tl_now_s()));
     return tl_db_status(records->db, why);
@@ -32,18 +25,14 @@ enum tl_status tl_restores_note(const char *path, struct tl_why *why)
 
 enum tl_status tl_restores_last(struct tl_records *records, int64_t *time_s, struct tl_why *why)
 {
-    *time_s = tl_db_has(records->db, "given_restore")
-                  ? tl_db_number(records->db, "SELECT coalesce(max(time_s), 0) FROM given_restore",
-                                 NULL, 0, 0)
-                  : 0;
+    *time_s =
+        tl_db_number(records->db, "SELECT coalesce(max(time_s), 0) FROM given_restore", NULL, 0, 0);
     return tl_db_status(records->db, why);
 }
 
 int64_t tl_restores_count(struct tl_records *records)
 {
-    return tl_db_has(records->db, "given_restore")
-               ? tl_db_number(records->db, "SELECT count(*) FROM given_restore", NULL, 0, 0)
-               : 0;
+    return tl_db_number(records->db, "SELECT count(*) FROM given_restore", NULL, 0, 0);
 }
 
 int64_t tl_restores_unknown_since(struct tl_records *records)

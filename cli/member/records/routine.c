@@ -3,18 +3,6 @@
 
 #include "base/today.h"
 
-static const char *const steps[] = {
-    "CREATE TABLE routine_job (job TEXT PRIMARY KEY, at_s INTEGER NOT NULL,"
-    " period INTEGER NOT NULL, state INTEGER NOT NULL, words TEXT NOT NULL, command TEXT NOT NULL);"
-    "CREATE TABLE routine_event (name TEXT PRIMARY KEY, number INTEGER NOT NULL, job TEXT NOT NULL,"
-    " at_s INTEGER NOT NULL, topic INTEGER NOT NULL, words TEXT NOT NULL, command TEXT NOT NULL);"};
-static const struct tl_records_part part = {"routine", steps, TL_COUNT(steps)};
-
-enum tl_status tl_routine_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
 static void text_copy(char out[TL_ROUTINE_TEXT], struct tl_bytes text)
 {
     (void)snprintf(out, TL_ROUTINE_TEXT, "%.*s", (int)text.len,
@@ -24,16 +12,15 @@ static void text_copy(char out[TL_ROUTINE_TEXT], struct tl_bytes text)
 void tl_routine_job_read(struct tl_records *records, const char *name, struct tl_routine_job *out)
 {
     *out = (struct tl_routine_job){.at_s = 0};
-    if (tl_db_has(records->db, "routine_job"))
-        TL_FIRST_ROW (row, records->db,
-                      "SELECT at_s, period, state, words, command FROM routine_job WHERE job = ?",
-                      TL_VALUES(name)) {
-            out->at_s = tl_row_int(row, "at_s");
-            out->period = tl_row_int(row, "period");
-            out->state = (enum tl_routine_state)tl_row_int(row, "state");
-            text_copy(out->text, tl_row_bytes(row, "words"));
-            text_copy(out->command, tl_row_bytes(row, "command"));
-        }
+    TL_FIRST_ROW (row, records->db,
+                  "SELECT at_s, period, state, words, command FROM routine_job WHERE job = ?",
+                  TL_VALUES(name)) {
+        out->at_s = tl_row_int(row, "at_s");
+        out->period = tl_row_int(row, "period");
+        out->state = (enum tl_routine_state)tl_row_int(row, "state");
+        text_copy(out->text, tl_row_bytes(row, "words"));
+        text_copy(out->command, tl_row_bytes(row, "command"));
+    }
 }
 
 void tl_routine_job_write(struct tl_records *records, const char *name,
@@ -95,8 +82,6 @@ struct tl_json *tl_routine_problems(struct tl_records *records)
 {
     struct tl_json *rows = tl_json_array();
 
-    if (!tl_db_has(records->db, "routine_job"))
-        return rows;
     TL_EACH_ROW (row, records->db,
                  "SELECT job, at_s, state, words, command FROM routine_job WHERE state <> 0"
                  " ORDER BY state DESC, job",

@@ -32,9 +32,6 @@ struct tl_routine_job {
     char command[TL_ROUTINE_TEXT]; /* that deals with it; may be empty */
 };
 
-/* Call it before the functions that write. */
-TL_MUST_USE enum tl_status tl_routine_need(struct tl_records *records, struct tl_why *why);
-
 void tl_routine_job_read(struct tl_records *records, const char *name, struct tl_routine_job *out);
 void tl_routine_job_write(struct tl_records *records, const char *name,
                           const struct tl_routine_job *job);

@@ -8,8 +8,6 @@ enum tl_status tl_runs_note_restore(struct tl_records *records, const char *path
     struct tl_db *backup;
     enum tl_status status;
 
-    if (!tl_db_has(records->db, "run"))
-        return tl_db_status(records->db, why);
     status = tl_db_open(&backup, path, why);
     if (status != TL_OK)
         return status;

@@ -1,11 +1,6 @@
 /* Stores assignments of schedules, and finds the one that counts. */
 #include "schedules.h"
 
-static const char *const steps[] = {
-    "CREATE TABLE schedule_follower (kind INTEGER NOT NULL, who TEXT NOT NULL, schedule TEXT NOT"
-    " NULL, PRIMARY KEY (kind, who));"};
-static const struct tl_records_part part = {"schedules", steps, TL_COUNT(steps)};
-
 struct tl_bytes tl_policy_family(struct tl_bytes policy)
 {
     const uint8_t *colon = policy.len > 0 ? memchr(policy.ptr, ':', policy.len) : NULL;
@@ -29,22 +24,12 @@ bool tl_schedule_policy(char *out, size_t cap, struct tl_bytes family, const cha
                             standard ? "" : schedule) < cap;
 }
 
-enum tl_status tl_schedule_table_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
-bool tl_schedule_table_exists(struct tl_records *records)
-{
-    return tl_db_has(records->db, "schedule_follower");
-}
-
 static struct tl_assigned assigned(struct tl_records *records, enum tl_follower kind,
                                    const char *who)
 {
     struct tl_assigned found = {TL_SCHEDULE_STANDARD, TL_FOLLOWER_ANY};
 
-    if (who[0] != '\0' && tl_schedule_table_exists(records))
+    if (who[0] != '\0')
         TL_FIRST_ROW (row, records->db,
                       "SELECT schedule, kind FROM schedule_follower WHERE kind = ? AND who = ?",
                       TL_VALUES(kind, who)) {
@@ -86,14 +71,13 @@ struct tl_json *tl_schedule_followers(struct tl_records *records, enum tl_follow
 {
     struct tl_json *rows = tl_json_array();
 
-    if (tl_schedule_table_exists(records))
-        TL_EACH_ROW (row, records->db,
-                     "SELECT who, schedule FROM schedule_follower WHERE kind = ?"
-                     " ORDER BY schedule, who",
-                     TL_VALUES(kind)) {
-            tl_json_add(rows, TL_OBJECT(TL_BYTES("who", tl_row_bytes(row, "who")),
-                                        TL_BYTES("schedule", tl_row_bytes(row, "schedule"))));
-        }
+    TL_EACH_ROW (row, records->db,
+                 "SELECT who, schedule FROM schedule_follower WHERE kind = ?"
+                 " ORDER BY schedule, who",
+                 TL_VALUES(kind)) {
+        tl_json_add(rows, TL_OBJECT(TL_BYTES("who", tl_row_bytes(row, "who")),
+                                    TL_BYTES("schedule", tl_row_bytes(row, "schedule"))));
+    }
     return rows;
 }
 

@@ -18,10 +18,6 @@ const char *tl_policy_schedule(const char *policy);
 /* Writes the name of a family's schedule.  False: it is too long. */
 bool tl_schedule_policy(char *out, size_t cap, struct tl_bytes family, const char *schedule);
 
-/* Outside a transaction, before writing. */
-TL_MUST_USE enum tl_status tl_schedule_table_need(struct tl_records *records, struct tl_why *why);
-bool tl_schedule_table_exists(struct tl_records *records);
-
 /* The first two numbers are stored. */
 enum tl_follower { TL_FOLLOWER_GROUP, TL_FOLLOWER_CUSTOMER, TL_FOLLOWER_JOB, TL_FOLLOWER_ANY };
 struct tl_assigned {

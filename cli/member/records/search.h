@@ -4,7 +4,6 @@
 
 #include "records.h"
 
-TL_MUST_USE enum tl_status tl_search_tables_need(struct tl_records *records, struct tl_why *why);
 /* In a transaction, takes a case out of the index.  The tables need not exist. */
 void tl_search_tables_erase(struct tl_records *records, const struct tl_id *id);
 

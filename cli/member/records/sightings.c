@@ -15,40 +15,6 @@ const char *const tl_route_names[TL_ROUTES] = {"bank", "staff",  "api",   "debit
                                                "card", "import", "books", "agency"};
 static const char *const kind_names[KINDS] = {"payment", "reversal", "refund"};
 
-static const char *const steps[] = {
-    "CREATE TABLE sighting (route TEXT NOT NULL, id TEXT NOT NULL, kind TEXT NOT NULL,"
-    " case_id TEXT NOT NULL, payment TEXT NOT NULL, day INTEGER NOT NULL,"
-    " currency INTEGER NOT NULL, gross_minor INTEGER NOT NULL, fee_minor INTEGER NOT NULL,"
-    " reference TEXT NOT NULL, deposit TEXT NOT NULL, named INTEGER NOT NULL,"
-    " linked INTEGER NOT NULL, received_minor INTEGER NOT NULL, received_currency INTEGER NOT NULL,"
-    " PRIMARY KEY (route, id, kind, case_id, payment));"
-    "CREATE INDEX sighting_case ON sighting (case_id, payment);"
-    "CREATE INDEX sighting_day ON sighting (day);"};
-static const struct tl_records_part part = {"sightings", steps, TL_COUNT(steps)};
-
-/* A copy runs the parts in the order of their names, so this one follows both that it reads. */
-static const char *const bank_steps[] = {
-    "INSERT INTO sighting SELECT 'bank', e.id, CASE WHEN e.amount_minor < 0 THEN 'reversal' ELSE"
-    " 'payment' END, s.case_id, s.payment, e.booked_on, e.currency, s.amount_minor, 0, '', '', 1,"
-    " CASE WHEN e.state = 'recorded' THEN 1 ELSE 0 END, 0, 0 FROM bank_entry e JOIN bank_share s"
-    " ON s.entry = e.id WHERE s.choice = 0 AND e.state IN ('posting', 'posted', 'recorded')"
-    " ON CONFLICT DO NOTHING;"};
-static const struct tl_records_part from_bank = {"sightings_bank", bank_steps, 1};
-
-enum tl_status tl_sightings_need(struct tl_records *records, struct tl_why *why)
-{
-    enum tl_status status = tl_records_need(records, &part, why);
-
-    if (status == TL_OK && tl_db_has(records->db, "bank_entry"))
-        status = tl_records_need(records, &from_bank, why);
-    return status;
-}
-
-bool tl_sightings_exist(struct tl_db *db)
-{
-    return tl_db_has(db, "sighting");
-}
-
 static struct tl_cell text_cell(const char *text)
 {
     return tl_cell_text(text != NULL ? text : "");
@@ -138,9 +104,8 @@ void tl_sightings_where(struct tl_db *db, const char *condition, const struct tl
     char sql[768];
 
     TL_FORMAT(sql, "SELECT " COLUMNS " FROM sighting WHERE %s", condition);
-    if (tl_sightings_exist(db))
-        TL_EACH_ROW (row, db, sql, cells, count)
-            take(&own, row);
+    TL_EACH_ROW (row, db, sql, cells, count)
+        take(&own, row);
 }
 
 enum tl_route tl_route_of_name(const char *payment)
@@ -155,11 +120,4 @@ enum tl_route tl_route_of_name(const char *payment)
         strspn(payment, "BCDFGHJKMNPQRSTVWXZ") == DEBIT_ID)
         return TL_ROUTE_DEBIT;
     return TL_ROUTES;
-}
-
-void tl_sightings_erase(struct tl_db *db, const struct tl_id *id)
-{
-    if (tl_sightings_exist(db))
-        tl_db_put(db, "UPDATE sighting SET reference = '' WHERE case_id = ?",
-                  TL_VALUES(TL_ID_TEXT(id)));
 }

@@ -60,9 +60,6 @@ struct tl_sighting {
     uint32_t received_currency;
 };
 
-/* Makes the table, and fills it from what earlier releases have stored.  Not in a transaction. */
-TL_MUST_USE enum tl_status tl_sightings_need(struct tl_records *records, struct tl_why *why);
-bool tl_sightings_exist(struct tl_db *db);
 /* In a transaction.  It replaces the row with the same route, id, kind, case and payment. */
 void tl_sighting_put(struct tl_db *db, const struct tl_sighting *sighting);
 /* Removes all rows of a route's id, on every case. */
@@ -84,8 +81,5 @@ void tl_sightings_where(struct tl_db *db, const char *condition, const struct tl
 
 /* The route that gives its payments such names.  TL_ROUTES: the name does not tell. */
 enum tl_route tl_route_of_name(const char *payment);
-
-/* In a transaction, removes a case's references.  The rest stays, or money would count twice. */
-void tl_sightings_erase(struct tl_db *db, const struct tl_id *id);
 
 #endif

@@ -14,7 +14,6 @@ static const char *const limit_names[TL_SOURCES] = {"max age list", "max age ban
 
 int64_t tl_source_newest(struct tl_db *db, enum tl_source source)
 {
-    static const char *const tables[TL_SOURCES] = {"run", "bank_period", "run"};
     static const char *const queries[TL_SOURCES] = {
         "SELECT max(list_on) FROM run WHERE kind = '" TL_RUN_RECONCILE
         "' AND state = '" TL_RUN_RECORDED "'",
@@ -23,22 +22,20 @@ int64_t tl_source_newest(struct tl_db *db, enum tl_source source)
         "SELECT max(began_s) / 86400 FROM run WHERE kind = '" TL_RUN_IMPORT
         "' AND state = '" TL_RUN_RECORDED "'"};
 
-    return tl_db_has(db, tables[source]) ? tl_db_number(db, queries[source], NULL, 0, TL_DATE_NONE)
-                                         : TL_DATE_NONE;
+    return tl_db_number(db, queries[source], NULL, 0, TL_DATE_NONE);
 }
 
 struct tl_json *tl_sources_listed_before(struct tl_records *records, int32_t day)
 {
     struct tl_json *all = tl_json_array();
 
-    if (tl_db_has(records->db, "run"))
-        TL_FEW_ROWS (row, records->db,
-                     "SELECT source, max(list_on) FROM run WHERE kind = '" TL_RUN_RECONCILE
-                     "' AND state = '" TL_RUN_RECORDED "' GROUP BY source HAVING max(list_on) < ?",
-                     TL_VALUES(day)) {
-            tl_json_add(all, TL_OBJECT(TL_BYTES("source", tl_row_bytes(row, "source")),
-                                       TL_INT("day", row->cell[1].number)));
-        }
+    TL_FEW_ROWS (row, records->db,
+                 "SELECT source, max(list_on) FROM run WHERE kind = '" TL_RUN_RECONCILE
+                 "' AND state = '" TL_RUN_RECORDED "' GROUP BY source HAVING max(list_on) < ?",
+                 TL_VALUES(day)) {
+        tl_json_add(all, TL_OBJECT(TL_BYTES("source", tl_row_bytes(row, "source")),
+                                   TL_INT("day", row->cell[1].number)));
+    }
     return all;
 }
 
@@ -57,8 +54,7 @@ void tl_source_limits_keep(struct tl_records *records, const struct tl_max_age m
 
 struct tl_max_age tl_source_limit(struct tl_records *records, enum tl_source source)
 {
-    const int64_t number =
-        tl_message_tables_exist(records) ? tl_sender_number(records, limit_names[source]) : 0;
+    const int64_t number = tl_sender_number(records, limit_names[source]);
 
     return (struct tl_max_age){(uint32_t)(number < 0 ? -number : number), number < 0};
 }
@@ -86,8 +82,7 @@ static int32_t polled_through(struct tl_records *records, const char *source)
 
 static int64_t listed_through(struct tl_records *records, const char *source)
 {
-    if (tl_source_limit(records, TL_SOURCE_LIST).days == 0 ||
-        !tl_db_has(records->db, "list_source"))
+    if (tl_source_limit(records, TL_SOURCE_LIST).days == 0)
         return TL_DATE_MAX;
     return tl_db_number(records->db,
                         "SELECT r.list_on - s.lag_days FROM run r JOIN list_source s ON s.source ="
@@ -119,13 +114,12 @@ int32_t tl_sources_known_through(struct tl_records *records)
 {
     struct earliest e = {records, tl_source_known_through(records, "")};
 
-    if (tl_db_has(records->db, "run"))
-        TL_FEW_ROWS (row, records->db, "SELECT DISTINCT source FROM run", NULL, 0) {
-            struct tl_json *source = tl_json_text(tl_row_bytes(row, "source"));
-            const int32_t day = tl_source_known_through(e.records, tl_json_chars(source));
+    TL_FEW_ROWS (row, records->db, "SELECT DISTINCT source FROM run", NULL, 0) {
+        struct tl_json *source = tl_json_text(tl_row_bytes(row, "source"));
+        const int32_t day = tl_source_known_through(e.records, tl_json_chars(source));
 
-            e.day = day < e.day ? day : e.day;
-            tl_json_free(source);
-        }
+        e.day = day < e.day ? day : e.day;
+        tl_json_free(source);
+    }
     return e.day;
 }

@@ -3,44 +3,35 @@
 
 #include "base/mem.h"
 
-static const char *const steps[] = {"CREATE TABLE state_item (kind TEXT NOT NULL, name TEXT NOT"
-                                    " NULL, body TEXT NOT NULL, PRIMARY KEY (kind, name));"};
-static const struct tl_records_part part = {"states", steps, TL_COUNT(steps)};
-
 struct tl_json *tl_state_items(struct tl_records *records, const char *kind, const char *prefix)
 {
     struct tl_json *items = tl_json_object();
     char pattern[100];
 
     TL_FORMAT(pattern, "%s%%", prefix);
-    if (tl_db_has(records->db, "state_item"))
-        TL_EACH_ROW (
-            row, records->db,
-            "SELECT name, body FROM state_item WHERE kind = ? AND name LIKE ? ORDER BY name",
-            TL_VALUES(kind, pattern)) {
-            char name[100];
-            char cause[80];
-            struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+    TL_EACH_ROW (row, records->db,
+                 "SELECT name, body FROM state_item WHERE kind = ? AND name LIKE ? ORDER BY name",
+                 TL_VALUES(kind, pattern)) {
+        char name[100];
+        char cause[80];
+        struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
 
-            TL_ROW_COPY(name, row, "name");
-            if (body == NULL)
-                tl_db_fail(records->db, TL_ERR_CORRUPT,
-                           "a state's wording or license in the records is damaged");
-            tl_json_set(items, name, body);
-            if (body == NULL)
-                break;
-        }
+        TL_ROW_COPY(name, row, "name");
+        if (body == NULL)
+            tl_db_fail(records->db, TL_ERR_CORRUPT,
+                       "a state's wording or license in the records is damaged");
+        tl_json_set(items, name, body);
+        if (body == NULL)
+            break;
+    }
     return items;
 }
 
 enum tl_status tl_state_item_put(struct tl_records *records, const struct tl_state_item *item,
                                  struct tl_why *why)
 {
-    const enum tl_status status = tl_records_need(records, &part, why);
     struct tl_cell cells[3] = {tl_cell_text(item->kind), tl_cell_text(item->name)};
 
-    if (status != TL_OK)
-        return status;
     tl_db_begin(records->db);
     tl_db_put(records->db, "DELETE FROM state_item WHERE kind = ? AND name = ?", cells, 2);
     if (item->body != NULL) {

@@ -94,10 +94,9 @@ static enum tl_status take_names(struct tl_records *records, const char *path, s
 {
     struct tl_label_writer labeling;
     struct tl_db *old = NULL;
-    enum tl_status status = tl_exported_need(records, why);
+    enum tl_status status;
 
-    if (status == TL_OK)
-        status = tl_db_open(&old, path, why);
+    status = tl_db_open(&old, path, why);
     if (status != TL_OK)
         return status;
     tl_db_begin(old);

@@ -128,12 +128,9 @@ bool tl_waiting_stop_is_there(const char *folder, const struct tl_addressed *sto
 static enum tl_status take(struct tl_records *records, struct tl_addressed stop, struct tl_why *why)
 {
     const struct tl_alias link = stop.address;
-    const enum tl_status status = tl_message_tables_need(records, why);
 
-    if (status != TL_OK)
-        return status;
     tl_db_begin(records->db);
-    if (stop.way == TL_STOP_OF_LINK && tl_db_has(records->db, "debtor_link"))
+    if (stop.way == TL_STOP_OF_LINK)
         TL_FIRST_ROW (
             row, records->db,
             "SELECT m.address, m.way FROM debtor_link l JOIN message m ON m.id = l.message"

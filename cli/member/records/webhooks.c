@@ -6,22 +6,9 @@
 
 #define ACTIVE_S 300
 
-static const char *const steps[] = {
-    "CREATE TABLE webhook (name TEXT PRIMARY KEY, version INTEGER NOT NULL, place TEXT NOT NULL,"
-    " anchor TEXT NOT NULL, busy INTEGER NOT NULL, stopped INTEGER NOT NULL,"
-    " failures INTEGER NOT NULL, due_ms INTEGER NOT NULL, failing_s INTEGER NOT NULL,"
-    " waiting_s INTEGER NOT NULL, delivered INTEGER NOT NULL, delivered_s INTEGER NOT NULL,"
-    " problem TEXT NOT NULL, seen_s INTEGER NOT NULL, restores INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"webhooks", steps, TL_COUNT(steps)};
-
 #define SELECT                                                                                     \
     "SELECT name, version, place, anchor, busy, stopped, failures, due_ms, failing_s, waiting_s,"  \
     " delivered, delivered_s, problem, seen_s, restores FROM webhook"
-
-enum tl_status tl_webhook_rows_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
 
 void tl_webhook_row_add(struct tl_records *records, const char *name,
                         const struct tl_event_cursor *start, int64_t restores)
@@ -60,9 +47,8 @@ static bool row_take(void *host, const struct tl_db_row *from)
 void tl_webhook_row_read(struct tl_records *records, const char *name, struct tl_webhook_row *out)
 {
     *out = (struct tl_webhook_row){.version = 0};
-    if (tl_db_has(records->db, "webhook"))
-        tl_db_few(records->db, SELECT " WHERE name = ?", TL_VALUES(name),
-                  &(struct tl_db_visitor){row_take, out});
+    tl_db_few(records->db, SELECT " WHERE name = ?", TL_VALUES(name),
+              &(struct tl_db_visitor){row_take, out});
 }
 
 enum tl_status tl_webhook_row_write(struct tl_records *records, struct tl_webhook_row *row,
@@ -100,12 +86,11 @@ struct tl_webhook_rows tl_webhook_rows(struct tl_records *records)
 {
     struct tl_webhook_rows rows = {0};
 
-    if (tl_db_has(records->db, "webhook"))
-        TL_FEW_ROWS (from, records->db, SELECT " ORDER BY name", NULL, 0) {
-            rows.item = tl_mem_grow(rows.item, &rows.cap, rows.count + 1u, sizeof *rows.item);
-            if (!row_take(&rows.item[rows.count++], from))
-                break;
-        }
+    TL_FEW_ROWS (from, records->db, SELECT " ORDER BY name", NULL, 0) {
+        rows.item = tl_mem_grow(rows.item, &rows.cap, rows.count + 1u, sizeof *rows.item);
+        if (!row_take(&rows.item[rows.count++], from))
+            break;
+    }
     return rows;
 }
 

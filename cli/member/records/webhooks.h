@@ -29,8 +29,6 @@ struct tl_webhook_row {
     int64_t seen_s; /* when a server last ran it; only tl_webhook_row_seen changes it */
 };
 
-/* Call it before tl_webhook_row_add. */
-TL_MUST_USE enum tl_status tl_webhook_rows_need(struct tl_records *records, struct tl_why *why);
 /* A row of that name that exists stays as it is. */
 void tl_webhook_row_add(struct tl_records *records, const char *name,
                         const struct tl_event_cursor *start, int64_t restores);

@@ -5,19 +5,14 @@
 
 #define SENDER "sender."
 
-static const char *const steps[] = {
-    "CREATE TABLE wording (name TEXT PRIMARY KEY, words TEXT NOT NULL);"};
-static const struct tl_records_part part = {"wording", steps, TL_COUNT(steps)};
-
 static struct tl_json *add_texts(struct tl_json *texts, struct tl_records *records, const char *sql)
 {
-    if (tl_db_has(records->db, "wording"))
-        TL_EACH_ROW (row, records->db, sql, NULL, 0) {
-            char *name = tl_mem_copy((const char *)row->cell[0].bytes.ptr, row->cell[0].bytes.len);
+    TL_EACH_ROW (row, records->db, sql, NULL, 0) {
+        char *name = tl_mem_copy((const char *)row->cell[0].bytes.ptr, row->cell[0].bytes.len);
 
-            tl_json_set(texts, name, tl_json_text(row->cell[1].bytes));
-            tl_mem_free(name);
-        }
+        tl_json_set(texts, name, tl_json_text(row->cell[1].bytes));
+        tl_mem_free(name);
+    }
     return texts;
 }
 
@@ -49,10 +44,6 @@ static void put(void *db, const char *name, const struct tl_json *text)
 enum tl_status tl_wording_keep(struct tl_records *records, const struct tl_json *texts,
                                struct tl_why *why)
 {
-    const enum tl_status status = tl_records_need(records, &part, why);
-
-    if (status != TL_OK)
-        return status;
     tl_db_begin(records->db);
     tl_json_each(texts, put, records->db);
     return tl_records_commit(records->db, why);

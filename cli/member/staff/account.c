@@ -11,49 +11,6 @@
 
 #define SECRET_BYTES 24u
 
-/* staff_read has a row for each case of a view; `place` counts them from 0. */
-static const char *const steps[] = {
-    "CREATE TABLE staff (id INTEGER PRIMARY KEY, login TEXT NOT NULL, name TEXT NOT NULL,"
-    " role INTEGER NOT NULL, seat TEXT NOT NULL, public_key BLOB NOT NULL, password TEXT NOT NULL,"
-    " totp BLOB, totp_step INTEGER NOT NULL, link BLOB NOT NULL, link_ends_s INTEGER NOT NULL,"
-    " restored_s INTEGER NOT NULL, removed_s INTEGER NOT NULL, made_s INTEGER NOT NULL,"
-    " signed_in_s INTEGER NOT NULL, proof BLOB NOT NULL);"
-    "CREATE TABLE staff_seat (public_key BLOB PRIMARY KEY, staff INTEGER NOT NULL);"
-    "CREATE TABLE staff_session (hash BLOB PRIMARY KEY, staff INTEGER NOT NULL,"
-    " made_s INTEGER NOT NULL, seen_s INTEGER NOT NULL, proof BLOB NOT NULL);"
-    "CREATE TABLE staff_try (login BLOB PRIMARY KEY, failures INTEGER NOT NULL,"
-    " last_s INTEGER NOT NULL);"
-    "CREATE INDEX staff_try_time ON staff_try (last_s);"
-    "CREATE TABLE staff_read (id BLOB NOT NULL, place INTEGER NOT NULL, time_ms INTEGER NOT NULL,"
-    " staff INTEGER NOT NULL, page TEXT NOT NULL, case_id TEXT, cases INTEGER NOT NULL,"
-    " PRIMARY KEY (id, place));"
-    "CREATE INDEX staff_read_time ON staff_read (time_ms) WHERE place = 0;"
-    "CREATE INDEX staff_read_staff ON staff_read (staff, time_ms) WHERE place = 0;"
-    "CREATE INDEX staff_read_case ON staff_read (case_id, time_ms);"};
-static const struct tl_records_part part = {"staff", steps, TL_COUNT(steps)};
-
-static const char *const guest_steps[] = {
-    "CREATE TABLE guest_staff (id INTEGER PRIMARY KEY, login TEXT NOT NULL, name TEXT NOT NULL,"
-    " role INTEGER NOT NULL, seat TEXT NOT NULL, public_key BLOB NOT NULL, password TEXT NOT NULL,"
-    " totp BLOB, totp_step INTEGER NOT NULL, link BLOB NOT NULL, link_ends_s INTEGER NOT NULL,"
-    " restored_s INTEGER NOT NULL, removed_s INTEGER NOT NULL, made_s INTEGER NOT NULL,"
-    " signed_in_s INTEGER NOT NULL, proof BLOB NOT NULL);"
-    "CREATE INDEX guest_staff_seat ON guest_staff (seat, login);"
-    "CREATE INDEX guest_staff_link ON guest_staff (link);"
-    "CREATE TABLE guest_staff_session (hash BLOB PRIMARY KEY, staff INTEGER NOT NULL,"
-    " made_s INTEGER NOT NULL, seen_s INTEGER NOT NULL, proof BLOB NOT NULL);"};
-static const struct tl_records_part guest_part = {"guest_staff", guest_steps,
-                                                  TL_COUNT(guest_steps)};
-
-static enum tl_status open_for_guest(struct tl_staff_directory *roster, struct tl_why *why)
-{
-    struct tl_party_name name;
-
-    tl_guest_name(roster->guest, &name);
-    TL_COPY(roster->guest_id, name.id);
-    return tl_records_need(roster->records, &guest_part, why);
-}
-
 enum tl_status tl_roster_open(struct tl_staff_directory *roster, struct tl_workspace *ws,
                               struct tl_why *why)
 {
@@ -63,10 +20,12 @@ enum tl_status tl_roster_open(struct tl_staff_directory *roster, struct tl_works
         (struct tl_staff_directory){.ws = ws, .now_s = tl_now_s(), .guest = tl_workspace_guest(ws)};
     status = tl_workspace_records(ws, &roster->records, why);
     roster->db = roster->records->db;
-    if (status == TL_OK)
-        status = tl_records_need(roster->records, &part, why);
-    if (status == TL_OK && roster->guest != 0)
-        status = open_for_guest(roster, why);
+    if (roster->guest != 0) {
+        struct tl_party_name name;
+
+        tl_guest_name(roster->guest, &name);
+        TL_COPY(roster->guest_id, name.id);
+    }
     return status == TL_OK ? tl_restores_last(roster->records, &roster->restored_s, why) : status;
 }
 

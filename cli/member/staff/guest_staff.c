@@ -17,11 +17,10 @@ static enum tl_status guest_by(struct tl_workspace *ws, const char *sql, const c
     if (status != TL_OK)
         return status;
     tl_staff_secret_hash(&hash, secret);
-    if (tl_db_has(records->db, "guest_staff"))
-        TL_FIRST_ROW (row, records->db, sql, TL_VALUES(tl_cell_hash(&hash))) {
-            if (!tl_guest_find(row->cell[0].bytes, guest))
-                *guest = 0;
-        }
+    TL_FIRST_ROW (row, records->db, sql, TL_VALUES(tl_cell_hash(&hash))) {
+        if (!tl_guest_find(row->cell[0].bytes, guest))
+            *guest = 0;
+    }
     return tl_db_status(records->db, why);
 }
 

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "result/emit.h"
+#include "workspace/inside.h"
 
 #include "tl/clock.h"
 #include "tl/tokens.h"
@@ -135,7 +136,7 @@ enum tl_status tl_request_notes_write(struct tl_workspace *ws, struct tl_request
 {
     const int64_t now_ms = (int64_t)tl_clock_wall_ms();
     struct tl_records *records;
-    const enum tl_status status = tl_token_tables(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;
@@ -174,7 +175,7 @@ enum tl_status tl_token_log(struct tl_workspace *ws, const struct tl_token_log_r
         tl_cell_int(request->since.given ? (int64_t)request->since.days * DAY_S * 1000 : 0),
         tl_cell_text(request->name)};
     struct tl_records *records;
-    enum tl_status status = tl_token_tables(ws, &records, why);
+    enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status == TL_OK && request->name != NULL &&
         tl_db_number(records->db, "SELECT count(*) FROM token WHERE name = ?", &cells[1], 1, 1) ==

@@ -6,10 +6,6 @@
 
 #include "tl/json.h"
 
-/* tl_token_tables starts an operation on the records, and creates the tables if they are missing.
- */
-TL_MUST_USE enum tl_status tl_token_tables(struct tl_workspace *ws, struct tl_records **records,
-                                           struct tl_why *why);
 /* Gives a row the time as ISO 8601 in UTC, unless it is 0. */
 void tl_token_set_time(struct tl_json *row, const char *key, int64_t time_s);
 

@@ -7,6 +7,7 @@
 #include "records/guests.h"
 #include "records/restores.h"
 #include "result/emit.h"
+#include "workspace/inside.h"
 
 #include "tl/check.h"
 #include "tl/memberdir.h"
@@ -106,7 +107,7 @@ struct token_reader {
 static enum tl_status reading_begin(struct token_reader *r, struct tl_workspace *ws,
                                     struct tl_why *why)
 {
-    const enum tl_status status = tl_token_tables(ws, &r->records, why);
+    const enum tl_status status = tl_workspace_records(ws, &r->records, why);
 
     r->state = UNKNOWN;
     r->guest = tl_workspace_guest(ws);

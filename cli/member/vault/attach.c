@@ -192,8 +192,6 @@ enum tl_status tl_attach(struct tl_workspace *ws, const struct tl_attach_request
         status = tl_business_date(a.client, &a.closed_on, why);
     if (status == TL_OK && tl_workspace_keeps_file_of(ws, &a.id))
         status = tl_workspace_records(ws, &a.records, why);
-    if (status == TL_OK && a.records != NULL)
-        status = tl_kept_need(a.records, why);
     rows = tl_json_array();
     for (size_t i = 0; status == TL_OK && i < request->file_count; i++)
         status = attach_one(&a, request->files[i], content_of(request, i), rows);

@@ -123,7 +123,7 @@ static enum tl_status drop_copy(struct tl_workspace *ws, const struct tl_id *id,
     struct tl_records *records;
     const enum tl_status status = tl_workspace_records(ws, &records, why);
 
-    if (status != TL_OK || !tl_kept_exist(records))
+    if (status != TL_OK)
         return status;
     tl_hex(hex, tl_bytes(commitment->b, TL_HASH_BYTES));
     tl_db_begin(records->db);

@@ -326,8 +326,6 @@ static enum tl_status put_and_keep(struct tl_workspace *ws, struct personal_writ
     if (!tl_workspace_keeps_file_of(ws, &p->id))
         return put(p, request);
     status = tl_workspace_records(ws, &records, p->why);
-    if (status == TL_OK)
-        status = tl_kept_need(records, p->why);
     p->copy = tl_json_object();
     if (status == TL_OK)
         status = put(p, request);

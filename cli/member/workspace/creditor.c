@@ -18,10 +18,8 @@ static struct tl_json *given_by_staff(struct tl_records *records, struct tl_byte
 {
     struct tl_json *name = NULL;
 
-    if (tl_db_has(records->db, "member_name"))
-        tl_db_few(records->db, "SELECT name FROM member_name WHERE member = ?",
-                  TL_VALUES(tl_cell_bytes(member)),
-                  &(struct tl_db_visitor){take_text, (void *)&name});
+    tl_db_few(records->db, "SELECT name FROM member_name WHERE member = ?",
+              TL_VALUES(tl_cell_bytes(member)), &(struct tl_db_visitor){take_text, (void *)&name});
     return name;
 }
 

@@ -9,27 +9,16 @@
 #include "client/early.h"
 #include "client/names.h"
 #include "client/vault_read.h"
-#include "records/addresses.h"
 #include "records/books.h"
-#include "records/callbacks.h"
 #include "records/customers.h"
 #include "records/data_terms.h"
-#include "records/debt_facts.h"
-#include "records/debtors.h"
-#include "records/drafts.h"
-#include "records/exported.h"
-#include "records/items.h"
 #include "records/kept_files.h"
 #include "records/label_index.h"
 #include "records/labels.h"
-#include "records/messages.h"
 #include "records/mirror.h"
-#include "records/moves.h"
-#include "records/people_index.h"
-#include "records/predictions.h"
-#include "records/register.h"
 #include "records/search.h"
 #include "records/strays.h"
+#include "tables/tables.h"
 
 #include "tl/clock.h"
 #include "tl/vault.h"
@@ -91,55 +80,10 @@ bool tl_workspace_may(struct tl_workspace *ws, uint16_t rights)
 
 /* ---- vaults that changed ---- */
 
-/* Lists, single invoices and the sender keep keyed hashes of the name and address. */
-static void hashes_erase(struct tl_db *db, const struct tl_id *id)
-{
-    const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-
-    if (tl_db_has(db, "list_fields"))
-        tl_db_put(db, "DELETE FROM list_fields WHERE case_id = ?", &cell, 1);
-    if (tl_db_has(db, "list_billed"))
-        tl_db_put(db, "DELETE FROM list_billed WHERE case_id = ?", &cell, 1);
-    if (tl_db_has(db, "message_mark"))
-        tl_db_put(db, "DELETE FROM message_mark WHERE case_id = ?", &cell, 1);
-    if (!tl_db_has(db, "list_single"))
-        return;
-    tl_db_put(db, "UPDATE list_case SET name_hash = 0, address_hash = 0 WHERE case_id = ?", &cell,
-              1);
-    tl_db_put(db, "UPDATE list_single SET name_hash = 0, address_hash = 0 WHERE case_id = ?", &cell,
-              1);
-}
-
-/* Nobody can tell whom the API's stored replies name (tokens/journal.h). */
-static void replies_erase(struct tl_db *db)
-{
-    if (tl_db_has(db, "token_request"))
-        tl_db_put(db, "UPDATE token_request SET sealed = NULL, personal = 0 WHERE personal = 1",
-                  NULL, 0);
-}
-
 static void erase(struct tl_label_writer *labeling, const struct tl_id *id)
 {
-    hashes_erase(labeling->records->db, id);
-    tl_customer_tables_erase(labeling->records, id);
+    tl_tables_erase(labeling->records, id);
     tl_label_erase(labeling, id);
-    tl_exported_erase(labeling->records, id);
-    tl_mirror_erase(labeling->records, id);
-    tl_register_erase(labeling->records, id);
-    tl_moves_erase(labeling->records, id);
-    tl_message_tables_erase(labeling->records, id);
-    tl_address_tables_erase(labeling->records, id);
-    tl_drafts_erase(labeling->records, id);
-    tl_prediction_erase(labeling->records, id);
-    tl_callbacks_drop(labeling->records, id);
-    tl_debtor_tables_erase(labeling->records, id);
-    tl_search_tables_erase(labeling->records, id);
-    tl_people_tables_erase(labeling->records, id);
-    tl_fact_tables_erase(labeling->records, id);
-    tl_items_erase(labeling->records);
-    replies_erase(labeling->records->db);
-    if (tl_kept_exist(labeling->records))
-        tl_kept_drop(labeling->records, id);
 }
 
 struct workspace_follower {
@@ -277,9 +221,7 @@ static enum tl_status take_page(struct workspace_follower *f, struct tl_list cas
     if (cases.count == 0)
         return TL_OK;
     tl_labels_begin(&labeling, records);
-    has_customers =
-        tl_customer_tables_exist(records) &&
-        tl_db_number(records->db, "SELECT 1 FROM customer_debt LIMIT 1", NULL, 0, 0) != 0;
+    has_customers = tl_db_any(records->db, "customer_debt");
     while (tl_list_next(&cases, &tl_case_item_record, &item)) {
         if (tl_record_decode(&tl_vault_record, &vault, item.value) != TL_OK) {
             tl_db_fail(records->db, TL_ERR_ENCODING, "cannot decode the node's reply to VAULTS");
@@ -459,9 +401,6 @@ static enum tl_status read_wanted(struct tl_workspace *ws, struct wanted_page *p
         if (page->count == 0)
             return tl_db_status(ws->records.db, why);
         tl_hex(page->after, tl_bytes(page->item[page->count - 1u].id.b, TL_ID_BYTES));
-        status = tl_data_terms_need(&ws->records, why);
-        if (status != TL_OK)
-            return status;
         tl_labels_begin(&page->labeling, &ws->records);
         status = tl_vault_read_each(
             ws->client,
@@ -502,16 +441,12 @@ enum tl_status tl_workspace_learn(struct tl_workspace *ws, struct tl_why *why)
 
     if (status == TL_OK)
         status = tl_workspace_records(ws, &records, why);
-    if (status == TL_OK)
-        status = tl_exported_need(records, why);
     if (status != TL_OK)
         return status;
     f.names = tl_names(ws->client);
     status = tl_client_place(ws->client, &f.self, &cause);
     f.keeps = status == TL_OK && tl_workspace_keeps_files(ws);
     f.hosts = can_have_clients(&f);
-    if (f.keeps)
-        status = tl_kept_need(records, &cause);
     if (status == TL_OK)
         status = follow_vaults(&f, &cause);
     /* A key that only writes, and a node of 0.2.0. */
@@ -574,7 +509,7 @@ enum tl_status tl_workspace_review_files(struct tl_workspace *ws, struct tl_case
     enum tl_status status = TL_OK;
     bool erased = false;
 
-    if (!tl_workspace_keeps_files(ws) || !tl_kept_exist(&ws->records))
+    if (!tl_workspace_keeps_files(ws))
         return TL_OK;
     do {
         struct tl_label_writer labeling;
@@ -605,8 +540,6 @@ enum tl_status tl_workspace_erase(struct tl_workspace *ws, const struct tl_id *i
     const char *folder;
     enum tl_status status = tl_workspace_records(ws, &records, why);
 
-    if (status == TL_OK)
-        status = tl_exported_need(records, why);
     if (status != TL_OK)
         return status;
     tl_labels_begin(&labeling, records);

@@ -58,8 +58,6 @@ enum tl_status tl_item_store_begin(struct tl_item_store *store, struct tl_record
     (void)pthread_mutex_lock(&store->lock);
     status = tl_workspace_records(store->ws, records, why);
     if (status == TL_OK)
-        status = tl_items_need(*records, why);
-    if (status == TL_OK)
         tl_db_script((*records)->db, "BEGIN");
     else
         (void)pthread_mutex_unlock(&store->lock);

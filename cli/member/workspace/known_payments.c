@@ -146,13 +146,12 @@ static void load_started(struct payment_loader *l, const struct tl_db_row *row)
     if (!tl_cell_to_case(&l->case_id, tl_row_cell(row, "case_id")))
         return;
     l->method = TL_PAY_DIRECT_DEBIT;
-    if (tl_db_has(db, "debit"))
-        tl_db_few(db,
-                  "SELECT id, amount_minor, settle_on FROM debit WHERE case_id = ? AND state = 0"
-                  " AND posted = 0 AND settle_on <= ?",
-                  cells, 2, &visitor);
+    tl_db_few(db,
+              "SELECT id, amount_minor, settle_on FROM debit WHERE case_id = ? AND state = 0"
+              " AND posted = 0 AND settle_on <= ?",
+              cells, 2, &visitor);
     l->method = TL_PAY_CARD;
-    if (said == TL_PAY_CARD && tl_db_has(db, "card_share"))
+    if (said == TL_PAY_CARD)
         tl_db_few(db,
                   "SELECT '" TL_CARD_PREFIX "' || c.id, s.amount_minor, c.made_s / 86400 FROM"
                   " card_share s JOIN card_checkout c ON c.id = s.checkout WHERE s.case_id = ? AND"

@@ -43,9 +43,7 @@ struct guard_lookup {
 
 static bool explain_the_ledger(struct tl_records *records)
 {
-    return tl_restores_count(records) > 0 ||
-           (tl_message_tables_exist(records) &&
-            tl_db_number(records->db, "SELECT 1 FROM message LIMIT 1", NULL, 0, 0) == 1);
+    return tl_restores_count(records) > 0 || (tl_db_any(records->db, "message"));
 }
 
 static enum tl_status compare_with_ledger(struct tl_workspace *ws, struct tl_why *why)

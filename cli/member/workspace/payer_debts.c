@@ -304,9 +304,9 @@ struct tl_payer_debts *tl_payer_debts_read(const struct tl_positions *from,
     TL_EACH_ITEM (customer, payer->customers)
         tl_db_few(r.book->db, day == TL_DATE_NONE ? OF_CUSTOMER WITH_AMOUNTS : OF_CUSTOMER,
                   TL_VALUES(tl_json_chars(customer)), &visitor);
-    if (r.has_credit && records != NULL && tl_customer_tables_exist(records))
+    if (r.has_credit && records != NULL)
         identify(payer, records);
-    if (r.has_credit && day == TL_DATE_NONE && records != NULL && tl_gate_holds_exist(records))
+    if (r.has_credit && day == TL_DATE_NONE && records != NULL)
         mark_changing(payer, records);
     return payer;
 }

@@ -37,7 +37,7 @@ static int32_t last_activity(struct tl_db *book, struct tl_records *records,
     const struct tl_db_visitor latest = {take_day, &day};
 
     tl_db_few(book, last_entry, key, 2, &latest);
-    if (records != NULL && tl_message_tables_exist(records))
+    if (records != NULL)
         tl_db_few(records->db,
                   "SELECT max(day) FROM message WHERE id IN (SELECT message FROM message_case"
                   " WHERE case_id = ?)",

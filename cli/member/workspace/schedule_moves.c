@@ -195,7 +195,7 @@ static bool has_assignments(struct tl_workspace *ws)
 {
     struct tl_records *records = tl_workspace_own_records(ws);
 
-    return records != NULL && tl_schedule_table_exists(records);
+    return records != NULL && tl_db_any(records->db, "schedule_follower");
 }
 
 enum tl_status tl_schedules_follow(struct tl_workspace *ws, struct tl_schedule_moves *done,

@@ -6,33 +6,25 @@
 #include "tl/base64.h"
 #include "tl/hash.h"
 
-/* One row for the logo, and one for the color, whose `mark` is the color. */
-static const char *const steps[] = {
-    "CREATE TABLE brand (name TEXT PRIMARY KEY, mark INTEGER NOT NULL, width INTEGER NOT NULL,"
-    " height INTEGER NOT NULL, png BLOB);"};
-static const struct tl_records_part part = {"brand", steps, TL_COUNT(steps)};
-
 struct tl_brand tl_brand_read(struct tl_records *records)
 {
     struct tl_brand brand = {0};
 
-    if (tl_db_has(records->db, "brand"))
-        TL_FEW_ROWS (row, records->db,
-                     "SELECT name, mark, width, height, png FROM brand"
-                     " WHERE name IN ('color', 'logo')",
-                     NULL, 0) {
-            const struct tl_bytes png = tl_row_bytes(row, "png");
+    TL_FEW_ROWS (row, records->db,
+                 "SELECT name, mark, width, height, png FROM brand"
+                 " WHERE name IN ('color', 'logo')",
+                 NULL, 0) {
+        const struct tl_bytes png = tl_row_bytes(row, "png");
 
-            if (tl_bytes_eq(tl_row_bytes(row, "name"), tl_bytes_str("color"))) {
-                brand.has_color = true;
-                brand.palette = tl_palette_of((uint32_t)tl_row_int(row, "mark") & 0xffffffu);
-            } else if (png.len > 0 && tl_row_int(row, "width") > 0 &&
-                       tl_row_int(row, "height") > 0) {
-                brand.logo = (struct tl_logo){
-                    tl_bytes(tl_mem_copy((const char *)png.ptr, png.len), png.len),
-                    (uint32_t)tl_row_int(row, "width"), (uint32_t)tl_row_int(row, "height")};
-            }
+        if (tl_bytes_eq(tl_row_bytes(row, "name"), tl_bytes_str("color"))) {
+            brand.has_color = true;
+            brand.palette = tl_palette_of((uint32_t)tl_row_int(row, "mark") & 0xffffffu);
+        } else if (png.len > 0 && tl_row_int(row, "width") > 0 && tl_row_int(row, "height") > 0) {
+            brand.logo = (struct tl_logo){
+                tl_bytes(tl_mem_copy((const char *)png.ptr, png.len), png.len),
+                (uint32_t)tl_row_int(row, "width"), (uint32_t)tl_row_int(row, "height")};
         }
+    }
     return brand;
 }
 
@@ -40,10 +32,9 @@ int64_t tl_brand_mark(struct tl_records *records)
 {
     int64_t sum = 0;
 
-    if (tl_db_has(records->db, "brand"))
-        TL_FEW_ROWS (row, records->db, "SELECT mark FROM brand WHERE name IN ('color', 'logo')",
-                     NULL, 0)
-            sum += (tl_row_int(row, "mark") & INT64_MAX / 4) + 1;
+    TL_FEW_ROWS (row, records->db, "SELECT mark FROM brand WHERE name IN ('color', 'logo')", NULL,
+                 0)
+        sum += (tl_row_int(row, "mark") & INT64_MAX / 4) + 1;
     return sum;
 }
 
@@ -59,10 +50,7 @@ static enum tl_status keep(struct tl_records *records, const char *name, const i
     const struct tl_cell cells[] = {tl_cell_text(name), tl_cell_int(mark != NULL ? *mark : 0),
                                     tl_cell_int(logo->width), tl_cell_int(logo->height),
                                     tl_cell_blob(logo->png)};
-    const enum tl_status status = tl_records_need(records, &part, why);
 
-    if (status != TL_OK)
-        return status;
     tl_db_begin(records->db);
     tl_db_put(records->db, "DELETE FROM brand WHERE name = ?", cells, 1);
     if (mark != NULL)

@@ -68,7 +68,7 @@ enum tl_status tl_debtor_did(struct tl_workspace *ws, const struct tl_deed *deed
                              char id[TL_DEED_ID_TEXT], struct tl_why *why)
 {
     struct tl_records *records;
-    const enum tl_status status = tl_debtor_records(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;
@@ -164,7 +164,7 @@ enum tl_status tl_debtor_deeds(struct tl_workspace *ws, const struct tl_debtor_v
                                const char *id, struct tl_json **out, struct tl_why *why)
 {
     struct activity_lister l = {.at = NULL};
-    enum tl_status status = tl_debtor_records(ws, &l.records, why);
+    enum tl_status status = tl_workspace_records(ws, &l.records, why);
 
     *out = tl_json_array();
     for (uint32_t i = 0; i < who->debts && status == TL_OK; i++)

@@ -76,7 +76,7 @@ static void find_candidates(struct caller_check *c)
               " 'unsent') ORDER BY time_s DESC LIMIT 16",
               TL_VALUES(c->number.text), &visitor);
     tl_terms_of_query(&terms, c->answer->number);
-    if (terms.count == 1 && tl_db_has(c->records->db, "search_term")) {
+    if (terms.count == 1) {
         tl_term_hash(term, c->records, &terms.term[0]);
         tl_db_few(c->records->db,
                   "SELECT case_id, 0 AS debtor, '' AS message FROM search_term WHERE term = ?"
@@ -258,8 +258,8 @@ static enum tl_status prepare(struct caller_check *c, struct tl_why *why)
     if (status == TL_OK)
         status = tl_workspace_book(c->ws, &c->book, why);
     if (status == TL_OK)
-        status = tl_debtor_records(c->ws, &c->records, why);
-    return status == TL_OK ? tl_message_tables_need(c->records, why) : status;
+        status = tl_workspace_records(c->ws, &c->records, why);
+    return status;
 }
 
 enum tl_status tl_debtor_sign_in_by_phone(struct tl_workspace *ws,

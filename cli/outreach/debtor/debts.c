@@ -423,14 +423,13 @@ static enum tl_status add_lines(struct statement *s, struct tl_workspace *ws,
 
     if (status != TL_OK)
         return status;
-    if (tl_db_has(records->db, "card_entry"))
-        TL_EACH_ROW (row, records->db,
-                     "SELECT e.leaf FROM card_share s JOIN card_entry e ON e.checkout = s.checkout"
-                     " AND e.place = s.place WHERE s.case_id = ? AND e.type = ?",
-                     TL_VALUES(id, TL_ENTRY_PAYMENT_REVERSAL)) {
-            text = tl_mem_grow(text, &cap, len + 24u, 1);
-            len += (size_t)snprintf(text + len, 24, " %lld ", (long long)tl_row_int(row, "leaf"));
-        }
+    TL_EACH_ROW (row, records->db,
+                 "SELECT e.leaf FROM card_share s JOIN card_entry e ON e.checkout = s.checkout"
+                 " AND e.place = s.place WHERE s.case_id = ? AND e.type = ?",
+                 TL_VALUES(id, TL_ENTRY_PAYMENT_REVERSAL)) {
+        text = tl_mem_grow(text, &cap, len + 24u, 1);
+        len += (size_t)snprintf(text + len, 24, " %lld ", (long long)tl_row_int(row, "leaf"));
+    }
     TL_EACH_ROW (row, book->db, LINES, TL_VALUES(len > 0 ? text : "", id)) {
         char kind[32];
         char date[11];

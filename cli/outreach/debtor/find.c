@@ -123,15 +123,13 @@ static enum tl_status add_candidates(struct debtor_search *f, struct tl_why *why
     struct tl_json *jobs = NULL;
     enum tl_status status;
 
-    if (tl_message_tables_exist(records)) {
-        tl_db_each(records->db,
-                   "SELECT case_id, 1 AS is_open FROM message_case WHERE message = ? ORDER BY 1",
-                   TL_VALUES(f->who->message), &visitor);
-        TL_FIRST_ROW (row, records->db, "SELECT address, way FROM message WHERE id = ?",
-                      TL_VALUES(f->who->message)) {
-            TL_ROW_COPY(f->address.text, row, "address");
-            f->way = (enum tl_way)((uint64_t)tl_row_int(row, "way") % TL_ALL_WAYS);
-        }
+    tl_db_each(records->db,
+               "SELECT case_id, 1 AS is_open FROM message_case WHERE message = ? ORDER BY 1",
+               TL_VALUES(f->who->message), &visitor);
+    TL_FIRST_ROW (row, records->db, "SELECT address, way FROM message WHERE id = ?",
+                  TL_VALUES(f->who->message)) {
+        TL_ROW_COPY(f->address.text, row, "address");
+        f->way = (enum tl_way)((uint64_t)tl_row_int(row, "way") % TL_ALL_WAYS);
     }
     f->named = f->list.count;
     if (customer != NULL && f->who->message[0] != '\0')
@@ -322,7 +320,7 @@ enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_debtor_visitor 
             status = tl_why_set(why, TL_ERR_NOT_FOUND, "your member does not have that case");
     }
     if (status == TL_OK)
-        status = tl_debtor_records(ws, &f->records, why);
+        status = tl_workspace_records(ws, &f->records, why);
     if (status == TL_OK)
         status = add_candidates(f, why);
     if (status == TL_OK)

@@ -56,8 +56,8 @@ static enum tl_status begin(struct holds *h, struct tl_workspace *ws,
     *h = (struct holds){.ws = ws, .link = *link};
     status = tl_workspace_book(ws, &h->book, why);
     if (status == TL_OK)
-        status = tl_debtor_records(ws, &h->records, why);
-    if (status == TL_OK && link->message[0] != '\0' && tl_message_tables_exist(h->records))
+        status = tl_workspace_records(ws, &h->records, why);
+    if (status == TL_OK && link->message[0] != '\0')
         TL_FIRST_ROW (row, h->records->db,
                       "SELECT way, address, person, time_s FROM message WHERE id = ?",
                       TL_VALUES(link->message))
@@ -171,7 +171,7 @@ static struct tl_json *details_now(const struct holds *h, const struct tl_id *id
                             TL_STR("street", person->street));
         return details;
     }
-    if (!tl_customer_tables_exist(h->records) || (kind == TL_AT_EMAIL && person->billed_email) ||
+    if ((kind == TL_AT_EMAIL && person->billed_email) ||
         (kind == TL_AT_STREET && person->billed_postal))
         return tl_reached_details(data, person);
     copy = tl_customer_copy_of(h->records, id);
@@ -268,13 +268,12 @@ static enum tl_status try_others(struct holds *h, const struct tl_customer_id *f
 
     if (h->link.debtor != 0)
         return status;
-    if (tl_message_tables_exist(h->records))
-        status = try_debts(h,
-                           others(h,
-                                  "SELECT case_id FROM message_case WHERE message = ? AND case_id"
-                                  " <> ? ORDER BY 1",
-                                  h->link.message),
-                           NAMED, known, why);
+    status = try_debts(h,
+                       others(h,
+                              "SELECT case_id FROM message_case WHERE message = ? AND case_id"
+                              " <> ? ORDER BY 1",
+                              h->link.message),
+                       NAMED, known, why);
     if (status == TL_ERR_NOT_FOUND)
         status = try_debts(h,
                            others(h,

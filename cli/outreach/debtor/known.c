@@ -116,9 +116,8 @@ static void add_named(struct tl_json *numbers, struct tl_records *records,
     struct tl_id id;
 
     tl_known_add_number(numbers, records, &link->case_id);
-    if (tl_message_tables_exist(records))
-        named = tl_db_json_rows(records->db, "SELECT case_id FROM message_case WHERE message = ?",
-                                &message, 1);
+    named = tl_db_json_rows(records->db, "SELECT case_id FROM message_case WHERE message = ?",
+                            &message, 1);
     TL_EACH_ITEM (item, named)
         if (tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(item, "case_id")))
             tl_known_add_number(numbers, records, &id);
@@ -160,7 +159,7 @@ enum tl_status tl_known_numbers(struct tl_workspace *ws, const struct tl_debtor_
     enum tl_status status = tl_workspace_book(ws, &book, why);
 
     if (status == TL_OK)
-        status = tl_debtor_records(ws, &records, why);
+        status = tl_workspace_records(ws, &records, why);
     if (status != TL_OK)
         return status;
     add_named(numbers, records, link);

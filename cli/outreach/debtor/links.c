@@ -5,7 +5,6 @@
 #include "base/ascii.h"
 #include "base/today.h"
 #include "people/joint.h"
-#include "records/debtors.h"
 #include "records/labels.h"
 #include "report/report.h"
 #include "result/emit.h"
@@ -18,14 +17,6 @@
 #define DAY_S      86400
 
 #define TRIES 8u
-
-enum tl_status tl_debtor_records(struct tl_workspace *ws, struct tl_records **records,
-                                 struct tl_why *why)
-{
-    const enum tl_status status = tl_workspace_records(ws, records, why);
-
-    return status == TL_OK ? tl_debtor_tables_need(*records, why) : status;
-}
 
 /* ---- secrets ---- */
 
@@ -154,7 +145,7 @@ void tl_debtor_link_message(struct tl_records *records, const char *secret,
     struct tl_alias id;
 
     out[0] = '\0';
-    if (!tl_debtor_secret(plain, secret) || !tl_debtor_tables_exist(records))
+    if (!tl_debtor_secret(plain, secret))
         return;
     id = tl_alias_of(records, "debtor link", plain);
     TL_FIRST_ROW (row, records->db, "SELECT message FROM debtor_link WHERE id = ?",
@@ -178,7 +169,7 @@ enum tl_status tl_debtor_link_find(struct tl_workspace *ws, const char *secret,
                                    struct tl_debtor_link *out, struct tl_why *why)
 {
     struct tl_records *records;
-    enum tl_status status = tl_debtor_records(ws, &records, why);
+    enum tl_status status = tl_workspace_records(ws, &records, why);
     const bool found = status == TL_OK && tl_debtor_link_get(records, secret, out);
 
     if (status == TL_OK)
@@ -195,7 +186,7 @@ static enum tl_status complete(struct tl_workspace *ws, struct tl_debtor_link *l
     enum tl_status status = tl_debtor_person(ws, &link->case_id, link->debtor, &person, why);
 
     if (status == TL_OK)
-        status = tl_debtor_records(ws, &records, why);
+        status = tl_workspace_records(ws, &records, why);
     if (status == TL_OK)
         tl_link_address(link, records, &person, NULL);
     if (status == TL_OK && link->question == TL_QUESTION_UNKNOWN)
@@ -212,7 +203,7 @@ enum tl_status tl_debtor_link_new(struct tl_workspace *ws, const struct tl_debto
     enum tl_status status = link->recipient[0] == '\0' ? complete(ws, &whole, why) : TL_OK;
 
     if (status == TL_OK)
-        status = tl_debtor_records(ws, &records, why);
+        status = tl_workspace_records(ws, &records, why);
     if (status != TL_OK)
         return status;
     tl_debtor_secret_new(secret, records, NULL);
@@ -240,8 +231,6 @@ static void revoke_debt(struct tl_records *records, const struct tl_id *id)
 
     tl_db_put(records->db, "DELETE FROM debtor_session WHERE case_id = ?", &cell, 1);
     tl_db_put(records->db, "UPDATE debtor_link SET ends_s = 0 WHERE case_id = ?", &cell, 1);
-    if (!tl_message_tables_exist(records))
-        return;
     tl_db_put(records->db, "DELETE FROM debtor_session" NAMED_WITH_IT, &cell, 1);
     tl_db_put(records->db, "UPDATE debtor_link SET ends_s = 0" NAMED_WITH_IT, &cell, 1);
 }
@@ -264,7 +253,7 @@ static enum tl_status start_anew(struct tl_workspace *ws, const struct tl_id *id
     enum tl_status status = revoke ? tl_workspace_book(ws, &book, why) : TL_OK;
 
     if (status == TL_OK)
-        status = tl_debtor_records(ws, &records, why);
+        status = tl_workspace_records(ws, &records, why);
     if (status != TL_OK)
         return status;
     tl_workspace_warn_apart(ws, "the portal will not know this link");

@@ -10,10 +10,6 @@
 
 #include "tl/debtor.h"
 
-/* Starts an operation on the member's records, with the portal's tables. */
-TL_MUST_USE enum tl_status tl_debtor_records(struct tl_workspace *ws, struct tl_records **records,
-                                             struct tl_why *why);
-
 /* The best question that the person's data can answer. */
 enum tl_debtor_question tl_debtor_question_of(const struct tl_work_person *person);
 /* A secret opens nothing until tl_debtor_link_put has stored it, in the caller's transaction.  Even

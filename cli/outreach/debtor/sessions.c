@@ -105,7 +105,7 @@ static enum tl_status judge(struct tl_workspace *ws, const struct tl_debtor_answ
 {
     struct tl_debtor_link link;
     struct tl_records *records;
-    enum tl_status verdict = tl_debtor_records(ws, &records, why);
+    enum tl_status verdict = tl_workspace_records(ws, &records, why);
     enum tl_status status;
 
     if (verdict != TL_OK)
@@ -221,7 +221,7 @@ static enum tl_status begin_session(struct tl_workspace *ws, const struct tl_adm
     char deed[TL_DEED_ID_TEXT];
     struct tl_records *records;
     struct tl_alias id;
-    const enum tl_status status = tl_debtor_records(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;
@@ -326,7 +326,7 @@ static enum tl_status find(struct session_search *f, struct tl_workspace *ws, co
                            struct tl_why *why)
 {
     const int64_t now_s = tl_now_s();
-    enum tl_status status = tl_debtor_records(ws, &f->records, why);
+    enum tl_status status = tl_workspace_records(ws, &f->records, why);
 
     if (status != TL_OK)
         return status;
@@ -452,7 +452,7 @@ enum tl_status tl_debtor_sign_out(struct tl_workspace *ws, const char *session, 
 {
     struct tl_records *records;
     struct tl_alias id;
-    const enum tl_status status = tl_debtor_records(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;

@@ -43,7 +43,7 @@ enum tl_status tl_first_steps(struct tl_workspace *ws, struct tl_json **out, str
     enum tl_status status = tl_workspace_book(ws, &book, why);
 
     if (status == TL_OK) {
-        debts = tl_db_number(book->db, "SELECT 1 FROM next_step LIMIT 1", NULL, 0, 0) != 0;
+        debts = tl_db_any(book->db, "next_step");
         status = tl_casebook_status(book, why);
     }
     if (status == TL_OK)
@@ -56,9 +56,7 @@ enum tl_status tl_first_steps(struct tl_workspace *ws, struct tl_json **out, str
     tl_json_set_bool(steps, "has_sender", has(steps, "name") && has(steps, "address"));
     TL_SET(steps, TL_BOOL("connected", tl_books_are_connected(&ws->records, false)),
            TL_BOOL("has_debts", debts), TL_BOOL("has_channel", rules.reminder_count > 0));
-    tl_json_set_bool(steps, "paused",
-                     tl_message_tables_exist(&ws->records) &&
-                         tl_sender_number(&ws->records, "stopped") != 0);
+    tl_json_set_bool(steps, "paused", tl_sender_number(&ws->records, "stopped") != 0);
     tl_json_free(copy);
     return tl_settings_result(&ws->records, steps, out, why);
 }

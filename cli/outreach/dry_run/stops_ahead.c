@@ -144,12 +144,11 @@ static void limits_add(struct tl_json *rows, struct tl_records *records, int64_t
 
 struct tl_json *tl_stops_ahead(struct tl_records *records, int32_t today)
 {
-    struct tl_json *copy =
-        tl_db_has(records->db, "setting_copy") ? tl_settings_copy(records, TL_COPY_SENDING) : NULL;
+    struct tl_json *copy = tl_settings_copy(records, TL_COPY_SENDING);
     struct tl_json *rows = tl_json_array();
     struct tl_send_rules rules;
 
-    if (tl_json_has_str(copy, "mode", "live") && tl_message_tables_exist(records) &&
+    if (tl_json_has_str(copy, "mode", "live") &&
         tl_send_rules_take(&rules, tl_json_get(copy, "rules"))) {
         for (uint32_t i = 0; i < TL_SOURCES; i++)
             if (i == TL_SOURCE_IMPORT || !tl_books_are_connected(records, true))

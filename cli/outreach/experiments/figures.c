@@ -135,16 +135,14 @@ void tl_arms_count_contacts(struct tl_records *records, struct tl_casebook *book
         CONTACTED "(kind = 'demand letter' OR (kind = 'notice' AND about = 'demand'))", during);
     struct figure_counter opt_outs;
 
-    if (tl_message_tables_exist(records))
-        reminded = customers_of(
-            records, row->id, records->db,
-            "SELECT DISTINCT case_id FROM message WHERE day >= ? AND day <= ? AND step IN"
-            " ('reminder', 'predue_reminder') AND" TL_COUNTS,
-            (const struct tl_cell[]){since[0], tl_cell_int(ends_on)});
-    if (tl_db_has(records->db, "complaint"))
-        complaints = customers_of(
-            records, row->id, records->db,
-            "SELECT case_id FROM complaint WHERE received_day >= ? AND received_day <= ?", since);
+    reminded =
+        customers_of(records, row->id, records->db,
+                     "SELECT DISTINCT case_id FROM message WHERE day >= ? AND day <= ? AND step IN"
+                     " ('reminder', 'predue_reminder') AND" TL_COUNTS,
+                     (const struct tl_cell[]){since[0], tl_cell_int(ends_on)});
+    complaints = customers_of(
+        records, row->id, records->db,
+        "SELECT case_id FROM complaint WHERE received_day >= ? AND received_day <= ?", since);
     opt_outs = customers_of(
         records, row->id, book->db,
         "SELECT case_id FROM leaf WHERE leaf >= ? AND date <= ? AND void = 0"

@@ -290,11 +290,9 @@ enum tl_status tl_experiment_launch(struct tl_workspace *ws, struct tl_experimen
 /* The customers are on disk before the ledger can have their hash. */
 static enum tl_status plan_store(struct plan *plan, struct tl_records *records, struct tl_why *why)
 {
-    enum tl_status status = tl_experiment_tables_need(records, why);
+    enum tl_status status = TL_OK;
     bool added;
 
-    if (status != TL_OK)
-        return status;
     tl_db_begin(records->db);
     added = tl_experiment_add(records, &plan->row);
     if (added)

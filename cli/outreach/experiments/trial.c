@@ -346,7 +346,7 @@ enum tl_status tl_trial_publish(struct tl_workspace *ws, struct tl_experiment_ro
                             row->schedule);
     tl_json_free(change);
     tl_json_free(values);
-    return status == TL_OK ? tl_schedule_table_need(&ws->records, why) : status;
+    return status;
 }
 
 /* ---- any kind ---- */

@@ -68,8 +68,7 @@ struct tl_delay tl_allowance_delay(enum tl_email_room room)
 
 bool tl_allowance_is_awaited(struct tl_records *records, enum tl_email_room room)
 {
-    return tl_message_tables_exist(records) && tl_message_tables_need(records, NULL) == TL_OK &&
-           tl_db_number(records->db, "SELECT 1 FROM message_wait WHERE code = ? LIMIT 1",
+    return tl_db_number(records->db, "SELECT 1 FROM message_wait WHERE code = ? LIMIT 1",
                         TL_VALUES(tl_reasons[tl_allowance_delay(room).code.is].code), 0) != 0;
 }
 

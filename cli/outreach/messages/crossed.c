@@ -6,9 +6,6 @@
 #include "records/labels.h"
 #include "workspace/inside.h"
 
-static const char *const steps[] = {"CREATE TABLE message_crossed (message TEXT PRIMARY KEY);"};
-static const struct tl_records_part part = {"crossed", steps, TL_COUNT(steps)};
-
 struct owner {
     char id[TL_MEMBER_ID_MAX + 1u]; /* "": not known */
 };
@@ -118,14 +115,12 @@ enum tl_status tl_crossed_find(struct tl_workspace *ws, struct tl_records *recor
                                struct tl_why *why)
 {
     struct search s = {.records = records};
-    enum tl_status status;
+    enum tl_status status = TL_OK;
 
     if (tl_sender_number(records, TL_CROSSED_ON) != 0)
         return TL_OK;
     s.found = tl_json_array();
-    status = tl_records_need(records, &part, why);
-    if (status == TL_OK &&
-        tl_db_number(records->db, "SELECT 1 FROM message LIMIT 1", NULL, 0, 0) != 0)
+    if (tl_db_any(records->db, "message"))
         status = look(&s, ws, why);
     if (status == TL_OK)
         status = keep(&s, why);

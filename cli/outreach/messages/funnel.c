@@ -5,7 +5,6 @@
 
 #include "base/today.h"
 #include "journal.h"
-#include "records/debtors.h"
 #include "result/emit.h"
 #include "work/ways.h"
 
@@ -75,11 +74,9 @@ enum tl_status tl_funnel(struct tl_workspace *ws, const struct tl_funnel_request
     if (status != TL_OK)
         return status;
     rows = tl_json_array();
-    if (tl_debtor_tables_exist(records))
-        TL_EACH_ROW (row, records->db,
-                     "SELECT way, step, " FIGURES " GROUP BY way, step ORDER BY 3 DESC, 1, 2",
-                     cells, 4)
-            take_row(rows, row);
+    TL_EACH_ROW (row, records->db,
+                 "SELECT way, step, " FIGURES " GROUP BY way, step ORDER BY 3 DESC, 1, 2", cells, 4)
+        take_row(rows, row);
     if (tl_json_count(rows) > 0)
         TL_FEW_ROWS (row, records->db, "SELECT -1 AS way, '' AS step, " FIGURES, cells, 4)
             take_row(rows, row);

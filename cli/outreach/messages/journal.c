@@ -22,10 +22,6 @@ enum tl_status tl_messages_open(struct tl_workspace *ws, struct tl_given *given,
     if (status == TL_OK && (*records)->apart)
         return tl_why_field(why, TL_ERR_DENIED, "records",
                             "messages need the member's records, which this user cannot reach");
-    if (status == TL_OK)
-        status = tl_message_tables_need(*records, why);
-    if (status == TL_OK)
-        status = tl_drafts_need(*records, why);
     *given = (struct tl_given){.taker = 0};
     return status == TL_OK ? tl_given_open(given, *records, why) : status;
 }

@@ -212,15 +212,14 @@ static bool is_state(const char *word)
 
 #define FILTERED "day >= ? AND (? = '' OR state = ?)"
 
-static void log_query(char *sql, size_t cap, const struct tl_message_filter *filter,
-                      struct tl_records *records)
+static void log_query(char *sql, size_t cap, const struct tl_message_filter *filter)
 {
     const bool crossed = filter->state != NULL && strcmp(filter->state, TL_CROSSED) == 0;
     const bool unclear = filter->state != NULL && strcmp(filter->state, TL_UNCLEAR) == 0;
 
     /* An unclear message is never on the ledger, and an index has those that are not. */
     (void)snprintf(sql, cap, TL_JOURNAL_SELECT FILTERED " AND %s%s ORDER BY %s",
-                   filter->case_name.name != NULL ? tl_messages_ever_naming(records) : "1 = 1",
+                   filter->case_name.name != NULL ? TL_MESSAGES_EVER_NAMING : "1 = 1",
                    unclear   ? " AND state <> recorded AND state = '" TL_UNCLEAR "'"
                    : crossed ? " AND " TL_IS_CROSSED
                              : "",
@@ -260,7 +259,7 @@ enum tl_status tl_message_log(struct tl_workspace *ws, const struct tl_message_f
         cells[count++] = tl_cell_int(filter->newest);
         cells[count++] = tl_cell_int((int64_t)(filter->skip & INT32_MAX));
     }
-    log_query(sql, sizeof sql, filter, l.records);
+    log_query(sql, sizeof sql, filter);
     TL_EACH_ROW (found, l.records->db, sql, cells, count)
         if (!emit_message(&l, found))
             break;
@@ -549,7 +548,7 @@ enum tl_status tl_send_waiting(struct tl_workspace *ws, struct tl_sink *sink, st
         if (!emit(&l, row))
             break;
     }
-    if (l.status == TL_OK && tl_db_has(l.records->db, "draft"))
+    if (l.status == TL_OK)
         TL_EACH_ROW (
             found, l.records->db,
             "SELECT d.case_id, d.waits FROM draft d WHERE d.kind IN (1, 2) AND d.waits <> ''"

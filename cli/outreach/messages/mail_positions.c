@@ -10,18 +10,11 @@
 #define CONNECTED    "mailbox_connected"
 #define NUMBER_BYTES 8u
 
-/* `place` is an alias, and `numbers` has NUMBER_BYTES for each, the highest first. */
-static const char *const steps[] = {
-    "CREATE TABLE mail_position (place TEXT PRIMARY KEY, numbers BLOB NOT NULL);"};
-static const struct tl_records_part part = {"mailbox", steps, TL_COUNT(steps)};
-
 static enum tl_status open_records(struct tl_workspace *ws, struct tl_records **out,
                                    struct tl_why *why)
 {
     struct tl_given given;
-    const enum tl_status status = tl_messages_open(ws, &given, out, why);
-
-    return status == TL_OK ? tl_records_need(*out, &part, why) : status;
+    return tl_messages_open(ws, &given, out, why);
 }
 
 enum tl_status tl_mail_start_read(struct tl_workspace *ws, struct tl_mail_start *out,

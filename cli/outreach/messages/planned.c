@@ -121,7 +121,7 @@ static enum tl_status make_statement(struct tl_own_row *own, const struct tl_pas
     enum tl_status status = open_way(&o, p, TL_WAY_EMAIL, 0, why);
 
     o.request.again = true;
-    o.has_stops = false;
+    o.obeys_stops = false;
     if (status == TL_OK)
         tl_jobs_debts(&open, &o, &about->case_id);
     for (size_t i = 0; i < open.count; i++)

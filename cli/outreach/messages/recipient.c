@@ -4,6 +4,7 @@
 #include "base/today.h"
 #include "debtor/links.h"
 #include "records/asks.h"
+#include "workspace/inside.h"
 
 #include "pass.h"
 #include "renewal.h"
@@ -88,7 +89,7 @@ static enum tl_status end_links(struct tl_workspace *ws, const struct tl_journal
                                 struct tl_why *why)
 {
     struct tl_records *records;
-    const enum tl_status status = tl_debtor_records(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;

@@ -92,9 +92,7 @@ struct tl_json *tl_reply_draft(struct tl_records *records, const struct tl_store
         tl_json_has_str(reply->ask.notes, "topic", "card payment"))
         return NULL;
     view = view_of(reply);
-    texts = tl_changes_need(records, &ignored) == TL_OK
-                ? tl_settings_copy(records, TL_COPY_TEMPLATES)
-                : NULL;
+    texts = tl_settings_copy(records, TL_COPY_TEMPLATES);
     /* The routine reports a fault in the member's templates. */
     if ((texts == NULL || tl_wording_files_take(&own, texts, &ignored) != TL_OK ||
          tl_reply_text(&own, TL_REPLY_DRAFT, language, view, &text, &ignored) != TL_OK) &&

@@ -9,7 +9,6 @@
 #include "customer/copies.h"
 #include "facts/follow.h"
 #include "post/waiting.h"
-#include "records/debtors.h"
 #include "records/reposts.h"
 #include "result/emit.h"
 #include "work/step_holds.h"
@@ -137,8 +136,6 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
         (void)tl_waiting_entries_resend(p->ws, &(struct tl_why){0});
     if (status == TL_OK)
         status = tl_messages_open(p->ws, &p->given, &p->records, why);
-    if (status == TL_OK && p->rules->links && p->request->mode == TL_SEND_LIVE)
-        status = tl_debtor_tables_need(p->records, why);
     if (status == TL_OK && !p->request->dry_run)
         status = recover(p, why);
     if (status == TL_OK)

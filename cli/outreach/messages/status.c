@@ -213,15 +213,12 @@ static void add_crossed(struct status_notice *t)
 /* A message that no step asks for has no row in `message_wait`. */
 static void add_own_messages(struct status_notice *t)
 {
-    const int64_t count =
-        !tl_db_has(t->records->db, "draft")
-            ? 0
-            : tl_db_number(t->records->db,
-                           "SELECT count(*) FROM draft d WHERE d.kind = ? AND "
-                           "d.code IN (?, ?) AND" TL_DRAFT_PENDING,
-                           TL_VALUES(TL_DRAFT_OWN, tl_reasons[TL_DELAY_WORDS_OLD].code,
-                                     tl_reasons[TL_DELAY_UNAPPROVED].code),
-                           0);
+    const int64_t count = tl_db_number(t->records->db,
+                                       "SELECT count(*) FROM draft d WHERE d.kind = ? AND "
+                                       "d.code IN (?, ?) AND" TL_DRAFT_PENDING,
+                                       TL_VALUES(TL_DRAFT_OWN, tl_reasons[TL_DELAY_WORDS_OLD].code,
+                                                 tl_reasons[TL_DELAY_UNAPPROVED].code),
+                                       0);
 
     if (count > 0)
         add(t, "outbox", count, "%" PRId64 " %s in the outbox until a person looks again.", count,
@@ -323,8 +320,6 @@ enum tl_status tl_send_status(struct tl_workspace *ws, struct tl_sink *sink, str
     struct tl_given given;
     enum tl_status status = tl_messages_open(ws, &given, &t.records, why);
 
-    if (status == TL_OK && tl_db_has(t.records->db, "draft"))
-        status = tl_drafts_need(t.records, why);
     if (status != TL_OK)
         return status;
     t.rows = tl_json_array();

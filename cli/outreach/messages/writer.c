@@ -342,7 +342,7 @@ void tl_debts_of_address(struct tl_records *records, const char *address,
     struct tl_search_terms terms;
     char term[TL_TERM_TEXT];
 
-    if (address == NULL || !tl_db_has(records->db, "search_term"))
+    if (address == NULL)
         return;
     tl_terms_of_query(&terms, address);
     if (terms.count == 1 && terms.term[0].kind == TL_TERM_EMAIL) {

@@ -261,7 +261,7 @@ void tl_request_lift_stops(struct tl_request_run *r)
     const struct tl_vault_query query = {q->case_id, tl_bytes_str("debtor-request")};
     struct tl_work_person person;
 
-    if (r->a.status != TL_OK || !(email || calls || sms) || !tl_message_tables_exist(r->a.records))
+    if (r->a.status != TL_OK || !(email || calls || sms))
         return;
     r->a.status = tl_work_debtor_read(&person, r->a.ws->client, &query, q->debtor, r->a.why);
     if (email)

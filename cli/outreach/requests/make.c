@@ -8,6 +8,7 @@
 #include "client/findings.h"
 #include "messages/journal.h"
 #include "records/links.h"
+#include "workspace/inside.h"
 
 #include "tl/agency.h"
 #include "tl/asks.h"
@@ -134,8 +135,7 @@ static enum tl_status find_from_message(struct tl_workspace *ws, struct tl_debto
 
     if (status != TL_OK)
         return status;
-    if (!tl_message_tables_exist(records) ||
-        !tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", who->message, &message))
+    if (!tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", who->message, &message))
         return tl_db_status(records->db, why);
     for (uint32_t i = 1; i < who->debts; i++) {
         if (memcmp(who->debt[i].b, message.case_id.b, TL_ID_BYTES) != 0)
@@ -276,7 +276,7 @@ static enum tl_status carry_out(struct tl_request_run *r, struct tl_workspace *w
         r->out->until_on = TL_DATE_NONE;
     }
     *why = (struct tl_why){0};
-    status = tl_request_tables(ws, &records, why);
+    status = tl_workspace_records(ws, &records, why);
     return status == TL_OK ? tl_request_store_outcome(records, r, why) : status;
 }
 
@@ -289,7 +289,7 @@ static enum tl_status run(struct tl_workspace *ws, const struct tl_debtor_reques
     int64_t time_s = request->time_s > 0 && request->time_s < now_s ? request->time_s : now_s;
     struct tl_request_outcome waiting;
     struct tl_records *records;
-    enum tl_status status = tl_request_tables(ws, &records, why);
+    enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;
@@ -352,8 +352,7 @@ enum tl_status tl_requests_catch_up(struct tl_workspace *ws, struct tl_why *why)
 
         if (status != TL_OK)
             return status;
-        if (tl_db_has(records->db, "request"))
-            tree = tl_request_waiting(records, &request);
+        tree = tl_request_waiting(records, &request);
         if (tree == NULL)
             return tl_db_status(records->db, why);
         status = run(ws, &request, &outcome, &stored, why);

@@ -69,8 +69,6 @@ void tl_request_attach(struct tl_request_run *r);
 /* ---- store.c ---- */
 
 void tl_request_add_leaf(struct tl_request_outcome *out, uint64_t leaf);
-TL_MUST_USE enum tl_status tl_request_tables(struct tl_workspace *ws, struct tl_records **records,
-                                             struct tl_why *why);
 /* Stores a new request, or finds a known one.  Sets *time_s and *out in both cases. */
 TL_MUST_USE enum tl_status tl_request_store(struct tl_records *records,
                                             const struct tl_request_run *r, int64_t *time_s,

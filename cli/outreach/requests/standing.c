@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "book/policies.h"
+#include "workspace/inside.h"
 
 #include "tl/menu.h"
 #include "tl/portal_key.h"
@@ -141,7 +142,7 @@ enum tl_status tl_request_standing(struct tl_workspace *ws, const struct tl_debt
     const struct tl_debtor_request request = {.case_id = *case_id, .debtor = who->debtor};
     struct tl_request_run r = {.request = &request};
     struct tl_records *records;
-    const enum tl_status status = tl_request_tables(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;

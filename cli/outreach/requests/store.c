@@ -12,26 +12,6 @@
 
 #define CLAIM_S 120 /* after a crash, another program takes over */
 
-/* `content` is a keyed hash; `result` is an enum tl_request_result; `leaves` has 8 bytes for each.
- */
-static const char *const steps[] = {
-    "CREATE TABLE request (name TEXT PRIMARY KEY, case_id TEXT NOT NULL, kind INTEGER NOT NULL,"
-    " time_s INTEGER NOT NULL, content TEXT NOT NULL, sealed BLOB, result INTEGER NOT NULL,"
-    " answer_by INTEGER NOT NULL, until_on INTEGER NOT NULL, must_stop INTEGER NOT NULL,"
-    " files INTEGER NOT NULL, documents INTEGER NOT NULL, leaves BLOB,"
-    " claimed_until_s INTEGER NOT NULL);"
-    "CREATE INDEX request_case ON request (case_id, time_s);"
-    "CREATE INDEX request_waiting ON request (time_s) WHERE result = 0;"};
-static const struct tl_records_part part = {"requests", steps, TL_COUNT(steps)};
-
-enum tl_status tl_request_tables(struct tl_workspace *ws, struct tl_records **records,
-                                 struct tl_why *why)
-{
-    const enum tl_status status = tl_workspace_records(ws, records, why);
-
-    return status == TL_OK ? tl_records_need(*records, &part, why) : status;
-}
-
 /* ---- a request as a tree ---- */
 
 #define TEXT(field)                                                                                \

@@ -225,7 +225,7 @@ static enum tl_status prepare(struct assignment *a, struct tl_workspace *ws, str
     status = schedule_find(a, why);
     if (status == TL_OK)
         status = a->request->group != NULL ? group_find(a, why) : customers_find(a, why);
-    return status == TL_OK ? tl_schedule_table_need(a->w.records, why) : status;
+    return status;
 }
 
 /* It leaves the transaction open. */

@@ -123,8 +123,7 @@ static enum tl_status item_write(struct tl_workspace *ws, FILE *to, struct tl_wh
     struct tl_records *records;
     enum tl_status status = tl_settings_records(ws, &records, why);
 
-    if (status != TL_OK || (tl_db_has(records->db, TL_ITEMS_TABLE) &&
-                            tl_item_get_file(records, TL_BACKUP_HANDOUT_ITEM, to)))
+    if (status != TL_OK || (tl_item_get_file(records, TL_BACKUP_HANDOUT_ITEM, to)))
         return status;
     status = tl_db_status(records->db, why);
     return status == TL_OK ? tl_why_set(why, TL_ERR_NOT_FOUND, "no backup is ready for download")

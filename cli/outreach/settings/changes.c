@@ -11,22 +11,6 @@
 /* The numbers are stored. */
 enum state { WAITING, DONE, FAILED };
 
-static const char *const steps[] = {
-    "CREATE TABLE setting_change (reference TEXT PRIMARY KEY, number INTEGER NOT NULL,"
-    " setting INTEGER NOT NULL, subject TEXT NOT NULL, what TEXT NOT NULL, staff INTEGER NOT NULL,"
-    " name TEXT NOT NULL, at_s INTEGER NOT NULL, state INTEGER NOT NULL, outcome TEXT NOT NULL,"
-    " sealed BLOB);"
-    "CREATE INDEX setting_change_order ON setting_change (number);"
-    "CREATE TABLE setting_copy (name TEXT PRIMARY KEY, body TEXT NOT NULL);",
-    "ALTER TABLE setting_change ADD COLUMN signer BLOB;"
-    "ALTER TABLE setting_change ADD COLUMN signature BLOB;"};
-static const struct tl_records_part part = {"settings", steps, TL_COUNT(steps)};
-
-enum tl_status tl_changes_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
 /* A change that an earlier release left waiting has no subject. */
 const struct tl_setting_form *tl_change_form(const struct tl_setting_change *change)
 {

@@ -25,8 +25,6 @@ struct tl_setting_change {
 struct tl_setting_form;
 const struct tl_setting_form *tl_change_form(const struct tl_setting_change *change);
 
-/* Call it before the others. */
-TL_MUST_USE enum tl_status tl_changes_need(struct tl_records *records, struct tl_why *why);
 /* Signs it with the workspace's key.  It does nothing if the reference is known. */
 TL_MUST_USE enum tl_status tl_change_add(struct tl_workspace *ws,
                                          const struct tl_setting_change *change,

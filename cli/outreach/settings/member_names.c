@@ -10,10 +10,6 @@
 
 #include <strings.h>
 
-static const char *const steps[] = {
-    "CREATE TABLE member_name (member TEXT PRIMARY KEY, name TEXT NOT NULL);"};
-static const struct tl_records_part part = {"member_name", steps, TL_COUNT(steps)};
-
 static const struct tl_column columns[] = {TL_COLUMN("member", "member", MEMBER, .rank = 1),
                                            TL_COLUMN("name", "name", TEXT, .rank = 1),
                                            TL_COLUMN_END};
@@ -39,9 +35,8 @@ struct tl_json *tl_member_names(struct tl_workspace *ws)
     letterhead = tl_wording_read(records);
     tl_json_set(names, ws->key.member, tl_json_keep(tl_json_get(letterhead, "name")));
     tl_json_free(letterhead);
-    if (tl_db_has(records->db, "member_name"))
-        TL_EACH_ROW (row, records->db, "SELECT member, name FROM member_name", NULL, 0)
-            set_by_id(names, tl_row_bytes(row, "member"), tl_json_text(tl_row_bytes(row, "name")));
+    TL_EACH_ROW (row, records->db, "SELECT member, name FROM member_name", NULL, 0)
+        set_by_id(names, tl_row_bytes(row, "member"), tl_json_text(tl_row_bytes(row, "name")));
     return names;
 }
 
@@ -178,8 +173,6 @@ static enum tl_status keep(struct tl_workspace *ws, const struct tl_member_name_
     struct tl_records *records;
     enum tl_status status = tl_workspace_records(ws, &records, why);
 
-    if (status == TL_OK)
-        status = tl_records_need(records, &part, why);
     if (status != TL_OK)
         return status;
     tl_workspace_warn_apart(ws, "your colleagues will not see this name");

@@ -24,8 +24,7 @@ static struct tl_vault_data_key key_of(const struct tl_keyfile *portal)
 
 struct tl_json *tl_portal_copy_open(struct tl_records *records, const struct tl_keyfile *portal)
 {
-    struct tl_json *copy =
-        tl_db_has(records->db, "setting_copy") ? tl_settings_copy(records, COPY) : NULL;
+    struct tl_json *copy = tl_settings_copy(records, COPY);
     const char *hex = tl_json_get_str(copy, "sealed");
     const size_t len = strlen(hex) / 2u;
     uint8_t *memory = tl_mem_new(len + 1u, 2);

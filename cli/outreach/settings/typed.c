@@ -120,7 +120,7 @@ enum tl_status tl_settings_records(struct tl_workspace *ws, struct tl_records **
     if (status == TL_OK && (*records)->apart)
         return tl_why_set(why, TL_ERR_DENIED,
                           "the member's records are out of reach, and the settings with them");
-    return status == TL_OK ? tl_changes_need(*records, why) : status;
+    return status;
 }
 
 enum tl_status tl_settings_result(const struct tl_records *records, struct tl_json *tree,

@@ -41,9 +41,6 @@ enum tl_status tl_states_keep(const struct tl_states *states, const struct tl_st
                          "the member's records are out of reach, and the sender would not know")
             : tl_state_item_put(states->records, item, why);
 
-    if (status != TL_OK || !tl_message_tables_exist(states->records))
-        return status;
-    status = tl_message_tables_need(states->records, why);
     if (status != TL_OK)
         return status;
     tl_db_begin(db);

@@ -276,8 +276,7 @@ static void set_approval(struct tl_json *place, const struct tl_json *last)
 /* The sending settings may have what is missing, but only the routine can read them. */
 static void blame_routine(struct tl_state_lack *lacks, struct tl_records *records, const char *area)
 {
-    struct tl_json *copy =
-        tl_db_has(records->db, "setting_copy") ? tl_settings_copy(records, TL_COPY_SENDING) : NULL;
+    struct tl_json *copy = tl_settings_copy(records, TL_COPY_SENDING);
     char name[TL_AREA_NAME_TEXT];
 
     if (copy == NULL && lacks->blank != NULL && lacks->blank->of_sender)

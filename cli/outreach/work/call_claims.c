@@ -6,22 +6,6 @@
 
 #define ALIASES_MAX (1u + TL_TIES_MAX + TL_EVIDENCE_MARKS)
 
-/* call_claim: `until_s` is 0 once it is released; until `skip_s` its collector is served others.
- * call_passed: calls that a long search found not to be possible, so that the next one gets on. */
-static const char *const steps[] = {
-    "CREATE TABLE call_claim (person TEXT NOT NULL, collector TEXT NOT NULL, case_id TEXT NOT NULL,"
-    " ref TEXT NOT NULL, until_s INTEGER NOT NULL, skip_s INTEGER NOT NULL,"
-    " PRIMARY KEY (person, collector));"
-    "CREATE INDEX call_claim_of ON call_claim (collector, until_s);"
-    "CREATE TABLE call_passed (case_id TEXT PRIMARY KEY, cause INTEGER NOT NULL,"
-    " until_s INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"calls", steps, TL_COUNT(steps)};
-
-enum tl_status tl_call_claims_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
 static struct tl_alias alias_of(const struct tl_outgoing *o, const struct tl_hash *hash)
 {
     char hex[2u * TL_HASH_BYTES + 1u];

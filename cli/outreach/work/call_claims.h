@@ -8,8 +8,6 @@
 
 #include "outgoing.h"
 
-TL_MUST_USE enum tl_status tl_call_claims_need(struct tl_records *records, struct tl_why *why);
-
 struct tl_call_claim {
     const char *collector; /* "": an export asks */
     const char *ref;

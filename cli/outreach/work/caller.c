@@ -14,7 +14,7 @@
 
 static bool is_on_staff(struct tl_records *records, int64_t staff)
 {
-    return staff != 0 && tl_db_has(records->db, "staff") &&
+    return staff != 0 &&
            tl_db_number(records->db, "SELECT 1 FROM staff WHERE id = ? AND removed_s = 0",
                         TL_VALUES(staff), 0) != 0;
 }
@@ -25,11 +25,11 @@ enum tl_status tl_caller_find(struct tl_workspace *ws, const char *login, int64_
     struct tl_db *db = ws->records.db;
 
     *staff = 0;
-    if (tl_db_has(db, "staff") && login == NULL)
+    if (login == NULL)
         *staff =
             tl_db_number(db, "SELECT id FROM staff WHERE removed_s = 0 AND public_key = ?",
                          TL_VALUES(tl_cell_blob(tl_bytes(ws->key.pub.b, sizeof ws->key.pub.b))), 0);
-    else if (tl_db_has(db, "staff") && tl_utf8_ok(tl_bytes_str(login)))
+    else if (tl_utf8_ok(tl_bytes_str(login)))
         *staff = tl_db_number(
             db,
             "SELECT id FROM staff WHERE removed_s = 0 AND (lower(login) = lower(?) OR seat = ?)",
@@ -51,7 +51,7 @@ struct tl_json *tl_caller_cases(struct tl_records *records, int64_t staff)
 {
     struct tl_json *cases = tl_json_object();
 
-    if (staff != 0 && tl_db_has(records->db, "customer_debt"))
+    if (staff != 0)
         TL_EACH_ROW (row, records->db,
                      "SELECT d.case_id FROM customer_record r CROSS JOIN customer_debt d WHERE"
                      " r.staff = ? AND r.staff <> 0 AND d.customer = r.id ORDER BY d.case_id",

@@ -59,9 +59,7 @@ static int32_t sent_on(const struct notice_judgment *j, const struct tl_hash *st
 {
     const struct tl_due key = {.case_id = j->c->id, .step = *step};
 
-    return tl_db_has(j->d->db, "given_claim")
-               ? tl_given_sent_on(&(struct tl_given){.db = j->d->db}, &key)
-               : TL_DATE_NONE;
+    return tl_given_sent_on(&(struct tl_given){.db = j->d->db}, &key);
 }
 
 /* Without the ledger's wait, a later notice would collect arrears, such as those of a pause. */
@@ -188,7 +186,7 @@ static void each_debt(struct tl_debit_session *d, const struct tl_id *only, char
     struct tl_json *ids = tl_json_array();
     const struct tl_cell cell = only != NULL ? tl_cell_text(TL_ID_TEXT(only)) : tl_cell_text(NULL);
 
-    if (tl_debiting_ok(d) && tl_db_has(d->db, "card_mandate"))
+    if (tl_debiting_ok(d))
         TL_EACH_ROW (
             row, d->db,
             only != NULL
@@ -266,7 +264,7 @@ void tl_late_charges_tell(struct tl_workspace *ws, const struct tl_id *only)
     struct tl_debit_session d;
 
     tl_debiting_open(&d, ws, &why);
-    if (d.status != TL_OK || !tl_db_has(d.db, "card_mandate"))
+    if (d.status != TL_OK || !tl_db_any(d.db, "card_mandate"))
         return;
     tl_debiting_book(&d);
     each_debt(&d, only, add_late, &late);

@@ -242,8 +242,7 @@ static void find_authorization(const struct confirmation_search *f)
         return;
     if (!given.by_card)
         add(f, &s, 0);
-    else if (tl_db_has(f->d.db, "card_mandate") &&
-             tl_db_number(f->d.db,
+    else if (tl_db_number(f->d.db,
                           "SELECT count(*) FROM card_mandate WHERE case_id = ? AND state = 1",
                           &f->id, 1, 0) > 0)
         add(f, &s, tl_cardholder_of(f->d.db, &f->c->id));

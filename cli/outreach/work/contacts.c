@@ -22,7 +22,8 @@ static bool is_open(struct tl_outgoing *o, const char *email)
     const struct tl_alias alias = tl_address_alias(o->records, email);
 
     return email[0] != '\0' && !tl_filler_email(tl_email_first(email)) &&
-           (!o->has_stops || tl_address_stopped(o->records, &alias, TL_WAY_EMAIL) == TL_STOP_NONE);
+           (!o->obeys_stops ||
+            tl_address_stopped(o->records, &alias, TL_WAY_EMAIL) == TL_STOP_NONE);
 }
 
 /* The customer's other contacts get nothing about a debt that was billed to somebody else. */

@@ -60,7 +60,7 @@ static void find_sharers(struct sharers *s, const char *email)
     char term[TL_TERM_TEXT];
 
     tl_terms_of_query(&terms, email);
-    if (terms.count > 0 && tl_db_has(records->db, "search_term")) {
+    if (terms.count > 0) {
         tl_term_hash(term, records, &terms.term[0]);
         TL_EACH_ROW (row, records->db,
                      "SELECT case_id FROM search_term WHERE term = ? ORDER BY case_id LIMIT 1000",

@@ -13,11 +13,7 @@ static int64_t last_tick(struct tl_db *db)
 
 enum tl_status tl_given_open(struct tl_given *given, struct tl_records *records, struct tl_why *why)
 {
-    enum tl_status status = tl_exported_need(records, why);
-
     given->db = records->db;
-    if (status != TL_OK)
-        return status;
     given->since = last_tick(given->db);
     return tl_db_status(given->db, why);
 }

@@ -56,8 +56,8 @@ bool tl_former_person_read(struct tl_work_person *out, struct tl_records *record
     struct tl_json *versions;
     bool found;
 
-    if (!tl_kept_exist(records) || (tl_kept_review_of(records, &due->case_id, &review) &&
-                                    review.erasure != TL_KEPT_NOT_ORDERED))
+    if ((tl_kept_review_of(records, &due->case_id, &review) &&
+         review.erasure != TL_KEPT_NOT_ORDERED))
         return false;
     versions = tl_kept_items(records, &due->case_id, TL_KEPT_PERSON);
     found = take_fields(out, tl_json_get(tl_json_at(versions, 0), "value"), due);
@@ -98,7 +98,7 @@ void tl_former_person_catch_up(struct tl_work_person *person, struct tl_records 
     struct tl_customer_draft d;
     struct tl_work_person now;
 
-    if (due->debtor != 0 || due->sums.owed_minor > 0 || !tl_customer_tables_exist(records))
+    if (due->debtor != 0 || due->sums.owed_minor > 0)
         return;
     copy = tl_customer_copy_of(records, &due->case_id);
     tl_draft_open(&d, records, &copy.customer);

@@ -126,7 +126,7 @@ struct tl_json *tl_jobs_parent_name(struct tl_records *records, const struct tl_
     struct tl_customer_record record;
     struct tl_json *name = NULL;
 
-    if (!tl_hash_eq(&person->called, &person->family) && tl_customer_tables_exist(records)) {
+    if (!tl_hash_eq(&person->called, &person->family)) {
         const char *parent;
         struct tl_hash called;
 

@@ -27,8 +27,6 @@ enum tl_status tl_outgoing_open(struct tl_outgoing *o, struct tl_workspace *ws, 
     }
     if (status == TL_OK)
         status = tl_given_open(&o->given, o->records, why);
-    if (status == TL_OK && tl_way_is_spoken(o->request.way))
-        status = tl_call_claims_need(o->records, why);
     if (status == TL_OK)
         status = tl_restores_last(o->records, &o->restored_s, why);
     if (status == TL_OK)
@@ -46,7 +44,7 @@ enum tl_status tl_outgoing_open(struct tl_outgoing *o, struct tl_workspace *ws, 
     }
     tl_outlook_free(o->due.outlook);
     o->due.outlook = tl_outlook_with_facts(o->ws);
-    o->has_stops = tl_message_tables_exist(o->records);
+    o->obeys_stops = true;
     o->unlinked = !tl_links_any(o->records);
     o->limit = o->request.filter.limited ? o->request.filter.limit : UINT64_MAX;
     o->day = o->book->closed_on + 1;

@@ -97,7 +97,7 @@ struct tl_outgoing {
     bool at_once;       /* the claim is confirmed as it is made */
     bool automatic;     /* for tl/messages.h */
     int64_t now_s;      /* permission is for this Unix time; 0: for any hour of the day */
-    bool has_stops;     /* the records have a stop list */
+    bool obeys_stops;   /* false for a part of another message */
     bool unlinked;      /* no customer is linked to another */
     bool read;          /* the steps have their people */
     bool packs;         /* see packing.c below */

@@ -5,8 +5,6 @@
 
 uint8_t tl_cardholder_of(struct tl_db *records, const struct tl_id *case_id)
 {
-    if (!tl_db_has(records, "card_mandate"))
-        return 0;
     return (uint8_t)tl_db_number(
         records,
         "SELECT debtor FROM card_mandate WHERE case_id = ? AND state = 1 ORDER BY made_s DESC",

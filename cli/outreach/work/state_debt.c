@@ -94,7 +94,7 @@ void tl_state_debt_employee(struct tl_json *debt, const struct tl_outgoing *o,
     struct tl_receipt receipt;
     struct tl_blob blob;
 
-    if (tl_db_has(o->records->db, "staff_seat") &&
+    if (tl_db_any(o->records->db, "staff_seat") &&
         tl_ask_receipt(o->client, &(struct tl_leaf_query){due->leaf}, &blob, &(struct tl_why){0}) ==
             TL_OK &&
         tl_record_decode(&tl_receipt_record, &receipt, blob.bytes) == TL_OK &&

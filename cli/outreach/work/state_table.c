@@ -102,8 +102,7 @@ static struct tl_json *licenses_of(struct tl_records *records, struct tl_caseboo
 
 static struct tl_json *sender_of(struct tl_records *records)
 {
-    struct tl_json *copy =
-        tl_db_has(records->db, "setting_copy") ? tl_settings_copy(records, TL_COPY_SENDING) : NULL;
+    struct tl_json *copy = tl_settings_copy(records, TL_COPY_SENDING);
     struct tl_json *sent = tl_wording_as_sent(records);
     struct tl_json *sender = tl_json_object();
 

@@ -64,7 +64,7 @@ static bool is_unstopped(struct tl_outgoing *o, size_t step)
     struct tl_alias alias[3];
     enum tl_stop stop;
 
-    if (!o->has_stops)
+    if (!o->obeys_stops)
         return true;
     alias[0] = tl_address_alias(o->records, tl_outgoing_to(o, step)->person.email);
     alias[1] = tl_address_alias(o->records, tl_outgoing_to(o, step)->person.phone);

@@ -206,8 +206,7 @@ static bool are_kept_apart(struct tl_records *records, const struct tl_id *a, co
     struct tl_indexed one;
     struct tl_indexed other;
 
-    return tl_people_tables_exist(records) &&
-           tl_people_find(records, (struct tl_debtor_id){*a, 0}, &one) &&
+    return tl_people_find(records, (struct tl_debtor_id){*a, 0}, &one) &&
            tl_people_find(records, (struct tl_debtor_id){*b, 0}, &other) &&
            strcmp(one.person.hex, other.person.hex) != 0;
 }
@@ -308,7 +307,7 @@ static void skip_protected(struct tl_outgoing *o)
  * first, so its preview counts them. */
 static void defer_unread(struct tl_outgoing *o)
 {
-    if (o->preview || !tl_people_tables_exist(o->records) ||
+    if (o->preview ||
         tl_db_number(o->records->db, "SELECT 1 FROM person_unread WHERE tries > 0 LIMIT 1", NULL, 0,
                      0) == 0)
         return;

@@ -34,7 +34,7 @@ enum tl_status tl_bank_session_connect(struct tl_bank_session *b, struct tl_work
         return tl_why_field(why, TL_ERR_DENIED, "records",
                             "this user cannot reach the member's records, and a second bank "
                             "register could post the same money again");
-    return tl_register_need(b->records, why);
+    return TL_OK;
 }
 
 /* A match is stored, and sent until it is final.  If a payment from the books or from staff is

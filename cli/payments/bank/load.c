@@ -93,7 +93,7 @@ static void drop_old_falls(struct tl_bank_debt *debt, int32_t from_on)
 /* Where the books state each payment, no other decrease is money that a credit could be. */
 static void drop_stated_falls(struct tl_bank_session *b)
 {
-    if (!tl_db_has(b->records->db, "books_mirror"))
+    if (!tl_db_any(b->records->db, "books_mirror"))
         return;
     for (size_t i = 0; i < b->all.debts.count; i++) {
         struct tl_bank_debt *debt = &b->all.debts.debt[i];
@@ -236,9 +236,8 @@ void tl_bank_session_load_debts(struct tl_bank_session *b)
 
     tl_bank_session_load_cases(b);
     take_parents(b);
-    if (tl_gate_holds_exist(b->records))
-        tl_stored_holds_of_cause(b->records, TL_CAUSE_CHANGE_WAITS,
-                                 &(struct tl_stored_hold_visitor){take_move, d});
+    tl_stored_holds_of_cause(b->records, TL_CAUSE_CHANGE_WAITS,
+                             &(struct tl_stored_hold_visitor){take_move, d});
     drop_stated_falls(b);
     TL_EACH_ROW (row, b->book->db,
                  "SELECT case_id, type, date, leaf FROM leaf WHERE " TL_BOOK_INTRODUCES
@@ -261,7 +260,7 @@ void tl_bank_session_load_debts(struct tl_bank_session *b)
     }
     tl_paid_before_since(b->records->db, b->from_on, &(struct tl_db_visitor){take_paid_before, d});
     d->first_list_on = d->last_list_on = d->complete_on = TL_DATE_NONE;
-    if (!tl_db_has(b->records->db, "list_source"))
+    if (!tl_db_any(b->records->db, "list_source"))
         return;
     d->shown_days = (int32_t)tl_db_number(
         b->records->db,

@@ -33,8 +33,7 @@ static bool take_payout(void *host, const struct tl_db_row *row)
 /* The processor takes what went back out of its next payouts, where it would look like a fee. */
 static bool may_be_netted(struct tl_db *db, int32_t arrives_on)
 {
-    return tl_db_has(db, "card_fact") &&
-           tl_db_number(db,
+    return tl_db_number(db,
                         "SELECT 1 FROM card_fact WHERE kind BETWEEN ? AND ? AND at_s BETWEEN ? AND"
                         " ? LIMIT 1",
                         TL_VALUES(TL_FACT_REFUNDED, TL_FACT_REINSTATED,

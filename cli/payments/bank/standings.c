@@ -180,7 +180,7 @@ static void keep_failures(const struct standing_follower *f)
 static void doubt_failed(const struct tl_bank_session *b)
 {
     struct tl_db *db = b->records->db;
-    const bool any = tl_db_number(db, "SELECT 1 FROM bank_failed LIMIT 1", NULL, 0, 0) != 0;
+    const bool any = tl_db_any(db, "bank_failed");
 
     for (size_t i = 0; i < b->all.count && any; i++) {
         struct tl_bank_item *item = b->all.item[i];

@@ -38,8 +38,7 @@ void tl_card_fault_tell(const struct tl_card_session *k, enum tl_card_fault faul
                   fault == TL_FAULT_EVENTS ? k->processor->kind->version : "");
     }
     /* An outage comes here every few seconds. */
-    if ((strcmp(job.text, before.text) == 0 && k->now_s < before.at_s + AGAIN_S) ||
-        tl_routine_need(records, &ignored) != TL_OK)
+    if ((strcmp(job.text, before.text) == 0 && k->now_s < before.at_s + AGAIN_S))
         return;
     tl_db_begin(k->db);
     tl_routine_job_write(records, faults[fault].job, &job);

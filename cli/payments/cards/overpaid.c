@@ -102,8 +102,7 @@ static int64_t left_on(struct tl_card_session *k, const char *name, const char *
     struct tl_checkout checkout;
     int64_t left = -1;
 
-    if (strncmp(name, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) != 0 ||
-        !tl_db_has(k->db, "card_share"))
+    if (strncmp(name, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) != 0)
         return left;
     (void)snprintf(id, TL_CARD_ID, "%.20s", name + strlen(TL_CARD_PREFIX));
     if (tl_checkout_load(k, id, &checkout)) {
@@ -151,8 +150,7 @@ static void complete(struct tl_card_session *k, struct tl_positions *positions, 
     if (others > 0)
         tl_json_set_int(row, "other_debts_minor", others);
     set_route(k, positions->book, row);
-    if (tl_db_has(k->db, "card_share") &&
-        tl_db_number(
+    if (tl_db_number(
             k->db,
             TL_CARDS_OF_DEBT("EXISTS (SELECT 1 FROM card_refund r WHERE r.checkout = c.id AND"
                              " r.done = 0)"),
@@ -201,7 +199,7 @@ static void open_to_read(struct tl_card_session *k, struct tl_workspace *ws, str
     *k = (struct tl_card_session){.ws = ws, .why = why};
     k->status = tl_workspace_records(ws, &records, why);
     k->db = records->db;
-    if (k->status == TL_OK && tl_db_has(k->db, "card_share"))
+    if (k->status == TL_OK && tl_db_any(k->db, "card_share"))
         tl_card_session_open(k, ws, NULL, why);
 }
 

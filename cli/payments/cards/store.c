@@ -6,61 +6,6 @@
 #include "base/today.h"
 #include "records/labels.h"
 
-/* In card_checkout, the columns from `state` to `closed_minor` repeat what facts and entries add up
- * to, for lists.  card_mandate, card_stop, card_basis: private.h.  card_failure repeats why a
- * payment failed, for autopay/failures.h; `back_minor` is 0 unless it was paid first.
- * card_page: open_pages.c. */
-static const char *const steps[] = {
-    "CREATE TABLE card_checkout (id TEXT PRIMARY KEY, message TEXT NOT NULL, debtor INTEGER NOT"
-    " NULL, automatic INTEGER NOT NULL, live INTEGER NOT NULL, currency INTEGER NOT NULL, made_s"
-    " INTEGER NOT NULL, answered INTEGER NOT NULL DEFAULT 0, due"
-    " INTEGER NOT NULL DEFAULT 0, done INTEGER NOT NULL DEFAULT 0, busy_s INTEGER NOT NULL DEFAULT"
-    " 0, again_s INTEGER NOT NULL DEFAULT 0, state INTEGER NOT NULL DEFAULT 0, paid_s INTEGER NOT"
-    " NULL DEFAULT 0, paid_minor INTEGER NOT NULL DEFAULT 0, refunded_minor INTEGER NOT NULL"
-    " DEFAULT 0, charged_back_minor INTEGER NOT NULL DEFAULT 0, posted_minor INTEGER NOT NULL"
-    " DEFAULT 0, closed_minor INTEGER NOT NULL DEFAULT 0, aside_minor INTEGER NOT NULL DEFAULT 0, "
-    "aside_after_minor INTEGER NOT NULL DEFAULT 0, note TEXT NOT NULL DEFAULT '', alarm TEXT"
-    " NOT NULL DEFAULT '', closed TEXT NOT NULL DEFAULT '', deed TEXT NOT NULL DEFAULT '');"
-    "CREATE INDEX card_checkout_due ON card_checkout (made_s) WHERE due <> done OR again_s > 0;"
-    "CREATE TABLE card_share (checkout TEXT NOT NULL, place INTEGER NOT NULL, case_id TEXT NOT"
-    " NULL, amount_minor INTEGER NOT NULL, PRIMARY KEY (checkout, place));"
-    "CREATE INDEX card_share_case ON card_share (case_id);"
-    "CREATE TABLE card_fact (kind INTEGER NOT NULL, object TEXT NOT NULL, ours TEXT NOT NULL,"
-    " payment TEXT NOT NULL, amount_minor INTEGER NOT NULL, currency INTEGER NOT NULL, at_s INTEGER"
-    " NOT NULL, live INTEGER NOT NULL, PRIMARY KEY (kind, object));"
-    "CREATE INDEX card_fact_ours ON card_fact (ours);"
-    "CREATE INDEX card_fact_payment ON card_fact (payment);"
-    "CREATE TABLE card_entry (checkout TEXT NOT NULL, number INTEGER NOT NULL, place INTEGER NOT"
-    " NULL, type INTEGER NOT NULL, undoes INTEGER NOT NULL, amount_minor INTEGER NOT NULL, at_s"
-    " INTEGER NOT NULL, cause INTEGER NOT NULL, outcome INTEGER NOT NULL, leaf INTEGER NOT NULL,"
-    " PRIMARY KEY (checkout, number));"
-    "CREATE TABLE card_refund (id TEXT PRIMARY KEY, checkout TEXT NOT NULL, amount_minor INTEGER"
-    " NOT NULL, asked_s INTEGER NOT NULL, tried_s INTEGER NOT NULL, done INTEGER NOT NULL);"
-    "CREATE INDEX card_refund_checkout ON card_refund (checkout);"
-    "CREATE TABLE card_poll (processor TEXT PRIMARY KEY, at_s INTEGER NOT NULL);"
-    "CREATE TABLE card_mandate (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, message TEXT NOT NULL,"
-    " debtor INTEGER NOT NULL, live INTEGER NOT NULL, most_minor INTEGER NOT NULL, currency INTEGER"
-    " NOT NULL, first_on INTEGER NOT NULL, broken INTEGER NOT NULL, words TEXT NOT NULL, made_s"
-    " INTEGER NOT NULL, state INTEGER NOT NULL DEFAULT 0, again_s INTEGER NOT NULL DEFAULT 0, deed"
-    " TEXT NOT NULL DEFAULT '');"
-    "CREATE INDEX card_mandate_case ON card_mandate (case_id);"
-    "CREATE TABLE card_stop (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, made_s INTEGER NOT NULL,"
-    " was_on INTEGER NOT NULL, done INTEGER NOT NULL);",
-    "CREATE TABLE card_basis (id TEXT PRIMARY KEY, mandate TEXT NOT NULL, terms_leaf INTEGER NOT"
-    " NULL);",
-    "ALTER TABLE card_fact ADD COLUMN failure INTEGER NOT NULL DEFAULT 0;"
-    "CREATE TABLE card_failure (checkout TEXT PRIMARY KEY, reason INTEGER NOT NULL, at_s INTEGER"
-    " NOT NULL, back_minor INTEGER NOT NULL);"
-    "CREATE INDEX card_failure_time ON card_failure (at_s);"
-    "INSERT INTO card_failure SELECT c.id, CASE WHEN c.automatic = 1 THEN 1 ELSE 4 END, "
-    "max(f.at_s),"
-    " 0 FROM card_checkout c JOIN card_fact f ON f.ours = c.id AND f.kind = 4 WHERE c.state = 3"
-    " GROUP BY c.id, c.automatic;",
-    ("CREATE TABLE card_page (checkout TEXT PRIMARY KEY, session TEXT NOT NULL, left_minor INTEGER"
-     " NOT NULL, ending INTEGER NOT NULL);"
-     "CREATE INDEX card_checkout_unpaid ON card_checkout (state, made_s) WHERE state < 2;")};
-static const struct tl_records_part part = {"cards", steps, TL_COUNT(steps)};
-
 /* ---- an operation ---- */
 
 void tl_card_session_open(struct tl_card_session *k, struct tl_workspace *ws,
@@ -75,8 +20,6 @@ void tl_card_session_open(struct tl_card_session *k, struct tl_workspace *ws,
     if (k->status == TL_OK && records->apart)
         tl_card_session_fail(k, TL_ERR_UNREACHABLE, "records",
                              "card payments are in the member's records, which are out of reach");
-    if (k->status == TL_OK)
-        k->status = tl_records_need(records, &part, why);
 }
 
 bool tl_card_session_ok(struct tl_card_session *k)

@@ -63,16 +63,15 @@ static void adopt(const struct typed_refund_search *f, const struct typed_refund
     tl_db_put(f->k->db, "INSERT INTO card_entry VALUES (?, ?, ?, ?, 0, ?, ?, ?, ?, ?)",
               TL_VALUES(checkout->id, (int64_t)c->entries, (int64_t)share, TL_ENTRY_REFUND_PAID,
                         minor, at_s, TL_CAUSE_REFUND, TL_OUTCOME_RECORDED, refund->leaf));
-    if (tl_sightings_exist(f->k->db))
-        tl_sighting_put(f->k->db, &(struct tl_sighting){.route = TL_ROUTE_CARD,
-                                                        .id = checkout->id,
-                                                        .kind = TL_SIGHTED_REFUND,
-                                                        .case_id = *f->case_id,
-                                                        .payment = refund->ref,
-                                                        .day = tl_card_day(at_s),
-                                                        .currency = c->currency,
-                                                        .gross_minor = minor,
-                                                        .linked = true});
+    tl_sighting_put(f->k->db, &(struct tl_sighting){.route = TL_ROUTE_CARD,
+                                                    .id = checkout->id,
+                                                    .kind = TL_SIGHTED_REFUND,
+                                                    .case_id = *f->case_id,
+                                                    .payment = refund->ref,
+                                                    .day = tl_card_day(at_s),
+                                                    .currency = c->currency,
+                                                    .gross_minor = minor,
+                                                    .linked = true});
     tl_card_session_commit(f->k);
     tl_course_append(c, (struct tl_course_entry){.share = share,
                                                  .type = TL_ENTRY_REFUND_PAID,

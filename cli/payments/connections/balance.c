@@ -115,9 +115,8 @@ static bool is_unreadable(const struct balance_comparison *k, const struct tl_id
 {
     bool found = false;
 
-    if (tl_gate_holds_exist(k->connection->records))
-        tl_stored_holds_of_debt(k->connection->records, id,
-                                &(struct tl_stored_hold_visitor){unreadable_take, &found});
+    tl_stored_holds_of_debt(k->connection->records, id,
+                            &(struct tl_stored_hold_visitor){unreadable_take, &found});
     return found;
 }
 
@@ -234,10 +233,9 @@ static enum tl_status update(struct balance_comparison *k, bool all, struct tl_w
     struct tl_connection *connection = k->connection;
     struct tl_json *reading;
     struct tl_json *before;
-    enum tl_status status = tl_mirror_need(connection->records, why);
+    enum tl_status status;
 
-    if (status == TL_OK)
-        status = tl_workspace_book(connection->ws, &k->book, why);
+    status = tl_workspace_book(connection->ws, &k->book, why);
     if (status == TL_OK)
         status = tl_client_place(connection->ws->client, &k->self, why);
     if (status != TL_OK)

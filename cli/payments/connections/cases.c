@@ -240,7 +240,6 @@ static void source_weigh(void *host, const char *source, const struct tl_json *v
     int64_t adopted = 0;
 
     if (!tl_json_number(value, &adopted) || adopted <= c->adopted ||
-        !tl_db_has(db, "list_source") ||
         tl_db_number(db, "SELECT 1 FROM list_source WHERE source = ?", TL_VALUES(source), 0) == 0 ||
         is_anothers(c->p, source))
         return;

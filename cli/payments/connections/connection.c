@@ -94,7 +94,7 @@ static enum tl_status begin(struct tl_connection *connection, const char *name, 
                             TL_CONNECTION_NAME_MAX);
     memcpy(connection->name, name, len + 1u);
     status = tl_workspace_records(connection->ws, &connection->records, why);
-    return status == TL_OK ? tl_connection_slots_need(connection->records, why) : status;
+    return status;
 }
 
 enum tl_status tl_connection_open(struct tl_connection *connection, struct tl_workspace *ws,

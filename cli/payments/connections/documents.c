@@ -79,9 +79,8 @@ static bool change_waits(const struct tl_poll *p, const struct tl_mirror_row *ro
 {
     bool waits = false;
 
-    if (tl_gate_holds_exist(p->mirror.records))
-        tl_stored_holds_of_debt(p->mirror.records, &row->case_id,
-                                &(struct tl_stored_hold_visitor){note_wait, &waits});
+    tl_stored_holds_of_debt(p->mirror.records, &row->case_id,
+                            &(struct tl_stored_hold_visitor){note_wait, &waits});
     return waits;
 }
 
@@ -132,11 +131,11 @@ enum tl_status tl_poll_terms_label(struct tl_poll *p, struct tl_why *why)
     struct tl_records *records = p->mirror.records;
     struct tl_people people = {.count = 0};
     struct tl_vault_text field = {tl_bytes_str(TL_FIELD_DATA_TERMS), {NULL, 0}};
-    enum tl_status status = connector->forbids_training ? tl_data_terms_need(records, why) : TL_OK;
+    enum tl_status status;
     uint64_t put;
 
-    if (!connector->forbids_training || status != TL_OK)
-        return status;
+    if (!connector->forbids_training)
+        return TL_OK;
     tl_db_begin(records->db);
     field.value = tl_bytes_str(
         tl_texts_print(&p->texts, "%s forbids training models on this data", connector->title));

@@ -268,12 +268,11 @@ static int32_t adopting_from(const struct tl_poll *p, int32_t connected_on)
 
     if (!p->first || tl_labels_last(records) == 0)
         return connected_on;
-    if (tl_db_has(records->db, "run"))
-        last_on = tl_db_number(records->db,
-                               "SELECT min(day) FROM (SELECT max(list_on) AS day FROM run WHERE"
-                               " kind = '" TL_RUN_RECONCILE "' AND " TL_RUN_STANDS
-                               " AND list_on > ? GROUP BY source) d",
-                               TL_VALUES(connected_on - 366), TL_DATE_NONE);
+    last_on = tl_db_number(records->db,
+                           "SELECT min(day) FROM (SELECT max(list_on) AS day FROM run WHERE"
+                           " kind = '" TL_RUN_RECONCILE "' AND " TL_RUN_STANDS
+                           " AND list_on > ? GROUP BY source) d",
+                           TL_VALUES(connected_on - 366), TL_DATE_NONE);
     return last_on != TL_DATE_NONE && last_on <= connected_on ? (int32_t)last_on - TL_LAG_DAYS
                                                               : connected_on - TL_FAR_DAYS;
 }

@@ -134,14 +134,12 @@ static enum tl_status store(struct past *p, struct tl_past_change *change, struc
     struct tl_json *reading =
         tl_connection_slot_read(connection->records, connection->name, TL_SLOT_READING);
     const char *source = tl_json_get_chars(reading, "source");
-    enum tl_status status = tl_mirror_need(connection->records, why);
+    enum tl_status status = TL_OK;
 
-    if (status == TL_OK) {
-        tl_json_each(p->record[TL_BOOKS_PAYMENT], shares_note, p);
-        tl_json_each(p->record[TL_BOOKS_CREDIT], shares_note, p);
-        tl_json_each(p->record[TL_BOOKS_INVOICE], invoice_add, p);
-        status = tl_db_status(connection->records->db, why);
-    }
+    tl_json_each(p->record[TL_BOOKS_PAYMENT], shares_note, p);
+    tl_json_each(p->record[TL_BOOKS_CREDIT], shares_note, p);
+    tl_json_each(p->record[TL_BOOKS_INVOICE], invoice_add, p);
+    status = tl_db_status(connection->records->db, why);
     if (status == TL_OK)
         status = tl_past_store(connection->ws, source != NULL ? source : connection->name, p->row,
                                p->count, change, why);

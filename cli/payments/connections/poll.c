@@ -166,8 +166,7 @@ static void waiting_touch(const struct tl_poll *p)
     struct tl_records *records = p->mirror.records;
     struct poll_waits w = {p, tl_json_array()};
 
-    if (tl_json_get_int(p->reading, "waits_next") != (int64_t)p->book->next &&
-        tl_gate_holds_exist(records))
+    if (tl_json_get_int(p->reading, "waits_next") != (int64_t)p->book->next)
         tl_stored_holds_of_cause(records, TL_CAUSE_CHANGE_WAITS,
                                  &(struct tl_stored_hold_visitor){moved_take, &w});
     TL_EACH_ITEM (item, w.cases)
@@ -225,10 +224,6 @@ static enum tl_status begin(struct tl_poll *p, struct tl_why *why)
         return tl_why_set(why, TL_ERR_DENIED, "the key needs the rights read, submit and vault");
     if (status == TL_OK)
         status = tl_client_place(client, &p->self, why);
-    if (status == TL_OK)
-        status = tl_mirror_need(records, why);
-    if (status == TL_OK)
-        status = tl_sightings_need(records, why);
     if (status != TL_OK)
         return status;
     if (!tl_connection_has_slot(records, p->mirror.name, TL_SLOT_SETTINGS))

@@ -257,8 +257,6 @@ static enum tl_status draft_open(struct tl_connection *connection, struct tl_wor
     struct tl_json *before = NULL;
     enum tl_status status = tl_workspace_records(ws, &records, why);
 
-    if (status == TL_OK)
-        status = tl_connection_slots_need(records, why);
     if (status == TL_OK) {
         before = tl_connection_slot_read(records, request->name, TL_SLOT_SETTINGS);
         status = tl_db_status(records->db, why);

@@ -64,7 +64,7 @@ static enum tl_status records_open(struct tl_workspace *ws, struct tl_records **
 
     if (status == TL_OK)
         status = tl_workspace_place(ws, why);
-    return status == TL_OK ? tl_connection_slots_need(*records, why) : status;
+    return status;
 }
 
 /* `or_slot` will do in place of the settings. */
@@ -250,10 +250,7 @@ static enum tl_status forget(const struct tl_mirror *mirror, int64_t *unwritten,
 {
     struct tl_db *db = mirror->records->db;
     int64_t counts[TL_WRITE_CAUSES] = {0};
-    const enum tl_status status = tl_mirror_need(mirror->records, why);
 
-    if (status != TL_OK)
-        return status;
     tl_db_begin(db);
     tl_books_outbox_count(mirror, counts);
     for (size_t i = 0; i < TL_WRITE_CAUSES; i++)

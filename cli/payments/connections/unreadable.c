@@ -230,10 +230,9 @@ static void number_forget(struct tl_poll *p, struct tl_books_record *record)
 enum tl_status tl_poll_unreadable_keep(struct tl_poll *p, struct tl_why *why)
 {
     struct tl_records *records = p->mirror.records;
-    const enum tl_status status = p->had_unreadable ? tl_gate_holds_need(records, why) : TL_OK;
 
-    if (!p->had_unreadable || status != TL_OK)
-        return status;
+    if (!p->had_unreadable)
+        return TL_OK;
 
     struct tl_json *all = tl_poll_unreadable_all(p);
     struct tl_json *kept = tl_json_object();

@@ -91,9 +91,8 @@ void tl_written_waiting(struct tl_connection *connection, struct tl_json *rows)
     const struct tl_mirror mirror = tl_outbox_mirror(connection);
     struct tl_outbox_rows found = {0};
 
-    if (tl_db_has(connection->records->db, "books_outbox"))
-        tl_books_outbox_load(&mirror, "pending = 1 ORDER BY day, stem LIMIT ?",
-                             TL_VALUES(TL_WRITTEN_WAITING_MAX), &found);
+    tl_books_outbox_load(&mirror, "pending = 1 ORDER BY day, stem LIMIT ?",
+                         TL_VALUES(TL_WRITTEN_WAITING_MAX), &found);
     for (size_t i = 0; i < found.count; i++)
         tl_json_add(rows, waiting_row(&mirror, &found.at[i]));
     tl_mem_free(found.at);
@@ -107,9 +106,7 @@ static enum tl_status begin(struct tl_connection *connection, struct tl_workspac
 
     if (status == TL_OK)
         status = tl_poll_lock(connection, fd, why);
-    if (status == TL_OK)
-        status = tl_mirror_need(connection->records, why);
-    return status == TL_OK ? tl_sightings_need(connection->records, why) : status;
+    return status;
 }
 
 static void end(struct tl_connection *connection, int fd)

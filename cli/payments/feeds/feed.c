@@ -54,8 +54,6 @@ enum tl_status tl_bank_feed_open(struct tl_bank_feed *feed, struct tl_workspace 
                             TL_CONNECTION_NAME_MAX);
     status = tl_workspace_records(ws, &feed->records, why);
     if (status == TL_OK)
-        status = tl_connection_slots_need(feed->records, why);
-    if (status == TL_OK)
         status = lock_take(feed, why);
     if (status != TL_OK)
         return status;

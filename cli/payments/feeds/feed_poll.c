@@ -19,8 +19,7 @@ bool tl_bank_feed_exists(struct tl_workspace *ws, const char *name)
     struct tl_json *settings;
     bool exists;
 
-    if (tl_workspace_records(ws, &records, &ignored) != TL_OK ||
-        tl_connection_slots_need(records, &ignored) != TL_OK)
+    if (tl_workspace_records(ws, &records, &ignored) != TL_OK)
         return false;
     settings = tl_connection_slot_read(records, name, TL_SLOT_SETTINGS);
     exists = tl_connection_is_feed(settings);
@@ -55,12 +54,8 @@ static enum tl_status outcome_keep(const struct tl_bank_feed *feed, const char *
     const struct tl_json *unreadable = tl_json_get(feed->taken, "unreadable");
     const char *problem = failure != NULL ? failure : feed->notice;
     const int64_t now_s = tl_now_s();
-    const enum tl_status status =
-        unreadable != NULL ? tl_gate_holds_need(feed->records, why) : TL_OK;
     struct tl_json *reading;
 
-    if (status != TL_OK)
-        return status;
     reading = tl_connection_slot_read(feed->records, feed->name, TL_SLOT_READING);
 
     if (reading == NULL)

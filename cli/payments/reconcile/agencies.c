@@ -14,13 +14,6 @@
 
 #define NAMED_MAX 10u /* in warnings; one more counts the rest */
 
-/* What the last row had that the debtor has paid to an agency.  A row does not tell that any more,
- * once it has changed for another reason. */
-static const char *const steps[] = {
-    "CREATE TABLE list_agency (case_id TEXT PRIMARY KEY, commission_minor INTEGER NOT NULL,"
-    " held_minor INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"list_agencies", steps, TL_COUNT(steps)};
-
 /* ---- money that an agency still holds ---- */
 
 /* r->unremitted has a stage under each case and day, and each case's sum under no day. */
@@ -124,12 +117,11 @@ struct tl_agency_part tl_list_agency_part(struct tl_records *records, const stru
 {
     struct tl_agency_part stored = {0, 0};
 
-    if (tl_db_has(records->db, "list_agency"))
-        TL_FIRST_ROW (row, records->db,
-                      "SELECT commission_minor, held_minor FROM list_agency WHERE case_id = ?",
-                      TL_VALUES(TL_ID_TEXT(case_id)))
-            stored = (struct tl_agency_part){tl_row_int(row, "commission_minor"),
-                                             tl_row_int(row, "held_minor")};
+    TL_FIRST_ROW (row, records->db,
+                  "SELECT commission_minor, held_minor FROM list_agency WHERE case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(case_id)))
+        stored = (struct tl_agency_part){tl_row_int(row, "commission_minor"),
+                                         tl_row_int(row, "held_minor")};
     return stored;
 }
 
@@ -311,14 +303,6 @@ enum tl_status tl_list_agencies_ask(const struct tl_reconcile *r, struct tl_why 
         if (r->debt[i].difference.rests_on_unsent)
             question_follow(r, &r->debt[i]);
     return tl_db_status(r->records->db, why);
-}
-
-enum tl_status tl_list_agencies_prepare(const struct tl_reconcile *r, struct tl_why *why)
-{
-    for (size_t i = 0; i < r->debts; i++)
-        if (r->debt[i].difference.agency_is_new)
-            return tl_records_need(r->records, &part, why);
-    return TL_OK;
 }
 
 void tl_list_agencies_keep(const struct tl_reconcile *r)

@@ -232,12 +232,7 @@ void tl_list_label_keep(struct tl_reconcile *r, struct tl_label_writer *labeling
 static enum tl_status records_write(struct tl_reconcile *r, struct tl_why *why)
 {
     struct tl_label_writer labeling;
-    enum tl_status status = tl_list_reassigned_prepare(r, why);
 
-    if (status == TL_OK)
-        status = tl_list_agencies_prepare(r, why);
-    if (status != TL_OK)
-        return status;
     tl_labels_begin(&labeling, r->records);
     if (tl_list_last_run(r) != r->last_run)
         tl_db_fail(r->records->db, TL_ERR_CONFLICT,

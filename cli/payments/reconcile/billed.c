@@ -10,12 +10,6 @@
 
 #define PARTS 2u /* TL_BILLED_EMAIL and TL_BILLED_POSTAL, by their bits */
 
-static const char *const steps[] = {
-    ("CREATE TABLE list_billed (case_id TEXT PRIMARY KEY, email_hash INTEGER NOT NULL,"
-     " postal_hash INTEGER NOT NULL, own INTEGER NOT NULL, shared INTEGER NOT NULL,"
-     " held INTEGER NOT NULL);")};
-static const struct tl_records_part part = {"list_billed", steps, TL_COUNT(steps)};
-
 static const uint32_t details[PARTS] = {TL_DETAIL_EMAIL, TL_DETAIL_POSTAL};
 
 struct billing {
@@ -126,14 +120,13 @@ static bool applies(const struct tl_reconcile *r, const struct tl_list_debt *deb
     return r->has_billed && debt->item != NULL && debt->item->kind == TL_OPEN_INVOICE;
 }
 
-enum tl_status tl_list_billed_begin(struct tl_reconcile *r, struct tl_why *why)
+void tl_list_billed_begin(struct tl_reconcile *r)
 {
-    bool any = r->has_records && tl_db_has(r->records->db, "list_billed");
+    bool any = r->has_records && tl_db_any(r->records->db, "list_billed");
 
     for (size_t i = 0; i < r->list.item_count && r->has_records && !any; i++)
         any = r->list.items[i].billed != NULL;
     r->has_billed = any;
-    return any ? tl_records_need(r->records, &part, why) : TL_OK;
 }
 
 bool tl_list_billed_is_due(const struct tl_reconcile *r, const struct tl_list_debt *debt)

@@ -9,8 +9,7 @@
 static bool has_day_of_entry(const struct tl_reconcile *r, const struct tl_case *c,
                              struct tl_movement paid)
 {
-    return tl_sightings_exist(r->records->db) &&
-           tl_db_number(
+    return tl_db_number(
                r->records->db,
                "SELECT 1 FROM sighting WHERE case_id = ? AND day = ? AND gross_minor = ? AND"
                " route = 'staff' AND kind = 'payment' AND linked = 0",

@@ -16,14 +16,6 @@
 enum { PO_NUMBER, DESCRIPTION, ITEMIZATION, IDENTITY, FACTS, FIELDS };
 #define NEW_BILLED (1u << FIELDS) /* billed.c has the hashes */
 
-static const char *const steps[] = {
-    ("CREATE TABLE list_fields (case_id TEXT PRIMARY KEY,"
-     " po_hash INTEGER NOT NULL, description_hash INTEGER NOT NULL);"),
-    "ALTER TABLE list_fields ADD COLUMN itemization_hash INTEGER NOT NULL DEFAULT 0;",
-    "ALTER TABLE list_fields ADD COLUMN identity_hash INTEGER NOT NULL DEFAULT 0;",
-    "ALTER TABLE list_fields ADD COLUMN facts_hash INTEGER NOT NULL DEFAULT 0;"};
-static const struct tl_records_part part = {"list_fields", steps, TL_COUNT(steps)};
-
 /* Its own row's, or else that of the file of customers. */
 static const char *identity_of(const struct tl_reconcile *r, const struct tl_open_item *item,
                                size_t which)
@@ -103,11 +95,9 @@ static void compare(const struct tl_reconcile *r, struct tl_list_debt *debt)
 
 enum tl_status tl_list_fields_compare(struct tl_reconcile *r, struct tl_why *why)
 {
-    enum tl_status status = tl_list_billed_begin(r, why);
     size_t first = 0;
 
-    if (status != TL_OK)
-        return status;
+    tl_list_billed_begin(r);
     for (size_t i = 0; i < r->debts; i++)
         if (tl_list_billed_is_due(r, &r->debt[i]))
             r->debt[i].new_fields |= NEW_BILLED;
@@ -122,11 +112,10 @@ enum tl_status tl_list_fields_compare(struct tl_reconcile *r, struct tl_why *why
             "key lacks the vault right");
         return TL_OK;
     }
-    status = tl_records_need(r->records, &part, why);
-    for (size_t i = first; i < r->debts && status == TL_OK; i++)
+    for (size_t i = first; i < r->debts; i++)
         if (has_texts(r, &r->debt[i]))
             compare(r, &r->debt[i]);
-    return status == TL_OK ? tl_db_status(r->records->db, why) : status;
+    return tl_db_status(r->records->db, why);
 }
 
 /* The vault has lost them, or drops them with the debt's former customer. */

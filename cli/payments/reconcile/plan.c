@@ -54,7 +54,7 @@ static enum tl_status open_all(struct tl_reconcile *r, struct tl_why *why)
         return status;
     r->run.records = r->records;
     tl_workspace_warn_apart(r->ws, "the lists and imports of other users are not known here");
-    return tl_runs_need(r->records, why);
+    return TL_OK;
 }
 
 /* ---- the file ---- */

@@ -377,7 +377,7 @@ TL_MUST_USE enum tl_status tl_list_fields_send(struct tl_reconcile *r, struct tl
 
 /* billed.c, for fields.c: whom an invoice was billed to.  tl_list_billed_note is for a transaction.
  */
-TL_MUST_USE enum tl_status tl_list_billed_begin(struct tl_reconcile *r, struct tl_why *why);
+void tl_list_billed_begin(struct tl_reconcile *r);
 bool tl_list_billed_is_due(const struct tl_reconcile *r, const struct tl_list_debt *debt);
 void tl_list_billed_add(const struct tl_reconcile *r, struct tl_people *people,
                         const struct tl_list_debt *debt);
@@ -409,9 +409,6 @@ int32_t tl_list_unremitted_since(const struct tl_reconcile *r, const struct tl_c
 /* It sets the agency's part in the debt's difference. */
 void tl_list_agency_part_find(const struct tl_reconcile *r, struct tl_list_debt *debt,
                               const struct tl_case *c, struct tl_body_listed row);
-/* Before the transaction of tl_list_agencies_keep. */
-TL_MUST_USE enum tl_status tl_list_agencies_prepare(const struct tl_reconcile *r,
-                                                    struct tl_why *why);
 void tl_list_agencies_keep(const struct tl_reconcile *r);
 /* After the entries are sent, it stores and ends the questions about that money. */
 TL_MUST_USE enum tl_status tl_list_agencies_ask(const struct tl_reconcile *r, struct tl_why *why);
@@ -423,8 +420,6 @@ bool tl_list_debt_moves(const struct tl_reconcile *r, const struct tl_list_debt 
 /* After the comparison.  It blocks the rows that take a debt from another customer or source. */
 void tl_list_reassigned_find(struct tl_reconcile *r);
 void tl_list_reassigned_warn(const struct tl_reconcile *r);
-/* Before the transaction of tl_list_reassigned_keep. */
-TL_MUST_USE enum tl_status tl_list_reassigned_prepare(struct tl_reconcile *r, struct tl_why *why);
 /* After tl_list_label_keep, in its transaction. */
 struct tl_label_writer;
 void tl_list_reassigned_keep(struct tl_reconcile *r, struct tl_label_writer *labeling,

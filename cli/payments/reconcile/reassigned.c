@@ -93,17 +93,6 @@ void tl_list_reassigned_warn(const struct tl_reconcile *r)
                 count, first);
 }
 
-enum tl_status tl_list_reassigned_prepare(struct tl_reconcile *r, struct tl_why *why)
-{
-    bool any = false;
-    enum tl_status status;
-
-    for (size_t i = 0; i < r->debts && !any; i++)
-        any = r->debt[i].reassigned;
-    status = any ? tl_moves_need(r->records, why) : TL_OK;
-    return any && status == TL_OK ? tl_gate_holds_need(r->records, why) : status;
-}
-
 static bool is_moving(const struct tl_list_debt *debt)
 {
     return debt->exists && !debt->erased && debt->stored.name == TL_NAME_FORMER &&
@@ -228,9 +217,8 @@ enum tl_status tl_list_reassigned_finish(struct tl_reconcile *r, struct tl_why *
 {
     struct reassigned_settler s = {r, tl_mem_new(r->debts + 1u, sizeof *s.settled)};
 
-    if (tl_gate_holds_exist(r->records))
-        tl_stored_holds_of_cause(r->records, TL_CAUSE_CHANGE_WAITS,
-                                 &(struct tl_stored_hold_visitor){take_doubt, &s});
+    tl_stored_holds_of_cause(r->records, TL_CAUSE_CHANGE_WAITS,
+                             &(struct tl_stored_hold_visitor){take_doubt, &s});
     for (size_t i = 0; i < r->debts; i++) {
         if (is_moving(&r->debt[i]))
             tl_stored_hold_end(r->records, TL_CAUSE_CHANGE_WAITS, &r->debt[i].id, MOVE);

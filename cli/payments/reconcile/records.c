@@ -230,11 +230,11 @@ static enum tl_status read_back(struct tl_reconcile *r, struct tl_why *why)
 
 enum tl_status tl_list_records_compare(struct tl_reconcile *r, struct tl_why *why)
 {
-    enum tl_status status = tl_customer_tables_need(r->records, why);
+    enum tl_status status = TL_OK;
 
     r->has_records = tl_workspace_may(r->ws, TL_RIGHT_VAULT);
-    if (status != TL_OK || !r->has_records)
-        return status;
+    if (!r->has_records)
+        return TL_OK;
     status = read_back(r, why);
     for (size_t i = 0; i < r->debts; i++) {
         struct tl_list_customer *customer = tl_list_any_customer_of(r, &r->debt[i]);

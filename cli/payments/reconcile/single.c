@@ -44,10 +44,7 @@ static enum tl_status label_final(struct tl_reconcile *r, struct tl_list_debt *d
                                   bool details, struct tl_why *why)
 {
     struct tl_label_writer labeling;
-    const enum tl_status status = tl_list_reassigned_prepare(r, why);
 
-    if (status != TL_OK)
-        return status;
     debt->number[0] = '\0'; /* what the plan read of the label may be outdated */
     tl_labels_begin(&labeling, r->records);
     tl_list_label_keep(r, &labeling, debt);

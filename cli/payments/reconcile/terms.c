@@ -14,20 +14,6 @@
 #define LAG_DAYS_MAX 365u
 #define USD          840u
 
-/* list_case: each case that a list has named, with struct tl_stored_person.
- * list_single: each case that a single invoice opened, with the hashes of its customer then. */
-static const char *const steps[] = {
-    "CREATE TABLE list_source (source TEXT PRIMARY KEY, policy TEXT NOT NULL, debt_class TEXT"
-    " NOT NULL, jurisdiction TEXT NOT NULL, currency INTEGER NOT NULL, lag_days INTEGER NOT NULL,"
-    " with_credits INTEGER NOT NULL);"
-    "CREATE TABLE list_layout (source TEXT NOT NULL, fingerprint TEXT NOT NULL, layout TEXT"
-    " NOT NULL, PRIMARY KEY (source, fingerprint));"
-    "CREATE TABLE list_case (case_id TEXT PRIMARY KEY, name_hash INTEGER NOT NULL, address_hash"
-    " INTEGER NOT NULL, address_run INTEGER NOT NULL);",
-    "CREATE TABLE list_single (case_id TEXT PRIMARY KEY, day INTEGER NOT NULL, name_hash INTEGER"
-    " NOT NULL, address_hash INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"lists", steps, TL_COUNT(steps)};
-
 static void text_take(char *out, size_t cap, const struct tl_cell *cell)
 {
     (void)snprintf(out, cap, "%.*s", (int)cell->bytes.len,
@@ -201,10 +187,8 @@ static enum tl_status rest_find(struct tl_reconcile *r, struct tl_why *why)
 enum tl_status tl_list_terms_recall(struct tl_reconcile *r, struct tl_why *why)
 {
     const struct tl_cell source = tl_cell_text(r->run.source);
-    enum tl_status status = tl_records_need(r->records, &part, why);
+    enum tl_status status = TL_OK;
 
-    if (status != TL_OK)
-        return status;
     r->terms.lag_days = LAG_DAYS;
     TL_FIRST_ROW (row, r->records->db,
                   "SELECT policy, debt_class, jurisdiction, currency, lag_days, with_credits"

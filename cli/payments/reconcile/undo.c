@@ -97,7 +97,7 @@ static enum tl_status runs_open(struct tl_workspace *ws, struct tl_records **rec
     if (status != TL_OK)
         return status;
     tl_workspace_warn_apart(ws, "the runs of other users are not known here");
-    return tl_runs_need(*records, why);
+    return TL_OK;
 }
 
 enum tl_status tl_runs(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)

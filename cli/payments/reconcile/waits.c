@@ -143,13 +143,10 @@ enum tl_status tl_list_waits_keep(const struct tl_reconcile *r, struct tl_why *w
     bool any = false;
     enum tl_status status = TL_OK;
 
-    if (tl_gate_holds_exist(r->records))
-        tl_stored_holds_of_cause(r->records, TL_CAUSE_CHANGE_WAITS,
-                                 &(struct tl_stored_hold_visitor){held_take, &f});
+    tl_stored_holds_of_cause(r->records, TL_CAUSE_CHANGE_WAITS,
+                             &(struct tl_stored_hold_visitor){held_take, &f});
     for (size_t i = 0; i < r->debts && !any; i++)
         any = wait_of(&r->debt[i], text);
-    if (any)
-        status = tl_gate_holds_need(r->records, why);
     if (status == TL_OK && (any || f.count > 0)) {
         tl_db_begin(r->records->db);
         holds_follow(&f);

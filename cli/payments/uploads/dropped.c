@@ -85,8 +85,7 @@ bool tl_dropped_out_of_reach(struct tl_workspace *ws, const struct tl_json *file
     TL_EACH_ITEM (file, files)
         if (!tl_json_has_str(file, "state", "partly"))
             return false;
-    if (tl_workspace_records(ws, &records, why) != TL_OK ||
-        tl_routine_need(records, why) != TL_OK || folder_find(&folder, ws, why) != TL_OK)
+    if (tl_workspace_records(ws, &records, why) != TL_OK || folder_find(&folder, ws, why) != TL_OK)
         return false;
     if (folder.top[0] != '\0')
         return !tl_inbox_holds(folder.top, why) && tl_machines_files_hold(ws, folder.top, why);

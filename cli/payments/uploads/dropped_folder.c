@@ -97,12 +97,11 @@ static enum tl_status add_reviews(struct folder *f, struct tl_why *why)
     struct folder_review r = {tl_json_object(), TL_DATE_MAX};
     enum tl_status status;
 
-    if (tl_db_has(f->records->db, "routine_event"))
-        TL_EACH_ROW (row, f->records->db,
-                     "SELECT name, words, at_s FROM routine_event WHERE job = '" TL_DROPPED_JOB
-                     "' AND topic = ?",
-                     TL_VALUES(TL_ROUTINE_TO_REVIEW))
-            take_event(&r, row);
+    TL_EACH_ROW (row, f->records->db,
+                 "SELECT name, words, at_s FROM routine_event WHERE job = '" TL_DROPPED_JOB
+                 "' AND topic = ?",
+                 TL_VALUES(TL_ROUTINE_TO_REVIEW))
+        take_event(&r, row);
     status = tl_db_status(f->records->db, why);
     for (int32_t day = tl_today() + 1; day >= r.first_on - 1 && status == TL_OK; day--) {
         char tree[TREE_TEXT] = "done/";

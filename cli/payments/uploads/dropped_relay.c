@@ -19,9 +19,7 @@
 static enum tl_status items_open(struct tl_workspace *ws, struct tl_why *why)
 {
     struct tl_records *records;
-    const enum tl_status status = tl_workspace_records(ws, &records, why);
-
-    return status == TL_OK ? tl_items_need(records, why) : status;
+    return tl_workspace_records(ws, &records, why);
 }
 
 static enum tl_status leave(struct tl_records *records, struct tl_item_name name,

@@ -377,8 +377,6 @@ static enum tl_status note(struct job_step *d, bool loading, bool *before, struc
     struct tl_records *records;
     enum tl_status status = tl_workspace_records(d->ws, &records, why);
 
-    if (status == TL_OK)
-        status = tl_message_tables_need(records, why);
     if (status != TL_OK)
         return status;
     if (before != NULL)

@@ -614,7 +614,7 @@ static enum tl_status hold_look(struct tl_uploads *uploads, struct tl_workspace 
     uint64_t after;
 
     *held = false;
-    if (status != TL_OK || !tl_message_tables_exist(records))
+    if (status != TL_OK)
         return status;
     /* With the records' lock, a recording that begins now makes its note after this one is gone. */
     if (release)

@@ -7,6 +7,7 @@
 #include "staff/account.h"
 #include "tokens/tables.h"
 #include "workspace/find_case.h"
+#include "workspace/inside.h"
 
 #define DAY_S    86400
 #define ID_BYTES 16u
@@ -35,7 +36,6 @@ struct query {
     char sql[2048];
     struct tl_cell cell[20];
     size_t cells;
-    bool has_guests;
     int64_t from_ms;
     int64_t before_ms; /* with before_id, the first read that is too new */
     uint8_t before_id[ID_BYTES];
@@ -79,9 +79,8 @@ static void add_people(struct query *q)
         "SELECT * FROM (SELECT r.time_ms, r.id, s.name, s.login, CAST('page' AS TEXT) AS through,"
         " r.page, CAST(NULL AS TEXT) AS purpose, 0 AS code, r.case_id, r.cases FROM staff_read r"
         " LEFT JOIN ");
-    add(q, q->has_guests ? "(SELECT id, name, login FROM staff UNION ALL SELECT id, name,"
-                           " seat || '/' || login FROM guest_staff)"
-                         : "staff");
+    add(q, "(SELECT id, name, login FROM staff UNION ALL SELECT id, name,"
+           " seat || '/' || login FROM guest_staff)");
     add(q, " s ON s.id = r.staff WHERE ");
     add(q, q->request->each_case || q->case_id[0] != '\0' ? "r.place >= 0" : "r.place = 0");
     if (q->request->staff != 0)
@@ -187,7 +186,6 @@ static enum tl_status ask(struct query *q, struct tl_db *db, struct tl_json *row
 {
     const struct tl_reads_request *request = q->request;
 
-    q->has_guests = tl_db_has(db, "guest_staff");
     if (request->token == NULL)
         add_people(q);
     if (request->token == NULL && request->staff == 0)
@@ -213,7 +211,7 @@ enum tl_status tl_reads(struct tl_workspace *ws, const struct tl_reads_request *
     if (bounded.limit == 0)
         bounded.limit = TL_READS_MAX + 1u;
     if (status == TL_OK)
-        status = tl_token_tables(ws, &records, why);
+        status = tl_workspace_records(ws, &records, why);
     if (status == TL_OK)
         status = tl_roster_open(&roster, ws, why);
     if (status == TL_OK)

@@ -3,13 +3,10 @@
 
 #include "postings.h"
 
-#include "records/closed_months.h"
 #include "records/messages.h"
 
 int32_t tl_closed_through(struct tl_records *records)
 {
-    if (!tl_closed_months_exist(records->db))
-        return TL_DATE_MIN - 1;
     return (int32_t)tl_db_number(records->db,
                                  "SELECT last_day FROM closed_month ORDER BY last_day DESC LIMIT 1",
                                  NULL, 0, TL_DATE_MIN - 1);
@@ -173,7 +170,7 @@ struct tl_json *tl_closed_terms_on(const struct tl_daybook *daybook, int32_t day
     struct terms_reading r = {daybook->records, NULL};
     const struct tl_db_visitor visitor = {take_terms, &r};
 
-    if (day > daybook->closed_through || !tl_db_has(r.records->db, "closed_terms"))
+    if (day > daybook->closed_through)
         return NULL;
     if (case_id != NULL)
         tl_db_few(r.records->db, TERMS " AND case_id = ?", cells, 3, &visitor);

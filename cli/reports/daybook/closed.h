@@ -1,7 +1,7 @@
 /* closed.h -- the closed months, as the member's records store them.
  *
  * Failures stay in records->db.  Only tl_closed_through works without the tables
- * (records/closed_months.h).  The functions that write run in the caller's transaction. */
+ * (tables/money_tables.c).  The functions that write run in the caller's transaction. */
 #ifndef TL_DAYBOOK_CLOSED_H
 #define TL_DAYBOOK_CLOSED_H
 

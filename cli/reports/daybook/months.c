@@ -6,7 +6,6 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "records/closed_months.h"
 #include "records/sightings.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
@@ -60,17 +59,10 @@ static enum tl_status month_read(const char *month, int32_t *first, struct tl_wh
 /* Others may close a month at the same time, so the last one is read again in the transaction. */
 static enum tl_status begin(struct tl_daybook *daybook, struct tl_why *why)
 {
-    enum tl_status status;
-
     if (daybook->records->apart) /* two copies of a closed month could not be merged */
         return tl_why_set(why, TL_ERR_DENIED,
                           "closed months are kept in the member's records, which are out of reach; "
                           "do this on the node's machine");
-    status = tl_closed_months_need(daybook->records, why);
-    if (status == TL_OK) /* or what it takes from earlier releases would look new afterward */
-        status = tl_sightings_need(daybook->records, why);
-    if (status != TL_OK)
-        return status;
     tl_db_begin(daybook->records->db);
     daybook->closed_through = tl_closed_through(daybook->records);
     return TL_OK;

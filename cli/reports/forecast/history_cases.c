@@ -291,8 +291,7 @@ void tl_member_history_read(struct tl_member_history *history)
     read_facts(history);
     tl_member_history_read_money(history);
     deduct_credit(history);
-    if (tl_gate_holds_exist(history->records))
-        tl_stored_holds_of_cause(history->records, TL_CAUSE_CHANGE_WAITS,
-                                 &(struct tl_stored_hold_visitor){take_doubted, history});
+    tl_stored_holds_of_cause(history->records, TL_CAUSE_CHANGE_WAITS,
+                             &(struct tl_stored_hold_visitor){take_doubted, history});
     tl_db_rollback(history->book->db);
 }

@@ -361,18 +361,16 @@ void tl_member_history_read_money(struct tl_member_history *history)
 {
     struct tl_db *records = history->records->db;
     struct history_money_reader r = {.history = history,
-                                     .connected = tl_db_has(records, "books_mirror")};
+                                     .connected = tl_db_any(records, "books_mirror")};
 
-    if (tl_db_has(records, "run"))
-        TL_EACH_ROW (
-            row, records,
-            "SELECT DISTINCT source, list_on FROM run WHERE list_on IS NOT NULL AND state IN"
-            " ('unfinished', 'recorded') ORDER BY list_on",
-            NULL, 0) {
-            r.list = tl_mem_grow(r.list, &r.list_cap, r.lists + 1u, sizeof *r.list);
-            r.list[r.lists++] = (struct list_day){tl_source_hash(tl_row_bytes(row, "source")),
-                                                  (int32_t)tl_row_int(row, "list_on")};
-        }
+    TL_EACH_ROW (row, records,
+                 "SELECT DISTINCT source, list_on FROM run WHERE list_on IS NOT NULL AND state IN"
+                 " ('unfinished', 'recorded') ORDER BY list_on",
+                 NULL, 0) {
+        r.list = tl_mem_grow(r.list, &r.list_cap, r.lists + 1u, sizeof *r.list);
+        r.list[r.lists++] = (struct list_day){tl_source_hash(tl_row_bytes(row, "source")),
+                                              (int32_t)tl_row_int(row, "list_on")};
+    }
     TL_EACH_ROW (
         row, history->book->db,
         "SELECT p.case_id, p.amount_minor, p.day, l.recorded, p.ref, p.kind, p.leaf FROM"

@@ -119,10 +119,6 @@ enum tl_status tl_past_store(struct tl_workspace *ws, const char *source, struct
 
     change->made = true;
     change->read = (int64_t)count;
-    if (status == TL_OK)
-        status = tl_customer_tables_need(records, why);
-    if (status == TL_OK)
-        status = tl_past_invoices_need(records, why);
     if (status != TL_OK || count == 0)
         return status;
     tl_workspace_warn_apart(ws, "the daily routine will not learn from these invoices");

@@ -245,10 +245,6 @@ enum tl_status tl_forecast_refresh(struct tl_workspace *ws, bool train, struct t
     struct refresh r = {.trained = false};
     enum tl_status status = begin(&r, ws, why);
 
-    if (status == TL_OK)
-        status = tl_forecasts_need(r.history.records, why);
-    if (status == TL_OK)
-        status = tl_predictions_need(r.history.records, why);
     if (status == TL_OK) {
         tl_past_invoices_refile(r.history.records);
         status = compute(&r, train, true, why);

@@ -18,11 +18,6 @@
 #define WAIT_DAYS 30
 #define HEX_TEXT  (2u * TL_ID_BYTES + 1u)
 
-/* `facts` and `approved` are bits of tl_blocker.  An approval is for the facts that it showed. */
-static const char *const steps[] = {
-    "CREATE TABLE unknown_tradeline (case_id TEXT PRIMARY KEY, facts INTEGER NOT NULL, since_day"
-    " INTEGER NOT NULL, approved INTEGER NOT NULL);"};
-static const struct tl_records_part part = {"unknown tradelines", steps, TL_COUNT(steps)};
 #define FORGET "DELETE FROM unknown_tradeline WHERE case_id = ?"
 
 /* ---- with each file ---- */
@@ -31,13 +26,12 @@ enum tl_status tl_metro2_unknown_read(struct tl_metro2_export *export, struct tl
                                       struct tl_why *why)
 {
     export->approved = tl_json_object();
-    if (tl_db_has(records->db, "unknown_tradeline"))
-        TL_EACH_ROW (row, records->db, "SELECT case_id, approved FROM unknown_tradeline", NULL, 0) {
-            char hex[HEX_TEXT];
+    TL_EACH_ROW (row, records->db, "SELECT case_id, approved FROM unknown_tradeline", NULL, 0) {
+        char hex[HEX_TEXT];
 
-            TL_ROW_COPY(hex, row, "case_id");
-            tl_json_set_int(export->approved, hex, tl_row_int(row, "approved"));
-        }
+        TL_ROW_COPY(hex, row, "case_id");
+        tl_json_set_int(export->approved, hex, tl_row_int(row, "approved"));
+    }
     return tl_db_status(records->db, why);
 }
 
@@ -76,13 +70,11 @@ enum tl_status tl_metro2_unknown_keep(const struct tl_metro2_export *export,
 {
     struct unknown_fact_keeper k = {export, records->db, NULL};
     bool any = tl_json_count(export->approved) > 0;
-    enum tl_status status;
 
     for (size_t i = 0; i < export->lines; i++)
         any = any || export->line[i].unknown != 0;
-    status = any ? tl_records_need(records, &part, why) : TL_OK;
-    if (status != TL_OK || !any)
-        return status;
+    if (!any)
+        return TL_OK;
     k.lines = tl_json_object();
     tl_db_begin(records->db);
     for (size_t i = 0; i < export->lines; i++)
@@ -165,7 +157,7 @@ static enum tl_status find(struct review *r, struct tl_why *why)
 {
     enum tl_status status = tl_workspace_records(r->ws, &r->records, why);
 
-    if (status != TL_OK || !tl_db_has(r->records->db, "unknown_tradeline"))
+    if (status != TL_OK)
         return status;
     TL_EACH_ROW (row, r->records->db,
                  "SELECT case_id, facts, since_day FROM unknown_tradeline WHERE since_day <= ? AND"

@@ -74,11 +74,10 @@ enum tl_status tl_trust_bank_open(struct tl_trust *t)
 {
     const struct tl_json *row;
     struct tl_json *rows;
-    enum tl_status status = tl_register_need(t->records, t->why);
+    enum tl_status status;
 
     t->files_from = TL_DATE_NONE;
-    if (status == TL_OK)
-        status = choose_account(t);
+    status = choose_account(t);
     if (status != TL_OK)
         return status;
     rows = rows_of(t, "SELECT min(from_on) AS since, max(to_on) AS reach FROM bank_period"

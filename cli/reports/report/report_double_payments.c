@@ -308,8 +308,6 @@ static enum tl_status run(const struct tl_report_job *job)
 
     if (status == TL_OK)
         status = tl_workspace_records(job->ws, &records, job->why);
-    if (status == TL_OK)
-        status = tl_sightings_need(records, job->why);
     if (status != TL_OK)
         return status;
     p.records = records->db;

@@ -258,7 +258,6 @@ void connector_connect(void)
     tl_json_set_int(settings, "connected_on", tl_today());
     tl_json_set_int(settings, "signed_in_s", tl_now_s());
     expect(tl_workspace_records(member_workspace(), &records, &why) == TL_OK &&
-               tl_connection_slots_need(records, &why) == TL_OK &&
                tl_connection_slot_write(records, "books", "settings", settings, &why) == TL_OK,
            "%s", why.text);
     tally("connect write books --account Clearing");

@@ -82,7 +82,7 @@ static void closed_email_add(struct tl_records *records, struct tl_json *problem
     TL_EACH_ITEM (item, problems)
         if (tl_json_has_str(item, "job", "send"))
             return;
-    if (!tl_message_tables_exist(records) || tl_sender_number(records, "held") == 0)
+    if (tl_sender_number(records, "held") == 0)
         return;
     tl_sender_text(records, "held", held, sizeof held);
     tl_json_add(problems,

@@ -49,8 +49,7 @@ static void count_email(struct tl_office *office)
     struct tl_records *records;
 
     if ((limits->per_minute > 0 || limits->per_day > 0) &&
-        tl_workspace_records(office->ws, &records, NULL) == TL_OK &&
-        tl_message_tables_need(records, NULL) == TL_OK)
+        tl_workspace_records(office->ws, &records, NULL) == TL_OK)
         tl_allowance_note(records);
 }
 

@@ -36,13 +36,9 @@ static enum tl_status room_wait(const struct tl_round *round, struct tl_why *why
 {
     const struct tl_email_limits *limits = &round->settings->email.limits;
     enum tl_email_room room = TL_ROOM_MINUTE_FULL;
-    enum tl_status status;
 
     if (!has_limits(round))
         return TL_OK;
-    status = tl_message_tables_need(round->records, why);
-    if (status != TL_OK)
-        return status;
     for (unsigned i = 0; i < ROOM_WAIT_S && room == TL_ROOM_MINUTE_FULL && !tl_stop_asked(); i++) {
         if (i > 0) {
             tl_round_pulse(round, ROOM_PULSE_S);
@@ -128,9 +124,7 @@ bool tl_staff_alert(const struct tl_round *round, const char *subject, const cha
 void tl_job_alarm(const struct tl_round *round)
 {
     char text[TL_ROUTINE_TEXT] = "";
-    const int64_t alarms = tl_message_tables_exist(round->records)
-                               ? tl_sender_number(round->records, TL_SAFETY_ALARMS)
-                               : 0;
+    const int64_t alarms = tl_sender_number(round->records, TL_SAFETY_ALARMS);
 
     if (alarms == 0 || alarms == tl_sender_number(round->records, TL_SAFETY_TOLD) ||
         round->plan->staff_count == 0)

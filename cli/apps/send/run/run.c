@@ -246,8 +246,7 @@ static void holds_note(const struct tl_round *round)
     struct tl_gate_verdict verdict;
     struct tl_why ignored = {0}; /* the round reports a failure of the records */
 
-    if (tl_db_status(round->records->db, NULL) != TL_OK ||
-        tl_message_tables_need(round->records, &ignored) != TL_OK)
+    if (tl_db_status(round->records->db, NULL) != TL_OK)
         return;
     (void)tl_job_files_are_new(round);
     tl_source_limits_keep(round->records, round->settings->rules.max_age);
@@ -511,10 +510,6 @@ static enum tl_status with_records(struct routine *r,
                          "see `tally status`");
     if (status == TL_OK)
         status = tl_workspace_records(ws, &r->round.records, why);
-    if (status == TL_OK)
-        status = tl_routine_need(r->round.records, why);
-    if (status == TL_OK)
-        status = tl_changes_need(r->round.records, why);
     r->ws = r->round.ws = ws;
     r->shared = status == TL_OK && tl_db_is_far(r->round.records->db);
     if (r->shared && tl_machines_node_is_elsewhere(ws) &&

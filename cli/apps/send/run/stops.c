@@ -92,7 +92,7 @@ void tl_job_stops(const struct tl_round *round)
     struct tl_json *stops;
     bool begun = false;
 
-    if (round->plan->staff_count == 0 || !tl_message_tables_exist(round->records))
+    if (round->plan->staff_count == 0)
         return;
     stops = tl_stops_ahead(round->records, round->today);
     TL_EACH_ITEM (stop, stops) {

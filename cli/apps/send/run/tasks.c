@@ -126,10 +126,8 @@ static bool handout_path(char out[TL_PATH_MAX], const struct tl_workspace *ws)
 /* For the servers on other machines; -1 takes it back.  Other writers do not wait for it. */
 static enum tl_status handout_share(struct tl_records *records, int from, struct tl_why *why)
 {
-    enum tl_status status = tl_db_is_far(records->db) ? tl_items_need(records, why) : TL_OK;
-
-    if (status != TL_OK || !tl_db_is_far(records->db))
-        return status;
+    if (!tl_db_is_far(records->db))
+        return TL_OK;
     tl_db_script(records->db, "BEGIN");
     if (from >= 0)
         tl_item_put_file(records, TL_BACKUP_HANDOUT_ITEM, from, HANDOUT_S);

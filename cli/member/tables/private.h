@@ -1,0 +1,20 @@
+/* private.h -- the lists of parts, and the words in which they are written. */
+#ifndef TL_TABLES_PRIVATE_H
+#define TL_TABLES_PRIVATE_H
+
+#include "tables.h"
+
+/* clang-format off */
+#define STEPS(...)       (const char *const[]){__VA_ARGS__, NULL}
+#define TABLES(...)      (const struct tl_table[]){__VA_ARGS__, {.name = NULL}}
+#define DELETED(table)   {table, .erase = "DELETE FROM " table " WHERE case_id = ?"}
+#define NO_DEBTOR(table) {table, .kept = TL_KEPT_NO_DEBTOR}
+#define FIGURES(table)   {table, .kept = TL_KEPT_FIGURES}
+/* clang-format on */
+
+extern const struct tl_records_part tl_member_parts[];
+extern const struct tl_records_part tl_debtor_parts[];
+extern const struct tl_records_part tl_message_parts[];
+extern const struct tl_records_part tl_money_parts[];
+
+#endif

@@ -1,0 +1,46 @@
+/* tables.h -- every table of a member's records: how it is made, upgraded and erased.
+ *
+ * A part is a few tables with one history of steps.  The four lists are in this folder.  Records
+ * have all parts from the moment they are open, so no query asks whether its table exists.
+ *
+ * Write SQL that SQLite and PostgreSQL both take.  Use only INTEGER, TEXT and BLOB columns, and
+ * give each table a primary key: backups and moves copy every table, and keep the row that is
+ * already there.  Failures stay in the handles, where no status is returned.  One thread. */
+#ifndef TL_TABLES_H
+#define TL_TABLES_H
+
+#include "records/records.h"
+
+#include "tl/entry.h"
+
+/* What the erasure of a case does to one table.  It has exactly one of the four rules. */
+struct tl_table {
+    const char *name;  /* NULL ends a list */
+    const char *erase; /* SQL, in which each `?` is the case's id */
+    void (*eraser)(struct tl_records *records, const struct tl_id *id);
+    const char *with; /* the table whose eraser covers this one too */
+    const char *kept; /* why nothing is erased */
+};
+#define TL_KEPT_NO_DEBTOR "it says nothing about a debtor"
+#define TL_KEPT_FIGURES   "it has only ids, amounts, days and codes, as the ledger does"
+
+/* Step N is the script that takes the part from version N to N + 1.  Never change a released step
+ * or name; add a step. */
+struct tl_records_part {
+    const char *name;             /* NULL ends a list */
+    const char *const *step;      /* up to a NULL */
+    const struct tl_table *table; /* NULL: it makes none */
+};
+
+/* The parts in the order in which they are made and erased; NULL after the last. */
+const struct tl_records_part *tl_records_part_at(size_t index);
+
+/* Runs the steps that the database lacks, in one transaction.  It writes nothing if there are none.
+ * TL_ERR_ENCODING: a later release has changed a part. */
+TL_MUST_USE enum tl_status tl_tables_upgrade(struct tl_db *db, struct tl_why *why);
+/* Gives `to` every step that `from` has had. */
+void tl_tables_follow(struct tl_db *to, struct tl_db *from);
+/* In a transaction, applies the rule of every table to that case. */
+void tl_tables_erase(struct tl_records *records, const struct tl_id *id);
+
+#endif
