@@ -87,8 +87,8 @@ static void every_command_is_under_a_topic(void **state)
 
     (void)state;
     tally(&overview, "--help");
-    for (size_t s = 0; s < tl_subject_count; s++) {
-        const char *topic = tl_subjects[s].topic;
+    for (size_t s = 0; tl_subject_at(s) != NULL; s++) {
+        const char *topic = tl_subject_at(s)->topic;
         char words[64];
 
         assert_non_null(strstr(strstr(overview.text, "TOPIC:"), topic));

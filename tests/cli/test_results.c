@@ -1,6 +1,7 @@
 /* What letter houses and dialers send back: noted once it is on the ledger, and nothing of it lost.
  */
 #include "records/records.h"
+#include "tables/tables.h"
 #include "work/results.h"
 
 #include <setjmp.h>
@@ -24,8 +25,10 @@ static void give(uint64_t leaf, enum tl_way way, const char *reference)
     struct tl_given given = {.today = "2025-06-01"};
     struct tl_why why = {0};
 
-    if (records.db == NULL)
+    if (records.db == NULL) {
         assert_int_equal(tl_db_open(&records.db, NULL, &why), TL_OK);
+        assert_int_equal(tl_tables_upgrade(records.db, &why), TL_OK);
+    }
     assert_int_equal(tl_given_open(&given, &records, &why), TL_OK);
     tl_given_begin(&given);
     tl_given_put(&given, &due, way, reference, TL_DATE_NONE);

@@ -17,10 +17,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         char *again = tl_query_value(written, "code");
 
         TL_CHECK(again != NULL && strcmp(again, value) == 0);
-        tl_query_free(again);
-        tl_query_free(written);
+        tl_mem_free_secret(again);
+        tl_mem_free_secret(written);
     }
-    tl_query_free(value);
+    tl_mem_free_secret(value);
     tl_mem_free(address);
     return 0;
 }

@@ -17,7 +17,8 @@ static void count_whole(void *count, const char *key, const struct tl_json *valu
 {
     (void)key;
     *(size_t *)count += tl_json_count(value);
-    tl_json_each(value, count_whole, count);
+    TL_EACH_MEMBER (member, value)
+        count_whole(count, member.key, member.value);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

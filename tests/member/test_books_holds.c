@@ -39,7 +39,8 @@ static const struct tl_json *holds(enum tl_cause cause)
     struct tl_json *rows = kept(tl_json_array());
     const struct tl_json *cases = tally("query");
 
-    tl_stored_holds_of_cause(records(), cause, &(struct tl_stored_hold_visitor){hold_add, rows});
+    TL_HOLDS_OF_CAUSE (hold, records(), cause)
+        hold_add(rows, hold);
     for (size_t i = 0; i < count(rows); i++) {
         struct tl_json *row = kept(tl_json_keep(tl_json_at(rows, i)));
         const char *id = tl_json_get_chars(row, "id");

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "records/customers.h"
 #include "setup/alone.h"
+#include "tables/tables.h"
 #include "workspace/inside.h"
 
 #include "tl/customer_records.h"
@@ -65,6 +66,7 @@ static void forget_records(void)
     tl_db_script(records_db(), "DROP TABLE customer_record; DROP TABLE customer_debt; DROP TABLE"
                                " customer_filed; DROP TABLE customer_lone;"
                                " DELETE FROM step WHERE part = 'customer_records'");
+    assert_int_equal(tl_tables_upgrade(records_db(), NULL), TL_OK);
 }
 
 static bool catch_up(size_t limit)

@@ -4,6 +4,7 @@
 
 #include "gen.h"
 #include "records/sightings.h"
+#include "tables/tables.h"
 #include "workspace/inside.h"
 
 #include <stdlib.h>
@@ -223,6 +224,7 @@ static void a_month_that_was_closed_without_terms_still_opens(void **state)
     db = member_workspace()->records.db;
     tl_db_script(db, "DROP TABLE closed_terms;"
                      "DELETE FROM step WHERE part = 'closed_months' AND number = 2");
+    assert_int_equal(tl_tables_upgrade(db, NULL), TL_OK);
     assert_int_equal(tl_db_status(db, NULL), TL_OK);
     ties(JUNE, "2070-06-30");
     tally("month close 2070-07");

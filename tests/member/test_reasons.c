@@ -2,6 +2,7 @@
 #include "sending.h"
 
 #include "records/gate_holds.h"
+#include "tables/tables.h"
 #include "work/reasons.h"
 #include "workspace/inside.h"
 
@@ -105,6 +106,7 @@ static void the_waits_of_an_earlier_release_still_count(void **state)
     sql("ALTER TABLE message_wait DROP COLUMN code; DROP TABLE message_mark;"
         "DELETE FROM step WHERE part = 'messages' AND number >= 3;"
         "UPDATE message_wait SET reason = 'it would go out, but sending is not live'");
+    assert_int_equal(tl_tables_upgrade(db(), NULL), TL_OK);
     same(surveyed(), "- 1 0");
     none(pass(0, ""));
     same_number(waits_with("other"), 1);

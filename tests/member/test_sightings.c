@@ -2,6 +2,7 @@
 #include "receivables.h"
 
 #include "records/sightings.h"
+#include "tables/tables.h"
 #include "workspace/inside.h"
 
 #define BOOKS "INV-1 C1 1000; INV-2 C2 482.50; INV-3 C3 309.75; INV-4 C4 660"
@@ -484,6 +485,7 @@ static void records_without_sightings_migrate(void **state)
     pay(22, "INV-3 100 --ref B");
     bank("20 400 ALDER CAFE INV-1; 20 100 BIRCH TOOLS INV-2");
     tl_db_script(records(), "DROP TABLE sighting; DELETE FROM step WHERE part LIKE 'sightings%'");
+    assert_int_equal(tl_tables_upgrade(records(), NULL), TL_OK);
     pay(21, "INV-1 400 --ref C");
     same_number(stored("SELECT count(*) FROM sighting WHERE route = 'bank'"), 2);
     has(text(tally_exits(6, "pay INV-3 100 --ref D --date %s", ago(21)), ""), "'B'");

@@ -15,8 +15,8 @@ static struct tl_records records;
 static int set_up(void **state)
 {
     (void)state;
-    return tl_records_open(&records, NULL, &(struct tl_records_owner){.member = "acme"}, NULL) !=
-           TL_OK;
+    return tl_db_open(&records.db, NULL, NULL) != TL_OK ||
+           tl_tables_upgrade(records.db, NULL) != TL_OK;
 }
 
 static int tear_down(void **state)

@@ -29,19 +29,14 @@ static void start(void)
     load();
 }
 
-static void take_hold(void *texts, const struct tl_stored_hold *hold)
-{
-    tl_json_add(texts, tl_json_str(hold->text[0] != '\0' ? hold->text : "waits"));
-}
-
 static const char *holds(void)
 {
     struct tl_json *texts = kept(tl_json_array());
     struct tl_records *records;
 
     assert_int_equal(tl_workspace_records(member_workspace(), &records, NULL), TL_OK);
-    tl_stored_holds_of_cause(records, TL_CAUSE_FACT_WAITS,
-                             &(struct tl_stored_hold_visitor){take_hold, texts});
+    TL_HOLDS_OF_CAUSE (hold, records, TL_CAUSE_FACT_WAITS)
+        tl_json_add(texts, tl_json_str(hold->text[0] != '\0' ? hold->text : "waits"));
     return sorted(texts, "");
 }
 

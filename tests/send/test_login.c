@@ -1,6 +1,7 @@
 /* The providers' presets, as text only, and the parameters of a sign-in's address. */
 #include "mail/email.h"
 
+#include "base/mem.h"
 #include "oauth/query.h"
 #include "run/changes.h"
 
@@ -94,7 +95,7 @@ static void a_parameter_is_read_only_if_it_is_plain(void **state)
         char *value = tl_query_value(cases[i][0], "code");
 
         assert_string_equal(value != NULL ? value : "-", cases[i][1] != NULL ? cases[i][1] : "-");
-        tl_query_free(value);
+        tl_mem_free_secret(value);
     }
 }
 

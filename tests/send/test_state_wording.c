@@ -29,20 +29,15 @@ static struct tl_json *parsed(const char *text)
     return tl_json_parse(tl_bytes_str(text), why, sizeof why);
 }
 
-static void license_area(void *licenses, const char *area, const struct tl_json *rows)
-{
-    (void)rows;
-    tl_json_set(licenses, area,
-                parsed("{\"from_on\": \"2020-01-01\", \"until_on\": \"2026-03-02\", \"number\":"
-                       " \"L-77\", \"office\": \"9 Pine St\", \"phone\": \"303-555-0199\"}"));
-}
-
 static struct tl_json *licensed_states(const struct tl_json *rows)
 {
     struct tl_json *states = tl_states_of_rows(rows);
     struct tl_json *licenses = tl_json_object();
 
-    tl_json_each(tl_json_get(states, "rows"), license_area, licenses);
+    TL_EACH_MEMBER (member, tl_json_get(states, "rows"))
+        tl_json_set(licenses, member.key,
+                    parsed("{\"from_on\": \"2020-01-01\", \"until_on\": \"2026-03-02\", \"number\":"
+                           " \"L-77\", \"office\": \"9 Pine St\", \"phone\": \"303-555-0199\"}"));
     tl_json_set(states, "licenses", licenses);
     return states;
 }
@@ -138,12 +133,10 @@ static void check_notice(struct trying *t, const struct tl_json *row, const stru
     }
 }
 
-static void try_row(void *host, const char *id, const struct tl_json *row)
+static void try_row(struct trying *t, const struct tl_json *row)
 {
-    struct trying *t = host;
     struct tl_json *changed = tl_json_keep(row);
 
-    (void)id;
     tl_json_set_str(changed, "off", "no");
     tl_json_free(changed);
     for (int language = 0; language < TL_LANGUAGES && tl_json_get(row, "text") != NULL;
@@ -175,7 +168,8 @@ static void every_row_is_in_the_letter_and_the_email(void **state)
     (void)state;
     assert_int_equal(tl_wording_open(&t.wording, NULL, &tl_sample_sender, NULL), TL_OK);
     tl_layout_init(&t.layout, &(struct tl_pdf_style){TL_PAPER_LETTER, true, NULL});
-    tl_json_each(t.rows, try_row, &t);
+    TL_EACH_MEMBER (member, t.rows)
+        try_row(&t, member.value);
     assert_true(t.tried >= 80);
     tl_layout_fini(&t.layout);
     tl_wording_close(t.wording);

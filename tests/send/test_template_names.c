@@ -17,9 +17,8 @@ struct collection {
 
 static void collect(struct tl_json *set, const char *path, const struct tl_json *value);
 
-static void collect_member(void *context, const char *key, const struct tl_json *value)
+static void collect_member(const struct collection *c, const char *key, const struct tl_json *value)
 {
-    const struct collection *c = context;
     char path[100];
 
     (void)snprintf(path, sizeof path, "%s%s%s", c->path, c->path[0] != '\0' ? "." : "", key);
@@ -33,7 +32,8 @@ static void collect(struct tl_json *set, const char *path, const struct tl_json 
     bool truth;
 
     if (tl_json_is_object(value)) {
-        tl_json_each(value, collect_member, &(struct collection){set, path});
+        TL_EACH_MEMBER (member, value)
+            collect_member(&(struct collection){set, path}, member.key, member.value);
     } else if (tl_json_is_array(value)) {
         (void)snprintf(text, sizeof text, "%s[]", path);
         for (size_t i = 0; i < tl_json_count(value); i++)
@@ -54,26 +54,21 @@ static struct tl_json *names_of(struct tl_json *take)
     return set;
 }
 
-static void expect_declared(void *declared, const char *name, const struct tl_json *value)
+static void expect_set(const struct tl_json *names, const struct tl_json *set)
 {
-    (void)value;
-    if (tl_json_get(declared, name) == NULL)
-        fail_msg("names.def does not declare %s", name);
-}
-
-static void expect_set(void *set, const char *name, const struct tl_json *value)
-{
-    (void)value;
-    if (tl_json_get(set, name) == NULL)
-        fail_msg("names.def declares %s, which no sample sets", name);
+    TL_EACH_MEMBER (name, names)
+        if (tl_json_get(set, name.key) == NULL)
+            fail_msg("names.def declares %s, which no sample sets", name.key);
 }
 
 static void expect_same(struct tl_json *take_set, struct tl_json *take_shape)
 {
     struct tl_json *declared = names_of(take_shape);
 
-    tl_json_each(take_set, expect_declared, declared);
-    tl_json_each(declared, expect_set, take_set);
+    TL_EACH_MEMBER (member, take_set)
+        if (tl_json_get(declared, member.key) == NULL)
+            fail_msg("names.def does not declare %s", member.key);
+    expect_set(declared, take_set);
     tl_json_free(declared);
     tl_json_free(take_set);
 }
@@ -134,7 +129,7 @@ static void messages_set_the_declared_names(void **state)
     }
     expect_same(set[false], tl_view_shape(false));
     /* A discreet view has more flags, which its shape keeps from the template. */
-    tl_json_each(discreet, expect_set, set[true]);
+    expect_set(discreet, set[true]);
     tl_json_free(discreet);
     tl_json_free(set[true]);
 }

@@ -101,8 +101,7 @@ static struct tl_json *words_of(const char *address, const char *source)
 {
     struct tl_json *words = TL_OBJECT(TL_STR("address", address));
 
-    if (source != NULL)
-        tl_json_set_str(words, "source", source);
+    tl_json_set_given(words, "source", source);
     return words;
 }
 
@@ -351,8 +350,7 @@ static void begin(struct address_change *c, struct tl_workspace *ws,
 
 static void forget(struct address_change *c)
 {
-    tl_wipe(c->debtor, c->a.debts * sizeof *c->debtor);
-    tl_mem_free(c->debtor);
+    tl_mem_free_wiped(c->debtor, c->a.debts * sizeof *c->debtor);
     tl_mem_free(c->facets);
 }
 
@@ -468,8 +466,6 @@ static enum tl_status make_main(struct tl_workspace *ws, const struct tl_json *c
 
     tl_address_field_name(name, (uint8_t)request->who.debtor, is_email(request->address));
     for (size_t i = 0; i < tl_json_count(cases) && status == TL_OK; i++) {
-        struct tl_sink *unseen = tl_sink_tree();
-
         status =
             tl_customer_person_put(ws,
                                    &(struct tl_personal_put_request){
@@ -477,8 +473,7 @@ static enum tl_status make_main(struct tl_workspace *ws, const struct tl_json *c
                                        .fields = &(struct tl_named_value){name, request->address},
                                        .field_count = 1,
                                        .add = true},
-                                   unseen, why);
-        tl_sink_free(unseen);
+                                   TL_UNSEEN, why);
     }
     return tl_why_wrap(why, status, "the address is on the list, but is not the main one");
 }
@@ -613,8 +608,7 @@ static void store_consent(struct address_change *c, const struct tl_act_step *st
         return;
     }
     words = TL_OBJECT(TL_STR("how", request->how));
-    if (request->by != NULL)
-        tl_json_set_str(words, "by", request->by);
+    tl_json_set_given(words, "by", request->by);
     (void)memcpy(pin.entry, step->ref, sizeof pin.entry);
     tl_address_pin_set(q.records, &q.key, request->use, &pin, words);
     tl_json_free(words);

@@ -14,72 +14,35 @@ const char *tl_act_money(char out[TL_MONEY_TEXT], const struct tl_action_session
 
 /* ---- reading ---- */
 
-struct typed {
-    struct tl_bytes digits;
-    char mark[16]; /* what stands around them, without blanks and a dollar sign */
-    bool dollar;
-};
-
-static struct typed typed_of(const char *text)
-{
-    const size_t start = strcspn(text, "0123456789.,");
-    const size_t end = start + strspn(text + start, "0123456789.,");
-    struct typed typed = {.digits = tl_bytes(text + start, end - start)};
-    size_t len = 0;
-
-    for (size_t i = 0; text[i] != '\0' && len + 1u < sizeof typed.mark; i++) {
-        typed.dollar = typed.dollar || text[i] == '$';
-        if ((i < start || i >= end) && text[i] != ' ' && text[i] != '$')
-            typed.mark[len++] = text[i];
-    }
-    if (typed.dollar && strcmp(typed.mark, "US") == 0)
-        typed.mark[2] = 'D';
-    return typed;
-}
-
-/* A number would also be taken for a currency. */
-static const struct tl_currency *currency_named(const char *text)
-{
-    return strpbrk(text, "0123456789") == NULL ? tl_currency_find(tl_bytes_str(text)) : NULL;
-}
-
 static int64_t parse(struct tl_action_session *a, const char *text,
                      const struct tl_currency *currency)
 {
-    const struct typed typed = typed_of(text);
-    const struct tl_decimal_style style = {
-        .point = '.', .group = ',', .exponent = currency->decimals};
-    const uint8_t *point = memchr(typed.digits.ptr, '.', typed.digits.len);
+    struct tl_why cause = {0};
     int64_t minor = 0;
 
-    if (typed.dollar &&
-        strstr("USD CAD AUD NZD MXN SGD HKD TWD ARS CLP COP", currency->code) == NULL)
-        tl_act_fail(a, TL_ERR_USAGE, "amount", "the debt is in %s, not in dollars", currency->code);
-    if (point != NULL &&
-        (size_t)(typed.digits.ptr + typed.digits.len - point) > style.exponent + 1u)
-        tl_act_fail(a, TL_ERR_USAGE, "amount", "'%.40s' has too many decimals: %s has %u", text,
-                    currency->code, (unsigned)style.exponent);
-    if (tl_decimal_parse(typed.digits, &style, &minor) != TL_OK)
-        tl_act_fail(a, TL_ERR_USAGE, "amount", "'%.40s' is not an amount like 1,500.00", text);
+    if (tl_amount_typed(text, (uint16_t)currency->number, &minor, &cause) != TL_OK)
+        tl_act_fail(a, TL_ERR_USAGE, "amount", "%s", cause.text);
     return minor;
 }
 
 /* The one that the request names, or 0. */
 static uint16_t currency_asked(struct tl_action_session *a, const char *text)
 {
-    const struct typed typed = typed_of(text != NULL ? text : "");
-    const struct tl_currency *marked = typed.mark[0] != '\0' ? currency_named(typed.mark) : NULL;
     const char *code = a->target->currency;
-    const struct tl_currency *named = code != NULL ? currency_named(code) : marked;
+    /* A number would also be taken for a currency. */
+    const struct tl_currency *named = code != NULL && strpbrk(code, "0123456789") == NULL
+                                          ? tl_currency_find(tl_bytes_str(code))
+                                          : NULL;
+    uint16_t marked = 0;
 
-    if (typed.mark[0] != '\0' && marked == NULL)
+    if (text != NULL && !tl_amount_typed_currency(text, &marked))
         tl_act_fail(a, TL_ERR_USAGE, "amount",
                     "'%.40s' is not an amount like 1,500.00, without a plus or minus sign", text);
     if (code != NULL && named == NULL)
         tl_act_fail(a, TL_ERR_USAGE, "currency", "'%.40s' is not a currency code", code);
-    if (marked != NULL && marked != named)
+    if (marked != 0 && named != NULL && marked != named->number)
         tl_act_fail(a, TL_ERR_USAGE, "currency", "two currencies are named");
-    return named != NULL ? (uint16_t)named->number : 0;
+    return named != NULL ? (uint16_t)named->number : marked;
 }
 
 /* The entry may have cleared its debt, and its repeat must not go to another currency. */

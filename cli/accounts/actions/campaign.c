@@ -178,9 +178,8 @@ static void count(struct tl_json *rows, const char *outcome, const struct tl_cas
         row = TL_OBJECT(TL_STR("outcome", outcome), TL_INT("currency", c->currency));
         tl_json_add(rows, tl_json_keep(row));
     }
-    tl_json_set_int(row, "debts", tl_json_get_int(row, "debts") + 1);
-    tl_json_set_int(row, "owed_minor",
-                    tl_json_get_int(row, "owed_minor") + tl_case_owed(c, today - 1));
+    tl_json_raise(row, "debts", 1);
+    tl_json_raise(row, "owed_minor", tl_case_owed(c, today - 1));
     tl_json_free(row);
 }
 

@@ -122,14 +122,12 @@ static enum tl_status find_open(struct complaint *c)
 static enum tl_status post(const struct complaint *c)
 {
     const bool answer = c->request->answer;
-    struct tl_sink *unseen = tl_sink_tree();
     char ref[TL_EXT_REF_MAX + 1];
     char note[48];
-    enum tl_status status;
 
     TL_FORMAT(note, "%s-by-%s", c->one.source, TL_DATE(c->one.deadline_on));
     TL_FORMAT(ref, "%.56s%s", c->one.ref, answer ? "-answer" : "");
-    status = tl_post_typed(
+    return tl_post_typed(
         c->ws,
         &(struct tl_typed_entry){
             .entry = {.type = TL_ENTRY_RECORD,
@@ -141,9 +139,7 @@ static enum tl_status post(const struct complaint *c)
                                          tl_bytes_str(note)},
             .not_personal =
                 answer || c->request->target.not_personal || c->request->target.ref == NULL},
-        unseen, c->why);
-    tl_sink_free(unseen);
-    return status;
+        TL_UNSEEN, c->why);
 }
 
 static enum tl_status report(const struct complaint *c, struct tl_sink *sink)

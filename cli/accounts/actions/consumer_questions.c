@@ -311,11 +311,8 @@ static enum tl_status undo(struct tl_workspace *ws, const struct tl_identity_que
         return tl_casebook_status(book, why);
     }
     for (; request.fact < TL_CONSUMER_FACTS && status == TL_OK; request.fact++) {
-        struct tl_sink *unused = tl_sink_tree();
-
         if ((q->facts >> request.fact & 1u) != 0)
-            status = tl_consumer_undo(ws, &request, unused, why);
-        tl_sink_free(unused);
+            status = tl_consumer_undo(ws, &request, TL_UNSEEN, why);
     }
     if (status != TL_OK && why->text[0] == '\0')
         return tl_why_set(why, TL_ERR_REFUSED,

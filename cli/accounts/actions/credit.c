@@ -28,16 +28,6 @@ static void take_sibling(struct sibling *s, const struct tl_db_row *row)
     tl_json_free(body);
 }
 
-/* Only the lists of its own source speak for the new case. */
-static bool take_source(void *host, const struct tl_label *label)
-{
-    struct sibling *s = host;
-
-    if (label->source.len > 0)
-        s->source = tl_mem_copy((const char *)label->source.ptr, label->source.len);
-    return false;
-}
-
 static void label(struct tl_action_session *a, const struct tl_act_debt *debt, const char *source)
 {
     struct tl_label_writer labeling;
@@ -89,7 +79,10 @@ size_t tl_act_credit_case(struct tl_action_session *a, const char *number)
     TL_FIRST_ROW (row, a->book->db, "SELECT body, leaf FROM leaf WHERE leaf = ?",
                   TL_VALUES((int64_t)like.opened_leaf))
         take_sibling(&sibling, row);
-    tl_label_of(a->records, &like.id, &(struct tl_label_visitor){take_source, &sibling});
+    /* Only the lists of its own source speak for the new case. */
+    TL_LABEL_OF (each, a->records, &like.id)
+        if (each->source.len > 0)
+            sibling.source = tl_mem_copy((const char *)each->source.ptr, each->source.len);
     if (sibling.has_subject)
         body.subject = tl_bytes(sibling.subject.b, TL_HASH_BYTES);
     a->debt = tl_mem_grow(a->debt, &a->debt_cap, a->debts + 1u, sizeof *a->debt);

@@ -131,8 +131,7 @@ static void store(struct tl_action_session *a, const struct tl_act_step *step,
     pin.ended_leaf = 0;
     words = TL_OBJECT(TL_STR("use", "push"), TL_STR("how", request->how),
                       TL_STR("date", TL_DATE(a->on)));
-    if (request->by != NULL)
-        tl_json_set_str(words, "by", request->by);
+    tl_json_set_given(words, "by", request->by);
     (void)memcpy(pin.entry, step->ref, sizeof pin.entry);
     tl_address_pin_set(a->records, &key, TL_USE_PUSH, &pin, words);
     tl_json_free(words);

@@ -137,23 +137,19 @@ static enum tl_status take_back(struct tl_workspace *ws, struct fee_review_searc
                                      .ref = ref,
                                      .not_personal = true,
                                      .doubts = TL_DOUBTS_CONFIRMED};
-    struct tl_sink *rows = tl_sink_tree();
     enum tl_status status = TL_OK;
 
     TL_FORMAT(ref, TL_WRONG_FEE_REF "%" PRIu32, f->entries);
     if (f->fee.owed_minor > 0)
         status = tl_fee_waive(ws, &(struct tl_fee_waiver){target, {.minor = f->fee.owed_minor}},
-                              rows, why);
-    tl_sink_free(rows);
-    rows = tl_sink_tree();
+                              TL_UNSEEN, why);
     TL_FORMAT(ref, TL_WRONG_FEE_REF "paid-%" PRIu32, f->entries);
     if (status == TL_OK && f->fee.paid_minor > 0)
         status = tl_give_credit(
             ws,
             &(struct tl_credit_request){
                 target, {.minor = f->fee.paid_minor}, TL_ADJUST_GOODWILL, TL_PAY_LISTED_NO, false},
-            rows, why);
-    tl_sink_free(rows);
+            TL_UNSEEN, why);
     if (status == TL_OK)
         f->fee.reason = NULL;
     return status;

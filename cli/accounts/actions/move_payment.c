@@ -133,9 +133,8 @@ static const char *obstacle_of(const struct payment_move *m)
 /* ---- the records ---- */
 
 /* Keeps one row of each route, with all of its fee. */
-static void take_row(void *host, const struct tl_sighting *s)
+static void take_row(struct payment_move *m, const struct tl_sighting *s)
 {
-    struct payment_move *m = host;
     struct tl_sighting *row = m->row;
 
     while (row < m->row + m->rows && row->route != s->route)
@@ -174,9 +173,10 @@ static void copy_sightings(struct payment_move *m)
     tl_db_begin(a->records->db);
     for (size_t i = 0; i < a->debts; i++)
         if (m->had[i] > 0)
-            tl_sightings_where(a->records->db, "case_id = ? AND payment = ? AND kind = 'payment'",
-                               TL_VALUES(TL_ID_TEXT(&a->debt[i].c.id), m->name),
-                               &(struct tl_sighting_visitor){take_row, m});
+            TL_SIGHTINGS_WHERE (s, a->records->db,
+                                "case_id = ? AND payment = ? AND kind = 'payment'",
+                                TL_VALUES(TL_ID_TEXT(&a->debt[i].c.id), m->name))
+                take_row(m, s);
     for (size_t i = 0; i < m->rows; i++)
         put_rows(m, m->row[i]);
     a->status = tl_records_commit(a->records->db, a->why);

@@ -147,13 +147,10 @@ static void store(struct tl_action_session *a, const struct tl_act_debt *debt, s
                                                 .fields = &(struct tl_named_value){name, text},
                                                 .field_count = 1,
                                                 .add = notes->stored};
-    struct tl_sink *unused = tl_sink_tree();
 
     TL_FORMAT(name, "notes_%u", notes->fields);
-    a->status = tl_personal_put(a->ws, &put, unused, a->why);
-    tl_sink_free(unused);
-    tl_wipe(text, strlen(text));
-    tl_mem_free(text);
+    a->status = tl_personal_put(a->ws, &put, TL_UNSEEN, a->why);
+    tl_mem_free_secret(text);
 }
 
 static bool has_note(const struct tl_json *rows, const char *day, const char *text)

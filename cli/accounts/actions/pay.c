@@ -155,18 +155,13 @@ static const char *state_of(const struct tl_act_entries *entries, const struct t
     return one->reversed ? ", reversed" : "";
 }
 
-static void note_waiting_fact(void *waits, const struct tl_stored_hold *hold)
-{
-    *(bool *)waits = *(bool *)waits || hold->cause == TL_CAUSE_FACT_WAITS;
-}
-
 static void refuse_unknown_payment(struct tl_action_session *a)
 {
     bool waits = false;
 
     for (size_t i = 0; i < a->debts; i++)
-        tl_stored_holds_of_debt(a->records, &a->debt[i].c.id,
-                                &(struct tl_stored_hold_visitor){note_waiting_fact, &waits});
+        TL_HOLDS_OF_DEBT (hold, a->records, &a->debt[i].c.id)
+            waits = waits || hold->cause == TL_CAUSE_FACT_WAITS;
     tl_act_fail(
         a, TL_ERR_NOT_FOUND, NULL, "'%s' has no such payment%s", tl_act_target_name(a),
         waits ? " yet; an entry for it waits for the ledger, so try again once that is final" : "");

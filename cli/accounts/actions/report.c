@@ -67,8 +67,7 @@ static struct tl_json *entry_row(const struct tl_action_session *a,
         tl_json_set_str(row, "number", debt->number);
     tl_json_set_str(row, "what", step->what != NULL ? step->what : tl_type_find(step->type)->name);
     tl_json_set_str(row, "date", TL_DATE(a->on));
-    if (step->amount_minor != 0)
-        tl_json_set_int(row, "amount_minor", step->amount_minor);
+    tl_json_set_nonzero(row, "amount_minor", step->amount_minor);
     if (step->due.given)
         tl_json_set_str(row, "due_on", TL_DATE(step->due.days));
     if (!debt->former) /* else the balance is no longer this member's to read */

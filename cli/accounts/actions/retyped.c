@@ -52,21 +52,6 @@ static char *copy_of(const char *text)
     return tl_mem_copy(text, strlen(text));
 }
 
-static void take_row(void *host, const struct tl_sighting *s)
-{
-    struct mistakes *m = host;
-    struct tl_sighting row = *s;
-
-    if (!is_replaced(m, s))
-        return;
-    row.id = copy_of(s->id);
-    row.payment = copy_of(s->payment);
-    row.reference = copy_of(s->reference);
-    row.deposit = copy_of(s->deposit);
-    m->row = tl_mem_grow(m->row, &m->cap, m->count + 1u, sizeof row);
-    m->row[m->count++] = row;
-}
-
 static bool belong(const struct tl_sighting *a, const struct tl_sighting *b)
 {
     return strcmp(a->id, b->id) == 0 && strcmp(a->payment, b->payment) == 0;
@@ -126,7 +111,18 @@ void tl_act_follow_retyped(struct tl_action_session *a, int64_t minor, uint64_t 
 
     if (!is_new_money(a))
         return;
-    tl_sightings_where(a->records->db, HELD, days, 2, &(struct tl_sighting_visitor){take_row, &m});
+    TL_SIGHTINGS_WHERE (s, a->records->db, HELD, days, 2) {
+        struct tl_sighting row = *s;
+
+        if (!is_replaced(&m, s))
+            continue;
+        row.id = copy_of(s->id);
+        row.payment = copy_of(s->payment);
+        row.reference = copy_of(s->reference);
+        row.deposit = copy_of(s->deposit);
+        m.row = tl_mem_grow(m.row, &m.cap, m.count + 1u, sizeof row);
+        m.row[m.count++] = row;
+    }
     for (size_t i = 0; i < m.count; i++) {
         const struct tl_sighting whole = whole_of(&m, i);
 

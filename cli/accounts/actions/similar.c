@@ -310,10 +310,8 @@ enum tl_status tl_customer_similar(struct tl_workspace *ws, struct tl_sink *sink
     if (a.status == TL_OK)
         a.status = tl_emit(sink, &tl_customer_similar_shape, (struct tl_json *[]){pairs(&s)}, why);
     for (size_t i = 0; i < s.count; i++) {
-        tl_wipe(s.one[i].name, strlen(s.one[i].name));
-        tl_mem_free(s.one[i].name);
-        tl_wipe(s.one[i].words, strlen(s.one[i].words));
-        tl_mem_free(s.one[i].words);
+        tl_mem_free_secret(s.one[i].name);
+        tl_mem_free_secret(s.one[i].words);
         tl_mem_free(s.one[i].customer);
     }
     tl_mem_free(s.one);

@@ -221,12 +221,9 @@ static struct tl_json *row_of(const struct tl_suit_standing *s, const struct tl_
            TL_DAY("notice_until_on", s->facts.legal_notice_until_on),
            TL_DAY("filed_on", c->filed_on), TL_DAY("hearing_on", s->dates.hearing_on),
            TL_DAY("judged_on", c->judged_on), TL_DAY("expires_on", s->dates.expires_on));
-    if (s->dates.costs_minor != 0)
-        tl_json_set_int(row, "costs_minor", s->dates.costs_minor);
-    if (s->facts.garnished_minor != 0)
-        tl_json_set_int(row, "garnished_minor", s->facts.garnished_minor);
-    if (next != NULL)
-        tl_json_set_str(row, "next_step", next);
+    tl_json_set_nonzero(row, "costs_minor", s->dates.costs_minor);
+    tl_json_set_nonzero(row, "garnished_minor", s->facts.garnished_minor);
+    tl_json_set_given(row, "next_step", next);
     return row;
 }
 

@@ -45,23 +45,10 @@ bool tl_act_owes(const struct tl_act_debt *debt)
     return !tl_case_ended(&debt->c) && tl_case_net(&debt->c) > 0;
 }
 
-static char *copy(const struct tl_cell *cell)
-{
-    return tl_mem_copy((const char *)cell->bytes.ptr, cell->bytes.len);
-}
-
 static bool is_also_meant(const struct tl_action_session *a, const struct tl_case *c)
 {
     return (a->offers && c->placement == TL_PLACEMENT_OFFERED && c->agency == a->self) ||
            (a->hosted && tl_host_of(c->owner) == a->self) || tl_is_agent(c, a->self);
-}
-
-static bool take_source(void *host, const struct tl_label *label)
-{
-    if (label->learned)
-        (void)snprintf(host, TL_MEMBER_ID_MAX + 1u, "%.*s", (int)label->source.len,
-                       (const char *)label->source.ptr);
-    return false;
 }
 
 /* A reporting database that was built after the debt left lacks its owner; the label has it.  The
@@ -75,7 +62,11 @@ static uint32_t last_owner(const struct tl_action_session *a, const struct tl_id
     if (owner->kind == TL_CELL_TEXT)
         tl_cell_copy(name, sizeof name, owner);
     else if (a->records != NULL)
-        tl_label_of(a->records, id, &(struct tl_label_visitor){take_source, name});
+        TL_LABEL_OF (label, a->records, id) {
+            if (label->learned)
+                (void)snprintf(name, TL_MEMBER_ID_MAX + 1u, "%.*s", (int)label->source.len,
+                               (const char *)label->source.ptr);
+        }
     return tl_party_find(a->book->names, tl_bytes_str(name), &party) ? party : a->self;
 }
 
@@ -90,7 +81,7 @@ static void read_case(struct tl_action_session *a, struct tl_act_debt *debt,
         read = tl_cell_to_case(&debt->c.id, &row->cell[4]);
         debt->c.owner = last_owner(a, &debt->c.id, &row->cell[7]);
     } else {
-        debt->record = copy(tl_row_cell(row, "record"));
+        debt->record = tl_cell_dup(tl_row_cell(row, "record"));
         read = tl_case_decode(&debt->c, tl_bytes(debt->record, tl_row_bytes(row, "record").len)) ==
                TL_OK;
     }
@@ -110,9 +101,9 @@ static bool take_debt(struct tl_action_session *a, const struct tl_db_row *row)
         tl_mem_free(debt.record);
         return a->status == TL_OK;
     }
-    debt.number = copy(&row->cell[1]);
+    debt.number = tl_cell_dup(&row->cell[1]);
     if (a->customer == NULL && tl_row_cell(row, "customer")->kind == TL_CELL_TEXT)
-        a->customer = copy(tl_row_cell(row, "customer"));
+        a->customer = tl_cell_dup(tl_row_cell(row, "customer"));
     a->debt = tl_mem_grow(a->debt, &a->debt_cap, a->debts + 1u, sizeof *a->debt);
     a->debt[a->debts++] = debt;
     return true;

@@ -51,25 +51,19 @@ struct return_view {
     bool by_other; /* another has */
 };
 
-static void see(void *host, const struct tl_sighting *s)
-{
-    struct return_view *seeing = host;
-
-    seeing->by_ref = seeing->by_ref ||
-                     (seeing->ref != NULL &&
-                      (strcmp(s->id, seeing->ref) == 0 || strcmp(s->reference, seeing->ref) == 0));
-    seeing->by_own = seeing->by_own || s->route == seeing->own;
-    seeing->by_other = seeing->by_other || s->route != seeing->own;
-}
-
 static struct return_view seen(const struct tl_action_session *a, const struct tl_act_entry *one,
                                const char *kind)
 {
     struct return_view seeing = {.ref = a->target->ref, .own = own_route(a)};
 
-    tl_sightings_where(a->records->db, "case_id = ? AND payment = ? AND kind = ?",
-                       TL_VALUES(TL_ID_TEXT(&a->debt[one->debt].c.id), one->name, kind),
-                       &(struct tl_sighting_visitor){see, &seeing});
+    TL_SIGHTINGS_WHERE (s, a->records->db, "case_id = ? AND payment = ? AND kind = ?",
+                        TL_VALUES(TL_ID_TEXT(&a->debt[one->debt].c.id), one->name, kind)) {
+        seeing.by_ref = seeing.by_ref ||
+                        (seeing.ref != NULL &&
+                         (strcmp(s->id, seeing.ref) == 0 || strcmp(s->reference, seeing.ref) == 0));
+        seeing.by_own = seeing.by_own || s->route == seeing.own;
+        seeing.by_other = seeing.by_other || s->route != seeing.own;
+    }
     return seeing;
 }
 
@@ -90,10 +84,8 @@ bool tl_act_goes_by_ref(const struct tl_action_session *a, const struct tl_act_e
 }
 
 /* Staff and programs take their word from the bank, so only the bank reports a return by itself. */
-static void see_reversal(void *host, const struct tl_sighting *s)
+static void see_reversal(struct tl_returnable *known, const struct tl_sighting *s)
 {
-    struct tl_returnable *known = host;
-
     if (s->route == TL_ROUTE_BANK)
         known->sign = TL_SIGN_NAME;
     else
@@ -111,9 +103,9 @@ static struct tl_returnable returned_of(const struct tl_action_session *a,
     for (size_t i = 0; i < parts->count; i++)
         amount -= tl_paid_parts_belong(part, &parts->part[i]) ? parts->part[i].known.minor : 0;
     if (amount == 0)
-        tl_sightings_where(a->records->db, "case_id = ? AND payment = ? AND kind = 'reversal'",
-                           TL_VALUES(TL_ID_TEXT(&part->case_id), part->name),
-                           &(struct tl_sighting_visitor){see_reversal, &known});
+        TL_SIGHTINGS_WHERE (s, a->records->db, "case_id = ? AND payment = ? AND kind = 'reversal'",
+                            TL_VALUES(TL_ID_TEXT(&part->case_id), part->name))
+            see_reversal(&known, s);
     return known;
 }
 

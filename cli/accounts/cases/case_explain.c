@@ -338,10 +338,8 @@ static void words_set(const struct explanation_query *asking, const struct tl_js
 {
     char *text = NULL;
     size_t len = 0;
-    FILE *to = open_memstream(&text, &len);
+    FILE *to = tl_mem_stream(&text, &len);
 
-    if (to == NULL)
-        tl_mem_out();
     write_words(to, asking, facts);
     if (fclose(to) != 0)
         tl_mem_out();

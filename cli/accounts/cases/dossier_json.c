@@ -21,16 +21,19 @@ static uint32_t newest_rules(enum tl_edition edition)
     return rules[edition];
 }
 
-static struct tl_json *copy_of(const struct tl_json *object, tl_json_visit *member,
+typedef void member_copier(void *context, const char *key, const struct tl_json *value);
+
+static struct tl_json *copy_of(const struct tl_json *object, member_copier *member,
                                const struct tl_record *record, enum tl_edition edition)
 {
     struct copy copy = {edition, record, tl_json_object()};
 
-    tl_json_each(object, member, &copy);
+    TL_EACH_MEMBER (each, object)
+        member(&copy, each.key, each.value);
     return copy.to;
 }
 
-static struct tl_json *copies_of(const struct tl_json *array, tl_json_visit *member,
+static struct tl_json *copies_of(const struct tl_json *array, member_copier *member,
                                  const struct tl_record *record, enum tl_edition edition)
 {
     struct tl_json *copies = tl_json_array();
@@ -94,10 +97,8 @@ struct tl_dossier_text tl_dossier_json(const struct tl_json *model, enum tl_edit
 {
     struct tl_json *written = copy_of(model, model_member, NULL, edition);
     struct tl_dossier_text page = {NULL, 0};
-    FILE *to = open_memstream(&page.text, &page.len);
+    FILE *to = tl_mem_stream(&page.text, &page.len);
 
-    if (to == NULL)
-        tl_mem_out();
     tl_json_print(written, to);
     tl_json_free(written);
     if (fclose(to) != 0)

@@ -455,9 +455,8 @@ static bool is_answer(const struct page *p, const char *key)
 }
 
 /* One field of a body, where it says something. */
-static void put_detail(void *context, const char *key, const struct tl_json *value)
+static void put_detail(struct details *d, const char *key, const struct tl_json *value)
 {
-    struct details *d = context;
     const char *text = tl_json_chars(value);
     int64_t number = 0;
     bool is_number = tl_json_number(value, &number);
@@ -515,7 +514,8 @@ static void put_leaf(const struct page *p, const struct tl_json *row)
     put_text(p, tl_json_get_str(row, "title"));
     put(p, "</b><p>");
     if (body != NULL)
-        tl_json_each(body, put_detail, &details);
+        TL_EACH_MEMBER (member, body)
+            put_detail(&details, member.key, member.value);
     put(p, details.count == 0 ? "" : "<br>");
     put_source(p, row, entry);
     put(p, "</p></div></li>");
@@ -709,9 +709,7 @@ struct tl_dossier_text tl_dossier_page(const struct tl_json *model, struct tl_by
                      .currency = tl_json_get_str(statement, "currency_code"),
                      .decimals = (uint32_t)tl_json_get_int(statement, "decimals")};
 
-    p.to = open_memstream(&page.text, &page.len);
-    if (p.to == NULL)
-        tl_mem_out();
+    p.to = tl_mem_stream(&page.text, &page.len);
     put_page(&p, evidence);
     if (fclose(p.to) != 0)
         tl_mem_out();

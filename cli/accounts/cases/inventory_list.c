@@ -142,15 +142,6 @@ static enum tl_status look_row(void *context, const struct tl_csv_row *row)
     return status;
 }
 
-/* It is told when the rows are taken. */
-static enum tl_status look_bad(void *context, const struct tl_csv_row *row, const char *reason)
-{
-    (void)context;
-    (void)row;
-    (void)reason;
-    return TL_OK;
-}
-
 /* ---- the rows ---- */
 
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)
@@ -210,7 +201,7 @@ static enum tl_status point_settle(struct inventory_reader *r)
 
 static enum tl_status rows_read(struct inventory_reader *r, const char *path)
 {
-    const struct tl_csv_sink first = {look_row, look_bad, r};
+    const struct tl_csv_sink first = {look_row, tl_csv_pass_over, r};
     const struct tl_csv_sink rows = {on_row, on_bad, r};
     struct tl_spool spool;
     enum tl_status status = tl_spool_open(&spool, path, r->file->temp_dir, r->why);

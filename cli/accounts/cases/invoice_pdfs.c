@@ -85,23 +85,18 @@ static const char *invoice_word(const char *stem)
     return NULL;
 }
 
-static bool take_label(void *host, const struct tl_label *label)
-{
-    struct invoice_pdf_matcher *m = host;
-
-    if (label->erased)
-        return true;
-    m->id = label->case_id;
-    tl_json_set(m->row, "number", tl_json_text(label->number));
-    if (m->found == 0 && label->customer.len > 0)
-        tl_json_set(m->row, "customer", tl_json_text(label->customer));
-    return ++m->found < 2;
-}
-
 static void look_up(struct invoice_pdf_matcher *m, const char *from, const char *to)
 {
-    tl_labels_numbered(m->records, tl_bytes(from, (size_t)(to - from)),
-                       &(struct tl_label_visitor){take_label, m});
+    TL_LABELS_NUMBERED (label, m->records, tl_bytes(from, (size_t)(to - from))) {
+        if (label->erased)
+            continue;
+        m->id = label->case_id;
+        tl_json_set(m->row, "number", tl_json_text(label->number));
+        if (m->found == 0 && label->customer.len > 0)
+            tl_json_set(m->row, "customer", tl_json_text(label->customer));
+        if (++m->found >= 2)
+            break;
+    }
 }
 
 /* "1001-2" and "1001A" may be other invoices than 1001. */

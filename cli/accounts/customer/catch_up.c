@@ -34,9 +34,8 @@ struct catch_up_filer {
     int64_t place;
 };
 
-static bool file_label(void *host, const struct tl_label *label)
+static bool file_label(struct catch_up_filer *f, const struct tl_label *label)
 {
-    struct catch_up_filer *f = host;
     const struct tl_customer_id customer = tl_customer_id_of_label(f->records, label);
     const struct tl_customer_id was = tl_customer_copy_of(f->records, &label->case_id).customer;
 
@@ -58,7 +57,9 @@ static enum tl_status file_some(struct tl_records *records, bool *more, struct t
         return tl_db_status(records->db, why);
     tl_db_begin(records->db);
     f.place = cursor_of(records, LABEL_PLACE);
-    tl_labels_after(records, f.place, &(struct tl_label_visitor){file_label, &f});
+    TL_LABELS_AFTER (label, records, f.place)
+        if (!file_label(&f, label))
+            break;
     cursor_set(records, LABEL_PLACE, f.place);
     *more = f.count == LABELS_A_STEP;
     return tl_records_commit(records->db, why);

@@ -46,27 +46,11 @@ struct tl_debt_standing tl_debt_standing_of(const struct tl_customer_work *w,
     return standing;
 }
 
-struct relay {
-    const struct tl_label_visitor *visitor;
-    bool found;
-};
-
-static bool relay_label(void *host, const struct tl_label *label)
+static struct tl_customer_id customer_of(struct tl_records *records, const struct tl_id *id)
 {
-    struct relay *r = host;
-
-    r->found = true;
-    return r->visitor->visit(r->visitor->host, label);
-}
-
-void tl_customer_label_of(struct tl_records *records, const struct tl_id *id,
-                          const struct tl_label_visitor *visitor)
-{
-    struct relay r = {visitor, false};
-
-    tl_label_of(records, id, &(struct tl_label_visitor){relay_label, &r});
-    if (!r.found && tl_db_status(records->db, NULL) == TL_OK)
-        (void)visitor->visit(visitor->host, &(struct tl_label){.case_id = *id});
+    TL_LABEL_OF (label, records, id)
+        return tl_customer_id_of_label(records, label);
+    return tl_customer_id_of_label(records, &(struct tl_label){.case_id = *id});
 }
 
 struct copy_search {
@@ -75,15 +59,6 @@ struct copy_search {
     struct tl_case_ids *out;
     struct tl_json *found;
 };
-
-static bool take_label(void *host, const struct tl_label *label)
-{
-    const struct copy_search *f = host;
-
-    if (strcmp(tl_customer_id_of_label(f->w->records, label).text, f->customer->text) == 0)
-        tl_case_ids_add(f->out, &label->case_id);
-    return false;
-}
 
 static bool take_case(void *host, const struct tl_db_row *row)
 {
@@ -95,7 +70,8 @@ static bool take_case(void *host, const struct tl_db_row *row)
     if (tl_json_get(f->found, hex) != NULL || !tl_cell_to_case(&id, &row->cell[0]))
         return true;
     tl_json_set_int(f->found, hex, 1);
-    tl_customer_label_of(f->w->records, &id, &(struct tl_label_visitor){take_label, f});
+    if (strcmp(customer_of(f->w->records, &id).text, f->customer->text) == 0)
+        tl_case_ids_add(f->out, &id);
     return true;
 }
 

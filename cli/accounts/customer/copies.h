@@ -35,9 +35,6 @@ struct tl_debt_standing {
 };
 struct tl_debt_standing tl_debt_standing_of(const struct tl_customer_work *w,
                                             const struct tl_id *id);
-/* tl_label_of, which shows a blank label for a case that was opened without an account number. */
-void tl_customer_label_of(struct tl_records *records, const struct tl_id *id,
-                          const struct tl_label_visitor *visitor);
 /* Adds all cases of the record, also those that are not filed yet. */
 void tl_customer_cases(const struct tl_customer_work *w, const struct tl_customer_record *record,
                        struct tl_case_ids *out);

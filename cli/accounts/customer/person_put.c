@@ -30,11 +30,6 @@ static void note_field(struct person_writer *p, const char *name, const char *va
             p->parts |= 1u << f->part;
 }
 
-static void note_member(void *host, const char *key, const struct tl_json *value)
-{
-    note_field(host, key, tl_json_chars(value));
-}
-
 /* One customer number may stand for whoever buys once, so the case must have had the customer's
  * name, unless a person enters its `first` details.  If it is behind the record, it catches up
  * first. */
@@ -147,7 +142,8 @@ enum tl_status tl_customer_person_put(struct tl_workspace *ws,
     enum tl_status status;
 
     if (tl_json_is_object(request->object))
-        tl_json_each(request->object, note_member, &p);
+        TL_EACH_MEMBER (member, request->object)
+            note_field(&p, member.key, tl_json_chars(member.value));
     for (size_t i = 0; i < request->field_count; i++)
         note_field(&p, request->fields[i].name, request->fields[i].value);
     if (!request->add || p.parts == 0)

@@ -59,9 +59,8 @@ static bool others_wrote(const struct tl_customer_work *w, struct tl_cell id)
                         TL_VALUES(id, w->ws->key.member, id), 1) != 0;
 }
 
-static bool take_label(void *host, const struct tl_label *label)
+static void take_label(struct returned_file_reader *r, const struct tl_label *label)
 {
-    struct returned_file_reader *r = host;
     const struct tl_customer_id customer = tl_customer_id_of_label(r->w->records, label);
     struct debt d = {.copy = tl_customer_copy_of(r->w->records, &label->case_id)};
     const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&label->case_id));
@@ -72,11 +71,11 @@ static bool take_label(void *host, const struct tl_label *label)
         (d.copy.state == TL_COPY_APART && d.copy.seen == 0))
         d.copy = (struct tl_customer_copy){label->case_id, customer, TL_COPY_UNREAD, -1, 0, {0}};
     if (label->erased || (d.copy.state != TL_COPY_UNREAD && d.copy.state != TL_COPY_UNTRUSTED))
-        return false;
+        return;
     d.standing = tl_debt_standing_of(r->w, &label->case_id);
     d.trusted = !d.standing.owned || !others_wrote(r->w, id);
     if (!d.trusted && d.copy.state == TL_COPY_UNTRUSTED)
-        return false;
+        return;
     d.accepted = d.copy.state == TL_COPY_UNTRUSTED;
     d.put_leaf = tl_db_number(r->w->book->db,
                               "SELECT max(leaf) FROM leaf WHERE case_id = ? AND type = 'VAULT_PUT'"
@@ -84,7 +83,16 @@ static bool take_label(void *host, const struct tl_label *label)
                               &id, 1, 0);
     r->debt = tl_mem_grow(r->debt, &r->cap, r->count + 1u, sizeof d);
     r->debt[r->count++] = d;
-    return false;
+}
+
+/* A case that was opened without an account number has no label. */
+static void take_debt(struct returned_file_reader *r, const struct tl_id *id)
+{
+    TL_LABEL_OF (label, r->w->records, id) {
+        take_label(r, label);
+        return;
+    }
+    take_label(r, &(struct tl_label){.case_id = *id});
 }
 
 /* The debt that counts most comes last: an open one, and of those the last that was written. */
@@ -425,7 +433,7 @@ enum tl_status tl_customer_read_back(const struct tl_customer_work *w,
         strcmp(tl_client_member(w->ws->client), w->ws->key.member) != 0)
         return TL_OK;
     for (size_t i = 0; i < debts->count; i++)
-        tl_customer_label_of(w->records, &debts->at[i], &(struct tl_label_visitor){take_label, &r});
+        take_debt(&r, &debts->at[i]);
     if (r.count > 1)
         qsort(r.debt, r.count, sizeof *r.debt, by_customer);
     for (size_t to = 0; r.first < r.count && status == TL_OK; r.first = to) {

@@ -23,30 +23,17 @@ static bool is_stored(struct tl_records *records, const struct tl_customer_id *i
                         TL_VALUES(id->text), 0) != 0;
 }
 
-struct candidate {
-    struct tl_records *records;
-    const char *source;
-    struct tl_found_record found;
-};
-
-static bool take_label(void *host, const struct tl_label *label)
-{
-    struct candidate *c = host;
-
-    c->found.id = c->source == NULL || tl_bytes_eq(label->source, tl_bytes_str(c->source))
-                      ? tl_customer_id_of_label(c->records, label)
-                      : (struct tl_customer_id){""};
-    return false;
-}
-
 static struct tl_found_record of_case(struct tl_records *records, const struct tl_id *id,
                                       const char *source)
 {
-    struct candidate c = {records, source, {.case_id = *id, .has_case = true}};
+    struct tl_found_record found = {.case_id = *id, .has_case = true};
 
-    c.found.id = tl_customer_id_of_label(records, &(struct tl_label){.case_id = *id});
-    tl_label_of(records, id, &(struct tl_label_visitor){take_label, &c});
-    return c.found;
+    found.id = tl_customer_id_of_label(records, &(struct tl_label){.case_id = *id});
+    TL_LABEL_OF (label, records, id)
+        found.id = source == NULL || tl_bytes_eq(label->source, tl_bytes_str(source))
+                       ? tl_customer_id_of_label(records, label)
+                       : (struct tl_customer_id){""};
+    return found;
 }
 
 static bool is_named(const struct tl_receivable *item, const char *text)

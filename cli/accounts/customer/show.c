@@ -141,8 +141,7 @@ static struct tl_json *add(struct tl_json *rows, const struct tl_receivable *ite
 
     tl_json_set_str(row, "kind", a.kind);
     tl_json_set_str(row, "what", a.what);
-    if (a.amount_minor != 0)
-        tl_json_set_int(row, "amount_minor", a.amount_minor);
+    tl_json_set_nonzero(row, "amount_minor", a.amount_minor);
     tl_json_set_day(row, "date", a.on);
     tl_json_add(rows, row);
     return row;

@@ -109,8 +109,7 @@ static struct tl_json *add_line(struct statement *s, const char *kind, int32_t o
     TL_SET(row, TL_DAY("date", on), TL_STR("kind", kind),
            TL_STR("description", tl_posting_words(kind, amount)));
     tl_report_set_currency(row, s->currency);
-    if (amount != 0)
-        tl_json_set_int(row, "amount_minor", amount);
+    tl_json_set_nonzero(row, "amount_minor", amount);
     if (strcmp(kind, "opening") == 0 || tl_gaps_known_from(&s->gaps, on) == on)
         tl_json_set_int(row, "balance_minor", s->balance);
     tl_json_add(s->take[LINES], row);

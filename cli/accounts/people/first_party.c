@@ -10,20 +10,13 @@ struct first_party_query {
     struct tl_id *id;
 };
 
-static bool see_label(void *host, const struct tl_label *label)
-{
-    struct first_party_query *a = host;
-
-    a->yes = !label->erased && !tl_bytes_eq(label->customer, tl_bytes_str(a->customer));
-    return false;
-}
-
 bool tl_is_linked(struct tl_records *records, const struct tl_id *id, const char *customer)
 {
     struct first_party_query a = {.customer = customer};
 
     if (customer != NULL)
-        tl_label_of(records, id, &(struct tl_label_visitor){see_label, &a});
+        TL_LABEL_OF (label, records, id)
+            a.yes = !label->erased && !tl_bytes_eq(label->customer, tl_bytes_str(a.customer));
     return a.yes;
 }
 

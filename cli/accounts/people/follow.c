@@ -61,38 +61,6 @@ static void find_persons(struct people_settler *s)
     tl_mem_free(debtors.item);
 }
 
-static void tie_person(void *host, const char *person, const struct tl_json *unused)
-{
-    const struct people_settler *s = host;
-
-    (void)unused;
-    tl_following_tie(s->f, person);
-}
-
-static void guard_person(void *host, const char *person, const struct tl_json *unused)
-{
-    const struct people_settler *s = host;
-    const struct tl_protected_list debts = tl_following_debts(s->f, person);
-    uint32_t facts = 0;
-
-    (void)unused;
-    for (size_t i = 0; i < debts.count; i++)
-        facts |= debts.item[i].has;
-    tl_json_set_bool(s->asked, person, true);
-    if (tl_following_is_ok(s->f) &&
-        tl_people_guard(s->f->records, person, (facts & TL_FACTS_OF_PERSON) != 0))
-        tl_people_alike(s->f->records, person, false, s->asked);
-    tl_mem_free(debts.item);
-}
-
-static void ask_person(void *host, const char *person, const struct tl_json *unused)
-{
-    const struct people_settler *s = host;
-
-    (void)unused;
-    tl_following_ask(s->f, person);
-}
-
 /* A debt that was queued again meanwhile has another stamp, and stays. */
 static void dequeue(const struct people_settler *s)
 {
@@ -126,10 +94,23 @@ static void settle(struct tl_person_follower *f)
         separate_all(&s);
         tl_following_send(f);
         find_persons(&s);
-        tl_json_each(s.persons, tie_person, &s);
+        TL_EACH_MEMBER (member, s.persons)
+            tl_following_tie(s.f, member.key);
         tl_following_send(f);
-        tl_json_each(s.persons, guard_person, &s);
-        tl_json_each(s.asked, ask_person, &s);
+        TL_EACH_MEMBER (member, s.persons) {
+            const struct tl_protected_list debts = tl_following_debts(s.f, member.key);
+            uint32_t facts = 0;
+
+            for (size_t i = 0; i < debts.count; i++)
+                facts |= debts.item[i].has;
+            tl_json_set_bool(s.asked, member.key, true);
+            if (tl_following_is_ok(s.f) &&
+                tl_people_guard(s.f->records, member.key, (facts & TL_FACTS_OF_PERSON) != 0))
+                tl_people_alike(s.f->records, member.key, false, s.asked);
+            tl_mem_free(debts.item);
+        }
+        TL_EACH_MEMBER (member, s.asked)
+            tl_following_ask(s.f, member.key);
         tl_following_send(f);
         dequeue(&s);
     }

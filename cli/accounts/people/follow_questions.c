@@ -25,12 +25,10 @@ static void add_sources(struct question_query *a, struct tl_protected_list debts
     }
 }
 
-static void add_alike(void *host, const char *person, const struct tl_json *unused)
+static void add_alike(struct question_query *a, const char *person)
 {
-    struct question_query *a = host;
     const struct tl_protected_list debts = tl_following_debts(a->f, person);
 
-    (void)unused;
     add_sources(a, debts);
     tl_mem_free(debts.item);
 }
@@ -151,7 +149,8 @@ void tl_following_ask(struct tl_person_follower *f, const char *person)
 
     add_sources(&a, debts);
     tl_people_alike(f->records, person, true, alike);
-    tl_json_each(alike, add_alike, &a);
+    TL_EACH_MEMBER (member, alike)
+        add_alike(&a, member.key);
     for (size_t i = 0; i < debts.count; i++)
         if (a.sources > 0 || tl_question_is_open(f->records, &debts.item[i].is.who.debt))
             ask_about(&a, &debts.item[i]);

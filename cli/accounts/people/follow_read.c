@@ -110,21 +110,12 @@ struct people_lister {
     struct tl_buf buf;
 };
 
-static void list_field(void *host, const char *name, const struct tl_json *value)
+static void list_field(struct people_lister *l, const char *name, const struct tl_json *value)
 {
-    struct people_lister *l = host;
-
     if (tl_json_chars(value) != NULL && l->fields.count < TL_VAULT_FIELDS_MAX)
         tl_list_add(&l->fields, &l->buf, &tl_personal_field_record,
                     &(struct tl_personal_field){
                         tl_bytes_str(name), tl_bytes_str(tl_json_chars(value)), {{0}}});
-}
-
-static void measure_field(void *size, const char *name, const struct tl_json *value)
-{
-    *(size_t *)size += strlen(name) +
-                       (tl_json_chars(value) != NULL ? strlen(tl_json_chars(value)) : 0) +
-                       2u * TL_HASH_BYTES;
 }
 
 bool tl_people_closed_file(struct tl_records *records, const struct tl_id *debt,
@@ -136,10 +127,15 @@ bool tl_people_closed_file(struct tl_records *records, const struct tl_id *debt,
     size_t size = 0;
 
     if (fields != NULL)
-        tl_json_each(fields, measure_field, &size);
+        TL_EACH_MEMBER (member, fields)
+            size +=
+                strlen(member.key) +
+                (tl_json_chars(member.value) != NULL ? strlen(tl_json_chars(member.value)) : 0) +
+                2u * TL_HASH_BYTES;
     if (size > 0) {
         l.buf = tl_buf(tl_mem_new(size, 1), size);
-        tl_json_each(fields, list_field, &l);
+        TL_EACH_MEMBER (member, fields)
+            list_field(&l, member.key, member.value);
         *out = (struct tl_personal){.fields = {tl_buf_bytes(&l.buf), l.fields.count}};
     }
     tl_json_free(versions);
@@ -150,8 +146,7 @@ void tl_people_closed_file_free(struct tl_personal *data)
 {
     void *memory = (void *)(uintptr_t)data->fields.raw.ptr;
 
-    tl_wipe(memory, data->fields.raw.len);
-    tl_mem_free(memory);
+    tl_mem_free_wiped(memory, data->fields.raw.len);
 }
 
 /* ---- a page of debts ---- */
@@ -311,11 +306,6 @@ static void gather(struct page *page, struct debt *debt)
     }
 }
 
-static void note_move(void *moving, const struct tl_stored_hold *hold)
-{
-    *(bool *)moving = *(bool *)moving || hold->cause == TL_CAUSE_CHANGE_WAITS;
-}
-
 /* Until its move is finished, the vault may still have the former customer. */
 static bool is_moving(struct tl_records *records, const struct debt *debt)
 {
@@ -325,8 +315,8 @@ static bool is_moving(struct tl_records *records, const struct debt *debt)
     if (debt->moved_leaf != 0 &&
         (!tl_people_find(records, (struct tl_debtor_id){debt->id, 0}, &one) ||
          one.apart_leaf < debt->moved_leaf))
-        tl_stored_holds_of_debt(records, &debt->id,
-                                &(struct tl_stored_hold_visitor){note_move, &moving});
+        TL_HOLDS_OF_DEBT (hold, records, &debt->id)
+            moving = moving || hold->cause == TL_CAUSE_CHANGE_WAITS;
     return moving;
 }
 

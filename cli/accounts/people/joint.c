@@ -36,8 +36,7 @@ static void take_prefixed(struct tl_work_person *out, const struct tl_personal *
         tl_list_add(&theirs.fields, &buf, &tl_personal_field_record, &field);
     }
     tl_work_person_take(out, &theirs);
-    tl_wipe(memory, cap);
-    tl_mem_free(memory);
+    tl_mem_free_wiped(memory, cap);
 }
 
 #define COPY(to, from, field) (void)memcpy((to)->field, (from)->field, sizeof(to)->field)

@@ -26,9 +26,8 @@ static const char *subject_of(char out[SUBJECT_TEXT], const struct tl_identity_q
     return out;
 }
 
-static void take_hold(void *host, const struct tl_stored_hold *hold)
+static void take_hold(struct tl_questions *all, const struct tl_stored_hold *hold)
 {
-    struct tl_questions *all = host;
     uint8_t bytes[SUBJECT_BYTES];
     struct tl_identity_question q;
 
@@ -47,13 +46,15 @@ static void take_hold(void *host, const struct tl_stored_hold *hold)
 struct tl_questions tl_questions_of(struct tl_records *records, const struct tl_id *debt)
 {
     struct tl_questions all = {NULL, 0, 0};
-    const struct tl_stored_hold_visitor visitor = {take_hold, &all};
 
     if (debt != NULL) {
-        tl_stored_holds_of_debt(records, debt, &visitor);
+        TL_HOLDS_OF_DEBT (hold, records, debt)
+            take_hold(&all, hold);
     } else {
-        tl_stored_holds_of_cause(records, TL_CAUSE_PERSON_IN_DOUBT, &visitor);
-        tl_stored_holds_of_cause(records, TL_CAUSE_PERSON_QUESTION, &visitor);
+        TL_HOLDS_OF_CAUSE (hold, records, TL_CAUSE_PERSON_IN_DOUBT)
+            take_hold(&all, hold);
+        TL_HOLDS_OF_CAUSE (hold, records, TL_CAUSE_PERSON_QUESTION)
+            take_hold(&all, hold);
     }
     return all;
 }

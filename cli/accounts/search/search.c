@@ -297,19 +297,16 @@ static void take_person(void *host, size_t index, const struct tl_answer *answer
 
 /* ---- customers without cases, whom neither the index nor the vault knows ---- */
 
-static void add_detail(void *terms, const char *key, const struct tl_json *value)
-{
-    if (tl_json_chars(value) != NULL)
-        tl_terms_add_field(terms, tl_bytes_str(key), tl_bytes_str(tl_json_chars(value)));
-}
-
 static void terms_of_record(struct tl_search_terms *out, const struct tl_customer_record *record)
 {
     const char *contacts = tl_json_get_str(record->details, TL_FIELD_CONTACTS);
     struct tl_contact_list others = {.count = 0};
 
     out->count = 0;
-    tl_json_each(record->details, add_detail, out);
+    TL_EACH_MEMBER (member, record->details)
+        if (tl_json_chars(member.value) != NULL)
+            tl_terms_add_field(out, tl_bytes_str(member.key),
+                               tl_bytes_str(tl_json_chars(member.value)));
     if (contacts[0] != '\0')
         tl_contacts_add_field(&others, tl_bytes_str(contacts));
     for (size_t i = 0; i < others.count; i++) {
@@ -422,8 +419,7 @@ enum tl_status tl_search(struct tl_workspace *ws, const struct tl_search_request
     status = find(s, text, take[0], why);
     take[1] = hits_of(s);
     tl_json_free(s->seen);
-    tl_wipe(s, sizeof *s);
-    tl_mem_free(s);
+    tl_mem_free_wiped(s, sizeof *s);
     if (status == TL_OK)
         return tl_emit(sink, &tl_search_shape, take, why);
     tl_json_free(take[0]);

@@ -16,15 +16,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-static const struct tl_cmd *named(const char *name)
-{
-    for (size_t s = 0; s < tl_subject_count; s++)
-        for (size_t i = 0; tl_subject_command(s, i) != NULL; i++)
-            if (strcmp(tl_subject_command(s, i)->name, name) == 0)
-                return tl_subject_command(s, i);
-    return NULL;
-}
-
 /* Finds the command that argv begins with; *used counts its words. */
 static const struct tl_cmd *find(int argc, char *const *argv, int *used)
 {
@@ -33,11 +24,11 @@ static const struct tl_cmd *find(int argc, char *const *argv, int *used)
     *used = 2;
     if (argc > 1) {
         TL_FORMAT(two, "%.30s %.30s", argv[0], argv[1]);
-        if (named(two) != NULL)
-            return named(two);
+        if (tl_command_named(two) != NULL)
+            return tl_command_named(two);
     }
     *used = 1;
-    return named(argv[0]);
+    return tl_command_named(argv[0]);
 }
 
 static int no_command(int argc, char *const *argv)

@@ -134,7 +134,7 @@ static void put_summary(const struct tl_cmd *cmd)
 static bool begins_topic(size_t subject)
 {
     for (size_t s = 0; s < subject; s++)
-        if (strcmp(tl_subjects[s].topic, tl_subjects[subject].topic) == 0)
+        if (strcmp(tl_subject_at(s)->topic, tl_subject_at(subject)->topic) == 0)
             return false;
     return true;
 }
@@ -147,11 +147,11 @@ void tl_help_overview(void)
 
     (void)puts("usage: tally COMMAND [options]        Help for one: tally COMMAND --help");
     for (size_t i = 0; tl_everyday_commands[i] != NULL; i++)
-        put_summary(tl_everyday_commands[i]);
+        put_summary(tl_command_named(tl_everyday_commands[i]));
     put_words(&flow, lead, strlen(lead));
-    for (size_t s = 0; s < tl_subject_count; s++)
+    for (size_t s = 0; tl_subject_at(s) != NULL; s++)
         if (begins_topic(s))
-            put(&flow, tl_subjects[s].topic, strlen(tl_subjects[s].topic));
+            put(&flow, tl_subject_at(s)->topic, strlen(tl_subject_at(s)->topic));
     put_words(&flow, shared, strlen(shared));
     (void)putchar('\n');
 }
@@ -176,13 +176,13 @@ static bool put_subjects(const char *topic)
 {
     bool found = false;
 
-    for (size_t s = 0; s < tl_subject_count; s++) {
-        if (strcmp(topic, "all") != 0 && strcmp(topic, tl_subjects[s].topic) != 0)
+    for (size_t s = 0; tl_subject_at(s) != NULL; s++) {
+        if (strcmp(topic, "all") != 0 && strcmp(topic, tl_subject_at(s)->topic) != 0)
             continue;
         if (!found)
             (void)puts("usage: tally COMMAND [options]");
         found = true;
-        (void)printf("\n%s\n", tl_subjects[s].title);
+        (void)printf("\n%s\n", tl_subject_at(s)->title);
         for (size_t i = 0; tl_subject_command(s, i) != NULL; i++)
             put_summary(tl_subject_command(s, i));
     }
@@ -237,8 +237,7 @@ static struct tl_json *options_json(const struct tl_opt *options)
     for (; options != NULL && options->name != NULL; options++) {
         struct tl_json *one = TL_OBJECT(TL_STR("name", options->name));
 
-        if (options->value != NULL)
-            tl_json_set_str(one, "value", options->value);
+        tl_json_set_given(one, "value", options->value);
         tl_json_set_str(one, "help", options->help);
         tl_json_add(all, one);
     }
@@ -251,10 +250,8 @@ static struct tl_json *command_json(const struct tl_cmd *cmd)
                                     TL_STR("summary", cmd->summary));
     struct tl_derived_options room;
 
-    if (cmd->more != NULL)
-        tl_json_set_str(one, "more", cmd->more);
-    if (cmd->example != NULL)
-        tl_json_set_str(one, "example", cmd->example);
+    tl_json_set_given(one, "more", cmd->more);
+    tl_json_set_given(one, "example", cmd->example);
     if (cmd->operation != NULL)
         tl_json_set_str(one, "operation", cmd->operation->name);
     tl_json_set(one, "options", options_json(tl_cmd_options(cmd, &room)));
@@ -265,14 +262,14 @@ static struct tl_json *subjects_json(void)
 {
     struct tl_json *all = tl_json_array();
 
-    for (size_t s = 0; s < tl_subject_count; s++) {
+    for (size_t s = 0; tl_subject_at(s) != NULL; s++) {
         struct tl_json *subject = tl_json_object();
         struct tl_json *commands = tl_json_array();
 
         for (size_t i = 0; tl_subject_command(s, i) != NULL; i++)
             tl_json_add(commands, command_json(tl_subject_command(s, i)));
-        TL_SET(subject, TL_STR("title", tl_subjects[s].title),
-               TL_STR("topic", tl_subjects[s].topic), TL_TREE("commands", commands));
+        TL_SET(subject, TL_STR("title", tl_subject_at(s)->title),
+               TL_STR("topic", tl_subject_at(s)->topic), TL_TREE("commands", commands));
         tl_json_add(all, subject);
     }
     return all;

@@ -13,6 +13,21 @@ static inline bool tl_is_digit(uint8_t c)
     return c >= '0' && c <= '9';
 }
 
+static inline bool tl_is_upper(uint8_t c)
+{
+    return c >= 'A' && c <= 'Z';
+}
+
+static inline bool tl_is_lower(uint8_t c)
+{
+    return c >= 'a' && c <= 'z';
+}
+
+static inline uint8_t tl_to_lower(uint8_t c)
+{
+    return tl_is_upper(c) ? (uint8_t)(c - 'A' + 'a') : c;
+}
+
 static inline bool tl_is_one_of(uint8_t c, const char *set)
 {
     return c != 0 && strchr(set, c) != NULL;

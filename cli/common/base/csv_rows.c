@@ -282,3 +282,11 @@ void tl_csv_quote_text(struct tl_buf *out, struct tl_bytes field)
 {
     quote(out, "'", field);
 }
+
+enum tl_status tl_csv_pass_over(void *context, const struct tl_csv_row *row, const char *why)
+{
+    (void)context;
+    (void)row;
+    (void)why;
+    return TL_OK;
+}

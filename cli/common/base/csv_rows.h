@@ -44,5 +44,7 @@ TL_MUST_USE enum tl_status tl_csv_stream(const struct tl_csv_source *source, cha
  * that a spreadsheet is to leave alone, behind an apostrophe. */
 void tl_csv_quote(struct tl_buf *out, struct tl_bytes field);
 void tl_csv_quote_text(struct tl_buf *out, struct tl_bytes field);
+/* A `bad` for a first look at a file, after which another reading reports the rows. */
+enum tl_status tl_csv_pass_over(void *context, const struct tl_csv_row *row, const char *why);
 
 #endif

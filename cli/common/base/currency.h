@@ -4,6 +4,8 @@
 
 #include "tl/bytes.h"
 
+#define TL_USD 840
+
 struct tl_currency {
     char code[4];
     uint32_t number;

@@ -10,7 +10,7 @@
 #define TL_DECIMAL_H
 
 #include "tl/bytes.h"
-#include "tl/status.h"
+#include "tl/why.h"
 
 struct tl_decimal_style {
     char point;        /* '.' or ',' */
@@ -25,6 +25,13 @@ struct tl_decimal_style {
  * than fits. */
 TL_MUST_USE enum tl_status tl_decimal_parse(struct tl_bytes text,
                                             const struct tl_decimal_style *style, int64_t *out);
+
+/* The one reader of amounts that a person types: 1500, 1,500.00, $25, 25 EUR.  TL_ERR_USAGE, with
+ * the field "amount": it has a sign, another currency, or more decimals than its currency. */
+TL_MUST_USE enum tl_status tl_amount_typed(const char *text, uint16_t currency, int64_t *minor,
+                                           struct tl_why *why);
+/* The currency that such a text names, or 0.  False: what stands around its digits is none. */
+TL_MUST_USE bool tl_amount_typed_currency(const char *text, uint16_t *currency);
 
 /* tl_decimal_above compares the number as it is written, whatever its unit and however
  * many decimals it has.  Fails as tl_decimal_parse does. */

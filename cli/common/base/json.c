@@ -4,6 +4,7 @@
 #include "json_raw.h"
 #include "mem.h"
 
+#include "tl/check.h"
 #include "tl/entry.h"
 #include "tl/input_limits.h"
 
@@ -144,14 +145,10 @@ struct tl_json *tl_json_fill(struct tl_json *object, const struct tl_json_member
     return object;
 }
 
-static void share_member(void *to, const char *key, const struct tl_json *value)
-{
-    tl_json_set(to, key, tl_json_keep(value));
-}
-
 void tl_json_merge(struct tl_json *to, const struct tl_json *from)
 {
-    tl_json_each(from, share_member, to);
+    TL_EACH_MEMBER (member, from)
+        tl_json_set(to, member.key, tl_json_keep(member.value));
 }
 
 void tl_json_add(struct tl_json *array, struct tl_json *take)
@@ -245,12 +242,23 @@ bool tl_json_has_str(const struct tl_json *object, const char *key, const char *
     return strcmp(tl_json_get_str(object, key), text) == 0;
 }
 
-void tl_json_each(const struct tl_json *object, tl_json_visit *visit, void *context)
+static struct tl_json_pair member_at(const struct tl_json *object, void *at)
 {
-    json_t *all = theirs((struct tl_json *)(uintptr_t)object);
+    return (struct tl_json_pair){json_object_iter_key(at), ours(json_object_iter_value(at)),
+                                 object};
+}
 
-    for (void *at = json_object_iter(all); at != NULL; at = json_object_iter_next(all, at))
-        visit(context, json_object_iter_key(at), ours(json_object_iter_value(at)));
+struct tl_json_pair tl_json_pair_first(const struct tl_json *object)
+{
+    return member_at(object, json_object_iter(theirs((struct tl_json *)(uintptr_t)object)));
+}
+
+void tl_json_pair_next(struct tl_json_pair *member)
+{
+    json_t *all = theirs((struct tl_json *)(uintptr_t)member->object);
+
+    *member =
+        member_at(member->object, json_object_iter_next(all, json_object_key_to_iter(member->key)));
 }
 
 struct tl_json *tl_json_parse(struct tl_bytes text, char *why, size_t why_len)
@@ -374,4 +382,34 @@ void tl_json_print_inner(const struct tl_json *value, FILE *to)
         line = line[len] != '\0' ? line + len + 1 : NULL;
     }
     free(text);
+}
+
+void tl_json_set_given(struct tl_json *object, const char *key, const char *text)
+{
+    if (text != NULL)
+        tl_json_set_str(object, key, text);
+}
+
+void tl_json_set_nonzero(struct tl_json *object, const char *key, int64_t value)
+{
+    if (value != 0)
+        tl_json_set_int(object, key, value);
+}
+
+void tl_json_raise(struct tl_json *object, const char *key, int64_t more)
+{
+    tl_json_set_int(object, key, tl_json_get_int(object, key) + more);
+}
+
+void tl_json_share(struct tl_json *to, const struct tl_json *from, const char *keys)
+{
+    for (const char *at = keys; *at != '\0'; at += strspn(at, " ")) {
+        const size_t len = strcspn(at, " ");
+        char key[64];
+
+        TL_CHECK(len < sizeof key);
+        TL_FORMAT(key, "%.*s", (int)len, at);
+        tl_json_set(to, key, tl_json_keep(tl_json_get(from, key)));
+        at += len;
+    }
 }

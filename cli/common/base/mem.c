@@ -2,6 +2,8 @@
 #define _DEFAULT_SOURCE /* madvise, MAP_ANONYMOUS, MAP_NORESERVE */
 #include "mem.h"
 
+#include "tl/file.h"
+
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -80,4 +82,25 @@ char *tl_mem_copy(const char *text, size_t len)
 void tl_mem_free(void *memory)
 {
     free(memory);
+}
+
+void tl_mem_free_wiped(void *memory, size_t bytes)
+{
+    if (memory != NULL)
+        tl_wipe(memory, bytes);
+    tl_mem_free(memory);
+}
+
+void tl_mem_free_secret(char *text)
+{
+    tl_mem_free_wiped(text, text != NULL ? strlen(text) : 0);
+}
+
+FILE *tl_mem_stream(char **text, size_t *len)
+{
+    FILE *stream = open_memstream(text, len);
+
+    if (stream == NULL)
+        tl_mem_out();
+    return stream;
 }

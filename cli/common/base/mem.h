@@ -11,6 +11,11 @@ void *tl_mem_new(size_t count, size_t size);
 void *tl_mem_grow(void *memory, size_t *cap, size_t need, size_t size);
 char *tl_mem_copy(const char *text, size_t len); /* with a terminator */
 void tl_mem_free(void *memory);
+/* These wipe a secret first.  They take NULL. */
+void tl_mem_free_wiped(void *memory, size_t bytes);
+void tl_mem_free_secret(char *text);
+/* open_memstream, which cannot fail. */
+FILE *tl_mem_stream(char **text, size_t *len);
 /* tl_mem_out ends the process.  A program may define its own, with its own last words. */
 TL_NORETURN void tl_mem_out(void);
 /* tl_mem_reserve: zeroed address space of which little will be used; it may be more than the

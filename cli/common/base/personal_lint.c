@@ -6,6 +6,8 @@
 
 #include "tl/basics.h"
 
+#include "base/ascii.h"
+
 /* Words of column names, in the languages our sources speak.  A word stands
  * alone: "name" is in "last_name" and "lastName", not in "tournament". */
 static const struct {
@@ -78,19 +80,9 @@ static const struct {
     {"transcript", "free text"},
 };
 
-static bool is_upper(uint8_t c)
-{
-    return c >= 'A' && c <= 'Z';
-}
-
-static bool is_lower(uint8_t c)
-{
-    return c >= 'a' && c <= 'z';
-}
-
 static bool is_letter(uint8_t c)
 {
-    return is_upper(c) || is_lower(c) || c >= 0x80;
+    return tl_is_upper(c) || tl_is_lower(c) || c >= 0x80;
 }
 
 static bool is_one_of(uint8_t c, const char *set)
@@ -102,7 +94,7 @@ static bool is_one_of(uint8_t c, const char *set)
 
 static uint8_t lower(uint8_t c)
 {
-    return is_upper(c) ? (uint8_t)(c - 'A' + 'a') : c;
+    return tl_is_upper(c) ? (uint8_t)(c - 'A' + 'a') : c;
 }
 
 /* ---- columns ----------------------------------------------------------- */
@@ -131,7 +123,7 @@ static struct tl_bytes next_word(struct tl_bytes *rest)
         start++;
     end = start;
     while (end < rest->len && is_letter(rest->ptr[end]) &&
-           (end == start || !is_upper(rest->ptr[end]) || is_upper(rest->ptr[end - 1])))
+           (end == start || !tl_is_upper(rest->ptr[end]) || tl_is_upper(rest->ptr[end - 1])))
         end++;
     struct tl_bytes word = tl_bytes(rest->ptr + start, end - start);
 

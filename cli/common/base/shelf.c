@@ -128,8 +128,7 @@ void tl_shelf_free(struct tl_shelf *shelf)
     if (shelf == NULL)
         return;
     for (size_t i = 0; i < shelf->made; i++) {
-        tl_wipe(shelf->taken[i].item, shelf->words * WORD_BYTES);
-        tl_mem_free(shelf->taken[i].item);
+        tl_mem_free_wiped(shelf->taken[i].item, shelf->words * WORD_BYTES);
     }
     tl_wipe(shelf->packed, packed_bytes(shelf));
     tl_stash_free(&shelf->stash);

@@ -46,9 +46,7 @@ static void room_for(struct tl_buf *buf, size_t need)
     buf->len = 0;
     if (need <= buf->cap)
         return;
-    if (buf->ptr != NULL)
-        tl_wipe(buf->ptr, buf->cap);
-    tl_mem_free(buf->ptr);
+    tl_mem_free_wiped(buf->ptr, buf->cap);
     *buf = tl_buf(tl_mem_new(2u * need, 1), 2u * need);
 }
 
@@ -241,7 +239,6 @@ void tl_stash_free(struct tl_stash *stash)
     tl_mem_free(s->plain.ptr);
     tl_mem_free(s->sealed.ptr);
     tl_mem_free(s->block);
-    tl_wipe(s, sizeof *s);
-    tl_mem_free(s);
+    tl_mem_free_wiped(s, sizeof *s);
     stash->store = NULL;
 }

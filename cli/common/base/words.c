@@ -1,6 +1,8 @@
 /* Gives texts one form with utf8proc, and compares them without regard to case. */
 #include "words.h"
 
+#include "base/ascii.h"
+
 #include <stdlib.h>
 #include <string.h>
 #include <utf8proc.h>
@@ -164,11 +166,6 @@ struct tl_bytes tl_word_clean(struct tl_buf *out, struct tl_bytes text)
     return tl_bytes(out->ptr + start, out->len - start);
 }
 
-static uint8_t small(uint8_t c)
-{
-    return c >= 'A' && c <= 'Z' ? (uint8_t)(c - 'A' + 'a') : c;
-}
-
 static bool same_ascii(struct tl_bytes a, struct tl_bytes b)
 {
     a = without_blanks(a);
@@ -176,7 +173,7 @@ static bool same_ascii(struct tl_bytes a, struct tl_bytes b)
     if (a.len != b.len)
         return false;
     for (size_t i = 0; i < a.len; i++)
-        if (small(a.ptr[i]) != small(b.ptr[i]))
+        if (tl_to_lower(a.ptr[i]) != tl_to_lower(b.ptr[i]))
             return false;
     return true;
 }

@@ -319,3 +319,13 @@ void tl_db_keyless(struct tl_db *db, const char *table)
     TL_FORMAT(sql, "ALTER TABLE \"%s\" %s", table, db->library->keyless);
     tl_db_script(db, sql);
 }
+
+const char *tl_cell_chars(const struct tl_cell *cell)
+{
+    return cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "";
+}
+
+char *tl_cell_dup(const struct tl_cell *cell)
+{
+    return tl_mem_copy(tl_cell_chars(cell), cell->bytes.len);
+}

@@ -29,6 +29,9 @@ struct tl_cell tl_cell_int(int64_t number);
 struct tl_cell tl_cell_text(const char *text);
 struct tl_cell tl_cell_bytes(struct tl_bytes text);
 struct tl_cell tl_cell_blob(struct tl_bytes bytes);
+/* A cell's text, or "" without one: borrowed, and as a copy to free with tl_mem_free. */
+const char *tl_cell_chars(const struct tl_cell *cell);
+char *tl_cell_dup(const struct tl_cell *cell);
 /* tl_cell_copy writes a text with its terminator, cut to `cap`; "" if the cell has none. */
 void tl_cell_copy(char *out, size_t cap, const struct tl_cell *cell);
 
@@ -145,6 +148,22 @@ const struct tl_db_row *tl_db_rows_open(enum tl_db_extent extent, struct tl_db *
                                         const struct tl_cell *cells, size_t count);
 bool tl_db_rows_next(const struct tl_db_row *row);
 void tl_db_rows_close(const struct tl_db_row *const *row);
+
+/* TL_RECORDS loops in the same way over structs, which a reader makes of the rows.  A struct lives
+ * as long as its row, and is then wiped.  The arguments after `host` are those of tl_db_rows_open.
+ */
+struct tl_row_reader {
+    size_t bytes; /* of the struct, with any room after it that it points into */
+    bool (*read)(void *record, void *host, const struct tl_db_row *row); /* false skips the row */
+};
+#define TL_RECORDS(type, record, reader, host, ...)                                                \
+    for (const type *const record __attribute__((cleanup(tl_db_records_close))) =                  \
+             tl_db_records_open(&(reader), host, tl_db_rows_open(__VA_ARGS__));                    \
+         tl_db_records_next(record);)
+const void *tl_db_records_open(const struct tl_row_reader *reader, void *host,
+                               const struct tl_db_row *rows);
+bool tl_db_records_next(const void *record);
+void tl_db_records_close(const void *variable);
 
 /* The same loops, for code that is given what to do with each row. */
 struct tl_db_visitor {

@@ -8,11 +8,6 @@ struct tl_db_load_index {
     char *create;
 };
 
-static char *text_of(const struct tl_cell *cell)
-{
-    return tl_mem_copy((const char *)cell->bytes.ptr, cell->bytes.len);
-}
-
 static bool pays(struct tl_db *db, const char *table, uint64_t rows)
 {
     char sql[128];
@@ -33,8 +28,8 @@ struct tl_db_load tl_db_load_begin(struct tl_db *db, const char *table, uint64_t
                      " tbl_name = ? AND sql LIKE 'CREATE INDEX %' ORDER BY rowid",
                      TL_VALUES(table)) {
             load.index = tl_mem_grow(load.index, &load.cap, load.count + 1u, sizeof *load.index);
-            load.index[load.count++] =
-                (struct tl_db_load_index){text_of(&row->cell[0]), text_of(tl_row_cell(row, "sql"))};
+            load.index[load.count++] = (struct tl_db_load_index){
+                tl_cell_dup(&row->cell[0]), tl_cell_dup(tl_row_cell(row, "sql"))};
         }
     for (size_t i = 0; i < load.count; i++)
         tl_db_script(db, load.index[i].drop);

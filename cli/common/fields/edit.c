@@ -332,9 +332,7 @@ static enum tl_status lines_edit(char **text, const struct tl_fields_edit *edit,
 
     if (status != TL_OK)
         return status;
-    e.to = open_memstream(&out, &len);
-    if (e.to == NULL)
-        tl_mem_out();
+    e.to = tl_mem_stream(&out, &len);
     sound = doc.root != NULL && doc.root->kind == TL_YAML_MAP && has_plain_line_ends(*text);
     map = sound ? map_of(doc.root, edit) : NULL;
     sound = sound && (map == NULL || map->kind == TL_YAML_MAP);
@@ -365,10 +363,8 @@ static char *braces_of(const struct tl_yaml_node *map, const struct tl_fields_ed
     const char *before = "{";
     char *text = NULL;
     size_t len = 0;
-    FILE *to = open_memstream(&text, &len);
+    FILE *to = tl_mem_stream(&text, &len);
 
-    if (to == NULL)
-        tl_mem_out();
     for (const struct tl_yaml_node *at = first_of(map); at != NULL; at = at->next) {
         if (tl_bytes_eq(at->key, tl_bytes_str(edit->key)))
             continue;

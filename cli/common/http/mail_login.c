@@ -16,9 +16,7 @@ static bool token_set(struct tl_mail_client *client)
     if (client->bearer.token(client->bearer.host, client->retrying ? client->password : NULL,
                              &token, &client->login) != TL_OK)
         return false;
-    if (client->password != NULL)
-        tl_wipe(client->password, strlen(client->password));
-    tl_mem_free(client->password);
+    tl_mem_free_secret(client->password);
     client->password = token;
     return TL_CURL_SET(XOAUTH2_BEARER, token) && TL_CURL_SET(LOGIN_OPTIONS, "AUTH=XOAUTH2");
 }

@@ -3,6 +3,8 @@
 #include "private.h"
 #include "xml_part.h"
 
+#include "tl/basics.h"
+
 struct parts {
     struct tl_book *book;
     struct tl_xml_sink xml;
@@ -75,13 +77,6 @@ static char *part_path(const char *target)
     return path;
 }
 
-static bool ends_with(const char *text, const char *end)
-{
-    size_t len = strlen(text);
-
-    return len >= strlen(end) && strcmp(text + len - strlen(end), end) == 0;
-}
-
 static void on_relation(void *context, const char *name, const char *const *attributes)
 {
     struct tl_book *book = ((struct parts *)context)->book;
@@ -91,11 +86,11 @@ static void on_relation(void *context, const char *name, const char *const *attr
 
     if (strcmp(name, "Relationship") != 0 || type == NULL || target == NULL || id == NULL)
         return;
-    if (ends_with(type, "/sharedStrings") && book->strings_part == NULL)
+    if (tl_ends_with(type, "/sharedStrings") && book->strings_part == NULL)
         book->strings_part = part_path(target);
-    if (ends_with(type, "/styles") && book->styles_part == NULL)
+    if (tl_ends_with(type, "/styles") && book->styles_part == NULL)
         book->styles_part = part_path(target);
-    if (!ends_with(type, "/worksheet"))
+    if (!tl_ends_with(type, "/worksheet"))
         return;
     for (size_t i = 0; i < book->sheets; i++)
         if (book->sheet[i].id != NULL && book->sheet[i].part == NULL &&

@@ -158,10 +158,9 @@ enum tl_status tl_oauth_grant(const struct tl_oauth_app *app, const struct tl_qu
     status = post(app, form, &response, why);
     if (status == TL_OK)
         status = answer_take(&response, tokens, why);
-    tl_wipe(response.body.ptr, ANSWER_MAX);
-    tl_mem_free(response.body.ptr);
-    tl_query_free(form);
-    tl_query_free(start);
+    tl_mem_free_wiped(response.body.ptr, ANSWER_MAX);
+    tl_mem_free_secret(form);
+    tl_mem_free_secret(start);
     tl_file_bytes_free(&secret);
     return status;
 }

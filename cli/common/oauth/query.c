@@ -61,7 +61,7 @@ static char *decode(const char *text, size_t len)
         const int c = text[i] == '%' ? escaped(text + i, len - i) : (unsigned char)text[i];
 
         if (c < ' ' || c > '~') {
-            tl_query_free(out);
+            tl_mem_free_secret(out);
             return NULL;
         }
         out[used++] = (char)(text[i] == '+' ? ' ' : c);
@@ -83,11 +83,4 @@ char *tl_query_value(const char *address, const char *name)
         found = at + len + 2u;
     }
     return found != NULL && strcspn(found, "&#") > 0 ? decode(found, strcspn(found, "&#")) : NULL;
-}
-
-void tl_query_free(char *text)
-{
-    if (text != NULL)
-        tl_wipe(text, strlen(text));
-    tl_mem_free(text);
 }

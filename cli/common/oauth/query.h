@@ -16,7 +16,5 @@ char *tl_query_write(const char *start, const struct tl_query_pair *pairs, size_
 /* The decoded value in the address's query.  NULL: it is absent, empty, there twice, or not
  * printable ASCII. */
 char *tl_query_value(const char *address, const char *name);
-/* Wipes and frees; accepts NULL. */
-void tl_query_free(char *text);
 
 #endif

@@ -147,7 +147,6 @@ enum tl_status tl_redirect_finish(const struct tl_redirect *redirect,
                               "nobody signed in within %u minutes; start again", WAIT_MINUTES);
     for (size_t i = BROWSER; i < SOURCES; i++)
         hang_up(w, i);
-    tl_wipe(w, sizeof *w);
-    tl_mem_free(w);
+    tl_mem_free_wiped(w, sizeof *w);
     return status;
 }

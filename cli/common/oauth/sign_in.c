@@ -115,8 +115,8 @@ static enum tl_status code_read(const char *address, const struct tl_json *pendi
         status = tl_why_set(why, TL_ERR_DENIED,
                             "access was not granted (%s); your administrator may have to consent",
                             tl_oauth_error_name(error));
-    tl_query_free(state);
-    tl_query_free(error);
+    tl_mem_free_secret(state);
+    tl_mem_free_secret(error);
     return status;
 }
 
@@ -157,7 +157,7 @@ enum tl_status tl_oauth_finish(const struct tl_oauth_app *app, const char *addre
         status = code_read(address, pending, &code, why);
     if (status == TL_OK)
         status = redeem(app, pending, code, why);
-    tl_query_free(code);
+    tl_mem_free_secret(code);
     tl_json_free(pending);
     (void)close(lock);
     return status;

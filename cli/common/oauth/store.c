@@ -3,6 +3,8 @@
 
 #include "tl/file.h"
 
+#include "base/mem.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/file.h>
@@ -46,7 +48,7 @@ static enum tl_status file_save(const struct tl_oauth_app *app, const char *file
         return status == TL_OK ? tl_file_remove(path, why) : status;
     text = tl_json_dump(content);
     status = tl_file_write(path, tl_bytes_str(text), TL_FILE_SECRET, why);
-    tl_query_free(text);
+    tl_mem_free_secret(text);
     return status;
 }
 

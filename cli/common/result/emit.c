@@ -35,37 +35,37 @@ bool tl_column_is_figure(const struct tl_column *column)
            column->kind == TL_COLUMN_RATE || column->kind == TL_COLUMN_LEAF;
 }
 
-struct missing_columns {
-    const struct tl_section *section;
-    const char *key;
-};
-
-static void look_up(void *context, const char *key, const struct tl_json *value)
-{
-    struct missing_columns *lacking = context;
-    const struct tl_column *column = lacking->section->columns;
-    const struct tl_record *record = lacking->section->record;
-
-    (void)value;
-    while (column->key != NULL && strcmp(column->key, key) != 0)
-        column++;
-    if (column->key == NULL &&
-        (record == NULL || tl_record_field(record, tl_bytes_str(key)) == NULL))
-        lacking->key = key;
-}
-
 const char *tl_section_lacks(const struct tl_section *section, const struct tl_json *row)
 {
-    struct missing_columns lacking = {section, NULL};
+    const char *key = NULL;
 
-    tl_json_each(row, look_up, &lacking);
-    return lacking.key;
+    TL_EACH_MEMBER (member, row) {
+        const struct tl_column *column = section->columns;
+        const struct tl_record *record = section->record;
+
+        while (column->key != NULL && strcmp(column->key, member.key) != 0)
+            column++;
+        if (column->key == NULL &&
+            (record == NULL || tl_record_field(record, tl_bytes_str(member.key)) == NULL))
+            key = member.key;
+    }
+    return key;
 }
 
 void tl_sink_free(struct tl_sink *sink)
 {
     if (sink != NULL && sink->free != NULL)
         sink->free(sink);
+}
+
+enum tl_status tl_sink_drop_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
+                                struct tl_why *why)
+{
+    (void)sink;
+    (void)section;
+    (void)row;
+    (void)why;
+    return TL_OK;
 }
 
 enum tl_status tl_emit_begin(struct tl_sink *sink, const struct tl_shape *shape, struct tl_why *why)

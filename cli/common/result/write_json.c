@@ -25,9 +25,9 @@ struct json_copier {
     struct tl_json *to;
 };
 
-static void copy_member(void *context, const char *key, const struct tl_json *value)
+static void copy_member(const struct json_copier *copying, const char *key,
+                        const struct tl_json *value)
 {
-    const struct json_copier *copying = context;
     const struct tl_column *column = copying->columns;
 
     while (column->key != NULL && strcmp(column->key, key) != 0)
@@ -46,7 +46,8 @@ struct tl_json *tl_section_json(const struct tl_section *section, const struct t
     if (c->key == NULL)
         return tl_json_keep(row);
     copying.to = tl_json_object();
-    tl_json_each(row, copy_member, &copying);
+    TL_EACH_MEMBER (member, row)
+        copy_member(&copying, member.key, member.value);
     return copying.to;
 }
 
@@ -98,7 +99,9 @@ static enum tl_status put_row(struct tl_sink *sink, size_t index, const struct t
     else if (section->key != NULL)
         tl_json_set(json->value, section->key, tl_section_json(section, row));
     else
-        tl_json_each(row, copy_member, &(struct json_copier){section->columns, json->value});
+        TL_EACH_MEMBER (member, row)
+            copy_member(&(struct json_copier){section->columns, json->value}, member.key,
+                        member.value);
     return TL_OK;
 }
 

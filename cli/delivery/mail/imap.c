@@ -5,6 +5,8 @@
 #include "base/mem.h"
 #include "server.h"
 
+#include "tl/basics.h"
+
 #define ANSWER_MAX (16u << 20) /* a list of 100,000 folders fits */
 
 enum tl_status tl_imap_init(struct tl_imap *imap, const struct tl_email_settings *settings,
@@ -116,14 +118,6 @@ enum tl_status tl_imap_open(struct tl_imap *imap, const char *folder, struct tl_
     return status;
 }
 
-static int compare_uids(const void *left, const void *right)
-{
-    const uint32_t a = *(const uint32_t *)left;
-    const uint32_t b = *(const uint32_t *)right;
-
-    return (a > b) - (a < b);
-}
-
 enum tl_status tl_imap_search(struct tl_imap *imap, uint32_t first, uint32_t last, const char *keys,
                               struct tl_imap_uids *out, struct tl_why *why)
 {
@@ -141,7 +135,7 @@ enum tl_status tl_imap_search(struct tl_imap *imap, uint32_t first, uint32_t las
         while (out->count < TL_IMAP_WINDOW && take_number(&rest, &out->uid[out->count]))
             out->count++;
     }
-    qsort(out->uid, out->count, sizeof out->uid[0], compare_uids);
+    qsort(out->uid, out->count, sizeof out->uid[0], tl_u32_order);
     return status;
 }
 

@@ -4,6 +4,7 @@
 #include "private.h"
 #include "server.h"
 
+#include "tl/basics.h"
 #include "tl/file.h"
 #include "tl/hash.h"
 
@@ -30,14 +31,6 @@ struct scan {
     bool complete;
 };
 
-static int compare_numbers(const void *left, const void *right)
-{
-    const uint64_t a = *(const uint64_t *)left;
-    const uint64_t b = *(const uint64_t *)right;
-
-    return (a > b) - (a < b);
-}
-
 /* Behind the colon are the flags, which staff change. */
 static uint64_t number_of(const struct dirent *entry)
 {
@@ -54,7 +47,7 @@ static bool is_known(const struct tl_mail_position *position, uint64_t number)
 {
     return position->count > FIRST_FILE &&
            bsearch(&number, position->number + FIRST_FILE, position->count - FIRST_FILE,
-                   sizeof number, compare_numbers) != NULL;
+                   sizeof number, tl_u64_order) != NULL;
 }
 
 static bool is_draft(const char *name)
@@ -162,7 +155,7 @@ static enum tl_status read_entries(struct scan *scan, uint64_t stamp, struct tl_
         free(entries[i]);
     }
     free((void *)entries);
-    qsort(after->number + FIRST_FILE, after->count - FIRST_FILE, sizeof stamp, compare_numbers);
+    qsort(after->number + FIRST_FILE, after->count - FIRST_FILE, sizeof stamp, tl_u64_order);
     after->number[SETTLED] =
         scan->complete && scan->before.count > 0 && scan->before.number[STAMP] == stamp;
     stored = tl_visit_store(scan->visit, scan->directory, after, status == TL_OK ? why : NULL);

@@ -137,9 +137,9 @@ static void check_string(struct checker *c, const char *key, const struct tl_jso
     demand(c, len <= TL_PAGE_TEXT_BYTES, key, "has a text of more than 50,000 bytes");
 }
 
-static void check_member(void *context, const char *name, const struct tl_json *value)
+static void check_member(const struct object_check *object, const char *name,
+                         const struct tl_json *value)
 {
-    const struct object_check *object = context;
     const struct key *key = object->keys;
 
     while (key->name != NULL && strcmp(key->name, name) != 0)
@@ -155,7 +155,8 @@ static void check_object(struct checker *c, const char *name, const struct key *
     demand(c, tl_json_is_object(value), name, "must hold objects");
     for (const struct key *key = keys; key->name != NULL; key++)
         demand(c, !key->required || tl_json_get(value, key->name) != NULL, key->name, "is missing");
-    tl_json_each(value, check_member, &(struct object_check){c, keys});
+    TL_EACH_MEMBER (member, value)
+        check_member(&(struct object_check){c, keys}, member.key, member.value);
 }
 
 static void check_table(struct checker *c, const struct tl_json *table)

@@ -126,7 +126,7 @@ static struct tl_json *copy_value(struct paper_respeller *r, const char *key,
     if (!tl_json_is_object(value) || strcmp(key, "state_words") == 0)
         return tl_json_keep(value);
     copy = r->object = tl_json_object();
-    tl_json_each(value, copy_member, r);
+    tl_json_merge(r, value);
     r->object = outer;
     return copy;
 }

@@ -50,11 +50,8 @@ struct tl_json *tl_answer_parse(struct tl_buf *body)
     return tl_json_parse(tl_buf_bytes(body), unused, sizeof unused);
 }
 
-static void take_first(void *host, const char *key, const struct tl_json *value)
+static void take_first(const struct tl_json **first, const struct tl_json *value)
 {
-    const struct tl_json **first = host;
-
-    (void)key;
     if (*first == NULL)
         *first = value;
 }
@@ -67,7 +64,8 @@ static const struct tl_json *step(const struct tl_json *value, const char *start
         position ? tl_json_at(value, strtoul(name, NULL, 10)) : tl_json_get(value, name);
 
     if (strcmp(name, "*") == 0 && tl_json_is_object(value))
-        tl_json_each(value, take_first, (void *)&found);
+        TL_EACH_MEMBER (member, value)
+            take_first((void *)&found, member.value);
     tl_mem_free(name);
     return found;
 }

@@ -82,10 +82,8 @@ static struct tl_json *add(struct act_planner *p, const char *act, const char *c
         return NULL;
     tl_json_set_int(p->had, name, 1);
     one = TL_OBJECT(TL_STR("act", act));
-    if (case_hex != NULL)
-        tl_json_set_str(one, "case", case_hex);
-    if (p->debtor != 0)
-        tl_json_set_int(one, "debtor", p->debtor);
+    tl_json_set_given(one, "case", case_hex);
+    tl_json_set_nonzero(one, "debtor", p->debtor);
     tl_json_set_str(one, "state", state);
     tl_json_set_bool(one, TL_ACT_PLAIN, true);
     tl_json_add(p->did, one);
@@ -424,12 +422,10 @@ static enum tl_status stop_autopay(struct act_step *d, struct tl_why *why)
 
 static enum tl_status says_paid(const struct act_step *d, struct tl_why *why)
 {
-    struct tl_sink *unseen = tl_sink_tree();
     char ref[TL_EXT_REF_MAX + 1u];
-    enum tl_status status;
 
     TL_FORMAT(ref, "in-%.24s-paid", d->h->reply.id);
-    status = tl_post(
+    return tl_post(
         d->h->ws,
         &(struct tl_post_request){.type = "RECORD",
                                   .case_name.name = tl_json_get_str(d->act, "case"),
@@ -438,9 +434,7 @@ static enum tl_status says_paid(const struct act_step *d, struct tl_why *why)
                                   .not_personal = true,
                                   .fields = &(struct tl_named_value){"act", TL_SAYS_PAID_ACT},
                                   .field_count = 1},
-        unseen, why);
-    tl_sink_free(unseen);
-    return status;
+        TL_UNSEEN, why);
 }
 
 static enum tl_status promise(const struct act_step *d, struct tl_why *why)

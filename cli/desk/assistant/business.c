@@ -284,7 +284,6 @@ enum tl_status tl_business_hear(struct tl_reply_analysis *h, const struct tl_rep
     tl_json_free(b->view);
     tl_json_free(b->contacts);
     tl_json_free(b->debts);
-    tl_wipe(b, sizeof *b);
-    tl_mem_free(b);
+    tl_mem_free_wiped(b, sizeof *b);
     return status;
 }

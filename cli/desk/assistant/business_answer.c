@@ -10,13 +10,6 @@
 
 #include <strings.h>
 
-static void count_value(void *count, const char *key, const struct tl_json *value)
-{
-    (void)key;
-    (void)value;
-    ++*(size_t *)count;
-}
-
 /* Without it, the customer would wait for something. */
 static bool is_awaited(const struct tl_business_email *b)
 {
@@ -29,7 +22,8 @@ static bool is_wanted(const struct tl_business_email *b)
 {
     size_t parts = 0;
 
-    tl_json_each(b->view, count_value, &parts);
+    TL_EACH_MEMBER (member, b->view)
+        ++parts;
     return parts > 0 && (!tl_json_get_bool(b->h->reply.words, "by_machine") || b->to != b->writer);
 }
 

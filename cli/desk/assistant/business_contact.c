@@ -63,12 +63,10 @@ static enum tl_status change(struct tl_reply_analysis *h, struct tl_contact_chan
                              struct tl_json **contacts, struct tl_why *why)
 {
     char hex[CASE_TEXT];
-    struct tl_sink *sink = tl_sink_tree();
     enum tl_status status;
 
     request.customer = customer_of(h, hex);
-    status = tl_customer_contact(h->ws, &request, sink, why);
-    tl_sink_free(sink);
+    status = tl_customer_contact(h->ws, &request, TL_UNSEEN, why);
     if (status != TL_OK)
         return status;
     tl_json_free(*contacts);

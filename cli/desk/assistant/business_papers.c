@@ -46,10 +46,8 @@ static enum tl_status attach_invoice(struct tl_business_email *b, size_t i, stru
     if (status == TL_OK && pdf.number != 0) {
         char *bytes = NULL;
         size_t len = 0;
-        FILE *to = open_memstream(&bytes, &len);
+        FILE *to = tl_mem_stream(&bytes, &len);
 
-        if (to == NULL)
-            tl_mem_out();
         status = tl_invoice_pdf_write(b->h->ws, &id, pdf.number, "email", to, why);
         if (fclose(to) != 0)
             tl_mem_out();
@@ -69,15 +67,13 @@ static enum tl_status attach_invoice(struct tl_business_email *b, size_t i, stru
 
 static enum tl_status record_po(struct tl_business_email *b, size_t i, struct tl_why *why)
 {
-    struct tl_sink *unseen = tl_sink_tree();
     const enum tl_status status =
         tl_invoice_change(b->h->ws,
                           &(struct tl_invoice_change_request){
                               .case_name.name = tl_json_get_str(tl_json_at(b->debts, i), "case"),
                               .po_number = b->said.po_number},
-                          unseen, why);
+                          TL_UNSEEN, why);
 
-    tl_sink_free(unseen);
     if (status == TL_OK)
         tl_business_tell(b->h, "The assistant recorded the PO number %s for %s.", b->said.po_number,
                          b->debt[i].number);

@@ -175,8 +175,6 @@ static struct tl_json *offers_of(const struct tl_reply_analysis *h, const struct
 /* False: offers were asked for, and there are none.  Only the page gets the figures. */
 static bool set_debts(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
-    static const char *const keys[] = {"number",  "creditor", "currency", "owed_minor",
-                                       "owed_on", "consumer", "growth"};
     const bool wants_offers = (h->reply.intents.found & (BIT(PLAN) | BIT(SETTLE))) != 0;
     struct tl_json *debts = tl_json_array();
     bool offered = false;
@@ -185,8 +183,7 @@ static bool set_debts(const struct tl_reply_analysis *h, struct tl_json *answer)
         const struct tl_json *from = tl_json_at(h->about, i);
         struct tl_json *debt = tl_json_object();
 
-        for (size_t k = 0; k < TL_COUNT(keys); k++)
-            tl_json_set(debt, keys[k], tl_json_keep(tl_json_get(from, keys[k])));
+        tl_json_share(debt, from, "number creditor currency owed_minor owed_on consumer growth");
         tl_json_set(debt, "offers", wants_offers ? offers_of(h, from) : NULL);
         offered |= tl_json_count(tl_json_get(debt, "offers")) > 0;
         tl_json_add(debts, debt);
@@ -389,8 +386,7 @@ struct tl_json *tl_answer_choose(struct tl_reply_analysis *h)
                        TL_STR("form", rank == TL_RANK_SAFETY ? "answer_safety"
                                       : rank == TL_RANK_STOP ? "answer_stop"
                                                              : "answer"));
-    if (language != NULL)
-        tl_json_set_str(answer, "in", language);
+    tl_json_set_given(answer, "in", language);
     tl_json_set_flag(answer, "consumer", first == NULL || tl_json_get_bool(first, "consumer"));
     tl_json_set_flag(answer, "collector", any_debt(h->debts, "collector"));
     tl_json_set_flag(answer, "third_party", any_debt(h->debts, "collector"));

@@ -192,8 +192,6 @@ static struct tl_json *payments_of(const struct talk_answer *a, const struct tl_
 /* A collector's portal does not show the creditor's description either. */
 static void set_debts(const struct talk_answer *a, unsigned questions)
 {
-    static const char *const keys[] = {"case",       "number", "creditor", "currency",
-                                       "owed_minor", "due_on", "consumer", "growth"};
     const struct tl_json *all = tl_json_count(a->h->about) > 0 ? a->h->about : a->h->debts;
     struct tl_json *debts = tl_json_array();
     bool failed = false;
@@ -205,8 +203,8 @@ static void set_debts(const struct talk_answer *a, unsigned questions)
         if ((a->debt != NULL && from != a->debt) || tl_json_has_str(from, "state", "moved"))
             continue;
         debt = tl_json_object();
-        for (size_t k = 0; k < TL_COUNT(keys); k++)
-            tl_json_set(debt, keys[k], tl_json_keep(tl_json_get(from, keys[k])));
+        tl_json_share(debt, from,
+                      "case number creditor currency owed_minor due_on consumer growth");
         if (a->h->page && (questions & TL_ASKS_HISTORY) != 0)
             tl_json_set(debt, "payments", payments_of(a, from, &failed));
         tl_json_add(debts, debt);

@@ -63,13 +63,6 @@ static void time_set(struct tl_json *event, const struct tl_json *leaf)
     tl_json_set_str(event, "time", text);
 }
 
-static bool number_set(void *data, const struct tl_label *label)
-{
-    if (label->number.len > 0)
-        tl_json_set(data, "number", tl_json_text(label->number));
-    return false;
-}
-
 /* By case id.  A case that the member no longer has comes without its currency. */
 static struct tl_json *currencies_of(const struct tl_json *cases)
 {
@@ -90,17 +83,16 @@ static struct tl_json *currencies_of(const struct tl_json *cases)
 static struct tl_json *data_of(struct tl_workspace *ws, const struct tl_json *leaf,
                                const struct tl_json *currencies)
 {
-    static const char *const kept[] = {"leaf",     "height", "kind",   "type", "case",
-                                       "date",     "at",     "author", "ref",  "rule",
-                                       "citation", "inputs", "body"};
     const char *case_id = tl_json_chars(tl_json_get(leaf, "case"));
     struct tl_json *data = tl_json_object();
     struct tl_id id;
 
-    for (size_t i = 0; i < TL_COUNT(kept); i++)
-        tl_json_set(data, kept[i], tl_json_keep(tl_json_get(leaf, kept[i])));
+    tl_json_share(data, leaf,
+                  "leaf height kind type case date at author ref rule citation inputs body");
     if (case_id != NULL && tl_unhex(id.b, sizeof id.b, case_id)) {
-        tl_label_of(&ws->records, &id, &(struct tl_label_visitor){number_set, data});
+        TL_LABEL_OF (label, &ws->records, &id)
+            if (label->number.len > 0)
+                tl_json_set(data, "number", tl_json_text(label->number));
         tl_json_set(data, "currency", tl_json_keep(tl_json_get(currencies, case_id)));
     }
     return data;

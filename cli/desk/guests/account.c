@@ -100,13 +100,6 @@ static struct tl_json *progress_of(const struct tl_guest_view *v,
 
 /* ---- the debtor ---- */
 
-static void add_field(void *rows, const char *key, const struct tl_json *value)
-{
-    if (!tl_guest_is_among(key, TL_GUEST_DEBTOR_FIELDS))
-        return;
-    tl_json_add(rows, TL_OBJECT(TL_STR("field", key), TL_TREE("value", tl_json_keep(value))));
-}
-
 static enum tl_status debtor_read(const struct tl_guest_view *v,
                                   const struct tl_guest_account *account, struct tl_json *fields)
 {
@@ -114,11 +107,16 @@ static enum tl_status debtor_read(const struct tl_guest_view *v,
     struct tl_json *person = tl_json_object();
     enum tl_status status;
 
-    tl_guest_copy(person, account->row, "case held");
+    tl_json_share(person, account->row, "case held");
     tl_json_add(rows, person);
     status = tl_guest_debtors_add(v, rows, TL_GUEST_DEBTOR_FIELDS, "");
-    tl_json_each(person, add_field, fields);
-    tl_guest_copy(account->row, person, "name");
+    TL_EACH_MEMBER (member, person) {
+        if (!tl_guest_is_among(member.key, TL_GUEST_DEBTOR_FIELDS))
+            continue;
+        tl_json_add(fields, TL_OBJECT(TL_STR("field", member.key),
+                                      TL_TREE("value", tl_json_keep(member.value))));
+    }
+    tl_json_share(account->row, person, "name");
     tl_json_free(rows);
     return status;
 }

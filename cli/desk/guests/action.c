@@ -39,11 +39,11 @@ static struct tl_json *entry_row(const struct tl_guest_view *v, const struct tl_
 {
     struct tl_json *row = tl_json_object();
 
-    tl_guest_copy(row, now->row, "case number currency balance_minor");
-    tl_guest_copy(row, from, "what date amount_minor due_on outcome ref");
+    tl_json_share(row, now->row, "case number currency balance_minor");
+    tl_json_share(row, from, "what date amount_minor due_on outcome ref");
     tl_guest_ref_unmark(v, row, "ref");
     if (now->has_case || !tl_json_has_str(from, "outcome", "recorded"))
-        tl_guest_copy(row, from, "reason");
+        tl_json_share(row, from, "reason");
     return row;
 }
 
@@ -119,8 +119,7 @@ enum tl_status tl_guest_forward(const struct tl_guest_view *v,
     for (const struct tl_param *p = in.operation->params; p->name != NULL; p++)
         tl_json_set(args, p->name, tl_json_keep(tl_in(&in, p->name)));
     tl_json_set_str(args, "case", account->id);
-    if (step != NULL)
-        tl_json_set_str(args, "step", step);
+    tl_json_set_given(args, "step", step);
     /* The listener is off, so a doubt can reach the guest only as a question. */
     in.args = args;
     in.either = false;

@@ -54,7 +54,7 @@ static enum tl_status send_list(const struct tl_guest_view *v,
         if (!tl_json_has_str(tl_json_at(all, i), "state", "here"))
             continue;
         row = TL_OBJECT(TL_INT("document", (int64_t)i + 1));
-        tl_guest_copy(row, tl_json_at(all, i), "name kind bytes attached_on");
+        tl_json_share(row, tl_json_at(all, i), "name kind bytes attached_on");
         tl_json_add(rows, row);
     }
     if (status == TL_OK)
@@ -90,7 +90,6 @@ static enum tl_status download(struct tl_workspace *ws, const struct tl_argument
                                struct tl_why *why)
 {
     struct tl_attachment_request request = {.purpose = TL_GUEST_PURPOSE, .to = to};
-    struct tl_sink *unseen = tl_sink_tree();
     struct tl_json *all = NULL;
     const struct tl_json *row;
     struct tl_guest_account account;
@@ -106,10 +105,9 @@ static enum tl_status download(struct tl_workspace *ws, const struct tl_argument
     request.case_name.name = account.id;
     request.number = (uint32_t)tl_json_get_int(row, "document");
     /* Its sentence would give the host's number of the document. */
-    if (status == TL_OK && tl_attachment_get(ws, &request, unseen, why) != TL_OK)
+    if (status == TL_OK && tl_attachment_get(ws, &request, TL_UNSEEN, why) != TL_OK)
         status = TL_ERR_IO;
     tl_guest_account_free(&account);
-    tl_sink_free(unseen);
     tl_json_free(all);
     return status;
 }
@@ -140,7 +138,6 @@ static enum tl_status add(struct tl_workspace *ws, const struct tl_arguments *in
         .files = &name,
         .file_count = 1,
         .contents = &content};
-    struct tl_sink *unseen = tl_sink_tree();
     struct tl_guest_account account;
     struct tl_guest_view v;
     enum tl_status status = tl_guest_account_open(&v, &account, ws, in, why);
@@ -151,12 +148,11 @@ static enum tl_status add(struct tl_workspace *ws, const struct tl_arguments *in
     if (status == TL_OK)
         status = tl_in_file(in, "file", &content, why);
     if (status == TL_OK)
-        status = tl_attach(ws, &request, unseen, why);
+        status = tl_attach(ws, &request, TL_UNSEEN, why);
     if (status == TL_OK)
         status = tl_guest_report_one(&v, account.id, "document", "recorded", sink);
     tl_mem_free((void *)content.ptr);
     tl_guest_account_free(&account);
-    tl_sink_free(unseen);
     return status;
 }
 

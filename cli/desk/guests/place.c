@@ -119,15 +119,6 @@ static enum tl_status take_number(void *host, const struct tl_csv_row *row)
     return TL_OK;
 }
 
-/* The importer tells of such rows. */
-static enum tl_status pass_over(void *host, const struct tl_csv_row *row, const char *reason)
-{
-    (void)host;
-    (void)row;
-    (void)reason;
-    return TL_OK;
-}
-
 /* The status that holds the debt.  It keeps the file's own, and each new figure is checked anew. */
 static void hold(struct placement *p, const struct tl_id *id, const char *number, int64_t owed)
 {
@@ -183,17 +174,6 @@ static bool take_state(void *host, struct tl_json *row)
     return true;
 }
 
-static void tell_lower(void *host, const char *number, const struct tl_json *line)
-{
-    struct placement *p = host;
-
-    (void)line;
-    p->changed += add_problem(
-        p, (size_t)tl_json_get_int(p->lower, number), "",
-        "this account number is known with other figures, and the file shows less owed, "
-        "so it is held: report the payment on its page");
-}
-
 static enum tl_status numbers_read(struct placement *p)
 {
     const char *heading[] = {tl_suggest_column(&p->suggest, TL_LIST_REFERENCE)->name, NULL};
@@ -202,8 +182,9 @@ static enum tl_status numbers_read(struct placement *p)
                                          .quiet = true,
                                          .names = tl_table_names_any,
                                          .context = (void *)heading};
-    const enum tl_status status = tl_table_read(
-        p->u.path, &wants, &(struct tl_csv_sink){take_number, pass_over, p}, NULL, p->u.v.why);
+    const enum tl_status status =
+        tl_table_read(p->u.path, &wants, &(struct tl_csv_sink){take_number, tl_csv_pass_over, p},
+                      NULL, p->u.v.why);
 
     return status == TL_OK
                ? tl_guest_accounts_each(&p->u.v, &(struct tl_guest_visitor){take_state, p})
@@ -247,7 +228,7 @@ static enum tl_status add_rejected(struct placement *p)
     FILE *file = fopen(p->quarantine, "r");
     const enum tl_status status =
         file != NULL ? tl_csv_stream(&(struct tl_csv_source){read_stream, file}, ',',
-                                     &(struct tl_csv_sink){take_rejected, pass_over, p})
+                                     &(struct tl_csv_sink){take_rejected, tl_csv_pass_over, p})
                      : TL_ERR_IO;
 
     if (file != NULL)
@@ -281,12 +262,12 @@ static void set_totals(struct placement *p, const struct tl_json *result)
     const struct tl_json *sums = tl_json_get(result, "sums");
     const struct tl_json *skipped = tl_json_get(result, "skipped_rows");
 
-    tl_guest_copy(p->u.head, result, "rows");
+    tl_json_share(p->u.head, result, "rows");
     TL_EACH_ITEM (sum, sums) {
         if (!tl_json_has_str(sum, "entry", "AGREEMENT"))
             continue;
         tl_json_set_int(p->u.head, "amount_minor", tl_json_get_int(sum, "sum_minor"));
-        tl_guest_copy(p->u.head, sum, "currency");
+        tl_json_share(p->u.head, sum, "currency");
     }
     TL_EACH_ITEM (kind, skipped) {
         char text[TL_WHY_MAX];
@@ -363,32 +344,6 @@ static enum tl_status record(struct placement *p)
 
 /* ---- rows that are known ---- */
 
-struct place_counter {
-    struct placement *p;
-    int64_t known;
-    int64_t faulty; /* and mapped */
-};
-
-static void count_row(void *host, const char *key, const struct tl_json *value)
-{
-    struct place_counter *c = host;
-    const char *number = tl_json_chars(value);
-    const char *state = tl_json_get_str(c->p->states, number);
-    const size_t line = strtoul(key, NULL, 10);
-
-    if (tl_json_get(c->p->faulty, key) != NULL)
-        return;
-    if (strcmp(state, "recalled") == 0 || strcmp(state, "returned") == 0) {
-        add_problem(c->p, line, "",
-                    "this account was recalled or returned, and stays so until you place it again "
-                    "from its page");
-        c->faulty++;
-    } else if ((state[0] != '\0' && strcmp(state, "waiting") != 0) ||
-               tl_json_get_int(c->p->lines, number) != (int64_t)line) {
-        c->known++;
-    }
-}
-
 /* ---- the file's three questions ---- */
 
 static void ask(struct placement *p, const struct tl_facts_answer *given)
@@ -418,7 +373,6 @@ static enum tl_status take_answers(struct placement *p, const struct tl_argument
                                           .balance_date = tl_in_text(in, "balance_date")};
     const bool any = given.kind != NULL || given.due_is_first != NULL || given.balance_date != NULL;
     struct tl_records *records;
-    struct tl_sink *unread;
     enum tl_status status = tl_workspace_records(p->u.v.ws, &records, p->u.v.why);
 
     if (status == TL_OK && p->suggest.of_businesses && any)
@@ -428,15 +382,14 @@ static enum tl_status take_answers(struct placement *p, const struct tl_argument
         ask(p, &given);
     if (status != TL_OK || p->u.preview || !any)
         return status;
-    unread = tl_sink_tree();
-    status = tl_facts_answer(p->u.v.ws, &given, unread, p->u.v.why);
-    tl_sink_free(unread);
+    status = tl_facts_answer(p->u.v.ws, &given, TL_UNSEEN, p->u.v.why);
     return status;
 }
 
 static enum tl_status place_file(struct placement *p, const struct tl_arguments *in)
 {
-    struct place_counter c = {.p = p};
+    int64_t known = 0;
+    int64_t faulty = 0; /* and mapped */
     int64_t mapped = 0;
     enum tl_status status = tl_guest_mapping_write(&p->u, in, &p->suggest, p->map);
 
@@ -446,15 +399,36 @@ static enum tl_status place_file(struct placement *p, const struct tl_arguments 
     }
     if (status == TL_OK)
         status = check(p, &mapped);
-    tl_json_each(p->lower, tell_lower, p);
+    TL_EACH_MEMBER (member, p->lower)
+        p->changed += add_problem(
+            p, (size_t)tl_json_get_int(p->lower, member.key), "",
+            "this account number is known with other figures, and the file shows less owed, "
+            "so it is held: report the payment on its page");
     if (status == TL_OK)
         status = take_answers(p, in);
     if (status == TL_OK && !p->u.preview)
         status = record(p);
-    tl_json_each(p->numbers, count_row, &c);
-    tl_json_set_int(p->u.head, "known", c.known);
+    TL_EACH_MEMBER (member, p->numbers) {
+        const char *number = tl_json_chars(member.value);
+        const char *state = tl_json_get_str(p->states, number);
+        const size_t line = strtoul(member.key, NULL, 10);
+
+        if (tl_json_get(p->faulty, member.key) != NULL)
+            continue;
+        if (strcmp(state, "recalled") == 0 || strcmp(state, "returned") == 0) {
+            add_problem(
+                p, line, "",
+                "this account was recalled or returned, and stays so until you place it again "
+                "from its page");
+            faulty++;
+        } else if ((state[0] != '\0' && strcmp(state, "waiting") != 0) ||
+                   tl_json_get_int(p->lines, number) != (int64_t)line) {
+            known++;
+        }
+    }
+    tl_json_set_int(p->u.head, "known", known);
     if (p->u.preview)
-        tl_json_set_int(p->u.head, "placed", mapped - p->changed - c.known - c.faulty);
+        tl_json_set_int(p->u.head, "placed", mapped - p->changed - known - faulty);
     return status;
 }
 

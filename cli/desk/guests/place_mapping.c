@@ -207,14 +207,6 @@ static enum tl_status see_numbers(void *host, const struct tl_csv_row *row)
     return TL_OK;
 }
 
-static enum tl_status pass_over(void *host, const struct tl_csv_row *row, const char *reason)
-{
-    (void)host;
-    (void)row;
-    (void)reason;
-    return TL_OK;
-}
-
 /* Uploads once took the customer number for the account's.  Such rows must not be opened again. */
 static bool is_renumbered(const struct tl_guest_upload *u, const struct tl_suggest *s)
 {
@@ -227,8 +219,8 @@ static bool is_renumbered(const struct tl_guest_upload *u, const struct tl_sugge
     struct place_numberer n = {&u->v, s, false};
 
     return has(s, TL_LIST_CUSTOMER_NUMBER) &&
-           tl_table_read(u->path, &wants, &(struct tl_csv_sink){see_numbers, pass_over, &n}, NULL,
-                         &(struct tl_why){0}) == TL_OK &&
+           tl_table_read(u->path, &wants, &(struct tl_csv_sink){see_numbers, tl_csv_pass_over, &n},
+                         NULL, &(struct tl_why){0}) == TL_OK &&
            n.swapped;
 }
 

@@ -90,8 +90,6 @@ TL_MUST_USE enum tl_status tl_guest_account_held(const struct tl_guest_view *v,
                                                  const struct tl_guest_account *account);
 void tl_guest_account_free(struct tl_guest_account *account);
 
-/* Shares the members of `from` that `keys` names, with blanks between them. */
-void tl_guest_copy(struct tl_json *to, const struct tl_json *from, const char *keys);
 bool tl_guest_is_among(const char *word, const char *words);
 
 /* parts: what the files of the guest operations share, beside view.h and sight.h. */

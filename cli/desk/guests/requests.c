@@ -76,7 +76,7 @@ enum tl_status tl_asking_account(const struct tl_guest_view *v, const char *name
         " name n ON n.case_id = c.case_id WHERE c.case_id = ?",
         TL_VALUES(name));
     row = tl_json_object();
-    tl_guest_copy(row, tl_json_at(rows, 0), "case number currency");
+    tl_json_share(row, tl_json_at(rows, 0), "case number currency");
     tl_json_set_bool(row, "held", tl_json_get_int(tl_json_at(rows, 0), "placed") != 0);
     *out = (struct tl_guest_account){.row = NULL};
     status = tl_guest_account_load(v, row, out);
@@ -97,9 +97,9 @@ enum tl_status tl_asking_row(const struct tl_guest_view *v, const struct tl_json
         status = TL_OK;
     }
     *out = tl_json_object();
-    tl_guest_copy(*out, stored,
+    tl_json_share(*out, stored,
                   "request case kind amount_minor until_on venue firm asked_on answered_on");
-    tl_guest_copy(*out, account.row, "number currency");
+    tl_json_share(*out, account.row, "number currency");
     tl_json_set_str(*out, "state", state_of(stored, &account));
     set_words(*out);
     tl_guest_account_free(&account);

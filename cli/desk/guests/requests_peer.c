@@ -18,14 +18,12 @@ static enum tl_status post(const struct tl_guest_view *v, const char *case_id,
                                    .body = body,
                                    .given = UINT64_MAX,
                                    .not_personal = true};
-    struct tl_sink *sink = tl_sink_tree();
     const struct tl_cell cell = tl_cell_text(case_id);
     enum tl_status status = tl_cell_to_case(&typed.entry.case_id, &cell)
-                                ? tl_post_typed(v->ws, &typed, sink, v->why)
+                                ? tl_post_typed(v->ws, &typed, TL_UNSEEN, v->why)
                                 : tl_why_set(v->why, TL_ERR_CORRUPT, "a request names no case");
     struct tl_casebook *book;
 
-    tl_sink_free(sink);
     return status == TL_OK ? tl_workspace_book(v->ws, &book, v->why) : status;
 }
 
@@ -66,11 +64,11 @@ static struct tl_json *request_of(const struct tl_json *entry, const struct tl_j
             tl_json_set(row, keys[i], tl_json_text(tl_bytes(note, len)));
         note += len + (note[len] != '\0');
     }
-    tl_guest_copy(row, entry, "case placement asker owner");
+    tl_json_share(row, entry, "case placement asker owner");
     tl_json_set_str(row, "kind", tl_json_get_str(body, "act") + strlen(ASKS));
     tl_json_set_str(row, "asked_on", tl_json_get_str(entry, "date"));
     if (tl_json_get_int(body, "amount_minor") != 0)
-        tl_guest_copy(row, body, "amount_minor");
+        tl_json_share(row, body, "amount_minor");
     return row;
 }
 
@@ -93,7 +91,7 @@ static void take(const struct tl_guest_view *v, struct tl_json *rows, struct tl_
                (strcmp(author, v->host) == 0 || tl_json_has_str(entry, "owner", v->host))) {
         struct tl_json *row = request_of(entry, body);
 
-        tl_guest_copy(row, tl_json_get(answers, key), "approved answered_on");
+        tl_json_share(row, tl_json_get(answers, key), "approved answered_on");
         tl_json_set_flag(row, "seen",
                          tl_guest_answer_is_seen(&v->ws->records, tl_json_get_str(row, "request")));
         tl_json_add(rows, row);

@@ -15,7 +15,7 @@ static struct tl_json *request_of(const struct tl_json *review)
 
     TL_FORMAT(id, PREFIX "%lld", (long long)tl_json_get_int(review, "record"));
     tl_json_set_str(row, "request", id);
-    tl_guest_copy(row, review, "case number");
+    tl_json_share(row, review, "case number");
     TL_SET(row, TL_STR("kind", TL_ASKS_REVIEW), TL_STR("state", "open"),
            TL_STR("asked_on", tl_json_get_str(review, "date")));
     tl_line_add(&line, "Check what your agency recorded: ");

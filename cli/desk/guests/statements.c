@@ -70,7 +70,7 @@ static struct tl_json *statement_row(const struct tl_guest_view *v, const struct
                                  : tl_json_has_str(from, "state", "due");
     struct tl_json *row = TL_OBJECT(TL_STR("month", month));
 
-    tl_guest_copy(row, from, STATEMENT_KEYS);
+    tl_json_share(row, from, STATEMENT_KEYS);
     tl_json_set_bool(row, "to_agree", waits);
     return row;
 }
@@ -160,7 +160,7 @@ static enum tl_status month_of(const struct tl_guest_view *v,
         if (!is_own(v, payment))
             continue;
         row = tl_json_object();
-        tl_guest_copy(row, payment, PAYMENT_KEYS);
+        tl_json_share(row, payment, PAYMENT_KEYS);
         tl_json_add(rows, row);
     }
     tl_json_set(*out, "payments", rows);

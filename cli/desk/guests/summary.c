@@ -44,7 +44,7 @@ static void add_need(struct tl_json *needs, const char *kind, const char *text,
 {
     struct tl_json *row = TL_OBJECT(TL_STR("kind", kind), TL_STR("text", text));
 
-    tl_guest_copy(row, about, "case number request month");
+    tl_json_share(row, about, "case number request month");
     tl_json_add(needs, row);
 }
 

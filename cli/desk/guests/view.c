@@ -131,17 +131,6 @@ static void add_own(struct view_search *f, const char *id)
             break;
 }
 
-static bool take_label(void *host, const struct tl_label *label)
-{
-    char hex[TL_ID_TEXT_BYTES];
-
-    if (!label->erased) {
-        tl_hex(hex, tl_bytes(label->case_id.b, TL_ID_BYTES));
-        add_own(host, hex);
-    }
-    return true;
-}
-
 enum tl_status tl_guest_account_load(const struct tl_guest_view *v, const struct tl_json *row,
                                      struct tl_guest_account *out)
 {
@@ -177,8 +166,14 @@ enum tl_status tl_guest_account_find(const struct tl_guest_view *v, const char *
     *out = (struct tl_guest_account){.row = NULL};
     add_own(&f, name);
     if (tl_json_count(f.rows) == 0)
-        tl_labels_numbered(&v->ws->records, tl_bytes_str(name),
-                           &(struct tl_label_visitor){take_label, &f});
+        TL_LABELS_NUMBERED (label, &v->ws->records, tl_bytes_str(name)) {
+            char hex[TL_ID_TEXT_BYTES];
+
+            if (!label->erased) {
+                tl_hex(hex, tl_bytes(label->case_id.b, TL_ID_BYTES));
+                add_own(&f, hex);
+            }
+        }
     status = tl_casebook_status(v->book, v->why);
     if (status == TL_OK)
         status = tl_db_status(v->ws->records.db, v->why);
@@ -225,16 +220,4 @@ void tl_guest_account_free(struct tl_guest_account *account)
 bool tl_guest_is_among(const char *word, const char *words)
 {
     return tl_param_is_among(&(struct tl_param){.name = word}, words);
-}
-
-void tl_guest_copy(struct tl_json *to, const struct tl_json *from, const char *keys)
-{
-    for (const char *at = keys; *at != '\0'; at += strspn(at, " ")) {
-        const size_t len = strcspn(at, " ");
-        char key[40];
-
-        TL_FORMAT(key, "%.*s", (int)len, at);
-        tl_json_set(to, key, tl_json_keep(tl_json_get(from, key)));
-        at += len;
-    }
 }

@@ -27,9 +27,8 @@ struct license_lister {
     struct tl_json *rows;
 };
 
-static void add_row(void *host, const char *area, const struct tl_json *body)
+static void add_row(const struct license_lister *l, const char *area, const struct tl_json *body)
 {
-    const struct license_lister *l = host;
     struct tl_json *row = tl_json_object();
     char item[ITEM_TEXT];
 
@@ -72,7 +71,8 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
         if (body == NULL)
             break;
     }
-    tl_json_each(l.terms, add_row, &l);
+    TL_EACH_MEMBER (member, l.terms)
+        add_row(&l, member.key, member.value);
     tl_json_free(l.terms);
     tl_json_free(l.numbers);
     status = tl_casebook_status(l.book, why);

@@ -2,6 +2,7 @@
  * for a guest alike.  A guest's commission is in its GUEST entry, and a member's in the policy. */
 #include "private.h"
 
+#include "base/currency.h"
 #include "base/mem.h"
 #include "cases/itemization.h"
 #include "client/names.h"
@@ -10,7 +11,6 @@
 
 #include "tl/contract.h"
 
-#define USD    840
 #define OWNERS (TL_ROLE_CREDITOR | TL_ROLE_SERVICER | TL_ROLE_DEBT_BUYER)
 #define AGENTS (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM)
 
@@ -65,7 +65,7 @@ static void add_powers(struct tl_line *line, const struct tl_mandate_terms *t, b
 
 static void set_words(struct tl_json *row, const struct tl_mandate_terms *t)
 {
-    struct tl_line line = {.currency = USD};
+    struct tl_line line = {.currency = TL_USD};
     char text[200];
 
     TL_FORMAT(text, "The collector may settle for %u%% or more.", (unsigned)t->settle_percent);
@@ -109,8 +109,7 @@ static void row_add(struct tl_json *rows, const struct mandates *all, const stru
                     version.proposal == 0 ? "agreed"
                     : version.by_self     ? "proposed"
                                           : "to_accept");
-    if (version.proposal != 0)
-        tl_json_set_int(row, "proposal", version.proposal);
+    tl_json_set_nonzero(row, "proposal", version.proposal);
     if (one->guest.number != 0)
         tl_hosted_terms_json(row, one->guest.number, version.prices);
     TL_MANDATE_TERM_FIELDS(SET, 0)
@@ -263,7 +262,8 @@ static enum tl_status terms_read(const struct tl_arguments *in, struct tl_mandat
 
     if (status == TL_OK)
         status = tl_hosted_percent_read(in, "attorney_fee", &terms->attorney_fee_bp, why);
-    if (status == TL_OK && limit != NULL && !tl_stated_amount(limit, USD, &terms->cost_limit_minor))
+    if (status == TL_OK && limit != NULL &&
+        !tl_stated_amount(limit, TL_USD, &terms->cost_limit_minor))
         status = tl_why_field(why, TL_ERR_USAGE, "cost_limit", "give an amount like 500.00");
     if (tl_in(in, "settle_percent") != NULL)
         terms->settle_percent = (uint8_t)tl_in_number(in, "settle_percent");
@@ -295,7 +295,6 @@ static enum tl_status prices_offer(struct tl_workspace *ws, const struct mandate
                                    const struct tl_arguments *in, bool settles, struct tl_why *why)
 {
     struct tl_json *args;
-    struct tl_sink *sink;
     enum tl_status status;
 
     if (one->guest.number == 0 || tl_workspace_guest(ws) != 0)
@@ -304,15 +303,13 @@ static enum tl_status prices_offer(struct tl_workspace *ws, const struct mandate
                                 ? "between members, the owner's policy sets the commission"
                                 : "only your host can offer another commission");
     args = tl_json_object();
-    sink = tl_sink_tree();
     tl_json_set_str(args, "guest", one->other);
     for (const char *const *name = price_names; *name != NULL; name++)
         tl_json_set(args, *name, tl_json_keep(tl_in(in, *name)));
     if (settles)
         tl_json_set(args, "settle_percent", tl_json_keep(tl_in(in, "settle_percent")));
     status = tl_op_host_change.run(
-        ws, &(struct tl_arguments){.operation = &tl_op_host_change, .args = args}, sink, why);
-    tl_sink_free(sink);
+        ws, &(struct tl_arguments){.operation = &tl_op_host_change, .args = args}, TL_UNSEEN, why);
     tl_json_free(args);
     return status;
 }

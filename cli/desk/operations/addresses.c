@@ -21,11 +21,6 @@ const struct tl_operation tl_op_addresses = {
     TL_LOOKUP("list_addresses", list, list_params, &tl_addresses_shape),
     .summary = "List a case's phone numbers and emails, with their consent"};
 
-static struct tl_consumer_target who(const struct tl_arguments *in)
-{
-    return (struct tl_consumer_target){tl_in_target(in), (uint32_t)tl_in_number(in, "debtor")};
-}
-
 static const struct tl_param address_params[] = {
     TL_TARGET_PARAMS,
     TL_PARAM("address", "a phone number or an email address", TEXT, .required = true, .max = 199),
@@ -38,7 +33,7 @@ static const struct tl_param address_params[] = {
 static enum tl_status record_address(struct tl_workspace *ws, const struct tl_arguments *in,
                                      struct tl_sink *sink, struct tl_why *why)
 {
-    const struct tl_address_request request = {.who = who(in),
+    const struct tl_address_request request = {.who = tl_in_consumer(in),
                                                .address = tl_in_text(in, "address"),
                                                .source = tl_in_text(in, "source"),
                                                .has_status = tl_in(in, "status") != NULL,
@@ -75,7 +70,7 @@ static const struct tl_param consent_params[] = {
 static enum tl_status record_consent(struct tl_workspace *ws, const struct tl_arguments *in,
                                      struct tl_sink *sink, struct tl_why *why)
 {
-    const struct tl_consent_request request = {.who = who(in),
+    const struct tl_consent_request request = {.who = tl_in_consumer(in),
                                                .address = tl_in_text(in, "address"),
                                                .use = tl_in_word(in, "use"),
                                                .ends = tl_in_flag(in, "withdrawn"),

@@ -16,13 +16,6 @@
                  .field = "secret")
 #define SINCE_PARAM TL_PARAM("since", "the first day to read; at first a week ago", DAY)
 
-static void secret_free(char *secret)
-{
-    if (secret != NULL)
-        tl_wipe(secret, strlen(secret));
-    tl_mem_free(secret);
-}
-
 static const struct tl_param sftp_params[] = {
     NAME_PARAM,
     TL_PARAM("address", "such as sftp://files.bank.example/outbound", TEXT, .max = 1000),
@@ -54,7 +47,7 @@ static enum tl_status sftp(struct tl_workspace *ws, const struct tl_arguments *i
 
     if (status == TL_OK)
         status = tl_connect_sftp(ws, &request, sink, why);
-    secret_free(secret);
+    tl_mem_free_secret(secret);
     return status;
 }
 
@@ -79,7 +72,7 @@ static enum tl_status simplefin(struct tl_workspace *ws, const struct tl_argumen
 
     if (status == TL_OK)
         status = tl_connect_simplefin(ws, &request, sink, why);
-    secret_free(secret);
+    tl_mem_free_secret(secret);
     return status;
 }
 

@@ -20,13 +20,6 @@ static const struct tl_param start_params[] = {
     TL_PARAM("dry_run", "only count the debts", FLAG),
     TL_PARAM_END};
 
-static struct tl_amount balance(const struct tl_arguments *in, const char *name)
-{
-    const char *typed = tl_in_text(in, name);
-
-    return (struct tl_amount){typed, typed == NULL ? tl_in_number(in, name) : 0};
-}
-
 static enum tl_status start(struct tl_workspace *ws, const struct tl_arguments *in,
                             struct tl_sink *sink, struct tl_why *why)
 {
@@ -35,8 +28,8 @@ static enum tl_status start(struct tl_workspace *ws, const struct tl_arguments *
         .offers = tl_in_number(in, "offers"),
         .min_days = tl_in_number(in, "min_days"),
         .max_days = tl_in_number(in, "max_days"),
-        .min_balance = balance(in, "min_balance_minor"),
-        .max_balance = balance(in, "max_balance_minor"),
+        .min_balance = tl_in_amount_named(in, "min_balance_minor"),
+        .max_balance = tl_in_amount_named(in, "max_balance_minor"),
         .currency = tl_in_text(in, "currency"),
         .history = (enum tl_campaign_history)tl_in_word(in, "history"),
         .time_barred = tl_in_flag(in, "time_barred"),

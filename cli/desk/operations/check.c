@@ -100,21 +100,10 @@ static enum tl_status check_list(const struct operation_check *c, const struct t
     return status;
 }
 
-static void check_element(void *context, const char *key, const struct tl_json *value)
+static void check_known(struct operation_check *c, const char *key)
 {
-    struct operation_check *c = context;
-
-    (void)key;
-    if (c->status == TL_OK)
-        c->status = check_value(c, c->param, value);
-}
-
-static void check_known(void *context, const char *key, const struct tl_json *value)
-{
-    struct operation_check *c = context;
     char known[WORDS_TEXT] = "";
 
-    (void)value;
     if (c->status != TL_OK || tl_param_named(c->param, key) != NULL)
         return;
     for (const struct tl_param *p = c->param; p->name != NULL; p++)
@@ -128,7 +117,8 @@ static enum tl_status check_members(struct operation_check c, const struct tl_js
 {
     const char *top = c.top;
 
-    tl_json_each(object, check_known, &c);
+    TL_EACH_MEMBER (member, object)
+        check_known(&c, member.key);
     for (const struct tl_param *p = c.param; c.status == TL_OK && p->name != NULL; p++) {
         const struct tl_json *value = tl_json_get(object, p->name);
 
@@ -153,7 +143,9 @@ static enum tl_status check_object(const struct operation_check *c, const struct
     if (param->kind == TL_PARAM_OBJECT)
         return check_members(
             (struct operation_check){.param = param->members, .top = c->top, .why = c->why}, value);
-    tl_json_each(value, check_element, &inner);
+    TL_EACH_MEMBER (member, value)
+        if (inner.status == TL_OK)
+            inner.status = check_value(&inner, inner.param, member.value);
     return inner.status;
 }
 

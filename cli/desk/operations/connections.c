@@ -88,9 +88,7 @@ static enum tl_status begin(struct tl_workspace *ws, const struct tl_arguments *
         status = tl_why_field(why, TL_ERR_USAGE, "ca_file", "give the file's full path");
     if (status == TL_OK)
         status = tl_connect(ws, &request, sink, why);
-    if (secret != NULL)
-        tl_wipe(secret, strlen(secret));
-    tl_mem_free(secret);
+    tl_mem_free_secret(secret);
     return status;
 }
 

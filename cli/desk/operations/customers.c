@@ -93,9 +93,8 @@ static const struct tl_param update_params[] = {
     TL_PARAM_END};
 
 /* The vault takes any name, so a misspelled one would leave the old address in use. */
-static void warn_of_field(void *ws, const char *field, const struct tl_json *text)
+static void warn_of_field(void *ws, const char *field)
 {
-    (void)text;
     if (!tl_work_person_has(field))
         tl_warn(tl_workspace_listener(ws), NULL,
                 "the field '%s' is stored, but it is not one for the person's name or address",
@@ -110,7 +109,8 @@ static enum tl_status update(struct tl_workspace *ws, const struct tl_arguments 
     const enum tl_status status = tl_customer_person_put(ws, &request, sink, why);
 
     if (status == TL_OK)
-        tl_json_each(request.object, warn_of_field, ws);
+        TL_EACH_MEMBER (member, request.object)
+            warn_of_field(ws, member.key);
     return status;
 }
 

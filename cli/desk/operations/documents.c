@@ -72,14 +72,10 @@ static enum tl_status download(struct tl_workspace *ws, const struct tl_argument
                                struct tl_why *why)
 {
     struct tl_attachment_request request = request_of(in);
-    struct tl_sink *unseen = tl_sink_tree();
-    enum tl_status status;
 
     request.purpose = tl_in_text(in, TL_PURPOSE);
     request.to = to;
-    status = tl_attachment_get(ws, &request, unseen, why);
-    tl_sink_free(unseen);
-    return status;
+    return tl_attachment_get(ws, &request, TL_UNSEEN, why);
 }
 
 const struct tl_operation tl_op_document = {.name = "get_document",

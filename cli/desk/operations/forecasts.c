@@ -4,7 +4,7 @@
 #include "base/mem.h"
 
 #include "tl/customer_records.h"
-#include "tl/forecast_operations.h"
+#include "tl/operations.h"
 #include "tl/past_books.h"
 
 #define RECORDS_A_STEP 1000u

@@ -143,3 +143,15 @@ struct tl_case_name tl_in_case(const struct tl_arguments *in)
 {
     return (struct tl_case_name){.name = tl_in_text(in, "case")};
 }
+
+struct tl_amount tl_in_amount_named(const struct tl_arguments *in, const char *name)
+{
+    const char *typed = tl_in_text(in, name);
+
+    return (struct tl_amount){typed, typed == NULL ? tl_in_number(in, name) : 0};
+}
+
+struct tl_consumer_target tl_in_consumer(const struct tl_arguments *in)
+{
+    return (struct tl_consumer_target){tl_in_target(in), (uint32_t)tl_in_number(in, "debtor")};
+}

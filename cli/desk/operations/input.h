@@ -85,6 +85,9 @@ TL_MUST_USE enum tl_status tl_op_done(enum tl_status status, struct tl_sink *sin
 /* Of "case" or "customer", "currency", "date", "ref" and "not_personal". */
 struct tl_target tl_in_target(const struct tl_arguments *in);
 struct tl_amount tl_in_amount(const struct tl_arguments *in);
+struct tl_amount tl_in_amount_named(const struct tl_arguments *in, const char *name);
+/* The target, with "debtor". */
+struct tl_consumer_target tl_in_consumer(const struct tl_arguments *in);
 struct tl_case_name tl_in_case(const struct tl_arguments *in);
 
 #endif

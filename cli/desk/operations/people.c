@@ -48,11 +48,6 @@ const struct tl_operation tl_op_customer_unlink = {
     TL_CHANGE("unlink_customer", relink, unlink_params, &tl_customer_link_shape, TL_MAY_VAULT),
     .summary = "Separate a linked customer again"};
 
-static struct tl_consumer_target who(const struct tl_arguments *in)
-{
-    return (struct tl_consumer_target){tl_in_target(in), (uint32_t)tl_in_number(in, "debtor")};
-}
-
 static const struct tl_param hours_params[] = {
     TL_TARGET_PARAMS,
     TL_PARAM("hours", "on the consumer's clock, such as 06:00-07:30; `none` ends the consent", TEXT,
@@ -65,7 +60,7 @@ static const struct tl_param hours_params[] = {
 static enum tl_status hours(struct tl_workspace *ws, const struct tl_arguments *in,
                             struct tl_sink *sink, struct tl_why *why)
 {
-    const struct tl_consumer_hours_request request = {who(in), tl_in_text(in, "hours"),
+    const struct tl_consumer_hours_request request = {tl_in_consumer(in), tl_in_text(in, "hours"),
                                                       tl_in_day(in, "until")};
 
     return tl_consumer_hours(ws, &request, sink, why);
@@ -82,7 +77,7 @@ static const struct tl_param move_params[] = {
 static enum tl_status move(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
-    const struct tl_consumer_move_request request = {.who = who(in),
+    const struct tl_consumer_move_request request = {.who = tl_in_consumer(in),
                                                      .state = tl_in_text(in, "state")};
 
     return tl_consumer_move(ws, &request, sink, why);

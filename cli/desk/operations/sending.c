@@ -141,12 +141,10 @@ static enum tl_status withdraw_opt_out(struct tl_workspace *ws, const struct tl_
         {tl_in_target(in), (uint32_t)tl_in_number(in, "debtor")},
         email ? TL_FACT_STOP_EMAIL : TL_FACT_STOP_TEXTS,
         TL_UNDO_ENDED};
-    struct tl_sink *unseen = tl_sink_tree();
     enum tl_status status = tl_messages_record(ws, why);
 
     if (status == TL_OK || status == TL_ERR_PARTIAL)
-        status = tl_consumer_undo(ws, &request, unseen, why);
-    tl_sink_free(unseen);
+        status = tl_consumer_undo(ws, &request, TL_UNSEEN, why);
     return status;
 }
 

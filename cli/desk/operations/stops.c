@@ -122,11 +122,6 @@ const struct tl_operation tl_op_hold_release = {TL_ACTION("release_hold", hold, 
                  .required = true),                                                                \
         TL_DEBTOR_PARAM
 
-static struct tl_consumer_target who(const struct tl_arguments *in)
-{
-    return (struct tl_consumer_target){tl_in_target(in), (uint32_t)tl_in_number(in, "debtor")};
-}
-
 static const struct tl_param report_params[] = {
     FACT_PARAMS,
     TL_PARAM("chapter", "of a bankruptcy; default: 7", NUMBER, .min = 7, .max = 15),
@@ -138,7 +133,7 @@ static const struct tl_param report_params[] = {
 static enum tl_status report(struct tl_workspace *ws, const struct tl_arguments *in,
                              struct tl_sink *sink, struct tl_why *why)
 {
-    const struct tl_consumer_report_request request = {.who = who(in),
+    const struct tl_consumer_report_request request = {.who = tl_in_consumer(in),
                                                        .fact = tl_in_word(in, "fact"),
                                                        .chapter =
                                                            (uint32_t)tl_in_number(in, "chapter"),
@@ -162,7 +157,7 @@ static const struct tl_param undo_params[] = {FACT_PARAMS,
 static enum tl_status undo(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
-    const struct tl_consumer_undo_request request = {who(in), tl_in_word(in, "fact"),
+    const struct tl_consumer_undo_request request = {tl_in_consumer(in), tl_in_word(in, "fact"),
                                                      tl_in_word(in, "reason")};
 
     return tl_consumer_undo(ws, &request, sink, why);
@@ -192,8 +187,9 @@ static const struct tl_param verdict_params[] = {
 static enum tl_status verdict(struct tl_workspace *ws, const struct tl_arguments *in,
                               struct tl_sink *sink, struct tl_why *why)
 {
-    const struct tl_consumer_answer_request request = {
-        who(in), (uint32_t)tl_in_number(in, "report"), in->operation == &tl_op_consumer_confirm};
+    const struct tl_consumer_answer_request request = {tl_in_consumer(in),
+                                                       (uint32_t)tl_in_number(in, "report"),
+                                                       in->operation == &tl_op_consumer_confirm};
 
     return tl_consumer_answer(ws, &request, sink, why);
 }

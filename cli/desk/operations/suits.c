@@ -25,13 +25,6 @@ static const struct tl_param record_params[] = {
     TL_ENTRY_PARAMS,
     TL_PARAM_END};
 
-static struct tl_amount award(const struct tl_arguments *in, const char *name)
-{
-    const char *typed = tl_in_text(in, name);
-
-    return (struct tl_amount){typed, typed == NULL ? tl_in_number(in, name) : 0};
-}
-
 static enum tl_status record(struct tl_workspace *ws, const struct tl_arguments *in,
                              struct tl_sink *sink, struct tl_why *why)
 {
@@ -43,9 +36,9 @@ static enum tl_status record(struct tl_workspace *ws, const struct tl_arguments 
                                             .firm = tl_in_text(in, "firm"),
                                             .day = tl_in_day(in, "day"),
                                             .amount = tl_in_amount(in),
-                                            .interest = award(in, "interest_minor"),
-                                            .fees = award(in, "fees_minor"),
-                                            .costs = award(in, "costs_minor"),
+                                            .interest = tl_in_amount_named(in, "interest_minor"),
+                                            .fees = tl_in_amount_named(in, "fees_minor"),
+                                            .costs = tl_in_amount_named(in, "costs_minor"),
                                             .rate = tl_in_text(in, "rate"),
                                             .with_prejudice = tl_in_flag(in, "with_prejudice"),
                                             .again = tl_in_flag(in, "again"),

@@ -170,17 +170,6 @@ enum tl_status tl_scrub_phones(struct tl_workspace *ws, const char *purpose, str
     return tl_act_free(&l.a);
 }
 
-static void list_phone(void *host, const char *phone, const struct tl_json *known)
-{
-    struct scrub_lister *l = host;
-    struct tl_json *row;
-
-    if (l->a.status != TL_OK || !tl_json_get_bool(known, "in_use"))
-        return;
-    row = TL_OBJECT(TL_STR("phone", phone), TL_STR("date", tl_json_get_str(known, "date")));
-    l->a.status = tl_emit_row(l->sink, 0, row, l->a.why);
-}
-
 enum tl_status tl_scrub_list(struct tl_workspace *ws, enum tl_scrub_list list, const char *purpose,
                              struct tl_sink *sink, struct tl_why *why)
 {
@@ -194,9 +183,17 @@ enum tl_status tl_scrub_list(struct tl_workspace *ws, enum tl_scrub_list list, c
         l.a.status = tl_scrub_phones(ws, purpose, &l.phones, why);
     if (l.a.status == TL_OK)
         l.a.status = tl_emit_begin(sink, &tl_scrub_list_shapes[list], why);
-    if (l.phones != NULL)
-        tl_json_each(l.phones, list_phone, &l);
-    else
+    if (l.phones != NULL) {
+        TL_EACH_MEMBER (member, l.phones) {
+            struct tl_json *row;
+
+            if (l.a.status != TL_OK || !tl_json_get_bool(member.value, "in_use"))
+                continue;
+            row = TL_OBJECT(TL_STR("phone", member.key),
+                            TL_STR("date", tl_json_get_str(member.value, "date")));
+            l.a.status = tl_emit_row(l.sink, 0, row, l.a.why);
+        }
+    } else
         each_debt(&l, list_debtors);
     if (l.a.status == TL_OK && l.lacking > 0)
         tl_warn(tl_workspace_listener(ws), NULL,

@@ -60,44 +60,23 @@ const struct tl_shape tl_closed_file_shape = {
 
 /* ---- sections ---- */
 
-struct closed_encoder {
-    struct tl_personal data;
-    struct tl_buf buf;
-};
-
-static void encode_field(void *host, const char *name, const struct tl_json *value)
-{
-    struct closed_encoder *e = host;
-
-    tl_list_add(&e->data.fields, &e->buf, &tl_personal_field_record,
-                &(struct tl_personal_field){.name = tl_bytes_str(name),
-                                            .value = tl_bytes_str(tl_json_chars(value))});
-}
-
 static void set_name(struct tl_json *row, const struct tl_timeline *t)
 {
-    struct closed_encoder e = {
-        .buf = tl_buf(tl_mem_new(TL_VAULT_RECORD_BYTES, 1), TL_VAULT_RECORD_BYTES)};
+    struct tl_personal data = {0};
+    struct tl_buf buf = tl_buf(tl_mem_new(TL_VAULT_RECORD_BYTES, 1), TL_VAULT_RECORD_BYTES);
     struct tl_json *versions = tl_closed_versions(t);
     struct tl_work_person person = {.name = ""};
 
-    tl_json_each(tl_json_at(versions, 0), encode_field, &e);
-    tl_work_person_take(&person, &e.data);
+    TL_EACH_MEMBER (member, tl_json_at(versions, 0))
+        tl_list_add(
+            &data.fields, &buf, &tl_personal_field_record,
+            &(struct tl_personal_field){.name = tl_bytes_str(member.key),
+                                        .value = tl_bytes_str(tl_json_chars(member.value))});
+    tl_work_person_take(&person, &data);
     tl_json_set_filled(row, "name", person.name);
     tl_wipe(&person, sizeof person);
-    tl_wipe(e.buf.ptr, e.buf.len);
-    tl_mem_free(e.buf.ptr);
+    tl_mem_free_wiped(buf.ptr, buf.len);
     tl_json_free(versions);
-}
-
-static bool take_label(void *host, const struct tl_label *label)
-{
-    if (label->number.len > 0)
-        tl_json_set(host, "number", tl_json_text(label->number));
-    if (label->creditor.len > 0 || label->source.len > 0)
-        tl_json_set(host, "creditor",
-                    tl_json_text(label->creditor.len > 0 ? label->creditor : label->source));
-    return false;
 }
 
 static struct tl_json *head_of(const struct tl_timeline *t, const char *purpose)
@@ -107,7 +86,13 @@ static struct tl_json *head_of(const struct tl_timeline *t, const char *purpose)
     struct tl_kept_review review;
     char closed[11];
 
-    tl_label_of(t->records, &t->c.id, &(struct tl_label_visitor){take_label, row});
+    TL_LABEL_OF (label, t->records, &t->c.id) {
+        if (label->number.len > 0)
+            tl_json_set(row, "number", tl_json_text(label->number));
+        if (label->creditor.len > 0 || label->source.len > 0)
+            tl_json_set(row, "creditor",
+                        tl_json_text(label->creditor.len > 0 ? label->creditor : label->source));
+    }
     if (purpose != NULL)
         set_name(row, t);
     tl_closed_day(t, closed);
@@ -120,37 +105,30 @@ static struct tl_json *head_of(const struct tl_timeline *t, const char *purpose)
     return row;
 }
 
-struct listing_fields {
-    struct tl_json *rows;
-    struct tl_json *seen; /* for each field, an object of its values */
-    bool earlier;
-};
-
-static void add_field(void *host, const char *name, const struct tl_json *value)
-{
-    const struct listing_fields *l = host;
-    struct tl_json *values = tl_json_keep(tl_json_get(l->seen, name));
-
-    if (values == NULL)
-        values = tl_json_object();
-    if (tl_json_get(values, tl_json_chars(value)) == NULL) {
-        tl_json_add(l->rows, TL_OBJECT(TL_STR("field", name), TL_TREE("value", tl_json_keep(value)),
-                                       TL_BOOL("earlier", l->earlier)));
-        tl_json_set_int(values, tl_json_chars(value), 1);
-    }
-    tl_json_set(l->seen, name, values);
-}
-
 static struct tl_json *person_of(const struct tl_timeline *t)
 {
-    struct listing_fields l = {tl_json_array(), tl_json_object(), false};
+    struct tl_json *rows = tl_json_array();
+    struct tl_json *seen = tl_json_object(); /* for each field, an object of its values */
+    bool earlier = false;
     struct tl_json *versions = tl_closed_versions(t);
 
-    for (size_t i = 0; i < tl_json_count(versions); i++, l.earlier = true)
-        tl_json_each(tl_json_at(versions, i), add_field, &l);
+    for (size_t i = 0; i < tl_json_count(versions); i++, earlier = true)
+        TL_EACH_MEMBER (member, tl_json_at(versions, i)) {
+            struct tl_json *values = tl_json_keep(tl_json_get(seen, member.key));
+
+            if (values == NULL)
+                values = tl_json_object();
+            if (tl_json_get(values, tl_json_chars(member.value)) == NULL) {
+                tl_json_add(rows, TL_OBJECT(TL_STR("field", member.key),
+                                            TL_TREE("value", tl_json_keep(member.value)),
+                                            TL_BOOL("earlier", earlier)));
+                tl_json_set_int(values, tl_json_chars(member.value), 1);
+            }
+            tl_json_set(seen, member.key, values);
+        }
     tl_json_free(versions);
-    tl_json_free(l.seen);
-    return l.rows;
+    tl_json_free(seen);
+    return rows;
 }
 
 static const struct tl_json *find(const struct tl_json *rows, const char *inside, const char *key,
@@ -261,11 +239,6 @@ static bool add_file(struct closed_lister *l, const struct tl_id *id)
     return !l->more;
 }
 
-static bool take_numbered(void *host, const struct tl_label *label)
-{
-    return add_file(host, &label->case_id);
-}
-
 static void search(struct closed_lister *l)
 {
     struct tl_records *records = l->t.records;
@@ -273,8 +246,9 @@ static void search(struct closed_lister *l)
         l->request->purpose != NULL ? tl_kept_find(records, l->request->text) : NULL;
     struct tl_id id;
 
-    tl_labels_numbered(records, tl_bytes_str(l->request->text),
-                       &(struct tl_label_visitor){take_numbered, l});
+    TL_LABELS_NUMBERED (label, records, tl_bytes_str(l->request->text))
+        if (!add_file(l, &label->case_id))
+            break;
     if (strlen(l->request->text) == 2u * TL_ID_BYTES &&
         tl_unhex(id.b, TL_ID_BYTES, l->request->text))
         (void)add_file(l, &id);

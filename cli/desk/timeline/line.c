@@ -1,13 +1,12 @@
 /* Writes amounts, days and the ledger's words into sentences. */
 #include "line.h"
 
+#include "base/currency.h"
 #include "base/money_text.h"
 
 #include "tl/case_timeline.h"
 
 #include <ctype.h>
-
-#define USD 840
 
 static const char *look_up(const char *const table[][2], const char *word)
 {
@@ -95,7 +94,7 @@ void tl_line_number(struct tl_line *line, int64_t number)
 
 void tl_line_money(struct tl_line *line, int64_t minor)
 {
-    const bool dollars = line->currency == USD;
+    const bool dollars = line->currency == TL_USD;
     char text[TL_MONEY_TEXT];
 
     (void)tl_money_text(text, minor, line->currency, dollars ? TL_MONEY_GROUPED : TL_MONEY_FULL);

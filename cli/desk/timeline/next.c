@@ -209,8 +209,7 @@ static void flag(struct step_flags *f, const char *kind, const char *key)
 {
     struct tl_json *row = TL_OBJECT(TL_STR("kind", kind));
 
-    if (key != NULL)
-        tl_json_set_str(row, "key", key);
+    tl_json_set_given(row, "key", key);
     tl_line_set(&f->line, row, "text");
     tl_json_add(f->rows, row);
 }

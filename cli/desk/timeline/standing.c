@@ -90,13 +90,6 @@ static struct tl_json *rows_of(const struct tl_timeline *t, const char *sql)
     return tl_db_json_rows(t->book->db, sql, TL_VALUES(t->hex));
 }
 
-static bool take_creditor(void *host, const struct tl_label *label)
-{
-    if (label->creditor.len > 0)
-        tl_json_set(host, "creditor", tl_json_text(label->creditor));
-    return false;
-}
-
 /* The record's balance lacks the interest since it was last booked. */
 static int64_t accrued(const struct tl_timeline *t)
 {
@@ -124,7 +117,9 @@ static void set_parties(const struct tl_timeline *t, struct tl_json *row)
     tl_json_set(row, "agencies", agencies);
     tl_json_set_flag(row, "guest_agencies",
                      t->c.owner == t->self && !tl_is_guest(t->self) && tl_has_guest_agency(t->ws));
-    tl_label_of(t->records, &t->c.id, &(struct tl_label_visitor){take_creditor, row});
+    TL_LABEL_OF (label, t->records, &t->c.id)
+        if (label->creditor.len > 0)
+            tl_json_set(row, "creditor", tl_json_text(label->creditor));
 }
 
 /* What stands of payment p on all of the customer's debts; NULL without a customer. */

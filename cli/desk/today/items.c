@@ -61,11 +61,6 @@ struct tl_today_item tl_items_at(const struct tl_json *object, uint64_t at)
     return item;
 }
 
-void tl_survey_add(struct tl_json *object, const char *key, int64_t more)
-{
-    tl_json_set_int(object, key, tl_json_get_int(object, key) + more);
-}
-
 const struct tl_json *tl_survey_find(const struct tl_json *rows, const char *key, const char *text)
 {
     TL_EACH_ITEM (row, rows)

@@ -23,7 +23,7 @@ uint64_t tl_survey_still_due(const struct tl_survey_reading *reading, const stru
             continue;
         tl_json_set_str(row, "kind", word);
         if (tl_json_get_int(row, "days_past_due") > 0)
-            tl_survey_add(row, "days_past_due", tl_casebook_lag(reading->book));
+            tl_json_raise(row, "days_past_due", tl_casebook_lag(reading->book));
         tl_json_add(reading->rows, row);
     }
     return gone;

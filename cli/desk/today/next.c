@@ -285,17 +285,6 @@ static void look_through(struct search *s, const struct tl_json *kind, bool own)
     }
 }
 
-static void put_passed(void *host, const char *id, const struct tl_json *verdict)
-{
-    const struct search *s = host;
-    struct tl_cell cells[] = {tl_cell_text(id), tl_cell_int(0),
-                              tl_cell_int(s->claim.now_s + PASSED_S)};
-
-    (void)tl_json_number(verdict, &cells[1].number);
-    tl_db_put(s->o.records->db, "INSERT INTO call_passed VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
-              cells, 3);
-}
-
 static enum tl_status search(struct search *s, const struct tl_json *kinds)
 {
     static const char *const calls[] = {TL_BROKEN_PROMISE, "call", "campaign"};
@@ -314,7 +303,14 @@ static enum tl_status search(struct search *s, const struct tl_json *kinds)
     if (s->status != TL_OK || s->checks < LONG_SEARCH)
         return s->status == TL_OK ? tl_db_status(db, s->why) : s->status;
     tl_db_begin(db);
-    tl_json_each(s->passed, put_passed, s);
+    TL_EACH_MEMBER (member, s->passed) {
+        struct tl_cell cells[] = {tl_cell_text(member.key), tl_cell_int(0),
+                                  tl_cell_int(s->claim.now_s + PASSED_S)};
+
+        (void)tl_json_number(member.value, &cells[1].number);
+        tl_db_put(s->o.records->db,
+                  "INSERT INTO call_passed VALUES (?, ?, ?) ON CONFLICT DO NOTHING", cells, 3);
+    }
     return tl_records_commit(db, s->why);
 }
 

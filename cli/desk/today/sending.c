@@ -43,7 +43,7 @@ static void count_at(struct today_counter *c, int64_t time_s, const char *key, i
     if (c->hour[hour] == NULL)
         c->hour[hour] = tl_json_object();
     tl_json_set_int(c->hour[hour], "hour", hour);
-    tl_survey_add(c->hour[hour], key, count);
+    tl_json_raise(c->hour[hour], key, count);
 }
 
 /* ---- causes ---- */
@@ -89,8 +89,8 @@ static void add_debt(struct today_counter *c, struct cause *cause, const struct 
             sum = TL_OBJECT(TL_STR("currency", code));
             tl_json_add(cause->sums, tl_json_keep(sum));
         }
-        tl_survey_add(sum, "debts", 1);
-        tl_survey_add(sum, "owed_minor", tl_row_int(row, "owed_minor"));
+        tl_json_raise(sum, "debts", 1);
+        tl_json_raise(sum, "owed_minor", tl_row_int(row, "owed_minor"));
         tl_json_free(sum);
     }
     tl_json_set_bool(cause->cases, hex, true);
@@ -155,12 +155,12 @@ static void take_wait(struct today_counter *c, const struct tl_db_row *row)
     if (retry_s != 0 && is_shown_elsewhere(&first))
         return;
     if (first.is == TL_DELAY_NOT_LIVE || first.is == TL_DELAY_TO_TESTER) {
-        tl_survey_add(c->survey, "listed", 1);
+        tl_json_raise(c->survey, "listed", 1);
     } else if (retry_s != 0 && tl_row_int(row, "lasting") != 0) {
         block(c, tl_row_cell(row, "case_id"), (struct tl_reason){.is = TL_DELAY_OTHER},
               "no channel reached the customer at the last try");
     } else if (retry_s != 0) {
-        tl_survey_add(c->survey, "planned", 1);
+        tl_json_raise(c->survey, "planned", 1);
         count_at(c, retry_s > c->now_s ? retry_s : c->now_s, "planned", 1);
     } else {
         block_by_parts(c, tl_row_cell(row, "case_id"), reason, codes);
@@ -217,13 +217,6 @@ static int by_count(const void *a, const void *b)
     return strcmp(x->text, y->text);
 }
 
-static void count_key(void *count, const char *key, const struct tl_json *value)
-{
-    (void)key;
-    (void)value;
-    ++*(int64_t *)count;
-}
-
 static struct tl_json *blocked_of(struct today_counter *c)
 {
     struct tl_json *blocked = tl_json_object();
@@ -252,7 +245,8 @@ static struct tl_json *blocked_of(struct today_counter *c)
         tl_json_free(cause->cases);
         tl_json_add(causes, row);
     }
-    tl_json_each(c->blocked, count_key, &count);
+    TL_EACH_MEMBER (member, c->blocked)
+        ++count;
     tl_json_set_int(blocked, "count", count);
     tl_json_set(blocked, "causes", causes);
     return blocked;
@@ -278,8 +272,8 @@ void tl_survey_sending(struct tl_json *survey, struct tl_casebook *book, struct 
                  &today, 1) {
         const char *channel = tl_ways[(uint64_t)tl_row_int(row, "way") % TL_ALL_WAYS].word;
 
-        tl_survey_add(c->sent, channel, tl_row_int(row, "messages"));
-        tl_survey_add(c->sent, "count", tl_row_int(row, "messages"));
+        tl_json_raise(c->sent, channel, tl_row_int(row, "messages"));
+        tl_json_raise(c->sent, "count", tl_row_int(row, "messages"));
         count_at(c, tl_row_int(row, "at_s"), channel, tl_row_int(row, "messages"));
     }
     TL_EACH_ROW (row, records->db,

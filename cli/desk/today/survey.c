@@ -36,8 +36,8 @@ static enum tl_status sum_collected(struct tl_sink *sink, size_t section, const 
         sum = TL_OBJECT(TL_STR("currency", code));
         tl_json_add(s->collected, tl_json_keep(sum));
     }
-    tl_survey_add(sum, "collected_minor", tl_json_get_int(row, "collected_minor"));
-    tl_survey_add(sum, "payments", tl_json_get_int(row, "payments"));
+    tl_json_raise(sum, "collected_minor", tl_json_get_int(row, "collected_minor"));
+    tl_json_raise(sum, "payments", tl_json_get_int(row, "payments"));
     tl_json_free(sum);
     return TL_OK;
 }
@@ -51,9 +51,9 @@ static enum tl_status sum_promises(struct tl_sink *sink, size_t section, const s
     (void)section;
     (void)why;
     if (strcmp(kind, "plan") == 0)
-        tl_survey_add(s->survey, "plans", tl_json_get_int(row, "accepted"));
+        tl_json_raise(s->survey, "plans", tl_json_get_int(row, "accepted"));
     if (strcmp(kind, "promise") == 0)
-        tl_survey_add(s->survey, "promises", tl_json_get_int(row, "made"));
+        tl_json_raise(s->survey, "promises", tl_json_get_int(row, "made"));
     return TL_OK;
 }
 
@@ -207,12 +207,11 @@ static struct tl_json *due_by(const struct survey_sorter *s, enum tl_way way)
              !tl_work_kind_find(tl_bytes_str(kind->word), &number)) ||
             (tl_ways[way].kinds & TL_WORK_KIND(number)) == 0)
             continue;
-        tl_survey_add(due, "count", count);
+        tl_json_raise(due, "count", count);
         if (first[0] != '\0' && (oldest == NULL || strcmp(first, oldest) < 0))
             oldest = first;
     }
-    if (oldest != NULL)
-        tl_json_set_str(due, "oldest_on", oldest);
+    tl_json_set_given(due, "oldest_on", oldest);
     return due;
 }
 

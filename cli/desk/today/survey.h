@@ -33,7 +33,6 @@ void tl_items_put(struct tl_today_items *take, struct tl_json *object);
 uint64_t tl_items_count(const struct tl_json *object);
 struct tl_today_item tl_items_at(const struct tl_json *object, uint64_t at);
 
-void tl_survey_add(struct tl_json *object, const char *key, int64_t more);
 /* The first row of an array with that text under the key, or NULL. */
 const struct tl_json *tl_survey_find(const struct tl_json *rows, const char *key, const char *text);
 /* Gives *out the tree after a success, and frees it otherwise. */

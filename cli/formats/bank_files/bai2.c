@@ -4,7 +4,7 @@
 
 #include "tl/basics.h"
 
-#define USD 840u
+#include "base/currency.h"
 
 enum level { IN_NOTHING, IN_FILE, IN_GROUP, IN_ACCOUNT, LEVELS };
 
@@ -226,7 +226,7 @@ static void group_read(struct bai2 *b)
     b->as_of = tl_bank_day(field(b));
     (void)field(b);
     currency = field(b);
-    b->currency = currency.len > 0 ? tl_bank_currency(b->r, currency) : USD;
+    b->currency = currency.len > 0 ? tl_bank_currency(b->r, currency) : TL_USD;
     b->doubt = status.len == 0 || tl_bank_number(status) == 1
                    ? ""
                    : "the bank marks its group as a deletion, a correction or a test";

@@ -4,10 +4,11 @@
 
 #include "tl/codec.h"
 
+#include "base/currency.h"
+
 #include <inttypes.h>
 #include <stdlib.h>
 
-#define USD          840u
 #define RECORD_WIDTH 94u
 #define HASH_MODULUS INT64_C(10000000000)
 
@@ -201,7 +202,7 @@ static void batch_open(struct nacha *n)
         if (r->file->statements > 0)
             tl_bank_statement_close(r);
         tl_bank_statement_open(r)->account = company;
-        tl_bank_statement_last(r)->currency = USD;
+        tl_bank_statement_last(r)->currency = TL_USD;
     }
     n->in_batch = true;
     n->batch = (struct control){0};
@@ -304,7 +305,7 @@ void tl_nacha_read(struct tl_bank_reading *r, struct tl_bytes text)
         tl_bank_refuse(r,
                        "the file ends without its control record, so it is cut off; get it again");
     if (r->file->statements == 0) {
-        tl_bank_statement_open(r)->currency = USD;
+        tl_bank_statement_open(r)->currency = TL_USD;
         tl_bank_statement_last(r)->to_on = n.created_on;
     }
     tl_bank_statement_close(r);

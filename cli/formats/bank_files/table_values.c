@@ -5,8 +5,6 @@
 #include "base/currency.h"
 #include "mapping/notation.h"
 
-#define USD 840u
-
 /* ---- days ---- */
 
 #define NEAR_DAYS 21
@@ -51,7 +49,7 @@ static void dates_gather(const struct tl_bank_table *t, struct tl_notation *date
 static bool is_month_first(struct tl_bank_table *t)
 {
     struct tl_bank_reading *r = t->r;
-    const bool dollars = t->entries > 0 && t->entry[0].currency == USD;
+    const bool dollars = t->entries > 0 && t->entry[0].currency == TL_USD;
     struct tl_notation dates = {0};
     enum tl_clue verdict;
 
@@ -118,7 +116,7 @@ static uint32_t currency_of(struct tl_bank_table *t, const struct tl_bank_row *r
         currency = tl_bank_currency(t->r, tl_bytes_str(stated));
     if (currency == 0)
         currency =
-            t->is_american && t->r->request->currency == 0 ? USD : tl_bank_currency_asked(t->r);
+            t->is_american && t->r->request->currency == 0 ? TL_USD : tl_bank_currency_asked(t->r);
     known = tl_currency_numbered(currency);
     if (known != NULL && ((beside != NULL && beside != known) ||
                           (strchr(amount, '$') != NULL && known->code[2] != 'D' &&

@@ -1,6 +1,7 @@
 /* Checks a record of the books, and converts it to and from its stored form. */
 #include "books_record.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 
 #define ID_MAX 100u
@@ -33,17 +34,12 @@ struct tl_books_share tl_books_share_at(const struct tl_json *shares, size_t ind
                                    tl_json_get_int(row, "amount_minor")};
 }
 
-static bool is_stated(const char *text)
-{
-    return text != NULL && text[0] != '\0';
-}
-
 bool tl_books_is_id(const char *text)
 {
     static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
                                   "0123456789-_.:";
 
-    return is_stated(text) && strlen(text) <= ID_MAX && text[strspn(text, allowed)] == '\0';
+    return tl_is_filled(text) && strlen(text) <= ID_MAX && text[strspn(text, allowed)] == '\0';
 }
 
 static bool shares_fit(const struct tl_books_record *record)
@@ -79,7 +75,7 @@ const char *tl_books_record_fault(const struct tl_books_record *record)
 
 static void text_write(struct tl_json *stored, const char *key, const char *text)
 {
-    if (is_stated(text))
+    if (tl_is_filled(text))
         tl_json_set_str(stored, key, text);
 }
 

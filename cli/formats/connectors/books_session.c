@@ -178,7 +178,7 @@ static enum tl_status send_as(struct exchange *exchange, const struct tl_books_c
     exchange->request.headers = headers;
     status = exchange_run(exchange, why);
     exchange->request.headers = NULL;
-    tl_query_free(authorization);
+    tl_mem_free_secret(authorization);
     tl_mem_free(accept);
     return status;
 }
@@ -199,8 +199,8 @@ static enum tl_status send_with_token(struct exchange *exchange, const struct tl
         if (status == TL_OK)
             status = send_as(exchange, call, renewed, why);
     }
-    tl_query_free(token);
-    tl_query_free(renewed);
+    tl_mem_free_secret(token);
+    tl_mem_free_secret(renewed);
     return status;
 }
 
@@ -260,8 +260,8 @@ enum tl_status tl_books_call(struct tl_books_session *session, const struct tl_b
     if (status == TL_OK)
         status = answer_take(exchange, call->accept != NULL, answer, why);
     exchange_free(exchange);
-    tl_query_free(body);
-    tl_query_free(url);
+    tl_mem_free_secret(body);
+    tl_mem_free_secret(url);
     return status;
 }
 

@@ -186,8 +186,7 @@ static enum tl_status posting_add(const struct tl_quickbooks_reader *r, const ch
         return status;
     status = tl_quickbooks_currency(r->session, row, &currency, r->why);
     minor = amount_of(line, "Amount", currency, &fault);
-    if (fault != NULL)
-        tl_json_set_str(parts, "fault", fault);
+    tl_json_set_given(parts, "fault", fault);
     if (status == TL_OK)
         status = tl_quickbooks_billed_find(r, posting.customer, &billed);
     part_add(parts, billed, posting, minor);
@@ -432,14 +431,6 @@ static void spend(const struct links *links, int64_t skip, int64_t minor, struct
     }
 }
 
-static void share_add(void *shares, const char *id, const struct tl_json *value)
-{
-    int64_t minor = 0;
-
-    if (tl_json_number(value, &minor))
-        tl_books_share_add(shares, (struct tl_books_share){id, minor});
-}
-
 /* Money that was refunded or bounced is not collected. */
 static enum tl_status spent_give(const struct tl_quickbooks_reader *r,
                                  struct tl_books_record record, const struct spending *spent)
@@ -447,7 +438,12 @@ static enum tl_status spent_give(const struct tl_quickbooks_reader *r,
     struct tl_json *shares = tl_json_array();
     enum tl_status status;
 
-    tl_json_each(spent->shares, share_add, shares);
+    TL_EACH_MEMBER (member, spent->shares) {
+        int64_t minor = 0;
+
+        if (tl_json_number(member.value, &minor))
+            tl_books_share_add(shares, (struct tl_books_share){member.key, minor});
+    }
     record.shares = shares;
     if (record.kind == TL_BOOKS_PAYMENT)
         record.total_minor -= spent->returned;
@@ -586,13 +582,11 @@ struct record_settler {
     enum tl_status status;
 };
 
-static void payment_apply(void *host, const char *id, const struct tl_json *payment)
+static void payment_apply(struct record_settler *s, const struct tl_json *payment)
 {
-    struct record_settler *s = host;
     struct links links = {0};
     int64_t skip = 0;
 
-    (void)id;
     if (s->status == TL_OK)
         s->status = links_read(s->reader, payment, &links);
     if (links.fault != NULL)
@@ -643,7 +637,8 @@ static enum tl_status part_give(const struct tl_quickbooks_reader *r, const char
         s.record.due_on = s.record.dated_on + NOT_DUE_DAYS;
         s.record.description = "Refund or returned payment";
     }
-    tl_json_each(linking(r, entity, txn_id), payment_apply, &s);
+    TL_EACH_MEMBER (member, linking(r, entity, txn_id))
+        payment_apply(&s, member.value);
     if (s.status == TL_OK &&
         (s.record.open_minor != 0 || s.record.fault != NULL || !is_old(r, row)))
         s.status = spent_give(r, s.record, &s.spent);

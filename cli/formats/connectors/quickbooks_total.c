@@ -31,26 +31,27 @@ void tl_quickbooks_total_note(struct tl_books_session *session)
     }
 }
 
-static void amount_add(void *sum, const char *key, const struct tl_json *value)
+static void amount_add(void *sum, const struct tl_json *value)
 {
     int64_t minor = 0;
 
-    (void)key;
     /* Unsigned, so that a nonsensical answer cannot overflow it. */
     if (tl_json_number(value, &minor))
         *(uint64_t *)sum += (uint64_t)minor;
 }
 
-static void currency_check(void *host, const char *code, const struct tl_json *balances)
+static void currency_check(struct tl_books_session *session, const char *code,
+                           const struct tl_json *balances)
 {
-    struct tl_books_session *session = host;
     const uint32_t currency = (uint32_t)strtoul(code, NULL, 10);
     uint64_t theirs = 0;
     uint64_t read = 0;
     char text[2][TL_MONEY_TEXT];
 
-    tl_json_each(balances, amount_add, &theirs);
-    tl_json_each(amounts_in(session, currency), amount_add, &read);
+    TL_EACH_MEMBER (member, balances)
+        amount_add(&theirs, member.value);
+    TL_EACH_MEMBER (member, amounts_in(session, currency))
+        amount_add(&read, member.value);
     if (theirs == read)
         return;
     (void)tl_money_text(text[0], (int64_t)theirs, currency, TL_MONEY_PLAIN);
@@ -83,7 +84,8 @@ enum tl_status tl_quickbooks_total_check(struct tl_books_session *session, struc
     }
     /* A record that is set aside explains any difference, and is reported itself. */
     if (status == TL_OK && tl_json_get(tl_quickbooks_memory(session, "total"), "lacks") == NULL)
-        tl_json_each(balances, currency_check, session);
+        TL_EACH_MEMBER (member, balances)
+            currency_check(session, member.key, member.value);
     tl_json_free(rows);
     tl_json_free(balances);
     return status;

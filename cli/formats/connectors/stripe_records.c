@@ -410,29 +410,6 @@ static void attached_all_read(struct record_payment *p)
     tl_json_free(rows);
 }
 
-/* A copy of an invoice has its metadata too, so the record must name this one. */
-static void linked_read(void *host, const char *key, const struct tl_json *value)
-{
-    struct record_payment *p = host;
-    struct tl_json *source;
-    char id[TL_STRIPE_TEXT];
-
-    if (strncmp(key, TL_STRIPE_LINK, strlen(TL_STRIPE_LINK)) != 0 || tl_json_chars(value) == NULL)
-        return;
-    source = tl_stripe_object(p->job, "payment_records", tl_json_chars(value));
-    if (tl_json_has_str(tl_json_get(source, "metadata"), TL_STRIPE_INVOICE,
-                        tl_json_get_str(p->invoice, "id"))) {
-        const int64_t kept =
-            excess(tl_stripe_amount(p->job, tl_json_get(source, "amount_requested"), "value"),
-                   refunded_of(p->job, source));
-
-        TL_FORMAT(id, TL_STRIPE_RECORD_ID "%s", tl_json_chars(value));
-        p->linked += kept;
-        payment_found(p, payment_of(p, id, source), kept, kept);
-    }
-    tl_json_free(source);
-}
-
 /* An invoice can be marked as paid out of band without a payment object. */
 static void outside_read(const struct record_payment *p, int64_t units)
 {
@@ -503,7 +480,27 @@ static int64_t owed_read(struct record_payment *p, bool may_be_paying)
     if (p->job->fault == NULL && tl_json_has_str(p->invoice, "status", "paid") &&
         tl_lesser(paid, due) > p->attached)
         outside_read(p, tl_lesser(paid, due) - p->attached);
-    tl_json_each(tl_json_get(p->invoice, "metadata"), linked_read, p);
+    /* A copy of an invoice has its metadata too, so the record must name this one. */
+    TL_EACH_MEMBER (member, tl_json_get(p->invoice, "metadata")) {
+        struct tl_json *source;
+        char id[TL_STRIPE_TEXT];
+
+        if (strncmp(member.key, TL_STRIPE_LINK, strlen(TL_STRIPE_LINK)) != 0 ||
+            tl_json_chars(member.value) == NULL)
+            continue;
+        source = tl_stripe_object(p->job, "payment_records", tl_json_chars(member.value));
+        if (tl_json_has_str(tl_json_get(source, "metadata"), TL_STRIPE_INVOICE,
+                            tl_json_get_str(p->invoice, "id"))) {
+            const int64_t kept =
+                excess(tl_stripe_amount(p->job, tl_json_get(source, "amount_requested"), "value"),
+                       refunded_of(p->job, source));
+
+            TL_FORMAT(id, TL_STRIPE_RECORD_ID "%s", tl_json_chars(member.value));
+            p->linked += kept;
+            payment_found(p, payment_of(p, id, source), kept, kept);
+        }
+        tl_json_free(source);
+    }
     /* Should Stripe take a refund off the invoice itself, it must not be owed twice. */
     again = excess(p->returned, forgiven_of(p) + excess(tl_lesser(p->attached, due), paid));
     return excess(tl_stripe_remaining(p->job, p->invoice) + again, p->linked);

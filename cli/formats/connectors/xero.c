@@ -134,12 +134,6 @@ static bool takes_payments(const struct tl_json *account)
            (tl_json_has_str(account, "Status", "ACTIVE") || tl_json_has_str(account, "Status", ""));
 }
 
-static void account_offer(void *out, const char *id, const struct tl_json *account)
-{
-    if (takes_payments(account))
-        named_add(out, id, tl_json_get_str(account, "Name"));
-}
-
 static enum tl_status company(struct tl_books_session *session, struct tl_json *out,
                               struct tl_why *why)
 {
@@ -153,7 +147,9 @@ static enum tl_status company(struct tl_books_session *session, struct tl_json *
     tl_json_set_int(out, "currency", tl_exact_currency(tl_json_get_str(own, "BaseCurrency")));
     if (locked_until(session) != TL_DATE_NONE)
         tl_json_set_int(out, "locked_until", locked_until(session));
-    tl_json_each(tl_json_get(session->notes, "accounts"), account_offer, accounts);
+    TL_EACH_MEMBER (member, tl_json_get(session->notes, "accounts"))
+        if (takes_payments(member.value))
+            named_add(accounts, member.key, tl_json_get_str(member.value, "Name"));
     tl_json_set(out, "accounts", accounts);
     return status;
 }

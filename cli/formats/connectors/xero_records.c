@@ -230,10 +230,11 @@ static bool allocations_read(struct xero_record_intake *t)
         fits = amount_read(t, row, "Amount", &minor) && minor <= left;
         if (fits) {
             left -= minor;
-            tl_json_set_int(sums, invoice, tl_json_get_int(sums, invoice) + minor);
+            tl_json_raise(sums, invoice, minor);
         }
     }
-    tl_json_each(sums, share_add, t->shares);
+    TL_EACH_MEMBER (member, sums)
+        share_add(t->shares, member.key, member.value);
     tl_json_free(sums);
     return fits;
 }

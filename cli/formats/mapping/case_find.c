@@ -5,15 +5,10 @@
 
 #include <string.h>
 
-static uint8_t lower(uint8_t c)
-{
-    return c >= 'A' && c <= 'Z' ? (uint8_t)(c - 'A' + 'a') : c;
-}
-
 /* A number goes on there: it is another one. */
 static bool is_part(struct tl_bytes text, size_t at)
 {
-    uint8_t c = at < text.len ? lower(text.ptr[at]) : ' ';
+    uint8_t c = at < text.len ? tl_to_lower(text.ptr[at]) : ' ';
 
     return tl_is_digit(c) || (c >= 'a' && c <= 'z') || c >= 0x80;
 }
@@ -26,7 +21,8 @@ static bool is_mark(uint8_t c)
 
 static bool fits(uint8_t want, uint8_t c)
 {
-    return want == '#' ? tl_is_digit(c) : lower(want) == lower(c) || (is_mark(want) && is_mark(c));
+    return want == '#' ? tl_is_digit(c)
+                       : tl_to_lower(want) == tl_to_lower(c) || (is_mark(want) && is_mark(c));
 }
 
 static bool stands_at(struct tl_bytes text, size_t at, struct tl_bytes pattern)
@@ -78,7 +74,7 @@ static bool follows(struct tl_bytes text, size_t end, const char *const *words, 
         size_t same = 0;
 
         while (word.len <= end && same < word.len &&
-               lower(text.ptr[end - word.len + same]) == word.ptr[same])
+               tl_to_lower(text.ptr[end - word.len + same]) == word.ptr[same])
             same++;
         if (same == word.len) {
             *begin = end - word.len;

@@ -1,14 +1,11 @@
 /* Replaces an account number in a text. */
 #include "private.h"
 
-static uint8_t lower(uint8_t c)
-{
-    return c >= 'A' && c <= 'Z' ? (uint8_t)(c - 'A' + 'a') : c;
-}
+#include "base/ascii.h"
 
 static bool is_in_word(uint8_t c)
 {
-    return (c >= '0' && c <= '9') || (lower(c) >= 'a' && lower(c) <= 'z');
+    return (c >= '0' && c <= '9') || (tl_to_lower(c) >= 'a' && tl_to_lower(c) <= 'z');
 }
 
 static bool stands_at(struct tl_bytes text, size_t at, struct tl_bytes number)
@@ -19,7 +16,7 @@ static bool stands_at(struct tl_bytes text, size_t at, struct tl_bytes number)
         (end < text.len && is_in_word(text.ptr[end])))
         return false;
     for (size_t i = 0; i < number.len; i++)
-        if (lower(text.ptr[at + i]) != lower(number.ptr[i]))
+        if (tl_to_lower(text.ptr[at + i]) != tl_to_lower(number.ptr[i]))
             return false;
     return true;
 }

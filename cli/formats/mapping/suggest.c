@@ -93,15 +93,6 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
     return TL_OK;
 }
 
-/* An import puts such rows into quarantine and says why. */
-static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const char *reason)
-{
-    (void)context;
-    (void)row;
-    (void)reason;
-    return TL_OK;
-}
-
 /* ---- which column is what ---- */
 
 static bool is_free(const struct tl_suggest *s, size_t column)
@@ -619,7 +610,7 @@ static enum tl_status look(struct tl_suggest *suggest, const char *path, const c
                            struct tl_why *why)
 {
     const struct tl_table_wants wants = {.sheet = sheet, .names = header_names, .quiet = true};
-    const struct tl_csv_sink sink = {on_row, on_bad, suggest};
+    const struct tl_csv_sink sink = {on_row, tl_csv_pass_over, suggest};
     enum tl_status status = tl_table_read(path, &wants, &sink, &suggest->found, why);
 
     if (status == TL_OK && suggest->rows == 0)

@@ -35,14 +35,6 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
     return TL_OK;
 }
 
-static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const char *reason)
-{
-    (void)context;
-    (void)row;
-    (void)reason;
-    return TL_OK;
-}
-
 /* Few words, again and again, in a column that is called so. */
 static bool tells_events(const struct tl_list_column *column)
 {
@@ -59,7 +51,7 @@ enum tl_status tl_suggest_events(struct tl_suggest *suggest, const char *path,
 {
     int reference = suggest->of[TL_LIST_REFERENCE];
     struct event_collector g = {suggest, 0, !suggest->headless};
-    const struct tl_csv_sink sink = {on_row, on_bad, &g};
+    const struct tl_csv_sink sink = {on_row, tl_csv_pass_over, &g};
     enum tl_status status;
 
     suggest->event_column = -1;

@@ -38,6 +38,32 @@ static inline int64_t tl_lesser(int64_t a, int64_t b)
     return a < b ? a : b;
 }
 
+static inline int64_t tl_greater(int64_t a, int64_t b)
+{
+    return a > b ? a : b;
+}
+
+static inline int32_t tl_earlier(int32_t day, int32_t other)
+{
+    return day < other ? day : other;
+}
+
+static inline int32_t tl_later(int32_t day, int32_t other)
+{
+    return day > other ? day : other;
+}
+
+/* It is neither NULL nor empty. */
+static inline bool tl_is_filled(const char *text)
+{
+    return text != NULL && text[0] != '\0';
+}
+
+static inline bool tl_ends_with(const char *text, const char *end)
+{
+    return strlen(text) >= strlen(end) && strcmp(text + strlen(text) - strlen(end), end) == 0;
+}
+
 static inline bool tl_begins_with(const char *text, const char *start)
 {
     return strncmp(text, start, strlen(start)) == 0;
@@ -45,6 +71,10 @@ static inline bool tl_begins_with(const char *text, const char *start)
 
 /* For qsort and bsearch, over anything that begins with a struct tl_id. */
 int tl_id_order(const void *a, const void *b);
+/* The same over uint32_t, uint64_t, and pointers to texts. */
+int tl_u32_order(const void *a, const void *b);
+int tl_u64_order(const void *a, const void *b);
+int tl_text_order(const void *a, const void *b);
 
 /* A copy to free with tl_mem_free; NULL gives NULL. */
 char *tl_text_copy(const char *text);

@@ -15,9 +15,6 @@
 
 /* ---- the host's operations.  "guest" is a guest's name or its id. ---- */
 
-extern const struct tl_operation tl_op_host_list, tl_op_host_show, tl_op_host_invite,
-    tl_op_host_change, tl_op_host_link, tl_op_host_end, tl_op_host_file;
-
 /* Ends the guests whose time to leave is over.  It also reads back from the ledger what restored
  * records lack. */
 TL_MUST_USE enum tl_status tl_hosting_keep_up(struct tl_workspace *ws, struct tl_why *why);
@@ -27,9 +24,6 @@ TL_MUST_USE enum tl_status tl_hosting_keep_up(struct tl_workspace *ws, struct tl
 /* The guest's terms, and those that wait for its answer.  Accepting those of an invitation makes
  * the guest active. */
 extern const struct tl_operation tl_op_guest_terms, tl_op_guest_terms_accept;
-/* Mandates (tl/mandate.h), for a member and for a guest alike. */
-extern const struct tl_operation tl_op_mandates, tl_op_mandate_propose, tl_op_mandate_accept,
-    tl_op_mandate_end;
 /* The caller's text: what the host calls itself. */
 struct tl_json *tl_hosting_host_name(struct tl_workspace *ws);
 /* Only for an agency or a law firm. */

@@ -34,6 +34,13 @@ void tl_json_set_bool(struct tl_json *object, const char *key, bool value);
 void tl_json_set_filled(struct tl_json *object, const char *key, const char *text);
 void tl_json_set_flag(struct tl_json *object, const char *key, bool value);
 void tl_json_set_day(struct tl_json *object, const char *key, int32_t day);
+/* These set nothing for NULL, and for 0. */
+void tl_json_set_given(struct tl_json *object, const char *key, const char *text);
+void tl_json_set_nonzero(struct tl_json *object, const char *key, int64_t value);
+/* Adds to a number, which begins at 0. */
+void tl_json_raise(struct tl_json *object, const char *key, int64_t more);
+/* Shares the members that `keys` names, with blanks between them. */
+void tl_json_share(struct tl_json *to, const struct tl_json *from, const char *keys);
 /* Shares each member of `from` with `to`. */
 void tl_json_merge(struct tl_json *to, const struct tl_json *from);
 void tl_json_add(struct tl_json *array, struct tl_json *take);
@@ -88,9 +95,18 @@ bool tl_json_get_bool(const struct tl_json *object, const char *key);         /*
 int64_t tl_json_get_int_or(const struct tl_json *object, const char *key, int64_t fallback);
 /* tl_json_has_str: tl_json_get_str gives this text. */
 bool tl_json_has_str(const struct tl_json *object, const char *key, const char *text);
-/* tl_json_each visits an object's members in the order they were set. */
-typedef void tl_json_visit(void *context, const char *key, const struct tl_json *value);
-void tl_json_each(const struct tl_json *object, tl_json_visit *visit, void *context);
+/* Loops over an object's members in the order they were set; NULL has none.  The body may not
+ * remove one. */
+#define TL_EACH_MEMBER(member, ...)                                                                \
+    for (struct tl_json_pair member = tl_json_pair_first(__VA_ARGS__); (member).key != NULL;       \
+         tl_json_pair_next(&(member)))
+struct tl_json_pair {
+    const char *key;
+    const struct tl_json *value;
+    const struct tl_json *object;
+};
+struct tl_json_pair tl_json_pair_first(const struct tl_json *object);
+void tl_json_pair_next(struct tl_json_pair *member);
 
 /* tl_json_parse reads a text; NULL with a reason in `why` when it is not JSON, or when a
  * string in it has a NUL.  That reason ends with TL_JSON_HAS_NUL. */

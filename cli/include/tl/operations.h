@@ -139,74 +139,17 @@ void tl_operation_follow_up(struct tl_workspace *ws, const struct tl_json *row);
  * each {rule, citation, says, found} as far as that is known. */
 struct tl_json *tl_result_rules(const struct tl_json *result);
 
-extern const struct tl_operation tl_op_pay, tl_op_pay_reverse, tl_op_credit, tl_op_credit_apply,
-    tl_op_refund, tl_op_write_off, tl_op_write_off_undo, tl_op_void, tl_op_due_date, tl_op_promise,
-    tl_op_plan, tl_op_settle, tl_op_call;
-extern const struct tl_operation tl_op_dispute, tl_op_dispute_resolve, tl_op_dispute_verify,
-    tl_op_creditor_request, tl_op_hold, tl_op_hold_release, tl_op_consumer_report,
-    tl_op_person_questions, tl_op_person_answer, tl_op_consumer_undo, tl_op_consumer_waiting,
-    tl_op_consumer_confirm, tl_op_consumer_reject, tl_op_complaint, tl_op_complaint_answer,
-    tl_op_placement, tl_op_placement_standing;
-extern const struct tl_operation tl_op_reviews, tl_op_review_accept, tl_op_review_undo;
-extern const struct tl_operation tl_op_cases, tl_op_case, tl_op_case_history, tl_op_case_why,
-    tl_op_permit;
-extern const struct tl_operation tl_op_customers, tl_op_customer, tl_op_statement, tl_op_person,
-    tl_op_person_update, tl_op_notes, tl_op_note;
-extern const struct tl_operation tl_op_customer_record, tl_op_customer_add, tl_op_customer_change,
-    tl_op_customer_contact, tl_op_customers_assign, tl_op_customer_remove;
-extern const struct tl_operation tl_op_work, tl_op_work_next, tl_op_approvals, tl_op_report,
-    tl_op_totals;
-extern const struct tl_operation tl_op_invoice, tl_op_export, tl_op_result, tl_op_record_receipt,
-    tl_op_case_receipt, tl_op_dossier, tl_op_dossier_json, tl_op_dossier_evidence;
-extern const struct tl_operation tl_op_itemization, tl_op_time_limit;
-extern const struct tl_operation tl_op_fact_gaps, tl_op_facts_answer;
-extern const struct tl_operation tl_op_suit, tl_op_suit_record;
-extern const struct tl_operation tl_op_campaigns, tl_op_campaign_start, tl_op_campaign_stop;
-extern const struct tl_operation tl_op_invoice_change, tl_op_invoice_details, tl_op_invoice_pdf;
-extern const struct tl_operation tl_op_bank_inbox, tl_op_bank_entries, tl_op_bank_assign,
-    tl_op_bank_set_aside, tl_op_bank_undo;
-extern const struct tl_operation tl_op_unknown_tradelines_delete;
-extern const struct tl_operation tl_op_overpayments, tl_op_overpayment_refund;
-extern const struct tl_operation tl_op_months, tl_op_month_close, tl_op_month_reopen,
-    tl_op_payments_file;
-extern const struct tl_operation tl_op_schedules, tl_op_schedule_add, tl_op_schedule_assign,
-    tl_op_days_off, tl_op_days_off_set, tl_op_fee_waive, tl_op_wrong_fees_waive;
-extern const struct tl_operation tl_op_experiments, tl_op_experiment_plan, tl_op_experiment_start,
-    tl_op_experiment_stop, tl_op_experiment_adopt, tl_op_experiment_arms;
-extern const struct tl_operation tl_op_callback, tl_op_callback_cancel, tl_op_call_queue,
-    tl_op_pay_link, tl_op_letter, tl_op_debit_script, tl_op_debit_phone;
-extern const struct tl_operation tl_op_state_tables, tl_op_blocked;
-extern const struct tl_operation tl_op_licenses, tl_op_license_set, tl_op_state_rows,
-    tl_op_state_row_set;
-extern const struct tl_operation tl_op_brand, tl_op_brand_set;
-extern const struct tl_operation tl_op_outbox, tl_op_outbox_message, tl_op_outbox_edit,
-    tl_op_outbox_approve, tl_op_outbox_now, tl_op_outbox_skip, tl_op_outbox_reset,
-    tl_op_outbox_approval, tl_op_outbox_thanks, tl_op_outbox_write, tl_op_reply_answer,
-    tl_op_reply_file, tl_op_step_skip;
-extern const struct tl_operation tl_op_erase, tl_op_erasures, tl_op_erasures_attest;
-extern const struct tl_operation tl_op_plan_show, tl_op_plan_change, tl_op_plan_move,
-    tl_op_plan_end, tl_op_debit_authorize, tl_op_autopay_stop, tl_op_debits, tl_op_debit_cancel;
-extern const struct tl_operation tl_op_closed_files, tl_op_closed_file, tl_op_closed_file_export;
-extern const struct tl_operation tl_op_trust;
-extern const struct tl_operation tl_op_remittances, tl_op_remittance_record;
-extern const struct tl_operation tl_op_cards, tl_op_card_refund, tl_op_card_close;
-extern const struct tl_operation tl_op_search, tl_op_customer_link, tl_op_customer_unlink,
-    tl_op_consumer_hours, tl_op_addresses, tl_op_address_record, tl_op_consent_record,
-    tl_op_consumer_move;
-extern const struct tl_operation tl_op_documents, tl_op_document, tl_op_document_add,
-    tl_op_document_withdraw;
-extern const struct tl_operation tl_op_holds, tl_op_automation_switch, tl_op_hold_override,
-    tl_op_fact_dismiss;
-extern const struct tl_operation tl_op_send_switch, tl_op_send_status, tl_op_send_waiting,
-    tl_op_messages, tl_op_message, tl_op_message_resolve, tl_op_reply_done, tl_op_address_stop,
-    tl_op_address_lift;
+#define ROUTE(method, path, tag, operation, ...) extern const struct tl_operation operation;
+#define OWN_ROUTE(...)
+#define GUEST(...)
+#include "tl/routes.def"
+#undef ROUTE
+#undef OWN_ROUTE
+#undef GUEST
+
 extern const struct tl_operation tl_op_connect_write, tl_op_connect_answer;
 extern const struct tl_operation tl_op_connect_sftp, tl_op_connect_simplefin;
 extern const struct tl_operation tl_op_connect, tl_op_connect_finish, tl_op_connect_poll;
 extern const struct tl_operation tl_op_connect_list, tl_op_connect_show, tl_op_connect_remove;
-extern const struct tl_operation tl_op_scrub_list, tl_op_scrub_answer;
-extern const struct tl_operation tl_op_engagement, tl_op_engagements;
-extern const struct tl_operation tl_op_replies, tl_op_suggestion_accept, tl_op_reply_undo,
-    tl_op_guessed_acts, tl_op_guessed_acts_undo, tl_op_guessed_acts_keep;
 
 #endif

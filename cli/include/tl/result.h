@@ -99,6 +99,10 @@ struct tl_sink *tl_sink_json(FILE *to);
  * lends it until the sink is freed; NULL before `end`. */
 struct tl_sink *tl_sink_tree(void);
 const struct tl_json *tl_sink_tree_value(const struct tl_sink *tree);
+/* A sink for a result that nobody reads.  It lives until the end of the block that names it. */
+#define TL_UNSEEN (&(struct tl_sink){.row = tl_sink_drop_row})
+enum tl_status tl_sink_drop_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
+                                struct tl_why *why);
 /* Accepts NULL. */
 void tl_sink_free(struct tl_sink *sink);
 

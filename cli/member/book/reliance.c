@@ -93,7 +93,7 @@ static bool debt_take(struct reliance_search *f, const struct tl_db_row *from)
         tl_json_set(f->places, key, row);
     }
     row = tl_json_keep(tl_json_get(f->places, key));
-    tl_json_set_int(row, "debts", tl_json_get_int(row, "debts") + 1);
+    tl_json_raise(row, "debts", 1);
     tl_json_free(row);
     return true;
 }

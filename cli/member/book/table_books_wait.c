@@ -2,6 +2,7 @@
 #include "policies.h"
 #include "table.h"
 
+#include "tl/basics.h"
 #include "tl/deadlines.h"
 
 static void renew(struct tl_casebook *book, const struct tl_cell batch[2])
@@ -9,20 +10,15 @@ static void renew(struct tl_casebook *book, const struct tl_cell batch[2])
     tl_db_put(book->db, "DELETE FROM books_wait WHERE " TL_BOOK_IN_BATCH, batch, 2);
 }
 
-static int32_t later(int32_t a, int32_t b)
-{
-    return a > b ? a : b;
-}
-
 /* The last day on which a deadline went against the debtor without waiting for the books. */
 static int32_t judged_on(const struct tl_policy *policy, const struct tl_case *c)
 {
     const int32_t day =
-        later(c->broken_promise_on, c->fee_minor > 0 ? c->penalty_on : TL_DATE_NONE);
+        tl_later(c->broken_promise_on, c->fee_minor > 0 ? c->penalty_on : TL_DATE_NONE);
 
     if (policy->confirm_days != 0 && c->confirmed_on != TL_DATE_NONE)
         return TL_DATE_NONE;
-    return later(day, c->broken_deal != TL_DEAL_NONE ? c->broken_deal_on : TL_DATE_NONE);
+    return tl_later(day, c->broken_deal != TL_DEAL_NONE ? c->broken_deal_on : TL_DATE_NONE);
 }
 
 static int32_t agreed_on(const struct tl_case *c)

@@ -3,6 +3,7 @@
 #include "policies.h"
 #include "table.h"
 
+#include "tl/basics.h"
 #include "tl/facets.h"
 #include "tl/law.h"
 
@@ -158,11 +159,6 @@ static bool may_get_offer(const struct tl_policy *policy, const struct tl_case *
            !tl_policy_blocked(policy, c, TL_CLASS_ESCALATE);
 }
 
-static int32_t later_of(int32_t a, int32_t b)
-{
-    return a > b ? a : b;
-}
-
 static void list_offer(struct tl_casebook *book, const struct tl_case *c,
                        const struct newest *newest, int64_t share)
 {
@@ -174,9 +170,9 @@ static void list_offer(struct tl_casebook *book, const struct tl_case *c,
     char until[11];
 
     if (newest->last_on != TL_DATE_NONE)
-        next_on = later_of(next_on, newest->last_on + GAP_DAYS);
+        next_on = tl_later(next_on, newest->last_on + GAP_DAYS);
     if (c->deal != TL_DEAL_NONE) /* an offer by staff stays open */
-        next_on = later_of(next_on, c->deal_expires_on);
+        next_on = tl_later(next_on, c->deal_expires_on);
     if (until_on > TL_DATE_MAX || next_on > until_on || (answered && newest->waived))
         return;
     tl_db_put(book->db,

@@ -9,12 +9,6 @@
 
 #include "tl/entry.h"
 
-static struct tl_cell day(char room[11], int32_t date)
-{
-    tl_date_text(room, date);
-    return tl_cell_text(date == TL_DATE_NONE ? NULL : room);
-}
-
 static bool is_untracked(const struct tl_rule *rule)
 {
     return rule->action == TL_ACTION_ACTION_DUE &&
@@ -82,13 +76,13 @@ static void put_step(struct tl_casebook *book, const struct tl_cell *case_id,
         untracked(rules, policy, c),
         tl_cell_int(policy->demand_days),
         tl_cell_text(words->step),
-        day(on, next->on),
+        tl_book_date_cell(on, next->on),
         tl_cell_text(words->rule == NULL && is_task(next, policy) ? rule : words->rule),
         tl_cell_text(words->owner),
         tl_book_member(book, next->member),
         tl_cell_text(words->wait),
         tl_cell_text(words->detail[0] != '\0' ? words->detail : NULL),
-        day(until, next->until_on),
+        tl_book_date_cell(until, next->until_on),
         *case_id,
         tl_cell_text(words->step),
         tl_cell_int((int64_t)c->opened_leaf),
@@ -137,7 +131,7 @@ static void keep_passed_call(struct tl_casebook *book, const struct tl_cell *cas
         " ('reminder', 'settlement_offer')) AND NOT EXISTS (SELECT 1 FROM leaf l WHERE"
         " l.case_id = a.case_id AND l.leaf > a.leaf AND l.void = 0 AND l.type IN ('PAYMENT',"
         " 'PAYMENT_SHARE'))), '') WHERE case_id = ?",
-        TL_VALUES(day(placed, c->placed_on), *case_id));
+        TL_VALUES(tl_book_date_cell(placed, c->placed_on), *case_id));
 }
 
 static bool may_have_passed_call(const struct tl_policy *policy, const struct tl_case *c)

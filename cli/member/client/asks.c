@@ -19,9 +19,7 @@ struct tl_asks_item {
 
 static void drop(struct tl_asks_item *item)
 {
-    if (item->bytes != NULL)
-        tl_wipe(item->bytes, item->len);
-    tl_mem_free(item->bytes);
+    tl_mem_free_wiped(item->bytes, item->len);
 }
 
 static struct tl_asks_item item_of(enum tl_status status, struct tl_bytes bytes)

@@ -307,17 +307,6 @@ static bool take_debt(struct pass *p, const struct tl_db_row *row)
     return true;
 }
 
-static void take_covered(void *pass, const char *hex, const struct tl_json *minor)
-{
-    (void)minor;
-    TL_FEW_ROWS (row, ((struct pass *)pass)->book->db,
-                 DEBTS
-                 "case_now c LEFT JOIN books_wait w ON w.case_id = c.case_id WHERE c.case_id = ?",
-                 TL_VALUES(hex))
-        if (!take_debt(pass, row))
-            break;
-}
-
 static bool has_doubts(struct pass *p)
 {
     for (size_t i = 0; i < p->gate.count; i++)
@@ -342,7 +331,13 @@ static void debts_read(struct pass *p)
                                     tl_cell_int(has_doubts(p)),
                                     tl_book_date_cell(horizon, p->horizon_on + 1)};
 
-    tl_json_each(p->covered, take_covered, p);
+    TL_EACH_MEMBER (member, p->covered)
+        TL_FEW_ROWS (
+            row, p->book->db,
+            DEBTS "case_now c LEFT JOIN books_wait w ON w.case_id = c.case_id WHERE c.case_id = ?",
+            TL_VALUES(member.key))
+            if (!take_debt(p, row))
+                break;
     TL_EACH_ROW (
         row, p->book->db,
         DEBTS "books_wait w CROSS JOIN case_now c WHERE c.case_id = w.case_id AND c.party <> 0"

@@ -26,18 +26,12 @@ _Static_assert(TL_CAUSES <= 32, "a verdict has a bit for each");
 
 /* ---- the member's causes ---- */
 
-static void take_first(void *found, const struct tl_stored_hold *hold)
-{
-    (void)hold;
-    *(bool *)found = true;
-}
-
 static void raise_switches(struct tl_gate *gate)
 {
     bool all_stopped = false;
 
-    tl_stored_holds_of_cause(gate->records, TL_CAUSE_ALL_STOPPED,
-                             &(struct tl_stored_hold_visitor){take_first, &all_stopped});
+    TL_HOLDS_OF_CAUSE (hold, gate->records, TL_CAUSE_ALL_STOPPED)
+        all_stopped = true;
     if (all_stopped)
         (void)tl_gate_raise(gate, TL_CAUSE_ALL_STOPPED, "", NULL);
     if (tl_sender_number(gate->records, "stopped") != 0)
@@ -147,11 +141,12 @@ static void ask_debt(struct gate_query *a)
 {
     struct tl_records *records = a->gate->records;
 
-    tl_stored_holds_of_debt(records, a->debt, &(struct tl_stored_hold_visitor){take_own, a});
+    TL_HOLDS_OF_DEBT (hold, records, a->debt)
+        take_own(a, hold);
     for (enum tl_cause cause = 0; cause < TL_CAUSES; cause++)
         if (tl_causes[cause].scope == TL_SCOPE_CUSTOMER)
-            tl_stored_holds_of_cause(records, cause,
-                                     &(struct tl_stored_hold_visitor){take_related, a});
+            TL_HOLDS_OF_CAUSE (hold, records, cause)
+                take_related(a, hold);
 }
 
 static bool ask(struct gate_query a)
@@ -267,10 +262,8 @@ struct gate_notes {
     struct tl_json *ended; /* subjects */
 };
 
-static void take_ended(void *host, const struct tl_stored_hold *stored)
+static void take_ended(const struct gate_notes *n, const struct tl_stored_hold *stored)
 {
-    const struct gate_notes *n = host;
-
     for (const struct tl_gate_hold *hold = n->gate->hold; hold < n->gate->hold + n->gate->count;
          hold++)
         if (hold->cause == stored->cause && strcmp(hold->subject, stored->subject) == 0)
@@ -283,8 +276,8 @@ static void forget_ended(struct tl_gate *gate, enum tl_cause cause, bool found)
 {
     struct gate_notes n = {gate, found, tl_json_array()};
 
-    tl_stored_holds_of_cause(gate->records, cause,
-                             &(struct tl_stored_hold_visitor){take_ended, &n});
+    TL_HOLDS_OF_CAUSE (stored, gate->records, cause)
+        take_ended(&n, stored);
     TL_EACH_ITEM (item, n.ended)
         tl_stored_hold_end(gate->records, cause, NULL, tl_json_chars(item));
     tl_json_free(n.ended);

@@ -168,8 +168,7 @@ static struct tl_json *row_of(const struct found *f, int64_t currency, const cha
             return tl_json_keep(other);
     }
     row = row_new(f, crowded && f->hold.debt != NULL ? sentence : text);
-    if (currency != 0)
-        tl_json_set_int(row, "currency", currency);
+    tl_json_set_nonzero(row, "currency", currency);
     if (until[0] != '\0') {
         tl_json_set_str(row, "overridden_until", until);
         tl_json_set_bool(row, "urgent", false);
@@ -191,9 +190,9 @@ static void count(struct found *f, int64_t currency, int64_t debts, int64_t owed
     if (until_on >= tl_today())
         tl_date_text(until, until_on);
     row = row_of(f, currency, until);
-    tl_json_set_int(row, "debts", tl_json_get_int(row, "debts") + debts);
+    tl_json_raise(row, "debts", debts);
     if (currency != 0)
-        tl_json_set_int(row, "owed_minor", tl_json_get_int(row, "owed_minor") + owed_minor);
+        tl_json_raise(row, "owed_minor", owed_minor);
     tl_json_set_flag(row, "urgent",
                      until[0] == '\0' && !tl_json_get_bool(row, "urgent") && !f->summed &&
                          has_near_deadline(f));
@@ -232,8 +231,8 @@ static void add_of_member(struct hold_lister *l, const struct tl_gate_hold *hold
     struct found f = {
         l, {hold->cause, NULL, hold->subject, hold->text, tl_now_s()}, hold->page, false};
 
-    tl_stored_holds_of_cause(l->gate.records, hold->cause,
-                             &(struct tl_stored_hold_visitor){take_since, &f});
+    TL_HOLDS_OF_CAUSE (stored, l->gate.records, hold->cause)
+        take_since(&f, stored);
     l->first = tl_json_count(l->rows);
     if (hold->of_source && l->book != NULL)
         TL_EACH_ROW (row, l->gate.records->db, "SELECT case_id FROM label WHERE source = ?",
@@ -242,17 +241,6 @@ static void add_of_member(struct hold_lister *l, const struct tl_gate_hold *hold
                 count(&f, tl_row_int(stored, "currency"), tl_row_int(stored, "debts"),
                       tl_row_int(stored, "owed"));
     add(f, hold->of_source ? NULL : SUMS OPEN BY_MONEY, tl_cell_text(NULL));
-}
-
-static void take_debt(void *listing, const struct tl_stored_hold *stored)
-{
-    struct hold_lister *l = listing;
-
-    if (l->each && tl_json_count(l->rows) >= TL_HELD_DEBTS_MAX)
-        return;
-    add((struct found){.l = l, .hold = *stored},
-        stored->debt != NULL ? SUMS " WHERE c.case_id = ?" BY_MONEY : NULL,
-        stored->debt != NULL ? tl_cell_text(TL_ID_TEXT(stored->debt)) : tl_cell_text(NULL));
 }
 
 static void add_channels(struct hold_lister *l)
@@ -274,8 +262,13 @@ static void add_cause(struct hold_lister *l, enum tl_cause cause)
 
     l->first = tl_json_count(l->rows);
     if (scope >= TL_SCOPE_CUSTOMER)
-        tl_stored_holds_of_cause(l->gate.records, cause,
-                                 &(struct tl_stored_hold_visitor){take_debt, l});
+        TL_HOLDS_OF_CAUSE (stored, l->gate.records, cause) {
+            if (l->each && tl_json_count(l->rows) >= TL_HELD_DEBTS_MAX)
+                continue;
+            add((struct found){.l = l, .hold = *stored},
+                stored->debt != NULL ? SUMS " WHERE c.case_id = ?" BY_MONEY : NULL,
+                stored->debt != NULL ? tl_cell_text(TL_ID_TEXT(stored->debt)) : tl_cell_text(NULL));
+        }
     if (scope == TL_SCOPE_CHANNEL && !l->each)
         add_channels(l);
     for (size_t i = 0; i < l->gate.count && !l->each; i++)

@@ -5,25 +5,14 @@
 #include "base/today.h"
 #include "records/labels.h"
 
-struct own_hold_comparison {
-    const struct tl_stored_hold *found;
-    bool news;
-};
-
-static void compare(void *host, const struct tl_stored_hold *stored)
-{
-    struct own_hold_comparison *c = host;
-
-    if (stored->cause == c->found->cause && strcmp(stored->subject, c->found->subject) == 0)
-        c->news = c->found->text == NULL || strcmp(stored->text, c->found->text) != 0;
-}
-
 bool tl_own_hold_is_news(struct tl_records *records, const struct tl_stored_hold *found)
 {
-    struct own_hold_comparison c = {found, found->text != NULL};
+    bool news = found->text != NULL;
 
-    tl_stored_holds_of_debt(records, found->debt, &(struct tl_stored_hold_visitor){compare, &c});
-    return c.news;
+    TL_HOLDS_OF_DEBT (stored, records, found->debt)
+        if (stored->cause == found->cause && strcmp(stored->subject, found->subject) == 0)
+            news = found->text == NULL || strcmp(stored->text, found->text) != 0;
+    return news;
 }
 
 void tl_own_hold_keep(struct tl_records *records, const struct tl_stored_hold *found)
@@ -44,35 +33,9 @@ struct own_hold_replacement {
     size_t count;
 };
 
-static void compare_text(void *host, const struct tl_stored_hold *stored)
+static void write_change(const struct own_hold_replacement *r, const char *hex,
+                         const struct tl_json *text)
 {
-    struct own_hold_replacement *r = host;
-    char hex[TL_ID_TEXT_BYTES];
-
-    if (strcmp(stored->subject, r->subject) != 0)
-        return;
-    (void)tl_cell_case(hex, stored->debt);
-    if (tl_json_get(r->texts, hex) == NULL) {
-        tl_json_set_str(r->changes, hex, "");
-        r->count++;
-    } else if (tl_json_has_str(r->texts, hex, stored->text)) {
-        tl_json_set_int(r->same, hex, 1);
-    }
-}
-
-static void note_new(void *host, const char *hex, const struct tl_json *text)
-{
-    struct own_hold_replacement *r = host;
-
-    if (tl_json_get(r->same, hex) != NULL)
-        return;
-    tl_json_set(r->changes, hex, tl_json_keep(text));
-    r->count++;
-}
-
-static void write_change(void *host, const char *hex, const struct tl_json *text)
-{
-    const struct own_hold_replacement *r = host;
     struct tl_id debt;
 
     if (!tl_unhex(debt.b, TL_ID_BYTES, hex))
@@ -98,12 +61,30 @@ enum tl_status tl_own_holds_set_of(struct tl_records *records, enum tl_cause cau
                                      tl_json_object(), 0};
     enum tl_status status;
 
-    tl_stored_holds_of_cause(records, cause, &(struct tl_stored_hold_visitor){compare_text, &r});
-    tl_json_each(texts, note_new, &r);
+    TL_HOLDS_OF_CAUSE (stored, records, cause) {
+        char hex[TL_ID_TEXT_BYTES];
+
+        if (strcmp(stored->subject, r.subject) != 0)
+            continue;
+        (void)tl_cell_case(hex, stored->debt);
+        if (tl_json_get(r.texts, hex) == NULL) {
+            tl_json_set_str(r.changes, hex, "");
+            r.count++;
+        } else if (tl_json_has_str(r.texts, hex, stored->text)) {
+            tl_json_set_int(r.same, hex, 1);
+        }
+    }
+    TL_EACH_MEMBER (member, texts) {
+        if (tl_json_get(r.same, member.key) != NULL)
+            continue;
+        tl_json_set(r.changes, member.key, tl_json_keep(member.value));
+        r.count++;
+    }
     status = tl_db_status(records->db, why);
     if (status == TL_OK && r.count > 0) {
         tl_db_begin(records->db);
-        tl_json_each(r.changes, write_change, &r);
+        TL_EACH_MEMBER (member, r.changes)
+            write_change(&r, member.key, member.value);
         status = tl_records_commit(records->db, why);
     }
     tl_json_free(r.same);
@@ -111,24 +92,20 @@ enum tl_status tl_own_holds_set_of(struct tl_records *records, enum tl_cause cau
     return status;
 }
 
-static void copy_hold(void *host, const struct tl_stored_hold *stored)
-{
-    struct tl_debt_holds *all = host;
-    struct tl_debt_hold *copy;
-
-    if (stored->debt == NULL)
-        return;
-    all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof *all->item);
-    copy = &all->item[all->count++];
-    *copy = (struct tl_debt_hold){.debt = *stored->debt,
-                                  .age_days = (tl_now_s() - stored->since_s) / 86400};
-    TL_COPY(copy->subject, stored->subject);
-}
-
 struct tl_debt_holds tl_debt_holds_of(struct tl_records *records, enum tl_cause cause)
 {
     struct tl_debt_holds all = {NULL, 0, 0};
 
-    tl_stored_holds_of_cause(records, cause, &(struct tl_stored_hold_visitor){copy_hold, &all});
+    TL_HOLDS_OF_CAUSE (stored, records, cause) {
+        struct tl_debt_hold *copy;
+
+        if (stored->debt == NULL)
+            continue;
+        all.item = tl_mem_grow(all.item, &all.cap, all.count + 1u, sizeof *all.item);
+        copy = &all.item[all.count++];
+        *copy = (struct tl_debt_hold){.debt = *stored->debt,
+                                      .age_days = (tl_now_s() - stored->since_s) / 86400};
+        TL_COPY(copy->subject, stored->subject);
+    }
     return all;
 }

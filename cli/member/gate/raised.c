@@ -54,16 +54,9 @@ static bool sender_is_live(struct tl_records *records)
     return strcmp(mode, "list") != 0 && tl_now_s() - tl_sender_number(records, "pass") < LIVE_S;
 }
 
-static void take_found(void *host, const struct tl_stored_hold *stored)
-{
-    struct tl_gate *gate = host;
-
-    if (strcmp(stored->subject, TL_SUBJECT_FOUND) == 0 && sender_is_live(gate->records))
-        (void)tl_gate_raise(gate, stored->cause, stored->subject, stored->text);
-}
-
 void tl_gate_raise_found(struct tl_gate *gate, enum tl_cause cause)
 {
-    tl_stored_holds_of_cause(gate->records, cause,
-                             &(struct tl_stored_hold_visitor){take_found, gate});
+    TL_HOLDS_OF_CAUSE (stored, gate->records, cause)
+        if (strcmp(stored->subject, TL_SUBJECT_FOUND) == 0 && sender_is_live(gate->records))
+            (void)tl_gate_raise(gate, stored->cause, stored->subject, stored->text);
 }

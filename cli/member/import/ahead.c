@@ -1,6 +1,7 @@
 /* Plays the days after a take-over and counts what the policy does on each. */
 #include "private.h"
 
+#include "tl/basics.h"
 #include "tl/genesis.h"
 
 #include "base/mem.h"
@@ -112,11 +113,6 @@ static void count_add(struct counts *counts, const struct count *one)
     counts->item[counts->count++] = *one;
 }
 
-static int by_id(const void *a, const void *b)
-{
-    return memcmp(a, b, sizeof(struct tl_id));
-}
-
 static struct tl_id *ids_of(const struct tl_batch *batch, size_t *count)
 {
     struct tl_id *ids = tl_mem_new(batch->count + 1u, sizeof *ids);
@@ -125,7 +121,7 @@ static struct tl_id *ids_of(const struct tl_batch *batch, size_t *count)
     for (size_t i = 0; i < batch->count; i++)
         if (batch->item[i].type == TL_ENTRY_TAKEN_OVER)
             ids[(*count)++] = batch->item[i].case_id;
-    qsort(ids, *count, sizeof *ids, by_id);
+    qsort(ids, *count, sizeof *ids, tl_id_order);
     return ids;
 }
 
@@ -167,7 +163,7 @@ static struct tl_json *counted(const struct tl_shadow_run *run, const struct tl_
         struct count one = {.cases = 1};
 
         if (cases == 0 ||
-            bsearch(&run->decision[i].case_id, ids, cases, sizeof *ids, by_id) == NULL ||
+            bsearch(&run->decision[i].case_id, ids, cases, sizeof *ids, tl_id_order) == NULL ||
             tl_decision_decode(&decision, &body, NULL,
                                tl_bytes(run->bytes + run->decision[i].at, run->decision[i].len)) !=
                 TL_OK ||

@@ -184,18 +184,6 @@ struct batch_name_claim {
     bool known;
 };
 
-static bool look(void *host, const struct tl_label *label)
-{
-    struct batch_name_claim *c = host;
-
-    if (memcmp(label->case_id.b, c->one.label.case_id.b, TL_ID_BYTES) == 0)
-        c->known = true;
-    else if (label->place > c->claim->map->labels_seen &&
-             tl_map_shares_numbers(c->claim->map, label))
-        c->taken = true;
-    return true;
-}
-
 static void add_person(struct tl_people *people, const struct one *one)
 {
     const struct tl_label *label = &one->label;
@@ -232,12 +220,19 @@ static bool claim_known(struct batch_name_claim *c)
     c->taken = c->known = false;
     /* Cases come in the order of their ids, and numbers lie all over their index. */
     if (c->one.opens && !c->alone)
-        tl_labels_numbered(records, c->one.label.number, &(struct tl_label_visitor){look, c});
+        TL_LABELS_NUMBERED (label, records, c->one.label.number) {
+            if (memcmp(label->case_id.b, c->one.label.case_id.b, TL_ID_BYTES) == 0)
+                c->known = true;
+            else if (label->place > c->claim->map->labels_seen &&
+                     tl_map_shares_numbers(c->claim->map, label))
+                c->taken = true;
+        }
     if (c->taken && !c->known)
         tl_db_fail(records->db, TL_ERR_CONFLICT,
                    "another import has just opened some of these account numbers; nothing was "
                    "sent, so run this one again");
-    tl_label_of(records, &c->one.label.case_id, &(struct tl_label_visitor){claim_over, c});
+    TL_LABEL_OF (known, records, &c->one.label.case_id)
+        (void)claim_over(c, known);
     return c->known;
 }
 

@@ -275,8 +275,7 @@ static void drop_fields(struct person *person, const struct stored *stored, bool
         else if (!same_value(stored, &text))
             person->overruled = true;
     }
-    tl_wipe(copy, len);
-    tl_mem_free(copy);
+    tl_mem_free_wiped(copy, len);
 }
 
 static bool is_lost(const struct kept *kept, size_t i)
@@ -510,8 +509,7 @@ static enum tl_status send_all(struct batch_people_sender *s, const uint32_t *fi
         status = await_deliveries(s, why);
     if (status == TL_OK)
         status = flush(s, why);
-    tl_wipe(memory, TL_VAULT_RECORD_BYTES);
-    tl_mem_free(memory);
+    tl_mem_free_wiped(memory, TL_VAULT_RECORD_BYTES);
     return status;
 }
 

@@ -8,6 +8,7 @@
 #include "client/requests.h"
 #include "private.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/clock.h"
 #include "tl/receipt.h"
@@ -36,11 +37,6 @@ static enum tl_status day_close(struct tl_submitter *s, int32_t date, struct tl_
     if (!tl_entry_encode(&buf, &entry, &day))
         return tl_why_set(why, TL_ERR_RANGE, "the calendar ends here");
     return tl_submitter_add(s, tl_buf_bytes(&buf), why);
-}
-
-static int32_t earlier(int32_t a, int32_t b)
-{
-    return a < b ? a : b;
 }
 
 static enum tl_status days_until(struct tl_submitter *s, int32_t until,
@@ -90,8 +86,8 @@ static enum tl_status send_all(struct import_sender *sending, struct tl_import_r
         if (batch->item[i].known != 0)
             continue;
         if (plan->close_days)
-            status =
-                days_until(s, earlier(batch->item[i].date - 1, sending->last_close), result, why);
+            status = days_until(s, tl_earlier(batch->item[i].date - 1, sending->last_close), result,
+                                why);
         if (status == TL_OK)
             status = tl_submitter_add(s, tl_batch_entry(batch, i), why);
         if (status == TL_OK && ++result->sent % stretch == 0)
@@ -99,8 +95,8 @@ static enum tl_status send_all(struct import_sender *sending, struct tl_import_r
         tl_progress_step(&progress, i);
     }
     if (status == TL_OK && plan->close_days)
-        status = days_until(s, earlier(plan->has_until ? plan->until : last, sending->last_close),
-                            result, why);
+        status = days_until(
+            s, tl_earlier(plan->has_until ? plan->until : last, sending->last_close), result, why);
     if (status == TL_OK)
         status = tl_submitter_flush(s, why);
     tl_progress_end(&progress);
@@ -129,9 +125,9 @@ static enum tl_status last_close_find(struct import_sender *sending, int32_t clo
     struct tl_day_limit limit;
     char text[TL_DAY_LIMIT_TEXT];
     const enum tl_status status = tl_day_limit_ask(plan->client, &limit, why);
-    const int32_t wanted = earlier(plan->until, plan->last_close);
+    const int32_t wanted = tl_earlier(plan->until, plan->last_close);
 
-    sending->last_close = earlier(plan->last_close, limit.over_on);
+    sending->last_close = tl_earlier(plan->last_close, limit.over_on);
     if (plan->has_until && wanted > limit.over_on && wanted > closed_on)
         tl_inform(tl_client_listener(plan->client), NULL, "%s",
                   tl_day_limit_text(text, &limit, wanted));
@@ -275,14 +271,6 @@ static void move_duplicates(struct tl_faults *faults, struct tl_batch *batch)
     faults->count = kept;
 }
 
-static int by_line(const void *a, const void *b)
-{
-    const uint32_t x = *(const uint32_t *)a;
-    const uint32_t y = *(const uint32_t *)b;
-
-    return (x > y) - (x < y);
-}
-
 /* What was sent took effect, unless its line has a fault.  One without a line could be anywhere. */
 static void mark_seen(struct tl_batch *batch, const struct tl_import_result *result)
 {
@@ -294,10 +282,10 @@ static void mark_seen(struct tl_batch *batch, const struct tl_import_result *res
         line[i] = faults->item[i].line;
         sure = sure && line[i] != 0;
     }
-    qsort(line, faults->count, sizeof *line, by_line);
+    qsort(line, faults->count, sizeof *line, tl_u32_order);
     for (size_t i = 0; sure && i < batch->count; i++)
         if (batch->item[i].known == TL_BATCH_NEW &&
-            bsearch(&batch->item[i].line, line, faults->count, sizeof *line, by_line) == NULL)
+            bsearch(&batch->item[i].line, line, faults->count, sizeof *line, tl_u32_order) == NULL)
             batch->item[i].effect = TL_BATCH_SEEN;
     tl_mem_free(line);
 }

@@ -113,10 +113,8 @@ static enum tl_status write_map(const struct draft *draft, struct tl_sink *sink,
     size_t len = 0;
     size_t open;
     enum tl_status status;
-    FILE *to = open_memstream(&text, &len);
+    FILE *to = tl_mem_stream(&text, &len);
 
-    if (to == NULL)
-        tl_mem_out();
     open = tl_suggest_write(&draft->suggest, &draft->told, to);
     if (fclose(to) != 0)
         tl_mem_out();

@@ -6,32 +6,6 @@
 
 #define DIGITS_LEAST 6u /* where there are no letters: a year has four, a short date too */
 
-struct form {
-    char *text;
-    bool differ;
-};
-
-static bool compare(void *host, const struct tl_label *label)
-{
-    struct form *form = host;
-    struct tl_bytes number = label->number;
-    char own[TL_NUMBER_FORM];
-
-    if (label->erased)
-        return true;
-    if (number.len >= sizeof own) {
-        form->differ = true;
-        return false;
-    }
-    for (size_t i = 0; i < number.len; i++)
-        own[i] = number.ptr[i] >= '0' && number.ptr[i] <= '9' ? '#' : (char)number.ptr[i];
-    own[number.len] = '\0';
-    if (form->text[0] == '\0')
-        (void)memcpy(form->text, own, sizeof own);
-    form->differ = strcmp(form->text, own) != 0;
-    return !form->differ;
-}
-
 static bool is_telling(const char *text)
 {
     size_t digits = 0;
@@ -46,14 +20,33 @@ static bool is_telling(const char *text)
 
 void tl_number_form(char out[TL_NUMBER_FORM], struct tl_workspace *ws)
 {
-    struct form form = {.text = out};
+    char *text = out;
+    bool differ = false;
     struct tl_records *records;
     struct tl_why why = {0};
 
     out[0] = '\0';
     if (tl_workspace_records(ws, &records, &why) != TL_OK)
         return;
-    tl_labels_after(records, 0, &(struct tl_label_visitor){compare, &form});
-    if (tl_db_status(records->db, &why) != TL_OK || form.differ || !is_telling(out))
+    TL_LABELS_AFTER (label, records, 0) {
+        struct tl_bytes number = label->number;
+        char own[TL_NUMBER_FORM];
+
+        if (label->erased)
+            continue;
+        if (number.len >= sizeof own) {
+            differ = true;
+            break;
+        }
+        for (size_t i = 0; i < number.len; i++)
+            own[i] = number.ptr[i] >= '0' && number.ptr[i] <= '9' ? '#' : (char)number.ptr[i];
+        own[number.len] = '\0';
+        if (text[0] == '\0')
+            (void)memcpy(text, own, sizeof own);
+        differ = strcmp(text, own) != 0;
+        if (differ)
+            break;
+    }
+    if (tl_db_status(records->db, &why) != TL_OK || differ || !is_telling(out))
         out[0] = '\0';
 }

@@ -106,9 +106,7 @@ void tl_people_drop(struct tl_people *people,
 
 void tl_people_free(struct tl_people *people)
 {
-    if (people->open.ptr != NULL)
-        tl_wipe(people->open.ptr, people->open.len);
-    tl_mem_free(people->open.ptr);
+    tl_mem_free_wiped(people->open.ptr, people->open.len);
     tl_mem_free(people->run);
     tl_stash_free(&people->stash);
     *people = (struct tl_people){.stash = people->stash};

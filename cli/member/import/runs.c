@@ -6,6 +6,8 @@
 #include "db/db_load.h"
 #include "records/labels.h"
 
+#include "tl/basics.h"
+
 #include <sys/stat.h>
 
 bool tl_run_hash_file(struct tl_hash *out, const char *path)
@@ -97,14 +99,6 @@ static void note_entry(const struct tl_import_run *run, const struct tl_batch_it
               cells, 4);
 }
 
-static int by_number(const void *left, const void *right)
-{
-    const uint64_t a = *(const uint64_t *)left;
-    const uint64_t b = *(const uint64_t *)right;
-
-    return (a > b) - (a < b);
-}
-
 /* The new entries in the order of the table's key: the start of each one's hash, above its index.
  */
 static uint64_t *new_by_hash(const struct tl_batch *batch, size_t *count)
@@ -119,7 +113,7 @@ static uint64_t *new_by_hash(const struct tl_batch *batch, size_t *count)
         tl_hash_plain(&hash, tl_batch_entry(batch, i));
         turn[(*count)++] = (uint64_t)tl_get_u32be(hash.b) << 32 | i;
     }
-    qsort(turn, *count, sizeof *turn, by_number);
+    qsort(turn, *count, sizeof *turn, tl_u64_order);
     return turn;
 }
 

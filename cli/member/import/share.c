@@ -46,23 +46,6 @@ static bool lacks_name(const struct share *s, const struct tl_label *label)
                         TL_VALUES(TL_ID_TEXT(&label->case_id), s->name), 0) == 0;
 }
 
-static bool take_label(void *host, const struct tl_label *label)
-{
-    struct share *s = host;
-
-    if (label->erased || (label->shared && !lacks_name(s, label)))
-        return false;
-    if (s->name != NULL)
-        add_text(s, &label->case_id, TL_FIELD_OWNER_NAME, tl_bytes_str(s->name));
-    add_text(s, &label->case_id, TL_LABEL_NUMBER, label->number);
-    add_text(s, &label->case_id, TL_LABEL_CUSTOMER, label->customer);
-    add_text(s, &label->case_id, TL_LABEL_CREDITOR,
-             label->creditor.len > 0 ? label->creditor : tl_bytes_str(s->ws->key.member));
-    s->id = tl_mem_grow(s->id, &s->cap, s->count + 1u, sizeof *s->id);
-    s->id[s->count++] = label->case_id;
-    return false;
-}
-
 static enum tl_status send_page(struct share *s, struct tl_list cases, struct tl_why *why)
 {
     struct tl_db *db = s->ws->records.db;
@@ -74,7 +57,19 @@ static enum tl_status send_page(struct share *s, struct tl_list cases, struct tl
     while (tl_list_next(&cases, &tl_case_item_record, &item))
         if (item.value.len > 0 && tl_case_decode(&s->c, item.value) == TL_OK &&
             s->c.owner == s->self && tl_case_parties(&s->c, 0) != 1u << s->self)
-            tl_label_of(&s->ws->records, &item.case_id, &(struct tl_label_visitor){take_label, s});
+            TL_LABEL_OF (label, &s->ws->records, &item.case_id) {
+                if (label->erased || (label->shared && !lacks_name(s, label)))
+                    break;
+                if (s->name != NULL)
+                    add_text(s, &label->case_id, TL_FIELD_OWNER_NAME, tl_bytes_str(s->name));
+                add_text(s, &label->case_id, TL_LABEL_NUMBER, label->number);
+                add_text(s, &label->case_id, TL_LABEL_CUSTOMER, label->customer);
+                add_text(s, &label->case_id, TL_LABEL_CREDITOR,
+                         label->creditor.len > 0 ? label->creditor
+                                                 : tl_bytes_str(s->ws->key.member));
+                s->id = tl_mem_grow(s->id, &s->cap, s->count + 1u, sizeof *s->id);
+                s->id[s->count++] = label->case_id;
+            }
     status = tl_people_send(&s->people, s->ws->client, &put, why);
     tl_people_free(&s->people);
     if (status != TL_OK || s->count == 0)

@@ -132,8 +132,7 @@ static struct tl_json *sum_row(const struct sum *sum, const struct tl_decimal_st
     struct tl_json *row = TL_OBJECT(TL_STR("entry", info != NULL ? info->name : "?"),
                                     TL_INT("entries", (int64_t)sum->entries));
 
-    if (sum->currency != 0)
-        tl_json_set_int(row, "currency", sum->currency);
+    tl_json_set_nonzero(row, "currency", sum->currency);
     tl_json_set_str(row, "code", currency != NULL ? currency->code : "");
     if (sum->amounts)
         set_total(row, sum, money);

@@ -1,12 +1,6 @@
 /* Reads an entry in JSON into a request. */
 #include "request.h"
 
-struct document_reader {
-    struct tl_post_request *request;
-    struct tl_why *why;
-    enum tl_status status;
-};
-
 static enum tl_status read_date(struct tl_when *when, const char *text, struct tl_why *why)
 {
     when->date.given = true;
@@ -85,21 +79,15 @@ static enum tl_status read_key(struct tl_post_request *request, const char *key,
     return TL_OK;
 }
 
-static void visit(void *context, const char *key, const struct tl_json *value)
-{
-    struct document_reader *r = context;
-
-    if (r->status == TL_OK)
-        r->status = read_key(r->request, key, value, r->why);
-}
-
 enum tl_status tl_post_request_read(struct tl_post_request *request, const struct tl_json *document,
                                     struct tl_why *why)
 {
-    struct document_reader r = {request, why, TL_OK};
+    enum tl_status status = TL_OK;
 
     if (!tl_json_is_object(document))
         return tl_why_set(why, TL_ERR_USAGE, "an entry must be a JSON object");
-    tl_json_each(document, visit, &r);
-    return r.status;
+    TL_EACH_MEMBER (member, document)
+        if (status == TL_OK)
+            status = read_key(request, member.key, member.value, why);
+    return status;
 }

@@ -104,13 +104,6 @@ static const char *scalar_text(char room[NUMBER_TEXT], const struct tl_json *val
     return room;
 }
 
-static void count_member(void *context, const char *key, const struct tl_json *value)
-{
-    (void)key;
-    (void)value;
-    ++*(size_t *)context;
-}
-
 /* NULL: an element lacks a field, has an unknown one, or has a separator in a value. */
 static const char *list_text(struct request_builder *b, const struct tl_record *element,
                              const struct tl_json *list)
@@ -125,7 +118,8 @@ static const char *list_text(struct request_builder *b, const struct tl_record *
         size_t members = 0;
 
         if (tl_json_is_object(tl_json_at(list, i)))
-            tl_json_each(tl_json_at(list, i), count_member, &members);
+            TL_EACH_MEMBER (member, tl_json_at(list, i))
+                ++members;
         whole = members == element->count;
         for (size_t k = 0; whole && k < element->count; k++) {
             char room[NUMBER_TEXT];
@@ -145,26 +139,6 @@ static const char *list_text(struct request_builder *b, const struct tl_record *
     return kept;
 }
 
-static void set_member(void *context, const char *key, const struct tl_json *value)
-{
-    struct request_builder *b = context;
-    const struct tl_field *field = tl_record_field(b->text.type->body, tl_bytes_str(key));
-    char room[NUMBER_TEXT];
-    const char *text = scalar_text(room, value);
-
-    if (b->status != TL_OK || (field != NULL && tl_json_is_null(value)))
-        return;
-    if (text == room)
-        text = keep(b, room);
-    if (tl_json_is_array(value) && field != NULL && field->kind == TL_FIELD_LIST)
-        text = list_text(b, field->aux, value);
-    b->status = text != NULL ? set_field(&b->text, key, text, b->why)
-                             : tl_why_field(b->why, TL_ERR_USAGE, "body",
-                                            "field \"%s\" must be text, a whole number, or a list "
-                                            "whose elements have exactly their fields",
-                                            key);
-}
-
 static enum tl_status set_body(struct request_builder *b, const struct tl_post_request *request)
 {
     if (request->body == NULL)
@@ -173,7 +147,25 @@ static enum tl_status set_body(struct request_builder *b, const struct tl_post_r
         return tl_why_field(b->why, TL_ERR_USAGE, "fields", "give fields or a body, not both");
     if (!tl_json_is_object(request->body))
         return tl_why_field(b->why, TL_ERR_USAGE, "body", "\"body\" must be a JSON object");
-    tl_json_each(request->body, set_member, b);
+    TL_EACH_MEMBER (member, request->body) {
+        const struct tl_field *field =
+            tl_record_field(b->text.type->body, tl_bytes_str(member.key));
+        char room[NUMBER_TEXT];
+        const char *text = scalar_text(room, member.value);
+
+        if (b->status != TL_OK || (field != NULL && tl_json_is_null(member.value)))
+            continue;
+        if (text == room)
+            text = keep(b, room);
+        if (tl_json_is_array(member.value) && field != NULL && field->kind == TL_FIELD_LIST)
+            text = list_text(b, field->aux, member.value);
+        b->status = text != NULL
+                        ? set_field(&b->text, member.key, text, b->why)
+                        : tl_why_field(b->why, TL_ERR_USAGE, "body",
+                                       "field \"%s\" must be text, a whole number, or a list "
+                                       "whose elements have exactly their fields",
+                                       member.key);
+    }
     return b->status;
 }
 

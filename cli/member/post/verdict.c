@@ -119,8 +119,7 @@ static void set_types(struct tl_json *row, const struct tl_json *decisions)
         text = tl_mem_grow(text, &cap, len + strlen(type) + 3u, 1);
         len += (size_t)snprintf(text + len, cap - len, "%s%s", i > 0 ? ", " : "", type);
     }
-    if (text != NULL)
-        tl_json_set_str(row, "did", text);
+    tl_json_set_given(row, "did", text);
     tl_mem_free(text);
 }
 

@@ -368,12 +368,6 @@ void tl_waiting_row_refer(struct tl_records *records, const struct tl_waiting_ro
 
 /* ---- dismissing ---- */
 
-static void take_subject(void *ids, const struct tl_stored_hold *stored)
-{
-    if (stored->cause == TL_CAUSE_FACT_WAITS)
-        tl_json_add(ids, tl_json_str(stored->subject));
-}
-
 /* It does not open the entries, so a damaged row can go too. */
 static size_t dismiss(struct tl_records *records, const struct tl_json *ids)
 {
@@ -407,7 +401,9 @@ enum tl_status tl_waiting_entries_dismiss(struct tl_workspace *ws, const struct 
         return status;
     ids = tl_json_array();
     tl_db_begin(records->db);
-    tl_stored_holds_of_debt(records, &id, &(struct tl_stored_hold_visitor){take_subject, ids});
+    TL_HOLDS_OF_DEBT (stored, records, &id)
+        if (stored->cause == TL_CAUSE_FACT_WAITS)
+            tl_json_add(ids, tl_json_str(stored->subject));
     *dismissed = dismiss(records, ids);
     status = tl_records_commit(records->db, why);
     if (status == TL_OK && tl_json_count(ids) == 0)

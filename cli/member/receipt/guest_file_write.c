@@ -56,8 +56,7 @@ struct tl_guest_file *tl_guest_file_begin(struct tl_workspace *ws, const char *g
     *file = (struct tl_guest_file){.ws = ws, .to = to};
     tl_json_set_str(head, "format", TL_GUEST_FILE_FORMAT);
     tl_json_set_str(head, "guest", guest);
-    if (month != NULL)
-        tl_json_set_str(head, "month", month);
+    tl_json_set_given(head, "month", month);
     tl_json_set(head, "genesis",
                 base64_of(tl_bytes(ws->genesis.bytes.text, ws->genesis.bytes.len)));
     tl_json_set(head, "signer", tl_json_hex(tl_bytes(ws->key.pub.b, sizeof ws->key.pub.b)));

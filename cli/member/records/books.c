@@ -189,30 +189,6 @@ struct book_copier {
     struct tl_records *links; /* NULL: there are none */
 };
 
-static bool take_label(void *host, const struct tl_label *label)
-{
-    struct book_copier *c = host;
-    char *linked = c->links != NULL ? tl_link_of(c->links, label->customer, &label->case_id) : NULL;
-    const struct tl_cell cells[] = {
-        tl_cell_text(TL_ID_TEXT(&label->case_id)), tl_cell_bytes(label->number),
-        linked == NULL && label->customer.len > 0 ? tl_cell_bytes(label->customer)
-                                                  : tl_cell_text(linked),
-        tl_cell_text(c->source), tl_cell_int(label->place)};
-
-    if (label->erased)
-        c->deleted =
-            tl_db_run(c->book, "DELETE FROM name WHERE case_id = ?", cells, 1) > 0 || c->deleted;
-    else
-        tl_db_put(c->book,
-                  "INSERT INTO name (case_id, number, customer, source, place)"
-                  " VALUES (?, ?, ?, ?, ?) ON CONFLICT (case_id) DO UPDATE"
-                  " SET number = excluded.number, customer = excluded.customer,"
-                  " source = excluded.source, place = excluded.place",
-                  cells, 5);
-    tl_mem_free(linked);
-    return true;
-}
-
 /* Gives the last erasure that it has carried out. */
 static int64_t enlist(struct tl_records *records, const char *named, struct listed *book)
 {
@@ -241,7 +217,27 @@ static void copy_after(struct tl_records *records, struct book_copier *c, int64_
         tl_db_much(c->book, true);
     tl_db_begin(c->book);
     load = tl_db_load_begin(c->book, "name", (uint64_t)rows);
-    tl_labels_after(records, place, &(struct tl_label_visitor){take_label, c});
+    TL_LABELS_AFTER (label, records, place) {
+        char *linked =
+            c->links != NULL ? tl_link_of(c->links, label->customer, &label->case_id) : NULL;
+        const struct tl_cell cells[] = {
+            tl_cell_text(TL_ID_TEXT(&label->case_id)), tl_cell_bytes(label->number),
+            linked == NULL && label->customer.len > 0 ? tl_cell_bytes(label->customer)
+                                                      : tl_cell_text(linked),
+            tl_cell_text(c->source), tl_cell_int(label->place)};
+
+        if (label->erased)
+            c->deleted = tl_db_run(c->book, "DELETE FROM name WHERE case_id = ?", cells, 1) > 0 ||
+                         c->deleted;
+        else
+            tl_db_put(c->book,
+                      "INSERT INTO name (case_id, number, customer, source, place)"
+                      " VALUES (?, ?, ?, ?, ?) ON CONFLICT (case_id) DO UPDATE"
+                      " SET number = excluded.number, customer = excluded.customer,"
+                      " source = excluded.source, place = excluded.place",
+                      cells, 5);
+        tl_mem_free(linked);
+    }
     tl_db_load_end(&load);
     tl_db_script(c->book, "COMMIT");
     tl_db_rollback(c->book);

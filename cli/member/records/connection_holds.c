@@ -30,22 +30,6 @@ static bool holds_debt(const struct tl_json *record, const char *hex)
     return record != NULL && tl_json_count(debts) == 0 && hex[0] == '\0';
 }
 
-static void ended_take(void *host, const struct tl_stored_hold *hold)
-{
-    const struct setting *s = host;
-    char start[TL_CONNECTION_SUBJECT];
-    const size_t len = strlen(tl_connection_subject(start, s->name, ""));
-    char hex[HEX_TEXT] = "";
-
-    if (hold->debt != NULL)
-        (void)tl_cell_case(hex, hold->debt);
-    if (strncmp(hold->subject, start, len) != 0 ||
-        holds_debt(tl_json_get(s->unreadable, hold->subject + len), hex))
-        return;
-    tl_json_add(s->ended, tl_json_str(hold->subject));
-    tl_json_add(s->ended, tl_json_str(hex));
-}
-
 /* NULL: the text is no id. */
 static const struct tl_id *id_of(struct tl_id *id, const struct tl_json *hex)
 {
@@ -54,9 +38,8 @@ static const struct tl_id *id_of(struct tl_id *id, const struct tl_json *hex)
     return text != NULL && text[0] != '\0' && tl_unhex(id->b, TL_ID_BYTES, text) ? id : NULL;
 }
 
-static void record_put(void *host, const char *key, const struct tl_json *record)
+static void record_put(const struct setting *s, const char *key, const struct tl_json *record)
 {
-    const struct setting *s = host;
     const struct tl_json *debts = tl_json_get(record, "debts");
     char subject[TL_CONNECTION_SUBJECT];
     struct tl_id id;
@@ -76,13 +59,25 @@ void tl_unreadable_holds_set(struct tl_records *records, const char *name,
     struct setting s = {records, name, unreadable, tl_json_array()};
     struct tl_id id;
 
-    tl_stored_holds_of_cause(records, TL_CAUSE_RECORD_UNREADABLE,
-                             &(struct tl_stored_hold_visitor){ended_take, &s});
+    TL_HOLDS_OF_CAUSE (hold, records, TL_CAUSE_RECORD_UNREADABLE) {
+        char start[TL_CONNECTION_SUBJECT];
+        const size_t len = strlen(tl_connection_subject(start, s.name, ""));
+        char hex[HEX_TEXT] = "";
+
+        if (hold->debt != NULL)
+            (void)tl_cell_case(hex, hold->debt);
+        if (strncmp(hold->subject, start, len) != 0 ||
+            holds_debt(tl_json_get(s.unreadable, hold->subject + len), hex))
+            continue;
+        tl_json_add(s.ended, tl_json_str(hold->subject));
+        tl_json_add(s.ended, tl_json_str(hex));
+    }
     for (size_t i = 0; i < tl_json_count(s.ended); i += 2u)
         tl_stored_hold_end(records, TL_CAUSE_RECORD_UNREADABLE,
                            id_of(&id, tl_json_at(s.ended, i + 1u)),
                            tl_json_chars(tl_json_at(s.ended, i)));
-    tl_json_each(unreadable, record_put, &s);
+    TL_EACH_MEMBER (member, unreadable)
+        record_put(&s, member.key, member.value);
     tl_json_free(s.ended);
 }
 

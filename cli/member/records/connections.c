@@ -15,8 +15,7 @@ struct tl_buf tl_connection_seal(const struct tl_records *records, const char *b
     struct tl_buf blob = tl_buf(tl_mem_new(len + TL_VAULT_OVERHEAD, 1), len + TL_VAULT_OVERHEAD);
 
     tl_vault_encrypt(&blob, &records->key, tl_bytes_str(bound), tl_bytes(text, len));
-    tl_wipe(text, len);
-    tl_mem_free(text);
+    tl_mem_free_wiped(text, len);
     return blob;
 }
 
@@ -32,8 +31,7 @@ struct tl_json *tl_connection_unseal(struct tl_records *records, const char *bou
     if (value == NULL)
         tl_db_fail(records->db, TL_ERR_ENCODING,
                    "a connection's data in the member's records is damaged; restore a backup");
-    tl_wipe(plain.ptr, blob.len);
-    tl_mem_free(plain.ptr);
+    tl_mem_free_wiped(plain.ptr, blob.len);
     return value;
 }
 

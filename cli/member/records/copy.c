@@ -124,17 +124,6 @@ enum tl_status tl_records_check(const char *path, struct tl_why *why)
     return status;
 }
 
-static bool take_label(void *host, const struct tl_label *label)
-{
-    struct tl_label_writer *labeling = host;
-
-    if (label->erased)
-        tl_label_erase(labeling, &label->case_id);
-    else if (!tl_label_is_there(labeling->records, &label->case_id))
-        tl_label_keep(labeling, label);
-    return true;
-}
-
 enum tl_status tl_records_merge(struct tl_records *to, struct tl_records *from, struct tl_why *why)
 {
     struct record_copier c = {to->db, from->db, true};
@@ -147,7 +136,12 @@ enum tl_status tl_records_merge(struct tl_records *to, struct tl_records *from, 
     /* Under the same key the hash of an erased number still finds its case. */
     if (memcmp(to->key.b, from->key.b, sizeof to->key.b) == 0)
         tl_records_copy_rows(to->db, "label", from->db, "SELECT * FROM label WHERE sealed IS NULL");
-    tl_labels_after(from, -1, &(struct tl_label_visitor){take_label, &labeling});
+    TL_LABELS_AFTER (label, from, -1) {
+        if (label->erased)
+            tl_label_erase(&labeling, &label->case_id);
+        else if (!tl_label_is_there(labeling.records, &label->case_id))
+            tl_label_keep(&labeling, label);
+    }
     tl_db_tables(from->db, &(struct tl_db_visitor){take_table, &c});
     tl_db_script(to->db, "DELETE FROM followed");
     return end(&c, why);

@@ -76,12 +76,9 @@ struct customer_key_filer {
 };
 
 /* A linked case is filed under another customer's key, and says nothing about it. */
-static bool take_label(void *host, const struct tl_label *label)
+static void take_label(struct customer_key_filer *f, const struct tl_label *label)
 {
-    struct customer_key_filer *f = host;
-
     f->own = !label->learned && tl_bytes_eq(label->customer, tl_bytes_str(f->key));
-    return false;
 }
 
 static int64_t stored_hash(const struct inquiry *q, const char *table,
@@ -105,7 +102,8 @@ static void ask_case(struct inquiry *q, const struct tl_cell *case_id)
     if (hash == hash_of(q, "", q->key) || hash == hash_of(q, q->key, q->key))
         q->origin = FROM_A_NAME;
     else if (tl_cell_to_case(&id, case_id))
-        tl_label_of(q->records, &id, &(struct tl_label_visitor){take_label, &filing});
+        TL_LABEL_OF (label, q->records, &id)
+            take_label(&filing, label);
     if (filing.own && hash % 2 != 0 && hash != hash_of(q, q->key, ""))
         q->origin = BESIDE_A_NAME;
     q->own = q->own || filing.own;

@@ -29,8 +29,6 @@ const struct tl_cause_row tl_causes[TL_CAUSES] = {
 #undef CAUSE
 };
 
-#define HEX_TEXT (2u * TL_ID_BYTES + 1u)
-
 enum tl_cause tl_cause_coded(struct tl_bytes code)
 {
     size_t cause = 0;
@@ -40,7 +38,7 @@ enum tl_cause tl_cause_coded(struct tl_bytes code)
     return (enum tl_cause)cause;
 }
 
-static struct tl_cell debt_cell(char hex[HEX_TEXT], const struct tl_id *debt)
+struct tl_cell tl_hold_debt_cell(char hex[TL_ID_TEXT_BYTES], const struct tl_id *debt)
 {
     return debt != NULL ? tl_cell_case(hex, debt) : tl_cell_text("");
 }
@@ -58,7 +56,7 @@ static struct tl_cell words_cell(char out[TL_HOLD_TEXT], const char *text)
 
 void tl_stored_hold_put(struct tl_records *records, const struct tl_stored_hold *hold)
 {
-    char hex[HEX_TEXT];
+    char hex[TL_ID_TEXT_BYTES];
     char words[TL_HOLD_TEXT];
 
     tl_db_put(records->db,
@@ -67,7 +65,7 @@ void tl_stored_hold_put(struct tl_records *records, const struct tl_stored_hold 
               "excluded.since_s THEN"
               " excluded.since_s ELSE gate_hold.since_s END WHERE gate_hold.words <> "
               "excluded.words OR gate_hold.since_s > excluded.since_s",
-              TL_VALUES(tl_causes[hold->cause].code, debt_cell(hex, hold->debt),
+              TL_VALUES(tl_causes[hold->cause].code, tl_hold_debt_cell(hex, hold->debt),
                         hold->subject != NULL ? hold->subject : "", words_cell(words, hold->text),
                         tl_now_s()));
 }
@@ -75,9 +73,9 @@ void tl_stored_hold_put(struct tl_records *records, const struct tl_stored_hold 
 void tl_stored_hold_end(struct tl_records *records, enum tl_cause cause, const struct tl_id *debt,
                         const char *subject)
 {
-    char hex[HEX_TEXT];
-    const struct tl_cell cells[] = {tl_cell_text(tl_causes[cause].code), debt_cell(hex, debt),
-                                    tl_cell_text(subject)};
+    char hex[TL_ID_TEXT_BYTES];
+    const struct tl_cell cells[] = {tl_cell_text(tl_causes[cause].code),
+                                    tl_hold_debt_cell(hex, debt), tl_cell_text(subject)};
 
     if (subject == NULL)
         tl_db_put(records->db, "DELETE FROM gate_hold WHERE cause = ? AND case_id = ?", cells, 2);
@@ -93,63 +91,48 @@ void tl_stored_holds_end(struct tl_records *records, enum tl_cause cause, const 
               TL_VALUES(tl_causes[cause].code, subject));
 }
 
-#define HOLDS "SELECT cause, case_id, subject, words, since_s FROM gate_hold WHERE "
-static void take_hold(const struct tl_stored_hold_visitor *visitor, const struct tl_db_row *row)
-{
+struct opened_hold {
+    struct tl_stored_hold hold;
+    struct tl_id debt;
     char subject[TL_HOLD_TEXT];
     char words[TL_HOLD_TEXT];
-    struct tl_id debt;
-    const struct tl_stored_hold hold = {tl_cause_coded(tl_row_bytes(row, "cause")),
-                                        tl_cell_to_case(&debt, tl_row_cell(row, "case_id")) ? &debt
-                                                                                            : NULL,
-                                        subject, words, tl_row_int(row, "since_s")};
+};
 
-    TL_ROW_COPY(subject, row, "subject");
-    TL_ROW_COPY(words, row, "words");
-    if (hold.cause != TL_CAUSES)
-        visitor->visit(visitor->host, &hold);
-}
-
-void tl_stored_holds_of_cause(struct tl_records *records, enum tl_cause cause,
-                              const struct tl_stored_hold_visitor *visitor)
+static bool hold_read(void *record, void *host, const struct tl_db_row *row)
 {
-    struct tl_stored_hold_visitor own = *visitor;
+    struct opened_hold *o = record;
 
-    TL_EACH_ROW (row, records->db, HOLDS "cause = ? ORDER BY since_s, case_id, subject",
-                 TL_VALUES(tl_causes[cause].code))
-        take_hold(&own, row);
+    (void)host;
+    TL_ROW_COPY(o->subject, row, "subject");
+    TL_ROW_COPY(o->words, row, "words");
+    o->hold = (struct tl_stored_hold){
+        tl_cause_coded(tl_row_bytes(row, "cause")),
+        tl_cell_to_case(&o->debt, tl_row_cell(row, "case_id")) ? &o->debt : NULL, o->subject,
+        o->words, tl_row_int(row, "since_s")};
+    return o->hold.cause != TL_CAUSES;
 }
 
-void tl_stored_holds_of_debt(struct tl_records *records, const struct tl_id *debt,
-                             const struct tl_stored_hold_visitor *visitor)
-{
-    char hex[HEX_TEXT];
-    struct tl_stored_hold_visitor own = *visitor;
-
-    TL_FEW_ROWS (row, records->db, HOLDS "case_id = ? ORDER BY since_s, cause, subject",
-                 TL_VALUES(debt_cell(hex, debt)))
-        take_hold(&own, row);
-}
+const struct tl_row_reader tl_hold_reader = {sizeof(struct opened_hold), hold_read};
 
 void tl_hold_override_add(struct tl_records *records, const struct tl_hold_override *leave)
 {
-    char hex[HEX_TEXT];
+    char hex[TL_ID_TEXT_BYTES];
 
     tl_db_put(records->db,
               "INSERT INTO gate_override VALUES ((SELECT coalesce(max(number), 0) + 1 FROM"
               " gate_override), ?, ?, ?, ?, ?)",
-              TL_VALUES(tl_causes[leave->cause].code, debt_cell(hex, leave->debt), leave->until_on,
-                        leave->by, tl_now_s()));
+              TL_VALUES(tl_causes[leave->cause].code, tl_hold_debt_cell(hex, leave->debt),
+                        leave->until_on, leave->by, tl_now_s()));
 }
 
 int32_t tl_hold_override_until(struct tl_records *records, enum tl_cause cause,
                                const struct tl_id *debt)
 {
-    char hex[HEX_TEXT];
+    char hex[TL_ID_TEXT_BYTES];
 
     return (int32_t)tl_db_number(records->db,
                                  "SELECT until_on FROM gate_override WHERE cause = ? AND case_id IN"
                                  " (?, '') ORDER BY number DESC LIMIT 1",
-                                 TL_VALUES(tl_causes[cause].code, debt_cell(hex, debt)),
+                                 TL_VALUES(tl_causes[cause].code, tl_hold_debt_cell(hex, debt)),
                                  TL_DATE_NONE);
 }

@@ -63,21 +63,24 @@ struct tl_stored_hold {
     int64_t since_s;          /* when it was first stored; ignored in writing */
 };
 void tl_stored_hold_put(struct tl_records *records, const struct tl_stored_hold *hold);
-/* These need no tables.  A NULL subject ends the cause for all of the debt's subjects. */
+/* A NULL subject ends the cause for all of the debt's subjects. */
 void tl_stored_hold_end(struct tl_records *records, enum tl_cause cause, const struct tl_id *debt,
                         const char *subject);
 /* For every debt. */
 void tl_stored_holds_end(struct tl_records *records, enum tl_cause cause, const char *subject);
 
-struct tl_stored_hold_visitor {
-    void (*visit)(void *host, const struct tl_stored_hold *hold);
-    void *host;
-};
-/* Oldest first.  The visitor may read, but not write. */
-void tl_stored_holds_of_cause(struct tl_records *records, enum tl_cause cause,
-                              const struct tl_stored_hold_visitor *visitor);
-void tl_stored_holds_of_debt(struct tl_records *records, const struct tl_id *debt,
-                             const struct tl_stored_hold_visitor *visitor);
+/* These loop over holds, oldest first.  The body may read, but not write. */
+#define TL_HOLDS_OF_CAUSE(hold, records, cause)                                                    \
+    TL_STORED_HOLDS(hold, records, TL_ROWS_ALL, "cause = ? ORDER BY since_s, case_id, subject",    \
+                    tl_causes[cause].code)
+#define TL_HOLDS_OF_DEBT(hold, records, debt)                                                      \
+    TL_STORED_HOLDS(hold, records, TL_ROWS_FEW, "case_id = ? ORDER BY since_s, cause, subject",    \
+                    tl_hold_debt_cell((char[TL_ID_TEXT_BYTES]){0}, debt))
+#define TL_STORED_HOLDS(hold, records, extent, condition, value)                                   \
+    TL_RECORDS(struct tl_stored_hold, hold, tl_hold_reader, NULL, extent, (records)->db,           \
+               "SELECT * FROM gate_hold WHERE " condition, TL_VALUES(value))
+extern const struct tl_row_reader tl_hold_reader;
+struct tl_cell tl_hold_debt_cell(char hex[TL_ID_TEXT_BYTES], const struct tl_id *debt);
 
 /* A person's leave to act in spite of a cause.  Each stays on record. */
 struct tl_hold_override {

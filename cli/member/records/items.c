@@ -89,8 +89,7 @@ void tl_item_put(struct tl_records *records, struct tl_item_name name, const str
     char *text = tl_json_dump(tree);
 
     tl_item_put_bytes(records, name, tl_bytes_str(text), life_s);
-    tl_wipe(text, strlen(text));
-    tl_mem_free(text);
+    tl_mem_free_secret(text);
 }
 
 void tl_item_put_file(struct tl_records *records, struct tl_item_name name, int fd, int64_t life_s)
@@ -144,11 +143,9 @@ bool tl_item_get_file(struct tl_records *records, struct tl_item_name name, FILE
 bool tl_item_get_bytes(struct tl_records *records, struct tl_item_name name,
                        struct tl_file_bytes *out)
 {
-    FILE *memory = open_memstream(&out->text, &out->len);
+    FILE *memory = tl_mem_stream(&out->text, &out->len);
     bool found;
 
-    if (memory == NULL)
-        tl_mem_out();
     found = tl_item_get_file(records, name, memory);
     (void)fclose(memory);
     if (!found)

@@ -133,29 +133,8 @@ static void notes_put(struct kept_file_keeper k, const struct tl_json *notes)
         if (tl_json_chars(tl_json_at(note, 1)) != NULL)
             item_put(&own, TL_KEPT_NOTE, tl_alias_of(k.records, k.hex, text).text, note,
                      tl_cell_text(NULL));
-        tl_wipe(text, strlen(text));
-        tl_mem_free(text);
+        tl_mem_free_secret(text);
     }
-}
-
-static void field_put(void *host, const char *name, const struct tl_json *value)
-{
-    const struct kept_file_keeper *k = host;
-    const char *text = tl_json_chars(value);
-    struct tl_json *notes = NULL;
-    char fault[80];
-
-    if (text == NULL || text[0] == '\0')
-        return;
-    if (strncmp(name, "notes_", 6) == 0)
-        notes = tl_json_parse(tl_bytes_str(text), fault, sizeof fault);
-    if (tl_json_is_array(notes)) {
-        notes_put(*k, notes);
-    } else {
-        tl_json_set_str(k->person, name, text);
-        terms_put(k, name, text);
-    }
-    tl_json_free(notes);
 }
 
 void tl_kept_person_put(struct tl_records *records, const struct tl_id *id, uint32_t version,
@@ -167,7 +146,23 @@ void tl_kept_person_put(struct tl_records *records, const struct tl_id *id, uint
 
     tl_hex(k.hex, tl_bytes(id->b, TL_ID_BYTES));
     TL_FORMAT(mark, "%u", (unsigned)version);
-    tl_json_each(fields, field_put, &k);
+    TL_EACH_MEMBER (member, fields) {
+        const char *text = tl_json_chars(member.value);
+        struct tl_json *notes = NULL;
+        char fault[80];
+
+        if (text == NULL || text[0] == '\0')
+            continue;
+        if (strncmp(member.key, "notes_", 6) == 0)
+            notes = tl_json_parse(tl_bytes_str(text), fault, sizeof fault);
+        if (tl_json_is_array(notes)) {
+            notes_put(k, notes);
+        } else {
+            tl_json_set_str(k.person, member.key, text);
+            terms_put(&k, member.key, text);
+        }
+        tl_json_free(notes);
+    }
     item_put(&k, TL_KEPT_PERSON, mark, k.person, tl_cell_text(NULL));
     tl_json_free(k.person);
 }

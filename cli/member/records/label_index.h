@@ -22,7 +22,7 @@ struct tl_label_index {
     size_t cap;
 };
 
-/* True: no case but `id` has this number.  False: tl_labels_numbered must say. */
+/* True: no case but `id` has this number.  False: TL_LABELS_NUMBERED must say. */
 bool tl_label_index_alone(struct tl_label_index *index, struct tl_records *records,
                           struct tl_bytes number, const struct tl_id *id);
 void tl_label_index_free(struct tl_label_index *index);

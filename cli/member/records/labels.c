@@ -12,9 +12,6 @@
 #define CLAIM_MS    3600000
 #define PLAIN_BYTES (4u * (TL_VAULT_VALUE_MAX + 8u))
 
-#define SELECT                                                                                     \
-    "SELECT case_id, sealed, source, learned, shared, version, claim, place FROM label WHERE "
-
 struct tl_cell tl_cell_case(char hex[TL_ID_TEXT_BYTES], const struct tl_id *id)
 {
     tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
@@ -45,9 +42,9 @@ struct tl_cell tl_label_mark(struct tl_hash *mark, const struct tl_records *reco
 
 /* ---- reading ---- */
 
-struct label_reader {
-    struct tl_records *records;
-    const struct tl_label_visitor *visitor;
+struct opened_label {
+    struct tl_label label;
+    uint8_t plain[PLAIN_BYTES + TL_VAULT_OVERHEAD];
 };
 
 static bool unseal(struct tl_label *label, struct tl_buf *plain, const struct tl_records *records,
@@ -67,67 +64,36 @@ static bool unseal(struct tl_label *label, struct tl_buf *plain, const struct tl
     return true;
 }
 
-static bool take(const struct label_reader *r, const struct tl_db_row *row)
+static bool label_read(void *record, void *host, const struct tl_db_row *row)
 {
-    uint8_t memory[PLAIN_BYTES + TL_VAULT_OVERHEAD];
-    struct tl_buf plain = tl_buf(memory, sizeof memory);
-    struct tl_label label = {.source = tl_row_bytes(row, "source"),
-                             .learned = tl_row_int(row, "learned") != 0,
-                             .shared = tl_row_int(row, "shared") != 0,
-                             .erased = tl_row_cell(row, "sealed")->kind == TL_CELL_NONE,
-                             .version = (uint32_t)tl_row_int(row, "version"),
-                             .claim = tl_row_int(row, "claim"),
-                             .place = tl_row_int(row, "place")};
-    bool more = false;
+    struct opened_label *opened = record;
+    struct tl_label *label = &opened->label;
+    struct tl_records *records = host;
+    struct tl_buf plain = tl_buf(opened->plain, sizeof opened->plain);
 
-    if (tl_cell_to_case(&label.case_id, tl_row_cell(row, "case_id")) &&
-        (label.erased || unseal(&label, &plain, r->records, tl_row_bytes(row, "sealed"))))
-        more = r->visitor->visit(r->visitor->host, &label);
-    else
-        tl_db_fail(r->records->db, TL_ERR_CORRUPT, "an account number in the records is damaged");
-    tl_wipe(memory, plain.len);
-    return more;
-}
-
-void tl_label_of(struct tl_records *records, const struct tl_id *id,
-                 const struct tl_label_visitor *visitor)
-{
-    TL_FEW_ROWS (row, records->db, SELECT "case_id = ?", TL_VALUES(TL_ID_TEXT(id)))
-        if (!take(&(struct label_reader){records, visitor}, row))
-            break;
-}
-
-static bool take_erased(void *host, const struct tl_label *label)
-{
-    *(bool *)host = label->erased;
+    *label = (struct tl_label){.source = tl_row_bytes(row, "source"),
+                               .learned = tl_row_int(row, "learned") != 0,
+                               .shared = tl_row_int(row, "shared") != 0,
+                               .erased = tl_row_cell(row, "sealed")->kind == TL_CELL_NONE,
+                               .version = (uint32_t)tl_row_int(row, "version"),
+                               .claim = tl_row_int(row, "claim"),
+                               .place = tl_row_int(row, "place")};
+    if (tl_cell_to_case(&label->case_id, tl_row_cell(row, "case_id")) &&
+        (label->erased || unseal(label, &plain, records, tl_row_bytes(row, "sealed"))))
+        return true;
+    tl_db_fail(records->db, TL_ERR_CORRUPT, "an account number in the records is damaged");
     return false;
 }
+
+const struct tl_row_reader tl_label_reader = {sizeof(struct opened_label), label_read};
 
 bool tl_label_is_erased(struct tl_records *records, const struct tl_id *id)
 {
     bool erased = false;
 
-    tl_label_of(records, id, &(struct tl_label_visitor){take_erased, &erased});
+    TL_LABEL_OF (label, records, id)
+        erased = label->erased;
     return erased;
-}
-
-void tl_labels_numbered(struct tl_records *records, struct tl_bytes number,
-                        const struct tl_label_visitor *visitor)
-{
-    struct tl_hash mark;
-
-    TL_FEW_ROWS (row, records->db, SELECT "mark = ? ORDER BY case_id",
-                 TL_VALUES(tl_label_mark(&mark, records, number)))
-        if (!take(&(struct label_reader){records, visitor}, row))
-            break;
-}
-
-void tl_labels_after(struct tl_records *records, int64_t place,
-                     const struct tl_label_visitor *visitor)
-{
-    TL_EACH_ROW (row, records->db, SELECT "place > ? ORDER BY place", TL_VALUES(place))
-        if (!take(&(struct label_reader){records, visitor}, row))
-            break;
 }
 
 int64_t tl_labels_last(struct tl_records *records)
@@ -256,27 +222,15 @@ void tl_label_keep_over(struct tl_label_writer *labeling, const struct tl_label 
     labeling->changed += d.changed ? 1u : 0u;
 }
 
-struct label_keeper {
-    struct tl_label_writer *labeling;
-    const struct tl_label *label;
-    bool done;
-};
-
-static bool keep_over(void *host, const struct tl_label *known)
-{
-    struct label_keeper *k = host;
-
-    tl_label_keep_over(k->labeling, k->label, known);
-    k->done = true;
-    return false;
-}
-
 void tl_label_keep(struct tl_label_writer *labeling, const struct tl_label *label)
 {
-    struct label_keeper k = {labeling, label, false};
+    bool done = false;
 
-    tl_label_of(labeling->records, &label->case_id, &(struct tl_label_visitor){keep_over, &k});
-    if (!k.done)
+    TL_LABEL_OF (known, labeling->records, &label->case_id) {
+        tl_label_keep_over(labeling, label, known);
+        done = true;
+    }
+    if (!done)
         tl_label_keep_over(labeling, label, NULL);
 }
 

@@ -29,23 +29,24 @@ struct tl_label {
     int64_t place;
 };
 
-/* A label lives until the visitor returns.  False ends the walk. */
-struct tl_label_visitor {
-    bool (*visit)(void *host, const struct tl_label *label);
-    void *host;
-};
-void tl_label_of(struct tl_records *records, const struct tl_id *id,
-                 const struct tl_label_visitor *visitor);
+/* These loop over labels, as TL_EACH_ROW does over rows: a case's own, if it has one; those with a
+ * number; and those above a place, in order. */
+#define TL_LABEL_OF(label, records, id)                                                            \
+    TL_LABELS(label, records, TL_ROWS_FIRST, "case_id = ?", TL_ID_TEXT(id))
+#define TL_LABELS_NUMBERED(label, records, number)                                                 \
+    TL_LABELS(label, records, TL_ROWS_FEW, "mark = ? ORDER BY case_id",                            \
+              tl_label_mark(&(struct tl_hash){{0}}, records, number))
+#define TL_LABELS_AFTER(label, records, place)                                                     \
+    TL_LABELS(label, records, TL_ROWS_ALL, "place > ? ORDER BY place", place)
+#define TL_LABELS(label, records, extent, condition, value)                                        \
+    TL_RECORDS(struct tl_label, label, tl_label_reader, records, extent, (records)->db,            \
+               "SELECT * FROM label WHERE " condition, TL_VALUES(value))
+extern const struct tl_row_reader tl_label_reader;
 bool tl_label_is_erased(struct tl_records *records, const struct tl_id *id);
-void tl_labels_numbered(struct tl_records *records, struct tl_bytes number,
-                        const struct tl_label_visitor *visitor);
 /* tl_label_mark is the keyed hash of a number, in the form that its case id is made of.  The cell
  * borrows `mark`. */
 struct tl_cell tl_label_mark(struct tl_hash *mark, const struct tl_records *records,
                              struct tl_bytes number);
-/* tl_labels_after shows those above a place, in order. */
-void tl_labels_after(struct tl_records *records, int64_t place,
-                     const struct tl_label_visitor *visitor);
 int64_t tl_labels_last(struct tl_records *records);
 bool tl_label_is_there(struct tl_records *records, const struct tl_id *id);
 /* tl_label_is_claimed: an import began to open the case within the last hour, and has not ended. */
@@ -61,7 +62,7 @@ struct tl_label_writer {
 void tl_labels_begin(struct tl_label_writer *labeling, struct tl_records *records);
 /* tl_label_keep stores a label.  Where one of its texts is empty, what is known stays. */
 void tl_label_keep(struct tl_label_writer *labeling, const struct tl_label *label);
-/* The same after tl_label_of gave `known` in this transaction; NULL: it gave none. */
+/* The same after TL_LABEL_OF gave `known` in this transaction; NULL: it gave none. */
 void tl_label_keep_over(struct tl_label_writer *labeling, const struct tl_label *label,
                         const struct tl_label *known);
 void tl_label_erase(struct tl_label_writer *labeling, const struct tl_id *id);

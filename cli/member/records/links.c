@@ -26,24 +26,19 @@ struct link_follower {
     char *found;
 };
 
-static bool take_label(void *host, const struct tl_label *label)
-{
-    struct link_follower *f = host;
-    struct tl_hash mark;
-
-    if (!label->erased &&
-        tl_bytes_eq(mark_of(&mark, f->records, label->customer, NULL).bytes, f->to_mark))
-        f->found = tl_mem_copy((const char *)label->customer.ptr, label->customer.len);
-    return false;
-}
-
 static bool take_link(struct link_follower *f, const struct tl_db_row *row)
 {
     struct tl_id id;
 
     f->to_mark = tl_row_bytes(row, "to_mark");
     if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
-        tl_label_of(f->records, &id, &(struct tl_label_visitor){take_label, f});
+        TL_LABEL_OF (label, f->records, &id) {
+            struct tl_hash mark;
+
+            if (!label->erased &&
+                tl_bytes_eq(mark_of(&mark, f->records, label->customer, NULL).bytes, f->to_mark))
+                f->found = tl_mem_copy((const char *)label->customer.ptr, label->customer.len);
+        }
     return f->found == NULL;
 }
 

@@ -106,8 +106,7 @@ struct tl_bytes tl_sealed_new(const struct tl_records *records, const char *id,
     struct tl_buf sealed = tl_buf(tl_mem_new(len + TL_VAULT_OVERHEAD, 1), len + TL_VAULT_OVERHEAD);
 
     tl_vault_encrypt(&sealed, &records->key, tl_bytes_str(id), tl_bytes(text, len));
-    tl_wipe(text, len);
-    tl_mem_free(text);
+    tl_mem_free_wiped(text, len);
     return tl_buf_bytes(&sealed);
 }
 
@@ -125,8 +124,7 @@ struct tl_json *tl_sealed_open(struct tl_records *records, const char *id,
         tree = tl_json_parse(tl_buf_bytes(&plain), cause, sizeof cause);
     if (tree == NULL)
         tl_db_fail(records->db, TL_ERR_CORRUPT, "a message in the records is damaged");
-    tl_wipe(plain.ptr, plain.cap);
-    tl_mem_free(plain.ptr);
+    tl_mem_free_wiped(plain.ptr, plain.cap);
     return tree;
 }
 

@@ -110,17 +110,13 @@ bool tl_move_stand_in(struct tl_records *records, const char *item, struct tl_id
     return wanted == NULL;
 }
 
-static void note_move(void *awaited, const struct tl_stored_hold *hold)
-{
-    if (hold->cause == TL_CAUSE_CHANGE_WAITS && strcmp(hold->text, TL_MOVE_WAITS) == 0)
-        *(bool *)awaited = true;
-}
-
 bool tl_move_is_awaited(struct tl_records *records, const struct tl_id *id)
 {
     bool awaited = false;
 
-    tl_stored_holds_of_debt(records, id, &(struct tl_stored_hold_visitor){note_move, &awaited});
+    TL_HOLDS_OF_DEBT (hold, records, id)
+        if (hold->cause == TL_CAUSE_CHANGE_WAITS && strcmp(hold->text, TL_MOVE_WAITS) == 0)
+            awaited = true;
     return awaited;
 }
 

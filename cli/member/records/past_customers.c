@@ -106,20 +106,6 @@ static bool see_record(void *host, const struct tl_customer_record *record)
     return true;
 }
 
-static void move(void *records, const char *from, const struct tl_json *to)
-{
-    struct tl_db *db = ((struct tl_records *)records)->db;
-    struct tl_customer_id id[2];
-
-    TL_COPY(id[0].text, from);
-    TL_COPY(id[1].text, tl_json_chars(to));
-    if (id[1].text[0] == '\0')
-        return;
-    tl_db_begin(db);
-    tl_past_invoices_move(records, &id[0], &id[1]);
-    tl_db_script(db, "COMMIT");
-}
-
 void tl_past_invoices_refile(struct tl_records *records)
 {
     struct customer_refile r = {.records = records};
@@ -143,7 +129,18 @@ void tl_past_invoices_refile(struct tl_records *records)
     if (tl_json_count(sources) > 0)
         tl_customer_records_each(records, &(struct tl_customer_filter){.group = NULL},
                                  &(struct tl_customer_visitor){see_record, &r});
-    tl_json_each(r.moves, move, records);
+    TL_EACH_MEMBER (member, r.moves) {
+        struct tl_db *db = records->db;
+        struct tl_customer_id id[2];
+
+        TL_COPY(id[0].text, member.key);
+        TL_COPY(id[1].text, tl_json_chars(member.value));
+        if (id[1].text[0] == '\0')
+            continue;
+        tl_db_begin(db);
+        tl_past_invoices_move(records, &id[0], &id[1]);
+        tl_db_script(db, "COMMIT");
+    }
     tl_json_free(sources);
     tl_json_free(r.moves);
 }

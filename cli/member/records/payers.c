@@ -86,26 +86,15 @@ const char *tl_payer_of(const struct tl_json *payers, const char *customer)
     return parent != NULL ? parent : customer;
 }
 
-struct others {
-    const char *customer;
-    const char *payer;
-    struct tl_json *numbers;
-};
-
-static void take_other(void *host, const char *number, const struct tl_json *parent)
-{
-    const struct others *o = host;
-
-    if (strcmp(number, o->customer) != 0 && strcmp(tl_json_chars(parent), o->payer) == 0)
-        tl_json_add(o->numbers, tl_json_str(number));
-}
-
 struct tl_json *tl_payer_others(const struct tl_json *payers, const char *customer)
 {
-    struct others o = {customer, tl_payer_of(payers, customer), tl_json_array()};
+    const char *payer = tl_payer_of(payers, customer);
+    struct tl_json *numbers = tl_json_array();
 
-    tl_json_each(payers, take_other, &o);
-    return o.numbers;
+    TL_EACH_MEMBER (member, payers)
+        if (strcmp(member.key, customer) != 0 && strcmp(tl_json_chars(member.value), payer) == 0)
+            tl_json_add(numbers, tl_json_str(member.key));
+    return numbers;
 }
 
 /* ---- by their cases ---- */

@@ -67,46 +67,33 @@ static size_t place_of(const char *const *names, size_t count, const struct tl_c
     return at;
 }
 
-static const char *text_of(const struct tl_cell *cell)
-{
-    return cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "";
-}
-
 /* A route or kind that only a later release knows is left out. */
-static void take(const struct tl_sighting_visitor *visitor, const struct tl_db_row *row)
+static bool sighting_read(void *record, void *host, const struct tl_db_row *row)
 {
     const size_t route = place_of(tl_route_names, TL_ROUTES, tl_row_cell(row, "route"));
     const size_t kind = place_of(kind_names, KINDS, tl_row_cell(row, "kind"));
-    struct tl_sighting s = {.route = (enum tl_route)route,
-                            .id = text_of(tl_row_cell(row, "id")),
-                            .kind = (enum tl_sighting_kind)kind,
-                            .payment = text_of(tl_row_cell(row, "payment")),
-                            .day = (int32_t)tl_row_int(row, "day"),
-                            .currency = (uint32_t)tl_row_int(row, "currency"),
-                            .gross_minor = tl_row_int(row, "gross_minor"),
-                            .fee_minor = tl_row_int(row, "fee_minor"),
-                            .reference = text_of(tl_row_cell(row, "reference")),
-                            .deposit = text_of(tl_row_cell(row, "deposit")),
-                            .named = tl_row_int(row, "named") != 0,
-                            .linked = tl_row_int(row, "linked") != 0,
-                            .received_minor = tl_row_int(row, "received_minor"),
-                            .received_currency = (uint32_t)tl_row_int(row, "received_currency")};
+    struct tl_sighting *s = record;
 
-    if (route < TL_ROUTES && kind < KINDS &&
-        tl_cell_to_case(&s.case_id, tl_row_cell(row, "case_id")))
-        visitor->visit(visitor->host, &s);
+    (void)host;
+    *s = (struct tl_sighting){.route = (enum tl_route)route,
+                              .id = tl_cell_chars(tl_row_cell(row, "id")),
+                              .kind = (enum tl_sighting_kind)kind,
+                              .payment = tl_cell_chars(tl_row_cell(row, "payment")),
+                              .day = (int32_t)tl_row_int(row, "day"),
+                              .currency = (uint32_t)tl_row_int(row, "currency"),
+                              .gross_minor = tl_row_int(row, "gross_minor"),
+                              .fee_minor = tl_row_int(row, "fee_minor"),
+                              .reference = tl_cell_chars(tl_row_cell(row, "reference")),
+                              .deposit = tl_cell_chars(tl_row_cell(row, "deposit")),
+                              .named = tl_row_int(row, "named") != 0,
+                              .linked = tl_row_int(row, "linked") != 0,
+                              .received_minor = tl_row_int(row, "received_minor"),
+                              .received_currency = (uint32_t)tl_row_int(row, "received_currency")};
+    return route < TL_ROUTES && kind < KINDS &&
+           tl_cell_to_case(&s->case_id, tl_row_cell(row, "case_id"));
 }
 
-void tl_sightings_where(struct tl_db *db, const char *condition, const struct tl_cell *cells,
-                        size_t count, const struct tl_sighting_visitor *visitor)
-{
-    struct tl_sighting_visitor own = *visitor;
-    char sql[768];
-
-    TL_FORMAT(sql, "SELECT " COLUMNS " FROM sighting WHERE %s", condition);
-    TL_EACH_ROW (row, db, sql, cells, count)
-        take(&own, row);
-}
+const struct tl_row_reader tl_sighting_reader = {sizeof(struct tl_sighting), sighting_read};
 
 enum tl_route tl_route_of_name(const char *payment)
 {

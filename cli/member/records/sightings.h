@@ -70,14 +70,11 @@ void tl_sightings_drop_payment(struct tl_db *db, const struct tl_id *case_id, co
 void tl_sightings_rename(struct tl_db *db, const struct tl_id *case_id, const char *payment,
                          const char *name);
 
-/* A sighting lives until the visitor returns. */
-struct tl_sighting_visitor {
-    void (*visit)(void *host, const struct tl_sighting *sighting);
-    void *host;
-};
-/* Shows the rows that meet an SQL condition such as "case_id = ?"; none if there is no table. */
-void tl_sightings_where(struct tl_db *db, const char *condition, const struct tl_cell *cells,
-                        size_t count, const struct tl_sighting_visitor *visitor);
+/* Loops over those that meet an SQL condition, such as "case_id = ?", with these values. */
+#define TL_SIGHTINGS_WHERE(sighting, db, condition, ...)                                           \
+    TL_RECORDS(struct tl_sighting, sighting, tl_sighting_reader, NULL, TL_ROWS_ALL, db,            \
+               "SELECT * FROM sighting WHERE " condition, __VA_ARGS__)
+extern const struct tl_row_reader tl_sighting_reader;
 
 /* The route that gives its payments such names.  TL_ROUTES: the name does not tell. */
 enum tl_route tl_route_of_name(const char *payment);

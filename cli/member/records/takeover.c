@@ -79,17 +79,6 @@ enum tl_status tl_takeover_file(const struct tl_takeover *plan, const char *path
 
 /* ---- release 0.2.0 ---- */
 
-static bool prefer_known(void *host, const struct tl_label *known)
-{
-    struct tl_label *label = host;
-
-    if (known->number.len > 0)
-        label->number = TL_BYTES_NONE;
-    if (known->customer.len > 0)
-        label->customer = TL_BYTES_NONE;
-    return false;
-}
-
 static enum tl_status take_names(struct tl_records *records, const char *path, struct tl_why *why)
 {
     struct tl_label_writer labeling;
@@ -111,8 +100,12 @@ static enum tl_status take_names(struct tl_records *records, const char *path, s
                 tl_db_fail(labeling.records->db, TL_ERR_CORRUPT, "a case id in it is damaged");
                 break;
             }
-            tl_label_of(labeling.records, &label.case_id,
-                        &(struct tl_label_visitor){prefer_known, &label});
+            TL_LABEL_OF (known, labeling.records, &label.case_id) {
+                if (known->number.len > 0)
+                    label.number = TL_BYTES_NONE;
+                if (known->customer.len > 0)
+                    label.customer = TL_BYTES_NONE;
+            }
             tl_label_keep(&labeling, &label);
         }
     tl_exported_take(records, old);

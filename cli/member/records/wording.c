@@ -32,20 +32,18 @@ struct tl_json *tl_wording_as_sent(struct tl_records *records)
     return add_texts(tl_wording_read(records), records, OF_SENDER);
 }
 
-static void put(void *db, const char *name, const struct tl_json *text)
-{
-    const struct tl_cell cells[] = {tl_cell_text(name), tl_cell_text(tl_json_chars(text))};
-
-    tl_db_put(db, "DELETE FROM wording WHERE name = ?", cells, 1);
-    if (cells[1].bytes.len > 0)
-        tl_db_put(db, "INSERT INTO wording VALUES (?, ?)", cells, 2);
-}
-
 enum tl_status tl_wording_keep(struct tl_records *records, const struct tl_json *texts,
                                struct tl_why *why)
 {
     tl_db_begin(records->db);
-    tl_json_each(texts, put, records->db);
+    TL_EACH_MEMBER (member, texts) {
+        const struct tl_cell cells[] = {tl_cell_text(member.key),
+                                        tl_cell_text(tl_json_chars(member.value))};
+
+        tl_db_put(records->db, "DELETE FROM wording WHERE name = ?", cells, 1);
+        if (cells[1].bytes.len > 0)
+            tl_db_put(records->db, "INSERT INTO wording VALUES (?, ?)", cells, 2);
+    }
     return tl_records_commit(records->db, why);
 }
 
@@ -54,9 +52,8 @@ struct record_notes {
     struct tl_json *changes; /* NULL: none */
 };
 
-static void note_change(void *host, const char *name, const struct tl_json *text)
+static void note_change(struct record_notes *n, const char *name, const struct tl_json *text)
 {
-    struct record_notes *n = host;
     const char *stored = tl_json_chars(tl_json_get(n->stored, name));
     char key[32];
 
@@ -74,7 +71,8 @@ enum tl_status tl_wording_note_sender(struct tl_records *records, const struct t
     struct record_notes n = {.stored = stored};
     enum tl_status status;
 
-    tl_json_each(texts, note_change, &n);
+    TL_EACH_MEMBER (member, texts)
+        note_change(&n, member.key, member.value);
     status = n.changes != NULL ? tl_wording_keep(records, n.changes, why)
                                : tl_db_status(records->db, why);
     tl_json_free(n.changes);

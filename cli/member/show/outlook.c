@@ -347,8 +347,7 @@ void tl_outlook_mark(struct tl_outlook *o, struct tl_json *row, const struct tl_
 {
     const char *word = tl_outlook_word(o, c, on);
 
-    if (word != NULL)
-        tl_json_set_str(row, "time_barred", word);
+    tl_json_set_given(row, "time_barred", word);
     tl_json_set_flag(row, "extinguished",
                      tl_json_has_str(row, "time_barred", "yes") &&
                          tl_outlook_extinguishes(o, c, on));

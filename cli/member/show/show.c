@@ -321,29 +321,6 @@ static bool amount_add(struct summary *summary, const char *key, int64_t minor)
     return true;
 }
 
-static void summary_part(void *context, const char *key, const struct tl_json *value)
-{
-    struct summary *summary = context;
-    char *text = summary->text;
-    char words[TL_MARKS_TEXT];
-    int64_t number;
-    const char *chars = tl_json_chars(value);
-
-    if (strlen(text) > 180 || (chars != NULL && chars[0] == '\0'))
-        return;
-    if (chars != NULL && is_many_bytes(chars)) {
-        TL_FORMAT(words, "of %zu bytes", strlen(chars) / 2u);
-        summary_add(text, key, words);
-    } else if (chars != NULL) {
-        summary_add(text, key, chars);
-    } else if (summary->currency != 0 && strcmp(key, "currency") == 0) {
-        return; /* each amount names it */
-    } else if (tl_json_number(value, &number) && !amount_add(summary, key, number) &&
-               number_text(words, key, number)) {
-        summary_add(text, key, words);
-    }
-}
-
 static void summary_set(struct tl_json *row, const char *key, int64_t currency)
 {
     struct summary summary = {.currency = currency};
@@ -353,7 +330,27 @@ static void summary_set(struct tl_json *row, const char *key, int64_t currency)
     char full[400];
 
     if (body != NULL)
-        tl_json_each(body, summary_part, &summary);
+        TL_EACH_MEMBER (member, body) {
+            char *text = summary.text;
+            char words[TL_MARKS_TEXT];
+            int64_t number;
+            const char *chars = tl_json_chars(member.value);
+
+            if (strlen(text) > 180 || (chars != NULL && chars[0] == '\0'))
+                continue;
+            if (chars != NULL && is_many_bytes(chars)) {
+                TL_FORMAT(words, "of %zu bytes", strlen(chars) / 2u);
+                summary_add(text, member.key, words);
+            } else if (chars != NULL) {
+                summary_add(text, member.key, chars);
+            } else if (summary.currency != 0 && strcmp(member.key, "currency") == 0) {
+                continue; /* each amount names it */
+            } else if (tl_json_number(member.value, &number) &&
+                       !amount_add(&summary, member.key, number) &&
+                       number_text(words, member.key, number)) {
+                summary_add(text, member.key, words);
+            }
+        }
     TL_FORMAT(full, "%s%s%s%s%s%s", summary.text, at != NULL ? ", at " : "", at != NULL ? at : "",
               rule != NULL ? " (" : "", rule != NULL ? rule : "", rule != NULL ? ")" : "");
     tl_json_set_str(row, key, full);

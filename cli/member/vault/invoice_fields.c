@@ -138,15 +138,11 @@ enum tl_status tl_invoice_pdf_write(struct tl_workspace *ws, const struct tl_id 
                                     struct tl_why *why)
 {
     const struct case_name name = name_of(id);
-    struct tl_sink *sink = tl_sink_tree();
-    const enum tl_status status = tl_attachment_get(
+    return tl_attachment_get(
         ws,
         &(struct tl_attachment_request){
             .case_name.name = name.hex, .number = number, .purpose = purpose, .to = to},
-        sink, why);
-
-    tl_sink_free(sink);
-    return status;
+        TL_UNSEEN, why);
 }
 
 enum tl_status tl_invoice_pdf_check(struct tl_bytes pdf, struct tl_why *why)
@@ -183,14 +179,12 @@ static enum tl_status attach(struct tl_workspace *ws, const struct case_name *na
 static enum tl_status withdraw(struct tl_workspace *ws, const struct case_name *name, size_t index,
                                struct tl_why *why)
 {
-    struct tl_sink *sink = tl_sink_tree();
     const enum tl_status status =
         tl_attachment_withdraw(ws,
                                &(struct tl_attachment_request){.case_name.name = name->hex,
                                                                .number = (uint32_t)index + 1u},
-                               sink, why);
+                               TL_UNSEEN, why);
 
-    tl_sink_free(sink);
     return tl_why_wrap(why, status, "cannot withdraw the invoice's earlier PDF");
 }
 

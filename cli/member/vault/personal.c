@@ -101,11 +101,6 @@ static void gather_text(struct personal_writer *p, const char *name, const char 
                                name != NULL ? name : "");
 }
 
-static void gather_member(void *context, const char *key, const struct tl_json *value)
-{
-    gather_text(context, key, tl_json_chars(value));
-}
-
 static void mark_addresses(struct personal_writer *p, const struct tl_personal *before)
 {
     (void)tl_address_mark_make(&p->mark, &(struct tl_address_comparison){.before = before->fields,
@@ -161,7 +156,8 @@ static enum tl_status gather_all(struct personal_writer *p,
         return tl_why_set(p->why, TL_ERR_USAGE,
                           "the fields must be a JSON object, like {\"name\": \"...\"}");
     if (request->object != NULL)
-        tl_json_each(request->object, gather_member, p);
+        TL_EACH_MEMBER (member, request->object)
+            gather_text(p, member.key, tl_json_chars(member.value));
     for (size_t i = 0; i < request->field_count; i++)
         gather_text(p, request->fields[i].name, request->fields[i].value);
     if (p->status == TL_OK && request->add)
@@ -224,8 +220,7 @@ static enum tl_status put(struct personal_writer *p, const struct tl_personal_pu
         status = store(p, p->why);
     if (status == TL_OK)
         copy_fields(p);
-    tl_wipe(p->buf.ptr, p->buf.len);
-    tl_mem_free(p->buf.ptr);
+    tl_mem_free_wiped(p->buf.ptr, p->buf.len);
     return status;
 }
 
@@ -273,33 +268,13 @@ static bool has_data(const struct personal_writer *p)
            tl_record_decode(&tl_vault_record, &vault, item.value) == TL_OK && vault.version != 0;
 }
 
-struct personal_relabel {
-    struct tl_label_writer labeling;
-    const struct tl_label *given;
-    bool renumbered;
-};
-
-static bool relabel_over(void *host, const struct tl_label *known)
-{
-    struct personal_relabel *r = host;
-    const struct tl_label *given = r->given;
-
-    r->renumbered = (given->number.len > 0 && !tl_bytes_eq(given->number, known->number)) ||
-                    (given->customer.len > 0 && !tl_bytes_eq(given->customer, known->customer));
-    tl_label_keep_over(&r->labeling,
-                       &(struct tl_label){.case_id = known->case_id,
-                                          .creditor = given->creditor,
-                                          .shared = known->shared},
-                       known);
-    return false;
-}
-
 /* Letters take these texts from the member's records, which do not follow its own writes.  The
  * numbers stay, because lists and payments find the debt by them. */
 static enum tl_status relabel(struct tl_workspace *ws, const struct personal_writer *p,
                               struct tl_why *why)
 {
-    struct personal_relabel r = {.given = &p->given};
+    struct tl_label_writer labeling = {0};
+    bool renumbered = false;
     struct tl_records *records;
     enum tl_status status;
 
@@ -308,9 +283,19 @@ static enum tl_status relabel(struct tl_workspace *ws, const struct personal_wri
     status = tl_workspace_records(ws, &records, why);
     if (status != TL_OK)
         return status;
-    tl_labels_begin(&r.labeling, records);
-    tl_label_of(records, &p->id, &(struct tl_label_visitor){relabel_over, &r});
-    if (r.renumbered)
+    tl_labels_begin(&labeling, records);
+    TL_LABEL_OF (known, records, &p->id) {
+        const struct tl_label *given = &p->given;
+
+        renumbered = (given->number.len > 0 && !tl_bytes_eq(given->number, known->number)) ||
+                     (given->customer.len > 0 && !tl_bytes_eq(given->customer, known->customer));
+        tl_label_keep_over(&labeling,
+                           &(struct tl_label){.case_id = known->case_id,
+                                              .creditor = given->creditor,
+                                              .shared = known->shared},
+                           known);
+    }
+    if (renumbered)
         tl_warn(tl_workspace_listener(ws), NULL,
                 "your lists and letters keep the case's imported account and customer numbers");
     return tl_records_commit(records->db, why);

@@ -52,31 +52,22 @@ struct tl_json *tl_own_name(struct tl_workspace *ws)
     return name != NULL ? name : given_by_staff(&ws->records, tl_bytes_str(ws->key.member));
 }
 
-struct creditor_namer {
-    const struct tl_genesis *members;
-    struct tl_json *name;
-};
-
-static bool take_label(void *host, const struct tl_label *label)
-{
-    struct creditor_namer *n = host;
-    uint32_t party;
-
-    if (label->creditor.len > 0 && !tl_party_find(n->members, label->creditor, &party))
-        n->name = tl_json_text(label->creditor);
-    return false;
-}
-
 struct tl_json *tl_creditor_name(struct tl_workspace *ws, const struct tl_id *id, uint32_t owner,
                                  const struct tl_json *own)
 {
-    struct creditor_namer n = {.members = tl_names(ws->client)};
+    const struct tl_genesis *members = tl_names(ws->client);
+    struct tl_json *name = NULL;
     struct tl_party_name member;
     struct tl_guest_row guest;
 
-    tl_label_of(&ws->records, id, &(struct tl_label_visitor){take_label, &n});
-    if (n.name != NULL || !tl_party_name(n.members, owner, &member))
-        return n.name;
+    TL_LABEL_OF (label, &ws->records, id) {
+        uint32_t party;
+
+        if (label->creditor.len > 0 && !tl_party_find(members, label->creditor, &party))
+            name = tl_json_text(label->creditor);
+    }
+    if (name != NULL || !tl_party_name(members, owner, &member))
+        return name;
     if (tl_is_guest(owner))
         return tl_guest_row_of(&ws->records, owner, &guest) ? tl_json_str(guest.name) : NULL;
     return tl_bytes_eq(tl_bytes_str(member.id), tl_bytes_str(ws->key.member))

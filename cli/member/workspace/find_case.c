@@ -32,10 +32,8 @@ static struct found nothing_found(const struct tl_workspace *ws)
                                                                 : ws->key.member};
 }
 
-static bool take(void *host, const struct tl_label *label)
+static bool take(struct found *found, const struct tl_label *label)
 {
-    struct found *found = host;
-
     if ((found->creditor != NULL && !tl_label_is_of(found->ws, label, found->creditor)) ||
         (found->client != NULL && tl_on_ledger_lacks(found->client, &label->case_id)))
         return true;
@@ -46,7 +44,9 @@ static bool take(void *host, const struct tl_label *label)
 static enum tl_status search(struct found *found, const char *word, struct tl_workspace *ws,
                              struct tl_why *why)
 {
-    tl_labels_numbered(&ws->records, tl_bytes_str(word), &(struct tl_label_visitor){take, found});
+    TL_LABELS_NUMBERED (label, &ws->records, tl_bytes_str(word))
+        if (!take(found, label))
+            break;
     return tl_db_status(ws->records.db, why);
 }
 
@@ -226,7 +226,9 @@ static bool is_number(struct tl_workspace *ws, const char *word, const struct tl
 
     if (!has_records(ws))
         return false;
-    tl_labels_numbered(&ws->records, tl_bytes_str(word), &(struct tl_label_visitor){take, &found});
+    TL_LABELS_NUMBERED (label, &ws->records, tl_bytes_str(word))
+        if (!take(&found, label))
+            break;
     return found.count > 0 && !tl_label_is_there(&ws->records, id) &&
            (ws->client == NULL || !tl_on_ledger_has(ws->client, id));
 }
@@ -254,15 +256,6 @@ enum tl_status tl_workspace_case_of_many(struct tl_workspace *ws, const struct t
     return tl_why_wrap(why, status, "cannot tell which case is meant");
 }
 
-static bool add(void *host, const struct tl_label *label)
-{
-    if (label->number.len > 0)
-        tl_json_set(host, "number", tl_json_text(label->number));
-    if (label->customer.len > 0)
-        tl_json_set(host, "customer", tl_json_text(label->customer));
-    return false;
-}
-
 void tl_workspace_add_numbers(struct tl_workspace *ws, const struct tl_id *id, struct tl_json *row)
 {
     struct tl_why why = {0};
@@ -273,7 +266,12 @@ void tl_workspace_add_numbers(struct tl_workspace *ws, const struct tl_id *id, s
         return;
     status = tl_workspace_level(ws, &why);
     if (status == TL_OK) {
-        tl_label_of(&ws->records, id, &(struct tl_label_visitor){add, row});
+        TL_LABEL_OF (label, &ws->records, id) {
+            if (label->number.len > 0)
+                tl_json_set(row, "number", tl_json_text(label->number));
+            if (label->customer.len > 0)
+                tl_json_set(row, "customer", tl_json_text(label->customer));
+        }
         status = tl_db_status(ws->records.db, &why);
     }
     if (status != TL_OK)

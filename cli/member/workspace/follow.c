@@ -98,13 +98,6 @@ struct workspace_follower {
     struct tl_labeled labeled;
 };
 
-static bool take_owner(void *owner, const struct tl_label *label)
-{
-    if (!label->learned || !tl_guest_find(label->source, owner))
-        *(uint32_t *)owner = 0;
-    return false;
-}
-
 /* Records that were lost have no label that tells a client's debt from the member's own. */
 static uint32_t owner_of(struct workspace_follower *f, const struct tl_vault *vault)
 {
@@ -119,7 +112,9 @@ static uint32_t owner_of(struct workspace_follower *f, const struct tl_vault *va
 
     if (!f->hosts || vault->owner != f->self)
         return vault->owner;
-    tl_label_of(&f->ws->records, &vault->case_id, &(struct tl_label_visitor){take_owner, &guest});
+    TL_LABEL_OF (label, &f->ws->records, &vault->case_id)
+        if (!label->learned || !tl_guest_find(label->source, &guest))
+            guest = 0;
     if (guest != UINT32_MAX)
         return guest != 0 ? guest : vault->owner;
     status = tl_client_call_aside(f->ws->client, &exchange, &why);

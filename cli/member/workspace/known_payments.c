@@ -40,11 +40,6 @@ struct payment_loader {
     enum tl_pay_method method;
 };
 
-static char *copy_of(const struct tl_cell *cell)
-{
-    return tl_mem_copy(cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "", cell->bytes.len);
-}
-
 static int64_t collections_from(const struct tl_paid_query *query)
 {
     return (int64_t)query->from_on - (TL_REMIT_DAYS - TL_FAR_DAYS);
@@ -91,7 +86,7 @@ static bool take_payment(void *host, const struct tl_db_row *row)
         return true;
     if (!tl_name_find(&tl_pay_method_names, cell[5].bytes, &method))
         method = TL_PAY_OTHER;
-    part.name = copy_of(&cell[1]);
+    part.name = tl_cell_dup(&cell[1]);
     payer = tl_payer_of(l->payers, (const char *)cell[9].bytes.ptr);
     part.customer = tl_mem_copy(payer, strlen(payer));
     part.known.method = (enum tl_pay_method)method;
@@ -125,7 +120,7 @@ static bool take_started(void *host, const struct tl_db_row *row)
         if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(l->out->part[i].name)) &&
             memcmp(l->case_id.b, l->out->part[i].case_id.b, TL_ID_BYTES) == 0)
             return true;
-    part.name = copy_of(&row->cell[0]);
+    part.name = tl_cell_dup(&row->cell[0]);
     part.customer = tl_mem_copy("", 0);
     l->out->part = tl_mem_grow(l->out->part, &l->out->cap, l->out->count + 1u, sizeof part);
     l->out->part[l->out->count++] = part;
@@ -208,9 +203,8 @@ static struct tl_paid_part *part_of(const struct tl_paid_parts *parts, const str
     return NULL;
 }
 
-static void take_sighting(void *host, const struct tl_sighting *s)
+static void take_sighting(const struct payment_loader *l, const struct tl_sighting *s)
 {
-    const struct payment_loader *l = host;
     struct tl_paid_part *part = part_of(l->out, s);
 
     if (part == NULL)
@@ -231,19 +225,19 @@ static void take_sighting(void *host, const struct tl_sighting *s)
 
 static void load_sightings(struct payment_loader *l, const struct tl_paid_query *query)
 {
-    const struct tl_sighting_visitor visitor = {take_sighting, l};
     const struct tl_paid_part *part = l->out->part;
     char hex[TL_ID_TEXT_BYTES];
     struct tl_cell cell = tl_cell_int(collections_from(query));
 
     if (query->case_id == NULL && l->out->count > 0)
-        tl_sightings_where(l->ws->records.db, "kind = 'payment' AND day >= ?", &cell, 1, &visitor);
+        TL_SIGHTINGS_WHERE (s, l->ws->records.db, "kind = 'payment' AND day >= ?", &cell, 1)
+            take_sighting(l, s);
     for (size_t i = 0; query->case_id != NULL && i < l->out->count; i++) {
         if (i > 0 && memcmp(part[i].case_id.b, part[i - 1u].case_id.b, TL_ID_BYTES) == 0)
             continue;
         cell = tl_cell_case(hex, &part[i].case_id);
-        tl_sightings_where(l->ws->records.db, "kind = 'payment' AND case_id = ?", &cell, 1,
-                           &visitor);
+        TL_SIGHTINGS_WHERE (s, l->ws->records.db, "kind = 'payment' AND case_id = ?", &cell, 1)
+            take_sighting(l, s);
     }
 }
 

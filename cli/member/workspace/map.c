@@ -40,29 +40,15 @@ bool tl_map_shares_numbers(const struct tl_map *map, const struct tl_label *labe
     return tl_bytes_eq(map->source, label->source) || (map->source.len == 0 && label->learned);
 }
 
-static bool take(void *host, const struct tl_label *label)
+static void take(struct known *k, const struct tl_label *label)
 {
-    struct known *k = host;
-
     if (k->creditor != NULL && !tl_label_is_of(k->ws, label, k->creditor))
-        return true;
+        return;
     if (memcmp(label->case_id.b, k->made.b, TL_ID_BYTES) == 0)
         k->has_made = true;
     else if (tl_map_shares_numbers(k->map, label) && k->rivals < RIVALS_MAX)
         k->rival[k->rivals++] =
             (struct rival){label->case_id, tl_label_is_claimed(label), label->learned};
-    return true;
-}
-
-static bool take_salt(void *host, const struct tl_label *label)
-{
-    struct known *k = host;
-
-    if (label->salt.len > 0) {
-        (void)memcpy(k->salt, label->salt.ptr, label->salt.len);
-        k->found.salt = tl_bytes(k->salt, label->salt.len);
-    }
-    return false;
 }
 
 static bool is_case(const struct known *k, const struct tl_id *id)
@@ -102,7 +88,11 @@ static const char *decide(struct known *k)
         return "another member's case has this account number; if this is another debt, give the "
                "mapping a \"source\" under \"case\"";
     k->found.id = k->rival[0].id;
-    tl_label_of(&k->ws->records, &k->found.id, &(struct tl_label_visitor){take_salt, k});
+    TL_LABEL_OF (label, &k->ws->records, &k->found.id)
+        if (label->salt.len > 0) {
+            (void)memcpy(k->salt, label->salt.ptr, label->salt.len);
+            k->found.salt = tl_bytes(k->salt, label->salt.len);
+        }
     return NULL;
 }
 
@@ -120,8 +110,8 @@ static bool find_creditors(struct known *k, struct tl_bytes number)
     readings = tl_number_readings(k->ws, text, reading);
     for (size_t i = 0; i < readings && k->rivals == 0 && !k->has_made; i++) {
         k->creditor = reading[i].creditor.id;
-        tl_labels_numbered(&k->ws->records, tl_bytes_str(reading[i].number),
-                           &(struct tl_label_visitor){take, k});
+        TL_LABELS_NUMBERED (label, &k->ws->records, tl_bytes_str(reading[i].number))
+            take(k, label);
         k->found.creditor_len = (size_t)(reading[i].number - text);
     }
     k->creditor = NULL;
@@ -141,7 +131,8 @@ static void find(void *host, struct tl_bytes number, struct tl_map_case *found)
         if (!find_creditors(k, number) &&
             (k->index == NULL ||
              !tl_label_index_alone(k->index, &k->ws->records, number, &k->made)))
-            tl_labels_numbered(&k->ws->records, number, &(struct tl_label_visitor){take, k});
+            TL_LABELS_NUMBERED (label, &k->ws->records, number)
+                take(k, label);
         k->found.refusal = decide(k);
         if (memcmp(k->found.id.b, k->made.b, TL_ID_BYTES) == 0)
             k->found.creditor_len = 0;
@@ -292,8 +283,7 @@ static int64_t take_stored_salts(struct tl_workspace *ws, int64_t last)
 
         if (len > 0 && tl_unhex(salt, len, hex))
             (void)keep_salt(ws, &(struct tl_label){.salt = tl_bytes(salt, len)});
-        tl_wipe(salt, len);
-        tl_mem_free(salt);
+        tl_mem_free_wiped(salt, len);
     }
     tl_json_free(stored);
     return seen;
@@ -307,7 +297,9 @@ static void read_salts(struct tl_workspace *ws)
     (void)keep_salt(ws, &(struct tl_label){0});
     if (salts->seen == 0 || salts->seen > last)
         salts->seen = take_stored_salts(ws, last);
-    tl_labels_after(&ws->records, salts->seen, &(struct tl_label_visitor){keep_salt, ws});
+    TL_LABELS_AFTER (label, &ws->records, salts->seen)
+        if (!keep_salt(ws, label))
+            break;
     if (tl_db_status(ws->records.db, NULL) == TL_OK)
         salts->seen = last;
 }

@@ -99,14 +99,6 @@ bool tl_guest_with_id(struct tl_workspace *ws, const char *id, struct tl_guest_r
            tl_guest_row_of(&ws->records, guest, out);
 }
 
-static bool take_owner(void *id, const struct tl_label *label)
-{
-    if (label->learned)
-        (void)snprintf(id, TL_MEMBER_ID_MAX + 1u, "%.*s", (int)label->source.len,
-                       (const char *)label->source.ptr);
-    return false;
-}
-
 bool tl_client_of_case(struct tl_workspace *ws, const char *case_id, struct tl_guest_row *out)
 {
     const struct tl_cell cell = tl_cell_text(case_id);
@@ -115,7 +107,11 @@ bool tl_client_of_case(struct tl_workspace *ws, const char *case_id, struct tl_g
 
     if (ws->guest == 0 && ws->records.db != NULL && tl_cell_to_case(&id, &cell) &&
         tl_guest_rows_any(&ws->records))
-        tl_label_of(&ws->records, &id, &(struct tl_label_visitor){take_owner, owner});
+        TL_LABEL_OF (label, &ws->records, &id) {
+            if (label->learned)
+                (void)snprintf(owner, TL_MEMBER_ID_MAX + 1u, "%.*s", (int)label->source.len,
+                               (const char *)label->source.ptr);
+        }
     return tl_guest_with_id(ws, owner, out);
 }
 

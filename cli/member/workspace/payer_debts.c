@@ -168,10 +168,8 @@ static bool take_case(void *host, const struct tl_db_row *row)
     return true;
 }
 
-static void take_hold(void *host, const struct tl_stored_hold *hold)
+static void take_hold(struct tl_payer_debt *debt, const struct tl_stored_hold *hold)
 {
-    struct tl_payer_debt *debt = host;
-
     if (hold->cause != TL_CAUSE_CHANGE_WAITS && hold->cause != TL_CAUSE_RECORD_UNREADABLE)
         return;
     debt->uncovered_minor[TL_OWED_DUE] = debt->uncovered_minor[TL_OWED_LATER] = 0;
@@ -182,8 +180,8 @@ static void take_hold(void *host, const struct tl_stored_hold *hold)
 static void mark_changing(struct tl_payer_debts *payer, struct tl_records *records)
 {
     for (size_t i = 0; i < payer->count; i++)
-        tl_stored_holds_of_debt(records, &payer->item[i].case_id,
-                                &(struct tl_stored_hold_visitor){take_hold, &payer->item[i]});
+        TL_HOLDS_OF_DEBT (hold, records, &payer->item[i].case_id)
+            take_hold(&payer->item[i], hold);
 }
 
 /* ---- whose they are ---- */

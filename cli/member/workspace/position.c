@@ -154,12 +154,6 @@ struct tl_payer_position tl_position_of_payer(struct tl_positions *all, const st
     return sum;
 }
 
-static bool take_source(void *source, const struct tl_label *label)
-{
-    *(struct tl_json **)source = label->source.len > 0 ? tl_json_text(label->source) : NULL;
-    return false;
-}
-
 int32_t tl_position_known_through(struct tl_positions *all, const struct tl_id *case_id)
 {
     struct tl_json *source = NULL;
@@ -168,7 +162,8 @@ int32_t tl_position_known_through(struct tl_positions *all, const struct tl_id *
 
     if (all->known == NULL)
         all->known = tl_json_object();
-    tl_label_of(all->records, case_id, &(struct tl_label_visitor){take_source, (void *)&source});
+    TL_LABEL_OF (label, all->records, case_id)
+        source = label->source.len > 0 ? tl_json_text(label->source) : NULL;
     name = source != NULL ? tl_json_chars(source) : "";
     if (tl_json_get(all->known, name) == NULL)
         tl_json_set_int(all->known, name, tl_source_known_through(all->records, name));
@@ -182,7 +177,7 @@ static void take_on_way(void *sums, const struct tl_on_way_item *item)
     char hex[TL_ID_TEXT_BYTES];
 
     (void)tl_cell_case(hex, &item->case_id);
-    tl_json_set_int(sums, hex, tl_json_get_int(sums, hex) + item->minor);
+    tl_json_raise(sums, hex, item->minor);
 }
 
 /* A payer can have thousands of debts, while little money is on its way at any time. */

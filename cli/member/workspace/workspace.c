@@ -9,11 +9,6 @@
 #define TIMEOUT_MS 30000u
 #define MEMORY_MIB 2048u
 
-static const char *copy(const char *text)
-{
-    return text != NULL ? tl_mem_copy(text, strlen(text)) : NULL;
-}
-
 static const char *drop(const char *text)
 {
     tl_mem_free((void *)(uintptr_t)text);
@@ -40,7 +35,7 @@ struct tl_workspace *tl_workspace_new(const struct tl_workspace_config *config)
         ws->config.temp_dir = "/tmp";
     if (config->timeout_ms == 0)
         ws->config.timeout_ms = TIMEOUT_MS;
-    each_text(&ws->config, copy);
+    each_text(&ws->config, tl_text_copy);
     return ws;
 }
 
@@ -48,8 +43,7 @@ void tl_workspace_release(struct tl_workspace *ws)
 {
     tl_records_close(&ws->records);
     for (size_t i = 0; i < ws->salts.count; i++) {
-        tl_wipe(ws->salts.salt[i], ws->salts.len[i]);
-        tl_mem_free(ws->salts.salt[i]);
+        tl_mem_free_wiped(ws->salts.salt[i], ws->salts.len[i]);
     }
     tl_wipe(&ws->place, sizeof ws->place);
     tl_client_close(ws->client);

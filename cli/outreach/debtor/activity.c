@@ -31,7 +31,8 @@ static void gather(void *entries, const char *key, const struct tl_json *value)
     } else if (case_id != NULL && ref != NULL) {
         add_reference(entries, case_id, ref);
     } else {
-        tl_json_each(value, gather, entries);
+        TL_EACH_MEMBER (member, value)
+            gather(entries, member.key, member.value);
         TL_EACH_ITEM (item, value)
             gather(entries, NULL, item);
     }

@@ -94,12 +94,10 @@ struct caller_matcher {
 };
 
 /* A keypad has no letters. */
-static void match_digits(void *host, const char *number, const struct tl_json *unused)
+static void match_digits(struct caller_matcher *m, const char *number)
 {
-    struct caller_matcher *m = host;
     const char *typed = m->digits;
 
-    (void)unused;
     for (; *number != '\0'; number++)
         if (tl_is_digit((uint8_t)*number) && (*typed == '\0' || *typed++ != *number))
             return;
@@ -118,7 +116,8 @@ static enum tl_status check_answer(const struct caller_check *c, struct candidat
         TL_FORMAT(date, "%.4s-%.2s-%.2s", m.digits + 4, m.digits, m.digits + 2);
     if (one->link.question == TL_QUESTION_NUMBER) {
         status = tl_known_numbers(c->ws, &one->link, numbers, why);
-        tl_json_each(numbers, match_digits, &m);
+        TL_EACH_MEMBER (member, numbers)
+            match_digits(&m, member.key);
     } else {
         m.found = tl_known_answers(c->records, &one->link, known, numbers,
                                    one->link.question == TL_QUESTION_BIRTH_DATE ? date : m.digits);

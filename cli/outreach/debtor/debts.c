@@ -273,8 +273,7 @@ static void set_course(const struct debt_notice *t, struct tl_json *row, const s
     }
     tl_json_set_flag(row, "time_barred", due->barred || (holds & HOLD(TIMEBARRED)) != 0);
     tl_json_set_flag(row, "disputed", quiet != NULL && strcmp(quiet, "dispute") == 0);
-    if (quiet != NULL)
-        tl_json_set_str(row, "quiet", quiet);
+    tl_json_set_given(row, "quiet", quiet);
     tl_json_set_flag(row, "paused",
                      (holds & (HOLD(HARDSHIP) | HOLD(MANUAL) | HOLD(DISASTER))) != 0);
     set_deal(row, c);

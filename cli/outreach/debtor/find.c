@@ -338,7 +338,6 @@ enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_debtor_visitor 
     greet(f);
     tl_json_free(f->parent);
     tl_due_free(&f->list);
-    tl_wipe(f, sizeof *f);
-    tl_mem_free(f);
+    tl_mem_free_wiped(f, sizeof *f);
     return status;
 }

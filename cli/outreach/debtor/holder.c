@@ -151,8 +151,7 @@ static bool has_email(const struct holds *h, const struct tl_json *details)
     tl_contacts_add_cell(list, tl_json_get_str(details, "email"));
     for (size_t i = 0; i < list->count && !found; i++)
         found = is_links(h, tl_address_alias(h->records, list->at[i].email));
-    tl_wipe(list, sizeof *list);
-    tl_mem_free(list);
+    tl_mem_free_wiped(list, sizeof *list);
     return found;
 }
 

@@ -96,16 +96,11 @@ static void add_number(struct tl_json *numbers, struct tl_bytes number)
     tl_json_set_int(numbers, bare(text, number), 1);
 }
 
-static bool take_number(void *host, const struct tl_label *label)
-{
-    add_number(host, label->number);
-    return false;
-}
-
 void tl_known_add_number(struct tl_json *numbers, struct tl_records *records,
                          const struct tl_id *id)
 {
-    tl_label_of(records, id, &(struct tl_label_visitor){take_number, numbers});
+    TL_LABEL_OF (label, records, id)
+        add_number(numbers, label->number);
 }
 
 static void add_named(struct tl_json *numbers, struct tl_records *records,

@@ -11,11 +11,6 @@ struct departure_follower {
     int64_t reversal; /* the last such entry */
 };
 
-static bool is(const struct tl_cell *cell, const char *word)
-{
-    return tl_bytes_eq(cell->bytes, tl_bytes_str(word));
-}
-
 static int64_t applied_by(const struct tl_json *allocation)
 {
     static const char *const parts[] = {"principal_minor", "interest_minor", "fee_minor",
@@ -41,14 +36,14 @@ int64_t tl_left_credit(struct tl_casebook *book, const struct tl_id *case_id)
         struct tl_json *body =
             tl_book_body(f.book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
 
-        if (is(tl_row_cell(row, "type"), "REFUND_DUE")) {
+        if (tl_cell_is(tl_row_cell(row, "type"), "REFUND_DUE")) {
             f.minor = tl_json_get_int(body, "amount_minor");
-        } else if (is(tl_row_cell(row, "type"), "REFUND_PAID")) {
+        } else if (tl_cell_is(tl_row_cell(row, "type"), "REFUND_PAID")) {
             f.minor -= tl_json_get_int(body, "amount_minor");
         } else if (tl_json_get_bool(body, "reversed")) {
             f.minor -= tl_json_get_int(body, "unapplied_minor") + applied_by(body);
             f.reversal = tl_row_int(row, "cause");
-        } else if (is(tl_row_cell(row, "rule"), "engine.credit") &&
+        } else if (tl_cell_is(tl_row_cell(row, "rule"), "engine.credit") &&
                    tl_row_int(row, "cause") != f.reversal) {
             f.minor -= applied_by(body);
         }

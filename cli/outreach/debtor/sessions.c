@@ -407,8 +407,7 @@ static enum tl_status admit_again(struct session_search *f, struct tl_workspace 
     for (uint32_t i = status == TL_OK ? f->who->debts : 0; i-- > 0;)
         if (!has_debt(now, &f->who->debt[i]))
             drop_debt(f->who, i);
-    tl_wipe(now, sizeof *now);
-    tl_mem_free(now);
+    tl_mem_free_wiped(now, sizeof *now);
     if (status == TL_OK && f->who->debts == 0)
         return TL_ERR_EXPIRED;
     return status == TL_OK ? tl_link_stamp(ws, &f->by.link, f->who, &f->by.stamp, why) : status;

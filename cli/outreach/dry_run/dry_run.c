@@ -207,8 +207,7 @@ static struct tl_json *message_of(const struct rehearsal *r, const struct tl_jso
                                         TL_STR("text", r->words.composed.text));
     struct tl_json *address = tl_json_array();
 
-    if (r->words.composed.subject != NULL)
-        tl_json_set_str(message, "subject", r->words.composed.subject);
+    tl_json_set_given(message, "subject", r->words.composed.subject);
     for (size_t i = 0; i < TL_COUNT(lines); i++)
         if (has(facts, lines[i]))
             tl_json_add(address, tl_json_str(tl_json_get_chars(facts, lines[i])));

@@ -121,8 +121,7 @@ static struct tl_json *row_of(const struct tl_passage *passage, size_t index)
     tl_mem_free(text);
     tl_json_free(known);
     text = passage->within.name.len > 0 ? tl_label_of_condition(&passage->within) : NULL;
-    if (text != NULL)
-        tl_json_set_str(row, "when", text);
+    tl_json_set_given(row, "when", text);
     tl_mem_free(text);
     return row;
 }

@@ -18,7 +18,6 @@ static enum tl_status end_post(struct tl_workspace *ws, const struct tl_experime
                                struct tl_why *why)
 {
     const struct tl_body_experiment_end body = {.entry_leaf = (uint64_t)row->leaf};
-    struct tl_sink *unseen = tl_sink_tree();
     char ref[48];
     enum tl_status status;
 
@@ -29,8 +28,7 @@ static enum tl_status end_post(struct tl_workspace *ws, const struct tl_experime
                                                               .ext_ref = tl_bytes_str(ref)},
                                                     .body = &body,
                                                     .not_personal = true},
-                           unseen, why);
-    tl_sink_free(unseen);
+                           TL_UNSEEN, why);
     if (status != TL_ERR_REFUSED)
         return status;
     /* The ledger has ended it already. */

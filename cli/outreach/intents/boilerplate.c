@@ -33,16 +33,6 @@ struct sentences {
 
 /* ---- sentences ---- */
 
-static bool is_small(uint8_t c)
-{
-    return c >= 'a' && c <= 'z';
-}
-
-static bool is_capital(uint8_t c)
-{
-    return c >= 'A' && c <= 'Z';
-}
-
 /* Footers come wrapped, while typed lines and signatures often end without a period. */
 static bool wraps(struct tl_bytes line, struct tl_bytes next)
 {
@@ -56,7 +46,7 @@ static bool wraps(struct tl_bytes line, struct tl_bytes next)
 
     if (line.len < WRAPPED_MIN || next.len < 2)
         return false;
-    if (is_small(next.ptr[0]) || next.ptr[0] == '(')
+    if (tl_is_lower(next.ptr[0]) || next.ptr[0] == '(')
         return true;
     if (tl_text_begins(next, openings) > 0)
         return false;
@@ -64,7 +54,7 @@ static bool wraps(struct tl_bytes line, struct tl_bytes next)
     open = tl_cue_found(end, unfinished);
     tl_mem_free(end);
     return open || last == ',' ||
-           (is_capital(last) && is_capital(next.ptr[0]) && !is_small(next.ptr[1]) &&
+           (tl_is_upper(last) && tl_is_upper(next.ptr[0]) && !tl_is_lower(next.ptr[1]) &&
             line.len >= 60);
 }
 
@@ -80,7 +70,7 @@ static bool is_break(struct tl_bytes before, struct tl_bytes gap, struct tl_byte
     if (before.len >= 3 &&
         tl_text_begins(tl_text_after(before, before.len - 3u), "***|___|===|+++|---") > 0)
         return true;
-    return next.len > 0 && !is_small(next.ptr[0]) &&
+    return next.len > 0 && !tl_is_lower(next.ptr[0]) &&
            (gap.len >= 3 ||
             (gap.len == 2 && tl_text_begins(next, "This |The information|If you") > 0));
 }

@@ -81,8 +81,7 @@ static void add_request(struct tl_records *records, const struct tl_ask *ask,
         tl_json_set_str(row->notes, "topic", ask->topic);
         tl_json_set_str(row->notes, "urgency", tl_urgency_words[ask->urgency]);
     }
-    if (ask->message != NULL)
-        tl_json_set_str(row->notes, "message", ask->message);
+    tl_json_set_given(row->notes, "message", ask->message);
     tl_json_set_filled(row->notes, "note", ask->note);
     tl_ask_row_keep(records, row);
     tl_mem_free((void *)sealed.ptr);

@@ -277,8 +277,7 @@ static struct tl_json *debt_of(struct tl_outgoing *o, const struct tl_told_debt 
         tl_json_set_int(debt, "covered_minor", told->covered_minor);
     set_fees(o, debt, told);
     set_next_fee(o, debt, due);
-    if (due->growth != 0)
-        tl_json_set_int(debt, "growth", due->growth);
+    tl_json_set_nonzero(debt, "growth", due->growth);
     tl_json_set_flag(debt, "time_barred", due->barred);
     return debt;
 }

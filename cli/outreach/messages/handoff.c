@@ -84,8 +84,7 @@ void tl_handing_free(struct handing *h)
     tl_json_free(h->facts);
     tl_json_free(h->words);
     tl_json_free(h->judged.draft.body);
-    tl_wipe(h, sizeof *h);
-    tl_mem_free(h);
+    tl_mem_free_wiped(h, sizeof *h);
 }
 
 /* ---- before the words ---- */

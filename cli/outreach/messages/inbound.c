@@ -41,7 +41,8 @@ static void each_debt(struct inbound_receiver *r,
                       bool (*take)(void *host, const struct tl_label *label))
 {
     for (size_t i = 0; i < r->debts->count; i++)
-        tl_label_of(r->records, &r->debts->item[i], &(struct tl_label_visitor){take, r});
+        TL_LABEL_OF (label, r->records, &r->debts->item[i])
+            (void)take(r, label);
 }
 
 /* An earlier message to the same address stands in for one that a restore has lost. */
@@ -171,10 +172,8 @@ static struct tl_json *words_of(const struct inbound_receiver *r, bool from_debt
     tl_json_set_flag(words, "crossed",
                      in->way == TL_WAY_TEXTS && in->time_s < r->message.time_s &&
                          r->message.time_s - in->time_s < GIVE_UP_S);
-    if (in->thread != NULL)
-        tl_json_set_str(words, "thread", in->thread);
-    if (in->references != NULL)
-        tl_json_set_str(words, "references", in->references);
+    tl_json_set_given(words, "thread", in->thread);
+    tl_json_set_given(words, "references", in->references);
     for (size_t i = 0; i < count_files(r); i++)
         tl_json_add(names, tl_json_str(in->files[i].name));
     tl_json_set(words, "files", names);

@@ -57,8 +57,7 @@ enum tl_status tl_letters_file(struct tl_workspace *ws, const char *batch, FILE 
             tl_db_fail(records->db, TL_ERR_CORRUPT, "the letters in the records are damaged");
         else if (fwrite(plain.ptr, 1, plain.len, to) != plain.len)
             tl_db_fail(records->db, TL_ERR_IO, "cannot write the letters");
-        tl_wipe(plain.ptr, plain.cap);
-        tl_mem_free(plain.ptr);
+        tl_mem_free_wiped(plain.ptr, plain.cap);
     }
     TL_EACH_ROW (row, records->db,
                  "SELECT DISTINCT c.case_id FROM message m JOIN message_case c ON c.message = m.id"

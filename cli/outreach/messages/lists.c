@@ -132,19 +132,15 @@ static bool emit(struct message_lister *l, struct tl_json *row)
     return l->status == TL_OK;
 }
 
-static bool take_label(void *host, const struct tl_label *label)
-{
-    if (label->number.len > 0)
-        tl_json_set(host, "number", tl_json_text(label->number));
-    if (label->customer.len > 0)
-        tl_json_set(host, "customer", tl_json_text(label->customer));
-    return false;
-}
-
 static void set_case(struct message_lister *l, struct tl_json *row, const struct tl_id *id)
 {
     tl_json_set(row, "case", tl_json_hex(tl_bytes(id->b, TL_ID_BYTES)));
-    tl_label_of(l->records, id, &(struct tl_label_visitor){take_label, row});
+    TL_LABEL_OF (label, l->records, id) {
+        if (label->number.len > 0)
+            tl_json_set(row, "number", tl_json_text(label->number));
+        if (label->customer.len > 0)
+            tl_json_set(row, "customer", tl_json_text(label->customer));
+    }
 }
 
 /* A message or reply stays the former customer's when its debt moves. */

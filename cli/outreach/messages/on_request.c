@@ -92,7 +92,6 @@ enum tl_status tl_verification_record(struct tl_workspace *ws, const struct tl_j
     char ref[TL_ACT_REF];
     struct tl_casebook *book;
     struct open_disputes open;
-    struct tl_sink *sink;
     enum tl_status status = tl_workspace_book(ws, &book, why);
 
     if (status != TL_OK)
@@ -101,15 +100,13 @@ enum tl_status tl_verification_record(struct tl_workspace *ws, const struct tl_j
     if (open.answered == 0 || open.creditor_asked)
         return tl_db_status(book->db, why);
     TL_FORMAT(ref, "verify-%s", letter->id);
-    sink = tl_sink_tree();
     status = tl_dispute_verify(ws,
                                &(struct tl_target){.name = TL_ID_TEXT(&letter->case_id),
                                                    .kind = TL_TARGET_INVOICE,
                                                    .on = {.given = true, .days = letter->ended_on},
                                                    .ref = ref,
                                                    .not_personal = true},
-                               NULL, sink, why);
-    tl_sink_free(sink);
+                               NULL, TL_UNSEEN, why);
     /* After a refusal, the dispute stays on the work list.  Other results must not wait for it. */
     if (status != TL_ERR_REFUSED && status != TL_ERR_PARTIAL && status != TL_ERR_NOT_FOUND &&
         status != TL_ERR_USAGE && status != TL_ERR_DENIED && status != TL_ERR_CONFLICT)

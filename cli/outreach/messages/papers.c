@@ -188,18 +188,13 @@ enum tl_status tl_papers_documents(struct tl_workspace *ws, const char *case_id,
 enum tl_status tl_papers_document(struct tl_workspace *ws, const char *case_id,
                                   const struct tl_json *row, FILE *to, struct tl_why *why)
 {
-    struct tl_sink *sink;
     int64_t number = 0;
-    enum tl_status status;
 
     if (!is_for_debtor(row) || !tl_json_number(tl_json_get(row, "document"), &number))
         return tl_why_set(why, TL_ERR_NOT_FOUND, "the debtor has no such document");
-    sink = tl_sink_tree();
-    status = tl_attachment_get(
+    return tl_attachment_get(
         ws,
         &(struct tl_attachment_request){
             .case_name.name = case_id, .number = (uint32_t)number, .purpose = "portal", .to = to},
-        sink, why);
-    tl_sink_free(sink);
-    return status;
+        TL_UNSEEN, why);
 }

@@ -144,8 +144,7 @@ void tl_renewal_add(struct tl_records *records, const struct tl_journal_row *aft
               TL_VALUES(id.text, TL_INBOUND_AUTOMATIC, m->way, m->id, m->address.text,
                         m->customer.text, tl_now_s(), tl_now_s()));
     tl_json_set_str(facts, "by", TL_STEP_NEW_LINK);
-    if (language != NULL)
-        tl_json_set_str(facts, "in", language);
+    tl_json_set_given(facts, "in", language);
     if (tl_answer_row_add(records, &id, id.text, facts, true) && m->id[0] == '\0') {
         struct tl_ask_row ask = {
             .has_case = true, .case_id = m->case_id, .debtor = m->debtor, .due_on = tl_today()};

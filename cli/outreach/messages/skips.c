@@ -29,7 +29,6 @@ enum tl_status tl_skip_post(struct tl_workspace *ws, const struct tl_step_name *
     const struct tl_body_record body = {
         .act = tl_bytes_str(tl_name_of(&tl_action_kind_names, step->kind)),
         .note = tl_bytes_str(sent_early ? "sent_early" : "skipped")};
-    struct tl_sink *unseen = tl_sink_tree();
     char key[TL_STEP_KEY];
     char ref[TL_STEP_KEY + sizeof TL_EARLY_REF];
     enum tl_status status;
@@ -44,8 +43,7 @@ enum tl_status tl_skip_post(struct tl_workspace *ws, const struct tl_step_name *
                                     .ext_ref = tl_bytes_str(ref)},
                           .body = &body,
                           .not_personal = true},
-                      unseen, why);
-    tl_sink_free(unseen);
+                      TL_UNSEEN, why);
     return tl_why_wrap(why, status, "cannot record that the step is skipped");
 }
 

@@ -164,29 +164,6 @@ static void keep_draft(struct tl_pass *p, struct tl_stored_draft *draft)
                   tl_sender_number(p->records, TL_SENDER_CHANGES) + 1, "");
 }
 
-static void thank_payer(void *host, const char *payer, const struct tl_json *parts)
-{
-    struct thanks_collector *c = host;
-    const int64_t place = tl_json_get_int_or(c->waiting, payer, -1);
-    struct tl_stored_draft fresh = {.kind = TL_DRAFT_OWN, .body = tl_json_object()};
-    struct tl_stored_draft *draft = place >= 0 ? &c->drafts.item[place] : &fresh;
-    struct tl_json *paid = joined(tl_json_get(draft->body, "paid"), parts);
-    uint8_t random[(TL_DRAFT_ID_TEXT - 2u) / 2u];
-
-    tl_json_set(draft->body, "paid", paid);
-    if (paid != NULL && draft == &fresh) {
-        tl_random(random, sizeof random);
-        fresh.id[0] = 't';
-        tl_hex(fresh.id + 1, tl_bytes(random, sizeof random));
-        fresh.case_id = case_of(tl_json_at(paid, 0));
-        tl_json_set_str(fresh.body, "standard", TL_STEP_THANKS);
-        tl_json_set_str(fresh.body, "payer", payer);
-    }
-    if (paid != NULL)
-        keep_draft(c->p, draft);
-    tl_json_free(fresh.body);
-}
-
 static void make_drafts(struct thanks_collector *c)
 {
     c->drafts = own_drafts(c->p->records);
@@ -195,7 +172,26 @@ static void make_drafts(struct thanks_collector *c)
         if (tl_draft_is_thanks(&c->drafts.item[i]))
             tl_json_set_int(c->waiting, tl_json_get_str(c->drafts.item[i].body, "payer"),
                             (int64_t)i);
-    tl_json_each(c->payers, thank_payer, c);
+    TL_EACH_MEMBER (member, c->payers) {
+        const int64_t place = tl_json_get_int_or(c->waiting, member.key, -1);
+        struct tl_stored_draft fresh = {.kind = TL_DRAFT_OWN, .body = tl_json_object()};
+        struct tl_stored_draft *draft = place >= 0 ? &c->drafts.item[place] : &fresh;
+        struct tl_json *paid = joined(tl_json_get(draft->body, "paid"), member.value);
+        uint8_t random[(TL_DRAFT_ID_TEXT - 2u) / 2u];
+
+        tl_json_set(draft->body, "paid", paid);
+        if (paid != NULL && draft == &fresh) {
+            tl_random(random, sizeof random);
+            fresh.id[0] = 't';
+            tl_hex(fresh.id + 1, tl_bytes(random, sizeof random));
+            fresh.case_id = case_of(tl_json_at(paid, 0));
+            tl_json_set_str(fresh.body, "standard", TL_STEP_THANKS);
+            tl_json_set_str(fresh.body, "payer", member.key);
+        }
+        if (paid != NULL)
+            keep_draft(c->p, draft);
+        tl_json_free(fresh.body);
+    }
     tl_json_free(c->waiting);
     tl_drafts_free(&c->drafts);
 }

@@ -145,7 +145,9 @@ static void each_numbered(struct writer_numberer *n, const char *text)
             after_label = is_among(word, labels) || (after_label && is_among(word, fillers));
         } else if (word.len >= 3 && word.len <= 64) {
             n->labeled = after_label || tl_trimmed(word, "0123456789-/.$", "").len > 0;
-            tl_labels_numbered(n->records, word, &(struct tl_label_visitor){n->take, n});
+            TL_LABELS_NUMBERED (label, n->records, word)
+                if (!n->take(n, label))
+                    break;
             numbers++;
         }
     }

@@ -123,8 +123,7 @@ void tl_outbox_set_day(struct tl_json *row, int32_t day)
 void tl_outbox_set_timing(struct tl_json *row, const struct tl_outbox_timing *timing)
 {
     tl_outbox_set_day(row, timing->on);
-    if (timing->waits != NULL)
-        tl_json_set_str(row, "waits", timing->waits);
+    tl_json_set_given(row, "waits", timing->waits);
     if (timing->paused && tl_json_has_str(row, "state", "planned"))
         tl_json_set_str(row, "state", "paused");
 }

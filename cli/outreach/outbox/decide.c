@@ -38,10 +38,8 @@ enum tl_status tl_outbox_set_words(struct tl_json *body, const char *subject, co
                             TL_OUTBOX_SUBJECT_MAX);
     if (text != NULL && tl_card_number_is_in(text))
         return tl_why_field(why, TL_ERR_USAGE, "text", TL_NO_CARD_NUMBERS);
-    if (text != NULL)
-        tl_json_set_str(body, "text", text);
-    if (subject != NULL)
-        tl_json_set_str(body, "subject", subject);
+    tl_json_set_given(body, "text", text);
+    tl_json_set_given(body, "subject", subject);
     return TL_OK;
 }
 

@@ -65,7 +65,8 @@ static struct tl_json *by_day(const struct tl_json *rows, bool personal)
                 next = on;
             if (row == NULL)
                 continue;
-            tl_json_each(item, personal ? copy_member : copy_impersonal, row);
+            TL_EACH_MEMBER (member, item)
+                (personal ? copy_member : copy_impersonal)(row, member.key, member.value);
             tl_json_add(sorted, row);
         }
     return sorted;
@@ -95,7 +96,7 @@ enum tl_status tl_outbox_compose(struct tl_rehearsal *r, const struct tl_outbox_
     struct tl_json *facts = tl_json_object();
     enum tl_status status;
 
-    tl_json_each(item->facts, copy_member, facts);
+    tl_json_merge(facts, item->facts);
     tl_drafts_dress(&item->judged.draft, facts);
     status = tl_rehearsal_compose(r, facts, why);
     tl_json_free(facts);
@@ -128,12 +129,6 @@ static struct tl_json *files_of(const struct tl_json *body)
     return files;
 }
 
-static void set_text(struct tl_json *row, const char *key, const char *text)
-{
-    if (text != NULL)
-        tl_json_set_str(row, key, text);
-}
-
 /* A message that cannot be written shows staff's words and the cause, so that they can mend it. */
 enum tl_status tl_outbox_emit(struct tl_rehearsal *r, const struct tl_outbox_item *item,
                               struct tl_sink *sink, struct tl_why *why)
@@ -148,13 +143,13 @@ enum tl_status tl_outbox_emit(struct tl_rehearsal *r, const struct tl_outbox_ite
         own_text = r->composed.own_text;
     if (!written && item->facts != NULL)
         tl_json_set_str(sections[0], "waits", cause.text);
-    set_text(sections[0], "subject",
-             written ? r->composed.subject : tl_json_get_chars(body, "subject"));
-    set_text(sections[0], "own_text", own_text);
-    set_text(sections[0], "html", written ? r->composed.html : NULL);
+    tl_json_set_given(sections[0], "subject",
+                      written ? r->composed.subject : tl_json_get_chars(body, "subject"));
+    tl_json_set_given(sections[0], "own_text", own_text);
+    tl_json_set_given(sections[0], "html", written ? r->composed.html : NULL);
     tl_json_set(sections[0], "files", files_of(body));
     tl_json_set(sections[0], "can", decisions_of(item, own_text != NULL && !item->required));
-    set_text(sections[1], "text", written ? r->composed.text : own_text);
+    tl_json_set_given(sections[1], "text", written ? r->composed.text : own_text);
     return tl_emit(sink, &tl_outbox_message_shape, sections, why);
 }
 

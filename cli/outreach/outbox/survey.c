@@ -64,7 +64,6 @@ static void set_judged(struct tl_json *row, const struct tl_row_draft *judged, i
 
 static void set_message(struct tl_outbox_item *item, const struct tl_due *first, const char *to)
 {
-    static const char *const keys[] = {"channel", "step", "level", "name", "currency"};
     char id[HEX_LEN + TL_STEP_KEY];
 
     item->row = tl_json_object();
@@ -74,8 +73,7 @@ static void set_message(struct tl_outbox_item *item, const struct tl_due *first,
                    tl_name_of(&tl_action_kind_names, first->kind));
     TL_SET(item->row, TL_STR("id", id), TL_STR("number", first->number),
            TL_INT("debts", (int64_t)item->names));
-    for (size_t i = 0; i < TL_COUNT(keys); i++)
-        tl_json_set(item->row, keys[i], tl_json_keep(tl_json_get(item->facts, keys[i])));
+    tl_json_share(item->row, item->facts, "channel step level name currency");
     tl_json_set_str(item->row, "to", to[0] != '\0' ? to : tl_json_get_str(item->facts, "street"));
     if (!tl_draft_is_written(&item->judged.draft))
         tl_json_set_int(item->row, "total_minor", tl_json_get_int(item->facts, "total_minor"));
@@ -434,16 +432,6 @@ static enum tl_status narrow_queue(struct tl_pass *p, struct tl_why *why)
     }
     p->queued = kept;
     return tl_db_status(p->records->db, why);
-}
-
-static enum tl_status take_nothing(struct tl_sink *sink, size_t section, const struct tl_json *row,
-                                   struct tl_why *why)
-{
-    (void)sink;
-    (void)section;
-    (void)row;
-    (void)why;
-    return TL_OK;
 }
 
 static enum tl_status run(struct survey *s, struct tl_workspace *ws, struct tl_rehearsal *r,

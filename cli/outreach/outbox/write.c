@@ -181,12 +181,10 @@ static enum tl_status read_document(struct outbox_writer *w, const struct tl_id 
     char hex[TL_ACT_HEX];
     char **bytes = &w->read[w->files];
     size_t len = 0;
-    FILE *to = open_memstream(bytes, &len);
+    FILE *to = tl_mem_stream(bytes, &len);
     struct tl_sink *about = tl_sink_tree();
     enum tl_status status;
 
-    if (to == NULL)
-        tl_mem_out();
     tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
     status = tl_attachment_get(
         w->ws,

@@ -6,6 +6,8 @@
 #include "client/person_zones.h"
 #include "records/messages.h"
 
+#include "tl/basics.h"
+
 #define LINE_MAX_BYTES 90u
 #define EMAIL_BYTES    190u
 #define LEAST_MINUTES  60u
@@ -35,36 +37,31 @@ const char *tl_request_file_type(struct tl_bytes content)
     return begins(content, "\x89PNG\r\n\x1a\n") ? "png" : NULL;
 }
 
-static bool has(const char *text)
-{
-    return text != NULL && text[0] != '\0';
-}
-
 static enum tl_status check_unused(const struct tl_debtor_request *q, struct tl_why *why)
 {
     const struct {
         const char *field;
         bool given;
         uint32_t kinds;
-    } fields[] = {
-        {"reason", q->reason != TL_DISPUTE_OTHER, OF(DISPUTE)},
-        {"amount", q->amount_minor != 0, OF(DISPUTE)},
-        {"days", q->days != 0, OF(PAUSE)},
-        {"chapter", q->chapter != 0, OF(BANKRUPTCY)},
-        {"since", q->since.given, OF(DEATH) | OF(MILITARY)},
-        {"until", q->until.given, OF(MILITARY)},
-        {"hours", q->from_min != 0 || q->to_min != 0, OF(HOURS)},
-        {"quiet_days", q->quiet_days != 0, OF(HOURS)},
-        {"hold", q->has_hold, OF(HOLD)},
-        {"channels", q->stop != 0 || q->allow != 0 || q->not_at_work, OF(CHANNELS)},
-        {"withdraw", q->withdraw, OF(TEXTS) | OF(ESIGN)},
-        {"language", has(q->language), OF(LANGUAGE)},
-        {"street",
-         has(q->street) || has(q->street2) || has(q->city) || has(q->state) || has(q->postcode),
-         OF(ADDRESS)},
-        {"email", has(q->email), OF(EMAIL)},
-        {"phone", has(q->phone), OF(PHONE)},
-        {"files", q->file_count != 0, TAKES_FILES}};
+    } fields[] = {{"reason", q->reason != TL_DISPUTE_OTHER, OF(DISPUTE)},
+                  {"amount", q->amount_minor != 0, OF(DISPUTE)},
+                  {"days", q->days != 0, OF(PAUSE)},
+                  {"chapter", q->chapter != 0, OF(BANKRUPTCY)},
+                  {"since", q->since.given, OF(DEATH) | OF(MILITARY)},
+                  {"until", q->until.given, OF(MILITARY)},
+                  {"hours", q->from_min != 0 || q->to_min != 0, OF(HOURS)},
+                  {"quiet_days", q->quiet_days != 0, OF(HOURS)},
+                  {"hold", q->has_hold, OF(HOLD)},
+                  {"channels", q->stop != 0 || q->allow != 0 || q->not_at_work, OF(CHANNELS)},
+                  {"withdraw", q->withdraw, OF(TEXTS) | OF(ESIGN)},
+                  {"language", tl_is_filled(q->language), OF(LANGUAGE)},
+                  {"street",
+                   tl_is_filled(q->street) || tl_is_filled(q->street2) || tl_is_filled(q->city) ||
+                       tl_is_filled(q->state) || tl_is_filled(q->postcode),
+                   OF(ADDRESS)},
+                  {"email", tl_is_filled(q->email), OF(EMAIL)},
+                  {"phone", tl_is_filled(q->phone), OF(PHONE)},
+                  {"files", q->file_count != 0, TAKES_FILES}};
 
     for (size_t i = 0; i < TL_COUNT(fields); i++)
         if (fields[i].given && (fields[i].kinds >> q->kind & 1u) == 0)
@@ -92,7 +89,7 @@ static enum tl_status check_files(const struct tl_debtor_request *q, struct tl_w
 
 static bool is_line(const char *text)
 {
-    return has(text) && strlen(text) <= LINE_MAX_BYTES && tl_utf8_ok(tl_bytes_str(text));
+    return tl_is_filled(text) && strlen(text) <= LINE_MAX_BYTES && tl_utf8_ok(tl_bytes_str(text));
 }
 
 static bool is_zip(const char *text)
@@ -108,11 +105,11 @@ static const char *address_fault(const struct tl_debtor_request *q)
 {
     if (!is_line(q->street))
         return "street";
-    if (has(q->street2) && !is_line(q->street2))
+    if (tl_is_filled(q->street2) && !is_line(q->street2))
         return "street2";
     if (!is_line(q->city))
         return "city";
-    if (!has(q->state) || tl_state_code(tl_bytes_str(q->state)) == NULL)
+    if (!tl_is_filled(q->state) || tl_state_code(tl_bytes_str(q->state)) == NULL)
         return "state";
     return is_zip(q->postcode) ? NULL : "postcode";
 }
@@ -153,7 +150,7 @@ static const char *fault_of(const struct tl_debtor_request *q)
         const char *field;
         bool wrong;
     } fields[] = {
-        {"ref", !has(q->ref)},
+        {"ref", !tl_is_filled(q->ref)},
         {"debtor", q->debtor >= TL_DEBTORS_MAX},
         {"reason", (unsigned)q->reason > TL_DISPUTE_SERVICE},
         {"amount", q->amount_minor < 0},
@@ -164,14 +161,15 @@ static const char *fault_of(const struct tl_debtor_request *q)
                      q->hold != TL_HOLD_CEASE && q->hold != TL_HOLD_FRAUD_INVESTIGATION},
         {"channels", kind == OF(CHANNELS) && !are_channels(q)},
         {"language", kind == OF(LANGUAGE) &&
-                         (!has(q->language) ||
+                         (!tl_is_filled(q->language) ||
                           (strcmp(q->language, "en") != 0 && strcmp(q->language, "es") != 0))},
         {"email",
          kind == OF(EMAIL) && (!tl_email_is_address(q->email) || strlen(q->email) > EMAIL_BYTES)},
-        {"phone", kind == OF(PHONE) && (!has(q->phone) || !tl_phone_dialable(phone, q->phone))},
-        {"wording",
-         (kind & (OF(EMAIL) | OF(TEXTS) | OF(ESIGN))) != 0 && !q->withdraw && !has(q->wording)},
-        {"words", kind == OF(EVIDENCE) && !has(q->words) && q->file_count == 0}};
+        {"phone",
+         kind == OF(PHONE) && (!tl_is_filled(q->phone) || !tl_phone_dialable(phone, q->phone))},
+        {"wording", (kind & (OF(EMAIL) | OF(TEXTS) | OF(ESIGN))) != 0 && !q->withdraw &&
+                        !tl_is_filled(q->wording)},
+        {"words", kind == OF(EVIDENCE) && !tl_is_filled(q->words) && q->file_count == 0}};
 
     for (size_t i = 0; i < TL_COUNT(fields); i++)
         if (fields[i].wrong)
@@ -189,8 +187,8 @@ enum tl_status tl_request_check(const struct tl_debtor_request *request, struct 
     status = check_unused(request, why);
     if (status != TL_OK)
         return status;
-    if ((has(request->words) && strlen(request->words) > TL_REQUEST_WORDS_MAX) ||
-        (has(request->wording) && strlen(request->wording) > TL_REQUEST_WORDS_MAX))
+    if ((tl_is_filled(request->words) && strlen(request->words) > TL_REQUEST_WORDS_MAX) ||
+        (tl_is_filled(request->wording) && strlen(request->wording) > TL_REQUEST_WORDS_MAX))
         return tl_why_field(why, TL_ERR_LIMIT, "words", "a text has at most %u bytes",
                             TL_REQUEST_WORDS_MAX);
     fault = fault_of(request);

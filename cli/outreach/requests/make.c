@@ -75,12 +75,10 @@ static void set_name(struct tl_request_run *r, const struct tl_records *records)
 
 static void complain(struct tl_request_run *r)
 {
-    struct tl_sink *unseen = tl_sink_tree();
     struct tl_action_session *a = &r->a;
 
     a->status =
-        tl_complaint(a->ws, &(struct tl_complaint_request){.target = r->target}, unseen, a->why);
-    tl_sink_free(unseen);
+        tl_complaint(a->ws, &(struct tl_complaint_request){.target = r->target}, TL_UNSEEN, a->why);
     if (a->status == TL_OK)
         a->status = tl_workspace_book(a->ws, &a->book, a->why);
 }
@@ -234,8 +232,7 @@ static enum tl_status ask(struct tl_request_run *r, struct tl_workspace *ws, str
                                              .note = note,
                                              .urgency = duties[q->kind].urgency},
                             &r->out->answer_by, why);
-    tl_wipe(note, strlen(note));
-    tl_mem_free(note);
+    tl_mem_free_secret(note);
     return status;
 }
 
@@ -329,9 +326,7 @@ enum tl_status tl_request_make(struct tl_workspace *ws, const struct tl_debtor_r
         tl_card_numbers_mask(words);
     }
     status = run(ws, &masked, out, &stored, why);
-    if (words != NULL)
-        tl_wipe(words, strlen(words));
-    tl_mem_free(words);
+    tl_mem_free_secret(words);
     if (status == TL_OK || !stored)
         return status;
     tl_warn(tl_workspace_listener(ws), NULL, "a debtor's request waits for the ledger: %s",

@@ -201,8 +201,7 @@ void tl_request_attach(struct tl_request_run *r)
             r->for_person = true;
             r->note = "This text could not be attached to the case. Keep a copy.";
         }
-        tl_wipe(statement, strlen(statement));
-        tl_mem_free(statement);
+        tl_mem_free_secret(statement);
     }
     for (size_t i = 0; i < q->file_count && i < files_left && r->a.status == TL_OK; i++) {
         TL_FORMAT(name, "debtor-%s-%s-%zu.%s", kind, day, i + 1u,

@@ -164,8 +164,7 @@ enum tl_status tl_request_store(struct tl_records *records, const struct tl_requ
     bool stored;
     enum tl_status status;
 
-    tl_wipe(text, strlen(text));
-    tl_mem_free(text);
+    tl_mem_free_secret(text);
     tl_db_begin(records->db);
     stored = find(records, r->name, &f) ||
              (insert(records, r, tree, &content, *time_s) && find(records, r->name, &f));

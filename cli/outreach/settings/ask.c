@@ -7,6 +7,7 @@
 #include "records/experiments.h"
 #include "workspace/inside.h"
 
+#include "tl/basics.h"
 #include "tl/clock.h"
 
 #define POLL_MS 50u
@@ -189,11 +190,6 @@ enum tl_status tl_setting_last(struct tl_workspace *ws, enum tl_setting setting,
                : status;
 }
 
-static int by_name(const void *left, const void *right)
-{
-    return strcmp(*(const char *const *)left, *(const char *const *)right);
-}
-
 enum tl_status tl_debit_files_waiting(struct tl_workspace *ws, struct tl_json **out,
                                       struct tl_why *why)
 {
@@ -211,7 +207,7 @@ enum tl_status tl_debit_files_waiting(struct tl_workspace *ws, struct tl_json **
     TL_EACH_ITEM (item, kept)
         if (tl_json_chars(item) != NULL)
             names[count++] = tl_json_chars(item);
-    qsort((void *)names, count, sizeof *names, by_name);
+    qsort((void *)names, count, sizeof *names, tl_text_order);
     sorted = tl_json_array();
     for (size_t i = 0; i < count; i++)
         tl_json_add(sorted, tl_json_str(names[i]));

@@ -5,6 +5,7 @@
 
 #include "base/decimal.h"
 
+#include "tl/basics.h"
 #include "tl/entry.h"
 
 #define WEEKS     4
@@ -250,18 +251,13 @@ struct debt {
     int64_t delay[2]; /* of its last change of stage and its last other step */
 };
 
-static int64_t larger(int64_t a, int64_t b)
-{
-    return a > b ? a : b;
-}
-
 /* A debt below the schedule's minimum reaches no step, except a consumer's charge-off. */
 static int64_t least_for(const struct tl_policy *policy, const struct tl_rule *rule)
 {
     if (rule != NULL && rule->action == TL_ACTION_CHARGE_OFF &&
         tl_schedule_rule(policy, "charge-off-small") != NULL)
         return 0;
-    return larger(tl_schedule_minimum(rule), tl_schedule_smallest(policy));
+    return tl_greater(tl_schedule_minimum(rule), tl_schedule_smallest(policy));
 }
 
 static void step_add(struct course_counter *c, size_t step,
@@ -302,15 +298,15 @@ static void old_count(struct course_counter *c, size_t step, struct debt *d)
         c->soon[step][0] +=
             applies(c, step, 0, d) && c->rule[step][0]->days - d->late_days <= WEEKS * 7;
     else if (c->rule[step][1] != NULL && steps[step][1] != NULL)
-        d->past_day = larger(d->past_day, c->rule[step][1]->days);
+        d->past_day = tl_greater(d->past_day, c->rule[step][1]->days);
 }
 
 /* Steps keep their spacing from one that was late (contracts/policy/steps.c). */
 static int64_t due_day(const struct tl_rule *rule, const struct debt *d)
 {
     if (rule->action == TL_ACTION_CHARGE_OFF)
-        return rule->never_waits ? rule->days : larger(rule->days, d->stage_day);
-    return rule->days + larger(d->delay[0], d->delay[1]);
+        return rule->never_waits ? rule->days : tl_greater(rule->days, d->stage_day);
+    return rule->days + tl_greater(d->delay[0], d->delay[1]);
 }
 
 static void take(struct debt *d, const struct tl_rule *rule, int64_t day)
@@ -318,13 +314,13 @@ static void take(struct debt *d, const struct tl_rule *rule, int64_t day)
     if (rule->action == TL_ACTION_SET_STAGE)
         d->stage_day = day;
     if (rule->days > 0)
-        d->delay[rule->action != TL_ACTION_SET_STAGE] = larger(day - rule->days, 0);
+        d->delay[rule->action != TL_ACTION_SET_STAGE] = tl_greater(day - rule->days, 0);
 }
 
 static void new_count(struct course_counter *c, size_t step, struct debt *d)
 {
     const struct tl_rule *now = c->rule[step][1];
-    const int64_t day = larger(due_day(now, d), d->late_days);
+    const int64_t day = tl_greater(due_day(now, d), d->late_days);
 
     if (was_taken(c, step, d)) {
         take(d, now, c->rule[step][0]->days);

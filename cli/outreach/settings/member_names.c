@@ -53,22 +53,18 @@ const char *tl_member_called(struct tl_workspace *ws, struct tl_json *names, con
     return name != NULL ? name : id;
 }
 
-static bool take_client(void *id, const struct tl_label *label)
-{
-    uint32_t guest;
-
-    if (label->learned && tl_guest_find(label->source, &guest))
-        tl_guest_name(guest, id);
-    return false;
-}
-
 const char *tl_client_called(struct tl_workspace *ws, struct tl_json *names, const char *case_id)
 {
     struct tl_party_name client = {"", 0};
     struct tl_id id;
 
     if (ws->records.db != NULL && tl_unhex(id.b, sizeof id.b, case_id))
-        tl_label_of(&ws->records, &id, &(struct tl_label_visitor){take_client, &client});
+        TL_LABEL_OF (label, &ws->records, &id) {
+            uint32_t guest;
+
+            if (label->learned && tl_guest_find(label->source, &guest))
+                tl_guest_name(guest, &client);
+        }
     if (client.id[0] == '\0')
         return NULL;
     (void)tl_member_called(ws, names, client.id);

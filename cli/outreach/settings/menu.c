@@ -4,6 +4,7 @@
 #include "forms.h"
 #include "schedule.h"
 
+#include "base/currency.h"
 #include "base/decimal.h"
 #include "base/mem.h"
 #include "client/names.h"
@@ -93,14 +94,9 @@ static bool counts_read(struct tl_menu *menu, const char *at)
     return true;
 }
 
-/* Only the number: tl_decimal_parse alone would take any currency, and 1.000 for 1. */
 static bool amount_read(int64_t *minor, const char *text)
 {
-    static const struct tl_decimal_style style = {.point = '.', .group = ',', .exponent = 2};
-    const char *at = text + strspn(text, "$ ");
-
-    return at[strspn(at, "0123456789,.")] == '\0' && strlen(at) <= strspn(at, "0123456789,") + 3u &&
-           tl_decimal_parse(tl_bytes_str(at), &style, minor) == TL_OK && *minor > 0 &&
+    return tl_amount_typed(text, TL_USD, minor, NULL) == TL_OK && *minor > 0 &&
            *minor <= TL_AMOUNT_MAX;
 }
 

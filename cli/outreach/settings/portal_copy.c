@@ -37,8 +37,7 @@ struct tl_json *tl_portal_copy_open(struct tl_records *records, const struct tl_
         tl_vault_decrypt(&plain, &key, tl_bytes_str(COPY), tl_bytes(memory, len)) == TL_OK)
         settings = tl_json_parse(tl_buf_bytes(&plain), ignored, sizeof ignored);
     tl_wipe(&key, sizeof key);
-    tl_wipe(memory, 2u * len);
-    tl_mem_free(memory);
+    tl_mem_free_wiped(memory, 2u * len);
     tl_json_free(copy);
     return settings;
 }

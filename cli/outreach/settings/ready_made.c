@@ -99,8 +99,7 @@ enum tl_status tl_schedule_add(struct tl_workspace *ws, const struct tl_schedule
         struct tl_json *values = tl_json_keep(tl_json_get(standard, "values"));
 
         tl_schedule_ready_made(values, request->like);
-        if (request->name != NULL)
-            tl_json_set_str(values, "new_name", request->name);
+        tl_json_set_given(values, "new_name", request->name);
         status = ask(ws, values, sink, why);
         tl_json_free(values);
     }

@@ -3,6 +3,7 @@
 
 #include "changes.h"
 
+#include "base/currency.h"
 #include "base/decimal.h"
 #include "base/mem.h"
 #include "policy/yaml/schedule.h"
@@ -96,17 +97,16 @@ static int32_t days_read(struct schedule_form_reader *r, const char *key, int32_
     return day;
 }
 
-/* Only the number: tl_decimal_parse alone would take any currency, and 1.000 for 1.  Negative:
- * there is none. */
+/* An amount or a percentage.  Negative: there is none. */
 static int64_t hundredths_at(const char **at)
 {
-    static const struct tl_decimal_style style = {.point = '.', .group = ',', .exponent = 2};
-    const struct tl_bytes number = tl_bytes(*at, strspn(*at, "0123456789,."));
-    const size_t whole = strspn(*at, "0123456789,");
+    const size_t len = strspn(*at, "0123456789,.");
+    char number[32];
     int64_t value = 0;
 
-    *at += number.len;
-    return number.len <= whole + 3u && tl_decimal_parse(number, &style, &value) == TL_OK ? value
+    TL_FORMAT(number, "%.*s", (int)len, *at);
+    *at += len;
+    return len < sizeof number && tl_amount_typed(number, TL_USD, &value, NULL) == TL_OK ? value
                                                                                          : -1;
 }
 
@@ -315,11 +315,9 @@ static enum tl_status compile(struct tl_policy *out, const struct schedule *s, s
     char amount[TL_DECIMAL_TEXT];
     char *text = NULL;
     size_t len = 0;
-    FILE *to = open_memstream(&text, &len);
+    FILE *to = tl_mem_stream(&text, &len);
     enum tl_status status;
 
-    if (to == NULL)
-        tl_mem_out();
     (void)fprintf(to, "schedule: s\nversion: 1\ndebts: %s\nreminders: [",
                   s->consumer ? "consumer" : "commercial");
     for (uint32_t i = 0; i < s->reminders; i++)

@@ -121,8 +121,6 @@ static struct tl_json *asked_of(struct tl_records *records, const struct tl_json
 
 enum tl_status tl_settings_show(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
 {
-    static const char *const more[] = {"problem", "has_password", "letters",   "texts", "voice",
-                                       "hours",   "days",         "signed_in", "link"};
     struct tl_records *records;
     struct tl_json *copy;
     struct tl_json *shown;
@@ -135,8 +133,8 @@ enum tl_status tl_settings_show(struct tl_workspace *ws, struct tl_json **out, s
     tl_json_set(shown, "asked", asked_of(records, copy));
     tl_json_set_bool(shown, "known", copy != NULL);
     tl_json_set_bool(shown, "runs", tl_routine_runs(records));
-    for (size_t i = 0; i < TL_COUNT(more); i++)
-        tl_json_set(shown, more[i], tl_json_keep(tl_json_get(copy, more[i])));
+    tl_json_share(shown, copy,
+                  "problem has_password letters texts voice hours days signed_in link");
     tl_json_free(copy);
     return tl_settings_result(records, shown, out, why);
 }

@@ -89,12 +89,6 @@ static const char *channels_of(const struct listed *item)
 
 /* ---- the member's own ---- */
 
-static void other_keep(void *host, const char *key, const struct tl_json *value)
-{
-    if (!tl_json_is_null(value))
-        tl_json_set(host, key, tl_json_keep(value));
-}
-
 static void waiting_take(void *texts, const struct tl_setting_change *change)
 {
     const struct tl_json *text = tl_json_get(change->values, "text");
@@ -113,7 +107,9 @@ static struct tl_json *own_texts(struct tl_records *records, const char *but)
     tl_changes_waiting(records, waiting_take, copy);
     if (but != NULL)
         tl_json_set(copy, but, tl_json_null());
-    tl_json_each(copy, other_keep, texts);
+    TL_EACH_MEMBER (member, copy)
+        if (!tl_json_is_null(member.value))
+            tl_json_set(texts, member.key, tl_json_keep(member.value));
     tl_json_free(copy);
     return texts;
 }
@@ -229,8 +225,7 @@ static enum tl_status sample_add(struct tl_json *previews, const struct tl_wordi
         return status;
     tl_json_set_str(row, "title", titles[sample->medium]);
     tl_json_set_bool(row, "first", tl_json_count(previews) == 0);
-    if (composed.subject != NULL)
-        tl_json_set_str(row, "subject", composed.subject);
+    tl_json_set_given(row, "subject", composed.subject);
     tl_json_set_str(row, "text", composed.text);
     tl_json_add(previews, row);
     tl_composed_free(&composed);

@@ -86,8 +86,7 @@ enum tl_status tl_typed_text(struct tl_json *into, const char *key, const char *
         kept[len++] = (char)c;
     }
     tl_json_set_str(into, key, kept);
-    tl_wipe(kept, len);
-    tl_mem_free(kept);
+    tl_mem_free_wiped(kept, len);
     if (len > most)
         return tl_why_field(why, TL_ERR_USAGE, key, "the text is too long: the limit is %zu bytes",
                             most);

@@ -34,11 +34,6 @@ struct tl_json *tl_license_row(const char *area, const struct tl_json *license)
     return row;
 }
 
-static void add_row(void *rows, const char *area, const struct tl_json *license)
-{
-    tl_json_add(rows, tl_license_row(area, license));
-}
-
 enum tl_status tl_licenses_show(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_states states;
@@ -47,7 +42,8 @@ enum tl_status tl_licenses_show(struct tl_workspace *ws, struct tl_sink *sink, s
     if (status == TL_OK) {
         struct tl_json *rows = tl_json_array();
 
-        tl_json_each(tl_json_get(states.tree, "licenses"), add_row, rows);
+        TL_EACH_MEMBER (member, tl_json_get(states.tree, "licenses"))
+            tl_json_add(rows, tl_license_row(member.key, member.value));
         status = tl_emit(sink, &tl_licenses_shape, &rows, why);
     }
     tl_json_free(states.tree);
@@ -64,15 +60,11 @@ static int32_t day_of(const struct tl_json *license, const char *key)
 static enum tl_status post_term(struct tl_workspace *ws, const struct tl_body_licence *body,
                                 struct tl_why *why)
 {
-    struct tl_sink *unseen = tl_sink_tree();
-    const enum tl_status status = tl_post_typed(
+    return tl_post_typed(
         ws,
         &(struct tl_typed_entry){.entry = {.type = TL_ENTRY_LICENCE, .value_date = tl_today()},
                                  .body = body},
-        unseen, why);
-
-    tl_sink_free(unseen);
-    return status;
+        TL_UNSEEN, why);
 }
 
 /* The ledger has one term for a place, which a new one replaces. */
@@ -148,9 +140,8 @@ static bool goes_unnumbered(const struct tl_json *rows, const struct tl_json *li
     return false;
 }
 
-static void warn_of(void *host, const char *area, const struct tl_json *license)
+static void warn_of(const struct warning *w, const char *area, const struct tl_json *license)
 {
-    const struct warning *w = host;
     const int32_t until_on = day_of(license, "until_on");
     /* One that ended long ago was given up.  Today still lists the messages that wait for it. */
     const bool ends = until_on != TL_DATE_NONE && until_on <= tl_today() + TL_LICENSE_NOTICE_DAYS &&
@@ -178,8 +169,8 @@ enum tl_status tl_license_warnings(struct tl_workspace *ws, struct tl_json **out
 
     *out = status == TL_OK ? tl_json_array() : NULL;
     if (status == TL_OK)
-        tl_json_each(tl_json_get(states.tree, "licenses"), warn_of,
-                     &(struct warning){&states, *out});
+        TL_EACH_MEMBER (member, tl_json_get(states.tree, "licenses"))
+            warn_of(&(struct warning){&states, *out}, member.key, member.value);
     tl_json_free(states.tree);
     return status;
 }

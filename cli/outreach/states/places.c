@@ -124,37 +124,26 @@ static enum need need_in(const struct tl_state_tables *shelf, const char *area, 
     return any || !collector ? worst : TABLE;
 }
 
-struct licensed {
-    const char *self;
-    struct tl_json *others;
-};
-
-static void note_licensed(void *host, const char *member, const struct tl_json *license)
-{
-    const struct licensed *l = host;
-
-    if (strcmp(member, l->self) != 0 && tl_license_in_force(license, tl_today()))
-        tl_json_add(l->others, tl_json_str(member));
-}
-
 static void set_standing(struct tl_json *row, const struct place_lookup *l, const char *area)
 {
     const struct tl_json *licenses = tl_json_get(l->licenses, area);
     const enum need own = need_in(&l->shelf, area, l->states.collector);
     const enum need agency = need_in(&l->shelf, area, true);
     const bool has_own = tl_license_in_force(tl_json_get(licenses, l->self), tl_today());
-    struct licensed licensed = {l->self, tl_json_array()};
+    struct tl_json *others = tl_json_array();
 
-    tl_json_each(licenses, note_licensed, &licensed);
+    TL_EACH_MEMBER (each, licenses)
+        if (strcmp(each.key, l->self) != 0 && tl_license_in_force(each.value, tl_today()))
+            tl_json_add(others, tl_json_str(each.key));
     tl_json_set_str(row, "collect", need_words[own == LICENSE && has_own ? FREE : own]);
     tl_json_set_str(row, "place",
-                    agency == LICENSE && tl_json_count(licensed.others) > 0 ? "licensed"
-                                                                            : need_words[agency]);
+                    agency == LICENSE && tl_json_count(others) > 0 ? "licensed"
+                                                                   : need_words[agency]);
     if (l->states.collector) { /* the others are its rivals */
-        tl_json_free(licensed.others);
-        licensed.others = tl_json_array();
+        tl_json_free(others);
+        others = tl_json_array();
     }
-    tl_json_set(row, "agencies", licensed.others);
+    tl_json_set(row, "agencies", others);
 }
 
 /* ---- a place ---- */

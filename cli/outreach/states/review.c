@@ -123,8 +123,7 @@ static struct tl_json *message_of(const struct review *r, const char *area,
     struct tl_why fault = {0};
 
     if (tl_compose(r->wording, facts, NULL, &composed, &fault) == TL_OK) {
-        if (composed.subject != NULL)
-            tl_json_set_str(message, "subject", composed.subject);
+        tl_json_set_given(message, "subject", composed.subject);
         tl_json_set_str(message, "text", composed.text);
         tl_composed_free(&composed);
     } else {
@@ -219,16 +218,6 @@ struct history {
     int64_t count;
 };
 
-static void see_approval(void *host, const char *name, const struct tl_json *approval)
-{
-    struct history *h = host;
-
-    (void)name;
-    tl_json_free(h->last);
-    h->last = tl_json_keep(approval);
-    h->count++;
-}
-
 static struct history history_of(const struct review *r, const char *area)
 {
     struct history h = {NULL, 0};
@@ -237,7 +226,11 @@ static struct history history_of(const struct review *r, const char *area)
 
     TL_FORMAT(prefix, "%s/", area);
     all = tl_state_items(r->states.records, TL_STATE_APPROVALS, prefix);
-    tl_json_each(all, see_approval, &h);
+    TL_EACH_MEMBER (member, all) {
+        tl_json_free(h.last);
+        h.last = tl_json_keep(member.value);
+        h.count++;
+    }
     tl_json_free(all);
     return h;
 }
@@ -388,13 +381,11 @@ struct places {
     size_t count;
 };
 
-static void see_place(void *host, const char *key, const struct tl_json *value)
+static void see_place(struct places *p, const char *key)
 {
-    struct places *p = host;
     struct tl_why ignored = {0};
     char typed[TL_AREA_TEXT];
 
-    (void)value;
     TL_FORMAT(typed, "%.*s", (int)strcspn(key, "/"), key);
     if (tl_area_typed(p->area[p->count], typed, &ignored) != TL_OK)
         return;
@@ -421,9 +412,12 @@ enum tl_status tl_states_overview(struct tl_workspace *ws, struct tl_json **out,
     if (status == TL_OK) {
         struct tl_json *approvals = tl_state_items(r.states.records, TL_STATE_APPROVALS, "");
 
-        tl_json_each(tl_json_get(r.states.tree, "rows"), see_place, &p);
-        tl_json_each(tl_json_get(r.states.tree, "licenses"), see_place, &p);
-        tl_json_each(approvals, see_place, &p);
+        TL_EACH_MEMBER (member, tl_json_get(r.states.tree, "rows"))
+            see_place(&p, member.key);
+        TL_EACH_MEMBER (member, tl_json_get(r.states.tree, "licenses"))
+            see_place(&p, member.key);
+        TL_EACH_MEMBER (member, approvals)
+            see_place(&p, member.key);
         tl_json_free(approvals);
     }
     qsort(p.area, p.count, sizeof p.area[0], by_name);

@@ -43,20 +43,6 @@ static const struct {
     {"bilingual", "yes no", false},
     {"off", "yes no", false}};
 
-struct state_lister {
-    const char *area; /* empty: all */
-    struct tl_json *rows;
-};
-
-static void list_row(void *host, const char *id, const struct tl_json *row)
-{
-    const struct state_lister *l = host;
-
-    (void)id;
-    if (l->area[0] == '\0' || tl_json_has_str(row, "area", l->area))
-        tl_json_add(l->rows, tl_json_keep(row));
-}
-
 enum tl_status tl_state_rows_show(struct tl_workspace *ws, const char *state, struct tl_sink *sink,
                                   struct tl_why *why)
 {
@@ -68,11 +54,13 @@ enum tl_status tl_state_rows_show(struct tl_workspace *ws, const char *state, st
         status = tl_states_open(&states, ws, why);
     if (status == TL_OK) {
         struct tl_json *all = tl_state_rows_read(states.records);
-        struct state_lister l = {area, tl_json_array()};
+        struct tl_json *rows = tl_json_array();
 
-        tl_json_each(all, list_row, &l);
+        TL_EACH_MEMBER (member, all)
+            if (area[0] == '\0' || tl_json_has_str(member.value, "area", area))
+                tl_json_add(rows, tl_json_keep(member.value));
         tl_json_free(all);
-        status = tl_emit(sink, &tl_state_rows_shape, &l.rows, why);
+        status = tl_emit(sink, &tl_state_rows_shape, &rows, why);
     }
     tl_json_free(states.tree);
     return status;

@@ -3,17 +3,16 @@
 
 #include "phrases.h"
 
+#include "base/currency.h"
 #include "base/money_text.h"
-
-#define USD 840
 
 static struct tl_json *money(const struct tl_occasion *o, int64_t minor)
 {
     const int64_t currency = tl_json_get_int(o->facts, "currency");
     char text[TL_MONEY_TEXT + 1u] = "$";
 
-    (void)tl_money_text(text + (currency == USD), minor, currency,
-                        currency == USD ? TL_MONEY_GROUPED : TL_MONEY_FULL);
+    (void)tl_money_text(text + (currency == TL_USD), minor, currency,
+                        currency == TL_USD ? TL_MONEY_GROUPED : TL_MONEY_FULL);
     return tl_json_str(text);
 }
 

@@ -184,8 +184,7 @@ static struct tl_json *page_of(const struct part *p)
     struct tl_json *page = tl_json_object();
 
     set_head(page, p);
-    if (p->markup.subject != NULL)
-        tl_json_set_str(page, "title", p->markup.subject);
+    tl_json_set_given(page, "title", p->markup.subject);
     tl_json_set_bool(page, "window", window);
     /* No list of words can tell whether a name suggests collection: 12 CFR 1006.22(f)(2). */
     tl_json_set(page, "sender", tl_postal_sender(p->o.sender, !(window && p->o.collector)));

@@ -99,9 +99,8 @@ struct file_intake {
     bool fits;
 };
 
-static void take_text(void *host, const char *name, const struct tl_json *value)
+static void take_text(struct file_intake *t, const char *name, const struct tl_json *value)
 {
-    struct file_intake *t = host;
     struct tl_wording_files *files = t->files;
     const char *text = tl_json_chars(value);
     struct tl_wording_file *file;
@@ -120,7 +119,8 @@ enum tl_status tl_wording_files_take(struct tl_wording_files *files, const struc
 {
     struct file_intake t = {files, true};
 
-    tl_json_each(texts, take_text, &t);
+    TL_EACH_MEMBER (member, texts)
+        take_text(&t, member.key, member.value);
     return t.fits ? TL_OK
                   : tl_why_set(why, TL_ERR_LIMIT,
                                "there can be %u templates of at most 64 KiB each", FILES_MAX);

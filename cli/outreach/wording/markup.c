@@ -216,8 +216,7 @@ static void add_qr(struct markup_reader *r, struct tl_bytes words)
         tl_draft_put(&joined, words.ptr, words.len);
     }
     tl_json_set(block, "text", spans(r, tl_bytes(joined.text, joined.len)));
-    if (r->request->qr != NULL)
-        tl_json_set_str(block, "url", r->request->qr);
+    tl_json_set_given(block, "url", r->request->qr);
     tl_mem_free(joined.text);
 }
 

@@ -161,8 +161,7 @@ static struct tl_json *add_case(struct approval_waits *w, const struct about_cas
     char text[12];
     char answer[128];
 
-    if (customer != NULL)
-        tl_json_set_str(row, "customer", customer);
+    tl_json_set_given(row, "customer", customer);
     if (w->more && number != NULL)
         tl_json_set_str(row, "number", number);
     if (w->more && about->balance_minor != 0)

@@ -129,13 +129,11 @@ static void add_callback(struct caller_lister *l, const struct tl_stored_callbac
     tl_due_free(&list);
 }
 
-static void add_call(void *host, const char *hex, const struct tl_json *unused)
+static void add_call(struct caller_lister *l, const char *hex)
 {
-    struct caller_lister *l = host;
     struct tl_due_list list = {.outlook = NULL};
     struct tl_id id;
 
-    (void)unused;
     if (tl_json_count(l->rows) >= TL_CALL_QUEUE_ROWS || tl_json_get(l->listed, hex) != NULL ||
         !tl_unhex(id.b, TL_ID_BYTES, hex))
         return;
@@ -168,7 +166,8 @@ enum tl_status tl_call_queue(struct tl_workspace *ws, const struct tl_call_queue
     for (size_t i = 0; i < callbacks.count && i < TL_CALL_QUEUE_ROWS; i++)
         add_callback(&l, &callbacks.item[i]);
     cases = tl_caller_cases(records, request->due_callbacks ? 0 : staff);
-    tl_json_each(cases, add_call, &l);
+    TL_EACH_MEMBER (member, cases)
+        add_call(&l, member.key);
     status = tl_db_status(records->db, why);
     if (status == TL_OK)
         status = tl_db_status(l.book->db, why);

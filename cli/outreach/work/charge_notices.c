@@ -10,6 +10,7 @@
 #include "book/policies.h"
 #include "records/labels.h"
 
+#include "tl/basics.h"
 #include "tl/law.h"
 
 /* Business days of the notice's term that are kept for mailing it and for a late charge. */
@@ -28,16 +29,6 @@ struct notice_judgment {
     uint32_t least; /* business days between a notice and its charge */
     uint32_t most;
 };
-
-static int32_t later(int32_t a, int32_t b)
-{
-    return a > b ? a : b;
-}
-
-static int32_t sooner(int32_t a, int32_t b)
-{
-    return a < b ? a : b;
-}
 
 static int32_t business_after(const struct notice_judgment *j, int32_t day, uint32_t days)
 {
@@ -91,15 +82,16 @@ static struct tl_noticed_charge judge(const struct notice_judgment *j, int32_t d
     tl_hasher_done(&hasher, &charge.step);
     sent = sent_on(j, &charge.step);
     charge.from_on =
-        later(due_on, business_after(j, sent != TL_DATE_NONE ? sent : j->d->today, j->least));
+        tl_later(due_on, business_after(j, sent != TL_DATE_NONE ? sent : j->d->today, j->least));
     if (sent == TL_DATE_NONE) {
         charge.state = unsent_state(j, &charge);
         return charge;
     }
-    charge.until_on = sooner(sooner(charge.from_on, due_on + WAIT_DAYS) + TL_CHARGE_LATE_DAYS,
-                             business_after(j, sent, j->most));
-    charge.state = later(j->d->today, charge.from_on) > charge.until_on ? TL_CHARGE_LAPSED
-                                                                        : TL_CHARGE_ANNOUNCED;
+    charge.until_on =
+        tl_earlier(tl_earlier(charge.from_on, due_on + WAIT_DAYS) + TL_CHARGE_LATE_DAYS,
+                   business_after(j, sent, j->most));
+    charge.state = tl_later(j->d->today, charge.from_on) > charge.until_on ? TL_CHARGE_LAPSED
+                                                                           : TL_CHARGE_ANNOUNCED;
     return charge;
 }
 
@@ -239,7 +231,7 @@ enum tl_status tl_outgoing_charge_notices(struct tl_outgoing *o, const struct tl
     struct tl_debit_session d;
 
     tl_debiting_join(&d, o->ws, o->book, why);
-    d.today = later(d.today, o->book->closed_on + 1);
+    d.today = tl_later(d.today, o->book->closed_on + 1);
     each_debt(&d, only, add_notices, o);
     (void)tl_debiting_ok(&d);
     return d.status;

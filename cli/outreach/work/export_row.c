@@ -438,13 +438,6 @@ static void set_day(struct tl_json *row, const char *key, int32_t day)
     tl_json_set_str(row, key, day == TL_DATE_NONE ? "" : TL_DATE(day));
 }
 
-static bool take_creditor(void *host, const struct tl_label *label)
-{
-    if (label->creditor.len > 0)
-        tl_json_set(host, "creditor", tl_json_text(label->creditor));
-    return false;
-}
-
 /* Staff see a list before it goes out, so it keeps the member's id where there is no name. */
 static void set_creditor(struct tl_outgoing *o, struct tl_json *row, const struct tl_due *due)
 {
@@ -455,7 +448,9 @@ static void set_creditor(struct tl_outgoing *o, struct tl_json *row, const struc
         return;
     }
     o->nameless += due->owner != due->holder;
-    tl_label_of(o->records, &due->case_id, &(struct tl_label_visitor){take_creditor, row});
+    TL_LABEL_OF (label, o->records, &due->case_id)
+        if (label->creditor.len > 0)
+            tl_json_set(row, "creditor", tl_json_text(label->creditor));
 }
 
 static void set_debt(struct tl_json *row, const struct tl_due *due, const struct tl_id *paid_first)

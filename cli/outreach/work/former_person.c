@@ -15,37 +15,27 @@ struct former_person_lister {
     size_t bytes;
 };
 
-static void measure(void *host, const char *name, const struct tl_json *value)
-{
-    struct former_person_lister *l = host;
-    const char *text = tl_json_chars(value);
-
-    l->bytes += FIELD_BYTES + strlen(name) + (text != NULL ? strlen(text) : 0);
-}
-
-static void add_field(void *host, const char *name, const struct tl_json *value)
-{
-    struct former_person_lister *l = host;
-
-    if (tl_json_chars(value) != NULL)
-        tl_list_add(&l->data.fields, &l->buf, &tl_personal_field_record,
-                    &(struct tl_personal_field){.name = tl_bytes_str(name),
-                                                .value = tl_bytes_str(tl_json_chars(value))});
-}
-
 /* False: there are no fields. */
 static bool take_fields(struct tl_work_person *out, const struct tl_json *fields,
                         const struct tl_due *due)
 {
     struct former_person_lister l = {.data.case_id = due->case_id, .bytes = 1};
 
-    tl_json_each(fields, measure, &l);
+    TL_EACH_MEMBER (member, fields) {
+        const char *text = tl_json_chars(member.value);
+
+        l.bytes += FIELD_BYTES + strlen(member.key) + (text != NULL ? strlen(text) : 0);
+    }
     l.buf = tl_buf(tl_mem_new(l.bytes, 1), l.bytes);
-    tl_json_each(fields, add_field, &l);
+    TL_EACH_MEMBER (member, fields)
+        if (tl_json_chars(member.value) != NULL)
+            tl_list_add(
+                &l.data.fields, &l.buf, &tl_personal_field_record,
+                &(struct tl_personal_field){.name = tl_bytes_str(member.key),
+                                            .value = tl_bytes_str(tl_json_chars(member.value))});
     if (l.data.fields.count > 0)
         tl_work_debtor_take(out, &l.data, due->debtor);
-    tl_wipe(l.buf.ptr, l.bytes);
-    tl_mem_free(l.buf.ptr);
+    tl_mem_free_wiped(l.buf.ptr, l.bytes);
     return l.data.fields.count > 0;
 }
 

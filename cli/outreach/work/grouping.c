@@ -89,8 +89,7 @@ void tl_outgoing_persons(struct tl_outgoing *o)
         tl_outgoing_tidy(o);
     }
     tl_people_group(o->first, evidence, o->due.count, TL_PERSON_SAME);
-    tl_wipe(evidence, o->due.count * sizeof *evidence);
-    tl_mem_free(evidence);
+    tl_mem_free_wiped(evidence, o->due.count * sizeof *evidence);
 }
 
 /* A demand goes before a reminder, whatever is older. */

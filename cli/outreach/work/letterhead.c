@@ -51,11 +51,6 @@ static enum tl_status read_request(struct tl_json *texts,
                            : status;
 }
 
-static void add_row(void *rows, const char *key, const struct tl_json *text)
-{
-    tl_json_add(rows, TL_OBJECT(TL_STR("what", key), TL_TREE("text", tl_json_keep(text))));
-}
-
 enum tl_status tl_letterhead(struct tl_workspace *ws, const struct tl_letterhead_request *request,
                              struct tl_sink *sink, struct tl_why *why)
 {
@@ -81,7 +76,9 @@ enum tl_status tl_letterhead(struct tl_workspace *ws, const struct tl_letterhead
     status = tl_db_status(records->db, why);
     if (status == TL_OK) {
         rows = tl_json_array();
-        tl_json_each(texts, add_row, rows);
+        TL_EACH_MEMBER (member, texts)
+            tl_json_add(rows, TL_OBJECT(TL_STR("what", member.key),
+                                        TL_TREE("text", tl_json_keep(member.value))));
         status = tl_emit(sink, &tl_letterhead_shape, &rows, why);
     }
     tl_json_free(texts);

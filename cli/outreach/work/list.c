@@ -471,8 +471,7 @@ struct tl_json *tl_work_item(struct tl_casebook *book, struct tl_outlook *outloo
         f.row = tl_work_case_row(f.book, f.outlook, columns, row);
         if (tl_case_decode(&c, row->cell[row->count - 1u].bytes) == TL_OK)
             blocked = blocker(f.outlook, &c, tl_row_bytes(row, "kind"), f.book->closed_on + 1);
-        if (blocked != NULL)
-            tl_json_set_str(f.row, "blocked", blocked);
+        tl_json_set_given(f.row, "blocked", blocked);
     }
     return f.row;
 }

@@ -108,13 +108,14 @@ void tl_outgoing_row_pack(struct tl_outgoing *o, struct tl_outgoing_row *row)
 
     if (!o->packs || row->json == NULL)
         return;
-    tl_json_each(row->json, put_member, &p);
+    TL_EACH_MEMBER (member, row->json)
+        put_member(&p, member.key, member.value);
     p = (struct work_packer){tl_mem_new(p.len, 1), 0};
-    tl_json_each(row->json, put_member, &p);
+    TL_EACH_MEMBER (member, row->json)
+        put_member(&p, member.key, member.value);
     row->packed = tl_stash_put(&o->packed, tl_bytes(p.to, p.len));
     row->leaf = tl_outgoing_due(o, row->place[0].step)->leaf;
-    tl_wipe(p.to, p.len);
-    tl_mem_free(p.to);
+    tl_mem_free_wiped(p.to, p.len);
     tl_json_free(row->json);
     row->json = NULL;
 }

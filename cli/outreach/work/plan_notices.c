@@ -441,23 +441,6 @@ static bool take_case(struct notice_search *f, const struct tl_db_row *row)
     " CROSS JOIN case_now c CROSS JOIN progress p WHERE c.case_id = a.case_id AND c.party <> 0"    \
     " AND c.ended = 0 AND c.holder = p.member ORDER BY a.case_id"
 
-/* A debt without an agreement.  Its member of `unseen` changes, but no member comes or goes. */
-static void take_unseen(void *host, const char *hex, const struct tl_json *value)
-{
-    struct notice_search *f = host;
-
-    (void)value;
-    if (tl_json_get_bool(f->unseen, hex))
-        TL_EACH_ROW (
-            row, f->o->book->db,
-            "SELECT c.record, c.case_id, CAST(NULL AS TEXT) FROM case_now c CROSS JOIN"
-            " progress p WHERE c.case_id = ? AND c.party <> 0 AND c.ended = 0 AND c.holder ="
-            " p.member",
-            TL_VALUES(hex))
-            if (!take_case(f, row))
-                break;
-}
-
 void tl_outgoing_plan_notices(struct tl_outgoing *o, const struct tl_id *only, bool failures_only)
 {
     struct notice_search f = {.o = o,
@@ -476,7 +459,17 @@ void tl_outgoing_plan_notices(struct tl_outgoing *o, const struct tl_id *only, b
                  only != NULL ? 2 : 1)
         if (!take_case(&f, row))
             break;
-    tl_json_each(f.unseen, take_unseen, &f);
+    /* A debt without an agreement.  Its member of `unseen` changes, but no member comes or goes. */
+    TL_EACH_MEMBER (member, f.unseen)
+        if (tl_json_get_bool(f.unseen, member.key))
+            TL_EACH_ROW (
+                row, f.o->book->db,
+                "SELECT c.record, c.case_id, CAST(NULL AS TEXT) FROM case_now c CROSS JOIN"
+                " progress p WHERE c.case_id = ? AND c.party <> 0 AND c.ended = 0 AND c.holder ="
+                " p.member",
+                TL_VALUES(member.key))
+                if (!take_case(&f, row))
+                    break;
     tl_json_free(f.unseen);
     tl_mem_free(f.facets);
 }

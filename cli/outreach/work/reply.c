@@ -4,6 +4,7 @@
 #include "people/consumer_facts.h"
 #include "result_when.h"
 
+#include "base/ascii.h"
 #include "base/currency.h"
 #include "base/decimal.h"
 #include "book/says_paid.h"
@@ -63,16 +64,11 @@ static const struct {
              {"attorney", TL_FACT_ATTORNEY},
              {"has attorney", TL_FACT_ATTORNEY}};
 
-static bool is_one_of(uint8_t c, const char *list)
-{
-    return c != 0 && strchr(list, c) != NULL;
-}
-
 static struct tl_bytes trimmed(struct tl_bytes text)
 {
-    while (text.len > 0 && is_one_of(text.ptr[0], " :,"))
+    while (text.len > 0 && tl_is_one_of(text.ptr[0], " :,"))
         text = tl_bytes(text.ptr + 1, text.len - 1u);
-    while (text.len > 0 && is_one_of(text.ptr[text.len - 1u], " :,.!"))
+    while (text.len > 0 && tl_is_one_of(text.ptr[text.len - 1u], " :,.!"))
         text.len--;
     return text;
 }
@@ -85,14 +81,14 @@ static bool begins(struct tl_bytes text, const char *words, struct tl_bytes *res
     for (; *words != '\0'; words++) {
         size_t from = at;
 
-        while (*words == ' ' && at < text.len && is_one_of(text.ptr[at], " _-"))
+        while (*words == ' ' && at < text.len && tl_is_one_of(text.ptr[at], " _-"))
             at++;
         if (*words != ' ' && at < text.len && (text.ptr[at] | 0x20) == *words)
             at++;
         if (at == from)
             return false;
     }
-    if (at < text.len && !is_one_of(text.ptr[at], " :,.!"))
+    if (at < text.len && !tl_is_one_of(text.ptr[at], " :,.!"))
         return false;
     *rest = trimmed(tl_bytes(text.ptr + at, text.len - at));
     return true;
@@ -191,7 +187,7 @@ static bool is_in_currency(const char *amount, const struct tl_currency *currenc
     size_t len = 0;
 
     for (; *amount != '\0'; amount++)
-        if (!is_one_of((uint8_t)*amount, "0123456789., "))
+        if (!tl_is_one_of((uint8_t)*amount, "0123456789., "))
             sign[len++] = *amount;
     return len == 0 || (len == 1 && sign[0] == '$' && currency->code[2] == 'D') ||
            tl_currency_find(tl_bytes(sign, len)) == currency;

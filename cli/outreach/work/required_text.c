@@ -178,18 +178,14 @@ bool tl_outgoing_lacks_words(const struct tl_outgoing *o, const struct tl_due *d
     return due->barred && due->consumer && tl_disclosure_of(o->wording, due) == NULL;
 }
 
-static bool hash_creditor(void *host, const struct tl_label *label)
-{
-    tl_hash_plain(host, label->creditor);
-    return false;
-}
-
 static bool same_creditor(struct tl_outgoing *o, const struct tl_due *a, const struct tl_due *b)
 {
     struct tl_hash name[2] = {{{0}}, {{0}}};
 
-    tl_label_of(o->records, &a->case_id, &(struct tl_label_visitor){hash_creditor, &name[0]});
-    tl_label_of(o->records, &b->case_id, &(struct tl_label_visitor){hash_creditor, &name[1]});
+    TL_LABEL_OF (label, o->records, &a->case_id)
+        tl_hash_plain(&name[0], label->creditor);
+    TL_LABEL_OF (label, o->records, &b->case_id)
+        tl_hash_plain(&name[1], label->creditor);
     return a->owner == b->owner && tl_hash_eq(&name[0], &name[1]);
 }
 

@@ -25,8 +25,7 @@ void tl_results_reject(struct tl_results *results, size_t line, const struct tl_
     results->rejected++;
     tl_json_set_int(row, "line", (int64_t)line);
     tl_json_set_str(row, "reason", reason->text);
-    if (reason->field != NULL)
-        tl_json_set_str(row, "field", reason->field);
+    tl_json_set_given(row, "field", reason->field);
     tl_json_set_flag(row, "two_dates", tl_result_has_two_dates(reason));
     tl_json_add(results->rejects, row);
 }

@@ -47,35 +47,21 @@ struct tl_json *tl_state_rows_read(struct tl_records *records)
     return rows;
 }
 
-static void file_row(void *by_area, const char *id, const struct tl_json *row)
-{
-    const char *area = tl_json_get_str(row, "area");
-    struct tl_json *list = tl_json_keep(tl_json_get(by_area, area));
-
-    (void)id;
-    list = list != NULL ? list : tl_json_array();
-    tl_json_add(list, tl_json_keep(row));
-    tl_json_set(by_area, area, list);
-}
-
 struct tl_json *tl_states_of_rows(const struct tl_json *rows)
 {
     struct tl_json *states = tl_json_object();
     struct tl_json *by_area = tl_json_object();
 
-    tl_json_each(rows, file_row, by_area);
+    TL_EACH_MEMBER (member, rows) {
+        const char *area = tl_json_get_str(member.value, "area");
+        struct tl_json *list = tl_json_keep(tl_json_get(by_area, area));
+
+        list = list != NULL ? list : tl_json_array();
+        tl_json_add(list, tl_json_keep(member.value));
+        tl_json_set(by_area, area, list);
+    }
     tl_json_set(states, "rows", by_area);
     return states;
-}
-
-static void add_term(void *licenses, const char *area, const struct tl_json *entry)
-{
-    struct tl_json *license = tl_json_keep(tl_json_get(licenses, area));
-
-    license = license != NULL ? license : tl_json_object();
-    tl_json_set_str(license, "from_on", tl_json_get_str(entry, "from_on"));
-    tl_json_set_str(license, "until_on", tl_json_get_str(entry, "until_on"));
-    tl_json_set(licenses, area, license);
 }
 
 static struct tl_json *licenses_of(struct tl_records *records, struct tl_casebook *book,
@@ -95,7 +81,14 @@ static struct tl_json *licenses_of(struct tl_records *records, struct tl_caseboo
             tl_json_set(terms, tl_json_get_str(body, "area"), tl_json_keep(body));
         tl_json_free(body);
     }
-    tl_json_each(terms, add_term, licenses);
+    TL_EACH_MEMBER (each, terms) {
+        struct tl_json *license = tl_json_keep(tl_json_get(licenses, each.key));
+
+        license = license != NULL ? license : tl_json_object();
+        tl_json_set_str(license, "from_on", tl_json_get_str(each.value, "from_on"));
+        tl_json_set_str(license, "until_on", tl_json_get_str(each.value, "until_on"));
+        tl_json_set(licenses, each.key, license);
+    }
     tl_json_free(terms);
     return licenses;
 }

@@ -379,9 +379,7 @@ void tl_outgoing_guard_free(struct tl_outgoing_guard *guard)
         return;
     for (size_t i = 0; i < guard->count; i++)
         tl_mem_free(guard->debt[i].customer);
-    if (guard->debt != NULL)
-        tl_wipe(guard->debt, guard->count * sizeof *guard->debt);
-    tl_mem_free(guard->debt);
+    tl_mem_free_wiped(guard->debt, guard->count * sizeof *guard->debt);
     tl_mem_free(guard->marked);
     tl_mem_free(guard);
 }

@@ -209,9 +209,8 @@ static void take_parents(struct tl_bank_session *b)
     tl_json_free(payers);
 }
 
-static void take_move(void *host, const struct tl_stored_hold *hold)
+static void take_move(struct tl_bank_debts *d, const struct tl_stored_hold *hold)
 {
-    struct tl_bank_debts *d = host;
     const uint32_t place = hold->debt != NULL ? tl_bank_debt_find(d, hold->debt) : TL_NO_DEBT;
 
     if (place != TL_NO_DEBT && strcmp(hold->text, TL_MOVE_WAITS) == 0)
@@ -236,8 +235,8 @@ void tl_bank_session_load_debts(struct tl_bank_session *b)
 
     tl_bank_session_load_cases(b);
     take_parents(b);
-    tl_stored_holds_of_cause(b->records, TL_CAUSE_CHANGE_WAITS,
-                             &(struct tl_stored_hold_visitor){take_move, d});
+    TL_HOLDS_OF_CAUSE (hold, b->records, TL_CAUSE_CHANGE_WAITS)
+        take_move(d, hold);
     drop_stated_falls(b);
     TL_EACH_ROW (row, b->book->db,
                  "SELECT case_id, type, date, leaf FROM leaf WHERE " TL_BOOK_INTRODUCES

@@ -22,8 +22,7 @@ struct tl_bytes tl_bank_session_seal(const struct tl_bank_session *b, const char
         (void)memcpy(plain + at, texts[i], strlen(texts[i]) + 1u);
     sealed = tl_buf(tl_mem_new(len + TL_VAULT_OVERHEAD, 1), len + TL_VAULT_OVERHEAD);
     tl_vault_encrypt(&sealed, &b->records->key, tl_bytes_str(row), tl_bytes(plain, len));
-    tl_wipe(plain, len);
-    tl_mem_free(plain);
+    tl_mem_free_wiped(plain, len);
     return tl_buf_bytes(&sealed);
 }
 

@@ -35,14 +35,12 @@ int64_t tl_terms_fee(struct tl_bank_decision_session *d, const struct tl_amount 
 {
     const struct tl_bank_line *line = &d->item->line;
     const struct tl_currency *currency = tl_currency_numbered(line->currency);
-    const struct tl_decimal_style style = {
-        .point = '.', .group = ',', .exponent = currency->decimals};
     int64_t minor = fee->minor;
 
     if (fee->text == NULL && minor == 0)
         return line->fee_minor;
-    if (fee->text != NULL && (fee->text[strspn(fee->text, "0123456789.,")] != '\0' ||
-                              tl_decimal_parse(tl_bytes_str(fee->text), &style, &minor) != TL_OK))
+    if (fee->text != NULL &&
+        tl_amount_typed(fee->text, (uint16_t)line->currency, &minor, NULL) != TL_OK)
         tl_deciding_fail(d, TL_ERR_USAGE, "fee",
                          "the fee '%.40s' is not an amount of %s like 25.00", fee->text,
                          currency->code);
@@ -76,21 +74,16 @@ static bool inverse_fits(double worth, double rate, double expected)
     return inverse_off <= 0.05 && off > 0.01 && off > 3 * inverse_off;
 }
 
-static void take_earlier(void *host, const struct tl_sighting *s)
-{
-    *(double *)host = (double)s->gross_minor / (double)s->received_minor;
-}
-
 /* What the last such conversion gave for one minor unit; or 0. */
 static double last_conversion(struct tl_bank_decision_session *d, uint32_t to)
 {
     double unit = 0;
 
-    tl_sightings_where(d->b.records->db,
-                       "received_currency = ? AND currency = ? AND received_minor > 0 AND"
-                       " gross_minor > 0 ORDER BY day DESC LIMIT 1",
-                       TL_VALUES(d->item->line.currency, to),
-                       &(struct tl_sighting_visitor){take_earlier, &unit});
+    TL_SIGHTINGS_WHERE (s, d->b.records->db,
+                        "received_currency = ? AND currency = ? AND received_minor > 0 AND"
+                        " gross_minor > 0 ORDER BY day DESC LIMIT 1",
+                        TL_VALUES(d->item->line.currency, to))
+        unit = (double)s->gross_minor / (double)s->received_minor;
     return unit;
 }
 

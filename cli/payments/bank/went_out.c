@@ -46,17 +46,6 @@ static void take_debit(struct tl_bank_session *b, const struct tl_db_row *row)
                             tl_bank_session_item(b, entry));
 }
 
-static void take_reference(void *host, const struct tl_sighting *s)
-{
-    struct tl_bank_items *all = host;
-
-    tl_inflows_reference(
-        all,
-        &(struct tl_share){.id = s->case_id,
-                           .payment = tl_pool_text(&all->debts.pool, tl_bytes_str(s->payment))},
-        s->reference);
-}
-
 void tl_bank_session_load_returns(struct tl_bank_session *b)
 {
     const struct tl_cell cells[] = {tl_cell_int((int64_t)b->from_on - TL_RETURN_DAYS),
@@ -91,8 +80,13 @@ void tl_bank_session_load_returns(struct tl_bank_session *b)
                      " debit WHERE settle_on >= ? AND posted = 1 AND state <> 2",
                      cells, 1)
             take_debit(b, row);
-    tl_sightings_where(b->records->db, "day >= ? AND kind = 'payment' AND reference <> ''", cells,
-                       1, &(struct tl_sighting_visitor){take_reference, &b->all});
+    TL_SIGHTINGS_WHERE (s, b->records->db, "day >= ? AND kind = 'payment' AND reference <> ''",
+                        cells, 1)
+        tl_inflows_reference(&b->all,
+                             &(struct tl_share){.id = s->case_id,
+                                                .payment = tl_pool_text(&b->all.debts.pool,
+                                                                        tl_bytes_str(s->payment))},
+                             s->reference);
 }
 
 /* ---- spending ---- */

@@ -8,6 +8,7 @@
 #include "private.h"
 
 #include "autopay/overtaken.h"
+#include "base/currency.h"
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/today.h"
@@ -29,7 +30,6 @@
  * waits no longer than these hours of the member's day; the later one is for American debts. */
 #define LATEST_HOUR          12
 #define LATEST_AMERICAN_HOUR 21
-#define USD                  840
 #define CAD                  124
 
 /* `charges` and what is on its way are read before the debt.  So a payment that is posted meanwhile
@@ -52,7 +52,7 @@ struct charge {
 
 static int64_t day_begun(int64_t at_s, uint16_t currency)
 {
-    const int32_t hour = currency == USD || currency == CAD ? LATEST_AMERICAN_HOUR : LATEST_HOUR;
+    const int32_t hour = currency == TL_USD || currency == CAD ? LATEST_AMERICAN_HOUR : LATEST_HOUR;
     const int32_t here = tl_moment_of(at_s, tl_local_offset_min(at_s) - hour * 60).date;
     const int32_t everywhere = tl_moment_of(at_s, LAST_ZONE_MIN).date;
 

@@ -3,14 +3,10 @@
 
 #include "base/mem.h"
 
+#include "tl/basics.h"
 #include "tl/entry.h"
 
 const char *const tl_course_states[] = {"open", "pending", "expired", "failed", "paid"};
-
-static int64_t greater(int64_t a, int64_t b)
-{
-    return a > b ? a : b;
-}
 
 /* ---- facts ---- */
 
@@ -54,9 +50,9 @@ static void add_back(struct tl_course *c, enum tl_course_cause cause,
                      const struct tl_card_fact *fact, const struct tl_card_fact *undone)
 {
     c->back_minor[cause] +=
-        greater(0, fact->amount_minor - (undone != NULL ? undone->amount_minor : 0));
+        tl_greater(0, fact->amount_minor - (undone != NULL ? undone->amount_minor : 0));
     c->at_s[cause] =
-        greater(c->at_s[cause], greater(fact->at_s, undone != NULL ? undone->at_s : 0));
+        tl_greater(c->at_s[cause], tl_greater(fact->at_s, undone != NULL ? undone->at_s : 0));
 }
 
 static enum tl_course_state state_of(enum tl_fact_kind kind)
@@ -82,7 +78,7 @@ static void add_failure(struct tl_course *c, const struct tl_card_fact *facts, s
         if (facts[i].kind != kind)
             continue;
         c->failure = facts[i].failure > c->failure ? facts[i].failure : c->failure;
-        c->failed_s = greater(c->failed_s, facts[i].at_s);
+        c->failed_s = tl_greater(c->failed_s, facts[i].at_s);
     }
 }
 
@@ -130,7 +126,7 @@ int64_t tl_course_back(const struct tl_course *c)
 
 int64_t tl_course_aside(const struct tl_course *c)
 {
-    return greater(0, c->aside_minor - greater(0, tl_course_back(c) - c->aside_after_minor));
+    return tl_greater(0, c->aside_minor - tl_greater(0, tl_course_back(c) - c->aside_after_minor));
 }
 
 int64_t tl_course_target(const struct tl_course *c)
@@ -179,16 +175,16 @@ static int64_t room_of(const struct tl_course *c, size_t share, enum tl_course_c
     const int64_t amount = c->share[share].amount_minor;
     const int64_t room = (cause == TL_CAUSE_PAYMENT ? amount : 0) - posted_for(c, share, cause);
 
-    return greater(0, tl_lesser(room, amount - tl_course_posted(c, share)));
+    return tl_greater(0, tl_lesser(room, amount - tl_course_posted(c, share)));
 }
 
 /* Divides what the entries lack: failed refunds, won chargebacks, and what was never posted. */
 static void divide_lack(const struct tl_course *c, int64_t lacks[TL_COURSE_CAUSES])
 {
-    int64_t rest = greater(0, tl_course_target(c) - tl_course_posted(c, TL_COURSE_ALL));
+    int64_t rest = tl_greater(0, tl_course_target(c) - tl_course_posted(c, TL_COURSE_ALL));
 
     for (enum tl_course_cause cause = TL_CAUSE_REFUND; cause <= TL_CAUSE_CHARGEBACK; cause++) {
-        lacks[cause] = tl_lesser(rest, greater(0, -left_of(c, cause)));
+        lacks[cause] = tl_lesser(rest, tl_greater(0, -left_of(c, cause)));
         rest -= lacks[cause];
     }
     lacks[TL_CAUSE_PAYMENT] = rest;
@@ -235,7 +231,7 @@ void tl_course_append(struct tl_course *c, struct tl_course_entry entry)
 
 static void add(struct tl_course *c, struct tl_course_entry entry)
 {
-    entry.at_s = greater(entry.at_s, c->at_s[TL_CAUSE_PAYMENT]);
+    entry.at_s = tl_greater(entry.at_s, c->at_s[TL_CAUSE_PAYMENT]);
     if (entry.amount_minor > 0)
         tl_course_append(c, entry);
 }
@@ -274,7 +270,7 @@ static void reverse(struct tl_course *c, size_t share, int64_t amount, enum tl_c
         entry.type = TL_ENTRY_PAYMENT_REVERSAL;
         entry.undoes = i;
         entry.amount_minor = c->entry[i].amount_minor;
-        entry.at_s = greater(c->at_s[cause], paid_s);
+        entry.at_s = tl_greater(c->at_s[cause], paid_s);
         add(c, entry);
         amount -= entry.amount_minor;
     }
@@ -313,7 +309,7 @@ static int64_t take_credit(struct tl_course *c, int64_t amount, bool full)
     for (size_t i = c->shares; i-- > 0;) {
         const int64_t room = tl_lesser(c->share[i].credit_minor, tl_course_posted(c, i));
         const bool left_out = tl_course_is_stuck(c, i) || (full && may_get_more(c, i));
-        const int64_t part = left_out ? 0 : greater(0, tl_lesser(amount, room));
+        const int64_t part = left_out ? 0 : tl_greater(0, tl_lesser(amount, room));
 
         add(c, (struct tl_course_entry){.share = i,
                                         .type = TL_ENTRY_REFUND_PAID,
@@ -337,7 +333,7 @@ static void take_refund(struct tl_course *c, int64_t amount)
 static void take(struct tl_course *c, int64_t amount)
 {
     const int64_t charged = c->at_s[TL_CAUSE_CHARGEBACK] >= c->at_s[TL_CAUSE_REFUND]
-                                ? greater(0, left_of(c, TL_CAUSE_CHARGEBACK))
+                                ? tl_greater(0, left_of(c, TL_CAUSE_CHARGEBACK))
                                 : 0;
     const int64_t refunded = tl_lesser(amount - charged, left_of(c, TL_CAUSE_REFUND));
 
@@ -353,7 +349,7 @@ static bool spare_held(struct tl_course *c, int64_t lacks)
 {
     const size_t before = c->entries;
     const int64_t fresh = c->back_minor[TL_CAUSE_REFUND] - c->seen_refunded_minor;
-    const int64_t taken = greater(0, c->seen_posted_minor - tl_course_posted(c, TL_COURSE_ALL));
+    const int64_t taken = tl_greater(0, c->seen_posted_minor - tl_course_posted(c, TL_COURSE_ALL));
     const int64_t left = tl_lesser(fresh - taken, left_of(c, TL_CAUSE_REFUND));
     bool held = false;
 

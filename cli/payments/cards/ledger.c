@@ -48,11 +48,6 @@ void tl_card_debts_close(struct tl_card_session *k, struct tl_action_session *a)
         k->status = status;
 }
 
-static bool is(const struct tl_cell *cell, const char *word)
-{
-    return tl_bytes_eq(cell->bytes, tl_bytes_str(word));
-}
-
 enum tl_course_outcome tl_card_entry_find(struct tl_action_session *a, const struct tl_id *id,
                                           uint16_t type, const char *ref, uint64_t *leaf)
 {
@@ -75,14 +70,14 @@ enum tl_course_outcome tl_card_entry_find(struct tl_action_session *a, const str
             row, a->book->db,
             "SELECT kind, type FROM leaf WHERE case_id = ? AND leaf > ? ORDER BY leaf LIMIT 32",
             TL_VALUES(tl_cell_case(hex, id), at)) {
-            if (!is(tl_row_cell(row, "kind"), "decision"))
+            if (!tl_cell_is(tl_row_cell(row, "kind"), "decision"))
                 break;
-            if (is(tl_row_cell(row, "type"), "VIOLATION"))
+            if (tl_cell_is(tl_row_cell(row, "type"), "VIOLATION"))
                 outcome = TL_OUTCOME_FLAGGED;
-            if (is(tl_row_cell(row, "type"), "DENIED"))
+            if (tl_cell_is(tl_row_cell(row, "type"), "DENIED"))
                 outcome = TL_OUTCOME_DENIED;
-            if (is(tl_row_cell(row, "type"),
-                   "DEFERRED")) /* the block was full: it is to be sent again */
+            if (tl_cell_is(tl_row_cell(row, "type"),
+                           "DEFERRED")) /* the block was full: it is to be sent again */
                 outcome = TL_OUTCOME_INTENDED;
             if (!(outcome == TL_OUTCOME_RECORDED || outcome == TL_OUTCOME_FLAGGED))
                 break;

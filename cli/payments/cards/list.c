@@ -59,12 +59,6 @@ const struct tl_shape tl_card_shape = {
 
 /* ---- one payment ---- */
 
-static void set_unless_zero(struct tl_json *row, const char *key, int64_t minor)
-{
-    if (minor != 0)
-        tl_json_set_int(row, key, minor);
-}
-
 static void set_debts(struct tl_json *row, struct tl_action_session *a,
                       struct tl_checkout *checkout)
 {
@@ -85,7 +79,7 @@ static void set_debts(struct tl_json *row, struct tl_action_session *a,
     }
     tl_json_set_int(row, "debts", (int64_t)c->shares);
     tl_json_set_int(row, "amount_minor", c->paid_minor > 0 ? c->paid_minor : asked);
-    set_unless_zero(row, "credit_minor", credit);
+    tl_json_set_nonzero(row, "credit_minor", credit);
 }
 
 static struct tl_json *row_of(struct tl_card_session *k, const struct tl_action_session *open,
@@ -109,11 +103,12 @@ static struct tl_json *row_of(struct tl_card_session *k, const struct tl_action_
                TL_INT("posted_minor", tl_course_posted(c, TL_COURSE_ALL)),
                TL_INT("currency", c->currency),
                TL_TREE("payment", c->payment[0] != '\0' ? tl_json_str(c->payment) : NULL));
-        set_unless_zero(row, "refunding_minor",
-                        tl_db_number(k->db,
-                                     "SELECT amount_minor FROM card_refund WHERE checkout = ? AND"
-                                     " done = 0",
-                                     TL_VALUES(id), 0));
+        tl_json_set_nonzero(
+            row, "refunding_minor",
+            tl_db_number(k->db,
+                         "SELECT amount_minor FROM card_refund WHERE checkout = ? AND"
+                         " done = 0",
+                         TL_VALUES(id), 0));
     }
     if (checkout.due != checkout.done)
         tl_json_set_str(row, "note", "its latest event is not on the ledger yet");
@@ -161,7 +156,7 @@ static void take_total(struct card_tie_out *t, const struct tl_db_row *row)
 
     for (size_t i = 0; i < TL_COUNT(keys); i++)
         tl_json_set_int(total, keys[i], row->cell[i].number);
-    set_unless_zero(total, "closed_minor", row->cell[4].number);
+    tl_json_set_nonzero(total, "closed_minor", row->cell[4].number);
     TL_SET(total,
            TL_INT("waiting_minor", row->cell[1].number - row->cell[2].number - row->cell[3].number -
                                        row->cell[4].number - posted),
@@ -251,9 +246,8 @@ static struct tl_json *with_overpayment(struct tl_json *row, int64_t minor)
     return row;
 }
 
-static void add_id(void *ids, const char *id, const struct tl_json *value)
+static void add_id(void *ids, const char *id)
 {
-    (void)value;
     TL_EACH_ITEM (item, ids)
         if (strcmp(tl_json_chars(item), id) == 0)
             return;
@@ -290,7 +284,8 @@ enum tl_status tl_card_list(struct tl_workspace *ws, const struct tl_card_list_r
     tl_card_session_open(&k, ws, NULL, why);
     ids = chosen(&k, request);
     overpaid = tl_card_overpayments(&k);
-    tl_json_each(overpaid, add_id, ids);
+    TL_EACH_MEMBER (member, overpaid)
+        add_id(ids, member.key);
     warn_of_strays(&k);
     tl_card_debts_open(&k, &a);
     if (a.status == TL_OK)

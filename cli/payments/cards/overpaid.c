@@ -228,8 +228,7 @@ struct tl_json *tl_card_overpayments(struct tl_card_session *k)
         const char *id = tl_json_get_str(row, "payment");
 
         if (tl_json_has_str(row, "refund", "card"))
-            tl_json_set_int(amounts, id,
-                            tl_json_get_int(amounts, id) + tl_json_get_int(row, "amount_minor"));
+            tl_json_raise(amounts, id, tl_json_get_int(row, "amount_minor"));
     }
     tl_json_free(rows);
     return amounts;

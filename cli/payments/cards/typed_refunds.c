@@ -31,11 +31,6 @@ struct typed_refund_search {
     size_t count;
 };
 
-static void see(void *host, const struct tl_sighting *sighting)
-{
-    *(bool *)host |= sighting->route == TL_ROUTE_CARD || sighting->route == TL_ROUTE_BANK;
-}
-
 /* One that the bank has paid did not go to the card. */
 static bool take_refund(struct typed_refund_search *f, const struct tl_db_row *row)
 {
@@ -46,9 +41,9 @@ static bool take_refund(struct typed_refund_search *f, const struct tl_db_row *r
     TL_ROW_COPY(refund->ref, row, "ref");
     refund->leaf = tl_row_int(row, "leaf");
     seen = tl_route_of_name(refund->ref) != TL_ROUTES;
-    tl_sightings_where(f->k->db, "case_id = ? AND payment = ? AND kind = 'refund'",
-                       TL_VALUES(TL_ID_TEXT(f->case_id), refund->ref),
-                       &(struct tl_sighting_visitor){see, &seen});
+    TL_SIGHTINGS_WHERE (sighting, f->k->db, "case_id = ? AND payment = ? AND kind = 'refund'",
+                        TL_VALUES(TL_ID_TEXT(f->case_id), refund->ref))
+        seen |= sighting->route == TL_ROUTE_CARD || sighting->route == TL_ROUTE_BANK;
     f->known[f->count++] = (struct tl_returnable){TL_SIGN_NUMBER, on, on, .seen = seen};
     return f->count < REFUNDS_MOST;
 }

@@ -105,18 +105,13 @@ static bool has_aside(const struct balance_comparison *k, const struct tl_cell *
     return has;
 }
 
-static void unreadable_take(void *found, const struct tl_stored_hold *hold)
-{
-    *(bool *)found = *(bool *)found || hold->cause == TL_CAUSE_RECORD_UNREADABLE;
-}
-
 /* The mirror then has an old figure, or none, and the hold tells of it. */
 static bool is_unreadable(const struct balance_comparison *k, const struct tl_id *id)
 {
     bool found = false;
 
-    tl_stored_holds_of_debt(k->connection->records, id,
-                            &(struct tl_stored_hold_visitor){unreadable_take, &found});
+    TL_HOLDS_OF_DEBT (hold, k->connection->records, id)
+        found = found || hold->cause == TL_CAUSE_RECORD_UNREADABLE;
     return found;
 }
 
@@ -140,29 +135,6 @@ static void difference_put(const struct balance_comparison *k, const struct tl_c
         reason = reason_of(k, &(struct side){books->known, false, currency, books->minor}, c);
     tl_db_put(k->db, "INSERT INTO books_difference VALUES (?, ?, ?, ?, ?, ?)",
               TL_VALUES(key[0], key[1], currency, books->minor, ours, reason));
-}
-
-static void case_compare(void *host, const char *hex, const struct tl_json *value)
-{
-    const struct balance_comparison *k = host;
-    const struct tl_cell key[] = {tl_cell_text(k->connection->name), tl_cell_text(hex)};
-    struct side books = {.known = false};
-    struct tl_poll_case found;
-    struct tl_id id;
-
-    (void)value;
-    TL_FIRST_ROW (
-        row, k->db,
-        "SELECT dirty, currency, open_minor FROM books_mirror WHERE name = ? AND case_id = ?", key,
-        2)
-        books = (struct side){true, tl_row_int(row, "dirty") != 0,
-                              (uint32_t)tl_row_int(row, "currency"), tl_row_int(row, "open_minor")};
-    tl_db_put(k->db, "DELETE FROM books_difference WHERE name = ? AND case_id = ?", key, 2);
-    if (!tl_cell_to_case(&id, &key[1]) || (!books.known && !is_stray(k, &key[1])))
-        return;
-    found = tl_poll_case_of(k->book, &id);
-    difference_put(k, key, &books, &found);
-    tl_mem_free(found.record);
 }
 
 /* ---- all that may differ ---- */
@@ -194,7 +166,26 @@ static void cases_compare(struct balance_comparison *k, int64_t from_leaf)
         tl_db_each(k->book->db, "SELECT case_id FROM leaf WHERE leaf >= ?", TL_VALUES(from_leaf),
                    &visitor);
     }
-    tl_json_each(cases, case_compare, k);
+    TL_EACH_MEMBER (member, cases) {
+        const struct tl_cell key[] = {tl_cell_text(k->connection->name), tl_cell_text(member.key)};
+        struct side books = {.known = false};
+        struct tl_poll_case found;
+        struct tl_id id;
+
+        TL_FIRST_ROW (
+            row, k->db,
+            "SELECT dirty, currency, open_minor FROM books_mirror WHERE name = ? AND case_id = ?",
+            key, 2)
+            books =
+                (struct side){true, tl_row_int(row, "dirty") != 0,
+                              (uint32_t)tl_row_int(row, "currency"), tl_row_int(row, "open_minor")};
+        tl_db_put(k->db, "DELETE FROM books_difference WHERE name = ? AND case_id = ?", key, 2);
+        if (!tl_cell_to_case(&id, &key[1]) || (!books.known && !is_stray(k, &key[1])))
+            continue;
+        found = tl_poll_case_of(k->book, &id);
+        difference_put(k, key, &books, &found);
+        tl_mem_free(found.record);
+    }
     tl_json_free(cases);
 }
 
@@ -299,13 +290,6 @@ static void total_add(const struct balance_view *s, int64_t currency, int64_t mo
     tl_json_add(s->rows, row);
 }
 
-static bool number_take(void *host, const struct tl_label *label)
-{
-    if (!label->erased)
-        tl_json_set(host, "number", tl_json_text(label->number));
-    return false;
-}
-
 static void difference_take(const struct balance_view *s, const struct tl_db_row *from)
 {
     const struct tl_mirror mirror = {s->connection->records, s->connection->name};
@@ -332,7 +316,9 @@ static void difference_take(const struct balance_view *s, const struct tl_db_row
                                 ? mirrored.record.number
                                 : tl_books_kind_word(mirrored.record.kind));
         tl_mirror_row_free(&mirrored);
-        tl_label_of(mirror.records, &id, &(struct tl_label_visitor){number_take, row});
+        TL_LABEL_OF (label, mirror.records, &id)
+            if (!label->erased)
+                tl_json_set(row, "number", tl_json_text(label->number));
     }
     tl_json_add(s->rows, row);
 }

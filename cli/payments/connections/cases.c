@@ -94,28 +94,6 @@ static void found_set(struct search *s, const struct tl_label *label, int score)
     s->erased = label->erased;
 }
 
-static bool label_weigh(void *host, const struct tl_label *label)
-{
-    struct search *s = host;
-    struct tl_poll_case found;
-    int score;
-
-    if (label->learned || is_taken(s->b, &label->case_id))
-        return true;
-    found = tl_poll_case_of(s->b->p->book, &label->case_id);
-    score = found.record != NULL ? score_of(s, label, &found.c) : 0;
-    tl_mem_free(found.record);
-    if (score > s->score)
-        found_set(s, label, score);
-    return true;
-}
-
-static bool label_take(void *host, const struct tl_label *label)
-{
-    found_set(host, label, SURE);
-    return false;
-}
-
 static void bind(struct binding *b, size_t place, const struct tl_id *id)
 {
     struct tl_mirror_row *row = &b->p->items.rows.at[place];
@@ -154,11 +132,22 @@ static void adopt_at(struct binding *b, size_t place, int least)
         s.id = id;
         s.score = SURE;
         s.source = p->mirror.name;
-        tl_label_of(p->mirror.records, &id, &(struct tl_label_visitor){label_take, &s});
+        TL_LABEL_OF (label, p->mirror.records, &id)
+            found_set(&s, label, SURE);
     } else if (row->record.number[0] != '\0' && row->record.kind != TL_BOOKS_PAYMENT) {
-        tl_labels_numbered(p->mirror.records,
-                           tl_bytes_str(tl_poll_text(p, row->record.number, NUMBER_MAX)),
-                           &(struct tl_label_visitor){label_weigh, &s});
+        TL_LABELS_NUMBERED (label, p->mirror.records,
+                            tl_bytes_str(tl_poll_text(p, row->record.number, NUMBER_MAX))) {
+            struct tl_poll_case found;
+            int score;
+
+            if (label->learned || is_taken(s.b, &label->case_id))
+                continue;
+            found = tl_poll_case_of(s.b->p->book, &label->case_id);
+            score = found.record != NULL ? score_of(&s, label, &found.c) : 0;
+            tl_mem_free(found.record);
+            if (score > s.score)
+                found_set(&s, label, score);
+        }
     }
     tl_mem_free(own.record);
     if (s.score >= least)
@@ -233,9 +222,8 @@ static bool is_anothers(const struct tl_poll *p, const char *source)
 }
 
 /* Lists that had these books' invoices, and not only a few of the same numbers. */
-static void source_weigh(void *host, const char *source, const struct tl_json *value)
+static void source_weigh(struct case_choice *c, const char *source, const struct tl_json *value)
 {
-    struct case_choice *c = host;
     struct tl_db *db = c->p->mirror.records->db;
     int64_t adopted = 0;
 
@@ -270,7 +258,8 @@ static enum tl_status source_choose(struct binding *b, struct tl_why *why)
 
     if (tl_json_get(b->p->reading, "source") != NULL)
         return TL_OK;
-    tl_json_each(b->sources, source_weigh, &c);
+    TL_EACH_MEMBER (member, b->sources)
+        source_weigh(&c, member.key, member.value);
     if (is_anothers(b->p, c.source))
         return tl_why_set(
             why, TL_ERR_CONFLICT,

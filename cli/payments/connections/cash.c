@@ -126,16 +126,6 @@ static void want(struct payment *y, size_t place, int64_t minor)
     y->k->deferred = y->k->deferred || !part->open;
 }
 
-static void sighting_take(void *host, const struct tl_sighting *sighting)
-{
-    struct payment *y = host;
-
-    if (sighting->linked)
-        y->linked = y->linked || sighting->kind == TL_SIGHTED_PAYMENT;
-    else
-        (void)part_on(y, &sighting->case_id);
-}
-
 static void parts_find(struct payment *y, size_t place)
 {
     const struct tl_books_record *record = &y->row->record;
@@ -147,8 +137,12 @@ static void parts_find(struct payment *y, size_t place)
         want(y, tl_poll_invoice(y->k->p, share.invoice_id), share.amount_minor);
     }
     want(y, place, -tl_mirror_open(record));
-    tl_sightings_where(y->k->db, "route = 'books' AND id = ?", TL_VALUES(y->stem),
-                       &(struct tl_sighting_visitor){sighting_take, y});
+    TL_SIGHTINGS_WHERE (sighting, y->k->db, "route = 'books' AND id = ?", TL_VALUES(y->stem)) {
+        if (sighting->linked)
+            y->linked = y->linked || sighting->kind == TL_SIGHTED_PAYMENT;
+        else
+            (void)part_on(y, &sighting->case_id);
+    }
     TL_EACH_ITEM (item, cases) {
         struct tl_id id;
 
@@ -212,27 +206,25 @@ static void recorded_take(struct payment *y, const struct tl_db_row *row)
     part->stands = part->stands || right;
 }
 
-/* The outbox follows what becomes of card payments and debits. */
-static void standing_take(void *host, const struct tl_sighting *sighting)
-{
-    const enum tl_route route = tl_route_of_name(sighting->payment);
-
-    if (route == TL_ROUTE_CARD || route == TL_ROUTE_DEBIT)
-        return;
-    tl_json_add(host,
-                TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(sighting->case_id.b, TL_ID_BYTES))),
-                          TL_STR("payment", sighting->payment),
-                          TL_INT("minor", sighting->gross_minor)));
-}
-
 /* The books no longer have the payment, so their balances include its return, whichever route
  * records that.  A link ends, so that the payment can be entered there again. */
 static void gone_note(const struct payment *y)
 {
     struct tl_json *parts = tl_json_array();
 
-    tl_sightings_where(y->k->db, "route = 'books' AND id = ? AND kind = 'payment'",
-                       TL_VALUES(y->stem), &(struct tl_sighting_visitor){standing_take, parts});
+    /* The outbox follows what becomes of card payments and debits. */
+    TL_SIGHTINGS_WHERE (sighting, y->k->db, "route = 'books' AND id = ? AND kind = 'payment'",
+                        TL_VALUES(y->stem)) {
+        const enum tl_route route = tl_route_of_name(sighting->payment);
+
+        if (route == TL_ROUTE_CARD || route == TL_ROUTE_DEBIT)
+            continue;
+        tl_json_add(
+            parts,
+            TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(sighting->case_id.b, TL_ID_BYTES))),
+                      TL_STR("payment", sighting->payment),
+                      TL_INT("minor", sighting->gross_minor)));
+    }
     if (y->linked)
         tl_sighting_drop(y->k->db, TL_ROUTE_BOOKS, y->stem);
     TL_EACH_ITEM (one, parts) {

@@ -69,18 +69,13 @@ static enum tl_status turn_store(struct tl_poll *p, const struct tl_mirror_row *
     return tl_records_commit(db, why);
 }
 
-static void note_wait(void *host, const struct tl_stored_hold *hold)
-{
-    *(bool *)host = *(bool *)host || hold->cause == TL_CAUSE_CHANGE_WAITS;
-}
-
 /* The books' PDF and link may name another customer than the debt has so far. */
 static bool change_waits(const struct tl_poll *p, const struct tl_mirror_row *row)
 {
     bool waits = false;
 
-    tl_stored_holds_of_debt(p->mirror.records, &row->case_id,
-                            &(struct tl_stored_hold_visitor){note_wait, &waits});
+    TL_HOLDS_OF_DEBT (hold, p->mirror.records, &row->case_id)
+        waits = waits || hold->cause == TL_CAUSE_CHANGE_WAITS;
     return waits;
 }
 

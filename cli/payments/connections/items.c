@@ -212,50 +212,26 @@ static bool see(struct item_view *s, int64_t minor, int32_t day, int32_t within)
     return false;
 }
 
-/* The ledger may date a linked payment otherwise, and a reversal at any day.  The reversal of a
- * linked payment has taken the place of its link. */
-static void sighting_take(void *host, const struct tl_sighting *sighting)
-{
-    const int64_t minor = sighting->gross_minor;
-
-    if (sighting->kind != TL_SIGHTED_REVERSAL)
-        (void)see(host, -minor, sighting->day, sighting->linked ? TL_FAR_DAYS : 0);
-    else if (see(host, minor, sighting->day, INT32_MAX) && sighting->linked)
-        (void)see(host, -minor, sighting->day, INT32_MAX);
-}
-
 static bool waits(void *host, const struct tl_case *c)
 {
     return tl_written_waits_since(((struct tl_poll *)host)->connection, &c->id) != TL_DATE_NONE;
 }
 
-struct item_gaps {
-    struct tl_db *book;
-    bool found;
-};
-
-static void removed_take(void *host, const struct tl_sighting *sighting)
-{
-    struct item_gaps *l = host;
-
-    l->found = l->found ||
-               tl_db_number(l->book,
-                            "SELECT CAST(coalesce(sum(amount_minor), 0) AS BIGINT) FROM payment"
-                            " WHERE case_id = ? AND payment = ?",
-                            TL_VALUES(TL_ID_TEXT(&sighting->case_id), sighting->payment), 0) > 0;
-}
-
 static bool lacks_payment(void *host, const struct tl_case *c, int32_t since_on)
 {
     const struct tl_poll *p = host;
-    struct item_gaps l = {p->book->db, false};
+    bool found = false;
 
-    tl_sightings_where(p->mirror.records->db,
-                       "case_id = ? AND route || '' = 'books' AND kind = 'reversal' AND linked = 1"
-                       " AND day + 0 > ?",
-                       TL_VALUES(TL_ID_TEXT(&c->id), since_on),
-                       &(struct tl_sighting_visitor){removed_take, &l});
-    return l.found;
+    TL_SIGHTINGS_WHERE (sighting, p->mirror.records->db,
+                        "case_id = ? AND route || '' = 'books' AND kind = 'reversal' AND linked = 1"
+                        " AND day + 0 > ?",
+                        TL_VALUES(TL_ID_TEXT(&c->id), since_on))
+        found = found ||
+                tl_db_number(p->book->db,
+                             "SELECT CAST(coalesce(sum(amount_minor), 0) AS BIGINT) FROM payment"
+                             " WHERE case_id = ? AND payment = ?",
+                             TL_VALUES(TL_ID_TEXT(&sighting->case_id), sighting->payment), 0) > 0;
+    return found;
 }
 
 /* The last day up to which every movement is either older than the lag or the books' own. */
@@ -288,9 +264,17 @@ static int32_t complete_on(void *host, const struct tl_case *c, int32_t on,
     if (c->movements.count == 0)
         return row.complete_on;
     tl_listing_read(&s.listing, c);
-    tl_sightings_where(p->mirror.records->db, "case_id = ? AND route || '' = 'books'",
-                       TL_VALUES(TL_ID_TEXT(&c->id)),
-                       &(struct tl_sighting_visitor){sighting_take, &s});
+    /* The ledger may date a linked payment otherwise, and a reversal at any day.  The reversal of a
+     * linked payment has taken the place of its link. */
+    TL_SIGHTINGS_WHERE (sighting, p->mirror.records->db, "case_id = ? AND route || '' = 'books'",
+                        TL_VALUES(TL_ID_TEXT(&c->id))) {
+        const int64_t minor = sighting->gross_minor;
+
+        if (sighting->kind != TL_SIGHTED_REVERSAL)
+            (void)see(&s, -minor, sighting->day, sighting->linked ? TL_FAR_DAYS : 0);
+        else if (see(&s, minor, sighting->day, INT32_MAX) && sighting->linked)
+            (void)see(&s, -minor, sighting->day, INT32_MAX);
+    }
     ours = tl_written_shown(p->connection, p->book, &c->id, &s.listing);
     for (uint32_t i = 0; i < s.listing.movements; i++)
         s.seen[i] = s.seen[i] || (ours >> i & 1u) != 0;

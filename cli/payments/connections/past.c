@@ -40,13 +40,11 @@ static enum tl_status page_take(void *host, const struct tl_json *records, struc
     return TL_OK;
 }
 
-static void shares_note(void *host, const char *id, const struct tl_json *stored)
+static void shares_note(struct past *p, const struct tl_json *stored)
 {
-    struct past *p = host;
     const struct tl_books_record record = tl_books_record_read(stored);
     const char *day = record.kind == TL_BOOKS_PAYMENT ? "money_on" : "credit_on";
 
-    (void)id;
     for (size_t i = 0; record.state == TL_BOOKS_POSTED && i < tl_json_count(record.shares); i++) {
         const struct tl_books_share share = tl_books_share_at(record.shares, i);
         const struct tl_json *known = tl_json_get(p->cleared, share.invoice_id);
@@ -103,31 +101,6 @@ static bool end_set(struct tl_past_invoice *invoice, const struct tl_books_recor
     return true;
 }
 
-/* One that was written off was open until a day that the books do not give, so it stays open. */
-static void invoice_add(void *host, const char *id, const struct tl_json *stored)
-{
-    struct past *p = host;
-    const struct tl_books_record record = tl_books_record_read(stored);
-    const struct tl_json *found = tl_json_get(p->record[TL_BOOKS_CUSTOMER], record.customer_id);
-    const struct tl_books_record customer = tl_books_record_read(found);
-    struct tl_past_row row = {
-        .name = customer.name,
-        .invoice = {.amount_minor = record.total_minor,
-                    .issued_on = record.dated_on,
-                    .due_on = record.due_on != TL_DATE_NONE ? record.due_on : record.dated_on,
-                    .currency = (uint16_t)record.currency}};
-
-    if ((record.state != TL_BOOKS_POSTED && record.state != TL_BOOKS_WRITTEN_OFF) ||
-        record.dated_on < p->since || record.total_minor == 0 || found == NULL ||
-        !end_set(&row.invoice, &record, tl_json_get(p->cleared, id)))
-        return;
-    row.key = key_of(p, &customer);
-    if (row.key[0] == '\0')
-        return;
-    p->row = tl_mem_grow(p->row, &p->cap, p->count + 1u, sizeof row);
-    p->row[p->count++] = row;
-}
-
 static enum tl_status store(struct past *p, struct tl_past_change *change, struct tl_why *why)
 {
     struct tl_connection *connection = p->connection;
@@ -136,9 +109,33 @@ static enum tl_status store(struct past *p, struct tl_past_change *change, struc
     const char *source = tl_json_get_chars(reading, "source");
     enum tl_status status = TL_OK;
 
-    tl_json_each(p->record[TL_BOOKS_PAYMENT], shares_note, p);
-    tl_json_each(p->record[TL_BOOKS_CREDIT], shares_note, p);
-    tl_json_each(p->record[TL_BOOKS_INVOICE], invoice_add, p);
+    TL_EACH_MEMBER (member, p->record[TL_BOOKS_PAYMENT])
+        shares_note(p, member.value);
+    TL_EACH_MEMBER (member, p->record[TL_BOOKS_CREDIT])
+        shares_note(p, member.value);
+    /* One that was written off was open until a day that the books do not give, so it stays open.
+     */
+    TL_EACH_MEMBER (member, p->record[TL_BOOKS_INVOICE]) {
+        const struct tl_books_record record = tl_books_record_read(member.value);
+        const struct tl_json *found = tl_json_get(p->record[TL_BOOKS_CUSTOMER], record.customer_id);
+        const struct tl_books_record customer = tl_books_record_read(found);
+        struct tl_past_row row = {
+            .name = customer.name,
+            .invoice = {.amount_minor = record.total_minor,
+                        .issued_on = record.dated_on,
+                        .due_on = record.due_on != TL_DATE_NONE ? record.due_on : record.dated_on,
+                        .currency = (uint16_t)record.currency}};
+
+        if ((record.state != TL_BOOKS_POSTED && record.state != TL_BOOKS_WRITTEN_OFF) ||
+            record.dated_on < p->since || record.total_minor == 0 || found == NULL ||
+            !end_set(&row.invoice, &record, tl_json_get(p->cleared, member.key)))
+            continue;
+        row.key = key_of(p, &customer);
+        if (row.key[0] == '\0')
+            continue;
+        p->row = tl_mem_grow(p->row, &p->cap, p->count + 1u, sizeof row);
+        p->row[p->count++] = row;
+    }
     status = tl_db_status(connection->records->db, why);
     if (status == TL_OK)
         status = tl_past_store(connection->ws, source != NULL ? source : connection->name, p->row,

@@ -142,37 +142,28 @@ static bool sets_terms(const struct tl_poll_request *request)
            request->debt_class != NULL || request->jurisdiction != NULL || request->lag_days != 0;
 }
 
-struct poll_waits {
-    const struct tl_poll *p;
-    struct tl_json *cases;
-};
-
-static void moved_take(void *host, const struct tl_stored_hold *hold)
-{
-    const struct poll_waits *w = host;
-    char hex[TL_POLL_HEX];
-
-    if (hold->debt != NULL &&
-        tl_db_number(
-            w->p->book->db, "SELECT 1 FROM leaf WHERE case_id = ? AND leaf >= ? LIMIT 1",
-            TL_VALUES(tl_cell_case(hex, hold->debt), tl_json_get_int(w->p->reading, "waits_next")),
-            0) != 0)
-        tl_json_add(w->cases, tl_json_str(hex));
-}
-
 /* A change may need to wait no longer once its debt is paid, recalled or voided here. */
 static void waiting_touch(const struct tl_poll *p)
 {
     struct tl_records *records = p->mirror.records;
-    struct poll_waits w = {p, tl_json_array()};
+    struct tl_json *cases = tl_json_array();
 
     if (tl_json_get_int(p->reading, "waits_next") != (int64_t)p->book->next)
-        tl_stored_holds_of_cause(records, TL_CAUSE_CHANGE_WAITS,
-                                 &(struct tl_stored_hold_visitor){moved_take, &w});
-    TL_EACH_ITEM (item, w.cases)
+        TL_HOLDS_OF_CAUSE (hold, records, TL_CAUSE_CHANGE_WAITS) {
+            char hex[TL_POLL_HEX];
+
+            if (hold->debt != NULL &&
+                tl_db_number(p->book->db,
+                             "SELECT 1 FROM leaf WHERE case_id = ? AND leaf >= ? LIMIT 1",
+                             TL_VALUES(tl_cell_case(hex, hold->debt),
+                                       tl_json_get_int(p->reading, "waits_next")),
+                             0) != 0)
+                tl_json_add(cases, tl_json_str(hex));
+        }
+    TL_EACH_ITEM (item, cases)
         tl_db_put(records->db, "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND case_id = ?",
                   TL_VALUES(p->mirror.name, tl_json_chars(item)));
-    tl_json_free(w.cases);
+    tl_json_free(cases);
 }
 
 /* A payment from a bank file or from staff that is still in the node's queue would count again. */

@@ -28,15 +28,6 @@ static size_t place_of(const struct tl_poll_rows *set, const char *id)
     return place >= 0 ? (size_t)place : TL_POLL_NONE;
 }
 
-static void customer_load(void *host, const char *id, const struct tl_json *value)
-{
-    struct tl_poll *p = host;
-
-    (void)value;
-    tl_mirror_load(&p->mirror, "customer = ? AND kind + 0 > 0 AND (dirty = 1 OR open_minor <> 0)",
-                   TL_VALUES(id), &p->items.rows);
-}
-
 void tl_poll_scope_load(struct tl_poll *p)
 {
     const struct tl_cell name = tl_cell_text(p->mirror.name);
@@ -52,7 +43,10 @@ void tl_poll_scope_load(struct tl_poll *p)
                                 ? (const char *)tl_row_bytes(row, "customer").ptr
                                 : "",
                             1);
-    tl_json_each(customers, customer_load, p);
+    TL_EACH_MEMBER (member, customers)
+        tl_mirror_load(&p->mirror,
+                       "customer = ? AND kind + 0 > 0 AND (dirty = 1 OR open_minor <> 0)",
+                       TL_VALUES(member.key), &p->items.rows);
     tl_json_free(customers);
     rows_index(&p->items, 0, TL_BOOKS_INVOICE);
     tl_mirror_load(&p->mirror, p->whole ? "kind = 0" : "dirty = 1 AND kind + 0 = 0", NULL, 0,

@@ -340,7 +340,7 @@ static enum tl_status redeem(struct tl_connection *connection, const char *ended
         status = tl_connection_slot_write(connection->records, connection->name, TL_SLOT_DRAFT,
                                           connection->settings, why);
     }
-    tl_query_free(id);
+    tl_mem_free_secret(id);
     return status;
 }
 
@@ -383,7 +383,7 @@ static struct tl_json *draft_of(const struct tl_connection *connection, const ch
         tl_json_set(draft, link != NULL ? "link" : "companies",
                     link != NULL ? tl_json_str(link) : tl_json_keep(companies));
     }
-    tl_query_free(own);
+    tl_mem_free_secret(own);
     tl_mem_free(link);
     return draft;
 }

@@ -70,18 +70,13 @@ bool tl_poll_is_unreadable(const struct tl_poll *p, const struct tl_books_record
     return p->had_unreadable && tl_json_is_object(tl_json_get(p->unreadable, key_of(key, record)));
 }
 
-static void standing_take(void *all, const char *key, const struct tl_json *stored)
-{
-    (void)key;
-    if (tl_json_is_object(stored))
-        tl_json_add(all, tl_json_keep(stored));
-}
-
 struct tl_json *tl_poll_unreadable_all(const struct tl_poll *p)
 {
     struct tl_json *all = tl_json_array();
 
-    tl_json_each(p->unreadable, standing_take, all);
+    TL_EACH_MEMBER (member, p->unreadable)
+        if (tl_json_is_object(member.value))
+            tl_json_add(all, tl_json_keep(member.value));
     return all;
 }
 
@@ -102,15 +97,12 @@ static void debt_add(const struct search *s, const struct tl_id *id)
 }
 
 /* An earlier file has opened it, and no readable record has taken it. */
-static bool label_take(void *host, const struct tl_label *label)
+static void label_take(const struct search *s, const struct tl_label *label)
 {
-    const struct search *s = host;
-
     if (!label->learned &&
         tl_db_number(s->p->mirror.records->db, "SELECT 1 FROM books_mirror WHERE case_id = ?",
                      TL_VALUES(TL_ID_TEXT(&label->case_id)), 0) == 0)
         debt_add(s, &label->case_id);
-    return true;
 }
 
 static void own_add(struct search *s, const struct tl_books_record *record)
@@ -124,9 +116,9 @@ static void own_add(struct search *s, const struct tl_books_record *record)
     debt_add(s, &id);
     if (!bound && tl_json_count(s->debts) == before && record->kind != TL_BOOKS_PAYMENT &&
         record->number[0] != '\0')
-        tl_labels_numbered(s->p->mirror.records,
-                           tl_bytes_str(tl_poll_text(s->p, record->number, NUMBER_MAX)),
-                           &(struct tl_label_visitor){label_take, s});
+        TL_LABELS_NUMBERED (label, s->p->mirror.records,
+                            tl_bytes_str(tl_poll_text(s->p, record->number, NUMBER_MAX)))
+            label_take(s, label);
 }
 
 struct tl_json *tl_poll_unreadable_cases(struct tl_poll *p)

@@ -67,11 +67,6 @@ static bool movement_take(void *host, const struct tl_db_row *row)
     return true;
 }
 
-static void route_take(void *host, const struct tl_sighting *sighting)
-{
-    *(unsigned *)host |= 1u << sighting->route;
-}
-
 /* A typed payment that a processor or the bank has since confirmed is theirs. */
 static const char *account_of(const struct charge_collector *g, const struct tl_cell *id,
                               const struct paid *paid)
@@ -80,9 +75,9 @@ static const char *account_of(const struct charge_collector *g, const struct tl_
     enum tl_outbox_kind kind = TL_OUT_TYPED;
 
     if (paid->route == TL_ROUTES)
-        tl_sightings_where(g->mirror.records->db, "case_id = ? AND payment = ?",
-                           TL_VALUES(*id, paid->name),
-                           &(struct tl_sighting_visitor){route_take, &routes});
+        TL_SIGHTINGS_WHERE (sighting, g->mirror.records->db, "case_id = ? AND payment = ?",
+                            TL_VALUES(*id, paid->name))
+            routes |= 1u << sighting->route;
     if (strcmp(paid->receiver, g->connection->ws->key.member) != 0)
         kind = TL_OUT_AGENCY;
     else if ((routes & (1u << TL_ROUTE_CARD | 1u << TL_ROUTE_DEBIT)) != 0)

@@ -36,15 +36,12 @@ static struct tl_buf bytes_of(const struct tl_order *order)
 
 static void free_bytes(struct tl_buf *bytes)
 {
-    tl_wipe(bytes->ptr, bytes->len);
-    tl_mem_free(bytes->ptr);
+    tl_mem_free_wiped(bytes->ptr, bytes->len);
 }
 
 void tl_order_free(struct tl_order *order)
 {
-    if (order->item != NULL)
-        tl_wipe(order->item, order->count * sizeof *order->item);
-    tl_mem_free(order->item);
+    tl_mem_free_wiped(order->item, order->count * sizeof *order->item);
     order->item = NULL;
     order->count = 0;
 }

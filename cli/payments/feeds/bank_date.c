@@ -46,14 +46,6 @@ static void day_add(struct file_days *days, int64_t day)
     days->count += days->count < FILE_DAYS;
 }
 
-static void file_take(void *days, const char *key, const struct tl_json *file)
-{
-    const int64_t changed_s = tl_json_get_int(file, "changed_s");
-
-    (void)key;
-    day_add(days, (changed_s >= 0 ? changed_s : tl_json_get_int(file, "seen_s")) / DAY_S);
-}
-
 enum tl_status tl_bank_files_check(struct tl_bank_feed *feed, const struct tl_json *files,
                                    struct tl_why *why)
 {
@@ -68,7 +60,12 @@ enum tl_status tl_bank_files_check(struct tl_bank_feed *feed, const struct tl_js
         if (tl_json_number(item, &day))
             day_add(&days, day);
     }
-    tl_json_each(files, file_take, &days);
+    TL_EACH_MEMBER (member, files) {
+        const int64_t changed_s = tl_json_get_int(member.value, "changed_s");
+
+        day_add(&days,
+                (changed_s >= 0 ? changed_s : tl_json_get_int(member.value, "seen_s")) / DAY_S);
+    }
     for (size_t i = 0; i < days.count; i++) {
         const int32_t pause = i > 0 ? tl_bank_days_missed(days.on[i], days.on[i - 1u]) : 0;
 

@@ -71,12 +71,6 @@ static enum tl_status request_check(const struct tl_sftp_request *r, const struc
     return TL_OK;
 }
 
-static void setting_put(struct tl_json *settings, const char *key, const char *text)
-{
-    if (text != NULL)
-        tl_json_set_str(settings, key, text);
-}
-
 /* A stored password never goes to another server. */
 static void settings_change(struct tl_json *settings, const struct tl_sftp_request *r)
 {
@@ -89,12 +83,12 @@ static void settings_change(struct tl_json *settings, const struct tl_sftp_reque
         tl_json_set(settings, "secret", tl_json_null());
     if (moved)
         tl_json_set(settings, "fingerprint", tl_json_null());
-    setting_put(settings, "address", r->address);
-    setting_put(settings, "user", r->user);
-    setting_put(settings, "secret", r->password);
-    setting_put(settings, "fingerprint", r->fingerprint);
-    setting_put(settings, "files", r->files);
-    setting_put(settings, "account", r->account);
+    tl_json_set_given(settings, "address", r->address);
+    tl_json_set_given(settings, "user", r->user);
+    tl_json_set_given(settings, "secret", r->password);
+    tl_json_set_given(settings, "fingerprint", r->fingerprint);
+    tl_json_set_given(settings, "files", r->files);
+    tl_json_set_given(settings, "account", r->account);
     if (tl_json_get_chars(settings, "private_key") != NULL)
         return;
     tl_ssh_key_make(&key);

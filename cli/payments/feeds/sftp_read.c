@@ -255,14 +255,6 @@ static enum tl_status all_take(struct fetch *f, struct tl_why *why)
 
 /* ---- the whole ---- */
 
-static void content_keep(void *contents, const char *key, const struct tl_json *value)
-{
-    int64_t day = 0;
-
-    if (tl_json_number(value, &day) && day > tl_today() - CONTENT_DAYS)
-        tl_json_set_int(contents, key, day);
-}
-
 static enum tl_status folder_read(struct fetch *f, struct tl_why *why)
 {
     enum tl_status status = lines_read(f, false, &f->names, why);
@@ -299,7 +291,12 @@ enum tl_status tl_sftp_feed_read(struct tl_bank_feed *feed, struct tl_why *why)
     if (tl_json_get_bool(feed->taken, "again"))
         tl_json_set(feed->taken, "files", tl_json_object());
     else
-        tl_json_each(tl_json_get(feed->taken, "contents"), content_keep, f.contents);
+        TL_EACH_MEMBER (member, tl_json_get(feed->taken, "contents")) {
+            int64_t day = 0;
+
+            if (tl_json_number(member.value, &day) && day > tl_today() - CONTENT_DAYS)
+                tl_json_set_int(f.contents, member.key, day);
+        }
     tl_json_set_bool(feed->taken, "again", false);
     tl_json_set(feed->taken, "contents", f.contents);
     status = folder_read(&f, why);

@@ -14,21 +14,16 @@
 #define WORD_MAX   40u
 #define DIGITS_MIN 6u /* fewer alone may be a check's number, or a year */
 
-static bool label_take(void *debts, const struct tl_label *label)
-{
-    if (!label->learned && !label->erased)
-        tl_json_add(debts, tl_json_hex(tl_bytes(label->case_id.b, TL_ID_BYTES)));
-    return true;
-}
-
 static void debts_find(struct tl_records *records, const char *text, struct tl_json *debts)
 {
     for (size_t len; *text != '\0'; text += len + (text[len] != '\0')) {
         len = strcspn(text, " ,;:#()\t\r\n");
         if (len <= WORD_MAX && strcspn(text, DIGITS) < len &&
             (strspn(text, DIGITS) < len || len >= DIGITS_MIN))
-            tl_labels_numbered(records, tl_bytes(text, len),
-                               &(struct tl_label_visitor){label_take, debts});
+            TL_LABELS_NUMBERED (label, records, tl_bytes(text, len)) {
+                if (!label->learned && !label->erased)
+                    tl_json_add(debts, tl_json_hex(tl_bytes(label->case_id.b, TL_ID_BYTES)));
+            }
     }
 }
 
@@ -62,25 +57,14 @@ bool tl_simplefin_odd_add(struct tl_bank_feed *feed, struct tl_json *odd,
     return went_out || tl_json_count(debts) > 0;
 }
 
-struct odd_record_carryover {
-    struct tl_json *odd;
-    int64_t since_on;
-    int64_t before_on;
-};
-
-static void odd_carry(void *host, const char *key, const struct tl_json *record)
-{
-    const struct odd_record_carryover *c = host;
-    const int64_t day = tl_json_get_int(record, "day");
-
-    if (day >= c->since_on && day < c->before_on && tl_json_count(tl_json_get(record, "debts")) > 0)
-        tl_json_set(c->odd, key, tl_json_keep(record));
-}
-
 void tl_simplefin_odd_keep(struct tl_bank_feed *feed, struct tl_json *odd, int32_t before_on)
 {
-    tl_json_each(tl_json_get(feed->taken, "unreadable"), odd_carry,
-                 &(struct odd_record_carryover){odd, tl_json_get_int(feed->settings, "since_on"),
-                                                before_on});
+    TL_EACH_MEMBER (record, tl_json_get(feed->taken, "unreadable")) {
+        const int64_t day = tl_json_get_int(record.value, "day");
+
+        if (day >= tl_json_get_int(feed->settings, "since_on") && day < before_on &&
+            tl_json_count(tl_json_get(record.value, "debts")) > 0)
+            tl_json_set(odd, record.key, tl_json_keep(record.value));
+    }
     tl_json_set(feed->taken, "unreadable", tl_json_keep(odd));
 }

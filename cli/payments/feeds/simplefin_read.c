@@ -6,6 +6,7 @@
  * `dated_on` and `balance`, a key of it, as last read; and `redates`: its date moves without it. */
 #include "private.h"
 
+#include "base/currency.h"
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/today.h"
@@ -21,7 +22,6 @@
 #define SILENT_US_DAYS 1
 #define SILENT_DAYS    3
 #define QUIET_DAYS     5 /* where the date may be that of the last movement */
-#define USD            840u
 
 struct simplefin_reader {
     struct tl_bank_feed *feed;
@@ -178,9 +178,8 @@ static void transaction_read(struct account *a, const struct tl_json *one)
 }
 
 /* Keeps an id that the answer lacks.  A receipt that only got a new id is no change. */
-static void missing_keep(void *host, const char *key, const struct tl_json *value)
+static void missing_keep(struct account *a, const char *key, const struct tl_json *value)
 {
-    struct account *a = host;
     const int64_t day = tl_json_get_int(value, "day");
     struct tl_json *note;
     bool gone;
@@ -301,9 +300,9 @@ static int32_t bank_day(const struct account *a, const char *id, const struct tl
 static int32_t current_day(const struct account *a, int32_t bank_on, bool redates)
 {
     const int32_t missed = tl_bank_days_missed(bank_on, a->r->today);
-    const int32_t most = !redates                     ? QUIET_DAYS
-                         : a->currency->number == USD ? SILENT_US_DAYS
-                                                      : SILENT_DAYS;
+    const int32_t most = !redates                        ? QUIET_DAYS
+                         : a->currency->number == TL_USD ? SILENT_US_DAYS
+                                                         : SILENT_DAYS;
 
     if (missed <= most)
         return missed == 0 ? a->r->today : bank_on;
@@ -336,7 +335,8 @@ static void account_read(struct simplefin_reader *r, const struct tl_json *chose
     r->lacks_receipt = r->lacks_receipt || a.lacks_receipt;
     a.sound = until_on != 0 && !a.lacks_receipt;
 
-    tl_json_each(a.known, missing_keep, &a);
+    TL_EACH_MEMBER (member, a.known)
+        missing_keep(&a, member.key, member.value);
     days_write(&a);
     /* An empty day tells the register that a quiet account is up to date. */
     if (a.sound && (until_on > read_on || read_on > r->today))
@@ -355,9 +355,7 @@ static enum tl_status file_deliver(struct simplefin_reader *r, struct tl_why *wh
     size_t len = 0;
     char name[60];
 
-    r->ofx = open_memstream(&text, &len);
-    if (r->ofx == NULL)
-        tl_mem_out();
+    r->ofx = tl_mem_stream(&text, &len);
     (void)fputs(TL_OFX_BEGIN, r->ofx);
     TL_EACH_ITEM (item, chosen)
         account_read(r, item);

@@ -145,11 +145,10 @@ static void take_facts(struct tl_reconcile *r, struct tl_list_debt *debt, const 
         (void)memcpy(debt->jurisdiction, c->jurisdiction.ptr, c->jurisdiction.len);
 }
 
-static bool take_label(void *host, const struct tl_label *label)
+static void take_label(void *host, const struct tl_label *label)
 {
     if (!label->learned)
         (void)debt_add(host, label);
-    return true;
 }
 
 static bool take_listed(void *host, const struct tl_db_row *row)
@@ -200,29 +199,31 @@ static void single_labels_load(struct tl_reconcile *r)
 {
     const char *customer = tl_list_customer_key(&r->list.customers[0]);
     char *linked = tl_link_of(r->records, tl_bytes_str(customer), NULL);
+    size_t sorted;
 
-    tl_labels_numbered(r->records, tl_bytes_str(r->list.items[0].key),
-                       &(struct tl_label_visitor){take_label, r});
+    TL_LABELS_NUMBERED (label, r->records, tl_bytes_str(r->list.items[0].key))
+        take_label(r, label);
     debts_sort(r);
+    sorted = r->debts;
     TL_EACH_ROW (row, r->book->db, "SELECT case_id FROM name WHERE customer = ?",
                  TL_VALUES(linked != NULL ? linked : customer)) {
         struct tl_id id;
 
-        if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")) &&
-            debt_find(r, r->debts, &id) == NULL)
-            tl_label_of(r->records, &id, &(struct tl_label_visitor){take_label, r});
+        if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")) && debt_find(r, sorted, &id) == NULL)
+            TL_LABEL_OF (label, r->records, &id)
+                take_label(r, label);
     }
     tl_mem_free(linked);
 }
 
 static void live_labels_load(struct tl_reconcile *r)
 {
-    const struct tl_label_visitor visitor = {take_label, r};
-
     for (size_t i = 0; i < r->list.item_count; i++)
-        tl_label_of(r->records, &r->live->item[i].case_id, &visitor);
+        TL_LABEL_OF (label, r->records, &r->live->item[i].case_id)
+            take_label(r, label);
     for (size_t i = 0; i < r->list.closed_count; i++)
-        tl_label_of(r->records, &r->live->closed[i].case_id, &visitor);
+        TL_LABEL_OF (label, r->records, &r->live->closed[i].case_id)
+            take_label(r, label);
 }
 
 static enum tl_status load(struct tl_reconcile *r, struct tl_why *why)
@@ -234,7 +235,8 @@ static enum tl_status load(struct tl_reconcile *r, struct tl_why *why)
     else if (tl_list_is_partial(r))
         live_labels_load(r);
     else
-        tl_labels_after(r->records, 0, &(struct tl_label_visitor){take_label, r});
+        TL_LABELS_AFTER (label, r->records, 0)
+            take_label(r, label);
     debts_sort(r);
     rows_each(r, r->records->db,
               "SELECT case_id, name_hash, address_hash, address_run FROM list_case WHERE 1 = 1",
@@ -366,22 +368,17 @@ static struct tl_list_debt *entered_by_hand(const struct debt_matcher *m,
     return NULL;
 }
 
-static bool take_erased(void *host, const struct tl_label *label)
-{
-    struct debt_matcher *m = host;
-
-    if (label->erased && tl_bytes_eq(label->source, tl_bytes_str(m->r->run.source)))
-        m->erased = debt_find(m->r, m->known, &label->case_id);
-    return m->erased == NULL;
-}
-
 /* Only the records can find the number of a person who was erased. */
 static struct tl_list_debt *of_erased(struct debt_matcher *m, const char *number)
 {
     m->erased = NULL;
     if (m->any_erased)
-        tl_labels_numbered(m->r->records, tl_bytes_str(number),
-                           &(struct tl_label_visitor){take_erased, m});
+        TL_LABELS_NUMBERED (label, m->r->records, tl_bytes_str(number)) {
+            if (label->erased && tl_bytes_eq(label->source, tl_bytes_str(m->r->run.source)))
+                m->erased = debt_find(m->r, m->known, &label->case_id);
+            if (m->erased != NULL)
+                break;
+        }
     return m->erased;
 }
 

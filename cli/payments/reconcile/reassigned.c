@@ -99,34 +99,23 @@ static bool is_moving(const struct tl_list_debt *debt)
            tl_list_debt_is_named(debt);
 }
 
-struct reassigned_waits {
-    int32_t paid_on;
-    bool began_before;
-};
-
 static int32_t day_of(const struct tl_stored_hold *hold)
 {
     return tl_moment_of(hold->since_s, tl_local_offset_min(hold->since_s)).date;
-}
-
-static void take_wait(void *host, const struct tl_stored_hold *hold)
-{
-    struct reassigned_waits *w = host;
-
-    w->began_before =
-        w->began_before || (hold->cause == TL_CAUSE_CHANGE_WAITS && day_of(hold) <= w->paid_on);
 }
 
 /* Money that came once the books had the new customer may be that one's, who must not be asked for
  * it again. */
 static void hold_if_paid_meanwhile(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
-    struct reassigned_waits w = {debt->paid_on, false};
+    int32_t paid_on = debt->paid_on;
+    bool began_before = false;
 
     if (debt->difference.leaves_money)
-        tl_stored_holds_of_debt(r->records, &debt->id,
-                                &(struct tl_stored_hold_visitor){take_wait, &w});
-    if (w.began_before)
+        TL_HOLDS_OF_DEBT (hold, r->records, &debt->id)
+            began_before =
+                began_before || (hold->cause == TL_CAUSE_CHANGE_WAITS && day_of(hold) <= paid_on);
+    if (began_before)
         tl_stored_hold_put(r->records,
                            &(struct tl_stored_hold){
                                .cause = TL_CAUSE_CHANGE_WAITS,
@@ -194,37 +183,27 @@ enum tl_status tl_list_reassigned_send(struct tl_reconcile *r, struct tl_why *wh
     return status;
 }
 
-struct reassigned_settler {
-    const struct tl_reconcile *r;
-    bool *settled; /* by the debts' places */
-};
-
-/* The row has fallen, or the books have had their time to show the payment. */
-static void take_doubt(void *host, const struct tl_stored_hold *hold)
-{
-    const struct reassigned_settler *s = host;
-    const struct tl_list_debt *debt =
-        hold->debt != NULL && strcmp(hold->subject, TL_MOVE_MONEY) == 0
-            ? tl_list_debt_find(s->r, hold->debt)
-            : NULL;
-
-    if (debt != NULL && debt->source == NULL && !debt->reassigned && !debt->unreadable)
-        s->settled[debt - s->r->debt] = debt->difference.change_minor < 0 || !debt->open ||
-                                        day_of(hold) < s->r->as_of - (int32_t)s->r->terms.lag_days;
-}
-
 enum tl_status tl_list_reassigned_finish(struct tl_reconcile *r, struct tl_why *why)
 {
-    struct reassigned_settler s = {r, tl_mem_new(r->debts + 1u, sizeof *s.settled)};
+    bool *settled = tl_mem_new(r->debts + 1u, sizeof *settled); /* by the debts' places */
 
-    tl_stored_holds_of_cause(r->records, TL_CAUSE_CHANGE_WAITS,
-                             &(struct tl_stored_hold_visitor){take_doubt, &s});
+    /* The row has fallen, or the books have had their time to show the payment. */
+    TL_HOLDS_OF_CAUSE (hold, r->records, TL_CAUSE_CHANGE_WAITS) {
+        const struct tl_list_debt *debt =
+            hold->debt != NULL && strcmp(hold->subject, TL_MOVE_MONEY) == 0
+                ? tl_list_debt_find(r, hold->debt)
+                : NULL;
+
+        if (debt != NULL && debt->source == NULL && !debt->reassigned && !debt->unreadable)
+            settled[debt - r->debt] = debt->difference.change_minor < 0 || !debt->open ||
+                                      day_of(hold) < r->as_of - (int32_t)r->terms.lag_days;
+    }
     for (size_t i = 0; i < r->debts; i++) {
         if (is_moving(&r->debt[i]))
             tl_stored_hold_end(r->records, TL_CAUSE_CHANGE_WAITS, &r->debt[i].id, MOVE);
-        if (s.settled[i])
+        if (settled[i])
             tl_stored_hold_end(r->records, TL_CAUSE_CHANGE_WAITS, &r->debt[i].id, TL_MOVE_MONEY);
     }
-    tl_mem_free(s.settled);
+    tl_mem_free(settled);
     return tl_db_status(r->records->db, why);
 }

@@ -252,8 +252,7 @@ static struct tl_json *change_of(const struct tl_reconcile *r, const struct tl_l
 
     if (debt->difference.kind != TL_CHANGE_NEW)
         tl_json_set_int(row, "ledger_minor", debt->difference.net_minor);
-    if (debt->kept_minor != 0)
-        tl_json_set_int(row, "list_minor", debt->kept_minor);
+    tl_json_set_nonzero(row, "list_minor", debt->kept_minor);
     if (item != NULL)
         TL_SET(row, TL_STR("kind", tl_open_kind_word(item->kind)),
                TL_INT("list_minor", item->open_minor + debt->kept_minor),

@@ -12,7 +12,6 @@
 
 #define LAG_DAYS     7u
 #define LAG_DAYS_MAX 365u
-#define USD          840u
 
 static void text_take(char *out, size_t cap, const struct tl_cell *cell)
 {
@@ -175,7 +174,7 @@ static enum tl_status rest_find(struct tl_reconcile *r, struct tl_why *why)
         return tl_why_field(why, TL_ERR_USAGE, "lag_days", "the lag is at most %u days",
                             LAG_DAYS_MAX);
     if (currency != NULL || (r->terms.currency == 0 && american))
-        r->terms.currency = currency != NULL ? currency->number : USD;
+        r->terms.currency = currency != NULL ? currency->number : TL_USD;
     if (request->jurisdiction != NULL || (r->terms.jurisdiction[0] == '\0' && american))
         TL_COPY(r->terms.jurisdiction,
                 request->jurisdiction != NULL ? request->jurisdiction : "US");
@@ -215,7 +214,7 @@ bool tl_list_is_american(const struct tl_reconcile *r, const char *country)
 /* Where nothing names a country, a state's code alone could be a foreign one, such as WA. */
 static bool is_plainly_american(const struct tl_reconcile *r, const struct tl_list_customer *row)
 {
-    const bool in_dollars = (r->single ? r->list.items[0].currency : r->terms.currency) == USD;
+    const bool in_dollars = (r->single ? r->list.items[0].currency : r->terms.currency) == TL_USD;
 
     return row->country[0] == '\0' && r->terms.jurisdiction[0] == '\0' && in_dollars &&
            (row->postcode[0] == '\0' || strspn(row->postcode, "0123456789") >= 5);

@@ -84,17 +84,6 @@ static bool is_ours(const struct wait_search *f, const char *subject)
                         0) != 0;
 }
 
-static void held_take(void *host, const struct tl_stored_hold *hold)
-{
-    struct wait_search *f = host;
-
-    if (hold->debt == NULL || !is_ours(f, hold->subject))
-        return;
-    f->held = tl_mem_grow(f->held, &f->cap, f->count + 1u, sizeof *f->held);
-    f->held[f->count].debt = *hold->debt;
-    (void)snprintf(f->held[f->count++].subject, TL_CONNECTION_SUBJECT, "%s", hold->subject);
-}
-
 static void put(const struct tl_reconcile *r, const struct tl_id *debt, const char *subject,
                 const char *text)
 {
@@ -143,8 +132,13 @@ enum tl_status tl_list_waits_keep(const struct tl_reconcile *r, struct tl_why *w
     bool any = false;
     enum tl_status status = TL_OK;
 
-    tl_stored_holds_of_cause(r->records, TL_CAUSE_CHANGE_WAITS,
-                             &(struct tl_stored_hold_visitor){held_take, &f});
+    TL_HOLDS_OF_CAUSE (hold, r->records, TL_CAUSE_CHANGE_WAITS) {
+        if (hold->debt == NULL || !is_ours(&f, hold->subject))
+            continue;
+        f.held = tl_mem_grow(f.held, &f.cap, f.count + 1u, sizeof *f.held);
+        f.held[f.count].debt = *hold->debt;
+        (void)snprintf(f.held[f.count++].subject, TL_CONNECTION_SUBJECT, "%s", hold->subject);
+    }
     for (size_t i = 0; i < r->debts && !any; i++)
         any = wait_of(&r->debt[i], text);
     if (status == TL_OK && (any || f.count > 0)) {

@@ -178,8 +178,7 @@ static struct tl_json *about_of(const struct dropped *d)
                                   : d->tree[0] == '\0' ? "stray"
                                                        : "failed"));
 
-    if (d->notice != NULL)
-        tl_json_set_str(about, "notice", d->notice);
+    tl_json_set_given(about, "notice", d->notice);
     return about;
 }
 

@@ -197,8 +197,7 @@ static enum tl_status list_keep(struct tl_records *records, const struct tl_json
         status = drop(records, LIST, why);
     else if (tl_json_count(files) > 0 && (!listed || strcmp(before.text, text) != 0))
         status = leave(records, LIST, tl_bytes_str(text), LIST_LIFE_S, why);
-    tl_wipe(text, strlen(text));
-    tl_mem_free(text);
+    tl_mem_free_secret(text);
     tl_file_bytes_free(&before);
     return status == TL_OK ? tl_db_status(records->db, why) : status;
 }

@@ -30,11 +30,6 @@ struct job_step {
 
 /* ---- options ---- */
 
-struct job_check {
-    enum tl_upload_kind kind;
-    bool valid;
-};
-
 static bool is_line(const char *text)
 {
     for (const char *at = text; *at != '\0'; at++)
@@ -48,35 +43,31 @@ static bool is_layout(const char *key)
     return strncmp(key, TL_UPLOAD_LAYOUT, strlen(TL_UPLOAD_LAYOUT)) == 0;
 }
 
-static void option_check(void *host, const char *key, const struct tl_json *value)
-{
-    static const char *const known[][13] = {
-        [TL_UPLOAD_LIST] = {"source", "sheet", "as_of", "policy", "debt_class", "jurisdiction",
-                            "currency", "lag_days", "allow_closing", "allow_older", "allow_totals",
-                            "allow_duplicates", "allow_protected"},
-        [TL_UPLOAD_BANK] = {"account", "currency", "sheet", "date_order", "accept"},
-        [TL_UPLOAD_UNDO] = {"allow_later"}};
-    struct job_check *c = host;
-    bool found = (c->kind == TL_UPLOAD_LIST && is_layout(key)) ||
-                 (c->kind != TL_UPLOAD_UNDO && strcmp(key, TL_UPLOAD_DROPPED) == 0);
-
-    for (size_t i = 0; i < 13 && known[c->kind][i] != NULL; i++)
-        found = found || strcmp(key, known[c->kind][i]) == 0;
-    c->valid = c->valid && found && is_line(key) && tl_json_chars(value) != NULL &&
-               is_line(tl_json_chars(value));
-}
-
 enum tl_status tl_upload_options_check(enum tl_upload_kind kind, const struct tl_json *options,
                                        struct tl_why *why)
 {
-    struct job_check c = {.kind = kind, .valid = true};
+    bool valid = true;
 
-    tl_json_each(options, option_check, &c);
-    return c.valid ? TL_OK
-                   : tl_why_field(why, TL_ERR_USAGE, "options",
-                                  "an answer is not for this kind of file, or is not one line of "
-                                  "up to %u characters",
-                                  OPTION_BYTES_MAX);
+    TL_EACH_MEMBER (member, options) {
+        static const char *const known[][13] = {
+            [TL_UPLOAD_LIST] = {"source", "sheet", "as_of", "policy", "debt_class", "jurisdiction",
+                                "currency", "lag_days", "allow_closing", "allow_older",
+                                "allow_totals", "allow_duplicates", "allow_protected"},
+            [TL_UPLOAD_BANK] = {"account", "currency", "sheet", "date_order", "accept"},
+            [TL_UPLOAD_UNDO] = {"allow_later"}};
+        bool found = (kind == TL_UPLOAD_LIST && is_layout(member.key)) ||
+                     (kind != TL_UPLOAD_UNDO && strcmp(member.key, TL_UPLOAD_DROPPED) == 0);
+
+        for (size_t i = 0; i < 13 && known[kind][i] != NULL; i++)
+            found = found || strcmp(member.key, known[kind][i]) == 0;
+        valid = valid && found && is_line(member.key) && tl_json_chars(member.value) != NULL &&
+                is_line(tl_json_chars(member.value));
+    }
+    return valid ? TL_OK
+                 : tl_why_field(why, TL_ERR_USAGE, "options",
+                                "an answer is not for this kind of file, or is not one line of "
+                                "up to %u characters",
+                                OPTION_BYTES_MAX);
 }
 
 static const char *option(const struct job_step *d, const char *key)
@@ -120,8 +111,7 @@ static void message_add(struct job_step *d, const struct tl_message *message)
     struct tl_json *row =
         TL_OBJECT(TL_TREE("text", named(d, message->text)), TL_BOOL("warning", message->warning));
 
-    if (message->field != NULL)
-        tl_json_set_str(row, "field", message->field);
+    tl_json_set_given(row, "field", message->field);
     tl_json_add(d->messages, row);
 }
 
@@ -215,18 +205,6 @@ struct answers {
     size_t cap;
 };
 
-static void answer_add(void *host, const char *key, const struct tl_json *value)
-{
-    struct answers *a = host;
-    const char *text = tl_json_chars(value);
-
-    if (!is_layout(key) || text[0] == '\0')
-        return;
-    a->text = tl_mem_grow(a->text, &a->cap, a->len + strlen(key) + strlen(text) + 5u, 1);
-    a->len += (size_t)snprintf(a->text + a->len, a->cap - a->len, "%s = %s\n",
-                               key + strlen(TL_UPLOAD_LAYOUT), text);
-}
-
 static unsigned allowed(const struct job_step *d)
 {
     return (option(d, "allow_closing") != NULL ? TL_RECONCILE_CLOSING : 0u) |
@@ -273,7 +251,16 @@ static enum tl_status list_do(struct job_step *d)
     struct answers answers = {.len = 0};
     enum tl_status status = list_request(d, &request);
 
-    tl_json_each(d->job->options, answer_add, &answers);
+    TL_EACH_MEMBER (member, d->job->options) {
+        const char *text = tl_json_chars(member.value);
+
+        if (!is_layout(member.key) || text[0] == '\0')
+            continue;
+        answers.text = tl_mem_grow(answers.text, &answers.cap,
+                                   answers.len + strlen(member.key) + strlen(text) + 5u, 1);
+        answers.len += (size_t)snprintf(answers.text + answers.len, answers.cap - answers.len,
+                                        "%s = %s\n", member.key + strlen(TL_UPLOAD_LAYOUT), text);
+    }
     request.answers = answers.text;
     if (status == TL_OK)
         status = tl_reconcile_plan(d->ws, &request, &plan, &d->why);
@@ -429,8 +416,7 @@ static void fail(struct job_step *d, enum tl_status status)
         tl_result_hash_begin(&d->outcome->hashing);
     d->outcome->complete = false;
     tl_json_set(error, "text", named(d, d->why.text));
-    if (d->why.field != NULL)
-        tl_json_set_str(error, "field", d->why.field);
+    tl_json_set_given(error, "field", d->why.field);
     tl_json_set_bool(error, "recording", d->confirmed != NULL);
     tl_json_set(d->outcome->view, "error", error);
     if (tl_json_get(d->outcome->view, "question") == NULL)

@@ -67,7 +67,8 @@ static void keep_row(struct tl_upload_outcome *o, const struct tl_section *secti
     struct tl_json *list;
 
     if (section->key == NULL) {
-        tl_json_each(row, set_kept, o->result);
+        TL_EACH_MEMBER (member, row)
+            set_kept(o->result, member.key, member.value);
     } else if (!section->list) {
         set_kept(o->result, section->key, row);
     } else {
@@ -197,7 +198,7 @@ enum tl_status tl_upload_outcome_show(const struct tl_upload_outcome *outcome,
     struct tl_json *parts = tl_upload_copy(outcome->view);
     struct tl_json *groups;
 
-    tl_json_each(parts, set_kept, view);
+    tl_json_merge(view, parts);
     tl_json_free(parts);
     if (!outcome->complete)
         return TL_OK;
@@ -240,8 +241,10 @@ struct tl_upload_outcome *tl_upload_outcome_load(const struct tl_json *saved, FI
     const struct tl_json *groups = tl_json_get(saved, "groups");
     const struct tl_json *rows = tl_json_get(saved, "rows");
 
-    tl_json_each(tl_json_get(saved, "view"), set_kept, o->view);
-    tl_json_each(tl_json_get(saved, "result"), set_kept, o->result);
+    TL_EACH_MEMBER (member, tl_json_get(saved, "view"))
+        set_kept(o->view, member.key, member.value);
+    TL_EACH_MEMBER (member, tl_json_get(saved, "result"))
+        set_kept(o->result, member.key, member.value);
     o->file = file;
     o->stopped = tl_json_get_bool(saved, "stopped");
     if (!tl_json_get_bool(saved, "complete"))

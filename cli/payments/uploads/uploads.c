@@ -432,33 +432,24 @@ enum tl_status tl_upload_add(struct tl_uploads *uploads, const struct tl_upload_
 
 /* ---- deciding ---- */
 
-struct upload_merge {
-    struct tl_json *into;
-    bool apply;
-    bool differs;
-};
-
-static void merge(void *host, const char *key, const struct tl_json *value)
-{
-    struct upload_merge *m = host;
-    const char *before = tl_json_chars(tl_json_get(m->into, key));
-
-    m->differs = m->differs || strcmp(before != NULL ? before : "", tl_json_chars(value)) != 0;
-    if (m->apply)
-        tl_json_set_str(m->into, key, tl_json_chars(value));
-}
-
 static enum tl_status answer(struct upload *u, const struct tl_json *options, struct tl_why *why)
 {
-    struct upload_merge m = {.into = u->options, .apply = u->state != READING};
+    bool apply = u->state != READING;
+    bool differs = false;
     const enum tl_status status = tl_upload_options_check(u->work.kind, options, why);
 
     if (status != TL_OK)
         return status;
     if (u->state >= RECORDING)
         return tl_why_set(why, TL_ERR_CONFLICT, "the upload was confirmed already");
-    tl_json_each(options, merge, &m);
-    if (u->state == READING && m.differs)
+    TL_EACH_MEMBER (member, options) {
+        const char *before = tl_json_chars(tl_json_get(u->options, member.key));
+
+        differs = differs || strcmp(before != NULL ? before : "", tl_json_chars(member.value)) != 0;
+        if (apply)
+            tl_json_set_str(u->options, member.key, tl_json_chars(member.value));
+    }
+    if (u->state == READING && differs)
         return tl_why_set(why, TL_ERR_CONFLICT, "the file is being read; answer again afterward");
     u->state = READING;
     return TL_OK;

@@ -43,29 +43,24 @@ struct closed_reader {
     void *host;
 };
 
-static const char *text_of(const struct tl_cell *cell)
-{
-    return cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "";
-}
-
 static bool take_line(const struct closed_reader *reading, const struct tl_db_row *row)
 {
     const struct tl_daybook_line line = {.day = (int32_t)row->cell[1].number,
                                          .dated = (int32_t)row->cell[2].number,
                                          .leaf = row->cell[3].number,
-                                         .case_id = text_of(&row->cell[4]),
-                                         .posting = text_of(&row->cell[5]),
+                                         .case_id = tl_cell_chars(&row->cell[4]),
+                                         .posting = tl_cell_chars(&row->cell[5]),
                                          .offset = row->cell[6].number != 0,
                                          .kind = (enum tl_daybook_kind)row->cell[7].number,
                                          .change = (enum tl_daybook_change)row->cell[8].number,
                                          .currency = (uint16_t)row->cell[9].number,
                                          .amount_minor = row->cell[10].number,
                                          .fee_minor = row->cell[11].number,
-                                         .method = text_of(&row->cell[12]),
-                                         .member = text_of(&row->cell[13]),
-                                         .reference = text_of(&row->cell[14]),
-                                         .deposit = text_of(&row->cell[15]),
-                                         .routes = text_of(&row->cell[16])};
+                                         .method = tl_cell_chars(&row->cell[12]),
+                                         .member = tl_cell_chars(&row->cell[13]),
+                                         .reference = tl_cell_chars(&row->cell[14]),
+                                         .deposit = tl_cell_chars(&row->cell[15]),
+                                         .routes = tl_cell_chars(&row->cell[16])};
 
     if ((uint64_t)row->cell[7].number >= TL_DAYBOOK_KINDS ||
         (uint64_t)row->cell[8].number > TL_DAYBOOK_MATCH) {
@@ -126,7 +121,7 @@ void tl_closed_interest_each(struct tl_records *records, int32_t day, size_t ind
     TL_EACH_ROW (row, records->db,
                  "SELECT case_id, currency, amount_minor FROM closed_interest WHERE day = ?",
                  TL_VALUES(day))
-        visit(host, &(struct tl_daybook_interest){index, text_of(tl_row_cell(row, "case_id")),
+        visit(host, &(struct tl_daybook_interest){index, tl_cell_chars(tl_row_cell(row, "case_id")),
                                                   (uint16_t)tl_row_int(row, "currency"),
                                                   tl_row_int(row, "amount_minor")});
 }

@@ -91,23 +91,6 @@ static int32_t last_day_of(const struct closed_term_closure *c, const char *case
     return from;
 }
 
-static void keep_case(void *host, const char *case_id, const struct tl_json *terms)
-{
-    const struct closed_term_closure *c = host;
-    struct tl_records *records = c->daybook->records;
-    const struct tl_bytes sealed = tl_sealed_new(records, case_id, terms);
-
-    for (int32_t from = c->since; from <= c->daybook->closed_through;) {
-        const int32_t due_on = due_of(c, case_id, from);
-        const int32_t to = last_day_of(c, case_id, from, due_on);
-
-        tl_db_put(records->db, "INSERT INTO closed_terms VALUES (?, ?, ?, ?, ?)",
-                  TL_VALUES(case_id, from, to, due_on, tl_cell_blob(sealed)));
-        from = to + 1;
-    }
-    tl_mem_free((void *)sealed.ptr);
-}
-
 void tl_closed_terms_keep(const struct tl_daybook *daybook, int32_t since)
 {
     const int32_t last = daybook->closed_through;
@@ -121,7 +104,20 @@ void tl_closed_terms_keep(const struct tl_daybook *daybook, int32_t since)
     tl_receivables_each(daybook->book,
                         &(struct tl_receivables_query){.has_day = true, .day = since}, note_first,
                         &c);
-    tl_json_each(c.terms, keep_case, &c);
+    TL_EACH_MEMBER (member, c.terms) {
+        struct tl_records *records = c.daybook->records;
+        const struct tl_bytes sealed = tl_sealed_new(records, member.key, member.value);
+
+        for (int32_t from = c.since; from <= c.daybook->closed_through;) {
+            const int32_t due_on = due_of(&c, member.key, from);
+            const int32_t to = last_day_of(&c, member.key, from, due_on);
+
+            tl_db_put(records->db, "INSERT INTO closed_terms VALUES (?, ?, ?, ?, ?)",
+                      TL_VALUES(member.key, from, to, due_on, tl_cell_blob(sealed)));
+            from = to + 1;
+        }
+        tl_mem_free((void *)sealed.ptr);
+    }
     tl_json_free(c.changed);
     tl_json_free(c.terms);
     tl_json_free(c.due_first);

@@ -5,6 +5,8 @@
 
 #include "base/mem.h"
 
+#include "tl/basics.h"
+
 /* A debt that has had another customer since.  It owns what `item` points to. */
 struct moved {
     struct tl_receivable item;
@@ -74,11 +76,6 @@ static bool has_moved(const struct tl_receivable *item, const struct tl_receivab
     return item->alone != found->alone || strcmp(item->customer, found->customer) != 0;
 }
 
-static const char *copy_of(const char *text)
-{
-    return text != NULL ? tl_mem_copy(text, strlen(text)) : NULL;
-}
-
 static bool keep_moved(void *host, const struct tl_receivable *found)
 {
     struct day_balance_shift *s = host;
@@ -86,9 +83,9 @@ static bool keep_moved(void *host, const struct tl_receivable *found)
 
     if (!has_moved(&item, found))
         return true;
-    item.customer = copy_of(item.customer);
-    item.case_id = copy_of(item.case_id);
-    item.number = copy_of(item.number);
+    item.customer = tl_text_copy(item.customer);
+    item.case_id = tl_text_copy(item.case_id);
+    item.number = tl_text_copy(item.number);
     item.record =
         tl_bytes(tl_mem_copy((const char *)item.record.ptr, item.record.len), item.record.len);
     s->moved = tl_mem_grow(s->moved, &s->cap, s->moves + 1u, sizeof *s->moved);

@@ -35,20 +35,6 @@ static char *copy_of(const char *text)
     return text[0] != '\0' ? tl_mem_copy(text, strlen(text)) : NULL;
 }
 
-static void take(void *host, const struct tl_sighting *s)
-{
-    struct tl_daybook_routes *seen = host;
-
-    seen->row = tl_mem_grow(seen->row, &seen->cap, seen->count + 1u, sizeof *seen->row);
-    seen->row[seen->count++] =
-        (struct row){.key = key_of(s->kind, TL_ID_TEXT(&s->case_id), s->payment),
-                     .route = s->route,
-                     .day = s->day,
-                     .fee_minor = s->fee_minor,
-                     .reference = copy_of(s->reference),
-                     .deposit = copy_of(s->deposit)};
-}
-
 /* The order within a key decides whose reference and deposit are shown. */
 static int in_order(const void *one, const void *other)
 {
@@ -68,7 +54,16 @@ struct tl_daybook_routes *tl_daybook_routes_load(struct tl_records *records)
 {
     struct tl_daybook_routes *seen = tl_mem_new(1, sizeof *seen);
 
-    tl_sightings_where(records->db, "1 = 1", NULL, 0, &(struct tl_sighting_visitor){take, seen});
+    TL_SIGHTINGS_WHERE (s, records->db, "1 = 1", NULL, 0) {
+        seen->row = tl_mem_grow(seen->row, &seen->cap, seen->count + 1u, sizeof *seen->row);
+        seen->row[seen->count++] =
+            (struct row){.key = key_of(s->kind, TL_ID_TEXT(&s->case_id), s->payment),
+                         .route = s->route,
+                         .day = s->day,
+                         .fee_minor = s->fee_minor,
+                         .reference = copy_of(s->reference),
+                         .deposit = copy_of(s->deposit)};
+    }
     if (seen->count != 0)
         qsort(seen->row, seen->count, sizeof *seen->row, in_order);
     return seen;

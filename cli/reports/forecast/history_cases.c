@@ -133,21 +133,19 @@ static void follow_link(struct tl_member_history *history, const struct tl_label
     tl_mem_free(number);
 }
 
-static bool take_label(void *host, const struct tl_label *label)
+static void take_label(const struct history_case_labeler *l, const struct tl_label *label)
 {
-    const struct history_case_labeler *l = host;
     const uint32_t debt = tl_member_history_find(l->history, &label->case_id);
     struct tl_debt_origin *origin;
 
     if (debt == TL_NO_DEBT)
-        return true;
+        return;
     origin = &l->history->origin[debt];
     origin->erased = label->erased;
     origin->source = tl_source_hash(label->source);
     origin->customer = tl_customer_id_of_label(l->history->records, label);
     if (l->linked && !label->erased)
         follow_link(l->history, label, origin);
-    return true;
 }
 
 static bool take_excluded(void *host, const struct tl_db_row *row)
@@ -164,7 +162,8 @@ static void read_customers(struct tl_member_history *history)
 {
     struct history_case_labeler l = {history, tl_links_any(history->records)};
 
-    tl_labels_after(history->records, 0, &(struct tl_label_visitor){take_label, &l});
+    TL_LABELS_AFTER (label, history->records, 0)
+        take_label(&l, label);
     for (size_t i = 0; i < history->count; i++) {
         struct tl_debt_origin *origin = &history->origin[i];
 
@@ -242,9 +241,9 @@ static void read_facts(struct tl_member_history *history)
 
 /* ---- credit ---- */
 
-static void take_covered(void *host, const char *hex, const struct tl_json *value)
+static void take_covered(struct tl_member_history *history, const char *hex,
+                         const struct tl_json *value)
 {
-    struct tl_member_history *history = host;
     const struct tl_cell id = tl_cell_text(hex);
     const uint32_t debt = tl_member_history_find_cell(history, &id);
     int64_t covered;
@@ -266,20 +265,10 @@ static void deduct_credit(struct tl_member_history *history)
     struct tl_positions positions = {.records = history->records, .book = history->book};
     struct tl_json *covered = tl_positions_covered(&positions);
 
-    tl_json_each(covered, take_covered, history);
+    TL_EACH_MEMBER (member, covered)
+        take_covered(history, member.key, member.value);
     tl_json_free(covered);
     tl_positions_free(&positions);
-}
-
-/* As in the position: while a change waits, the balance may be too high by money that has come. */
-static void take_doubted(void *host, const struct tl_stored_hold *hold)
-{
-    struct tl_member_history *history = host;
-    const uint32_t debt =
-        hold->debt != NULL ? tl_member_history_find(history, hold->debt) : TL_NO_DEBT;
-
-    if (debt != TL_NO_DEBT)
-        history->origin[debt].owed_minor = 0;
 }
 
 void tl_member_history_read(struct tl_member_history *history)
@@ -291,7 +280,14 @@ void tl_member_history_read(struct tl_member_history *history)
     read_facts(history);
     tl_member_history_read_money(history);
     deduct_credit(history);
-    tl_stored_holds_of_cause(history->records, TL_CAUSE_CHANGE_WAITS,
-                             &(struct tl_stored_hold_visitor){take_doubted, history});
+    /* As in the position: while a change waits, the balance may be too high by money that has come.
+     */
+    TL_HOLDS_OF_CAUSE (hold, history->records, TL_CAUSE_CHANGE_WAITS) {
+        const uint32_t debt =
+            hold->debt != NULL ? tl_member_history_find(history, hold->debt) : TL_NO_DEBT;
+
+        if (debt != TL_NO_DEBT)
+            history->origin[debt].owed_minor = 0;
+    }
     tl_db_rollback(history->book->db);
 }

@@ -228,12 +228,6 @@ static void add_forecasts(struct tl_records *records, int32_t day,
 
 /* ---- the whole ---- */
 
-static void set_if_any(struct tl_json *row, const char *key, int64_t count)
-{
-    if (count != 0)
-        tl_json_set_int(row, key, count);
-}
-
 static struct tl_json *change_of(const struct tl_past_change *change)
 {
     struct tl_json *row;
@@ -241,8 +235,8 @@ static struct tl_json *change_of(const struct tl_past_change *change)
     if (change == NULL || !change->made)
         return NULL;
     row = TL_OBJECT(TL_INT("read", change->read), TL_INT("added", change->added));
-    set_if_any(row, "erased", change->erased);
-    set_if_any(row, "deleted", change->deleted);
+    tl_json_set_nonzero(row, "erased", change->erased);
+    tl_json_set_nonzero(row, "deleted", change->deleted);
     tl_json_set_int(row, "customers", change->customers);
     tl_json_set_int(row, "matched", change->matched);
     return row;
@@ -260,8 +254,8 @@ static enum tl_status show(struct tl_records *records, const struct tl_past_chan
     add_model(records, section);
     if (inputs.day != TL_DATE_NONE) {
         tl_json_set_int(section[SUMMARY], "past_invoices", inputs.past);
-        set_if_any(section[SUMMARY], "estimated", inputs.estimated);
-        set_if_any(section[SUMMARY], "excluded", inputs.excluded);
+        tl_json_set_nonzero(section[SUMMARY], "estimated", inputs.estimated);
+        tl_json_set_nonzero(section[SUMMARY], "excluded", inputs.excluded);
         tl_json_set_str(section[SUMMARY], "predicted_on", TL_DATE(inputs.day));
         add_forecasts(records, inputs.day, section);
     }

@@ -114,8 +114,7 @@ static enum tl_status warn_of_findings(struct cycle *cycle, struct tl_why *why)
     while ((status = tl_metro2_file_next(&file, record, why)) == TL_OK)
         tl_metro2_check_record(&check, record);
     tl_metro2_file_close(&file);
-    tl_wipe(record, sizeof *record);
-    tl_mem_free(record);
+    tl_mem_free_wiped(record, sizeof *record);
     if (check.findings > 0)
         tl_warn(tl_workspace_listener(cycle->ws), "metro2_findings",
                 "findings that a bureau may reject: %" PRIu64 ", such as %s in record %" PRIu64,
@@ -378,8 +377,7 @@ static struct tl_json *row_of(const struct tl_metro2_export *export,
     }
     TL_SET(row, TL_TREE("history", text_of(line, TL_METRO2_BASE_PAYMENT_HISTORY_PROFILE)),
            TL_INT("leaves", (int64_t)leaves), TL_FILLED("changed", line->changed));
-    if (line->deleted != NULL)
-        tl_json_set_str(row, "deleted", line->deleted);
+    tl_json_set_given(row, "deleted", line->deleted);
     if (line->doubtful != 0) {
         TL_FORMAT(date, "%" PRIu32, line->doubtful);
         tl_json_set_str(row, "check_history", date);

@@ -530,8 +530,7 @@ enum tl_status tl_metro2_export_write(struct tl_metro2_export *export,
         tl_metro2_trailer(&w->record, &w->totals, export->form);
         status = put_record(w, false, NULL);
     }
-    tl_wipe(w, sizeof *w);
-    tl_mem_free(w);
+    tl_mem_free_wiped(w, sizeof *w);
     return status;
 }
 
@@ -545,9 +544,7 @@ void tl_metro2_export_free(struct tl_metro2_export *export)
     tl_json_free(export->approved);
     export->approved = NULL;
     tl_metro2_side_free(&export->people);
-    if (export->line != NULL)
-        tl_wipe(export->line, export->lines * sizeof *export->line);
-    tl_mem_free(export->line);
+    tl_mem_free_wiped(export->line, export->lines * sizeof *export->line);
     tl_mem_free(export->leaf);
     export->line = NULL;
     export->leaf = NULL;

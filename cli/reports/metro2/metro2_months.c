@@ -3,6 +3,8 @@
 
 #include "tl/entry.h"
 
+#include "base/ascii.h"
+
 #define MONTHS ((int32_t)TL_METRO2_PHP_MONTHS)
 
 struct correction {
@@ -17,11 +19,6 @@ static int32_t month_of(int32_t day)
     return civil.year * 12 + (int32_t)civil.month - 1;
 }
 
-static bool is_one_of(uint8_t c, const char *set)
-{
-    return c != 0 && strchr(set, c) != NULL;
-}
-
 /* False: nothing is left, or what is left does not begin with a correction. */
 static bool correction_next(struct tl_bytes *rest, struct correction *out)
 {
@@ -30,11 +27,11 @@ static bool correction_next(struct tl_bytes *rest, struct correction *out)
     char text[] = "yyyy-mm-01";
     int32_t day;
 
-    while (rest->len > 0 && is_one_of(rest->ptr[0], between))
+    while (rest->len > 0 && tl_is_one_of(rest->ptr[0], between))
         *rest = tl_bytes(rest->ptr + 1, rest->len - 1u);
     if (rest->len < LEN || rest->ptr[DIGITS] != '=' ||
-        !is_one_of(rest->ptr[LEN - 1], "0123456Dd") ||
-        (rest->len > LEN && !is_one_of(rest->ptr[LEN], between)))
+        !tl_is_one_of(rest->ptr[LEN - 1], "0123456Dd") ||
+        (rest->len > LEN && !tl_is_one_of(rest->ptr[LEN], between)))
         return false;
     memcpy(text, rest->ptr, 4);
     memcpy(text + 5, rest->ptr + 4, 2);
@@ -68,9 +65,9 @@ static int32_t newest_month(const uint8_t *base)
 /* The ledger proves nothing about a correction, so it may only help the consumer. */
 static const char *put_code(uint8_t *place, uint8_t code)
 {
-    if (is_one_of(*place, "B "))
+    if (tl_is_one_of(*place, "B "))
         return "names a month for which the account has no history";
-    if (is_one_of(code, "123456") && (is_one_of(*place, "DE") || *place < code))
+    if (tl_is_one_of(code, "123456") && (tl_is_one_of(*place, "DE") || *place < code))
         return "would show a month as further past due than it was reported";
     *place = code;
     return NULL;
@@ -105,7 +102,7 @@ uint32_t tl_metro2_late_month(const uint8_t *base, struct tl_bytes corrections, 
     for (int32_t place = MONTHS; place-- > 0;) {
         const int32_t month = newest - place;
 
-        if (month >= month_of(from_on) && is_one_of(history[place], "123456") &&
+        if (month >= month_of(from_on) && tl_is_one_of(history[place], "123456") &&
             !names(corrections, month))
             return (uint32_t)(month / 12 * 100 + month % 12 + 1);
     }

@@ -445,8 +445,7 @@ enum tl_status tl_metro2_side_load(struct tl_metro2_side *side, struct tl_worksp
 void tl_metro2_side_free(struct tl_metro2_side *side)
 {
     for (size_t i = 0; i < side->texts; i++) {
-        tl_wipe(side->text[i], strlen(side->text[i]));
-        tl_mem_free(side->text[i]);
+        tl_mem_free_secret(side->text[i]);
     }
     tl_mem_free(side->text);
     tl_mem_free(side->pair);

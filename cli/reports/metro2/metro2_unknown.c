@@ -55,16 +55,6 @@ static void note_line(struct unknown_fact_keeper *k, const struct tl_metro2_line
                         cells, 3);
 }
 
-static void forget_settled(void *host, const char *hex, const struct tl_json *approved)
-{
-    const struct unknown_fact_keeper *k = host;
-
-    (void)approved;
-    if (tl_json_get_int(k->lines, hex) == 0 &&
-        (k->export->only == NULL || tl_json_get(k->lines, hex) != NULL))
-        (void)tl_db_run(k->db, FORGET, TL_VALUES(hex));
-}
-
 enum tl_status tl_metro2_unknown_keep(const struct tl_metro2_export *export,
                                       struct tl_records *records, struct tl_why *why)
 {
@@ -79,7 +69,10 @@ enum tl_status tl_metro2_unknown_keep(const struct tl_metro2_export *export,
     tl_db_begin(records->db);
     for (size_t i = 0; i < export->lines; i++)
         note_line(&k, &export->line[i]);
-    tl_json_each(export->approved, forget_settled, &k);
+    TL_EACH_MEMBER (member, export->approved)
+        if (tl_json_get_int(k.lines, member.key) == 0 &&
+            (k.export->only == NULL || tl_json_get(k.lines, member.key) != NULL))
+            (void)tl_db_run(k.db, FORGET, TL_VALUES(member.key));
     tl_json_free(k.lines);
     return tl_records_commit(records->db, why);
 }

@@ -110,13 +110,6 @@ static const char *set_text(uint8_t *segment, enum tl_metro2_field field, struct
 
 /* ---- numbers ----------------------------------------------------------- */
 
-static bool ends_in(const char *name, const char *end)
-{
-    size_t len = strlen(name);
-
-    return len >= strlen(end) && strcmp(name + len - strlen(end), end) == 0;
-}
-
 /* 078-05-1120, +1 (202) 555-0147: so people write their numbers; amounts are not theirs. */
 static struct tl_bytes bare_number(char out[32], struct tl_bytes text)
 {
@@ -141,11 +134,11 @@ static struct tl_bytes bare_number(char out[32], struct tl_bytes text)
 static const char *set_digits(uint8_t *segment, enum tl_metro2_field field, struct tl_bytes text)
 {
     const char *name = tl_metro2_place(field)->name;
-    bool social = ends_in(name, "SocialSecurityNumber");
+    bool social = tl_ends_with(name, "SocialSecurityNumber");
     char digits[32];
     uint64_t value = 0;
 
-    if (social || ends_in(name, "TelephoneNumber"))
+    if (social || tl_ends_with(name, "TelephoneNumber"))
         text = bare_number(digits, text);
     if (text.len == 0 || text.len > 18)
         return "should be a number of up to 18 digits";
@@ -170,7 +163,7 @@ const char *tl_metro2_misfit(uint8_t *segment, enum tl_metro2_field field, struc
     case TL_METRO2_TEXT:
         /* 02139-1234 has a character more than the field */
         return set_text(segment, field,
-                        ends_in(tl_metro2_place(field)->name, "ZipCode") && text.len == 10 &&
+                        tl_ends_with(tl_metro2_place(field)->name, "ZipCode") && text.len == 10 &&
                                 text.ptr[5] == '-'
                             ? bare_number(digits, text)
                             : text);

@@ -77,18 +77,14 @@ enum tl_status tl_month_amount(const char *text, uint16_t currency, const char *
                                int64_t *minor, struct tl_why *why)
 {
     const struct tl_currency *known = tl_currency_numbered(currency);
-    const char *point = strchr(text, '.');
-    struct tl_decimal_style style = {.point = '.', .group = ','};
 
     if (known == NULL)
         return tl_why_set(why, TL_ERR_USAGE, "the decimals of currency %03u are not known",
                           (unsigned)currency);
-    style.exponent = known->decimals;
-    if ((point != NULL && strlen(point) > style.exponent + 1u) ||
-        tl_decimal_parse(tl_bytes_str(text), &style, minor) != TL_OK || *minor < 0)
+    if (tl_amount_typed(text, currency, minor, NULL) != TL_OK)
         return tl_why_field(why, TL_ERR_USAGE, field,
                             "'%.40s' is not an amount in %s, with at most %u decimals", text,
-                            known->code, (unsigned)style.exponent);
+                            known->code, (unsigned)known->decimals);
     return TL_OK;
 }
 

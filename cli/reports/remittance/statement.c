@@ -140,10 +140,8 @@ static enum tl_status send_line(void *host, const struct tl_statement_line *line
     TL_SET(row, TL_DAY("date", line->on),
            TL_TREE("case", tl_json_hex(tl_bytes(line->case_id.b, TL_ID_BYTES))),
            TL_INT("leaf", (int64_t)line->leaf));
-    if (line->rate_bp != 0)
-        tl_json_set_int(row, "rate_bp", line->rate_bp);
-    if (line->trust_minor != 0)
-        tl_json_set_int(row, "trust_minor", line->trust_minor);
+    tl_json_set_nonzero(row, "rate_bp", line->rate_bp);
+    tl_json_set_nonzero(row, "trust_minor", line->trust_minor);
     if (line->clears_on != 0)
         tl_json_set_day(row, "clears_on", line->clears_on);
     if (l->book != NULL)

@@ -6,6 +6,8 @@
 #include "records/labels.h"
 #include "records/register.h"
 
+#include "tl/basics.h"
+
 #define WEEKEND_DAYS 3 /* a statement may end so long before the month does */
 
 struct tl_json *tl_trust_row(const struct tl_trust *t, struct tl_json *rows, const char *what,
@@ -16,8 +18,7 @@ struct tl_json *tl_trust_row(const struct tl_trust *t, struct tl_json *rows, con
     if (minor == 0)
         return NULL;
     row = TL_OBJECT(TL_STR("what", what));
-    if (about != NULL)
-        tl_json_set_str(row, "about", about);
+    tl_json_set_given(row, "about", about);
     tl_json_set_int(row, "amount_minor", minor);
     tl_json_set_int(row, "currency", t->currency);
     tl_json_add(rows, row);
@@ -98,11 +99,6 @@ enum tl_status tl_trust_bank_open(struct tl_trust *t)
 
 /* ---- receipts ---- */
 
-static int by_case(const void *left, const void *right)
-{
-    return memcmp(left, right, sizeof(struct tl_id));
-}
-
 /* A share has the sign of its entry. */
 static void explain_receipts(struct tl_trust *t)
 {
@@ -125,13 +121,13 @@ static void explain_receipts(struct tl_trust *t)
     TL_EACH_ITEM (each, net)
         kept += tl_json_get_int(each, "amount_minor");
     if (t->items > 1)
-        qsort(t->item, t->items, sizeof *t->item, by_case);
+        qsort(t->item, t->items, sizeof *t->item, tl_id_order);
     for (size_t i = 0; i < t->items;) {
         const struct tl_id id = t->item[i].id;
         struct tl_json *row;
         int64_t ahead = 0;
 
-        for (; i < t->items && by_case(&t->item[i].id, &id) == 0; i++)
+        for (; i < t->items && tl_id_order(&t->item[i].id, &id) == 0; i++)
             ahead += t->item[i].minor;
         row = tl_trust_row(t, t->differences,
                            ahead > 0 ? "Recorded, but not at the bank yet"

@@ -15,10 +15,8 @@ static char *over_days(const char *sql)
     static const char make[] = "CREATE VIEW ";
     char *text = NULL;
     size_t len = 0;
-    FILE *to = open_memstream(&text, &len);
+    FILE *to = tl_mem_stream(&text, &len);
 
-    if (to == NULL)
-        tl_mem_out();
     (void)fputs("WITH asked AS NOT MATERIALIZED (SELECT CAST(? AS TEXT) AS since,"
                 " CAST(? AS TEXT) AS until)",
                 to);

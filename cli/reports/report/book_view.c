@@ -1,4 +1,5 @@
 /* Lists a view of the reporting database.  The names of its columns say what kind they are. */
+#include "tl/basics.h"
 #include "tl/reports.h"
 
 #include "base/mem.h"
@@ -54,11 +55,6 @@ static unsigned place_among(const char *key, const char *words)
     return 0;
 }
 
-static bool ends_with(const char *name, const char *end)
-{
-    return strlen(name) > strlen(end) && strcmp(name + strlen(name) - strlen(end), end) == 0;
-}
-
 static bool has(const struct tl_db_row *row, const char *name)
 {
     for (size_t i = 0; i < row->count; i++)
@@ -74,13 +70,13 @@ static enum tl_column_kind kind_of(const struct tl_db_row *row, size_t i)
 
     if (strcmp(name, "currency") == 0)
         return TL_COLUMN_CURRENCY;
-    if (ends_with(name, "_minor"))
+    if (tl_ends_with(name, "_minor"))
         return TL_COLUMN_MONEY;
-    if (!text && ends_with(name, "_bp"))
+    if (!text && tl_ends_with(name, "_bp"))
         return TL_COLUMN_RATE;
     if (!text && strcmp(name, "leaf") == 0)
         return TL_COLUMN_LEAF;
-    if (ends_with(name, "_on") || strcmp(name, "date") == 0)
+    if (tl_ends_with(name, "_on") || strcmp(name, "date") == 0)
         return TL_COLUMN_DATE;
     if (strcmp(name, "case_id") == 0 && !has(row, "number"))
         return TL_COLUMN_CASE;
@@ -134,8 +130,7 @@ static void add_currency(struct tl_casebook *book, struct tl_json *row)
     int64_t currency = tl_db_number(book->db, "SELECT currency FROM case_now WHERE case_id = ?",
                                     TL_VALUES(tl_json_chars(tl_json_get(row, "case_id"))), 0);
 
-    if (currency != 0)
-        tl_json_set_int(row, "currency", currency);
+    tl_json_set_nonzero(row, "currency", currency);
 }
 
 static enum tl_status list(struct book_view_lister *l)

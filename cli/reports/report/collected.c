@@ -65,11 +65,6 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
     return TL_OK;
 }
 
-static void add_to(struct tl_json *row, const char *key, int64_t more)
-{
-    tl_json_set_int(row, key, tl_json_get_int(row, key) + more);
-}
-
 static struct tl_json *row_of(struct collector *c, int32_t day, const char *member,
                               uint16_t currency)
 {
@@ -93,8 +88,8 @@ static void add_unexplained(void *host, const struct tl_unexplained *more)
 {
     struct tl_json *row = row_of(host, more->day, more->member, more->currency);
 
-    add_to(row, "unexplained_decrease_minor", more->decrease_minor);
-    add_to(row, "unexplained_increase_minor", more->increase_minor);
+    tl_json_raise(row, "unexplained_decrease_minor", more->decrease_minor);
+    tl_json_raise(row, "unexplained_increase_minor", more->increase_minor);
 }
 
 static void count(struct collector *c, const struct tl_daybook_line *line, int32_t day,
@@ -104,13 +99,13 @@ static void count(struct collector *c, const struct tl_daybook_line *line, int32
     struct tl_json *row = row_of(c, day, line->member, line->currency);
 
     if (strcmp(line->posting, "refund") == 0) {
-        add_to(row, "refunded_minor", minor);
+        tl_json_raise(row, "refunded_minor", minor);
         return;
     }
-    add_to(row, "payments", minor < 0 ? 1 : -1);
-    add_to(row, "collected_minor", -minor);
+    tl_json_raise(row, "payments", minor < 0 ? 1 : -1);
+    tl_json_raise(row, "collected_minor", -minor);
     if (strcmp(line->posting, "returned_payment") == 0)
-        add_to(row, "reversed_minor", minor);
+        tl_json_raise(row, "reversed_minor", minor);
 }
 
 static bool is_money(const struct collector *c, const struct tl_daybook_line *line)

@@ -111,9 +111,7 @@ enum tl_status tl_figure_begin(struct tl_figure_run *run, const struct tl_report
     run->cell[1] = tl_cell_text(run->date[1]);
     run->cell[2] = tl_cell_int(run->since);
     run->cell[3] = tl_cell_int(run->until);
-    run->sql = open_memstream(&run->text, &run->len);
-    if (run->sql == NULL)
-        tl_mem_out();
+    run->sql = tl_mem_stream(&run->text, &run->len);
     for (const char *const *piece = tl_figure_prelude; *piece != NULL; piece++)
         (void)fputs(*piece, run->sql);
     return TL_OK;

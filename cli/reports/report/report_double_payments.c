@@ -84,19 +84,14 @@ static bool is_typed(const struct share *share)
            route_of(share) == TL_ROUTE_API;
 }
 
-static void see(void *host, const struct tl_sighting *sighting)
-{
-    *(unsigned *)host |= 1u << sighting->route;
-}
-
 /* The routes that have seen it, as bits. */
 static unsigned seen_by(const struct payer *p, const struct share *share)
 {
     unsigned routes = 0;
 
-    tl_sightings_where(p->records, "case_id = ? AND payment = ? AND kind = 'payment'",
-                       TL_VALUES(share->case_id, share->name),
-                       &(struct tl_sighting_visitor){see, &routes});
+    TL_SIGHTINGS_WHERE (sighting, p->records, "case_id = ? AND payment = ? AND kind = 'payment'",
+                        TL_VALUES(share->case_id, share->name))
+        routes |= 1u << sighting->route;
     return routes;
 }
 
@@ -259,11 +254,6 @@ static void end_payer(struct payer *p)
 
 /* ---- reading ---- */
 
-static char *copy_of(const struct tl_cell *cell)
-{
-    return tl_mem_copy(cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "", cell->bytes.len);
-}
-
 static bool is_payers(const struct payer *p, const struct tl_cell *cell)
 {
     return p->key != NULL && p->currency == cell[1].number &&
@@ -279,8 +269,8 @@ static void take_share(struct payer *p, const struct tl_db_row *row)
 
     if (!is_payers(p, cell)) {
         end_payer(p);
-        p->key = copy_of(&cell[0]);
-        p->owner = copy_of(&cell[8]);
+        p->key = tl_cell_dup(&cell[0]);
+        p->owner = tl_cell_dup(&cell[8]);
         p->numbered = cell[7].bytes.len > 0;
         p->currency = cell[1].number;
     }
@@ -289,7 +279,7 @@ static void take_share(struct payer *p, const struct tl_db_row *row)
                        : TL_PAY_OTHER;
     tl_cell_copy(share.name, sizeof share.name, &cell[2]);
     tl_cell_copy(share.case_id, sizeof share.case_id, &cell[4]);
-    share.invoice = copy_of(&cell[cell[6].bytes.len > 0 ? 6 : 4]);
+    share.invoice = tl_cell_dup(&cell[cell[6].bytes.len > 0 ? 6 : 4]);
     if (p->count == 0 || share.name[0] == '\0' || p->share[p->head].on != share.on ||
         strcmp(p->share[p->head].name, share.name) != 0)
         p->head = p->count;

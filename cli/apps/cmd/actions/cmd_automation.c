@@ -8,51 +8,45 @@
 static const struct tl_opt no_options[] = {TL_OPT_END};
 static const struct tl_opt node_only[] = {TL_OPT_TO, TL_OPT_END};
 
-const struct tl_cmd tl_cmd_automation = {.name = "automation",
-                                         .usage = "[--each]",
-                                         .summary =
-                                             "list what holds automatic acts, and how to end it",
-                                         .more = "docs/reference/holds.md has every cause.",
-                                         .example = "tally automation",
-                                         .operation = &tl_op_holds};
-
-const struct tl_cmd tl_cmd_automation_stop = {
-    .name = "automation stop",
-    .usage = "",
-    .summary = "stop everything automatic at once",
-    .more = "No message, charge, debit, credit report, referral, agreement or write to the books "
-            "follows, and the routine closes no day.  Payments, opt-outs and disputes are still "
-            "recorded.  The command works while the node is down.",
-    .example = "tally automation stop",
-    .options = no_options,
-    .operation = &tl_op_automation_switch,
-    TL_BINDINGS(TL_FIXED("on", "false"))};
-
-const struct tl_cmd tl_cmd_automation_start = {.name = "automation start",
-                                               .usage = "",
-                                               .summary = "let automatic acts go on after a stop",
-                                               .example = "tally automation start",
-                                               .options = no_options,
-                                               .operation = &tl_op_automation_switch,
-                                               TL_BINDINGS(TL_FIXED("on", "true"))};
-
-const struct tl_cmd tl_cmd_automation_allow = {
-    .name = "automation allow",
-    .usage = "CAUSE --until DATE [--case CASE]",
-    .summary = "let acts go on in spite of a hold, until a day",
-    .more = "The member's records keep who allowed it, and when.",
-    .example = "tally automation allow source_old --until 2027-03-12",
-    .options = node_only,
-    .operation = &tl_op_hold_override,
-    .words = "cause"};
-
-const struct tl_cmd tl_cmd_automation_dismiss = {
-    .name = "automation dismiss",
-    .usage = "CASE",
-    .summary = "give up an entry that the ledger has not taken",
-    .more = "It ends the hold fact_waits, for entries that the ledger denied or that have waited "
-            "for a day.  First enter the fact again, if it is true.",
-    .example = "tally automation dismiss INV-1042",
-    .options = node_only,
-    .operation = &tl_op_fact_dismiss,
-    .words = "case"};
+const struct tl_cmd tl_automation_commands[] = {
+    {.name = "automation",
+     .usage = "[--each]",
+     .summary = "list what holds automatic acts, and how to end it",
+     .more = "docs/reference/holds.md has every cause.",
+     .example = "tally automation",
+     .operation = &tl_op_holds},
+    {.name = "automation stop",
+     .usage = "",
+     .summary = "stop everything automatic at once",
+     .more = "No message, charge, debit, credit report, referral, agreement or write to the books "
+             "follows, and the routine closes no day.  Payments, opt-outs and disputes are still "
+             "recorded.  The command works while the node is down.",
+     .example = "tally automation stop",
+     .options = no_options,
+     .operation = &tl_op_automation_switch,
+     TL_BINDINGS(TL_FIXED("on", "false"))},
+    {.name = "automation start",
+     .usage = "",
+     .summary = "let automatic acts go on after a stop",
+     .example = "tally automation start",
+     .options = no_options,
+     .operation = &tl_op_automation_switch,
+     TL_BINDINGS(TL_FIXED("on", "true"))},
+    {.name = "automation allow",
+     .usage = "CAUSE --until DATE [--case CASE]",
+     .summary = "let acts go on in spite of a hold, until a day",
+     .more = "The member's records keep who allowed it, and when.",
+     .example = "tally automation allow source_old --until 2027-03-12",
+     .options = node_only,
+     .operation = &tl_op_hold_override,
+     .words = "cause"},
+    {.name = "automation dismiss",
+     .usage = "CASE",
+     .summary = "give up an entry that the ledger has not taken",
+     .more = "It ends the hold fact_waits, for entries that the ledger denied or that have waited "
+             "for a day.  First enter the fact again, if it is true.",
+     .example = "tally automation dismiss INV-1042",
+     .options = node_only,
+     .operation = &tl_op_fact_dismiss,
+     .words = "case"},
+    TL_CMD_END};

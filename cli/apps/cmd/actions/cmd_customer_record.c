@@ -9,67 +9,60 @@ static const struct tl_hint hints[] = {
     {"moved", "if the customer has moved, run: tally person moved CUSTOMER STATE"},
     {NULL, NULL}};
 
-const struct tl_cmd tl_cmd_customer_record = {
-    .name = "customer record",
-    .usage = "CUSTOMER",
-    .summary = "show a customer's details, contacts and jobs",
-    .more = "CUSTOMER is the customer number, or one of the customer's invoice numbers. The vault "
-            "logs the read.",
-    .example = "tally customer record C-1042",
-    .hints = hints,
-    .operation = &tl_op_customer_record,
-    .words = "customer",
-    TL_BINDINGS(TL_FIXED("purpose", "customer-show"))};
-
-const struct tl_cmd tl_cmd_customer_add = {
-    .name = "customer add",
-    .usage = "NAME [--customer NUMBER] [options]",
-    .summary = "add a customer that has no invoice yet",
-    .more = "Its first invoice gets these details.",
-    .example = "tally customer add \"Alder Cafe\" --customer C-1042 --email ap@alder.example",
-    .hints = hints + 1,
-    .operation = &tl_op_customer_add,
-    .words = "name"};
-
-const struct tl_cmd tl_cmd_customer_change = {
-    .name = "customer change",
-    .usage = "CUSTOMER [options]",
-    .summary = "change a customer's details, group or person in charge",
-    .more = "Open, later and reopened invoices get the change. It stays until a file or an invoice "
-            "has something else than it had before. An empty text removes a detail.",
-    .example = "tally customer change C-1042 --street \"9 Oak Street\" --zip 45402",
-    .hints = hints,
-    .operation = &tl_op_customer_change,
-    .words = "customer"};
-
-const struct tl_cmd tl_cmd_customer_contact = {
-    .name = "customer contact",
-    .usage = "CUSTOMER [--contact N] [options]",
-    .summary = "add, change or remove a customer's contact",
-    .more = "Each contact of a business gets an email of its own; one for escalation only from the "
-            "last reminder on. Messages about a consumer's debt go only to the first contact.",
-    .example = "tally customer contact C-1042 --email owner@alder.example --role escalation\n"
-               "tally customer contact C-1042 --contact 2 --remove",
-    .hints = hints,
-    .operation = &tl_op_customer_contact,
-    .words = "customer"};
-
-const struct tl_cmd tl_cmd_customer_assign = {
-    .name = "customer assign",
-    .usage = "CUSTOMER... [--group GROUP] [--staff LOGIN]",
-    .summary = "set the group or person in charge of many customers",
-    .more = "An empty text removes it. Jobs follow their parent, unless they have their own.",
-    .example = "tally customer assign C-1042 C-1043 --group Restaurants",
-    .hints = hints,
-    .operation = &tl_op_customers_assign,
-    .words = "customers"};
-
-const struct tl_cmd tl_cmd_customer_remove = {
-    .name = "customer remove",
-    .usage = "CUSTOMER",
-    .summary = "erase a customer that has no invoices",
-    .more = "A file of customers does not bring it back, but a new invoice does.",
-    .example = "tally customer remove C-1042",
-    .hints = hints,
-    .operation = &tl_op_customer_remove,
-    .words = "customer"};
+const struct tl_cmd tl_customer_record_commands[] = {
+    {.name = "customer record",
+     .usage = "CUSTOMER",
+     .summary = "show a customer's details, contacts and jobs",
+     .more = "CUSTOMER is the customer number, or one of the customer's invoice numbers. The vault "
+             "logs the read.",
+     .example = "tally customer record C-1042",
+     .hints = hints,
+     .operation = &tl_op_customer_record,
+     .words = "customer",
+     TL_BINDINGS(TL_FIXED("purpose", "customer-show"))},
+    {.name = "customer add",
+     .usage = "NAME [--customer NUMBER] [options]",
+     .summary = "add a customer that has no invoice yet",
+     .more = "Its first invoice gets these details.",
+     .example = "tally customer add \"Alder Cafe\" --customer C-1042 --email ap@alder.example",
+     .hints = hints + 1,
+     .operation = &tl_op_customer_add,
+     .words = "name"},
+    {.name = "customer change",
+     .usage = "CUSTOMER [options]",
+     .summary = "change a customer's details, group or person in charge",
+     .more =
+         "Open, later and reopened invoices get the change. It stays until a file or an invoice "
+         "has something else than it had before. An empty text removes a detail.",
+     .example = "tally customer change C-1042 --street \"9 Oak Street\" --zip 45402",
+     .hints = hints,
+     .operation = &tl_op_customer_change,
+     .words = "customer"},
+    {.name = "customer contact",
+     .usage = "CUSTOMER [--contact N] [options]",
+     .summary = "add, change or remove a customer's contact",
+     .more =
+         "Each contact of a business gets an email of its own; one for escalation only from the "
+         "last reminder on. Messages about a consumer's debt go only to the first contact.",
+     .example = "tally customer contact C-1042 --email owner@alder.example --role escalation\n"
+                "tally customer contact C-1042 --contact 2 --remove",
+     .hints = hints,
+     .operation = &tl_op_customer_contact,
+     .words = "customer"},
+    {.name = "customer assign",
+     .usage = "CUSTOMER... [--group GROUP] [--staff LOGIN]",
+     .summary = "set the group or person in charge of many customers",
+     .more = "An empty text removes it. Jobs follow their parent, unless they have their own.",
+     .example = "tally customer assign C-1042 C-1043 --group Restaurants",
+     .hints = hints,
+     .operation = &tl_op_customers_assign,
+     .words = "customers"},
+    {.name = "customer remove",
+     .usage = "CUSTOMER",
+     .summary = "erase a customer that has no invoices",
+     .more = "A file of customers does not bring it back, but a new invoice does.",
+     .example = "tally customer remove C-1042",
+     .hints = hints,
+     .operation = &tl_op_customer_remove,
+     .words = "customer"},
+    TL_CMD_END};

@@ -14,63 +14,56 @@ static const struct tl_opt without_book[] = {TL_OPT_END};
     "hour, the channel to try first, an email's subject, the days of reminders, or the day of "    \
     "the call or none."
 
-const struct tl_cmd tl_cmd_experiment_list = {.name = "experiment list",
-                                              .usage = "",
-                                              .summary = "list experiments, and what to try next",
-                                              .example = "tally experiment list",
-                                              .operation = &tl_op_experiments};
-
-const struct tl_cmd tl_cmd_experiment_plan = {
-    .name = "experiment plan",
-    .usage = "VARIES [VALUE] [--share PERCENT]",
-    .summary = "check an experiment, and say what it could detect",
-    .more = VALUES,
-    .example = "tally experiment plan hour 17",
-    .hints = hints,
-    .options = without_book,
-    .operation = &tl_op_experiment_plan,
-    .words = "varies value"};
-
-const struct tl_cmd tl_cmd_experiment_start = {
-    .name = "experiment start",
-    .usage = "VARIES [VALUE] [--share PERCENT]",
-    .summary = "try a change on a share of customers",
-    .more = VALUES " It runs for 30 days, and the daily routine gives its verdict a week later.",
-    .example = "tally experiment start hour 17\n"
-               "tally experiment start timing \"3, 10\" --share 30\n"
-               "tally experiment start calls none",
-    .hints = hints,
-    .options = without_book,
-    .operation = &tl_op_experiment_start,
-    .words = "varies value"};
-
-const struct tl_cmd tl_cmd_experiment_stop = {.name = "experiment stop",
-                                              .usage = "NUMBER",
-                                              .summary = "stop an experiment, without a verdict",
-                                              .example = "tally experiment stop 1",
-                                              .hints = hints,
-                                              .options = without_book,
-                                              .operation = &tl_op_experiment_stop,
-                                              .words = "experiment"};
-
-const struct tl_cmd tl_cmd_experiment_adopt = {
-    .name = "experiment adopt",
-    .usage = "NUMBER",
-    .summary = "give all customers a trial that worked better",
-    .more = "The daily routine changes the setting, template or schedule.",
-    .example = "tally experiment adopt 1",
-    .hints = hints,
-    .options = without_book,
-    .operation = &tl_op_experiment_adopt,
-    .words = "experiment"};
-
-const struct tl_cmd tl_cmd_experiment_arms = {
-    .name = "experiment arms",
-    .usage = "NUMBER",
-    .summary = "list each customer's arm, for an independent check",
-    .more = "Arm 1 is the trial. tally-verify checks the CSV against an export of the ledger.",
-    .example = "tally experiment arms 1 --csv",
-    .hints = hints,
-    .options = without_book,
-    .operation = &tl_op_experiment_arms,
-    .words = "experiment"};
+const struct tl_cmd tl_experiment_list_commands[] = {
+    {.name = "experiment list",
+     .usage = "",
+     .summary = "list experiments, and what to try next",
+     .example = "tally experiment list",
+     .operation = &tl_op_experiments},
+    {.name = "experiment plan",
+     .usage = "VARIES [VALUE] [--share PERCENT]",
+     .summary = "check an experiment, and say what it could detect",
+     .more = VALUES,
+     .example = "tally experiment plan hour 17",
+     .hints = hints,
+     .options = without_book,
+     .operation = &tl_op_experiment_plan,
+     .words = "varies value"},
+    {.name = "experiment start",
+     .usage = "VARIES [VALUE] [--share PERCENT]",
+     .summary = "try a change on a share of customers",
+     .more = VALUES " It runs for 30 days, and the daily routine gives its verdict a week later.",
+     .example = "tally experiment start hour 17\n"
+                "tally experiment start timing \"3, 10\" --share 30\n"
+                "tally experiment start calls none",
+     .hints = hints,
+     .options = without_book,
+     .operation = &tl_op_experiment_start,
+     .words = "varies value"},
+    {.name = "experiment stop",
+     .usage = "NUMBER",
+     .summary = "stop an experiment, without a verdict",
+     .example = "tally experiment stop 1",
+     .hints = hints,
+     .options = without_book,
+     .operation = &tl_op_experiment_stop,
+     .words = "experiment"},
+    {.name = "experiment adopt",
+     .usage = "NUMBER",
+     .summary = "give all customers a trial that worked better",
+     .more = "The daily routine changes the setting, template or schedule.",
+     .example = "tally experiment adopt 1",
+     .hints = hints,
+     .options = without_book,
+     .operation = &tl_op_experiment_adopt,
+     .words = "experiment"},
+    {.name = "experiment arms",
+     .usage = "NUMBER",
+     .summary = "list each customer's arm, for an independent check",
+     .more = "Arm 1 is the trial. tally-verify checks the CSV against an export of the ledger.",
+     .example = "tally experiment arms 1 --csv",
+     .hints = hints,
+     .options = without_book,
+     .operation = &tl_op_experiment_arms,
+     .words = "experiment"},
+    TL_CMD_END};

@@ -23,18 +23,6 @@ static enum tl_status act_show(struct tl_call *call, struct tl_why *why)
     return tl_plan_show(call->ws, &(struct tl_target){.name = call->args.word[0]}, call->sink, why);
 }
 
-const struct tl_cmd tl_cmd_plan_show = {
-    .name = "plan show",
-    .usage = "INVOICE",
-    .summary = "show a debt's running plan and the offers of its menu",
-    .more = "These are the offers that the debtor sees on the portal. The rows \"smallest\" give "
-            "the lowest installment for each period. While a plan runs, the offers are those that "
-            "can replace it. A plan for several invoices is shown whole.",
-    .example = "tally plan show INV-1001",
-    .options = show_options,
-    .hints = hints,
-    .act = act_show};
-
 #define PLAN_OPTIONS                                                                               \
     {"first", "DATE", "when the first payment is due"},                                            \
         {"every", "PERIOD", "month (default), week or two-weeks"}, TL_ENTRY_DAY_OPTIONS
@@ -86,34 +74,12 @@ static enum tl_status act_choose(struct tl_call *call, struct tl_why *why)
     return take(call, false, why);
 }
 
-const struct tl_cmd tl_cmd_plan_choose = {
-    .name = "plan choose",
-    .usage = "INVOICE AMOUNT|--settle --first DATE [--every PERIOD]",
-    .summary = "record a plan or settlement from the policy's menu",
-    .more = "AMOUNT is each installment; the last one is what is left. The plan has the policy's "
-            "grace days, and a missed installment moves to its end as often as the policy allows.",
-    .example = "tally plan choose INV-1001 104.00 --first 2026-04-01",
-    .options = choose_options,
-    .hints = hints,
-    .act = act_choose};
-
 static const struct tl_opt change_options[] = {PLAN_OPTIONS, TL_OPT_END};
 
 static enum tl_status act_change(struct tl_call *call, struct tl_why *why)
 {
     return take(call, true, why);
 }
-
-const struct tl_cmd tl_cmd_plan_change = {
-    .name = "plan change",
-    .usage = "INVOICE AMOUNT --first DATE [--every PERIOD]",
-    .summary = "replace the running plan with another from the menu",
-    .more = "The new plan covers what is still owed. For terms outside the menu, end the plan and "
-            "record a new one with `tally plan`.",
-    .example = "tally plan change INV-1001 52.00 --first 2026-06-15",
-    .options = change_options,
-    .hints = hints,
-    .act = act_change};
 
 static const struct tl_opt day_options[] = {TL_ENTRY_DAY_OPTIONS, TL_OPT_END};
 
@@ -127,16 +93,6 @@ static enum tl_status act_move(struct tl_call *call, struct tl_why *why)
     return tl_arg_done(&r) ? tl_plan_move(call->ws, &request, call->sink, why) : r.status;
 }
 
-const struct tl_cmd tl_cmd_plan_move = {
-    .name = "plan move",
-    .usage = "INVOICE DATE",
-    .summary = "move a plan's next payment to a later day",
-    .more = "The policy's menu says how often and how far. The other payments keep their days.",
-    .example = "tally plan move INV-1001 2026-05-08",
-    .options = day_options,
-    .hints = hints,
-    .act = act_move};
-
 static enum tl_status act_end(struct tl_call *call, struct tl_why *why)
 {
     struct tl_target_reader r = {call, TL_OK};
@@ -146,12 +102,49 @@ static enum tl_status act_end(struct tl_call *call, struct tl_why *why)
     return tl_arg_done(&r) ? tl_plan_end(call->ws, &target, call->sink, why) : r.status;
 }
 
-const struct tl_cmd tl_cmd_plan_end = {
-    .name = "plan end",
-    .usage = "INVOICE",
-    .summary = "end a running plan",
-    .more = "Collection goes on where it rested. The plan does not count as broken.",
-    .example = "tally plan end INV-1001",
-    .options = day_options,
-    .hints = hints,
-    .act = act_end};
+const struct tl_cmd tl_plan_show_commands[] = {
+    {.name = "plan show",
+     .usage = "INVOICE",
+     .summary = "show a debt's running plan and the offers of its menu",
+     .more = "These are the offers that the debtor sees on the portal. The rows \"smallest\" give "
+             "the lowest installment for each period. While a plan runs, the offers are those that "
+             "can replace it. A plan for several invoices is shown whole.",
+     .example = "tally plan show INV-1001",
+     .options = show_options,
+     .hints = hints,
+     .act = act_show},
+    {.name = "plan choose",
+     .usage = "INVOICE AMOUNT|--settle --first DATE [--every PERIOD]",
+     .summary = "record a plan or settlement from the policy's menu",
+     .more = "AMOUNT is each installment; the last one is what is left. The plan has the policy's "
+             "grace days, and a missed installment moves to its end as often as the policy allows.",
+     .example = "tally plan choose INV-1001 104.00 --first 2026-04-01",
+     .options = choose_options,
+     .hints = hints,
+     .act = act_choose},
+    {.name = "plan change",
+     .usage = "INVOICE AMOUNT --first DATE [--every PERIOD]",
+     .summary = "replace the running plan with another from the menu",
+     .more = "The new plan covers what is still owed. For terms outside the menu, end the plan and "
+             "record a new one with `tally plan`.",
+     .example = "tally plan change INV-1001 52.00 --first 2026-06-15",
+     .options = change_options,
+     .hints = hints,
+     .act = act_change},
+    {.name = "plan move",
+     .usage = "INVOICE DATE",
+     .summary = "move a plan's next payment to a later day",
+     .more = "The policy's menu says how often and how far. The other payments keep their days.",
+     .example = "tally plan move INV-1001 2026-05-08",
+     .options = day_options,
+     .hints = hints,
+     .act = act_move},
+    {.name = "plan end",
+     .usage = "INVOICE",
+     .summary = "end a running plan",
+     .more = "Collection goes on where it rested. The plan does not count as broken.",
+     .example = "tally plan end INV-1001",
+     .options = day_options,
+     .hints = hints,
+     .act = act_end},
+    TL_CMD_END};

@@ -47,14 +47,15 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_policy_move(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_policy_move = {
-    .name = "policy move",
-    .usage = "[NAME] [--yes | --dry-run]",
-    .summary = "move your open cases to their policy's newest version",
-    .more = "A case keeps the version that it was opened under until its owner moves it. The "
-            "command shows how many cases would move and which rules differ, and asks. It counts "
-            "denials by their reason, and then exits with status 8, or 6 if no case moved.",
-    .example = "tally policy move us-commercial",
-    .options = options,
-    .hints = hints,
-    .act = act};
+const struct tl_cmd tl_policy_move_commands[] = {
+    {.name = "policy move",
+     .usage = "[NAME] [--yes | --dry-run]",
+     .summary = "move your open cases to their policy's newest version",
+     .more = "A case keeps the version that it was opened under until its owner moves it. The "
+             "command shows how many cases would move and which rules differ, and asks. It counts "
+             "denials by their reason, and then exits with status 8, or 6 if no case moved.",
+     .example = "tally policy move us-commercial",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

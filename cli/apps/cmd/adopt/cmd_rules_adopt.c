@@ -527,16 +527,19 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_rules_adopt = {
-    .name = "rules adopt",
-    .usage = "[--shipped-policy none|new|all] [--yes | --dry-run]",
-    .summary = "adopt this release's rules, if you are the only member",
-    .more = "It shows what will happen and asks. It makes a backup, and only then raises the "
-            "rules. That cannot be undone, and earlier releases can no longer run the ledger. It "
-            "also offers a newer shipped version of your policy. After a failure, run it again. "
-            "Run it on the node's machine, with the rights govern, operate and policy. Several "
-            "members use: tally members propose --rules N.",
-    .example = "tally rules adopt --shipped-policy new",
-    .options = options,
-    .hints = hints,
-    .act = run};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_rules_adopt_commands[] = {
+    {.name = "rules adopt",
+     .usage = "[--shipped-policy none|new|all] [--yes | --dry-run]",
+     .summary = "adopt this release's rules, if you are the only member",
+     .more = "It shows what will happen and asks. It makes a backup, and only then raises the "
+             "rules. That cannot be undone, and earlier releases can no longer run the ledger. It "
+             "also offers a newer shipped version of your policy. After a failure, run it again. "
+             "Run it on the node's machine, with the rights govern, operate and policy. Several "
+             "members use: tally members propose --rules N.",
+     .example = "tally rules adopt --shipped-policy new",
+     .options = options,
+     .hints = hints,
+     .act = run},
+    TL_CMD_END};

@@ -444,39 +444,43 @@ static enum tl_status rejoin(struct tl_call *call, struct tl_why *why)
     return tl_why_wrap(why, status, "cannot prepare '%s'", dir);
 }
 
-const struct tl_cmd tl_cmd_backup = {
-    .name = "backup",
-    .usage = "DIR BACKUP [--keys]",
-    .summary = "copy a stopped member's directory",
-    .more = "Copies a stopped member's ledger, genesis file, configuration, certificates and "
-            "`peers` plan to a new directory. The copy never includes the signer's journal or the "
-            "vault, and includes keys only with --keys. For a complete, encrypted backup, use "
-            "`tally backup make`.",
-    .example = "tally backup bank /mnt/backup/bank",
-    .options = backup_options,
-    .act = backup};
-const struct tl_cmd tl_cmd_restore = {
-    .name = "restore",
-    .usage = "BACKUP DIR [--secret FILE | --keys DIR] [--alone]",
-    .summary = "restore a member's directory from a backup",
-    .more = "Restores each file to the location in the member's tallyd.conf. An encrypted backup "
-            "(tally backup make) needs --secret, and is verified before anything is written. For a "
-            "copy made with `tally backup`, --keys gives the directory of the keys; a tls.crt in "
-            "that directory replaces the one in the copy.\n\nThe member follows the ledger at "
-            "once, and votes again after a quorum of the other members has reported its position. "
-            "If it is the only voting member, give --alone: it continues by itself, and whatever "
-            "it recorded after the backup is lost. Never run a second copy of the same member.",
-    .example = "tally restore bank-2026-09-01T0230Z.backup bank --secret backup.key --alone",
-    .options = restore_options,
-    .hints = restore_hints,
-    .act = restore};
-const struct tl_cmd tl_cmd_rejoin = {
-    .name = "rejoin",
-    .usage = "DIR [--alone]",
-    .summary = "let a member vote again after losing its signer's journal",
-    .more = "Sets aside what is left of the journal. At its next start the node asks a quorum of "
-            "the other members for their position, and starts a new journal above it. If it is the "
-            "only voting member, give --alone. Use this command only if no other copy of this "
-            "member is running.",
-    .options = rejoin_options,
-    .act = rejoin};
+const struct tl_cmd tl_backup_commands[] = {
+    {.name = "backup",
+     .usage = "DIR BACKUP [--keys]",
+     .summary = "copy a stopped member's directory",
+     .more = "Copies a stopped member's ledger, genesis file, configuration, certificates and "
+             "`peers` plan to a new directory. The copy never includes the signer's journal or the "
+             "vault, and includes keys only with --keys. For a complete, encrypted backup, use "
+             "`tally backup make`.",
+     .example = "tally backup bank /mnt/backup/bank",
+     .options = backup_options,
+     .act = backup},
+    {.name = "restore",
+     .usage = "BACKUP DIR [--secret FILE | --keys DIR] [--alone]",
+     .summary = "restore a member's directory from a backup",
+     .more =
+         "Restores each file to the location in the member's tallyd.conf. An encrypted backup "
+         "(tally backup make) needs --secret, and is verified before anything is written. For a "
+         "copy made with `tally backup`, --keys gives the directory of the keys; a tls.crt in "
+         "that directory replaces the one in the copy.\n\nThe member follows the ledger at "
+         "once, and votes again after a quorum of the other members has reported its position. "
+         "If it is the only voting member, give --alone: it continues by itself, and whatever "
+         "it recorded after the backup is lost. Never run a second copy of the same member.",
+     .example = "tally restore bank-2026-09-01T0230Z.backup bank --secret backup.key --alone",
+     .options = restore_options,
+     .hints = restore_hints,
+     .act = restore},
+    TL_CMD_END};
+
+const struct tl_cmd tl_rejoin_commands[] = {
+    {.name = "rejoin",
+     .usage = "DIR [--alone]",
+     .summary = "let a member vote again after losing its signer's journal",
+     .more =
+         "Sets aside what is left of the journal. At its next start the node asks a quorum of "
+         "the other members for their position, and starts a new journal above it. If it is the "
+         "only voting member, give --alone. Use this command only if no other copy of this "
+         "member is running.",
+     .options = rejoin_options,
+     .act = rejoin},
+    TL_CMD_END};

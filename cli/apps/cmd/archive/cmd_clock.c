@@ -42,14 +42,15 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_clock_accept = {
-    .name = "clock accept",
-    .usage = "DIR",
-    .summary = "confirm that this machine's clock is right",
-    .more = "A node stops proposing blocks when its clock is more than 14 days past the last time "
-            "it saw, either after a long shutdown or because the clock is wrong. Check the date "
-            "first: ledger time never goes back, so accepting a wrong date is permanent. Run this "
-            "command on the node's machine. A running node continues within seconds.",
-    .example = "tally clock accept /var/lib/tallystick/acme",
-    .options = options,
-    .act = run};
+const struct tl_cmd tl_clock_accept_commands[] = {
+    {.name = "clock accept",
+     .usage = "DIR",
+     .summary = "confirm that this machine's clock is right",
+     .more = "A node stops proposing blocks when its clock is more than 14 days past the last time "
+             "it saw, either after a long shutdown or because the clock is wrong. Check the date "
+             "first: ledger time never goes back, so accepting a wrong date is permanent. Run this "
+             "command on the node's machine. A running node continues within seconds.",
+     .example = "tally clock accept /var/lib/tallystick/acme",
+     .options = options,
+     .act = run},
+    TL_CMD_END};

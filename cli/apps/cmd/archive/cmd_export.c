@@ -143,16 +143,17 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_export = {
-    .name = "export",
-    .usage = "FILE | --tiles OUT | --archive OUT | --stick OUT",
-    .summary = "write the whole ledger to a file that anyone can audit",
-    .more = "Fetches the blocks from a node and replays them, or reads them from a stopped node's "
-            "directory with --dir. FILE is never overwritten.\n\nAn archive is a directory with "
-            "the export, tiles, a cosigned checkpoint, the signing policy, the source of an "
-            "independent verifier and a README. `tally audit OUT` verifies all of it. A stick has "
-            "the same content, in the layout that docs/concepts/auditing.md describes.",
-    .example = "tally export ledger.export\n"
-               "tally export --archive archive-2026",
-    .options = options,
-    .act = run};
+const struct tl_cmd tl_export_commands[] = {
+    {.name = "export",
+     .usage = "FILE | --tiles OUT | --archive OUT | --stick OUT",
+     .summary = "write the whole ledger to a file that anyone can audit",
+     .more = "Fetches the blocks from a node and replays them, or reads them from a stopped node's "
+             "directory with --dir. FILE is never overwritten.\n\nAn archive is a directory with "
+             "the export, tiles, a cosigned checkpoint, the signing policy, the source of an "
+             "independent verifier and a README. `tally audit OUT` verifies all of it. A stick has "
+             "the same content, in the layout that docs/concepts/auditing.md describes.",
+     .example = "tally export ledger.export\n"
+                "tally export --archive archive-2026",
+     .options = options,
+     .act = run},
+    TL_CMD_END};

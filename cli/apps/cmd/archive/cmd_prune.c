@@ -90,16 +90,17 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_prune = {
-    .name = "prune",
-    .usage = "DIR --archive DIR | --without-archive --where TEXT [--keep BLOCKS]",
-    .summary = "remove old blocks of a stopped member; proofs still work",
-    .more =
-        "Removes block bodies and records older than --keep, and frees their disk space. Headers, "
-        "certificates and the Merkle tree stay, so every proof and receipt still verifies. So do "
-        "all records of a case under a legal hold or an erasure order, and every block after the "
-        "last certificate. When a client asks for a pruned record, the node says where to get it. "
-        "An interruption leaves the ledger intact: run the command again to finish.",
-    .example = "tally prune bank --archive archive --keep 5000",
-    .options = options,
-    .act = run};
+const struct tl_cmd tl_prune_commands[] = {
+    {.name = "prune",
+     .usage = "DIR --archive DIR | --without-archive --where TEXT [--keep BLOCKS]",
+     .summary = "remove old blocks of a stopped member; proofs still work",
+     .more =
+         "Removes block bodies and records older than --keep, and frees their disk space. Headers, "
+         "certificates and the Merkle tree stay, so every proof and receipt still verifies. So do "
+         "all records of a case under a legal hold or an erasure order, and every block after the "
+         "last certificate. When a client asks for a pruned record, the node says where to get it. "
+         "An interruption leaves the ledger intact: run the command again to finish.",
+     .example = "tally prune bank --archive archive --keep 5000",
+     .options = options,
+     .act = run},
+    TL_CMD_END};

@@ -201,13 +201,15 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_records_move = {
-    .name = "records move",
-    .usage = "URL",
-    .summary = "move the member's records to PostgreSQL",
-    .more = "Several machines can then share them. The command tries the database, names it in "
-            "tallyd.conf, copies the records and removes their file. Nothing needs a restart. Run "
-            "it on the node's machine, and again if it was interrupted. The URL takes no password: "
-            "each user needs it in ~/.pgpass.",
-    .example = "tally records move 'postgresql://tally@db.example/ledger?sslmode=verify-full'",
-    .act = run};
+const struct tl_cmd tl_records_move_commands[] = {
+    {.name = "records move",
+     .usage = "URL",
+     .summary = "move the member's records to PostgreSQL",
+     .more =
+         "Several machines can then share them. The command tries the database, names it in "
+         "tallyd.conf, copies the records and removes their file. Nothing needs a restart. Run "
+         "it on the node's machine, and again if it was interrupted. The URL takes no password: "
+         "each user needs it in ~/.pgpass.",
+     .example = "tally records move 'postgresql://tally@db.example/ledger?sslmode=verify-full'",
+     .act = run},
+    TL_CMD_END};

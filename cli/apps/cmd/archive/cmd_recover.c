@@ -125,17 +125,18 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_records_recover = {
-    .name = "records recover",
-    .usage = "[--from BACKUP --secret FILE] [--yes]",
-    .summary = "go on after the member's records were lost",
-    .more = "While the member's records are missing, damaged or older than the ones last used, "
-            "nothing goes out. If you still have the latest ones, put them back instead. This "
-            "command goes on with the records in a backup, or else with the present ones if they "
-            "are whole, or else with empty ones. It says what is lost, and rebuilds the stop list "
-            "from the ledger. Messages, debits, card charges and webhooks then wait as after a "
-            "restore. Run it on the node's machine, while the node runs.",
-    .example = "tally records recover --from last.backup --secret backup.key --yes",
-    .options = options,
-    .hints = hints,
-    .act = run};
+const struct tl_cmd tl_records_recover_commands[] = {
+    {.name = "records recover",
+     .usage = "[--from BACKUP --secret FILE] [--yes]",
+     .summary = "go on after the member's records were lost",
+     .more = "While the member's records are missing, damaged or older than the ones last used, "
+             "nothing goes out. If you still have the latest ones, put them back instead. This "
+             "command goes on with the records in a backup, or else with the present ones if they "
+             "are whole, or else with empty ones. It says what is lost, and rebuilds the stop list "
+             "from the ledger. Messages, debits, card charges and webhooks then wait as after a "
+             "restore. Run it on the node's machine, while the node runs.",
+     .example = "tally records recover --from last.backup --secret backup.key --yes",
+     .options = options,
+     .hints = hints,
+     .act = run},
+    TL_CMD_END};

@@ -77,14 +77,15 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return tl_why_wrap(why, status, "cannot resume '%s'", dir);
 }
 
-const struct tl_cmd tl_cmd_resume = {
-    .name = "resume",
-    .usage = "DIR [--rebuild]",
-    .summary = "let a member vote again after its state diverged",
-    .more = "A node whose state differs from the other members' stops voting, shows this in its "
-            "status, and writes DIR/divergence.txt. Read that file first: its last line names the "
-            "likely cause. If the cause is the program, install the right version and resume. If "
-            "it is the disk, replace the disk and resume with --rebuild, which sets the ledger "
-            "aside, keeps the journals, and fetches the ledger from the other members.",
-    .options = options,
-    .act = run};
+const struct tl_cmd tl_resume_commands[] = {
+    {.name = "resume",
+     .usage = "DIR [--rebuild]",
+     .summary = "let a member vote again after its state diverged",
+     .more = "A node whose state differs from the other members' stops voting, shows this in its "
+             "status, and writes DIR/divergence.txt. Read that file first: its last line names the "
+             "likely cause. If the cause is the program, install the right version and resume. If "
+             "it is the disk, replace the disk and resume with --rebuild, which sets the ledger "
+             "aside, keeps the journals, and fetches the ledger from the other members.",
+     .options = options,
+     .act = run},
+    TL_CMD_END};

@@ -59,13 +59,14 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
                            : status;
 }
 
-const struct tl_cmd tl_cmd_tiles = {
-    .name = "tiles",
-    .usage = "DIR",
-    .summary = "write the log as static files for a web server",
-    .more = "Writes checkpoint, tile/ and policy in the C2SP formats (tlog-tiles, tlog-policy), "
-            "and the genesis file. Third-party tools can verify them. Run the command again to "
-            "update DIR; full tiles never change.",
-    .example = "tally tiles /var/www/log",
-    .options = options,
-    .act = run};
+const struct tl_cmd tl_tiles_commands[] = {
+    {.name = "tiles",
+     .usage = "DIR",
+     .summary = "write the log as static files for a web server",
+     .more = "Writes checkpoint, tile/ and policy in the C2SP formats (tlog-tiles, tlog-policy), "
+             "and the genesis file. Third-party tools can verify them. Run the command again to "
+             "update DIR; full tiles never change.",
+     .example = "tally tiles /var/www/log",
+     .options = options,
+     .act = run},
+    TL_CMD_END};

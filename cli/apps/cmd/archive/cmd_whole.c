@@ -183,33 +183,32 @@ static enum tl_status verify(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_backup_keygen = {
-    .name = "backup keygen",
-    .usage = "FILE",
-    .summary = "make the key that opens encrypted backups",
-    .more = "FILE is the secret key: keep it elsewhere.  Backups are encrypted with FILE.pub.",
-    .example = "tally backup keygen backup.key",
-    .act = keygen};
-const struct tl_cmd tl_cmd_backup_make = {
-    .name = "backup make",
-    .usage = "DIR TARGET --for FILE.pub [--keep NUMBER]",
-    .summary = "make an encrypted backup of a running member",
-    .more =
-        "Writes the ledger, personal data, the member's records, keys and configuration into one\n"
-        "file that only the secret key can decrypt.  TARGET is a directory, in which each\n"
-        "backup gets a new name, or a file, which must be new or this member's earlier backup.\n"
-        "The command verifies the new backup before it removes an older one.  If the member has\n"
-        "lost personal data or its records, it removes none and exits with 8.  Run it as the\n"
-        "node's user or as root.  It asks the node with DIR's author-main.key or --key (right\n"
-        "operate).",
-    .example = "tally backup make bank /mnt/backups --for backup.key.pub --keep 14",
-    .options = make_options,
-    .act = make};
-const struct tl_cmd tl_cmd_backup_verify = {
-    .name = "backup verify",
-    .usage = "FILE [--secret FILE]",
-    .summary = "check that an encrypted backup is intact",
-    .more = "Without the secret key, the command checks only the checksum.",
-    .example = "tally backup verify /mnt/backups/bank-2026-09-01T0230Z.backup",
-    .options = verify_options,
-    .act = verify};
+const struct tl_cmd tl_backup_keygen_commands[] = {
+    {.name = "backup keygen",
+     .usage = "FILE",
+     .summary = "make the key that opens encrypted backups",
+     .more = "FILE is the secret key: keep it elsewhere.  Backups are encrypted with FILE.pub.",
+     .example = "tally backup keygen backup.key",
+     .act = keygen},
+    {.name = "backup make",
+     .usage = "DIR TARGET --for FILE.pub [--keep NUMBER]",
+     .summary = "make an encrypted backup of a running member",
+     .more =
+         "Writes the ledger, personal data, the member's records, keys and configuration into one\n"
+         "file that only the secret key can decrypt.  TARGET is a directory, in which each\n"
+         "backup gets a new name, or a file, which must be new or this member's earlier backup.\n"
+         "The command verifies the new backup before it removes an older one.  If the member has\n"
+         "lost personal data or its records, it removes none and exits with 8.  Run it as the\n"
+         "node's user or as root.  It asks the node with DIR's author-main.key or --key (right\n"
+         "operate).",
+     .example = "tally backup make bank /mnt/backups --for backup.key.pub --keep 14",
+     .options = make_options,
+     .act = make},
+    {.name = "backup verify",
+     .usage = "FILE [--secret FILE]",
+     .summary = "check that an encrypted backup is intact",
+     .more = "Without the secret key, the command checks only the checksum.",
+     .example = "tally backup verify /mnt/backups/bank-2026-09-01T0230Z.backup",
+     .options = verify_options,
+     .act = verify},
+    TL_CMD_END};

@@ -55,13 +55,14 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
                        call->args.word[0], call->args.word[1]);
 }
 
-const struct tl_cmd tl_cmd_audit_blame = {
-    .name = "audit blame",
-    .usage = "A B",
-    .summary = "find who signed two contradictory exports or receipts",
-    .more = "Works offline, and needs only the genesis file. Verifies the signatures in both "
-            "files, then lists each member that signed two conflicting messages, with both "
-            "signatures. Two receipts are enough if their certificates are from the same view.",
-    .example = "tally audit blame ledger-a.export ledger-b.export --genesis genesis.tally",
-    .options = TL_OPTIONS_NONE,
-    .act = run};
+const struct tl_cmd tl_audit_blame_commands[] = {
+    {.name = "audit blame",
+     .usage = "A B",
+     .summary = "find who signed two contradictory exports or receipts",
+     .more = "Works offline, and needs only the genesis file. Verifies the signatures in both "
+             "files, then lists each member that signed two conflicting messages, with both "
+             "signatures. Two receipts are enough if their certificates are from the same view.",
+     .example = "tally audit blame ledger-a.export ledger-b.export --genesis genesis.tally",
+     .options = TL_OPTIONS_NONE,
+     .act = run},
+    TL_CMD_END};

@@ -34,12 +34,13 @@ static enum tl_status run_checkpoint(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_checkpoint = {
-    .name = "checkpoint",
-    .usage = "",
-    .summary = "print a node's signed checkpoint",
-    .more =
-        "The output is a C2SP signed note: the origin, size and root of the log, and the members' "
-        "signatures so far. It covers everything that was final when you ran the command.",
-    .options = options,
-    .act = run_checkpoint};
+const struct tl_cmd tl_checkpoint_commands[] = {
+    {.name = "checkpoint",
+     .usage = "",
+     .summary = "print a node's signed checkpoint",
+     .more =
+         "The output is a C2SP signed note: the origin, size and root of the log, and the members' "
+         "signatures so far. It covers everything that was final when you ran the command.",
+     .options = options,
+     .act = run_checkpoint},
+    TL_CMD_END};

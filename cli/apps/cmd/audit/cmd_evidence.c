@@ -155,18 +155,21 @@ static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_evidence_list = {
-    .name = "evidence list",
-    .usage = "",
-    .summary = "list members that signed conflicting messages",
-    .more = "A node that sees two conflicting messages from one member records them automatically, "
-            "once per member and view. The record has no other effect: the members decide what to "
-            "do about it.",
-    .options = options,
-    .act = run_list};
-const struct tl_cmd tl_cmd_evidence_show = {
-    .name = "evidence show",
-    .usage = "RECORD",
-    .summary = "show the two conflicting messages in an evidence record",
-    .options = options,
-    .act = run_show};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_evidence_list_commands[] = {
+    {.name = "evidence list",
+     .usage = "",
+     .summary = "list members that signed conflicting messages",
+     .more =
+         "A node that sees two conflicting messages from one member records them automatically, "
+         "once per member and view. The record has no other effect: the members decide what to "
+         "do about it.",
+     .options = options,
+     .act = run_list},
+    {.name = "evidence show",
+     .usage = "RECORD",
+     .summary = "show the two conflicting messages in an evidence record",
+     .options = options,
+     .act = run_show},
+    TL_CMD_END};

@@ -105,15 +105,17 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_audit_replay = {
-    .name = "audit replay",
-    .usage = "PATH [--from DIR] [--genesis FILE]",
-    .summary = "replay every decision and show the first that differs",
-    .more =
-        "PATH is an export or a stopped node's directory. If a recorded decision differs from what "
-        "the rules give, the command shows both versions with the record number, and exits with "
-        "status 22 (or 4 if only the file was altered). With --from, it checks the state in DIR "
-        "against the certificate of DIR's last block, and replays only the later blocks.",
-    .example = "tally audit replay ledger.export --from replica",
-    .options = options,
-    .act = run};
+const struct tl_cmd tl_audit_replay_commands[] = {
+    {.name = "audit replay",
+     .usage = "PATH [--from DIR] [--genesis FILE]",
+     .summary = "replay every decision and show the first that differs",
+     .more =
+         "PATH is an export or a stopped node's directory. If a recorded decision differs from "
+         "what "
+         "the rules give, the command shows both versions with the record number, and exits with "
+         "status 22 (or 4 if only the file was altered). With --from, it checks the state in DIR "
+         "against the certificate of DIR's last block, and replays only the later blocks.",
+     .example = "tally audit replay ledger.export --from replica",
+     .options = options,
+     .act = run},
+    TL_CMD_END};

@@ -299,8 +299,7 @@ static enum tl_status give(const struct tl_call *call, const struct witness_quer
             return status;
     }
     row = TL_OBJECT(TL_BYTES("witness", a->key.name), TL_INT("leaves", (int64_t)a->size));
-    if (out != NULL)
-        tl_json_set_str(row, "file", out);
+    tl_json_set_given(row, "file", out);
     tl_json_set(row, "note", tl_json_text(tl_buf_bytes(&a->cosigned)));
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
@@ -360,25 +359,26 @@ static enum tl_status run_ask(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_witness_serve = {
-    .name = "witness serve",
-    .usage = "DIR --log POLICY [--listen URL] [--name NAME]",
-    .summary = "cosign checkpoints of append-only logs",
-    .more = "Serves POST /add-checkpoint. DIR holds the witness's key and the last checkpoint it "
-            "cosigned for each log, which it writes to disk before it replies. POLICY is a "
-            "tlog-policy with `log` lines; `tally tiles` writes one. The command prints the "
-            "verifier key, and runs until it gets SIGTERM.",
-    .example = "tally witness serve witness --log tiles/policy --name witness.example/w1",
-    .options = serve_options,
-    .act = run_serve};
+/* ---- the commands ---- */
 
-const struct tl_cmd tl_cmd_witness_ask = {
-    .name = "witness ask",
-    .usage = "URL --witness VKEY [--out FILE]",
-    .summary = "have a witness cosign a node's checkpoint",
-    .more =
-        "Sends the node's checkpoint to URL/add-checkpoint, with proof that it extends the last "
-        "one that the witness cosigned. Exits with status 20 if the node's log is shorter than "
-        "that, and 21 if it is a different log. Redirects and proxy settings are not followed.",
-    .options = ask_options,
-    .act = run_ask};
+const struct tl_cmd tl_witness_serve_commands[] = {
+    {.name = "witness serve",
+     .usage = "DIR --log POLICY [--listen URL] [--name NAME]",
+     .summary = "cosign checkpoints of append-only logs",
+     .more = "Serves POST /add-checkpoint. DIR holds the witness's key and the last checkpoint it "
+             "cosigned for each log, which it writes to disk before it replies. POLICY is a "
+             "tlog-policy with `log` lines; `tally tiles` writes one. The command prints the "
+             "verifier key, and runs until it gets SIGTERM.",
+     .example = "tally witness serve witness --log tiles/policy --name witness.example/w1",
+     .options = serve_options,
+     .act = run_serve},
+    {.name = "witness ask",
+     .usage = "URL --witness VKEY [--out FILE]",
+     .summary = "have a witness cosign a node's checkpoint",
+     .more =
+         "Sends the node's checkpoint to URL/add-checkpoint, with proof that it extends the last "
+         "one that the witness cosigned. Exits with status 20 if the node's log is shorter than "
+         "that, and 21 if it is a different log. Redirects and proxy settings are not followed.",
+     .options = ask_options,
+     .act = run_ask},
+    TL_CMD_END};

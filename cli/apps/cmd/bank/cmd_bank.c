@@ -69,21 +69,6 @@ static enum tl_status bank(struct tl_call *call, struct tl_why *why)
     return tl_bank(call->ws, &request, call->sink, why);
 }
 
-const struct tl_cmd tl_cmd_bank = {
-    .name = "bank",
-    .usage = "[FILE...] [--dry-run] [options]",
-    .summary = "post the payments in your bank's files",
-    .more = "FILE is camt.052, .053 or .054, MT940, BAI2, OFX, QFX, a NACHA return file, or the\n"
-            "bank's CSV or workbook.  The command posts each receipt whose invoice is certain,\n"
-            "reverses returned payments, and keeps the rest in an inbox, which every run tries\n"
-            "again.  Files may overlap: nothing posts twice.  See docs/guides/bank-files.md.\n\n"
-            "If a file cannot be read, nothing is recorded.  Status 8 means that a file was held,\n"
-            "or that the contract denied or flagged an entry.",
-    .example = "tally bank statement.xml",
-    .options = options,
-    .hints = hints,
-    .act = bank};
-
 /* ---- lists ---- */
 
 static const struct tl_opt plain_options[] = {TL_BOOK_OPTIONS, TL_OPT_END};
@@ -110,22 +95,6 @@ static enum tl_status list(struct tl_call *call, struct tl_why *why)
         status = tl_opt_date(&call->args, "until", &request.until.given, &request.until.days);
     return status == TL_OK ? tl_bank_list(call->ws, &request, call->sink, why) : status;
 }
-
-const struct tl_cmd tl_cmd_bank_inbox = {.name = "bank inbox",
-                                         .usage = "[options]",
-                                         .summary = "list the bank entries that need a person",
-                                         .example = "tally bank inbox",
-                                         .options = plain_options,
-                                         .hints = hints,
-                                         .act = inbox};
-
-const struct tl_cmd tl_cmd_bank_list = {.name = "bank list",
-                                        .usage = "[--since DATE] [--until DATE] [options]",
-                                        .summary = "list receipts and returns, and where each went",
-                                        .example = "tally bank list --since 2026-09-01 --csv",
-                                        .options = list_options,
-                                        .hints = hints,
-                                        .act = list};
 
 /* ---- decisions ---- */
 
@@ -200,22 +169,6 @@ static enum tl_status assign(struct tl_call *call, struct tl_why *why)
         why);
 }
 
-const struct tl_cmd tl_cmd_bank_assign = {
-    .name = "bank assign",
-    .usage = "ENTRY (--candidate N | TARGET[=AMOUNT]...) [options]",
-    .summary = "post an entry of the inbox",
-    .more =
-        "TARGET is an invoice or a customer.  Without an amount it takes what it owes, and the\n"
-        "last one takes the rest.  For a return, name the entry of its payment, or the invoice\n"
-        "or customer that was paid; several if it covers several payments.  The rest is the\n"
-        "bank's fee.",
-    .example = "tally bank assign 3f9a12c4 --candidate 1\n"
-               "tally bank assign 3f9a12c4 INV-1001 INV-1002=250.00\n"
-               "tally bank assign 3f9a12c4 INV-1001 --fee 25.00 --rate 1.0842",
-    .options = assign_options,
-    .hints = hints,
-    .act = assign};
-
 static const struct tl_opt aside_options[] = {
     {"as", "REASON", "other (no customer's money; the default), refunded, or recorded"},
     TL_BOOK_OPTIONS,
@@ -235,30 +188,12 @@ static enum tl_status aside(struct tl_call *call, struct tl_why *why)
                            : status;
 }
 
-const struct tl_cmd tl_cmd_bank_aside = {.name = "bank aside",
-                                         .usage = "ENTRY [--as REASON] [options]",
-                                         .summary =
-                                             "take an entry out of the inbox without posting it",
-                                         .example = "tally bank aside 3f9a12c4 --as refunded",
-                                         .options = aside_options,
-                                         .hints = hints,
-                                         .act = aside};
-
 static enum tl_status undo(struct tl_call *call, struct tl_why *why)
 {
     const enum tl_status status = tl_cmd_words(call, 1, 1, "the entry, from 'tally bank list'");
 
     return status == TL_OK ? tl_bank_undo(call->ws, call->args.word[0], call->sink, why) : status;
 }
-
-const struct tl_cmd tl_cmd_bank_undo = {.name = "bank undo",
-                                        .usage = "ENTRY [options]",
-                                        .summary =
-                                            "reverse a wrong match, and put the entry in the inbox",
-                                        .example = "tally bank undo 3f9a12c4",
-                                        .options = plain_options,
-                                        .hints = hints,
-                                        .act = undo};
 
 static const struct tl_opt ignore_options[] = {
     {"remove", NULL, "remove the rule; what it has set aside stays so"},
@@ -275,14 +210,73 @@ static enum tl_status ignore(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_bank_rule(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_bank_ignore = {
-    .name = "bank ignore",
-    .usage = "[WORDS [--remove]] [options]",
-    .summary = "set aside all credits with these words, such as interest",
-    .more =
-        "Without words, the command lists the rules.  A credit that also names a customer or an\n"
-        "invoice waits in the inbox.  A rule also covers spending that only equals a receipt.",
-    .example = "tally bank ignore 'TRANSFER FROM SAVINGS'",
-    .options = ignore_options,
-    .hints = hints,
-    .act = ignore};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_bank_commands[] = {
+    {.name = "bank",
+     .usage = "[FILE...] [--dry-run] [options]",
+     .summary = "post the payments in your bank's files",
+     .more =
+         "FILE is camt.052, .053 or .054, MT940, BAI2, OFX, QFX, a NACHA return file, or the\n"
+         "bank's CSV or workbook.  The command posts each receipt whose invoice is certain,\n"
+         "reverses returned payments, and keeps the rest in an inbox, which every run tries\n"
+         "again.  Files may overlap: nothing posts twice.  See docs/guides/bank-files.md.\n\n"
+         "If a file cannot be read, nothing is recorded.  Status 8 means that a file was held,\n"
+         "or that the contract denied or flagged an entry.",
+     .example = "tally bank statement.xml",
+     .options = options,
+     .hints = hints,
+     .act = bank},
+    {.name = "bank inbox",
+     .usage = "[options]",
+     .summary = "list the bank entries that need a person",
+     .example = "tally bank inbox",
+     .options = plain_options,
+     .hints = hints,
+     .act = inbox},
+    {.name = "bank assign",
+     .usage = "ENTRY (--candidate N | TARGET[=AMOUNT]...) [options]",
+     .summary = "post an entry of the inbox",
+     .more =
+         "TARGET is an invoice or a customer.  Without an amount it takes what it owes, and the\n"
+         "last one takes the rest.  For a return, name the entry of its payment, or the invoice\n"
+         "or customer that was paid; several if it covers several payments.  The rest is the\n"
+         "bank's fee.",
+     .example = "tally bank assign 3f9a12c4 --candidate 1\n"
+                "tally bank assign 3f9a12c4 INV-1001 INV-1002=250.00\n"
+                "tally bank assign 3f9a12c4 INV-1001 --fee 25.00 --rate 1.0842",
+     .options = assign_options,
+     .hints = hints,
+     .act = assign},
+    {.name = "bank aside",
+     .usage = "ENTRY [--as REASON] [options]",
+     .summary = "take an entry out of the inbox without posting it",
+     .example = "tally bank aside 3f9a12c4 --as refunded",
+     .options = aside_options,
+     .hints = hints,
+     .act = aside},
+    {.name = "bank ignore",
+     .usage = "[WORDS [--remove]] [options]",
+     .summary = "set aside all credits with these words, such as interest",
+     .more =
+         "Without words, the command lists the rules.  A credit that also names a customer or an\n"
+         "invoice waits in the inbox.  A rule also covers spending that only equals a receipt.",
+     .example = "tally bank ignore 'TRANSFER FROM SAVINGS'",
+     .options = ignore_options,
+     .hints = hints,
+     .act = ignore},
+    {.name = "bank undo",
+     .usage = "ENTRY [options]",
+     .summary = "reverse a wrong match, and put the entry in the inbox",
+     .example = "tally bank undo 3f9a12c4",
+     .options = plain_options,
+     .hints = hints,
+     .act = undo},
+    {.name = "bank list",
+     .usage = "[--since DATE] [--until DATE] [options]",
+     .summary = "list receipts and returns, and where each went",
+     .example = "tally bank list --since 2026-09-01 --csv",
+     .options = list_options,
+     .hints = hints,
+     .act = list},
+    TL_CMD_END};

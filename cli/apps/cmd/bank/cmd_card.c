@@ -28,17 +28,6 @@ static enum tl_status act_list(struct tl_call *call, struct tl_why *why)
     return tl_arg_done(&r) ? tl_card_list(call->ws, &request, call->sink, why) : r.status;
 }
 
-const struct tl_cmd tl_cmd_card_list = {
-    .name = "card list",
-    .usage = "[--since DATE] [--waiting]",
-    .summary = "list payments made on the portal, and tie them out",
-    .more = "The totals show where the processor's money is: refunded, charged back, waiting or on "
-            "the ledger. The status is 8 if the ledger differs from what the portal posted.",
-    .example = "tally card list --waiting",
-    .options = list_options,
-    .hints = hints,
-    .act = act_list};
-
 static const struct tl_opt options[] = {TL_BOOK_OPTIONS, TL_OPT_END};
 
 static enum tl_status act_refund(struct tl_call *call, struct tl_why *why)
@@ -50,17 +39,6 @@ static enum tl_status act_refund(struct tl_call *call, struct tl_why *why)
                            : r.status;
 }
 
-const struct tl_cmd tl_cmd_card_refund = {
-    .name = "card refund",
-    .usage = "ID [AMOUNT]",
-    .summary = "give a card payment's credit back to the card",
-    .more = "It refunds only what no debt took: credit, or money that waits. The default is all of "
-            "that. The portal sends the refund to the processor, and then records it.",
-    .example = "tally card refund 4f2a91c0",
-    .options = options,
-    .hints = hints,
-    .act = act_refund};
-
 static enum tl_status act_close(struct tl_call *call, struct tl_why *why)
 {
     const enum tl_status status = tl_cmd_words(call, 1, 1, "the id of a card payment");
@@ -68,14 +46,35 @@ static enum tl_status act_close(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_card_close(call->ws, call->args.word[0], call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_card_close = {
-    .name = "card close",
-    .usage = "ID",
-    .summary = "record that you have dealt with a card payment's note",
-    .more = "Money that waits is then never posted, so first record it with tally pay, or pass it "
-            "on to the debt's owner. If the note is about something else, such as a chargeback, a "
-            "disputed share goes on waiting.",
-    .example = "tally card close 4f2a91c0",
-    .options = options,
-    .hints = hints,
-    .act = act_close};
+const struct tl_cmd tl_card_list_commands[] = {
+    {.name = "card list",
+     .usage = "[--since DATE] [--waiting]",
+     .summary = "list payments made on the portal, and tie them out",
+     .more =
+         "The totals show where the processor's money is: refunded, charged back, waiting or on "
+         "the ledger. The status is 8 if the ledger differs from what the portal posted.",
+     .example = "tally card list --waiting",
+     .options = list_options,
+     .hints = hints,
+     .act = act_list},
+    {.name = "card refund",
+     .usage = "ID [AMOUNT]",
+     .summary = "give a card payment's credit back to the card",
+     .more =
+         "It refunds only what no debt took: credit, or money that waits. The default is all of "
+         "that. The portal sends the refund to the processor, and then records it.",
+     .example = "tally card refund 4f2a91c0",
+     .options = options,
+     .hints = hints,
+     .act = act_refund},
+    {.name = "card close",
+     .usage = "ID",
+     .summary = "record that you have dealt with a card payment's note",
+     .more = "Money that waits is then never posted, so first record it with tally pay, or pass it "
+             "on to the debt's owner. If the note is about something else, such as a chargeback, a "
+             "disputed share goes on waiting.",
+     .example = "tally card close 4f2a91c0",
+     .options = options,
+     .hints = hints,
+     .act = act_close},
+    TL_CMD_END};

@@ -6,29 +6,6 @@
 static const struct tl_hint hints[] = {{"company", "run: tally connect finish NAME --company ID"},
                                        {NULL, NULL}};
 
-const struct tl_cmd tl_cmd_connect = {
-    .name = "connect",
-    .usage = "VENDOR NAME",
-    .summary = "connect to QuickBooks Online, Xero, Stripe or Tryton",
-    .more = "For QuickBooks and Xero, this prints a link. Sign in there, and give the address that "
-            "your browser ends on to 'tally connect finish'. To sign in again, repeat the command "
-            "with the same name; what you leave out stays as it was.",
-    .example = "tally connect xero books --client-id 91E5715B\n"
-               "tally connect stripe billing --secret-file stripe.key",
-    .hints = hints,
-    .operation = &tl_op_connect,
-    .words = "vendor name",
-    .without = "secret"};
-
-const struct tl_cmd tl_cmd_connect_finish = {
-    .name = "connect finish",
-    .usage = "NAME [ADDRESS]",
-    .summary = "finish a sign-in with the address that it ended on",
-    .example = "tally connect finish books 'http://localhost:8765/?code=...&state=...'",
-    .hints = hints,
-    .operation = &tl_op_connect_finish,
-    .words = "name ended_on"};
-
 static const struct tl_hint poll_hints[] = {
     {"sign_in", "sign in again: tally connect VENDOR NAME"},
     {"allow_closing", "if the books are right, add --allow-closing"},
@@ -37,38 +14,60 @@ static const struct tl_hint poll_hints[] = {
     {"debt_class", "add --class commercial, consumer or public"},
     {NULL, NULL}};
 
-const struct tl_cmd tl_cmd_connect_poll = {
-    .name = "connect poll",
-    .usage = "[NAME]",
-    .summary = "read the connected books, and record what has changed",
-    .more = "'tally run' does this every few minutes. The first poll of each day reads everything.",
-    .example = "tally connect poll books --full",
-    .hints = poll_hints,
-    .operation = &tl_op_connect_poll,
-    .words = "name"};
-
 static const struct tl_hint write_hints[] = {
     {"account", "list the accounts: tally connect write NAME"},
     {"mark", "list the payments that wait: tally connect write NAME"},
     {NULL, NULL}};
 
-const struct tl_cmd tl_cmd_connect_write = {
-    .name = "connect write",
-    .usage = "NAME",
-    .summary = "write the payments that we collect to the books",
-    .more = "Without options, this lists the accounts and the payments that wait. Each poll writes "
-            "the payments since the day of connection, gross, and their reversals.",
-    .example = "tally connect write books --account 'Card clearing'",
-    .hints = write_hints,
-    .operation = &tl_op_connect_write,
-    .words = "name"};
+const struct tl_cmd tl_connect_commands[] = {
+    {.name = "connect",
+     .usage = "VENDOR NAME",
+     .summary = "connect to QuickBooks Online, Xero, Stripe or Tryton",
+     .more =
+         "For QuickBooks and Xero, this prints a link. Sign in there, and give the address that "
+         "your browser ends on to 'tally connect finish'. To sign in again, repeat the command "
+         "with the same name; what you leave out stays as it was.",
+     .example = "tally connect xero books --client-id 91E5715B\n"
+                "tally connect stripe billing --secret-file stripe.key",
+     .hints = hints,
+     .operation = &tl_op_connect,
+     .words = "vendor name",
+     .without = "secret"},
+    {.name = "connect finish",
+     .usage = "NAME [ADDRESS]",
+     .summary = "finish a sign-in with the address that it ended on",
+     .example = "tally connect finish books 'http://localhost:8765/?code=...&state=...'",
+     .hints = hints,
+     .operation = &tl_op_connect_finish,
+     .words = "name ended_on"},
+    TL_CMD_END};
 
-const struct tl_cmd tl_cmd_connect_answer = {
-    .name = "connect answer",
-    .usage = "NAME MARK ANSWER",
-    .summary = "decide on a payment that waits to be written",
-    .more = "Answer 'same' if the books have it as they should, or 'write' to write ours.",
-    .example = "tally connect answer books T7K2M9QX4HB1D same",
-    .hints = write_hints,
-    .operation = &tl_op_connect_answer,
-    .words = "name mark answer"};
+const struct tl_cmd tl_connect_poll_commands[] = {
+    {.name = "connect poll",
+     .usage = "[NAME]",
+     .summary = "read the connected books, and record what has changed",
+     .more =
+         "'tally run' does this every few minutes. The first poll of each day reads everything.",
+     .example = "tally connect poll books --full",
+     .hints = poll_hints,
+     .operation = &tl_op_connect_poll,
+     .words = "name"},
+    {.name = "connect write",
+     .usage = "NAME",
+     .summary = "write the payments that we collect to the books",
+     .more =
+         "Without options, this lists the accounts and the payments that wait. Each poll writes "
+         "the payments since the day of connection, gross, and their reversals.",
+     .example = "tally connect write books --account 'Card clearing'",
+     .hints = write_hints,
+     .operation = &tl_op_connect_write,
+     .words = "name"},
+    {.name = "connect answer",
+     .usage = "NAME MARK ANSWER",
+     .summary = "decide on a payment that waits to be written",
+     .more = "Answer 'same' if the books have it as they should, or 'write' to write ours.",
+     .example = "tally connect answer books T7K2M9QX4HB1D same",
+     .hints = write_hints,
+     .operation = &tl_op_connect_answer,
+     .words = "name mark answer"},
+    TL_CMD_END};

@@ -67,18 +67,6 @@ static enum tl_status act_setup(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_debit_setup(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_debit_setup = {
-    .name = "debit setup",
-    .usage = "[ach|sepa] [--name NAME] ...",
-    .summary = "set or show your details as the originator of debits",
-    .more = "ACH needs --name, --company-id, --routing and --bank. SEPA needs --name, "
-            "--creditor-id and --iban. Later calls change only what they name.",
-    .example = "tally debit setup ach --name 'Acme Supply' --company-id 1234567890 \\\n"
-               "    --routing 123456780 --bank 'First Bank'",
-    .options = setup_options,
-    .hints = hints,
-    .act = act_setup};
-
 /* ---- authorizations ---- */
 
 static const struct tl_opt authorize_options[] = {
@@ -140,20 +128,6 @@ static enum tl_status act_authorize(struct tl_call *call, struct tl_why *why)
     return r.status;
 }
 
-const struct tl_cmd tl_cmd_debit_authorize = {
-    .name = "debit authorize",
-    .usage = "NUMBER [AMOUNT] [--type TYPE] [--mandate REF]",
-    .summary = "record that a debtor authorizes debits of installments",
-    .more = "The command asks for the bank account, or reads it from standard input: a routing "
-            "number and an account number, or an IBAN. It keeps the account only in the vault. "
-            "AMOUNT is that of one debit; the default is the next installment. --date is the day "
-            "on which the debtor signed.",
-    .example = "tally debit authorize INV-1001\n"
-               "tally debit authorize INV-2001 --mandate M-2001 < iban.txt",
-    .options = authorize_options,
-    .hints = hints,
-    .act = act_authorize};
-
 static const struct tl_opt revoke_options[] = {
     TL_KIND_OPTIONS,
     {"date", "DATE", "the day the debtor stopped them (default: today)"},
@@ -168,14 +142,6 @@ static enum tl_status act_revoke(struct tl_call *call, struct tl_why *why)
 
     return tl_arg_done(&r) ? tl_debit_revoke(call->ws, &target, call->sink, why) : r.status;
 }
-
-const struct tl_cmd tl_cmd_debit_revoke = {.name = "debit revoke",
-                                           .usage = "NUMBER",
-                                           .summary = "record that a debtor stops the debits",
-                                           .example = "tally debit revoke INV-1001",
-                                           .options = revoke_options,
-                                           .hints = hints,
-                                           .act = act_revoke};
 
 /* ---- files ---- */
 
@@ -199,19 +165,6 @@ static enum tl_status act_debit(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_debit_collect(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_bank_debit = {
-    .name = "bank debit",
-    .usage = "[--out DIR] [--dry-run]",
-    .summary = "write the NACHA or SEPA file for installments that are due",
-    .more = "Run it on each banking day, and send each new file to your bank on that day. No "
-            "installment goes into two files. Its payment is posted on the settlement day. The "
-            "files hold account numbers: delete them once the bank has them. While a dropped or "
-            "uploaded file is not recorded, it writes nothing and exits with status 8.",
-    .example = "tally bank debit --out outbox",
-    .options = debit_options,
-    .hints = hints,
-    .act = act_debit};
-
 static const struct tl_opt list_options[] = {
     {"since", "DATE", "the first settlement day (default: 60 days ago)"},
     TL_BOOK_OPTIONS,
@@ -227,16 +180,6 @@ static enum tl_status act_list(struct tl_call *call, struct tl_why *why)
     return tl_arg_done(&r) ? tl_debit_list(call->ws, &request, call->sink, why) : r.status;
 }
 
-const struct tl_cmd tl_cmd_debit_list = {
-    .name = "debit list",
-    .usage = "[NUMBER] [--since DATE]",
-    .summary = "list debits with their states, and ACH return rates",
-    .more = "With a number, it lists all debits of that invoice or customer.",
-    .example = "tally debit list",
-    .options = list_options,
-    .hints = hints,
-    .act = act_list};
-
 static const struct tl_opt cancel_options[] = {TL_BOOK_OPTIONS, TL_OPT_END};
 
 static enum tl_status act_cancel(struct tl_call *call, struct tl_why *why)
@@ -247,14 +190,68 @@ static enum tl_status act_cancel(struct tl_call *call, struct tl_why *why)
                            : status;
 }
 
-const struct tl_cmd tl_cmd_debit_cancel = {
-    .name = "debit cancel",
-    .usage = "ID",
-    .summary = "record that the bank does not execute a debit or a file",
-    .more = "This does not reach the bank. Use it for a file that you never sent, or for a debit "
-            "that the bank has stopped. It reverses what was posted, and the next file has those "
-            "installments again.",
-    .example = "tally debit cancel TFKQZMRXBWHDN",
-    .options = cancel_options,
-    .hints = hints,
-    .act = act_cancel};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_debit_setup_commands[] = {
+    {.name = "debit setup",
+     .usage = "[ach|sepa] [--name NAME] ...",
+     .summary = "set or show your details as the originator of debits",
+     .more = "ACH needs --name, --company-id, --routing and --bank. SEPA needs --name, "
+             "--creditor-id and --iban. Later calls change only what they name.",
+     .example = "tally debit setup ach --name 'Acme Supply' --company-id 1234567890 \\\n"
+                "    --routing 123456780 --bank 'First Bank'",
+     .options = setup_options,
+     .hints = hints,
+     .act = act_setup},
+    {.name = "debit authorize",
+     .usage = "NUMBER [AMOUNT] [--type TYPE] [--mandate REF]",
+     .summary = "record that a debtor authorizes debits of installments",
+     .more = "The command asks for the bank account, or reads it from standard input: a routing "
+             "number and an account number, or an IBAN. It keeps the account only in the vault. "
+             "AMOUNT is that of one debit; the default is the next installment. --date is the day "
+             "on which the debtor signed.",
+     .example = "tally debit authorize INV-1001\n"
+                "tally debit authorize INV-2001 --mandate M-2001 < iban.txt",
+     .options = authorize_options,
+     .hints = hints,
+     .act = act_authorize},
+    TL_CMD_END};
+
+const struct tl_cmd tl_debit_revoke_commands[] = {
+    {.name = "debit revoke",
+     .usage = "NUMBER",
+     .summary = "record that a debtor stops the debits",
+     .example = "tally debit revoke INV-1001",
+     .options = revoke_options,
+     .hints = hints,
+     .act = act_revoke},
+    {.name = "bank debit",
+     .usage = "[--out DIR] [--dry-run]",
+     .summary = "write the NACHA or SEPA file for installments that are due",
+     .more = "Run it on each banking day, and send each new file to your bank on that day. No "
+             "installment goes into two files. Its payment is posted on the settlement day. The "
+             "files hold account numbers: delete them once the bank has them. While a dropped or "
+             "uploaded file is not recorded, it writes nothing and exits with status 8.",
+     .example = "tally bank debit --out outbox",
+     .options = debit_options,
+     .hints = hints,
+     .act = act_debit},
+    {.name = "debit list",
+     .usage = "[NUMBER] [--since DATE]",
+     .summary = "list debits with their states, and ACH return rates",
+     .more = "With a number, it lists all debits of that invoice or customer.",
+     .example = "tally debit list",
+     .options = list_options,
+     .hints = hints,
+     .act = act_list},
+    {.name = "debit cancel",
+     .usage = "ID",
+     .summary = "record that the bank does not execute a debit or a file",
+     .more = "This does not reach the bank. Use it for a file that you never sent, or for a debit "
+             "that the bank has stopped. It reverses what was posted, and the next file has those "
+             "installments again.",
+     .example = "tally debit cancel TFKQZMRXBWHDN",
+     .options = cancel_options,
+     .hints = hints,
+     .act = act_cancel},
+    TL_CMD_END};

@@ -28,30 +28,30 @@ static enum tl_status act_check(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_book_check(call->ws, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_book = {
-    .name = "book",
-    .usage = "[VIEW]",
-    .summary = "update your reporting database, or print one of its views",
-    .more =
-        "The reporting database is an SQLite file with the cases that your key may see.  Without\n"
-        "--book there is one for each ledger and key.  The command updates it from the ledger, or\n"
-        "rebuilds it if it is lost.  With VIEW it then prints that view: aging, promises,\n"
-        "work_today and others.  Other programs can query it too:\n"
-        "  sqlite3 mine.db 'select * from work_today limit 20'\n"
-        "Several people and programs can share one in PostgreSQL, in the schema tallystick.\n\n"
-        "Personal data stays in the vault.",
-    .example = "tally book aging\ntally book --book mine.db\n"
-               "tally book --book postgresql://tally@db.example/ledger",
-    .options = options,
-    .act = act_book};
-
-const struct tl_cmd tl_cmd_book_check = {
-    .name = "book check",
-    .usage = "",
-    .summary = "compare your reporting database with the node",
-    .more = "Compares each case byte by byte, and its payments with their total on the ledger.\n"
-            "Exits with status 8 if anything differs.  Delete the file then, and tally book\n"
-            "rebuilds it.",
-    .example = "tally book check",
-    .options = options,
-    .act = act_check};
+const struct tl_cmd tl_book_commands[] = {
+    {.name = "book",
+     .usage = "[VIEW]",
+     .summary = "update your reporting database, or print one of its views",
+     .more =
+         "The reporting database is an SQLite file with the cases that your key may see.  Without\n"
+         "--book there is one for each ledger and key.  The command updates it from the ledger, "
+         "or\n"
+         "rebuilds it if it is lost.  With VIEW it then prints that view: aging, promises,\n"
+         "work_today and others.  Other programs can query it too:\n"
+         "  sqlite3 mine.db 'select * from work_today limit 20'\n"
+         "Several people and programs can share one in PostgreSQL, in the schema tallystick.\n\n"
+         "Personal data stays in the vault.",
+     .example = "tally book aging\ntally book --book mine.db\n"
+                "tally book --book postgresql://tally@db.example/ledger",
+     .options = options,
+     .act = act_book},
+    {.name = "book check",
+     .usage = "",
+     .summary = "compare your reporting database with the node",
+     .more = "Compares each case byte by byte, and its payments with their total on the ledger.\n"
+             "Exits with status 8 if anything differs.  Delete the file then, and tally book\n"
+             "rebuilds it.",
+     .example = "tally book check",
+     .options = options,
+     .act = act_check},
+    TL_CMD_END};

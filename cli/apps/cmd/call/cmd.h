@@ -48,23 +48,25 @@ struct tl_cmd {
     const char *without; /* those that the command does not offer */
     const struct tl_binding *bindings;
 };
+/* clang-format off */
+#define TL_CMD_END {.name = NULL}
+/* clang-format on */
 
 /* What leaves room for the longest name on a line of 80 columns. */
 #define TL_CMD_SUMMARY_MAX 59
 
-/* The commands under one heading of the help.  The compiler rejects one too many. */
-#define TL_SUBJECT_COMMANDS 16u
+/* A heading of the help. */
 struct tl_subject {
     const char *title;
     const char *topic; /* the word after `tally help` that lists it; no command begins with it */
-    const struct tl_cmd *command[TL_SUBJECT_COMMANDS]; /* read it with tl_subject_command */
 };
-/* NULL after the last. */
+/* These two give NULL after the last. */
+const struct tl_subject *tl_subject_at(size_t index);
 const struct tl_cmd *tl_subject_command(size_t subject, size_t index);
-extern const struct tl_subject tl_subjects[];
-extern const size_t tl_subject_count;
-/* What `tally --help` lists, on one screen.  NULL ends it. */
-extern const struct tl_cmd *const tl_everyday_commands[];
+/* NULL: there is none. */
+const struct tl_cmd *tl_command_named(const char *name);
+/* The names that `tally --help` lists, on one screen.  NULL ends them. */
+extern const char *const tl_everyday_commands[];
 /* tl_command_at counts the commands through all subjects; NULL after the last. */
 const struct tl_cmd *tl_command_at(size_t index);
 

@@ -172,9 +172,7 @@ enum tl_status tl_context_save(const struct tl_context *context,
         !tl_path_join(folder, sizeof folder, places->folder[whose], "contexts"))
         return tl_why_set(why, TL_ERR_USAGE,
                           "cannot find the configuration folder: HOME is not set");
-    to = open_memstream(&text, &len);
-    if (to == NULL)
-        tl_mem_out();
+    to = tl_mem_stream(&text, &len);
     (void)fputs("# Which node, ledger and key tally uses: see tally context.\n", to);
     for (int i = 0; i < TL_CONTEXT_VALUES; i++)
         if (context->value[i][0] != '\0')

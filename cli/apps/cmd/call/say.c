@@ -30,8 +30,7 @@ static void fail_as_json(enum tl_status status, const char *text, const char *hi
     struct tl_json *error = TL_OBJECT(TL_STR("code", tl_status_name(status)), TL_STR("text", text));
     struct tl_json *out = tl_json_object();
 
-    if (hint != NULL)
-        tl_json_set_str(error, "hint", hint);
+    tl_json_set_given(error, "hint", hint);
     tl_json_set(out, "error", error);
     tl_json_print(out, stdout);
     tl_json_free(out);

@@ -91,54 +91,48 @@ static enum tl_status statement(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_case_show = {
-    .name = "case show",
-    .usage = "CASE [--map FILE]",
-    .summary = "show a case: stage, holder, balance, dates",
-    .more = "CASE is the client account number that was imported, or the case id (32 hex digits).",
-    .example = "tally case show 4711 --map portfolio.yaml",
-    .options = options,
-    .act = show};
-
-const struct tl_cmd tl_cmd_case_history = {
-    .name = "case history",
-    .usage = "CASE [--map FILE]",
-    .summary = "list every entry and decision of a case, oldest first",
-    .options = options,
-    .act = history};
-
-const struct tl_cmd tl_cmd_case_timeline = {
-    .name = "case timeline",
-    .usage = "CASE [--map FILE]",
-    .summary = "tell what happened to a case in sentences, newest first",
-    .more = "It leaves out bookkeeping, notes and the words of messages.  With --json or --csv, a\n"
-            "decision also has the conditions of its rule.",
-    .options = options,
-    .act = timeline};
-
-const struct tl_cmd tl_cmd_case_why = {
-    .name = "case why",
-    .usage = "CASE [RECORD] [--map FILE]",
-    .summary = "explain what the rules did to a case, or one decision",
-    .more =
-        "RECORD is the number of a decision in `tally case history`.  With it, the command shows\n"
-        "the facts behind that decision, the rule with its source and policy version, what the\n"
-        "rule found that day, and what would have prevented it.  To do so it replays the whole\n"
-        "ledger, from a node or from an export (--ledger).",
-    .example = "tally case why 4711 1302 --map portfolio.yaml",
-    .options = why_options,
-    .hints = hints,
-    .act = explain};
-
-const struct tl_cmd tl_cmd_case_statement = {
-    .name = "case statement",
-    .usage = "CASE [--since DATE] [--ledger PATH] [--height N]",
-    .summary = "print a case's account: every posting, with the balance",
-    .more =
-        "The statement shows the parties, terms and interest.  Each posting has its date, record\n"
-        "number, author or rule, its amounts by bucket, and the balance after it.  Other events\n"
-        "follow.  The command audits the ledger first, and fails if the postings do not add up\n"
-        "to the balances that the members agreed on.  --csv prints only the postings.",
-    .example = "tally case statement 4711 --map portfolio.yaml --since 2026-01-01 --csv",
-    .options = statement_options,
-    .act = statement};
+const struct tl_cmd tl_case_show_commands[] = {
+    {.name = "case show",
+     .usage = "CASE [--map FILE]",
+     .summary = "show a case: stage, holder, balance, dates",
+     .more = "CASE is the client account number that was imported, or the case id (32 hex digits).",
+     .example = "tally case show 4711 --map portfolio.yaml",
+     .options = options,
+     .act = show},
+    {.name = "case history",
+     .usage = "CASE [--map FILE]",
+     .summary = "list every entry and decision of a case, oldest first",
+     .options = options,
+     .act = history},
+    {.name = "case timeline",
+     .usage = "CASE [--map FILE]",
+     .summary = "tell what happened to a case in sentences, newest first",
+     .more =
+         "It leaves out bookkeeping, notes and the words of messages.  With --json or --csv, a\n"
+         "decision also has the conditions of its rule.",
+     .options = options,
+     .act = timeline},
+    {.name = "case why",
+     .usage = "CASE [RECORD] [--map FILE]",
+     .summary = "explain what the rules did to a case, or one decision",
+     .more =
+         "RECORD is the number of a decision in `tally case history`.  With it, the command shows\n"
+         "the facts behind that decision, the rule with its source and policy version, what the\n"
+         "rule found that day, and what would have prevented it.  To do so it replays the whole\n"
+         "ledger, from a node or from an export (--ledger).",
+     .example = "tally case why 4711 1302 --map portfolio.yaml",
+     .options = why_options,
+     .hints = hints,
+     .act = explain},
+    {.name = "case statement",
+     .usage = "CASE [--since DATE] [--ledger PATH] [--height N]",
+     .summary = "print a case's account: every posting, with the balance",
+     .more =
+         "The statement shows the parties, terms and interest.  Each posting has its date, record\n"
+         "number, author or rule, its amounts by bucket, and the balance after it.  Other events\n"
+         "follow.  The command audits the ledger first, and fails if the postings do not add up\n"
+         "to the balances that the members agreed on.  --csv prints only the postings.",
+     .example = "tally case statement 4711 --map portfolio.yaml --since 2026-01-01 --csv",
+     .options = statement_options,
+     .act = statement},
+    TL_CMD_END};

@@ -37,14 +37,15 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_cases_decisions(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_decisions = {
-    .name = "decisions",
-    .usage = "[--type TYPE] [--rule RULE] [--count]",
-    .summary = "list what the rules did, on all cases",
-    .more =
-        "\"caused by\" is the number of the first record that led to the decision; `tally case\n"
-        "history` shows both in order.  --json has every field of a decision.",
-    .example = "tally decisions --type VIOLATION --from 2026-03-01 --count",
-    .options = options,
-    .hints = hints,
-    .act = act};
+const struct tl_cmd tl_decisions_commands[] = {
+    {.name = "decisions",
+     .usage = "[--type TYPE] [--rule RULE] [--count]",
+     .summary = "list what the rules did, on all cases",
+     .more =
+         "\"caused by\" is the number of the first record that led to the decision; `tally case\n"
+         "history` shows both in order.  --json has every field of a decision.",
+     .example = "tally decisions --type VIOLATION --from 2026-03-01 --count",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

@@ -271,14 +271,17 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return verify != NULL ? act_verify(call, verify, why) : act_get(call, why);
 }
 
-const struct tl_cmd tl_cmd_case_dossier = {
-    .name = "case dossier",
-    .usage = "CASE --out PATH | --verify PATH --genesis FILE",
-    .summary = "write or check a case's file for a court or a consumer",
-    .more =
-        "A dossier is a printable page with the statement, the timeline and the proof.  It holds "
-        "its own evidence: every record of the case, and nothing about any other case.",
-    .example = "tally case dossier 4711 --map portfolio.yaml --out 4711.html\n"
-               "tally case dossier --verify 4711.html --genesis genesis.tally",
-    .options = options,
-    .act = act};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_case_dossier_commands[] = {
+    {.name = "case dossier",
+     .usage = "CASE --out PATH | --verify PATH --genesis FILE",
+     .summary = "write or check a case's file for a court or a consumer",
+     .more =
+         "A dossier is a printable page with the statement, the timeline and the proof.  It holds "
+         "its own evidence: every record of the case, and nothing about any other case.",
+     .example = "tally case dossier 4711 --map portfolio.yaml --out 4711.html\n"
+                "tally case dossier --verify 4711.html --genesis genesis.tally",
+     .options = options,
+     .act = act},
+    TL_CMD_END};

@@ -79,22 +79,25 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_feed = {
-    .name = "feed",
-    .usage = "[--from N [--block BLOCK]] [--follow]",
-    .summary = "follow the ledger: what is new on your cases, in order",
-    .more =
-        "Each entry and decision is a record with a number that is final and the same on every\n"
-        "node.  A key sees what was recorded while its member was a party to the case, including\n"
-        "the record that ended that.  A key with the \"audit\" right sees everything.\n\n"
-        "--json gives the records (`leaves`), the current state of the `cases` they touched\n"
-        "(`party` is false if your member no longer is one), and `next`.  To process each record\n"
-        "exactly once, even across crashes, store `next` in the same transaction as your results.\n"
-        "Store `block` too, and pass it back.  After a restore of an older backup, the numbers\n"
-        "refer to different records, and the command exits with status 20 or 21.  --follow checks\n"
-        "this by itself.  For a case's records from before it came to you, use `tally case "
-        "history`.",
-    .example = "tally feed --from 0 --json\ntally feed --from 40991 --follow --json",
-    .options = options,
-    .hints = hints,
-    .act = act};
+const struct tl_cmd tl_feed_commands[] = {
+    {.name = "feed",
+     .usage = "[--from N [--block BLOCK]] [--follow]",
+     .summary = "follow the ledger: what is new on your cases, in order",
+     .more =
+         "Each entry and decision is a record with a number that is final and the same on every\n"
+         "node.  A key sees what was recorded while its member was a party to the case, including\n"
+         "the record that ended that.  A key with the \"audit\" right sees everything.\n\n"
+         "--json gives the records (`leaves`), the current state of the `cases` they touched\n"
+         "(`party` is false if your member no longer is one), and `next`.  To process each record\n"
+         "exactly once, even across crashes, store `next` in the same transaction as your "
+         "results.\n"
+         "Store `block` too, and pass it back.  After a restore of an older backup, the numbers\n"
+         "refer to different records, and the command exits with status 20 or 21.  --follow "
+         "checks\n"
+         "this by itself.  For a case's records from before it came to you, use `tally case "
+         "history`.",
+     .example = "tally feed --from 0 --json\ntally feed --from 40991 --follow --json",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

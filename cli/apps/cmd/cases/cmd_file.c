@@ -5,23 +5,6 @@
 #include "tl/file.h"
 #include "tl/operations.h"
 
-const struct tl_cmd tl_cmd_file_list = {
-    .name = "file list",
-    .usage = "[--find TEXT] [--purpose WORD]",
-    .summary = "list or search the files of debts that left your agency",
-    .example = "tally file list --find 'Ada Marlow' --purpose complaint",
-    .operation = &tl_op_closed_files,
-    .words = ""};
-
-const struct tl_cmd tl_cmd_file_show = {
-    .name = "file show",
-    .usage = "CASE [--purpose WORD]",
-    .summary = "show what your agency did on a debt that has left it",
-    .more = "With a purpose, it also shows the person, notes, messages and documents.",
-    .example = "tally file show 4711 --purpose complaint",
-    .operation = &tl_op_closed_file,
-    .words = "case"};
-
 static const struct tl_opt export_options[] = {
     {"out", "FILE", "where to write it; the file must not exist yet"},
     {"document", "N", "instead, the document with this number in the file"},
@@ -76,10 +59,24 @@ static enum tl_status export_file(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_file_export = {
-    .name = "file export",
-    .usage = "CASE --out FILE --purpose WORD [--document N]",
-    .summary = "write a closed file as text, or one of its documents",
-    .example = "tally file export 4711 --out 4711.txt --purpose complaint",
-    .options = export_options,
-    .act = export_file};
+const struct tl_cmd tl_file_list_commands[] = {
+    {.name = "file list",
+     .usage = "[--find TEXT] [--purpose WORD]",
+     .summary = "list or search the files of debts that left your agency",
+     .example = "tally file list --find 'Ada Marlow' --purpose complaint",
+     .operation = &tl_op_closed_files,
+     .words = ""},
+    {.name = "file show",
+     .usage = "CASE [--purpose WORD]",
+     .summary = "show what your agency did on a debt that has left it",
+     .more = "With a purpose, it also shows the person, notes, messages and documents.",
+     .example = "tally file show 4711 --purpose complaint",
+     .operation = &tl_op_closed_file,
+     .words = "case"},
+    {.name = "file export",
+     .usage = "CASE --out FILE --purpose WORD [--document N]",
+     .summary = "write a closed file as text, or one of its documents",
+     .example = "tally file export 4711 --out 4711.txt --purpose complaint",
+     .options = export_options,
+     .act = export_file},
+    TL_CMD_END};

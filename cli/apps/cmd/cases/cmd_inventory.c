@@ -363,28 +363,29 @@ static const struct tl_opt state_options[] = {
     TL_OPT_TO,
     TL_OPT_END};
 
-const struct tl_cmd tl_cmd_inventory_show = {
-    .name = "inventory show",
-    .usage = "[--with MEMBER]",
-    .summary = "list what is placed between your member and others",
-    .more =
-        "This is the ledger's inventory.  --csv writes a file that `tally inventory state` can\n"
-        "read; --json has every field of a case.",
-    .options = show_options,
-    .hints = hints,
-    .act = act_show};
+/* ---- the commands ---- */
 
-const struct tl_cmd tl_cmd_inventory_state = {
-    .name = "inventory state",
-    .usage = "FILE.csv --with MEMBER [--map MAP]",
-    .summary = "record your own list of placed accounts, and compare it",
-    .more =
-        "FILE comes from your own system and has the columns `case` and `balance`; the command\n"
-        "ignores other columns.  The ledger compares each case with its own, and the whole\n"
-        "list with the one that the other member recorded on the same day.  The command lists\n"
-        "each case that differs or that your file lacks.  If there is one, or if the other\n"
-        "member's list differs, it exits with status 8.",
-    .example = "tally inventory state placed.csv --with agency --map portfolio.yaml",
-    .options = state_options,
-    .hints = hints,
-    .act = act_state};
+const struct tl_cmd tl_inventory_show_commands[] = {
+    {.name = "inventory show",
+     .usage = "[--with MEMBER]",
+     .summary = "list what is placed between your member and others",
+     .more =
+         "This is the ledger's inventory.  --csv writes a file that `tally inventory state` can\n"
+         "read; --json has every field of a case.",
+     .options = show_options,
+     .hints = hints,
+     .act = act_show},
+    {.name = "inventory state",
+     .usage = "FILE.csv --with MEMBER [--map MAP]",
+     .summary = "record your own list of placed accounts, and compare it",
+     .more =
+         "FILE comes from your own system and has the columns `case` and `balance`; the command\n"
+         "ignores other columns.  The ledger compares each case with its own, and the whole\n"
+         "list with the one that the other member recorded on the same day.  The command lists\n"
+         "each case that differs or that your file lacks.  If there is one, or if the other\n"
+         "member's list differs, it exits with status 8.",
+     .example = "tally inventory state placed.csv --with agency --map portfolio.yaml",
+     .options = state_options,
+     .hints = hints,
+     .act = act_state},
+    TL_CMD_END};

@@ -42,18 +42,19 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_permit = {
-    .name = "permit",
-    .usage = "CASE --act ACT [--at MOMENT] [--set FIELD=VALUE]...",
-    .summary = "check whether compliance rules permit an action on a case",
-    .more =
-        "Answers ALLOW, or DENY with the rules that forbid it (docs/reference/rules.md), and a\n"
-        "hash that proves the answer as of a block.  Nothing is recorded: to put the request\n"
-        "and its answer on the ledger, submit a PERMIT_REQUEST.  The contract checks the\n"
-        "action again when you record it.  Exits with status 6 on DENY, and also\n"
-        "without an answer if the debt lacks a hold or protection of its customer.",
-    .example = "tally permit 4711 --map portfolio.yaml --act contact \\\n"
-               "  --set channel=call --at 2026-09-01T10:00-05:00",
-    .options = options,
-    .hints = hints,
-    .act = act};
+const struct tl_cmd tl_permit_commands[] = {
+    {.name = "permit",
+     .usage = "CASE --act ACT [--at MOMENT] [--set FIELD=VALUE]...",
+     .summary = "check whether compliance rules permit an action on a case",
+     .more =
+         "Answers ALLOW, or DENY with the rules that forbid it (docs/reference/rules.md), and a\n"
+         "hash that proves the answer as of a block.  Nothing is recorded: to put the request\n"
+         "and its answer on the ledger, submit a PERMIT_REQUEST.  The contract checks the\n"
+         "action again when you record it.  Exits with status 6 on DENY, and also\n"
+         "without an answer if the debt lacks a hold or protection of its customer.",
+     .example = "tally permit 4711 --map portfolio.yaml --act contact \\\n"
+                "  --set channel=call --at 2026-09-01T10:00-05:00",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

@@ -85,20 +85,20 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_query_cases(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_query = {
-    .name = "query",
-    .usage = "[filters]",
-    .summary = "list cases by stage, holder, days past due, amount, date",
-    .more = "A case must pass every filter.  --json gives every field of a case.  The command\n"
-            "updates your reporting database (tally book) and reads the cases from it.",
-    .example = "tally query --stage placed --past-due-min 90 --sort owed --reverse --limit 20",
-    .options = options,
-    .hints = hints,
-    .act = act};
-
-const struct tl_cmd tl_cmd_case_list = {.name = "case list",
-                                        .usage = "[filters]",
-                                        .summary = "the same as `tally query`",
-                                        .options = options,
-                                        .hints = hints,
-                                        .act = act};
+const struct tl_cmd tl_case_list_commands[] = {
+    {.name = "case list",
+     .usage = "[filters]",
+     .summary = "the same as `tally query`",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    {.name = "query",
+     .usage = "[filters]",
+     .summary = "list cases by stage, holder, days past due, amount, date",
+     .more = "A case must pass every filter.  --json gives every field of a case.  The command\n"
+             "updates your reporting database (tally book) and reads the cases from it.",
+     .example = "tally query --stage placed --past-due-min 90 --sort owed --reverse --limit 20",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

@@ -14,8 +14,10 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_totals(call->ws, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_totals = {.name = "totals",
-                                     .usage = "",
-                                     .summary = "print the trial balance by account and member",
-                                     .options = options,
-                                     .act = act};
+const struct tl_cmd tl_totals_commands[] = {
+    {.name = "totals",
+     .usage = "",
+     .summary = "print the trial balance by account and member",
+     .options = options,
+     .act = act},
+    TL_CMD_END};

@@ -538,14 +538,18 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_demo = {
-    .name = "demo",
-    .usage = "[--data FILE [--map MAP] [--policy NAME]] [--keep]",
-    .summary = "run a four-member consortium on this machine",
-    .more = "Creates a creditor, two agencies and a credit bureau, and runs their four nodes. Then "
-            "it publishes policies, imports accounts, closes the business days, and prints what "
-            "the contract did. Finally it verifies a receipt, audits one node's ledger offline, "
-            "and stops the nodes. Without --data it imports the sample portfolio.",
-    .example = "tally demo --keep",
-    .options = options,
-    .act = run};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_demo_commands[] = {
+    {.name = "demo",
+     .usage = "[--data FILE [--map MAP] [--policy NAME]] [--keep]",
+     .summary = "run a four-member consortium on this machine",
+     .more =
+         "Creates a creditor, two agencies and a credit bureau, and runs their four nodes. Then "
+         "it publishes policies, imports accounts, closes the business days, and prints what "
+         "the contract did. Finally it verifies a receipt, audits one node's ledger offline, "
+         "and stops the nodes. Without --data it imports the sample portfolio.",
+     .example = "tally demo --keep",
+     .options = options,
+     .act = run},
+    TL_CMD_END};

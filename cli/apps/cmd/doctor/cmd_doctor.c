@@ -4,15 +4,16 @@
 
 static const struct tl_opt options[] = {TL_OPT_SETTINGS, TL_OPT_END};
 
-const struct tl_cmd tl_cmd_doctor = {
-    .name = "doctor",
-    .usage = "",
-    .summary = "check the installation, and say how to mend each finding",
-    .more = "It checks the services, clock, disk, last backup, mail logins, DNS records, "
-            "certificates and connections. It sends no message, and works while the node is down. "
-            "Run it on the member's machine, as root.\n\n"
-            "Status 13 means that a check failed. Status 8 means that none failed, but one has a "
-            "warning or could not be made.",
-    .example = "tally doctor",
-    .options = options,
-    .program = TL_SEND_PROGRAM};
+const struct tl_cmd tl_doctor_commands[] = {
+    {.name = "doctor",
+     .usage = "",
+     .summary = "check the installation, and say how to mend each finding",
+     .more = "It checks the services, clock, disk, last backup, mail logins, DNS records, "
+             "certificates and connections. It sends no message, and works while the node is down. "
+             "Run it on the member's machine, as root.\n\n"
+             "Status 13 means that a check failed. Status 8 means that none failed, but one has a "
+             "warning or could not be made.",
+     .example = "tally doctor",
+     .options = options,
+     .program = TL_SEND_PROGRAM},
+    TL_CMD_END};

@@ -73,8 +73,7 @@ void tl_doctor_add(struct tl_doctor *doctor, enum tl_doctor_state state, const c
     va_end(args);
     TL_SET(row, TL_STR("check", doctor->check), TL_STR("state", state_words[state]),
            TL_STR("text", text));
-    if (remedy != NULL)
-        tl_json_set_str(row, "remedy", remedy);
+    tl_json_set_given(row, "remedy", remedy);
     tl_json_add(doctor->rows, row);
 }
 
@@ -160,10 +159,8 @@ static struct tl_json *prose_of(const struct tl_json *findings)
     struct tl_json *row = tl_json_object();
     char *text = NULL;
     size_t len = 0;
-    FILE *to = open_memstream(&text, &len);
+    FILE *to = tl_mem_stream(&text, &len);
 
-    if (to == NULL)
-        tl_mem_out();
     for (size_t i = 0; i < tl_json_count(findings); i++) {
         (void)fputs(i > 0 ? "\n" : "", to);
         finding_write(to, tl_json_at(findings, i));

@@ -32,15 +32,16 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_day_close = {
-    .name = "day close",
-    .usage = "[--catch-up | --until DATE]",
-    .summary = "close a business day and run its timers",
-    .more = "A closed day cannot be reopened.  The command waits until all timers have run.\n"
-            "Without an option, it closes the next open day.  If that is today, it warns.\n"
-            "On a ledger of several members, a day can be closed only once it is over: --until\n"
-            "refuses a later day, and the other forms say when it will be.",
-    .example = "tally day close --catch-up\ntally day close --until 2026-03-31",
-    .options = options,
-    .hints = hints,
-    .act = act};
+const struct tl_cmd tl_day_close_commands[] = {
+    {.name = "day close",
+     .usage = "[--catch-up | --until DATE]",
+     .summary = "close a business day and run its timers",
+     .more = "A closed day cannot be reopened.  The command waits until all timers have run.\n"
+             "Without an option, it closes the next open day.  If that is today, it warns.\n"
+             "On a ledger of several members, a day can be closed only once it is over: --until\n"
+             "refuses a later day, and the other forms say when it will be.",
+     .example = "tally day close --catch-up\ntally day close --until 2026-03-31",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

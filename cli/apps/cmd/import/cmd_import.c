@@ -156,20 +156,21 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return import(call, check, why);
 }
 
-const struct tl_cmd tl_cmd_import = {.name = "import",
-                                     .usage = "FILE --map MAP | --suggest-map [options]",
-                                     .summary =
-                                         "turn the rows of a CSV file or workbook into entries",
-                                     .more = "FILE is a CSV file, which can be gzipped, or a "
-                                             "workbook (.xlsx).  Rows that cannot be read\n"
-                                             "go to the quarantine file with their line, column "
-                                             "and reason; the rest are recorded.  The\n"
-                                             "command lists the lines that the contract denied or "
-                                             "flagged as violations, and those that\n"
-                                             "repeat a reference with different content.  In any "
-                                             "of these cases it exits with status 8.\n"
-                                             "Importing the same file again adds nothing.",
-                                     .example = "tally import portfolio.csv --map portfolio.yaml",
-                                     .options = options,
-                                     .hints = hints,
-                                     .act = act};
+const struct tl_cmd tl_import_commands[] = {
+    {.name = "import",
+     .usage = "FILE --map MAP | --suggest-map [options]",
+     .summary = "turn the rows of a CSV file or workbook into entries",
+     .more = "FILE is a CSV file, which can be gzipped, or a "
+             "workbook (.xlsx).  Rows that cannot be read\n"
+             "go to the quarantine file with their line, column "
+             "and reason; the rest are recorded.  The\n"
+             "command lists the lines that the contract denied or "
+             "flagged as violations, and those that\n"
+             "repeat a reference with different content.  In any "
+             "of these cases it exits with status 8.\n"
+             "Importing the same file again adds nothing.",
+     .example = "tally import portfolio.csv --map portfolio.yaml",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

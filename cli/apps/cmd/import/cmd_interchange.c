@@ -155,15 +155,17 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_interchange = {
-    .name = "interchange",
-    .usage = "FILE [--record KIND] [--csv]",
-    .summary = "turn Latitude AIM or YGC records into rows to import",
-    .more =
-        "FILE holds fixed-width records, with or without line breaks.  With --csv the output is a\n"
-        "file for `tally import`: dates become YYYY-MM-DD and amounts are unchanged.  Records of\n"
-        "other types are only counted.  The command stops at the first line that is not a record\n"
-        "or has an invalid field, and names that line.",
-    .example = "tally interchange payments.txt --record CPAY --csv >payments.csv",
-    .options = options,
-    .act = act};
+const struct tl_cmd tl_interchange_commands[] = {
+    {.name = "interchange",
+     .usage = "FILE [--record KIND] [--csv]",
+     .summary = "turn Latitude AIM or YGC records into rows to import",
+     .more =
+         "FILE holds fixed-width records, with or without line breaks.  With --csv the output is "
+         "a\n"
+         "file for `tally import`: dates become YYYY-MM-DD and amounts are unchanged.  Records of\n"
+         "other types are only counted.  The command stops at the first line that is not a record\n"
+         "or has an invalid field, and names that line.",
+     .example = "tally interchange payments.txt --record CPAY --csv >payments.csv",
+     .options = options,
+     .act = act},
+    TL_CMD_END};

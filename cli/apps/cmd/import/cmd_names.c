@@ -24,13 +24,14 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_import_numbers(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_book_names = {
-    .name = "book names",
-    .usage = "FILE --map MAP",
-    .summary = "load account numbers from a file imported earlier",
-    .more = "An import saves its account numbers in the member's records, and they travel with\n"
-            "the debt.  Use this command only if they were lost.  It records no facts.  Numbers\n"
-            "that match none of your cases are counted, and have no effect until one does.",
-    .example = "tally book names invoices.csv --map invoices.yaml",
-    .options = options,
-    .act = act};
+const struct tl_cmd tl_book_names_commands[] = {
+    {.name = "book names",
+     .usage = "FILE --map MAP",
+     .summary = "load account numbers from a file imported earlier",
+     .more = "An import saves its account numbers in the member's records, and they travel with\n"
+             "the debt.  Use this command only if they were lost.  It records no facts.  Numbers\n"
+             "that match none of your cases are counted, and have no effect until one does.",
+     .example = "tally book names invoices.csv --map invoices.yaml",
+     .options = options,
+     .act = act},
+    TL_CMD_END};

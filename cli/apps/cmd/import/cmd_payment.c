@@ -101,17 +101,18 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_payment_split = {
-    .name = "payment split",
-    .usage = "CASE... --amount CENTS --date DATE --ref TEXT [--direct CASE[=CENTS]]...",
-    .summary = "record one payment on several debts",
-    .more =
-        "The payment goes first where the consumer directs it, then to the oldest debt.  A\n"
-        "disputed debt gets nothing (12 CFR 1006.30(c)).  Each share is a PAYMENT_SHARE entry,\n"
-        "and all are recorded in one batch.  An overpayment is recorded on the first\n"
-        "undisputed debt, to be refunded.",
-    .example = "tally payment split 4711 4712 --map portfolio.yaml --amount 10000 \\\n"
-               "  --date 2026-03-31 --ref bank/18",
-    .options = options,
-    .hints = hints,
-    .act = act};
+const struct tl_cmd tl_payment_split_commands[] = {
+    {.name = "payment split",
+     .usage = "CASE... --amount CENTS --date DATE --ref TEXT [--direct CASE[=CENTS]]...",
+     .summary = "record one payment on several debts",
+     .more =
+         "The payment goes first where the consumer directs it, then to the oldest debt.  A\n"
+         "disputed debt gets nothing (12 CFR 1006.30(c)).  Each share is a PAYMENT_SHARE entry,\n"
+         "and all are recorded in one batch.  An overpayment is recorded on the first\n"
+         "undisputed debt, to be refunded.",
+     .example = "tally payment split 4711 4712 --map portfolio.yaml --amount 10000 \\\n"
+                "  --date 2026-03-31 --ref bank/18",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

@@ -248,21 +248,26 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_reconcile = {
-    .name = "reconcile",
-    .usage = "FILE [--customers FILE] [--yes | --dry-run] [options]",
-    .summary = "bring the ledger into line with a list of open invoices",
-    .more =
-        "FILE is a list of open items as your accounting system exports it, as CSV or a workbook.\n"
-        "The command shows what is new, gone, lower, higher or due on another day, and records it\n"
-        "when you confirm.  It remembers the layout, policy, class, jurisdiction, currency and "
-        "lag\n"
-        "for each source.  See docs/guides/invoices.md.\n\n"
-        "It exits with status 2 if it needs a confirmation or an answer, and 6 if the list was\n"
-        "stopped; nothing is recorded then.  Status 8 means that some rows were blocked or "
-        "denied\n"
-        "and the rest recorded.",
-    .example = "tally reconcile open-invoices.csv --customers customers.csv",
-    .options = options,
-    .hints = hints,
-    .act = act};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_reconcile_commands[] = {
+    {.name = "reconcile",
+     .usage = "FILE [--customers FILE] [--yes | --dry-run] [options]",
+     .summary = "bring the ledger into line with a list of open invoices",
+     .more =
+         "FILE is a list of open items as your accounting system exports it, as CSV or a "
+         "workbook.\n"
+         "The command shows what is new, gone, lower, higher or due on another day, and records "
+         "it\n"
+         "when you confirm.  It remembers the layout, policy, class, jurisdiction, currency and "
+         "lag\n"
+         "for each source.  See docs/guides/invoices.md.\n\n"
+         "It exits with status 2 if it needs a confirmation or an answer, and 6 if the list was\n"
+         "stopped; nothing is recorded then.  Status 8 means that some rows were blocked or "
+         "denied\n"
+         "and the rest recorded.",
+     .example = "tally reconcile open-invoices.csv --customers customers.csv",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

@@ -74,30 +74,31 @@ static enum tl_status undo(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_import_list = {.name = "import list",
-                                          .usage = "[options]",
-                                          .summary = "list the imports and reconciled lists",
-                                          .example = "tally import list",
-                                          .options = list_options,
-                                          .act = list};
+const struct tl_cmd tl_reconcile_undo_commands[] = {{.name = "reconcile undo",
+                                                     .usage = "RUN [--yes | --dry-run] [options]",
+                                                     .summary = "the same as import undo",
+                                                     .example = "tally reconcile undo 7",
+                                                     .options = undo_options,
+                                                     .hints = hints,
+                                                     .act = undo},
+                                                    TL_CMD_END};
 
-const struct tl_cmd tl_cmd_import_undo = {
-    .name = "import undo",
-    .usage = "RUN [--yes | --dry-run] [options]",
-    .summary = "reverse an import or a reconciled list",
-    .more =
-        "The command shows the run's entries and, when you confirm, records entries that reverse\n"
-        "them.  The same file can then be imported again.  It exits with status 2 if it needs a\n"
-        "confirmation, and 8 if some entries cannot be undone, such as letters that were sent.",
-    .example = "tally import undo 7",
-    .options = undo_options,
-    .hints = hints,
-    .act = undo};
-
-const struct tl_cmd tl_cmd_reconcile_undo = {.name = "reconcile undo",
-                                             .usage = "RUN [--yes | --dry-run] [options]",
-                                             .summary = "the same as import undo",
-                                             .example = "tally reconcile undo 7",
-                                             .options = undo_options,
-                                             .hints = hints,
-                                             .act = undo};
+const struct tl_cmd tl_import_list_commands[] = {
+    {.name = "import list",
+     .usage = "[options]",
+     .summary = "list the imports and reconciled lists",
+     .example = "tally import list",
+     .options = list_options,
+     .act = list},
+    {.name = "import undo",
+     .usage = "RUN [--yes | --dry-run] [options]",
+     .summary = "reverse an import or a reconciled list",
+     .more =
+         "The command shows the run's entries and, when you confirm, records entries that reverse\n"
+         "them.  The same file can then be imported again.  It exits with status 2 if it needs a\n"
+         "confirmation, and 8 if some entries cannot be undone, such as letters that were sent.",
+     .example = "tally import undo 7",
+     .options = undo_options,
+     .hints = hints,
+     .act = undo},
+    TL_CMD_END};

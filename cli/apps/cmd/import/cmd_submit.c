@@ -78,22 +78,24 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_submit = {
-    .name = "submit",
-    .usage = "TYPE --case ID --date DATE [--at MOMENT] [--ref TEXT] [--set FIELD=VALUE]...",
-    .summary = "write one entry and wait until it is final",
-    .more = "TYPE is AGREEMENT, CHARGE, PAYMENT, NOTICE, ... (docs/reference/records.md).\n"
-            "A list has semicolons between its elements and commas between their fields:\n"
-            "  --set 'rows=2024-07-01,10000,150,0;2024-08-01,10000,125,0'\n"
-            "A settlement in installments (SETTLEMENT_OFFER_PARTS) is for an amount or a share:\n"
-            "  --set share_bp=6000 --set grace_days=5 --set 'days=2024-07-01;2024-08-01'\n"
-            "Give the time of a contact with --at, or it counts as a contact at night.\n"
-            "Nothing can be erased from the ledger, so the command refuses text that may name a\n"
-            "person: store that with tally vault put.  --not-personal overrides the check, except\n"
-            "for email addresses, phone numbers and Social Security numbers.\n"
-            "Exits with status 6 if the entry is denied, and 8 if it is flagged as a violation.",
-    .example = "tally submit PAYMENT --case 4711 --map portfolio.yaml --date 2026-03-31 \\\n"
-               "  --ref bank/17 --set payment=17 --set amount_minor=2500 --set method=card",
-    .options = options,
-    .hints = hints,
-    .act = act};
+const struct tl_cmd tl_submit_commands[] = {
+    {.name = "submit",
+     .usage = "TYPE --case ID --date DATE [--at MOMENT] [--ref TEXT] [--set FIELD=VALUE]...",
+     .summary = "write one entry and wait until it is final",
+     .more =
+         "TYPE is AGREEMENT, CHARGE, PAYMENT, NOTICE, ... (docs/reference/records.md).\n"
+         "A list has semicolons between its elements and commas between their fields:\n"
+         "  --set 'rows=2024-07-01,10000,150,0;2024-08-01,10000,125,0'\n"
+         "A settlement in installments (SETTLEMENT_OFFER_PARTS) is for an amount or a share:\n"
+         "  --set share_bp=6000 --set grace_days=5 --set 'days=2024-07-01;2024-08-01'\n"
+         "Give the time of a contact with --at, or it counts as a contact at night.\n"
+         "Nothing can be erased from the ledger, so the command refuses text that may name a\n"
+         "person: store that with tally vault put.  --not-personal overrides the check, except\n"
+         "for email addresses, phone numbers and Social Security numbers.\n"
+         "Exits with status 6 if the entry is denied, and 8 if it is flagged as a violation.",
+     .example = "tally submit PAYMENT --case 4711 --map portfolio.yaml --date 2026-03-31 \\\n"
+                "  --ref bank/17 --set payment=17 --set amount_minor=2500 --set method=card",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

@@ -223,13 +223,11 @@ bool tl_admissions_are_followed(const struct tl_admissions *all)
 
 static struct tl_json *public_part(const struct tl_json *admission)
 {
-    static const char *const keys[] = {
-        "member",  "state",      "expires_s", "fingerprint", "address", "roles",         "trouble",
-        "outcome", "commission", "share",     "own_address", "contact", "utc_offset_min"};
     struct tl_json *part = tl_json_object();
 
-    for (size_t i = 0; i < TL_COUNT(keys); i++)
-        tl_json_set(part, keys[i], tl_json_keep(tl_json_get(admission, keys[i])));
+    tl_json_share(part, admission,
+                  "member state expires_s fingerprint address roles trouble outcome commission "
+                  "share own_address contact utc_offset_min");
     return part;
 }
 

@@ -248,34 +248,38 @@ static enum tl_status run_withdraw(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_members_invite = {
-    .name = "members invite",
-    .usage = "NAME [--commission PERCENT] [--address HOST:PORT] [options]",
-    .summary = "invite a new member that runs its own node",
-    .more = "Prints the command for the new machine. It works once, and replaces an earlier "
-            "invitation of that name. The daily routine waits for the machine; without the "
-            "routine, this command does. Once the members have approved an agency, your policy "
-            "offers it new and open debts.",
-    .example = "tally members invite north --commission 25 --address acme.example:7001",
-    .options = invite_options,
-    .hints = hints,
-    .act = run_invite};
-const struct tl_cmd tl_cmd_members_joining = {.name = "members joining",
-                                              .usage = "[--wait]",
-                                              .summary =
-                                                  "list who is invited or waits for approval",
-                                              .options = joining_options,
-                                              .act = run_joining};
-const struct tl_cmd tl_cmd_members_admit = {
-    .name = "members admit",
-    .usage = "NAME FINGERPRINT",
-    .summary = "approve an invited member",
-    .more = "The approval covers two plans, for 30 days. The first lets the member read the "
-            "ledger. The second gives it a vote, once its node has caught up.",
-    .options = admit_options,
-    .hints = hints,
-    .act = run_admit};
-const struct tl_cmd tl_cmd_members_withdraw = {.name = "members withdraw",
-                                               .usage = "NAME",
-                                               .summary = "withdraw an invitation or an approval",
-                                               .act = run_withdraw};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_members_invite_commands[] = {
+    {.name = "members invite",
+     .usage = "NAME [--commission PERCENT] [--address HOST:PORT] [options]",
+     .summary = "invite a new member that runs its own node",
+     .more = "Prints the command for the new machine. It works once, and replaces an earlier "
+             "invitation of that name. The daily routine waits for the machine; without the "
+             "routine, this command does. Once the members have approved an agency, your policy "
+             "offers it new and open debts.",
+     .example = "tally members invite north --commission 25 --address acme.example:7001",
+     .options = invite_options,
+     .hints = hints,
+     .act = run_invite},
+    TL_CMD_END};
+
+const struct tl_cmd tl_members_joining_commands[] = {
+    {.name = "members joining",
+     .usage = "[--wait]",
+     .summary = "list who is invited or waits for approval",
+     .options = joining_options,
+     .act = run_joining},
+    {.name = "members admit",
+     .usage = "NAME FINGERPRINT",
+     .summary = "approve an invited member",
+     .more = "The approval covers two plans, for 30 days. The first lets the member read the "
+             "ledger. The second gives it a vote, once its node has caught up.",
+     .options = admit_options,
+     .hints = hints,
+     .act = run_admit},
+    {.name = "members withdraw",
+     .usage = "NAME",
+     .summary = "withdraw an invitation or an approval",
+     .act = run_withdraw},
+    TL_CMD_END};

@@ -225,14 +225,17 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_join = {
-    .name = "join",
-    .usage = "INVITATION --address HOST:PORT [options]",
-    .summary = "join a ledger with a member's invitation",
-    .more = "Makes your keys, shows their fingerprint, and waits until the members approve. It "
-            "then starts your node, which catches up and gets its vote, and prints a link with "
-            "which your first admin signs in. After an interruption, run the same command again.",
-    .example = "tally join INVITATION --address north.example:7001",
-    .options = options,
-    .hints = hints,
-    .act = run};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_join_commands[] = {
+    {.name = "join",
+     .usage = "INVITATION --address HOST:PORT [options]",
+     .summary = "join a ledger with a member's invitation",
+     .more = "Makes your keys, shows their fingerprint, and waits until the members approve. It "
+             "then starts your node, which catches up and gets its vote, and prints a link with "
+             "which your first admin signs in. After an interruption, run the same command again.",
+     .example = "tally join INVITATION --address north.example:7001",
+     .options = options,
+     .hints = hints,
+     .act = run},
+    TL_CMD_END};

@@ -81,13 +81,11 @@ static void end_text(char text[TEXT], const struct tl_roster *roster,
 static struct tl_json *admission_row(const struct tl_roster *roster,
                                      const struct tl_json *admission)
 {
-    static const char *const kept[] = {"member", "roles", "address", "fingerprint", "state"};
     const char *trouble = tl_json_get_str(admission, "trouble");
     struct tl_json *row = tl_json_object();
     char text[TEXT];
 
-    for (size_t i = 0; i < TL_COUNT(kept); i++)
-        tl_json_set(row, kept[i], tl_json_keep(tl_json_get(admission, kept[i])));
+    tl_json_share(row, admission, "member roles address fingerprint state");
     if (!tl_admission_is_open(admission)) {
         end_text(text, roster, admission);
         if (!tl_json_has_str(admission, "state", TL_ADMISSION_JOINED))

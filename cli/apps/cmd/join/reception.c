@@ -85,12 +85,10 @@ static enum tl_status request_take(const struct tl_reception *r, const struct tl
 static struct tl_json *answer_of(const struct tl_reception *r, const struct tl_json *admission,
                                  const struct tl_json *request)
 {
-    static const char *const told[] = {"roles", "commission", "share", "expires_s", "state"};
     const struct tl_file_bytes *genesis = &r->genesis->bytes;
     struct tl_json *answer = tl_json_object();
 
-    for (size_t i = 0; i < TL_COUNT(told); i++)
-        tl_json_set(answer, told[i], tl_json_keep(tl_json_get(admission, told[i])));
+    tl_json_share(answer, admission, "roles commission share expires_s state");
     TL_SET(answer, TL_STR("inviter", r->inviter), TL_BYTES("ledger", r->genesis->genesis.name),
            TL_TREE("chain_id", tl_json_hex(tl_bytes(r->genesis->chain_id.b, TL_HASH_BYTES))));
     if (tl_json_get_str(admission, "plan")[0] != '\0' && !tl_json_get_bool(request, "ready")) {

@@ -175,22 +175,21 @@ static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? show(call, genesis, why) : status;
 }
 
-const struct tl_cmd tl_cmd_genesis_create = {
-    .name = "genesis create",
-    .usage = "--out FILE [--config YAML] MEMBER...",
-    .summary = "create a genesis file from the members' public files",
-    .more =
-        "MEMBER is a member's directory or its member.txt. Members are numbered in the order "
-        "given. The YAML file can set name, quorum, accept_weak_quorum, time (block or calendar), "
-        "first_date, utc_offset, state_bits, block_bytes, delta_ms, heartbeat_ms, drift_ms, "
-        "member_day_mib and "
-        "rules (the rules version to start with; default: the newest released one).",
-    .example = "tally genesis create --out genesis.tally --name debts bank agency bureau",
-    .options = create_options,
-    .act = run_create};
-
-const struct tl_cmd tl_cmd_genesis_show = {
-    .name = "genesis show",
-    .usage = "[FILE]",
-    .summary = "show a genesis file: members, quorum and fault tolerance",
-    .act = run_show};
+const struct tl_cmd tl_genesis_create_commands[] = {
+    {.name = "genesis create",
+     .usage = "--out FILE [--config YAML] MEMBER...",
+     .summary = "create a genesis file from the members' public files",
+     .more =
+         "MEMBER is a member's directory or its member.txt. Members are numbered in the order "
+         "given. The YAML file can set name, quorum, accept_weak_quorum, time (block or calendar), "
+         "first_date, utc_offset, state_bits, block_bytes, delta_ms, heartbeat_ms, drift_ms, "
+         "member_day_mib and "
+         "rules (the rules version to start with; default: the newest released one).",
+     .example = "tally genesis create --out genesis.tally --name debts bank agency bureau",
+     .options = create_options,
+     .act = run_create},
+    {.name = "genesis show",
+     .usage = "[FILE]",
+     .summary = "show a genesis file: members, quorum and fault tolerance",
+     .act = run_show},
+    TL_CMD_END};

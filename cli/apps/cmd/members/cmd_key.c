@@ -259,25 +259,27 @@ static enum tl_status run_revoke(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_key_grant = {
-    .name = "key grant",
-    .usage = "NAME [--dir DIR] [--rights LIST] [--expires DATE]",
-    .summary = "create a key that can query your node",
-    .more = "A granted key can read and operate, but cannot write entries. Signing keys for "
-            "entries come from the genesis file or a membership change. Your own key must have the "
-            "`keys` right.\n\nThe rights `health` (status and members) and `readers` (the access "
-            "log) apply only to your own node. They are stored in DIR/keys/watchers.txt, and other "
-            "members do not see them.",
-    .example = "tally key grant reports --rights read,audit\n"
-               "tally key grant monitor --dir /var/lib/tallystick/bank --rights health",
-    .options = grant_options,
-    .act = run_grant};
+/* ---- the commands ---- */
 
-const struct tl_cmd tl_cmd_key_revoke = {
-    .name = "key revoke",
-    .usage = "KEY",
-    .summary = "permanently revoke one of your member's keys",
-    .more = "Every node refuses the key from the block in which the revocation is final. Entries "
-            "signed with it after that are recorded, but have no effect.",
-    .options = revoke_options,
-    .act = run_revoke};
+const struct tl_cmd tl_key_grant_commands[] = {
+    {.name = "key grant",
+     .usage = "NAME [--dir DIR] [--rights LIST] [--expires DATE]",
+     .summary = "create a key that can query your node",
+     .more =
+         "A granted key can read and operate, but cannot write entries. Signing keys for "
+         "entries come from the genesis file or a membership change. Your own key must have the "
+         "`keys` right.\n\nThe rights `health` (status and members) and `readers` (the access "
+         "log) apply only to your own node. They are stored in DIR/keys/watchers.txt, and other "
+         "members do not see them.",
+     .example = "tally key grant reports --rights read,audit\n"
+                "tally key grant monitor --dir /var/lib/tallystick/bank --rights health",
+     .options = grant_options,
+     .act = run_grant},
+    {.name = "key revoke",
+     .usage = "KEY",
+     .summary = "permanently revoke one of your member's keys",
+     .more = "Every node refuses the key from the block in which the revocation is final. Entries "
+             "signed with it after that are recorded, but have no effect.",
+     .options = revoke_options,
+     .act = run_revoke},
+    TL_CMD_END};

@@ -154,18 +154,19 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_keygen = {
-    .name = "keygen",
-    .usage = "DIR --member ID --address HOST:PORT --roles LIST [options]",
-    .summary = "create a member's directory and keys",
-    .more =
-        "Creates DIR with a key for each purpose, a TLS identity, and member.txt, the public file "
-        "that the other members need for `tally genesis create`. Secret keys stay in DIR/keys, "
-        "readable only by their owner. Existing files are never overwritten.\n\nWithout --rights, "
-        "a key gets every right except `audit`, which shows the whole ledger and not only the "
-        "member's cases. Members with the role auditor or admin get that one too.\n\n--rotate "
-        "writes replacement keys next to the current ones (NAME.next.key) and adds them to "
-        "member.txt. The node switches to them once the members approve (tally members propose).",
-    .example = "tally keygen bank --member bank --address bank.example:7001 --roles creditor",
-    .options = options,
-    .act = run};
+const struct tl_cmd tl_keygen_commands[] = {
+    {.name = "keygen",
+     .usage = "DIR --member ID --address HOST:PORT --roles LIST [options]",
+     .summary = "create a member's directory and keys",
+     .more =
+         "Creates DIR with a key for each purpose, a TLS identity, and member.txt, the public file "
+         "that the other members need for `tally genesis create`. Secret keys stay in DIR/keys, "
+         "readable only by their owner. Existing files are never overwritten.\n\nWithout --rights, "
+         "a key gets every right except `audit`, which shows the whole ledger and not only the "
+         "member's cases. Members with the role auditor or admin get that one too.\n\n--rotate "
+         "writes replacement keys next to the current ones (NAME.next.key) and adds them to "
+         "member.txt. The node switches to them once the members approve (tally members propose).",
+     .example = "tally keygen bank --member bank --address bank.example:7001 --roles creditor",
+     .options = options,
+     .act = run},
+    TL_CMD_END};

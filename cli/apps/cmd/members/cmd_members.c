@@ -522,37 +522,41 @@ static enum tl_status run_verify(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_members_propose = {
-    .name = "members propose",
-    .usage = "[--add MEMBER] [--replace MEMBER] [--remove ID] [options]",
-    .summary = "propose a change of members, keys, limits or rules",
-    .more = "The options together make one change: the plan for the next epoch. It takes effect "
-            "once a quorum of the members has approved its hash. Proposing counts as your "
-            "approval. A new member starts its node with the plan as \"peers\" in tallyd.conf. "
-            "Every member with a node can read the amounts, dates, rates and stages of all debts.",
-    .example = "tally members propose --add newcomer/member.txt --out plan.tally",
-    .options = propose_options,
-    .act = run_propose};
-const struct tl_cmd tl_cmd_members_approve = {.name = "members approve",
-                                              .usage = "PLAN",
-                                              .summary = "approve a proposed change",
-                                              .options = approve_options,
-                                              .act = run_approve};
-const struct tl_cmd tl_cmd_members_changes = {.name = "members changes",
-                                              .usage = "",
-                                              .summary = "list the proposed changes",
-                                              .options = options,
-                                              .act = run_changes};
-const struct tl_cmd tl_cmd_members_history = {
-    .name = "members history",
-    .usage = "[--out FILE]",
-    .summary = "list the epochs, each verified against the one before",
-    .options = history_options,
-    .act = run_history};
-const struct tl_cmd tl_cmd_members_verify = {
-    .name = "members verify",
-    .usage = "FILE [--checkpoint NOTE]",
-    .summary = "verify an epoch file and a checkpoint offline",
-    .example = "tally members verify epochs.tally --genesis genesis.tally",
-    .options = verify_options,
-    .act = run_verify};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_members_propose_commands[] = {
+    {.name = "members propose",
+     .usage = "[--add MEMBER] [--replace MEMBER] [--remove ID] [options]",
+     .summary = "propose a change of members, keys, limits or rules",
+     .more = "The options together make one change: the plan for the next epoch. It takes effect "
+             "once a quorum of the members has approved its hash. Proposing counts as your "
+             "approval. A new member starts its node with the plan as \"peers\" in tallyd.conf. "
+             "Every member with a node can read the amounts, dates, rates and stages of all debts.",
+     .example = "tally members propose --add newcomer/member.txt --out plan.tally",
+     .options = propose_options,
+     .act = run_propose},
+    {.name = "members approve",
+     .usage = "PLAN",
+     .summary = "approve a proposed change",
+     .options = approve_options,
+     .act = run_approve},
+    TL_CMD_END};
+
+const struct tl_cmd tl_members_changes_commands[] = {
+    {.name = "members changes",
+     .usage = "",
+     .summary = "list the proposed changes",
+     .options = options,
+     .act = run_changes},
+    {.name = "members history",
+     .usage = "[--out FILE]",
+     .summary = "list the epochs, each verified against the one before",
+     .options = history_options,
+     .act = run_history},
+    {.name = "members verify",
+     .usage = "FILE [--checkpoint NOTE]",
+     .summary = "verify an epoch file and a checkpoint offline",
+     .example = "tally members verify epochs.tally --genesis genesis.tally",
+     .options = verify_options,
+     .act = run_verify},
+    TL_CMD_END};

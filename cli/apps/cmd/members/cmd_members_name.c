@@ -22,13 +22,14 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_member_name(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_members_name = {
-    .name = "members name",
-    .usage = "[--member MEMBER --name NAME]",
-    .summary = "set the name that your pages show for a member",
-    .more = "Names are kept in your own records, and no other member sees them.  Without\n"
-            "options, the command lists them.",
-    .example = "tally members name --member agency-a --name \"North Recovery\"",
-    .options = options,
-    .hints = hints,
-    .act = act};
+const struct tl_cmd tl_members_name_commands[] = {
+    {.name = "members name",
+     .usage = "[--member MEMBER --name NAME]",
+     .summary = "set the name that your pages show for a member",
+     .more = "Names are kept in your own records, and no other member sees them.  Without\n"
+             "options, the command lists them.",
+     .example = "tally members name --member agency-a --name \"North Recovery\"",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

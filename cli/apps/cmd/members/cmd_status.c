@@ -333,15 +333,15 @@ static enum tl_status run_members(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_status = {.name = "status",
-                                     .usage = "[--check]",
-                                     .summary =
-                                         "show a node's height, health and what it is waiting for",
-                                     .options = status_options,
-                                     .act = run_status};
-
-const struct tl_cmd tl_cmd_members = {.name = "members",
-                                      .usage = "",
-                                      .summary = "list the members and the versions they run",
-                                      .options = options,
-                                      .act = run_members};
+const struct tl_cmd tl_status_commands[] = {
+    {.name = "status",
+     .usage = "[--check]",
+     .summary = "show a node's height, health and what it is waiting for",
+     .options = status_options,
+     .act = run_status},
+    {.name = "members",
+     .usage = "",
+     .summary = "list the members and the versions they run",
+     .options = options,
+     .act = run_members},
+    TL_CMD_END};

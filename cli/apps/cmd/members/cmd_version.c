@@ -19,5 +19,6 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_version = {
-    .name = "version", .usage = "", .summary = "show the version of this program", .act = run};
+const struct tl_cmd tl_version_commands[] = {
+    {.name = "version", .usage = "", .summary = "show the version of this program", .act = run},
+    TL_CMD_END};

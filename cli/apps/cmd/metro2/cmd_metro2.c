@@ -273,21 +273,24 @@ static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_metro2_check = {
-    .name = "metro2 check",
-    .usage = "FILE",
-    .summary = "check a Metro 2 credit reporting file for errors",
-    .more = "Reads files with one record per line, blocked files and packed files, plain or "
-            "gzipped. With --previous, it compares each account with its last cycle, and reports a "
-            "changed date of first delinquency, a payment history that did not advance by one "
-            "month, or a charge-off that became merely late. docs/reference/metro2.md lists "
-            "the rules. Exits "
-            "with status 8 if there are findings, and 4 if the file cannot be parsed.",
-    .options = check_options,
-    .act = run_check};
+/* ---- the commands ---- */
 
-const struct tl_cmd tl_cmd_metro2_show = {.name = "metro2 show",
-                                          .usage = "FILE",
-                                          .summary = "show the fields of a Metro 2 file by name",
-                                          .options = show_options,
-                                          .act = run_show};
+const struct tl_cmd tl_metro2_check_commands[] = {
+    {.name = "metro2 check",
+     .usage = "FILE",
+     .summary = "check a Metro 2 credit reporting file for errors",
+     .more =
+         "Reads files with one record per line, blocked files and packed files, plain or "
+         "gzipped. With --previous, it compares each account with its last cycle, and reports a "
+         "changed date of first delinquency, a payment history that did not advance by one "
+         "month, or a charge-off that became merely late. docs/reference/metro2.md lists "
+         "the rules. Exits "
+         "with status 8 if there are findings, and 4 if the file cannot be parsed.",
+     .options = check_options,
+     .act = run_check},
+    {.name = "metro2 show",
+     .usage = "FILE",
+     .summary = "show the fields of a Metro 2 file by name",
+     .options = show_options,
+     .act = run_show},
+    TL_CMD_END};

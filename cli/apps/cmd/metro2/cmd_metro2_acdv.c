@@ -343,28 +343,30 @@ static enum tl_status run_answers(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_metro2_acdv = {
-    .name = "metro2 acdv",
-    .usage = "[list | ask CASE | answer CASE] [--control NUMBER] [--date DATE]",
-    .summary = "list, record and answer bureau disputes (ACDV)",
-    .more =
-        "`list` shows the unanswered requests and their deadlines. A bureau uses `ask`, which "
-        "opens a dispute, flags the tradeline and starts the deadline of 15 USC 1681s-2(b). The "
-        "furnisher uses `answer` with the outcome verified, modified (with --corrected), delete or "
-        "delete_fraud. It exits with status 6 if no such dispute is open. To send the correction, "
-        "run: tally metro2 export --aud --only CASE.",
-    .example =
-        "tally metro2 acdv ask 4711 --control 990017 --reason paid --date 2026-03-02\ntally metro2 "
-        "acdv answer 4711 --control 990017 --outcome verified \\\n    --date 2026-03-20",
-    .options = acdv_options,
-    .act = run_acdv};
+/* ---- the commands ---- */
 
-const struct tl_cmd tl_cmd_metro2_answers = {
-    .name = "metro2 answers",
-    .usage = "FILE --date DATE [--map FILE]",
-    .summary = "record a bureau's responses to furnished tradelines",
-    .more = "FILE is a CSV file with the columns case, cycle (YYYYMM) and code. An empty code "
-            "acknowledges the tradeline, and any other code rejects it. Run this command with a "
-            "bureau's key.",
-    .options = answers_options,
-    .act = run_answers};
+const struct tl_cmd tl_metro2_acdv_commands[] = {
+    {.name = "metro2 acdv",
+     .usage = "[list | ask CASE | answer CASE] [--control NUMBER] [--date DATE]",
+     .summary = "list, record and answer bureau disputes (ACDV)",
+     .more =
+         "`list` shows the unanswered requests and their deadlines. A bureau uses `ask`, which "
+         "opens a dispute, flags the tradeline and starts the deadline of 15 USC 1681s-2(b). The "
+         "furnisher uses `answer` with the outcome verified, modified (with --corrected), delete "
+         "or "
+         "delete_fraud. It exits with status 6 if no such dispute is open. To send the correction, "
+         "run: tally metro2 export --aud --only CASE.",
+     .example = "tally metro2 acdv ask 4711 --control 990017 --reason paid --date "
+                "2026-03-02\ntally metro2 "
+                "acdv answer 4711 --control 990017 --outcome verified \\\n    --date 2026-03-20",
+     .options = acdv_options,
+     .act = run_acdv},
+    {.name = "metro2 answers",
+     .usage = "FILE --date DATE [--map FILE]",
+     .summary = "record a bureau's responses to furnished tradelines",
+     .more = "FILE is a CSV file with the columns case, cycle (YYYYMM) and code. An empty code "
+             "acknowledges the tradeline, and any other code rejects it. Run this command with a "
+             "bureau's key.",
+     .options = answers_options,
+     .act = run_answers},
+    TL_CMD_END};

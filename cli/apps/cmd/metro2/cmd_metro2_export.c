@@ -88,32 +88,31 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_metro2_export = {
-    .name = "metro2 export",
-    .usage = "FILE --profile FILE --vault | --side FILE [--previous FILE] [--height N]",
-    .summary = "write a Metro 2 credit reporting file from the ledger",
-    .more = "Writes a tradeline for each case that the profile's reporter may report, from your "
-            "reporting database. It skips what the rules or a debt's facts forbid, and deletes "
-            "what was "
-            "reported and may no longer be. Personal data comes from your node's vault (--vault) "
-            "or the side file. Account numbers and extra segments come from the side file. With "
-            "--previous, the payment history and the date of first delinquency continue from the "
-            "last file sent. --ledger, --height and --memory replay the whole ledger instead, "
-            "which needs an export or the audit right.\n\nFILE.sources.csv lists the ledger "
-            "records behind each tradeline, with their hashes (see tally receipt get). Exits with "
-            "status 8 if some accounts were skipped; the list says why.",
-    .example = "tally metro2 export march.m2 --profile profile.yaml --vault \\\n"
-               "  --previous february.m2 --record",
-    .options = options,
-    .hints = hints,
-    .act = run};
-
-const struct tl_cmd tl_cmd_metro2_delete_unknown = {
-    .name = "metro2 delete-unknown",
-    .usage = "[--dry-run]",
-    .summary = "delete the tradelines that have lacked a fact for 30 days",
-    .more = "They stand at the bureaus, but nobody has given the kind of debt, its first "
-            "delinquency or its original creditor, or checked its status. The next file deletes "
-            "each whose fact is still unknown then.",
-    .example = "tally metro2 delete-unknown --dry-run",
-    .operation = &tl_op_unknown_tradelines_delete};
+const struct tl_cmd tl_metro2_export_commands[] = {
+    {.name = "metro2 export",
+     .usage = "FILE --profile FILE --vault | --side FILE [--previous FILE] [--height N]",
+     .summary = "write a Metro 2 credit reporting file from the ledger",
+     .more = "Writes a tradeline for each case that the profile's reporter may report, from your "
+             "reporting database. It skips what the rules or a debt's facts forbid, and deletes "
+             "what was "
+             "reported and may no longer be. Personal data comes from your node's vault (--vault) "
+             "or the side file. Account numbers and extra segments come from the side file. With "
+             "--previous, the payment history and the date of first delinquency continue from the "
+             "last file sent. --ledger, --height and --memory replay the whole ledger instead, "
+             "which needs an export or the audit right.\n\nFILE.sources.csv lists the ledger "
+             "records behind each tradeline, with their hashes (see tally receipt get). Exits with "
+             "status 8 if some accounts were skipped; the list says why.",
+     .example = "tally metro2 export march.m2 --profile profile.yaml --vault \\\n"
+                "  --previous february.m2 --record",
+     .options = options,
+     .hints = hints,
+     .act = run},
+    {.name = "metro2 delete-unknown",
+     .usage = "[--dry-run]",
+     .summary = "delete the tradelines that have lacked a fact for 30 days",
+     .more = "They stand at the bureaus, but nobody has given the kind of debt, its first "
+             "delinquency or its original creditor, or checked its status. The next file deletes "
+             "each whose fact is still unknown then.",
+     .example = "tally metro2 delete-unknown --dry-run",
+     .operation = &tl_op_unknown_tradelines_delete},
+    TL_CMD_END};

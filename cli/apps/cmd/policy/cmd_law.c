@@ -308,28 +308,32 @@ static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_law_check = {.name = "law check",
-                                        .usage = "FILE...",
-                                        .summary = "check state rule tables and print their hashes",
-                                        .act = run_check};
-const struct tl_cmd tl_cmd_law_show = {.name = "law show",
-                                       .usage = "",
-                                       .summary = "list the state rule tables and proposed changes",
-                                       .options = options,
-                                       .act = run_show};
-const struct tl_cmd tl_cmd_law_propose = {
-    .name = "law propose",
-    .usage = "FILE... [--accept-unreviewed]",
-    .summary = "publish state rule tables and propose adopting them",
-    .more =
-        "The tables apply to every case in their jurisdictions, including open cases, from the "
-        "business day on which a quorum of the members approves the change's hash. Proposing "
-        "counts as your approval. A table can only add to the compliance rules in a case's policy.",
-    .example = "tally law propose us-tx.yaml us-ca.yaml --accept-unreviewed",
-    .options = propose_options,
-    .act = run_propose};
-const struct tl_cmd tl_cmd_law_approve = {.name = "law approve",
-                                          .usage = "CHANGE",
-                                          .summary = "approve proposed state rule tables",
-                                          .options = options,
-                                          .act = run_approve};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_law_check_commands[] = {
+    {.name = "law check",
+     .usage = "FILE...",
+     .summary = "check state rule tables and print their hashes",
+     .act = run_check},
+    {.name = "law show",
+     .usage = "",
+     .summary = "list the state rule tables and proposed changes",
+     .options = options,
+     .act = run_show},
+    {.name = "law propose",
+     .usage = "FILE... [--accept-unreviewed]",
+     .summary = "publish state rule tables and propose adopting them",
+     .more =
+         "The tables apply to every case in their jurisdictions, including open cases, from the "
+         "business day on which a quorum of the members approves the change's hash. Proposing "
+         "counts as your approval. A table can only add to the compliance rules in a case's "
+         "policy.",
+     .example = "tally law propose us-tx.yaml us-ca.yaml --accept-unreviewed",
+     .options = propose_options,
+     .act = run_propose},
+    {.name = "law approve",
+     .usage = "CHANGE",
+     .summary = "approve proposed state rule tables",
+     .options = options,
+     .act = run_approve},
+    TL_CMD_END};

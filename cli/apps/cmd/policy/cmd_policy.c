@@ -254,25 +254,22 @@ static enum tl_status run_publish(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_policy_check = {.name = "policy check",
-                                           .usage = "FILE",
-                                           .summary =
-                                               "check a policy file and print its hash and rules",
-                                           .act = run_check};
-
-const struct tl_cmd tl_cmd_policy_show = {.name = "policy show",
-                                          .usage = "",
-                                          .summary =
-                                              "list every version of the policies on the ledger",
-                                          .options = options,
-                                          .act = run_show};
-
-const struct tl_cmd tl_cmd_policy_publish = {
-    .name = "policy publish",
-    .usage = "FILE",
-    .summary = "publish a policy on the ledger",
-    .more = "Your new cases under this policy name use this version. Existing cases keep the "
-            "version they were opened under. Before rules 16, every member's new cases use it.",
-    .example = "tally policy publish strict.yaml",
-    .options = options,
-    .act = run_publish};
+const struct tl_cmd tl_policy_check_commands[] = {
+    {.name = "policy check",
+     .usage = "FILE",
+     .summary = "check a policy file and print its hash and rules",
+     .act = run_check},
+    {.name = "policy show",
+     .usage = "",
+     .summary = "list every version of the policies on the ledger",
+     .options = options,
+     .act = run_show},
+    {.name = "policy publish",
+     .usage = "FILE",
+     .summary = "publish a policy on the ledger",
+     .more = "Your new cases under this policy name use this version. Existing cases keep the "
+             "version they were opened under. Before rules 16, every member's new cases use it.",
+     .example = "tally policy publish strict.yaml",
+     .options = options,
+     .act = run_publish},
+    TL_CMD_END};

@@ -137,22 +137,25 @@ static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_policy_propose = {
-    .name = "policy propose",
-    .usage = "FILE [--from-height H]",
-    .summary = "propose a policy for the members to adopt together",
-    .more = "The policy applies to new cases under its name once a quorum of the members approves "
-            "the change's hash, from height H on. Proposing counts as your approval. After a "
-            "policy name has been adopted this way, no single member can publish under it.",
-    .options = propose_options,
-    .act = run_propose};
-const struct tl_cmd tl_cmd_policy_approve = {.name = "policy approve",
-                                             .usage = "CHANGE",
-                                             .summary = "approve a proposed policy",
-                                             .options = options,
-                                             .act = run_approve};
-const struct tl_cmd tl_cmd_policy_changes = {.name = "policy changes",
-                                             .usage = "",
-                                             .summary = "list the proposed policies",
-                                             .options = options,
-                                             .act = run_changes};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_policy_propose_commands[] = {
+    {.name = "policy propose",
+     .usage = "FILE [--from-height H]",
+     .summary = "propose a policy for the members to adopt together",
+     .more = "The policy applies to new cases under its name once a quorum of the members approves "
+             "the change's hash, from height H on. Proposing counts as your approval. After a "
+             "policy name has been adopted this way, no single member can publish under it.",
+     .options = propose_options,
+     .act = run_propose},
+    {.name = "policy approve",
+     .usage = "CHANGE",
+     .summary = "approve a proposed policy",
+     .options = options,
+     .act = run_approve},
+    {.name = "policy changes",
+     .usage = "",
+     .summary = "list the proposed policies",
+     .options = options,
+     .act = run_changes},
+    TL_CMD_END};

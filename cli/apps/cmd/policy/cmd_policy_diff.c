@@ -259,21 +259,22 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_policy_diff = {
-    .name = "policy diff",
-    .usage = "A B [--about ASPECT] [--ledger PATH] [--height N]",
-    .summary = "list the decisions that would change under another policy",
-    .more =
-        "A and B are files, policies on the ledger (NAME for the newest version, or "
-        "NAME@VERSION, which can also be a proposed one), or included policies (us-consumer, "
-        "us-commercial, conservative, strict). Where several members publish one name, it means "
-        "the policy that your debts get; MEMBER/NAME means that member's.\n\nThe command replays "
-        "the whole ledger twice "
-        "in memory, and does not change it. Cases that use policy A follow A in one run and B in "
-        "the other, from the day a policy of that name first took effect. It lists the cases "
-        "that end up different in the aspect chosen with --about, each with the decisions that "
-        "only one run made. "
-        "Counts of the other differences go to standard error.",
-    .example = "tally policy diff conservative strict --ledger ledger.export",
-    .options = options,
-    .act = run};
+const struct tl_cmd tl_policy_diff_commands[] = {
+    {.name = "policy diff",
+     .usage = "A B [--about ASPECT] [--ledger PATH] [--height N]",
+     .summary = "list the decisions that would change under another policy",
+     .more =
+         "A and B are files, policies on the ledger (NAME for the newest version, or "
+         "NAME@VERSION, which can also be a proposed one), or included policies (us-consumer, "
+         "us-commercial, conservative, strict). Where several members publish one name, it means "
+         "the policy that your debts get; MEMBER/NAME means that member's.\n\nThe command replays "
+         "the whole ledger twice "
+         "in memory, and does not change it. Cases that use policy A follow A in one run and B in "
+         "the other, from the day a policy of that name first took effect. It lists the cases "
+         "that end up different in the aspect chosen with --about, each with the decisions that "
+         "only one run made. "
+         "Counts of the other differences go to standard error.",
+     .example = "tally policy diff conservative strict --ledger ledger.export",
+     .options = options,
+     .act = run},
+    TL_CMD_END};

@@ -60,13 +60,14 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_policy_place = {
-    .name = "policy place",
-    .usage = "[AGENCY --commission PERCENT] [--share N]",
-    .summary = "make your policies offer debts to an agency",
-    .more = "Publishes a version of each policy with the shipped placement rule and the agency, "
-            "and moves your open cases to it. Without an agency, the offers go to your guests "
-            "that have a share. An invitation does this for you.",
-    .example = "tally policy place north --commission 25",
-    .options = options,
-    .act = run};
+const struct tl_cmd tl_policy_place_commands[] = {
+    {.name = "policy place",
+     .usage = "[AGENCY --commission PERCENT] [--share N]",
+     .summary = "make your policies offer debts to an agency",
+     .more = "Publishes a version of each policy with the shipped placement rule and the agency, "
+             "and moves your open cases to it. Without an agency, the offers go to your guests "
+             "that have a share. An invitation does this for you.",
+     .example = "tally policy place north --commission 25",
+     .options = options,
+     .act = run},
+    TL_CMD_END};

@@ -124,17 +124,16 @@ static enum tl_status run_publish(struct tl_call *call, struct tl_why *why)
     return run(call, true, why);
 }
 
-const struct tl_cmd tl_cmd_scorecard_check = {.name = "scorecard check",
-                                              .usage = "FILE",
-                                              .summary =
-                                                  "check a scorecard and print its hash and points",
-                                              .act = run_check};
-
-const struct tl_cmd tl_cmd_scorecard_publish = {
-    .name = "scorecard publish",
-    .usage = "FILE --policy NAME [--shadow]",
-    .summary = "publish a scorecard for a policy's cases",
-    .more = "From then on, the policy's `do: score` rules use this scorecard. With --shadow it "
-            "runs alongside the current scorecard, and its scores are only recorded.",
-    .options = options,
-    .act = run_publish};
+const struct tl_cmd tl_scorecard_check_commands[] = {
+    {.name = "scorecard check",
+     .usage = "FILE",
+     .summary = "check a scorecard and print its hash and points",
+     .act = run_check},
+    {.name = "scorecard publish",
+     .usage = "FILE --policy NAME [--shadow]",
+     .summary = "publish a scorecard for a policy's cases",
+     .more = "From then on, the policy's `do: score` rules use this scorecard. With --shadow it "
+             "runs alongside the current scorecard, and its scores are only recorded.",
+     .options = options,
+     .act = run_publish},
+    TL_CMD_END};

@@ -211,23 +211,25 @@ static enum tl_status run_breach(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_promise_verify = {
-    .name = "promise verify",
-    .usage = "FILE --genesis FILE [--epochs FILE]",
-    .summary = "verify an inclusion commitment, or the proof of its breach",
-    .more = "An inclusion commitment is a member's signed statement that a batch will be final by "
-            "a deadline, plus a number of blocks of grace. `tally submit --promises DIR` and "
-            "`tally import --promises DIR` save them. A commitment made in a later epoch needs the "
-            "epoch file; the proof of a breach already includes it.",
-    .act = run_verify};
+/* ---- the commands ---- */
 
-const struct tl_cmd tl_cmd_promise_breach = {
-    .name = "promise breach",
-    .usage = "FILE [--out PROOF] [--to MEMBER]",
-    .summary = "prove that an inclusion commitment was broken",
-    .more = "Asks a node to prove the author's sequence number after the deadline. Anyone can "
-            "verify PROOF with only the genesis file: tally promise verify PROOF. Exits with "
-            "status 3 if the commitment was kept, and 12 if it is not due yet.",
-    .example = "tally promise breach promises/5f0c-17.promise --to auditor",
-    .options = breach_options,
-    .act = run_breach};
+const struct tl_cmd tl_promise_verify_commands[] = {
+    {.name = "promise verify",
+     .usage = "FILE --genesis FILE [--epochs FILE]",
+     .summary = "verify an inclusion commitment, or the proof of its breach",
+     .more =
+         "An inclusion commitment is a member's signed statement that a batch will be final by "
+         "a deadline, plus a number of blocks of grace. `tally submit --promises DIR` and "
+         "`tally import --promises DIR` save them. A commitment made in a later epoch needs the "
+         "epoch file; the proof of a breach already includes it.",
+     .act = run_verify},
+    {.name = "promise breach",
+     .usage = "FILE [--out PROOF] [--to MEMBER]",
+     .summary = "prove that an inclusion commitment was broken",
+     .more = "Asks a node to prove the author's sequence number after the deadline. Anyone can "
+             "verify PROOF with only the genesis file: tally promise verify PROOF. Exits with "
+             "status 3 if the commitment was kept, and 12 if it is not due yet.",
+     .example = "tally promise breach promises/5f0c-17.promise --to auditor",
+     .options = breach_options,
+     .act = run_breach},
+    TL_CMD_END};

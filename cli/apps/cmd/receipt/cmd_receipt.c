@@ -444,28 +444,30 @@ static enum tl_status run_verify(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_receipt_get = {
-    .name = "receipt get",
-    .usage = "RECORD | --case CASE [--custody | --absence TYPE] [--height N]",
-    .summary = "fetch and verify the receipt of a record or a case",
-    .more = "The receipt of a record proves that it is on the ledger, and who wrote it. The "
-            "receipt of a case proves its state, who had custody, or that it has no entry of a "
-            "given type. A node proves the state as of its last block. With --height, the command "
-            "replays the node's blocks, or an export, up to that block.",
-    .example = "tally receipt get 17\n"
-               "tally receipt get --case 4711 --map portfolio.yaml --height 900",
-    .options = get_options,
-    .hints = get_hints,
-    .act = run_get};
+/* ---- the commands ---- */
 
-const struct tl_cmd tl_cmd_receipt_verify = {
-    .name = "receipt verify",
-    .usage = "FILE [--genesis FILE | --policy FILE] [--earlier FILE]",
-    .summary = "verify a receipt with only a genesis file or a tlog-policy",
-    .more = "A guest's file of evidence or of cases has its genesis file inside. With --earlier, a "
-            "history that was rewritten between the two files fails the check.",
-    .example = "tally receipt verify 17.receipt --genesis genesis.tally\n"
-               "tally receipt verify april.jsonl --earlier march.jsonl",
-    .options = verify_options,
-    .hints = verify_hints,
-    .act = run_verify};
+const struct tl_cmd tl_receipt_get_commands[] = {
+    {.name = "receipt get",
+     .usage = "RECORD | --case CASE [--custody | --absence TYPE] [--height N]",
+     .summary = "fetch and verify the receipt of a record or a case",
+     .more = "The receipt of a record proves that it is on the ledger, and who wrote it. The "
+             "receipt of a case proves its state, who had custody, or that it has no entry of a "
+             "given type. A node proves the state as of its last block. With --height, the command "
+             "replays the node's blocks, or an export, up to that block.",
+     .example = "tally receipt get 17\n"
+                "tally receipt get --case 4711 --map portfolio.yaml --height 900",
+     .options = get_options,
+     .hints = get_hints,
+     .act = run_get},
+    {.name = "receipt verify",
+     .usage = "FILE [--genesis FILE | --policy FILE] [--earlier FILE]",
+     .summary = "verify a receipt with only a genesis file or a tlog-policy",
+     .more =
+         "A guest's file of evidence or of cases has its genesis file inside. With --earlier, a "
+         "history that was rewritten between the two files fails the check.",
+     .example = "tally receipt verify 17.receipt --genesis genesis.tally\n"
+                "tally receipt verify april.jsonl --earlier march.jsonl",
+     .options = verify_options,
+     .hints = verify_hints,
+     .act = run_verify},
+    TL_CMD_END};

@@ -36,16 +36,6 @@ static enum tl_status list(struct tl_call *call, struct tl_why *why)
 static const struct tl_opt list_options[] = {
     {"all", NULL, "include customers without a balance"}, TL_BOOK_OPTIONS, TL_OPT_END};
 
-const struct tl_cmd tl_cmd_customer_list = {
-    .name = "customer list",
-    .usage = "[--all]",
-    .summary = "list your customers with their balances",
-    .more = "One row for each customer and currency.  Past due is what is late and not disputed, "
-            "less the customer's credit.",
-    .example = "tally customer list --csv",
-    .options = list_options,
-    .act = list};
-
 static enum tl_status customer_read(const struct tl_call *call, struct tl_customer_name *name)
 {
     enum tl_status status = tl_cmd_words(call, 1, 1, "the customer number");
@@ -67,18 +57,6 @@ static enum tl_status show(struct tl_call *call, struct tl_why *why)
 
 static const struct tl_opt show_options[] = {OPT_NAME, TL_BOOK_OPTIONS, TL_OPT_END};
 
-const struct tl_cmd tl_cmd_customer_show = {
-    .name = "customer show",
-    .usage = "NUMBER [--name]",
-    .summary = "show a customer's invoices, credits and contacts",
-    .more = "NUMBER is the customer number, or one of the customer's invoice numbers.  The vault "
-            "logs the read of the address; a key that may not read it gets the rest.  --csv gives "
-            "the invoices.",
-    .example = "tally customer show C-1042\ntally customer show --name \"Alder Cafe\"",
-    .options = show_options,
-    .hints = hints,
-    .act = show};
-
 /* The file appears whole or not at all. */
 static enum tl_status write_page(struct tl_call *call,
                                  const struct tl_customer_statement_request *request,
@@ -94,9 +72,7 @@ static enum tl_status write_page(struct tl_call *call,
     if (ending == NULL || (strcasecmp(ending, ".html") != 0 && strcasecmp(ending, ".htm") != 0) ||
         call->out.format != TL_OUT_TABLE)
         return tl_why_field(why, TL_ERR_USAGE, "out", "only the HTML page is written to a file");
-    to = open_memstream(&text, &len);
-    if (to == NULL)
-        tl_mem_out();
+    to = tl_mem_stream(&text, &len);
     sink = tl_sink_statement_page(to);
     status = tl_customer_statement(call->ws, request, sink, why);
     tl_sink_free(sink);
@@ -158,15 +134,35 @@ static const struct tl_opt statement_options[] = {
     TL_BOOK_OPTIONS,
     TL_OPT_END};
 
-const struct tl_cmd tl_cmd_customer_statement = {
-    .name = "customer statement",
-    .usage = "NUMBER [--since DATE] [--until DATE] [--out FILE.html]",
-    .summary = "make a statement of account to send to a customer",
-    .more = "It has the opening balance, each invoice, payment and credit by its date, the closing "
-            "balance, the open items and their aging.  --csv gives the activity.  The command does "
-            "not record a contact.",
-    .example = "tally customer statement C-1042 --since 2026-03-01 --until 2026-03-31\n"
-               "tally customer statement C-1042 --out c-1042.html --from \"Acme Supply\"",
-    .options = statement_options,
-    .hints = hints,
-    .act = statement};
+const struct tl_cmd tl_customer_list_commands[] = {
+    {.name = "customer list",
+     .usage = "[--all]",
+     .summary = "list your customers with their balances",
+     .more = "One row for each customer and currency.  Past due is what is late and not disputed, "
+             "less the customer's credit.",
+     .example = "tally customer list --csv",
+     .options = list_options,
+     .act = list},
+    {.name = "customer show",
+     .usage = "NUMBER [--name]",
+     .summary = "show a customer's invoices, credits and contacts",
+     .more = "NUMBER is the customer number, or one of the customer's invoice numbers.  The vault "
+             "logs the read of the address; a key that may not read it gets the rest.  --csv gives "
+             "the invoices.",
+     .example = "tally customer show C-1042\ntally customer show --name \"Alder Cafe\"",
+     .options = show_options,
+     .hints = hints,
+     .act = show},
+    {.name = "customer statement",
+     .usage = "NUMBER [--since DATE] [--until DATE] [--out FILE.html]",
+     .summary = "make a statement of account to send to a customer",
+     .more =
+         "It has the opening balance, each invoice, payment and credit by its date, the closing "
+         "balance, the open items and their aging.  --csv gives the activity.  The command does "
+         "not record a contact.",
+     .example = "tally customer statement C-1042 --since 2026-03-01 --until 2026-03-31\n"
+                "tally customer statement C-1042 --out c-1042.html --from \"Acme Supply\"",
+     .options = statement_options,
+     .hints = hints,
+     .act = statement},
+    TL_CMD_END};

@@ -97,16 +97,17 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_learn_try = {
-    .name = "learn try",
-    .usage = "FILE --from DAY",
-    .summary = "try the payment model on a file of past invoices",
-    .more =
-        "Needs no node. FILE has the columns customer, issued, due, paid and amount; paid is "
-        "empty while the invoice is open. For each invoice from DAY on, it prints CSV with the "
-        "expected pay date, its 80% range, and the risk of being over seven days late (0 to "
-        "1). Each row uses only what was known on the day of issue. It shows the model even "
-        "where 'tally run' would keep to a simple rule; only the first 30 payments are too few.",
-    .example = "tally learn try invoices.csv --from 2026-01-01",
-    .options = options,
-    .act = run};
+const struct tl_cmd tl_learn_try_commands[] = {
+    {.name = "learn try",
+     .usage = "FILE --from DAY",
+     .summary = "try the payment model on a file of past invoices",
+     .more =
+         "Needs no node. FILE has the columns customer, issued, due, paid and amount; paid is "
+         "empty while the invoice is open. For each invoice from DAY on, it prints CSV with the "
+         "expected pay date, its 80% range, and the risk of being over seven days late (0 to "
+         "1). Each row uses only what was known on the day of issue. It shows the model even "
+         "where 'tally run' would keep to a simple rule; only the first 30 payments are too few.",
+     .example = "tally learn try invoices.csv --from 2026-01-01",
+     .options = options,
+     .act = run},
+    TL_CMD_END};

@@ -43,25 +43,24 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_remittance(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_remittance = {
-    .name = "remittance",
-    .usage = "[--month YYYY-MM] [--with MEMBER] [--record]",
-    .summary = "show or record a month between agency and creditor",
-    .more =
-        "The statement has the month's payments, the commission, and what the agency remits and\n"
-        "invoices.  Both sides get the same figures.  --csv gives the payments.\n\n"
-        "With --record, the agency records that it sent the money, or the creditor that it\n"
-        "received it.  The first of the two settles the month.  A repeat has no effect.",
-    .example = "tally remittance --month 2026-03\n"
-               "tally remittance --with acme --record --bank-ref W-2291",
-    .options = options,
-    .hints = hints,
-    .act = act};
-
-const struct tl_cmd tl_cmd_trust = {.name = "trust",
-                                    .usage = "[--month YYYY-MM] [--balance AMOUNT]",
-                                    .summary =
-                                        "tie an agency's trust money to the bank at a month's end",
-                                    .example = "tally trust --month 2026-03 --balance 12,480.15",
-                                    .operation = &tl_op_trust,
-                                    .words = ""};
+const struct tl_cmd tl_remittance_commands[] = {
+    {.name = "remittance",
+     .usage = "[--month YYYY-MM] [--with MEMBER] [--record]",
+     .summary = "show or record a month between agency and creditor",
+     .more =
+         "The statement has the month's payments, the commission, and what the agency remits and\n"
+         "invoices.  Both sides get the same figures.  --csv gives the payments.\n\n"
+         "With --record, the agency records that it sent the money, or the creditor that it\n"
+         "received it.  The first of the two settles the month.  A repeat has no effect.",
+     .example = "tally remittance --month 2026-03\n"
+                "tally remittance --with acme --record --bank-ref W-2291",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    {.name = "trust",
+     .usage = "[--month YYYY-MM] [--balance AMOUNT]",
+     .summary = "tie an agency's trust money to the bank at a month's end",
+     .example = "tally trust --month 2026-03 --balance 12,480.15",
+     .operation = &tl_op_trust,
+     .words = ""},
+    TL_CMD_END};

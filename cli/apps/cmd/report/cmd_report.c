@@ -107,47 +107,49 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_report(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_report = {
-    .name = "report",
-    .usage = "NAME [--ledger PATH] [--height N] [--since DATE] [--until DATE]",
-    .summary = "print a portfolio report, as of now or of any block",
-    .more =
-        "NAME is one of\n"
-        "  aging (ageing)   balances by days past due, also --by customer\n"
-        "  collected        money collected by month and by who received it\n"
-        "  payments         each payment, return, refund, fee and write-off\n"
-        "  roll-forward     from each month's opening balance to its closing aging\n"
-        "  forecast         cash expected in 13 weeks; with dates, earlier forecasts\n"
-        "  dso              days sales outstanding\n"
-        "  roll-rates       how cases moved between aging buckets\n"
-        "  cure             past-due cases that became current or were paid\n"
-        "  vintage          agency recoveries by placement month\n"
-        "  agencies         activity, recoveries and violations of each agency\n"
-        "  forgiven         settled, canceled and forgiven amounts, for Form 1099-C\n"
-        "  promises         promises, settlements and plans: made, kept, broken\n"
-        "  disputes         open disputes by age, and outcomes\n"
-        "  violations       violations by rule and party\n"
-        "  timers           what falls due soon, case by case\n"
-        "  productivity     work done and money received, grouped with --by\n"
-        "  portfolio        the Portfolio page: --by week (default), month, age, move,\n"
-        "                   placement, agency, creditor, collector or strategy\n"
-        "  collection-time  days from due date to payment\n"
-        "  trial-balance    debits and credits by account and member\n"
-        "  remittances      monthly amounts due, remitted and invoiced\n"
-        "  held             policy steps that a compliance rule blocks\n"
-        "  call-first       whom to call first, and why\n"
-        "  double-payments  payments that earlier releases may have counted twice\n"
-        "The last five take no dates, and aging takes no --since.\n\n"
-        "Most reports read your own cases from your reporting database (tally book).  With\n"
-        "--ledger or --height, the command audits a whole ledger and reports on that.  roll-rates\n"
-        "and cure always do, so they need --ledger or a key with the audit right.  Without that\n"
-        "right, trial-balance and remittances show only your own accounts and months.\n\n"
-        "docs/reference/reports.md defines each figure.  --csv and --json give amounts in minor "
-        "units and\n"
-        "rates in basis points; payments and roll-forward have decimal amounts.",
-    .example = "tally report aging --by customer --as-of 2026-03-31\n"
-               "tally report payments --since 2026-03-01 --until 2026-03-31 --for xero\n"
-               "tally report roll-rates --since 2026-03-01 --until 2026-03-31 --csv",
-    .options = options,
-    .hints = hints,
-    .act = act};
+const struct tl_cmd tl_report_commands[] = {
+    {.name = "report",
+     .usage = "NAME [--ledger PATH] [--height N] [--since DATE] [--until DATE]",
+     .summary = "print a portfolio report, as of now or of any block",
+     .more =
+         "NAME is one of\n"
+         "  aging (ageing)   balances by days past due, also --by customer\n"
+         "  collected        money collected by month and by who received it\n"
+         "  payments         each payment, return, refund, fee and write-off\n"
+         "  roll-forward     from each month's opening balance to its closing aging\n"
+         "  forecast         cash expected in 13 weeks; with dates, earlier forecasts\n"
+         "  dso              days sales outstanding\n"
+         "  roll-rates       how cases moved between aging buckets\n"
+         "  cure             past-due cases that became current or were paid\n"
+         "  vintage          agency recoveries by placement month\n"
+         "  agencies         activity, recoveries and violations of each agency\n"
+         "  forgiven         settled, canceled and forgiven amounts, for Form 1099-C\n"
+         "  promises         promises, settlements and plans: made, kept, broken\n"
+         "  disputes         open disputes by age, and outcomes\n"
+         "  violations       violations by rule and party\n"
+         "  timers           what falls due soon, case by case\n"
+         "  productivity     work done and money received, grouped with --by\n"
+         "  portfolio        the Portfolio page: --by week (default), month, age, move,\n"
+         "                   placement, agency, creditor, collector or strategy\n"
+         "  collection-time  days from due date to payment\n"
+         "  trial-balance    debits and credits by account and member\n"
+         "  remittances      monthly amounts due, remitted and invoiced\n"
+         "  held             policy steps that a compliance rule blocks\n"
+         "  call-first       whom to call first, and why\n"
+         "  double-payments  payments that earlier releases may have counted twice\n"
+         "The last five take no dates, and aging takes no --since.\n\n"
+         "Most reports read your own cases from your reporting database (tally book).  With\n"
+         "--ledger or --height, the command audits a whole ledger and reports on that.  "
+         "roll-rates\n"
+         "and cure always do, so they need --ledger or a key with the audit right.  Without that\n"
+         "right, trial-balance and remittances show only your own accounts and months.\n\n"
+         "docs/reference/reports.md defines each figure.  --csv and --json give amounts in minor "
+         "units and\n"
+         "rates in basis points; payments and roll-forward have decimal amounts.",
+     .example = "tally report aging --by customer --as-of 2026-03-31\n"
+                "tally report payments --since 2026-03-01 --until 2026-03-31 --for xero\n"
+                "tally report roll-rates --since 2026-03-01 --until 2026-03-31 --csv",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

@@ -39,20 +39,22 @@ static const struct tl_opt try_options[] = {
     {"today", "DATE", "the day on which the messages came (default: today)"},
     TL_OPT_END};
 
-const struct tl_cmd tl_cmd_assistant_try = {
-    .name = "assistant try",
-    .usage = "FILE [--business] [--invoices LIST] [--balance AMOUNT] [--today DATE] [--sheet NAME]",
-    .summary = "show the intents that are recognized in each message",
-    .more =
-        "Reads the column 'text' of a CSV file or workbook, and prints CSV with a row for each "
-        "message.  It is 'handed_over' to a person unless all of it is routine, or it is a bare "
-        "STOP.  'acts' has the intents on which the assistant would protect the writer without "
-        "asking anyone.  'invoices', 'amount', 'date' and 'email' are what it understood.  With "
-        "--balance, "
-        "rows with the same 'talk' are one conversation under the menu of us-consumer: 'reply' is "
-        "the "
-        "assistant's move, and 'agreed' the agreement so far.  The command "
-        "needs no node, and sends and records nothing.",
-    .example = "tally assistant try replies.csv",
-    .options = try_options,
-    .act = act_try};
+const struct tl_cmd tl_assistant_try_commands[] = {
+    {.name = "assistant try",
+     .usage =
+         "FILE [--business] [--invoices LIST] [--balance AMOUNT] [--today DATE] [--sheet NAME]",
+     .summary = "show the intents that are recognized in each message",
+     .more =
+         "Reads the column 'text' of a CSV file or workbook, and prints CSV with a row for each "
+         "message.  It is 'handed_over' to a person unless all of it is routine, or it is a bare "
+         "STOP.  'acts' has the intents on which the assistant would protect the writer without "
+         "asking anyone.  'invoices', 'amount', 'date' and 'email' are what it understood.  With "
+         "--balance, "
+         "rows with the same 'talk' are one conversation under the menu of us-consumer: 'reply' is "
+         "the "
+         "assistant's move, and 'agreed' the agreement so far.  The command "
+         "needs no node, and sends and records nothing.",
+     .example = "tally assistant try replies.csv",
+     .options = try_options,
+     .act = act_try},
+    TL_CMD_END};

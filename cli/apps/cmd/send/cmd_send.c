@@ -24,20 +24,6 @@ static const struct tl_opt send_options[] = {
     {"hold", "REASON", "read replies and record results, but send nothing"},
     TL_OPT_END};
 
-const struct tl_cmd tl_cmd_send = {
-    .name = "send",
-    .usage = "[--dry-run]",
-    .summary = "read replies, then send the messages that are due",
-    .more = "It sends what is due and permitted at this minute, at most one message a day to each "
-            "person, and records the results.  Until send.yaml says 'live: true', it only lists "
-            "what would go out.  'tally run' calls it every few minutes.\n\n"
-            "Status 8 means that messages are held, or that one is unclear or was flagged.  See "
-            "docs/guides/sending.md.",
-    .example = "tally send --dry-run",
-    .options = send_options,
-    .hints = hints,
-    .program = TL_SEND_PROGRAM};
-
 static const struct tl_opt preview_options[] = {
     TL_OPT_SETTINGS,
     {"by", "CHANNEL", "email, text, voice, push or letter (default: the usual one)"},
@@ -47,47 +33,55 @@ static const struct tl_opt preview_options[] = {
     {"out", "FILE", "also save it as .pdf, .html or .eml"},
     TL_OPT_END};
 
-const struct tl_cmd tl_cmd_send_preview = {
-    .name = "send preview",
-    .usage = "CASE [--step STEP] [--by CHANNEL]",
-    .summary = "show any message for a case, without sending it",
-    .example = "tally send preview INV-1001 --level 2 --language es\n"
-               "tally send preview INV-1001 --step demand --out demand.pdf",
-    .options = preview_options,
-    .hints = hints,
-    .program = TL_SEND_PROGRAM};
-
 static const struct tl_opt check_options[] = {TL_OPT_SETTINGS, TL_OPT_END};
-
-const struct tl_cmd tl_cmd_send_check = {
-    .name = "send check",
-    .usage = "",
-    .summary = "check the settings and templates, and log in to the servers",
-    .more = "It reads new replies, and sends one test email: to test_address, else to the first of "
-            "run.staff, else to your own address.  It warns of missing or broken SPF, DKIM and "
-            "DMARC records.",
-    .example = "tally send check",
-    .options = check_options,
-    .hints = hints,
-    .program = TL_SEND_PROGRAM};
 
 static const struct tl_opt login_options[] = {TL_OPT_SETTINGS, TL_OPT_END};
 
-const struct tl_cmd tl_cmd_send_login = {
-    .name = "send login",
-    .usage = "",
-    .summary = "sign in to Microsoft 365 or Google for sending and reading",
-    .more = "It prints a link to open in a browser.  If the browser is on another machine, paste "
-            "the address that it ends on.  See docs/guides/microsoft-google.md.",
-    .example = "tally send login",
-    .options = login_options,
-    .hints = hints,
-    .program = TL_SEND_PROGRAM};
-
-const struct tl_cmd tl_cmd_send_templates = {
-    .name = "send templates",
-    .usage = "FOLDER",
-    .summary = "write the shipped templates into a folder, for editing",
-    .example = "tally send templates templates",
-    .options = TL_OPTIONS_NONE,
-    .program = TL_SEND_PROGRAM};
+const struct tl_cmd tl_send_commands[] = {
+    {.name = "send",
+     .usage = "[--dry-run]",
+     .summary = "read replies, then send the messages that are due",
+     .more = "It sends what is due and permitted at this minute, at most one message a day to each "
+             "person, and records the results.  Until send.yaml says 'live: true', it only lists "
+             "what would go out.  'tally run' calls it every few minutes.\n\n"
+             "Status 8 means that messages are held, or that one is unclear or was flagged.  See "
+             "docs/guides/sending.md.",
+     .example = "tally send --dry-run",
+     .options = send_options,
+     .hints = hints,
+     .program = TL_SEND_PROGRAM},
+    {.name = "send preview",
+     .usage = "CASE [--step STEP] [--by CHANNEL]",
+     .summary = "show any message for a case, without sending it",
+     .example = "tally send preview INV-1001 --level 2 --language es\n"
+                "tally send preview INV-1001 --step demand --out demand.pdf",
+     .options = preview_options,
+     .hints = hints,
+     .program = TL_SEND_PROGRAM},
+    {.name = "send check",
+     .usage = "",
+     .summary = "check the settings and templates, and log in to the servers",
+     .more =
+         "It reads new replies, and sends one test email: to test_address, else to the first of "
+         "run.staff, else to your own address.  It warns of missing or broken SPF, DKIM and "
+         "DMARC records.",
+     .example = "tally send check",
+     .options = check_options,
+     .hints = hints,
+     .program = TL_SEND_PROGRAM},
+    {.name = "send login",
+     .usage = "",
+     .summary = "sign in to Microsoft 365 or Google for sending and reading",
+     .more = "It prints a link to open in a browser.  If the browser is on another machine, paste "
+             "the address that it ends on.  See docs/guides/microsoft-google.md.",
+     .example = "tally send login",
+     .options = login_options,
+     .hints = hints,
+     .program = TL_SEND_PROGRAM},
+    {.name = "send templates",
+     .usage = "FOLDER",
+     .summary = "write the shipped templates into a folder, for editing",
+     .example = "tally send templates templates",
+     .options = TL_OPTIONS_NONE,
+     .program = TL_SEND_PROGRAM},
+    TL_CMD_END};

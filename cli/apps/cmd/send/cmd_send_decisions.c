@@ -45,16 +45,6 @@ static enum tl_status act_stop(struct tl_call *call, struct tl_why *why)
     return say_done(call, status, "Sending is stopped until you run: tally send start", why);
 }
 
-const struct tl_cmd tl_cmd_send_stop = {
-    .name = "send stop",
-    .usage = "",
-    .summary = "stop all messages at once",
-    .more = "A pass that is under way ends after its present message.  Replies and opt-outs are "
-            "still read.  The command works while the node is down.",
-    .example = "tally send stop",
-    .options = TL_OPTIONS_NONE,
-    .act = act_stop};
-
 static enum tl_status act_start(struct tl_call *call, struct tl_why *why)
 {
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
@@ -67,14 +57,6 @@ static enum tl_status act_start(struct tl_call *call, struct tl_why *why)
                     why);
 }
 
-const struct tl_cmd tl_cmd_send_start = {.name = "send start",
-                                         .usage = "",
-                                         .summary =
-                                             "let messages go out again after a stop or a fault",
-                                         .example = "tally send start",
-                                         .options = TL_OPTIONS_NONE,
-                                         .act = act_start};
-
 /* ---- replies and addresses ---- */
 
 static enum tl_status act_done(struct tl_call *call, struct tl_why *why)
@@ -86,17 +68,6 @@ static enum tl_status act_done(struct tl_call *call, struct tl_why *why)
     return say_done(call, status, "Done. Reminders go on, unless another reply waits.", why);
 }
 
-const struct tl_cmd tl_cmd_send_done = {
-    .name = "send done",
-    .usage = "ID...",
-    .summary = "say that you dealt with a reply, so reminders go on",
-    .more = "First record what the reply says, such as a dispute, a promise or a request to stop.  "
-            "If it says that a debt is paid: "
-            "tally submit RECORD --case CASE --set act=says_paid",
-    .example = "tally send done 4f0c21ab",
-    .options = TL_OPTIONS_NONE,
-    .act = act_done};
-
 static enum tl_status act_answer(struct tl_call *call, struct tl_why *why)
 {
     enum tl_status status =
@@ -107,16 +78,6 @@ static enum tl_status act_answer(struct tl_call *call, struct tl_why *why)
     return say_done(call, status, "The debtor can read your answer on the portal.", why);
 }
 
-const struct tl_cmd tl_cmd_send_answer = {
-    .name = "send answer",
-    .usage = "ID TEXT",
-    .summary = "answer what a debtor wrote on the portal",
-    .more = "The debtor reads the answer after signing in, and the sender says by email that it "
-            "waits.  The reply is then done, so first record what it says.",
-    .example = "tally send answer 4f0c21ab \"We have corrected the fee.\"",
-    .options = TL_OPTIONS_NONE,
-    .act = act_answer};
-
 static enum tl_status act_undo(struct tl_call *call, struct tl_why *why)
 {
     enum tl_status status = tl_cmd_words(call, 1, 1, "the id of a reply");
@@ -125,16 +86,6 @@ static enum tl_status act_undo(struct tl_call *call, struct tl_why *why)
         status = tl_assistant_undo(call->ws, call->args.word[0], why);
     return say_done(call, status, "Undone. The reply waits until you mark it done.", why);
 }
-
-const struct tl_cmd tl_cmd_send_undo = {
-    .name = "send undo",
-    .usage = "ID",
-    .summary = "take back what the assistant did for a reply",
-    .more = "It releases the assistant's holds, withdraws its disputes, and lifts its stop of an "
-            "address.  Only the debtor can start automatic payments again.",
-    .example = "tally send undo 4f0c21ab",
-    .options = TL_OPTIONS_NONE,
-    .act = act_undo};
 
 static enum tl_status act_opt_out(struct tl_call *call, struct tl_why *why)
 {
@@ -152,16 +103,6 @@ static enum tl_status act_opt_out(struct tl_call *call, struct tl_why *why)
 
 static const struct tl_opt opt_out_options[] = {
     {"undo", NULL, "take it off the stop list, also after a bounce"}, TL_OPT_END};
-
-const struct tl_cmd tl_cmd_send_opt_out = {
-    .name = "send opt-out",
-    .usage = "ADDRESS [--undo]",
-    .summary = "stop all messages to an email address or phone number",
-    .more =
-        "For a number, texts and recorded calls stop.  The command works while the node is down.",
-    .example = "tally send opt-out pat@example.com\ntally send opt-out '(518) 555-0142'",
-    .options = opt_out_options,
-    .act = act_opt_out};
 
 /* ---- letters and unclear messages ---- */
 
@@ -200,15 +141,6 @@ static const struct tl_hint mailed_hints[] = {
      "take them out with: tally send pull BATCH; if they are in the mail already, add --all"},
     {NULL, NULL}};
 
-const struct tl_cmd tl_cmd_send_mailed = {.name = "send mailed",
-                                          .usage = "BATCH [--date DATE] [--all] [--discarded]",
-                                          .summary = "record that you mailed a batch of letters",
-                                          .example =
-                                              "tally send mailed letters-2026-03-02-0900-4c1f.pdf",
-                                          .options = mailed_options,
-                                          .hints = mailed_hints,
-                                          .act = act_mailed};
-
 static enum tl_status act_pull(struct tl_call *call, struct tl_why *why)
 {
     const enum tl_status status = tl_cmd_words(call, 1, 1, "a batch of letters");
@@ -216,18 +148,6 @@ static enum tl_status act_pull(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_letters_pull(call->ws, call->args.word[0], call->sink, why)
                            : status;
 }
-
-const struct tl_cmd tl_cmd_send_pull = {
-    .name = "send pull",
-    .usage = "BATCH",
-    .summary = "take outdated letters out of a batch before you mail it",
-    .more =
-        "Lists the letters that a payment, dispute, hold, promise or reply has overtaken, and "
-        "records them as not sent.  Destroy them.  The next pass writes those that are still due.",
-    .example = "tally send pull letters-2026-03-02-0900-4c1f.pdf",
-    .options = TL_OPTIONS_NONE,
-    .hints = mailed_hints,
-    .act = act_pull};
 
 static enum tl_status act_resolve(struct tl_call *call, struct tl_why *why)
 {
@@ -243,11 +163,88 @@ static enum tl_status act_resolve(struct tl_call *call, struct tl_why *why)
                     sent ? "Recorded as sent." : "It is due again.", why);
 }
 
-const struct tl_cmd tl_cmd_send_resolve = {
-    .name = "send resolve",
-    .usage = "ID... sent|unsent",
-    .summary = "say whether an unclear message left",
-    .more = "Look for its id in the log of your mail server, or for its time in your provider's.",
-    .example = "tally send resolve 7k2m9x4q sent",
-    .options = TL_OPTIONS_NONE,
-    .act = act_resolve};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_send_stop_commands[] = {
+    {.name = "send stop",
+     .usage = "",
+     .summary = "stop all messages at once",
+     .more = "A pass that is under way ends after its present message.  Replies and opt-outs are "
+             "still read.  The command works while the node is down.",
+     .example = "tally send stop",
+     .options = TL_OPTIONS_NONE,
+     .act = act_stop},
+    {.name = "send start",
+     .usage = "",
+     .summary = "let messages go out again after a stop or a fault",
+     .example = "tally send start",
+     .options = TL_OPTIONS_NONE,
+     .act = act_start},
+    TL_CMD_END};
+
+const struct tl_cmd tl_send_done_commands[] = {
+    {.name = "send done",
+     .usage = "ID...",
+     .summary = "say that you dealt with a reply, so reminders go on",
+     .more =
+         "First record what the reply says, such as a dispute, a promise or a request to stop.  "
+         "If it says that a debt is paid: "
+         "tally submit RECORD --case CASE --set act=says_paid",
+     .example = "tally send done 4f0c21ab",
+     .options = TL_OPTIONS_NONE,
+     .act = act_done},
+    {.name = "send answer",
+     .usage = "ID TEXT",
+     .summary = "answer what a debtor wrote on the portal",
+     .more = "The debtor reads the answer after signing in, and the sender says by email that it "
+             "waits.  The reply is then done, so first record what it says.",
+     .example = "tally send answer 4f0c21ab \"We have corrected the fee.\"",
+     .options = TL_OPTIONS_NONE,
+     .act = act_answer},
+    TL_CMD_END};
+
+const struct tl_cmd tl_send_undo_commands[] = {
+    {.name = "send undo",
+     .usage = "ID",
+     .summary = "take back what the assistant did for a reply",
+     .more = "It releases the assistant's holds, withdraws its disputes, and lifts its stop of an "
+             "address.  Only the debtor can start automatic payments again.",
+     .example = "tally send undo 4f0c21ab",
+     .options = TL_OPTIONS_NONE,
+     .act = act_undo},
+    TL_CMD_END};
+
+const struct tl_cmd tl_send_opt_out_commands[] = {
+    {.name = "send opt-out",
+     .usage = "ADDRESS [--undo]",
+     .summary = "stop all messages to an email address or phone number",
+     .more =
+         "For a number, texts and recorded calls stop.  The command works while the node is down.",
+     .example = "tally send opt-out pat@example.com\ntally send opt-out '(518) 555-0142'",
+     .options = opt_out_options,
+     .act = act_opt_out},
+    {.name = "send pull",
+     .usage = "BATCH",
+     .summary = "take outdated letters out of a batch before you mail it",
+     .more =
+         "Lists the letters that a payment, dispute, hold, promise or reply has overtaken, and "
+         "records them as not sent.  Destroy them.  The next pass writes those that are still due.",
+     .example = "tally send pull letters-2026-03-02-0900-4c1f.pdf",
+     .options = TL_OPTIONS_NONE,
+     .hints = mailed_hints,
+     .act = act_pull},
+    {.name = "send mailed",
+     .usage = "BATCH [--date DATE] [--all] [--discarded]",
+     .summary = "record that you mailed a batch of letters",
+     .example = "tally send mailed letters-2026-03-02-0900-4c1f.pdf",
+     .options = mailed_options,
+     .hints = mailed_hints,
+     .act = act_mailed},
+    {.name = "send resolve",
+     .usage = "ID... sent|unsent",
+     .summary = "say whether an unclear message left",
+     .more = "Look for its id in the log of your mail server, or for its time in your provider's.",
+     .example = "tally send resolve 7k2m9x4q sent",
+     .options = TL_OPTIONS_NONE,
+     .act = act_resolve},
+    TL_CMD_END};

@@ -20,10 +20,11 @@ static const struct tl_opt options[] = {
     {"until", "DATE", "messages up to this day (default: today)"},
     TL_OPT_END};
 
-const struct tl_cmd tl_cmd_send_funnel = {
-    .name = "send funnel",
-    .usage = "[--since DATE] [--until DATE]",
-    .summary = "count who signed in, paid or opted out after a message",
-    .example = "tally send funnel --since 2026-03-01",
-    .options = options,
-    .act = act};
+const struct tl_cmd tl_send_funnel_commands[] = {
+    {.name = "send funnel",
+     .usage = "[--since DATE] [--until DATE]",
+     .summary = "count who signed in, paid or opted out after a message",
+     .example = "tally send funnel --since 2026-03-01",
+     .options = options,
+     .act = act},
+    TL_CMD_END};

@@ -76,14 +76,6 @@ static enum tl_status act_status(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_send_status = {.name = "send status",
-                                          .usage = "",
-                                          .summary =
-                                              "show what went out today, and what needs a person",
-                                          .example = "tally send status",
-                                          .options = TL_OPTIONS_NONE,
-                                          .act = act_status};
-
 /* ---- lists ---- */
 
 static enum tl_status act_log(struct tl_call *call, struct tl_why *why)
@@ -106,14 +98,6 @@ static const struct tl_hint log_hints[] = {
               "calling, sending, test and crossed"},
     {NULL, NULL}};
 
-const struct tl_cmd tl_cmd_send_log = {.name = "send log",
-                                       .usage = "[CASE] [--since DATE] [--state STATE]",
-                                       .summary = "list messages, and what became of each",
-                                       .example = "tally send log INV-1001",
-                                       .options = log_options,
-                                       .hints = log_hints,
-                                       .act = act_log};
-
 static enum tl_status act_waiting(struct tl_call *call, struct tl_why *why)
 {
     const enum tl_status status = tl_cmd_words(call, 0, 0, "");
@@ -121,32 +105,12 @@ static enum tl_status act_waiting(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_send_waiting(call->ws, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_send_waiting = {
-    .name = "send waiting",
-    .usage = "",
-    .summary = "list the due steps that were not sent, with the reasons",
-    .example = "tally send waiting",
-    .options = TL_OPTIONS_NONE,
-    .act = act_waiting};
-
 static enum tl_status act_replies(struct tl_call *call, struct tl_why *why)
 {
     const enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     return status == TL_OK ? tl_replies(call->ws, call->sink, why) : status;
 }
-
-const struct tl_cmd tl_cmd_send_replies = {
-    .name = "send replies",
-    .usage = "",
-    .summary = "list the replies that wait for a person",
-    .more =
-        "The most urgent come first, by the intents that their words suggest.  "
-        "Each pauses that customer's reminders.  Read it with 'tally send show ID', record what "
-        "it says, and end the pause with 'tally send done ID'.",
-    .example = "tally send replies",
-    .options = TL_OPTIONS_NONE,
-    .act = act_replies};
 
 static enum tl_status act_show(struct tl_call *call, struct tl_why *why)
 {
@@ -161,9 +125,47 @@ static const struct tl_opt show_options[] = {
     {"out", "FILE", "also save the words that the ledger commits to, for: tally vault verify"},
     TL_OPT_END};
 
-const struct tl_cmd tl_cmd_send_show = {.name = "send show",
-                                        .usage = "ID [--out FILE]",
-                                        .summary = "show the words of a message or a reply",
-                                        .example = "tally send show 7k2m9x4q",
-                                        .options = show_options,
-                                        .act = act_show};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_send_status_commands[] = {
+    {.name = "send status",
+     .usage = "",
+     .summary = "show what went out today, and what needs a person",
+     .example = "tally send status",
+     .options = TL_OPTIONS_NONE,
+     .act = act_status},
+    {.name = "send waiting",
+     .usage = "",
+     .summary = "list the due steps that were not sent, with the reasons",
+     .example = "tally send waiting",
+     .options = TL_OPTIONS_NONE,
+     .act = act_waiting},
+    {.name = "send log",
+     .usage = "[CASE] [--since DATE] [--state STATE]",
+     .summary = "list messages, and what became of each",
+     .example = "tally send log INV-1001",
+     .options = log_options,
+     .hints = log_hints,
+     .act = act_log},
+    TL_CMD_END};
+
+const struct tl_cmd tl_send_show_commands[] = {{.name = "send show",
+                                                .usage = "ID [--out FILE]",
+                                                .summary = "show the words of a message or a reply",
+                                                .example = "tally send show 7k2m9x4q",
+                                                .options = show_options,
+                                                .act = act_show},
+                                               TL_CMD_END};
+
+const struct tl_cmd tl_send_replies_commands[] = {
+    {.name = "send replies",
+     .usage = "",
+     .summary = "list the replies that wait for a person",
+     .more =
+         "The most urgent come first, by the intents that their words suggest.  "
+         "Each pauses that customer's reminders.  Read it with 'tally send show ID', record what "
+         "it says, and end the pause with 'tally send done ID'.",
+     .example = "tally send replies",
+     .options = TL_OPTIONS_NONE,
+     .act = act_replies},
+    TL_CMD_END};

@@ -38,19 +38,6 @@ static const struct tl_hint accept_hints[] = {
     {"intent", "see what is suggested with: tally send show ID"},
     {NULL, NULL}};
 
-const struct tl_cmd tl_cmd_send_accept = {
-    .name = "send accept",
-    .usage = "ID [INVOICE...] [--intent WORD]",
-    .summary = "do what the assistant suggests for a reply",
-    .more = "The acts are those that plain words would have caused, dated on the day of receipt.  "
-            "Name the invoices of a dispute if the reply leaves them unclear.  'tally send undo' "
-            "takes the acts back.  The reply waits until you mark it done.  A consumer's proposal "
-            "becomes a plan, settlement or promise instead, and its reply is done.",
-    .example = "tally send accept 4f0c21ab\ntally send accept 4f0c21ab INV-1002 --intent dispute",
-    .options = accept_options,
-    .hints = accept_hints,
-    .act = act_accept};
-
 static enum tl_status act_guesses(struct tl_call *call, struct tl_why *why)
 {
     const bool undo = tl_opt_given(&call->args, "undo");
@@ -78,14 +65,29 @@ static const struct tl_opt guesses_options[] = {
 static const struct tl_hint guesses_hints[] = {
     {"replies", "give ids from 'tally send guesses', or --all"}, {NULL, NULL}};
 
-const struct tl_cmd tl_cmd_send_guesses = {
-    .name = "send guesses",
-    .usage = "[--undo|--keep ID...|--all]",
-    .summary = "review the acts that earlier releases took on a guess",
-    .more = "Lists the replies with a hold, dispute or stop that is still in effect, and that the "
-            "assistant would now only suggest.  Read them first: some guesses were right.",
-    .example =
-        "tally send guesses\ntally send guesses --keep 4f0c21ab\ntally send guesses --undo --all",
-    .options = guesses_options,
-    .hints = guesses_hints,
-    .act = act_guesses};
+const struct tl_cmd tl_send_accept_commands[] = {
+    {.name = "send accept",
+     .usage = "ID [INVOICE...] [--intent WORD]",
+     .summary = "do what the assistant suggests for a reply",
+     .more = "The acts are those that plain words would have caused, dated on the day of receipt.  "
+             "Name the invoices of a dispute if the reply leaves them unclear.  'tally send undo' "
+             "takes the acts back.  The reply waits until you mark it done.  A consumer's proposal "
+             "becomes a plan, settlement or promise instead, and its reply is done.",
+     .example = "tally send accept 4f0c21ab\ntally send accept 4f0c21ab INV-1002 --intent dispute",
+     .options = accept_options,
+     .hints = accept_hints,
+     .act = act_accept},
+    TL_CMD_END};
+
+const struct tl_cmd tl_send_guesses_commands[] = {
+    {.name = "send guesses",
+     .usage = "[--undo|--keep ID...|--all]",
+     .summary = "review the acts that earlier releases took on a guess",
+     .more = "Lists the replies with a hold, dispute or stop that is still in effect, and that the "
+             "assistant would now only suggest.  Read them first: some guesses were right.",
+     .example =
+         "tally send guesses\ntally send guesses --keep 4f0c21ab\ntally send guesses --undo --all",
+     .options = guesses_options,
+     .hints = guesses_hints,
+     .act = act_guesses},
+    TL_CMD_END};

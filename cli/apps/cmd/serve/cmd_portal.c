@@ -11,30 +11,32 @@
 static const struct tl_opt portal_options[] = {
     {"listen", "IP:PORT", "where to listen (default: 127.0.0.1:7490)"}, CONFIG_OPTION, TL_OPT_END};
 
-const struct tl_cmd tl_cmd_portal = {
-    .name = "portal",
-    .usage = "[--listen IP:PORT]",
-    .summary = "serve the page on which debtors help themselves",
-    .more = "Debtors see their balance, pay, choose a plan, dispute and stop messages there. It "
-            "signs with the key author-portal.key, and runs until it gets SIGINT or SIGTERM. It "
-            "speaks plain HTTP, so put it behind a proxy with: tally https. See "
-            "docs/operate/portal.md.",
-    .example = "tally portal",
-    .options = portal_options,
-    .program = PROGRAM};
-
 static const struct tl_opt link_options[] = {
     {"debtor", "N", "a joint debtor, counted from 1 (default: the first debtor)"},
     {"revoke", NULL, "also end the customer's earlier links and sessions"},
     CONFIG_OPTION,
     TL_OPT_END};
 
-const struct tl_cmd tl_cmd_portal_link = {
-    .name = "portal link",
-    .usage = "CASE [--revoke]",
-    .summary = "make a link and a code for a debtor who asks for one",
-    .more = "Give it only to a person whom you have identified. It works for 60 days, and the "
-            "portal still asks for a second fact. It also ends a pause after wrong answers.",
-    .example = "tally portal link INV-1001",
-    .options = link_options,
-    .program = PROGRAM};
+const struct tl_cmd tl_portal_commands[] = {
+    {.name = "portal",
+     .usage = "[--listen IP:PORT]",
+     .summary = "serve the page on which debtors help themselves",
+     .more = "Debtors see their balance, pay, choose a plan, dispute and stop messages there. It "
+             "signs with the key author-portal.key, and runs until it gets SIGINT or SIGTERM. It "
+             "speaks plain HTTP, so put it behind a proxy with: tally https. See "
+             "docs/operate/portal.md.",
+     .example = "tally portal",
+     .options = portal_options,
+     .program = PROGRAM},
+    TL_CMD_END};
+
+const struct tl_cmd tl_portal_link_commands[] = {
+    {.name = "portal link",
+     .usage = "CASE [--revoke]",
+     .summary = "make a link and a code for a debtor who asks for one",
+     .more = "Give it only to a person whom you have identified. It works for 60 days, and the "
+             "portal still asks for a second fact. It also ends a pause after wrong answers.",
+     .example = "tally portal link INV-1001",
+     .options = link_options,
+     .program = PROGRAM},
+    TL_CMD_END};

@@ -199,15 +199,16 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_staff_seats = {
-    .name = "staff seats",
-    .usage = "[--add N]",
-    .summary = "count the free seats, or add more",
-    .more = "Each account takes a seat: a signing key that nobody has had. --add writes the keys "
-            "to DIR/keys/seats, adds author-serve.key and author-portal.key if they are missing, "
-            "and proposes the change. "
-            "It also takes the seats of removed accounts off the ledger. A single member can use "
-            "the new seats at once; otherwise the other members approve the plan.",
-    .example = "tally staff seats --add 10",
-    .options = options,
-    .act = run};
+const struct tl_cmd tl_staff_seats_commands[] = {
+    {.name = "staff seats",
+     .usage = "[--add N]",
+     .summary = "count the free seats, or add more",
+     .more = "Each account takes a seat: a signing key that nobody has had. --add writes the keys "
+             "to DIR/keys/seats, adds author-serve.key and author-portal.key if they are missing, "
+             "and proposes the change. "
+             "It also takes the seats of removed accounts off the ledger. A single member can use "
+             "the new seats at once; otherwise the other members approve the plan.",
+     .example = "tally staff seats --add 10",
+     .options = options,
+     .act = run},
+    TL_CMD_END};

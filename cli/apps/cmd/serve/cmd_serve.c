@@ -17,19 +17,6 @@ static const struct tl_opt serve_options[] = {
     {"pages", NULL, "only print the staff's pages and forms, as JSON"},
     TL_OPT_END};
 
-const struct tl_cmd tl_cmd_serve = {
-    .name = "serve",
-    .usage = "[--listen IP:PORT]",
-    .summary = "serve the HTTP API, events and metrics",
-    .more = "It runs until it gets SIGINT or SIGTERM, and then finishes the requests that are "
-            "under way. Clients need a token from `tally token add`. It speaks plain HTTP: for "
-            "other machines, put a proxy with TLS in front of it. The packages run it as the "
-            "service tally-serve@NAME. See docs/integrate/api.md.",
-    .example = "tally serve",
-    .options = serve_options,
-    .hints = hints,
-    .program = "tally-serve"};
-
 static const struct tl_opt add_options[] = {
     {"rights", "LIST", "any of read, submit, vault and health (default: read)"},
     {"expires", "DATE", "the first day on which the token is refused (default: never)"},
@@ -71,35 +58,12 @@ static enum tl_status add(struct tl_call *call, struct tl_why *why)
                                             : tl_token_add(call->ws, &request, call->sink, why);
 }
 
-const struct tl_cmd tl_cmd_token_add = {
-    .name = "token add",
-    .usage = "NAME [--rights LIST] [--expires DATE]",
-    .summary = "create a token for a program that uses the HTTP API",
-    .more = "Prints the token, once; only its hash is stored. `read` shows cases and reports, "
-            "`submit` records entries, `vault` reads and changes personal data, and `health` reads "
-            "/metrics.\n\nThe token acts under your key, and cannot have a right that the key "
-            "lacks. If your key may govern, grant keys, publish policies or audit, the token uses "
-            "author-serve.key beside it instead.",
-    .example = "TOKEN=$(tally token add billing --rights read,submit)",
-    .options = add_options,
-    .hints = hints,
-    .act = add};
-
 static enum tl_status list(struct tl_call *call, struct tl_why *why)
 {
     const enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     return status == TL_OK ? tl_token_list(call->ws, call->sink, why) : status;
 }
-
-const struct tl_cmd tl_cmd_token_list = {
-    .name = "token list",
-    .usage = "",
-    .summary = "list the tokens, with their rights and states",
-    .more = "A restore of the member's records ends all tokens; their state is then `restored`.",
-    .example = "tally token list",
-    .options = TL_OPTIONS_NONE,
-    .act = list};
 
 static enum tl_status revoke(struct tl_call *call, struct tl_why *why)
 {
@@ -108,15 +72,6 @@ static enum tl_status revoke(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_token_revoke(call->ws, call->args.word[0], call->sink, why)
                            : status;
 }
-
-const struct tl_cmd tl_cmd_token_revoke = {.name = "token revoke",
-                                           .usage = "NAME",
-                                           .summary = "revoke a token at once",
-                                           .more = "A running server refuses its next request.",
-                                           .example = "tally token revoke billing",
-                                           .options = TL_OPTIONS_NONE,
-                                           .hints = hints,
-                                           .act = revoke};
 
 static const struct tl_opt log_options[] = {{"since", "DATE", "only from this day on (UTC)"},
                                             TL_OPT_END};
@@ -132,13 +87,53 @@ static enum tl_status show_log(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_token_log(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_token_log = {
-    .name = "token log",
-    .usage = "[NAME] [--since DATE]",
-    .summary = "list the tokens' requests for personal data",
-    .more = "Each row has the purpose and the HTTP status, so refused requests show too. `tally "
-            "vault log` has each case that the token's key read from the vault.",
-    .example = "tally token log billing",
-    .options = log_options,
-    .hints = hints,
-    .act = show_log};
+const struct tl_cmd tl_serve_commands[] = {
+    {.name = "serve",
+     .usage = "[--listen IP:PORT]",
+     .summary = "serve the HTTP API, events and metrics",
+     .more = "It runs until it gets SIGINT or SIGTERM, and then finishes the requests that are "
+             "under way. Clients need a token from `tally token add`. It speaks plain HTTP: for "
+             "other machines, put a proxy with TLS in front of it. The packages run it as the "
+             "service tally-serve@NAME. See docs/integrate/api.md.",
+     .example = "tally serve",
+     .options = serve_options,
+     .hints = hints,
+     .program = "tally-serve"},
+    {.name = "token add",
+     .usage = "NAME [--rights LIST] [--expires DATE]",
+     .summary = "create a token for a program that uses the HTTP API",
+     .more =
+         "Prints the token, once; only its hash is stored. `read` shows cases and reports, "
+         "`submit` records entries, `vault` reads and changes personal data, and `health` reads "
+         "/metrics.\n\nThe token acts under your key, and cannot have a right that the key "
+         "lacks. If your key may govern, grant keys, publish policies or audit, the token uses "
+         "author-serve.key beside it instead.",
+     .example = "TOKEN=$(tally token add billing --rights read,submit)",
+     .options = add_options,
+     .hints = hints,
+     .act = add},
+    {.name = "token list",
+     .usage = "",
+     .summary = "list the tokens, with their rights and states",
+     .more = "A restore of the member's records ends all tokens; their state is then `restored`.",
+     .example = "tally token list",
+     .options = TL_OPTIONS_NONE,
+     .act = list},
+    {.name = "token revoke",
+     .usage = "NAME",
+     .summary = "revoke a token at once",
+     .more = "A running server refuses its next request.",
+     .example = "tally token revoke billing",
+     .options = TL_OPTIONS_NONE,
+     .hints = hints,
+     .act = revoke},
+    {.name = "token log",
+     .usage = "[NAME] [--since DATE]",
+     .summary = "list the tokens' requests for personal data",
+     .more = "Each row has the purpose and the HTTP status, so refused requests show too. `tally "
+             "vault log` has each case that the token's key read from the vault.",
+     .example = "tally token log billing",
+     .options = log_options,
+     .hints = hints,
+     .act = show_log},
+    TL_CMD_END};

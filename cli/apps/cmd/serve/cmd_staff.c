@@ -74,18 +74,6 @@ static enum tl_status add(struct tl_call *call, struct tl_why *why)
     return print_link(call, sink, tl_staff_add(call->ws, &request, sink, why));
 }
 
-const struct tl_cmd tl_cmd_staff_add = {
-    .name = "staff add",
-    .usage = "[LOGIN] --role ROLE [--name NAME]",
-    .summary = "create an account, and print its sign-in link",
-    .more = "The login is an email address or a word. On the link's page the person chooses a "
-            "password, and the login and name if you gave none. The account takes a seat: a "
-            "signing key that nobody has had. See docs/staff/users.md.",
-    .example = "tally staff add dana@acme.example --name \"Dana Ortiz\" --role collector",
-    .options = add_options,
-    .hints = hints,
-    .act = add};
-
 static const struct tl_opt link_options[] = {OPT_URL, TL_OPT_END};
 
 static enum tl_status new_link(struct tl_call *call, struct tl_why *why)
@@ -100,34 +88,12 @@ static enum tl_status new_link(struct tl_call *call, struct tl_why *why)
     return print_link(call, sink, tl_staff_link(call->ws, call->args.word[0], url, sink, why));
 }
 
-const struct tl_cmd tl_cmd_staff_link = {
-    .name = "staff link",
-    .usage = "LOGIN|SEAT",
-    .summary = "print a new sign-in link for an account",
-    .more = "Use it for a lost password or phone, and after a restore. Earlier links end. Using "
-            "the link sets a new password, turns codes off and ends the account's sessions.",
-    .example = "tally staff link staff-1",
-    .options = link_options,
-    .hints = hints,
-    .act = new_link};
-
 static enum tl_status list(struct tl_call *call, struct tl_why *why)
 {
     const enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     return status == TL_OK ? tl_staff_list(call->ws, call->sink, why) : status;
 }
-
-const struct tl_cmd tl_cmd_staff_list = {
-    .name = "staff list",
-    .usage = "",
-    .summary = "list the accounts, with their roles and seats",
-    .more = "An account that is `expired` or `restored` needs a new link. One that is `invalid` "
-            "has lost its seat's key file, or another program has changed it.",
-    .example = "tally staff list",
-    .options = TL_OPTIONS_NONE,
-    .hints = hints,
-    .act = list};
 
 static enum tl_status set_role(struct tl_call *call, struct tl_why *why)
 {
@@ -140,15 +106,6 @@ static enum tl_status set_role(struct tl_call *call, struct tl_why *why)
                            : status;
 }
 
-const struct tl_cmd tl_cmd_staff_role = {.name = "staff role",
-                                         .usage = "LOGIN|SEAT ROLE",
-                                         .summary = "change an account's role at once",
-                                         .more = "The role is " ROLES ".",
-                                         .example = "tally staff role dana@acme.example manager",
-                                         .options = TL_OPTIONS_NONE,
-                                         .hints = hints,
-                                         .act = set_role};
-
 static enum tl_status remove_account(struct tl_call *call, struct tl_why *why)
 {
     const enum tl_status status = tl_cmd_words(call, 1, 1, THE_WHO);
@@ -156,18 +113,6 @@ static enum tl_status remove_account(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_staff_remove(call->ws, call->args.word[0], call->sink, why)
                            : status;
 }
-
-const struct tl_cmd tl_cmd_staff_remove = {
-    .name = "staff remove",
-    .usage = "LOGIN|SEAT",
-    .summary = "remove an account, and revoke its seat",
-    .more = "The person's sessions end at once, and nobody gets the seat again. The records keep "
-            "who held it. If your key has the right `keys`, the seat is also revoked on the "
-            "ledger; the pages cannot do that.",
-    .example = "tally staff remove dana@acme.example",
-    .options = TL_OPTIONS_NONE,
-    .hints = hints,
-    .act = remove_account};
 
 static const struct tl_opt log_options[] = {{"case", "CASE", "only reads of this case"},
                                             {"since", "DATE", "only from this day on"},
@@ -187,13 +132,63 @@ static enum tl_status show_log(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_reads(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_staff_log = {
-    .name = "staff log",
-    .usage = "[--case CASE] [--since DATE] [--until DATE]",
-    .summary = "list who saw personal data on the pages or the API",
-    .more = "It has a row for each case of each view, newest first. `tally vault log` has the "
-            "node's own record of reads, by key.",
-    .example = "tally staff log --case INV-1001",
-    .options = log_options,
-    .hints = hints,
-    .act = show_log};
+const struct tl_cmd tl_staff_add_commands[] = {
+    {.name = "staff add",
+     .usage = "[LOGIN] --role ROLE [--name NAME]",
+     .summary = "create an account, and print its sign-in link",
+     .more = "The login is an email address or a word. On the link's page the person chooses a "
+             "password, and the login and name if you gave none. The account takes a seat: a "
+             "signing key that nobody has had. See docs/staff/users.md.",
+     .example = "tally staff add dana@acme.example --name \"Dana Ortiz\" --role collector",
+     .options = add_options,
+     .hints = hints,
+     .act = add},
+    {.name = "staff list",
+     .usage = "",
+     .summary = "list the accounts, with their roles and seats",
+     .more = "An account that is `expired` or `restored` needs a new link. One that is `invalid` "
+             "has lost its seat's key file, or another program has changed it.",
+     .example = "tally staff list",
+     .options = TL_OPTIONS_NONE,
+     .hints = hints,
+     .act = list},
+    {.name = "staff link",
+     .usage = "LOGIN|SEAT",
+     .summary = "print a new sign-in link for an account",
+     .more = "Use it for a lost password or phone, and after a restore. Earlier links end. Using "
+             "the link sets a new password, turns codes off and ends the account's sessions.",
+     .example = "tally staff link staff-1",
+     .options = link_options,
+     .hints = hints,
+     .act = new_link},
+    {.name = "staff role",
+     .usage = "LOGIN|SEAT ROLE",
+     .summary = "change an account's role at once",
+     .more = "The role is " ROLES ".",
+     .example = "tally staff role dana@acme.example manager",
+     .options = TL_OPTIONS_NONE,
+     .hints = hints,
+     .act = set_role},
+    {.name = "staff remove",
+     .usage = "LOGIN|SEAT",
+     .summary = "remove an account, and revoke its seat",
+     .more = "The person's sessions end at once, and nobody gets the seat again. The records keep "
+             "who held it. If your key has the right `keys`, the seat is also revoked on the "
+             "ledger; the pages cannot do that.",
+     .example = "tally staff remove dana@acme.example",
+     .options = TL_OPTIONS_NONE,
+     .hints = hints,
+     .act = remove_account},
+    TL_CMD_END};
+
+const struct tl_cmd tl_staff_log_commands[] = {
+    {.name = "staff log",
+     .usage = "[--case CASE] [--since DATE] [--until DATE]",
+     .summary = "list who saw personal data on the pages or the API",
+     .more = "It has a row for each case of each view, newest first. `tally vault log` has the "
+             "node's own record of reads, by key.",
+     .example = "tally staff log --case INV-1001",
+     .options = log_options,
+     .hints = hints,
+     .act = show_log},
+    TL_CMD_END};

@@ -19,18 +19,6 @@ static enum tl_status list(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_webhooks_list(call->ws, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_webhook_list = {
-    .name = "webhook list",
-    .usage = "",
-    .summary = "show how far each webhook is, and why one fails",
-    .more =
-        "You set up webhooks in serve.yaml, and tally serve sends them.  One that no server has\n"
-        "run for five minutes is inactive.  See docs/integrate/events.md.",
-    .example = "tally webhook list",
-    .options = list_options,
-    .hints = hints,
-    .act = list};
-
 static enum tl_status secret(struct tl_call *call, struct tl_why *why)
 {
     enum tl_status status = tl_cmd_words(call, 1, 1, "FILE");
@@ -43,15 +31,6 @@ static enum tl_status secret(struct tl_call *call, struct tl_why *why)
                 call->args.word[0]);
     return status;
 }
-
-const struct tl_cmd tl_cmd_webhook_secret = {
-    .name = "webhook secret",
-    .usage = "FILE",
-    .summary = "write a new secret that signs a webhook",
-    .more = "Only its owner can read the file.  The command never replaces a file.",
-    .example = "tally webhook secret billing.secret",
-    .options = list_options,
-    .act = secret};
 
 static const struct tl_opt replay_options[] = {
     {"from", "EVENT", "the first event to send; or beginning, or now"}, TL_OPT_END};
@@ -68,14 +47,32 @@ static enum tl_status replay(struct tl_call *call, struct tl_why *why)
                              call->sink, why);
 }
 
-const struct tl_cmd tl_cmd_webhook_replay = {
-    .name = "webhook replay",
-    .usage = "NAME [--from EVENT]",
-    .summary = "resume a webhook, or send its events again",
-    .more = "Without --from, a webhook that is stopped or pausing goes on at once with the first\n"
-            "event that it has not delivered.  --from now skips every event so far.",
-    .example = "tally webhook replay billing\n"
-               "tally webhook replay billing --from 412-9f2c41d07be3a658",
-    .options = replay_options,
-    .hints = hints,
-    .act = replay};
+const struct tl_cmd tl_webhook_list_commands[] = {
+    {.name = "webhook list",
+     .usage = "",
+     .summary = "show how far each webhook is, and why one fails",
+     .more =
+         "You set up webhooks in serve.yaml, and tally serve sends them.  One that no server has\n"
+         "run for five minutes is inactive.  See docs/integrate/events.md.",
+     .example = "tally webhook list",
+     .options = list_options,
+     .hints = hints,
+     .act = list},
+    {.name = "webhook secret",
+     .usage = "FILE",
+     .summary = "write a new secret that signs a webhook",
+     .more = "Only its owner can read the file.  The command never replaces a file.",
+     .example = "tally webhook secret billing.secret",
+     .options = list_options,
+     .act = secret},
+    {.name = "webhook replay",
+     .usage = "NAME [--from EVENT]",
+     .summary = "resume a webhook, or send its events again",
+     .more = "Without --from, a webhook that is stopped or pausing goes on at once with the first\n"
+             "event that it has not delivered.  --from now skips every event so far.",
+     .example = "tally webhook replay billing\n"
+                "tally webhook replay billing --from 412-9f2c41d07be3a658",
+     .options = replay_options,
+     .hints = hints,
+     .act = replay},
+    TL_CMD_END};

@@ -35,11 +35,9 @@ static bool offers(const char *from, const char *to)
 char *tl_policy_alone(const char *text, size_t *len)
 {
     char *out = NULL;
-    FILE *to = open_memstream(&out, len);
+    FILE *to = tl_mem_stream(&out, len);
     char *copy;
 
-    if (to == NULL)
-        tl_mem_out();
     while (*text != '\0') {
         const char *end = block_end(text);
         bool agencies = tl_begins_with(text, "agencies:");

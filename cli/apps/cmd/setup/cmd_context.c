@@ -343,39 +343,38 @@ static enum tl_status run_list(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_context_add = {
-    .name = "context add",
-    .usage = "NAME --dir DIR | --node ADDRESS --genesis FILE --key FILE",
-    .summary = "save a node, its ledger and your key under a name",
-    .more = "Your first context becomes the one in use. Each setting comes from the first of these "
-            "that has it: its option, its environment variable (TALLY_NODE and so on), your "
-            "context, this machine's context. To save the variables that you have exported as a "
-            "context, run: tally context add NAME",
-    .example = "tally context add acme --dir /srv/acme\n"
-               "tally context add bureau --node tls+tcp://bureau.example:7101 \\\n"
-               "    --genesis genesis.tally --key me.key",
-    .options = add_options,
-    .act = run_add};
+/* ---- the commands ---- */
 
-const struct tl_cmd tl_cmd_context_use = {.name = "context use",
-                                          .usage = "NAME",
-                                          .summary = "switch to another context",
-                                          .options = use_options,
-                                          .act = run_use};
-
-const struct tl_cmd tl_cmd_context_list = {.name = "context list",
-                                           .usage = "",
-                                           .summary = "list your contexts and this machine's",
-                                           .act = run_list};
-
-const struct tl_cmd tl_cmd_context_show = {.name = "context show",
-                                           .usage = "[NAME]",
-                                           .summary = "show a context (default: the one in use)",
-                                           .act = run_show};
-
-const struct tl_cmd tl_cmd_context_remove = {
-    .name = "context remove",
-    .usage = "NAME",
-    .summary = "remove a context, but not its node, ledger or key",
-    .options = remove_options,
-    .act = run_remove};
+const struct tl_cmd tl_context_add_commands[] = {
+    {.name = "context add",
+     .usage = "NAME --dir DIR | --node ADDRESS --genesis FILE --key FILE",
+     .summary = "save a node, its ledger and your key under a name",
+     .more =
+         "Your first context becomes the one in use. Each setting comes from the first of these "
+         "that has it: its option, its environment variable (TALLY_NODE and so on), your "
+         "context, this machine's context. To save the variables that you have exported as a "
+         "context, run: tally context add NAME",
+     .example = "tally context add acme --dir /srv/acme\n"
+                "tally context add bureau --node tls+tcp://bureau.example:7101 \\\n"
+                "    --genesis genesis.tally --key me.key",
+     .options = add_options,
+     .act = run_add},
+    {.name = "context use",
+     .usage = "NAME",
+     .summary = "switch to another context",
+     .options = use_options,
+     .act = run_use},
+    {.name = "context list",
+     .usage = "",
+     .summary = "list your contexts and this machine's",
+     .act = run_list},
+    {.name = "context show",
+     .usage = "[NAME]",
+     .summary = "show a context (default: the one in use)",
+     .act = run_show},
+    {.name = "context remove",
+     .usage = "NAME",
+     .summary = "remove a context, but not its node, ledger or key",
+     .options = remove_options,
+     .act = run_remove},
+    TL_CMD_END};

@@ -290,18 +290,21 @@ static const struct tl_hint hints[] = {
     {"local", "for a name that only your office knows, add --local"},
     {NULL, NULL}};
 
-const struct tl_cmd tl_cmd_https = {
-    .name = "https",
-    .usage = "[--pages NAME] [--portal NAME] [--local]",
-    .summary = "put the pages and the portal on their names, with TLS",
-    .more =
-        "Caddy gets and renews the certificates, which means that you accept the terms of its "
-        "certificate authorities. The command writes one file for each site into the folder "
-        "'tallystick' beside the Caddyfile, and adds one line to that. It puts the names into "
-        "serve.yaml, portal.yaml and send.yaml. As root, it reloads Caddy and restarts the "
-        "member's services. You can run it again, and a site that you leave out stays as it is.",
-    .example = "tally https --pages ledger.example.com --portal pay.example.com\n"
-               "tally https --pages ledger.office.internal --local",
-    .options = options,
-    .hints = hints,
-    .act = act};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_https_commands[] = {
+    {.name = "https",
+     .usage = "[--pages NAME] [--portal NAME] [--local]",
+     .summary = "put the pages and the portal on their names, with TLS",
+     .more =
+         "Caddy gets and renews the certificates, which means that you accept the terms of its "
+         "certificate authorities. The command writes one file for each site into the folder "
+         "'tallystick' beside the Caddyfile, and adds one line to that. It puts the names into "
+         "serve.yaml, portal.yaml and send.yaml. As root, it reloads Caddy and restarts the "
+         "member's services. You can run it again, and a site that you leave out stays as it is.",
+     .example = "tally https --pages ledger.example.com --portal pay.example.com\n"
+                "tally https --pages ledger.office.internal --local",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

@@ -309,8 +309,7 @@ static struct tl_json *told(const struct init_builder *m)
            TL_STR("start", start), TL_BOOL("routine_runs", m->routine_runs),
            TL_BOOL("live", m->routine.live), TL_STR("pages", m->first.pages),
            TL_BOOL("pages_run", m->pages_run));
-    if (m->portal.url != NULL)
-        tl_json_set_str(row, "portal", m->portal.url);
+    tl_json_set_given(row, "portal", m->portal.url);
     tl_json_set_str(row, "sign_in_link", m->first.link);
     return row;
 }
@@ -426,20 +425,24 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_init = {
-    .name = "init",
-    .usage = "[NAME] [--policy NAME] [options]",
-    .summary = "create a ledger and its first member",
-    .more =
-        "Creates the member's directory with its keys, genesis file, policies and send.yaml, and a "
-        "context that points tally at its node. At a terminal, the command prompts for a "
-        "missing name or policy. It prints the address of the pages, and a link with which the "
-        "first admin signs in.\n\nIf root runs it on a machine with the package installed, "
-        "the directory is /var/lib/tallystick/NAME, its owner is the user tallystick, and "
-        "systemd runs the node, the pages and the daily routine (docs/guides/routine.md). To add "
-        "members "
-        "later, see: "
-        "tally members invite.",
-    .example = "tally init acme --policy us-commercial",
-    .options = options,
-    .act = run};
+/* ---- the commands ---- */
+
+const struct tl_cmd tl_init_commands[] = {
+    {.name = "init",
+     .usage = "[NAME] [--policy NAME] [options]",
+     .summary = "create a ledger and its first member",
+     .more =
+         "Creates the member's directory with its keys, genesis file, policies and send.yaml, and "
+         "a "
+         "context that points tally at its node. At a terminal, the command prompts for a "
+         "missing name or policy. It prints the address of the pages, and a link with which the "
+         "first admin signs in.\n\nIf root runs it on a machine with the package installed, "
+         "the directory is /var/lib/tallystick/NAME, its owner is the user tallystick, and "
+         "systemd runs the node, the pages and the daily routine (docs/guides/routine.md). To add "
+         "members "
+         "later, see: "
+         "tally members invite.",
+     .example = "tally init acme --policy us-commercial",
+     .options = options,
+     .act = run},
+    TL_CMD_END};

@@ -47,13 +47,14 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_cmd_portal_setup = {
-    .name = "portal setup",
-    .usage = "URL",
-    .summary = "set up the portal, and link messages to it",
-    .more = "Writes the address into portal.yaml and send.yaml, beside the genesis file. If root "
-            "runs it for a member in /var/lib/tallystick, it opens the member's records to the "
-            "user tallystick-portal, and systemd starts tally-portal@NAME. Run it again after a "
-            "restore, or to change the address. For a new member, give tally init --portal URL.",
-    .example = "tally portal setup https://pay.example.com",
-    .act = act};
+const struct tl_cmd tl_portal_setup_commands[] = {
+    {.name = "portal setup",
+     .usage = "URL",
+     .summary = "set up the portal, and link messages to it",
+     .more = "Writes the address into portal.yaml and send.yaml, beside the genesis file. If root "
+             "runs it for a member in /var/lib/tallystick, it opens the member's records to the "
+             "user tallystick-portal, and systemd starts tally-portal@NAME. Run it again after a "
+             "restore, or to change the address. For a new member, give tally init --portal URL.",
+     .example = "tally portal setup https://pay.example.com",
+     .act = act},
+    TL_CMD_END};

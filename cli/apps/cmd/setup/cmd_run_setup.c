@@ -56,14 +56,15 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? set_up(call, dirname(path), why) : status;
 }
 
-const struct tl_cmd tl_cmd_run_setup = {
-    .name = "run setup",
-    .usage = "[options]",
-    .summary = "add the routine to a member that has no send.yaml",
-    .more = "Writes send.yaml beside the genesis file, and makes the folders for your files. If "
-            "root runs it for a member in /var/lib/tallystick, systemd starts the routine as "
-            "tally-run@NAME. For a new member, tally init takes the same options.",
-    .example = "tally run setup --from billing@example.com \\\n"
-               "  --smtp smtp://localhost --staff owner@example.com",
-    .options = options,
-    .act = act};
+const struct tl_cmd tl_run_setup_commands[] = {
+    {.name = "run setup",
+     .usage = "[options]",
+     .summary = "add the routine to a member that has no send.yaml",
+     .more = "Writes send.yaml beside the genesis file, and makes the folders for your files. If "
+             "root runs it for a member in /var/lib/tallystick, systemd starts the routine as "
+             "tally-run@NAME. For a new member, tally init takes the same options.",
+     .example = "tally run setup --from billing@example.com \\\n"
+                "  --smtp smtp://localhost --staff owner@example.com",
+     .options = options,
+     .act = act},
+    TL_CMD_END};

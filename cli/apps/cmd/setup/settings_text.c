@@ -116,10 +116,8 @@ char *tl_settings_text(const struct tl_args *args, const char *backups, bool clo
     const char *letters = tl_opt_given(args, "from") ? "#" : "";
     char *text = NULL;
     size_t len;
-    FILE *to = open_memstream(&text, &len);
+    FILE *to = tl_mem_stream(&text, &len);
 
-    if (to == NULL)
-        tl_mem_out();
     (void)fprintf(
         to,
         "# How this member sends messages and runs its day; docs/reference/settings.md has every "

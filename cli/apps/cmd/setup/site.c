@@ -110,10 +110,8 @@ static char *hosts_with(const struct tl_fields *fields, const char *name)
     char *text = NULL;
     size_t len = 0;
     size_t count = 1;
-    FILE *to = open_memstream(&text, &len);
+    FILE *to = tl_mem_stream(&text, &len);
 
-    if (to == NULL)
-        tl_mem_out();
     (void)fputc('[', to);
     tl_fields_quote(to, name);
     for (const struct tl_yaml_node *host = first_host(fields); host != NULL; host = host->next) {

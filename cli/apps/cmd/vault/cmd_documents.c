@@ -81,44 +81,40 @@ static enum tl_status act_verify(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_attachment_verify(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_vault_attach = {
-    .name = "vault attach",
-    .usage = "CASE FILE... --kind KIND",
-    .summary = "attach contracts, statements or judgments to a case",
-    .more =
-        "Your node stores each file encrypted, and members with custody of the case get it.  The\n"
-        "ledger gets only its kind, its size and a salted commitment.  A file has at most 20 MiB,\n"
-        "and a case at most 128.  Attaching the same content again has no effect.",
-    .example = "tally vault attach 4711 agreement.pdf --kind contract",
-    .options = attach_options,
-    .hints = hints,
-    .act = act_attach};
-
-const struct tl_cmd tl_cmd_vault_list = {
-    .name = "vault list",
-    .usage = "CASE",
-    .summary = "list a case's documents; the read is logged",
-    .more = "To read one, use: tally vault get CASE --document N --out FILE --purpose WORD",
-    .options = list_options,
-    .act = act_list};
-
-const struct tl_cmd tl_cmd_vault_withdraw = {
-    .name = "vault withdraw",
-    .usage = "CASE --document N",
-    .summary = "withdraw a document that was attached in error",
-    .more = "Every member's node destroys the file.  Its commitment stays on the ledger.",
-    .example = "tally vault withdraw 4711 --document 2",
-    .options = withdraw_options,
-    .hints = hints,
-    .act = act_withdraw};
-
-const struct tl_cmd tl_cmd_vault_verify = {
-    .name = "vault verify",
-    .usage = "FILE --salt HEX --receipt FILE | --commitment HEX",
-    .summary = "check that a file is the document on the ledger",
-    .more =
-        "It needs no node and no key; a receipt needs the genesis file.  If the file is not the\n"
-        "committed one, the command exits with status 4.",
-    .options = verify_options,
-    .hints = hints,
-    .act = act_verify};
+const struct tl_cmd tl_vault_attach_commands[] = {
+    {.name = "vault attach",
+     .usage = "CASE FILE... --kind KIND",
+     .summary = "attach contracts, statements or judgments to a case",
+     .more =
+         "Your node stores each file encrypted, and members with custody of the case get it.  The\n"
+         "ledger gets only its kind, its size and a salted commitment.  A file has at most 20 "
+         "MiB,\n"
+         "and a case at most 128.  Attaching the same content again has no effect.",
+     .example = "tally vault attach 4711 agreement.pdf --kind contract",
+     .options = attach_options,
+     .hints = hints,
+     .act = act_attach},
+    {.name = "vault list",
+     .usage = "CASE",
+     .summary = "list a case's documents; the read is logged",
+     .more = "To read one, use: tally vault get CASE --document N --out FILE --purpose WORD",
+     .options = list_options,
+     .act = act_list},
+    {.name = "vault withdraw",
+     .usage = "CASE --document N",
+     .summary = "withdraw a document that was attached in error",
+     .more = "Every member's node destroys the file.  Its commitment stays on the ledger.",
+     .example = "tally vault withdraw 4711 --document 2",
+     .options = withdraw_options,
+     .hints = hints,
+     .act = act_withdraw},
+    {.name = "vault verify",
+     .usage = "FILE --salt HEX --receipt FILE | --commitment HEX",
+     .summary = "check that a file is the document on the ledger",
+     .more =
+         "It needs no node and no key; a receipt needs the genesis file.  If the file is not the\n"
+         "committed one, the command exits with status 4.",
+     .options = verify_options,
+     .hints = hints,
+     .act = act_verify},
+    TL_CMD_END};

@@ -180,40 +180,37 @@ static const struct tl_hint hints[] = {
                     "--skip-unreachable"},
     {NULL, NULL}};
 
-const struct tl_cmd tl_cmd_erasure_request = {
-    .name = "erasure request",
-    .usage = "CASE --ground WORD",
-    .summary = "ask every holder to destroy a case's personal data",
-    .more = "The contract checks for a legal hold and the policy's retention period.  If it\n"
-            "orders the erasure, every node that ever had the data destroys it and its key.",
-    .example = "tally erasure request 4711 --map portfolio.yaml --ground not_needed",
-    .options = request_options,
-    .hints = hints,
-    .act = request};
+/* ---- the commands ---- */
 
-const struct tl_cmd tl_cmd_erasure_attest = {
-    .name = "erasure attest",
-    .usage = "CASE | --all | --due",
-    .summary = "attest that this member has destroyed the personal data",
-    .more = "The node first checks both copies of its vault keys.  The command then erases the\n"
-            "person from the member's records and from every reporting database.",
-    .options = attest_options,
-    .hints = hints,
-    .act = attest};
-
-const struct tl_cmd tl_cmd_erasure_list = {
-    .name = "erasure list",
-    .usage = "[CASE]",
-    .summary = "list erasures that are ordered, and who has not attested",
-    .options = receipt_options + 1,
-    .hints = hints,
-    .act = list};
-
-const struct tl_cmd tl_cmd_erasure_receipt = {
-    .name = "erasure receipt",
-    .usage = "CASE [--out FILE]",
-    .summary = "fetch the receipt that every holder attested the erasure",
-    .more = "Check it with nothing but the genesis file: tally receipt verify FILE.",
-    .options = receipt_options,
-    .hints = hints,
-    .act = receipt};
+const struct tl_cmd tl_erasure_request_commands[] = {
+    {.name = "erasure request",
+     .usage = "CASE --ground WORD",
+     .summary = "ask every holder to destroy a case's personal data",
+     .more = "The contract checks for a legal hold and the policy's retention period.  If it\n"
+             "orders the erasure, every node that ever had the data destroys it and its key.",
+     .example = "tally erasure request 4711 --map portfolio.yaml --ground not_needed",
+     .options = request_options,
+     .hints = hints,
+     .act = request},
+    {.name = "erasure attest",
+     .usage = "CASE | --all | --due",
+     .summary = "attest that this member has destroyed the personal data",
+     .more = "The node first checks both copies of its vault keys.  The command then erases the\n"
+             "person from the member's records and from every reporting database.",
+     .options = attest_options,
+     .hints = hints,
+     .act = attest},
+    {.name = "erasure list",
+     .usage = "[CASE]",
+     .summary = "list erasures that are ordered, and who has not attested",
+     .options = receipt_options + 1,
+     .hints = hints,
+     .act = list},
+    {.name = "erasure receipt",
+     .usage = "CASE [--out FILE]",
+     .summary = "fetch the receipt that every holder attested the erasure",
+     .more = "Check it with nothing but the genesis file: tally receipt verify FILE.",
+     .options = receipt_options,
+     .hints = hints,
+     .act = receipt},
+    TL_CMD_END};

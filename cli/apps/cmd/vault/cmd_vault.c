@@ -95,31 +95,32 @@ static enum tl_status act_log(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_personal_log(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_vault_put = {
-    .name = "vault put",
-    .usage = "CASE --field NAME=VALUE... | --file JSON [--add]",
-    .summary = "store a consumer's personal data in the vault",
-    .more = "Your node stores the data encrypted and delivers it to the members that have custody\n"
-            "of the case.  The ledger gets only a salted commitment.  The command replaces all\n"
-            "fields, or with --add only those that you name.",
-    .example = "tally vault put 4711 --map portfolio.yaml --field 'name=Jane Doe'",
-    .options = put_options,
-    .hints = hints,
-    .act = act_put};
+const struct tl_cmd tl_vault_put_commands[] = {
+    {.name = "vault put",
+     .usage = "CASE --field NAME=VALUE... | --file JSON [--add]",
+     .summary = "store a consumer's personal data in the vault",
+     .more =
+         "Your node stores the data encrypted and delivers it to the members that have custody\n"
+         "of the case.  The ledger gets only a salted commitment.  The command replaces all\n"
+         "fields, or with --add only those that you name.",
+     .example = "tally vault put 4711 --map portfolio.yaml --field 'name=Jane Doe'",
+     .options = put_options,
+     .hints = hints,
+     .act = act_put},
+    {.name = "vault get",
+     .usage = "CASE --purpose WORD [--document N --out FILE]",
+     .summary = "read personal data or a document; the read is logged",
+     .example = "tally vault get 4711 --map portfolio.yaml --purpose call\n"
+                "tally vault get 4711 --document 1 --out contract.pdf --purpose dispute",
+     .options = get_options,
+     .hints = hints,
+     .act = act_get},
+    TL_CMD_END};
 
-const struct tl_cmd tl_cmd_vault_get = {
-    .name = "vault get",
-    .usage = "CASE --purpose WORD [--document N --out FILE]",
-    .summary = "read personal data or a document; the read is logged",
-    .example = "tally vault get 4711 --map portfolio.yaml --purpose call\n"
-               "tally vault get 4711 --document 1 --out contract.pdf --purpose dispute",
-    .options = get_options,
-    .hints = hints,
-    .act = act_get};
-
-const struct tl_cmd tl_cmd_vault_log = {
-    .name = "vault log",
-    .usage = "[CASE]",
-    .summary = "list who read what from this node, and who was refused",
-    .options = log_options,
-    .act = act_log};
+const struct tl_cmd tl_vault_log_commands[] = {
+    {.name = "vault log",
+     .usage = "[CASE]",
+     .summary = "list who read what from this node, and who was refused",
+     .options = log_options,
+     .act = act_log},
+    TL_CMD_END};

@@ -28,13 +28,14 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_letterhead(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_letterhead = {
-    .name = "letterhead",
-    .usage = "[--name NAME] [--address ADDRESS]",
-    .summary = "set your name, address and disclosures for exported letters",
-    .more = "They are kept in the member's records, for all its users.  Without options, the\n"
-            "command shows them.  An empty text removes one.",
-    .example = "tally letterhead --name \"North LLC\" --address \"Box 12, Tulsa, OK 74101\"",
-    .options = options,
-    .hints = hints,
-    .act = act};
+const struct tl_cmd tl_letterhead_commands[] = {
+    {.name = "letterhead",
+     .usage = "[--name NAME] [--address ADDRESS]",
+     .summary = "set your name, address and disclosures for exported letters",
+     .more = "They are kept in the member's records, for all its users.  Without options, the\n"
+             "command shows them.  An empty text removes one.",
+     .example = "tally letterhead --name \"North LLC\" --address \"Box 12, Tulsa, OK 74101\"",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

@@ -110,15 +110,16 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_work_list(call->ws, &filter, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_work = {
-    .name = "work",
-    .usage = "[--kind KIND]... [--for CHANNEL]",
-    .summary = "list the work that is due, or export it for a vendor",
-    .more = "Lists what your policies require, by kind, as of the last closed business day.  An\n"
-            "item leaves the list once the ledger records it as done.  An unanswered call is due\n"
-            "again the next day.  A case that is placed with an agency is on that agency's list.\n"
-            "With --for and --csv or --json, the rows are exported: other users do not get them.",
-    .example = "tally work\ntally work --for calls --csv > calls.csv",
-    .options = options,
-    .hints = hints,
-    .act = act};
+const struct tl_cmd tl_work_commands[] = {
+    {.name = "work",
+     .usage = "[--kind KIND]... [--for CHANNEL]",
+     .summary = "list the work that is due, or export it for a vendor",
+     .more = "Lists what your policies require, by kind, as of the last closed business day.  An\n"
+             "item leaves the list once the ledger records it as done.  An unanswered call is due\n"
+             "again the next day.  A case that is placed with an agency is on that agency's list.\n"
+             "With --for and --csv or --json, the rows are exported: other users do not get them.",
+     .example = "tally work\ntally work --for calls --csv > calls.csv",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

@@ -62,19 +62,20 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_work_record(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_work_done = {
-    .name = "work done",
-    .usage = "FILE [--result WORD] [--date DATE]",
-    .summary = "record the results of letters, emails and calls",
-    .more =
-        "FILE is a table with the columns `reference` (from `tally work --for`) and `result`,\n"
-        "and optionally `date` and `time`.  If a heading is ambiguous, name the column with an\n"
-        "option.  You can also give the exported list itself, to record its letters as sent.\n"
-        "A result can also be \"promise to pay 500.00 by 2026-03-15\", \"disputed\" or \"says "
-        "paid\".\n"
-        "Loading the same file twice adds nothing.  If rows are rejected, the command lists\n"
-        "them by line and exits with status 8.",
-    .example = "tally work done letters.csv\ntally work done calls-back.csv",
-    .options = options,
-    .hints = hints,
-    .act = act};
+const struct tl_cmd tl_work_done_commands[] = {
+    {.name = "work done",
+     .usage = "FILE [--result WORD] [--date DATE]",
+     .summary = "record the results of letters, emails and calls",
+     .more =
+         "FILE is a table with the columns `reference` (from `tally work --for`) and `result`,\n"
+         "and optionally `date` and `time`.  If a heading is ambiguous, name the column with an\n"
+         "option.  You can also give the exported list itself, to record its letters as sent.\n"
+         "A result can also be \"promise to pay 500.00 by 2026-03-15\", \"disputed\" or \"says "
+         "paid\".\n"
+         "Loading the same file twice adds nothing.  If rows are rejected, the command lists\n"
+         "them by line and exits with status 8.",
+     .example = "tally work done letters.csv\ntally work done calls-back.csv",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

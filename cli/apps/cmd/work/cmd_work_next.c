@@ -20,13 +20,14 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_work_next(call->ws, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_cmd_work_next = {
-    .name = "work next",
-    .usage = "",
-    .summary = "list every open debt with its next step or reason to wait",
-    .more = "Lists the debts that you own or hold, earliest step first.  With --csv or --json,\n"
-            "each row also says who takes the step, and which rule asks for it.",
-    .example = "tally work next",
-    .options = options,
-    .hints = hints,
-    .act = act};
+const struct tl_cmd tl_work_next_commands[] = {
+    {.name = "work next",
+     .usage = "",
+     .summary = "list every open debt with its next step or reason to wait",
+     .more = "Lists the debts that you own or hold, earliest step first.  With --csv or --json,\n"
+             "each row also says who takes the step, and which rule asks for it.",
+     .example = "tally work next",
+     .options = options,
+     .hints = hints,
+     .act = act},
+    TL_CMD_END};

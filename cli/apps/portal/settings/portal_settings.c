@@ -75,12 +75,6 @@ enum tl_status tl_portal_settings_read(struct tl_portal_settings *settings, stru
     return fields->status == TL_OK ? TL_OK : tl_why_set(why, TL_ERR_USAGE, "%s", fields->why.text);
 }
 
-static void secret_hold(void *processor, const char *name, const struct tl_json *secret)
-{
-    if (tl_json_chars(secret) != NULL)
-        tl_processor_hold(processor, name, tl_json_chars(secret));
-}
-
 static void read_calls_secret(struct tl_portal_settings *settings, const struct tl_json *held)
 {
     struct tl_fields *fields = &settings->server.fields;
@@ -106,7 +100,10 @@ enum tl_status tl_portal_settings_secrets(struct tl_portal_settings *settings,
 
     settings->processor = tl_processor_parse(fields);
     if (settings->processor != NULL)
-        tl_json_each(held, secret_hold, settings->processor);
+        TL_EACH_MEMBER (member, held) {
+            if (tl_json_chars(member.value) != NULL)
+                tl_processor_hold(settings->processor, member.key, tl_json_chars(member.value));
+        }
     if (settings->processor != NULL && tl_processor_check(settings->processor, &fault) != TL_OK)
         tl_fields_fail(fields, tl_yaml_get(fields->doc.root, "cards"), "%s", fault.text);
     read_calls_secret(settings, held);

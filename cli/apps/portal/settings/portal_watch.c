@@ -11,8 +11,7 @@ static bool are_same(const struct tl_json *one, const struct tl_json *other)
     const bool same = strcmp(texts[0], texts[1]) == 0;
 
     for (size_t i = 0; i < 2; i++) {
-        tl_wipe(texts[i], strlen(texts[i]));
-        tl_mem_free(texts[i]);
+        tl_mem_free_secret(texts[i]);
     }
     return same;
 }

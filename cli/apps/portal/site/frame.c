@@ -104,8 +104,7 @@ static struct tl_json *firm_of(struct tl_page *page)
 
     if (address != NULL)
         tl_json_set(firm, "address", on_one_line(address));
-    if (phone != NULL)
-        tl_json_set_str(firm, "phone", phone);
+    tl_json_set_given(firm, "phone", phone);
     if (phone != NULL && tl_phone_dialable(dialable, phone))
         tl_json_set(firm, "dial", tl_say("tel:%s", dialable));
     if (settings->hours[page->visit->language] != NULL)

@@ -179,8 +179,7 @@ static void forget(struct tl_visit *visit)
 
     tl_json_free(guest->debts);
     tl_json_free(guest->letterhead);
-    tl_wipe(guest, sizeof *guest);
-    tl_mem_free(guest);
+    tl_mem_free_wiped(guest, sizeof *guest);
 }
 
 /* Payments arrive and fall due also while no debtor comes. */

@@ -100,10 +100,6 @@ static void set_word_flag(struct tl_json *words, const char *key, const char *wo
 
 struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl_json *debt)
 {
-    static const char *const same[] = {"creditor",      "consumer",    "collector",  "accrues",
-                                       "paused",        "may_prompt",  "disclosure", "disputed",
-                                       "credit_only",   "time_barred", "job",        "fees_grow",
-                                       "interest_grows"};
     static const char *const amounts[][2] = {{"owed", "owed_minor"},
                                              {"credit", "credit_minor"},
                                              {"refundable", "refundable_minor"},
@@ -125,8 +121,9 @@ struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl
     struct tl_json *words = TL_OBJECT(TL_TREE("id", tl_json_keep(tl_json_get(debt, "case"))),
                                       TL_TREE("number", number_words(page, debt)));
 
-    for (size_t i = 0; i < TL_COUNT(same); i++)
-        tl_json_set(words, same[i], tl_json_keep(tl_json_get(debt, same[i])));
+    tl_json_share(words, debt,
+                  "creditor consumer collector accrues paused may_prompt disclosure disputed "
+                  "credit_only time_barred job fees_grow interest_grows");
     if (tl_json_get(debt, "unnamed") != NULL)
         tl_json_set_str(words, "creditor", TL_IN(page, "the creditor", "el acreedor"));
     if (tl_json_get(debt, "own") != NULL && tl_portal_settings(page)->name != NULL)
@@ -217,8 +214,6 @@ void tl_portal_done(struct tl_page *page, struct tl_deed deed)
     deed.message = who->message;
     deed.ref = deed.ref != NULL ? deed.ref : tl_page_ref(page);
     status = tl_debtor_did(page->ws, &deed, id, &why);
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_go(page, "/receipts/%s", id);
-    else
-        (void)tl_page_fail(page, status, &why);
 }

@@ -6,6 +6,8 @@
 #include "base/mem.h"
 #include "result/emit.h"
 
+#include "tl/basics.h"
+
 static const struct tl_column head[] = {TL_COLUMN("channel", "by", WORD),
                                         TL_COLUMN("step", "what", WORD),
                                         TL_COLUMN("language", "language", WORD),
@@ -37,11 +39,6 @@ static enum tl_status read_way(const struct tl_call *call, struct tl_preview_req
                       "unknown channel '%.40s': use email, text, voice, push or letter", word);
 }
 
-static bool ends_with(const char *path, const char *end)
-{
-    return strlen(path) > strlen(end) && strcmp(path + strlen(path) - strlen(end), end) == 0;
-}
-
 static enum tl_status write_file(struct tl_office *office, const struct tl_outbound *message,
                                  const char *path, struct tl_why *why)
 {
@@ -50,12 +47,12 @@ static enum tl_status write_file(struct tl_office *office, const struct tl_outbo
     char *html = NULL;
     enum tl_status status = TL_OK;
 
-    if (ends_with(path, ".pdf") && words->page != NULL) {
+    if (tl_ends_with(path, ".pdf") && words->page != NULL) {
         status = tl_office_print(office, message, &bytes, why);
-    } else if (ends_with(path, ".html") && words->html != NULL) {
+    } else if (tl_ends_with(path, ".html") && words->html != NULL) {
         html = tl_brand_embed(&office->brand, words->html);
         bytes = tl_bytes_str(html);
-    } else if (ends_with(path, ".eml") && words->html != NULL &&
+    } else if (tl_ends_with(path, ".eml") && words->html != NULL &&
                office->settings.email.from != NULL) {
         status = tl_office_write_email(office, message, message->to, why);
         bytes = tl_bytes(office->email, office->email_len);

@@ -69,9 +69,7 @@ static bool add_stored(struct attacher *a, struct tl_office *office, const struc
         tl_invoice_pdf_find(office->ws, &id, &pdf, &ignored) != TL_OK || pdf.number == 0 ||
         pdf.bytes > INVOICES_BYTES_MAX - a->bytes)
         return false;
-    to = open_memstream(&invoice->text, &invoice->len);
-    if (to == NULL)
-        tl_mem_out();
+    to = tl_mem_stream(&invoice->text, &invoice->len);
     read = tl_invoice_pdf_write(office->ws, &id, pdf.number, "email", to, &ignored) == TL_OK;
     if (fclose(to) != 0 || !read) {
         tl_file_bytes_free(invoice);

@@ -88,12 +88,6 @@ void tl_office_close(struct tl_office *office)
     tl_send_settings_close(&office->settings);
 }
 
-static bool count_debt(void *count, const struct tl_label *label)
-{
-    (void)label;
-    return ++*(size_t *)count < 2;
-}
-
 bool tl_office_number_is_unique(struct tl_office *office, const char *number)
 {
     struct tl_records *records;
@@ -101,7 +95,8 @@ bool tl_office_number_is_unique(struct tl_office *office, const char *number)
 
     if (tl_workspace_records(office->ws, &records, NULL) != TL_OK)
         return false;
-    tl_labels_numbered(records, tl_bytes_str(number),
-                       &(struct tl_label_visitor){count_debt, &count});
+    TL_LABELS_NUMBERED (label, records, tl_bytes_str(number))
+        if (++count >= 2)
+            break;
     return count < 2 && tl_db_status(records->db, NULL) == TL_OK;
 }

@@ -94,14 +94,11 @@ static enum tl_status read_exhibit(struct tl_exhibit *exhibit, struct tl_workspa
         .number = (uint32_t)tl_json_get_int(exhibit->row, "document"),
         .purpose = PURPOSE,
         .to = open_memstream(&exhibit->bytes, &exhibit->len)};
-    struct tl_sink *sink;
     enum tl_status status;
 
     if (request.to == NULL)
         return tl_why_errno(why, TL_ERR_NO_MEMORY, "cannot read a document");
-    sink = tl_sink_tree();
-    status = tl_attachment_get(ws, &request, sink, why);
-    tl_sink_free(sink);
+    status = tl_attachment_get(ws, &request, TL_UNSEEN, why);
     if (fclose(request.to) != 0 && status == TL_OK)
         status = tl_why_errno(why, TL_ERR_NO_MEMORY, "cannot read a document");
     if (status == TL_OK)

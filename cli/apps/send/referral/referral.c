@@ -49,15 +49,10 @@ static enum tl_status keep(const struct referral_packer *p, struct tl_bytes pdf,
                                               .files = (const char *const[]){TL_PACKET_NAME},
                                               .file_count = 1,
                                               .contents = &pdf};
-    struct tl_sink *sink;
-    enum tl_status status;
 
     if (p->out != NULL)
         return tl_file_create(p->out, pdf, TL_FILE_SECRET, why);
-    sink = tl_sink_tree();
-    status = tl_attach(p->ws, &request, sink, why);
-    tl_sink_free(sink);
-    return status;
+    return tl_attach(p->ws, &request, TL_UNSEEN, why);
 }
 
 /* Any later holder can read a document of the case, and a guest must not learn a rival's rate. */

@@ -6,15 +6,6 @@
 #include "records/books_reading.h"
 #include "records/outside_clock.h"
 
-static void option_add(void *words, const char *name, const struct tl_json *value)
-{
-    bool set = false;
-
-    if (tl_json_truth(value, &set) && set)
-        tl_run_word(words, "--%s", name);
-    tl_run_option(words, name, tl_json_chars(value));
-}
-
 /* What a page has asked for counts for one poll, and for one day.  It is taken first, so that a
  * consent is never used twice. */
 static void asked_take(struct tl_records *records, const char *name, struct tl_run_words *words)
@@ -26,7 +17,13 @@ static void asked_take(struct tl_records *records, const char *name, struct tl_r
     tl_connection_slot_put(records, name, TL_SLOT_ASKED, NULL);
     if (tl_records_commit(records->db, &(struct tl_why){0}) == TL_OK &&
         tl_now_s() - tl_json_get_int(asked, "at_s") < TL_BOOKS_STALE_S)
-        tl_json_each(asked, option_add, words);
+        TL_EACH_MEMBER (member, asked) {
+            bool set = false;
+
+            if (tl_json_truth(member.value, &set) && set)
+                tl_run_word(words, "--%s", member.key);
+            tl_run_option(words, member.key, tl_json_chars(member.value));
+        }
     tl_json_free(asked);
 }
 

@@ -32,12 +32,6 @@ struct run_change {
 
 /* ---- the copy ---- */
 
-static void text_set(struct tl_json *object, const char *key, const char *text)
-{
-    if (text != NULL)
-        tl_json_set_str(object, key, text);
-}
-
 static struct tl_json *sender_copy(const struct tl_round *round)
 {
     struct tl_json *letterhead = tl_wording_read(round->records);
@@ -49,9 +43,9 @@ static struct tl_json *sender_copy(const struct tl_round *round)
     struct tl_json *copy = tl_json_object();
 
     for (size_t i = 0; i < TL_COUNT(texts); i++)
-        text_set(copy, texts[i][0], texts[i][1]);
-    text_set(copy, "language", sender.language);
-    text_set(copy, "portal", sender.portal);
+        tl_json_set_given(copy, texts[i][0], texts[i][1]);
+    tl_json_set_given(copy, "language", sender.language);
+    tl_json_set_given(copy, "portal", sender.portal);
     tl_json_free(letterhead);
     return copy;
 }
@@ -72,11 +66,11 @@ static void servers_copy(struct tl_json *copy, const struct tl_email_settings *e
     const char *user = email->smtp_access.user;
     const char *mailbox_user = email->mailbox_access.user;
 
-    text_set(copy, "smtp", email->smtp);
-    text_set(copy, "user", user);
-    text_set(copy, "mailbox", email->mailbox);
+    tl_json_set_given(copy, "smtp", email->smtp);
+    tl_json_set_given(copy, "user", user);
+    tl_json_set_given(copy, "mailbox", email->mailbox);
     if (mailbox_user != NULL && (user == NULL || strcmp(user, mailbox_user) != 0))
-        text_set(copy, "mailbox_user", mailbox_user);
+        tl_json_set_given(copy, "mailbox_user", mailbox_user);
     tl_json_set_bool(copy, "has_password", user != NULL);
 }
 
@@ -85,11 +79,11 @@ static void login_copy(struct tl_json *copy, const struct tl_email_settings *ema
     const struct tl_oauth_app *app = &email->smtp_access.oauth;
     char *link = tl_oauth_link(app);
 
-    text_set(copy, "login", email->login);
-    text_set(copy, "account", email->from);
-    text_set(copy, "client_id", app->client_id);
-    text_set(copy, "tenant", email->tenant);
-    text_set(copy, "link", link);
+    tl_json_set_given(copy, "login", email->login);
+    tl_json_set_given(copy, "account", email->from);
+    tl_json_set_given(copy, "client_id", app->client_id);
+    tl_json_set_given(copy, "tenant", email->tenant);
+    tl_json_set_given(copy, "link", link);
     tl_json_set_bool(copy, "signed_in", tl_oauth_is_signed_in(app));
     tl_json_set_int(copy, "sign_in_ends_s", tl_oauth_ends_s(app));
     tl_mem_free(link);
@@ -105,17 +99,17 @@ static struct tl_json *sending_copy(const struct tl_round *round)
                                      TL_INT("per_day", email->limits.per_day));
     char hours[48];
 
-    text_set(copy, "from", email->from);
-    text_set(copy, "reply_to", email->reply_to);
+    tl_json_set_given(copy, "from", email->from);
+    tl_json_set_given(copy, "reply_to", email->reply_to);
     if (email->login != NULL)
         login_copy(copy, email);
     else
         servers_copy(copy, email);
-    text_set(copy, "mode",
-             !settings->live                  ? "list"
-             : settings->test_address != NULL ? "test"
-                                              : "live");
-    text_set(copy, "test_address", settings->test_address);
+    tl_json_set_given(copy, "mode",
+                      !settings->live                  ? "list"
+                      : settings->test_address != NULL ? "test"
+                                                       : "live");
+    tl_json_set_given(copy, "test_address", settings->test_address);
     TL_SET(copy, TL_BOOL("letters", rules->letters),
            TL_BOOL("no_enclosures",
                    settings->letters.format != TL_LETTERS_PDF || !settings->letters.confirm),
@@ -123,7 +117,7 @@ static struct tl_json *sending_copy(const struct tl_round *round)
            TL_BOOL("voice", rules->voice));
     TL_FORMAT(hours, "%02u:%02u-%02u:%02u", rules->from_min / 60u, rules->from_min % 60u,
               rules->to_min / 60u, rules->to_min % 60u);
-    text_set(copy, "hours", hours);
+    tl_json_set_given(copy, "hours", hours);
     tl_json_set(copy, "days", days_copy(rules->weekdays));
     return copy;
 }

@@ -87,10 +87,8 @@ static void letterhead_add(struct tl_json *values, const struct tl_round *round)
     struct tl_json *letterhead = tl_wording_read(round->records);
     const struct tl_sender sender = tl_sender_complete(&round->settings->sender, letterhead);
 
-    if (sender.name != NULL)
-        tl_json_set_str(values, "name", sender.name);
-    if (sender.address != NULL)
-        tl_json_set_str(values, "address", sender.address);
+    tl_json_set_given(values, "name", sender.name);
+    tl_json_set_given(values, "address", sender.address);
     tl_json_free(letterhead);
 }
 

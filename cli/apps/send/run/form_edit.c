@@ -103,10 +103,8 @@ static void list_put(struct tl_settings_rewrite *w, const char *key, const char 
 {
     char *list = NULL;
     size_t len = 0;
-    FILE *to = open_memstream(&list, &len);
+    FILE *to = tl_mem_stream(&list, &len);
 
-    if (to == NULL)
-        tl_mem_out();
     for (const char *at = parts; *at != '\0'; at += strspn(at, ", ")) {
         char *part = tl_mem_copy(at, strcspn(at, ", "));
 

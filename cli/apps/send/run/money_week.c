@@ -15,7 +15,7 @@ static void add_to(struct tl_json *sums, int64_t currency, const char *key, int6
         sum = TL_OBJECT(TL_INT("currency", currency), TL_INT("collected_minor", 0));
         tl_json_add(sums, tl_json_keep(sum));
     }
-    tl_json_set_int(sum, key, tl_json_get_int(sum, key) + more);
+    tl_json_raise(sum, key, more);
     tl_json_free(sum);
 }
 

@@ -5,12 +5,6 @@
 #include "mail/email.h"
 #include "settings/values.h"
 
-static const struct tl_yaml_node *child(const struct tl_fields *fields,
-                                        const struct tl_yaml_node *map, const char *key)
-{
-    return fields->status == TL_OK && map != NULL ? tl_yaml_get(map, key) : NULL;
-}
-
 static bool is_folder_name(struct tl_bytes name)
 {
     return name.len >= 1 && name.len <= 64 &&
@@ -92,8 +86,8 @@ void tl_run_plan_read(struct tl_run_plan *plan, struct tl_fields *fields)
     plan->close_days = tl_setting_flag(fields, "run.close_days");
     plan->debits = tl_setting_flag(fields, "run.debits");
     tl_fields_word(fields, run, "match", matches, &plan->match);
-    imports_read(plan, fields, child(fields, run, "imports"));
-    staff_read(plan, fields, child(fields, run, "staff"));
+    imports_read(plan, fields, tl_fields_node(fields, run, "imports"));
+    staff_read(plan, fields, tl_fields_node(fields, run, "staff"));
     tl_run_metro2_read(&plan->metro2, fields);
     backup_read(plan, fields);
 }

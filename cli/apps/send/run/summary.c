@@ -463,10 +463,8 @@ static void print(struct tl_summary *summary, const struct summary_writer *w)
     const size_t person = tl_json_count(w->lines[PERSON]);
     char verdict[80] = "nothing needs you";
     size_t len;
-    FILE *to = open_memstream(&summary->text, &len);
+    FILE *to = tl_mem_stream(&summary->text, &len);
 
-    if (to == NULL)
-        tl_mem_out();
     if (tl_json_count(w->lines[SAFETY]) > 0)
         TL_FORMAT(verdict, "a safety concern, read it now");
     else if (failed > 0)

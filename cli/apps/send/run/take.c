@@ -251,9 +251,7 @@ void tl_take(struct tl_taken *taken, const struct tl_round *round, const struct 
     size_t len = 0;
 
     *taken = (struct tl_taken){.as = TL_TAKEN_LATER};
-    seen.note = open_memstream(&taken->note, &len);
-    if (seen.note == NULL)
-        tl_mem_out();
+    seen.note = tl_mem_stream(&taken->note, &len);
     if (customers != NULL) {
         tl_inbox_path(path, round->plan->in, TL_INBOX_TAKING, customers);
         tl_run_option(&words, "customers", path);

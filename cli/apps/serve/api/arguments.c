@@ -34,9 +34,9 @@ static struct tl_json *value_of(const struct tl_param *param, const struct tl_js
     return value;
 }
 
-static void take_from_query(void *context, const char *name, const struct tl_json *texts)
+static void take_from_query(struct argument_collector *g, const char *name,
+                            const struct tl_json *texts)
 {
-    struct argument_collector *g = context;
     struct tl_api_request *r = g->r;
     const struct tl_param *paging =
         (r->route->flags & TL_ROUTE_PAGED) != 0 ? tl_param_named(tl_page_params, name) : NULL;
@@ -51,14 +51,6 @@ static void take_from_query(void *context, const char *name, const struct tl_jso
     if (is_free(g, name))
         tl_json_set(paging != NULL ? r->page : r->args, name,
                     param != NULL ? value_of(param, texts) : tl_json_keep(texts));
-}
-
-static void take_from_body(void *context, const char *name, const struct tl_json *value)
-{
-    struct argument_collector *g = context;
-
-    if (is_free(g, name))
-        tl_json_set(g->r->args, name, tl_json_keep(value));
 }
 
 static bool is_json(const char *type)
@@ -149,9 +141,13 @@ bool tl_api_arguments(struct tl_api_request *r)
     struct tl_why why = {0};
     enum tl_status status;
 
-    tl_json_each(r->target.query, take_from_query, &g);
+    TL_EACH_MEMBER (member, r->target.query)
+        take_from_query(&g, member.key, member.value);
     if (r->body != NULL && (r->route->flags & TL_ROUTE_OWN_BODY) == 0)
-        tl_json_each(r->body, take_from_body, &g);
+        TL_EACH_MEMBER (member, r->body) {
+            if (is_free(&g, member.key))
+                tl_json_set(g.r->args, member.key, tl_json_keep(member.value));
+        }
     if (!g.sound)
         return false;
     r->in = (struct tl_arguments){

@@ -39,12 +39,10 @@ static void give_file(struct tl_api_request *r)
 {
     char *bytes = NULL;
     size_t len = 0;
-    FILE *file = open_memstream(&bytes, &len);
+    FILE *file = tl_mem_stream(&bytes, &len);
     struct tl_why why = {0};
     enum tl_status status;
 
-    if (file == NULL)
-        tl_mem_out();
     status = run(r, NULL, file, &why);
     if (fclose(file) != 0)
         tl_mem_out();

@@ -87,7 +87,7 @@ static enum tl_status run_for(struct tl_api_request *r, struct tl_lease *lease, 
     struct tl_arguments in = r->in;
     enum tl_status status;
 
-    tl_json_each(r->args, copy_member, args);
+    tl_json_merge(args, r->args);
     tl_json_set_str(args, CUSTOMER, key);
     in.args = args;
     status = tl_operation_run(lease->ws, &in, sink, file, why);
@@ -168,43 +168,36 @@ static const struct tl_json *customer_shown(struct redaction *v, const char *key
 
 static struct tl_json *veiled(struct redaction *v, const struct tl_json *value);
 
-struct redacted_copier {
-    struct redaction *v;
-    const struct tl_json *from;
-    struct tl_json *to;
-};
-
-/* NOLINTNEXTLINE(misc-no-recursion): the parser bounds the depth */
-static void veil_member(void *context, const char *key, const struct tl_json *value)
-{
-    const struct redacted_copier *c = context;
-    const bool customer = strcmp(key, CUSTOMER) == 0;
-
-    if (customer && tl_json_chars(value) != NULL) {
-        value = customer_shown(c->v, tl_json_chars(value), tl_json_get_chars(c->from, "case"));
-        if (value != NULL)
-            copy_member(c->to, key, value);
-    } else if (customer || tl_json_is_null(value) || tl_json_get(c->v->personal, key) == NULL) {
-        tl_json_set(c->to, key, veiled(c->v, value));
-    }
-}
-
 /* NOLINTNEXTLINE(misc-no-recursion): the parser bounds the depth */
 static struct tl_json *veiled(struct redaction *v, const struct tl_json *value)
 {
-    struct redacted_copier c = {v, value, NULL};
+    const struct tl_json *from = value;
+    struct tl_json *to = NULL;
 
     if (tl_json_is_object(value)) {
-        c.to = tl_json_object();
-        tl_json_each(value, veil_member, &c);
-        return c.to;
+        to = tl_json_object();
+        /* NOLINTNEXTLINE(misc-no-recursion): the parser bounds the depth */
+        TL_EACH_MEMBER (member, value) {
+            const bool customer = strcmp(member.key, CUSTOMER) == 0;
+
+            if (customer && tl_json_chars(member.value) != NULL) {
+                member.value =
+                    customer_shown(v, tl_json_chars(member.value), tl_json_get_chars(from, "case"));
+                if (member.value != NULL)
+                    copy_member(to, member.key, member.value);
+            } else if (customer || tl_json_is_null(member.value) ||
+                       tl_json_get(v->personal, member.key) == NULL) {
+                tl_json_set(to, member.key, veiled(v, member.value));
+            }
+        }
+        return to;
     }
     if (!tl_json_is_array(value))
         return tl_json_is_null(value) ? tl_json_null() : tl_json_keep(value);
-    c.to = tl_json_array();
+    to = tl_json_array();
     TL_EACH_ITEM (item, value)
-        tl_json_add(c.to, veiled(v, item));
-    return c.to;
+        tl_json_add(to, veiled(v, item));
+    return to;
 }
 
 /* The status and the headers stay. */

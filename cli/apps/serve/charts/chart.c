@@ -41,12 +41,6 @@ static void set_number(struct tl_json *to, const char *key, double value)
     tl_json_set_str(to, key, number(text, value));
 }
 
-static void set_text(struct tl_json *to, const char *key, const char *text)
-{
-    if (text != NULL)
-        tl_json_set_str(to, key, text);
-}
-
 static struct tl_json *colored(enum tl_chart_color color)
 {
     return TL_OBJECT(TL_INT("color", (int64_t)color + 1));
@@ -225,8 +219,8 @@ struct tl_json *tl_chart_bars(const struct tl_chart *chart)
     for (size_t i = 0; i < chart->points; i++) {
         struct tl_json *bar = tl_json_object();
 
-        set_text(bar, "title", chart->point[i].title);
-        set_text(bar, "href", chart->point[i].href);
+        tl_json_set_given(bar, "title", chart->point[i].title);
+        tl_json_set_given(bar, "href", chart->point[i].href);
         TL_SET(bar, TL_BOOL("later", chart->point[i].later),
                TL_TREE("parts", parts_of(chart, &scale, i)),
                TL_TREE("range", range_of(chart, &scale, i)));

@@ -86,7 +86,6 @@ void tl_senders_free(struct tl_senders *senders)
         (void)pthread_join(senders->item[i].thread, NULL);
         tl_workspace_free(senders->item[i].ws);
     }
-    tl_wipe(senders->item, senders->count * sizeof *senders->item);
-    tl_mem_free(senders->item);
+    tl_mem_free_wiped(senders->item, senders->count * sizeof *senders->item);
     tl_mem_free(senders);
 }

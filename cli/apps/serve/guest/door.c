@@ -39,7 +39,7 @@ static bool accept_offer(struct tl_page *page, const struct tl_operation *operat
     const char *number = operation->params->name;
     struct tl_json *args = tl_json_object();
     const struct tl_arguments in = {.operation = operation, .args = args};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status;
 
@@ -47,7 +47,6 @@ static bool accept_offer(struct tl_page *page, const struct tl_operation *operat
     status = tl_serve_run(page->ws, &in, sink, NULL, &why);
     if (status != TL_OK)
         tl_page_error_of(page, status, &why);
-    tl_sink_free(sink);
     tl_json_free(args);
     return status == TL_OK;
 }

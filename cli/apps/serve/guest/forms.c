@@ -40,7 +40,7 @@ const struct tl_json *tl_guest_save(struct tl_page *page, const struct tl_guest_
                                     const struct tl_form_field *fields, struct tl_why *why)
 {
     struct tl_json *args = tl_guest_args(page, form->operation, "case month request preview");
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     const struct tl_json *result;
     struct tl_upload file;
     enum tl_status status;
@@ -58,7 +58,6 @@ const struct tl_json *tl_guest_save(struct tl_page *page, const struct tl_guest_
         tl_page_error(page, NULL, "this had no effect: %s", reason_in(result));
     else if (status != TL_OK)
         tl_page_error_of(page, status, why);
-    tl_sink_free(sink);
     tl_json_free(args);
     return status == TL_OK ? result : NULL;
 }

@@ -134,10 +134,8 @@ static void run(struct tl_page *page)
     if (visit->signed_in && !tl_visit_has_book(page))
         return;
     status = tl_pool_take(pool, NULL, &lease, &why);
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return;
-    }
     lease->progress = visit->job;
     page->ws = lease->ws;
     page->ws->impatient = true;

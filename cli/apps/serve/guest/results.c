@@ -29,19 +29,18 @@ static bool run(struct tl_page *page, const struct tl_operation *operation, cons
     if (status == TL_OK)
         status = tl_serve_run(page->ws, &in, sink, file, &why);
     tl_json_free(args);
-    return status == TL_OK || tl_page_fail(page, status, &why);
+    return tl_page_check(page, status, &why);
 }
 
 const struct tl_json *tl_guest_look_up(struct tl_page *page, const struct tl_operation *operation,
                                        const char *names)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     const struct tl_json *result =
         run(page, operation, names, sink, NULL)
             ? tl_visit_lend(page->visit, tl_json_keep(tl_sink_tree_value(sink)))
             : NULL;
 
-    tl_sink_free(sink);
     return result;
 }
 

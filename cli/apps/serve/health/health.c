@@ -192,9 +192,7 @@ void tl_metrics_handle(struct tl_api_request *r)
         tl_api_refuse(r, TL_PROBLEM_UNAVAILABLE, "the node or a database takes too long to answer");
         return;
     }
-    to = open_memstream(&text, &len);
-    if (to == NULL)
-        tl_mem_out();
+    to = tl_mem_stream(&text, &len);
     (void)fputs(member, to);
     tl_mem_free(member);
     tl_metric_begin(to, "tally_build_info", "The server's version.");

@@ -26,10 +26,8 @@ static void look_once(struct tl_probe *probe)
 {
     char *text = NULL;
     size_t len = 0;
-    FILE *to = open_memstream(&text, &len);
+    FILE *to = tl_mem_stream(&text, &len);
 
-    if (to == NULL)
-        tl_mem_out();
     tl_monitor_leave(&probe->monitor);
     probe->look(probe->ws, to);
     if (fclose(to) != 0)

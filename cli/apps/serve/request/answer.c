@@ -168,8 +168,7 @@ struct tl_json *tl_problem_of(enum tl_status status, const struct tl_why *why,
                                           : result != NULL     ? reason_in(room, result, rules)
                                                                : tl_status_text(status));
 
-    if (why->field != NULL)
-        tl_json_set_str(body, "field", why->field);
+    tl_json_set_given(body, "field", why->field);
     if (result != NULL) {
         tl_json_set(body, "rules", tl_json_keep(rules));
         tl_json_set(body, "result", tl_json_keep(result));

@@ -415,12 +415,10 @@ struct tl_json *tl_page_link(const char *path, const char *const *pairs)
 {
     char *text = NULL;
     size_t len = 0;
-    FILE *to = open_memstream(&text, &len);
+    FILE *to = tl_mem_stream(&text, &len);
     char joint = strchr(path, '?') != NULL ? '&' : '?';
     struct tl_json *link;
 
-    if (to == NULL)
-        tl_mem_out();
     (void)fputs(path, to);
     for (; pairs[0] != NULL; pairs += 2) {
         if (pairs[1] == NULL)
@@ -442,9 +440,7 @@ struct tl_json *tl_page_link(const char *path, const char *const *pairs)
 static FILE *open_stream(struct tl_visit *visit, const char *type, const char *policy)
 {
     begin_answer(visit, 200, type, policy);
-    visit->stream = open_memstream(&visit->stream_bytes, &visit->stream_len);
-    if (visit->stream == NULL)
-        tl_mem_out();
+    visit->stream = tl_mem_stream(&visit->stream_bytes, &visit->stream_len);
     return visit->stream;
 }
 
@@ -474,4 +470,18 @@ FILE *tl_visit_style(struct tl_page *page, bool lasting)
 
     page->visit->answer->lasting = lasting;
     return to;
+}
+
+bool tl_page_check(struct tl_page *page, enum tl_status status, const struct tl_why *why)
+{
+    return status == TL_OK || tl_page_fail(page, status, why);
+}
+
+struct tl_sink *tl_page_sink(struct tl_page *page)
+{
+    struct tl_visit *visit = page->visit;
+
+    visit->result = (struct tl_sink **)tl_mem_grow((void *)visit->result, &visit->result_cap,
+                                                   visit->results + 1u, sizeof(struct tl_sink *));
+    return visit->result[visit->results++] = tl_sink_tree();
 }

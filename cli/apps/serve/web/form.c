@@ -125,8 +125,7 @@ static bool read_pairs(struct tl_page *page)
     const bool sound = body.len <= TL_HTTP_BODY_MAX && strlen(text) == body.len &&
                        tl_http_query_read(page->visit->form, text, &(struct tl_why){0}) == TL_OK;
 
-    tl_wipe(text, body.len);
-    tl_mem_free(text);
+    tl_mem_free_wiped(text, body.len);
     return sound;
 }
 

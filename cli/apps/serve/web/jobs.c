@@ -144,8 +144,7 @@ static void drop(struct tl_page_job **place)
     tl_mem_free((void *)job->ask.target);
     tl_mem_free((void *)job->ask.body.ptr);
     tl_mem_free(job->answer.body);
-    tl_wipe(job, sizeof *job);
-    tl_mem_free(job);
+    tl_mem_free_wiped(job, sizeof *job);
 }
 
 struct tl_jobs *tl_jobs_new(tl_job_serve *serve)

@@ -4,18 +4,16 @@
 
 #define ONCE_BYTES 12u
 
-static void copy_first(void *to, const char *key, const struct tl_json *texts)
-{
-    if (strstr(key, "password") == NULL)
-        tl_json_set(to, key, tl_json_keep(tl_json_at(texts, 0)));
-}
-
 static struct tl_json *typed_of(const struct tl_visit *visit)
 {
     struct tl_json *typed = tl_json_object();
 
-    tl_json_each(visit->target.query, copy_first, typed);
-    tl_json_each(visit->form, copy_first, typed);
+    TL_EACH_MEMBER (member, visit->target.query)
+        if (strstr(member.key, "password") == NULL)
+            tl_json_set(typed, member.key, tl_json_keep(tl_json_at(member.value, 0)));
+    TL_EACH_MEMBER (member, visit->form)
+        if (strstr(member.key, "password") == NULL)
+            tl_json_set(typed, member.key, tl_json_keep(tl_json_at(member.value, 0)));
     return typed;
 }
 

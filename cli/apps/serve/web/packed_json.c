@@ -69,7 +69,8 @@ struct tl_bytes tl_json_pack(const struct tl_json *tree)
     put(&p, &(char){END}, 1);
     TL_EACH_ITEM (container, p.containers) {
         if (tl_json_is_object(container))
-            tl_json_each(container, put_member, &p);
+            TL_EACH_MEMBER (member, container)
+                put_member(&p, member.key, member.value);
         TL_EACH_ITEM (item, container)
             put_member(&p, NULL, item);
         put(&p, &(char){END}, 1);

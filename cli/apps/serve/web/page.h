@@ -91,6 +91,9 @@ bool tl_page_shows_consumer_law(struct tl_page *page);
 
 /* ---- answers ---- */
 
+/* Lends a tl_sink_tree, for the result of an operation that the page shows. */
+struct tl_sink *tl_page_sink(struct tl_page *page);
+
 /* tl_page_show renders templates/NAME.html with page->data, inside the layout.  Keep personal data
  * out of the title, because browsers store it. */
 void tl_page_show(struct tl_page *page, const char *name, const char *title);
@@ -122,6 +125,8 @@ struct tl_json *tl_page_link(const char *path, const char *const *pairs);
  * tl_page_fail never repeats the cause of TL_ERR_NOT_FOUND, so that it tells nothing of a case. */
 bool tl_page_refuse(struct tl_page *page, unsigned code, const char *format, ...) TL_PRINTF(3, 4);
 bool tl_page_fail(struct tl_page *page, enum tl_status status, const struct tl_why *why);
+/* True for TL_OK, and otherwise tl_page_fail. */
+bool tl_page_check(struct tl_page *page, enum tl_status status, const struct tl_why *why);
 
 /* tl_page_file answers with a download, and lends the stream to write it to.  `type` is static. */
 FILE *tl_page_file(struct tl_page *page, const char *type, const char *name);

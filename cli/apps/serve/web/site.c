@@ -271,6 +271,9 @@ void tl_visit_end(struct tl_page *page)
     tl_json_free(page->data);
     tl_mem_free(visit->location);
     tl_mem_free(visit->seen);
+    for (size_t i = 0; i < visit->results; i++)
+        tl_sink_free(visit->result[i]);
+    tl_mem_free((void *)visit->result);
     tl_wipe(visit, sizeof *visit);
 }
 

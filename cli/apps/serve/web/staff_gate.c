@@ -150,10 +150,8 @@ static void handle(struct tl_page *page)
 
     if (status == TL_OK)
         status = tl_pool_take(pool, visit->warnings, &lease, &why);
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return;
-    }
     lease->progress = visit->job;
     page->ws = lease->ws;
     page->ws->impatient = true;

@@ -87,8 +87,7 @@ void tl_web_look_at_health(struct tl_workspace *ws, FILE *to)
                                                               : NULL;
     struct tl_json *node = tl_json_object();
 
-    if (trouble != NULL)
-        tl_json_set_str(node, "trouble", trouble);
+    tl_json_set_given(node, "trouble", trouble);
     tl_json_set_bool(node, "slow", health.late);
     if (health.passed[TL_HEALTH_NODE])
         tl_member_describe_own(ws, node);

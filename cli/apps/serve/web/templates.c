@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "wording/draft.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/hash.h"
 
@@ -40,12 +41,6 @@ static const struct tl_page_file *file_named(const struct tl_page_looks *looks, 
     return file != NULL ? file : file_among(looks->spare, name, ending);
 }
 
-static bool ends_with(const char *name, const char *ending)
-{
-    return strlen(name) > strlen(ending) &&
-           strcmp(name + strlen(name) - strlen(ending), ending) == 0;
-}
-
 /* ---- examples ---- */
 
 struct template_reader {
@@ -74,16 +69,6 @@ static struct tl_json *example_named(struct template_reader *r, const char *name
     return example;
 }
 
-/* NOLINTNEXTLINE(misc-no-recursion): likewise */
-static void expand_member(void *host, const char *key, const struct tl_json *value)
-{
-    struct template_reader *r = host;
-    struct tl_json *to = r->to;
-
-    tl_json_set(to, key, expanded(r, value));
-    r->to = to;
-}
-
 /* The text "@NAME" stands for the example NAME.json.
  * NOLINTNEXTLINE(misc-no-recursion): likewise */
 static struct tl_json *expanded(struct template_reader *r, const struct tl_json *value)
@@ -96,7 +81,13 @@ static struct tl_json *expanded(struct template_reader *r, const struct tl_json 
     if (!tl_json_is_object(value) && !tl_json_is_array(value))
         return tl_json_keep(value);
     copy = r->to = tl_json_is_object(value) ? tl_json_object() : tl_json_array();
-    tl_json_each(value, expand_member, r);
+    /* NOLINTNEXTLINE(misc-no-recursion): likewise */
+    TL_EACH_MEMBER (member, value) {
+        struct tl_json *to = r->to;
+
+        tl_json_set(to, member.key, expanded(r, member.value));
+        r->to = to;
+    }
     TL_EACH_ITEM (item, value)
         tl_json_add(copy, expanded(r, item));
     return copy;
@@ -196,7 +187,7 @@ static enum tl_status open_page(struct page_template *page, const struct tl_page
 
 static bool is_page(const char *name)
 {
-    return ends_with(name, ".json") && strstr(name, "parts/") == NULL &&
+    return tl_ends_with(name, ".json") && strstr(name, "parts/") == NULL &&
            strstr(name, "layout/") == NULL;
 }
 
@@ -221,7 +212,7 @@ static void join_styles(struct tl_page_style *style, const struct tl_page_looks 
     TL_CHECK(base != NULL);
     add_style(style, &cap, base->text);
     for (const struct tl_page_file *file = looks->files; file->name != NULL; file++)
-        if (file != base && ends_with(file->name, ".css"))
+        if (file != base && tl_ends_with(file->name, ".css"))
             add_style(style, &cap, file->text);
     tl_hash_plain(&hash, tl_bytes_str(style->text));
     tl_hex(mark, tl_bytes(hash.b, 8));

@@ -89,7 +89,10 @@ struct tl_visit {
     /* For each name, an array of its texts. */
     struct tl_json *path;
     struct tl_json *form;
-    struct tl_json *lent; /* an array of what the handler has borrowed */
+    struct tl_json *lent;    /* an array of what the handler has borrowed */
+    struct tl_sink **result; /* of tl_page_sink */
+    size_t results;
+    size_t result_cap;
     struct tl_visit_file file[TL_PAGE_MANY_FILES_MAX];
     size_t files;
     struct tl_hash form_hash;

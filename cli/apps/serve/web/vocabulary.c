@@ -34,14 +34,9 @@ static const struct term {
              {"this member", "your business"},
              {"a member confirmed", "your business confirmed"}};
 
-static bool is_capital(uint8_t c)
-{
-    return c >= 'A' && c <= 'Z';
-}
-
 static bool is_in_word(uint8_t c)
 {
-    return tl_is_digit(c) || is_capital(c) || (c >= 'a' && c <= 'z');
+    return tl_is_digit(c) || tl_is_upper(c) || (c >= 'a' && c <= 'z');
 }
 
 /* A blank outside the text. */
@@ -85,10 +80,10 @@ static bool is_in_name(struct tl_bytes text, size_t at, size_t end)
 
     while (before > 0 && text.ptr[before - 1u] == ' ')
         before--;
-    return is_capital(text.ptr[at]) &&
+    return tl_is_upper(text.ptr[at]) &&
            ((before > 0 && !tl_is_one_of(text.ptr[before - 1u], ".?!")) ||
             (char_at(text, end) == ' ' &&
-             (is_capital(char_at(text, end + 1u)) || char_at(text, end + 1u) == '&')));
+             (tl_is_upper(char_at(text, end + 1u)) || char_at(text, end + 1u) == '&')));
 }
 
 /* The length of the quotation that begins here, or 0.  One that is never closed has the rest. */
@@ -123,7 +118,7 @@ void tl_vocabulary_put(struct tl_draft *to, struct tl_bytes text, enum tl_wordin
         len = term != NULL ? strlen(term->ours) : quoted != 0 ? quoted : 1u;
         if (term == NULL || term->theirs == NULL || (mixed && is_in_name(text, at, at + len)))
             continue;
-        first = (char)(is_capital(text.ptr[at]) ? term->theirs[0] - 'a' + 'A' : term->theirs[0]);
+        first = (char)(tl_is_upper(text.ptr[at]) ? term->theirs[0] - 'a' + 'A' : term->theirs[0]);
         tl_draft_put(to, (const char *)text.ptr + done, at - done);
         tl_draft_put(to, &first, 1);
         tl_draft_add(to, term->theirs + 1);

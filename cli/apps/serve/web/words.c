@@ -1,6 +1,7 @@
 /* Writes numbers, amounts and dates for pages. */
 #include "words.h"
 
+#include "base/currency.h"
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/money_text.h"
@@ -10,8 +11,6 @@
 #include "tl/entry.h"
 
 #include <stdarg.h>
-
-#define USD 840u
 
 static const char *const months[] = {"January",   "February", "March",    "April",
                                      "May",       "June",     "July",     "August",
@@ -104,7 +103,7 @@ struct tl_json *tl_say_rate(int64_t basis_points)
 
 static struct tl_json *money_of(const char *minor, const struct tl_currency *currency)
 {
-    const bool dollars = currency != NULL && currency->number == USD;
+    const bool dollars = currency != NULL && currency->number == TL_USD;
     const bool below = minor[0] == '-';
     char text[TL_MONEY_TEXT];
 
@@ -199,4 +198,14 @@ struct tl_json *tl_say_date(const struct tl_json *value)
     if (tl_date_parse(tl_bytes_str(first), &day))
         return tl_say("%.3s %.4s", months[tl_date_to_civil(day).month - 1], text);
     return tl_json_str(text);
+}
+
+struct tl_json *tl_say_row_amount(const struct tl_json *row, const char *key)
+{
+    return tl_say_amount(tl_json_get(row, key), tl_json_get(row, "currency"));
+}
+
+void tl_say_choice(struct tl_json *choices, const char *value, const char *label)
+{
+    tl_json_add(choices, TL_OBJECT(TL_STR("value", value), TL_STR("label", label)));
 }

@@ -36,5 +36,9 @@ struct tl_json *tl_say_clock(int64_t time_s);
 struct tl_json *tl_say_time(int64_t time_s);
 /* Of a row's 2027-03-09, 2027-03 or 2027-03-09T09:47-05:00.  Other text stays as it is. */
 struct tl_json *tl_say_date(const struct tl_json *text);
+/* A row's amount in the row's currency; NULL without one. */
+struct tl_json *tl_say_row_amount(const struct tl_json *row, const char *key);
+/* Adds a choice to those of a form's field. */
+void tl_say_choice(struct tl_json *choices, const char *value, const char *label);
 
 #endif

@@ -195,11 +195,9 @@ static void show_history(struct tl_page *page)
         tl_json_add(rows, line_words(page, line, tl_json_get(debt, "currency")));
     tl_json_free(lines);
     tl_json_set(page->data, "lines", rows);
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_show(page, "account/history",
                      TL_IN(page, "Charges and payments", "Cargos y pagos"));
-    else
-        (void)tl_page_fail(page, status, &why);
 }
 
 static void show_debt(struct tl_page *page)

@@ -9,32 +9,13 @@
 #include "wording/draft.h"
 
 #include "tl/base64.h"
+#include "tl/basics.h"
 
 #define PATH       "/calls"
 #define BODY_MAX   16384u
 #define FIELDS_MAX 200u
 
 /* ---- the signature ---- */
-
-struct names {
-    const char *name[FIELDS_MAX];
-    size_t count;
-    bool odd; /* there are too many, or one is there twice */
-};
-
-static void take_name(void *host, const char *name, const struct tl_json *texts)
-{
-    struct names *names = host;
-
-    names->odd = names->odd || names->count == FIELDS_MAX || tl_json_count(texts) != 1;
-    if (!names->odd)
-        names->name[names->count++] = name;
-}
-
-static int by_name(const void *a, const void *b)
-{
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
 
 static const char *field(const struct tl_json *form, const char *name)
 {
@@ -49,26 +30,31 @@ static bool is_signed_for(const struct tl_page *page, struct tl_bytes site,
 {
     const char *header = page->ask->header(page->ask, "X-Twilio-Signature");
     uint8_t given[TL_SHA1_BYTES];
-    struct names names = {.count = 0};
+    const char *name[FIELDS_MAX] = {0};
+    size_t count = 0;
+    bool odd = false; /* there are too many, or one is there twice */
     struct tl_draft text = {0};
     size_t len = 0;
     bool good;
 
-    tl_json_each(form, take_name, &names);
-    if (header == NULL || names.odd ||
-        !tl_base64_read(given, sizeof given, tl_bytes_str(header), &len) || len != sizeof given)
+    TL_EACH_MEMBER (member, form) {
+        odd = odd || count == FIELDS_MAX || tl_json_count(member.value) != 1;
+        if (!odd)
+            name[count++] = member.key;
+    }
+    if (header == NULL || odd || !tl_base64_read(given, sizeof given, tl_bytes_str(header), &len) ||
+        len != sizeof given)
         return false;
-    qsort((void *)names.name, names.count, sizeof names.name[0], by_name);
+    qsort((void *)name, count, sizeof name[0], tl_text_order);
     tl_draft_put(&text, (const char *)site.ptr, site.len);
     tl_draft_add(&text, page->ask->target);
-    for (size_t i = 0; i < names.count; i++) {
-        tl_draft_add(&text, names.name[i]);
-        tl_draft_add(&text, field(form, names.name[i]));
+    for (size_t i = 0; i < count; i++) {
+        tl_draft_add(&text, name[i]);
+        tl_draft_add(&text, field(form, name[i]));
     }
     good = tl_hmac_sha1_is(given, tl_bytes_str(tl_portal_settings(page)->calls.secret.text),
                            tl_bytes(text.text, text.len));
-    tl_wipe(text.text, text.len);
-    tl_mem_free(text.text);
+    tl_mem_free_wiped(text.text, text.len);
     return good;
 }
 
@@ -92,8 +78,7 @@ static bool read_form(const struct tl_page *page, struct tl_json *form)
         return false;
     text = tl_mem_copy((const char *)body.ptr, body.len);
     good = strlen(text) == body.len && tl_http_query_read(form, text, &(struct tl_why){0}) == TL_OK;
-    tl_wipe(text, body.len);
-    tl_mem_free(text);
+    tl_mem_free_wiped(text, body.len);
     return good;
 }
 

@@ -46,10 +46,8 @@ static void show_as(struct tl_page *page, bool anew)
 
     request.anew = anew && may_start(page);
     status = tl_autopay_show(page->ws, &request, &now, &why);
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return;
-    }
     starts = now.possible && may_start(page) && (request.anew || now.state == TL_AUTOPAY_OFF);
     tl_autopay_digest(digest, now.text);
     if (!request.anew) /* else the debtor is mending it */

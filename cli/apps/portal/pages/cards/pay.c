@@ -70,7 +70,7 @@ static bool find_settlements(struct choice *c)
         c->settles[i] = left < tl_json_get_int(c->debt[i], "payable_minor") ? left : 0;
     }
     tl_mem_free(plan);
-    return status == TL_OK || tl_page_fail(c->page, status, &why);
+    return tl_page_check(c->page, status, &why);
 }
 
 /* What it takes to be done with a debt. */
@@ -92,7 +92,7 @@ static bool find_plan(struct choice *c, const struct tl_json *named)
     if (tl_json_get(named, "deal") != NULL)
         status = tl_whole_plan_read(&c->plan, page, named, &why);
     c->for_plan = c->plan.debts > 1 && (next || tl_page_value(page, "plan") != NULL);
-    return status == TL_OK || tl_page_fail(page, status, &why);
+    return tl_page_check(page, status, &why);
 }
 
 static bool is_meant(const struct choice *c, const struct tl_json *named,
@@ -294,13 +294,9 @@ static void add(struct choice *c, const struct tl_json *debt, int64_t minor)
 
 static void add_typed(struct choice *c, const struct tl_json *debt, const char *text)
 {
-    const struct tl_decimal_style style = {.point = '.', .group = ',', .exponent = 2};
-    const char *digits = text + strspn(text, "$ ");
-    const char *point = strchr(digits, '.');
     int64_t minor = 0;
 
-    if (digits[strspn(digits, "0123456789.,")] == '\0' && (point == NULL || strlen(point) <= 3) &&
-        tl_decimal_parse(tl_bytes_str(digits), &style, &minor) == TL_OK) {
+    if (tl_amount_typed(text, (uint16_t)tl_json_get_int(debt, "currency"), &minor, NULL) == TL_OK) {
         add(c, debt, minor);
     } else if (!c->failed) {
         c->wrong = debt;

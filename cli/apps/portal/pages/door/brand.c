@@ -43,15 +43,13 @@ static void style(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_db_status(records->db, &why);
 
-    if (status == TL_OK) {
+    if (tl_page_check(page, status, &why)) {
         FILE *to = tl_visit_style(page, present);
 
         if (brand.has_color)
             put_color(to, &brand.palette);
         if (brand.logo.png.len > 0)
             put_logo(to, &brand);
-    } else {
-        (void)tl_page_fail(page, status, &why);
     }
     tl_brand_free(&brand);
 }

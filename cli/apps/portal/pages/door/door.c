@@ -174,10 +174,8 @@ static void sign_out(struct tl_page *page)
                                       : TL_OK;
 
     tl_page_sign_out(page);
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_go(page, "/?signed-out=1");
-    else
-        (void)tl_page_fail(page, status, &why);
 }
 
 static void show_rights(struct tl_page *page)

@@ -168,16 +168,10 @@ static uint32_t minute(struct reader *r, const char *field, uint32_t otherwise)
 static int64_t amount(struct reader *r, const struct tl_request_standing *now)
 {
     const char *text = tl_json_get_chars(r->typed, "amount");
-    const struct tl_currency *currency = tl_currency_numbered(now->currency);
     int64_t minor = 0;
 
-    if (text != NULL &&
-        (currency == NULL ||
-         tl_decimal_parse(
-             tl_bytes_str(text),
-             &(struct tl_decimal_style){.point = '.', .group = ',', .exponent = currency->decimals},
-             &minor) != TL_OK ||
-         minor <= 0 || minor > now->owed_minor))
+    if (text != NULL && (tl_amount_typed(text, (uint16_t)now->currency, &minor, NULL) != TL_OK ||
+                         minor <= 0 || minor > now->owed_minor))
         fail(r, "amount");
     return minor;
 }

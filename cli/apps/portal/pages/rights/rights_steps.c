@@ -313,8 +313,7 @@ static void handle(struct tl_page *page)
         (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
     tl_json_free(s->typed);
     tl_json_free(s->facts);
-    tl_wipe(s, sizeof *s);
-    tl_mem_free(s);
+    tl_mem_free_wiped(s, sizeof *s);
 }
 
 static void show_tell(struct tl_page *page)

@@ -27,18 +27,6 @@ static void set_hours(struct tl_page *page, struct tl_json *shown, uint32_t from
     tl_json_set(shown, "to", clock_words(page, to));
 }
 
-/* A template cannot compare, so reason=amount becomes the flag reason_amount. */
-static void flag_choice(void *flags, const char *key, const struct tl_json *value)
-{
-    char name[48];
-
-    tl_json_set_flag(flags, name,
-                     strspn(tl_json_chars(value), "abcdefghijklmnopqrstuvwxyz_0123456789") ==
-                             strlen(tl_json_chars(value)) &&
-                         snprintf(name, sizeof name, "%s_%s", key, tl_json_chars(value)) <
-                             (int)sizeof name);
-}
-
 static struct tl_json *shown_of(struct tl_page *page, const struct tl_rights_form *form,
                                 const struct tl_json *typed)
 {
@@ -62,7 +50,17 @@ void tl_rights_view_typed(struct tl_page *page, const struct tl_rights_form *for
     struct tl_json *on = tl_json_object();
 
     tl_json_set_bool(is, form->word, true);
-    tl_json_each(typed, flag_choice, on);
+    /* A template cannot compare, so reason=amount becomes the flag reason_amount. */
+    TL_EACH_MEMBER (member, typed) {
+        char name[48];
+
+        tl_json_set_flag(
+            on, name,
+            strspn(tl_json_chars(member.value), "abcdefghijklmnopqrstuvwxyz_0123456789") ==
+                    strlen(tl_json_chars(member.value)) &&
+                snprintf(name, sizeof name, "%s_%s", member.key, tl_json_chars(member.value)) <
+                    (int)sizeof name);
+    }
     TL_SET(page->data, TL_TREE("is", is), TL_TREE("on", on), TL_TREE("v", tl_json_keep(typed)));
     tl_json_set(page->data, "shown", shown_of(page, form, typed));
     tl_json_set_str(page->data, "heading", TL_IN(page, form->heading[0], form->heading[1]));
@@ -142,17 +140,14 @@ void tl_rights_view_choices(struct tl_page *page, const struct tl_json *typed)
     tl_json_set(page->data, "debts", rows);
 }
 
-static void add_hidden(void *list, const char *key, const struct tl_json *value)
-{
-    tl_json_add(list, TL_OBJECT(TL_STR("name", key), TL_TREE("value", tl_json_keep(value))));
-}
-
 void tl_rights_view_review(struct tl_page *page, const struct tl_json *typed, uint32_t files)
 {
     struct tl_json *hidden = tl_json_array();
     struct tl_json *slots = tl_json_array();
 
-    tl_json_each(typed, add_hidden, hidden);
+    TL_EACH_MEMBER (member, typed)
+        tl_json_add(hidden, TL_OBJECT(TL_STR("name", member.key),
+                                      TL_TREE("value", tl_json_keep(member.value))));
     for (uint32_t i = 1; i <= files; i++)
         tl_json_add(slots, tl_json_int(i));
     TL_SET(page->data, TL_TREE("hidden", hidden), TL_TREE("slots", slots),
@@ -189,12 +184,10 @@ void tl_rights_set_outcome(struct tl_json *facts, const struct tl_request_outcom
 
 void tl_rights_view_facts(struct tl_page *page, const struct tl_json *facts)
 {
-    static const char *const same[] = {"stops",      "consumer", "pause_days", "waits", "referred",
-                                       "files_lost", "files",    "wording",    "part"};
     static const char *const dates[] = {"late", "received", "answer_by", "paused_until"};
 
-    for (size_t i = 0; i < TL_COUNT(same); i++)
-        tl_json_set(page->data, same[i], tl_json_keep(tl_json_get(facts, same[i])));
+    tl_json_share(page->data, facts,
+                  "stops consumer pause_days waits referred files_lost files wording part");
     for (size_t i = 0; i < TL_COUNT(dates); i++)
         tl_json_set(page->data, dates[i], tl_portal_date(page, tl_json_get(facts, dates[i])));
     tl_json_set_bool(page->data, "has_wording", tl_json_get(facts, "wording") != NULL);

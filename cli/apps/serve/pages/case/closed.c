@@ -40,7 +40,7 @@ bool tl_closed_files_add(struct tl_page *page, const char *text, size_t skip)
 {
     const struct tl_closed_files_request request = {
         .text = text, .purpose = tl_case_purpose(page, PURPOSE), .offset = skip};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_closed_files(page->ws, &request, sink, &why);
     const struct tl_json *rows = tl_json_get(tl_sink_tree_value(sink), "files");
@@ -56,8 +56,7 @@ bool tl_closed_files_add(struct tl_page *page, const char *text, size_t skip)
             tl_json_set(closed, "next", page_link(text, skip + TL_CLOSED_FILES_A_PAGE));
         tl_json_set(page->data, "closed_files", closed);
     }
-    tl_sink_free(sink);
-    return status == TL_OK || tl_page_fail(page, status, &why);
+    return tl_page_check(page, status, &why);
 }
 
 static void list(struct tl_page *page)
@@ -181,7 +180,7 @@ static const struct tl_json *open_file(struct tl_page *page, const char *purpose
 
 void tl_closed_file_page(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     const struct tl_json *file = open_file(page, tl_case_purpose(page, PURPOSE), sink);
 
     if (file != NULL) {
@@ -194,7 +193,6 @@ void tl_closed_file_page(struct tl_page *page)
         add_history(page, file);
         tl_page_show(page, "case/file", "Closed file");
     }
-    tl_sink_free(sink);
 }
 
 static void give_export(struct tl_page *page)
@@ -204,7 +202,7 @@ static void give_export(struct tl_page *page)
         .name.name = tl_page_value(page, "id"),
         .purpose = PURPOSE,
         .document = number < UINT16_MAX ? (uint32_t)number : UINT16_MAX};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     const struct tl_json *file = open_file(page, PURPOSE, sink);
     const struct tl_json *document =
         tl_json_at(tl_json_get(file, "documents"), (size_t)number - 1u);
@@ -221,14 +219,13 @@ static void give_export(struct tl_page *page)
             &why);
     if (status != TL_OK)
         (void)tl_page_fail(page, status, &why);
-    tl_sink_free(sink);
 }
 
 static void give_proof(struct tl_page *page)
 {
     const int64_t record = tl_page_number(page, "record", -1);
     struct tl_proven_receipt receipt = {.facts = NULL};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     const struct tl_json *file = open_file(page, NULL, sink);
     struct tl_why why = {0};
     enum tl_status status = TL_ERR_NOT_FOUND;
@@ -243,7 +240,6 @@ static void give_proof(struct tl_page *page)
     else if (file != NULL)
         (void)tl_page_fail(page, status == TL_ERR_DENIED ? TL_ERR_NOT_FOUND : status, &why);
     tl_proven_receipt_free(&receipt);
-    tl_sink_free(sink);
 }
 
 const struct tl_page_route tl_closed_file_routes[] = {

@@ -5,10 +5,7 @@
 #include "tl/customers.h"
 #include "tl/offers.h"
 
-static struct tl_json *money_of(const struct tl_json *row, const char *key)
-{
-    return tl_say_amount(tl_json_get(row, key), tl_json_get(row, "currency"));
-}
+#include "web/words.h"
 
 static struct tl_json *balances_of(const struct tl_json *customer)
 {
@@ -18,17 +15,17 @@ static struct tl_json *balances_of(const struct tl_json *customer)
 
     TL_EACH_ITEM (row, rows) {
         const int64_t days = tl_json_get_int(row, "days_past_due");
-        struct tl_json *item = TL_OBJECT(TL_TREE("net", money_of(row, "net_minor")));
+        struct tl_json *item = TL_OBJECT(TL_TREE("net", tl_say_row_amount(row, "net_minor")));
 
         tl_json_set(item, "open",
                     tl_say_count(tl_json_get_int(row, "open"), "open case", "open cases"));
-        tl_json_set(item, "past_due", money_of(row, "past_due_minor"));
+        tl_json_set(item, "past_due", tl_say_row_amount(row, "past_due_minor"));
         if (days > 0 && closed_on != NULL)
             tl_json_set(item, "oldest",
                         tl_say("%" PRId64 " day%s, as of %s", days, days == 1 ? "" : "s",
                                tl_json_chars(closed_on)));
-        tl_json_set(item, "disputed", money_of(row, "disputed_minor"));
-        tl_json_set(item, "credit", money_of(row, "credit_minor"));
+        tl_json_set(item, "disputed", tl_say_row_amount(row, "disputed_minor"));
+        tl_json_set(item, "credit", tl_say_row_amount(row, "credit_minor"));
         tl_json_add(items, item);
     }
     tl_json_free(closed_on);
@@ -59,8 +56,8 @@ static struct tl_json *invoice_of(struct tl_page *page, const struct tl_json *ro
         TL_OBJECT(TL_TREE("number", tl_case_number(row)),
                   TL_TREE("link", tl_say("/cases/%s", tl_json_get_str(row, "case"))),
                   TL_TREE("due", tl_say_date(tl_json_get(row, "due_on"))),
-                  TL_TREE("amount", money_of(row, "amount_minor")),
-                  TL_TREE("balance", money_of(row, "net_minor")));
+                  TL_TREE("amount", tl_say_row_amount(row, "amount_minor")),
+                  TL_TREE("balance", tl_say_row_amount(row, "net_minor")));
 
     if (tl_json_get_int(row, "net_minor") > 0)
         tl_json_set(item, "prediction", tl_case_prediction(page, tl_json_get_str(row, "case")));
@@ -173,7 +170,7 @@ static void show_with_cases(struct tl_page *page, const char *id, const struct t
 /* The path names a record, or one of its cases. */
 void tl_customer_page(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_customer_record_open(page, sink, &why);
     const struct tl_json *record = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
@@ -193,5 +190,4 @@ void tl_customer_page(struct tl_page *page)
                     tl_customer_title((page->can & TL_CAN_PERSONAL) != 0 ? record : NULL));
         tl_page_show(page, "case/customer", "Customer");
     }
-    tl_sink_free(sink);
 }

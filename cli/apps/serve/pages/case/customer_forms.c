@@ -4,6 +4,8 @@
 #include "tl/customer_records.h"
 #include "tl/staff.h"
 
+#include "web/words.h"
+
 #define DETAIL_FIELDS                                                                              \
     {"street", .label = "Street"}, {"street2", "Apartment or suite", .look = TL_INPUT_SHORT},      \
         {"city", "City", .look = TL_INPUT_SHORT}, {"state", "State", .look = TL_INPUT_SHORT},      \
@@ -65,29 +67,23 @@ struct use {
     const struct tl_form_field *fields;
 };
 
-static void offer(struct tl_json *choices, const char *value, const char *label)
-{
-    tl_json_add(choices, TL_OBJECT(TL_STR("value", value), TL_STR("label", label)));
-}
-
 static struct tl_json *staff_choices(struct tl_page *page)
 {
     struct tl_json *choices = tl_json_array();
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     const struct tl_json *rows = tl_staff_list(page->ws, sink, &(struct tl_why){0}) == TL_OK
                                      ? tl_sink_tree_value(sink)
                                      : NULL;
 
-    offer(choices, "", "Nobody");
+    tl_say_choice(choices, "", "Nobody");
     TL_EACH_ITEM (row, rows) {
         const char *login =
             tl_json_get_str(row, tl_json_has_str(row, "login", "") ? "seat" : "login");
 
         if (!tl_json_has_str(row, "state", "removed"))
-            offer(choices, login,
-                  tl_json_has_str(row, "name", "") ? login : tl_json_get_str(row, "name"));
+            tl_say_choice(choices, login,
+                          tl_json_has_str(row, "name", "") ? login : tl_json_get_str(row, "name"));
     }
-    tl_sink_free(sink);
     return choices;
 }
 
@@ -96,11 +92,11 @@ static struct tl_json *language_choices(const char *now)
 {
     struct tl_json *choices = tl_json_array();
 
-    offer(choices, "", "Not stated");
-    offer(choices, "en", "English");
-    offer(choices, "es", "Spanish");
+    tl_say_choice(choices, "", "Not stated");
+    tl_say_choice(choices, "en", "English");
+    tl_say_choice(choices, "es", "Spanish");
     if (now[0] != '\0' && strcmp(now, "en") != 0 && strcmp(now, "es") != 0)
-        offer(choices, now, now);
+        tl_say_choice(choices, now, now);
     return choices;
 }
 
@@ -205,7 +201,7 @@ static void use_on_record(struct tl_page *page, const struct form *form)
 {
     struct use u = {.page = page, .form = form, .args = tl_json_object()};
     struct tl_json *blank = tl_json_object();
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status = tl_customer_record_open(page, sink, &why);
 
@@ -215,11 +211,8 @@ static void use_on_record(struct tl_page *page, const struct form *form)
         if (form->operation == &tl_op_customer_contact && !choose_contact(&u, blank))
             status = TL_ERR_NOT_FOUND;
     }
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         use(&u);
-    else
-        (void)tl_page_fail(page, status, &why);
-    tl_sink_free(sink);
     tl_json_free(blank);
     tl_json_free(u.args);
 }

@@ -490,8 +490,7 @@ static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_c
 
     tl_json_set(args, whole ? "customer" : "case",
                 whole ? tl_case_customer_target(c) : tl_json_str(c->id));
-    if (form->step != NULL)
-        tl_json_set_str(args, "step", form->step);
+    tl_json_set_given(args, "step", form->step);
     if (form->operation == &tl_op_pay_link || form->operation == &tl_op_letter)
         tl_case_add_message_args(c->page, args);
     if (form->operation == &tl_op_pay_reverse)
@@ -562,8 +561,7 @@ static bool fits(const struct tl_open_case *c, const struct tl_case_form *form)
 {
     const char *obstacle = is_for_customer(c, form) ? NULL : obstacle_of(form, c->standing);
 
-    if (obstacle != NULL)
-        tl_json_set_str(c->page->data, "obstacle", obstacle);
+    tl_json_set_given(c->page->data, "obstacle", obstacle);
     return obstacle == NULL && ((form->is & TL_IS_PLACEABLE) == 0 || may_place(c));
 }
 

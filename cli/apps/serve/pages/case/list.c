@@ -167,7 +167,7 @@ static void add_items(struct tl_page *page, const struct tl_json *rows)
 
 void tl_cases_page(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status = list(page, TL_PAGE_ROWS, sink, &why);
     const struct tl_json *result = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
@@ -192,7 +192,6 @@ void tl_cases_page(struct tl_page *page)
         (void)tl_page_fail(page, status, &why);
     }
     tl_json_free(rows);
-    tl_sink_free(sink);
 }
 
 void tl_cases_file(struct tl_page *page)
@@ -232,7 +231,7 @@ void tl_search_page(struct tl_page *page)
 {
     const struct tl_search_request request = {.text = tl_page_value(page, "q"),
                                               .purpose = tl_case_purpose(page, "search")};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status =
         request.text != NULL ? tl_search(page->ws, &request, sink, &why) : TL_ERR_USAGE;
@@ -245,5 +244,4 @@ void tl_search_page(struct tl_page *page)
         tl_page_show(page, "case/search", "Search");
     else
         (void)tl_page_fail(page, status, &why);
-    tl_sink_free(sink);
 }

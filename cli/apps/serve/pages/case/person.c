@@ -46,11 +46,7 @@ static bool has_moved(const struct tl_open_case *c)
 static enum tl_status put(const struct tl_open_case *c,
                           const struct tl_personal_put_request *request, struct tl_why *why)
 {
-    struct tl_sink *sink = tl_sink_tree();
-    const enum tl_status status = tl_customer_person_put(c->page->ws, request, sink, why);
-
-    tl_sink_free(sink);
-    return status;
+    return tl_customer_person_put(c->page->ws, request, TL_UNSEEN, why);
 }
 
 static enum tl_status move(const struct tl_open_case *c, bool whole, struct tl_why *why)
@@ -62,11 +58,9 @@ static enum tl_status move(const struct tl_open_case *c, bool whole, struct tl_w
                        .ref = tl_page_ref(c->page),
                        .not_personal = true},
         .state = typed(c->page, "state")};
-    struct tl_sink *sink = tl_sink_tree();
-    const enum tl_status status = tl_consumer_move(c->page->ws, &request, sink, why);
+    const enum tl_status status = tl_consumer_move(c->page->ws, &request, TL_UNSEEN, why);
 
     tl_json_free(customer);
-    tl_sink_free(sink);
     return status;
 }
 

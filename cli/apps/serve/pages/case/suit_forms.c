@@ -145,12 +145,11 @@ static struct tl_json *facts_of(const struct tl_json *row)
 void tl_case_add_suit(struct tl_page *page, const char *case_id)
 {
     const struct tl_target target = {.name = case_id, .kind = TL_TARGET_INVOICE};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
 
     if (tl_suit_show(page->ws, &target, sink, &why) == TL_OK) {
         tl_json_set(page->data, "suit_facts", facts_of(tl_sink_tree_value(sink)));
         tl_json_set(page->data, "suit_standing", tl_json_keep(tl_sink_tree_value(sink)));
     }
-    tl_sink_free(sink);
 }

@@ -1,6 +1,8 @@
 /* The list of customers, and its file. */
 #include "customers.h"
 
+#include "web/words.h"
+
 #define PAGES_MAX 1000000
 
 static struct tl_json *tags_of(const struct tl_json *row)
@@ -19,11 +21,6 @@ static struct tl_json *tags_of(const struct tl_json *row)
     return tags;
 }
 
-static struct tl_json *money_of(const struct tl_json *row, const char *key)
-{
-    return tl_say_amount(tl_json_get(row, key), tl_json_get(row, "currency"));
-}
-
 static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
 {
     const int64_t open = tl_json_get_int(row, "open");
@@ -34,9 +31,9 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
            TL_TREE("staff", tl_json_keep(tl_json_get(row, "staff_name"))));
     if (tl_json_get(row, "creditor") != NULL)
         tl_json_set_str(item, "creditor", tl_page_member(page, tl_json_get_str(row, "creditor")));
-    tl_json_set(item, "balance", money_of(row, "net_minor"));
+    tl_json_set(item, "balance", tl_say_row_amount(row, "net_minor"));
     if (tl_json_get_int(row, "past_due_minor") > 0) {
-        tl_json_set(item, "overdue", money_of(row, "past_due_minor"));
+        tl_json_set(item, "overdue", tl_say_row_amount(row, "past_due_minor"));
         tl_json_set(item, "days",
                     tl_say_count(tl_json_get_int(row, "days_past_due"), "day", "days"));
     }
@@ -54,9 +51,10 @@ static void add_rows(struct tl_page *page, const struct tl_json *result, int64_t
     TL_EACH_ITEM (row, rows)
         tl_json_add(items, item_of(page, row));
     TL_EACH_ITEM (total, totals) {
-        struct tl_json *sum = TL_OBJECT(TL_TREE("overdue", money_of(total, "past_due_minor")));
+        struct tl_json *sum =
+            TL_OBJECT(TL_TREE("overdue", tl_say_row_amount(total, "past_due_minor")));
 
-        tl_json_set(sum, "balance", money_of(total, "net_minor"));
+        tl_json_set(sum, "balance", tl_say_row_amount(total, "net_minor"));
         tl_json_add(sums, sum);
     }
     TL_SET(page->data, TL_BOOL("has_rows", tl_json_count(items) > 0), TL_TREE("rows", items),

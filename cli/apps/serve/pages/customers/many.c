@@ -2,6 +2,7 @@
 #include "customers.h"
 
 #include "web/fields.h"
+#include "web/words.h"
 
 #include "tl/settings.h"
 
@@ -60,18 +61,13 @@ static bool is_allowed(const struct tl_page *page, const struct action *action)
     return ((action->can | TL_CAN_PERSONAL) & ~page->can) == 0;
 }
 
-static void add_choice(struct tl_json *choices, const char *value, const char *label)
-{
-    tl_json_add(choices, TL_OBJECT(TL_STR("value", value), TL_STR("label", label)));
-}
-
 void tl_many_offer(struct tl_page *page)
 {
     struct tl_json *offered = tl_json_array();
 
     for (const struct action *action = actions; action < actions + ACTIONS; action++)
         if (is_allowed(page, action))
-            add_choice(offered, action->key, action->title);
+            tl_say_choice(offered, action->key, action->title);
     tl_json_set_bool(page->data, "acts", tl_json_count(offered) > 0);
     tl_json_set(page->data, "actions", offered);
 }
@@ -107,7 +103,7 @@ static struct tl_json *schedule_choices(struct tl_page *page)
         const char *name = tl_json_get_str(item, "schedule");
 
         if (tl_json_get(seen, name) == NULL)
-            add_choice(choices, name, name);
+            tl_say_choice(choices, name, name);
         tl_json_set_bool(seen, name, true);
     }
     tl_json_free(all);
@@ -127,8 +123,8 @@ static struct tl_json *offered_of(struct tl_page *page)
         tl_page_warn(page, "%s", why.text);
     staff = tl_json_get(choices, "staff");
     TL_EACH_ITEM (item, staff)
-        add_choice(people, tl_json_get_str(item, "login"), tl_json_get_str(item, "name"));
-    add_choice(people, "", "Nobody");
+        tl_say_choice(people, tl_json_get_str(item, "login"), tl_json_get_str(item, "name"));
+    tl_say_choice(people, "", "Nobody");
     tl_json_set(offered, "new_staff", people);
     tl_json_free(choices);
     return offered;

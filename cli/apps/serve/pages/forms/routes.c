@@ -9,7 +9,7 @@
 /* Staff approve a list, so they must see it.  False: the page has failed. */
 static bool list_wrong_fees(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_wrong_fees_waive(page->ws, true, sink, &why);
     const struct tl_json *rows = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
@@ -29,7 +29,6 @@ static bool list_wrong_fees(struct tl_page *page)
     }
     tl_json_set_bool(page->data, "no_fees", tl_json_count(fees) == 0);
     tl_json_set(page->data, "fees", fees);
-    tl_sink_free(sink);
     if (status != TL_OK)
         (void)tl_page_fail(page, status, &why);
     return status == TL_OK;
@@ -44,8 +43,7 @@ static void show(struct tl_page *page, const struct tl_plain_form *form,
            TL_STR("about", form->about != NULL ? form->about : ""), TL_STR("button", form->button),
            TL_STR("path", form->path), TL_BOOL("upload", form->operation == &tl_op_invoice),
            TL_STR("back", form->back));
-    if (form->opposite != NULL)
-        tl_json_set_str(page->data, "opposite", form->opposite);
+    tl_json_set_given(page->data, "opposite", form->opposite);
     tl_json_set(page->data, "form",
                 tl_form_tree(page, &(struct tl_form){.fields = fields, .invalid = invalid}));
     tl_page_show(page, "forms/form", form->title);
@@ -76,7 +74,7 @@ static void save(struct tl_page *page, const struct tl_plain_form *form,
                  const struct tl_form_field *fields)
 {
     struct tl_json *args = tl_json_object();
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_form_run(page, fields, form->operation, args, sink, &why);
 
@@ -86,7 +84,6 @@ static void save(struct tl_page *page, const struct tl_plain_form *form,
         tl_page_error_of(page, status, &why);
         show(page, form, fields, why.field);
     }
-    tl_sink_free(sink);
     tl_json_free(args);
 }
 

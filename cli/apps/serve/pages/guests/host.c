@@ -71,7 +71,7 @@ static const struct tl_form_field *fields_of(struct tl_form_fields *room,
 static struct tl_json *look_up(struct tl_page *page, const struct tl_operation *operation,
                                struct tl_json *args)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const struct tl_arguments in = {.operation = operation, .args = args};
     /* The records suffice, so the page shows also while the node is down. */
@@ -80,7 +80,6 @@ static struct tl_json *look_up(struct tl_page *page, const struct tl_operation *
 
     if (status != TL_OK)
         (void)tl_page_fail(page, status, &why);
-    tl_sink_free(sink);
     tl_json_free(args);
     return result;
 }
@@ -127,8 +126,7 @@ static void show_list(struct tl_page *page)
     struct tl_json *rows;
     char next[24];
 
-    if (search != NULL)
-        tl_json_set_str(args, "search", search);
+    tl_json_set_given(args, "search", search);
     rows = look_up(page, &tl_op_host_list, args);
     if (rows == NULL)
         return;
@@ -207,7 +205,7 @@ static bool save(struct tl_page *page, const struct host_form *form,
                  const struct tl_form_field *fields, struct tl_why *why)
 {
     struct tl_json *args = args_of(page, form->operation);
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     enum tl_status status;
 
     /* An empty field is not sent on, and these may be emptied. */
@@ -220,7 +218,6 @@ static bool save(struct tl_page *page, const struct host_form *form,
         tell(page, tl_sink_tree_value(sink));
     else
         tl_page_error_of(page, status, why);
-    tl_sink_free(sink);
     tl_json_free(args);
     return status == TL_OK;
 }
@@ -318,10 +315,8 @@ static void give_file(struct tl_page *page)
         page->ws, &(struct tl_arguments){.operation = &tl_op_host_file, .args = args}, NULL,
         tl_page_file(page, tl_op_host_file.media, TL_GUEST_FILE_NAME), &why);
 
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_saw(page, NULL);
-    else
-        (void)tl_page_fail(page, status, &why);
     tl_json_free(args);
 }
 

@@ -35,26 +35,22 @@ struct tl_json *tl_say_mandates(const struct tl_json *result, const char *action
 static void show(struct tl_page *page)
 {
     struct tl_json *args = tl_json_object();
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const char *party = tl_page_value(page, "party");
     enum tl_status status;
 
-    if (party != NULL)
-        tl_json_set_str(args, "party", party);
+    tl_json_set_given(args, "party", party);
     status = tl_op_mandates.run(
         page->ws, &(struct tl_arguments){.operation = &tl_op_mandates, .args = args}, sink, &why);
-    if (status == TL_OK) {
+    if (tl_page_check(page, status, &why)) {
         TL_SET(
             page->data,
             TL_TREE("mandates", tl_say_mandates(tl_sink_tree_value(sink), "/forms/mandate-accept")),
             TL_TREE("propose", TL_LINK("/forms/mandate", "party", party)),
             TL_TREE("end", TL_LINK("/forms/mandate-end", "party", party)));
         tl_page_show(page, "guests/mandates", "Terms");
-    } else {
-        (void)tl_page_fail(page, status, &why);
     }
-    tl_sink_free(sink);
     tl_json_free(args);
 }
 

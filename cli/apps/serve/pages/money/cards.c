@@ -2,6 +2,7 @@
 #include "money.h"
 
 #include "pages/case/case.h"
+#include "web/words.h"
 
 #include "tl/cards.h"
 
@@ -10,18 +11,17 @@ static void add_row(struct tl_page *page, const struct tl_json *row)
     struct tl_json *item = tl_money_add(page->data, "rows");
     const bool noted = tl_json_get_str(row, "note")[0] != '\0';
 
-    tl_money_copy(item, row, "id");
-    tl_money_copy(item, row, "case");
+    tl_json_share(item, row, "id case");
     TL_SET(item, TL_TREE("number", tl_case_number(row)),
            TL_TREE("day", tl_say_date(tl_json_get(row, "date"))),
            TL_TREE("state", tl_say_label(tl_json_get_str(row, "state"))),
-           TL_TREE("amount", tl_money_amount(row, "amount_minor")));
+           TL_TREE("amount", tl_say_row_amount(row, "amount_minor")));
     if (noted)
         tl_json_set(item, "note", tl_say_sentence(tl_json_get_str(row, "note")));
     if (tl_json_get_int(row, "refunding_minor") > 0)
-        tl_json_set(item, "refunding", tl_money_amount(row, "refunding_minor"));
+        tl_json_set(item, "refunding", tl_say_row_amount(row, "refunding_minor"));
     if (tl_json_get_int(row, "refunded_minor") > 0)
-        tl_json_set(item, "refunded", tl_money_amount(row, "refunded_minor"));
+        tl_json_set(item, "refunded", tl_say_row_amount(row, "refunded_minor"));
     tl_json_set_bool(item, "refundable", noted || tl_json_get_int(row, "credit_minor") > 0);
 }
 
@@ -45,7 +45,7 @@ static void add_rows(struct tl_page *page, const struct tl_json *rows)
 void tl_money_cards(struct tl_page *page)
 {
     const struct tl_card_list_request request = {.waiting = false};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_card_list(page->ws, &request, sink, &why);
 
@@ -58,5 +58,4 @@ void tl_money_cards(struct tl_page *page)
     } else {
         (void)tl_page_fail(page, status, &why);
     }
-    tl_sink_free(sink);
 }

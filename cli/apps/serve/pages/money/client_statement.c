@@ -30,8 +30,7 @@ static struct tl_json *add_block(struct tl_json *document, const char *type, con
     struct tl_json *block = tl_money_add(document, "blocks");
 
     tl_json_set_str(block, "type", type);
-    if (text != NULL)
-        tl_json_set_str(block, "text", text);
+    tl_json_set_given(block, "text", text);
     return block;
 }
 
@@ -326,7 +325,7 @@ void tl_money_client_statement(struct tl_page *page)
     const struct tl_remittance_request request = {.month = tl_page_value(page, "month"),
                                                   .with = tl_page_value(page, "with"),
                                                   .currency = tl_page_value(page, "currency")};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status =
         request.with != NULL ? tl_remittance(page->ws, &request, sink, &why) : TL_ERR_NOT_FOUND;
@@ -341,5 +340,4 @@ void tl_money_client_statement(struct tl_page *page)
     }
     if (status != TL_OK)
         (void)tl_page_fail(page, status, &why);
-    tl_sink_free(sink);
 }

@@ -2,6 +2,7 @@
 #include "money.h"
 
 #include "pages/case/case.h"
+#include "web/words.h"
 
 #include "tl/debits.h"
 
@@ -9,13 +10,13 @@ static void add_row(struct tl_page *page, const struct tl_json *row)
 {
     struct tl_json *item = tl_money_add(page->data, "rows");
 
-    tl_money_copy(item, row, "case");
+    tl_json_share(item, row, "case");
     TL_SET(item, TL_TREE("number", tl_case_number(row)),
            TL_TREE("day", tl_say_date(tl_json_get(row, "settle_on"))),
            TL_TREE("state", tl_say_label(tl_json_get_str(row, "state"))),
-           TL_TREE("amount", tl_money_amount(row, "amount_minor")));
+           TL_TREE("amount", tl_say_row_amount(row, "amount_minor")));
     if (tl_json_get_str(row, "code")[0] != '\0')
-        tl_money_copy(item, row, "code");
+        tl_json_share(item, row, "code");
     if (tl_json_has_str(row, "state", "sent") || tl_json_has_str(row, "state", "posted"))
         tl_json_set(item, "cancel",
                     TL_LINK("/forms/debit-cancel", "id", tl_json_get_str(row, "id")));
@@ -23,12 +24,12 @@ static void add_row(struct tl_page *page, const struct tl_json *row)
 
 void tl_money_debits(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status =
         tl_debit_list(page->ws, &(struct tl_debit_list_request){.name = NULL}, sink, &why);
 
-    if (status == TL_OK) {
+    if (tl_page_check(page, status, &why)) {
         const struct tl_json *rows = tl_json_get(tl_sink_tree_value(sink), "debits");
         const size_t count = tl_json_count(rows);
 
@@ -37,8 +38,5 @@ void tl_money_debits(struct tl_page *page)
         tl_json_set_bool(page->data, "has_rows", count > 0);
         tl_json_set_bool(page->data, "cut", count > TL_PAGE_ROWS);
         tl_page_show(page, "money/debits", "Debits");
-    } else {
-        (void)tl_page_fail(page, status, &why);
     }
-    tl_sink_free(sink);
 }

@@ -3,6 +3,8 @@
 
 #include "tl/reports.h"
 
+#include "web/words.h"
+
 static void side_set(struct tl_json *item, const struct tl_json *row, const char *side)
 {
     struct tl_json *one = tl_money_add(item, "payments");
@@ -14,7 +16,7 @@ static void side_set(struct tl_json *item, const struct tl_json *row, const char
     TL_FORMAT(key, "%s_on", side);
     tl_json_set(one, "day", tl_say_date(tl_json_get(row, key)));
     TL_FORMAT(key, "%s_minor", side);
-    tl_json_set(one, "amount", tl_money_amount(row, key));
+    tl_json_set(one, "amount", tl_say_row_amount(row, key));
 }
 
 static void rows_set(struct tl_page *page, const struct tl_json *rows)
@@ -24,9 +26,7 @@ static void rows_set(struct tl_page *page, const struct tl_json *rows)
         struct tl_json *item = tl_money_add(page->data, "rows");
 
         tl_page_saw(page, tl_json_get_str(row, "case"));
-        tl_money_copy(item, row, "case");
-        tl_money_copy(item, row, "invoice");
-        tl_money_copy(item, row, "remedy");
+        tl_json_share(item, row, "case invoice remedy");
         side_set(item, row, "first");
         side_set(item, row, "second");
     }
@@ -38,17 +38,14 @@ static const struct tl_report_request request = {.report = TL_REPORT_DOUBLE_PAYM
 
 void tl_money_doubles(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_report(page->ws, &request, sink, &why);
 
-    if (status == TL_OK) {
+    if (tl_page_check(page, status, &why)) {
         rows_set(page, tl_sink_tree_value(sink));
         tl_page_show(page, "money/doubles", "Payments that may count twice");
-    } else {
-        (void)tl_page_fail(page, status, &why);
     }
-    tl_sink_free(sink);
 }
 
 void tl_money_doubles_file(struct tl_page *page)

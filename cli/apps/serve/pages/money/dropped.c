@@ -48,9 +48,7 @@ static void file_add(struct tl_page *page, const struct tl_json *file)
     const struct tl_json *reasons = tl_json_get(file, "reasons");
     struct tl_json *item = tl_money_add(page->data, "files");
 
-    tl_money_copy(item, file, "key");
-    tl_money_copy(item, file, "name");
-    tl_money_copy(item, file, "group");
+    tl_json_share(item, file, "key name group");
     tl_json_set_bool(item, tl_json_get_str(file, "state"), true);
     tl_json_set_bool(item, "checkable", is_checkable(file));
     TL_EACH_ITEM (row, rows)
@@ -66,10 +64,8 @@ void tl_money_dropped(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_dropped_files(page->ws, &files, &why);
 
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return;
-    }
     TL_EACH_ITEM (file, files)
         file_add(page, file);
     if (tl_json_count(files) > 0)
@@ -98,10 +94,8 @@ void tl_money_dropped_file(struct tl_page *page)
         refuse(page, &why);
         return;
     }
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return;
-    }
     tl_page_saw(page, NULL);
     (void)fwrite(content.text, 1, content.len,
                  tl_page_file(page, "application/octet-stream", tl_json_get_str(file, "name")));

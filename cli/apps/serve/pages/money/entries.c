@@ -2,6 +2,7 @@
 #include "money.h"
 
 #include "web/visit.h"
+#include "web/words.h"
 
 #include "tl/bank.h"
 
@@ -33,10 +34,9 @@ static void shares_set(struct tl_page *page, struct tl_json *to, const struct tl
         struct tl_json *item = tl_money_add(to, "shares");
 
         tl_page_saw(page, tl_json_get_str(share, "case"));
-        tl_money_copy(item, share, "case");
-        tl_money_copy(item, share, "number");
+        tl_json_share(item, share, "case number");
         if (is_reference(tl_json_get_str(share, "payment")))
-            tl_money_copy(item, share, "payment");
+            tl_json_share(item, share, "payment");
         tl_json_set_bool(item, "after", i > 0);
         if (strcmp(name, before) != 0)
             tl_json_set_str(item, "customer", name);
@@ -63,7 +63,7 @@ static void candidates_set(struct tl_page *page, struct tl_json *to, const struc
         struct tl_json *item = tl_money_add(to, "candidates");
 
         tl_json_set_int(item, "place", (int64_t)i + 1);
-        tl_money_copy(item, candidate, "stamp");
+        tl_json_share(item, candidate, "stamp");
         tl_json_set(item, "basis", tl_say_label(tl_json_get_str(candidate, "reason")));
         tl_json_set_str(item, "verb",
                         tl_money_wording(verbs, tl_json_get_str(candidate, "effect")));
@@ -84,12 +84,12 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
     const bool out = tl_json_get_int(row, "amount_minor") < 0;
 
     tl_page_saw(page, NULL);
-    tl_money_copy(to, row, "id");
+    tl_json_share(to, row, "id");
     tl_json_set(to, "day", tl_say_date(tl_json_get(row, "date")));
-    tl_json_set(to, "amount", tl_money_amount(row, "amount_minor"));
+    tl_json_set(to, "amount", tl_say_row_amount(row, "amount_minor"));
     if (tl_json_get_int(row, "fee_minor") > 0)
-        tl_json_set(to, "fee", tl_money_amount(row, "fee_minor"));
-    tl_money_copy(to, row, "currency");
+        tl_json_set(to, "fee", tl_say_row_amount(row, "fee_minor"));
+    tl_json_share(to, row, "currency");
     tl_json_set_bool(to, "out", out);
     tl_json_set_str(to, "payer",
                     payer[0] != '\0'  ? payer
@@ -98,8 +98,8 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
     if (payer[0] != '\0' && strcmp(payer, text) != 0)
         tl_json_set_str(to, "text", text);
     if (strstr(text, tl_json_get_str(row, "reference")) == NULL)
-        tl_money_copy(to, row, "reference");
-    tl_money_copy(to, row, "code");
+        tl_json_share(to, row, "reference");
+    tl_json_share(to, row, "code");
     TL_SET(to, TL_BOOL("names_payer", payer[0] != '\0'),
            TL_STR("state", out && strcmp(state, "posted") == 0 ? "Payment reversed"
                                                                : tl_money_wording(states, state)),
@@ -164,15 +164,13 @@ void tl_money_entry_page(struct tl_page *page)
     const enum tl_status status = tl_bank_page(page->ws, &request, &found, &why);
     const struct tl_json *row = tl_json_at(tl_json_get(found, "entries"), 0);
 
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return;
-    }
     tl_money_entry(page, page->data, row);
     tl_json_set_bool(page->data, "has_shares", tl_json_get(page->data, "shares") != NULL);
     tl_json_set_bool(page->data, "has_candidates", tl_json_get(page->data, "candidates") != NULL);
-    tl_money_copy(page->data, row, "account");
-    tl_money_copy(page->data, row, "other_entry");
+    tl_json_share(page->data, row, "account");
+    tl_json_share(page->data, row, "other_entry");
     tl_json_set(page->data, "seen",
                 tl_say("%s %s", tl_json_get_str(row, "state"), tl_json_get_str(row, "invoices")));
     tl_json_set_int(page->data, "page_number", 1);
@@ -323,18 +321,16 @@ void tl_money_assign(struct tl_page *page)
 void tl_money_aside(struct tl_page *page)
 {
     struct tl_why why = {0};
-    struct tl_sink *sink;
     uint8_t as;
 
     if (!tl_name_find(&tl_bank_aside_words, tl_bytes_str(tl_page_exact(page, "as")), &as)) {
         refuse_field(page, "as", "choose why it is set aside");
         return;
     }
-    sink = tl_sink_tree();
     decided(page,
-            tl_bank_set_aside(page->ws, tl_page_exact(page, "entry"), (enum tl_bank_aside)as, sink,
-                              &why),
-            sink, &why);
+            tl_bank_set_aside(page->ws, tl_page_exact(page, "entry"), (enum tl_bank_aside)as,
+                              TL_UNSEEN, &why),
+            TL_UNSEEN, &why);
 }
 
 /* An old page must not undo what a colleague has decided since. */
@@ -358,12 +354,11 @@ static bool is_as_seen(struct tl_page *page)
 void tl_money_entry_undo(struct tl_page *page)
 {
     struct tl_why why = {0};
-    struct tl_sink *sink;
 
     if (!is_as_seen(page)) {
         refuse_field(page, NULL, "this entry has changed since you saw it, so nothing was undone");
         return;
     }
-    sink = tl_sink_tree();
-    decided(page, tl_bank_undo(page->ws, tl_page_exact(page, "entry"), sink, &why), sink, &why);
+    decided(page, tl_bank_undo(page->ws, tl_page_exact(page, "entry"), TL_UNSEEN, &why), TL_UNSEEN,
+            &why);
 }

@@ -15,9 +15,7 @@ static void result_set(struct tl_page *page, const struct tl_json *rows)
         struct tl_json *item = tl_money_add(page->data, out ? "left" : "matched");
 
         left += out;
-        tl_money_copy(item, row, "file");
-        tl_money_copy(item, row, "case");
-        tl_money_copy(item, row, "customer");
+        tl_json_share(item, row, "file case customer");
         tl_json_set(item, "number", tl_page_account(tl_json_get_str(row, "number")));
         tl_json_set_bool(item, "known", tl_json_has_str(row, "outcome", "unchanged"));
         if (out)
@@ -42,7 +40,7 @@ void tl_money_pdfs(struct tl_page *page)
 void tl_money_pdfs_upload(struct tl_page *page)
 {
     struct tl_named_pdf *files = tl_mem_new(TL_PAGE_MANY_FILES_MAX, sizeof *files);
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_upload upload;
     struct tl_why why = {0};
     size_t count = 0;
@@ -56,6 +54,5 @@ void tl_money_pdfs_upload(struct tl_page *page)
     else
         tl_page_error_of(page, status, &why);
     tl_money_pdfs(page);
-    tl_sink_free(sink);
     tl_mem_free(files);
 }

@@ -9,10 +9,6 @@
 
 /* Adds an object to the list of that name, and lends it. */
 struct tl_json *tl_money_add(struct tl_json *holder, const char *list);
-/* Sets the row's value under the same key. */
-void tl_money_copy(struct tl_json *to, const struct tl_json *row, const char *key);
-/* The row's amount in the row's currency; NULL without one. */
-struct tl_json *tl_money_amount(const struct tl_json *row, const char *key);
 /* `words` has a library's word and ours in turn, and ends with NULL.  Gives ours, or else `word`.
  */
 const char *tl_money_wording(const char *const *words, const char *word);

@@ -2,6 +2,7 @@
 #include "money.h"
 
 #include "base/today.h"
+#include "web/words.h"
 
 #include "tl/case_names.h"
 #include "tl/entry.h"
@@ -38,9 +39,6 @@ struct month_end_lister {
 static enum tl_status take_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
                                struct tl_why *why)
 {
-    static const char *const keys[] = {"day",      "dated",  "invoice",          "case",
-                                       "kind",     "method", "gross_minor",      "fee_minor",
-                                       "currency", "routes", "written_off_minor"};
     struct month_end_lister *l = (struct month_end_lister *)sink;
     struct tl_json *kept;
 
@@ -50,8 +48,9 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
     if (++l->count > KEPT_ROWS)
         return TL_OK;
     kept = tl_json_object();
-    for (size_t i = 0; i < TL_COUNT(keys); i++)
-        tl_money_copy(kept, row, keys[i]);
+    tl_json_share(kept, row,
+                  "day dated invoice case kind method gross_minor fee_minor currency routes "
+                  "written_off_minor");
     tl_json_add(l->rows, kept);
     return TL_OK;
 }
@@ -119,7 +118,7 @@ static void set_unless_zero(struct tl_json *to, const char *name, const struct t
                             const char *key)
 {
     if (tl_json_get_int(row, key) != 0)
-        tl_json_set(to, name, tl_money_amount(row, key));
+        tl_json_set(to, name, tl_say_row_amount(row, key));
 }
 
 static void row_add(struct tl_page *page, const struct tl_json *row)
@@ -127,10 +126,7 @@ static void row_add(struct tl_page *page, const struct tl_json *row)
     struct tl_json *item = tl_money_add(page->data, "rows");
 
     tl_page_saw(page, tl_json_get_str(row, "case"));
-    tl_money_copy(item, row, "invoice");
-    tl_money_copy(item, row, "case");
-    tl_money_copy(item, row, "method");
-    tl_money_copy(item, row, "routes");
+    tl_json_share(item, row, "invoice case method routes");
     tl_json_set(item, "day", tl_say_date(tl_json_get(row, "day")));
     if (!tl_json_has_str(row, "dated", tl_json_get_str(row, "day")))
         tl_json_set(item, "dated", tl_say_date(tl_json_get(row, "dated")));
@@ -190,7 +186,7 @@ static void month_add(struct tl_page *page, const struct tl_json *row)
         TL_SET(line,
                TL_TREE("label", strcmp(c->key, "unexplained_minor") == 0 ? tl_json_str(unexplained)
                                                                          : tl_say_label(c->title)),
-               TL_TREE("amount", tl_money_amount(row, c->key)), TL_BOOL("balance", balance));
+               TL_TREE("amount", tl_say_row_amount(row, c->key)), TL_BOOL("balance", balance));
     }
 }
 
@@ -239,7 +235,7 @@ static void figures_set(struct tl_page *page, const struct period *p, const stru
     struct tl_json *args = TL_OBJECT(TL_INT("since", p->since), TL_INT("until", p->until));
     const struct tl_json *found;
 
-    tl_money_copy(args, months, "closed_through"); /* so that kept figures end with a close */
+    tl_json_share(args, months, "closed_through"); /* so that kept figures end with a close */
     found = tl_page_figures(page, &kind, args);
     tl_json_set_bool(page->data, "counted", found != NULL);
     rows_set(page, p, found);
@@ -264,12 +260,10 @@ void tl_month_end_page(struct tl_page *page)
         return;
     tree = tl_sink_tree();
     status = tl_months_show(page->ws, tree, &why);
-    if (status == TL_OK) {
+    if (tl_page_check(page, status, &why)) {
         state_set(page, &p, tl_sink_tree_value(tree));
         figures_set(page, &p, tl_sink_tree_value(tree));
         tl_page_show(page, "money/month_end", "Month end");
-    } else {
-        (void)tl_page_fail(page, status, &why);
     }
     tl_sink_free(tree);
 }
@@ -338,10 +332,8 @@ static void change(struct tl_page *page, bool close)
     tree = tl_sink_tree();
     status = (close ? tl_month_close : tl_month_reopen)(page->ws, month, tree, &why);
     tl_sink_free(tree);
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return;
-    }
     tl_page_notice(page, close ? "the month is closed" : "the month is open again");
     tl_page_go(page, PATH "?since=%s&until=%s", p.since_text, p.until_text);
 }

@@ -21,9 +21,7 @@ static void load_add(struct tl_page *page, const struct tl_json *run)
                                         "not restored",  "warn", NULL};
     struct tl_json *item = tl_money_add(page->data, "loads");
 
-    tl_money_copy(item, run, "run");
-    tl_money_copy(item, run, "file");
-    tl_money_copy(item, run, "source");
+    tl_json_share(item, run, "run file source");
     TL_SET(item, TL_STR("kind", tl_money_wording(kinds, tl_json_get_str(run, "kind"))),
            TL_TREE("began", tl_say_date(tl_json_get(run, "began"))),
            TL_TREE("as_of", tl_say_date(tl_json_get(run, "as_of"))),
@@ -60,7 +58,7 @@ static void pending_set(struct tl_page *page)
     TL_EACH_ITEM (upload, uploads) {
         struct tl_json *item = tl_money_add(page->data, "pending");
 
-        tl_money_copy(item, upload, "id");
+        tl_json_share(item, upload, "id");
         TL_SET(item,
                TL_TREE("name",
                        tl_json_has_str(upload, "kind", "undo")
@@ -100,10 +98,8 @@ void tl_money_overview(struct tl_page *page)
     bool more = false;
     const enum tl_status status = tl_uploads_hold(page->uploads, page->ws, false, &held, &why);
 
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return;
-    }
     if (!loads_set(page, FIRST_LOADS, &more) ||
         !tl_money_entries(page, false, FIRST_ENTRIES, &more))
         return;
@@ -132,10 +128,8 @@ void tl_money_release(struct tl_page *page)
     bool held = false;
     const enum tl_status status = tl_uploads_hold(page->uploads, page->ws, true, &held, &why);
 
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return;
-    }
     tl_page_notice(page, "the interrupted upload no longer holds messages");
     tl_page_go(page, "/money");
 }

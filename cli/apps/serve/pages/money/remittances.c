@@ -2,6 +2,7 @@
 #include "money.h"
 
 #include "pages/areas.h"
+#include "web/words.h"
 #include "workspace/retention.h"
 
 #include "tl/remittance.h"
@@ -22,16 +23,16 @@ static void add_statement(struct tl_page *page, const struct tl_json *row, int64
         tl_cell_words(room, &tl_remittance_shape.section[0],
                       &(struct tl_column)TL_COLUMN("currency", "", CURRENCY), row);
 
-    tl_money_copy(item, row, "month");
+    tl_json_share(item, row, "month");
     tl_json_set_str(item, "other", tl_page_member(page, other));
     tl_json_set(item, "state", tl_say_label(tl_json_get_str(row, "state")));
     for (size_t i = 0; i < TL_COUNT(amounts); i++)
-        tl_json_set(item, amounts[i][0], tl_money_amount(row, amounts[i][1]));
-    tl_money_copy(sums, row, "currency");
+        tl_json_set(item, amounts[i][0], tl_say_row_amount(row, amounts[i][1]));
+    tl_json_share(sums, row, "currency");
     tl_json_set_int(sums, "received", tl_json_get_int(row, "collected_minor") - reversed);
     tl_json_set_int(sums, "reversed", reversed);
-    tl_json_set(item, "collected", tl_money_amount(sums, "received"));
-    tl_json_set(item, "reversed", tl_money_amount(sums, "reversed"));
+    tl_json_set(item, "collected", tl_say_row_amount(sums, "received"));
+    tl_json_set(item, "reversed", tl_say_row_amount(sums, "reversed"));
     tl_json_free(sums);
     tl_json_set(item, "record",
                 TL_LINK("/forms/remittance", "with", other, "month", tl_json_get_str(row, "month"),
@@ -82,7 +83,7 @@ void tl_money_remittances(struct tl_page *page)
                                                   .with = tl_page_value(page, "with"),
                                                   .offset = from > 0 ? (size_t)from : 0,
                                                   .limit = TL_PAGE_ROWS + 1u};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_remittance(page->ws, &request, sink, &why);
 
@@ -98,7 +99,6 @@ void tl_money_remittances(struct tl_page *page)
         tl_page_show(page, "money/remittances", "Remittances");
     else
         (void)tl_page_fail(page, status, &why);
-    tl_sink_free(sink);
 }
 
 void tl_money_remittances_file(struct tl_page *page)

@@ -14,16 +14,6 @@ struct tl_json *tl_money_add(struct tl_json *holder, const char *list)
     return item;
 }
 
-void tl_money_copy(struct tl_json *to, const struct tl_json *row, const char *key)
-{
-    tl_json_set(to, key, tl_json_keep(tl_json_get(row, key)));
-}
-
-struct tl_json *tl_money_amount(const struct tl_json *row, const char *key)
-{
-    return tl_say_amount(tl_json_get(row, key), tl_json_get(row, "currency"));
-}
-
 const char *tl_money_wording(const char *const *words, const char *word)
 {
     for (; words[0] != NULL; words += 2)

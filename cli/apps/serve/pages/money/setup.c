@@ -2,6 +2,7 @@
 #include "money.h"
 
 #include "pages/today/today.h"
+#include "web/words.h"
 
 #include "tl/case_names.h"
 #include "tl/dry_run.h"
@@ -63,22 +64,20 @@ static void times_set(struct tl_json *data, const struct tl_json *steps)
                   TL_TREE("begin", tl_say_minute((int32_t)tl_json_get_int(steps, "from_min"))),
                   TL_TREE("end", tl_say_minute((int32_t)tl_json_get_int(steps, "to_min"))));
 
-    tl_money_copy(times, steps, "sends_today");
+    tl_json_share(times, steps, "sends_today");
     tl_json_set(data, "times", times);
 }
 
 static void steps_set(struct tl_json *data, const struct tl_json *steps)
 {
-    static const char *const copied[] = {"paused",    "has_sender", "has_debts", "has_channel",
-                                         "runs",      "name",       "from",      "letters",
-                                         "list_days", "bank_days",  "connected"};
     const bool sender =
         tl_json_get_bool(steps, "has_sender") && tl_json_get_bool(steps, "has_channel");
     const bool debts = tl_json_get_bool(steps, "has_debts");
     const bool live = tl_json_has_str(steps, "mode", "live");
 
-    for (size_t i = 0; i < TL_COUNT(copied); i++)
-        tl_money_copy(data, steps, copied[i]);
+    tl_json_share(data, steps,
+                  "paused has_sender has_debts has_channel runs name from letters list_days "
+                  "bank_days connected");
     if (!tl_json_has_str(steps, "problem", ""))
         tl_json_set(data, "problem", tl_say_sentence(tl_json_get_str(steps, "problem")));
     if (tl_json_get(steps, "weekdays") != NULL)
@@ -123,15 +122,14 @@ static void message_add(struct tl_page *page, const struct tl_json *row)
     char path[64];
 
     TL_FORMAT(path, "/setup/messages/%s", tl_json_get_str(row, "case"));
-    tl_money_copy(item, row, "case");
-    tl_money_copy(item, row, "number");
+    tl_json_share(item, row, "case number");
     TL_SET(item,
            TL_TREE("link", TL_LINK(path, "by", tl_json_get_str(row, "channel"), "step",
                                    tl_json_get_str(row, "step"))),
            TL_STR("channel", tl_money_wording(channels, tl_json_get_str(row, "channel"))),
            TL_STR("what", tl_money_wording(steps_words, tl_json_get_str(row, "step"))),
            TL_BOOL("formal", strstr(tl_json_get_str(row, "step"), "reminder") == NULL),
-           TL_TREE("total", tl_money_amount(row, "total_minor")));
+           TL_TREE("total", tl_say_row_amount(row, "total_minor")));
     if (tl_json_get_int(row, "debts") > 1)
         tl_json_set(item, "others", tl_say_number(tl_json_get_int(row, "debts") - 1));
     tl_page_saw(page, tl_json_get_str(row, "case"));
@@ -141,7 +139,7 @@ static void skipped_add(struct tl_page *page, const struct tl_json *row)
 {
     struct tl_json *item = tl_money_add(page->data, "skipped");
 
-    tl_money_copy(item, row, "case");
+    tl_json_share(item, row, "case");
     tl_json_set(item, "reason", tl_desk_cause(tl_json_get_str(row, "reason")));
     tl_json_set(item, "count", tl_say_number(tl_json_get_int(row, "steps")));
     tl_page_saw(page, tl_json_get_str(row, "case"));
@@ -155,7 +153,7 @@ static bool names_add(struct tl_page *page, const char *list)
         rows != NULL ? tl_case_names_add(page->ws, rows, "pages", &why) : TL_OK;
 
     tl_json_free(rows);
-    return status == TL_OK || tl_page_fail(page, status, &why);
+    return tl_page_check(page, status, &why);
 }
 
 static bool rehearsal_set(struct tl_page *page, const struct tl_json *day)
@@ -230,10 +228,8 @@ void tl_setup_message(struct tl_page *page)
     const enum tl_status status =
         is_id ? tl_dry_run_message(page->ws, &request, &message, &why) : TL_ERR_NOT_FOUND;
 
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return;
-    }
     tl_page_saw(page, request.case_id);
     TL_SET(page->data, TL_TREE("message", message), TL_STR("case", request.case_id),
            TL_STR("channel", tl_money_wording(channels, request.channel)));

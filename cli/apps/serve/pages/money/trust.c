@@ -2,6 +2,7 @@
 #include "money.h"
 
 #include "pages/areas.h"
+#include "web/words.h"
 
 #include "tl/member_names.h"
 #include "tl/trust.h"
@@ -17,8 +18,8 @@ static void add_rows(struct tl_page *page, const struct tl_json *result, const c
         struct tl_json *item = tl_money_add(page->data, key);
         char id[TL_PARTY_TEXT_MAX + 1u];
 
-        tl_money_copy(item, row, "what");
-        tl_json_set(item, "amount", tl_money_amount(row, "amount_minor"));
+        tl_json_share(item, row, "what");
+        tl_json_set(item, "amount", tl_say_row_amount(row, "amount_minor"));
         TL_FORMAT(id, "%.*s", comma != NULL ? (int)(comma - about) : 0, about);
         tl_json_set(item, "about",
                     comma != NULL ? tl_say("%s%s", tl_page_member(page, id), comma)
@@ -39,7 +40,7 @@ static void add_clients(struct tl_page *page, const struct tl_json *rows)
         struct tl_json *item = tl_money_add(page->data, "clients");
 
         tl_json_set_str(item, "name", tl_page_member(page, tl_json_get_str(row, "creditor")));
-        tl_json_set(item, "amount", tl_money_amount(row, "held_minor"));
+        tl_json_set(item, "amount", tl_say_row_amount(row, "held_minor"));
     }
     tl_json_set_bool(page->data, "has_clients", tl_json_count(rows) > 0);
 }
@@ -48,19 +49,19 @@ static void add_tie(struct tl_page *page, const struct tl_json *result)
 {
     struct tl_json *tie =
         TL_OBJECT(TL_TREE("day", tl_say_date(tl_json_get(result, "as_of"))),
-                  TL_TREE("bank", tl_money_amount(result, "bank_minor")),
+                  TL_TREE("bank", tl_say_row_amount(result, "bank_minor")),
                   TL_BOOL("typed", tl_json_has_str(result, "bank_from", "typed")),
-                  TL_TREE("kept", tl_money_amount(result, "register_minor")),
-                  TL_TREE("due", tl_money_amount(result, "owed_minor")),
-                  TL_TREE("rest", tl_money_amount(result, "unexplained_minor")),
+                  TL_TREE("kept", tl_say_row_amount(result, "register_minor")),
+                  TL_TREE("due", tl_say_row_amount(result, "owed_minor")),
+                  TL_TREE("rest", tl_say_row_amount(result, "unexplained_minor")),
                   TL_BOOL("off", tl_json_get_int(result, "unexplained_minor") != 0));
 
     if (tl_json_get_int(result, "short_minor") != 0)
-        tl_json_set(tie, "short", tl_money_amount(result, "short_minor"));
-    tl_money_copy(tie, result, "tied");
+        tl_json_set(tie, "short", tl_say_row_amount(result, "short_minor"));
+    tl_json_share(tie, result, "tied");
     tl_json_set(page->data, "tie", tie);
-    tl_money_copy(page->data, result, "has_files");
-    tl_money_copy(page->data, result, "month");
+    tl_json_share(page->data, result, "has_files");
+    tl_json_share(page->data, result, "month");
     add_rows(page, result, "register");
     add_rows(page, result, "owed");
     add_rows(page, result, "differences");
@@ -75,7 +76,7 @@ void tl_money_trust(struct tl_page *page)
                                              .balance = tl_page_value(page, "balance"),
                                              .deposits = tl_page_value(page, "deposits"),
                                              .checks = tl_page_value(page, "checks")};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_trust(page->ws, &request, sink, &why);
 
@@ -87,5 +88,4 @@ void tl_money_trust(struct tl_page *page)
         tl_page_show(page, "money/trust", "Trust money");
     else
         (void)tl_page_fail(page, status, &why);
-    tl_sink_free(sink);
 }

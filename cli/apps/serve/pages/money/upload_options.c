@@ -154,12 +154,12 @@ static void choice_add(struct tl_json *to, const struct option *option,
     const bool worded = option != NULL && option->choices != NULL;
     struct tl_json *item = tl_money_add(to, "choices");
 
-    tl_money_copy(item, choice, "value");
+    tl_json_share(item, choice, "value");
     tl_json_set_str(
         item, "label",
         tl_money_wording(worded ? option->choices : words, tl_json_get_str(choice, "value")));
     if (!worded)
-        tl_money_copy(item, choice, "example");
+        tl_json_share(item, choice, "example");
 }
 
 /* The page names the file already, and a question is no failure. */
@@ -178,7 +178,7 @@ void tl_money_question(struct tl_page *page, const struct tl_json *view)
     const struct option *option = option_named(tl_json_get_str(asked, "option"));
     struct tl_json *question = tl_json_object();
 
-    tl_money_copy(question, asked, "option");
+    tl_json_share(question, asked, "option");
     TL_SET(question, TL_TREE("text", tl_say_sentence(cause_of(tl_json_get_str(asked, "text")))),
            TL_STR("label", option != NULL ? option->label : "Your answer"),
            TL_BOOL("is_day", tl_json_has_str(asked, "option", "as_of")),

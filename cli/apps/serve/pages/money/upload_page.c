@@ -94,8 +94,7 @@ static void busy_set(struct tl_page *page, const struct tl_json *view)
         TL_OBJECT(TL_BOOL("recording", tl_json_has_str(view, "state", "recording")));
 
     if (tl_json_get_int(progress, "total") > 0) {
-        tl_money_copy(busy, progress, "done");
-        tl_money_copy(busy, progress, "total");
+        tl_json_share(busy, progress, "done total");
     }
     tl_json_set(page->data, "busy", busy);
 }
@@ -110,7 +109,7 @@ static void failure_set(struct tl_page *page, const struct tl_json *view)
         return;
     }
     failure = TL_OBJECT(TL_TREE("text", tl_say_sentence(tl_json_get_str(error, "text"))));
-    tl_money_copy(failure, error, "recording");
+    tl_json_share(failure, error, "recording");
     tl_json_set_bool(failure, "bank_file", tl_json_has_str(error, "field", "bank_file"));
     tl_json_set(page->data, "failure", failure);
 }
@@ -140,15 +139,12 @@ static const char *state_set(struct tl_page *page, const struct tl_json *view, s
 
 static void view_show(struct tl_page *page, const struct tl_json *view)
 {
-    static const char *const copied[] = {"id",   "file",    "customers_file",
-                                         "plan", "stopped", "changed"};
     char flag[16];
     size_t kind = 0;
 
     while (kind + 1u < TL_COUNT(kinds) && !tl_json_has_str(view, "kind", kinds[kind].kind))
         kind++;
-    for (size_t i = 0; i < TL_COUNT(copied); i++)
-        tl_money_copy(page->data, view, copied[i]);
+    tl_json_share(page->data, view, "id file customers_file plan stopped changed");
     TL_FORMAT(flag, "is_%s", kinds[kind].kind);
     tl_json_set_bool(page->data, flag, true);
     tl_json_set_str(page->data, "confirm", kinds[kind].confirm);
@@ -172,9 +168,7 @@ void tl_money_upload_page(struct tl_page *page)
         (void)tl_page_refuse(
             page, 404, "%s.  Under Money, you can see what was recorded, or upload the file again",
             why.text);
-    else if (status != TL_OK)
-        (void)tl_page_fail(page, status, &why);
-    else
+    else if (tl_page_check(page, status, &why))
         view_show(page, view);
     tl_json_free(view);
 }

@@ -2,6 +2,7 @@
 #include "money.h"
 
 #include "pages/areas.h"
+#include "web/words.h"
 
 #include "tl/uploads.h"
 
@@ -44,7 +45,7 @@ static struct tl_json *sum_add(struct tl_page *page, const char *label, const st
     struct tl_json *sum = tl_money_add(page->data, "sums");
 
     tl_json_set_str(sum, "label", label);
-    tl_json_set(sum, "amount", tl_money_amount(row, key));
+    tl_json_set(sum, "amount", tl_say_row_amount(row, key));
     return sum;
 }
 
@@ -62,16 +63,16 @@ static void change_add(struct tl_page *page, const struct tl_json *view, const s
     tl_page_saw(page, tl_json_get_str(row, "case"));
     if (tl_json_get(row, "ledger_minor") != NULL ? !tl_json_has_str(row, "change", "not recorded")
                                                  : tl_json_has_str(view, "state", "recorded"))
-        tl_money_copy(item, row, "case");
+        tl_json_share(item, row, "case");
     tl_json_set(item, "number", tl_page_account(tl_json_get_str(row, "number")));
-    tl_money_copy(item, row, "name");
+    tl_json_share(item, row, "name");
     TL_SET(item, TL_STR("change", tl_money_wording(words, tl_json_get_str(row, "change"))),
            TL_STR("tone", bad                                        ? "bad"
                           : is_new                                   ? "info"
                           : tl_json_has_str(row, "change", "higher") ? "warn"
                                                                      : ""),
-           TL_TREE("before", tl_money_amount(row, "ledger_minor")),
-           TL_TREE("listed", tl_money_amount(row, "list_minor")),
+           TL_TREE("before", tl_say_row_amount(row, "ledger_minor")),
+           TL_TREE("listed", tl_say_row_amount(row, "list_minor")),
            TL_TREE("due", tl_say_date(tl_json_get(row, "due_on"))));
     if (tl_json_get_bool(row, "blocked"))
         tl_json_set_str(item, "change", "Blocked");
@@ -81,7 +82,7 @@ static void change_add(struct tl_page *page, const struct tl_json *view, const s
             tl_say_sentence(note +
                             (strncmp(note, blocked, strlen(blocked)) == 0 ? strlen(blocked) : 0)));
     if (bad)
-        tl_money_copy(item, row, "line");
+        tl_json_share(item, row, "line");
 }
 
 /* Gives the list's total, if it has one currency. */
@@ -100,7 +101,7 @@ static struct tl_json *bridge_set(struct tl_page *page, const struct tl_json *br
             total = step;
     }
     if (totals == 1)
-        return tl_money_amount(total, "amount_minor");
+        return tl_say_row_amount(total, "amount_minor");
     return totals == 0 ? tl_json_str("Nothing")
                        : tl_say_count((int64_t)totals, "currency", "currencies");
 }
@@ -112,8 +113,8 @@ static void skipped_set(struct tl_page *page, const struct tl_json *skipped)
 
         TL_SET(item, TL_TREE("label", tl_say_label(tl_json_get_str(row, "reason"))),
                TL_TREE("count", tl_say_count(tl_json_get_int(row, "rows"), "row", "rows")),
-               TL_TREE("amount", tl_money_amount(row, "sum_minor")));
-        tl_money_copy(item, row, "line");
+               TL_TREE("amount", tl_say_row_amount(row, "sum_minor")));
+        tl_json_share(item, row, "line");
     }
     tl_json_set_bool(page->data, "has_skipped", tl_json_count(skipped) > 0);
 }
@@ -152,9 +153,9 @@ static void list_set(struct tl_page *page, const struct tl_json *view, const str
                tl_json_str("Counted once for each invoice"));
     skipped_set(page, tl_json_get(result, "skipped"));
     tl_json_set(page->data, "as_of", tl_say_date(tl_json_get(result, "as_of")));
-    tl_money_copy(page->data, result, "source");
-    tl_money_copy(page->data, result, "unused_columns");
-    tl_money_copy(page->data, result, "unused_customer_columns");
+    tl_json_share(page->data, result, "source");
+    tl_json_share(page->data, result, "unused_columns");
+    tl_json_share(page->data, result, "unused_customer_columns");
     tl_json_set_bool(page->data, "has_unused",
                      tl_json_get(result, "unused_columns") != NULL ||
                          tl_json_get(result, "unused_customer_columns") != NULL);
@@ -217,14 +218,14 @@ static void bank_set(struct tl_page *page, const struct tl_json *view, const str
     if (tl_json_count(totals) != 1)
         return;
     figure_add(
-        page, "Money in", tl_money_amount(total, "credits_minor"),
+        page, "Money in", tl_say_row_amount(total, "credits_minor"),
         tl_json_str(tl_money_wording(
             checks, tl_json_get_str(tl_json_at(tl_json_get(result, "files"), 0), "balances"))));
-    figure_add(page, "Matched", tl_money_amount(total, "posted_minor"),
+    figure_add(page, "Matched", tl_say_row_amount(total, "posted_minor"),
                tl_json_str("The invoice is certain"));
-    figure_add(page, "Needs a person", tl_money_amount(total, "waiting_minor"),
+    figure_add(page, "Needs a person", tl_say_row_amount(total, "waiting_minor"),
                tl_json_str("Goes to the inbox"));
-    figure_add(page, "Known already", tl_money_amount(total, "known_minor"),
+    figure_add(page, "Known already", tl_say_row_amount(total, "known_minor"),
                tl_json_str("Never posted twice"));
 }
 
@@ -239,18 +240,17 @@ static void undo_set(struct tl_page *page, const struct tl_json *view, const str
         struct tl_json *item = tl_money_add(page->data, "steps");
 
         tl_page_saw(page, tl_json_get_str(row, "case"));
-        tl_money_copy(item, row, "case");
+        tl_json_share(item, row, "case");
         tl_json_set(item, "number",
                     tl_json_has_str(row, "number", "")
                         ? tl_json_str("Without a number")
                         : tl_page_account(tl_json_get_str(row, "number")));
-        tl_money_copy(item, row, "customer");
-        tl_money_copy(item, row, "stays");
+        tl_json_share(item, row, "customer stays");
         tl_json_set(item, "effect",
                     tl_say_sentence(tl_json_get_str(
                         row, tl_json_get_bool(row, "stays") ? "reason" : "effect")));
     }
-    tl_money_copy(page->data, run, "file");
+    tl_json_share(page->data, run, "file");
     TL_SET(page->data, TL_TREE("as_of", tl_say_date(tl_json_get(run, "as_of"))),
            TL_TREE("reversed", tl_say_number(tl_json_get_int(result, "reversed"))),
            TL_TREE("staying", tl_say_number(tl_json_get_int(result, "staying"))));

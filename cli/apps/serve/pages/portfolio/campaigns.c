@@ -42,11 +42,6 @@ static void number_set(struct tl_json *to, const struct tl_json *row, const char
     tl_json_set(to, key, tl_say_number(tl_json_get_int(row, key)));
 }
 
-static struct tl_json *amount_of(const struct tl_json *row, const char *key)
-{
-    return tl_say_amount(tl_json_get(row, key), tl_json_get(row, "currency"));
-}
-
 static struct tl_json *title_of(const struct tl_json *row)
 {
     const int64_t percent = tl_json_get_int(row, "percent");
@@ -68,8 +63,8 @@ static struct tl_json *result_of(const struct tl_json *row)
     for (size_t i = 0; i < TL_COUNT(numbers); i++)
         number_set(shown, row, numbers[i]);
     TL_SET(shown, TL_TREE("title", title_of(row)),
-           TL_TREE("balance", amount_of(row, "balance_minor")),
-           TL_TREE("recovered", amount_of(row, "recovered_minor")));
+           TL_TREE("balance", tl_say_row_amount(row, "balance_minor")),
+           TL_TREE("recovered", tl_say_row_amount(row, "recovered_minor")));
     if (tl_json_get_int(row, "waiting") > 0)
         tl_json_set_str(shown, "running", tl_json_get_str(row, "campaign"));
     return shown;
@@ -119,7 +114,7 @@ static void preview_set(struct tl_page *page, const struct tl_json *all)
             TL_OBJECT(TL_TREE("outcome", tl_say_label(tl_json_get_str(row, "outcome"))));
 
         number_set(shown, row, "debts");
-        tl_json_set(shown, "owed", amount_of(row, "owed_minor"));
+        tl_json_set(shown, "owed", tl_say_row_amount(row, "owed_minor"));
         tl_json_add(rows, shown);
     }
     TL_SET(preview, TL_TREE("rows", rows), TL_BOOL("has_rows", tl_json_count(all) > 0),
@@ -149,7 +144,7 @@ void tl_campaigns_start(struct tl_page *page)
     const struct tl_form_field *fields = fields_in(&room);
     struct tl_json *typed = typed_text(page);
     const bool counted = strcmp(tl_page_exact(page, "start"), tl_json_chars(typed)) == 0;
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status;
     struct tl_json *args = TL_OBJECT(TL_BOOL("dry_run", !counted));
@@ -166,22 +161,17 @@ void tl_campaigns_start(struct tl_page *page)
         preview_set(page, tl_sink_tree_value(sink));
         show(page, fields, NULL);
     }
-    tl_sink_free(sink);
     tl_json_free(args);
 }
 
 void tl_campaigns_stop(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
     const enum tl_status status =
-        tl_campaign_stop(page->ws, tl_page_exact(page, "campaign"), sink, &why);
+        tl_campaign_stop(page->ws, tl_page_exact(page, "campaign"), TL_UNSEEN, &why);
 
-    if (status == TL_OK) {
+    if (tl_page_check(page, status, &why)) {
         tl_page_notice(page, "No more offers of this campaign go out.");
         tl_page_go(page, HERE);
-    } else {
-        (void)tl_page_fail(page, status, &why);
     }
-    tl_sink_free(sink);
 }

@@ -6,7 +6,7 @@
 #include "charts/chart.h"
 #include "web/words.h"
 
-#include "tl/forecast_operations.h"
+#include "tl/operations.h"
 #include "tl/past_books.h"
 
 #define HERE  "/portfolio/forecast"
@@ -247,7 +247,7 @@ static void set_past(const struct view *v)
 
 static void show(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct view v = {.page = page};
     struct tl_why why = {0};
     enum tl_status status = tl_forecast_learn(page->ws, TL_FORECAST_NOTHING, NULL, sink, &why);
@@ -261,11 +261,8 @@ static void show(struct tl_page *page)
     set_past(&v);
     if ((page->can & TL_CAN_BOOKKEEP) != 0)
         tl_json_set(page->data, "connections", tl_past_books_names(page->ws));
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_show(page, "portfolio/forecast", "Cash forecast");
-    else
-        (void)tl_page_fail(page, status, &why);
-    tl_sink_free(sink);
 }
 
 static void send_weeks(struct tl_page *page)
@@ -322,7 +319,7 @@ static void perform(struct tl_page *page, const struct tl_operation *operation,
 {
     static const char *const texts[] = {"currency", "source", "connection", "customer"};
     const struct tl_arguments in = {.operation = operation, .args = args, .typed = true};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status;
 
@@ -339,7 +336,6 @@ static void perform(struct tl_page *page, const struct tl_operation *operation,
         tl_page_error_of(page, status, &why);
         show(page);
     }
-    tl_sink_free(sink);
     tl_json_free(args);
 }
 

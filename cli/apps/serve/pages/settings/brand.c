@@ -17,11 +17,9 @@ static void show(struct tl_page *page)
     tl_json_free(shown);
     sink = tl_sink_tree();
     status = tl_branding_show(page->ws, sink, &why);
-    if (status == TL_OK) {
+    if (tl_page_check(page, status, &why)) {
         tl_json_set(page->data, "brand", tl_json_keep(tl_sink_tree_value(sink)));
         tl_page_show(page, "settings/brand", "Logo and color");
-    } else {
-        (void)tl_page_fail(page, status, &why);
     }
     tl_sink_free(sink);
 }
@@ -39,11 +37,9 @@ void tl_brand_post(struct tl_page *page)
     const struct tl_branding_change change = {
         !remove_logo && tl_page_upload(page, "logo", &file) ? &file.bytes : NULL,
         remove_color ? NULL : tl_page_value(page, "color"), remove_logo, remove_color};
-    struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
-    const enum tl_status status = tl_branding_set(page->ws, &change, sink, &why);
+    const enum tl_status status = tl_branding_set(page->ws, &change, TL_UNSEEN, &why);
 
-    tl_sink_free(sink);
     if (status != TL_OK) {
         tl_page_error_of(page, status, &why);
         show(page);
@@ -62,9 +58,7 @@ void tl_brand_sample_page(struct tl_page *page)
     char *html = NULL;
     const enum tl_status status = tl_branding_sample(page->ws, &html, &why);
 
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         (void)fputs(html, tl_page_document(page));
-    else
-        (void)tl_page_fail(page, status, &why);
     tl_mem_free(html);
 }

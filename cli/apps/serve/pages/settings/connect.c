@@ -153,8 +153,7 @@ static void show(struct tl_page *page, const struct vendor *vendor, const char *
            TL_BOOL("by_link", vendor->fields == app_fields), TL_STR("vendor", vendor->name),
            TL_STR("system", vendor->system), TL_STR("help", vendor->help),
            TL_STR("secret_label", vendor->secret));
-    if (vendor->secret_note != NULL)
-        tl_json_set_str(page->data, "secret_note", vendor->secret_note);
+    tl_json_set_given(page->data, "secret_note", vendor->secret_note);
     tl_page_show(page, "settings/connect", "Connect");
     tl_json_free(presets);
     tl_json_free(row);

@@ -1,6 +1,7 @@
 /* The end of a sign-in: the link, the address that it leads back to, and the company. */
 #include "private.h"
 
+#include "base/mem.h"
 #include "oauth/query.h"
 #include "settings/changes.h"
 
@@ -66,12 +67,11 @@ static void finish(struct tl_page *page, const struct tl_json *draft, const char
 {
     const struct tl_connect_answer answer = {tl_json_get_str(draft, "name"), ended_on,
                                              tl_page_value(page, "company")};
-    struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
     const enum tl_status status =
         ended_on == NULL && tl_json_get(draft, "link") != NULL
             ? tl_why_field(&why, TL_ERR_USAGE, "ended_on", "paste the address that you ended on")
-            : tl_connect_finish(page->ws, &answer, sink, &why);
+            : tl_connect_finish(page->ws, &answer, TL_UNSEEN, &why);
 
     if (status == TL_OK)
         tl_connect_done(page, answer.name, tl_json_get_str(draft, "system"));
@@ -79,7 +79,6 @@ static void finish(struct tl_page *page, const struct tl_json *draft, const char
         tl_connection_go(page, "finish", answer.name);
     else
         failure_show(page, answer.name, &why);
-    tl_sink_free(sink);
 }
 
 void tl_connect_finish_post(struct tl_page *page)
@@ -111,5 +110,5 @@ void tl_connect_return_post(struct tl_page *page)
         finish(page, draft, tl_json_chars(ended_on));
     tl_json_free(ended_on);
     tl_json_free(draft);
-    tl_query_free(state);
+    tl_mem_free_secret(state);
 }

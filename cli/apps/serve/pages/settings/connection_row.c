@@ -3,13 +3,12 @@
 
 struct tl_json *tl_connection_rows(struct tl_page *page, enum tl_status *status, struct tl_why *why)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_json *rows;
 
     *status = tl_connect_list(page->ws, sink, why);
     rows = *status == TL_OK ? tl_json_keep(tl_json_get(tl_sink_tree_value(sink), "connections"))
                             : NULL;
-    tl_sink_free(sink);
     return rows;
 }
 

@@ -3,6 +3,7 @@
 
 #include "settings/changes.h"
 #include "web/fields.h"
+#include "web/words.h"
 
 static const struct tl_form_field fields[] = {
     {"account", "Card payments and debits",
@@ -14,11 +15,6 @@ static const struct tl_form_field fields[] = {
     {"agency", "Payments that others collect for you", .look = TL_INPUT_SELECT},
     {.name = NULL}};
 
-static void choice_add(struct tl_json *choices, const char *value, const char *label)
-{
-    tl_json_add(choices, TL_OBJECT(TL_STR("value", value), TL_STR("label", label)));
-}
-
 static void accounts_show(struct tl_page *page, const struct tl_json *row,
                           const struct tl_json *accounts)
 {
@@ -27,9 +23,9 @@ static void accounts_show(struct tl_page *page, const struct tl_json *row,
     const struct tl_form form = {
         .fields = fields, .offered = offered, .presets = tl_json_get(row, "writes")};
 
-    choice_add(choices, "none", "Do not write them");
+    tl_say_choice(choices, "none", "Do not write them");
     TL_EACH_ITEM (account, accounts)
-        choice_add(choices, tl_json_get_str(account, "id"), tl_json_get_str(account, "account"));
+        tl_say_choice(choices, tl_json_get_str(account, "id"), tl_json_get_str(account, "account"));
     for (const struct tl_form_field *field = fields; field->name != NULL; field++)
         tl_json_set(offered, field->name, tl_json_keep(choices));
     TL_SET(page->data, TL_TREE("form", tl_form_tree(page, &form)),
@@ -86,14 +82,11 @@ void tl_connection_accounts_post(struct tl_page *page)
                                              .agency = tl_page_value(page, "agency"),
                                              .off = tl_page_value(page, "off") != NULL};
     struct tl_why why = {0};
-    struct tl_sink *sink;
 
     if (row == NULL)
         return;
-    sink = tl_sink_tree();
-    tell(page, tl_connect_write(page->ws, &request, sink, &why), &why,
+    tell(page, tl_connect_write(page->ws, &request, TL_UNSEEN, &why), &why,
          request.off ? "nothing more is written to your books" : "the accounts are saved");
-    tl_sink_free(sink);
     tl_json_free(row);
 }
 
@@ -104,16 +97,13 @@ void tl_connection_answer_post(struct tl_page *page)
     const struct tl_write_answer answer = {tl_json_get_str(row, "name"),
                                            tl_page_exact(page, "mark"), strcmp(word, "same") == 0};
     struct tl_why why = {0};
-    struct tl_sink *sink;
 
     if (row == NULL)
         return;
-    sink = tl_sink_tree();
     tell(page,
          answer.same || strcmp(word, "write") == 0
-             ? tl_connect_write_answer(page->ws, &answer, sink, &why)
+             ? tl_connect_write_answer(page->ws, &answer, TL_UNSEEN, &why)
              : tl_why_set(&why, TL_ERR_USAGE, "choose an answer"),
          &why, "your answer is saved");
-    tl_sink_free(sink);
     tl_json_free(row);
 }

@@ -2,6 +2,7 @@
 #include "private.h"
 
 #include "settings/changes.h"
+#include "web/words.h"
 
 /* ---- words ---- */
 
@@ -59,11 +60,6 @@ static struct tl_json *words_of(const struct tl_json *row)
     return words;
 }
 
-static struct tl_json *amount_of(const struct tl_json *row, const char *key)
-{
-    return tl_say_amount(tl_json_get(row, key), tl_json_get(row, "currency"));
-}
-
 static void answers_set(struct tl_json *to, const struct tl_json *row)
 {
     char word[32];
@@ -87,9 +83,9 @@ static void amounts_set(struct tl_page *page, const struct tl_json *shown, const
 
     TL_EACH_ITEM (row, rows) {
         const int64_t differences = tl_json_get_int(row, "differences");
-        struct tl_json *item = TL_OBJECT(TL_TREE("books", amount_of(row, "books_minor")));
+        struct tl_json *item = TL_OBJECT(TL_TREE("books", tl_say_row_amount(row, "books_minor")));
 
-        tl_json_set(item, "ours", amount_of(row, "ours_minor"));
+        tl_json_set(item, "ours", tl_say_row_amount(row, "ours_minor"));
         copy(item, row, "case");
         copy(item, row, "number");
         if (differences > 0)
@@ -133,10 +129,8 @@ void tl_connections_page(struct tl_page *page)
     tl_json_free(rows);
     TL_SET(page->data, TL_TREE("connections", items), TL_TREE("systems", tl_connect_offers(false)),
            TL_TREE("banks", tl_connect_offers(true)));
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_show(page, "settings/connections", "Connections");
-    else
-        (void)tl_page_fail(page, status, &why);
 }
 
 static void connection_set(struct tl_page *page, const struct tl_json *shown)
@@ -169,11 +163,9 @@ void tl_connection_page(struct tl_page *page)
         return;
     sink = tl_sink_tree();
     status = tl_connect_show(page->ws, tl_page_exact(page, "name"), sink, &why);
-    if (status == TL_OK) {
+    if (tl_page_check(page, status, &why)) {
         connection_set(page, tl_sink_tree_value(sink));
         tl_page_show(page, "settings/connection", "Connection");
-    } else {
-        (void)tl_page_fail(page, status, &why);
     }
     tl_sink_free(sink);
 }
@@ -191,10 +183,8 @@ void tl_connection_read_post(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_connect_ask(page->ws, &request, &why);
 
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return;
-    }
     tl_changes_ring(page->ws);
     tl_page_notice(page, "the daily routine reads it next");
     tl_connection_go(page, "show", request.name);
@@ -203,23 +193,18 @@ void tl_connection_read_post(struct tl_page *page)
 void tl_connection_remove_post(struct tl_page *page)
 {
     struct tl_json *row = tl_connection_idle(page);
-    struct tl_sink *sink;
     struct tl_why why = {0};
     enum tl_status status;
 
     if (row == NULL)
         return;
-    sink = tl_sink_tree();
-    status = tl_connect_remove(page->ws, tl_json_get_str(row, "name"), sink, &why);
-    if (status == TL_OK) {
+    status = tl_connect_remove(page->ws, tl_json_get_str(row, "name"), TL_UNSEEN, &why);
+    if (tl_page_check(page, status, &why)) {
         tl_changes_ring(page->ws);
         tl_page_notice(page, "the connection is removed. Withdraw its access in %s too",
                        tl_json_get_bool(row, "bank") ? "your bank"
                                                      : tl_json_get_str(row, "system"));
         tl_page_go(page, TL_CONNECTIONS_PATH);
-    } else {
-        (void)tl_page_fail(page, status, &why);
     }
-    tl_sink_free(sink);
     tl_json_free(row);
 }

@@ -58,7 +58,7 @@ static void show(struct tl_page *page, const char *invalid)
     tl_json_free(shown);
     sink = tl_sink_tree();
     status = tl_days_off_show(page->ws, sink, &why);
-    if (status == TL_OK) {
+    if (tl_page_check(page, status, &why)) {
         const struct tl_form form = {
             .fields = tl_form_fields(&room, &tl_op_days_off_set, wording, "remove"),
             .invalid = invalid};
@@ -66,8 +66,6 @@ static void show(struct tl_page *page, const char *invalid)
         days_set(page, tl_sink_tree_value(sink));
         tl_json_set(page->data, "form", tl_form_tree(page, &form));
         tl_page_show(page, "settings/days-off", "Days off");
-    } else {
-        (void)tl_page_fail(page, status, &why);
     }
     tl_sink_free(sink);
 }
@@ -80,14 +78,13 @@ void tl_days_off_page(struct tl_page *page)
 void tl_days_off_post(struct tl_page *page)
 {
     const bool removes = tl_page_value(page, "remove") != NULL;
-    struct tl_sink *sink = tl_sink_tree();
     struct tl_form_fields room;
     struct tl_why why = {0};
     enum tl_status status;
     struct tl_json *args = TL_OBJECT(TL_BOOL("remove", removes));
 
     status = tl_form_run(page, tl_form_fields(&room, &tl_op_days_off_set, wording, "remove"),
-                         &tl_op_days_off_set, args, sink, &why);
+                         &tl_op_days_off_set, args, TL_UNSEEN, &why);
     if (status == TL_OK) {
         tl_page_notice(page, "%s",
                        removes ? "Messages go out on those days again."
@@ -97,6 +94,5 @@ void tl_days_off_post(struct tl_page *page)
         tl_page_error_of(page, status, &why);
         show(page, why.field);
     }
-    tl_sink_free(sink);
     tl_json_free(args);
 }

@@ -48,10 +48,8 @@ static void show(struct tl_page *page)
                               TL_TREE("amount", tl_say_money(facts.amount_minor, facts.currency))));
     }
     tl_json_set(page->data, "files", rows);
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_show(page, "settings/debit_files", "Debit files");
-    else
-        (void)tl_page_fail(page, status, &why);
     tl_json_free(names);
 }
 

@@ -45,17 +45,14 @@ static void fill(struct tl_page *page, const struct tl_json *result)
 
 void tl_doctor_page(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_doctor_run(page->seat, sink, &why);
 
-    if (status == TL_OK) {
+    if (tl_page_check(page, status, &why)) {
         fill(page, tl_sink_tree_value(sink));
         tl_page_show(page, "settings/doctor", "Installation");
-    } else {
-        (void)tl_page_fail(page, status, &why);
     }
-    tl_sink_free(sink);
 }
 
 void tl_doctor_post(struct tl_page *page)

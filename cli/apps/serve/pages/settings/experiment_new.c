@@ -117,7 +117,7 @@ static struct tl_json *plan_words(const struct tl_json *plan)
 void tl_experiment_new_post(struct tl_page *page)
 {
     const bool starts = tl_page_value(page, "start") != NULL;
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_form_fields room;
     struct tl_why why = {0};
     enum tl_status status;
@@ -137,6 +137,5 @@ void tl_experiment_new_post(struct tl_page *page)
         tl_json_set(page->data, "plan", plan_words(tl_sink_tree_value(sink)));
         show(page, NULL);
     }
-    tl_sink_free(sink);
     tl_json_free(args);
 }

@@ -30,14 +30,12 @@ static struct tl_json *arm_words(const struct tl_json *row, const char *arm, con
 
 static struct tl_json *experiment_words(const struct tl_json *row)
 {
-    static const char *const kept[] = {"experiment", "what", "outcome", "leaf", "text"};
     static const char *const days[] = {"started_on", "ends_on", "verdict_on"};
     const char *state = tl_json_get_str(row, "state");
     struct tl_json *words = tl_json_object();
     struct tl_json *arms = tl_json_array();
 
-    for (size_t i = 0; i < TL_COUNT(kept); i++)
-        tl_json_set(words, kept[i], tl_json_keep(tl_json_get(row, kept[i])));
+    tl_json_share(words, row, "experiment what outcome leaf text");
     for (size_t i = 0; i < TL_COUNT(days); i++)
         tl_json_set(words, days[i], tl_say_date(tl_json_get(row, days[i])));
     TL_SET(words, TL_TREE("state", tl_say_label(state)),
@@ -86,11 +84,9 @@ void tl_experiments_page(struct tl_page *page)
     tl_json_free(shown);
     sink = tl_sink_tree();
     status = tl_experiments_list(page->ws, sink, &why);
-    if (status == TL_OK) {
+    if (tl_page_check(page, status, &why)) {
         list_set(page, tl_sink_tree_value(sink));
         tl_page_show(page, "settings/experiments", "Experiments");
-    } else {
-        (void)tl_page_fail(page, status, &why);
     }
     tl_sink_free(sink);
 }
@@ -109,20 +105,18 @@ static void answer(struct tl_page *page, enum tl_status status, const struct tl_
 
 void tl_experiment_stop_post(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
     const enum tl_status status =
-        tl_experiment_stop(page->ws, tl_page_number(page, "experiment", 0), sink, &why);
+        tl_experiment_stop(page->ws, tl_page_number(page, "experiment", 0), TL_UNSEEN, &why);
 
     answer(page, status, &why, "The experiment is stopped, and everybody is treated as usual.");
-    tl_sink_free(sink);
 }
 
 void tl_experiment_adopt_post(struct tl_page *page)
 {
     const struct tl_adoption_request request = {tl_page_number(page, "experiment", 0), page->me.id,
                                                 page->me.name};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_experiment_adopt(page->ws, &request, sink, &why);
 
@@ -130,7 +124,6 @@ void tl_experiment_adopt_post(struct tl_page *page)
            tl_json_has_str(tl_sink_tree_value(sink), "state", "adopted")
                ? "Adopted. All customers get this from now on."
                : "Saved. The daily routine has yet to make the change.");
-    tl_sink_free(sink);
 }
 
 void tl_experiment_arms_page(struct tl_page *page)

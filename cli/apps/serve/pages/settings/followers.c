@@ -10,14 +10,13 @@
 /* The caller's tree of tl_schedules_shape.  NULL: it failed, and the page says so. */
 static struct tl_json *schedules_read(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_schedules_show(page->ws, sink, &why);
     struct tl_json *all = status == TL_OK ? tl_json_keep(tl_sink_tree_value(sink)) : NULL;
 
     if (status != TL_OK)
         (void)tl_page_fail(page, status, &why);
-    tl_sink_free(sink);
     return all;
 }
 
@@ -61,7 +60,7 @@ void tl_followers_page(struct tl_page *page)
 /* Sets `who`, `back` and `present`, its own schedule.  False: the page has refused. */
 static bool customer_set(struct tl_page *page, const char *id)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status =
         tl_customer_record_show(page->ws, &(struct tl_customer_ref){.text = id}, NULL, sink, &why);
@@ -77,8 +76,7 @@ static bool customer_set(struct tl_page *page, const char *id)
             tl_json_set_str(page->data, "present", tl_json_get_str(record, "schedule"));
         tl_page_saw(page, NULL);
     }
-    tl_sink_free(sink);
-    return status == TL_OK || tl_page_fail(page, status, &why);
+    return tl_page_check(page, status, &why);
 }
 
 static bool group_set(struct tl_page *page, const struct tl_json *groups, const char *name)
@@ -141,7 +139,7 @@ void tl_assign_page(struct tl_page *page)
 static enum tl_status save(struct tl_page *page, const struct tl_schedule_assignment *request,
                            struct tl_why *why)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     enum tl_status status = tl_schedule_assign(page->ws, request, sink, why);
 
     if (status == TL_OK || status == TL_ERR_PARTIAL) {
@@ -155,7 +153,6 @@ static enum tl_status save(struct tl_page *page, const struct tl_schedule_assign
         tl_json_free(moved);
         status = TL_OK;
     }
-    tl_sink_free(sink);
     return status;
 }
 

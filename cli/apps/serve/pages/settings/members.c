@@ -45,7 +45,7 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
 
 void tl_members_page(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_json *items = tl_json_array();
     struct tl_why why = {0};
     const enum tl_status status =
@@ -54,11 +54,8 @@ void tl_members_page(struct tl_page *page)
     for (size_t i = 0; status == TL_OK && i < tl_json_count(tl_sink_tree_value(sink)); i++)
         tl_json_add(items, item_of(page, tl_json_at(tl_sink_tree_value(sink), i)));
     tl_json_set(page->data, "members", items);
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_show(page, "settings/members", "Names of members");
-    else
-        (void)tl_page_fail(page, status, &why);
-    tl_sink_free(sink);
 }
 
 void tl_members_post(struct tl_page *page)
@@ -66,11 +63,9 @@ void tl_members_post(struct tl_page *page)
     const char *name = tl_page_value(page, "name");
     const struct tl_member_name_request request = {.member = tl_page_exact(page, "member"),
                                                    .name = name != NULL ? name : ""};
-    struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
-    const enum tl_status status = tl_member_name(page->ws, &request, sink, &why);
+    const enum tl_status status = tl_member_name(page->ws, &request, TL_UNSEEN, &why);
 
-    tl_sink_free(sink);
     if (status != TL_OK) {
         tl_page_error_of(page, status, &why);
         tl_members_page(page);

@@ -11,10 +11,8 @@ struct tl_json *tl_settings_frame(struct tl_page *page, const char *tab)
     struct tl_json *tabs;
     struct tl_json *routine;
 
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return NULL;
-    }
     tabs = tl_json_object();
     routine = tl_json_object();
     tl_json_set_bool(tabs, tab, true);
@@ -27,14 +25,12 @@ struct tl_json *tl_settings_frame(struct tl_page *page, const char *tab)
 
 struct tl_json *tl_change_words(const struct tl_json *change)
 {
-    static const char *const kept[] = {"by", "what", "waiting", "done", "failed"};
     struct tl_json *words = change != NULL ? tl_json_object() : NULL;
     int64_t at_s = 0;
 
     if (words == NULL)
         return NULL;
-    for (size_t i = 0; i < TL_COUNT(kept); i++)
-        tl_json_set(words, kept[i], tl_json_keep(tl_json_get(change, kept[i])));
+    tl_json_share(words, change, "by what waiting done failed");
     (void)tl_json_number(tl_json_get(change, "at_s"), &at_s);
     tl_json_set(words, "when", tl_say_time(at_s));
     if (tl_json_get(change, "outcome") != NULL)
@@ -51,7 +47,7 @@ bool tl_last_change_set(struct tl_page *page, const char *key, enum tl_setting s
 
     tl_json_set(page->data, key, tl_change_words(change));
     tl_json_free(change);
-    return status == TL_OK || tl_page_fail(page, status, &why);
+    return tl_page_check(page, status, &why);
 }
 
 struct tl_json *tl_form_values(struct tl_page *page, enum tl_setting setting)

@@ -94,7 +94,7 @@ static struct tl_json *row_words(const struct tl_json *row)
 /* The caller's array.  NULL: it failed, and the page says so. */
 static struct tl_json *rows_of(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status =
         tl_state_rows_show(page->ws, tl_page_exact(page, "area"), sink, &why);
@@ -102,7 +102,6 @@ static struct tl_json *rows_of(struct tl_page *page)
 
     if (status != TL_OK)
         (void)tl_page_fail(page, status == TL_ERR_USAGE ? TL_ERR_NOT_FOUND : status, &why);
-    tl_sink_free(sink);
     return rows;
 }
 
@@ -156,7 +155,6 @@ void tl_state_row_page(struct tl_page *page)
 
 void tl_state_row_post(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
     struct tl_form_fields room;
     const struct tl_form_field *fields = ROW_FIELDS(&room);
     struct tl_why why = {0};
@@ -165,7 +163,7 @@ void tl_state_row_post(struct tl_page *page)
                                      TL_BOOL("standard", tl_page_value(page, "standard") != NULL));
 
     tl_emptied_set(page, fields, args);
-    status = tl_form_run(page, fields, &tl_op_state_row_set, args, sink, &why);
+    status = tl_form_run(page, fields, &tl_op_state_row_set, args, TL_UNSEEN, &why);
     if (status == TL_OK) {
         tl_page_notice(page, "The wording is saved.");
         tl_page_go(page, "/settings/states/%s", tl_page_exact(page, "area"));
@@ -173,6 +171,5 @@ void tl_state_row_post(struct tl_page *page)
         tl_page_error_of(page, status, &why);
         show(page, why.field);
     }
-    tl_sink_free(sink);
     tl_json_free(args);
 }

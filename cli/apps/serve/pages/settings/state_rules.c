@@ -12,7 +12,7 @@
 static void copy(struct tl_json *to, const struct tl_json *from, const char *const *keys)
 {
     for (; *keys != NULL; keys++)
-        tl_desk_copy(to, from, *keys);
+        tl_json_share(to, from, *keys);
 }
 
 static struct tl_json *rule_words(const struct tl_json *row)
@@ -31,7 +31,7 @@ static struct tl_json *rule_words(const struct tl_json *row)
         tl_json_set(words, "says", tl_say_sentence(tl_json_get_str(row, "says")));
     tl_json_set_filled(words, "product", product);
     if (tl_json_get_str(row, "reviewed")[0] != '\0')
-        tl_desk_copy(words, row, "reviewed");
+        tl_json_share(words, row, "reviewed");
     copy(words, row, (const char *const[]){"source", "opened", NULL});
     return words;
 }
@@ -139,10 +139,8 @@ void tl_state_rules_page(struct tl_page *page)
     tl_json_free(frame);
     sink = tl_sink_tree();
     status = tl_state_tables_show(page->ws, sink, &why);
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         show(page, tl_sink_tree_value(sink));
-    else
-        (void)tl_page_fail(page, status, &why);
     tl_sink_free(sink);
 }
 

@@ -82,10 +82,8 @@ void tl_states_page(struct tl_page *page)
     if (status != TL_OK)
         tl_page_error_of(page, status, &why);
     status = tl_states_overview(page->ws, &places, &why);
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return;
-    }
     TL_EACH_ITEM (item, places) {
         struct tl_json *place = tl_json_keep(item);
 
@@ -123,7 +121,6 @@ void tl_state_page(struct tl_page *page)
 
 void tl_license_post(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
     struct tl_form_fields room;
     const struct tl_form_field *fields = LICENSE_FIELDS(&room);
     struct tl_why why = {0};
@@ -132,7 +129,7 @@ void tl_license_post(struct tl_page *page)
                                      TL_BOOL("no_expiry", tl_page_value(page, "until") == NULL));
 
     tl_emptied_set(page, fields, args);
-    status = tl_form_run(page, fields, &tl_op_license_set, args, sink, &why);
+    status = tl_form_run(page, fields, &tl_op_license_set, args, TL_UNSEEN, &why);
     if (status == TL_OK) {
         tl_page_notice(page, "Saved. Messages that waited for this go out at the next check.");
         tl_page_go(page, "/settings/states/%s", tl_page_exact(page, "area"));
@@ -140,7 +137,6 @@ void tl_license_post(struct tl_page *page)
         tl_page_error_of(page, status, &why);
         show_state(page, why.field);
     }
-    tl_sink_free(sink);
     tl_json_free(args);
 }
 

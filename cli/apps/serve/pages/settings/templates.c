@@ -49,10 +49,8 @@ static void edit(struct tl_page *page, const char *text, bool has_error)
         return;
     tl_json_free(shown);
     status = tl_template_preview(page->ws, &draft, &item, &why);
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
+    if (!tl_page_check(page, status, &why))
         return;
-    }
     if (tl_json_get(item, "fault") != NULL && text == NULL)
         tl_page_warn(page, "%s", tl_json_get_str(item, "fault"));
     else if (tl_json_get(item, "fault") != NULL && !has_error)

@@ -3,6 +3,7 @@
 #include "rows.h"
 #include "web/words.h"
 
+#include "base/currency.h"
 #include "base/decimal.h"
 #include "base/today.h"
 #include "client/names.h"
@@ -48,7 +49,7 @@ static struct tl_json *worded(struct tl_page *page, const struct tl_json *row)
 
 static void show(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status =
         tl_bureau_disputes(page->ws, &(struct tl_ledger_source){.ledger = NULL}, sink, &why);
@@ -61,21 +62,15 @@ static void show(struct tl_page *page)
     tl_json_set(page->data, "rows", rows);
     tl_json_set_bool(page->data, "opens", (page->can & TL_CAN_DECIDE) != 0 && is_bureau(page->ws));
     tl_json_set_str(page->data, "account", tl_page_exact(page, "account"));
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_show(page, "staff/bureau_disputes", "Bureau disputes");
-    else
-        (void)tl_page_fail(page, status, &why);
-    tl_sink_free(sink);
 }
 
 static enum tl_status reduction_read(char out[24], const char *typed, struct tl_why *why)
 {
-    static const struct tl_decimal_style dollars = {.exponent = 2, .point = '.', .group = ','};
     int64_t minor = 0;
 
-    if (typed != NULL &&
-        (tl_decimal_parse(tl_bytes_str(typed + (typed[0] == '$')), &dollars, &minor) != TL_OK ||
-         minor < 0))
+    if (typed != NULL && tl_amount_typed(typed, TL_USD, &minor, NULL) != TL_OK)
         return tl_why_field(why, TL_ERR_USAGE, "reduction", "enter an amount, such as 25.00");
     (void)snprintf(out, 24, "%" PRId64, minor);
     return TL_OK;
@@ -97,7 +92,6 @@ static enum tl_status record(struct tl_page *page, const char *outcome, struct t
         .ref = control,
         .fields = outcome != NULL ? answered : asked,
         .field_count = outcome != NULL ? 3 : 2};
-    struct tl_sink *sink;
     enum tl_status status = reduction_read(minor, reduction, why);
 
     if (status != TL_OK)
@@ -106,9 +100,7 @@ static enum tl_status record(struct tl_page *page, const char *outcome, struct t
         return tl_why_set(why, TL_ERR_USAGE, "give the account and the control number");
     if (reduction != NULL && (outcome == NULL || strcmp(outcome, "modified") != 0))
         return tl_why_field(why, TL_ERR_USAGE, "reduction", "only a correction lowers the balance");
-    sink = tl_sink_tree();
-    status = tl_post(page->ws, &request, sink, why);
-    tl_sink_free(sink);
+    status = tl_post(page->ws, &request, TL_UNSEEN, why);
     return status;
 }
 

@@ -3,6 +3,7 @@
 #include "rows.h"
 #include "web/words.h"
 
+#include "base/currency.h"
 #include "base/today.h"
 #include "book/casebook.h"
 #include "settings/changes.h"
@@ -13,7 +14,6 @@
 
 #define HERE   "/compliance/bureaus"
 #define MONTHS 24
-#define USD    840
 
 static enum tl_status count(struct tl_workspace *ws, const struct tl_json *args,
                             struct tl_json **out, struct tl_why *why)
@@ -151,7 +151,7 @@ static struct tl_json *tradeline(const struct tl_json *row)
     if (tl_json_get(row, "number") == NULL)
         tl_json_set(out, "number", tl_say("%.12s…", tl_json_get_str(row, "case")));
     tl_json_set(out, "status", tl_say("%s (%02d)", status_words(status), (int)status));
-    tl_json_set(out, "balance", tl_say_money(tl_json_get_int(row, "balance_minor"), USD));
+    tl_json_set(out, "balance", tl_say_money(tl_json_get_int(row, "balance_minor"), TL_USD));
     return out;
 }
 

@@ -142,19 +142,6 @@ static struct tl_json *list_of(const struct tl_json *rows, size_t most)
     return list;
 }
 
-static void word_total(void *to, const char *key, const struct tl_json *value)
-{
-    struct tl_json *total;
-    int64_t number;
-
-    if (!tl_json_number(value, &number)) {
-        tl_json_set(to, key, tl_json_keep(value));
-        return;
-    }
-    total = TL_OBJECT(TL_TREE("text", tl_say_number(number)), TL_BOOL("any", number > 0));
-    tl_json_set(to, key, total);
-}
-
 /* ---- pages ---- */
 
 static void show_overview(struct tl_page *page)
@@ -165,7 +152,17 @@ static void show_overview(struct tl_page *page)
     if (totals != NULL) {
         struct tl_json *out = tl_json_object();
 
-        tl_json_each(totals, word_total, out);
+        TL_EACH_MEMBER (member, totals) {
+            struct tl_json *total;
+            int64_t number;
+
+            if (!tl_json_number(member.value, &number)) {
+                tl_json_set(out, member.key, tl_json_keep(member.value));
+                continue;
+            }
+            total = TL_OBJECT(TL_TREE("text", tl_say_number(number)), TL_BOOL("any", number > 0));
+            tl_json_set(out, member.key, total);
+        }
         tl_json_set(out, "rules", list_of(tl_json_get(totals, "rules"), TL_PAGE_ROWS));
         tl_json_set(page->data, "totals", out);
     }
@@ -192,8 +189,7 @@ static struct tl_json *filtered(struct tl_page *page, const char *list, uint32_t
     const char *rule = tl_page_value(page, "rule");
 
     tl_json_set_int(args, "from", limit != 0 ? tl_page_number(page, "from", 0) : 0);
-    if (rule != NULL)
-        tl_json_set_str(args, "rule", rule);
+    tl_json_set_given(args, "rule", rule);
     if (add_day(page, args, "since") && add_day(page, args, "until"))
         return args;
     tl_json_free(args);
@@ -283,11 +279,9 @@ static void answer_complaint(struct tl_page *page)
     const struct tl_complaint_request request = {
         .target = {.name = tl_page_exact(page, "case"), .ref = tl_page_value(page, "ref")},
         .answer = true};
-    struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
-    const enum tl_status status = tl_complaint(page->ws, &request, sink, &why);
+    const enum tl_status status = tl_complaint(page->ws, &request, TL_UNSEEN, &why);
 
-    tl_sink_free(sink);
     if (status == TL_OK) {
         tl_page_notice(page, "The complaint is recorded as answered today");
         tl_page_go(page, "/compliance/complaints");

@@ -40,10 +40,8 @@ static void show(struct tl_page *page, const char *invalid)
     TL_SET(page->data, TL_TREE("rows", items), TL_BOOL("has_rows", tl_json_count(rows) > 0),
            TL_TREE("count", tl_say_count((int64_t)tl_json_count(rows), "erasure", "erasures")));
     tl_json_set(page->data, "form", tl_form_tree(page, &form));
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_show(page, "staff/erasures", "Erasures");
-    else
-        (void)tl_page_fail(page, status, &why);
     tl_json_free(rows);
 }
 
@@ -55,7 +53,7 @@ static void list(struct tl_page *page)
 static void attest(struct tl_page *page)
 {
     struct tl_json *args = tl_json_object();
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_form_fields room;
     struct tl_why why = {0};
     const enum tl_status status =
@@ -72,7 +70,6 @@ static void attest(struct tl_page *page)
         tl_page_error_of(page, status, &why);
         show(page, why.field);
     }
-    tl_sink_free(sink);
     tl_json_free(args);
 }
 

@@ -127,17 +127,14 @@ static enum tl_status look(const struct tl_page *page, struct tl_sink *sink, str
 
 static void show_node(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = look(page, sink, &why);
 
-    if (status == TL_OK) {
+    if (tl_page_check(page, status, &why)) {
         fill(page, tl_sink_tree_value(sink));
         tl_page_show(page, "staff/node", "Node");
-    } else {
-        (void)tl_page_fail(page, status, &why);
     }
-    tl_sink_free(sink);
 }
 
 const struct tl_page_route tl_node_routes[] = {

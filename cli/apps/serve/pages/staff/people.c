@@ -88,7 +88,7 @@ static struct tl_json *person_of(const struct tl_page *page, const struct tl_jso
 static void show_people(struct tl_page *page)
 {
     struct tl_json *lists[] = {tl_json_array(), tl_json_array()};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     uint32_t seats = 0;
     enum tl_status status = tl_staff_list(page->ws, sink, &why);
@@ -98,7 +98,6 @@ static void show_people(struct tl_page *page)
 
         tl_json_add(lists[tl_json_has_str(row, "state", "removed")], person_of(page, row));
     }
-    tl_sink_free(sink);
     if (status == TL_OK)
         status = tl_staff_free_seats(page->ws, &seats, &why);
     TL_SET(page->data, TL_BOOL("has_former", tl_json_count(lists[1]) > 0),
@@ -107,15 +106,13 @@ static void show_people(struct tl_page *page)
     if (seats > 0)
         tl_json_set(page->data, "room", tl_say_count(seats, "more person", "more people"));
     tl_staff_page_tab(page, "staff");
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_show(page, "staff/people", "Staff");
-    else
-        (void)tl_page_fail(page, status, &why);
 }
 
 static void show_person(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_staff_list(page->ws, sink, &why);
     const struct tl_json *rows = tl_sink_tree_value(sink);
@@ -133,7 +130,6 @@ static void show_person(struct tl_page *page)
     } else {
         (void)tl_page_fail(page, status != TL_OK ? status : TL_ERR_NOT_FOUND, &why);
     }
-    tl_sink_free(sink);
 }
 
 const char *tl_page_own_url(const struct tl_page *page, char *room)
@@ -160,7 +156,7 @@ static void add_person(struct tl_page *page)
     struct tl_staff_request request = {.login = tl_page_exact(page, "login"),
                                        .name = tl_page_exact(page, "name"),
                                        .url = tl_page_own_url(page, url)};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status = TL_ERR_USAGE;
 
@@ -171,7 +167,6 @@ static void add_person(struct tl_page *page)
         hand_over_link(page, tl_sink_tree_value(sink));
     else
         show_people(page);
-    tl_sink_free(sink);
 }
 
 /* Lends the account's row, or shows the form again. */
@@ -188,29 +183,26 @@ static const struct tl_json *outcome(struct tl_page *page, enum tl_status status
 static void new_link(struct tl_page *page)
 {
     char url[TL_STAFF_URL_TEXT];
-    struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
     const struct tl_json *row = outcome(page,
                                         tl_staff_link(page->ws, tl_page_exact(page, "seat"),
-                                                      tl_page_own_url(page, url), sink, &why),
-                                        sink, &why);
+                                                      tl_page_own_url(page, url), TL_UNSEEN, &why),
+                                        TL_UNSEEN, &why);
 
     if (row != NULL)
         hand_over_link(page, row);
-    tl_sink_free(sink);
 }
 
 static void set_role(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
     const struct tl_json *row = NULL;
     struct tl_why why = {0};
     enum tl_staff_role role;
 
     if (read_role(page, &role))
-        row = outcome(page,
-                      tl_staff_set_role(page->ws, tl_page_exact(page, "seat"), role, sink, &why),
-                      sink, &why);
+        row = outcome(
+            page, tl_staff_set_role(page->ws, tl_page_exact(page, "seat"), role, TL_UNSEEN, &why),
+            TL_UNSEEN, &why);
     else
         show_person(page);
     if (row != NULL) {
@@ -218,25 +210,22 @@ static void set_role(struct tl_page *page)
                        tl_json_get_str(row, "role"));
         tl_page_go(page, "%s", tl_json_get_int(row, "id") == page->me.id ? "/account" : PATH);
     }
-    tl_sink_free(sink);
 }
 
 static void remove_person(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
     const enum tl_status status =
         tl_page_value(page, "sure") == NULL
             ? tl_why_field(&why, TL_ERR_USAGE, "sure", "check the box to confirm the removal")
-            : tl_staff_remove(page->ws, tl_page_exact(page, "seat"), sink, &why);
-    const struct tl_json *row = outcome(page, status, sink, &why);
+            : tl_staff_remove(page->ws, tl_page_exact(page, "seat"), TL_UNSEEN, &why);
+    const struct tl_json *row = outcome(page, status, TL_UNSEEN, &why);
 
     if (row != NULL) {
         tl_page_notice(page, "The account of %s is removed, and signed out everywhere",
                        name_of(row));
         tl_page_go(page, PATH);
     }
-    tl_sink_free(sink);
 }
 
 const struct tl_page_route tl_people_routes[] = {

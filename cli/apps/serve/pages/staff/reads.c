@@ -138,7 +138,7 @@ static void add_rows(struct tl_page *page, const struct tl_reads_request *reques
 static bool find_reads(struct tl_page *page, struct tl_reads_request *request)
 {
     const bool csv = strcmp(tl_page_exact(page, "format"), "csv") == 0;
-    struct tl_sink *tree = tl_sink_tree();
+    struct tl_sink *tree = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status;
 
@@ -152,7 +152,6 @@ static bool find_reads(struct tl_page *page, struct tl_reads_request *request)
         tl_page_error_of(page, status, &why);
     else if (!csv)
         add_rows(page, request, tl_sink_tree_value(tree));
-    tl_sink_free(tree);
     return csv && status == TL_OK;
 }
 
@@ -166,10 +165,8 @@ static void show_reads(struct tl_page *page)
         return;
     status = add_readers(page, &why);
     tl_json_set(page->data, "csv", link_of(page, "format", "csv"));
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_show(page, "staff/reads", "Who read whose data");
-    else
-        (void)tl_page_fail(page, status, &why);
 }
 
 const struct tl_page_route tl_reads_routes[] = {{"GET", PATH, show_reads, TL_CAN_OVERSEE, 0},

@@ -65,7 +65,7 @@ static struct tl_json *token_of(const struct tl_json *row, size_t offered)
 static void show_with(struct tl_page *page, unsigned rights)
 {
     struct tl_json *tokens = tl_json_array();
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_token_list(page->ws, sink, &why);
     const struct tl_json *rows = tl_sink_tree_value(sink);
@@ -78,11 +78,8 @@ static void show_with(struct tl_page *page, unsigned rights)
     tl_json_set(page->data, "tokens", tokens);
     tl_json_set(page->data, "choices", choices_of(rights, rights_offered(page)));
     tl_staff_page_tab(page, "tokens");
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_show(page, "staff/tokens", "API tokens");
-    else
-        (void)tl_page_fail(page, status, &why);
-    tl_sink_free(sink);
 }
 
 static void show_tokens(struct tl_page *page)
@@ -94,7 +91,7 @@ static void show_tokens(struct tl_page *page)
 static bool issue(struct tl_page *page, const struct tl_token_request *request)
 {
     struct tl_workspace *ws = tl_workspace_new(page->server);
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status;
 
@@ -108,7 +105,6 @@ static bool issue(struct tl_page *page, const struct tl_token_request *request)
     } else {
         tl_page_error_of(page, status, &why);
     }
-    tl_sink_free(sink);
     tl_workspace_free(ws);
     return status == TL_OK;
 }
@@ -133,9 +129,8 @@ static void add_token(struct tl_page *page)
 static void revoke_token(struct tl_page *page)
 {
     const char *name = tl_page_exact(page, "token");
-    struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
-    const enum tl_status status = tl_token_revoke(page->ws, name, sink, &why);
+    const enum tl_status status = tl_token_revoke(page->ws, name, TL_UNSEEN, &why);
 
     if (status == TL_OK) {
         tl_page_notice(page, "The token for %s is revoked", name);
@@ -144,7 +139,6 @@ static void revoke_token(struct tl_page *page)
         tl_page_error_of(page, status, &why);
         show_tokens(page);
     }
-    tl_sink_free(sink);
 }
 
 const struct tl_page_route tl_token_routes[] = {

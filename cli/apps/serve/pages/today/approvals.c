@@ -64,8 +64,7 @@ static void fill_approval(struct tl_page *page, struct tl_json *to, const struct
                TL_TREE("report", tl_say("%" PRId64, tl_json_get_int(row, "report"))),
                TL_TREE("debtor", tl_say("%" PRId64, tl_json_get_int(row, "debtor"))),
                TL_BOOL("joint", tl_json_get_int(row, "debtor") != 0));
-        tl_desk_copy(to, row, "case");
-        tl_desk_copy(to, row, "what");
+        tl_json_share(to, row, "case what");
         TL_SET(to, TL_TREE("minor", tl_say("%" PRId64, tl_json_get_int(row, "owed_minor"))),
                TL_BOOL("may_approve", (tl_approval_answers(what) & TL_MAY_APPROVE) != 0),
                TL_BOOL("may_refuse", (tl_approval_answers(what) & TL_MAY_REFUSE) != 0),
@@ -190,7 +189,7 @@ void tl_desk_offers_accept(struct tl_page *page)
 {
     const struct tl_placement_request request = {
         .target.ref = tl_page_ref(page), .step = TL_PLACE_ACCEPT, .all = true};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_placement(page->ws, &request, sink, &why);
     struct tl_json *count =
@@ -208,5 +207,4 @@ void tl_desk_offers_accept(struct tl_page *page)
     else
         tl_desk_approvals(page);
     tl_json_free(count);
-    tl_sink_free(sink);
 }

@@ -10,8 +10,7 @@ static void fill_hold(struct tl_page *page, struct tl_json *to, const struct tl_
     (void)page;
     tl_json_set(to, "text", tl_say_sentence(tl_json_get_str(row, "text")));
     tl_json_set(to, "remedy", tl_say_sentence(tl_json_get_str(row, "remedy")));
-    tl_desk_copy(to, row, "holds");
-    tl_desk_copy(to, row, "cause");
+    tl_json_share(to, row, "holds cause");
     TL_SET(to, TL_STR("mend", tl_json_get_str(row, "page")),
            TL_STR("tone", tl_json_get_bool(row, "urgent") ? "bad"
                           : quiet                         ? ""

@@ -173,7 +173,7 @@ static enum tl_status record(struct tl_page *page, struct tl_results_request *re
                              struct tl_bytes bytes, struct tl_why *why)
 {
     FILE *file = tl_spool_file(page->seat->temp_dir);
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     char path[32];
     enum tl_status status = TL_OK;
 
@@ -188,7 +188,6 @@ static enum tl_status record(struct tl_page *page, struct tl_results_request *re
     }
     if (tl_sink_tree_value(sink) != NULL)
         tl_json_set(page->data, "outcome", outcome_of(tl_sink_tree_value(sink)));
-    tl_sink_free(sink);
     if (file != NULL)
         (void)fclose(file);
     return status;

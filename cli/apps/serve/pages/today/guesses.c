@@ -12,16 +12,14 @@ void tl_desk_add_guesses(struct tl_page *page)
 static void fill_guess(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     (void)page;
-    tl_desk_copy(to, row, "id");
-    tl_desk_copy(to, row, "text");
-    tl_desk_copy(to, row, "acts");
+    tl_json_share(to, row, "id text acts");
     tl_desk_date(to, row, "day");
 }
 
 void tl_desk_guesses(struct tl_page *page)
 {
     const uint64_t from = tl_desk_from(page);
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
 
     if (tl_desk_went_well(page, tl_guessed_acts(page->ws, sink, &why), &why)) {
@@ -37,7 +35,6 @@ void tl_desk_guesses(struct tl_page *page)
         tl_json_free(rows);
         tl_desk_show(page, "replies", "guesses", "Acts on a guess");
     }
-    tl_sink_free(sink);
 }
 
 void tl_desk_guesses_decide(struct tl_page *page)
@@ -47,7 +44,7 @@ void tl_desk_guesses_decide(struct tl_page *page)
     const struct tl_guess_review request = {.keep = !all && strcmp(choice, "undo") != 0,
                                             .all = all,
                                             .replies = all ? NULL : tl_page_values(page, "reply")};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status =
         request.keep && strcmp(choice, "keep") != 0
@@ -65,5 +62,4 @@ void tl_desk_guesses_decide(struct tl_page *page)
         tl_page_error(page, NULL, "%s", why.text);
         tl_desk_guesses(page);
     }
-    tl_sink_free(sink);
 }

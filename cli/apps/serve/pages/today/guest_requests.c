@@ -7,11 +7,8 @@
 
 static void fill(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
-    static const char *const keys[] = {"request", "guest_name", "text", "asked_by_you"};
-
     (void)page;
-    for (size_t i = 0; i < TL_COUNT(keys); i++)
-        tl_desk_copy(to, row, keys[i]);
+    tl_json_share(to, row, "request guest_name text asked_by_you");
 }
 
 static void set_oldest(struct tl_page *page, const struct tl_json *all)
@@ -32,7 +29,7 @@ static void set_oldest(struct tl_page *page, const struct tl_json *all)
 bool tl_desk_add_guest_requests(struct tl_page *page)
 {
     struct tl_json *args = tl_json_object();
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_op_client_requests.run(
         page->ws, &(struct tl_arguments){.operation = &tl_op_client_requests, .args = args}, sink,
@@ -41,7 +38,6 @@ bool tl_desk_add_guest_requests(struct tl_page *page)
 
     if (tl_json_count(all) > 0)
         set_oldest(page, all);
-    tl_sink_free(sink);
     tl_json_free(args);
     return tl_desk_went_well(page, status, &why);
 }

@@ -16,8 +16,7 @@ static void fill_pulled(struct tl_page *page, struct tl_json *to, const struct t
 static void fill_enclosures(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     (void)page;
-    tl_desk_copy(to, row, "place");
-    tl_desk_copy(to, row, "documents");
+    tl_json_share(to, row, "place documents");
 }
 
 static bool add_enclosures(struct tl_page *page, const char *batch)
@@ -75,7 +74,7 @@ void tl_desk_batch_file(struct tl_page *page)
 void tl_desk_batch_pull(struct tl_page *page)
 {
     const char *name = tl_page_exact(page, "batch");
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_letters_pull(page->ws, name, sink, &why);
 
@@ -89,7 +88,6 @@ void tl_desk_batch_pull(struct tl_page *page)
             tl_page_warn(page, "take out the letters that are listed here, and shred them");
         tl_page_go(page, "/sending/letters/%s", name);
     }
-    tl_sink_free(sink);
 }
 
 static enum tl_status end_batch(struct tl_page *page, bool mailed, uint64_t *count,
@@ -117,13 +115,12 @@ static enum tl_status end_batch(struct tl_page *page, bool mailed, uint64_t *cou
 
 static bool has_pulled(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why ignored = {0};
     const bool any =
         tl_letters_pulled(page->ws, tl_page_exact(page, "batch"), sink, &ignored) == TL_OK &&
         tl_json_count(tl_sink_tree_value(sink)) > 0;
 
-    tl_sink_free(sink);
     return any;
 }
 

@@ -52,9 +52,7 @@ static void fill_row(struct tl_page *page, struct tl_json *to, const struct tl_j
         tl_json_set_str(to, "day", "Today");
     else
         tl_json_set(to, "day", day == tl_today() + 1 ? tl_json_str("Tomorrow") : tl_say_day(day));
-    tl_desk_copy(to, row, "id");
-    tl_desk_copy(to, row, "version");
-    tl_desk_copy(to, row, "edited");
+    tl_json_share(to, row, "id version edited");
     TL_SET(to, TL_TREE("what", title_of(row)),
            TL_TREE("channel", tl_say_label(tl_json_get_str(row, "channel"))),
            TL_TREE("total",
@@ -149,7 +147,7 @@ void tl_desk_outbox(struct tl_page *page)
     }
     tl_json_set(page->data, "rows", tl_desk_rows(page, rows, fill_row));
     tl_json_free(rows);
-    tl_desk_copy(page->data, outbox, "not_set_up");
+    tl_json_share(page->data, outbox, "not_set_up");
     TL_SET(page->data, TL_BOOL("only_waiting", only),
            TL_BOOL("cut", tl_json_count(all) >= TL_OUTBOX_ROWS),
            TL_TREE("waiting",
@@ -209,7 +207,6 @@ void tl_desk_outbox_thanks(struct tl_page *page)
 
 static void fill_message(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
-    static const char *const keys[] = {"to", "subject", "text", "own_text", "files", "reply"};
     static const char *const decisions[][2] = {{"edit", "may_edit"},
                                                {"approve", "may_approve"},
                                                {"now", "may_now"},
@@ -219,8 +216,7 @@ static void fill_message(struct tl_page *page, struct tl_json *to, const struct 
     bool fixed = true;
 
     fill_row(page, to, row);
-    for (size_t i = 0; i < TL_COUNT(keys); i++)
-        tl_desk_copy(to, row, keys[i]);
+    tl_json_share(to, row, "to subject text own_text files reply");
     for (size_t i = 0; i < TL_COUNT(decisions); i++) {
         tl_json_set_bool(to, decisions[i][1], tl_json_get_bool(can, decisions[i][0]));
         fixed = fixed && !tl_json_get_bool(can, decisions[i][0]);
@@ -238,12 +234,11 @@ static void fill_message(struct tl_page *page, struct tl_json *to, const struct 
 /* The tree is the caller's.  NULL: the page has answered. */
 static struct tl_json *message_asked(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_outbox_show(page->ws, tl_page_exact(page, "id"), sink, &why);
     struct tl_json *message = status == TL_OK ? tl_json_keep(tl_sink_tree_value(sink)) : NULL;
 
-    tl_sink_free(sink);
     if (status == TL_ERR_NOT_FOUND || status == TL_ERR_REFUSED)
         (void)tl_page_refuse(page, 404,
                              "this message is no longer in the outbox; if it has gone out, it is "
@@ -299,7 +294,7 @@ static void decide(struct tl_page *page, enum tl_outbox_act act, const char *don
                                                 .text = text != NULL ? text : "",
                                                 .approve = act == TL_OUTBOX_NOW &&
                                                            (page->can & TL_CAN_MANAGE) != 0};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status = tl_outbox_decide(page->ws, &decision, sink, &why);
     const struct tl_json *now = tl_sink_tree_value(sink);
@@ -314,7 +309,6 @@ static void decide(struct tl_page *page, enum tl_outbox_act act, const char *don
         tl_page_notice(page, "%s", act == TL_OUTBOX_RESET ? done : tl_desk_outbox_news(now, done));
         tl_page_go(page, "/outbox");
     }
-    tl_sink_free(sink);
 }
 
 void tl_desk_outbox_edit(struct tl_page *page)

@@ -40,8 +40,7 @@ bool tl_desk_add_sender(struct tl_page *page)
     TL_EACH_ITEM (batch, tl_json_get(state, "batches")) {
         struct tl_json *row = tl_json_object();
 
-        tl_desk_copy(row, batch, "batch");
-        tl_desk_copy(row, batch, "has_file");
+        tl_json_share(row, batch, "batch has_file");
         tl_desk_date(row, batch, "day");
         tl_json_set(row, "letters",
                     tl_say_count(tl_json_get_int(batch, "letters"), "letter", "letters"));
@@ -153,11 +152,11 @@ static struct tl_json *blocked_of(struct tl_page *page, const struct tl_json *su
         const struct tl_json *cause = tl_json_at(causes, i);
         struct tl_json *row = tl_json_object();
 
-        tl_desk_copy(row, cause, "key");
+        tl_json_share(row, cause, "key");
         set_remedy(page, row, cause);
         tl_json_set(row, "owed", owed_of(tl_json_get(cause, "sums")));
         if (cites)
-            tl_desk_copy(row, cause, "citation");
+            tl_json_share(row, cause, "citation");
         tl_json_set(row, "text", tl_desk_cause(tl_json_get_str(cause, "text")));
         tl_json_set(row, "count", tl_say_number(tl_json_get_int(cause, "count")));
         tl_json_add(rows, row);
@@ -223,7 +222,7 @@ void tl_desk_blocked(struct tl_page *page)
         TL_FORMAT(path, "/sending/blocked/%s", tl_json_get_str(cause, "key"));
         tl_json_set(page->data, "cause", tl_desk_cause(tl_json_get_str(cause, "text")));
         if (tl_page_shows_consumer_law(page))
-            tl_desk_copy(page->data, cause, "citation");
+            tl_json_share(page->data, cause, "citation");
         tl_json_set(page->data, "debts",
                     tl_say_count(tl_json_get_int(list, "total"), "debt", "debts"));
         tl_json_set(page->data, "rows", tl_desk_rows(page, tl_json_get(list, "rows"), fill_owed));

@@ -12,8 +12,8 @@ static void fill(struct tl_page *page, struct tl_json *to, const struct tl_json 
 
     /* A case that only holds credit has no name, and a customer's number may be one. */
     if ((page->can & TL_CAN_PERSONAL) != 0 && tl_json_get(tl_json_get(to, "who"), "number") == NULL)
-        tl_desk_copy(to, row, "customer");
-    tl_desk_copy(to, row, "case");
+        tl_json_share(to, row, "customer");
+    tl_json_share(to, row, "case");
     tl_desk_date(to, row, "paid_on");
     TL_SET(to, TL_TREE("minor", tl_say("%lld", (long long)tl_json_get_int(row, "amount_minor"))),
            TL_TREE("amount", tl_say_amount(tl_json_get(row, "amount_minor"), currency)),
@@ -27,7 +27,7 @@ static void fill(struct tl_page *page, struct tl_json *to, const struct tl_json 
 /* Returns how many there are in all; -1 after a refusal. */
 static int64_t add_rows(struct tl_page *page, struct tl_overpayments_request request)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status;
     int64_t total = 0;
@@ -36,7 +36,6 @@ static int64_t add_rows(struct tl_page *page, struct tl_overpayments_request req
     status = tl_overpayments(page->ws, &request, sink, &why);
     if (status == TL_OK && total > 0)
         tl_json_set(page->data, "overpayments", tl_desk_rows(page, tl_sink_tree_value(sink), fill));
-    tl_sink_free(sink);
     tl_json_set(page->data, "overpaid", tl_desk_count(total, "overpayment", "overpayments"));
     return tl_desk_went_well(page, status, &why) ? total : -1;
 }
@@ -63,7 +62,7 @@ void tl_desk_overpayment_refund(struct tl_page *page)
     struct tl_json *args = tl_json_object();
     const struct tl_arguments in = {
         .operation = &tl_op_overpayment_refund, .args = args, .ref = tl_page_ref(page)};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status;
 
@@ -82,6 +81,5 @@ void tl_desk_overpayment_refund(struct tl_page *page)
         tl_page_error_of(page, status, &why);
         tl_desk_overpayments(page);
     }
-    tl_sink_free(sink);
     tl_json_free(args);
 }

@@ -13,27 +13,26 @@ static void fill(struct tl_page *page, struct tl_json *to, const struct tl_json 
     (void)page;
     for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (tl_json_get_str(row, keys[i])[0] != '\0')
-            tl_desk_copy(to, row, keys[i]);
+            tl_json_share(to, row, keys[i]);
     tl_json_set(to, "debtor", tl_say("%lld", (long long)tl_json_get_int(row, "debtor")));
 }
 
 void tl_desk_people_questions(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
 
     if (tl_desk_went_well(page, tl_person_questions(page->ws, NULL, sink, &why), &why)) {
         tl_json_set(page->data, "rows", tl_desk_rows(page, tl_sink_tree_value(sink), fill));
         tl_desk_show(page, "today", "people_questions", "Questions about people");
     }
-    tl_sink_free(sink);
 }
 
 void tl_desk_people_answer(struct tl_page *page)
 {
     struct tl_json *args = tl_json_object();
     const struct tl_arguments in = {.operation = &tl_op_person_answer, .args = args};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status;
 
@@ -51,6 +50,5 @@ void tl_desk_people_answer(struct tl_page *page)
         tl_page_error_of(page, status, &why);
         tl_desk_people_questions(page);
     }
-    tl_sink_free(sink);
     tl_json_free(args);
 }

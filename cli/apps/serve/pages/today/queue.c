@@ -25,7 +25,7 @@ static struct tl_json *say_their_time(const char *moment_text)
 static void fill_call(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     (void)page;
-    tl_desk_copy(to, row, "due");
+    tl_json_share(to, row, "due");
     tl_json_set(to, "at", say_their_time(tl_json_get_str(row, "at")));
     tl_json_set(to, "owed",
                 tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency")));
@@ -34,7 +34,7 @@ static void fill_call(struct tl_page *page, struct tl_json *to, const struct tl_
 /* Today is of use without it, so a failure does not count. */
 void tl_desk_add_callbacks(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
 
     if ((page->can & TL_CAN_COLLECT) != 0 &&
         tl_call_queue(page->ws, &(struct tl_call_queue_request){.due_callbacks = true}, sink,
@@ -42,12 +42,11 @@ void tl_desk_add_callbacks(struct tl_page *page)
         tl_json_set(page->data, "callbacks",
                     tl_desk_count((int64_t)tl_json_count(tl_sink_tree_value(sink)), "callback is",
                                   "callbacks are"));
-    tl_sink_free(sink);
 }
 
 void tl_desk_queue(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status =
         tl_call_queue(page->ws, &(struct tl_call_queue_request){.staff = NULL}, sink, &why);
@@ -65,5 +64,4 @@ void tl_desk_queue(struct tl_page *page)
         tl_desk_show(page, "queue", "queue", "My queue");
         tl_json_free(rows);
     }
-    tl_sink_free(sink);
 }

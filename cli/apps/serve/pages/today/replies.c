@@ -29,10 +29,7 @@ void tl_desk_replies(struct tl_page *page)
 static void fill_words(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     (void)page;
-    tl_desk_copy(to, row, "id");
-    tl_desk_copy(to, row, "address");
-    tl_desk_copy(to, row, "subject");
-    tl_desk_copy(to, row, "text");
+    tl_json_share(to, row, "id address subject text");
     tl_json_set(to, "channel", tl_say_label(tl_json_get_str(row, "channel")));
     tl_desk_date(to, row, "at");
 }
@@ -46,9 +43,7 @@ static struct tl_json *answers_of(const struct tl_json *answered)
             TL_OBJECT(TL_BOOL("by_staff", strcmp(tl_json_get_str(row, "by"), "staff") == 0));
 
         tl_desk_date(to, row, "at");
-        tl_desk_copy(to, row, "text");
-        tl_desk_copy(to, row, "delivery");
-        tl_desk_copy(to, row, "draft");
+        tl_json_share(to, row, "text delivery draft");
         tl_json_add(list, to);
     }
     return list;
@@ -61,10 +56,7 @@ static struct tl_json *suggestions_of(const struct tl_json *suggested)
     TL_EACH_ITEM (row, suggested) {
         struct tl_json *to = tl_json_object();
 
-        tl_desk_copy(to, row, "intent");
-        tl_desk_copy(to, row, "act");
-        tl_desk_copy(to, row, "declined");
-        tl_desk_copy(to, row, "invoices");
+        tl_json_share(to, row, "intent act declined invoices");
         tl_json_set(to, "guess", tl_say_label(tl_json_get_str(row, "about")));
         tl_json_set_bool(to, "chooses", tl_json_count(tl_json_get(row, "invoices")) > 0);
         tl_json_add(list, to);
@@ -94,7 +86,7 @@ static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl
 
     fill_words(page, to, row);
     tl_desk_date(to, row, "done_at");
-    tl_desk_copy(to, row, "stopped");
+    tl_json_share(to, row, "stopped");
     TL_SET(to, TL_TREE("about", tl_say_label(about.title)), TL_BOOL("safety", about.safety),
            TL_BOOL("legal", about.legal),
            TL_BOOL("portal", strcmp(tl_json_get_str(row, "channel"), "portal") == 0),
@@ -103,10 +95,7 @@ static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl
     tl_desk_deadline(to, row, about.safety);
     tl_json_set_bool(to, "by_email", takes_email(row));
     tl_json_set(to, "files", files_of(tl_json_get(row, "files")));
-    tl_desk_copy(to, row, "note");
-    tl_desk_copy(to, row, "draft_answer");
-    tl_desk_copy(to, row, "did");
-    tl_desk_copy(to, row, "can_undo");
+    tl_json_share(to, row, "note draft_answer did can_undo");
     TL_SET(to, TL_BOOL("acted", tl_json_count(tl_json_get(row, "did")) > 0),
            TL_TREE("suggestions", suggestions_of(tl_json_get(row, "suggestions"))),
            TL_BOOL("suggests", tl_json_count(tl_json_get(row, "suggestions")) > 0),
@@ -177,7 +166,6 @@ enum tl_status tl_desk_suggestion_accept(struct tl_page *page, struct tl_why *wh
                                           .intent = tl_page_exact(page, "intent"),
                                           .invoices = tl_page_values(page, "invoice"),
                                           .may_agree = (page->can & TL_CAN_COLLECT) != 0};
-    struct tl_sink *unseen = tl_sink_tree();
     enum tl_status status;
 
     /* With no box checked, the library would take the likely invoices. */
@@ -186,8 +174,7 @@ enum tl_status tl_desk_suggestion_accept(struct tl_page *page, struct tl_why *wh
     else if ((page->can & TL_CAN_PROTECT) == 0)
         status = tl_why_set(why, TL_ERR_DENIED, "your role may not accept suggestions");
     else
-        status = tl_assistant_accept(page->ws, &request, unseen, why);
-    tl_sink_free(unseen);
+        status = tl_assistant_accept(page->ws, &request, TL_UNSEEN, why);
     return status;
 }
 

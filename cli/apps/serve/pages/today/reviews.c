@@ -8,13 +8,11 @@
 
 static void fill_review(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
-    static const char *const keys[] = {"member", "what", "detail", "reason", "undoable"};
     char day[11];
 
     tl_json_set_str(to, "by", tl_page_member(page, tl_json_get_str(row, "member")));
     tl_json_set_str(to, "owner", tl_page_member(page, tl_json_get_str(row, "owner")));
-    for (size_t i = 0; i < TL_COUNT(keys); i++)
-        tl_desk_copy(to, row, keys[i]);
+    tl_json_share(to, row, "member what detail reason undoable");
     tl_json_set(to, "record", tl_say("%lld", (long long)tl_json_get_int(row, "record")));
     tl_json_set_bool(to, "payment",
                      strcmp(tl_json_get_str(row, "type"), "PAYMENT") == 0 ||
@@ -30,7 +28,7 @@ static void fill_review(struct tl_page *page, struct tl_json *to, const struct t
 static int64_t add_rows(struct tl_page *page, const char *key,
                         const struct tl_reviews_request *request)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     int64_t total = 0;
     enum tl_status status = tl_reviews_count(page->ws, request->undone, &total, &why);
@@ -39,7 +37,6 @@ static int64_t add_rows(struct tl_page *page, const char *key,
         status = tl_reviews(page->ws, request, sink, &why);
     if (status == TL_OK && total > 0)
         tl_json_set(page->data, key, tl_desk_rows(page, tl_sink_tree_value(sink), fill_review));
-    tl_sink_free(sink);
     return tl_desk_went_well(page, status, &why) ? total : -1;
 }
 
@@ -96,7 +93,7 @@ void tl_desk_review_answer(struct tl_page *page)
                                              .payments_of =
                                                  all ? tl_page_exact(page, "member") : NULL,
                                              .reason = undo ? tl_page_exact(page, "reason") : NULL};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status =
         undo || all || strcmp(choice, "accept") == 0
@@ -116,5 +113,4 @@ void tl_desk_review_answer(struct tl_page *page)
                       why.text[0] != '\0' ? why.text : denial_in(tl_sink_tree_value(sink)));
         tl_desk_reviews(page);
     }
-    tl_sink_free(sink);
 }

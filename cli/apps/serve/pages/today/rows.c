@@ -10,11 +10,6 @@
 #define PAGES_MAX  1000000
 #define RULE_CHARS 5u
 
-void tl_desk_copy(struct tl_json *to, const struct tl_json *from, const char *key)
-{
-    tl_json_set(to, key, tl_json_keep(tl_json_get(from, key)));
-}
-
 void tl_desk_date(struct tl_json *to, const struct tl_json *from, const char *key)
 {
     tl_json_set(to, key, tl_say_date(tl_json_get(from, key)));
@@ -73,7 +68,7 @@ const struct tl_json *tl_desk_survey(struct tl_page *page)
 
 bool tl_desk_went_well(struct tl_page *page, enum tl_status status, const struct tl_why *why)
 {
-    return status == TL_OK || tl_page_fail(page, status, why);
+    return tl_page_check(page, status, why);
 }
 
 void tl_desk_show(struct tl_page *page, const char *tab, const char *name, const char *title)
@@ -113,8 +108,7 @@ static struct tl_json *who_of(struct tl_page *page, const struct tl_json *row)
                     : tl_say("%s %.8s", tl_page_is_alone(page) ? "Invoice" : "Case", id));
     if (name[0] != '\0' && number[0] != '\0')
         tl_json_set(who, "number", tl_page_account(number));
-    if (client != NULL)
-        tl_json_set_str(who, "client", client);
+    tl_json_set_given(who, "client", client);
     return who;
 }
 

@@ -35,10 +35,8 @@ void tl_desk_scrub_list(struct tl_page *page)
     tl_page_saw(page, NULL);
     status =
         tl_scrub_list(page->ws, (enum tl_scrub_list)list, "scrub", tl_page_csv(page, name), &why);
-    if (status == TL_OK)
+    if (tl_page_check(page, status, &why))
         tl_page_tell_later(page);
-    else
-        (void)tl_page_fail(page, status, &why);
 }
 
 static const struct outcome {
@@ -107,7 +105,7 @@ void tl_desk_scrub_answer(struct tl_page *page)
 {
     struct tl_json *args = tl_json_object();
     const struct tl_arguments in = {.operation = &tl_op_scrub_answer, .args = args, .typed = true};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_upload upload;
     struct tl_why why = {0};
     enum tl_status status = TL_OK;
@@ -132,7 +130,6 @@ void tl_desk_scrub_answer(struct tl_page *page)
         fill(page, tl_sink_tree_value(sink), tl_json_get_str(args, "file"));
     else
         tl_page_error_of(page, status, &why);
-    tl_sink_free(sink);
     tl_json_free(args);
     tl_desk_scrub(page);
 }

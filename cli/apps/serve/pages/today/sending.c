@@ -25,7 +25,7 @@ static void fill_message(struct tl_page *page, struct tl_json *to, const struct 
     (void)page;
     while (state->state != NULL && strcmp(state->state, tl_json_get_str(row, "state")) != 0)
         state++;
-    tl_desk_copy(to, row, "id");
+    tl_json_share(to, row, "id");
     tl_desk_date(to, row, "at");
     TL_SET(to, TL_TREE("channel", tl_say_label(tl_json_get_str(row, "channel"))),
            TL_TREE("step", kind->kind[0] != '\0' ? tl_json_str(kind->one) : tl_say_label(step)),
@@ -38,7 +38,7 @@ static bool add_log(struct tl_page *page, const char *state)
 {
     const struct tl_message_filter filter = {
         .state = state, .newest = TL_PAGE_ROWS + 1u, .skip = tl_desk_from(page)};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_json *rows = tl_json_array();
     struct tl_why why = {0};
     const bool went_well =
@@ -54,7 +54,6 @@ static bool add_log(struct tl_page *page, const char *state)
                                                .total = -1,
                                                .more = count > TL_PAGE_ROWS});
     tl_json_free(rows);
-    tl_sink_free(sink);
     return went_well;
 }
 
@@ -102,9 +101,7 @@ void tl_desk_resume(struct tl_page *page)
 static void fill_whole(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     fill_message(page, to, row);
-    tl_desk_copy(to, row, "address");
-    tl_desk_copy(to, row, "subject");
-    tl_desk_copy(to, row, "text");
+    tl_json_share(to, row, "address subject text");
 }
 
 void tl_desk_message(struct tl_page *page)

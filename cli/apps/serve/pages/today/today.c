@@ -137,7 +137,7 @@ static void add_troubles(struct tl_page *page, const struct tl_json *survey,
         if (is_among_holds(page, problem))
             continue;
         row = tl_json_object();
-        tl_desk_copy(row, problem, "failed");
+        tl_json_share(row, problem, "failed");
         TL_SET(row, TL_BOOL("cards", strncmp(tl_json_get_str(problem, "job"), "card ", 5) == 0),
                TL_BOOL("books", tl_json_has_str(problem, "job", "books")),
                TL_TREE("text", tl_say_sentence(tl_json_get_str(problem, "text"))));
@@ -174,8 +174,7 @@ static void add_unbooked(struct tl_page *page, const struct tl_json *needs)
     TL_EACH_ITEM (from, rows) {
         struct tl_json *row = tl_json_object();
 
-        tl_desk_copy(row, from, "case");
-        tl_desk_copy(row, from, "number");
+        tl_json_share(row, from, "case number");
         tl_json_set(
             row, "amount",
             tl_say_amount(tl_json_get(from, "amount_minor"), tl_json_get(from, "currency")));

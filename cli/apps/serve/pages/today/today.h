@@ -12,8 +12,6 @@
 
 /* ---- rows.c ---- */
 
-/* These copy a value under the same key: as it is, and as a date. */
-void tl_desk_copy(struct tl_json *to, const struct tl_json *from, const char *key);
 void tl_desk_date(struct tl_json *to, const struct tl_json *from, const char *key);
 /* NULL for 0, so that a template can leave it out. */
 struct tl_json *tl_desk_count(int64_t number, const char *one, const char *many);

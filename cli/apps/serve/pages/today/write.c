@@ -12,7 +12,7 @@ static const char *const file_fields[] = {"file", "file2", "file3"};
 static bool write_email(struct tl_page *page, struct tl_own_message message)
 {
     struct tl_message_file file[FILE_FIELDS];
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     struct tl_upload upload;
     enum tl_status status;
@@ -39,14 +39,13 @@ static bool write_email(struct tl_page *page, struct tl_own_message message)
     if (status != TL_OK &&
         (message.file_count > 0 || message.statement || tl_json_count(message.documents) > 0))
         tl_page_warn(page, "choose the attachments again");
-    tl_sink_free(sink);
     return status == TL_OK;
 }
 
 static void fill_case(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     (void)page;
-    tl_desk_copy(to, row, "case");
+    tl_json_share(to, row, "case");
 }
 
 void tl_desk_write(struct tl_page *page)
