@@ -48,7 +48,7 @@ static const struct tl_json *as_guest(uint32_t guest, const struct tl_operation 
     args = kept(tl_json_keep(parse(format("{%s}", written))));
     if (file != NULL) {
         tl_json_set_str(args, "name", "file.csv");
-        tl_json_set(args, "file", tl_param_from_file(tl_bytes_str(file)));
+        tl_json_set(args, "file", tl_json_base64(tl_bytes_str(file)));
     }
     clock_tick();
     act_for(guest);

@@ -46,7 +46,7 @@ static const char *try_upload(const char *file)
     enum tl_status status;
 
     tl_json_set_str(args, "name", "file.csv");
-    tl_json_set(args, "file", tl_param_from_file(tl_bytes_str(file)));
+    tl_json_set(args, "file", tl_json_base64(tl_bytes_str(file)));
     clock_tick();
     act_for(client);
     status = tl_guest_run(member_workspace(),

@@ -93,7 +93,7 @@ static const struct tl_json *uploads(uint32_t guest, const struct tl_operation *
     struct tl_json *args = arguments(more);
 
     tl_json_set_str(args, "name", "file.csv");
-    tl_json_set(args, "file", tl_param_from_file(tl_bytes_str(content)));
+    tl_json_set(args, "file", tl_json_base64(tl_bytes_str(content)));
     return run_with(guest, operation, args);
 }
 

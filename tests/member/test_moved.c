@@ -244,7 +244,7 @@ static void place(uint32_t client, const char *rows)
     struct tl_why why = {0};
 
     tl_json_set(args, "file",
-                tl_param_from_file(tl_bytes_str(format(
+                tl_json_base64(tl_bytes_str(format(
                     "Account Number,Debtor Name,Email,Address,City,State,ZIP,Due Date,Balance\n%s",
                     rows))));
     act_for(client);

@@ -248,7 +248,7 @@ static void places(uint32_t client, const char *rows)
     struct tl_why why = {0};
 
     tl_json_set(args, "file",
-                tl_param_from_file(tl_bytes_str(
+                tl_json_base64(tl_bytes_str(
                     format("Invoice,Customer No,Debtor "
                            "Name,Address,City,State,ZIP,Email,Bill To Email,Due Date,Balance\n%s",
                            rows))));

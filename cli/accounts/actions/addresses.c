@@ -532,10 +532,7 @@ enum tl_status tl_address_record(struct tl_workspace *ws, const struct tl_addres
     tl_json_free(changed);
     tl_json_set_int(row, "cases", cases);
     tl_json_set_bool(row, "main", main);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_address_record_shape, &row, why);
-    tl_json_free(row);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_address_record_shape, &row, why);
 }
 
 /* ---- a consent ---- */

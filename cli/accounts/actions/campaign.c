@@ -8,7 +8,6 @@
 #include "show/outlook.h"
 
 #include "tl/campaigns.h"
-#include "tl/facets.h"
 #include "tl/law.h"
 
 #define PICKED "picked"

@@ -57,8 +57,5 @@ enum tl_status tl_campaigns_list(struct tl_workspace *ws, struct tl_sink *sink, 
         return status;
     rows = tl_db_json_rows(book->db, results, NULL, 0);
     status = tl_casebook_status(book, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_campaigns_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_campaigns_shape, &rows, why);
 }

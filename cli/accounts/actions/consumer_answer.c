@@ -1,7 +1,6 @@
 /* Lists other owners' reports about a consumer, and confirms or rejects one. */
 #include "act.h"
 
-#include "base/date_read.h"
 #include "base/mem.h"
 #include "base/tell.h"
 #include "book/waiting_reports.h"

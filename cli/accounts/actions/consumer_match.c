@@ -18,7 +18,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("debts", "open debts", NUMBER), TL_COLUMN("tied", "keys added", NUMBER),
     TL_COLUMN("unidentified", "SSN or birth date missing", NUMBER),
     TL_COLUMN("denied", "denied", NUMBER), TL_COLUMN_END};
-const struct tl_shape tl_consumer_match_shape = {
+static const struct tl_shape tl_consumer_match_shape = {
     "person.match", "Matched debts", {{.columns = columns}}};
 
 struct consumer_matcher {

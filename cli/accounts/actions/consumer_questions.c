@@ -210,9 +210,7 @@ enum tl_status tl_person_questions(struct tl_workspace *ws, const char *purpose,
     for (size_t i = 0; i < all.count && i < TL_PERSON_QUESTIONS_MAX && a.status == TL_OK; i++)
         tl_json_add(rows, row_of(&a, &all.item[i], purpose != NULL ? purpose : "person-question"));
     if (a.status == TL_OK)
-        a.status = tl_db_status(a.records->db, why);
-    if (a.status == TL_OK)
-        a.status = tl_casebook_status(a.book, why);
+        a.status = tl_databases_status(a.book, a.records->db, why);
     if (a.status == TL_OK)
         a.status = tl_emit(sink, &tl_person_questions_shape, &rows, why);
     else

@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "book/rows.h"
 #include "book/table.h"
 #include "records/labels.h"
 #include "workspace/find_case.h"
@@ -22,7 +21,7 @@ static void take_sibling(struct sibling *s, const struct tl_db_row *row)
 {
     struct tl_json *body =
         tl_book_body(s->a->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
-    const char *subject = tl_json_chars(tl_json_get(body, "subject"));
+    const char *subject = tl_json_get_chars(body, "subject");
 
     s->has_subject = subject != NULL && tl_unhex(s->subject.b, TL_HASH_BYTES, subject);
     tl_json_free(body);
@@ -85,8 +84,7 @@ size_t tl_act_credit_case(struct tl_action_session *a, const char *number)
             sibling.source = tl_mem_copy((const char *)each->source.ptr, each->source.len);
     if (sibling.has_subject)
         body.subject = tl_bytes(sibling.subject.b, TL_HASH_BYTES);
-    a->debt = tl_mem_grow(a->debt, &a->debt_cap, a->debts + 1u, sizeof *a->debt);
-    a->debt[a->debts++] = debt;
+    TL_APPEND(a->debt, a->debts, a->debt_cap, debt);
     tl_act_add(a, (struct tl_act_step){.debt = a->debts - 1u, .type = TL_ENTRY_AGREEMENT}, &body);
     label(a, &debt, sibling.source != NULL ? sibling.source : "");
     tl_mem_free(sibling.source);

@@ -3,7 +3,6 @@
 
 #include "act.h"
 
-#include "base/date_read.h"
 #include "cases/itemization.h"
 #include "result/emit.h"
 #include "show/outlook.h"

@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "book/rows.h"
 #include "book/table.h"
 
 struct earlier_entry_reader {
@@ -44,8 +43,8 @@ static void take(struct earlier_entry_reader *r, const struct tl_db_row *row)
 {
     struct tl_json *body =
         tl_book_body(r->a->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
-    const char *payment = tl_json_chars(tl_json_get(body, "payment"));
-    const char *giver = tl_json_chars(tl_json_get(body, "from_case"));
+    const char *payment = tl_json_get_chars(body, "payment");
+    const char *giver = tl_json_get_chars(body, "from_case");
     struct tl_act_entry entry = {.debt = r->debt};
     bool counts = tl_date_parse(tl_row_bytes(row, "date"), &entry.on);
 

@@ -77,7 +77,7 @@ struct engagement_lister {
 static bool see_engagement(struct engagement_lister *l, const struct tl_db_row *row)
 {
     struct tl_json *body = tl_book_body(l->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
-    const uint32_t service = place_of(l->names, tl_json_chars(tl_json_get(body, "member")));
+    const uint32_t service = place_of(l->names, tl_json_get_chars(body, "member"));
     char author[TL_MEMBER_ID_MAX + 1];
     uint32_t client;
 
@@ -160,8 +160,5 @@ enum tl_status tl_engagements(struct tl_workspace *ws, struct tl_sink *sink, str
         row_add(rows, row_of(&l, other, l.self));
     }
     status = tl_casebook_status(l.book, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_engagements_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_engagements_shape, &rows, why);
 }

@@ -9,7 +9,6 @@
 #include "client/submit_today.h"
 #include "records/kept_files.h"
 #include "records/labels.h"
-#include "show/show.h"
 #include "workspace/follow.h"
 #include "workspace/retention.h"
 
@@ -195,8 +194,7 @@ struct erasure_state_attestation {
 
 static void add_case(struct erasure_state_attestation *a, const struct tl_id *id)
 {
-    a->id = tl_mem_grow(a->id, &a->cap, a->count + 1u, sizeof *a->id);
-    a->id[a->count++] = *id;
+    TL_APPEND(a->id, a->count, a->cap, *id);
 }
 
 static enum tl_status add_waiting(void *context, const struct tl_vault *vault)

@@ -1,13 +1,11 @@
 /* Takes one answer for many debts, or the facts of one debt, to their vaults. */
 #include "act.h"
 
-#include "base/date_read.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "facts/following.h"
 #include "facts/gaps.h"
 #include "import/batch_people.h"
-#include "records/labels.h"
 #include "result/emit.h"
 
 #define WORDS(...)                                                                                 \

@@ -14,16 +14,14 @@
 #include "gate/gate.h"
 #include "gate/own_holds.h"
 #include "gate/raised.h"
-#include "records/labels.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
+#include "tl/basics.h"
 #include "tl/loss.h"
 
-#define HEX_TEXT (2u * TL_ID_BYTES + 1u)
-
 struct fee_review_search {
-    char hex[HEX_TEXT];
+    char hex[TL_ID_TEXT_BYTES];
     char number[80];
     uint16_t currency;
     uint32_t entries; /* of the case, which make a reference new */
@@ -74,8 +72,7 @@ static bool take_debt(void *host, const struct tl_db_row *row)
     found.currency = c.currency;
     found.entries = c.entries;
     found.overridden = r->listed && tl_gate_is_overridden(&r->gate, TL_CAUSE_WRONG_FEE, &c.id);
-    r->item = tl_mem_grow(r->item, &r->cap, r->count + 1u, sizeof *r->item);
-    r->item[r->count++] = found;
+    TL_APPEND(r->item, r->count, r->cap, found);
     return true;
 }
 
@@ -276,8 +273,5 @@ enum tl_status tl_wrong_fees_waive(struct tl_workspace *ws, bool dry_run, struct
     if (status == TL_OK && !dry_run)
         status = keep(r, why);
     review_free(r);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_wrong_fees_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_wrong_fees_shape, &rows, why);
 }

@@ -5,7 +5,6 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "records/labels.h"
 #include "records/register.h"
 #include "workspace/customer_holds.h"
 #include "workspace/known_payments.h"

@@ -7,7 +7,6 @@
 #include "client/requests.h"
 #include "result/emit.h"
 
-#include "tl/file.h"
 #include "tl/personal.h"
 
 static const struct tl_column columns[] = {
@@ -41,7 +40,6 @@ struct tl_json *tl_notes_field(struct tl_list fields, unsigned number)
 {
     struct tl_personal_field field;
     char name[TL_VAULT_NAME_MAX];
-    char fault[80];
 
     TL_FORMAT(name, "notes_%u", number);
     while (tl_list_next(&fields, &tl_personal_field_record, &field)) {
@@ -49,7 +47,7 @@ struct tl_json *tl_notes_field(struct tl_list fields, unsigned number)
 
         if (!tl_bytes_eq(field.name, tl_bytes_str(name)))
             continue;
-        notes = tl_json_parse(field.value, fault, sizeof fault);
+        notes = tl_json_try(field.value);
         return notes != NULL ? notes : tl_json_object(); /* an imported column of that name */
     }
     return NULL;
@@ -156,8 +154,8 @@ static void store(struct tl_action_session *a, const struct tl_act_debt *debt, s
 static bool has_note(const struct tl_json *rows, const char *day, const char *text)
 {
     TL_EACH_ITEM (row, rows) {
-        const char *on = tl_json_chars(tl_json_get(row, "date"));
-        const char *said = tl_json_chars(tl_json_get(row, "text"));
+        const char *on = tl_json_get_chars(row, "date");
+        const char *said = tl_json_get_chars(row, "text");
 
         if (on != NULL && said != NULL && strcmp(on, day) == 0 && strcmp(said, text) == 0)
             return true;

@@ -4,7 +4,6 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
-#include "client/names.h"
 #include "facts/follow.h"
 #include "post/checked.h"
 #include "show/outlook.h"
@@ -154,7 +153,7 @@ static void doubt_offer(struct tl_action_session *a, const struct tl_act_debt *d
     struct tl_why why = {0};
 
     if (tl_permit_check(a->ws, &request, sink, &why) != TL_OK) {
-        const char *rules = tl_json_chars(tl_json_get(tl_sink_tree_value(sink), "rules"));
+        const char *rules = tl_json_get_chars(tl_sink_tree_value(sink), "rules");
 
         tl_act_doubt(a, "'%.100s' may not be placed now: %s%s", debt->number,
                      rules != NULL ? "it breaks " : "", rules != NULL ? rules : why.text);

@@ -19,7 +19,7 @@ static const struct tl_column version_columns[] = {
 static const struct tl_column denial_columns[] = {
     TL_COLUMN("cases", "denied", NUMBER), TL_COLUMN("reason", "reason", TEXT),
     TL_COLUMN("example", "such as", TEXT, .personal = true), TL_COLUMN_END};
-const struct tl_shape tl_policy_move_shape = {
+static const struct tl_shape tl_policy_move_shape = {
     "policy.move",
     "Moved cases",
     {{.key = "versions",

@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "records/labels.h"
 #include "records/register.h"
 #include "workspace/same_payment.h"
 

@@ -2,7 +2,6 @@
 #include "act.h"
 
 #include "base/mem.h"
-#include "book/rows.h"
 #include "book/table.h"
 #include "client/findings.h"
 #include "client/names.h"
@@ -123,8 +122,7 @@ void tl_act_add(struct tl_action_session *a, struct tl_act_step step, const void
     if (body != NULL)
         encode(a, &step, body);
     step.outcome = step.bytes != NULL ? TL_STEP_RECORDED : TL_STEP_REPEAT;
-    a->step = tl_mem_grow(a->step, &a->step_cap, a->steps + 1u, sizeof *a->step);
-    a->step[a->steps++] = step;
+    TL_APPEND(a->step, a->steps, a->step_cap, step);
 }
 
 /* ---- outcomes ---- */
@@ -155,7 +153,7 @@ static void take_finding(struct action_judgment *j, const struct tl_db_row *row)
          strcmp(type, "DEFERRED") != 0))
         return;
     body = tl_book_body(j->a->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
-    reason = tl_json_chars(tl_json_get(body, "why"));
+    reason = tl_json_get_chars(body, "why");
     if (reason == NULL)
         reason = "the block was full; try again";
     if (violation && !tl_finding_voids(tl_bytes_str(reason)))

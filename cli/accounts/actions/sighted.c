@@ -86,9 +86,7 @@ static void load(struct tl_act_sighted *s)
                                                .method = s->report.method,
                                                .currency = a->currency});
     if (a->status == TL_OK)
-        a->status = tl_db_status(a->records->db, a->why);
-    if (a->status == TL_OK)
-        a->status = tl_casebook_status(a->book, a->why);
+        a->status = tl_databases_status(a->book, a->records->db, a->why);
     s->order =
         (struct tl_paid_part **)tl_mem_new(s->parts.count + 1u, sizeof(struct tl_paid_part *));
     s->linked = tl_mem_new(s->parts.count + 1u, sizeof *s->linked);

@@ -5,7 +5,6 @@
 #include "base/fnv.h"
 #include "base/mem.h"
 #include "base/near.h"
-#include "base/tell.h"
 #include "people/person.h"
 #include "result/emit.h"
 
@@ -18,7 +17,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("other_name", "name", TEXT, .rank = 2, .personal = true),
     TL_COLUMN("alike", "alike in", TEXT, .rank = 1),
     TL_COLUMN_END};
-const struct tl_shape tl_customer_similar_shape = {
+static const struct tl_shape tl_customer_similar_shape = {
     "customer.similar",
     "Similar customers",
     {{.list = true, .empty = "No two customers look alike.", .columns = columns}}};
@@ -125,8 +124,7 @@ static bool take(struct search *s, const struct tl_db_row *row)
         tl_work_person_address(&one.trait[EMAIL], &person, true);
     one.trait[NUMBER] = person.identity.number;
     tl_wipe(&person, sizeof person);
-    s->one = tl_mem_grow(s->one, &s->cap, s->count + 1u, sizeof *s->one);
-    s->one[s->count++] = one;
+    TL_APPEND(s->one, s->count, s->cap, one);
     return true;
 }
 

@@ -2,7 +2,6 @@
 #include "booked.h"
 
 #include "base/tell.h"
-#include "book/rows.h"
 #include "book/substantiation.h"
 #include "book/table.h"
 #include "people/consumer_facts.h"
@@ -136,7 +135,7 @@ static void repeat_end(struct ending e, struct tl_act_step step)
         TL_VALUES(TL_ID_TEXT(&e.a->debt[step.debt].c.id), e.a->ref, tl_workspace_self(e.a->ws))) {
         struct tl_json *body =
             tl_book_body(e.a->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
-        const char *outcome = tl_json_chars(tl_json_get(body, "outcome"));
+        const char *outcome = tl_json_get_chars(body, "outcome");
         const int64_t corrected = tl_json_get_int(body, "corrected_minor");
         const bool in_books = corrected == 0 && tl_json_has_str(body, "outcome", "upheld_part");
 

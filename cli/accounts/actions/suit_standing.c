@@ -3,7 +3,6 @@
 
 #include "collectible.h"
 
-#include "base/date_read.h"
 #include "result/emit.h"
 #include "show/outlook.h"
 
@@ -128,8 +127,7 @@ static void read_approval(struct tl_action_session *a, struct tl_suit_standing *
                  "SELECT body FROM leaf WHERE case_id = ? AND void = 0 AND type = 'LEGAL_RELEASE'"
                  " ORDER BY leaf DESC LIMIT 1",
                  TL_VALUES(TL_ID_TEXT(&a->debt[0].c.id))) {
-        char cause[80];
-        struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+        struct tl_json *body = tl_json_try(tl_row_bytes(row, "body"));
 
         copy_place(s->approved_in, tl_bytes_str(tl_json_get_str(body, "venue")));
         tl_json_free(body);

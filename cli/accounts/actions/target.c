@@ -104,8 +104,7 @@ static bool take_debt(struct tl_action_session *a, const struct tl_db_row *row)
     debt.number = tl_cell_dup(&row->cell[1]);
     if (a->customer == NULL && tl_row_cell(row, "customer")->kind == TL_CELL_TEXT)
         a->customer = tl_cell_dup(tl_row_cell(row, "customer"));
-    a->debt = tl_mem_grow(a->debt, &a->debt_cap, a->debts + 1u, sizeof *a->debt);
-    a->debt[a->debts++] = debt;
+    TL_APPEND(a->debt, a->debts, a->debt_cap, debt);
     return true;
 }
 

@@ -30,8 +30,7 @@ static void memo_use(struct tl_action_session *a, struct tl_act_debt *memo)
                  "%s, which the void uses up; if it was for something else, it returns once your "
                  "books have the void",
                  text);
-    a->debt = tl_mem_grow(a->debt, &a->debt_cap, a->debts + 1u, sizeof *a->debt);
-    a->debt[a->debts++] = *memo;
+    TL_APPEND(a->debt, a->debts, a->debt_cap, *memo);
     memo->record = memo->number = NULL;
     tl_act_add(a,
                (struct tl_act_step){a->debts - 1u, TL_ENTRY_LISTED, "credit memo used",

@@ -4,7 +4,6 @@
 #include "move_payment.h"
 
 #include "base/mem.h"
-#include "records/labels.h"
 #include "records/sightings.h"
 #include "workspace/known_payments.h"
 #include "workspace/same_return.h"

@@ -2,7 +2,6 @@
 #include "booked.h"
 
 #include "base/tell.h"
-#include "book/table.h"
 #include "client/names.h"
 #include "import/runs.h"
 

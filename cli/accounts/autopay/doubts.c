@@ -2,7 +2,6 @@
 #include "doubts.h"
 
 #include "bank_files/statement.h"
-#include "records/register.h"
 
 #include "tl/listing.h"
 

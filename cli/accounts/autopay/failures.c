@@ -5,7 +5,6 @@
 
 #include "base/moment.h"
 #include "base/today.h"
-#include "records/labels.h"
 
 #include "tl/return_codes.h"
 #include "tl/stored_values.h"
@@ -136,28 +135,20 @@ struct tl_failed_payment tl_failed_payment_of(struct tl_db *records, struct tl_c
     return f.failed;
 }
 
-static bool take_case(void *cases, const struct tl_db_row *row)
-{
-    char hex[TL_ID_TEXT_BYTES];
-
-    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
-    tl_json_set_bool(cases, hex, true);
-    return true;
-}
-
 struct tl_json *tl_failed_payment_cases(struct tl_db *records)
 {
     struct tl_json *cases = tl_json_object();
-    const struct tl_db_visitor visitor = {take_case, cases};
 
-    tl_db_each(records,
-               "SELECT s.case_id FROM card_failure f JOIN card_share s ON s.checkout ="
-               " f.checkout WHERE f.at_s >= ? ORDER BY s.case_id",
-               TL_VALUES(since_s()), &visitor);
+    TL_EACH_ROW (row, records,
+                 "SELECT s.case_id FROM card_failure f JOIN card_share s ON s.checkout ="
+                 " f.checkout WHERE f.at_s >= ? ORDER BY s.case_id",
+                 TL_VALUES(since_s()))
+        tl_json_set_bool(cases, tl_cell_chars(row->cell), true);
     if (tl_debits_in_use(records))
-        tl_db_each(
-            records,
+        TL_EACH_ROW (
+            row, records,
             "SELECT case_id FROM debit WHERE state = 1 AND returned_on >= ? ORDER BY case_id",
-            TL_VALUES(tl_today() - KEPT_DAYS), &visitor);
+            TL_VALUES(tl_today() - KEPT_DAYS))
+            tl_json_set_bool(cases, tl_cell_chars(row->cell), true);
     return cases;
 }

@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "book/table.h"
-#include "records/labels.h"
 
 #include "tl/allocation.h"
 #include "tl/arrangement.h"
@@ -36,8 +35,8 @@ static void add(struct tl_installments *list, int32_t due_on, int64_t amount, in
 {
     const int64_t before = list->count > 0 ? list->item[list->count - 1u].missing_minor : 0;
 
-    list->item = tl_mem_grow(list->item, &list->cap, list->count + 1u, sizeof *list->item);
-    list->item[list->count++] = (struct tl_installment){due_on, amount, before + amount, unbilled};
+    TL_APPEND(list->item, list->count, list->cap,
+              (struct tl_installment){due_on, amount, before + amount, unbilled});
 }
 
 static int32_t nth_day(const struct tl_case *c, uint8_t step, uint32_t index)

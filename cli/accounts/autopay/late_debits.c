@@ -6,7 +6,6 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "records/labels.h"
 
 static void take_coming(void *host, const struct tl_debit_case *debt,
                         const struct tl_next_debit *coming)

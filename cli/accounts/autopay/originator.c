@@ -81,12 +81,11 @@ char *tl_originator_text(const struct tl_originator *originator)
 
 void tl_originator_parse(struct tl_originator *out, enum tl_scheme scheme, struct tl_bytes text)
 {
-    char reason[TL_WHY_MAX];
-    struct tl_json *object = tl_json_parse(text, reason, sizeof reason);
+    struct tl_json *object = tl_json_try(text);
 
     *out = (struct tl_originator){.scheme = scheme, .set = object != NULL};
     for (const struct setting *s = settings; s < settings + SETTINGS; s++) {
-        const char *value = tl_json_chars(tl_json_get(object, s->name));
+        const char *value = tl_json_get_chars(object, s->name);
 
         if (applies(s, scheme) && (value != NULL || s->unless != NULL))
             (void)snprintf((char *)out + s->at, TL_ORIGINATOR_TEXT, "%s",
@@ -185,7 +184,7 @@ static void change(struct tl_debit_session *d, const struct tl_debit_setup_reque
 static const struct tl_column columns[] = {TL_COLUMN("scheme", "scheme", WORD),
                                            TL_COLUMN("setting", "setting", WORD),
                                            TL_COLUMN("value", "value", TEXT), TL_COLUMN_END};
-const struct tl_shape tl_debit_setup_shape = {
+static const struct tl_shape tl_debit_setup_shape = {
     "debit.setup",
     "Debit settings",
     {{.list = true, .empty = "debits are not set up", .columns = columns}}};

@@ -9,18 +9,16 @@
 #include "base/money_text.h"
 #include "base/tell.h"
 #include "base/today.h"
-#include "records/labels.h"
 
+#include "tl/basics.h"
 #include "tl/facets.h"
 #include "tl/law.h"
 #include "tl/person.h"
 #include "tl/stored_values.h"
 
-#define DAY_S       86400
 #define RECENT_DAYS 183 /* notice of a bankruptcy can take months */
 #define SKEW_S      600 /* between this machine's clock and a block's time */
 #define FEW_LEAVES  2000u
-#define HEX_TEXT    (2u * TL_ID_BYTES + 1u)
 #define HOLD(name)  (1u << TL_HOLD_##name)
 
 struct overtaken_intake {
@@ -89,7 +87,7 @@ static struct takings takings_of(struct tl_debit_session *d, const struct tl_id 
             cells, 2) {
             struct overtaken_intake *one = add(&all, row);
             const int64_t local_s =
-                tl_row_int(row, "made_on") * DAY_S + tl_row_int(row, "minute") * 60;
+                tl_row_int(row, "made_on") * TL_DAY_S + tl_row_int(row, "minute") * 60;
 
             one->left_s = local_s - (int64_t)tl_local_offset_min(local_s) * 60;
             one->on = (int32_t)tl_row_int(row, "settle_on");
@@ -340,29 +338,25 @@ bool tl_takings_exist(struct tl_db *records)
            tl_db_any(records, "card_mandate");
 }
 
-static bool take_case(void *cases, const struct tl_db_row *row)
-{
-    tl_json_add(cases, tl_json_text(row->cell[0].bytes));
-    return true;
-}
-
 /* Whichever is shorter: the debts with news, or those with a debit or charge. */
 struct tl_json *tl_overtaken_candidates(struct tl_debit_session *d, uint64_t from_leaf)
 {
     const struct tl_cell recent = tl_cell_int(d->today - RECENT_DAYS);
     struct tl_json *cases = tl_json_array();
-    const struct tl_db_visitor visitor = {take_case, cases};
 
     if (d->book->next < from_leaf + FEW_LEAVES) {
-        tl_db_each(d->book->db,
-                   "SELECT DISTINCT case_id FROM (SELECT case_id FROM leaf WHERE leaf >= ? LIMIT "
-                   "1000000) t WHERE case_id IS NOT NULL",
-                   TL_VALUES((int64_t)from_leaf), &visitor);
+        TL_EACH_ROW (row, d->book->db,
+                     "SELECT DISTINCT case_id FROM (SELECT case_id FROM leaf WHERE leaf >= ? LIMIT "
+                     "1000000) t WHERE case_id IS NOT NULL",
+                     TL_VALUES((int64_t)from_leaf))
+            tl_json_add(cases, tl_json_text(tl_row_bytes(row, "case_id")));
         return cases;
     }
     if (tl_debits_in_use(d->db))
-        tl_db_each(d->db, "SELECT DISTINCT s.case_id" DEBITS, &recent, 1, &visitor);
-    tl_db_each(d->db, "SELECT DISTINCT s.case_id" CHARGES, &recent, 1, &visitor);
+        TL_EACH_ROW (row, d->db, "SELECT DISTINCT s.case_id" DEBITS, &recent, 1)
+            tl_json_add(cases, tl_json_text(tl_row_bytes(row, "case_id")));
+    TL_EACH_ROW (row, d->db, "SELECT DISTINCT s.case_id" CHARGES, &recent, 1)
+        tl_json_add(cases, tl_json_text(tl_row_bytes(row, "case_id")));
     return cases;
 }
 

@@ -1,8 +1,6 @@
 /* Compares the money that is on its way with what the ledger was told, and sends the difference. */
 #include "started_payments.h"
 
-#include "forecast.h"
-
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/names.h"
@@ -11,11 +9,10 @@
 #include "post/write.h"
 #include "records/labels.h"
 
+#include "tl/basics.h"
 #include "tl/contract.h"
 #include "tl/started.h"
 #include "tl/stored_values.h"
-
-#define HEX (2u * TL_ID_BYTES + 1u)
 
 struct change {
     struct tl_id case_id;
@@ -44,7 +41,7 @@ struct payment_notice {
 static struct change *change_of(struct payment_notice *t, const struct tl_id *case_id,
                                 const char *name)
 {
-    char key[HEX + TL_EXT_REF_MAX];
+    char key[TL_ID_TEXT_BYTES + TL_EXT_REF_MAX];
 
     TL_FORMAT(key, "%s%s", TL_ID_TEXT(case_id), name);
     if (tl_json_get(t->place, key) != NULL)

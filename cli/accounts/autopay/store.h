@@ -78,7 +78,7 @@ void tl_debiting_book(struct tl_debit_session *d);
 /* tl_debiting_join is both, inside another operation that has opened them. */
 void tl_debiting_join(struct tl_debit_session *d, struct tl_workspace *ws, struct tl_casebook *book,
                       struct tl_why *why);
-/* tl_debiting_shared makes the tables, and fails if colleagues would not see what is written. */
+/* tl_debiting_shared fails if colleagues would not see what is written. */
 void tl_debiting_shared(struct tl_debit_session *d);
 /* tl_debiting_ok takes over a failure of either database. */
 bool tl_debiting_ok(struct tl_debit_session *d);

@@ -27,7 +27,7 @@ static const struct tl_column fact_columns[] = {TL_COLUMN("leaf", "record", LEAF
                                                 TL_WHAT_COLUMNS(0),
                                                 TL_LEAF_COLUMNS,
                                                 TL_COLUMN_END};
-const struct tl_shape tl_case_explain_shape = {
+static const struct tl_shape tl_case_explain_shape = {
     "case.explain",
     "One decision, explained",
     {{.in = TL_IN_TABLE | TL_IN_JSON, .columns = answer_columns},
@@ -212,7 +212,7 @@ static void answer_make(struct explanation_query *asking, const struct tl_policy
 {
     struct tl_json *found = tl_json_array();
     struct tl_json *otherwise = tl_json_array();
-    const char *rule = tl_json_chars(tl_json_get(asking->row, "rule"));
+    const char *rule = tl_json_get_chars(asking->row, "rule");
     bool of_policy = policy != NULL && asking->by_rule && rule != NULL &&
                      asking->rule < policy->rule_count &&
                      strcmp(policy->rule[asking->rule].id, rule) == 0;
@@ -233,7 +233,7 @@ static void figures_add(struct explanation_query *asking, const struct tl_policy
                         uint32_t rules, struct tl_overlay *state)
 {
     struct tl_case_law *law = tl_mem_new(1, sizeof *law);
-    const char *rule = tl_json_chars(tl_json_get(asking->row, "rule"));
+    const char *rule = tl_json_get_chars(asking->row, "rule");
     struct tl_json *found = tl_json_array();
     char words[TL_FINDING_WORDS] = "";
 

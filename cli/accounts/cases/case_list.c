@@ -11,8 +11,6 @@
 #include "workspace/inside.h"
 #include "workspace/parties.h"
 
-#include "tl/case.h"
-
 #include <errno.h>
 
 static const struct tl_column columns[] = {
@@ -30,7 +28,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("creditor", "creditor", MEMBER, .in = TL_IN_DATA),
     TL_COLUMN_END};
 static const struct tl_column end_columns[] = {TL_COLUMN("next", "next page", TEXT), TL_COLUMN_END};
-const struct tl_shape tl_case_list_shape = {
+static const struct tl_shape tl_case_list_shape = {
     "case.list",
     "Cases",
     {{.key = "cases", .list = true, .empty = "No case matches.", .columns = columns},

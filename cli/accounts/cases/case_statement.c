@@ -48,9 +48,7 @@ static enum tl_status on_leaf(void *host, const struct tl_past_leaf *leaf)
 
     if (memcmp(id->b, statement->id.b, TL_ID_BYTES) != 0)
         return TL_OK;
-    statement->line = tl_mem_grow(statement->line, &statement->cap, statement->lines + 1u,
-                                  sizeof *statement->line);
-    line = &statement->line[statement->lines++];
+    line = TL_APPENDED(statement->line, statement->lines, statement->cap);
     *line = (struct tl_case_statement_line){
         .leaf = leaf->index,
         .decided = decided,

@@ -21,14 +21,14 @@ static const struct tl_column list_columns[] = {TL_COLUMN("date", "date", DATE, 
                                                 TL_JSON_COLUMN("inputs", TREE),
                                                 TL_JSON_COLUMN("body", TREE),
                                                 TL_COLUMN_END};
-const struct tl_shape tl_decision_list_shape = {
+static const struct tl_shape tl_decision_list_shape = {
     "decisions", "Decisions", {{.list = true, .columns = list_columns}}};
 
 static const struct tl_column count_columns[] = {
     TL_COLUMN("type", "type", WORD, .rank = 2),         TL_COLUMN("rule", "rule", TEXT, .rank = 3),
     TL_COLUMN("about", "about", WORD, .rank = 5),       TL_COLUMN("why", "reason", TEXT, .rank = 4),
     TL_COLUMN("count", "decisions", NUMBER, .rank = 1), TL_COLUMN_END};
-const struct tl_shape tl_decision_count_shape = {
+static const struct tl_shape tl_decision_count_shape = {
     "decisions.count", "Decisions by type and rule", {{.list = true, .columns = count_columns}}};
 
 struct decision_lister {

@@ -40,7 +40,7 @@ static const char *title_of(const struct tl_json *row, enum tl_edition edition)
     (void)tl_json_truth(tl_json_get(tl_json_get(row, "body"), "in_scope"), &in_scope);
     if (edition == TL_EDITION_NOW && !in_scope)
         return "A discharge in bankruptcy does not cover this debt";
-    return tl_dossier_title(tl_json_chars(tl_json_get(row, "type")));
+    return tl_dossier_title(tl_json_get_chars(row, "type"));
 }
 
 static void add_guest(struct tl_json *row, struct tl_bytes leaf)
@@ -101,8 +101,12 @@ static struct tl_json *proof_of(const struct tl_case_facts *facts, const struct 
     return proof;
 }
 
-struct tl_json *tl_dossier_model(const struct tl_case_facts *facts, const struct tl_genesis *names,
-                                 const struct tl_genesis_file *genesis, enum tl_edition edition)
+/* tl_dossier_model makes the model of verified evidence (TL_CLAIM_DOSSIER); `names`
+ * are those of its epoch (names.h). */
+static struct tl_json *tl_dossier_model(const struct tl_case_facts *facts,
+                                        const struct tl_genesis *names,
+                                        const struct tl_genesis_file *genesis,
+                                        enum tl_edition edition)
 {
     struct tl_json *model = tl_json_object();
     struct tl_json *leaves = tl_json_array();

@@ -34,11 +34,6 @@ static inline bool tl_edition_is_early(enum tl_edition edition)
     return edition == TL_EDITION_FIRST || edition == TL_EDITION_SECOND;
 }
 
-/* tl_dossier_model makes the model of verified evidence (TL_CLAIM_DOSSIER); `names`
- * are those of its epoch (names.h). */
-struct tl_json *tl_dossier_model(const struct tl_case_facts *facts, const struct tl_genesis *names,
-                                 const struct tl_genesis_file *genesis, enum tl_edition edition);
-
 /* A page, to be freed with free(). */
 struct tl_dossier_text {
     char *text;

@@ -38,7 +38,7 @@ static const struct tl_column case_columns[] = {
 static const struct tl_column page_columns[] = {
     TL_COLUMN("block", "block", TEXT), TL_COLUMN("next", "next", LEAF),
     TL_COLUMN("height", "height", NUMBER), TL_COLUMN("log_size", "records", NUMBER), TL_COLUMN_END};
-const struct tl_shape tl_feed_shape = {
+static const struct tl_shape tl_feed_shape = {
     "feed",
     "New records",
     {{.key = "leaves", .list = true, .empty = "Nothing is new.", .columns = leaf_columns},

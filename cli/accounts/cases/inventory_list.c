@@ -24,8 +24,7 @@ enum tl_status tl_inventory_list_add(struct tl_inventory_list *list,
 
     if (balance < 0 || balance > INT64_MAX - list->total_minor || list->count == UINT32_MAX)
         return TL_ERR_RANGE;
-    list->item = tl_mem_grow(list->item, &list->cap, list->count + 1u, sizeof *list->item);
-    list->item[list->count++] = *item;
+    TL_APPEND(list->item, list->count, list->cap, *item);
     list->total_minor += balance;
     return TL_OK;
 }

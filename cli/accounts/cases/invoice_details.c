@@ -63,10 +63,7 @@ enum tl_status tl_invoice_details(struct tl_workspace *ws, const struct tl_case_
     tl_workspace_add_numbers(ws, &id, row);
     if (pdf.number != 0)
         tl_json_set_int(row, "pdf_bytes", (int64_t)pdf.bytes);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_invoice_details_shape, &row, why);
-    tl_json_free(row);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_invoice_details_shape, &row, why);
 }
 
 enum tl_status tl_invoice_pdf(struct tl_workspace *ws, const struct tl_case_name *name,

@@ -26,7 +26,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("outcome", "outcome", WORD, .rank = 2),
     TL_COLUMN("reason", "reason", TEXT, .rank = 4),
     TL_COLUMN_END};
-const struct tl_shape tl_invoice_pdfs_shape = {
+static const struct tl_shape tl_invoice_pdfs_shape = {
     "invoice.pdfs", "PDFs of invoices", {{.list = true, .columns = columns}}};
 
 struct invoice_pdf_matcher {
@@ -196,8 +196,5 @@ enum tl_status tl_invoice_pdfs_put(struct tl_workspace *ws, const struct tl_name
             status = tl_why_set(why, put, "%s", cause.text);
     }
     tl_json_free(taken);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_invoice_pdfs_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_invoice_pdfs_shape, &rows, why);
 }

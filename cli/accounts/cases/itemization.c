@@ -100,9 +100,9 @@ static void load(struct account *a, const struct tl_stated_itemization *stated)
 
         TL_FORMAT(kind, " %.*s ", (int)tl_row_bytes(row, "kind").len,
                   (const char *)tl_row_bytes(row, "kind").ptr);
-        a->posting = tl_mem_grow(a->posting, &a->cap, a->count + 1u, sizeof *a->posting);
-        a->posting[a->count++] = (struct posting){tl_row_int(row, "amount_minor"),
-                                                  (int32_t)tl_row_int(row, "day"), line_of(kind)};
+        TL_APPEND(a->posting, a->count, a->cap,
+                  (struct posting){tl_row_int(row, "amount_minor"), (int32_t)tl_row_int(row, "day"),
+                                   line_of(kind)});
     }
     a->known = tl_known_balance(a->book, c, stated != NULL && tl_itemization_is_stated(stated));
     a->told_on = TL_DATE_NONE;
@@ -352,8 +352,7 @@ static struct tl_itemization as_told(const struct account *a)
         "SELECT body FROM leaf WHERE case_id = ? AND type = 'VALIDATION_NOTICE' AND void = 0"
         " ORDER BY leaf DESC LIMIT 1",
         TL_VALUES(a->hex)) {
-        char cause[80];
-        struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+        struct tl_json *body = tl_json_try(tl_row_bytes(row, "body"));
 
         found.sums = (struct tl_sums){.itemised_minor = tl_json_get_int(body, "itemised_minor"),
                                       .interest_minor = tl_json_get_int(body, "interest_minor"),

@@ -77,7 +77,7 @@ static const struct tl_column interest[] = {TL_COLUMN("from_on", "interest from"
 static const struct tl_column closing[] = {TL_COLUMN("words", "", PROSE), TL_COLUMN_END};
 
 enum { HEAD, INTEREST, POSTINGS, EVENTS, CLOSING, SECTIONS };
-const struct tl_shape tl_case_statement_shape = {
+static const struct tl_shape tl_case_statement_shape = {
     "case.statement",
     "The account of a case",
     {[HEAD] = {.title = "ACCOUNT STATEMENT",

@@ -7,7 +7,6 @@
 #include "gate/deadlines.h"
 #include "import/runs.h"
 #include "records/books_reading.h"
-#include "records/labels.h"
 #include "workspace/memo_credit.h"
 
 #include "tl/listing.h"

@@ -22,8 +22,7 @@ enum tl_status tl_customer_work_open(struct tl_customer_work *w, struct tl_works
 
 void tl_case_ids_add(struct tl_case_ids *ids, const struct tl_id *id)
 {
-    ids->at = tl_mem_grow(ids->at, &ids->cap, ids->count + 1u, sizeof *ids->at);
-    ids->at[ids->count++] = *id;
+    TL_APPEND(ids->at, ids->count, ids->cap, *id);
 }
 
 struct tl_debt_standing tl_debt_standing_of(const struct tl_customer_work *w,
@@ -140,8 +139,7 @@ void tl_customer_copying_add(struct tl_customer_copier *c, const struct tl_custo
     next.customer = d->record.id;
     next.revision = d->record.revision;
     next.state = copy->state == TL_COPY_UNTRUSTED ? TL_COPY_UNTRUSTED : TL_COPY_KNOWN;
-    c->copy = tl_mem_grow(c->copy, &c->cap, c->count + 1u, sizeof *c->copy);
-    c->copy[c->count++] = next;
+    TL_APPEND(c->copy, c->count, c->cap, next);
 }
 
 static enum tl_status note_copies(struct tl_customer_copier *c, struct tl_why *why)

@@ -2,7 +2,6 @@
 #include "details.h"
 
 #include "base/mem.h"
-#include "base/words.h"
 #include "import/own_data.h"
 #include "records/customer_keys.h"
 

@@ -4,10 +4,10 @@
 #include "match.h"
 
 #include "base/mem.h"
+#include "base/words.h"
 #include "book/rows.h"
 #include "book/table.h"
 #include "people/person.h"
-#include "workspace/find_case.h"
 #include "workspace/parties.h"
 
 #include "tl/file.h"
@@ -33,9 +33,7 @@ static bool keep(void *host, const struct tl_receivable *item)
 
     if (item->c.owner != r->creditor || (item->c.owner != r->keeper && item->c.holder != r->keeper))
         return true;
-    customer->item =
-        tl_mem_grow(customer->item, &customer->cap, customer->count + 1u, sizeof *customer->item);
-    kept = &customer->item[customer->count++];
+    kept = TL_APPENDED(customer->item, customer->count, customer->cap);
     *kept = *item;
     kept->customer = customer->number;
     kept->case_id = tl_text_copy(item->case_id);
@@ -153,7 +151,7 @@ static bool match_same(void *host, const struct tl_db_row *row)
 {
     const struct search *search = host;
 
-    return !tl_customer_text_same(text_of(&row->cell[NAME]), search->text) || match(host, row);
+    return !tl_text_same(text_of(&row->cell[NAME]), search->text) || match(host, row);
 }
 
 static bool match_name(void *host, const struct tl_db_row *row)

@@ -6,15 +6,10 @@
 #include <string.h>
 #include <strings.h>
 
-bool tl_customer_text_same(const char *text, const char *typed)
-{
-    return tl_word_same(tl_bytes_str(text), tl_bytes_str(typed));
-}
-
 bool tl_customer_text_has(const char *text, const char *typed)
 {
     for (const char *at = text; *at != '\0'; at++)
         if (strncasecmp(at, typed, strlen(typed)) == 0)
             return true;
-    return tl_customer_text_same(text, typed);
+    return tl_text_same(text, typed);
 }

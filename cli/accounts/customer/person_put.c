@@ -1,7 +1,6 @@
 /* Lets a change of one case's person change the customer's record. */
 #include "record.h"
 
-#include "base/mem.h"
 #include "base/tell.h"
 #include "client/requests.h"
 #include "result/emit.h"

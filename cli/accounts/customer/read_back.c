@@ -7,7 +7,6 @@
 #include "copies.h"
 
 #include "base/mem.h"
-#include "base/words.h"
 #include "client/vault_read.h"
 #include "records/billed_to.h"
 #include "records/customer_keys.h"

@@ -392,9 +392,7 @@ static enum tl_status emit(const struct tl_customer_work *w, const struct tl_fou
         w->records, &(struct tl_customer_filter){.parent = &found->id},
         &(struct tl_customer_visitor){take_job, &(struct job_listing){take[JOBS], details, w}});
     tl_draft_fini(&d);
-    status = tl_db_status(w->records->db, why);
-    if (status == TL_OK)
-        status = tl_casebook_status(w->book, why);
+    status = tl_databases_status(w->book, w->records->db, why);
     if (status == TL_OK)
         return tl_emit(sink, &tl_customer_record_shape, take, why);
     for (size_t i = 0; i < SECTIONS; i++)

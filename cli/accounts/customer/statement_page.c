@@ -67,7 +67,7 @@ static void put_text(FILE *to, const char *text)
 static void put_field(FILE *to, const char *before, const struct tl_json *row, const char *key,
                       const char *after)
 {
-    const char *text = tl_json_chars(tl_json_get(row, key));
+    const char *text = tl_json_get_chars(row, key);
 
     if (text == NULL)
         return;
@@ -126,7 +126,7 @@ static enum tl_status put_row(struct tl_sink *sink, size_t index, const struct t
 {
     struct page *page = (struct page *)sink;
     const struct tl_section *section = &sink->shape->section[index];
-    const char *kind = tl_json_chars(tl_json_get(row, "kind"));
+    const char *kind = tl_json_get_chars(row, "kind");
     bool sum = kind != NULL && (strcmp(kind, "opening") == 0 || strcmp(kind, "closing") == 0);
 
     (void)why;

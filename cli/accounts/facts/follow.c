@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "client/names.h"
 #include "gate/current.h"
 #include "workspace/follow.h"
 

@@ -139,8 +139,5 @@ enum tl_status tl_fact_gaps_show(struct tl_workspace *ws, const char *client, bo
     rows = list((struct gap_lister){.ws = ws, .each = each}, each ? SUMS BY_DEBT : SUMS BY_FACT,
                 client != NULL || ws->guest != 0 ? key : NULL);
     status = tl_db_status(ws->records.db, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_fact_gaps_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_fact_gaps_shape, &rows, why);
 }

@@ -6,7 +6,6 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/gate_holds.h"
-#include "records/labels.h"
 #include "records/routine.h"
 
 #define PAGE 256u

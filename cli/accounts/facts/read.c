@@ -2,7 +2,6 @@
  * blanks from the client's answers. */
 #include "following.h"
 
-#include "base/date_read.h"
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/today.h"

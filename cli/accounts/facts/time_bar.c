@@ -1,7 +1,5 @@
 #include "time_bar.h"
 
-#include "records/labels.h"
-
 #include "tl/fact_answers.h"
 #include "tl/json.h"
 
@@ -13,8 +11,7 @@ int32_t tl_entered_time_limit(struct tl_casebook *book, const struct tl_id *id)
                  "SELECT body FROM leaf WHERE case_id = ? AND type = 'RECORD' AND void = 0"
                  " ORDER BY leaf DESC",
                  TL_VALUES(TL_ID_TEXT(id))) {
-        char cause[80];
-        struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+        struct tl_json *body = tl_json_try(tl_row_bytes(row, "body"));
         const bool found = tl_json_has_str(body, "act", TL_TIME_LIMIT_ACT) &&
                            tl_date_parse(tl_bytes_str(tl_json_get_str(body, "note")), &day);
 

@@ -4,7 +4,6 @@
 #include "client/entry_trial.h"
 #include "gate/gate.h"
 #include "gate/own_holds.h"
-#include "records/labels.h"
 
 static const struct tl_target *target_of(const struct tl_agreement *agreement)
 {

@@ -4,19 +4,12 @@
 #include "autopay/forecast.h"
 #include "autopay/installments.h"
 #include "base/mem.h"
-#include "book/rows.h"
 #include "book/table.h"
-#include "records/labels.h"
 
 #include "tl/deadlines.h"
 
 #define PROMISE_DAYS        30 /* where the policy has no menu */
 #define SHORTEST_MONTH_DAYS 28
-
-static int64_t within(int64_t amount, int64_t most)
-{
-    return amount < 0 ? 0 : amount < most ? amount : most;
-}
 
 /* A credit may have left less owed than the installments come to. */
 static void take_payments(struct tl_arranged *out, const struct tl_installments *list,
@@ -32,7 +25,7 @@ static void take_payments(struct tl_arranged *out, const struct tl_installments 
         *payment = (struct tl_arranged_payment){
             .due_on = part->due_on,
             .amount_minor = part->amount_minor,
-            .open_minor = within(within(part->missing_minor, part->amount_minor), left)};
+            .open_minor = tl_within(tl_within(part->missing_minor, part->amount_minor), left)};
         left -= payment->open_minor;
         if (tl_plan_deferred(c, out->count)) {
             payment->amount_minor = tl_plan_part_at(c, out->count).amount_minor;
@@ -80,7 +73,7 @@ static void find_next(struct tl_arranged *out)
     for (uint32_t i = out->next;
          i < out->count && (i == out->next || out->payment[i].due_on <= out->today); i++)
         out->next_minor += out->payment[i].open_minor;
-    out->next_minor = within(out->next_minor, out->owed_minor);
+    out->next_minor = tl_within(out->next_minor, out->owed_minor);
 }
 
 /* The contract bounds the last move of a share with equal parts by one more period. */

@@ -1,8 +1,6 @@
 /* Draws up offers within the limits that the contract will check. */
 #include "offers.h"
 
-#include "tl/arrangement.h"
-
 /* Card processors refuse smaller amounts. */
 #define LAST_LEAST_MINOR 100
 

@@ -2,7 +2,6 @@
 #include "offers.h"
 
 #include "actions/collectible.h"
-#include "book/rows.h"
 #include "book/table.h"
 
 static enum tl_status finish(struct tl_offer_session *o, struct tl_sink *sink)
@@ -37,7 +36,7 @@ static void check_repeat(struct tl_action_session *a, uint16_t type, const struc
                   tl_workspace_self(a->ws))) {
         struct tl_json *body =
             tl_book_body(a->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
-        const char *period = tl_json_chars(tl_json_get(body, "step"));
+        const char *period = tl_json_get_chars(body, "step");
         int64_t amount = 0;
 
         same = (terms->day_key == NULL ||

@@ -4,9 +4,7 @@
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "base/moment.h"
-#include "book/rows.h"
 #include "book/table.h"
-#include "records/labels.h"
 
 #include "tl/addresses.h"
 
@@ -107,8 +105,7 @@ static void take_event(struct history *h, const struct tl_db_row *row)
         e.time_s = moment.time_s;
     TL_ROW_COPY(e.author, row, "author");
     TL_ROW_COPY(e.ref, row, "ref");
-    h->event = tl_mem_grow(h->event, &h->cap, h->count + 1u, sizeof *h->event);
-    h->event[h->count++] = e;
+    TL_APPEND(h->event, h->count, h->cap, e);
 }
 
 static struct history history_of(const struct tl_consent_query *q, enum tl_use use)

@@ -91,8 +91,7 @@ void tl_contacts_add_cell(struct tl_contact_list *list, const char *cell)
 
 void tl_contacts_add_field(struct tl_contact_list *list, struct tl_bytes field)
 {
-    char cause[80];
-    struct tl_json *rows = field.len > 0 ? tl_json_parse(field, cause, sizeof cause) : NULL;
+    struct tl_json *rows = field.len > 0 ? tl_json_try(field) : NULL;
 
     TL_EACH_ITEM (row, rows) {
         struct tl_contact_person c = {.listed = tl_json_get_bool(row, "listed")};

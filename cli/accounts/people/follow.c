@@ -1,6 +1,5 @@
 /* Runs the steps that keep the index of people and the ledger's ties level with the debts. */
 #include "following.h"
-#include "questions.h"
 
 #include "base/mem.h"
 #include "client/names.h"

@@ -5,7 +5,6 @@
 #include "base/today.h"
 #include "client/outcome.h"
 #include "client/submit.h"
-#include "records/labels.h"
 
 #include "tl/hash.h"
 #include "tl/json.h"

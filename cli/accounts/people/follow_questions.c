@@ -20,8 +20,7 @@ static void add_sources(struct question_query *a, struct tl_protected_list debts
     for (size_t i = 0; i < debts.count; i++) {
         if (debts.item[i].has == 0)
             continue;
-        a->source = tl_mem_grow(a->source, &a->cap, a->sources + 1u, sizeof *a->source);
-        a->source[a->sources++] = debts.item[i];
+        TL_APPEND(a->source, a->sources, a->cap, debts.item[i]);
     }
 }
 

@@ -14,11 +14,11 @@
 #include "records/labels.h"
 #include "records/moves.h"
 
+#include "tl/basics.h"
 #include "tl/file.h"
 #include "tl/json.h"
 #include "tl/party.h"
 
-#define HEX  (2u * TL_ID_BYTES + 1u)
 #define PAGE 512u
 /* Data can be on its way from another member.  Each try is a logged read, so later ones pause. */
 #define EAGER_TRIES 20
@@ -177,7 +177,7 @@ struct page {
     struct tl_id id[PAGE]; /* those to ask the vault for */
     struct debt *asked[PAGE];
     size_t asks;
-    char after[HEX];
+    char after[TL_ID_TEXT_BYTES];
 };
 
 /* record, owner, customer, in charge, placed */
@@ -394,7 +394,7 @@ void tl_following_read(struct tl_person_follower *f)
         &progress, tl_workspace_listener(f->ws), "looking up the debtors",
         (uint64_t)tl_db_number(f->records->db, "SELECT count(*) FROM person_unread", NULL, 0, 0));
     do {
-        char after[HEX];
+        char after[TL_ID_TEXT_BYTES];
 
         (void)memcpy(after, page->after, sizeof after);
         page->count = 0;

@@ -5,9 +5,9 @@
 #include "base/mem.h"
 #include "records/labels.h"
 
+#include "tl/basics.h"
 #include "tl/json.h"
 
-#define HEX (2u * TL_ID_BYTES + 1u)
 /* The contract takes these from one debt to the others of its key. */
 #define FACTS_THAT_SPREAD (TL_FACTS_OF_PERSON | TL_FACTS_OF_CHANNEL | TL_FACT_BIT(WRONG_NUMBER))
 

@@ -4,11 +4,10 @@
 #include "base/mem.h"
 #include "records/labels.h"
 
+#include "tl/basics.h"
 #include "tl/file.h"
-#include "tl/hash.h"
 #include "tl/json.h"
 
-#define HEX            (2u * TL_ID_BYTES + 1u)
 #define EVIDENCE_BYTES (TL_TRAITS * sizeof(uint64_t))
 #define PERSONS_MAX    8u /* that one record is the same as; more is no evidence */
 #define RECORDS_MAX    64u

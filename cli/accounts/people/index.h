@@ -1,7 +1,7 @@
 /* index.h -- which person each debtor is, by the rule of same_person.h and by staff's word.
  *
- * A person is a random key, which PERSON_MATCH can put on the ledger.  Call tl_people_tables_need
- * first, and write in a transaction.  Failures stay in records->db.  One thread. */
+ * A person is a random key, which PERSON_MATCH can put on the ledger.  Write
+ * in a transaction.  Failures stay in records->db.  One thread. */
 #ifndef TL_PEOPLE_INDEX_H
 #define TL_PEOPLE_INDEX_H
 

@@ -2,7 +2,6 @@
 #include "protections.h"
 
 #include "book/table.h"
-#include "records/labels.h"
 
 #include "tl/json.h"
 

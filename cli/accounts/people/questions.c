@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "records/gate_holds.h"
 
-#include "tl/hash.h"
-
 /* The kind, the two debtors' numbers, the facts and the other debt. */
 #define HEAD_BYTES    7u
 #define SUBJECT_BYTES (HEAD_BYTES + TL_ID_BYTES)

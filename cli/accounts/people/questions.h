@@ -1,7 +1,7 @@
 /* questions.h -- what only staff can say about a debtor.
  *
  * Each question is a hold of the gate (records/gate_holds.h), so Today shows it with its debt and
- * its remedy.  A debtor has one of each kind at a time.  Call tl_people_tables_need before writing.
+ * its remedy.  A debtor has one of each kind at a time.
  * Failures stay in records->db. */
 #ifndef TL_PEOPLE_QUESTIONS_H
 #define TL_PEOPLE_QUESTIONS_H
@@ -33,7 +33,7 @@ struct tl_questions tl_questions_of(struct tl_records *records, const struct tl_
 bool tl_question_find(struct tl_records *records, struct tl_debtor_id who,
                       enum tl_question_kind kind, struct tl_identity_question *out);
 bool tl_question_is_open(struct tl_records *records, const struct tl_id *debt);
-/* One of its questions pauses the debt.  This needs no tables. */
+/* One of its questions pauses the debt. */
 bool tl_question_pauses(struct tl_records *records, const struct tl_id *debt);
 /* Replaces the debtor's question of that kind.  Without facts, it only ends it. */
 void tl_question_put(struct tl_records *records, const struct tl_identity_question *question);

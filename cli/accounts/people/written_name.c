@@ -34,11 +34,6 @@ static const char given_names[] = " aaron adam alan albert alice amanda amy ana 
                                   "stephanie stephen steve steven sue "
                                   "susan teresa thomas tim timothy tom tony walter wendy william ";
 
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
 /* Takes the next word off `rest`. */
 static struct tl_bytes next_word(struct tl_bytes *rest)
 {
@@ -81,7 +76,7 @@ static struct tl_bytes without_job(const char *name)
     const char *colon = strchr(name, ':');
 
     if (colon == NULL || colon == name || colon[1] == ' ' ||
-        (is_digit(colon[-1]) && is_digit(colon[1]) &&
+        (tl_is_digit((uint8_t)colon[-1]) && tl_is_digit((uint8_t)colon[1]) &&
          strspn(name, "0123456789:") > (size_t)(colon - name)))
         return tl_bytes_str(name);
     return tl_bytes(name, (size_t)(colon - name));

@@ -31,7 +31,7 @@ enum tl_status tl_case_names_add(struct tl_workspace *ws, struct tl_json *rows, 
     enum tl_status status = tl_workspace_client(ws, &client, why);
 
     TL_EACH_ITEM (item, rows) {
-        const char *hex = tl_json_chars(tl_json_get(item, "case"));
+        const char *hex = tl_json_get_chars(item, "case");
 
         if (hex != NULL && tl_unhex(id[count].b, TL_ID_BYTES, hex))
             row[count++] = tl_json_keep(item);

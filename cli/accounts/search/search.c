@@ -420,9 +420,5 @@ enum tl_status tl_search(struct tl_workspace *ws, const struct tl_search_request
     take[1] = hits_of(s);
     tl_json_free(s->seen);
     tl_mem_free_wiped(s, sizeof *s);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_search_shape, take, why);
-    tl_json_free(take[0]);
-    tl_json_free(take[1]);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_search_shape, take, why);
 }

@@ -3,7 +3,11 @@
 
 #include "mem.h"
 
+#include "tl/check.h"
 #include "tl/entry.h"
+#include "tl/file.h"
+
+#include <strings.h>
 
 const char *tl_id_text(char out[TL_ID_TEXT_BYTES], const struct tl_id *id)
 {
@@ -46,4 +50,47 @@ int tl_u64_order(const void *a, const void *b)
 int tl_text_order(const void *a, const void *b)
 {
     return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+void tl_random_hex(char *out, size_t bytes)
+{
+    uint8_t random[64];
+
+    TL_CHECK(bytes <= sizeof random);
+    tl_random(random, bytes);
+    tl_hex(out, tl_bytes(random, bytes));
+    tl_wipe(random, bytes);
+}
+
+const char *tl_text_after(const char *text, const char *start)
+{
+    return strncmp(text, start, strlen(start)) == 0 ? text + strlen(start) : NULL;
+}
+
+const char *tl_line_after(const char *at)
+{
+    at += strcspn(at, "\n");
+    return at + (*at == '\n');
+}
+
+void tl_bytes_copy(char *out, size_t cap, struct tl_bytes text)
+{
+    size_t len = text.len < cap ? text.len : cap - 1u;
+
+    if (len > 0)
+        memcpy(out, text.ptr, len);
+    out[len] = '\0';
+}
+
+int64_t tl_within(int64_t amount, int64_t most)
+{
+    return amount < 0 ? 0 : amount < most ? amount : most;
+}
+
+bool tl_text_holds(const char *name, const char *text)
+{
+    for (; *name != '\0'; name++)
+        if (strncasecmp(name, text, strlen(text)) == 0)
+            return true;
+    return false;
 }

@@ -3,6 +3,8 @@
 
 #include "tl/basics.h"
 
+#include "ascii.h"
+
 #include <strings.h>
 
 #define DIGITS       "0123456789"
@@ -11,11 +13,6 @@
 #define NAME_REACH   40 /* bytes between "SSN" and its number */
 #define SHOWN        4u
 #define GROUP_LEAST  3u /* shorter groups are dates and amounts */
-
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
 
 static bool passes_luhn(char *const *digit, size_t count)
 {
@@ -96,10 +93,10 @@ static void mask_ssn(const char *text, char *at)
 void tl_card_numbers_mask(char *text)
 {
     for (char *at = text; *at != '\0'; at++)
-        if (is_digit(*at) && (at == text || !is_digit(at[-1])))
+        if (tl_is_digit((uint8_t)*at) && (at == text || !tl_is_digit((uint8_t)at[-1])))
             mask_ssn(text, at);
     for (char *at = text; *at != '\0'; at++)
-        if (*at >= '2' && *at <= '6' && (at == text || !is_digit(at[-1])))
+        if (*at >= '2' && *at <= '6' && (at == text || !tl_is_digit((uint8_t)at[-1])))
             mask_from(at);
         else
             mask_code(at);
@@ -126,7 +123,8 @@ static bool begins_card_number(const char *at)
 bool tl_card_number_is_in(const char *text)
 {
     for (const char *at = text; *at != '\0'; at++)
-        if (*at >= '2' && *at <= '6' && (at == text || !is_digit(at[-1])) && begins_card_number(at))
+        if (*at >= '2' && *at <= '6' && (at == text || !tl_is_digit((uint8_t)at[-1])) &&
+            begins_card_number(at))
             return true;
     return false;
 }

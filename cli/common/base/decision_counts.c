@@ -3,27 +3,18 @@
 
 #include "mem.h"
 
-static void copy(char *out, size_t size, struct tl_bytes text)
-{
-    size_t len = text.len < size ? text.len : size - 1u;
-
-    if (len > 0)
-        memcpy(out, text.ptr, len);
-    out[len] = '\0';
-}
-
 static struct tl_decision_count kind_of(const struct tl_decision *decision)
 {
     struct tl_decision_count kind = {.type = decision->type};
     struct tl_body_violation finding; /* begins like every finding */
     const struct tl_type_info *info = tl_type_find(decision->type);
 
-    copy(kind.rule, sizeof kind.rule, decision->rule);
+    tl_bytes_copy(kind.rule, sizeof kind.rule, decision->rule);
     if (info != NULL &&
         (info->body == &tl_body_finding_record || info->body == &tl_body_violation_record) &&
         tl_record_decode(info->body, &finding, decision->body) == TL_OK) {
         kind.about = finding.about;
-        copy(kind.why, sizeof kind.why, finding.why);
+        tl_bytes_copy(kind.why, sizeof kind.why, finding.why);
     }
     return kind;
 }
@@ -44,9 +35,7 @@ void tl_decision_counts_add(struct tl_decision_counts *counts, const struct tl_d
             return;
         }
     kind.count = 1;
-    counts->kind =
-        tl_mem_grow(counts->kind, &counts->cap, counts->count + 1u, sizeof *counts->kind);
-    counts->kind[counts->count++] = kind;
+    TL_APPEND(counts->kind, counts->count, counts->cap, kind);
 }
 
 static int by_count(const void *a, const void *b)

@@ -4,6 +4,7 @@
 #include "json_raw.h"
 #include "mem.h"
 
+#include "tl/base64.h"
 #include "tl/check.h"
 #include "tl/entry.h"
 #include "tl/input_limits.h"
@@ -412,4 +413,65 @@ void tl_json_share(struct tl_json *to, const struct tl_json *from, const char *k
         tl_json_set(to, key, tl_json_keep(tl_json_get(from, key)));
         at += len;
     }
+}
+
+struct tl_json *tl_json_try(struct tl_bytes text)
+{
+    char why[80];
+
+    return tl_json_parse(text, why, sizeof why);
+}
+
+int64_t tl_json_sum(const struct tl_json *rows, const char *key)
+{
+    int64_t total = 0;
+
+    TL_EACH_ITEM (row, rows)
+        total += tl_json_get_int(row, key);
+    return total;
+}
+
+struct tl_json *tl_json_list_of(struct tl_json *take)
+{
+    struct tl_json *list = tl_json_array();
+
+    tl_json_add(list, take);
+    return list;
+}
+
+void tl_json_add_range(struct tl_json *to, const struct tl_json *from, size_t first, size_t end)
+{
+    for (size_t i = first; i < end; i++)
+        tl_json_add(to, tl_json_keep(tl_json_at(from, i)));
+}
+
+void tl_json_set_positive(struct tl_json *row, const char *key, int64_t minor)
+{
+    if (minor > 0)
+        tl_json_set_int(row, key, minor);
+}
+
+int32_t tl_json_get_day(const struct tl_json *license, const char *key)
+{
+    int32_t day;
+
+    return tl_date_parse(tl_bytes_str(tl_json_get_str(license, key)), &day) ? day : TL_DATE_NONE;
+}
+
+void tl_json_share_given(struct tl_json *to, const struct tl_json *from, const char *key)
+{
+    if (!tl_json_is_null(tl_json_get(from, key)))
+        tl_json_set(to, key, tl_json_keep(tl_json_get(from, key)));
+}
+
+struct tl_json *tl_json_base64(struct tl_bytes bytes)
+{
+    const size_t cap = bytes.len / 3u * 4u + 4u;
+    struct tl_buf text = tl_buf(tl_mem_new(cap, 1), cap);
+    struct tl_json *value;
+
+    tl_base64_write(&text, bytes);
+    value = tl_json_text(tl_buf_bytes(&text));
+    tl_mem_free(text.ptr);
+    return value;
 }

@@ -9,6 +9,13 @@
 void *tl_mem_new(size_t count, size_t size);
 /* tl_mem_grow makes room for at least `need` objects, doubling *cap. */
 void *tl_mem_grow(void *memory, size_t *cap, size_t need, size_t size);
+/* For a growing array with its count and capacity, which these evaluate more than once.  The first
+ * adds a value.  The second gives the address of a new item, which the caller must fill. */
+#define TL_APPEND(array, count, cap, ...)                                                          \
+    (TL_MAKE_ROOM(array, count, cap), (array)[(count)++] = (__VA_ARGS__))
+#define TL_APPENDED(array, count, cap) (TL_MAKE_ROOM(array, count, cap), &(array)[(count)++])
+#define TL_MAKE_ROOM(array, count, cap)                                                            \
+    ((array) = tl_mem_grow(array, &(cap), (count) + 1u, sizeof *(array)))
 char *tl_mem_copy(const char *text, size_t len); /* with a terminator */
 void tl_mem_free(void *memory);
 /* These wipe a secret first.  They take NULL. */

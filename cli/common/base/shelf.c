@@ -83,8 +83,7 @@ static struct tl_shelf_taken *take(struct tl_shelf *shelf, size_t index)
     if (slot->taken != 0)
         return &shelf->taken[slot->taken - 1u];
     if (shelf->takens == shelf->made) {
-        shelf->taken =
-            tl_mem_grow(shelf->taken, &shelf->taken_cap, shelf->made + 1u, sizeof *shelf->taken);
+        TL_MAKE_ROOM(shelf->taken, shelf->made, shelf->taken_cap);
         shelf->taken[shelf->made++].item = tl_mem_new(shelf->words, WORD_BYTES);
     }
     taken = &shelf->taken[shelf->takens++];

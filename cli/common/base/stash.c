@@ -113,8 +113,7 @@ static struct block *block_for(struct tl_stash *stash, size_t need)
         return last;
     if (last != NULL)
         write_out(stash, last);
-    s->block = tl_mem_grow(s->block, &s->cap, s->count + 1u, sizeof *s->block);
-    last = &s->block[s->count++];
+    last = TL_APPENDED(s->block, s->count, s->cap);
     *last = (struct block){
         .bytes = tl_mem_new(cap, 1), .cap = cap, .sealed = s->clear_bytes + cap > most};
     s->clear_bytes += last->sealed ? 0 : cap;

@@ -198,3 +198,17 @@ bool tl_word_same(struct tl_bytes a, struct tl_bytes b)
     free(y);
     return same;
 }
+
+bool tl_text_same(const char *a, const char *b)
+{
+    return tl_word_same(tl_bytes_str(a), tl_bytes_str(b));
+}
+
+size_t tl_digit_count(struct tl_bytes word)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < word.len; i++)
+        count += tl_is_digit(word.ptr[i]);
+    return count;
+}

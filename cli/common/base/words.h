@@ -33,5 +33,8 @@ uint32_t tl_word_lower(uint32_t character);
 struct tl_bytes tl_word_clean(struct tl_buf *out, struct tl_bytes text);
 /* tl_word_same: the same word, whatever its letter case, blanks around it and form. */
 bool tl_word_same(struct tl_bytes a, struct tl_bytes b);
+/* tl_word_same for two texts. */
+bool tl_text_same(const char *a, const char *b);
+size_t tl_digit_count(struct tl_bytes word);
 
 #endif

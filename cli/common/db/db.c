@@ -329,3 +329,9 @@ char *tl_cell_dup(const struct tl_cell *cell)
 {
     return tl_mem_copy(tl_cell_chars(cell), cell->bytes.len);
 }
+
+char *tl_cell_dup_or_null(const struct tl_cell *cell)
+{
+    return cell->kind == TL_CELL_TEXT ? tl_mem_copy((const char *)cell->bytes.ptr, cell->bytes.len)
+                                      : NULL;
+}

@@ -199,5 +199,7 @@ void tl_db_make(struct tl_db *db);
 /* tl_db_keyless declares a table without a primary key, so that a server that publishes its changes
  * lets rows be updated and deleted. */
 void tl_db_keyless(struct tl_db *db, const char *table);
+/* tl_cell_dup, but NULL for a cell without a text. */
+char *tl_cell_dup_or_null(const struct tl_cell *cell);
 
 #endif

@@ -26,11 +26,10 @@ struct tl_db_load tl_db_load_begin(struct tl_db *db, const char *table, uint64_t
         TL_EACH_ROW (row, db,
                      "SELECT printf('DROP INDEX \"%w\"', name), sql FROM sqlite_master WHERE"
                      " tbl_name = ? AND sql LIKE 'CREATE INDEX %' ORDER BY rowid",
-                     TL_VALUES(table)) {
-            load.index = tl_mem_grow(load.index, &load.cap, load.count + 1u, sizeof *load.index);
-            load.index[load.count++] = (struct tl_db_load_index){
-                tl_cell_dup(&row->cell[0]), tl_cell_dup(tl_row_cell(row, "sql"))};
-        }
+                     TL_VALUES(table))
+            TL_APPEND(load.index, load.count, load.cap,
+                      (struct tl_db_load_index){tl_cell_dup(&row->cell[0]),
+                                                tl_cell_dup(tl_row_cell(row, "sql"))});
     for (size_t i = 0; i < load.count; i++)
         tl_db_script(db, load.index[i].drop);
     return load;

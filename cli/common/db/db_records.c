@@ -5,8 +5,6 @@
 
 #include "tl/file.h"
 
-#include <stddef.h>
-
 struct record_cursor {
     const struct tl_row_reader *reader;
     void *host;

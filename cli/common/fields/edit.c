@@ -52,16 +52,10 @@ static void flow_write(FILE *to, const struct tl_yaml_node *node)
 
 /* ---- lines ---- */
 
-static const char *line_after(const char *at)
-{
-    at += strcspn(at, "\n");
-    return at + (*at == '\n');
-}
-
 static const char *line_at(const char *text, uint32_t number)
 {
     while (number-- > 1)
-        text = line_after(text);
+        text = tl_line_after(text);
     return text;
 }
 
@@ -79,9 +73,9 @@ static const char *entry_end(const char *text, const struct tl_yaml_node *node)
 {
     const char *start = value_at(text, node);
     const bool block = node->quoted && (*start == '|' || *start == '>');
-    const char *end = line_after(line_at(text, node->key_line));
+    const char *end = tl_line_after(line_at(text, node->key_line));
 
-    for (const char *at = end; *at != '\0'; at = line_after(at)) {
+    for (const char *at = end; *at != '\0'; at = tl_line_after(at)) {
         const size_t in = strspn(at, " ");
         const bool inside = in >= node->key_column;
 
@@ -89,7 +83,7 @@ static const char *entry_end(const char *text, const struct tl_yaml_node *node)
             continue;
         if (!inside && at[in] != '-')
             break;
-        end = line_after(at);
+        end = tl_line_after(at);
     }
     return end;
 }
@@ -101,7 +95,7 @@ static struct tl_bytes remark_of(const char *text, const struct tl_yaml_node *no
     const char *at = value_at(text, node);
     const char quote = *at;
 
-    if (end != line_after(line_at(text, node->key_line)) || node->kind != TL_YAML_SCALAR ||
+    if (end != tl_line_after(line_at(text, node->key_line)) || node->kind != TL_YAML_SCALAR ||
         at >= end || node->text.len > (size_t)(end - at))
         return TL_BYTES_NONE;
     if (!node->quoted)
@@ -120,7 +114,7 @@ static struct tl_bytes remark_of(const char *text, const struct tl_yaml_node *no
 /* A line "#  key: ...", from `at` on.  In a section, the search ends with its paragraph. */
 static const char *example_of(const char *at, const char *key, size_t indent)
 {
-    for (; *at != '\0' && (indent == 0 || *at == '#' || *at == ' '); at = line_after(at)) {
+    for (; *at != '\0' && (indent == 0 || *at == '#' || *at == ' '); at = tl_line_after(at)) {
         if (*at == '#' && strspn(at + 1, " ") == indent &&
             strncmp(at + 1 + indent, key, strlen(key)) == 0 && at[1 + indent + strlen(key)] == ':')
             return at;
@@ -179,14 +173,14 @@ static void insert(struct field_edit *e, const char *search_from, const char *ot
     const char *example = example_of(search_from, e->edit->key, indent);
 
     cut(e, example != NULL ? example : otherwise,
-        example != NULL ? line_after(example) : otherwise);
+        example != NULL ? tl_line_after(example) : otherwise);
     entry_write(e->to, indent, e->edit, TL_BYTES_NONE);
 }
 
 static void section_add(struct field_edit *e)
 {
     const char *example = example_of(e->text, e->edit->section, 0);
-    const char *end = example != NULL ? line_after(example) : e->text + strlen(e->text);
+    const char *end = example != NULL ? tl_line_after(example) : e->text + strlen(e->text);
 
     cut(e, example != NULL ? example : end, end);
     (void)fprintf(e->to, "%s:\n", e->edit->section);
@@ -232,7 +226,7 @@ static void change(struct field_edit *e, const struct tl_yaml_node *root)
     else if (map == root)
         insert(e, e->text, e->text + strlen(e->text), 0);
     else
-        insert(e, line_after(line_at(e->text, map->key_line)), entry_end(e->text, map),
+        insert(e, tl_line_after(line_at(e->text, map->key_line)), entry_end(e->text, map),
                map->first->key_column - 1u);
 }
 

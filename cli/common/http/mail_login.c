@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include "tl/file.h"
-
 #include <ctype.h>
 
 /* Without the option, libcurl would try an empty password where XOAUTH2 is not offered. */

@@ -145,9 +145,6 @@ struct tl_book {
 TL_MUST_USE enum tl_status tl_book_parts(struct tl_book *book, struct tl_why *why);
 TL_MUST_USE enum tl_status tl_book_texts(struct tl_book *book, struct tl_why *why);
 
-/* tl_book_format_is_date reads a format like yyyy-mm-dd or "0.00 [Red]". */
-bool tl_book_format_is_date(const char *code);
-
 /* tl_workbook_number writes a cell's number; `date`: it counts days. */
 #define TL_BOOK_NUMBER_MAX 64u
 void tl_workbook_number(char out[TL_BOOK_NUMBER_MAX], const char *value, bool date, bool since_1904,

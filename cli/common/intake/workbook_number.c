@@ -10,7 +10,6 @@
 #define DAYS_TO_1970_FROM_1900 25569
 #define DAYS_TO_1970_FROM_1904 24107
 #define SERIAL_MAX             2958466.0 /* the year 10000 */
-#define DAY_S                  86400
 
 /* As many digits as Excel has, none of those that binary fractions add: 19.99 is stored as
  * 19.989999999999998. */
@@ -58,7 +57,7 @@ static int field_write(char *out, size_t cap, const char *format, const char day
     case 'I':
         return snprintf(out, cap, "%02d", (int)((second / 3600 + 11) % 12 + 1));
     case 'p':
-        return snprintf(out, cap, second < DAY_S / 2 ? "AM" : "PM");
+        return snprintf(out, cap, second < TL_DAY_S / 2 ? "AM" : "PM");
     case 'M':
         return snprintf(out, cap, "%02d", (int)(second / 60 % 60));
     case 'S':
@@ -97,15 +96,15 @@ static void serial_write(char out[TL_BOOK_NUMBER_MAX], double value, bool since_
                          const struct tl_book_style *style)
 {
     double whole = floor(value);
-    int32_t second = (int32_t)lround((value - whole) * DAY_S);
-    int32_t serial = (int32_t)whole + second / DAY_S;
+    int32_t second = (int32_t)lround((value - whole) * TL_DAY_S);
+    int32_t serial = (int32_t)whole + second / TL_DAY_S;
     /* Excel's year 1900 has a 29th of February, its serial 60. */
     int32_t days = since_1904 ? serial - DAYS_TO_1970_FROM_1904
                               : serial - DAYS_TO_1970_FROM_1900 + (serial < 60);
-    const char *plain = second % DAY_S == 0 ? "%Y-%m-%d" : "%Y-%m-%d %H:%M:%S";
+    const char *plain = second % TL_DAY_S == 0 ? "%Y-%m-%d" : "%Y-%m-%d %H:%M:%S";
 
     date_write(out, style->date_format != NULL ? style->date_format : plain, TL_DATE(days),
-               second % DAY_S);
+               second % TL_DAY_S);
 }
 
 void tl_workbook_number(char out[TL_BOOK_NUMBER_MAX], const char *value, bool date, bool since_1904,

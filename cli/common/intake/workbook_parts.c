@@ -52,12 +52,10 @@ static void on_workbook(void *context, const char *name, const char *const *attr
     if (strcmp(name, "sheet") != 0 || tl_xml_get(attributes, "name") == NULL ||
         !has_space(p, book->sheets, TL_BOOK_SHEETS_MAX, "sheets"))
         return;
-    book->sheet =
-        tl_mem_grow(book->sheet, &book->sheets_cap, book->sheets + 1u, sizeof *book->sheet);
-    book->sheet[book->sheets++] =
-        (struct tl_book_sheet){.name = tl_text_copy(tl_xml_get(attributes, "name")),
-                               .id = tl_text_copy(tl_xml_get(attributes, "id")),
-                               .hidden = state != NULL && strcmp(state, "visible") != 0};
+    TL_APPEND(book->sheet, book->sheets, book->sheets_cap,
+              (struct tl_book_sheet){.name = tl_text_copy(tl_xml_get(attributes, "name")),
+                                     .id = tl_text_copy(tl_xml_get(attributes, "id")),
+                                     .hidden = state != NULL && strcmp(state, "visible") != 0});
 }
 
 /* ---- where the parts are ---- */
@@ -100,7 +98,8 @@ static void on_relation(void *context, const char *name, const char *const *attr
 
 /* ---- styles.xml ---- */
 
-bool tl_book_format_is_date(const char *code)
+/* tl_book_format_is_date reads a format like yyyy-mm-dd or "0.00 [Red]". */
+static bool tl_book_format_is_date(const char *code)
 {
     char close = 0;
 
@@ -170,19 +169,13 @@ static void on_style(void *context, const char *name, const char *const *attribu
     const char *code = tl_xml_get(attributes, "formatCode");
 
     if (strcmp(name, "numFmt") == 0 && code != NULL && tl_book_format_is_date(code) &&
-        has_space(s, book->date_formats, TL_BOOK_STYLES_MAX, "date formats")) {
-        book->date_format = tl_mem_grow(book->date_format, &book->date_formats_cap,
-                                        book->date_formats + 1u, sizeof *book->date_format);
-        book->date_format[book->date_formats++] = format;
-    }
+        has_space(s, book->date_formats, TL_BOOK_STYLES_MAX, "date formats"))
+        TL_APPEND(book->date_format, book->date_formats, book->date_formats_cap, format);
     if (strcmp(name, "cellXfs") == 0)
         cells_begin(s);
     if (strcmp(name, "xf") == 0 && s->cells &&
-        has_space(s, book->styles, TL_BOOK_STYLES_MAX, "cell styles")) {
-        book->is_date =
-            tl_mem_grow(book->is_date, &book->styles_cap, book->styles + 1u, sizeof *book->is_date);
-        book->is_date[book->styles++] = shows_date(s, format);
-    }
+        has_space(s, book->styles, TL_BOOK_STYLES_MAX, "cell styles"))
+        TL_APPEND(book->is_date, book->styles, book->styles_cap, shows_date(s, format));
 }
 
 static void on_style_end(void *context, const char *name)

@@ -38,9 +38,7 @@ static void on_close(void *context, const char *name)
             TL_BOOK_STRINGS_MAX);
         return;
     }
-    book->text_end =
-        tl_mem_grow(book->text_end, &book->texts_cap, book->texts + 1u, sizeof *book->text_end);
-    book->text_end[book->texts++] = book->text_len;
+    TL_APPEND(book->text_end, book->texts, book->texts_cap, book->text_len);
 }
 
 static void on_text(void *context, struct tl_bytes text)

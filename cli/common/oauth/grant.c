@@ -118,8 +118,7 @@ static void end_take(const struct tl_json *answer, struct tl_json *tokens)
 static enum tl_status answer_take(const struct tl_http_response *response, struct tl_json *tokens,
                                   struct tl_why *why)
 {
-    char ignored[80];
-    struct tl_json *answer = tl_json_parse(tl_buf_bytes(&response->body), ignored, sizeof ignored);
+    struct tl_json *answer = tl_json_try(tl_buf_bytes(&response->body));
     const char *type = tl_json_get_chars(answer, "token_type");
     enum tl_status status = TL_OK;
 

@@ -5,7 +5,6 @@
 #include "base/mem.h"
 
 #include "tl/clock.h"
-#include "tl/file.h"
 
 #include <arpa/inet.h>
 #include <errno.h>

@@ -25,14 +25,13 @@ static enum tl_status file_load(const struct tl_oauth_app *app, const char *file
 {
     struct tl_file_bytes bytes = {NULL, 0};
     char path[TL_PATH_MAX];
-    char ignored[80];
     enum tl_status status = path_of(path, app, file, why);
 
     if (status == TL_OK)
         status = tl_file_read_secret(path, FILE_BYTES_MAX, &bytes, why);
     if (status != TL_OK)
         return status == TL_ERR_NOT_FOUND ? TL_OK : status;
-    *out = tl_json_parse(tl_bytes(bytes.text, bytes.len), ignored, sizeof ignored);
+    *out = tl_json_try(tl_bytes(bytes.text, bytes.len));
     tl_file_bytes_free(&bytes);
     return TL_OK;
 }

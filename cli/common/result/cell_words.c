@@ -73,7 +73,7 @@ const char *tl_cell_words(char room[TL_CELL_WORDS], const struct tl_section *sec
                           const struct tl_column *column, const struct tl_json *row)
 {
     const struct tl_json *value = tl_json_get(row, column->key);
-    const char *account = tl_json_chars(tl_json_get(row, "number"));
+    const char *account = tl_json_get_chars(row, "number");
     char percent[TL_DECIMAL_TEXT];
     int64_t number;
 

@@ -124,3 +124,22 @@ enum tl_status tl_emit_flush(FILE *to, struct tl_why *why)
         return TL_OK;
     return tl_fd_failed(fd, fd == STDOUT_FILENO ? "write standard output to" : "write", why);
 }
+
+enum tl_status tl_emit_if_ok(enum tl_status status, struct tl_sink *sink,
+                             const struct tl_shape *shape, struct tl_json *const take[],
+                             struct tl_why *why)
+{
+    if (status == TL_OK)
+        return tl_emit(sink, shape, take, why);
+    for (size_t i = 0; i < tl_shape_sections(shape); i++)
+        tl_json_free(take[i]);
+    return status;
+}
+
+enum tl_status tl_give_if_ok(enum tl_status status, struct tl_json *take, struct tl_json **out)
+{
+    *out = status == TL_OK ? take : NULL;
+    if (status != TL_OK)
+        tl_json_free(take);
+    return status;
+}

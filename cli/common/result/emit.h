@@ -31,5 +31,12 @@ const char *tl_cell_decimal(char room[TL_CELL_WORDS], const struct tl_column *co
 struct tl_sink *tl_sink_csv_decimal(FILE *to);
 /* tl_emit_flush is a writer's `end`: TL_ERR_IO names the stream's file and the cause. */
 TL_MUST_USE enum tl_status tl_emit_flush(FILE *to, struct tl_why *why);
+/* tl_emit if `status` is TL_OK.  Otherwise it frees the sections, and returns that status. */
+TL_MUST_USE enum tl_status tl_emit_if_ok(enum tl_status status, struct tl_sink *sink,
+                                         const struct tl_shape *shape, struct tl_json *const take[],
+                                         struct tl_why *why);
+/* The same for a caller that wants the value: *out gets it, or NULL. */
+TL_MUST_USE enum tl_status tl_give_if_ok(enum tl_status status, struct tl_json *take,
+                                         struct tl_json **out);
 
 #endif

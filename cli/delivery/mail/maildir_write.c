@@ -47,12 +47,10 @@ void tl_maildir_deliver(const char *folder, const char *to, struct tl_bytes mess
     const long long now = (long long)time(NULL);
     char draft[TL_PATH_MAX + 80u];
     char path[TL_PATH_MAX + 80u];
-    uint8_t random[12];
-    char unique[2u * sizeof random + 1u];
+    char unique[2u * 12 + 1u];
     struct tl_why why;
 
-    tl_random(random, sizeof random);
-    tl_hex(unique, tl_bytes(random, sizeof random));
+    tl_random_hex(unique, 12);
     TL_FORMAT(draft, "%s/tmp/%lld.R%s.tally", folder, now, unique);
     TL_FORMAT(path, "%s/new/%lld.R%s.tally", folder, now, unique);
     *out = (struct tl_handoff){.kind = TL_HANDOFF_TAKEN};

@@ -9,7 +9,6 @@ static struct tl_json *parse(struct tl_bytes body)
 {
     struct tl_mail_text text = {0};
     struct tl_json *json;
-    char why[100];
 
     while (body.len > 0 && body.ptr[body.len - 1u] != '}')
         body.len--;
@@ -19,7 +18,7 @@ static struct tl_json *parse(struct tl_bytes body)
         tl_mail_put(&text, body.ptr, len);
         body = tl_mail_after(body, len + 3u);
     }
-    json = text.len > 0 ? tl_json_parse(tl_mail_bytes(&text), why, sizeof why) : NULL;
+    json = text.len > 0 ? tl_json_try(tl_mail_bytes(&text)) : NULL;
     tl_mem_free(text.chars);
     return json;
 }

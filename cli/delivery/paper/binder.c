@@ -80,9 +80,7 @@ enum tl_status tl_binder_add(struct tl_binder *binder, struct tl_bytes pdf, stru
     const int pages = pages_of(source.pdf, source.bytes, pdf.len);
     QPDF_ERROR_CODE code = pages > 0 ? QPDF_SUCCESS : QPDF_ERRORS;
 
-    binder->source =
-        tl_mem_grow(binder->source, &binder->cap, binder->sources + 1u, sizeof *binder->source);
-    binder->source[binder->sources++] = source;
+    TL_APPEND(binder->source, binder->sources, binder->cap, source);
     for (int i = 0; i < pages && (code & QPDF_ERRORS) == 0; i++)
         code = qpdf_add_page(binder->pdf, source.pdf, qpdf_get_page_n(source.pdf, (size_t)i),
                              QPDF_FALSE);

@@ -78,7 +78,7 @@ static void put_qr(struct tl_flow *flow, const struct tl_json *block)
                                         .x = flow->x,
                                         .y = top,
                                         .width = QR_SIDE,
-                                        .url = tl_json_chars(tl_json_get(block, "url"))});
+                                        .url = tl_json_get_chars(block, "url")});
     flow->y += (height - lines.height) / 2;
     tl_flow_put(flow, &lines, flow->x + QR_SIDE + pad);
     flow->y = top + height;

@@ -51,7 +51,7 @@ bool tl_flow_fits(const struct tl_flow *flow, double height)
     return flow->endless || flow->y + flow->gap + height <= tl_flow_bottom(flow);
 }
 
-void tl_flow_turn(struct tl_flow *flow)
+static void tl_flow_turn(struct tl_flow *flow)
 {
     const struct tl_sheet *sheet = flow->layout->sheet;
     struct tl_lines name = tl_flow_set(flow, flow->addressee, 8, false, sheet->right - sheet->left);

@@ -12,7 +12,6 @@
 #define LOGO_LOW  14.0 /* it fits above the head */
 #define LOGO_HIGH 46.0
 #define SIDE_SIZE 9.0
-#define LINES_MAX 6u
 #define CLEARANCE 9.0 /* the eighth of an inch that the Postal Service likes around an address */
 
 struct address_rule {

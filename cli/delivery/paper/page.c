@@ -65,7 +65,7 @@ static const struct {
 
 enum tl_block_type tl_block_type(const struct tl_json *block)
 {
-    const char *name = tl_json_chars(tl_json_get(block, "type"));
+    const char *name = tl_json_get_chars(block, "type");
 
     for (size_t i = 0; name != NULL && i < TL_BLOCK_UNKNOWN; i++)
         if (strcmp(types[i].name, name) == 0)

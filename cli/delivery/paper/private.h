@@ -174,7 +174,6 @@ double tl_flow_space(const struct tl_flow *flow, double close, double open);
 /* Where text ends on every page. */
 double tl_flow_bottom(const struct tl_flow *flow);
 bool tl_flow_fits(const struct tl_flow *flow, double height);
-void tl_flow_turn(struct tl_flow *flow);
 /* tl_flow_need moves past the gap, and to the next page if this one lacks room for `height`. */
 void tl_flow_need(struct tl_flow *flow, double height);
 

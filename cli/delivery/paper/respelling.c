@@ -12,7 +12,6 @@
 struct paper_respeller {
     struct tl_pdf_maker *maker;
     const struct tl_json *facts;
-    struct tl_json *object; /* the copy that is being filled */
     bool changed;
     bool illegible; /* a name that a consumer must be told */
 };
@@ -105,14 +104,11 @@ static struct tl_json *copy_text(struct paper_respeller *r, const char *key, con
     return copy;
 }
 
-static void copy_member(void *host, const char *key, const struct tl_json *value);
-
 /* NOLINTNEXTLINE(misc-no-recursion): facts are a few levels deep */
 static struct tl_json *copy_value(struct paper_respeller *r, const char *key,
                                   const struct tl_json *value)
 {
     static const char *const others[] = {"contact", "description", "po_number", NULL};
-    struct tl_json *outer = r->object;
     struct tl_json *copy;
 
     if (tl_json_chars(value) != NULL && (is_party(key) || is_one_of(key, others)))
@@ -125,18 +121,10 @@ static struct tl_json *copy_value(struct paper_respeller *r, const char *key,
     }
     if (!tl_json_is_object(value) || strcmp(key, "state_words") == 0)
         return tl_json_keep(value);
-    copy = r->object = tl_json_object();
-    tl_json_merge(r, value);
-    r->object = outer;
+    copy = tl_json_object();
+    TL_EACH_MEMBER (member, value)
+        tl_json_set(copy, member.key, copy_value(r, member.key, member.value));
     return copy;
-}
-
-static void copy_member(void *host, const char *key, const struct tl_json *value)
-{
-    struct paper_respeller *r = host;
-    struct tl_json *copy = copy_value(r, key, value);
-
-    tl_json_set(r->object, key, copy);
 }
 
 struct tl_json *tl_facts_respell(struct tl_pdf_maker *maker, const struct tl_json *facts)

@@ -1,5 +1,4 @@
 /* The form at the foot of a validation notice, arranged as in Model Form B-1 of Regulation F. */
-#include "page.h"
 #include "private.h"
 
 #include <math.h>

@@ -170,7 +170,7 @@ static enum tl_status next_page(struct tl_provider *provider, const struct tl_ap
 
     if (list->next_url != NULL)
         return tl_exchange_get(provider, &by_token, more, out, why);
-    rest = below_base(provider, tl_json_chars(tl_json_get(more, "next")));
+    rest = below_base(provider, tl_json_get_chars(more, "next"));
     if (rest == NULL)
         return tl_why_set(why, TL_ERR_ENCODING, "%s links to a next page outside 'base_url'",
                           provider->host);
@@ -200,7 +200,7 @@ static enum tl_status show_items(const struct tl_provider *provider, const struc
 static enum tl_status find_next(const struct tl_provider *provider, const struct tl_json *value,
                                 struct tl_json *more, bool *last, struct tl_why *why)
 {
-    const char *before = tl_json_chars(tl_json_get(more, "next"));
+    const char *before = tl_json_get_chars(more, "next");
     const char *next = tl_json_chars(value);
     char digits[24];
     int64_t number;

@@ -101,7 +101,7 @@ static void read_account(struct tl_fields *fields, const struct tl_yaml_node *ma
         tl_fields_need(fields, map, "from");
     read_value(fields, map, "from", provider->values);
     if (fields->status == TL_OK && !provider->use.push)
-        check_from(fields, map, tl_json_chars(tl_json_get(provider->values, "from")));
+        check_from(fields, map, tl_json_get_chars(provider->values, "from"));
     read_value(fields, map, "account", provider->values);
     read_own_values(fields, tl_yaml_get(map, "values"), provider->values);
     tl_fields_text(fields, map, "account", &provider->user);

@@ -5,9 +5,9 @@
 #include "base/date_read.h"
 #include "base/today.h"
 
+#include "tl/basics.h"
 #include "tl/intents.h"
 
-#define DAY_S       86400
 #define OPEN_QUOTE  "\u201c"
 #define CLOSE_QUOTE "\u201d"
 
@@ -17,15 +17,10 @@ struct reply_fetcher {
     size_t unreadable;
 };
 
-static const char *after(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0 ? text + strlen(start) : NULL;
-}
-
 /* The text is one quotation and nothing more. */
 static bool is_quoted(const char *text, const char *open, const char *close)
 {
-    const char *inside = after(text, open);
+    const char *inside = tl_text_after(text, open);
     const char *end = inside != NULL ? strstr(inside, close) : NULL;
 
     return end != NULL && end[strlen(close)] == '\0';
@@ -40,7 +35,7 @@ static bool is_reaction(const char *text)
         "Questioned ", "Le gusta ", "Le gust\u00f3 ", "Le encanta ", "Le encant\u00f3 "};
 
     for (size_t i = 0; i < TL_COUNT(verbs); i++) {
-        const char *rest = after(text, verbs[i]);
+        const char *rest = tl_text_after(text, verbs[i]);
 
         if (rest != NULL)
             return is_quoted(rest, OPEN_QUOTE, CLOSE_QUOTE) || is_quoted(rest, "\"", "\"");
@@ -110,7 +105,7 @@ static enum tl_status take_text(void *host, const struct tl_json *item, struct t
 /* From the day before, because a provider may take the day as its own zone's, or as excluded. */
 static struct tl_json *since_fields(int64_t since_s)
 {
-    const int64_t day = since_s / DAY_S - 1;
+    const int64_t day = since_s / TL_DAY_S - 1;
     struct tl_json *more = tl_json_object();
     char date[TL_DATE_TEXT];
     char time[TL_DATE_TEXT + 10u];

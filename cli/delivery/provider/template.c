@@ -70,10 +70,10 @@ static const char *fail(struct tl_request_values *filling, const char *name)
 static const char *value_of(struct tl_request_values *filling, const char *start, size_t len)
 {
     char *name = tl_mem_copy(start, len);
-    const char *value = tl_json_chars(tl_json_get(filling->more, name));
+    const char *value = tl_json_get_chars(filling->more, name);
 
     if (value == NULL)
-        value = tl_json_chars(tl_json_get(filling->values, name));
+        value = tl_json_get_chars(filling->values, name);
     if (value == NULL)
         value = fail(filling, name);
     if (filling->used != NULL)

@@ -178,10 +178,9 @@ enum tl_status tl_assistant_accept(struct tl_workspace *ws, const struct tl_acce
 {
     struct tl_reply_analysis h = {.ws = ws};
     struct tl_reply_reader reader = {.records = NULL};
-    struct tl_given given;
     bool is_reply = false;
     char full[33];
-    enum tl_status status = tl_messages_open(ws, &given, &h.records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &h.records, why);
 
     if (status == TL_OK)
         status = tl_journal_name(h.records, request->id, full, &is_reply, why);

@@ -9,8 +9,9 @@
 #include "messages/drafts.h"
 #include "wording/draft.h"
 
-#define DAY_S         86400
-#define RECALL_S      (30 * DAY_S)
+#include "tl/basics.h"
+
+#define RECALL_S      (30 * TL_DAY_S)
 #define ANSWERS_A_DAY 3 /* so that two programs cannot keep writing to each other */
 #define CHECKING_DAYS 7
 
@@ -96,7 +97,7 @@ static void recall(struct history *past, const struct tl_db_row *row)
     (void)tl_ask_row_read(records, id, &ask);
     settled = tl_json_get_bool(ask.notes, TL_NOTE_SETTLED);
     past->with_person |= tl_row_cell(row, "handled_s")->kind != TL_CELL_INT && !settled;
-    past->answers_today += settled && tl_now_s() - tl_row_int(row, "time_s") < DAY_S;
+    past->answers_today += settled && tl_now_s() - tl_row_int(row, "time_s") < TL_DAY_S;
     past->paused |= tl_ask_pauses(ask.notes, false);
     tl_json_free(ask.notes);
     tl_json_free(words);

@@ -2,15 +2,14 @@
 #include "private.h"
 
 #include "base/email_address.h"
-#include "work/outgoing.h"
 
+#include "tl/basics.h"
 #include "tl/customer_records.h"
 
 #include <strings.h>
 
-#define CASE_TEXT (2u * TL_ID_BYTES + 1u)
-
-static struct tl_customer_ref customer_of(const struct tl_reply_analysis *h, char hex[CASE_TEXT])
+static struct tl_customer_ref customer_of(const struct tl_reply_analysis *h,
+                                          char hex[TL_ID_TEXT_BYTES])
 {
     tl_hex(hex, tl_bytes(h->reply.ask.case_id.b, TL_ID_BYTES));
     return (struct tl_customer_ref){.text = hex};
@@ -19,7 +18,7 @@ static struct tl_customer_ref customer_of(const struct tl_reply_analysis *h, cha
 enum tl_status tl_business_contacts_read(struct tl_reply_analysis *h, struct tl_json **out,
                                          struct tl_why *why)
 {
-    char hex[CASE_TEXT];
+    char hex[TL_ID_TEXT_BYTES];
     const struct tl_customer_ref customer = customer_of(h, hex);
     struct tl_sink *sink = tl_sink_tree();
     enum tl_status status;
@@ -62,7 +61,7 @@ bool tl_business_is_colleague(const struct tl_business_email *b, const char *add
 static enum tl_status change(struct tl_reply_analysis *h, struct tl_contact_change request,
                              struct tl_json **contacts, struct tl_why *why)
 {
-    char hex[CASE_TEXT];
+    char hex[TL_ID_TEXT_BYTES];
     enum tl_status status;
 
     request.customer = customer_of(h, hex);

@@ -3,7 +3,6 @@
 
 #include "bank_files/statement.h"
 #include "base/mem.h"
-#include "records/register.h"
 #include "workspace/inside.h"
 
 #include "tl/offers.h"

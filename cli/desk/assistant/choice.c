@@ -1,7 +1,6 @@
 /* Chooses what an answer says, and whether a person is needed.  It changes nothing. */
 #include "private.h"
 
-#include "base/date_read.h"
 #include "base/mem.h"
 #include "intents/cues.h"
 #include "records/wording.h"

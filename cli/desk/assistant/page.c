@@ -1,10 +1,10 @@
 /* Takes a question on the portal, and gives the conversation there. */
 #include "private.h"
 
-#include "base/date_read.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/moves.h"
+#include "result/emit.h"
 
 static enum tl_status check(const struct tl_question *q, struct tl_why *why)
 {
@@ -32,11 +32,10 @@ enum tl_status tl_assistant_ask(struct tl_workspace *ws, const struct tl_questio
 {
     struct tl_reply_reader reader = {.records = NULL};
     struct tl_ask_row row = {.id = ""};
-    struct tl_given given;
     enum tl_status status = check(question, why);
 
     if (status == TL_OK)
-        status = tl_messages_open(ws, &given, &reader.records, why);
+        status = tl_messages_open(ws, NULL, &reader.records, why);
     if (status != TL_OK)
         return status;
     if (has_asked_enough(reader.records, question->who))
@@ -147,8 +146,7 @@ static void take_request(struct page_collector *g, const struct tl_db_row *row)
         tl_json_set_str(one.turn, "answer_by", TL_DATE(ask.due_on));
     one.asks = tl_row_cell(row, "handled_s")->kind != TL_CELL_INT ? tl_intent_to_ask(ask.notes)
                                                                   : TL_INTENT_COUNT;
-    g->item = tl_mem_grow(g->item, &g->cap, g->count + 1u, sizeof *g->item);
-    g->item[g->count++] = one;
+    TL_APPEND(g->item, g->count, g->cap, one);
     tl_json_free(ask.notes);
     tl_json_free(words);
 }
@@ -195,9 +193,8 @@ enum tl_status tl_conversation(struct tl_workspace *ws, const struct tl_debtor_v
                                uint32_t most, struct tl_json **out, struct tl_why *why)
 {
     struct page_collector g = {.item = NULL};
-    struct tl_given given;
     struct tl_json *turns;
-    enum tl_status status = tl_messages_open(ws, &given, &g.records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &g.records, why);
 
     if (status != TL_OK)
         return status;
@@ -220,11 +217,7 @@ enum tl_status tl_conversation(struct tl_workspace *ws, const struct tl_debtor_v
     }
     tl_mem_free(g.item);
     status = tl_db_status(g.records->db, why);
-    if (status == TL_OK)
-        *out = turns;
-    else
-        tl_json_free(turns);
-    return status;
+    return tl_give_if_ok(status, turns, out);
 }
 
 /* ---- the step after signing in ---- */
@@ -233,10 +226,9 @@ struct tl_json *tl_assistant_step_of(struct tl_workspace *ws, const struct tl_de
 {
     struct tl_records *records = NULL;
     struct tl_json *step = NULL;
-    struct tl_given given;
 
     if (link->message[0] == '\0' ||
-        tl_messages_open(ws, &given, &records, &(struct tl_why){0}) != TL_OK)
+        tl_messages_open(ws, NULL, &records, &(struct tl_why){0}) != TL_OK)
         return NULL;
     TL_FIRST_ROW (
         row, records->db,

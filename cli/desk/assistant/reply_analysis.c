@@ -8,11 +8,12 @@
 #include "wording/answer.h"
 #include "workspace/inside.h"
 
+#include "tl/basics.h"
+
 #define UNKNOWN_NUMBER_REST_S (30 * 86400)
 
-#define DAY_S         86400
-#define WITH_PERSON_S (7 * DAY_S) /* staff may still be writing back and forth */
-#define REPEAT_S      1800        /* on the page */
+#define WITH_PERSON_S (7 * TL_DAY_S) /* staff may still be writing back and forth */
+#define REPEAT_S      1800           /* on the page */
 #define EARLIER_MAX   "60"
 
 /* ---- what came before ---- */
@@ -31,8 +32,8 @@ static void recall_answers(struct tl_reply_analysis *h, const struct tl_stored_r
     const int64_t last_s = answer != NULL ? tl_json_get_int(answer, "time_s") : earlier->time_s;
     const int64_t ended_s = earlier->done_s > last_s ? earlier->done_s : last_s;
 
-    h->again |= h->reply.time_s - ended_s < DAY_S || !tl_json_get_bool(answer, "closes");
-    if (tl_now_s() - last_s < DAY_S && rank > (int64_t)h->answered && rank <= TL_RANK_SAFETY)
+    h->again |= h->reply.time_s - ended_s < TL_DAY_S || !tl_json_get_bool(answer, "closes");
+    if (tl_now_s() - last_s < TL_DAY_S && rank > (int64_t)h->answered && rank <= TL_RANK_SAFETY)
         h->answered = (enum tl_answer_rank)rank;
     tl_json_free(answers);
 }
@@ -175,9 +176,9 @@ static enum tl_status word_for_page(const struct tl_reply_analysis *h, struct tl
     struct tl_json *letterhead = tl_wording_as_sent(h->records);
     const struct tl_sender sender = {
         .name = q->name != NULL ? q->name : tl_json_get_str(letterhead, "name"),
-        .phone = q->phone != NULL ? q->phone : tl_json_chars(tl_json_get(letterhead, "phone")),
+        .phone = q->phone != NULL ? q->phone : tl_json_get_chars(letterhead, "phone"),
         .hours = q->hours,
-        .pay = tl_json_chars(tl_json_get(letterhead, "pay")),
+        .pay = tl_json_get_chars(letterhead, "pay"),
         .language = q->language};
     struct tl_json *texts = tl_settings_copy(h->records, TL_COPY_TEMPLATES);
     struct tl_composed composed;

@@ -144,11 +144,10 @@ static enum tl_status look_at(struct review *r, const char *id, struct tl_why *w
 /* It also stores their number, which Today and the status show without a node. */
 static enum tl_status gather(struct review *r, struct tl_workspace *ws, struct tl_why *why)
 {
-    struct tl_given given;
     enum tl_status status;
 
     *r = (struct review){.ws = ws, .ids = tl_json_array(), .rows = tl_json_array()};
-    status = tl_messages_open(ws, &given, &r->reader.records, why);
+    status = tl_messages_open(ws, NULL, &r->reader.records, why);
     if (status != TL_OK)
         return status;
     TL_EACH_ROW (
@@ -326,9 +325,8 @@ enum tl_status tl_guessed_acts_review(struct tl_workspace *ws,
 int64_t tl_guessed_acts_count(struct tl_workspace *ws)
 {
     struct tl_records *records;
-    struct tl_given given;
 
-    return tl_messages_open(ws, &given, &records, &(struct tl_why){0}) == TL_OK
+    return tl_messages_open(ws, NULL, &records, &(struct tl_why){0}) == TL_OK
                ? tl_sender_number(records, TL_GUESSED_ACTS)
                : 0;
 }
@@ -336,12 +334,11 @@ int64_t tl_guessed_acts_count(struct tl_workspace *ws)
 enum tl_status tl_assistant_undo(struct tl_workspace *ws, const char *id, struct tl_why *why)
 {
     struct tl_records *records;
-    struct tl_given given;
     enum tl_status status = tl_acts_undo(ws, id, false, why);
 
     /* The reply may have been one of those to review. */
     if (status != TL_OK || tl_guessed_acts_count(ws) == 0)
         return status;
-    status = tl_messages_open(ws, &given, &records, why);
+    status = tl_messages_open(ws, NULL, &records, why);
     return status == TL_OK ? tl_guesses_count(ws, records, true, why) : status;
 }

@@ -1,7 +1,6 @@
 /* Gathers the facts of a conversation's answer (wording/answer.h).  It changes nothing. */
 #include "private.h"
 
-#include "base/date_read.h"
 #include "base/money_text.h"
 #include "records/wording.h"
 #include "vault/invoice_fields.h"
@@ -24,12 +23,6 @@ static void set_day(struct tl_json *object, const char *key, int32_t day)
         tl_json_set_str(object, key, TL_DATE(day));
 }
 
-static void set_amount(struct tl_json *object, const char *key, int64_t minor)
-{
-    if (minor > 0)
-        tl_json_set_int(object, key, minor);
-}
-
 static struct tl_json *add_link(const struct talk_answer *a, const char *to)
 {
     struct tl_json *links = tl_json_keep(tl_json_get(a->facts, "links"));
@@ -47,7 +40,7 @@ static void set_own_terms(const struct talk_answer *a)
 {
     const struct tl_wish *wish = &a->talk->state.wish;
 
-    set_amount(a->facts, "amount_minor", wish->typed ? wish->amount_minor : 0);
+    tl_json_set_positive(a->facts, "amount_minor", wish->typed ? wish->amount_minor : 0);
     set_day(a->facts, "day", wish->on);
     tl_json_set_flag(a->facts, "down_payment", wish->down_minor != 0);
 }
@@ -77,18 +70,18 @@ static void set_terms(const struct talk_answer *a)
         set_own_terms(a);
         return;
     }
-    set_amount(a->facts, "amount_minor", terms->amount_minor);
+    tl_json_set_positive(a->facts, "amount_minor", terms->amount_minor);
     set_day(a->facts, "day", terms->on);
-    set_amount(a->facts, "owed_minor", terms->owed_minor);
+    tl_json_set_positive(a->facts, "owed_minor", terms->owed_minor);
     tl_json_set_flag(a->facts, "down_payment", terms->extras.down_minor != 0);
-    set_amount(a->facts, "down_minor", terms->extras.down_minor);
+    tl_json_set_positive(a->facts, "down_minor", terms->extras.down_minor);
     set_day(a->facts, "then", terms->extras.then_on);
     if (terms->kind == TL_TERMS_PLAN) {
         const struct tl_offer plan = tl_offer_plan(tl_terms_plan(terms));
 
         tl_json_set_int(a->facts, "parts", plan.parts);
-        set_amount(a->facts, "last_minor",
-                   plan.last_minor != plan.part_minor ? plan.last_minor : 0);
+        tl_json_set_positive(a->facts, "last_minor",
+                             plan.last_minor != plan.part_minor ? plan.last_minor : 0);
     }
 }
 
@@ -157,9 +150,9 @@ static void set_limits(const struct talk_answer *a)
         set_day(a->facts, "until", a->menu.first_until_on);
     if (move != TL_MOVE_ASK_AMOUNT || a->talk->state.wish.kind == TL_TERMS_PROMISE)
         return;
-    set_amount(a->facts, "owed_minor", a->menu.owed_minor);
+    tl_json_set_positive(a->facts, "owed_minor", a->menu.owed_minor);
     if (tl_offers_own(&a->menu, 0, TL_STEP_MONTH, &least))
-        set_amount(a->facts, "least_minor", least.part_minor);
+        tl_json_set_positive(a->facts, "least_minor", least.part_minor);
     (void)add_link(a, "plan");
     (void)add_link(a, "budget");
 }
@@ -231,7 +224,7 @@ static void set_answers(const struct talk_answer *a)
            TL_FLAG("writing", (questions & TL_ASKS_WRITING) != 0),
            TL_FLAG("miss", (questions & TL_ASKS_MISS) != 0));
     if ((questions & TL_ASKS_BALANCE) != 0 && !a->talk->discreet)
-        set_amount(a->facts, "owed_minor", a->menu.owed_minor);
+        tl_json_set_positive(a->facts, "owed_minor", a->menu.owed_minor);
     if ((questions & TL_ASKS_HOW) != 0 && !tl_json_get_bool(a->facts, "pay"))
         set_ways_to_pay(a);
     if ((questions & (TL_ASKS_PURPOSE | TL_ASKS_HISTORY)) != 0)

@@ -3,9 +3,10 @@
 
 #include "base/mem.h"
 
-#define DAY_S       86400
+#include "tl/basics.h"
+
 #define EARLIER_MAX "60"
-#define LATE_YES_S  (90 * DAY_S)
+#define LATE_YES_S  (90 * TL_DAY_S)
 
 /* ---- as JSON ---- */
 
@@ -114,7 +115,7 @@ static void recall(struct talk_memory_history *r, const struct tl_db_row *row)
     r->past->waits |= tl_row_cell(row, "handled_s")->kind != TL_CELL_INT && !unread &&
                       r->h->reply.time_s - time_s < TL_TALK_MEMORY_S;
     if (tl_talk_memory_read(&memory, ask.notes) && is_same_writer(r->h, row, &ask)) {
-        r->past->today += r->h->reply.time_s - time_s < DAY_S;
+        r->past->today += r->h->reply.time_s - time_s < TL_DAY_S;
         if (memory.turn > r->past->last.turn) {
             r->past->last = memory;
             r->last_s = time_s;

@@ -5,9 +5,9 @@
 #include "client/names.h"
 #include "workspace/inside.h"
 
+#include "tl/basics.h"
 #include "tl/contract.h"
 
-#define DAY_S        86400
 #define TURNS_A_DAY  15u /* by email or text, so that two programs cannot talk forever */
 #define PROMISE_DAYS 30
 #define SHORT_TEXT   12u
@@ -59,7 +59,7 @@ static void forget_agreement(struct turn *t)
 
     if (state->agreed.kind != TL_TERMS_NONE &&
         (!stands || t->arranged.owed_minor != state->agreed.owed_minor ||
-         t->h->reply.time_s - t->now->agreed_s > DAY_S))
+         t->h->reply.time_s - t->now->agreed_s > TL_DAY_S))
         *state = (struct tl_talk){.with_person = state->with_person};
     if (state->agreed.kind == TL_TERMS_NONE) {
         t->now->agreed_s = t->h->reply.time_s;

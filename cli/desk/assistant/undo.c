@@ -251,10 +251,9 @@ enum tl_status tl_acts_undo(struct tl_workspace *ws, const char *id, bool guesse
 {
     struct assistant_undo u = {.ws = ws, .guesses = guesses};
     struct tl_reply_reader reader = {.records = NULL};
-    struct tl_given given;
     bool is_reply = false;
     char full[33];
-    enum tl_status status = tl_messages_open(ws, &given, &u.records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &u.records, why);
 
     if (status == TL_OK)
         status = tl_journal_name(u.records, id, full, &is_reply, why);

@@ -128,7 +128,7 @@ static enum tl_status find_event(struct tl_workspace *ws, const char *id,
         status = tl_feed_read(ws, &(struct tl_feed_request){.limit = 1}, position, page, why);
     if (status == TL_OK) {
         const struct tl_json *row = tl_json_at(tl_json_get(tl_sink_tree_value(page), "leaves"), 0);
-        const char *found = tl_json_chars(tl_json_get(row, "event"));
+        const char *found = tl_json_get_chars(row, "event");
 
         status = found != NULL && strcmp(found, id) == 0 ? TL_OK : TL_ERR_FORK;
     }

@@ -24,7 +24,8 @@ static const struct tl_column columns[] = {TL_COLUMN("specversion", "version", W
                                            TL_COLUMN("subject", "case", CASE),
                                            TL_COLUMN("data", "data", TREE),
                                            TL_COLUMN_END};
-const struct tl_shape tl_events_shape = {"events", "Events", {{.list = true, .columns = columns}}};
+static const struct tl_shape tl_events_shape = {
+    "events", "Events", {{.list = true, .columns = columns}}};
 
 /* ---- types ---- */
 
@@ -75,7 +76,7 @@ static struct tl_json *currencies_of(const struct tl_json *cases)
                                                  : NULL;
 
         if (currency != NULL)
-            tl_json_set_str(currencies, tl_json_chars(tl_json_get(row, "case")), currency->code);
+            tl_json_set_str(currencies, tl_json_get_chars(row, "case"), currency->code);
     }
     return currencies;
 }
@@ -83,7 +84,7 @@ static struct tl_json *currencies_of(const struct tl_json *cases)
 static struct tl_json *data_of(struct tl_workspace *ws, const struct tl_json *leaf,
                                const struct tl_json *currencies)
 {
-    const char *case_id = tl_json_chars(tl_json_get(leaf, "case"));
+    const char *case_id = tl_json_get_chars(leaf, "case");
     struct tl_json *data = tl_json_object();
     struct tl_id id;
 
@@ -106,9 +107,8 @@ static struct tl_json *event_of(const struct tl_workspace *ws, const struct tl_j
     char type[TYPE_TEXT];
 
     tl_hex(source + strlen(SOURCE), tl_bytes(ws->genesis.chain_id.b, SOURCE_BYTES));
-    type_write(type, tl_json_get(data, NO_EFFECT) != NULL
-                         ? NO_EFFECT
-                         : tl_json_chars(tl_json_get(leaf, "type")));
+    type_write(type,
+               tl_json_get(data, NO_EFFECT) != NULL ? NO_EFFECT : tl_json_get_chars(leaf, "type"));
     TL_SET(event, TL_STR("specversion", "1.0"),
            TL_TREE("id", tl_json_keep(tl_json_get(leaf, "event"))), TL_STR("type", type),
            TL_STR("source", source));

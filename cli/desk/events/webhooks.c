@@ -23,7 +23,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("next_attempt", "next attempt", TIME, .rank = 5, .sparse = true),
     TL_COLUMN("problem", "problem", TEXT, .in = TL_IN_DATA),
     TL_COLUMN_END};
-const struct tl_shape tl_webhooks_shape = {
+static const struct tl_shape tl_webhooks_shape = {
     "webhooks",
     "Webhooks",
     {{.list = true, .empty = "No server has run a webhook yet.", .columns = columns}}};

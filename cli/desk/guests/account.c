@@ -148,8 +148,6 @@ static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *i
     return status;
 }
 
-static const struct tl_param params[] = {TL_GUEST_CASE_PARAM, TL_PARAM_END};
-
 const struct tl_operation tl_op_guest_account = {
-    TL_LOOKUP("guest_get_account", show, params, &shape),
+    TL_LOOKUP("guest_get_account", show, TL_PARAMS(TL_GUEST_CASE_PARAM), &shape),
     .summary = "Get one of your accounts, with its progress"};

@@ -49,14 +49,6 @@ static struct filter filter_of(const struct tl_guest_view *v, const struct tl_ar
     return f;
 }
 
-static bool has_part(const char *whole, const char *part)
-{
-    for (; *whole != '\0'; whole++)
-        if (strncasecmp(whole, part, strlen(part)) == 0)
-            return true;
-    return false;
-}
-
 static bool is_person(const struct filter *f, const struct tl_json *row)
 {
     struct tl_records *records = &f->v->ws->records;
@@ -81,7 +73,7 @@ static bool is_person(const struct filter *f, const struct tl_json *row)
 static bool admits(const struct filter *f, const struct tl_json *row)
 {
     return (f->state == NULL || tl_json_has_str(row, "state", f->state)) &&
-           (f->text[0] == '\0' || has_part(tl_json_get_str(row, "number"), f->text) ||
+           (f->text[0] == '\0' || tl_text_holds(tl_json_get_str(row, "number"), f->text) ||
             tl_json_has_str(row, "case", f->text) || is_person(f, row));
 }
 
@@ -128,10 +120,6 @@ static const struct tl_shape list_shape = {
     {{.columns = page_columns},
      {.key = "accounts", .list = true, .empty = "no account fits", .columns = account_columns}}};
 
-static const struct tl_param list_params[] = {
-    FILTER_PARAMS, TL_PARAM("offset", "how many to leave out", NUMBER, .max = INT32_MAX),
-    TL_PARAM("limit", "of rows; default: 50", NUMBER, .min = 1, .max = LIMIT_MAX), TL_PARAM_END};
-
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
@@ -157,7 +145,12 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_guest_accounts = {
-    TL_LOOKUP("guest_list_accounts", list, list_params, &list_shape),
+    TL_LOOKUP(
+        "guest_list_accounts", list,
+        TL_PARAMS(FILTER_PARAMS,
+                  TL_PARAM("offset", "how many to leave out", NUMBER, .max = INT32_MAX),
+                  TL_PARAM("limit", "of rows; default: 50", NUMBER, .min = 1, .max = LIMIT_MAX)),
+        &list_shape),
     .summary = "List or search your accounts"};
 
 /* ---- the export ---- */

@@ -126,13 +126,13 @@ enum tl_status tl_guest_forward(const struct tl_guest_view *v,
     in.candidates = NULL;
     in.doubts = warns ? TL_DOUBTS_ASK : in.doubts;
     if (status == TL_OK)
-        status = in.operation->run(v->ws, &in, tree, v->why);
+        status = tl_operation_call(v->ws, &in, tree, v->why);
     if (warns && status == TL_ERR_USAGE && v->why->field != NULL &&
         strcmp(v->why->field, "sure") == 0) {
         tl_guest_warn(warnings, v->why->text);
         *v->why = (struct tl_why){0};
         in.doubts = TL_DOUBTS_CONFIRMED;
-        status = in.operation->run(v->ws, &in, tree, v->why);
+        status = tl_operation_call(v->ws, &in, tree, v->why);
     }
     status = tl_guest_report(v, account->id, status, tl_sink_tree_value(tree), warnings, sink);
     tl_sink_free(tree);

@@ -23,10 +23,8 @@ static bool choose(void *host, const struct tl_guest_record *record)
         record->leaf == c->entry || (record->leaf > c->entry && record->leaf < c->end &&
                                      strcmp(record->type, "COMMISSION_DUE") == 0);
 
-    if (record->whole && (c->entry == UINT64_MAX || of_line)) {
-        c->leaf = tl_mem_grow(c->leaf, &c->cap, c->count + 1u, sizeof *c->leaf);
-        c->leaf[c->count++] = record->leaf;
-    }
+    if (record->whole && (c->entry == UINT64_MAX || of_line))
+        TL_APPEND(c->leaf, c->count, c->cap, record->leaf);
     return true;
 }
 
@@ -67,10 +65,9 @@ static enum tl_status add_remittances(const struct tl_guest_view *v, struct tl_g
                            TL_VALUES(v->name.id, party));
     status = tl_casebook_status(v->book, v->why);
     for (size_t i = 0; status == TL_OK && i < tl_json_count(rows); i++) {
-        char fault[80];
         char period[16];
-        struct tl_json *body = tl_json_parse(
-            tl_bytes_str(tl_json_get_str(tl_json_at(rows, i), "body")), fault, sizeof fault);
+        struct tl_json *body =
+            tl_json_try(tl_bytes_str(tl_json_get_str(tl_json_at(rows, i), "body")));
         const unsigned number = (unsigned)tl_json_get_int(body, "period");
 
         TL_FORMAT(period, "%04u-%02u", number / 100, number % 100);

@@ -13,11 +13,9 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
                            : status;
 }
 
-static const struct tl_param list_params[] = {TL_PARAM("each", "a row for each account", FLAG),
-                                              TL_PARAM_END};
-
 const struct tl_operation tl_op_guest_fact_gaps = {
-    TL_LOOKUP("guest_list_missing_facts", list, list_params, &tl_fact_gaps_shape),
+    TL_LOOKUP("guest_list_missing_facts", list,
+              TL_PARAMS(TL_PARAM("each", "a row for each account", FLAG)), &tl_fact_gaps_shape),
     .summary = "List the facts that your accounts lack"};
 
 static enum tl_status answer(struct tl_workspace *ws, const struct tl_arguments *in,
@@ -37,8 +35,7 @@ static enum tl_status answer(struct tl_workspace *ws, const struct tl_arguments 
     return status;
 }
 
-static const struct tl_param answer_params[] = {TL_FACTS_ANSWER_PARAMS, TL_PARAM_END};
-
 const struct tl_operation tl_op_guest_facts_answer = {
-    TL_CHANGE("guest_answer_facts", answer, answer_params, &tl_facts_answer_shape, TL_MAY_VAULT),
+    TL_CHANGE("guest_answer_facts", answer, TL_PARAMS(TL_FACTS_ANSWER_PARAMS),
+              &tl_facts_answer_shape, TL_MAY_VAULT),
     .summary = "Answer for your accounts' missing facts", .about = TL_FACTS_ANSWER_ABOUT};

@@ -431,10 +431,8 @@ static enum tl_status upload(struct tl_workspace *ws, const struct tl_arguments 
     return tl_guest_upload_end(&r.u, status, &shape, sink);
 }
 
-static const struct tl_param params[] = {TL_GUEST_UPLOAD_PARAMS, TL_PARAM_END};
-
 const struct tl_operation tl_op_guest_payments = {
-    TL_CHANGE("guest_upload_payments", upload, params, &shape, 0),
+    TL_CHANGE("guest_upload_payments", upload, TL_PARAMS(TL_GUEST_UPLOAD_PARAMS), &shape, 0),
     .summary = "Upload the payments that you received",
     .about = "The file is CSV or a workbook, with an account number, an amount and a date in each "
              "row. An amount below zero reverses a payment. Sending it again adds nothing twice."};

@@ -39,13 +39,6 @@ struct tl_json *tl_guest_payments_of(const struct tl_guest_view *v,
     return rows;
 }
 
-static int32_t day_of(const struct tl_json *row, const char *key)
-{
-    int32_t day;
-
-    return tl_date_parse(tl_bytes_str(tl_json_get_str(row, key)), &day) ? day : TL_DATE_NONE;
-}
-
 static bool has_earlier_row(const struct tl_json *payments, size_t at, const char *name)
 {
     while (at-- > 0)
@@ -60,7 +53,8 @@ bool tl_guest_payment_next(const struct tl_json *payments, size_t *at, struct tl
     while (*at < tl_json_count(payments)) {
         const struct tl_json *row = tl_json_at(payments, (*at)++);
 
-        *out = (struct tl_guest_payment){tl_json_get_chars(row, "payment"), day_of(row, "paid_on"),
+        *out = (struct tl_guest_payment){tl_json_get_chars(row, "payment"),
+                                         tl_json_get_day(row, "paid_on"),
                                          tl_json_get_int(row, "amount_minor"), TL_DATE_NONE};
         if (out->name == NULL || out->amount_minor < 0 ||
             has_earlier_row(payments, *at - 1u, out->name))
@@ -68,8 +62,9 @@ bool tl_guest_payment_next(const struct tl_json *payments, size_t *at, struct tl
         for (size_t i = *at; i < tl_json_count(payments); i++) {
             row = tl_json_at(payments, i);
             if (tl_json_has_str(row, "payment", out->name))
-                out->reversed_on =
-                    tl_json_get_int(row, "amount_minor") < 0 ? day_of(row, "date") : TL_DATE_NONE;
+                out->reversed_on = tl_json_get_int(row, "amount_minor") < 0
+                                       ? tl_json_get_day(row, "date")
+                                       : TL_DATE_NONE;
         }
         return true;
     }

@@ -20,17 +20,13 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
 
     if (status == TL_OK)
         status = tl_guest_requests_of(&v, NULL, tl_in_flag(in, "all"), &rows);
-    if (status == TL_OK)
-        status = tl_emit(sink, &shape, (struct tl_json *const[]){tl_json_keep(rows)}, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &shape, (struct tl_json *const[]){rows}, why);
 }
 
-static const struct tl_param list_params[] = {
-    TL_PARAM("all", "also those that were answered or have lapsed", FLAG), TL_PARAM_END};
-
 const struct tl_operation tl_op_guest_requests = {
-    TL_LOOKUP("guest_list_requests", list, list_params, &shape),
+    TL_LOOKUP("guest_list_requests", list,
+              TL_PARAMS(TL_PARAM("all", "also those that were answered or have lapsed", FLAG)),
+              &shape),
     .summary = "List the requests between you and your host"};
 
 /* ---- an agency asks ---- */

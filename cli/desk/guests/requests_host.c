@@ -103,11 +103,10 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
     return status == TL_OK ? send_rows(ws, NULL, tl_in_flag(in, "all"), sink, why) : status;
 }
 
-static const struct tl_param list_params[] = {
-    TL_PARAM("all", "also those that wait for a client, or are done", FLAG), TL_PARAM_END};
-
 const struct tl_operation tl_op_client_requests = {
-    TL_LOOKUP("list_guest_requests", list, list_params, &shape),
+    TL_LOOKUP("list_guest_requests", list,
+              TL_PARAMS(TL_PARAM("all", "also those that wait for a client, or are done", FLAG)),
+              &shape),
     .summary = "List your agencies' requests and your clients' answers"};
 
 /* ---- asking a client ---- */

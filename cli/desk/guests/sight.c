@@ -2,11 +2,9 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "book/rows.h"
 #include "book/table.h"
 #include "client/vault_read.h"
 #include "people/follow.h"
-#include "records/labels.h"
 #include "timeline/line.h"
 
 #include "tl/case_timeline.h"

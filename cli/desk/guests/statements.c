@@ -122,10 +122,7 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
     (void)in;
     if (status == TL_OK)
         status = tl_guest_statements_of(&v, &rows);
-    if (status == TL_OK)
-        status = tl_emit(sink, &list_shape, (struct tl_json *const[]){tl_json_keep(rows)}, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &list_shape, (struct tl_json *const[]){rows}, why);
 }
 
 const struct tl_operation tl_op_guest_statements = {

@@ -1,8 +1,6 @@
 /* A law firm, or a client, records what the court did. */
 #include "private.h"
 
-#include "tl/suits.h"
-
 /* The steps before a filing are the owner's. */
 static const char *const step_words[] = {"filed",     "served",   "answered",    "hearing",
                                          "costs",     "judgment", "garnishment", "renewed",

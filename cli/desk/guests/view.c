@@ -1,7 +1,6 @@
 /* Selects a guest's accounts. */
 #include "private.h"
 
-#include "base/date_read.h"
 #include "base/mem.h"
 #include "db/db_json.h"
 #include "records/labels.h"
@@ -174,9 +173,7 @@ enum tl_status tl_guest_account_find(const struct tl_guest_view *v, const char *
                 add_own(&f, hex);
             }
         }
-    status = tl_casebook_status(v->book, v->why);
-    if (status == TL_OK)
-        status = tl_db_status(v->ws->records.db, v->why);
+    status = tl_databases_status(v->book, v->ws->records.db, v->why);
     if (status == TL_OK && tl_json_count(f.rows) == 0)
         status = tl_why_field(v->why, TL_ERR_NOT_FOUND, "case", "you have no such account");
     if (status == TL_OK && tl_json_count(f.rows) > 1)

@@ -5,7 +5,6 @@
 #include "work/call.h"
 #include "work/exported.h"
 
-#include "tl/agency.h"
 #include "tl/calls.h"
 #include "tl/consumer.h"
 

@@ -1,7 +1,6 @@
 /* The node, its members and what they tolerate together, for people. */
 #include "parts.h"
 
-#include "base/date_read.h"
 #include "client/epoch_walk.h"
 #include "client/names.h"
 #include "result/emit.h"
@@ -25,7 +24,7 @@ static const struct tl_column member_columns[] = {
     TL_COLUMN("member", "member", MEMBER), TL_COLUMN("roles", "roles", TEXT),
     TL_COLUMN("state", "state", WORD), /* up, down, suspended or removed */
     TL_COLUMN("height", "height", NUMBER), TL_COLUMN_END};
-const struct tl_shape tl_node_overview_shape = {
+static const struct tl_shape tl_node_overview_shape = {
     "node.overview",
     "Node",
     {{.columns = node_columns}, {.key = "members", .list = true, .columns = member_columns}}};

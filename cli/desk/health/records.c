@@ -10,7 +10,7 @@
 #include "records/routine.h"
 #include "records/webhooks.h"
 
-#define DAY_S 86400
+#include "tl/basics.h"
 
 /* ---- the routine ---- */
 
@@ -81,7 +81,7 @@ static void write_bank(struct tl_records *records, FILE *to)
               (double)waiting.entries);
     if (waiting.entries > 0)
         tl_metric(to, "tally_bank_inbox_oldest_timestamp_seconds",
-                  "The booking day of the oldest of them.", (double)waiting.oldest_on * DAY_S);
+                  "The booking day of the oldest of them.", (double)waiting.oldest_on * TL_DAY_S);
 }
 
 /* ---- webhooks ---- */

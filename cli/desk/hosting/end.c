@@ -9,9 +9,9 @@
 #include "staff/guest_staff.h"
 #include "tokens/guest_tokens.h"
 
+#include "tl/basics.h"
 #include "tl/guest_work.h"
 
-#define DAY_S    86400
 #define PER_TURN 1000u /* debts; their entries must fit one batch */
 
 /* ---- placements ---- */
@@ -101,7 +101,7 @@ static enum tl_status begin_leaving(struct tl_records *records, struct tl_guest_
         return TL_OK;
     row->ends_s = tl_now_s();
     if (row->accepted_s != 0)
-        row->ends_s += (given ? tl_in_number(in, "days") : TL_GUEST_LEAVING_DAYS) * DAY_S;
+        row->ends_s += (given ? tl_in_number(in, "days") : TL_GUEST_LEAVING_DAYS) * TL_DAY_S;
     row->state = TL_GUEST_LEAVING;
     row->offer = 0;
     return TL_OK;

@@ -75,13 +75,8 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
         add_row(&l, member.key, member.value);
     tl_json_free(l.terms);
     tl_json_free(l.numbers);
-    status = tl_casebook_status(l.book, why);
-    if (status == TL_OK)
-        status = tl_db_status(records->db, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &shape, &l.rows, why);
-    tl_json_free(l.rows);
-    return status;
+    status = tl_databases_status(l.book, records->db, why);
+    return tl_emit_if_ok(status, sink, &shape, &l.rows, why);
 }
 
 const struct tl_operation tl_op_guest_licenses = {

@@ -5,11 +5,10 @@
 #include "result/emit.h"
 #include "tokens/tables.h"
 
+#include "tl/basics.h"
 #include "tl/staff.h"
 
 #include <strings.h>
-
-#define DAY_S 86400
 
 #define GUEST_COLUMNS                                                                              \
     TL_COLUMN("name", "name", TEXT, .rank = 1), TL_COLUMN("guest", "id", TEXT, .rank = 5),         \
@@ -35,7 +34,7 @@ static const char *state_of(const struct tl_guest_row *row)
     static const char *const words[] = {"invited", "active", "leaving", "ended"};
 
     return row->state == TL_GUEST_INVITED &&
-                   row->invited_s + (int64_t)TL_STAFF_LINK_DAYS * DAY_S <= tl_now_s()
+                   row->invited_s + (int64_t)TL_STAFF_LINK_DAYS * TL_DAY_S <= tl_now_s()
                ? "expired"
                : words[row->state];
 }
@@ -82,19 +81,11 @@ struct hosting_lister {
     struct tl_json *rows;
 };
 
-static bool has_text(const char *name, const char *text)
-{
-    for (; *name != '\0'; name++)
-        if (strncasecmp(name, text, strlen(text)) == 0)
-            return true;
-    return false;
-}
-
 static bool add_row(void *host, const struct tl_guest_row *row)
 {
     struct hosting_lister *l = host;
 
-    if ((l->search == NULL || has_text(row->name, l->search)) && l->skip-- <= 0)
+    if ((l->search == NULL || tl_text_holds(row->name, l->search)) && l->skip-- <= 0)
         tl_json_add(l->rows, tl_hosted_json(row));
     return l->limit == 0 || tl_json_count(l->rows) < l->limit;
 }
@@ -114,10 +105,7 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
     l.rows = tl_json_array();
     tl_guest_rows_each(records, &(struct tl_guest_row_visitor){add_row, &l});
     status = tl_db_status(records->db, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &list_shape, &l.rows, why);
-    tl_json_free(l.rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &list_shape, &l.rows, why);
 }
 
 static const struct tl_param list_params[] = {
@@ -140,8 +128,6 @@ static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *i
     return status == TL_OK ? tl_hosted_emit(&row, sink, why) : status;
 }
 
-static const struct tl_param show_params[] = {TL_HOSTED_PARAM, TL_PARAM_END};
-
 const struct tl_operation tl_op_host_show = {
-    TL_LOOKUP("get_guest", show, show_params, &tl_hosted_shape),
+    TL_LOOKUP("get_guest", show, TL_PARAMS(TL_HOSTED_PARAM), &tl_hosted_shape),
     .summary = "Get a guest and its terms"};

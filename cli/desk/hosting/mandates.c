@@ -138,10 +138,7 @@ static enum tl_status show(struct tl_workspace *ws, const char *only, struct tl_
         row_add(rows, &all, one, tl_version_proposed(one));
     }
     tl_mem_free(all.item);
-    if (status == TL_OK)
-        return tl_emit(sink, &shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &shape, &rows, why);
 }
 
 static enum tl_status other_find(struct tl_workspace *ws, const struct tl_arguments *in,
@@ -183,11 +180,9 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
     TL_PARAM("party", "a member's id, or a guest's name or id; a guest leaves it out", TEXT,       \
              .max = TL_GUEST_NAME_TEXT - 1)
 
-static const struct tl_param list_params[] = {PARTY_PARAM, TL_PARAM_END};
-
-const struct tl_operation tl_op_mandates = {TL_LOOKUP("list_mandates", list, list_params, &shape),
-                                            .summary =
-                                                "List your mandates, and the proposals that wait"};
+const struct tl_operation tl_op_mandates = {
+    TL_LOOKUP("list_mandates", list, TL_PARAMS(PARTY_PARAM), &shape),
+    .summary = "List your mandates, and the proposals that wait"};
 
 /* ---- changing them ---- */
 
@@ -302,8 +297,7 @@ static enum tl_status prices_offer(struct tl_workspace *ws, const struct mandate
                             one->guest.number == 0
                                 ? "between members, the owner's policy sets the commission"
                                 : "only your host can offer another commission");
-    args = tl_json_object();
-    tl_json_set_str(args, "guest", one->other);
+    args = TL_OBJECT(TL_STR("guest", one->other));
     for (const char *const *name = price_names; *name != NULL; name++)
         tl_json_set(args, *name, tl_json_keep(tl_in(in, *name)));
     if (settles)
@@ -423,9 +417,7 @@ static enum tl_status end(struct tl_workspace *ws, const struct tl_arguments *in
                        : finish(&all, status);
 }
 
-static const struct tl_param end_params[] = {PARTY_PARAMS, TL_PARAM_END};
-
 const struct tl_operation tl_op_mandate_end = {
-    TL_CHANGE("end_mandate", end, end_params, &shape, 0),
+    TL_CHANGE("end_mandate", end, TL_PARAMS(PARTY_PARAMS), &shape, 0),
     .summary = "End a mandate from the next day, and any proposal",
     .about = "Placements go on, with the powers that a collector has without a mandate."};

@@ -5,9 +5,6 @@
 #include "workspace/inside.h"
 
 #include "tl/addresses.h"
-#include "tl/facets.h"
-
-static const struct tl_param list_params[] = {TL_CASE_PARAM, TL_PURPOSE_PARAM(true), TL_PARAM_END};
 
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
@@ -18,7 +15,8 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_addresses = {
-    TL_LOOKUP("list_addresses", list, list_params, &tl_addresses_shape),
+    TL_LOOKUP("list_addresses", list, TL_PARAMS(TL_CASE_PARAM, TL_PURPOSE_PARAM(true)),
+              &tl_addresses_shape),
     .summary = "List a case's phone numbers and emails, with their consent"};
 
 static const struct tl_param address_params[] = {

@@ -4,10 +4,6 @@
 #include "gate/holds.h"
 #include "post/waiting.h"
 
-static const struct tl_param list_params[] = {
-    TL_PARAM("each", "instead, a row for each of the 500 oldest holds of single debts", FLAG),
-    TL_PARAM_END};
-
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
@@ -16,7 +12,10 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_holds = {
-    TL_LOOKUP("list_automation_holds", list, list_params, &tl_holds_shape),
+    TL_LOOKUP("list_automation_holds", list,
+              TL_PARAMS(TL_PARAM(
+                  "each", "instead, a row for each of the 500 oldest holds of single debts", FLAG)),
+              &tl_holds_shape),
     .summary = "List what holds automatic acts, with debts, money, age and remedy"};
 
 static const struct tl_param switch_params[] = {
@@ -54,8 +53,6 @@ const struct tl_operation tl_op_hold_override = {
     TL_CHANGE("override_automation_hold", override, override_params, &tl_done_shape, 0),
     .summary = "Let automatic acts go on in spite of a hold, until a day"};
 
-static const struct tl_param dismiss_params[] = {TL_CASE_PARAM, TL_PARAM_END};
-
 static enum tl_status dismiss(struct tl_workspace *ws, const struct tl_arguments *in,
                               struct tl_sink *sink, struct tl_why *why)
 {
@@ -66,5 +63,5 @@ static enum tl_status dismiss(struct tl_workspace *ws, const struct tl_arguments
 }
 
 const struct tl_operation tl_op_fact_dismiss = {
-    TL_CHANGE("dismiss_waiting_entries", dismiss, dismiss_params, &tl_done_shape, 0),
+    TL_CHANGE("dismiss_waiting_entries", dismiss, TL_PARAMS(TL_CASE_PARAM), &tl_done_shape, 0),
     .summary = "Give up a debt's stored entries that the ledger has not taken"};

@@ -7,20 +7,12 @@
 #define ENTRY_PARAM                                                                                \
     TL_PARAM("entry", "the entry's id, or its first six or more characters", TEXT, .required = true)
 #define DECISION(NAME, RUN, PARAMS)                                                                \
-    .name = (NAME), .run = (RUN), .params = (PARAMS), .needs = TL_MAY_READ | TL_MAY_SUBMIT,        \
+    .name = (NAME), TL_RUN(RUN), .params = (PARAMS), .needs = TL_MAY_READ | TL_MAY_SUBMIT,         \
     .writes = true, .shape = &tl_bank_list_shape
 
-static const struct tl_param inbox_params[] = {TL_PURPOSE_PARAM(true), TL_PARAM_END};
-
-static enum tl_status inbox(struct tl_workspace *ws, const struct tl_arguments *in,
-                            struct tl_sink *sink, struct tl_why *why)
-{
-    (void)in;
-    return tl_bank_inbox(ws, sink, why);
-}
-
 const struct tl_operation tl_op_bank_inbox = {
-    TL_LOOKUP("list_bank_inbox", inbox, inbox_params, &tl_bank_inbox_shape),
+    TL_LOOKUP("list_bank_inbox", tl_bank_inbox, TL_PARAMS(TL_PURPOSE_PARAM(true)),
+              &tl_bank_inbox_shape),
     .summary = "List the bank entries that wait for a decision, with their candidates"};
 
 static const struct tl_param entries_params[] = {TL_PARAM("since", "booked on or after", DAY),
@@ -116,12 +108,6 @@ const struct tl_operation tl_op_bank_set_aside = {
 
 static const struct tl_param undo_params[] = {ENTRY_PARAM, TL_PURPOSE_PARAM(true), TL_PARAM_END};
 
-static enum tl_status undo(struct tl_workspace *ws, const struct tl_arguments *in,
-                           struct tl_sink *sink, struct tl_why *why)
-{
-    return tl_bank_undo(ws, tl_in_text(in, "entry"), sink, why);
-}
-
 const struct tl_operation tl_op_bank_undo = {
-    DECISION("undo_bank_entry", undo, undo_params),
+    DECISION("undo_bank_entry", tl_bank_undo, undo_params),
     .summary = "Reverse what a bank entry posted, and put it into the inbox"};

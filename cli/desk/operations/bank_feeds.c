@@ -4,7 +4,6 @@
 #include "base/mem.h"
 
 #include "tl/bank_feeds.h"
-#include "tl/file.h"
 
 #define SECRET_MAX 2000
 #define NAME_PARAM                                                                                 \

@@ -7,15 +7,8 @@
 
 #define LOGO_TEXT_MAX (88 << 20) /* all that a form takes, so that the library names its limit */
 
-static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *in,
-                           struct tl_sink *sink, struct tl_why *why)
-{
-    (void)in;
-    return tl_branding_show(ws, sink, why);
-}
-
 const struct tl_operation tl_op_brand = {
-    TL_LOOKUP("get_brand", show, tl_no_params, &tl_branding_shape),
+    TL_LOOKUP("get_brand", tl_branding_show, tl_no_params, &tl_branding_shape),
     .summary = "Show the logo's size and the color"};
 
 static const struct tl_param params[] = {

@@ -3,7 +3,6 @@
 
 #include "tl/calls.h"
 #include "tl/entry.h"
-#include "tl/facets.h"
 
 static const struct tl_param params[] = {
     TL_CASE_PARAM,

@@ -43,26 +43,13 @@ const struct tl_operation tl_op_campaign_start = {
     .summary = "Start a reactivation campaign",
     .about = "Charged-off debts get offers to settle, 45 days apart, from the next day on."};
 
-static const struct tl_param stop_params[] = {
-    TL_PARAM("campaign", "its name in the list", TEXT, .max = 32, .required = true), TL_PARAM_END};
-
-static enum tl_status stop(struct tl_workspace *ws, const struct tl_arguments *in,
-                           struct tl_sink *sink, struct tl_why *why)
-{
-    return tl_campaign_stop(ws, tl_in_text(in, "campaign"), sink, why);
-}
-
 const struct tl_operation tl_op_campaign_stop = {
-    TL_CHANGE("stop_campaign", stop, stop_params, &tl_campaign_stop_shape, 0),
+    TL_CHANGE(
+        "stop_campaign", tl_campaign_stop,
+        TL_PARAMS(TL_PARAM("campaign", "its name in the list", TEXT, .max = 32, .required = true)),
+        &tl_campaign_stop_shape, 0),
     .summary = "Stop a reactivation campaign", .about = "Offers that were sent stay open."};
 
-static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
-                           struct tl_sink *sink, struct tl_why *why)
-{
-    (void)in;
-    return tl_campaigns_list(ws, sink, why);
-}
-
 const struct tl_operation tl_op_campaigns = {
-    TL_LOOKUP("list_campaigns", list, tl_no_params, &tl_campaigns_shape),
+    TL_LOOKUP("list_campaigns", tl_campaigns_list, tl_no_params, &tl_campaigns_shape),
     .summary = "List reactivation campaigns, with what each recovered"};

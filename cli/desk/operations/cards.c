@@ -7,10 +7,6 @@
     TL_PARAM("payment", "the card payment's id, or its beginning", TEXT, .required = true,         \
              .field = "id")
 
-static const struct tl_param list_params[] = {
-    TL_PARAM("since", "the first day; default: 60 days ago", DAY),
-    TL_PARAM("waiting", "only those that need a person", FLAG), TL_PARAM_END};
-
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
@@ -20,11 +16,11 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_cards = {
-    TL_LOOKUP("list_card_payments", list, list_params, &tl_card_list_shape),
+    TL_LOOKUP("list_card_payments", list,
+              TL_PARAMS(TL_PARAM("since", "the first day; default: 60 days ago", DAY),
+                        TL_PARAM("waiting", "only those that need a person", FLAG)),
+              &tl_card_list_shape),
     .summary = "List the payments made on the portal"};
-
-static const struct tl_param refund_params[] = {
-    PAYMENT_PARAM, TL_AMOUNT_PARAM("default: all that no debt took", false), TL_PARAM_END};
 
 static enum tl_status refund(struct tl_workspace *ws, const struct tl_arguments *in,
                              struct tl_sink *sink, struct tl_why *why)
@@ -35,19 +31,13 @@ static enum tl_status refund(struct tl_workspace *ws, const struct tl_arguments 
 }
 
 const struct tl_operation tl_op_card_refund = {
-    TL_CHANGE("refund_card_payment", refund, refund_params, &tl_card_shape, 0),
+    TL_CHANGE("refund_card_payment", refund,
+              TL_PARAMS(PAYMENT_PARAM, TL_AMOUNT_PARAM("default: all that no debt took", false)),
+              &tl_card_shape, 0),
     .summary = "Give a card payment's credit back to the card",
     .about = "It refunds only what no debt took. The portal sends the refund to the processor."};
 
-static const struct tl_param close_params[] = {PAYMENT_PARAM, TL_PARAM_END};
-
-static enum tl_status close_note(struct tl_workspace *ws, const struct tl_arguments *in,
-                                 struct tl_sink *sink, struct tl_why *why)
-{
-    return tl_card_close(ws, tl_in_text(in, "payment"), sink, why);
-}
-
 const struct tl_operation tl_op_card_close = {
-    TL_CHANGE("close_card_note", close_note, close_params, &tl_card_shape, 0),
+    TL_CHANGE("close_card_note", tl_card_close, TL_PARAMS(PAYMENT_PARAM), &tl_card_shape, 0),
     .summary = "Record that you have dealt with a card payment's note",
     .about = "Money that still waits is then never posted."};

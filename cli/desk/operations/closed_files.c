@@ -29,8 +29,6 @@ static struct tl_closed_file_request request_of(const struct tl_arguments *in)
                                            .document = (uint32_t)tl_in_number(in, "document")};
 }
 
-static const struct tl_param show_params[] = {TL_CASE_PARAM, TL_PURPOSE_PARAM(false), TL_PARAM_END};
-
 static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
@@ -40,7 +38,8 @@ static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_closed_file = {
-    TL_LOOKUP("get_closed_file", show, show_params, &tl_closed_file_shape),
+    TL_LOOKUP("get_closed_file", show, TL_PARAMS(TL_CASE_PARAM, TL_PURPOSE_PARAM(false)),
+              &tl_closed_file_shape),
     .summary = "Get the file of a debt that left the agency"};
 
 static const struct tl_param export_params[] = {

@@ -96,10 +96,6 @@ const struct tl_operation tl_op_connect = {
     TL_CHANGE("connect_books", begin, connect_params, &tl_connect_shape, TL_MAY_VAULT),
     .summary = "Sign in to an accounting system, or sign in again"};
 
-static const struct tl_param finish_params[] = {
-    NAME_PARAM, TL_PARAM("ended_on", "the address that your browser ended on", TEXT, .max = 8000),
-    COMPANY_PARAM, TL_PARAM_END};
-
 static enum tl_status finish(struct tl_workspace *ws, const struct tl_arguments *in,
                              struct tl_sink *sink, struct tl_why *why)
 {
@@ -110,7 +106,12 @@ static enum tl_status finish(struct tl_workspace *ws, const struct tl_arguments 
 }
 
 const struct tl_operation tl_op_connect_finish = {
-    TL_CHANGE("finish_connecting", finish, finish_params, &tl_connect_shape, TL_MAY_VAULT),
+    TL_CHANGE(
+        "finish_connecting", finish,
+        TL_PARAMS(NAME_PARAM,
+                  TL_PARAM("ended_on", "the address that your browser ended on", TEXT, .max = 8000),
+                  COMPANY_PARAM),
+        &tl_connect_shape, TL_MAY_VAULT),
     .summary = "Finish a sign-in to an accounting system"};
 
 static const struct tl_param poll_params[] = {

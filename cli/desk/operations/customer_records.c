@@ -35,8 +35,6 @@ static struct tl_customer_ref ref_of(const struct tl_arguments *in)
     return (struct tl_customer_ref){tl_in_text(in, "customer"), tl_in_text(in, "source")};
 }
 
-static const struct tl_param show_params[] = {WHO_PARAMS, TL_PURPOSE_PARAM(false), TL_PARAM_END};
-
 static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
@@ -46,7 +44,8 @@ static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_customer_record = {
-    TL_LOOKUP("get_customer_record", show, show_params, &tl_customer_record_shape),
+    TL_LOOKUP("get_customer_record", show, TL_PARAMS(WHO_PARAMS, TL_PURPOSE_PARAM(false)),
+              &tl_customer_record_shape),
     .summary = "Get a customer's details, contacts and jobs",
     .about = "With a `purpose` the result has the name, address and contacts, which needs the "
              "right `vault`."};

@@ -17,9 +17,6 @@ static struct tl_customer_reader reader(const struct tl_arguments *in)
     return (struct tl_customer_reader){.anonymous = purpose == NULL, .purpose = purpose};
 }
 
-static const struct tl_param list_params[] = {
-    TL_PARAM("all", "also customers without a balance or credit", FLAG), TL_PARAM_END};
-
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
@@ -28,11 +25,10 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_customers = {
-    TL_LOOKUP("list_customers", list, list_params, &tl_customer_list_shape),
+    TL_LOOKUP("list_customers", list,
+              TL_PARAMS(TL_PARAM("all", "also customers without a balance or credit", FLAG)),
+              &tl_customer_list_shape),
     .summary = "List customers with their balances"};
-
-static const struct tl_param show_params[] = {TL_CUSTOMER_PARAM, TL_PURPOSE_PARAM(false),
-                                              TL_PARAM_END};
 
 static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
@@ -44,7 +40,8 @@ static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_customer = {
-    TL_LOOKUP("get_customer", show, show_params, &tl_customer_show_shape),
+    TL_LOOKUP("get_customer", show, TL_PARAMS(TL_CUSTOMER_PARAM, TL_PURPOSE_PARAM(false)),
+              &tl_customer_show_shape),
     .summary = "Get a customer's balance, invoices and credits", .about = NAMED};
 
 static const struct tl_param statement_params[] = {
@@ -70,9 +67,6 @@ const struct tl_operation tl_op_statement = {
 
 /* ---- the vault ---- */
 
-static const struct tl_param person_params[] = {TL_CASE_PARAM, TL_PURPOSE_PARAM(true),
-                                                TL_PARAM_END};
-
 static enum tl_status person(struct tl_workspace *ws, const struct tl_arguments *in,
                              struct tl_sink *sink, struct tl_why *why)
 {
@@ -82,7 +76,8 @@ static enum tl_status person(struct tl_workspace *ws, const struct tl_arguments 
 }
 
 const struct tl_operation tl_op_person = {
-    TL_LOOKUP("get_person", person, person_params, &tl_personal_get_shape),
+    TL_LOOKUP("get_person", person, TL_PARAMS(TL_CASE_PARAM, TL_PURPOSE_PARAM(true)),
+              &tl_personal_get_shape),
     .summary = "Read the personal data of a case"};
 
 static const struct tl_param value = TL_PARAM("value", "", LINES, .max = 2000);
@@ -125,19 +120,9 @@ const struct tl_operation tl_op_person_update = {
     .shape = &tl_personal_put_shape,
     .run = update};
 
-static const struct tl_param notes_params[] = {TL_TARGET_PARAMS, TL_PURPOSE_PARAM(true),
-                                               TL_PARAM_END};
-
-static enum tl_status notes(struct tl_workspace *ws, const struct tl_arguments *in,
-                            struct tl_sink *sink, struct tl_why *why)
-{
-    const struct tl_target target = tl_in_target(in);
-
-    return tl_case_notes(ws, &target, sink, why);
-}
-
 const struct tl_operation tl_op_notes = {
-    TL_LOOKUP("list_notes", notes, notes_params, &tl_case_notes_shape),
+    TL_LOOKUP("list_notes", tl_case_notes, TL_PARAMS(TL_TARGET_PARAMS, TL_PURPOSE_PARAM(true)),
+              &tl_case_notes_shape),
     .summary = "Read the notes on an invoice or a customer"};
 
 static const struct tl_param note_params[] = {

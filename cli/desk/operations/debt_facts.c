@@ -41,9 +41,6 @@ const struct tl_operation tl_op_itemization = {
     .about = "The amounts must lead to a balance that the ledger has had since that date. It adds "
              "what followed."};
 
-static const struct tl_param limit_params[] = {
-    TL_CASE_PARAM, TL_PARAM("until", "the last day to sue", DAY, .required = true), TL_PARAM_END};
-
 static enum tl_status limit(struct tl_workspace *ws, const struct tl_arguments *in,
                             struct tl_sink *sink, struct tl_why *why)
 {
@@ -52,7 +49,10 @@ static enum tl_status limit(struct tl_workspace *ws, const struct tl_arguments *
 }
 
 const struct tl_operation tl_op_time_limit = {
-    TL_ACTION("set_time_limit", limit, limit_params), .summary = "Set a debt's time limit to sue",
+    TL_ACTION(
+        "set_time_limit", limit,
+        TL_PARAMS(TL_CASE_PARAM, TL_PARAM("until", "the last day to sue", DAY, .required = true))),
+    .summary = "Set a debt's time limit to sue",
     .about = "For a state whose rule table has no statute of limitations. After that day the debt "
              "is time-barred."};
 
@@ -90,14 +90,14 @@ static enum tl_status answer(struct tl_workspace *ws, const struct tl_arguments 
     return tl_facts_answer(ws, &request, sink, why);
 }
 
-static const struct tl_param gaps_params[] = {
-    CLIENT("; default: all"), TL_PARAM("each", "a row for each debt", FLAG), TL_PARAM_END};
 const struct tl_operation tl_op_fact_gaps = {
-    TL_LOOKUP("list_missing_facts", gaps, gaps_params, &tl_fact_gaps_shape),
+    TL_LOOKUP("list_missing_facts", gaps,
+              TL_PARAMS(CLIENT("; default: all"), TL_PARAM("each", "a row for each debt", FLAG)),
+              &tl_fact_gaps_shape),
     .summary = "List the facts that consumer debts lack"};
 
-static const struct tl_param answer_params[] = {CLIENT("; default: your own without a source"),
-                                                TL_FACTS_ANSWER_PARAMS, TL_PARAM_END};
 const struct tl_operation tl_op_facts_answer = {
-    TL_CHANGE("answer_facts", answer, answer_params, &tl_facts_answer_shape, TL_MAY_VAULT),
+    TL_CHANGE("answer_facts", answer,
+              TL_PARAMS(CLIENT("; default: your own without a source"), TL_FACTS_ANSWER_PARAMS),
+              &tl_facts_answer_shape, TL_MAY_VAULT),
     .summary = "Answer for missing facts", .about = TL_FACTS_ANSWER_ABOUT};

@@ -46,9 +46,6 @@ const struct tl_operation tl_op_callback_cancel = {
     TL_CHANGE("cancel_callback", cancel_callback, case_params, &tl_callback_shape, 0),
     .summary = "Cancel a debt's callback"};
 
-static const struct tl_param queue_params[] = {
-    TL_PARAM("staff", "the login of whose queue it is; default: yours", TEXT), TL_PARAM_END};
-
 static enum tl_status list_queue(struct tl_workspace *ws, const struct tl_arguments *in,
                                  struct tl_sink *sink, struct tl_why *why)
 {
@@ -57,7 +54,9 @@ static enum tl_status list_queue(struct tl_workspace *ws, const struct tl_argume
 }
 
 const struct tl_operation tl_op_call_queue = {
-    TL_LOOKUP("list_call_queue", list_queue, queue_params, &tl_call_queue_shape),
+    TL_LOOKUP("list_call_queue", list_queue,
+              TL_PARAMS(TL_PARAM("staff", "the login of whose queue it is; default: yours", TEXT)),
+              &tl_call_queue_shape),
     .summary = "List one person's callbacks and due calls"};
 
 /* ---- messages ---- */
@@ -107,16 +106,8 @@ const struct tl_operation tl_op_letter = {
 
 /* ---- debits ---- */
 
-static enum tl_status give_script(struct tl_workspace *ws, const struct tl_arguments *in,
-                                  struct tl_sink *sink, struct tl_why *why)
-{
-    const struct tl_target target = tl_in_target(in);
-
-    return tl_debit_script(ws, &target, sink, why);
-}
-
 const struct tl_operation tl_op_debit_script = {
-    TL_LOOKUP("get_debit_script", give_script, case_params, &tl_debit_script_shape),
+    TL_LOOKUP("get_debit_script", tl_debit_script, case_params, &tl_debit_script_shape),
     .summary = "Get the words to read for a debit authorization by phone"};
 
 static const struct tl_param phone_params[] = {

@@ -46,9 +46,6 @@ static struct tl_attachment_request request_of(const struct tl_arguments *in)
                                           .number = (uint32_t)tl_in_number(in, "document")};
 }
 
-static const struct tl_param list_params[] = {TL_CASE_PARAM, TL_PURPOSE_PARAM(true), TL_PARAM_END};
-static const struct tl_param withdraw_params[] = {TL_CASE_PARAM, DOCUMENT_PARAM, TL_PARAM_END};
-
 static enum tl_status list_or_withdraw(struct tl_workspace *ws, const struct tl_arguments *in,
                                        struct tl_sink *sink, struct tl_why *why)
 {
@@ -59,10 +56,12 @@ static enum tl_status list_or_withdraw(struct tl_workspace *ws, const struct tl_
 }
 
 const struct tl_operation tl_op_documents = {
-    TL_LOOKUP("list_documents", list_or_withdraw, list_params, &tl_attachments_shape),
+    TL_LOOKUP("list_documents", list_or_withdraw, TL_PARAMS(TL_CASE_PARAM, TL_PURPOSE_PARAM(true)),
+              &tl_attachments_shape),
     .summary = "List a case's documents"};
 const struct tl_operation tl_op_document_withdraw = {
-    TL_CHANGE("withdraw_document", list_or_withdraw, withdraw_params, &tl_post_shape, TL_MAY_VAULT),
+    TL_CHANGE("withdraw_document", list_or_withdraw, TL_PARAMS(TL_CASE_PARAM, DOCUMENT_PARAM),
+              &tl_post_shape, TL_MAY_VAULT),
     .summary = "Destroy a document that was added in error"};
 
 static const struct tl_param get_params[] = {TL_CASE_PARAM, DOCUMENT_PARAM, TL_PURPOSE_PARAM(true),

@@ -27,13 +27,6 @@ const struct tl_operation tl_op_engagement = {
     .shape = &tl_post_shape,
     .summary = "Let a processor, gateway or administrator record on your debts, or end that"};
 
-static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
-                           struct tl_sink *sink, struct tl_why *why)
-{
-    (void)in;
-    return tl_engagements(ws, sink, why);
-}
-
 const struct tl_operation tl_op_engagements = {
-    TL_LOOKUP("list_engagements", list, tl_no_params, &tl_engagements_shape),
+    TL_LOOKUP("list_engagements", tl_engagements, tl_no_params, &tl_engagements_shape),
     .summary = "List the members that you have engaged, or that need an engagement"};

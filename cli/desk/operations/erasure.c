@@ -46,10 +46,7 @@ static enum tl_status list_or_attest(struct tl_workspace *ws, const struct tl_ar
                                       ? tl_erasures_attest(ws, NULL, false, rows, why)
                                       : unconfirmed(why);
 
-    if (status == TL_OK)
-        return tl_emit(sink, in->operation->shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, in->operation->shape, &rows, why);
 }
 
 const struct tl_operation tl_op_erasures = {

@@ -3,15 +3,8 @@
 
 #include "tl/experiments.h"
 
-static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
-                           struct tl_sink *sink, struct tl_why *why)
-{
-    (void)in;
-    return tl_experiments_list(ws, sink, why);
-}
-
 const struct tl_operation tl_op_experiments = {
-    TL_LOOKUP("list_experiments", list, tl_no_params, &tl_experiments_shape),
+    TL_LOOKUP("list_experiments", tl_experiments_list, tl_no_params, &tl_experiments_shape),
     .summary = "List the experiments, and the next one to try",
     .about = "An experiment has no figure of payments before its verdict."};
 

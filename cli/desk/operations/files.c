@@ -5,18 +5,6 @@
 
 #include "tl/base64.h"
 
-struct tl_json *tl_param_from_file(struct tl_bytes content)
-{
-    const size_t cap = content.len / 3u * 4u + 4u;
-    struct tl_buf text = tl_buf(tl_mem_new(cap, 1), cap);
-    struct tl_json *value;
-
-    tl_base64_write(&text, content);
-    value = tl_json_text(tl_buf_bytes(&text));
-    tl_mem_free(text.ptr);
-    return value;
-}
-
 enum tl_status tl_in_file(const struct tl_arguments *in, const char *name, struct tl_bytes *out,
                           struct tl_why *why)
 {

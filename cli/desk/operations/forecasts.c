@@ -112,15 +112,8 @@ const struct tl_operation tl_op_learn_show = {
     TL_LOOKUP("get_learning", show, tl_no_params, &tl_forecast_shape),
     .summary = "Get the methods in use, and past forecasts beside what happened"};
 
-static enum tl_status models(struct tl_workspace *ws, const struct tl_arguments *in,
-                             struct tl_sink *sink, struct tl_why *why)
-{
-    (void)in;
-    return tl_forecast_models(ws, sink, why);
-}
-
 const struct tl_operation tl_op_learn_models = {
-    TL_LOOKUP("list_models", models, tl_no_params, &tl_forecast_models_shape),
+    TL_LOOKUP("list_models", tl_forecast_models, tl_no_params, &tl_forecast_models_shape),
     .summary = "List the models of the last three years, with their backtests"};
 
 static const struct tl_param subject_params[] = {

@@ -6,6 +6,7 @@
 #define TL_OPERATIONS_INPUT_H
 
 #include "tl/actions.h"
+#include "tl/consumer.h"
 #include "tl/invoice.h"
 #include "tl/operations.h"
 #include "tl/post.h"
@@ -65,17 +66,29 @@ extern const struct tl_param tl_work_kind_param;
              .field = "kinds")
 uint32_t tl_in_work_kinds(const struct tl_arguments *in);
 
+/* Puts the function into the member of struct tl_operation that has its type. */
+/* clang-format off */
+#define TL_RUN(FN) \
+    .run = _Generic(FN, tl_run_with_arguments *: (FN), default: NULL), \
+    .run_alone = _Generic(FN, tl_run_alone *: (FN), default: NULL), \
+    .run_on_target = _Generic(FN, tl_run_on_target *: (FN), default: NULL), \
+    .run_on_text = _Generic(FN, tl_run_on_text *: (FN), tl_run_with_arguments *: NULL, \
+                            tl_run_alone *: NULL, tl_run_on_target *: NULL)
+/* clang-format on */
+/* The parameters, where no other operation shares them. */
+#define TL_PARAMS(...) ((const struct tl_param[]){__VA_ARGS__, TL_PARAM_END})
+
 /* An operation of tl/actions.h. */
 #define TL_ACTION(NAME, RUN, PARAMS)                                                               \
-    .name = (NAME), .run = (RUN), .params = (PARAMS), .needs = TL_MAY_READ | TL_MAY_SUBMIT,        \
+    .name = (NAME), TL_RUN(RUN), .params = (PARAMS), .needs = TL_MAY_READ | TL_MAY_SUBMIT,         \
     .writes = true, .shape = &tl_action_shape
 /* Another one that writes.  It needs TL_MAY_VAULT as MORE if it touches personal data. */
 #define TL_CHANGE(NAME, RUN, PARAMS, SHAPE, MORE)                                                  \
-    .name = (NAME), .run = (RUN), .params = (PARAMS),                                              \
+    .name = (NAME), TL_RUN(RUN), .params = (PARAMS),                                               \
     .needs = TL_MAY_READ | TL_MAY_SUBMIT | (MORE), .writes = true, .shape = (SHAPE)
 /* An operation that only reads. */
 #define TL_LOOKUP(NAME, RUN, PARAMS, SHAPE)                                                        \
-    .name = (NAME), .run = (RUN), .params = (PARAMS), .needs = TL_MAY_READ, .shape = (SHAPE)
+    .name = (NAME), TL_RUN(RUN), .params = (PARAMS), .needs = TL_MAY_READ, .shape = (SHAPE)
 extern const struct tl_param tl_no_params[];
 /* The result of a change that has nothing to tell.  It passes a failure on. */
 extern const struct tl_shape tl_done_shape;

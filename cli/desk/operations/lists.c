@@ -13,7 +13,6 @@ static const char *kind_word(size_t index)
 
 const struct tl_param tl_work_kind_param =
     TL_PARAM("kind", "", WORD, .word_at = kind_word, .max = TL_WORK_COURT);
-static const struct tl_param work_params[] = {TL_WORK_KINDS_PARAM, TL_PARAM_END};
 
 uint32_t tl_in_work_kinds(const struct tl_arguments *in)
 {
@@ -33,24 +32,17 @@ static enum tl_status work(struct tl_workspace *ws, const struct tl_arguments *i
     return tl_work_list(ws, &(struct tl_work_filter){.kinds = tl_in_work_kinds(in)}, sink, why);
 }
 
-static enum tl_status plain(struct tl_workspace *ws, const struct tl_arguments *in,
-                            struct tl_sink *sink, struct tl_why *why)
-{
-    if (in->operation == &tl_op_totals)
-        return tl_totals(ws, sink, why);
-    return (in->operation == &tl_op_approvals ? tl_work_approvals : tl_work_next)(ws, sink, why);
-}
-
-const struct tl_operation tl_op_work = {TL_LOOKUP("list_work", work, work_params, &tl_work_shape),
-                                        .summary = "List what is due"};
+const struct tl_operation tl_op_work = {
+    TL_LOOKUP("list_work", work, TL_PARAMS(TL_WORK_KINDS_PARAM), &tl_work_shape),
+    .summary = "List what is due"};
 const struct tl_operation tl_op_work_next = {
-    TL_LOOKUP("list_next_steps", plain, tl_no_params, &tl_work_next_shape),
+    TL_LOOKUP("list_next_steps", tl_work_next, tl_no_params, &tl_work_next_shape),
     .summary = "List each open debt's next step, or why it waits"};
 const struct tl_operation tl_op_approvals = {
-    TL_LOOKUP("list_approvals", plain, tl_no_params, &tl_approvals_shape),
+    TL_LOOKUP("list_approvals", tl_work_approvals, tl_no_params, &tl_approvals_shape),
     .summary = "List the proposals and offers that wait for your answer"};
 const struct tl_operation tl_op_totals = {
-    TL_LOOKUP("get_totals", plain, tl_no_params, &tl_totals_shape),
+    TL_LOOKUP("get_totals", tl_totals, tl_no_params, &tl_totals_shape),
     .summary = "Get the debits and credits of the general ledger accounts"};
 
 /* ---- reports ---- */

@@ -262,10 +262,6 @@ static enum tl_status make_void(struct tl_workspace *ws, const struct tl_argumen
 const struct tl_operation tl_op_void = {TL_ACTION("void_invoice", make_void, void_params),
                                         .summary = "Void an invoice that was issued in error"};
 
-static const struct tl_param due_params[] = {
-    TL_CASE_PARAM, TL_PARAM("due_on", "the new due date", DAY, .required = true), TL_ENTRY_PARAMS,
-    TL_PARAM_END};
-
 static enum tl_status due(struct tl_workspace *ws, const struct tl_arguments *in,
                           struct tl_sink *sink, struct tl_why *why)
 {
@@ -274,8 +270,12 @@ static enum tl_status due(struct tl_workspace *ws, const struct tl_arguments *in
     return tl_due_date(ws, &request, sink, why);
 }
 
-const struct tl_operation tl_op_due_date = {TL_ACTION("change_due_date", due, due_params),
-                                            .summary = "Give an invoice a new due date"};
+const struct tl_operation tl_op_due_date = {
+    TL_ACTION("change_due_date", due,
+              TL_PARAMS(TL_CASE_PARAM,
+                        TL_PARAM("due_on", "the new due date", DAY, .required = true),
+                        TL_ENTRY_PARAMS)),
+    .summary = "Give an invoice a new due date"};
 
 static const struct tl_param promise_params[] = {
     TL_TARGET_PARAMS,  TL_AMOUNT_PARAM("what was promised", true),

@@ -22,8 +22,6 @@
 
 /* ---- reading ---- */
 
-static const struct tl_param list_params[] = {TL_PURPOSE_PARAM(false), TL_PARAM_END};
-
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
@@ -31,19 +29,12 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_outbox = {
-    TL_LOOKUP("list_outbox", list, list_params, &tl_outbox_shape),
+    TL_LOOKUP("list_outbox", list, TL_PARAMS(TL_PURPOSE_PARAM(false)), &tl_outbox_shape),
     .summary = "List the messages that go out today and in the next 7 days"};
 
-static const struct tl_param show_params[] = {MESSAGE_PARAM, TL_PURPOSE_PARAM(true), TL_PARAM_END};
-
-static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *in,
-                           struct tl_sink *sink, struct tl_why *why)
-{
-    return tl_outbox_show(ws, tl_in_text(in, "message"), sink, why);
-}
-
 const struct tl_operation tl_op_outbox_message = {
-    TL_LOOKUP("get_outbox_message", show, show_params, &tl_outbox_message_shape),
+    TL_LOOKUP("get_outbox_message", tl_outbox_show,
+              TL_PARAMS(MESSAGE_PARAM, TL_PURPOSE_PARAM(true)), &tl_outbox_message_shape),
     .summary = "Get a message of the outbox as it will look"};
 
 /* ---- decisions ---- */

@@ -3,9 +3,6 @@
 
 #include "tl/overpayments.h"
 
-static const struct tl_param list_params[] = {
-    TL_PARAM("all", "also those that were last paid more than 60 days ago", FLAG), TL_PARAM_END};
-
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
@@ -14,7 +11,10 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_overpayments = {
-    TL_LOOKUP("list_overpayments", list, list_params, &tl_overpayments_shape),
+    TL_LOOKUP(
+        "list_overpayments", list,
+        TL_PARAMS(TL_PARAM("all", "also those that were last paid more than 60 days ago", FLAG)),
+        &tl_overpayments_shape),
     .summary = "List the debts that were paid twice or too much"};
 
 static const struct tl_param refund_params[] = {

@@ -3,7 +3,6 @@
 #include "input.h"
 
 #include "tl/consumer.h"
-#include "tl/facets.h"
 #include "tl/person_questions.h"
 #include "tl/search.h"
 
@@ -27,26 +26,22 @@ const struct tl_operation tl_op_search = {
 #define OTHER_PARAM                                                                                \
     TL_PARAM("other", "the second customer's number, or an invoice without a customer", TEXT,      \
              .required = true, .max = TL_NAME_MAX)
-static const struct tl_param link_params[] = {TL_CUSTOMER_PARAM, OTHER_PARAM, TL_PARAM_END};
-static const struct tl_param unlink_params[] = {OTHER_PARAM, TL_PARAM_END};
 
 static enum tl_status relink(struct tl_workspace *ws, const struct tl_arguments *in,
                              struct tl_sink *sink, struct tl_why *why)
 {
-    const char *other = tl_in_text(in, "other");
-
-    return in->operation == &tl_op_customer_link
-               ? tl_customer_link(ws, tl_in_text(in, "customer"), other, sink, why)
-               : tl_customer_unlink(ws, other, sink, why);
+    return tl_customer_link(ws, tl_in_text(in, "customer"), tl_in_text(in, "other"), sink, why);
 }
 
 const struct tl_operation tl_op_customer_link = {
-    TL_CHANGE("link_customers", relink, link_params, &tl_customer_link_shape, TL_MAY_VAULT),
+    TL_CHANGE("link_customers", relink, TL_PARAMS(TL_CUSTOMER_PARAM, OTHER_PARAM),
+              &tl_customer_link_shape, TL_MAY_VAULT),
     .summary = "Say that two customers are one",
     .about = "The debts of `other`, also later ones, appear under `customer`."};
-const struct tl_operation tl_op_customer_unlink = {
-    TL_CHANGE("unlink_customer", relink, unlink_params, &tl_customer_link_shape, TL_MAY_VAULT),
-    .summary = "Separate a linked customer again"};
+const struct tl_operation tl_op_customer_unlink = {TL_CHANGE("unlink_customer", tl_customer_unlink,
+                                                             TL_PARAMS(OTHER_PARAM),
+                                                             &tl_customer_link_shape, TL_MAY_VAULT),
+                                                   .summary = "Separate a linked customer again"};
 
 static const struct tl_param hours_params[] = {
     TL_TARGET_PARAMS,
@@ -70,10 +65,6 @@ const struct tl_operation tl_op_consumer_hours = {
     TL_ACTION("record_contact_hours", hours, hours_params),
     .summary = "Record consent to contact outside the usual hours"};
 
-static const struct tl_param move_params[] = {
-    TL_TARGET_PARAMS, TL_PARAM("state", "such as NY, or NYC", TEXT, .required = true, .max = 40),
-    TL_DEBTOR_PARAM, TL_ENTRY_PARAMS, TL_PARAM_END};
-
 static enum tl_status move(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
@@ -83,10 +74,13 @@ static enum tl_status move(struct tl_workspace *ws, const struct tl_arguments *i
     return tl_consumer_move(ws, &request, sink, why);
 }
 
-const struct tl_operation tl_op_consumer_move = {TL_ACTION("record_move", move, move_params),
-                                                 .summary =
-                                                     "Record a consumer's move to another state",
-                                                 .about = "Store the new address first."};
+const struct tl_operation tl_op_consumer_move = {
+    TL_ACTION("record_move", move,
+              TL_PARAMS(TL_TARGET_PARAMS,
+                        TL_PARAM("state", "such as NY, or NYC", TEXT, .required = true, .max = 40),
+                        TL_DEBTOR_PARAM, TL_ENTRY_PARAMS)),
+    .summary = "Record a consumer's move to another state",
+    .about = "Store the new address first."};
 
 static const struct tl_param questions_params[] = {TL_PURPOSE_PARAM(false), TL_PARAM_END};
 

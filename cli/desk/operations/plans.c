@@ -4,28 +4,16 @@
 #include "tl/debits.h"
 #include "tl/offers.h"
 
-static const struct tl_param show_params[] = {TL_CASE_PARAM, TL_PARAM_END};
-static const struct tl_param end_params[] = {TL_CASE_PARAM, TL_ENTRY_PARAMS, TL_PARAM_END};
-static const struct tl_param revoke_params[] = {TL_TARGET_PARAMS, TL_ENTRY_PARAMS, TL_PARAM_END};
-
-static enum tl_status on_target(struct tl_workspace *ws, const struct tl_arguments *in,
-                                struct tl_sink *sink, struct tl_why *why)
-{
-    const struct tl_target target = tl_in_target(in);
-
-    return in->operation == &tl_op_plan_show  ? tl_plan_show(ws, &target, sink, why)
-           : in->operation == &tl_op_plan_end ? tl_plan_end(ws, &target, sink, why)
-                                              : tl_debit_revoke(ws, &target, sink, why);
-}
-
 const struct tl_operation tl_op_plan_show = {
-    TL_LOOKUP("get_plan", on_target, show_params, &tl_plan_show_shape),
+    TL_LOOKUP("get_plan", tl_plan_show, TL_PARAMS(TL_CASE_PARAM), &tl_plan_show_shape),
     .summary = "Get a debt's running plan, and the offers of its menu"};
 const struct tl_operation tl_op_plan_end = {
-    TL_ACTION("end_plan", on_target, end_params), .summary = "End a running plan",
+    TL_ACTION("end_plan", tl_plan_end, TL_PARAMS(TL_CASE_PARAM, TL_ENTRY_PARAMS)),
+    .summary = "End a running plan",
     .about = "Collection goes on, and the plan does not count as broken."};
 const struct tl_operation tl_op_autopay_stop = {
-    TL_ACTION("stop_automatic_payments", on_target, revoke_params),
+    TL_ACTION("stop_automatic_payments", tl_debit_revoke,
+              TL_PARAMS(TL_TARGET_PARAMS, TL_ENTRY_PARAMS)),
     .summary = "Stop automatic payments by debit or card"};
 
 static const struct tl_param change_params[] = {
@@ -55,10 +43,6 @@ const struct tl_operation tl_op_plan_change = {
     TL_ACTION("change_plan", change, change_params),
     .summary = "Replace a running plan with another from the policy's menu"};
 
-static const struct tl_param move_params[] = {
-    TL_CASE_PARAM, TL_PARAM("due_on", "the payment's new day", DAY, .required = true),
-    TL_ENTRY_PARAMS, TL_PARAM_END};
-
 static enum tl_status move(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
@@ -67,9 +51,12 @@ static enum tl_status move(struct tl_workspace *ws, const struct tl_arguments *i
     return tl_plan_move(ws, &request, sink, why);
 }
 
-const struct tl_operation tl_op_plan_move = {TL_ACTION("move_plan_payment", move, move_params),
-                                             .summary =
-                                                 "Move a plan's next payment to a later day"};
+const struct tl_operation tl_op_plan_move = {
+    TL_ACTION("move_plan_payment", move,
+              TL_PARAMS(TL_CASE_PARAM,
+                        TL_PARAM("due_on", "the payment's new day", DAY, .required = true),
+                        TL_ENTRY_PARAMS)),
+    .summary = "Move a plan's next payment to a later day"};
 
 static const struct tl_param authorize_params[] = {
     TL_TARGET_PARAMS,
@@ -105,24 +92,22 @@ const struct tl_operation tl_op_debit_authorize = {
     TL_CHANGE("authorize_debits", authorize, authorize_params, &tl_action_shape, TL_MAY_VAULT),
     .summary = "Record that a debtor authorizes debits of installments"};
 
-static const struct tl_param list_params[] = {
-    TL_PARAM("since", "the first settlement day; default: 60 days ago", DAY), TL_PARAM_END};
-static const struct tl_param cancel_params[] = {
-    TL_PARAM("id", "of a debit, a batch or a file", TEXT, .required = true), TL_PARAM_END};
-
-static enum tl_status list_or_cancel(struct tl_workspace *ws, const struct tl_arguments *in,
-                                     struct tl_sink *sink, struct tl_why *why)
+static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
+                           struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_debit_list_request request = {.since = tl_in_day(in, "since")};
 
-    return in->operation->writes ? tl_debit_cancel(ws, tl_in_text(in, "id"), sink, why)
-                                 : tl_debit_list(ws, &request, sink, why);
+    return tl_debit_list(ws, &request, sink, why);
 }
 
 const struct tl_operation tl_op_debits = {
-    TL_LOOKUP("list_debits", list_or_cancel, list_params, &tl_debit_list_shape),
+    TL_LOOKUP("list_debits", list,
+              TL_PARAMS(TL_PARAM("since", "the first settlement day; default: 60 days ago", DAY)),
+              &tl_debit_list_shape),
     .summary = "List debits with their states, and ACH return rates"};
 const struct tl_operation tl_op_debit_cancel = {
-    TL_CHANGE("cancel_debit", list_or_cancel, cancel_params, &tl_debit_list_shape, 0),
+    TL_CHANGE("cancel_debit", tl_debit_cancel,
+              TL_PARAMS(TL_PARAM("id", "of a debit, a batch or a file", TEXT, .required = true)),
+              &tl_debit_list_shape, 0),
     .summary = "Record that the bank does not execute a debit or a file",
     .about = "This does not reach the bank. The installments are due again."};

@@ -13,7 +13,6 @@
                  .max = TL_PARTY_TEXT_MAX, .required = (REQUIRED)),                                \
         TL_PARAM("currency", "such as USD; default: all", TEXT, .max = 3)
 
-static const struct tl_param show_params[] = {STATEMENT_PARAMS(false), TL_PARAM_END};
 static const struct tl_param record_params[] = {
     STATEMENT_PARAMS(true),
     TL_PARAM("invoice_paid",
@@ -39,7 +38,7 @@ static enum tl_status remit(struct tl_workspace *ws, const struct tl_arguments *
 }
 
 const struct tl_operation tl_op_remittances = {
-    TL_LOOKUP("get_remittances", remit, show_params, &tl_remittance_shape),
+    TL_LOOKUP("get_remittances", remit, TL_PARAMS(STATEMENT_PARAMS(false)), &tl_remittance_shape),
     .summary = "Get a month's statements between agency and creditor"};
 const struct tl_operation tl_op_remittance_record = {
     TL_CHANGE("record_remittance", remit, record_params, &tl_remittance_shape, 0),

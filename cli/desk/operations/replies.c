@@ -14,18 +14,11 @@
 
 static const struct tl_param list_params[] = {TL_PURPOSE_PARAM(true), TL_PARAM_END};
 
-static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
-                           struct tl_sink *sink, struct tl_why *why)
-{
-    return in->operation == &tl_op_replies ? tl_replies(ws, sink, why)
-                                           : tl_guessed_acts(ws, sink, why);
-}
-
 const struct tl_operation tl_op_replies = {
-    TL_LOOKUP("list_replies", list, list_params, &tl_replies_shape),
+    TL_LOOKUP("list_replies", tl_replies, list_params, &tl_replies_shape),
     .summary = "List the replies that wait for a person, with the assistant's suggestions"};
 const struct tl_operation tl_op_guessed_acts = {
-    TL_LOOKUP("list_guessed_acts", list, list_params, &tl_guessed_acts_shape),
+    TL_LOOKUP("list_guessed_acts", tl_guessed_acts, list_params, &tl_guessed_acts_shape),
     .summary = "List the acts that earlier releases took on a guess"};
 
 static const char *intent_at(size_t index)

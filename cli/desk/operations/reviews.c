@@ -1,12 +1,7 @@
 /* Describes the owner's review of what other parties recorded. */
 #include "input.h"
 
-#include "tl/genesis.h"
 #include "tl/reviews.h"
-
-static const struct tl_param list_params[] = {
-    TL_PARAM("undone", "instead, your own entries that an owner undid in the last 14 days", FLAG),
-    TL_PARAM_END};
 
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
@@ -16,7 +11,11 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_reviews = {
-    TL_LOOKUP("list_reviews", list, list_params, &tl_reviews_shape),
+    TL_LOOKUP(
+        "list_reviews", list,
+        TL_PARAMS(TL_PARAM(
+            "undone", "instead, your own entries that an owner undid in the last 14 days", FLAG)),
+        &tl_reviews_shape),
     .summary = "List what other parties recorded on your debts"};
 
 #define RECORD_PARAM(REQUIRED)                                                                     \

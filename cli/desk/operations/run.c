@@ -52,7 +52,7 @@ enum tl_status tl_operation_run(struct tl_workspace *ws, const struct tl_argumen
         status = tl_key_sequence(ws->client, &reply, why);
     if (status == TL_OK)
         status = operation->media != NULL ? operation->run_file(ws, in, file, why)
-                                          : operation->run(ws, in, sink, why);
+                                          : tl_operation_call(ws, in, sink, why);
     /* On a command line an unknown number may only lack its mapping.  Here there is none. */
     if (status == TL_ERR_USAGE && why->field != NULL && strcmp(why->field, "map") == 0)
         status = tl_why_field(why, TL_ERR_NOT_FOUND, "case", "no case has this account number");
@@ -74,7 +74,7 @@ static void add_rule(struct tl_json *rules, const char *id, const char *found)
     uint8_t rule;
 
     for (size_t i = 0; id != NULL && i < tl_json_count(rules); i++)
-        if (strcmp(tl_json_chars(tl_json_get(tl_json_at(rules, i), "rule")), id) == 0)
+        if (strcmp(tl_json_get_chars(tl_json_at(rules, i), "rule"), id) == 0)
             return;
     if (id == NULL || id[0] == '\0')
         return;
@@ -109,4 +109,21 @@ struct tl_json *tl_result_rules(const struct tl_json *result)
                      tl_json_get_chars(tl_json_get(decision, "body"), "why"));
     }
     return rules;
+}
+
+enum tl_status tl_operation_call(struct tl_workspace *ws, const struct tl_arguments *in,
+                                 struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_operation *operation = in->operation;
+
+    if (operation->run_alone != NULL)
+        return operation->run_alone(ws, sink, why);
+    if (operation->run_on_text != NULL)
+        return operation->run_on_text(ws, tl_in_text(in, operation->params[0].name), sink, why);
+    if (operation->run_on_target != NULL) {
+        const struct tl_target target = tl_in_target(in);
+
+        return operation->run_on_target(ws, &target, sink, why);
+    }
+    return operation->run(ws, in, sink, why);
 }

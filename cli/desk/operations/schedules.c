@@ -10,15 +10,8 @@
     .name = (NAME), .run = (RUN), .params = (PARAMS), .shape = (SHAPE), .writes = true,            \
     .needs = TL_MAY_READ | TL_MAY_SUBMIT
 
-static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
-                           struct tl_sink *sink, struct tl_why *why)
-{
-    (void)in;
-    return tl_schedules_show(ws, sink, why);
-}
-
 const struct tl_operation tl_op_schedules = {
-    TL_LOOKUP("list_schedules", list, tl_no_params, &tl_schedules_shape),
+    TL_LOOKUP("list_schedules", tl_schedules_show, tl_no_params, &tl_schedules_shape),
     .summary = "List the schedules, and who follows which"};
 
 static const struct tl_param add_params[] = {
@@ -72,10 +65,6 @@ const struct tl_operation tl_op_schedule_assign = {
     .about = "Open and later invoices follow it, without repeating a step. A customer's own "
              "schedule goes before its group's, and jobs follow their parent."};
 
-static const struct tl_param waive_params[] = {
-    TL_CASE_PARAM, TL_AMOUNT_PARAM("default: all fees that are owed", false), TL_REF_PARAMS,
-    TL_PARAM_END};
-
 static enum tl_status waive(struct tl_workspace *ws, const struct tl_arguments *in,
                             struct tl_sink *sink, struct tl_why *why)
 {
@@ -84,11 +73,11 @@ static enum tl_status waive(struct tl_workspace *ws, const struct tl_arguments *
     return tl_fee_waive(ws, &request, sink, why);
 }
 
-const struct tl_operation tl_op_fee_waive = {TL_ACTION("waive_fee", waive, waive_params),
-                                             .summary = "Waive an invoice's fees"};
-
-static const struct tl_param wrong_params[] = {
-    TL_PARAM("dry_run", "only list them, with their reasons", FLAG), TL_PARAM_END};
+const struct tl_operation tl_op_fee_waive = {
+    TL_ACTION("waive_fee", waive,
+              TL_PARAMS(TL_CASE_PARAM, TL_AMOUNT_PARAM("default: all fees that are owed", false),
+                        TL_REF_PARAMS)),
+    .summary = "Waive an invoice's fees"};
 
 static enum tl_status waive_wrong(struct tl_workspace *ws, const struct tl_arguments *in,
                                   struct tl_sink *sink, struct tl_why *why)
@@ -97,18 +86,13 @@ static enum tl_status waive_wrong(struct tl_workspace *ws, const struct tl_argum
 }
 
 const struct tl_operation tl_op_wrong_fees_waive = {
-    TL_CHANGE("waive_wrong_fees", waive_wrong, wrong_params, &tl_wrong_fees_shape, 0),
+    TL_CHANGE("waive_wrong_fees", waive_wrong,
+              TL_PARAMS(TL_PARAM("dry_run", "only list them, with their reasons", FLAG)),
+              &tl_wrong_fees_shape, 0),
     .summary = "Waive all late fees that credit, a list or a corrected invoice disproves"};
 
-static enum tl_status days_off(struct tl_workspace *ws, const struct tl_arguments *in,
-                               struct tl_sink *sink, struct tl_why *why)
-{
-    (void)in;
-    return tl_days_off_show(ws, sink, why);
-}
-
 const struct tl_operation tl_op_days_off = {
-    TL_LOOKUP("list_days_off", days_off, tl_no_params, &tl_days_off_shape),
+    TL_LOOKUP("list_days_off", tl_days_off_show, tl_no_params, &tl_days_off_shape),
     .summary = "List the coming days off and holidays"};
 
 static const struct tl_param days_off_params[] = {

@@ -37,18 +37,11 @@ const struct tl_operation tl_op_send_switch = {
 
 static const struct tl_param status_params[] = {TL_PURPOSE_PARAM(true), TL_PARAM_END};
 
-static enum tl_status standing(struct tl_workspace *ws, const struct tl_arguments *in,
-                               struct tl_sink *sink, struct tl_why *why)
-{
-    return in->operation == &tl_op_send_status ? tl_send_status(ws, sink, why)
-                                               : tl_send_waiting(ws, sink, why);
-}
-
 const struct tl_operation tl_op_send_status = {
-    TL_LOOKUP("get_sending_status", standing, status_params, &tl_send_status_shape),
+    TL_LOOKUP("get_sending_status", tl_send_status, status_params, &tl_send_status_shape),
     .summary = "Get what went out today, and what needs a person"};
 const struct tl_operation tl_op_send_waiting = {
-    TL_LOOKUP("list_unsent_steps", standing, status_params, &tl_send_waiting_shape),
+    TL_LOOKUP("list_unsent_steps", tl_send_waiting, status_params, &tl_send_waiting_shape),
     .summary = "List the due steps that were not sent, with the reasons"};
 
 static const struct tl_param log_params[] = {
@@ -72,8 +65,6 @@ const struct tl_operation tl_op_messages = {
 #define ID_PARAM(NAME)                                                                             \
     TL_PARAM(NAME, "its id, or the first six or more characters", TEXT, .required = true,          \
              .field = "id")
-static const struct tl_param show_params[] = {ID_PARAM("message"), TL_PURPOSE_PARAM(true),
-                                              TL_PARAM_END};
 
 static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
@@ -82,7 +73,8 @@ static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_message = {
-    TL_LOOKUP("get_message", show, show_params, &tl_message_shape),
+    TL_LOOKUP("get_message", show, TL_PARAMS(ID_PARAM("message"), TL_PURPOSE_PARAM(true)),
+              &tl_message_shape),
     .summary = "Get the words of a message or a reply"};
 
 static const struct tl_param resolve_params[] = {
@@ -101,8 +93,6 @@ const struct tl_operation tl_op_message_resolve = {
     TL_CHANGE("resolve_message", resolve, resolve_params, &tl_done_shape, 0),
     .summary = "Say whether an unclear message left"};
 
-static const struct tl_param reply_params[] = {ID_PARAM("reply"), TL_PARAM_END};
-
 static enum tl_status close_reply(struct tl_workspace *ws, const struct tl_arguments *in,
                                   struct tl_sink *sink, struct tl_why *why)
 {
@@ -110,14 +100,14 @@ static enum tl_status close_reply(struct tl_workspace *ws, const struct tl_argum
 }
 
 const struct tl_operation tl_op_reply_done = {
-    TL_CHANGE("close_reply", close_reply, reply_params, &tl_done_shape, TL_MAY_VAULT),
+    TL_CHANGE("close_reply", close_reply, TL_PARAMS(ID_PARAM("reply")), &tl_done_shape,
+              TL_MAY_VAULT),
     .summary = "Mark a reply as done, so that reminders go on"};
 
 /* ---- the stop list ---- */
 
 #define ADDRESS_PARAM                                                                              \
     TL_PARAM("address", "an email address or a phone number", TEXT, .required = true, .max = 254)
-static const struct tl_param stop_params[] = {ADDRESS_PARAM, TL_PARAM_END};
 
 static enum tl_status stop(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
@@ -126,11 +116,8 @@ static enum tl_status stop(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_address_stop = {
-    TL_CHANGE("stop_address", stop, stop_params, &tl_done_shape, TL_MAY_VAULT),
+    TL_CHANGE("stop_address", stop, TL_PARAMS(ADDRESS_PARAM), &tl_done_shape, TL_MAY_VAULT),
     .summary = "Stop all messages to an email address or a phone number"};
-
-static const struct tl_param lift_params[] = {TL_CASE_PARAM, ADDRESS_PARAM, TL_DEBTOR_PARAM,
-                                              TL_PARAM_END};
 
 /* The opt-out may still wait to go on the ledger, where it would arrive after its withdrawal. */
 static enum tl_status withdraw_opt_out(struct tl_workspace *ws, const struct tl_arguments *in,
@@ -170,6 +157,7 @@ static enum tl_status lift(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_address_lift = {
-    TL_CHANGE("lift_address_stop", lift, lift_params, &tl_done_shape, TL_MAY_VAULT),
+    TL_CHANGE("lift_address_stop", lift, TL_PARAMS(TL_CASE_PARAM, ADDRESS_PARAM, TL_DEBTOR_PARAM),
+              &tl_done_shape, TL_MAY_VAULT),
     .summary = "Lift the stop of an address, at its owner's request",
     .about = "It also withdraws the case's opt-out of email, or of texts."};

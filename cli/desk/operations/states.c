@@ -7,15 +7,8 @@
 
 #define DETAIL(NAME, ABOUT) TL_PARAM(NAME, ABOUT, TEXT, .may_be_empty = true)
 
-static enum tl_status licenses(struct tl_workspace *ws, const struct tl_arguments *in,
-                               struct tl_sink *sink, struct tl_why *why)
-{
-    (void)in;
-    return tl_licenses_show(ws, sink, why);
-}
-
 const struct tl_operation tl_op_licenses = {
-    TL_LOOKUP("list_licenses", licenses, tl_no_params, &tl_licenses_shape),
+    TL_LOOKUP("list_licenses", tl_licenses_show, tl_no_params, &tl_licenses_shape),
     .summary = "List your licenses"};
 
 static const struct tl_param license_params[] = {
@@ -47,17 +40,10 @@ const struct tl_operation tl_op_license_set = {
     .summary = "Enter or renew a license",
     .about = "What you omit stays as it is. The state and the dates go on the ledger."};
 
-static const struct tl_param rows_params[] = {
-    TL_PARAM("state", "such as CA, or NYC", TEXT, .max = 40), TL_PARAM_END};
-
-static enum tl_status rows(struct tl_workspace *ws, const struct tl_arguments *in,
-                           struct tl_sink *sink, struct tl_why *why)
-{
-    return tl_state_rows_show(ws, tl_in_text(in, "state"), sink, why);
-}
-
 const struct tl_operation tl_op_state_rows = {
-    TL_LOOKUP("list_state_wording", rows, rows_params, &tl_state_rows_shape),
+    TL_LOOKUP("list_state_wording", tl_state_rows_show,
+              TL_PARAMS(TL_PARAM("state", "such as CA, or NYC", TEXT, .max = 40)),
+              &tl_state_rows_shape),
     .summary = "List the wording that states require"};
 
 static const struct tl_param row_params[] = {
@@ -87,16 +73,9 @@ const struct tl_operation tl_op_state_row_set = {
     TL_CHANGE("set_state_wording", row_set, row_params, &tl_state_rows_shape, 0),
     .summary = "Add or correct a row of state wording", .about = "What you omit stays as it is."};
 
-static enum tl_status standing(struct tl_workspace *ws, const struct tl_arguments *in,
-                               struct tl_sink *sink, struct tl_why *why)
-{
-    return (in->operation == &tl_op_blocked ? tl_blocked_show : tl_state_tables_show)(ws, sink,
-                                                                                      why);
-}
-
 const struct tl_operation tl_op_state_tables = {
-    TL_LOOKUP("list_state_tables", standing, tl_no_params, &tl_state_tables_shape),
+    TL_LOOKUP("list_state_tables", tl_state_tables_show, tl_no_params, &tl_state_tables_shape),
     .summary = "List where you may collect and place"};
 const struct tl_operation tl_op_blocked = {
-    TL_LOOKUP("list_blocked", standing, tl_no_params, &tl_blocked_shape),
+    TL_LOOKUP("list_blocked", tl_blocked_show, tl_no_params, &tl_blocked_shape),
     .summary = "List what is blocked, with sums and remedies"};

@@ -61,9 +61,6 @@ static enum tl_status resolve(struct tl_workspace *ws, const struct tl_arguments
 const struct tl_operation tl_op_dispute_resolve = {
     TL_ACTION("resolve_dispute", resolve, resolve_params), .summary = "End a dispute"};
 
-static const struct tl_param verify_params[] = {TL_TARGET_PARAMS, DISPUTE_PARAM, TL_ENTRY_PARAMS,
-                                                TL_PARAM_END};
-
 static enum tl_status verify(struct tl_workspace *ws, const struct tl_arguments *in,
                              struct tl_sink *sink, struct tl_why *why)
 {
@@ -73,21 +70,12 @@ static enum tl_status verify(struct tl_workspace *ws, const struct tl_arguments 
 }
 
 const struct tl_operation tl_op_dispute_verify = {
-    TL_ACTION("verify_debt", verify, verify_params),
+    TL_ACTION("verify_debt", verify, TL_PARAMS(TL_TARGET_PARAMS, DISPUTE_PARAM, TL_ENTRY_PARAMS)),
     .summary = "Record that you sent verification of a disputed debt"};
 
-static const struct tl_param creditor_params[] = {TL_CASE_PARAM, TL_ENTRY_PARAMS, TL_PARAM_END};
-
-static enum tl_status creditor(struct tl_workspace *ws, const struct tl_arguments *in,
-                               struct tl_sink *sink, struct tl_why *why)
-{
-    const struct tl_target target = tl_in_target(in);
-
-    return tl_creditor_request(ws, &target, sink, why);
-}
-
 const struct tl_operation tl_op_creditor_request = {
-    TL_ACTION("request_original_creditor", creditor, creditor_params),
+    TL_ACTION("request_original_creditor", tl_creditor_request,
+              TL_PARAMS(TL_CASE_PARAM, TL_ENTRY_PARAMS)),
     .summary = "Record a written request for the original creditor",
     .about = "Within the validation period, collection stops until you send verification."};
 
@@ -167,15 +155,9 @@ const struct tl_operation tl_op_consumer_undo = {
     TL_ACTION("withdraw_consumer_fact", undo, undo_params),
     .summary = "Withdraw an opt-out or another fact about a consumer"};
 
-static enum tl_status waiting(struct tl_workspace *ws, const struct tl_arguments *in,
-                              struct tl_sink *sink, struct tl_why *why)
-{
-    (void)in;
-    return tl_consumer_waiting(ws, sink, why);
-}
-
 const struct tl_operation tl_op_consumer_waiting = {
-    TL_LOOKUP("list_waiting_reports", waiting, tl_no_params, &tl_consumer_waiting_shape),
+    TL_LOOKUP("list_waiting_reports", tl_consumer_waiting, tl_no_params,
+              &tl_consumer_waiting_shape),
     .summary = "List other owners' reports about a consumer that wait for your answer"};
 
 static const struct tl_param verdict_params[] = {
@@ -289,9 +271,6 @@ const struct tl_operation tl_op_placement = {
     TL_ACTION("change_placement", placement, placement_params),
     .summary = "Offer a debt to an agency, or accept, return or recall it"};
 
-static const struct tl_param standing_params[] = {
-    TL_PARAM("end", "answer each offer by hand again", FLAG), TL_PARAM_END};
-
 static enum tl_status standing(struct tl_workspace *ws, const struct tl_arguments *in,
                                struct tl_sink *sink, struct tl_why *why)
 {
@@ -299,5 +278,7 @@ static enum tl_status standing(struct tl_workspace *ws, const struct tl_argument
 }
 
 const struct tl_operation tl_op_placement_standing = {
-    TL_CHANGE("accept_future_placements", standing, standing_params, &tl_post_shape, 0),
+    TL_CHANGE("accept_future_placements", standing,
+              TL_PARAMS(TL_PARAM("end", "answer each offer by hand again", FLAG)), &tl_post_shape,
+              0),
     .summary = "Accept every future offer to your agency, or end that"};

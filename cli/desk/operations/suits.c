@@ -52,16 +52,7 @@ const struct tl_operation tl_op_suit_record = {
     .about = "A judgment replaces the balance. Costs are owed only once a judgment awards them. "
              "Garnished money is a payment."};
 
-static const struct tl_param show_params[] = {TL_CASE_PARAM, TL_PARAM_END};
-
-static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *in,
-                           struct tl_sink *sink, struct tl_why *why)
-{
-    const struct tl_target target = tl_in_target(in);
-
-    return tl_suit_show(ws, &target, sink, why);
-}
-
 const struct tl_operation tl_op_suit = {
-    TL_LOOKUP("get_suit", show, show_params, &tl_suit_shape), .summary = "Show a debt's suit",
+    TL_LOOKUP("get_suit", tl_suit_show, TL_PARAMS(TL_CASE_PARAM), &tl_suit_shape),
+    .summary = "Show a debt's suit",
     .about = "The balance, the time left to sue, the checks, the court's days, and the next step."};

@@ -3,9 +3,6 @@
 
 #include "tl/bureaus.h"
 
-static const struct tl_param params[] = {
-    TL_PARAM("dry_run", "only list them, with their reasons", FLAG), TL_PARAM_END};
-
 static enum tl_status approve(struct tl_workspace *ws, const struct tl_arguments *in,
                               struct tl_sink *sink, struct tl_why *why)
 {
@@ -13,5 +10,7 @@ static enum tl_status approve(struct tl_workspace *ws, const struct tl_arguments
 }
 
 const struct tl_operation tl_op_unknown_tradelines_delete = {
-    TL_CHANGE("delete_unknown_tradelines", approve, params, &tl_bureau_unknown_shape, TL_MAY_VAULT),
+    TL_CHANGE("delete_unknown_tradelines", approve,
+              TL_PARAMS(TL_PARAM("dry_run", "only list them, with their reasons", FLAG)),
+              &tl_bureau_unknown_shape, TL_MAY_VAULT),
     .summary = "Delete the tradelines that have lacked a fact for 30 days"};

@@ -94,8 +94,7 @@ static struct entry *entry_new(struct counter *c, const struct tl_id *id)
 {
     struct entry *entry;
 
-    c->entry = tl_mem_grow(c->entry, &c->cap, c->count + 1u, sizeof *c->entry);
-    entry = &c->entry[c->count++];
+    entry = TL_APPENDED(c->entry, c->count, c->cap);
     (void)memset(entry, 0, sizeof *entry);
     entry->line.id = *id;
     entry->name[0] = UINT16_MAX; /* those without a name come last */
@@ -283,9 +282,7 @@ enum tl_status tl_roll_count(struct tl_workspace *ws, struct tl_json **out, stru
     sort(&c, by_id);
     tl_customer_records_each(c.records, &(struct tl_customer_filter){0},
                              &(struct tl_customer_visitor){take_record, &c});
-    status = tl_casebook_status(book, why);
-    if (status == TL_OK)
-        status = tl_db_status(c.records->db, why);
+    status = tl_databases_status(book, c.records->db, why);
     if (status == TL_OK)
         *out = roll_of(&c, tl_casebook_lag(book));
     tl_mem_free(c.number);

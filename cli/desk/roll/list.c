@@ -9,7 +9,7 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#define ID_TEXT (2u * TL_ID_BYTES + 1u)
+#include "tl/basics.h"
 
 static const struct tl_column columns[] = {
     TL_COLUMN("name", "name", TEXT, .personal = true),
@@ -215,7 +215,7 @@ static void add_debt(const struct roll_lister *l, struct tl_json *row,
                      const struct tl_roll_line *line)
 {
     struct tl_json *names = tl_json_array();
-    char hex[ID_TEXT];
+    char hex[TL_ID_TEXT_BYTES];
 
     TL_FEW_ROWS (found, l->book->db, "SELECT number, customer FROM name WHERE case_id = ?",
                  TL_VALUES(tl_cell_case(hex, &line->case_id)))
@@ -281,9 +281,7 @@ static enum tl_status emit(const struct roll_lister *l, struct tl_sink *sink, st
     for (size_t i = 0; i < tl_json_count(l->totals) && status == TL_OK; i++)
         status = tl_emit_row(sink, TOTALS, tl_json_keep(tl_json_at(l->totals, i)), why);
     if (status == TL_OK)
-        status = tl_db_status(l->records->db, why);
-    if (status == TL_OK)
-        status = tl_casebook_status(l->book, why);
+        status = tl_databases_status(l->book, l->records->db, why);
     if (status != TL_OK)
         return status;
     end = TL_OBJECT(TL_INT("matches", (int64_t)l->count));

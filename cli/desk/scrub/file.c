@@ -2,7 +2,6 @@
 #include "private.h"
 
 #include "base/ascii.h"
-#include "base/mem.h"
 #include "base/spool.h"
 #include "base/tell.h"
 #include "intake/table.h"

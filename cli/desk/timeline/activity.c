@@ -4,7 +4,6 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "debtor/activity.h"
-#include "records/messages.h"
 #include "work/ways.h"
 
 #define DEEDS_MAX "500" /* of a case, the newest */

@@ -3,11 +3,8 @@
 
 #include "show/next_words.h"
 
-#include "base/mem.h"
 #include "base/today.h"
-#include "client/names.h"
 #include "client/requests.h"
-#include "messages/journal.h"
 #include "show/case_law.h"
 #include "work/consent.h"
 #include "work/doubts.h"

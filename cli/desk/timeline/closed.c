@@ -7,7 +7,6 @@
 #include "db/db_json.h"
 #include "records/complaints.h"
 #include "result/emit.h"
-#include "workspace/find_case.h"
 
 #include "tl/vault_record.h"
 
@@ -282,9 +281,7 @@ enum tl_status tl_closed_files(struct tl_workspace *ws,
                 break;
         }
     if (status == TL_OK)
-        status = tl_casebook_status(l.t.book, why);
-    if (status == TL_OK)
-        status = tl_db_status(l.t.records->db, why);
+        status = tl_databases_status(l.t.book, l.t.records->db, why);
     if (status != TL_OK) {
         tl_json_free(l.rows);
         return status;

@@ -37,10 +37,8 @@ struct tl_json *tl_closed_records(const struct tl_timeline *t, const char *type,
     rows = tl_db_json_rows(t->book->db, sql, TL_VALUES(t->hex, type));
     TL_EACH_ITEM (item, rows) {
         struct tl_json *row = tl_json_keep(item);
-        char fault[80];
 
-        tl_json_set(row, "body",
-                    tl_json_parse(tl_bytes_str(tl_json_get_str(row, "body")), fault, sizeof fault));
+        tl_json_set(row, "body", tl_json_try(tl_bytes_str(tl_json_get_str(row, "body"))));
         tl_json_add(all, row);
     }
     tl_json_free(rows);

@@ -188,7 +188,7 @@ void tl_story_messages(struct tl_timeline *t, const struct tl_json *cases, struc
 
 void tl_story_words(struct tl_timeline *t, struct tl_json *event)
 {
-    const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_get(event, "message")));
+    const struct tl_cell id = tl_cell_text(tl_json_get_chars(event, "message"));
 
     if (id.kind == TL_CELL_TEXT)
         TL_FIRST_ROW (row, t->records->db,

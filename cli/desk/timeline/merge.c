@@ -80,13 +80,13 @@ static const char *message_of(const struct story *s, const struct tl_json *event
 {
     const char *ref = tl_json_get_str(event, "ref");
     const char *result = strstr(ref, "-r");
-    const char *whole = tl_json_chars(tl_json_get(s->by_ref, ref));
+    const char *whole = tl_json_get_chars(s->by_ref, ref);
     char start[TL_EXT_REF_MAX + 1u];
 
     if (whole != NULL)
         return whole;
     TL_FORMAT(start, "%.*s", (int)(result != NULL ? (size_t)(result - ref) : strlen(ref)), ref);
-    return tl_json_chars(tl_json_get(s->by_ref, start));
+    return tl_json_get_chars(s->by_ref, start);
 }
 
 /* A message about several debts is on the ledger for each, and appears once.  All records are
@@ -120,7 +120,7 @@ static void keep_extras(struct story *s, const struct tl_json *extras)
     if (s->t->closed)
         tl_closed_placed_again(s->t, again);
     TL_EACH_ITEM (extra, extras) {
-        const char *message = tl_json_chars(tl_json_get(extra, "message"));
+        const char *message = tl_json_get_chars(extra, "message");
 
         if (again[0] != '\0' && tl_json_get(extra, "leaf") == NULL &&
             strcmp(tl_json_get_str(extra, "date"), again) >= 0)
@@ -256,9 +256,5 @@ enum tl_status tl_case_story(struct tl_workspace *ws, const struct tl_story_requ
         status = tl_story_events(&t, request, take[0], &more, why);
     tl_json_set_bool(take[1], "more", more);
     status = tl_timeline_close(&t, status, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_story_shape, take, why);
-    tl_json_free(take[0]);
-    tl_json_free(take[1]);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_story_shape, take, why);
 }

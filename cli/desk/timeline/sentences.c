@@ -330,7 +330,7 @@ static bool fits(const char *when, const struct tl_json *body)
         bool truth;
 
         TL_FORMAT(key, "%.*s", (int)name, when);
-        value = tl_json_chars(tl_json_get(body, key));
+        value = tl_json_get_chars(body, key);
         if (tl_json_truth(tl_json_get(body, key), &truth))
             value = truth ? "true" : "false";
         if (tl_json_number(tl_json_get(body, key), &number))

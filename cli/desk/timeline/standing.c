@@ -7,7 +7,6 @@
 #include "db/db_json.h"
 #include "people/joint.h"
 #include "records/labels.h"
-#include "report/report.h"
 #include "result/emit.h"
 #include "show/show.h"
 #include "workspace/parties.h"

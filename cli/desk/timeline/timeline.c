@@ -2,7 +2,6 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "client/names.h"
 #include "client/requests.h"
 #include "db/db_json.h"
 #include "records/drafts.h"
@@ -92,9 +91,7 @@ enum tl_status tl_timeline_open_as(struct tl_timeline *t, struct tl_workspace *w
 enum tl_status tl_timeline_close(struct tl_timeline *t, enum tl_status status, struct tl_why *why)
 {
     if (status == TL_OK)
-        status = tl_casebook_status(t->book, why);
-    if (status == TL_OK)
-        status = tl_db_status(t->records->db, why);
+        status = tl_databases_status(t->book, t->records->db, why);
     if (status == TL_OK)
         status = tl_outlook_status(t->outlook, why);
     tl_outlook_free(t->outlook);
@@ -109,7 +106,8 @@ enum tl_status tl_timeline_close(struct tl_timeline *t, enum tl_status status, s
 
 #define RIVAL "another agency"
 
-bool tl_timeline_rival(const struct tl_timeline *t, const char *id)
+/* tl_timeline_rival: the id is another agency's, and our member does not own the case. */
+static bool tl_timeline_rival(const struct tl_timeline *t, const char *id)
 {
     struct tl_party_name member;
     uint32_t other;
@@ -211,8 +209,7 @@ struct tl_json *tl_event_of(const struct tl_timeline *t, const struct tl_db_row 
                                          "document", "note",   "other",      "bookkeeping"};
     struct tl_json *event = tl_db_json(&(struct tl_db_row){BODY, row->name, row->cell});
     struct tl_line line = {.currency = row->cell[CURRENCY].number};
-    char fault[80];
-    struct tl_json *body = tl_json_parse(row->cell[BODY].bytes, fault, sizeof fault);
+    struct tl_json *body = tl_json_try(row->cell[BODY].bytes);
     const struct tl_sentence *sentence;
 
     if (strcmp(tl_json_get_str(event, "type"), "COMMISSION_DUE") == 0 &&

@@ -1,8 +1,8 @@
 /* Answers a suit, offer, placement, sale or report that waits for the member's approval. */
 #include "survey.h"
 
-#include "base/date_read.h"
 #include "base/today.h"
+#include "result/emit.h"
 #include "work/list.h"
 #include "workspace/inside.h"
 
@@ -130,7 +130,7 @@ enum tl_status tl_approvals_of(struct tl_workspace *ws, const struct tl_id *id,
 
     if (status == TL_OK)
         status = tl_work_approvals_of(book, id, rows, why);
-    return tl_survey_give(rows, status, out);
+    return tl_give_if_ok(status, rows, out);
 }
 
 static enum tl_status still_waits(const struct approval_answer *a)

@@ -44,14 +44,13 @@ enum tl_status tl_blocked_show(struct tl_workspace *ws, struct tl_sink *sink, st
 {
     struct tl_casebook *book;
     struct tl_records *records;
-    struct tl_given given;
     struct tl_json *survey;
     struct tl_json *rows;
     const struct tl_json *causes;
     enum tl_status status = tl_workspace_book(ws, &book, why);
 
     if (status == TL_OK)
-        status = tl_messages_open(ws, &given, &records, why);
+        status = tl_messages_open(ws, NULL, &records, why);
     if (status != TL_OK)
         return status;
     survey = tl_json_object();
@@ -64,8 +63,5 @@ enum tl_status tl_blocked_show(struct tl_workspace *ws, struct tl_sink *sink, st
     status = tl_db_status(book->db, why);
     if (status == TL_OK)
         status = tl_db_status(records->db, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_blocked_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_blocked_shape, &rows, why);
 }

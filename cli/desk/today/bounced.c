@@ -61,11 +61,10 @@ static void see_stop(struct search *s, const struct tl_json *stop)
     tl_customer_record_of_case(s->records, &id, &record);
     contact = contact_with(s, &record, tl_json_get_str(stop, "address"));
     TL_FORMAT(key, "%s %zu", record.id.text, contact);
-    if (contact != 0 && tl_json_get(s->seen, key) == NULL && s->count++ < SHOWN_MAX) {
+    if (contact != 0 && tl_json_get(s->seen, key) == NULL && s->count++ < SHOWN_MAX)
         tl_json_add(s->rows, TL_OBJECT(TL_STR("case", case_id), TL_STR("record", record.id.text),
                                        TL_INT("contact", (int64_t)contact),
                                        TL_INT("since_s", tl_json_get_int(stop, "since_s"))));
-    }
     tl_json_set_bool(s->seen, key, true);
     tl_customer_record_free(&record);
 }
@@ -74,10 +73,7 @@ enum tl_status tl_today_bounced(struct tl_workspace *ws, struct tl_json *needs, 
 {
     struct search s = {.count = 0};
     struct tl_json *stops;
-    enum tl_status status = tl_workspace_records(ws, &s.records, why);
-
-    if (status == TL_OK)
-        status = tl_workspace_book(ws, &s.book, why);
+    enum tl_status status = tl_workspace_databases(ws, &s.records, &s.book, why);
     if (status != TL_OK)
         return status;
     stops = tl_json_array();

@@ -2,6 +2,7 @@
 #include "survey.h"
 
 #include "base/mem.h"
+#include "result/emit.h"
 
 #include "tl/check.h"
 
@@ -67,12 +68,4 @@ const struct tl_json *tl_survey_find(const struct tl_json *rows, const char *key
         if (strcmp(tl_json_get_str(row, key), text) == 0)
             return row;
     return NULL;
-}
-
-enum tl_status tl_survey_give(struct tl_json *take, enum tl_status status, struct tl_json **out)
-{
-    *out = status == TL_OK ? take : NULL;
-    if (status != TL_OK)
-        tl_json_free(take);
-    return status;
 }

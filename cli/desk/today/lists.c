@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "records/complaints.h"
+#include "result/emit.h"
 #include "work/list.h"
 #include "workspace/inside.h"
 
@@ -34,7 +35,7 @@ static enum tl_status give(struct tl_json *rows, uint64_t total, enum tl_status 
 {
     struct tl_json *page = TL_OBJECT(TL_INT("total", (int64_t)total), TL_TREE("rows", rows));
 
-    return tl_survey_give(page, status, out);
+    return tl_give_if_ok(status, page, out);
 }
 
 enum tl_status tl_today_work(struct tl_workspace *ws, const struct tl_today_part *part,
@@ -81,7 +82,7 @@ enum tl_status tl_today_complaints(struct tl_workspace *ws, struct tl_json **out
     for (size_t i = 0; i < open.count; i++)
         tl_json_add(rows, tl_work_complaint(ws, &open.item[i]));
     tl_mem_free(open.item);
-    return tl_survey_give(rows, status, out);
+    return tl_give_if_ok(status, rows, out);
 }
 
 enum tl_status tl_today_approvals(struct tl_workspace *ws, const struct tl_today_part *part,

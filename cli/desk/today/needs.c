@@ -1,7 +1,6 @@
 /* Ranks what needs a person. */
 #include "survey.h"
 
-#include "base/date_read.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "db/db_json.h"
@@ -10,6 +9,7 @@
 #include "records/books_reading.h"
 #include "records/register.h"
 #include "records/routine.h"
+#include "result/emit.h"
 #include "workspace/inside.h"
 #include "workspace/position.h"
 
@@ -122,8 +122,7 @@ static void add(struct need_ranker *r, const struct tl_json *row, enum rank rank
         need.rank = DEADLINE_NEAR;
         tl_json_set_bool(need.row, "urgent", true);
     }
-    r->need = tl_mem_grow(r->need, &r->cap, r->count + 1u, sizeof *r->need);
-    r->need[r->count++] = need;
+    TL_APPEND(r->need, r->count, r->cap, need);
 }
 
 static int by_rank(const void *a, const void *b)
@@ -345,5 +344,5 @@ enum tl_status tl_today_needs(struct tl_workspace *ws, const struct tl_json *sur
         tl_json_free(r.need[i].customer);
     }
     tl_mem_free(r.need);
-    return tl_survey_give(needs, status, out);
+    return tl_give_if_ok(status, needs, out);
 }

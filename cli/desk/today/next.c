@@ -33,8 +33,7 @@ struct search {
 static enum tl_status open_claims(struct tl_workspace *ws, const char *collector,
                                   struct tl_records **records, struct tl_why *why)
 {
-    struct tl_given given;
-    const enum tl_status status = tl_messages_open(ws, &given, records, why);
+    const enum tl_status status = tl_messages_open(ws, NULL, records, why);
 
     if (status == TL_OK && (collector == NULL || collector[0] == '\0'))
         return tl_why_field(why, TL_ERR_USAGE, "collector", "a collector is needed");

@@ -7,6 +7,7 @@
 #include "client/business_date.h"
 #include "messages/journal.h"
 #include "records/money_at_risk.h"
+#include "result/emit.h"
 #include "work/work_words.h"
 #include "workspace/inside.h"
 
@@ -150,15 +151,6 @@ static const struct tl_due *call_of(const struct survey_sorter *s, uint64_t leaf
                                          s->calls.count, sizeof *s->calls.item, by_leaf);
 }
 
-static bool take_written(void *host, const struct tl_db_row *row)
-{
-    char hex[TL_ID_TEXT_BYTES];
-
-    TL_ROW_COPY(hex, row, "case_id");
-    tl_json_set_bool(host, hex, true);
-    return true;
-}
-
 static void take_work(struct survey_sorter *s, const struct tl_db_row *row)
 {
     struct tl_today_item item = {.leaf = (uint64_t)tl_row_int(row, "leaf")};
@@ -257,10 +249,11 @@ static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl
         TL_COPY(s->kind[i].word, urgent[i]);
     s->near_on = tl_today() + TL_DEADLINE_NEAR_DAYS;
     s->written = tl_json_object();
-    tl_db_each(records->db,
-               "SELECT c.case_id FROM message m JOIN message_case c ON c.message = m.id WHERE"
-               " m.state <> m.recorded AND m.state IN ('" TL_BATCHED "', '" TL_PRINTED "')",
-               NULL, 0, &(struct tl_db_visitor){take_written, s->written});
+    TL_EACH_ROW (row, records->db,
+                 "SELECT c.case_id FROM message m JOIN message_case c ON c.message = m.id WHERE"
+                 " m.state <> m.recorded AND m.state IN ('" TL_BATCHED "', '" TL_PRINTED "')",
+                 NULL, 0)
+        tl_json_set_bool(s->written, tl_cell_chars(tl_row_cell(row, "case_id")), true);
     tl_due_load(&s->calls, book, TL_WAY_CALLS, UINT32_MAX);
     if (s->calls.count > 0)
         qsort(s->calls.item, s->calls.count, sizeof *s->calls.item, by_leaf);
@@ -352,11 +345,10 @@ static enum tl_status fill(struct tl_workspace *ws, struct tl_json *survey, stru
 {
     struct tl_casebook *book;
     struct tl_records *records;
-    struct tl_given given;
     enum tl_status status = tl_workspace_book(ws, &book, why);
 
     if (status == TL_OK)
-        status = tl_messages_open(ws, &given, &records, why);
+        status = tl_messages_open(ws, NULL, &records, why);
     if (status != TL_OK)
         return status;
     tl_json_set_str(survey, "day", TL_DATE(tl_today()));
@@ -374,8 +366,8 @@ enum tl_status tl_today_survey(struct tl_workspace *ws, struct tl_json **out, st
 {
     struct tl_json *survey = tl_json_object();
 
-    return tl_survey_give(survey, tl_why_wrap(why, fill(ws, survey, why), "cannot survey the day"),
-                          out);
+    return tl_give_if_ok(tl_why_wrap(why, fill(ws, survey, why), "cannot survey the day"), survey,
+                         out);
 }
 
 static enum tl_status has_row(struct tl_workspace *ws, const char *sql, bool *out,

@@ -35,8 +35,6 @@ struct tl_today_item tl_items_at(const struct tl_json *object, uint64_t at);
 
 /* The first row of an array with that text under the key, or NULL. */
 const struct tl_json *tl_survey_find(const struct tl_json *rows, const char *key, const char *text);
-/* Gives *out the tree after a success, and frees it otherwise. */
-enum tl_status tl_survey_give(struct tl_json *take, enum tl_status status, struct tl_json **out);
 
 /* sending.c: adds what the sender did and plans, and what is blocked. */
 void tl_survey_sending(struct tl_json *survey, struct tl_casebook *book,

@@ -16,10 +16,7 @@ enum tl_status tl_today_unbooked(struct tl_workspace *ws, struct tl_json *needs,
     struct tl_json *rows = NULL;
     int64_t count = 0;
     struct tl_casebook *book;
-    enum tl_status status = tl_workspace_records(ws, &records, why);
-
-    if (status == TL_OK)
-        status = tl_workspace_book(ws, &book, why);
+    enum tl_status status = tl_workspace_databases(ws, &records, &book, why);
     if (status != TL_OK || !tl_db_any(records->db, "list_case"))
         return status;
     rows = tl_json_array();

@@ -112,10 +112,9 @@ struct tl_bank_statement *tl_bank_statement_open(struct tl_bank_reading *r)
     struct tl_bank_file *file = r->file;
 
     tl_bank_limit(r, file->statements + 1u, TL_BANK_LINES_MAX, "statements");
-    file->statement = tl_mem_grow(file->statement, &r->statement_cap, file->statements + 1u,
-                                  sizeof *file->statement);
-    file->statement[file->statements++] =
-        (struct tl_bank_statement){.account = "", .from_on = TL_DATE_NONE, .to_on = TL_DATE_NONE};
+    TL_APPEND(
+        file->statement, file->statements, r->statement_cap,
+        (struct tl_bank_statement){.account = "", .from_on = TL_DATE_NONE, .to_on = TL_DATE_NONE});
     r->sum_minor = 0;
     return tl_bank_statement_last(r);
 }
@@ -249,8 +248,7 @@ void tl_bank_line_add(struct tl_bank_reading *r, struct tl_bank_line line)
     if (line.original_minor == tl_bank_abs(line.amount_minor) && line.kind != TL_LINE_REJECTED)
         line.original_minor = 0;
     fillers_drop(r, &line);
-    file->line = tl_mem_grow(file->line, &r->line_cap, file->lines + 1u, sizeof *file->line);
-    file->line[file->lines++] = line;
+    TL_APPEND(file->line, file->lines, r->line_cap, line);
 }
 
 void tl_bank_failed_add(struct tl_bank_reading *r, struct tl_bank_line line)
@@ -260,9 +258,7 @@ void tl_bank_failed_add(struct tl_bank_reading *r, struct tl_bank_line line)
     if (line.booked_on == TL_DATE_NONE || line.amount_minor <= 0)
         return;
     fillers_drop(r, &line);
-    file->failed =
-        tl_mem_grow(file->failed, &r->failed_cap, file->failures + 1u, sizeof *file->failed);
-    file->failed[file->failures++] = line;
+    TL_APPEND(file->failed, file->failures, r->failed_cap, line);
 }
 
 void tl_bank_not_booked(struct tl_bank_reading *r, uint32_t currency)

@@ -43,8 +43,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
         l->has_header = true;
         t->first = t->rows + 1u;
     }
-    t->row = tl_mem_grow(t->row, &t->row_cap, t->rows + 1u, sizeof *t->row);
-    t->row[t->rows++] = (struct tl_bank_row){cell, row->count, row->line};
+    TL_APPEND(t->row, t->rows, t->row_cap, (struct tl_bank_row){cell, row->count, row->line});
     tl_bank_limit(t->r, l->bytes >> 20, TL_BANK_BYTES_MAX >> 20, "MiB of cells");
     return t->r->status;
 }

@@ -2,7 +2,6 @@
  * or by its values where the file has no header. */
 #include "private.h"
 
-#include "mapping/column_values.h"
 #include "mapping/notation.h"
 
 #include "tl/basics.h"

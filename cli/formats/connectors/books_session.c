@@ -11,7 +11,6 @@
 
 #include "tl/check.h"
 #include "tl/clock.h"
-#include "tl/hash.h"
 
 #include <strings.h>
 

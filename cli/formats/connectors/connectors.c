@@ -1,5 +1,5 @@
 /* The list of connectors. */
-#include "connector.h"
+#include "private.h"
 
 static const struct tl_connector *const connectors[] = {
     &tl_connector_quickbooks, &tl_connector_stripe, &tl_connector_tryton, &tl_connector_xero};
@@ -17,4 +17,17 @@ const struct tl_connector *tl_connector_named(const char *name)
         if (strcmp(connector->name, name) == 0)
             break;
     return connector;
+}
+
+void tl_books_choice_add(struct tl_json *out, const char *id, const char *name)
+{
+    tl_json_add(out, TL_OBJECT(TL_STR("id", id), TL_STR("name", name)));
+}
+
+enum tl_status tl_books_refusal_of(enum tl_status status, enum tl_books_refusal *refusal)
+{
+    if (status != TL_ERR_CONFLICT)
+        return status;
+    *refusal = TL_BOOKS_OTHER_REFUSAL;
+    return TL_OK;
 }

@@ -63,7 +63,6 @@ struct tl_json *tl_exact_json_parse(struct tl_bytes text)
     const size_t cap = text.len * 2u + 1u;
     struct tl_buf out = tl_buf(tl_mem_new(cap, 1), cap);
     struct tl_json *value;
-    char ignored[80];
 
     for (size_t at = 0, len; at < text.len; at += len) {
         bool plain = true;
@@ -75,7 +74,7 @@ struct tl_json *tl_exact_json_parse(struct tl_bytes text)
         tl_buf_put(&out, text.ptr + at, len);
         tl_buf_put(&out, "\"", plain ? 0 : 1);
     }
-    value = tl_json_parse(tl_buf_bytes(&out), ignored, sizeof ignored);
+    value = tl_json_try(tl_buf_bytes(&out));
     tl_mem_free(out.ptr);
     return value;
 }

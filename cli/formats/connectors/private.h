@@ -180,8 +180,6 @@ struct tl_json *tl_stripe_rows(struct tl_stripe_job *job, const char *collection
 struct tl_json *tl_stripe_post(struct tl_stripe_job *job, const char *path,
                                const struct tl_query_pair *form, const char *key);
 
-/* An amount in Stripe's units; without it, the job has a fault. */
-int64_t tl_stripe_amount(struct tl_stripe_job *job, const struct tl_json *object, const char *key);
 /* False: Stripe's units cannot express it. */
 bool tl_stripe_units(int64_t minor, uint32_t currency, int64_t *units);
 /* What Stripe itself would still take on an invoice, in its units. */
@@ -288,5 +286,8 @@ bool tl_xero_account_is_noncash(const struct tl_json *account);
 TL_MUST_USE enum tl_status tl_xero_row_take(struct tl_books_session *session,
                                             enum tl_xero_table table, const struct tl_json *row,
                                             const struct tl_json *accounts, struct tl_why *why);
+/* Adds {id, name} to an array. */
+void tl_books_choice_add(struct tl_json *out, const char *id, const char *name);
+enum tl_status tl_books_refusal_of(enum tl_status status, enum tl_books_refusal *refusal);
 
 #endif

@@ -5,16 +5,12 @@
 #include "base/money_text.h"
 #include "base/today.h"
 
+#include "tl/basics.h"
+
 #define TEXT   TL_QUICKBOOKS_TEXT
 #define HOUR_S 3600
-#define DAY_S  86400
 
 /* ---- the company ---- */
-
-static void named_add(struct tl_json *out, const char *id, const char *name)
-{
-    tl_json_add(out, TL_OBJECT(TL_STR("id", id), TL_STR("name", name)));
-}
 
 static enum tl_status name_read(struct tl_books_session *session, struct tl_json *out,
                                 struct tl_why *why)
@@ -65,8 +61,8 @@ static enum tl_status company(struct tl_books_session *session, struct tl_json *
             tl_quickbooks_all(session, (struct tl_quickbooks_query){"Account", ""}, &rows, why);
     TL_EACH_ITEM (row, rows)
         if (takes_payments(row))
-            named_add(accounts, tl_json_get_str(row, "Id"),
-                      tl_json_get_str(row, "FullyQualifiedName"));
+            tl_books_choice_add(accounts, tl_json_get_str(row, "Id"),
+                                tl_json_get_str(row, "FullyQualifiedName"));
     tl_json_set_int(out, "currency", preferences.currency);
     if (preferences.closed_until != TL_DATE_NONE)
         tl_json_set_int(out, "locked_until", preferences.closed_until);
@@ -114,15 +110,15 @@ static enum tl_status response_give(const struct tl_quickbooks_reader *r,
 
 static enum tl_status changes_give(const struct tl_quickbooks_reader *r, int64_t since_s)
 {
-    const int second = (int)(since_s % DAY_S);
+    const int second = (int)(since_s % TL_DAY_S);
     struct changes changes = {0};
     char since[TEXT];
     struct tl_json *answer;
     const struct tl_json *responses;
     enum tl_status status;
 
-    TL_FORMAT(since, "%sT%02d:%02d:%02d+00:00", TL_DATE((int32_t)(since_s / DAY_S)), second / 3600,
-              second / 60 % 60, second % 60);
+    TL_FORMAT(since, "%sT%02d:%02d:%02d+00:00", TL_DATE((int32_t)(since_s / TL_DAY_S)),
+              second / 3600, second / 60 % 60, second % 60);
     status = tl_quickbooks_call(
         r->session,
         &(struct tl_quickbooks_call){
@@ -251,14 +247,6 @@ static void ref_set(struct tl_json *object, const char *key, const char *id)
     tl_json_set_str(tl_quickbooks_branch(object, key), "value", id);
 }
 
-static struct tl_json *array_of(struct tl_json *element)
-{
-    struct tl_json *array = tl_json_array();
-
-    tl_json_add(array, element);
-    return array;
-}
-
 /* It only records money.  ProcessPayment would charge the customer, and is never sent. */
 static struct tl_json *body_of(const struct tl_books_payment *payment,
                                const struct tl_json *invoice)
@@ -274,8 +262,8 @@ static struct tl_json *body_of(const struct tl_books_payment *payment,
     tl_json_set_str(linked, "TxnId", payment->invoice_id);
     tl_json_set_str(linked, "TxnType", "Invoice");
     tl_json_set_str(line, "Amount", amount);
-    tl_json_set(line, "LinkedTxn", array_of(linked));
-    TL_SET(body, TL_TREE("Line", array_of(line)), TL_STR("TxnDate", day),
+    tl_json_set(line, "LinkedTxn", tl_json_list_of(linked));
+    TL_SET(body, TL_TREE("Line", tl_json_list_of(line)), TL_STR("TxnDate", day),
            TL_STR("TotalAmt", amount));
     tl_json_set_str(body, "PaymentRefNum", payment->mark); /* it holds 21 characters */
     ref_set(body, "CustomerRef",

@@ -2,10 +2,12 @@
 #include "connector.h"
 
 #include "base/today.h"
+#include "result/emit.h"
+
+#include "tl/basics.h"
 
 /* A change can show some time after the moment that it is stamped with. */
 #define OVERLAP_S 600
-#define DAY_S     86400
 #define PAGES_MAX 200000u
 
 static struct tl_json *found_take(struct tl_books_session *session)
@@ -69,8 +71,9 @@ static enum tl_status listings_read(struct tl_books_session *session, struct tl_
 /* It leaves a day for a clock that is wrong. */
 static bool lists_changes(const struct tl_connector *connector, int64_t cursor_s)
 {
-    return cursor_s > 0 && (connector->change_days == 0 ||
-                            tl_now_s() - cursor_s < ((int64_t)connector->change_days - 1) * DAY_S);
+    return cursor_s > 0 &&
+           (connector->change_days == 0 ||
+            tl_now_s() - cursor_s < ((int64_t)connector->change_days - 1) * TL_DAY_S);
 }
 
 enum tl_status tl_books_read(struct tl_books_session *session, struct tl_books_reading *reading,
@@ -123,9 +126,5 @@ enum tl_status tl_books_find(struct tl_books_session *session,
     const enum tl_status status = session->connector->find(session, payment, why);
     struct tl_json *found = found_take(session);
 
-    if (status == TL_OK)
-        *out = found;
-    else
-        tl_json_free(found);
-    return status;
+    return tl_give_if_ok(status, found, out);
 }

@@ -23,12 +23,6 @@ static const char *number_text(char out[NUMBER_TEXT], int64_t number)
     return out;
 }
 
-/* NULL: it does not begin so. */
-static const char *after(const char *id, const char *prefix)
-{
-    return strncmp(id, prefix, strlen(prefix)) == 0 ? id + strlen(prefix) : NULL;
-}
-
 static struct tl_json *found_take(struct tl_books_session *session)
 {
     struct tl_json *found = session->found;
@@ -38,11 +32,6 @@ static struct tl_json *found_take(struct tl_books_session *session)
 }
 
 /* ---- the company ---- */
-
-static void named_add(struct tl_json *out, const char *id, const char *name)
-{
-    tl_json_add(out, TL_OBJECT(TL_STR("id", id), TL_STR("name", name)));
-}
 
 static enum tl_status company(struct tl_books_session *session, struct tl_json *out,
                               struct tl_why *why)
@@ -65,7 +54,7 @@ static enum tl_status company(struct tl_books_session *session, struct tl_json *
     tl_json_set_str(out, "name", text);
     tl_json_set_int(out, "currency",
                     tl_exact_currency(tl_json_get_str(account, "default_currency")));
-    named_add(accounts, TL_STRIPE_ACCOUNT, "Payments outside Stripe");
+    tl_books_choice_add(accounts, TL_STRIPE_ACCOUNT, "Payments outside Stripe");
     tl_json_set(out, "accounts", accounts);
     if (job.status == TL_OK && account == NULL)
         job.status = tl_why_set(why, TL_ERR_REFUSED, "Stripe does not know the key's account");
@@ -80,7 +69,7 @@ static enum tl_status companies(struct tl_books_session *session, struct tl_json
     const enum tl_status status = company(session, own, why);
 
     if (status == TL_OK)
-        named_add(out, tl_json_get_str(own, "id"), tl_json_get_str(own, "name"));
+        tl_books_choice_add(out, tl_json_get_str(own, "id"), tl_json_get_str(own, "name"));
     tl_json_free(own);
     return status;
 }
@@ -180,7 +169,7 @@ static void event_follow(struct tl_stripe_job *job, const struct tl_json *event)
     invoice_follow(job, tl_json_has_str(object, "object", "invoice")
                             ? id
                             : tl_json_get_str(object, "invoice"));
-    if (after(tl_json_get_str(event, "type"), "charge.") != NULL ||
+    if (tl_text_after(tl_json_get_str(event, "type"), "charge.") != NULL ||
         tl_json_has_str(event, "type", PROCESSING))
         intent_follow(job, object);
     if (moves_balance && is_unread(job->session, customer))
@@ -297,8 +286,8 @@ static enum tl_status page(struct tl_books_session *session, struct tl_books_pag
 /* A payment is read with its invoice, because the others decide how much of it was applied. */
 static void payment_read(struct tl_stripe_job *job, const char *id)
 {
-    const char *linked = after(id, TL_STRIPE_RECORD_ID);
-    const char *invoice = after(id, TL_STRIPE_OUTSIDE_ID);
+    const char *linked = tl_text_after(id, TL_STRIPE_RECORD_ID);
+    const char *invoice = tl_text_after(id, TL_STRIPE_OUTSIDE_ID);
     struct tl_json *object = NULL;
 
     if (linked != NULL) {
@@ -326,7 +315,7 @@ static enum tl_status get(struct tl_books_session *session, enum tl_books_kind k
                           struct tl_why *why)
 {
     struct tl_stripe_job job = {.session = session, .why = why};
-    const char *customer = after(id, TL_STRIPE_BALANCE_ID);
+    const char *customer = tl_text_after(id, TL_STRIPE_BALANCE_ID);
     struct tl_json *all;
 
     if (kind == TL_BOOKS_CUSTOMER || customer != NULL)
@@ -493,14 +482,6 @@ static void part_write(struct tl_stripe_job *job, struct part part)
     tl_json_free(record);
 }
 
-static enum tl_status refusal_of(enum tl_status status, enum tl_books_refusal *refusal)
-{
-    if (status != TL_ERR_CONFLICT)
-        return status;
-    *refusal = TL_BOOKS_OTHER_REFUSAL;
-    return TL_OK;
-}
-
 /* Stripe would credit the customer with all that is over its own balance of the invoice.  So what
  * replaces a returned payment is only named in the invoice's metadata. */
 static enum tl_status pay(struct tl_books_session *session, const struct tl_books_payment *payment,
@@ -528,7 +509,7 @@ static enum tl_status pay(struct tl_books_session *session, const struct tl_book
         part_write(&job, (struct part){payment, currency, units - attached, false, ""});
     }
     tl_json_free(invoice);
-    return refusal_of(job.status, refusal);
+    return tl_books_refusal_of(job.status, refusal);
 }
 
 /* The refund of a record has no event and leaves the invoice paid, so the invoice is marked first.
@@ -566,11 +547,11 @@ static enum tl_status reverse(struct tl_books_session *session, const char *id, 
                                     tl_books_get(session, TL_BOOKS_PAYMENT, id, &stored, why)};
     const struct tl_books_record payment = tl_books_record_read(stored);
     const bool stands = job.status == TL_OK && payment.state == TL_BOOKS_POSTED;
-    const char *record_id = after(id, TL_STRIPE_RECORD_ID);
+    const char *record_id = tl_text_after(id, TL_STRIPE_RECORD_ID);
     struct tl_json *row = NULL;
     struct tl_json *record = NULL;
 
-    if (stands && record_id == NULL && after(id, TL_STRIPE_OUTSIDE_ID) == NULL) {
+    if (stands && record_id == NULL && tl_text_after(id, TL_STRIPE_OUTSIDE_ID) == NULL) {
         row = tl_stripe_object(&job, "invoice_payments", id);
         record_id = tl_json_get_chars(tl_json_get(row, "payment"), "payment_record");
     }
@@ -586,7 +567,7 @@ static enum tl_status reverse(struct tl_books_session *session, const char *id, 
     tl_json_free(record);
     tl_json_free(row);
     tl_json_free(stored);
-    return refusal_of(job.status, refusal);
+    return tl_books_refusal_of(job.status, refusal);
 }
 
 const struct tl_connector tl_connector_stripe = {.name = "stripe",

@@ -5,6 +5,7 @@
 
 #include "base/today.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 
 #include <strings.h>
@@ -15,7 +16,6 @@
 #define ROWS_MAX   200000u
 #define AMOUNT_MAX INT64_C(10000000000000) /* so that ROWS_MAX of them have a sum */
 #define TIME_MAX_S INT64_C(253402300799)
-#define DAY_S      86400
 
 /* ---- requests ---- */
 
@@ -132,7 +132,9 @@ static int64_t excess(int64_t amount, int64_t over)
     return amount > over ? amount - over : 0;
 }
 
-int64_t tl_stripe_amount(struct tl_stripe_job *job, const struct tl_json *object, const char *key)
+/* An amount in Stripe's units; without it, the job has a fault. */
+static int64_t tl_stripe_amount(struct tl_stripe_job *job, const struct tl_json *object,
+                                const char *key)
 {
     int64_t amount = 0;
 
@@ -170,11 +172,11 @@ static int32_t day_of(const struct tl_json *object, const char *key, int32_t oth
 {
     const int64_t time_s = tl_json_get_int(object, key);
 
-    if (time_s < DAY_S || time_s > TIME_MAX_S)
+    if (time_s < TL_DAY_S || time_s > TIME_MAX_S)
         return otherwise;
-    if (time_s % DAY_S == 0)
-        return (int32_t)(time_s / DAY_S);
-    return (int32_t)((time_s + (int64_t)tl_local_offset_min(time_s) * 60) / DAY_S);
+    if (time_s % TL_DAY_S == 0)
+        return (int32_t)(time_s / TL_DAY_S);
+    return (int32_t)((time_s + (int64_t)tl_local_offset_min(time_s) * 60) / TL_DAY_S);
 }
 
 /* ---- customers and credits ---- */
@@ -537,7 +539,7 @@ static enum tl_books_state state_of(struct tl_stripe_job *job, const char *statu
 static bool is_signup(const struct tl_json *invoice)
 {
     return tl_json_has_str(invoice, "billing_reason", "subscription_create") &&
-           tl_json_get_int(invoice, "created") > tl_now_s() - DAY_S;
+           tl_json_get_int(invoice, "created") > tl_now_s() - TL_DAY_S;
 }
 
 int64_t tl_stripe_invoice(struct tl_stripe_job *job, const struct tl_json *invoice)

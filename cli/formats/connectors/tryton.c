@@ -323,14 +323,6 @@ static enum tl_status form_has(struct tl_books_session *session, const char *for
     return status;
 }
 
-static enum tl_status refusal_of(enum tl_status status, enum tl_books_refusal *refusal)
-{
-    if (status != TL_ERR_CONFLICT)
-        return status;
-    *refusal = TL_BOOKS_OTHER_REFUSAL;
-    return TL_OK;
-}
-
 /* Tryton's refusals are sentences in the user's language, so the usual causes are checked first. */
 static enum tl_status payment_judge(struct tl_books_session *session,
                                     const struct tl_books_payment *payment,
@@ -455,7 +447,7 @@ static enum tl_status pay(struct tl_books_session *session, const struct tl_book
     if (status == TL_OK && *refusal == TL_BOOKS_ACCEPTED)
         status = payment_post(session, payment, tl_json_at(rows, 0), why);
     tl_json_free(rows);
-    return refusal_of(status, refusal);
+    return tl_books_refusal_of(status, refusal);
 }
 
 /* For a move in a closed period, Tryton asks whether to date the cancellation today. */
@@ -544,7 +536,7 @@ static enum tl_status reverse(struct tl_books_session *session, const char *id, 
         status = line_reverse(session, tl_json_at(rows, 0), refusal, why);
     tl_json_free(rows);
     tl_json_free(payment);
-    return refusal_of(status, refusal);
+    return tl_books_refusal_of(status, refusal);
 }
 
 const struct tl_connector tl_connector_tryton = {.name = "tryton",

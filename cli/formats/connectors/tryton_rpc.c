@@ -6,9 +6,8 @@
 #include "base/mem.h"
 
 #include "tl/base64.h"
+#include "tl/basics.h"
 #include "tl/check.h"
-
-#define DAY_S 86400
 
 /* An error's text is in the user's language, and can quote the books. */
 static enum tl_status post(struct tl_books_session *session, struct tl_books_call *call,
@@ -227,8 +226,8 @@ const char *tl_tryton_day_text(char out[TL_TRYTON_VALUE], int32_t day)
 
 const char *tl_tryton_time_text(char out[TL_TRYTON_VALUE], int64_t time_s)
 {
-    const struct tl_civil civil = tl_date_to_civil((int32_t)(time_s / DAY_S));
-    const int minutes = (int)(time_s % DAY_S / 60);
+    const struct tl_civil civil = tl_date_to_civil((int32_t)(time_s / TL_DAY_S));
+    const int minutes = (int)(time_s % TL_DAY_S / 60);
 
     (void)snprintf(out, TL_TRYTON_VALUE,
                    "{\"__class__\": \"datetime\", \"year\": %d, \"month\": %d, \"day\": %d, "

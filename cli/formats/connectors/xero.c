@@ -4,7 +4,8 @@
 
 #include "base/money_text.h"
 
-#define DAY_S      86400
+#include "tl/basics.h"
+
 #define GUID_CHARS 36u
 #define TEXT       160u
 #define PAGE_SIZE  "1000"
@@ -46,11 +47,6 @@ static const struct tl_json *rows_of(const struct tl_books_answer *answer, const
     return answer->code == 200 && tl_json_is_array(rows) ? rows : NULL;
 }
 
-static void named_add(struct tl_json *out, const char *id, const char *name)
-{
-    tl_json_add(out, TL_OBJECT(TL_STR("id", id), TL_STR("name", name)));
-}
-
 /* ---- the company ---- */
 
 /* A token also reaches the companies of the user's earlier sign-ins, and practices. */
@@ -67,7 +63,8 @@ static enum tl_status companies(struct tl_books_session *session, struct tl_json
         const struct tl_json *row = tl_json_at(answer.json, i);
 
         if (tl_json_has_str(row, "tenantType", "ORGANISATION"))
-            named_add(out, tl_json_get_str(row, "tenantId"), tl_json_get_str(row, "tenantName"));
+            tl_books_choice_add(out, tl_json_get_str(row, "tenantId"),
+                                tl_json_get_str(row, "tenantName"));
     }
     tl_books_answer_free(&answer);
     return status;
@@ -149,7 +146,7 @@ static enum tl_status company(struct tl_books_session *session, struct tl_json *
         tl_json_set_int(out, "locked_until", locked_until(session));
     TL_EACH_MEMBER (member, tl_json_get(session->notes, "accounts"))
         if (takes_payments(member.value))
-            named_add(accounts, member.key, tl_json_get_str(member.value, "Name"));
+            tl_books_choice_add(accounts, member.key, tl_json_get_str(member.value, "Name"));
     tl_json_set(out, "accounts", accounts);
     return status;
 }
@@ -222,7 +219,7 @@ static const char *since_header(char out[TEXT], int64_t since_s)
     if (since_s <= 0)
         return NULL;
     (void)snprintf(out, TEXT, "If-Modified-Since: %sT%02d:%02d:%02dZ",
-                   TL_DATE((int32_t)(since_s / DAY_S)), (int)(since_s % DAY_S / 3600),
+                   TL_DATE((int32_t)(since_s / TL_DAY_S)), (int)(since_s % TL_DAY_S / 3600),
                    (int)(since_s % 3600 / 60), (int)(since_s % 60));
     return out;
 }
@@ -265,7 +262,7 @@ static enum tl_status page(struct tl_books_session *session, struct tl_books_pag
     char where[TEXT];
     char header[TEXT];
     const char *since = since_header(
-        header, listing->recent == CHANGED ? (int64_t)page->money_from * DAY_S : page->since_s);
+        header, listing->recent == CHANGED ? (int64_t)page->money_from * TL_DAY_S : page->since_s);
     const struct tl_query_pair query[] = {
         {"page", page->position[0] != '\0' ? page->position : "1"},
         {"pageSize", PAGE_SIZE},

@@ -268,9 +268,7 @@ static void add_unlisted(struct tl_open_list *list, const struct tl_cells *cells
         /* A total or a footer has no address. */
         if ((one.street[0] | one.email[0] | one.phone[0]) == 0)
             continue;
-        list->unlisted =
-            tl_mem_grow(list->unlisted, &cap, list->unlisted_count + 1u, sizeof *list->unlisted);
-        list->unlisted[list->unlisted_count++] = one;
+        TL_APPEND(list->unlisted, list->unlisted_count, cap, one);
     }
     tl_index_free(&known);
 }

@@ -158,18 +158,13 @@ unsigned tl_billed_parts(const struct tl_open_customer *party)
            (party->street[0] != '\0' ? TL_BILLED_POSTAL : 0u);
 }
 
-static bool is_same_place(const char *a, const char *b)
-{
-    return tl_word_same(tl_bytes_str(a), tl_bytes_str(b));
-}
-
 unsigned tl_billed_differs(const struct tl_open_customer *billed,
                            const struct tl_open_customer *customer)
 {
     const bool here =
-        is_same_place(billed->street, customer->street) &&
-        (billed->postcode[0] != '\0' ? is_same_place(billed->postcode, customer->postcode)
-                                     : is_same_place(billed->city, customer->city));
+        tl_text_same(billed->street, customer->street) &&
+        (billed->postcode[0] != '\0' ? tl_text_same(billed->postcode, customer->postcode)
+                                     : tl_text_same(billed->city, customer->city));
 
     return tl_billed_parts(billed) &
            ((strcasecmp(billed->email, customer->email) != 0 ? TL_BILLED_EMAIL : 0u) |

@@ -133,8 +133,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
     struct cell_loader *l = context;
     struct tl_cells *cells = l->cells;
 
-    cells->all = tl_mem_grow(cells->all, &l->cap, l->count + 1u, sizeof *cells->all);
-    cells->all[l->count++] = row_pack(l, row);
+    TL_APPEND(cells->all, l->count, l->cap, row_pack(l, row));
     cells->titles += row->line < l->found.header_line;
     if (l->bytes > TL_OPEN_LIST_BYTES_MAX)
         return tl_why_set(l->why, TL_ERR_LIMIT,

@@ -122,10 +122,9 @@ static void closed_add(struct item_writer *w, size_t row)
          entry->reason != TL_SKIP_WRITTEN_OFF && entry->reason != TL_SKIP_ZERO) ||
         tl_index_get(&w->keys, tl_digest_of(number, "")) > 0)
         return;
-    list->closed =
-        tl_mem_grow(list->closed, &w->closed_cap, list->closed_count + 1u, sizeof *list->closed);
-    list->closed[list->closed_count++] = (struct tl_open_closed){
-        number, entry->reason, w->r->cells.rows[row].line, entry->written_off_minor};
+    TL_APPEND(list->closed, list->closed_count, w->closed_cap,
+              (struct tl_open_closed){number, entry->reason, w->r->cells.rows[row].line,
+                                      entry->written_off_minor});
 }
 
 void tl_items_write(struct tl_open_reader *r)

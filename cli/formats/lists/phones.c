@@ -2,6 +2,7 @@
 #include "reader.h"
 
 #include "base/ascii.h"
+#include "base/words.h"
 
 #include <string.h>
 
@@ -32,15 +33,6 @@ static bool is_label(struct tl_bytes word, const char *after)
 {
     return tl_name_has_word(word, faxes) || tl_name_has_word(word, others) ||
            (after[strspn(after, ". ")] == ':' && !tl_name_has_word(word, "x|ext|extension"));
-}
-
-static size_t digits_in(struct tl_bytes text)
-{
-    size_t digits = 0;
-
-    for (size_t i = 0; i < text.len; i++)
-        digits += tl_is_digit(text.ptr[i]);
-    return digits;
 }
 
 /* Reads to the end of the next number.  A label that closes it, as in "(fax)", is its own. */
@@ -81,7 +73,7 @@ struct tl_bytes tl_phone_in(const char *cell)
 
         at = piece_read(at, &piece);
         mixed = mixed || piece.labeled || piece.fax;
-        if (found.len == 0 && !piece.fax && digits_in(piece.text) >= DIGITS_MIN)
+        if (found.len == 0 && !piece.fax && tl_digit_count(piece.text) >= DIGITS_MIN)
             found = tl_trimmed(piece.text, BLANKS ".:#,;/|)]-", BLANKS ",;/|([-");
     }
     return mixed ? found : tl_bytes_str(cell);
@@ -97,7 +89,7 @@ bool tl_phones_fill(const struct tl_cells *cells, size_t column)
         const struct tl_bytes phone = tl_phone_in(cell);
 
         filled += phone.len > 0;
-        phones += digits_in(phone) > DIGITS_MIN && tl_is_one_of(phone.ptr[0], "+(0123456789");
+        phones += tl_digit_count(phone) > DIGITS_MIN && tl_is_one_of(phone.ptr[0], "+(0123456789");
     }
     return phones * 2u > filled;
 }

@@ -5,7 +5,6 @@
 #include "base/personal_lint.h"
 #include "base/words.h"
 #include "base/zone_names.h"
-#include "intake/column.h"
 
 /* The column a value is read from, where it is one column as it stands. */
 static int column_of(const struct work *w, const struct tl_map_value *value)

@@ -2,7 +2,6 @@
 #include "suggest_write.h"
 
 #include "base/address.h"
-#include "base/date_read.h"
 #include "base/personal_lint.h"
 #include "base/today.h"
 #include "base/words.h"

@@ -208,7 +208,6 @@ TL_MUST_USE enum tl_status tl_customer_unlink(struct tl_workspace *ws, const cha
                                               struct tl_sink *sink, struct tl_why *why);
 /* Suggests links and changes nothing.  The vault logs a read for each customer with open debts. */
 #define TL_SIMILAR_CUSTOMERS_MAX 50000u
-extern const struct tl_shape tl_customer_similar_shape;
 TL_MUST_USE enum tl_status tl_customer_similar(struct tl_workspace *ws, struct tl_sink *sink,
                                                struct tl_why *why);
 
@@ -220,7 +219,6 @@ struct tl_policy_move_request {
     bool (*confirm)(void *host, const struct tl_json *versions);
     void *host;
 };
-extern const struct tl_shape tl_policy_move_shape;
 TL_MUST_USE enum tl_status tl_policy_move(struct tl_workspace *ws,
                                           const struct tl_policy_move_request *request,
                                           struct tl_sink *sink, struct tl_why *why);

@@ -36,7 +36,6 @@ TL_MUST_USE enum tl_status tl_attachments(struct tl_workspace *ws,
                                           const struct tl_attachment_request *request,
                                           struct tl_sink *sink, struct tl_why *why);
 /* Writes the file, and gives its salt.  TL_ERR_NOT_FOUND also while it is on its way. */
-extern const struct tl_shape tl_attachment_get_shape;
 TL_MUST_USE enum tl_status tl_attachment_get(struct tl_workspace *ws,
                                              const struct tl_attachment_request *request,
                                              struct tl_sink *sink, struct tl_why *why);
@@ -53,7 +52,6 @@ struct tl_attachment_verify_request {
     const char *receipt;    /* a file: the receipt of the document's record */
 };
 /* Needs no node and no key.  TL_ERR_PROOF: it is not the committed file. */
-extern const struct tl_shape tl_attachment_verify_shape;
 TL_MUST_USE enum tl_status tl_attachment_verify(struct tl_workspace *ws,
                                                 const struct tl_attachment_verify_request *request,
                                                 struct tl_sink *sink, struct tl_why *why);

@@ -131,7 +131,6 @@ struct tl_bank_rule_request {
     const char *words; /* NULL: only list the rules */
     bool remove;
 };
-extern const struct tl_shape tl_bank_rules_shape;
 TL_MUST_USE enum tl_status tl_bank_rule(struct tl_workspace *ws,
                                         const struct tl_bank_rule_request *request,
                                         struct tl_sink *sink, struct tl_why *why);

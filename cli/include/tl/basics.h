@@ -20,6 +20,8 @@
 #define TL_FORMAT(array, ...) ((void)snprintf(array, TL_ARRAY_BYTES(array), __VA_ARGS__))
 #define TL_COPY(array, text)  TL_FORMAT(array, "%s", text)
 
+#define TL_DAY_S 86400
+
 /* ---- texts that live until the end of the block that names them ---- */
 
 #define TL_ID_TEXT_BYTES (2u * TL_ID_BYTES + 1u)
@@ -76,7 +78,20 @@ int tl_u32_order(const void *a, const void *b);
 int tl_u64_order(const void *a, const void *b);
 int tl_text_order(const void *a, const void *b);
 
+/* Writes so many random bytes, at most 64, as hex digits with a terminator. */
+void tl_random_hex(char *out, size_t bytes);
+
 /* A copy to free with tl_mem_free; NULL gives NULL. */
 char *tl_text_copy(const char *text);
+/* What follows that beginning; NULL if the text has another. */
+const char *tl_text_after(const char *text, const char *start);
+/* The next line, or the terminator. */
+const char *tl_line_after(const char *at);
+/* Writes a text with its terminator, cut to `cap`. */
+void tl_bytes_copy(char *out, size_t cap, struct tl_bytes text);
+/* The nearest amount from 0 to `most`. */
+int64_t tl_within(int64_t amount, int64_t most);
+/* Whether a text has that part, in any letter case. */
+bool tl_text_holds(const char *name, const char *text);
 
 #endif

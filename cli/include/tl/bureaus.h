@@ -31,7 +31,6 @@ struct tl_bureau_export_request {
 /* One row for each tradeline, and for each account that was skipped.  Verdict: TL_ERR_PARTIAL, if
  * one was skipped or the contract objected to a recorded one.  A failure that names the field
  * "record" came after the file was written. */
-extern const struct tl_shape tl_bureau_export_shape;
 TL_MUST_USE enum tl_status tl_bureau_export(struct tl_workspace *ws,
                                             const struct tl_bureau_export_request *request,
                                             struct tl_sink *sink, struct tl_why *why);
@@ -47,7 +46,6 @@ TL_MUST_USE enum tl_status tl_bureau_unknown_delete(struct tl_workspace *ws, boo
 
 /* One row for each unanswered dispute of a bureau (ACDV), the oldest first.  Answer one by posting
  * an ACDV_RESPONSE (tl/post.h). */
-extern const struct tl_shape tl_bureau_disputes_shape;
 TL_MUST_USE enum tl_status tl_bureau_disputes(struct tl_workspace *ws,
                                               const struct tl_ledger_source *source,
                                               struct tl_sink *sink, struct tl_why *why);

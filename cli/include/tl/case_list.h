@@ -26,7 +26,6 @@ struct tl_case_list_request {
 };
 
 /* Rows under "cases", and then "next" if there are more. */
-extern const struct tl_shape tl_case_list_shape;
 TL_MUST_USE enum tl_status tl_case_list(struct tl_workspace *ws,
                                         const struct tl_case_list_request *request,
                                         struct tl_sink *sink, struct tl_why *why);

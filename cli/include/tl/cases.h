@@ -31,7 +31,6 @@ struct tl_explain_request {
     uint64_t leaf; /* the decision's record number */
     struct tl_ledger_source source;
 };
-extern const struct tl_shape tl_case_explain_shape;
 TL_MUST_USE enum tl_status tl_cases_explain(struct tl_workspace *ws,
                                             const struct tl_explain_request *request,
                                             struct tl_sink *sink, struct tl_why *why);
@@ -43,7 +42,6 @@ struct tl_statement_request {
     struct tl_day since; /* earlier postings become a balance brought forward */
     struct tl_ledger_source source;
 };
-extern const struct tl_shape tl_case_statement_shape;
 TL_MUST_USE enum tl_status tl_cases_statement(struct tl_workspace *ws,
                                               const struct tl_statement_request *request,
                                               struct tl_sink *sink, struct tl_why *why);
@@ -58,8 +56,6 @@ struct tl_decisions_request {
     uint64_t limit; /* of rows, if `limited` */
     bool count;
 };
-extern const struct tl_shape tl_decision_list_shape;
-extern const struct tl_shape tl_decision_count_shape;
 TL_MUST_USE enum tl_status tl_cases_decisions(struct tl_workspace *ws,
                                               const struct tl_decisions_request *request,
                                               struct tl_sink *sink, struct tl_why *why);

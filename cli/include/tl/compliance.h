@@ -24,7 +24,6 @@ struct tl_violations_request {
     uint32_t limit;
 };
 /* Newest first, by any member, as far as the key may see them. */
-extern const struct tl_shape tl_violations_shape;
 TL_MUST_USE enum tl_status tl_violations(struct tl_workspace *ws,
                                          const struct tl_violations_request *request,
                                          struct tl_sink *sink, struct tl_why *why);
@@ -35,17 +34,14 @@ struct tl_duties_request {
 };
 /* The member's own, nearest first.  Deadlines are those that have passed or are near.  `days_left`
  * counts from today. */
-extern const struct tl_shape tl_deadlines_shape;
 TL_MUST_USE enum tl_status tl_deadlines(struct tl_workspace *ws,
                                         const struct tl_duties_request *request,
                                         struct tl_sink *sink, struct tl_why *why);
-extern const struct tl_shape tl_open_complaints_shape;
 TL_MUST_USE enum tl_status tl_open_complaints(struct tl_workspace *ws,
                                               const struct tl_duties_request *request,
                                               struct tl_sink *sink, struct tl_why *why);
 
 /* The counts of those lists, and the violations of each rule in the last 12 months. */
-extern const struct tl_shape tl_compliance_totals_shape;
 TL_MUST_USE enum tl_status tl_compliance_totals(struct tl_workspace *ws, struct tl_sink *sink,
                                                 struct tl_why *why);
 
@@ -62,7 +58,6 @@ struct tl_reads_request {
 };
 /* Views of personal data on the pages and requests for it through the HTTP API, newest first.  It
  * reads the member's records, by index. */
-extern const struct tl_shape tl_reads_shape;
 TL_MUST_USE enum tl_status tl_reads(struct tl_workspace *ws, const struct tl_reads_request *request,
                                     struct tl_sink *sink, struct tl_why *why);
 

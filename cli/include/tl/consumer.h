@@ -114,7 +114,6 @@ TL_MUST_USE enum tl_status tl_consumer_key_create(const char *path, struct tl_wh
 /* tl_consumer_match ties the member's open debts that the vault shows to be one person's.  With the
  * consortium's key file (optional) it also ties them to other members' debts.  The vault logs a
  * read for each open debt.  A repeat writes nothing. */
-extern const struct tl_shape tl_consumer_match_shape;
 TL_MUST_USE enum tl_status tl_consumer_match(struct tl_workspace *ws, const char *key_file,
                                              struct tl_sink *sink, struct tl_why *why);
 

@@ -55,7 +55,6 @@ struct tl_debit_collect_request {
  * that are due.  Each debit is in the member's records before its file exists.  Three sections:
  * today's files, their debits, and the installments that wait, with the reason.
  * TL_ERR_PARTIAL without a result: a dropped or uploaded file is not recorded; nothing was done. */
-extern const struct tl_shape tl_debit_collect_shape;
 TL_MUST_USE enum tl_status tl_debit_collect(struct tl_workspace *ws,
                                             const struct tl_debit_collect_request *request,
                                             struct tl_sink *sink, struct tl_why *why);

@@ -164,7 +164,6 @@ struct tl_debtor_invite_request {
     const char *url; /* of the portal; optional */
     bool revoke;
 };
-extern const struct tl_shape tl_debtor_invite_shape;
 TL_MUST_USE enum tl_status tl_debtor_invite(struct tl_workspace *ws,
                                             const struct tl_debtor_invite_request *request,
                                             struct tl_sink *sink, struct tl_why *why);

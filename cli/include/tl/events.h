@@ -24,7 +24,6 @@ TL_MUST_USE enum tl_status tl_event_cursor_read(struct tl_event_cursor *cursor, 
  * cursor past them; on failure it stays.  No event means that there is none yet.  It does not wait.
  * TL_ERR_FORK: the cursor is not in this ledger's history, as after a restore.  TL_ERR_STALE: the
  * node has not reached it yet.  TL_ERR_PRUNED: the node no longer has those records. */
-extern const struct tl_shape tl_events_shape;
 TL_MUST_USE enum tl_status tl_events_read(struct tl_workspace *ws, struct tl_event_cursor *cursor,
                                           uint32_t limit, struct tl_sink *sink, struct tl_why *why);
 

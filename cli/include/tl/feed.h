@@ -29,7 +29,6 @@ struct tl_feed_request {
 /* tl_feed_read sends one page and moves the position past it; on failure the position stays.
  * TL_ERR_ROLLBACK, TL_ERR_FORK: the ledger no longer has the position's block, as after a restore.
  * TL_ERR_STALE, TL_ERR_PRUNED: this node does not have that block yet, or anymore. */
-extern const struct tl_shape tl_feed_shape;
 TL_MUST_USE enum tl_status tl_feed_read(struct tl_workspace *ws,
                                         const struct tl_feed_request *request,
                                         struct tl_feed_position *position, struct tl_sink *sink,

@@ -35,7 +35,6 @@ void tl_health_metrics(struct tl_workspace *ws, FILE *to);
 /* The node's state, its members, its last backup, and the failures that the ledger tolerates.  If
  * the node is down, the result says so and lists the members of the genesis file.  It fails only if
  * that file or the key cannot be read. */
-extern const struct tl_shape tl_node_overview_shape;
 TL_MUST_USE enum tl_status tl_node_overview(struct tl_workspace *ws, struct tl_sink *sink,
                                             struct tl_why *why);
 

@@ -32,14 +32,12 @@ struct tl_import_request {
 
 /* tl_import records what the ledger does not have yet.  After a failure, what was recorded stays,
  * and the same request continues from there. */
-extern const struct tl_shape tl_import_shape;
 TL_MUST_USE enum tl_status tl_import(struct tl_workspace *ws,
                                      const struct tl_import_request *request, struct tl_sink *sink,
                                      struct tl_why *why);
 
 /* tl_import_dry_run reports what the file would record, and sends nothing.  For existing accounts
  * it also reports the policy's next steps, if the workspace names a ledger. */
-extern const struct tl_shape tl_import_dry_run_shape;
 TL_MUST_USE enum tl_status tl_import_dry_run(struct tl_workspace *ws,
                                              const struct tl_import_request *request,
                                              struct tl_sink *sink, struct tl_why *why);
@@ -61,7 +59,6 @@ struct tl_import_suggest_request {
 /* tl_import_suggest drafts a mapping for a file.  What the file does not show is a line with "???",
  * and an import refuses the mapping until a person has filled those in.  The result holds the
  * mapping, which can hold a salt: keep it secret. */
-extern const struct tl_shape tl_import_suggest_shape;
 TL_MUST_USE enum tl_status tl_import_suggest(struct tl_workspace *ws,
                                              const struct tl_import_suggest_request *request,
                                              struct tl_sink *sink, struct tl_why *why);
@@ -74,7 +71,6 @@ struct tl_import_numbers_request {
     const char *sheet;      /* of a workbook; NULL: the one that has the columns */
     const char *quarantine; /* the file for rejected rows */
 };
-extern const struct tl_shape tl_import_numbers_shape;
 TL_MUST_USE enum tl_status tl_import_numbers(struct tl_workspace *ws,
                                              const struct tl_import_numbers_request *request,
                                              struct tl_sink *sink, struct tl_why *why);

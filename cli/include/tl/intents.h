@@ -129,7 +129,6 @@ struct tl_intents_file {
 };
 #define TL_INTENTS_ROWS_MAX 100000u
 #define TL_INTENTS_FILE_MAX (16u << 20) /* bytes in the column */
-extern const struct tl_shape tl_intents_try_shape;
 TL_MUST_USE enum tl_status tl_intents_try(const struct tl_intents_file *file, struct tl_sink *sink,
                                           struct tl_why *why);
 

@@ -37,7 +37,6 @@ struct tl_named_pdf {
 /* Gives each file to the invoice whose number is in its name.  A row for each file says "stored",
  * "unchanged", or "left out" with a reason.  It fails only for a cause that is not in a file; a
  * repeat then finishes the job. */
-extern const struct tl_shape tl_invoice_pdfs_shape;
 TL_MUST_USE enum tl_status tl_invoice_pdfs_put(struct tl_workspace *ws,
                                                const struct tl_named_pdf *files, size_t count,
                                                struct tl_sink *sink, struct tl_why *why);

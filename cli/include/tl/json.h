@@ -112,6 +112,8 @@ void tl_json_pair_next(struct tl_json_pair *member);
  * string in it has a NUL.  That reason ends with TL_JSON_HAS_NUL. */
 #define TL_JSON_HAS_NUL "a string has the character U+0000; remove it"
 struct tl_json *tl_json_parse(struct tl_bytes text, char *why, size_t why_len);
+/* The same without the reason. */
+struct tl_json *tl_json_try(struct tl_bytes text);
 /* tl_json_print writes indented JSON and a newline. */
 void tl_json_print(const struct tl_json *value, FILE *to);
 /* The same on one line. */
@@ -122,5 +124,19 @@ char *tl_json_dump(const struct tl_json *value);
 char *tl_json_dump_sorted(const struct tl_json *value);
 /* The same as an element of an array, without a line end. */
 void tl_json_print_inner(const struct tl_json *value, FILE *to);
+/* Of one member of each of an array's objects. */
+int64_t tl_json_sum(const struct tl_json *rows, const char *key);
+/* An array with that one item. */
+struct tl_json *tl_json_list_of(struct tl_json *take);
+/* Shares the items from `first` up to `end`. */
+void tl_json_add_range(struct tl_json *to, const struct tl_json *from, size_t first, size_t end);
+/* It sets nothing for 0 or less. */
+void tl_json_set_positive(struct tl_json *row, const char *key, int64_t minor);
+/* TL_DATE_NONE unless the member is a date. */
+int32_t tl_json_get_day(const struct tl_json *license, const char *key);
+/* tl_json_share for one member, unless it is null. */
+void tl_json_share_given(struct tl_json *to, const struct tl_json *from, const char *key);
+/* The bytes as a text in base64. */
+struct tl_json *tl_json_base64(struct tl_bytes bytes);
 
 #endif

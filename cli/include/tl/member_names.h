@@ -34,7 +34,6 @@ struct tl_member_name_request {
     const char *member; /* NULL: change nothing */
     const char *name;   /* "" removes it */
 };
-extern const struct tl_shape tl_member_names_shape;
 /* tl_member_name sets one name, and gives a row for each member.  TL_ERR_USAGE: the id is not a
  * member's, or the name is too long, is not one line of text, or stands for another member. */
 TL_MUST_USE enum tl_status tl_member_name(struct tl_workspace *ws,

@@ -207,7 +207,6 @@ struct tl_send_request {
  * time for a member: it takes a message that is still in flight for one that a crash left unclear.
  * The result has a row for each message, then the counts.  Verdict: TL_ERR_PARTIAL, a guard or a
  * server stopped it, or a message is unclear or was flagged. */
-extern const struct tl_shape tl_send_shape;
 TL_MUST_USE enum tl_status tl_messages_send(struct tl_workspace *ws,
                                             const struct tl_send_request *request,
                                             struct tl_sink *sink, struct tl_why *why);
@@ -249,7 +248,6 @@ TL_MUST_USE enum tl_status tl_letters_end(struct tl_workspace *ws,
 /* tl_letters_pull withdraws the letters of a batch that a payment, dispute, hold, promise or reply
  * has overtaken.  They count as unsent, and their steps are due again.  The result has a row for
  * each letter that was ever pulled from the batch, in the order of the file. */
-extern const struct tl_shape tl_letters_pull_shape;
 TL_MUST_USE enum tl_status tl_letters_pull(struct tl_workspace *ws, const char *batch,
                                            struct tl_sink *sink, struct tl_why *why);
 /* The same rows without withdrawing any; also of a batch that has ended. */

@@ -75,6 +75,15 @@ struct tl_arguments {
     struct tl_json *follow_ups;
 };
 
+typedef enum tl_status tl_run_with_arguments(struct tl_workspace *ws, const struct tl_arguments *in,
+                                             struct tl_sink *sink, struct tl_why *why);
+typedef enum tl_status tl_run_alone(struct tl_workspace *ws, struct tl_sink *sink,
+                                    struct tl_why *why);
+typedef enum tl_status tl_run_on_target(struct tl_workspace *ws, const struct tl_target *target,
+                                        struct tl_sink *sink, struct tl_why *why);
+typedef enum tl_status tl_run_on_text(struct tl_workspace *ws, const char *text,
+                                      struct tl_sink *sink, struct tl_why *why);
+
 struct tl_operation {
     const char *name; /* unique, such as "record_payment" */
     const char *summary;
@@ -85,8 +94,12 @@ struct tl_operation {
     /* The result has `shape`, or one of those that `shapes` gives until it returns NULL. */
     const struct tl_shape *shape;
     const struct tl_shape *(*shapes)(size_t index);
-    enum tl_status (*run)(struct tl_workspace *ws, const struct tl_arguments *in,
-                          struct tl_sink *sink, struct tl_why *why);
+    /* One of these four does the work.  The last three are the library's own functions: they get
+     * nothing, the target (tl_in_target), or the text of the first parameter. */
+    tl_run_with_arguments *run;
+    tl_run_alone *run_alone;
+    tl_run_on_target *run_on_target;
+    tl_run_on_text *run_on_text;
     /* Or the result is a file of this media type. */
     const char *media;
     enum tl_status (*run_file)(struct tl_workspace *ws, const struct tl_arguments *in, FILE *to,
@@ -108,8 +121,6 @@ struct tl_json *tl_param_from_text(const struct tl_param *param, const char *tex
  * cannot be read, or has two readings. */
 TL_MUST_USE enum tl_status tl_param_from_typed(const struct tl_param *param, const char *text,
                                                struct tl_json **out, struct tl_why *why);
-/* The same for the content of a file. */
-struct tl_json *tl_param_from_file(struct tl_bytes content);
 /* tl_param_schema and tl_params_schema give the caller a JSON Schema (2020-12). */
 struct tl_json *tl_param_schema(const struct tl_param *param);
 struct tl_json *tl_params_schema(const struct tl_param *params);
@@ -131,6 +142,10 @@ unsigned tl_operation_needs(const struct tl_operation *operation, const struct t
  * the node. why->field is the name of a parameter, "sure" (enum tl_doubts), or NULL. */
 TL_MUST_USE enum tl_status tl_operation_run(struct tl_workspace *ws, const struct tl_arguments *in,
                                             struct tl_sink *sink, FILE *file, struct tl_why *why);
+
+/* Only the work, for an operation with a sink. */
+TL_MUST_USE enum tl_status tl_operation_call(struct tl_workspace *ws, const struct tl_arguments *in,
+                                             struct tl_sink *sink, struct tl_why *why);
 
 /* It only warns of a failure. */
 void tl_operation_follow_up(struct tl_workspace *ws, const struct tl_json *row);

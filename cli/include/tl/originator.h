@@ -13,7 +13,6 @@ struct tl_debit_setup_request {
     const struct tl_named_value *settings;
     size_t setting_count;
 };
-extern const struct tl_shape tl_debit_setup_shape;
 TL_MUST_USE enum tl_status tl_debit_setup(struct tl_workspace *ws,
                                           const struct tl_debit_setup_request *request,
                                           struct tl_sink *sink, struct tl_why *why);

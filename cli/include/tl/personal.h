@@ -36,7 +36,6 @@ struct tl_personal_log_request {
     struct tl_case_name case_name; /* no name: every case */
 };
 /* A row for each read that the node answered or refused. */
-extern const struct tl_shape tl_personal_log_shape;
 TL_MUST_USE enum tl_status tl_personal_log(struct tl_workspace *ws,
                                            const struct tl_personal_log_request *request,
                                            struct tl_sink *sink, struct tl_why *why);
@@ -46,7 +45,6 @@ struct tl_vault_heal_request {
 };
 /* Replaces the parts of a vault that are permanently lost with empty ones, which the node fills at
  * its next start.  Call it as the owner of the directory.  It needs no connection. */
-extern const struct tl_shape tl_vault_heal_shape;
 TL_MUST_USE enum tl_status tl_vault_heal(struct tl_workspace *ws,
                                          const struct tl_vault_heal_request *request,
                                          struct tl_sink *sink, struct tl_why *why);

@@ -35,7 +35,6 @@ struct tl_portfolio_cases_request {
  * Each has its part as `count` or `amount_minor`; its stage and balance if it is still the
  * member's. The section `sums` follows, for all cases and for those beyond the limit. TL_ERR_USAGE:
  * the figure has no such column. */
-extern const struct tl_shape tl_portfolio_cases_shape;
 TL_MUST_USE enum tl_status tl_portfolio_cases(struct tl_workspace *ws,
                                               const struct tl_portfolio_cases_request *request,
                                               struct tl_sink *sink, struct tl_why *why);

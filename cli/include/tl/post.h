@@ -80,7 +80,6 @@ struct tl_split_request {
 
 /* A row for each debt.  All shares are recorded in one batch, or none.  Verdicts: TL_ERR_REFUSED,
  * every debt is disputed and nothing was recorded; TL_ERR_PARTIAL, a share was flagged. */
-extern const struct tl_shape tl_split_shape;
 TL_MUST_USE enum tl_status tl_payment_split(struct tl_workspace *ws,
                                             const struct tl_split_request *request,
                                             struct tl_sink *sink, struct tl_why *why);
@@ -93,7 +92,6 @@ struct tl_day_close_request {
 };
 
 /* Closes business days, which cannot be undone, and waits until their timers have run. */
-extern const struct tl_shape tl_day_close_shape;
 TL_MUST_USE enum tl_status tl_day_close(struct tl_workspace *ws,
                                         const struct tl_day_close_request *request,
                                         struct tl_sink *sink, struct tl_why *why);

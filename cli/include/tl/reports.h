@@ -118,7 +118,6 @@ TL_MUST_USE enum tl_status tl_totals(struct tl_workspace *ws, struct tl_sink *si
                                      struct tl_why *why);
 
 /* tl_book_update brings the reporting database up to date, and gives its size and position. */
-extern const struct tl_shape tl_book_update_shape;
 TL_MUST_USE enum tl_status tl_book_update(struct tl_workspace *ws, struct tl_sink *sink,
                                           struct tl_why *why);
 
@@ -133,7 +132,6 @@ TL_MUST_USE enum tl_status tl_book_view(struct tl_workspace *ws,
 
 /* tl_book_check compares each case and its payments with the node.  The verdict TL_ERR_PARTIAL:
  * something differs. */
-extern const struct tl_shape tl_book_check_shape;
 TL_MUST_USE enum tl_status tl_book_check(struct tl_workspace *ws, struct tl_sink *sink,
                                          struct tl_why *why);
 

@@ -37,7 +37,6 @@ struct tl_staff_request {
 };
 /* The result has the sign-in link, which is shown only this once.  TL_ERR_CONFLICT: the login is in
  * use.  TL_ERR_LIMIT with the field "seats": no seat is free. */
-extern const struct tl_shape tl_staff_link_shape;
 TL_MUST_USE enum tl_status tl_staff_add(struct tl_workspace *ws,
                                         const struct tl_staff_request *request,
                                         struct tl_sink *sink, struct tl_why *why);
@@ -46,7 +45,6 @@ TL_MUST_USE enum tl_status tl_staff_add(struct tl_workspace *ws,
 TL_MUST_USE enum tl_status tl_staff_link(struct tl_workspace *ws, const char *who, const char *url,
                                          struct tl_sink *sink, struct tl_why *why);
 /* The states are invited, expired (the link), active, restored, invalid (the proof) and removed. */
-extern const struct tl_shape tl_staff_list_shape;
 TL_MUST_USE enum tl_status tl_staff_list(struct tl_workspace *ws, struct tl_sink *sink,
                                          struct tl_why *why);
 TL_MUST_USE enum tl_status tl_staff_free_seats(struct tl_workspace *ws, uint32_t *count,
@@ -54,7 +52,6 @@ TL_MUST_USE enum tl_status tl_staff_free_seats(struct tl_workspace *ws, uint32_t
 /* Both take effect with the next request, and give the account's row.  TL_ERR_CONFLICT: it is the
  * last admin.  Removing also revokes the seat if the workspace's key may; a repeat does only
  * that. */
-extern const struct tl_shape tl_staff_account_shape;
 TL_MUST_USE enum tl_status tl_staff_set_role(struct tl_workspace *ws, const char *who,
                                              enum tl_staff_role role, struct tl_sink *sink,
                                              struct tl_why *why);

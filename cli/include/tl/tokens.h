@@ -32,11 +32,9 @@ struct tl_token_request {
 };
 /* The result has the token itself, which is shown only this once.  TL_ERR_CONFLICT: the name is in
  * use.  TL_ERR_DENIED: the key lacks one of the rights. */
-extern const struct tl_shape tl_token_add_shape;
 TL_MUST_USE enum tl_status tl_token_add(struct tl_workspace *ws,
                                         const struct tl_token_request *request,
                                         struct tl_sink *sink, struct tl_why *why);
-extern const struct tl_shape tl_token_list_shape;
 TL_MUST_USE enum tl_status tl_token_list(struct tl_workspace *ws, struct tl_sink *sink,
                                          struct tl_why *why);
 /* It takes effect with the next request.  A repeat changes nothing.  The result lists the tokens of
@@ -49,7 +47,6 @@ struct tl_token_log_request {
     struct tl_day since; /* UTC */
 };
 /* A row for each request for personal data, oldest first. */
-extern const struct tl_shape tl_token_log_shape;
 TL_MUST_USE enum tl_status tl_token_log(struct tl_workspace *ws,
                                         const struct tl_token_log_request *request,
                                         struct tl_sink *sink, struct tl_why *why);

@@ -62,7 +62,6 @@ TL_MUST_USE enum tl_status tl_webhook_step(struct tl_workspace *ws, const struct
 
 /* A row for each webhook that a server has run.  `state` is ok, failing, stopped, or inactive when
  * no server has run it for five minutes.  It needs no node. */
-extern const struct tl_shape tl_webhooks_shape;
 TL_MUST_USE enum tl_status tl_webhooks_list(struct tl_workspace *ws, struct tl_sink *sink,
                                             struct tl_why *why);
 

@@ -124,7 +124,6 @@ struct tl_letterhead_request {
     const char *disclosure;
 };
 /* Stores them in the member's records, and gives a row for each text that is set. */
-extern const struct tl_shape tl_letterhead_shape;
 TL_MUST_USE enum tl_status tl_letterhead(struct tl_workspace *ws,
                                          const struct tl_letterhead_request *request,
                                          struct tl_sink *sink, struct tl_why *why);

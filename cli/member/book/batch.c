@@ -85,8 +85,7 @@ static void keep(struct tl_book_batch *batch, const struct tl_cell *cell)
 {
     struct tl_book_batched *item;
 
-    batch->item = tl_mem_grow(batch->item, &batch->cap, batch->count + 1u, sizeof *batch->item);
-    item = &batch->item[batch->count++];
+    item = TL_APPENDED(batch->item, batch->count, batch->cap);
     *item = (struct tl_book_batched){.record = tl_book_keep(cell[RECORD].bytes),
                                      .height = (uint64_t)cell[HEIGHT].number,
                                      .whole = cell[WHOLE].number != 0};

@@ -150,3 +150,11 @@ uint64_t tl_casebook_stored_height(struct tl_casebook *book)
 {
     return (uint64_t)tl_db_number(book->db, "SELECT height FROM progress", NULL, 0, 0);
 }
+
+enum tl_status tl_databases_status(const struct tl_casebook *book, const struct tl_db *records,
+                                   struct tl_why *why)
+{
+    const enum tl_status status = tl_casebook_status(book, why);
+
+    return status == TL_OK ? tl_db_status(records, why) : status;
+}

@@ -73,6 +73,9 @@ int64_t tl_casebook_lag(const struct tl_casebook *book);
 
 /* tl_casebook_status says how the reads of this operation went. */
 TL_MUST_USE enum tl_status tl_casebook_status(const struct tl_casebook *book, struct tl_why *why);
+/* The same after reading the records too. */
+TL_MUST_USE enum tl_status tl_databases_status(const struct tl_casebook *book,
+                                               const struct tl_db *records, struct tl_why *why);
 
 /* tl_casebook_own adds the member's own `number` and `customer` to a row about a `case`, where the
  * book has them.  People see the number in the place of the id. */

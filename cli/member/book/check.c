@@ -3,7 +3,6 @@
  * The node's cases are read first and the book follows after, so that it knows at least as much: a
  * case that has grown meanwhile has more leaves there, and is not compared.  Both sides
  * meet in a temporary database, so that the check makes no table in the book's. */
-#include "rows.h"
 #include "table.h"
 
 #include "tl/case.h"

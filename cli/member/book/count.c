@@ -100,10 +100,8 @@ static bool date_some(struct count *count)
 
         count->dates++;
         TL_ROW_COPY(count->dated, row, "case_id");
-        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-            tl_book_damaged(count->book, "case", tl_row_bytes(row, "case_id"));
+        if (!tl_book_case_read(count->book, row, "record", &c))
             break;
-        }
         tl_book_put_count(count->book, tl_row_cell(row, "case_id"), &c);
         if (tl_book_long(count->book))
             break;

@@ -1,8 +1,6 @@
 /* Reads a suit's calendar from the book, and finds its next duty. */
 #include "court_dates.h"
 
-#include "table.h"
-
 #include "tl/json.h"
 
 #define SERVICE_DAYS      90 /* Fed. R. Civ. P. 4(m); many states allow the same or more */
@@ -13,8 +11,7 @@
 
 static void take_record(struct tl_court_dates *dates, const struct tl_db_row *row)
 {
-    char cause[80];
-    struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+    struct tl_json *body = tl_json_try(tl_row_bytes(row, "body"));
     int32_t day = TL_DATE_NONE;
 
     if (!tl_date_parse(tl_bytes_str(tl_json_get_str(body, "note")), &day))

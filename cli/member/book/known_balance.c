@@ -101,8 +101,7 @@ struct tl_known_balance tl_known_balance(struct tl_casebook *book, const struct 
         o.lowered = row->cell[3].number > 0;
         o.lowered_at_once = row->cell[4].number > 0;
         if (row->cell[5].kind == TL_CELL_TEXT) {
-            char cause[80];
-            struct tl_json *past = tl_json_parse(row->cell[5].bytes, cause, sizeof cause);
+            struct tl_json *past = tl_json_try(row->cell[5].bytes);
 
             o.paid_before = tl_json_get_int(past, "paid_minor") > 0;
             tl_json_free(past);

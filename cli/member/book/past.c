@@ -6,8 +6,8 @@
 
 static void keep(struct tl_book_past *past, const struct tl_leaf_item *item)
 {
-    past->leaf = tl_mem_grow(past->leaf, &past->cap, past->count + 1u, sizeof *past->leaf);
-    past->leaf[past->count++] = (struct tl_leaf_item){item->index, tl_book_keep(item->leaf)};
+    TL_APPEND(past->leaf, past->count, past->cap,
+              (struct tl_leaf_item){item->index, tl_book_keep(item->leaf)});
     past->bytes += item->leaf.len;
 }
 

@@ -22,8 +22,7 @@ struct reliance_search {
 /* False: the body is not a sound policy's. */
 static bool body_read(struct reliance_search *f, struct tl_bytes text, char hash_hex[HEX_BYTES])
 {
-    char ignored[80];
-    struct tl_json *body = tl_json_parse(text, ignored, sizeof ignored);
+    struct tl_json *body = tl_json_try(text);
     const char *hex = tl_json_get_str(body, "policy");
     const struct tl_bytes bytes = tl_bytes(f->bytes, strlen(hex) / 2u);
     const bool sound = bytes.len <= TL_POLICY_BYTES_MAX && tl_unhex(f->bytes, bytes.len, hex) &&

@@ -83,7 +83,7 @@ static bool show(struct tl_casebook *book, const struct tl_feed_leaf *fed, struc
 
 static bool is_voiding(const struct tl_json *finding)
 {
-    const char *why = tl_json_chars(tl_json_get(finding, "why"));
+    const char *why = tl_json_get_chars(finding, "why");
 
     return why != NULL && tl_finding_voids(tl_bytes_str(why));
 }
@@ -105,7 +105,7 @@ static bool undoes_debt(const struct tl_book_leaf *leaf)
 
     if (leaf->is_void || !tl_book_type_is(leaf, "UNDO"))
         return false;
-    about = tl_json_chars(tl_json_get(leaf->body, "about"));
+    about = tl_json_get_chars(leaf->body, "about");
     return about != NULL ? strcmp(about, "AGREEMENT") == 0
                          : tl_json_get_int(leaf->body, "about") == TL_ENTRY_AGREEMENT;
 }

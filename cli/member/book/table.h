@@ -111,6 +111,9 @@ bool tl_table_leaf_has(struct tl_casebook *book, const struct tl_feed_leaf *leaf
 void tl_book_unreadable(struct tl_casebook *book, const char *what, const char *which);
 void tl_book_unreadable_leaf(struct tl_casebook *book, uint64_t index);
 void tl_book_damaged(struct tl_casebook *book, const char *what, struct tl_bytes which);
+/* Decodes the case in a row's column.  False: it is damaged, and the row's case_id says which. */
+bool tl_book_case_read(struct tl_casebook *book, const struct tl_db_row *row, const char *column,
+                       struct tl_case *c);
 /* tl_book_body parses the stored body of a leaf, to be freed; NULL: it is damaged, and said so. */
 struct tl_json *tl_book_body(struct tl_casebook *book, const struct tl_cell *body, int64_t leaf);
 

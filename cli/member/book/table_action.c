@@ -69,7 +69,7 @@ static struct tl_cell way_of(const struct tl_book_leaf *leaf)
 {
     static const char *const electronic[] = {"email", "sms", "push", NULL};
     static const char *const spoken[] = {"call", "visit", "voice", NULL};
-    const char *channel = tl_json_chars(tl_json_get(leaf->body, "channel"));
+    const char *channel = tl_json_get_chars(leaf->body, "channel");
 
     if (channel != NULL && tl_book_is(channel, spoken))
         return tl_cell_text(NULL);
@@ -121,9 +121,9 @@ static void put_contact(struct tl_casebook *book, const struct tl_book_leaf *lea
     static const char *const vain[] = {"no_answer", "busy", NULL};
     static const struct answers wrote = {{REMINDS}};
     static const struct answers spoke = {{"call", "campaign"}};
-    const char *channel = tl_json_chars(tl_json_get(leaf->body, "channel"));
-    const char *person = tl_json_chars(tl_json_get(leaf->body, "person"));
-    const char *outcome = tl_json_chars(tl_json_get(leaf->body, "outcome"));
+    const char *channel = tl_json_get_chars(leaf->body, "channel");
+    const char *person = tl_json_get_chars(leaf->body, "person");
+    const char *outcome = tl_json_get_chars(leaf->body, "outcome");
 
     if (channel == NULL || outcome == NULL || person == NULL || strcmp(person, "third_party") == 0)
         return;
@@ -143,7 +143,7 @@ static void put_contact(struct tl_casebook *book, const struct tl_book_leaf *lea
 /* Its date in the table is the last day of the pause. */
 static void put_says_paid(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
-    const char *note = tl_json_chars(tl_json_get(leaf->body, "note"));
+    const char *note = tl_json_get_chars(leaf->body, "note");
     const size_t prefix = strlen(TL_SAYS_PAID_NOTE);
     struct tl_book_leaf until = *leaf;
     int32_t day;
@@ -158,7 +158,7 @@ static void put_says_paid(struct tl_casebook *book, const struct tl_book_leaf *l
 
 static void put_record(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
-    const char *act = tl_json_chars(tl_json_get(leaf->body, "act"));
+    const char *act = tl_json_get_chars(leaf->body, "act");
     uint8_t kind;
 
     if (act != NULL && tl_name_find(&tl_action_kind_names, tl_bytes_str(act), &kind))
@@ -169,7 +169,7 @@ static void put_record(struct tl_casebook *book, const struct tl_book_leaf *leaf
 
 static void put_entry(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
-    const char *word = tl_json_chars(tl_json_get(leaf->body, "kind"));
+    const char *word = tl_json_get_chars(leaf->body, "kind");
 
     if (strncmp(leaf->type, "CONTACT_", 8) == 0)
         put_contact(book, leaf);

@@ -4,8 +4,6 @@
 
 #include "base/today.h"
 
-#include "tl/hash.h"
-
 #define STORED_MAX "64"
 
 int64_t tl_figure_reserve(struct tl_db *book, const char *name, int32_t day)

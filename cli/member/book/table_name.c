@@ -4,7 +4,7 @@
 
 void tl_casebook_own(struct tl_casebook *book, struct tl_json *row, bool for_people)
 {
-    const char *id = tl_json_chars(tl_json_get(row, "case"));
+    const char *id = tl_json_get_chars(row, "case");
     const struct tl_json *number;
 
     if (id == NULL)

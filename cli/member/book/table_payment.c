@@ -58,7 +58,7 @@ static void origin_find(struct tl_casebook *book, const struct tl_book_leaf *lea
 /* A payment without a name of its own goes by its entry's reference. */
 static struct tl_cell name_in(const struct tl_book_entry *entry)
 {
-    const char *payment = tl_json_chars(tl_json_get(entry->body, "payment"));
+    const char *payment = tl_json_get_chars(entry->body, "payment");
 
     if (payment != NULL && payment[0] != '\0')
         return tl_cell_text(payment);
@@ -184,7 +184,7 @@ static int32_t counts_from(struct tl_casebook *book, const struct tl_book_leaf *
 static struct tl_posting posting_of(const struct tl_book_leaf *leaf,
                                     const struct tl_book_entry *entry, const struct origin *origin)
 {
-    const char *reason = tl_json_chars(tl_json_get(entry->body, "reason"));
+    const char *reason = tl_json_get_chars(entry->body, "reason");
     struct tl_posting posting = {.kind = "payment",
                                  .on = origin->paid_on,
                                  .ref = origin->payment,

@@ -56,7 +56,7 @@ void tl_book_post_against(struct tl_casebook *book, const struct tl_book_leaf *l
 
 static bool says(const struct tl_book_leaf *leaf, const char *key, const char *word)
 {
-    const char *found = tl_json_chars(tl_json_get(leaf->body, key));
+    const char *found = tl_json_get_chars(leaf->body, key);
 
     return found != NULL && strcmp(found, word) == 0;
 }
@@ -71,7 +71,7 @@ static void by_agreement(struct tl_casebook *book, const struct tl_book_leaf *le
 static void by_bucket(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                       struct tl_posting *posting)
 {
-    const char *bucket = tl_json_chars(tl_json_get(leaf->body, "bucket"));
+    const char *bucket = tl_json_get_chars(leaf->body, "bucket");
 
     (void)book;
     if (bucket != NULL && strcmp(bucket, "principal") != 0)
@@ -130,7 +130,7 @@ static void as_undone(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                       const struct tl_json *undo, struct tl_posting *posting)
 {
     const struct tl_type_info *about = tl_type_find((uint16_t)tl_json_get_int(undo, "about"));
-    const char *ref = tl_json_chars(tl_json_get(undo, "entry_ref"));
+    const char *ref = tl_json_get_chars(undo, "entry_ref");
 
     posting->kind = "correction";
     if (tl_json_get(undo, "entry_leaf") != NULL) { /* an OVERRULE brings back only these */

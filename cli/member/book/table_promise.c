@@ -1,8 +1,6 @@
 /* Table promise: promises to pay, settlements and payment plans, and what became of them. */
 #include "table.h"
 
-#include "tl/policy.h"
-
 enum what { MADE, ACCEPTED, KEPT, BROKEN, ENDED };
 
 static const struct event {
@@ -92,7 +90,7 @@ static void accept(struct tl_casebook *book, const struct tl_book_leaf *leaf,
 static void end_with_debt(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     const struct tl_cell cells[] = {leaf->date, leaf->case_id};
-    const char *to = tl_json_chars(tl_json_get(leaf->body, "to"));
+    const char *to = tl_json_get_chars(leaf->body, "to");
     uint8_t stage;
 
     if (to == NULL || !tl_name_find(&tl_stage_names, tl_bytes_str(to), &stage) ||

@@ -59,10 +59,8 @@ static void add_postings(struct tl_casebook *book)
                  NULL, 0) {
         struct tl_case c;
 
-        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-            tl_book_damaged(book, "case", tl_row_bytes(row, "case_id"));
+        if (!tl_book_case_read(book, row, "record", &c))
             break;
-        }
         put_credit(book, tl_row_cell(row, "case_id"), &c);
         tl_book_postings_settle(book, tl_row_cell(row, "case_id"), &c);
     }
@@ -140,10 +138,8 @@ static void add_ties(struct tl_casebook *book)
         NULL, 0) {
         struct tl_case c;
 
-        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-            tl_book_damaged(book, "case", tl_row_bytes(row, "case_id"));
+        if (!tl_book_case_read(book, row, "record", &c))
             break;
-        }
         tl_table_tie.stand(book, tl_row_cell(row, "case_id"), &c);
     }
 }

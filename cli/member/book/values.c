@@ -6,7 +6,7 @@
 
 struct tl_cell tl_book_word(const struct tl_json *object, const char *key)
 {
-    return tl_cell_text(tl_json_chars(tl_json_get(object, key)));
+    return tl_cell_text(tl_json_get_chars(object, key));
 }
 
 struct tl_cell tl_book_number(const struct tl_json *object, const char *key)
@@ -152,4 +152,13 @@ struct tl_json *tl_book_body(struct tl_casebook *book, const struct tl_cell *bod
     TL_FORMAT(number, "%" PRId64, leaf);
     tl_book_damaged(book, "record", tl_bytes_str(number));
     return NULL;
+}
+
+bool tl_book_case_read(struct tl_casebook *book, const struct tl_db_row *row, const char *column,
+                       struct tl_case *c)
+{
+    if (tl_case_decode(c, tl_row_bytes(row, column)) == TL_OK)
+        return true;
+    tl_book_damaged(book, "case", tl_row_bytes(row, "case_id"));
+    return false;
 }

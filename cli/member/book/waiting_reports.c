@@ -3,9 +3,7 @@
 
 #include "schema.h"
 
-#include "base/date_read.h"
 #include "base/mem.h"
-#include "records/labels.h"
 
 #include "tl/person.h"
 
@@ -24,10 +22,8 @@ static bool take_debt(struct walk *w, const struct tl_db_row *row)
 {
     struct tl_case c;
 
-    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-        tl_book_damaged(w->book, "case", tl_row_bytes(row, "case_id"));
+    if (!tl_book_case_read(w->book, row, "record", &c))
         return false;
-    }
     tl_facets_read(w->facets, c.facets);
     for (uint8_t i = 0; i < tl_facets_debtors(w->facets); i++) {
         const struct tl_debtor_facts *facts = &w->facets->debtor[i];

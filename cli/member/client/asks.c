@@ -4,7 +4,6 @@
 #include "tl/api_batch.h"
 #include "tl/check.h"
 #include "tl/entry.h"
-#include "tl/file.h"
 
 #include "base/mem.h"
 

@@ -1,7 +1,6 @@
 /* business_date.c -- asks the node for its status and takes the date from it. */
 #include "business_date.h"
 
-#include "base/date_read.h"
 #include "base/moment.h"
 #include "base/today.h"
 #include "requests.h"

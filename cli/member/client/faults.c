@@ -44,15 +44,6 @@ static bool is_ours(const struct search *search, uint64_t leaf)
     return false;
 }
 
-static void copy(char *out, size_t cap, struct tl_bytes text)
-{
-    size_t len = text.len < cap ? text.len : cap - 1u;
-
-    if (len > 0)
-        memcpy(out, text.ptr, len);
-    out[len] = '\0';
-}
-
 static void see(struct search *search, const struct tl_decision *decision)
 {
     struct tl_faults *faults = search->faults;
@@ -73,11 +64,9 @@ static void see(struct search *search, const struct tl_decision *decision)
         return;
     fault.leaf = cause.leaf;
     fault.about = finding.about;
-    copy(fault.rule, sizeof fault.rule, decision->rule);
-    copy(fault.why, sizeof fault.why, finding.why);
-    faults->item =
-        tl_mem_grow(faults->item, &faults->cap, faults->count + 1u, sizeof *faults->item);
-    faults->item[faults->count++] = fault;
+    tl_bytes_copy(fault.rule, sizeof fault.rule, decision->rule);
+    tl_bytes_copy(fault.why, sizeof fault.why, finding.why);
+    TL_APPEND(faults->item, faults->count, faults->cap, fault);
 }
 
 static bool visit(void *context, uint64_t height, const struct tl_decision *decision)
@@ -180,7 +169,7 @@ static enum tl_status judge_repeat(struct tl_client *client, struct tl_entry_fau
     status = tl_repeats_judge(client, &repeat, 1, TL_REPEAT_OF_FILE, why);
     tl_mem_free(entry);
     *same = repeat.verdict == TL_REPEAT_SAME;
-    copy(fault->why, sizeof fault->why, tl_bytes_str(repeat.what));
+    tl_bytes_copy(fault->why, sizeof fault->why, tl_bytes_str(repeat.what));
     return status;
 }
 

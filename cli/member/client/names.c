@@ -85,8 +85,7 @@ static void learn(struct tl_client_names *names, struct tl_bytes file,
         tl_mem_free(copy);
         return;
     }
-    names->file = tl_mem_grow(names->file, &names->cap, names->files + 1u, sizeof *names->file);
-    names->file[names->files++] = copy;
+    TL_APPEND(names->file, names->files, names->cap, copy);
     names->bytes = file.len;
     names->genesis = epoch.genesis;
 }

@@ -154,9 +154,8 @@ struct tl_client *tl_submitter_client(const struct tl_submitter *s)
 
 static void span_add(struct tl_submitter *s, const struct tl_submitted *reply, uint32_t entries)
 {
-    s->span = tl_mem_grow(s->span, &s->span_cap, s->spans + 1u, sizeof *s->span);
-    s->span[s->spans++] =
-        (struct tl_submitted_span){reply->height, reply->first_leaf, reply->leaves, entries};
+    TL_APPEND(s->span, s->spans, s->span_cap,
+              (struct tl_submitted_span){reply->height, reply->first_leaf, reply->leaves, entries});
 }
 
 static uint32_t slot_of(const struct tl_submitter *s, const struct flight *flight)

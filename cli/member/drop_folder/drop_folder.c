@@ -97,8 +97,7 @@ static enum tl_status add(const struct walk *walk, struct tl_inbox_file *file,
     file->saved_ns =
         (int64_t)((uint64_t)about->st_mtim.tv_sec * 1000000000u + (uint64_t)about->st_mtim.tv_nsec);
     file->changed_s = about->st_ctime;
-    out->file = tl_mem_grow(out->file, &out->cap, out->count + 1u, sizeof *out->file);
-    out->file[out->count++] = *file;
+    TL_APPEND(out->file, out->count, out->cap, *file);
     return TL_OK;
 }
 

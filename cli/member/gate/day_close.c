@@ -13,13 +13,12 @@
 #include "workspace/inside.h"
 #include "workspace/schedule_moves.h"
 
-#include "tl/days.h"
-
 static const struct tl_column columns[] = {
     TL_COLUMN("days_closed", "days closed", NUMBER),
     TL_COLUMN("business_date", "closed until", DATE),
     TL_COLUMN("next_close_s", "next close from", NUMBER, .in = TL_IN_JSON), TL_COLUMN_END};
-const struct tl_shape tl_day_close_shape = {"day.close", "Closed days", {{.columns = columns}}};
+static const struct tl_shape tl_day_close_shape = {
+    "day.close", "Closed days", {{.columns = columns}}};
 
 struct day_closure {
     struct tl_day_limit limit;

@@ -7,14 +7,11 @@
 
 #include "base/mem.h"
 #include "base/money_text.h"
-#include "base/today.h"
 #include "book/money_waits.h"
 #include "book/policies.h"
 #include "book/table.h"
 #include "client/names.h"
 #include "client/submit.h"
-#include "records/labels.h"
-#include "records/messages.h"
 #include "records/source_days.h"
 #include "workspace/agreement.h"
 #include "workspace/follow.h"
@@ -103,8 +100,7 @@ static int64_t shared_minor_of(const struct pass *p, const struct debt *d)
 
 static void add(struct pass *p, const struct tl_id *case_id, struct tl_body_confirmed body)
 {
-    p->item = tl_mem_grow(p->item, &p->cap, p->count + 1u, sizeof *p->item);
-    p->item[p->count++] = (struct confirmation){*case_id, body, ""};
+    TL_APPEND(p->item, p->count, p->cap, (struct confirmation){*case_id, body, ""});
 }
 
 static void confirm(struct pass *p, const struct debt *d)
@@ -216,10 +212,8 @@ static bool take_confirmed(struct pass *p, const struct tl_db_row *row)
     char subject[16];
     int32_t known_on;
 
-    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-        tl_book_damaged(p->book, "case", tl_row_bytes(row, "case_id"));
+    if (!tl_book_case_read(p->book, row, "record", &c))
         return false;
-    }
     known_on = tl_position_known_through(&p->positions, &c.id);
     if (c.confirmed_on <= known_on)
         return true;
@@ -246,9 +240,7 @@ static enum tl_status retract(struct tl_workspace *ws, struct pass *p, struct tl
         NULL, 0)
         if (!take_confirmed(p, row))
             break;
-    status = tl_casebook_status(p->book, why);
-    if (status == TL_OK)
-        status = tl_db_status(p->gate.records->db, why);
+    status = tl_databases_status(p->book, p->gate.records->db, why);
     return status == TL_OK && p->count > 0 ? confirmations_send(ws, p, why) : status;
 }
 
@@ -280,10 +272,8 @@ static bool take_debt(struct pass *p, const struct tl_db_row *row)
     const struct tl_policy *policy;
 
     TL_ROW_COPY(hex, row, "case_id");
-    if (tl_case_decode(&d.c, tl_row_bytes(row, "record")) != TL_OK) {
-        tl_book_damaged(p->book, "case", tl_row_bytes(row, "case_id"));
+    if (!tl_book_case_read(p->book, row, "record", &d.c))
         return false;
-    }
     policy = tl_book_policy_fetch(p->book, &d.c.policy);
     if (policy == NULL || tl_json_get(p->seen, hex) != NULL)
         return true;

@@ -5,16 +5,13 @@
 #include "raised.h"
 #include "sources.h"
 
-#include "base/today.h"
-#include "records/labels.h"
 #include "records/messages.h"
 #include "records/outside_clock.h"
 #include "records/restores.h"
 #include "workspace/inside.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
-
-#define HEX_TEXT (2u * TL_ID_BYTES + 1u)
 
 /* Its place among these is its acts. */
 struct tl_clearance {

@@ -6,16 +6,15 @@
 #include "base/money_text.h"
 #include "base/today.h"
 #include "records/channel_holds.h"
-#include "records/labels.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#define DAY_S      86400
+#include "tl/basics.h"
+
 #define NAME_TEXT  80u
 #define LINE_TEXT  1000u
 #define NEAR_DAYS  5  /* before the deadline of a notice */
 #define GROUPS_MAX 5u /* rows of one cause; its further holds share the cause's own sentence */
-#define HEX_TEXT   (2u * TL_ID_BYTES + 1u)
 
 static const struct tl_column columns[] = {
     TL_COLUMN("line", "hold", PROSE, .in = TL_IN_TABLE),
@@ -136,7 +135,8 @@ static bool has_near_deadline(const struct found *f)
 static struct tl_json *row_new(const struct found *f, const char *text)
 {
     const struct tl_cause_row *cause = &tl_causes[f->hold.cause];
-    const int64_t days = tl_now_s() > f->hold.since_s ? (tl_now_s() - f->hold.since_s) / DAY_S : 0;
+    const int64_t days =
+        tl_now_s() > f->hold.since_s ? (tl_now_s() - f->hold.since_s) / TL_DAY_S : 0;
     struct tl_json *row = TL_OBJECT(TL_STR("cause", cause->code), TL_STR("text", text),
                                     TL_STR("holds", acts_words(f->hold.cause)));
 
@@ -335,10 +335,7 @@ static enum tl_status show(struct tl_workspace *ws, bool each, struct tl_sink *s
     struct tl_json *rows;
     const enum tl_status status = list(ws, each, &rows, why);
 
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_holds_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_holds_shape, &rows, why);
 }
 
 enum tl_status tl_holds_show(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)

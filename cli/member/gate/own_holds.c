@@ -101,8 +101,7 @@ struct tl_debt_holds tl_debt_holds_of(struct tl_records *records, enum tl_cause 
 
         if (stored->debt == NULL)
             continue;
-        all.item = tl_mem_grow(all.item, &all.cap, all.count + 1u, sizeof *all.item);
-        copy = &all.item[all.count++];
+        copy = TL_APPENDED(all.item, all.count, all.cap);
         *copy = (struct tl_debt_hold){.debt = *stored->debt,
                                       .age_days = (tl_now_s() - stored->since_s) / 86400};
         TL_COPY(copy->subject, stored->subject);

@@ -2,7 +2,6 @@
 #include "private.h"
 
 #include "tl/basics.h"
-#include "tl/genesis.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -249,7 +248,7 @@ void tl_ahead_note(const struct tl_json *rows, const struct tl_listener *listene
 
         (void)tl_json_number(tl_json_get(row, "cases"), &cases);
         tl_inform(listener, NULL, "next, on %s: %s, %" PRId64 " debt%s (%s)",
-                  tl_json_chars(tl_json_get(row, "date")), tl_json_chars(tl_json_get(row, "what")),
-                  cases, cases == 1 ? "" : "s", tl_json_chars(tl_json_get(row, "rule")));
+                  tl_json_get_chars(row, "date"), tl_json_get_chars(row, "what"), cases,
+                  cases == 1 ? "" : "s", tl_json_get_chars(row, "rule"));
     }
 }

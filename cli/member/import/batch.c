@@ -357,9 +357,7 @@ struct tl_batch_change *tl_batch_changed(struct tl_batch *batch, uint32_t line, 
 {
     struct tl_batch_change *change;
 
-    batch->change =
-        tl_mem_grow(batch->change, &batch->change_cap, batch->changes + 1u, sizeof *batch->change);
-    change = &batch->change[batch->changes++];
+    change = TL_APPENDED(batch->change, batch->changes, batch->change_cap);
     *change = (struct tl_batch_change){.line = line, .type = type, .known = (uint8_t)known};
     TL_COPY(change->what, what);
     return change;

@@ -44,8 +44,7 @@ void tl_batch_names_add(struct tl_batch_names *names, const struct tl_map_result
     name.number_len = put(names, row->number);
     name.customer_len = put(names, text_of(row, TL_LABEL_CUSTOMER));
     name.creditor_len = put(names, text_of(row, TL_LABEL_CREDITOR));
-    names->item = tl_mem_grow(names->item, &names->cap, names->count + 1u, sizeof *names->item);
-    names->item[names->count++] = name;
+    TL_APPEND(names->item, names->count, names->cap, name);
     names->sorted = false;
 }
 

@@ -2,7 +2,6 @@
 #include "batch_people.h"
 
 #include "tl/clock.h"
-#include "tl/file.h"
 #include "tl/vault.h"
 
 #include "base/fnv.h"

@@ -68,8 +68,7 @@ static bool is_there(struct tl_entry_notes *notes, const struct tl_block_mark *m
         if (notes->block[i].mark.height == mark->height &&
             tl_block_mark_eq(&notes->block[i].mark, mark))
             return notes->block[i].is_there;
-    notes->block = tl_mem_grow(notes->block, &notes->cap, notes->blocks + 1u, sizeof *notes->block);
-    block = &notes->block[notes->blocks++];
+    block = TL_APPENDED(notes->block, notes->blocks, notes->cap);
     *block = (struct tl_noted_block){*mark, look_for(notes->client, mark, &history)};
     notes->silent = history.is == TL_HISTORY_BEHIND;
     return block->is_there;

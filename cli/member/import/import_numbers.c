@@ -12,9 +12,9 @@ static const struct tl_column columns[] = {
     TL_COLUMN("rows", "rows read", NUMBER), TL_COLUMN("rejected", "  rejected", NUMBER),
     TL_COLUMN("learnt", "numbers learned", NUMBER),
     TL_COLUMN("without_case", "numbers without a case", NUMBER), TL_COLUMN_END};
-const struct tl_shape tl_import_numbers_shape = {.name = "import_numbers",
-                                                 .title = "Account numbers learned",
-                                                 .section = {{.columns = columns}}};
+static const struct tl_shape tl_import_numbers_shape = {.name = "import_numbers",
+                                                        .title = "Account numbers learned",
+                                                        .section = {{.columns = columns}}};
 
 static enum tl_status learn(struct tl_workspace *ws, struct tl_batch *batch,
                             const struct tl_map *map, struct tl_sink *sink, struct tl_why *why)

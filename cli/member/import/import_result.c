@@ -57,12 +57,12 @@ static const struct tl_column steps[] = {
     TL_COLUMN("date", "what comes next", DATE), TL_COLUMN("what", "step", WORD),
     TL_COLUMN("cases", "debts", NUMBER), TL_COLUMN("rule", "rule", TEXT), TL_COLUMN_END};
 
-const struct tl_shape tl_import_shape = {
+static const struct tl_shape tl_import_shape = {
     .name = "import",
     .title = "Import",
     .section = {{.columns = summary}, {.list = true, .in = TL_IN_TABLE, .columns = steps}}};
 
-const struct tl_shape tl_import_dry_run_shape = {
+static const struct tl_shape tl_import_dry_run_shape = {
     .name = "import.dry_run",
     .title = "Import preview",
     .section = {
@@ -88,8 +88,8 @@ static void warn_of(const struct tl_json *row, const char *verdict,
         (void)tl_json_number(tl_json_at(lines, i), &line);
         at += (size_t)snprintf(text + at, sizeof text - at, "%s%" PRId64, i > 0 ? ", " : "", line);
     }
-    tl_warn(listener, NULL, "%s %s: %s (line%s %s%s)", tl_json_chars(tl_json_get(row, "about")),
-            verdict, tl_json_chars(tl_json_get(row, "why")), count > 1 ? "s" : "", text,
+    tl_warn(listener, NULL, "%s %s: %s (line%s %s%s)", tl_json_get_chars(row, "about"), verdict,
+            tl_json_get_chars(row, "why"), count > 1 ? "s" : "", text,
             count > LINES_SAID ? " and more, listed in the JSON result" : "");
 }
 

@@ -23,7 +23,7 @@ static const struct tl_column found[] = {TL_COLUMN("kind", "rows are", WORD),
                                          TL_COLUMN("map", "mapping", TEXT, .in = TL_IN_JSON),
                                          TL_COLUMN_END};
 
-const struct tl_shape tl_import_suggest_shape = {
+static const struct tl_shape tl_import_suggest_shape = {
     .name = "import.suggest", .title = "Suggested mapping", .section = {{.columns = found}}};
 
 static struct tl_json *columns_of(const struct tl_suggest *suggest)

@@ -38,8 +38,7 @@ static void open_run(struct tl_people *people, const struct tl_id *case_id, size
         tl_mem_free(people->open.ptr);
         people->open = tl_buf(tl_mem_new(need + RUN_BYTES, 1), need + RUN_BYTES);
     }
-    people->run = tl_mem_grow(people->run, &people->cap, people->count + 1u, sizeof *people->run);
-    people->run[people->count++] = (struct tl_people_run){.case_id = *case_id};
+    TL_APPEND(people->run, people->count, people->cap, (struct tl_people_run){.case_id = *case_id});
 }
 
 static void add(struct tl_people *people, const struct tl_id *case_id,

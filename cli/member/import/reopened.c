@@ -1,8 +1,6 @@
 /* Reads the cases for which a batch has new agreements, a page at a time. */
 #include "private.h"
 
-#include "client/requests.h"
-
 #include "tl/case.h"
 
 struct page {

@@ -62,8 +62,7 @@ void tl_row_paid_note(struct tl_row_paid *p, const struct tl_map *map, const str
         tl_decimal_parse(row->field[p->amount], &style, &whole) != TL_OK ||
         tl_decimal_parse(row->field[column], &style, &open) != TL_OK || open < 0 || whole <= open)
         return;
-    p->debt = tl_mem_grow(p->debt, &p->cap, p->count + 1u, sizeof *p->debt);
-    p->debt[p->count++] = (struct tl_paid_before){result->case_id, 0, whole - open};
+    TL_APPEND(p->debt, p->count, p->cap, (struct tl_paid_before){result->case_id, 0, whole - open});
 }
 
 enum tl_status tl_row_paid_keep(struct tl_row_paid *p, const struct tl_batch *batch,

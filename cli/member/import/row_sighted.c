@@ -5,10 +5,9 @@
 #include "records/labels.h"
 #include "records/payers.h"
 
-#include "tl/replay.h"
+#include "tl/basics.h"
 
 #define IMPORT_BIT (1u << TL_ROUTE_IMPORT)
-#define ID_TEXT    (2u * TL_ID_BYTES + 1u)
 
 static bool makes_payments(const struct tl_map *map)
 {
@@ -60,8 +59,7 @@ enum tl_status tl_row_sighted_open(struct tl_row_sighted *s, struct tl_workspace
         if (s->parts.part[i].known.routes != 0)
             s->order[s->count++] = &s->parts.part[i];
     qsort((void *)s->order, s->count, sizeof(struct tl_paid_part *), by_customer);
-    status = tl_db_status(ws->records.db, why);
-    return status == TL_OK ? tl_casebook_status(book, why) : status;
+    return tl_databases_status(book, ws->records.db, why);
 }
 
 /* ---- one row ---- */
@@ -69,7 +67,7 @@ enum tl_status tl_row_sighted_open(struct tl_row_sighted *s, struct tl_workspace
 struct row {
     struct tl_payment_report report;
     struct tl_id case_id;
-    char id[ID_TEXT];
+    char id[TL_ID_TEXT_BYTES];
     char customer[TL_WHY_MAX];
     size_t from; /* in `order`: the customer's, from the oldest that is near enough */
     size_t count;
@@ -108,8 +106,8 @@ static bool read_row(const struct tl_row_sighted *s, const struct tl_map_made *m
     union tl_body body;
     struct tl_bytes own;
     struct tl_hash hash;
-    char name[TL_EXT_REF_MAX + ID_TEXT + 1u];
-    char hex[ID_TEXT];
+    char name[TL_EXT_REF_MAX + TL_ID_TEXT_BYTES + 1u];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_cell cell;
     size_t at;
 

@@ -4,7 +4,6 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "db/db_load.h"
-#include "records/labels.h"
 
 #include "tl/basics.h"
 

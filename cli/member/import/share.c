@@ -67,8 +67,7 @@ static enum tl_status send_page(struct share *s, struct tl_list cases, struct tl
                 add_text(s, &label->case_id, TL_LABEL_CREDITOR,
                          label->creditor.len > 0 ? label->creditor
                                                  : tl_bytes_str(s->ws->key.member));
-                s->id = tl_mem_grow(s->id, &s->cap, s->count + 1u, sizeof *s->id);
-                s->id[s->count++] = label->case_id;
+                TL_APPEND(s->id, s->count, s->cap, label->case_id);
             }
     status = tl_people_send(&s->people, s->ws->client, &put, why);
     tl_people_free(&s->people);

@@ -77,7 +77,7 @@ static enum tl_status see(struct post_reader *r, uint64_t index, struct tl_bytes
     if (found->decisions == NULL)
         found->decisions = tl_json_array();
     tl_json_add(found->decisions, shown);
-    return tl_json_chars(tl_json_get(shown, "type")) != NULL ? TL_OK : tl_undecodable(NULL, why);
+    return tl_json_get_chars(shown, "type") != NULL ? TL_OK : tl_undecodable(NULL, why);
 }
 
 /* The feed has what was written while the member was a party, such as the return of a case. */

@@ -8,7 +8,8 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-#define DAY_S          86400
+#include "tl/basics.h"
+
 #define OFFSET_MIN_MAX (15 * 60)
 
 enum tl_status tl_when_moment(const struct tl_when *when, struct tl_moment *moment,
@@ -21,13 +22,13 @@ enum tl_status tl_when_moment(const struct tl_when *when, struct tl_moment *mome
         return tl_why_field(why, TL_ERR_USAGE, "date", "the date is out of range");
     if (!when->has_offset && when->offset_min == 0)
         return TL_OK;
-    if (!when->has_offset || when->time_s <= 0 || when->time_s / DAY_S > TL_DATE_MAX ||
+    if (!when->has_offset || when->time_s <= 0 || when->time_s / TL_DAY_S > TL_DATE_MAX ||
         when->offset_min > OFFSET_MIN_MAX || when->offset_min < -OFFSET_MIN_MAX)
         return tl_why_field(why, TL_ERR_USAGE, "when",
                             "the time or its offset from UTC is missing or out of range");
     local_s = when->time_s + (int64_t)when->offset_min * 60;
     moment->offset_min = when->offset_min;
-    moment->date = (int32_t)((local_s + DAY_S) / DAY_S - 1);
+    moment->date = (int32_t)((local_s + TL_DAY_S) / TL_DAY_S - 1);
     return TL_OK;
 }
 

@@ -13,7 +13,6 @@
 #include "client/repeats.h"
 #include "client/requests.h"
 #include "records/gate_holds.h"
-#include "records/labels.h"
 #include "workspace/inside.h"
 
 #include "tl/check.h"

@@ -28,7 +28,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("number", "account", TEXT, .in = TL_IN_JSON),
     TL_COLUMN("customer", "customer", TEXT, .in = TL_IN_JSON),
     TL_COLUMN_END};
-const struct tl_shape tl_split_shape = {
+static const struct tl_shape tl_split_shape = {
     "payment.split", "Payment split", {{.list = true, .columns = columns}}};
 
 struct split {

@@ -75,10 +75,10 @@ static enum tl_status judge_seen(const struct verdict_reader *r, const struct tl
     enum tl_status verdict = TL_OK;
 
     TL_EACH_ITEM (leaf, r->decisions) {
-        const char *reason = tl_json_chars(tl_json_get(tl_json_get(leaf, "body"), "why"));
+        const char *reason = tl_json_get_chars(tl_json_get(leaf, "body"), "why");
 
         for (size_t k = 0; k < TL_COUNT(faults); k++) {
-            if (strcmp(tl_json_chars(tl_json_get(leaf, "type")), faults[k].type) != 0)
+            if (strcmp(tl_json_get_chars(leaf, "type"), faults[k].type) != 0)
                 continue;
             tl_inform(&r->listener, NULL, "%s: %s", faults[k].words, reason != NULL ? reason : "");
             if (faults[k].verdict == TL_ERR_REFUSED && tl_contract_says(reason, TL_SAYS_STRANGER) &&
@@ -114,7 +114,7 @@ static void set_types(struct tl_json *row, const struct tl_json *decisions)
     size_t cap = 0;
 
     for (size_t i = 0; i < tl_json_count(decisions); i++) {
-        const char *type = tl_json_chars(tl_json_get(tl_json_at(decisions, i), "type"));
+        const char *type = tl_json_get_chars(tl_json_at(decisions, i), "type");
 
         text = tl_mem_grow(text, &cap, len + strlen(type) + 3u, 1);
         len += (size_t)snprintf(text + len, cap - len, "%s%s", i > 0 ? ", " : "", type);
@@ -133,7 +133,7 @@ static struct tl_json *findings_of(const struct verdict_reader *r, const struct 
     if (entry->type == TL_ENTRY_CONTACT_ATTEMPT && !r->outsider)
         law = tl_case_law_ask(r->client, &entry->case_id);
     for (size_t i = 0; law != NULL && i < tl_json_count(r->decisions); i++) {
-        const char *rule = tl_json_chars(tl_json_get(tl_json_at(r->decisions, i), "rule"));
+        const char *rule = tl_json_get_chars(tl_json_at(r->decisions, i), "rule");
         char words[TL_FINDING_WORDS] = "";
 
         if (rule != NULL)
@@ -249,12 +249,12 @@ void tl_writes_judge(struct tl_client *client, struct tl_write *const *writes, s
 
 static void tell(const struct tl_listener *listener, const struct tl_json *message)
 {
-    const char *warning = tl_json_chars(tl_json_get(message, "warning"));
+    const char *warning = tl_json_get_chars(message, "warning");
 
     if (warning != NULL)
         tl_warn(listener, NULL, "%s", warning);
     else
-        tl_inform(listener, NULL, "%s", tl_json_chars(tl_json_get(message, "note")));
+        tl_inform(listener, NULL, "%s", tl_json_get_chars(message, "note"));
 }
 
 enum tl_status tl_write_end(struct tl_write *write, const struct tl_listener *listener,

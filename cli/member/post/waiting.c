@@ -6,7 +6,6 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
-#include "client/names.h"
 #include "client/requests.h"
 #include "records/gate_holds.h"
 #include "records/messages.h"
@@ -14,11 +13,11 @@
 #include "workspace/follow.h"
 #include "workspace/inside.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/clock.h"
 #include "tl/portal_key.h"
 
-#define DAY_S      86400
 #define BUSY_S_MAX 600
 
 /* ---- what is stored ---- */
@@ -379,7 +378,7 @@ static size_t dismiss(struct tl_records *records, const struct tl_json *ids)
         if (tl_db_number(records->db,
                          "SELECT 1 FROM waiting_entry WHERE id = ? AND for_person = 0 AND"
                          " stored_ms > ?",
-                         TL_VALUES(id, (tl_now_s() - DAY_S) * 1000), 0) != 0)
+                         TL_VALUES(id, (tl_now_s() - TL_DAY_S) * 1000), 0) != 0)
             continue;
         tl_waiting_row_drop(records, id);
         count++;

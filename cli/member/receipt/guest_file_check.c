@@ -117,8 +117,7 @@ static void point_add(struct guest_file_check *c, struct tl_log_point point)
     for (size_t i = c->points; i-- > 0;)
         if (c->point[i].size == point.size && tl_hash_eq(&c->point[i].root, &point.root))
             return;
-    c->point = tl_mem_grow(c->point, &c->cap, c->points + 1u, sizeof *c->point);
-    c->point[c->points++] = point;
+    TL_APPEND(c->point, c->points, c->cap, point);
 }
 
 /* ---- the kinds of lines ---- */

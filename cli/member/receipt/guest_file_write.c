@@ -29,18 +29,6 @@ struct tl_guest_file {
     struct tl_bytes note; /* the newest checkpoint; owned */
 };
 
-static struct tl_json *base64_of(struct tl_bytes bytes)
-{
-    const size_t cap = bytes.len / 3u * 4u + 4u;
-    struct tl_buf text = tl_buf(tl_mem_new(cap, 1), cap);
-    struct tl_json *value;
-
-    tl_base64_write(&text, bytes);
-    value = tl_json_text(tl_buf_bytes(&text));
-    tl_mem_free(text.ptr);
-    return value;
-}
-
 static void put(struct tl_guest_file *file, struct tl_json *take)
 {
     tl_json_print_line(take, file->to);
@@ -58,7 +46,7 @@ struct tl_guest_file *tl_guest_file_begin(struct tl_workspace *ws, const char *g
     tl_json_set_str(head, "guest", guest);
     tl_json_set_given(head, "month", month);
     tl_json_set(head, "genesis",
-                base64_of(tl_bytes(ws->genesis.bytes.text, ws->genesis.bytes.len)));
+                tl_json_base64(tl_bytes(ws->genesis.bytes.text, ws->genesis.bytes.len)));
     tl_json_set(head, "signer", tl_json_hex(tl_bytes(ws->key.pub.b, sizeof ws->key.pub.b)));
     tl_hasher_domain(&file->stated, TL_GUEST_FILE_DOMAIN);
     tl_guest_file_hash(&file->stated, head);
@@ -81,8 +69,7 @@ void tl_guest_file_since(struct tl_guest_file *file, uint64_t size)
     for (size_t i = file->sizes; i-- > 0;)
         if (file->size[i] == size)
             return;
-    file->size = tl_mem_grow(file->size, &file->cap, file->sizes + 1u, sizeof *file->size);
-    file->size[file->sizes++] = size;
+    TL_APPEND(file->size, file->sizes, file->cap, size);
 }
 
 enum tl_status tl_guest_file_record(struct tl_guest_file *file, uint64_t leaf, struct tl_why *why)
@@ -99,7 +86,7 @@ enum tl_status tl_guest_file_record(struct tl_guest_file *file, uint64_t leaf, s
     if (status != TL_OK)
         return tl_why_wrap(why, status == TL_ERR_NOT_FOUND ? TL_ERR_PRUNED : status,
                            "cannot get the receipt of record %llu", (unsigned long long)leaf);
-    line = TL_OBJECT(TL_TREE("record", row), TL_TREE("receipt", base64_of(blob.bytes)));
+    line = TL_OBJECT(TL_TREE("record", row), TL_TREE("receipt", tl_json_base64(blob.bytes)));
     put(file, line);
     file->records++;
     tl_guest_file_since(file, point.size);
@@ -160,7 +147,7 @@ static struct tl_json *signature_of(struct tl_guest_file *file)
 
     tl_hasher_done(&file->stated, &hash);
     tl_sign(&sig, tl_bytes(hash.b, sizeof hash.b), &file->ws->key.sec);
-    return base64_of(tl_bytes(sig.b, sizeof sig.b));
+    return tl_json_base64(tl_bytes(sig.b, sizeof sig.b));
 }
 
 /* TL_ERR_CERTIFICATE: no quorum has cosigned it yet. */
@@ -176,7 +163,7 @@ static enum tl_status add_checkpoint(struct tl_guest_file *file, struct tl_why *
     tl_epoch_policy_free(&policy);
     if (status != TL_OK)
         return status;
-    line = TL_OBJECT(TL_BYTES("checkpoint", file->note), TL_TREE("epochs", base64_of(epochs)),
+    line = TL_OBJECT(TL_BYTES("checkpoint", file->note), TL_TREE("epochs", tl_json_base64(epochs)),
                      TL_INT("records", file->records));
     tl_json_set(line, "signature", signature_of(file));
     put(file, line);

@@ -40,7 +40,7 @@ const struct tl_column tl_receipt_columns[] = {
     TL_COLUMN_END};
 
 /* A leaf receipt is an array of seven fields and format 1; a tlog-proof is text. */
-enum tl_receipt_kind tl_receipt_kind_of(struct tl_bytes bytes)
+static enum tl_receipt_kind tl_receipt_kind_of(struct tl_bytes bytes)
 {
     if (bytes.len > 2 && bytes.ptr[0] == 'c' && bytes.ptr[1] == '2')
         return TL_RECEIPT_TLOG_PROOF;

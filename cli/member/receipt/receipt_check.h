@@ -17,7 +17,6 @@
 extern const struct tl_column tl_receipt_columns[];
 
 enum tl_receipt_kind { TL_RECEIPT_OF_LEAF, TL_RECEIPT_OF_CASE, TL_RECEIPT_TLOG_PROOF };
-enum tl_receipt_kind tl_receipt_kind_of(struct tl_bytes bytes);
 
 /* tl_receipt_check_genesis verifies a leaf or case receipt; *row is new and says
  * what it proves. */

@@ -5,9 +5,9 @@
 
 #include "base/mem.h"
 
+#include "tl/basics.h"
 #include "tl/clock.h"
 
-#define HEX    (2u * TL_ID_BYTES + 1u)
 #define OF_KEY " WHERE case_id = ? AND debtor = ? AND address = ?"
 #define KEY_CELLS(hex, key)                                                                        \
     tl_cell_case(hex, &(key)->case_id), tl_cell_int((key)->debtor),                                \
@@ -41,7 +41,7 @@ struct tl_alias tl_address_owner(const struct tl_records *records, uint32_t owne
 void tl_address_keep(struct tl_records *records, const struct tl_address_key *key,
                      const struct tl_json *words, bool replaces)
 {
-    char hex[HEX];
+    char hex[TL_ID_TEXT_BYTES];
     const struct tl_bytes sealed = tl_sealed_new(records, key->address.text, words);
     const struct tl_cell cells[] = {KEY_CELLS(hex, key), tl_cell_text(key->customer.text),
                                     tl_cell_int((int64_t)tl_clock_wall_ms()), tl_cell_blob(sealed)};
@@ -91,7 +91,7 @@ struct tl_json *tl_addresses_kept(struct tl_records *records, const struct tl_id
 void tl_address_status_set(struct tl_records *records, const struct tl_address_key *key,
                            uint8_t status)
 {
-    char hex[HEX];
+    char hex[TL_ID_TEXT_BYTES];
     const struct tl_cell cells[] = {tl_cell_int(status), tl_cell_int((int64_t)tl_clock_wall_ms()),
                                     PERSON_CELLS(hex, key)};
 
@@ -101,7 +101,7 @@ void tl_address_status_set(struct tl_records *records, const struct tl_address_k
 
 uint8_t tl_address_status_of(struct tl_records *records, const struct tl_address_key *key)
 {
-    char hex[HEX];
+    char hex[TL_ID_TEXT_BYTES];
     const struct tl_cell cells[] = {PERSON_CELLS(hex, key)};
 
     return (uint8_t)tl_db_number(records->db,
@@ -112,7 +112,7 @@ uint8_t tl_address_status_of(struct tl_records *records, const struct tl_address
 
 bool tl_address_is_checked(struct tl_records *records, const struct tl_address_key *key)
 {
-    char hex[HEX];
+    char hex[TL_ID_TEXT_BYTES];
     const struct tl_cell cells[] = {PERSON_CELLS(hex, key)};
 
     return tl_db_number(records->db,
@@ -128,7 +128,7 @@ struct tl_address_pin tl_address_pin_of(struct tl_records *records,
 {
     struct address_reader r = {.records = records,
                                .alias = words != NULL ? key->address.text : NULL};
-    char hex[HEX];
+    char hex[TL_ID_TEXT_BYTES];
 
     TL_FIRST_ROW (row, records->db,
                   "SELECT entry, ended_leaf, sealed FROM address_consent" OF_KEY " AND kind = ?",
@@ -147,7 +147,7 @@ void tl_address_pin_set(struct tl_records *records, const struct tl_address_key 
                         enum tl_use use, const struct tl_address_pin *pin,
                         const struct tl_json *words)
 {
-    char hex[HEX];
+    char hex[TL_ID_TEXT_BYTES];
     const struct tl_bytes sealed =
         words != NULL ? tl_sealed_new(records, key->address.text, words) : TL_BYTES_NONE;
     const struct tl_cell cells[] = {KEY_CELLS(hex, key), tl_cell_int(use), tl_cell_text(pin->entry),

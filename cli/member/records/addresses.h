@@ -2,7 +2,7 @@
  *
  * The ledger says whether a consent holds.  These rows say which address it is for, how it was
  * given, and whether the address is good.  Rows are found by alias, and their words are encrypted.
- * Reads work without the tables.  Failures stay in records->db. */
+ * Failures stay in records->db. */
 #ifndef TL_RECORDS_ADDRESSES_H
 #define TL_RECORDS_ADDRESSES_H
 

@@ -6,7 +6,7 @@
  * books_marked says which payments of the books stand for a row: those with its mark, and with the
  * turn -1 one that a person took for it.  Lower turns are for what may repeat the row
  * (connections/private.h).  An empty stem: it is ours no longer.  Neither table has
- * personal data.  tl_mirror_need makes both.  Failures stay in records->db.  One thread. */
+ * personal data.  Failures stay in records->db.  One thread. */
 #ifndef TL_RECORDS_BOOKS_OUTBOX_H
 #define TL_RECORDS_BOOKS_OUTBOX_H
 
@@ -87,7 +87,7 @@ bool tl_books_outbox_get(const struct tl_mirror *mirror, const char *stem,
                          struct tl_outbox_row *out);
 /* In a transaction. */
 void tl_books_outbox_put(const struct tl_mirror *mirror, const struct tl_outbox_row *row);
-/* How many rows wait for each cause.  The table need not exist. */
+/* How many rows wait for each cause. */
 void tl_books_outbox_count(const struct tl_mirror *mirror, int64_t out[TL_WRITE_CAUSES]);
 
 #endif

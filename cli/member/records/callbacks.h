@@ -1,7 +1,5 @@
 /* callbacks.h -- calls that staff have promised for a certain time; at most one for a debt.
- *
- * The functions that read, and tl_callbacks_drop, need no table.  Failures stay in records->db.
- * One thread. */
+ * Failures stay in records->db. One thread. */
 #ifndef TL_RECORDS_CALLBACKS_H
 #define TL_RECORDS_CALLBACKS_H
 

@@ -27,7 +27,7 @@ void tl_channel_hold_write(struct tl_records *records, uint32_t way,
                            const struct tl_channel_hold *hold);
 
 /* The caller's array of {way, since_s, text} for the held channels.  The text names the channel,
- * the cause and the remedy, in lowercase and without a period.  The tables need not exist. */
+ * the cause and the remedy, in lowercase and without a period. */
 struct tl_json *tl_channel_holds(struct tl_records *records);
 
 #endif

@@ -28,8 +28,7 @@ struct tl_complaints tl_complaints_read(struct tl_records *records, const struct
                   (const char *)row->cell[1].bytes.ptr);
         TL_FORMAT(one.source, "%.*s", (int)row->cell[2].bytes.len,
                   (const char *)row->cell[2].bytes.ptr);
-        all.item = tl_mem_grow(all.item, &all.cap, all.count + 1u, sizeof *all.item);
-        all.item[all.count++] = one;
+        TL_APPEND(all.item, all.count, all.cap, one);
     }
     return all;
 }

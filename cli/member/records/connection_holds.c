@@ -3,7 +3,7 @@
 
 #include "labels.h"
 
-#define HEX_TEXT (2u * TL_ID_BYTES + 1u)
+#include "tl/basics.h"
 
 struct setting {
     struct tl_records *records;
@@ -62,7 +62,7 @@ void tl_unreadable_holds_set(struct tl_records *records, const char *name,
     TL_HOLDS_OF_CAUSE (hold, records, TL_CAUSE_RECORD_UNREADABLE) {
         char start[TL_CONNECTION_SUBJECT];
         const size_t len = strlen(tl_connection_subject(start, s.name, ""));
-        char hex[HEX_TEXT] = "";
+        char hex[TL_ID_TEXT_BYTES] = "";
 
         if (hold->debt != NULL)
             (void)tl_cell_case(hex, hold->debt);

@@ -16,7 +16,7 @@ const char *tl_connection_subject(char out[TL_CONNECTION_SUBJECT], const char *n
 
 /* In a transaction, makes the connection's holds of unreadable records equal these.  `unreadable`
  * has {text, debts} under each record's key; `debts` is an array of ids in hex, and may be empty.
- * Unless there are none, tl_gate_holds_need comes first. */
+ */
 void tl_unreadable_holds_set(struct tl_records *records, const char *name,
                              const struct tl_json *unreadable);
 /* In a transaction, for a connection that is removed. */

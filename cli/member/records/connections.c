@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include "tl/file.h"
-
 #define BOUND_MAX 200u
 
 struct tl_buf tl_connection_seal(const struct tl_records *records, const char *bound,
@@ -24,10 +22,9 @@ struct tl_json *tl_connection_unseal(struct tl_records *records, const char *bou
 {
     struct tl_buf plain = tl_buf(tl_mem_new(blob.len + 1u, 1), blob.len);
     struct tl_json *value = NULL;
-    char ignored[80];
 
     if (tl_vault_decrypt(&plain, &records->key, tl_bytes_str(bound), blob) == TL_OK)
-        value = tl_json_parse(tl_buf_bytes(&plain), ignored, sizeof ignored);
+        value = tl_json_try(tl_buf_bytes(&plain));
     if (value == NULL)
         tl_db_fail(records->db, TL_ERR_ENCODING,
                    "a connection's data in the member's records is damaged; restore a backup");

@@ -20,7 +20,7 @@ void tl_connection_slot_put(struct tl_records *records, const char *name, const 
 TL_MUST_USE enum tl_status tl_connection_slot_write(struct tl_records *records, const char *name,
                                                     const char *slot, const struct tl_json *value,
                                                     struct tl_why *why);
-/* The caller owns this array of the names that have the slot, in order.  The table need not exist.
+/* The caller owns this array of the names that have the slot, in order.
  */
 struct tl_json *tl_connection_names(struct tl_records *records, const char *slot);
 

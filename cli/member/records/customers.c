@@ -145,10 +145,9 @@ struct tl_json *tl_customer_groups(struct tl_records *records)
     TL_EACH_ROW (row, records->db,
                  "SELECT group_name, count(*) FROM customer_record WHERE group_name <> ''"
                  " GROUP BY group_name ORDER BY group_name",
-                 NULL, 0) {
+                 NULL, 0)
         tl_json_add(groups, TL_OBJECT(TL_BYTES("name", tl_row_bytes(row, "group_name")),
                                       TL_INT("customers", row->cell[1].number)));
-    }
     return groups;
 }
 

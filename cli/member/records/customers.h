@@ -5,7 +5,7 @@
  * tl/customer_records.h.  Whoever writes a message reads the debt's vault, never the record.
  *
  * A customer of older debts has no stored record until customer/copies.h has read them; reading
- * then gives a blank one.  The functions that read need no tables.  Failures stay in records->db,
+ * then gives a blank one.  Failures stay in records->db,
  * where no status is returned.  One thread. */
 #ifndef TL_RECORDS_CUSTOMERS_H
 #define TL_RECORDS_CUSTOMERS_H
@@ -100,7 +100,7 @@ void tl_customer_record_erase_unused(struct tl_records *records, const struct tl
 void tl_customer_record_leave(struct tl_records *records, const struct tl_customer_id *id,
                               const struct tl_customer_id *to);
 /* For a case whose personal data the member may no longer have, before its label is erased.  The
- * record goes with the customer's last case.  The tables need not exist. */
+ * record goes with the customer's last case. */
 void tl_customer_tables_erase(struct tl_records *records, const struct tl_id *id);
 
 /* ---- which record each debt has a copy of ---- */

@@ -2,7 +2,6 @@
 #include "data_terms.h"
 
 #include "connections.h"
-#include "labels.h"
 
 #include "connectors/connector.h"
 

@@ -11,7 +11,7 @@
 
 /* In a transaction.  The mark outlasts the connection. */
 void tl_data_terms_forbid(struct tl_records *records, const struct tl_id *id);
-/* Shows the id of each such case, perhaps twice.  It needs no tables. */
+/* Shows the id of each such case, perhaps twice. */
 void tl_data_terms_each(struct tl_records *records, const struct tl_db_visitor *visitor);
 
 #endif

@@ -1,6 +1,6 @@
 /* days_off.h -- the days on which the member wants no automatic messages.
  *
- * Days count from 1970-01-01.  The functions that read need no table.  Failures stay in
+ * Days count from 1970-01-01.  Failures stay in
  * records->db.  One thread. */
 #ifndef TL_RECORDS_DAYS_OFF_H
 #define TL_RECORDS_DAYS_OFF_H

@@ -1,9 +1,6 @@
 /* Finds a person's device, and moves or ends its consent. */
 #include "devices.h"
 
-#include "address_token.h"
-#include "labels.h"
-
 #include "tl/clock.h"
 
 #define OF_PERSON "((a.case_id = ? AND a.debtor = ?) OR (a.customer = ? AND a.customer <> ''))"

@@ -1,7 +1,7 @@
 /* devices.h -- the devices that get push notifications (ADR 124).
  *
  * They are rows of the tables of addresses.h.  The ledger has no scope of consent for push, so the
- * row itself says whether it holds.  Reads work without the tables.  Failures stay in records->db.
+ * row itself says whether it holds.  Failures stay in records->db.
  */
 #ifndef TL_RECORDS_DEVICES_H
 #define TL_RECORDS_DEVICES_H

@@ -2,7 +2,6 @@
 #include "drafts.h"
 
 #include "labels.h"
-#include "message_files.h"
 
 #include "base/mem.h"
 #include "base/today.h"

@@ -76,8 +76,7 @@ size_t tl_drafts_steps(struct tl_records *records, const char *id, struct tl_ste
  * the step's key. */
 #define TL_SKIP_REF  "skip-"
 #define TL_EARLY_REF "early-"
-/* The key that last changed the draft behind a record of the sender's.  False: there is none.  The
- * tables need not exist. */
+/* The key that last changed the draft behind a record of the sender's.  False: there is none. */
 bool tl_drafts_author(struct tl_records *records, const char *case_id, const char *ref,
                       struct tl_pubkey *out);
 
@@ -93,7 +92,7 @@ void tl_drafts_add_step(struct tl_records *records, const char *id,
                         const struct tl_step_name *step);
 /* With its files.  False: it was changed or sent meanwhile. */
 bool tl_drafts_drop(struct tl_records *records, const struct tl_stored_draft *draft);
-/* Deletes the drafts that name the case.  The tables need not exist. */
+/* Deletes the drafts that name the case. */
 void tl_drafts_erase(struct tl_records *records, const struct tl_id *case_id);
 
 #endif

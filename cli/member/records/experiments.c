@@ -83,8 +83,7 @@ struct experiment_reader {
 /* id, state, body */
 static void take_row(struct experiment_reader *r, const struct tl_db_row *row)
 {
-    char fault[200];
-    struct tl_json *body = tl_json_parse(row->cell[2].bytes, fault, sizeof fault);
+    struct tl_json *body = tl_json_try(row->cell[2].bytes);
 
     if (body == NULL || (uint64_t)row->cell[1].number > TL_EXPERIMENT_ADOPTED) {
         tl_db_fail(r->db, TL_ERR_ENCODING, "an experiment in the member's records is damaged");

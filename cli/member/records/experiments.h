@@ -1,6 +1,6 @@
 /* experiments.h -- the member's experiments, and who is in which arm (ADR 134).
  *
- * At most one is open.  The tables have no personal data.  The functions that read need no tables.
+ * At most one is open.  The tables have no personal data.
  * Failures stay in records->db, where no status is returned.  One thread. */
 #ifndef TL_RECORDS_EXPERIMENTS_H
 #define TL_RECORDS_EXPERIMENTS_H

@@ -63,8 +63,7 @@ static void take_week(struct tl_forecasts *all, const struct tl_db_row *row)
 
     if (one == NULL || one->made_on != tl_row_int(row, "made_on") ||
         one->currency != tl_row_int(row, "currency")) {
-        all->at = tl_mem_grow(all->at, &all->cap, all->count + 1u, sizeof *all->at);
-        one = &all->at[all->count++];
+        one = TL_APPENDED(all->at, all->count, all->cap);
         *one = (struct tl_forecast){.made_on = (int32_t)tl_row_int(row, "made_on"),
                                     .currency = (uint16_t)tl_row_int(row, "currency"),
                                     .scaled = tl_row_int(row, "scaled") != 0,

@@ -1,6 +1,6 @@
 /* forecasts.h -- the trained models and the cash forecasts, each kept for three years (ADR 132).
  *
- * They hold nothing about a single customer.  The functions that read need no tables.  Failures
+ * They hold nothing about a single customer.  Failures
  * stay in records->db.  One thread. */
 #ifndef TL_RECORDS_FORECASTS_H
 #define TL_RECORDS_FORECASTS_H

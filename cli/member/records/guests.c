@@ -61,7 +61,7 @@ static bool take_row(const struct tl_guest_row_visitor *visitor, const struct tl
     return visitor->visit(visitor->host, &row);
 }
 
-/* `rest` has a parameter if there is a cell.  Reading upgrades no table. */
+/* `rest` has a parameter if there is a cell. */
 static void each(struct tl_records *records, const char *rest, const struct tl_cell *cell,
                  struct tl_guest_row_visitor visitor)
 {

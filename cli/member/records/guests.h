@@ -1,7 +1,7 @@
 /* guests.h -- the guests that the member hosts, in its records (ADR 125).
  *
- * The ledger knows a guest only by its number (tl/party.h).  The functions that read need no table,
- * and each lookup uses an index.  Failures stay in records->db.  One thread. */
+ * The ledger knows a guest only by its number (tl/party.h).  Each
+ * lookup uses an index.  Failures stay in records->db.  One thread. */
 #ifndef TL_RECORDS_GUESTS_H
 #define TL_RECORDS_GUESTS_H
 

@@ -157,10 +157,9 @@ struct tl_json *tl_item_get(struct tl_records *records, struct tl_item_name name
 {
     struct tl_file_bytes bytes;
     struct tl_json *tree = NULL;
-    char cause[80];
 
     if (tl_item_get_bytes(records, name, &bytes))
-        tree = tl_json_parse(tl_bytes(bytes.text, bytes.len), cause, sizeof cause);
+        tree = tl_json_try(tl_bytes(bytes.text, bytes.len));
     tl_file_bytes_free(&bytes);
     return tree;
 }

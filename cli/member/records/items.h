@@ -25,7 +25,6 @@ void tl_item_put_bytes(struct tl_records *records, struct tl_item_name name, str
 /* The whole file, without moving its position. */
 void tl_item_put_file(struct tl_records *records, struct tl_item_name name, int fd, int64_t life_s);
 void tl_item_drop(struct tl_records *records, struct tl_item_name name);
-/* The table need not exist for these two. */
 void tl_items_expire(struct tl_records *records);
 
 /* The caller frees the tree.  NULL: there is none. */

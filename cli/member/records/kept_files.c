@@ -7,11 +7,10 @@
 #include "base/mem.h"
 #include "base/words.h"
 
-#include "tl/file.h"
+#include "tl/basics.h"
 
-#define HEX        (2u * TL_ID_BYTES + 1u)
 #define MARK_TEXT  (2u * TL_HASH_BYTES + 1u)
-#define LABEL_TEXT (HEX + MARK_TEXT + 16u)
+#define LABEL_TEXT (TL_ID_TEXT_BYTES + MARK_TEXT + 16u)
 #define WORD_TEXT  160u
 #define WORDS_MAX  8u /* of a name */
 
@@ -41,7 +40,7 @@ static bool next_term(const struct tl_records *records, struct tl_bytes *rest, s
 
 struct kept_file_keeper {
     struct tl_records *records;
-    char hex[HEX];
+    char hex[TL_ID_TEXT_BYTES];
     uint32_t version;
     struct tl_json *person;
 };
@@ -149,12 +148,11 @@ void tl_kept_person_put(struct tl_records *records, const struct tl_id *id, uint
     TL_EACH_MEMBER (member, fields) {
         const char *text = tl_json_chars(member.value);
         struct tl_json *notes = NULL;
-        char fault[80];
 
         if (text == NULL || text[0] == '\0')
             continue;
         if (strncmp(member.key, "notes_", 6) == 0)
-            notes = tl_json_parse(tl_bytes_str(text), fault, sizeof fault);
+            notes = tl_json_try(tl_bytes_str(text));
         if (tl_json_is_array(notes)) {
             notes_put(k, notes);
         } else {
@@ -176,7 +174,7 @@ bool tl_kept_person_has(struct tl_records *records, const struct tl_id *id, uint
 
 struct kept_file_opener {
     struct tl_records *records;
-    char hex[HEX];
+    char hex[TL_ID_TEXT_BYTES];
     int kind;
     struct tl_json *items;
     const char *mark;

@@ -1,6 +1,6 @@
 /* kept_files.h -- an agency's own copy of what the vault destroys when custody ends (ADR 117).
  *
- * The copies are encrypted, and terms for a search are keyed hashes.  Call tl_kept_need first.
+ * The copies are encrypted, and terms for a search are keyed hashes.
  * Failures stay in records->db, where no status is returned.  Write in a transaction. */
 #ifndef TL_RECORDS_KEPT_FILES_H
 #define TL_RECORDS_KEPT_FILES_H
@@ -66,7 +66,7 @@ struct tl_kept_reviews {
 /* Those that are due on `today`, are not erased, and lie before the leaf `next`. */
 void tl_kept_reviews_due(struct tl_records *records, int32_t today, uint64_t next,
                          struct tl_kept_reviews *out);
-/* Some review or attestation is due.  The tables need not exist. */
+/* Some review or attestation is due. */
 bool tl_kept_review_is_due(struct tl_records *records, int32_t today);
 /* Those that are confirmed, and erased or due. */
 void tl_kept_reviews_to_attest(struct tl_records *records, int32_t today,

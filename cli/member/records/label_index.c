@@ -29,9 +29,9 @@ static bool take_pair(const struct label_index_loader *l, const struct tl_db_row
         tl_db_fail(l->db, TL_ERR_CORRUPT, "an account number in the records is damaged");
         return false;
     }
-    index->pair = tl_mem_grow(index->pair, &index->cap, index->count + 1u, sizeof *index->pair);
-    index->pair[index->count++] =
-        (struct tl_label_pair){tl_get_u64be(tl_row_bytes(row, "mark").ptr), tl_get_u64be(id.b)};
+    TL_APPEND(
+        index->pair, index->count, index->cap,
+        (struct tl_label_pair){tl_get_u64be(tl_row_bytes(row, "mark").ptr), tl_get_u64be(id.b)});
     return true;
 }
 

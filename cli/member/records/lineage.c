@@ -27,13 +27,11 @@ bool tl_lineage_exists(struct tl_db *db)
 enum tl_status tl_lineage_begin(struct tl_records *records, bool anew, struct tl_why *why)
 {
     struct tl_db *db = records->db;
-    uint8_t random[8];
-    char id[2u * sizeof random + 1u];
+    char id[2u * 8 + 1u];
 
     if ((!anew && tl_lineage_read(db, "").mark.id[0] != '\0'))
         return TL_OK;
-    tl_random(random, sizeof random);
-    tl_hex(id, tl_bytes(random, sizeof random));
+    tl_random_hex(id, 8);
     tl_db_begin(db);
     if (anew)
         tl_db_script(db, "DELETE FROM lineage; DELETE FROM lineage_anchor");

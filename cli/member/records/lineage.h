@@ -19,7 +19,7 @@ struct tl_lineage {
     uint64_t anchor;             /* the count at the last tl_lineage_anchor; 0: there was none */
     bool mixed;                  /* an older file lies under a newer write-ahead log */
 };
-/* The one with that id, or for "" the first.  The tables must exist. */
+/* The one with that id, or for "" the first. */
 struct tl_lineage tl_lineage_read(struct tl_db *db, const char *id);
 bool tl_lineage_exists(struct tl_db *db);
 /* Gives the records an id unless they have one.  With `anew` they lose every earlier one. */

@@ -2,14 +2,11 @@
 #include "messages.h"
 
 #include "address_token.h"
-#include "channel_holds.h"
 #include "labels.h"
 
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/today.h"
-
-#include "tl/file.h"
 
 /* ---- aliases ---- */
 
@@ -115,13 +112,12 @@ struct tl_json *tl_sealed_open(struct tl_records *records, const char *id,
 {
     struct tl_json *tree = NULL;
     struct tl_buf plain;
-    char cause[80];
 
     if (sealed->kind != TL_CELL_BLOB)
         return NULL;
     plain = tl_buf(tl_mem_new(sealed->bytes.len + 1u, 1), sealed->bytes.len);
     if (tl_vault_decrypt(&plain, &records->key, tl_bytes_str(id), sealed->bytes) == TL_OK)
-        tree = tl_json_parse(tl_buf_bytes(&plain), cause, sizeof cause);
+        tree = tl_json_try(tl_buf_bytes(&plain));
     if (tree == NULL)
         tl_db_fail(records->db, TL_ERR_CORRUPT, "a message in the records is damaged");
     tl_mem_free_wiped(plain.ptr, plain.cap);
@@ -166,8 +162,7 @@ struct tl_open_replies tl_open_replies(struct tl_records *records)
 
         TL_ROW_COPY(reply.id, row, "id");
         reply.has_case = tl_cell_to_case(&reply.case_id, tl_row_cell(row, "debt"));
-        all.item = tl_mem_grow(all.item, &all.cap, all.count + 1u, sizeof *all.item);
-        all.item[all.count++] = reply;
+        TL_APPEND(all.item, all.count, all.cap, reply);
     }
     return all;
 }

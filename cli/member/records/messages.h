@@ -55,7 +55,7 @@ struct tl_open_replies {
     size_t count;
     size_t cap;
 };
-/* Those that wait for a person, oldest first.  The tables need not exist. */
+/* Those that wait for a person, oldest first. */
 struct tl_open_replies tl_open_replies(struct tl_records *records);
 
 /* Named numbers and texts of the sender, such as whether it is stopped.  0 if it was never set. */

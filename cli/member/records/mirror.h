@@ -79,7 +79,6 @@ void tl_mirror_keep(const struct tl_mirror *mirror, const struct tl_mirror_row *
 void tl_mirror_erase_customer(const struct tl_mirror *mirror, const char *id);
 int64_t tl_mirror_key_mark(const struct tl_records *records, const char *key);
 
-/* These four need no tables. */
 /* Removes a connection's rows.  Its cases stay. */
 void tl_mirror_drop(const struct tl_mirror *mirror);
 /* Removes the texts of a case's record, and with the customer's last case the customer's.  Later

@@ -7,10 +7,9 @@
 #include "drafts.h"
 #include "gate_holds.h"
 #include "labels.h"
-#include "messages.h"
 #include "register.h"
 
-#define HEX (2u * TL_ID_BYTES + 1u)
+#include "tl/basics.h"
 
 /* ---- moving ---- */
 

@@ -1,7 +1,7 @@
 /* moves.h -- what was said about a debt before it moved to another customer.
  *
- * Those messages, replies, links and deeds stay the former customer's.  The functions that read
- * need no tables.  Failures stay in records->db, where no status is returned. */
+ * Those messages, replies, links and deeds stay the former customer's.  Failures stay in
+ * records->db, where no status is returned. */
 #ifndef TL_RECORDS_MOVES_H
 #define TL_RECORDS_MOVES_H
 

@@ -1,20 +1,19 @@
 /* Compares this machine's clock with the dates of other machines. */
 #include "outside_clock.h"
 
-#include "base/date_read.h"
 #include "base/today.h"
 #include "http/http_client.h"
 #include "http/outside_dates.h"
 
+#include "tl/basics.h"
 #include "tl/entry.h"
 #include "tl/json.h"
 
 #include <unistd.h>
 
 #define HOUR_S       3600
-#define DAY_S        86400
 #define ASK_AGAIN_S  600
-#define UNUSED_S     (45 * DAY_S) /* after which a server is asked no more */
+#define UNUSED_S     (45 * TL_DAY_S) /* after which a server is asked no more */
 #define TIMEOUT_MS   10000u
 #define MACHINE_TEXT 256u
 
@@ -27,7 +26,7 @@ static struct tl_cell machine_cell(char name[MACHINE_TEXT])
 
 static bool agrees(int64_t their_s, int64_t our_s)
 {
-    return llabs(their_s - our_s) <= DAY_S;
+    return llabs(their_s - our_s) <= TL_DAY_S;
 }
 
 /* ---- keeping ---- */
@@ -61,11 +60,11 @@ static void date_keep(struct tl_db *db, const struct tl_outside_date *date, bool
               " excluded.used_s WHEN 0 THEN outside_date.used_s ELSE excluded.used_s END",
               cells, 5);
     if (agrees(date->their_s, date->our_s) && agrees(date->our_s, tl_now_s()))
-        tl_db_put(
-            db,
-            "DELETE FROM outside_date WHERE machine = ? AND (abs(their_s - our_s) > ? OR"
-            " our_s > ? OR (server <> ? AND used_s < ?))",
-            TL_VALUES(cells[0], DAY_S, date->our_s + DAY_S, cells[1], date->their_s - UNUSED_S));
+        tl_db_put(db,
+                  "DELETE FROM outside_date WHERE machine = ? AND (abs(their_s - our_s) > ? OR"
+                  " our_s > ? OR (server <> ? AND used_s < ?))",
+                  TL_VALUES(cells[0], TL_DAY_S, date->our_s + TL_DAY_S, cells[1],
+                            date->their_s - UNUSED_S));
     tl_db_script(db, "COMMIT");
     tl_db_rollback(db);
 }
@@ -102,9 +101,9 @@ static void vote_take(struct votes *v, const struct tl_db_row *row)
     const int64_t their_s = tl_row_int(row, "their_s");
     const int64_t our_s = tl_row_int(row, "our_s");
     const bool set_back = our_s > v->now_s + HOUR_S;
-    const bool against = set_back ? their_s > v->now_s + DAY_S : !agrees(their_s, our_s);
+    const bool against = set_back ? their_s > v->now_s + TL_DAY_S : !agrees(their_s, our_s);
 
-    v->agreed = v->agreed || (!against && !set_back && v->now_s - our_s < DAY_S);
+    v->agreed = v->agreed || (!against && !set_back && v->now_s - our_s < TL_DAY_S);
     v->against_s = against ? their_s : v->against_s;
     if ((against || their_s - tl_row_int(row, "used_s") < UNUSED_S) &&
         llabs(v->now_s - tl_row_int(row, "asked_s")) >= ASK_AGAIN_S)
@@ -136,7 +135,7 @@ bool tl_outside_clock_doubts(struct tl_records *records, char text[TL_WHY_MAX])
     (void)snprintf(text, TL_WHY_MAX,
                    "this machine's clock is over a day from that of a connection or provider, "
                    "whose last date was %s",
-                   TL_DATE((int32_t)(v.against_s / DAY_S)));
+                   TL_DATE((int32_t)(v.against_s / TL_DAY_S)));
     return true;
 }
 
@@ -145,7 +144,7 @@ int32_t tl_outside_clock_sure_day(struct tl_records *records)
     const struct votes v = votes_of(records);
 
     tl_json_free(v.due);
-    return v.agreed || v.against_s == 0 ? TL_DATE_MAX : (int32_t)(v.against_s / DAY_S) - 1;
+    return v.agreed || v.against_s == 0 ? TL_DATE_MAX : (int32_t)(v.against_s / TL_DAY_S) - 1;
 }
 
 /* ---- asking ---- */

@@ -1,8 +1,6 @@
 /* Stores what had been paid on debts when they were imported. */
 #include "paid_before.h"
 
-#include "labels.h"
-
 enum tl_status tl_paid_before_keep(struct tl_records *records, const struct tl_paid_before *debts,
                                    size_t count, struct tl_why *why)
 {

@@ -1,7 +1,7 @@
 /* payers.h -- a parent and its jobs are one payer (ADR 102).
  *
  * Jobs keep their own balances, but one payment may cover any of them.  Customers go by the numbers
- * that reporting databases have.  The tables need not exist.  Failures stay in records->db. */
+ * that reporting databases have.  Failures stay in records->db. */
 #ifndef TL_RECORDS_PAYERS_H
 #define TL_RECORDS_PAYERS_H
 

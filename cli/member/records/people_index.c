@@ -2,7 +2,6 @@
 #include "people_index.h"
 
 #include "gate_holds.h"
-#include "labels.h"
 
 #include "tl/entry.h"
 

@@ -2,9 +2,8 @@
  *
  * A refresh (tl/forecast.h) replaces them once a day, some rows at a time, so a debt that was paid
  * since may still have one, and a new debt has none.  They cover the member's own work, never a
- * debt that only a guest has.  Days count from 1970-01-01, and chances are in thousandths.
- *
- * The functions that read need no tables.  Failures stay in records->db.  One thread. */
+ * debt that only a guest has.  Days count from 1970-01-01, and chances are in thousandths. Failures
+ * stay in records->db.  One thread. */
 #ifndef TL_RECORDS_PREDICTIONS_H
 #define TL_RECORDS_PREDICTIONS_H
 

@@ -61,8 +61,7 @@ enum tl_status tl_records_connect(struct tl_db **db, const char *location, struc
 static void sign(struct tl_db *db, const struct tl_records_owner *owner)
 {
     uint8_t own[TL_VAULT_KEY_BYTES];
-    uint8_t random[8];
-    char id[2u * sizeof random + 1u];
+    char id[2u * 8 + 1u];
     struct tl_hash check;
     struct tl_cell cells[5] = {{.kind = TL_CELL_NONE},
                                tl_cell_blob(tl_bytes(owner->ledger.b, TL_HASH_BYTES)),
@@ -70,8 +69,7 @@ static void sign(struct tl_db *db, const struct tl_records_owner *owner)
                                tl_cell_blob(tl_bytes(check.b, TL_HASH_BYTES))};
 
     tl_random(own, sizeof own);
-    tl_random(random, sizeof random);
-    tl_hex(id, tl_bytes(random, sizeof random));
+    tl_random_hex(id, 8);
     cells[0] = tl_cell_text(id);
     if (owner->key.len == 0)
         cells[4] = tl_cell_blob(tl_bytes(own, sizeof own));

@@ -2,7 +2,6 @@
 #include "reposts.h"
 
 #include "address_token.h"
-#include "messages.h"
 
 struct repost_comparison {
     struct tl_db *db;

@@ -3,6 +3,8 @@
 
 #include "base/today.h"
 
+#include "tl/basics.h"
+
 static void text_copy(char out[TL_ROUTINE_TEXT], struct tl_bytes text)
 {
     (void)snprintf(out, TL_ROUTINE_TEXT, "%.*s", (int)text.len,
@@ -34,7 +36,6 @@ void tl_routine_job_write(struct tl_records *records, const char *name,
 }
 
 #define CLOCK_JUMP "clock jump"
-#define DAY_S      86400
 
 void tl_clock_jump_note(struct tl_records *records)
 {
@@ -42,10 +43,10 @@ void tl_clock_jump_note(struct tl_records *records)
     struct tl_routine_job pulse;
 
     tl_routine_job_read(records, TL_ROUTINE_PULSE, &pulse);
-    if (pulse.at_s != 0 && now_s - pulse.at_s > 2 * DAY_S)
+    if (pulse.at_s != 0 && now_s - pulse.at_s > 2 * TL_DAY_S)
         tl_routine_job_write(
             records, CLOCK_JUMP,
-            &(struct tl_routine_job){.at_s = now_s, .period = (now_s - pulse.at_s) / DAY_S});
+            &(struct tl_routine_job){.at_s = now_s, .period = (now_s - pulse.at_s) / TL_DAY_S});
 }
 
 int64_t tl_clock_jump_days(struct tl_records *records)
@@ -53,7 +54,7 @@ int64_t tl_clock_jump_days(struct tl_records *records)
     struct tl_routine_job jump;
 
     tl_routine_job_read(records, CLOCK_JUMP, &jump);
-    return tl_now_s() - jump.at_s < 3 * DAY_S ? jump.period : 0;
+    return tl_now_s() - jump.at_s < 3 * TL_DAY_S ? jump.period : 0;
 }
 
 static void row_take(struct tl_json *rows, const struct tl_db_row *row)

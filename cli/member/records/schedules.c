@@ -74,10 +74,9 @@ struct tl_json *tl_schedule_followers(struct tl_records *records, enum tl_follow
     TL_EACH_ROW (row, records->db,
                  "SELECT who, schedule FROM schedule_follower WHERE kind = ?"
                  " ORDER BY schedule, who",
-                 TL_VALUES(kind)) {
+                 TL_VALUES(kind))
         tl_json_add(rows, TL_OBJECT(TL_BYTES("who", tl_row_bytes(row, "who")),
                                     TL_BYTES("schedule", tl_row_bytes(row, "schedule"))));
-    }
     return rows;
 }
 

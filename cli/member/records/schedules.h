@@ -1,8 +1,8 @@
 /* schedules.h -- which schedule each group and customer follows (ADR 105).
  *
  * The schedule "Gentle" of the policy "us-commercial" is the policy "us-commercial:Gentle".  The
- * part before the colon is its family, and a debt never leaves its family.  The functions that read
- * need no table.  Failures stay in records->db.  One thread. */
+ * part before the colon is its family, and a debt never leaves its family.  Failures stay in
+ * records->db.  One thread. */
 #ifndef TL_RECORDS_SCHEDULES_H
 #define TL_RECORDS_SCHEDULES_H
 

@@ -1,7 +1,5 @@
-/* Makes the tables of the search index, and takes cases out of them. */
+/* Takes cases out of the search index. */
 #include "search.h"
-
-#include "labels.h"
 
 void tl_search_tables_erase(struct tl_records *records, const struct tl_id *id)
 {

@@ -4,7 +4,7 @@
 
 #include "records.h"
 
-/* In a transaction, takes a case out of the index.  The tables need not exist. */
+/* In a transaction, takes a case out of the index. */
 void tl_search_tables_erase(struct tl_records *records, const struct tl_id *id);
 
 #endif

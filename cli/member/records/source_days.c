@@ -32,10 +32,9 @@ struct tl_json *tl_sources_listed_before(struct tl_records *records, int32_t day
     TL_FEW_ROWS (row, records->db,
                  "SELECT source, max(list_on) FROM run WHERE kind = '" TL_RUN_RECONCILE
                  "' AND state = '" TL_RUN_RECORDED "' GROUP BY source HAVING max(list_on) < ?",
-                 TL_VALUES(day)) {
+                 TL_VALUES(day))
         tl_json_add(all, TL_OBJECT(TL_BYTES("source", tl_row_bytes(row, "source")),
                                    TL_INT("day", row->cell[1].number)));
-    }
     return all;
 }
 

@@ -1,6 +1,5 @@
-/* source_days.h -- how far the lists, bank files and connections reach.
- *
- * The tables need not exist.  Failures stay in the records' handle.  One thread. */
+/* source_days.h -- how far the lists, bank files and connections reach.  Failures stay in the
+ * records' handle.  One thread. */
 #ifndef TL_RECORDS_SOURCE_DAYS_H
 #define TL_RECORDS_SOURCE_DAYS_H
 

@@ -13,8 +13,7 @@ struct tl_json *tl_state_items(struct tl_records *records, const char *kind, con
                  "SELECT name, body FROM state_item WHERE kind = ? AND name LIKE ? ORDER BY name",
                  TL_VALUES(kind, pattern)) {
         char name[100];
-        char cause[80];
-        struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+        struct tl_json *body = tl_json_try(tl_row_bytes(row, "body"));
 
         TL_ROW_COPY(name, row, "name");
         if (body == NULL)

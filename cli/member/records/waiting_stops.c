@@ -42,16 +42,14 @@ static bool list(struct tl_records *records, const struct tl_alias *address, uin
 void tl_stop_list_add(struct tl_records *records, const struct tl_addressed *stop)
 {
     char message[NAME_TEXT];
-    uint8_t random[16];
-    char id[2u * sizeof random + 1u];
+    char id[2u * 16 + 1u];
 
     if (stop->way == TL_STORED_TEXTS)
         (void)list(records, &stop->address, TL_STORED_VOICE);
     if (!list(records, &stop->address, stop->way) ||
         !tl_last_message_to(records, stop, message, sizeof message))
         return;
-    tl_random(random, sizeof random);
-    tl_hex(id, tl_bytes(random, sizeof random));
+    tl_random_hex(id, 16);
     tl_db_put(records->db,
               "INSERT INTO inbound SELECT ?, ?, way, id, address, customer, ?, ?, 0, NULL FROM"
               " message WHERE id = ?",

@@ -39,7 +39,7 @@ TL_MUST_USE enum tl_status tl_webhook_row_write(struct tl_records *records,
                                                 struct tl_webhook_row *row, struct tl_why *why);
 void tl_webhook_row_seen(struct tl_records *records, const char *name);
 
-/* All rows, by name.  The table need not exist. */
+/* All rows, by name. */
 struct tl_webhook_rows {
     struct tl_webhook_row *item; /* tl_mem_free */
     size_t count;

@@ -54,7 +54,7 @@ struct record_notes {
 
 static void note_change(struct record_notes *n, const char *name, const struct tl_json *text)
 {
-    const char *stored = tl_json_chars(tl_json_get(n->stored, name));
+    const char *stored = tl_json_get_chars(n->stored, name);
     char key[32];
 
     if (strcmp(stored != NULL ? stored : "", tl_json_chars(text)) == 0)

@@ -93,8 +93,7 @@ static enum tl_status authors_find(struct walk *walk, const struct tl_exec_block
         if (!tl_genesis_author(&walk->names.genesis, &envelope.author, &author))
             author = (struct tl_author){0};
         status = tl_author_standing(&author, state, &walk->names.genesis, &envelope.author, 0);
-        walk->written =
-            tl_mem_grow(walk->written, &walk->written_cap, i + 1u, sizeof *walk->written);
+        TL_MAKE_ROOM(walk->written, i, walk->written_cap);
         walk->written[i] = author.roles != 0 ? author.member : TL_MEMBERS_MAX;
         if (status == TL_ERR_STORE || status == TL_ERR_CORRUPT)
             return status;

@@ -46,8 +46,7 @@ static void gather_entry(const struct shadow_collector *gathering, const struct 
                      tl_rules_have_publishers(gathering->epoch->rules);
     struct tl_bytes entry = leaf->leaf.bytes;
 
-    history->item =
-        tl_mem_grow(history->item, &history->cap, history->count + 1u, sizeof *history->item);
+    TL_MAKE_ROOM(history->item, history->count, history->cap);
     history->bytes = tl_mem_grow(history->bytes, &history->room, history->used + entry.len, 1);
     history->item[history->count++] = (struct tl_shadow_item){
         .height = leaf->height,
@@ -171,8 +170,7 @@ void tl_shadow_history_free(struct tl_shadow_history *history)
 void tl_shadow_add(struct tl_shadow_history *history, const struct tl_pubkey *author,
                    uint64_t time_ms, uint16_t type, struct tl_bytes entry)
 {
-    history->item =
-        tl_mem_grow(history->item, &history->cap, history->count + 1u, sizeof *history->item);
+    TL_MAKE_ROOM(history->item, history->count, history->cap);
     history->bytes = tl_mem_grow(history->bytes, &history->room, history->used + entry.len, 1);
     history->item[history->count++] = (struct tl_shadow_item){.height = history->height + 1u,
                                                               .time_ms = time_ms,
@@ -271,9 +269,8 @@ static uint64_t sequence_next(struct player *player, const struct tl_pubkey *aut
     for (size_t i = 0; i < player->sequences; i++)
         if (memcmp(player->sequence[i].author.b, author->b, sizeof author->b) == 0)
             return ++player->sequence[i].last;
-    player->sequence = tl_mem_grow(player->sequence, &player->sequence_cap, player->sequences + 1u,
-                                   sizeof *player->sequence);
-    player->sequence[player->sequences++] = (struct sequence){*author, 1};
+    TL_APPEND(player->sequence, player->sequences, player->sequence_cap,
+              (struct sequence){*author, 1});
     return 1;
 }
 
@@ -291,8 +288,7 @@ static enum tl_status keep_leaf(void *host, uint64_t index, struct tl_bytes byte
         return TL_OK;
     if (tl_record_decode(&tl_decision_record, &decision, leaf.bytes) != TL_OK)
         return TL_ERR_CORRUPT;
-    run->decision =
-        tl_mem_grow(run->decision, &run->decision_cap, run->decisions + 1u, sizeof *run->decision);
+    TL_MAKE_ROOM(run->decision, run->decisions, run->decision_cap);
     run->bytes = tl_mem_grow(run->bytes, &run->room, run->used + leaf.bytes.len, 1);
     run->decision[run->decisions] =
         (struct tl_shadow_decision){decision.case_id, run->decisions, run->used, leaf.bytes.len};
@@ -666,18 +662,16 @@ static bool keep_outcome(void *host, const struct tl_case *c)
     int64_t charged = 0;
 
     (void)!tl_case_feature(c, TL_FEATURE_CHARGED, player->closed_on + 1, &charged);
-    run->outcome =
-        tl_mem_grow(run->outcome, &run->outcome_cap, run->outcomes + 1u, sizeof *run->outcome);
-    run->outcome[run->outcomes++] =
-        (struct tl_shadow_outcome){.case_id = c->id,
-                                   .stage = c->stage,
-                                   .placement = c->placement,
-                                   .holder = c->holder,
-                                   .reporting = c->reporting,
-                                   .currency = c->currency,
-                                   .charged_off = c->charged_off,
-                                   .charged_minor = charged,
-                                   .owed_minor = tl_case_owed(c, player->closed_on)};
+    TL_APPEND(run->outcome, run->outcomes, run->outcome_cap,
+              (struct tl_shadow_outcome){.case_id = c->id,
+                                         .stage = c->stage,
+                                         .placement = c->placement,
+                                         .holder = c->holder,
+                                         .reporting = c->reporting,
+                                         .currency = c->currency,
+                                         .charged_off = c->charged_off,
+                                         .charged_minor = charged,
+                                         .owed_minor = tl_case_owed(c, player->closed_on)});
     return true;
 }
 

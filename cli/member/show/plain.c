@@ -47,8 +47,9 @@ static void value_text(char out[64], enum tl_feature_kind kind, int64_t value, u
     out[0] = '\0';
 }
 
-void tl_plain_feature(char out[64], enum tl_feature feature, const struct tl_case *c, int32_t on,
-                      uint32_t exponent)
+/* tl_plain_feature writes a feature's value; "not known" without one. */
+static void tl_plain_feature(char out[64], enum tl_feature feature, const struct tl_case *c,
+                             int32_t on, uint32_t exponent)
 {
     int64_t value;
 

@@ -10,9 +10,6 @@
 
 #define TL_PLAIN_MAX 512u
 
-/* tl_plain_feature writes a feature's value; "not known" without one. */
-void tl_plain_feature(char out[64], enum tl_feature feature, const struct tl_case *c, int32_t on,
-                      uint32_t exponent);
 /* tl_plain_holds says what a clause finds; tl_plain_otherwise what would turn it. */
 void tl_plain_holds(char out[TL_PLAIN_MAX], const struct tl_clause *clause, const struct tl_case *c,
                     int32_t on, uint32_t exponent);

@@ -325,8 +325,8 @@ static void summary_set(struct tl_json *row, const char *key, int64_t currency)
 {
     struct summary summary = {.currency = currency};
     const struct tl_json *body = tl_json_get(row, "body");
-    const char *rule = tl_json_chars(tl_json_get(row, "rule"));
-    const char *at = tl_json_chars(tl_json_get(row, "at"));
+    const char *rule = tl_json_get_chars(row, "rule");
+    const char *at = tl_json_get_chars(row, "at");
     char full[400];
 
     if (body != NULL)

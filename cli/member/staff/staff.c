@@ -5,7 +5,7 @@
 #include "result/emit.h"
 #include "tokens/tables.h"
 
-#define DAY_S 86400
+#include "tl/basics.h"
 
 #define PERSON_COLUMNS                                                                             \
     TL_COLUMN("id", "id", NUMBER, .in = TL_IN_JSON), TL_COLUMN("login", "login", TEXT, .rank = 1), \
@@ -20,11 +20,11 @@ static const struct tl_column columns[] = {PERSON_COLUMNS, TL_COLUMN_END};
 static const struct tl_column link_columns[] = {PERSON_COLUMNS, TL_COLUMN("link", "link", TEXT),
                                                 TL_COLUMN("link_expires_at", "link expires", TIME),
                                                 TL_COLUMN_END};
-const struct tl_shape tl_staff_link_shape = {
+static const struct tl_shape tl_staff_link_shape = {
     "staff.link", "A sign-in link", {{.columns = link_columns}}};
-const struct tl_shape tl_staff_account_shape = {
+static const struct tl_shape tl_staff_account_shape = {
     "staff.account", "An account", {{.columns = columns}}};
-const struct tl_shape tl_staff_list_shape = {
+static const struct tl_shape tl_staff_list_shape = {
     "staff.list", "Staff", {{.list = true, .empty = "No accounts.", .columns = columns}}};
 
 static const char *state_of(const struct tl_staff_directory *roster,
@@ -96,10 +96,7 @@ enum tl_status tl_staff_list(struct tl_workspace *ws, struct tl_sink *sink, stru
     tl_staff_accounts_each(&l.roster, "ORDER BY removed_s, length(seat), seat, made_s", NULL,
                            &(struct tl_staff_account_visitor){add_row, &l});
     status = tl_db_status(l.roster.db, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_staff_list_shape, &l.rows, why);
-    tl_json_free(l.rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_staff_list_shape, &l.rows, why);
 }
 
 /* ---- links ---- */
@@ -190,7 +187,7 @@ static enum tl_status invite(const struct tl_staff_directory *roster,
     }
     tl_staff_secret_new(secret);
     tl_staff_secret_hash(&account->link, secret);
-    account->link_ends_s = roster->now_s + (int64_t)TL_STAFF_LINK_DAYS * DAY_S;
+    account->link_ends_s = roster->now_s + (int64_t)TL_STAFF_LINK_DAYS * TL_DAY_S;
     account->restored_s = roster->restored_s;
     tl_staff_account_save(roster, account);
     status = tl_roster_end(roster, TL_OK, why);

@@ -8,10 +8,9 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
+#include "tl/basics.h"
 #include "tl/clock.h"
 #include "tl/tokens.h"
-
-#define DAY_S 86400
 
 struct keyed {
     struct tl_records *records;
@@ -147,7 +146,7 @@ enum tl_status tl_request_notes_write(struct tl_workspace *ws, struct tl_request
     tl_db_put(records->db,
               "DELETE FROM token_request WHERE id IN (SELECT id FROM token_request WHERE"
               " time_s < ? LIMIT 500)",
-              TL_VALUES(now_ms / 1000 - (int64_t)TL_JOURNAL_DAYS * DAY_S));
+              TL_VALUES(now_ms / 1000 - (int64_t)TL_JOURNAL_DAYS * TL_DAY_S));
     return tl_records_commit(records->db, why);
 }
 
@@ -160,7 +159,7 @@ static const struct tl_column log_columns[] = {TL_COLUMN("time", "time", TIME, .
                                                TL_COLUMN("case", "case", CASE, .rank = 3),
                                                TL_COLUMN("status", "status", NUMBER, .rank = 2),
                                                TL_COLUMN_END};
-const struct tl_shape tl_token_log_shape = {
+static const struct tl_shape tl_token_log_shape = {
     "token.log",
     "Requests for personal data",
     {{.list = true, .empty = "No token has asked for personal data.", .columns = log_columns}}};
@@ -172,7 +171,7 @@ enum tl_status tl_token_log(struct tl_workspace *ws, const struct tl_token_log_r
                             struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_cell cells[] = {
-        tl_cell_int(request->since.given ? (int64_t)request->since.days * DAY_S * 1000 : 0),
+        tl_cell_int(request->since.given ? (int64_t)request->since.days * TL_DAY_S * 1000 : 0),
         tl_cell_text(request->name)};
     struct tl_records *records;
     enum tl_status status = tl_workspace_records(ws, &records, why);

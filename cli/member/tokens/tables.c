@@ -1,4 +1,4 @@
-/* Creates the tables of tokens, repeated requests and reads of personal data. */
+/* Writes the times of tokens and of their reads. */
 #include "tables.h"
 
 #include <time.h>

@@ -9,6 +9,7 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/memberdir.h"
 #include "tl/party.h"
@@ -16,7 +17,6 @@
 /* The prefix lets scanners of source code find a token that was left there. */
 #define PREFIX       "tally_"
 #define SECRET_BYTES 32u
-#define DAY_S        86400
 #define WORDS_TEXT   64u
 
 static const char *const right_words[] = {"read", "submit", "vault", "health"};
@@ -28,12 +28,13 @@ const struct tl_names tl_token_right_words = {right_words, 4};
         TL_COLUMN("expires_on", "expires", DATE, .rank = 3)
 static const struct tl_column add_columns[] = {TOKEN_COLUMNS, TL_COLUMN("token", "token", TEXT),
                                                TL_COLUMN_END};
-const struct tl_shape tl_token_add_shape = {"token.add", "A new token", {{.columns = add_columns}}};
+static const struct tl_shape tl_token_add_shape = {
+    "token.add", "A new token", {{.columns = add_columns}}};
 static const struct tl_column list_columns[] = {
     TOKEN_COLUMNS, TL_COLUMN("state", "state", WORD, .rank = 1),
     TL_COLUMN("created_at", "created", TIME, .rank = 5),
     TL_COLUMN("revoked_at", "revoked", TIME, .in = TL_IN_DATA), TL_COLUMN_END};
-const struct tl_shape tl_token_list_shape = {
+static const struct tl_shape tl_token_list_shape = {
     "token.list", "Tokens", {{.list = true, .empty = "No tokens.", .columns = list_columns}}};
 
 static void hash_of(struct tl_hash *hash, const char *secret)
@@ -83,7 +84,7 @@ static struct tl_json *row_of(const struct tl_token *token, const char *key_name
     tl_words_print(&tl_token_right_words, (uint16_t)token->rights, words, sizeof words);
     TL_SET(row, TL_STR("name", own_name(token)), TL_STR("rights", words), TL_STR("key", key_name));
     if (token->ends_s != 0)
-        tl_json_set_str(row, "expires_on", TL_DATE((int32_t)(token->ends_s / DAY_S)));
+        tl_json_set_str(row, "expires_on", TL_DATE((int32_t)(token->ends_s / TL_DAY_S)));
     return row;
 }
 
@@ -229,10 +230,7 @@ static enum tl_status list(struct token_reader *r, const char *name, struct tl_s
     status = tl_db_status(r->records->db, why);
     if (status == TL_OK && name != NULL && r->state == UNKNOWN)
         status = tl_why_field(why, TL_ERR_NOT_FOUND, "name", "no token is named '%.40s'", name);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_token_list_shape, &r->rows, why);
-    tl_json_free(r->rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_token_list_shape, &r->rows, why);
 }
 
 enum tl_status tl_token_list(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
@@ -296,7 +294,7 @@ static enum tl_status describe(struct tl_token *token, const struct tl_token_req
     char words[WORDS_TEXT];
 
     token->rights = request->rights != 0 ? request->rights : TL_MAY_READ;
-    token->ends_s = request->ends.given ? (int64_t)request->ends.days * DAY_S : 0;
+    token->ends_s = request->ends.given ? (int64_t)request->ends.days * TL_DAY_S : 0;
     if (request->name == NULL || !tl_key_word_ok(request->name))
         return tl_why_set(why, TL_ERR_USAGE, "a token's name has 1 to %u of a-z 0-9 - . _",
                           (unsigned)TL_MEMBER_ID_MAX);

@@ -195,8 +195,5 @@ enum tl_status tl_attach(struct tl_workspace *ws, const struct tl_attach_request
     rows = tl_json_array();
     for (size_t i = 0; status == TL_OK && i < request->file_count; i++)
         status = attach_one(&a, request->files[i], content_of(request, i), rows);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_attach_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_attach_shape, &rows, why);
 }

@@ -15,7 +15,7 @@ static const struct tl_column columns[] = {TL_COLUMN("verdict", "verdict", WORD)
                                            TL_COLUMN("bytes", "bytes", NUMBER),
                                            TL_COLUMN("commitment", "commitment", TEXT),
                                            TL_COLUMN_END};
-const struct tl_shape tl_attachment_verify_shape = {
+static const struct tl_shape tl_attachment_verify_shape = {
     "document.verify", "Verified document", {{.columns = columns}}};
 
 static enum tl_status hash_read(const char *text, const char *field, struct tl_hash *out,
@@ -121,8 +121,5 @@ enum tl_status tl_attachment_verify(struct tl_workspace *ws,
                  : hash_read(request->commitment, "commitment", &commitment, why);
     if (status == TL_OK)
         status = compare(request->file, &salt, &commitment, row, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_attachment_verify_shape, &row, why);
-    tl_json_free(row);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_attachment_verify_shape, &row, why);
 }

@@ -33,7 +33,7 @@ const struct tl_shape tl_attachments_shape = {
 static const struct tl_column get_columns[] = {
     DOCUMENT_COLUMNS, TL_COLUMN("commitment", "commitment", TEXT),
     TL_COLUMN("salt", "salt", TEXT, .personal = true), TL_COLUMN_END};
-const struct tl_shape tl_attachment_get_shape = {
+static const struct tl_shape tl_attachment_get_shape = {
     "document.get", "Document", {{.columns = get_columns}}};
 
 static struct tl_json *row_of(struct tl_client *client, uint32_t number,

@@ -10,7 +10,8 @@
 
 static const struct tl_column columns[] = {TL_COLUMN("replaced", "parts replaced", NUMBER),
                                            TL_COLUMN_END};
-const struct tl_shape tl_vault_heal_shape = {"vault.heal", "Vault repair", {{.columns = columns}}};
+static const struct tl_shape tl_vault_heal_shape = {
+    "vault.heal", "Vault repair", {{.columns = columns}}};
 
 static enum tl_status heal(const char *dir, uint32_t *made, struct tl_why *why)
 {

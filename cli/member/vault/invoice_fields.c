@@ -3,10 +3,8 @@
 
 #include "base/mem.h"
 #include "client/vault_read.h"
-#include "records/labels.h"
 #include "workspace/inside.h"
 
-#include "tl/api_documents.h"
 #include "tl/attachments.h"
 
 #define KIND            "statement"

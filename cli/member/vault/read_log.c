@@ -8,8 +8,6 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-#include "tl/vault.h"
-
 #include <time.h>
 
 static const struct tl_column columns[] = {
@@ -23,7 +21,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("key", "key", TEXT, .in = TL_IN_JSON),
     TL_COLUMN("refused", "refused", FLAG, .in = TL_IN_JSON),
     TL_COLUMN_END};
-const struct tl_shape tl_personal_log_shape = {
+static const struct tl_shape tl_personal_log_shape = {
     "personal.log", "Read log", {{.list = true, .columns = columns}}};
 
 static struct tl_json *read_json(const struct tl_genesis *genesis, const struct tl_access *access)

@@ -59,10 +59,8 @@ static bool take_share(struct agreement_reader *r, const struct tl_db_row *row)
     struct tl_agreement_share share;
     struct tl_case c;
 
-    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-        tl_book_damaged(r->book, "case", tl_row_bytes(row, "case_id"));
+    if (!tl_book_case_read(r->book, row, "record", &c))
         return false;
-    }
     share = (struct tl_agreement_share){
         .case_id = c.id, .covered_minor = c.covered_minor, .owed_minor = tl_case_balance(&c)};
     if (c.owner != r->asked->owner || c.holder != r->asked->holder ||
@@ -181,20 +179,14 @@ int64_t *tl_shared_spread(const struct tl_shared_agreement *all, int64_t minor)
     return given;
 }
 
-static bool take_number(void *host, const struct tl_db_row *row)
-{
-    *(struct tl_json **)host = tl_json_text(tl_row_bytes(row, "number"));
-    return false;
-}
-
 struct tl_json *tl_shared_number(struct tl_casebook *book, const struct tl_agreement_share *share)
 {
     char hex[TL_ID_TEXT_BYTES];
     struct tl_json *number = NULL;
 
-    tl_db_few(book->db, "SELECT number FROM name WHERE case_id = ? AND number <> ''",
-              TL_VALUES(tl_cell_case(hex, &share->case_id)),
-              &(struct tl_db_visitor){take_number, (void *)&number});
+    TL_FIRST_ROW (row, book->db, "SELECT number FROM name WHERE case_id = ? AND number <> ''",
+                  TL_VALUES(tl_cell_case(hex, &share->case_id)))
+        number = tl_json_text(tl_row_bytes(row, "number"));
     return number != NULL ? number : tl_json_str(hex);
 }
 

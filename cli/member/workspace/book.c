@@ -131,7 +131,8 @@ void tl_workspace_book_warn(const struct tl_workspace *ws)
             "history is incomplete for cases transferred to you: this node lacks older records");
 }
 
-void tl_workspace_book_name(struct tl_workspace *ws, struct tl_casebook *book)
+/* tl_workspace_book_name gives it the account numbers that it lacks, and warns if it cannot. */
+static void tl_workspace_book_name(struct tl_workspace *ws, struct tl_casebook *book)
 {
     /* On a machine without the folder, an erasure finds a default one only by the list. */
     const char *named =
@@ -194,4 +195,12 @@ enum tl_status tl_workspace_book_if_any(struct tl_workspace *ws, struct tl_caseb
         return TL_OK;
     *why = *absent;
     return tl_why_wrap(why, status, "cannot update the reporting database");
+}
+
+enum tl_status tl_workspace_databases(struct tl_workspace *ws, struct tl_records **records,
+                                      struct tl_casebook **book, struct tl_why *why)
+{
+    const enum tl_status status = tl_workspace_records(ws, records, why);
+
+    return status == TL_OK ? tl_workspace_book(ws, book, why) : status;
 }

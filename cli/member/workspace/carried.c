@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "records/labels.h"
 #include "records/links.h"
 #include "records/moves.h"
 
@@ -103,16 +102,6 @@ static bool take_standing(const struct carryover_planner *p, struct debt *debt,
     return (d->holds >> p->what->hold & 1u) != 0;
 }
 
-/* leaf, ref */
-static bool take_entry(void *host, const struct tl_db_row *row)
-{
-    struct debt *debt = host;
-
-    debt->leaf = tl_row_int(row, "leaf");
-    TL_ROW_COPY(debt->ref, row, "ref");
-    return false;
-}
-
 #define ENTRIES " FROM leaf WHERE case_id = ? AND kind = 'entry' AND void = 0 AND type LIKE ? AND "
 
 static void load(struct carryover_planner *p)
@@ -141,15 +130,16 @@ static void load(struct carryover_planner *p)
         tl_facets_read(p->facets, c.facets);
         debt.id = c.id;
         debt.stands = take_standing(p, &debt, &c);
-        p->debt = tl_mem_grow(p->debt, &p->cap, p->count + 1u, sizeof *p->debt);
-        p->debt[p->count++] = debt;
+        TL_APPEND(p->debt, p->count, p->cap, debt);
     }
     for (size_t i = 0; i < p->count; i++)
-        tl_db_few(db,
-                  "SELECT leaf, coalesce(ref, date) AS ref" ENTRIES
-                  "body LIKE ? ORDER BY leaf DESC LIMIT 1",
-                  TL_VALUES(TL_ID_TEXT(&p->debt[i].id), p->what->types, body),
-                  &(struct tl_db_visitor){take_entry, &p->debt[i]});
+        TL_FIRST_ROW (row, db,
+                      "SELECT leaf, coalesce(ref, date) AS ref" ENTRIES
+                      "body LIKE ? ORDER BY leaf DESC LIMIT 1",
+                      TL_VALUES(TL_ID_TEXT(&p->debt[i].id), p->what->types, body)) {
+            p->debt[i].leaf = tl_row_int(row, "leaf");
+            TL_ROW_COPY(p->debt[i].ref, row, "ref");
+        }
 }
 
 /* ---- what follows ---- */

@@ -8,18 +8,13 @@
 #include "records/labels.h"
 #include "records/wording.h"
 
-static bool take_text(void *name, const struct tl_db_row *row)
-{
-    *(struct tl_json **)name = tl_json_text(tl_row_bytes(row, "name"));
-    return false;
-}
-
 static struct tl_json *given_by_staff(struct tl_records *records, struct tl_bytes member)
 {
     struct tl_json *name = NULL;
 
-    tl_db_few(records->db, "SELECT name FROM member_name WHERE member = ?",
-              TL_VALUES(tl_cell_bytes(member)), &(struct tl_db_visitor){take_text, (void *)&name});
+    TL_FIRST_ROW (row, records->db, "SELECT name FROM member_name WHERE member = ?",
+                  TL_VALUES(tl_cell_bytes(member)))
+        name = tl_json_text(tl_row_bytes(row, "name"));
     return name;
 }
 

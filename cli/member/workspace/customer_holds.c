@@ -8,7 +8,6 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "client/outcome.h"
-#include "records/labels.h"
 #include "records/links.h"
 
 #include "tl/case.h"
@@ -219,9 +218,7 @@ static enum tl_status extend(struct hold_extension *e, struct tl_why *why)
     if (status != TL_OK)
         return status;
     customers_each(e);
-    status = tl_casebook_status(e->book, why);
-    if (status == TL_OK)
-        status = tl_db_status(e->records->db, why);
+    status = tl_databases_status(e->book, e->records->db, why);
     return status == TL_OK && e->count > 0 ? send_holds(e, why) : status;
 }
 
@@ -356,9 +353,7 @@ static enum tl_status look_at(struct one_debt *one, struct tl_why *why)
                  TL_VALUES(TL_ID_TEXT(one->id)))
         tl_hold_gaps_count(&one->gaps, tl_row_cell(row, "customer"), tl_row_cell(row, "number"),
                            one->id);
-    status = tl_casebook_status(gaps->book, why);
-    if (status == TL_OK)
-        status = tl_db_status(gaps->records->db, why);
+    status = tl_databases_status(gaps->book, gaps->records->db, why);
     return status == TL_OK && gaps->counted > 0 ? tl_why_set(why, TL_ERR_CONFLICT, LACKS) : status;
 }
 

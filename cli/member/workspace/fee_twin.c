@@ -3,7 +3,6 @@
 
 #include "book/posting.h"
 #include "book/table.h"
-#include "records/labels.h"
 
 #include "tl/listing.h"
 

@@ -12,8 +12,6 @@
 #include "records/labels.h"
 #include "records/on_ledger.h"
 
-#include "tl/genesis.h"
-
 /* Two are enough to say that there are several. */
 struct found {
     char id[2][TL_ID_TEXT_BYTES];

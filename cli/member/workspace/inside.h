@@ -93,6 +93,10 @@ struct tl_records *tl_workspace_own_records(struct tl_workspace *ws);
  * once in each operation. */
 TL_MUST_USE enum tl_status tl_workspace_book(struct tl_workspace *ws, struct tl_casebook **book,
                                              struct tl_why *why);
+/* tl_workspace_records, and then tl_workspace_book. */
+TL_MUST_USE enum tl_status tl_workspace_databases(struct tl_workspace *ws,
+                                                  struct tl_records **records,
+                                                  struct tl_casebook **book, struct tl_why *why);
 /* tl_workspace_book_if_any is for an operation that has another way.  Where the default database
  * cannot be had (no space, or the node lacks the ledger's beginning), it returns TL_OK with *book
  * NULL and the cause in `absent`. */
@@ -104,8 +108,6 @@ TL_MUST_USE enum tl_status tl_workspace_book_if_any(struct tl_workspace *ws,
 TL_MUST_USE enum tl_status tl_workspace_book_as_is(struct tl_workspace *ws,
                                                    struct tl_casebook **book, struct tl_why *why);
 void tl_workspace_book_warn(const struct tl_workspace *ws);
-/* tl_workspace_book_name gives it the account numbers that it lacks, and warns if it cannot. */
-void tl_workspace_book_name(struct tl_workspace *ws, struct tl_casebook *book);
 /* tl_workspace_book_path sets ws->book_path to the default. */
 TL_MUST_USE enum tl_status tl_workspace_book_path(struct tl_workspace *ws, struct tl_why *why);
 void tl_workspace_book_close(struct tl_workspace *ws);

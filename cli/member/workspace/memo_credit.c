@@ -3,11 +3,11 @@
 
 #include "private.h"
 
-#include "book/table.h"
 #include "records/labels.h"
 
-#define HEX_TEXT (2u * TL_ID_BYTES + 1u)
-#define SUM      "SELECT CAST(coalesce(sum(p.amount_minor), 0) AS BIGINT) FROM posting p"
+#include "tl/basics.h"
+
+#define SUM "SELECT CAST(coalesce(sum(p.amount_minor), 0) AS BIGINT) FROM posting p"
 
 struct search {
     struct tl_db *db;
@@ -50,7 +50,7 @@ static bool is_memo(const struct search *s, const struct tl_payer_debt *debt)
 static int64_t moved(const struct search *s, const struct tl_payer_debt *memo,
                      const struct tl_payer_debt *debt, int32_t day)
 {
-    char hex[2][HEX_TEXT];
+    char hex[2][TL_ID_TEXT_BYTES];
 
     return tl_db_number(
         s->db,

@@ -5,7 +5,6 @@
 
 #include "client/requests.h"
 #include "records/lineage.h"
-#include "records/messages.h"
 #include "records/restores.h"
 #include "records/waiting_stops.h"
 

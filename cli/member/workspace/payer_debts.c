@@ -6,15 +6,14 @@
 #include "book/table.h"
 #include "records/customers.h"
 #include "records/gate_holds.h"
-#include "records/labels.h"
 #include "records/payers.h"
 #include "records/sightings.h"
 
+#include "tl/basics.h"
 #include "tl/listing.h"
 
 #include <ctype.h>
 
-#define HEX_TEXT       (2u * TL_ID_BYTES + 1u)
 #define NEXT_LIST_DAYS 14 /* a week, and the time that a payment takes into the books */
 
 struct payer_debt_reader {

@@ -58,19 +58,15 @@ static bool is_paper(enum tl_pay_method method)
     return method == TL_PAY_CHECK || method == TL_PAY_CASH;
 }
 
-static bool is_of(const struct tl_known_payment *k, enum tl_route route)
-{
-    return (k->routes >> route & 1u) != 0;
-}
-
 /* A card's money reaches the bank only in a payout, less fees. */
 static bool is_piece(const struct tl_payment_report *r, const struct tl_known_payment *k,
                      int32_t days, bool cards)
 {
     if (k->kind > TL_KNOWN_OPEN || k->divided || abs(k->on - r->on) > days ||
-        (is_of(k, r->route) && (!k->loose || r->nameless)) ||
-        (k->returned_on != 0 && k->returned_on < r->on) || is_of(k, TL_ROUTE_DEBIT) ||
-        is_of(k, TL_ROUTE_CARD) != cards)
+        (tl_known_payment_is_of(k, r->route) && (!k->loose || r->nameless)) ||
+        (k->returned_on != 0 && k->returned_on < r->on) ||
+        tl_known_payment_is_of(k, TL_ROUTE_DEBIT) ||
+        tl_known_payment_is_of(k, TL_ROUTE_CARD) != cards)
         return false;
     if (k->kind == TL_KNOWN_DECREASE)
         return tl_list_may_show(k->on, r->on, r->route != TL_ROUTE_BANK) &&

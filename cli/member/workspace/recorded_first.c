@@ -5,15 +5,6 @@
 
 #include "base/mem.h"
 #include "base/moment.h"
-#include "records/labels.h"
-
-static bool take_text(void *host, const struct tl_db_row *row)
-{
-    if (tl_row_bytes(row, "customer").len > 0)
-        *(char **)host = tl_mem_copy((const char *)tl_row_bytes(row, "customer").ptr,
-                                     tl_row_bytes(row, "customer").len);
-    return false;
-}
 
 /* The book has the minute. */
 static bool is_since(struct tl_workspace *ws, const struct tl_paid_part *part, int64_t started_s)
@@ -39,9 +30,10 @@ bool tl_recorded_first(struct tl_workspace *ws, const struct tl_own_payment *pay
     char *customer = NULL;
     size_t count = 0;
 
-    tl_db_few(ws->book.db, "SELECT customer FROM name WHERE case_id = ?",
-              TL_VALUES(TL_ID_TEXT(&payment->case_id)),
-              &(struct tl_db_visitor){take_text, (void *)&customer});
+    TL_FIRST_ROW (row, ws->book.db, "SELECT customer FROM name WHERE case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(&payment->case_id)))
+        if (tl_row_bytes(row, "customer").len > 0)
+            customer = tl_cell_dup(tl_row_cell(row, "customer"));
     /* A day earlier, for the member's time zone. */
     tl_paid_parts_load(&parts, ws,
                        &(struct tl_paid_query){.route = payment->route,

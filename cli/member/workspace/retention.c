@@ -4,8 +4,6 @@
 #include "base/today.h"
 #include "client/names.h"
 #include "client/requests.h"
-#include "records/labels.h"
-#include "records/messages.h"
 
 #include "tl/case.h"
 #include "tl/fcra.h"

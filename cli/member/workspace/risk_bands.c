@@ -81,8 +81,9 @@ static bool is_behind(const struct tl_policy *policy, uint32_t index, const stru
     return false;
 }
 
-bool tl_risk_band_matters(const struct tl_policy *policy, const struct tl_case *c,
-                          enum tl_risk band, int32_t today)
+/* Whether a rule that has yet to act would judge the case otherwise with that band. */
+static bool tl_risk_band_matters(const struct tl_policy *policy, const struct tl_case *c,
+                                 enum tl_risk band, int32_t today)
 {
     struct tl_case rated = *c;
 
@@ -138,16 +139,12 @@ static void plan_case(struct plan *p, const struct tl_policy *policy, const stru
     p->more = p->count == p->most;
     if (p->more)
         return;
-    p->at = tl_mem_grow(p->at, &p->cap, p->count + 1u, sizeof *p->at);
-    p->at[p->count++] = (struct rating){c->id, {(uint8_t)band, prediction.model}};
+    TL_APPEND(p->at, p->count, p->cap, (struct rating){c->id, {(uint8_t)band, prediction.model}});
 }
 
 static enum tl_status plan_make(struct tl_workspace *ws, struct plan *p, struct tl_why *why)
 {
-    enum tl_status status = tl_workspace_records(ws, &p->records, why);
-
-    if (status == TL_OK)
-        status = tl_workspace_book(ws, &p->book, why);
+    enum tl_status status = tl_workspace_databases(ws, &p->records, &p->book, why);
     if (status != TL_OK)
         return status;
     TL_EACH_ROW (
@@ -158,18 +155,15 @@ static enum tl_status plan_make(struct tl_workspace *ws, struct plan *p, struct 
         const struct tl_policy *policy;
         struct tl_case c;
 
-        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-            tl_book_damaged(p->book, "case", tl_row_bytes(row, "case_id"));
+        if (!tl_book_case_read(p->book, row, "record", &c))
             break;
-        }
         policy = tl_book_policy_fetch(p->book, &c.policy);
         if (policy != NULL)
             plan_case(p, policy, &c);
         if (p->more)
             break;
     }
-    status = tl_casebook_status(p->book, why);
-    return status == TL_OK ? tl_db_status(p->records->db, why) : status;
+    return tl_databases_status(p->book, p->records->db, why);
 }
 
 /* ---- the entries ---- */

@@ -13,9 +13,6 @@
 /* The band that follows `now`, for a debt of the customer with that habit. */
 enum tl_risk tl_risk_band_next(enum tl_risk now, const struct tl_prediction *prediction,
                                const struct tl_pay_habit *habit, int32_t days_late);
-/* Whether a rule that has yet to act would judge the case otherwise with that band. */
-bool tl_risk_band_matters(const struct tl_policy *policy, const struct tl_case *c,
-                          enum tl_risk band, int32_t today);
 
 /* Records at most `most` bands.  *more: others wait for the next call. */
 TL_MUST_USE enum tl_status tl_risk_bands_record(struct tl_workspace *ws, size_t most, bool *more,

@@ -21,7 +21,7 @@ struct same_payment_weights {
     size_t equals; /* known payments of the report's amount */
 };
 
-static bool is_of(const struct tl_known_payment *k, enum tl_route route)
+bool tl_known_payment_is_of(const struct tl_known_payment *k, enum tl_route route)
 {
     return (k->routes >> route & 1u) != 0;
 }
@@ -64,7 +64,7 @@ static bool needs_person(const struct tl_payment_report *r, const struct tl_know
     /* Cash reaches the bank in a deposit, and not under its payer's name. */
     if (r->route == TL_ROUTE_BANK && k->method == TL_PAY_CASH && r->method != TL_PAY_CASH)
         return true;
-    if (is_of(k, TL_ROUTE_DEBIT) || is_of(k, TL_ROUTE_CARD))
+    if (tl_known_payment_is_of(k, TL_ROUTE_DEBIT) || tl_known_payment_is_of(k, TL_ROUTE_CARD))
         return r->route == TL_ROUTE_BANK || !tl_payment_methods_agree(r->method, k->method) ||
                (r->method != k->method && k->tie != TL_TIED_BY_INVOICE && r->owed);
     return k->routes == 0 && r->route != TL_ROUTE_BANK;
@@ -76,7 +76,8 @@ static int32_t lag_of(const struct tl_payment_report *r, const struct tl_known_p
 {
     if (!r->owed)
         return MONTH_DAYS;
-    return r->route == TL_ROUTE_BANK || is_of(k, TL_ROUTE_BANK) ? TL_LAG_DAYS - 1 : WEEK_DAYS - 1;
+    return r->route == TL_ROUTE_BANK || tl_known_payment_is_of(k, TL_ROUTE_BANK) ? TL_LAG_DAYS - 1
+                                                                                 : WEEK_DAYS - 1;
 }
 
 /* What is dated well after the bank's day may be next week's, and a return must find the right
@@ -87,14 +88,15 @@ static int32_t sure_lag_of(const struct same_payment_weights *w, const struct tl
     const struct tl_payment_report *r = w->r;
 
     if (r->owed &&
-        (r->route == TL_ROUTE_BANK ? k->on > r->on : is_of(k, TL_ROUTE_BANK) && r->on > k->on))
+        (r->route == TL_ROUTE_BANK ? k->on > r->on
+                                   : tl_known_payment_is_of(k, TL_ROUTE_BANK) && r->on > k->on))
         return TL_ENTERED_DAYS;
-    if (!r->unchecked || is_of(k, TL_ROUTE_BANK) || is_of(k, TL_ROUTE_CARD) ||
-        is_of(k, TL_ROUTE_DEBIT))
+    if (!r->unchecked || tl_known_payment_is_of(k, TL_ROUTE_BANK) ||
+        tl_known_payment_is_of(k, TL_ROUTE_CARD) || tl_known_payment_is_of(k, TL_ROUTE_DEBIT))
         return lag_of(r, k);
     if (!r->owed)
         return ENTRY_DAYS;
-    return w->equals == 1 && is_of(k, TL_ROUTE_BOOKS) ? 0 : -1;
+    return w->equals == 1 && tl_known_payment_is_of(k, TL_ROUTE_BOOKS) ? 0 : -1;
 }
 
 /* Both routes name an invoice.  That is believed if each asked for the amount, and the second is
@@ -121,8 +123,8 @@ static enum grade grade_exact(const struct same_payment_weights *w,
     if (is_elsewhere(k))
         return grade_elsewhere(r, k);
     if (!tl_payment_methods_agree(r->method, k->method))
-        return gap < TL_LAG_DAYS && !is_of(k, TL_ROUTE_CARD) &&
-                       (r->route == TL_ROUTE_BANK || !is_of(k, TL_ROUTE_DEBIT))
+        return gap < TL_LAG_DAYS && !tl_known_payment_is_of(k, TL_ROUTE_CARD) &&
+                       (r->route == TL_ROUTE_BANK || !tl_known_payment_is_of(k, TL_ROUTE_DEBIT))
                    ? DOUBTFUL
                    : APART;
     if (needs_person(r, k))
@@ -150,13 +152,14 @@ static bool is_mistyped(int64_t a, int64_t b)
 /* What a fee would be: the bank has the net amount, and people have the gross one.  Or 0. */
 static int64_t fee_between(const struct tl_payment_report *r, const struct tl_known_payment *k)
 {
-    const bool report_is_net =
-        r->route == TL_ROUTE_BANK || (!is_of(k, TL_ROUTE_BANK) && r->minor < k->minor);
+    const bool report_is_net = r->route == TL_ROUTE_BANK ||
+                               (!tl_known_payment_is_of(k, TL_ROUTE_BANK) && r->minor < k->minor);
     const int64_t gross = report_is_net ? k->minor : r->minor;
     const int64_t net = report_is_net ? r->minor : k->minor;
 
     if (r->method == TL_PAY_CHECK || k->method == TL_PAY_CHECK || r->method == TL_PAY_CASH ||
-        k->method == TL_PAY_CASH || is_of(k, TL_ROUTE_CARD) || is_of(k, TL_ROUTE_DEBIT))
+        k->method == TL_PAY_CASH || tl_known_payment_is_of(k, TL_ROUTE_CARD) ||
+        tl_known_payment_is_of(k, TL_ROUTE_DEBIT))
         return 0;
     return tl_payment_is_fee(gross, net) ? gross - net : 0;
 }
@@ -165,7 +168,7 @@ static enum grade grade_near(const struct same_payment_weights *w, const struct 
 {
     const struct tl_payment_report *r = w->r;
     const int64_t fee = fee_between(r, k);
-    const bool banked = r->route == TL_ROUTE_BANK || is_of(k, TL_ROUTE_BANK);
+    const bool banked = r->route == TL_ROUTE_BANK || tl_known_payment_is_of(k, TL_ROUTE_BANK);
     /* A flat fee is missing, and the debts have no room for a second payment. */
     const bool wired = (r->method == TL_PAY_TRANSFER || k->method == TL_PAY_TRANSFER) &&
                        fee % 50 == 0 && fee <= k->minor / 4 && !r->owed &&
@@ -189,7 +192,7 @@ static enum grade grade_near(const struct same_payment_weights *w, const struct 
 static enum grade grade_debit(const struct tl_payment_report *r, const struct tl_known_payment *k)
 {
     const bool batch = k->kind == TL_KNOWN_BATCH;
-    const bool spent = k->canceled || is_of(k, r->route);
+    const bool spent = k->canceled || tl_known_payment_is_of(k, r->route);
     const bool replaced = k->returned_on != 0 && k->returned_on < r->on && k->on < r->on;
 
     if (has_same_id(r, k))
@@ -205,16 +208,16 @@ static enum grade grade_debit(const struct tl_payment_report *r, const struct tl
 /* This route's earlier report was linked to it, but had another day than both it and this one. */
 static bool fits_better(const struct tl_payment_report *r, const struct tl_known_payment *k)
 {
-    return r->route != TL_ROUTE_BANK && is_of(k, r->route) && k->minor == r->minor && !r->owed &&
-           k->tie == TL_TIED_BY_INVOICE && k->returned_on == 0 && k->on == r->on &&
-           k->own_on != k->on;
+    return r->route != TL_ROUTE_BANK && tl_known_payment_is_of(k, r->route) &&
+           k->minor == r->minor && !r->owed && k->tie == TL_TIED_BY_INVOICE &&
+           k->returned_on == 0 && k->on == r->on && k->own_on != k->on;
 }
 
 /* A card's money comes only in a payout, and a returned payment's came before the return. */
 static bool cannot_be_banked(const struct tl_payment_report *r, const struct tl_known_payment *k)
 {
-    return r->route == TL_ROUTE_BANK &&
-           (is_of(k, TL_ROUTE_CARD) || (k->returned_on != 0 && k->returned_on < r->on));
+    return r->route == TL_ROUTE_BANK && (tl_known_payment_is_of(k, TL_ROUTE_CARD) ||
+                                         (k->returned_on != 0 && k->returned_on < r->on));
 }
 
 static enum grade grade_of(const struct same_payment_weights *w, const struct tl_known_payment *k)
@@ -225,7 +228,8 @@ static enum grade grade_of(const struct same_payment_weights *w, const struct tl
         return grade_debit(r, k);
     if (fits_better(r, k))
         return DOUBTFUL;
-    if ((is_of(k, r->route) && (!k->loose || r->nameless)) || gap_of(r, k) > TL_FAR_DAYS)
+    if ((tl_known_payment_is_of(k, r->route) && (!k->loose || r->nameless)) ||
+        gap_of(r, k) > TL_FAR_DAYS)
         return APART;
     if (k->kind == TL_KNOWN_PAYOUT) /* a debtor may have sent the same amount */
         return is_exact(r, k) && has_same_id(r, k) && gap_of(r, k) <= TL_LAG_DAYS ? SAME : APART;
@@ -233,8 +237,10 @@ static enum grade grade_of(const struct same_payment_weights *w, const struct tl
         return APART;
     /* A check's number and amount name its payment.  A sum takes care of the others. */
     if (r->nameless && !(is_exact(r, k) && r->check != 0 && k->check == r->check))
-        return is_exact(r, k) && is_of(k, TL_ROUTE_DEBIT) && gap_of(r, k) <= WEEK_DAYS ? DOUBTFUL
-                                                                                       : APART;
+        return is_exact(r, k) && tl_known_payment_is_of(k, TL_ROUTE_DEBIT) &&
+                       gap_of(r, k) <= WEEK_DAYS
+                   ? DOUBTFUL
+                   : APART;
     return is_exact(r, k) ? grade_exact(w, k) : grade_near(w, k);
 }
 
@@ -257,7 +263,8 @@ static int64_t rank_of(const struct tl_payment_report *r, const struct tl_known_
                           !k->loose,
                           k->tie == TL_TIED_BY_INVOICE,
                           k->on == r->on && !paper,
-                          r->route == TL_ROUTE_BANK || !is_of(k, TL_ROUTE_BANK) || k->on >= r->on};
+                          r->route == TL_ROUTE_BANK || !tl_known_payment_is_of(k, TL_ROUTE_BANK) ||
+                              k->on >= r->on};
     int64_t rank = 0;
 
     for (size_t i = 0; i < TL_COUNT(tests); i++)
@@ -290,7 +297,8 @@ static bool is_twin(const struct tl_payment_report *r, const struct tl_known_pay
 {
     return !r->has_id && k->kind == TL_KNOWN_RECORDED && k->minor == r->minor &&
            k->returned_on == 0 && k->tie != TL_TIED_ELSEWHERE &&
-           (is_of(k, r->route) ? k->own_on == r->on : k->routes == 0 && k->on == r->on);
+           (tl_known_payment_is_of(k, r->route) ? k->own_on == r->on
+                                                : k->routes == 0 && k->on == r->on);
 }
 
 /* A doubtful payment with the report's own number outweighs a likely one without. */
@@ -324,9 +332,9 @@ static void weigh(struct tl_payment_verdict *out, const struct tl_payment_report
 
     *out = (struct tl_payment_verdict){.kind = TL_PAYMENT_NEW};
     for (size_t i = 0; i < count; i++) {
-        w.swapped = w.swapped || (is_of(&known[i], report->route) && report->check != 0 &&
-                                  known[i].check == report->check && is_exact(report, &known[i]) &&
-                                  known[i].returned_on == 0);
+        w.swapped = w.swapped || (tl_known_payment_is_of(&known[i], report->route) &&
+                                  report->check != 0 && known[i].check == report->check &&
+                                  is_exact(report, &known[i]) && known[i].returned_on == 0);
         w.equals += known[i].kind == TL_KNOWN_RECORDED && known[i].minor == report->minor;
         if (is_twin(report, &known[i])) {
             out->kind = TL_PAYMENT_TWIN;

@@ -148,5 +148,6 @@ static inline bool tl_rates_may_differ(int64_t a, int64_t b)
 /* The number in a reference such as "CHK-2041" or "CHK-2041b", or in plain digits on a check.  0:
  * it has none. */
 uint64_t tl_check_number_of(const char *reference, enum tl_pay_method method);
+bool tl_known_payment_is_of(const struct tl_known_payment *k, enum tl_route route);
 
 #endif

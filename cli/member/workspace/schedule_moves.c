@@ -59,8 +59,8 @@ static void plan_case(const struct move_planner *p, const struct tl_case *c, con
     } else if (c->placement != TL_PLACEMENT_NONE) {
         moves->placed++;
     } else {
-        moves->at = tl_mem_grow(moves->at, &moves->cap, moves->count + 1u, sizeof *moves->at);
-        moves->at[moves->count++] = (struct tl_schedule_move){c->id, c->last_leaf, to};
+        TL_APPEND(moves->at, moves->count, moves->cap,
+                  (struct tl_schedule_move){c->id, c->last_leaf, to});
     }
 }
 
@@ -101,10 +101,8 @@ void tl_schedule_moves_plan(struct tl_schedule_moves *moves, struct tl_records *
         const char *schedule;
         struct tl_case c;
 
-        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-            tl_book_damaged(p.book, "case", tl_row_bytes(row, "case_id"));
+        if (!tl_book_case_read(p.book, row, "record", &c))
             break;
-        }
         schedule = c.undone ? NULL : schedule_of(&p, &c.id);
         if (schedule != NULL)
             plan_case(&p, &c, schedule_in_arm(&p, &c, schedule));
@@ -166,8 +164,7 @@ static enum tl_status plan(struct tl_workspace *ws, const struct tl_catalog *cat
     if (status != TL_OK)
         return status;
     tl_schedule_moves_plan(moves, &ws->records, book, catalog, ws->key.member);
-    status = tl_casebook_status(book, why);
-    return status == TL_OK ? tl_db_status(ws->records.db, why) : status;
+    return tl_databases_status(book, ws->records.db, why);
 }
 
 /* A second plan finds what did not move. */

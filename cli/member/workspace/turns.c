@@ -114,8 +114,7 @@ static enum tl_status try_once(struct tl_customer_turns *turns, const char *loca
     if (status != TL_OK) {
         disconnect(turns);
     } else if (*got) {
-        turns->held = tl_mem_grow(turns->held, &turns->cap, turns->count + 1u, sizeof *turns->held);
-        turns->held[turns->count++] = (struct held){number, false};
+        TL_APPEND(turns->held, turns->count, turns->cap, (struct held){number, false});
     }
     return status;
 }

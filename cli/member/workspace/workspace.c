@@ -15,6 +15,11 @@ static const char *drop(const char *text)
     return NULL;
 }
 
+static const char *copy(const char *text)
+{
+    return tl_text_copy(text);
+}
+
 static void each_text(struct tl_workspace_config *config, const char *(*change)(const char *))
 {
     const char **texts[] = {
@@ -35,7 +40,7 @@ struct tl_workspace *tl_workspace_new(const struct tl_workspace_config *config)
         ws->config.temp_dir = "/tmp";
     if (config->timeout_ms == 0)
         ws->config.timeout_ms = TIMEOUT_MS;
-    each_text(&ws->config, tl_text_copy);
+    each_text(&ws->config, copy);
     return ws;
 }
 

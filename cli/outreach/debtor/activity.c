@@ -20,8 +20,8 @@ static void add_reference(struct tl_json *entries, const char *case_id, const ch
  * NOLINTNEXTLINE(misc-no-recursion): as deep as a result */
 static void gather(void *entries, const char *key, const struct tl_json *value)
 {
-    const char *case_id = tl_json_chars(tl_json_get(value, "case"));
-    const char *ref = tl_json_chars(tl_json_get(value, "ref"));
+    const char *case_id = tl_json_get_chars(value, "case");
+    const char *ref = tl_json_get_chars(value, "ref");
     int64_t leaf;
 
     (void)key;
@@ -100,7 +100,6 @@ static void take_deed(struct activity_lister *l, const struct tl_db_row *row)
     struct tl_json *deed;
     struct tl_id of;
     char id[TL_DEED_ID_TEXT];
-    char cause[80];
 
     TL_ROW_COPY(id, row, "id");
     if (tl_cell_to_case(&of, &row->cell[CASE]) && tl_moved_since(l->records, id, &of))
@@ -108,9 +107,8 @@ static void take_deed(struct activity_lister *l, const struct tl_db_row *row)
     deed = tl_db_json(&(struct tl_db_row){ENTRIES, row->name, row->cell});
     tl_json_set(deed, "facts", tl_sealed_open(l->records, id, tl_row_cell(row, "sealed")));
     tl_json_free(l->entries);
-    l->entries = tl_json_parse(tl_row_bytes(row, "entries"), cause, sizeof cause);
-    l->at = tl_mem_grow(l->at, &l->cap, l->count + 1u, sizeof *l->at);
-    l->at[l->count++] = (struct found){deed, tl_row_int(row, "time_s")};
+    l->entries = tl_json_try(tl_row_bytes(row, "entries"));
+    TL_APPEND(l->at, l->count, l->cap, (struct found){deed, tl_row_int(row, "time_s")});
 }
 
 static int newest_first(const void *a, const void *b)
@@ -118,9 +116,9 @@ static int newest_first(const void *a, const void *b)
     const struct found *x = a;
     const struct found *y = b;
 
-    return x->time_s != y->time_s ? (x->time_s < y->time_s ? 1 : -1)
-                                  : strcmp(tl_json_chars(tl_json_get(x->deed, "id")),
-                                           tl_json_chars(tl_json_get(y->deed, "id")));
+    return x->time_s != y->time_s
+               ? (x->time_s < y->time_s ? 1 : -1)
+               : strcmp(tl_json_get_chars(x->deed, "id"), tl_json_get_chars(y->deed, "id"));
 }
 
 static void add_once(struct tl_json *numbers, int64_t number)
@@ -153,8 +151,7 @@ static enum tl_status add_records(struct tl_workspace *ws, const struct tl_json 
                 row, book->db,
                 "SELECT min(leaf) FROM leaf WHERE case_id = ? AND ref = ? AND kind = 'entry'"
                 " GROUP BY type ORDER BY 1",
-                TL_VALUES(tl_json_chars(tl_json_get(entry, "case")),
-                          tl_json_chars(tl_json_get(entry, "ref"))))
+                TL_VALUES(tl_json_get_chars(entry, "case"), tl_json_get_chars(entry, "ref")))
                 add_once(numbers, row->cell[0].number);
     }
     tl_json_set(deed, "records", numbers);

@@ -5,7 +5,6 @@
 #include "private.h"
 
 #include "base/ascii.h"
-#include "base/mem.h"
 #include "base/today.h"
 #include "records/labels.h"
 #include "records/moves.h"

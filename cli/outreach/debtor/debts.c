@@ -7,13 +7,9 @@
 #include "base/today.h"
 #include "book/known_balance.h"
 #include "cases/growth.h"
-#include "client/names.h"
-#include "client/requests.h"
 #include "db/db_json.h"
 #include "mapping/opening_mark.h"
-#include "records/labels.h"
 #include "records/wording.h"
-#include "report/report.h"
 #include "work/disclosures.h"
 #include "work/jobs.h"
 #include "work/state_table.h"
@@ -40,12 +36,6 @@ struct debt_notice {
     struct tl_json *rows;
 };
 
-static void set_amount(struct tl_json *row, const char *key, int64_t minor)
-{
-    if (minor > 0)
-        tl_json_set_int(row, key, minor);
-}
-
 static void set_creditor(const struct debt_notice *t, struct tl_json *row, const struct tl_case *c)
 {
     struct tl_json *name = tl_creditor_name(t->ws, &c->id, c->owner, NULL);
@@ -66,11 +56,9 @@ static const char *last_state_of(const struct debt_notice *t, const struct tl_ca
         "SELECT body FROM leaf WHERE case_id = ? AND void = 0 AND type IN ('STAGE_CHANGED',"
         " 'PAYMENT_REVERSAL') ORDER BY leaf DESC LIMIT 1",
         TL_VALUES(TL_ID_TEXT(&c->id)));
-    const char *text = tl_json_chars(tl_json_get(tl_json_at(last, 0), "body"));
-    char cause[80];
-    struct tl_json *body =
-        text != NULL ? tl_json_parse(tl_bytes_str(text), cause, sizeof cause) : NULL;
-    const char *stage = tl_json_chars(tl_json_get(body, "to"));
+    const char *text = tl_json_get_chars(tl_json_at(last, 0), "body");
+    struct tl_json *body = text != NULL ? tl_json_try(tl_bytes_str(text)) : NULL;
+    const char *stage = tl_json_get_chars(body, "to");
     const char *state = stage != NULL && strcmp(stage, "paid") == 0      ? "paid"
                         : stage != NULL && strcmp(stage, "settled") == 0 ? "settled"
                                                                          : "moved";
@@ -141,7 +129,7 @@ static void set_itemization(const struct debt_notice *t, struct tl_json *row,
         sums.itemised_minor = c->principal_charged_minor;
         sums.paid_minor = c->paid_minor;
         sums.credits_minor = rise < 0 ? -rise : 0;
-        set_amount(row, "raised_minor", rise);
+        tl_json_set_positive(row, "raised_minor", rise);
     }
     tl_json_set_flag(row, "opening_doubted",
                      !tl_known_balance(t->book, c, t->opening_doubted).opening);
@@ -165,22 +153,22 @@ static void set_sums(const struct debt_notice *t, struct tl_json *row, const str
     /* Interest is known only as far as the ledger's calendar has come. */
     TL_SET(row, TL_DAY("owed_on", accrues ? closed_on + 1 : tl_today()),
            TL_DAY("due_on", c->due_on), TL_FLAG("accrues", accrues));
-    set_amount(row, "growth", due->growth);
+    tl_json_set_positive(row, "growth", due->growth);
     TL_SET(row, TL_FLAG("fees_grow", (due->growth & TL_GROWS_BY_FEES) != 0),
            TL_FLAG("interest_grows", !accrues && (due->growth & TL_GROWS_BY_INTEREST) != 0),
            TL_FLAG("credit_only", c->principal_charged_minor == 0 && c->due_on == TL_DATE_NONE));
-    set_amount(row, "covered_minor", position.covered_minor);
-    set_amount(row, "credit_minor", position.credit_minor);
-    set_amount(row, "refundable_minor", position.refundable_minor);
-    set_amount(row, "moved_credit_minor", moved);
+    tl_json_set_positive(row, "covered_minor", position.covered_minor);
+    tl_json_set_positive(row, "credit_minor", position.credit_minor);
+    tl_json_set_positive(row, "refundable_minor", position.refundable_minor);
+    tl_json_set_positive(row, "moved_credit_minor", moved);
     set_itemization(t, row, c, due);
 }
 
 static void set_disclosure(const struct debt_notice *t, struct tl_json *row,
                            const struct tl_due *due)
 {
-    const char *name = tl_json_chars(tl_json_get(t->wording, "name"));
-    const char *creditor = tl_json_chars(tl_json_get(row, "creditor"));
+    const char *name = tl_json_get_chars(t->wording, "name");
+    const char *creditor = tl_json_get_chars(row, "creditor");
 
     if (creditor != NULL)
         tl_json_set(
@@ -228,14 +216,14 @@ static void set_offer(struct tl_json *row, const struct tl_policy *policy, const
 {
     if (c->standing_offer_minor > 0 && c->standing_offer_minor < tl_case_balance(c) &&
         c->standing_offer_until_on >= tl_today()) {
-        set_amount(row, "offer_minor", c->standing_offer_minor);
+        tl_json_set_positive(row, "offer_minor", c->standing_offer_minor);
         tl_json_set_day(row, "offer_by", c->standing_offer_until_on);
     }
     if (policy == NULL || !policy->waiting || c->deal != TL_DEAL_SETTLEMENT_OFFERED ||
         c->deal_step == TL_STEP_LISTED || c->deal_minor >= tl_case_balance(c) ||
         c->deal_due_on < tl_today() || c->deal_expires_on < tl_today())
         return;
-    set_amount(row, "offer_minor", c->deal_minor);
+    tl_json_set_positive(row, "offer_minor", c->deal_minor);
     tl_json_set_day(row, "offer_by", c->deal_due_on);
 }
 
@@ -247,7 +235,7 @@ static void set_agreed(const struct debt_notice *t, struct tl_json *row, const s
 
     for (size_t i = 0; i < parts.count; i++)
         total += parts.item[i].amount_minor;
-    set_amount(row, "agreed_minor", total);
+    tl_json_set_positive(row, "agreed_minor", total);
     if (parts.count > 0)
         tl_json_set_day(row, "agreed_by", parts.item[parts.count - 1u].due_on);
     tl_mem_free(parts.item);
@@ -266,10 +254,10 @@ static void set_course(const struct debt_notice *t, struct tl_json *row, const s
     tl_json_set_flag(row, "may_prompt", quiet == NULL && due->sums.owed_minor > 0);
     if (quiet == NULL ||
         (due->disputed && quiet_of(due, holds & ~HOLD(DISPUTE_VALIDATION), false) == NULL))
-        set_amount(row, "payable_minor", undisputed);
+        tl_json_set_positive(row, "payable_minor", undisputed);
     if (due->disputed && undisputed > 0) {
-        set_amount(row, "undisputed_minor", undisputed);
-        set_amount(row, "disputed_minor", due->sums.owed_minor - undisputed);
+        tl_json_set_positive(row, "undisputed_minor", undisputed);
+        tl_json_set_positive(row, "disputed_minor", due->sums.owed_minor - undisputed);
     }
     tl_json_set_flag(row, "time_barred", due->barred || (holds & HOLD(TIMEBARRED)) != 0);
     tl_json_set_flag(row, "disputed", quiet != NULL && strcmp(quiet, "dispute") == 0);
@@ -309,8 +297,8 @@ static struct tl_json *row_of(const struct debt_notice *t, const struct tl_case 
         return row;
     if (has_left) {
         tl_json_set_int(row, "owed_minor", 0);
-        set_amount(row, "credit_minor", tl_left_credit(t->book, &c->id));
-        set_amount(row, "refundable_minor", tl_json_get_int(row, "credit_minor"));
+        tl_json_set_positive(row, "credit_minor", tl_left_credit(t->book, &c->id));
+        tl_json_set_positive(row, "refundable_minor", tl_json_get_int(row, "credit_minor"));
         tl_json_set_day(row, "owed_on", tl_today());
         return row;
     }
@@ -365,9 +353,7 @@ enum tl_status tl_debtor_debts(struct tl_workspace *ws, const struct tl_debtor_v
                       TL_VALUES(TL_ID_TEXT(&who->debt[i])))
             take_debt(&t, row);
     }
-    status = tl_casebook_status(t.book, why);
-    if (status == TL_OK)
-        status = tl_db_status(t.records->db, why);
+    status = tl_databases_status(t.book, t.records->db, why);
     if (status == TL_OK)
         status = tl_outlook_status(t.list.outlook, why);
     tl_outlook_free(t.list.outlook);
@@ -461,7 +447,7 @@ enum tl_status tl_debtor_postings(struct tl_workspace *ws, const struct tl_json 
         !tl_json_number(tl_json_get(debt, "owed_minor"), &owed))
         return status;
     (void)tl_json_number(tl_json_get(debt, "credit_minor"), &credit);
-    status = add_lines(&s, ws, book, tl_cell_text(tl_json_chars(tl_json_get(debt, "case"))), why);
+    status = add_lines(&s, ws, book, tl_cell_text(tl_json_get_chars(debt, "case")), why);
     if (s.balance != owed - credit)
         tl_json_set(add_line(&s, tl_json_get(debt, "accrues") != NULL ? "accrual" : "other",
                              owed - credit - s.balance),

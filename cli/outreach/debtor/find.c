@@ -121,7 +121,6 @@ static enum tl_status add_candidates(struct debtor_search *f, struct tl_why *why
     const char *customer = f->who->debtor == 0 ? f->list.item[0].customer : NULL;
     struct tl_records *records = f->records;
     struct tl_json *jobs = NULL;
-    enum tl_status status;
 
     tl_db_each(records->db,
                "SELECT case_id, 1 AS is_open FROM message_case WHERE message = ? ORDER BY 1",
@@ -140,8 +139,7 @@ static enum tl_status add_candidates(struct debtor_search *f, struct tl_why *why
             add_of_customer(f, tl_json_chars(job), open != 0);
     }
     tl_json_free(jobs);
-    status = tl_db_status(records->db, why);
-    return status == TL_OK ? tl_casebook_status(f->book, why) : status;
+    return tl_databases_status(f->book, records->db, why);
 }
 
 static void take_guide(struct debtor_search *f, size_t place, const struct tl_work_person *person)

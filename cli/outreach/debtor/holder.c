@@ -11,17 +11,15 @@
 #include "records/addresses.h"
 #include "records/customers.h"
 #include "records/devices.h"
-#include "records/labels.h"
 #include "records/moves.h"
 #include "work/contacts.h"
-#include "work/due.h"
 #include "work/ways.h"
 #include "workspace/inside.h"
 
 #include "tl/addresses.h"
+#include "tl/basics.h"
 #include "tl/facets.h"
 
-#define HEX (2u * TL_ID_BYTES + 1u)
 /* Each costs a read of the vault, before the visitor has proved anything. */
 #define OTHERS_MAX "16"
 
@@ -67,9 +65,8 @@ static enum tl_status begin(struct holds *h, struct tl_workspace *ws,
 
 static enum tl_status end(const struct holds *h, struct tl_why *why)
 {
-    const enum tl_status status = tl_db_status(h->records->db, why);
-
-    return status == TL_OK ? tl_casebook_status(h->book, why) : status;
+    const enum tl_status status = tl_databases_status(h->book, h->records->db, why);
+    return status;
 }
 
 /* ---- whether the address is marked wrong ---- */

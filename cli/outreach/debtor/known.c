@@ -160,8 +160,7 @@ enum tl_status tl_known_numbers(struct tl_workspace *ws, const struct tl_debtor_
     add_named(numbers, records, link);
     if (link->debtor == 0)
         add_of_business(numbers, records, book, &link->case_id);
-    status = tl_db_status(records->db, why);
-    return status == TL_OK ? tl_casebook_status(book, why) : status;
+    return tl_databases_status(book, records->db, why);
 }
 
 /* ---- in the records ---- */

@@ -3,7 +3,6 @@
 #include "left.h"
 
 #include "book/table.h"
-#include "records/labels.h"
 
 struct departure_follower {
     struct tl_casebook *book;

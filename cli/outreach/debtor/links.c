@@ -6,15 +6,14 @@
 #include "base/today.h"
 #include "people/joint.h"
 #include "records/labels.h"
-#include "report/report.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 
 #define SECRET_LEN (TL_DEBTOR_SECRET_TEXT - 1u)
-#define DAY_S      86400
 
 #define TRIES 8u
 
@@ -85,7 +84,7 @@ void tl_debtor_link_put(struct tl_records *records, const struct tl_debtor_link 
     TL_CHECK(link->question != TL_QUESTION_UNKNOWN && link->recipient[0] != '\0');
     tl_db_put(records->db, "INSERT INTO debtor_link VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
               TL_VALUES(id.text, TL_ID_TEXT(&link->case_id), link->debtor, link->message, link->way,
-                        link->question, tl_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S,
+                        link->question, tl_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * TL_DAY_S,
                         link->language, link->recipient, link->address));
 }
 
@@ -162,7 +161,7 @@ void tl_debtor_link_renew(struct tl_records *records, const char *secret)
         return;
     id = tl_alias_of(records, "debtor link", plain);
     tl_db_put(records->db, "UPDATE debtor_link SET ends_s = ? WHERE id = ?",
-              TL_VALUES(tl_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S, id.text));
+              TL_VALUES(tl_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * TL_DAY_S, id.text));
 }
 
 enum tl_status tl_debtor_link_find(struct tl_workspace *ws, const char *secret,
@@ -218,7 +217,7 @@ static const struct tl_column invite_columns[] = {
     TL_COLUMN("link", "link", TEXT, .personal = true),
     TL_COLUMN("code", "code", TEXT, .personal = true), TL_COLUMN("question", "asks for", WORD),
     TL_COLUMN("until_on", "works until", DATE), TL_COLUMN_END};
-const struct tl_shape tl_debtor_invite_shape = {
+static const struct tl_shape tl_debtor_invite_shape = {
     "portal.link", "A debtor's link", {{.columns = invite_columns}}};
 
 #define NAMED_WITH_IT                                                                              \

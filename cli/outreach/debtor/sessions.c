@@ -217,7 +217,6 @@ static enum tl_status begin_session(struct tl_workspace *ws, const struct tl_adm
                                     const struct tl_known_identity *known,
                                     char session[TL_DEBTOR_SESSION], struct tl_why *why)
 {
-    uint8_t random[(TL_DEBTOR_SESSION - 1u) / 2u];
     char deed[TL_DEED_ID_TEXT];
     struct tl_records *records;
     struct tl_alias id;
@@ -225,8 +224,7 @@ static enum tl_status begin_session(struct tl_workspace *ws, const struct tl_adm
 
     if (status != TL_OK)
         return status;
-    tl_random(random, sizeof random);
-    tl_hex(session, tl_bytes(random, sizeof random));
+    tl_random_hex(session, (TL_DEBTOR_SESSION - 1u) / 2u);
     id = id_of(records, session);
     tl_db_begin(records->db);
     tl_debtor_session_put(records, by, who, session);

@@ -1,7 +1,6 @@
 #include "private.h"
 
 #include "base/ascii.h"
-#include "base/mem.h"
 
 #include "tl/template.h"
 

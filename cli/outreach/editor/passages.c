@@ -21,8 +21,7 @@ static void add(struct passage_search *f, enum tl_passage_kind kind, struct tl_b
         passage.within = f->open[i];
         passage.dot = f->open[i].inverted ? passage.dot : f->open[i].name;
     }
-    all->at = tl_mem_grow(all->at, &all->cap, all->count + 1u, sizeof *all->at);
-    all->at[all->count++] = passage;
+    TL_APPEND(all->at, all->count, all->cap, passage);
 }
 
 static bool is_word(const struct tl_piece *piece)

@@ -47,8 +47,8 @@ struct population_reader {
 
 static void key_add(struct population_reader *r, struct tl_bytes bytes)
 {
-    r->key = tl_mem_grow(r->key, &r->keys_cap, r->keys + 1u, sizeof *r->key);
-    r->key[r->keys++] = (struct key){tl_fnv(TL_FNV_START, bytes), r->out->debts};
+    TL_APPEND(r->key, r->keys, r->keys_cap,
+              (struct key){tl_fnv(TL_FNV_START, bytes), r->out->debts});
 }
 
 /* Only the owner can move a debt to the trial's schedule. */
@@ -168,10 +168,8 @@ enum tl_status tl_population_read(struct tl_workspace *ws, const struct tl_exper
         &until, 1) {
         struct tl_case c;
 
-        if (tl_case_decode(&c, tl_row_bytes(found, "record")) != TL_OK) {
-            tl_book_damaged(r.book, "case", tl_row_bytes(found, "case_id"));
+        if (!tl_book_case_read(r.book, found, "record", &c))
             break;
-        }
         if (!c.undone && can_vary(r.row, &c, found->cell[3].number != 0))
             debt_add(&r, &c, tl_row_int(found, "owed_minor"));
     }
@@ -179,8 +177,7 @@ enum tl_status tl_population_read(struct tl_workspace *ws, const struct tl_exper
         customers_find(&r);
     tl_mem_free(r.key);
     tl_mem_free(r.facets);
-    status = tl_casebook_status(r.book, why);
-    return status == TL_OK ? tl_db_status(ws->records.db, why) : status;
+    return tl_databases_status(r.book, ws->records.db, why);
 }
 
 bool tl_population_may_do(struct tl_casebook *book, const struct tl_experiment_row *row)

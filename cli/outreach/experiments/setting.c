@@ -34,10 +34,7 @@ enum tl_status tl_experiment_open(struct tl_workspace *ws, int64_t id,
 
 void tl_experiment_reference(char out[33])
 {
-    uint8_t chance[16];
-
-    tl_random(chance, sizeof chance);
-    tl_hex(out, tl_bytes(chance, sizeof chance));
+    tl_random_hex(out, 16);
 }
 
 void tl_wording_hash(struct tl_hash *out, const char *text)

@@ -4,7 +4,6 @@
 #include "base/mem.h"
 #include "client/names.h"
 #include "dry_run/rules.h"
-#include "records/schedules.h"
 #include "settings/checks.h"
 #include "settings/forms.h"
 #include "settings/schedule.h"

@@ -1,7 +1,6 @@
 /* Runs the passes that turn words into values. */
 #include "private.h"
 
-#include "base/ascii.h"
 #include "base/mem.h"
 
 static const char *const kind_words[] = {

@@ -192,8 +192,7 @@ static struct sentences sentences_of(struct tl_bytes text)
         s.opens_line = opens_line;
         describe(&s);
         opens_line = s.whole.len - s.text.len > 1 || tl_text_ends_in(s.whole, "\n");
-        all.item = tl_mem_grow(all.item, &all.cap, all.count + 1u, sizeof *all.item);
-        all.item[all.count++] = s;
+        TL_APPEND(all.item, all.count, all.cap, s);
         text = tl_text_after(text, s.whole.len);
     }
     return all;

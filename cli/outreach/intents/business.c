@@ -2,7 +2,6 @@
 #include "business_clauses.h"
 
 #include "cues.h"
-#include "notices.h"
 #include "own_text.h"
 #include "private.h"
 

@@ -1,7 +1,6 @@
 /* Compares word by word, because mail programs and gateways change everything else. */
 #include "private.h"
 
-#include "base/ascii.h"
 #include "base/fnv.h"
 #include "base/mem.h"
 #include "base/words.h"
@@ -49,8 +48,7 @@ struct run {
 
 static void add_word(struct words *words, const struct word *word)
 {
-    words->item = tl_mem_grow(words->item, &words->cap, words->count + 1u, sizeof *words->item);
-    words->item[words->count++] = *word;
+    TL_APPEND(words->item, words->count, words->cap, *word);
 }
 
 static size_t unbroken_len(struct tl_bytes text)

@@ -121,9 +121,9 @@ static void add_line(struct tl_reply_lines *lines, struct tl_bytes text)
     do {
         const size_t len = first_part_len(text);
 
-        lines->item = tl_mem_grow(lines->item, &lines->cap, lines->count + 1u, sizeof *lines->item);
-        lines->item[lines->count++] = (struct tl_reply_line){
-            .text = tl_trimmed(tl_text_head(text, len), "", " \t"), .marked = marked};
+        TL_APPEND(lines->item, lines->count, lines->cap,
+                  (struct tl_reply_line){.text = tl_trimmed(tl_text_head(text, len), "", " \t"),
+                                         .marked = marked});
         text = tl_trimmed(tl_text_after(text, len), " \t", "");
     } while (text.len > 0);
 }

@@ -4,6 +4,7 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/short_number.h"
+#include "base/words.h"
 
 #include <strings.h>
 
@@ -96,9 +97,8 @@ static struct tl_text_words split(const char *text)
             const enum tl_gap gap =
                 words.count > 0 ? gap_before(&words, at, last_end) : TL_GAP_SENTENCE;
 
-            words.item = tl_mem_grow(words.item, &cap, words.count + 1u, sizeof *words.item);
-            words.item[words.count++] =
-                (struct tl_text_word){.text = tl_bytes(at, len), .gap = gap, .debt = -1};
+            TL_APPEND(words.item, words.count, cap,
+                      (struct tl_text_word){.text = tl_bytes(at, len), .gap = gap, .debt = -1});
             last_end = (size_t)(at - line) + len;
         }
         line = *at == '\n' ? at + 1 : line;
@@ -108,15 +108,6 @@ static struct tl_text_words split(const char *text)
 }
 
 /* ---- debts ---- */
-
-static size_t digits_in(struct tl_bytes word)
-{
-    size_t count = 0;
-
-    for (size_t i = 0; i < word.len; i++)
-        count += tl_is_digit(word.ptr[i]);
-    return count;
-}
 
 /* Case and punctuation do not count. */
 static bool is_number(struct tl_bytes word, const char *number)
@@ -194,7 +185,7 @@ static void refer(struct tl_text_words *words, size_t at, const char *text,
     struct tl_text_word *word = &words->item[at];
     const struct tl_bytes bytes = word->text;
     const uint8_t sign = bytes.ptr > (const uint8_t *)text ? bytes.ptr[-1] : 0;
-    const size_t digits = digits_in(bytes);
+    const size_t digits = tl_digit_count(bytes);
     const bool marked = sign == '#' || tl_text_word_is(words, at - 1u, TL_NUMBER_WORDS);
     const bool money = sign == '$' || tl_text_word_is(words, at + 1u, "dollar*|usd") ||
                        (!marked && (memchr(bytes.ptr, '.', bytes.len) != NULL ||

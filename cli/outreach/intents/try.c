@@ -26,7 +26,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("amount_cents", "amount", NUMBER, .in = TL_IN_JSON),
     TL_COLUMN("day", "day", TREE, .in = TL_IN_JSON),
     TL_COLUMN_END};
-const struct tl_shape tl_intents_try_shape = {
+static const struct tl_shape tl_intents_try_shape = {
     "assistant.try", "Messages", {{.list = true, .columns = columns}}};
 
 struct intent_reader {

@@ -5,10 +5,9 @@
 
 #include "base/today.h"
 
-#include "tl/file.h"
+#include "tl/basics.h"
 
 #define MINUTE_S 60
-#define DAY_S    86400
 #define NOTED    "staff email "
 
 /* In a test, every channel's messages go out as email.  Naming the days lets the index serve. */
@@ -26,7 +25,7 @@ static uint64_t count_since(struct tl_records *records, int64_t since_s)
 
 uint64_t tl_allowance_used(struct tl_records *records)
 {
-    return count_since(records, tl_now_s() - DAY_S);
+    return count_since(records, tl_now_s() - TL_DAY_S);
 }
 
 static uint64_t share_of(uint32_t limit, enum tl_email_kind kind)
@@ -40,7 +39,7 @@ static bool is_day_full(struct tl_allowance *allowance, struct tl_records *recor
 
     if (now_s - allowance->counted_s >= MINUTE_S ||
         (allowance->granted > 0 && allowance->counted + allowance->granted >= share))
-        *allowance = (struct tl_allowance){now_s, count_since(records, now_s - DAY_S),
+        *allowance = (struct tl_allowance){now_s, count_since(records, now_s - TL_DAY_S),
                                            allowance->unclaimed, allowance->unclaimed};
     return allowance->counted + allowance->granted >= share;
 }
@@ -79,13 +78,11 @@ uint32_t tl_allowance_pause_s(struct tl_records *records)
 
 void tl_allowance_note(struct tl_records *records)
 {
-    uint8_t chance[8];
-    char name[sizeof NOTED + 2u * sizeof chance] = NOTED;
+    char name[sizeof NOTED + 2u * 8] = NOTED;
 
-    tl_random(chance, sizeof chance);
-    tl_hex(name + sizeof NOTED - 1u, tl_bytes(chance, sizeof chance));
+    tl_random_hex(name + sizeof NOTED - 1u, 8);
     (void)tl_db_run(records->db, "DELETE FROM sender WHERE name LIKE '" NOTED "%' AND number < ?",
-                    TL_VALUES(tl_now_s() - DAY_S));
+                    TL_VALUES(tl_now_s() - TL_DAY_S));
     tl_sender_set(records, name, tl_now_s(), "");
 }
 

@@ -21,7 +21,7 @@ struct tl_allowance {
     uint64_t unclaimed; /* emails that were granted, and that the journal does not have yet */
 };
 
-/* tl_allowance_ask says whether one more email may go.  The message tables must exist. */
+/* tl_allowance_ask says whether one more email may go. */
 enum tl_email_room tl_allowance_ask(struct tl_allowance *allowance, struct tl_records *records,
                                     const struct tl_email_limits *limits, enum tl_email_kind kind);
 /* How many emails count for the last 24 hours. */

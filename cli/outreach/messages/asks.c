@@ -153,8 +153,7 @@ enum tl_status tl_ask_is_stored(struct tl_workspace *ws, const struct tl_ask *as
 {
     struct tl_ask_row row = {.id = ""};
     struct tl_records *records;
-    struct tl_given given;
-    const enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    const enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     *stored = status == TL_OK && tl_ask_row_read(records, id_of(records, ask).text, &row);
     tl_json_free(row.notes);

@@ -1,9 +1,6 @@
 /* Sends the copies of an email, and tells whether any of them got through. */
 #include "private.h"
 
-#include "faults.h"
-
-#include "base/mem.h"
 #include "base/tell.h"
 #include "people/written_name.h"
 #include "work/contacts.h"

@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "records/labels.h"
 #include "workspace/inside.h"
 
 struct owner {
@@ -96,8 +95,7 @@ static enum tl_status look(struct search *s, struct tl_workspace *ws, struct tl_
                  "', '" TL_UNSENT "')",
                  NULL, 0)
         take_message(s, row);
-    status = tl_casebook_status(s->book, why);
-    return status == TL_OK ? tl_db_status(s->records->db, why) : status;
+    return tl_databases_status(s->book, s->records->db, why);
 }
 
 static enum tl_status keep(const struct search *s, struct tl_why *why)

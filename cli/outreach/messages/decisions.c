@@ -10,8 +10,6 @@
 #include "records/restores.h"
 #include "records/waiting_stops.h"
 
-#include "tl/file.h"
-
 /* ---- single messages and replies ---- */
 
 enum tl_status tl_message_resolve(struct tl_workspace *ws, const char *id, bool sent,
@@ -98,8 +96,7 @@ enum tl_status tl_address_stop(struct tl_workspace *ws, const char *address, boo
 {
     const char *at = address != NULL ? strchr(address, '@') : NULL;
     char phone[TL_PHONE_TEXT];
-    uint8_t random[16];
-    char key[2u * sizeof random + 1u];
+    char key[2u * 16 + 1u];
 
     if (address == NULL ||
         (at == NULL
@@ -111,8 +108,7 @@ enum tl_status tl_address_stop(struct tl_workspace *ws, const char *address, boo
         return lift_stop(ws, address, why);
     if (tl_stop_must_wait(ws))
         return tl_stop_address_later(ws, address, why);
-    tl_random(random, sizeof random);
-    tl_hex(key, tl_bytes(random, sizeof random));
+    tl_random_hex(key, 16);
     return tl_opt_out_enter(ws,
                             &(struct tl_inbound){.kind = TL_INBOUND_OPT_OUT,
                                                  .way = tl_way_of_address(address),

@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "gate/own_holds.h"
-#include "work/step_holds.h"
 #include "workspace/inside.h"
 
 /* The hold has raised the alarm for half of that time. */

@@ -5,7 +5,6 @@
 #include "on_request.h"
 #include "thanks.h"
 
-#include "base/date_read.h"
 #include "base/mem.h"
 #include "wording/draft.h"
 #include "work/jobs.h"

@@ -105,8 +105,6 @@ TL_MUST_USE enum tl_status tl_own_messages_send(struct tl_pass *p, struct tl_why
 
 /* ---- skips.c ---- */
 
-/* Whether the step is on today's work list. */
-bool tl_step_is_due(struct tl_casebook *book, const struct tl_step_name *step);
 /* Records, with the workspace's key, that a due step needs no message. */
 TL_MUST_USE enum tl_status tl_skip_post(struct tl_workspace *ws, const struct tl_step_name *step,
                                         bool sent_early, struct tl_why *why);

@@ -1,5 +1,4 @@
 /* Gathers what a message says (tl/messages.h) from a row of an export. */
-#include "drafts.h"
 
 #include "thanks.h"
 

@@ -64,13 +64,12 @@ enum tl_status tl_funnel(struct tl_workspace *ws, const struct tl_funnel_request
                                     tl_cell_int(TL_INBOUND_WRONG_PERSON), tl_cell_int(since),
                                     tl_cell_int(until)};
     struct tl_records *records;
-    struct tl_given given;
     struct tl_json *rows;
     enum tl_status status;
 
     if (since > until)
         return tl_why_field(why, TL_ERR_USAGE, "since", "the first day is after the last");
-    status = tl_messages_open(ws, &given, &records, why);
+    status = tl_messages_open(ws, NULL, &records, why);
     if (status != TL_OK)
         return status;
     rows = tl_json_array();
@@ -81,8 +80,5 @@ enum tl_status tl_funnel(struct tl_workspace *ws, const struct tl_funnel_request
         TL_FEW_ROWS (row, records->db, "SELECT -1 AS way, '' AS step, " FIGURES, cells, 4)
             take_row(rows, row);
     status = tl_db_status(records->db, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_funnel_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_funnel_shape, &rows, why);
 }

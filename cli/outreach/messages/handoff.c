@@ -12,8 +12,6 @@
 #include "work/state_words.h"
 #include "workspace/inside.h"
 
-#include "tl/file.h"
-
 #define LATER_S      900
 #define REFUSALS_MAX 20u
 /* On so many days a step's message may be put off; the next time ends it. */
@@ -233,7 +231,7 @@ static void write_words(struct handing *h, const struct tl_json *facts)
     struct tl_why cause = {0};
     enum tl_status status;
 
-    TL_COPY(h->message.step, tl_json_chars(tl_json_get(facts, "step")));
+    TL_COPY(h->message.step, tl_json_get_chars(facts, "step"));
     (void)tl_json_number(tl_json_get(facts, "level"), &h->message.level);
     h->outbound = (struct tl_outbound){.id = h->message.id,
                                        .way = h->message.way,
@@ -390,7 +388,7 @@ static void claim(struct handing *h)
     if (h->p->own != NULL)
         TL_FORMAT(h->message.reference, TL_ANSWER_REF "%s", h->message.id);
     else
-        TL_COPY(h->message.reference, tl_json_chars(tl_json_get(h->row->json, "reference")));
+        TL_COPY(h->message.reference, tl_json_get_chars(h->row->json, "reference"));
     tl_drafts_note_sent(h->p->records, &h->judged.draft, h->message.id);
     keep_message(h, h->message.way == TL_WAY_LETTERS ? TL_BATCHED : TL_SENDING);
     if (h->outbound.secret != NULL)

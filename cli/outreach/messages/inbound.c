@@ -682,8 +682,7 @@ enum tl_status tl_replies_read(struct tl_workspace *ws, int64_t until_s, int64_t
                                struct tl_why *why)
 {
     struct tl_records *records;
-    struct tl_given given;
-    const enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    const enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     if (status != TL_OK)
         return status;

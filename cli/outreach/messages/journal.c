@@ -5,7 +5,6 @@
 #include "base/today.h"
 #include "debtor/secrets.h"
 #include "records/devices.h"
-#include "records/drafts.h"
 #include "workspace/inside.h"
 
 #include "tl/document_box.h"
@@ -22,6 +21,8 @@ enum tl_status tl_messages_open(struct tl_workspace *ws, struct tl_given *given,
     if (status == TL_OK && (*records)->apart)
         return tl_why_field(why, TL_ERR_DENIED, "records",
                             "messages need the member's records, which this user cannot reach");
+    if (given == NULL)
+        return status;
     *given = (struct tl_given){.taker = 0};
     return status == TL_OK ? tl_given_open(given, *records, why) : status;
 }

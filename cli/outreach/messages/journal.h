@@ -75,7 +75,7 @@ struct tl_journal_rows tl_journal_rows(struct tl_records *records, const char *s
                                        const char *value);
 bool tl_journal_is(const struct tl_journal_row *row, const char *state);
 
-/* tl_messages_open starts an operation on the member's own records, with these tables. */
+/* tl_messages_open starts an operation on the member's own records.  `given` may be NULL. */
 TL_MUST_USE enum tl_status tl_messages_open(struct tl_workspace *ws, struct tl_given *given,
                                             struct tl_records **records, struct tl_why *why);
 /* tl_journal_name finds the id that begins with `start`, of a message or else of a reply. */

@@ -57,7 +57,7 @@ static void flag_all(struct tl_journal_rows *rows, const struct tl_json *rejects
         int64_t line = 0;
 
         (void)tl_json_number(tl_json_get(reject, "line"), &line);
-        flag(rows, line, "rejected", tl_json_chars(tl_json_get(reject, "reason")));
+        flag(rows, line, "rejected", tl_json_get_chars(reject, "reason"));
     }
     for (size_t i = 0; i < faults->count; i++)
         flag(rows, faults->item[i].line, tl_faults_prose(&faults->item[i]), faults->item[i].why);
@@ -341,8 +341,7 @@ static enum tl_status record_inbound(struct tl_workspace *ws, struct tl_records 
 enum tl_status tl_ledger_record(struct tl_workspace *ws, uint64_t *flagged, struct tl_why *why)
 {
     struct tl_records *records;
-    struct tl_given given;
-    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     if (status == TL_OK)
         status = record_all(ws, false, flagged, why);

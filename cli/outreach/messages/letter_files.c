@@ -11,9 +11,8 @@ enum tl_status tl_letters_keep(struct tl_workspace *ws, const char *batch, const
 {
     struct tl_file_bytes file = {0};
     struct tl_records *records;
-    struct tl_given given;
     struct tl_buf sealed;
-    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     if (status == TL_OK)
         status = tl_file_read(path, TL_LETTERS_FILE_MAX, &file, why);
@@ -42,8 +41,7 @@ enum tl_status tl_letters_file(struct tl_workspace *ws, const char *batch, FILE 
 {
     struct tl_records *records = NULL;
     bool found = false;
-    struct tl_given given;
-    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     if (status != TL_OK)
         return status;

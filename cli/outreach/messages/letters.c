@@ -439,25 +439,19 @@ enum tl_status tl_letters_withdraw(struct tl_workspace *ws, const char *batch,
     return tl_given_end(&given, why);
 }
 
-static bool take_name(void *host, const struct tl_db_row *row)
-{
-    tl_json_add(host, tl_json_text(tl_row_bytes(row, "tracking")));
-    return true;
-}
-
 enum tl_status tl_letters_unfinished(struct tl_workspace *ws, struct tl_json **names,
                                      struct tl_why *why)
 {
     struct tl_records *records;
-    struct tl_given given;
-    const enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    const enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     *names = tl_json_array();
     if (status != TL_OK)
         return status;
-    tl_db_each(records->db,
-               "SELECT DISTINCT tracking FROM message WHERE state <> recorded AND state = "
-               "'" TL_BATCHED "'",
-               NULL, 0, &(struct tl_db_visitor){take_name, *names});
+    TL_EACH_ROW (row, records->db,
+                 "SELECT DISTINCT tracking FROM message WHERE state <> recorded AND state = "
+                 "'" TL_BATCHED "'",
+                 NULL, 0)
+        tl_json_add(*names, tl_json_text(tl_row_bytes(row, "tracking")));
     return tl_db_status(records->db, why);
 }

@@ -82,7 +82,7 @@ static const struct tl_column pull_columns[] = {
     CASE_COLUMNS,
     TL_COLUMN("reason", "reason", TEXT, .rank = 3),
     TL_COLUMN_END};
-const struct tl_shape tl_letters_pull_shape = {
+static const struct tl_shape tl_letters_pull_shape = {
     "send.pull",
     "Letters to take out",
     {{.list = true, .columns = pull_columns, .empty = "No letter of this batch is outdated."}}};
@@ -111,9 +111,7 @@ struct message_lister {
 
 static enum tl_status begin(struct message_lister *l, const struct tl_shape *shape)
 {
-    struct tl_given given;
-
-    l->status = tl_messages_open(l->ws, &given, &l->records, l->why);
+    l->status = tl_messages_open(l->ws, NULL, &l->records, l->why);
     if (l->status == TL_OK)
         l->status = tl_emit_begin(l->sink, shape, l->why);
     return l->status;
@@ -301,11 +299,11 @@ static const char *first_words(const char *text)
 
 static struct tl_json *excerpt_of(const struct tl_json *words)
 {
-    const char *text = tl_json_chars(tl_json_get(words, "text"));
+    const char *text = tl_json_get_chars(words, "text");
     size_t len;
 
     if (text == NULL || text[strspn(text, " \n")] == '\0')
-        text = tl_json_chars(tl_json_get(words, "subject"));
+        text = tl_json_get_chars(words, "subject");
     if (text == NULL)
         return NULL;
     text = first_words(text + strspn(text, " \n"));
@@ -349,7 +347,7 @@ static void take_reply(struct message_ranker *r, const struct tl_db_row *found)
     shown = tl_reply_case(&reply.ask);
     if (reply.ask.has_case)
         set_case_then(r->listing, row, reply.id, &shown);
-    from = tl_json_chars(tl_json_get(reply.words, "address"));
+    from = tl_json_get_chars(reply.words, "address");
     if (from != NULL && reply.way != TL_WAY_PORTAL)
         tl_json_set_str(row, "from", from);
     tl_json_set(row, "begins", excerpt_of(reply.words));
@@ -470,12 +468,7 @@ static enum tl_status show(const struct message_opener *o, const char *out, stru
     tl_mem_free(document);
     TL_SET(sections[1], TL_STR("id", o->id), TL_SHARED("salt", o->words),
            TL_TREE("commitment", tl_json_hex(tl_bytes(commitment.b, TL_HASH_BYTES))));
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_message_shape, sections, why);
-    tl_json_free(sections[0]);
-    tl_json_free(sections[1]);
-    tl_json_free(sections[2]);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_message_shape, sections, why);
 }
 
 enum tl_status tl_message_show(struct tl_workspace *ws, const char *id, const char *out,
@@ -483,9 +476,8 @@ enum tl_status tl_message_show(struct tl_workspace *ws, const char *id, const ch
 {
     char full[33];
     struct message_opener o = {.id = full};
-    struct tl_given given;
     bool reply = false;
-    enum tl_status status = tl_messages_open(ws, &given, &o.records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &o.records, why);
 
     if (status == TL_OK)
         status = tl_journal_name(o.records, id, full, &reply, why);

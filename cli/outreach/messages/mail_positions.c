@@ -10,18 +10,11 @@
 #define CONNECTED    "mailbox_connected"
 #define NUMBER_BYTES 8u
 
-static enum tl_status open_records(struct tl_workspace *ws, struct tl_records **out,
-                                   struct tl_why *why)
-{
-    struct tl_given given;
-    return tl_messages_open(ws, &given, out, why);
-}
-
 enum tl_status tl_mail_start_read(struct tl_workspace *ws, struct tl_mail_start *out,
                                   struct tl_why *why)
 {
     struct tl_records *records;
-    const enum tl_status status = open_records(ws, &records, why);
+    const enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     if (status != TL_OK)
         return status;
@@ -49,7 +42,7 @@ enum tl_status tl_mail_position_load(struct tl_workspace *ws, const char *place,
 {
     struct tl_records *records;
     struct tl_alias alias;
-    const enum tl_status status = open_records(ws, &records, why);
+    const enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     *out = (struct tl_mail_position){0};
     if (status != TL_OK)
@@ -76,7 +69,7 @@ enum tl_status tl_mail_position_store(struct tl_workspace *ws, const char *place
     struct tl_records *records;
     struct tl_alias alias;
     uint8_t *bytes;
-    const enum tl_status status = open_records(ws, &records, why);
+    const enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     if (status != TL_OK)
         return status;

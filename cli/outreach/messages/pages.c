@@ -375,8 +375,7 @@ static void add_step(struct page *g, const struct tl_queued *step, bool demand)
     const struct tl_delay lacks = tl_queue_lacks_channel(p->rules, step->kind);
     struct tried *t;
 
-    g->tried = tl_mem_grow(g->tried, &g->cap, g->count + 1u, sizeof *g->tried);
-    t = &g->tried[g->count++];
+    t = TL_APPENDED(g->tried, g->count, g->cap);
     *t = (struct tried){.step = step,
                         .in_trial = tl_trial_takes_way(p, step->kind, &step->case_id),
                         .with_demand =

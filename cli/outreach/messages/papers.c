@@ -6,7 +6,7 @@
 #include "pass.h"
 #include "people/written_name.h"
 #include "records/moves.h"
-#include "report/report.h"
+#include "result/emit.h"
 #include "work/ways.h"
 #include "workspace/inside.h"
 
@@ -123,8 +123,7 @@ enum tl_status tl_papers_messages(struct tl_workspace *ws, const struct tl_debto
     struct paper_choice c = {.who = who};
     struct tl_journal_rows rows;
     struct tl_json *list;
-    struct tl_given given;
-    enum tl_status status = tl_messages_open(ws, &given, &c.records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &c.records, why);
 
     if (status != TL_OK)
         return status;
@@ -139,11 +138,7 @@ enum tl_status tl_papers_messages(struct tl_workspace *ws, const struct tl_debto
     }
     tl_mem_free(rows.item);
     status = tl_db_status(c.records->db, why);
-    if (status == TL_OK)
-        *out = list;
-    else
-        tl_json_free(list);
-    return status;
+    return tl_give_if_ok(status, list, out);
 }
 
 /* ---- documents ---- */

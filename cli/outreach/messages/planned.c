@@ -9,7 +9,6 @@
 #include "work/jobs.h"
 #include "work/own_state.h"
 #include "work/state_words.h"
-#include "work/time_bar.h"
 
 /* ---- steps that are not due ---- */
 

@@ -89,8 +89,8 @@ struct tl_delay tl_queue_lacks_channel(const struct tl_send_rules *rules, uint8_
 
 static void add_key(struct queue_loader *l, struct tl_bytes bytes)
 {
-    l->key = tl_mem_grow(l->key, &l->keys_cap, l->keys + 1u, sizeof *l->key);
-    l->key[l->keys++] = (struct key){tl_fnv(TL_FNV_START, bytes), (uint32_t)l->p->queued};
+    TL_APPEND(l->key, l->keys, l->keys_cap,
+              (struct key){tl_fnv(TL_FNV_START, bytes), (uint32_t)l->p->queued});
 }
 
 /* It keeps the demand's `person`, so that both are on one page. */
@@ -137,8 +137,7 @@ static bool take_step(void *host, const struct tl_db_row *row)
         step.turn = (uint8_t)tl_demand_turn_of(&l->positions, &c);
     if (step.turn == TL_DEMAND_UNANNOUNCED && p->rules->reminder_count == 0)
         step.turn = TL_DEMAND_GOES;
-    p->queue = tl_mem_grow(p->queue, &l->cap, p->queued + 1u, sizeof *p->queue);
-    p->queue[p->queued++] = step;
+    TL_APPEND(p->queue, p->queued, l->cap, step);
     if (step.turn == TL_DEMAND_UNANNOUNCED)
         add_first_reminder(l, step);
     return true;

@@ -2,7 +2,6 @@
 #include "tl/recipient.h"
 
 #include "base/today.h"
-#include "debtor/links.h"
 #include "records/asks.h"
 #include "workspace/inside.h"
 
@@ -25,10 +24,9 @@ static void wrong_key(char out[64], const char *message)
 static enum tl_status find(struct tl_workspace *ws, const char *id, struct holder *h,
                            struct tl_why *why)
 {
-    struct tl_given given;
     struct tl_alias report;
     char key[64];
-    enum tl_status status = tl_messages_open(ws, &given, &h->records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &h->records, why);
 
     if (status != TL_OK)
         return status;

@@ -28,7 +28,7 @@ static struct tl_json *words_row(const char *id, int64_t time_s, const struct tl
 
     set_time(row, "at", time_s);
     for (size_t i = 0; i < TL_COUNT(keys); i++) {
-        const char *text = tl_json_chars(tl_json_get(words, keys[i]));
+        const char *text = tl_json_get_chars(words, keys[i]);
 
         tl_json_set_filled(row, keys[i], text);
     }
@@ -143,11 +143,10 @@ static enum tl_status read_one(struct tl_workspace *ws, const char *id, bool rep
                                struct tl_json **out, struct tl_why *why)
 {
     struct tl_records *records;
-    struct tl_given given;
     struct tl_cell cell;
     struct tl_id case_id;
     struct tl_json *row;
-    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     *out = NULL;
     if (status != TL_OK)
@@ -161,7 +160,7 @@ static enum tl_status read_one(struct tl_workspace *ws, const char *id, bool rep
         tl_json_free(row);
         return status;
     }
-    cell = tl_cell_text(tl_json_chars(tl_json_get(row, "case")));
+    cell = tl_cell_text(tl_json_get_chars(row, "case"));
     if (tl_cell_to_case(&case_id, &cell))
         tl_workspace_add_numbers(ws, &case_id, row);
     *out = row;
@@ -184,8 +183,7 @@ enum tl_status tl_message_file(struct tl_workspace *ws, const char *owner, size_
                                struct tl_bytes *out, struct tl_why *why)
 {
     struct tl_records *records;
-    struct tl_given given;
-    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     if (status != TL_OK || tl_message_file_get(records, owner, place, out))
         return status;

@@ -41,7 +41,7 @@ static const struct tl_column counts[] = {TL_COLUMN("mode", "mode", WORD),
                                           TL_COLUMN("waiting", "steps not sent", NUMBER),
                                           TL_COLUMN("held", "held", TEXT, .in = TL_IN_DATA),
                                           TL_COLUMN_END};
-const struct tl_shape tl_send_shape = {
+static const struct tl_shape tl_send_shape = {
     "send",
     "Messages",
     {{.key = "messages", .list = true, .columns = messages, .empty = "No message is due now."},

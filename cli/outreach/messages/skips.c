@@ -9,7 +9,8 @@
 /* A hold or a promise can keep a step off the list for a while, and its draft waits with it. */
 #define KEPT_DAYS 60
 
-bool tl_step_is_due(struct tl_casebook *book, const struct tl_step_name *step)
+/* Whether the step is on today's work list. */
+static bool tl_step_is_due(struct tl_casebook *book, const struct tl_step_name *step)
 {
     const bool spoken = step->kind == TL_DUE_CALL || step->kind == TL_DUE_CAMPAIGN;
     struct tl_due_list list = {.outlook = NULL};

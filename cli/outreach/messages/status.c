@@ -317,8 +317,7 @@ static void add_mode(struct status_notice *t)
 enum tl_status tl_send_status(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
     struct status_notice t = {.rows = NULL};
-    struct tl_given given;
-    enum tl_status status = tl_messages_open(ws, &given, &t.records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &t.records, why);
 
     if (status != TL_OK)
         return status;
@@ -328,10 +327,7 @@ enum tl_status tl_send_status(struct tl_workspace *ws, struct tl_sink *sink, str
     add_day(&t);
     add_waits(&t);
     status = tl_db_status(t.records->db, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_send_status_shape, &t.rows, why);
-    tl_json_free(t.rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_send_status_shape, &t.rows, why);
 }
 
 /* ---- for programs ---- */
@@ -342,7 +338,7 @@ static void note_file(struct tl_records *records, const struct tl_json *row)
 
     tl_json_set_bool(batch, "has_file",
                      tl_db_number(records->db, "SELECT 1 FROM letter_file WHERE batch = ?",
-                                  TL_VALUES(tl_json_chars(tl_json_get(row, "batch"))), 0) != 0);
+                                  TL_VALUES(tl_json_get_chars(row, "batch")), 0) != 0);
     tl_json_free(batch);
 }
 
@@ -377,8 +373,7 @@ enum tl_status tl_send_state(struct tl_workspace *ws, struct tl_json **out, stru
 {
     struct tl_records *records;
     struct tl_json *batches;
-    struct tl_given given;
-    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     *out = NULL;
     if (status != TL_OK)

@@ -62,8 +62,7 @@ bool tl_stop_link_read(struct tl_workspace *ws, const char *secret, struct tl_re
 {
     struct tl_records *records;
     struct tl_addressed stop;
-    struct tl_given given;
-    const bool open = tl_messages_open(ws, &given, &records, &(struct tl_why){0}) == TL_OK;
+    const bool open = tl_messages_open(ws, NULL, &records, &(struct tl_why){0}) == TL_OK;
 
     if (!stop_of(ws, secret, &stop) || stop.way == TL_STOP_OF_LINK)
         return false;

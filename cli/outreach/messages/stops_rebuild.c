@@ -75,10 +75,8 @@ enum tl_status tl_stops_rebuild(struct tl_workspace *ws, uint64_t *stopped, stru
                  NULL, 0) {
         struct tl_case c;
 
-        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-            tl_book_damaged(r.book, "case", tl_row_bytes(row, "case_id"));
+        if (!tl_book_case_read(r.book, row, "record", &c))
             break;
-        }
         *r.facets = (struct tl_facets){0};
         tl_facets_read(r.facets, c.facets);
         for (uint8_t i = 0; i < TL_DEBTORS_MAX && r.status == TL_OK; i++)

@@ -7,6 +7,7 @@
 #include "work/contacts.h"
 #include "workspace/inside.h"
 
+#include "tl/basics.h"
 #include "tl/stored_values.h"
 
 /* In the sender's table: 1 + the first leaf that was not looked at; 0: thanks are off. */
@@ -14,7 +15,6 @@
 /* Later thanks would only puzzle. */
 #define FRESH_DAYS 14
 #define PAUSE_S    3600
-#define HEX_TEXT   (2u * TL_ID_BYTES + 1u)
 /* The portal gives a receipt for these. */
 #define WITHOUT_RECEIPT " coalesce(y.payment, '') NOT LIKE '" TL_CARD_PREFIX "%'"
 
@@ -264,8 +264,8 @@ static void add_part(struct tl_thanked *all, struct tl_json *places, const struc
 
     all->paid_on = all->count == 0 || all->paid_on == day ? day : TL_DATE_NONE;
     if (place >= all->count) {
-        all->part = tl_mem_grow(all->part, &all->cap, all->count + 1u, sizeof *all->part);
-        all->part[all->count++] = (struct tl_thanked_part){.case_id = case_of(part)};
+        TL_APPEND(all->part, all->count, all->cap,
+                  (struct tl_thanked_part){.case_id = case_of(part)});
         tl_json_set_int(places, hex, (int64_t)place);
     }
     all->part[place].paid_minor += minor;
@@ -295,7 +295,7 @@ struct tl_thanked tl_thanks_read(struct tl_outgoing *o, const struct tl_stored_d
     TL_EACH_ITEM (part, paid) {
         const struct tl_cell cells[] = {tl_cell_text(tl_json_get_str(part, "case")),
                                         tl_cell_int(tl_json_get_int(part, "day"))};
-        char key[HEX_TEXT + 24u];
+        char key[TL_ID_TEXT_BYTES + 24u];
         int64_t minor;
 
         TL_FORMAT(key, "%.32s %lld", tl_json_get_str(part, "case"), (long long)cells[1].number);
@@ -325,8 +325,7 @@ static void tell(struct tl_outgoing_row *row, const struct tl_due *due, const ch
 {
     struct tl_told_debt *told;
 
-    row->told = tl_mem_grow(row->told, &row->tolds_cap, row->tolds + 1u, sizeof *row->told);
-    told = &row->told[row->tolds++];
+    told = TL_APPENDED(row->told, row->tolds, row->tolds_cap);
     *told = (struct tl_told_debt){.due = *due, .fields = tl_json_object()};
     told->due.number = tl_mem_copy(due->number, strlen(due->number));
     told->due.customer = NULL;

@@ -158,8 +158,7 @@ static bool add_debt(struct tl_writers_debts *debts, const struct tl_id *id)
     for (size_t i = 0; i < debts->count; i++)
         if (memcmp(debts->item[i].b, id->b, TL_ID_BYTES) == 0)
             return false;
-    debts->item = tl_mem_grow(debts->item, &debts->cap, debts->count + 1u, sizeof *debts->item);
-    debts->item[debts->count++] = *id;
+    TL_APPEND(debts->item, debts->count, debts->cap, *id);
     return true;
 }
 

@@ -1,7 +1,6 @@
 /* Works out the day on which the sender will take a message. */
 #include "survey.h"
 
-#include "base/date_read.h"
 #include "base/today.h"
 
 #include "tl/reg_f.h"

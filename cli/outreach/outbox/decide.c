@@ -2,17 +2,13 @@
 #include "survey.h"
 
 #include "base/card_numbers.h"
-#include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
-#include "book/table.h"
 #include "messages/thanks.h"
 #include "result/emit.h"
 #include "settings/changes.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
-
-#include "tl/file.h"
 
 static const char *const approval_words[] = {"none", "demands", "all"};
 const struct tl_names tl_outbox_approval_words = {approval_words, 3};
@@ -46,11 +42,9 @@ enum tl_status tl_outbox_set_words(struct tl_json *body, const char *subject, co
 void tl_outbox_new_id(struct tl_stored_draft *draft, const struct tl_records *records,
                       const char *ref)
 {
-    uint8_t random[16];
-    char hex[2u * sizeof random + 1u];
+    char hex[2u * 16 + 1u];
 
-    tl_random(random, sizeof random);
-    tl_hex(hex, tl_bytes(random, sizeof random));
+    tl_random_hex(hex, 16);
     /* The letter keeps it apart from the first digits of a case's id. */
     TL_FORMAT(draft->id, "m%.19s", tl_alias_of(records, "draft", ref != NULL ? ref : hex).text);
 }
@@ -336,12 +330,11 @@ enum tl_status tl_step_skip(struct tl_workspace *ws, const struct tl_case_name *
     struct tl_records *records;
     struct tl_casebook *book;
     struct tl_json *rows;
-    struct tl_given given;
     struct tl_id id;
     enum tl_status status = tl_workspace_case(ws, name, &id, why);
 
     if (status == TL_OK)
-        status = tl_messages_open(ws, &given, &records, why);
+        status = tl_messages_open(ws, NULL, &records, why);
     if (status == TL_OK)
         status = tl_workspace_book(ws, &book, why);
     if (status != TL_OK)
@@ -359,10 +352,7 @@ enum tl_status tl_step_skip(struct tl_workspace *ws, const struct tl_case_name *
     if (status == TL_OK && due.count == 0)
         status = skip_next(ws, book, &id, rows, why);
     tl_due_free(&due);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_step_skip_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_step_skip_shape, &rows, why);
 }
 
 /* ---- approval ---- */
@@ -371,8 +361,7 @@ enum tl_status tl_outbox_approval_set(struct tl_workspace *ws, enum tl_outbox_ap
                                       struct tl_why *why)
 {
     struct tl_records *records;
-    struct tl_given given;
-    const enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    const enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     if (status != TL_OK)
         return status;
@@ -389,8 +378,7 @@ enum tl_status tl_outbox_thanks_set(struct tl_workspace *ws, bool on, struct tl_
 {
     struct tl_records *records;
     struct tl_casebook *book;
-    struct tl_given given;
-    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     if (status == TL_OK)
         status = tl_workspace_book(ws, &book, why);
@@ -405,8 +393,7 @@ enum tl_status tl_outbox_standing(struct tl_workspace *ws, struct tl_outbox_stan
                                   struct tl_why *why)
 {
     struct tl_records *records;
-    struct tl_given given;
-    const enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    const enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     if (status != TL_OK)
         return status;

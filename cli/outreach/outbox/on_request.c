@@ -5,8 +5,6 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-#include "tl/facets.h"
-
 static enum tl_status check(const struct tl_own_message *asked, struct tl_why *why)
 {
     const bool verifies = strcmp(asked->on_request, TL_STEP_VERIFICATION) == 0;
@@ -87,8 +85,7 @@ enum tl_status tl_outbox_enclosures(struct tl_workspace *ws, const char *batch,
 {
     struct tl_stored_drafts all;
     struct tl_records *records;
-    struct tl_given given;
-    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     if (status != TL_OK)
         return status;

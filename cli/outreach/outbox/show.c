@@ -1,7 +1,6 @@
 /* Gives the outbox and its messages as results. */
 #include "survey.h"
 
-#include "base/mem.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
@@ -40,17 +39,6 @@ static const struct tl_column text_columns[] = {TL_COLUMN("text", "text", PROSE,
 const struct tl_shape tl_outbox_message_shape = {
     "outbox.show", "Message", {{.columns = message_columns}, {.columns = text_columns}}};
 
-static void copy_member(void *host, const char *key, const struct tl_json *value)
-{
-    tl_json_set(host, key, tl_json_keep(value));
-}
-
-static void copy_impersonal(void *host, const char *key, const struct tl_json *value)
-{
-    if (strcmp(key, "name") != 0 && strcmp(key, "to") != 0)
-        copy_member(host, key, value);
-}
-
 /* The survey gives the days in order, but for messages that staff want today. */
 static struct tl_json *by_day(const struct tl_json *rows, bool personal)
 {
@@ -66,7 +54,8 @@ static struct tl_json *by_day(const struct tl_json *rows, bool personal)
             if (row == NULL)
                 continue;
             TL_EACH_MEMBER (member, item)
-                (personal ? copy_member : copy_impersonal)(row, member.key, member.value);
+                if (personal || (strcmp(member.key, "name") != 0 && strcmp(member.key, "to") != 0))
+                    tl_json_set(row, member.key, tl_json_keep(member.value));
             tl_json_add(sorted, row);
         }
     return sorted;

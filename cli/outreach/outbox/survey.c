@@ -447,7 +447,7 @@ static enum tl_status run(struct survey *s, struct tl_workspace *ws, struct tl_r
     struct tl_pass *p;
     enum tl_status status = pass_new(&p, ws, &request, why);
 
-    s->unused.row = take_nothing;
+    s->unused.row = tl_sink_drop_row;
     s->foreseen = tl_json_object();
     if (status == TL_OK && s->rows != NULL)
         status = list_own(s, p, why);
@@ -487,8 +487,7 @@ enum tl_status tl_outbox_find(struct tl_workspace *ws, struct tl_rehearsal *r, c
     struct survey s = {.item = out, .wanted_kind = of_step ? id + HEX_LEN + 1u : NULL};
     char hex[HEX_LEN + 1u];
     struct tl_records *records;
-    struct tl_given given;
-    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     *out = (struct tl_outbox_item){.row = NULL};
     TL_FORMAT(hex, "%.32s", id);

@@ -404,8 +404,7 @@ enum tl_status tl_outbox_write(struct tl_workspace *ws, const struct tl_own_mess
         .draft = {.kind = TL_DRAFT_OWN, .now_on = tl_today(), .changed_s = tl_now_s()}};
     struct tl_stored_draft known;
     struct tl_records *records;
-    struct tl_given given;
-    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+    enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     if (status != TL_OK)
         return status;

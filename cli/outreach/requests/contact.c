@@ -9,7 +9,6 @@
 #include "vault/personal.h"
 
 #include "tl/file.h"
-#include "tl/messages.h"
 
 #define FIELDS_MAX 6u
 

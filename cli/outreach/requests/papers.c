@@ -4,7 +4,6 @@
 #include "base/mem.h"
 
 #include "tl/attachments.h"
-#include "tl/file.h"
 
 #include <stdarg.h>
 
@@ -159,7 +158,7 @@ static bool attach(struct tl_request_run *r, const char *name, struct tl_bytes c
                                               .contents = &content},
                   sink, &cause);
     const struct tl_json *row = status == TL_OK ? tl_json_at(tl_sink_tree_value(sink), 0) : NULL;
-    const char *commitment = tl_json_chars(tl_json_get(row, "commitment"));
+    const char *commitment = tl_json_get_chars(row, "commitment");
     int64_t leaf;
 
     if (tl_json_number(tl_json_get(row, "leaf"), &leaf)) {

@@ -8,8 +8,6 @@
 #include "records/labels.h"
 #include "records/messages.h"
 
-#include "tl/file.h"
-
 #define CLAIM_S 120 /* after a crash, another program takes over */
 
 /* ---- a request as a tree ---- */
@@ -80,12 +78,12 @@ static struct tl_debtor_request request_in(const struct tl_json *tree)
                                   .allow = (uint32_t)tl_json_get_int(tree, "allow"),
                                   .not_at_work = tl_json_get_int(tree, "not_at_work") != 0,
                                   .withdraw = tl_json_get_int(tree, "withdraw") != 0};
-    const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_get(tree, "case")));
+    const struct tl_cell id = tl_cell_text(tl_json_get_chars(tree, "case"));
 
     if (!tl_cell_to_case(&q.case_id, &id))
         q.case_id = (struct tl_id){{0}};
     for (size_t i = 0; i < TL_COUNT(texts); i++) {
-        const char *text = tl_json_chars(tl_json_get(tree, texts[i].key));
+        const char *text = tl_json_get_chars(tree, texts[i].key);
 
         (void)memcpy((char *)&q + texts[i].at, &text, sizeof text);
     }

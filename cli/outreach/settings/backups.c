@@ -3,7 +3,6 @@
 
 #include "checks.h"
 
-#include "base/mem.h"
 #include "records/items.h"
 #include "records/routine.h"
 #include "workspace/inside.h"

@@ -231,20 +231,12 @@ struct tl_json *tl_changes_recent(struct tl_records *records)
     return rows;
 }
 
-static bool copy_take(void *host, const struct tl_db_row *row)
-{
-    char ignored[80];
-
-    *(struct tl_json **)host = tl_json_parse(tl_row_bytes(row, "body"), ignored, sizeof ignored);
-    return false;
-}
-
 struct tl_json *tl_settings_copy(struct tl_records *records, const char *name)
 {
     struct tl_json *copy = NULL;
 
-    tl_db_few(records->db, "SELECT body FROM setting_copy WHERE name = ?", TL_VALUES(name),
-              &(struct tl_db_visitor){copy_take, (void *)&copy});
+    TL_FIRST_ROW (row, records->db, "SELECT body FROM setting_copy WHERE name = ?", TL_VALUES(name))
+        copy = tl_json_try(tl_row_bytes(row, "body"));
     return copy;
 }
 

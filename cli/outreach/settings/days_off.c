@@ -134,10 +134,7 @@ enum tl_status tl_days_off_show(struct tl_workspace *ws, struct tl_sink *sink, s
     if (status == TL_OK)
         take[1] = holidays_of(&catalog);
     tl_catalog_free(&catalog);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_days_off_shape, take, why);
-    tl_json_free(take[0]);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_days_off_shape, take, why);
 }
 
 static enum tl_status range_check(const int32_t range[2], struct tl_why *why)

@@ -1,7 +1,6 @@
 /* Keeps the names that people read in place of members' ids. */
 #include "tl/member_names.h"
 
-#include "base/tell.h"
 #include "client/names.h"
 #include "records/labels.h"
 #include "records/wording.h"
@@ -13,7 +12,7 @@
 static const struct tl_column columns[] = {TL_COLUMN("member", "member", MEMBER, .rank = 1),
                                            TL_COLUMN("name", "name", TEXT, .rank = 1),
                                            TL_COLUMN_END};
-const struct tl_shape tl_member_names_shape = {
+static const struct tl_shape tl_member_names_shape = {
     "members.name", "Names of members", {{.list = true, .columns = columns}}};
 
 static void set_by_id(struct tl_json *object, struct tl_bytes id, struct tl_json *take)
@@ -49,7 +48,7 @@ const char *tl_member_called(struct tl_workspace *ws, struct tl_json *names, con
         return NULL;
     if (tl_json_get(names, id) == NULL && tl_guest_with_id(ws, id, &guest))
         tl_json_set_str(names, id, guest.name);
-    name = tl_json_chars(tl_json_get(names, id));
+    name = tl_json_get_chars(names, id);
     return name != NULL ? name : id;
 }
 
@@ -133,7 +132,7 @@ static bool is_one_line(const char *text)
 
 static bool reads_as(const struct tl_json *row, const char *key, const char *name)
 {
-    const char *text = tl_json_chars(tl_json_get(row, key));
+    const char *text = tl_json_get_chars(row, key);
 
     return text != NULL && strcasecmp(text, name) == 0;
 }
@@ -149,7 +148,7 @@ static enum tl_status check(const struct tl_json *rows, const struct tl_member_n
                             "a name must be one line of text, of at most %u bytes",
                             TL_MEMBER_NAME_BYTES_MAX);
     TL_EACH_ITEM (row, rows) {
-        const char *id = tl_json_chars(tl_json_get(row, "member"));
+        const char *id = tl_json_get_chars(row, "member");
 
         if (strcmp(id, r->member) == 0)
             known = true;

@@ -35,15 +35,13 @@ static enum tl_status any_lacks(struct tl_workspace *ws, bool *lacks, struct tl_
 enum tl_status tl_placements_ask(struct tl_workspace *ws, struct tl_why *why)
 {
     struct tl_json *change = NULL;
-    uint8_t chance[16];
-    char reference[2u * sizeof chance + 1u];
+    char reference[2u * 16 + 1u];
     bool lacks;
     enum tl_status status = any_lacks(ws, &lacks, why);
 
     if (status != TL_OK || !lacks)
         return status;
-    tl_random(chance, sizeof chance);
-    tl_hex(reference, tl_bytes(chance, sizeof chance));
+    tl_random_hex(reference, 16);
     status = tl_setting_ask(ws,
                             &(struct tl_setting_request){.setting = TL_SETTING_TASK,
                                                          .subject = TL_PLACING_TASK,

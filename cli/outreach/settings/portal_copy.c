@@ -31,11 +31,10 @@ struct tl_json *tl_portal_copy_open(struct tl_records *records, const struct tl_
     struct tl_buf plain = tl_buf(memory + len, len);
     struct tl_vault_data_key key = key_of(portal);
     struct tl_json *settings = NULL;
-    char ignored[80];
 
     if (len >= TL_VAULT_OVERHEAD && tl_unhex(memory, len, hex) &&
         tl_vault_decrypt(&plain, &key, tl_bytes_str(COPY), tl_bytes(memory, len)) == TL_OK)
-        settings = tl_json_parse(tl_buf_bytes(&plain), ignored, sizeof ignored);
+        settings = tl_json_try(tl_buf_bytes(&plain));
     tl_wipe(&key, sizeof key);
     tl_mem_free_wiped(memory, 2u * len);
     tl_json_free(copy);

@@ -4,7 +4,6 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#include "tl/file.h"
 #include "tl/settings.h"
 
 #define ANSWER_WAIT_MS 10000u
@@ -61,16 +60,14 @@ static enum tl_status ask(struct tl_workspace *ws, const struct tl_json *values,
                           struct tl_sink *sink, struct tl_why *why)
 {
     const char *name = tl_json_get_str(values, "new_name");
-    uint8_t chance[16];
-    char reference[2u * sizeof chance + 1u];
+    char reference[2u * 16 + 1u];
     struct tl_json *change = NULL;
     struct tl_json *row;
     enum tl_status status;
 
     if (strspn(name, " \t\r\n") == strlen(name))
         return tl_why_field(why, TL_ERR_USAGE, "new_name", "the new schedule needs a name");
-    tl_random(chance, sizeof chance);
-    tl_hex(reference, tl_bytes(chance, sizeof chance));
+    tl_random_hex(reference, 16);
     status = tl_setting_ask(ws,
                             &(struct tl_setting_request){.setting = TL_SETTING_SCHEDULE,
                                                          .values = values,

@@ -71,7 +71,7 @@ static void values_take(struct tl_json *into, enum tl_setting setting, const str
 
     for (const char *const *key = setting == TL_SETTING_FORM ? sender : tl_setting_keys(setting);
          *key != NULL; key++) {
-        const char *text = tl_json_chars(tl_json_get(from, *key));
+        const char *text = tl_json_get_chars(from, *key);
 
         if (text != NULL && strstr(*key, "password") == NULL)
             tl_json_set_str(into, *key,

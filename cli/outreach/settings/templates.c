@@ -122,7 +122,7 @@ struct tl_json *tl_own_templates(struct tl_records *records)
 /* An exported file that nobody edited is not the member's own wording. */
 static bool is_own(const struct tl_json *texts, const char *file)
 {
-    const char *text = tl_json_chars(tl_json_get(texts, file));
+    const char *text = tl_json_get_chars(texts, file);
 
     return text != NULL && strcmp(text, tl_wording_shipped(file)) != 0;
 }
@@ -331,7 +331,7 @@ enum tl_status tl_template_preview(struct tl_workspace *ws, const struct tl_temp
         return status;
     trial_sender(&t, records);
     t.texts = own_texts(records, NULL);
-    in_use = tl_json_chars(tl_json_get(t.texts, t.file));
+    in_use = tl_json_get_chars(t.texts, t.file);
     row = row_of(t.item);
     editing_set(row, t.item);
     tl_json_set_str(row, "file", t.file);
@@ -363,7 +363,7 @@ enum tl_status tl_template_check(const struct tl_settings_check *c, struct tl_wh
     reset = tl_json_get_str(c->typed, "reset")[0] != '\0' ||
             strcmp(text, tl_wording_shipped(t.file)) == 0;
     t.texts = own_texts(c->records, NULL);
-    in_use = tl_json_chars(tl_json_get(t.texts, t.file));
+    in_use = tl_json_get_chars(t.texts, t.file);
     if (reset ? in_use != NULL : in_use == NULL || strcmp(in_use, text) != 0)
         (void)snprintf(c->change->what, TL_CHANGE_TEXT, "%s: %s, in %s",
                        reset ? "Restored the standard wording" : "Edited the wording",

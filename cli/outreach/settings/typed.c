@@ -6,6 +6,7 @@
 #include "base/today.h"
 #include "oauth/oauth.h"
 #include "records/routine.h"
+#include "result/emit.h"
 #include "workspace/inside.h"
 
 #define LINE_BYTES     500u
@@ -104,11 +105,7 @@ enum tl_status tl_typed_values(enum tl_setting setting, const struct tl_json *va
 
     for (const char *const *key = tl_setting_keys(setting); *key != NULL && status == TL_OK; key++)
         status = tl_typed_text(typed, *key, tl_json_get_str(values, *key), false, why);
-    if (status == TL_OK)
-        *out = typed;
-    else
-        tl_json_free(typed);
-    return status;
+    return tl_give_if_ok(status, typed, out);
 }
 
 enum tl_status tl_settings_records(struct tl_workspace *ws, struct tl_records **records,
@@ -127,11 +124,7 @@ enum tl_status tl_settings_result(const struct tl_records *records, struct tl_js
 {
     const enum tl_status status = tl_db_status(records->db, why);
 
-    if (status == TL_OK)
-        *out = tree;
-    else
-        tl_json_free(tree);
-    return status;
+    return tl_give_if_ok(status, tree, out);
 }
 
 bool tl_routine_runs(struct tl_records *records)

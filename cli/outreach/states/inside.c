@@ -1,8 +1,6 @@
 #include "private.h"
 
 #include "base/ascii.h"
-#include "client/names.h"
-#include "records/messages.h"
 #include "work/reasons.h"
 #include "workspace/inside.h"
 
@@ -27,8 +25,7 @@ enum tl_status tl_states_open(struct tl_states *out, struct tl_workspace *ws, st
         out->collector = out->buyer || (self.roles & (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM)) != 0;
     }
     out->tree = tl_states_read(out->records, book, ws->key.member);
-    status = tl_casebook_status(book, why);
-    return status == TL_OK ? tl_db_status(out->records->db, why) : status;
+    return tl_databases_status(book, out->records->db, why);
 }
 
 enum tl_status tl_states_keep(const struct tl_states *states, const struct tl_state_item *item,

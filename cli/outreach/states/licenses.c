@@ -50,13 +50,6 @@ enum tl_status tl_licenses_show(struct tl_workspace *ws, struct tl_sink *sink, s
     return status;
 }
 
-static int32_t day_of(const struct tl_json *license, const char *key)
-{
-    int32_t day;
-
-    return tl_date_parse(tl_bytes_str(tl_json_get_str(license, key)), &day) ? day : TL_DATE_NONE;
-}
-
 static enum tl_status post_term(struct tl_workspace *ws, const struct tl_body_licence *body,
                                 struct tl_why *why)
 {
@@ -71,8 +64,8 @@ static enum tl_status post_term(struct tl_workspace *ws, const struct tl_body_li
 static enum tl_status set_term(struct tl_workspace *ws, const struct tl_license_change *change,
                                const char *area, const struct tl_json *old, struct tl_why *why)
 {
-    const int32_t from_on = day_of(old, "from_on");
-    const int32_t until_on = day_of(old, "until_on");
+    const int32_t from_on = tl_json_get_day(old, "from_on");
+    const int32_t until_on = tl_json_get_day(old, "until_on");
     struct tl_body_licence body = {tl_bytes_str(ws->key.member), tl_bytes_str(area),
                                    change->from.given ? change->from.days : from_on,
                                    change->until.given ? change->until.days : until_on};
@@ -142,7 +135,7 @@ static bool goes_unnumbered(const struct tl_json *rows, const struct tl_json *li
 
 static void warn_of(const struct warning *w, const char *area, const struct tl_json *license)
 {
-    const int32_t until_on = day_of(license, "until_on");
+    const int32_t until_on = tl_json_get_day(license, "until_on");
     /* One that ended long ago was given up.  Today still lists the messages that wait for it. */
     const bool ends = until_on != TL_DATE_NONE && until_on <= tl_today() + TL_LICENSE_NOTICE_DAYS &&
                       until_on >= tl_today() - TL_LICENSE_NOTICE_DAYS;

@@ -61,8 +61,7 @@ static enum tl_status read_book(struct tl_workspace *ws, const struct place_look
                  "SELECT body FROM leaf WHERE case_id IS NULL AND type = 'LICENCE' AND void = 0"
                  " ORDER BY leaf",
                  NULL, 0) {
-        char cause[80];
-        struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+        struct tl_json *body = tl_json_try(tl_row_bytes(row, "body"));
         struct tl_json *members =
             tl_json_keep(tl_json_get(l->licenses, tl_json_get_str(body, "area")));
 
@@ -213,9 +212,5 @@ enum tl_status tl_state_tables_show(struct tl_workspace *ws, struct tl_sink *sin
     tl_json_free(l.states.tree);
     tl_json_free(l.licenses);
     tl_json_free(l.blocked);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_state_tables_shape, sections, why);
-    tl_json_free(sections[0]);
-    tl_json_free(sections[1]);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_state_tables_shape, sections, why);
 }

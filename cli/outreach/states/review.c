@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/wording.h"
+#include "result/emit.h"
 #include "settings/changes.h"
 #include "settings/checks.h"
 #include "settings/sender_copy.h"
@@ -315,14 +316,6 @@ static enum tl_status fill_place(struct review *r, struct tl_json *place, const 
     return status;
 }
 
-static enum tl_status give(struct tl_json *take, enum tl_status status, struct tl_json **out)
-{
-    *out = status == TL_OK ? take : NULL;
-    if (status != TL_OK)
-        tl_json_free(take);
-    return status;
-}
-
 enum tl_status tl_state_review(struct tl_workspace *ws, const char *state, struct tl_json **out,
                                struct tl_why *why)
 {
@@ -336,7 +329,7 @@ enum tl_status tl_state_review(struct tl_workspace *ws, const char *state, struc
     if (status == TL_OK)
         status = fill_place(&r, place, area, true, why);
     reviewing_close(&r);
-    return give(place, status, out);
+    return tl_give_if_ok(status, place, out);
 }
 
 enum tl_status tl_state_approve(struct tl_workspace *ws, const struct tl_state_approval *approval,
@@ -428,5 +421,5 @@ enum tl_status tl_states_overview(struct tl_workspace *ws, struct tl_json **out,
         tl_json_add(rows, place);
     }
     reviewing_close(&r);
-    return give(rows, status, out);
+    return tl_give_if_ok(status, rows, out);
 }

@@ -144,7 +144,7 @@ static enum tl_status fill_row(struct tl_json *row, const struct tl_json *old,
 
     tl_json_set_str(row, "id", tl_json_get_str(fields, "id"));
     tl_json_set_str(row, "binds", "collectors");
-    tl_state_merge(row, old);
+    tl_json_merge(row, old);
     status = set_area(row, tl_json_get_chars(fields, "state"), why);
     if (status == TL_OK)
         status = tl_states_take(row, fields, keys, why);

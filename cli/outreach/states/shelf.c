@@ -12,7 +12,8 @@
 
 #define UNDECODABLE "cannot decode a state rule table: check that client and node versions match"
 
-struct tl_shelf_place *tl_shelf_find(const struct tl_state_tables *shelf, const char *area)
+/* NULL: the area has neither table. */
+static struct tl_shelf_place *tl_shelf_find(const struct tl_state_tables *shelf, const char *area)
 {
     for (size_t i = 0; i < shelf->count; i++)
         if (strcmp(shelf->place[i].area, area) == 0)

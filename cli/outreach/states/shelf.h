@@ -30,8 +30,6 @@ struct tl_state_tables {
 TL_MUST_USE enum tl_status tl_shelf_open(struct tl_state_tables *out, struct tl_workspace *ws,
                                          struct tl_why *why);
 void tl_shelf_close(struct tl_state_tables *shelf);
-/* NULL: the area has neither table. */
-struct tl_shelf_place *tl_shelf_find(const struct tl_state_tables *shelf, const char *area);
 /* The caller's copy (tl_mem_free), or NULL if none is published under that hash. */
 struct tl_law_table *tl_shelf_published(const struct tl_state_tables *shelf,
                                         const struct tl_hash *hash);

@@ -396,9 +396,7 @@ static struct tl_json *sample(enum form form, size_t language, const char *chann
         " \"down_minor\": 9000, \"then\": \"2026-04-06\", \"early_day\": 1, \"late_day\": 15,"
         " \"last_minor\": 450, \"owed_minor\": 128450, \"least_minor\": 2500, \"until\": "
         "\"2026-04-01\"}";
-    char cause[80];
-    struct tl_json *facts =
-        full ? tl_json_parse(tl_bytes_str(text), cause, sizeof cause) : tl_json_object();
+    struct tl_json *facts = full ? tl_json_try(tl_bytes_str(text)) : tl_json_object();
 
     TL_CHECK(facts != NULL);
     TL_SET(facts, TL_STR("form", form_names[form]), TL_STR("in", tl_language_codes[language]),

@@ -47,9 +47,9 @@ static struct tl_json *response_form(const struct part *p)
 
     for (size_t i = 0; i < TL_PROMPTS; i++)
         (void)add_choice(choices, phrases->prompts[i], i > 0 && i < 4 ? "indent" : NULL);
-    tl_json_set(add_choice(choices, phrases->enclosed, "blank"), "after",
-                tl_phrase(phrases->payable, sender_name(p),
-                          tl_json_chars(tl_json_get(p->view, "reference"))));
+    tl_json_set(
+        add_choice(choices, phrases->enclosed, "blank"), "after",
+        tl_phrase(phrases->payable, sender_name(p), tl_json_get_chars(p->view, "reference")));
     TL_SET(form, TL_STR("type", "tear_off"), TL_STR("heading", phrases->respond),
            TL_STR("hint", phrases->check), TL_TREE("choices", choices),
            TL_STR("reply_label", phrases->mail_to),

@@ -19,8 +19,7 @@ struct tl_json *tl_html_shape(void)
         "\"button\": true, \"table\": true, \"url\": \"\", \"large\": true, " SPANS
         ", \"items\": [{" SPANS "}],"
         "\"header\": {" CELLS "}, \"rows\": [{" CELLS "}], \"total\": {" CELLS "}}]}";
-    char why[100];
-    struct tl_json *shape = tl_json_parse(tl_bytes_str(text), why, sizeof why);
+    struct tl_json *shape = tl_json_try(tl_bytes_str(text));
 
     TL_CHECK(shape != NULL);
     return shape;
@@ -98,7 +97,7 @@ static struct tl_json *block_view(const struct tl_json *block, const char *link)
     struct tl_json *view = with_spans(tl_json_get(block, "text"), link);
     struct tl_json *list;
 
-    tl_json_set_bool(view, tl_json_chars(tl_json_get(block, "type")), true);
+    tl_json_set_bool(view, tl_json_get_chars(block, "type"), true);
     if (tl_block_is(block, "button"))
         tl_json_set(view, "url", tl_json_keep(tl_json_get(block, "url")));
     tl_json_set_flag(view, "large", tl_json_get_int(block, "points") > BODY_POINTS);

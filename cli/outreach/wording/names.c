@@ -13,14 +13,6 @@ static const struct name {
 #undef NAME
 };
 
-static struct tl_json *list_of(struct tl_json *take)
-{
-    struct tl_json *list = tl_json_array();
-
-    tl_json_add(list, take);
-    return list;
-}
-
 /* NOLINTNEXTLINE(misc-no-recursion): no group contains itself */
 struct tl_json *tl_names_shape(unsigned groups)
 {
@@ -36,7 +28,7 @@ struct tl_json *tl_names_shape(unsigned groups)
             value = tl_names_shape(name->inner);
         else
             value = name->kind == TL_NAME_FLAG ? tl_json_bool(true) : tl_json_str("");
-        tl_json_set(shape, name->text, is_list ? list_of(value) : value);
+        tl_json_set(shape, name->text, is_list ? tl_json_list_of(value) : value);
     }
     return shape;
 }

@@ -71,20 +71,14 @@ static size_t place_in(const struct tl_json *blocks)
     return at;
 }
 
-static void add_range(struct tl_json *to, const struct tl_json *from, size_t first, size_t end)
-{
-    for (size_t i = first; i < end; i++)
-        tl_json_add(to, tl_json_keep(tl_json_at(from, i)));
-}
-
 void tl_online_insert(struct tl_markup *markup, const struct tl_json *more)
 {
     const size_t at = place_in(markup->blocks);
     struct tl_json *all = tl_json_array();
 
-    add_range(all, markup->blocks, 0, at);
-    add_range(all, more, 0, tl_json_count(more));
-    add_range(all, markup->blocks, at, tl_json_count(markup->blocks));
+    tl_json_add_range(all, markup->blocks, 0, at);
+    tl_json_add_range(all, more, 0, tl_json_count(more));
+    tl_json_add_range(all, markup->blocks, at, tl_json_count(markup->blocks));
     tl_json_free(markup->blocks);
     markup->blocks = all;
 }

@@ -7,7 +7,7 @@
 
 bool tl_block_is(const struct tl_json *block, const char *type)
 {
-    return strcmp(tl_json_chars(tl_json_get(block, "type")), type) == 0;
+    return strcmp(tl_json_get_chars(block, "type"), type) == 0;
 }
 
 /* Appends the cell on one line, and gives its width in characters. */

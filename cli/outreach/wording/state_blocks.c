@@ -115,24 +115,18 @@ static void add_word(struct state_block_placement *p, const struct tl_json *word
         add_text(p, word, "text_es");
 }
 
-static void add_range(struct tl_json *to, const struct tl_json *from, size_t first, size_t end)
-{
-    for (size_t i = first; i < end; i++)
-        tl_json_add(to, tl_json_keep(tl_json_at(from, i)));
-}
-
 static struct tl_json *joined(const struct state_block_placement *p)
 {
     const size_t count = tl_json_count(p->blocks);
     const size_t at = p->form < count || count < OPENING_BLOCKS ? p->form : OPENING_BLOCKS;
     struct tl_json *all = tl_json_array();
 
-    add_range(all, p->blocks, 0, at);
-    add_range(all, p->front, 0, tl_json_count(p->front));
+    tl_json_add_range(all, p->blocks, 0, at);
+    tl_json_add_range(all, p->front, 0, tl_json_count(p->front));
     if (p->form < count && tl_json_count(p->end) > 0)
         tl_json_add(all, block_of("paragraph", see_reverse[p->o->language], NULL));
-    add_range(all, p->blocks, at, count);
-    add_range(all, p->end, 0, tl_json_count(p->end));
+    tl_json_add_range(all, p->blocks, at, count);
+    tl_json_add_range(all, p->end, 0, tl_json_count(p->end));
     return all;
 }
 

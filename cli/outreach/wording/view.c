@@ -5,6 +5,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "result/emit.h"
 
 struct tl_json *tl_view_shape(bool discreet)
 {
@@ -288,9 +289,5 @@ enum tl_status tl_view_make(struct tl_json **out, const struct tl_occasion *o, s
     set_flags(view, o);
     if (status == TL_OK && !tl_forms[o->form].discreet)
         status = set_debts(view, o, why);
-    if (status == TL_OK)
-        *out = view;
-    else
-        tl_json_free(view);
-    return status;
+    return tl_give_if_ok(status, view, out);
 }

@@ -9,13 +9,11 @@
 #include "book/waiting_reports.h"
 #include "client/names.h"
 #include "client/requests.h"
-#include "records/labels.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
 #include "tl/case.h"
 #include "tl/check.h"
-#include "tl/epoch.h"
 #include "tl/policy.h"
 
 static const struct tl_column columns[] = {
@@ -134,12 +132,6 @@ static enum tl_status add_motions(struct approval_waits *w, struct tl_why *why)
 
 /* ---- what is about a case ---- */
 
-static char *text_of(const struct tl_cell *cell)
-{
-    return cell->kind == TL_CELL_TEXT ? tl_mem_copy((const char *)cell->bytes.ptr, cell->bytes.len)
-                                      : NULL;
-}
-
 struct about_case {
     const char *what;
     const char *command; /* that answers, up to the case's id */
@@ -152,10 +144,10 @@ struct about_case {
 static struct tl_json *add_case(struct approval_waits *w, const struct about_case *about,
                                 const struct tl_cell *cell)
 {
-    char *since = text_of(&cell[0]);
-    char *number = text_of(&cell[1]);
-    char *customer = text_of(&cell[2]);
-    char *id = text_of(&cell[3]);
+    char *since = tl_cell_dup_or_null(&cell[0]);
+    char *number = tl_cell_dup_or_null(&cell[1]);
+    char *customer = tl_cell_dup_or_null(&cell[2]);
+    char *id = tl_cell_dup_or_null(&cell[3]);
     struct tl_json *row =
         TL_OBJECT(TL_STR("since", since != NULL ? since : ""), TL_STR("case", id));
     char text[12];
@@ -200,10 +192,8 @@ static bool take_offer(struct approval_waits *w, const struct tl_db_row *row)
     char since[11];
     struct tl_case c;
 
-    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-        tl_book_damaged(w->book, "case", tl_row_bytes(row, "case_id"));
+    if (!tl_book_case_read(w->book, row, "record", &c))
         return false;
-    }
     about.minor = tl_case_owed(&c, w->book->closed_on);
     about.currency = c.currency;
     if (c.for_sale && c.sale_to == w->place) {

@@ -116,8 +116,7 @@ static void add_others(struct tl_action_session *a)
         if (memcmp(c->id.b, first.c.id.b, TL_ID_BYTES) == 0 || c->owner != first.c.owner ||
             !call_is_due(a, &c->id))
             continue;
-        a->debt = tl_mem_grow(a->debt, &a->debt_cap, a->debts + 1u, sizeof *a->debt);
-        a->debt[a->debts++] = all.debt[i];
+        TL_APPEND(a->debt, a->debts, a->debt_cap, all.debt[i]);
         all.debt[i] = (struct tl_act_debt){.record = NULL};
     }
     a->status = tl_act_free(&all);

@@ -2,7 +2,6 @@
 #include "call_claims.h"
 
 #include "callback.h"
-#include "records/labels.h"
 
 #define ALIASES_MAX (1u + TL_TIES_MAX + TL_EVIDENCE_MARKS)
 

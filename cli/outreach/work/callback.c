@@ -5,9 +5,7 @@
 #include "result_when.h"
 
 #include "actions/act.h"
-#include "base/mem.h"
 #include "base/today.h"
-#include "records/labels.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
 
@@ -38,9 +36,7 @@ static enum tl_status find_debt(struct setting *s, const struct tl_case_name *na
     enum tl_status status = tl_workspace_case(s->ws, name, &s->callback.case_id, why);
 
     if (status == TL_OK)
-        status = tl_workspace_records(s->ws, &records, why);
-    if (status == TL_OK)
-        status = tl_workspace_book(s->ws, &book, why);
+        status = tl_workspace_databases(s->ws, &records, &book, why);
     if (status != TL_OK)
         return status;
     s->due = tl_due_add_case(&s->list, book, &s->callback.case_id);

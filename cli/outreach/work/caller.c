@@ -7,7 +7,6 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "records/customers.h"
-#include "records/labels.h"
 #include "result/emit.h"
 
 #include "tl/calls.h"

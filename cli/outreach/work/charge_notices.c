@@ -8,7 +8,6 @@
 #include "autopay/started_payments.h"
 #include "base/mem.h"
 #include "book/policies.h"
-#include "records/labels.h"
 
 #include "tl/basics.h"
 #include "tl/law.h"
@@ -107,9 +106,9 @@ static void add_installments(struct tl_noticed_charges *all, struct notice_judgm
 
         if (part->due_on <= after_on || part->missing_minor <= 0 || part->amount_minor <= 0)
             continue;
-        all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof *all->item);
-        all->item[all->count++] = judge(
-            j, part->due_on, part->amount_minor < most_minor ? part->amount_minor : most_minor);
+        TL_APPEND(all->item, all->count, all->cap,
+                  judge(j, part->due_on,
+                        part->amount_minor < most_minor ? part->amount_minor : most_minor));
         if (all->item[all->count - 1u].state == TL_CHARGE_EARLY)
             break;
     }

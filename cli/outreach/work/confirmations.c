@@ -7,7 +7,6 @@
 #include "autopay/forecast.h"
 #include "autopay/installments.h"
 #include "base/mem.h"
-#include "book/rows.h"
 #include "book/table.h"
 #include "records/labels.h"
 #include "records/restores.h"
@@ -303,10 +302,8 @@ static bool take_case(struct confirmation_search *f, const struct tl_db_row *row
 {
     struct tl_case c;
 
-    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-        tl_book_damaged(f->o->book, "case", tl_row_bytes(row, "case_id"));
+    if (!tl_book_case_read(f->o->book, row, "record", &c))
         return false;
-    }
     if (c.debt_class != TL_DEBT_CONSUMER)
         return true;
     f->c = &c;

@@ -3,7 +3,6 @@
 
 #include "base/ascii.h"
 #include "base/fillers.h"
-#include "base/mem.h"
 #include "base/words.h"
 #include "people/joint.h"
 #include "people/same_person.h"

@@ -20,7 +20,6 @@
 #include "book/money_waits.h"
 #include "book/policies.h"
 #include "book/table.h"
-#include "records/labels.h"
 #include "settings/schedule_form.h"
 #include "workspace/debt_state.h"
 
@@ -41,12 +40,6 @@ struct due_loader {
     uint32_t party;
     struct tl_party_name named;
 };
-
-static char *copy(const struct tl_cell *cell)
-{
-    return cell->kind == TL_CELL_TEXT ? tl_mem_copy((const char *)cell->bytes.ptr, cell->bytes.len)
-                                      : NULL;
-}
 
 static int64_t feature(const struct tl_case *c, enum tl_feature feature, int32_t today)
 {
@@ -265,10 +258,8 @@ void tl_due_cover_fees(struct tl_due *due, struct tl_casebook *book, int64_t cov
             const struct tl_policy *policy;
             struct tl_case c;
 
-            if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-                tl_book_damaged(book, "case", tl_row_bytes(row, "case_id"));
+            if (!tl_book_case_read(book, row, "record", &c))
                 break;
-            }
             c.covered_minor = covered_minor;
             policy = tl_book_policy_fetch(book, &c.policy);
             if (policy != NULL)
@@ -379,8 +370,9 @@ static void add_due(struct tl_due_list *list, struct tl_due due, const struct tl
         tl_hasher_u64(&hasher, due.debtor);
         tl_hasher_done(&hasher, &due.step);
     }
-    due.number = copy(row->cell[3].kind == TL_CELL_TEXT ? &row->cell[3] : &row->cell[5]);
-    due.customer = copy(&row->cell[4]);
+    due.number =
+        tl_cell_dup_or_null(row->cell[3].kind == TL_CELL_TEXT ? &row->cell[3] : &row->cell[5]);
+    due.customer = tl_cell_dup_or_null(&row->cell[4]);
     if (list->shelf != NULL)
         tl_shelf_tidy(list->shelf);
     else

@@ -134,8 +134,7 @@ static void keep_told(const struct beside *beside, const struct tl_due *due,
 
     if (row == NULL)
         return;
-    row->told = tl_mem_grow(row->told, &row->tolds_cap, row->tolds + 1u, sizeof *row->told);
-    told = &row->told[row->tolds++];
+    told = TL_APPENDED(row->told, row->tolds, row->tolds_cap);
     *told = (struct tl_told_debt){.due = *due,
                                   .coming = !is_asked(beside, due),
                                   .only_fees = is_only_fees(beside->positions, due),
@@ -273,8 +272,7 @@ static void keep_named(const struct tl_outgoing *o, struct tl_outgoing_row *row,
     if (!(due->collector && due->consumer) &&
         (due->cap.contacts == 0 || o->request.way == TL_WAY_LETTERS))
         return;
-    row->named = tl_mem_grow(row->named, &row->names_cap, row->names + 1u, sizeof *row->named);
-    kept = &row->named[row->names++];
+    kept = TL_APPENDED(row->named, row->names, row->names_cap);
     *kept = *due;
     kept->number = kept->customer = NULL;
     kept->leaf = due->opened_leaf;
@@ -559,7 +557,7 @@ static void hash_row(struct tl_outgoing *o, const struct tl_outgoing_place *plac
     for (const struct tl_column *c =
              tl_export_shapes[tl_ways[o->request.way].like].section[0].columns;
          c->key != NULL; c++) {
-        const char *text = tl_json_chars(tl_json_get(row, c->key));
+        const char *text = tl_json_get_chars(row, c->key);
 
         /* It follows from `number`, and references are older than it. */
         if (text != NULL && strcmp(c->key, "short_number") != 0)

@@ -2,7 +2,6 @@
 #include "exported.h"
 
 #include "base/today.h"
-#include "records/exported.h"
 
 #include "tl/hash.h"
 

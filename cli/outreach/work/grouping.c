@@ -2,12 +2,8 @@
 #include "outgoing.h"
 
 #include "base/fnv.h"
-#include "base/keyed.h"
 #include "base/mem.h"
-#include "base/words.h"
 #include "people/recipient.h"
-
-#include "tl/file.h"
 
 /* What the law wants said of one debt stands alone: others would overshadow it. */
 bool tl_outgoing_is_alone(const struct tl_due *due)

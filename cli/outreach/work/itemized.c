@@ -2,7 +2,6 @@
 #include "outgoing.h"
 
 #include "base/mem.h"
-#include "records/labels.h"
 
 static struct tl_itemization itemization_of(struct tl_outgoing *o, size_t step)
 {

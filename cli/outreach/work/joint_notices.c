@@ -3,7 +3,6 @@
 #include "outgoing.h"
 
 #include "base/mem.h"
-#include "records/labels.h"
 
 #include "tl/facets.h"
 #include "tl/law.h"
@@ -74,14 +73,13 @@ static void take_case(struct joint_notice_search *f, const struct tl_db_row *row
         " leaf WHERE case_id = ? AND void = 0 AND (type = 'JOINT_DEBTOR' OR (type ="
         " 'VALIDATION_NOTICE' AND date >= ?)) ORDER BY leaf",
         TL_VALUES(TL_ID_TEXT(&c.id), since)) {
-        char cause[80];
         struct tl_json *body;
 
         if (tl_row_int(found, "notice") == 0) {
             n.joined = n.leaf == 0 ? n.joined << 1 | 1u : n.joined;
             continue;
         }
-        body = tl_json_parse(tl_row_bytes(found, "body"), cause, sizeof cause);
+        body = tl_json_try(tl_row_bytes(found, "body"));
         n.leaf = n.leaf != 0 ? n.leaf : (uint64_t)tl_row_int(found, "leaf");
         n.done |= 1u << (tl_json_get_int(body, "debtor") % TL_DEBTORS_MAX);
         tl_json_free(body);
@@ -93,8 +91,7 @@ static void take_case(struct joint_notice_search *f, const struct tl_db_row *row
     if (n.leaf == 0 || (n.joined & ~n.done) == 0 || has_letter_out(f->o, &n) ||
         has_own_step(f->o, &n))
         return;
-    f->item = tl_mem_grow(f->item, &f->cap, f->count + 1u, sizeof *f->item);
-    f->item[f->count++] = n;
+    TL_APPEND(f->item, f->count, f->cap, n);
 }
 
 void tl_outgoing_joint_notices(struct tl_outgoing *o, const struct tl_id *only)

@@ -1,7 +1,6 @@
 /* Sets and shows what the member's letters say about itself. */
 #include "tl/worklist.h"
 
-#include "base/tell.h"
 #include "records/wording.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
@@ -9,7 +8,7 @@
 static const struct tl_column columns[] = {TL_COLUMN("what", "what", TEXT, .rank = 1),
                                            TL_COLUMN("text", "text", TEXT, .rank = 1),
                                            TL_COLUMN_END};
-const struct tl_shape tl_letterhead_shape = {
+static const struct tl_shape tl_letterhead_shape = {
     "letterhead", "Letterhead", {{.list = true, .empty = "Nothing is set.", .columns = columns}}};
 
 static bool is_area(const char *area)

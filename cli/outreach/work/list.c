@@ -445,7 +445,7 @@ struct tl_json *tl_work_case_row(struct tl_casebook *book, struct tl_outlook *ou
     if (tl_case_decode(&c, row->cell[shown.count].bytes) == TL_OK)
         tl_outlook_mark(outlook, object, &c, book->closed_on + 1);
     else
-        tl_book_damaged(book, "case", tl_bytes_str(tl_json_chars(tl_json_get(object, "case"))));
+        tl_book_damaged(book, "case", tl_bytes_str(tl_json_get_chars(object, "case")));
     return object;
 }
 

@@ -1,7 +1,6 @@
 /* Opens an export, runs its stages, and frees it. */
 #include "outgoing.h"
 
-#include "call_claims.h"
 #include "records/restores.h"
 
 #include "base/mem.h"

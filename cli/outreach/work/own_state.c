@@ -3,9 +3,7 @@
 #include "state_words.h"
 
 #include "base/mem.h"
-#include "records/labels.h"
 
-#include "tl/contact_cap.h"
 #include "tl/law.h"
 
 /* 940 CMR 7.04(1)(f) for creditors, and 209 CMR 18.16(1)(d) for collectors. */
@@ -36,8 +34,7 @@ static void read_name(const struct tl_json *body, const char *key, const struct 
 /* date, body.  What names no channel was mailed. */
 static void take_contact(struct history *h, const struct tl_db_row *row)
 {
-    char cause[80];
-    struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+    struct tl_json *body = tl_json_try(tl_row_bytes(row, "body"));
     struct tl_act act = {.kind = TL_ACT_CONTACT,
                          .done = true,
                          .outcome = TL_CONTACT_DELIVERED,
@@ -49,10 +46,8 @@ static void take_contact(struct history *h, const struct tl_db_row *row)
     read_name(body, "outcome", &tl_contact_outcome_names, &act.outcome);
     if (tl_json_get_int(body, "debtor") == h->debtor && act.plan.person == TL_PERSON_DEBTOR &&
         (tl_json_get_int(body, "marks") & (TL_MARK_REPLY | TL_MARK_CONFIRMS)) == 0 &&
-        tl_date_parse(tl_row_bytes(row, "date"), &act.on)) {
-        h->item = tl_mem_grow(h->item, &h->cap, h->count + 1u, sizeof *h->item);
-        h->item[h->count++] = act;
-    }
+        tl_date_parse(tl_row_bytes(row, "date"), &act.on))
+        TL_APPEND(h->item, h->count, h->cap, act);
     tl_json_free(body);
 }
 

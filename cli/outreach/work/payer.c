@@ -1,8 +1,6 @@
 /* Finds the debtor who gets the notices of automatic payments. */
 #include "private.h"
 
-#include "records/labels.h"
-
 uint8_t tl_cardholder_of(struct tl_db *records, const struct tl_id *case_id)
 {
     return (uint8_t)tl_db_number(

@@ -10,9 +10,7 @@
 #include "autopay/installments.h"
 #include "autopay/late_notices.h"
 #include "base/mem.h"
-#include "book/rows.h"
 #include "book/table.h"
-#include "records/labels.h"
 #include "records/on_way.h"
 #include "workspace/position.h"
 
@@ -52,11 +50,6 @@ struct notice_run {
     struct notice coming;
     int64_t noticed_minor; /* of `coming`: charges that have notices of their own */
 };
-
-static int64_t within(int64_t amount, int64_t most)
-{
-    return amount < 0 ? 0 : amount < most ? amount : most;
-}
 
 /* The debtor must not be told to send nothing, unless the payment will be taken. */
 static int64_t automatic_most(const struct notice_search *f, const struct tl_case *c)
@@ -132,7 +125,7 @@ static struct notice notice_of(const struct notice_search *f, const struct tl_ca
     if (news == TL_PAYMENT_FAILED || (news == TL_PLAN_DECLINED && is_declined_again(f, c, on)))
         (void)memcpy(notice.failed, f->failed.id, sizeof notice.failed);
     if (news == TL_PLAN_COMING && f->shared.count == 0) {
-        notice.automatic_minor = within(automatic_most(f, c), minor);
+        notice.automatic_minor = tl_within(automatic_most(f, c), minor);
         notice.takings = notice.automatic_minor > 0;
     }
     return notice;
@@ -269,7 +262,7 @@ static struct notice_run running_of(const struct notice_search *f, const struct 
         if (part->due_on > f->today + AHEAD_DAYS)
             break;
         left += part->unbilled_minor;
-        open = within(within(part->missing_minor, part->amount_minor), left);
+        open = tl_within(tl_within(part->missing_minor, part->amount_minor), left);
         left -= open;
         if (open == 0 || tl_plan_deferred(c, i))
             continue;

@@ -1,5 +1,4 @@
 /* Posts a file of results, and reports what became of its rows. */
-#include "result_when.h"
 #include "results.h"
 
 #include "base/tell.h"
@@ -40,7 +39,7 @@ static void tell_rejects(const struct tl_results *results)
     size_t ambiguous = 0;
 
     TL_EACH_ITEM (row, results->rejects) {
-        const char *reason = tl_json_chars(tl_json_get(row, "reason"));
+        const char *reason = tl_json_get_chars(row, "reason");
         int64_t line = 0;
 
         if (tl_json_get_bool(row, "two_dates") && ambiguous++ > 0)
@@ -50,7 +49,7 @@ static void tell_rejects(const struct tl_results *results)
             continue;
         }
         (void)tl_json_number(tl_json_get(row, "line"), &line);
-        tl_inform(results->listener, tl_json_chars(tl_json_get(row, "field")),
+        tl_inform(results->listener, tl_json_get_chars(row, "field"),
                   "line %" PRId64 " is rejected: %s", line, reason);
     }
     if (unsaid > 0)

@@ -2,7 +2,6 @@
 #include "outgoing.h"
 
 #include "base/mem.h"
-#include "book/table.h"
 #include "records/labels.h"
 #include "records/routine.h"
 
@@ -108,8 +107,8 @@ enum tl_status tl_outgoing_report_notices(struct tl_outgoing *o, const struct tl
         if (tl_case_decode(&c, row->cell[2].bytes) != TL_OK ||
             !(reported || may_be_reported(&f, &c)))
             continue;
-        f.item = tl_mem_grow(f.item, &f.cap, f.count + 1u, sizeof *f.item);
-        f.item[f.count++] = (struct notice_waits){c.id, (uint64_t)row->cell[1].number, reported};
+        TL_APPEND(f.item, f.count, f.cap,
+                  (struct notice_waits){c.id, (uint64_t)row->cell[1].number, reported});
     }
     for (size_t i = 0; i < f.count; i++)
         add(o, &f.item[i]);

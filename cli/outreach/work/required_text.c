@@ -119,7 +119,7 @@ static const char *name_or_id(char room[TL_MEMBER_ID_MAX + 1], const struct tl_o
 static void set_letter(struct tl_outgoing *o, struct tl_json *row, const struct tl_due *due,
                        const struct tl_work_person *person, const struct blanks *blanks)
 {
-    const char *address = tl_json_chars(tl_json_get(o->wording, "address"));
+    const char *address = tl_json_get_chars(o->wording, "address");
 
     TL_SET(row, TL_STR("street2", person->street2), TL_STR("joint_debtors", person->joint),
            TL_STR("collector", blanks->value[0]),

@@ -11,7 +11,6 @@
 #include "base/today.h"
 #include "client/names.h"
 #include "client/requests.h"
-#include "records/labels.h"
 #include "tl/json.h"
 #include "workspace/inside.h"
 
@@ -332,8 +331,7 @@ static void keep_share(struct reading *r, const struct tl_case *c, const char *r
 {
     struct tl_promise_share *share;
 
-    r->share = tl_mem_grow(r->share, &r->shares_cap, r->shares + 1u, sizeof *r->share);
-    share = &r->share[r->shares++];
+    share = TL_APPENDED(r->share, r->shares, r->shares_cap);
     *share = tl_promise_share_of(&r->said.reply, c, r->said.when.date);
     TL_COPY(share->ref, ref);
 }
@@ -530,9 +528,7 @@ static void note_result(const struct reading *r)
     struct tl_results *results = r->results;
     struct tl_result_taken *row;
 
-    results->taken = tl_mem_grow(results->taken, &results->taken_cap, results->taken_count + 1u,
-                                 sizeof *results->taken);
-    row = &results->taken[results->taken_count++];
+    row = TL_APPENDED(results->taken, results->taken_count, results->taken_cap);
     *row = (struct tl_result_taken){
         .line = r->said.line, .outcome = r->said.outcome, .sent_on = r->said.sent_on};
     (void)memcpy(row->reference, r->said.reference, sizeof row->reference);

@@ -170,8 +170,7 @@ static enum tl_status take_row(void *context, const struct tl_csv_row *row)
     }
     if (!is_after_sending(&r->said))
         return tl_results_take(r);
-    r->back = tl_mem_grow(r->back, &r->backs_cap, r->backs + 1u, sizeof *r->back);
-    r->back[r->backs++] = r->said;
+    TL_APPEND(r->back, r->backs, r->backs_cap, r->said);
     return TL_OK;
 }
 

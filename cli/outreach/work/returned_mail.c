@@ -1,8 +1,6 @@
 /* Compares an address with those that mail came back from.  See private.h. */
 #include "private.h"
 
-#include "people/first_party.h"
-
 #include "base/mem.h"
 
 /* A newer answer replaces an older one.  A large customer comes up too often to lose it often. */

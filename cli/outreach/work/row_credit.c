@@ -24,10 +24,9 @@ void tl_row_credit_add(struct tl_row_credit *row, const struct tl_due *due, int6
 {
     const size_t at = place_of(row, due);
 
-    if (at == row->count) {
-        row->part = tl_mem_grow(row->part, &row->cap, row->count + 1u, sizeof *row->part);
-        row->part[row->count++] = (struct tl_creditor_part){due->owner, due->currency, 0, 0};
-    }
+    if (at == row->count)
+        TL_APPEND(row->part, row->count, row->cap,
+                  (struct tl_creditor_part){due->owner, due->currency, 0, 0});
     row->part[at].asked_minor += due->asked_minor;
     row->part[at].covered_minor += covered_minor;
 }

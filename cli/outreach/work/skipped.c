@@ -11,13 +11,13 @@ void tl_outgoing_skip(struct tl_outgoing *o, size_t step, const char *reason)
     o->step[step].out = true;
     o->step[step].code = (struct tl_reason){.is = TL_DELAY_OTHER};
     TL_EACH_ITEM (other, o->skipped)
-        if (strcmp(tl_json_chars(tl_json_get(other, "reason")), reason) == 0)
+        if (strcmp(tl_json_get_chars(other, "reason"), reason) == 0)
             row = tl_json_keep(other);
     if (row == NULL) {
         row = TL_OBJECT(TL_STR("reason", reason), TL_TREE("numbers", tl_json_array()));
         tl_json_add(o->skipped, tl_json_keep(row));
     }
-    o->step[step].reason = tl_json_chars(tl_json_get(row, "reason"));
+    o->step[step].reason = tl_json_get_chars(row, "reason");
     numbers = tl_json_keep(tl_json_get(row, "numbers"));
     tl_json_add(numbers, tl_json_str(tl_outgoing_due(o, step)->number));
     tl_json_free(numbers);
@@ -93,8 +93,7 @@ static void tell_skipped(const struct tl_outgoing *o, const struct tl_json *row)
             break;
         (void)snprintf(named + len, sizeof named - len, "%s%s", len > 0 ? ", " : "", number);
     }
-    tl_inform(o->listener, NULL, "left out: %zu, %s", count,
-              tl_json_chars(tl_json_get(row, "reason")));
+    tl_inform(o->listener, NULL, "left out: %zu, %s", count, tl_json_get_chars(row, "reason"));
     if (shown > 0)
         tl_inform(o->listener, NULL, "  %s%s", named, shown < count ? ", ..." : "");
 }

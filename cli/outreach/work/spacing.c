@@ -2,10 +2,7 @@
  * for each debt, but a state such as Washington limits them for the debtor. */
 #include "outgoing.h"
 
-#include "base/date_read.h"
 #include "base/mem.h"
-
-#include "tl/case.h"
 
 #define LETTER_DAYS 7
 #define KEY_TEXT    160u

@@ -6,7 +6,6 @@
 #include "base/money_text.h"
 #include "base/short_number.h"
 #include "client/requests.h"
-#include "records/labels.h"
 #include "wording/draft.h"
 
 #include "tl/receipt.h"

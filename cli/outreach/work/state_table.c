@@ -8,11 +8,6 @@
 #include "tl/check.h"
 #include "tl/yaml.h"
 
-void tl_state_merge(struct tl_json *to, const struct tl_json *from)
-{
-    tl_json_merge(to, from);
-}
-
 struct tl_json *tl_state_rows_shipped(void)
 {
     const struct tl_shipped_file *file = &tl_shipped_state_wording[0];
@@ -42,7 +37,7 @@ struct tl_json *tl_state_rows_read(struct tl_records *records)
     struct tl_json *rows = tl_state_rows_shipped();
     struct tl_json *own = tl_state_items(records, TL_STATE_ROWS, "");
 
-    tl_state_merge(rows, own);
+    tl_json_merge(rows, own);
     tl_json_free(own);
     return rows;
 }
@@ -74,8 +69,7 @@ static struct tl_json *licenses_of(struct tl_records *records, struct tl_caseboo
                  "SELECT body FROM leaf WHERE case_id IS NULL AND type = 'LICENCE' AND void = 0"
                  " ORDER BY leaf",
                  NULL, 0) {
-        char cause[80];
-        struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+        struct tl_json *body = tl_json_try(tl_row_bytes(row, "body"));
 
         if (tl_json_has_str(body, "member", member))
             tl_json_set(terms, tl_json_get_str(body, "area"), tl_json_keep(body));
@@ -99,8 +93,8 @@ static struct tl_json *sender_of(struct tl_records *records)
     struct tl_json *sent = tl_wording_as_sent(records);
     struct tl_json *sender = tl_json_object();
 
-    tl_state_merge(sender, tl_json_get(copy, "sender"));
-    tl_state_merge(sender, sent);
+    tl_json_merge(sender, tl_json_get(copy, "sender"));
+    tl_json_merge(sender, sent);
     tl_json_free(sent);
     tl_json_free(copy);
     return sender;

@@ -27,7 +27,4 @@ struct tl_json *tl_states_of_rows(const struct tl_json *rows);
 struct tl_json *tl_states_read(struct tl_records *records, struct tl_casebook *book,
                                const char *member);
 
-/* Sets in `to` each member of `from`. */
-void tl_state_merge(struct tl_json *to, const struct tl_json *from);
-
 #endif

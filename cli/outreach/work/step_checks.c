@@ -4,7 +4,6 @@
 
 #include "client/entry_trial.h"
 #include "gate/own_holds.h"
-#include "records/labels.h"
 
 /* A step of tl_due_as_if is an example, or a person's own choice. */
 static bool is_scheduled(const struct tl_due *due)

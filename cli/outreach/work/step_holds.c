@@ -5,7 +5,6 @@
 
 #include "base/mem.h"
 #include "gate/own_holds.h"
-#include "records/labels.h"
 #include "workspace/fee_twin.h"
 #include "workspace/inside.h"
 

@@ -5,7 +5,6 @@
 #include "doubts.h"
 
 #include "records/asks.h"
-#include "records/labels.h"
 #include "workspace/inside.h"
 
 #define REST_DAYS 7

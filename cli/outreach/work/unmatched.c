@@ -83,8 +83,7 @@ static void take_protected(struct tl_outgoing_guard *g, const struct tl_db_row *
         debt.customer = tl_mem_copy((const char *)row->cell[1].bytes.ptr, row->cell[1].bytes.len);
     debt.of = (struct tl_debt_of){
         .customer = debt.customer, .owner = c.owner, .consumer = c.debt_class == TL_DEBT_CONSUMER};
-    g->debt = tl_mem_grow(g->debt, &g->cap, g->count + 1u, sizeof *g->debt);
-    g->debt[g->count++] = debt;
+    TL_APPEND(g->debt, g->count, g->cap, debt);
 }
 
 #define PROTECTED_AMONG                                                                            \

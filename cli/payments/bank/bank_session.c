@@ -4,7 +4,6 @@
 #include "actions/move_payment.h"
 #include "autopay/started_payments.h"
 #include "base/today.h"
-#include "client/names.h"
 #include "gate/current.h"
 #include "records/register.h"
 #include "workspace/customer_holds.h"

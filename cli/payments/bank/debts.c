@@ -127,8 +127,7 @@ static void note_credit(struct tl_bank_debts *d, uint32_t place)
     if (debt->has_had_credit || (debt->credit_minor <= 0 && debt->taken.minor == 0))
         return;
     debt->has_had_credit = true;
-    d->credit = tl_mem_grow(d->credit, &d->credit_cap, d->credits + 1u, sizeof *d->credit);
-    d->credit[d->credits++] = place;
+    TL_APPEND(d->credit, d->credits, d->credit_cap, place);
 }
 
 void tl_bank_debt_pay(struct tl_bank_debts *d, uint32_t place, int64_t minor, int32_t on)

@@ -1,7 +1,6 @@
 /* Finds the entry that a person means, sets it aside or undoes it, and keeps standing rules. */
 #include "private.h"
 
-#include "base/tell.h"
 #include "base/today.h"
 #include "client/names.h"
 #include "result/emit.h"
@@ -233,7 +232,7 @@ enum tl_status tl_bank_undo(struct tl_workspace *ws, const char *entry, struct t
 
 static const struct tl_column rule_columns[] = {TL_COLUMN("words", "credits with", TEXT),
                                                 TL_COLUMN("since", "since", DATE), TL_COLUMN_END};
-const struct tl_shape tl_bank_rules_shape = {
+static const struct tl_shape tl_bank_rules_shape = {
     "bank.ignore",
     "Standing rules",
     {{.list = true, .empty = "No standing rules.", .columns = rule_columns}}};

@@ -78,8 +78,7 @@ static void take_paid(struct join *j, const struct tl_db_row *row)
                                  "SELECT 1 FROM posting WHERE case_id = ? AND ref = ? AND kind ="
                                  " 'returned_payment' LIMIT 1",
                                  row->cell, 2, 0) != 0;
-    j->paid = tl_mem_grow(j->paid, &j->cap, j->count + 1u, sizeof *j->paid);
-    j->paid[j->count++] = paid;
+    TL_APPEND(j->paid, j->count, j->cap, paid);
 }
 
 static int by_name(const void *left, const void *right)

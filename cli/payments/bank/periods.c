@@ -1,8 +1,6 @@
 /* Keeps which accounts and days the register has seen, and which held files a person accepted. */
 #include "bank_session.h"
 
-#include "base/mem.h"
-#include "base/money_text.h"
 #include "base/tell.h"
 #include "base/today.h"
 

@@ -10,7 +10,6 @@
 #include "import/import.h"
 
 #include "tl/contract.h"
-#include "tl/return_codes.h"
 
 #define BATCH    1024u
 #define CODE_MAX 4u

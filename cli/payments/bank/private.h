@@ -292,7 +292,6 @@ bool tl_seen_may_recover(const struct tl_bank_items *all, const struct tl_seen_p
 bool tl_seen_is_known(const struct tl_choice *choice);
 /* Links those shares, and posts the others.  False: another entry has one of the payments. */
 bool tl_seen_take(struct tl_bank_items *all, struct tl_bank_item *item, struct tl_choice choice);
-void tl_seen_add_shares(struct tl_choice *choice, const struct tl_seen_payment *payment);
 
 /* ---- bundles.c ----
  * A share of a deposit that may be several checks (ADR 98).

@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "records/labels.h"
 
-#include "tl/file.h"
-
 /* ---- texts ---- */
 
 struct tl_bytes tl_bank_session_seal(const struct tl_bank_session *b, const char *row,

@@ -1,7 +1,6 @@
 /* Knows an agency's remittance by the agency's name, and by the amount of its statement. */
 #include "private.h"
 
-#include "records/labels.h"
 #include "remittance/incoming.h"
 #include "workspace/parties.h"
 

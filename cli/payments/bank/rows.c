@@ -329,7 +329,7 @@ struct tl_json *tl_bank_session_inbox_row(const struct tl_bank_session *b,
     char money[TL_MONEY_TEXT];
 
     put(&t, "%.*s  %s  %s  (%lld day%s ago)\n", TL_ITEM_SHOWN, item->id,
-        tl_json_chars(tl_json_get(row, "date")),
+        tl_json_get_chars(row, "date"),
         tl_money_text(money, line->amount_minor, line->currency, TL_MONEY_FULL), (long long)age,
         age == 1 ? "" : "s");
     put_line(&t, "", strstr(line->text, line->payer) == NULL ? line->payer : "");

@@ -259,7 +259,7 @@ static void ask(struct seen_query *a, bool named_only)
 
 /* ---- fits as choices ---- */
 
-void tl_seen_add_shares(struct tl_choice *choice, const struct tl_seen_payment *payment)
+static void tl_seen_add_shares(struct tl_choice *choice, const struct tl_seen_payment *payment)
 {
     for (size_t i = 0; i < payment->shares; i++)
         choice->share[choice->count++] = payment->share[i];

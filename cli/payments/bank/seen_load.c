@@ -19,14 +19,13 @@ static bool take_payout(void *host, const struct tl_db_row *row)
 {
     struct payouts *p = host;
 
-    p->payment = tl_mem_grow(p->payment, &p->cap, p->count + 1u, sizeof *p->payment);
-    p->payment[p->count++] =
-        (struct tl_seen_payment){.known = {.kind = TL_KNOWN_PAYOUT,
-                                           .minor = row->cell[2].number,
-                                           .on = (int32_t)row->cell[4].number},
-                                 .currency = (uint32_t)row->cell[3].number,
-                                 .words = {tl_pool_text(p->pool, row->cell[0].bytes),
-                                           tl_pool_text(p->pool, row->cell[1].bytes)}};
+    TL_APPEND(p->payment, p->count, p->cap,
+              (struct tl_seen_payment){.known = {.kind = TL_KNOWN_PAYOUT,
+                                                 .minor = row->cell[2].number,
+                                                 .on = (int32_t)row->cell[4].number},
+                                       .currency = (uint32_t)row->cell[3].number,
+                                       .words = {tl_pool_text(p->pool, row->cell[0].bytes),
+                                                 tl_pool_text(p->pool, row->cell[1].bytes)}});
     return true;
 }
 

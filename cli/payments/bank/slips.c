@@ -1,7 +1,6 @@
 /* Looks for whole days of typed checks that would be a deposit, if one amount were corrected. */
 #include "private.h"
 
-#include "base/mem.h"
 #include "base/money_text.h"
 
 #define CHECKS_MOST 64u /* among more, some slip fits by chance */

@@ -13,7 +13,6 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "gate/gate.h"
-#include "records/labels.h"
 #include "records/on_way.h"
 #include "records/restores.h"
 #include "workspace/position.h"

@@ -30,15 +30,6 @@ static void check_share(struct tl_action_session *a, struct tl_course *c,
         (struct tl_course_share){.case_id = share->case_id, .amount_minor = share->amount_minor};
 }
 
-static int64_t sum_of(const struct tl_course *c)
-{
-    int64_t sum = 0;
-
-    for (size_t i = 0; i < c->shares; i++)
-        sum += c->share[i].amount_minor;
-    return sum;
-}
-
 static void keep_new(struct tl_card_session *k, const struct tl_card_visit *visit,
                      const struct tl_card_shares *shares, const char *id)
 {
@@ -52,8 +43,8 @@ static void keep_new(struct tl_card_session *k, const struct tl_card_visit *visi
     for (size_t i = 0; i < shares->count && a.status == TL_OK; i++)
         check_share(&a, &checkout.course, &shares->item[i], shares->count == 1);
     tl_card_debts_close(k, &a);
-    if (tl_card_session_ok(k) && (sum_of(&checkout.course) < TL_CARD_LEAST_MINOR ||
-                                  sum_of(&checkout.course) > TL_CARD_MOST_MINOR))
+    if (tl_card_session_ok(k) && (tl_course_asked_minor(&checkout.course) < TL_CARD_LEAST_MINOR ||
+                                  tl_course_asked_minor(&checkout.course) > TL_CARD_MOST_MINOR))
         tl_card_session_fail(k, TL_ERR_RANGE, "amount", "a card cannot pay that amount");
     if (tl_card_session_ok(k))
         k->status = k->processor->kind->is_live(k->processor, &checkout.live, k->why);
@@ -109,13 +100,14 @@ enum tl_status tl_card_checkout(struct tl_workspace *ws, const struct tl_process
     }
     /* For a repeat, the processor gives the page that it made before. */
     if (checkout.course.state == TL_COURSE_OPEN && k.now_s < checkout.made_s + TL_CARD_PAGE_S)
-        tl_card_page_ask(&k,
-                         &(struct tl_card_order){.id = page->id,
-                                                 .amount_minor = sum_of(&checkout.course),
-                                                 .currency = checkout.course.currency,
-                                                 .until_s = checkout.made_s + TL_CARD_PAGE_S,
-                                                 .visit = visit},
-                         page);
+        tl_card_page_ask(
+            &k,
+            &(struct tl_card_order){.id = page->id,
+                                    .amount_minor = tl_course_asked_minor(&checkout.course),
+                                    .currency = checkout.course.currency,
+                                    .until_s = checkout.made_s + TL_CARD_PAGE_S,
+                                    .visit = visit},
+            page);
     tl_checkout_free(&checkout);
     return tl_card_session_end(&k);
 }
@@ -142,7 +134,8 @@ enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id, struct t
     if (tl_checkout_load(&k, id, &checkout)) {
         *out = outcome_of(tl_course_states[c->state], &c->share[0].case_id, checkout.debtor,
                           checkout.deed);
-        tl_json_set_int(*out, "amount_minor", c->paid_minor > 0 ? c->paid_minor : sum_of(c));
+        tl_json_set_int(*out, "amount_minor",
+                        c->paid_minor > 0 ? c->paid_minor : tl_course_asked_minor(c));
         tl_json_set_int(*out, "currency", c->currency);
         tl_json_set_int(*out, "made_s", checkout.made_s);
         tl_json_set_int(*out, "paid_s", c->at_s[TL_CAUSE_PAYMENT]);

@@ -25,7 +25,7 @@ static const struct tl_card_fact *find(const struct facts *all, enum tl_fact_kin
     return NULL;
 }
 
-static int64_t asked(const struct tl_course *c)
+int64_t tl_course_asked_minor(const struct tl_course *c)
 {
     int64_t sum = 0;
 
@@ -40,7 +40,7 @@ static void add_payment(struct tl_course *c, const struct tl_card_fact *fact)
 
     c->by_bank = c->by_bank || fact->kind == TL_FACT_PAID_BY_BANK;
     c->paid_minor += fact->amount_minor;
-    c->unexpected = c->unexpected && fact->amount_minor != asked(c);
+    c->unexpected = c->unexpected && fact->amount_minor != tl_course_asked_minor(c);
     c->at_s[TL_CAUSE_PAYMENT] = first_s == 0 ? fact->at_s : tl_lesser(first_s, fact->at_s);
     if (strcmp(fact->payment, c->payment) > 0)
         (void)memcpy(c->payment, fact->payment, sizeof c->payment);

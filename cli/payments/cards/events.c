@@ -104,12 +104,11 @@ enum tl_status tl_card_event(struct tl_workspace *ws, const struct tl_processor 
     struct tl_card_fact fact;
     struct tl_json *event;
     struct tl_card_session k;
-    char fault[160];
     bool read;
 
     if (status != TL_OK)
         return status;
-    event = tl_json_parse(body, fault, sizeof fault);
+    event = tl_json_try(body);
     read = processor->kind->read(event, &fact);
     tl_json_free(event);
     if (read && fact.kind == TL_FACT_NONE)

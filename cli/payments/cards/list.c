@@ -1,14 +1,13 @@
 /* Lists card payments for staff, and ties them out against the ledger. */
 #include "private.h"
 
-#include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
-#include "records/labels.h"
 #include "result/emit.h"
 
+#include "tl/basics.h"
+
 #define SINCE_DAYS 60
-#define DAY_S      86400
 
 static const struct tl_column payment_columns[] = {
     TL_COLUMN("id", "id", TEXT, .in = TL_IN_DATA),
@@ -70,8 +69,7 @@ static void set_debts(struct tl_json *row, struct tl_action_session *a,
     tl_checkout_look(a, checkout);
     first = tl_card_debt(a, &c->share[0].case_id);
     tl_json_set(row, "case", tl_json_hex(tl_bytes(c->share[0].case_id.b, TL_ID_BYTES)));
-    if (first != SIZE_MAX &&
-        strcmp(a->debt[first].number, tl_json_chars(tl_json_get(row, "case"))) != 0)
+    if (first != SIZE_MAX && strcmp(a->debt[first].number, tl_json_get_chars(row, "case")) != 0)
         tl_json_set_str(row, "number", a->debt[first].number);
     for (size_t i = 0; i < c->shares; i++) {
         asked += c->share[i].amount_minor;
@@ -208,7 +206,7 @@ static void warn_of_strays(struct tl_card_session *k)
         k,
         "SELECT payment FROM card_fact f WHERE kind IN (?, ?) AND NOT EXISTS (SELECT 1 FROM"
         " card_checkout c WHERE c.id = f.ours) AND at_s > ? ORDER BY at_s",
-        TL_VALUES(TL_FACT_PAID, TL_FACT_PAID_BY_BANK, k->now_s - (int64_t)SINCE_DAYS * DAY_S));
+        TL_VALUES(TL_FACT_PAID, TL_FACT_PAID_BY_BANK, k->now_s - (int64_t)SINCE_DAYS * TL_DAY_S));
 
     TL_EACH_ITEM (id, ids)
         tl_warn(tl_workspace_listener(k->ws), NULL,
@@ -258,7 +256,8 @@ static void add_id(void *ids, const char *id)
 static struct tl_json *chosen(struct tl_card_session *k, const struct tl_card_list_request *request)
 {
     const int64_t since_on = request->since.given ? request->since.days : tl_today() - SINCE_DAYS;
-    const int64_t since_s = since_on * DAY_S - INT64_C(60) * tl_local_offset_min(since_on * DAY_S);
+    const int64_t since_s =
+        since_on * TL_DAY_S - INT64_C(60) * tl_local_offset_min(since_on * TL_DAY_S);
 
     if (request->waiting && request->since.given)
         tl_card_session_fail(k, TL_ERR_USAGE, "since", "what waits is listed whatever its date");

@@ -191,7 +191,6 @@ struct tl_json *tl_overpayments_find(struct tl_card_session *k, const char *debt
     return f.rows;
 }
 
-/* A member that takes no cards gets no tables for them by looking. */
 static void open_to_read(struct tl_card_session *k, struct tl_workspace *ws, struct tl_why *why)
 {
     struct tl_records *records;
@@ -212,10 +211,7 @@ enum tl_status tl_overpayments(struct tl_workspace *ws,
 
     open_to_read(&k, ws, why);
     rows = tl_overpayments_find(&k, NULL, request);
-    if (k.status == TL_OK)
-        return tl_emit(sink, &tl_overpayments_shape, &rows, why);
-    tl_json_free(rows);
-    return k.status;
+    return tl_emit_if_ok(k.status, sink, &tl_overpayments_shape, &rows, why);
 }
 
 struct tl_json *tl_card_overpayments(struct tl_card_session *k)

@@ -76,8 +76,5 @@ enum tl_status tl_overpayment_refund(struct tl_workspace *ws,
     row = k.status == TL_OK ? row_to_refund(&k, request) : NULL;
     if (row != NULL && !tl_json_has_str(row, "refund", "refunding"))
         k.status = give_back(ws, &request->target, row, why);
-    if (k.status == TL_OK)
-        return tl_emit(sink, &tl_overpayment_shape, &row, why);
-    tl_json_free(row);
-    return k.status;
+    return tl_emit_if_ok(k.status, sink, &tl_overpayment_shape, &row, why);
 }

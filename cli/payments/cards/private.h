@@ -202,8 +202,6 @@ void tl_card_effects(struct tl_action_session *a, const struct tl_act_debt *debt
 
 /* ---- settle.c ---- */
 
-/* The reference of an entry, which is also the name of a payment. */
-void tl_checkout_ref(char out[TL_ACT_REF], const struct tl_checkout *checkout, size_t entry);
 /* Fills in what the shares say of their debts. */
 void tl_checkout_look(struct tl_action_session *a, struct tl_checkout *checkout);
 /* typed_refunds.c; after tl_checkout_look.  A refund that staff recorded may become an entry. */
@@ -401,5 +399,6 @@ bool tl_stripe_read_page(const struct tl_json *page, char url[TL_CARD_URL],
 /* stripe_failures.c: what the error object of a charge means, and the reason of a dispute. */
 enum tl_failure tl_stripe_error_failure(const struct tl_json *error);
 enum tl_failure tl_stripe_dispute_failure(const struct tl_json *dispute);
+int64_t tl_course_asked_minor(const struct tl_course *c);
 
 #endif

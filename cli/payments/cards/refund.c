@@ -3,7 +3,6 @@
  * Staff only note a refund.  The program that has the processor's key sends it. */
 #include "private.h"
 
-#include "base/mem.h"
 #include "base/tell.h"
 
 #define BEGIN_LEAST 6u

@@ -9,7 +9,6 @@
 #include "workspace/recorded_first.h"
 
 #include "tl/debtor.h"
-#include "tl/listing.h"
 
 #define BUSY_S    120
 #define HELD_S    3600 /* until a debt that holds money back is looked at again */
@@ -105,8 +104,9 @@ int64_t tl_checkout_moved(struct tl_action_session *a, const struct tl_course *c
 
 /* ---- entries ---- */
 
+/* The reference of an entry, which is also the name of a payment. */
 /* The first payments share one name, as the parts of any payment do. */
-void tl_checkout_ref(char out[TL_ACT_REF], const struct tl_checkout *checkout, size_t entry)
+static void tl_checkout_ref(char out[TL_ACT_REF], const struct tl_checkout *checkout, size_t entry)
 {
     const struct tl_course_entry *all = checkout->course.entry;
     size_t nth = 0;

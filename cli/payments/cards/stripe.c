@@ -76,15 +76,15 @@ static void currency(struct call *c, const char *name, uint16_t iso)
 static enum tl_status judge(const struct call *c, uint16_t code, struct tl_why *why)
 {
     const struct tl_json *error = tl_json_get(c->answer, "error");
-    const char *word = tl_json_chars(tl_json_get(error, "decline_code"));
-    const char *type = tl_json_chars(tl_json_get(error, "type"));
+    const char *word = tl_json_get_chars(error, "decline_code");
+    const char *type = tl_json_get_chars(error, "type");
     const bool refused = (code == 400 || code == 402 || code == 404) && type != NULL &&
                          strcmp(type, "idempotency_error") != 0;
 
     if (code == 200 && tl_json_is_object(c->answer))
         return TL_OK;
     if (word == NULL)
-        word = tl_json_chars(tl_json_get(error, "code"));
+        word = tl_json_get_chars(error, "code");
     if (word == NULL)
         word = type != NULL ? type : "";
     return tl_why_set(why, refused ? TL_ERR_REFUSED : TL_ERR_UNREACHABLE,
@@ -109,14 +109,13 @@ static enum tl_status exchange(const struct tl_processor *p, struct call *c, con
                                             .tells_date = true,
                                             .timeout_ms = TIMEOUT_MS};
     struct tl_http_response response = {.body = tl_buf(tl_mem_reserve(ANSWER_BYTES), ANSWER_BYTES)};
-    char fault[160];
     enum tl_status status;
 
     TL_FORMAT(once, "Idempotency-Key: %s", get ? "" : c->once);
     TL_FORMAT(url, "%s%s%s%.*s", p->url, c->path, get ? "?" : "", get ? (int)c->len : 0, c->form);
     status = tl_http_send(&request, &response, why);
     if (status == TL_OK) {
-        c->answer = tl_json_parse(tl_buf_bytes(&response.body), fault, sizeof fault);
+        c->answer = tl_json_try(tl_buf_bytes(&response.body));
         c->code = response.code;
         status = judge(c, response.code, why);
     }
@@ -148,7 +147,7 @@ static enum tl_status ask(const struct tl_processor *p, struct call *c, const ch
                           char out[TL_CARD_URL], struct tl_why *why)
 {
     enum tl_status status = send_call(p, c, why);
-    const char *text = tl_json_chars(tl_json_get(c->answer, key));
+    const char *text = tl_json_get_chars(c->answer, key);
 
     if (status == TL_OK && (text == NULL || strlen(text) >= TL_CARD_URL))
         status = tl_why_set(why, TL_ERR_ENCODING, "the card processor's answer has no '%s'", key);
@@ -314,7 +313,7 @@ static enum tl_status take_page(const struct tl_json *list, const struct tl_fact
     for (size_t i = 0; i < tl_json_count(events) && status == TL_OK; i++) {
         struct tl_card_fact fact;
 
-        last = tl_json_chars(tl_json_get(tl_json_at(events, i), "id"));
+        last = tl_json_get_chars(tl_json_at(events, i), "id");
         if (tl_stripe_read(tl_json_at(events, i), &fact))
             status = taker->take(taker->host, &fact, why);
         else

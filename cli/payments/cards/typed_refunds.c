@@ -1,7 +1,6 @@
 /* Takes the processor's report of a refund for the one that staff have recorded (ADR 98). */
 #include "private.h"
 
-#include "records/labels.h"
 #include "records/sightings.h"
 #include "workspace/same_return.h"
 

@@ -139,32 +139,28 @@ static void difference_put(const struct balance_comparison *k, const struct tl_c
 
 /* ---- all that may differ ---- */
 
-static bool case_take(void *host, const struct tl_db_row *row)
-{
-    char hex[TL_POLL_HEX];
-
-    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
-    if (hex[0] != '\0')
-        tl_json_set_int(host, hex, 1);
-    return true;
-}
-
 static void cases_compare(struct balance_comparison *k, int64_t from_leaf)
 {
     const struct tl_cell name = tl_cell_text(k->connection->name);
     struct tl_json *cases = tl_json_object();
-    const struct tl_db_visitor visitor = {case_take, cases};
 
     if (from_leaf < 0) {
         tl_db_put(k->db, "DELETE FROM books_difference WHERE name = ?", &name, 1);
-        tl_db_each(k->db, "SELECT case_id FROM books_mirror WHERE name = ?", &name, 1, &visitor);
-        tl_db_each(k->db, "SELECT case_id FROM label WHERE source = ?", TL_VALUES(k->source),
-                   &visitor);
+        TL_EACH_ROW (row, k->db, "SELECT case_id FROM books_mirror WHERE name = ?", &name, 1)
+            if (row->cell[0].bytes.len > 0)
+                tl_json_set_int(cases, tl_cell_chars(row->cell), 1);
+        TL_EACH_ROW (row, k->db, "SELECT case_id FROM label WHERE source = ?", TL_VALUES(k->source))
+            if (row->cell[0].bytes.len > 0)
+                tl_json_set_int(cases, tl_cell_chars(row->cell), 1);
     } else {
-        tl_db_each(k->db, "SELECT case_id FROM books_mirror WHERE name = ? AND dirty = 1", &name, 1,
-                   &visitor);
-        tl_db_each(k->book->db, "SELECT case_id FROM leaf WHERE leaf >= ?", TL_VALUES(from_leaf),
-                   &visitor);
+        TL_EACH_ROW (row, k->db, "SELECT case_id FROM books_mirror WHERE name = ? AND dirty = 1",
+                     &name, 1)
+            if (row->cell[0].bytes.len > 0)
+                tl_json_set_int(cases, tl_cell_chars(row->cell), 1);
+        TL_EACH_ROW (row, k->book->db, "SELECT case_id FROM leaf WHERE leaf >= ?",
+                     TL_VALUES(from_leaf))
+            if (row->cell[0].bytes.len > 0)
+                tl_json_set_int(cases, tl_cell_chars(row->cell), 1);
     }
     TL_EACH_MEMBER (member, cases) {
         const struct tl_cell key[] = {tl_cell_text(k->connection->name), tl_cell_text(member.key)};

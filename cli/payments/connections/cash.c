@@ -9,7 +9,6 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "import/import.h"
-#include "records/labels.h"
 #include "workspace/known_payments.h"
 
 #include <strings.h>

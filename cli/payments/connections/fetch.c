@@ -1,7 +1,6 @@
 /* Brings the mirror up to date, and reads again what the pages left in doubt. */
 #include "private.h"
 
-#include "base/today.h"
 #include "import/runs.h"
 #include "records/labels.h"
 #include "workspace/same_payment.h"

@@ -100,9 +100,7 @@ static void unlisted_add(struct item_lister *l)
         if (!row->dirty || row->erased || row->record.state != TL_BOOKS_POSTED ||
             p->parties.extra[i].place != 0 || tl_poll_survivor(p, row->record.id) != i)
             continue;
-        list->unlisted = tl_mem_grow(list->unlisted, &l->unlisted_cap, list->unlisted_count + 1u,
-                                     sizeof *list->unlisted);
-        list->unlisted[list->unlisted_count++] = customer_of(p, i);
+        TL_APPEND(list->unlisted, list->unlisted_count, l->unlisted_cap, customer_of(p, i));
     }
 }
 

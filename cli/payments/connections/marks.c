@@ -4,8 +4,6 @@
  * key gives.  So we know our marks even when a restore has lost their payments. */
 #include "private.h"
 
-#include "records/labels.h"
-
 #define STEM  (TL_OUTBOX_STEM_TEXT - 1u)
 #define BODY  (STEM + 2u)
 #define WHOLE (TL_BOOKS_MARK_TEXT - 1u)

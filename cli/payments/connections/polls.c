@@ -4,7 +4,6 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "feeds/feed.h"
-#include "records/labels.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
 
@@ -139,12 +138,6 @@ enum tl_status tl_connect_poll(struct tl_workspace *ws, const struct tl_poll_req
 
 /* ---- before a demand or a placement ---- */
 
-static bool case_take(void *host, const struct tl_db_row *row)
-{
-    tl_json_add(host, tl_json_text(row->cell[0].bytes));
-    return true;
-}
-
 /* The caller gets the ids of the connection's open invoices among the cases. */
 static struct tl_json *invoices_of(const struct tl_mirror *mirror, const struct tl_json *cases,
                                    int64_t fresh_s)
@@ -196,7 +189,6 @@ static enum tl_status one_recheck(struct tl_connection *connection, const struct
 static enum tl_status cases_find(struct tl_workspace *ws, const char *target, struct tl_json *cases,
                                  struct tl_why *why)
 {
-    const struct tl_db_visitor visitor = {case_take, cases};
     struct tl_casebook *book;
     const enum tl_status status = tl_workspace_book(ws, &book, why);
     struct tl_why unknown = {0}; /* the placement says so itself */
@@ -205,14 +197,15 @@ static enum tl_status cases_find(struct tl_workspace *ws, const char *target, st
     if (status != TL_OK)
         return status;
     if (target == NULL) {
-        tl_db_each(book->db, "SELECT DISTINCT case_id FROM work_today WHERE kind = 'demand'", NULL,
-                   0, &visitor);
+        TL_EACH_ROW (row, book->db, "SELECT DISTINCT case_id FROM work_today WHERE kind = 'demand'",
+                     NULL, 0)
+            tl_json_add(cases, tl_json_text(row->cell[0].bytes));
         return tl_casebook_status(book, why);
     }
     if (tl_workspace_case(ws, &(struct tl_case_name){.name = target}, &id, &unknown) == TL_OK)
         tl_json_add(cases, tl_json_hex(tl_bytes(id.b, TL_ID_BYTES)));
-    tl_db_each(book->db, "SELECT case_id FROM name WHERE customer = ?", TL_VALUES(target),
-               &visitor);
+    TL_EACH_ROW (row, book->db, "SELECT case_id FROM name WHERE customer = ?", TL_VALUES(target))
+        tl_json_add(cases, tl_json_text(row->cell[0].bytes));
     return tl_casebook_status(book, why);
 }
 

@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "base/words.h"
-#include "records/labels.h"
 
 #define MERGES_MAX 16u
 #define CLEAN_MAX  4096u

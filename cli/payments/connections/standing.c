@@ -198,10 +198,7 @@ enum tl_status tl_connect_list(struct tl_workspace *ws, struct tl_sink *sink, st
         tl_json_add(rows, row_of(ws, records, tl_json_chars(name)));
     tl_json_free(names);
     status = tl_db_status(records->db, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_connect_list_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_connect_list_shape, &rows, why);
 }
 
 enum { STANDING, TOTALS, DIFFERENCES, WAITING, SECTIONS };

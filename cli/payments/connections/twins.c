@@ -6,7 +6,6 @@
 #include "base/mem.h"
 #include "gate/own_holds.h"
 #include "records/connection_holds.h"
-#include "records/labels.h"
 
 /* Ids are unique only within a kind, so books_marked has a charge under this prefix. */
 #define CHARGE   "charge "

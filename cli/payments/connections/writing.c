@@ -3,7 +3,6 @@
 
 #include "base/currency.h"
 #include "base/mem.h"
-#include "records/labels.h"
 #include "result/emit.h"
 
 #include <strings.h>
@@ -219,11 +218,7 @@ enum tl_status tl_connect_write(struct tl_workspace *ws, const struct tl_write_r
         status = tl_db_status(connection->records->db, why);
     }
     end(connection, fd);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_write_shape, section, why);
-    tl_json_free(section[0]);
-    tl_json_free(section[1]);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_write_shape, section, why);
 }
 
 /* ---- answers ---- */
@@ -326,8 +321,5 @@ enum tl_status tl_connect_write_answer(struct tl_workspace *ws,
         status = tl_db_status(connection->records->db, why);
     }
     end(connection, fd);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_write_answer_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_write_answer_shape, &rows, why);
 }

@@ -2,7 +2,6 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "records/labels.h"
 
 /* A payment stays ours when the bookkeeper edits its reference.  "": it is not ours. */
 static void stem_find(const struct tl_mirror *mirror, const struct tl_books_record *payment,

@@ -58,8 +58,7 @@ static bool movement_take(void *host, const struct tl_db_row *row)
     if (at == NULL && (one.first <= 0 || one.route == TL_ROUTE_BOOKS))
         return true;
     if (at == NULL) {
-        g->paid = tl_mem_grow(g->paid, &g->cap, g->count + 1u, sizeof *g->paid);
-        at = &g->paid[g->count++];
+        at = TL_APPENDED(g->paid, g->count, g->cap);
         *at = one;
     }
     at->want += one.first;

@@ -7,7 +7,6 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "gate/gate.h"
-#include "records/labels.h"
 #include "records/restores.h"
 
 /* No vendor still works on a request after so long. */

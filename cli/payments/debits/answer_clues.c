@@ -148,7 +148,7 @@ bool tl_answer_names(struct tl_debit_answers *a, const struct tl_bank_line *line
     tl_hex(key, tl_bytes(debit->case_id.b, TL_ID_BYTES));
     if (tl_json_get(a->holders, key) == NULL)
         read_holder(a, &debit->case_id, key);
-    holder = tl_json_chars(tl_json_get(a->holders, key));
+    holder = tl_json_get_chars(a->holders, key);
     fold(&name, holder);
     /* Ann Lee is not Joann Leeds.  A long name is cut, so more of it may follow. */
     return strlen(name.text) >= NAME_LEAST &&

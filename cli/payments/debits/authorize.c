@@ -8,7 +8,6 @@
 #include "base/card_numbers.h"
 #include "base/mem.h"
 #include "base/tell.h"
-#include "records/labels.h"
 
 #include "tl/debits.h"
 #include "tl/facets.h"

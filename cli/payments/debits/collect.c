@@ -14,7 +14,6 @@
 #include "facts/follow.h"
 #include "gate/gate.h"
 #include "post/waiting.h"
-#include "records/labels.h"
 #include "records/restores.h"
 #include "result/emit.h"
 #include "workspace/outgoing_guard.h"
@@ -53,7 +52,7 @@ static const struct tl_column waiting_columns[] = {
     TL_COLUMN("reason", "reason", TEXT, .rank = 1),
     TL_COLUMN("cause", "cause", WORD, .in = TL_IN_JSON),
     TL_COLUMN_END};
-const struct tl_shape tl_debit_collect_shape = {
+static const struct tl_shape tl_debit_collect_shape = {
     "debit.collect",
     "Debit files",
     {{.key = "debits", .list = true, .empty = "no debit is due", .columns = tl_debit_columns},
@@ -177,8 +176,7 @@ static void gather(struct collecting *c, const struct tl_case *debt,
         wait(c, &item.debit, fault);
     } else {
         g->order.item = tl_mem_grow(g->order.item, &g->cap, g->order.count + 1u, sizeof item);
-        g->earlier =
-            tl_mem_grow(g->earlier, &g->earlier_cap, g->order.count + 1u, sizeof *g->earlier);
+        TL_MAKE_ROOM(g->earlier, g->order.count, g->earlier_cap);
         g->earlier[g->order.count] = coming->earlier;
         g->order.item[g->order.count++] = item;
         g->sum_minor += item.debit.amount_minor;

@@ -63,8 +63,7 @@ static void take_file(struct tl_debit_files *list, const struct tl_db_row *row)
 {
     struct tl_debit_file *file;
 
-    list->item = tl_mem_grow(list->item, &list->cap, list->count + 1u, sizeof *list->item);
-    file = &list->item[list->count++];
+    file = TL_APPENDED(list->item, list->count, list->cap);
     *file =
         (struct tl_debit_file){.order = {.made_on = (int32_t)tl_row_int(row, "made_on"),
                                          .minute = (uint32_t)tl_row_int(row, "minute") % 1440u,

@@ -141,8 +141,7 @@ static void take_ready(void *host, const struct tl_debit_case *debt,
     (void)debt;
     if (coming->state != TL_NEXT_DEBIT_READY)
         return;
-    ready->item = tl_mem_grow(ready->item, &ready->cap, ready->count + 1u, sizeof *ready->item);
-    ready->item[ready->count++] = coming->debit;
+    TL_APPEND(ready->item, ready->count, ready->cap, coming->debit);
 }
 
 void tl_held_debits_note(struct tl_workspace *ws)

@@ -1,11 +1,11 @@
 /* Judges the bank's own date. */
 #include "private.h"
 
-#include "base/date_read.h"
 #include "base/holidays.h"
 #include "base/today.h"
 
-#define DAY_S      86400
+#include "tl/basics.h"
+
 #define DAYS_MAX   400
 #define FILE_DAYS  30u
 #define RHYTHM_MIN 10u /* days with a file, before a pause means anything */
@@ -64,7 +64,7 @@ enum tl_status tl_bank_files_check(struct tl_bank_feed *feed, const struct tl_js
         const int64_t changed_s = tl_json_get_int(member.value, "changed_s");
 
         day_add(&days,
-                (changed_s >= 0 ? changed_s : tl_json_get_int(member.value, "seen_s")) / DAY_S);
+                (changed_s >= 0 ? changed_s : tl_json_get_int(member.value, "seen_s")) / TL_DAY_S);
     }
     for (size_t i = 0; i < days.count; i++) {
         const int32_t pause = i > 0 ? tl_bank_days_missed(days.on[i], days.on[i - 1u]) : 0;

@@ -7,10 +7,10 @@
 #include "http/http_client.h"
 
 #include "tl/base64.h"
+#include "tl/basics.h"
 
 #define SLOT_REQUESTS "requests"
 #define REQUESTS_MAX  24u
-#define DAY_S         86400
 #define URL_MAX       2000u
 #define ANSWER_MAX    (32u << 20)
 #define TIMEOUT_MS    120000u
@@ -88,7 +88,8 @@ static enum tl_status request_count(struct tl_bank_feed *feed, struct tl_why *wh
     TL_EACH_ITEM (item, before) {
         int64_t at_s = 0;
 
-        if (tl_json_number(item, &at_s) && at_s > tl_now_s() - DAY_S && at_s < tl_now_s() + DAY_S)
+        if (tl_json_number(item, &at_s) && at_s > tl_now_s() - TL_DAY_S &&
+            at_s < tl_now_s() + TL_DAY_S)
             tl_json_add(times, tl_json_int(at_s));
     }
     tl_json_add(times, tl_json_int(tl_now_s()));

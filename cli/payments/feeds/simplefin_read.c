@@ -6,7 +6,6 @@
  * `dated_on` and `balance`, a key of it, as last read; and `redates`: its date moves without it. */
 #include "private.h"
 
-#include "base/currency.h"
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/today.h"
@@ -148,8 +147,7 @@ static void entry_add(struct account *a, struct tl_ofx_entry entry)
     entry.day = (int32_t)tl_json_get_int(note, "day");
     entry.amount_minor = tl_json_get_int(note, "amount");
     tl_json_set(a->ids, key, note);
-    a->entry = tl_mem_grow(a->entry, &a->cap, a->count + 1u, sizeof *a->entry);
-    a->entry[a->count++] = entry;
+    TL_APPEND(a->entry, a->count, a->cap, entry);
 }
 
 static void transaction_read(struct account *a, const struct tl_json *one)

@@ -9,7 +9,6 @@
 #include "base/tell.h"
 #include "book/commissions.h"
 #include "gate/own_holds.h"
-#include "records/labels.h"
 #include "remittance/incoming.h"
 
 #define NAMED_MAX 10u /* in warnings; one more counts the rest */

@@ -255,10 +255,7 @@ static enum tl_status records_write(struct tl_reconcile *r, struct tl_why *why)
 /* The user may have taken long to agree. */
 static enum tl_status refresh(struct tl_reconcile *r, struct tl_why *why)
 {
-    enum tl_status status = tl_workspace_records(r->ws, &r->records, why);
-
-    if (status == TL_OK)
-        status = tl_workspace_book(r->ws, &r->book, why);
+    enum tl_status status = tl_workspace_databases(r->ws, &r->records, &r->book, why);
     return status == TL_OK && r->book->next != r->book_next ? tl_list_compare(r, why) : status;
 }
 

@@ -2,8 +2,6 @@
 #include "plan.h"
 
 #include "base/words.h"
-#include "book/table.h"
-#include "records/labels.h"
 #include "records/payers.h"
 
 #include "tl/loss.h"

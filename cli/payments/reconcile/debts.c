@@ -21,8 +21,7 @@ static struct tl_list_debt *debt_add(struct tl_reconcile *r, const struct tl_lab
 {
     struct tl_list_debt *debt;
 
-    r->debt = tl_mem_grow(r->debt, &r->debt_cap, r->debts + 1u, sizeof *r->debt);
-    debt = &r->debt[r->debts++];
+    debt = TL_APPENDED(r->debt, r->debts, r->debt_cap);
     *debt = (struct tl_list_debt){.id = label->case_id,
                                   .number = text_new(label->number),
                                   .customer = text_new(label->customer),

@@ -26,8 +26,7 @@ void tl_list_mark_add(struct tl_reconcile *r, struct tl_list_mark mark)
     mark = with_customer(r, mark);
     if (mark.minor <= 0 || mark.customer[0] == '\0')
         return;
-    r->mark = tl_mem_grow(r->mark, &r->mark_cap, r->marks + 1u, sizeof *r->mark);
-    r->mark[r->marks++] = mark;
+    TL_APPEND(r->mark, r->marks, r->mark_cap, mark);
 }
 
 static int by_customer(const struct tl_list_mark *x, const struct tl_list_mark *y)

@@ -1,8 +1,6 @@
 /* Finds a payment that a list shows although it is dated after the list's day. */
 #include "plan.h"
 
-#include "records/labels.h"
-#include "records/sightings.h"
 #include "workspace/same_payment.h"
 
 /* Staff have entered it on the day that it is dated, so it may have come earlier. */

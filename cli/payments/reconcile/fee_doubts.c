@@ -44,6 +44,6 @@ enum tl_status tl_list_fee_doubts_keep(struct tl_reconcile *r, struct tl_why *wh
         if (has_own_charges(&r->debt[i]))
             follow(r, &r->debt[i]);
     if (status == TL_OK)
-        status = tl_casebook_status(r->book, why);
-    return status == TL_OK ? tl_db_status(r->records->db, why) : status;
+        status = tl_databases_status(r->book, r->records->db, why);
+    return status;
 }

@@ -9,9 +9,7 @@
 #include "import/batch_people.h"
 #include "mapping/identity_columns.h"
 #include "mapping/opening_mark.h"
-#include "records/labels.h"
 #include "vault/invoice_fields.h"
-#include "vault/itemization_fields.h"
 
 enum { PO_NUMBER, DESCRIPTION, ITEMIZATION, IDENTITY, FACTS, FIELDS };
 #define NEW_BILLED (1u << FIELDS) /* billed.c has the hashes */

@@ -10,7 +10,6 @@
 #include "base/tell.h"
 #include "book/posting.h"
 #include "book/table.h"
-#include "records/labels.h"
 #include "records/links.h"
 #include "records/payers.h"
 
@@ -51,8 +50,7 @@ static void add_income(struct payer *p, int64_t minor, int32_t on)
 {
     if (minor <= 0)
         return;
-    p->income = tl_mem_grow(p->income, &p->cap, p->incomes + 1u, sizeof *p->income);
-    p->income[p->incomes++] = (struct income){minor, minor, on};
+    TL_APPEND(p->income, p->incomes, p->cap, (struct income){minor, minor, on});
 }
 
 /* A payment that was returned recovers nothing, so the case's own sum is the limit. */
@@ -158,10 +156,8 @@ static bool take_case(struct payer *p, const struct tl_db_row *row)
     struct tl_case c;
     int64_t over;
 
-    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-        tl_book_damaged(p->r->book, "case", tl_row_bytes(row, "case_id"));
+    if (!tl_book_case_read(p->r->book, row, "record", &c))
         return false;
-    }
     /* A list may have moved the overpayment to its row's case, or may lack its refund. */
     over = c.unapplied_minor + (c.unexplained_minor > 0 ? c.unexplained_minor : 0) +
            row->cell[2].number;
@@ -361,8 +357,7 @@ void tl_list_income_find(struct tl_reconcile *r)
         count_as_stated(debt);
         if (debt->item == NULL || debt->item->kind != TL_OPEN_PAYMENT)
             continue;
-        row = tl_mem_grow(row, &cap, rows + 1u, sizeof *row);
-        row[rows++] = (struct row){debt, payer_of(r, debt->item)};
+        TL_APPEND(row, rows, cap, (struct row){debt, payer_of(r, debt->item)});
     }
     if (rows > 0)
         qsort(row, rows, sizeof *row, in_order);

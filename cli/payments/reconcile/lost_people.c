@@ -9,8 +9,6 @@
 #include "records/restores.h"
 #include "workspace/follow.h"
 
-#include "tl/vault.h"
-
 /* True until the source's first new list after a restore is recorded. */
 static enum tl_status follows_restore(const struct tl_reconcile *r, bool *follows,
                                       struct tl_why *why)

@@ -8,7 +8,6 @@
 
 #include "base/mem.h"
 #include "book/commissions.h"
-#include "records/labels.h"
 #include "records/payers.h"
 #include "records/sightings.h"
 
@@ -39,8 +38,7 @@ static bool has_closed_row(const struct tl_reconcile *r)
 static void keep(struct tl_reconcile *r, struct tl_list_credit credit)
 {
     credit.customer = tl_payer_of(r->payers, credit.customer);
-    r->credit = tl_mem_grow(r->credit, &r->credit_cap, r->credits + 1u, sizeof *r->credit);
-    r->credit[r->credits++] = credit;
+    TL_APPEND(r->credit, r->credits, r->credit_cap, credit);
 }
 
 static bool explains(const struct tl_reconcile *r, const struct tl_case *c, int64_t open_minor)

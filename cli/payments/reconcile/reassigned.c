@@ -17,24 +17,19 @@
 
 #define MOVE "move" /* the subject of a hold */
 
-static bool is_same(const char *a, const char *b)
-{
-    return tl_word_same(tl_bytes_str(a), tl_bytes_str(b));
-}
-
 static bool has_other_customer(const struct tl_reconcile *r, const struct tl_list_debt *debt,
                                bool is_new)
 {
     const struct tl_open_customer *row = &r->list.customers[debt->item->customer];
     const char *key = tl_list_customer_key(row);
 
-    if (debt->number[0] == '\0' || key[0] == '\0' || is_same(debt->customer, key) ||
+    if (debt->number[0] == '\0' || key[0] == '\0' || tl_text_same(debt->customer, key) ||
         tl_list_customer_is_known(r, debt))
         return false;
     if (is_new)
         return true;
     /* Of an imported debt, only the customer number is known here. */
-    return debt->customer[0] != '\0' && !is_same(debt->customer, row->name) &&
+    return debt->customer[0] != '\0' && !tl_text_same(debt->customer, row->name) &&
            (debt->stored.name != 0 || debt->lost || row->number[0] != '\0');
 }
 

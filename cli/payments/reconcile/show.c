@@ -3,7 +3,6 @@
 
 #include "base/currency.h"
 #include "base/mem.h"
-#include "base/money_text.h"
 #include "result/emit.h"
 
 #define NOT_CSV (TL_IN_TABLE | TL_IN_JSON)

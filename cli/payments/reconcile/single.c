@@ -5,10 +5,8 @@
  * only that request writes the final label, together with the row in list_single. */
 #include "plan.h"
 
-#include "base/mem.h"
 #include "base/money_text.h"
 #include "base/words.h"
-#include "book/rows.h"
 #include "book/table.h"
 #include "records/labels.h"
 #include "workspace/customer_holds.h"

@@ -4,11 +4,8 @@
 #include "base/address.h"
 #include "base/currency.h"
 #include "base/mem.h"
-#include "base/words.h"
 #include "client/catalog.h"
 #include "records/schedules.h"
-
-#include "tl/policy.h"
 
 #define LAG_DAYS     7u
 #define LAG_DAYS_MAX 365u

@@ -112,10 +112,7 @@ enum tl_status tl_runs(struct tl_workspace *ws, struct tl_sink *sink, struct tl_
     TL_EACH_ROW (row, records->db, RUNS " ORDER BY number", NULL, 0)
         take_run(runs, row);
     status = tl_db_status(records->db, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_runs_shape, (struct tl_json *[]){runs}, why);
-    tl_json_free(runs);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_runs_shape, (struct tl_json *[]){runs}, why);
 }
 
 enum tl_status tl_runs_page(struct tl_workspace *ws, uint64_t offset, uint32_t limit,

@@ -71,10 +71,9 @@ static bool take_decision(struct history *h, struct tl_bytes bytes)
         return false;
     if ((decision.type == TL_DECISION_DENIED || decision.type == TL_DECISION_DUPLICATE ||
          decision.type == TL_DECISION_DEFERRED || decision.type == TL_DECISION_VIOLATION) &&
-        tl_list_next(&decision.inputs, &tl_input_record, &cause)) {
-        h->finding = tl_mem_grow(h->finding, &h->finding_cap, h->findings + 1u, sizeof *h->finding);
-        h->finding[h->findings++] = (struct finding){cause.leaf, voids(&decision)};
-    }
+        tl_list_next(&decision.inputs, &tl_input_record, &cause))
+        TL_APPEND(h->finding, h->findings, h->finding_cap,
+                  (struct finding){cause.leaf, voids(&decision)});
     return true;
 }
 
@@ -88,8 +87,7 @@ static bool take_leaf(struct history *h, const struct tl_leaf_item *item)
         return false;
     if (leaf.kind == TL_LEAF_DECISION)
         return take_decision(h, leaf.bytes);
-    h->past = tl_mem_grow(h->past, &h->cap, h->count + 1u, sizeof *h->past);
-    past = &h->past[h->count++];
+    past = TL_APPENDED(h->past, h->count, h->cap);
     *past =
         (struct past){.leaf = item->index,
                       .bytes = (uint8_t *)tl_mem_copy((const char *)leaf.bytes.ptr, leaf.bytes.len),

@@ -47,8 +47,7 @@ static void add(struct folder *f, const struct tl_inbox_file *file, const char *
 {
     struct dropped *d;
 
-    f->at = tl_mem_grow(f->at, &f->cap, f->count + 1u, sizeof *f->at);
-    d = &f->at[f->count++];
+    d = TL_APPENDED(f->at, f->count, f->cap);
     *d = (struct dropped){.file = *file,
                           .notice = notice != NULL ? tl_mem_copy(notice, strlen(notice)) : NULL};
     TL_COPY(d->tree, tree);
@@ -189,10 +188,7 @@ static struct tl_json *row_of(struct tl_bytes line)
     static const char *const reasons[] = {"note", "reason", "why", "text", "what"};
     const uint8_t *colon = memchr(line.ptr, ':', line.len);
     const size_t at = colon != NULL ? (size_t)(colon - line.ptr) + 1u : line.len;
-    char cause[80];
-    struct tl_json *noted =
-        at < line.len ? tl_json_parse(tl_bytes(colon + 1, line.len - at), cause, sizeof cause)
-                      : NULL;
+    struct tl_json *noted = at < line.len ? tl_json_try(tl_bytes(colon + 1, line.len - at)) : NULL;
     struct tl_json *row = tl_json_is_object(noted) ? tl_json_object() : NULL;
 
     for (size_t i = 0; row != NULL && i < TL_COUNT(same); i++)

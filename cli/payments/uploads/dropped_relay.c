@@ -90,13 +90,11 @@ static enum tl_status ask(struct tl_workspace *ws, const char *task, const char 
 {
     struct tl_json *values = tl_json_object();
     struct tl_json *change = NULL;
-    uint8_t chance[16];
-    char reference[2u * sizeof chance + 1u];
+    char reference[2u * 16 + 1u];
     char value[TL_CHANGE_TEXT];
     enum tl_status status;
 
-    tl_random(chance, sizeof chance);
-    tl_hex(reference, tl_bytes(chance, sizeof chance));
+    tl_random_hex(reference, 16);
     TL_FORMAT(value, "%s %.*s", key, (int)strcspn(line, "\n"), line);
     tl_json_set_str(values, "value", value);
     status = tl_setting_ask(ws,

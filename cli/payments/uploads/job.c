@@ -5,7 +5,6 @@
 #include "base/tell.h"
 #include "intake/workbook.h"
 #include "records/loading.h"
-#include "records/messages.h"
 #include "workspace/inside.h"
 
 #include "tl/bank.h"
@@ -72,7 +71,7 @@ enum tl_status tl_upload_options_check(enum tl_upload_kind kind, const struct tl
 
 static const char *option(const struct job_step *d, const char *key)
 {
-    const char *text = tl_json_chars(tl_json_get(d->job->options, key));
+    const char *text = tl_json_get_chars(d->job->options, key);
 
     return text != NULL && text[0] != '\0' ? text : NULL;
 }
@@ -305,8 +304,7 @@ static enum tl_status bank_do(struct job_step *d)
         return tl_why_field(&d->why, TL_ERR_USAGE, "date_order", "'%.40s' is not an order of dates",
                             order);
     status = tl_bank(d->ws, &request, &d->outcome->sink, &d->why);
-    outcome = tl_json_chars(
-        tl_json_get(tl_json_at(tl_json_get(d->outcome->result, "files"), 0), "outcome"));
+    outcome = tl_json_get_chars(tl_json_at(tl_json_get(d->outcome->result, "files"), 0), "outcome");
     d->outcome->stopped = outcome != NULL && strcmp(outcome, "held") == 0;
     return status == TL_ERR_PARTIAL && d->outcome->complete ? TL_OK : status;
 }

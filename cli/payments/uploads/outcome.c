@@ -46,19 +46,14 @@ static enum tl_status spool_row(struct tl_upload_outcome *o, const struct tl_jso
         o->file = tl_spool_file(o->temp_dir);
     if (o->file == NULL || fwrite(text, 1, len, o->file) != len)
         return tl_why_errno(why, TL_ERR_IO, "cannot keep the rows in a temporary file");
-    o->row = tl_mem_grow(o->row, &o->cap, o->rows + 1u, sizeof *o->row);
-    o->row[o->rows++] = (struct tl_outcome_row){.at = o->size,
-                                                .len = (uint32_t)len,
-                                                .group = group_count(o, row),
-                                                .problem = is_problem(row)};
+    TL_APPEND(o->row, o->rows, o->cap,
+              (struct tl_outcome_row){.at = o->size,
+                                      .len = (uint32_t)len,
+                                      .group = group_count(o, row),
+                                      .problem = is_problem(row)});
     o->problems += is_problem(row);
     o->size += len;
     return TL_OK;
-}
-
-static void set_kept(void *object, const char *key, const struct tl_json *value)
-{
-    tl_json_set(object, key, tl_json_keep(value));
 }
 
 static void keep_row(struct tl_upload_outcome *o, const struct tl_section *section,
@@ -67,10 +62,9 @@ static void keep_row(struct tl_upload_outcome *o, const struct tl_section *secti
     struct tl_json *list;
 
     if (section->key == NULL) {
-        TL_EACH_MEMBER (member, row)
-            set_kept(o->result, member.key, member.value);
+        tl_json_merge(o->result, row);
     } else if (!section->list) {
-        set_kept(o->result, section->key, row);
+        tl_json_set(o->result, section->key, tl_json_keep(row));
     } else {
         list = tl_json_keep(tl_json_get(o->result, section->key));
         list = list != NULL ? list : tl_json_array();
@@ -138,8 +132,7 @@ void tl_upload_outcome_free(struct tl_upload_outcome *outcome)
 
 static struct tl_json *parsed(char *take, size_t len)
 {
-    char ignored[160];
-    struct tl_json *tree = tl_json_parse(tl_bytes(take, len), ignored, sizeof ignored);
+    struct tl_json *tree = tl_json_try(tl_bytes(take, len));
 
     tl_mem_free(take);
     return tree;
@@ -241,10 +234,8 @@ struct tl_upload_outcome *tl_upload_outcome_load(const struct tl_json *saved, FI
     const struct tl_json *groups = tl_json_get(saved, "groups");
     const struct tl_json *rows = tl_json_get(saved, "rows");
 
-    TL_EACH_MEMBER (member, tl_json_get(saved, "view"))
-        set_kept(o->view, member.key, member.value);
-    TL_EACH_MEMBER (member, tl_json_get(saved, "result"))
-        set_kept(o->result, member.key, member.value);
+    tl_json_merge(o->view, tl_json_get(saved, "view"));
+    tl_json_merge(o->result, tl_json_get(saved, "result"));
     o->file = file;
     o->stopped = tl_json_get_bool(saved, "stopped");
     if (!tl_json_get_bool(saved, "complete"))

@@ -7,7 +7,6 @@
 #include "base/today.h"
 #include "base/words.h"
 #include "records/loading.h"
-#include "records/messages.h"
 #include "workspace/inside.h"
 
 #include "tl/check.h"
@@ -443,7 +442,7 @@ static enum tl_status answer(struct upload *u, const struct tl_json *options, st
     if (u->state >= RECORDING)
         return tl_why_set(why, TL_ERR_CONFLICT, "the upload was confirmed already");
     TL_EACH_MEMBER (member, options) {
-        const char *before = tl_json_chars(tl_json_get(u->options, member.key));
+        const char *before = tl_json_get_chars(u->options, member.key);
 
         differs = differs || strcmp(before != NULL ? before : "", tl_json_chars(member.value)) != 0;
         if (apply)

@@ -23,7 +23,7 @@ static const struct tl_column violation_columns[] = {
     TL_COLUMN("date", "date", DATE, .rank = 1), CASE_COLUMNS, TL_COLUMN("member", "by", MEMBER),
     TL_COLUMN("about", "about", WORD),          RULE_COLUMNS, TL_COLUMN("why", "why", TEXT),
     TL_COLUMN("leaf", "record", LEAF),          TL_COLUMN_END};
-const struct tl_shape tl_violations_shape = {
+static const struct tl_shape tl_violations_shape = {
     "compliance.violations", "Violations", {{.list = true, .columns = violation_columns}}};
 
 static const struct tl_column deadline_columns[] = {
@@ -33,7 +33,7 @@ static const struct tl_column deadline_columns[] = {
     TL_COLUMN("kind", "what", WORD),
     RULE_COLUMNS,
     TL_COLUMN_END};
-const struct tl_shape tl_deadlines_shape = {
+static const struct tl_shape tl_deadlines_shape = {
     "compliance.deadlines", "Deadlines", {{.list = true, .columns = deadline_columns}}};
 
 static const struct tl_column complaint_columns[] = {
@@ -45,7 +45,7 @@ static const struct tl_column complaint_columns[] = {
     TL_COLUMN("received_on", "received", DATE),
     TL_COLUMN("ref", "reference", TEXT),
     TL_COLUMN_END};
-const struct tl_shape tl_open_complaints_shape = {
+static const struct tl_shape tl_open_complaints_shape = {
     "compliance.complaints", "Open complaints", {{.list = true, .columns = complaint_columns}}};
 
 static const struct tl_column total_columns[] = {
@@ -63,7 +63,7 @@ static const struct tl_column total_columns[] = {
 static const struct tl_column rule_columns[] = {RULE_COLUMNS, TL_COLUMN("why", "why", TEXT),
                                                 TL_COLUMN("violations", "violations", NUMBER),
                                                 TL_COLUMN_END};
-const struct tl_shape tl_compliance_totals_shape = {
+static const struct tl_shape tl_compliance_totals_shape = {
     "compliance.totals",
     "Compliance",
     {{.columns = total_columns}, {.key = "rules", .list = true, .columns = rule_columns}}};
@@ -82,10 +82,10 @@ static struct tl_json *row_of(const struct tl_db_row *from)
         else if (from->cell[i].kind == TL_CELL_TEXT && from->cell[i].bytes.len > 0)
             tl_json_set(row, from->name[i], tl_json_text(from->cell[i].bytes));
     }
-    text = tl_json_chars(tl_json_get(row, "rule"));
+    text = tl_json_get_chars(row, "rule");
     if (text != NULL && tl_law_find(tl_bytes_str(text), &law))
         tl_json_set_str(row, "citation", tl_law_rule((enum tl_law)law)->citation);
-    text = tl_json_chars(tl_json_get(row, "deadline_on"));
+    text = tl_json_get_chars(row, "deadline_on");
     if (text != NULL && tl_date_parse(tl_bytes_str(text), &day))
         tl_json_set_int(row, "days_left", day - tl_today());
     return row;
@@ -284,9 +284,5 @@ enum tl_status tl_compliance_totals(struct tl_workspace *ws, struct tl_sink *sin
         count_book(book->db, take[0], take[1]);
         status = tl_casebook_status(book, why);
     }
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_compliance_totals_shape, take, why);
-    tl_json_free(take[0]);
-    tl_json_free(take[1]);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_compliance_totals_shape, take, why);
 }

@@ -1,15 +1,14 @@
 /* Lists the reads of personal data by people and by tokens, as one log. */
+#include "tl/basics.h"
 #include "tl/compliance.h"
 
 #include "base/today.h"
-#include "records/labels.h"
 #include "result/emit.h"
 #include "staff/account.h"
 #include "tokens/tables.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-#define DAY_S    86400
 #define ID_BYTES 16u
 
 static const struct tl_column columns[] = {
@@ -26,9 +25,10 @@ static const struct tl_column columns[] = {
     TL_COLUMN("cases", "cases in view", NUMBER, .rank = 3),
     TL_COLUMN("cursor", "cursor", TEXT, .in = TL_IN_JSON),
     TL_COLUMN_END};
-const struct tl_shape tl_reads_shape = {"compliance.reads",
-                                        "Reads of personal data",
-                                        {{.list = true, .empty = "No reads.", .columns = columns}}};
+static const struct tl_shape tl_reads_shape = {
+    "compliance.reads",
+    "Reads of personal data",
+    {{.list = true, .empty = "No reads.", .columns = columns}}};
 enum { TIME, ID, READER, LOGIN, THROUGH, WHAT, PURPOSE, CODE, CASE, CASES };
 
 struct query {
@@ -102,7 +102,7 @@ static void add_tokens(struct query *q)
 
 static int64_t midnight_ms(int32_t day)
 {
-    const int64_t utc_s = (int64_t)day * DAY_S;
+    const int64_t utc_s = (int64_t)day * TL_DAY_S;
     const int64_t near_s = utc_s - 60 * (int64_t)tl_local_offset_min(utc_s);
 
     return (utc_s - 60 * (int64_t)tl_local_offset_min(near_s)) * 1000;
@@ -169,7 +169,7 @@ static enum tl_status emit_named(struct tl_workspace *ws, const struct tl_json *
     enum tl_status status = tl_emit_begin(sink, &tl_reads_shape, why);
 
     for (size_t i = 0; status == TL_OK && i < tl_json_count(rows); i++) {
-        const char *hex = tl_json_chars(tl_json_get(tl_json_at(rows, i), "case"));
+        const char *hex = tl_json_get_chars(tl_json_at(rows, i), "case");
         struct tl_json *row = tl_json_object();
         struct tl_id id;
 

@@ -1,7 +1,6 @@
 /* closed.h -- the closed months, as the member's records store them.
  *
- * Failures stay in records->db.  Only tl_closed_through works without the tables
- * (tables/money_tables.c).  The functions that write run in the caller's transaction. */
+ * Failures stay in records->db.  The functions that write run in the caller's transaction. */
 #ifndef TL_DAYBOOK_CLOSED_H
 #define TL_DAYBOOK_CLOSED_H
 

@@ -38,9 +38,8 @@ void tl_daybook_warn_apart(const struct tl_workspace *ws)
 
 enum tl_status tl_daybook_status(const struct tl_daybook *daybook, struct tl_why *why)
 {
-    const enum tl_status status = tl_casebook_status(daybook->book, why);
-
-    return status == TL_OK ? tl_db_status(daybook->records->db, why) : status;
+    const enum tl_status status = tl_databases_status(daybook->book, daybook->records->db, why);
+    return status;
 }
 
 bool tl_daybook_has_closed(const struct tl_daybook *daybook)
@@ -112,8 +111,7 @@ static void take_closed(void *host, const struct tl_daybook_line *line, int64_t 
     show(w, line);
     if (!w->compares)
         return;
-    w->stored = tl_mem_grow(w->stored, &w->cap, w->count + 1u, sizeof *w->stored);
-    w->stored[w->count++] = stored_of(line, place);
+    TL_APPEND(w->stored, w->count, w->cap, stored_of(line, place));
 }
 
 /* A posting has several lines once a correction of it is in a closed month too. */

@@ -44,10 +44,8 @@ static bool take_case(struct earning *e, const struct tl_db_row *row)
                                                (const char *)tl_row_bytes(row, "case_id").ptr};
     struct tl_case c;
 
-    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-        tl_book_damaged(e->daybook->book, "case", tl_row_bytes(row, "case_id"));
+    if (!tl_book_case_read(e->daybook->book, row, "record", &c))
         return false;
-    }
     if (c.segments.count == 0)
         return true;
     memset(e->posted_later, 0, e->count * sizeof *e->posted_later);

@@ -6,7 +6,6 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "records/sightings.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 

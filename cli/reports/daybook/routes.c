@@ -54,16 +54,14 @@ struct tl_daybook_routes *tl_daybook_routes_load(struct tl_records *records)
 {
     struct tl_daybook_routes *seen = tl_mem_new(1, sizeof *seen);
 
-    TL_SIGHTINGS_WHERE (s, records->db, "1 = 1", NULL, 0) {
-        seen->row = tl_mem_grow(seen->row, &seen->cap, seen->count + 1u, sizeof *seen->row);
-        seen->row[seen->count++] =
-            (struct row){.key = key_of(s->kind, TL_ID_TEXT(&s->case_id), s->payment),
-                         .route = s->route,
-                         .day = s->day,
-                         .fee_minor = s->fee_minor,
-                         .reference = copy_of(s->reference),
-                         .deposit = copy_of(s->deposit)};
-    }
+    TL_SIGHTINGS_WHERE (s, records->db, "1 = 1", NULL, 0)
+        TL_APPEND(seen->row, seen->count, seen->cap,
+                  (struct row){.key = key_of(s->kind, TL_ID_TEXT(&s->case_id), s->payment),
+                               .route = s->route,
+                               .day = s->day,
+                               .fee_minor = s->fee_minor,
+                               .reference = copy_of(s->reference),
+                               .deposit = copy_of(s->deposit)});
     if (seen->count != 0)
         qsort(seen->row, seen->count, sizeof *seen->row, in_order);
     return seen;

@@ -366,11 +366,10 @@ void tl_member_history_read_money(struct tl_member_history *history)
     TL_EACH_ROW (row, records,
                  "SELECT DISTINCT source, list_on FROM run WHERE list_on IS NOT NULL AND state IN"
                  " ('unfinished', 'recorded') ORDER BY list_on",
-                 NULL, 0) {
-        r.list = tl_mem_grow(r.list, &r.list_cap, r.lists + 1u, sizeof *r.list);
-        r.list[r.lists++] = (struct list_day){tl_source_hash(tl_row_bytes(row, "source")),
-                                              (int32_t)tl_row_int(row, "list_on")};
-    }
+                 NULL, 0)
+        TL_APPEND(r.list, r.lists, r.list_cap,
+                  (struct list_day){tl_source_hash(tl_row_bytes(row, "source")),
+                                    (int32_t)tl_row_int(row, "list_on")});
     TL_EACH_ROW (
         row, history->book->db,
         "SELECT p.case_id, p.amount_minor, p.day, l.recorded, p.ref, p.kind, p.leaf FROM"

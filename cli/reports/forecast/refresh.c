@@ -5,7 +5,6 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "records/past_invoices.h"
-#include "records/predictions.h"
 #include "workspace/inside.h"
 
 #define MODEL_DAYS 7
@@ -190,9 +189,7 @@ static enum tl_status compute(struct refresh *r, bool train, bool stores, struct
         load_earlier(r);
     tl_member_history_read(&r->history);
     tl_member_history_add_past(&r->history);
-    status = tl_casebook_status(r->history.book, why);
-    if (status == TL_OK)
-        status = tl_db_status(records->db, why);
+    status = tl_databases_status(r->history.book, records->db, why);
     if (status != TL_OK)
         return status;
     count_inputs(r);

@@ -120,14 +120,6 @@ static bool send_habit(void *host, const struct tl_pay_habit *habit)
     return l->status == TL_OK;
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    struct score_lister *l = host;
-
-    l->one = tl_cell_to_case(&l->case_id, &row->cell[0]);
-    return false;
-}
-
 #define OF_CUSTOMER " FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE n.customer = ?"
 
 /* False: several creditors have that number. */
@@ -135,15 +127,16 @@ static bool find_customer(struct score_lister *l, struct tl_workspace *ws, const
 {
     struct tl_number_reading reading[TL_NUMBER_READINGS];
     const size_t readings = tl_number_readings(ws, text, reading);
-    const struct tl_db_visitor visitor = {take_case, l};
 
     for (size_t i = 0; i < readings && !l->one; i++)
-        tl_db_few(l->book->db, "SELECT n.case_id" OF_CUSTOMER " AND c.owner = ? LIMIT 1",
-                  TL_VALUES(reading[i].number, reading[i].creditor.id), &visitor);
+        TL_FIRST_ROW (row, l->book->db, "SELECT n.case_id" OF_CUSTOMER " AND c.owner = ? LIMIT 1",
+                      TL_VALUES(reading[i].number, reading[i].creditor.id))
+            l->one = tl_cell_to_case(&l->case_id, row->cell);
     if (readings > 0)
         return true;
-    tl_db_few(l->book->db, "SELECT case_id FROM name WHERE customer = ? LIMIT 1", TL_VALUES(text),
-              &visitor);
+    TL_FIRST_ROW (row, l->book->db, "SELECT case_id FROM name WHERE customer = ? LIMIT 1",
+                  TL_VALUES(text))
+        l->one = tl_cell_to_case(&l->case_id, row->cell);
     return tl_db_number(l->book->db,
                         "SELECT count(DISTINCT c.owner)" OF_CUSTOMER " AND c.party <> 0",
                         TL_VALUES(text), 0) < 2;
@@ -187,9 +180,7 @@ static void begin(struct score_lister *l, struct tl_workspace *ws,
 static enum tl_status end(struct score_lister *l)
 {
     if (l->status == TL_OK)
-        l->status = tl_db_status(l->records->db, l->why);
-    if (l->status == TL_OK)
-        l->status = tl_casebook_status(l->book, l->why);
+        l->status = tl_databases_status(l->book, l->records->db, l->why);
     return l->status == TL_OK ? tl_emit_end(l->sink, l->why) : l->status;
 }
 

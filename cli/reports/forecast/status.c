@@ -2,7 +2,6 @@
 #include "refresh.h"
 
 #include "base/mem.h"
-#include "base/today.h"
 #include "result/emit.h"
 
 #include <math.h>
@@ -341,8 +340,5 @@ enum tl_status tl_forecast_models(struct tl_workspace *ws, struct tl_sink *sink,
     rows = tl_json_array();
     tl_stored_models_each(records, INT32_MAX, &(struct tl_stored_model_visitor){take_model, rows});
     status = tl_db_status(records->db, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_forecast_models_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_forecast_models_shape, &rows, why);
 }

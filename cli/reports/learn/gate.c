@@ -25,8 +25,7 @@ struct sample {
 
 void tl_gate_add(struct tl_hazard_gate *gate, const struct tl_gate_case *item)
 {
-    gate->item = tl_mem_grow(gate->item, &gate->cap, gate->count + 1, sizeof *gate->item);
-    gate->item[gate->count++] = *item;
+    TL_APPEND(gate->item, gate->count, gate->cap, *item);
 }
 
 void tl_gate_fini(struct tl_hazard_gate *gate)

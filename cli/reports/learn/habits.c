@@ -3,9 +3,6 @@
 
 #include "numbers.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-
 enum {
     MATURED_MAX = 30,
     SCANNED_MAX = 2000, /* debts of one customer */

@@ -247,8 +247,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
     for (enum column column = ISSUED; column < COLUMNS && status == TL_OK; column++)
         status = read_cell(r, row, column, &draft);
     draft.currency = currency_of(r, row);
-    r->draft = tl_mem_grow(r->draft, &r->drafts_cap, r->drafts + 1, sizeof *r->draft);
-    r->draft[r->drafts++] = draft;
+    TL_APPEND(r->draft, r->drafts, r->drafts_cap, draft);
     return status;
 }
 

@@ -1,8 +1,6 @@
 /* Calendar positions, bins, medians and repeatable draws. */
 #include "numbers.h"
 
-#include <stdlib.h>
-
 int32_t tl_month_day_of(int32_t day)
 {
     /* Years begin on March 1 here, so that the leap day comes last. */

@@ -2,19 +2,10 @@
 #ifndef TL_LEARN_NUMBERS_H
 #define TL_LEARN_NUMBERS_H
 
+#include "tl/basics.h"
 #include "tl/learn.h"
 
 #define TL_LENGTH_OF(array) (sizeof(array) / sizeof(array)[0])
-
-static inline int32_t tl_earlier(int32_t a, int32_t b)
-{
-    return a < b ? a : b;
-}
-
-static inline int32_t tl_later(int32_t a, int32_t b)
-{
-    return a > b ? a : b;
-}
 
 static inline int32_t tl_between(int32_t value, int32_t low, int32_t high)
 {

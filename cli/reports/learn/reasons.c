@@ -5,8 +5,6 @@
 #include "numbers.h"
 
 #include <math.h>
-#include <stdio.h>
-#include <stdlib.h>
 
 #define SAY(out, ...) ((void)snprintf(out, TL_LEARN_TEXT_SIZE, __VA_ARGS__))
 #define BIT(feature)  (UINT32_C(1) << TL_LEARN_FEATURE_##feature)

@@ -4,7 +4,6 @@
 #include "numbers.h"
 
 #include <math.h>
-#include <stdlib.h>
 
 enum { PAY_DAYS_MAX = 30 }; /* that show a weekly or monthly payment run */
 

@@ -49,8 +49,7 @@ void tl_solver_add(struct tl_solver *solver, const struct tl_learn_feature_row *
 {
     solver->node = tl_mem_grow(solver->node, &solver->nodes_cap,
                                solver->nodes + TL_LEARN_FEATURES + 1, sizeof *solver->node);
-    solver->outcome =
-        tl_mem_grow(solver->outcome, &solver->rows_cap, solver->rows + 1, sizeof *solver->outcome);
+    TL_MAKE_ROOM(solver->outcome, solver->rows, solver->rows_cap);
     for (uint32_t f = 0; f < TL_LEARN_FEATURES; f++)
         if (row->value[f] != 0)
             solver->node[solver->nodes++] = (struct feature_node){

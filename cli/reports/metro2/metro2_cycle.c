@@ -36,7 +36,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("unknown", "unknown fact", WORD, .rank = 2, .sparse = true),
     TL_COLUMN("for_counsel", "for counsel", FLAG, .rank = 2, .sparse = true),
     TL_COLUMN_END};
-const struct tl_shape tl_bureau_export_shape = {
+static const struct tl_shape tl_bureau_export_shape = {
     "metro2.export", "Tradelines", {{.list = true, .columns = columns}}};
 
 struct cycle {

@@ -9,7 +9,6 @@
 #include "client/names.h"
 #include "result/emit.h"
 #include "show/show.h"
-#include "workspace/find_case.h"
 #include "workspace/inside.h"
 
 static const struct tl_column columns[] = {
@@ -24,7 +23,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("number", "number", TEXT, .personal = true, .in = TL_IN_JSON),
     TL_COLUMN("customer", "customer", TEXT, .personal = true, .in = TL_IN_JSON),
     TL_COLUMN_END};
-const struct tl_shape tl_bureau_disputes_shape = {
+static const struct tl_shape tl_bureau_disputes_shape = {
     "metro2.acdv", "Bureau disputes", {{.list = true, .columns = columns}}};
 
 /* The dispute of that leaf alone, so that an earlier one of the case does not lend its deadline. */
@@ -139,8 +138,7 @@ static enum tl_status see_leaf(void *host, const struct tl_past_leaf *leaf)
                     TL_TREE("bureau", tl_show_member(r->genesis, leaf->member)),
                     TL_STR("received_on", TL_DATE(leaf->entry.value_date)),
                     TL_INT("leaf", (int64_t)leaf->index));
-    r->item = tl_mem_grow(r->item, &r->cap, r->count + 1u, sizeof *r->item);
-    r->item[r->count++] = (struct request){leaf->entry.case_id, leaf->index, row};
+    TL_APPEND(r->item, r->count, r->cap, (struct request){leaf->entry.case_id, leaf->index, row});
     return TL_OK;
 }
 
@@ -209,8 +207,5 @@ enum tl_status tl_bureau_disputes(struct tl_workspace *ws, const struct tl_ledge
         status = tl_workspace_book_if_any(ws, &book, &absent, why);
     if (status == TL_OK)
         status = book != NULL ? from_book(book, rows, why) : from_replay(ws, source, rows, why);
-    if (status == TL_OK)
-        return tl_emit(sink, &tl_bureau_disputes_shape, &rows, why);
-    tl_json_free(rows);
-    return status;
+    return tl_emit_if_ok(status, sink, &tl_bureau_disputes_shape, &rows, why);
 }

@@ -81,9 +81,7 @@ void tl_metro2_leaf_add(struct tl_metro2_export *export, const struct tl_past_le
 
     if (tl_id_is_zero(id))
         return;
-    export->leaf =
-        tl_mem_grow(export->leaf, &export->leaf_cap, export->leaves + 1u, sizeof *export->leaf);
-    item = &export->leaf[export->leaves++];
+    item = TL_APPENDED(export->leaf, export->leaves, export->leaf_cap);
     *item = (struct tl_metro2_leaf){.case_id = *id,
                                     .index = leaf->index,
                                     .type = decided ? leaf->decision.type : leaf->entry.type,

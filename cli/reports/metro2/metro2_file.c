@@ -144,8 +144,7 @@ bool tl_metro2_index_add(struct tl_metro2_index *index, const struct tl_metro2_s
     at = slot_of(index, key_of(index, summary));
     if (index->slot[at] != 0)
         return false;
-    index->item = tl_mem_grow(index->item, &index->cap, index->count + 1, sizeof *index->item);
-    index->item[index->count++] = *summary;
+    TL_APPEND(index->item, index->count, index->cap, *summary);
     index->slot[at] = (uint32_t)index->count;
     return true;
 }

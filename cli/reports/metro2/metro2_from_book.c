@@ -4,7 +4,6 @@
 
 #include "tl/tradeline.h"
 
-#include "base/mem.h"
 #include "base/tell.h"
 #include "book/casebook.h"
 #include "book/table.h"
@@ -144,7 +143,7 @@ static void see_report(struct account_reader *r, const struct tl_cell *type,
 static void see_theft(struct account_reader *r, const struct tl_cell *type,
                       const struct tl_json *body)
 {
-    const char *ended = tl_json_chars(tl_json_get(body, "protection"));
+    const char *ended = tl_json_get_chars(body, "protection");
 
     if (tl_cell_is(type, "IDTHEFT_REPORT"))
         r->one.fraud = true;

@@ -31,8 +31,7 @@ static bool choose(void *host, const struct tl_case *c)
 
     if (!tl_metro2_wants(r->export, &(struct tl_metro2_case){.id = c->id, .c = c}))
         return true;
-    r->wanted = tl_mem_grow(r->wanted, &r->cap, r->count + 1u, sizeof *r->wanted);
-    r->wanted[r->count++] = c->id;
+    TL_APPEND(r->wanted, r->count, r->cap, c->id);
     return true;
 }
 

@@ -4,12 +4,11 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "book/table.h"
 #include "client/faults.h"
-#include "client/names.h"
 #include "records/labels.h"
 #include "workspace/inside.h"
 
+#include "tl/basics.h"
 #include "tl/facets.h"
 
 #define DAYS_BACK  740
@@ -18,7 +17,6 @@
 /* A furnisher records the answer of a bureau outside the ledger, with "YYYYMM CODE" as the note. */
 #define ACCEPTED_ACT "bureau_accepted"
 #define REJECTED_ACT "bureau_rejected"
-#define HEX          (2u * TL_ID_BYTES + 1u)
 
 enum kind { REPORT, DELETION, ACCEPTANCE, REJECTION };
 
@@ -88,8 +86,7 @@ static void take_note(struct line *line, const struct tl_json *body)
 /* case_id, leaf, type, author, date, body, record */
 static void take(struct lines *l, const struct tl_db_row *row)
 {
-    char cause[80];
-    struct tl_json *body = tl_json_parse(tl_row_bytes(row, "body"), cause, sizeof cause);
+    struct tl_json *body = tl_json_try(tl_row_bytes(row, "body"));
     struct line line = {.leaf = (uint64_t)tl_row_int(row, "leaf"),
                         .balance_minor = tl_json_get_int(body, "balance_minor"),
                         .cycle = (uint32_t)tl_json_get_int(body, "cycle"),
@@ -111,8 +108,7 @@ static void take(struct lines *l, const struct tl_db_row *row)
     if ((l->cycle != 0 && line.cycle != l->cycle) ||
         !tl_cell_to_case(&line.case_id, tl_row_cell(row, "case_id")))
         return;
-    l->at = tl_mem_grow(l->at, &l->cap, l->count + 1u, sizeof *l->at);
-    l->at[l->count++] = line;
+    TL_APPEND(l->at, l->count, l->cap, line);
 }
 
 static int by_case(const void *a, const void *b)

@@ -3,7 +3,6 @@
 #include "metro2_words.h"
 #include "private.h"
 
-#include "tl/bureaus.h"
 #include "tl/check.h"
 #include "tl/product.h"
 #include "tl/tradeline.h"
@@ -696,9 +695,7 @@ enum tl_status tl_metro2_offer(struct tl_metro2_export *export, const struct tl_
                             reason != NULL ? reason : "the previous file deleted it");
     else
         status = judge_line(&m, judge);
-    export->line =
-        tl_mem_grow(export->line, &export->line_cap, export->lines + 1u, sizeof *export->line);
-    export->line[export->lines++] = m.line;
+    TL_APPEND(export->line, export->lines, export->line_cap, m.line);
     return status;
 }
 

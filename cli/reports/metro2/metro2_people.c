@@ -1,12 +1,6 @@
 /* Fills in a tradeline's person from vault and side file, and says which fields are missing. */
-#include "metro2_words.h"
 #include "private.h"
 
-#include "tl/bureaus.h"
-#include "tl/check.h"
-#include "tl/file.h"
-
-#include "base/mem.h"
 #include "base/tell.h"
 #include "client/asks.h"
 #include "client/names.h"

@@ -170,9 +170,7 @@ static enum tl_status wanted_add(struct tl_metro2_profile_file *profile, enum tl
     status = tl_yaml_str(&profile->doc, at, TL_VAULT_NAME_MAX, &wanted.name, why);
     if (status != TL_OK)
         return status;
-    profile->wanted = tl_mem_grow(profile->wanted, &profile->wanted_cap, profile->wanteds + 1u,
-                                  sizeof *profile->wanted);
-    profile->wanted[profile->wanteds++] = wanted;
+    TL_APPEND(profile->wanted, profile->wanteds, profile->wanted_cap, wanted);
     return TL_OK;
 }
 
@@ -270,8 +268,7 @@ static const char *keep_text(struct tl_metro2_side *side, struct tl_bytes text)
 {
     char *copy = tl_mem_copy((const char *)text.ptr, text.len);
 
-    side->text = tl_mem_grow(side->text, &side->text_cap, side->texts + 1u, sizeof *side->text);
-    side->text[side->texts++] = copy;
+    TL_APPEND(side->text, side->texts, side->text_cap, copy);
     return copy;
 }
 
@@ -287,8 +284,8 @@ const char *tl_metro2_side_put(struct tl_metro2_side *side, enum tl_metro2_field
     tl_wipe(trial, sizeof trial);
     if (misfit != NULL)
         return misfit;
-    side->pair = tl_mem_grow(side->pair, &side->pair_cap, side->pairs + 1u, sizeof *side->pair);
-    side->pair[side->pairs++] = (struct tl_metro2_pair){field, tl_bytes_str(keep_text(side, text))};
+    TL_APPEND(side->pair, side->pairs, side->pair_cap,
+              (struct tl_metro2_pair){field, tl_bytes_str(keep_text(side, text))});
     side->row[side->rows - 1u].pairs++;
     return NULL;
 }

@@ -2,7 +2,6 @@
 #include "private.h"
 
 #include "base/ascii.h"
-#include "base/date_read.h"
 #include "base/fillers.h"
 #include "base/today.h"
 #include "base/words.h"

@@ -1,6 +1,7 @@
 /* Tradelines with an unknown fact: they wait for an answer, and then for one approval. */
 #include "private.h"
 
+#include "tl/basics.h"
 #include "tl/bureaus.h"
 
 #include "base/mem.h"
@@ -16,7 +17,6 @@
 #include "workspace/inside.h"
 
 #define WAIT_DAYS 30
-#define HEX_TEXT  (2u * TL_ID_BYTES + 1u)
 
 #define FORGET "DELETE FROM unknown_tradeline WHERE case_id = ?"
 
@@ -27,7 +27,7 @@ enum tl_status tl_metro2_unknown_read(struct tl_metro2_export *export, struct tl
 {
     export->approved = tl_json_object();
     TL_EACH_ROW (row, records->db, "SELECT case_id, approved FROM unknown_tradeline", NULL, 0) {
-        char hex[HEX_TEXT];
+        char hex[TL_ID_TEXT_BYTES];
 
         TL_ROW_COPY(hex, row, "case_id");
         tl_json_set_int(export->approved, hex, tl_row_int(row, "approved"));
@@ -43,7 +43,7 @@ struct unknown_fact_keeper {
 
 static void note_line(struct unknown_fact_keeper *k, const struct tl_metro2_line *line)
 {
-    char hex[HEX_TEXT];
+    char hex[TL_ID_TEXT_BYTES];
     const struct tl_cell cells[] = {tl_cell_case(hex, &line->case_id), tl_cell_int(line->unknown),
                                     tl_cell_int(tl_today())};
 
@@ -80,7 +80,7 @@ enum tl_status tl_metro2_unknown_keep(const struct tl_metro2_export *export,
 /* ---- those that have waited long enough ---- */
 
 struct unknown_fact_waits {
-    char hex[HEX_TEXT];
+    char hex[TL_ID_TEXT_BYTES];
     struct tl_id id;
     uint32_t unknown;
     int32_t since_on;
@@ -160,10 +160,8 @@ static enum tl_status find(struct review *r, struct tl_why *why)
                                          .since_on = (int32_t)tl_row_int(row, "since_day")};
 
         TL_ROW_COPY(one.hex, row, "case_id");
-        if (tl_unhex(one.id.b, TL_ID_BYTES, one.hex)) {
-            r->item = tl_mem_grow(r->item, &r->cap, r->count + 1u, sizeof *r->item);
-            r->item[r->count++] = one;
-        }
+        if (tl_unhex(one.id.b, TL_ID_BYTES, one.hex))
+            TL_APPEND(r->item, r->count, r->cap, one);
     }
     status = tl_db_status(r->records->db, why);
     if (status == TL_OK && r->count > 0)

@@ -32,10 +32,8 @@ static enum tl_status take_line(void *host, const struct tl_statement_line *line
     TL_FIRST_ROW (row, r->book->db, "SELECT date FROM leaf WHERE leaf = ?",
                   TL_VALUES((int64_t)line->leaf))
         on = tl_book_date(*tl_row_cell(row, "date"), on);
-    month->line =
-        tl_mem_grow(month->line, &month->line_cap, month->lines + 1u, sizeof *month->line);
-    month->line[month->lines++] =
-        (struct tl_incoming_line){line->case_id, line->leaf, on, line->amount_minor};
+    TL_APPEND(month->line, month->lines, month->line_cap,
+              (struct tl_incoming_line){line->case_id, line->leaf, on, line->amount_minor});
     return TL_OK;
 }
 

@@ -4,7 +4,6 @@
 #include "base/currency.h"
 #include "base/keyed.h"
 #include "base/mem.h"
-#include "client/names.h"
 #include "db/db_json.h"
 #include "result/emit.h"
 #include "workspace/parties.h"
@@ -145,9 +144,7 @@ static int64_t overpaid_by(const struct tl_trust *t, const struct tl_statement_l
         "SELECT body FROM leaf WHERE case_id = ? AND type = 'REFUND_DUE' AND cause = ?",
         TL_VALUES(TL_ID_TEXT(&line->case_id), (int64_t)line->leaf));
     TL_EACH_ITEM (row, rows) {
-        char fault[80];
-        struct tl_json *body =
-            tl_json_parse(tl_bytes_str(tl_json_get_str(row, "body")), fault, sizeof fault);
+        struct tl_json *body = tl_json_try(tl_bytes_str(tl_json_get_str(row, "body")));
 
         sum += tl_json_get_int(body, "amount_minor");
         tl_json_free(body);
@@ -249,8 +246,7 @@ static enum tl_status add_statement(struct sums *s, const struct tl_month *at,
     if (status != TL_OK)
         return status;
     tl_balances_member(&t->balances, at->owner, client);
-    t->payout = tl_mem_grow(t->payout, &t->payout_cap, t->payouts + 1u, sizeof *t->payout);
-    p = &t->payout[t->payouts++];
+    p = TL_APPENDED(t->payout, t->payouts, t->payout_cap);
     *p = (struct tl_trust_payout){.minor = {due.remit_minor, at->sums.held_minor - due.remit_minor},
                                   .after = tl_date_month_end(first_day(at->period)),
                                   .settled_on =

@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 #include "db/db_json.h"
-#include "records/labels.h"
-#include "records/register.h"
 
 #include "tl/basics.h"
 
@@ -27,8 +25,7 @@ struct tl_json *tl_trust_row(const struct tl_trust *t, struct tl_json *rows, con
 
 void tl_trust_item_add(struct tl_trust *t, const struct tl_id *id, int64_t minor)
 {
-    t->item = tl_mem_grow(t->item, &t->item_cap, t->items + 1u, sizeof *t->item);
-    t->item[t->items++] = (struct tl_trust_item){*id, minor};
+    TL_APPEND(t->item, t->items, t->item_cap, (struct tl_trust_item){*id, minor});
 }
 
 /* Every query takes the currency, the account twice, and the month's last day. */

@@ -66,11 +66,11 @@ static bool names_no_rival(const void *rule, const struct tl_json *row)
 
     for (const struct tl_column *c = job->question->shape->section[0].columns; c->key != NULL;
          c++) {
-        const char *id = tl_json_chars(tl_json_get(row, c->key));
+        const char *id = tl_json_get_chars(row, c->key);
 
         for (size_t i = 0;
              c->kind == TL_COLUMN_MEMBER && id != NULL && i < tl_json_count(job->rivals); i++)
-            if (strcmp(id, tl_json_chars(tl_json_get(tl_json_at(job->rivals, i), "agency"))) == 0)
+            if (strcmp(id, tl_json_get_chars(tl_json_at(job->rivals, i), "agency")) == 0)
                 return false;
     }
     return true;

@@ -23,8 +23,7 @@ static bool take_account(void *context, struct tl_bytes key, struct tl_bytes val
     struct tl_balances *balances = context;
 
     (void)key;
-    balances->account = tl_mem_grow(balances->account, &balances->account_cap,
-                                    balances->accounts + 1u, sizeof *balances->account);
+    TL_MAKE_ROOM(balances->account, balances->accounts, balances->account_cap);
     balances->unreadable =
         tl_record_decode(&tl_account_record, &balances->account[balances->accounts++], value) !=
         TL_OK;
@@ -40,8 +39,7 @@ static bool take_statement(void *context, struct tl_bytes key, struct tl_bytes v
     balances->unreadable = !tl_statement_name_read(&name, key);
     if (balances->unreadable)
         return false;
-    balances->statement = tl_mem_grow(balances->statement, &balances->statement_cap,
-                                      balances->statements + 1u, sizeof *balances->statement);
+    TL_MAKE_ROOM(balances->statement, balances->statements, balances->statement_cap);
     to = &balances->statement[balances->statements];
     *to = (struct tl_month){.currency = name.currency,
                             .receiver = name.receiver,

@@ -10,7 +10,7 @@ static const struct tl_column update_columns[] = {
     TL_COLUMN("next", "next record", LEAF), TL_COLUMN("height", "as of block", NUMBER),
     TL_COLUMN_END};
 
-const struct tl_shape tl_book_update_shape = {
+static const struct tl_shape tl_book_update_shape = {
     "book.update", "Reporting database", {{.columns = update_columns}}};
 
 enum tl_status tl_book_update(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
@@ -43,7 +43,7 @@ static const struct tl_column payment_columns[] = {TL_COLUMN("currency", "curren
                                                    TL_COLUMN("payments_minor", "payments", MONEY),
                                                    TL_COLUMN_END};
 
-const struct tl_shape tl_book_check_shape = {
+static const struct tl_shape tl_book_check_shape = {
     "book.check",
     "Check of the reporting database",
     {{.columns = check_columns}, {.key = "payments", .list = true, .columns = payment_columns}}};

@@ -128,7 +128,7 @@ static bool begin(void *host, const struct tl_db_row *row)
 static void add_currency(struct tl_casebook *book, struct tl_json *row)
 {
     int64_t currency = tl_db_number(book->db, "SELECT currency FROM case_now WHERE case_id = ?",
-                                    TL_VALUES(tl_json_chars(tl_json_get(row, "case_id"))), 0);
+                                    TL_VALUES(tl_json_get_chars(row, "case_id")), 0);
 
     tl_json_set_nonzero(row, "currency", currency);
 }

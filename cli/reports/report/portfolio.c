@@ -237,7 +237,7 @@ static struct tl_json *row_of(struct table *t, const char *name, const struct tl
 static const char *next_name(const struct table *t)
 {
     const struct tl_json *sums = tl_json_at(t->sums, t->next);
-    const char *name = tl_json_chars(tl_json_get(sums, columns_of(&t->run)->key));
+    const char *name = tl_json_get_chars(sums, columns_of(&t->run)->key);
 
     if (sums == NULL || tl_json_get_int(sums, "currency") != t->currency)
         return NULL;

@@ -27,7 +27,7 @@ static const struct tl_column sum_columns[] = {
     TL_COLUMN("unlisted_amount_minor", "their amount", MONEY),
     TL_COLUMN_END};
 
-const struct tl_shape tl_portfolio_cases_shape = {
+static const struct tl_shape tl_portfolio_cases_shape = {
     "portfolio.cases",
     "The cases behind a figure",
     {{.key = "cases", .list = true, .columns = case_columns},

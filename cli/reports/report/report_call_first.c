@@ -125,13 +125,11 @@ static bool see(void *host, const struct tl_receivable *item)
          strcmp(calls->call[calls->first].customer, item->customer) != 0))
         end_customer(calls);
     if (calls->first == calls->count ||
-        calls->call[calls->count - 1u].sums.currency != item->c.currency) {
-        calls->call = tl_mem_grow(calls->call, &calls->cap, calls->count + 1u, sizeof *calls->call);
-        calls->call[calls->count++] =
-            (struct call){.customer = tl_mem_copy(item->customer, strlen(item->customer)),
-                          .alone = item->alone,
-                          .sums.currency = item->c.currency};
-    }
+        calls->call[calls->count - 1u].sums.currency != item->c.currency)
+        TL_APPEND(calls->call, calls->count, calls->cap,
+                  (struct call){.customer = tl_mem_copy(item->customer, strlen(item->customer)),
+                                .alone = item->alone,
+                                .sums.currency = item->c.currency});
     calls->alone = item->alone;
     add_conduct(&calls->conduct, item);
     if (item->c.holder == calls->member || item->net_minor < 0) /* an agency calls about its own */

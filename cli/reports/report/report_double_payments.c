@@ -7,8 +7,9 @@
 #include "workspace/inside.h"
 #include "workspace/same_payment.h"
 
+#include "tl/basics.h"
+
 #define NAME_BYTES (TL_EXT_REF_MAX + 1u)
-#define CASE_BYTES (2u * TL_ID_BYTES + 1u)
 
 static const struct tl_column columns[] = {
     TL_COLUMN("customer", "customer", TEXT, .rank = 3, .personal = true),
@@ -42,7 +43,7 @@ static const struct tl_report_query question = {
 /* One payment on one case. */
 struct share {
     char name[NAME_BYTES];
-    char case_id[CASE_BYTES];
+    char case_id[TL_ID_TEXT_BYTES];
     char *invoice;
     enum tl_pay_method method;
     int32_t on;
@@ -306,13 +307,8 @@ static enum tl_status run(const struct tl_report_job *job)
         take_share(&p, row);
     end_payer(&p);
     tl_mem_free(p.share);
-    status = tl_casebook_status(book, job->why);
-    if (status == TL_OK)
-        status = tl_db_status(records->db, job->why);
-    if (status == TL_OK)
-        return tl_emit(job->sink, &shape, &p.rows, job->why);
-    tl_json_free(p.rows);
-    return status;
+    status = tl_databases_status(book, records->db, job->why);
+    return tl_emit_if_ok(status, job->sink, &shape, &p.rows, job->why);
 }
 
 const struct tl_report tl_report_double_payments = {

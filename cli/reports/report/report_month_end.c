@@ -272,10 +272,8 @@ static bool add_voided(const struct voids *voids, const struct tl_db_row *row)
     struct tl_case c;
     int64_t charges;
 
-    if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-        tl_book_damaged(voids->book, "case", tl_row_bytes(row, "case_id"));
+    if (!tl_book_case_read(voids->book, row, "record", &c))
         return false;
-    }
     charges = voided_charges(&c);
     voids->of[c.currency % CURRENCIES].sales +=
         c.principal_charged_minor != 0 && excess > charges ? excess : charges;

@@ -93,8 +93,7 @@ static void keep(void *host, const struct tl_daybook_line *line)
         *texts[i] = memcpy(item.texts + at, *texts[i], len);
         at += len;
     }
-    p->item = tl_mem_grow(p->item, &p->cap, p->count + 1u, sizeof *p->item);
-    p->item[p->count++] = item;
+    TL_APPEND(p->item, p->count, p->cap, item);
 }
 
 static int compare(int64_t a, int64_t b)

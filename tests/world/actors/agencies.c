@@ -186,7 +186,7 @@ static const struct tl_json *send_file(int client, const int *debts, int rows, b
     tl_json_set_str(args, "name", "accounts.csv");
     tl_json_set_str(args, "debts", world->setup.consumers ? "consumer" : "commercial");
     tl_json_set(args, "preview", tl_json_bool(preview));
-    tl_json_set(args, "file", tl_param_from_file(tl_bytes_str(read_file("accounts.csv"))));
+    tl_json_set(args, "file", tl_json_base64(tl_bytes_str(read_file("accounts.csv"))));
     result = run_as(client, &tl_op_guest_place, args, &refusal);
     if (refusal == NULL)
         return result;

@@ -1,4 +1,4 @@
-/* A customer's record: its details, contacts, group and jobs. */
+/* Customers' records, and customers that are one person. */
 #include "commands.h"
 #include "target_options.h"
 
@@ -8,6 +8,14 @@ static const struct tl_hint hints[] = {
     {"staff", "tally staff list has the logins"},
     {"moved", "if the customer has moved, run: tally person moved CUSTOMER STATE"},
     {NULL, NULL}};
+
+static enum tl_status act_customer_similar(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_target_reader r = {call, TL_OK};
+
+    r.status = tl_cmd_words(call, 0, 0, "");
+    return tl_arg_done(&r) ? tl_customer_similar(call->ws, call->sink, why) : r.status;
+}
 
 const struct tl_cmd tl_customer_record_commands[] = {
     {.name = "customer record",
@@ -65,4 +73,34 @@ const struct tl_cmd tl_customer_record_commands[] = {
      .hints = hints,
      .operation = &tl_op_customer_remove,
      .words = "customer"},
+    TL_CMD_END};
+
+const struct tl_cmd tl_customer_link_commands[] = {
+    {.name = "customer link",
+     .usage = "CUSTOMER OTHER",
+     .summary = "say that two customers are one",
+     .more = "The debts of OTHER, also later ones, appear under CUSTOMER. OTHER can also be an "
+             "invoice without a customer number. The command refuses if the vault has different "
+             "social security or tax numbers for them.",
+     .example = "tally customer link C-204 C-377",
+     .hints = tl_target_hints,
+     .operation = &tl_op_customer_link,
+     .words = "customer other"},
+    {.name = "customer unlink",
+     .usage = "OTHER",
+     .summary = "separate a linked customer again",
+     .more = "Payments and credit that crossed between the two stay where they are.",
+     .example = "tally customer unlink C-377",
+     .hints = tl_target_hints,
+     .operation = &tl_op_customer_unlink,
+     .words = "other"},
+    {.name = "customer similar",
+     .usage = "",
+     .summary = "suggest customers that may be one",
+     .more = "Compares the names, addresses, emails and tax numbers of customers with open debts. "
+             "It makes no links. The vault logs each read.",
+     .example = "tally customer similar",
+     .options = TL_OPTIONS(TL_BOOK_OPTIONS),
+     .hints = tl_target_hints,
+     .act = act_customer_similar},
     TL_CMD_END};

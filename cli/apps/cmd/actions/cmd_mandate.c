@@ -1,7 +1,9 @@
-/* Mandates between an owner and its collector. */
+/* Engagements and mandates between members. */
 #include "commands.h"
 
 #include "tl/hosting.h"
+
+#include "target_options.h"
 
 const struct tl_cmd tl_mandate_commands[] = {
     {.name = "mandate",
@@ -33,4 +35,20 @@ const struct tl_cmd tl_mandate_commands[] = {
      .example = "tally mandate end north",
      .operation = &tl_op_mandate_end,
      .words = "party"},
+    {.name = "engage",
+     .usage = "MEMBER [--end]",
+     .summary = "let a processor or other service record on your debts",
+     .more = "This covers every debt that you own or hold, and gives no right to read one. After "
+             "--end, the member can still correct the payments that it received.",
+     .example = "tally engage card-processor",
+     .operation = &tl_op_engagement,
+     .words = "member",
+     .options = TL_OPTIONS(TL_OPT_TO)},
+    {.name = "engagements",
+     .usage = "",
+     .summary = "list who is engaged by you, or needs to be",
+     .more = "A member needs one if it has recorded on your debts and is not engaged. Check this "
+             "before the ledger adopts rules 16.",
+     .example = "tally engagements",
+     .operation = &tl_op_engagements},
     TL_CMD_END};

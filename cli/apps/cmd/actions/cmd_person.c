@@ -58,37 +58,6 @@ static const char *word(const struct tl_target_reader *r, size_t at)
 
 /* ---- hours, moves and third parties ---- */
 
-static const struct tl_opt hours_options[] = {
-    {"until", "DATE", "the last day of the consent (default: until it is revoked)"},
-    DEBTOR_OPTION,
-    TL_KIND_OPTIONS,
-    TL_ENTRY_DAY_OPTIONS,
-    TL_OPT_END};
-
-static enum tl_status act_hours(struct tl_call *call, struct tl_why *why)
-{
-    struct tl_target_reader r = {call, TL_OK};
-    struct tl_consumer_hours_request request = {
-        .who = who_read(&r, 2, "an account or customer number, and hours like 06:00-07:30")};
-
-    request.hours = word(&r, 1);
-    request.until = tl_arg_day(&r, tl_arg_value(&r, "until"));
-    return tl_arg_done(&r) ? tl_consumer_hours(call->ws, &request, call->sink, why) : r.status;
-}
-
-static const struct tl_opt plain_options[] = {DEBTOR_OPTION, TL_KIND_OPTIONS, TL_ENTRY_DAY_OPTIONS,
-                                              TL_OPT_END};
-
-static enum tl_status act_moved(struct tl_call *call, struct tl_why *why)
-{
-    struct tl_target_reader r = {call, TL_OK};
-    struct tl_consumer_move_request request = {
-        .who = who_read(&r, 2, "an account or customer number, and a state")};
-
-    request.state = word(&r, 1);
-    return tl_arg_done(&r) ? tl_consumer_move(call->ws, &request, call->sink, why) : r.status;
-}
-
 static const struct tl_opt locate_options[] = {
     {"at", "MOMENT", "the local time of the call, with its offset: 2026-09-01T10:00-05:00"},
     {"asked-back", NULL, "the third party had asked to be called again"},
@@ -127,8 +96,6 @@ static enum tl_status act_match(struct tl_call *call, struct tl_why *why)
 
     return tl_arg_done(&r) ? tl_consumer_match(call->ws, key_file, call->sink, why) : r.status;
 }
-
-static const struct tl_opt separate_options[] = {DEBTOR_OPTION, TL_ENTRY_DAY_OPTIONS, TL_OPT_END};
 
 static enum tl_status act_separate(struct tl_call *call, struct tl_why *why)
 {
@@ -208,9 +175,9 @@ const struct tl_cmd tl_person_hours_commands[] = {
      .summary = "record consent to contact outside the usual hours",
      .more = "The hours are the consumer's local time. The consent is for your member only.",
      .example = "tally person hours C-204 06:00-07:30 --until 2026-03-31",
-     .options = hours_options,
      .hints = hints,
-     .act = act_hours},
+     .operation = &tl_op_consumer_hours,
+     .words = "case hours"},
     {.name = "person moved",
      .usage = "NUMBER STATE",
      .summary = "record a move to another state",
@@ -219,9 +186,9 @@ const struct tl_cmd tl_person_hours_commands[] = {
          "hold.  For New York City, give NYC.  Store the new address first: the hours for contacts "
          "then suit the new state and the phone numbers in the vault.",
      .example = "tally person moved C-204 NY",
-     .options = plain_options,
      .hints = hints,
-     .act = act_moved},
+     .operation = &tl_op_consumer_move,
+     .words = "case state"},
     {.name = "person locate",
      .usage = "NUMBER LABEL RESULT --at MOMENT",
      .summary = "record a call to a third party to find the consumer",
@@ -270,7 +237,7 @@ const struct tl_cmd tl_person_questions_commands[] = {
      .more = "The debt keeps its holds. End those that were not this person's with `tally person "
              "undo`.",
      .example = "tally person separate INV-1001",
-     .options = separate_options,
+     .options = TL_OPTIONS(DEBTOR_OPTION, TL_ENTRY_DAY_OPTIONS),
      .hints = hints,
      .act = act_separate},
     {.name = "person key",

@@ -21,11 +21,11 @@ static bool confirm(void *host, const struct tl_json *versions)
     if (*(const bool *)host || !tl_ask_can())
         return *(const bool *)host;
     TL_EACH_ITEM (row, versions) {
-        const char *name = tl_json_chars(tl_json_get(row, "policy"));
+        const char *name = tl_json_get_chars(row, "policy");
 
         tl_note("%s: %" PRId64 " open cases follow version %" PRId64 ". Version %" PRId64 " %s.",
                 name, tl_json_get_int(row, "cases"), tl_json_get_int(row, "from"),
-                tl_json_get_int(row, "to"), tl_json_chars(tl_json_get(row, "changes")));
+                tl_json_get_int(row, "to"), tl_json_get_chars(row, "changes"));
         tl_note("For the effect on each case: tally policy diff %s@%" PRId64 " %s@%" PRId64
                 " --about decisions",
                 name, tl_json_get_int(row, "from"), name, tl_json_get_int(row, "to"));

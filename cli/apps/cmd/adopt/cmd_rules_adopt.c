@@ -319,15 +319,6 @@ static bool agree(void *host, const struct tl_json *versions)
     return true;
 }
 
-static int64_t sum(const struct tl_json *rows, const char *key)
-{
-    int64_t total = 0;
-
-    TL_EACH_ITEM (row, rows)
-        total += tl_json_get_int(row, key);
-    return total;
-}
-
 static enum tl_status debts_move(struct rules_adoption *a, const char *policy, struct tl_json *row,
                                  struct tl_why *why)
 {
@@ -335,10 +326,10 @@ static enum tl_status debts_move(struct rules_adoption *a, const char *policy, s
     enum tl_status status =
         tl_policy_move(a->ws, &(struct tl_policy_move_request){policy, agree, NULL}, tree, why);
     const struct tl_json *denials = tl_json_get(tl_sink_tree_value(tree), "denials");
-    const int64_t moved = sum(tl_json_get(tl_sink_tree_value(tree), "versions"), "moved");
+    const int64_t moved = tl_json_sum(tl_json_get(tl_sink_tree_value(tree), "versions"), "moved");
 
     tl_json_set_int(row, "moved", moved);
-    tl_json_set_int(row, "denied", sum(denials, "cases"));
+    tl_json_set_int(row, "denied", tl_json_sum(denials, "cases"));
     say(a, "Open debts that moved to the new version of %s: %" PRId64 ".", policy, moved);
     TL_EACH_ITEM (denial, denials)
         say(a, "%" PRId64 " could not move: %s.", tl_json_get_int(denial, "cases"),

@@ -15,11 +15,6 @@
 #define NODE_MS 600000u /* as for any backup */
 #define KEEP    2u      /* each try makes one */
 
-static enum tl_status too_long(const char *path, struct tl_why *why)
-{
-    return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);
-}
-
 enum tl_status tl_safeguard_dir(struct tl_safeguard *guard, struct tl_workspace *ws,
                                 struct tl_why *why)
 {
@@ -46,7 +41,7 @@ static enum tl_status settings_read(const char *dir, char key[TL_PATH_MAX],
     enum tl_status status;
 
     if (!tl_path_join(path, sizeof path, dir, TL_ROUTINE_SETTINGS))
-        return too_long(dir, why);
+        return tl_path_too_long(dir, why);
     if (!tl_file_exists(path) || (key[0] != '\0' && folder[0] != '\0'))
         return TL_OK;
     status = tl_fields_open(&fields, path, why);
@@ -68,13 +63,13 @@ static enum tl_status settings_read(const char *dir, char key[TL_PATH_MAX],
 static enum tl_status key_choose(struct tl_safeguard *guard, struct tl_why *why)
 {
     if (!tl_path_join(guard->key, TL_PATH_MAX, guard->dir, TL_BACKUP_KEY_FILE))
-        return too_long(guard->dir, why);
+        return tl_path_too_long(guard->dir, why);
     if (tl_file_exists(guard->key))
         return TL_OK;
     /* The secret opens all of the member's keys, so it stays in the directory that has them. */
     if (!tl_safeguard_secret(guard->secret, guard->dir) ||
         snprintf(guard->key, TL_PATH_MAX, "%s.pub", guard->secret) >= (int)TL_PATH_MAX)
-        return too_long(guard->dir, why);
+        return tl_path_too_long(guard->dir, why);
     return TL_OK;
 }
 
@@ -91,7 +86,7 @@ enum tl_status tl_safeguard_plan(struct tl_safeguard *guard, const char *key, co
     if (status == TL_OK && guard->key[0] == '\0')
         status = key_choose(guard, why);
     if (status == TL_OK && !tl_safeguard_folder(guard->folder, above[0] ? above : guard->dir))
-        status = too_long(guard->dir, why);
+        status = tl_path_too_long(guard->dir, why);
     return tl_why_wrap(why, status, "cannot plan the backup");
 }
 

@@ -4,6 +4,7 @@
 #include "private.h"
 
 #include "base/moment.h"
+#include "call/cmd.h"
 #include "call/owner.h"
 #include "call/say.h"
 #include "client/client.h"
@@ -42,11 +43,6 @@ struct backup_builder {
     char when[TL_MOMENT_TEXT];
 };
 
-static enum tl_status too_long(const char *path, struct tl_why *why)
-{
-    return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);
-}
-
 /* ---- a quiet copy ---- */
 
 static enum tl_status load_key(const struct backup_builder *m, struct tl_keyfile *key,
@@ -58,7 +54,7 @@ static enum tl_status load_key(const struct backup_builder *m, struct tl_keyfile
         return tl_keyfile_load(key, m->plan->key, TL_KEY_AUTHOR, why);
     return tl_path_join(path, sizeof path, m->config.keys.text, "author-main.key")
                ? tl_keyfile_load(key, path, TL_KEY_AUTHOR, why)
-               : too_long(m->config.keys.text, why);
+               : tl_path_too_long(m->config.keys.text, why);
 }
 
 static enum tl_status ask_node(struct backup_builder *m,
@@ -108,7 +104,7 @@ static enum tl_status open_running_vault(struct backup_builder *m, struct tl_why
     enum tl_status status;
 
     if (!tl_path_join(stage, sizeof stage, m->places.vault, TL_BACKUP_STAGE))
-        return too_long(m->places.vault, why);
+        return tl_path_too_long(m->places.vault, why);
     status = ask_node(m, ask_log_size, m->plan->timeout_ms, why);
     if (status == TL_OK)
         tl_backup_vault_open(&m->vault, &m->config, stage);
@@ -234,7 +230,7 @@ static enum tl_status add_one_of(struct backup_builder *m, const char *prefix, c
 
     if (!tl_path_join(path, sizeof path, dir, name) ||
         !tl_path_join(entry, sizeof entry, prefix, name))
-        return too_long(dir, why);
+        return tl_path_too_long(dir, why);
     if (stat(path, &info) != 0)
         return tl_why_errno(why, TL_ERR_IO, "cannot examine \"%s\"", path);
     return S_ISREG(info.st_mode) ? add(m, entry, path, why) : TL_OK;
@@ -266,7 +262,7 @@ static enum tl_status add_keys(struct backup_builder *m, struct tl_why *why)
     char seats[TL_PATH_MAX];
 
     if (!tl_path_join(seats, sizeof seats, keys, TL_MEMBERDIR_SEATS))
-        return too_long(keys, why);
+        return tl_path_too_long(keys, why);
     return status == TL_OK ? add_all(m, "keys/" TL_MEMBERDIR_SEATS, seats, why) : status;
 }
 
@@ -291,7 +287,7 @@ static enum tl_status add_small(struct backup_builder *m, struct tl_why *why)
     if (!tl_memberdir_path(conf, sizeof conf, c->dir, TL_MEMBERDIR_CONFIG) ||
         !tl_memberdir_path(public_file, sizeof public_file, c->dir, TL_MEMBERDIR_PUBLIC) ||
         !tl_memberdir_successor(next, c->tls_cert.text))
-        return too_long(c->dir, why);
+        return tl_path_too_long(c->dir, why);
     if (status == TL_OK)
         status = add_if_there(m, "tallyd.conf", conf, why);
     if (status == TL_OK)
@@ -315,7 +311,7 @@ static enum tl_status add_ledger(struct backup_builder *m, struct tl_why *why)
     enum tl_status status;
 
     if (!tl_path_join(stage, sizeof stage, m->places.data, TL_BACKUP_STAGE))
-        return too_long(m->places.data, why);
+        return tl_path_too_long(m->places.data, why);
     status = tl_backup_books_add(m->writer, m->config.dir, data, &m->made->files, why);
     if (status == TL_OK && m->made->running && m->made->files != files)
         status = stage_running(m, why);
@@ -335,7 +331,7 @@ static enum tl_status add_people(struct backup_builder *m, const char *stage, st
         TL_FORMAT(prefix, "vault/blobs/%02x", i);
         status = tl_path_join(path, sizeof path, stage, prefix + strlen("vault/"))
                      ? add_all(m, prefix, path, why)
-                     : too_long(stage, why);
+                     : tl_path_too_long(stage, why);
     }
     return status;
 }
@@ -350,7 +346,7 @@ static enum tl_status add_vault(struct backup_builder *m, struct tl_why *why)
         return TL_OK;
     if (!tl_path_join(stage, sizeof stage, m->places.vault, TL_BACKUP_STAGE) ||
         !tl_path_join(keys, sizeof keys, stage, TL_BACKUP_KEYS))
-        return too_long(m->places.vault, why);
+        return tl_path_too_long(m->places.vault, why);
     status = add(m, TL_BACKUP_KEYS, keys, why);
     if (status == TL_OK)
         status = add_people(m, stage, why);
@@ -367,7 +363,7 @@ static enum tl_status add_records_at(struct backup_builder *m, const char *folde
     enum tl_status status;
 
     if (!tl_path_join(copy, sizeof copy, folder, "backup.db"))
-        return too_long(folder, why);
+        return tl_path_too_long(folder, why);
     status = tl_records_remove(copy, why);
     if (status == TL_OK)
         status = tl_records_file_make(folder, "backup.db", why);
@@ -398,7 +394,7 @@ static enum tl_status add_records(struct backup_builder *m, struct tl_why *why)
 
     if (!tl_path_join(folder, sizeof folder, m->config.dir, TL_RECORDS_FOLDER) ||
         !tl_path_join(file, sizeof file, folder, TL_RECORDS_FILE))
-        return too_long(m->config.dir, why);
+        return tl_path_too_long(m->config.dir, why);
     tl_records_witness_init(&witness, folder);
     status = tl_records_witness_read(&witness, &m->records.known, why);
     if (status == TL_OK && tl_file_exists(file))
@@ -483,7 +479,7 @@ static enum tl_status know_member(struct backup_builder *m, struct tl_why *why)
     enum tl_status status;
 
     if (!tl_path_join(path, sizeof path, m->config.keys.text, "consensus.key"))
-        return too_long(m->config.keys.text, why);
+        return tl_path_too_long(m->config.keys.text, why);
     status = tl_keyfile_load(&key, path, TL_KEY_CONSENSUS, why);
     if (status == TL_OK)
         TL_COPY(m->member, key.member);
@@ -515,7 +511,7 @@ static enum tl_status note_made(const struct backup_builder *m, struct tl_why *w
     enum tl_status status;
 
     if (!tl_memberdir_path(mark, sizeof mark, m->config.dir, TL_MEMBERDIR_BACKED_UP))
-        return too_long(m->config.dir, why);
+        return tl_path_too_long(m->config.dir, why);
     TL_FORMAT(line, "%s\n", m->made->path);
     status = tl_owner_begin(&m->owner, why);
     if (status == TL_OK)
@@ -542,7 +538,7 @@ static enum tl_status take_over(const struct backup_builder *m, struct tl_why *w
     if (m->plan->home == NULL || !tl_takeover_is_due(m->plan->home, &m->genesis.chain_id))
         return TL_OK;
     if (!tl_path_join(key, sizeof key, m->config.keys.text, "author-main.key"))
-        return too_long(m->config.keys.text, why);
+        return tl_path_too_long(m->config.keys.text, why);
     TL_FORMAT(node, "ipc://%s", m->config.api_socket.text);
     ws = tl_workspace_new(&config);
     status = tl_workspace_records(ws, &records, why);

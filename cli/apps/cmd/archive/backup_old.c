@@ -95,8 +95,7 @@ static void list_one(struct old_backup_lister *l, const struct tl_backup_target 
     if (origin != OURS)
         return;
     TL_COPY(found.name, name);
-    l->item = tl_mem_grow(l->item, &l->cap, l->count + 1u, sizeof *l->item);
-    l->item[l->count++] = found;
+    TL_APPEND(l->item, l->count, l->cap, found);
 }
 
 static enum tl_status list(struct old_backup_lister *l, const struct tl_backup_target *t,

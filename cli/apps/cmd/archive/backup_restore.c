@@ -2,6 +2,7 @@
 #define _DEFAULT_SOURCE /* sync */
 #include "private.h"
 
+#include "call/cmd.h"
 #include "call/say.h"
 #include "records/copy.h"
 #include "records/restores.h"
@@ -30,11 +31,6 @@ struct restore {
     char genesis[TL_PATH_MAX]; /* its name until all is there; empty: it has not come yet */
     bool has_records;
 };
-
-static enum tl_status too_long(const char *path, struct tl_why *why)
-{
-    return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);
-}
 
 static enum tl_status no_place(const char *name, struct tl_why *why)
 {
@@ -156,7 +152,7 @@ static enum tl_status take_config(struct restore *r, struct tl_why *why)
     enum tl_status status;
 
     if (!tl_memberdir_path(path, sizeof path, r->plan->dir, TL_MEMBERDIR_CONFIG))
-        return too_long(r->plan->dir, why);
+        return tl_path_too_long(r->plan->dir, why);
     status = save(r, path, why);
     return status == TL_OK ? tl_config_load(&r->config, r->plan->dir, NULL, why) : status;
 }
@@ -198,7 +194,7 @@ static enum tl_status take_vault_keys(struct restore *r, struct tl_why *why)
         !tl_path_join(blobs, sizeof blobs, r->config.vault.text, "blobs") ||
         !tl_path_join(a, sizeof a, r->config.vault_keys_a.text, TL_BACKUP_KEYS) ||
         !tl_path_join(b, sizeof b, r->config.vault_keys_b.text, TL_BACKUP_KEYS))
-        return too_long(r->config.vault.text, why);
+        return tl_path_too_long(r->config.vault.text, why);
     status = tl_afresh_folders(&r->config, why);
     if (status == TL_OK) /* the backup has no blob if everyone was erased */
         status = tl_dir_make(blobs, TL_FILE_SECRET, why);
@@ -217,7 +213,7 @@ static enum tl_status take_genesis(struct restore *r, struct tl_why *why)
 {
     if (snprintf(r->genesis, sizeof r->genesis, "%s.restoring", r->config.genesis.text) >=
         (int)sizeof r->genesis)
-        return too_long(r->config.genesis.text, why);
+        return tl_path_too_long(r->config.genesis.text, why);
     return save(r, r->genesis, why);
 }
 
@@ -323,7 +319,7 @@ static enum tl_status note_lost_records(const struct restore *r, struct tl_why *
     tl_records_mark_text(text, &(struct tl_records_mark){TL_RECORDS_MARK_UNKNOWN, 1});
     return tl_path_join(path, sizeof path, r->plan->dir, TL_WITNESS_OUTER)
                ? tl_file_write(path, tl_bytes_str(text), TL_FILE_SECRET, why)
-               : too_long(r->plan->dir, why);
+               : tl_path_too_long(r->plan->dir, why);
 }
 
 /* Files are many: all are made durable at once, before the one that makes them a member. */

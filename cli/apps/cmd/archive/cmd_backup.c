@@ -40,11 +40,6 @@ static bool path(char out[TL_PATH_MAX], const char *dir, enum tl_memberdir_item 
     return tl_memberdir_path(out, TL_PATH_MAX, dir, item);
 }
 
-static enum tl_status too_long(const char *dir, struct tl_why *why)
-{
-    return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
-}
-
 /* Between a member's directory, that is there or to be made, and a backup. */
 struct trip {
     struct tl_config config;
@@ -81,7 +76,7 @@ static enum tl_status copy_file(const struct trip *t, const char *place,
     char kept[TL_PATH_MAX];
 
     if (!path(kept, t->backup, item))
-        return too_long(t->backup, why);
+        return tl_path_too_long(t->backup, why);
     return t->back ? put_back(kept, place, why) : tl_copy_file(place, kept, why);
 }
 
@@ -92,7 +87,7 @@ static enum tl_status copy_keys(const char *from, const char *to, struct tl_why 
 
     if (!tl_path_join(seats[0], TL_PATH_MAX, from, TL_MEMBERDIR_SEATS) ||
         !tl_path_join(seats[1], TL_PATH_MAX, to, TL_MEMBERDIR_SEATS))
-        return too_long(from, why);
+        return tl_path_too_long(from, why);
     return status == TL_OK && tl_file_exists(seats[0]) ? tl_copy_dir(seats[0], seats[1], NULL, why)
                                                        : status;
 }
@@ -103,7 +98,7 @@ static enum tl_status copy_folder(const struct trip *t, const char *place,
     char kept[TL_PATH_MAX];
 
     if (!path(kept, t->backup, item))
-        return too_long(t->backup, why);
+        return tl_path_too_long(t->backup, why);
     if (item == TL_MEMBERDIR_KEYS)
         return copy_keys(place, kept, why);
     return tl_copy_dir(t->back ? kept : place, t->back ? place : kept, is_lock, why);
@@ -123,7 +118,7 @@ static enum tl_status copy_config(const struct trip *t, struct tl_why *why)
     char kept[TL_PATH_MAX];
 
     if (!path(place, t->config.dir, TL_MEMBERDIR_CONFIG) || !kept_config(t, kept))
-        return too_long(t->config.dir, why);
+        return tl_path_too_long(t->config.dir, why);
     if (!tl_file_exists(t->back ? kept : place))
         return TL_OK;
     return t->back ? put_back(kept, place, why) : tl_copy_file(place, kept, why);
@@ -135,7 +130,7 @@ static enum tl_status copy_public(const struct trip *t, struct tl_why *why)
 
     return path(place, t->config.dir, TL_MEMBERDIR_PUBLIC)
                ? copy_file(t, place, TL_MEMBERDIR_PUBLIC, why)
-               : too_long(t->config.dir, why);
+               : tl_path_too_long(t->config.dir, why);
 }
 
 /* Everything a backup has but for keys and their certificate, in this direction or the other. */
@@ -178,7 +173,7 @@ static enum tl_status copy_certificates(const struct trip *t, struct tl_why *why
     enum tl_status status = copy_file(t, cert, TL_MEMBERDIR_TLS_CERT, why);
 
     if (status == TL_OK && !tl_memberdir_successor(next, cert))
-        return too_long(cert, why);
+        return tl_path_too_long(cert, why);
     return status == TL_OK && tl_file_exists(next) ? copy_file(t, next, TL_MEMBERDIR_TLS_NEXT, why)
                                                    : status;
 }
@@ -217,7 +212,7 @@ static enum tl_status restore_keys(const struct trip *t, const char *keys, struc
     char source[TL_PATH_MAX];
 
     if (!path(source, t->backup, TL_MEMBERDIR_KEYS))
-        return too_long(t->backup, why);
+        return tl_path_too_long(t->backup, why);
     if (keys == NULL && tl_file_exists(t->config.keys.text))
         return TL_OK;
     if (keys == NULL && !tl_file_exists(source))
@@ -271,7 +266,7 @@ static enum tl_status restore_next(const struct trip *t, const struct certificat
 
     if (!tl_memberdir_successor(key, c->key) ||
         !tl_memberdir_successor(place, t->config.tls_cert.text))
-        return too_long(t->config.keys.text, why);
+        return tl_path_too_long(t->config.keys.text, why);
     if (!tl_file_exists(key) || is_pair(key, place))
         return TL_OK;
     if (is_pair(key, c->newer_next))
@@ -295,7 +290,7 @@ static enum tl_status restore_certificates(const struct trip *t, const char *key
     enum tl_status status;
 
     if (!find_certificates(t, keys, &c))
-        return too_long(t->config.keys.text, why);
+        return tl_path_too_long(t->config.keys.text, why);
     status = put_back(tl_file_exists(c.newer)       ? c.newer
                       : is_pair(c.key, c.kept_next) ? c.kept_next
                                                     : c.kept,
@@ -318,7 +313,7 @@ static enum tl_status plan_restore(struct trip *t, const char *to, struct tl_why
     enum tl_status status = refuse_taken(to, why);
 
     if (status == TL_OK && !kept_config(t, conf))
-        status = too_long(t->backup, why);
+        status = tl_path_too_long(t->backup, why);
     if (status == TL_OK)
         status = tl_config_load(&t->config, to, tl_file_exists(conf) ? conf : NULL, why);
     return status == TL_OK ? refuse_taken(t->config.data.text, why) : status;
@@ -339,7 +334,6 @@ static void print_restored(const struct tl_call *call, const struct tl_backup_re
         tl_warning("not restored: %s", tl_json_chars(item));
     tl_json_set(row, "not_restored", done->missing);
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
 }
 
 /* An encrypted backup is one file, and has its keys inside. */
@@ -430,7 +424,7 @@ static enum tl_status rejoin(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK)
         return status;
     if (!path(fresh, dir, TL_MEMBERDIR_NEVER_VOTED))
-        return too_long(dir, why);
+        return tl_path_too_long(dir, why);
     status = tl_owner_follow(dir, why);
     if (status == TL_OK)
         status = tl_config_load(&config, dir, NULL, why);

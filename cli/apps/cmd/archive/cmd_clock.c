@@ -38,7 +38,6 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     tl_moment_text(text, (int64_t)(now_ms / 1000u), 0);
     row = TL_OBJECT(TL_STR("accepted", text));
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     return TL_OK;
 }
 

@@ -139,7 +139,6 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     row = TL_OBJECT(TL_STR("file", call->args.word[0]), TL_INT("height", (int64_t)tip.height),
                     TL_INT("leaves", (int64_t)tip.log_size));
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     return TL_OK;
 }
 

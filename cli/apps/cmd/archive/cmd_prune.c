@@ -86,7 +86,6 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
                   TL_INT("bytes_before", (int64_t)outcome.bytes_before),
                   TL_INT("bytes_after", (int64_t)outcome.bytes_after));
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     return TL_OK;
 }
 

@@ -9,7 +9,6 @@
 #include "workspace/outgoing_guard.h"
 
 #include "tl/clock.h"
-#include "tl/memberdir.h"
 
 #include <fcntl.h>
 #include <libgen.h>
@@ -195,7 +194,6 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
         return tl_why_wrap(why, status, "cannot move the records");
     row = TL_OBJECT(TL_STR("records", m.url));
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     tl_note("running programs follow if their user has the database's password, and otherwise "
             "stop working until it has; make a new backup");
     return TL_OK;

@@ -74,7 +74,6 @@ static void print(const struct tl_call *call, const struct recovery *r, bool don
     tl_json_set_filled(row, "set_aside", recovery->aside);
     tl_json_set_bool(row, "done", done);
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
 }
 
 static void tell(const struct recovery *r, bool done)

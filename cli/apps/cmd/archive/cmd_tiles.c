@@ -20,7 +20,6 @@ static void show(const struct tl_call *call, const char *dir, const struct tl_pu
                   TL_INT("tiles", (int64_t)done->tiles), TL_INT("files", (int64_t)done->files));
 
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
 }
 
 enum tl_status tl_publish_command(const struct tl_call *call, const char *out,

@@ -134,7 +134,6 @@ static enum tl_status make(struct tl_call *call, struct tl_why *why)
                     TL_INT("kept_damaged", made.old.damaged));
     tell_what_lacks(&made, row);
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     *why = (struct tl_why){0}; /* the result says it all */
     return made.incomplete ? TL_ERR_PARTIAL : TL_OK;
 }
@@ -179,7 +178,6 @@ static enum tl_status verify(struct tl_call *call, struct tl_why *why)
         tl_backup_tell_incomplete(&read, row);
     }
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     return TL_OK;
 }
 

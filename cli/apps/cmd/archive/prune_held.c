@@ -20,8 +20,7 @@ struct held_block_search {
 
 static void add_case(struct held_block_search *f, const struct tl_id *id)
 {
-    f->id = tl_mem_grow(f->id, &f->cap, f->count + 1, sizeof *f->id);
-    f->id[f->count++] = *id;
+    TL_APPEND(f->id, f->count, f->cap, *id);
 }
 
 static bool visit_case(void *context, struct tl_bytes key, struct tl_bytes value)
@@ -89,10 +88,8 @@ static enum tl_status add_history(struct tl_prune_held *held, struct tl_overlay 
         struct tl_bytes before;
         enum tl_status status;
 
-        if (at < below) {
-            held->leaf = tl_mem_grow(held->leaf, &held->cap, held->leaves + 1, sizeof *held->leaf);
-            held->leaf[held->leaves++] = at;
-        }
+        if (at < below)
+            TL_APPEND(held->leaf, held->leaves, held->cap, at);
         status = tl_overlay_get(state, tl_state_key_bytes(&key), &before);
         if (status == TL_ERR_NOT_FOUND) /* of before the snapshot this ledger came as */
             return TL_OK;

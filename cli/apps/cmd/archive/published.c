@@ -5,7 +5,6 @@
 #include "client/epoch_policy.h"
 #include "client/epochs.h"
 
-#include "tl/check.h"
 #include "tl/file_stream.h"
 #include "tl/hash.h"
 #include "tl/log.h"

@@ -33,7 +33,6 @@ static void show(const struct tl_call *call, const struct tl_blame_verdict *verd
     for (uint32_t i = 0; i < verdict->count; i++)
         tl_json_add(rows, row_of(verdict, i));
     tl_out_rows(&call->out, columns, rows);
-    tl_json_free(rows);
     tl_note("the histories diverge at height %llu; %u members signed both",
             (unsigned long long)verdict->height, verdict->count);
 }

@@ -3,8 +3,6 @@
 #include "commands.h"
 #include "workspace/inside.h"
 
-static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
-
 /* The note is signed text, so people get its exact bytes and no table. */
 static enum tl_status run_checkpoint(struct tl_call *call, struct tl_why *why)
 {
@@ -29,7 +27,6 @@ static enum tl_status run_checkpoint(struct tl_call *call, struct tl_why *why)
         struct tl_json *row = TL_OBJECT(TL_BYTES("note", note));
 
         tl_out_one(&call->out, columns, row);
-        tl_json_free(row);
     }
     return status;
 }
@@ -41,6 +38,6 @@ const struct tl_cmd tl_checkpoint_commands[] = {
      .more =
          "The output is a C2SP signed note: the origin, size and root of the log, and the members' "
          "signatures so far. It covers everything that was final when you ran the command.",
-     .options = options,
+     .options = TL_OPTIONS(TL_OPT_TO),
      .act = run_checkpoint},
     TL_CMD_END};

@@ -73,7 +73,7 @@ static enum tl_status run_list(struct tl_call *call, struct tl_why *why)
         while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
             status = add_pair(rows, names, &pair);
         if (status == TL_OK)
-            tl_out_rows(&call->out, columns, rows);
+            tl_out_rows(&call->out, columns, tl_json_keep(rows));
         else
             (void)tl_why_set(
                 why, status,
@@ -118,7 +118,6 @@ static enum tl_status show_leaf(struct tl_call *call, const struct tl_genesis *g
     tl_json_add(rows, message(body.evidence.kind_a, &body.evidence.hash_a, &body.evidence.sig_a));
     tl_json_add(rows, message(body.evidence.kind_b, &body.evidence.hash_b, &body.evidence.sig_b));
     tl_out_rows(&call->out, columns, rows);
-    tl_json_free(rows);
     if (tl_genesis_member(genesis, body.evidence.member, &member))
         tl_note("signed by %.*s in view %llu of epoch %llu", (int)member.id.len,
                 (const char *)member.id.ptr, (unsigned long long)body.evidence.view,

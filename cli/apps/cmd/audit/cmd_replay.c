@@ -41,7 +41,6 @@ static void show(const struct tl_call *call, const struct tl_audit_outcome *outc
         TL_INT("time_ms", (int64_t)outcome->time_ms));
 
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
 }
 
 /* Takes the leaf over. */
@@ -66,7 +65,7 @@ static enum tl_status show_wrong(const struct tl_call *call, struct tl_audit_out
     add_side(rows, "derived", &outcome->derived);
     if (call->out.format != TL_OUT_JSON) {
         if (tl_json_count(rows) != 0)
-            tl_out_rows(&call->out, wrong_columns, rows);
+            tl_out_rows(&call->out, wrong_columns, tl_json_keep(rows));
         tl_json_free(rows);
         return tl_why_wrap(why, status, "replay of '%s' failed", call->args.word[0]);
     }
@@ -76,7 +75,6 @@ static enum tl_status show_wrong(const struct tl_call *call, struct tl_audit_out
         tl_json_set_int(row, "leaf", (int64_t)report->leaf);
     tl_json_set(row, "leaves", rows);
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     *why = (struct tl_why){0};
     return status;
 }

@@ -7,7 +7,6 @@
 #include "private.h"
 #include "workspace/inside.h"
 
-#include <signal.h>
 #include <strings.h>
 #include <time.h>
 
@@ -27,14 +26,6 @@ static const struct tl_opt serve_options[] = {
     {"name", "NAME", "the name of a new witness, such as witness.example/w1"},
     TL_OPT_END};
 
-static volatile sig_atomic_t stop_asked;
-
-static void on_signal(int number)
-{
-    (void)number;
-    stop_asked = 1;
-}
-
 static void on_post(void *host, struct tl_bytes body, struct tl_audit_answer *answer)
 {
     struct tl_why why = {0};
@@ -49,14 +40,9 @@ static void on_post(void *host, struct tl_bytes body, struct tl_audit_answer *an
 static void wait_for_signal(void)
 {
     const struct timespec pause = {.tv_nsec = 100000000};
-    struct sigaction action;
 
-    memset(&action, 0, sizeof action);
-    action.sa_handler = on_signal;
-    (void)sigemptyset(&action.sa_mask);
-    (void)sigaction(SIGINT, &action, NULL);
-    (void)sigaction(SIGTERM, &action, NULL);
-    while (!stop_asked)
+    tl_cmd_listen_for_stop();
+    while (!tl_cmd_is_stopped())
         (void)nanosleep(&pause, NULL);
 }
 
@@ -74,7 +60,6 @@ static void introduce(const struct tl_call *call, const struct tl_witness_dir *d
     TL_SET(row, TL_STR("witness", dir->name), TL_BYTES("vkey", tl_buf_bytes(&vkey)),
            TL_STR("url", url), TL_INT("logs", (int64_t)dir->count));
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     (void)(tl_emit_flush(stdout, NULL) == TL_OK);
 }
 
@@ -302,7 +287,6 @@ static enum tl_status give(const struct tl_call *call, const struct witness_quer
     tl_json_set_given(row, "file", out);
     tl_json_set(row, "note", tl_json_text(tl_buf_bytes(&a->cosigned)));
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     return TL_OK;
 }
 

@@ -12,22 +12,6 @@
 #include "tl/books.h"
 #include "tl/contract.h"
 
-#include <signal.h>
-
-/* Set by SIGINT and SIGTERM; a signal handler can be told in no other way. */
-static volatile sig_atomic_t stop_asked;
-
-static void on_signal(int number)
-{
-    (void)number;
-    stop_asked = 1;
-}
-
-static bool is_stopped(void)
-{
-    return stop_asked != 0;
-}
-
 struct follow {
     const struct tl_follow_plan *plan;
     const struct tl_genesis_file *genesis;
@@ -314,7 +298,7 @@ static enum tl_status on_pause(void *host, struct tl_chain *chain,
     enum tl_status status = TL_OK;
 
     *why = f->why.text;
-    *stop = is_stopped();
+    *stop = tl_cmd_is_stopped();
     if (report->tip.height < f->dir.position.height)
         return TL_OK; /* stopped on the way back to where it was */
     status = load_epochs(f, chain);
@@ -349,13 +333,7 @@ static enum tl_status on_books(void *host, struct tl_overlay *state, const char 
 
 static void watch_signals(void)
 {
-    struct sigaction action;
-
-    memset(&action, 0, sizeof action);
-    action.sa_handler = on_signal;
-    (void)sigemptyset(&action.sa_mask);
-    (void)sigaction(SIGINT, &action, NULL);
-    (void)sigaction(SIGTERM, &action, NULL);
+    tl_cmd_listen_for_stop();
 }
 
 static enum tl_status save_fork(struct follow *f, enum tl_status status)
@@ -387,7 +365,7 @@ static enum tl_status run_audit(struct follow *f, struct tl_audit_report *report
                                .poll_ms = f->plan->poll_ms,
                                .patience_ms = f->plan->patience_ms,
                                .once = f->plan->once,
-                               .stopped = is_stopped};
+                               .stopped = tl_cmd_is_stopped};
     f->config = (struct tl_audit_config){
         .executor = tl_contract_executor(tl_contract_init(contract, &rules)),
         .scratch = f->dir.store,

@@ -5,7 +5,6 @@
 #include "call/say.h"
 
 #include "tl/check.h"
-#include "tl/memberdir.h"
 
 #define AUDITOR "auditor"
 

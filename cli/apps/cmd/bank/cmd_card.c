@@ -1,8 +1,6 @@
-/* tally card list, refund and close. */
+/* Card payments and overpayments, and their refunds. */
 #include "actions/target_options.h"
 #include "commands.h"
-
-#include "tl/cards.h"
 
 static const struct tl_hint hints[] = {
     {"credit", "to give back money that a debt took, refund it at the processor"},
@@ -13,39 +11,6 @@ static const struct tl_hint hints[] = {
     {"since", "leave out --since or --waiting"},
     {NULL, NULL}};
 
-static const struct tl_opt list_options[] = {
-    {"since", "DATE", "the first day (default: 60 days ago)"},
-    {"waiting", NULL, "only what needs a person"},
-    TL_BOOK_OPTIONS,
-    TL_OPT_END};
-
-static enum tl_status act_list(struct tl_call *call, struct tl_why *why)
-{
-    struct tl_target_reader r = {call, tl_cmd_words(call, 0, 0, "")};
-    const struct tl_card_list_request request = {.since = tl_arg_day(&r, tl_arg_value(&r, "since")),
-                                                 .waiting = tl_arg_switch(&r, "waiting")};
-
-    return tl_arg_done(&r) ? tl_card_list(call->ws, &request, call->sink, why) : r.status;
-}
-
-static const struct tl_opt options[] = {TL_BOOK_OPTIONS, TL_OPT_END};
-
-static enum tl_status act_refund(struct tl_call *call, struct tl_why *why)
-{
-    struct tl_target_reader r = {call, tl_cmd_words(call, 1, 2, "the id of a card payment")};
-    const struct tl_amount amount = tl_arg_amount(&r, 1);
-
-    return tl_arg_done(&r) ? tl_card_refund(call->ws, call->args.word[0], &amount, call->sink, why)
-                           : r.status;
-}
-
-static enum tl_status act_close(struct tl_call *call, struct tl_why *why)
-{
-    const enum tl_status status = tl_cmd_words(call, 1, 1, "the id of a card payment");
-
-    return status == TL_OK ? tl_card_close(call->ws, call->args.word[0], call->sink, why) : status;
-}
-
 const struct tl_cmd tl_card_list_commands[] = {
     {.name = "card list",
      .usage = "[--since DATE] [--waiting]",
@@ -54,9 +19,8 @@ const struct tl_cmd tl_card_list_commands[] = {
          "The totals show where the processor's money is: refunded, charged back, waiting or on "
          "the ledger. The status is 8 if the ledger differs from what the portal posted.",
      .example = "tally card list --waiting",
-     .options = list_options,
      .hints = hints,
-     .act = act_list},
+     .operation = &tl_op_cards},
     {.name = "card refund",
      .usage = "ID [AMOUNT]",
      .summary = "give a card payment's credit back to the card",
@@ -64,9 +28,9 @@ const struct tl_cmd tl_card_list_commands[] = {
          "It refunds only what no debt took: credit, or money that waits. The default is all of "
          "that. The portal sends the refund to the processor, and then records it.",
      .example = "tally card refund 4f2a91c0",
-     .options = options,
      .hints = hints,
-     .act = act_refund},
+     .operation = &tl_op_card_refund,
+     .words = "payment amount_minor"},
     {.name = "card close",
      .usage = "ID",
      .summary = "record that you have dealt with a card payment's note",
@@ -74,7 +38,26 @@ const struct tl_cmd tl_card_list_commands[] = {
              "on to the debt's owner. If the note is about something else, such as a chargeback, a "
              "disputed share goes on waiting.",
      .example = "tally card close 4f2a91c0",
-     .options = options,
      .hints = hints,
-     .act = act_close},
+     .operation = &tl_op_card_close,
+     .words = "payment"},
+    TL_CMD_END};
+
+const struct tl_cmd tl_overpaid_commands[] = {
+    {.name = "overpaid",
+     .usage = "[--all]",
+     .summary = "list the debts that were paid twice or too much",
+     .more = "Each stays listed until its credit is refunded or applied.",
+     .example = "tally overpaid",
+     .operation = &tl_op_overpayments,
+     .words = ""},
+    {.name = "overpaid refund",
+     .usage = "INVOICE [AMOUNT]",
+     .summary = "refund an overpayment, to the card if it came by one",
+     .more = "If the last payment came through the card processor, the portal sends the money back "
+             "that way. Otherwise the command records that you have paid it back, and moves no "
+             "money. With an amount, it refunds only if that is still the amount to refund.",
+     .example = "tally overpaid refund INV-1001",
+     .operation = &tl_op_overpayment_refund,
+     .words = "case amount_minor"},
     TL_CMD_END};

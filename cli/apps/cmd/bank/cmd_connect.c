@@ -1,4 +1,4 @@
-/* tally connect and connect finish. */
+/* Connections to the books and to banks. */
 #include "commands.h"
 
 #include "tl/operations.h"
@@ -17,6 +17,13 @@ static const struct tl_hint poll_hints[] = {
 static const struct tl_hint write_hints[] = {
     {"account", "list the accounts: tally connect write NAME"},
     {"mark", "list the payments that wait: tally connect write NAME"},
+    {NULL, NULL}};
+
+static const struct tl_hint list_hints[] = {{"name", "list them: tally connect list"},
+                                            {NULL, NULL}};
+
+static const struct tl_hint feeds_hints[] = {
+    {"fingerprint", "ask the bank for its fingerprint, and give it with --fingerprint"},
     {NULL, NULL}};
 
 const struct tl_cmd tl_connect_commands[] = {
@@ -40,9 +47,47 @@ const struct tl_cmd tl_connect_commands[] = {
      .hints = hints,
      .operation = &tl_op_connect_finish,
      .words = "name ended_on"},
-    TL_CMD_END};
-
-const struct tl_cmd tl_connect_poll_commands[] = {
+    {.name = "connect sftp",
+     .usage = "NAME",
+     .summary = "fetch bank files from the bank's SFTP server",
+     .more = "At first this prints the server's fingerprint and your public key. Check the first "
+             "with the bank, give it the second, and repeat the command with --fingerprint. What "
+             "you leave out stays as it was.",
+     .example = "tally connect sftp bank --address sftp://bank.example/outbound --user acme",
+     .hints = feeds_hints,
+     .operation = &tl_op_connect_sftp,
+     .words = "name",
+     .without = "secret"},
+    {.name = "connect simplefin",
+     .usage = "NAME",
+     .summary = "fetch bank transactions through SimpleFIN",
+     .more = "With a setup token, this lists your accounts. Repeat it with those to read.",
+     .example = "tally connect simplefin bank --secret-file token.txt\n"
+                "tally connect simplefin bank --accounts Checking=4417",
+     .operation = &tl_op_connect_simplefin,
+     .words = "name",
+     .without = "secret"},
+    {.name = "connect list",
+     .usage = "",
+     .summary = "list the connections, and how each stands",
+     .example = "tally connect list",
+     .operation = &tl_op_connect_list},
+    {.name = "connect show",
+     .usage = "NAME",
+     .summary = "show a connection, and the books' total beside ours",
+     .example = "tally connect show books",
+     .hints = list_hints,
+     .operation = &tl_op_connect_show,
+     .words = "name"},
+    {.name = "connect remove",
+     .usage = "NAME",
+     .summary = "remove a connection, and keep its cases",
+     .more = "This forgets the sign-in and the copy of the books, and ends their hold on messages. "
+             "Lists or a new connection can continue the cases.",
+     .example = "tally connect remove books",
+     .hints = list_hints,
+     .operation = &tl_op_connect_remove,
+     .words = "name"},
     {.name = "connect poll",
      .usage = "[NAME]",
      .summary = "read the connected books, and record what has changed",

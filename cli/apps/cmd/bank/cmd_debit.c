@@ -128,21 +128,6 @@ static enum tl_status act_authorize(struct tl_call *call, struct tl_why *why)
     return r.status;
 }
 
-static const struct tl_opt revoke_options[] = {
-    TL_KIND_OPTIONS,
-    {"date", "DATE", "the day the debtor stopped them (default: today)"},
-    TL_BOOK_OPTIONS,
-    TL_OPT_END};
-
-static enum tl_status act_revoke(struct tl_call *call, struct tl_why *why)
-{
-    struct tl_target_reader r = {call, TL_OK};
-    const struct tl_target target =
-        tl_arg_target(&r, (struct tl_bounds){1, 1}, "an invoice or customer number");
-
-    return tl_arg_done(&r) ? tl_debit_revoke(call->ws, &target, call->sink, why) : r.status;
-}
-
 /* ---- files ---- */
 
 static const struct tl_opt debit_options[] = {
@@ -180,16 +165,6 @@ static enum tl_status act_list(struct tl_call *call, struct tl_why *why)
     return tl_arg_done(&r) ? tl_debit_list(call->ws, &request, call->sink, why) : r.status;
 }
 
-static const struct tl_opt cancel_options[] = {TL_BOOK_OPTIONS, TL_OPT_END};
-
-static enum tl_status act_cancel(struct tl_call *call, struct tl_why *why)
-{
-    const enum tl_status status = tl_cmd_words(call, 1, 1, "the id of a debit, batch or file");
-
-    return status == TL_OK ? tl_debit_cancel(call->ws, call->args.word[0], call->sink, why)
-                           : status;
-}
-
 /* ---- the commands ---- */
 
 const struct tl_cmd tl_debit_setup_commands[] = {
@@ -222,9 +197,10 @@ const struct tl_cmd tl_debit_revoke_commands[] = {
      .usage = "NUMBER",
      .summary = "record that a debtor stops the debits",
      .example = "tally debit revoke INV-1001",
-     .options = revoke_options,
      .hints = hints,
-     .act = act_revoke},
+     .operation = &tl_op_autopay_stop,
+     .words = "case",
+     .without = "ref not_personal"},
     {.name = "bank debit",
      .usage = "[--out DIR] [--dry-run]",
      .summary = "write the NACHA or SEPA file for installments that are due",
@@ -251,7 +227,7 @@ const struct tl_cmd tl_debit_revoke_commands[] = {
              "that the bank has stopped. It reverses what was posted, and the next file has those "
              "installments again.",
      .example = "tally debit cancel TFKQZMRXBWHDN",
-     .options = cancel_options,
      .hints = hints,
-     .act = act_cancel},
+     .operation = &tl_op_debit_cancel,
+     .words = "id"},
     TL_CMD_END};

@@ -104,3 +104,8 @@ void tl_call_member_dir(const struct tl_call *call, char dir[TL_PATH_MAX])
         *(keys != NULL ? keys : dir) = '\0';
     }
 }
+
+enum tl_status tl_path_too_long(const char *path, struct tl_why *why)
+{
+    return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);
+}

@@ -111,6 +111,13 @@ TL_MUST_USE enum tl_status tl_call_past(const struct tl_call *call, struct tl_pa
 TL_MUST_USE enum tl_status tl_cmd_words(const struct tl_call *call, size_t least, size_t most,
                                         const char *what);
 
+/* After the first, SIGINT and SIGTERM only make the second true. */
+void tl_cmd_listen_for_stop(void);
+bool tl_cmd_is_stopped(void);
+
 #define TL_OPTIONS_NONE ((const struct tl_opt *)NULL)
+#define TL_OPTIONS(...) ((const struct tl_opt[]){__VA_ARGS__, TL_OPT_END})
+/* Sets `why`, and returns TL_ERR_LIMIT. */
+enum tl_status tl_path_too_long(const char *path, struct tl_why *why);
 
 #endif

@@ -233,7 +233,7 @@ static enum tl_status read_files(struct operation_reader *r, struct tl_why *why)
         status = tl_file_read(path, (size_t)p->max / 4u * 3u, &file, why);
         if (status != TL_OK)
             break;
-        tl_json_set(r->args, p->name, tl_param_from_file(tl_bytes(file.text, file.len)));
+        tl_json_set(r->args, p->name, tl_json_base64(tl_bytes(file.text, file.len)));
         tl_file_bytes_free(&file);
     }
     return status;
@@ -309,7 +309,7 @@ enum tl_status tl_cmd_operate(const struct tl_cmd *cmd, struct tl_call *call, st
     if (status == TL_OK)
         status = read_files(&r, why);
     if (status == TL_OK)
-        status = cmd->operation->run(call->ws, &r.in, call->sink, why);
+        status = tl_operation_call(call->ws, &r.in, call->sink, why);
     tl_json_free(r.args);
     return status;
 }

@@ -30,13 +30,15 @@ static void print(const struct tl_out *out, const struct tl_section *section,
 }
 
 void tl_out_rows(const struct tl_out *out, const struct tl_column *columns,
-                 const struct tl_json *rows)
+                 struct tl_json *take_rows)
 {
-    print(out, &(struct tl_section){.list = true, .columns = columns}, rows);
+    print(out, &(struct tl_section){.list = true, .columns = columns}, take_rows);
+    tl_json_free(take_rows);
 }
 
 void tl_out_one(const struct tl_out *out, const struct tl_column *columns,
-                const struct tl_json *object)
+                struct tl_json *take_object)
 {
-    print(out, &(struct tl_section){.columns = columns}, object);
+    print(out, &(struct tl_section){.columns = columns}, take_object);
+    tl_json_free(take_object);
 }

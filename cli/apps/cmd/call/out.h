@@ -16,11 +16,11 @@ struct tl_out {
 /* tl_out_sink makes the writer for that format; free it with tl_sink_free. */
 struct tl_sink *tl_out_sink(const struct tl_out *out);
 
-/* For a command's own small result of one section: an array of rows, or one record.  They consume
- * nothing.  If standard output fails, main reports it. */
+/* For a command's own small result of one section: an array of rows, or one record.  They free
+ * it.  If standard output fails, main reports it. */
 void tl_out_rows(const struct tl_out *out, const struct tl_column *columns,
-                 const struct tl_json *rows);
+                 struct tl_json *take_rows);
 void tl_out_one(const struct tl_out *out, const struct tl_column *columns,
-                const struct tl_json *object);
+                struct tl_json *take_object);
 
 #endif

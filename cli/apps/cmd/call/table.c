@@ -94,7 +94,7 @@ static void print_record(struct table *table, const struct tl_json *row)
 
 static void print_prose(struct table *table, const struct tl_json *row)
 {
-    const char *text = tl_json_chars(tl_json_get(row, current(table)->columns[0].key));
+    const char *text = tl_json_get_chars(row, current(table)->columns[0].key);
     char *shown = tl_shown(text != NULL ? text : "", true);
 
     print_title(table);

@@ -7,7 +7,6 @@
 #include <errno.h>
 
 static const struct tl_opt options[] = {TL_OPT_MAP, TL_OPT_TO, TL_OPT_END};
-static const struct tl_opt why_options[] = {TL_OPT_MAP, TL_PAST_OPTIONS, TL_OPT_END};
 static const struct tl_opt statement_options[] = {
     TL_OPT_MAP,
     {"since", "DATE", "postings from this day on, with the earlier balance brought forward"},
@@ -121,7 +120,7 @@ const struct tl_cmd tl_case_show_commands[] = {
          "rule found that day, and what would have prevented it.  To do so it replays the whole\n"
          "ledger, from a node or from an export (--ledger).",
      .example = "tally case why 4711 1302 --map portfolio.yaml",
-     .options = why_options,
+     .options = TL_OPTIONS(TL_OPT_MAP, TL_PAST_OPTIONS),
      .hints = hints,
      .act = explain},
     {.name = "case statement",

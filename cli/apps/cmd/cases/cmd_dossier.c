@@ -1,5 +1,4 @@
 /* A case's dossier: fetched, written, verified. */
-#include "base/mem.h"
 #include "cases/dossier.h"
 #include "commands.h"
 #include "workspace/inside.h"
@@ -75,7 +74,6 @@ static void say(const struct tl_call *call, const struct tl_json *model, const c
     TL_SET(row, TL_SHARED("height", proof), TL_SHARED("block", proof), TL_STR("signed_by", words),
            TL_SHARED("chain_id", proof), TL_STR("file", path));
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
 }
 
 /* ---- writing ---- */

@@ -55,7 +55,6 @@ static enum tl_status export_file(struct tl_call *call, struct tl_why *why)
         return status;
     row = TL_OBJECT(TL_STR("file", path));
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     return TL_OK;
 }
 

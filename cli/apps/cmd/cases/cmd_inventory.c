@@ -94,7 +94,7 @@ static struct tl_json *numbered(struct tl_workspace *ws, struct tl_json *rows)
 {
     TL_EACH_ITEM (item, rows) {
         struct tl_json *row = tl_json_keep(item);
-        const char *hex = tl_json_chars(tl_json_get(row, "case"));
+        const char *hex = tl_json_get_chars(row, "case");
         struct tl_id id;
 
         if (hex != NULL && tl_unhex(id.b, TL_ID_BYTES, hex))
@@ -125,7 +125,7 @@ static enum tl_status act_show(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = placed_read(&between, call, why);
     if (status == TL_OK)
-        tl_out_rows(&call->out, columns, numbered(call->ws, between.rows));
+        tl_out_rows(&call->out, columns, tl_json_keep(numbered(call->ws, between.rows)));
     tl_json_free(between.rows);
     return status;
 }
@@ -140,7 +140,7 @@ static enum tl_status ledger_list(struct tl_inventory_list *list, const struct t
 
     for (size_t i = 0; i < tl_json_count(rows) && status == TL_OK; i++) {
         const struct tl_json *row = tl_json_at(rows, i);
-        const char *id = tl_json_chars(tl_json_get(row, "case"));
+        const char *id = tl_json_get_chars(row, "case");
         struct tl_inventory_item item = {0};
 
         status = id != NULL && tl_unhex(item.row.case_id.b, TL_ID_BYTES, id) &&

@@ -9,13 +9,10 @@
 #include "demo.h"
 #include "import/import.h"
 #include "policy/policy_send.h"
-#include "replay/replica.h"
 #include "show/entry_text.h"
 #include "workspace/inside.h"
 
-#include "tl/export.h"
 #include "tl/receipt.h"
-#include "tl/store_mem.h"
 
 #include <errno.h>
 #include <unistd.h>
@@ -163,7 +160,7 @@ static enum tl_status compare_nodes(struct run *run)
     enum tl_status status = tl_demo_agree(&run->demo, &run->checkpoints, &run->why);
 
     if (status == TL_OK && aloud(run))
-        tl_out_rows(&run->call->out, columns, run->checkpoints);
+        tl_out_rows(&run->call->out, columns, tl_json_keep(run->checkpoints));
     return status;
 }
 

@@ -4,7 +4,6 @@
 #include "tl/clock.h"
 #include "tl/memberdir.h"
 
-#include "base/mem.h"
 #include "client/requests.h"
 #include "members/genesis_make.h"
 #include "show/show.h"
@@ -177,10 +176,10 @@ static enum tl_status node_row(const struct tl_demo *demo, uint32_t index, struc
 
 static bool same(const struct tl_json *rows, const char *key)
 {
-    const char *first = tl_json_chars(tl_json_get(tl_json_at(rows, 0), key));
+    const char *first = tl_json_get_chars(tl_json_at(rows, 0), key);
 
     for (size_t i = 1; i < tl_json_count(rows); i++) {
-        const char *other = tl_json_chars(tl_json_get(tl_json_at(rows, i), key));
+        const char *other = tl_json_get_chars(tl_json_at(rows, i), key);
 
         if (first == NULL || other == NULL || strcmp(first, other) != 0)
             return false;

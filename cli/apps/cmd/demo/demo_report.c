@@ -39,8 +39,7 @@ static void recorded_gather(struct demo_report_lookup *looking, const struct tl_
     for (size_t i = 0; i < batch->count; i++) {
         if (!is_handoff(batch, i))
             continue;
-        looking->recorded =
-            tl_mem_grow(looking->recorded, &cap, looking->count + 1u, sizeof *looking->recorded);
+        TL_MAKE_ROOM(looking->recorded, looking->count, cap);
         tl_hex(looking->recorded[looking->count++],
                tl_bytes(batch->item[i].case_id.b, TL_ID_BYTES));
     }
@@ -257,7 +256,6 @@ static void print_lines(const struct tl_column *columns, const struct tl_json *l
         tl_json_add(rows, row);
     }
     tl_out_rows(&(struct tl_out){.format = TL_OUT_TABLE}, columns, rows);
-    tl_json_free(rows);
 }
 
 void tl_demo_print(const struct tl_demo_report *report)

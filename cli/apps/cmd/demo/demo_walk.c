@@ -22,8 +22,7 @@ static const struct {
 
 void tl_demo_walk_add(struct tl_demo_walk *walk, const struct tl_id *case_id, uint8_t stage)
 {
-    walk->been = tl_mem_grow(walk->been, &walk->cap, walk->count + 1u, sizeof *walk->been);
-    walk->been[walk->count++] = (struct tl_demo_been){*case_id, stage};
+    TL_APPEND(walk->been, walk->count, walk->cap, (struct tl_demo_been){*case_id, stage});
 }
 
 static bool see(void *context, uint64_t height, const struct tl_decision *decision)

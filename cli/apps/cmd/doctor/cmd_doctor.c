@@ -2,8 +2,6 @@
 #include "commands.h"
 #include "send/send_options.h"
 
-static const struct tl_opt options[] = {TL_OPT_SETTINGS, TL_OPT_END};
-
 const struct tl_cmd tl_doctor_commands[] = {
     {.name = "doctor",
      .usage = "",
@@ -14,6 +12,6 @@ const struct tl_cmd tl_doctor_commands[] = {
              "Status 13 means that a check failed. Status 8 means that none failed, but one has a "
              "warning or could not be made.",
      .example = "tally doctor",
-     .options = options,
+     .options = TL_OPTIONS(TL_OPT_SETTINGS),
      .program = TL_SEND_PROGRAM},
     TL_CMD_END};

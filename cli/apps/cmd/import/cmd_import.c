@@ -70,7 +70,7 @@ static enum tl_status print_map(struct tl_sink *sink, size_t section, const stru
 {
     (void)sink;
     (void)section;
-    (void)fputs(tl_json_chars(tl_json_get(row, "map")), stdout);
+    (void)fputs(tl_json_get_chars(row, "map"), stdout);
     return tl_emit_flush(stdout, why);
 }
 

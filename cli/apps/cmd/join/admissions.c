@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "members/rules_notes.h"
+#include "result/emit.h"
 #include "settings/checks.h"
 #include "workspace/inside.h"
 
@@ -45,12 +46,11 @@ static enum tl_status path_of(char out[TL_PATH_MAX], const struct tl_admissions 
 static enum tl_status file_read(const char *path, struct tl_json **out, struct tl_why *why)
 {
     struct tl_file_bytes file = {NULL, 0};
-    char fault[160];
     const enum tl_status status = tl_file_read(path, FILE_BYTES, &file, why);
 
     if (status != TL_OK)
         return status;
-    *out = tl_json_parse(tl_bytes(file.text, file.len), fault, sizeof fault);
+    *out = tl_json_try(tl_bytes(file.text, file.len));
     tl_file_bytes_free(&file);
     return *out != NULL ? TL_OK
                         : tl_why_set(why, TL_ERR_CORRUPT, "'%s' is damaged; delete it", path);
@@ -97,11 +97,7 @@ enum tl_status tl_admissions_read(const struct tl_admissions *all, struct tl_jso
         free(names[i]);
     }
     free((void *)names);
-    if (status == TL_OK)
-        *out = found;
-    else
-        tl_json_free(found);
-    return status;
+    return tl_give_if_ok(status, found, out);
 }
 
 const struct tl_json *tl_admission_named(const struct tl_json *admissions, const char *name)

@@ -3,8 +3,6 @@
 #include "newcomers.h"
 #include "private.h"
 
-#include "base/date_read.h"
-#include "base/today.h"
 #include "commands.h"
 #include "settings/checks.h"
 #include "workspace/inside.h"
@@ -25,7 +23,6 @@ static const struct tl_opt invite_options[] = {
     {"days", "N", "how long the invitation works, up to 30 (default: 7)"},
     NO_WAIT,
     TL_OPT_END};
-static const struct tl_opt admit_options[] = {NO_WAIT, TL_OPT_END};
 static const struct tl_opt joining_options[] = {
     {"wait", NULL, "first carry out your open invitations and approvals, as the routine does"},
     TL_OPT_END};
@@ -122,7 +119,6 @@ static void invitation_show(const struct tl_call *call, const struct tl_json *ad
         TL_STR("expires_on", TL_DATE((int32_t)(tl_json_get_int(admission, "expires_s") / 86400))),
         TL_STR("invitation", code));
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     if (call->out.format == TL_OUT_TABLE)
         (void)printf("\nhave them run this on their machine, with its address; it works once\n"
                      "  sudo tally join '%s' --address HOST:7001\n",
@@ -165,7 +161,7 @@ static void approval_explain(const struct tl_json *row)
         TL_COLUMN_END};
 
     (void)printf("\n");
-    tl_out_one(&(struct tl_out){.format = TL_OUT_TABLE}, columns, row);
+    tl_out_one(&(struct tl_out){.format = TL_OUT_TABLE}, columns, tl_json_keep(row));
     (void)printf("\ncall them, and approve with the fingerprint that their machine shows\n"
                  "  tally members admit %s FINGERPRINT\n",
                  tl_json_get_str(row, "member"));
@@ -185,7 +181,7 @@ static void rows_show(const struct tl_call *call, const struct tl_json *rows)
         TL_COLUMN("terms", "terms", TEXT, .in = TL_IN_DATA),
         TL_COLUMN_END};
 
-    tl_out_rows(&call->out, columns, rows);
+    tl_out_rows(&call->out, columns, tl_json_keep(rows));
     for (size_t i = 0; i < tl_json_count(rows) && call->out.format == TL_OUT_TABLE; i++)
         if (tl_json_has_str(tl_json_at(rows, i), "state", "to_approve"))
             approval_explain(tl_json_at(rows, i));
@@ -275,7 +271,7 @@ const struct tl_cmd tl_members_joining_commands[] = {
      .summary = "approve an invited member",
      .more = "The approval covers two plans, for 30 days. The first lets the member read the "
              "ledger. The second gives it a vote, once its node has caught up.",
-     .options = admit_options,
+     .options = TL_OPTIONS(NO_WAIT),
      .hints = hints,
      .act = run_admit},
     {.name = "members withdraw",

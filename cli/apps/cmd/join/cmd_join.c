@@ -172,7 +172,6 @@ static void tell(const struct join *j, const struct tl_call *call, const struct 
         TL_INT("quorum", roster->now.genesis.quorum), TL_FILLED("sign_in_link", j->first.link));
 
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     if (call->out.format == TL_OUT_TABLE)
         next_steps(j);
     (void)fflush(stdout);

@@ -4,7 +4,6 @@
 
 #include "tl/address.h"
 #include "tl/epoch.h"
-#include "tl/file.h"
 #include "tl/hash.h"
 #include "tl/vault_box.h"
 
@@ -123,13 +122,12 @@ struct tl_json *tl_join_open(const uint8_t secret[TL_JOIN_SECRET_BYTES], struct 
     const struct tl_vault_data_key key = key_of(secret, request);
     struct tl_json *message = NULL;
     struct tl_buf plain;
-    char ignored[80];
 
     if (sealed.len <= TL_VAULT_OVERHEAD)
         return NULL;
     plain = tl_buf(tl_mem_new(sealed.len, 1), sealed.len);
     if (tl_vault_decrypt(&plain, &key, tl_bytes_str(TL_JOIN_PATH), sealed) == TL_OK)
-        message = tl_json_parse(tl_buf_bytes(&plain), ignored, sizeof ignored);
+        message = tl_json_try(tl_buf_bytes(&plain));
     tl_mem_free(plain.ptr);
     return message;
 }

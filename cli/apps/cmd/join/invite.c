@@ -5,17 +5,16 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "client/names.h"
 #include "members/day_end.h"
 #include "policy/placing.h"
 #include "workspace/inside.h"
 
 #include "tl/address.h"
+#include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/config.h"
 #include "tl/policy_choice.h"
 
-#define DAY_S         86400
 #define DAYS          7
 #define DAYS_MAX      30
 #define APPROVAL_DAYS 30
@@ -181,7 +180,7 @@ static enum tl_status draft(struct invite_drafter *d)
         status = tl_why_set(d->why, TL_ERR_USAGE, "the invitation has no secret; make it again");
     TL_SET(d->admission, TL_STR("secret", typed(d, "secret")),
            TL_STR("state", TL_ADMISSION_INVITED),
-           TL_INT("expires_s", tl_now_s() + (int64_t)days * DAY_S));
+           TL_INT("expires_s", tl_now_s() + (int64_t)days * TL_DAY_S));
     /* With a second member, anybody may close a day once it is over at the ledger's offset. */
     if (tl_roster_is_alone(d->roster) && d->roster->now.genesis.utc_offset_min == 0 &&
         tl_local_standard_offset() != 0)
@@ -356,7 +355,7 @@ static struct tl_json *approval_new(void)
     struct tl_json *approval = TL_OBJECT(TL_STR("state", TL_ADMISSION_APPROVED));
 
     tl_json_set_str(approval, "proposed", ""); /* so that approving again proposes again */
-    tl_json_set_int(approval, "expires_s", tl_now_s() + (int64_t)APPROVAL_DAYS * DAY_S);
+    tl_json_set_int(approval, "expires_s", tl_now_s() + (int64_t)APPROVAL_DAYS * TL_DAY_S);
     return approval;
 }
 

@@ -2,13 +2,12 @@
 
 #include "admissions.h"
 
-#include "base/date_read.h"
 #include "members/day_end.h"
 
+#include "tl/basics.h"
 #include "tl/memberdir.h"
 
-#define TEXT  1024u
-#define DAY_S 86400
+#define TEXT 1024u
 
 static void approval_ask(struct tl_json *row, const struct tl_roster *roster)
 {
@@ -54,7 +53,7 @@ static void progress_text(char text[TEXT], const struct tl_roster *roster,
 
     if (tl_json_has_str(admission, "state", TL_ADMISSION_INVITED))
         (void)snprintf(text, TEXT, "The invitation is not used yet. It expires on %s (UTC).",
-                       TL_DATE((int32_t)(tl_json_get_int(admission, "expires_s") / DAY_S)));
+                       TL_DATE((int32_t)(tl_json_get_int(admission, "expires_s") / TL_DAY_S)));
     else if (candidate != NULL)
         (void)snprintf(text, TEXT, "%s has %u of the %u approvals that it needs.",
                        has_place ? "Its vote" : "It", (unsigned)tl_popcount32(candidate->approvals),

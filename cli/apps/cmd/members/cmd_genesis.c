@@ -6,7 +6,6 @@
 
 #include "tl/memberdir.h"
 
-#include "base/date_read.h"
 #include "day_end.h"
 
 static const struct tl_opt create_options[] = {

@@ -6,7 +6,6 @@
 #include "commands.h"
 #include "workspace/inside.h"
 
-#include "tl/check.h"
 #include "tl/clock.h"
 #include "tl/memberdir.h"
 #include "tl/watchers.h"
@@ -34,7 +33,6 @@ static void answer(const struct tl_call *call, const char *word, const struct tl
                                     TL_TREE("key", tl_json_hex(tl_bytes(key->b, sizeof key->b))));
 
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
 }
 
 /* ---- the member's directory -------------------------------------------- */

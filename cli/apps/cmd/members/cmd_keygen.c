@@ -116,7 +116,6 @@ static void answer(const struct tl_call *call, const struct tl_memberdir_plan *p
     if (tl_memberdir_author_path(path, sizeof path, plan->dir, plan->author))
         tl_json_set_str(row, "key", path);
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
 }
 
 static enum tl_status run(struct tl_call *call, struct tl_why *why)

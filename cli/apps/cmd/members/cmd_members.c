@@ -15,7 +15,6 @@
 #include "tl/contract.h"
 #include "tl/days.h"
 #include "tl/epoch.h"
-#include "tl/memberdir.h"
 #include "tl/note.h"
 
 #define CHAIN_BYTES_MAX (16u << 20)
@@ -33,7 +32,6 @@ static const struct tl_opt approve_options[] = {
      "raise the rules version even if some members do not support it or do not answer"},
     TL_OPT_TO,
     TL_OPT_END};
-static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 static const struct tl_opt history_options[] = {
     {"out", "FILE", "save the epoch file, which an outsider needs along with the genesis file"},
     TL_OPT_TO,
@@ -224,7 +222,6 @@ static enum tl_status propose(struct tl_call *call, struct tl_workspace *ws,
     tl_rules_note(next.genesis.rules);
     row = epoch_row(&next, next.from_height);
     tl_out_one(&call->out, epoch_columns, row);
-    tl_json_free(row);
     warn_of_change(now, &next);
     tell_what_members_see(now, &next);
     tl_rules_prepare(ws, now, &next);
@@ -398,7 +395,7 @@ static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
         while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
             status = add_motion(rows, &pair, why);
         if (status == TL_OK)
-            tl_out_rows(&call->out, columns, rows);
+            tl_out_rows(&call->out, columns, tl_json_keep(rows));
         tl_json_free(rows);
     }
     return status;
@@ -421,7 +418,7 @@ static enum tl_status run_history(struct tl_call *call, struct tl_why *why)
             (status = tl_file_write(path, tl_buf_bytes(&chain), TL_FILE_PUBLIC, why)) != TL_OK)
             (void)tl_why_wrap(why, status, "cannot write epoch file '%s'", path);
         if (status == TL_OK)
-            tl_out_rows(&call->out, epoch_columns, rows);
+            tl_out_rows(&call->out, epoch_columns, tl_json_keep(rows));
     }
     tl_json_free(rows);
     tl_mem_free(memory);
@@ -515,7 +512,7 @@ static enum tl_status run_verify(struct tl_call *call, struct tl_why *why)
         if (status == TL_OK && note != NULL)
             status = check_note(note, &epoch, why);
         if (status == TL_OK)
-            tl_out_rows(&call->out, epoch_columns, rows);
+            tl_out_rows(&call->out, epoch_columns, tl_json_keep(rows));
         tl_file_bytes_free(&file);
     }
     tl_json_free(rows);
@@ -546,7 +543,7 @@ const struct tl_cmd tl_members_changes_commands[] = {
     {.name = "members changes",
      .usage = "",
      .summary = "list the proposed changes",
-     .options = options,
+     .options = TL_OPTIONS(TL_OPT_TO),
      .act = run_changes},
     {.name = "members history",
      .usage = "[--out FILE]",

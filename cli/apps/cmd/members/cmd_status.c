@@ -16,7 +16,6 @@
 #include "tl/automation.h"
 #include "tl/memberdir.h"
 
-static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 static const struct tl_opt status_options[] = {
     {"check", NULL, "exit with 11 if the records are lost, or 13 if a task has failed"},
     TL_OPT_TO,
@@ -342,6 +341,6 @@ const struct tl_cmd tl_status_commands[] = {
     {.name = "members",
      .usage = "",
      .summary = "list the members and the versions they run",
-     .options = options,
+     .options = TL_OPTIONS(TL_OPT_TO),
      .act = run_members},
     TL_CMD_END};

@@ -15,7 +15,6 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     TL_SET(answer, TL_STR("tally", TL_VERSION), TL_INT("rules_oldest", TL_RULES_OLDEST),
            TL_INT("rules", TL_RULES_RELEASED), TL_INT("rules_preview", TL_RULES_NEWEST));
     tl_out_one(&call->out, columns, answer);
-    tl_json_free(answer);
     return TL_OK;
 }
 

@@ -4,12 +4,10 @@
 
 #include "tl/address.h"
 #include "tl/contract.h"
-#include "tl/memberdir.h"
 
 #include "base/mem.h"
 #include "call/say.h"
 #include "client/findings.h"
-#include "client/genesis_file.h"
 #include "genesis_make.h"
 #include "intake/member_file.h"
 

@@ -98,7 +98,7 @@ static void show_known(const struct tl_program_of *p, struct tl_json *row)
 
 void tl_programs_show(const struct tl_programs *programs, struct tl_json *row)
 {
-    const char *id = tl_json_chars(tl_json_get(row, "id"));
+    const char *id = tl_json_get_chars(row, "id");
     const struct tl_program_of *p = id == NULL ? NULL : find(programs, tl_bytes_str(id));
 
     if (p == NULL || !programs->told)

@@ -119,12 +119,12 @@ void tl_routine_status(struct tl_json *row, struct tl_workspace *ws)
 
 const char *tl_routine_problem_text(char out[TL_PROBLEM_TEXT], const struct tl_json *problem)
 {
-    const char *command = tl_json_chars(tl_json_get(problem, "command"));
+    const char *command = tl_json_get_chars(problem, "command");
     bool failed = false;
 
     (void)tl_json_truth(tl_json_get(problem, "failed"), &failed);
     (void)snprintf(out, TL_PROBLEM_TEXT, "%s: %s%s%s", failed ? "failed" : "to do",
-                   tl_json_chars(tl_json_get(problem, "text")), command != NULL ? "\n  " : "",
+                   tl_json_get_chars(problem, "text"), command != NULL ? "\n  " : "",
                    command != NULL ? command : "");
     return out;
 }

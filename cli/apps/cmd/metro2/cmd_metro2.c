@@ -128,7 +128,7 @@ static void tell(const struct tl_call *call, const struct metro2_check *checking
     uint64_t findings = checking->check.findings;
 
     if (findings > 0 || call->out.format != TL_OUT_TABLE)
-        tl_out_rows(&call->out, check_columns, checking->rows);
+        tl_out_rows(&call->out, check_columns, tl_json_keep(checking->rows));
     tl_note("%" PRIu64 " records, %" PRIu64 " findings", checking->check.records, findings);
     if (findings > LIST_MAX)
         tl_warning("only the first %u findings are listed", LIST_MAX);
@@ -268,7 +268,7 @@ static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
         (void)tl_why_set(why, status, "'%s' has no readable record in line %lld",
                          call->args.word[0], (long long)showing.line);
     if (status == TL_OK)
-        tl_out_rows(&call->out, show_columns, showing.rows);
+        tl_out_rows(&call->out, show_columns, tl_json_keep(showing.rows));
     tl_json_free(showing.rows);
     return status;
 }

@@ -128,7 +128,6 @@ static enum tl_status entry_send(const struct tl_call *call, struct tl_bytes ent
                                         TL_INT("height", (int64_t)done.height));
 
         tl_out_one(&call->out, columns, row);
-        tl_json_free(row);
     }
     return status;
 }
@@ -339,7 +338,6 @@ static enum tl_status run_answers(struct tl_call *call, struct tl_why *why)
     row =
         TL_OBJECT(TL_INT("accepted", (int64_t)a.accepted), TL_INT("rejected", (int64_t)a.rejected));
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     return status;
 }
 

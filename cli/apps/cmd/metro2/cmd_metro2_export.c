@@ -71,10 +71,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     if (request.profile == NULL || (request.side == NULL && !request.vault))
         return tl_failed(why, TL_ERR_USAGE, "see docs/guides/credit-reporting.md", "missing: --%s",
                          request.profile == NULL ? "profile" : "vault or --side");
-    while ((word = tl_opt_nth(args, "only", request.only_count)) != NULL) {
-        only = tl_mem_grow(only, &cap, request.only_count + 1u, sizeof *only);
-        only[request.only_count++] = word;
-    }
+    while ((word = tl_opt_nth(args, "only", request.only_count)) != NULL)
+        TL_APPEND(only, request.only_count, cap, word);
     request.only = only;
     request.blocks = !request.packed && tl_opt_given(args, "blocks");
     if (request.side != NULL || only != NULL)

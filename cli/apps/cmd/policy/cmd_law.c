@@ -149,7 +149,7 @@ static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
     tables.rows = tl_json_array();
     status = tables_take(&tables, call, why);
     if (status == TL_OK)
-        tl_out_rows(&call->out, columns, tables.rows);
+        tl_out_rows(&call->out, columns, tl_json_keep(tables.rows));
     tl_json_free(tables.rows);
     return status;
 }
@@ -184,7 +184,6 @@ static enum tl_status propose(struct tl_call *call, struct tl_client *client, st
                          "cannot propose the state rule tables: %s", why->text);
     row = change_json(&body, 1);
     tl_out_one(&call->out, change_columns, row);
-    tl_json_free(row);
     return TL_OK;
 }
 
@@ -262,7 +261,7 @@ static enum tl_status tables_show(const struct tl_call *call, struct tl_client *
                 "cannot decode a state rule table: check that client and node versions match");
     }
     if (status == TL_OK)
-        tl_out_rows(&call->out, columns, rows);
+        tl_out_rows(&call->out, columns, tl_json_keep(rows));
     tl_json_free(rows);
     return status;
 }

@@ -174,7 +174,6 @@ static void show_all(struct tl_call *call, const struct tl_catalog *catalog)
         tl_json_add(rows, row);
     }
     tl_out_rows(&call->out, show_columns, rows);
-    tl_json_free(rows);
     tl_mem_free(policy);
 }
 
@@ -250,7 +249,6 @@ static enum tl_status run_publish(struct tl_call *call, struct tl_why *why)
     row = TL_OBJECT(TL_STR("file", call->args.word[0]), TL_INT("leaf", (int64_t)done.first_leaf),
                     TL_INT("height", (int64_t)done.height));
     tl_out_one(&call->out, done_columns, row);
-    tl_json_free(row);
     return TL_OK;
 }
 

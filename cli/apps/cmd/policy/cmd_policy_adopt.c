@@ -76,7 +76,6 @@ static enum tl_status propose(struct tl_call *call, struct tl_body_policy_propos
     row = change_row(body, policy, &change);
     tl_json_set_int(row, "approvals", 1);
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     return TL_OK;
 }
 
@@ -130,7 +129,7 @@ static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
         while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
             status = add_motion(rows, policy, &pair);
         if (status == TL_OK)
-            tl_out_rows(&call->out, columns, rows);
+            tl_out_rows(&call->out, columns, tl_json_keep(rows));
     }
     tl_json_free(rows);
     tl_mem_free(policy);

@@ -188,7 +188,6 @@ static void print(const struct tl_call *call, struct tl_policy_diff *diff,
 
     tl_policy_diff_rows(diff, aspect, rows);
     tl_out_rows(&call->out, columns, rows);
-    tl_json_free(rows);
     for (unsigned i = 0; i <= TL_DIFF_DECISIONS; i++)
         tl_note("%8" PRIu64 " cases differ in %s%s", diff->cases[i], tl_diff_aspect_names.at[i],
                 i == (unsigned)aspect ? ", listed" : "");

@@ -56,7 +56,6 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     }
     row = TL_OBJECT(TL_STR("text", said));
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     return TL_OK;
 }
 

@@ -154,27 +154,18 @@ static bool agree(void *host, const struct tl_json *versions)
     return true;
 }
 
-static int64_t sum(const struct tl_json *rows, const char *key)
-{
-    int64_t total = 0;
-
-    TL_EACH_ITEM (row, rows)
-        total += tl_json_get_int(row, key);
-    return total;
-}
-
 static enum tl_status cases_move(struct policy_placement *p, struct tl_why *why)
 {
     struct tl_sink *tree = tl_sink_tree();
     enum tl_status status = tl_policy_move(
         p->ws, &(struct tl_policy_move_request){p->next.name, agree, NULL}, tree, why);
     const struct tl_json *denials = tl_json_get(tl_sink_tree_value(tree), "denials");
-    const int64_t moved = sum(tl_json_get(tl_sink_tree_value(tree), "versions"), "moved");
+    const int64_t moved = tl_json_sum(tl_json_get(tl_sink_tree_value(tree), "versions"), "moved");
 
     if (moved > 0)
         say(p, "%" PRId64 " open debt%s moved to it.", moved, moved == 1 ? "" : "s");
     if (tl_json_count(denials) > 0) {
-        say(p, "%" PRId64 " could not move: %s.", sum(denials, "cases"),
+        say(p, "%" PRId64 " could not move: %s.", tl_json_sum(denials, "cases"),
             tl_json_get_str(tl_json_at(denials, 0), "reason"));
         *why = (struct tl_why){0};
         status = TL_OK;

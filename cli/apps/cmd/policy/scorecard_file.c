@@ -1,7 +1,6 @@
 /* Reads a scorecard from YAML, with the line of whatever is wrong. */
 #include "private.h"
 
-#include "tl/case.h"
 #include "tl/yaml.h"
 
 #include "intake/yaml_file.h"

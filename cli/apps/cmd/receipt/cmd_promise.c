@@ -66,7 +66,6 @@ static void show(const struct tl_call *call, struct tl_json *row, const char *fi
 {
     tl_json_set_str(row, "file", file);
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
 }
 
 /* ---- offline ---- */

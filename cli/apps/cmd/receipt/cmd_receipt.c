@@ -73,7 +73,6 @@ static enum tl_status show(const struct tl_call *call, enum tl_status status, st
         return tl_why_wrap(why, status, "receipt '%s' is not valid", file);
     tl_json_set_str(row, "file", file);
     tl_out_one(&call->out, tl_receipt_columns, row);
-    tl_json_free(row);
     return TL_OK;
 }
 
@@ -412,7 +411,7 @@ static enum tl_status verify_guest_file(const struct tl_call *call, struct tl_wh
                              path);
     if (status == TL_OK) {
         tl_json_set_str(row, "file", path);
-        tl_out_one(&call->out, tl_guest_file_columns, row);
+        tl_out_one(&call->out, tl_guest_file_columns, tl_json_keep(row));
     }
     if (file != NULL)
         (void)fclose(file);

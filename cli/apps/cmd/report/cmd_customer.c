@@ -55,8 +55,6 @@ static enum tl_status show(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_customer_show(call->ws, &request, call->sink, why) : status;
 }
 
-static const struct tl_opt show_options[] = {OPT_NAME, TL_BOOK_OPTIONS, TL_OPT_END};
-
 /* The file appears whole or not at all. */
 static enum tl_status write_page(struct tl_call *call,
                                  const struct tl_customer_statement_request *request,
@@ -150,7 +148,7 @@ const struct tl_cmd tl_customer_list_commands[] = {
              "logs the read of the address; a key that may not read it gets the rest.  --csv gives "
              "the invoices.",
      .example = "tally customer show C-1042\ntally customer show --name \"Alder Cafe\"",
-     .options = show_options,
+     .options = TL_OPTIONS(OPT_NAME, TL_BOOK_OPTIONS),
      .hints = hints,
      .act = show},
     {.name = "customer statement",

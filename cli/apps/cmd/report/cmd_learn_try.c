@@ -1,5 +1,4 @@
 /* Tries the payment model on a file of past invoices, without a node. */
-#include "base/date_read.h"
 #include "base/mem.h"
 #include "base/tell.h"
 #include "commands.h"

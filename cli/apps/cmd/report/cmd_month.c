@@ -1,7 +1,9 @@
-/* tally month, month close and month reopen. */
+/* The trial balance, and the closing of months. */
 #include "commands.h"
 
 #include "tl/operations.h"
+
+#include "call/operation.h"
 
 static const struct tl_hint hints[] = {{"not_over", "see: tally day close --help"}, {NULL, NULL}};
 
@@ -30,4 +32,12 @@ const struct tl_cmd tl_month_commands[] = {
      .example = "tally month reopen 2026-03",
      .operation = &tl_op_month_reopen,
      .words = "month"},
+    TL_CMD_END};
+
+const struct tl_cmd tl_totals_commands[] = {
+    {.name = "totals",
+     .usage = "",
+     .summary = "print the trial balance by account and member",
+     .options = TL_OPTIONS(TL_OPT_TO),
+     .operation = &tl_op_totals},
     TL_CMD_END};

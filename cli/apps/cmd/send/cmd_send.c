@@ -33,10 +33,6 @@ static const struct tl_opt preview_options[] = {
     {"out", "FILE", "also save it as .pdf, .html or .eml"},
     TL_OPT_END};
 
-static const struct tl_opt check_options[] = {TL_OPT_SETTINGS, TL_OPT_END};
-
-static const struct tl_opt login_options[] = {TL_OPT_SETTINGS, TL_OPT_END};
-
 const struct tl_cmd tl_send_commands[] = {
     {.name = "send",
      .usage = "[--dry-run]",
@@ -66,7 +62,7 @@ const struct tl_cmd tl_send_commands[] = {
          "run.staff, else to your own address.  It warns of missing or broken SPF, DKIM and "
          "DMARC records.",
      .example = "tally send check",
-     .options = check_options,
+     .options = TL_OPTIONS(TL_OPT_SETTINGS),
      .hints = hints,
      .program = TL_SEND_PROGRAM},
     {.name = "send login",
@@ -75,7 +71,7 @@ const struct tl_cmd tl_send_commands[] = {
      .more = "It prints a link to open in a browser.  If the browser is on another machine, paste "
              "the address that it ends on.  See docs/guides/microsoft-google.md.",
      .example = "tally send login",
-     .options = login_options,
+     .options = TL_OPTIONS(TL_OPT_SETTINGS),
      .hints = hints,
      .program = TL_SEND_PROGRAM},
     {.name = "send templates",

@@ -1,6 +1,7 @@
 /* Shows how sending stands, and its messages and replies. */
 #include "commands.h"
 
+#include "call/operation.h"
 #include "result/emit.h"
 
 #include "tl/messages.h"
@@ -42,8 +43,8 @@ static const struct tl_hint commands[] = {{"stopped", "tally send start"},
 static struct tl_json *with_command(const struct tl_json *found)
 {
     struct tl_json *row = tl_json_keep(found);
-    const char *topic = tl_json_chars(tl_json_get(row, "topic"));
-    const char *batch = tl_json_chars(tl_json_get(row, "batch"));
+    const char *topic = tl_json_get_chars(row, "topic");
+    const char *batch = tl_json_get_chars(row, "batch");
     char command[160] = "";
     char lines[1024];
 
@@ -52,8 +53,8 @@ static struct tl_json *with_command(const struct tl_json *found)
             TL_FORMAT(command, "%s%s%s", at->text, batch != NULL ? " " : "",
                       batch != NULL ? batch : "");
     tl_json_set_filled(row, "command", command);
-    TL_FORMAT(lines, "%s%s%s", tl_json_chars(tl_json_get(row, "text")),
-              command[0] != '\0' ? "\n    " : "", command);
+    TL_FORMAT(lines, "%s%s%s", tl_json_get_chars(row, "text"), command[0] != '\0' ? "\n    " : "",
+              command);
     tl_json_set_str(row, "lines", lines);
     return row;
 }
@@ -98,20 +99,6 @@ static const struct tl_hint log_hints[] = {
               "calling, sending, test and crossed"},
     {NULL, NULL}};
 
-static enum tl_status act_waiting(struct tl_call *call, struct tl_why *why)
-{
-    const enum tl_status status = tl_cmd_words(call, 0, 0, "");
-
-    return status == TL_OK ? tl_send_waiting(call->ws, call->sink, why) : status;
-}
-
-static enum tl_status act_replies(struct tl_call *call, struct tl_why *why)
-{
-    const enum tl_status status = tl_cmd_words(call, 0, 0, "");
-
-    return status == TL_OK ? tl_replies(call->ws, call->sink, why) : status;
-}
-
 static enum tl_status act_show(struct tl_call *call, struct tl_why *why)
 {
     const char *out = tl_opt_value(&call->args, "out");
@@ -139,7 +126,8 @@ const struct tl_cmd tl_send_status_commands[] = {
      .summary = "list the due steps that were not sent, with the reasons",
      .example = "tally send waiting",
      .options = TL_OPTIONS_NONE,
-     .act = act_waiting},
+     .operation = &tl_op_send_waiting,
+     TL_BINDINGS(TL_FIXED(TL_PURPOSE, "command"))},
     {.name = "send log",
      .usage = "[CASE] [--since DATE] [--state STATE]",
      .summary = "list messages, and what became of each",
@@ -167,5 +155,6 @@ const struct tl_cmd tl_send_replies_commands[] = {
          "it says, and end the pause with 'tally send done ID'.",
      .example = "tally send replies",
      .options = TL_OPTIONS_NONE,
-     .act = act_replies},
+     .operation = &tl_op_replies,
+     TL_BINDINGS(TL_FIXED(TL_PURPOSE, "command"))},
     TL_CMD_END};

@@ -33,7 +33,7 @@ static bool is_retired(const struct seat_addition *a, const struct tl_member_key
 
     tl_hex(hex, tl_bytes(key->key.b, sizeof key->key.b));
     TL_EACH_ITEM (row, rows)
-        if (strcmp(tl_json_chars(tl_json_get(row, "key")), hex) == 0)
+        if (strcmp(tl_json_get_chars(row, "key"), hex) == 0)
             return tl_json_get(row, "removed_at") != NULL;
     return false;
 }
@@ -127,10 +127,10 @@ static enum tl_status propose(const struct tl_call *call, char *dir, struct tl_w
 {
     char replace[] = "--replace";
     struct tl_call inner = *call;
-    const enum tl_status status =
-        tl_opt_parse(&inner.args, tl_cmd_members_propose.options, 2, (char *[]){replace, dir});
+    const enum tl_status status = tl_opt_parse(
+        &inner.args, tl_command_named("members propose")->options, 2, (char *[]){replace, dir});
 
-    return status == TL_OK ? tl_cmd_members_propose.act(&inner, why) : status;
+    return status == TL_OK ? tl_command_named("members propose")->act(&inner, why) : status;
 }
 
 /* A member alone needs nobody's approval, and its plan is in force a few blocks later. */
@@ -195,7 +195,6 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
         return status == TL_OK ? add(call, (uint32_t)more, count, why) : status;
     row = TL_OBJECT(TL_INT("free", count));
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     return TL_OK;
 }
 

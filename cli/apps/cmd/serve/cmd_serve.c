@@ -31,9 +31,8 @@ static enum tl_status print_token(struct tl_call *call, const struct tl_token_re
 
     if (status == TL_OK) {
         tl_note("token '%s' has the rights %s of key '%s'; it is shown only this once",
-                request->name, tl_json_chars(tl_json_get(row, "rights")),
-                tl_json_chars(tl_json_get(row, "key")));
-        (void)puts(tl_json_chars(tl_json_get(row, "token")));
+                request->name, tl_json_get_chars(row, "rights"), tl_json_get_chars(row, "key"));
+        (void)puts(tl_json_get_chars(row, "token"));
     }
     tl_sink_free(tree);
     return status;

@@ -44,9 +44,8 @@ static enum tl_status print_link(const struct tl_call *call, struct tl_sink *sin
         const struct tl_json *row = tl_sink_tree_value(sink);
 
         tl_note("this link signs in as %s on seat %s; it works once, within %d days",
-                tl_json_chars(tl_json_get(row, "role")), tl_json_chars(tl_json_get(row, "seat")),
-                TL_STAFF_LINK_DAYS);
-        (void)puts(tl_json_chars(tl_json_get(row, "link")));
+                tl_json_get_chars(row, "role"), tl_json_get_chars(row, "seat"), TL_STAFF_LINK_DAYS);
+        (void)puts(tl_json_get_chars(row, "link"));
     }
     tl_sink_free(sink);
     return status;
@@ -73,8 +72,6 @@ static enum tl_status add(struct tl_call *call, struct tl_why *why)
     sink = link_sink(call);
     return print_link(call, sink, tl_staff_add(call->ws, &request, sink, why));
 }
-
-static const struct tl_opt link_options[] = {OPT_URL, TL_OPT_END};
 
 static enum tl_status new_link(struct tl_call *call, struct tl_why *why)
 {
@@ -158,7 +155,7 @@ const struct tl_cmd tl_staff_add_commands[] = {
      .more = "Use it for a lost password or phone, and after a restore. Earlier links end. Using "
              "the link sets a new password, turns codes off and ends the account's sessions.",
      .example = "tally staff link staff-1",
-     .options = link_options,
+     .options = TL_OPTIONS(OPT_URL),
      .hints = hints,
      .act = new_link},
     {.name = "staff role",

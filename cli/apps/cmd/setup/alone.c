@@ -8,20 +8,14 @@
     "# An invitation adds them on the ledger only. Before you publish this file again,\n"          \
     "# remove the \"# \" from both, and fill in the member names.\n"
 
-static const char *line_end(const char *at)
-{
-    at += strcspn(at, "\n");
-    return at + (*at == '\n');
-}
-
 /* The end of what belongs to the line at `from`: the lines that are further in. */
 static const char *block_end(const char *from)
 {
     size_t in = strspn(from, " ");
-    const char *at = line_end(from);
+    const char *at = tl_line_after(from);
 
     while (strspn(at, " ") > in && at[strspn(at, " ")] != '\n')
-        at = line_end(at);
+        at = tl_line_after(at);
     return at;
 }
 
@@ -46,9 +40,9 @@ char *tl_policy_alone(const char *text, size_t *len)
         if (agencies)
             (void)fputs(HOW, to);
         if (!aside)
-            end = line_end(text);
+            end = tl_line_after(text);
         while (text < end) {
-            const char *next = line_end(text);
+            const char *next = tl_line_after(text);
 
             (void)fprintf(to, "%s%.*s", aside ? "# " : "", (int)(next - text), text);
             text = next;

@@ -157,7 +157,6 @@ static void context_print(const struct tl_call *call, const struct tl_context *c
     struct tl_json *row = context_row(context, whose, used);
 
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
 }
 
 static enum tl_status run_add(struct tl_call *call, struct tl_why *why)
@@ -335,7 +334,7 @@ static enum tl_status run_list(struct tl_call *call, struct tl_why *why)
     rows = tl_json_array();
     for (int i = 0; i < TL_CONTEXT_FOLDERS; i++)
         list_folder(rows, &places, (enum tl_context_whose)i, now);
-    tl_out_rows(&call->out, columns, rows);
+    tl_out_rows(&call->out, columns, tl_json_keep(rows));
     if (tl_json_count(rows) == 0)
         tl_note("there are no contexts yet; see: tally context add --help");
     tl_json_free(rows);

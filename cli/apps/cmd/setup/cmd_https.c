@@ -250,7 +250,7 @@ static void tell(const struct https *h)
     TL_SET(row, TL_STR("authority", h->local ? "local" : "public"), TL_FILLED("root", h->root),
            TL_TREE("sites", sites), TL_BOOL("dry_run", h->dry_run),
            TL_BOOL("loaded", h->loads && !h->dry_run));
-    tl_out_one(&h->call->out, columns, row);
+    tl_out_one(&h->call->out, columns, tl_json_keep(row));
     if (h->call->out.format == TL_OUT_TABLE)
         (h->dry_run ? plan_tell : steps_tell)(h);
     tl_json_free(row);

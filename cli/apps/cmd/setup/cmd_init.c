@@ -13,7 +13,6 @@
 #include "portal.h"
 #include "routine.h"
 
-#include "tl/keyfile.h"
 #include "tl/memberdir.h"
 
 #include <time.h>
@@ -364,7 +363,7 @@ static void tell(const struct init_builder *m)
         TL_COLUMN_END};
     struct tl_json *row = told(m);
 
-    tl_out_one(&m->call->out, columns, row);
+    tl_out_one(&m->call->out, columns, tl_json_keep(row));
     if (m->call->out.format == TL_OUT_TABLE) {
         for (size_t i = 0; i < m->first.policies; i++)
             (void)printf("%s  policies/%s\n", i == 0 ? "policy   " : "         ",
@@ -375,7 +374,7 @@ static void tell(const struct init_builder *m)
             (void)printf("routine    running as tally-run@%s.service\n", m->member);
         if (m->pages_run)
             (void)printf("server     running as tally-serve@%s.service\n", m->member);
-        next_steps(m, tl_json_chars(tl_json_get(row, "start")));
+        next_steps(m, tl_json_get_chars(row, "start"));
         tl_context_variables_note();
     }
     tl_json_free(row);

@@ -17,7 +17,7 @@ static void tell(const struct tl_call *call, const struct tl_portal_setup *setup
     struct tl_json *row = TL_OBJECT(TL_STR("directory", setup->dir), TL_STR("portal", setup->url),
                                     TL_BOOL("runs", setup->runs));
 
-    tl_out_one(&call->out, columns, row);
+    tl_out_one(&call->out, columns, tl_json_keep(row));
     if (call->out.format == TL_OUT_TABLE)
         tl_portal_setup_tell(setup);
     tl_json_free(row);

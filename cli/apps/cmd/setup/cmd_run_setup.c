@@ -8,8 +8,6 @@
 
 #include <libgen.h>
 
-static const struct tl_opt options[] = {TL_ROUTINE_OPTIONS, TL_OPT_END};
-
 static void tell(const struct tl_call *call, const struct tl_routine_setup *setup, const char *dir,
                  bool runs)
 {
@@ -19,7 +17,7 @@ static void tell(const struct tl_call *call, const struct tl_routine_setup *setu
     struct tl_json *row =
         TL_OBJECT(TL_STR("directory", dir), TL_BOOL("live", setup->live), TL_BOOL("runs", runs));
 
-    tl_out_one(&call->out, columns, row);
+    tl_out_one(&call->out, columns, tl_json_keep(row));
     if (call->out.format == TL_OUT_TABLE)
         tl_routine_setup_tell(setup, dir, runs, "");
     tl_json_free(row);
@@ -65,6 +63,6 @@ const struct tl_cmd tl_run_setup_commands[] = {
              "tally-run@NAME. For a new member, tally init takes the same options.",
      .example = "tally run setup --from billing@example.com \\\n"
                 "  --smtp smtp://localhost --staff owner@example.com",
-     .options = options,
+     .options = TL_OPTIONS(TL_ROUTINE_OPTIONS),
      .act = act},
     TL_CMD_END};

@@ -199,7 +199,7 @@ enum tl_status tl_first_admin_make(struct tl_first *first, struct tl_workspace *
     if (status == TL_OK)
         status = tl_staff_add(ws, &(struct tl_staff_request){.role = TL_STAFF_ADMIN}, tree, why);
     if (status == TL_OK)
-        TL_COPY(first->link, tl_json_chars(tl_json_get(tl_sink_tree_value(tree), "link")));
+        TL_COPY(first->link, tl_json_get_chars(tl_sink_tree_value(tree), "link"));
     tl_sink_free(tree);
     return status;
 }

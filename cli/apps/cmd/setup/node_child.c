@@ -3,7 +3,6 @@
 
 #include "tl/memberdir.h"
 
-#include "call/say.h"
 #include "tl/basics.h"
 #include "tl/clock.h"
 

@@ -112,9 +112,8 @@ static bool check_fails(const char *path, char *said, size_t cap)
 /* The sentence begins with the place in a file that the user never sees. */
 static enum tl_status fault_tell(const char *path, const char *said, struct tl_why *why)
 {
-    char ignored[160];
-    struct tl_json *answer = tl_json_parse(tl_bytes_str(said), ignored, sizeof ignored);
-    const char *text = tl_json_chars(tl_json_get(tl_json_get(answer, "error"), "text"));
+    struct tl_json *answer = tl_json_try(tl_bytes_str(said));
+    const char *text = tl_json_get_chars(tl_json_get(answer, "error"), "text");
     enum tl_status status;
 
     if (text != NULL && strncmp(text, path, strlen(path)) == 0)

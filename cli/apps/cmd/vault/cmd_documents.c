@@ -9,7 +9,6 @@ static const struct tl_opt attach_options[] = {
     TL_OPT_MAP,
     TL_OPT_TO,
     TL_OPT_END};
-static const struct tl_opt list_options[] = {TL_OPT_MAP, TL_OPT_TO, TL_OPT_END};
 static const struct tl_opt withdraw_options[] = {
     {"document", "N", "the document's number; see: tally vault list"},
     TL_OPT_MAP,
@@ -98,7 +97,7 @@ const struct tl_cmd tl_vault_attach_commands[] = {
      .usage = "CASE",
      .summary = "list a case's documents; the read is logged",
      .more = "To read one, use: tally vault get CASE --document N --out FILE --purpose WORD",
-     .options = list_options,
+     .options = TL_OPTIONS(TL_OPT_MAP, TL_OPT_TO),
      .act = act_list},
     {.name = "vault withdraw",
      .usage = "CASE --document N",

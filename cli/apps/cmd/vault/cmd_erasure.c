@@ -3,13 +3,11 @@
 #include "client/submit_today.h"
 #include "commands.h"
 #include "receipt/receipt_check.h"
-#include "show/show.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
 #include "tl/erasure.h"
 #include "tl/file.h"
-#include "tl/vault.h"
 
 static const struct tl_opt request_options[] = {
     {"ground", "WORD", "not_needed, consent, objection, unlawful, obligation or expired"},
@@ -72,7 +70,6 @@ static enum tl_status request(struct tl_call *call, struct tl_why *why)
     row = TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(id.b, TL_ID_BYTES))),
                     TL_STR("stage", "ordered"));
     tl_out_one(&call->out, columns, row);
-    tl_json_free(row);
     return TL_OK;
 }
 
@@ -95,7 +92,7 @@ static enum tl_status attest(struct tl_call *call, struct tl_why *why)
         status = due ? tl_erasures_complete(call->ws, skip, rows, why)
                      : tl_erasures_attest(call->ws, only, skip, rows, why);
     if (status == TL_OK)
-        tl_out_rows(&call->out, columns, rows);
+        tl_out_rows(&call->out, columns, tl_json_keep(rows));
     tl_json_free(rows);
     return status;
 }
@@ -121,7 +118,7 @@ static enum tl_status list(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = tl_erasures(call->ws, only, rows, why);
     if (status == TL_OK)
-        tl_out_rows(&call->out, columns, rows);
+        tl_out_rows(&call->out, columns, tl_json_keep(rows));
     tl_json_free(rows);
     return status;
 }
@@ -143,7 +140,7 @@ static enum tl_status save_receipt(const struct tl_call *call, struct tl_client 
         status = tl_file_write(path, blob.bytes, TL_FILE_SECRET, why);
     if (status == TL_OK) {
         tl_json_set_str(row, "file", path);
-        tl_out_one(&call->out, tl_receipt_columns, row);
+        tl_out_one(&call->out, tl_receipt_columns, tl_json_keep(row));
     }
     tl_json_free(row);
     return tl_why_wrap(why, status, "cannot save the receipt '%s'", path);

@@ -20,7 +20,6 @@ static const struct tl_opt get_options[] = {
     TL_OPT_MAP,
     TL_OPT_TO,
     TL_OPT_END};
-static const struct tl_opt log_options[] = {TL_OPT_MAP, TL_OPT_TO, TL_OPT_END};
 
 static const struct tl_hint hints[] = {
     {"fields", "give --field NAME=VALUE or --file JSON"},
@@ -121,6 +120,6 @@ const struct tl_cmd tl_vault_log_commands[] = {
     {.name = "vault log",
      .usage = "[CASE]",
      .summary = "list who read what from this node, and who was refused",
-     .options = log_options,
+     .options = TL_OPTIONS(TL_OPT_MAP, TL_OPT_TO),
      .act = act_log},
     TL_CMD_END};

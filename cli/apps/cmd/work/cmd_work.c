@@ -3,6 +3,8 @@
 
 #include "tl/worklist.h"
 
+#include "call/operation.h"
+
 #include <sys/utsname.h>
 #include <unistd.h>
 
@@ -110,6 +112,12 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_work_list(call->ws, &filter, call->sink, why) : status;
 }
 
+static const struct tl_hint next_hints[] = {
+    {"open_days", "to close them, run: tally day close --catch-up"},
+    {"no_rule", "to see what each rule waits for, run: tally case why CASE"},
+    {"set_aside", "their owner corrects the policy, and then runs: tally policy move"},
+    {NULL, NULL}};
+
 const struct tl_cmd tl_work_commands[] = {
     {.name = "work",
      .usage = "[--kind KIND]... [--for CHANNEL]",
@@ -122,4 +130,28 @@ const struct tl_cmd tl_work_commands[] = {
      .options = options,
      .hints = hints,
      .act = act},
+    TL_CMD_END};
+
+const struct tl_cmd tl_work_next_commands[] = {
+    {.name = "work next",
+     .usage = "",
+     .summary = "list every open debt with its next step or reason to wait",
+     .more = "Lists the debts that you own or hold, earliest step first.  With --csv or --json,\n"
+             "each row also says who takes the step, and which rule asks for it.",
+     .example = "tally work next",
+     .hints = next_hints,
+     .operation = &tl_op_work_next},
+    TL_CMD_END};
+
+const struct tl_cmd tl_work_approvals_commands[] = {
+    {.name = "work approvals",
+     .usage = "",
+     .summary = "list proposals, suits and offers that need your approval",
+     .more =
+         "Lists policies, state rule tables and membership changes that other members\n"
+         "proposed; debts that a person may release for suit; consumers' counteroffers; debts\n"
+         "offered to you; and other owners' reports about a person.  With --json, each item has\n"
+         "the command that answers it.",
+     .example = "tally work approvals",
+     .operation = &tl_op_approvals},
     TL_CMD_END};

@@ -68,8 +68,7 @@ static struct tl_json *link_to_other_language(struct tl_page *page)
 
 static const char *setting_or(const char *setting, const struct tl_guest *guest, const char *key)
 {
-    return setting != NULL || guest == NULL ? setting
-                                            : tl_json_chars(tl_json_get(guest->letterhead, key));
+    return setting != NULL || guest == NULL ? setting : tl_json_get_chars(guest->letterhead, key);
 }
 
 static struct tl_json *on_one_line(const char *lines)

@@ -57,7 +57,7 @@ static bool admit(struct tl_page *page)
         return tl_visit_refuse(page, 404, "");
     if (status == TL_ERR_NOT_FOUND && strcmp(route->path, TL_PORTAL_BACK_PATH) == 0)
         return true;
-    if (status == TL_ERR_NOT_FOUND && !tl_visit_is_post(page))
+    if (status == TL_ERR_NOT_FOUND && !tl_page_is_post(page))
         tl_page_go(page, "/?signed-out=1");
     else if (status != TL_OK)
         (void)tl_visit_refuse(page, status == TL_ERR_NOT_FOUND ? 401 : 503, "");

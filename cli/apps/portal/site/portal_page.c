@@ -28,7 +28,7 @@ const struct tl_json *tl_portal_debt(struct tl_page *page)
     const char *named = tl_page_value(page, "debt");
 
     for (size_t i = 0; named != NULL && i < tl_json_count(debts); i++)
-        if (strcmp(tl_json_chars(tl_json_get(tl_json_at(debts, i), "case")), named) == 0)
+        if (strcmp(tl_json_get_chars(tl_json_at(debts, i), "case"), named) == 0)
             return tl_json_at(debts, i);
     return NULL;
 }
@@ -72,7 +72,7 @@ static bool is_letter(char c)
 /* A consumer's account number can be that of a card.  A short one is not cut inside a word. */
 static struct tl_json *number_words(const struct tl_page *page, const struct tl_json *debt)
 {
-    const char *number = tl_json_chars(tl_json_get(debt, "number"));
+    const char *number = tl_json_get_chars(debt, "number");
     size_t at = strlen(number);
     char room[TL_SHORT_NUMBER_TEXT];
 
@@ -134,7 +134,7 @@ struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl
     for (size_t i = 0; i < TL_COUNT(dates); i++)
         tl_json_set(words, dates[i], tl_portal_date(page, tl_json_get(debt, dates[i])));
     for (size_t i = 0; i < TL_COUNT(flagged); i++)
-        set_word_flag(words, flagged[i], tl_json_chars(tl_json_get(debt, flagged[i])));
+        set_word_flag(words, flagged[i], tl_json_get_chars(debt, flagged[i]));
     return words;
 }
 
@@ -202,7 +202,7 @@ void tl_portal_credit_show(struct tl_page *page)
 void tl_portal_done(struct tl_page *page, struct tl_deed deed)
 {
     const struct tl_debtor_visitor *who = tl_portal_visitor(page);
-    const char *named = tl_json_chars(tl_json_get(tl_portal_debt(page), "case"));
+    const char *named = tl_json_get_chars(tl_portal_debt(page), "case");
     char id[TL_DEED_ID_TEXT];
     struct tl_why why = {0};
     enum tl_status status;

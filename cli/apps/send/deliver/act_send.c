@@ -4,7 +4,6 @@
 #include "mail/domain_check.h"
 
 #include "gate/gate.h"
-#include "records/messages.h"
 #include "workspace/machines.h"
 #include "workspace/turns.h"
 

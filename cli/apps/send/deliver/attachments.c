@@ -204,7 +204,7 @@ static enum tl_status attach(struct tl_office *office, const struct tl_outbound 
 
 static const char *fact(const struct tl_outbound *message, const char *key)
 {
-    return tl_json_chars(tl_json_get(message->facts, key));
+    return tl_json_get_chars(message->facts, key);
 }
 
 enum tl_status tl_office_write_email(struct tl_office *office, const struct tl_outbound *message,

@@ -5,7 +5,6 @@
 
 #include "base/mem.h"
 #include "messages/allowance.h"
-#include "records/messages.h"
 #include "workspace/inside.h"
 
 #include "tl/file.h"

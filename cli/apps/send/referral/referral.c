@@ -3,10 +3,7 @@
 
 #include "private.h"
 
-#include "base/date_read.h"
-#include "base/tell.h"
 #include "book/casebook.h"
-#include "db/db_json.h"
 #include "facts/follow.h"
 #include "gate/gate.h"
 #include "records/guests.h"

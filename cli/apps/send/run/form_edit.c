@@ -13,7 +13,6 @@
 
 #include "tl/cards.h"
 #include "tl/check.h"
-#include "tl/memberdir.h"
 
 #define KEY_TEXT 80u
 

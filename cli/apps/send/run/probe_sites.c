@@ -5,9 +5,10 @@
 #include "setup/machine.h"
 #include "setup/portal.h"
 
+#include "tl/basics.h"
+
 #define WAIT_MS      8000u
-#define DAY_S        86400
-#define RENEW_SOON_S ((int64_t)14 * DAY_S)
+#define RENEW_SOON_S ((int64_t)14 * TL_DAY_S)
 
 static const struct kind {
     const char *check;
@@ -73,7 +74,7 @@ static void certificate_check(struct tl_doctor *doctor, const char *url,
                               const struct tl_site_answer *answer)
 {
     const int64_t left_s = answer->valid_until_s - tl_now_s();
-    const bool days = left_s >= (int64_t)2 * DAY_S;
+    const bool days = left_s >= (int64_t)2 * TL_DAY_S;
     const bool late =
         left_s < RENEW_SOON_S && left_s < (answer->valid_until_s - answer->valid_from_s) / 6;
 
@@ -85,7 +86,7 @@ static void certificate_check(struct tl_doctor *doctor, const char *url,
         tl_doctor_add(doctor, late ? TL_DOCTOR_WARNING : TL_DOCTOR_OK,
                       late ? "it should have been renewed by now; see: journalctl -u caddy" : NULL,
                       "that of %s is valid for %" PRId64 " more %s", url,
-                      left_s / (days ? DAY_S : 3600), days ? "days" : "hours");
+                      left_s / (days ? TL_DAY_S : 3600), days ? "days" : "hours");
 }
 
 static void failure_add(struct tl_doctor *doctor, const char *url,

@@ -29,7 +29,7 @@ static void refuse(struct tl_settings_rewrite *w, const char *text)
 /* NULL: the change leaves it. */
 static const char *asked(const struct tl_settings_rewrite *w, const char *key)
 {
-    return tl_json_chars(tl_json_get(w->change->values, key));
+    return tl_json_get_chars(w->change->values, key);
 }
 
 /* As the file has it, or "". */

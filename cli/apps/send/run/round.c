@@ -203,7 +203,7 @@ void tl_result_free(struct tl_run_result *result)
 
 const char *tl_result_error(const struct tl_run_result *result, const char *part)
 {
-    return tl_json_chars(tl_json_get(tl_json_get(result->child.result, "error"), part));
+    return tl_json_get_chars(tl_json_get(result->child.result, "error"), part);
 }
 
 bool tl_result_is_whole(const struct tl_run_result *result)

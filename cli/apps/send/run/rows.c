@@ -16,9 +16,7 @@ static void put(struct tl_rows *rows, struct tl_rows_text *text, char byte)
 
 static struct tl_json *parse(const struct tl_rows_text *text)
 {
-    char ignored[160];
-
-    return tl_json_parse(tl_bytes(text->ptr, text->len), ignored, sizeof ignored);
+    return tl_json_try(tl_bytes(text->ptr, text->len));
 }
 
 /* The row is wrapped in an array, because the parser takes no bare value. */

@@ -3,7 +3,6 @@
 
 #include "probes.h"
 
-#include "base/mem.h"
 #include "base/today.h"
 #include "base/write_all.h"
 #include "records/items.h"

@@ -232,9 +232,9 @@ struct tl_sender tl_sender_complete(const struct tl_sender *sender,
     struct tl_sender whole = *sender;
 
     if (whole.name == NULL)
-        whole.name = tl_json_chars(tl_json_get(letterhead, "name"));
+        whole.name = tl_json_get_chars(letterhead, "name");
     if (whole.address == NULL)
-        whole.address = tl_json_chars(tl_json_get(letterhead, "address"));
+        whole.address = tl_json_get_chars(letterhead, "address");
     return whole;
 }
 

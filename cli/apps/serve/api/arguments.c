@@ -66,13 +66,12 @@ static bool is_lone_value(struct tl_bytes text)
 {
     char *listed = tl_mem_new(text.len + 2u, 1);
     struct tl_json *list;
-    char cause[240];
     bool lone;
 
     listed[0] = '[';
     (void)memcpy(listed + 1, text.ptr, text.len);
     listed[text.len + 1u] = ']';
-    list = tl_json_parse(tl_bytes(listed, text.len + 2u), cause, sizeof cause);
+    list = tl_json_try(tl_bytes(listed, text.len + 2u));
     lone = list != NULL && tl_json_count(list) == 1;
     tl_json_free(list);
     tl_mem_free(listed);

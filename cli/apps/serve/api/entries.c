@@ -84,9 +84,9 @@ static void heed_alerts(struct item *item)
 
     TL_EACH_ITEM (decision, decisions) {
         const struct tl_json *body = tl_json_get(decision, "body");
-        const char *why = tl_json_chars(tl_json_get(body, "why"));
+        const char *why = tl_json_get_chars(body, "why");
 
-        if (why == NULL || strcmp(tl_json_chars(tl_json_get(decision, "type")), "ALERT") != 0)
+        if (why == NULL || strcmp(tl_json_get_chars(decision, "type"), "ALERT") != 0)
             continue;
         tl_json_add(item->warnings, tl_json_str(why));
         if (item->job.status == TL_OK && tl_finding_voids(tl_bytes_str(why)))

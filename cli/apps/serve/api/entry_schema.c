@@ -6,7 +6,6 @@
 #include "mapping/entry_needs.h"
 #include "request/describe.h"
 
-#include "tl/authors.h"
 #include "tl/entry.h"
 
 #include <ctype.h>

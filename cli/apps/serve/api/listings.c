@@ -267,9 +267,7 @@ static struct lister *find(struct tl_listings *all, const struct tl_api_request 
 
 static struct tl_json *parse(const char *text, size_t len)
 {
-    char why[160];
-
-    return tl_json_parse(tl_bytes(text, len), why, sizeof why);
+    return tl_json_try(tl_bytes(text, len));
 }
 
 /* False: no row begins at that place. */
@@ -323,7 +321,7 @@ static bool is_same_request(const struct lister *one, const struct tl_api_reques
 void tl_listing_next(struct tl_api_request *r)
 {
     struct tl_listings *all = r->api->listings;
-    const char *cursor = tl_json_chars(tl_json_get(r->page, "cursor"));
+    const char *cursor = tl_json_get_chars(r->page, "cursor");
     const size_t digits = strspn(cursor, "0123456789abcdef");
     struct lister *one;
 

@@ -9,7 +9,7 @@
 /* The log of reads names the case by its id: an account number would outlive an erasure. */
 static void note_case(struct tl_api_request *r, struct tl_workspace *ws)
 {
-    const struct tl_case_name name = {.name = tl_json_chars(tl_json_get(r->args, "case"))};
+    const struct tl_case_name name = {.name = tl_json_get_chars(r->args, "case")};
     struct tl_id id;
 
     if (name.name != NULL && tl_api_purpose(r) != NULL &&

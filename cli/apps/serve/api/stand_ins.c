@@ -5,7 +5,6 @@
 #include "customer/match.h"
 #include "records/customer_keys.h"
 #include "records/links.h"
-#include "workspace/find_case.h"
 #include "workspace/inside.h"
 #include "workspace/parties.h"
 
@@ -84,7 +83,7 @@ static void match(struct search *s, const struct tl_db_row *row)
     char text[TEXT_BYTES];
     const bool same = strncmp(s->text, PREFIX, strlen(PREFIX)) == 0
                           ? strcmp(stand_in(text, s->all, key), s->text) == 0
-                          : tl_customer_text_same(key, s->text) && !is_name(s->all, key, NULL);
+                          : tl_text_same(key, s->text) && !is_name(s->all, key, NULL);
 
     if (same && s->matches++ == 0)
         s->found = tl_mem_copy(key, strlen(key));
@@ -145,9 +144,7 @@ enum tl_status tl_stand_in_read(const struct tl_stand_ins *all, const char *text
         *out = customer_of(all, text);
     if (*out != NULL)
         return TL_OK;
-    status = tl_casebook_status(all->book, why);
-    if (status == TL_OK)
-        status = tl_db_status(all->records->db, why);
+    status = tl_databases_status(all->book, all->records->db, why);
     return status != TL_OK ? status
                            : tl_why_field(why, TL_ERR_NOT_FOUND, "customer",
                                           "no customer has the number '%.100s'; to find one by "

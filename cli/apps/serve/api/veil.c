@@ -74,11 +74,6 @@ static void reword_all(struct tl_api_request *r, const struct tl_json *warnings,
     (void)memcpy(why->text, text, strlen(text) + 1u);
 }
 
-static void copy_member(void *object, const char *key, const struct tl_json *value)
-{
-    tl_json_set(object, key, tl_json_keep(value));
-}
-
 static enum tl_status run_for(struct tl_api_request *r, struct tl_lease *lease, const char *key,
                               struct tl_sink *sink, FILE *file, struct tl_why *why)
 {
@@ -184,7 +179,7 @@ static struct tl_json *veiled(struct redaction *v, const struct tl_json *value)
                 member.value =
                     customer_shown(v, tl_json_chars(member.value), tl_json_get_chars(from, "case"));
                 if (member.value != NULL)
-                    copy_member(to, member.key, member.value);
+                    tl_json_set(to, member.key, tl_json_keep(member.value));
             } else if (customer || tl_json_is_null(member.value) ||
                        tl_json_get(v->personal, member.key) == NULL) {
                 tl_json_set(to, member.key, veiled(v, member.value));
@@ -214,12 +209,11 @@ void tl_veil_answer(struct tl_api_request *r)
 {
     struct redaction v = {.r = r};
     struct tl_json *body;
-    char cause[160];
 
     /* Files, such as receipts, hold only what the ledger has. */
     if (!is_veiled(r) || r->answer->len == 0 || r->route->operation->media != NULL)
         return;
-    body = tl_json_parse(tl_bytes(r->answer->body, r->answer->len), cause, sizeof cause);
+    body = tl_json_try(tl_bytes(r->answer->body, r->answer->len));
     if (body == NULL) {
         tl_api_refuse(r, TL_PROBLEM_FAULT, "cannot check the answer for personal data");
         return;

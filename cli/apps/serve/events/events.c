@@ -185,7 +185,7 @@ void tl_events_handle(struct tl_api_request *r)
     struct event_query a = {.r = r, .limit = TL_EVENTS_DEFAULT};
     struct tl_why why = {0};
     const enum tl_status status =
-        tl_event_cursor_read(&a.cursor, tl_json_chars(tl_json_get(r->args, "lastEventId")), &why);
+        tl_event_cursor_read(&a.cursor, tl_json_get_chars(r->args, "lastEventId"), &why);
     bool go_on;
 
     (void)tl_json_number(tl_json_get(r->args, "limit"), &a.limit);

@@ -5,8 +5,6 @@
 #include "base/tell.h"
 #include "threads/monitor.h"
 
-#include "tl/file.h"
-
 #define STEP_MS    1000u
 #define TIMEOUT_MS 10000u /* of the node; a shutdown may wait that long */
 

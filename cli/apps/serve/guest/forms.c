@@ -2,7 +2,6 @@
 #include "guest.h"
 
 #include "web/visit.h"
-#include "web/words.h"
 
 #include "tl/hosting.h"
 
@@ -91,7 +90,7 @@ void tl_guest_use_form(struct tl_page *page, const struct tl_guest_form *form, c
         (void)tl_page_refuse(page, 403, "this is not open to your role or your kind of guest");
         return;
     }
-    if (tl_visit_is_post(page))
+    if (tl_page_is_post(page))
         result = tl_guest_save(page, form, fields, &why);
     if (result != NULL) {
         tell(page, form, result);

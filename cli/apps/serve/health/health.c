@@ -75,8 +75,7 @@ static struct counted *counted_of(struct tl_gauges *gauges, const struct tl_rout
     for (size_t i = 0; i < gauges->count; i++)
         if (gauges->counted[i].route == route && gauges->counted[i].code == code)
             return &gauges->counted[i];
-    gauges->counted =
-        tl_mem_grow(gauges->counted, &gauges->cap, gauges->count + 1u, sizeof *gauges->counted);
+    TL_MAKE_ROOM(gauges->counted, gauges->count, gauges->cap);
     gauges->counted[gauges->count] = (struct counted){.route = route, .code = code};
     return &gauges->counted[gauges->count++];
 }

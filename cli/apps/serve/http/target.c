@@ -3,8 +3,6 @@
 
 #include "base/mem.h"
 
-#include "tl/hash.h"
-
 /* NULL: it is not valid. */
 static struct tl_json *decode(const char *text, size_t len, bool plus_is_space)
 {

@@ -96,10 +96,8 @@ static struct rate *rate_of(struct tl_desk *desk, const struct tl_hash *token, u
         if (desk->rate[i].busy_until_us <= now_us)
             spare = &desk->rate[i];
     }
-    if (spare == NULL) {
-        desk->rate = tl_mem_grow(desk->rate, &desk->rate_cap, desk->rates + 1u, sizeof *desk->rate);
-        spare = &desk->rate[desk->rates++];
-    }
+    if (spare == NULL)
+        spare = TL_APPENDED(desk->rate, desk->rates, desk->rate_cap);
     *spare = (struct rate){*token, now_us};
     return spare;
 }

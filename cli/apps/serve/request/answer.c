@@ -133,8 +133,7 @@ static enum tl_problem problem_for(enum tl_status status, const char *field)
 static const char *first_text(const struct tl_json *rows, const char *inside, const char *key)
 {
     TL_EACH_ITEM (row, rows) {
-        const char *text =
-            tl_json_chars(tl_json_get(inside != NULL ? tl_json_get(row, inside) : row, key));
+        const char *text = tl_json_get_chars(inside != NULL ? tl_json_get(row, inside) : row, key);
 
         if (text != NULL)
             return text;

@@ -9,11 +9,10 @@ struct tl_json *tl_doc_literal(const char *text)
 {
     char *json = tl_mem_copy(text, strlen(text));
     struct tl_json *value;
-    char why[160];
 
     for (char *at = strchr(json, '\''); at != NULL; at = strchr(at, '\''))
         *at = '"';
-    value = tl_json_parse(tl_bytes_str(json), why, sizeof why);
+    value = tl_json_try(tl_bytes_str(json));
     tl_mem_free(json);
     TL_CHECK(value != NULL);
     return value;

@@ -131,7 +131,7 @@ static const char *cause_of(const struct tl_page *page, enum tl_status status,
     return why->text[0] != '\0' ? why->text : tl_status_text(status);
 }
 
-static bool is_outage(enum tl_status status)
+bool tl_status_is_outage(enum tl_status status)
 {
     return status == TL_ERR_UNREACHABLE || status == TL_ERR_TIMEOUT || status == TL_ERR_NO_QUORUM;
 }
@@ -142,7 +142,7 @@ static unsigned code_of(enum tl_status status)
         return 404;
     if (status == TL_ERR_DENIED || status == TL_ERR_REVOKED || status == TL_ERR_EXPIRED)
         return 403;
-    return is_outage(status) || tl_status_fault(status) == TL_FAULT_ENV ? 503 : 422;
+    return tl_status_is_outage(status) || tl_status_fault(status) == TL_FAULT_ENV ? 503 : 422;
 }
 
 /* An entry that timed out can still become final. */
@@ -168,8 +168,9 @@ void tl_page_error_of(struct tl_page *page, enum tl_status status, const struct 
                       "it is recorded.  Do not enter it twice");
     else
         tl_page_error(page, why->field, "%s",
-                      is_outage(status) ? outage_words(page) : cause_of(page, status, why));
-    if (is_outage(status))
+                      tl_status_is_outage(status) ? outage_words(page)
+                                                  : cause_of(page, status, why));
+    if (tl_status_is_outage(status))
         page->visit->code = 503;
 }
 
@@ -327,8 +328,8 @@ bool tl_page_fail(struct tl_page *page, enum tl_status status, const struct tl_w
     return tl_visit_refuse(page, code_of(status),
                            status == TL_ERR_NOT_FOUND
                                ? "this page does not exist, or is not yours to see"
-                           : is_outage(status) ? outage_words(page)
-                                               : cause_of(page, status, why));
+                           : tl_status_is_outage(status) ? outage_words(page)
+                                                         : cause_of(page, status, why));
 }
 
 /* ---- redirects ---- */

@@ -3,7 +3,7 @@
 
 #include "words.h"
 
-static bool is_post(const struct tl_page *page)
+bool tl_page_is_post(const struct tl_page *page)
 {
     return strcmp(page->ask->method, "POST") == 0;
 }
@@ -14,9 +14,9 @@ static const char *value_of(struct tl_page *page, const struct tl_form *form,
 {
     const char *value = tl_page_value(page, field->name);
 
-    if (value == NULL && !is_post(page))
-        value = tl_json_chars(tl_json_get(form->presets, field->name));
-    if (value == NULL && !is_post(page))
+    if (value == NULL && !tl_page_is_post(page))
+        value = tl_json_get_chars(form->presets, field->name);
+    if (value == NULL && !tl_page_is_post(page))
         value = field->preset;
     return value != NULL ? value : "";
 }
@@ -53,9 +53,9 @@ static struct tl_json *choices_of(const struct tl_form *form, const struct tl_fo
         field->parameter->kind == TL_PARAM_WORD)
         add_words(choices, field->parameter, chosen);
     for (size_t i = 0; field->choices == NULL && i < tl_json_count(offered); i++) {
-        const char *value = tl_json_chars(tl_json_get(tl_json_at(offered, i), "value"));
+        const char *value = tl_json_get_chars(tl_json_at(offered, i), "value");
 
-        add_choice(choices, value, tl_json_chars(tl_json_get(tl_json_at(offered, i), "label")),
+        add_choice(choices, value, tl_json_get_chars(tl_json_at(offered, i), "label"),
                    tl_json_count(offered) == 1 ? value : chosen);
     }
     return choices;

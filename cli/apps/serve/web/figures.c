@@ -290,7 +290,7 @@ static const struct tl_json *say_counting(struct tl_page *page, const struct kep
     struct tl_json *said =
         tl_say_progress(kept != NULL ? &kept->progress : &(struct tl_page_progress){0});
 
-    if (!tl_visit_is_post(page))
+    if (!tl_page_is_post(page))
         tl_json_set_str(said, "again", tl_visit_target(page));
     tl_json_set(page->visit->says, "counting", said);
     return NULL;
@@ -304,8 +304,7 @@ static bool is_download(const struct tl_page *page)
 /* Stored figures can be hours old, which a file cannot say, and a form's job must not act on. */
 static bool can_serve(const struct tl_page *page, const struct tl_figure_count *count)
 {
-    const bool hides_age =
-        is_download(page) || (page->visit->job != NULL && tl_visit_is_post(page));
+    const bool hides_age = is_download(page) || (page->visit->job != NULL && tl_page_is_post(page));
 
     return can_be_shown(count) &&
            !(hides_age && count->found && tl_now_s() - count->began_s > DOWNLOAD_AGE_S);
@@ -316,7 +315,7 @@ static uint64_t wait_until_ms(struct tl_page *page, const struct kept *kept)
 {
     struct tl_visit *visit = page->visit;
     const bool needs_them = !can_serve(page, &kept->count) &&
-                            (tl_visit_is_post(page) || is_download(page) || visit->job != NULL);
+                            (tl_page_is_post(page) || is_download(page) || visit->job != NULL);
 
     if (!kept->order.stores || needs_them)
         return visit->job != NULL ? TL_MONITOR_FOREVER : tl_clock_mono_ms() + LONG_WAIT_MS;

@@ -207,7 +207,7 @@ static const struct tl_page_job *start(struct tl_jobs *jobs, struct tl_page *pag
     if (place == jobs->job + JOBS_MAX)
         return NULL;
     job = *place = tl_mem_new(1, sizeof *job);
-    copy_request(job, page->ask, tl_visit_is_post(page));
+    copy_request(job, page->ask, tl_page_is_post(page));
     TL_COPY(job->id, id);
     (void)memcpy(job->session, page->visit->session, sizeof job->session);
     job->listener = (struct tl_listener){.progress = hear_progress, .host = job};
@@ -249,7 +249,7 @@ static enum state await_job(struct tl_jobs *jobs, struct tl_page *page, const ch
         tl_json_set(page->data, "progress", tl_say_progress(&(*place)->progress));
         return AT_WORK;
     }
-    if (is_download(&(*place)->answer) && !tl_visit_is_post(page) &&
+    if (is_download(&(*place)->answer) && !tl_page_is_post(page) &&
         tl_page_value(page, "take") == NULL)
         return FILE_READY;
     tl_visit_adopt(page, &(*place)->answer);
@@ -327,7 +327,7 @@ static bool become_job(struct tl_page *page)
     enum state state = GONE;
     char id[ID_TEXT];
 
-    TL_FORMAT(id, "%c%s", tl_visit_is_post(page) ? 'P' : 'G', jobs->mark);
+    TL_FORMAT(id, "%c%s", tl_page_is_post(page) ? 'P' : 'G', jobs->mark);
     random_digits(id + 1u + MARK_CHARS, 16);
     if (asked != NULL)
         TL_COPY(id, asked);
@@ -357,7 +357,7 @@ static bool may_become_job(struct tl_page *page)
 
 bool tl_page_defer(struct tl_page *page)
 {
-    TL_CHECK(!tl_visit_is_post(page));
+    TL_CHECK(!tl_page_is_post(page));
     return may_become_job(page) && become_job(page);
 }
 

@@ -150,7 +150,7 @@ enum tl_status tl_form_run(struct tl_page *page, const struct tl_form_field *fie
         struct tl_upload file;
 
         if (f->parameter != NULL && f->parameter->is_file && tl_page_upload(page, f->name, &file))
-            tl_json_set(args, f->parameter->name, tl_param_from_file(file.bytes));
+            tl_json_set(args, f->parameter->name, tl_json_base64(file.bytes));
         else if (f->parameter != NULL && tl_page_value(page, f->name) != NULL)
             status = read_field(f->parameter, tl_page_value(page, f->name), args, why);
     }

@@ -222,7 +222,6 @@ struct tl_json *tl_outcomes_take(struct tl_outcomes *outcomes, const char *sessi
     struct tl_json *says = NULL;
     struct outcome *left;
     char *text = NULL;
-    char cause[120];
 
     tl_monitor_enter(&outcomes->monitor);
     left = find(outcomes, &key);
@@ -235,7 +234,7 @@ struct tl_json *tl_outcomes_take(struct tl_outcomes *outcomes, const char *sessi
     if (text == NULL && session[0] != '\0')
         text = fetch(outcomes, &key, true);
     if (text != NULL)
-        says = tl_json_parse(tl_bytes_str(text), cause, sizeof cause);
+        says = tl_json_try(tl_bytes_str(text));
     tl_mem_free(text);
     return says;
 }

@@ -172,5 +172,7 @@ const struct tl_json *tl_page_figures(struct tl_page *page, const struct tl_figu
 /* The same for a large result, which pages share without a copy: do not change it. */
 const struct tl_json *tl_page_figures_shared(struct tl_page *page,
                                              const struct tl_figures_kind *kind);
+bool tl_status_is_outage(enum tl_status status);
+bool tl_page_is_post(const struct tl_page *page);
 
 #endif

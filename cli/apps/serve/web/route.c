@@ -16,11 +16,6 @@ bool tl_page_is_large(const struct tl_page *page)
     return tl_chores_find_large(page->visit->web->chores);
 }
 
-bool tl_visit_is_post(const struct tl_page *page)
-{
-    return strcmp(page->ask->method, "POST") == 0;
-}
-
 static void keep_segment(struct tl_json *values, struct tl_bytes name, const struct tl_json *text)
 {
     char *key = tl_mem_copy((const char *)name.ptr, name.len);

@@ -163,7 +163,7 @@ static bool has_flag(const struct tl_visit *visit, unsigned flag)
 
 static bool has_our_origin(struct tl_page *page)
 {
-    return !tl_visit_is_post(page) || has_flag(page->visit, TL_PAGE_ANY_ORIGIN) ||
+    return !tl_page_is_post(page) || has_flag(page->visit, TL_PAGE_ANY_ORIGIN) ||
            tl_visit_is_same_origin(page->ask) ||
            tl_visit_refuse(page, 403, "this form came from another site, so nothing was changed");
 }
@@ -223,7 +223,7 @@ static bool give_style(struct tl_page *page)
 static void answer_request(struct tl_page *page)
 {
     const struct tl_web_gate *gate = page->visit->web->config.pages->gate;
-    const bool is_form = tl_visit_is_post(page);
+    const bool is_form = tl_page_is_post(page);
 
     if (!is_sound(page) || give_style(page))
         return;

@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "call/say.h"
-#include "workspace/inside.h"
 #include "workspace/witness.h"
 
 #include "tl/uploads.h"
@@ -35,10 +34,10 @@ bool tl_visit_ask_to_sign_in(struct tl_page *page)
 {
     const char *target = tl_visit_target(page);
     const bool returns =
-        !tl_visit_is_post(page) && strcmp(target, "/") != 0 && strlen(target) < 300u;
+        !tl_page_is_post(page) && strcmp(target, "/") != 0 && strlen(target) < 300u;
     struct tl_json *link = TL_LINK("/sign-in", "next", returns ? target : NULL);
 
-    if (tl_visit_is_post(page))
+    if (tl_page_is_post(page))
         (void)tl_page_refuse(page, 401,
                              "you were signed out, so nothing was saved.  Sign in, and enter it "
                              "again");

@@ -102,7 +102,6 @@ void tl_web_look_at_health(struct tl_workspace *ws, FILE *to)
 /* A look that is overdue may be waiting for the processor or a database, and not for the node. */
 static const struct tl_json *node_state(struct tl_visit *visit)
 {
-    char cause[120];
     struct tl_json *node;
     char *text;
     bool overdue;
@@ -113,7 +112,7 @@ static const struct tl_json *node_state(struct tl_visit *visit)
     overdue = text == NULL;
     if (overdue)
         text = tl_probe_last(visit->web->health);
-    node = tl_json_parse(tl_bytes_str(text != NULL ? text : "{}"), cause, sizeof cause);
+    node = tl_json_try(tl_bytes_str(text != NULL ? text : "{}"));
     tl_json_set_flag(node, "slow", overdue);
     tl_mem_free(text);
     visit->node = tl_visit_lend(visit, node);

@@ -128,7 +128,6 @@ void tl_visit_end(struct tl_page *page);
 bool tl_route_fits(const char *pattern, const struct tl_json *path, struct tl_json *values);
 /* The route that this path has for a method, or NULL. */
 const struct tl_page_route *tl_visit_route(const struct tl_visit *visit, const char *method);
-bool tl_visit_is_post(const struct tl_page *page);
 /* The request's path and query, without the root. */
 const char *tl_visit_target(const struct tl_page *page);
 

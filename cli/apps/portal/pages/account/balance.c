@@ -10,7 +10,7 @@
 
 static bool is_open(const struct tl_json *debt)
 {
-    return strcmp(tl_json_chars(tl_json_get(debt, "state")), "open") == 0;
+    return strcmp(tl_json_get_chars(debt, "state"), "open") == 0;
 }
 
 /* NULL: the open debts are in several currencies, or there are none. */
@@ -43,7 +43,7 @@ static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt
 
     tl_json_set(words, "failed", tl_portal_failure_words(page, debt));
     if (tl_portal_settings(page)->processor == NULL ||
-        !tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(tl_json_get(debt, "case"))) ||
+        !tl_unhex(id.b, TL_ID_BYTES, tl_json_get_chars(debt, "case")) ||
         !tl_json_number(tl_json_get(debt, "currency"), &currency))
         return words;
     if (tl_money_on_way(page->ws, &id, &money, &(struct tl_why){0}) != TL_OK)
@@ -176,7 +176,7 @@ static struct tl_json *line_words(struct tl_page *page, const struct tl_json *li
 
     (void)tl_json_number(tl_json_get(line, "amount_minor"), &amount);
     tl_json_set_str(words, "what",
-                    posting_words(page, tl_json_chars(tl_json_get(line, "kind")), amount < 0));
+                    posting_words(page, tl_json_get_chars(line, "kind"), amount < 0));
     TL_SET(words, TL_TREE("date", date != NULL ? tl_portal_date(page, date) : tl_json_str("")),
            TL_TREE("amount", tl_say_amount(tl_json_get(line, "amount_minor"), currency)),
            TL_TREE("balance", tl_say_amount(tl_json_get(line, "balance_minor"), currency)));

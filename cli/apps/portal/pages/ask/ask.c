@@ -74,7 +74,7 @@ static bool may_prompt(const struct tl_json *debts, const char *case_id)
 static struct tl_json *path_of(const struct next *next, const struct tl_json *link)
 {
     const char *case_id = tl_json_get_str(link, "case");
-    const char *day = tl_json_chars(tl_json_get(link, "day"));
+    const char *day = tl_json_get_chars(link, "day");
     char amount[TL_MONEY_TEXT];
     int64_t currency = 0;
     int64_t minor = 0;

@@ -191,7 +191,7 @@ static void show_paid(struct tl_page *page, const struct tl_json *deed)
 
 static void show_started(struct tl_page *page, const struct tl_json *deed)
 {
-    const char *text = tl_json_chars(tl_json_get(tl_json_get(deed, "facts"), "authorization"));
+    const char *text = tl_json_get_chars(tl_json_get(deed, "facts"), "authorization");
 
     if (text != NULL)
         tl_json_set(page->data, "authorization", paragraphs_of(text));

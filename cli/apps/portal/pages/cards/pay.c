@@ -9,7 +9,6 @@
 #include "pages/plans/whole.h"
 #include "web/words.h"
 
-#include "tl/file.h"
 #include "tl/offers.h"
 
 #define HEX ((size_t)2 * TL_ID_BYTES)
@@ -39,7 +38,7 @@ struct choice {
 
 static const char *hex_of(const struct tl_json *debt)
 {
-    return tl_json_chars(tl_json_get(debt, "case"));
+    return tl_json_get_chars(debt, "case");
 }
 
 static struct tl_id id_of(const struct tl_json *debt)
@@ -57,7 +56,7 @@ static bool find_settlements(struct choice *c)
     struct tl_why why = {0};
 
     for (size_t i = 0; i < c->debts && status == TL_OK; i++) {
-        const char *deal = tl_json_chars(tl_json_get(c->debt[i], "deal"));
+        const char *deal = tl_json_get_chars(c->debt[i], "deal");
         const struct tl_id id = id_of(c->debt[i]);
         int64_t left = 0;
 
@@ -365,13 +364,11 @@ static void go_to_review(struct choice *c)
     const char *named = tl_json_get_chars(tl_portal_debt(c->page), "case");
     char shares[TL_CARD_DEBTS_MAX * (SHORT_HEX + 10u) + 1u] = "";
     char visit[2u * VISIT_BYTES + 1u];
-    uint8_t random[VISIT_BYTES];
 
     for (size_t i = 0, len = 0; i < c->shares.count; i++, len = strlen(shares))
         (void)snprintf(shares + len, sizeof shares - len, "%s%.*s-%" PRId64, i > 0 ? "." : "",
                        (int)SHORT_HEX, hex_of(c->chosen[i]), c->shares.item[i].amount_minor);
-    tl_random(random, sizeof random);
-    tl_hex(visit, tl_bytes(random, sizeof random));
+    tl_random_hex(visit, VISIT_BYTES);
     tl_page_go(c->page, "/pay/review?%s%s%s%sshares=%s&visit=%s", named != NULL ? "debt=" : "",
                named != NULL ? named : "", named != NULL ? "&" : "", c->for_plan ? "plan=yes&" : "",
                shares, visit);

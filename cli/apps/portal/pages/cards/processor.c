@@ -54,7 +54,7 @@ bool tl_paying_is_own(const struct tl_page *page, const char *hex, struct tl_id 
 
 static void show_outcome(struct tl_page *page, const struct tl_json *outcome)
 {
-    const char *state = tl_json_chars(tl_json_get(outcome, "state"));
+    const char *state = tl_json_get_chars(outcome, "state");
     struct tl_json *is = tl_json_object();
     const char *title = TL_IN(page, "We are waiting for confirmation", "Esperamos la confirmación");
 
@@ -106,7 +106,7 @@ static void come_back(struct tl_page *page)
     struct tl_json *outcome = NULL;
     struct tl_why why = {0};
     enum tl_status status = tl_card_outcome(page->ws, tl_page_exact(page, "id"), &outcome, &why);
-    const char *deed = tl_json_chars(tl_json_get(outcome, "deed"));
+    const char *deed = tl_json_get_chars(outcome, "deed");
     int64_t debtor = -1;
     struct tl_id id;
 
@@ -116,9 +116,8 @@ static void come_back(struct tl_page *page)
         return;
     }
     (void)tl_json_number(tl_json_get(outcome, "debtor"), &debtor);
-    if (status == TL_OK &&
-        (debtor != tl_portal_visitor(page)->debtor ||
-         !tl_paying_is_own(page, tl_json_chars(tl_json_get(outcome, "case")), &id)))
+    if (status == TL_OK && (debtor != tl_portal_visitor(page)->debtor ||
+                            !tl_paying_is_own(page, tl_json_get_chars(outcome, "case"), &id)))
         status = TL_ERR_NOT_FOUND;
     if (status != TL_OK)
         (void)tl_page_fail(page, status, &why);

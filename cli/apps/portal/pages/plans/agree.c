@@ -136,7 +136,7 @@ void tl_plan_page_agreed(struct tl_page *page, const struct tl_json *deed)
                                        (uint32_t)tl_plan_page_fact(deed, "moves")));
     }
     tl_page_show(page, "plans/agreed",
-                 strcmp(tl_json_chars(tl_json_get(deed, "kind")), "settlement") == 0
+                 strcmp(tl_json_get_chars(deed, "kind"), "settlement") == 0
                      ? TL_IN(page, "Your settlement is agreed", "Su acuerdo está aceptado")
                      : TL_IN(page, "Your plan is set up", "Su plan está listo"));
 }

@@ -88,7 +88,7 @@ static void done(struct tl_page *page, struct tl_deed deed, struct tl_day day)
 
 static void show_done(struct tl_page *page, const struct tl_json *deed)
 {
-    const bool moved = strcmp(tl_json_chars(tl_json_get(deed, "kind")), "plan_move") == 0;
+    const bool moved = strcmp(tl_json_get_chars(deed, "kind"), "plan_move") == 0;
     const int64_t day = tl_plan_page_fact(deed, "on");
 
     if (day != 0)

@@ -17,7 +17,7 @@ static const struct tl_deed_kind *kind_of(const struct tl_json *deed,
 
     for (; *kinds != NULL; kinds++)
         for (const struct tl_deed_kind *kind = *kinds; kind->kind != NULL; kind++)
-            if (strcmp(kind->kind, tl_json_chars(tl_json_get(deed, "kind"))) == 0)
+            if (strcmp(kind->kind, tl_json_get_chars(deed, "kind")) == 0)
                 return kind;
     return &other;
 }
@@ -81,11 +81,10 @@ static void confirm(struct tl_page *page, const struct tl_json *deed,
 
     TL_SET(receipt, TL_SHARED("records", deed),
            TL_BOOL("proven", tl_json_count(tl_json_get(deed, "records")) > 0),
-           TL_TREE("number", tl_say("%.8s", tl_json_chars(tl_json_get(deed, "id")))));
+           TL_TREE("number", tl_say("%.8s", tl_json_get_chars(deed, "id"))));
     tl_json_set(page->data, "receipt", receipt);
     TL_EACH_ITEM (debt, debts)
-        if (strcmp(tl_json_chars(tl_json_get(debt, "case")),
-                   tl_json_chars(tl_json_get(deed, "case"))) == 0)
+        if (strcmp(tl_json_get_chars(debt, "case"), tl_json_get_chars(deed, "case")) == 0)
             tl_json_set(page->data, "debt", tl_portal_debt_words(page, debt));
     if (kind->show != NULL)
         kind->show(page, deed);

@@ -2,7 +2,6 @@
 #include "private.h"
 
 #include "base/card_numbers.h"
-#include "base/currency.h"
 #include "base/date_read.h"
 #include "base/decimal.h"
 #include "base/mem.h"

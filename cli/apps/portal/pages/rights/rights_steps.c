@@ -5,8 +5,6 @@
 #include "pages/portal_areas.h"
 #include "web/words.h"
 
-#include "tl/file.h"
-
 #define WORDING_BYTES 2048u
 #define PATH_BYTES    96u
 #define DEBTS_PATH    "/debts/"

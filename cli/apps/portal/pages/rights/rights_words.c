@@ -1,8 +1,6 @@
 /* Says what is wrong with a field, and what a debtor agrees to. */
 #include "private.h"
 
-#include "web/words.h"
-
 void tl_rights_error(struct tl_page *page, const char *field)
 {
     /* The fault, the field to mark, and the sentence in both languages. */

@@ -50,9 +50,9 @@ static struct tl_json *item_of(const struct tl_json *row)
     struct tl_json *item = tl_json_object();
     struct tl_json *lines = tl_json_array();
 
-    tl_row_copy(item, row, "address");
-    tl_row_copy(item, row, "main");
-    tl_row_copy(item, row, "opted_out");
+    tl_json_share_given(item, row, "address");
+    tl_json_share_given(item, row, "main");
+    tl_json_share_given(item, row, "opted_out");
     tl_json_set_bool(item, "joint", tl_json_get_int(row, "debtor") != 0);
     if (!tl_json_has_str(row, "status", "good"))
         tl_json_set(item, "status", tl_say_label(tl_json_get_str(row, "status")));

@@ -35,7 +35,6 @@ bool tl_case_is_id(const char *text);
 void tl_case_close(struct tl_open_case *c);
 /* For the vault's log; NULL if the person may not see personal data. */
 const char *tl_case_purpose(const struct tl_page *page, const char *purpose);
-void tl_row_copy(struct tl_json *to, const struct tl_json *from, const char *key);
 /* The account number, or else the beginning of the id. */
 struct tl_json *tl_case_number(const struct tl_json *row);
 /* The caller gets what an operation calls the case's customer. */

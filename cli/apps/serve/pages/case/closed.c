@@ -14,9 +14,9 @@ static struct tl_json *head_of(struct tl_page *page, const struct tl_json *row)
         TL_OBJECT(TL_TREE("number", tl_case_number(row)),
                   TL_TREE("link", tl_say("/files/%s", tl_json_get_str(row, "case"))));
 
-    tl_row_copy(head, row, "name");
-    tl_row_copy(head, row, "held");
-    tl_row_copy(head, row, "erasure_waits");
+    tl_json_share_given(head, row, "name");
+    tl_json_share_given(head, row, "held");
+    tl_json_share_given(head, row, "erasure_waits");
     TL_SET(head, TL_STR("creditor", tl_page_member(page, tl_json_get_str(row, "creditor"))),
            TL_TREE("closed", tl_say_date(tl_json_get(row, "closed_on"))),
            TL_TREE("acted", tl_say_date(tl_json_get(row, "acted_on"))),
@@ -86,14 +86,14 @@ static void word_field(struct tl_json *item, const struct tl_json *row, const ch
 
     (void)id;
     tl_json_set(item, "field", tl_say_label(tl_json_get_str(row, "field")));
-    tl_row_copy(item, row, "value");
+    tl_json_share_given(item, row, "value");
     for (size_t i = 0; i < TL_COUNT(secret); i++)
         if (strstr(tl_json_get_str(row, "field"), secret[i]) != NULL && len > 4u)
             tl_json_set(item, "value",
                         strspn(value + len - 4u, "0123456789") == 4u
                             ? tl_say("…%s", value + len - 4u)
                             : tl_json_str("In the download"));
-    tl_row_copy(item, row, "earlier");
+    tl_json_share_given(item, row, "earlier");
 }
 
 static void word_document(struct tl_json *item, const struct tl_json *row, const char *id)
@@ -185,7 +185,7 @@ void tl_closed_file_page(struct tl_page *page)
 
     if (file != NULL) {
         tl_json_set(page->data, "head", head_of(page, file));
-        tl_row_copy(page->data, file, "case");
+        tl_json_share_given(page->data, file, "case");
         add_section(page, file, "placements", word_placement);
         add_section(page, file, "person", word_field);
         add_section(page, file, "documents", word_document);

@@ -153,8 +153,8 @@ static void show_with_cases(struct tl_page *page, const char *id, const struct t
         tl_json_set(page->data, "balances", balances_of(tl_sink_tree_value(sink)));
         add_invoices(page, path, tl_sink_tree_value(sink));
         tl_json_set(page->data, "habit", tl_case_habit(page, c.id));
-        tl_row_copy(page->data, c.standing, "person");
-        tl_row_copy(page->data, c.standing, "customer");
+        tl_json_share_given(page->data, c.standing, "person");
+        tl_json_share_given(page->data, c.standing, "customer");
         tl_case_offer_forms(&c, "customer");
         if (tl_json_get(record, "name") != NULL)
             tl_json_set(page->data, "called", tl_customer_title(record));

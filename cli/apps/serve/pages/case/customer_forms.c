@@ -1,7 +1,6 @@
 /* The forms that add, change and remove a customer and its contacts. */
 #include "case.h"
 
-#include "tl/customer_records.h"
 #include "tl/staff.h"
 
 #include "web/words.h"

@@ -107,9 +107,9 @@ static void add_facts(struct tl_json *view, const struct tl_json *record, bool p
                     strcmp(language, "en") == 0   ? "English"
                     : strcmp(language, "es") == 0 ? "Spanish"
                                                   : language);
-    tl_row_copy(view, record, "group");
-    tl_row_copy(view, record, "staff_name");
-    tl_row_copy(view, record, "source");
+    tl_json_share_given(view, record, "group");
+    tl_json_share_given(view, record, "staff_name");
+    tl_json_share_given(view, record, "source");
 }
 
 static void add_jobs(struct tl_json *data, const struct tl_json *rows, bool personal)
@@ -153,7 +153,7 @@ void tl_customer_record_add(struct tl_page *page, const struct tl_json *record)
         tl_json_set(page->data, "remove", tl_say("%s/remove", path));
     add_facts(view, record, personal);
     add_jobs(page->data, tl_json_get(record, "jobs"), personal);
-    tl_row_copy(view, record, "schedule");
+    tl_json_share_given(view, record, "schedule");
     if (tl_json_has_str(record, "schedule_of", "group") ||
         tl_json_has_str(record, "schedule_of", "parent"))
         tl_json_set(view, "schedule_of", tl_json_keep(tl_json_get(record, "schedule_of")));

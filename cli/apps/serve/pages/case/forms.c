@@ -319,7 +319,7 @@ static bool may_place(const struct tl_open_case *c)
         tl_json_set(c->page->data, "obstacle",
                     why.text[0] != '\0' ? tl_say_sentence(why.text)
                                         : tl_json_str("This case may not be placed now."));
-        tl_row_copy(c->page->data, tl_sink_tree_value(sink), "findings");
+        tl_json_share_given(c->page->data, tl_sink_tree_value(sink), "findings");
     }
     tl_sink_free(sink);
     return status == TL_OK;
@@ -336,7 +336,7 @@ static void warn_of_call(const struct tl_open_case *c)
                      "%s has this case, so do not call.  A call that has happened can "
                      "still be recorded",
                      tl_page_member(c->page, tl_json_get_str(c->standing, "holder")));
-    tl_row_copy(c->page->data, tl_json_get(c->standing, "person"), "phone");
+    tl_json_share_given(c->page->data, tl_json_get(c->standing, "person"), "phone");
 }
 
 /* ---- showing ---- */
@@ -359,7 +359,7 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
           form->operation == &tl_op_address_lift) &&
          f->name != NULL;
          f++)
-        tl_row_copy(presets, tl_json_get(c->standing, "person"), f->name);
+        tl_json_share_given(presets, tl_json_get(c->standing, "person"), f->name);
     tl_json_set_str(presets, "scope", form->whole || is_from_customer(c) ? "customer" : "case");
     TL_FORMAT(path, "%s/%s", c->path, form->path);
     tl_json_set_str(data, "title", form->title);

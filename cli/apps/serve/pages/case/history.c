@@ -65,7 +65,7 @@ struct tl_json *tl_case_event(struct tl_page *page, const struct tl_json *event)
     struct tl_json *item = tl_json_object();
 
     for (size_t i = 0; i < TL_COUNT(plain); i++)
-        tl_row_copy(item, event, plain[i]);
+        tl_json_share_given(item, event, plain[i]);
     if (tl_json_get_bool(tl_json_get(page->data, "head"), "cites") || !cites_law(citation))
         tl_json_set(item, "citation", tl_say_sentence(citation));
     set_icon(item, event);

@@ -3,7 +3,6 @@
 
 #include "workspace/retention.h"
 
-#include "tl/case.h"
 #include "tl/case_list.h"
 #include "tl/case_names.h"
 #include "tl/search.h"
@@ -151,7 +150,7 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
     if (tl_json_get(row, "creditor") != NULL &&
         !tl_json_has_str(row, "creditor", page->ws->key.member))
         tl_json_set_str(item, "client", tl_page_member(page, tl_json_get_str(row, "creditor")));
-    tl_row_copy(item, row, "city");
+    tl_json_share_given(item, row, "city");
     return item;
 }
 
@@ -217,7 +216,7 @@ static void show_hits(struct tl_page *page, const struct tl_json *result)
     }
     tl_case_list_add_written_off(page->ws, hits);
     add_items(page, hits);
-    tl_row_copy(page->data, result, "more");
+    tl_json_share_given(page->data, result, "more");
     tl_json_set_bool(page->data, "asked", true);
     tl_json_set_bool(page->data, "incomplete", !tl_json_get_bool(result, "complete"));
     if (waiting > 0)

@@ -5,12 +5,6 @@
 #include "base/filed_number.h"
 #include "base/short_number.h"
 
-void tl_row_copy(struct tl_json *to, const struct tl_json *from, const char *key)
-{
-    if (!tl_json_is_null(tl_json_get(from, key)))
-        tl_json_set(to, key, tl_json_keep(tl_json_get(from, key)));
-}
-
 const char *tl_case_purpose(const struct tl_page *page, const char *purpose)
 {
     return (page->can & TL_CAN_PERSONAL) != 0 ? purpose : NULL;
@@ -75,7 +69,7 @@ static struct tl_json *tags_of(const struct tl_json *standing)
         const char *kind = tl_json_get_str(flag, "kind");
         struct tl_json *tag = tl_json_object();
 
-        tl_row_copy(tag, flag, "text");
+        tl_json_share_given(tag, flag, "text");
         tl_json_set_str(tag, "tone",
                         strstr("hold protection dispute barred", kind) != NULL    ? "bad"
                         : strstr("promise plan settlement autopay", kind) != NULL ? "good"

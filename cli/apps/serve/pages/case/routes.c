@@ -31,8 +31,8 @@ static struct tl_json *sender_of(struct tl_page *page)
     struct tl_json *sender = NULL;
 
     if (tl_settings_show(page->ws, &settings, &(struct tl_why){0}) == TL_OK) {
-        const char *name = tl_json_chars(tl_json_get(settings, "name"));
-        const char *address = tl_json_chars(tl_json_get(settings, "address"));
+        const char *name = tl_json_get_chars(settings, "name");
+        const char *address = tl_json_get_chars(settings, "address");
 
         if (name != NULL && name[0] != '\0')
             sender = tl_say("%s\n%s", name, address != NULL ? address : "");

@@ -59,8 +59,8 @@ static struct tl_json *channels_of(struct tl_page *page, const struct tl_json *s
 
         if (strcmp(channel, "call") == 0 && tl_json_get_bool(each, "allowed"))
             tl_json_set_str(item, "number", tl_json_get_str(tl_json_get(s, "person"), "phone"));
-        tl_row_copy(item, each, "allowed");
-        tl_row_copy(item, each, "reasons");
+        tl_json_share_given(item, each, "allowed");
+        tl_json_share_given(item, each, "reasons");
         tl_json_add(items, item);
     }
     tl_json_set(card, "channels", items);
@@ -86,7 +86,7 @@ static struct tl_json *sums_of(const struct tl_json *s)
             tl_say_money(minor < 0 ? -minor : minor, tl_json_get_int(s, "currency"));
         struct tl_json *item = tl_json_object();
 
-        tl_row_copy(item, tl_json_at(sums, i), "what");
+        tl_json_share_given(item, tl_json_at(sums, i), "what");
         tl_json_set(item, "amount",
                     tl_say("%s%s",
                            minor < 0 ? "− "
@@ -162,11 +162,11 @@ void tl_case_page(struct tl_page *page)
     tl_json_set(data, "sums", sums_of(c.standing));
     if (tl_json_get_int(c.standing, "net_minor") > 0 && !tl_json_get_bool(c.standing, "ended"))
         tl_json_set(data, "prediction", tl_case_prediction(page, c.id));
-    tl_row_copy(data, c.standing, "next_title");
-    tl_row_copy(data, c.standing, "next_detail");
-    tl_row_copy(data, c.standing, "person");
-    tl_row_copy(data, c.standing, "script");
-    tl_row_copy(data, c.standing, "customer");
+    tl_json_share_given(data, c.standing, "next_title");
+    tl_json_share_given(data, c.standing, "next_detail");
+    tl_json_share_given(data, c.standing, "person");
+    tl_json_share_given(data, c.standing, "script");
+    tl_json_share_given(data, c.standing, "customer");
     tl_json_set_bool(data, "call_is_due",
                      tl_json_get_bool(c.standing, "next_is_due") &&
                          strstr("call campaign", tl_json_get_str(c.standing, "next_step")) != NULL);

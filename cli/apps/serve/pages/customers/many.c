@@ -228,12 +228,6 @@ static bool is_about_field(const struct many *m, const struct tl_why *why)
     return false;
 }
 
-/* After an outage every further customer would wait as long, and fail too. */
-static bool is_outage(enum tl_status status)
-{
-    return status == TL_ERR_UNREACHABLE || status == TL_ERR_TIMEOUT || status == TL_ERR_NO_QUORUM;
-}
-
 static enum tl_status act_on(struct many *m, const struct tl_json *row, struct tl_json *item,
                              struct tl_why *why)
 {
@@ -244,7 +238,7 @@ static enum tl_status act_on(struct many *m, const struct tl_json *row, struct t
 
     if (status == TL_OK && !describe(item, m->action, tl_sink_tree_value(sink)))
         status = TL_ERR_PARTIAL;
-    else if (is_outage(status))
+    else if (tl_status_is_outage(status))
         set_outcome(item, "Unknown", "bad",
                     tl_json_str("The ledger did not answer. Reload this page to try again."));
     else if (status == TL_ERR_NOT_FOUND && tl_json_get(row, "case") == NULL)
@@ -268,7 +262,7 @@ static void act(struct many *m)
         struct tl_why why = {0};
 
         tl_json_add(items, item);
-        if (is_outage(status))
+        if (tl_status_is_outage(status))
             set_outcome(item, "Not tried", "bad", NULL);
         else
             status = act_on(m, tl_json_at(m->rows, i), item, &why);

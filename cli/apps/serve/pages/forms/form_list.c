@@ -3,7 +3,6 @@
 #include "forms.h"
 
 #include "tl/guest_work.h"
-#include "tl/hosting.h"
 
 static const struct tl_form_field invoice_fields[] = {
     {"number", "Invoice number", .look = TL_INPUT_SHORT},

@@ -57,8 +57,8 @@ static void leave(struct tl_page *page, const struct tl_plain_form *form,
         form->operation == &tl_op_complaint || form->operation == &tl_op_complaint_answer;
     const struct tl_json *entry =
         tl_json_at(complaint ? result : tl_json_get(result, "entries"), 0);
-    const char *outcome = tl_json_chars(tl_json_get(entry, "outcome"));
-    const char *id = tl_json_chars(tl_json_get(entry, "case"));
+    const char *outcome = tl_json_get_chars(entry, "outcome");
+    const char *id = tl_json_get_chars(entry, "case");
     const bool repeat = outcome != NULL && strcmp(outcome, "unchanged") == 0;
     /* The case has left the member, which cannot open it. */
     const bool left = form->operation == &tl_op_pay && tl_json_get(entry, "balance_minor") == NULL;

@@ -75,7 +75,7 @@ static struct tl_json *look_up(struct tl_page *page, const struct tl_operation *
     struct tl_why why = {0};
     const struct tl_arguments in = {.operation = operation, .args = args};
     /* The records suffice, so the page shows also while the node is down. */
-    const enum tl_status status = operation->run(page->ws, &in, sink, &why);
+    const enum tl_status status = tl_operation_call(page->ws, &in, sink, &why);
     struct tl_json *result = status == TL_OK ? tl_json_keep(tl_sink_tree_value(sink)) : NULL;
 
     if (status != TL_OK)

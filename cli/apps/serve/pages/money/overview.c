@@ -4,7 +4,6 @@
 #include "records/books_reading.h"
 #include "workspace/inside.h"
 
-#include "tl/bank.h"
 #include "tl/dropped.h"
 #include "tl/runs.h"
 #include "tl/uploads.h"

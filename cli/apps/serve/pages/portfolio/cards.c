@@ -67,7 +67,7 @@ static struct tl_chart_point point_of(const struct tl_shown *shown, const struct
         .title = hold(texts, tl_say("%s: %s%s", name, money(texts, row, "collected_minor"),
                                     running ? " so far" : "")),
         .later = running,
-        .href = tl_json_chars(tl_json_get(cell, "link"))};
+        .href = tl_json_get_chars(cell, "link")};
 }
 
 static struct tl_json *collected_chart(const struct tl_shown *shown, size_t bands)

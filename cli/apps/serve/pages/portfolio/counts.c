@@ -86,7 +86,7 @@ static int32_t first_day(const struct tl_period *period, int32_t until)
 static enum tl_status count_period(struct tl_workspace *ws, const struct tl_json *args,
                                    struct tl_json **out, struct tl_why *why)
 {
-    const struct tl_period *period = period_named(tl_json_chars(tl_json_get(args, "period")));
+    const struct tl_period *period = period_named(tl_json_get_chars(args, "period"));
     struct counter c = {.ws = ws, .out = tl_json_object(), .why = why};
     int32_t until = 0;
     int32_t since;
@@ -133,7 +133,7 @@ bool tl_counts_get(struct tl_page *page, struct tl_counts *counts)
 
 int64_t tl_counts_currency_of(const struct tl_json *row)
 {
-    const char *digits = tl_json_chars(tl_json_get(row, "currency"));
+    const char *digits = tl_json_get_chars(row, "currency");
     int64_t number = 0;
 
     for (size_t i = 0; digits != NULL && i < 3 && digits[i] != '\0'; i++)

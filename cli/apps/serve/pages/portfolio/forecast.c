@@ -345,7 +345,7 @@ static void load(struct tl_page *page)
     struct tl_upload upload;
 
     if (tl_page_upload(page, "history", &upload))
-        tl_json_set(args, "history", tl_param_from_file(upload.bytes));
+        tl_json_set(args, "history", tl_json_base64(upload.bytes));
     tl_json_set_bool(args, "later", true);
     perform(page, &tl_op_learn, args);
 }

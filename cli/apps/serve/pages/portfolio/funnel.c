@@ -33,13 +33,13 @@ static struct tl_json *share_of(const struct tl_json *total, const char *key)
 
 static struct tl_json *name_of(const struct tl_json *row)
 {
-    const char *step = tl_json_chars(tl_json_get(row, "step"));
+    const char *step = tl_json_get_chars(row, "step");
     struct tl_json *label =
         step == NULL ? NULL
                      : tl_say_label(strcmp(step, "predue_reminder") == 0 ? "early reminder" : step);
-    struct tl_json *name = label == NULL ? tl_say("All")
-                                         : tl_say("%s by %s", tl_json_chars(label),
-                                                  tl_json_chars(tl_json_get(row, "channel")));
+    struct tl_json *name =
+        label == NULL ? tl_say("All")
+                      : tl_say("%s by %s", tl_json_chars(label), tl_json_get_chars(row, "channel"));
 
     tl_json_free(label);
     return name;

@@ -146,7 +146,7 @@ static struct tl_json *days_of_sales(const struct tl_json *dso, int64_t currency
     struct tl_json *link =
         (can & TL_CAN_PERSONAL) == 0
             ? NULL
-            : TL_LINK("/portfolio/invoices.csv", "until", tl_json_chars(tl_json_get(dso, "until")));
+            : TL_LINK("/portfolio/invoices.csv", "until", tl_json_get_chars(dso, "until"));
     struct tl_json *item = headline(
         "Days sales outstanding",
         tl_portfolio_cell("", true, tl_say_count(tl_json_get_int(dso, "dso_days"), "day", "days"),

@@ -230,9 +230,8 @@ struct tl_json *tl_shown_table(const struct tl_shown *shown)
                                   tl_name_of(&tl_report_by_words, shown->view->by), "period",
                                   shown->period)),
            TL_TREE("headings", headings), TL_TREE("rows", rows_of(shown, 0, shown->count)));
-    if (shown->count > 1) {
+    if (shown->count > 1)
         tl_json_set(table, "sums",
                     TL_OBJECT(TL_TREE("rows", rows_of(shown, shown->count, shown->count + 1))));
-    }
     return table;
 }

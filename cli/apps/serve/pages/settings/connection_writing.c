@@ -3,7 +3,6 @@
 
 #include "settings/changes.h"
 #include "web/fields.h"
-#include "web/words.h"
 
 static const struct tl_form_field fields[] = {
     {"account", "Card payments and debits",

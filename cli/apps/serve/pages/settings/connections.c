@@ -2,15 +2,8 @@
 #include "private.h"
 
 #include "settings/changes.h"
-#include "web/words.h"
 
 /* ---- words ---- */
-
-static void copy(struct tl_json *to, const struct tl_json *from, const char *key)
-{
-    if (!tl_json_is_null(tl_json_get(from, key)))
-        tl_json_set(to, key, tl_json_keep(tl_json_get(from, key)));
-}
 
 static void state_set(struct tl_json *words, const struct tl_json *row)
 {
@@ -38,7 +31,7 @@ static struct tl_json *words_of(const struct tl_json *row)
     struct tl_json *words = tl_json_object();
 
     for (size_t i = 0; i < TL_COUNT(copied); i++)
-        copy(words, row, copied[i]);
+        tl_json_share_given(words, row, copied[i]);
     state_set(words, row);
     if (tl_json_get_chars(row, "read_at") != NULL)
         tl_json_set(words, "read_at", tl_say_date(tl_json_get(row, "read_at")));
@@ -65,7 +58,7 @@ static void answers_set(struct tl_json *to, const struct tl_json *row)
     char word[32];
 
     TL_FORMAT(word, " %s ", tl_json_get_str(row, "waits_for"));
-    copy(to, row, "mark");
+    tl_json_share_given(to, row, "mark");
     TL_SET(to, TL_TREE("paid", tl_say_date(tl_json_get(row, "paid_on"))),
            TL_TREE("reason", tl_say_sentence(tl_json_get_str(row, "cause"))),
            TL_TREE("remedy", tl_say_sentence(tl_json_get_str(row, "remedy"))),
@@ -86,8 +79,8 @@ static void amounts_set(struct tl_page *page, const struct tl_json *shown, const
         struct tl_json *item = TL_OBJECT(TL_TREE("books", tl_say_row_amount(row, "books_minor")));
 
         tl_json_set(item, "ours", tl_say_row_amount(row, "ours_minor"));
-        copy(item, row, "case");
-        copy(item, row, "number");
+        tl_json_share_given(item, row, "case");
+        tl_json_share_given(item, row, "number");
         if (differences > 0)
             tl_json_set(item, "differing", tl_say_number(differences));
         if (tl_json_get_chars(row, "reason") != NULL)

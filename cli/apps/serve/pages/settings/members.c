@@ -33,11 +33,10 @@ const char *tl_page_client(struct tl_page *page, const char *case_id)
 
 static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
 {
-    const char *id = tl_json_chars(tl_json_get(row, "member"));
+    const char *id = tl_json_get_chars(row, "member");
     const char *refused = tl_page_value(page, "member");
     const bool invalid = refused != NULL && strcmp(refused, id) == 0;
-    const char *name =
-        invalid ? tl_page_value(page, "name") : tl_json_chars(tl_json_get(row, "name"));
+    const char *name = invalid ? tl_page_value(page, "name") : tl_json_get_chars(row, "name");
 
     return TL_OBJECT(TL_STR("member", id), TL_STR("name", name != NULL ? name : ""),
                      TL_BOOL("invalid", invalid));

@@ -21,8 +21,7 @@ static enum tl_status ask(struct tl_workspace *ws, const struct tl_json *args, s
 {
     const uint32_t limit = (uint32_t)tl_json_get_int(args, "limit");
     const int64_t from = tl_json_get_int(args, "from");
-    const struct tl_violations_request violations = {.rule =
-                                                         tl_json_chars(tl_json_get(args, "rule")),
+    const struct tl_violations_request violations = {.rule = tl_json_get_chars(args, "rule"),
                                                      .since = day_of(args, "since"),
                                                      .until = day_of(args, "until"),
                                                      .before = from,

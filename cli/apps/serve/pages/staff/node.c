@@ -4,19 +4,19 @@
 #include "rows.h"
 #include "web/words.h"
 
+#include "tl/basics.h"
 #include "tl/health.h"
 
-#define DAY_S         86400
-#define BACKUP_OLD_S  ((int64_t)2 * DAY_S)
+#define BACKUP_OLD_S  ((int64_t)2 * TL_DAY_S)
 #define WAIT_MS       10000u
 #define DISK_FEW_DAYS 30
 
 static struct tl_json *say_age(int64_t seconds)
 {
-    return seconds < 60                   ? tl_say_count(seconds, "second", "seconds")
-           : seconds < 7200               ? tl_say_count(seconds / 60, "minute", "minutes")
-           : seconds < (int64_t)2 * DAY_S ? tl_say_count(seconds / 3600, "hour", "hours")
-                                          : tl_say_count(seconds / DAY_S, "day", "days");
+    return seconds < 60                      ? tl_say_count(seconds, "second", "seconds")
+           : seconds < 7200                  ? tl_say_count(seconds / 60, "minute", "minutes")
+           : seconds < (int64_t)2 * TL_DAY_S ? tl_say_count(seconds / 3600, "hour", "hours")
+                                             : tl_say_count(seconds / TL_DAY_S, "day", "days");
 }
 
 /* "creditor,law_firm" becomes "Creditor, law firm". */

@@ -1,7 +1,6 @@
 /* The staff's words for each kind of work, and a row of it. */
 #include "today.h"
 
-#include "base/date_read.h"
 #include "base/today.h"
 #include "book/court_dates.h"
 #include "workspace/inside.h"

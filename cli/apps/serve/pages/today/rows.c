@@ -66,11 +66,6 @@ const struct tl_json *tl_desk_survey(struct tl_page *page)
     return tl_page_figures_shared(page, &kind);
 }
 
-bool tl_desk_went_well(struct tl_page *page, enum tl_status status, const struct tl_why *why)
-{
-    return tl_page_check(page, status, why);
-}
-
 void tl_desk_show(struct tl_page *page, const char *tab, const char *name, const char *title)
 {
     struct tl_json *tabs = tl_json_object();
@@ -126,7 +121,7 @@ struct tl_json *tl_desk_rows(struct tl_page *page, const struct tl_json *rows, t
         struct tl_json *to = tl_json_object();
 
         if (personal)
-            tl_page_saw(page, tl_json_chars(tl_json_get(row, "case")));
+            tl_page_saw(page, tl_json_get_chars(row, "case"));
         tl_json_set(to, "who", who_of(page, row));
         fill(page, to, row);
         tl_json_add(shown, to);

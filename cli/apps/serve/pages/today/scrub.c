@@ -1,7 +1,6 @@
 /* A list for a scrub vendor, and the vendor's answer. */
 #include "today.h"
 
-#include "base/date_read.h"
 #include "base/today.h"
 
 #include "tl/operations.h"
@@ -111,7 +110,7 @@ void tl_desk_scrub_answer(struct tl_page *page)
     enum tl_status status = TL_OK;
 
     if (tl_page_upload(page, "file", &upload))
-        tl_json_set(args, "file", tl_param_from_file(upload.bytes));
+        tl_json_set(args, "file", tl_json_base64(upload.bytes));
     else if (tl_page_value(page, "carried") != NULL)
         tl_json_set_str(args, "file", tl_page_value(page, "carried"));
     else

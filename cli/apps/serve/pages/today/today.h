@@ -19,8 +19,6 @@ struct tl_json *tl_desk_count(int64_t number, const char *one, const char *many)
 struct tl_json *tl_desk_cause(const char *text);
 
 const struct tl_json *tl_desk_survey(struct tl_page *page);
-/* Answers with a refusal unless the status is TL_OK. */
-bool tl_desk_went_well(struct tl_page *page, enum tl_status status, const struct tl_why *why);
 /* Marks the tab, sets has_rows and the like for lists, and shows today/NAME. */
 void tl_desk_show(struct tl_page *page, const char *tab, const char *name, const char *title);
 
