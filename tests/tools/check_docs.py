@@ -7,7 +7,7 @@ Usage: check_docs.py [ROOT]
 - Every folder of pages has a README.md that lists them, and every page is within three clicks of README.md.
 - Every page that another file names exists, and has the heading that the file quotes.
 - The architecture names every module, and every decision record has a number of its own.
-- README.md and the manual stay within their word limits.
+- README.md and each guide stay within their word limits.
 - `tests/e2e/run.py --list` says what every end-to-end test proves.
 """
 import collections
@@ -21,7 +21,7 @@ from collections.abc import Iterator
 
 CLICKS_MAX = 3
 README_WORDS_MAX = 700
-MANUAL_WORDS_MAX = 76_000
+GUIDE_WORDS_MAX = 1_200
 
 ROOT = pathlib.Path(sys.argv[1] if len(sys.argv) > 1 else pathlib.Path(__file__).parents[2]).resolve()
 README = ROOT / "README.md"
@@ -134,14 +134,12 @@ def shared_numbers() -> Iterator[str]:
 
 def excess_words() -> Iterator[str]:
     """Words are counted as `wc -w` does."""
-    # Nobody reads these from end to end, and the changelog can only grow.
-    looked_up = (DOCS / "reference", DECISIONS, DOCS / "CHANGELOG.md")
-    counted = [page for page in PAGES if not any(page.is_relative_to(path) for path in looked_up)]
-    for what, pages, most in (("README.md", [README], README_WORDS_MAX),
-                              ("the manual without reference pages, decision records and changelog", counted, MANUAL_WORDS_MAX)):
-        words = sum(len(text(page).split()) for page in pages)
-        if words > most:
-            yield f"{what} has {words:,} words; cut it to {most:,}"
+    # Nobody reads these from end to end.
+    looked_up = (DOCS / "reference", DECISIONS, DOCS / "CHANGELOG.md", DOCS / "internals/protocol.md")
+    for page in PAGES:
+        words, most = len(text(page).split()), README_WORDS_MAX if page == README else GUIDE_WORDS_MAX
+        if words > most and not any(page.is_relative_to(path) for path in looked_up):
+            yield f"{name(page)} has {words:,} words; cut it to {most:,}, or give a second task its own page"
 
 
 def unnamed_tests() -> Iterator[str]:

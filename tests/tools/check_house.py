@@ -177,7 +177,7 @@ def check_includes(path, lines, owners):
                 breach(path, n, f"room {room} may not look into {owner} ('{name}')")
         door = next((d for d in DOORS if name.startswith(d) and kind == "<"), None)
         if door:
-            if path not in DOORS[door]:
+            if path not in DOORS[door] and path != "cli/packaging/loaded_libraries.c":  # which only links them
                 breach(path, n, f"<{name}> has its door elsewhere: {', '.join(sorted(DOORS[door]))}")
         elif kind == "<" and room in PURE and name not in PURE_SYSTEM:
             breach(path, n, f"pure room {room} may not include <{name}>")

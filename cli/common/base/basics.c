@@ -62,7 +62,7 @@ void tl_random_hex(char *out, size_t bytes)
     tl_wipe(random, bytes);
 }
 
-const char *tl_text_after(const char *text, const char *start)
+const char *tl_after_prefix(const char *text, const char *start)
 {
     return strncmp(text, start, strlen(start)) == 0 ? text + strlen(start) : NULL;
 }

@@ -20,7 +20,7 @@ struct reply_fetcher {
 /* The text is one quotation and nothing more. */
 static bool is_quoted(const char *text, const char *open, const char *close)
 {
-    const char *inside = tl_text_after(text, open);
+    const char *inside = tl_after_prefix(text, open);
     const char *end = inside != NULL ? strstr(inside, close) : NULL;
 
     return end != NULL && end[strlen(close)] == '\0';
@@ -35,7 +35,7 @@ static bool is_reaction(const char *text)
         "Questioned ", "Le gusta ", "Le gust\u00f3 ", "Le encanta ", "Le encant\u00f3 "};
 
     for (size_t i = 0; i < TL_COUNT(verbs); i++) {
-        const char *rest = tl_text_after(text, verbs[i]);
+        const char *rest = tl_after_prefix(text, verbs[i]);
 
         if (rest != NULL)
             return is_quoted(rest, OPEN_QUOTE, CLOSE_QUOTE) || is_quoted(rest, "\"", "\"");

@@ -67,13 +67,12 @@ extern const struct tl_param tl_work_kind_param;
 uint32_t tl_in_work_kinds(const struct tl_arguments *in);
 
 /* Puts the function into the member of struct tl_operation that has its type. */
+#define TL_RUN(FN)                                                                                 \
+    TL_RUN_AS(run, FN), TL_RUN_AS(run_alone, FN), TL_RUN_AS(run_on_target, FN),                    \
+        TL_RUN_AS(run_on_text, FN)
 /* clang-format off */
-#define TL_RUN(FN) \
-    .run = _Generic(FN, tl_run_with_arguments *: (FN), default: NULL), \
-    .run_alone = _Generic(FN, tl_run_alone *: (FN), default: NULL), \
-    .run_on_target = _Generic(FN, tl_run_on_target *: (FN), default: NULL), \
-    .run_on_text = _Generic(FN, tl_run_on_text *: (FN), tl_run_with_arguments *: NULL, \
-                            tl_run_alone *: NULL, tl_run_on_target *: NULL)
+#define TL_RUN_AS(MEMBER, FN) \
+    .MEMBER = _Generic(FN, __typeof__(((struct tl_operation *)0)->MEMBER): (FN), default: NULL)
 /* clang-format on */
 /* The parameters, where no other operation shares them. */
 #define TL_PARAMS(...) ((const struct tl_param[]){__VA_ARGS__, TL_PARAM_END})

@@ -7,6 +7,7 @@
 #include "post/waiting.h"
 #include "workspace/inside.h"
 
+#include "tl/check.h"
 #include "tl/law.h"
 
 unsigned tl_operation_needs(const struct tl_operation *operation, const struct tl_json *args)
@@ -125,5 +126,6 @@ enum tl_status tl_operation_call(struct tl_workspace *ws, const struct tl_argume
 
         return operation->run_on_target(ws, &target, sink, why);
     }
+    TL_CHECK(operation->run != NULL); /* TL_RUN got a function of none of the four types */
     return operation->run(ws, in, sink, why);
 }

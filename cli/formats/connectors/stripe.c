@@ -169,7 +169,7 @@ static void event_follow(struct tl_stripe_job *job, const struct tl_json *event)
     invoice_follow(job, tl_json_has_str(object, "object", "invoice")
                             ? id
                             : tl_json_get_str(object, "invoice"));
-    if (tl_text_after(tl_json_get_str(event, "type"), "charge.") != NULL ||
+    if (tl_after_prefix(tl_json_get_str(event, "type"), "charge.") != NULL ||
         tl_json_has_str(event, "type", PROCESSING))
         intent_follow(job, object);
     if (moves_balance && is_unread(job->session, customer))
@@ -286,8 +286,8 @@ static enum tl_status page(struct tl_books_session *session, struct tl_books_pag
 /* A payment is read with its invoice, because the others decide how much of it was applied. */
 static void payment_read(struct tl_stripe_job *job, const char *id)
 {
-    const char *linked = tl_text_after(id, TL_STRIPE_RECORD_ID);
-    const char *invoice = tl_text_after(id, TL_STRIPE_OUTSIDE_ID);
+    const char *linked = tl_after_prefix(id, TL_STRIPE_RECORD_ID);
+    const char *invoice = tl_after_prefix(id, TL_STRIPE_OUTSIDE_ID);
     struct tl_json *object = NULL;
 
     if (linked != NULL) {
@@ -315,7 +315,7 @@ static enum tl_status get(struct tl_books_session *session, enum tl_books_kind k
                           struct tl_why *why)
 {
     struct tl_stripe_job job = {.session = session, .why = why};
-    const char *customer = tl_text_after(id, TL_STRIPE_BALANCE_ID);
+    const char *customer = tl_after_prefix(id, TL_STRIPE_BALANCE_ID);
     struct tl_json *all;
 
     if (kind == TL_BOOKS_CUSTOMER || customer != NULL)
@@ -547,11 +547,11 @@ static enum tl_status reverse(struct tl_books_session *session, const char *id, 
                                     tl_books_get(session, TL_BOOKS_PAYMENT, id, &stored, why)};
     const struct tl_books_record payment = tl_books_record_read(stored);
     const bool stands = job.status == TL_OK && payment.state == TL_BOOKS_POSTED;
-    const char *record_id = tl_text_after(id, TL_STRIPE_RECORD_ID);
+    const char *record_id = tl_after_prefix(id, TL_STRIPE_RECORD_ID);
     struct tl_json *row = NULL;
     struct tl_json *record = NULL;
 
-    if (stands && record_id == NULL && tl_text_after(id, TL_STRIPE_OUTSIDE_ID) == NULL) {
+    if (stands && record_id == NULL && tl_after_prefix(id, TL_STRIPE_OUTSIDE_ID) == NULL) {
         row = tl_stripe_object(&job, "invoice_payments", id);
         record_id = tl_json_get_chars(tl_json_get(row, "payment"), "payment_record");
     }

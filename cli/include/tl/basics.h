@@ -84,7 +84,7 @@ void tl_random_hex(char *out, size_t bytes);
 /* A copy to free with tl_mem_free; NULL gives NULL. */
 char *tl_text_copy(const char *text);
 /* What follows that beginning; NULL if the text has another. */
-const char *tl_text_after(const char *text, const char *start);
+const char *tl_after_prefix(const char *text, const char *start);
 /* The next line, or the terminator. */
 const char *tl_line_after(const char *at);
 /* Writes a text with its terminator, cut to `cap`. */

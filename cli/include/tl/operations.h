@@ -75,15 +75,6 @@ struct tl_arguments {
     struct tl_json *follow_ups;
 };
 
-typedef enum tl_status tl_run_with_arguments(struct tl_workspace *ws, const struct tl_arguments *in,
-                                             struct tl_sink *sink, struct tl_why *why);
-typedef enum tl_status tl_run_alone(struct tl_workspace *ws, struct tl_sink *sink,
-                                    struct tl_why *why);
-typedef enum tl_status tl_run_on_target(struct tl_workspace *ws, const struct tl_target *target,
-                                        struct tl_sink *sink, struct tl_why *why);
-typedef enum tl_status tl_run_on_text(struct tl_workspace *ws, const char *text,
-                                      struct tl_sink *sink, struct tl_why *why);
-
 struct tl_operation {
     const char *name; /* unique, such as "record_payment" */
     const char *summary;
@@ -96,10 +87,13 @@ struct tl_operation {
     const struct tl_shape *(*shapes)(size_t index);
     /* One of these four does the work.  The last three are the library's own functions: they get
      * nothing, the target (tl_in_target), or the text of the first parameter. */
-    tl_run_with_arguments *run;
-    tl_run_alone *run_alone;
-    tl_run_on_target *run_on_target;
-    tl_run_on_text *run_on_text;
+    enum tl_status (*run)(struct tl_workspace *ws, const struct tl_arguments *in,
+                          struct tl_sink *sink, struct tl_why *why);
+    enum tl_status (*run_alone)(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why);
+    enum tl_status (*run_on_target)(struct tl_workspace *ws, const struct tl_target *target,
+                                    struct tl_sink *sink, struct tl_why *why);
+    enum tl_status (*run_on_text)(struct tl_workspace *ws, const char *text, struct tl_sink *sink,
+                                  struct tl_why *why);
     /* Or the result is a file of this media type. */
     const char *media;
     enum tl_status (*run_file)(struct tl_workspace *ws, const struct tl_arguments *in, FILE *to,

@@ -3,6 +3,7 @@
 #include "private.h"
 
 #include "base/mem.h"
+#include "call/cmd.h"
 #include "call/say.h"
 #include "client/promises.h"
 #include "client/requests.h"

@@ -2,6 +2,7 @@
 #include "private.h"
 
 #include "base/mem.h"
+#include "base/words.h"
 #include "customer/match.h"
 #include "records/customer_keys.h"
 #include "records/links.h"

@@ -76,7 +76,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/forms/payment", "/help/guides/payments"},
     {"/overpayments*", "/help/guides/payments#refund-an-overpayment"},
     {"/reviews*", "/help/guides/other-parties"},
-    {"/forms/invoice", "/help/guides/payments#record-one-invoice"},
+    {"/forms/invoice", "/help/guides/single-invoice"},
     {"/forms/card-*", "/help/guides/cards#refund-a-payment"},
     {"/forms/debit-cancel", "/help/guides/debits#when-something-goes-wrong"},
     {"/forms/remittance", "/help/guides/month-end#record-the-remittance"},
