@@ -214,6 +214,6 @@ void tl_portal_done(struct tl_page *page, struct tl_deed deed)
     deed.message = who->message;
     deed.ref = deed.ref != NULL ? deed.ref : tl_page_ref(page);
     status = tl_debtor_did(page->ws, &deed, id, &why);
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_go(page, "/receipts/%s", id);
 }

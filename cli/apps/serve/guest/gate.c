@@ -134,7 +134,7 @@ static void run(struct tl_page *page)
     if (visit->signed_in && !tl_visit_has_book(page))
         return;
     status = tl_pool_take(pool, NULL, &lease, &why);
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     lease->progress = visit->job;
     page->ws = lease->ws;

@@ -29,7 +29,7 @@ static bool run(struct tl_page *page, const struct tl_operation *operation, cons
     if (status == TL_OK)
         status = tl_serve_run(page->ws, &in, sink, file, &why);
     tl_json_free(args);
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 const struct tl_json *tl_guest_look_up(struct tl_page *page, const struct tl_operation *operation,

@@ -473,7 +473,7 @@ FILE *tl_visit_style(struct tl_page *page, bool lasting)
     return to;
 }
 
-bool tl_page_check(struct tl_page *page, enum tl_status status, const struct tl_why *why)
+bool tl_page_is_ok(struct tl_page *page, enum tl_status status, const struct tl_why *why)
 {
     return status == TL_OK || tl_page_fail(page, status, why);
 }

@@ -149,7 +149,7 @@ static void handle(struct tl_page *page)
 
     if (status == TL_OK)
         status = tl_pool_take(pool, visit->warnings, &lease, &why);
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     lease->progress = visit->job;
     page->ws = lease->ws;

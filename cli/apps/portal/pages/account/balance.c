@@ -195,7 +195,7 @@ static void show_history(struct tl_page *page)
         tl_json_add(rows, line_words(page, line, tl_json_get(debt, "currency")));
     tl_json_free(lines);
     tl_json_set(page->data, "lines", rows);
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_show(page, "account/history",
                      TL_IN(page, "Charges and payments", "Cargos y pagos"));
 }

@@ -234,7 +234,7 @@ static void show_talk(struct tl_page *page)
     const enum tl_status status =
         tl_conversation(page->ws, tl_portal_visitor(page), REQUESTS_SHOWN, &said, &why);
 
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     set_turns(page, said, tl_portal_debts(page));
     if (tl_json_count(tl_portal_debts(page)) == 1)

@@ -46,7 +46,7 @@ static void show_as(struct tl_page *page, bool anew)
 
     request.anew = anew && may_start(page);
     status = tl_autopay_show(page->ws, &request, &now, &why);
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     starts = now.possible && may_start(page) && (request.anew || now.state == TL_AUTOPAY_OFF);
     tl_autopay_digest(digest, now.text);

@@ -69,7 +69,7 @@ static bool find_settlements(struct choice *c)
         c->settles[i] = left < tl_json_get_int(c->debt[i], "payable_minor") ? left : 0;
     }
     tl_mem_free(plan);
-    return tl_page_check(c->page, status, &why);
+    return tl_page_is_ok(c->page, status, &why);
 }
 
 /* What it takes to be done with a debt. */
@@ -91,7 +91,7 @@ static bool find_plan(struct choice *c, const struct tl_json *named)
     if (tl_json_get(named, "deal") != NULL)
         status = tl_whole_plan_read(&c->plan, page, named, &why);
     c->for_plan = c->plan.debts > 1 && (next || tl_page_value(page, "plan") != NULL);
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 static bool is_meant(const struct choice *c, const struct tl_json *named,

@@ -64,7 +64,7 @@ static bool find_messages(struct tl_page *page, const char *id, struct tl_json *
 
     if (status == TL_OK && id != NULL && tl_json_count(*all) == 0)
         status = TL_ERR_NOT_FOUND;
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 static void show_message(struct tl_page *page)
@@ -161,7 +161,7 @@ static bool list_documents(struct tl_page *page)
     TL_SET(page->data, TL_BOOL("has_documents", tl_json_count(documents) > 0),
            TL_BOOL("has_others", tl_json_count(others) > 0), TL_TREE("documents", documents),
            TL_TREE("others", others));
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 static void show_list(struct tl_page *page)

@@ -43,7 +43,7 @@ static void style(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_db_status(records->db, &why);
 
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         FILE *to = tl_visit_style(page, present);
 
         if (brand.has_color)

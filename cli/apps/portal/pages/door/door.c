@@ -174,7 +174,7 @@ static void sign_out(struct tl_page *page)
                                       : TL_OK;
 
     tl_page_sign_out(page);
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_go(page, "/?signed-out=1");
 }
 

@@ -27,7 +27,7 @@ bool tl_plan_page_offers(struct tl_page *page, struct tl_offers *offers)
     if (!may_prompt(page, &id))
         return false;
     status = tl_offers_of(page->ws, &id, offers, &why);
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 bool tl_plan_page_arranged(struct tl_page *page, struct tl_arranged *arranged)
@@ -39,7 +39,7 @@ bool tl_plan_page_arranged(struct tl_page *page, struct tl_arranged *arranged)
     if (!may_prompt(page, &id))
         return false;
     status = tl_arranged_of(page->ws, &id, arranged, &why);
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 bool tl_plan_page_whole(struct tl_page *page, struct tl_whole_plan *plan)
@@ -51,7 +51,7 @@ bool tl_plan_page_whole(struct tl_page *page, struct tl_whole_plan *plan)
     if (!may_prompt(page, &id))
         return false;
     status = tl_whole_plan_read(plan, page, tl_portal_debt(page), &why);
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 void tl_plan_page_restart(struct tl_page *page)
@@ -143,7 +143,7 @@ static void leave_to_staff(struct tl_page *page, const struct tl_agreement *agre
     if (tl_unhex(request.case_id.b, TL_ID_BYTES, tl_page_value(page, "debt")))
         status = tl_request_make(page->ws, &request, &outcome, &why);
     tl_json_free(words);
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     tl_page_warn(page, "%s",
                  TL_IN(page,

@@ -54,7 +54,7 @@ static bool find_deeds(struct tl_page *page, const char *id, struct tl_json **de
 
     if (status == TL_OK && id != NULL && tl_json_count(*deeds) == 0)
         status = TL_ERR_NOT_FOUND;
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 void tl_show_receipts(struct tl_page *page, const struct tl_deed_kind *const *kinds)
@@ -122,7 +122,7 @@ static void give_record(struct tl_page *page, int64_t record)
     char name[48];
 
     TL_FORMAT(name, "record-%" PRId64 ".receipt", record);
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         (void)fwrite(receipt.bytes.ptr, 1, receipt.bytes.len, tl_page_file(page, FILE_TYPE, name));
     tl_proven_receipt_free(&receipt);
 }
@@ -147,7 +147,7 @@ static void give_genesis(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_workspace_genesis(page->ws, &genesis, &why);
 
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         (void)fwrite(genesis->bytes.text, 1, genesis->bytes.len,
                      tl_page_file(page, FILE_TYPE, "genesis.tally"));
 }

@@ -36,7 +36,7 @@ static bool look_up(struct tl_page *page, struct holder *h, bool stopping)
         (void)(tl_stop_link_use(page->ws, h->secret, &(struct tl_why){0}) == TL_OK);
     h->works = !link.expired && link.paused_until_s == 0;
     TL_COPY(h->message, who != NULL ? who->message : link.message);
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 static bool find_holder(struct tl_page *page, struct holder *h)
@@ -62,7 +62,7 @@ static bool describe(struct tl_page *page, const struct holder *h, struct tl_rec
     tl_json_set_bool(page->data, "can_stop",
                      tl_ways[is->way].stops != 0 && !tl_way_is_spoken(is->way) && !is->stopped);
     tl_json_set_bool(page->data, "stopped", is->stopped);
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 static void show_to(struct tl_page *page, const struct holder *h, bool wrong)
@@ -106,7 +106,7 @@ static bool act(struct tl_page *page, const struct holder *h,
     const enum tl_status status =
         h->alone ? tl_stop_link_use(page->ws, h->secret, &why) : action(page->ws, h->message, &why);
 
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 /* RFC 8058 forbids a redirect here. */

@@ -56,7 +56,7 @@ bool tl_closed_files_add(struct tl_page *page, const char *text, size_t skip)
             tl_json_set(closed, "next", page_link(text, skip + TL_CLOSED_FILES_A_PAGE));
         tl_json_set(page->data, "closed_files", closed);
     }
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 static void list(struct tl_page *page)

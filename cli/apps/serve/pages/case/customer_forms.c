@@ -210,7 +210,7 @@ static void use_on_record(struct tl_page *page, const struct form *form)
         if (form->operation == &tl_op_customer_contact && !choose_contact(&u, blank))
             status = TL_ERR_NOT_FOUND;
     }
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         use(&u);
     tl_json_free(blank);
     tl_json_free(u.args);

@@ -162,5 +162,5 @@ bool tl_case_history(const struct tl_open_case *c, const char *path, bool custom
         tl_json_set(c->page->data, "history", history);
     }
     tl_sink_free(sink);
-    return tl_page_check(c->page, status, &why);
+    return tl_page_is_ok(c->page, status, &why);
 }

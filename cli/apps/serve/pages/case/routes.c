@@ -59,7 +59,7 @@ static void give_statement(struct tl_page *page)
     status = tl_customer_statement(page->ws, &request, sink, &why);
     tl_sink_free(sink);
     tl_json_free(sender);
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_saw(page, c.id);
     tl_case_close(&c);
 }
@@ -81,7 +81,7 @@ static void give_dossier(struct tl_page *page)
     if (!tl_case_open(&c, page, TL_CASE_ANONYMOUS))
         return;
     status = tl_prove_dossier(page->ws, &(struct tl_case_name){.name = c.id}, &dossier, &why);
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         give_bytes(page, "text/html; charset=utf-8", tl_say("dossier-%.12s.html", c.id),
                    dossier.page);
     tl_proven_dossier_free(&dossier);

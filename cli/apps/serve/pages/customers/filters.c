@@ -110,7 +110,7 @@ bool tl_customers_read(struct tl_page *page, struct tl_roll_request *request, st
     status = tl_roll_list(page->ws, request, sink, &why);
     if (status == TL_OK && !request->anonymous && request->count != 0)
         status = add_missing_names(page, tl_json_get(tl_sink_tree_value(sink), "customers"), &why);
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 /* ---- the controls ---- */

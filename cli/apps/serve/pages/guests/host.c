@@ -315,7 +315,7 @@ static void give_file(struct tl_page *page)
         page->ws, &(struct tl_arguments){.operation = &tl_op_host_file, .args = args}, NULL,
         tl_page_file(page, tl_op_host_file.media, TL_GUEST_FILE_NAME), &why);
 
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_saw(page, NULL);
     tl_json_free(args);
 }

@@ -43,7 +43,7 @@ static void show(struct tl_page *page)
     tl_json_set_given(args, "party", party);
     status = tl_op_mandates.run(
         page->ws, &(struct tl_arguments){.operation = &tl_op_mandates, .args = args}, sink, &why);
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         TL_SET(
             page->data,
             TL_TREE("mandates", tl_say_mandates(tl_sink_tree_value(sink), "/forms/mandate-accept")),

@@ -29,7 +29,7 @@ void tl_money_debits(struct tl_page *page)
     const enum tl_status status =
         tl_debit_list(page->ws, &(struct tl_debit_list_request){.name = NULL}, sink, &why);
 
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         const struct tl_json *rows = tl_json_get(tl_sink_tree_value(sink), "debits");
         const size_t count = tl_json_count(rows);
 

@@ -42,7 +42,7 @@ void tl_money_doubles(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_report(page->ws, &request, sink, &why);
 
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         rows_set(page, tl_sink_tree_value(sink));
         tl_page_show(page, "money/doubles", "Payments that may count twice");
     }

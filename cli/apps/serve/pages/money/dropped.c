@@ -64,7 +64,7 @@ void tl_money_dropped(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_dropped_files(page->ws, &files, &why);
 
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     TL_EACH_ITEM (file, files)
         file_add(page, file);
@@ -94,7 +94,7 @@ void tl_money_dropped_file(struct tl_page *page)
         refuse(page, &why);
         return;
     }
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     tl_page_saw(page, NULL);
     (void)fwrite(content.text, 1, content.len,

@@ -164,7 +164,7 @@ void tl_money_entry_page(struct tl_page *page)
     const enum tl_status status = tl_bank_page(page->ws, &request, &found, &why);
     const struct tl_json *row = tl_json_at(tl_json_get(found, "entries"), 0);
 
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     tl_money_entry(page, page->data, row);
     tl_json_set_bool(page->data, "has_shares", tl_json_get(page->data, "shares") != NULL);

@@ -260,7 +260,7 @@ void tl_month_end_page(struct tl_page *page)
         return;
     tree = tl_sink_tree();
     status = tl_months_show(page->ws, tree, &why);
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         state_set(page, &p, tl_sink_tree_value(tree));
         figures_set(page, &p, tl_sink_tree_value(tree));
         tl_page_show(page, "money/month_end", "Month end");
@@ -332,7 +332,7 @@ static void change(struct tl_page *page, bool close)
     tree = tl_sink_tree();
     status = (close ? tl_month_close : tl_month_reopen)(page->ws, month, tree, &why);
     tl_sink_free(tree);
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     tl_page_notice(page, close ? "the month is closed" : "the month is open again");
     tl_page_go(page, PATH "?since=%s&until=%s", p.since_text, p.until_text);

@@ -97,7 +97,7 @@ void tl_money_overview(struct tl_page *page)
     bool more = false;
     const enum tl_status status = tl_uploads_hold(page->uploads, page->ws, false, &held, &why);
 
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     if (!loads_set(page, FIRST_LOADS, &more) ||
         !tl_money_entries(page, false, FIRST_ENTRIES, &more))
@@ -127,7 +127,7 @@ void tl_money_release(struct tl_page *page)
     bool held = false;
     const enum tl_status status = tl_uploads_hold(page->uploads, page->ws, true, &held, &why);
 
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     tl_page_notice(page, "the interrupted upload no longer holds messages");
     tl_page_go(page, "/money");

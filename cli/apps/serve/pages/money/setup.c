@@ -153,7 +153,7 @@ static bool names_add(struct tl_page *page, const char *list)
         rows != NULL ? tl_case_names_add(page->ws, rows, "pages", &why) : TL_OK;
 
     tl_json_free(rows);
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 static bool rehearsal_set(struct tl_page *page, const struct tl_json *day)
@@ -228,7 +228,7 @@ void tl_setup_message(struct tl_page *page)
     const enum tl_status status =
         is_id ? tl_dry_run_message(page->ws, &request, &message, &why) : TL_ERR_NOT_FOUND;
 
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     tl_page_saw(page, request.case_id);
     TL_SET(page->data, TL_TREE("message", message), TL_STR("case", request.case_id),

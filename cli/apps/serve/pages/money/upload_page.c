@@ -168,7 +168,7 @@ void tl_money_upload_page(struct tl_page *page)
         (void)tl_page_refuse(
             page, 404, "%s.  Under Money, you can see what was recorded, or upload the file again",
             why.text);
-    else if (tl_page_check(page, status, &why))
+    else if (tl_page_is_ok(page, status, &why))
         view_show(page, view);
     tl_json_free(view);
 }

@@ -170,7 +170,7 @@ void tl_campaigns_stop(struct tl_page *page)
     const enum tl_status status =
         tl_campaign_stop(page->ws, tl_page_exact(page, "campaign"), TL_UNSEEN, &why);
 
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         tl_page_notice(page, "No more offers of this campaign go out.");
         tl_page_go(page, HERE);
     }

@@ -220,7 +220,7 @@ static bool set_list(struct list *l)
         set_pager(l, from, to);
     }
     tl_json_free(shown);
-    return tl_page_check(l->page, status, &why);
+    return tl_page_is_ok(l->page, status, &why);
 }
 
 /* ---- the heading ---- */

@@ -261,7 +261,7 @@ static void show(struct tl_page *page)
     set_past(&v);
     if ((page->can & TL_CAN_BOOKKEEP) != 0)
         tl_json_set(page->data, "connections", tl_past_books_names(page->ws));
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_show(page, "portfolio/forecast", "Cash forecast");
 }
 

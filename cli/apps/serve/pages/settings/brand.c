@@ -17,7 +17,7 @@ static void show(struct tl_page *page)
     tl_json_free(shown);
     sink = tl_sink_tree();
     status = tl_branding_show(page->ws, sink, &why);
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         tl_json_set(page->data, "brand", tl_json_keep(tl_sink_tree_value(sink)));
         tl_page_show(page, "settings/brand", "Logo and color");
     }
@@ -58,7 +58,7 @@ void tl_brand_sample_page(struct tl_page *page)
     char *html = NULL;
     const enum tl_status status = tl_branding_sample(page->ws, &html, &why);
 
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         (void)fputs(html, tl_page_document(page));
     tl_mem_free(html);
 }

@@ -122,7 +122,7 @@ void tl_connections_page(struct tl_page *page)
     tl_json_free(rows);
     TL_SET(page->data, TL_TREE("connections", items), TL_TREE("systems", tl_connect_offers(false)),
            TL_TREE("banks", tl_connect_offers(true)));
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_show(page, "settings/connections", "Connections");
 }
 
@@ -156,7 +156,7 @@ void tl_connection_page(struct tl_page *page)
         return;
     sink = tl_sink_tree();
     status = tl_connect_show(page->ws, tl_page_exact(page, "name"), sink, &why);
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         connection_set(page, tl_sink_tree_value(sink));
         tl_page_show(page, "settings/connection", "Connection");
     }
@@ -176,7 +176,7 @@ void tl_connection_read_post(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_connect_ask(page->ws, &request, &why);
 
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     tl_changes_ring(page->ws);
     tl_page_notice(page, "the daily routine reads it next");
@@ -192,7 +192,7 @@ void tl_connection_remove_post(struct tl_page *page)
     if (row == NULL)
         return;
     status = tl_connect_remove(page->ws, tl_json_get_str(row, "name"), TL_UNSEEN, &why);
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         tl_changes_ring(page->ws);
         tl_page_notice(page, "the connection is removed. Withdraw its access in %s too",
                        tl_json_get_bool(row, "bank") ? "your bank"

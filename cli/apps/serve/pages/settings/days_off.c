@@ -58,7 +58,7 @@ static void show(struct tl_page *page, const char *invalid)
     tl_json_free(shown);
     sink = tl_sink_tree();
     status = tl_days_off_show(page->ws, sink, &why);
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         const struct tl_form form = {
             .fields = tl_form_fields(&room, &tl_op_days_off_set, wording, "remove"),
             .invalid = invalid};

@@ -48,7 +48,7 @@ static void show(struct tl_page *page)
                               TL_TREE("amount", tl_say_money(facts.amount_minor, facts.currency))));
     }
     tl_json_set(page->data, "files", rows);
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_show(page, "settings/debit_files", "Debit files");
     tl_json_free(names);
 }

@@ -63,7 +63,7 @@ static bool alerts_set(struct tl_page *page, const struct tl_json *shown)
                                            : staff),
                           TL_BOOL("by_email", !tl_json_has_str(shown, "from", ""))));
     tl_json_free(values);
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 static bool backups_set(struct tl_page *page)

@@ -191,5 +191,5 @@ bool tl_declared_forms_set(struct tl_page *page, const char *name)
         if (strcmp(f->page, name) == 0)
             status = form_add(page, forms, f, &why);
     tl_json_set(page->data, "forms", forms);
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }

@@ -49,7 +49,7 @@ void tl_doctor_page(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_doctor_run(page->seat, sink, &why);
 
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         fill(page, tl_sink_tree_value(sink));
         tl_page_show(page, "settings/doctor", "Installation");
     }

@@ -84,7 +84,7 @@ void tl_experiments_page(struct tl_page *page)
     tl_json_free(shown);
     sink = tl_sink_tree();
     status = tl_experiments_list(page->ws, sink, &why);
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         list_set(page, tl_sink_tree_value(sink));
         tl_page_show(page, "settings/experiments", "Experiments");
     }

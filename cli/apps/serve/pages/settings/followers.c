@@ -76,7 +76,7 @@ static bool customer_set(struct tl_page *page, const char *id)
             tl_json_set_str(page->data, "present", tl_json_get_str(record, "schedule"));
         tl_page_saw(page, NULL);
     }
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 static bool group_set(struct tl_page *page, const struct tl_json *groups, const char *name)

@@ -53,7 +53,7 @@ void tl_members_page(struct tl_page *page)
     for (size_t i = 0; status == TL_OK && i < tl_json_count(tl_sink_tree_value(sink)); i++)
         tl_json_add(items, item_of(page, tl_json_at(tl_sink_tree_value(sink), i)));
     tl_json_set(page->data, "members", items);
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_show(page, "settings/members", "Names of members");
 }
 

@@ -21,7 +21,7 @@ static void overview(struct tl_page *page)
     tl_json_set_bool(page->data, "consumer_law", tl_page_shows_consumer_law(page));
     tl_json_set_bool(page->data, "any", tl_json_count(changes) > 0);
     tl_json_set_bool(page->data, tl_json_get_str(shown, "mode"), true);
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_show(page, "settings/overview", "Settings");
     tl_json_free(changes);
     tl_json_free(shown);

@@ -46,7 +46,7 @@ void tl_rules_page(struct tl_page *page)
     status = tl_rules_standing(page->ws, &standing, &why);
     if (status == TL_OK && standing.alone)
         status = offers_set(page, &why);
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     TL_SET(page->data, TL_INT("rules", standing.rules), TL_INT("newest", TL_RULES_RELEASED),
            TL_BOOL("older", standing.older), TL_BOOL("alone", standing.alone));

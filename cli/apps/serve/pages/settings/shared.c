@@ -11,7 +11,7 @@ struct tl_json *tl_settings_frame(struct tl_page *page, const char *tab)
     struct tl_json *tabs;
     struct tl_json *routine;
 
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return NULL;
     tabs = tl_json_object();
     routine = tl_json_object();
@@ -47,7 +47,7 @@ bool tl_last_change_set(struct tl_page *page, const char *key, enum tl_setting s
 
     tl_json_set(page->data, key, tl_change_words(change));
     tl_json_free(change);
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }
 
 struct tl_json *tl_form_values(struct tl_page *page, enum tl_setting setting)

@@ -139,7 +139,7 @@ void tl_state_rules_page(struct tl_page *page)
     tl_json_free(frame);
     sink = tl_sink_tree();
     status = tl_state_tables_show(page->ws, sink, &why);
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         show(page, tl_sink_tree_value(sink));
     tl_sink_free(sink);
 }

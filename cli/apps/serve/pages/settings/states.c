@@ -82,7 +82,7 @@ void tl_states_page(struct tl_page *page)
     if (status != TL_OK)
         tl_page_error_of(page, status, &why);
     status = tl_states_overview(page->ws, &places, &why);
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     TL_EACH_ITEM (item, places) {
         struct tl_json *place = tl_json_keep(item);

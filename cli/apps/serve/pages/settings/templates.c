@@ -49,7 +49,7 @@ static void edit(struct tl_page *page, const char *text, bool has_error)
         return;
     tl_json_free(shown);
     status = tl_template_preview(page->ws, &draft, &item, &why);
-    if (!tl_page_check(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why))
         return;
     if (tl_json_get(item, "fault") != NULL && text == NULL)
         tl_page_warn(page, "%s", tl_json_get_str(item, "fault"));

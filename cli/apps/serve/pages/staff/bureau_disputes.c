@@ -62,7 +62,7 @@ static void show(struct tl_page *page)
     tl_json_set(page->data, "rows", rows);
     tl_json_set_bool(page->data, "opens", (page->can & TL_CAN_DECIDE) != 0 && is_bureau(page->ws));
     tl_json_set_str(page->data, "account", tl_page_exact(page, "account"));
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_show(page, "staff/bureau_disputes", "Bureau disputes");
 }
 

@@ -40,7 +40,7 @@ static void show(struct tl_page *page, const char *invalid)
     TL_SET(page->data, TL_TREE("rows", items), TL_BOOL("has_rows", tl_json_count(rows) > 0),
            TL_TREE("count", tl_say_count((int64_t)tl_json_count(rows), "erasure", "erasures")));
     tl_json_set(page->data, "form", tl_form_tree(page, &form));
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_show(page, "staff/erasures", "Erasures");
     tl_json_free(rows);
 }

@@ -131,7 +131,7 @@ static void show_node(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = look(page, sink, &why);
 
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         fill(page, tl_sink_tree_value(sink));
         tl_page_show(page, "staff/node", "Node");
     }

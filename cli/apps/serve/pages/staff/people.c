@@ -106,7 +106,7 @@ static void show_people(struct tl_page *page)
     if (seats > 0)
         tl_json_set(page->data, "room", tl_say_count(seats, "more person", "more people"));
     tl_staff_page_tab(page, "staff");
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_show(page, "staff/people", "Staff");
 }
 

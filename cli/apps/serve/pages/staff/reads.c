@@ -165,7 +165,7 @@ static void show_reads(struct tl_page *page)
         return;
     status = add_readers(page, &why);
     tl_json_set(page->data, "csv", link_of(page, "format", "csv"));
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_show(page, "staff/reads", "Who read whose data");
 }
 

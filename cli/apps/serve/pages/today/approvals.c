@@ -80,7 +80,7 @@ int64_t tl_desk_add_approvals(struct tl_page *page, const struct tl_today_part *
     struct tl_json *list;
     int64_t total;
 
-    if (!tl_page_check(page, tl_today_approvals(page->ws, part, &list, &why), &why))
+    if (!tl_page_is_ok(page, tl_today_approvals(page->ws, part, &list, &why), &why))
         return -1;
     tl_json_set(page->data, "approvals",
                 tl_desk_rows(page, tl_json_get(list, "rows"), fill_approval));
@@ -120,7 +120,7 @@ void tl_desk_approval(struct tl_page *page)
     struct tl_id id;
 
     if (!case_asked(page, &id) ||
-        !tl_page_check(page, tl_approvals_of(page->ws, &id, &rows, &why), &why))
+        !tl_page_is_ok(page, tl_approvals_of(page->ws, &id, &rows, &why), &why))
         return;
     tl_json_set_str(page->data, "today", TL_DATE(tl_today()));
     tl_json_set(page->data, "approvals", tl_desk_rows(page, rows, fill_approval));

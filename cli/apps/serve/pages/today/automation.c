@@ -30,7 +30,7 @@ static bool add_holds(struct tl_page *page, bool all)
     struct tl_json *shown = tl_json_array();
     struct tl_why why = {0};
     struct tl_json *rows;
-    const bool went_well = tl_page_check(page, tl_holds_read(page->ws, &rows, &why), &why);
+    const bool went_well = tl_page_is_ok(page, tl_holds_read(page->ws, &rows, &why), &why);
 
     TL_EACH_ITEM (row, rows) {
         struct tl_json *hold;
@@ -61,7 +61,7 @@ void tl_desk_automation(struct tl_page *page)
 
     if (!add_holds(page, true))
         return;
-    if (tl_page_check(page, tl_held_debts_read(page->ws, &rows, &why), &why)) {
+    if (tl_page_is_ok(page, tl_held_debts_read(page->ws, &rows, &why), &why)) {
         tl_json_set(page->data, "rows", tl_desk_rows(page, rows, fill_hold));
         tl_desk_show(page, "sending", "automation", "Automation");
     }
@@ -72,7 +72,7 @@ static void turn(struct tl_page *page, bool on)
 {
     struct tl_why why = {0};
 
-    if (!tl_page_check(page, tl_automation_switch(page->ws, on, &why), &why))
+    if (!tl_page_is_ok(page, tl_automation_switch(page->ws, on, &why), &why))
         return;
     tl_page_notice(page, on ? "automatic acts go on" : "you have stopped everything automatic");
     tl_page_go(page, "/");

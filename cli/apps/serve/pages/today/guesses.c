@@ -22,7 +22,7 @@ void tl_desk_guesses(struct tl_page *page)
     struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
 
-    if (tl_page_check(page, tl_guessed_acts(page->ws, sink, &why), &why)) {
+    if (tl_page_is_ok(page, tl_guessed_acts(page->ws, sink, &why), &why)) {
         const struct tl_json *all = tl_sink_tree_value(sink);
         const int64_t total = (int64_t)tl_json_count(all);
         struct tl_json *rows = tl_json_array();

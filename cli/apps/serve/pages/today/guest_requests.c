@@ -39,5 +39,5 @@ bool tl_desk_add_guest_requests(struct tl_page *page)
     if (tl_json_count(all) > 0)
         set_oldest(page, all);
     tl_json_free(args);
-    return tl_page_check(page, status, &why);
+    return tl_page_is_ok(page, status, &why);
 }

@@ -24,7 +24,7 @@ static bool add_enclosures(struct tl_page *page, const char *batch)
     struct tl_why why = {0};
     struct tl_json *rows;
 
-    if (!tl_page_check(page, tl_outbox_enclosures(page->ws, batch, &rows, &why), &why))
+    if (!tl_page_is_ok(page, tl_outbox_enclosures(page->ws, batch, &rows, &why), &why))
         return false;
     tl_json_set_bool(page->data, "has_enclosures", tl_json_count(rows) > 0);
     tl_json_set(page->data, "enclosures", tl_desk_rows(page, rows, fill_enclosures));
@@ -47,7 +47,7 @@ void tl_desk_batch(struct tl_page *page)
             tl_json_set(page->data, "open", tl_json_keep(batch));
     tl_json_set_str(page->data, "today", TL_DATE(tl_today()));
     sink = tl_sink_tree();
-    if (tl_page_check(page, tl_letters_pulled(page->ws, name, sink, &why), &why)) {
+    if (tl_page_is_ok(page, tl_letters_pulled(page->ws, name, sink, &why), &why)) {
         tl_json_set(page->data, "rows", tl_desk_rows(page, tl_sink_tree_value(sink), fill_pulled));
         tl_desk_show(page, "sending", "batch", "Letters to mail");
     }
@@ -65,7 +65,7 @@ void tl_desk_batch_file(struct tl_page *page)
     TL_FORMAT(name, "%.*s.pdf", (int)strspn(batch, "abcdefghijklmnopqrstuvwxyz0123456789-"), batch);
     status =
         tl_letters_file(page->ws, batch, tl_page_file(page, "application/pdf", name), cases, &why);
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         TL_EACH_ITEM (item, cases)
             tl_page_saw(page, tl_json_chars(item));
     tl_json_free(cases);

@@ -18,7 +18,7 @@ bool tl_desk_add_claim(struct tl_page *page)
     struct tl_why why = {0};
 
     if ((page->can & TL_CAN_COLLECT) != 0 &&
-        !tl_page_check(
+        !tl_page_is_ok(
             page, tl_next_claimed(page->ws, collector_of(collector, page), &account, &why), &why))
         return false;
     if (!account.found)
@@ -70,7 +70,7 @@ void tl_desk_next_take(struct tl_page *page)
         tl_desk_next(page);
         return;
     }
-    if (!tl_page_check(page, tl_next_take(page->ws, &request, &account, &why), &why))
+    if (!tl_page_is_ok(page, tl_next_take(page->ws, &request, &account, &why), &why))
         return;
     if (!account.found) {
         tl_json_set(page->data, "none", none_of(&account));
@@ -85,7 +85,7 @@ void tl_desk_next_release(struct tl_page *page)
     char collector[COLLECTOR_TEXT];
     struct tl_why why = {0};
 
-    if (!tl_page_check(page, tl_next_release(page->ws, collector_of(collector, page), &why), &why))
+    if (!tl_page_is_ok(page, tl_next_release(page->ws, collector_of(collector, page), &why), &why))
         return;
     tl_page_notice(page, "the account is back in the queue");
     tl_page_go(page, "/");

@@ -110,7 +110,7 @@ bool tl_desk_add_outbox(struct tl_page *page)
     struct tl_outbox_standing now;
     struct tl_why why = {0};
 
-    if (!tl_page_check(page, tl_outbox_standing(page->ws, &now, &why), &why))
+    if (!tl_page_is_ok(page, tl_outbox_standing(page->ws, &now, &why), &why))
         return false;
     if (now.may_wait)
         tl_json_set(page->data, "outbox_waits",
@@ -130,7 +130,7 @@ void tl_desk_outbox(struct tl_page *page)
     struct tl_json *rows;
     uint64_t total = 0;
 
-    if (!tl_page_check(page, tl_outbox_standing(page->ws, &now, &why), &why) ||
+    if (!tl_page_is_ok(page, tl_outbox_standing(page->ws, &now, &why), &why) ||
         !tl_desk_add_sender(page))
         return;
     outbox = outbox_of(page, &now);
@@ -244,7 +244,7 @@ static struct tl_json *message_asked(struct tl_page *page)
                              "this message is no longer in the outbox; if it has gone out, it is "
                              "in the customer's history");
     else
-        (void)tl_page_check(page, status, &why);
+        (void)tl_page_is_ok(page, status, &why);
     return message;
 }
 

@@ -24,7 +24,7 @@ bool tl_desk_add_sender(struct tl_page *page)
     struct tl_json *batches;
     const char *mode;
 
-    if (!tl_page_check(page, tl_send_state(page->ws, &state, &why), &why))
+    if (!tl_page_is_ok(page, tl_send_state(page->ws, &state, &why), &why))
         return false;
     sender = tl_json_object();
     batches = tl_json_array();
@@ -214,7 +214,7 @@ void tl_desk_blocked(struct tl_page *page)
     char path[64];
     const enum tl_status status = tl_today_blocked(page->ws, &part, &list, &why);
 
-    if (status != TL_ERR_NOT_FOUND && !tl_page_check(page, status, &why))
+    if (status != TL_ERR_NOT_FOUND && !tl_page_is_ok(page, status, &why))
         return;
     if (status == TL_OK) {
         const struct tl_json *cause = tl_json_get(list, "cause");

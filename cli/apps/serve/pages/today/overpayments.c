@@ -37,7 +37,7 @@ static int64_t add_rows(struct tl_page *page, struct tl_overpayments_request req
     if (status == TL_OK && total > 0)
         tl_json_set(page->data, "overpayments", tl_desk_rows(page, tl_sink_tree_value(sink), fill));
     tl_json_set(page->data, "overpaid", tl_desk_count(total, "overpayment", "overpayments"));
-    return tl_page_check(page, status, &why) ? total : -1;
+    return tl_page_is_ok(page, status, &why) ? total : -1;
 }
 
 bool tl_desk_add_overpayments(struct tl_page *page)

@@ -22,7 +22,7 @@ void tl_desk_people_questions(struct tl_page *page)
     struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
 
-    if (tl_page_check(page, tl_person_questions(page->ws, NULL, sink, &why), &why)) {
+    if (tl_page_is_ok(page, tl_person_questions(page->ws, NULL, sink, &why), &why)) {
         tl_json_set(page->data, "rows", tl_desk_rows(page, tl_sink_tree_value(sink), fill));
         tl_desk_show(page, "today", "people_questions", "Questions about people");
     }

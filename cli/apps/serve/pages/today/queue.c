@@ -51,7 +51,7 @@ void tl_desk_queue(struct tl_page *page)
     const enum tl_status status =
         tl_call_queue(page->ws, &(struct tl_call_queue_request){.staff = NULL}, sink, &why);
 
-    if (tl_page_check(page, status, &why) && tl_desk_add_claim(page)) {
+    if (tl_page_is_ok(page, status, &why) && tl_desk_add_claim(page)) {
         const struct tl_json *all = tl_sink_tree_value(sink);
         const uint64_t from = tl_desk_from(page);
         struct tl_json *rows = tl_json_array();

@@ -10,7 +10,7 @@ void tl_desk_replies(struct tl_page *page)
     struct tl_json *all;
     struct tl_json *rows;
 
-    if (!tl_page_check(page, tl_replies_ranked(page->ws, &all, &why), &why))
+    if (!tl_page_is_ok(page, tl_replies_ranked(page->ws, &all, &why), &why))
         return;
     rows = tl_json_array();
     for (uint64_t at = from; at < from + TL_PAGE_ROWS && at < tl_json_count(all); at++)
@@ -114,7 +114,7 @@ static struct tl_json *reply_asked(struct tl_page *page)
     struct tl_why why = {0};
     struct tl_json *reply;
 
-    (void)tl_page_check(page, tl_reply_read(page->ws, tl_page_exact(page, "id"), &reply, &why),
+    (void)tl_page_is_ok(page, tl_reply_read(page->ws, tl_page_exact(page, "id"), &reply, &why),
                         &why);
     return reply;
 }
@@ -139,7 +139,7 @@ void tl_desk_reply_done(struct tl_page *page)
 {
     struct tl_why why = {0};
 
-    if (!tl_page_check(page, tl_reply_done(page->ws, tl_page_exact(page, "id"), &why), &why))
+    if (!tl_page_is_ok(page, tl_reply_done(page->ws, tl_page_exact(page, "id"), &why), &why))
         return;
     tl_page_notice(page, "the reply is marked done, and holds no reminders any more");
     tl_page_go(page, "/replies");

@@ -37,7 +37,7 @@ static int64_t add_rows(struct tl_page *page, const char *key,
         status = tl_reviews(page->ws, request, sink, &why);
     if (status == TL_OK && total > 0)
         tl_json_set(page->data, key, tl_desk_rows(page, tl_sink_tree_value(sink), fill_review));
-    return tl_page_check(page, status, &why) ? total : -1;
+    return tl_page_is_ok(page, status, &why) ? total : -1;
 }
 
 bool tl_desk_add_reviews(struct tl_page *page)
@@ -47,7 +47,7 @@ bool tl_desk_add_reviews(struct tl_page *page)
     struct tl_why why = {0};
     int64_t undone = 0;
 
-    if (waiting < 0 || !tl_page_check(page, tl_reviews_count(page->ws, true, &undone, &why), &why))
+    if (waiting < 0 || !tl_page_is_ok(page, tl_reviews_count(page->ws, true, &undone, &why), &why))
         return false;
     tl_json_set(page->data, "to_review", tl_desk_count(waiting, "entry", "entries"));
     tl_json_set(page->data, "undone", tl_desk_count(undone, "entry", "entries"));

@@ -34,7 +34,7 @@ void tl_desk_scrub_list(struct tl_page *page)
     tl_page_saw(page, NULL);
     status =
         tl_scrub_list(page->ws, (enum tl_scrub_list)list, "scrub", tl_page_csv(page, name), &why);
-    if (tl_page_check(page, status, &why))
+    if (tl_page_is_ok(page, status, &why))
         tl_page_tell_later(page);
 }
 

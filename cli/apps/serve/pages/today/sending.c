@@ -41,7 +41,7 @@ static bool add_log(struct tl_page *page, const char *state)
     struct tl_sink *sink = tl_page_sink(page);
     struct tl_json *rows = tl_json_array();
     struct tl_why why = {0};
-    const bool went_well = tl_page_check(page, tl_message_log(page->ws, &filter, sink, &why), &why);
+    const bool went_well = tl_page_is_ok(page, tl_message_log(page->ws, &filter, sink, &why), &why);
     const size_t count = tl_json_count(tl_sink_tree_value(sink));
 
     for (size_t i = 0; i < count && i < TL_PAGE_ROWS; i++)
@@ -76,7 +76,7 @@ static void turn(struct tl_page *page, bool on)
 {
     struct tl_why why = {0};
 
-    if (!tl_page_check(page, tl_send_switch(page->ws, on, &why), &why))
+    if (!tl_page_is_ok(page, tl_send_switch(page->ws, on, &why), &why))
         return;
     tl_page_notice(page, tl_page_exact(page, "mended")[0] != '\0'
                              ? "held messages go out at the next check"
@@ -109,7 +109,7 @@ void tl_desk_message(struct tl_page *page)
     struct tl_json *message;
     struct tl_json *rows;
 
-    if (!tl_page_check(page, tl_message_read(page->ws, tl_page_exact(page, "id"), &message, &why),
+    if (!tl_page_is_ok(page, tl_message_read(page->ws, tl_page_exact(page, "id"), &message, &why),
                        &why))
         return;
     rows = tl_json_array();

@@ -254,7 +254,7 @@ static bool add_needs(struct tl_page *page, const struct tl_json *survey)
     struct tl_json *needs;
     int64_t total;
 
-    if (!tl_page_check(page, tl_today_needs(page->ws, survey, NEEDS_SHOWN, &needs, &why), &why))
+    if (!tl_page_is_ok(page, tl_today_needs(page->ws, survey, NEEDS_SHOWN, &needs, &why), &why))
         return false;
     total = tl_json_get_int(needs, "total");
     TL_SET(page->data, TL_TREE("needs", tl_desk_rows(page, tl_json_get(needs, "rows"), fill_need)),
@@ -316,7 +316,7 @@ void tl_desk_today(struct tl_page *page)
     bool any = false;
     int64_t approvals;
 
-    if (!tl_page_check(page, tl_today_has_debts(page->ws, &any, &why), &why))
+    if (!tl_page_is_ok(page, tl_today_has_debts(page->ws, &any, &why), &why))
         return;
     tl_json_set(page->data, "day", tl_say_weekday(tl_today()));
     tl_json_set(page->data, "time", tl_say_clock(tl_now_s()));

@@ -45,7 +45,7 @@ static bool add_rows(struct tl_page *page, struct tl_today_part part,
     for (; part.from < first && part.count > 0; part.from++, part.count--)
         tl_json_add(rows, tl_json_keep(tl_json_at(complaints, part.from)));
     part.from -= part.from < first ? part.from : first;
-    went_well = tl_page_check(page, tl_today_work(page->ws, &part, &work, &why), &why);
+    went_well = tl_page_is_ok(page, tl_today_work(page->ws, &part, &work, &why), &why);
     TL_EACH_ITEM (row, tl_json_get(work, "rows"))
         tl_json_add(rows, tl_json_keep(row));
     tl_json_set(page->data, "rows", tl_desk_rows(page, rows, tl_desk_fill_work));
@@ -72,7 +72,7 @@ void tl_desk_work(struct tl_page *page)
         (void)tl_page_refuse(page, 404, "this link does not name a kind of work");
         return;
     }
-    if (!tl_page_check(page, tl_today_complaints(page->ws, &complaints, &why), &why))
+    if (!tl_page_is_ok(page, tl_today_complaints(page->ws, &complaints, &why), &why))
         return;
     add_filters(page, part.survey, (int64_t)tl_json_count(complaints));
     tl_json_set_bool(page->data, "filtered", part.of != NULL || part.from > 0);

@@ -109,7 +109,7 @@ void tl_desk_reply_file(struct tl_page *page)
         status = name != NULL
                      ? tl_message_file(page->ws, tl_json_get_str(reply, "id"), place, &bytes, &why)
                      : TL_ERR_NOT_FOUND;
-    if (tl_page_check(page, status, &why)) {
+    if (tl_page_is_ok(page, status, &why)) {
         tl_page_saw(page, tl_json_get_chars(reply, "case"));
         (void)fwrite(bytes.ptr, 1, bytes.len, tl_page_file(page, "application/octet-stream", name));
     }
