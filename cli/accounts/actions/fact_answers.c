@@ -123,7 +123,7 @@ static enum tl_status find_debt(struct fact_answer *w)
 
 /* ---- the debts ---- */
 
-/* The one debt; or those of the client that have this gap, with these bits of what it stops. */
+/* The named debt; or the client's debts that lack `fact` and have all the TL_STOPS_* `stops`. */
 static struct tl_id_list debts_with(struct fact_answer *w, const char *fact, unsigned stops)
 {
     struct tl_id_list list = {.count = 0};
@@ -174,7 +174,7 @@ static void add_day(struct fact_answer *w, enum tl_intake_field field, struct tl
     add_field(w, TL_BLOCKER_DELINQUENCY, tl_intake_field_name(field), TL_DATE(day.days));
 }
 
-/* The check is of the status that the debt has now, so another one holds it again. */
+/* Records that staff checked each debt's current status.  A changed status holds it again. */
 static void add_status_checks(struct fact_answer *w)
 {
     const struct tl_id_list debts = debts_with(w, tl_blocker_code(TL_BLOCKER_STATUS), 0);
@@ -246,8 +246,8 @@ static enum tl_status treat_as_barred(struct fact_answer *w)
     return status;
 }
 
-/* Reading a debt again fills its blanks.  "No" also reaches the bills whose due date counted, and
- * a provider's first word the debts of a vague kind. */
+/* Stores the client's answers, and marks the debts that they affect to be read again.  That is all
+ * of them if `due_is_first` is no, or the kind has changed to medical or hospital. */
 static enum tl_status remember(struct fact_answer *w)
 {
     struct tl_records *records = &w->ws->records;

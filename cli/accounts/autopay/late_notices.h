@@ -1,6 +1,6 @@
 /* late_notices.h -- automatic payments that come after their due date because their notice did.
  *
- * The ledger gets each as a started payment, so that the delay breaks no plan (ADR 116). */
+ * The ledger gets each as a started payment, so that the delay breaks no plan. */
 #ifndef TL_AUTOPAY_LATE_NOTICES_H
 #define TL_AUTOPAY_LATE_NOTICES_H
 

@@ -1,5 +1,5 @@
 /* follow.h -- keeps the copies of consumer debts' facts, and what follows from them, level with the
- * ledger (ADR 146).
+ * ledger.
  *
  * It reads a debt's vault only after that has changed.  It then records the statuses that the vault
  * states, and fills its blanks from the client's answers.  It judges a debt when that has news, and

@@ -90,7 +90,7 @@ static const char *const providers[] = {
     "aol.com",        "msn.com",       "live.com",      "att.net",     "cox.net",
     "protonmail.com", "hotmail.co.uk", "yahoo.co.uk"};
 #define SHORT_NAME 4u
-#define LONG_NAME  7u /* its typos count in any country */
+#define LONG_NAME  7u /* from this length, a misspelled name counts with any 2-letter ending */
 
 /* Real domains that are one edit from those. */
 static const char neighbors[] = " mail.com email.com ymail.com cloud.com earthling.net ";
@@ -174,7 +174,7 @@ static bool is_typo_of(const char *domain, const char *provider)
     const bool near_ending =
         tl_edit_between(tl_bytes_str(domain + typed), tl_bytes_str(provider + len)) != TL_EDITS;
 
-    if (same_name) /* the others have domains in many countries */
+    if (same_name) /* except for Gmail, the providers have domains in many countries */
         return near_ending || strcmp(provider, "gmail.com") == 0;
     if (len <= SHORT_NAME)
         return name == TL_EDIT_SWAP && strcmp(domain + typed, provider + len) == 0;
@@ -206,7 +206,7 @@ bool tl_email_is_doubtful(struct tl_bytes text)
 
 #define DIGITS_MAX 32u
 
-/* With `first`, those before any extension. */
+/* Copies the digits of `text`.  With `first`, it stops before a phone extension ("x12"). */
 static size_t digits_of(char out[DIGITS_MAX], struct tl_bytes text, bool first)
 {
     size_t len = 0;
@@ -256,7 +256,7 @@ bool tl_filler_phone(struct tl_bytes text)
     return filler;
 }
 
-/* An employer's number can have any digits in those places, so a group or serial of zeros counts
+/* An employer's tax number may have zeros in digits 4-5 or 6-9.  So those zeros mark a filler
  * only where hyphens show a Social Security number. */
 bool tl_filler_tax_number(struct tl_bytes text)
 {

@@ -245,6 +245,8 @@ bool tl_json_has_str(const struct tl_json *object, const char *key, const char *
 
 static struct tl_json_pair member_at(const struct tl_json *object, void *at)
 {
+    if (at == NULL)
+        return (struct tl_json_pair){.key = NULL};
     return (struct tl_json_pair){json_object_iter_key(at), ours(json_object_iter_value(at)),
                                  object};
 }

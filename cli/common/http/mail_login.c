@@ -5,7 +5,7 @@
 
 #include <ctype.h>
 
-/* Without the option, libcurl would try an empty password where XOAUTH2 is not offered. */
+/* Without LOGIN_OPTIONS, libcurl would try an empty password where XOAUTH2 is not offered. */
 static bool token_set(struct tl_mail_client *client)
 {
     CURL *handle = client->handle;

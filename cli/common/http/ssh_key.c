@@ -37,7 +37,7 @@ static void private_write(struct tl_ssh_key *key, struct tl_bytes blob, struct t
     struct tl_buf whole = tl_buf(room[1], sizeof room[1]);
     struct tl_buf text = tl_buf(key->private_file, sizeof key->private_file - 1u);
 
-    put_number(&inner, 0); /* two equal numbers, which prove a passphrase */
+    put_number(&inner, 0); /* OpenSSH's two check integers, which must be equal */
     put_number(&inner, 0);
     tl_buf_put(&inner, blob.ptr, blob.len);
     put_string(&inner, secret);

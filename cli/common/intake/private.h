@@ -34,13 +34,13 @@ struct tl_cut {
 bool tl_cut_see(struct tl_cut *cut, const struct tl_csv_row *row, size_t columns);
 
 /* ---- format.c ----
- * What a file is that is no table of ours, by its first bytes.
+ * Names the format of a file that is not a readable table, from its first bytes.
  *
  * People send what their program saves, and the name says little.  A file that cannot be
  * read is named for what it is, with what to do instead. */
 
-/* tl_format_binary looks at the bytes as they lie in the file (after gzip), tl_format_text at
- * text.  Both give "a PDF: ..." as it goes on behind "it is ", or NULL. */
+/* tl_format_binary looks at the raw bytes (after gunzip), tl_format_text at decoded text.  Both
+ * return words that complete "it is ", such as "a PDF: ...", or NULL. */
 const char *tl_format_binary(struct tl_bytes head);
 const char *tl_format_text(struct tl_bytes head);
 /* How the text begins for a format that bank_files/statement.h reads. */
@@ -48,13 +48,13 @@ const char *tl_format_text(struct tl_bytes head);
 /* True for a zip archive, which a workbook (.xlsx) is. */
 bool tl_format_zip(struct tl_bytes head);
 
-/* total.c: rows between and below those of a table that are none of its own. */
+/* total.c: recognizes rows that are not data: blank rows, totals, notes and page footers. */
 
 /* tl_total_blank: no letter and no digit. */
 bool tl_total_blank(const struct tl_csv_row *row);
-/* tl_total_row: a total, a note or the end of a page.  A debtor may be called Total, too: so
- * something that the reader wants must be missing, and nothing but amounts be there beside the
- * word, unless the table is so narrow that a total fills it. */
+/* tl_total_row: true for a total, a note or a page footer.  A debtor may be called Total, so such
+ * a row must lack a wanted cell, and a total has only amounts beside its word.  In a very narrow
+ * table, a total may fill every cell. */
 struct tl_total_table {
     size_t columns;
     bool wanted[TL_CSV_FIELDS_MAX]; /* by the reader */
@@ -85,7 +85,7 @@ struct tl_table_rows {
     size_t rows;                 /* seen so far */
     const struct tl_text *text;  /* NULL: a workbook */
     struct tl_total_table table; /* no columns: the header is still to come */
-    uint64_t header;             /* a sum of its text: long lists repeat it on each page */
+    uint64_t header;             /* the header's checksum: long lists repeat it on each page */
     struct tl_cut cut;
 };
 /* tl_table_lines_check returns TL_ERR_LIMIT when the reader takes fewer than `lines`. */
@@ -94,7 +94,7 @@ TL_MUST_USE enum tl_status tl_table_lines_check(const struct tl_table_wants *wan
 enum tl_status tl_table_rows_row(void *rows, const struct tl_csv_row *row);
 enum tl_status tl_table_rows_bad(void *rows, const struct tl_csv_row *row, const char *why);
 
-/* ---- the two ---- */
+/* ---- reading a text file or a workbook ---- */
 
 /* tl_table_measure reads a text file through and returns TL_ERR_LIMIT or TL_OK; other faults are
  * left to the reading proper. */
@@ -102,11 +102,11 @@ TL_MUST_USE enum tl_status tl_table_measure(const char *path, const struct tl_ta
                                             struct tl_why *why);
 TL_MUST_USE enum tl_status tl_table_text(struct tl_text *text, struct tl_table_rows *rows,
                                          struct tl_why *why);
-/* tl_table_book takes `data`. */
+/* tl_table_book reads a workbook, and takes ownership of `data`. */
 TL_MUST_USE enum tl_status tl_table_book(uint8_t *data, size_t len, struct tl_table_rows *rows,
                                          struct tl_why *why);
 
-/* workbook_parts.c: what a workbook's parts say besides the cells; private to book*.c. */
+/* workbook_parts.c: a workbook's sheets, styles and shared texts; private to workbook*.c. */
 
 struct tl_book_sheet {
     char *name;

@@ -1,4 +1,4 @@
-/* oauth.h -- an OAuth 2.0 client: authorization code with PKCE (RFC 6749, RFC 7636).  ADR 86.
+/* oauth.h -- an OAuth 2.0 client: authorization code with PKCE (RFC 6749, RFC 7636).
  *
  * The tokens are in one file that only its owner can read, or with a keeper.  They count only for
  * the token server and client that obtained them.  STORE.pending holds a sign-in that has begun, so

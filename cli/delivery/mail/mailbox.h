@@ -1,4 +1,4 @@
-/* mailbox.h -- reads what comes back, from IMAP or a Maildir that people also use (ADR 85).
+/* mailbox.h -- reads what comes back, from IMAP or a Maildir that people also use.
  *
  * It changes nothing in the mailbox.  One thread.  Messages name the server and a folder, never a
  * password, an address or a message's text. */

@@ -203,7 +203,7 @@ void tl_flow_table(struct tl_flow *flow, const struct tl_json *block);
 void tl_flow_tear_off(struct tl_flow *flow, const struct tl_json *form);
 
 /* ---- light_pdf.c ----
- * A statement as a PDF without embedded fonts (ADR 136).
+ * A statement as a PDF without embedded fonts.
  *
  * Every reader has Helvetica.  Such a file has a sixth of the bytes of cairo's, and takes a tenth
  * of the time.  One thread. */

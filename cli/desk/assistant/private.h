@@ -261,7 +261,7 @@ TL_MUST_USE enum tl_status tl_guesses_count(struct tl_workspace *ws, struct tl_r
 TL_MUST_USE enum tl_status tl_answers_send(struct tl_pass *p, struct tl_why *why);
 
 /* ---- business.c ----
- * A business's email while the assistant deals with it (ADR 123).
+ * A business's email while the assistant deals with it.
  *
  *   business.c          who wrote, what it says, and the order of the steps
  *   business_notes.c    what the steps tell staff and the customer

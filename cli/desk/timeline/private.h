@@ -119,7 +119,7 @@ TL_MUST_USE enum tl_status tl_standing_channels(struct tl_timeline *t,
                                                 struct tl_why *why);
 
 /* ---- closed_parts.c ----
- * What belongs to a closed file (ADR 117).  The caller frees each JSON result.
+ * What belongs to a closed file.  The caller frees each JSON result.
  *
  * Failures stay in the handles of the reporting database and the records. */
 

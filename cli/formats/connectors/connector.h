@@ -1,4 +1,4 @@
-/* connector.h -- what one accounting system must offer, and how it is read (ADR 119).
+/* connector.h -- what one accounting system must offer, and how it is read.
  *
  * A connector only translates.  It makes its requests through tl_books_call, which signs in,
  * repeats and waits, and it reads one page at a time, so that tl_books_read can own the paging and

@@ -1,7 +1,8 @@
 /* tl/assistant.h -- the assistant: it reads what a debtor writes, protects at once, and answers.
  *
- * docs/guides/assistant.md has the rules, and ADRs 71 and 83 the reasons.  tl_messages_send does
- * the same for emails and texts.  tl/workspace.h has the rules for errors, ownership and threads.
+ * docs/guides/assistant.md has the rules, and docs/internals/sender.md the reasons.
+ * tl_messages_send does the same for emails and texts.  tl/workspace.h has the rules for errors,
+ * ownership and threads.
  */
 #ifndef TL_ASSISTANT_H
 #define TL_ASSISTANT_H

@@ -39,7 +39,7 @@ TL_MUST_USE enum tl_status tl_call_record(struct tl_workspace *ws,
                                           const struct tl_call_request *request,
                                           struct tl_sink *sink, struct tl_why *why);
 
-/* ---- callbacks and queues (ADR 118) ---- */
+/* ---- callbacks and queues ---- */
 
 /* A debt has at most one callback.  A call that is recorded for that time or later completes it. */
 struct tl_callback_request {

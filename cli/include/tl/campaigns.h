@@ -1,4 +1,4 @@
-/* tl/campaigns.h -- reactivation campaigns: offers to settle debts that were charged off (ADR 130).
+/* tl/campaigns.h -- reactivation campaigns: offers to settle debts that were charged off.
  *
  * tl/workspace.h has the rules for errors, ownership and threads. */
 #ifndef TL_CAMPAIGNS_H

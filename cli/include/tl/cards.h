@@ -1,4 +1,4 @@
-/* tl/cards.h -- payments on a processor's hosted page, and automatic ones by saved card (ADR 69).
+/* tl/cards.h -- payments on a processor's hosted page, and automatic ones by saved card.
  *
  * Card data never reach us, and the processor learns only an amount and a random id.  Its events
  * are stored as facts in the member's records.  The ledger's entries follow from all the facts

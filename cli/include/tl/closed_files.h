@@ -1,4 +1,4 @@
-/* tl/closed_files.h -- an agency's files of the debts that have left it (ADR 117).
+/* tl/closed_files.h -- an agency's files of the debts that have left it.
  *
  * A file has the agency's ended placements, what it recorded afterward, and nothing else that
  * happened outside them.  It can be read until three years after the last collection activity.

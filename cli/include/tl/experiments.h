@@ -1,5 +1,4 @@
-/* tl/experiments.h -- tries one change on a share of customers (docs/staff/experiments.md, ADR
- * 134).
+/* tl/experiments.h -- tries one change on a share of customers (docs/staff/experiments.md).
  *
  * The ledger fixes the plan and the arms (tl/experiment.h), and the member's records keep the rest.
  * Experiments need rules 16 and the daily routine.  A guest has none.

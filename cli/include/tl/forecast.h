@@ -1,4 +1,4 @@
-/* tl/forecast.h -- learns from the member's own history, and shows what it predicts (ADR 132).
+/* tl/forecast.h -- learns from the member's own history, and shows what it predicts.
  *
  * The rules of tl/workspace.h apply.  A workspace that acts for a guest gets TL_ERR_DENIED.  Only
  * tl_forecast_learn and the report (tl/reports.h) read every debt: the others read what is stored.

@@ -1,4 +1,4 @@
-/* tl/mail_positions.h -- how far a member's mailbox has been read (ADR 85).
+/* tl/mail_positions.h -- how far a member's mailbox has been read.
  *
  * The positions are in the member's records, beside the replies, so a restore takes both back
  * together.  One thread for each workspace.  The functions fail as the records do. */

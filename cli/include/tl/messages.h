@@ -1,9 +1,9 @@
 /* tl/messages.h -- automatic messages: what goes out, what comes back, and the record of both.
  *
  * The library decides who gets which message and when, and keeps the journal.  The caller's carrier
- * writes and delivers it.  docs/guides/sending.md describes the rules, and ADR 55 the reasons.
- * tl/workspace.h has the rules for errors, ownership and threads.  Only tl_messages_send,
- * tl_messages_record, tl_message_preview and tl_letters_pull need the node. */
+ * writes and delivers it.  docs/guides/sending.md describes the rules, and docs/internals/sender.md
+ * the reasons. tl/workspace.h has the rules for errors, ownership and threads.  Only
+ * tl_messages_send, tl_messages_record, tl_message_preview and tl_letters_pull need the node. */
 #ifndef TL_MESSAGES_H
 #define TL_MESSAGES_H
 
@@ -67,7 +67,7 @@ struct tl_outbound {
     const struct tl_clearance *clearance; /* the carrier hands nothing over without one */
 };
 
-/* Whether a failure is a fault of ours: of our sender, number, domain or account (ADR 88). */
+/* Whether a failure is a fault of ours: of our sender, number, domain or account. */
 enum tl_blame_level {
     TL_BLAME_NONE,    /* it is the recipient's own, or passes by itself */
     TL_BLAME_UNKNOWN, /* it is ours if several recipients in a row have the same `detail` */
@@ -107,7 +107,7 @@ struct tl_written {
     const char *note;  /* what had to be replaced or left out, without personal data; optional */
 };
 
-/* Hands several emails over at once (ADR 136).  Its calls get the carrier's `host`. */
+/* Hands several emails over at once.  Its calls get the carrier's `host`. */
 struct tl_parcel;
 struct tl_courier {
     /* How many parcels can be under way at present. */

@@ -1,4 +1,4 @@
-/* tl/outbox.h -- the messages that go out next, and what staff decide about them (ADR 104).
+/* tl/outbox.h -- the messages that go out next, and what staff decide about them.
  *
  * A decision is stored as a draft in the member's records.  Nothing is sent here: the sender heeds
  * the draft in its next pass, after all its usual checks.  The outbox is worked out from the

@@ -1,4 +1,4 @@
-/* tl/scrub.h -- a list of consumers for a vendor to check, and the vendor's answer (ADR 112).
+/* tl/scrub.h -- a list of consumers for a vendor to check, and the vendor's answer.
  *
  * A vendor finds who has died, filed for bankruptcy, moved or lost a phone number.  Both functions
  * need the vault right, and the node logs their reads.

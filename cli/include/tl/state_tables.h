@@ -1,5 +1,5 @@
 /* tl/state_tables.h -- where the member may collect, and the adoption of the shipped state rule
- * tables (docs/guides/state-rules.md, ADR 127).
+ * tables (docs/guides/state-rules.md).
  *
  * A `state` is a code, a name or NYC.  tl/workspace.h has the rules for errors and threads. */
 #ifndef TL_STATE_TABLES_H

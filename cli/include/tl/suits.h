@@ -1,4 +1,4 @@
-/* tl/suits.h -- a suit, from the checks before it to the satisfaction of its judgment (ADR 128).
+/* tl/suits.h -- a suit, from the checks before it to the satisfaction of its judgment.
  *
  * tl/workspace.h has the rules for errors, ownership and threads; tl/actions.h those for the result
  * of a record. */

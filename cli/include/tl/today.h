@@ -94,7 +94,7 @@ TL_MUST_USE enum tl_status tl_today_needs(struct tl_workspace *ws, const struct 
 /* ---- the next account ----
  *
  * A collector has one account at a time.  The claim covers the person, with all their debts: no
- * other collector, export or recorded call gets them until it ends (ADR 61). */
+ * other collector, export or recorded call gets them until it ends. */
 
 #define TL_CLAIM_S 1800 /* a claim ends by itself */
 #define TL_SKIP_S  3600 /* a collector is not served the same person again */

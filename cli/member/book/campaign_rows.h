@@ -1,5 +1,4 @@
-/* campaign_rows.h -- how reactivation campaigns stand on the ledger and in table campaign (ADR
- * 130).
+/* campaign_rows.h -- how reactivation campaigns stand on the ledger and in table campaign.
  *
  * The policy starts one for a debt by the step named "campaign".  A manager starts or stops one by
  * a RECORD. */

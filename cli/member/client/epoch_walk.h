@@ -1,5 +1,5 @@
-/* epoch_walk.h -- from the genesis file to the members and keys in force, by what anybody
- * gives: each epoch is proven by the quorum of the one before (epoch.h). */
+/* epoch_walk.h -- finds the current members and keys from the genesis file and an untrusted epoch
+ * file: each epoch is proven by the quorum of the one before (epoch.h). */
 #ifndef TL_EPOCH_WALK_H
 #define TL_EPOCH_WALK_H
 

@@ -1,4 +1,4 @@
-/* asks.h -- what is known of a reply beside its words, and the answers to it (ADR 71).
+/* asks.h -- what is known of a reply beside its words, and the answers to it.
  *
  * A reply has such a row if it came from the portal, or the assistant has read it.  Failures stay
  * in records->db, where no status is returned. */

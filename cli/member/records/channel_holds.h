@@ -1,4 +1,4 @@
-/* channel_holds.h -- channels that are held for a fault of ours, in the member's records (ADR 88).
+/* channel_holds.h -- channels that are held for a fault of ours, in the member's records.
  *
  * The tables come with those of records/messages.h.  They have no personal data.  `way` is an enum
  * tl_way.  Failures stay in records->db, where no status is returned. */

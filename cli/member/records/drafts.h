@@ -1,4 +1,4 @@
-/* drafts.h -- what staff have decided about messages that are still to go out (ADR 104).
+/* drafts.h -- what staff have decided about messages that are still to go out.
  *
  * A draft belongs to the steps of the schedule that it names, or is a message of its own.  It is
  * pending until the sender has put a message for it into the journal, and again if that did not

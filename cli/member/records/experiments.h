@@ -1,4 +1,4 @@
-/* experiments.h -- the member's experiments, and who is in which arm (ADR 134).
+/* experiments.h -- the member's experiments, and who is in which arm.
  *
  * At most one is open.  The tables have no personal data.
  * Failures stay in records->db, where no status is returned.  One thread. */

@@ -1,4 +1,4 @@
-/* forecasts.h -- the trained models and the cash forecasts, each kept for three years (ADR 132).
+/* forecasts.h -- the trained models and the cash forecasts, each kept for three years.
  *
  * They hold nothing about a single customer.  Failures
  * stay in records->db.  One thread. */

@@ -1,4 +1,4 @@
-/* kept_files.h -- an agency's own copy of what the vault destroys when custody ends (ADR 117).
+/* kept_files.h -- an agency's own copy of what the vault destroys when custody ends.
  *
  * The copies are encrypted, and terms for a search are keyed hashes.
  * Failures stay in records->db, where no status is returned.  Write in a transaction. */

@@ -1,4 +1,4 @@
-/* messages.h -- the tables of automatic messages (ADR 55), and what other parts ask of them.
+/* messages.h -- the tables of automatic messages, and what other parts ask of them.
  *
  * Addresses and people are stored as aliases: keyed hashes that find a row and reveal nothing.
  * Words are encrypted.  Failures stay in records->db, where no status is returned. */

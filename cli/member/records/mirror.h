@@ -1,4 +1,4 @@
-/* mirror.h -- an encrypted copy of what each connection has read of its books (ADR 119).
+/* mirror.h -- an encrypted copy of what each connection has read of its books.
  *
  * A row has the books' record, our own notes on it, and the case that stands for it.  It is dirty
  * from a change until the ledger has that change.  Only ids, amounts, days and keyed hashes are in

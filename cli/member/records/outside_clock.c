@@ -42,8 +42,8 @@ static bool is_known(struct tl_db *db, const struct tl_cell key[2],
     return llabs(our_s - date->our_s) < HOUR_S && llabs(their_s - date->their_s) < HOUR_S;
 }
 
-/* A server that agrees outvotes the others for good: they are wrong, or our clock was.  It does not
- * if our clock has moved a day since we heard it. */
+/* Stores a server's date.  If it agrees with our clock, the dates that disagree are deleted, unless
+ * our clock has moved by over a day since we got it. */
 static void date_keep(struct tl_db *db, const struct tl_outside_date *date, bool used)
 {
     char machine[MACHINE_TEXT];
@@ -95,7 +95,7 @@ struct votes {
     struct tl_json *due; /* the servers to ask */
 };
 
-/* Once our clock was set back, an earlier date proves only that it cannot be before that date. */
+/* If our clock was set back since a date came, it disagrees only if over a day ahead of now. */
 static void vote_take(struct votes *v, const struct tl_db_row *row)
 {
     const int64_t their_s = tl_row_int(row, "their_s");

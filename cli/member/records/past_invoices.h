@@ -1,4 +1,4 @@
-/* past_invoices.h -- invoices from before the ledger, kept only to learn from (ADR 132).
+/* past_invoices.h -- invoices from before the ledger, kept only to learn from.
  *
  * A row has days, an amount and keyed hashes of its customer.  Its customer, day of issue, amount
  * and `nth` identify it, so a file that comes again adds nothing.  Only tl_past_invoice_put and

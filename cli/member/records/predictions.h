@@ -1,4 +1,4 @@
-/* predictions.h -- the current prediction of each open debt, and how each customer pays (ADR 132).
+/* predictions.h -- the current prediction of each open debt, and how each customer pays.
  *
  * A refresh (tl/forecast.h) replaces them once a day, some rows at a time, so a debt that was paid
  * since may still have one, and a new debt has none.  They cover the member's own work, never a

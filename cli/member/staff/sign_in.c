@@ -139,7 +139,7 @@ enum tl_status tl_staff_sign_in(struct tl_workspace *ws, const struct tl_staff_c
     struct tl_staff_directory roster;
     enum tl_status status = tl_roster_open(&roster, ws, why);
 
-    /* One that cannot be a login is as unknown as any other. */
+    /* A malformed login fails in the same way as an unknown one. */
     (void)tl_login_read(login, given->login, &(struct tl_why){0});
     if (status == TL_OK)
         status = count_try(&roster, login, why);

@@ -1,4 +1,4 @@
-/* invoice_fields.h -- what an invoice has beside its amount and dates (ADR 103).
+/* invoice_fields.h -- what an invoice has beside its amount and dates.
  *
  * Its PO number and what it was for are fields of the case's vault.  Its PDF is the case's newest
  * document of the kind "statement" with the name TL_INVOICE_PDF.  So all three travel with the debt

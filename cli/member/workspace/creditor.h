@@ -1,4 +1,4 @@
-/* creditor.h -- what debtors call the creditor of a case (ADR 103).
+/* creditor.h -- what debtors call the creditor of a case.
  *
  * A member's id is never such a name, though imports store it where a file names no creditor.  The
  * caller frees the results.  Failures stay in ws->records.db, which must be open.  One thread. */

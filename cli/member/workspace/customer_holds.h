@@ -9,8 +9,8 @@ struct tl_casebook;
 struct tl_cell;
 struct tl_records;
 
-/* Each creditor's customer with a number has holds of its own.  The marks of protections belong to
- * the number, because each creditor's debts say whether one stands. */
+/* Holds are stored for each pair of creditor and customer number.  The TL_CARRIES_* bits are stored
+ * for the number alone, because each creditor's debts show whether that protection applies. */
 struct tl_held_customer {
     const char *number;
     struct tl_bytes creditor; /* a member's id; empty: the member itself */

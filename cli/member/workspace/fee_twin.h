@@ -1,4 +1,4 @@
-/* fee_twin.h -- finds a late fee that the books have billed too, apart from its invoice (ADR 142).
+/* fee_twin.h -- finds a late fee that the books have billed too, apart from its invoice.
  *
  * The customer may then owe it twice, and only a person can tell.  Failures stay in book->db.  One
  * thread. */

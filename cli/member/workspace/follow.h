@@ -28,7 +28,7 @@ TL_MUST_USE enum tl_status tl_workspace_learn(struct tl_workspace *ws, struct tl
 TL_MUST_USE enum tl_status tl_workspace_level(struct tl_workspace *ws, struct tl_why *why);
 
 /* tl_workspace_review_files removes an agency's closed files whose time is over, and carries out
- * the erasures that waited for that (ADR 117).  Call it after tl_workspace_learn. */
+ * the erasures that waited for that.  Call it after tl_workspace_learn. */
 TL_MUST_USE enum tl_status tl_workspace_review_files(struct tl_workspace *ws,
                                                      struct tl_casebook *book, struct tl_why *why);
 

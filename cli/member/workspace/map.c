@@ -1,4 +1,4 @@
-/* Gives a mapping the member's salt, and leads its numbers to the cases that the records know. */
+/* Gives a mapping the member's salt, and a lookup from account numbers to existing cases. */
 #include "map.h"
 
 #include "follow.h"
@@ -11,7 +11,7 @@
 
 /* More cases than this with one number are "several" in any event. */
 #define RIVALS_MAX 8u
-/* So many labels can be newer than the stored salts. */
+/* The stored salts are refreshed once more than this many labels are newer than they are. */
 #define UNREAD_MAX "1000"
 
 struct rival {
@@ -20,13 +20,13 @@ struct rival {
     bool learned;
 };
 
-/* A mapping's `known`; tl_map_free frees it. */
+/* The state of a mapping's lookup of account numbers (map->known.host); tl_map_free frees it. */
 struct known {
     struct tl_workspace *ws;
     const struct tl_map *map;
     struct tl_label_index *index; /* or NULL */
     bool opens;                   /* the mapping can open cases */
-    struct tl_id made; /* of the last number: most files have the rows of a case together */
+    struct tl_id made; /* the id derived from the last account number; `found` caches its case */
     struct tl_map_case found;
     bool has_made;
     const char *creditor; /* the id of the party whose numbers count; NULL: all do */
@@ -268,7 +268,7 @@ static bool keep_salt(void *host, const struct tl_label *label)
     return true;
 }
 
-/* Gives the place up to which they are those of all labels. */
+/* Loads the stored salts.  Returns the `place` of the last label that they cover, or 0. */
 static int64_t take_stored_salts(struct tl_workspace *ws, int64_t last)
 {
     const int64_t place = tl_label_salts_place(&ws->records);

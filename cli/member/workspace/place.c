@@ -21,7 +21,7 @@ static void place_take(struct tl_workspace_place *place, const struct tl_records
     place->has_key = true;
 }
 
-/* `run`, unless NULL, is the one that the node named. */
+/* Uses `folder` if its place file is of this ledger and member, and of `*run` unless NULL. */
 static bool look_in(struct tl_workspace *ws, const char *folder, const uint64_t *run)
 {
     struct tl_records_place found;
@@ -64,7 +64,7 @@ static bool memory_path(const struct tl_workspace *ws, char folder[TL_PATH_MAX],
            tl_path_join(file, TL_PATH_MAX, folder, "place");
 }
 
-/* NULL forgets it.  A failure costs only what the memory is for. */
+/* Caches the node's answer in a file; NULL deletes it.  A failure matters only without a node. */
 static void remember(const struct tl_workspace *ws, const struct tl_records_place *told)
 {
     uint8_t memory[PLACE_BYTES];
@@ -101,7 +101,7 @@ static bool recall(struct tl_workspace *ws)
 
 /* ---- finding ---- */
 
-/* A node of 0.2.0, or another member's, does not say. */
+/* Asks the node where the records are.  A node of release 0.2.0, or another member's, cannot. */
 static enum tl_status ask_node(struct tl_workspace *ws, struct tl_why *why)
 {
     struct tl_records_place told;

@@ -1,4 +1,4 @@
-/* position.h -- what a customer owes on a debt, once the payer's credit is counted (ADR 142).
+/* position.h -- what a customer owes on a debt, once the payer's credit is counted.
  *
  * The contract judges one invoice.  Only the member knows who pays for which, so whatever asks for
  * money, takes it, offers it back or expects it gets its answer here.  Credit counts for one owner,

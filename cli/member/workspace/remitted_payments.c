@@ -1,4 +1,4 @@
-/* Finds the collections of an agency that a report may be the remittance of (ADR 143).
+/* Finds the collections of an agency that a report may be the remittance of.
  *
  * An agency hands over all that it has collected in some time, so only unbroken runs are tried. */
 #include "payment_sums.h"

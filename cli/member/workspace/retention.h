@@ -1,4 +1,4 @@
-/* retention.h -- how long an agency keeps the file of a debt that has left it (ADR 117).
+/* retention.h -- how long an agency keeps the file of a debt that has left it.
  *
  * Failures stay in the database handles, where no status is returned. */
 #ifndef TL_WORKSPACE_RETENTION_H

@@ -220,7 +220,7 @@ static const struct tl_column invite_columns[] = {
 static const struct tl_shape tl_debtor_invite_shape = {
     "portal.link", "A debtor's link", {{.columns = invite_columns}}};
 
-#define NAMED_WITH_IT                                                                              \
+#define WHERE_IN_SAME_MESSAGE                                                                      \
     " WHERE case_id IN (SELECT b.case_id FROM message_case a JOIN message_case b ON b.message ="   \
     " a.message WHERE a.case_id = ?)"
 
@@ -230,8 +230,8 @@ static void revoke_debt(struct tl_records *records, const struct tl_id *id)
 
     tl_db_put(records->db, "DELETE FROM debtor_session WHERE case_id = ?", &cell, 1);
     tl_db_put(records->db, "UPDATE debtor_link SET ends_s = 0 WHERE case_id = ?", &cell, 1);
-    tl_db_put(records->db, "DELETE FROM debtor_session" NAMED_WITH_IT, &cell, 1);
-    tl_db_put(records->db, "UPDATE debtor_link SET ends_s = 0" NAMED_WITH_IT, &cell, 1);
+    tl_db_put(records->db, "DELETE FROM debtor_session" WHERE_IN_SAME_MESSAGE, &cell, 1);
+    tl_db_put(records->db, "UPDATE debtor_link SET ends_s = 0" WHERE_IN_SAME_MESSAGE, &cell, 1);
 }
 
 static void revoke_listed(struct tl_records *host, const struct tl_db_row *row)

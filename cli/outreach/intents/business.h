@@ -1,5 +1,4 @@
-/* business.h -- what a business's reply to a reminder says, and whether it needs a person (ADR
- * 123).
+/* business.h -- what a business's reply to a reminder says, and whether it needs a person.
  *
  * The assistant and `assistant try` both read with it.  It knows the routine topics only, and gives
  * up on whatever may be more.  No I/O; the time is in proportion to the words times the debts.

@@ -1,5 +1,5 @@
-/* ruling.h -- the one rule for which acts a message causes: plain words act, and a guess asks (ADR
- * 83).  The assistant, its review of earlier acts and `assistant try` all use it.  No I/O. */
+/* ruling.h -- the one rule for which acts a message causes: plain words act, and a guess asks.  The
+ * assistant, its review of earlier acts and `assistant try` all use it.  No I/O. */
 #ifndef TL_INTENTS_RULING_H
 #define TL_INTENTS_RULING_H
 

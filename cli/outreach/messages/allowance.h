@@ -1,4 +1,4 @@
-/* allowance.h -- keeps all our email within the mail server's limits, across passes (ADR 86).
+/* allowance.h -- keeps all our email within the mail server's limits, across passes.
  *
  * It counts the journal's emails and those to staff.  Failures stay in records->db.  One thread. */
 #ifndef TL_MESSAGES_ALLOWANCE_H

@@ -1,4 +1,4 @@
-/* drafts.h -- how the sender heeds what staff have decided in the outbox (ADR 104).
+/* drafts.h -- how the sender heeds what staff have decided in the outbox.
  *
  *   drafts.c        whether a message may go as it is, and what its draft changes
  *   planned.c       rows for messages that no due step asks for

@@ -1,4 +1,4 @@
-/* faults.h -- what a fault of ours does: a refused sender, number, domain or account (ADR 88).
+/* faults.h -- what a fault of ours does: a refused sender, number, domain or account.
  *
  *   fault_evidence.c  which failures are ours, and whether they are enough to hold a channel
  *   fault_holds.c     who waits, the trials, and the end of a hold

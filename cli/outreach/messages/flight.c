@@ -1,4 +1,4 @@
-/* Keeps several emails under way while the next ones are written (ADR 136).
+/* Keeps several emails under way while the next ones are written.
  *
  *   ready ──► flying ──► landed
  *

@@ -87,7 +87,7 @@ TL_MUST_USE enum tl_status tl_crossed_find(struct tl_workspace *ws, struct tl_re
                                            struct tl_why *why);
 
 /* ---- demands.c ----
- * When the sender keeps back a demand that the ledger asks for (ADR 111).
+ * When the sender keeps back a demand that the ledger asks for.
  *
  * It concerns only a business's own invoices, and not the lists that staff export. */
 
@@ -177,7 +177,7 @@ bool tl_returned_find(struct tl_records *records, const struct tl_inbound *failu
                       const struct tl_alias *address, struct tl_journal_row *out);
 
 /* ---- writer.c ----
- * Finds the customer of a message that does not name one of ours by its id (ADR 84).
+ * Finds the customer of a message that does not name one of ours by its id.
  * One thread.  Failures stay in records->db. */
 
 struct tl_writers_debts {
@@ -210,7 +210,7 @@ TL_MUST_USE enum tl_status tl_addresses_catch_up(struct tl_workspace *ws,
                                                  struct tl_records *records, struct tl_why *why);
 
 /* ---- sorting.c ----
- * What a written message amounts to, once our own words are known (ADR 84).
+ * What a written message amounts to, once our own words are known.
  * One thread.  Failures stay in records->db. */
 
 struct tl_sorted_mail {

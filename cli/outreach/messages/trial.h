@@ -1,4 +1,4 @@
-/* trial.h -- what an experiment changes for the customers in its trial arm (ADR 134).
+/* trial.h -- what an experiment changes for the customers in its trial arm.
  *
  * Only ordinary reminders vary.  Hours, caps, consent and permission apply as to any message.
  * Failures stay in the records' handle. */

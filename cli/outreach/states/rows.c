@@ -1,4 +1,4 @@
-/* Lists the rows of wording, and takes the member's own. */
+/* Lists the wording that states require in messages, and stores the member's changes to it. */
 #include "private.h"
 
 #include "base/today.h"
@@ -84,7 +84,7 @@ static enum tl_status check_words(const struct tl_json *row, size_t i, struct tl
     return TL_OK;
 }
 
-/* A list's column for a time-barred debt knows only the two names. */
+/* Checks the {placeholders}.  Wording for a time-barred debt has only {collector}, {creditor}. */
 static enum tl_status check_blanks(const struct tl_json *row, const char *key, struct tl_why *why)
 {
     const char *when = tl_json_get_str(row, "when");
@@ -136,7 +136,7 @@ static enum tl_status set_area(struct tl_json *row, const char *state, struct tl
     return status;
 }
 
-/* Other words are the member's own, and the old translation no longer fits them. */
+/* A changed text marks the row as the member's own, and clears an unchanged Spanish text. */
 static enum tl_status fill_row(struct tl_json *row, const struct tl_json *old,
                                const struct tl_json *fields, struct tl_why *why)
 {

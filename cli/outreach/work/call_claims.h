@@ -1,4 +1,4 @@
-/* call_claims.h -- which people the collectors are working on, in the member's records (ADR 61).
+/* call_claims.h -- which people the collectors are working on, in the member's records.
  *
  * A person is claimed under every alias that can tell them: the customer number, the ledger's ties
  * and the vault's marks.  Two people who share one are claimed together, which only delays a call.

@@ -1,5 +1,5 @@
 /* charge_notices.h -- the card charges that a debt collector must announce first
- * (12 CFR 1006.22(c)(1), ADR 116).
+ * (12 CFR 1006.22(c)(1)).
  *
  * The sender and the portal ask the same question here, so a charge is made only in the days that
  * its notice allows.  Failures stay in `d`. */

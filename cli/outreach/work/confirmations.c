@@ -1,4 +1,4 @@
-/* Finds what a consumer has agreed to or paid off, and has yet to get in writing (ADR 116).
+/* Finds what a consumer has agreed to or paid off, and has yet to get in writing.
  *
  * Each follows from the ledger, so the route by which it was agreed does not matter. */
 

@@ -109,7 +109,7 @@ static struct tl_json *counts_of(const struct tl_results *results,
     return row;
 }
 
-/* Who collects for others says of each letter by name that it came back. */
+/* Whether the member is an agency, a law firm or a debt buyer. */
 static enum tl_status is_collector(struct tl_client *client, bool *collector, struct tl_why *why)
 {
     struct tl_party_name member;
@@ -150,7 +150,7 @@ enum tl_status tl_results_open(struct tl_results *results, struct tl_workspace *
     return status == TL_OK ? tl_given_open(&results->given, records, why) : status;
 }
 
-/* Of the file, or else of the one result. */
+/* Records the result `one`, or the results in the file `path` if `one` is NULL. */
 static enum tl_status record(struct tl_workspace *ws, struct tl_results *results,
                              struct tl_import_result *done, const char *path,
                              const struct tl_result_request *one, struct tl_why *why)
@@ -161,7 +161,7 @@ static enum tl_status record(struct tl_workspace *ws, struct tl_results *results
     if (status != TL_OK)
         return status;
     status = tl_results_open(results, ws, why);
-    if (status == TL_OK && one == NULL) /* a file's references lie all over their indexes */
+    if (status == TL_OK && one == NULL) /* a file needs many lookups, so enlarge the cache */
         tl_db_roomy(results->given.db, true);
     if (status == TL_OK)
         status =

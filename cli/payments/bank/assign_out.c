@@ -1,4 +1,4 @@
-/* Takes a person's word for what an entry of money out takes back. */
+/* Applies a person's choice of which payments an outgoing bank entry reverses. */
 #include "private.h"
 
 #include "base/mem.h"
@@ -6,7 +6,7 @@
 #include "base/tell.h"
 #include "records/sightings.h"
 
-struct meaning {
+struct return_assignment {
     struct tl_bank_decision_session *d;
     const struct tl_bank_assign_request *request;
     const struct tl_choice *candidate;
@@ -50,8 +50,8 @@ static bool is_on(const struct money_out_lookup *l, const struct tl_inflow *r)
     return on && (one || r->minor == l->minor);
 }
 
-/* A share counts only if it has the amount.  Any other amount counts least, and only if it stands.
- */
+/* Ranks a payment as a match for the return: the same amount, then the amount less a fee, then any
+ * unreversed payment.  One invoice's share of a payment matches only with the same amount. */
 static enum tl_sign sign_of(const struct money_out_lookup *l, const struct tl_inflow *r)
 {
     if (!is_on(l, r))
@@ -75,7 +75,7 @@ static void look_at(void *host, const struct tl_inflow *r)
         tl_returnables_add(&l->found, &l->d->b.all, l->d->item, r, sign);
 }
 
-static void ask_which(const struct meaning *m, const char *target,
+static void ask_which(const struct return_assignment *m, const char *target,
                       const struct tl_return_fits *fits)
 {
     char text[TL_WHY_MAX] = "";
@@ -91,9 +91,9 @@ static void ask_which(const struct meaning *m, const char *target,
                      target, text);
 }
 
-/* The one payment on the target that has the amount, or else its only one.  Of the payments that
- * one return covers, it is the only recent one. */
-static bool payment_on(const struct meaning *m, const struct tl_bank_debtor *target,
+/* Finds the target's one payment with the return's amount, or else its only payment.  If the return
+ * has several targets, it tries the last TL_SOON_DAYS first. */
+static bool payment_on(const struct return_assignment *m, const struct tl_bank_debtor *target,
                        struct tl_inflow *out)
 {
     const struct tl_bank_line *line = &m->d->item->line;
@@ -123,7 +123,7 @@ static bool payment_on(const struct meaning *m, const struct tl_bank_debtor *tar
 /* ---- payments by their names ---- */
 
 struct money_out_namer {
-    const struct meaning *m;
+    const struct return_assignment *m;
     const struct tl_bank_debtor *targets;
     const char *name;
     struct tl_inflow all;
@@ -170,7 +170,7 @@ static void take_named(void *host, const struct tl_inflow *r)
 }
 
 /* Targets narrow the payments to their shares on those invoices or customers. */
-static bool payments_named(const struct meaning *m, const struct tl_bank_debtor *targets,
+static bool payments_named(const struct return_assignment *m, const struct tl_bank_debtor *targets,
                            struct tl_inflow *out)
 {
     const struct tl_bank_line *line = &m->d->item->line;
@@ -196,9 +196,9 @@ static bool payments_named(const struct meaning *m, const struct tl_bank_debtor 
     return m->d->status == TL_OK;
 }
 
-/* ---- what is meant ---- */
+/* ---- finding the payments that the person chose ---- */
 
-static bool entry_named(const struct meaning *m, const char *id, struct tl_inflow *out)
+static bool entry_named(const struct return_assignment *m, const char *id, struct tl_inflow *out)
 {
     const struct tl_bank_line *line = &m->d->item->line;
     struct tl_bank_item *credit = tl_bank_session_item(&m->d->b, id);
@@ -216,7 +216,7 @@ static bool entry_named(const struct meaning *m, const char *id, struct tl_inflo
     return false;
 }
 
-static bool candidate_named(const struct meaning *m, struct tl_inflow *out)
+static bool candidate_named(const struct return_assignment *m, struct tl_inflow *out)
 {
     const struct tl_choice *choice = m->candidate;
     struct tl_inflow part = {.paid = *choice,
@@ -238,7 +238,7 @@ static bool candidate_named(const struct meaning *m, struct tl_inflow *out)
     return m->d->status == TL_OK;
 }
 
-static bool targets_named(const struct meaning *m, const struct tl_bank_debtor *target,
+static bool targets_named(const struct return_assignment *m, const struct tl_bank_debtor *target,
                           struct tl_inflow *out)
 {
     const size_t count = m->request->target_count;
@@ -268,7 +268,7 @@ static bool targets_named(const struct meaning *m, const struct tl_bank_debtor *
 /* ---- taking it back ---- */
 
 /* A payment that a list has shown must be on the ledger for its return to raise the balance. */
-static void post_if_listed(const struct meaning *m, struct tl_inflow *receipt)
+static void post_if_listed(const struct return_assignment *m, struct tl_inflow *receipt)
 {
     const struct tl_bank_assign_request *r = m->request;
     struct tl_bank_decision_session *d = m->d;
@@ -301,7 +301,8 @@ static void post_if_listed(const struct meaning *m, struct tl_inflow *receipt)
 }
 
 /* A person has chosen a deposit's share that is more than the return: it was several checks. */
-static void take_from_bundle(const struct meaning *m, struct tl_inflow *receipt, int64_t fee)
+static void take_from_bundle(const struct return_assignment *m, struct tl_inflow *receipt,
+                             int64_t fee)
 {
     struct tl_bank_decision_session *d = m->d;
     const int64_t minor = fee != 0 ? out_of(d) - fee : -tl_bank_line_gross(&d->item->line);
@@ -331,7 +332,7 @@ static void take_from_bundle(const struct meaning *m, struct tl_inflow *receipt,
                                   receipt->on,     TL_EXTENT_PAYMENT};
 }
 
-static void check(const struct meaning *m, const struct tl_inflow *receipt)
+static void check(const struct return_assignment *m, const struct tl_inflow *receipt)
 {
     struct tl_bank_decision_session *d = m->d;
     const struct tl_bank_line *line = &d->item->line;
@@ -353,7 +354,8 @@ static void check(const struct meaning *m, const struct tl_inflow *receipt)
 }
 
 /* The rest of the entry is the bank's fee, unless it is too much for one or a person says no. */
-static void settle_rest(const struct meaning *m, const struct tl_inflow *receipt, int64_t fee)
+static void settle_rest(const struct return_assignment *m, const struct tl_inflow *receipt,
+                        int64_t fee)
 {
     struct tl_bank_item *item = m->d->item;
     const int64_t rest = out_of(m->d) - receipt->minor;
@@ -378,7 +380,7 @@ void tl_deciding_take_back(struct tl_bank_decision_session *d,
                            const struct tl_choice *candidate, const struct tl_bank_debtor *targets,
                            int64_t fee_minor)
 {
-    const struct meaning m = {d, request, candidate};
+    const struct return_assignment m = {d, request, candidate};
     struct tl_inflow receipt;
 
     if (request->payer != NULL || request->once || request->rate != NULL ||

@@ -387,7 +387,7 @@ bool tl_fee_is_likely(const struct tl_bank_items *all, const struct tl_bank_item
 void tl_fee_offer(struct tl_bank_items *all, struct tl_bank_item *item);
 
 /* ---- remittances.c ----
- * The credits that are an agency's money, which the ledger has already (ADR 143).
+ * The credits that are an agency's money, which the ledger has already.
  */
 
 /* After tl_seen_index.  It asks the node for the agencies' statements. */

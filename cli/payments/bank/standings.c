@@ -11,7 +11,7 @@ struct standing_follower {
     const struct tl_bank_file *file;
 };
 
-/* The same news has the same identity in every file. */
+/* Makes the id of a return of `credit`.  It is the same whichever file reports the return. */
 static void back_id(char out[TL_ITEM_ID + 1u], const struct standing_follower *f,
                     const struct tl_bank_item *credit, uint64_t place)
 {
@@ -24,7 +24,7 @@ static void back_id(char out[TL_ITEM_ID + 1u], const struct standing_follower *f
     tl_bank_line_id(out, &f->b->records->key, &hash, place, 0);
 }
 
-/* Place 0 is for the whole payment, and the others for disputes and parts. */
+/* Finds a return of `credit`.  `place` 0: the full one; 1 and up: disputes and partial refunds. */
 static struct tl_bank_item *back_find(const struct standing_follower *f,
                                       const struct tl_bank_item *credit, uint64_t place)
 {
@@ -159,7 +159,7 @@ static void follow(const struct standing_follower *f, struct tl_bank_item *item,
         contest(f, item, line);
 }
 
-/* Without the processor's reference, another attempt on the same day would have that identity. */
+/* Stores the ids of failed rows.  Skips those without a reference: a retry could share the id. */
 static void keep_failures(const struct standing_follower *f)
 {
     for (size_t i = 0; i < f->file->failures; i++) {
@@ -176,7 +176,7 @@ static void keep_failures(const struct standing_follower *f)
     }
 }
 
-/* No file says how old it is, and a payment that failed may have been tried again. */
+/* A new receipt that any file showed as failed waits for a person: either file may be newer. */
 static void doubt_failed(const struct tl_bank_session *b)
 {
     struct tl_db *db = b->records->db;

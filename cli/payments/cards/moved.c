@@ -13,7 +13,7 @@ struct source {
     int64_t minor;
 };
 
-/* Several shares may find the same credit. */
+/* Fills from[share] with the share's moved credit, less what earlier shares took of it. */
 static int64_t find(struct tl_action_session *a, const struct tl_course *c, struct source from[],
                     size_t share)
 {
@@ -39,7 +39,7 @@ static void move(struct tl_action_session *a, const struct tl_body_credit_moved 
 
     if (a->status != TL_OK)
         return;
-    /* The contract would take a reversal of that day for the cause of the list's change. */
+    /* The contract would mistake a reversal on the list's day for the cause of its change. */
     if (tl_listing_sums(&a->debt[taker].c).listed_on >= a->on)
         tl_act_fail(a, TL_ERR_REFUSED, NULL,
                     "today's list moved this credit to a case of its own; refund it tomorrow");

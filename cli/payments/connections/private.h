@@ -16,7 +16,7 @@
 #include "tl/result.h"
 
 /* ---- poll.c ----
- * One poll of one connection, and its steps (ADR 119).
+ * One poll of one connection, and its steps.
  *
  *   fetch.c      brings the mirror up to date; no other step makes a request, but documents.c
  *   unreadable.c sets aside the records that cannot be read, and holds their debts

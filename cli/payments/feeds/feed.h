@@ -1,4 +1,4 @@
-/* feed.h -- one of the member's bank feeds, opened and locked (ADR 121).
+/* feed.h -- one of the member's bank feeds, opened and locked.
  *
  * Its slots (records/connections.h), of which none has a payer's data:
  *   settings  vendor, ready, since_on and signed_in_s.  For SFTP: address, user, secret,

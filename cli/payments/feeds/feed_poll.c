@@ -79,7 +79,7 @@ static enum tl_status outcome_keep(const struct tl_bank_feed *feed, const char *
     return tl_records_commit(feed->records->db, why);
 }
 
-/* A backup lacks the files that were delivered and not yet loaded. */
+/* Loads what the feed has delivered.  After a restore it reads again: unloaded files are lost. */
 static void taken_load(struct tl_bank_feed *feed, bool full)
 {
     const int64_t restores = tl_restores_count(feed->records);

@@ -1,4 +1,4 @@
-/* What the books cannot have of the money that agencies collect (ADR 143).
+/* What the books cannot have of the money that agencies collect.
  *
  * They lack all of it until the remittance comes.  If that is then booked as it came, the invoice
  * stays open by the commission, which the debtor has paid. */

@@ -1,4 +1,4 @@
-/* Holds the customers whose late fee the list has too, apart from its invoice (ADR 142). */
+/* Holds the customers whose late fee the list has too, apart from its invoice. */
 #include "plan.h"
 
 #include "base/money_text.h"

@@ -1,5 +1,5 @@
 /* Finds the unapplied payments that are no credit, because they paid for what only the ledger has:
- * a debt that was written off, or its own fees and interest (ADR 142).
+ * a debt that was written off, or its own fees and interest.
  *
  * The books have no invoice for such money, so they list it until somebody books it as income.  Its
  * row counts without that part, and gets no case if nothing is left. */

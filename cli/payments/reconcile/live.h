@@ -1,4 +1,4 @@
-/* live.h -- a list of open items that a connection makes of its mirror (ADR 119).
+/* live.h -- a list of open items that a connection makes of its mirror.
  *
  * Each row names its case, so numbers may change or repeat.  The books have confirmed each closed
  * row, so none needs consent.  Errors and threads: tl/reconcile.h. */

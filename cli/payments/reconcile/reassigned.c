@@ -38,8 +38,8 @@ bool tl_list_debt_moves(const struct tl_reconcile *r, const struct tl_list_debt 
     return debt->item != NULL && !debt->trusted && has_other_customer(r, debt, false);
 }
 
-/* A case that was imported without a source keeps its id in the source that it joins.  So a list
- * without a source still leads its number there. */
+/* A case imported without a source keeps its id when it later joins one.  So a list without a
+ * source can still match that case by its account number. */
 static bool has_other_source(const struct tl_list_debt *debt)
 {
     return debt->source != NULL && debt->source[0] != '\0';
@@ -99,8 +99,8 @@ static int32_t day_of(const struct tl_stored_hold *hold)
     return tl_moment_of(hold->since_s, tl_local_offset_min(hold->since_s)).date;
 }
 
-/* Money that came once the books had the new customer may be that one's, who must not be asked for
- * it again. */
+/* Holds the debt if a payment came while its move awaited approval.  The new customer may have made
+ * that payment, and must not be asked for it again. */
 static void hold_if_paid_meanwhile(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
     int32_t paid_on = debt->paid_on;
@@ -182,7 +182,7 @@ enum tl_status tl_list_reassigned_finish(struct tl_reconcile *r, struct tl_why *
 {
     bool *settled = tl_mem_new(r->debts + 1u, sizeof *settled); /* by the debts' places */
 
-    /* The row has fallen, or the books have had their time to show the payment. */
+    /* The hold can end if the listed balance fell, the debt closed, or `lag_days` have passed. */
     TL_HOLDS_OF_CAUSE (hold, r->records, TL_CAUSE_CHANGE_WAITS) {
         const struct tl_list_debt *debt =
             hold->debt != NULL && strcmp(hold->subject, TL_MOVE_MONEY) == 0

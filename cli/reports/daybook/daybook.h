@@ -2,7 +2,7 @@
  *
  * While a month is open, its lines are the ledger's postings, on their own dates.  Closing it
  * stores them in the member's records.  From then on, whatever the ledger says differently about
- * that month is a further line, on a later day (ADR 101).  So a closed month never changes, and the
+ * that month is a further line, on a later day.  So a closed month never changes, and the
  * lines of a case always add up to its net balance.
  *
  * Failures stay in the two databases: ask tl_daybook_status.  One thread. */

@@ -5,7 +5,7 @@
 #include "daybook.h"
 
 /* ---- closed_terms.c ----
- * Stores each debt's due date and customer on the days that close (ADR 101).
+ * Stores each debt's due date and customer on the days that close.
  *
  * closed.h reads them.  Failures stay in the databases'
  * handles.  One thread. */

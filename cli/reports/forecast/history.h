@@ -1,4 +1,4 @@
-/* history.h -- a member's debts and what happened to them, as tl/learn.h takes them (ADR 132).
+/* history.h -- a member's debts and what happened to them, as tl/learn.h takes them.
  *
  * It is read from the reporting database and the records.  Of the records it takes only which debts
  * belong to one customer.  Its order follows from days and amounts, never from ids or names.

@@ -26,7 +26,7 @@ static int by_identity(const struct tl_past_invoice *a, const struct tl_past_inv
     return (a->amount_minor > b->amount_minor) - (a->amount_minor < b->amount_minor);
 }
 
-/* Twins that were closed first come first, so a later file numbers them in the same way. */
+/* Invoices of equal customer, date and amount sort by closing day, so `nth` is stable. */
 static int by_identity_and_end(const void *left, const void *right)
 {
     const struct tl_past_row *a = left;
@@ -106,7 +106,7 @@ static enum tl_status store(struct tl_records *records, const char *source,
     tl_db_begin(records->db);
     put_rows(records, rows, count, first_place);
     status = tl_records_commit(records->db, why);
-    (void)tl_past_invoices_reserve(records, 0); /* a training meanwhile had only a part */
+    (void)tl_past_invoices_reserve(records, 0); /* new revision: a model trained by now is stale */
     return status;
 }
 

@@ -30,7 +30,7 @@ TL_MUST_USE enum tl_status tl_stood_copy(struct tl_casebook *stood, struct tl_ca
                                          int32_t day, bool sees_all, int64_t *accruing,
                                          struct tl_why *why);
 
-/* collected.c: the report `collected`, which follows the closing of months (ADR 101). */
+/* collected.c: the report `collected`, which follows the closing of months. */
 
 /* As tl_report_ask, for the member's own reporting database. */
 TL_MUST_USE enum tl_status tl_collected_ask(const struct tl_report_job *job,

@@ -1,4 +1,4 @@
-/* A member alone adopts this release's rules and shipped policies in one step (ADR 94).
+/* A member alone adopts this release's rules and shipped policies in one step.
  *
  * It keeps no progress of its own.  Each step asks the ledger whether it is still needed, so the
  * command can be repeated after a crash anywhere. */

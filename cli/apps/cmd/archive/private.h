@@ -164,7 +164,7 @@ TL_MUST_USE enum tl_status tl_copy_dir(const char *from, const char *to, tl_copy
 enum tl_setting_kind {
     TL_SETTING_FILE,    /* or a folder of files */
     TL_SETTING_DATA,    /* what the work needs or makes, which no backup has */
-    TL_SETTING_SIGN_IN, /* an OAuth login; `path` is the provider.  No backup has it (ADR 86) */
+    TL_SETTING_SIGN_IN, /* an OAuth login; `path` is the provider.  No backup has it */
     TL_SETTING_UNREAD   /* a YAML file whose keys cannot be read */
 };
 struct tl_backup_setting {

@@ -26,7 +26,7 @@ struct tl_caddy {
     const char *caddyfile;
     struct tl_caddy_site site[TL_SITE_KINDS];
     bool had_caddyfile;
-    bool imports; /* already */
+    bool imports; /* the Caddyfile already has the TL_CADDY_IMPORT line */
     size_t len;   /* of the Caddyfile before */
 };
 

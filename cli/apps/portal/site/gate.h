@@ -1,4 +1,4 @@
-/* gate.h -- the portal's side of the web core.  Its host is a struct tl_portal_settings. */
+/* gate.h -- the portal's hooks for the shared web server, with a struct tl_portal_settings. */
 #ifndef TL_PORTAL_GATE_H
 #define TL_PORTAL_GATE_H
 
@@ -10,7 +10,7 @@
 extern const struct tl_web_gate tl_portal_gate;
 extern const struct tl_page_file tl_portal_files[];
 
-/* For the chores, which have no page.  It is set before they first run. */
+/* The portal's settings, for background jobs, which have no page.  Set before they first run. */
 const struct tl_portal_settings *tl_portal_running(void);
 
 #endif

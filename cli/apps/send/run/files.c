@@ -17,7 +17,7 @@
 struct file_intake {
     const struct tl_round *round;
     const char *top;
-    char done[32]; /* today's tree */
+    char done[32]; /* "done/DATE", the folder for the files loaded today */
     struct tl_inbox_files files;
     struct tl_routine_job job; /* the first cause for which a file waits */
     struct tl_why why;
@@ -83,7 +83,7 @@ static bool same_name(const char *failed, const char *name)
            (digits > 0 && failed[digits] == '_' && strcmp(failed + digits + 1, name) == 0);
 }
 
-/* A list says all that an earlier one said.  Of other files, only the name tells. */
+/* A newer list of open items replaces a failed one.  Other files must have the same name. */
 static bool replaces(const struct tl_inbox_file *file, const struct tl_inbox_file *failed)
 {
     return !tl_inbox_is_note(failed) && file->kind == failed->kind && same_group(file, failed) &&
@@ -412,7 +412,7 @@ bool tl_job_files(const struct tl_round *round)
     if (status == TL_OK)
         status = failed_report(&t);
     tl_mem_free(t.files.file);
-    /* The problem of another machine's folder stays on the list. */
+    /* Keep the job's stored problem if only another machine's folder has waiting files. */
     elsewhere = tl_job_files_are_new(round) && !tl_inbox_holds(t.top, &(struct tl_why){0});
     if (status != TL_OK)
         tl_round_fail(round, TL_JOB_FILES, NULL, PAUSED ": %s", t.why.text);

@@ -69,7 +69,7 @@ struct tl_figure_count tl_figure_count_find(struct tl_workspace *ws,
                                             const struct tl_figure_order *order);
 void tl_figure_count_free(struct tl_figure_count *count);
 
-/* markup.c: a page's template and data become its HTML (ADR 108).  Any thread may call. */
+/* markup.c: a page's template and data become its HTML.  Any thread may call. */
 
 /* Like tl_template_render.  With `reworded`, the template's own text is in the words of
  * vocabulary.h, and so is each value that has a tilde before it: ~{{title}}.  Other values never
@@ -102,7 +102,7 @@ struct tl_page_progress {
 struct tl_json *tl_say_progress(const struct tl_page_progress *progress);
 
 /* ---- vocabulary.c ----
- * The words that a business alone on its ledger reads in place of ours (ADR 108).
+ * The words that a business alone on its ledger reads in place of ours.
  * Any thread may call. */
 
 enum tl_wording {

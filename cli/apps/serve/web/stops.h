@@ -4,8 +4,8 @@
 
 #include "page.h"
 
-/* It sets `stops` to those that are near, or with `all` to every one, and `untold` if nobody would
- * get an alert.  The page is more urgent than these, so a failure hides them. */
+/* Sets the page's `stops` to banners for the stops that are near (with `all`, for every stop), and
+ * `untold` if nobody would get an alert.  After a failure the page shows without banners. */
 void tl_stops_set(struct tl_page *page, bool all);
 
 #endif
