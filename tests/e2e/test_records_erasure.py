@@ -31,11 +31,12 @@ def leave_stray(clerk):
 
 
 def leave_request(office, case):
-    """What a debtor asked on the portal during an outage, with the columns that an erasure reads."""
+    """What a debtor asked on the portal during an outage."""
     path, = pathlib.Path(office.base).rglob("records.db")
     with contextlib.closing(sqlite3.connect(path)) as records, records:
-        records.execute("CREATE TABLE request (case_id TEXT, sealed BLOB, result INTEGER)")
-        records.execute("INSERT INTO request VALUES (?, ?, 0)", (case, b"123 Mill Road"))
+        row = {name: 0 for _, name, *_ in records.execute("PRAGMA table_info(request)")}
+        row.update(case_id=case, sealed=b"123 Mill Road")
+        records.execute(f"INSERT INTO request VALUES ({', '.join('?' * len(row))})", tuple(row.values()))
 
 
 def records_erasure(build, rng):

@@ -1,5 +1,6 @@
 /* Every table of the records is declared once, with a rule for erasure. */
 #include "db/db_json.h"
+#include "records/records.h"
 #include "tables/tables.h"
 
 #include "tl/json.h"
@@ -59,10 +60,11 @@ static void check_rule(const char *name)
         fail_msg("the table %s has no rule for erasure", name);
         return;
     }
-    assert_int_equal(
-        (t->erase != NULL) + (t->eraser != NULL) + (t->with != NULL) + (t->kept != NULL), 1);
+    assert_int_equal((t->erase != NULL) + (t->eraser != TL_NO_ERASER) + (t->with != NULL) +
+                         (t->kept != NULL),
+                     1);
     if (t->with != NULL)
-        assert_true(declared(t->with) != NULL && declared(t->with)->eraser != NULL);
+        assert_true(declared(t->with) != NULL && declared(t->with)->eraser != TL_NO_ERASER);
     if (is_kept_as(t, TL_KEPT_NO_DEBTOR) && has_column(name, "case_id"))
         fail_msg("the table %s names a case, so it is about a debtor", name);
     if (is_kept_as(t, TL_KEPT_FIGURES) && has_column(name, "sealed"))
@@ -101,7 +103,7 @@ static void an_erasure_takes_only_its_own_case(void **state)
     for (size_t i = 0; i < 2; i++)
         tl_db_put(records.db, "INSERT INTO search_term VALUES (?, 'a')",
                   TL_VALUES(TL_ID_TEXT(&ids[i])));
-    tl_tables_erase(&records, &ids[0]);
+    tl_records_erase(&records, &ids[0]);
     assert_int_equal(tl_records_commit(records.db, NULL), TL_OK);
     assert_int_equal(tl_db_number(records.db, "SELECT count(*) FROM search_term", NULL, 0, 0), 1);
     assert_int_equal(tl_db_number(records.db, "SELECT count(*) FROM search_term WHERE case_id = ?",

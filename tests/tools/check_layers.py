@@ -26,7 +26,7 @@ LAYERS = {
     "node": ("host", "consensus", "signer", "work", "net", "state", "agree", "sync", "vault", "api", ""),
     "cli/common": ("base", "result", "db", "http", "intake", "fields", "oauth", "template"),
     "cli/formats": ("mapping", "lists", "bank_files", "policy", "connectors"),
-    "cli/member": ("drop_folder", "client", "replay", "records", "facts", "show", "book", "workspace", "import", "post", "gate",
+    "cli/member": ("drop_folder", "client", "replay", "tables", "records", "facts", "show", "book", "workspace", "import", "post", "gate",
                    "receipt", "vault", "tokens", "staff"),
     "cli/reports": ("learn", "forecast", "daybook", "report", "remittance", "metro2", "compliance"),
     "cli/accounts": ("cases", "people", "facts", "autopay", "search", "customer", "actions", "offers"),

@@ -137,12 +137,6 @@ static void read_words(struct answer *out, struct tl_bytes text)
 
 /* ---- rules ---- */
 
-static const char *next_word(const char *at)
-{
-    at += strcspn(at, " ");
-    return *at == ' ' ? at + 1 : at;
-}
-
 /* Gives the length of the phrase if the text begins with it, and else 0. */
 static size_t phrase_at(const char *at, const char *phrase, size_t len)
 {
@@ -163,7 +157,7 @@ static bool follows(const char *at, const char *phrases)
     for (size_t len; (len = strcspn(phrases, "|")) > 0; phrases = next_phrase(phrases, len)) {
         const char *word = at;
 
-        for (unsigned gap = 0; gap <= GAP_MAX; gap++, word = next_word(word))
+        for (unsigned gap = 0; gap <= GAP_MAX; gap++, word = tl_mail_next_word(word))
             if (phrase_at(word, phrases, len) > 0)
                 return true;
     }
@@ -173,10 +167,10 @@ static bool follows(const char *at, const char *phrases)
 static bool says(const char *text, const char *phrases, const char *then)
 {
     for (size_t len; (len = strcspn(phrases, "|")) > 0; phrases = next_phrase(phrases, len))
-        for (const char *at = text; *at != '\0'; at = next_word(at)) {
+        for (const char *at = text; *at != '\0'; at = tl_mail_next_word(at)) {
             const size_t found = phrase_at(at, phrases, len);
 
-            if (found > 0 && (then == NULL || follows(next_word(at + found - 1u), then)))
+            if (found > 0 && (then == NULL || follows(tl_mail_next_word(at + found - 1u), then)))
                 return true;
         }
     return false;
@@ -188,7 +182,8 @@ static bool has_status(const struct answer *answer, const char *statuses)
 
     memcpy(either, answer->status, sizeof either);
     either[0] = 'X';
-    for (const char *at = statuses; answer->status[0] != '\0' && *at != '\0'; at = next_word(at)) {
+    for (const char *at = statuses; answer->status[0] != '\0' && *at != '\0';
+         at = tl_mail_next_word(at)) {
         const size_t len = strcspn(at, " ");
 
         if (len == strlen(either) && memcmp(at, *at == 'X' ? either : answer->status, len) == 0)

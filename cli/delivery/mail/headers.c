@@ -91,7 +91,7 @@ static bool is_ascii_text(const char *text)
     return strstr(text, "=?") == NULL;
 }
 
-static const char *next_word(const char *text)
+const char *tl_mail_next_word(const char *text)
 {
     text += strcspn(text, " ");
     return *text == ' ' ? text + 1 : text;
@@ -102,10 +102,10 @@ static void put_subject(struct tl_mail_text *out, const char *subject)
     char *text = one_line(subject);
     bool plain = is_ascii_text(text);
 
-    for (const char *word = text; *word != '\0'; word = next_word(word))
+    for (const char *word = text; *word != '\0'; word = tl_mail_next_word(word))
         plain = plain && strcspn(word, " ") <= WORD_MAX;
     tl_mail_add(out, "Subject:");
-    for (const char *word = text; plain && *word != '\0'; word = next_word(word))
+    for (const char *word = text; plain && *word != '\0'; word = tl_mail_next_word(word))
         put_word(out, word, strcspn(word, " "));
     if (!plain)
         put_encoded(out, text, strlen(text), WORD_MAX);
@@ -134,11 +134,11 @@ static void put_quoted(struct tl_mail_text *out, const char *name)
 static void put_phrase(struct tl_mail_text *out, const char *name)
 {
     while (*name != '\0') {
-        const char *end = next_word(name);
+        const char *end = tl_mail_next_word(name);
         size_t len;
 
         while (!is_atom(name) && *end != '\0' && !is_atom(end))
-            end = next_word(end);
+            end = tl_mail_next_word(end);
         len = (size_t)(end - name) - (*end != '\0' ? 1u : 0u);
         if (is_atom(name))
             put_word(out, name, len);

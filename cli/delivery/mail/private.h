@@ -352,5 +352,6 @@ void tl_visit_note_trouble(struct tl_mailbox_visit *visit, enum tl_status status
 /* The two readers. */
 TL_MUST_USE enum tl_status tl_imap_read(struct tl_mailbox_visit *visit, struct tl_why *why);
 TL_MUST_USE enum tl_status tl_maildir_read(struct tl_mailbox_visit *visit, struct tl_why *why);
+const char *tl_mail_next_word(const char *text);
 
 #endif

@@ -109,10 +109,6 @@ struct checker {
     enum tl_status status;
     struct tl_why *why;
 };
-struct object_check {
-    struct checker *checker;
-    const struct key *keys;
-};
 
 static void check_value(struct checker *c, const char *key, enum form form,
                         const struct tl_json *value);
@@ -137,26 +133,22 @@ static void check_string(struct checker *c, const char *key, const struct tl_jso
     demand(c, len <= TL_PAGE_TEXT_BYTES, key, "has a text of more than 50,000 bytes");
 }
 
-static void check_member(const struct object_check *object, const char *name,
-                         const struct tl_json *value)
-{
-    const struct key *key = object->keys;
-
-    while (key->name != NULL && strcmp(key->name, name) != 0)
-        key++;
-    demand(object->checker, key->name != NULL, name, "is not a key that belongs there");
-    if (object->checker->status == TL_OK)
-        check_value(object->checker, name, key->form, value);
-}
-
+/* NOLINTNEXTLINE(misc-no-recursion): bounded as struct checker says */
 static void check_object(struct checker *c, const char *name, const struct key *keys,
                          const struct tl_json *value)
 {
     demand(c, tl_json_is_object(value), name, "must hold objects");
     for (const struct key *key = keys; key->name != NULL; key++)
         demand(c, !key->required || tl_json_get(value, key->name) != NULL, key->name, "is missing");
-    TL_EACH_MEMBER (member, value)
-        check_member(&(struct object_check){c, keys}, member.key, member.value);
+    TL_EACH_MEMBER (member, value) {
+        const struct key *key = keys;
+
+        while (key->name != NULL && strcmp(key->name, member.key) != 0)
+            key++;
+        demand(c, key->name != NULL, member.key, "is not a key that belongs there");
+        if (c->status == TL_OK)
+            check_value(c, member.key, key->form, member.value);
+    }
 }
 
 static void check_table(struct checker *c, const struct tl_json *table)
@@ -176,6 +168,7 @@ static void check_table(struct checker *c, const struct tl_json *table)
     }
 }
 
+/* NOLINTNEXTLINE(misc-no-recursion): bounded as struct checker says */
 static void check_block(struct checker *c, const char *key, bool inner, const struct tl_json *block)
 {
     enum tl_block_type type = tl_block_type(block);

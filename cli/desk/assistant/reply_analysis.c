@@ -226,7 +226,8 @@ static enum tl_status answer_now(struct tl_reply_analysis *h, struct tl_why *why
     enum tl_status status = TL_OK;
 
     /* Without its words, the question still waits for a person, which the page says. */
-    if (answer != NULL && h->page && word_for_page(h, answer, why) != TL_OK) {
+    if (answer != NULL && h->page && h->question != NULL &&
+        word_for_page(h, answer, why) != TL_OK) {
         tl_warn(tl_workspace_listener(h->ws), NULL, "the assistant cannot answer: %s", why->text);
         *why = (struct tl_why){0};
         tl_json_free(answer);

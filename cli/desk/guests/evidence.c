@@ -111,12 +111,6 @@ static enum tl_status add_month(const struct tl_guest_view *v, struct tl_guest_f
     return status == TL_OK ? add_remittances(v, file, month) : status;
 }
 
-static bool keep_account(void *rows, struct tl_json *row)
-{
-    tl_json_add(rows, tl_json_keep(row));
-    return true;
-}
-
 static enum tl_status add_everything(const struct tl_guest_view *v, struct tl_guest_file *file)
 {
     struct tl_json *months;
@@ -130,7 +124,7 @@ static enum tl_status add_everything(const struct tl_guest_view *v, struct tl_gu
             status = add_month(v, file, month, false);
     }
     if (status == TL_OK)
-        status = tl_guest_accounts_each(v, &(struct tl_guest_visitor){keep_account, accounts});
+        status = tl_guest_accounts_each(v, &(struct tl_guest_visitor){tl_guest_row_keep, accounts});
     for (size_t i = 0; status == TL_OK && i < tl_json_count(accounts); i++) {
         const struct tl_json *account = tl_json_at(accounts, i);
 

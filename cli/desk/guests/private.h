@@ -403,5 +403,6 @@ TL_MUST_USE enum tl_status tl_peer_answer_post(const struct tl_guest_view *v,
                                                const struct tl_json *row, bool approved);
 /* As tl_guest_request_rows, with the members `asker` and `owner` in place of a guest. */
 struct tl_json *tl_peer_request_rows(const struct tl_guest_view *v);
+bool tl_guest_row_keep(void *host, struct tl_json *row);
 
 #endif

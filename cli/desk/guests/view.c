@@ -115,7 +115,7 @@ struct view_search {
     struct tl_json *rows;
 };
 
-static bool keep_row(void *host, struct tl_json *row)
+bool tl_guest_row_keep(void *host, struct tl_json *row)
 {
     tl_json_add(host, tl_json_keep(row));
     return true;
@@ -126,7 +126,7 @@ static void add_own(struct view_search *f, const char *id)
     TL_FEW_ROWS (found, f->v->book->db,
                  f->v->client ? OF_CLIENT " AND c.case_id = ?" : OF_AGENCY " AND p.case_id = ?",
                  TL_VALUES(f->v->name.id, id))
-        if (!take_row(&(struct tl_guest_visitor){keep_row, f->rows}, found))
+        if (!take_row(&(struct tl_guest_visitor){tl_guest_row_keep, f->rows}, found))
             break;
 }
 

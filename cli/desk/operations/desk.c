@@ -3,7 +3,6 @@
 
 #include "tl/calls.h"
 #include "tl/debits.h"
-#include "tl/facets.h"
 #include "tl/outbox.h"
 
 /* ---- callbacks ---- */

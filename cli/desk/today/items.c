@@ -2,7 +2,6 @@
 #include "survey.h"
 
 #include "base/mem.h"
-#include "result/emit.h"
 
 #include "tl/check.h"
 

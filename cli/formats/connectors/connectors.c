@@ -18,16 +18,3 @@ const struct tl_connector *tl_connector_named(const char *name)
             break;
     return connector;
 }
-
-void tl_books_choice_add(struct tl_json *out, const char *id, const char *name)
-{
-    tl_json_add(out, TL_OBJECT(TL_STR("id", id), TL_STR("name", name)));
-}
-
-enum tl_status tl_books_refusal_of(enum tl_status status, enum tl_books_refusal *refusal)
-{
-    if (status != TL_ERR_CONFLICT)
-        return status;
-    *refusal = TL_BOOKS_OTHER_REFUSAL;
-    return TL_OK;
-}

@@ -1,5 +1,5 @@
 /* Walks a connector's pages, and keeps the cursor. */
-#include "connector.h"
+#include "private.h"
 
 #include "base/today.h"
 #include "result/emit.h"
@@ -127,4 +127,17 @@ enum tl_status tl_books_find(struct tl_books_session *session,
     struct tl_json *found = found_take(session);
 
     return tl_give_if_ok(status, found, out);
+}
+
+void tl_books_choice_add(struct tl_json *out, const char *id, const char *name)
+{
+    tl_json_add(out, TL_OBJECT(TL_STR("id", id), TL_STR("name", name)));
+}
+
+enum tl_status tl_books_refusal_of(enum tl_status status, enum tl_books_refusal *refusal)
+{
+    if (status != TL_ERR_CONFLICT)
+        return status;
+    *refusal = TL_BOOKS_OTHER_REFUSAL;
+    return TL_OK;
 }

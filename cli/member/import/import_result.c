@@ -6,8 +6,6 @@
 #include "changes.h"
 #include "result/emit.h"
 
-#include "tl/import.h"
-
 static const struct tl_column summary[] = {
     TL_COLUMN("rows", "rows read", NUMBER), TL_COLUMN("mapped", "  made into entries", NUMBER),
     TL_COLUMN("skipped", "  skipped by the mapping", NUMBER),

@@ -10,7 +10,6 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#include "tl/base64.h"
 #include "tl/sign.h"
 #include "tl/witness.h"
 

@@ -41,6 +41,8 @@ void tl_records_derive(struct tl_hash *out, struct tl_bytes key, const char *pur
                        struct tl_bytes value);
 /* tl_records_commit ends a transaction, and rolls it back if anything in it failed. */
 TL_MUST_USE enum tl_status tl_records_commit(struct tl_db *db, struct tl_why *why);
+/* In a transaction, applies the rule of every table to a case. */
+void tl_records_erase(struct tl_records *records, const struct tl_id *id);
 /* tl_records_scrub rewrites an SQLite file and empties its log, so that deleted rows are in
  * neither.  TL_ERR_FULL: another program is reading.  It does nothing on a server. */
 TL_MUST_USE enum tl_status tl_records_scrub(struct tl_db *db, struct tl_why *why);

@@ -1,6 +1,8 @@
 /* Stores assignments of schedules, and finds the one that counts. */
 #include "schedules.h"
 
+#include "messages.h"
+
 struct tl_bytes tl_policy_family(struct tl_bytes policy)
 {
     const uint8_t *colon = policy.len > 0 ? memchr(policy.ptr, ':', policy.len) : NULL;
@@ -86,6 +88,7 @@ void tl_schedule_follower_put(struct tl_records *records, enum tl_follower kind,
     const struct tl_cell cells[] = {tl_cell_int(kind), tl_cell_text(who), tl_cell_text(schedule)};
 
     tl_db_put(records->db, "DELETE FROM schedule_follower WHERE kind = ? AND who = ?", cells, 2);
+    tl_sender_set(records, TL_SCHEDULES_USED, 1, "");
     if (schedule[0] != '\0')
         tl_db_put(records->db, "INSERT INTO schedule_follower VALUES (?, ?, ?)", cells, 3);
 }

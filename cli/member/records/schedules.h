@@ -8,8 +8,9 @@
 
 #include "customers.h"
 
-#define TL_SCHEDULE_STANDARD "Standard" /* the family's own policy */
-#define TL_SCHEDULE_NAME_MAX 30u        /* bytes */
+#define TL_SCHEDULES_USED    "schedules_used" /* a sender number: something was once assigned */
+#define TL_SCHEDULE_STANDARD "Standard"       /* the family's own policy */
+#define TL_SCHEDULE_NAME_MAX 30u              /* bytes */
 
 /* The first borrows from the policy's name, and the second gives TL_SCHEDULE_STANDARD or the same.
  */

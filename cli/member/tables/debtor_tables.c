@@ -1,20 +1,6 @@
 /* The tables about debtors: who they are, how to reach them, and what they did. */
 #include "private.h"
 
-#include "records/customers.h"
-#include "records/debt_facts.h"
-#include "records/people_index.h"
-
-#include "tl/stored_values.h"
-
-/* A request that waits for the ledger would bring the person's words and addresses back. */
-static void waiting_requests_erase(struct tl_records *records, const struct tl_id *id)
-{
-    tl_db_put(records->db,
-              "UPDATE request SET sealed = NULL, result = ? WHERE case_id = ? AND result = 0",
-              TL_VALUES(TL_REQUEST_REFERRED, TL_ID_TEXT(id)));
-}
-
 const struct tl_records_part tl_debtor_parts[] = {
     /* customer_record: `sealed` is NULL once it is erased; `called` is a keyed hash of the name.
      * customer_debt: struct tl_customer_copy; `behind` is 1 while its revision is below the
@@ -42,7 +28,7 @@ const struct tl_records_part tl_debtor_parts[] = {
            "INSERT INTO customer_lone SELECT id FROM customer_record r WHERE NOT EXISTS (SELECT 1 "
            "FROM"
            " customer_debt d WHERE d.customer = r.id);"),
-     TABLES({"customer_record", .eraser = tl_customer_tables_erase},
+     TABLES({"customer_record", .eraser = TL_ERASE_CUSTOMER},
             {"customer_debt", .with = "customer_record"}, NO_DEBTOR("customer_filed"),
             FIGURES("customer_lone"))},
     /* A link has a row for each case of the customer it leads to.  Their labels have the number. */
@@ -102,7 +88,7 @@ const struct tl_records_part tl_debtor_parts[] = {
            "CREATE TABLE person_unread (case_id TEXT PRIMARY KEY, stamp INTEGER NOT NULL,"
            " tries INTEGER NOT NULL, due_s INTEGER NOT NULL);"
            "CREATE TABLE person_unsettled (case_id TEXT PRIMARY KEY, stamp INTEGER NOT NULL);"),
-     TABLES({"person_debtor", .eraser = tl_people_tables_erase},
+     TABLES({"person_debtor", .eraser = TL_ERASE_PERSON},
             {"person_record", .with = "person_debtor"}, {"person_mark", .with = "person_debtor"},
             {"person_answer", .with = "person_debtor"}, DELETED("person_unread"),
             FIGURES("person_unsettled"))},
@@ -174,7 +160,7 @@ const struct tl_records_part tl_debtor_parts[] = {
            " claimed_until_s INTEGER NOT NULL);"
            "CREATE INDEX request_case ON request (case_id, time_s);"
            "CREATE INDEX request_waiting ON request (time_s) WHERE result = 0;"),
-     TABLES({"request", .eraser = waiting_requests_erase})},
+     TABLES({"request", .eraser = TL_ERASE_REQUESTS})},
     {"gate",
      STEPS("CREATE TABLE gate_hold (cause TEXT NOT NULL, case_id TEXT NOT NULL, subject TEXT NOT "
            "NULL,"
@@ -198,8 +184,8 @@ const struct tl_records_part tl_debtor_parts[] = {
            " due_is_first INTEGER NOT NULL, balance_date INTEGER NOT NULL);"
            "CREATE TABLE fact_day (one INTEGER PRIMARY KEY, judged_on INTEGER NOT NULL);",
            "ALTER TABLE fact_day ADD COLUMN rules INTEGER NOT NULL DEFAULT 0;"),
-     TABLES({"debt_fact", .eraser = tl_fact_tables_erase}, DELETED("debt_gap"),
-            NO_DEBTOR("fact_answer"), NO_DEBTOR("fact_day"))},
+     TABLES({"debt_fact", .eraser = TL_ERASE_FACTS}, DELETED("debt_gap"), NO_DEBTOR("fact_answer"),
+            NO_DEBTOR("fact_day"))},
     /* Following the vaults again copies the people of the debts that are already with the agency.
      */
     {"kept_files",

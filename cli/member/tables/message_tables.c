@@ -1,10 +1,6 @@
 /* The tables about messages, replies and drafts. */
 #include "private.h"
 
-#include "records/drafts.h"
-#include "records/exported.h"
-#include "records/moves.h"
-
 #define MESSAGE_OF_CASE " IN (SELECT message FROM message_case WHERE case_id = ?)"
 /* A reply to a message goes with any debt that the message named. */
 #define ASK_OF_CASE                                                                                \
@@ -17,7 +13,7 @@ const struct tl_records_part tl_message_parts[] = {
      STEPS("CREATE TABLE moved_item (case_id TEXT NOT NULL, item TEXT NOT NULL, customer TEXT NOT "
            "NULL,"
            " PRIMARY KEY (case_id, item));"),
-     TABLES({"moved_item", .eraser = tl_moves_erase})},
+     TABLES({"moved_item", .eraser = TL_ERASE_MOVES})},
     /* message: `state` is one of messages/journal.h; `day` is the business day; `offset_min` is
      * that of the person's clock; `recorded` is the state that the ledger has. inbound: `handled_s`
      * is NULL while it waits for a person; `recorded` is 0 until the ledger has it. stopped:
@@ -140,7 +136,7 @@ const struct tl_records_part tl_message_parts[] = {
          " WHEN 'it waits for approval in the outbox' THEN 'unapproved'"
          " WHEN 'your words may be out of date, so it waits in the outbox' THEN 'words_old'"
          " ELSE '' END;"),
-     TABLES({"draft", .eraser = tl_drafts_erase}, {"draft_case", .with = "draft"})},
+     TABLES({"draft", .eraser = TL_ERASE_DRAFTS}, {"draft_case", .with = "draft"})},
     /* channel_hold: see struct tl_channel_hold.
      * message_failure: a message that failed for a cause that is or may be ours.  `ours`: it does
      * not count against the recipient.  `trial`: its number among the trials of a hold, or 0.
@@ -178,7 +174,7 @@ const struct tl_records_part tl_message_parts[] = {
          " step INTEGER NOT NULL, claimed INTEGER NOT NULL, changed INTEGER NOT NULL,"
          " held INTEGER NOT NULL, taker INTEGER NOT NULL, PRIMARY KEY (reference, leaf));"
          "CREATE INDEX given_claim_changed ON given_claim (changed);"),
-     TABLES(FIGURES("given"), {"given_mark", .eraser = tl_exported_erase}, FIGURES("given_sent"),
+     TABLES(FIGURES("given"), {"given_mark", .eraser = TL_ERASE_EXPORTS}, FIGURES("given_sent"),
             FIGURES("given_claim"))},
     {"crossed", STEPS("CREATE TABLE message_crossed (message TEXT PRIMARY KEY);"),
      TABLES(FIGURES("message_crossed"))},

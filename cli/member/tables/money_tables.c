@@ -1,8 +1,6 @@
 /* The tables about money: bank files, debits, cards, invoice lists and the books. */
 #include "private.h"
 
-#include "records/mirror.h"
-
 #define ENTRIES_OF_CASE                                                                            \
     "SELECT entry FROM bank_share WHERE case_id = ? AND (choice = 0 OR named <> 0)"
 
@@ -330,7 +328,7 @@ const struct tl_records_part tl_money_parts[] = {
          /* on_way.h */
          "CREATE TABLE books_on_way (name TEXT NOT NULL, kind INTEGER NOT NULL, id TEXT NOT NULL,"
          " minor INTEGER NOT NULL, PRIMARY KEY (name, kind, id));"),
-     TABLES({"books_mirror", .eraser = tl_mirror_erase}, FIGURES("books_share"),
+     TABLES({"books_mirror", .eraser = TL_ERASE_BOOKS}, FIGURES("books_share"),
             FIGURES("books_difference"), FIGURES("books_outbox"), FIGURES("books_marked"),
             FIGURES("books_on_way"))},
     {.name = NULL}};

@@ -1,12 +1,9 @@
-/* Makes, upgrades and erases the tables by their declarations. */
+/* Makes and upgrades the tables by their declarations. */
 #include "private.h"
 
 #include "base/mem.h"
 
-#include "tl/check.h"
 #include "tl/json.h"
-
-#define ERASE_VALUES_MAX 4u
 
 /* The database keeps each script, so that a copy needs no knowledge of the parts. */
 static const char step_table[] =
@@ -109,30 +106,4 @@ void tl_tables_follow(struct tl_db *to, struct tl_db *from)
     TL_EACH_ROW (row, from, "SELECT part, number, script FROM step ORDER BY part, number", NULL, 0)
         step_once(to, row->cell);
     commit(to);
-}
-
-static void erase_by_sql(struct tl_db *db, const char *sql, const char *case_id)
-{
-    struct tl_cell cells[ERASE_VALUES_MAX];
-    size_t count = 0;
-
-    for (const char *at = strchr(sql, '?'); at != NULL; at = strchr(at + 1, '?')) {
-        TL_CHECK(count < ERASE_VALUES_MAX);
-        cells[count++] = tl_cell_text(case_id);
-    }
-    tl_db_put(db, sql, cells, count);
-}
-
-void tl_tables_erase(struct tl_records *records, const struct tl_id *id)
-{
-    const struct tl_records_part *part;
-
-    for (size_t i = 0; (part = tl_records_part_at(i)) != NULL; i++)
-        for (const struct tl_table *table = part->table; table != NULL && table->name != NULL;
-             table++) {
-            if (table->erase != NULL)
-                erase_by_sql(records->db, table->erase, TL_ID_TEXT(id));
-            if (table->eraser != NULL)
-                table->eraser(records, id);
-        }
 }

@@ -9,15 +9,26 @@
 #ifndef TL_TABLES_H
 #define TL_TABLES_H
 
-#include "records/records.h"
+#include "db/db.h"
 
-#include "tl/entry.h"
+/* The erasures that need more than one statement; records/erasure.c has their functions. */
+enum tl_eraser {
+    TL_NO_ERASER,
+    TL_ERASE_CUSTOMER,
+    TL_ERASE_PERSON,
+    TL_ERASE_REQUESTS,
+    TL_ERASE_FACTS,
+    TL_ERASE_MOVES,
+    TL_ERASE_DRAFTS,
+    TL_ERASE_EXPORTS,
+    TL_ERASE_BOOKS
+};
 
 /* What the erasure of a case does to one table.  It has exactly one of the four rules. */
 struct tl_table {
     const char *name;  /* NULL ends a list */
     const char *erase; /* SQL, in which each `?` is the case's id */
-    void (*eraser)(struct tl_records *records, const struct tl_id *id);
+    enum tl_eraser eraser;
     const char *with; /* the table whose eraser covers this one too */
     const char *kept; /* why nothing is erased */
 };
@@ -40,7 +51,5 @@ const struct tl_records_part *tl_records_part_at(size_t index);
 TL_MUST_USE enum tl_status tl_tables_upgrade(struct tl_db *db, struct tl_why *why);
 /* Gives `to` every step that `from` has had. */
 void tl_tables_follow(struct tl_db *to, struct tl_db *from);
-/* In a transaction, applies the rule of every table to that case. */
-void tl_tables_erase(struct tl_records *records, const struct tl_id *id);
 
 #endif

@@ -18,7 +18,6 @@
 #include "records/mirror.h"
 #include "records/search.h"
 #include "records/strays.h"
-#include "tables/tables.h"
 
 #include "tl/clock.h"
 #include "tl/vault.h"
@@ -82,7 +81,7 @@ bool tl_workspace_may(struct tl_workspace *ws, uint16_t rights)
 
 static void erase(struct tl_label_writer *labeling, const struct tl_id *id)
 {
-    tl_tables_erase(labeling->records, id);
+    tl_records_erase(labeling->records, id);
     tl_label_erase(labeling, id);
 }
 

@@ -527,3 +527,8 @@ void tl_payment_sums(struct tl_payment_verdict *out, const struct tl_payment_rep
     if (report->nameless && !report->plain)
         try_with_fee(&s, true);
 }
+
+bool tl_known_payment_is_of(const struct tl_known_payment *k, enum tl_route route)
+{
+    return (k->routes >> route & 1u) != 0;
+}

@@ -21,11 +21,6 @@ struct same_payment_weights {
     size_t equals; /* known payments of the report's amount */
 };
 
-bool tl_known_payment_is_of(const struct tl_known_payment *k, enum tl_route route)
-{
-    return (k->routes >> route & 1u) != 0;
-}
-
 static int32_t gap_of(const struct tl_payment_report *r, const struct tl_known_payment *k)
 {
     return abs(k->on - r->on);

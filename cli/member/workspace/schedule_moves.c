@@ -9,6 +9,7 @@
 #include "client/outcome.h"
 #include "follow.h"
 #include "records/experiments.h"
+#include "records/messages.h"
 #include "records/schedules.h"
 
 #include "tl/case.h"
@@ -188,11 +189,13 @@ static enum tl_status follow(struct tl_workspace *ws, struct tl_schedule_moves *
     return status;
 }
 
-static bool has_assignments(struct tl_workspace *ws)
+static bool has_used_schedules(struct tl_workspace *ws)
 {
     struct tl_records *records = tl_workspace_own_records(ws);
 
-    return records != NULL && tl_db_any(records->db, "schedule_follower");
+    return records != NULL &&
+           (tl_sender_number(records, TL_SCHEDULES_USED) != 0 ||
+            tl_db_any(records->db, "schedule_follower") || tl_db_any(records->db, "experiment"));
 }
 
 enum tl_status tl_schedules_follow(struct tl_workspace *ws, struct tl_schedule_moves *done,
@@ -202,7 +205,7 @@ enum tl_status tl_schedules_follow(struct tl_workspace *ws, struct tl_schedule_m
     enum tl_status status = tl_workspace_connect(ws, why);
 
     if (status == TL_OK && tl_rules_have_publishers(tl_names(ws->client)->rules) &&
-        tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT) && has_assignments(ws))
+        tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT) && has_used_schedules(ws))
         status = tl_why_wrap(why, follow(ws, &moves, why),
                              "cannot move debts to their customers' schedules");
     tl_mem_free(moves.at);

@@ -3,7 +3,6 @@
 
 #include "base/email_address.h"
 #include "base/mem.h"
-#include "base/today.h"
 #include "book/policies.h"
 #include "messages/on_request.h"
 #include "messages/related.h"

@@ -84,7 +84,7 @@ static enum tl_status check_words(const struct tl_json *row, size_t i, struct tl
     return TL_OK;
 }
 
-/* Checks the {placeholders}.  Wording for a time-barred debt has only {collector}, {creditor}. */
+/* Checks the names in braces.  Wording for a time-barred debt has only {collector}, {creditor}. */
 static enum tl_status check_blanks(const struct tl_json *row, const char *key, struct tl_why *why)
 {
     const char *when = tl_json_get_str(row, "when");

@@ -85,7 +85,6 @@ static enum tl_status session_prepare(struct tl_connection *connection, struct t
 static enum tl_status begin(struct tl_connection *connection, const char *name, struct tl_why *why)
 {
     const size_t len = strlen(name);
-    enum tl_status status;
 
     if (len == 0 || len > TL_CONNECTION_NAME_MAX ||
         name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-_")] != '\0')
@@ -93,8 +92,7 @@ static enum tl_status begin(struct tl_connection *connection, const char *name, 
                             "a connection's name has 1 to %u lowercase letters, digits and dashes",
                             TL_CONNECTION_NAME_MAX);
     memcpy(connection->name, name, len + 1u);
-    status = tl_workspace_records(connection->ws, &connection->records, why);
-    return status;
+    return tl_workspace_records(connection->ws, &connection->records, why);
 }
 
 enum tl_status tl_connection_open(struct tl_connection *connection, struct tl_workspace *ws,

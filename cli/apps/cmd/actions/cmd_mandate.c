@@ -1,8 +1,6 @@
 /* Engagements and mandates between members. */
 #include "commands.h"
 
-#include "tl/hosting.h"
-
 #include "target_options.h"
 
 const struct tl_cmd tl_mandate_commands[] = {

@@ -521,6 +521,7 @@ static enum tl_status run_verify(struct tl_call *call, struct tl_why *why)
 
 /* ---- the commands ---- */
 
+/* tally staff seats runs the first of these. */
 const struct tl_cmd tl_members_propose_commands[] = {
     {.name = "members propose",
      .usage = "[--add MEMBER] [--replace MEMBER] [--remove ID] [options]",

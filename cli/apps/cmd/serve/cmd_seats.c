@@ -127,10 +127,10 @@ static enum tl_status propose(const struct tl_call *call, char *dir, struct tl_w
 {
     char replace[] = "--replace";
     struct tl_call inner = *call;
-    const enum tl_status status = tl_opt_parse(
-        &inner.args, tl_command_named("members propose")->options, 2, (char *[]){replace, dir});
+    const enum tl_status status = tl_opt_parse(&inner.args, tl_members_propose_commands->options, 2,
+                                               (char *[]){replace, dir});
 
-    return status == TL_OK ? tl_command_named("members propose")->act(&inner, why) : status;
+    return status == TL_OK ? tl_members_propose_commands->act(&inner, why) : status;
 }
 
 /* A member alone needs nobody's approval, and its plan is in force a few blocks later. */

@@ -338,7 +338,7 @@ static void review_unknown(const struct tl_round *round)
 
     tl_routine_job_read(round->records, REVIEW, &job);
     if (job.period >= round->today || tl_job_rests(round, &job) ||
-        !tl_db_any(round->records->db, "unknown_tradeline"))
+        (job.period <= 0 && !tl_db_any(round->records->db, "unknown_tradeline")))
         return;
     if (tl_bureau_unknown_review(round->ws, &why) == TL_OK)
         tl_round_done(round, REVIEW, round->today);

@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "base/words.h"
-#include "customer/match.h"
 #include "records/customer_keys.h"
 #include "records/links.h"
 #include "workspace/inside.h"

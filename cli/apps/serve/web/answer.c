@@ -473,11 +473,6 @@ FILE *tl_visit_style(struct tl_page *page, bool lasting)
     return to;
 }
 
-bool tl_page_is_ok(struct tl_page *page, enum tl_status status, const struct tl_why *why)
-{
-    return status == TL_OK || tl_page_fail(page, status, why);
-}
-
 struct tl_sink *tl_page_sink(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;

@@ -3,11 +3,6 @@
 
 #include "words.h"
 
-bool tl_page_is_post(const struct tl_page *page)
-{
-    return strcmp(page->ask->method, "POST") == 0;
-}
-
 /* A link may fill a field; after a POST, an empty field stays empty. */
 static const char *value_of(struct tl_page *page, const struct tl_form *form,
                             const struct tl_form_field *field)

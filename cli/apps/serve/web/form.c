@@ -252,3 +252,8 @@ const char *tl_page_ref(const struct tl_page *page)
 {
     return page->visit->ref;
 }
+
+bool tl_page_is_post(const struct tl_page *page)
+{
+    return strcmp(page->ask->method, "POST") == 0;
+}

@@ -126,7 +126,13 @@ struct tl_json *tl_page_link(const char *path, const char *const *pairs);
 bool tl_page_refuse(struct tl_page *page, unsigned code, const char *format, ...) TL_PRINTF(3, 4);
 bool tl_page_fail(struct tl_page *page, enum tl_status status, const struct tl_why *why);
 /* True for TL_OK, and otherwise tl_page_fail. */
-bool tl_page_is_ok(struct tl_page *page, enum tl_status status, const struct tl_why *why);
+static inline bool tl_page_is_ok(struct tl_page *page, enum tl_status status,
+                                 const struct tl_why *why)
+{
+    if (status != TL_OK)
+        (void)tl_page_fail(page, status, why);
+    return status == TL_OK;
+}
 
 /* tl_page_file answers with a download, and lends the stream to write it to.  `type` is static. */
 FILE *tl_page_file(struct tl_page *page, const char *type, const char *name);

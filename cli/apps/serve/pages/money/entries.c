@@ -320,6 +320,7 @@ void tl_money_assign(struct tl_page *page)
 
 void tl_money_aside(struct tl_page *page)
 {
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     uint8_t as;
 
@@ -328,9 +329,9 @@ void tl_money_aside(struct tl_page *page)
         return;
     }
     decided(page,
-            tl_bank_set_aside(page->ws, tl_page_exact(page, "entry"), (enum tl_bank_aside)as,
-                              TL_UNSEEN, &why),
-            TL_UNSEEN, &why);
+            tl_bank_set_aside(page->ws, tl_page_exact(page, "entry"), (enum tl_bank_aside)as, sink,
+                              &why),
+            sink, &why);
 }
 
 /* An old page must not undo what a colleague has decided since. */
@@ -353,12 +354,12 @@ static bool is_as_seen(struct tl_page *page)
 
 void tl_money_entry_undo(struct tl_page *page)
 {
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
 
     if (!is_as_seen(page)) {
         refuse_field(page, NULL, "this entry has changed since you saw it, so nothing was undone");
         return;
     }
-    decided(page, tl_bank_undo(page->ws, tl_page_exact(page, "entry"), TL_UNSEEN, &why), TL_UNSEEN,
-            &why);
+    decided(page, tl_bank_undo(page->ws, tl_page_exact(page, "entry"), sink, &why), sink, &why);
 }

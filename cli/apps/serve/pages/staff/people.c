@@ -182,12 +182,13 @@ static const struct tl_json *outcome(struct tl_page *page, enum tl_status status
 
 static void new_link(struct tl_page *page)
 {
+    struct tl_sink *sink = tl_page_sink(page);
     char url[TL_STAFF_URL_TEXT];
     struct tl_why why = {0};
     const struct tl_json *row = outcome(page,
                                         tl_staff_link(page->ws, tl_page_exact(page, "seat"),
-                                                      tl_page_own_url(page, url), TL_UNSEEN, &why),
-                                        TL_UNSEEN, &why);
+                                                      tl_page_own_url(page, url), sink, &why),
+                                        sink, &why);
 
     if (row != NULL)
         hand_over_link(page, row);
@@ -195,14 +196,15 @@ static void new_link(struct tl_page *page)
 
 static void set_role(struct tl_page *page)
 {
+    struct tl_sink *sink = tl_page_sink(page);
     const struct tl_json *row = NULL;
     struct tl_why why = {0};
     enum tl_staff_role role;
 
     if (read_role(page, &role))
-        row = outcome(
-            page, tl_staff_set_role(page->ws, tl_page_exact(page, "seat"), role, TL_UNSEEN, &why),
-            TL_UNSEEN, &why);
+        row = outcome(page,
+                      tl_staff_set_role(page->ws, tl_page_exact(page, "seat"), role, sink, &why),
+                      sink, &why);
     else
         show_person(page);
     if (row != NULL) {
@@ -214,12 +216,13 @@ static void set_role(struct tl_page *page)
 
 static void remove_person(struct tl_page *page)
 {
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const enum tl_status status =
         tl_page_value(page, "sure") == NULL
             ? tl_why_field(&why, TL_ERR_USAGE, "sure", "check the box to confirm the removal")
-            : tl_staff_remove(page->ws, tl_page_exact(page, "seat"), TL_UNSEEN, &why);
-    const struct tl_json *row = outcome(page, status, TL_UNSEEN, &why);
+            : tl_staff_remove(page->ws, tl_page_exact(page, "seat"), sink, &why);
+    const struct tl_json *row = outcome(page, status, sink, &why);
 
     if (row != NULL) {
         tl_page_notice(page, "The account of %s is removed, and signed out everywhere",
