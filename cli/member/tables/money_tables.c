@@ -270,8 +270,8 @@ const struct tl_records_part tl_money_parts[] = {
             {"list_single",
              .erase = "UPDATE list_single SET name_hash = 0, address_hash = 0 WHERE case_id = ?"})},
     {"list_fields",
-     STEPS("CREATE TABLE list_fields (case_id TEXT PRIMARY KEY,"
-           " po_hash INTEGER NOT NULL, description_hash INTEGER NOT NULL);",
+     STEPS(("CREATE TABLE list_fields (case_id TEXT PRIMARY KEY,"
+            " po_hash INTEGER NOT NULL, description_hash INTEGER NOT NULL);"),
            "ALTER TABLE list_fields ADD COLUMN itemization_hash INTEGER NOT NULL DEFAULT 0;",
            "ALTER TABLE list_fields ADD COLUMN identity_hash INTEGER NOT NULL DEFAULT 0;",
            "ALTER TABLE list_fields ADD COLUMN facts_hash INTEGER NOT NULL DEFAULT 0;"),
