@@ -113,6 +113,8 @@ def story():
              refused="need a phone number", form="consent"),
         Step("person consent {B} 512-555-0188 texts --how online", b | {"address": "512-555-0188", "use": "texts", "how": "online"},
              form="consent"),
+        Step("person hours {B} early", b | {"hours": "early"}, refused="06:00-07:30"),
+        Step("person hours {B} 06:00-07:30", b | {"hours": "06:00-07:30"}),
         Step("person report {K} bankrupt --chapter 8", k | {"fact": "bankrupt", "chapter": 8}, refused="the chapter is 7, 9"),
         Step("person undo {K} cease error", k | {"fact": "cease", "reason": "error"}, refused="is not on record"),
         Step("person report {B} cease", b | {"fact": "cease"}, warned="does not cover 1 other open debt"),
@@ -235,6 +237,11 @@ class Offers:
         elsewhere |= {command for command in self.commands if command.split()[0] == "connect"}
         # They only read, at an agency: agency_office/file.py and month_end.py
         elsewhere |= {command for command in self.commands if command.split()[0] in ("file", "trust")}
+        # They need a menu, a debit or a card payment: test_portal_plans.py, member/test_debits.c and test_portal_cards.py
+        elsewhere |= {"plan show", "plan change", "plan move", "plan end", "debit revoke", "debit cancel"}
+        elsewhere |= {"card list", "card refund", "card close"}
+        elsewhere |= {"customer link", "customer unlink", "person moved"}  # test_everyday.py and test_two_places.py
+        elsewhere |= {"work next", "work approvals", "totals", "send waiting", "send replies"}  # they only read
         recorded |= elsewhere
         refused |= {self.commands[command] for command in elsewhere}
         same(self.commands.keys() - recorded, set(), "commands without a step that they record")

@@ -14,7 +14,7 @@ struct record_cursor {
 
 static struct record_cursor *cursor_of(const void *record)
 {
-    return (struct record_cursor *)((const char *)record - offsetof(struct record_cursor, record));
+    return (void *)((char *)record - offsetof(struct record_cursor, record));
 }
 
 const void *tl_db_records_open(const struct tl_row_reader *reader, void *host,

@@ -2,6 +2,7 @@
 #include "restores.h"
 
 #include "base/today.h"
+#include "tables/tables.h"
 
 #define UNKNOWN_DAYS 30
 
@@ -17,6 +18,8 @@ enum tl_status tl_restores_note(const char *path, struct tl_why *why)
     struct tl_records records = {.db = NULL};
     enum tl_status status = tl_db_open(&records.db, path, why);
 
+    if (status == TL_OK) /* the backup may be of an earlier release */
+        status = tl_tables_upgrade(records.db, why);
     if (status == TL_OK)
         status = tl_restores_add(&records, why);
     tl_db_close(records.db);

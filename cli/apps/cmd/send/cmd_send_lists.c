@@ -108,6 +108,7 @@ static enum tl_status act_show(struct tl_call *call, struct tl_why *why)
                            : status;
 }
 
+static const struct tl_opt no_options[] = {TL_OPT_END};
 static const struct tl_opt show_options[] = {
     {"out", "FILE", "also save the words that the ledger commits to, for: tally vault verify"},
     TL_OPT_END};
@@ -125,7 +126,7 @@ const struct tl_cmd tl_send_status_commands[] = {
      .usage = "",
      .summary = "list the due steps that were not sent, with the reasons",
      .example = "tally send waiting",
-     .options = TL_OPTIONS_NONE,
+     .options = no_options,
      .operation = &tl_op_send_waiting,
      TL_BINDINGS(TL_FIXED(TL_PURPOSE, "command"))},
     {.name = "send log",
@@ -154,7 +155,7 @@ const struct tl_cmd tl_send_replies_commands[] = {
          "Each pauses that customer's reminders.  Read it with 'tally send show ID', record what "
          "it says, and end the pause with 'tally send done ID'.",
      .example = "tally send replies",
-     .options = TL_OPTIONS_NONE,
+     .options = no_options,
      .operation = &tl_op_replies,
      TL_BINDINGS(TL_FIXED(TL_PURPOSE, "command"))},
     TL_CMD_END};

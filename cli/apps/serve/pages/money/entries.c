@@ -210,10 +210,10 @@ static void tell(struct tl_page *page, const struct tl_json *row)
     tl_json_free(amount);
 }
 
-static void decided(struct tl_page *page, enum tl_status status, struct tl_sink *take,
+static void decided(struct tl_page *page, enum tl_status status, struct tl_sink *sink,
                     const struct tl_why *why)
 {
-    const struct tl_json *row = own_row(page, tl_sink_tree_value(take));
+    const struct tl_json *row = own_row(page, tl_sink_tree_value(sink));
     const char *from = tl_page_exact(page, "from");
 
     tl_workspace_settle(page->ws);
@@ -236,7 +236,6 @@ static void decided(struct tl_page *page, enum tl_status status, struct tl_sink 
         else
             tl_page_go(page, "/money/inbox");
     }
-    tl_sink_free(take);
 }
 
 static void retry(struct tl_workspace *ws, const struct tl_json *args)
@@ -248,7 +247,7 @@ static void retry(struct tl_workspace *ws, const struct tl_json *args)
 static void assign(struct tl_page *page, const struct tl_bank_assign_request *asked)
 {
     struct tl_bank_assign_request request = *asked;
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status;
 
