@@ -114,7 +114,7 @@ def story():
         Step("person consent {B} 512-555-0188 texts --how online", b | {"address": "512-555-0188", "use": "texts", "how": "online"},
              form="consent"),
         Step("person hours {B} early", b | {"hours": "early"}, refused="06:00-07:30"),
-        Step("person hours {B} 06:00-07:30", b | {"hours": "06:00-07:30"}),
+        Step("person hours {B} 06:00-07:30", b | {"hours": "06:00-07:30"}, warned="does not cover 1 other open debt"),
         Step("person report {K} bankrupt --chapter 8", k | {"fact": "bankrupt", "chapter": 8}, refused="the chapter is 7, 9"),
         Step("person undo {K} cease error", k | {"fact": "cease", "reason": "error"}, refused="is not on record"),
         Step("person report {B} cease", b | {"fact": "cease"}, warned="does not cover 1 other open debt"),
