@@ -24,7 +24,7 @@ static struct {
     uint64_t random, seed, histories;
     int32_t today;
     uint32_t payments;
-    uint32_t seen[6];
+    uint32_t seen[7];
 } t = {.seed = 1, .histories = 24};
 enum { SAW_PLAN, SAW_CUSTOM, SAW_SETTLED, SAW_CLOSED, SAW_COMPLETED, SAW_BROKEN, SAW_DEFERRED };
 
