@@ -74,6 +74,8 @@ static int32_t after(int32_t day, enum tl_time_unit unit, int32_t count)
 {
     static const int32_t days[] = {[TL_UNIT_DAY] = 1, [TL_UNIT_WEEK] = 7, [TL_UNIT_FORTNIGHT] = 14};
 
+    if (unit == TL_UNIT_HALF_MONTH) /* "twice a month" is no distance */
+        return UNCLEAR;
     return unit == TL_UNIT_MONTH ? tl_months_later(day, count) : day + days[unit] * count;
 }
 
