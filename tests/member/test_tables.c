@@ -27,13 +27,13 @@ static int tear_down(void **state)
     return 0;
 }
 
-static const struct tl_table *declared(const char *name)
+static const struct tl_table_rule *declared(const char *name)
 {
-    const struct tl_table *found = NULL;
+    const struct tl_table_rule *found = NULL;
     const struct tl_records_part *part;
 
     for (size_t i = 0; (part = tl_records_part_at(i)) != NULL; i++)
-        for (const struct tl_table *t = part->table; t != NULL && t->name != NULL; t++)
+        for (const struct tl_table_rule *t = part->table; t != NULL && t->name != NULL; t++)
             if (strcmp(t->name, name) == 0) {
                 assert_null(found);
                 found = t;
@@ -47,14 +47,14 @@ static bool has_column(const char *table, const char *column)
                         TL_VALUES(table, column), 0) != 0;
 }
 
-static bool is_kept_as(const struct tl_table *table, const char *reason)
+static bool is_kept_as(const struct tl_table_rule *table, const char *reason)
 {
     return table->kept != NULL && strcmp(table->kept, reason) == 0;
 }
 
 static void check_rule(const char *name)
 {
-    const struct tl_table *t = declared(name);
+    const struct tl_table_rule *t = declared(name);
 
     if (t == NULL) {
         fail_msg("the table %s has no rule for erasure", name);
@@ -90,7 +90,7 @@ static void each_rule_names_a_table(void **state)
 
     (void)state;
     for (size_t i = 0; (part = tl_records_part_at(i)) != NULL; i++)
-        for (const struct tl_table *t = part->table; t != NULL && t->name != NULL; t++)
+        for (const struct tl_table_rule *t = part->table; t != NULL && t->name != NULL; t++)
             assert_true(tl_db_has(records.db, t->name));
 }
 

@@ -49,7 +49,7 @@ void tl_records_erase(struct tl_records *records, const struct tl_id *id)
     const struct tl_records_part *part;
 
     for (size_t i = 0; (part = tl_records_part_at(i)) != NULL; i++)
-        for (const struct tl_table *table = part->table; table != NULL && table->name != NULL;
+        for (const struct tl_table_rule *table = part->table; table != NULL && table->name != NULL;
              table++) {
             if (table->erase != NULL)
                 erase_by_sql(records->db, table->erase, TL_ID_TEXT(id));

@@ -25,7 +25,7 @@ enum tl_eraser {
 };
 
 /* What the erasure of a case does to one table.  It has exactly one of the four rules. */
-struct tl_table {
+struct tl_table_rule {
     const char *name;  /* NULL ends a list */
     const char *erase; /* SQL, in which each `?` is the case's id */
     enum tl_eraser eraser;
@@ -38,9 +38,9 @@ struct tl_table {
 /* Step N is the script that takes the part from version N to N + 1.  Never change a released step
  * or name; add a step. */
 struct tl_records_part {
-    const char *name;             /* NULL ends a list */
-    const char *const *step;      /* up to a NULL */
-    const struct tl_table *table; /* NULL: it makes none */
+    const char *name;                  /* NULL ends a list */
+    const char *const *step;           /* up to a NULL */
+    const struct tl_table_rule *table; /* NULL: it makes none */
 };
 
 /* The parts in the order in which they are made and erased; NULL after the last. */
