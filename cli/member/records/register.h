@@ -8,7 +8,7 @@
 
 #include "tl/entry.h"
 
-/* The same for the names alone, when the member no longer has the case. */
+/* In a transaction, removes a case's names, when the member no longer has the case. */
 void tl_register_forget(struct tl_records *records, const struct tl_cell *id);
 /* tl_register_copy_pauses tells a reporting database for which cases money is waiting. */
 void tl_register_copy_pauses(struct tl_records *records, struct tl_db *book);

@@ -1,4 +1,4 @@
-/* tables.h -- the tables of tokens and of their requests, in the member's records. */
+/* tables.h -- what the files about tokens share.  Their tables are in tables/member_tables.c. */
 #ifndef TL_TOKENS_TABLES_H
 #define TL_TOKENS_TABLES_H
 

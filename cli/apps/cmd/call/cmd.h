@@ -1,4 +1,4 @@
-/* cmd.h -- a command of tally: a row in the table of commands.c.
+/* cmd.h -- a command of tally: a row in a table that commands.def lists.
  *
  * The table drives dispatch and help, and docs/reference/commands.md and the man page are
  * made of it (tests/tools/make_commands.py), so none can forget a command.
