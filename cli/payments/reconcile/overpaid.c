@@ -37,7 +37,7 @@ static bool has_closed_row(const struct tl_reconcile *r)
 
 static void keep(struct tl_reconcile *r, struct tl_list_credit credit)
 {
-    credit.customer = tl_payer_of(r->payers, credit.customer);
+    credit.payer = tl_payer_of(r->payers, credit.customer);
     TL_APPEND(r->credit, r->credits, r->credit_cap, credit);
 }
 
@@ -193,21 +193,21 @@ static void take_debt(struct tl_reconcile *r, struct tl_list_debt *debt, const s
         take_reductions(r, credit, c);
 }
 
-static int by_customer(const struct tl_list_credit *x, const struct tl_list_credit *y)
+static int by_payer(const struct tl_list_credit *x, const struct tl_list_credit *y)
 {
     if (x->currency != y->currency)
         return x->currency < y->currency ? -1 : 1;
-    return strcmp(x->customer, y->customer);
+    return strcmp(x->payer, y->payer);
 }
 
-/* A customer's debts come before the rows. */
+/* A payer's debts come before the rows. */
 static int in_order(const void *a, const void *b)
 {
     const struct tl_list_credit *x = a;
     const struct tl_list_credit *y = b;
 
-    if (by_customer(x, y) != 0)
-        return by_customer(x, y);
+    if (by_payer(x, y) != 0)
+        return by_payer(x, y);
     if ((x->amounts == 0) != (y->amounts == 0))
         return x->amounts == 0 ? 1 : -1;
     if (x->debt != y->debt)
@@ -235,10 +235,12 @@ static void take_part(struct tl_list_credit *one, int64_t minor)
  * refunded. */
 enum evidence { BY_NUMBER, BY_STANDING_CREDIT, BY_AMOUNT };
 
-static void match_one(const struct group *g, struct tl_list_debt *row, enum evidence by)
+/* `customer` is the one whose debts are tried, or NULL for all of the payer's. */
+static void match_one(const struct group *g, struct tl_list_debt *row, enum evidence by,
+                      const char *customer)
 {
     for (struct tl_list_credit *one = g->debt; one < g->debt + g->debts && !row->kept; one++) {
-        if (!may_be(one, row->item) ||
+        if (!may_be(one, row->item) || (customer != NULL && strcmp(one->customer, customer) != 0) ||
             (by == BY_NUMBER && strcmp(one->debt->number, row->item->number) != 0) ||
             (by == BY_STANDING_CREDIT && one->net_minor != row->item->open_minor))
             continue;
@@ -288,16 +290,19 @@ static void match_known_memo(const struct group *g, struct tl_list_debt *memo)
             }
 }
 
-static void match_customer(struct tl_list_credit *all, size_t count)
+/* A row's own customer comes first, so that a parent's row cannot take its job's equal credit. */
+static void match_payer(struct tl_list_credit *all, size_t count)
 {
     struct group g = {.debt = all};
 
     while (g.debts < count && all[g.debts].amounts > 0)
         g.debts++;
-    for (int by = BY_NUMBER; by <= BY_AMOUNT; by++)
-        for (size_t i = g.debts; i < count; i++)
-            if (!all[i].debt->exists)
-                match_one(&g, all[i].debt, (enum evidence)by);
+    for (int relatives = 0; relatives <= 1; relatives++)
+        for (int by = BY_NUMBER; by <= BY_AMOUNT; by++)
+            for (size_t i = g.debts; i < count; i++)
+                if (!all[i].debt->exists)
+                    match_one(&g, all[i].debt, (enum evidence)by,
+                              relatives ? NULL : all[i].customer);
     for (size_t i = g.debts; i < count && g.debts > 1; i++)
         if (!all[i].debt->exists)
             match_sum(&g, all[i].debt);
@@ -328,9 +333,9 @@ enum tl_status tl_list_overpaid_match(struct tl_reconcile *r, struct tl_why *why
     status = tl_list_cases_each(r, take_debt, why);
     qsort(r->credit, r->credits, sizeof *r->credit, in_order);
     for (size_t from = 0, to = 0; from < r->credits; from = to) {
-        while (to < r->credits && by_customer(&r->credit[from], &r->credit[to]) == 0)
+        while (to < r->credits && by_payer(&r->credit[from], &r->credit[to]) == 0)
             to++;
-        match_customer(&r->credit[from], to - from);
+        match_payer(&r->credit[from], to - from);
     }
     return status;
 }

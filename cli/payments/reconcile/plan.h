@@ -168,7 +168,8 @@ struct tl_list_mark {
 /* A new credit row, or a debt that a list may show as one (overpaid.c). */
 struct tl_list_credit {
     struct tl_list_debt *debt;
-    const char *customer; /* or its parent */
+    const char *customer;
+    const char *payer; /* the customer's parent, or else the customer */
     uint32_t currency;
     uint32_t amounts; /* that such a row could have; 0: this is a row */
     int64_t minor[TL_MOVEMENTS_MAX + 1u];
