@@ -106,6 +106,8 @@ static void routine_replies_have_their_invoices_and_days(void **state)
         {"We will pay on May 19.\n\nView ticket AP-12 | Turn off these notifications",
          "promise 19 19 19"},
         {"Gone till the 22nd!", "out_of_office - - -"},
+        {"I am out of the office for a family reunion. Please call Lee.", "out_of_office - - -"},
+        {"I was on vacation. We will pay on May 19.", "promise 19 19 19"},
         {"Got it, thanks!\n\nLee Park\nElm Bakery\nOpen daily, come and see us", "thanks - - -"}};
 
     (void)state;
@@ -126,6 +128,11 @@ static void whatever_may_be_more_needs_a_person(void **state)
                                        "Are charges that I did not make on this statement?",
                                        "Please get with Bill.",
                                        "Check with Dana first.",
+                                       "The council is scheduled for a hearing on Friday.",
+                                       "Our program has no grammar check.",
+                                       "Would you like a copy?",
+                                       "Please send him a copy.",
+                                       "I will bring it up with the owner.",
                                        "Please send your background statement.",
                                        "We have copies of the invoices.",
                                        "I will email the invoice to you today.",

@@ -20,7 +20,8 @@
      M(BLOCKED) | M(ABOUT) | M(PLEASE_SEND))
 #define NAMES_MAX          2u /* words in a clause */
 #define REASON_LOOSE_MAX   4u
-#define QUESTION_LOOSE_MAX 3u
+#define AWAY_LOOSE_MAX     3u
+#define QUESTION_LOOSE_MAX 1u
 #define NAME_WORDS_MAX     4u
 #define GREETING_MAX       24
 #define SIGNATURE_TRIES    8u
@@ -346,6 +347,10 @@ static bool topics_fit(const struct business_judgment *j, const struct tl_reply_
 {
     if ((c->marks & (OWN_TOPICS | M(NOT_THEIRS))) == (M(CHECKING) | M(NOT_THEIRS)))
         return false;
+    /* A copy that names no invoice may be of anything, and for anybody. */
+    if ((c->marks & (M(COPY) | M(PAPER))) == M(COPY) && !has(j, M(PAPER)) &&
+        (c->loose + c->names > 0 || (c->marks & (M(NOT_THEIRS) | M(PAST) | M(IF))) != 0))
+        return false;
     if ((c->marks & (M(PROMISE) | M(COPY))) == (M(PROMISE) | M(COPY)) ||
         ((c->marks & M(CHECKING)) != 0 && c->amounts > 0 && !is_price(j, c)))
         return false;
@@ -364,16 +369,23 @@ static bool topics_fit(const struct business_judgment *j, const struct tl_reply_
  * nearly all of its words must belong to that. */
 static bool is_explained(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
+    /* The rest of such a clause says where or why the writer is away. */
+    if ((c->marks & (M(AWAY) | M(MONEY) | M(POINTED) | M(PAST) | M(ASKS) | OWN_TOPICS)) == M(AWAY))
+        return c->loose <= AWAY_LOOSE_MAX;
     if (!topics_fit(j, c) || (c->names > NAMES_MAX && (c->marks & (M(EMPTY) | M(BARE))) == 0))
         return false;
     if ((c->marks & PAYING) != 0 || c->addresses > 0)
-        return c->loose <= 1 && c->strange == 0 && (c->addresses > 0 || c->names <= 1);
+        return c->strange == 0 && (c->addresses > 0 || c->names <= 1) &&
+               c->loose <= (c->addresses > 0 || (c->marks & M(MONEY)) != 0 ? 1u : 0u);
     if ((c->marks & OWN_TOPICS) == 0 &&
         (tl_clauses_marks(j->clauses, c->sentence) & M(REASON)) != 0)
         return c->loose <= REASON_LOOSE_MAX && c->strange <= 1;
+    /* "Check", "statement" and "received" are everyday words, and so allow no loose one. */
+    if ((c->marks & M(AWAY)) == 0 && (c->marks & (M(CHECKING) | M(STATEMENT) | M(ABOUT))) != 0)
+        return c->loose + c->strange == 0;
     if ((c->marks & ROUTINE) != 0)
         return c->loose <= 2 && c->strange <= 1;
-    return c->loose <= ((c->marks & (M(SMALL_TALK) | M(THANKS))) != 0 ? 1u : 0u);
+    return c->loose <= ((c->marks & M(SMALL_TALK)) != 0 ? 1u : 0u);
 }
 
 /* A remark is a clause without a topic. */
