@@ -16,11 +16,12 @@ EMAIL = len(TEXTS)  # this person gets email, and the others texts
 
 def phone(index):
     return f"+1512555{index + 1000}"
+SURNAMES = ("Able", "Brook", "Cruz", "Diaz", "Egan", "Frost", "Gupta", "Hale", "Ito")
 
 
 def place(ledger):
     people = range(EMAIL + 1)
-    ledger.load({"number": f"D{n}", "customer_number": f"C{n}", "first_name": "Ann", "surname": "Able", "city": "Austin",
+    ledger.load({"number": f"D{n}", "customer_number": f"C{n}", "first_name": "Ann", "surname": SURNAMES[n], "city": "Austin",
                  "street": f"{n + 1} Elm Street", "state": "TX", "zip": "78701", "phone": phone(n)[2:], "place": "US-TX",
                  "email": f"p{n}@example.com", "ssn": f"666-22-{n + 1000}", "born": "1970-01-01", "stage": "internal",
                  "creditor_name": "First Example Bank", "due": after(str(START), -200), "amount": "321.00"} for n in people)

@@ -50,7 +50,7 @@ def staff_accept(m, server):
 
 def one_click_acts_and_answers(m, server):
     m.write(5, GUESS)
-    m.answers()
+    m.tally("run", "--once", code=None)
     page = paging.sign_in(server, "clerk").get(f"/replies/{m.queue()[5]['id']}")
     page.submit("Open a written dispute, and answer")
     same(disputes(m, 5), [1], "disputes after one click")

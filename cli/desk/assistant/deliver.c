@@ -104,7 +104,7 @@ static bool is_about_hours(const struct tl_reason *code)
 /* An answer that only says what was recorded asks for nothing. */
 static uint32_t act_of(const struct delivery *d)
 {
-    return d->rank >= TL_RANK_STOP || d->by_staff ? TL_GATE_NOTIFY : TL_GATE_ASK;
+    return d->rank >= TL_RANK_PROTECTED || d->by_staff ? TL_GATE_NOTIFY : TL_GATE_ASK;
 }
 
 /* The permission that follows sees what the proof brings. */

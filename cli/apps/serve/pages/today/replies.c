@@ -58,7 +58,7 @@ static struct tl_json *suggestions_of(const struct tl_json *suggested)
 
         tl_json_share(to, row, "intent act declined invoices");
         tl_json_set(to, "guess", tl_say_label(tl_json_get_str(row, "about")));
-        tl_json_set_bool(to, "chooses", tl_json_count(tl_json_get(row, "invoices")) > 0);
+        tl_json_set_bool(to, "chooses", tl_json_count(tl_json_get(row, "invoices")) > 1);
         tl_json_add(list, to);
     }
     return list;
