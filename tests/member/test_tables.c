@@ -1,9 +1,19 @@
 /* Every table of the records is declared once, with a rule for erasure. */
+#include "autopay/store.h"
+#include "cards/private.h"
+#include "connectors/books_record.h"
 #include "db/db_json.h"
+#include "records/customers.h"
+#include "records/drafts.h"
 #include "records/records.h"
+#include "records/routine.h"
+#include "records/schedules.h"
+#include "tables/stored_numbers.h"
 #include "tables/tables.h"
 
+#include "tl/addresses.h"
 #include "tl/json.h"
+#include "tl/messages.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -136,10 +146,43 @@ static void records_of_a_later_release_are_refused(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
+#define AGREES(NAME) assert_int_equal(strtol(SQL_##NAME, NULL, 10), TL_##NAME)
+
+static void queries_have_the_numbers_of_the_enumerators(void **state)
+{
+    (void)state;
+    AGREES(DEBIT_SENT);
+    AGREES(DEBIT_RETURNED);
+    AGREES(DEBIT_CANCELED);
+    AGREES(COURSE_OPEN);
+    AGREES(COURSE_PENDING);
+    AGREES(COURSE_EXPIRED);
+    AGREES(COURSE_PAID);
+    AGREES(MANDATE_ASKED);
+    AGREES(MANDATE_ACTIVE);
+    AGREES(MANDATE_STOPPED);
+    AGREES(COPY_KNOWN);
+    AGREES(COPY_UNREAD);
+    AGREES(COPY_APART);
+    AGREES(DRAFT_STEP);
+    AGREES(DRAFT_OWN);
+    AGREES(DRAFT_EARLY);
+    AGREES(DRAFT_SKIP);
+    AGREES(BOOKS_CUSTOMER);
+    AGREES(BOOKS_INVOICE);
+    AGREES(BOOKS_PAYMENT);
+    AGREES(FOLLOWER_CUSTOMER);
+    AGREES(STATUS_GOOD);
+    AGREES(ROUTINE_OK);
+    AGREES(WAY_LETTERS);
+    AGREES(INBOUND_OPT_OUT);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {TEST(each_table_has_one_rule_for_erasure),
                                        TEST(each_rule_names_a_table),
+                                       TEST(queries_have_the_numbers_of_the_enumerators),
                                        TEST(an_erasure_takes_only_its_own_case),
                                        TEST(older_records_get_the_steps_that_they_lack),
                                        TEST(current_records_open_without_the_right_to_write),

@@ -2,6 +2,7 @@
 #include "doubts.h"
 
 #include "bank_files/statement.h"
+#include "tables/stored_numbers.h"
 
 #include "tl/listing.h"
 
@@ -21,7 +22,8 @@
 #define BY_AMOUNT                                                                                  \
     "SELECT t.case_id FROM bank_entry e JOIN debit t ON t.amount_minor IN (-e.amount_minor,"       \
     " e.original_minor) AND t.settle_on BETWEEN e.booked_on - ? AND e.booked_on" WAITS             \
-    " AND e.kind = ? AND t.state = 0 AND e.currency = CASE t.scheme WHEN 0 THEN 840 ELSE 978 END"  \
+    " AND e.kind = ? AND t.state = " SQL_DEBIT_SENT                                                \
+    " AND e.currency = CASE t.scheme WHEN 0 THEN 840 ELSE 978 END"                                 \
     " AND" NO_DEBITS " AND NOT EXISTS (SELECT 1 FROM bank_share s WHERE s.entry = e.id AND"        \
     " s.named <> 0)"
 

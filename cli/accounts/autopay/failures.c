@@ -5,6 +5,7 @@
 
 #include "base/moment.h"
 #include "base/today.h"
+#include "tables/stored_numbers.h"
 
 #include "tl/return_codes.h"
 #include "tl/stored_values.h"
@@ -80,7 +81,8 @@ static int64_t paid_since(struct tl_db *db, struct tl_casebook *book, struct tl_
     if (tl_debits_in_use(db))
         sum += tl_db_number(db,
                             "SELECT CAST(coalesce(sum(amount_minor), 0) AS INTEGER) FROM debit"
-                            " WHERE case_id = ? AND settle_on >= ? AND state = 0 AND posted = 0",
+                            " WHERE case_id = ? AND settle_on >= ? AND state = " SQL_DEBIT_SENT
+                            " AND posted = 0",
                             TL_VALUES(debt, f->failed.on), 0);
     sum += tl_db_number(
         db,
@@ -118,20 +120,21 @@ struct tl_failed_payment tl_failed_payment_of(struct tl_db *records, struct tl_c
         TL_ROW_COPY(f.failed.id, row, "id");
     }
     if (tl_debits_in_use(records))
-        TL_FIRST_ROW (
-            row, records,
-            "SELECT id, code, returned_on, amount_minor FROM debit WHERE case_id = ? AND"
-            " state = 1 AND returned_on >= ? ORDER BY returned_on DESC, serial DESC LIMIT 1",
-            TL_VALUES(debt, tl_today() - KEPT_DAYS))
+        TL_FIRST_ROW (row, records,
+                      "SELECT id, code, returned_on, amount_minor FROM debit WHERE case_id = ? AND"
+                      " state = " SQL_DEBIT_RETURNED
+                      " AND returned_on >= ? ORDER BY returned_on DESC, serial DESC LIMIT 1",
+                      TL_VALUES(debt, tl_today() - KEPT_DAYS))
             take_debit(&f, row);
     if (f.failed.reason == TL_FAILURE_NONE ||
         paid_since(records, book, debt, &f) >= f.failed.amount_minor)
         return (struct tl_failed_payment){.reason = TL_FAILURE_NONE};
     f.failed.new_card =
-        tl_db_number(records,
-                     "SELECT count(*) FROM card_mandate WHERE case_id = ? AND state = 1"
-                     " AND made_s > ?",
-                     TL_VALUES(debt, f.at_s), 0) > 0;
+        tl_db_number(
+            records,
+            "SELECT count(*) FROM card_mandate WHERE case_id = ? AND state = " SQL_MANDATE_ACTIVE
+            " AND made_s > ?",
+            TL_VALUES(debt, f.at_s), 0) > 0;
     return f.failed;
 }
 
@@ -145,10 +148,10 @@ struct tl_json *tl_failed_payment_cases(struct tl_db *records)
                  TL_VALUES(since_s()))
         tl_json_set_bool(cases, tl_cell_chars(row->cell), true);
     if (tl_debits_in_use(records))
-        TL_EACH_ROW (
-            row, records,
-            "SELECT case_id FROM debit WHERE state = 1 AND returned_on >= ? ORDER BY case_id",
-            TL_VALUES(tl_today() - KEPT_DAYS))
+        TL_EACH_ROW (row, records,
+                     "SELECT case_id FROM debit WHERE state = " SQL_DEBIT_RETURNED
+                     " AND returned_on >= ? ORDER BY case_id",
+                     TL_VALUES(tl_today() - KEPT_DAYS))
             tl_json_set_bool(cases, tl_cell_chars(row->cell), true);
     return cases;
 }

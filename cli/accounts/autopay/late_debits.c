@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "tables/stored_numbers.h"
 
 static void take_coming(void *host, const struct tl_debit_case *debt,
                         const struct tl_next_debit *coming)
@@ -20,7 +21,8 @@ static void take_coming(void *host, const struct tl_debit_case *debt,
 /* A debit's own start is the day of its file, which may be past the plan's deadline. */
 static void add_unsettled(struct tl_late_payments *late, struct tl_debit_session *d)
 {
-    const struct tl_debits sent = tl_debits_where(d, "state = 0 AND posted = 0", NULL, 0);
+    const struct tl_debits sent =
+        tl_debits_where(d, "state = " SQL_DEBIT_SENT " AND posted = 0", NULL, 0);
 
     for (const struct tl_debit *debit = sent.item; sent.count > 0 && debit < sent.item + sent.count;
          debit++) {

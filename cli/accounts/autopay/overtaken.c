@@ -9,6 +9,7 @@
 #include "base/money_text.h"
 #include "base/tell.h"
 #include "base/today.h"
+#include "tables/stored_numbers.h"
 
 #include "tl/basics.h"
 #include "tl/facets.h"
@@ -42,11 +43,13 @@ struct takings {
 /* ---- what has left ---- */
 
 #define DEBITS                                                                                     \
-    " FROM debit s JOIN debit_file f ON f.name = s.file WHERE s.state = 0 AND s.settle_on >= ?"
+    " FROM debit s JOIN debit_file f ON f.name = s.file WHERE s.state = " SQL_DEBIT_SENT           \
+    " AND s.settle_on >= ?"
 /* Those that did not fail, and have not gone back (cards/course.c). */
 #define CHARGES                                                                                    \
     " FROM card_share s JOIN card_checkout c ON c.id = s.checkout WHERE c.automatic = 1 AND"       \
-    " c.state IN (0, 1, 4) AND c.refunded_minor + c.charged_back_minor < s.amount_minor AND"       \
+    " c.state IN (" SQL_COURSE_OPEN ", " SQL_COURSE_PENDING ", " SQL_COURSE_PAID                   \
+    ") AND c.refunded_minor + c.charged_back_minor < s.amount_minor AND"                           \
     " c.made_s / 86400 >= ?"
 
 static struct overtaken_intake *add(struct takings *all, const struct tl_db_row *row)

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "tables/stored_numbers.h"
 #include "workspace/follow.h"
 
 #define LABELS_A_STEP 8192u
@@ -88,7 +89,7 @@ static void take_if_open(struct behind *b, const struct tl_db_row *row)
         tl_case_ids_add(&b->open, &id);
 }
 
-#define BEHIND "SELECT case_id FROM customer_debt WHERE behind = 1 AND state < 3"
+#define BEHIND "SELECT case_id FROM customer_debt WHERE behind = 1 AND state < " SQL_COPY_APART
 
 static bool take_if_behind(void *host, const struct tl_db_row *row)
 {
@@ -168,11 +169,12 @@ enum tl_status tl_customers_catch_up(struct tl_workspace *ws, size_t limit, bool
         status = file_some(w.records, more, why);
     if (status != TL_OK || *more)
         return status;
-    TL_EACH_ROW (
-        row, w.records->db,
-        "SELECT case_id FROM customer_debt WHERE state = 1 AND customer IN (SELECT DISTINCT"
-        " customer FROM customer_debt WHERE state = 1 ORDER BY customer LIMIT ?)",
-        TL_VALUES((int64_t)limit))
+    TL_EACH_ROW (row, w.records->db,
+                 "SELECT case_id FROM customer_debt WHERE state = " SQL_COPY_UNREAD
+                 " AND customer IN (SELECT DISTINCT"
+                 " customer FROM customer_debt WHERE state = " SQL_COPY_UNREAD
+                 " ORDER BY customer LIMIT ?)",
+                 TL_VALUES((int64_t)limit))
         take_id(&unread, row);
     status = tl_customer_read_back(&w, &unread, why);
     for (size_t i = 0; i < unread.count && status == TL_OK && !*more; i++)
@@ -189,7 +191,8 @@ static bool has_changes(struct tl_workspace *ws)
     return tl_workspace_connect(ws, &(struct tl_why){0}) == TL_OK && may_write(ws) &&
            tl_workspace_records(ws, &records, &(struct tl_why){0}) == TL_OK &&
            tl_db_number(records->db,
-                        "SELECT 1 FROM customer_debt WHERE behind = 1 OR (state = 1 AND seen > 0)"
+                        "SELECT 1 FROM customer_debt WHERE behind = 1 OR (state = " SQL_COPY_UNREAD
+                        " AND seen > 0)"
                         " UNION ALL SELECT 1 FROM customer_record WHERE revision > 0 LIMIT 1",
                         NULL, 0, 0) != 0;
 }
@@ -231,7 +234,8 @@ void tl_customers_refresh(struct tl_workspace *ws)
     if (status == TL_OK)
         TL_EACH_ROW (row, w.records->db,
                      "SELECT d.case_id FROM customer_debt d JOIN customer_record r ON r.id ="
-                     " d.customer WHERE d.state = 1 AND (r.revision > 0 OR d.seen > 0)",
+                     " d.customer WHERE d.state = " SQL_COPY_UNREAD
+                     " AND (r.revision > 0 OR d.seen > 0)",
                      NULL, 0)
             take_id(&unread, row);
     if (status == TL_OK)

@@ -93,7 +93,9 @@ const struct tl_operation tl_op_bank_assign = {DECISION("assign_bank_entry", ass
                                                    "Post a bank entry to invoices or customers"};
 
 static const struct tl_param aside_params[] = {
-    ENTRY_PARAM, TL_PARAM("as", "default: other", WORD, .words = &tl_bank_aside_words),
+    ENTRY_PARAM,
+    TL_PARAM("as", "the reason; default: other, which is no customer's money", WORD,
+             .words = &tl_bank_aside_words),
     TL_PURPOSE_PARAM(true), TL_PARAM_END};
 
 static enum tl_status set_aside(struct tl_workspace *ws, const struct tl_arguments *in,

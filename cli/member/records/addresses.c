@@ -4,6 +4,7 @@
 #include "labels.h"
 
 #include "base/mem.h"
+#include "tables/stored_numbers.h"
 
 #include "tl/basics.h"
 #include "tl/clock.h"
@@ -19,7 +20,9 @@ void tl_addresses_leave(struct tl_records *records, const struct tl_id *id)
     const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     tl_db_put(records->db, "DELETE FROM address_consent WHERE case_id = ?", &cell, 1);
-    tl_db_put(records->db, "DELETE FROM address WHERE case_id = ? AND (status = 0 OR debtor <> 0)",
+    tl_db_put(records->db,
+              "DELETE FROM address WHERE case_id = ? AND (status = " SQL_STATUS_GOOD
+              " OR debtor <> 0)",
               &cell, 1);
     tl_db_put(records->db, "UPDATE address SET debtor = -1 WHERE case_id = ?", &cell, 1);
 }

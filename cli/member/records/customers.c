@@ -8,6 +8,7 @@
 
 #include "base/mem.h"
 #include "base/words.h"
+#include "tables/stored_numbers.h"
 
 /* ---- ids ---- */
 
@@ -316,10 +317,12 @@ void tl_customer_record_erase(struct tl_records *records, const struct tl_custom
               "UPDATE customer_record SET parent = '' WHERE parent <> '' AND parent = ?",
               TL_VALUES(id->text));
     tl_db_put(records->db,
-              "UPDATE customer_debt SET state = 1, revision = -1, seen = 0, behind = 0 WHERE"
+              "UPDATE customer_debt SET state = " SQL_COPY_UNREAD
+              ", revision = -1, seen = 0, behind = 0 WHERE"
               " customer = ?",
               TL_VALUES(id->text));
-    tl_db_put(records->db, "DELETE FROM schedule_follower WHERE kind = 1 AND who = ?",
+    tl_db_put(records->db,
+              "DELETE FROM schedule_follower WHERE kind = " SQL_FOLLOWER_CUSTOMER " AND who = ?",
               TL_VALUES(id->text));
 }
 
@@ -359,7 +362,8 @@ void tl_customer_record_leave(struct tl_records *records, const struct tl_custom
               "UPDATE customer_record SET parent = ? WHERE parent <> '' AND parent = ?", cells, 2);
     tl_db_put(records->db,
               "INSERT INTO schedule_follower SELECT kind, CAST(? AS TEXT), schedule FROM"
-              " schedule_follower WHERE kind = 1 AND who = ? ON CONFLICT DO NOTHING",
+              " schedule_follower WHERE kind = " SQL_FOLLOWER_CUSTOMER
+              " AND who = ? ON CONFLICT DO NOTHING",
               cells, 2);
     tl_past_invoices_move(records, id, to);
     if (!tl_customer_has_debts(records, id))
@@ -450,8 +454,9 @@ void tl_customer_copy_drop(struct tl_records *records, const struct tl_id *id)
 
 void tl_customer_copy_outdate(struct tl_records *records, const struct tl_id *id, uint64_t leaf)
 {
-    tl_db_put(
-        records->db,
-        "UPDATE customer_debt SET state = 1 WHERE case_id = ? AND seen <= ? AND state IN (0, 3)",
-        TL_VALUES(TL_ID_TEXT(id), (int64_t)leaf));
+    tl_db_put(records->db,
+              "UPDATE customer_debt SET state = " SQL_COPY_UNREAD
+              " WHERE case_id = ? AND seen <= ? AND state IN (" SQL_COPY_KNOWN ", " SQL_COPY_APART
+              ")",
+              TL_VALUES(TL_ID_TEXT(id), (int64_t)leaf));
 }

@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "tables/stored_numbers.h"
 
 const char *tl_step_key(char out[TL_STEP_KEY], const struct tl_step_name *step)
 {
@@ -72,7 +73,8 @@ bool tl_drafts_of_step(struct tl_records *records, const struct tl_step_name *st
     return take_first(tl_drafts_read(records,
                                      TL_DRAFT_SELECT "d.id IN (SELECT draft FROM draft_case WHERE"
                                                      " case_id = ? AND step = ? AND done = 0) AND"
-                                                     " (d.kind = 2 OR" TL_DRAFT_PENDING ")",
+                                                     " (d.kind = " SQL_DRAFT_EARLY
+                                                     " OR" TL_DRAFT_PENDING ")",
                                      TL_VALUES(TL_ID_TEXT(&step->case_id), tl_step_key(key, step))),
                       out);
 }

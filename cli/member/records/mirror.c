@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "tables/stored_numbers.h"
 
 #define BOUND_MAX 200u
 #define SQL_MAX   600u
@@ -210,7 +211,8 @@ static void row_store(const struct tl_mirror *mirror, const struct tl_mirror_row
 static void invoices_touch(struct tl_db *db, const struct tl_cell key[3])
 {
     tl_db_put(db,
-              "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND kind = 1 AND id IN (SELECT"
+              "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND kind = " SQL_BOOKS_INVOICE
+              " AND id IN (SELECT"
               " invoice FROM books_share WHERE" KEY ")",
               TL_VALUES(key[0], key[0], key[1], key[2]));
 }

@@ -1,6 +1,8 @@
 /* Parts a moved debt from what the records have of its former customer. */
 #include "moves.h"
 
+#include "tables/stored_numbers.h"
+
 #include "addresses.h"
 #include "callbacks.h"
 #include "customers.h"
@@ -24,9 +26,10 @@ static const char *const kept[] = {
      "FROM debtor_session WHERE 1 = 1 ON CONFLICT DO NOTHING")};
 
 #define DROP(TABLE) "DELETE FROM " TABLE " WHERE case_id = ?"
-static const char *const dropped[] = {
-    DROP("message_case"), DROP("message_wait"), DROP("debtor_known"), DROP("debtor_try"),
-    ("UPDATE card_mandate SET state = 2 WHERE case_id = ? AND state < 2")};
+static const char *const dropped[] = {DROP("message_case"), DROP("message_wait"),
+                                      DROP("debtor_known"), DROP("debtor_try"),
+                                      ("UPDATE card_mandate SET state = " SQL_MANDATE_STOPPED
+                                       " WHERE case_id = ? AND state < " SQL_MANDATE_STOPPED)};
 
 void tl_move_keep(struct tl_records *records, const struct tl_id *id)
 {

@@ -6,6 +6,7 @@
 
 #include "base/moment.h"
 #include "base/today.h"
+#include "tables/stored_numbers.h"
 
 #include "tl/case.h"
 #include "tl/check.h"
@@ -23,7 +24,7 @@
  * case may go between them. */
 #define SHARES                                                                                     \
     "SELECT s.case_id, c.id, s.amount_minor, c.made_s FROM card_checkout c JOIN card_share s ON"   \
-    " s.checkout = c.id WHERE c.state < 2 AND "
+    " s.checkout = c.id WHERE c.state < " SQL_COURSE_EXPIRED " AND "
 
 /* What the ledger lacks of a checkout fills its shares in order, and the last takes the rest. */
 #define ROOM(share)                                                                                \
@@ -38,7 +39,7 @@
     " coalesce((SELECT sum(" ROOM("b") ") FROM card_share b WHERE b.checkout = c.id AND"           \
     " b.place < s.place), 0) AS lack, (SELECT count(*) FROM card_share b WHERE b.checkout = c.id"  \
     " AND b.place > s.place) AS later FROM card_checkout c JOIN card_share s ON s.checkout = c.id" \
-    " WHERE (c.due <> c.done OR c.again_s > 0) AND c.state = 4"
+    " WHERE (c.due <> c.done OR c.again_s > 0) AND c.state = " SQL_COURSE_PAID
 /* clang-format on */
 _Static_assert(TL_ENTRY_PAYMENT == 3010, "ROOM has this number");
 
@@ -47,16 +48,19 @@ static const struct source {
     const char *end;
     int64_t recent_s; /* not 0: the query takes the time so long ago */
 } sources[TL_ON_WAY_KINDS] = {
-    [TL_ON_WAY_PAGE] = {SHARES "c.state = 0 AND c.due = c.done AND c.made_s > ? AND c.id IN (SELECT"
+    [TL_ON_WAY_PAGE] = {SHARES "c.state = " SQL_COURSE_OPEN
+                               " AND c.due = c.done AND c.made_s > ? AND c.id IN (SELECT"
                                " checkout FROM card_page WHERE session <> '')",
                         "", PAGE_S},
-    [TL_ON_WAY_PENDING] = {SHARES "c.state = 1", "", 0},
-    [TL_ON_WAY_CHARGE] = {SHARES "c.state = 0 AND (c.due <> c.done OR (c.automatic = 1 AND"
+    [TL_ON_WAY_PENDING] = {SHARES "c.state = " SQL_COURSE_PENDING, "", 0},
+    [TL_ON_WAY_CHARGE] = {SHARES "c.state = " SQL_COURSE_OPEN
+                                 " AND (c.due <> c.done OR (c.automatic = 1 AND"
                                  " c.made_s > ?))",
                           "", CHARGE_S},
     [TL_ON_WAY_HELD] = {HELD, ") t", 0},
     [TL_ON_WAY_DEBIT] = {"SELECT s.case_id, s.id, s.amount_minor, f.made_on FROM debit s JOIN"
-                         " debit_file f ON f.name = s.file WHERE s.state = 0 AND (s.posted = 0 OR"
+                         " debit_file f ON f.name = s.file WHERE s.state = " SQL_DEBIT_SENT
+                         " AND (s.posted = 0 OR"
                          " s.synced <> s.version)",
                          "", 0},
     /* One that may be a payment on the ledger, or a decrease in a list, is most likely in the

@@ -2,6 +2,7 @@
 #include "routine.h"
 
 #include "base/today.h"
+#include "tables/stored_numbers.h"
 
 #include "tl/basics.h"
 
@@ -83,10 +84,11 @@ struct tl_json *tl_routine_problems(struct tl_records *records)
 {
     struct tl_json *rows = tl_json_array();
 
-    TL_EACH_ROW (row, records->db,
-                 "SELECT job, at_s, state, words, command FROM routine_job WHERE state <> 0"
-                 " ORDER BY state DESC, job",
-                 NULL, 0)
+    TL_EACH_ROW (
+        row, records->db,
+        "SELECT job, at_s, state, words, command FROM routine_job WHERE state <> " SQL_ROUTINE_OK
+        " ORDER BY state DESC, job",
+        NULL, 0)
         row_take(rows, row);
     events_add(records, TL_ROUTINE_TO_REVIEW, rows);
     return rows;

@@ -6,6 +6,7 @@
 #include "book/commissions.h"
 #include "records/labels.h"
 #include "records/payers.h"
+#include "tables/stored_numbers.h"
 
 #include "tl/stored_values.h"
 
@@ -142,15 +143,15 @@ static void load_started(struct payment_loader *l, const struct tl_db_row *row)
         return;
     l->method = TL_PAY_DIRECT_DEBIT;
     tl_db_few(db,
-              "SELECT id, amount_minor, settle_on FROM debit WHERE case_id = ? AND state = 0"
-              " AND posted = 0 AND settle_on <= ?",
+              "SELECT id, amount_minor, settle_on FROM debit WHERE case_id = ? AND state "
+              "= " SQL_DEBIT_SENT " AND posted = 0 AND settle_on <= ?",
               cells, 2, &visitor);
     l->method = TL_PAY_CARD;
     if (said == TL_PAY_CARD)
         tl_db_few(db,
                   "SELECT '" TL_CARD_PREFIX "' || c.id, s.amount_minor, c.made_s / 86400 FROM"
                   " card_share s JOIN card_checkout c ON c.id = s.checkout WHERE s.case_id = ? AND"
-                  " c.state = 1",
+                  " c.state = " SQL_COURSE_PENDING,
                   cells, 1, &visitor);
 }
 

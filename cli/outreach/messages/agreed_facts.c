@@ -5,6 +5,7 @@
 #include "autopay/installments.h"
 #include "autopay/store.h"
 #include "base/mem.h"
+#include "tables/stored_numbers.h"
 
 #include "tl/facets.h"
 
@@ -81,10 +82,10 @@ static void set_debits(struct tl_json *facts, struct tl_outgoing *o, const struc
 
 static void set_card(struct tl_json *facts, struct tl_outgoing *o, const struct tl_id *case_id)
 {
-    TL_FIRST_ROW (
-        row, o->records->db,
-        "SELECT words FROM card_mandate WHERE case_id = ? AND state = 1 ORDER BY made_s DESC",
-        TL_VALUES(TL_ID_TEXT(case_id)))
+    TL_FIRST_ROW (row, o->records->db,
+                  "SELECT words FROM card_mandate WHERE case_id = ? AND state = " SQL_MANDATE_ACTIVE
+                  " ORDER BY made_s DESC",
+                  TL_VALUES(TL_ID_TEXT(case_id)))
         tl_json_set(facts, "authorization", tl_json_text(tl_row_bytes(row, "words")));
 }
 

@@ -9,12 +9,13 @@
 #include "book/table.h"
 #include "people/first_party.h"
 #include "settings/schedule_form.h"
+#include "tables/stored_numbers.h"
 #include "workspace/inside.h"
 #include "workspace/position.h"
 
 #define OPEN_LETTERS                                                                               \
     "state <> recorded AND state IN ('" TL_BATCHED "', '" TL_PRINTED "', '" TL_UNCLEAR "')"
-#define OF_BATCH "tracking <> '' AND tracking = ? AND way = 0 AND "
+#define OF_BATCH "tracking <> '' AND tracking = ? AND way = " SQL_WAY_LETTERS " AND "
 #define WAITING  "state <> recorded AND state = '" TL_PRINTED "'"
 /* A deadline counts from the letter's date.  A long weekend does not outdate it. */
 #define DEADLINE_WAIT_DAYS 5

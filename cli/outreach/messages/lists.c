@@ -10,6 +10,7 @@
 #include "records/drafts.h"
 #include "records/moves.h"
 #include "result/emit.h"
+#include "tables/stored_numbers.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
@@ -537,11 +538,11 @@ enum tl_status tl_send_waiting(struct tl_workspace *ws, struct tl_sink *sink, st
             break;
     }
     if (l.status == TL_OK)
-        TL_EACH_ROW (
-            found, l.records->db,
-            "SELECT d.case_id, d.waits FROM draft d WHERE d.kind IN (1, 2) AND d.waits <> ''"
-            " AND" TL_DRAFT_PENDING " ORDER BY d.changed_s, d.id",
-            NULL, 0)
+        TL_EACH_ROW (found, l.records->db,
+                     "SELECT d.case_id, d.waits FROM draft d WHERE d.kind IN (" SQL_DRAFT_OWN
+                     ", " SQL_DRAFT_EARLY ") AND d.waits <> ''"
+                     " AND" TL_DRAFT_PENDING " ORDER BY d.changed_s, d.id",
+                     NULL, 0)
             if (!emit_waiting_draft(&l, found))
                 break;
     return end(&l);

@@ -4,6 +4,7 @@
 #include "thanks.h"
 
 #include "base/today.h"
+#include "tables/stored_numbers.h"
 
 /* Each try reads the vault, so a lasting cause is not looked at in every pass. */
 #define LATER_S        900
@@ -70,7 +71,8 @@ enum tl_status tl_own_messages_send(struct tl_pass *p, struct tl_why *why)
     status = tl_thanks_collect(p, why);
     /* A wait of over two days was set while the clock was ahead. */
     all = tl_drafts_read(p->records,
-                         TL_DRAFT_SELECT "d.kind IN (1, 2) AND ? NOT BETWEEN d.retry_s - 172800 "
+                         TL_DRAFT_SELECT "d.kind IN (" SQL_DRAFT_OWN ", " SQL_DRAFT_EARLY
+                                         ") AND ? NOT BETWEEN d.retry_s - 172800 "
                                          "AND d.retry_s - 1 AND" TL_DRAFT_PENDING
                                          " ORDER BY d.changed_s, d.id",
                          TL_VALUES(tl_now_s()));

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "post/checked.h"
+#include "tables/stored_numbers.h"
 #include "workspace/inside.h"
 
 /* A hold or a promise can keep a step off the list for a while, and its draft waits with it. */
@@ -82,11 +83,13 @@ static void tidy(struct tl_pass *p)
     struct tl_db *db = p->records->db;
 
     tl_db_put(db,
-              "UPDATE draft SET kind = 0 WHERE kind = 2 AND now_on < ? AND NOT EXISTS (SELECT 1"
+              "UPDATE draft SET kind = " SQL_DRAFT_STEP " WHERE kind = " SQL_DRAFT_EARLY
+              " AND now_on < ? AND NOT EXISTS (SELECT 1"
               " FROM message WHERE id = draft.message AND" TL_COUNTS ")",
               TL_VALUES(tl_today()));
     if (tl_db_run(db,
-                  "DELETE FROM draft WHERE kind <> 1 AND NOT EXISTS (SELECT 1 FROM draft_case c"
+                  "DELETE FROM draft WHERE kind <> " SQL_DRAFT_OWN
+                  " AND NOT EXISTS (SELECT 1 FROM draft_case c"
                   " WHERE c.draft = draft.id AND c.step <> '' AND (c.done = 1 OR c.step_on > ? OR"
                   " EXISTS (SELECT 1 FROM message_wait w WHERE w.case_id = c.case_id AND w.kind ="
                   " c.kind AND draft.message = '')))",
@@ -107,11 +110,13 @@ enum tl_status tl_drafts_begin(struct tl_pass *p, struct tl_why *why)
     tl_db_begin(p->records->db);
     tidy(p);
     status = tl_records_commit(p->records->db, why);
-    all = tl_drafts_read(p->records,
-                         TL_DRAFT_SELECT "(d.kind = 3 OR (d.kind = 2 AND NOT" TL_DRAFT_PENDING "))"
-                                         " AND d.id IN (SELECT draft FROM draft_case WHERE step <>"
-                                         " '' AND done = 0 AND step_on <= ?)",
-                         TL_VALUES(tl_today()));
+    all =
+        tl_drafts_read(p->records,
+                       TL_DRAFT_SELECT "(d.kind = " SQL_DRAFT_SKIP " OR (d.kind = " SQL_DRAFT_EARLY
+                                       " AND NOT" TL_DRAFT_PENDING "))"
+                                       " AND d.id IN (SELECT draft FROM draft_case WHERE step <>"
+                                       " '' AND done = 0 AND step_on <= ?)",
+                       TL_VALUES(tl_today()));
     for (size_t i = 0; i < all.count && status == TL_OK; i++)
         status = record_draft(p, &all.item[i], why);
     tl_drafts_free(&all);

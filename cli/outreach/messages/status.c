@@ -5,6 +5,7 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "result/emit.h"
+#include "tables/stored_numbers.h"
 
 #include <stdarg.h>
 
@@ -282,7 +283,7 @@ static void add_day(struct status_notice *t)
          "message of the last 30 days was not delivered.",
          "messages of the last 30 days were not delivered."}};
     static const struct counted opt_outs = {
-        "opt_outs", "SELECT count(*) FROM inbound WHERE time_s > ? AND kind = 2",
+        "opt_outs", "SELECT count(*) FROM inbound WHERE time_s > ? AND kind = " SQL_INBOUND_OPT_OUT,
         "opt-out came in the last 24 hours.", "opt-outs came in the last 24 hours."};
     static const struct counted unrecorded = {
         "unrecorded",

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/customers.h"
+#include "tables/stored_numbers.h"
 #include "work/contacts.h"
 #include "workspace/inside.h"
 
@@ -30,7 +31,8 @@ bool tl_thanks_are_on(struct tl_records *records)
 
 static struct tl_stored_drafts own_drafts(struct tl_records *records)
 {
-    return tl_drafts_read(records, TL_DRAFT_SELECT "d.kind = 1 AND" TL_DRAFT_PENDING, NULL, 0);
+    return tl_drafts_read(
+        records, TL_DRAFT_SELECT "d.kind = " SQL_DRAFT_OWN " AND" TL_DRAFT_PENDING, NULL, 0);
 }
 
 void tl_thanks_switch(struct tl_records *records, const struct tl_casebook *book, bool on)

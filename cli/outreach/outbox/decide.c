@@ -7,6 +7,7 @@
 #include "messages/thanks.h"
 #include "result/emit.h"
 #include "settings/changes.h"
+#include "tables/stored_numbers.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
@@ -400,10 +401,10 @@ enum tl_status tl_outbox_standing(struct tl_workspace *ws, struct tl_outbox_stan
     out->approval = (enum tl_outbox_approval)tl_sender_number(records, TL_SENDER_APPROVAL);
     out->thanks = tl_thanks_are_on(records);
     out->changes = tl_sender_number(records, TL_SENDER_CHANGES);
-    out->may_wait =
-        out->approval != TL_APPROVE_NONE ||
-        tl_db_number(records->db,
-                     "SELECT 1 FROM draft d WHERE d.kind <> 3 AND" TL_DRAFT_PENDING " LIMIT 1",
-                     NULL, 0, 0) != 0;
+    out->may_wait = out->approval != TL_APPROVE_NONE ||
+                    tl_db_number(records->db,
+                                 "SELECT 1 FROM draft d WHERE d.kind <> " SQL_DRAFT_SKIP
+                                 " AND" TL_DRAFT_PENDING " LIMIT 1",
+                                 NULL, 0, 0) != 0;
     return tl_db_status(records->db, why);
 }

@@ -8,6 +8,7 @@
 #include "messages/related.h"
 #include "messages/thanks.h"
 #include "messages/trial.h"
+#include "tables/stored_numbers.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
@@ -229,10 +230,11 @@ enum tl_status tl_outbox_own(struct tl_workspace *ws, struct tl_rehearsal *r,
 
 static enum tl_status list_own(struct survey *s, struct tl_pass *p, struct tl_why *why)
 {
-    struct tl_stored_drafts all = tl_drafts_read(
-        p->records,
-        TL_DRAFT_SELECT "d.kind IN (1, 2) AND" TL_DRAFT_PENDING " ORDER BY d.changed_s, d.id", NULL,
-        0);
+    struct tl_stored_drafts all =
+        tl_drafts_read(p->records,
+                       TL_DRAFT_SELECT "d.kind IN (" SQL_DRAFT_OWN ", " SQL_DRAFT_EARLY
+                                       ") AND" TL_DRAFT_PENDING " ORDER BY d.changed_s, d.id",
+                       NULL, 0);
     enum tl_status status = TL_OK;
 
     for (size_t i = 0; i < all.count && i < TL_OUTBOX_ROWS && status == TL_OK; i++) {
@@ -469,9 +471,11 @@ enum tl_status tl_outbox_survey(struct tl_workspace *ws, struct tl_rehearsal *r,
 static enum tl_status find_own(struct tl_workspace *ws, struct tl_rehearsal *r, const char *id,
                                struct tl_outbox_item *out, struct tl_why *why)
 {
-    struct tl_stored_drafts all = tl_drafts_read(
-        &ws->records, TL_DRAFT_SELECT "d.id = ? AND d.kind IN (1, 2) AND" TL_DRAFT_PENDING,
-        TL_VALUES(id));
+    struct tl_stored_drafts all =
+        tl_drafts_read(&ws->records,
+                       TL_DRAFT_SELECT "d.id = ? AND d.kind IN (" SQL_DRAFT_OWN ", " SQL_DRAFT_EARLY
+                                       ") AND" TL_DRAFT_PENDING,
+                       TL_VALUES(id));
     const enum tl_status status = all.count > 0 ? tl_outbox_own(ws, r, &all.item[0], out, why)
                                                 : tl_db_status(ws->records.db, why);
 

@@ -118,16 +118,15 @@ void tl_changes_waiting(struct tl_records *records,
                         void *host)
 {
     for (struct pending_changes w = {.number = 0};;) {
-        const struct tl_cell after = tl_cell_int(w.number);
         char name[SEAL_TEXT];
         struct tl_cell sealed;
 
         w.sealed = NULL;
         TL_FIRST_ROW (row, records->db,
                       "SELECT number, setting, at_s, reference, subject, what, sealed, signer,"
-                      " signature FROM setting_change WHERE state = 0 AND number > ?"
+                      " signature FROM setting_change WHERE state = ? AND number > ?"
                       " ORDER BY number LIMIT 1",
-                      &after, 1)
+                      TL_VALUES((int64_t)WAITING, w.number))
             waiting_take(&w, row);
         if (w.sealed == NULL)
             return;

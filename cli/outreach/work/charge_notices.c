@@ -8,6 +8,7 @@
 #include "autopay/started_payments.h"
 #include "base/mem.h"
 #include "book/policies.h"
+#include "tables/stored_numbers.h"
 
 #include "tl/basics.h"
 #include "tl/law.h"
@@ -181,8 +182,9 @@ static void each_debt(struct tl_debit_session *d, const struct tl_id *only, char
         TL_EACH_ROW (
             row, d->db,
             only != NULL
-                ? "SELECT DISTINCT case_id FROM card_mandate WHERE state = 1 AND case_id = ?"
-                : "SELECT DISTINCT case_id FROM card_mandate WHERE state = 1",
+                ? "SELECT DISTINCT case_id FROM card_mandate WHERE state = " SQL_MANDATE_ACTIVE
+                  " AND case_id = ?"
+                : "SELECT DISTINCT case_id FROM card_mandate WHERE state = " SQL_MANDATE_ACTIVE,
             &cell, only != NULL)
             tl_json_add(ids, tl_json_text(row->cell[0].bytes));
     TL_EACH_ITEM (item, ids) {

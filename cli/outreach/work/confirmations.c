@@ -10,6 +10,7 @@
 #include "book/table.h"
 #include "records/labels.h"
 #include "records/restores.h"
+#include "tables/stored_numbers.h"
 #include "workspace/position.h"
 
 #include "tl/facets.h"
@@ -242,7 +243,8 @@ static void find_authorization(const struct confirmation_search *f)
     if (!given.by_card)
         add(f, &s, 0);
     else if (tl_db_number(f->d.db,
-                          "SELECT count(*) FROM card_mandate WHERE case_id = ? AND state = 1",
+                          "SELECT count(*) FROM card_mandate WHERE case_id = ? AND state "
+                          "= " SQL_MANDATE_ACTIVE,
                           &f->id, 1, 0) > 0)
         add(f, &s, tl_cardholder_of(f->d.db, &f->c->id));
 }

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "debits/answers.h"
+#include "tables/stored_numbers.h"
 
 bool tl_bank_is_report(const char *format)
 {
@@ -22,7 +23,8 @@ static void follow(struct tl_debit_answers *a, const struct tl_bank_item *item,
 {
     const struct tl_cell cells[] = {tl_cell_int(TL_DEBIT_SENT), tl_cell_int(TL_DATE_NONE),
                                     tl_cell_text(share->payment)};
-    struct tl_debits list = tl_debits_where(&a->d, "id = ? AND state <> 2", &cells[2], 1);
+    struct tl_debits list =
+        tl_debits_where(&a->d, "id = ? AND state <> " SQL_DEBIT_CANCELED, &cells[2], 1);
 
     if (list.count > 0 && item->state == TL_ITEM_UNDOING)
         tl_db_put(
@@ -77,7 +79,7 @@ bool tl_bank_session_release_debits(struct tl_bank_session *b, struct tl_bank_it
     if (item->state != TL_ITEM_RECORDED || !tl_debits_in_use(b->records->db))
         return false;
     tl_debiting_join(&d, b->ws, b->book, why);
-    list = tl_debits_where(&d, "charged = ? AND state = 1", &id, 1);
+    list = tl_debits_where(&d, "charged = ? AND state = " SQL_DEBIT_RETURNED, &id, 1);
     reversed = list.count == 1 && list.item->posted &&
                tl_debit_returned_only_by(list.item, &item->line, item->chosen.reason);
     if (reversed)

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "records/labels.h"
 #include "records/sightings.h"
+#include "tables/stored_numbers.h"
 
 /* How long before the oldest entry of an operation spending is compared with receipts again. */
 #define RECALL_DAYS 60
@@ -77,7 +78,7 @@ void tl_bank_session_load_returns(struct tl_bank_session *b)
     if (tl_debits_in_use(b->records->db))
         TL_EACH_ROW (row, b->records->db,
                      "SELECT case_id, id, amount_minor, settle_on, state, returned_on, charged FROM"
-                     " debit WHERE settle_on >= ? AND posted = 1 AND state <> 2",
+                     " debit WHERE settle_on >= ? AND posted = 1 AND state <> " SQL_DEBIT_CANCELED,
                      cells, 1)
             take_debit(b, row);
     TL_SIGHTINGS_WHERE (s, b->records->db, "day >= ? AND kind = 'payment' AND reference <> ''",

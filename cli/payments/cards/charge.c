@@ -15,6 +15,7 @@
 #include "gate/gate.h"
 #include "records/on_way.h"
 #include "records/restores.h"
+#include "tables/stored_numbers.h"
 #include "workspace/position.h"
 
 #define LOOK_S        3600
@@ -191,7 +192,7 @@ static bool is_to_send(struct tl_card_session *k, const struct tl_mandate *m,
            k->now_s < checkout->made_s + TL_CARD_REPEAT_S &&
            tl_db_number(k->db,
                         "SELECT count(*) FROM card_checkout c, card_mandate m WHERE c.id = ? AND"
-                        " c.answered = 0 AND m.id = ? AND m.state = 1",
+                        " c.answered = 0 AND m.id = ? AND m.state = " SQL_MANDATE_ACTIVE,
                         TL_VALUES(checkout->id, m->id), 0) == 1;
 }
 
@@ -439,7 +440,9 @@ static void end(struct tl_card_session *k, const struct tl_mandate *m,
     tl_db_begin(k->db);
     tl_db_put(k->db, "INSERT INTO card_stop VALUES (?, ?, ?, 1, 0) ON CONFLICT DO NOTHING",
               TL_VALUES(stop, TL_ID_TEXT(&m->case_id), k->now_s));
-    tl_db_put(k->db, "UPDATE card_mandate SET state = 2 WHERE id = ? AND state < 2",
+    tl_db_put(k->db,
+              "UPDATE card_mandate SET state = " SQL_MANDATE_STOPPED
+              " WHERE id = ? AND state < " SQL_MANDATE_STOPPED,
               TL_VALUES(m->id));
     tl_card_session_commit(k);
 }
@@ -457,8 +460,9 @@ static struct charge look(struct tl_card_session *k, const struct tl_mandate *m)
     ch.in_inbox = tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY(RECEIPT));
     ch.debt = tl_autopay_debt_new(k, &m->case_id);
     if (!ch.debt->authorized || strcmp(ch.debt->mandate, m->id) != 0) { /* revoked or replaced */
-        (void)tl_card_session_write(k, "UPDATE card_mandate SET state = 2 WHERE id = ?",
-                                    TL_VALUES(m->id));
+        (void)tl_card_session_write(
+            k, "UPDATE card_mandate SET state = " SQL_MANDATE_STOPPED " WHERE id = ?",
+            TL_VALUES(m->id));
     } else if (!ch.debt->ours || tl_mandate_is_outlived(m, ch.debt)) {
         /* Under older rules, a payment that was started in time brings a broken plan back. */
         if (!ch.debt->ours || ch.debt->plan.count > 0 || ch.unposted == 0)

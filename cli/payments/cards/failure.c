@@ -2,6 +2,7 @@
 #include "private.h"
 
 #include "records/labels.h"
+#include "tables/stored_numbers.h"
 
 /* An authorization that the debtor gave after the failure stands. */
 static void stop(struct tl_card_session *k, const struct tl_checkout *checkout,
@@ -11,10 +12,12 @@ static void stop(struct tl_card_session *k, const struct tl_checkout *checkout,
     char key[TL_CARD_ID + 16u];
     char id[TL_CARD_ID];
 
-    if (tl_db_number(k->db,
-                     "SELECT count(*) FROM card_mandate WHERE case_id = ? AND state = 1 AND made_s"
-                     " > ?",
-                     TL_VALUES(tl_cell_case(hex, case_id), checkout->course.failed_s), 0) > 0)
+    if (tl_db_number(
+            k->db,
+            "SELECT count(*) FROM card_mandate WHERE case_id = ? AND state = " SQL_MANDATE_ACTIVE
+            " AND made_s"
+            " > ?",
+            TL_VALUES(tl_cell_case(hex, case_id), checkout->course.failed_s), 0) > 0)
         return;
     TL_FORMAT(key, "disowned %s", checkout->id);
     tl_card_session_id(k, id, key, tl_bytes(case_id->b, TL_ID_BYTES));
@@ -45,7 +48,7 @@ static void stop_customer(struct tl_card_session *k, const struct tl_checkout *c
         if (tl_unhex(id.b, TL_ID_BYTES, other) &&
             tl_db_number(k->db,
                          "SELECT count(*) FROM card_mandate WHERE case_id = ? AND debtor = ? AND"
-                         " state = 1",
+                         " state = " SQL_MANDATE_ACTIVE,
                          TL_VALUES(other, checkout->debtor), 0) > 0)
             stop(k, checkout, &id);
     }

@@ -3,6 +3,7 @@
 
 #include "autopay/started_payments.h"
 #include "base/today.h"
+#include "tables/stored_numbers.h"
 #include "workspace/outgoing_guard.h"
 
 /* For a query that has no use for the time, which PostgreSQL would take for 32 bits. */
@@ -72,7 +73,8 @@ enum tl_status tl_cards_follow(struct tl_workspace *ws, const struct tl_processo
     each(&c, "SELECT id FROM card_stop WHERE done = 0 AND" ANY_TIME " ORDER BY made_s",
          tl_stop_record);
     each(&c,
-         "SELECT id FROM card_checkout WHERE automatic = 1 AND answered < 2 AND state = 0 AND due ="
+         "SELECT id FROM card_checkout WHERE automatic = 1 AND answered < 2 AND state "
+         "= " SQL_COURSE_OPEN " AND due ="
          " done AND made_s + 86400 < ?",
          give_up);
     each(&c,
@@ -80,7 +82,8 @@ enum tl_status tl_cards_follow(struct tl_workspace *ws, const struct tl_processo
          "OR" TIME_HAS_COME ") ORDER BY made_s",
          tl_checkout_settle);
     each(&c,
-         "SELECT m.id FROM card_mandate m JOIN card_fact f ON f.ours = m.id WHERE m.state = 0 "
+         "SELECT m.id FROM card_mandate m JOIN card_fact f ON f.ours = m.id WHERE m.state "
+         "= " SQL_MANDATE_ASKED " "
          "AND" ANY_TIME " ORDER BY m.made_s",
          tl_mandate_activate);
     c.k.status = tl_started_payments_tell(ws, TL_ON_WAY_PENDING, &c.why);
@@ -90,10 +93,13 @@ enum tl_status tl_cards_follow(struct tl_workspace *ws, const struct tl_processo
     each(&c, "SELECT checkout FROM card_page WHERE" ANY_TIME, tl_page_review);
     each(&c, "SELECT id FROM card_refund WHERE done = 0 AND" ANY_TIME " ORDER BY asked_s",
          tl_refund_send);
-    each(&c, "SELECT id FROM card_mandate WHERE state = 1 AND" TIME_HAS_COME " ORDER BY again_s",
+    each(&c,
+         "SELECT id FROM card_mandate WHERE state = " SQL_MANDATE_ACTIVE " AND" TIME_HAS_COME
+         " ORDER BY again_s",
          tl_mandate_charge);
     each(&c,
-         "SELECT m.id FROM card_mandate m JOIN card_fact f ON f.ours = m.id WHERE m.state = 2 "
+         "SELECT m.id FROM card_mandate m JOIN card_fact f ON f.ours = m.id WHERE m.state "
+         "= " SQL_MANDATE_STOPPED " "
          "AND" ANY_TIME,
          tl_mandate_forget);
     return c.first;

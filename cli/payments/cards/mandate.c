@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/labels.h"
+#include "tables/stored_numbers.h"
 
 #include "tl/debtor.h"
 
@@ -242,10 +243,12 @@ void tl_stop_keep(struct tl_card_session *k, const struct tl_id *case_id, const 
     /* A repeat must not stop what the debtor has started since. */
     if (tl_db_run(k->db,
                   "INSERT INTO card_stop VALUES (?, ?, ?, (SELECT count(*) FROM card_mandate WHERE"
-                  " case_id = ? AND state = 1), 0) ON CONFLICT DO NOTHING",
+                  " case_id = ? AND state = " SQL_MANDATE_ACTIVE "), 0) ON CONFLICT DO NOTHING",
                   TL_VALUES(id, debt, k->now_s, debt)) == 1)
-        tl_db_put(k->db, "UPDATE card_mandate SET state = 2 WHERE case_id = ? AND state < 2", &debt,
-                  1);
+        tl_db_put(k->db,
+                  "UPDATE card_mandate SET state = " SQL_MANDATE_STOPPED
+                  " WHERE case_id = ? AND state < " SQL_MANDATE_STOPPED,
+                  &debt, 1);
     tl_card_session_commit(k);
 }
 
@@ -301,7 +304,9 @@ void tl_mandate_activate(struct tl_card_session *k, const char *id)
     if (stands && tl_card_session_ok(k))
         keep_deed(k, &m, leaf);
     if (tl_card_session_write(
-            k, "UPDATE card_mandate SET state = ?, deed = ? WHERE id = ? AND state < 2",
+            k,
+            "UPDATE card_mandate SET state = ?, deed = ? WHERE id = ? AND state "
+            "< " SQL_MANDATE_STOPPED,
             TL_VALUES(stands ? TL_MANDATE_ACTIVE : TL_MANDATE_STOPPED, m.deed, id)) == 1 ||
         !tl_card_session_ok(k))
         return;

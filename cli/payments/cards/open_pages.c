@@ -7,6 +7,7 @@
 #include "private.h"
 
 #include "records/on_way.h"
+#include "tables/stored_numbers.h"
 
 /* What ends the debt, less the other money that is on its way. */
 static int64_t left_of(const struct tl_act_debt *debt, int64_t coming)
@@ -62,7 +63,8 @@ static bool expire(struct tl_card_session *k, const char *id)
     tl_db_begin(k->db);
     tl_db_put(k->db, "UPDATE card_page SET ending = 2 WHERE checkout = ?", &cell, 1);
     if (status == TL_OK) { /* at once, also while another thread takes up its event */
-        tl_db_put(k->db, "UPDATE card_checkout SET state = ? WHERE id = ? AND state = 0",
+        tl_db_put(k->db,
+                  "UPDATE card_checkout SET state = ? WHERE id = ? AND state = " SQL_COURSE_OPEN,
                   TL_VALUES(TL_COURSE_EXPIRED, cell));
         tl_fact_insert(k, &fact);
     }
@@ -101,7 +103,8 @@ static bool is_unwanted(struct tl_card_session *k, const struct tl_cell *id)
                         " WHERE c.id = ? AND (p.ending = 1 OR EXISTS (SELECT 1 FROM card_share s"
                         " JOIN card_share t ON t.case_id = s.case_id JOIN card_page q ON q.checkout"
                         " = t.checkout JOIN card_checkout d ON d.id = q.checkout WHERE s.checkout ="
-                        " c.id AND q.session <> '' AND q.ending = 0 AND d.state = 0 AND (d.made_s >"
+                        " c.id AND q.session <> '' AND q.ending = 0 AND d.state = " SQL_COURSE_OPEN
+                        " AND (d.made_s >"
                         " c.made_s OR (d.made_s = c.made_s AND d.id > c.id))))",
                         id, 1, 0) > 0;
 }

@@ -2,6 +2,7 @@
 #include "private.h"
 
 #include "result/emit.h"
+#include "tables/stored_numbers.h"
 
 /* Gives the debt's row, or NULL after a failure. */
 static struct tl_json *row_to_refund(struct tl_card_session *k,
@@ -20,8 +21,9 @@ static struct tl_json *row_to_refund(struct tl_card_session *k,
         (void)tl_act_hex(hex, &a.debt[0]);
     k->status = tl_act_free(&a);
     /* Read before the credit, so that a refund that is posted meanwhile is not made again. */
-    posting = tl_db_number(k->db, TL_CARDS_OF_DEBT("c.state = 4 AND c.due <> c.done"),
-                           TL_VALUES(hex), 0) > 0;
+    posting =
+        tl_db_number(k->db, TL_CARDS_OF_DEBT("c.state = " SQL_COURSE_PAID " AND c.due <> c.done"),
+                     TL_VALUES(hex), 0) > 0;
     rows = tl_overpayments_find(k, hex, &(struct tl_overpayments_request){.all = true});
     row = tl_json_keep(tl_json_at(rows, 0));
     tl_json_free(rows);

@@ -5,6 +5,7 @@
 #include "base/tell.h"
 #include "records/labels.h"
 #include "records/on_way.h"
+#include "tables/stored_numbers.h"
 
 struct stop {
     struct tl_id case_id;
@@ -91,7 +92,8 @@ enum tl_status tl_autopay_stop(struct tl_workspace *ws, const struct tl_id *case
         tl_on_way_minor(&ws->records, case_id, TL_ON_WAY(DEBIT)) > 0 ||
         tl_db_number(k.db,
                      "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
-                     " WHERE s.case_id = ? AND c.automatic = 1 AND c.state = 0 AND c.answered < 2",
+                     " WHERE s.case_id = ? AND c.automatic = 1 AND c.state = " SQL_COURSE_OPEN
+                     " AND c.answered < 2",
                      TL_VALUES(TL_ID_TEXT(case_id)), 0) > 0;
     if (!tl_card_session_ok(&k))
         return k.status;

@@ -8,6 +8,7 @@
 #include "records/data_terms.h"
 #include "records/gate_holds.h"
 #include "records/labels.h"
+#include "tables/stored_numbers.h"
 #include "vault/invoice_fields.h"
 
 /* Xero allows 1,000 requests a day, and a document takes two. */
@@ -63,7 +64,8 @@ static enum tl_status turn_store(struct tl_poll *p, const struct tl_mirror_row *
     tl_db_begin(db);
     tl_mirror_keep(&p->mirror, row);
     tl_db_put(db,
-              "UPDATE books_mirror SET document_s = ? WHERE name = ? AND kind = 1 AND id = ? AND"
+              "UPDATE books_mirror SET document_s = ? WHERE name = ? AND kind = " SQL_BOOKS_INVOICE
+              " AND id = ? AND"
               " erased = 0",
               cells, 3);
     return tl_records_commit(db, why);

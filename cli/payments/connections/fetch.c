@@ -3,6 +3,7 @@
 
 #include "import/runs.h"
 #include "records/labels.h"
+#include "tables/stored_numbers.h"
 #include "workspace/same_payment.h"
 
 #define ROUNDS   4u
@@ -112,7 +113,8 @@ static void vanished_confirm(struct fetcher *f)
              " OR listed_on >= ?)",
              cells, 3);
     ask_each(f,
-             "SELECT kind, id FROM books_mirror c WHERE name = ? AND kind = 0 AND seen <> ? AND"
+             "SELECT kind, id FROM books_mirror c WHERE name = ? AND kind = " SQL_BOOKS_CUSTOMER
+             " AND seen <> ? AND"
              " EXISTS (SELECT 1 FROM books_mirror o WHERE o.name = c.name AND o.customer = c.id AND"
              " o.open_minor <> 0)",
              cells, 2);
@@ -203,7 +205,9 @@ static void move_check(struct fetcher *f, const struct tl_mirror_row *row)
         tl_json_set_str(old.notes, "merged_into", row->record.customer_id);
         tl_db_begin(f->db);
         tl_mirror_keep(&f->p->mirror, &old);
-        tl_db_put(f->db, "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND kind = 0 AND id = ?",
+        tl_db_put(f->db,
+                  "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND kind = " SQL_BOOKS_CUSTOMER
+                  " AND id = ?",
                   cells, 2);
         f->status = tl_records_commit(f->db, f->why);
     }
@@ -215,14 +219,18 @@ static void customer_check(struct fetcher *f, const struct tl_mirror_row *row)
 {
     const char *id = row->record.customer_id;
     const struct tl_cell cells[] = {tl_cell_text(f->p->mirror.name), tl_cell_text(id)};
-    const int64_t erased = tl_db_number(
-        f->db, "SELECT erased FROM books_mirror WHERE name = ? AND kind = 0 AND id = ?", cells, 2,
-        -1);
+    const int64_t erased =
+        tl_db_number(f->db,
+                     "SELECT erased FROM books_mirror WHERE name = ? AND kind = " SQL_BOOKS_CUSTOMER
+                     " AND id = ?",
+                     cells, 2, -1);
     const bool returns = erased == 1 && !row->erased && tl_mirror_open(&row->record) > 0;
 
     if (returns)
-        tl_db_put(f->db, "DELETE FROM books_mirror WHERE name = ? AND kind = 0 AND id = ?", cells,
-                  2);
+        tl_db_put(f->db,
+                  "DELETE FROM books_mirror WHERE name = ? AND kind = " SQL_BOOKS_CUSTOMER
+                  " AND id = ?",
+                  cells, 2);
     if (returns || erased < 0)
         ask(f, TL_BOOKS_CUSTOMER, id);
     move_check(f, row);

@@ -4,6 +4,8 @@
  * key gives.  So we know our marks even when a restore has lost their payments. */
 #include "private.h"
 
+#include "tables/stored_numbers.h"
+
 #define STEM  (TL_OUTBOX_STEM_TEXT - 1u)
 #define BODY  (STEM + 2u)
 #define WHOLE (TL_BOOKS_MARK_TEXT - 1u)
@@ -70,7 +72,8 @@ void tl_marked_put(const struct tl_mirror *mirror, const char *id, const char *s
 }
 
 #define OF_STEM                                                                                    \
-    "kind = 3 AND id IN (SELECT id FROM books_marked WHERE name = ? AND stem = ? AND turn >= -1)"
+    "kind = " SQL_BOOKS_PAYMENT                                                                    \
+    " AND id IN (SELECT id FROM books_marked WHERE name = ? AND stem = ? AND turn >= -1)"
 
 void tl_marked_touch(const struct tl_mirror *mirror, const struct tl_outbox_row *row)
 {

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/words.h"
+#include "tables/stored_numbers.h"
 
 #define MERGES_MAX 16u
 #define CLEAN_MAX  4096u
@@ -33,7 +34,7 @@ void tl_poll_scope_load(struct tl_poll *p)
     struct tl_json *customers = tl_json_object();
 
     if (p->whole)
-        tl_mirror_load(&p->mirror, "kind > 0", NULL, 0, &p->items.rows);
+        tl_mirror_load(&p->mirror, "kind > " SQL_BOOKS_CUSTOMER, NULL, 0, &p->items.rows);
     else
         TL_EACH_ROW (row, p->mirror.records->db,
                      "SELECT customer FROM books_mirror WHERE name = ? AND dirty = 1", &name, 1)
@@ -44,12 +45,15 @@ void tl_poll_scope_load(struct tl_poll *p)
                             1);
     TL_EACH_MEMBER (member, customers)
         tl_mirror_load(&p->mirror,
-                       "customer = ? AND kind + 0 > 0 AND (dirty = 1 OR open_minor <> 0)",
+                       "customer = ? AND kind + 0 > " SQL_BOOKS_CUSTOMER
+                       " AND (dirty = 1 OR open_minor <> 0)",
                        TL_VALUES(member.key), &p->items.rows);
     tl_json_free(customers);
     rows_index(&p->items, 0, TL_BOOKS_INVOICE);
-    tl_mirror_load(&p->mirror, p->whole ? "kind = 0" : "dirty = 1 AND kind + 0 = 0", NULL, 0,
-                   &p->parties.rows);
+    tl_mirror_load(&p->mirror,
+                   p->whole ? "kind = " SQL_BOOKS_CUSTOMER
+                            : "dirty = 1 AND kind + 0 = " SQL_BOOKS_CUSTOMER,
+                   NULL, 0, &p->parties.rows);
     rows_index(&p->parties, 0, TL_BOOKS_CUSTOMER);
 }
 
@@ -63,7 +67,8 @@ size_t tl_poll_party(struct tl_poll *p, const char *id)
     const size_t count = p->parties.rows.count;
 
     if (id[0] != '\0' && place_of(&p->parties, id) == TL_POLL_NONE) {
-        tl_mirror_load(&p->mirror, "kind = 0 AND id = ?", TL_VALUES(id), &p->parties.rows);
+        tl_mirror_load(&p->mirror, "kind = " SQL_BOOKS_CUSTOMER " AND id = ?", TL_VALUES(id),
+                       &p->parties.rows);
         rows_index(&p->parties, count, TL_BOOKS_CUSTOMER);
     }
     return place_of(&p->parties, id);

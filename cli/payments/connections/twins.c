@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "gate/own_holds.h"
 #include "records/connection_holds.h"
+#include "tables/stored_numbers.h"
 
 /* Ids are unique only within a kind, so books_marked has a charge under this prefix. */
 #define CHARGE   "charge "
@@ -82,7 +83,8 @@ int64_t tl_written_aside(struct tl_connection *connection, const struct tl_books
     return -tl_db_number(
         connection->records->db,
         "SELECT CAST(coalesce(sum(minor), 0) AS BIGINT) FROM books_share s WHERE name = ? AND"
-        " invoice = ? AND kind + 0 = 3 AND EXISTS (SELECT 1 FROM books_marked k WHERE k.name ="
+        " invoice = ? AND kind + 0 = " SQL_BOOKS_PAYMENT
+        " AND EXISTS (SELECT 1 FROM books_marked k WHERE k.name ="
         " s.name AND k.id = s.id AND " ASIDE ")",
         TL_VALUES(mirror.name, record->id), 0);
 }
@@ -159,7 +161,8 @@ static bool is_entered(const struct search *s)
         return true;
     return tl_db_number(
                mirror->records->db,
-               "SELECT 1 FROM books_marked k JOIN books_mirror m ON m.name = k.name AND m.kind = 3"
+               "SELECT 1 FROM books_marked k JOIN books_mirror m ON m.name = k.name AND m.kind "
+               "= " SQL_BOOKS_PAYMENT
                " AND m.id = k.id WHERE k.name = ? AND stem = ? AND turn = -1 AND listed_on <> 0",
                TL_VALUES(mirror->name, s->row->stem), 0) != 0;
 }
@@ -181,10 +184,13 @@ static bool nearest_take(const struct search *s)
     struct tl_mirror_rows near = {0};
 
     if (unreturned(s) > 0)
-        tl_mirror_load(mirror, "customer = ? AND kind + 0 = 1 AND open_minor + 0 = ?",
+        tl_mirror_load(mirror,
+                       "customer = ? AND kind + 0 = " SQL_BOOKS_INVOICE " AND open_minor + 0 = ?",
                        TL_VALUES(customer, unreturned(s)), &near);
     if (s->row->want > 0 && !is_entered(s))
-        tl_mirror_load(mirror, "customer = ? AND kind + 0 = 3 AND listed_on BETWEEN ? AND ?",
+        tl_mirror_load(mirror,
+                       "customer = ? AND kind + 0 = " SQL_BOOKS_PAYMENT
+                       " AND listed_on BETWEEN ? AND ?",
                        TL_VALUES(customer, s->row->day - TL_OUTBOX_TWIN_DAYS,
                                  s->row->day + TL_OUTBOX_TWIN_DAYS),
                        &near);
@@ -234,7 +240,8 @@ static enum tl_status rows_search(struct tl_poll *p, struct tl_why *why)
         &p->mirror,
         "(pending = 1 OR stem IN (SELECT stem FROM books_marked WHERE name = ? AND " ASIDE ") OR"
         " case_id IN (SELECT case_id FROM books_mirror WHERE name = ? AND customer IN (SELECT"
-        " customer FROM books_mirror WHERE name = ? AND dirty = 1 AND kind + 0 = 3))) ORDER BY"
+        " customer FROM books_mirror WHERE name = ? AND dirty = 1 AND kind + 0 = " SQL_BOOKS_PAYMENT
+        "))) ORDER BY"
         " written, day, stem",
         TL_VALUES(name, name, name), &rows);
     if (rows.count == 0)

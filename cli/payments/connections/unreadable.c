@@ -8,6 +8,7 @@
 #include "base/tell.h"
 #include "records/connection_holds.h"
 #include "records/labels.h"
+#include "tables/stored_numbers.h"
 
 #define SLOT       "unreadable"
 #define KEY_TEXT   120u
@@ -38,10 +39,13 @@ static void dependents_touch(const struct tl_poll *p, const struct tl_books_reco
     tl_db_put(p->mirror.records->db,
               "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND kind = ? AND id = ?", cells, 3);
     if (record->kind == TL_BOOKS_INVOICE)
-        tl_db_put(p->mirror.records->db,
-                  "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND kind = 3 AND id IN (SELECT"
-                  " id FROM books_share WHERE name = ? AND invoice = ? AND kind + 0 = 3)",
-                  TL_VALUES(cells[0], cells[0], cells[2]));
+        tl_db_put(
+            p->mirror.records->db,
+            "UPDATE books_mirror SET dirty = 1 WHERE name = ? AND kind = " SQL_BOOKS_PAYMENT
+            " AND id IN (SELECT"
+            " id FROM books_share WHERE name = ? AND invoice = ? AND kind + 0 = " SQL_BOOKS_PAYMENT
+            ")",
+            TL_VALUES(cells[0], cells[0], cells[2]));
 }
 
 void tl_poll_unreadable_drop(struct tl_poll *p, const struct tl_books_record *record)
@@ -149,8 +153,8 @@ static void invoices_add(struct search *s, const struct tl_json *shares)
 static void customers_add(struct search *s, const char *customer)
 {
     TL_EACH_ROW (row, s->p->mirror.records->db,
-                 "SELECT case_id FROM books_mirror WHERE name = ? AND customer = ? AND kind + 0 = 1"
-                 " AND open_minor + 0 > 0",
+                 "SELECT case_id FROM books_mirror WHERE name = ? AND customer = ? AND kind + 0 "
+                 "= " SQL_BOOKS_INVOICE " AND open_minor + 0 > 0",
                  TL_VALUES(s->p->mirror.name, customer)) {
         struct tl_id id;
 

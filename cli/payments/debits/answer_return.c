@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "records/register_markers.h"
+#include "tables/stored_numbers.h"
 #include "workspace/same_return.h"
 
 #include "tl/return_codes.h"
@@ -147,7 +148,8 @@ static bool was_taken_for_another(struct tl_debit_answers *a, const struct tl_de
                         "SELECT count(*) FROM debit own JOIN debit t ON t.case_id = own.case_id AND"
                         " t.amount_minor = own.amount_minor AND t.settle_on > own.settle_on JOIN"
                         " debit_doubt q ON q.entry = t.charged AND q.debit = t.id WHERE own.id = ?"
-                        " AND t.state = 1 AND t.code = '' AND t.returned_on BETWEEN ? AND ?",
+                        " AND t.state = " SQL_DEBIT_RETURNED
+                        " AND t.code = '' AND t.returned_on BETWEEN ? AND ?",
                         TL_VALUES(debit->id, on - CHARGE_DAYS, on + CHARGE_DAYS), 0) > 0;
 }
 
@@ -234,7 +236,9 @@ static struct tl_debit_answer by_name(struct tl_debit_answers *a, const struct t
                                       const char *entry, enum tl_scheme scheme)
 {
     struct tl_debits list = tl_debits_where(
-        &a->d, "amount_minor = ? AND settle_on BETWEEN ? AND ? AND scheme = ? AND state <> 2",
+        &a->d,
+        "amount_minor = ? AND settle_on BETWEEN ? AND ? AND scheme = ? AND state "
+        "<> " SQL_DEBIT_CANCELED,
         TL_VALUES(line->original_minor != 0 ? line->original_minor : -line->amount_minor,
                   line->booked_on - RETURN_DAYS, line->booked_on + 1, scheme));
     struct tl_returnable *known = tl_mem_new(list.count + 1u, sizeof *known);
@@ -275,12 +279,12 @@ static int64_t sum_of(const struct tl_debits *list, int64_t day)
 static struct tl_debit_answer by_lump(struct tl_debit_answers *a, const struct tl_bank_line *line,
                                       const char *entry, enum tl_scheme scheme)
 {
-    struct tl_debits list =
-        tl_debits_where(&a->d,
-                        "settle_on >= ? AND scheme = ? AND state = 1 AND charged"
-                        " = '' AND returned_on BETWEEN ? AND ?",
-                        TL_VALUES(line->booked_on - RETURN_DAYS, scheme,
-                                  line->booked_on - CHARGE_DAYS, line->booked_on + CHARGE_DAYS));
+    struct tl_debits list = tl_debits_where(
+        &a->d,
+        "settle_on >= ? AND scheme = ? AND state = " SQL_DEBIT_RETURNED " AND charged"
+        " = '' AND returned_on BETWEEN ? AND ?",
+        TL_VALUES(line->booked_on - RETURN_DAYS, scheme, line->booked_on - CHARGE_DAYS,
+                  line->booked_on + CHARGE_DAYS));
     struct tl_returnable sums[2u * CHARGE_DAYS + 1u];
     struct tl_return_verdict verdict;
     int64_t day = TL_DATE_NONE;

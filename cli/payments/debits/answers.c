@@ -4,6 +4,7 @@
 #include "answers.h"
 
 #include "base/mem.h"
+#include "tables/stored_numbers.h"
 #include "workspace/same_payment.h"
 
 #define SUMS 3u
@@ -36,7 +37,9 @@ static void take_lump(struct tl_debit_answers *a, const struct tl_db_row *row)
     ", CAST(sum(CASE WHEN " condition " THEN amount_minor ELSE 0 END) AS BIGINT)"
 #define SUMMED                                                                                     \
     SUM_IF("1 = 1")                                                                                \
-    SUM_IF("state <> 2") SUM_IF("state = 0 OR (state = 1 AND returned_on > settle_on)")
+    SUM_IF("state <> " SQL_DEBIT_CANCELED)                                                         \
+    SUM_IF("state = " SQL_DEBIT_SENT " OR (state = " SQL_DEBIT_RETURNED                            \
+           " AND returned_on > settle_on)")
 #define LUMPS(name, by)                                                                            \
     "SELECT " name ", scheme, settle_on" SUMMED " FROM debit WHERE settle_on >= ? GROUP BY " by
 

@@ -8,6 +8,7 @@
 #include "base/card_numbers.h"
 #include "base/mem.h"
 #include "base/tell.h"
+#include "tables/stored_numbers.h"
 
 #include "tl/debits.h"
 #include "tl/facets.h"
@@ -174,11 +175,11 @@ static int64_t next_amount(const struct authorization *z, const struct tl_case *
     tl_mem_free(list.item);
     if (list.count > 0)
         return amount;
-    return tl_db_number(
-        z->d.db,
-        "SELECT amount_minor FROM debit WHERE case_id = ? AND due_on >= ? AND state <> 0 ORDER BY "
-        "serial DESC LIMIT 1",
-        TL_VALUES(TL_ID_TEXT(&c->id), z->first_on), 0);
+    return tl_db_number(z->d.db,
+                        "SELECT amount_minor FROM debit WHERE case_id = ? AND due_on >= ? AND "
+                        "state <> " SQL_DEBIT_SENT " ORDER BY "
+                        "serial DESC LIMIT 1",
+                        TL_VALUES(TL_ID_TEXT(&c->id), z->first_on), 0);
 }
 
 static bool holds_already(struct authorization *z, const struct tl_case *c,

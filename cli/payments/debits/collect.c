@@ -16,6 +16,7 @@
 #include "post/waiting.h"
 #include "records/restores.h"
 #include "result/emit.h"
+#include "tables/stored_numbers.h"
 #include "workspace/outgoing_guard.h"
 
 #include "tl/contract.h"
@@ -380,7 +381,7 @@ static void make_files(struct collecting *c)
 
 /* ---- earlier files ---- */
 
-#define LIVE "EXISTS (SELECT 1 FROM debit WHERE file = name AND state <> 2)"
+#define LIVE "EXISTS (SELECT 1 FROM debit WHERE file = name AND state <> " SQL_DEBIT_CANCELED ")"
 
 struct debit_finish {
     const struct tl_debit *debit;

@@ -2,6 +2,7 @@
 #include "commands.h"
 
 #include "base/mem.h"
+#include "call/operation.h"
 
 #include "tl/bank.h"
 
@@ -67,33 +68,6 @@ static enum tl_status bank(struct tl_call *call, struct tl_why *why)
         return tl_why_field(why, TL_ERR_USAGE, "date_order", "'%s' is not an order of dates",
                             dates);
     return tl_bank(call->ws, &request, call->sink, why);
-}
-
-/* ---- lists ---- */
-
-static const struct tl_opt plain_options[] = {TL_BOOK_OPTIONS, TL_OPT_END};
-static const struct tl_opt list_options[] = {{"since", "DATE", "the first booking day"},
-                                             {"until", "DATE", "the last booking day"},
-                                             TL_BOOK_OPTIONS,
-                                             TL_OPT_END};
-
-static enum tl_status inbox(struct tl_call *call, struct tl_why *why)
-{
-    const enum tl_status status = tl_cmd_words(call, 0, 0, "");
-
-    return status == TL_OK ? tl_bank_inbox(call->ws, call->sink, why) : status;
-}
-
-static enum tl_status list(struct tl_call *call, struct tl_why *why)
-{
-    struct tl_bank_list_request request = {.since = {.given = false}};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
-
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "since", &request.since.given, &request.since.days);
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "until", &request.until.given, &request.until.days);
-    return status == TL_OK ? tl_bank_list(call->ws, &request, call->sink, why) : status;
 }
 
 /* ---- decisions ---- */
@@ -169,32 +143,6 @@ static enum tl_status assign(struct tl_call *call, struct tl_why *why)
         why);
 }
 
-static const struct tl_opt aside_options[] = {
-    {"as", "REASON", "other (no customer's money; the default), refunded, or recorded"},
-    TL_BOOK_OPTIONS,
-    TL_OPT_END};
-
-static enum tl_status aside(struct tl_call *call, struct tl_why *why)
-{
-    const char *as = tl_opt_value(&call->args, "as");
-    const enum tl_status status = tl_cmd_words(call, 1, 1, "the entry, from 'tally bank inbox'");
-
-    for (size_t i = 0; status == TL_OK && i < tl_bank_aside_words.count; i++)
-        if (as == NULL || strcmp(as, tl_bank_aside_words.at[i]) == 0)
-            return tl_bank_set_aside(call->ws, call->args.word[0], (enum tl_bank_aside)i,
-                                     call->sink, why);
-    return status == TL_OK ? tl_failed(why, TL_ERR_USAGE, "give --as other, refunded or recorded",
-                                       "'%s' is not a reason", as)
-                           : status;
-}
-
-static enum tl_status undo(struct tl_call *call, struct tl_why *why)
-{
-    const enum tl_status status = tl_cmd_words(call, 1, 1, "the entry, from 'tally bank list'");
-
-    return status == TL_OK ? tl_bank_undo(call->ws, call->args.word[0], call->sink, why) : status;
-}
-
 static const struct tl_opt ignore_options[] = {
     {"remove", NULL, "remove the rule; what it has set aside stays so"},
     TL_BOOK_OPTIONS,
@@ -231,9 +179,9 @@ const struct tl_cmd tl_bank_commands[] = {
      .usage = "[options]",
      .summary = "list the bank entries that need a person",
      .example = "tally bank inbox",
-     .options = plain_options,
      .hints = hints,
-     .act = inbox},
+     .operation = &tl_op_bank_inbox,
+     TL_BINDINGS(TL_FIXED(TL_PURPOSE, "command"))},
     {.name = "bank assign",
      .usage = "ENTRY (--candidate N | TARGET[=AMOUNT]...) [options]",
      .summary = "post an entry of the inbox",
@@ -252,9 +200,10 @@ const struct tl_cmd tl_bank_commands[] = {
      .usage = "ENTRY [--as REASON] [options]",
      .summary = "take an entry out of the inbox without posting it",
      .example = "tally bank aside 3f9a12c4 --as refunded",
-     .options = aside_options,
      .hints = hints,
-     .act = aside},
+     .operation = &tl_op_bank_set_aside,
+     .words = "entry",
+     TL_BINDINGS(TL_FIXED(TL_PURPOSE, "command"))},
     {.name = "bank ignore",
      .usage = "[WORDS [--remove]] [options]",
      .summary = "set aside all credits with these words, such as interest",
@@ -269,14 +218,15 @@ const struct tl_cmd tl_bank_commands[] = {
      .usage = "ENTRY [options]",
      .summary = "reverse a wrong match, and put the entry in the inbox",
      .example = "tally bank undo 3f9a12c4",
-     .options = plain_options,
      .hints = hints,
-     .act = undo},
+     .operation = &tl_op_bank_undo,
+     .words = "entry",
+     TL_BINDINGS(TL_FIXED(TL_PURPOSE, "command"))},
     {.name = "bank list",
      .usage = "[--since DATE] [--until DATE] [options]",
      .summary = "list receipts and returns, and where each went",
      .example = "tally bank list --since 2026-09-01 --csv",
-     .options = list_options,
      .hints = hints,
-     .act = list},
+     .operation = &tl_op_bank_entries,
+     TL_BINDINGS(TL_FIXED(TL_PURPOSE, "command"))},
     TL_CMD_END};

@@ -6,6 +6,7 @@
 
 #include "tl/customers.h"
 #include "tl/file.h"
+#include "tl/operations.h"
 
 #include <strings.h>
 
@@ -22,19 +23,6 @@ static const struct tl_hint hints[] = {
     {"out", "give --out a name that ends in .html; for other formats, redirect the output"},
     TL_HINT_BANDS,
     {NULL, NULL}};
-
-static enum tl_status list(struct tl_call *call, struct tl_why *why)
-{
-    const struct tl_customer_list_request request = {tl_opt_given(&call->args, "all")};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
-
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
-    return status == TL_OK ? tl_customer_list(call->ws, &request, call->sink, why) : status;
-}
-
-static const struct tl_opt list_options[] = {
-    {"all", NULL, "include customers without a balance"}, TL_BOOK_OPTIONS, TL_OPT_END};
 
 static enum tl_status customer_read(const struct tl_call *call, struct tl_customer_name *name)
 {
@@ -139,8 +127,7 @@ const struct tl_cmd tl_customer_list_commands[] = {
      .more = "One row for each customer and currency.  Past due is what is late and not disputed, "
              "less the customer's credit.",
      .example = "tally customer list --csv",
-     .options = list_options,
-     .act = list},
+     .operation = &tl_op_customers},
     {.name = "customer show",
      .usage = "NUMBER [--name]",
      .summary = "show a customer's invoices, credits and contacts",
