@@ -26,6 +26,8 @@
 #define GREETING_MAX       24
 #define SIGNATURE_TRIES    8u
 #define AWAY_DAYS          200
+/* Such a new contact may mean an insolvency or a lawyer. */
+#define LEGAL_MAILBOXES "trustee|receiver|legal|counsel|attorney|lawyer|bankruptcy|liquidat"
 
 static const char *const topic_words[TL_ABOUT_COUNT] = {
     "copy", "needs_po",    "paid",          "plan",     "promise",  "statement",
@@ -217,7 +219,9 @@ static void find_address(struct business_judgment *j)
     }
     if (out->address[0] != '\0' || (has(j, M(MOVED)) && !has(j, PAYING | M(CHECKING))))
         out->topics |= TL_ABOUT(CONTACT);
-    j->doubt |= (out->topics & TL_ABOUT(CONTACT)) != 0 && out->address[0] == '\0';
+    j->doubt |= (out->topics & TL_ABOUT(CONTACT)) != 0 &&
+                (out->address[0] == '\0' ||
+                 tl_text_begins(tl_bytes_str(out->address), LEGAL_MAILBOXES) > 0);
 }
 
 static void find_po(struct business_judgment *j)

@@ -238,6 +238,8 @@ static bool begins_clause(const struct clause_cutter *c, size_t at)
 {
     if (is(c, at, "so") && is(c, at + 1u, "kind|much|sorry|nice"))
         return false;
+    if (is(c, at, "but") && is(c, at - 1u, "all|everything|both|each"))
+        return false;
     if (is(c, at, "but|however|pero|though|although|because|so|since|otherwise"))
         return true;
     if (!is(c, at, "and|y|then"))
@@ -385,6 +387,8 @@ static const char *take_word(const struct clause_cutter *c, size_t at, struct tl
     if (is(c, at, "no|nos") &&
         (is(c, at + 1u, "invref") || (is(c, at + 1u, ".") && is_silent(c, at + 1u))))
         return "number";
+    if (is(c, at, "but")) /* within a clause, as in "all but 5001" */
+        return "except";
     if (is(c, at, "<thumb>"))
         return "ok";
     return is(c, at, "<sign>") ? "zzsign" : atom->word;

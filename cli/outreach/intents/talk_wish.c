@@ -7,10 +7,11 @@
 
 #include "tl/reg_f.h"
 
-#define VALUES_MAX   6u
-#define UNCLEAR      (-1)
-#define INTENT(name) TL_INTENT_BIT(TL_INTENT_##name)
-#define ASSENTING    (TL_CUE(OK) | TL_CUE(GOOD) | TL_CUE(YES) | TL_CUE(ACCEPT))
+#define VALUES_MAX        6u
+#define UNCLEAR           (-1)
+#define SHARE_ALONE_ATOMS 4u /* as in "half that", which may mean half of the installment */
+#define INTENT(name)      TL_INTENT_BIT(TL_INTENT_##name)
+#define ASSENTING         (TL_CUE(OK) | TL_CUE(GOOD) | TL_CUE(YES) | TL_CUE(ACCEPT))
 
 struct values {
     int64_t item[VALUES_MAX];
@@ -271,7 +272,8 @@ static int64_t amount_of(const struct talk_wish_collector *g, size_t at)
         tl_atom_is(&g->u->atoms, at + 1u, "more|less|extra|off|higher|lower|mas|menos") ||
         tl_atom_is(&g->u->atoms, at - 1u, "add|extra|another|by|minus|off") ||
         (atom->kind == TL_ATOM_SHARE && g->wish->amount_minor != 0 &&
-         g->wish->kind == TL_TERMS_PLAN && has(g, TL_CUE(OFFER) | TL_CUE(FIX)) &&
+         g->wish->kind == TL_TERMS_PLAN &&
+         (has(g, TL_CUE(OFFER) | TL_CUE(FIX)) || g->u->atoms.count <= SHARE_ALONE_ATOMS) &&
          !has(g, TL_CUE(REST)) && g->days.count == 0);
     const int64_t cents = cents_of(atom, g->in->owed_minor);
 

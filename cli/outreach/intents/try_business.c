@@ -47,6 +47,8 @@ static void set_values(struct tl_json *row, const struct tl_business_reply *repl
     TL_FORMAT(text, "%" PRId64 ".%02" PRId64, cents / 100, cents % 100);
     if (cents > 0)
         tl_json_set_str(row, "amount", text);
+    else if (tl_json_get(row, "amount") != NULL)
+        tl_json_set(row, "amount", tl_json_null());
     tl_date_text(text, day_of(reply));
     if (day_of(reply) != TL_DATE_NONE)
         tl_json_set_str(row, "date", text);
