@@ -83,17 +83,11 @@ void tl_debiting_commit(struct tl_debit_session *d)
 
 /* ---- cases ---- */
 
-struct autopay_search {
-    struct tl_debit_case *out;
-    struct tl_casebook *book;
-    bool found;
-};
-
 bool tl_debit_case_load(struct tl_debit_case *out, struct tl_debit_session *d,
                         const struct tl_id *id)
 {
     char hex[TL_ID_TEXT_BYTES];
-    struct autopay_search f = {.out = out, .book = d->book};
+    bool found = false;
 
     *out = (struct tl_debit_case){.record = NULL};
     TL_FIRST_ROW (
@@ -103,15 +97,15 @@ bool tl_debit_case_load(struct tl_debit_case *out, struct tl_debit_session *d,
         TL_VALUES(tl_cell_case(hex, id))) {
         const struct tl_bytes record = tl_row_bytes(row, "record");
 
-        f.out->record = tl_mem_copy((const char *)record.ptr, record.len);
-        f.out->number = tl_mem_copy((const char *)row->cell[1].bytes.ptr, row->cell[1].bytes.len);
-        f.found = tl_case_decode(&f.out->c, tl_bytes(f.out->record, record.len)) == TL_OK;
-        if (!f.found)
-            tl_book_damaged(f.book, "case", row->cell[1].bytes);
+        out->record = tl_mem_copy((const char *)record.ptr, record.len);
+        out->number = tl_mem_copy((const char *)row->cell[1].bytes.ptr, row->cell[1].bytes.len);
+        found = tl_case_decode(&out->c, tl_bytes(out->record, record.len)) == TL_OK;
+        if (!found)
+            tl_book_damaged(d->book, "case", row->cell[1].bytes);
     }
     if (out->number == NULL)
         out->number = tl_mem_copy(hex, strlen(hex));
-    return f.found;
+    return found;
 }
 
 void tl_debit_case_free(struct tl_debit_case *debt)

@@ -6,7 +6,6 @@
 #include "base/mem.h"
 #include "base/words.h"
 #include "book/rows.h"
-#include "book/table.h"
 #include "people/person.h"
 #include "workspace/parties.h"
 

@@ -267,30 +267,25 @@ static int64_t revision_of(const struct tl_customer_draft *draft, const struct d
     return revision;
 }
 
-struct siblings {
-    const struct tl_customer_work *w;
-    struct tl_case_ids open;
-};
-
 static void spare_open_debts(const struct tl_customer_work *w, const struct tl_customer_draft *d)
 {
-    struct siblings s = {.w = w};
+    struct tl_case_ids open = {.count = 0};
 
     TL_EACH_ROW (row, w->records->db,
                  "SELECT case_id FROM customer_debt WHERE customer = ? AND revision = ?",
                  TL_VALUES(d->record.id.text, d->next_revision - 1)) {
         struct tl_id id;
 
-        if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")) && tl_debt_standing_of(s.w, &id).open)
-            tl_case_ids_add(&s.open, &id);
+        if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")) && tl_debt_standing_of(w, &id).open)
+            tl_case_ids_add(&open, &id);
     }
-    for (size_t i = 0; i < s.open.count; i++) {
-        struct tl_customer_copy copy = tl_customer_copy_of(w->records, &s.open.at[i]);
+    for (size_t i = 0; i < open.count; i++) {
+        struct tl_customer_copy copy = tl_customer_copy_of(w->records, &open.at[i]);
 
         copy.revision = d->record.revision;
         tl_customer_copy_put(w->records, &copy);
     }
-    tl_mem_free(s.open.at);
+    tl_mem_free(open.at);
 }
 
 /* The name of the record, or else of the debt that counts most. */

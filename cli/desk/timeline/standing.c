@@ -157,14 +157,9 @@ static void set_money(const struct tl_timeline *t, struct tl_json *row)
            TL_TREE("payments", payments));
 }
 
-struct found {
-    const struct tl_timeline *t;
-    struct tl_json *event;
-};
-
 static struct tl_json *last_event(struct tl_timeline *t, const char *type)
 {
-    struct found found = {.t = t};
+    struct tl_json *event = NULL;
 
     TL_FIRST_ROW (row, t->book->db,
                   TL_EVENT_SELECT
@@ -173,9 +168,9 @@ static struct tl_json *last_event(struct tl_timeline *t, const char *type)
                   TL_VALUES(t->hex, type)) {
         enum tl_topic topic;
 
-        found.event = tl_event_of(found.t, row, &topic);
+        event = tl_event_of(t, row, &topic);
     }
-    return found.event;
+    return event;
 }
 
 /* The offer has the reason: a rule of the policy, or the entry of a person right before it. */

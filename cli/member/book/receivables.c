@@ -177,13 +177,8 @@ int64_t tl_receivable_written_off(struct tl_casebook *book, const char *case_id)
 {
     int64_t minor = 0;
 
-    TL_FIRST_ROW (row, book->db, "SELECT record FROM case_now WHERE case_id = ? AND stage = 'paid'",
-                  TL_VALUES(case_id)) {
-        struct tl_case c;
-
-        if (tl_case_decode(&c, tl_row_bytes(row, "record")) == TL_OK && !c.rest_forgiven)
-            minor = c.written_off_minor;
-    }
+    TL_CASE_WHERE (c, book, case_id, "stage = 'paid' AND record IS NOT NULL")
+        minor = c->rest_forgiven ? 0 : c->written_off_minor;
     return minor;
 }
 

@@ -114,6 +114,15 @@ void tl_book_damaged(struct tl_casebook *book, const char *what, struct tl_bytes
 /* Decodes the case in a row's column.  False: it is damaged, and the row's case_id says which. */
 bool tl_book_case_read(struct tl_casebook *book, const struct tl_db_row *row, const char *column,
                        struct tl_case *c);
+/* Loops once over the case with that id, if the member is its party.  TL_STORED_CASE_OF also finds
+ * a case that has left the member. */
+#define TL_CASE_OF(c, book, id)        TL_CASE_WHERE (c, book, id, "party <> 0")
+#define TL_STORED_CASE_OF(c, book, id) TL_CASE_WHERE (c, book, id, "record IS NOT NULL")
+#define TL_CASE_WHERE(c, book, id, condition)                                                      \
+    TL_RECORDS(struct tl_case, c, tl_case_reader, book, TL_ROWS_FIRST, (book)->db,                 \
+               "SELECT record, case_id FROM case_now WHERE case_id = ? AND " condition,            \
+               TL_VALUES(id))
+extern const struct tl_row_reader tl_case_reader;
 /* tl_book_body parses the stored body of a leaf, to be freed; NULL: it is damaged, and said so. */
 struct tl_json *tl_book_body(struct tl_casebook *book, const struct tl_cell *body, int64_t leaf);
 

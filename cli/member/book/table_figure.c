@@ -42,27 +42,21 @@ void tl_figure_store(struct tl_db *book, int64_t reserved, const struct tl_store
     tl_db_rollback(book);
 }
 
-struct figure_search {
-    struct tl_stored_figure figure;
-    void (*take)(void *host, const struct tl_stored_figure *figure);
-    void *host;
-};
-
 void tl_figure_find(struct tl_db *book, const char *name, int32_t day,
                     void (*take)(void *host, const struct tl_stored_figure *figure), void *host)
 {
-    struct figure_search f = {{.name = name, .day = day}, take, host};
+    struct tl_stored_figure figure = {.name = name, .day = day};
 
     TL_FIRST_ROW (
         row, book,
         "SELECT began_s, height, took_ms, value FROM stored_figure WHERE name = ? AND day = ?"
         " AND began_s IS NOT NULL",
         TL_VALUES(name, day)) {
-        f.figure.began_s = tl_row_int(row, "began_s");
-        f.figure.height = tl_row_int(row, "height");
-        f.figure.took_ms = tl_row_int(row, "took_ms");
-        f.figure.value = tl_row_bytes(row, "value");
-        f.take(f.host, &f.figure);
+        figure.began_s = tl_row_int(row, "began_s");
+        figure.height = tl_row_int(row, "height");
+        figure.took_ms = tl_row_int(row, "took_ms");
+        figure.value = tl_row_bytes(row, "value");
+        take(host, &figure);
     }
 }
 

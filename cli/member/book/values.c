@@ -70,11 +70,6 @@ void tl_book_drop(struct tl_bytes kept)
 
 /* ---- the entry behind a decision ---- */
 
-struct value_reader {
-    struct tl_casebook *book;
-    struct tl_book_entry *entry;
-};
-
 static void entry_set(struct tl_book_entry *entry, struct tl_bytes type, struct tl_cell ref,
                       struct tl_cell date)
 {
@@ -89,16 +84,14 @@ void tl_book_entry_of(struct tl_casebook *book, const struct tl_book_leaf *decis
                       struct tl_book_entry *entry)
 {
     const struct tl_book_leaf *from = decision->from;
-    struct value_reader reading = {book, entry};
 
     *entry = (struct tl_book_entry){.on = TL_DATE_NONE};
     if (from == NULL) {
         TL_FIRST_ROW (row, book->db, "SELECT type, ref, date, body, leaf FROM leaf WHERE leaf = ?",
                       &decision->cause, 1) {
-            entry_set(reading.entry, tl_row_bytes(row, "type"), *tl_row_cell(row, "ref"),
+            entry_set(entry, tl_row_bytes(row, "type"), *tl_row_cell(row, "ref"),
                       *tl_row_cell(row, "date"));
-            reading.entry->body =
-                tl_book_body(reading.book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+            entry->body = tl_book_body(book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
         }
         return;
     }
@@ -162,3 +155,10 @@ bool tl_book_case_read(struct tl_casebook *book, const struct tl_db_row *row, co
     tl_book_damaged(book, "case", tl_row_bytes(row, "case_id"));
     return false;
 }
+
+static bool read_case(void *c, void *book, const struct tl_db_row *row)
+{
+    return tl_book_case_read(book, row, "record", c);
+}
+
+const struct tl_row_reader tl_case_reader = {sizeof(struct tl_case), read_case};

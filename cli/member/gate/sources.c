@@ -112,28 +112,19 @@ static bool raise_age(struct tl_gate *gate, enum tl_source source, struct tl_max
     return true;
 }
 
-struct open_search {
-    struct tl_db *book;
-    bool found;
-};
-
 /* A source that was given up has none.  Without the reporting database, it may have some. */
 static bool has_open_debt(struct tl_gate *gate, const struct tl_cell *source)
 {
     struct tl_casebook *book = &gate->ws->book;
-    struct open_search s = {NULL, false};
     struct tl_why why = {0};
 
     if (book->db == NULL && tl_workspace_book(gate->ws, &book, &why) != TL_OK)
         return true;
-    s.book = book->db;
-    TL_EACH_ROW (row, gate->records->db, "SELECT case_id FROM label WHERE source = ?", source, 1) {
-        s.found =
-            tl_db_number(s.book, "SELECT 1 FROM next_step WHERE case_id = ?", row->cell, 1, 0) != 0;
-        if (s.found)
-            break;
-    }
-    return s.found;
+    TL_EACH_ROW (row, gate->records->db, "SELECT case_id FROM label WHERE source = ?", source, 1)
+        if (tl_db_number(book->db, "SELECT 1 FROM next_step WHERE case_id = ?", row->cell, 1, 0) !=
+            0)
+            return true;
+    return false;
 }
 
 static void raise_old_list(struct tl_gate *gate, const char *source, int32_t day, uint32_t days)

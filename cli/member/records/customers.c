@@ -78,35 +78,28 @@ struct tl_customer_id tl_customer_id_named(struct tl_records *records, const cha
     return id;
 }
 
-struct labeled {
-    struct tl_records *records;
-    struct tl_customer_id id;
-    struct tl_json *about; /* NULL: it follows a link instead */
-};
-
 static struct tl_customer_id find_id(struct tl_records *records, const struct tl_id *id,
                                      struct tl_json *about)
 {
-    struct labeled l = {
-        records, tl_customer_id_of_label(records, &(struct tl_label){.case_id = *id}), about};
+    struct tl_customer_id found =
+        tl_customer_id_of_label(records, &(struct tl_label){.case_id = *id});
 
     TL_LABEL_OF (label, records, id) {
         struct tl_label filed = *label;
-        char *linked = l.about == NULL && !label->erased
-                           ? tl_link_of(l.records, label->customer, &label->case_id)
+        char *linked = about == NULL && !label->erased
+                           ? tl_link_of(records, label->customer, &label->case_id)
                            : NULL;
 
         if (linked != NULL)
             filed.customer = tl_bytes_str(linked);
-        l.id = tl_customer_id_of_label(l.records, &filed);
-        if (l.about != NULL && label->customer.len > 0)
-            tl_json_set(l.about, "number", tl_json_text(label->customer));
-        if (l.about != NULL && label->source.len > 0)
-            tl_json_set(l.about, label->learned ? "creditor" : "source",
-                        tl_json_text(label->source));
+        found = tl_customer_id_of_label(records, &filed);
+        if (about != NULL && label->customer.len > 0)
+            tl_json_set(about, "number", tl_json_text(label->customer));
+        if (about != NULL && label->source.len > 0)
+            tl_json_set(about, label->learned ? "creditor" : "source", tl_json_text(label->source));
         tl_mem_free(linked);
     }
-    return l.id;
+    return found;
 }
 
 struct tl_customer_id tl_customer_id_of_case(struct tl_records *records, const struct tl_id *id)

@@ -24,30 +24,24 @@ void tl_message_file_put(struct tl_records *records, const char *owner, size_t p
     tl_mem_free(sealed.ptr);
 }
 
-struct message_file_opener {
-    struct tl_records *records;
-    struct tl_bytes label;
-    struct tl_bytes plain;
-};
-
 bool tl_message_file_get(struct tl_records *records, const char *owner, size_t place,
                          struct tl_bytes *out)
 {
     char label[LABEL_TEXT];
-    struct message_file_opener o = {.records = records, .label = label_of(label, owner, place)};
+    const struct tl_bytes name = label_of(label, owner, place);
 
+    *out = TL_BYTES_NONE;
     TL_FIRST_ROW (row, records->db, "SELECT sealed FROM message_file WHERE owner = ? AND place = ?",
                   TL_VALUES(owner, (int64_t)place)) {
         const struct tl_bytes sealed = tl_row_bytes(row, "sealed");
         struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
 
-        if (tl_vault_decrypt(&plain, &o.records->key, o.label, sealed) == TL_OK) {
-            o.plain = (struct tl_bytes){plain.ptr, plain.len};
+        if (tl_vault_decrypt(&plain, &records->key, name, sealed) == TL_OK) {
+            *out = (struct tl_bytes){plain.ptr, plain.len};
             break;
         }
-        tl_db_fail(o.records->db, TL_ERR_CORRUPT, "an attachment in the records is damaged");
+        tl_db_fail(records->db, TL_ERR_CORRUPT, "an attachment in the records is damaged");
         tl_mem_free(plain.ptr);
     }
-    *out = o.plain;
     return out->ptr != NULL;
 }

@@ -104,21 +104,16 @@ int32_t tl_source_known_through(struct tl_records *records, const char *source)
     return (int32_t)(bank_on != TL_DATE_NONE && bank_on < list_on ? bank_on : list_on);
 }
 
-struct earliest {
-    struct tl_records *records;
-    int32_t day;
-};
-
 int32_t tl_sources_known_through(struct tl_records *records)
 {
-    struct earliest e = {records, tl_source_known_through(records, "")};
+    int32_t earliest = tl_source_known_through(records, "");
 
     TL_FEW_ROWS (row, records->db, "SELECT DISTINCT source FROM run", NULL, 0) {
         struct tl_json *source = tl_json_text(tl_row_bytes(row, "source"));
-        const int32_t day = tl_source_known_through(e.records, tl_json_chars(source));
+        const int32_t day = tl_source_known_through(records, tl_json_chars(source));
 
-        e.day = day < e.day ? day : e.day;
+        earliest = day < earliest ? day : earliest;
         tl_json_free(source);
     }
-    return e.day;
+    return earliest;
 }

@@ -46,21 +46,13 @@ struct tl_fee_twin tl_fee_twin_of(struct tl_casebook *book, const struct tl_id *
 {
     struct search s = {.book = book, .id = tl_cell_text(TL_ID_TEXT(case_id))};
 
-    TL_FIRST_ROW (row, book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0",
-                  &s.id, 1) {
-        struct tl_case c;
+    TL_CASE_OF (c, book, s.id)
+        if (c->fees > 0 && !tl_case_ended(c)) {
+            const int64_t own = tl_listing_sums(c).own_minor;
 
-        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
-            tl_book_damaged(s.book, "case", s.id.bytes);
-            break;
+            s.unlisted_minor = own < c->fee_minor ? own : c->fee_minor;
+            s.due_on = c->due_on;
         }
-        if (c.fees > 0 && !tl_case_ended(&c)) {
-            const int64_t own = tl_listing_sums(&c).own_minor;
-
-            s.unlisted_minor = own < c.fee_minor ? own : c.fee_minor;
-            s.due_on = c.due_on;
-        }
-    }
     if (s.unlisted_minor > 0)
         try_amount(&s, s.unlisted_minor);
     if (s.unlisted_minor > 0 && s.twin.minor == 0)

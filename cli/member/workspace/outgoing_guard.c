@@ -33,13 +33,6 @@ enum tl_status tl_workspace_records_examine(struct tl_workspace *ws, struct tl_w
 
 /* ---- a loss from before the witness ---- */
 
-struct guard_lookup {
-    struct tl_client *client;
-    enum tl_status status;
-    struct tl_why *why;
-    bool found;
-};
-
 static bool explain_the_ledger(struct tl_records *records)
 {
     return tl_restores_count(records) > 0 || (tl_db_any(records->db, "message"));
@@ -49,16 +42,18 @@ static enum tl_status compare_with_ledger(struct tl_workspace *ws, struct tl_why
 {
     const struct tl_records_mark unknown = {TL_RECORDS_MARK_UNKNOWN, 1};
     const struct tl_cell member = tl_cell_text(ws->key.member);
-    struct guard_lookup l = {.why = why};
+    struct tl_client *client = NULL;
+    bool found = false;
+    enum tl_status status;
     struct tl_casebook *book = NULL;
 
     if (explain_the_ledger(&ws->records))
         return TL_OK;
-    l.status = tl_workspace_client(ws, &l.client, why);
-    if (l.status == TL_OK)
-        l.status = tl_workspace_book_if_any(ws, &book, &(struct tl_why){0}, why);
-    if (l.status != TL_OK || book == NULL)
-        return l.status;
+    status = tl_workspace_client(ws, &client, why);
+    if (status == TL_OK)
+        status = tl_workspace_book_if_any(ws, &book, &(struct tl_why){0}, why);
+    if (status != TL_OK || book == NULL)
+        return status;
     /* Only the sender commits to a message's words, and it has always needed the records. */
     TL_EACH_ROW (row, book->db,
                  "SELECT leaf FROM contact WHERE author = ? AND ref LIKE '%-2_______%' AND"
@@ -68,23 +63,23 @@ static enum tl_status compare_with_ledger(struct tl_workspace *ws, struct tl_why
         struct tl_leaf leaf;
         struct tl_entry entry;
         struct tl_why cause = {0};
-        const enum tl_status status = tl_ask_leaf(
-            l.client, &(struct tl_leaf_query){(uint64_t)tl_row_int(row, "leaf")}, &item, &cause);
+        const enum tl_status asked = tl_ask_leaf(
+            client, &(struct tl_leaf_query){(uint64_t)tl_row_int(row, "leaf")}, &item, &cause);
 
-        if (status == TL_OK)
-            l.found = tl_record_decode(&tl_leaf_record, &leaf, item.leaf) == TL_OK &&
-                      tl_record_decode(&tl_entry_record, &entry, leaf.bytes) == TL_OK &&
-                      entry.doc_hash.len > 0;
-        else if (status != TL_ERR_PRUNED && status != TL_ERR_DENIED && status != TL_ERR_NOT_FOUND)
-            l.status = tl_why_set(l.why, status, "%s", cause.text);
-        if (!(!l.found && l.status == TL_OK))
+        if (asked == TL_OK)
+            found = tl_record_decode(&tl_leaf_record, &leaf, item.leaf) == TL_OK &&
+                    tl_record_decode(&tl_entry_record, &entry, leaf.bytes) == TL_OK &&
+                    entry.doc_hash.len > 0;
+        else if (asked != TL_ERR_PRUNED && asked != TL_ERR_DENIED && asked != TL_ERR_NOT_FOUND)
+            status = tl_why_set(why, asked, "%s", cause.text);
+        if (found || status != TL_OK)
             break;
     }
-    if (l.status == TL_OK)
-        l.status = tl_db_status(book->db, why);
+    if (status == TL_OK)
+        status = tl_db_status(book->db, why);
     /* Another program may have sent its first message meanwhile. */
-    if (l.status != TL_OK || !l.found || explain_the_ledger(&ws->records))
-        return l.status;
+    if (status != TL_OK || !found || explain_the_ledger(&ws->records))
+        return status;
     (void)(tl_witness_write(ws, &unknown, TL_WITNESS_REPLACE, NULL) == TL_OK);
     return tl_records_lost(why, "are not the ones that it last used: they lack the messages that "
                                 "the ledger shows");

@@ -2,8 +2,6 @@
 
 #include "base/ascii.h"
 
-#include "tl/template.h"
-
 #define LABEL_BYTES 80u
 
 enum use { OWN_PLACE, ALWAYS, OPTIONAL };

@@ -2,6 +2,7 @@
 #include "private.h"
 
 #include "base/tell.h"
+#include "book/table.h"
 #include "people/written_name.h"
 #include "work/contacts.h"
 #include "workspace/inside.h"
@@ -19,12 +20,8 @@ static bool is_at_last_reminder(struct tl_outgoing *o, const struct tl_due *due,
     int64_t reminders = 0; /* that count from the due date, and do not repeat */
     int64_t last_day = 0;
 
-    TL_FIRST_ROW (row, o->book->db, "SELECT record FROM case_now WHERE case_id = ?",
-                  TL_VALUES(TL_ID_TEXT(&due->case_id))) {
-        struct tl_case c;
-        const struct tl_policy *policy = tl_case_decode(&c, tl_row_bytes(row, "record")) == TL_OK
-                                             ? tl_outlook_of(o->due.outlook, &c).policy
-                                             : NULL;
+    TL_STORED_CASE_OF (c, o->book, TL_ID_TEXT(&due->case_id)) {
+        const struct tl_policy *policy = tl_outlook_of(o->due.outlook, c).policy;
 
         for (size_t i = 0; policy != NULL && i < policy->rule_count; i++) {
             const struct tl_rule *rule = &policy->rule[i];

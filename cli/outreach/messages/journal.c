@@ -84,16 +84,10 @@ bool tl_journal_is(const struct tl_journal_row *row, const char *state)
     return strcmp(row->state, state) == 0;
 }
 
-struct journal_namer {
-    char *id;
-    bool reply;
-    size_t found;
-};
-
 enum tl_status tl_journal_name(struct tl_records *records, const char *start, char id[33],
                                bool *reply, struct tl_why *why)
 {
-    struct journal_namer n = {.id = id};
+    size_t found = 0;
     const size_t len = start != NULL ? strspn(start, "0123456789abcdefghijklmnopqrstuvwxyz") : 0;
     char end[80];
 
@@ -101,19 +95,18 @@ enum tl_status tl_journal_name(struct tl_records *records, const char *start, ch
         return tl_why_field(why, TL_ERR_USAGE, "id", "an id has %u to 32 small letters and digits",
                             NAME_LEAST);
     TL_FORMAT(end, "%s%s", start, "zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz");
+    *reply = false;
     TL_FEW_ROWS (row, records->db,
                  "SELECT id, 0 AS reply FROM message WHERE id >= ? AND id <= ? UNION ALL"
                  " SELECT id, 1 FROM inbound WHERE id >= ? AND id <= ? LIMIT 2",
                  TL_VALUES(start, end, start, end)) {
-        tl_cell_copy(n.id, 33, tl_row_cell(row, "id"));
-        n.reply = tl_row_int(row, "reply") != 0;
-        if (++n.found >= 2)
-            break;
+        tl_cell_copy(id, 33, tl_row_cell(row, "id"));
+        *reply = tl_row_int(row, "reply") != 0;
+        found++;
     }
-    *reply = n.reply;
-    if (n.found == 1 || tl_db_status(records->db, NULL) != TL_OK)
+    if (found == 1 || tl_db_status(records->db, NULL) != TL_OK)
         return tl_db_status(records->db, why);
-    return n.found == 0
+    return found == 0
                ? tl_why_field(why, TL_ERR_NOT_FOUND, "id", "no message or reply is '%s'", start)
                : tl_why_field(why, TL_ERR_USAGE, "id", "several ids begin with '%s'", start);
 }

@@ -130,12 +130,8 @@ static bool is_gentle(struct tl_casebook *book, const struct tl_cell *case_id)
 {
     bool gentle = false;
 
-    TL_FIRST_ROW (row, book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0",
-                  case_id, 1) {
-        struct tl_case c;
-        const struct tl_policy *policy = tl_case_decode(&c, tl_row_bytes(row, "record")) == TL_OK
-                                             ? tl_book_policy_fetch(book, &c.policy)
-                                             : NULL;
+    TL_CASE_OF (c, book, *case_id) {
+        const struct tl_policy *policy = tl_book_policy_fetch(book, &c->policy);
 
         gentle = policy != NULL && tl_schedule_is_gentle(policy);
     }

@@ -3,6 +3,7 @@
 
 #include "actions/act.h"
 #include "book/substantiation.h"
+#include "book/table.h"
 
 #include "tl/agency.h"
 
@@ -38,14 +39,11 @@ static struct open_disputes disputes_of(struct tl_casebook *book, const struct t
 {
     struct open_disputes open = {.answered = 0};
 
-    TL_FIRST_ROW (row, book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0",
-                  TL_VALUES(TL_ID_TEXT(case_id))) {
+    TL_CASE_OF (c, book, TL_ID_TEXT(case_id)) {
+        struct tl_list disputes = c->disputes;
         struct tl_open_dispute one;
-        struct tl_case c;
 
-        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK)
-            break;
-        while (tl_list_next(&c.disputes, &tl_open_dispute_record, &one)) {
+        while (tl_list_next(&disputes, &tl_open_dispute_record, &one)) {
             open.creditor_asked = open.creditor_asked || tl_dispute_asks_for_creditor(&one);
             open.answered += one.regime == TL_REGIME_FDCPA;
             open.others += one.regime != TL_REGIME_FDCPA;

@@ -5,6 +5,7 @@
 #include "thanks.h"
 
 #include "base/mem.h"
+#include "book/table.h"
 #include "work/contacts.h"
 #include "work/jobs.h"
 #include "work/own_state.h"
@@ -16,12 +17,8 @@ static bool has_installments(struct tl_casebook *book, const struct tl_id *case_
 {
     bool has = true;
 
-    TL_FIRST_ROW (row, book->db, "SELECT record FROM case_now WHERE case_id = ?",
-                  TL_VALUES(TL_ID_TEXT(case_id))) {
-        struct tl_case c;
-
-        has = tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK || c.instalments > 0;
-    }
+    TL_STORED_CASE_OF (c, book, TL_ID_TEXT(case_id))
+        has = c->instalments > 0;
     return has;
 }
 

@@ -6,12 +6,6 @@
 #define RETRIES_S         (8 * 86400) /* servers give up after five to seven days */
 #define WITHOUT_SUBJECT_S 86400
 
-struct search {
-    struct tl_records *records;
-    const char *subject;
-    char id[TL_MESSAGE_ID_TEXT];
-};
-
 static size_t without_spaces(const char *text, size_t len)
 {
     while (len > 0 && text[len - 1u] == ' ')
@@ -39,7 +33,7 @@ bool tl_returned_find(struct tl_records *records, const struct tl_inbound *failu
     const int64_t now_s = tl_now_s();
     const int64_t came_s = failure->time_s > 0 && failure->time_s < now_s ? failure->time_s : now_s;
     const int64_t span_s = failure->subject != NULL ? RETRIES_S : WITHOUT_SUBJECT_S;
-    struct search search = {.records = records, .subject = failure->subject};
+    char found[TL_MESSAGE_ID_TEXT] = "";
 
     /* An id that the journal lacks is that of an alert to staff. */
     if (failure->id != NULL || address->text[0] == '\0')
@@ -56,14 +50,13 @@ bool tl_returned_find(struct tl_records *records, const struct tl_inbound *failu
 
         TL_FORMAT(id, "%.*s", (int)tl_row_bytes(row, "id").len,
                   (const char *)tl_row_bytes(row, "id").ptr);
-        words = tl_sealed_open(search.records, id, tl_row_cell(row, "sealed"));
-        if (search.subject == NULL ||
-            (words != NULL && is_same_subject(tl_json_get_str(words, "subject"), search.subject)))
-            memcpy(search.id, id, sizeof id);
+        words = tl_sealed_open(records, id, tl_row_cell(row, "sealed"));
+        if (failure->subject == NULL ||
+            (words != NULL && is_same_subject(tl_json_get_str(words, "subject"), failure->subject)))
+            memcpy(found, id, sizeof id);
         tl_json_free(words);
-        if (search.id[0] != '\0')
+        if (found[0] != '\0')
             break;
     }
-    return search.id[0] != '\0' &&
-           tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", search.id, out);
+    return found[0] != '\0' && tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", found, out);
 }

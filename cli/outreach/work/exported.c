@@ -88,15 +88,11 @@ void tl_given_entry_ref(char out[TL_GIVEN_ENTRY_REF], uint64_t leaf, const char 
                    (int)date.year, (int)date.month, (int)date.day, suffix_of(reference));
 }
 
-struct export_counter {
-    const char *tag;
-    uint32_t times;
-};
-
 /* By leaf alone: after a restore, another case's reference may begin with the same leaf. */
 uint32_t tl_given_times(struct tl_given *given, const struct tl_due *due, enum tl_way way)
 {
-    struct export_counter counting = {tl_ways[way].tag, 0};
+    const char *tag = tl_ways[way].tag;
+    uint32_t most = 0;
 
     TL_FEW_ROWS (row, given->db, "SELECT reference FROM given WHERE leaf = ? AND given_on = ?",
                  TL_VALUES((int64_t)due->leaf, given->today)) {
@@ -107,11 +103,11 @@ uint32_t tl_given_times(struct tl_given *given, const struct tl_due *due, enum t
         copy_text(reference, tl_row_bytes(row, "reference"));
         more = suffix_of(reference);
         times = (uint32_t)strtoul(more + strspn(more, "-mt"), NULL, 10);
-        if (strncmp(more, counting.tag, strlen(counting.tag)) == 0 &&
-            (counting.tag[0] != '\0' || strpbrk(more, "mt") == NULL) && times >= counting.times)
-            counting.times = times > 0 ? times : 1;
+        if (strncmp(more, tag, strlen(tag)) == 0 &&
+            (tag[0] != '\0' || strpbrk(more, "mt") == NULL) && times >= most)
+            most = times > 0 ? times : 1;
     }
-    return counting.times;
+    return most;
 }
 
 bool tl_given_same(struct tl_given *given, const struct tl_due *due, const struct tl_hash *said,

@@ -9,34 +9,30 @@
 /* More than a field needs beside its name and value. */
 #define FIELD_BYTES 64u
 
-struct former_person_lister {
-    struct tl_personal data;
-    struct tl_buf buf;
-    size_t bytes;
-};
-
 /* False: there are no fields. */
 static bool take_fields(struct tl_work_person *out, const struct tl_json *fields,
                         const struct tl_due *due)
 {
-    struct former_person_lister l = {.data.case_id = due->case_id, .bytes = 1};
+    struct tl_personal data = {.case_id = due->case_id};
+    size_t bytes = 1;
+    struct tl_buf buf;
 
     TL_EACH_MEMBER (member, fields) {
         const char *text = tl_json_chars(member.value);
 
-        l.bytes += FIELD_BYTES + strlen(member.key) + (text != NULL ? strlen(text) : 0);
+        bytes += FIELD_BYTES + strlen(member.key) + (text != NULL ? strlen(text) : 0);
     }
-    l.buf = tl_buf(tl_mem_new(l.bytes, 1), l.bytes);
+    buf = tl_buf(tl_mem_new(bytes, 1), bytes);
     TL_EACH_MEMBER (member, fields)
         if (tl_json_chars(member.value) != NULL)
             tl_list_add(
-                &l.data.fields, &l.buf, &tl_personal_field_record,
+                &data.fields, &buf, &tl_personal_field_record,
                 &(struct tl_personal_field){.name = tl_bytes_str(member.key),
                                             .value = tl_bytes_str(tl_json_chars(member.value))});
-    if (l.data.fields.count > 0)
-        tl_work_debtor_take(out, &l.data, due->debtor);
-    tl_mem_free_wiped(l.buf.ptr, l.bytes);
-    return l.data.fields.count > 0;
+    if (data.fields.count > 0)
+        tl_work_debtor_take(out, &data, due->debtor);
+    tl_mem_free_wiped(buf.ptr, bytes);
+    return data.fields.count > 0;
 }
 
 bool tl_former_person_read(struct tl_work_person *out, struct tl_records *records,

@@ -1,28 +1,18 @@
 /* Gives each debt of a letter its itemization. */
 #include "outgoing.h"
 
-#include "base/mem.h"
+#include "book/table.h"
 
 static struct tl_itemization itemization_of(struct tl_outgoing *o, size_t step)
 {
     const struct tl_stated_itemization *stated = &tl_outgoing_to(o, step)->person.itemization;
     const struct tl_due *due = tl_outgoing_due(o, step);
     struct tl_itemization found = {.state = TL_ITEMIZATION_UNKNOWN};
-    char *record = NULL;
-    size_t len = 0;
-    struct tl_case c;
 
     if (due->itemized_by_ledger && !tl_itemization_is_stated(stated))
         return due->itemized;
-    TL_FIRST_ROW (row, o->book->db,
-                  "SELECT record FROM case_now WHERE case_id = ? AND record IS NOT NULL",
-                  TL_VALUES(TL_ID_TEXT(&due->case_id))) {
-        len = tl_row_bytes(row, "record").len;
-        record = tl_mem_copy((const char *)tl_row_bytes(row, "record").ptr, len);
-    }
-    if (record != NULL && tl_case_decode(&c, tl_bytes(record, len)) == TL_OK)
-        found = tl_itemize(o->book, &c, stated);
-    tl_mem_free(record);
+    TL_STORED_CASE_OF (c, o->book, TL_ID_TEXT(&due->case_id))
+        found = tl_itemize(o->book, c, stated);
     return found;
 }
 

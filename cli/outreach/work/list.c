@@ -449,17 +449,11 @@ struct tl_json *tl_work_case_row(struct tl_casebook *book, struct tl_outlook *ou
     return object;
 }
 
-struct work_search {
-    struct tl_casebook *book;
-    struct tl_outlook *outlook;
-    struct tl_json *row;
-};
-
 struct tl_json *tl_work_item(struct tl_casebook *book, struct tl_outlook *outlook,
                              const struct tl_id *id, const char *kind, uint64_t leaf)
 {
     const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-    struct work_search f = {.book = book, .outlook = outlook};
+    struct tl_json *item = NULL;
     char sql[8192];
 
     TL_CHECK(snprintf(sql, sizeof sql, ITEMS " WHERE w.kind = ? AND w.leaf = ?",
@@ -468,12 +462,12 @@ struct tl_json *tl_work_item(struct tl_casebook *book, struct tl_outlook *outloo
         const char *blocked = NULL;
         struct tl_case c;
 
-        f.row = tl_work_case_row(f.book, f.outlook, columns, row);
+        item = tl_work_case_row(book, outlook, columns, row);
         if (tl_case_decode(&c, row->cell[row->count - 1u].bytes) == TL_OK)
-            blocked = blocker(f.outlook, &c, tl_row_bytes(row, "kind"), f.book->closed_on + 1);
-        tl_json_set_given(f.row, "blocked", blocked);
+            blocked = blocker(outlook, &c, tl_row_bytes(row, "kind"), book->closed_on + 1);
+        tl_json_set_given(item, "blocked", blocked);
     }
-    return f.row;
+    return item;
 }
 
 static bool has_room(const struct work_lister *l)

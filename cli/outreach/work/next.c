@@ -40,15 +40,6 @@ const struct tl_shape tl_work_next_shape = {
     "coalesce(x.waits_for, 'task') IN ('task', 'payment_on_way') AND " TL_BOOK_MONEY_WAITS(        \
         "x.case_id", "n.customer")
 
-struct next_step_lister {
-    struct tl_casebook *book;
-    struct tl_outlook *outlook;
-    struct tl_hold_gaps gaps;
-    struct tl_sink *sink;
-    struct tl_why *why;
-    enum tl_status status;
-};
-
 static void tell_gaps(const struct tl_listener *listener, struct tl_casebook *book)
 {
     int64_t gaps =
@@ -68,7 +59,8 @@ static void tell_gaps(const struct tl_listener *listener, struct tl_casebook *bo
 
 enum tl_status tl_work_next(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
-    struct next_step_lister l = {.sink = sink, .why = why};
+    struct tl_hold_gaps gaps = {0};
+    struct tl_outlook *outlook;
     struct tl_casebook *book;
     enum tl_status status = tl_workspace_book(ws, &book, why);
 
@@ -76,9 +68,8 @@ enum tl_status tl_work_next(struct tl_workspace *ws, struct tl_sink *sink, struc
         status = tl_emit_begin(sink, &tl_work_next_shape, why);
     if (status != TL_OK)
         return status;
-    l.book = book;
-    l.outlook = tl_outlook_with_facts(ws);
-    tl_hold_gaps_open_in(&l.gaps, ws, book);
+    outlook = tl_outlook_with_facts(ws);
+    tl_hold_gaps_open_in(&gaps, ws, book);
     TL_EACH_ROW (
         row, book->db,
         "SELECT x.case_id, n.number, n.customer, c.currency, c.owed_minor, x.step, x.due_on,"
@@ -91,19 +82,19 @@ enum tl_status tl_work_next(struct tl_workspace *ws, struct tl_sink *sink, struc
         struct tl_id id;
 
         if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
-            tl_hold_gaps_count(&l.gaps, tl_row_cell(row, "customer"), tl_row_cell(row, "number"),
+            tl_hold_gaps_count(&gaps, tl_row_cell(row, "customer"), tl_row_cell(row, "number"),
                                &id);
-        l.status = tl_emit_row(l.sink, 0, tl_work_case_row(l.book, l.outlook, columns, row), l.why);
-        if (l.status != TL_OK)
+        status = tl_emit_row(sink, 0, tl_work_case_row(book, outlook, columns, row), why);
+        if (status != TL_OK)
             break;
     }
-    if (l.status == TL_OK)
-        l.status = tl_outlook_status(l.outlook, why);
-    tl_outlook_free(l.outlook);
-    tl_hold_gaps_warn(&l.gaps, tl_workspace_listener(ws));
-    tl_hold_gaps_close(&l.gaps);
-    if (l.status != TL_OK)
-        return l.status;
+    if (status == TL_OK)
+        status = tl_outlook_status(outlook, why);
+    tl_outlook_free(outlook);
+    tl_hold_gaps_warn(&gaps, tl_workspace_listener(ws));
+    tl_hold_gaps_close(&gaps);
+    if (status != TL_OK)
+        return status;
     tell_gaps(tl_workspace_listener(ws), book);
     tl_work_tell_day(tl_workspace_listener(ws), book);
     status = tl_why_wrap(why, tl_db_status(book->db, why), "cannot read the reporting database");

@@ -2,6 +2,7 @@
 #include "outgoing.h"
 #include "step_holds.h"
 
+#include "book/table.h"
 #include "client/entry_trial.h"
 #include "gate/own_holds.h"
 
@@ -64,14 +65,9 @@ static bool is_below_minimum(const struct tl_outgoing *o, const struct tl_due *d
     if (!is_scheduled(due) || !is_asking(due->kind) || due->news != TL_PLAN_NO_NEWS ||
         due->writing != TL_WRITING_NONE || o->due.outlook == NULL)
         return false;
-    TL_FIRST_ROW (row, o->book->db, "SELECT record FROM case_now WHERE case_id = ?",
-                  TL_VALUES(TL_ID_TEXT(&due->case_id))) {
-        const struct tl_policy *policy;
-        struct tl_case c;
+    TL_STORED_CASE_OF (c, o->book, TL_ID_TEXT(&due->case_id)) {
+        const struct tl_policy *policy = tl_outlook_of(o->due.outlook, c).policy;
 
-        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK)
-            break;
-        policy = tl_outlook_of(o->due.outlook, &c).policy;
         least_minor = policy != NULL ? least_of_policy(policy) : 0;
     }
     return asked_minor < least_minor;

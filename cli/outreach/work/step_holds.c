@@ -4,6 +4,7 @@
 #include "private.h"
 
 #include "base/mem.h"
+#include "book/table.h"
 #include "gate/own_holds.h"
 #include "workspace/fee_twin.h"
 #include "workspace/inside.h"
@@ -53,15 +54,10 @@ static bool is_not_honored(struct tl_casebook *book, const struct tl_debt_hold *
     int64_t offered_minor = strtoll(hold->subject, NULL, 10);
     bool breached = false;
 
-    TL_FIRST_ROW (row, book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0",
-                  TL_VALUES(TL_ID_TEXT(&hold->debt))) {
-        struct tl_case c;
-
-        breached = tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK ||
-                   !(tl_case_ended(&c) ||
-                     ((c.deal == TL_DEAL_SETTLEMENT_OFFERED || c.deal == TL_DEAL_SETTLEMENT) &&
-                      c.deal_minor <= offered_minor));
-    }
+    TL_CASE_OF (c, book, TL_ID_TEXT(&hold->debt))
+        breached = !(tl_case_ended(c) ||
+                     ((c->deal == TL_DEAL_SETTLEMENT_OFFERED || c->deal == TL_DEAL_SETTLEMENT) &&
+                      c->deal_minor <= offered_minor));
     return breached;
 }
 

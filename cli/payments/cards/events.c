@@ -5,7 +5,6 @@
 #include "base/moment.h"
 #include "base/tell.h"
 #include "base/today.h"
-#include "fields/fields.h"
 #include "records/payouts.h"
 
 #define POLL_S    600

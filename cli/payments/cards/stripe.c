@@ -3,7 +3,6 @@
 
 #include "base/currency.h"
 #include "base/mem.h"
-#include "fields/fields.h"
 #include "http/http_client.h"
 
 #define VERSION      ("Stripe-Version: " TL_STRIPE_VERSION)

@@ -95,13 +95,6 @@ struct review {
     size_t cap;
 };
 
-struct unknown_fact_check {
-    const struct review *r;
-    const struct tl_personal *data;
-    uint32_t unknown;
-    uint32_t still;
-};
-
 /* The next file deletes the tradeline of a debt that has left the member anyway. */
 static enum tl_status check(const struct review *r, struct unknown_fact_waits *one,
                             const struct tl_asks *asks, size_t number, struct tl_why *why)
@@ -109,21 +102,13 @@ static enum tl_status check(const struct review *r, struct unknown_fact_waits *o
     struct tl_personal data;
     struct tl_why said = {0};
     const enum tl_status status = tl_asks_take(asks, number, &tl_personal_record, &data, &said);
-    struct unknown_fact_check k = {r, status == TL_OK ? &data : NULL, one->unknown, 0};
+    uint32_t still = 0;
 
     if (status != TL_OK && status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED)
         return tl_why_set(why, status, "%s", said.text);
-    TL_FIRST_ROW (row, r->book->db,
-                  "SELECT record, case_id FROM case_now WHERE case_id = ? AND party <> 0",
-                  TL_VALUES(one->hex)) {
-        struct tl_case c;
-
-        if (tl_case_decode(&c, tl_row_bytes(row, "record")) == TL_OK)
-            k.still = tl_metro2_still_unknown(k.unknown, k.r->ws, &c, k.data);
-        else
-            tl_book_damaged(k.r->book, "case", tl_row_bytes(row, "case_id"));
-    }
-    one->unknown = k.still;
+    TL_CASE_OF (c, r->book, one->hex)
+        still = tl_metro2_still_unknown(one->unknown, r->ws, c, status == TL_OK ? &data : NULL);
+    one->unknown = still;
     return tl_casebook_status(r->book, why);
 }
 

@@ -143,21 +143,15 @@ static const char last_changes[] =
         "d.holder") ")"
                     " AND " TL_BOOK_OF_THIS_DEBT("d");
 
-struct as_of_copier {
-    struct tl_casebook *book;
-    struct tl_db *to;
-    int64_t accruing;
-};
-
 enum tl_status tl_stood_copy(struct tl_casebook *stood, struct tl_casebook *book, int32_t day,
                              bool sees_all, int64_t *accruing, struct tl_why *why)
 {
-    struct as_of_copier copying = {book, stood->db, 0};
     struct tl_cell cells[3];
 
     cells[0] = tl_cell_text(TL_DATE(day));
     cells[1] = tl_cell_int(day);
     cells[2] = tl_cell_int(sees_all);
+    *accruing = 0;
     tl_db_reset(book->db);
     TL_EACH_ROW (row, book->db, last_changes, cells, 3) {
         const struct tl_cell *record = &row->cell[COLUMNS];
@@ -166,15 +160,14 @@ enum tl_status tl_stood_copy(struct tl_casebook *stood, struct tl_casebook *book
 
         if (!tl_name_find(&tl_stage_names, tl_row_bytes(row, "stage"), &stage) ||
             (record->kind != TL_CELL_NONE && tl_case_decode(&c, record->bytes) != TL_OK)) {
-            tl_book_damaged(copying.book, "case", tl_row_bytes(row, "case_id"));
+            tl_book_damaged(book, "case", tl_row_bytes(row, "case_id"));
             break;
         }
         c.stage = stage;
         if (tl_case_ended(&c))
             continue;
-        copying.accruing += c.segments.count != 0 || c.interest_charged_minor != 0;
-        tl_db_put(copying.to, INSERT, row->cell, COLUMNS);
+        *accruing += c.segments.count != 0 || c.interest_charged_minor != 0;
+        tl_db_put(stood->db, INSERT, row->cell, COLUMNS);
     }
-    *accruing = copying.accruing;
     return tl_casebook_status(book, why);
 }

@@ -5,7 +5,6 @@
 #include "call/examples.h"
 #include "call/owner.h"
 #include "client/catalog.h"
-#include "client/names.h"
 #include "intake/text.h"
 #include "policy/policy_send.h"
 #include "setup/alone.h"

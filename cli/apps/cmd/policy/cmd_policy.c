@@ -6,8 +6,6 @@
 #include "policy_send.h"
 #include "workspace/inside.h"
 
-#include "tl/policy_yaml.h"
-
 static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 
 static const struct tl_column columns[] = {TL_COLUMN("name", "policy", TEXT),

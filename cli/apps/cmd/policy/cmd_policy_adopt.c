@@ -1,6 +1,5 @@
 /* Policies that the members adopt together: proposing, approving, what is open. */
 #include "base/mem.h"
-#include "client/names.h"
 #include "client/requests.h"
 #include "client/submit_today.h"
 #include "policy_send.h"
@@ -9,7 +8,6 @@
 
 #include "tl/case.h"
 #include "tl/hash.h"
-#include "tl/policy_yaml.h"
 
 static const struct tl_opt propose_options[] = {
     {"from-height", "H", "apply it from this block on (default: the next)"}, TL_OPT_TO, TL_OPT_END};

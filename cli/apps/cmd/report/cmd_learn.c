@@ -1,5 +1,4 @@
 /* The commands that learn from the member's history, and show the predictions. */
-#include "call/operation.h"
 #include "commands.h"
 
 #include "tl/operations.h"

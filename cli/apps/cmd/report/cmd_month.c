@@ -3,8 +3,6 @@
 
 #include "tl/operations.h"
 
-#include "call/operation.h"
-
 static const struct tl_hint hints[] = {{"not_over", "see: tally day close --help"}, {NULL, NULL}};
 
 const struct tl_cmd tl_month_commands[] = {

@@ -5,7 +5,6 @@
 
 #include "base/mem.h"
 #include "base/short_number.h"
-#include "records/messages.h"
 #include "vault/invoice_fields.h"
 
 #include <strings.h>

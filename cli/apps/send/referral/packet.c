@@ -1,7 +1,6 @@
 /* Writes the pages of a referral packet. */
 #include "private.h"
 
-#include "base/date_read.h"
 #include "base/money_text.h"
 #include "base/today.h"
 #include "paper/pdf.h"
