@@ -6,7 +6,7 @@ tl_room(tl_policy_yaml
     LINK tl_contracts tl_host)
 # A schedule is a shipped policy with other days and amounts, so the reader carries both.
 foreach(debts IN ITEMS commercial consumer)
-    set(base ${CMAKE_SOURCE_DIR}/cli/formats/policy/shipped/us-${debts}.yaml)
+    set(base ${CMAKE_SOURCE_DIR}/docs/examples/policies/us-${debts}.yaml)
     set(out ${CMAKE_CURRENT_BINARY_DIR}/${debts}.embedded.c)
     add_custom_command(OUTPUT ${out}
         COMMAND ${CMAKE_COMMAND} -DIN=${base} -DNAME=tl_schedule_base_${debts} -DOUT=${out}
