@@ -9,7 +9,7 @@ tl_room(tl_ledger PURE
             state/overlay.c state/statediff.c state/statemap.c state/store.c state/store_mem.c
             # what members sign: entries, envelopes, votes, blocks, the genesis file, epochs
             block/blame.c block/block.c block/entry.c block/entry_types.c block/entry_words.c
-            block/envelope.c block/epoch.c block/genesis.c block/law_entries.c block/party.c
+            block/envelope.c block/epoch.c block/genesis.c block/law_entries.c block/party.c block/succession.c
             block/vote.c
             # the log, and what shows it to others: tiles, notes, checkpoints, witnesses
             log/checkpoint.c log/log.c log/note.c log/tiles.c log/tlog_policy.c log/witness.c
@@ -23,7 +23,7 @@ tl_room(tl_ledger PURE
             include/tl/bytes.h include/tl/hash.h include/tl/hash_batch.h include/tl/sign.h include/tl/codec.h
             include/tl/record.h include/tl/record_unrolled.h
             include/tl/envelope.h include/tl/vote.h include/tl/block.h
-            include/tl/genesis.h include/tl/genesis_schema.h include/tl/epoch.h include/tl/blame.h include/tl/merkle.h include/tl/store.h include/tl/overlay.h
+            include/tl/genesis.h include/tl/genesis_schema.h include/tl/epoch.h include/tl/succession.h include/tl/blame.h include/tl/merkle.h include/tl/store.h include/tl/overlay.h
             include/tl/base64.h include/tl/note.h include/tl/tiles.h
             include/tl/tlog_policy.h include/tl/witness.h
             include/tl/statemap.h include/tl/replay.h include/tl/keys.h

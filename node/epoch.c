@@ -36,6 +36,7 @@ static enum tl_status load(struct tl_node *node, const char **why)
     }
     if (st != TL_OK)
         return st;
+    node->epoch.genesis.successions = node->genesis.successions;
     tl_epoch_voters(&node->voters, &node->epoch, &node->chain_id);
     node->voters.proven = &node->proven;
     return TL_OK;
@@ -328,7 +329,7 @@ void tl_era_turn(struct tl_node *node)
     struct tl_chain_epoch era;
     uint64_t number = node->epoch.number;
 
-    node->turn_due = false;
+    node->turn_due = node->succeeded = false;
     if (tl_chain_epoch(node->chain, &era) != TL_OK) {
         tl_node_fail(node, TL_ERR_CORRUPT, "reading the epoch");
         return;
@@ -351,9 +352,11 @@ enum tl_status tl_core_open(struct tl_node *node, struct tl_why *why)
 {
     struct tl_sign_floor floor = tl_signer_floor(node->signer);
     const bool in_epoch = floor.epoch == node->voters.epoch;
-    /* A ledger that was lost begins in an epoch that the journal knows to be over. */
-    bool votes =
-        tl_identity_votes(node) && !node->rejoining.due && floor.epoch <= node->voters.epoch;
+    /* A ledger that was lost begins in an epoch that the journal or the genesis file knows to be
+     * over. */
+    bool votes = tl_identity_votes(node) && !node->rejoining.due &&
+                 floor.epoch <= node->voters.epoch &&
+                 !tl_succession_of_epoch(&node->genesis, node->voters.epoch, NULL);
     struct tl_bft_config config = {.members = node->voters.count,
                                    .silent = node->voters.silent,
                                    .quorum = node->voters.quorum,

@@ -66,6 +66,7 @@ static void answer_snapshot(struct tl_node *node, uint32_t from, struct tl_bytes
 {
     (void)body;
     tl_serve_asked(node, from);
+    tl_agree_pending(node);
 }
 
 typedef void answer_fn(struct tl_node *node, uint32_t from, struct tl_bytes body);

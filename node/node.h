@@ -287,6 +287,10 @@ struct tl_node {
     uint8_t epoch_plan[TL_EPOCH_PLAN_MAX]; /* what `epoch` borrows */
     bool holds_key;                        /* all keys that this epoch names for us */
     bool turn_due;                         /* the core says that its epoch is over */
+    /* A successor's first block has ended it.  The core never hears of that block, because its
+     * certificate has no quorum. */
+    bool succeeded;
+    bool snapshot_wanted; /* a member waits for one */
     struct tl_file_bytes peers_file;
     struct tl_epoch peers;         /* number 0: none */
     struct tl_genesis net_genesis; /* what the network was opened with */

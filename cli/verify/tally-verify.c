@@ -427,6 +427,30 @@ struct author {
     uint64_t sequence; /* the last seen */
 };
 
+/* The file that is trusted, and what follows its genesis record (FORMAT, successors). */
+static struct {
+    struct b32 id;
+    struct view successions;
+} trusted;
+
+struct succession {
+    struct view record, missing;
+    uint64_t epoch, height, log_size;
+    struct b32 hash, log_root, block;
+};
+
+static bool next_succession(struct view *rest, struct succession *s)
+{
+    struct reader r = read_from(*rest, "the genesis file");
+    if (rest->len == 0)
+        return false;
+    s->record = read_value(&r);
+    *rest = after(*rest, s->record.len);
+    read_record(s->record, "the genesis file", "uuhuhvh", &s->epoch, &s->height, &s->hash,
+                &s->log_size, &s->log_root, &s->missing, &s->block);
+    return true;
+}
+
 struct genesis {
     struct b32 chain_id, members_hash;
     struct view name, time_source, first_date;
@@ -505,6 +529,37 @@ static void read_genesis(struct genesis *g, struct view file, uint64_t silent)
     seed_leaders(g, &g->chain_id);
 }
 
+/* A whole genesis file.  Gives its successions. */
+static struct view read_genesis_file(struct genesis *g, struct view file)
+{
+    struct reader r = read_from(file, "the genesis file");
+    struct view record = read_value(&r), rest = after(file, record.len);
+    struct succession s;
+    read_genesis(g, record, 0);
+    while (next_succession(&rest, &s))
+        continue;
+    return after(file, record.len);
+}
+
+static void trust(struct genesis *g, struct view file)
+{
+    trusted.successions = read_genesis_file(g, file);
+    trusted.id = hash_of("tallystick/genesis/v1", file);
+}
+
+static uint64_t missing_of(const struct genesis *g, const struct succession *s)
+{
+    struct reader r = read_from(s->missing, "the genesis file");
+    uint64_t missing = 0;
+    struct view id;
+    for (uint64_t left = read_count(&r, MEMBERS_MAX); left != 0; left--) {
+        read_fields(&r, "t", &id);
+        for (uint32_t i = 0; i < g->count; i++)
+            missing |= (uint64_t)same(g->member[i].id, id) << i;
+    }
+    return missing;
+}
+
 static struct author *find_author(struct genesis *g, const struct b32 *key)
 {
     for (uint32_t i = 0; i < g->authors; i++)
@@ -540,14 +595,26 @@ static void check_cert(const struct genesis *g, const struct cert *cert, const c
     hold((cert->kind == NULLIFY) == is_zero(&cert->hash), "%s has the wrong kind of hash", what);
     hold(cert->signers >> g->count == 0 && (cert->signers & g->silent) == 0,
          "%s names signers who are not members", what);
-    hold(signers >= g->quorum, "%s has %zu signers where %" PRIu64 " are needed", what, signers,
-         g->quorum);
+    struct b32 under = g->chain_id;
+    struct succession s;
+    bool begins = false; /* all remaining voters sign a successor's first block */
+    for (struct view rest = trusted.successions; !begins && next_succession(&rest, &s);)
+        begins = cert->kind == FINALIZE && s.epoch == g->epoch && equal(cert->hash, &s.block);
+    if (begins) {
+        under = hash(join("zhv", "tallystick/succession/v1", &g->chain_id, s.record));
+        hold(signers != 0 &&
+                 (cert->signers | g->silent | missing_of(g, &s)) + 1 == UINT64_C(1) << g->count &&
+                 (cert->signers & missing_of(g, &s)) == 0,
+             "%s is not of all remaining members", what);
+    }
+    hold(begins || signers >= g->quorum, "%s has %zu signers where %" PRIu64 " are needed", what,
+         signers, g->quorum);
     hold(cert->sigs.len == signers * 64, "%s does not have one signature for each signer", what);
     for (uint32_t i = 0; i < g->count; i++) {
         if ((cert->signers >> i & 1) == 0)
             continue;
         hold(signed_by(&g->member[i].consensus, sig,
-                       join("zh188h", "tallystick/vote/v1", &g->chain_id, cert->kind, cert->epoch,
+                       join("zh188h", "tallystick/vote/v1", &under, cert->kind, cert->epoch,
                             cert->view, &cert->hash)),
              "%s: the signature of '%.*s' does not verify", what, (int)g->member[i].id.len,
              (const char *)g->member[i].id.at);
@@ -556,11 +623,35 @@ static void check_cert(const struct genesis *g, const struct cert *cert, const c
 }
 
 /* ---- block headers ---- */
+#define SUCCEEDS (UINT64_C(1) << 62) /* the view of a successor's first block */
+
 struct header {
     struct b32 hash;
     uint64_t view, height, repeats, leader, parent_view, time_ms, log_size, signers;
     struct b32 parent_hash, log_root, state_root, body_root, just_root, contract, next;
 };
+
+/* Rule A.10-8 of docs/internals/protocol.md: only the block that the trusted file names follows a
+ * predecessor's last. */
+static void check_succession(const struct genesis *g, const struct header *h)
+{
+    struct succession s;
+    bool named = false;
+    for (struct view rest = trusted.successions; next_succession(&rest, &s);) {
+        bool first = equal(h->hash, &s.block) && h->view == SUCCEEDS && g->epoch == s.epoch &&
+                     h->height - 1 == s.height && equal(h->parent_hash, &s.hash) &&
+                     !equal(h->next, &g->members_hash);
+        named |= first;
+        hold(h->height != s.height ||
+                 (equal(h->repeats != 0 ? h->body_root : h->hash, &s.hash) &&
+                  h->log_size == s.log_size && equal(h->log_root, &s.log_root)),
+             "the block differs from the one that the successor ledger follows");
+        hold(first || (h->height > s.height) == (g->epoch > s.epoch),
+             "the block is of a history that this successor ledger has left");
+    }
+    hold(named || h->view != SUCCEEDS,
+         "the block begins a successor ledger, and does not continue this one");
+}
 
 static struct header read_header(const struct genesis *g, struct view bytes)
 {
@@ -572,6 +663,7 @@ static struct header read_header(const struct genesis *g, struct view bytes)
                 &g->members_hash, &h.next, &h.contract);
     hold(epoch == g->epoch, "the block header belongs to another epoch");
     h.hash = hash_of("tallystick/hdr/v1", bytes);
+    check_succession(g, &h);
     return h;
 }
 
@@ -581,7 +673,9 @@ static void check_leader(const struct genesis *g, const struct header *h, const 
     uint64_t nth = (h->view + g->leader_seed) % g->voters, leader = 0;
     while ((g->silent >> leader & 1) != 0 || nth-- != 0)
         leader++;
-    hold(h->leader == leader, "the block's leader is not the leader of its view");
+    /* Any remaining member may propose a successor's first block. */
+    hold(h->view == SUCCEEDS ? h->leader < g->count : h->leader == leader,
+         "the block's leader is not the leader of its view");
     hold(
         signed_by(&g->member[h->leader].consensus, sig, join("zh", "tallystick/prop/v1", &h->hash)),
         "the leader's signature does not verify");
@@ -698,13 +792,23 @@ static void say_members(const char *name, const struct genesis *g, uint64_t memb
             say_view(name, g->member[i].id);
 }
 
+static void say_ledger_id(const struct genesis *g)
+{
+    struct succession s;
+    say_b32("chain id", &trusted.id);
+    for (struct view rest = trusted.successions; next_succession(&rest, &s);) {
+        say("successor", "a break after block %" PRIu64, s.height);
+        say_members("without", g, missing_of(g, &s));
+    }
+}
+
 static void say_final(const struct genesis *g, const struct header *h)
 {
     say("height", "%" PRIu64, h->height);
     say_b32("block", &h->hash);
     say_members("signed by", g, h->signers);
     say_view("ledger", g->name);
-    say_b32("chain id", &g->chain_id);
+    say_ledger_id(g);
 }
 
 /* ---- receipts of leaves ---- */
@@ -2519,10 +2623,16 @@ static void is_proof_now(const struct genesis *g, const struct header *h)
          "above, for their number and for what is owed, so no one of them can change, add or leave "
          "out a record. Entries without effect, made before the debt was on the ledger or put off "
          "by it, are not part of the case.</p><table class=\"proof\"><tbody><tr>"
-         "<td>Ledger (chain id)</td><td class=\"hash\">%h</td></tr><tr><td>Block height</td>"
-         "<td class=\"hash\">%n</td></tr><tr><td>Block</td><td class=\"hash\">%h</td></tr></tbody>"
-         "</table>",
-         &g->chain_id, (int64_t)h->height, &h->hash);
+         "<td>Ledger (chain id)</td><td class=\"hash\">%h</td></tr>",
+         &g->chain_id);
+    struct succession s;
+    for (struct view rest = trusted.successions;
+         next_succession(&rest, &s) && s.height < h->height;)
+        says("<tr><td>A successor ledger took over after block</td><td class=\"hash\">%n</td></tr>",
+             (int64_t)s.height);
+    says("<tr><td>Block height</td><td class=\"hash\">%n</td></tr><tr><td>Block</td>"
+         "<td class=\"hash\">%h</td></tr></tbody></table>",
+         (int64_t)h->height, &h->hash);
 }
 
 static void is_hashes_first(void)
@@ -2931,6 +3041,11 @@ static void check_justification(const struct genesis *g, struct view bytes, cons
     hold(equal(hash_of("tallystick/just/v1", bytes), &h->just_root),
          "the justification does not match the header");
     canonical(&r, read_count(&r, 2) == 2);
+    if (h->view == SUCCEEDS) { /* the genesis file justifies it */
+        canonical(&r, read_count(&r, 0) + read_count(&r, 0) == 0);
+        read_end(&r);
+        return;
+    }
     hold(read_count(&r, 1) == (h->parent_view != 0), "the parent's certificate is missing");
     if (h->parent_view != 0) {
         cert = read_cert(&r);
@@ -2977,6 +3092,8 @@ static void read_block(struct ledger *l, struct view bytes)
          "the block does not extend the one before it");
     hold(l->tip.height == 0 || equal(l->tip.next, &l->g->members_hash), "its epoch has ended");
     hold(h.view > l->tip.view && h.time_ms > l->tip.time_ms, "the block is out of order");
+    hold(h.view != SUCCEEDS || l->last == CERT_FRAME,
+         "the successor follows a block that is not final");
     check_leader(l->g, &h, leader_sig);
     check_justification(l->g, justification, &h);
     l->tip = l->sealed = h;
@@ -3049,7 +3166,12 @@ static void take_frame(struct ledger *l, uint8_t kind, struct view payload)
                        [END_FRAME] = l->last == CERT_FRAME};
     hold(kind < sizeof in_place && in_place[kind], "a frame is out of order or of unknown type");
     if (kind == GENESIS_FRAME) {
-        read_genesis(l->g, payload, 0);
+        struct view own = read_genesis_file(l->g, payload);
+        if (call.genesis == NULL)
+            trust(l->g, payload);
+        hold(own.len <= trusted.successions.len &&
+                 same(own, (struct view){trusted.successions.at, own.len}),
+             "this is a successor, and does not continue the trusted ledger");
         l->tip = (struct header){.hash = l->g->chain_id, .time_ms = l->g->created_ms};
     } else if (kind == BLOCK_FRAME) {
         read_block(l, payload);
@@ -3095,7 +3217,7 @@ static void verify_export(struct view file, struct genesis *g)
     struct view payload;
     struct b32 chain_id = g->chain_id;
     const char *checkpoint = checkpoint_path();
-    bool trusted = g->count != 0;
+    bool given = g->count != 0;
     memset(&ledger, 0, sizeof ledger);
     ledger.g = g;
     if (call.arms != NULL) {
@@ -3110,7 +3232,7 @@ static void verify_export(struct view file, struct genesis *g)
     while (ledger.last != END_FRAME) {
         uint8_t kind = read_frame(&ledger, &file, &payload);
         take_frame(&ledger, kind, payload);
-        hold(!trusted || equal(chain_id, &g->chain_id),
+        hold(!given || equal(chain_id, &g->chain_id),
              "the export and the genesis file belong to different ledgers");
         if (kind == GENESIS_FRAME && checkpoint != NULL)
             (void)read_checkpoint(&ledger.wanted, map_file(checkpoint), g);
@@ -3134,7 +3256,7 @@ static void verify_export(struct view file, struct genesis *g)
     say_final(g, &ledger.tip);
     if (trial != NULL)
         say_arms(g, trial, plans);
-    if (!trusted)
+    if (!given)
         say("trust", "used the export's own genesis file: compare the chain id, or use --genesis");
 }
 
@@ -3186,7 +3308,7 @@ static bool perform(void)
                        (call.genesis == NULL || call.checkpoint != NULL || call.arms != NULL)))
         return false;
     if (call.genesis != NULL)
-        read_genesis(&genesis, map_file(call.genesis), 0);
+        trust(&genesis, map_file(call.genesis));
     commands[i].verify(map_file(call.file), &genesis);
     return true;
 }

@@ -51,7 +51,8 @@ static bool proposed(const struct tl_body_evidence *b, const struct message *m,
     struct tl_header header;
     struct tl_hash hash;
 
-    if (tl_header_decode(&header, m->header) != TL_OK)
+    /* A successor's first block is no proposal of its view. */
+    if (tl_header_decode(&header, m->header) != TL_OK || header.view == TL_VIEW_SUCCESSION)
         return false;
     tl_header_hash(&hash, m->header);
     return tl_hash_eq(&hash, m->hash) && tl_hash_eq(&header.chain_id, &voters->chain_id) &&

@@ -344,6 +344,7 @@ enum fix {
     FIX_HOST_KEEPS,     /* a host keeps its guest's personal data after its last credit report */
     FIX_DEBT_FACTS,     /* the law sees the stated kind and dates of a debt */
     FIX_MANDATES,       /* a collector acts within a mandate, and keeps overpayments in trust */
+    FIX_WAITING_PLANS,  /* a quorum can replace a plan that waits for its height */
     FIXES
 };
 

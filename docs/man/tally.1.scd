@@ -130,9 +130,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Propose a change of members, keys, limits or rules.
 
 	The options together make one change: the plan for the next epoch. It takes effect once a quorum of the
-	members has approved its hash. Proposing counts as your approval. A new member starts its node with the plan
-	as "peers" in tallyd.conf. Every member with a node can read the amounts, dates, rates and stages of all
-	debts.
+	members has approved its hash. Proposing counts as your approval. A later plan that a quorum approves replaces
+	one that waits for its height. A new member starts its node with the plan as "peers" in tallyd.conf. Every
+	member with a node can read the amounts, dates, rates and stages of all debts.
 
 *tally members approve* PLAN
 	Approve a proposed change.
@@ -143,13 +143,21 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Names are kept in your own records, and no other member sees them. Without options, the command lists them.
 
 *tally members changes*
-	List the proposed changes.
+	List the proposed plans, with all that each one changes.
 
 *tally members history* [--out FILE]
 	List the epochs, each verified against the one before.
 
 *tally members verify* FILE [--checkpoint NOTE]
 	Verify an epoch file and a checkpoint offline.
+
+*tally successor* DIR (--missing IDS | --sign FILE) [--yes]
+	Go on without voters that are gone for good.
+
+	Use it only when too few voters remain to decide. It begins a successor ledger from the last final block, with
+	every debt, vault, link and record. The successor has a new genesis file, which says who is missing, and every
+	verifier shows the break. Stop the node first. One remaining member makes the draft, and each other one signs
+	it. See docs/operate/successor.md.
 
 *tally rules adopt* [--shipped-policy none|new|all] [--yes | --dry-run]
 	Adopt this release's rules, if you are the only member.
@@ -1446,6 +1454,13 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	The guest can still sign in for some days, to agree on its last statement and download its file. This cannot
 	be undone.
+
+*tally guest follow* DIR [--url URL --token-file FILE] [--witness VKEY]
+	As a guest, check that your host's history only grows.
+
+	Run it daily on your own machine. It downloads what is new about your accounts, verifies it against the last
+	checkpoint that you saw, and keeps it in DIR. If the history was rewritten or restored, or a record is
+	missing, it lists your lost records and exits with status 21. See docs/operate/follow-host.md.
 
 ## CUSTOMERS
 

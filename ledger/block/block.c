@@ -195,6 +195,11 @@ enum tl_status tl_just_verify(const struct tl_justification *just, const struct 
         return TL_ERR_WRONG_CHAIN;
     if (header->parent_view >= header->view)
         return TL_ERR_RANGE;
+    /* The genesis file justifies the first block of a successor. */
+    if (header->view == TL_VIEW_SUCCESSION)
+        return just->parent.count + just->skips.count == 0 && voters->remaining != 0
+                   ? TL_OK
+                   : TL_ERR_CERTIFICATE;
     status = parent_verify(just->parent, header, voters);
     if (status != TL_OK)
         return status;

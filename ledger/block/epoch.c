@@ -117,9 +117,17 @@ uint32_t tl_epoch_silent(const struct tl_epoch *epoch)
 void tl_epoch_voters(struct tl_voters *out, const struct tl_epoch *epoch,
                      const struct tl_hash *chain_id)
 {
+    struct tl_succession succession;
+
     tl_genesis_voters(out, &epoch->genesis, chain_id);
     out->epoch = epoch->number;
     out->silent = tl_epoch_silent(epoch);
+    if (!tl_succession_of_epoch(&epoch->genesis, epoch->number, &succession))
+        return;
+    out->successor_block = succession.block;
+    tl_succession_signing_id(&out->successor_id, &succession, chain_id);
+    out->remaining = (uint32_t)((UINT64_C(1) << out->count) - 1u) &
+                     ~(out->silent | tl_succession_missing(&succession, &epoch->genesis));
 }
 
 /* ---- in the state ---- */
@@ -191,8 +199,18 @@ static enum tl_status header_ends(const struct tl_header *header, const struct t
     return TL_OK;
 }
 
-static enum tl_status cert_holds(const struct tl_epoch_link *link, const struct tl_epoch *epoch,
-                                 const struct tl_hash *chain_id, const char **why)
+static const char *succession_fault(const struct tl_header *end, const struct tl_hash *hash,
+                                    const struct tl_epoch *epoch)
+{
+    if (end->view != TL_VIEW_SUCCESSION &&
+        tl_succession_of_epoch(&epoch->genesis, epoch->number, NULL))
+        return "the epoch ends in a history that this successor ledger has left";
+    return tl_succession_fault(&epoch->genesis, end, hash);
+}
+
+static enum tl_status cert_holds(const struct tl_epoch_link *link, const struct tl_header *header,
+                                 const struct tl_epoch *epoch, const struct tl_hash *chain_id,
+                                 const char **why)
 {
     struct tl_voters voters;
     struct tl_cert cert;
@@ -202,6 +220,9 @@ static enum tl_status cert_holds(const struct tl_epoch_link *link, const struct 
     if (tl_record_decode(&tl_cert_record, &cert, link->cert) != TL_OK)
         return TL_ERR_ENCODING;
     tl_header_hash(&hash, link->header);
+    *why = succession_fault(header, &hash, epoch);
+    if (*why != NULL)
+        return TL_ERR_WRONG_CHAIN;
     tl_epoch_voters(&voters, epoch, chain_id);
     *why = "the epoch's end is not certified by a quorum of its members";
     if (cert.kind != TL_VOTE_FINALIZE || !tl_hash_eq(&cert.hash, &hash) ||
@@ -224,7 +245,7 @@ enum tl_status tl_epoch_step(struct tl_epoch *epoch, const struct tl_epoch_link 
     if (status == TL_OK)
         status = header_ends(&header, epoch, chain_id, why);
     if (status == TL_OK)
-        status = cert_holds(link, epoch, chain_id, why);
+        status = cert_holds(link, &header, epoch, chain_id, why);
     if (status == TL_OK)
         status = tl_epoch_decode(&next, link->plan, why);
     if (status != TL_OK)
@@ -235,6 +256,7 @@ enum tl_status tl_epoch_step(struct tl_epoch *epoch, const struct tl_epoch_link 
     *why = tl_epoch_follows(&next, epoch);
     if (*why != NULL)
         return TL_ERR_RANGE;
+    next.genesis.successions = epoch->genesis.successions;
     *epoch = next;
     return TL_OK;
 }

@@ -319,20 +319,40 @@ enum tl_status tl_genesis_decode_with(struct tl_genesis *genesis, struct tl_byte
     return status;
 }
 
+/* The first value of a file, or all of it if that is malformed. */
+static struct tl_bytes record_of(struct tl_bytes file)
+{
+    struct tl_reader r = tl_reader(file);
+    const struct tl_bytes record = tl_read_value(&r, file.len);
+
+    return r.bad ? file : record;
+}
+
 enum tl_status tl_genesis_decode(struct tl_genesis *genesis, struct tl_bytes bytes,
                                  const char **why)
 {
-    enum tl_status status = tl_genesis_decode_with(genesis, bytes, 0, why);
+    const struct tl_bytes record = record_of(bytes);
+    const enum tl_status status = tl_genesis_decode_with(genesis, record, 0, why);
 
-    /* One spelling: a plan may be written by the rules before its own, a file is not. */
-    if (status != TL_OK || fields_of(bytes) == tl_record_count(&tl_genesis_record, genesis->rules))
+    if (status != TL_OK)
         return status;
+    /* One spelling: a plan may be written by the rules before its own, a file is not. */
+    if (fields_of(record) == tl_record_count(&tl_genesis_record, genesis->rules) &&
+        bytes.len <= TL_GENESIS_BYTES_MAX &&
+        tl_successions_read(&genesis->successions,
+                            tl_bytes(bytes.ptr + record.len, bytes.len - record.len)) == TL_OK)
+        return TL_OK;
     memset(genesis, 0, sizeof *genesis);
     *why = "file is not one canonical genesis record";
     return TL_ERR_ENCODING;
 }
 
 void tl_genesis_chain_id(struct tl_hash *out, struct tl_bytes bytes)
+{
+    tl_genesis_file_id(out, record_of(bytes));
+}
+
+void tl_genesis_file_id(struct tl_hash *out, struct tl_bytes bytes)
 {
     tl_hash_domain(out, file_domain, bytes);
 }

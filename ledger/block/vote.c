@@ -128,6 +128,12 @@ enum tl_status tl_vote_verify(const struct tl_vote *vote, const struct tl_voters
     return verify_once(voters, vote->member, tl_bytes(bytes, sizeof bytes), &vote->sig);
 }
 
+static bool begins_successor(const struct tl_cert *cert, const struct tl_voters *voters)
+{
+    return voters->remaining != 0 && cert->kind == TL_VOTE_FINALIZE &&
+           tl_hash_eq(&cert->hash, &voters->successor_block);
+}
+
 enum tl_status tl_cert_shape(const struct tl_cert *cert, const struct tl_voters *voters)
 {
     uint32_t signers = tl_popcount32(cert->signers);
@@ -140,9 +146,10 @@ enum tl_status tl_cert_shape(const struct tl_cert *cert, const struct tl_voters 
         return TL_ERR_RANGE;
     if ((uint64_t)cert->signers >> voters->count != 0 || (cert->signers & voters->silent) != 0)
         return TL_ERR_CERTIFICATE;
-    if (signers < voters->quorum || cert->sigs.len != (size_t)signers * TL_SIG_BYTES)
+    if (begins_successor(cert, voters) ? cert->signers != voters->remaining
+                                       : signers < voters->quorum)
         return TL_ERR_CERTIFICATE;
-    return TL_OK;
+    return cert->sigs.len == (size_t)signers * TL_SIG_BYTES ? TL_OK : TL_ERR_CERTIFICATE;
 }
 
 enum tl_status tl_cert_verify(const struct tl_cert *cert, const struct tl_voters *voters)
@@ -159,7 +166,8 @@ enum tl_status tl_cert_verify(const struct tl_cert *cert, const struct tl_voters
 
     if (status != TL_OK)
         return status;
-    tl_vote_signing_bytes(bytes, &voters->chain_id, &vote);
+    tl_vote_signing_bytes(
+        bytes, begins_successor(cert, voters) ? &voters->successor_id : &voters->chain_id, &vote);
     for (uint32_t member = 0; member < voters->count; member++) {
         if ((cert->signers >> member & 1) == 0)
             continue;

@@ -537,6 +537,9 @@ static enum tl_status check_on_base(struct tl_chain *chain, const struct base *b
     struct tl_chain_slot *slot;
     enum tl_status status = TL_ERR_LIMIT;
 
+    *why = tl_succession_fault(chain->config.genesis, &parts->header, &parts->hash);
+    if (*why != NULL)
+        return TL_ERR_WRONG_CHAIN;
     *why = header_fault(chain, &parts->header, base);
     if (*why != NULL)
         return TL_ERR_BROKEN_LINK;

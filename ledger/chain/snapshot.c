@@ -150,7 +150,8 @@ enum tl_status tl_snapshot_open(struct tl_snapshot *snapshot, struct tl_bytes by
         status = tl_block_decode(&snapshot->parts, snapshot->head.block);
     if (status != TL_OK)
         return status;
-    if (!tl_hash_eq(&snapshot->parts.header.chain_id, chain_id))
+    if (!tl_hash_eq(&snapshot->parts.header.chain_id, chain_id) ||
+        tl_succession_fault(genesis, &snapshot->parts.header, &snapshot->parts.hash) != NULL)
         return TL_ERR_WRONG_CHAIN;
     snapshot->state_bits = genesis->state_bits;
     snapshot->chunk_bits = tl_snapshot_bits(genesis->state_bits);

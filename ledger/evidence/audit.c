@@ -40,6 +40,7 @@ struct audit {
     struct tl_hash hash;           /* of the open block */
     uint32_t held;                 /* blocks found right that no certificate covers yet */
     struct tl_hash held_hash[TL_CHAIN_SLOTS_MAX];
+    bool begun; /* the source has given a block */
     bool open;
     bool skipped;   /* the open block lies before where the audit begins */
     bool compared;  /* leaves were given for the open block */
@@ -212,6 +213,7 @@ static enum tl_status take_epoch(struct audit *audit)
     }
     if (status != TL_OK)
         return fail(audit, TL_ERR_CORRUPT, why);
+    audit->epoch.genesis.successions = audit->genesis.successions;
     tl_epoch_voters(&audit->voters, &audit->epoch, &audit->report->chain_id);
     audit->report->voters = audit->voters.count - tl_popcount32(audit->voters.silent);
     audit->report->quorum = audit->voters.quorum;
@@ -237,6 +239,19 @@ static enum tl_status follow_epoch(struct audit *audit)
     return take_epoch(audit);
 }
 
+static const char *distrust(struct audit *audit)
+{
+    static const struct tl_genesis first = {.format = 1};
+    const struct tl_audit_config *config = audit->config;
+    const struct tl_genesis *trusted = config->trusted != NULL ? config->trusted : &first;
+    const char *why = tl_succession_distrust(&audit->genesis, trusted);
+
+    if (!tl_hash_eq(&audit->report->chain_id, config->chain_id))
+        return "the ledger does not match the trusted genesis file";
+    audit->genesis.successions = trusted->successions;
+    return why;
+}
+
 static enum tl_status take_genesis(struct audit *audit, struct tl_bytes bytes)
 {
     struct tl_hash *chain_id = &audit->report->chain_id;
@@ -252,9 +267,9 @@ static enum tl_status take_genesis(struct audit *audit, struct tl_bytes bytes)
     if (status != TL_OK)
         return fail(audit, status, why);
     tl_genesis_chain_id(chain_id, copy);
-    if (audit->config->chain_id != NULL && !tl_hash_eq(chain_id, audit->config->chain_id))
-        return fail(audit, TL_ERR_WRONG_CHAIN,
-                    "the ledger does not match the trusted genesis file");
+    why = audit->config->chain_id != NULL ? distrust(audit) : NULL;
+    if (why != NULL)
+        return fail(audit, TL_ERR_WRONG_CHAIN, why);
     audit->plan = tl_arena_take(&audit->all, TL_EPOCH_PLAN_MAX);
     TL_CHECK(audit->plan != NULL);
     tl_epoch_first(&audit->epoch, &audit->genesis);
@@ -310,9 +325,14 @@ static enum tl_status check_proposal(struct audit *audit, const struct tl_block_
     const struct tl_header *header = &parts->header;
     uint32_t voters = audit->voters.count - tl_popcount32(audit->voters.silent);
     uint32_t nth = (uint32_t)((header->view + audit->leader_seed) % voters);
-    uint32_t leader =
-        audit->leader_known ? tl_nth_voter(audit->voters.silent, nth) : header->leader;
+    /* Any remaining member may propose a successor's first block. */
+    uint32_t leader = audit->leader_known && header->view != TL_VIEW_SUCCESSION
+                          ? tl_nth_voter(audit->voters.silent, nth)
+                          : header->leader;
+    const char *fault = tl_succession_fault(&audit->genesis, header, &parts->hash);
 
+    if (fault != NULL)
+        return fail(audit, TL_ERR_WRONG_CHAIN, fault);
     if (header->epoch != audit->voters.epoch)
         return fail(audit, TL_ERR_BROKEN_LINK, "the block does not belong to the current epoch");
     if (header->leader != leader || leader >= audit->voters.count)
@@ -360,9 +380,11 @@ static enum tl_status skip_block(struct audit *audit, const struct tl_block_part
 
 static enum tl_status take_block(struct audit *audit, struct tl_bytes bytes)
 {
+    const bool follows_final = audit->certified || !audit->begun;
     struct tl_block_parts parts;
     enum tl_status status;
 
+    audit->begun = true;
     tl_arena_reset(&audit->leaves);
     audit->skipped = false;
     audit->first = NULL;
@@ -378,6 +400,8 @@ static enum tl_status take_block(struct audit *audit, struct tl_bytes bytes)
     audit->seal_len = 0;
     if (audit->config->resume && parts.header.height <= audit->report->began.height)
         return skip_block(audit, &parts);
+    if (parts.header.view == TL_VIEW_SUCCESSION && !follows_final)
+        return fail(audit, TL_ERR_CERTIFICATE, "the successor follows a block that is not final");
     status = check_proposal(audit, &parts);
     return status == TL_OK ? execute_block(audit, bytes) : status;
 }

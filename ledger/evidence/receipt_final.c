@@ -94,6 +94,7 @@ static enum tl_status verify_header(const struct tl_verifier *v, const struct tl
                                     const struct tl_voters *voters)
 {
     struct tl_receipt_facts *facts = v->facts;
+    const char *fault;
 
     if (tl_header_decode(&facts->header, final->header) != TL_OK)
         return tl_verifier_refuse(v, TL_ERR_ENCODING, "the block header is malformed");
@@ -104,6 +105,9 @@ static enum tl_status verify_header(const struct tl_verifier *v, const struct tl
     if (facts->header.epoch != voters->epoch)
         return tl_verifier_refuse(v, TL_ERR_WRONG_CHAIN,
                                   "the membership history ends before the block header's epoch");
+    fault = tl_succession_fault(v->genesis, &facts->header, &facts->header_hash);
+    if (fault != NULL)
+        return tl_verifier_refuse(v, TL_ERR_WRONG_CHAIN, fault);
     if (facts->header.leader >= voters->count)
         return tl_verifier_refuse(v, TL_ERR_RANGE, "the leader is not a member");
     if (tl_proposal_verify(&final->leader_sig, &facts->header_hash,

@@ -312,14 +312,16 @@ void tl_agree(struct tl_node *node, struct tl_bft_event *event)
     }
     node->stepping = false;
     tl_bft_status(node->core, &bft);
-    node->turn_due = bft.ended;
+    node->turn_due = bft.ended || node->succeeded;
 }
 
 void tl_agree_pending(struct tl_node *node)
 {
+    /* A snapshot needs a block of its own epoch. */
+    const bool lacks_block = node->snapshot_wanted && tl_chain_tip_view(node->chain) == 0;
     struct tl_bft_event event = {.kind = TL_BFT_PENDING,
                                  .from = TL_BFT_OURSELVES,
-                                 .pending = tl_mempool_ready(node->mempool)};
+                                 .pending = tl_mempool_ready(node->mempool) || lacks_block};
 
     tl_agree(node, &event);
 }

@@ -191,7 +191,8 @@ void tl_final_block(struct tl_node *node, const struct tl_hash *hash, const stru
     node->final_ms = tl_clock_mono_ms();
     settle_through(node, before + 1, tip->height);
     answer_waiters(node);
-    prune_certs(node, tip->view);
+    if (tip->view != TL_VIEW_SUCCESSION) /* no view lies just below that one */
+        prune_certs(node, tip->view);
     if (tip->view > FLOOR_LAG_VIEWS)
         tl_signer_raise_floor(node->signer, node->voters.epoch, tip->view - FLOOR_LAG_VIEWS);
     node->prune_due = true;

@@ -167,10 +167,45 @@ static enum tl_status look_at(struct feed *f, uint64_t index)
 
 /* ---- a page ---- */
 
+static bool could_write(struct tl_node *node, uint32_t member, uint64_t number)
+{
+    struct tl_epoch epoch;
+    struct tl_bytes plan;
+    const char *why;
+
+    tl_epoch_first(&epoch, &node->genesis);
+    if (number > 0 && (tl_chain_plan(node->chain, number, &plan) != TL_OK ||
+                       tl_epoch_decode(&epoch, plan, &why) != TL_OK))
+        return true;
+    return member < epoch.genesis.members.count && (tl_epoch_silent(&epoch) >> member & 1u) == 0;
+}
+
+/* A member that could not yet write was a party to nothing, so the missing blocks have no leaf of
+ * its cases. */
+static bool joined_after_missing(const struct feed *f)
+{
+    struct tl_chain *chain = f->node->chain;
+    const uint64_t first = tl_chain_kept(chain)->height;
+    struct tl_header header;
+    struct tl_seal seal;
+
+    if ((f->author.rights & TL_RIGHT_AUDIT) != 0 ||
+        (tl_chain_header(chain, first - 1u, &seal) != TL_OK &&
+         tl_chain_header(chain, first, &seal) != TL_OK) ||
+        tl_header_decode(&header, seal.header) != TL_OK)
+        return false;
+    for (uint64_t number = 0; number <= header.epoch; number++)
+        if (could_write(f->node, f->author.member, number))
+            return false;
+    return true;
+}
+
 static enum tl_status fill(struct feed *f)
 {
     enum tl_status st = TL_OK;
 
+    if (f->page.next < tl_chain_kept(f->node->chain)->leaf && joined_after_missing(f))
+        f->page.next = tl_chain_kept(f->node->chain)->leaf;
     if (f->page.next < tl_chain_kept(f->node->chain)->leaf) {
         (void)tl_report_pruned(f->node, f->why);
         return TL_ERR_PRUNED;

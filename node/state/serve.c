@@ -182,6 +182,7 @@ static void offer_to_waiting(struct tl_node *node)
             offer(node, i);
     }
     node->serving->waiting = 0;
+    node->snapshot_wanted = false;
 }
 
 static void build_done(struct tl_node *node, struct tl_task *task, enum tl_status status)
@@ -243,6 +244,7 @@ void tl_serve_asked(struct tl_node *node, uint32_t to)
     if (s == NULL || tl_join_active(node))
         return;
     s->waiting |= 1u << to;
+    node->snapshot_wanted = true;
     if (s->building)
         return;
     if (!is_fresh(node, s)) {

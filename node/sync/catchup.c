@@ -139,6 +139,10 @@ static void settle(struct tl_node *node, const struct progress *progress)
         tl_node_fail(node, TL_ERR_STORE, "writing blocks fetched during catch-up");
         return;
     }
+    if (parts->header.view == TL_VIEW_SUCCESSION) {
+        node->turn_due = node->succeeded = true;
+        return;
+    }
     tl_bft_block_of(&block, &parts->hash, &parts->header, &parts->block.leader_sig);
     event.block = &block;
     event.cert = &progress->cert;

@@ -219,6 +219,42 @@ static void test_from_height(void **state)
     assert_int_equal(epoch_of(t), 1);
 }
 
+static void agree(struct town *t, struct tl_epoch_plan plan)
+{
+    draw_up(t, plan);
+    propose(t, 0);
+    approve(t, 1);
+    approve(t, 2);
+    assert_int_equal(t->last_decision, TL_DECISION_EPOCH_SCHEDULED);
+}
+
+static void test_a_quorum_replaces_a_waiting_plan(void **state)
+{
+    struct town *t = *state;
+    struct tl_epoch_mark mark;
+    struct tl_hash stale;
+
+    denied(t, (struct tl_epoch_plan){.number = 1, .from_height = 20310401},
+           "the plan's height is over 100,000 blocks ahead");
+    t->next.genesis.delta_ms = 76;
+    draw_up(t, (struct tl_epoch_plan){.number = 1});
+    propose(t, 3);
+    approve(t, 2);
+    stale = t->plan_hash;
+    t->next.genesis.delta_ms = 77;
+    agree(t, (struct tl_epoch_plan){.number = 1, .from_height = 90000});
+    /* Approvals from before the agreement do not count against it. */
+    t->plan_hash = stale;
+    approve(t, 1);
+    assert_string_equal(t->why, "no change of that name is proposed");
+    assert_int_equal(epoch_of(t), 0);
+    t->next.genesis.delta_ms = 78;
+    agree(t, (struct tl_epoch_plan){.number = 1});
+    assert_int_equal(tl_epoch_mark_load(&mark, t->state), TL_OK);
+    assert_int_equal(mark.number, 1);
+    assert_true(tl_hash_eq(&mark.members_hash, &t->plan_hash));
+}
+
 /* A member's newer motion takes the place of its last. */
 static void test_motion_replaced(void **state)
 {
@@ -1058,6 +1094,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(test_quorum, open_town, close_town),
         cmocka_unit_test_setup_teardown(test_from_height, open_town, close_town),
+        cmocka_unit_test_setup_teardown(test_a_quorum_replaces_a_waiting_plan, open_town,
+                                        close_town),
         cmocka_unit_test_setup_teardown(test_motion_replaced, open_town, close_town),
         cmocka_unit_test_setup_teardown(test_proposed_twice, open_town, close_town),
         cmocka_unit_test_setup_teardown(test_members, open_town, close_town),

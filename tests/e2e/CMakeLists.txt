@@ -124,7 +124,7 @@ tl_e2e(LARGE COST 60 TESTS demo tour life fines policydiff reimport metro2 metro
        portfolio states book booktables bookkill feed understood openitems begin turns crash powercuts chaos strangers
        flip replay archive opinions censor censorepochs join liars newcomer pruned prunekill remittances library
        quarter list_crash debit_crash send_crash debits bank_quarter run_quarter webhooks bank_crash shared_envelopes api_entries
-       portal_cards rules_alone send_batches rules_by_plan)
+       portal_cards rules_alone send_batches rules_by_plan guest_follow)
 tl_e2e(LARGE COST 60 LABELS part-api-schema TESTS api_schema)
 tl_e2e(LARGE COST 60 LABELS part-half-year TESTS half_year)
 # Two half years, each with other debtors.

@@ -6,6 +6,7 @@ import gzip
 import hashlib
 import json
 import os
+import shutil
 import tempfile
 
 import scan
@@ -232,6 +233,35 @@ def types_of(node, case):
     return [step["type"] for step in node.ask("case", "history", case)]
 
 
+def file_against_ledger(bureau, path):
+    """A bureau holds a file to the furnisher's entries: the true one, one that was changed, and another member's."""
+    def rules(file, furnisher="creditor"):
+        done = bureau.run("metro2", "check", file, furnisher=furnisher, json=True, check=False)
+        return sorted(row["rule"] for row in json.loads(done.stdout) if row["rule"].startswith("ledger-"))
+
+    expect(rules(path) == [], f"the true file has {rules(path)}")
+    expect(rules(path, "agency-a") == ["ledger-unknown"] * len(bases(path)), "another member's reports count")
+    with open(path, "rb") as stream:
+        lines = stream.read().split(b"\n")
+    lines[1] = lines[1][:123] + b"64" + lines[1][125:154] + b"009999999" + lines[1][163:]
+    del lines[-3]
+    with open(path + ".changed", "wb") as stream:
+        stream.write(b"\n".join(lines))
+    shutil.copy(path + ".sources.csv", path + ".changed.sources.csv")
+    expect(rules(path + ".changed") == ["ledger-balance", "ledger-missing", "ledger-status"], f"{rules(path + '.changed')}")
+
+
+def history_from_an_export(consortium, case):
+    """It needs no key, no node and no genesis file."""
+    export, page = (os.path.join(consortium.base, name) for name in ("case.export", "case.html"))
+    small.export(consortium, export)
+    consortium.tool("case", "dossier", case, "--ledger", export, "--out", page)
+    consortium.tool("case", "dossier", "--verify", page, "--genesis", consortium.genesis)
+    with open(page, encoding="utf-8") as stream:
+        expect("credit bureaus" in stream.read(), "the dossier does not tell of the report")
+    expect(consortium.tool("case", "dossier", "1" * 32, "--ledger", export, "--out", page, check=False).returncode == 3, "no such case")
+
+
 def acdv(build, rng):
     """Bureau disputes are flagged, answered, corrected or late.
 
@@ -248,6 +278,8 @@ def acdv(build, rng):
         sent = [r["case"] for r in said if "record" in r]
         consortium.agree()
         expect(all("FURNISHED" in types_of(node, c) for c in rng.sample(sent, 3)), "what was furnished is not on the ledger")
+        file_against_ledger(bureau, first)
+        history_from_an_export(consortium, sent[0])
 
         replies = os.path.join(consortium.base, "replies.csv")
         with open(replies, "w", encoding="ascii") as out:

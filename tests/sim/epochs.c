@@ -95,16 +95,21 @@ void sim_everyone(struct sim *sim)
 
 struct tl_bytes sim_plan(struct sim *sim, uint64_t epoch, struct tl_hash *hash)
 {
+    return sim_plan_from(sim, (struct tl_epoch_plan){.number = epoch, .from_height = 2 * epoch},
+                         hash);
+}
+
+struct tl_bytes sim_plan_from(struct sim *sim, struct tl_epoch_plan plan, struct tl_hash *hash)
+{
+    const uint64_t epoch = plan.number;
     static struct consortium_draft draft;
     static uint8_t config[TL_EPOCH_PLAN_MAX];
     static uint8_t bytes[TL_EPOCH_PLAN_MAX];
     struct tl_buf out = tl_buf(bytes, sizeof bytes);
     struct shape shape = shape_of(&sim->options, epoch);
-    struct tl_epoch_plan plan = {.number = epoch,
-                                 .from_height = 2 * epoch,
-                                 .suspended = shape.suspended,
-                                 .removed = shape.removed};
 
+    plan.suspended = shape.suspended;
+    plan.removed = shape.removed;
     sim_draft(sim, epoch, &draft);
     draft.form = rules_of(&sim->options, epoch - 1); /* the rules that judge the plan */
     draft.genesis.drift_ms += (uint32_t)epoch;

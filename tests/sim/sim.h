@@ -94,12 +94,13 @@ enum lie {
 /* How options come out of a seed.  A later version draws more and leaves alone what
  * the one before drew, so that a seed that is kept with its version means for ever
  * what it meant. */
-#define DRAW_FIRST  1u
-#define DRAW_SMALL  3u /* ledgers of two or three, lost machines, clocks that leap */
-#define DRAW_RULES  4u /* ledgers that begin under rules 15 */
-#define DRAW_GUESTS 5u /* members host guests */
-#define DRAW_TRIALS 6u /* members rate debts and run experiments */
-#define DRAW_NOW    6u
+#define DRAW_FIRST   1u
+#define DRAW_SMALL   3u /* ledgers of two or three, lost machines, clocks that leap */
+#define DRAW_RULES   4u /* ledgers that begin under rules 15 */
+#define DRAW_GUESTS  5u /* members host guests */
+#define DRAW_TRIALS  6u /* members rate debts and run experiments */
+#define DRAW_DETOURS 7u /* members agree on plans for distant heights, and replace them */
+#define DRAW_NOW     7u
 
 #define RULES_UNGUARDED 15u /* the last under which anybody could pay on any debt */
 
@@ -306,6 +307,7 @@ enum verdict {
     X(leaves, "leaves")                                                                            \
     X(acked, "envelopes acknowledged")                                                             \
     X(payments, "payments that took effect")                                                       \
+    X(replaced, "agreed plans that were replaced")                                                 \
     X(turned_away, "entries of strangers or on missing debts")                                     \
     X(adoptions, "histories that went from rules 15 to the newest")                                \
     X(views, "views")                                                                              \
@@ -512,6 +514,8 @@ void sim_draft(struct sim *sim, uint64_t epoch, struct consortium_draft *draft);
 void sim_everyone(struct sim *sim);
 /* The plan of an epoch, from 1 to options.epochs. */
 struct tl_bytes sim_plan(struct sim *sim, uint64_t epoch, struct tl_hash *hash);
+/* The same plan for another height. */
+struct tl_bytes sim_plan_from(struct sim *sim, struct tl_epoch_plan plan, struct tl_hash *hash);
 
 /* workload.c */
 /* The entries of the envelope that the client has at hand, kept in `memory`. */

@@ -210,6 +210,16 @@ static void write_change(struct writing *w, int32_t date)
     struct tl_body_approve approve;
     struct tl_body_propose propose = {sim_plan(w->sim, epoch, &approve.plan)};
 
+    /* No history reaches the first height, and the second is refused.  Older rules would freeze. */
+    if (w->sim->options.version >= DRAW_DETOURS &&
+        rules_of(&w->sim->options, epoch - 1) > RULES_UNGUARDED && chance(w->sim, 2) == 0) {
+        const uint64_t height = chance(w->sim, 8) != 0 ? TL_EPOCH_AHEAD_MAX : 20310401;
+
+        propose.plan = sim_plan_from(
+            w->sim, (struct tl_epoch_plan){.number = epoch, .from_height = height}, &approve.plan);
+        write_entry(w, TL_ENTRY_CHANGE_PROPOSE, 0, date, NULL, &propose);
+        propose.plan = sim_plan(w->sim, epoch, &approve.plan);
+    }
     if (chance(w->sim, 3) == 0)
         write_entry(w, TL_ENTRY_CHANGE_PROPOSE, 0, date, NULL, &propose);
     else
@@ -254,8 +264,9 @@ static void count_decisions(struct host *host)
 {
     struct tl_chain *chain = host->node->chain;
     struct result *result = &host->sim->result;
+    uint64_t agreed = 0; /* the last epoch with a plan */
 
-    result->payments = result->turned_away = 0; /* as the last machine has it */
+    result->payments = result->turned_away = result->replaced = 0; /* as the last machine has it */
     for (uint64_t at = 0; at < tl_chain_tip(chain)->log_size; at++) {
         struct tl_decision decision;
         struct tl_bytes bytes;
@@ -266,6 +277,13 @@ static void count_decisions(struct host *host)
         if (leaf.kind != TL_LEAF_DECISION)
             continue;
         TL_CHECK(tl_record_decode(&tl_decision_record, &decision, leaf.bytes) == TL_OK);
+        if (decision.type == TL_DECISION_EPOCH_SCHEDULED) {
+            union tl_body body;
+
+            TL_CHECK(tl_decision_decode(&decision, &body, NULL, leaf.bytes) == TL_OK);
+            result->replaced += body.scheduled.epoch == agreed;
+            agreed = body.scheduled.epoch;
+        }
         result->payments += decision.type == TL_DECISION_ALLOCATION;
         result->turned_away += decision.type == TL_DECISION_DENIED &&
                                tl_bytes_eq(decision.rule, tl_bytes_str(TL_AUTHORITY_RULE));

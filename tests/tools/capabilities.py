@@ -206,7 +206,7 @@ OTHER_COMMANDS = (
      "They have no page yet. Staff can set a bank entry aside, join customers and agree on a plan without them."),
     ("Audit and prove", ("audit, audit replay, audit blame, evidence list, evidence show, checkpoint, witness serve, witness ask, "
                          "export, tiles, decisions, case statement, members verify, receipt verify, promise verify, promise breach, "
-                         "vault verify, vault log, erasure receipt"), "", "An auditor must not have to trust the member's server."),
-    ("Repair and restore", ("backup, backup verify, restore, records recover, records move, rejoin, resume, clock accept, prune, vault heal"), "",
+                         "guest follow, vault verify, vault log, erasure receipt"), "", "An auditor must not have to trust the member's server."),
+    ("Repair and restore", ("backup, backup verify, restore, records recover, records move, rejoin, successor, resume, clock accept, prune, vault heal"), "",
      "They need the node's machine, often with the server stopped."),
 )

@@ -3,6 +3,7 @@
 #include "private.h"
 
 #include "base/mem.h"
+#include "client/member_words.h"
 #include "show/show.h"
 
 static const char *const sum_keys[TL_STATEMENT_SUMS] = {
@@ -185,6 +186,7 @@ static void head_point(struct tl_case_statement *statement, const struct tl_past
 
     TL_SET(head, TL_BYTES("ledger", point->genesis->name),
            TL_TREE("chain_id", tl_json_hex(tl_bytes(point->chain_id.b, TL_HASH_BYTES))),
+           TL_TREE("successor", tl_successions_words(point->genesis)),
            TL_STR("as_of", TL_DATE(point->closed_on)), TL_INT("height", (int64_t)point->height),
            TL_TREE("block", tl_json_hex(tl_bytes(point->block_hash.b, TL_HASH_BYTES))),
            TL_INT("log_size", (int64_t)point->log_size),

@@ -82,6 +82,9 @@ static struct tl_json *proof_of(const struct tl_case_facts *facts, const struct 
                                 const struct tl_genesis_file *genesis)
 {
     const struct tl_header *header = &facts->state.header;
+    struct tl_list successions = genesis->genesis.successions;
+    struct tl_json *breaks = tl_json_array();
+    struct tl_succession one;
     struct tl_json *proof = TL_OBJECT(
         TL_INT("height", (int64_t)header->height), TL_INT("time_ms", (int64_t)header->time_ms),
         TL_TREE("block", tl_json_hex(tl_bytes(facts->state.header_hash.b, TL_HASH_BYTES))),
@@ -94,6 +97,13 @@ static struct tl_json *proof_of(const struct tl_case_facts *facts, const struct 
         TL_TREE("signers", tl_receipt_signers(facts->state.signers, names)),
         TL_INT("epoch", (int64_t)header->epoch));
 
+    /* Earlier ones alone, so that a predecessor's dossier stays valid under its successor's file.
+     */
+    while (tl_list_next(&successions, &tl_succession_record, &one) && one.height < header->height)
+        tl_json_add(breaks, tl_json_int((int64_t)one.height));
+    if (tl_json_count(breaks) > 0)
+        tl_json_set(proof, "breaks", tl_json_keep(breaks));
+    tl_json_free(breaks);
     if (header->epoch == 0) { /* later ones have their own quorum */
         tl_json_set_int(proof, "quorum", genesis->genesis.quorum);
         tl_json_set_int(proof, "members", genesis->genesis.members.count);

@@ -568,6 +568,13 @@ static void put_roots(const struct page *p)
 
     put(p, since_third(p) ? "<table class=\"proof\"><tbody>" : "<table><tbody>");
     put_row(p, "Ledger (chain id)", tl_json_get_str(proof, "chain_id"));
+    TL_EACH_ITEM (height, tl_json_get(proof, "breaks")) {
+        int64_t number = 0;
+
+        (void)tl_json_number(height, &number);
+        TL_FORMAT(text, "%" PRId64, number);
+        put_row(p, "A successor ledger took over after block", text);
+    }
     TL_FORMAT(text, "%" PRId64, tl_json_get_int(proof, "height"));
     put_row(p, "Block height", text);
     put_row(p, "Block", tl_json_get_str(proof, "block"));

@@ -39,6 +39,7 @@ static const struct tl_column events[] = {TL_COLUMN("date", "date", DATE, .rank 
                                           TL_COLUMN_END};
 static const struct tl_column head[] = {TL_COLUMN("ledger", "ledger", TEXT),
                                         TL_COLUMN("chain_id", "chain id", TEXT),
+                                        TL_COLUMN("successor", "successor", TEXT, .sparse = true),
                                         TL_COLUMN("as_of", "as of the end of", DATE),
                                         TL_COLUMN("height", "final at height", NUMBER),
                                         TL_COLUMN("block", "  block", TEXT),

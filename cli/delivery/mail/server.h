@@ -5,12 +5,10 @@
 #include "email.h"
 
 #include "http/mail_client.h"
+#include "http/url_host.h"
 
 /* tl_maildir_of gives the PATH of maildir:PATH, or NULL. */
 const char *tl_maildir_of(const char *url);
-/* tl_server_of gives host and port of SCHEME://HOST:PORT/PATH, or nothing. */
-struct tl_bytes tl_server_of(const char *url);
-bool tl_server_is_loopback(const char *url);
 /* tl_server_client reads the password and makes a client, which has not connected yet.  The client
  * borrows `access`. */
 TL_MUST_USE enum tl_status tl_server_client(struct tl_mail_client **out, const char *url,

@@ -1,14 +1,17 @@
-/* Chooses what goes into a guest's file: a month's statement, or all of its cases. */
+/* Chooses what goes into a guest's file: a month's statement, all of its cases, or their changes.
+ */
 #include "private.h"
 
 #include "base/mem.h"
 #include "db/db_json.h"
 #include "receipt/guest_file.h"
+#include "settings/changes.h"
 
 /* Of a guest's earlier checkpoints, a file proves so many without being asked. */
 #define CHECKPOINTS_PROVEN 120u
 
 struct evidence_choice {
+    uint64_t from;  /* the first record that counts */
     uint64_t entry; /* of a statement's line; UINT64_MAX: take all of the case */
     uint64_t end;   /* the case's next entry */
     uint64_t *leaf;
@@ -23,7 +26,7 @@ static bool choose(void *host, const struct tl_guest_record *record)
         record->leaf == c->entry || (record->leaf > c->entry && record->leaf < c->end &&
                                      strcmp(record->type, "COMMISSION_DUE") == 0);
 
-    if (record->whole && (c->entry == UINT64_MAX || of_line))
+    if (record->whole && record->leaf >= c->from && (c->entry == UINT64_MAX || of_line))
         TL_APPEND(c->leaf, c->count, c->cap, record->leaf);
     return true;
 }
@@ -48,6 +51,110 @@ static enum tl_status add_records(const struct tl_guest_view *v, struct tl_guest
     tl_mem_free(c.leaf);
     return status;
 }
+
+/* ---- changes, for a follower ---- */
+
+/* The state names the case's other agencies, so it is only for a client, or for an agency that
+ * holds a case which no other has had. */
+static bool may_have_state(const struct tl_guest_view *v, const struct tl_json *account)
+{
+    return v->client ||
+           (tl_json_get_bool(account, "held") &&
+            tl_db_number(v->book->db,
+                         "SELECT count(*) FROM placement WHERE case_id = ? AND agency <> ?",
+                         TL_VALUES(tl_json_get_str(account, "case"), v->name.id), 1) == 0);
+}
+
+struct new_records {
+    size_t count;
+    int64_t pruned;
+};
+
+static enum tl_status add_new_records(const struct tl_guest_view *v, struct tl_guest_file *file,
+                                      const char *account, uint64_t from, struct new_records *found)
+{
+    struct evidence_choice c = {.from = from, .entry = UINT64_MAX};
+    enum tl_status status;
+
+    tl_guest_records_each(v, account, &(struct tl_guest_record_visitor){choose, &c});
+    status = tl_casebook_status(v->book, v->why);
+    for (size_t i = 0; status == TL_OK && i < c.count; i++) {
+        status = tl_guest_file_record(file, c.leaf[i], v->why);
+        if (status == TL_ERR_PRUNED) {
+            *v->why = (struct tl_why){0};
+            status = TL_OK;
+            found->pruned++;
+        }
+    }
+    found->count = c.count;
+    tl_mem_free(c.leaf);
+    return status;
+}
+
+/* An open case is in every file, so that a follower misses it if not.  An agency learns nothing
+ * of what comes after its placement. */
+static bool is_followed(const struct tl_guest_view *v, const struct tl_guest_account *account,
+                        uint64_t from)
+{
+    if (!v->client)
+        return account->held ||
+               tl_db_number(
+                   v->book->db,
+                   "SELECT 1 FROM placement WHERE case_id = ? AND agency = ? AND ended_leaf >= ?",
+                   TL_VALUES(account->id, v->name.id, (int64_t)from), 0) != 0;
+    return !tl_case_ended(&account->c) ||
+           tl_db_number(v->book->db, "SELECT 1 FROM leaf WHERE case_id = ? AND leaf >= ? LIMIT 1",
+                        TL_VALUES(account->id, (int64_t)from), 0) != 0;
+}
+
+static enum tl_status add_change(const struct tl_guest_view *v, struct tl_guest_file *file,
+                                 struct tl_json *account, uint64_t from)
+{
+    const char *hex = tl_json_get_str(account, "case");
+    struct new_records found = {0};
+    struct tl_guest_account loaded;
+    struct tl_json *withheld;
+    enum tl_status status = tl_guest_account_load(v, account, &loaded);
+    const bool followed = status == TL_OK && is_followed(v, &loaded, from);
+    const struct tl_id id = loaded.c.id;
+
+    tl_guest_account_free(&loaded);
+    if (status == TL_OK)
+        status = add_new_records(v, file, hex, from, &found);
+    if (status != TL_OK || (!followed && found.count == 0))
+        return status;
+    tl_json_set_nonzero(account, "pruned", found.pruned);
+    tl_guest_file_row(file, "account", account);
+    if (may_have_state(v, account))
+        return tl_guest_file_chain(file, &id, from, v->why);
+    withheld = TL_OBJECT(TL_STR("case", hex));
+    tl_guest_file_row(file, "chain", withheld);
+    tl_json_free(withheld);
+    return TL_OK;
+}
+
+static enum tl_status add_changes(const struct tl_guest_view *v, struct tl_guest_file *file,
+                                  uint64_t from)
+{
+    struct tl_json *witnessed = tl_settings_copy(&v->ws->records, TL_WITNESSED_COPY);
+    struct tl_json *accounts = tl_json_array();
+    enum tl_status status =
+        tl_guest_accounts_each(v, &(struct tl_guest_visitor){tl_guest_row_keep, accounts});
+
+    for (size_t i = 0; status == TL_OK && i < tl_json_count(accounts); i++) {
+        struct tl_json *account = tl_json_keep(tl_json_at(accounts, i));
+
+        status = add_change(v, file, account, from);
+        tl_json_free(account);
+    }
+    TL_EACH_MEMBER (one, witnessed)
+        tl_guest_file_witnessed(file, tl_json_get_str(witnessed, one.key));
+    tl_json_free(witnessed);
+    tl_json_free(accounts);
+    return status;
+}
+
+/* ---- months ---- */
 
 /* The entries that settled a month, from either side.  Their bodies name the other side. */
 static enum tl_status add_remittances(const struct tl_guest_view *v, struct tl_guest_file *file,
@@ -156,7 +263,10 @@ static enum tl_status add_checkpoint(const struct tl_guest_view *v, struct tl_gu
                                      const struct tl_arguments *in)
 {
     struct tl_records *records = &v->ws->records;
-    struct tl_json *earlier = tl_guest_checkpoint_rows(records, v->guest, CHECKPOINTS_PROVEN);
+    /* A follower's daily checkpoints must not crowd out those of the statements. */
+    const bool follows = tl_in(in, "from") != NULL;
+    struct tl_json *earlier =
+        follows ? NULL : tl_guest_checkpoint_rows(records, v->guest, CHECKPOINTS_PROVEN);
     uint64_t size = 0;
     enum tl_status status = tl_db_status(records->db, v->why);
 
@@ -167,7 +277,8 @@ static enum tl_status add_checkpoint(const struct tl_guest_view *v, struct tl_gu
     tl_json_free(earlier);
     if (status == TL_OK)
         status = tl_guest_file_end(file, &size, v->why);
-    return status == TL_OK ? tl_guest_checkpoint_keep(records, v->guest, size, v->why) : status;
+    return status == TL_OK && !follows ? tl_guest_checkpoint_keep(records, v->guest, size, v->why)
+                                       : status;
 }
 
 static enum tl_status write_file(struct tl_workspace *ws, const struct tl_arguments *in, FILE *to,
@@ -175,13 +286,21 @@ static enum tl_status write_file(struct tl_workspace *ws, const struct tl_argume
 {
     const char *month = tl_in_text(in, "month");
     struct tl_guest_file *file;
+    struct tl_json *scope;
     struct tl_guest_view v;
     enum tl_status status = tl_guest_view_open(&v, ws, why);
 
     if (status != TL_OK)
         return status;
-    file = tl_guest_file_begin(ws, v.name.id, month, to);
-    status = month != NULL ? add_month(&v, file, month, true) : add_everything(&v, file);
+    scope = TL_OBJECT(TL_STR("guest", v.name.id), TL_FILLED("month", month));
+    if (tl_in(in, "from") != NULL)
+        TL_SET(scope, TL_INT("from", tl_in_number(in, "from")),
+               TL_INT("until", (int64_t)v.book->next));
+    file = tl_guest_file_begin(ws, scope, to);
+    if (tl_in(in, "from") != NULL)
+        status = add_changes(&v, file, (uint64_t)tl_in_number(in, "from"));
+    else
+        status = month != NULL ? add_month(&v, file, month, true) : add_everything(&v, file);
     if (status == TL_OK)
         status = add_grant(&v, file);
     if (status == TL_OK)
@@ -194,7 +313,11 @@ static enum tl_status write_file(struct tl_workspace *ws, const struct tl_argume
     TL_PARAM("since", "the size of one more earlier checkpoint that it must extend", NUMBER,       \
              .min = 1, .max = TL_AMOUNT_MINOR_MAX)
 static const struct tl_param month_params[] = {TL_GUEST_MONTH_PARAM, SINCE_PARAM, TL_PARAM_END};
-static const struct tl_param archive_params[] = {SINCE_PARAM, TL_PARAM_END};
+static const struct tl_param archive_params[] = {
+    SINCE_PARAM,
+    TL_PARAM("from", "only the changes from this record on, with each case's chain", NUMBER,
+             .max = TL_AMOUNT_MINOR_MAX),
+    TL_PARAM_END};
 
 #define MEDIA "application/octet-stream"
 #define ABOUT "Keep each file. It can be verified offline, also against an earlier one."

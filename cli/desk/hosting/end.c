@@ -2,7 +2,7 @@
  */
 #include "private.h"
 
-#include "actions/act.h"
+#include "actions/parting.h"
 #include "base/tell.h"
 #include "base/today.h"
 #include "result/emit.h"
@@ -12,73 +12,12 @@
 #include "tl/basics.h"
 #include "tl/guest_work.h"
 
-#define PER_TURN 1000u /* debts; their entries must fit one batch */
-
-/* ---- placements ---- */
-
-struct recall {
-    uint32_t guest;
-    char after[TL_ACT_HEX]; /* the last case of the turn before */
-    bool more;
-    int64_t ended;
-    int64_t denied;
-};
-
-/* The host recalls from an agency, and returns to a client. */
-static void plan_debt(struct tl_action_session *a, uint32_t guest, size_t debt)
-{
-    const struct tl_case *c = &a->debt[debt].c;
-    struct tl_act_step step = {.debt = debt, .type = TL_ENTRY_PLACEMENT_RECALL, .what = "recall"};
-    union tl_body body = {.answer = {TL_BYTES_NONE}};
-
-    if (guest != (tl_is_client(guest) ? c->owner : c->agency))
-        return;
-    if (tl_is_client(guest) && c->placement == TL_PLACEMENT_PLACED) {
-        step.type = TL_ENTRY_PLACEMENT_RETURN;
-        body.returned = (struct tl_body_return){TL_RETURN_REQUEST};
-    } else if (tl_is_client(guest)) {
-        step.type = TL_ENTRY_PLACEMENT_REJECT;
-    }
-    tl_act_add(a, step, &body);
-}
-
-static enum tl_status recall_some(struct tl_workspace *ws, struct recall *r, struct tl_why *why)
-{
-    const struct tl_target target = {.name = NULL};
-    struct tl_action_session a;
-    struct tl_party_name name;
-    char condition[200];
-    char hex[TL_ACT_HEX];
-
-    tl_guest_name(r->guest, &name);
-    TL_FORMAT(condition,
-              "c.case_id > ? AND (c.placement = 'offered' OR (c.placement = 'placed' AND '%s'"
-              " IN (c.owner, c.holder))) ORDER BY c.case_id LIMIT %u",
-              name.id, PER_TURN);
-    tl_act_open(&a, ws, &target, why);
-    a.offers = true;
-    tl_act_load(&a, condition, r->after);
-    tl_act_name(&a, "placement", r->guest);
-    r->more = a.debts == PER_TURN;
-    for (size_t i = 0; i < a.debts; i++) {
-        if (strcmp(tl_act_hex(hex, &a.debt[i]), r->after) > 0)
-            (void)memcpy(r->after, hex, sizeof hex);
-        plan_debt(&a, r->guest, i);
-    }
-    tl_act_send(&a);
-    for (size_t i = 0; i < a.steps; i++)
-        *(a.step[i].outcome == TL_STEP_DENIED ? &r->denied : &r->ended) += 1;
-    return tl_act_free(&a);
-}
-
 static enum tl_status recall_all(struct tl_workspace *ws, const struct tl_guest_row *row,
                                  int64_t *ended, struct tl_why *why)
 {
-    struct recall r = {.guest = row->number, .more = true};
-    enum tl_status status = TL_OK;
+    struct tl_parting r = {0};
+    const enum tl_status status = tl_placements_end(ws, row->number, &r, why);
 
-    while (status == TL_OK && r.more)
-        status = recall_some(ws, &r, why);
     *ended = r.ended;
     if (r.denied > 0)
         tl_warn(tl_workspace_listener(ws), NULL,

@@ -21,6 +21,7 @@
 #define TL_CLIENT_H
 
 #include "tl/api.h"
+#include "tl/epoch.h"
 #include "tl/keyfile.h"
 #include "tl/listener.h"
 #include "tl/party.h"
@@ -68,7 +69,7 @@ bool tl_client_is_cut_off(const struct tl_client *client);
 const char *tl_client_member(const struct tl_client *client);
 /* Where names.h keeps what it was told; freed with the client. */
 struct tl_client_names {
-    struct tl_genesis genesis;
+    struct tl_epoch epoch;
     bool current; /* false: tl_names asks the node */
     size_t bytes; /* of the newest epoch file */
     /* Each epoch file that brought news.  Older ones stay, because callers may borrow from them. */

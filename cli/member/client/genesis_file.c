@@ -1,27 +1,59 @@
 /* Reads and checks a genesis file, and finds members in it. */
 #include "genesis_file.h"
 
+#include "base/mem.h"
+
 #include "tl/config.h"
 
-enum tl_status tl_genesis_file_read(struct tl_genesis_file *file, const char *path,
-                                    struct tl_why *why)
+/* Frees the bytes if they are no genesis file. */
+static enum tl_status decode(struct tl_genesis_file *file, struct tl_why *why)
 {
+    const struct tl_bytes bytes = tl_bytes(file->bytes.text, file->bytes.len);
     const char *rule = "";
-    struct tl_bytes bytes;
-    enum tl_status status;
+    const enum tl_status status = tl_genesis_decode(&file->genesis, bytes, &rule);
 
-    *file = (struct tl_genesis_file){0};
-    status = tl_file_read(path, TL_GENESIS_BYTES_MAX, &file->bytes, why);
-    if (status != TL_OK)
-        return status;
-    bytes = tl_bytes(file->bytes.text, file->bytes.len);
-    status = tl_genesis_decode(&file->genesis, bytes, &rule);
     if (status != TL_OK) {
         tl_genesis_file_free(file);
         return tl_why_set(why, status, "%s", rule);
     }
     tl_genesis_chain_id(&file->chain_id, bytes);
     return TL_OK;
+}
+
+enum tl_status tl_genesis_file_read(struct tl_genesis_file *file, const char *path,
+                                    struct tl_why *why)
+{
+    enum tl_status status;
+
+    *file = (struct tl_genesis_file){0};
+    status = tl_file_read(path, TL_GENESIS_BYTES_MAX, &file->bytes, why);
+    return status == TL_OK ? decode(file, why) : status;
+}
+
+enum tl_status tl_genesis_file_of(struct tl_genesis_file *file, struct tl_bytes bytes,
+                                  struct tl_why *why)
+{
+    *file = (struct tl_genesis_file){
+        .bytes = {tl_mem_copy((const char *)bytes.ptr, bytes.len), bytes.len}};
+    return decode(file, why);
+}
+
+struct tl_json *tl_genesis_file_hex(const struct tl_genesis_file *file)
+{
+    struct tl_hash id;
+
+    tl_genesis_file_id(&id, tl_bytes(file->bytes.text, file->bytes.len));
+    return tl_json_hex(tl_bytes(id.b, TL_HASH_BYTES));
+}
+
+enum tl_status tl_genesis_file_trust(const struct tl_genesis_file *given,
+                                     const struct tl_genesis_file *trusted, struct tl_why *why)
+{
+    const char *fault = tl_hash_eq(&given->chain_id, &trusted->chain_id)
+                            ? tl_succession_distrust(&given->genesis, &trusted->genesis)
+                            : "this ledger does not match the trusted genesis file";
+
+    return fault == NULL ? TL_OK : tl_why_set(why, TL_ERR_WRONG_CHAIN, "%s", fault);
 }
 
 enum tl_status tl_genesis_file_in(struct tl_genesis_file *file, const char *dir, struct tl_why *why)

@@ -87,7 +87,7 @@ static void learn(struct tl_client_names *names, struct tl_bytes file,
     }
     TL_APPEND(names->file, names->files, names->cap, copy);
     names->bytes = file.len;
-    names->genesis = epoch.genesis;
+    names->epoch = epoch;
 }
 
 enum tl_status tl_names_renew(struct tl_client *client, struct tl_why *why)
@@ -100,7 +100,7 @@ enum tl_status tl_names_renew(struct tl_client *client, struct tl_why *why)
     enum tl_status status = tl_client_call_aside(client, &exchange, &cause);
 
     if (names->files == 0)
-        names->genesis = genesis->genesis;
+        tl_epoch_first(&names->epoch, &genesis->genesis);
     names->current = true;
     if (status == TL_OK)
         learn(names, blob.bytes, genesis);
@@ -114,12 +114,17 @@ void tl_names_expire(struct tl_client *client)
     tl_client_names(client)->current = false;
 }
 
-const struct tl_genesis *tl_names(struct tl_client *client)
+const struct tl_epoch *tl_names_epoch(struct tl_client *client)
 {
     struct tl_client_names *names = tl_client_names(client);
     struct tl_why why = {0};
 
     if (!names->current)
         (void)!tl_names_renew(client, &why); /* the names that are known stay */
-    return &names->genesis;
+    return &names->epoch;
+}
+
+const struct tl_genesis *tl_names(struct tl_client *client)
+{
+    return &tl_names_epoch(client)->genesis;
 }

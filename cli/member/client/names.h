@@ -35,6 +35,8 @@ struct tl_genesis tl_names_of_case(struct tl_bytes receipt, const struct tl_gene
  * the node the first time, and again after tl_names_expire; tl_names_renew asks at once, and fails
  * only if the node does not answer.  Neither invalidates an answer that borrows from the client. */
 const struct tl_genesis *tl_names(struct tl_client *client);
+/* The epoch of that configuration. */
+const struct tl_epoch *tl_names_epoch(struct tl_client *client);
 void tl_names_expire(struct tl_client *client);
 TL_MUST_USE enum tl_status tl_names_renew(struct tl_client *client, struct tl_why *why);
 

@@ -19,6 +19,9 @@
 #define TL_GUEST_FILE_DOMAIN "tallystick/guest-file/v1"
 void tl_guest_file_hash(struct tl_hasher *stated, const struct tl_json *line);
 
+/* The name of the routine's copy (settings/changes.h) of each witness's last checkpoint. */
+#define TL_WITNESSED_COPY "witnessed"
+
 /* A log, as a block's header or a checkpoint has it. */
 struct tl_log_point {
     uint64_t size;
@@ -33,15 +36,21 @@ TL_MUST_USE enum tl_status tl_guest_receipt_read(struct tl_bytes receipt,
 
 /* ---- guest_file_write.c ---- */
 
-/* It borrows a connected workspace and the stream.  `month` is NULL for a file of all cases. */
+/* It borrows a connected workspace and the stream.  It takes `scope`, whose members go into the
+ * first line: `guest`, and perhaps `month`, or `from` and `until`. */
 struct tl_guest_file;
-struct tl_guest_file *tl_guest_file_begin(struct tl_workspace *ws, const char *guest,
-                                          const char *month, FILE *to);
+struct tl_guest_file *tl_guest_file_begin(struct tl_workspace *ws, struct tl_json *scope, FILE *to);
 /* Adds a line {kind: row}. */
 void tl_guest_file_row(struct tl_guest_file *file, const char *kind, const struct tl_json *row);
 /* Adds a record with its receipt.  The caller has decided that the guest may have every byte. */
 TL_MUST_USE enum tl_status tl_guest_file_record(struct tl_guest_file *file, uint64_t leaf,
                                                 struct tl_why *why);
+/* Adds the proof of a case's state, and the hashes of its records from `from` on.  The caller has
+ * decided that the guest may have the state. */
+TL_MUST_USE enum tl_status tl_guest_file_chain(struct tl_guest_file *file, const struct tl_id *id,
+                                               uint64_t from, struct tl_why *why);
+/* Adds a checkpoint that a witness has cosigned. */
+void tl_guest_file_witnessed(struct tl_guest_file *file, const char *note);
 /* The checkpoint must be shown to extend the log of this size, if the ledger is that long. */
 void tl_guest_file_since(struct tl_guest_file *file, uint64_t size);
 /* Adds the proofs and the checkpoint, whose size it gives, and flushes the stream. */
@@ -57,7 +66,13 @@ bool tl_is_guest_file(const char *path);
 struct tl_guest_file_trust {
     /* NULL: the one in the file.  The result has its id, for the guest to compare. */
     const struct tl_genesis_file *genesis;
-    FILE *earlier; /* a file whose checkpoint this one must extend; optional */
+    FILE *earlier;             /* a file whose checkpoint this one must extend; optional */
+    struct tl_log_point since; /* the same, without the file; size 0: none */
+    /* Optional.  It sees each line after the first once it is checked, but the file is valid only
+     * in the end.  A `chain` then has the proven `history` and `ended`, and the last line its
+     * `root`. */
+    void (*see)(void *host, const struct tl_json *line);
+    void *host;
 };
 /* It needs no node.  *row, with these columns, is the caller's.  TL_ERR_FORK: the histories differ,
  * or the proof is missing.  TL_ERR_ENCODING, TL_ERR_PROOF and the like: a file is not valid. */

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "client/epoch_policy.h"
+#include "client/member_words.h"
 #include "client/names.h"
 #include "show/show.h"
 
@@ -22,6 +23,8 @@ const struct tl_column tl_guest_file_columns[] = {
     TL_COLUMN("guest", "guest", TEXT),
     TL_COLUMN("month", "month", TEXT),
     TL_COLUMN("ledger", "ledger", TEXT),
+    TL_COLUMN("successor", "successor", TEXT, .sparse = true),
+    TL_COLUMN("until", "its changes end before record", NUMBER, .sparse = true),
     TL_COLUMN("accounts", "accounts", NUMBER),
     TL_COLUMN("lines", "statement lines", NUMBER),
     TL_COLUMN("records", "records with a receipt", NUMBER),
@@ -68,6 +71,7 @@ void tl_guest_file_hash(struct tl_hasher *stated, const struct tl_json *line)
 
 struct guest_file_check {
     const struct tl_genesis_file *genesis;
+    const struct tl_guest_file_trust *watcher; /* or NULL */
     struct tl_genesis_file own;
     struct tl_why *why;
     struct tl_json *row;
@@ -140,14 +144,19 @@ static enum tl_status take_head(struct guest_file_check *c, const struct tl_json
     tl_genesis_chain_id(&c->own.chain_id, bytes);
     if (c->genesis != NULL && !tl_hash_eq(&c->genesis->chain_id, &c->own.chain_id))
         return tl_why_set(c->why, TL_ERR_WRONG_CHAIN, "it is of another ledger");
-    c->genesis = &c->own;
+    if (c->genesis != NULL && tl_genesis_file_trust(&c->own, c->genesis, c->why) != TL_OK)
+        return TL_ERR_WRONG_CHAIN;
+    c->genesis = c->genesis != NULL ? c->genesis : &c->own;
     TL_COPY(c->signer_text, tl_json_get_str(line, "signer"));
     tl_hasher_domain(&c->stated, TL_GUEST_FILE_DOMAIN);
     tl_guest_file_hash(&c->stated, line);
     tl_json_set_str(c->row, "guest", tl_json_get_str(line, "guest"));
     if (tl_json_get(line, "month") != NULL)
         tl_json_set_str(c->row, "month", tl_json_get_str(line, "month"));
-    tl_json_set(c->row, "ledger", tl_json_hex(tl_bytes(c->own.chain_id.b, TL_HASH_BYTES)));
+    if (tl_json_get(line, "until") != NULL)
+        tl_json_set_int(c->row, "until", tl_json_get_int(line, "until"));
+    TL_SET(c->row, TL_TREE("ledger", tl_genesis_file_hex(&c->own)),
+           TL_TREE("successor", tl_successions_words(&c->own.genesis)));
     return TL_OK;
 }
 
@@ -234,6 +243,49 @@ static enum tl_status take_record(struct guest_file_check *c, const struct tl_js
     return status;
 }
 
+/* The follower compares the links, because only it knows where they begin. */
+static enum tl_status take_chain(struct guest_file_check *c, const struct tl_json *chain)
+{
+    struct tl_file_bytes receipt = {0};
+    struct tl_case_facts facts;
+    struct tl_json *proven = tl_json_keep(chain);
+    const char *fault = "the receipt is of another case";
+    enum tl_status status = TL_OK;
+
+    TL_SET(proven, TL_TREE("history", tl_json_null()), TL_BOOL("ended", true));
+    if (tl_json_get(chain, "state") != NULL)
+        status = decode(c, chain, "state", &receipt);
+    if (status == TL_OK && receipt.text != NULL) {
+        if (tl_case_receipt_verify(&facts, tl_bytes(receipt.text, receipt.len),
+                                   &c->genesis->genesis, &c->genesis->chain_id, &fault) != TL_OK ||
+            !facts.found || !tl_json_has_str(chain, "case", TL_ID_TEXT(&facts.case_id))) {
+            status = invalid(c, fault != NULL ? fault : "the receipt is of another case");
+        } else {
+            TL_SET(proven,
+                   TL_TREE("history", tl_json_hex(tl_bytes(facts.c.history.b, TL_HASH_BYTES))),
+                   TL_INT("last", (int64_t)facts.c.last_leaf),
+                   TL_BOOL("ended", tl_case_ended(&facts.c)));
+            point_add(
+                c, (struct tl_log_point){facts.state.header.log_size, facts.state.header.log_root});
+        }
+    }
+    tl_json_free(proven);
+    tl_mem_free(receipt.text);
+    return status;
+}
+
+static enum tl_status take_witnessed(struct guest_file_check *c, const char *text)
+{
+    struct tl_checkpoint checkpoint;
+    struct tl_note note;
+
+    if (tl_note_parse(&note, tl_bytes_str(text)) != TL_OK ||
+        tl_checkpoint_parse(&checkpoint, note.text) != TL_OK)
+        return tl_why_set(c->why, TL_ERR_ENCODING, "its witnessed checkpoint cannot be read");
+    point_add(c, (struct tl_log_point){checkpoint.size, checkpoint.root});
+    return TL_OK;
+}
+
 /* A proof from a size that this reader does not know is for another earlier file. */
 static enum tl_status take_growth(struct guest_file_check *c, const char *text)
 {
@@ -265,7 +317,8 @@ static enum tl_status check_sums(const struct guest_file_check *c, const struct 
     for (size_t i = 0; i < SUMS; i++)
         if (c->unlisted[i] != 0)
             return invalid(c, "the lines do not add up to the statement");
-    return c->unproven_commission == 0
+    /* A file of changes has commissions without their statements. */
+    return c->unproven_commission == 0 || tl_json_get(c->row, "until") != NULL
                ? TL_OK
                : invalid(c, "the statement has another commission than the receipts");
 }
@@ -340,6 +393,10 @@ static enum tl_status take(struct guest_file_check *c, const struct tl_json *lin
     tl_guest_file_hash(&c->stated, line);
     if (tl_json_get(line, "statement") != NULL)
         return take_statement(c, tl_json_get(line, "statement"));
+    if (tl_json_get(line, "chain") != NULL)
+        return take_chain(c, tl_json_get(line, "chain"));
+    if (tl_json_get(line, "witnessed") != NULL)
+        return take_witnessed(c, tl_json_get_str(line, "witnessed"));
     if (tl_json_get(line, "line") != NULL)
         take_line(c, tl_json_get(line, "line"));
     else if (tl_json_get(line, "account") != NULL)
@@ -359,6 +416,10 @@ static enum tl_status take_text(struct guest_file_check *c, const char *text, bo
                                   : first      ? take_head(c, line)
                                                : take(c, line);
 
+    if (status == TL_OK && c->ended)
+        tl_json_set(line, "root", tl_json_hex(tl_bytes(c->last.root.b, TL_HASH_BYTES)));
+    if (status == TL_OK && !first && c->watcher != NULL && c->watcher->see != NULL)
+        c->watcher->see(c->watcher->host, line);
     tl_json_free(line);
     return status;
 }
@@ -395,6 +456,9 @@ enum tl_status tl_guest_file_check(FILE *from, const struct tl_guest_file_trust 
     struct guest_file_check c = earlier;
     enum tl_status status = TL_OK;
 
+    c.watcher = trust;
+    if (trust->since.size != 0)
+        point_add(&c, trust->since);
     if (trust->earlier != NULL) {
         status = tl_why_wrap(why, read_all(&earlier, trust->earlier), "the earlier file");
         c.genesis = earlier.genesis;

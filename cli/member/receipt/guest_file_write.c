@@ -34,16 +34,15 @@ static void put(struct tl_guest_file *file, struct tl_json *take)
     tl_json_free(take);
 }
 
-struct tl_guest_file *tl_guest_file_begin(struct tl_workspace *ws, const char *guest,
-                                          const char *month, FILE *to)
+struct tl_guest_file *tl_guest_file_begin(struct tl_workspace *ws, struct tl_json *scope, FILE *to)
 {
     struct tl_guest_file *file = tl_mem_new(1, sizeof *file);
     struct tl_json *head = tl_json_object();
 
     *file = (struct tl_guest_file){.ws = ws, .to = to};
     tl_json_set_str(head, "format", TL_GUEST_FILE_FORMAT);
-    tl_json_set_str(head, "guest", guest);
-    tl_json_set_given(head, "month", month);
+    tl_json_merge(head, scope);
+    tl_json_free(scope);
     tl_json_set(head, "genesis",
                 tl_json_base64(tl_bytes(ws->genesis.bytes.text, ws->genesis.bytes.len)));
     tl_json_set(head, "signer", tl_json_hex(tl_bytes(ws->key.pub.b, sizeof ws->key.pub.b)));
@@ -92,7 +91,80 @@ enum tl_status tl_guest_file_record(struct tl_guest_file *file, uint64_t leaf, s
     return TL_OK;
 }
 
+/* ---- a case's chain ---- */
+
+/* The node gives the newest first, and so does `links`. */
+static enum tl_status links_read(struct tl_guest_file *file, const struct tl_case *c, uint64_t from,
+                                 struct tl_json *links, struct tl_why *why)
+{
+    struct tl_history_query query = {.case_id = c->id, .from = c->last_leaf, .limit = 512};
+    struct tl_leaf_page page = {.more = c->last_leaf != TL_LEAF_NONE};
+
+    while (page.more && query.from >= from) {
+        const enum tl_status status = tl_ask_history(file->ws->client, &query, &page, why);
+        struct tl_leaf_item item;
+        struct tl_hash hash;
+
+        if (status != TL_OK)
+            return status;
+        while (tl_list_next(&page.leaves, &tl_leaf_item_record, &item) && item.index >= from) {
+            tl_merkle_leaf(&hash, item.leaf);
+            tl_json_add(links,
+                        TL_OBJECT(TL_INT("leaf", (int64_t)item.index),
+                                  TL_TREE("hash", tl_json_hex(tl_bytes(hash.b, sizeof hash.b)))));
+        }
+        query.from = page.next;
+    }
+    return TL_OK;
+}
+
+enum tl_status tl_guest_file_chain(struct tl_guest_file *file, const struct tl_id *id,
+                                   uint64_t from, struct tl_why *why)
+{
+    const struct tl_genesis_file *genesis = &file->ws->genesis;
+    struct tl_case_facts facts;
+    struct tl_json *chain;
+    struct tl_json *links;
+    struct tl_blob blob;
+    const char *fault = "";
+    enum tl_status status = tl_ask_case_receipt(
+        file->ws->client, &(struct tl_case_claim_query){*id, TL_CLAIM_STATE, 0}, &blob, why);
+
+    if (status != TL_OK)
+        return status;
+    status =
+        tl_case_receipt_verify(&facts, blob.bytes, &genesis->genesis, &genesis->chain_id, &fault);
+    if (status != TL_OK)
+        return tl_why_set(why, status, "the node's receipt of a case is not valid: %s", fault);
+    chain = TL_OBJECT(TL_STR("case", TL_ID_TEXT(id)), TL_TREE("state", tl_json_base64(blob.bytes)));
+    links = tl_json_array();
+    status = links_read(file, &facts.c, from, links, why);
+    if (status == TL_OK)
+        tl_json_set(chain, "links", tl_json_keep(links));
+    if (status == TL_ERR_PRUNED)
+        *why = (struct tl_why){0};
+    tl_guest_file_row(file, "chain", chain);
+    tl_guest_file_since(file, facts.state.header.log_size);
+    tl_json_free(links);
+    tl_json_free(chain);
+    return status == TL_ERR_PRUNED ? TL_OK : status;
+}
+
 /* ---- the checkpoint ---- */
+
+void tl_guest_file_witnessed(struct tl_guest_file *file, const char *text)
+{
+    struct tl_json *row = tl_json_str(text);
+    struct tl_checkpoint checkpoint;
+    struct tl_note note;
+
+    if (tl_note_parse(&note, tl_bytes_str(text)) == TL_OK &&
+        tl_checkpoint_parse(&checkpoint, note.text) == TL_OK) {
+        tl_guest_file_row(file, "witnessed", row);
+        tl_guest_file_since(file, checkpoint.size);
+    }
+    tl_json_free(row);
+}
 
 /* After a restore the log can be shorter than one that the guest knows.  The file then lacks that
  * proof, and so it shows. */

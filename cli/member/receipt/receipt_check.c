@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "client/for_guest.h"
+#include "client/member_words.h"
 #include "client/names.h"
 #include "show/show.h"
 
@@ -35,6 +36,7 @@ const struct tl_column tl_receipt_columns[] = {
     TL_COLUMN("height", "final at height", NUMBER),
     TL_COLUMN("block", "block", TEXT),
     TL_COLUMN("signed_by", "signed by", TEXT),
+    TL_COLUMN("successor", "successor", TEXT, .sparse = true),
     TL_COLUMN("signers", "signers", TREE),
     TL_COLUMN("file", "file", TEXT),
     TL_COLUMN_END};
@@ -78,6 +80,7 @@ static void set_final(struct tl_json *row, const struct tl_receipt_facts *facts,
         at += (size_t)snprintf(words + at, sizeof words - at, "%s%s", at > 0 ? " " : "",
                                tl_json_chars(signer));
     TL_SET(row, TL_TREE("signers", signers), TL_STR("signed_by", words),
+           TL_TREE("successor", tl_successions_words(genesis)),
            TL_INT("height", (int64_t)facts->header.height),
            TL_TREE("block", tl_json_hex(tl_bytes(facts->header_hash.b, TL_HASH_BYTES))));
 }

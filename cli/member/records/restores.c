@@ -26,6 +26,35 @@ enum tl_status tl_restores_note(const char *path, struct tl_why *why)
     return status;
 }
 
+enum tl_status tl_restores_point_note(const char *path, struct tl_restore_point point,
+                                      struct tl_why *why)
+{
+    struct tl_db *db = NULL;
+    enum tl_status status = tl_db_open(&db, path, why);
+
+    if (status == TL_OK) {
+        tl_db_put(
+            db, "INSERT OR REPLACE INTO restore_point SELECT max(time_s), ?, ? FROM given_restore",
+            TL_VALUES(point.reached_s, point.log_size));
+        status = tl_db_status(db, why);
+    }
+    tl_db_close(db);
+    return status;
+}
+
+struct tl_restore_point tl_restores_point(struct tl_records *records)
+{
+    TL_FIRST_ROW (row, records->db,
+                  "SELECT r.time_s, coalesce(p.reached_s, 0) AS reached_s, coalesce(p.log_size, 0) "
+                  "AS log_size FROM"
+                  " given_restore r LEFT JOIN restore_point p ON p.time_s = r.time_s ORDER BY "
+                  "r.time_s DESC LIMIT 1",
+                  NULL, 0)
+        return (struct tl_restore_point){tl_row_int(row, "time_s"), tl_row_int(row, "reached_s"),
+                                         tl_row_int(row, "log_size")};
+    return (struct tl_restore_point){0};
+}
+
 enum tl_status tl_restores_last(struct tl_records *records, int64_t *time_s, struct tl_why *why)
 {
     *time_s =

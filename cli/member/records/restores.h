@@ -7,8 +7,22 @@
 
 #include "records.h"
 
+/* How far a restore got. */
+struct tl_restore_point {
+    int64_t time_s;    /* of the restore; 0: there was none */
+    int64_t reached_s; /* what came later is lost; 0: not known */
+    int64_t log_size;  /* of a sole voter's ledger then; 0: the ledger lost nothing, or not known */
+};
+/* How the refusal of a token goes on, before that size.  A guest's follower reads it. */
+#define TL_RESTORED_TO ", and its ledger went back to this many records: "
+
 /* Notes the present time in a records file that was just restored. */
 TL_MUST_USE enum tl_status tl_restores_note(const char *path, struct tl_why *why);
+/* Adds how far that restore got; `time_s` is ignored. */
+TL_MUST_USE enum tl_status tl_restores_point_note(const char *path, struct tl_restore_point point,
+                                                  struct tl_why *why);
+/* Of the last restore.  Failures stay in records->db. */
+struct tl_restore_point tl_restores_point(struct tl_records *records);
 /* The same in open records that have lost something. */
 TL_MUST_USE enum tl_status tl_restores_add(struct tl_records *records, struct tl_why *why);
 /* *time_s is Unix time, or 0: never. */

@@ -121,6 +121,7 @@ static enum tl_status epoch_follow(struct walk *walk, struct tl_overlay *state)
     status = tl_epoch_decode(&epoch, plan, &rule);
     if (status != TL_OK)
         return status;
+    epoch.genesis.successions = walk->names.genesis.successions;
     walk->names.genesis = epoch.genesis;
     walk->plan = plan;
     walk->epoch = mark.number;

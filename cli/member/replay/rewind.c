@@ -9,7 +9,8 @@
 #include "base/tell.h"
 #include "client/requests.h"
 
-#define LINKS_BYTES (TL_DESCENT_MAX * 512u)
+#define LINKS_BYTES   (TL_DESCENT_MAX * 512u)
+#define SCRATCH_BYTES ((size_t)32 << 20)
 
 static enum tl_status begin(struct tl_rewind *rewind, const struct tl_genesis_file *genesis,
                             uint64_t height, size_t memory, struct tl_why *why)
@@ -31,6 +32,21 @@ void tl_rewind_close(struct tl_rewind *rewind)
     tl_mem_free(rewind->waiting);
     tl_mem_free(rewind->seal);
     *rewind = (struct tl_rewind){0};
+}
+
+enum tl_status tl_rewind_receipt(struct tl_rewind *rewind, struct tl_case_question question,
+                                 struct tl_bytes *out)
+{
+    struct tl_buf scratch = tl_buf(tl_mem_new(SCRATCH_BYTES, 1), SCRATCH_BYTES);
+    struct tl_buf receipt =
+        tl_buf(tl_mem_new(TL_CASE_RECEIPT_BYTES_MAX, 1), TL_CASE_RECEIPT_BYTES_MAX);
+    enum tl_status status;
+
+    question.descent = &rewind->descent;
+    status = tl_case_receipt_make(rewind->replica.chain, &question, &scratch, &receipt);
+    *out = tl_bytes(receipt.ptr, receipt.len);
+    tl_mem_free(scratch.ptr);
+    return status;
 }
 
 /* A block after the height: its header is a link on the way to a certificate. */

@@ -10,6 +10,7 @@
 #ifndef TL_REWIND_H
 #define TL_REWIND_H
 
+#include "tl/case_receipt.h"
 #include "tl/receipt.h"
 
 #include "client/client.h"
@@ -39,6 +40,11 @@ TL_MUST_USE enum tl_status tl_rewind_node(struct tl_rewind *rewind, struct tl_cl
 TL_MUST_USE enum tl_status tl_rewind_export(struct tl_rewind *rewind, const char *path,
                                             const struct tl_genesis_file *genesis, uint64_t height,
                                             size_t memory, struct tl_why *why);
+/* The receipt is the caller's (tl_proven_release), and not yet verified.  Errors:
+ * tl_case_receipt_make. */
+TL_MUST_USE enum tl_status tl_rewind_receipt(struct tl_rewind *rewind,
+                                             struct tl_case_question question,
+                                             struct tl_bytes *out);
 void tl_rewind_close(struct tl_rewind *rewind);
 
 #endif

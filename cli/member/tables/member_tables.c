@@ -32,6 +32,14 @@ const struct tl_records_part tl_member_parts[] = {
      TABLES(NO_DEBTOR("lineage"), NO_DEBTOR("lineage_anchor"))},
     {"restores", STEPS("CREATE TABLE given_restore (time_s INTEGER PRIMARY KEY)"),
      TABLES(NO_DEBTOR("given_restore"))},
+    /* `time_s` is that of a row of given_restore. */
+    {"restore_steps",
+     STEPS("CREATE TABLE restore_point (time_s INTEGER PRIMARY KEY, reached_s INTEGER NOT NULL,"
+           " log_size INTEGER NOT NULL);"
+           "CREATE TABLE restore_step (restore INTEGER NOT NULL, step TEXT NOT NULL, at_s INTEGER "
+           "NOT NULL,"
+           " signer TEXT NOT NULL, PRIMARY KEY (restore, step));"),
+     TABLES(NO_DEBTOR("restore_point"), NO_DEBTOR("restore_step"))},
     {"machines",
      STEPS(
          "CREATE TABLE folder_hold (folder TEXT PRIMARY KEY, at_s INTEGER NOT NULL, words TEXT NOT "

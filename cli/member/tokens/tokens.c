@@ -196,6 +196,11 @@ enum tl_status tl_token_find(struct tl_workspace *ws, const char *secret, struct
         return tl_why_set(why, TL_ERR_EXPIRED, "the token has expired");
     if (r.state == ACTIVE)
         return TL_OK;
+    if (r.state == BEFORE_RESTORE && tl_restores_point(r.records).log_size != 0)
+        return tl_why_set(why, TL_ERR_REVOKED,
+                          "the token ended when the member's records were restored" TL_RESTORED_TO
+                          "%" PRId64,
+                          tl_restores_point(r.records).log_size);
     return tl_why_set(why, TL_ERR_REVOKED, "the token %s",
                       r.state == WAS_REVOKED ? "was revoked"
                                              : "ended when the member's records were restored");

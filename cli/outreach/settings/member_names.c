@@ -79,7 +79,7 @@ static bool is_agency(const struct tl_member *member)
 bool tl_member_is_alone(struct tl_workspace *ws)
 {
     const struct tl_genesis *heard =
-        ws->client != NULL ? &tl_client_names(ws->client)->genesis : NULL;
+        ws->client != NULL ? &tl_client_names(ws->client)->epoch.genesis : NULL;
     const struct tl_genesis_file *file;
     struct tl_member member;
 

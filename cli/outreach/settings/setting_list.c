@@ -500,6 +500,9 @@ const struct tl_setting_field tl_settings_without_form[] = {
     {"provider.values", TL_ENTER_TEXT, .meaning = "names and texts that the description needs"},
     {"run.imports", TL_ENTER_TEXT,
      .meaning = "up to 32 pairs `NAME: mapping.yaml`, in loading order"},
+    {"run.witnesses", TL_ENTER_TEXT,
+     .meaning = "up to 8 pairs `URL: VERIFIER-KEY` of [witnesses](../operate/audits.md#add-a-witness) "
+                "that cosign each day's checkpoint"},
     {"run.metro2.profile", TL_ENTER_TEXT,
      .meaning = "the furnisher's profile; otherwise `kind` and your details make one"},
     {"run.metro2.vault", TL_ENTER_FLAG, .preset = "true",

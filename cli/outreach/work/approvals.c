@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "book/table.h"
 #include "book/waiting_reports.h"
+#include "client/member_words.h"
 #include "client/names.h"
 #include "client/requests.h"
 #include "result/emit.h"
@@ -27,6 +28,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("case", "case", CASE, .in = TL_IN_DATA),
     TL_COLUMN("customer", "customer", TEXT, .in = TL_IN_DATA),
     TL_COLUMN("answer", "answer", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("changes", "changes", TREE, .in = TL_IN_JSON),
     TL_COLUMN_END};
 const struct tl_shape tl_approvals_shape = {
     "work.approvals",
@@ -80,10 +82,12 @@ static void add_motion(struct approval_waits *w, const struct tl_motion *motion,
 {
     const char *what = "change of members";
     const char *command = "members approve";
-    char about[100] = "keys, rules or limits: see answer";
+    char about[100] = "see: tally members changes";
     char hex[2u * TL_HASH_BYTES + 1u];
     char text[128];
     uint32_t quorum = tl_names(w->client)->quorum;
+    struct tl_epoch next;
+    const char *rule;
     struct tl_json *row;
 
     if ((motion->approvals >> w->place & 1u) != 0)
@@ -96,6 +100,8 @@ static void add_motion(struct approval_waits *w, const struct tl_motion *motion,
         command = "law approve";
     }
     row = tl_json_object();
+    if (tl_epoch_decode(&next, motion->plan, &rule) == TL_OK)
+        tl_json_set(row, "changes", tl_plan_words(tl_names_epoch(w->client), &next));
     TL_EACH_ROW (found, w->book->db, "SELECT date FROM leaf WHERE leaf = ?",
                  TL_VALUES((int64_t)motion->leaf)) {
         tl_json_set(row, "since", tl_json_text(tl_row_bytes(found, "date")));

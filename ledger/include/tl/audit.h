@@ -103,6 +103,7 @@ struct tl_audit_config {
     struct tl_store *scratch;
     /* NULL: any genesis will do; else the one the auditor trusts. */
     const struct tl_hash *chain_id;
+    const struct tl_genesis *trusted; /* with chain_id, for its successions; NULL: it has none */
     /* After each block, or NULL: false ends the audit as interrupted. */
     bool (*progress)(void *host, const struct tl_audit_report *so_far);
     /* The contract's own check of the books after the last block and, with

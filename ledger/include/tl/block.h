@@ -23,6 +23,10 @@
 enum tl_block_kind { TL_BLOCK_NORMAL = 0, TL_BLOCK_REPROPOSE = 1 };
 extern const struct tl_names tl_block_kind_names;
 
+/* The view of a successor's first block (succession.h).  No other block can reach it, because each
+ * skipped view needs a certificate. */
+#define TL_VIEW_SUCCESSION (UINT64_C(1) << 62)
+
 #define TL_HEADER_FIELDS(FIELD, T)                                                                 \
     FIELD(T, HASH, chain_id, 0, NULL)                                                              \
     FIELD(T, U64, epoch, UINT64_MAX, NULL)                                                         \

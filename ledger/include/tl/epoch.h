@@ -39,6 +39,8 @@
 
 /* A plan travels inside one entry. */
 #define TL_EPOCH_PLAN_MAX 60000u
+/* Since rules 17, a plan's from_height is at most so many blocks ahead. */
+#define TL_EPOCH_AHEAD_MAX 100000u
 
 #define TL_EPOCH_PLAN_FIELDS(FIELD, T)                                                             \
     FIELD(T, U64, number, UINT64_MAX, NULL)      /* of the epoch it starts */                      \
@@ -87,7 +89,9 @@ struct tl_epoch {
     uint32_t suspended;
     uint32_t removed;
     uint64_t from_height;
-    struct tl_genesis genesis; /* members, keys and limits in force */
+    /* Members, keys and limits in force.  A plan has no successions, so whoever decodes one and
+     * then checks certificates copies those of the genesis file into it. */
+    struct tl_genesis genesis;
 };
 
 /* tl_epoch_first is epoch 0 of a decoded genesis file. */

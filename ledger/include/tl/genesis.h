@@ -18,6 +18,7 @@
 #define TL_GENESIS_H
 
 #include "tl/genesis_schema.h"
+#include "tl/succession.h"
 #include "tl/vote.h"
 
 /* tl_genesis_decode reads a genesis file and holds it to every rule of
@@ -26,7 +27,11 @@
  * broken (static text), else it is NULL.  Uses some 140 KiB of stack. */
 TL_MUST_USE enum tl_status tl_genesis_decode(struct tl_genesis *genesis, struct tl_bytes bytes,
                                              const char **why);
+/* The chain id leaves out a file's successions, so that a successor keeps what was signed and
+ * sealed under it.  The file id covers them, and tells ledgers apart; without any, the two are
+ * equal. */
 void tl_genesis_chain_id(struct tl_hash *out, struct tl_bytes bytes);
+void tl_genesis_file_id(struct tl_hash *out, struct tl_bytes bytes);
 /* tl_genesis_members_hash commits to the member list (headers carry it). */
 void tl_genesis_members_hash(struct tl_hash *out, const struct tl_genesis *genesis);
 /* tl_genesis_voters fills the voting set of epoch 0. */

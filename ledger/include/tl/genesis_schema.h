@@ -104,6 +104,11 @@ extern const struct tl_names tl_time_source_names;
 
 TL_DECLARE_RECORD(tl_member_key, TL_MEMBER_KEY_FIELDS)
 TL_DECLARE_RECORD(tl_member, TL_MEMBER_FIELDS)
-TL_DECLARE_RECORD(tl_genesis, TL_GENESIS_FIELDS)
+
+struct tl_genesis {
+    TL_GENESIS_FIELDS(TL_RECORD_MEMBER, tl_genesis)
+    struct tl_list successions; /* what follows the record in a successor's file (succession.h) */
+};
+extern const struct tl_record tl_genesis_record;
 
 #endif

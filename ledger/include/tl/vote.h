@@ -55,6 +55,10 @@ struct tl_voters {
     uint32_t quorum;
     struct tl_pubkey key[TL_MEMBERS_MAX];
     const struct tl_proven *proven; /* NULL: verify every time */
+    /* If a succession ends the epoch (succession.h): its block, who signs that, and under what. */
+    struct tl_hash successor_block;
+    struct tl_hash successor_id;
+    uint32_t remaining; /* bitmap; 0: there is none */
 };
 
 #define TL_VOTE_SIGNING_BYTES (19u + 32u + 1u + 8u + 8u + 32u)

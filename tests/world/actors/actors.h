@@ -157,6 +157,8 @@ bool client_recalls(int debt);
 bool client_approves_suit(int debt);
 void partner_join(void);
 void partner_look(void);
+/* Both members approve its removal, and the routine runs. */
+void partner_remove(void);
 bool partner_records_payment(int debt, int minor);
 /* Last month's statements, of the clients or with the partner. */
 void agencies_remit(int last_day);

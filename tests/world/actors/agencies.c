@@ -283,7 +283,7 @@ void partner_look(void)
 {
     bool held[DEBTS_MAX + 1] = {false};
 
-    if (!world->setup.partner || has_condition(IS(STALLED)))
+    if (!world->setup.partner || world->partner_left || has_condition(IS(STALLED)))
         return;
     await_last_block();
     EACH (row, partner_debts())
@@ -297,6 +297,27 @@ void partner_look(void)
         }
         d->with_partner = held[debt];
     }
+}
+
+void partner_remove(void)
+{
+    const char *plan;
+
+    partner_look();
+    plan = text(tally("members propose --remove agency"), "plan");
+    await_last_block();
+    (void)agency_exits(ANY_EXIT, "members approve %s", plan);
+    while (number(at(tally("members history"), format("%zu", count(tally("members history")) - 1u)),
+                  "voters") != 1)
+        continue;
+    world->partner_left = true;
+    EACH_DEBT (debt)
+        world->debt[debt].with_partner = false;
+    office_round();
+    EACH (row, tally("case list --holder agency"))
+        if (number(row, "owed_minor") > 0)
+            breach(STRANDED, world->debt[debt_named(text(row, "number"))].person,
+                   "%s stays with an agency that was removed", text(row, "number"));
 }
 
 /* Without it, the debt has left the agency since it last looked. */
@@ -331,7 +352,8 @@ static void read_statement(const struct tl_json *s, const struct tl_json *paymen
 /* The creditor's bookkeeper learns of the partner's collections from its remittance. */
 static void send_remittance(const char *month, int last_day)
 {
-    (void)agency_exits(ANY_EXIT, "remittance --month %s --with " MEMBER " --record", month);
+    if (!world->partner_left)
+        (void)agency_exits(ANY_EXIT, "remittance --month %s --with " MEMBER " --record", month);
     (void)command("remittance --month %s --with agency --record", month);
     EACH_TRANSACTION (t)
         if (t->kind == PAID_TO_AGENCY && t->remitted == 0 && t->day <= last_day) {

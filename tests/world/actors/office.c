@@ -239,7 +239,7 @@ void office_round(void)
 /* The nodes find each other in real time, and the world's next hour comes at once. */
 static void await_partner(void)
 {
-    while (world->setup.partner && !has_condition(IS(STALLED)) &&
+    while (world->setup.partner && !world->partner_left && !has_condition(IS(STALLED)) &&
            tl_json_get_str(tally_exits(ANY_EXIT, "status"), "waiting_for")[0] != '\0')
         (void)nanosleep(&(struct timespec){.tv_nsec = 5000000}, NULL);
 }

@@ -140,6 +140,25 @@ static bool debts_are_placed(const struct event *e)
     return true;
 }
 
+static bool has_partner(const struct event *e)
+{
+    (void)e;
+    return !world->partner_left;
+}
+
+/* Late, so that most of a world has its partner. */
+static bool may_part(const struct event *e)
+{
+    return has_partner(e) && 3 * this_day() > 2 * world->setup.days;
+}
+
+static bool partner_is_removed(const struct event *e)
+{
+    (void)e;
+    partner_remove();
+    return true;
+}
+
 static void draw_crash(struct event *e)
 {
     e->parts = draw_between(1, 60);
@@ -176,7 +195,7 @@ const struct event_kind fault_events[] = {
      .draw = draw_many_days, .happen = bookkeeper_is_away},
     {"answer-is-lost", .weight = 40, .fault = true, .happen = answer_is_lost},
     {"node-stalls", IS(PARTNER), OFFLINE, .weight = 70, .fault = true, .always = true,
-     .draw = draw_few_days, .happen = node_stalls},
+     .draw = draw_few_days, .can_happen = has_partner, .happen = node_stalls},
     {"sending-is-paused", 0, IS(PAUSED) | OFFLINE, .weight = 25, .fault = true,
      .draw = draw_few_days, .happen = sending_is_paused},
     {"everything-is-stopped", 0, HALTED, .weight = 25, .fault = true, .draw = draw_few_days,
@@ -191,7 +210,9 @@ const struct event_kind fault_events[] = {
     {"invoice-is-garbled", IS(CONNECTION), HALTED | IS(AFTER_RESTORE), .weight = 150, .fault = true,
      .always = true, .draw = draw_garbling, .happen = invoice_is_garbled},
     {"debts-are-placed", IS(PARTNER), IN_DOUBT, .weight = 120, .fault = true, .always = true,
-     .draw = draw_batch, .happen = debts_are_placed},
+     .draw = draw_batch, .can_happen = has_partner, .happen = debts_are_placed},
+    {"partner-is-removed", IS(PARTNER), IN_DOUBT, .weight = 40, .fault = true,
+     .can_happen = may_part, .happen = partner_is_removed},
     {"office-crashes", 0, IS(PARTNER), .weight = 40, .fault = true, .draw = draw_crash,
      .happen = office_crashes},
     {"is-backed-up", 0, IS(PARTNER) | IS(BACKED_UP) | HALTED | IS(PAUSED) | IS(FAILED_FILE),

@@ -147,7 +147,8 @@ void judge_next_step(const struct next_step *next)
     if (next->step[0] == '\0' || (by_sender && next->day < this_day() - OVERDUE_DAYS))
         breach(SILENT_WAIT, d->person, "%s waits with the step '%s', and no cause is shown",
                debt_number(next->debt), next->step);
-    if (world->setup.partner && d->placed == 0 && owed_on(next->debt, TRULY) >= PLACED_FROM_MINOR &&
+    if (world->setup.partner && !world->partner_left && d->placed == 0 &&
+        owed_on(next->debt, TRULY) >= PLACED_FROM_MINOR &&
         world->person[d->person].last_event <= d->billed.told &&
         this_day() - greater(day_at(d->billed.told), d->due_day + 30) > PLACED_BY_DAYS)
         breach(NEVER_PLACED, d->person, "%s is %d days late, and nothing says why no agency has it",

@@ -247,6 +247,7 @@ struct world {
     int last_doubt;
     int restored;
     bool clock_has_jumped;
+    bool partner_left;      /* the members have removed it */
     int held_since[64];     /* the first round under each condition that still holds */
     int questions_answered; /* about who is who */
     int forecast_day;

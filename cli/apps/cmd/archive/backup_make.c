@@ -1,6 +1,8 @@
 /* Asks for a quiet copy, then reads it file by file.  See backup_make.h. */
 #include "backup_make.h"
 
+#include "backup_keys.h"
+
 #include "private.h"
 
 #include "base/moment.h"
@@ -41,6 +43,7 @@ struct backup_builder {
     struct tl_backup_records records;
     char member[TL_MEMBER_ID_MAX + 1];
     char when[TL_MOMENT_TEXT];
+    char keys[TL_BACKUP_KEYS_LINE]; /* from before they are copied */
 };
 
 /* ---- a quiet copy ---- */
@@ -271,6 +274,7 @@ static enum tl_status add_about(struct backup_builder *m, struct tl_why *why)
     char text[256];
 
     TL_FORMAT(text, "tallystick backup v1\nmember %s\nmade %s\n", m->member, m->when);
+    tl_backup_keys_line(m->keys, m->config.dir);
     m->made->files++;
     return tl_backup_put(m->writer, "about", tl_bytes_str(text), why);
 }
@@ -507,12 +511,12 @@ static enum tl_status quiet_copy(struct backup_builder *m, struct tl_dirlock *le
 static enum tl_status note_made(const struct backup_builder *m, struct tl_why *why)
 {
     char mark[TL_PATH_MAX];
-    char line[TL_PATH_MAX + 1];
+    char line[TL_PATH_MAX + TL_BACKUP_KEYS_LINE];
     enum tl_status status;
 
     if (!tl_memberdir_path(mark, sizeof mark, m->config.dir, TL_MEMBERDIR_BACKED_UP))
         return tl_path_too_long(m->config.dir, why);
-    TL_FORMAT(line, "%s\n", m->made->path);
+    TL_FORMAT(line, "%s\n%s", m->made->path, m->keys);
     status = tl_owner_begin(&m->owner, why);
     if (status == TL_OK)
         status = tl_file_write(mark, tl_bytes_str(line), TL_FILE_SECRET, why);

@@ -2,6 +2,7 @@
 #define _DEFAULT_SOURCE /* sync */
 #include "private.h"
 
+#include "base/moment.h"
 #include "call/cmd.h"
 #include "call/say.h"
 #include "records/copy.h"
@@ -28,8 +29,9 @@ struct restore {
     struct tl_backup_restored *done;
     struct tl_backup_reader *reader;
     struct tl_config config;
-    char genesis[TL_PATH_MAX]; /* its name until all is there; empty: it has not come yet */
-    bool has_records;
+    char genesis[TL_PATH_MAX];    /* its name until all is there; empty: it has not come yet */
+    char records[2][TL_PATH_MAX]; /* the files of the records; a server's come as a second */
+    size_t record_files;
 };
 
 static enum tl_status no_place(const char *name, struct tl_why *why)
@@ -222,7 +224,10 @@ static enum tl_status take_records(struct restore *r, const char *path, struct t
     struct tl_backup_records records = {.line = ""};
     enum tl_status status = save(r, path, why);
 
-    r->has_records = true;
+    if (r->record_files == TL_COUNT(r->records))
+        return no_place(path, why);
+    TL_COPY(r->records[r->record_files], path);
+    r->record_files++;
     /* A server's records also come back as a file, and move from there. */
     if (status == TL_OK)
         status = tl_backup_records_name(&records, path, false, why);
@@ -295,17 +300,25 @@ static enum tl_status refuse_full(const char *path, struct tl_why *why)
     return status;
 }
 
-static enum tl_status know_height(const char *dir, struct tl_backup_restored *done,
-                                  struct tl_why *why)
+/* Among several voters, the ledger loses nothing. */
+static enum tl_status note_point(struct restore *r, struct tl_why *why)
 {
+    struct tl_restore_point point = {0};
     struct tl_stopped ledger;
-    enum tl_status status = tl_stopped_open(&ledger, dir, TL_STORE_READ_ONLY, why);
+    struct tl_moment made;
+    enum tl_status status = tl_stopped_open(&ledger, r->plan->dir, TL_STORE_READ_ONLY, why);
 
     if (status != TL_OK)
         return status;
-    done->height = tl_chain_tip(ledger.replica.chain)->height;
+    r->done->height = tl_chain_tip(ledger.replica.chain)->height;
+    if (r->plan->alone)
+        point.log_size = (int64_t)tl_chain_tip(ledger.replica.chain)->log_size;
     tl_stopped_close(&ledger);
-    return TL_OK;
+    if (tl_moment_read(tl_bytes_str(r->done->made), &made) == TL_OK)
+        point.reached_s = made.time_s;
+    for (size_t i = 0; status == TL_OK && i < r->record_files; i++)
+        status = tl_restores_point_note(r->records[i], point, why);
+    return status;
 }
 
 /* The backup may have been made after the loss, and new records must not hide that. */
@@ -314,7 +327,7 @@ static enum tl_status note_lost_records(const struct restore *r, struct tl_why *
     char text[TL_RECORDS_MARK_TEXT];
     char path[TL_PATH_MAX];
 
-    if (r->has_records || !r->done->lost_records)
+    if (r->record_files > 0 || !r->done->lost_records)
         return TL_OK;
     tl_records_mark_text(text, &(struct tl_records_mark){TL_RECORDS_MARK_UNKNOWN, 1});
     return tl_path_join(path, sizeof path, r->plan->dir, TL_WITNESS_OUTER)
@@ -336,7 +349,7 @@ static enum tl_status complete(struct restore *r, struct tl_why *why)
         return tl_why_errno(why, TL_ERR_IO, "cannot set the mode of \"%s\"", r->genesis);
     sync();
     status = tl_file_rename(r->genesis, r->config.genesis.text, why);
-    return status == TL_OK ? know_height(r->plan->dir, r->done, why) : status;
+    return status == TL_OK ? note_point(r, why) : status;
 }
 
 static enum tl_status fill(struct restore *r, struct tl_why *why)

@@ -10,6 +10,7 @@
 #include "archive/publish.h"
 #include "base/mem.h"
 #include "call/say.h"
+#include "client/member_words.h"
 #include "replay/export_file.h"
 #include "replay/replica.h"
 #include "replay/snapshot_load.h"
@@ -124,24 +125,24 @@ void tl_audit_outcome_free(struct tl_audit_outcome *outcome)
     outcome->derived = outcome->recorded = NULL;
 }
 
-void tl_audit_outcome_voters(struct tl_audit_outcome *outcome, const struct tl_genesis *genesis)
+void tl_audit_outcome_name(struct tl_audit_outcome *outcome, const struct tl_genesis_file *file)
 {
-    bool known = outcome->report.voters != 0;
+    const struct tl_genesis *genesis = &file->genesis;
+    const bool known = outcome->report.voters != 0;
+    struct tl_json *successor = tl_successions_words(genesis);
 
+    TL_FORMAT(outcome->name, "%.*s", (int)genesis->name.len, (const char *)genesis->name.ptr);
+    TL_COPY(outcome->successor, successor != NULL ? tl_json_chars(successor) : "");
+    tl_genesis_file_id(&outcome->report.chain_id, tl_bytes(file->bytes.text, file->bytes.len));
     outcome->members = known ? outcome->report.voters : genesis->members.count;
     outcome->quorum = known ? outcome->report.quorum : genesis->quorum;
-}
-
-static void outcome_name(struct tl_audit_outcome *outcome, const struct tl_genesis *genesis)
-{
-    TL_FORMAT(outcome->name, "%.*s", (int)genesis->name.len, (const char *)genesis->name.ptr);
-    tl_audit_outcome_voters(outcome, genesis);
+    tl_json_free(successor);
 }
 
 /* ---- an export ---- */
 
 static enum tl_status audit_export(struct tl_audit_outcome *outcome, const char *path,
-                                   const struct tl_hash *trusted,
+                                   const struct tl_genesis_file *trusted,
                                    const struct tl_checkpoint *checkpoint,
                                    const struct tl_audit_plan *plan, struct tl_why *why)
 {
@@ -153,7 +154,8 @@ static enum tl_status audit_export(struct tl_audit_outcome *outcome, const char 
     if (status != TL_OK)
         return status;
     auditor_init(&a, &export.genesis, plan);
-    a.config.chain_id = trusted;
+    a.config.chain_id = trusted != NULL ? &trusted->chain_id : NULL;
+    a.config.trusted = trusted != NULL ? &trusted->genesis : NULL;
     a.checkpoint = checkpoint;
     pieces = tl_export_file_pieces(&export);
     status = begin_at(&a, plan, &export.genesis, why);
@@ -161,7 +163,7 @@ static enum tl_status audit_export(struct tl_audit_outcome *outcome, const char 
         status = audit(&a, &pieces, &export.genesis.genesis, outcome, why);
     if (status == TL_OK && checkpoint != NULL && !a.went_through)
         status = tl_why_set(why, TL_ERR_PROOF, "the checkpoint does not match this log");
-    outcome_name(outcome, &export.genesis.genesis);
+    tl_audit_outcome_name(outcome, &export.genesis);
     auditor_fini(&a);
     return tl_export_file_close(&export, status, why);
 }
@@ -210,7 +212,7 @@ static enum tl_status audit_store(struct tl_audit_outcome *outcome, struct tl_st
         status = audit(&a, &pieces, &genesis->genesis, outcome, why);
     if (status == TL_OK && outcome->report.tip.height == tl_chain_tip(replica.chain)->height)
         status = compare_stores(&a, store, why);
-    outcome_name(outcome, &genesis->genesis);
+    tl_audit_outcome_name(outcome, genesis);
     auditor_fini(&a);
     tl_replica_close(&replica);
     return status;
@@ -218,17 +220,20 @@ static enum tl_status audit_store(struct tl_audit_outcome *outcome, struct tl_st
 
 /* ---- a directory: whose genesis comes with it ---- */
 
-static enum tl_status genesis_of(struct tl_genesis_file *genesis, const struct tl_hash *trusted,
-                                 const char *dir, struct tl_why *why)
+static enum tl_status genesis_of(struct tl_genesis_file *genesis,
+                                 const struct tl_genesis_file *trusted, const char *dir,
+                                 struct tl_why *why)
 {
     enum tl_status status = tl_genesis_file_in(genesis, dir, why);
 
-    if (status != TL_OK)
+    if (status != TL_OK || trusted == NULL)
         return status;
-    return trusted == NULL || tl_hash_eq(trusted, &genesis->chain_id)
-               ? TL_OK
-               : tl_why_set(why, TL_ERR_WRONG_CHAIN,
-                            "this ledger does not match the genesis file given with --genesis");
+    status = tl_genesis_file_trust(genesis, trusted, why);
+    tl_genesis_file_free(genesis);
+    /* A predecessor's directory must not go on past the break. */
+    return status == TL_OK
+               ? tl_genesis_file_of(genesis, tl_bytes(trusted->bytes.text, trusted->bytes.len), why)
+               : status;
 }
 
 static enum tl_status audit_node(struct tl_audit_outcome *outcome,
@@ -261,18 +266,18 @@ static enum tl_status audit_published(struct tl_audit_outcome *outcome,
         return status;
     outcome->only_tiles = !tl_path_join(name, sizeof name, plan->path, TL_PUBLISHED_EXPORT) ||
                           (access(name, F_OK) != 0 && errno == ENOENT);
-    outcome->report.chain_id = genesis->chain_id;
     outcome->report.tip.log_root = checkpoint.root;
     outcome->report.counts.leaves = checkpoint.size;
-    outcome_name(outcome, &genesis->genesis);
+    tl_audit_outcome_name(outcome, genesis);
     if (!outcome->only_tiles)
-        status = audit_export(outcome, name, &genesis->chain_id, &checkpoint, plan, why);
+        status = audit_export(outcome, name, genesis, &checkpoint, plan, why);
     outcome->tiles = found.tiles;
     outcome->files = found.files;
     return status;
 }
 
-static enum tl_status audit_dir(struct tl_audit_outcome *outcome, const struct tl_hash *trusted,
+static enum tl_status audit_dir(struct tl_audit_outcome *outcome,
+                                const struct tl_genesis_file *trusted,
                                 const struct tl_audit_plan *plan, struct tl_why *why)
 {
     struct tl_genesis_file genesis = {0};
@@ -289,7 +294,7 @@ enum tl_status tl_audit_path(struct tl_audit_outcome *outcome, const struct tl_a
                              struct tl_why *why)
 {
     struct tl_genesis_file trusted = {0};
-    const struct tl_hash *chain_id = plan->genesis != NULL ? &trusted.chain_id : NULL;
+    const struct tl_genesis_file *anchor = plan->genesis != NULL ? &trusted : NULL;
     struct tl_why reason = {0};
     struct stat info;
     enum tl_status status = TL_OK;
@@ -302,8 +307,8 @@ enum tl_status tl_audit_path(struct tl_audit_outcome *outcome, const struct tl_a
     if (status != TL_OK)
         return tl_why_set(why, status, "cannot use genesis file '%s': %s", plan->genesis,
                           reason.text);
-    status = S_ISDIR(info.st_mode) ? audit_dir(outcome, chain_id, plan, why)
-                                   : audit_export(outcome, plan->path, chain_id, NULL, plan, why);
+    status = S_ISDIR(info.st_mode) ? audit_dir(outcome, anchor, plan, why)
+                                   : audit_export(outcome, plan->path, anchor, NULL, plan, why);
     tl_genesis_file_free(&trusted);
     return status;
 }

@@ -2,6 +2,8 @@
 #ifndef TL_AUDIT_RUN_H
 #define TL_AUDIT_RUN_H
 
+#include "client/genesis_file.h"
+
 #include "tl/audit.h"
 #include "tl/genesis.h"
 #include "tl/why.h"
@@ -11,7 +13,8 @@
 struct tl_audit_outcome {
     struct tl_audit_report report;
     char name[65];
-    uint32_t members; /* that vote at the end of the ledger */
+    char successor[1024]; /* where it left its predecessors; empty: it has none */
+    uint32_t members;     /* that vote at the end of the ledger */
     uint32_t quorum;
     uint64_t time_ms;
     /* Of the first wrong leaf: as the rules give it and as it is recorded, NULL where
@@ -35,8 +38,8 @@ struct tl_audit_plan {
  * is the first thing wrong. */
 TL_MUST_USE enum tl_status tl_audit_path(struct tl_audit_outcome *outcome,
                                          const struct tl_audit_plan *plan, struct tl_why *why);
-/* tl_audit_outcome_voters fills in members and quorum: of the newest epoch, or of genesis. */
-void tl_audit_outcome_voters(struct tl_audit_outcome *outcome, const struct tl_genesis *genesis);
+/* Fills in which ledger it is, and the members and quorum of its newest epoch. */
+void tl_audit_outcome_name(struct tl_audit_outcome *outcome, const struct tl_genesis_file *file);
 void tl_audit_outcome_free(struct tl_audit_outcome *outcome);
 struct tl_json *tl_audit_json(const struct tl_audit_outcome *outcome);
 

@@ -15,38 +15,40 @@ static const struct tl_opt options[] = {
     {"to", "MEMBER", "with --follow: the member whose node to use (default: the key's member)"},
     TL_OPT_END};
 
-static const struct tl_column columns[] = {TL_COLUMN("verdict", "verdict", TEXT),
-                                           TL_COLUMN("ledger", "ledger", TEXT),
-                                           TL_COLUMN("chain_id", "chain id", TEXT),
-                                           TL_COLUMN("height", "height", NUMBER),
-                                           TL_COLUMN("blocks", "blocks", NUMBER),
-                                           TL_COLUMN("envelopes", "batches", NUMBER),
-                                           TL_COLUMN("entries", "entries", NUMBER),
-                                           TL_COLUMN("decisions", "decisions", NUMBER),
-                                           TL_COLUMN("leaves", "records", NUMBER),
-                                           TL_COLUMN("tiles", "tiles", NUMBER),
-                                           TL_COLUMN("files", "files", NUMBER),
-                                           TL_COLUMN("certificates", "certificates", NUMBER),
-                                           TL_COLUMN("signatures", "signatures", NUMBER),
-                                           TL_COLUMN("log_root", "log root", TEXT),
-                                           TL_COLUMN("state_root", "state root", TEXT),
-                                           TL_COLUMN("time_ms", "milliseconds", NUMBER),
-                                           TL_COLUMN("tolerance", "tolerance", TREE),
-                                           TL_COLUMN_END};
+static const struct tl_column columns[] = {
+    TL_COLUMN("verdict", "verdict", TEXT),
+    TL_COLUMN("ledger", "ledger", TEXT),
+    TL_COLUMN("chain_id", "chain id", TEXT),
+    TL_COLUMN("successor", "successor", TEXT, .sparse = true),
+    TL_COLUMN("height", "height", NUMBER),
+    TL_COLUMN("blocks", "blocks", NUMBER),
+    TL_COLUMN("envelopes", "batches", NUMBER),
+    TL_COLUMN("entries", "entries", NUMBER),
+    TL_COLUMN("decisions", "decisions", NUMBER),
+    TL_COLUMN("leaves", "records", NUMBER),
+    TL_COLUMN("tiles", "tiles", NUMBER),
+    TL_COLUMN("files", "files", NUMBER),
+    TL_COLUMN("certificates", "certificates", NUMBER),
+    TL_COLUMN("signatures", "signatures", NUMBER),
+    TL_COLUMN("log_root", "log root", TEXT),
+    TL_COLUMN("state_root", "state root", TEXT),
+    TL_COLUMN("time_ms", "milliseconds", NUMBER),
+    TL_COLUMN("tolerance", "tolerance", TREE),
+    TL_COLUMN_END};
 
 struct tl_json *tl_audit_json(const struct tl_audit_outcome *outcome)
 {
     const struct tl_audit_report *report = &outcome->report;
-    struct tl_json *row =
-        TL_OBJECT(TL_STR("verdict", report->status == TL_OK ? "every check passed" : report->text),
-                  TL_STR("ledger", outcome->name),
-                  TL_TREE("chain_id", tl_json_hex(tl_bytes(report->chain_id.b, TL_HASH_BYTES))),
-                  TL_INT("height", (int64_t)report->tip.height),
-                  TL_INT("blocks", (int64_t)report->counts.blocks),
-                  TL_INT("envelopes", (int64_t)report->counts.envelopes),
-                  TL_INT("entries", (int64_t)report->counts.entries),
-                  TL_INT("decisions", (int64_t)report->counts.decisions),
-                  TL_INT("leaves", (int64_t)report->counts.leaves));
+    struct tl_json *row = TL_OBJECT(
+        TL_STR("verdict", report->status == TL_OK ? "every check passed" : report->text),
+        TL_STR("ledger", outcome->name),
+        TL_TREE("chain_id", tl_json_hex(tl_bytes(report->chain_id.b, TL_HASH_BYTES))),
+        TL_FILLED("successor", outcome->successor), TL_INT("height", (int64_t)report->tip.height),
+        TL_INT("blocks", (int64_t)report->counts.blocks),
+        TL_INT("envelopes", (int64_t)report->counts.envelopes),
+        TL_INT("entries", (int64_t)report->counts.entries),
+        TL_INT("decisions", (int64_t)report->counts.decisions),
+        TL_INT("leaves", (int64_t)report->counts.leaves));
 
     if (outcome->files != 0) {
         tl_json_set_int(row, "tiles", (int64_t)outcome->tiles);
@@ -62,10 +64,15 @@ struct tl_json *tl_audit_json(const struct tl_audit_outcome *outcome)
 }
 
 static const struct tl_column tiles_columns[] = {
-    TL_COLUMN("verdict", "verdict", TEXT),   TL_COLUMN("ledger", "ledger", TEXT),
-    TL_COLUMN("chain_id", "chain id", TEXT), TL_COLUMN("leaves", "records", NUMBER),
-    TL_COLUMN("tiles", "tiles", NUMBER),     TL_COLUMN("files", "files", NUMBER),
-    TL_COLUMN("log_root", "log root", TEXT), TL_COLUMN_END};
+    TL_COLUMN("verdict", "verdict", TEXT),
+    TL_COLUMN("ledger", "ledger", TEXT),
+    TL_COLUMN("chain_id", "chain id", TEXT),
+    TL_COLUMN("successor", "successor", TEXT, .sparse = true),
+    TL_COLUMN("leaves", "records", NUMBER),
+    TL_COLUMN("tiles", "tiles", NUMBER),
+    TL_COLUMN("files", "files", NUMBER),
+    TL_COLUMN("log_root", "log root", TEXT),
+    TL_COLUMN_END};
 static const struct tl_shape shape = {
     "audit", "Audit", {{.columns = columns}, {.in = TL_IN_TABLE, .columns = tl_tolerance_columns}}};
 /* Tiles have no blocks, so only JSON keeps the fields about them. */

@@ -371,6 +371,7 @@ static enum tl_status run_audit(struct follow *f, struct tl_audit_report *report
         .executor = tl_contract_executor(tl_contract_init(contract, &rules)),
         .scratch = f->dir.store,
         .chain_id = &f->genesis->chain_id,
+        .trusted = &f->genesis->genesis,
         .progress = on_block,
         .books = on_books,
         .host = f,
@@ -413,10 +414,8 @@ enum tl_status tl_follow_run(const struct tl_follow_plan *plan, struct tl_worksp
             status = tell(f, status, &outcome->report, why);
         tl_follow_dir_close(&f->dir);
     }
-    tl_audit_outcome_voters(outcome, &f->genesis->genesis);
+    tl_audit_outcome_name(outcome, f->genesis);
     outcome->time_ms = tl_clock_mono_ms() - start_ms;
-    TL_FORMAT(outcome->name, "%.*s", (int)f->genesis->genesis.name.len,
-              (const char *)f->genesis->genesis.name.ptr);
     tl_promise_dir_free(&f->promises);
     tl_feed_close(&f->feed);
     tl_epochs_free(&f->epochs);

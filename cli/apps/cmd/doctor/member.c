@@ -1,7 +1,9 @@
 /* The findings that the node and the member's records give. */
 #include "doctor.h"
 
+#include "archive/backup_keys.h"
 #include "base/today.h"
+#include "client/names.h"
 #include "members/routine_status.h"
 #include "members/webhook_status.h"
 #include "setup/machine.h"
@@ -98,10 +100,38 @@ static void disk_check(struct tl_doctor *doctor, const struct tl_json *node, con
                   (bytes >> 20) % 1024 * 10 / 1024, more);
 }
 
-static void backup_check(struct tl_doctor *doctor, const struct tl_json *node)
+/* When the newest member joined, or 0.  A backup from before does not know it. */
+static int64_t last_join_s(struct tl_workspace *ws)
+{
+    uint32_t members = ws->genesis.genesis.members.count;
+    struct tl_epoch_chain chain;
+    struct tl_epoch_link link;
+    struct tl_header end;
+    struct tl_epoch epoch;
+    struct tl_bytes file;
+    const char *rule;
+    int64_t at_s = 0;
+
+    if (tl_epochs_ask(ws->client, &file, &(struct tl_why){0}) != TL_OK ||
+        tl_record_decode(&tl_epoch_chain_record, &chain, file) != TL_OK)
+        return 0;
+    while (tl_list_next(&chain.links, &tl_epoch_link_record, &link))
+        if (tl_header_decode(&end, link.header) == TL_OK &&
+            tl_epoch_decode(&epoch, link.plan, &rule) == TL_OK &&
+            epoch.genesis.members.count > members) {
+            members = epoch.genesis.members.count;
+            at_s = (int64_t)(end.time_ms / 1000u);
+        }
+    return at_s;
+}
+
+static void backup_check(struct tl_doctor *doctor, struct tl_workspace *ws,
+                         const struct tl_json *node)
 {
     static const char remedy[] =
         "start nightly backups under Settings, Backups, or see docs/operate/backup.md";
+    static const char anew[] =
+        "make a new backup under Settings, Backups, or with: tally backup make";
     const int64_t made_s = tl_json_get_int_or(node, "backup_s", -1);
     const int64_t age_s = tl_now_s() - made_s;
 
@@ -114,6 +144,13 @@ static void backup_check(struct tl_doctor *doctor, const struct tl_json *node)
     else if (age_s > BACKUP_OLD_S)
         tl_doctor_add(doctor, TL_DOCTOR_FAILED, remedy, "the last backup is %" PRId64 " days old",
                       age_s / HOUR_S / 24);
+    else if (tl_backup_lacks_keys(doctor->dir))
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED, anew,
+                      "the last backup lacks the present keys or genesis file, so it would not "
+                      "restore a working member");
+    else if (ws->client != NULL && made_s < last_join_s(ws))
+        tl_doctor_add(doctor, TL_DOCTOR_WARNING, anew,
+                      "the last backup does not know the newest member");
     else if (age_s < -HOUR_S)
         tl_doctor_add(doctor, TL_DOCTOR_WARNING, "correct the clock, and make a new backup",
                       "the last backup is dated in the future");
@@ -244,7 +281,7 @@ void tl_doctor_check_member(struct tl_doctor *doctor, struct tl_workspace *ws)
     node_check(doctor, node);
     members_check(doctor, node);
     disk_check(doctor, node, ws->config.genesis);
-    backup_check(doctor, node);
+    backup_check(doctor, ws, node);
     tl_sink_free(sink);
     if (records_check(doctor, ws)) {
         routine_check(doctor, ws);

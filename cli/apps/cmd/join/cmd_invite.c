@@ -138,8 +138,12 @@ static enum tl_status run_invite(struct tl_call *call, struct tl_why *why)
         return status;
     values = values_of(&call->args);
     status = tl_invitation_make(call->ws, values, &admission, why);
-    if (status == TL_OK)
+    if (status == TL_OK) {
+        tl_warning("a guest sees only its own debts and can stop nobody, so first consider: tally "
+                   "guest invite.  This invites a voter, who sees all debts, and who among two or "
+                   "three voters can stop the ledger");
         invitation_show(call, admission);
+    }
     tl_json_free(admission);
     tl_json_free(values);
     return status == TL_OK ? carry_on(call, &all, why) : status;

@@ -1,4 +1,5 @@
 /* Genesis files: made of members' public files and a plan, and shown. */
+#include "client/member_words.h"
 #include "commands.h"
 #include "genesis_make.h"
 #include "rules_notes.h"
@@ -67,8 +68,8 @@ static struct tl_json *genesis_json(const struct tl_genesis_file *file)
 {
     const struct tl_genesis *g = &file->genesis;
     struct tl_json *all =
-        TL_OBJECT(TL_BYTES("name", g->name),
-                  TL_TREE("chain_id", tl_json_hex(tl_bytes(file->chain_id.b, TL_HASH_BYTES))),
+        TL_OBJECT(TL_BYTES("name", g->name), TL_TREE("chain_id", tl_genesis_file_hex(file)),
+                  TL_TREE("successor", tl_successions_words(g)),
                   TL_STR("time", tl_name_of(&tl_time_source_names, g->time_source)),
                   TL_STR("first_date", TL_DATE(g->first_date)), TL_INT("state_bits", g->state_bits),
                   TL_INT("block_bytes", g->block_bytes), TL_INT("rules", g->rules));
@@ -85,6 +86,7 @@ static struct tl_json *genesis_json(const struct tl_genesis_file *file)
 static const struct tl_column fact_columns[] = {
     TL_COLUMN("name", "ledger", TEXT),
     TL_COLUMN("chain_id", "chain id", TEXT),
+    TL_COLUMN("successor", "successor", TEXT, .sparse = true),
     TL_COLUMN("time", "time source", WORD),
     TL_COLUMN("first_date", "first date", DATE),
     TL_COLUMN("state_bits", "state bits", NUMBER, .in = TL_IN_JSON),

@@ -1,4 +1,5 @@
 /* A member's directory: keys of every role, TLS identity, public file. */
+#include "archive/backup_keys.h"
 #include "call/owner.h"
 #include "commands.h"
 
@@ -150,6 +151,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot make keys in '%s'", plan.dir);
     answer(call, &plan);
+    if (rotate != 0)
+        tl_warning(TL_NEW_KEYS_NEED_BACKUP);
     return TL_OK;
 }
 

@@ -1,6 +1,10 @@
 /* Changes of members, keys and limits: proposing, approving, and the chain of
  * epochs that an outsider verifies with the genesis file alone. */
+#include "actions/parting.h"
+#include "archive/backup_keys.h"
 #include "base/mem.h"
+#include "call/grid.h"
+#include "client/member_words.h"
 #include "client/names.h"
 #include "client/requests.h"
 #include "client/submit_today.h"
@@ -22,6 +26,7 @@
 static const struct tl_opt propose_options[] = {
     TL_PLAN_OPTIONS,
     {"out", "FILE", "also save the plan; a new member's node uses it to find the others"},
+    {"withdraw", NULL, "propose no change, in the place of an agreed plan that waits (rules 17)"},
     {"dry-run", NULL, "show the plan without proposing it"},
     {"force", NULL,
      "raise the rules version even if some members do not support it or do not answer"},
@@ -41,15 +46,17 @@ static const struct tl_opt verify_options[] = {
      "also check that a quorum of the latest epoch's members signed this checkpoint"},
     TL_OPT_END};
 
-static const struct tl_column epoch_columns[] = {TL_COLUMN("epoch", "epoch", NUMBER),
-                                                 TL_COLUMN("from", "from height", NUMBER),
-                                                 TL_COLUMN("voters", "voters", NUMBER),
-                                                 TL_COLUMN("quorum", "quorum", NUMBER),
-                                                 TL_COLUMN("rules", "rules", NUMBER),
-                                                 TL_COLUMN("members", "members", TEXT),
-                                                 TL_COLUMN("plan", "plan", TEXT),
-                                                 TL_COLUMN("utc_offset", "UTC offset", TEXT),
-                                                 TL_COLUMN_END};
+static const struct tl_column epoch_columns[] = {
+    TL_COLUMN("epoch", "epoch", NUMBER),
+    TL_COLUMN("from", "from height", NUMBER),
+    TL_COLUMN("voters", "voters", NUMBER),
+    TL_COLUMN("quorum", "quorum", NUMBER),
+    TL_COLUMN("rules", "rules", NUMBER),
+    TL_COLUMN("members", "members", TEXT),
+    TL_COLUMN("plan", "plan", TEXT),
+    TL_COLUMN("utc_offset", "UTC offset", TEXT),
+    TL_COLUMN("changes", "changes", TREE, .in = TL_IN_JSON),
+    TL_COLUMN_END};
 
 /* ---- epochs as rows ---- */
 
@@ -193,6 +200,63 @@ static void warn_of_day_end(const struct tl_epoch *now, const struct tl_epoch *n
     tl_day_end_warn(next, given || settled, "tally members propose");
 }
 
+/* Takes the sentences. */
+static void tell_changes(struct tl_json *sentences)
+{
+    TL_EACH_ITEM (sentence, sentences)
+        tl_note("%s", tl_json_chars(sentence));
+    tl_json_free(sentences);
+}
+
+static void tell_placements(struct tl_workspace *ws, const struct tl_epoch *next, uint32_t place)
+{
+    struct tl_json *name = tl_members_words(&next->genesis, 1u << place);
+    struct tl_json *numbers = tl_json_array();
+    struct tl_why why = {0};
+
+    if (tl_placements_with(ws, place, numbers, &why) != TL_OK)
+        tl_warning("cannot list your placements with %s: %s", tl_json_chars(name), why.text);
+    else if (tl_json_count(numbers) > 0)
+        tl_warning("once %s is removed, your routine recalls or returns these %zu debts; a "
+                   "commission tail runs as its terms say",
+                   tl_json_chars(name), tl_json_count(numbers));
+    tell_changes(numbers);
+    tl_json_free(name);
+}
+
+/* What whoever proposes or approves must know. */
+static void review(struct tl_workspace *ws, const struct tl_epoch *now, const struct tl_epoch *next)
+{
+    struct tl_member before;
+    struct tl_member after;
+
+    tell_changes(tl_plan_words(now, next));
+    for (uint32_t place = 0; place < now->genesis.members.count; place++)
+        if (((next->removed & ~now->removed) >> place & 1u) != 0)
+            tell_placements(ws, next, place);
+    if (tl_genesis_find(&now->genesis, tl_bytes_str(ws->key.member), &before) >= 0 &&
+        tl_genesis_find(&next->genesis, before.id, &after) >= 0 &&
+        !tl_member_has_same_keys(&before, &after))
+        tl_warning(TL_NEW_KEYS_NEED_BACKUP);
+    tell_what_members_see(now, next);
+    tl_rules_prepare(ws, now, next);
+}
+
+/* The contract refuses this only since rules 17, and before them such a plan cannot be undone. */
+static enum tl_status height_check(struct tl_workspace *ws, const struct tl_epoch *next,
+                                   struct tl_why *why)
+{
+    struct tl_node_status node = {.height = 0};
+    const enum tl_status status =
+        next->from_height > TL_EPOCH_AHEAD_MAX ? tl_ask_status(ws->client, &node, why) : TL_OK;
+
+    if (status != TL_OK || next->from_height <= node.height + TL_EPOCH_AHEAD_MAX)
+        return status;
+    return tl_failed(why, TL_ERR_USAGE, "--from-height takes a block's number, not a date",
+                     "the plan waits for block %" PRIu64 ", but the ledger is at block %" PRIu64,
+                     next->from_height, node.height);
+}
+
 /* ---- commands ---- */
 
 static enum tl_status propose(struct tl_call *call, struct tl_workspace *ws,
@@ -206,6 +270,8 @@ static enum tl_status propose(struct tl_call *call, struct tl_workspace *ws,
     const char *rule;
     enum tl_status status = tl_epoch_decode(&next, body.plan, &rule);
 
+    if (status == TL_OK)
+        status = height_check(ws, &next, why);
     if (status == TL_OK && dry)
         status = tl_opt_all_read(&call->args);
     if (status == TL_OK && !dry)
@@ -221,12 +287,24 @@ static enum tl_status propose(struct tl_call *call, struct tl_workspace *ws,
         tl_note("dry run: nothing was proposed");
     tl_rules_note(next.genesis.rules);
     row = epoch_row(&next, next.from_height);
+    tl_json_set(row, "changes", tl_plan_words(now, &next));
     tl_out_one(&call->out, epoch_columns, row);
+    review(ws, now, &next);
     warn_of_change(now, &next);
-    tell_what_members_see(now, &next);
-    tl_rules_prepare(ws, now, &next);
     warn_of_day_end(now, &next, tl_opt_given(&call->args, "utc-offset"));
     return TL_OK;
+}
+
+static enum tl_status withdrawal_make(struct tl_buf *plan, const struct tl_epoch *now,
+                                      const struct tl_args *args, struct tl_why *why)
+{
+    static const struct tl_opt changes[] = {TL_PLAN_OPTIONS};
+
+    for (size_t i = 0; i < TL_COUNT(changes); i++)
+        if (tl_opt_given(args, changes[i].name))
+            return tl_why_set(why, TL_ERR_USAGE,
+                              "--withdraw changes nothing; to replace the plan, leave it out");
+    return tl_plan_raise(plan, now, now->genesis.rules, why);
 }
 
 static enum tl_status run_propose(struct tl_call *call, struct tl_why *why)
@@ -242,7 +320,9 @@ static enum tl_status run_propose(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK) {
         status = present_epoch(call->ws, &now, &chain, NULL, why);
         if (status == TL_OK)
-            status = tl_plan_make(&plan, &now, &call->args, why);
+            status = tl_opt_given(&call->args, "withdraw")
+                         ? withdrawal_make(&plan, &now, &call->args, why)
+                         : tl_plan_make(&plan, &now, &call->args, why);
         if (status == TL_OK)
             status = propose(call, call->ws, &now, &plan, why);
     }
@@ -316,10 +396,10 @@ static enum tl_status rules_known(struct tl_call *call, struct tl_workspace *ws,
         status = present_epoch(ws, &now, &chain, NULL, why);
     if (status == TL_OK)
         status = all_know_rules(call, ws->client, &now, &next, why);
-    if (status == TL_OK) {
-        tell_what_members_see(&now, &next);
-        tl_rules_prepare(ws, &now, &next);
-    }
+    if (status == TL_OK)
+        status = height_check(ws, &next, why);
+    if (status == TL_OK)
+        review(ws, &now, &next);
     tl_mem_free(memory);
     /* The contract says what is wrong with a change that is not open. */
     return status == TL_ERR_NOT_FOUND ? TL_OK : status;
@@ -345,8 +425,8 @@ static enum tl_status run_approve(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-static enum tl_status add_motion(struct tl_json *rows, const struct tl_pair *pair,
-                                 struct tl_why *why)
+static enum tl_status add_motion(struct tl_json *rows, const struct tl_epoch *now,
+                                 const struct tl_pair *pair, struct tl_why *why)
 {
     struct tl_motion motion;
     struct tl_epoch epoch;
@@ -362,9 +442,24 @@ static enum tl_status add_motion(struct tl_json *rows, const struct tl_pair *pai
         return TL_OK;
     }
     row = epoch_row(&epoch, epoch.from_height);
-    tl_json_set_int(row, "approvals", tl_popcount32(motion.approvals));
+    TL_SET(row, TL_INT("approvals", tl_popcount32(motion.approvals)),
+           TL_BOOL("agreed", tl_popcount32(motion.approvals) >= now->genesis.quorum),
+           TL_TREE("approved_by", tl_members_words(&now->genesis, motion.approvals)),
+           TL_TREE("changes", tl_plan_words(now, &epoch)));
     tl_json_add(rows, row);
     return TL_OK;
+}
+
+/* A table would cut the hash and the sentences. */
+static void changes_print(const struct tl_json *rows)
+{
+    TL_EACH_ITEM (row, rows) {
+        (void)printf("\nplan %s\n  %s by %s\n", tl_json_get_str(row, "plan"),
+                     tl_json_get_bool(row, "agreed") ? "agreed, and waiting; approved" : "approved",
+                     tl_json_get_str(row, "approved_by"));
+        TL_EACH_ITEM (sentence, tl_json_get(row, "changes"))
+            tl_grid_pair("  -", 3, tl_json_chars(sentence));
+    }
 }
 
 static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
@@ -378,6 +473,9 @@ static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
         TL_COLUMN("rules", "rules", NUMBER),
         TL_COLUMN("members", "members", TEXT),
         TL_COLUMN("plan", "plan", TEXT, .rank = 1),
+        TL_COLUMN("agreed", "agreed", FLAG, .in = TL_IN_JSON),
+        TL_COLUMN("approved_by", "approved by", TEXT, .in = TL_IN_JSON),
+        TL_COLUMN("changes", "changes", TREE, .in = TL_IN_JSON),
         TL_COLUMN_END};
     struct tl_pair_list list;
     struct tl_pair pair;
@@ -385,6 +483,8 @@ static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
 
     if (status == TL_OK)
         status = tl_workspace_connect(call->ws, why);
+    if (status == TL_OK)
+        status = tl_names_renew(call->ws->client, why);
     if (status != TL_OK)
         return status;
     status = tl_why_wrap(why, tl_ask_motions(call->ws->client, &list, why),
@@ -393,9 +493,11 @@ static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
         struct tl_json *rows = tl_json_array();
 
         while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
-            status = add_motion(rows, &pair, why);
+            status = add_motion(rows, tl_names_epoch(call->ws->client), &pair, why);
         if (status == TL_OK)
             tl_out_rows(&call->out, columns, tl_json_keep(rows));
+        if (status == TL_OK && call->out.format == TL_OUT_TABLE)
+            changes_print(rows);
         tl_json_free(rows);
     }
     return status;
@@ -528,7 +630,8 @@ const struct tl_cmd tl_members_propose_commands[] = {
      .summary = "propose a change of members, keys, limits or rules",
      .more = "The options together make one change: the plan for the next epoch. It takes effect "
              "once a quorum of the members has approved its hash. Proposing counts as your "
-             "approval. A new member starts its node with the plan as \"peers\" in tallyd.conf. "
+             "approval. A later plan that a quorum approves replaces one that waits for its "
+             "height. A new member starts its node with the plan as \"peers\" in tallyd.conf. "
              "Every member with a node can read the amounts, dates, rates and stages of all debts.",
      .example = "tally members propose --add newcomer/member.txt --out plan.tally",
      .options = propose_options,
@@ -543,7 +646,7 @@ const struct tl_cmd tl_members_propose_commands[] = {
 const struct tl_cmd tl_members_changes_commands[] = {
     {.name = "members changes",
      .usage = "",
-     .summary = "list the proposed changes",
+     .summary = "list the proposed plans, with all that each one changes",
      .options = TL_OPTIONS(TL_OPT_TO),
      .act = run_changes},
     {.name = "members history",

@@ -17,6 +17,7 @@ struct member_builder {
     const struct tl_args *args;
     struct tl_genesis genesis; /* members are filled in at the end */
     struct tl_member member[TL_MEMBERS_MAX];
+    char unused_address[TL_MEMBERS_MAX][32];
     uint32_t count;
     uint32_t suspended;
     uint32_t removed;
@@ -206,6 +207,17 @@ static enum tl_status change(struct member_builder *m)
     return status == TL_OK ? set_numbers(m) : status;
 }
 
+/* Addresses must differ, so a removed member gives up the one that another member now has. */
+static void free_addresses(struct member_builder *m)
+{
+    for (uint32_t gone = 0; gone < m->count; gone++)
+        for (uint32_t i = 0; i < m->count && (m->removed >> gone & 1u) != 0; i++)
+            if (i != gone && tl_bytes_eq(m->member[i].address, m->member[gone].address)) {
+                TL_FORMAT(m->unused_address[gone], "removed-%" PRIu32 ".invalid:1", gone);
+                m->member[gone].address = tl_bytes_str(m->unused_address[gone]);
+            }
+}
+
 static enum tl_status write(struct member_builder *m, const struct tl_epoch *now,
                             struct tl_buf *out)
 {
@@ -216,6 +228,7 @@ static enum tl_status write(struct member_builder *m, const struct tl_epoch *now
         .number = now->number + 1, .suspended = m->suspended, .removed = m->removed};
     enum tl_status status = TL_OK;
 
+    free_addresses(m);
     plan.from_height = (uint64_t)m->from_height;
     m->genesis.members = (struct tl_list){0};
     for (uint32_t i = 0; i < m->count; i++)
@@ -292,6 +305,18 @@ enum tl_status tl_plan_raise(struct tl_buf *out, const struct tl_epoch *now, uin
     struct member_builder *m = making_new(now, why);
 
     m->genesis.rules = rules;
+    return finish(m, TL_OK, now, out);
+}
+
+enum tl_status tl_plan_remove(struct tl_buf *out, const struct tl_epoch *now, uint32_t members,
+                              struct tl_why *why)
+{
+    struct member_builder *m = making_new(now, why);
+
+    m->removed |= members;
+    m->suspended &= ~members;
+    m->genesis.quorum =
+        (uint8_t)tl_plan_quorum(m->count - tl_popcount32(m->suspended | m->removed));
     return finish(m, TL_OK, now, out);
 }
 

@@ -37,6 +37,9 @@ TL_MUST_USE enum tl_status tl_plan_make(struct tl_buf *out, const struct tl_epoc
 /* The same of a plan that changes only the rules, at once. */
 TL_MUST_USE enum tl_status tl_plan_raise(struct tl_buf *out, const struct tl_epoch *now,
                                          uint32_t rules, struct tl_why *why);
+/* And of one that only removes the members in a bitmap. */
+TL_MUST_USE enum tl_status tl_plan_remove(struct tl_buf *out, const struct tl_epoch *now,
+                                          uint32_t members, struct tl_why *why);
 
 /* The two plans by which an invited member joins.  The first adds it as suspended, so the quorum
  * stays; the second resumes it. */

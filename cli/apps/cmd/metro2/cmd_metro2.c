@@ -1,5 +1,6 @@
 /* Metro 2 files of any origin: what breaks a rule, and what they say. */
 #include "commands.h"
+#include "metro2/metro2_compare.h"
 #include "metro2/metro2_file.h"
 
 #include "base/mem.h"
@@ -12,6 +13,7 @@
 
 static const struct tl_opt check_options[] = {
     {"previous", "FILE", "compare with the same furnisher's file from the previous month"},
+    {"furnisher", "MEMBER", "also compare with what this member recorded on the ledger"},
     TL_OPT_END};
 
 static const struct tl_column check_columns[] = {
@@ -137,6 +139,7 @@ static void tell(const struct tl_call *call, const struct metro2_check *checking
 static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
 {
     const char *previous = tl_opt_value(&call->args, "previous");
+    const char *furnisher = tl_opt_value(&call->args, "furnisher");
     struct metro2_check *checking;
     enum tl_status status = tl_cmd_words(call, 1, 1, "a Metro 2 file");
 
@@ -149,6 +152,12 @@ static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
         status = read_before(checking, previous, why);
     if (status == TL_OK)
         status = check_file(checking, call->args.word[0], why);
+    if (status == TL_OK && furnisher != NULL) {
+        const size_t before = tl_json_count(checking->rows);
+
+        status = tl_metro2_compare(call->ws, call->args.word[0], furnisher, checking->rows, why);
+        checking->check.findings += tl_json_count(checking->rows) - before;
+    }
     if (status == TL_OK) {
         tell(call, checking);
         status = checking->check.findings > 0 ? TL_ERR_PARTIAL : TL_OK;

@@ -17,8 +17,7 @@
 
 #include <time.h>
 
-#define SCRATCH_BYTES ((size_t)32 << 20)
-#define MIB           ((size_t)1 << 20)
+#define MIB ((size_t)1 << 20)
 
 static const struct tl_opt get_options[] = {
     {"case", "CASE", "prove this case's state instead of one record"},
@@ -240,23 +239,18 @@ static enum tl_status make_case(const struct tl_call *call, struct tl_rewind *re
                                 const struct tl_genesis_file *genesis, const struct wanted *wanted,
                                 struct tl_why *why)
 {
-    struct tl_case_question question = wanted->question;
-    struct tl_buf scratch = tl_buf(tl_mem_new(SCRATCH_BYTES, 1), SCRATCH_BYTES);
-    struct tl_buf out = tl_buf(tl_mem_new(TL_CASE_RECEIPT_BYTES_MAX, 1), TL_CASE_RECEIPT_BYTES_MAX);
     struct tl_proven_receipt proven = {.facts = NULL};
-    enum tl_status status;
+    struct tl_bytes made;
+    enum tl_status status = tl_rewind_receipt(rewind, wanted->question, &made);
 
-    question.descent = &rewind->descent;
-    status = tl_case_receipt_make(rewind->replica.chain, &question, &scratch, &out);
     if (status == TL_OK)
-        status = tl_prove_bytes(&proven, tl_buf_bytes(&out), genesis, why);
+        status = tl_prove_bytes(&proven, made, genesis, why);
     else
         (void)tl_prove_failed(status, why);
     if (status == TL_OK)
         status = keep(call, &proven, wanted->name, why);
     tl_proven_receipt_free(&proven);
-    tl_mem_free(out.ptr);
-    tl_mem_free(scratch.ptr);
+    tl_proven_release(made);
     return status;
 }
 

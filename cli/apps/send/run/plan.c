@@ -5,6 +5,8 @@
 #include "mail/email.h"
 #include "settings/values.h"
 
+#include "tl/note.h"
+
 static bool is_folder_name(struct tl_bytes name)
 {
     return name.len >= 1 && name.len <= 64 &&
@@ -56,6 +58,29 @@ static void staff_read(struct tl_run_plan *plan, struct tl_fields *fields,
             staff_add(plan, fields, node);
 }
 
+static void witnesses_read(struct tl_run_plan *plan, struct tl_fields *fields,
+                           const struct tl_yaml_node *map)
+{
+    static const char form[] = "'witnesses' must have at most %u lines like URL: VERIFIER-KEY";
+    struct tl_note_key key;
+
+    if (map != NULL && (map->kind != TL_YAML_MAP || map->count > TL_RUN_WITNESSES_MAX)) {
+        tl_fields_fail(fields, map, form, TL_RUN_WITNESSES_MAX);
+        return;
+    }
+    for (const struct tl_yaml_node *node = map != NULL ? map->first : NULL; node != NULL;
+         node = node->next) {
+        const char *url = (const char *)node->key.ptr;
+
+        if (tl_fields_node(fields, map, url)->kind != TL_YAML_SCALAR ||
+            tl_vkey_parse(&key, node->text) != TL_OK || key.type != TL_NOTE_COSIGNATURE)
+            tl_fields_fail(fields, node, form, TL_RUN_WITNESSES_MAX);
+        else
+            plan->witness[plan->witnesses++] =
+                (struct tl_run_witness){url, (const char *)node->text.ptr};
+    }
+}
+
 static void backup_read(struct tl_run_plan *plan, struct tl_fields *fields)
 {
     const struct tl_yaml_node *map = tl_setting_section(fields, "run.backup");
@@ -88,6 +113,7 @@ void tl_run_plan_read(struct tl_run_plan *plan, struct tl_fields *fields)
     tl_fields_word(fields, run, "match", matches, &plan->match);
     imports_read(plan, fields, tl_fields_node(fields, run, "imports"));
     staff_read(plan, fields, tl_fields_node(fields, run, "staff"));
+    witnesses_read(plan, fields, tl_fields_node(fields, run, "witnesses"));
     tl_run_metro2_read(&plan->metro2, fields);
     backup_read(plan, fields);
 }

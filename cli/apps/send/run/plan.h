@@ -10,7 +10,15 @@
 
 enum tl_run_match { TL_MATCH_AUTO, TL_MATCH_ALWAYS, TL_MATCH_NEVER };
 
+#define TL_RUN_WITNESSES_MAX 8u
+struct tl_run_witness {
+    const char *url;
+    const char *key; /* its verifier key */
+};
+
 struct tl_run_plan {
+    struct tl_run_witness witness[TL_RUN_WITNESSES_MAX];
+    uint32_t witnesses;
     const char *in;
     const char *out;
     uint32_t every_s;

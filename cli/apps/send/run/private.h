@@ -71,6 +71,9 @@ void tl_job_payment_notes(const struct tl_round *round);
 void tl_job_report_notices(const struct tl_round *round);
 void tl_job_metro2(const struct tl_round *round);
 void tl_job_disputes(const struct tl_round *round);
+void tl_job_removed_members(const struct tl_round *round);
+/* Has each witness cosign the day's checkpoint, and keeps those for guests' followers. */
+void tl_job_witnesses(const struct tl_round *round);
 void tl_job_backup(const struct tl_round *round);
 /* tl_backup_make makes one now, and keeps the result as that job's.  `file` is empty without one.
  * Only with `prune` does it remove old ones, which no page may bring about at will. */

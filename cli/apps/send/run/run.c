@@ -282,6 +282,7 @@ static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
     matched = catch_up(round, &closed);
     list_dropped(round);
     holds_note(round);
+    tl_job_removed_members(round);
     tl_job_send(round, matched ? NULL : UNMATCHED_HOLD);
     tl_job_alarm(round);
     if (matched && closed) {
@@ -296,6 +297,7 @@ static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
     tl_job_fault_alarm(round);
     tl_job_disputes(round);
     tl_job_retention(round);
+    tl_job_witnesses(round);
     tl_job_backup(round);
     tl_job_learn(round, learner);
     tl_job_bands(round);

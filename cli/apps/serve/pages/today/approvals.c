@@ -50,7 +50,10 @@ static void fill_approval(struct tl_page *page, struct tl_json *to, const struct
     if (sort->what == NULL) {
         const bool tables = strcmp(what, "tables of law") == 0;
 
-        TL_SET(to, TL_BOOL("of_tables", tables),
+        TL_SET(to, TL_BOOL("of_tables", tables), TL_SHARED("changes", row),
+               TL_TREE("plan", tl_json_get(row, "changes") != NULL
+                                   ? tl_json_str(strrchr(tl_json_get_str(row, "answer"), ' ') + 1)
+                                   : NULL),
                TL_TREE("title", strcmp(what, "policy") == 0
                                     ? tl_say("Policy %s", tl_json_get_str(row, "about"))
                                     : tl_say_label(tables ? "state rule tables" : what)),
