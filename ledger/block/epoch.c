@@ -114,6 +114,23 @@ uint32_t tl_epoch_silent(const struct tl_epoch *epoch)
     return epoch->suspended | epoch->removed;
 }
 
+uint32_t tl_succession_missing(const struct tl_succession *succession,
+                               const struct tl_genesis *members)
+{
+    struct tl_list all = members->members;
+    struct tl_member member;
+    uint32_t missing = 0;
+
+    for (uint32_t place = 0; tl_list_next(&all, &tl_member_record, &member); place++) {
+        struct tl_list ids = succession->missing;
+        struct tl_missing_member one;
+
+        while (tl_list_next(&ids, &tl_missing_member_record, &one))
+            missing |= tl_bytes_eq(one.id, member.id) ? 1u << place : 0u;
+    }
+    return missing;
+}
+
 void tl_epoch_voters(struct tl_voters *out, const struct tl_epoch *epoch,
                      const struct tl_hash *chain_id)
 {

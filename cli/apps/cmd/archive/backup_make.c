@@ -1,7 +1,7 @@
 /* Asks for a quiet copy, then reads it file by file.  See backup_make.h. */
 #include "backup_make.h"
 
-#include "backup_keys.h"
+#include "members/backup_keys.h"
 
 #include "private.h"
 

@@ -1,9 +1,9 @@
 /* The findings that the node and the member's records give. */
 #include "doctor.h"
 
-#include "archive/backup_keys.h"
 #include "base/today.h"
 #include "client/names.h"
+#include "members/backup_keys.h"
 #include "members/routine_status.h"
 #include "members/webhook_status.h"
 #include "setup/machine.h"

@@ -1,5 +1,5 @@
 /* A member's directory: keys of every role, TLS identity, public file. */
-#include "archive/backup_keys.h"
+#include "backup_keys.h"
 #include "call/owner.h"
 #include "commands.h"
 

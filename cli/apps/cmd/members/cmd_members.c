@@ -1,7 +1,7 @@
 /* Changes of members, keys and limits: proposing, approving, and the chain of
  * epochs that an outsider verifies with the genesis file alone. */
 #include "actions/parting.h"
-#include "archive/backup_keys.h"
+#include "backup_keys.h"
 #include "base/mem.h"
 #include "call/grid.h"
 #include "client/member_words.h"

@@ -1,8 +1,8 @@
 /* backup_keys.h -- whether the last backup has the keys and the genesis file of today.
  *
  * The note of a backup has a digest of both.  Any thread. */
-#ifndef TL_ARCHIVE_BACKUP_KEYS_H
-#define TL_ARCHIVE_BACKUP_KEYS_H
+#ifndef TL_MEMBERS_BACKUP_KEYS_H
+#define TL_MEMBERS_BACKUP_KEYS_H
 
 #include "tl/genesis_schema.h"
 
