@@ -9,6 +9,6 @@ tl_module(common
     WITHOUT ${unused}
     LINK tl_ledger tl_contracts tl_host
     PRIVATE_LINK tl_csv tl_curl PkgConfig::JANSSON PkgConfig::UTF8PROC PkgConfig::ZLIB PkgConfig::EXPAT PkgConfig::SODIUM
-        PkgConfig::CRYPTO PkgConfig::QRENCODE PkgConfig::SQLITE $<$<BOOL:${PQ_FOUND}>:tl_pq> m Threads::Threads)
-set_source_files_properties(intake/zip_file.c PROPERTIES INCLUDE_DIRECTORIES "${ZIP_INCLUDE_DIRS}"
+        PkgConfig::CJOSE PkgConfig::SECCOMP PkgConfig::CRYPTO PkgConfig::QRENCODE PkgConfig::SQLITE $<$<BOOL:${PQ_FOUND}>:tl_pq> m Threads::Threads)
+set_source_files_properties(intake/zip_job.c PROPERTIES INCLUDE_DIRECTORIES "${ZIP_INCLUDE_DIRS}"
     COMPILE_DEFINITIONS $<TARGET_PROPERTY:tl_zip,INTERFACE_COMPILE_DEFINITIONS>)

@@ -51,6 +51,12 @@ class Rejected(Exception):
         self.answer = status, {"error": {"type": kind, "code": code, **more}}
 
 
+def metadata_of(form: dict[str, str]) -> dict[str, str]:
+    metadata = {name[len("metadata["):-1]: value for name, value in form.items() if name.startswith("metadata[")}
+    need(all(len(value) <= 500 for value in metadata.values()), "parameter_invalid_string")
+    return metadata
+
+
 def need(condition: object, code: str, status: int = 400) -> None:
     if not condition:
         raise Rejected(status, code)
@@ -216,7 +222,7 @@ class Processor:
         session = self.make("cs", "checkout.session", mode=form["mode"], client_reference_id=form["client_reference_id"],
                             status="open", payment_status="unpaid", payment_intent=None, customer=form.get("customer"),
                             success_url=form["success_url"], cancel_url=form["cancel_url"], locale=form["locale"],
-                            expires_at=int(form["expires_at"]), amount_total=None, currency=None)
+                            expires_at=int(form["expires_at"]), amount_total=None, currency=None, metadata=metadata_of(form))
         if form["mode"] == "setup":
             session.update(payment_status="no_payment_required",
                            setup_metadata={"tallystick": form["setup_intent_data[metadata][tallystick]"]})
@@ -239,7 +245,7 @@ class Processor:
     def charge(self, form: dict[str, str]) -> Thing:
         need(self.things[form["payment_method"]]["customer"] == form["customer"], "resource_missing")
         payment = self.make("pi", "payment_intent", amount=int(form["amount"]), currency=form["currency"], amount_received=0,
-                            status="requires_payment_method", metadata={"tallystick": form["metadata[tallystick]"]})
+                            status="requires_payment_method", metadata=metadata_of(form))
         if code := self.declines(payment):
             rejected = Rejected(402, "card_declined", "card_error", decline_code="generic_decline" if code is True else code)
             payment["last_payment_error"] = rejected.answer[1]["error"]

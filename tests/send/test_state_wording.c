@@ -1,8 +1,8 @@
 /* Every shipped row of state wording reaches the letter and the email, in the type and the place
  * that it asks for, and reaches nobody else. */
+#include "base/draft.h"
 #include "paper/page.h"
 #include "paper/private.h"
-#include "wording/draft.h"
 #include "wording/private.h"
 #include "wording/samples.h"
 #include "wording/state_choice.h"

@@ -1,9 +1,9 @@
 /* The template engine: what it prints, and what it refuses. */
 #include "tl/template.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "gen.h"
-#include "wording/draft.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -3,9 +3,9 @@
 
 #include "help.h"
 
+#include "base/sibling.h"
 #include "call/operation.h"
 #include "call/process_title.h"
-#include "call/sibling.h"
 #include "debits/notes.h"
 
 #include "tl/sign.h"

@@ -1,10 +1,13 @@
-/* Loads libcurl on first use. */
+/* Loads libcurl on first use, and makes its handles. */
 #include "curl_library.h"
+
+#include "outbound.h"
 
 #include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/shared_library.h"
 
+#include <netinet/in.h>
 #include <pthread.h>
 
 struct tl_curl_functions tl_curl;
@@ -30,4 +33,62 @@ enum tl_status tl_curl_load(struct tl_why *why)
 
     TL_CHECK(pthread_once(&once, load_once) == 0);
     return load_status == TL_OK ? TL_OK : tl_why_set(why, load_status, "%s", load_why.text);
+}
+
+/* ---- handles ---- */
+
+static _Thread_local struct tl_why refusal;
+
+static void name_read(char out[256], CURL *handle)
+{
+    const char *url = NULL;
+    const char *host;
+
+    (void)tl_curl.easy_getinfo(handle, CURLINFO_EFFECTIVE_URL, &url);
+    host = url != NULL && strstr(url, "://") != NULL ? strstr(url, "://") + 3 : "";
+    for (const char *at = host; *at != '\0' && strchr("/?#", *at) == NULL; at++)
+        if (*at == '@')
+            host = at + 1;
+    (void)snprintf(out, 256, "%.*s",
+                   (int)(host[0] == '[' ? strcspn(host, "]") + 1u : strcspn(host, ":/?#")), host);
+}
+
+static curl_socket_t open_socket(void *handle, curlsocktype purpose, struct curl_sockaddr *peer)
+{
+    char name[256];
+    struct tl_destination to = {.name = name, .address = {[10] = 0xff, [11] = 0xff}};
+    struct sockaddr_in6 six = {0};
+    struct sockaddr_in four = {0};
+
+    (void)purpose;
+    name_read(name, handle);
+    /* libcurl has room for the longer address behind this structure. */
+    if (peer->family == AF_INET6) {
+        (void)memcpy(&six, (const char *)peer + offsetof(struct curl_sockaddr, addr), sizeof six);
+        (void)memcpy(to.address, &six.sin6_addr, 16);
+    } else {
+        (void)memcpy(&four, &peer->addr, sizeof four);
+        (void)memcpy(to.address + 12, &four.sin_addr, 4);
+    }
+    to.port = ntohs(peer->family == AF_INET6 ? six.sin6_port : four.sin_port);
+    refusal = (struct tl_why){0};
+    if (tl_outbound_check(&to, &refusal) != TL_OK)
+        return CURL_SOCKET_BAD;
+    return socket(peer->family, peer->socktype | SOCK_CLOEXEC, peer->protocol);
+}
+
+CURL *tl_curl_handle_new(void)
+{
+    CURL *handle = tl_curl.easy_init();
+
+    TL_CHECK(handle == NULL ||
+             (TL_CURL_SET(OPENSOCKETFUNCTION, open_socket) && TL_CURL_SET(OPENSOCKETDATA, handle)));
+    return handle;
+}
+
+const char *tl_curl_cause(CURLcode result)
+{
+    return result == CURLE_COULDNT_CONNECT && refusal.text[0] != '\0'
+               ? refusal.text
+               : tl_curl.easy_strerror(result);
 }

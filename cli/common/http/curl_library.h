@@ -23,6 +23,11 @@ extern struct tl_curl_functions tl_curl;
 /* tl_curl_load fills tl_curl on its first call.  TL_ERR_IO: libcurl is not installed. */
 TL_MUST_USE enum tl_status tl_curl_load(struct tl_why *why);
 
+/* A handle that connects only where outbound.h allows; NULL: there is no memory. */
+CURL *tl_curl_handle_new(void);
+/* Why this thread's last transfer failed.  It is lent until its next one. */
+const char *tl_curl_cause(CURLcode result);
+
 /* Sets an option of the variable `handle`; false if this libcurl lacks it. */
 #define TL_CURL_SET(option, value)                                                                 \
     (tl_curl.easy_setopt(handle, CURLOPT_##option, value) == CURLE_OK)

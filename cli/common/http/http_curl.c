@@ -221,7 +221,7 @@ static enum tl_status failed(CURLcode result, const char *url,
                       result == CURLE_RECV_ERROR && response->code != 0 ? TL_ERR_ENCODING
                                                                         : status_of(result),
                       "the request to %.*s failed: %s", (int)host.len, (const char *)host.ptr,
-                      tl_curl.easy_strerror(result));
+                      tl_curl_cause(result));
 }
 
 /* A server on this machine shares our clock, and a cache repeats an old date. */
@@ -257,7 +257,7 @@ enum tl_status tl_http_send(const struct tl_http_request *request,
         status = tl_curl_load(why);
     if (status != TL_OK)
         return status;
-    handle = tl_curl.easy_init();
+    handle = tl_curl_handle_new();
     if (handle == NULL)
         tl_mem_out();
     result = exchange(handle, &hearing, response);

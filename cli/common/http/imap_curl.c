@@ -46,7 +46,7 @@ static enum tl_status perform(struct tl_mail_client *client, const char *url, co
     return tl_why_set(why, status, "%s",
                       status == TL_ERR_DENIED       ? "the server refused the login or the folder"
                       : result == CURLE_QUOTE_ERROR ? "the server refused a command"
-                                                    : tl_curl.easy_strerror(result));
+                                                    : tl_curl_cause(result));
 }
 
 /* Gives the three texts in a row, the middle one as %XX, which libcurl decodes. */

@@ -75,7 +75,7 @@ CURL *tl_mail_client_open(struct tl_mail_client *client)
 {
     if (client->handle != NULL)
         return client->handle;
-    client->handle = tl_curl.easy_init();
+    client->handle = tl_curl_handle_new();
     if (client->handle == NULL)
         tl_mem_out();
     if (!set_limits(client->handle, client->timeout_s) || !set_security(client->handle, client) ||

@@ -1,7 +1,7 @@
 /* sftp_client.h -- reads and writes one folder of an SFTP server.  The adapter to libcurl.
  *
  * The server's key is checked before any credential is sent.  It takes no key, agent or proxy from
- * the environment, and only tl_sftp_put changes anything on the server.  A session borrows its
+ * the environment, and only the two that put change anything on the server.  A session borrows its
  * texts, and keeps its connection between calls.  One thread per session.  Messages name no file
  * and no credential.
  *
@@ -42,6 +42,11 @@ TL_MUST_USE enum tl_status tl_sftp_get(struct tl_sftp *sftp, const char *name, s
 /* Writes the rest of `from` under that name, in place of a file that has it. */
 TL_MUST_USE enum tl_status tl_sftp_put(struct tl_sftp *sftp, const char *name, FILE *from,
                                        struct tl_why *why);
+
+/* The same under another name first, so that a file of that name is always whole.  It replaces
+ * none. */
+TL_MUST_USE enum tl_status tl_sftp_put_new(struct tl_sftp *sftp, const char *name, FILE *from,
+                                           struct tl_why *why);
 
 struct tl_sftp_stat {
     int64_t size;

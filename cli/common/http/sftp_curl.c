@@ -3,6 +3,7 @@
 
 #include "sftp_client.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "curl_library.h"
 
@@ -61,7 +62,7 @@ static enum tl_status handle_need(struct tl_sftp *sftp, struct tl_why *why)
         return status;
     if (strncmp(sftp->address, SCHEME, strlen(SCHEME)) != 0)
         return tl_why_set(why, TL_ERR_USAGE, "the address must begin with " SCHEME);
-    sftp->handle = handle = tl_curl.easy_init();
+    sftp->handle = handle = tl_curl_handle_new();
     sftp->key_fd = -1;
     if (handle == NULL)
         tl_mem_out();
@@ -150,7 +151,7 @@ static enum tl_status failed(const struct tl_sftp *sftp, CURLcode result, struct
     if (result == CURLE_REMOTE_ACCESS_DENIED)
         return tl_why_set(why, TL_ERR_DENIED, "the server does not let this user read it");
     return tl_why_set(why, result == CURLE_URL_MALFORMAT ? TL_ERR_USAGE : TL_ERR_UNREACHABLE,
-                      "the SFTP request failed: %s", tl_curl.easy_strerror(result));
+                      "the SFTP request failed: %s", tl_curl_cause(result));
 }
 
 enum want { CONTENT, NAMES, STAT };
@@ -216,6 +217,50 @@ enum tl_status tl_sftp_put(struct tl_sftp *sftp, const char *name, FILE *from, s
     if (result == CURLE_REMOTE_ACCESS_DENIED)
         return tl_why_set(why, TL_ERR_DENIED, "the server does not let this user write there");
     return result == CURLE_OK ? TL_OK : failed(sftp, result, why);
+}
+
+/* libcurl reads a quoted path with backslashes, and the server one without a slash as in the user's
+ * home. */
+static void add_path(struct tl_draft *command, const struct tl_sftp *sftp, const char *name)
+{
+    const char *folder = strchr(sftp->address + strlen(SCHEME), '/');
+
+    tl_draft_add(command, " \"");
+    if (folder != NULL && tl_begins_with(folder, "/~/"))
+        folder += strlen("/~/");
+    for (const char *at = folder != NULL ? folder : ""; *at != '\0'; at++) {
+        tl_draft_add(command, *at == '"' || *at == '\\' ? "\\" : "");
+        tl_draft_put(command, at, 1);
+        tl_draft_add(command, at[1] == '\0' && *at != '/' ? "/" : "");
+    }
+    tl_draft_add(command, name);
+    tl_draft_add(command, "\"");
+}
+
+enum tl_status tl_sftp_put_new(struct tl_sftp *sftp, const char *name, FILE *from,
+                               struct tl_why *why)
+{
+    enum tl_status status = handle_need(sftp, why);
+    CURL *handle = sftp->handle;
+    struct tl_draft command = {0};
+    struct curl_slist *after;
+    char part[300];
+
+    if (status != TL_OK)
+        return status;
+    TL_FORMAT(part, "%s.part", name);
+    tl_draft_add(&command, "rename");
+    add_path(&command, sftp, part);
+    add_path(&command, sftp, name);
+    after = tl_curl.slist_append(NULL, command.text);
+    if (after == NULL || !TL_CURL_SET(POSTQUOTE, after))
+        tl_mem_out();
+    status = tl_sftp_put(sftp, part, from, why);
+    if (sftp->handle != NULL)
+        (void)TL_CURL_SET(POSTQUOTE, NULL);
+    tl_curl.slist_free_all(after);
+    tl_mem_free(command.text);
+    return status;
 }
 
 enum tl_status tl_sftp_stat(struct tl_sftp *sftp, const char *name, struct tl_sftp_stat *out,

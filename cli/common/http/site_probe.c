@@ -95,7 +95,7 @@ void tl_site_probe(const struct tl_site_question *question, struct tl_site_answe
         TL_COPY(answer->cause, why.text);
         return;
     }
-    handle = tl_curl.easy_init();
+    handle = tl_curl_handle_new();
     if (handle == NULL)
         tl_mem_out();
     page = tl_buf(tl_mem_new(PAGE_BYTES + 1u, 1), PAGE_BYTES);
@@ -107,7 +107,7 @@ void tl_site_probe(const struct tl_site_question *question, struct tl_site_answe
     answer->end = end_of(result);
     answer->has_mark = strstr((const char *)page.ptr, question->mark) != NULL;
     if (result != CURLE_OK)
-        TL_COPY(answer->cause, tl_curl.easy_strerror(result));
+        TL_COPY(answer->cause, tl_curl_cause(result));
     tl_curl.easy_cleanup(handle);
     tl_mem_free(page.ptr);
 }

@@ -105,7 +105,7 @@ static void perform(struct tl_mail_client *client, struct dialogue *dialogue, bo
         return;
     dialogue->attempt->error = tl_mail_client_refusal(client, result);
     if (dialogue->attempt->error == NULL)
-        dialogue->attempt->error = tl_curl.easy_strerror(result);
+        dialogue->attempt->error = tl_curl_cause(result);
     /* libcurl would keep the connection, and take a late answer for that to the next message. */
     tl_mail_client_close(client);
 }

@@ -4,7 +4,7 @@
 
 #include "table.h"
 #include "workbook.h"
-#include "zip_file.h"
+#include "xml_part.h"
 
 #include "base/csv_rows.h"
 

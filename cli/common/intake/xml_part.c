@@ -1,196 +1,166 @@
-/* The adapter to expat. */
-#include "xml_part.h"
+/* Has tally-parse read archives and XML, and checks each event that comes back. */
+#include "archive_jobs.h"
 
-#include "base/ascii.h"
+#include "base/draft.h"
 #include "base/mem.h"
+#include "confine/confined.h"
 
-#include <expat.h>
+#include "tl/json.h"
 
-struct xml_part_parser {
-    XML_Parser parser;
+#include <strings.h>
+
+struct tl_zip {
+    struct tl_bytes data;
+    struct tl_json *names;
+    uint64_t packed;   /* bytes of the archive */
+    uint64_t unpacked; /* of all parts so far, each time one is read */
+};
+
+/* ---- archives ---- */
+
+static enum tl_status take_name(void *names, uint8_t kind, struct tl_bytes name)
+{
+    (void)kind;
+    tl_json_add(names, tl_json_text(name));
+    return tl_json_count(names) <= TL_ZIP_PARTS_MAX ? TL_OK : TL_ERR_CORRUPT;
+}
+
+enum tl_status tl_zip_open(struct tl_zip **out, struct tl_bytes data, struct tl_why *why)
+{
+    struct tl_zip *zip = tl_mem_new(1, sizeof *zip);
+    enum tl_status status;
+
+    *zip = (struct tl_zip){data, tl_json_array(), data.len, 0};
+    status = tl_confined_run(&tl_zip_names_job, (struct tl_confined_input){&data, 1},
+                             &(struct tl_confined_taker){take_name, zip->names}, why);
+    *out = status == TL_OK ? zip : NULL;
+    if (status != TL_OK)
+        tl_zip_close(zip);
+    return status;
+}
+
+bool tl_zip_has(struct tl_zip *zip, const char *part)
+{
+    TL_EACH_ITEM (name, zip->names)
+        if (strcasecmp(tl_json_chars(name), part[0] == '/' ? part + 1 : part) == 0)
+            return true;
+    return false;
+}
+
+void tl_zip_close(struct tl_zip *zip)
+{
+    if (zip != NULL)
+        tl_json_free(zip->names);
+    tl_mem_free(zip);
+}
+
+/* Many sheets, or one part under many names, add up.  The sheet with the table is read twice. */
+static enum tl_status total_add(struct tl_zip *zip, uint64_t bytes, struct tl_why *why)
+{
+    zip->unpacked += bytes;
+    if (zip->unpacked > TL_ZIP_TOTAL_MAX)
+        return tl_why_field(why, TL_ERR_LIMIT, "sheet",
+                            "the sheets of the workbook unpack to more than the limit of %u GiB; "
+                            "name one sheet, or save it as CSV",
+                            (unsigned)(TL_ZIP_TOTAL_MAX >> 30));
+    if (zip->unpacked > TL_EXPANSION_FROM && zip->unpacked / 2u / TL_ZIP_RATIO_MAX > zip->packed)
+        return tl_why_field(why, TL_ERR_LIMIT, "sheet",
+                            "the sheets of the workbook unpack to more than the limit of %u times "
+                            "its size; name one sheet, or save it as CSV",
+                            TL_ZIP_RATIO_MAX);
+    return TL_OK;
+}
+
+/* ---- events ---- */
+
+struct xml_listener {
+    struct tl_zip *zip; /* NULL: of a text */
     struct tl_xml_sink *sink;
     struct tl_why *why;
     size_t depth;
-    size_t pending; /* bytes fed since the last event */
-    bool is_text;   /* else a part of a workbook */
-    size_t skipped; /* blank lines above the XML of a text */
 };
 
-static size_t line_of(const struct xml_part_parser *p)
+static bool is_terminated(struct tl_bytes words)
 {
-#if XML_MAJOR_VERSION * 100 + XML_MINOR_VERSION >= 209 /* which deprecates the other */
-    return p->skipped + (size_t)XML_GetCurrentLineNumber64(p->parser);
-#else
-    return p->skipped + (size_t)XML_GetCurrentLineNumber(p->parser);
-#endif
+    return words.len > 0 && words.ptr[words.len - 1u] == '\0';
 }
 
-static const char *subject(const struct xml_part_parser *p)
+static bool hear_open(struct xml_listener *l, struct tl_bytes record)
 {
-    return p->is_text ? "the file" : "the workbook";
+    const char *words[2u * TL_XML_ATTRIBUTES_MAX + 2u];
+    size_t count = 0;
+    size_t at = 8;
+
+    if (record.len <= at || !is_terminated(record) || ++l->depth > TL_XML_DEPTH_MAX)
+        return false;
+    for (; at < record.len && count < TL_COUNT(words) - 1u; at += strlen(words[count++]) + 1u)
+        words[count] = (const char *)record.ptr + at;
+    if (at < record.len || count % 2u == 0)
+        return false;
+    words[count] = NULL;
+    l->sink->line = (size_t)tl_get_u64be(record.ptr);
+    l->sink->open(l->sink->context, words[0], words + 1);
+    return true;
 }
 
-static const char *advice(const struct xml_part_parser *p)
+static enum tl_status hear(void *host, uint8_t kind, struct tl_bytes record)
 {
-    return p->is_text ? "check that it is the right file" : "save the sheet as CSV";
-}
+    struct xml_listener *l = host;
+    struct tl_xml_sink *sink = l->sink;
 
-static const char *plain(const char *name)
-{
-    const char *colon = strrchr(name, ':');
-
-    return colon != NULL ? colon + 1 : name;
-}
-
-/* The sink, or NULL once it has ended the reading. */
-static struct tl_xml_sink *on_event(struct xml_part_parser *p)
-{
-    p->pending = 0;
-    return p->sink->status == TL_OK ? p->sink : NULL;
-}
-
-static void XMLCALL on_open(void *context, const XML_Char *name, const XML_Char **attributes)
-{
-    struct xml_part_parser *p = context;
-    struct tl_xml_sink *sink = on_event(p);
-
-    p->depth++;
-    if (p->is_text)
-        p->sink->line = line_of(p);
-    if (sink != NULL && p->depth > TL_XML_DEPTH_MAX)
-        sink->status = tl_why_set(p->why, TL_ERR_LIMIT,
-                                  "%s's XML is nested deeper than the limit of %u levels; %s",
-                                  subject(p), TL_XML_DEPTH_MAX, advice(p));
-    else if (sink != NULL)
-        sink->open(sink->context, plain(name), (const char *const *)attributes);
-}
-
-static void XMLCALL on_close(void *context, const XML_Char *name)
-{
-    struct xml_part_parser *p = context;
-    struct tl_xml_sink *sink = on_event(p);
-
-    p->depth--;
-    if (sink != NULL)
-        sink->close(sink->context, plain(name));
-}
-
-static void XMLCALL on_text(void *context, const XML_Char *text, int len)
-{
-    struct tl_xml_sink *sink = on_event(context);
-
-    if (sink != NULL && sink->text != NULL)
-        sink->text(sink->context, tl_bytes(text, (size_t)len));
-}
-
-static void XMLCALL on_doctype(void *context, const XML_Char *name, const XML_Char *system_id,
-                               const XML_Char *public_id, int internal)
-{
-    struct xml_part_parser *p = context;
-
-    (void)name;
-    (void)system_id;
-    (void)public_id;
-    (void)internal;
-    p->sink->status =
-        tl_why_set(p->why, TL_ERR_ENCODING,
-                   "it contains an XML document type declaration, which a %s never has",
-                   p->is_text ? "bank's file" : "workbook");
-    (void)XML_StopParser(p->parser, XML_FALSE);
-}
-
-static enum tl_status feed(struct xml_part_parser *p, struct tl_bytes piece, bool last)
-{
-    enum XML_Status result =
-        XML_Parse(p->parser, (const char *)piece.ptr, (int)piece.len, last ? 1 : 0);
-
-    if (p->sink->status != TL_OK)
-        return p->sink->status;
-    if (result == XML_STATUS_OK)
-        return TL_OK;
-    if (!p->is_text)
-        return tl_why_set(p->why, TL_ERR_CORRUPT, "the workbook is damaged");
-    return tl_why_set(p->why, TL_ERR_ENCODING, "line %zu: the XML is %s (%s); get the file again",
-                      line_of(p), last ? "cut off" : "damaged",
-                      XML_ErrorString(XML_GetErrorCode(p->parser)));
-}
-
-/* expat holds an unfinished tag in memory, and scans it again with every piece. */
-static enum tl_status take(void *context, struct tl_bytes piece)
-{
-    struct xml_part_parser *p = context;
-
-    if (p->pending > TL_XML_TAG_MAX)
-        return tl_why_set(p->why, TL_ERR_LIMIT,
-                          "%s has an XML tag longer than the limit of %u MiB; %s", subject(p),
-                          TL_XML_TAG_MAX >> 20, advice(p));
-    p->pending += piece.len;
-    return feed(p, piece, false);
-}
-
-static void start(struct xml_part_parser *p)
-{
-    p->parser = XML_ParserCreate(p->is_text ? "UTF-8" : NULL);
-    if (p->parser == NULL)
-        tl_mem_out();
-    XML_SetUserData(p->parser, p);
-    XML_SetElementHandler(p->parser, on_open, on_close);
-    XML_SetCharacterDataHandler(p->parser, on_text);
-    XML_SetStartDoctypeDeclHandler(p->parser, on_doctype);
-}
-
-static enum tl_status finish(struct xml_part_parser *p, enum tl_status status)
-{
-    if (status == TL_OK)
-        status = feed(p, TL_BYTES_NONE, true);
-    XML_ParserFree(p->parser);
-    return status;
+    if (kind == TL_XML_UNPACKED && l->zip != NULL && record.len == 8)
+        return total_add(l->zip, (uint32_t)tl_get_u64be(record.ptr), l->why);
+    if (kind == TL_XML_CLOSE && l->depth > 0 && is_terminated(record)) {
+        l->depth--;
+        sink->close(sink->context, (const char *)record.ptr);
+    } else if (kind == TL_XML_TEXT) {
+        if (sink->text != NULL)
+            sink->text(sink->context, record);
+    } else if (kind != TL_XML_OPEN || !hear_open(l, record)) {
+        return tl_why_set(l->why, TL_ERR_CORRUPT, "the file is damaged");
+    }
+    return sink->status;
 }
 
 enum tl_status tl_xml_read(struct tl_zip *zip, const char *part, struct tl_xml_sink *sink,
                            struct tl_why *why)
 {
-    struct xml_part_parser p = {.sink = sink, .why = why};
+    const struct tl_bytes input[] = {zip->data, tl_bytes(part, strlen(part) + 1u)};
 
-    start(&p);
-    return finish(&p, tl_zip_read(zip, part, take, &p, why));
-}
-
-/* XML allows nothing above its declaration; mail programs and editors put blank lines there. */
-static struct tl_bytes from_first_tag(struct xml_part_parser *p, struct tl_bytes piece)
-{
-    struct tl_bytes rest = tl_trimmed(piece, TL_WHITESPACE, "");
-
-    for (size_t i = 0; i < piece.len - rest.len; i++)
-        p->skipped += piece.ptr[i] == '\n';
-    return rest;
+    return tl_confined_run(
+        &tl_xml_job, (struct tl_confined_input){input, 2},
+        &(struct tl_confined_taker){hear, &(struct xml_listener){zip, sink, why, 0}}, why);
 }
 
 enum tl_status tl_xml_text(struct tl_text *text, size_t max, struct tl_xml_sink *sink,
                            struct tl_why *why)
 {
-    struct xml_part_parser p = {.sink = sink, .why = why, .is_text = true};
+    struct tl_draft whole = {0};
     uint8_t piece[65536];
     enum tl_status status = TL_OK;
 
-    start(&p);
-    for (size_t total = 0, got = 1; status == TL_OK && got > 0; total += got) {
+    for (size_t got = 1; status == TL_OK && got > 0;) {
         got = sizeof piece;
         status = tl_text_read(text, piece, &got);
-        if (status == TL_OK && total + got > max)
+        if (status == TL_OK && whole.len + got > max)
             status = tl_why_set(why, TL_ERR_LIMIT,
                                 "it is larger than the limit of %zu MiB; split it", max >> 20);
         if (status == TL_OK)
-            status = take(&p, total == 0 ? from_first_tag(&p, tl_bytes(piece, got))
-                                         : tl_bytes(piece, got));
+            tl_draft_put(&whole, (const char *)piece, got);
     }
-    return finish(&p, status);
+    if (status == TL_OK)
+        status = tl_confined_run(
+            &tl_xml_job,
+            (struct tl_confined_input){(struct tl_bytes[]){tl_bytes(whole.text, whole.len)}, 1},
+            &(struct tl_confined_taker){hear, &(struct xml_listener){NULL, sink, why, 0}}, why);
+    tl_mem_free(whole.text);
+    return status;
 }
 
 const char *tl_xml_get(const char *const *attributes, const char *name)
 {
     for (size_t i = 0; attributes[i] != NULL; i += 2)
-        if (strcmp(plain(attributes[i]), name) == 0)
+        if (strcmp(attributes[i], name) == 0)
             return attributes[i + 1];
     return NULL;
 }

@@ -1,12 +1,26 @@
-/* xml_part.h -- XML in a zip archive or a text file, element by element.  The only door to expat.
+/* xml_part.h -- XML in a zip archive or a text file, element by element.
  *
+ * libzip and expat run in tally-parse (confine/confined.h).
  * Names come without their prefix.  A document type is refused: no workbook or bank file has
  * one, and entities are what attacks on readers of XML are made of.  One thread. */
 #ifndef TL_XML_PART_H
 #define TL_XML_PART_H
 
 #include "text.h"
-#include "zip_file.h"
+
+#include "tl/input_limits.h"
+
+struct tl_zip;
+/* tl_zip_open borrows `data` until tl_zip_close.  TL_ERR_CORRUPT: no whole archive;
+ * TL_ERR_LIMIT: too many parts; TL_ERR_IO: libzip is not installed. */
+TL_MUST_USE enum tl_status tl_zip_open(struct tl_zip **out, struct tl_bytes data,
+                                       struct tl_why *why);
+bool tl_zip_has(struct tl_zip *zip, const char *part);
+void tl_zip_close(struct tl_zip *zip);
+
+struct tl_confined_job;
+extern const struct tl_confined_job tl_zip_names_job;
+extern const struct tl_confined_job tl_xml_job;
 
 struct tl_xml_sink {
     void (*open)(void *context, const char *name, const char *const *attributes);

@@ -115,7 +115,8 @@ static void end_take(const struct tl_json *answer, struct tl_json *tokens)
         tl_json_set_int(tokens, "ends_s", 0);
 }
 
-static enum tl_status answer_take(const struct tl_http_response *response, struct tl_json *tokens,
+static enum tl_status answer_take(const struct tl_oauth_app *app,
+                                  const struct tl_http_response *response, struct tl_json *tokens,
                                   struct tl_why *why)
 {
     struct tl_json *answer = tl_json_try(tl_buf_bytes(&response->body));
@@ -127,6 +128,8 @@ static enum tl_status answer_take(const struct tl_http_response *response, struc
         tl_json_set_str(tokens, "access", tl_json_get_str(answer, "access_token"));
         tl_json_set_int(tokens, "expires_s", tl_now_s() + lifetime_s(answer));
         end_take(answer, tokens);
+        if (app->identifies)
+            tl_json_set_str(tokens, "id", tl_json_get_str(answer, "id_token"));
         if (is_token(tl_json_get_str(answer, "refresh_token")))
             tl_json_set_str(tokens, "refresh", tl_json_get_str(answer, "refresh_token"));
     } else {
@@ -156,7 +159,7 @@ enum tl_status tl_oauth_grant(const struct tl_oauth_app *app, const struct tl_qu
     response.body = tl_buf(tl_mem_new(ANSWER_MAX, 1), ANSWER_MAX);
     status = post(app, form, &response, why);
     if (status == TL_OK)
-        status = answer_take(&response, tokens, why);
+        status = answer_take(app, &response, tokens, why);
     tl_mem_free_wiped(response.body.ptr, ANSWER_MAX);
     tl_mem_free_secret(form);
     tl_mem_free_secret(start);

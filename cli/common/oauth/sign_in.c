@@ -10,12 +10,9 @@
 
 #include <unistd.h>
 
-#define WORD_TEXT 45u
-
-/* 32 bytes as base64url without padding. */
-static const char *word_of(char out[WORD_TEXT], const struct tl_hash *bytes)
+const char *tl_oauth_word(char out[TL_OAUTH_WORD_TEXT], const struct tl_hash *bytes)
 {
-    struct tl_buf text = tl_buf(out, WORD_TEXT);
+    struct tl_buf text = tl_buf(out, TL_OAUTH_WORD_TEXT);
 
     tl_base64_write(&text, tl_bytes(bytes->b, sizeof bytes->b));
     out[text.len - 1u] = '\0';
@@ -24,18 +21,18 @@ static const char *word_of(char out[WORD_TEXT], const struct tl_hash *bytes)
     return out;
 }
 
-static const char *random_word(char out[WORD_TEXT])
+static const char *random_word(char out[TL_OAUTH_WORD_TEXT])
 {
     struct tl_hash random;
 
     tl_random(random.b, sizeof random.b);
-    return word_of(out, &random);
+    return tl_oauth_word(out, &random);
 }
 
 enum tl_status tl_oauth_begin(const struct tl_oauth_app *app, const char *redirect_uri,
                               struct tl_why *why)
 {
-    char word[WORD_TEXT];
+    char word[TL_OAUTH_WORD_TEXT];
     enum tl_status status;
     struct tl_json *pending = TL_OBJECT(TL_STR("verifier", random_word(word)));
 
@@ -56,16 +53,24 @@ static enum tl_status pending_load(const struct tl_oauth_app *app, struct tl_jso
     return status;
 }
 
-static char *link_of(const struct tl_oauth_app *app, const struct tl_json *pending,
-                     const char *challenge)
+static const char *challenge_of(char out[TL_OAUTH_WORD_TEXT], const struct tl_json *pending)
 {
+    struct tl_hash hash;
+
+    tl_hash_plain(&hash, tl_bytes_str(tl_json_get_str(pending, "verifier")));
+    return tl_oauth_word(out, &hash);
+}
+
+char *tl_oauth_link_of(const struct tl_oauth_app *app, const struct tl_json *pending)
+{
+    char challenge[TL_OAUTH_WORD_TEXT];
     const struct tl_query_pair pairs[] = {
         {"response_type", "code"},
         {"client_id", app->client_id},
         {"redirect_uri", tl_json_get_str(pending, "redirect_uri")},
         {"scope", app->scope},
         {"state", tl_json_get_str(pending, "state")},
-        {"code_challenge", challenge},
+        {"code_challenge", challenge_of(challenge, pending)},
         {"code_challenge_method", "S256"},
         {"login_hint", app->account}};
     const char *more = app->more != NULL ? app->more : "";
@@ -83,14 +88,8 @@ static char *link_of(const struct tl_oauth_app *app, const struct tl_json *pendi
 char *tl_oauth_link(const struct tl_oauth_app *app)
 {
     struct tl_json *pending = NULL;
-    char challenge[WORD_TEXT];
-    struct tl_hash hash;
-    char *link = NULL;
+    char *link = pending_load(app, &pending, NULL) == TL_OK ? tl_oauth_link_of(app, pending) : NULL;
 
-    if (pending_load(app, &pending, NULL) == TL_OK) {
-        tl_hash_plain(&hash, tl_bytes_str(tl_json_get_str(pending, "verifier")));
-        link = link_of(app, pending, word_of(challenge, &hash));
-    }
     tl_json_free(pending);
     return link;
 }
@@ -120,19 +119,31 @@ static enum tl_status code_read(const char *address, const struct tl_json *pendi
     return status;
 }
 
-static enum tl_status redeem(const struct tl_oauth_app *app, const struct tl_json *pending,
-                             const char *code, struct tl_why *why)
+enum tl_status tl_oauth_redeem(const struct tl_oauth_app *app, const struct tl_json *pending,
+                               const char *address, struct tl_json *tokens, struct tl_why *why)
 {
+    char *code = NULL;
+    enum tl_status status = code_read(address, pending, &code, why);
     const struct tl_query_pair pairs[] = {
         {"grant_type", "authorization_code"},
         {"code", code},
         {"redirect_uri", tl_json_get_str(pending, "redirect_uri")},
         {"code_verifier", tl_json_get_str(pending, "verifier")}};
-    struct tl_json *tokens = tl_json_object();
-    enum tl_status status = tl_oauth_grant(app, pairs, TL_COUNT(pairs), tokens, why);
 
+    if (status == TL_OK)
+        status = tl_oauth_grant(app, pairs, TL_COUNT(pairs), tokens, why);
     if (status == TL_ERR_REFUSED)
         status = tl_why_wrap(why, status, "the code was refused or is too old, so start again");
+    tl_mem_free_secret(code);
+    return status;
+}
+
+static enum tl_status redeem(const struct tl_oauth_app *app, const struct tl_json *pending,
+                             const char *address, struct tl_why *why)
+{
+    struct tl_json *tokens = tl_json_object();
+    enum tl_status status = tl_oauth_redeem(app, pending, address, tokens, why);
+
     if (status == TL_OK && tl_json_get(tokens, "refresh") == NULL)
         status = tl_why_set(why, TL_ERR_DENIED,
                             "the server gave no refresh token; allow offline access in the scope");
@@ -146,7 +157,6 @@ enum tl_status tl_oauth_finish(const struct tl_oauth_app *app, const char *addre
                                struct tl_why *why)
 {
     struct tl_json *pending = NULL;
-    char *code = NULL;
     int lock;
     enum tl_status status = tl_oauth_lock(app, &lock, why);
 
@@ -154,10 +164,7 @@ enum tl_status tl_oauth_finish(const struct tl_oauth_app *app, const char *addre
         return status;
     status = pending_load(app, &pending, why);
     if (status == TL_OK)
-        status = code_read(address, pending, &code, why);
-    if (status == TL_OK)
-        status = redeem(app, pending, code, why);
-    tl_mem_free_secret(code);
+        status = redeem(app, pending, address, why);
     tl_json_free(pending);
     (void)close(lock);
     return status;

@@ -92,4 +92,9 @@ bool tl_smtp_was_turned_away(const struct tl_smtp *smtp);
 TL_MUST_USE enum tl_status tl_smtp_check(struct tl_smtp *smtp, struct tl_why *why);
 void tl_smtp_free(struct tl_smtp *smtp);
 
+/* For tally-parse. */
+struct tl_confined_job;
+extern const struct tl_confined_job tl_mime_job;
+extern const struct tl_confined_job tl_mime_words_job;
+
 #endif

@@ -449,7 +449,11 @@ enum tl_status tl_email_take(const struct tl_email_settings *settings, struct tl
     size_t count;
 
     tl_hash_plain(&reading.hash, raw);
-    tl_mime_read(&reading.mime, raw);
+    status = tl_mime_read(&reading.mime, raw, why);
+    if (status != TL_OK) {
+        tl_mime_fini(&reading.mime);
+        return status;
+    }
     find_id(&reading);
     identify(&reading);
     count = reading.too_large ? 0 : tl_mail_report(&reading.mime, settings, findings);

@@ -11,7 +11,7 @@
 #define FILE_NAME_MAX 255u /* bytes */
 #define DEPTH_MAX     20u
 
-static void start(void)
+void tl_mime_start(void)
 {
     static pthread_once_t once = PTHREAD_ONCE_INIT;
 
@@ -188,7 +188,7 @@ enum tl_status tl_email_write(const struct tl_email_settings *settings,
 
     if (status != TL_OK)
         return status;
-    start();
+    tl_mime_start();
     put_date(&text);
     put_body(&text, email);
     *out = text.chars;
@@ -435,15 +435,9 @@ static void read_message(struct tl_mime *out, GMimeMessage *message)
     read_part(out, body, 0);
 }
 
-#define TEXTS_OF(mime)                                                                             \
-    {                                                                                              \
-        &(mime)->headers, &(mime)->from, &(mime)->subject, &(mime)->body, &(mime)->files,          \
-            &(mime)->returned, &(mime)->report, NULL                                               \
-    }
-
-void tl_mime_read(struct tl_mime *out, struct tl_bytes raw)
+void tl_mime_parse(struct tl_mime *out, struct tl_bytes raw)
 {
-    struct tl_mail_text *const texts[] = TEXTS_OF(out);
+    struct tl_mail_text *const texts[] = TL_MIME_TEXTS(out);
     GMimeStream *stream;
     GMimeParser *parser;
     GMimeMessage *message;
@@ -455,7 +449,7 @@ void tl_mime_read(struct tl_mime *out, struct tl_bytes raw)
         raw = tl_mail_after(raw, 3);
     if (raw.len == 0)
         return;
-    start();
+    tl_mime_start();
     stream = g_mime_stream_mem_new_with_buffer((const char *)raw.ptr, raw.len);
     parser = g_mime_parser_new_with_stream(stream);
     message = g_mime_parser_construct_message(parser, NULL);
@@ -471,7 +465,7 @@ void tl_mime_read(struct tl_mime *out, struct tl_bytes raw)
 
 void tl_mime_fini(struct tl_mime *mime)
 {
-    struct tl_mail_text *const texts[] = TEXTS_OF(mime);
+    struct tl_mail_text *const texts[] = TL_MIME_TEXTS(mime);
 
     for (size_t i = 0; i < mime->file_count; i++) {
         tl_mem_free((void *)mime->file[i].name);
@@ -481,12 +475,12 @@ void tl_mime_fini(struct tl_mime *mime)
         tl_mem_free(texts[i]->chars);
 }
 
-void tl_mime_put_decoded(struct tl_mail_text *out, struct tl_bytes value)
+void tl_mime_decode(struct tl_mail_text *out, struct tl_bytes value)
 {
     char *raw = g_strndup(value.len > 0 ? (const char *)value.ptr : "", value.len);
     char *text;
 
-    start();
+    tl_mime_start();
     text = g_mime_utils_header_decode_text(NULL, raw);
     tl_mail_add(out, "");
     put_unfolded(out, text);
@@ -499,7 +493,7 @@ int64_t tl_mime_time(const char *date)
     GDateTime *moment;
     int64_t time_s;
 
-    start();
+    tl_mime_start();
     moment = g_mime_utils_header_decode_date(date);
     if (moment == NULL)
         return 0;

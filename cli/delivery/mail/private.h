@@ -69,8 +69,21 @@ struct tl_mime {
     size_t file_count;
 };
 
-/* tl_mime_read takes any bytes. */
-void tl_mime_read(struct tl_mime *out, struct tl_bytes raw);
+#define TL_MIME_TEXTS(mime)                                                                        \
+    {                                                                                              \
+        &(mime)->headers, &(mime)->from, &(mime)->subject, &(mime)->body, &(mime)->files,          \
+            &(mime)->returned, &(mime)->report, NULL                                               \
+    }
+
+/* These two are for the confined jobs alone.  They take any bytes. */
+void tl_mime_parse(struct tl_mime *out, struct tl_bytes raw);
+void tl_mime_decode(struct tl_mail_text *out, struct tl_bytes value);
+void tl_mime_start(void);
+
+/* mime_job.c: the same in tally-parse.  An email that ends the parser is not `readable`, and has
+ * only what its plain headers say.  TL_ERR_IO: no parser runs.  Call tl_mime_fini either way. */
+TL_MUST_USE enum tl_status tl_mime_read(struct tl_mime *out, struct tl_bytes raw,
+                                        struct tl_why *why);
 void tl_mime_fini(struct tl_mime *mime);
 /* tl_mime_put_decoded appends the value of a header as one line of UTF-8 (RFC 2047). */
 void tl_mime_put_decoded(struct tl_mail_text *out, struct tl_bytes value);

@@ -1,127 +1,87 @@
-/* The adapter for qpdf. */
+/* Gathers the files of a PDF, and has tally-parse join them. */
 #include "binder.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
-
-#include <qpdf/qpdf-c.h>
-
-/* qpdf reads a copied page's streams only when it writes, so each source stays open until then. */
-struct source {
-    qpdf_data pdf;
-    char *bytes;
-};
+#include "confine/confined.h"
 
 struct tl_binder {
-    qpdf_data pdf;
-    qpdf_oh names; /* of embedded files: a name, then its file */
-    struct source *source;
-    size_t sources;
+    struct tl_bytes *part; /* the input of tl_binder_job */
+    size_t parts;
     size_t cap;
+    struct tl_draft joined;
 };
-
-/* Its messages can quote a file, so they must not reach the log. */
-static qpdf_data quiet(void)
-{
-    qpdf_data pdf = qpdf_init();
-
-    qpdf_silence_errors(pdf);
-    qpdf_set_suppress_warnings(pdf, QPDF_TRUE);
-    return pdf;
-}
-
-static void close_pdf(qpdf_data pdf)
-{
-    (void)qpdf_get_error(pdf); /* or qpdf_cleanup prints it */
-    qpdf_cleanup(&pdf);
-}
-
-static int pages_of(qpdf_data pdf, const char *bytes, size_t len)
-{
-    if (len == 0 || (qpdf_read_memory(pdf, "document", bytes, len, NULL) & QPDF_ERRORS) != 0)
-        return 0;
-    return qpdf_get_num_pages(pdf);
-}
 
 struct tl_binder *tl_binder_new(void)
 {
-    struct tl_binder *binder = tl_mem_new(1, sizeof *binder);
-
-    binder->pdf = quiet();
-    (void)qpdf_empty_pdf(binder->pdf);
-    binder->names = qpdf_oh_new_array(binder->pdf);
-    return binder;
+    return tl_mem_new(1, sizeof(struct tl_binder));
 }
 
 void tl_binder_free(struct tl_binder *binder)
 {
     if (binder == NULL)
         return;
-    close_pdf(binder->pdf);
-    for (size_t i = 0; i < binder->sources; i++) {
-        close_pdf(binder->source[i].pdf);
-        tl_mem_free(binder->source[i].bytes);
-    }
-    tl_mem_free(binder->source);
+    for (size_t i = 0; i < binder->parts; i++)
+        tl_mem_free((void *)binder->part[i].ptr);
+    tl_mem_free(binder->part);
+    tl_mem_free(binder->joined.text);
     tl_mem_free(binder);
+}
+
+static enum tl_status take_count(void *pages, uint8_t kind, struct tl_bytes bytes)
+{
+    (void)kind;
+    *(size_t *)pages = bytes.len == 4 ? tl_get_u32be(bytes.ptr) : 0;
+    return TL_OK;
 }
 
 size_t tl_binder_count(struct tl_bytes pdf)
 {
-    qpdf_data read = quiet();
-    const int pages = pages_of(read, (const char *)pdf.ptr, pdf.len);
+    size_t pages = 0;
 
-    close_pdf(read);
-    return pages > 0 ? (size_t)pages : 0;
+    return tl_confined_run(&tl_binder_job, (struct tl_confined_input){&pdf, 1},
+                           &(struct tl_confined_taker){take_count, &pages}, NULL) == TL_OK
+               ? pages
+               : 0;
+}
+
+static void add_part(struct tl_binder *binder, struct tl_bytes bytes)
+{
+    TL_APPEND(
+        binder->part, binder->parts, binder->cap,
+        tl_bytes(tl_mem_copy(bytes.len > 0 ? (const char *)bytes.ptr : "", bytes.len), bytes.len));
 }
 
 enum tl_status tl_binder_add(struct tl_binder *binder, struct tl_bytes pdf, struct tl_why *why)
 {
-    const struct source source = {quiet(), tl_mem_copy((const char *)pdf.ptr, pdf.len)};
-    const int pages = pages_of(source.pdf, source.bytes, pdf.len);
-    QPDF_ERROR_CODE code = pages > 0 ? QPDF_SUCCESS : QPDF_ERRORS;
-
-    TL_APPEND(binder->source, binder->sources, binder->cap, source);
-    for (int i = 0; i < pages && (code & QPDF_ERRORS) == 0; i++)
-        code = qpdf_add_page(binder->pdf, source.pdf, qpdf_get_page_n(source.pdf, (size_t)i),
-                             QPDF_FALSE);
-    return (code & QPDF_ERRORS) == 0 ? TL_OK
-                                     : tl_why_set(why, TL_ERR_ENCODING, "cannot read a PDF file");
-}
-
-static qpdf_oh holding(qpdf_data pdf, const char *key, qpdf_oh value)
-{
-    const qpdf_oh dictionary = qpdf_oh_new_dictionary(pdf);
-
-    qpdf_oh_replace_key(pdf, dictionary, key, value);
-    return dictionary;
+    if (tl_binder_count(pdf) == 0)
+        return tl_why_set(why, TL_ERR_ENCODING, "cannot read a PDF file");
+    add_part(binder, TL_BYTES_NONE);
+    add_part(binder, pdf);
+    return TL_OK;
 }
 
 void tl_binder_embed(struct tl_binder *binder, const char *name, struct tl_bytes file)
 {
-    qpdf_data pdf = binder->pdf;
-    const qpdf_oh stream = qpdf_oh_new_stream(pdf);
-    const qpdf_oh spec = holding(pdf, "/Type", qpdf_oh_new_name(pdf, "/Filespec"));
+    add_part(binder, tl_bytes(name, strlen(name) + 1u));
+    add_part(binder, file);
+}
 
-    qpdf_oh_replace_stream_data(pdf, stream, file.ptr, file.len, qpdf_oh_new_null(pdf),
-                                qpdf_oh_new_null(pdf));
-    qpdf_oh_replace_key(pdf, qpdf_oh_get_dict(pdf, stream), "/Type",
-                        qpdf_oh_new_name(pdf, "/EmbeddedFile"));
-    qpdf_oh_replace_key(pdf, spec, "/F", qpdf_oh_new_unicode_string(pdf, name));
-    qpdf_oh_replace_key(pdf, spec, "/UF", qpdf_oh_new_unicode_string(pdf, name));
-    qpdf_oh_replace_key(pdf, spec, "/EF", holding(pdf, "/F", stream));
-    qpdf_oh_append_item(pdf, binder->names, qpdf_oh_new_unicode_string(pdf, name));
-    qpdf_oh_append_item(pdf, binder->names, qpdf_make_indirect_object(pdf, spec));
+static enum tl_status take_pdf(void *joined, uint8_t kind, struct tl_bytes bytes)
+{
+    (void)kind;
+    if (((struct tl_draft *)joined)->len > 0)
+        return TL_ERR_ENCODING;
+    tl_draft_put(joined, (const char *)bytes.ptr, bytes.len);
+    return TL_OK;
 }
 
 enum tl_status tl_binder_finish(struct tl_binder *binder, struct tl_bytes *out, struct tl_why *why)
 {
-    qpdf_data pdf = binder->pdf;
+    const enum tl_status status =
+        tl_confined_run(&tl_binder_job, (struct tl_confined_input){binder->part, binder->parts},
+                        &(struct tl_confined_taker){take_pdf, &binder->joined}, why);
 
-    qpdf_oh_replace_key(pdf, qpdf_get_root(pdf), "/Names",
-                        holding(pdf, "/EmbeddedFiles", holding(pdf, "/Names", binder->names)));
-    if (qpdf_has_error(pdf) || (qpdf_init_write_memory(pdf) & QPDF_ERRORS) != 0 ||
-        (qpdf_write(pdf) & QPDF_ERRORS) != 0)
-        return tl_why_set(why, TL_ERR_ENCODING, "cannot join the PDF files; one may be damaged");
-    *out = tl_bytes(qpdf_get_buffer(pdf), qpdf_get_buffer_length(pdf));
-    return TL_OK;
+    *out = tl_bytes(binder->joined.text, binder->joined.len);
+    return status;
 }

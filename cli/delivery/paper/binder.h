@@ -21,4 +21,9 @@ void tl_binder_embed(struct tl_binder *binder, const char *name, struct tl_bytes
 TL_MUST_USE enum tl_status tl_binder_finish(struct tl_binder *binder, struct tl_bytes *out,
                                             struct tl_why *why);
 
+/* For tally-parse.  One part is a file whose pages it counts.  Otherwise the parts are pairs of a
+ * name with its terminator and a file to embed, or of no name and a PDF to add. */
+struct tl_confined_job;
+extern const struct tl_confined_job tl_binder_job;
+
 #endif

@@ -1,13 +1,13 @@
 /* Takes a business's email through its steps. */
 #include "private.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "intents/cues.h"
 #include "intents/layout.h"
 #include "intents/own_text.h"
 #include "messages/drafts.h"
-#include "wording/draft.h"
 
 #include "tl/basics.h"
 

@@ -1,8 +1,8 @@
 /* Collects what the steps of private.h tell staff and the customer. */
 #include "private.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
-#include "wording/draft.h"
 
 #include <stdarg.h>
 

@@ -2,7 +2,9 @@
 #include "private.h"
 
 #include "base/money_text.h"
+#include "base/today.h"
 #include "facts/gaps.h"
+#include "records/restores.h"
 #include "result/emit.h"
 #include "timeline/line.h"
 
@@ -38,6 +40,8 @@ static const struct tl_shape shape = {
 /* An agency must stop work on an account that has left it, and hears of that for so long. */
 #define NEWS_DAYS 14
 #define NEWS_MAX  20
+/* A guest may need weeks to get its new sign-in link. */
+#define RESTORE_DAYS 45
 
 static void add_need(struct tl_json *needs, const char *kind, const char *text,
                      const struct tl_json *about)
@@ -186,6 +190,25 @@ static enum tl_status add_gaps(const struct tl_guest_view *v, struct tl_json *ne
     return status == TL_OK ? tl_db_status(records->db, v->why) : status;
 }
 
+/* Only the guest has the files that would bring its work back. */
+static enum tl_status add_restore(const struct tl_guest_view *v, struct tl_json *needs)
+{
+    struct tl_records *records;
+    const enum tl_status status = tl_workspace_records(v->ws, &records, v->why);
+    const struct tl_restore_point point =
+        status == TL_OK ? tl_restores_point(records) : (struct tl_restore_point){0};
+    char period[TL_RESTORE_PERIOD_TEXT];
+    char text[TL_WHY_MAX];
+
+    TL_FORMAT(text,
+              "Your host restored a backup. Accounts, payments and answers that you sent %s may "
+              "be lost: check them, and send what is missing again.",
+              tl_restores_period(period, point));
+    if (point.time_s > tl_now_s() - (int64_t)RESTORE_DAYS * TL_DAY_S)
+        add_need(needs, "restored", text, NULL);
+    return status;
+}
+
 static struct tl_json *head_of(const struct tl_guest_view *v, const struct tl_json *totals)
 {
     struct tl_json *head = tl_json_object();
@@ -211,6 +234,8 @@ static enum tl_status summarize(struct tl_workspace *ws, const struct tl_argumen
     enum tl_status status = tl_guest_view_open(&v, ws, why);
 
     (void)in;
+    if (status == TL_OK)
+        status = add_restore(&v, needs);
     if (status == TL_OK)
         status = add_requests(&v, needs);
     if (status == TL_OK && tl_guest_kind_of(v.guest) == TL_GUEST_LAW_FIRM)

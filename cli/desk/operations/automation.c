@@ -53,6 +53,18 @@ const struct tl_operation tl_op_hold_override = {
     TL_CHANGE("override_automation_hold", override, override_params, &tl_done_shape, 0),
     .summary = "Let automatic acts go on in spite of a hold, until a day"};
 
+static enum tl_status sign(struct tl_workspace *ws, const struct tl_arguments *in,
+                           struct tl_sink *sink, struct tl_why *why)
+{
+    return tl_op_done(tl_restore_step_sign(ws, tl_in_text(in, "step"), why), sink, why);
+}
+
+const struct tl_operation tl_op_restore_step_sign = {
+    TL_CHANGE("sign_restore_step", sign,
+              TL_PARAMS(TL_PARAM("step", "messages, money or reports", TEXT, .required = true)),
+              &tl_done_shape, 0),
+    .summary = "Confirm that what a restore lost is entered again, and release that step's acts"};
+
 static enum tl_status dismiss(struct tl_workspace *ws, const struct tl_arguments *in,
                               struct tl_sink *sink, struct tl_why *why)
 {

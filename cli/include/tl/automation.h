@@ -45,4 +45,9 @@ TL_MUST_USE enum tl_status tl_hold_override(struct tl_workspace *ws,
                                             const struct tl_override_request *request,
                                             struct tl_why *why);
 
+/* Signs a step of the checklist after a restore: "messages", "money" or "reports".  Its acts then
+ * go on.  A repeat changes nothing. */
+TL_MUST_USE enum tl_status tl_restore_step_sign(struct tl_workspace *ws, const char *code,
+                                                struct tl_why *why);
+
 #endif

@@ -22,7 +22,8 @@ struct tl_staff_member {
     enum tl_staff_role role;
     struct tl_pubkey key; /* of the seat */
     char key_path[TL_PATH_MAX];
-    bool has_codes; /* signing in takes a code of an authenticator app */
+    bool has_codes;   /* signing in takes a code of an authenticator app */
+    bool by_provider; /* the person signs in through the identity provider, and has no password */
 };
 
 /* tl_session_find reads the account as it is now, and notes that the session is in use.

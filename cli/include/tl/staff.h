@@ -78,13 +78,18 @@ struct tl_staff_credentials {
     const char *name;
     const char *password;
     const char *code; /* of an authenticator app */
+    /* In place of the password: what an identity provider has proved.  Both or neither. */
+    const char *issuer;
+    const char *subject;
 };
+/* An operator made this link in a shell, so it takes a password even where passwords are off. */
+bool tl_staff_link_is_operators(const char *secret);
 /* tl_staff_link_find changes nothing.  The login and the name are empty if the person is to choose
  * them.  TL_ERR_NOT_FOUND: the link is unknown, used or expired. */
 TL_MUST_USE enum tl_status tl_staff_link_find(struct tl_workspace *ws, const char *secret,
                                               struct tl_staff_member *out, struct tl_why *why);
-/* tl_staff_welcome uses up the link, sets the password, turns codes off, ends the account's
- * sessions and begins one.  A login and a name that the account has already stay. */
+/* tl_staff_welcome uses up the link, sets the password or binds the identity, turns codes off, ends
+ * the account's sessions and begins one.  A login and a name that the account has already stay. */
 TL_MUST_USE enum tl_status tl_staff_welcome(struct tl_workspace *ws, const char *secret,
                                             const struct tl_staff_credentials *chosen,
                                             char session[TL_SESSION_TEXT], struct tl_why *why);

@@ -16,7 +16,8 @@ enum { TL_MAY_READ = 1, TL_MAY_SUBMIT = 2, TL_MAY_VAULT = 4, TL_MAY_HEALTH = 8 }
 /* By bit: read, submit, vault, health. */
 extern const struct tl_names tl_token_right_words;
 
-#define TL_TOKENS_MAX 1000 /* that are not revoked */
+#define TL_TOKEN_SCOPE_TEXT 512u
+#define TL_TOKENS_MAX       1000 /* that are not revoked */
 
 /* tl_token_key gives the absolute path of the key that tokens use: the workspace's own, or else
  * author-serve.key beside it.  TL_ERR_DENIED with the field "api_key": each is unknown to the
@@ -29,6 +30,7 @@ struct tl_token_request {
     const char *name;   /* a-z 0-9 - . _ */
     unsigned rights;    /* TL_MAY_ bits; 0: read */
     struct tl_day ends; /* the first day (UTC) on which it is refused */
+    const char *only;   /* optional: operations and tags, with commas between them */
 };
 /* The result has the token itself, which is shown only this once.  TL_ERR_CONFLICT: the name is in
  * use.  TL_ERR_DENIED: the key lacks one of the rights. */
@@ -56,7 +58,8 @@ TL_MUST_USE enum tl_status tl_token_log(struct tl_workspace *ws,
 struct tl_token {
     char name[TL_MEMBER_ID_MAX + 1];
     unsigned rights;
-    int64_t ends_s; /* Unix time; 0: never */
+    char only[TL_TOKEN_SCOPE_TEXT]; /* empty: every operation that its rights allow */
+    int64_t ends_s;                 /* Unix time; 0: never */
     struct tl_pubkey key;
     char key_path[TL_PATH_MAX];
     struct tl_hash hash;
@@ -66,7 +69,10 @@ struct tl_token {
  * after tl_token_is_of. */
 TL_MUST_USE enum tl_status tl_token_find(struct tl_workspace *ws, const char *secret,
                                          struct tl_token *out, struct tl_why *why);
-/* The holder of this key made the token, with this name, these rights and this end. */
+/* The holder of this key made the token, with this name, these rights, this scope and this end. */
 TL_MUST_USE bool tl_token_is_of(const struct tl_token *token, const struct tl_keyfile *key);
+
+/* Its scope has this operation, or this tag. */
+bool tl_token_opens(const struct tl_token *token, const char *operation, const char *tag);
 
 #endif

@@ -3,11 +3,11 @@
 
 #include "current.h"
 #include "raised.h"
+#include "restore_steps.h"
 #include "sources.h"
 
 #include "records/messages.h"
 #include "records/outside_clock.h"
-#include "records/restores.h"
 #include "workspace/inside.h"
 
 #include "tl/basics.h"
@@ -35,15 +35,6 @@ static void raise_switches(struct tl_gate *gate)
         (void)tl_gate_raise(gate, TL_CAUSE_STOPPED, "", NULL);
 }
 
-static void raise_restore(struct tl_gate *gate)
-{
-    struct tl_records *records = gate->records;
-    const int64_t known = tl_sender_number(records, "restores_known");
-
-    if (tl_restores_count(records) != known)
-        (void)tl_gate_raise(gate, TL_CAUSE_RECORDS_RESTORED, "", NULL);
-}
-
 enum tl_status tl_gate_open(struct tl_gate *gate, struct tl_workspace *ws,
                             const struct tl_max_age *max_age, struct tl_why *why)
 {
@@ -61,7 +52,7 @@ enum tl_status tl_gate_open(struct tl_gate *gate, struct tl_workspace *ws,
     raise_switches(gate);
     if (tl_node_claims_current(ws, &cause) != TL_OK)
         (void)tl_gate_raise(gate, TL_CAUSE_LEDGER_NOT_CURRENT, "", cause.text);
-    raise_restore(gate);
+    tl_gate_raise_restore(gate);
     tl_gate_raise_sources(gate, max_age);
     gate->has_debt_holds =
         tl_db_number(gate->records->db, "SELECT 1 FROM gate_hold WHERE case_id > '' LIMIT 1", NULL,
@@ -100,7 +91,7 @@ static void ask_member(const struct gate_query *a)
 {
     for (const struct tl_gate_hold *hold = a->gate->hold; hold < a->gate->hold + a->gate->count;
          hold++)
-        if ((tl_causes[hold->cause].acts & a->acts) != 0 && !hold->overridden &&
+        if ((hold->acts & a->acts) != 0 && !hold->overridden &&
             (hold->of_source ? is_of_source(a, hold->source) : !a->narrow))
             hold_by(a->verdict, hold->cause, hold->text);
 }

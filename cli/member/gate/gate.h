@@ -16,7 +16,7 @@
 
 #include "tl/automation.h"
 
-#define TL_GATE_HOLDS_MAX (TL_CAUSES + 16u)
+#define TL_GATE_HOLDS_MAX (TL_CAUSES + 20u)
 #define TL_GATE_SUBJECT   80u
 /* The subject of what only a pass of the sender can find. */
 #define TL_SUBJECT_FOUND "sender"
@@ -24,7 +24,9 @@
 struct tl_gate_hold {
     enum tl_cause cause;
     char subject[TL_GATE_SUBJECT];
+    uint32_t acts; /* these three are the cause's, unless whoever raises it knows more */
     const char *page;
+    const char *remedy;
     bool of_source; /* it holds only the debts of `source` */
     char source[TL_GATE_SUBJECT];
     bool overridden;
@@ -47,7 +49,7 @@ TL_MUST_USE enum tl_status tl_gate_open(struct tl_gate *gate, struct tl_workspac
 /* Adds a cause of the member's that the caller has found.  A NULL text is the cause's sentence. */
 struct tl_gate_hold *tl_gate_raise(struct tl_gate *gate, enum tl_cause cause, const char *subject,
                                    const char *text);
-/* For this gate alone: the person who asked for the batch has answered for that cause. */
+/* For this gate alone, as in a dry run: the person who asks has answered for that cause. */
 void tl_gate_waive(struct tl_gate *gate, enum tl_cause cause);
 
 struct tl_gate_verdict {

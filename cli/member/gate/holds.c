@@ -46,15 +46,19 @@ bool tl_holds_stop_messages(const struct tl_json *rows)
 {
     TL_EACH_ITEM (row, rows)
         if (tl_hold_cause(row)->scope <= TL_SCOPE_SOURCE &&
+            (tl_hold_cause(row) != &tl_causes[TL_CAUSE_RECORDS_RESTORED] ||
+             tl_begins_with(tl_json_get_str(row, "holds"), "messages")) &&
             tl_json_get(row, "overridden_until") == NULL)
             return true;
     return false;
 }
 
-static const char *acts_words(enum tl_cause cause)
+static const char *acts_words(enum tl_cause cause, uint32_t acts)
 {
-    const uint32_t acts = tl_causes[cause].acts;
-
+    if (cause == TL_CAUSE_RECORDS_RESTORED)
+        return acts == TL_GATE_TAKE          ? "card charges and debits"
+               : (acts & TL_GATE_WRITE) != 0 ? "messages and writes to the books"
+                                             : "fees, placements, agreements and credit reports";
     if (cause == TL_CAUSE_PERSON_QUESTION)
         return "only a question";
     if (cause == TL_CAUSE_TRADELINE_UNKNOWN)
@@ -112,7 +116,7 @@ struct hold_lister {
 struct found {
     struct hold_lister *l;
     struct tl_stored_hold hold;
-    const char *page;
+    const struct tl_gate_hold *raised; /* NULL: it is a stored one */
     bool summed;
 };
 
@@ -137,15 +141,17 @@ static struct tl_json *row_new(const struct found *f, const char *text)
     const struct tl_cause_row *cause = &tl_causes[f->hold.cause];
     const int64_t days =
         tl_now_s() > f->hold.since_s ? (tl_now_s() - f->hold.since_s) / TL_DAY_S : 0;
-    struct tl_json *row = TL_OBJECT(TL_STR("cause", cause->code), TL_STR("text", text),
-                                    TL_STR("holds", acts_words(f->hold.cause)));
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("cause", cause->code), TL_STR("text", text),
+                  TL_STR("holds", acts_words(f->hold.cause,
+                                             f->raised != NULL ? f->raised->acts : cause->acts)));
 
     if (f->hold.debt != NULL)
         tl_json_set(row, "case", tl_json_hex(tl_bytes(f->hold.debt->b, TL_ID_BYTES)));
     TL_SET(row, TL_INT("since_s", f->hold.since_s), TL_INT("days", days),
            TL_BOOL("urgent", !cause->quiet && days >= cause->patience_days),
-           TL_STR("remedy", cause->remedy),
-           TL_STR("page", f->page != NULL ? f->page : cause->page));
+           TL_STR("remedy", f->raised != NULL ? f->raised->remedy : cause->remedy),
+           TL_STR("page", f->raised != NULL ? f->raised->page : cause->page));
     return row;
 }
 
@@ -228,8 +234,7 @@ static void take_since(void *found, const struct tl_stored_hold *stored)
 
 static void add_of_member(struct hold_lister *l, const struct tl_gate_hold *hold)
 {
-    struct found f = {
-        l, {hold->cause, NULL, hold->subject, hold->text, tl_now_s()}, hold->page, false};
+    struct found f = {l, {hold->cause, NULL, hold->subject, hold->text, tl_now_s()}, hold, false};
 
     TL_HOLDS_OF_CAUSE (stored, l->gate.records, hold->cause)
         take_since(&f, stored);

@@ -32,7 +32,9 @@ struct tl_gate_hold *tl_gate_raise(struct tl_gate *gate, enum tl_cause cause, co
         return same;
     }
     *end = (struct tl_gate_hold){.cause = cause,
+                                 .acts = tl_causes[cause].acts,
                                  .page = tl_causes[cause].page,
+                                 .remedy = tl_causes[cause].remedy,
                                  .overridden = tl_gate_is_overridden(gate, cause, NULL)};
     TL_COPY(end->subject, subject);
     TL_COPY(end->text, text != NULL ? text : tl_causes[cause].sentence);

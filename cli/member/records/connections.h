@@ -1,13 +1,25 @@
 /* connections.h -- a member's connections to its books and banks, in its records.
  *
  * A connection is a name with slots, and each slot holds one JSON value, encrypted under the
- * records' key.  Failures stay in records->db, where no status is returned.  One thread. */
+ * records' key.  The secrets in its settings and tokens are locked once more, under a key that the
+ * portal never gets (tl_workspace_records_unlocked), and bound to the addresses that they go to.  A
+ * value lacks them if the records lack that key, or if the key or an address has changed.
+ * Failures stay in records->db, where no status is returned.  One thread. */
 #ifndef TL_RECORDS_CONNECTIONS_H
 #define TL_RECORDS_CONNECTIONS_H
 
 #include "records.h"
 
 #include "tl/json.h"
+
+#define TL_SLOT_SETTINGS     "settings"
+#define TL_SLOT_TOKENS       "tokens"
+#define TL_SLOT_DRAFT        "draft"
+#define TL_SLOT_DRAFT_TOKENS "draft-tokens"
+
+/* Locks the secrets that an earlier release stored.  It needs the key, and no transaction. */
+TL_MUST_USE enum tl_status tl_connection_secrets_lock(struct tl_records *records,
+                                                      struct tl_why *why);
 
 /* The caller owns the value.  NULL: the slot is empty. */
 struct tl_json *tl_connection_slot_read(struct tl_records *records, const char *name,

@@ -319,19 +319,35 @@ void tl_customer_record_erase(struct tl_records *records, const struct tl_custom
               TL_VALUES(id->text));
 }
 
-/* A debt that names another person, or nobody, must not keep an erased person's record. */
+/* A debt that names another person, or nobody, must not keep an erased person's record.  Nor does a
+ * job without debts. */
 static bool is_in_use(struct tl_records *records, const struct tl_customer_id *id)
 {
     static const uint8_t nothing[8u * TL_CUSTOMER_PARTS] = {0};
 
     return tl_db_number(
                records->db,
-               "SELECT 1 FROM customer_debt WHERE customer = ? AND (held <> ? OR state = ?)"
-               " UNION ALL SELECT 1 FROM customer_record WHERE parent <> '' AND parent = ?"
-               " LIMIT 1",
-               TL_VALUES(id->text, tl_cell_blob(tl_bytes(nothing, sizeof nothing)), TL_COPY_PENDING,
-                         id->text),
+               "SELECT 1 FROM customer_debt WHERE customer IN (SELECT CAST(? AS TEXT) UNION"
+               " SELECT id FROM customer_record WHERE parent <> '' AND parent = ?) AND"
+               " (held <> ? OR state = ?) LIMIT 1",
+               TL_VALUES(id->text, id->text, tl_cell_blob(tl_bytes(nothing, sizeof nothing)),
+                         TL_COPY_PENDING),
                0) != 0;
+}
+
+/* A job shows its customer's details. */
+static void erase_with_jobs(struct tl_records *records, const struct tl_customer_id *id)
+{
+    struct tl_json *jobs = tl_customer_jobs(records, id);
+
+    TL_EACH_ITEM (item, jobs) {
+        struct tl_customer_id job;
+
+        TL_COPY(job.text, tl_json_chars(item));
+        tl_customer_record_erase(records, &job);
+    }
+    tl_json_free(jobs);
+    tl_customer_record_erase(records, id);
 }
 
 void tl_customer_record_erase_unused(struct tl_records *records, const struct tl_customer_id *id)
@@ -341,9 +357,9 @@ void tl_customer_record_erase_unused(struct tl_records *records, const struct tl
     if (id->text[0] == '\0' || is_in_use(records, id))
         return;
     parent = tl_customer_care(records, id).parent;
-    tl_customer_record_erase(records, id);
+    erase_with_jobs(records, id);
     if (parent.text[0] != '\0' && !is_in_use(records, &parent))
-        tl_customer_record_erase(records, &parent);
+        erase_with_jobs(records, &parent);
 }
 
 void tl_customer_record_leave(struct tl_records *records, const struct tl_customer_id *id,

@@ -1,8 +1,13 @@
 /* Keeps the times of restores in the member's records. */
 #include "restores.h"
 
+#include "security_log.h"
+
+#include "base/moment.h"
 #include "base/today.h"
 #include "tables/tables.h"
+
+#include "tl/basics.h"
 
 #define UNKNOWN_DAYS 30
 
@@ -10,6 +15,12 @@ enum tl_status tl_restores_add(struct tl_records *records, struct tl_why *why)
 {
     tl_db_put(records->db, "INSERT INTO given_restore VALUES (?) ON CONFLICT DO NOTHING",
               TL_VALUES(tl_now_s()));
+    tl_db_put(records->db, "DELETE FROM restore_step WHERE restore = ?",
+              TL_VALUES(tl_restores_count(records)));
+    tl_db_put(records->db, "INSERT INTO restore_step VALUES (?, ?, ?, '')",
+              TL_VALUES(tl_restores_count(records), TL_RESTORE_BEGUN, tl_now_s()));
+    tl_security_event_add(records->db, &(struct tl_actor){.name = ""},
+                          (struct tl_security_event){"restored", "the member's records"});
     return tl_db_status(records->db, why);
 }
 
@@ -53,6 +64,22 @@ struct tl_restore_point tl_restores_point(struct tl_records *records)
         return (struct tl_restore_point){tl_row_int(row, "time_s"), tl_row_int(row, "reached_s"),
                                          tl_row_int(row, "log_size")};
     return (struct tl_restore_point){0};
+}
+
+const char *tl_restores_period(char out[TL_RESTORE_PERIOD_TEXT], struct tl_restore_point point)
+{
+    char from[TL_MOMENT_TEXT];
+    char to[TL_MOMENT_TEXT];
+
+    tl_moment_text(from, point.reached_s, 0);
+    tl_moment_text(to, point.time_s, 0);
+    if (point.reached_s != 0)
+        (void)snprintf(out, TL_RESTORE_PERIOD_TEXT, "between %.10s %.5s and %.10s %.5s UTC", from,
+                       from + 11, to, to + 11);
+    else
+        (void)snprintf(out, TL_RESTORE_PERIOD_TEXT, "between the backup and %.10s %.5s UTC", to,
+                       to + 11);
+    return out;
 }
 
 enum tl_status tl_restores_last(struct tl_records *records, int64_t *time_s, struct tl_why *why)

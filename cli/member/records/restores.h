@@ -16,6 +16,13 @@ struct tl_restore_point {
 /* How the refusal of a token goes on, before that size.  A guest's follower reads it. */
 #define TL_RESTORED_TO ", and its ledger went back to this many records: "
 
+/* The step of the checklist (gate/restore_steps.h) that each restore signs itself. */
+#define TL_RESTORE_BEGUN "begun"
+
+/* Words for what is lost, such as "between A and B UTC". */
+#define TL_RESTORE_PERIOD_TEXT 80u
+const char *tl_restores_period(char out[TL_RESTORE_PERIOD_TEXT], struct tl_restore_point point);
+
 /* Notes the present time in a records file that was just restored. */
 TL_MUST_USE enum tl_status tl_restores_note(const char *path, struct tl_why *why);
 /* Adds how far that restore got; `time_s` is ignored. */

@@ -16,6 +16,8 @@
 #define TL_ROUTINE_PULSE "pulse"
 
 #define TL_ROUTINE_BACKUP "backup"
+/* Its `period` is the time up to which changes were shipped, and its `text` the last failure. */
+#define TL_ROUTINE_SHIPPED "shipped"
 /* Its `period` is 1 while a consumer gets a notice before the first credit report. */
 #define TL_ROUTINE_REPORT_NOTICES "metro2 notices"
 /* Its `text` names the backup that staff can download. */

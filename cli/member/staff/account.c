@@ -5,6 +5,7 @@
 #include "base/words.h"
 #include "records/restores.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/memberdir.h"
 #include "tl/party.h"
@@ -202,6 +203,7 @@ static void take_account(const struct walk *walk, const struct tl_db_row *row)
     (void)copy_blob(a.is.key.b, sizeof a.is.key.b, &row->cell[PUBLIC_KEY]);
     (void)copy_blob(a.link.b, sizeof a.link.b, &row->cell[LINK]);
     a.is.has_codes = copy_blob(a.totp, sizeof a.totp, &row->cell[TOTP]);
+    a.is.by_provider = tl_begins_with(a.password, TL_STAFF_BY_PROVIDER);
     if (tl_staff_account_load_key(walk->roster, &a)) {
         prove(&proof, walk->roster, &a);
         a.proven = tl_proof_is(&proof, &row->cell[PROOF]);
@@ -321,6 +323,14 @@ void tl_staff_account_end_sessions(const struct tl_staff_directory *roster,
 {
     tl_db_put(roster->db, TL_ROSTER_SQL(roster, "DELETE FROM", "staff_session WHERE staff = ?"),
               TL_VALUES(account->is.id));
+}
+
+void tl_staff_account_note(const struct tl_staff_directory *roster, const char *act,
+                           const struct tl_staff_account *account, const char *more)
+{
+    tl_security_note(roster->ws, act, "%s%s%s",
+                     account->is.login[0] != '\0' ? account->is.login : account->seat,
+                     more[0] != '\0' ? ": " : "", more);
 }
 
 /* ---- what people type ---- */

@@ -6,9 +6,13 @@
 #include "totp.h"
 #include "workspace/inside.h"
 
+#include "tl/security.h"
 #include "tl/staff.h"
 
-#define TL_SEAT_TEXT (TL_MEMBER_ID_MAX + 1u)
+#define TL_STAFF_BY_PROVIDER "provider:"
+/* The secret of a link from a shell begins with this digit, and no other does. */
+#define TL_SHELL_LINK 'f'
+#define TL_SEAT_TEXT  (TL_MEMBER_ID_MAX + 1u)
 
 /* One operation on the staff's tables: the member's, or those of the workspace's guest.
  *
@@ -36,7 +40,8 @@ TL_MUST_USE enum tl_status tl_roster_end(const struct tl_staff_directory *roster
 struct tl_staff_account {
     struct tl_staff_member is;
     char seat[TL_SEAT_TEXT];
-    char password[TL_PASSWORD_HASH_TEXT];                /* empty: none yet */
+    /* Its hash, or TL_STAFF_BY_PROVIDER and the hash of an identity; empty: neither yet. */
+    char password[TL_PASSWORD_HASH_TEXT];
     uint8_t totp[TL_TOTP_KEY_BYTES + TL_VAULT_OVERHEAD]; /* encrypted */
     int64_t totp_step;                                   /* of the last code that counted */
     struct tl_hash link;
@@ -76,6 +81,10 @@ void tl_staff_account_save(const struct tl_staff_directory *roster,
                            struct tl_staff_account *account);
 void tl_staff_account_end_sessions(const struct tl_staff_directory *roster,
                                    const struct tl_staff_account *account);
+
+/* An event of the security log about the account.  `more` may be empty. */
+void tl_staff_account_note(const struct tl_staff_directory *roster, const char *act,
+                           const struct tl_staff_account *account, const char *more);
 
 /* Loads the key of account->seat; false: the file is missing, or is not account->is.key. */
 bool tl_staff_account_load_key(const struct tl_staff_directory *roster,

@@ -1,12 +1,15 @@
 /* The adapter to libsodium's Argon2id. */
 #include "password.h"
 
+#include "base/ascii.h"
 #include "base/words.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/staff.h"
 
 #include <sodium.h>
+#include <strings.h>
 
 /* The OWASP Password Storage Cheat Sheet's values.  Each hash names its own, so they can rise. */
 #define PASSES       2u
@@ -40,19 +43,61 @@ static bool make(char hash[TL_PASSWORD_HASH_TEXT], const struct typed *typed)
                                  MEMORY_BYTES, crypto_pwhash_ALG_ARGON2ID13) == 0;
 }
 
-enum tl_status tl_password_hash(char hash[TL_PASSWORD_HASH_TEXT], const char *password,
-                                const char *field, struct tl_why *why)
+/* ---- what is easy to guess (NIST SP 800-63B, 5.1.1.2) ---- */
+
+#define UNIT_LEAST 5u /* bytes of a word that is repeated or has digits added */
+
+/* "abcabcabc" is as weak as "abc". */
+static struct tl_bytes unit_of(struct tl_bytes text)
 {
+    for (size_t len = 1; 2u * len <= text.len; len++)
+        if (memcmp(text.ptr, text.ptr + len, text.len - len) == 0)
+            return tl_bytes(text.ptr, len);
+    return text;
+}
+
+static bool is_known(struct tl_bytes word, const char *login)
+{
+    char needle[4u * TL_STAFF_PASSWORD_MAX + 3u];
+    bool known;
+
+    TL_FORMAT(needle, ",%.*s,", (int)word.len, (const char *)word.ptr);
+    for (char *at = needle; *at != '\0'; at++)
+        *at = (char)(*at >= 'A' && *at <= 'Z' ? *at - 'A' + 'a' : *at);
+    known = word.len < UNIT_LEAST || strcmp(needle, ",tallystick,") == 0 ||
+            strstr(tl_common_passwords, needle) != NULL ||
+            ((word.len == strlen(login) || word.len == strcspn(login, "@")) &&
+             strncasecmp(needle + 1, login, word.len) == 0);
+    tl_wipe(needle, sizeof needle);
+    return known;
+}
+
+static bool is_guessable(struct tl_bytes text, const char *login)
+{
+    static const char padding[] = "0123456789 !?.#$*@_-";
+
+    return is_known(unit_of(text), login) ||
+           is_known(unit_of(tl_trimmed(text, padding, padding)), login);
+}
+
+enum tl_status tl_password_hash(char hash[TL_PASSWORD_HASH_TEXT], struct tl_new_password password,
+                                struct tl_why *why)
+{
+    const char *field = password.field;
     struct typed typed;
     enum tl_status status = TL_OK;
 
-    normalize(&typed, password);
+    normalize(&typed, password.text);
     if (typed.characters < TL_STAFF_PASSWORD_MIN)
         status = tl_why_field(why, TL_ERR_USAGE, field, "a password needs at least %u characters",
                               TL_STAFF_PASSWORD_MIN);
     else if (typed.characters > TL_STAFF_PASSWORD_MAX)
         status = tl_why_field(why, TL_ERR_USAGE, field, "a password can have at most %u characters",
                               TL_STAFF_PASSWORD_MAX);
+    else if (is_guessable(typed.text, password.login != NULL ? password.login : ""))
+        status = tl_why_field(why, TL_ERR_USAGE, field,
+                              "this password is easy to guess: it is a common one, your login, or "
+                              "mostly digits; try four random words");
     else if (!make(hash, &typed))
         status = tl_why_set(why, TL_ERR_NO_MEMORY, "there is no memory to hash the password");
     tl_wipe(&typed, sizeof typed);

@@ -4,6 +4,8 @@
  * and goes on only if the password is still the one it checked. */
 #include "private.h"
 
+#include "tl/basics.h"
+
 #define PAUSE_FIRST_S 60
 #define PAUSE_MAX_S   3600
 #define FORGET_S      86400
@@ -70,7 +72,7 @@ static bool password_holds(const struct tl_staff_directory *roster,
     char checked[TL_PASSWORD_HASH_TEXT] = "";
     bool matches;
 
-    if (tl_staff_account_is_open(roster, account))
+    if (tl_staff_account_is_open(roster, account) && !account->is.by_provider)
         (void)memcpy(checked, account->password, sizeof checked);
     matches = tl_password_matches(checked, password);
     tl_db_begin(roster->db);
@@ -131,32 +133,105 @@ static enum tl_status codes_on(const struct tl_staff_directory *roster,
 
 /* ---- signing in ---- */
 
+/* It stands in the place of the password's hash, so the account's proof covers it. */
+static void identity_mark(char out[TL_PASSWORD_HASH_TEXT], const struct tl_staff_credentials *given)
+{
+    struct tl_hasher hasher;
+    struct tl_hash hash;
+
+    tl_hasher_domain(&hasher, "tallystick/staff-identity/v1");
+    tl_hasher_put(&hasher, tl_bytes(given->issuer, strlen(given->issuer) + 1u));
+    tl_hasher_put(&hasher, tl_bytes_str(given->subject));
+    tl_hasher_done(&hasher, &hash);
+    (void)strcpy(out, TL_STAFF_BY_PROVIDER); /* NOLINT: a constant that fits */
+    tl_hex(out + strlen(out), tl_bytes(hash.b, TL_HASH_BYTES));
+}
+
+static bool by_identity(const struct tl_staff_directory *roster, const char *mark,
+                        struct tl_staff_account *account)
+{
+    return tl_staff_account_find(roster,
+                                 "WHERE password = ? AND removed_s = 0 ORDER BY restored_s DESC",
+                                 tl_cell_text(mark), account) &&
+           tl_staff_account_is_open(roster, account);
+}
+
+static void admit(const struct tl_staff_directory *roster, struct tl_staff_account *account,
+                  const char *how, char session[TL_SESSION_TEXT])
+{
+    TL_FORMAT(roster->ws->actor.name, "%s (%s)", account->is.name, account->is.login);
+    forget_tries(roster, account->is.login);
+    tl_session_begin(roster, account, session);
+    tl_staff_account_note(roster, "signed_in", account, how);
+}
+
+/* Ends the transaction.  People type their password into the wrong field, so the log has only a
+ * login that exists. */
+static enum tl_status turn_away(const struct tl_staff_directory *roster,
+                                const struct tl_staff_account *account, const char *cause,
+                                struct tl_why *why)
+{
+    enum tl_status status;
+
+    tl_security_note(roster->ws, "sign_in_failed", "%s",
+                     account->is.id != 0 ? account->is.login : "an unknown person");
+    status = tl_roster_end(roster, TL_OK, why);
+    return status == TL_OK ? tl_why_field(why, TL_ERR_DENIED, "password", "%s", cause) : status;
+}
+
+static enum tl_status sign_in_by_identity(const struct tl_staff_directory *roster,
+                                          struct tl_staff_account *account,
+                                          const struct tl_staff_credentials *given,
+                                          char session[TL_SESSION_TEXT], struct tl_why *why)
+{
+    char mark[TL_PASSWORD_HASH_TEXT];
+
+    identity_mark(mark, given);
+    tl_db_begin(roster->db);
+    if (!by_identity(roster, mark, account))
+        return turn_away(roster, account,
+                         "you have no account here under that identity; ask an admin for a sign-in "
+                         "link",
+                         why);
+    admit(roster, account, "by single sign-on", session);
+    return tl_roster_end(roster, TL_OK, why);
+}
+
+static enum tl_status sign_in_by_password(const struct tl_staff_directory *roster,
+                                          struct tl_staff_account *account,
+                                          const struct tl_staff_credentials *given,
+                                          char session[TL_SESSION_TEXT], struct tl_why *why)
+{
+    char login[TL_STAFF_LOGIN_TEXT];
+    enum tl_status status;
+
+    /* A malformed login fails in the same way as an unknown one. */
+    (void)tl_login_read(login, given->login, &(struct tl_why){0});
+    status = count_try(roster, login, why);
+    if (status != TL_OK)
+        return status;
+    (void)tl_staff_account_find(roster, "WHERE login = ? AND removed_s = 0", tl_cell_text(login),
+                                account);
+    if (!password_holds(roster, account, given->password) ||
+        !code_holds(roster, account, given->code))
+        return turn_away(roster, account, "the login, the password or the code is wrong", why);
+    admit(roster, account, account->is.has_codes ? "by password and code" : "by password", session);
+    return tl_roster_end(roster, TL_OK, why);
+}
+
 enum tl_status tl_staff_sign_in(struct tl_workspace *ws, const struct tl_staff_credentials *given,
                                 char session[TL_SESSION_TEXT], struct tl_why *why)
 {
-    char login[TL_STAFF_LOGIN_TEXT];
     struct tl_staff_account account = {.is.id = 0};
     struct tl_staff_directory roster;
     enum tl_status status = tl_roster_open(&roster, ws, why);
 
-    /* A malformed login fails in the same way as an unknown one. */
-    (void)tl_login_read(login, given->login, &(struct tl_why){0});
-    if (status == TL_OK)
-        status = count_try(&roster, login, why);
-    if (status != TL_OK)
-        return status;
-    (void)tl_staff_account_find(&roster, "WHERE login = ? AND removed_s = 0", tl_cell_text(login),
-                                &account);
-    if (password_holds(&roster, &account, given->password) &&
-        code_holds(&roster, &account, given->code)) {
-        forget_tries(&roster, login);
-        tl_session_begin(&roster, &account, session);
-    } else {
-        status = tl_why_field(why, TL_ERR_DENIED, "password",
-                              "the login, the password or the code is wrong");
-    }
+    if (status == TL_OK && given->issuer != NULL)
+        status = sign_in_by_identity(&roster, &account, given, session, why);
+    else if (status == TL_OK)
+        status = sign_in_by_password(&roster, &account, given, session, why);
     tl_wipe(&account, sizeof account);
-    return tl_roster_end(&roster, status, why);
+    return status;
 }
 
 /* ---- links ---- */
@@ -176,6 +251,11 @@ static enum tl_status by_link(const struct tl_staff_directory *roster, const cha
                            : tl_why_set(why, TL_ERR_NOT_FOUND,
                                         "this link was used or has expired; ask an admin for a "
                                         "new one");
+}
+
+bool tl_staff_link_is_operators(const char *secret)
+{
+    return secret != NULL && secret[0] == TL_SHELL_LINK;
 }
 
 enum tl_status tl_staff_link_find(struct tl_workspace *ws, const char *secret,
@@ -207,6 +287,17 @@ static enum tl_status name_account(const struct tl_staff_directory *roster,
     return status == TL_OK ? tl_login_is_free(roster, person->login, why) : status;
 }
 
+static enum tl_status identity_is_free(const struct tl_staff_directory *roster, const char *mark,
+                                       int64_t own_id, struct tl_why *why)
+{
+    if (tl_staff_accounts_count(
+            roster, "WHERE password = ? AND id <> ? AND removed_s = 0 AND restored_s = ?",
+            TL_VALUES(mark, own_id, roster->restored_s)) == 0)
+        return TL_OK;
+    return tl_why_field(why, TL_ERR_CONFLICT, "password",
+                        "that identity belongs to another account here; sign in with it instead");
+}
+
 enum tl_status tl_staff_welcome(struct tl_workspace *ws, const char *secret,
                                 const struct tl_staff_credentials *chosen,
                                 char session[TL_SESSION_TEXT], struct tl_why *why)
@@ -216,8 +307,15 @@ enum tl_status tl_staff_welcome(struct tl_workspace *ws, const char *secret,
     struct tl_staff_directory roster;
     enum tl_status status = tl_staff_link_find(ws, secret, &account.is, why);
 
-    if (status == TL_OK)
-        status = tl_password_hash(hash, chosen->password, "password", why);
+    if (status == TL_OK && chosen->issuer != NULL)
+        identity_mark(hash, chosen);
+    else if (status == TL_OK)
+        status =
+            tl_password_hash(hash,
+                             (struct tl_new_password){chosen->password, "password",
+                                                      account.is.login[0] != '\0' ? account.is.login
+                                                                                  : chosen->login},
+                             why);
     if (status == TL_OK)
         status = tl_roster_open(&roster, ws, why);
     if (status != TL_OK)
@@ -226,13 +324,17 @@ enum tl_status tl_staff_welcome(struct tl_workspace *ws, const char *secret,
     status = by_link(&roster, secret, &account, why);
     if (status == TL_OK)
         status = name_account(&roster, &account.is, chosen, why);
+    if (status == TL_OK && chosen->issuer != NULL)
+        status = identity_is_free(&roster, hash, account.is.id, why);
     if (status == TL_OK) {
         (void)memcpy(account.password, hash, sizeof hash);
         account.link_ends_s = 0;
         account.is.has_codes = false;
-        forget_tries(&roster, account.is.login);
         tl_staff_account_end_sessions(&roster, &account);
-        tl_session_begin(&roster, &account, session);
+        admit(&roster, &account,
+              chosen->issuer != NULL ? "by a link, for single sign-on"
+                                     : "by a link, with a new password",
+              session);
     }
     tl_wipe(&account, sizeof account);
     return tl_roster_end(&roster, status, why);
@@ -259,17 +361,23 @@ static enum tl_status apply(const struct tl_staff_directory *roster,
 enum tl_status tl_staff_change(struct tl_workspace *ws, const struct tl_staff_change *change,
                                struct tl_why *why)
 {
+    static const char *const acts[] = {[TL_STAFF_NEW_PASSWORD] = "password_changed",
+                                       [TL_STAFF_CODES_ON] = "codes_on",
+                                       [TL_STAFF_CODES_OFF] = "codes_off"};
     char hash[TL_PASSWORD_HASH_TEXT] = "";
     struct tl_staff_account account = {.is.id = 0};
     struct tl_staff_directory roster;
     enum tl_status status = tl_roster_open(&roster, ws, why);
 
-    if (status == TL_OK && change->kind == TL_STAFF_NEW_PASSWORD)
-        status = tl_password_hash(hash, change->new_password, "new_password", why);
     if (status != TL_OK)
         return status;
     (void)tl_staff_account_find(&roster, BY_ID, tl_cell_int(change->staff), &account);
-    status = count_try(&roster, account.is.login, why);
+    if (change->kind == TL_STAFF_NEW_PASSWORD)
+        status = tl_password_hash(
+            hash, (struct tl_new_password){change->new_password, "new_password", account.is.login},
+            why);
+    if (status == TL_OK)
+        status = count_try(&roster, account.is.login, why);
     if (status == TL_OK && !password_holds(&roster, &account, change->password))
         status = tl_why_field(why, TL_ERR_DENIED, "password", "your current password is wrong");
     if (status == TL_OK)
@@ -278,6 +386,7 @@ enum tl_status tl_staff_change(struct tl_workspace *ws, const struct tl_staff_ch
         forget_tries(&roster, account.is.login);
         tl_staff_account_end_sessions(&roster, &account);
         tl_session_open(&roster, &account, change->session);
+        tl_staff_account_note(&roster, acts[change->kind], &account, "");
     }
     tl_wipe(&account, sizeof account);
     return tl_roster_end(&roster, status, why);

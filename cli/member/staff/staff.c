@@ -13,6 +13,7 @@
         TL_COLUMN("seat", "seat", TEXT, .rank = 3), TL_COLUMN("state", "state", WORD, .rank = 1),  \
         TL_COLUMN("key", "key", TEXT, .in = TL_IN_DATA),                                           \
         TL_COLUMN("totp", "codes", FLAG, .rank = 5),                                               \
+        TL_COLUMN("single_sign_on", "single sign-on", FLAG, .in = TL_IN_JSON),                     \
         TL_COLUMN("signed_in_at", "signed in", TIME, .rank = 4),                                   \
         TL_COLUMN("created_at", "created", TIME, .in = TL_IN_DATA),                                \
         TL_COLUMN("removed_at", "removed", TIME, .in = TL_IN_DATA)
@@ -53,7 +54,7 @@ static struct tl_json *row_of(const struct tl_staff_directory *roster,
     TL_SET(row, TL_STR("seat", roster->guest != 0 ? id : a->seat),
            TL_STR("state", state_of(roster, a)),
            TL_TREE("key", tl_json_hex(tl_bytes(a->is.key.b, sizeof a->is.key.b))),
-           TL_BOOL("totp", a->is.has_codes));
+           TL_BOOL("totp", a->is.has_codes), TL_BOOL("single_sign_on", a->is.by_provider));
     tl_token_set_time(row, "signed_in_at", a->signed_in_s);
     tl_token_set_time(row, "created_at", a->made_s);
     tl_token_set_time(row, "removed_at", a->removed_s);
@@ -173,6 +174,7 @@ static enum tl_status invite(const struct tl_staff_directory *roster,
     char link[TL_STAFF_URL_TEXT + TL_SESSION_TEXT + 24u];
     char secret[TL_SESSION_TEXT];
     const struct tl_pubkey before = account->is.key;
+    const bool is_new = !account->proven;
     struct tl_json *row;
     enum tl_status status = tl_seat_take(roster, account, why);
 
@@ -185,11 +187,15 @@ static enum tl_status invite(const struct tl_staff_directory *roster,
         account->is.has_codes = false;
         tl_staff_account_end_sessions(roster, account);
     }
-    tl_staff_secret_new(secret);
+    do
+        tl_staff_secret_new(secret);
+    while ((secret[0] == TL_SHELL_LINK) != (roster->ws->actor.name[0] == '\0'));
     tl_staff_secret_hash(&account->link, secret);
     account->link_ends_s = roster->now_s + (int64_t)TL_STAFF_LINK_DAYS * TL_DAY_S;
     account->restored_s = roster->restored_s;
     tl_staff_account_save(roster, account);
+    tl_staff_account_note(roster, is_new ? "account_added" : "link_made", account,
+                          tl_staff_role_words.at[account->is.role]);
     status = tl_roster_end(roster, TL_OK, why);
     if (status != TL_OK)
         return status;
@@ -334,8 +340,10 @@ enum tl_status tl_staff_set_role(struct tl_workspace *ws, const char *who, enum 
     if (status == TL_OK && role != TL_STAFF_ADMIN)
         status = keep_an_admin(&roster, &account, why);
     account.is.role = role;
-    if (status == TL_OK)
+    if (status == TL_OK) {
         tl_staff_account_save(&roster, &account);
+        tl_staff_account_note(&roster, "role_changed", &account, tl_staff_role_words.at[role]);
+    }
     return answer(&roster, &account, tl_roster_end(&roster, status, why), sink, why);
 }
 
@@ -349,6 +357,8 @@ enum tl_status tl_staff_remove(struct tl_workspace *ws, const char *who, struct 
     if (status != TL_OK)
         return status;
     status = keep_an_admin(&roster, &account, why);
+    if (status == TL_OK && account.removed_s == 0)
+        tl_staff_account_note(&roster, "account_removed", &account, "");
     if (account.removed_s == 0)
         account.removed_s = roster.now_s;
     account.is.has_codes = false;

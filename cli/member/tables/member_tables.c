@@ -161,6 +161,14 @@ const struct tl_records_part tl_member_parts[] = {
          "CREATE INDEX staff_read_case ON staff_read (case_id, time_ms);"),
      TABLES(NO_DEBTOR("staff"), NO_DEBTOR("staff_seat"), NO_DEBTOR("staff_session"),
             NO_DEBTOR("staff_try"), FIGURES("staff_read"))},
+    {"security_log",
+     STEPS("CREATE TABLE security_event (id TEXT PRIMARY KEY, time_ms INTEGER NOT NULL,"
+           " actor TEXT NOT NULL, address TEXT NOT NULL, act TEXT NOT NULL, subject TEXT NOT NULL);"
+           "CREATE INDEX security_event_time ON security_event (time_ms, id);"),
+     TABLES(NO_DEBTOR("security_event"))},
+    /* The operations and tags, with commas between them, to which a token is limited. */
+    {"token_scopes", STEPS("CREATE TABLE token_scope (hash BLOB PRIMARY KEY, words TEXT NOT NULL)"),
+     TABLES(NO_DEBTOR("token_scope"))},
     {"guest_staff",
      STEPS(
          "CREATE TABLE guest_staff (id INTEGER PRIMARY KEY, login TEXT NOT NULL, name TEXT NOT "

@@ -96,6 +96,7 @@ void tl_token_prove(struct tl_hash *proof, const struct tl_token *token,
     tl_hasher_u64(&hasher, token->rights);
     tl_hasher_u64(&hasher, (uint64_t)token->ends_s);
     tl_hasher_put(&hasher, tl_bytes(token->name, strlen(token->name) + 1u));
+    tl_hasher_put(&hasher, tl_bytes_str(token->only));
     tl_hasher_put(&hasher, tl_bytes(&key->sec, sizeof key->sec));
     tl_hasher_done(&hasher, proof);
     tl_wipe(&hasher, sizeof hasher);
@@ -110,4 +111,18 @@ bool tl_token_is_of(const struct tl_token *token, const struct tl_keyfile *key)
     for (size_t i = 0; i < TL_HASH_BYTES; i++) /* in constant time */
         differ |= proof.b[i] ^ token->proof.b[i];
     return differ == 0;
+}
+
+bool tl_token_opens(const struct tl_token *token, const char *operation, const char *tag)
+{
+    bool opens = token->only[0] == '\0';
+
+    for (const char *at = token->only; *at != '\0'; at += strspn(at, ",")) {
+        const struct tl_bytes word = tl_bytes(at, strcspn(at, ","));
+
+        opens = opens || tl_bytes_eq(word, tl_bytes_str(operation)) ||
+                tl_bytes_eq(word, tl_bytes_str(tag));
+        at += word.len;
+    }
+    return opens;
 }

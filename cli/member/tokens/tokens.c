@@ -13,6 +13,7 @@
 #include "tl/check.h"
 #include "tl/memberdir.h"
 #include "tl/party.h"
+#include "tl/security.h"
 
 /* The prefix lets scanners of source code find a token that was left there. */
 #define PREFIX       "tally_"
@@ -25,6 +26,8 @@ const struct tl_names tl_token_right_words = {right_words, 4};
 #define TOKEN_COLUMNS                                                                              \
     TL_COLUMN("name", "name", TEXT, .rank = 1), TL_COLUMN("rights", "rights", TEXT, .rank = 2),    \
         TL_COLUMN("key", "key", TEXT, .rank = 4),                                                  \
+        TL_COLUMN("only", "only", TEXT, .rank = 3, .sparse = true,                                 \
+                  .in = TL_IN_TABLE | TL_IN_JSON),                                                 \
         TL_COLUMN("expires_on", "expires", DATE, .rank = 3)
 static const struct tl_column add_columns[] = {TOKEN_COLUMNS, TL_COLUMN("token", "token", TEXT),
                                                TL_COLUMN_END};
@@ -83,6 +86,7 @@ static struct tl_json *row_of(const struct tl_token *token, const char *key_name
 
     tl_words_print(&tl_token_right_words, (uint16_t)token->rights, words, sizeof words);
     TL_SET(row, TL_STR("name", own_name(token)), TL_STR("rights", words), TL_STR("key", key_name));
+    tl_json_set_filled(row, "only", token->only);
     if (token->ends_s != 0)
         tl_json_set_str(row, "expires_on", TL_DATE((int32_t)(token->ends_s / TL_DAY_S)));
     return row;
@@ -92,11 +96,13 @@ static struct tl_json *row_of(const struct tl_token *token, const char *key_name
 
 #define SELECT_TOKEN                                                                               \
     "SELECT hash, name, rights, ends_s, public_key, key_path, proof, revoked_s, restored_s,"       \
-    " made_s, key_name FROM token"
+    " made_s, key_name, (SELECT words FROM token_scope s WHERE s.hash = token.hash) AS words "     \
+    "FROM token"
 enum { HASH, NAME, RIGHTS, ENDS, PUBLIC_KEY, KEY_PATH, PROOF, REVOKED, RESTORED, MADE, KEY_NAME };
 enum state { ACTIVE, WAS_REVOKED, EXPIRED, BEFORE_RESTORE, UNKNOWN };
 
 struct token_reader {
+    struct tl_workspace *ws;
     struct tl_records *records;
     uint32_t guest;
     int64_t restored_s;
@@ -110,6 +116,7 @@ static enum tl_status reading_begin(struct token_reader *r, struct tl_workspace 
 {
     const enum tl_status status = tl_workspace_records(ws, &r->records, why);
 
+    r->ws = ws;
     r->state = UNKNOWN;
     r->guest = tl_workspace_guest(ws);
     return status == TL_OK ? tl_restores_last(r->records, &r->restored_s, why) : status;
@@ -146,6 +153,7 @@ static void take_token(struct token_reader *r, const struct tl_db_row *row)
     copy_32(token->proof.b, &cell[PROOF]);
     tl_cell_copy(token->name, sizeof token->name, &cell[NAME]);
     tl_cell_copy(token->key_path, sizeof token->key_path, &cell[KEY_PATH]);
+    TL_ROW_COPY(token->only, row, "words");
     token->rights = (unsigned)cell[RIGHTS].number;
     token->ends_s = cell[ENDS].number;
     r->state = cell[REVOKED].number != 0                           ? WAS_REVOKED
@@ -258,8 +266,9 @@ enum tl_status tl_token_revoke(struct tl_workspace *ws, const char *name, struct
     if (status != TL_OK)
         return status;
     tl_db_begin(r.records->db);
-    tl_db_put(r.records->db, "UPDATE token SET revoked_s = ? WHERE name = ? AND revoked_s = 0",
-              TL_VALUES(tl_now_s(), stored_name(room, r.guest, name)));
+    if (tl_db_run(r.records->db, "UPDATE token SET revoked_s = ? WHERE name = ? AND revoked_s = 0",
+                  TL_VALUES(tl_now_s(), stored_name(room, r.guest, name))) > 0)
+        tl_security_note(ws, "token_revoked", "%s", name);
     status = tl_records_commit(r.records->db, why);
     return status == TL_OK ? list(&r, name, sink, why) : status;
 }
@@ -311,6 +320,9 @@ static enum tl_status describe(struct tl_token *token, const struct tl_token_req
         return tl_why_set(why, TL_ERR_DENIED,
                           "a token cannot have a right that its key '%s' lacks: %s",
                           signer->key.name, words);
+    if (request->only != NULL && strlen(request->only) >= sizeof token->only)
+        return tl_why_field(why, TL_ERR_USAGE, "only", "the list is too long; name tags instead");
+    TL_COPY(token->only, request->only != NULL ? request->only : "");
     TL_COPY(token->name, request->name);
     (void)memcpy(token->key_path, signer->path, TL_PATH_MAX);
     token->key = signer->key.pub;
@@ -351,6 +363,11 @@ static enum tl_status store(const struct token_reader *r, const char *key_name, 
                         tl_cell_blob(tl_bytes(token->key.b, sizeof token->key.b)), token->key_path,
                         tl_cell_blob(tl_bytes(token->proof.b, TL_HASH_BYTES)), active[0], active[1],
                         key_name));
+    if (token->only[0] != '\0')
+        tl_db_put(db, "INSERT INTO token_scope VALUES (?, ?)",
+                  TL_VALUES(tl_cell_blob(tl_bytes(token->hash.b, TL_HASH_BYTES)), token->only));
+    tl_words_print(&tl_token_right_words, (uint16_t)token->rights, room, sizeof room);
+    tl_security_note(r->ws, "token_added", "%s: %s", own_name(token), room);
     return tl_records_commit(db, why);
 }
 

@@ -7,6 +7,7 @@
 #include "book/casebook.h"
 #include "client/client.h"
 #include "records/records.h"
+#include "records/security_log.h"
 #include "replay/past.h"
 
 #include "tl/records_place.h"
@@ -46,7 +47,8 @@ struct tl_workspace {
     struct tl_client *client;
     uint32_t guest; /* that it acts for; 0: none */
     struct tl_party_name guest_name;
-    bool impatient; /* a person waits: an operation that finds the node gone fails at once */
+    struct tl_actor actor; /* a server sets it for each request */
+    bool impatient;        /* a person waits: an operation that finds the node gone fails at once */
     struct tl_workspace_place place;
     struct tl_records records;
     struct tl_workspace_salts salts;
@@ -86,7 +88,13 @@ void tl_workspace_warn_apart(const struct tl_workspace *ws, const char *risk);
 TL_MUST_USE enum tl_status tl_workspace_records(struct tl_workspace *ws,
                                                 struct tl_records **records, struct tl_why *why);
 
-/* The same, but it makes none for a user who has none.  NULL: there are none, or they do not open.
+/* tl_workspace_records, with the key of the connections' secrets, which only the node has.
+ * TL_ERR_DENIED: the workspace's key lacks the right `submit`. */
+TL_MUST_USE enum tl_status tl_workspace_records_unlocked(struct tl_workspace *ws,
+                                                         struct tl_records **records,
+                                                         struct tl_why *why);
+/* As tl_workspace_records, but it makes none for a user who has none.  NULL: there are none, or
+ * they do not open.
  */
 struct tl_records *tl_workspace_own_records(struct tl_workspace *ws);
 /* tl_workspace_book brings the reporting database up to date, and warns of what it finds.  Call it

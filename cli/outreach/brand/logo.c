@@ -18,14 +18,15 @@ static enum tl_status read_file(struct tl_picture *out, struct tl_bytes file, st
     if (file.len > TL_LOGO_FILE_MB << 20)
         return tl_why_field(why, TL_ERR_USAGE, "logo",
                             "the file is larger than %u MB; save a smaller copy", TL_LOGO_FILE_MB);
-    if (file.len >= 4 && memcmp(file.ptr, "\x89PNG", 4) == 0)
-        status = tl_png_read(out, file);
-    else if (file.len >= 3 && memcmp(file.ptr, "\xff\xd8\xff", 3) == 0)
-        status = tl_jpeg_read(out, file);
+    if (file.len >= 4 &&
+        (memcmp(file.ptr, "\x89PNG", 4) == 0 || memcmp(file.ptr, "\xff\xd8\xff", 3) == 0))
+        status = tl_picture_read(out, file);
     else
         return tl_why_field(why, TL_ERR_USAGE, "logo",
                             "the file is not a PNG or JPEG picture; export the logo as one of "
                             "those, or take a screenshot of it");
+    if (status == TL_ERR_IO)
+        return tl_why_set(why, status, "cannot start the program that reads pictures");
     if (status == TL_ERR_LIMIT)
         return tl_why_field(why, TL_ERR_USAGE, "logo",
                             "the picture has more than %u megapixels; save a smaller copy",

@@ -22,4 +22,9 @@ struct tl_bytes tl_png_write(const struct tl_picture *picture);
 /* A large one comes out smaller, and a camera's is turned upright. */
 TL_MUST_USE enum tl_status tl_jpeg_read(struct tl_picture *out, struct tl_bytes file);
 
+/* picture_job.c: either kind of file, read in tally-parse.  TL_ERR_IO: that does not start. */
+TL_MUST_USE enum tl_status tl_picture_read(struct tl_picture *out, struct tl_bytes file);
+struct tl_confined_job;
+extern const struct tl_confined_job tl_picture_job;
+
 #endif

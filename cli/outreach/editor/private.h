@@ -2,7 +2,7 @@
 #ifndef TL_OUTREACH_EDITOR_PRIVATE_H
 #define TL_OUTREACH_EDITOR_PRIVATE_H
 
-#include "wording/draft.h"
+#include "base/draft.h"
 
 #include "tl/bytes.h"
 #include "tl/json.h"

@@ -1,10 +1,10 @@
 /* Experiments as results, and as sentences of the daily summary. */
 #include "private.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "result/emit.h"
-#include "wording/draft.h"
 
 #define NEWS_DAYS 7
 #define LINE_TEXT 1000u

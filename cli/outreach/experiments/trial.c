@@ -1,6 +1,7 @@
 /* Turns a request into what the trial arm gets, and refuses what this member cannot try. */
 #include "private.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "client/names.h"
 #include "dry_run/rules.h"
@@ -8,7 +9,6 @@
 #include "settings/forms.h"
 #include "settings/schedule.h"
 #include "settings/schedule_form.h"
-#include "wording/draft.h"
 #include "work/ways.h"
 
 #define NUMBER_MAX_DIGITS 3u

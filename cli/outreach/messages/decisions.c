@@ -5,6 +5,7 @@
 #include "stop_link.h"
 
 #include "base/today.h"
+#include "gate/restore_steps.h"
 #include "records/loading.h"
 #include "records/machines.h"
 #include "records/restores.h"
@@ -129,6 +130,7 @@ enum tl_status tl_send_switch(struct tl_workspace *ws, bool on, struct tl_why *w
     tl_given_begin(&given);
     tl_sender_set(records, "stopped", on ? 0 : tl_now_s(), "");
     if (on) {
+        tl_restore_step_note(ws, TL_STEP_MESSAGES);
         tl_sender_set(records, "restores_known", tl_restores_count(records), "");
         /* Every address gets a new chance.  No clock tells what was before: seconds can tie. */
         tl_db_script(records->db,

@@ -5,8 +5,8 @@
 #include "on_request.h"
 #include "thanks.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
-#include "wording/draft.h"
 #include "work/jobs.h"
 
 #include "tl/outbox.h"

@@ -3,10 +3,10 @@
 
 #include "suggestions.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/today.h"
-#include "wording/draft.h"
 
 #define NUMBERS_TEXT 200u
 

@@ -1,11 +1,11 @@
 /* Reads and writes the assistant's suggestions, and puts them into words for staff. */
 #include "suggestions.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "intents/ruling.h"
 #include "intents/talk.h"
-#include "wording/draft.h"
 
 uint32_t tl_noted_intents(const struct tl_json *notes, const char *key)
 {

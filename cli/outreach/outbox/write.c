@@ -3,6 +3,7 @@
 
 #include "actions/act.h"
 #include "actions/booked.h"
+#include "base/draft.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "messages/enclosures.h"
@@ -10,7 +11,6 @@
 #include "messages/reply_intents.h"
 #include "records/message_files.h"
 #include "result/emit.h"
-#include "wording/draft.h"
 #include "work/jobs.h"
 #include "workspace/find_case.h"
 

@@ -1,6 +1,6 @@
 #include "phrases.h"
 
-#include "draft.h"
+#include "base/draft.h"
 
 #include "base/mem.h"
 #include "tl/entry.h"

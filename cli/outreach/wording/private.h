@@ -3,7 +3,7 @@
 #define TL_OUTREACH_WORDING_PRIVATE_H
 
 #include "answer.h"
-#include "draft.h"
+#include "base/draft.h"
 #include "files.h"
 #include "markup.h"
 #include "occasion.h"

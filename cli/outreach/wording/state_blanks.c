@@ -2,8 +2,8 @@
 
 #include "state_areas.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
-#include "draft.h"
 
 #define OF_DEBT(KEY, WHAT, REMEDY)                                                                 \
     {                                                                                              \

@@ -1,7 +1,7 @@
 #include "state_choice.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
-#include "draft.h"
 
 #include "base/ascii.h"
 #include "tl/entry.h"

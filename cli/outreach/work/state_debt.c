@@ -2,11 +2,11 @@
 #include "state_debt.h"
 
 #include "autopay/store.h"
+#include "base/draft.h"
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/short_number.h"
 #include "client/requests.h"
-#include "wording/draft.h"
 
 #include "tl/receipt.h"
 

@@ -3,8 +3,8 @@
 
 #include "state_words.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
-#include "wording/draft.h"
 
 static void add_line(struct tl_draft *all, const char *text)
 {

@@ -150,6 +150,7 @@ static enum tl_failure send_charge(struct tl_card_session *k, const struct tl_ma
                                    const struct tl_clearance *clearance)
 {
     struct tl_card_fact failed = {.kind = TL_FACT_FAILED, .live = m->live, .at_s = k->now_s};
+    char copy[TL_CARD_COPY];
     enum tl_status status;
 
     tl_clearance_require(clearance, TL_GATE_TAKE);
@@ -159,7 +160,8 @@ static enum tl_failure send_charge(struct tl_card_session *k, const struct tl_ma
                                 .amount_minor = checkout->course.share[0].amount_minor,
                                 .currency = m->currency,
                                 .customer = m->customer,
-                                .card = m->card},
+                                .card = m->card,
+                                .copy = tl_checkout_copy(k, checkout, copy)},
         &failed.failure, k->why);
     if (first && failed.failure != TL_FAILURE_NONE)
         status = TL_ERR_REFUSED;
@@ -298,6 +300,9 @@ static const struct tl_clearance *clear(struct tl_card_session *k, struct charge
     k->status = tl_gate_open(&gate, k->ws, NULL, k->why);
     if (k->status != TL_OK)
         return NULL;
+    if (!tl_cards_are_current(k))
+        (void)tl_gate_raise(&gate, TL_CAUSE_PAYMENTS_MISSING, "cards",
+                            "the card processor has not been read since the restore");
     if (!tl_gate_check(&gate, TL_GATE_TAKE, debt, &verdict))
         (void)tl_gate_prove(&gate);
     clearance = verdict.causes == 0 ? tl_gate_clear(&gate, TL_GATE_TAKE, debt, &verdict) : NULL;

@@ -86,6 +86,7 @@ enum tl_status tl_card_checkout(struct tl_workspace *ws, const struct tl_process
 {
     struct tl_checkout checkout;
     struct tl_card_session k;
+    char copy[TL_CARD_COPY];
 
     *page = (struct tl_card_page){.id = ""};
     tl_card_session_open(&k, ws, processor, why);
@@ -106,7 +107,8 @@ enum tl_status tl_card_checkout(struct tl_workspace *ws, const struct tl_process
                                     .amount_minor = tl_course_asked_minor(&checkout.course),
                                     .currency = checkout.course.currency,
                                     .until_s = checkout.made_s + TL_CARD_PAGE_S,
-                                    .visit = visit},
+                                    .visit = visit,
+                                    .copy = tl_checkout_copy(&k, &checkout, copy)},
             page);
     tl_checkout_free(&checkout);
     return tl_card_session_end(&k);

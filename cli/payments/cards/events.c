@@ -6,6 +6,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "records/payouts.h"
+#include "records/restores.h"
 
 #define POLL_S    600
 #define OVERLAP_S 3600 /* for clocks that differ, and events that are listed late */
@@ -39,6 +40,7 @@ static void keep(struct tl_card_session *k, const struct tl_card_fact *fact)
                            k->why);
     } else {
         tl_db_begin(k->db);
+        tl_checkout_rebuild(k, fact);
         tl_fact_insert(k, fact);
         tl_card_session_commit(k);
     }
@@ -132,19 +134,45 @@ static enum tl_status take(void *host, const struct tl_card_fact *fact, struct t
     return tl_card_session_end(host);
 }
 
-void tl_cards_poll(struct tl_card_session *k)
+/* 0: it has never been asked. */
+static int64_t last_poll_s(struct tl_card_session *k)
 {
-    const struct tl_cell name = tl_cell_text(k->processor->kind->name);
+    return tl_db_number(k->db, "SELECT at_s FROM card_poll WHERE processor = ?",
+                        TL_VALUES(k->processor->kind->name), 0);
+}
+
+/* A restore that is dated ahead, by a clock that was wrong, must not hold charges for good. */
+bool tl_cards_are_current(struct tl_card_session *k)
+{
+    const int64_t restored_s = tl_restores_point(&k->ws->records).time_s;
+
+    return last_poll_s(k) >= tl_lesser(restored_s, k->now_s - (restored_s > k->now_s ? POLL_S : 0));
+}
+
+/* A backup may be from before the first checkout.  0: there is nothing to ask about. */
+static int64_t first_doubt_s(struct tl_card_session *k)
+{
+    const struct tl_restore_point point = tl_restores_point(&k->ws->records);
     const int64_t first_s =
         tl_db_number(k->db,
                      "SELECT coalesce(min(made_s), 0) FROM (SELECT min(made_s) AS made_s FROM"
                      " card_checkout UNION SELECT min(made_s) FROM card_mandate) AS first",
                      NULL, 0, 0);
-    const int64_t last_s =
-        tl_db_number(k->db, "SELECT at_s FROM card_poll WHERE processor = ?", &name, 1, first_s);
+    const int64_t lost_s = point.reached_s != 0 ? point.reached_s
+                           : point.time_s != 0  ? point.time_s - KEPT_S + TL_DAY_S
+                                                : 0;
+
+    return first_s != 0 && lost_s != 0 ? tl_lesser(first_s, lost_s) : first_s + lost_s;
+}
+
+void tl_cards_poll(struct tl_card_session *k)
+{
+    const struct tl_cell name = tl_cell_text(k->processor->kind->name);
+    const int64_t last_s = last_poll_s(k) != 0 ? last_poll_s(k) : first_doubt_s(k);
     enum tl_status status;
 
-    if (!tl_card_session_ok(k) || last_s == 0 || (k->now_s >= last_s && k->now_s < last_s + POLL_S))
+    if (!tl_card_session_ok(k) || last_s == 0 ||
+        (k->now_s >= last_s && k->now_s < last_s + POLL_S && tl_cards_are_current(k)))
         return;
     if (k->now_s > last_s + KEPT_S)
         tl_warn(tl_workspace_listener(k->ws), NULL,

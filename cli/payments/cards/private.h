@@ -241,8 +241,18 @@ void tl_page_review(struct tl_card_session *k, const char *id);
 void tl_card_page_ask(struct tl_card_session *k, const struct tl_card_order *order,
                       struct tl_card_page *page);
 
+/* ---- copy.c ---- */
+
+/* The same checkout always gives the same text, as a repeated request needs. */
+const char *tl_checkout_copy(const struct tl_card_session *k, const struct tl_checkout *checkout,
+                             char out[TL_CARD_COPY]);
+/* In a transaction.  Puts back the fact's checkout from its copy, if a restore has lost it. */
+void tl_checkout_rebuild(struct tl_card_session *k, const struct tl_card_fact *fact);
+
 /* ---- events.c ---- */
 
+/* False from a restore until a poll has read what the processor did meanwhile. */
+bool tl_cards_are_current(struct tl_card_session *k);
 void tl_cards_poll(struct tl_card_session *k);
 
 /* ---- moved.c ---- */
@@ -379,6 +389,8 @@ struct tl_json *tl_card_overpayments(struct tl_card_session *k);
 
 /* The key of the metadata that has our id. */
 #define TL_STRIPE_MARK "tallystick"
+/* A value of metadata has at most 500 characters, so a copy takes the keys MARK_0, MARK_1... */
+#define TL_STRIPE_VALUE_MAX 500u
 
 /* Later versions lack `payment_method_types`.  docs/guides/cards.md names it too. */
 #define TL_STRIPE_VERSION "2026-08-26.dahlia"

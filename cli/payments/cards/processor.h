@@ -12,6 +12,9 @@
 
 #define TL_CARD_NAME 256u /* one of the processor's ids */
 
+/* A sealed copy of a checkout, in base64, which the processor keeps with its payment. */
+#define TL_CARD_COPY 1400u
+
 /* The records keep these numbers. */
 enum tl_fact_kind {
     TL_FACT_NONE = 0, /* the event does not concern us */
@@ -40,6 +43,7 @@ struct tl_card_fact {
     char payment[TL_CARD_NAME]; /* the processor's; of a saved card, its customer */
     char object[TL_CARD_NAME];  /* what it is about: payment, refund, dispute, card or payout */
     char words[TL_CARD_NAME];   /* of a payout, on the bank statement */
+    char copy[TL_CARD_COPY];    /* not stored */
 };
 
 struct tl_card_order {
@@ -51,6 +55,7 @@ struct tl_card_order {
     const char *customer;              /* of a charge */
     const char *card;                  /* likewise */
     const char *payment;               /* of a refund */
+    const char *copy;                  /* of a payment's page or a charge */
 };
 
 struct tl_fact_taker {

@@ -194,8 +194,21 @@ static enum tl_status ask_to_save(const struct tl_processor *p, const struct tl_
     return status;
 }
 
+static void put_copy(struct call *c, const char *copy)
+{
+    for (size_t at = 0; copy != NULL && at < strlen(copy); at += TL_STRIPE_VALUE_MAX) {
+        char name[48];
+        char part[TL_STRIPE_VALUE_MAX + 1u];
+
+        TL_FORMAT(name, "metadata[" TL_STRIPE_MARK "_%zu]", at / TL_STRIPE_VALUE_MAX);
+        TL_FORMAT(part, "%.*s", (int)TL_STRIPE_VALUE_MAX, copy + at);
+        field(c, name, part);
+    }
+}
+
 static void ask_to_pay(const struct tl_card_order *order, struct call *c)
 {
+    put_copy(c, order->copy);
     field(c, "mode", "payment");
     field(c, "submit_type", "pay");
     /* Its conversion would cost the debtor a fee. */
@@ -258,6 +271,7 @@ static enum tl_status charge(const struct tl_processor *p, const struct tl_card_
     field(&c, "confirm", "true");
     field(&c, "off_session", "true");
     field(&c, "metadata[" TL_STRIPE_MARK "]", order->id);
+    put_copy(&c, order->copy);
     status = send_call(p, &c, why);
     if (status == TL_ERR_REFUSED)
         *failure = tl_stripe_error_failure(tl_json_get(c.answer, "error"));

@@ -102,6 +102,18 @@ static const char *mark_of(const struct tl_json *object)
     return tl_json_get_str(tl_json_get(object, "metadata"), TL_STRIPE_MARK);
 }
 
+static void copy_read(struct tl_card_fact *fact, const struct tl_json *object)
+{
+    for (size_t at = 0; at < sizeof fact->copy && strlen(fact->copy) == at;
+         at += TL_STRIPE_VALUE_MAX) {
+        char name[48];
+
+        TL_FORMAT(name, TL_STRIPE_MARK "_%zu", at / TL_STRIPE_VALUE_MAX);
+        (void)snprintf(fact->copy + at, sizeof fact->copy - at, "%s",
+                       tl_json_get_str(tl_json_get(object, "metadata"), name));
+    }
+}
+
 static bool money_read(struct tl_card_fact *fact, const struct tl_json *object, const char *key)
 {
     const char *lower = tl_json_get_str(object, "currency");
@@ -290,6 +302,7 @@ bool tl_stripe_read(const struct tl_json *event, struct tl_card_fact *fact)
         if (!tl_json_has_str(event, "type", types[i].type))
             continue;
         fact->kind = types[i].kind;
+        copy_read(fact, object);
         if (!has_our_fields(event, object) || !types[i].read(object, fact))
             return false;
     }

@@ -92,7 +92,7 @@ static enum tl_status begin(struct tl_connection *connection, const char *name, 
                             "a connection's name has 1 to %u lowercase letters, digits and dashes",
                             TL_CONNECTION_NAME_MAX);
     memcpy(connection->name, name, len + 1u);
-    return tl_workspace_records(connection->ws, &connection->records, why);
+    return tl_workspace_records_unlocked(connection->ws, &connection->records, why);
 }
 
 enum tl_status tl_connection_open(struct tl_connection *connection, struct tl_workspace *ws,

@@ -18,13 +18,10 @@
 #include "records/connections.h"
 
 #include "tl/file.h"
+#include "tl/security.h"
 #include "tl/workspace.h"
 
 #define TL_CONNECTION_NAME_MAX 32u
-#define TL_SLOT_SETTINGS       "settings"
-#define TL_SLOT_TOKENS         "tokens"
-#define TL_SLOT_DRAFT          "draft"
-#define TL_SLOT_DRAFT_TOKENS   "draft-tokens"
 
 struct tl_connection {
     struct tl_workspace *ws;

@@ -163,6 +163,8 @@ static enum tl_status draft_adopt(struct tl_connection *connection, struct tl_wh
     tl_connection_slot_put(records, connection->name, TL_SLOT_DRAFT, NULL);
     tl_connection_slot_put(records, connection->name, TL_SLOT_DRAFT_TOKENS, NULL);
     tl_json_free(tokens);
+    tl_security_note(connection->ws, "connection_made", "%s: %s", connection->name,
+                     connection->session.connector->title);
     return tl_records_commit(records->db, why);
 }
 
@@ -255,7 +257,7 @@ static enum tl_status draft_open(struct tl_connection *connection, struct tl_wor
 {
     struct tl_records *records = NULL;
     struct tl_json *before = NULL;
-    enum tl_status status = tl_workspace_records(ws, &records, why);
+    enum tl_status status = tl_workspace_records_unlocked(ws, &records, why);
 
     if (status == TL_OK) {
         before = tl_connection_slot_read(records, request->name, TL_SLOT_SETTINGS);

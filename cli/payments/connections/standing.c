@@ -243,7 +243,8 @@ enum tl_status tl_connect_show(struct tl_workspace *ws, const char *name, struct
     return status;
 }
 
-static enum tl_status forget(const struct tl_mirror *mirror, int64_t *unwritten, struct tl_why *why)
+static enum tl_status forget(struct tl_workspace *ws, const struct tl_mirror *mirror,
+                             int64_t *unwritten, struct tl_why *why)
 {
     struct tl_db *db = mirror->records->db;
     int64_t counts[TL_WRITE_CAUSES] = {0};
@@ -255,6 +256,7 @@ static enum tl_status forget(const struct tl_mirror *mirror, int64_t *unwritten,
     tl_mirror_drop(mirror);
     tl_connection_holds_drop(mirror->records, mirror->name);
     tl_db_put(db, "DELETE FROM connection_slot WHERE name = ?", TL_VALUES(mirror->name));
+    tl_security_note(ws, "connection_removed", "%s", mirror->name);
     return tl_records_commit(db, why);
 }
 
@@ -272,7 +274,7 @@ enum tl_status tl_connect_remove(struct tl_workspace *ws, const char *name, stru
     if (status == TL_OK)
         status = tl_poll_lock(connection, &fd, why);
     if (status == TL_OK)
-        status = forget(&(struct tl_mirror){connection->records, name}, &unwritten, why);
+        status = forget(ws, &(struct tl_mirror){connection->records, name}, &unwritten, why);
     if (fd >= 0)
         (void)close(fd);
     tl_mem_free(connection);

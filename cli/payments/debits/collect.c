@@ -13,6 +13,7 @@
 #include "client/requests.h"
 #include "facts/follow.h"
 #include "gate/gate.h"
+#include "gate/restore_steps.h"
 #include "post/waiting.h"
 #include "records/restores.h"
 #include "result/emit.h"
@@ -552,6 +553,8 @@ static void run(struct collecting *c)
     if (!c->request->dry_run)
         (void)tl_waiting_entries_resend(c->d.ws, &(struct tl_why){0});
     c->d.status = c->request->dry_run ? TL_OK : tl_debts_follow(c->d.ws, c->d.why);
+    if (c->d.status == TL_OK && c->request->after_restore && !c->request->dry_run)
+        c->d.status = tl_restore_step_sign(c->d.ws, TL_STEP_MONEY, c->d.why);
     if (c->d.status == TL_OK)
         c->d.status = tl_gate_open(&c->gate, c->d.ws, NULL, c->d.why);
     if (c->d.status != TL_OK)

@@ -7,11 +7,11 @@
 #include "autopay/installments.h"
 
 #include "actions/collectible.h"
+#include "base/draft.h"
 #include "base/mem.h"
 #include "dry_run/rehearsal.h"
 #include "records/wording.h"
 #include "result/emit.h"
-#include "wording/draft.h"
 #include "wording/phrases.h"
 #include "work/disclosures.h"
 #include "work/state_table.h"

@@ -5,6 +5,8 @@
 #include "drop_folder/drop_folder.h"
 #include "workspace/inside.h"
 
+#include "tl/security.h"
+
 #include "tl/hash.h"
 
 #include <errno.h>
@@ -52,7 +54,7 @@ enum tl_status tl_bank_feed_open(struct tl_bank_feed *feed, struct tl_workspace 
         return tl_why_field(why, TL_ERR_USAGE, "name",
                             "a connection's name has 1 to %u lowercase letters, digits and dashes",
                             TL_CONNECTION_NAME_MAX);
-    status = tl_workspace_records(ws, &feed->records, why);
+    status = tl_workspace_records_unlocked(ws, &feed->records, why);
     if (status == TL_OK)
         status = lock_take(feed, why);
     if (status != TL_OK)
@@ -93,8 +95,12 @@ enum tl_status tl_bank_feed_store(struct tl_bank_feed *feed, bool ready, struct 
     tl_json_set_bool(feed->settings, "ready", ready);
     /* The routine sees a new sign-in by another time. */
     tl_json_set_int(feed->settings, "signed_in_s", tl_now_s() + (tl_now_s() == before_s));
-    return tl_connection_slot_write(feed->records, feed->name, TL_SLOT_SETTINGS, feed->settings,
-                                    why);
+    tl_db_begin(feed->records->db);
+    tl_connection_slot_put(feed->records, feed->name, TL_SLOT_SETTINGS, feed->settings);
+    if (ready)
+        tl_security_note(feed->ws, "connection_made", "%s: %s", feed->name,
+                         tl_json_get_str(feed->settings, "vendor"));
+    return tl_records_commit(feed->records->db, why);
 }
 
 /* ---- delivery ---- */

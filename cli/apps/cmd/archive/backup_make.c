@@ -11,7 +11,9 @@
 #include "call/say.h"
 #include "client/client.h"
 #include "client/requests.h"
+#include "db/page_copy.h"
 #include "records/copy.h"
+#include "records/items.h"
 #include "records/takeover.h"
 #include "workspace/inside.h"
 
@@ -35,6 +37,9 @@ struct backup_builder {
     struct tl_config config;
     struct tl_backup_places places;
     struct tl_backup_writer *writer;
+    struct tl_series *series; /* NULL: the file belongs to none */
+    bool changes;             /* it has only what has changed */
+    char plain_keys[TL_PATH_MAX];
     struct tl_backup_target target;
     struct tl_genesis_file genesis;
     struct tl_owner owner;
@@ -215,7 +220,7 @@ static enum tl_status add(struct backup_builder *m, const char *name, const char
                           struct tl_why *why)
 {
     m->made->files++;
-    return tl_backup_add(m->writer, name, path, why);
+    return tl_series_add(m->series, m->writer, name, path, why);
 }
 
 static enum tl_status add_if_there(struct backup_builder *m, const char *name, const char *path,
@@ -271,9 +276,14 @@ static enum tl_status add_keys(struct backup_builder *m, struct tl_why *why)
 
 static enum tl_status add_about(struct backup_builder *m, struct tl_why *why)
 {
-    char text[256];
+    char series[TL_SERIES_ABOUT_TEXT] = "";
+    char text[256u + sizeof series];
 
-    TL_FORMAT(text, "tallystick backup v1\nmember %s\nmade %s\n", m->member, m->when);
+    if (m->series != NULL)
+        tl_series_about(m->series, series);
+    if (m->changes)
+        return tl_backup_put(m->writer, "about", tl_bytes_str(series), why);
+    TL_FORMAT(text, "tallystick backup v1\nmember %s\nmade %s\n%s", m->member, m->when, series);
     tl_backup_keys_line(m->keys, m->config.dir);
     m->made->files++;
     return tl_backup_put(m->writer, "about", tl_bytes_str(text), why);
@@ -316,6 +326,8 @@ static enum tl_status add_ledger(struct backup_builder *m, struct tl_why *why)
 
     if (!tl_path_join(stage, sizeof stage, m->places.data, TL_BACKUP_STAGE))
         return tl_path_too_long(m->places.data, why);
+    if (m->changes)
+        return add_all(m, "data", data, why);
     status = tl_backup_books_add(m->writer, m->config.dir, data, &m->made->files, why);
     if (status == TL_OK && m->made->running && m->made->files != files)
         status = stage_running(m, why);
@@ -351,7 +363,9 @@ static enum tl_status add_vault(struct backup_builder *m, struct tl_why *why)
     if (!tl_path_join(stage, sizeof stage, m->places.vault, TL_BACKUP_STAGE) ||
         !tl_path_join(keys, sizeof keys, stage, TL_BACKUP_KEYS))
         return tl_path_too_long(m->places.vault, why);
-    status = add(m, TL_BACKUP_KEYS, keys, why);
+    m->made->files++;
+    status =
+        tl_series_add_keys(m->series, m->writer, (struct tl_series_keys){keys, m->plain_keys}, why);
     if (status == TL_OK)
         status = add_people(m, stage, why);
     if (status == TL_OK) /* its keys lie there as well, and are in already */
@@ -371,11 +385,14 @@ static enum tl_status add_records_at(struct backup_builder *m, const char *folde
     status = tl_records_remove(copy, why);
     if (status == TL_OK)
         status = tl_records_file_make(folder, "backup.db", why);
+    /* Changes refer to pages, which a copy by rows would move. */
     if (status == TL_OK)
-        status = tl_records_copy(location, copy, why);
+        status = m->series != NULL && !tl_db_is_server(location)
+                     ? tl_db_copy_pages((struct tl_page_copy){location, copy, TL_ITEMS_TABLE}, why)
+                     : tl_records_copy(location, copy, why);
     if (status == TL_OK)
         status = tl_backup_records_name(&m->records, copy, tl_db_is_server(location), why);
-    if (status == TL_OK)
+    if (status == TL_OK && m->records.line[0] != '\0')
         status = add(m, name, copy, why);
     else if (status == TL_ERR_NOT_FOUND) { /* unused or lost: judge() tells which */
         *why = (struct tl_why){0};
@@ -403,7 +420,7 @@ static enum tl_status add_records(struct backup_builder *m, struct tl_why *why)
     status = tl_records_witness_read(&witness, &m->records.known, why);
     if (status == TL_OK && tl_file_exists(file))
         status = add_records_at(m, folder, file, TL_RECORDS_FOLDER "/" TL_RECORDS_FILE, why);
-    if (status == TL_OK && server[0] != '\0' && tl_file_exists(folder))
+    if (status == TL_OK && server[0] != '\0' && tl_file_exists(folder) && !m->changes)
         status = add_records_at(m, folder, server, TL_RECORDS_FOLDER "/" TL_RECORDS_RESTORED, why);
     return status;
 }
@@ -444,20 +461,27 @@ static enum tl_status judge(struct backup_builder *m, struct tl_why *why)
                          why);
 }
 
-static enum tl_status write_all(struct backup_builder *m, struct tl_why *why)
+static enum tl_status add_member(struct backup_builder *m, struct tl_why *why)
 {
-    enum tl_status status = create(m, why);
+    enum tl_status status = add_small(m, why);
 
-    if (status == TL_OK)
-        status = add_small(m, why);
     if (status == TL_OK)
         status = add_ledger(m, why);
     if (status == TL_OK)
         status = add_vault(m, why);
     if (status == TL_OK)
         status = add_records(m, why);
+    return status == TL_OK ? tl_backup_settings_add(m->writer, m->series, m->config.genesis.text,
+                                                    &m->made->files, why)
+                           : status;
+}
+
+static enum tl_status write_all(struct backup_builder *m, struct tl_why *why)
+{
+    enum tl_status status = create(m, why);
+
     if (status == TL_OK)
-        status = tl_backup_settings_add(m->writer, m->config.genesis.text, &m->made->files, why);
+        status = add_member(m, why);
     if (status == TL_OK)
         status = judge(m, why);
     if (status == TL_OK)
@@ -476,17 +500,20 @@ static enum tl_status write_all(struct backup_builder *m, struct tl_why *why)
 
 /* ---- all of it ---- */
 
-static enum tl_status know_member(struct backup_builder *m, struct tl_why *why)
+enum tl_status tl_backup_member(const char *dir, char id[TL_MEMBER_ID_MAX + 1], struct tl_why *why)
 {
+    struct tl_config config;
     struct tl_keyfile key;
     char path[TL_PATH_MAX];
-    enum tl_status status;
+    enum tl_status status = tl_config_load(&config, dir, NULL, why);
 
-    if (!tl_path_join(path, sizeof path, m->config.keys.text, "consensus.key"))
-        return tl_path_too_long(m->config.keys.text, why);
+    if (status != TL_OK)
+        return status;
+    if (!tl_path_join(path, sizeof path, config.keys.text, "consensus.key"))
+        return tl_path_too_long(config.keys.text, why);
     status = tl_keyfile_load(&key, path, TL_KEY_CONSENSUS, why);
     if (status == TL_OK)
-        TL_COPY(m->member, key.member);
+        (void)memcpy(id, key.member, sizeof key.member);
     tl_keyfile_wipe(&key);
     return status;
 }
@@ -552,6 +579,16 @@ static enum tl_status take_over(const struct backup_builder *m, struct tl_why *w
     return status;
 }
 
+/* The shipper may work in another directory. */
+static enum tl_status begin_series(const struct backup_builder *m, struct tl_why *why)
+{
+    if (!tl_path_join(m->series->backup, TL_PATH_MAX, m->series->folder,
+                      strrchr(m->made->path, '/') + 1))
+        return tl_path_too_long(m->series->folder, why);
+    m->series->sequence = (int64_t)m->target.label.sequence;
+    return tl_series_commit(m->series, why);
+}
+
 static enum tl_status make(struct backup_builder *m, struct tl_why *why)
 {
     struct tl_dirlock ledger = {-1};
@@ -564,10 +601,14 @@ static enum tl_status make(struct backup_builder *m, struct tl_why *why)
     if (status == TL_OK && take_over(m, &ignored) != TL_OK)
         tl_warning("the backup lacks the account numbers and exports in '%s': %s", m->plan->home,
                    ignored.text);
+    if (m->series != NULL)
+        tl_series_begin(m->series, true, m->places.vault[0] != '\0' ? m->plain_keys : NULL);
     if (status == TL_OK)
         status = quiet_copy(m, &ledger, why);
     if (status == TL_OK)
         status = write_all(m, why);
+    if (status == TL_OK && m->series != NULL)
+        status = begin_series(m, why);
     if (status == TL_OK)
         status = note_made(m, why);
     /* The same request again makes the node read that note, so that its status is current. */
@@ -592,28 +633,107 @@ static enum tl_status lock_out(const char *dir, struct tl_dirlock *lock, struct 
     return tl_why_set(why, TL_ERR_CONFLICT, "another backup of it is being made");
 }
 
+static enum tl_status prepare(struct backup_builder *m, struct tl_dirlock *alone,
+                              struct tl_why *why)
+{
+    const char *dir = m->plan->dir;
+    enum tl_status status = tl_config_load(&m->config, dir, NULL, why);
+
+    m->places = (struct tl_backup_places){m->config.data.text, m->config.vault.text,
+                                          m->config.vault_keys_a.text};
+    if (status == TL_OK &&
+        !tl_path_join(m->plain_keys, sizeof m->plain_keys, m->places.vault_keys, TL_BACKUP_KEYS))
+        status = tl_path_too_long(m->places.vault_keys, why);
+    if (status == TL_OK)
+        status = tl_backup_member(dir, m->member, why);
+    if (status == TL_OK)
+        status = tl_genesis_file_read(&m->genesis, m->config.genesis.text, why);
+    return status == TL_OK ? lock_out(dir, alone, why) : status;
+}
+
+/* Its lock makes this backup wait for changes that are being written.  A backup is made even if the
+ * index cannot be read. */
+static void find_series(struct backup_builder *m, struct tl_series *own)
+{
+    struct tl_why why = {0};
+
+    m->series = m->plan->series;
+    if (m->series != NULL || tl_owner_begin(&m->owner, &why) != TL_OK)
+        return;
+    if (tl_series_open(own, m->plan->dir, false, &why) != TL_OK)
+        tl_warning("no changes can follow this backup: %s", why.text);
+    else if (tl_series_is_for(own, m->plan->target, &m->plan->to))
+        m->series = own;
+    tl_owner_end(&m->owner);
+}
+
 enum tl_status tl_full_backup_make(const struct tl_backup_request *plan,
                                    struct tl_backup_made *made, struct tl_why *why)
 {
     struct backup_builder m = {.plan = plan, .made = made};
+    struct tl_series series = {.lock = {-1}};
     struct tl_dirlock alone = {-1};
-    enum tl_status status = tl_config_load(&m.config, plan->dir, NULL, why);
+    enum tl_status status;
 
     *made = (struct tl_backup_made){0};
-    m.places = (struct tl_backup_places){m.config.data.text, m.config.vault.text,
-                                         m.config.vault_keys_a.text};
     tl_owner_of(&m.owner, plan->dir);
-    if (status == TL_OK)
-        status = know_member(&m, why);
-    if (status == TL_OK)
-        status = tl_genesis_file_read(&m.genesis, m.config.genesis.text, why);
-    if (status == TL_OK)
-        status = lock_out(plan->dir, &alone, why);
+    find_series(&m, &series);
+    status = prepare(&m, &alone, why);
     if (status == TL_OK)
         status = make(&m, why);
     if (status == TL_OK)
         status = tl_backup_retain(&m.target, plan->keep, &made->old, why);
     tl_backup_vault_close(&m.vault);
+    tl_dir_unlock(&alone);
+    tl_series_close(&series);
+    tl_genesis_file_free(&m.genesis);
+    return status;
+}
+
+/* ---- changes ---- */
+
+static enum tl_status write_changes(struct backup_builder *m, struct tl_why *why)
+{
+    const struct tl_backup_label label = tl_series_label(m->series);
+    enum tl_status status =
+        tl_backup_create(&m->writer, m->series->waiting, &m->plan->to, &label, why);
+
+    if (status == TL_OK)
+        status = add_member(m, why);
+    if (status == TL_OK && m->config.records.text[0] == '\0' &&
+        tl_backup_records_lost(&m->records, m->config.dir))
+        status = tl_why_set(why, TL_ERR_CORRUPT,
+                            "the member's records are missing, in whole or in part; see "
+                            "docs/operate/lost-records.md");
+    if (status == TL_OK)
+        status = add(m, "genesis.tally", m->config.genesis.text, why);
+    if (status == TL_OK)
+        status = tl_series_add_removals(m->series, m->writer, why);
+    if (status == TL_OK)
+        return tl_backup_finish(m->writer, &m->made->bytes, why);
+    tl_backup_drop(m->writer);
+    return status;
+}
+
+enum tl_status tl_backup_changes_make(const struct tl_backup_request *plan,
+                                      struct tl_backup_made *made, struct tl_why *why)
+{
+    struct backup_builder m = {.plan = plan, .made = made, .series = plan->series, .changes = true};
+    struct tl_dirlock alone = {-1};
+    enum tl_status status;
+
+    *made = (struct tl_backup_made){.running = true};
+    tl_owner_of(&m.owner, plan->dir);
+    status = prepare(&m, &alone, why);
+    if (status == TL_OK) {
+        tl_series_begin(m.series, false, m.places.vault[0] != '\0' ? m.plain_keys : NULL);
+        status = stage_running(&m, why);
+        if (status == TL_OK)
+            status = write_changes(&m, why);
+        (void)!tl_backup_unstage(&m.places, NULL); /* or the next stage replaces it */
+    }
+    if (status == TL_OK)
+        status = tl_series_commit(m.series, why);
     tl_dir_unlock(&alone);
     tl_genesis_file_free(&m.genesis);
     return status;

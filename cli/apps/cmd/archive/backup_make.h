@@ -19,6 +19,7 @@
 
 #include "backup_old.h"
 #include "backup_vault.h"
+#include "series.h"
 
 #include "tl/file.h"
 #include "tl/sign.h"
@@ -29,9 +30,10 @@ struct tl_backup_request {
     const char *target; /* a file, or a directory in which a new one gets member and time as name */
     const char *key;    /* that asks the node; NULL: author-main.key */
     struct tl_pubkey to;
-    uint32_t keep;       /* in a directory, the newest so many of the member stay; 0: all */
-    uint32_t timeout_ms; /* of the node's answer */
-    const char *home;    /* this user's folder for data, or NULL */
+    uint32_t keep;            /* in a directory, the newest so many of the member stay; 0: all */
+    uint32_t timeout_ms;      /* of the node's answer */
+    const char *home;         /* this user's folder for data, or NULL */
+    struct tl_series *series; /* if the caller has it open; else NULL */
 };
 struct tl_backup_made {
     char path[TL_PATH_MAX];
@@ -48,5 +50,15 @@ struct tl_backup_made {
 };
 TL_MUST_USE enum tl_status tl_full_backup_make(const struct tl_backup_request *plan,
                                                struct tl_backup_made *made, struct tl_why *why);
+
+/* The id of the member in that directory. */
+TL_MUST_USE enum tl_status tl_backup_member(const char *dir, char id[TL_MEMBER_ID_MAX + 1],
+                                            struct tl_why *why);
+/* cmd_whole.c: the value of --for, which may be NULL. */
+TL_MUST_USE enum tl_status tl_backup_key_load(const char *path, struct tl_pubkey *to,
+                                              struct tl_why *why);
+/* Writes the next changes of plan->series to its file `waiting`.  The node must run. */
+TL_MUST_USE enum tl_status tl_backup_changes_make(const struct tl_backup_request *plan,
+                                                  struct tl_backup_made *made, struct tl_why *why);
 
 #endif

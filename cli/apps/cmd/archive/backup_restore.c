@@ -32,6 +32,7 @@ struct restore {
     char genesis[TL_PATH_MAX];    /* its name until all is there; empty: it has not come yet */
     char records[2][TL_PATH_MAX]; /* the files of the records; a server's come as a second */
     size_t record_files;
+    char vault_keys[TL_PATH_MAX]; /* the first copy; empty: there are none */
 };
 
 static enum tl_status no_place(const char *name, struct tl_why *why)
@@ -130,17 +131,14 @@ static enum tl_status take_about(struct tl_backup_reader *reader, struct tl_back
 {
     struct tl_file_bytes text;
     enum tl_status status = tl_backup_read(reader, SMALL_BYTES_MAX, &text, why);
-    const char *member;
-    const char *made;
 
     if (status != TL_OK)
         return status;
-    member = strstr(text.text, "\nmember ");
-    made = strstr(text.text, "\nmade ");
-    if (member != NULL)
-        TL_FORMAT(done->member, "%.*s", (int)strcspn(member + 8, "\n"), member + 8);
-    if (made != NULL)
-        TL_FORMAT(done->made, "%.*s", (int)strcspn(made + 6, "\n"), made + 6);
+    if (done->member[0] == '\0') { /* a second one only adds to the first */
+        tl_about_line(done->member, sizeof done->member, text.text, "member");
+        tl_about_line(done->made, sizeof done->made, text.text, "made");
+        tl_about_line(done->series, sizeof done->series, text.text, "series");
+    }
     done->incomplete = done->incomplete || strstr(text.text, "\nincomplete\n") != NULL;
     done->lost_records = done->lost_records || strstr(text.text, "\nlost records\n") != NULL;
     tl_file_bytes_free(&text);
@@ -182,11 +180,12 @@ static enum tl_status open_keys(const struct restore *r, const char *sealed, con
 }
 
 /* Keys may be left on the disks of the machine that was lost (vault_parts.h: begun-anew). */
-static enum tl_status take_vault_keys(struct restore *r, struct tl_why *why)
+static enum tl_status take_vault_keys(void *restore, struct tl_backup_reader *reader,
+                                      struct tl_why *why)
 {
+    struct restore *r = restore;
+    const bool again = r->vault_keys[0] != '\0';
     char sealed[TL_PATH_MAX];
-    char a[TL_PATH_MAX];
-    char b[TL_PATH_MAX];
     char mark[TL_PATH_MAX];
     char blobs[TL_PATH_MAX];
     enum tl_status status;
@@ -194,21 +193,29 @@ static enum tl_status take_vault_keys(struct restore *r, struct tl_why *why)
     if (!tl_path_join(sealed, sizeof sealed, r->config.vault.text, "vault-keys.sealed") ||
         !tl_path_join(mark, sizeof mark, r->config.vault.text, "begun-anew") ||
         !tl_path_join(blobs, sizeof blobs, r->config.vault.text, "blobs") ||
-        !tl_path_join(a, sizeof a, r->config.vault_keys_a.text, TL_BACKUP_KEYS) ||
-        !tl_path_join(b, sizeof b, r->config.vault_keys_b.text, TL_BACKUP_KEYS))
+        !tl_path_join(r->vault_keys, TL_PATH_MAX, r->config.vault_keys_a.text, TL_BACKUP_KEYS))
         return tl_path_too_long(r->config.vault.text, why);
-    status = tl_afresh_folders(&r->config, why);
+    status = again ? tl_file_remove(r->vault_keys, why) : tl_afresh_folders(&r->config, why);
     if (status == TL_OK) /* the backup has no blob if everyone was erased */
         status = tl_dir_make(blobs, TL_FILE_SECRET, why);
     if (status == TL_OK)
-        status = save(r, sealed, why);
+        status = tl_backup_save(reader, sealed, why);
     if (status == TL_OK)
-        status = open_keys(r, sealed, a, why);
-    if (status == TL_OK)
-        status = tl_copy_file(a, b, why);
+        status = open_keys(r, sealed, r->vault_keys, why);
     if (status == TL_OK)
         status = tl_file_write(mark, TL_BYTES_NONE, TL_FILE_SECRET, why);
     return status == TL_OK ? tl_file_remove(sealed, why) : status;
+}
+
+static enum tl_status copy_vault_keys(const struct restore *r, struct tl_why *why)
+{
+    char second[TL_PATH_MAX];
+
+    if (r->vault_keys[0] == '\0')
+        return TL_OK;
+    return tl_path_join(second, sizeof second, r->config.vault_keys_b.text, TL_BACKUP_KEYS)
+               ? tl_copy_file(r->vault_keys, second, why)
+               : tl_path_too_long(r->config.vault_keys_b.text, why);
 }
 
 static enum tl_status take_genesis(struct restore *r, struct tl_why *why)
@@ -219,21 +226,63 @@ static enum tl_status take_genesis(struct restore *r, struct tl_why *why)
     return save(r, r->genesis, why);
 }
 
-static enum tl_status take_records(struct restore *r, const char *path, struct tl_why *why)
+static void list_records(struct restore *r, const char *path)
 {
-    struct tl_backup_records records = {.line = ""};
-    enum tl_status status = save(r, path, why);
-
-    if (r->record_files == TL_COUNT(r->records))
-        return no_place(path, why);
+    for (size_t i = 0; i < r->record_files; i++)
+        if (strcmp(r->records[i], path) == 0)
+            return;
     TL_COPY(r->records[r->record_files], path);
     r->record_files++;
-    /* A server's records also come back as a file, and move from there. */
-    if (status == TL_OK)
-        status = tl_backup_records_name(&records, path, false, why);
+}
+
+/* A server's records also come back as a file, and move from there. */
+static enum tl_status note_records(const struct restore *r, const char *path, struct tl_why *why)
+{
+    struct tl_backup_records records = {.line = ""};
+    enum tl_status status = tl_backup_records_name(&records, path, false, why);
+
     if (status == TL_OK)
         status = tl_backup_records_note(&records, r->plan->dir, why);
     return status == TL_OK ? tl_restores_note(path, why) : status;
+}
+
+/* ---- shipped changes ---- */
+
+static const char *changed_place(void *restore, const char *name, char room[TL_PATH_MAX])
+{
+    struct restore *r = restore;
+    const char *place;
+
+    if (strcmp(name, TL_BACKUP_KEYS) == 0)
+        return r->vault_keys;
+    if (strcmp(name, "genesis.tally") == 0)
+        return r->genesis;
+    if (strcmp(name, "tallyd.conf") == 0)
+        return tl_memberdir_path(room, TL_PATH_MAX, r->plan->dir, TL_MEMBERDIR_CONFIG) ? room
+                                                                                       : NULL;
+    place = tl_backup_settings_place(room, r->config.genesis.text, name)
+                ? room
+                : file_place(r, name, room);
+    if (place == NULL)
+        place = folder_place(r, name, room);
+    if (place != NULL && is_records(name))
+        list_records(r, place);
+    return place != NULL && make_above(place, NULL) == TL_OK ? place : NULL;
+}
+
+static enum tl_status apply_changes(struct restore *r, struct tl_why *why)
+{
+    struct tl_backup_label label = {.sequence = 0};
+    bool labeled;
+    const enum tl_status status = tl_backup_label_read(r->plan->file, &label, &labeled, why);
+
+    return status == TL_OK
+               ? tl_series_apply(&(struct tl_series_restore){r->plan->changes, r->done->member,
+                                                             r->done->series,
+                                                             (int64_t)label.sequence, r->plan->key,
+                                                             changed_place, take_vault_keys, r},
+                                 &r->done->changes, why)
+               : status;
 }
 
 /* ---- all of it ---- */
@@ -251,7 +300,7 @@ static enum tl_status take(struct restore *r, const char *name, struct tl_why *w
     if (strcmp(name, "genesis.tally") == 0)
         return take_genesis(r, why);
     if (strcmp(name, TL_BACKUP_KEYS) == 0 && r->config.vault.text[0] != '\0')
-        return take_vault_keys(r, why);
+        return take_vault_keys(r, r->reader, why);
     /* Two settings can name one file, or one of the member's keys. */
     if (tl_backup_settings_place(room, r->config.genesis.text, name))
         return tl_file_exists(room) ? TL_OK : save(r, room, why);
@@ -260,7 +309,9 @@ static enum tl_status take(struct restore *r, const char *name, struct tl_why *w
         place = folder_place(r, name, room);
     if (place == NULL)
         return no_place(name, why);
-    return is_records(name) ? take_records(r, place, why) : save(r, place, why);
+    if (is_records(name))
+        list_records(r, place);
+    return save(r, place, why);
 }
 
 static enum tl_status take_all(struct restore *r, struct tl_why *why)
@@ -314,7 +365,7 @@ static enum tl_status note_point(struct restore *r, struct tl_why *why)
     if (r->plan->alone)
         point.log_size = (int64_t)tl_chain_tip(ledger.replica.chain)->log_size;
     tl_stopped_close(&ledger);
-    if (tl_moment_read(tl_bytes_str(r->done->made), &made) == TL_OK)
+    if (tl_moment_read(tl_bytes_str(r->done->changes.reached), &made) == TL_OK)
         point.reached_s = made.time_s;
     for (size_t i = 0; status == TL_OK && i < r->record_files; i++)
         status = tl_restores_point_note(r->records[i], point, why);
@@ -341,6 +392,10 @@ static enum tl_status complete(struct restore *r, struct tl_why *why)
     enum tl_status status = tl_afresh_folders(&r->config, why);
 
     if (status == TL_OK)
+        status = copy_vault_keys(r, why);
+    for (size_t i = 0; status == TL_OK && i < r->record_files; i++)
+        status = note_records(r, r->records[i], why);
+    if (status == TL_OK)
         status = note_lost_records(r, why);
     if (status != TL_OK)
         return status;
@@ -362,6 +417,10 @@ static enum tl_status fill(struct restore *r, struct tl_why *why)
         status = tl_config_load(&r->config, r->plan->dir, NULL, why);
     if (status == TL_OK)
         status = take_all(r, why);
+    if (status == TL_OK && r->plan->changes != NULL)
+        status = apply_changes(r, why);
+    if (r->done->changes.files == 0)
+        TL_COPY(r->done->changes.reached, r->done->made);
     if (status == TL_OK)
         status = complete(r, why);
     if (status == TL_OK)
@@ -377,6 +436,8 @@ enum tl_status tl_backup_restore(const struct tl_backup_restore *plan,
     enum tl_status status = refuse_full(plan->dir, why);
 
     *done = (struct tl_backup_restored){0};
+    if (status == TL_OK && plan->changes != NULL && !tl_file_exists(plan->changes))
+        status = tl_why_set(why, TL_ERR_NOT_FOUND, "there is no folder \"%s\"", plan->changes);
     if (status == TL_OK)
         status = tl_backup_check(plan->file, &to, why);
     if (status == TL_OK)

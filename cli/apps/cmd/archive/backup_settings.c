@@ -3,6 +3,7 @@
 #include "private.h"
 
 #include "call/say.h"
+#include "http/outbound.h"
 #include "intake/yaml_file.h"
 #include "setup/portal.h"
 #include "setup/routine.h"
@@ -19,6 +20,7 @@
 
 struct setting_addition {
     struct tl_backup_writer *writer;
+    struct tl_series *series;
     char folder[TL_PATH_MAX]; /* without links */
     struct tl_json *seen;     /* the paths so far */
     uint64_t files;
@@ -136,7 +138,7 @@ static void add_path(struct setting_addition *a, const char *path, unsigned dept
         leave_out(path, "its name is too long");
     } else {
         a->files++;
-        a->status = tl_backup_add(a->writer, entry, real, a->why);
+        a->status = tl_series_add(a->series, a->writer, entry, real, a->why);
     }
     free(real);
 }
@@ -166,10 +168,10 @@ static bool real_folder(char out[TL_PATH_MAX], const char *genesis)
     return true;
 }
 
-enum tl_status tl_backup_settings_add(struct tl_backup_writer *writer, const char *genesis,
-                                      uint64_t *files, struct tl_why *why)
+enum tl_status tl_backup_settings_add(struct tl_backup_writer *writer, struct tl_series *series,
+                                      const char *genesis, uint64_t *files, struct tl_why *why)
 {
-    struct setting_addition a = {.writer = writer, .why = why};
+    struct setting_addition a = {.writer = writer, .series = series, .why = why};
 
     if (!real_folder(a.folder, genesis))
         return tl_why_errno(why, TL_ERR_IO, "cannot examine \"%s\"", a.folder);
@@ -188,6 +190,8 @@ void tl_backup_settings_open_up(const char *genesis)
 
     /* The portal runs as a user of its own, and the file has no secret. */
     if (tl_backup_settings_place(path, genesis, PREFIX TL_PORTAL_SETTINGS))
+        (void)chmod(path, 0644);
+    if (tl_backup_settings_place(path, genesis, PREFIX TL_OUTBOUND_FILE))
         (void)chmod(path, 0644);
 }
 

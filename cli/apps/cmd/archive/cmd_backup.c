@@ -22,6 +22,7 @@ static const struct tl_opt restore_options[] = {
     {"keys", "DIR", "take the keys from this directory instead of the backup"},
     {"secret", "FILE", "the key that opens an encrypted backup (tally backup keygen)"},
     {"alone", NULL, "this is the only voting member, and has been since the backup"},
+    {"changes", "FOLDER", "also apply the changes that were shipped there after the backup"},
     TL_OPT_END};
 static const struct tl_hint restore_hints[] = {
     {"secret", "give --secret FILE (from tally backup keygen), and leave out --keys"},
@@ -321,14 +322,25 @@ static enum tl_status plan_restore(struct trip *t, const char *to, struct tl_why
 
 static void print_restored(const struct tl_call *call, const struct tl_backup_restored *done)
 {
-    static const struct tl_column columns[] = {TL_COLUMN("member", "member", MEMBER),
-                                               TL_COLUMN("made", "backup made", TIME),
-                                               TL_COLUMN("height", "continues after block", NUMBER),
-                                               TL_COLUMN("files", "files", NUMBER), TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("member", "member", MEMBER),
+        TL_COLUMN("made", "backup made", TIME),
+        TL_COLUMN("changes", "changes applied", NUMBER, .in = TL_IN_TABLE | TL_IN_JSON),
+        TL_COLUMN("reached", "restored up to", TIME, .in = TL_IN_TABLE | TL_IN_JSON),
+        TL_COLUMN("height", "continues after block", NUMBER),
+        TL_COLUMN("files", "files", NUMBER),
+        TL_COLUMN_END};
     struct tl_json *row =
         TL_OBJECT(TL_STR("member", done->member), TL_STR("made", done->made),
                   TL_INT("height", (int64_t)done->height), TL_INT("files", (int64_t)done->files));
 
+    TL_SET(row, TL_INT("changes", done->changes.files), TL_STR("reached", done->changes.reached),
+           TL_FILLED("stopped", done->changes.stopped.text));
+    if (done->changes.stopped.text[0] != '\0')
+        tl_warning("%s", done->changes.stopped.text);
+    if (done->series[0] != '\0' && !tl_opt_given(&call->args, "changes"))
+        tl_warning("changes were shipped after this backup; to get them, restore again with "
+                   "--changes FOLDER");
     tl_backup_tell_incomplete(done, row);
     TL_EACH_ITEM (item, done->missing)
         tl_warning("not restored: %s", tl_json_chars(item));
@@ -343,7 +355,8 @@ static enum tl_status restore_whole(struct tl_call *call, struct tl_why *why)
     struct tl_backup_restored done;
     struct tl_keyfile key = {0};
     const struct tl_backup_restore plan = {call->args.word[0], call->args.word[1], &key,
-                                           tl_opt_given(&call->args, "alone")};
+                                           tl_opt_given(&call->args, "alone"),
+                                           tl_opt_value(&call->args, "changes")};
     enum tl_status status;
 
     if (secret == NULL || tl_opt_given(&call->args, "keys"))
@@ -352,9 +365,10 @@ static enum tl_status restore_whole(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = tl_backup_restore(&plan, &done, why);
     tl_keyfile_wipe(&key);
-    if (status == TL_OK)
-        print_restored(call, &done);
-    return status;
+    if (status != TL_OK)
+        return status;
+    print_restored(call, &done);
+    return done.changes.stopped.text[0] != '\0' ? TL_ERR_PARTIAL : TL_OK;
 }
 
 static bool is_file(const char *path)
@@ -374,9 +388,10 @@ static enum tl_status restore_any(struct tl_call *call, struct tl_why *why)
 
     if (is_file(from))
         return restore_whole(call, why);
-    if (tl_opt_given(&call->args, "secret"))
+    if (tl_opt_given(&call->args, "secret") || tl_opt_given(&call->args, "changes"))
         return tl_why_set(why, TL_ERR_USAGE,
-                          "it is not an encrypted backup file, so --secret has no effect");
+                          "it is not an encrypted backup file, so --%s has no effect",
+                          tl_opt_given(&call->args, "secret") ? "secret" : "changes");
     status = plan_restore(&t, to, why);
     /* The mark first: a restore that was cut off cannot vote either. */
     if (status == TL_OK)
@@ -408,8 +423,15 @@ static enum tl_status restore(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = restore_any(call, why);
     tl_owner_end(&owner);
-    if (status == TL_OK)
-        status = tl_owner_give(call->args.word[1], why);
+    if (status == TL_OK || status == TL_ERR_PARTIAL) {
+        const enum tl_status given = tl_owner_give(call->args.word[1], why);
+
+        if (given == TL_OK) {
+            *why = (struct tl_why){0}; /* the result says it all */
+            return status;
+        }
+        status = given;
+    }
     return tl_why_wrap(why, status, "cannot restore '%s'", call->args.word[0]);
 }
 
@@ -450,7 +472,7 @@ const struct tl_cmd tl_backup_commands[] = {
      .options = backup_options,
      .act = backup},
     {.name = "restore",
-     .usage = "BACKUP DIR [--secret FILE | --keys DIR] [--alone]",
+     .usage = "BACKUP DIR [--secret FILE [--changes FOLDER] | --keys DIR] [--alone]",
      .summary = "restore a member's directory from a backup",
      .more =
          "Restores each file to the location in the member's tallyd.conf. An encrypted backup "

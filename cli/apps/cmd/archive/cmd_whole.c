@@ -1,8 +1,14 @@
 /* Backups of a member that runs: its key, the backup, and whether it is whole. */
 #include "backup_make.h"
+#include "call/owner.h"
 #include "commands.h"
 #include "private.h"
+#include "setup/settings_text.h"
 #include "workspace/inside.h"
+
+#include "tl/security.h"
+
+#include <strings.h>
 
 /* So many people's data is linked, file by file, before the node answers. */
 #define NODE_MS 600000u
@@ -34,7 +40,7 @@ static enum tl_status keygen(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
-static enum tl_status read_public(const char *path, struct tl_pubkey *to, struct tl_why *why)
+enum tl_status tl_backup_key_load(const char *path, struct tl_pubkey *to, struct tl_why *why)
 {
     struct tl_keyfile key = {0};
     enum tl_status status;
@@ -113,7 +119,7 @@ static enum tl_status make(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = tl_opt_between(&call->args, "keep", (struct tl_bounds){0, 100000}, 0, &keep);
     if (status == TL_OK)
-        status = read_public(tl_opt_value(&call->args, "for"), &plan.to, why);
+        status = tl_backup_key_load(tl_opt_value(&call->args, "for"), &plan.to, why);
     if (status != TL_OK)
         return status;
     plan.dir = call->args.word[0];
@@ -181,6 +187,37 @@ static enum tl_status verify(struct tl_call *call, struct tl_why *why)
     return TL_OK;
 }
 
+static enum tl_status confirm(struct tl_call *call, struct tl_why *why)
+{
+    char mark[TL_PATH_MAX];
+    char path[TL_PATH_MAX];
+    char hex[2 * TL_PUBKEY_BYTES + 1];
+    struct tl_pubkey key;
+    enum tl_status status = tl_cmd_words(call, 2, 2, "the member's directory and the fingerprint");
+    const char *dir = call->args.word[0];
+    const char *given = call->args.word[1];
+
+    if (status != TL_OK)
+        return status;
+    if (!tl_path_join(mark, sizeof mark, dir, TL_BACKUP_KEY_UNCONFIRMED) ||
+        !tl_path_join(path, sizeof path, dir, TL_BACKUP_KEY_FILE))
+        return tl_path_too_long(dir, why);
+    status = tl_backup_key_load(path, &key, why);
+    if (status != TL_OK)
+        return status;
+    tl_hex(hex, tl_bytes(key.b, sizeof key.b));
+    if (strlen(given) < TL_BACKUP_FINGERPRINT || strncasecmp(hex, given, strlen(given)) != 0)
+        return tl_why_set(why, TL_ERR_DENIED,
+                          "that is not the fingerprint of this member's backup key: the first %d "
+                          "characters after \"public\" in the key file; if they differ, somebody "
+                          "else has set the key, so see `tally staff log --security`",
+                          TL_BACKUP_FINGERPRINT);
+    status = tl_owner_follow(dir, why);
+    if (status == TL_OK && tl_file_exists(mark))
+        status = tl_security_record(call->ws, "backup_key_confirmed", hex, why);
+    return status == TL_OK ? tl_file_remove(mark, why) : status;
+}
+
 const struct tl_cmd tl_backup_keygen_commands[] = {
     {.name = "backup keygen",
      .usage = "FILE",
@@ -188,6 +225,14 @@ const struct tl_cmd tl_backup_keygen_commands[] = {
      .more = "FILE is the secret key: keep it elsewhere.  Backups are encrypted with FILE.pub.",
      .example = "tally backup keygen backup.key",
      .act = keygen},
+    {.name = "backup confirm",
+     .usage = "DIR FINGERPRINT",
+     .summary = "confirm a backup key that an admin set on the pages",
+     .more =
+         "Until then, a key that was set over a week after the start allows no download and no\n"
+         "shipping.  Ask the admin for the fingerprint by phone or in person.",
+     .example = "tally backup confirm bank 3f9a07c2d41be655",
+     .act = confirm},
     {.name = "backup make",
      .usage = "DIR TARGET --for FILE.pub [--keep NUMBER]",
      .summary = "make an encrypted backup of a running member",

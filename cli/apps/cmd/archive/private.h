@@ -2,6 +2,8 @@
 #ifndef TL_CMD_ARCHIVE_PRIVATE_H
 #define TL_CMD_ARCHIVE_PRIVATE_H
 
+#include "series.h"
+
 #include "client/genesis_file.h"
 #include "replay/stopped.h"
 
@@ -93,7 +95,8 @@ struct tl_backup_restore {
     const char *file;
     const char *dir; /* empty, or not there */
     const struct tl_keyfile *key;
-    bool alone; /* somebody says that no other member has a vote */
+    bool alone;          /* somebody says that no other member has a vote */
+    const char *changes; /* optional: the folder of shipped changes */
 };
 struct tl_backup_restored {
     char member[TL_MEMBER_ID_MAX + 1];
@@ -102,6 +105,8 @@ struct tl_backup_restored {
     uint64_t height;
     bool incomplete; /* as `backup make` found */
     bool lost_records;
+    char series[2u * TL_HASH_BYTES + 1u]; /* its secret, if changes were shipped */
+    struct tl_series_applied changes;
     /* After a restore, sentences about what it could not bring back.  The caller frees the array.
      */
     struct tl_json *missing;
@@ -131,8 +136,8 @@ void tl_backup_tell_incomplete(const struct tl_backup_restored *read, struct tl_
 /* tl_backup_settings_add counts its entries in *files.  It warns of a file that lies outside the
  * folder or cannot be read, and leaves it out: the ledger's backup must not fail for that. */
 TL_MUST_USE enum tl_status tl_backup_settings_add(struct tl_backup_writer *writer,
-                                                  const char *genesis, uint64_t *files,
-                                                  struct tl_why *why);
+                                                  struct tl_series *series, const char *genesis,
+                                                  uint64_t *files, struct tl_why *why);
 /* tl_backup_settings_place gives where an entry belongs.  False: it is not one of these, or its
  * name would lead out of the folder. */
 TL_MUST_USE bool tl_backup_settings_place(char out[TL_PATH_MAX], const char *genesis,

@@ -3,6 +3,7 @@
 #include "context.h"
 
 #include "base/mem.h"
+#include "http/outbound.h"
 #include "private.h"
 #include "say.h"
 
@@ -62,6 +63,8 @@ enum tl_status tl_call_open(struct tl_call *call)
     told = tl_mem_new(1, sizeof *told);
     told->args = &call->args;
     resolve(call, told, &config);
+    if (config.genesis != NULL)
+        tl_outbound_use(config.genesis);
     call->ws = tl_workspace_new(&config);
     call->sink = tl_out_sink(&call->out);
     if (call->out.format == TL_OUT_TABLE)

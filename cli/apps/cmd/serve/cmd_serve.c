@@ -2,6 +2,7 @@
 #include "commands.h"
 
 #include "tl/memberdir.h"
+#include "tl/operations.h"
 #include "tl/tokens.h"
 
 static const struct tl_hint hints[] = {
@@ -20,6 +21,7 @@ static const struct tl_opt serve_options[] = {
 static const struct tl_opt add_options[] = {
     {"rights", "LIST", "any of read, submit, vault and health (default: read)"},
     {"expires", "DATE", "the first day on which the token is refused (default: never)"},
+    {"only", "LIST", "the operations or tags of the API that it opens (default: all)"},
     TL_OPT_END};
 
 static enum tl_status print_token(struct tl_call *call, const struct tl_token_request *request,
@@ -38,15 +40,49 @@ static enum tl_status print_token(struct tl_call *call, const struct tl_token_re
     return status;
 }
 
+/* A mistyped word would make a token that opens nothing. */
+static enum tl_status scope_check(const char *only, struct tl_why *why)
+{
+#define ROUTE(METHOD, PATH, TAG, OPERATION, ...) {#TAG, &(OPERATION)},
+#define OWN_ROUTE(METHOD, PATH, TAG, ...)        {#TAG, NULL},
+#define GUEST(...)
+    static const struct {
+        const char *tag;
+        const struct tl_operation *operation;
+    } routes[] = {
+#include "tl/routes.def"
+    };
+
+    for (const char *at = only; at != NULL;
+         at = strchr(at, ',') != NULL ? strchr(at, ',') + 1 : NULL) {
+        const struct tl_bytes word = tl_bytes(at, strcspn(at, ","));
+        bool known = false;
+
+        for (size_t i = 0; i < TL_COUNT(routes); i++)
+            known = known || tl_bytes_eq(word, tl_bytes_str(routes[i].tag)) ||
+                    (routes[i].operation != NULL &&
+                     tl_bytes_eq(word, tl_bytes_str(routes[i].operation->name)));
+        if (!known)
+            return tl_failed(
+                why, TL_ERR_USAGE,
+                "name them as in the OpenAPI document, such as: --only customers,search",
+                "the API has no operation or tag '%.*s'", (int)word.len, at);
+    }
+    return TL_OK;
+}
+
 static enum tl_status add(struct tl_call *call, struct tl_why *why)
 {
     const char *words = tl_opt_value(&call->args, "rights");
-    struct tl_token_request request = {.name = call->args.word[0]};
+    struct tl_token_request request = {.name = call->args.word[0],
+                                       .only = tl_opt_value(&call->args, "only")};
     uint16_t rights = 0;
     enum tl_status status = tl_cmd_words(call, 1, 1, "a name for the token");
 
     if (status == TL_OK)
         status = tl_opt_date(&call->args, "expires", &request.ends.given, &request.ends.days);
+    if (status == TL_OK)
+        status = scope_check(request.only, why);
     if (status != TL_OK)
         return status;
     if (words != NULL && (!tl_words_parse(&tl_token_right_words, words, &rights) || rights == 0))
@@ -99,7 +135,7 @@ const struct tl_cmd tl_serve_commands[] = {
      .hints = hints,
      .program = "tally-serve"},
     {.name = "token add",
-     .usage = "NAME [--rights LIST] [--expires DATE]",
+     .usage = "NAME [--rights LIST] [--only LIST] [--expires DATE]",
      .summary = "create a token for a program that uses the HTTP API",
      .more =
          "Prints the token, once; only its hash is stored. `read` shows cases and reports, "

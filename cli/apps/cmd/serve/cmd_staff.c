@@ -2,6 +2,7 @@
 #include "commands.h"
 
 #include "tl/compliance.h"
+#include "tl/security.h"
 #include "tl/staff.h"
 
 #define ROLES   "viewer, clerk, collector, compliance, manager or admin"
@@ -111,10 +112,12 @@ static enum tl_status remove_account(struct tl_call *call, struct tl_why *why)
                            : status;
 }
 
-static const struct tl_opt log_options[] = {{"case", "CASE", "only reads of this case"},
-                                            {"since", "DATE", "only from this day on"},
-                                            {"until", "DATE", "only up to this day"},
-                                            TL_OPT_END};
+static const struct tl_opt log_options[] = {
+    {"case", "CASE", "only reads of this case"},
+    {"since", "DATE", "only from this day on"},
+    {"until", "DATE", "only up to this day"},
+    {"security", NULL, "list sign-ins, grants, downloads and restores instead"},
+    TL_OPT_END};
 
 static enum tl_status show_log(struct tl_call *call, struct tl_why *why)
 {
@@ -126,6 +129,13 @@ static enum tl_status show_log(struct tl_call *call, struct tl_why *why)
         status = tl_opt_date(&call->args, "since", &request.since.given, &request.since.days);
     if (status == TL_OK)
         status = tl_opt_date(&call->args, "until", &request.until.given, &request.until.days);
+    if (status == TL_OK && request.case_name == NULL && tl_opt_given(&call->args, "security"))
+        return tl_security_log(
+            call->ws,
+            &(struct tl_security_log_request){.since = request.since, .until = request.until},
+            call->sink, why);
+    if (status == TL_OK && tl_opt_given(&call->args, "security"))
+        return tl_why_set(why, TL_ERR_USAGE, "the security log names no case; leave out --case");
     return status == TL_OK ? tl_reads(call->ws, &request, call->sink, why) : status;
 }
 
@@ -180,7 +190,7 @@ const struct tl_cmd tl_staff_add_commands[] = {
 
 const struct tl_cmd tl_staff_log_commands[] = {
     {.name = "staff log",
-     .usage = "[--case CASE] [--since DATE] [--until DATE]",
+     .usage = "[--case CASE | --security] [--since DATE] [--until DATE]",
      .summary = "list who saw personal data on the pages or the API",
      .more = "It has a row for each case of each view, newest first. `tally vault log` has the "
              "node's own record of reads, by key.",

@@ -6,8 +6,8 @@
 #include "settings_text.h"
 
 #include "base/mem.h"
+#include "base/sibling.h"
 #include "base/write_all.h"
-#include "call/sibling.h"
 #include "send/send_options.h"
 
 #include "tl/keyfile.h"

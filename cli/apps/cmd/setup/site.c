@@ -88,6 +88,9 @@ enum tl_status tl_site_read(struct tl_site *site, const char *dir, enum tl_site_
     *site = (struct tl_site){.has_file = tl_file_exists(path)};
     listen = scalar(tl_fields_at(fields.doc.root, "listen"));
     name = scalar(pages ? first_host(&fields) : tl_fields_at(fields.doc.root, "url"));
+    site->second_factor =
+        tl_is_filled(scalar(tl_fields_at(fields.doc.root, "second_factor"))) &&
+        strcmp(scalar(tl_fields_at(fields.doc.root, "second_factor")), "required") == 0;
     if (listen == NULL)
         listen = pages ? TL_STAFF_LISTEN : PORTAL_LISTEN;
     if (!listen_read(site, listen))
@@ -130,7 +133,7 @@ static char *hosts_with(const struct tl_fields *fields, const char *name)
     return NULL;
 }
 
-static enum tl_status hosts_write(const char *path, const char *hosts, bool dry_run,
+static enum tl_status hosts_write(const char *path, const char *hosts, bool guard, bool dry_run,
                                   struct tl_why *why)
 {
     static const char first[] = "# The server; docs/reference/settings.md has every setting.\n"
@@ -145,6 +148,11 @@ static enum tl_status hosts_write(const char *path, const char *hosts, bool dry_
     if (status == TL_OK)
         status = tl_fields_edit(
             &text, &(struct tl_fields_edit){.key = "hosts", .value = hosts, .bare = true}, why);
+    if (status == TL_OK && guard)
+        status = tl_fields_edit(
+            &text,
+            &(struct tl_fields_edit){.key = "second_factor", .value = "required", .bare = true},
+            why);
     if (status == TL_OK && !dry_run)
         status =
             tl_file_write(path, tl_bytes_str(text),
@@ -165,10 +173,14 @@ enum tl_status tl_site_host_put(const char *dir, const char *name, bool dry_run,
         return status;
     first = scalar(first_host(&fields));
     if (first == NULL || strcmp(first, name) != 0) {
+        /* Pages that get their first name are new to the world outside. */
+        const bool guard = first == NULL &&
+                           tl_fields_at(fields.doc.root, "second_factor") == NULL &&
+                           tl_fields_at(fields.doc.root, "single_sign_on") == NULL;
         char *hosts = hosts_with(&fields, name);
 
         status = hosts != NULL
-                     ? hosts_write(path, hosts, dry_run, why)
+                     ? hosts_write(path, hosts, guard, dry_run, why)
                      : tl_why_set(why, TL_ERR_LIMIT, "it has %u names; remove one", HOSTS_MAX);
         free(hosts);
     }

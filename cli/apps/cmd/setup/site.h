@@ -17,6 +17,7 @@ enum tl_site_kind { TL_SITE_PAGES, TL_SITE_PORTAL };
 
 struct tl_site {
     bool has_file;
+    bool second_factor;         /* is required */
     bool loopback;              /* it takes no plain HTTP from other machines */
     char local[64];             /* IP:PORT, at which this machine reaches it */
     char url[TL_SITE_URL_TEXT]; /* as people reach it; empty: it has no name */

@@ -1,9 +1,9 @@
 /* Chooses the language, and gathers what surrounds each of the debtor's pages. */
 #include "guest.h"
 
+#include "base/draft.h"
 #include "records/messages.h"
 #include "web/words.h"
-#include "wording/draft.h"
 
 #include "base/mem.h"
 

@@ -3,16 +3,21 @@
 
 #include "autopay/originator.h"
 #include "base/mem.h"
+#include "base/today.h"
 #include "fields/edit.h"
 #include "intake/text.h"
 #include "records/messages.h"
+#include "records/restores.h"
 #include "settings/forms.h"
 #include "setup/machine.h"
 #include "setup/portal.h"
 #include "setup/settings_text.h"
+#include "workspace/inside.h"
 
 #include "tl/cards.h"
 #include "tl/check.h"
+
+#include <sys/stat.h>
 
 #define KEY_TEXT 80u
 
@@ -355,6 +360,16 @@ void tl_form_edit(struct tl_settings_rewrite *w)
 
 /* ---- the key of backups ---- */
 
+/* In the first week, whoever installed the member is still at hand. */
+static bool is_young(const struct tl_round *round)
+{
+    struct stat genesis;
+
+    return tl_restores_count(round->records) == 0 &&
+           stat(round->ws->config.genesis, &genesis) == 0 &&
+           tl_now_s() - genesis.st_mtime < (int64_t)7 * TL_DAY_S;
+}
+
 /* A backup has all of the member's keys and passwords, so no page can replace the key that opens
  * it. */
 void tl_backup_key_edit(struct tl_settings_rewrite *w)
@@ -369,6 +384,10 @@ void tl_backup_key_edit(struct tl_settings_rewrite *w)
                                "backups have a key already, which only your operator can replace");
     if (strncmp(w->folder, machine, strlen(machine)) == 0)
         TL_FORMAT(folder, TL_MACHINE_BACKUPS "/%s", w->folder + strlen(machine));
+    if (!is_young(w->round))
+        file_add(w,
+                 (struct tl_rewritten_file){TL_BACKUP_KEY_UNCONFIRMED,
+                                            "See: tally backup confirm --help\n", TL_FILE_SECRET});
     file_add(w, (struct tl_rewritten_file){TL_BACKUP_KEY_FILE, w->backup_key, TL_FILE_SECRET});
     put(w, "run.backup.key", TL_BACKUP_KEY_FILE, false);
     if (!has(w, "run.backup.folder"))

@@ -46,8 +46,7 @@ enum tl_status tl_placing_task(const struct tl_routine_task *t, struct tl_why *w
                : tl_why_set(why, status, "%s%s%s", fault.text, said[0] != '\0' ? ". " : "", said);
 }
 
-/* Its notes go to the routine's log. */
-static pid_t follower_start(const char *tally)
+pid_t tl_companion_start(const char *const *argv)
 {
     const pid_t parent = getpid();
     const pid_t child = fork();
@@ -58,7 +57,7 @@ static pid_t follower_start(const char *tally)
     null = open("/dev/null", O_RDWR);
     if (prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent && null >= 0 &&
         dup2(null, STDIN_FILENO) >= 0 && dup2(null, STDOUT_FILENO) >= 0)
-        (void)execl(tally, tally, "members", "joining", "--wait", (char *)NULL);
+        (void)execv(argv[0], (char *const *)argv);
     _exit(127);
 }
 
@@ -74,7 +73,8 @@ void tl_follower_keep(pid_t *child, const struct tl_round *round, struct tl_work
     if (tl_admissions_read(&all, &admissions, &why) != TL_OK)
         tl_warning("no member can join: %s", why.text);
     if (tl_admissions_any_open(admissions) && !tl_admissions_are_followed(&all))
-        *child = follower_start(round->tally);
+        *child = tl_companion_start(
+            (const char *const[]){round->tally, "members", "joining", "--wait", NULL});
     tl_json_free(admissions);
 }
 

@@ -83,7 +83,7 @@ static bool is_host_key(const char *text)
            strspn(text + strlen(KEY_PREFIX), ALPHANUMBER "+/") == KEY_DIGITS;
 }
 
-static void server_read(struct tl_run_server *server, struct tl_fields *fields, const char *name)
+void tl_run_server_read(struct tl_run_server *server, struct tl_fields *fields, const char *name)
 {
     static const char *const keys[] = {"url", "host_key", "user", "password_file", NULL};
     const struct tl_yaml_node *map = tl_setting_section(fields, name);
@@ -132,7 +132,7 @@ void tl_run_metro2_read(struct tl_run_metro2 *plan, struct tl_fields *fields)
     tl_fields_path(fields, map, "previous", &plan->previous);
     tl_fields_word(fields, map, "format", formats, &plan->format);
     for (size_t i = 0; i < TL_RUN_SERVERS; i++)
-        server_read(&plan->server[i], fields, servers[i]);
+        tl_run_server_read(&plan->server[i], fields, servers[i]);
     if (plan->side == NULL && (!plan->vault || plan->map != NULL))
         tl_fields_fail(fields, map, "'map' and 'vault: false' need a side file: add 'side'");
 }

@@ -31,7 +31,8 @@ struct tl_run_metro2 {
     struct tl_run_server server[TL_RUN_SERVERS];
 };
 
-/* A failure stays in `fields`. */
+/* A failure stays in `fields`.  `name` is the key of a section. */
+void tl_run_server_read(struct tl_run_server *server, struct tl_fields *fields, const char *name);
 void tl_run_metro2_read(struct tl_run_metro2 *plan, struct tl_fields *fields);
 /* Writes the profile of a plan that names none. */
 TL_MUST_USE enum tl_status tl_run_metro2_profile(const struct tl_run_metro2 *plan,

@@ -81,6 +81,17 @@ static void witnesses_read(struct tl_run_plan *plan, struct tl_fields *fields,
     }
 }
 
+static void ship_read(struct tl_run_plan *plan, struct tl_fields *fields)
+{
+    const struct tl_yaml_node *map = tl_setting_section(fields, "run.backup.ship");
+
+    tl_fields_path(fields, map, "folder", &plan->backup.ship_folder);
+    tl_run_server_read(&plan->backup.ship_server, fields, "run.backup.ship.sftp");
+    plan->backup.ship_every_s = tl_setting_number(fields, "run.backup.ship.every_seconds");
+    if (map != NULL && (plan->backup.ship_folder != NULL) == (plan->backup.ship_server.url != NULL))
+        tl_fields_fail(fields, map, "'ship' needs either 'folder' or 'sftp'");
+}
+
 static void backup_read(struct tl_run_plan *plan, struct tl_fields *fields)
 {
     const struct tl_yaml_node *map = tl_setting_section(fields, "run.backup");
@@ -91,6 +102,7 @@ static void backup_read(struct tl_run_plan *plan, struct tl_fields *fields)
     tl_fields_path(fields, map, "folder", &plan->backup.folder);
     plan->backup.keep = tl_setting_number(fields, "run.backup.keep");
     plan->backup.hour = tl_setting_number(fields, "run.backup.hour");
+    ship_read(plan, fields);
 }
 
 void tl_run_plan_read(struct tl_run_plan *plan, struct tl_fields *fields)

@@ -45,6 +45,9 @@ struct tl_run_plan {
         const char *folder;
         uint32_t keep;
         uint32_t hour;
+        const char *ship_folder; /* one of these two, or neither */
+        struct tl_run_server ship_server;
+        uint32_t ship_every_s;
     } backup;
 };
 

@@ -78,6 +78,17 @@ void tl_job_backup(const struct tl_round *round);
 /* tl_backup_make makes one now, and keeps the result as that job's.  `file` is empty without one.
  * Only with `prune` does it remove old ones, which no page may bring about at will. */
 void tl_backup_make(const struct tl_round *round, bool prune, char file[TL_PATH_MAX]);
+/* shipping.c.  A child ships on its own clock, so that no long round delays it. */
+struct tl_shipper {
+    pid_t child; /* 0: none runs */
+    int64_t since_s;
+    struct tl_hash words; /* of its command */
+};
+/* It starts, replaces or ends the child, and raises the alarm.  With `once`, it ships once. */
+void tl_job_shipping(const struct tl_round *round, struct tl_shipper *shipper);
+bool tl_backup_key_is_unconfirmed(const struct tl_round *round);
+/* Starts a command that ends with the routine, and notes to its log.  0: it did not start. */
+pid_t tl_companion_start(const char *const *argv);
 void tl_job_summary(const struct tl_round *round);
 /* tl_job_alarm emails the staff at once when the assistant has met a safety concern. */
 void tl_job_alarm(const struct tl_round *round);

@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "call/owner.h"
+#include "confine/confined.h"
 #include "setup/portal.h"
 #include "workspace/inside.h"
 
@@ -137,10 +138,53 @@ static void settings_check(struct tl_doctor *doctor, const char *config)
     tl_mem_free(loaded);
 }
 
+static void parser_check(struct tl_doctor *doctor)
+{
+    char genesis[TL_PATH_MAX + 16u];
+    struct tl_confinement found;
+    struct tl_why why = {0};
+
+    doctor->check = "parser";
+    TL_FORMAT(genesis, "%s/genesis.tally", doctor->dir);
+    if (tl_confinement_try(genesis, &found, &why) != TL_OK)
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED, "install the package again",
+                      "email and workbooks cannot be read: %s", why.text);
+    else if (!found.has_program)
+        tl_doctor_add(doctor, TL_DOCTOR_WARNING, "install " TL_CONFINED_PROGRAM " beside tally",
+                      "outside files are read by programs that hold the keys");
+    else if (found.opens_file || found.opens_socket)
+        tl_doctor_add(doctor, TL_DOCTOR_WARNING,
+                      "use a kernel with Landlock and seccomp: docs/operate/parser.md",
+                      "outside files are read, but their parser could open %s",
+                      !found.opens_socket ? "the member's files"
+                      : found.opens_file  ? "the member's files and connections"
+                                          : "connections");
+    else
+        tl_doctor_add(doctor, TL_DOCTOR_OK, NULL,
+                      "outside files are read by a process that can open no key or connection");
+}
+
+static void sign_in_check(struct tl_doctor *doctor)
+{
+    struct tl_site site;
+
+    doctor->check = "sign-in";
+    if (tl_site_read(&site, doctor->dir, TL_SITE_PAGES, NULL) != TL_OK || site.url[0] == '\0')
+        return;
+    if (site.second_factor)
+        tl_doctor_add(doctor, TL_DOCTOR_OK, NULL, "a second factor is required");
+    else
+        tl_doctor_add(doctor, TL_DOCTOR_WARNING,
+                      "add 'second_factor: required' to serve.yaml, and restart the server",
+                      "a password alone opens the pages");
+}
+
 void tl_probes_run(struct tl_doctor *doctor, const char *config)
 {
     tl_probe_machine(doctor);
     tl_probe_sites(doctor);
+    sign_in_check(doctor);
+    parser_check(doctor);
     settings_check(doctor, config);
     cards_check(doctor);
 }

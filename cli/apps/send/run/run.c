@@ -7,9 +7,9 @@
 #include "private.h"
 
 #include "base/mem.h"
+#include "base/sibling.h"
 #include "base/tree.h"
 #include "call/owner.h"
-#include "call/sibling.h"
 #include "drop_folder/drop_folder.h"
 #include "gate/sources.h"
 #include "members/routine_status.h"
@@ -54,6 +54,7 @@ struct routine {
     bool held;       /* by a file of this machine, when the last round ended */
     bool shared;     /* the records are on a server */
     pid_t follower;  /* private.h */
+    struct tl_shipper shipper;
     struct tl_learner learner;
     struct tl_call *call;
     struct tl_round round;
@@ -405,7 +406,11 @@ static enum tl_status lead(struct routine *r, struct tl_why *broken)
     staff_find(r);
     if (loaded == TL_OK) {
         tl_round_drop(round, TL_JOB_SETTINGS);
+        if (!round->once)
+            tl_job_shipping(round, &r->shipper);
         jobs_do(round, &r->learner);
+        if (round->once) /* after the jobs, so that their work leaves too */
+            tl_job_shipping(round, &r->shipper);
     } else {
         tl_round_fail(round, TL_JOB_SETTINGS, NULL, "the routine waits for sound settings: %s",
                       broken->text);

@@ -181,7 +181,12 @@ static enum tl_status hand_out(const struct tl_routine_task *t, const char *back
     enum tl_status status = TL_OK;
 
     handout_drop(t->host);
-    if (from >= 0 && fstat(from, &info) == 0 && (uint64_t)info.st_size > TL_BACKUP_HANDOUT_BYTES)
+    if (tl_backup_key_is_unconfirmed(t->host->round))
+        tl_run_append(t->outcome,
+                      "You can download backups once your operator has confirmed the key. "
+                      "Tell them the first 16 characters after \"public\" in your key file.");
+    else if (from >= 0 && fstat(from, &info) == 0 &&
+             (uint64_t)info.st_size > TL_BACKUP_HANDOUT_BYTES)
         tl_run_append(t->outcome, "It is too large to download, so your operator copies it.");
     else if (from >= 0 && handout_path(path, t->host->ws) && handout_copy(from, path))
         tl_run_append(job.text, "%s", slash != NULL ? slash + 1 : backup);

@@ -5,6 +5,9 @@
 #include "base/mem.h"
 #include "tokens/guest_tokens.h"
 #include "workspace/find_case.h"
+#include "workspace/inside.h"
+
+#include "tl/security.h"
 
 /* The log of reads names the case by its id: an account number would outlive an erasure. */
 static void note_case(struct tl_api_request *r, struct tl_workspace *ws)
@@ -28,7 +31,11 @@ static enum tl_status run(struct tl_api_request *r, struct tl_sink *sink, FILE *
     if (status != TL_OK)
         return status;
     tl_workspace_act_for(lease->ws, guest);
+    TL_FORMAT(lease->ws->actor.name, "token %s", r->token.name);
+    tl_client_address_text(lease->ws->actor.address, r->ask->client(r->ask));
     status = tl_veil_run(r, lease, sink, file, why);
+    if (status == TL_OK && file != NULL)
+        status = tl_security_record(lease->ws, "downloaded", r->route->path, why);
     if (guest != 0 ? status == TL_OK : tl_status_fault(status) != TL_FAULT_ENV)
         note_case(r, lease->ws);
     tl_pool_give_back(lease);

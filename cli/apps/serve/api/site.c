@@ -71,6 +71,8 @@ static bool has_rights(struct tl_api_request *r)
     const unsigned lacks = tl_operation_needs(r->route->operation, r->args) & ~r->token.rights;
     char words[64];
 
+    if (!tl_token_opens(&r->token, r->route->operation->name, r->route->tag))
+        return tl_api_refuse(r, TL_PROBLEM_FORBIDDEN, "the token opens only: %s", r->token.only);
     tl_words_print(&tl_token_right_words, (uint16_t)lacks, words, sizeof words);
     return lacks == 0 ||
            tl_api_refuse(r, TL_PROBLEM_FORBIDDEN, "the token lacks the right: %s", words);

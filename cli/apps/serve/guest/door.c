@@ -142,7 +142,10 @@ static void show_overview(struct tl_page *page)
                                      &tl_op_guest_summary.shape->section[1], total,
                                      "open_accounts placed_minor collected_minor balance_minor"))));
     TL_EACH_ITEM (need, tl_json_get(summary, "needs"))
-        tl_json_add(needs, need_of(need));
+        if (tl_json_has_str(need, "kind", "restored")) /* also for a guest without accounts */
+            tl_json_set_str(page->data, "restored", tl_json_get_str(need, "text"));
+        else
+            tl_json_add(needs, need_of(need));
     TL_SET(page->data, TL_BOOL("any", tl_json_count(totals) > 0),
            TL_BOOL("needed", tl_json_count(needs) > 0), TL_TREE("figures", figures),
            TL_TREE("needs", needs));

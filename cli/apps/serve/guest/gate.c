@@ -141,12 +141,10 @@ static void run(struct tl_page *page)
     page->ws->impatient = true;
     if (visit->signed_in)
         tl_workspace_act_for(page->ws, row_of(page)->number);
-    if (visit->signed_in || act_for_claimed(page, page->ws, &why) == TL_OK) {
-        visit->route->handle(page);
-        tl_visit_log_reads(page);
-    } else {
+    if (visit->signed_in || act_for_claimed(page, page->ws, &why) == TL_OK)
+        tl_visit_handle(page);
+    else
         (void)refuse_records(page, &why);
-    }
     page->ws->impatient = false; /* the API shares these workspaces */
     page->ws = NULL;
     tl_pool_give_back(lease);

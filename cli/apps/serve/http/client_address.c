@@ -80,3 +80,12 @@ struct tl_client_address tl_client_address_of(const struct sockaddr *peer,
         (void)memset(address.bytes + 8, 0, 8);
     return address;
 }
+
+void tl_client_address_text(char out[TL_CLIENT_ADDRESS_TEXT], struct tl_client_address address)
+{
+    const bool old = memcmp(address.bytes, mapped, sizeof mapped) == 0;
+
+    if (!address.known || inet_ntop(old ? AF_INET : AF_INET6, address.bytes + (old ? 12 : 0), out,
+                                    TL_CLIENT_ADDRESS_TEXT) == NULL)
+        out[0] = '\0';
+}

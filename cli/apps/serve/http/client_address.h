@@ -20,4 +20,8 @@ struct tl_client_address {
 struct tl_client_address tl_client_address_of(const struct sockaddr *peer,
                                               const char *forwarded_for);
 
+/* For a log; "" if it is not known. */
+#define TL_CLIENT_ADDRESS_TEXT 48u
+void tl_client_address_text(char out[TL_CLIENT_ADDRESS_TEXT], struct tl_client_address address);
+
 #endif

@@ -2,6 +2,7 @@
 #include "keys.h"
 
 #include "base/mem.h"
+#include "workspace/inside.h"
 
 #include "tl/check.h"
 #include "tl/queue.h"
@@ -287,6 +288,7 @@ void tl_pool_give_back(struct tl_lease *lease)
     lease->warnings = NULL;
     lease->progress = NULL;
     tl_workspace_act_for(lease->ws, 0);
+    lease->ws->actor = (struct tl_actor){.name = ""};
     (void)pthread_mutex_lock(&pool->lock);
     lease->next = pool->free;
     pool->free = lease;

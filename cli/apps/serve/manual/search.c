@@ -1,10 +1,10 @@
 /* Ranks the manual's sections for a query, and cuts an excerpt from each. */
 #include "search.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "base/words.h"
 #include "intents/letters.h"
-#include "wording/draft.h"
 
 #define WORD_TEXT     40u /* longer words are compared by their beginning */
 #define STEM_MIN      3u

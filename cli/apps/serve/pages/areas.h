@@ -17,6 +17,8 @@ extern const struct tl_page_route tl_compliance_routes[];
 extern const struct tl_page_route tl_bureau_routes[];
 extern const struct tl_page_route tl_bureau_dispute_routes[];
 extern const struct tl_page_route tl_reads_routes[];
+extern const struct tl_page_route tl_security_routes[];
+extern const struct tl_page_route tl_provider_sign_in_routes[];
 extern const struct tl_page_route tl_erasure_routes[];
 extern const struct tl_page_route tl_node_routes[];
 

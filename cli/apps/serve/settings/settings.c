@@ -78,6 +78,41 @@ static void read_limits(struct tl_serve_settings *settings)
     settings->workers = tl_setting_number(fields, "serve.yaml:limits.workers");
 }
 
+static void read_provider(struct tl_serve_settings *settings, const struct tl_yaml_node *map)
+{
+    struct tl_fields *fields = &settings->fields;
+    struct tl_openid_provider *provider = &settings->provider;
+
+    tl_fields_need(fields, map, "issuer");
+    tl_fields_need(fields, map, "client_id");
+    tl_fields_need(fields, map, "secret_file");
+    tl_fields_text(fields, map, "issuer", &provider->issuer);
+    tl_fields_text(fields, map, "client_id", &provider->client_id);
+    tl_fields_path(fields, map, "secret_file", &provider->secret_file);
+    tl_fields_path(fields, map, "ca_file", &provider->ca_file);
+    settings->no_passwords = !tl_setting_flag(fields, "serve.yaml:single_sign_on.passwords");
+    if (provider->issuer != NULL && !tl_openid_address_is_safe(provider->issuer))
+        tl_fields_fail(fields, map, "'issuer' must begin with https://");
+    if (settings->second_factor &&
+        !tl_setting_flag(fields, "serve.yaml:single_sign_on.second_factor"))
+        tl_fields_fail(fields, map,
+                       "a second factor is required: have the provider ask for one, and add "
+                       "'second_factor: true' to 'single_sign_on'");
+}
+
+static void read_sign_in(struct tl_serve_settings *settings)
+{
+    static const char *const words[] = {"optional", "required", NULL};
+    struct tl_fields *fields = &settings->fields;
+    const struct tl_yaml_node *map = tl_setting_section(fields, "serve.yaml:single_sign_on");
+    uint32_t required = 0;
+
+    tl_fields_word(fields, fields->doc.root, "second_factor", words, &required);
+    settings->second_factor = required != 0;
+    if (map != NULL)
+        read_provider(settings, map);
+}
+
 enum tl_status tl_serve_settings_open(struct tl_serve_settings *settings, const char *named,
                                       const char *genesis, const char *usual, struct tl_why *why)
 {
@@ -107,6 +142,7 @@ enum tl_status tl_serve_settings_read_as(struct tl_serve_settings *settings, con
     if (root != NULL) {
         tl_fields_text(fields, root, "listen", &settings->http.listen);
         read_hosts(settings);
+        read_sign_in(settings);
         tl_webhook_list_read(fields, &settings->webhooks);
     }
     return fields->status == TL_OK ? TL_OK : tl_why_set(why, TL_ERR_USAGE, "%s", fields->why.text);

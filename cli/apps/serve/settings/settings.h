@@ -6,6 +6,7 @@
 
 #include "fields/fields.h"
 #include "http/http.h"
+#include "oauth/openid.h"
 #include "webhooks.h"
 
 #define TL_SERVE_HOSTS_MAX 16u
@@ -19,6 +20,9 @@ struct tl_serve_settings {
     uint32_t workers;             /* for each key */
     uint32_t large_from;          /* debts */
     struct tl_webhook_list webhooks;
+    bool second_factor;                 /* is required */
+    struct tl_openid_provider provider; /* without single sign-on, its issuer is NULL */
+    bool no_passwords;                  /* for the member's own staff */
 };
 
 /* Reads settings->fields, which is open, or zeroed for the defaults. */

@@ -457,6 +457,7 @@ FILE *tl_page_file(struct tl_page *page, const char *type, const char *name)
             *at = '_';
     TL_FORMAT(header, "attachment; filename=\"%s\"", safe);
     add_header(page->visit->answer, "Content-Disposition", header);
+    page->visit->downloads = true;
     return to;
 }
 

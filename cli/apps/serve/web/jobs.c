@@ -35,6 +35,7 @@ static const char *const copied_headers[] = {"Host", "Origin", "Cookie", "Conten
 struct tl_page_job {
     struct tl_http_ask ask; /* first: the two are one */
     char *header[HEADERS];
+    struct tl_client_address client;
     struct tl_listener listener;
     struct tl_jobs *jobs;
     struct tl_web *web;
@@ -88,6 +89,11 @@ static bool has_no_pieces(const struct tl_http_ask *ask, struct tl_http_piece_ta
     return false;
 }
 
+static struct tl_client_address client_of(const struct tl_http_ask *ask)
+{
+    return *(const struct tl_client_address *)ask->connection;
+}
+
 static void copy_request(struct tl_page_job *job, const struct tl_http_ask *ask, bool post)
 {
     const char *body = ask->body.len > 0 ? (const char *)ask->body.ptr : "";
@@ -98,7 +104,10 @@ static void copy_request(struct tl_page_job *job, const struct tl_http_ask *ask,
                              .body = tl_bytes(tl_mem_copy(body, ask->body.len), ask->body.len),
                              .header = header_of,
                              .has_left = never_leaves,
-                             .pieces = has_no_pieces};
+                             .pieces = has_no_pieces,
+                             .client = client_of,
+                             .connection = &job->client};
+    job->client = ask->client(ask);
     for (size_t i = 0; i < HEADERS; i++) {
         const char *value = ask->header(ask, copied_headers[i]);
 

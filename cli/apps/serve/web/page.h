@@ -150,6 +150,8 @@ FILE *tl_page_document(struct tl_page *page);
 void tl_page_sign_in(struct tl_page *page, const char *secret);
 void tl_page_sign_out(struct tl_page *page);
 const char *tl_page_session(const struct tl_page *page);
+/* The person must have codes of an authenticator app, and gets only their setup until then. */
+bool tl_page_requires_codes(const struct tl_page *page);
 /* Where to go after signing in: the value "next" if that is a path of this server, or "/". */
 const char *tl_page_next(struct tl_page *page);
 

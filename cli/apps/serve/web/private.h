@@ -4,8 +4,8 @@
 
 #include "page.h"
 
+#include "base/draft.h"
 #include "http/client_address.h"
-#include "wording/draft.h"
 
 #include "tl/bytes.h"
 #include "tl/json.h"

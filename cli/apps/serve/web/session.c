@@ -22,7 +22,8 @@ void tl_visit_cookie(const struct tl_page *page, const char *name, char *out, si
 static void set_cookie(struct tl_page *page, const char *secret, const char *life)
 {
     const char *origin = page->ask->header(page->ask, "Origin");
-    const bool secure = origin != NULL && strncmp(origin, "https://", 8) == 0;
+    const bool secure =
+        page->visit->secure || (origin != NULL && strncmp(origin, "https://", 8) == 0);
     struct tl_visit *visit = page->visit;
     const struct tl_web_gate *gate = visit->web->config.pages->gate;
 

@@ -5,7 +5,10 @@
 #include "call/say.h"
 #include "workspace/witness.h"
 
+#include "tl/security.h"
 #include "tl/uploads.h"
+
+#define CODES_PAGE "/account/codes"
 
 /* ---- coming in ---- */
 
@@ -52,12 +55,27 @@ static bool is_open(const struct tl_page_route *route)
     return route != NULL && (route->flags & TL_PAGE_OPEN) != 0;
 }
 
+bool tl_page_requires_codes(const struct tl_page *page)
+{
+    return page->visit->web->config.settings->second_factor && !page->me.by_provider;
+}
+
+static bool ask_for_codes(struct tl_page *page)
+{
+    if (tl_page_is_post(page))
+        return tl_page_refuse(page, 403, "first set up an authenticator app, under Your account");
+    tl_page_go(page, CODES_PAGE);
+    return false;
+}
+
 bool tl_visit_has_role(struct tl_page *page)
 {
     const struct tl_page_route *route = page->visit->route;
 
     if (route == NULL)
         return tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
+    if (tl_page_requires_codes(page) && !page->me.has_codes && strcmp(route->path, CODES_PAGE) != 0)
+        return ask_for_codes(page);
     return (route->needs & ~page->can) == 0 ||
            tl_page_refuse(page, 403, "your role, %s, does not allow this.  An admin can change it",
                           tl_staff_role_words.at[page->me.role]);
@@ -118,7 +136,7 @@ void tl_page_saw(struct tl_page *page, const char *case_id)
     visit->seen[visit->seen_count++] = id;
 }
 
-void tl_visit_log_reads(struct tl_page *page)
+static void log_reads(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;
     const struct tl_staff_read read = {.staff = page->me.id,
@@ -134,6 +152,30 @@ void tl_visit_log_reads(struct tl_page *page)
     else if (tl_staff_log_read(page->ws, &read, &why) != TL_OK)
         (void)tl_page_refuse(page, 503, "cannot log this view of personal data: %s",
                              tl_workspace_guest(page->ws) != 0 ? "try again" : why.text);
+}
+
+/* A file's own name and the values in the path may be a debtor's. */
+static void log_download(struct tl_page *page)
+{
+    struct tl_why why = {0};
+
+    if (page->visit->downloads && page->visit->answer->code == 200 &&
+        tl_security_record(page->ws, "downloaded", page->visit->route->path, &why) != TL_OK)
+        (void)tl_page_refuse(page, 503, "cannot log this download; try again");
+}
+
+void tl_visit_handle(struct tl_page *page)
+{
+    struct tl_actor *actor = &page->ws->actor;
+
+    if (page->visit->signed_in)
+        TL_FORMAT(actor->name, "%s (%s)", page->me.name, page->me.login);
+    else
+        TL_COPY(actor->name, "a visitor");
+    tl_client_address_text(actor->address, page->ask->client(page->ask));
+    page->visit->route->handle(page);
+    log_reads(page);
+    log_download(page);
 }
 
 /* ---- the gate ---- */
@@ -156,8 +198,7 @@ static void handle(struct tl_page *page)
     page->ws->impatient = true;
     page->uploads = visit->web->uploads;
     page->seat = tl_pool_config(pool);
-    visit->route->handle(page);
-    tl_visit_log_reads(page);
+    tl_visit_handle(page);
     page->ws = NULL;
     tl_pool_give_back(lease);
 }

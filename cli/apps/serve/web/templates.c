@@ -1,8 +1,8 @@
 /* Loads each page's template against its example, and joins the style sheets. */
 #include "templates.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
-#include "wording/draft.h"
 
 #include "tl/basics.h"
 #include "tl/check.h"

@@ -78,7 +78,8 @@ struct tl_visit {
     const struct tl_page_route *route;
     char session[TL_SESSION_TEXT];
     bool signed_in;
-    unsigned language;          /* of the templates, from 0 */
+    bool secure;       /* the browser uses HTTPS, though this request has no Origin that says so */
+    unsigned language; /* of the templates, from 0 */
     const struct tl_json *node; /* its state, once it was asked for; in `lent` */
     void *guest;                /* the gate's */
     int64_t began_s;
@@ -113,6 +114,7 @@ struct tl_visit {
     size_t stream_len;
     struct tl_sink *sink;
 
+    bool downloads;
     bool personal;
     struct tl_id *seen;
     size_t seen_count;
@@ -149,8 +151,9 @@ struct tl_json *tl_visit_layout(struct tl_page *page, const char *title);
 bool tl_visit_ask_to_sign_in(struct tl_page *page);
 bool tl_visit_has_role(struct tl_page *page);
 bool tl_visit_has_book(struct tl_page *page);
-/* Logs what tl_page_saw noted, or replaces the answer with a refusal. */
-void tl_visit_log_reads(struct tl_page *page);
+/* Calls the route's handler as the page's person.  Then it logs a download and what tl_page_saw
+ * noted, or replaces the answer with a refusal. */
+void tl_visit_handle(struct tl_page *page);
 
 /* staff_layout.c */
 struct tl_json *tl_visit_abilities(unsigned can);

@@ -14,10 +14,13 @@
 #include "tl/config.h"
 #include "tl/vault_record.h"
 
-#define TL_RECORDS_FOLDER    "records"
-#define TL_RECORDS_FILE      "records.db"
-#define TL_RECORDS_RESTORED  "restored.db" /* of a server; the first client puts it back */
-#define TL_RECORDS_KEY_BYTES 32u
+#define TL_RECORDS_FOLDER "records"
+#define TL_RECORDS_FILE   "records.db"
+/* Among the node's keys, out of the portal's sight.  Asked for this name by a key with the right
+ * `submit`, the method RECORDS answers with a zero byte and the file's 32 bytes. */
+#define TL_RECORDS_SECRETS_KEY "connections.secret"
+#define TL_RECORDS_RESTORED    "restored.db" /* of a server; the first client puts it back */
+#define TL_RECORDS_KEY_BYTES   32u
 
 /* `run` is random for each start, so that a copy of the folder on another machine is not taken for
  * it.  `server` is PostgreSQL, or empty.  RECORDS gives `key` only to keys that write entries or

@@ -1,12 +1,12 @@
 /* Takes Twilio's signed requests about a call that comes in, and answers them with TwiML. */
 #include "pages/portal_areas.h"
 
+#include "base/draft.h"
 #include "base/hmac_sha1.h"
 #include "base/mem.h"
 #include "call/say.h"
 #include "http/target.h"
 #include "phone/phone.h"
-#include "wording/draft.h"
 
 #include "tl/base64.h"
 #include "tl/basics.h"

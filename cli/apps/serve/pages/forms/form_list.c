@@ -67,6 +67,13 @@ static const struct tl_form_field remittance_fields[] = {
      .note = "Only for an agency. This is then recorded in place of the remittance."},
     {.name = NULL}};
 
+static const struct tl_form_field restore_fields[] = {
+    {"step", "What I have entered again and checked",
+     TL_CHOICES("messages", "Messages: the opt-outs", "money",
+                "Money: the revocations, the bank's debit files and the card payments", "reports",
+                "Reports: the plans, recalls, placements and the bureaus' files")},
+    {.name = NULL}};
+
 static const struct tl_form_field override_fields[] = {
     {"cause", "Hold",
      TL_CHOICES("source_old", "A list or bank file is too old", "payments_missing",
@@ -178,6 +185,11 @@ const struct tl_plain_form tl_plain_forms[] = {
      .button = "Separate customers", .done = "The customers are separate again.",
      .back = "/customers", .operation = &tl_op_customer_unlink, .fields = unlink_fields,
      .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
+    {"restore", "Finish a restore",
+     .about = "First load the lists and bank files of the lost period again, and enter its "
+              "payments, disputes and bankruptcies. Each step that you sign releases its own acts.",
+     .button = "Sign the step", .done = "The step is signed.", .back = "/automation",
+     .operation = &tl_op_restore_step_sign, .fields = restore_fields, .can = TL_CAN_MANAGE},
     {"override", "Override a hold",
      .about = "Automatic acts then go on although their facts are in doubt, so a customer who has "
               "paid may be asked or charged again.",

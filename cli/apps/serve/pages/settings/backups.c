@@ -3,6 +3,8 @@
 
 #include "settings/backups.h"
 
+#include "tl/security.h"
+
 #define HERE "/settings/backups"
 
 /* Nothing is stored: the key counts only once the person shows that they have kept the file. */
@@ -21,9 +23,11 @@ void tl_backup_start_post(struct tl_page *page)
     struct tl_upload upload = {.name = NULL};
     char key[TL_BACKUP_KEY_HEX];
     struct tl_why why = {0};
-    const enum tl_status status = tl_backup_key_public(
+    enum tl_status status = tl_backup_key_public(
         tl_page_upload(page, "key", &upload) ? upload.bytes : TL_BYTES_NONE, key, &why);
 
+    if (status == TL_OK)
+        status = tl_security_record(page->ws, "backup_key_given", key, &why);
     if (status != TL_OK)
         tl_page_error_of(page, status, &why);
     if (status == TL_OK &&

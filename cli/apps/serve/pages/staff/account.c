@@ -9,7 +9,8 @@
 static void show_account(struct tl_page *page)
 {
     TL_SET(page->data, TL_STR("login", page->me.login), TL_BOOL("has_codes", page->me.has_codes),
-           TL_INT("least", TL_STAFF_PASSWORD_MIN));
+           TL_BOOL("required", tl_page_requires_codes(page)),
+           TL_BOOL("by_provider", page->me.by_provider), TL_INT("least", TL_STAFF_PASSWORD_MIN));
     tl_page_show(page, "staff/account", "Your account");
 }
 
@@ -35,6 +36,7 @@ static void show_key(struct tl_page *page, const char *key)
     for (size_t at = 0; at < strlen(key); at += 4)
         tl_json_add(groups, tl_say("%.4s", key + at));
     TL_SET(page->data, TL_STR("key", key), TL_TREE("groups", groups),
+           TL_BOOL("first", tl_page_requires_codes(page) && !page->me.has_codes),
            TL_TREE("qr", tl_qr_of(tl_json_chars(link))));
     tl_json_free(link);
     tl_page_show(page, "staff/codes", "Set up an authenticator app");
@@ -93,6 +95,10 @@ static void turn_codes_on(struct tl_page *page)
 
 static void turn_codes_off(struct tl_page *page)
 {
+    if (tl_page_requires_codes(page)) {
+        (void)tl_page_refuse(page, 403, "your operator requires codes of everybody");
+        return;
+    }
     /* Both forms of the page have a field named password. */
     tl_json_set_bool(page->data, "turning_off", true);
     if (!change(page, &(struct tl_staff_change){.kind = TL_STAFF_CODES_OFF},

@@ -5,6 +5,7 @@
 #include "pages/areas.h"
 
 #include "call/say.h"
+#include "web/visit.h"
 
 #include "tl/staff.h"
 
@@ -43,8 +44,30 @@ static struct tl_staff_credentials typed_in(struct tl_page *page)
                                          .code = tl_page_value(page, "code")};
 }
 
+/* Single sign-on is for the member's own staff, and not for its guests. */
+static bool has_provider(const struct tl_page *page)
+{
+    return page->visit->web->config.settings->provider.issuer != NULL &&
+           tl_workspace_guest(page->ws) == 0;
+}
+
+static bool takes_password(struct tl_page *page)
+{
+    return !has_provider(page) || !page->visit->web->config.settings->no_passwords ||
+           (strstr(page->visit->route->path, "{secret}") != NULL &&
+            tl_staff_link_is_operators(tl_page_value(page, "secret")));
+}
+
+static enum tl_status refuse_password(struct tl_why *why)
+{
+    return tl_why_field(why, TL_ERR_DENIED, "password",
+                        "passwords are turned off; sign in through your organization");
+}
+
 static void show_sign_in(struct tl_page *page)
 {
+    TL_SET(page->data, TL_BOOL("provider", has_provider(page)),
+           TL_BOOL("passwords", takes_password(page)));
     tl_json_set_str(page->data, "next", tl_page_next(page));
     tl_page_show(page, "staff/sign-in", "Sign in");
 }
@@ -54,7 +77,9 @@ static void sign_in(struct tl_page *page)
     const struct tl_staff_credentials given = typed_in(page);
     char session[TL_SESSION_TEXT];
     struct tl_why why = {0};
-    const enum tl_status status = tl_staff_sign_in(page->ws, &given, session, &why);
+    const enum tl_status status = takes_password(page)
+                                      ? tl_staff_sign_in(page->ws, &given, session, &why)
+                                      : refuse_password(&why);
 
     if (status == TL_OK) {
         tl_page_sign_in(page, session);
@@ -77,7 +102,9 @@ static void show_welcome(struct tl_page *page)
     }
     TL_SET(page->data, TL_STR("login", person.login), TL_STR("name", person.name),
            TL_STR("role", tl_staff_role_words.at[person.role]),
-           TL_INT("least", TL_STAFF_PASSWORD_MIN));
+           TL_INT("least", TL_STAFF_PASSWORD_MIN), TL_BOOL("passwords", takes_password(page)));
+    if (has_provider(page))
+        tl_json_set_str(page->data, "provider", tl_page_value(page, "secret"));
     tl_page_show(page, "staff/welcome", "Welcome");
 }
 
@@ -88,7 +115,8 @@ static void welcome(struct tl_page *page)
     struct tl_why why = {0};
     const char *again = tl_page_exact(page, "password_again");
     const enum tl_status status =
-        again[0] != '\0' && strcmp(again, chosen.password) != 0
+        !takes_password(page) ? refuse_password(&why)
+        : again[0] != '\0' && strcmp(again, chosen.password) != 0
             ? tl_why_field(&why, TL_ERR_USAGE, "password", "the two passwords differ")
             : tl_staff_welcome(page->ws, tl_page_value(page, "secret"), &chosen, session, &why);
 

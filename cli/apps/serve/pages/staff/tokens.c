@@ -2,6 +2,7 @@
 #include "pages/areas.h"
 #include "rows.h"
 #include "web/words.h"
+#include "workspace/inside.h"
 
 #include "tl/tokens.h"
 
@@ -96,6 +97,7 @@ static bool issue(struct tl_page *page, const struct tl_token_request *request)
     enum tl_status status;
 
     tl_workspace_act_for(ws, tl_workspace_guest(page->ws));
+    ws->actor = page->ws->actor;
     status = tl_token_add(ws, request, sink, &why);
     if (status == TL_OK) {
         tl_page_notice(page, "Copy the token for %s now.  It is shown only this once",

@@ -1,7 +1,8 @@
 /* The adapter to libzip, which it loads on first use: few commands read a workbook. */
-#include "zip_file.h"
+#include "archive_jobs.h"
 
 #include "base/mem.h"
+#include "confine/confined.h"
 
 #include "tl/check.h"
 #include "tl/shared_library.h"
@@ -11,16 +12,10 @@
 
 #define PIECE_BYTES 65536u
 
-struct tl_zip {
-    zip_t *archive;
-    uint64_t packed;   /* bytes of the archive */
-    uint64_t unpacked; /* of all parts so far, each time one is read */
-};
-
 /* clang-format off */
 #define FUNCTIONS(X) \
     X(source_buffer_create) X(source_free) X(open_from_source) X(discard) X(get_num_entries) \
-    X(name_locate) X(stat_index) X(fopen_index) X(fread) X(fclose)
+    X(get_name) X(name_locate) X(stat_index) X(fopen_index) X(fread) X(fclose)
 /* clang-format on */
 
 static struct {
@@ -40,11 +35,17 @@ static void load_once(void)
     load_status = tl_shared_library_load(&library, &load_why);
 }
 
-static enum tl_status open_archive(struct tl_zip **out, struct tl_bytes data, struct tl_why *why)
+static enum tl_status open_archive(zip_t **out, struct tl_bytes data, struct tl_why *why)
 {
-    zip_source_t *source = libzip.source_buffer_create(data.ptr, data.len, 0, NULL);
-    zip_t *archive = source != NULL ? libzip.open_from_source(source, ZIP_RDONLY, NULL) : NULL;
+    static pthread_once_t once = PTHREAD_ONCE_INIT;
+    zip_source_t *source;
+    zip_t *archive;
 
+    TL_CHECK(pthread_once(&once, load_once) == 0);
+    if (load_status != TL_OK)
+        return tl_why_set(why, load_status, "%s", load_why.text);
+    source = libzip.source_buffer_create(data.ptr, data.len, 0, NULL);
+    archive = source != NULL ? libzip.open_from_source(source, ZIP_RDONLY, NULL) : NULL;
     if (archive == NULL) {
         if (source != NULL)
             libzip.source_free(source);
@@ -56,39 +57,16 @@ static enum tl_status open_archive(struct tl_zip **out, struct tl_bytes data, st
                           "the workbook has more than %u parts, the limit; save the sheet as CSV",
                           TL_ZIP_PARTS_MAX);
     }
-    *out = tl_mem_new(1, sizeof **out);
-    (*out)->archive = archive;
-    (*out)->packed = data.len;
+    *out = archive;
     return TL_OK;
 }
 
-enum tl_status tl_zip_open(struct tl_zip **out, struct tl_bytes data, struct tl_why *why)
-{
-    static pthread_once_t once = PTHREAD_ONCE_INIT;
-
-    *out = NULL;
-    TL_CHECK(pthread_once(&once, load_once) == 0);
-    return load_status == TL_OK ? open_archive(out, data, why)
-                                : tl_why_set(why, load_status, "%s", load_why.text);
-}
-
-static zip_int64_t place_of(struct tl_zip *zip, const char *part)
-{
-    return libzip.name_locate(zip->archive, part[0] == '/' ? part + 1 : part, ZIP_FL_NOCASE);
-}
-
-bool tl_zip_has(struct tl_zip *zip, const char *part)
-{
-    return place_of(zip, part) >= 0;
-}
-
-static enum tl_status size_check(struct tl_zip *zip, zip_uint64_t place, uint64_t *size,
-                                 struct tl_why *why)
+static enum tl_status size_check(zip_t *zip, zip_uint64_t place, uint64_t *size, struct tl_why *why)
 {
     zip_stat_t info;
 
-    if (libzip.stat_index(zip->archive, place, 0, &info) != 0 ||
-        (info.valid & ZIP_STAT_SIZE) == 0 || (info.valid & ZIP_STAT_COMP_SIZE) == 0)
+    if (libzip.stat_index(zip, place, 0, &info) != 0 || (info.valid & ZIP_STAT_SIZE) == 0 ||
+        (info.valid & ZIP_STAT_COMP_SIZE) == 0)
         return tl_why_set(why, TL_ERR_CORRUPT, "the workbook is damaged");
     if (info.size > TL_ZIP_PART_MAX)
         return tl_why_set(why, TL_ERR_LIMIT,
@@ -104,28 +82,11 @@ static enum tl_status size_check(struct tl_zip *zip, zip_uint64_t place, uint64_
     return TL_OK;
 }
 
-/* Many sheets, or one part under many names, add up.  The sheet with the table is read twice. */
-static enum tl_status total_add(struct tl_zip *zip, uint64_t bytes, struct tl_why *why)
+static enum tl_status read_part(zip_t *zip, const char *part,
+                                enum tl_status (*take)(void *context, struct tl_bytes),
+                                void *context, struct tl_why *why)
 {
-    zip->unpacked += bytes;
-    if (zip->unpacked > TL_ZIP_TOTAL_MAX)
-        return tl_why_field(why, TL_ERR_LIMIT, "sheet",
-                            "the sheets of the workbook unpack to more than the limit of %u GiB; "
-                            "name one sheet, or save it as CSV",
-                            (unsigned)(TL_ZIP_TOTAL_MAX >> 30));
-    if (zip->unpacked > TL_EXPANSION_FROM && zip->unpacked / 2u / TL_ZIP_RATIO_MAX > zip->packed)
-        return tl_why_field(why, TL_ERR_LIMIT, "sheet",
-                            "the sheets of the workbook unpack to more than the limit of %u times "
-                            "its size; name one sheet, or save it as CSV",
-                            TL_ZIP_RATIO_MAX);
-    return TL_OK;
-}
-
-enum tl_status tl_zip_read(struct tl_zip *zip, const char *part,
-                           enum tl_status (*take)(void *context, struct tl_bytes), void *context,
-                           struct tl_why *why)
-{
-    zip_int64_t place = place_of(zip, part);
+    zip_int64_t place = libzip.name_locate(zip, part[0] == '/' ? part + 1 : part, ZIP_FL_NOCASE);
     uint64_t size = 0;
     enum tl_status status =
         place < 0 ? tl_why_set(why, TL_ERR_CORRUPT, "the workbook is damaged: it has no %s", part)
@@ -137,7 +98,7 @@ enum tl_status tl_zip_read(struct tl_zip *zip, const char *part,
 
     if (status != TL_OK)
         return status;
-    file = libzip.fopen_index(zip->archive, (zip_uint64_t)place, 0);
+    file = libzip.fopen_index(zip, (zip_uint64_t)place, 0);
     if (file == NULL)
         return tl_why_set(why, TL_ERR_CORRUPT, "the workbook has a password, or is damaged");
     piece = tl_mem_new(PIECE_BYTES, 1);
@@ -146,8 +107,6 @@ enum tl_status tl_zip_read(struct tl_zip *zip, const char *part,
         seen += got > 0 ? (uint64_t)got : 0;
         if (got < 0 || seen > size)
             status = tl_why_set(why, TL_ERR_CORRUPT, "the workbook is damaged");
-        else
-            status = total_add(zip, (uint64_t)got, why);
         if (status == TL_OK && got > 0)
             status = take(context, tl_bytes(piece, (size_t)got));
     }
@@ -156,10 +115,36 @@ enum tl_status tl_zip_read(struct tl_zip *zip, const char *part,
     return status;
 }
 
-void tl_zip_close(struct tl_zip *zip)
+enum tl_status tl_zip_unpack(struct tl_bytes archive, const char *part,
+                             enum tl_status (*take)(void *context, struct tl_bytes), void *context,
+                             struct tl_why *why)
 {
-    if (zip == NULL)
-        return;
-    libzip.discard(zip->archive);
-    tl_mem_free(zip);
+    zip_t *zip = NULL;
+    enum tl_status status = open_archive(&zip, archive, why);
+
+    if (status != TL_OK)
+        return status;
+    status = read_part(zip, part, take, context, why);
+    libzip.discard(zip);
+    return status;
 }
+
+static enum tl_status list_names(struct tl_confined_input input, const struct tl_confined_taker *to,
+                                 struct tl_why *why)
+{
+    zip_t *zip = NULL;
+    enum tl_status status = open_archive(&zip, input.part[0], why);
+
+    if (status != TL_OK)
+        return status;
+    for (zip_int64_t i = 0; status == TL_OK && i < libzip.get_num_entries(zip, 0); i++) {
+        const char *name = libzip.get_name(zip, (zip_uint64_t)i, 0);
+
+        status = to->take(to->host, 1, tl_bytes_str(name != NULL ? name : ""));
+    }
+    libzip.discard(zip);
+    return status;
+}
+
+const struct tl_confined_job tl_zip_names_job = {
+    .name = "archive", .seconds = 30, .memory_mib = 512, .run = list_names};

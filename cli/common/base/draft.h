@@ -1,6 +1,6 @@
 /* draft.h -- a text that grows.  Zero is an empty one. */
-#ifndef TL_WORDING_DRAFT_H
-#define TL_WORDING_DRAFT_H
+#ifndef TL_BASE_DRAFT_H
+#define TL_BASE_DRAFT_H
 
 #include <stddef.h>
 
