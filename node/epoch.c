@@ -345,6 +345,9 @@ void tl_era_turn(struct tl_node *node)
            tl_log_uint("height", era.genesis_height),
            tl_log_uint("votes", tl_identity_votes(node)));
     tl_era_tell_end(node, TL_BFT_EVERYBODY, number);
+    /* No vote ends such an epoch, so its core would never see that it is behind. */
+    if (tl_succession_of_epoch(&node->genesis, node->epoch.number, NULL))
+        tl_catchup_start(node, TL_BFT_NOBODY);
     tl_agree_pending(node);
 }
 

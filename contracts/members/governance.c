@@ -103,14 +103,17 @@ void tl_run_epoch_finish(struct run *r)
 
 /* ---- motions ---- */
 
-/* Their approvals are older than the agreement, so one more must not overturn it. */
-static void other_plans_drop(struct run *r, uint32_t kept)
+/* The others' approvals are older than the agreement, so one more must not overturn it. */
+static void agreed_keep(struct run *r, uint32_t slot)
 {
+    struct tl_motion motion;
+
+    if (tl_motion_load(r, slot, &motion))
+        tl_motion_store(r, MOTION_AGREED, &motion);
     for (uint32_t i = 0; i < r->k->member_count; i++) {
         const struct tl_state_key key = tl_key_motion(MOTION_PLAN | i);
 
-        if ((MOTION_PLAN | i) != kept)
-            tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&key), TL_BYTES_NONE));
+        tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&key), TL_BYTES_NONE));
     }
 }
 
@@ -146,7 +149,7 @@ static void motion_count(struct run *r, const struct tl_motion *motion, uint32_t
         return;
     plan_schedule(r, motion, approvals, "engine.epoch");
     if (tl_run_has(r, FIX_WAITING_PLANS))
-        other_plans_drop(r, slot);
+        agreed_keep(r, slot);
 }
 
 /* PROTOCOL A.10-5: An epoch has at most one plan agreed on at a time.  Before rules 17 no other is

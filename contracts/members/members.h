@@ -9,6 +9,8 @@
 #define MOTION_PLAN   0u
 #define MOTION_POLICY 0x80u
 #define MOTION_LAW    0x40u
+/* Since rules 17 the plan that waits is here, so that no later proposal hides it. */
+#define MOTION_AGREED 0xc0u
 
 /* authors.c */
 /* False: the key is no author's. */

@@ -80,6 +80,10 @@ uint32_t tl_motion_make(struct run *r, uint32_t kind, struct tl_motion *motion)
 
 void tl_motions_drop(struct run *r)
 {
+    const struct tl_state_key agreed = tl_key_motion(MOTION_AGREED);
+
+    if (tl_run_has(r, FIX_WAITING_PLANS))
+        tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&agreed), TL_BYTES_NONE));
     for (uint32_t i = 0; i < r->k->member_count; i++) {
         struct tl_state_key plan = tl_key_motion(MOTION_PLAN | i);
         struct tl_state_key policy = tl_key_motion(MOTION_POLICY | i);

@@ -1181,6 +1181,12 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	The member's records keep who allowed it, and when.
 
+*tally automation sign* messages|money|reports
+	Sign a step of the checklist after a restore.
+
+	\`tally automation\` shows what each step asks for, and the period that was lost. The security log keeps who
+	signed. See docs/operate/restore.md.
+
 *tally automation dismiss* CASE
 	Give up an entry that the ledger has not taken.
 
@@ -1342,7 +1348,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	token from \`tally token add\`. It speaks plain HTTP: for other machines, put a proxy with TLS in front of it.
 	The packages run it as the service tally-serve@NAME. See docs/integrate/api.md.
 
-*tally token add* NAME [--rights LIST] [--expires DATE]
+*tally token add* NAME [--rights LIST] [--only LIST] [--expires DATE]
 	Create a token for a program that uses the HTTP API.
 
 	Prints the token, once; only its hash is stored. \`read\` shows cases and reports, \`submit\` records entries,
@@ -1422,7 +1428,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	of removed accounts off the ledger. A single member can use the new seats at once; otherwise the other members
 	approve the plan.
 
-*tally staff log* [--case CASE] [--since DATE] [--until DATE]
+*tally staff log* [--case CASE | --security] [--since DATE] [--until DATE]
 	List who saw personal data on the pages or the API.
 
 	It has a row for each case of each view, newest first. \`tally vault log\` has the node's own record of reads,
@@ -1980,6 +1986,12 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	FILE is the secret key: keep it elsewhere. Backups are encrypted with FILE.pub.
 
+*tally backup confirm* DIR FINGERPRINT
+	Confirm a backup key that an admin set on the pages.
+
+	Until then, a key that was set over a week after the start allows no download and no shipping. Ask the admin
+	for the fingerprint by phone or in person.
+
 *tally backup make* DIR TARGET --for FILE.pub [--keep NUMBER]
 	Make an encrypted backup of a running member.
 
@@ -1994,6 +2006,12 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Without the secret key, the command checks only the checksum.
 
+*tally backup ship* DIR BACKUPS FOLDER|sftp://HOST/FOLDER --for FILE.pub
+	Send the newest backup away, and then what has changed.
+
+	BACKUPS is where \`tally backup make\` puts this member's backups; each new one there begins a new series of
+	changes. The routine runs this command if its settings have run.backup.ship. See docs/operate/shipping.md.
+
 *tally backup* DIR BACKUP [--keys]
 	Copy a stopped member's directory.
 
@@ -2001,7 +2019,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	directory. The copy never includes the signer's journal or the vault, and includes keys only with --keys. For
 	a complete, encrypted backup, use \`tally backup make\`.
 
-*tally restore* BACKUP DIR [--secret FILE | --keys DIR] [--alone]
+*tally restore* BACKUP DIR [--secret FILE [--changes FOLDER] | --keys DIR] [--alone]
 	Restore a member's directory from a backup.
 
 	Restores each file to the location in the member's tallyd.conf. An encrypted backup (tally backup make) needs

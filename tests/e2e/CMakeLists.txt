@@ -6,7 +6,7 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # `make more`, and every run of CI:
 set(more access api_rights api_rivals auditor demo_loop everyday_pages forecast_pages guests joining operations options
     pages_customers pages_guards pages_money pages_settings pages_setup phone_line portal_cards portal_rights portal_whole_plan
-    portfolio_page released released_links reviews risk run_days run_files send_faults)
+    portfolio_page shipping released released_links reviews risk run_days run_files send_faults)
 # `make core`, and CI when the core has changed:
 set(core censor chaos clients damaged fines flip follow fork governance history joined liars lostledger minority newkeys
     policydiff powercuts pruned publishers rejoin removed replay rules_alone rules_by_plan skeleton strangers tripwire
@@ -83,7 +83,7 @@ set(walks assistant_talks assistant_recall ten_steps)
 list(REMOVE_ITEM found ${walks})
 tl_e2e(COST 60 LABELS long part-walks TESTS ${walks})
 # These need other people's tools, which `make api` installs.
-set(with_tools api_nginx api_schema https)
+set(with_tools api_nginx api_schema https real_sign_on)
 list(REMOVE_ITEM found ${with_tools})
 tl_e2e(COST 60 LABELS long tools part-servers TESTS ${with_tools})
 # These need Dovecot, which `make dovecot` installs.

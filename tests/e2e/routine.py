@@ -40,7 +40,8 @@ class Member(Consortium):
         self.node.environment = {"LD_PRELOAD": f"{self.build}/tests/e2e/libtally_faults.so", "TALLY_FAULTS": f"{self.base}/clock"}
         self.environment.update(self.node.environment, XDG_CONFIG_HOME=f"{self.base}/config", TZ="UTC")
         (self.home / "bin").mkdir()
-        shutil.copy(f"{self.build}/cli/tally-send", self.home / "bin")
+        for program in ("tally-send", "tally-parse"):
+            shutil.copy(f"{self.build}/cli/{program}", self.home / "bin")
         (self.home / "bin/tally").write_text(WRAPPER.format(base=self.base, tally=self.tally_path))
         (self.home / "bin/tally").chmod(0o755)
 

@@ -215,8 +215,9 @@ class Offers:
         recorded |= {"law states", "work blocked"}  # member/test_state_tables.c
         refused |= {"list_state_tables", "list_blocked"}
         # They record nothing on the ledger: member/test_gate.c and test_waiting_entries.c
-        recorded |= {"automation", *(f"automation {word}" for word in ("stop", "start", "allow", "dismiss"))}
-        refused |= {"list_automation_holds", "switch_automation", "override_automation_hold", "dismiss_waiting_entries"}
+        recorded |= {"automation", *(f"automation {word}" for word in ("stop", "start", "allow", "dismiss", "sign"))}
+        refused |= {"list_automation_holds", "switch_automation", "override_automation_hold", "dismiss_waiting_entries",
+                    "sign_restore_step"}
         recorded |= {"brand", "brand set"}  # they record nothing on the ledger: office/written.py
         refused |= {"get_brand", "set_brand"}
         # They need staff or a sender: member/test_desk.c and agency_office/desk.py

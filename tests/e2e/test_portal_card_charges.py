@@ -83,12 +83,18 @@ def waits_after_a_restore(s):
     s.lender.start()
     s.go(s.day + 1)
     s.portal.start(s.portal.port)
-    charged(s, J1=[], K1=[], L1=[])
     s.node.run("send", "start")
+    s.chores("L1")
+    paid = {number: len(s.entries(number, "PAYMENT")) for number in ("J1", "K1", "L1")}
+    expect(paid == {"J1": 1, "K1": 1, "L1": 0}, f"before the money step, the ledger has these payments: {paid}")
+    s.node.run("automation", "sign", "money")
     s.go(s.day, 16)
-    charged(s, J1=[], K1=[], L1=[("paid", 100)])
-    asked = {reply["number"] for reply in s.node.ask("send", "replies")}
-    expect(asked >= {"J1", "K1"} and s.node.run("card", "list").stderr.count("no checkout") == 2, f"lost payments go unnoticed: {asked}")
+    before = len(s.processor.all("payment_intent"))
+    for _ in range(2):
+        s.chores("L1", resend=True)
+    paid = {number: len(s.entries(number, "PAYMENT")) for number in paid}
+    expect(paid == {"J1": 1, "K1": 1, "L1": 1} and len(s.processor.all("payment_intent")) == before + 1, f"after it: {paid}")
+    expect("no checkout" not in s.node.run("card", "list").stderr, "a lost payment is not rebuilt")
 
 
 def is_on_time_in_new_zealand(s):

@@ -17,7 +17,7 @@ KEPT = {"portal.yaml": "url: https://pay.example.com\ncards: {key_file: portal/c
         "portal/card.key": "secret", "later.yaml": "feature: {list: [{token_file: deep/token}]}\n", "deep/token": "token"}
 # These speak of files, but name none that holds a setting.
 NO_SETTINGS = {"in", "out", "settle_seconds", "keep_days", "debits", "vault", "mailbox", "login", "list", "bank", "max_age", "metro2",
-               "folder", "user", "mailbox_user", "token_url", "sftp"}
+               "folder", "user", "mailbox_user", "token_url", "sftp", "url"}
 
 
 def every_key_is_known():

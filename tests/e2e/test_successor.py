@@ -116,10 +116,26 @@ def one_of_two(build):
             expect('"member"' not in blamed.stdout, f"a successor counts as a double vote: {blamed.stdout}")
 
 
+def waiting_plan_stays_in_sight(ledger):
+    """It also begins a second epoch, so that a newcomer meets the break after a turn."""
+    node = ledger["creditor"]
+    node.run("members", "propose", member_day_mib=700, from_height=node.height() + 8)
+    plan = node.ask("members", "changes")[0]["plan"]
+    for member in ("agency-a", "agency-b"):
+        ledger.agree()
+        ledger[member].run("members", "approve", plan)
+    ledger.agree()
+    node.run("members", "propose", "--withdraw")
+    same([row["plan"] for row in node.ask("members", "changes") if row["agreed"]], [plan], "the plan that waits beside a withdrawal")
+    while len(node.ask("members", "history")) < 2:
+        node.run("pay", "INV-1", "1.00", "--again")
+
+
 def two_of_three(build):
     """Each remaining member signs, and a newcomer can start from the first block."""
     with Consortium(build, TRIO) as ledger:
         node, other = begin(ledger), ledger["agency-a"]
+        waiting_plan_stays_in_sight(ledger)
         ledger.agree()
         ledger.stop()
         draft = json.loads(ledger.tool("successor", node.dir, "--missing", "agency-b", "--yes", "--json").stdout)

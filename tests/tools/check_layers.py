@@ -24,7 +24,7 @@ LAYERS = {
     "contracts": ("money", "case", "policy", "law", "run", "person", "balance", "lifecycle", "entries", "members", "engine",
                   "proof", "metro2"),
     "node": ("host", "consensus", "signer", "work", "net", "state", "agree", "sync", "vault", "api", ""),
-    "cli/common": ("base", "result", "db", "http", "intake", "fields", "oauth", "template"),
+    "cli/common": ("base", "confine", "result", "db", "intake", "fields", "http", "oauth", "template"),
     "cli/formats": ("mapping", "lists", "bank_files", "policy", "connectors"),
     "cli/member": ("drop_folder", "client", "replay", "tables", "records", "facts", "show", "book", "workspace", "import", "post", "gate",
                    "receipt", "vault", "tokens", "staff"),
@@ -39,6 +39,7 @@ LAYERS = {
     "cli/apps/send": ("settings", "deliver", "referral", "run", ""),
     "cli/apps/serve": ("threads", "charts", "http", "settings", "keys", "request", "events", "health", "api", "manual",
                        "web", "pages", "guest", ""),
+    "cli/apps/parse": ("",),
     "cli/apps/portal": ("settings", "site", "pages", ""),
 }
 ROOMS = tuple(LAYERS)

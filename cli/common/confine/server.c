@@ -19,8 +19,8 @@ static enum tl_status pass_on(void *channel, uint8_t kind, struct tl_bytes bytes
  * stand. */
 static bool work(const struct tl_confined_job *job, int fd)
 {
-    static struct tl_channel from;
-    static struct tl_channel to;
+    struct tl_channel from = {.fd = fd};
+    struct tl_channel to = {.fd = fd};
     struct tl_bytes *part = NULL;
     size_t parts = 0;
     size_t cap = 0;
@@ -30,7 +30,6 @@ static bool work(const struct tl_confined_job *job, int fd)
     struct tl_bytes got;
     uint8_t kind = TL_RECORD_PART;
 
-    from.fd = to.fd = fd;
     (void)alarm(job->streams ? STREAM_S : 4u * job->seconds);
     if (!tl_channel_put(&to, TL_RECORD_READY, TL_BYTES_NONE) || !tl_channel_flush(&to))
         return false;

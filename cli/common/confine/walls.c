@@ -28,16 +28,16 @@
 void tl_walls_hide_files(void)
 {
     const struct landlock_ruleset_attr rights = {.handled_access_fs = FILE_RIGHTS};
-    const int rules = (int)syscall(SYS_landlock_create_ruleset, &rights, sizeof rights, 0);
+    const int ruleset = (int)syscall(SYS_landlock_create_ruleset, &rights, sizeof rights, 0);
     const struct landlock_path_beneath_attr libraries = {
         .allowed_access = LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_READ_DIR,
         .parent_fd = open(LIBRARIES, O_PATH | O_CLOEXEC)};
 
     (void)prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-    if (rules >= 0 &&
-        syscall(SYS_landlock_add_rule, rules, LANDLOCK_RULE_PATH_BENEATH, &libraries, 0) == 0)
-        (void)syscall(SYS_landlock_restrict_self, rules, 0);
-    (void)close(rules);
+    if (ruleset >= 0 &&
+        syscall(SYS_landlock_add_rule, ruleset, LANDLOCK_RULE_PATH_BENEATH, &libraries, 0) == 0)
+        (void)syscall(SYS_landlock_restrict_self, ruleset, 0);
+    (void)close(ruleset);
     (void)close(libraries.parent_fd);
 }
 

@@ -9,23 +9,36 @@
 #include <syslog.h>
 #include <unistd.h>
 
-/* Behind sudo, only its variable names the person. */
-static void name_user(struct tl_actor *actor)
+static const char *user_name(char out[64], uid_t id)
 {
-    const char *person = getenv("SUDO_USER");
     struct passwd entry;
     struct passwd *user = NULL;
     char room[1024];
-    char own[64];
 
-    if (getpwuid_r(getuid(), &entry, room, sizeof room, &user) == 0 && user != NULL)
-        TL_COPY(own, user->pw_name);
+    if (getpwuid_r(id, &entry, room, sizeof room, &user) == 0 && user != NULL)
+        (void)snprintf(out, 64, "%s", user->pw_name);
     else
-        TL_FORMAT(own, "%u", (unsigned)getuid());
-    if (tl_is_filled(person))
-        TL_FORMAT(actor->name, "system user %.60s, as %s", person, own);
+        (void)snprintf(out, 64, "%u", (unsigned)id);
+    return out;
+}
+
+/* Behind sudo, the kernel still knows who logged in. */
+static void name_user(struct tl_actor *actor)
+{
+    FILE *file = fopen("/proc/self/loginuid", "re");
+    char text[16];
+    char names[2][64];
+    const uid_t login = file != NULL && fgets(text, sizeof text, file) != NULL
+                            ? (uid_t)strtoul(text, NULL, 10)
+                            : getuid();
+
+    if (file != NULL)
+        (void)fclose(file);
+    if (login != getuid() && login != (uid_t)-1)
+        TL_FORMAT(actor->name, "system user %s, as %s", user_name(names[0], login),
+                  user_name(names[1], getuid()));
     else
-        TL_FORMAT(actor->name, "system user %s", own);
+        TL_FORMAT(actor->name, "system user %s", user_name(names[0], getuid()));
 }
 
 /* Each event removes only a few old ones, so that a clock that leaps ahead cannot empty the log. */

@@ -143,7 +143,7 @@ static void identity_mark(char out[TL_PASSWORD_HASH_TEXT], const struct tl_staff
     tl_hasher_put(&hasher, tl_bytes(given->issuer, strlen(given->issuer) + 1u));
     tl_hasher_put(&hasher, tl_bytes_str(given->subject));
     tl_hasher_done(&hasher, &hash);
-    (void)strcpy(out, TL_STAFF_BY_PROVIDER); /* NOLINT: a constant that fits */
+    (void)memcpy(out, TL_STAFF_BY_PROVIDER, sizeof TL_STAFF_BY_PROVIDER);
     tl_hex(out + strlen(out), tl_bytes(hash.b, TL_HASH_BYTES));
 }
 

@@ -44,7 +44,8 @@ struct actors {
     bool lose_next_answer;
     int stalled_until, paused_until, switched_off_until, books_away_until, bank_late_until;
     int clock_days, clock_wrong_until; /* by which it is ahead */
-    int backed_up;
+    int backed_up;                     /* or when changes were last shipped */
+    bool ships;                        /* after each round */
 
     int next_bank_day;
     bool damage_next_file, repeat_next_file;
@@ -75,7 +76,7 @@ void office_open(void);
 void office_close(void);
 /* One round of the routine and of the portal's chores.  The judge gets what has left. */
 void office_round(void);
-void office_back_up(void);
+void office_back_up(bool ships);
 void office_restore(void);
 /* The machine starts again.  A partner that is off stays off. */
 void office_restart(void);

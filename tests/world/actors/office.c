@@ -12,6 +12,7 @@
 
 #include <ctype.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <time.h>
 
 #define ZONE "America/Chicago"
@@ -230,6 +231,8 @@ void office_round(void)
     bank_read_takings();
     bureau_read_files();
     audit_holds();
+    if (actors->ships && has_condition(IS(BACKED_UP)))
+        office_back_up(true);
     if (has_condition(IN_DOUBT | IS(PAUSED)))
         world->last_doubt = world->now;
 }
@@ -285,9 +288,18 @@ void office_restart(void)
     bank_read_takings();
 }
 
-void office_back_up(void)
+void office_back_up(bool ships)
 {
-    (void)tally_prints(0, "backup make " MEMBER " night.backup --for backup.key.pub");
+    if (ships && !has_condition(IS(BACKED_UP))) {
+        tl_tree_remove("shipped");
+        tl_tree_remove(MEMBER "/shipping");
+        expect(mkdir("shipped", 0700) == 0, "cannot make the folder for changes");
+    }
+    if (ships)
+        tally("backup ship " MEMBER " backups shipped --for backup.key.pub");
+    else
+        (void)tally_prints(0, "backup make " MEMBER " night.backup --for backup.key.pub");
+    actors->ships = ships;
     actors->backed_up = world->now;
     world->marks |= IS(BACKED_UP);
 }
@@ -298,7 +310,7 @@ static void note_losses(void)
         if (world->person[p].last_terms >= actors->backed_up)
             world->person[p].marks |= IS(LOST_TERMS);
     EACH_TRANSACTION (t)
-        if ((t->kind == CARD || t->kind == DEBIT || t->kind == PAID_TO_CLIENT) &&
+        if ((t->kind == DEBIT || t->kind == PAID_TO_CLIENT) &&
             greater(t->made.since, t->returned.since) >= actors->backed_up)
             world->person[t->person].marks |= IS(LOST_PAYMENT);
 }
@@ -307,7 +319,10 @@ void office_restore(void)
 {
     office_close();
     tl_tree_remove(MEMBER);
-    (void)tally_prints(0, "restore night.backup " MEMBER " --secret backup.key --alone");
+    (void)tally_prints(0, "restore %s " MEMBER " --secret backup.key --alone%s",
+                       actors->ships ? tl_json_chars(tl_json_at(files("shipped/*.backup"), 0))
+                                     : "night.backup",
+                       actors->ships ? " --changes shipped" : "");
     member_reopen(actors->folder, plan_of_member());
     note_losses();
     world->restored = world->last_doubt = world->now;

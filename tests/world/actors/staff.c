@@ -352,6 +352,8 @@ static void finish_restore(void)
         (void)command("bank debit --out out/debits --after-restore");
     bank_read_takings();
     (void)command("send start");
+    (void)command("automation sign money");
+    (void)command("automation sign reports");
     world->marks &= ~IS(PAUSED);
 }
 

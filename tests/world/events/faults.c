@@ -171,10 +171,15 @@ static bool office_crashes(const struct event *e)
     return true;
 }
 
+/* With one part, changes are shipped too. */
+static void draw_backup(struct event *e)
+{
+    e->parts = draw_below(2);
+}
+
 static bool is_backed_up(const struct event *e)
 {
-    (void)e;
-    office_back_up();
+    office_back_up(e->parts == 1);
     return true;
 }
 
@@ -216,7 +221,7 @@ const struct event_kind fault_events[] = {
     {"office-crashes", 0, IS(PARTNER), .weight = 40, .fault = true, .draw = draw_crash,
      .happen = office_crashes},
     {"is-backed-up", 0, IS(PARTNER) | IS(BACKED_UP) | HALTED | IS(PAUSED) | IS(FAILED_FILE),
-     .weight = 25, .fault = true, .happen = is_backed_up},
+     .weight = 25, .fault = true, .draw = draw_backup, .happen = is_backed_up},
     {"is-restored", IS(BACKED_UP), IS(PARTNER), .weight = 500, .fault = true, .always = true,
      .happen = is_restored},
     {0}};

@@ -66,9 +66,9 @@ static const char *event_fields(int index)
     case PAGE_PAID:
     case PAGE_EXPIRED:
         return format("'id':'cs_%d','client_reference_id':'%s','mode':'%s','amount_total':%" PRId64
-                      ",'payment_status':%s",
+                      ",'metadata':{'tallystick_0':'%s'},'payment_status':%s",
                       event->session, reference, event->amount_minor > 0 ? "payment" : "setup",
-                      event->amount_minor,
+                      event->amount_minor, processor->session[event->session].copy,
                       event->kind == PAGE_PAID
                           ? format("'paid','payment_intent':'pi_%d'", event->charge)
                           : "'unpaid'");
@@ -78,7 +78,8 @@ static const char *event_fields(int index)
                       index, reference, event->session, reference);
     case CHARGED:
     case DECLINED:
-        return format("'id':'pi_%d','metadata':{'tallystick':'%s'},%s", event->charge, reference,
+        return format("'id':'pi_%d','metadata':{'tallystick':'%s','tallystick_0':'%s'},%s",
+                      event->charge, reference, processor->charge[event->charge].copy,
                       event->kind == CHARGED
                           ? format("'amount_received':%" PRId64, event->amount_minor)
                           : "'last_payment_error':" DECLINE);
@@ -288,6 +289,8 @@ static struct card_answer open_page(const struct internet_request *request)
                    request_field(request, "client_reference_id"));
     (void)snprintf(session->success_url, sizeof session->success_url, "%s",
                    request_field(request, "success_url"));
+    (void)snprintf(session->copy, sizeof session->copy, "%s",
+                   request_field(request, "metadata[tallystick_0]"));
     processor->sessions++;
     return answer_of(
         200, -1, format("{'id':'cs_%d','url':'" CARD_PROCESSOR_URL "/pay/cs_%d'}", index, index));
@@ -313,6 +316,8 @@ static struct card_answer charge_saved_card(const struct internet_request *reque
     if (card->card_detached)
         return refusal("resource_missing");
     index = add_charge(card, amount_minor, request_field(request, "metadata[tallystick]"));
+    (void)snprintf(processor->charge[index].copy, CARD_COPY_BYTES, "%s",
+                   request_field(request, "metadata[tallystick_0]"));
     if (processor->charge[index].declined) {
         (void)add_event(DECLINED, -1, index, amount_minor);
         return answer_of(402, index, "{'error':" DECLINE "}");

@@ -14,6 +14,7 @@
 #define CARD_OBJECTS_MAX    8192
 #define CARD_EVENTS_MAX     32768
 #define CARD_KEY_BYTES      96
+#define CARD_COPY_BYTES     501
 
 /* One attempt to take money.  A repeated idempotency key makes no second one. */
 struct card_charge {
@@ -26,6 +27,7 @@ struct card_charge {
     int64_t charged_back_minor;
     int64_t told_s; /* when an answer, webhook or poll first told the office; 0: not yet */
     char reference[CARD_KEY_BYTES]; /* the office's */
+    char copy[CARD_COPY_BYTES];     /* its metadata */
 };
 
 /* A payment page, or a page that saves a card. */
@@ -36,6 +38,7 @@ struct card_session {
     bool closed;
     bool card_detached;
     char reference[CARD_KEY_BYTES];
+    char copy[CARD_COPY_BYTES];
     char success_url[160];
 };
 

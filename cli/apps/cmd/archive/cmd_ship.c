@@ -14,7 +14,8 @@
 
 #include "tl/clock.h"
 
-#define NODE_MS 600000u
+#define NODE_MS   600000u
+#define NAMES_MAX 100u
 
 struct shipper {
     struct tl_call *call;
@@ -69,13 +70,24 @@ static enum tl_status deliver_changes(struct shipper *s, struct tl_why *why)
     return status == TL_OK ? tl_file_remove(s->series.waiting, why) : status;
 }
 
-/* It is looked for each time, so that a new or emptied destination gets it again. */
+/* It is looked for each time, so that a new or emptied destination gets it again.  A lost machine
+ * may have used its name there, within the same minute. */
 static enum tl_status deliver_backup(struct shipper *s, struct tl_why *why)
 {
-    const struct tl_shipment backup = {s->series.backup, strrchr(s->series.backup, '/') + 1};
-    enum tl_delivery how;
-    const enum tl_status status = tl_destination_deliver(&s->to, backup, &how, why);
+    const char *own = strrchr(s->series.backup, '/') + 1;
+    const char *date = strrchr(own, 'Z');
+    char name[TL_PATH_MAX];
+    const struct tl_shipment backup = {s->series.backup, name};
+    enum tl_delivery how = TL_DELIVERED;
+    enum tl_status status = TL_ERR_CONFLICT;
 
+    TL_COPY(name, own);
+    for (unsigned nth = 2; status == TL_ERR_CONFLICT && nth < NAMES_MAX; nth++) {
+        *why = (struct tl_why){0};
+        status = tl_destination_deliver(&s->to, backup, &how, why);
+        if (status == TL_ERR_CONFLICT)
+            TL_FORMAT(name, "%.*s_%u.backup", (int)(date + strcspn(date, "_.") - own), own, nth);
+    }
     if (status != TL_OK || how != TL_DELIVERED)
         return status;
     s->files++;
@@ -227,7 +239,7 @@ static enum tl_status ship(struct tl_call *call, struct tl_why *why)
     struct tl_file_bytes password = {NULL, 0};
     int64_t every_s = 0;
     enum tl_status status =
-        tl_opt_between(&call->args, "every", (struct tl_bounds){1, 86400}, 0, &every_s);
+        tl_opt_between(&call->args, "every", (struct tl_bounds){0, 86400}, 0, &every_s);
 
     if (status == TL_OK)
         status = prepare(&s, &password, why);
@@ -246,7 +258,7 @@ static enum tl_status ship(struct tl_call *call, struct tl_why *why)
 static const struct tl_opt options[] = {
     {"for", "FILE", "the public key to encrypt with, from tally backup keygen"},
     {"keep", "NUMBER", "in a folder: keep this many backups, with their changes; 0: all"},
-    {"every", "SECONDS", "keep running, and ship that often"},
+    {"every", "SECONDS", "keep running, and ship that often; 0: once"},
     {"host-key", "SHA256:...", "the fingerprint of the SFTP server's key"},
     {"user", "NAME", "the login on that server"},
     {"password-file", "FILE", "the file with its password"},

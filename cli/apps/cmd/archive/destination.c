@@ -152,7 +152,7 @@ enum tl_status tl_destination_expire(const struct tl_destination_folder *to,
     bool labeled;
     enum tl_status status = tl_backup_label_read(newest.file, &target.label, &labeled, why);
 
-    if (status != TL_OK || to->path == NULL || tl_ends_with(newest.name, "-incomplete.backup"))
+    if (status != TL_OK || to->path == NULL || strstr(newest.name, "Z-incomplete") != NULL)
         return status;
     TL_COPY(target.dir, to->path);
     status = tl_backup_retain(&target, keep, &removed, why);

@@ -64,7 +64,8 @@ enum tl_status tl_series_open(struct tl_series *s, const char *dir, bool create,
         load(s);
         status = tl_db_status(s->db, why);
     }
-    return tl_why_wrap(why, status, "cannot read \"%s\"; remove that folder to begin anew", folder);
+    return tl_why_wrap(why, status, "cannot read \"%s\"; remove that folder to begin again",
+                       folder);
 }
 
 static void forget_file(struct tl_series *s)

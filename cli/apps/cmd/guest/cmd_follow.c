@@ -309,6 +309,10 @@ static enum tl_status alarm_raise(struct follower *f)
 
     if (file_keep(f, "alarms", tl_json_get_int(f->position, "files") + 1) != TL_OK)
         tl_warning("cannot keep the evidence: %s", f->why->text);
+    /* The next run then compares again, and does not rest on the refusal of the old token. */
+    if (f->restored_to == 0 && tl_file_write(path_of(f, "token"), tl_bytes_str(f->token.text),
+                                             TL_FILE_SECRET, f->why) != TL_OK)
+        tl_warning("cannot keep the token: %s", f->why->text);
     lost_find(f, lost);
     count = tl_json_count(lost);
     tl_out_rows(&f->call->out, lost_columns, lost);
