@@ -56,7 +56,7 @@ struct card_answer {
     uint8_t request_hash[16];
     int64_t time_s;
     uint16_t code;
-    char body[256];
+    char body[1024];
     int charge; /* -1: the request made none */
 };
 
