@@ -8,6 +8,7 @@
 
 TL_DEFINE_RECORD(tl_missing_member, TL_MISSING_MEMBER_FIELDS)
 TL_DEFINE_RECORD(tl_succession, TL_SUCCESSION_FIELDS)
+TL_DEFINE_RECORD(tl_successor_draft, TL_SUCCESSOR_DRAFT_FIELDS)
 
 enum tl_status tl_successions_read(struct tl_list *out, struct tl_bytes bytes)
 {

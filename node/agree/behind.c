@@ -16,6 +16,12 @@ bool tl_agree_is_forked(const struct tl_node *node)
     return bft.forked;
 }
 
+static bool can_answer(const struct tl_node *node, uint32_t member)
+{
+    return member != node->self && !tl_era_removed(node, member);
+}
+
+/* A removed member's last messages can arrive after its removal, and it answers nothing more. */
 void tl_catchup_ask(struct tl_node *node, uint32_t from)
 {
     uint64_t next = tl_chain_tip(node->chain)->height + 1;
@@ -23,8 +29,12 @@ void tl_catchup_ask(struct tl_node *node, uint32_t from)
     uint8_t bytes[16];
     struct tl_buf buf = tl_buf(bytes, sizeof bytes);
 
+    if (!can_answer(node, from))
+        from = tl_catchup_next(node, from);
+    node->catchup.active = can_answer(node, from);
+    if (!node->catchup.active)
+        return;
     tl_record_write(&tl_ask_blocks_record, &question, &buf);
-    node->catchup.active = true;
     node->catchup.from = from;
     node->catchup.height = question.height;
     node->catchup.asked_ms = tl_clock_mono_ms();
@@ -39,7 +49,7 @@ uint32_t tl_catchup_next(const struct tl_node *node, uint32_t after)
 
     for (uint32_t i = 0; i < places; i++) {
         next = (next + 1) % places;
-        if (next != node->self && !tl_era_removed(node, next))
+        if (can_answer(node, next))
             break;
     }
     return next;

@@ -1,9 +1,12 @@
 """Who gets in, how far a token, a backup key and the portal reach, where the programs connect, and what ends a restore."""
+import contextlib
 import ctypes
 import json
 import os
+import pathlib
 import re
 import shutil
+import signal
 import subprocess
 import time
 
@@ -114,6 +117,22 @@ def confines_the_parser(acme):
     expect("Привет 1" in texts and "Привет 2" in texts, f"the replies are {texts}")
 
 
+def outlives_the_parser(acme):
+    """A job that the kernel ends, as it does one that takes too much time or memory."""
+    def children(pid):
+        return [int(child) for path in pathlib.Path(f"/proc/{pid}/task").glob("*/children") for child in path.read_text().split()]
+
+    parts = b"--x\nContent-Type: text/plain\n\nI paid.\n" * 50000
+    acme.replies.add(b"From: ap1@example.com\nSubject: Many parts\nContent-Type: multipart/mixed; boundary=x\n\n" + parts)
+    with subprocess.Popen(acme.node.command("send"), env=acme.environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as run:
+        while run.poll() is None:
+            with contextlib.suppress(OSError):
+                for job in (job for server in children(run.pid) for job in children(server)):
+                    os.kill(job, signal.SIGKILL)
+    waiting = [reply for reply in acme.ask("send", "replies") if "Many parts" in json.dumps(reply)]
+    expect(len(waiting) == 1 and waiting[0]["number"] == "INV-1", f"no person gets the email: {waiting}")
+
+
 def confirms_a_late_backup_key(acme, admin):
     def change(page):
         acme.round()
@@ -169,6 +188,7 @@ def custody(build, _rng):
     with sender(build) as acme:
         lists_its_hosts(acme)
         confines_the_parser(acme)
+        outlives_the_parser(acme)
         with Server(acme.node) as server:
             admin = paging.sign_in(server, name="Robin Vale")
             refuses_guessable_passwords(server)

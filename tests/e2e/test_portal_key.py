@@ -33,6 +33,12 @@ def self_service(node):
     same(rows["(customers, on the portal)"], 1, "promises on the portal")
 
 
+def opens_no_connection(node):
+    for key, refused in (("portal", True), ("main", False)):
+        said = node.run("connect", "finish", "books", "http://localhost:8765/?code=1&state=1", key=f"{node.dir}/keys/author-{key}.key", check=False).stderr
+        same("cannot get the key of the connections' secrets" in said, refused, f"whether the key {key} is refused: {said}")
+
+
 def set_up(node):
     portal, sender = pathlib.Path(node.dir, "portal.yaml"), pathlib.Path(node.dir, "send.yaml")
     expect(f'url: "{URL}"' in portal.read_text() and f'portal: "{URL}"' in sender.read_text(), "tally init has not set the address")
@@ -66,5 +72,6 @@ def portal_key(build, rng):
     with Lender(build, "--portal", URL) as lender:
         lender.load(DEBTS)
         self_service(lender.node)
+        opens_no_connection(lender.node)
         set_up(lender.node)
     older_ledger(build)

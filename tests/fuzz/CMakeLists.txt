@@ -92,6 +92,7 @@ tl_fuzz(map tl_commands)
 tl_fuzz(bank_text tl_commands SEEDS 100 MUTATIONS 10)
 tl_fuzz(provider tl_send SEEDS 40 MUTATIONS 20)
 tl_fuzz(dns tl_send SEEDS 40 MUTATIONS 20)
+tl_fuzz(outbound tl_send SEEDS 20 MUTATIONS 50)
 tl_fuzz(rows tl_send SEEDS 100 MUTATIONS 10)
 tl_fuzz(step tl_bft)
 # A whole history each, so the replay tries fewer.

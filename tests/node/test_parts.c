@@ -444,6 +444,22 @@ static void who_starts_where_the_ledger_is_asks_no_more(void **state)
     close_core();
 }
 
+/* Its last messages can show that it is ahead.  To wait for its answer would hold all work. */
+static void a_removed_member_is_not_asked_for_blocks(void **state)
+{
+    (void)state;
+    open_core();
+    node.epoch.removed = ~(1u << node.self | 1u << 3);
+    tl_catchup_start(&node, 2);
+    assert_true(node.catchup.active && sent[2] == 0 && sent[3] == 1);
+    node.epoch.removed = ~(1u << node.self);
+    tl_catchup_ask(&node, 3);
+    assert_false(node.catchup.active);
+    tl_catchup_start(&node, TL_BFT_NOBODY);
+    assert_true(!node.catchup.active && sent[3] == 1);
+    close_core();
+}
+
 /* It would be waited for in vain: others still fetch it, so it is the one that is given. */
 static void an_old_snapshot_is_not_waited_for(void **state)
 {
@@ -681,6 +697,7 @@ int main(void)
         cmocka_unit_test_setup(a_newcomer_takes_what_later_members_offer, fresh),
         cmocka_unit_test_setup(who_starts_asks_first_how_far_the_ledger_is, fresh),
         cmocka_unit_test_setup(who_starts_where_the_ledger_is_asks_no_more, fresh),
+        cmocka_unit_test_setup(a_removed_member_is_not_asked_for_blocks, fresh),
         cmocka_unit_test_setup(an_old_snapshot_is_not_waited_for, fresh),
         cmocka_unit_test_setup(pruning_begins_where_certificates_do, fresh),
         cmocka_unit_test_setup(who_rejoins_forgets_the_views_of_the_last_epoch, fresh),

@@ -5,6 +5,8 @@
 #include "base/mem.h"
 #include "base/sibling.h"
 
+#include "tl/basics.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
@@ -27,7 +29,17 @@ static bool find_program(char path[TL_PATH_MAX])
 
 /* ---- the process ---- */
 
-/* It inherits no file, variable, working directory or blocked signal.  Gives errno. */
+/* The one variable that it needs: where the operator keeps libraries. */
+static char *library_path(void)
+{
+    char **variable = environ;
+
+    while (*variable != NULL && !tl_begins_with(*variable, "LD_LIBRARY_PATH="))
+        variable++;
+    return *variable;
+}
+
+/* It inherits no file, other variable, working directory or blocked signal.  Gives errno. */
 static int spawn(char *path, int fd)
 {
     posix_spawn_file_actions_t files;
@@ -47,8 +59,8 @@ static int spawn(char *path, int fd)
     (void)sigaddset(&set, SIGALRM);
     (void)posix_spawnattr_setsigdefault(&signals, &set);
     (void)posix_spawnattr_setflags(&signals, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-    failed =
-        posix_spawn(&server.pid, path, &files, &signals, (char *[]){path, NULL}, (char *[]){NULL});
+    failed = posix_spawn(&server.pid, path, &files, &signals, (char *[]){path, NULL},
+                         (char *[]){library_path(), NULL});
     (void)posix_spawnattr_destroy(&signals);
     (void)posix_spawn_file_actions_destroy(&files);
     return failed;

@@ -33,7 +33,7 @@ struct tl_confined_job {
     /* It ends at the first record that is not taken, with that status. */
     enum tl_status (*run)(struct tl_confined_input input, const struct tl_confined_taker *to,
                           struct tl_why *why);
-    void (*prepare)(void); /* optional: what all runs share, done once in tally-parse */
+    void (*prepare)(void); /* optional: what all runs share, done once before the walls */
     bool streams;          /* it waits while the taker works, so it gets hours on the clock */
 };
 

@@ -79,10 +79,10 @@ int tl_confined_serve(const struct tl_confined_job *const *jobs)
      */
     (void)signal(SIGINT, SIG_IGN);
     (void)signal(SIGHUP, SIG_IGN);
-    tl_walls_hide_files();
     for (size_t i = 0; jobs[i] != NULL; i++)
         if (jobs[i]->prepare != NULL)
             jobs[i]->prepare();
+    tl_walls_hide_files();
     for (int fd; (fd = next_job(name)) >= 0; (void)close(fd)) {
         size_t i = 0;
 

@@ -35,13 +35,19 @@ static void load_once(void)
     load_status = tl_shared_library_load(&library, &load_why);
 }
 
-static enum tl_status open_archive(zip_t **out, struct tl_bytes data, struct tl_why *why)
+static void load(void)
 {
     static pthread_once_t once = PTHREAD_ONCE_INIT;
+
+    TL_CHECK(pthread_once(&once, load_once) == 0);
+}
+
+static enum tl_status open_archive(zip_t **out, struct tl_bytes data, struct tl_why *why)
+{
     zip_source_t *source;
     zip_t *archive;
 
-    TL_CHECK(pthread_once(&once, load_once) == 0);
+    load();
     if (load_status != TL_OK)
         return tl_why_set(why, load_status, "%s", load_why.text);
     source = libzip.source_buffer_create(data.ptr, data.len, 0, NULL);
@@ -147,4 +153,4 @@ static enum tl_status list_names(struct tl_confined_input input, const struct tl
 }
 
 const struct tl_confined_job tl_zip_names_job = {
-    .name = "archive", .seconds = 30, .memory_mib = 512, .run = list_names};
+    .name = "archive", .seconds = 30, .memory_mib = 512, .run = list_names, .prepare = load};

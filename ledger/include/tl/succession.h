@@ -17,6 +17,7 @@
 
 #include "tl/block.h"
 #include "tl/genesis_schema.h"
+#include "tl/vote.h"
 
 #define TL_SUCCESSIONS_MAX 16u
 
@@ -32,6 +33,14 @@
 
 TL_DECLARE_RECORD(tl_missing_member, TL_MISSING_MEMBER_FIELDS)
 TL_DECLARE_RECORD(tl_succession, TL_SUCCESSION_FIELDS)
+
+/* The file that the remaining members pass around to sign. */
+#define TL_SUCCESSOR_DRAFT_MAX (2u << 20)
+#define TL_SUCCESSOR_DRAFT_FIELDS(FIELD, T)                                                        \
+    FIELD(T, BIN, genesis, TL_GENESIS_BYTES_MAX, NULL) /* the successor's file */                  \
+    FIELD(T, BIN, block, TL_SUCCESSOR_DRAFT_MAX, NULL)                                             \
+    FIELD(T, RAW, cert, TL_CERT_BYTES_MAX, NULL) /* with the signatures so far */
+TL_DECLARE_RECORD(tl_successor_draft, TL_SUCCESSOR_DRAFT_FIELDS)
 
 /* tl_successions_read takes what follows the genesis record in a file.  TL_ERR_ENCODING: the
  * records are malformed, too many, or out of order. */

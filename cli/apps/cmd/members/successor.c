@@ -11,8 +11,6 @@
 #define MEMORY_BYTES (4u * TL_SUCCESSOR_DRAFT_MAX)
 #define ENTRY_BYTES  (TL_EPOCH_PLAN_MAX + 1024u)
 
-TL_DEFINE_RECORD(tl_successor_draft, TL_SUCCESSOR_DRAFT_FIELDS)
-
 static struct tl_buf room(struct tl_successor *s, size_t bytes)
 {
     void *memory = tl_arena_take(&s->memory, bytes);

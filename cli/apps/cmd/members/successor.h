@@ -12,13 +12,6 @@
 #include "tl/config.h"
 #include "tl/keyfile.h"
 
-#define TL_SUCCESSOR_DRAFT_MAX (2u << 20)
-#define TL_SUCCESSOR_DRAFT_FIELDS(FIELD, T)                                                        \
-    FIELD(T, BIN, genesis, TL_GENESIS_BYTES_MAX, NULL) /* the successor's file */                  \
-    FIELD(T, BIN, block, TL_SUCCESSOR_DRAFT_MAX, NULL)                                             \
-    FIELD(T, RAW, cert, TL_CERT_BYTES_MAX, NULL) /* with the signatures so far */
-TL_DECLARE_RECORD(tl_successor_draft, TL_SUCCESSOR_DRAFT_FIELDS)
-
 struct tl_successor {
     struct tl_config config;
     struct tl_dirlock lock;
