@@ -748,8 +748,11 @@ static void holds_its_acts(void **state)
     perform_all(by);
     shown = tally("automation");
     same(sorted(unless(shown, "cause", row->code), "cause"), "");
-    same(text(last_of(shown), "remedy"), row->remedy);
-    has(tally_prints(0, "automation"), row->remedy);
+    if (by->cause == TL_CAUSE_RECORDS_RESTORED) /* each step has its own */
+        has(text(last_of(shown), "remedy"), "sign the step \"reports\"");
+    else
+        same(text(last_of(shown), "remedy"), row->remedy);
+    has(tally_prints(0, "automation"), text(last_of(shown), "remedy"));
 
     turn(by, false);
     for (int hour = 13; hour <= 14; hour++) {

@@ -1,6 +1,8 @@
 /* Makes lasting work of debits and charges that left too early, and of debits that wait. */
 #include "notes.h"
 
+#include "settle.h"
+
 #include "autopay/forecast.h"
 #include "autopay/overtaken.h"
 #include "base/mem.h"
@@ -163,4 +165,16 @@ void tl_held_debits_note(struct tl_workspace *ws)
         if (tl_gate_check(&gate, TL_GATE_TAKE, &ready.item[i].case_id, &verdict))
             note_held(ws, &ready.item[i], verdict.text);
     tl_mem_free(ready.item);
+}
+
+void tl_settled_debits_post(struct tl_workspace *ws)
+{
+    struct tl_settled settled = {0};
+    struct tl_why why = {0};
+    struct tl_debit_session d;
+
+    tl_debiting_open(&d, ws, &why);
+    tl_debits_settle(&d, &settled);
+    if (d.status != TL_OK)
+        tl_warn(tl_workspace_listener(ws), NULL, "settled debits are not posted yet: %s", why.text);
 }

@@ -20,4 +20,8 @@ void tl_overtaken_tell(struct tl_workspace *ws, const struct tl_post_request *re
  */
 void tl_held_debits_note(struct tl_workspace *ws);
 
+/* Posts the debits whose day has come.  Call it before days are closed, or a plan that was paid
+ * while the routine could not run would break.  It warns of a failure. */
+void tl_settled_debits_post(struct tl_workspace *ws);
+
 #endif

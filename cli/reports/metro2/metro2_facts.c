@@ -79,14 +79,16 @@ static bool reads_facts(uint8_t rule, uint8_t why, enum tl_debt_kind kind)
     return why == TL_BROKEN && (rule == TL_LAW_FC_10 || rule == TL_LAW_DF_02);
 }
 
-static void judge(struct tl_metro2_known *known, const struct tl_metro2_export *export)
+/* `c` is the known case, or the same in another state, of which only a ban counts. */
+static void judge(struct tl_metro2_known *known, const struct tl_metro2_export *export,
+                  const struct tl_case *c)
 {
-    const struct tl_outlook_case law = tl_outlook_of(export->outlook, &known->c);
+    const struct tl_outlook_case law = tl_outlook_of(export->outlook, c);
     struct tl_judgment judgment;
 
     if (law.policy == NULL)
         return;
-    tl_law_judge(&judgment, law.policy, &known->c, law.facets,
+    tl_law_judge(&judgment, law.policy, c, law.facets,
                  &(struct tl_act){.kind = TL_ACT_FURNISH,
                                   .member = export->member,
                                   .roles = TL_ROLE_ALL,
@@ -97,11 +99,29 @@ static void judge(struct tl_metro2_known *known, const struct tl_metro2_export *
     /* From the last, because a state's ban says more than the bureaus' practice. */
     for (uint32_t i = judgment.count; i-- > 0;) {
         const struct tl_law_rule *rule = tl_law_rule((enum tl_law)judgment.broken[i].rule);
+        const bool bans =
+            judgment.broken[i].rule == TL_LAW_FC_17 && judgment.broken[i].why == TL_BROKEN;
 
-        if (reads_facts(judgment.broken[i].rule, judgment.broken[i].why, known->kind))
+        if ((c == &known->c || bans) &&
+            reads_facts(judgment.broken[i].rule, judgment.broken[i].why, known->kind))
             tl_metro2_verdict_add(&known->verdict, tl_bytes_str(rule->id),
                                   (enum tl_broken)judgment.broken[i].why, tl_bytes_str(rule->says));
     }
+}
+
+/* The ledger learns of a move only when staff record it, but a list brings the new address. */
+static void judge_at_address(struct tl_metro2_known *known, const struct tl_metro2_export *export,
+                             const char *state)
+{
+    struct tl_case moved = known->c;
+    char area[8];
+
+    if (state == NULL || !tl_law_lies_in(moved.jurisdiction, "US"))
+        return;
+    TL_FORMAT(area, "US-%s", state);
+    moved.jurisdiction = tl_bytes_str(area);
+    if (!tl_law_lies_in(known->c.jurisdiction, area))
+        judge(known, export, &moved);
 }
 
 void tl_metro2_know(struct tl_metro2_known *out, const struct tl_metro2_export *export,
@@ -129,8 +149,10 @@ void tl_metro2_know(struct tl_metro2_known *out, const struct tl_metro2_export *
                                                            : stated.paid_on;
     if ((blocks & TL_BLOCKERS_FORBID) != 0)
         out->forbidden = tl_blocker_sentence(tl_blocker_first(blocks));
-    if (data != NULL)
-        judge(out, export);
+    if (data == NULL)
+        return;
+    judge(out, export, &out->c);
+    judge_at_address(out, export, tl_metro2_standard_state(data));
 }
 
 uint32_t tl_metro2_still_unknown(uint32_t unknown, struct tl_workspace *ws, const struct tl_case *c,

@@ -1,6 +1,7 @@
 /* Reads a person's usual fields for a tradeline. */
 #include "private.h"
 
+#include "base/address.h"
 #include "base/ascii.h"
 #include "base/fillers.h"
 #include "base/today.h"
@@ -161,6 +162,11 @@ static void street_fold(struct tl_metro2_standard *out)
     out->value[BASE(FIRST_LINE_ADDRESS)] = tl_bytes(street.ptr, cut);
     out->value[BASE(SECOND_LINE_ADDRESS)] =
         tl_trimmed(tl_bytes(street.ptr + cut, street.len - cut), ", ", " ");
+}
+
+const char *tl_metro2_standard_state(const struct tl_personal *data)
+{
+    return tl_state_code(value_of(data, "state province"));
 }
 
 struct tl_bytes tl_metro2_standard_creditor(const struct tl_personal *data)

@@ -182,6 +182,8 @@ const char *tl_metro2_standard_read(struct tl_metro2_standard *out, const struct
 
 /* What the data calls the original creditor, which may be a member's id; or empty. */
 struct tl_bytes tl_metro2_standard_creditor(const struct tl_personal *data);
+/* The postal code of the state in the first debtor's address; or NULL. */
+const char *tl_metro2_standard_state(const struct tl_personal *data);
 
 /* A date of birth as people in the United States write it becomes YYYY-MM-DD in `room`.  Any other
  * text comes back as it is. */

@@ -72,6 +72,8 @@ bool tl_job_close(const struct tl_round *round)
         return true;
     if (tl_round_is_held(round, TL_GATE_CLOSE))
         return false;
+    if (round->plan->debits)
+        tl_settled_debits_post(round->ws);
     words = tl_run_words_of("day close --catch-up");
     result = tl_round_call(round, &words, TL_RUN_NO_ROWS);
     if (!closes_later_today(round, result))
