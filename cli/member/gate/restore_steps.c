@@ -10,24 +10,24 @@
 #include "tl/security.h"
 
 #define FIRST                                                                                      \
-    "load the lists and bank files again, and enter the payments, disputes and bankruptcies"
+    "enter that time's write-offs and payments again; load its lists and bank files; enter its "   \
+    "disputes, bankruptcies"
 
 static const struct restore_step {
     const char *code;
     uint32_t acts;
     const char *lacks;
     const char *remedy;
-} steps[] = {
-    {TL_STEP_MESSAGES, TL_GATE_ASK | TL_GATE_NOTIFY | TL_GATE_SEND | TL_GATE_WRITE,
-     "opt-outs and messages",
-     FIRST " and opt-outs of that time; then sign the step \"messages\", or start sending"},
-    {TL_STEP_MONEY, TL_GATE_TAKE, "revocations, debits and card payments",
-     FIRST " and revocations of that time; compare the bank's debit files and the card payments "
-           "with ours; then sign the step \"money\""},
-    {TL_STEP_REPORTS, TL_GATE_ESCALATE | TL_GATE_CONFIRM | TL_GATE_AGREE,
-     "plans, placements and credit reports",
-     FIRST " of that time, and its plans, recalls and placements; compare the bureaus' files with "
-           "ours; then sign the step \"reports\""}};
+} steps[] = {{TL_STEP_MESSAGES, TL_GATE_ASK | TL_GATE_NOTIFY | TL_GATE_SEND | TL_GATE_WRITE,
+              "opt-outs and messages",
+              FIRST " and opt-outs; then sign the step \"messages\", or start sending"},
+             {TL_STEP_MONEY, TL_GATE_TAKE, "revocations, debits and card payments",
+              FIRST " and revocations; compare the bank's debit files and the card payments "
+                    "with ours; then sign the step \"money\""},
+             {TL_STEP_REPORTS, TL_GATE_ESCALATE | TL_GATE_CONFIRM | TL_GATE_AGREE,
+              "plans, placements and credit reports",
+              FIRST ", plans, recalls and placements; compare the bureaus' files with "
+                    "ours; then sign the step \"reports\""}};
 
 static bool has_row(struct tl_records *records, int64_t restore, const char *code)
 {

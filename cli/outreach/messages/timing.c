@@ -9,6 +9,7 @@
 #include "records/asks.h"
 #include "records/days_off.h"
 #include "records/links.h"
+#include "records/restores.h"
 #include "workspace/inside.h"
 
 #include "tl/reg_f.h"
@@ -100,6 +101,7 @@ struct week {
     /* Of the last 7 days, and not in `count` and `recent`: thanks, and what others at a business
      * got. */
     int64_t aside;
+    int64_t lost;
     bool billed; /* as the debt that is judged has it */
 };
 
@@ -193,6 +195,16 @@ static void count_customers(const struct tl_pass *p, struct week *week,
             }
 }
 
+/* The most reminders that one person can have got this week in the time that a restore has lost. */
+static int64_t lost_reminders(const struct tl_pass *p, int64_t first_day)
+{
+    const struct tl_restore_point point = tl_restores_point(p->records);
+    const int64_t from_day = point.reached_s / 86400;
+    const int64_t days = point.time_s / 86400 - (from_day > first_day ? from_day : first_day);
+
+    return point.time_s == 0 || days < 0 ? 0 : 1 + days / (REST_DAYS + 1);
+}
+
 /* A message is stored under one customer number, though it may name the debts of several.  So the
  * debts count too. */
 static struct week week_of(const struct tl_pass *p, const struct tl_outgoing_row *row,
@@ -223,6 +235,7 @@ static struct week week_of(const struct tl_pass *p, const struct tl_outgoing_row
     tl_by_person_each(p->records, &row->told[0], (int32_t)since.number,
                       row->told[0].due.business ? &(struct tl_db_visitor){take_aside, &week}
                                                 : &visitor);
+    week.lost = lost_reminders(p, week.first_day);
     for (size_t i = 0; i < foreseen->count; i++)
         if (foreseen->day[i] >= since.number)
             count_message(&week, foreseen->day[i]);
@@ -292,9 +305,13 @@ static bool is_served(const struct tl_pass *p, const struct tl_outgoing_row *row
 
 static struct tl_delay weekly_wait(const struct tl_pass *p, struct week week)
 {
-    const bool full = p->rules->weekly_cap > 0 && week.count + week.aside >= p->rules->weekly_cap;
+    const int64_t room = p->rules->weekly_cap - week.count - week.aside;
 
-    return (struct tl_delay){.reason = full ? "the person's weekly cap is reached" : NULL};
+    if (p->rules->weekly_cap == 0 || room > week.lost)
+        return (struct tl_delay){.reason = NULL};
+    return (struct tl_delay){
+        .reason = room <= 0 ? "the person's weekly cap is reached"
+                            : "messages that a restore has lost may have reached the weekly cap"};
 }
 
 struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing_row *row,

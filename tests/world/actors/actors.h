@@ -46,6 +46,7 @@ struct actors {
     int clock_days, clock_wrong_until; /* by which it is ahead */
     int backed_up;                     /* or when changes were last shipped */
     bool ships;                        /* after each round */
+    struct world saved;                /* the truth at that moment */
 
     int next_bank_day;
     bool damage_next_file, repeat_next_file;
@@ -137,6 +138,12 @@ const struct tl_json *staff_enter(int person, const char *pattern, ...) PRINTF(2
 /* The same, with today's date and a reference. */
 #define staff_record(person, ...) staff_enter(person, "%s", dated(format(__VA_ARGS__)))
 const char *dated(const char *line);
+/* They keep a command that has worked, to give it again after a restore. */
+void staff_note(int person, const char *text);
+/* Gives the commands that wait, and those from that moment on. */
+void staff_give_again(int since);
+/* Only the write-offs and payments, which a newer list would explain otherwise. */
+void staff_give_money_again(int since);
 /* Their last entry named an invoice whose list has yet to load. */
 bool staff_missed_debt(void);
 void staff_type_payment(struct transaction *payment);
@@ -147,6 +154,28 @@ void staff_catch_up(void);
 /* What Today shows. */
 void staff_work(void);
 
+/* ---- plans.c ---- */
+
+struct plan_terms {
+    bool whole; /* for all of the customer's invoices */
+    int parts;
+    int first_day;
+    bool weekly; /* or every two weeks */
+};
+
+/* Both sides know the same balance. */
+bool can_plan(int person, int debt);
+/* A business with several plain invoices can agree on one plan for all. */
+bool can_plan_whole(int person);
+/* False: the policy asks for more, which is no fault. */
+bool staff_agree_plan(int person, int debt, struct plan_terms terms);
+void note_installment(int debt, const char *date, int64_t minor);
+
+/* ---- restore.c ---- */
+
+bool restore_can_finish(void);
+void restore_finish(void);
+
 /* ---- agencies.c ---- */
 
 void clients_invite(void);
@@ -155,6 +184,8 @@ void clients_upload(bool all);
 /* A refusal is a breach, and gives false. */
 bool client_records_payment(const struct transaction *payment);
 bool client_recalls(int debt);
+/* After a restore, if the agency has the debt again. */
+void client_recalls_again(int debt);
 bool client_approves_suit(int debt);
 void partner_join(void);
 void partner_look(void);

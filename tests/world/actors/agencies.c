@@ -73,8 +73,13 @@ bool client_records_payment(const struct transaction *t)
 
 bool client_recalls(int debt)
 {
-    world->person[world->debt[debt].person].last_terms = world->now;
     return client_records(debt, &tl_op_guest_recall, "");
+}
+
+void client_recalls_again(int debt)
+{
+    if (is_with_agency(debt))
+        (void)client_recalls(debt);
 }
 
 /* The law or the policy may forbid the suit. */

@@ -301,18 +301,8 @@ void office_back_up(bool ships)
         (void)tally_prints(0, "backup make " MEMBER " night.backup --for backup.key.pub");
     actors->ships = ships;
     actors->backed_up = world->now;
+    actors->saved = *world;
     world->marks |= IS(BACKED_UP);
-}
-
-static void note_losses(void)
-{
-    EACH_PERSON (p)
-        if (world->person[p].last_terms >= actors->backed_up)
-            world->person[p].marks |= IS(LOST_TERMS);
-    EACH_TRANSACTION (t)
-        if ((t->kind == DEBIT || t->kind == PAID_TO_CLIENT) &&
-            greater(t->made.since, t->returned.since) >= actors->backed_up)
-            world->person[t->person].marks |= IS(LOST_PAYMENT);
 }
 
 void office_restore(void)
@@ -324,7 +314,6 @@ void office_restore(void)
                                      : "night.backup",
                        actors->ships ? " --changes shipped" : "");
     member_reopen(actors->folder, plan_of_member());
-    note_losses();
     world->restored = world->last_doubt = world->now;
     world->marks = (world->marks & ~(IS(BACKED_UP) | IS(FAILED_FILE))) | IS(RESTORED);
     start_portal();

@@ -66,12 +66,20 @@ const struct tl_json *staff_enter(int person, const char *pattern, ...)
     return line->pending ? kept(tl_json_object()) : give(line);
 }
 
+void staff_note(int person, const char *text)
+{
+    struct journal_line *line = &actors->journal[actors->journal_lines++ % JOURNAL_LINES];
+
+    *line = (struct journal_line){.moment = world->now, .person = person};
+    (void)snprintf(line->text, sizeof line->text, "%s", text);
+}
+
 bool staff_missed_debt(void)
 {
     return actors->journal[(actors->journal_lines - 1) % JOURNAL_LINES].unknown;
 }
 
-static void give_again(int since)
+void staff_give_again(int since)
 {
     for (int i = greater(actors->journal_lines - JOURNAL_LINES, 0); i < actors->journal_lines;
          i++) {
@@ -79,6 +87,18 @@ static void give_again(int since)
 
         if (line->pending || line->moment >= since)
             (void)give(line);
+    }
+}
+
+void staff_give_money_again(int since)
+{
+    for (int i = greater(actors->journal_lines - JOURNAL_LINES, 0); i < actors->journal_lines;
+         i++) {
+        struct journal_line *line = &actors->journal[i % JOURNAL_LINES];
+
+        if (line->moment >= since &&
+            (starts_with(line->text, "write-off ") || starts_with(line->text, "pay INV")))
+            (void)command("%s", line->text);
     }
 }
 
@@ -301,7 +321,6 @@ static void add_joint_debtor(int debt)
 
     d->joint_told = world->now;
     d->joint_home = to.home;
-    world->person[d->person].last_terms = world->now;
     if (world->setup.role ==
         ROLE_AGENCY) /* only a debt's owner may, and the host acts in its name */
         tl_workspace_act_for(member_workspace(), actors->client[d->client]);
@@ -330,42 +349,15 @@ static void look_for_late_debits(void)
     }
 }
 
-/* By the manual's list: the books, the bank, the typed entries, and then the messages. */
-static void finish_restore(void)
-{
-    world->marks &= ~IS(RESTORED);
-    actors->next_bank_day = greater(day_at(actors->backed_up) - 7, 0);
-    EACH_DEBT (d)
-        if (world->setup.role == ROLE_AGENCY && world->debt[d].billed.told >= actors->backed_up)
-            world->debt[d].billed.told = 0;
-    books_resend();
-    world->marks |= IS(RESTORED);
-    bank_deliver();
-    office_round();
-    world->marks &= ~IS(RESTORED);
-    give_again(actors->backed_up);
-    EACH_TRANSACTION (t) {
-        t->made.told = t->made.told >= actors->backed_up ? world->now : t->made.told;
-        t->returned.told = t->returned.told >= actors->backed_up ? world->now : t->returned.told;
-    }
-    if (world->setup.debits)
-        (void)command("bank debit --out out/debits --after-restore");
-    bank_read_takings();
-    (void)command("send start");
-    (void)command("automation sign money");
-    (void)command("automation sign reports");
-    world->marks &= ~IS(PAUSED);
-}
-
 void staff_work(void)
 {
     const struct tl_json *status;
 
-    if (has_condition(IS(RESTORED)) && this_day() > day_at(world->restored) + world->setup.delay)
-        finish_restore();
+    if (has_condition(IS(RESTORED)) && restore_can_finish())
+        restore_finish();
     if (has_condition(OFFLINE))
         return;
-    give_again(world->now + 1);
+    staff_give_again(world->now + 1);
     bank_resolve_failed_file();
     books_resolve();
     bank_work_inbox();

@@ -324,9 +324,10 @@ static bool is_sued(const struct event *e)
     if (!client_approves_suit(e->debt))
         return false;
     world->debt[e->debt].sued = (struct fact){world->now, world->now};
-    world->person[e->person].last_terms = world->now;
     (void)staff_record(e->person, "suit record %s costs 85.00", debt_number(e->debt));
     (void)command("suit record %s filed", debt_number(e->debt));
+    if (last_exit_code() == 0)
+        staff_note(e->person, format("suit record %s filed", debt_number(e->debt)));
     return true;
 }
 

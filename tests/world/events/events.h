@@ -99,6 +99,8 @@ struct generator {
     int pairs[KINDS_MAX][KINDS_MAX]; /* the second came within ten days, for one person */
 };
 extern struct generator *generator;
+/* Every seed has much of it.  0: none. */
+extern int frequent_kind;
 
 struct setup draw_setup(int seed);
 void generator_start(void);

@@ -8,6 +8,7 @@
 #define AIMED_BESIDES    2
 
 struct generator *generator;
+int frequent_kind;
 
 /* SplitMix64 */
 static int next_below(uint64_t *state, int bound)
@@ -145,6 +146,8 @@ void generator_start(void)
         if (world->setup.twin != ROUTE_NONE && (kind->fault || (kind->needs & IS(BOOKS)) != 0))
             generator->weight[i] = 0;
     }
+    if (frequent_kind != 0)
+        generator->weight[frequent_kind] = 16;
 }
 
 /* ---- events ---- */

@@ -84,12 +84,13 @@ static bool loses_dispute(const struct event *e)
 
         if (d->disputed.since != 0 && is_open(debt)) {
             const bool verifies = world->setup.role == ROLE_AGENCY && world->setup.consumers;
+            const char *line = format(
+                verifies ? "dispute verify %s" : "dispute resolve %s rejected", debt_number(debt));
 
-            (void)command(verifies ? "dispute verify %s" : "dispute resolve %s rejected",
-                          debt_number(debt));
-            world->person[e->person].last_terms = world->now;
+            (void)command("%s", line);
             if (last_exit_code() != 0) /* the law asks for documents that nobody has */
                 return false;
+            staff_note(e->person, line);
             d->disputed = (struct fact){0};
             d->dispute_recorded = 0;
             return true;

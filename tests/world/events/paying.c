@@ -342,55 +342,14 @@ static bool pays_by_card(const struct event *e)
 
 /* ---- plans ---- */
 
-static void add_installment(const struct event *e, const char *date, int64_t minor)
-{
-    struct plan *plan = &world->person[e->person].plan;
-
-    plan->debt = e->debt;
-    world->debt[e->debt].in_plan = true;
-    plan->agreed = world->person[e->person].last_terms = world->now;
-    assert_true(plan->parts < INSTALLMENTS_MAX);
-    plan->due_day[plan->parts] = day_named(date);
-    plan->minor[plan->parts++] = (int)minor;
-    trace("an installment of %s is due on day %d", money_text((int)minor), day_named(date));
-}
-
-/* Both sides know the same balance. */
 static bool can_agree(const struct event *e)
 {
-    return has_open_debt(e) && owed_on(e->debt, TRULY) >= 15000 &&
-           !world->debt[e->debt].with_partner &&
-           owed_by(e->person, ANY_CLIENT, AT_MOST) == owed_by(e->person, ANY_CLIENT, AT_LEAST) &&
-           world->debt[e->debt].former == 0;
-}
-
-/* A business with several plain invoices can agree on one plan for all. */
-static bool can_agree_whole(int person)
-{
-    const uint64_t odd =
-        IS(FAMILY) | IS(VAGUE) | IS(CREDIT) | IS(PLACED) | IS(REBILLED) | IS(ODD_RECORD);
-    int invoices = 0;
-
-    EACH_DEBT_OF (d, person)
-        invoices += is_open(d);
-    return world->setup.role == ROLE_SUPPLIER && invoices > 1 && (conditions_of(person) & odd) == 0;
-}
-
-static void take_invoices(int person, const struct tl_json *entries)
-{
-    struct plan *plan = &world->person[person].plan;
-
-    plan->whole = true;
-    world->debt[plan->debt].in_plan = false;
-    EACH (entry, entries)
-        world->debt[debt_named(text(entry, "number"))].in_plan = true;
-    EACH_DEBT_OF (d, person)
-        plan->debt = world->debt[d].in_plan ? d : plan->debt;
+    return has_open_debt(e) && can_plan(e->person, e->debt);
 }
 
 static void draw_plan(struct event *e)
 {
-    e->other = can_agree_whole(e->person) && draw_percent(60);
+    e->other = can_plan_whole(e->person) && draw_percent(60);
     draw_open_debt(e);
     e->parts = draw_between(2, 6);
     e->days = draw_between(3, 12);
@@ -401,23 +360,12 @@ static void draw_plan(struct event *e)
  * for all invoices. */
 static bool agrees_plan(const struct event *e)
 {
-    const bool whole = e->other != 0 && can_agree_whole(e->person);
-    const struct tl_json *result;
-
-    if (e->parts < 2)
-        return false;
-    result =
-        command("%s", dated(format("plan %s --installments %d --first %s --every %s --grace %d",
-                                   whole ? customer_number(e->person) : debt_number(e->debt),
-                                   e->parts, date_text(this_day() + e->days),
-                                   e->older == 7 ? "week" : "two-weeks", PLAN_GRACE_DAYS)));
-    if (last_exit_code() != 0) /* the policy may ask for more, which is no fault */
-        return false;
-    EACH (row, at(result, "installments"))
-        add_installment(e, text(row, "due_on"), number(row, "amount_minor"));
-    if (whole)
-        take_invoices(e->person, at(result, "entries"));
-    return true;
+    return e->parts >= 2 &&
+           staff_agree_plan(e->person, e->debt,
+                            (struct plan_terms){.whole = e->other != 0 && can_plan_whole(e->person),
+                                                .parts = e->parts,
+                                                .first_day = this_day() + e->days,
+                                                .weekly = e->older == 7});
 }
 
 static void draw_choice(struct event *e)
@@ -436,7 +384,7 @@ static bool chooses_plan(const struct event *e)
         return false;
     judge_automatic_act(e->person, "the portal agrees to a plan");
     for (int i = 0; i < terms.installments; i++)
-        add_installment(e, terms.installment[i].date, terms.installment[i].amount_minor);
+        note_installment(e->debt, terms.installment[i].date, terms.installment[i].amount_minor);
     return true;
 }
 
@@ -467,7 +415,6 @@ static bool saves_card(const struct event *e)
         return false;
     plan->autopay = BY_CARD;
     plan->authorized_day = this_day();
-    world->person[e->person].last_terms = world->now;
     return true;
 }
 
@@ -481,7 +428,6 @@ static bool authorizes_debit(const struct event *e)
         return false;
     plan->autopay = BY_DEBIT;
     plan->authorized_day = this_day();
-    world->person[e->person].last_terms = world->now;
     return true;
 }
 
@@ -501,8 +447,6 @@ static bool revokes(const struct event *e)
     if (visit == NULL ||
         portal_stop_autopay(visit, format("%s", debt_number(plan->debt))) != PORTAL_ACCEPTED)
         (void)staff_enter(e->person, "debit revoke %s", debt_number(plan->debt));
-    else
-        world->person[e->person].last_terms = world->now;
     plan->revoked = (struct fact){world->now, world->now};
     return true;
 }

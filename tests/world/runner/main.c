@@ -17,6 +17,7 @@ static const char usage[] =
     "       world [options] TAPE...                  play tapes\n"
     "  --people N, --days N, --quiet N   a smaller world than the seed draws\n"
     "  --with CONDITION  only seeds whose setup has it, such as fees or consumers\n"
+    "  --often EVENT     only seeds that can have it, and much of it, such as is-backed-up\n"
     "  --jobs N          worlds at once; default: the number of processors\n"
     "  --trace           print every event, command and message\n"
     "  --traces FOLDER   write that, and the tape, into files for each world\n"
@@ -160,11 +161,21 @@ static void end_seed(const struct run *run, const struct run *earlier)
         }
 }
 
+static bool is_wanted(const struct setup *setup)
+{
+    const uint64_t has = setup_conditions(setup);
+    const struct event_kind *often = event_kind(frequent_kind);
+    const uint64_t needs = options.with | (often->needs & SETUP_CONDITIONS);
+
+    return (has & needs) == needs && (has & often->unless) == 0 &&
+           (frequent_kind == 0 || setup->twin == ROUTE_NONE);
+}
+
 static struct setup next_setup(void)
 {
     struct setup setup = setup_of(options.seed++);
 
-    while ((setup_conditions(&setup) & options.with) != options.with)
+    while (!is_wanted(&setup))
         setup = setup_of(options.seed++);
     return setup;
 }
@@ -301,6 +312,13 @@ static bool want_condition(const char *word)
     return options.with != 0;
 }
 
+static bool want_event(const char *word)
+{
+    for (int i = 1; event_kind(i) != NULL; i++)
+        frequent_kind = strcmp(event_kind(i)->word, word) == 0 ? i : frequent_kind;
+    return frequent_kind != 0;
+}
+
 static bool read_count(const char *text, int *count)
 {
     char *end = NULL;
@@ -313,16 +331,25 @@ static bool read_options(int argc, char **argv)
 {
     int *const numbers[] = {&options.seed,  &options.seeds, &options.people, &options.days,
                             &options.quiet, &options.jobs,  &options.person, &options.seconds};
-    const struct option table[] = {
-        {"seed", 1, NULL, 'n'},          {"seeds", 1, NULL, 'n'},
-        {"people", 1, NULL, 'n'},        {"days", 1, NULL, 'n'},
-        {"quiet", 1, NULL, 'n'},         {"jobs", 1, NULL, 'n'},
-        {"person", 1, NULL, 'n'},        {"seconds", 1, NULL, 'n'},
-        {"shrink", 1, NULL, 's'},        {"flaw", 1, NULL, 'f'},
-        {"traces", 1, NULL, 't'},        {"with", 1, NULL, 'w'},
-        {"trace", 0, &options.trace, 1}, {"all", 0, &options.all, 1},
-        {"twice", 0, &options.twice, 1}, {"tables", 0, &options.tables, 1},
-        {"full", 0, &options.full, 1},   {0}};
+    const struct option table[] = {{"seed", 1, NULL, 'n'},
+                                   {"seeds", 1, NULL, 'n'},
+                                   {"people", 1, NULL, 'n'},
+                                   {"days", 1, NULL, 'n'},
+                                   {"quiet", 1, NULL, 'n'},
+                                   {"jobs", 1, NULL, 'n'},
+                                   {"person", 1, NULL, 'n'},
+                                   {"seconds", 1, NULL, 'n'},
+                                   {"shrink", 1, NULL, 's'},
+                                   {"flaw", 1, NULL, 'f'},
+                                   {"traces", 1, NULL, 't'},
+                                   {"with", 1, NULL, 'w'},
+                                   {"often", 1, NULL, 'o'},
+                                   {"trace", 0, &options.trace, 1},
+                                   {"all", 0, &options.all, 1},
+                                   {"twice", 0, &options.twice, 1},
+                                   {"tables", 0, &options.tables, 1},
+                                   {"full", 0, &options.full, 1},
+                                   {0}};
     int index = 0;
 
     options.jobs = (int)sysconf(_SC_NPROCESSORS_ONLN);
@@ -335,7 +362,7 @@ static bool read_options(int argc, char **argv)
             perror(optarg);
             return false;
         }
-        if (found == 'w' && !want_condition(optarg))
+        if ((found == 'w' && !want_condition(optarg)) || (found == 'o' && !want_event(optarg)))
             return false;
         trace_folder = found == 't' ? optarg : trace_folder;
         options.shrink = found == 's' ? optarg : options.shrink;

@@ -152,8 +152,7 @@ struct person {
     int last_asked;
     int last_confirmed;                /* such as by the notice of a charge or debit */
     int message_waited, taking_waited; /* days on which it was due, and nothing held it */
-    int last_terms;      /* something was agreed or ended that staff could not enter again */
-    int reminded_day[7]; /* the latest first */
+    int reminded_day[7];               /* the latest first */
     int reminders;
     int texted_day[2];
     int texts;

@@ -186,8 +186,9 @@ const struct tl_plain_form tl_plain_forms[] = {
      .back = "/customers", .operation = &tl_op_customer_unlink, .fields = unlink_fields,
      .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
     {"restore", "Finish a restore",
-     .about = "First load the lists and bank files of the lost period again, and enter its "
-              "payments, disputes and bankruptcies. Each step that you sign releases its own acts.",
+     .about = "First enter the lost period's write-offs and payments again. Then load its lists "
+              "and bank files, and enter its disputes and bankruptcies. Each step that you sign "
+              "releases its own acts.",
      .button = "Sign the step", .done = "The step is signed.", .back = "/automation",
      .operation = &tl_op_restore_step_sign, .fields = restore_fields, .can = TL_CAN_MANAGE},
     {"override", "Override a hold",

@@ -1,0 +1,65 @@
+/* Staff agree on a plan, and the truth takes its installments. */
+#include "actors.h"
+
+#define PLANNED_FROM_MINOR 15000
+
+void note_installment(int debt, const char *date, int64_t minor)
+{
+    struct plan *plan = &world->person[world->debt[debt].person].plan;
+
+    plan->debt = debt;
+    world->debt[debt].in_plan = true;
+    plan->agreed = world->now;
+    assert_true(plan->parts < INSTALLMENTS_MAX);
+    plan->due_day[plan->parts] = day_named(date);
+    plan->minor[plan->parts++] = (int)minor;
+    trace("an installment of %s is due on day %d", money_text((int)minor), day_named(date));
+}
+
+bool can_plan(int person, int debt)
+{
+    return is_open(debt) && owed_on(debt, TRULY) >= PLANNED_FROM_MINOR &&
+           !world->debt[debt].with_partner &&
+           owed_by(person, ANY_CLIENT, AT_MOST) == owed_by(person, ANY_CLIENT, AT_LEAST) &&
+           world->debt[debt].former == 0;
+}
+
+bool can_plan_whole(int person)
+{
+    const uint64_t odd =
+        IS(FAMILY) | IS(VAGUE) | IS(CREDIT) | IS(PLACED) | IS(REBILLED) | IS(ODD_RECORD);
+    int invoices = 0;
+
+    EACH_DEBT_OF (d, person)
+        invoices += is_open(d);
+    return world->setup.role == ROLE_SUPPLIER && invoices > 1 && (conditions_of(person) & odd) == 0;
+}
+
+static void take_invoices(int person, const struct tl_json *entries)
+{
+    struct plan *plan = &world->person[person].plan;
+
+    plan->whole = true;
+    world->debt[plan->debt].in_plan = false;
+    EACH (entry, entries)
+        world->debt[debt_named(text(entry, "number"))].in_plan = true;
+    EACH_DEBT_OF (d, person)
+        plan->debt = world->debt[d].in_plan ? d : plan->debt;
+}
+
+bool staff_agree_plan(int person, int debt, struct plan_terms terms)
+{
+    const struct tl_json *result =
+        command("%s", dated(format("plan %s --installments %d --first %s --every %s --grace %d",
+                                   terms.whole ? customer_number(person) : debt_number(debt),
+                                   terms.parts, date_text(terms.first_day),
+                                   terms.weekly ? "week" : "two-weeks", PLAN_GRACE_DAYS)));
+
+    if (last_exit_code() != 0)
+        return false;
+    EACH (row, at(result, "installments"))
+        note_installment(debt, text(row, "due_on"), number(row, "amount_minor"));
+    if (terms.whole)
+        take_invoices(person, at(result, "entries"));
+    return true;
+}
