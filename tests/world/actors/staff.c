@@ -28,13 +28,24 @@ static const char *refusal_in(const struct tl_json *result)
     return last_exit_code() == 8 ? NULL : tl_json_get_str(tl_json_get(result, "error"), "text");
 }
 
+/* While a typed payment waits, the books can show it. */
+static const char *as_it_stands(const struct journal_line *line)
+{
+    const struct transaction *t =
+        strstr(line->text, " --again --not-in-list") != NULL ? transaction_named(line->text) : NULL;
+
+    return t != NULL && t->listed != 0 && t->listed > line->moment
+               ? replace(line->text, " --again --not-in-list", " --in-list")
+               : line->text;
+}
+
 static const struct tl_json *give(struct journal_line *line)
 {
     /* A first try may have got through, or later events may have overtaken the entry. */
     const bool is_late = line->moment != world->now;
     uint64_t *marks = &world->person[line->person].marks;
-    const struct tl_json *result;
-    result = command("%s", line->text);
+    const struct tl_json *result = command("%s", as_it_stands(line));
+
     /* An envelope from before a stall has taken its turn.  The reference makes a repeat safe. */
     if (strstr(output(), "ERR_SEQUENCE") != NULL)
         result = command("%s", line->text);
@@ -98,7 +109,7 @@ void staff_give_money_again(int since)
 
         if (line->moment >= since &&
             (starts_with(line->text, "write-off ") || starts_with(line->text, "pay INV")))
-            (void)command("%s", line->text);
+            (void)command("%s", as_it_stands(line));
     }
 }
 

@@ -155,7 +155,16 @@ void judge_next_step(const struct next_step *next)
                debt_number(next->debt), this_day() - d->due_day);
 }
 
-/* Files with a Social Security number and a birth date leave no doubt. */
+/* With one name and one birth date, another Social Security number can be a slip. */
+static bool are_doubles(int person, int other)
+{
+    const struct person *a = &world->person[person];
+    const struct person *b = &world->person[other];
+
+    return person != other && a->name == b->name && a->born_with == b->born_with;
+}
+
+/* Other files with a Social Security number and a birth date leave no doubt. */
 void judge_question(int person, int debt, int other)
 {
     struct debt *d = &world->debt[debt];
@@ -163,7 +172,7 @@ void judge_question(int person, int debt, int other)
 
     if (other != 0 && person == d->person && !d->thin && !world->debt[other].thin &&
         world->setup.consumers && d->former == 0 && world->debt[other].former == 0 &&
-        world->debt[other].joint == 0)
+        world->debt[other].joint == 0 && !are_doubles(person, world->debt[other].person))
         breach(NEEDLESS_QUESTION, person, "staff are asked whether %s and %s are one person's",
                debt_number(debt), debt_number(other));
     if (d->asked_about == about && world->restored == 0)
