@@ -252,7 +252,8 @@ struct reader {
 
 static struct reader read_from(struct view bytes, const char *what)
 {
-    return (struct reader){bytes.at, bytes.at + bytes.len, what};
+    const uint8_t *at = bytes.len > 0 ? bytes.at : (const uint8_t *)"";
+    return (struct reader){at, at + bytes.len, what};
 }
 
 static void canonical(const struct reader *r, bool holds)
