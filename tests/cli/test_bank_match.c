@@ -38,6 +38,9 @@ static void customers(void)
     (void)world_debt(&all, "4111111111114321", "P4", "Ida Quill", 47100);
     (void)world_debt(&all, "4111111111118765", "P4", "Ida Quill", 47100);
     (void)world_debt(&all, "INV-1021", "C11", "Northern Virginia Roofing LLC", 51500);
+    (void)world_debt(&all, "INV-1022", "C12", "Juniper Valley Supply", 1300);
+    world_debt(&all, "credit-CM-17-9f3c01ab", "C1", "Alder Cafe LLC", 0)->credit_minor = 7500;
+    all.debts.debt[all.debts.count - 1u].is_credit = true;
 }
 
 static const char *outcome_of(const struct tl_bank_item *item)
@@ -129,9 +132,38 @@ static void each_line_posts_or_says_why_not(void **state)
         {"ALDER CAFE RMR*IV*1001**1200.00\\RMR*IV*1002**900.00", 210000,
          "INV-1001=120000 INV-1002=90000"},
         {"ALDER CAFE RMR*IV*1001*PI*50.00*1200.00", 5000, "INV-1001=5000"},
-        {"ALDER CAFE RMR*IV*1001*PI*100.00\\RMR*IV*1002*PI*800.00*900.00", 90000, "do not add up"},
+        {"ALDER CAFE RMR*IV*1001*PI*100.00\\RMR*IV*1002*PI*800.00*900.00", 90000,
+         "INV-1001=10000 INV-1002=80000"},
         {"ALDER CAFE RMR*IV*1099*PI*100.00\\RMR*IV*1002*PI*800.00*900.00", 90000,
-         "remittance advice"},
+         "do not have yet"},
+        {"ALDER CAFE RMR*IV*1001**900.00\\RMR*IV*1002**1200.00", 210000, "states more"},
+        {"ALDER CAFE RMR*IV*1001**1200\\RMR*IV*1002**850", 210000, "states do not add up"},
+        {"ALDER CAFE RMR*IV*1001**1200\\RMR*IV*1001**1200", 240000, "states more"},
+        {"ALDER CAFE RMR*IV*1001**1200\\RMR*IV*1004**250", 145000, "different customers"},
+        {"ALDER CAFE INV-1003 RMR*IV*1001**301", 30100, "states no amount"},
+        {"ALDER CAFE RMR*IV*1001\\RMR*IV*1002\\", 210000, "INV-1001=120000 INV-1002=90000"},
+        {"ALDER CAFE RMR*PO*1001**900.00", 90000, "INV-1002=90000"},
+        {"ALDER CAFE RMR*IV*DM-1001**5.00", 500, "do not have yet"},
+        {"RMR*IV*1001**50.00", 5000, "neither amount nor name"},
+        {"RMR|OI|1001||1150~ADX|-50|04~ TRN 88", 115000, "INV-1001=115000"},
+        {"ALDER CAFE INV 1001 $1,150.00; 1002 AMT 900.00", 205000,
+         "INV-1001=115000 INV-1002=90000"},
+        {"ALDER CAFE INV-1001 900.00 INV-1002 1200.00", 210000, "states more"},
+        {"ALDER CAFE INV-1001 1200.00", 120000, "INV-1001=120000"},
+        {"ALDER CAFE INV-1001 10.12.2026 INV-1002 11.12.2026", 210000,
+         "INV-1001=120000 INV-1002=90000"},
+        {"ALDER CAFE INV-1001 INV-1002 CM-17", 202500, "INV-1001=120000 INV-1002=82500"},
+        {"ALDER CAFE INV-1001 INV-1002 CM-17", 202000, "do not add up"},
+        {"ALDER CAFE INV-1001 INV-1002", 202500, "do not add up"},
+        {"ALDER CAFE RMR*IV*1001**1200\\RMR*IV*1002**50\\RMR*CM*CM-17**-75", 117500,
+         "INV-1001=117500"},
+        {"ALDER CAFE RMR*IV*1001**1200\\RMR*CM*CM-17**-80", 112000, "does not have"},
+        {"ALDER CAFE", 29498, "INV-1003=29498"},
+        {"ALDER CAFE", 29799, "INV-1003=29799"},
+        {"ALDER CAFE", 29197, "no open invoice fits"},
+        {"ALDER CAFE", 88200, "no open invoice fits"},
+        {"WIRE ALDER CAFE", 29498, "may have kept a fee"},
+        {"ORIG CO NAME:JUNIPER VALLEY S ORIG ID:7", 1300, "INV-1022=1300"},
         {"REMOTE DEPOSIT CHECK 1001", 120000, "names no customer"},
         {"TRANSFER FROM SAV ...1001", 120000, "names no customer"},
         {"ELM PRINT VENDOR REFUND", 25000, "like a refund"},
@@ -153,6 +185,76 @@ static void each_line_posts_or_says_why_not(void **state)
         check(item, rows[i].wanted);
         tl_items_free(&all);
     }
+}
+
+static void a_credit_memo_is_taken_off_once(void **state)
+{
+    const struct tl_bank_item *item[2];
+
+    (void)state;
+    customers();
+    item[0] = world_line(&all, "ALDER CAFE INV-1001 CM-17", 112500, 2);
+    item[1] = world_line(&all, "ALDER CAFE INV-1002 CM-17", 82500, 1);
+    world_match(&all);
+    check(item[0], "INV-1001=112500");
+    check(item[1], "do not add up");
+    tl_items_free(&all);
+}
+
+static void a_set_is_all_as_billed_or_all_with_fees(void **state)
+{
+    static const int64_t billed[] = {41017, 52233, 63541, 77719, 88903, 99187, 131371};
+    static const struct {
+        const char *text;
+        int64_t minor;
+        size_t shares;
+    } rows[] = {{"OAK", 41017 + 63541 + 77719, 3},
+                {"OAK", 41017 + 63541 + 77719 + 4500, 3},
+                {"OAK", 41017 + 63541 + 77719 + 1500, 0},
+                {"OAK", 553971 - 52233, 6},
+                {"WIRE OAK", 52233, 1}};
+
+    (void)state;
+    for (size_t i = 0; i < TL_COUNT(rows); i++) {
+        const struct tl_bank_item *item;
+        char text[40];
+
+        all = world_new();
+        for (size_t k = 0; k < TL_COUNT(billed); k++)
+            world_debt(&all, "", "C1", "Oak Mill", billed[k] + 1500)->own_minor = 1500;
+        TL_FORMAT(text, "%s MILL", rows[i].text);
+        item = world_line(&all, text, rows[i].minor, 1);
+        world_match(&all);
+        assert_int_equal(item->chosen.count, rows[i].shares);
+        tl_items_free(&all);
+    }
+}
+
+/* Invoices are of $300 to $6,000, and amounts of $300 to $15,000. */
+static void few_unrelated_amounts_post(void **state)
+{
+    struct gen gen = gen_seed(88);
+
+    (void)state;
+    for (int64_t unit = 1; unit <= 100; unit *= 100)
+        for (size_t debts = 6; debts <= 16; debts += 5) {
+            size_t posted = 0;
+
+            for (size_t i = 0; i < 3000; i++) {
+                const struct tl_bank_item *item;
+
+                all = world_new();
+                for (size_t k = 0; k < debts; k++)
+                    (void)world_debt(&all, "", "C1", "Oak Mill",
+                                     (30000 + (int64_t)gen_below(&gen, 570000)) / unit * unit);
+                item = world_line(&all, "OAK MILL",
+                                  (30000 + (int64_t)gen_below(&gen, 1470000)) / unit * unit, 1);
+                world_match(&all);
+                posted += item->state == TL_ITEM_POSTING;
+                tl_items_free(&all);
+            }
+            assert_in_range(posted, 0, 30);
+        }
 }
 
 static void a_text_that_is_not_read_in_full_says_so(void **state)
@@ -690,6 +792,9 @@ int main(void)
         cmocka_unit_test(each_line_posts_or_says_why_not),
         cmocka_unit_test(a_reference_posts_any_amount_and_a_typo_none),
         cmocka_unit_test(an_installment_goes_to_every_debt_of_the_plan),
+        cmocka_unit_test(a_credit_memo_is_taken_off_once),
+        cmocka_unit_test(a_set_is_all_as_billed_or_all_with_fees),
+        cmocka_unit_test(few_unrelated_amounts_post),
         cmocka_unit_test(a_text_that_is_not_read_in_full_says_so),
         cmocka_unit_test(lists_confirm_and_contradict),
         cmocka_unit_test(a_list_does_not_make_own_money_a_payment),

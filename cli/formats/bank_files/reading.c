@@ -174,6 +174,7 @@ struct tl_bank_line tl_bank_line_blank(const struct tl_bank_reading *r)
                                  .text = "",
                                  .code = "",
                                  .corrected = "",
+                                 .stated = "",
                                  .doubt = ""};
 }
 

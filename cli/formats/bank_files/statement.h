@@ -84,6 +84,7 @@ struct tl_bank_line {
     const char *text;          /* all free text */
     const char *code;          /* of a return, change or rejection: R01, C01, AM04 */
     const char *corrected;     /* of a change: the corrected data, as the file has it */
+    const char *stated;        /* what it pays on each invoice, for tl_stated_next; or "" */
     const char *doubt;         /* why a person must look at it, such as an unknown type; or "" */
 };
 
@@ -92,6 +93,17 @@ static inline int64_t tl_bank_line_gross(const struct tl_bank_line *line)
 {
     return line->amount_minor + line->fee_minor;
 }
+
+/* One line of a remittance.  Every source's lines are kept as X12's RMR segments. */
+struct tl_stated {
+    struct tl_bytes number; /* of an invoice or a credit memo */
+    bool has_amount;
+    bool partial; /* the payer calls it a part, and so deducts nothing */
+    int64_t paid_minor;
+    int64_t deducted_minor;
+};
+/* Takes the next line off `rest`, which may be any text of a bank's.  False: there is none. */
+bool tl_stated_next(struct tl_bytes *rest, uint32_t currency, struct tl_stated *out);
 
 /* One account in one currency, for one period. */
 struct tl_bank_statement {

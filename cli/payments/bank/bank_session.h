@@ -70,7 +70,7 @@ void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_bank_
 
 /* ---- register.c ---- */
 
-#define TL_SEALED_TEXTS 11u
+#define TL_SEALED_TEXTS 12u
 /* Encrypts texts for one row.  tl_mem_free(result.ptr). */
 struct tl_bytes tl_bank_session_seal(const struct tl_bank_session *b, const char *row,
                                      const char *const *texts, size_t count);

@@ -3,6 +3,7 @@
 
 #include "private.h"
 
+#include "base/currency.h"
 #include "base/pay_reference.h"
 
 /* The most tokens of one number or name. */
@@ -53,17 +54,13 @@ static void payers_add(struct tl_clues *clues, const struct tl_bank_debts *d, st
  * 22 characters for a person, and a wire 35. */
 static bool may_be_cut(const struct tl_tokens *t, size_t from, size_t last)
 {
-    static const char after[] =
-        " ACH AP BILL CCD CHECK CK CONF CTX DEPOSIT DES DESC DESCR EDI EFT FOR ID"
-        " INV INVOICE INVOICES ON ORIG PAYABLES PAYMENT PAYMENTS PMT PPD REF RF"
-        " TRANSFER VENDOR WIRE ";
     const struct tl_memo_token *token = &t->token[last];
     const size_t width = (size_t)(token->to - t->token[from].from);
 
     if (width < CUT_NAME || token->ends_name)
         return false;
     if (last + 1u == t->count || token[1].digits || token[1].gap != 1 ||
-        tl_token_is_among(t, last + 1u, after))
+        tl_token_follows_names(t, last + 1u))
         return true;
     return !token[1].ends_name && (width <= CUT_NAME + 1u || width == 22 || width == 35);
 }
@@ -215,6 +212,7 @@ struct scan {
     const struct tl_tokens *t;
     size_t list_at;  /* the token after a strong mention, where a list of them would go on */
     size_t list_len; /* the digits that mention ended with */
+    bool of_line;    /* the tokens are the number in a line of a remittance */
 };
 
 static void options_add(struct tl_mention *mention, const struct tl_bank_index *index,
@@ -315,12 +313,6 @@ static size_t word_before(const struct tl_tokens *t, size_t at)
     return at > 0 ? at - 1u : at;
 }
 
-/* EDI writes an invoice as RMR*IV*number*action*amount paid. */
-static bool opens_remittance(const struct tl_tokens *t, size_t at)
-{
-    return at + 1u < t->count && t->token[at + 1u].mark == '*' && tl_token_is_among(t, at, " RMR ");
-}
-
 static bool is_announced(const struct scan *s, size_t at)
 {
     static const char words[] = " INV INVS INVOICE INVOICES BILL RG RECHNUNG RECHNUNGEN RECHNUNGSNR"
@@ -330,10 +322,11 @@ static bool is_announced(const struct scan *s, size_t at)
     char key[TL_TOKEN_KEY];
     struct tl_places span = {0, 0};
 
-    if (at > 1 && opens_remittance(t, at - 2u) && tl_token_is_among(t, at - 1u, " IV OI "))
+    if (s->of_line)
         return true;
     /* Behind a star, EDI goes on with the amount. */
     if (s->list_at != 0 && t->token[at].len == s->list_len && t->token[at].mark != '*' &&
+        (t->token[at].mark != '-' || t->token[at].gap == 1) &&
         (at == s->list_at || (word == s->list_at && tl_token_is_among(t, word, " AND UND "))))
         return true;
     if (word < at && tl_tokens_key(key, TL_KEY_PREFIX, t, word, word + 1u))
@@ -509,6 +502,104 @@ static size_t number_at(struct scan *s, size_t at)
     return mention_add(s, (struct tl_mention){.strong = next > at + 1u}, span, next);
 }
 
+/* ---- stated amounts ---- */
+
+static struct tl_bytes lines_of(const struct tl_bank_line *line)
+{
+    const char *const texts[] = {line->stated, line->text, line->reference};
+
+    for (size_t i = 0; i < TL_COUNT(texts); i++) {
+        struct tl_bytes rest = tl_bytes_str(texts[i]);
+
+        if (tl_stated_next(&rest, line->currency, &(struct tl_stated){.partial = false}))
+            return tl_bytes_str(texts[i]);
+    }
+    return tl_bytes_str("");
+}
+
+bool tl_clues_has_lines(const struct tl_bank_line *line)
+{
+    return lines_of(line).len > 0;
+}
+
+static void lines_read(struct tl_clues *clues, const struct tl_bank_debts *d,
+                       const struct tl_bank_line *line, struct tl_tokens *t)
+{
+    struct tl_bytes rest = lines_of(line);
+    struct tl_stated stated;
+
+    while (!clues->too_long && tl_stated_next(&rest, line->currency, &stated)) {
+        struct scan s = {.clues = clues, .d = d, .t = t, .of_line = true};
+        struct tl_mention *mention = &clues->mention[clues->mentions];
+        const size_t before = clues->mentions;
+        char number[TL_TOKEN_KEY];
+
+        TL_FORMAT(number, "%.*s", (int)stated.number.len, (const char *)stated.number.ptr);
+        tl_tokens_read(t, number);
+        /* The digits of an unknown debit memo may be those of an invoice. */
+        if (t->count > 0 && number_at(&s, 0) == 1 && clues->mentions == before && t->count > 1 &&
+            tl_token_is_among(t, 0, " INV INVOICE NO "))
+            (void)number_at(&s, 1);
+        clues->stated += stated.has_amount;
+        if (clues->mentions == before) {
+            clues->strangers = true;
+            continue;
+        }
+        clues->strong = mention->strong = true;
+        mention->stated = stated.has_amount;
+        mention->partial = stated.partial;
+        mention->paid_minor = stated.paid_minor;
+        mention->deducted_minor = stated.deducted_minor;
+    }
+}
+
+/* A text may have a number twice, or that of a line again.  True: the last mention was one. */
+static bool drop_repeat(struct tl_clues *clues, size_t lines)
+{
+    const struct tl_mention *last = &clues->mention[clues->mentions - 1u];
+
+    for (const struct tl_mention *m = clues->mention; m < last; m++)
+        if (m->option[0] == last->option[0] &&
+            (m < clues->mention + lines ||
+             (m->stated && last->stated && m->paid_minor == last->paid_minor))) {
+            clues->mentions--;
+            return true;
+        }
+    return false;
+}
+
+/* An amount behind one number may be anything.  Behind each of several, it divides the money. */
+static void text_read(struct scan *s, uint32_t currency)
+{
+    struct tl_clues *clues = s->clues;
+    const struct tl_currency *known = tl_currency_numbered(currency);
+    const size_t lines = clues->mentions;
+    size_t amounts = 0;
+
+    for (size_t at = 0; at < s->t->count;) {
+        struct tl_mention *mention = &clues->mention[clues->mentions];
+        const size_t before = clues->mentions;
+        size_t next;
+
+        at = number_at(s, at);
+        if (clues->mentions == before)
+            continue;
+        next = lines == 0 && known != NULL && known->decimals == 2
+                   ? tl_tokens_amount(s->t, at, &mention->paid_minor)
+                   : at;
+        mention->stated = next > at;
+        if (s->list_at == at)
+            s->list_at = next;
+        amounts += !drop_repeat(clues, lines) && next > at;
+        at = next;
+    }
+    for (struct tl_mention *m = clues->mention + lines; m < clues->mention + clues->mentions; m++) {
+        clues->stated += m->stated = m->stated && amounts > 1;
+        m->strong = m->strong || m->stated;
+        clues->strong = clues->strong || m->strong;
+    }
+}
+
 /* CHK alone may be a customer's check. */
 static bool says_own_money(const struct tl_tokens *t, size_t at)
 {
@@ -634,23 +725,24 @@ void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
     struct tl_tokens t;
     struct scan s = {.clues = clues, .d = d, .t = &t};
 
-    clues->mentions = clues->payers = clues->remitted = 0;
+    clues->mentions = clues->payers = clues->stated = 0;
     clues->from_agency = false;
     clues->named = clues->crowded = clues->strong = clues->own_money = clues->refund = false;
+    clues->strangers = clues->too_long = false;
     payers_find(clues, d, line, &t);
+    lines_read(clues, d, line, &t);
     tl_tokens_read(&t, line->reference);
     tl_tokens_add(&t, line->text);
     if (strcmp(line->our_ref, line->check) != 0)
         tl_tokens_add(&t, line->our_ref);
     tl_tokens_add(&t, line->payer); /* some banks have no other field for the payer's words */
-    clues->strangers = clues->too_long = t.cut;
-    clues->nameless = line->payer_account[0] == '\0';
+    clues->too_long = clues->too_long || (t.cut && clues->stated == 0);
+    clues->strangers = clues->strangers || clues->too_long;
+    clues->nameless = line->payer_account[0] == '\0' && line->stated[0] == '\0';
     for (size_t at = 0; at < t.count; at++) {
-        clues->remitted += opens_remittance(&t, at);
         clues->own_money = clues->own_money || says_own_money(&t, at);
         clues->refund = clues->refund || says_refund(&t, at);
         clues->nameless = clues->nameless && is_banks_word(&t, at);
     }
-    for (size_t at = 0; at < t.count;)
-        at = number_at(&s, at);
+    text_read(&s, line->currency);
 }

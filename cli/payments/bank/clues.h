@@ -15,6 +15,10 @@ struct tl_mention {
     uint32_t options;
     bool strong;    /* written as an invoice number, and so no other number by chance */
     bool reference; /* one of ours, with its check digits */
+    bool stated;    /* the payer says what it pays on it: */
+    bool partial;
+    int64_t paid_minor;
+    int64_t deducted_minor;
 };
 
 struct tl_payer {
@@ -27,7 +31,7 @@ struct tl_clues {
     size_t mentions;
     struct tl_payer payer[TL_CLUE_PAYERS];
     size_t payers;
-    size_t remitted;  /* the invoices of an EDI remittance advice: its RMR segments */
+    size_t stated;    /* amounts */
     bool own_money;   /* it reads like interest, a loan or a transfer between own accounts */
     bool nameless;    /* it has only the words that banks have for any deposit */
     bool refund;      /* it has "refund" or a word like it */
@@ -41,6 +45,8 @@ struct tl_clues {
 
 void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
                    const struct tl_bank_line *line);
+/* The line has lines of a remittance, in its own field or in its text. */
+bool tl_clues_has_lines(const struct tl_bank_line *line);
 /* The text names the debt's customer, or a payer who was confirmed for it. */
 bool tl_clues_name(const struct tl_clues *clues, const struct tl_bank_debt *debt);
 /* It has "John B Smith" for a debt of "John A. Smith". */

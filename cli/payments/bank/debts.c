@@ -3,6 +3,7 @@
 
 #include "private.h"
 
+#include "base/filed_number.h"
 #include "base/mem.h"
 #include "base/pay_reference.h"
 #include "base/short_number.h"
@@ -315,6 +316,18 @@ static void number_keys(struct tl_bank_debts *d, struct tl_tokens *t, uint32_t d
     (void)key_add(d, key, debt);
 }
 
+/* A payer knows a list's credit memo by its own number, which must not hide an invoice's digits. */
+static void memo_key(struct tl_bank_debts *d, struct tl_tokens *t, uint32_t debt)
+{
+    const struct tl_filed_number filed = tl_filed_number(tl_bytes_str(d->debt[debt].number));
+
+    if (filed.kind == NULL || d->debt[debt].credit_minor == 0 ||
+        tl_bank_debt_is_unapplied(&d->debt[debt]))
+        return;
+    tl_tokens_read(t, tl_pool_text(&d->pool, filed.number));
+    tokens_add(d, t->count > 0 && t->token[0].digits ? TL_KEY_SHORT : TL_KEY_NUMBER, t, 0, debt);
+}
+
 /* Gives the key without its kind, or "".  Banks also write a person's surname first. */
 static const char *name_keys(struct tl_bank_debts *d, struct tl_tokens *t, const char *kind,
                              const char *name, uint32_t debt)
@@ -383,6 +396,7 @@ void tl_bank_debts_index(struct tl_bank_debts *d)
         struct tl_bank_debt *debt = &d->debt[i];
 
         number_keys(d, &t, i);
+        memo_key(d, &t, i);
         (void)name_keys(d, &t, TL_KEY_NAME, debt->customer, i);
         if (debt->parent != NULL)
             parent_keys(d, &t, i);

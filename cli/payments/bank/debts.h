@@ -40,6 +40,7 @@ struct tl_bank_debt {
     int64_t own_minor;      /* fees and interest that the creditor's lists lack */
     int64_t part_minor;     /* the next installment; or 0 */
     int64_t credit_minor;   /* what was paid or credited beyond the debt */
+    int64_t netted_minor;   /* of that, what receipts have taken off their invoices */
     int64_t back_minor; /* returned payments that no list shows: they may have been paid again */
     /* What the last lists took off without explanation: a payment may have come first. */
     struct {
@@ -63,6 +64,7 @@ struct tl_bank_debt {
     bool listed;
     bool poses; /* its number begins with another creditor's name and a colon */
     bool in_plan;
+    bool consumer;
     bool disputed; /* or `moving`: only money that names it pays it */
     bool moving;   /* the list or the books have it under another customer */
     bool former;   /* it has left this agency: only its id, number and currency are known */

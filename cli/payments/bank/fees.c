@@ -99,6 +99,7 @@ bool tl_fee_is_likely(const struct tl_bank_items *all, const struct tl_bank_item
                       const struct tl_choice *choice)
 {
     const struct tl_bank_line *line = &item->line;
+    size_t as_billed = 0;
     int64_t owed;
 
     for (size_t i = 0; i < choice->count; i++) {
@@ -108,8 +109,9 @@ bool tl_fee_is_likely(const struct tl_bank_items *all, const struct tl_bank_item
             (choice->count == 1 && choice->share[i].minor == debt->past_due_minor) ||
             is_a_decrease(debt, choice->share[i].minor, line->booked_on))
             return false;
+        as_billed += choice->share[i].minor == tl_fit_billed(debt, line->booked_on);
     }
-    owed = owed_on(all, choice, line->booked_on);
+    owed = as_billed < choice->count ? owed_on(all, choice, line->booked_on) : 0;
     /* Of a wire that pays a part or too much, only the payer knows how much was sent. */
     return line->fee_minor == 0 && owed > 0 && owed != line->amount_minor && is_wire(line);
 }

@@ -3,10 +3,14 @@
 
 #include "workspace/payment_sums.h"
 
-/* The most debts in a set that is not simply the oldest ones, and the most sets that are tried.
- * Among more, some set has the amount by chance. */
+/* Any set among so many debts is tried.  Among more, the most debts that a set takes or leaves out,
+ * and the most sets. */
+#define ALL_SETS  11u
 #define SET_MAX   4u
 #define SETS_MOST 2600u
+/* A set is no accident if the debts' sums can have this many times more values than there are sets
+ * like it. */
+#define CHANCE 200
 
 /* What a payer may take a debt's amount to be. */
 enum view { WHOLE, OPEN, FALLEN, LISTED, PAST_DUE, PART, VIEWS };
@@ -37,6 +41,20 @@ static int64_t value_of(const struct tl_bank_debt *debt, enum view view, int32_t
 int64_t tl_fit_whole(const struct tl_bank_debt *debt, int32_t on)
 {
     return value_of(debt, WHOLE, on);
+}
+
+int64_t tl_fit_billed(const struct tl_bank_debt *debt, int32_t on)
+{
+    return value_of(debt, LISTED, on);
+}
+
+bool tl_fit_is_discounted(int64_t billed, int64_t paid)
+{
+    const int64_t off = billed - paid;
+
+    return paid % 100 != 0 && off > 0 && billed <= TL_AMOUNT_MAX &&
+           (off == billed / 100 || off == (billed + 99) / 100 || off == billed / 50 ||
+            off == (billed + 49) / 50);
 }
 
 static bool fits_one(const struct tl_bank_debt *debt, int64_t minor, int32_t on)
@@ -93,8 +111,10 @@ struct search {
     struct tl_choice *found;
     size_t count;
     size_t most; /* debts in a set */
-    size_t at[SET_MAX];
-    int64_t minor[SET_MAX];
+    enum view view;
+    bool left_out; /* the set is of the debts that are not paid */
+    size_t at[ALL_SETS];
+    int64_t minor[ALL_SETS];
 };
 
 /* Lists that are complete through the day have shown the payment, if it was for their debt. */
@@ -121,26 +141,78 @@ static void keep(struct search *s, struct tl_choice choice)
         s->found[s->count++] = choice;
 }
 
+static int64_t common_divisor(int64_t a, int64_t b)
+{
+    while (b != 0) {
+        const int64_t rest = a % b;
+
+        a = b;
+        b = rest;
+    }
+    return a;
+}
+
+/* Only the debts in multiples of `unit` count. */
+static bool is_crowded(const struct search *s, size_t taken, int64_t unit)
+{
+    int64_t debts = 0;
+    int64_t total = 0;
+    int64_t divisor = 0;
+    int64_t like = 1;
+    int64_t sets = 0;
+
+    for (size_t i = 0; i < s->fit->count && total <= TL_AMOUNT_MAX; i++) {
+        const int64_t value = value_of(s->fit->debt[i], s->view, s->fit->on);
+
+        if (value == 0 || value % unit != 0)
+            continue;
+        debts++;
+        total += value;
+        divisor = common_divisor(divisor, value);
+    }
+    for (int64_t k = 0;
+         k < (int64_t)taken && k < debts - (int64_t)taken && k < (int64_t)ALL_SETS / 2; k++) {
+        like = like * (debts - k) / (k + 1);
+        sets += like;
+    }
+    return sets > 0 && sets >= (total / divisor + CHANCE - 1) / CHANCE;
+}
+
 static void keep_set(struct search *s, size_t size)
 {
-    struct tl_choice choice = tl_choice_new(s->fit->all, size, s->fit->reason, true);
+    const struct tl_fit *fit = s->fit;
+    struct tl_choice choice =
+        tl_choice_new(fit->all, s->left_out ? fit->count : size, fit->reason, true);
+    bool round = true;
 
-    for (size_t i = 0; i < size; i++)
-        tl_choice_give(&choice, s->fit->all, s->fit->debt[s->at[i]], s->minor[i]);
+    for (size_t i = 0, k = 0; i < fit->count; i++) {
+        const bool in_set = k < size && s->at[k] == i;
+
+        if (in_set != s->left_out)
+            tl_choice_give(&choice, fit->all, fit->debt[i],
+                           in_set ? s->minor[k] : value_of(fit->debt[i], s->view, fit->on));
+        k += in_set;
+    }
+    for (size_t i = 0; i < choice.count; i++)
+        round = round && choice.share[i].minor % 100 == 0;
+    /* One invoice with cents must not hide how many sums the others make. */
+    choice.by_chance =
+        is_crowded(s, choice.count, 1) || (round && is_crowded(s, choice.count, 100));
     keep(s, choice);
 }
 
-/* It recurses at most SET_MAX deep. */
+/* It recurses at most s->most deep. */
 static void extend(struct search *s, size_t size, int64_t left) /* NOLINT(misc-no-recursion) */
 {
     const struct tl_fit *fit = s->fit;
 
     for (size_t i = size > 0 ? s->at[size - 1u] + 1u : 0; i < fit->count; i++) {
-        const int64_t open = fit->debt[i]->open_minor;
+        const int64_t whole = value_of(fit->debt[i], s->view, fit->on);
         const int64_t fall = tl_bank_debt_fall(fit->debt[i], fit->on);
-        const int64_t values[] = {open + fall, open, fall};
+        const int64_t values[] = {whole, whole - fall, fall};
+        const size_t ways = whole > fall && fall > 0 && !s->left_out ? 3u : 1u;
 
-        for (size_t k = 0; k < (open > 0 && fall > 0 ? 3u : 1u) && s->count < TL_CANDIDATES; k++) {
+        for (size_t k = 0; k < ways && s->count < TL_CANDIDATES; k++) {
             s->at[size] = i;
             s->minor[size] = values[k];
             if (values[k] == left)
@@ -151,12 +223,33 @@ static void extend(struct search *s, size_t size, int64_t left) /* NOLINT(misc-n
     }
 }
 
+/* A payer pays all invoices of a set as billed, or all with our fees. */
+static void sets_in(struct search *s, enum view view)
+{
+    int64_t total = 0;
+    bool differs = view == WHOLE;
+
+    for (size_t i = 0; i < s->fit->count && total <= TL_AMOUNT_MAX; i++) {
+        total += value_of(s->fit->debt[i], view, s->fit->on);
+        differs = differs || s->fit->debt[i]->own_minor > 0;
+    }
+    s->view = view;
+    s->left_out = false;
+    if (differs)
+        extend(s, 0, s->fit->minor);
+    s->left_out = true;
+    if (differs && total > s->fit->minor && total <= TL_AMOUNT_MAX)
+        extend(s, 0, total - s->fit->minor);
+}
+
 static size_t largest_set(size_t debts)
 {
     size_t sets = debts;
     size_t size = 1;
 
-    while (size < SET_MAX && size < debts && sets * (debts - size) / (size + 1u) <= SETS_MOST) {
+    if (debts <= ALL_SETS)
+        return ALL_SETS / 2u;
+    while (size < SET_MAX && sets * (debts - size) / (size + 1u) <= SETS_MOST) {
         sets = sets * (debts - size) / (size + 1u);
         size++;
     }
@@ -184,7 +277,12 @@ size_t tl_fit_sets(const struct tl_fit *fit, struct tl_choice out[TL_CANDIDATES]
             keep(&s, only(fit, fit->debt[i]));
     for (int view = WHOLE; view < VIEWS; view++)
         oldest_ones(&s, (enum view)view);
-    extend(&s, 0, fit->minor);
+    sets_in(&s, WHOLE);
+    sets_in(&s, LISTED);
+    for (size_t i = 0; i < fit->count && fit->discounts; i++)
+        if (!fit->debt[i]->consumer &&
+            tl_fit_is_discounted(tl_fit_billed(fit->debt[i], fit->on), fit->minor))
+            keep(&s, only(fit, fit->debt[i]));
     return s.count;
 }
 

@@ -13,7 +13,7 @@ struct tl_bank_item *tl_item_add(struct tl_bank_items *all)
 
     line->bank_ref = line->our_ref = line->batch_ref = line->trace = line->reference = "";
     line->payer = line->payer_account = line->check = line->text = line->code = "";
-    line->corrected = line->doubt = "";
+    line->corrected = line->stated = line->doubt = "";
     line->value_on = TL_DATE_NONE;
     item->account = item->format = item->decided_by = "";
     item->chosen.reason = item->chosen.other = "";
@@ -228,5 +228,8 @@ void tl_item_post(struct tl_bank_items *all, struct tl_bank_item *item, struct t
         tl_bank_debt_pay(&all->debts, choice.share[i].debt, choice.share[i].minor,
                          tl_item_paid_on(item));
     }
+    for (size_t i = 0; i < choice.nets; i++)
+        if (choice.netted[i].minor < 0)
+            all->debts.debt[choice.netted[i].debt].netted_minor -= choice.netted[i].minor;
     tl_item_end(item, TL_ITEM_POSTING, choice.reason);
 }

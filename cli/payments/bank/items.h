@@ -48,6 +48,10 @@ struct tl_choice {
      * shares' currency.  tl_item_post fills in the fee that the line states. */
     int64_t fee_minor;
     uint32_t currency; /* of the shares, if a person has converted the credit; else 0 */
+    bool by_chance;    /* among so many sets of invoices, some other amount would fit too */
+    /* What the payer has taken off invoices for credit memos, and below zero off each memo. */
+    struct tl_share *netted;
+    size_t nets;
 };
 
 struct tl_bank_item {
@@ -147,15 +151,31 @@ struct tl_fit {
     int64_t minor;
     int32_t on;
     const char *reason; /* of the choices */
+    bool discounts;     /* tl_fit_sets also tries each debt less a discount */
 };
 /* What is open, and what lists have taken off since the day. */
 int64_t tl_fit_whole(const struct tl_bank_debt *debt, int32_t on);
+/* The same without the fees and interest that the creditor's books lack. */
+int64_t tl_fit_billed(const struct tl_bank_debt *debt, int32_t on);
+/* It is 1% or 2% less, rounded either way, and no round sum. */
+bool tl_fit_is_discounted(int64_t billed, int64_t paid);
 /* True: the amount is what all of the debts ask for, in one way or another. */
 bool tl_fit_all(const struct tl_fit *fit, struct tl_choice *out);
 /* Finds debts or sets of debts that ask for the amount.  Returns how many, up to TL_CANDIDATES. */
 size_t tl_fit_sets(const struct tl_fit *fit, struct tl_choice out[TL_CANDIDATES]);
 /* Any amount: `first` if not NULL, installments, then the oldest undisputed debts. */
 struct tl_choice tl_fit_spread(const struct tl_fit *fit, const struct tl_bank_debt *first);
+
+/* ---- stated.c ---- */
+
+extern const char tl_number_unconfirmed[];
+/* The fit's debts are those that the clues name.  Gives why the stated amounts cannot post, or
+ * NULL. */
+const char *tl_stated_choice(struct tl_fit fit, const struct tl_clues *clues, bool confirmed,
+                             struct tl_choice *out);
+/* True: the amount is that of the invoices, in the order given, less the credit memos among them.
+ */
+bool tl_stated_net(const struct tl_fit *fit, struct tl_choice *out);
 
 /* ---- listed.c ---- */
 

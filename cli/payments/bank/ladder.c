@@ -61,7 +61,7 @@ static bool is_named_here(const struct climb *c, const struct tl_bank_debt *debt
 static struct tl_fit pool_of(struct climb *c, const struct tl_payer *payer, const char *reason)
 {
     const struct tl_bank_party *party = &c->d->party[payer->party];
-    struct tl_fit fit = {c->all, c->pool, 0, c->minor, c->on, reason};
+    struct tl_fit fit = {c->all, c->pool, 0, c->minor, c->on, reason, false};
 
     for (size_t i = 0; i < party->live && party->live <= POOL_MAX; i++) {
         struct tl_bank_debt *debt = tl_bank_party_debt(c->d, payer->party, i);
@@ -175,9 +175,8 @@ static const char *objection_to_entry(const struct climb *c, const struct tl_cho
     if (choice->count > 0 &&
         tl_clues_refund(c->clues, &c->item->line, &c->d->debt[choice->share[0].debt]))
         return reads_as_refund;
-    if (c->clues->remitted > 1 && c->clues->remitted != choice->count)
-        return "its remittance advice splits it in another way";
-    return NULL;
+    return choice->by_chance ? "so many sums of its invoices are possible that it may fit by chance"
+                             : NULL;
 }
 
 static bool settle(struct climb *c, struct tl_choice choice)
@@ -197,7 +196,8 @@ static bool settle(struct climb *c, struct tl_choice choice)
     if (objection == NULL && choice.count > 0 && is_displaced(c, &choice.share[0]))
         objection = "a deposit without a name was taken for this payment; if it was not the "
                     "customer's, undo it";
-    if (objection == NULL && choice.listed_on == 0 && tl_fee_is_likely(c->all, c->item, &choice))
+    if (objection == NULL && choice.listed_on == 0 && c->clues->stated == 0 && choice.nets == 0 &&
+        tl_fee_is_likely(c->all, c->item, &choice))
         objection = tl_item_short_wire;
     if (objection == NULL) {
         tl_item_post(c->all, c->item, choice);
@@ -267,18 +267,22 @@ static void gather(struct climb *c, uint32_t party, bool weak_too, struct ladder
 }
 
 /* The named debts in full, and the one set of the customer's others that the rest fits. */
-static bool fits_with_others(struct climb *c, int64_t whole, struct tl_choice *out)
+static bool fits_with_others(struct climb *c, int64_t (*asks)(const struct tl_bank_debt *, int32_t),
+                             struct tl_choice *out)
 {
     struct tl_fit others = pool_beside(c, c->named[0], "");
     struct tl_choice found[TL_CANDIDATES];
 
-    others.minor -= whole;
-    if (whole == 0 || others.minor <= 0 || c->clues->strangers || tl_fit_sets(&others, found) != 1)
+    for (size_t i = 0; i < c->names && others.minor > 0; i++)
+        others.minor -= asks(c->named[i], c->on);
+    if (others.minor == c->minor || others.minor <= 0 || c->clues->strangers ||
+        tl_fit_sets(&others, found) != 1)
         return false;
     *out = tl_choice_new(c->all, c->names + found[0].count,
                          "invoice number, and the rest fits other invoices", true);
+    out->by_chance = found[0].by_chance;
     for (size_t i = 0; i < c->names; i++)
-        tl_choice_give(out, c->all, c->named[i], tl_fit_whole(c->named[i], c->on));
+        tl_choice_give(out, c->all, c->named[i], asks(c->named[i], c->on));
     for (size_t i = 0; i < found[0].count; i++)
         tl_choice_give(out, c->all, &c->d->debt[found[0].share[i].debt], found[0].share[i].minor);
     return true;
@@ -293,7 +297,7 @@ static void by_reference(struct climb *c, int64_t whole, struct ladder_reader *r
 
     c->names = 0;
     fit = pool_beside(c, debt, "payment reference");
-    if ((c->minor > whole || debt->in_plan) && tl_fit_sets(&fit, found) == 1)
+    if ((c->minor > whole || debt->in_plan) && tl_fit_sets(&fit, found) == 1 && !found[0].by_chance)
         r->choice = found[0];
     else
         r->choice = tl_fit_spread(&fit, whole > 0 ? debt : NULL);
@@ -326,8 +330,7 @@ static const char *misfit_of(struct climb *c, int64_t whole)
         tl_item_suggest(c->item, found[0]);
         return another_fits;
     }
-    return tl_clues_name(c->clues, c->named[0]) ? NULL
-                                                : "neither amount nor name confirms the number";
+    return tl_clues_name(c->clues, c->named[0]) ? NULL : tl_number_unconfirmed;
 }
 
 /* It names one invoice, and pays some of what was written off of it.  Payers also use an old
@@ -356,20 +359,25 @@ static int64_t whole_of_named(const struct climb *c)
 static void weigh(struct climb *c, struct ladder_reader *r)
 {
     const bool named = tl_clues_name(c->clues, c->named[0]);
-    struct tl_fit fit = {c->all, c->named, c->names, c->minor, c->on, "invoice number and amount"};
+    struct tl_fit fit = {c->all, c->named, c->names, c->minor, c->on, "invoice number and amount",
+                         false};
     const int64_t whole = whole_of_named(c);
     const char *doubt = NULL;
 
     if (!named && c->clues->named && !c->clues->crowded)
         r->doubt = "the name and the number point to different customers";
-    if (recovers(c, whole, r, named)) {
+    if (c->clues->stated < 2 && recovers(c, whole, r, named)) {
         r->choice = all_to(c, c->named[0], "invoice number; it was written off");
+    } else if (c->clues->stated > (r->reference && c->clues->mention[0].paid_minor == c->minor)) {
+        doubt = tl_stated_choice(fit, c->clues, named || r->reference, &r->choice);
+        doubt = c->clues->strangers ? stranger_in(c) : doubt;
     } else if (r->reference && c->names == 1 && (c->minor != whole || c->named[0]->in_plan)) {
         by_reference(c, whole, r);
-    } else if (tl_fit_all(&fit, &r->choice)) {
+    } else if (tl_fit_all(&fit, &r->choice) || tl_stated_net(&fit, &r->choice)) {
         if (!r->strong && !named && !is_rare(c))
             doubt = "the number may be no invoice number, and many debts have the amount";
-    } else if (!(named || r->reference) || !fits_with_others(c, whole, &r->choice)) {
+    } else if (!(named || r->reference) || !(fits_with_others(c, tl_fit_whole, &r->choice) ||
+                                             fits_with_others(c, tl_fit_billed, &r->choice))) {
         fit.reason = named ? "invoice number and name" : "invoice number";
         r->choice = tl_fit_spread(&fit, c->named[0]);
         doubt = misfit_of(c, whole);
@@ -389,7 +397,7 @@ static struct ladder_reader read_as(struct climb *c, uint32_t party)
     struct ladder_reader r[2] = {{.doubt = NULL}, {.doubt = NULL}};
 
     for (size_t i = 0; i < 2; i++) {
-        gather(c, party, i == 0, &r[i]);
+        gather(c, party, i == 0 && c->clues->stated == 0, &r[i]);
         if (c->names > 0)
             weigh(c, &r[i]);
         if ((r[i].doubt == NULL && (i == 0 || !r[i].overpaid)) || !r[i].strong)
@@ -401,7 +409,7 @@ static struct ladder_reader read_as(struct climb *c, uint32_t party)
 /* A parent company pays for several customers. */
 static void suggest_all_named(struct climb *c)
 {
-    struct tl_fit fit = {c->all, c->named, 0, c->minor, c->on, "invoice numbers and amount"};
+    struct tl_fit fit = {c->all, c->named, 0, c->minor, c->on, "invoice numbers and amount", false};
     struct tl_choice choice;
 
     for (size_t i = 0; i < c->clues->mentions; i++) {
@@ -489,6 +497,7 @@ static size_t sets_of(struct climb *c, const struct tl_payer *payer, const char 
     if (count > 0)
         return count;
     fit = pool_of(c, payer, reason);
+    fit.discounts = true;
     return tl_fit_sets(&fit, found);
 }
 

@@ -162,6 +162,7 @@ static bool take_case(struct tl_bank_session *b, const struct tl_db_row *row)
     debt->billed_minor = c.principal_charged_minor;
     debt->is_void = c.stage == TL_STAGE_CANCELLED;
     debt->due_on = c.due_on != TL_DATE_NONE ? c.due_on : c.opened_on;
+    debt->consumer = c.debt_class == TL_DEBT_CONSUMER;
     debt->disputed = c.disputes.count > 0;
     take_amounts(debt, &c, b->book->closed_on);
     drop_old_falls(debt, b->from_on - (b->told_listed ? TL_FAR_DAYS : TL_LAG_DAYS));

@@ -207,6 +207,11 @@ void tl_tokens_of_name(struct tl_tokens *t);
 
 /* `words` has a blank before and after each word. */
 bool tl_token_is_among(const struct tl_tokens *t, size_t index, const char *words);
+/* It is a word that banks put behind a name. */
+bool tl_token_follows_names(const struct tl_tokens *t, size_t index);
+/* Reads "1,078.00" or "AMT 78,50" at a token.  Gives the token after it, or `at` if none is there.
+ */
+size_t tl_tokens_amount(const struct tl_tokens *t, size_t at, int64_t *cents);
 /* tl_tokens_key joins tokens [from, to) behind `prefix`, with a hyphen only between two runs of
  * digits.  False: too long. */
 bool tl_tokens_key(char out[TL_TOKEN_KEY], const char *prefix, const struct tl_tokens *t,

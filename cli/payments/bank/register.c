@@ -47,7 +47,7 @@ void tl_bank_session_unseal(struct tl_bank_session *b, const char *row, const st
     {                                                                                              \
         of(line).payer, of(line).payer_account, of(line).text, of(line).reference,                 \
             of(line).our_ref, of(line).batch_ref, of(line).trace, of(line).bank_ref,               \
-            of(line).check, of(line).code, of(line).doubt                                          \
+            of(line).check, of(line).code, of(line).doubt, of(line).stated                         \
     }
 
 /* ---- reading ---- */

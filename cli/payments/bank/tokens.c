@@ -85,6 +85,40 @@ bool tl_token_is_among(const struct tl_tokens *t, size_t index, const char *word
     return strstr(words, word) != NULL;
 }
 
+bool tl_token_follows_names(const struct tl_tokens *t, size_t index)
+{
+    return tl_token_is_among(
+        t, index,
+        " ACH AP BILL CCD CHECK CK CONF CTX DEPOSIT DES DESC DESCR EDI EFT FOR ID INV INVOICE"
+        " INVOICES ON ORIG PAYABLES PAYMENT PAYMENTS PMT PPD REF RF SEC TRANSFER VENDOR WIRE ");
+}
+
+static bool goes_on(const struct tl_tokens *t, size_t at)
+{
+    return at < t->count && t->token[at].digits && t->token[at].gap == 1 &&
+           (t->token[at].mark == '.' || t->token[at].mark == ',');
+}
+
+size_t tl_tokens_amount(const struct tl_tokens *t, size_t at, int64_t *cents)
+{
+    const size_t first =
+        at + (at < t->count && tl_token_is_among(t, at, " AMT AMOUNT PAID PD USD EUR CAD GBP "));
+    size_t last = first;
+
+    if (first >= t->count || !t->token[first].digits || t->token[first].gap == UINT8_MAX)
+        return at;
+    while (goes_on(t, last + 1u) && (last == first || t->token[last].len == 3))
+        last++;
+    if (last == first || t->token[last].len != 2 || goes_on(t, last + 1u) ||
+        (t->token[last].mark == ',' && t->token[first].mark == ',') ||
+        t->token[last].at - t->token[first].at > 12)
+        return at;
+    *cents = 0;
+    for (size_t i = t->token[first].at; i < t->token[last].at + 2u; i++)
+        *cents = 10 * *cents + (t->folded[i] - '0');
+    return last + 1u;
+}
+
 /* Moves a token's letters forward, and writes AE, OE and UE as the umlaut folds. */
 static void move_folded(struct tl_tokens *t, struct tl_memo_token *token, size_t to)
 {
@@ -111,8 +145,10 @@ void tl_tokens_of_name(struct tl_tokens *t)
         struct tl_memo_token token = t->token[i];
         struct tl_memo_token *last = t->count > 0 ? &t->token[t->count - 1u] : NULL;
         const bool form = tl_token_is_among(t, i, forms);
+        /* Before a bank's next field, one letter is what is left of a name that was cut. */
         const bool initial = !token.digits && token.len == 1 && last != NULL && last->len > 1 &&
-                             i + 1u < count && t->token[i + 1u].len > 1;
+                             i + 1u < count && t->token[i + 1u].len > 1 &&
+                             !tl_token_follows_names(t, i + 1u);
 
         if (form && last != NULL)
             last->ends_name = true;
