@@ -155,13 +155,23 @@ static const char *state_of(const struct tl_act_entries *entries, const struct t
     return one->reversed ? ", reversed" : "";
 }
 
-static void refuse_unknown_payment(struct tl_action_session *a)
+/* A payment stays on its invoice when that moves to another customer. */
+static void refuse_unknown_payment(struct tl_action_session *a, const char *ref)
 {
     bool waits = false;
 
     for (size_t i = 0; i < a->debts; i++)
         TL_HOLDS_OF_DEBT (hold, a->records, &a->debt[i].c.id)
             waits = waits || hold->cause == TL_CAUSE_FACT_WAITS;
+    if (ref != NULL && !waits)
+        TL_FEW_ROWS (row, a->book->db,
+                     "SELECT min(n.number) AS number FROM payment p JOIN name n ON n.case_id ="
+                     " p.case_id WHERE p.payment = ? HAVING count(DISTINCT p.case_id) = 1",
+                     TL_VALUES(ref))
+            tl_act_fail(a, TL_ERR_NOT_FOUND, NULL,
+                        "'%s' has no such payment; '%.*s' has one with that reference",
+                        tl_act_target_name(a), (int)tl_row_bytes(row, "number").len,
+                        (const char *)tl_row_bytes(row, "number").ptr);
     tl_act_fail(
         a, TL_ERR_NOT_FOUND, NULL, "'%s' has no such payment%s", tl_act_target_name(a),
         waits ? " yet; an entry for it waits for the ledger, so try again once that is final" : "");
@@ -193,7 +203,7 @@ static const struct tl_act_entry *choose(struct tl_action_session *a,
                        state_of(entries, one));
     }
     if (found == NULL)
-        refuse_unknown_payment(a);
+        refuse_unknown_payment(a, request->target.ref);
     if (several)
         tl_act_fail(a, TL_ERR_USAGE, "payment", "several payments fit: %s", choices);
     return a->status == TL_OK ? found : NULL;

@@ -12,6 +12,7 @@ const char tl_item_may_be_known[] = "this refund on the ledger; posts nothing";
 const char tl_item_may_be_new[] = "refunds this credit";
 const char tl_item_may_be_taken[] = "refunds this credit, which a list has dropped already";
 const char tl_item_maybe_listed[] = "your list may already show this payment";
+const char tl_item_no_customers[] = "no customer's money";
 const char tl_item_no_payment[] = "named, but has no such payment";
 const char tl_item_not_listed[] = "a person's choice; no list had shown it";
 const char tl_item_not_shown[] = "your lists do not show this payment on that invoice";
@@ -35,6 +36,7 @@ const char *tl_item_reason_words(const char *reason)
         {tl_item_may_be_new, "refunds this credit"},
         {tl_item_may_be_taken, "refunds this credit, which a list has dropped already"},
         {tl_item_maybe_listed, "your list may already show this payment"},
+        {tl_item_no_customers, "no customer's money"},
         {tl_item_no_payment, "named, but has no such payment"},
         {tl_item_not_listed, "a person's choice; no list had shown it"},
         {tl_item_not_shown, "your lists do not show this payment on that invoice"},

@@ -26,7 +26,8 @@ extern const char tl_item_no_payment[];
 extern const char tl_item_known_by_amount[];
 /* The reason of a credit that is linked to an agency's collections. */
 extern const char tl_item_remitted[];
-extern const char tl_item_short_wire[]; /* why it waits */
+extern const char tl_item_short_wire[];   /* why it waits */
+extern const char tl_item_no_customers[]; /* a person has set it aside */
 /* Of returns and refunds. */
 extern const char tl_item_may_be_known[];
 extern const char tl_item_may_be_new[];

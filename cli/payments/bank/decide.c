@@ -143,7 +143,7 @@ enum tl_status tl_bank_set_aside(struct tl_workspace *ws, const char *entry, enu
         tl_item_end(d.item, TL_ITEM_RECORDED, "a person says that the ledger has it");
     else if (d.status == TL_OK)
         tl_item_end(d.item, TL_ITEM_ASIDE,
-                    as == TL_ASIDE_REFUNDED ? "refunded" : "no customer's money");
+                    as == TL_ASIDE_REFUNDED ? "refunded" : tl_item_no_customers);
     return tl_deciding_end(&d, sink);
 }
 

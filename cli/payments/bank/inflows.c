@@ -566,12 +566,31 @@ static bool may_be_recorded(const struct tl_bank_items *all, const struct tl_ban
     return false;
 }
 
+/* Staff found no payment for a return, because the file with that payment had yet to load. */
+static void reopen_early_return(struct tl_bank_items *all, struct tl_bank_item *back)
+{
+    const struct tl_bank_line *line = &back->line;
+    struct tl_places span;
+
+    if (back->state != TL_ITEM_ASIDE || line->kind != TL_LINE_RETURN || line->amount_minor >= 0 ||
+        strcmp(back->chosen.reason, tl_item_no_customers) != 0)
+        return;
+    span = tl_items_credits(all, line, -tl_bank_line_gross(line), line->booked_on - TL_SOON_DAYS,
+                            line->booked_on);
+    for (size_t i = span.from; i < span.to; i++)
+        if (!all->credit[i]->stored) {
+            back->decided_by = "";
+            tl_item_end(back, TL_ITEM_WAITING, "");
+        }
+}
+
 void tl_inflows_reopen(struct tl_bank_items *all)
 {
     for (size_t i = 0; i < all->count; i++) {
         struct tl_bank_item *credit = all->item[i];
         struct tl_bank_item *back = credit->returned_by;
 
+        reopen_early_return(all, all->item[i]);
         if (back == NULL || credit->state != TL_ITEM_ASIDE || back->state != TL_ITEM_ASIDE ||
             strcmp(credit->chosen.reason, tl_item_was_returned) != 0 ||
             back->decided_by[0] != '\0' || !may_be_recorded(all, credit, back))

@@ -382,6 +382,8 @@ static void weigh(struct climb *c, struct ladder_reader *r)
         r->choice = tl_fit_spread(&fit, c->named[0]);
         doubt = misfit_of(c, whole);
         r->overpaid = c->minor > whole;
+    } else if (c->named[0]->consumer && c->named[0]->customer[0] == '\0') {
+        doubt = "the rest fits another account of that name and address, which may be a relative's";
     }
     if (r->reference)
         r->choice.reason = "payment reference";

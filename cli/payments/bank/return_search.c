@@ -449,6 +449,19 @@ static void add_reversed(const struct search *s, struct tl_return_fits *out)
     }
 }
 
+/* A debt that has left the agency has no name, so its payment may be the named debtor's too. */
+static void add_former(const struct search *s, const struct tl_return_fits *exact,
+                       struct tl_return_fits *out)
+{
+    for (size_t i = 0; i < exact->count && out->with_fee && out->count < TL_RETURNS_BEST; i++) {
+        const struct tl_choice *paid = &exact->best[i].paid;
+
+        if (paid->count > 0 && paid->share->debt != TL_NO_DEBT &&
+            s->all->debts.debt[paid->share->debt].former)
+            out->best[out->count++] = exact->best[i];
+    }
+}
+
 /* A later way of looking wins only by a stronger sign. */
 void tl_return_search(struct tl_bank_items *all, const struct tl_bank_item *item,
                       const struct tl_clues *clues, struct tl_return_fits *out)
@@ -473,10 +486,12 @@ void tl_return_search(struct tl_bank_items *all, const struct tl_bank_item *item
         s.checks_read = s.compared = s.read = 0;
         ways[i](&s);
         tl_returnables_weigh(&s.found, &report, &fits);
-        if (fits.sign > out->sign)
+        if (fits.sign > out->sign) {
+            add_former(&s, out, &fits);
             *out = fits;
-        else
+        } else {
             add_reversed(&s, out);
+        }
     }
     s.fits = out;
     look_for_bundles(&s);

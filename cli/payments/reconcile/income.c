@@ -231,16 +231,30 @@ static bool may_have(const struct tl_open_item *item, const struct income *incom
            (item->original_minor == 0 || -item->original_minor >= income->minor);
 }
 
+static bool is_dated_as_overpayment(const struct payer *p, const struct tl_open_item *item)
+{
+    int64_t on;
+
+    TL_EACH_ITEM (each, p->overpaid_on)
+        if (tl_json_number(each, &on) && item->issued_on != TL_DATE_NONE &&
+            llabs(item->issued_on - on) <= OTHER_DAYS)
+            return true;
+    return false;
+}
+
+/* Where an overpayment has the row's amount too, the days tell which of them it is. */
 static void spend(struct payer *p, struct tl_list_debt *row, bool equal)
 {
-    if (is_overpayment(p, row->item))
+    const bool rivaled = is_overpayment(p, row->item);
+
+    if (rivaled && (!equal || is_dated_as_overpayment(p, row->item)))
         return;
     for (size_t i = 0; i < p->incomes; i++) {
         struct income *income = &p->income[i];
         const int64_t part =
             tl_lesser(income->left_minor, -row->item->open_minor - row->income_minor);
 
-        if (!may_have(row->item, income, equal))
+        if (!may_have(row->item, income, equal) || (rivaled && !may_have(row->item, income, false)))
             continue;
         income->left_minor -= part;
         row->income_minor += part;
@@ -250,13 +264,9 @@ static void spend(struct payer *p, struct tl_list_debt *row, bool equal)
 /* What is left of the row, if it is one of the ledger's overpayments. */
 static int64_t overpaid_part(const struct payer *p, const struct tl_list_debt *row)
 {
-    bool known = is_overpayment(p, row->item);
-    int64_t on;
-
-    TL_EACH_ITEM (item, p->overpaid_on)
-        known = known || (tl_json_number(item, &on) && row->item->issued_on != TL_DATE_NONE &&
-                          llabs(row->item->issued_on - on) <= OTHER_DAYS);
-    return known ? -row->item->open_minor - row->income_minor : 0;
+    return is_overpayment(p, row->item) || is_dated_as_overpayment(p, row->item)
+               ? -row->item->open_minor - row->income_minor
+               : 0;
 }
 
 /* The books may take a refund from the income's row.  The overpayment's row then keeps money that

@@ -51,9 +51,19 @@ static void draw_excess(struct event *e)
     e->minor = 5000 * draw_between(1, 4);
 }
 
+/* No office could tell that from a payment of both invoices. */
+static bool equals_another(const struct event *e)
+{
+    EACH_DEBT_OF (d, e->person)
+        if (d != e->debt && owed_on(d, TRULY) == e->minor)
+            return has_condition(IS(BANK_FILES));
+    return false;
+}
+
 static bool overpays(const struct event *e)
 {
-    return has_open_debt(e) && send_check(e, e->debt, owed_on(e->debt, TRULY) + e->minor) != NULL;
+    return has_open_debt(e) && !equals_another(e) &&
+           send_check(e, e->debt, owed_on(e->debt, TRULY) + e->minor) != NULL;
 }
 
 static void draw_retainer(struct event *e)
@@ -151,13 +161,28 @@ static bool pays_client(const struct event *e)
     return true;
 }
 
+/* A payment from a customer can be on an invoice that has moved, which the office then names. */
+static const char *holder_of(const struct transaction *t)
+{
+    if (world->setup.role == ROLE_AGENCY || is_moving(t->debt))
+        return debt_number(t->debt);
+    EACH_DEBT_OF (d, t->person)
+        if (world->debt[d].former == t->person && !has_condition(OFFLINE)) {
+            const char *answer =
+                text(command("pay reverse %s --ref CHK-%d --reason bounced --date %s",
+                             customer_number(t->person), check_number(t), date_text(this_day())),
+                     "");
+
+            if (strstr(answer, format("'%s' has one", debt_number(d))) != NULL)
+                return debt_number(d);
+        }
+    return customer_number(t->person);
+}
+
 static void reverse_by_hand(struct transaction *t)
 {
     if (staff_enter(t->person, "pay reverse %s --ref CHK-%d --reason bounced --date %s",
-                    world->setup.role == ROLE_AGENCY || is_moving(t->debt)
-                        ? debt_number(t->debt)
-                        : customer_number(t->person),
-                    check_number(t), date_text(this_day())) != NULL)
+                    holder_of(t), check_number(t), date_text(this_day())) != NULL)
         tell_money(t, &t->returned);
 }
 
